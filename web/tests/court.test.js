@@ -72,7 +72,7 @@ test('the inbox has what waits for this court, and J, K and Enter open it', asyn
   await checkPage(page, 'court-inbox')
   await page.keyboard.press('j')
   await page.keyboard.press('Enter')
-  await page.getByRole('heading', { name: '要素表' }).waitFor()
+  await page.getByRole('heading', { name: '和什么核对过' }).waitFor()
   assert.match(page.url(), /\/filings\//)
   await page.keyboard.press('Escape')
   await page.getByPlaceholder('姓名、编号、案号').fill(`${run}-poor`)
@@ -99,14 +99,11 @@ test('what is due today is the heading, and stands first', async () => {
 
 test('the one thing to look at is highlighted in the paper, and comes ticked', async () => {
   const page = await openReview('poor')
-  await page.getByText('1 处要看').waitFor()
+  await page.getByText('1 处不符').waitFor()
   const lit = page.locator('article .fact.on')
   assert.equal(await lit.innerText(), '云汀市青棠区')
   await checkPage(page, 'court-review')
-  await page
-    .getByRole('button', { name: /^[\d,]+\.\d\d$/ })
-    .first()
-    .click()
+  await page.getByRole('button', { name: /^标的总额/ }).click()
   assert.notEqual(await lit.innerText(), '云汀市青棠区')
   await page.keyboard.press('s')
   await page.getByText('一次告知全部问题').waitFor()
@@ -136,7 +133,7 @@ const until = async (found) => {
 
 test('an act is taken back with Z, and given again ends in a case number', async () => {
   const page = await openReview('fine')
-  await page.getByText('都相符').waitFor()
+  await page.getByText('项没有不符').waitFor()
   await page.keyboard.press('a')
   await page.getByText('秒后发出').waitFor()
   await page.keyboard.press('z')
@@ -303,7 +300,7 @@ test('evidence that does not match stands first, with what the gate found', asyn
   item.sm3 = sm3(other)
   await fileOne(changed)
   const page = await openReview('differs')
-  await page.getByText(`证据 ${item.number}，文件与存证不符`).waitFor()
+  await page.getByRole('button', { name: `证据 ${item.number} 文件与存证不符` }).waitFor()
   await page.getByText('逐项结果').first().click()
   await checkPage(page, 'court-differs')
 })

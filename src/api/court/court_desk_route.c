@@ -4,6 +4,7 @@
 
 #include "api/person_request.h"
 #include "app/court/court_desk.h"
+#include "app/court/desk_review.h"
 #include "app/court/told_entries.h"
 #include "app/court/unfiled_cases.h"
 #include "core/base64.h"
@@ -104,8 +105,10 @@ static enum gz_err run_request(struct court_desk_site *s, const json_t *request,
     DEFER(unlock_desk) pthread_mutex_t *held = &s->lock;
     pthread_mutex_lock(held);
     TRY(request_log_in(d.db, request, d.now, &d.who, why));
-    if (bytes_eq(act, BYTES_LIT("show")))
-        return desk_show(&d, request_text(request, "reference"), answer, why);
+    if (bytes_eq(act, BYTES_LIT("show"))) {
+        TRY(desk_show(&d, request_text(request, "reference"), answer, why));
+        return desk_review_checks(&d, request_text(request, "reference"), *answer, why);
+    }
     if (bytes_eq(act, BYTES_LIT("chain"))) return court_chain_state(s, &d.who, answer);
     if (act.n > 0 && !bytes_eq(act, BYTES_LIT("list")))
         return court_desk_order(s, &d, request, answer, why);

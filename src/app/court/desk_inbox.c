@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "app/court/filed_value.h"
 #include "app/court/filer_key.h"
 #include "app/court/filing_status.h"
 #include "app/court/review_points.h"
@@ -110,9 +111,8 @@ enum gz_err desk_counts(const struct court_desk *d, json_t **out)
     TRY(notice_due_count(d->db, code, &notices));
     *out = json_pack("{s:I, s:I, s:I, s:I, s:I, s:I, s:I}", "decide", (json_int_t)c.n[VIEW_DECIDE],
                      "today", (json_int_t)c.due, "supplement", (json_int_t)c.n[VIEW_SUPPLEMENT],
-                     "approved", (json_int_t)c.n[VIEW_APPROVED], "told",
-                     (json_int_t)c.n[VIEW_TOLD], "notice", (json_int_t)notices, "ruling",
-                     (json_int_t)c.n[VIEW_RULING]);
+                     "approved", (json_int_t)c.n[VIEW_APPROVED], "told", (json_int_t)c.n[VIEW_TOLD],
+                     "notice", (json_int_t)notices, "ruling", (json_int_t)c.n[VIEW_RULING]);
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
@@ -228,6 +228,18 @@ static size_t count_matching(const json_t *evidence)
     return n;
 }
 
+/* Unaltered, but not known to have been fixed in time. */
+static size_t count_untimely(const json_t *evidence)
+{
+    size_t        i, n = 0;
+    const json_t *item;
+    json_array_foreach(evidence, i, item)
+        n += filed_is(item, "result", "late") ||
+             (filed_is(item, "result", "matches") &&
+              !filed_is(json_object_get(item, "fixing"), "tone", "ok"));
+    return n;
+}
+
 static bool was_supplemented(const json_t *status)
 {
     size_t        i, n = 0;
@@ -247,7 +259,8 @@ static json_t *entry_of(const struct listing *l, const struct filing_row *f, con
     const json_t  *evidence = json_object_get(status, "evidence");
     (void)!desk_view_of(l->desk, f, &view);
     return json_pack(
-        "{s:s, s:s, s:I, s:s, s:s, s:s, s:o, s:o, s:O*, s:O, s:O*, s:O*, s:O*, s:I, s:I, s:o}",
+        "{s:s, s:s, s:I, s:s, s:s, s:s, s:o, s:o, s:O*, s:O, s:O*, s:O*, s:O*,"
+        " s:I, s:I, s:I, s:o, s:s}",
         "organisation", filer, "reference", f->reference, "version", (json_int_t)f->version, "view",
         desk_view_name(view), "kind", kind, "kind_label", review_label(l->policy, kind),
         "plaintiffs", names_of(line, "plaintiff"), "defendants", names_of(line, "defendant"),
@@ -256,7 +269,8 @@ static json_t *entry_of(const struct listing *l, const struct filing_row *f, con
         "supplement_due", json_object_get(json_object_get(status, "supplement"), "due_by"),
         "case_number", json_object_get(status, "case_number"), "verified",
         (json_int_t)count_matching(evidence), "evidence", (json_int_t)json_array_size(evidence),
-        "hints", hints_of(points));
+        "untimely", (json_int_t)count_untimely(evidence), "hints", hints_of(points), "state_label",
+        court_state_label(f->state));
 }
 
 static enum gz_err list_one(struct listing *l, int64_t id)
@@ -264,6 +278,7 @@ static enum gz_err list_one(struct listing *l, int64_t id)
     DEFER(filing_row_fini) struct filing_row   f = {0};
     DEFER(court_filer_fini) struct court_filer filer = {0};
     DEFER(json_unref) json_t *line = NULL, *status = NULL, *points = NULL, *cases = NULL;
+    DEFER(json_unref) json_t *asked = NULL;
     TRY(filing_row_get_id(l->desk->db, id, &f));
     TRY(court_filer_of(l->desk->court, l->desk->db, f.filer_id, &filer));
     TRY(supplemented_line(l->desk, &f, &line));
@@ -272,7 +287,13 @@ static enum gz_err list_one(struct listing *l, int64_t id)
     if (!is_sought(line, status, l->search->text)) return GZ_OK;
     l->total++;
     TRY(unfiled_cases_like(l->desk->db, &f, &cases));
-    const struct review_input in = {line, status, l->policy, cases, date_in_beijing(l->desk->now)};
+    TRY(supplemented_answer(l->desk, &f, status, l->policy, &asked));
+    const struct review_input in = {.line = line,
+                                    .status = status,
+                                    .policy = l->policy,
+                                    .cases = cases,
+                                    .asked = asked,
+                                    .today = date_in_beijing(l->desk->now)};
     TRY(review_points(&in, &points));
     return json_array_append_new(l->filings, entry_of(l, &f, filer.name, line, status, points)) == 0
                ? GZ_OK

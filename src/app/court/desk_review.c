@@ -6,6 +6,7 @@
 #include "app/court/desk_inbox.h"
 #include "app/court/filed_complaint.h"
 #include "app/court/filing_status.h"
+#include "app/court/review_heading.h"
 #include "app/court/review_points.h"
 #include "app/court/supplemented.h"
 #include "app/court/told_entries.h"
@@ -23,6 +24,7 @@ struct looking {
     struct court_filer       filer;
     enum desk_view           view;
     json_t                  *line, *status, *policy, *reports, *cases;
+    json_t                  *asked, *compared;
 };
 static void looking_fini(struct looking *l)
 {
@@ -31,6 +33,8 @@ static void looking_fini(struct looking *l)
     json_decref(l->policy);
     json_decref(l->reports);
     json_decref(l->cases);
+    json_decref(l->asked);
+    json_decref(l->compared);
     court_filer_fini(&l->filer);
     filing_row_fini(&l->f);
 }
@@ -283,7 +287,39 @@ static enum gz_err open_filing(struct looking *l, struct bytes reference, struct
     if (l->status == NULL || l->policy == NULL) return GZ_CORRUPT;
     TRY(read_reports(l, l->status));
     TRY(unfiled_cases_like(d->db, &l->f, &l->cases));
+    TRY(supplemented_answer(d, &l->f, l->status, l->policy, &l->asked));
     return filing_row_about(d->db, l->f.id, read_later, l);
+}
+
+static struct review_input input_of(const struct looking *l)
+{
+    return (struct review_input){.line = l->line,
+                                 .status = l->status,
+                                 .policy = l->policy,
+                                 .cases = l->cases,
+                                 .asked = l->asked,
+                                 .compared = l->compared,
+                                 .today = date_in_beijing(l->desk->now)};
+}
+
+static enum gz_err add_checks(const struct looking *l, json_t *out)
+{
+    const struct review_input in = input_of(l);
+    DEFER(json_unref) json_t *checks = NULL;
+    TRY(review_checks(&in, &checks));
+    json_t *members =
+        json_pack("{s:o, s:O, s:O*}", "heading",
+                  review_heading(checks, json_object_get(l->status, "evidence"), l->asked),
+                  "checks", checks, "asked", l->asked);
+    return json_object_update_new(out, members) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err desk_review_checks(const struct court_desk *d, struct bytes reference, json_t *out,
+                               struct buf *why)
+{
+    DEFER(looking_fini) struct looking l = {.desk = d};
+    TRY(open_filing(&l, reference, why));
+    return l.f.about_id == 0 ? add_checks(&l, out) : GZ_OK;
 }
 
 /* Without one the page says so, and the PDF is there. */
@@ -344,7 +380,7 @@ static enum gz_err add_members(const struct looking *l, json_t *out, json_t *poi
     for (size_t i = 0; i < COUNT_OF(members); i++)
         if (members[i].value != NULL)
             failed |= json_object_set_new(out, members[i].name, members[i].value);
-    return failed != 0 ? GZ_MEMORY : GZ_OK;
+    return failed != 0 ? GZ_MEMORY : add_checks(l, out);
 }
 
 enum gz_err desk_review(const struct court_desk *d, struct bytes reference, json_t **out,
@@ -353,7 +389,7 @@ enum gz_err desk_review(const struct court_desk *d, struct bytes reference, json
     DEFER(looking_fini) struct looking l = {.desk = d};
     DEFER(json_unref) json_t          *points = NULL;
     TRY(open_filing(&l, reference, why));
-    const struct review_input in = {l.line, l.status, l.policy, l.cases, date_in_beijing(d->now)};
+    const struct review_input in = input_of(&l);
     TRY(review_points(&in, &points));
     *out = json_pack("{s:s, s:s, s:I, s:s, s:s, s:s, s:s, s:O*, s:O*, s:O, s:O*, s:O*, s:O*, s:O*}",
                      "organisation", l.filer.name, "reference", l.f.reference, "version",

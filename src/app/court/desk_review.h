@@ -6,6 +6,9 @@
 /* data/api/pages/court/filings.json describes it. GZ_MISSING, GZ_CONFLICT: as desk_find. */
 enum gz_err desk_review(const struct court_desk *d, struct bytes reference, json_t **out,
                         struct buf *why);
+/* Of a suit, adds to out what its review says first: "heading", "checks" and "asked". */
+enum gz_err desk_review_checks(const struct court_desk *d, struct bytes reference, json_t *out,
+                               struct buf *why);
 
 enum { DESK_FILE_MAX = 64 * 1024 * 1024 };
 /* A file of the filing, of its supplements or of its docket. type: static. GZ_MISSING: it has none

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/court/evidence_gate.h"
+#include "app/court/filed_value.h"
 #include "app/court/unfiled_cases.h"
 #include "base/identity_document.h"
 #include "base/money.h"
@@ -12,26 +13,45 @@ enum { TEXT_SIZE = 1024 };
 
 struct reviewing {
     const struct review_input *in;
-    json_t                    *points;
+    json_t                    *rows;
+    bool                       is_for_checks;
 };
 /* One row of the element table. */
 struct point {
     const char *group, *label, *value, *tone, *says, *at, *reason;
+    const char *with;      /* what it was compared with; NULL: with nothing */
+    const char *unchecked; /* what is left to the clerk; NULL: what it says */
+    bool        is_fault;  /* it is wrong, not only worth a look */
 };
+
+static json_t *check_json(const struct point *p, const char *tone)
+{
+    const bool  is_open = strcmp(tone, "warn") == 0 || strcmp(tone, "bad") == 0;
+    const bool  matches = p->with != NULL && strcmp(tone, "ok") == 0;
+    const char *result = matches ? "matches" : p->is_fault ? "differs" : "unchecked";
+    const char *says = is_open || p->unchecked == NULL ? p->says : p->unchecked;
+    return json_pack("{s:s, s:s, s:s, s:s, s:s*, s:s, s:s*}", "what", p->label, "result", result,
+                     "tone", matches || is_open ? tone : "wait", "says", says == NULL ? "" : says,
+                     "with", p->with, "at", p->at, "reason", p->reason);
+}
+
+static json_t *point_json(const struct point *p, const char *tone)
+{
+    return json_pack("{s:s, s:s, s:s, s:s, s:s*, s:s, s:s*}", "group", p->group, "label", p->label,
+                     "value", p->value == NULL ? "" : p->value, "tone", tone, "says", p->says, "at",
+                     p->at, "reason", p->reason);
+}
 
 static enum gz_err add_point(const struct reviewing *r, const struct point *p)
 {
-    json_t *j =
-        json_pack("{s:s, s:s, s:s, s:s, s:s*, s:s, s:s*}", "group", p->group, "label", p->label,
-                  "value", p->value == NULL ? "" : p->value, "tone", p->tone == NULL ? "" : p->tone,
-                  "says", p->says, "at", p->at, "reason", p->reason);
-    return json_array_append_new(r->points, j) == 0 ? GZ_OK : GZ_MEMORY;
+    const char *tone = p->tone == NULL ? "" : p->tone;
+    json_t     *j = r->is_for_checks ? check_json(p, tone) : point_json(p, tone);
+    return json_array_append_new(r->rows, j) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-static const char *text_of(const json_t *object, const char *name)
+static bool was_compared(const struct reviewing *r, const char *at)
 {
-    const char *text = json_string_value(json_object_get(object, name));
-    return text == NULL ? "" : text;
+    return filed_row(r->in->compared, "at", at) != NULL;
 }
 
 const char *review_label(const json_t *policy, const char *code)
@@ -42,7 +62,7 @@ const char *review_label(const json_t *policy, const char *code)
 
 bool review_point_asks(const json_t *point)
 {
-    const char *tone = text_of(point, "tone");
+    const char *tone = filed_text(point, "tone");
     return strcmp(tone, "warn") == 0 || strcmp(tone, "bad") == 0;
 }
 
@@ -50,8 +70,8 @@ bool review_point_asks(const json_t *point)
 
 static const char *number_trouble(const struct reviewing *r, const json_t *party)
 {
-    const struct bytes number = bytes_str(text_of(party, "id_number"));
-    const bool         is_person = strcmp(text_of(party, "type"), "person") == 0;
+    const struct bytes number = bytes_str(filed_text(party, "id_number"));
+    const bool         is_person = strcmp(filed_text(party, "type"), "person") == 0;
     if (number.n == 0) return is_person ? "没有公民身份号码" : "没有统一社会信用代码";
     const enum check_digit found = is_person
                                        ? identity_document_check(DOCUMENTS, number, r->in->today)
@@ -70,8 +90,7 @@ static const char *address_trouble(const char *address)
     return strpbrk(address, "0123456789") != NULL ? NULL : "住所地没有写到门牌";
 }
 
-/* 被告一 where there are several. */
-static void name_party(const char *role, size_t n, size_t all, char *out, size_t size)
+void review_name_party(const char *role, size_t n, size_t all, char *out, size_t size)
 {
     static const char *const numerals[] = {"一", "二", "三", "四", "五",
                                            "六", "七", "八", "九", "十"};
@@ -80,26 +99,39 @@ static void name_party(const char *role, size_t n, size_t all, char *out, size_t
     else (void)snprintf(out, size, "%s%zu", role, n);
 }
 
+/* Passports and permits have no check digit, and the first credit codes of Xiamen fail theirs. */
+static bool has_check_digit(const struct reviewing *r, const json_t *party)
+{
+    const struct bytes number = bytes_str(filed_text(party, "id_number"));
+    return (filed_is(party, "type", "person") ? id_number_check(number, r->in->today)
+                                              : credit_code_check(number)) == CHECK_DIGIT_OK;
+}
+
 static enum gz_err add_party(const struct reviewing *r, const json_t *party, size_t at,
                              const char *label)
 {
-    const bool  is_defendant = strcmp(text_of(party, "role"), "defendant") == 0;
+    const bool  is_defendant = strcmp(filed_text(party, "role"), "defendant") == 0;
     const char *trouble = number_trouble(r, party),
                *member = trouble == NULL ? "name" : "id_number";
-    char place[64];
+    const char *digit = has_check_digit(r, party) ? "证件号码校验通过" : "证件号码只看了格式";
+    char place[64], unchecked[TEXT_SIZE];
     if (trouble == NULL && is_defendant) {
-        trouble = address_trouble(text_of(party, "address"));
+        trouble = address_trouble(filed_text(party, "address"));
         if (trouble != NULL) member = "address";
     }
     (void)snprintf(place, sizeof place, "/participants/%zu/%s", at, member);
+    (void)snprintf(unchecked, sizeof unchecked, "%s；%s", digit,
+                   is_defendant ? "住所地写了，对不对没有核对" : "是不是本人的，没有核对");
     return add_point(r, &(struct point){.group = "当事人",
                                         .label = label,
-                                        .value = text_of(party, "name"),
+                                        .value = filed_text(party, "name"),
                                         .tone = trouble == NULL ? "ok" : "warn",
                                         .says = trouble != NULL ? trouble
                                                 : is_defendant  ? "证件号码、住所地齐全"
-                                                                : "证件号码校验通过",
+                                                                : digit,
                                         .at = place,
+                                        .unchecked = unchecked,
+                                        .is_fault = trouble != NULL,
                                         .reason = trouble == NULL ? NULL : "defendant_unclear"});
 }
 
@@ -108,10 +140,10 @@ static enum gz_err add_role(const struct reviewing *r, const char *role, const c
     const json_t *parties = json_object_get(r->in->line, "participants"), *party;
     size_t        i, all = 0, n = 0;
     char          name[64];
-    json_array_foreach(parties, i, party) all += strcmp(text_of(party, "role"), role) == 0;
+    json_array_foreach(parties, i, party) all += strcmp(filed_text(party, "role"), role) == 0;
     json_array_foreach(parties, i, party) {
-        if (strcmp(text_of(party, "role"), role) != 0) continue;
-        name_party(label, ++n, all, name, sizeof name);
+        if (strcmp(filed_text(party, "role"), role) != 0) continue;
+        review_name_party(label, ++n, all, name, sizeof name);
         TRY(add_party(r, party, i, name));
     }
     return GZ_OK;
@@ -152,14 +184,18 @@ static enum gz_err add_sum(const struct reviewing *r, const struct sum *s, const
     if (money_decode(bytes_str(whole), &total) != GZ_OK) return GZ_OK;
     for (size_t i = 0; i < COUNT_OF(s->parts) && s->parts[i] != NULL; i++)
         TRY(add_up(r, s->parts[i], &parts, &has_parts));
+    p.unchecked = "没有写明各项，不能相加";
     if (!has_parts) return add_point(r, &p);
+    p.unchecked = NULL;
     p.tone = money_cmp(total, parts) == 0 ? "ok" : "warn";
     p.says = s->fits;
+    p.with = "起诉状自己的各项相加";
     if (p.tone[0] == 'w') {
         (void)snprintf(says, sizeof says, "和各项之和不符，各项合计 %s 元",
                        money_encode(parts, text));
         p.says = says;
         p.reason = "claims_unclear";
+        p.is_fault = true;
     }
     return add_point(r, &p);
 }
@@ -177,19 +213,21 @@ static enum gz_err add_claims(const struct reviewing *r)
     bool          has_principal = false;
     char          text[MONEY_TEXT_SIZE];
     TRY(add_up(r, "principal", &principal, &has_principal));
-    if (has_principal)
+    if (has_principal && !(r->is_for_checks && was_compared(r, "/elements/principal")))
         TRY(add_point(r, &(struct point){.group = "请求",
                                          .label = "本金",
                                          .value = money_encode(principal, text),
-                                         .at = "/elements/principal"}));
-    TRY(add_sum(r, &interest, text_of(elements, "interest")));
-    TRY(add_sum(r, &amount, text_of(r->in->line, "amount")));
-    const char *security = text_of(elements, "security_claim");
+                                         .at = "/elements/principal",
+                                         .unchecked = "没有和证据核对"}));
+    TRY(add_sum(r, &interest, filed_text(elements, "interest")));
+    TRY(add_sum(r, &amount, filed_text(r->in->line, "amount")));
+    const char *security = filed_text(elements, "security_claim");
     if (security[0] == 0) return GZ_OK;
     return add_point(r, &(struct point){.group = "请求",
                                         .label = "担保责任",
                                         .value = security,
-                                        .at = "/elements/security_claim"});
+                                        .at = "/elements/security_claim",
+                                        .unchecked = "保证期间过没过、是不是本人签的，没有核对"});
 }
 
 /* --- court and papers ------------------------------------------------------------------------- */
@@ -210,33 +248,31 @@ static enum gz_err add_cases(const struct reviewing *r)
 
 static enum gz_err add_jurisdiction(const struct reviewing *r)
 {
-    const char  *clause = text_of(json_object_get(r->in->line, "elements"), "jurisdiction_clause");
-    const char  *earlier = text_of(r->in->line, "earlier_suit");
+    const char *clause =
+        filed_text(json_object_get(r->in->line, "elements"), "jurisdiction_clause");
+    const char  *earlier = filed_text(r->in->line, "earlier_suit");
     const bool   is_agreed = clause[0] != 0;
     struct point p = {.group = "管辖",
                       .label = "约定管辖",
                       .value = is_agreed ? clause : "没有约定",
                       .tone = is_agreed ? "" : "wait",
                       .says = is_agreed ? NULL : "请看被告住所地、合同履行地",
-                      .at = "/elements/jurisdiction_clause"};
+                      .at = "/elements/jurisdiction_clause",
+                      .unchecked = is_agreed ? "程序不读条款的意思，没有核对" : NULL};
     TRY(add_point(r, &p));
+    /* What the evidence says of other suits takes the place of what the filer named. */
+    const json_t *other = filed_row(r->in->compared, "at", "/subject");
+    if (earlier[0] == 0 && other != NULL && (r->is_for_checks || review_point_asks(other)))
+        return GZ_OK;
     p = (struct point){.group = "管辖",
                        .label = "重复起诉",
                        .value = earlier[0] == 0 ? "没有发现" : earlier,
                        .tone = earlier[0] == 0 ? "ok" : "warn",
                        .says = earlier[0] == 0 ? "收件时，平台上没有就同一标的起诉同一被告的另一件"
                                                : "就同一标的起诉过，这是申请人的说明",
-                       .at = "/subject"};
+                       .at = "/subject",
+                       .unchecked = "只比过申请人自己写的编号，没有按证据核对"};
     return add_point(r, &p);
-}
-
-static const json_t *row_named(const json_t *list, const char *member, const char *text)
-{
-    size_t        i;
-    const json_t *row;
-    json_array_foreach(list, i, row)
-        if (strcmp(text_of(row, member), text) == 0) return row;
-    return NULL;
 }
 
 /* All that the rules of receiving ask for, at once. */
@@ -245,17 +281,18 @@ static enum gz_err add_papers(const struct reviewing *r)
     const json_t *policy = r->in->policy, *slot,
                  *documents = json_object_get(r->in->line, "documents");
     const json_t *slots = json_object_get(
-        row_named(json_object_get(policy, "kinds"), "kind", text_of(r->in->line, "kind")), "slots");
+        filed_row(json_object_get(policy, "kinds"), "kind", filed_text(r->in->line, "kind")),
+        "slots");
     const size_t n = json_array_size(slots);
     size_t       i, there = 0;
     char         count[64];
     json_array_foreach(slots, i, slot) {
-        const char *name = text_of(slot, "slot");
-        if (row_named(documents, "slot", name) != NULL) {
+        const char *name = filed_text(slot, "slot");
+        if (filed_row(documents, "slot", name) != NULL) {
             there++;
             continue;
         }
-        const json_t *reason = row_named(json_object_get(policy, "reasons"), "slot", name);
+        const json_t *reason = filed_row(json_object_get(policy, "reasons"), "slot", name);
         TRY(add_point(
             r, &(struct point){.group = "材料",
                                .label = review_label(policy, name),
@@ -263,6 +300,7 @@ static enum gz_err add_papers(const struct reviewing *r)
                                .tone = "warn",
                                .says = "受理规则要求有这一种材料",
                                .at = "/documents",
+                               .is_fault = true,
                                .reason = json_string_value(json_object_get(reason, "code"))}));
     }
     if (there < n || n == 0) return GZ_OK;
@@ -271,7 +309,7 @@ static enum gz_err add_papers(const struct reviewing *r)
                                         .label = "须有的材料",
                                         .value = count,
                                         .tone = "ok",
-                                        .says = "种类齐全，内容请打开看",
+                                        .says = "种类齐全，内容没有核对，请打开看",
                                         .at = "/documents"});
 }
 
@@ -284,46 +322,107 @@ static const char *tone_of(enum gate_result g)
     return gate_result_hinders(g) ? "bad" : "warn";
 }
 
-/* Those that match are counted, and stand in their own pane. */
+/* Those that match and were fixed in time have their own pane alone. */
 static enum gz_err add_evidence(const struct reviewing *r)
 {
-    const json_t *results = json_object_get(r->in->status, "evidence"), *found, *item;
-    const json_t *list = json_object_get(r->in->line, "evidence");
-    size_t        i, k;
-    json_array_foreach(results, i, found) {
+    const json_t *list = json_object_get(r->in->line, "evidence"), *found;
+    size_t        i;
+    json_array_foreach(json_object_get(r->in->status, "evidence"), i, found) {
         enum gate_result g;
         char             label[48], at[48];
         const json_int_t number = json_integer_value(json_object_get(found, "number"));
-        if (gate_result_of(text_of(found, "result"), &g) != GZ_OK || g == GATE_MATCHES) continue;
-        const char *name = "";
-        json_array_foreach(list, k, item)
-            if (json_integer_value(json_object_get(item, "number")) == number)
-                name = text_of(item, "name");
+        const json_t    *fixing = json_object_get(found, "fixing");
+        if (gate_result_of(filed_text(found, "result"), &g) != GZ_OK) continue;
+        const bool is_doubtful = g <= GATE_LATE && filed_is(fixing, "tone", "warn");
+        const bool hinders = gate_result_hinders(g);
+        if ((g == GATE_MATCHES && !is_doubtful) || (r->is_for_checks && !hinders)) continue;
         (void)snprintf(label, sizeof label, "证据 %lld", (long long)number);
         (void)snprintf(at, sizeof at, "/evidence/%lld", (long long)number);
-        TRY(add_point(
-            r, &(struct point){.group = "证据",
-                               .label = label,
-                               .value = name,
-                               .tone = tone_of(g),
-                               .says = gate_result_word(g),
-                               .at = at,
-                               .reason = gate_result_hinders(g) ? "evidence_differs" : NULL}));
+        TRY(add_point(r, &(struct point){.group = "证据",
+                                         .label = label,
+                                         .value = filed_text(filed_numbered(list, found), "name"),
+                                         .tone = is_doubtful ? "warn" : tone_of(g),
+                                         .says = is_doubtful ? filed_text(fixing, "short")
+                                                             : gate_result_word(g),
+                                         .at = at,
+                                         .reason = hinders ? "evidence_differs" : NULL,
+                                         .is_fault = hinders}));
     }
     return GZ_OK;
 }
 
+/* --- what others have compared ---------------------------------------------------------------- */
+
+static enum gz_err add_compared(const struct reviewing *r)
+{
+    size_t        i;
+    const json_t *c;
+    json_array_foreach(r->in->compared, i, c) {
+        if (!review_point_asks(c)) continue;
+        TRY(add_point(r,
+                      &(struct point){.group = "核对",
+                                      .label = filed_text(c, "what"),
+                                      .value = filed_text(c, "filed"),
+                                      .tone = filed_text(c, "tone"),
+                                      .says = filed_text(c, "says"),
+                                      .at = filed_text(c, "at"),
+                                      .reason = json_string_value(json_object_get(c, "reason"))}));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err add_unanswered(const struct reviewing *r)
+{
+    size_t        i;
+    const json_t *item;
+    json_array_foreach(json_object_get(r->in->asked, "items"), i, item) {
+        const bool is_missing = filed_is(item, "result", "missing");
+        if (filed_is(item, "result", "came")) continue;
+        TRY(add_point(r, &(struct point){.group = "补正",
+                                         .label = filed_text(item, "what"),
+                                         .tone = "warn",
+                                         .says = is_missing ? "要求过补正，没有交来"
+                                                            : "要求过补正，交没交来请您看",
+                                         .at = "/supplement",
+                                         .reason = is_missing ? filed_text(item, "code") : NULL}));
+    }
+    return GZ_OK;
+}
+
+/* --- the whole -------------------------------------------------------------------------------- */
+
+static enum gz_err add_own(const struct reviewing *r)
+{
+    TRY(add_role(r, "plaintiff", "原告"));
+    TRY(add_role(r, "defendant", "被告"));
+    TRY(add_role(r, "third_party", "第三人"));
+    TRY(add_claims(r));
+    TRY(add_jurisdiction(r));
+    TRY(add_cases(r));
+    TRY(add_papers(r));
+    return add_evidence(r);
+}
+
 enum gz_err review_points(const struct review_input *in, json_t **out)
 {
-    const struct reviewing r = {in, json_array()};
-    if (r.points == NULL) return GZ_MEMORY;
-    *out = r.points;
-    TRY(add_role(&r, "plaintiff", "原告"));
-    TRY(add_role(&r, "defendant", "被告"));
-    TRY(add_role(&r, "third_party", "第三人"));
-    TRY(add_claims(&r));
-    TRY(add_jurisdiction(&r));
-    TRY(add_cases(&r));
-    TRY(add_papers(&r));
-    return add_evidence(&r);
+    const struct reviewing r = {.in = in, .rows = json_array()};
+    if (r.rows == NULL) return GZ_MEMORY;
+    *out = r.rows;
+    TRY(add_own(&r));
+    TRY(add_compared(&r));
+    return add_unanswered(&r);
+}
+
+enum gz_err review_checks(const struct review_input *in, json_t **out)
+{
+    const struct reviewing r = {.in = in,
+                                .rows = in->compared == NULL ? json_array()
+                                                             : json_deep_copy(in->compared),
+                                .is_for_checks = true};
+    if (r.rows == NULL) return GZ_MEMORY;
+    *out = r.rows;
+    TRY(add_own(&r));
+    return add_point(&r, &(struct point){.label = "文字和原件",
+                                         .says = "程序只读填报的要素，不读请求、事实的文字和 PDF",
+                                         .at = "/elements/claims_text"});
 }

@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "app/court/filed_value.h"
+#include "app/court/supplement_answer.h"
 #include "host/json_ref.h"
 
 struct joining {
@@ -62,4 +64,88 @@ enum gz_err supplemented_line(const struct court_desk *d, const struct filing_ro
     TRY(filing_row_about(d->db, f->id, join_one, &j));
     *out = json_incref(line);
     return GZ_OK;
+}
+
+/* --- the last one against its request --------------------------------------------------------- */
+
+struct answering {
+    const struct court_desk *desk;
+    json_t                  *before, *known;
+    json_t                  *last; /* not joined yet */
+    int64_t                  last_ms;
+};
+static void answering_fini(struct answering *a)
+{
+    json_decref(a->before);
+    json_decref(a->known);
+    json_decref(a->last);
+}
+
+static enum gz_err note_files(json_t *known, const json_t *line, int64_t received_ms)
+{
+    static const char *const lists[] = {"documents", "evidence"};
+    char                     at[TIME_TEXT_SIZE];
+    size_t                   k;
+    const json_t            *file;
+    int                      failed = 0;
+    (void)time_encode((struct time){received_ms / 1000, 0}, COURT_BEIJING_MINUTES, at);
+    for (size_t i = 0; i < COUNT_OF(lists); i++)
+        json_array_foreach(json_object_get(line, lists[i]), k, file)
+            if (json_object_get(known, filed_text(file, "sm3")) == NULL)
+                failed |= json_object_set_new(known, filed_text(file, "sm3"), json_string(at));
+    return failed != 0 ? GZ_MEMORY : GZ_OK;
+}
+
+static enum gz_err take_supplement(void *ctx, const struct filing_row *f)
+{
+    struct answering *a = ctx;
+    const char       *member;
+    json_t           *value;
+    if (strcmp(f->kind, "supplement") != 0) return GZ_OK;
+    TRY(note_files(a->known, a->last, a->last_ms));
+    json_object_foreach(a->last, member, value)
+        if (join_member(a->before, member, value) != 0) return GZ_MEMORY;
+    json_decref(a->last);
+    a->last = NULL;
+    a->last_ms = f->received_ms;
+    return desk_read_line(a->desk, f, &a->last);
+}
+
+/* The last request, and the entry by which a supplement ended it. false: there is no such pair. */
+static bool find_round(const json_t *status, const json_t **request, const json_t **came)
+{
+    size_t        i;
+    const json_t *entry;
+    *request = *came = NULL;
+    json_array_foreach(json_object_get(status, "docket"), i, entry) {
+        if (filed_is(entry, "code", court_state_name(COURT_RECEIVED))) *came = entry;
+        if (!filed_is(entry, "code", court_state_name(COURT_SUPPLEMENT_DUE))) continue;
+        *request = entry;
+        *came = NULL;
+    }
+    return *request != NULL && *came != NULL;
+}
+
+enum gz_err supplemented_answer(const struct court_desk *d, const struct filing_row *f,
+                                const json_t *status, const json_t *policy, json_t **out)
+{
+    DEFER(answering_fini) struct answering a = {.desk = d};
+    const json_t                          *request, *came;
+    *out = NULL;
+    if (!find_round(status, &request, &came)) return GZ_OK;
+    a.known = json_object();
+    TRY(desk_read_line(d, f, &a.before));
+    TRY(note_files(a.known, a.before, f->received_ms));
+    TRY(filing_row_about(d->db, f->id, take_supplement, &a));
+    if (a.last == NULL) return GZ_OK;
+    const struct supplement_input in = {.before = a.before,
+                                        .answer = a.last,
+                                        .known = a.known,
+                                        .reasons = json_object_get(came, "reasons"),
+                                        .results = json_object_get(status, "evidence"),
+                                        .policy = policy};
+    TRY(supplement_compare(&in, out));
+    json_t *times = json_pack("{s:s, s:s}", "asked_at", filed_text(request, "at"), "came_at",
+                              filed_text(came, "at"));
+    return json_object_update_new(*out, times) == 0 ? GZ_OK : GZ_MEMORY;
 }

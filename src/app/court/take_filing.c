@@ -224,12 +224,25 @@ static void withdraw_suit(struct filing_row *suit, struct docket_entry *e)
     e->code = court_state_name(suit->state);
 }
 
+/* The request leaves the status with its state. Its codes stay in the entry that ends it, so that
+ * the supplement can be held against them. */
+static json_t *answered_reasons(const json_t *status)
+{
+    json_t       *codes = json_array();
+    size_t        i;
+    const json_t *reason;
+    json_array_foreach(json_object_get(json_object_get(status, "supplement"), "reasons"), i, reason)
+        (void)json_array_append(codes, json_object_get(reason, "code"));
+    return json_pack("{s:o}", "reasons", codes);
+}
+
 /* What a later filing does to the suit that it names. */
 static enum gz_err change_suit(struct taking *t, struct time now)
 {
     struct filing_row        *suit = &t->f.about;
     DEFER(json_unref) json_t *status = suit->id == 0 ? NULL : filing_status_load(suit);
     const bool                is_supplement = bytes_eq(t->f.filing.kind, BYTES_LIT("supplement"));
+    DEFER(json_unref) json_t *answered = NULL;
     if (suit->id == 0) return GZ_OK;
     if (status == NULL) return GZ_CORRUPT;
     struct docket_entry e = {
@@ -239,6 +252,7 @@ static enum gz_err change_suit(struct taking *t, struct time now)
     if (is_supplement && suit->state == COURT_SUPPLEMENT_DUE) {
         TRY(court_state_move(&suit->state, BY_PLATFORM, COURT_RECEIVED));
         suit->accept_by = review_until(now);
+        e.more = answered = answered_reasons(status);
         e.by = BY_PLATFORM;
         e.code = court_state_name(suit->state);
     }

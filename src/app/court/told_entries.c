@@ -79,7 +79,7 @@ static bool fits_docket(const char *name, const json_t *value)
         {"when", is_moment, false}, {"party", is_number, false}, {"until", is_day, false},
         {"result", is_word, false}, {"judge", is_word, false},   {"room", is_word, false},
         {"days", is_number, false}, {"thing", is_word, false},   {"rows", is_word, true},
-        {"items", is_number, true}, {"files", is_paper, true}};
+        {"items", is_number, true}, {"files", is_paper, true},   {"reasons", is_word, true}};
     if (strcmp(name, "text") == 0) return is_text(value, TEXT_MAX);
     for (size_t i = 0; i < COUNT_OF(members); i++)
         if (strcmp(members[i].name, name) == 0)

@@ -6,7 +6,7 @@
 
 #include "app/litigation/collected_conflict.h"
 #include "app/litigation/collected_facts.h"
-#include "app/litigation/collected_same.h"
+#include "litigation/same_text.h"
 #include "app/litigation/party_kind.h"
 
 struct comparing {

@@ -4,7 +4,7 @@
 
 #include "app/litigation/collected_conflict.h"
 #include "app/litigation/collected_facts.h"
-#include "app/litigation/collected_same.h"
+#include "litigation/same_text.h"
 #include "base/money.h"
 #include "host/json_ref.h"
 #include "litigation/input_value.h"

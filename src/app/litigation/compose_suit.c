@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "app/litigation/collected_facts.h"
-#include "app/litigation/collected_same.h"
+#include "litigation/same_text.h"
 #include "app/litigation/suit_parties.h"
 #include "app/litigation/suit_settings.h"
 #include "host/json_ref.h"

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "app/litigation/collected_same.h"
+#include "litigation/same_text.h"
 
 #define AGREES       "通过"
 #define DIFFERS      "不通过"

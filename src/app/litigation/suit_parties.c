@@ -3,10 +3,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/collected_same.h"
 #include "app/litigation/loan_claim.h"
 #include "app/litigation/party_kind.h"
 #include "litigation/repayment_method.h"
+#include "litigation/same_text.h"
 
 static void set_text(json_t *object, const char *member, struct bytes text)
 {

@@ -2,13 +2,13 @@
 
 #include <string.h>
 
-#include "app/litigation/collected_same.h"
 #include "app/record/loan_number.h"
 #include "base/folded_number.h"
 #include "base/text.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/typed_json.h"
+#include "litigation/same_text.h"
 #include "store/evidence/search.h"
 
 /* --- reading ---------------------------------------------------------------------------------- */

@@ -11,6 +11,10 @@ const emit = defineEmits<{
   close: []
 }>()
 const reasons = ref(props.filing.reasons.filter((r) => r.found).map((r) => r.code))
+const whyTicked = (code: string) =>
+  props.filing.asked?.items.some((item) => item.code === code && item.result === 'missing')
+    ? '上次没有交来'
+    : '程序发现'
 const days = ref(7)
 const text = ref('')
 const canSend = computed(() => reasons.value.length > 0)
@@ -41,7 +45,8 @@ useKeys({
     <el-checkbox-group v-model="reasons" class="reasons">
       <el-checkbox v-for="(r, i) in filing.reasons" :key="r.code" :value="r.code" :title="r.detail"
         ><kbd v-if="i < 9">{{ i + 1 }}</kbd
-        >{{ r.label }}<span v-if="r.found" class="note">（程序发现）</span></el-checkbox
+        >{{ r.label
+        }}<span v-if="r.found" class="note">（{{ whyTicked(r.code) }}）</span></el-checkbox
       >
     </el-checkbox-group>
     <template #send>

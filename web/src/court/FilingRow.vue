@@ -6,16 +6,14 @@ import { nameOf, placeOf, type Filing } from './queue'
 
 /** One filing in a list: who against whom, how much, and what asks for a look. */
 defineProps<{ filing: Filing; isOn: boolean }>()
-const STATES: Record<Filing['view'], string> = {
-  decide: '待决定',
+const STATES: Partial<Record<Filing['view'], string>> = {
   supplement: '等当事人补正',
   approved: '已同意立案，等案号',
   notice: '待发受理通知书',
   ruling: '有申请待裁定',
-  accepted: '已立案',
-  closed: '已退回或撤回',
 }
-const failed = (f: Filing) => f.hints.filter((h) => h.tone === 'bad').length
+/** The other views hold several states of the court's. */
+const stateOf = (f: Filing) => STATES[f.view] ?? f.state_label
 </script>
 
 <template>
@@ -30,16 +28,20 @@ const failed = (f: Filing) => f.hints.filter((h) => h.tone === 'bad').length
     <td class="right num">{{ filing.amount ? yuan(filing.amount) : '' }}</td>
     <td>
       <Mark v-if="filing.evidence === 0" tone="wait" plain>没有证据</Mark>
-      <Mark v-else-if="filing.verified === filing.evidence" tone="ok" plain
-        >{{ filing.evidence }} 项一致</Mark
+      <Mark v-else-if="filing.verified < filing.evidence" tone="warn" plain
+        >{{ filing.evidence - filing.verified }} 份没有通过核验</Mark
       >
-      <Mark v-else-if="failed(filing)" tone="bad" plain>{{ failed(filing) }} 项不一致</Mark>
-      <Mark v-else tone="wait" plain>{{ filing.verified }} / {{ filing.evidence }} 项一致</Mark>
+      <Mark v-else-if="filing.untimely" tone="wait" plain
+        >{{ filing.untimely }} 份不能证明当天固定</Mark
+      >
+      <Mark v-else tone="ok" plain>{{ filing.evidence }} 份固定后没有改动</Mark>
     </td>
     <td>
       <Mark v-if="isHeld(filing)" tone="info" plain>{{ held?.says }}，即将发出</Mark>
-      <span v-else-if="filing.case_number" class="num">{{ filing.case_number }}</span>
-      <span v-else-if="filing.view !== 'decide'" class="soft">{{ STATES[filing.view] }}</span>
+      <span v-else-if="filing.case_number" class="num"
+        >{{ filing.case_number }} <span class="soft">{{ stateOf(filing) }}</span></span
+      >
+      <span v-else-if="filing.view !== 'decide'" class="soft">{{ stateOf(filing) }}</span>
       <span
         v-else-if="filing.hints[0]"
         class="hint"

@@ -112,14 +112,8 @@ const context = computed(() => {
     return `${all.value.length} 件在审查期内，最早的到${monthDay(dueOf(first))}，${left(today.value, dueOf(first))}。`
   }
   const hinted = urgent.value.filter((f) => f.hints.length > 0).length
-  const clean = urgent.value.length - hinted
-  const how =
-    hinted === 0
-      ? '各项都相符'
-      : clean === 0
-        ? '都有提示，请逐件看'
-        : `其中 ${clean} 件各项相符，${hinted} 件有提示，已排在前面`
-  return `今天是审查的最后一天，${how}。`
+  const how = hinted === 0 ? '' : `其中 ${hinted} 件有提示，已排在前面。`
+  return `今天是审查的最后一天。${how}程序核对不了的，每一件都要您看。`
 })
 
 const open = (f?: Filing) => f && void router.push(placeOf(f))

@@ -9,8 +9,10 @@ import { useKeys } from '../common/keys'
 import { useLoad } from '../common/load'
 import { session } from '../common/session'
 import AskSupplement from './AskSupplement.vue'
-import ElementsPane from './ElementsPane.vue'
+import AskedPane from './AskedPane.vue'
+import ChecksPane from './ChecksPane.vue'
 import EvidencePane from './EvidencePane.vue'
+import FiledPapers from './FiledPapers.vue'
 import FilingHead from './FilingHead.vue'
 import GivePaper, { type PaperAct } from './GivePaper.vue'
 import SameCase from './SameCase.vue'
@@ -19,7 +21,7 @@ import ToldEntries from './ToldEntries.vue'
 import { court } from './client'
 import { foldUp } from './fold'
 import { hold, isDecided, isHeld, refused, send, sentTimes, type Act } from './held'
-import { asking, useLinked } from './linked'
+import { useLinked } from './linked'
 import { inOrder, nameOf, placeOf, queue } from './queue'
 
 const props = defineProps<{ organisation: string; reference: string }>()
@@ -28,7 +30,7 @@ const path = computed(() => ({ organisation: props.organisation, reference: prop
 const { data, error, isLoading, reload, follow } = useLoad(() =>
   taken(court.GET('/api/filings/{organisation}/{reference}', { params: { path: path.value } })),
 )
-const { chosen, litPoints, litItems, pickPoint, pickFigure, pickItem, begin } = useLinked(data)
+const { chosen, litChecks, litItems, pickCheck, pickFigure, pickItem, begin } = useLinked(data)
 const panes = ref<HTMLElement>()
 const sheet = ref<'' | 'supplement' | 'transfer' | 'ruling' | 'notice' | 'case'>('')
 const isSending = ref(false)
@@ -63,8 +65,6 @@ follow(3, () => data.value?.view === 'approved')
 const name = computed(() =>
   nameOf((data.value?.points ?? []).filter((p) => p.label.startsWith('被告')).map((p) => p.value)),
 )
-const troubles = computed(() => asking(data.value))
-const fine = computed(() => (data.value?.points ?? []).filter((p) => p.tone === 'ok').length)
 const matching = computed(
   () => (data.value?.evidence ?? []).filter((e) => e.result === 'matches').length,
 )
@@ -192,12 +192,7 @@ useKeys({
     </FilingHead>
 
     <p class="first">
-      <template v-if="troubles.length">
-        <Mark :tone="troubles[0]!.tone === 'bad' ? 'bad' : 'warn'" plain
-          >{{ troubles.length }} 处要看：{{ troubles[0]!.label }}，{{ troubles[0]!.says }}</Mark
-        ><span>其余 {{ fine }} 项要素、{{ matching }} 项证据相符。</span>
-      </template>
-      <Mark v-else tone="ok" plain>{{ fine }} 项要素、{{ matching }} 项证据都相符</Mark>
+      <Mark :tone="data.heading.tone" plain>{{ data.heading.says }}</Mark>
     </p>
 
     <ToldEntries
@@ -209,24 +204,15 @@ useKeys({
     />
 
     <div ref="panes" class="panes">
-      <section class="panel" aria-label="要素表" tabindex="0">
-        <h2>要素表</h2>
-        <ElementsPane :points="data.points" :lit="litPoints" @pick="pickPoint" />
+      <section class="panel" aria-label="和什么核对过" tabindex="0">
+        <h2>和什么核对过</h2>
+        <AskedPane v-if="data.asked" :asked="data.asked" :file-at="fileAt" />
+        <ChecksPane :checks="data.checks" :lit="litChecks" @pick="pickCheck" />
       </section>
       <section class="panel" aria-label="起诉状" tabindex="0">
         <h2>
           起诉状
-          <details class="papers floating">
-            <summary>原件和其他文书 {{ data.documents.length }} 份</summary>
-            <ul class="panel">
-              <li v-for="d in data.documents" :key="d.sm3">
-                <a :href="fileAt(d.sm3)" target="_blank" rel="noopener">{{ d.label }}</a><span
-                  class="note"
-                  >{{ d.name }}</span
-                >
-              </li>
-            </ul>
-          </details>
+          <FiledPapers :filing="data" :file-at="fileAt" />
         </h2>
         <Paper
           v-if="data.complaint"

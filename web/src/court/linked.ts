@@ -5,10 +5,11 @@ import type { Figure } from '../common/paper'
 type Schemas = components['schemas']
 export type Review = Schemas['Review']
 export type Point = Schemas['Point']
+export type Check = Schemas['Check']
 export type Exhibit = Schemas['Exhibit']
 
 const numberAt = (at = '') => Number(/^\/evidence\/(\d+)$/.exec(at)?.[1] ?? 0)
-/** Everything of a party belongs to its one row in the table of elements. */
+/** Everything of a party belongs to all rows that are about him. */
 const ownerOf = (at: string) => /^\/participants\/\d+/.exec(at)?.[0] ?? at
 
 interface Chosen {
@@ -33,31 +34,35 @@ export const useLinked = (filing: Ref<Review | undefined>) => {
     const mark = row?.marks.find((m) => m.sources.split(' ').includes(at))
     chosen.value = { sources: mark?.sources ?? at, evidence: row?.evidence ?? [], rows: [] }
   }
-  const pickPoint = (p: Point) => (numberAt(p.at) ? chooseItem(numberAt(p.at)) : choosePlace(p.at))
+  const pickCheck = ({ at, evidence }: Pick<Check, 'at' | 'evidence'>) => {
+    if (numberAt(at)) return chooseItem(numberAt(at))
+    choosePlace(at)
+    if (evidence) chosen.value = { ...chosen.value, evidence: [evidence] }
+  }
 
-  const litPoints = computed(() => {
+  const litChecks = computed(() => {
     const { sources, rows: keys } = chosen.value
     const places = sources
       ? sources.split(' ')
       : rows.value.filter((r) => keys.includes(r.cells[0]!)).flatMap((r) => r.sources)
     const owners = new Set(places.map(ownerOf))
-    return new Set((filing.value?.points ?? []).filter((p) => owners.has(ownerOf(p.at))))
+    return new Set(filing.value?.checks.filter((c) => owners.has(ownerOf(c.at))))
   })
   const litItems = computed(
     () => new Set(filing.value?.evidence.filter((e) => chosen.value.evidence.includes(e.number))),
   )
   return {
     chosen,
-    litPoints,
+    litChecks,
     litItems,
-    pickPoint,
+    pickCheck,
     pickFigure: (f: Figure) =>
       (chosen.value = { sources: f.sources, evidence: f.evidence, rows: [] }),
     pickItem: (e: Exhibit) => chooseItem(e.number),
     /** The one thing to look at comes highlighted. */
     begin: () => {
       const worst = asking(filing.value)[0]
-      if (worst) pickPoint(worst)
+      if (worst) pickCheck(filing.value?.checks.find((c) => c.at === worst.at) ?? worst)
       else chosen.value = nothing
     },
   }

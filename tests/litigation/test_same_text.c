@@ -1,4 +1,4 @@
-#include "app/litigation/collected_same.h"
+#include "litigation/same_text.h"
 
 #include "check.h"
 
