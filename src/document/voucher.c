@@ -19,9 +19,11 @@ static enum gz_err write_title(struct voucher_writer *x)
         .cells = {{bytes_str(title_of(x->v)), PAGE_TITLE, PAGE_CENTER, 0}},
         .first = true,
         .kept = true};
-    const struct page_row under = {
-        .cells_n = 1,
-        .cells = {{BYTES_LIT("由本系统依据已固证的数据生成"), PAGE_SUBTITLE, PAGE_CENTER, 0}}};
+    const char *const     made = x->v->is_for_suit
+                                     ? "为起诉制作，不是当时的原件；依据的是各自固定的记录"
+                                     : "由本系统依据已固证的数据生成";
+    const struct page_row under = {.cells_n = 1,
+                                   .cells = {{bytes_str(made), PAGE_SUBTITLE, PAGE_CENTER, 0}}};
     const struct page_row space = {.cells_n = 1, .cells = {{.text = BYTES_LIT(" ")}}};
     const struct page_row masked = {
         .cells_n = 1,

@@ -122,7 +122,7 @@ struct field {
     bool                 may_be_empty;
 };
 struct fields {
-    const struct field *list; /* NULL: entries are texts (struct filing_text), each once */
+    const struct field *list; /* of a list's entries that are no objects, one without a name */
     size_t              n, size, index_at;
 };
 
@@ -156,9 +156,16 @@ struct fields {
         .max = longest, .may_be_empty = empty, .of = &(form), .hint = says                         \
     }
 
-static const char *const   roles[] = {"plaintiff", "defendant", "third_party", "agent", NULL};
-static const char *const   types[] = {"person", "organisation", NULL};
-static const struct fields texts = {NULL, 0, sizeof(struct filing_text), F(filing_text, at)};
+static const char *const roles[] = {"plaintiff", "defendant", "third_party", "agent", NULL};
+static const char *const types[] = {"person", "organisation", NULL};
+
+static const struct field text_field =
+    TEXT_ROW("", true, F(filing_text, text), 64, LENGTH_HINT, NULL);
+static const struct fields texts = {&text_field, 1, sizeof(struct filing_text), F(filing_text, at)};
+
+static const struct field  record_field = DIGEST_ROW("", true, F(filing_record, certificate));
+static const struct fields records = {&record_field, 1, sizeof(struct filing_record),
+                                      F(filing_record, at)};
 
 static const struct field party_fields[] = {
     WORD_ROW("role", F(filing_party, role), roles, "可写 plaintiff、defendant、third_party、agent"),
@@ -193,6 +200,13 @@ static const struct field evidence_fields[] = {
     TEXT_ROW("proves", true, F(filing_evidence, proves), 2000, LENGTH_HINT, NULL),
     DIGEST_ROW("sm3", true, F(filing_evidence, file)),
     DIGEST_ROW("certificate", false, F(filing_evidence, certificate)),
+    {.name = "records",
+     .kind = LIST,
+     .at = F(filing_evidence, records),
+     .count_at = F(filing_evidence, records_n),
+     .max = FILING_RECORDS_MAX,
+     .of = &records,
+     .hint = "请列 1 至 1000 份存证证书的杂凑；没有的，不写这一项"},
 };
 static const struct fields evidence = {evidence_fields, COUNT_OF(evidence_fields),
                                        sizeof(struct filing_evidence), F(filing_evidence, at)};
@@ -308,12 +322,12 @@ static enum gz_err read_entry(struct filing_defects *d, const struct field *f,
                               const struct json_node *list, const struct json_node *n,
                               const struct place *at, uint8_t *out)
 {
-    static const struct field name =
-        TEXT_ROW("", true, F(filing_text, text), 64, LENGTH_HINT, NULL);
+    const struct field *first = f->of->list;
     *(size_t *)(void *)(out + f->of->index_at) = at->index;
-    if (f->of->list != NULL) return read_fields(d, f->of, n, at, out);
+    if (first->name[0] != 0) return read_fields(d, f->of, n, at, out);
+    if (first->kind == DIGEST) return read_digest(d, first, n, at, out + first->at);
     if (n->kind == JSON_STRING && stands_before(list, n)) return refuse_format(d, at, f->hint);
-    return read_text(d, &name, n, at, out + name.at);
+    return read_text(d, first, n, at, out + first->at);
 }
 
 static enum gz_err read_list(struct filing_defects *d, const struct field *f,

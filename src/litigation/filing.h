@@ -14,6 +14,7 @@ enum {
     FILING_PARTIES_MAX = 100,
     FILING_DOCUMENTS_MAX = 100,
     FILING_EVIDENCE_MAX = 1000,
+    FILING_RECORDS_MAX = 1000, /* beneath one item of evidence */
 };
 
 struct json_node; /* core/json_tree.h */
@@ -40,11 +41,17 @@ struct filing_document {
     struct filing_digest file;
     size_t               at;
 };
-struct filing_evidence {
-    uint64_t             number; /* 0: missing */
-    struct bytes         name, source, proves;
-    struct filing_digest file, certificate;
+struct filing_record {
+    struct filing_digest certificate;
     size_t               at;
+};
+struct filing_evidence {
+    uint64_t                    number; /* 0: missing */
+    struct bytes                name, source, proves;
+    struct filing_digest        file, certificate;
+    size_t                      records_n;
+    const struct filing_record *records;
+    size_t                      at;
 };
 struct filing {
     struct bytes                  reference, kind, court, about, batch, cause, earlier_suit, amount;

@@ -85,28 +85,53 @@ static enum gz_err check_documents(struct file_check *c)
     return GZ_OK;
 }
 
+static void free_uploads(struct upload **list)
+{
+    free(*list);
+}
+
+/* out has room for them all. *are_whole: each is there. */
+static enum gz_err check_record_files(struct file_check *c, const struct filing_evidence *e,
+                                      const struct place *entry, struct upload *out,
+                                      bool *are_whole)
+{
+    const struct place list = {.up = entry, .name = BYTES_LIT("records")};
+    *are_whole = true;
+    for (size_t i = 0; i < e->records_n; i++) {
+        const struct place at = {.up = &list, .index = i};
+        bool               is_whole;
+        TRY(check_file(c, &e->records[i].certificate, &at, false, &out[i], &is_whole));
+        *are_whole = *are_whole && is_whole;
+    }
+    return GZ_OK;
+}
+
 /* Evidence never hinders the receipt; a file that is not there does. */
 static enum gz_err check_item(struct file_check *c, const struct filing_evidence *e,
                               const struct place *entry)
 {
-    const struct place   at = {.up = entry, .name = BYTES_LIT("sm3")};
-    const struct place   at_certificate = {.up = entry, .name = BYTES_LIT("certificate")};
-    struct upload        file, certificate;
-    bool                 has_file, has_certificate;
-    struct gate_evidence result;
+    const struct place at = {.up = entry, .name = BYTES_LIT("sm3")};
+    const struct place at_certificate = {.up = entry, .name = BYTES_LIT("certificate")};
+    DEFER(checked_item_fini) struct checked_item item = {0};
+    DEFER(free_uploads) struct upload *records = calloc(e->records_n + 1, sizeof *records);
+    struct upload                      file, certificate;
+    bool                               has_file, has_certificate, has_records;
+    if (records == NULL) return GZ_MEMORY;
     TRY(check_file(c, &e->file, &at, true, &file, &has_file));
     TRY(check_file(c, &e->certificate, &at_certificate, false, &certificate, &has_certificate));
+    TRY(check_record_files(c, e, entry, records, &has_records));
     if (!has_file || e->number == 0 || (e->certificate.is_given && !has_certificate)) return GZ_OK;
-    TRY(evidence_gate_check(c->b->gate, c->b->filer, &file, has_certificate ? &certificate : NULL,
-                            &result));
-    TRY(gate_report_add(c->b->gate, e, &file, &result, &c->f->report));
-    json_t *row =
-        json_pack("{s:I, s:s, s:s*}", "number", (json_int_t)e->number, "result",
-                  gate_result_name(result.result), "id", result.id[0] == 0 ? NULL : result.id);
-    if (json_array_append_new(c->f->evidence, row) != 0) return GZ_MEMORY;
-    if (!gate_result_hinders(result.result)) return GZ_OK;
-    return filing_defects_add(&c->f->defects, entry, "evidence", gate_result_advice(result.result),
-                              HINDERS_ACCEPTANCE);
+    const struct handed_item handed = {&file, has_certificate ? &certificate : NULL,
+                                       has_records ? e->records_n : 0, records};
+    TRY(checked_item_make(c->b->gate, c->b->filer, &handed, &item));
+    TRY(gate_report_add(e, &file, &item, &c->f->report));
+    if (json_array_append_new(c->f->evidence, checked_item_row(&item, e->number)) != 0)
+        return GZ_MEMORY;
+    if (!gate_result_hinders(item.result)) return GZ_OK;
+    const bool  is_own = item.result == item.own.result;
+    const char *advice = is_own ? gate_result_advice(item.result)
+                                : "它依据的记录有的没有通过核验：请重新取得这些记录的存证证书";
+    return filing_defects_add(&c->f->defects, entry, "evidence", advice, HINDERS_ACCEPTANCE);
 }
 
 static enum gz_err check_evidence(struct file_check *c)
@@ -124,7 +149,10 @@ static enum gz_err check_files(const struct filing_batch *b, const struct court_
 {
     struct file_check  c = {.b = b, .policy = policy, .f = f};
     const struct place at = {.name = BYTES_LIT("documents")};
-    f->uploads = calloc(f->filing.documents_n + 2 * f->filing.evidence_n + 1, sizeof *f->uploads);
+    size_t             files_n = f->filing.documents_n;
+    for (size_t i = 0; i < f->filing.evidence_n; i++)
+        files_n += 2 + f->filing.evidence[i].records_n;
+    f->uploads = calloc(files_n + 1, sizeof *f->uploads);
     f->evidence = json_array();
     if (f->uploads == NULL || f->evidence == NULL) return GZ_MEMORY;
     const bool has_court = court_policy_court(policy, f->filing.court, &c.court);

@@ -5,6 +5,7 @@
 #include "app/court/court_files.h"
 #include "app/court/desk_inbox.h"
 #include "app/court/filed_complaint.h"
+#include "app/court/filed_evidence.h"
 #include "app/court/filing_status.h"
 #include "app/court/review_heading.h"
 #include "app/court/review_points.h"
@@ -24,7 +25,7 @@ struct looking {
     struct court_filer       filer;
     enum desk_view           view;
     json_t                  *line, *status, *policy, *reports, *cases;
-    json_t                  *asked, *compared;
+    json_t                  *asked, *compared, *evidence;
 };
 static void looking_fini(struct looking *l)
 {
@@ -35,6 +36,7 @@ static void looking_fini(struct looking *l)
     json_decref(l->cases);
     json_decref(l->asked);
     json_decref(l->compared);
+    json_decref(l->evidence);
     court_filer_fini(&l->filer);
     filing_row_fini(&l->f);
 }
@@ -123,6 +125,22 @@ static const json_t *result_of(const struct looking *l, const json_t *number)
     return NULL;
 }
 
+/* What the gate finds today, beside the result that it gave then. Values stay with the program. */
+static void add_fixing(const json_t *checked, json_t *item)
+{
+    const json_t *records = json_object_get(checked, "records");
+    json_t       *shown = json_array();
+    for (size_t i = 0; i < json_array_size(records); i++) {
+        json_t *record = json_copy(json_array_get(records, i));
+        (void)json_object_del(record, "fields");
+        (void)json_array_append_new(shown, record);
+    }
+    (void)json_object_update_new(
+        item,
+        json_pack("{s:O*, s:O*, s:o}", "fixing", json_object_get(checked, "fixing"),
+                  "original_fixed", json_object_get(checked, "original_fixed"), "records", shown));
+}
+
 static json_t *evidence_json(const struct looking *l)
 {
     json_t       *list = json_array();
@@ -142,6 +160,7 @@ static json_t *evidence_json(const struct looking *l)
                       review_label(l->policy, result), "id", json_object_get(found, "id"), "report",
                       json_object_get(l->reports,
                                       text_of_u64((uint64_t)json_integer_value(number), key))));
+        add_fixing(json_array_get(l->evidence, i), json_array_get(list, i));
     }
     return list;
 }
@@ -286,6 +305,7 @@ static enum gz_err open_filing(struct looking *l, struct bytes reference, struct
     l->reports = json_object();
     if (l->status == NULL || l->policy == NULL) return GZ_CORRUPT;
     TRY(read_reports(l, l->status));
+    TRY(filed_evidence_read(d, &l->f, l->line, &l->evidence));
     TRY(unfiled_cases_like(d->db, &l->f, &l->cases));
     TRY(supplemented_answer(d, &l->f, l->status, l->policy, &l->asked));
     return filing_row_about(d->db, l->f.id, read_later, l);

@@ -1,11 +1,11 @@
 #include "app/court/evidence_gate.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <time.h>
 
 #include "app/verify/known_kinds.h"
 #include "app/verify/policy_history.h"
+#include "app/verify/report_fixing.h"
 
 enum { FILES_CHECK = 3, PAUSE_MS = 20 };
 
@@ -37,6 +37,11 @@ bool gate_result_hinders(enum gate_result r)
     return results[r].advice != NULL;
 }
 
+bool gate_result_proves(enum gate_result r)
+{
+    return r == GATE_MATCHES || r == GATE_LATE;
+}
+
 enum gz_err gate_result_of(const char *name, enum gate_result *out)
 {
     for (size_t i = 0; i < GATE_RESULTS_N; i++)
@@ -53,8 +58,6 @@ void evidence_gate_fini(struct evidence_gate *g)
 {
     buf_fini(&g->text);
     buf_fini(&g->memory);
-    buf_fini(&g->certificate);
-    buf_fini(&g->work);
     free(g->cache);
     *g = (struct evidence_gate){0};
 }
@@ -87,7 +90,14 @@ enum gz_err evidence_gate_open(const struct court *c, struct evidence_gate *out)
     return read_history(out);
 }
 
-/* --- one item --------------------------------------------------------------------------------- */
+/* --- one certificate -------------------------------------------------------------------------- */
+
+void gate_certificate_fini(struct gate_certificate *c)
+{
+    buf_fini(&c->wire);
+    buf_fini(&c->work);
+    *c = (struct gate_certificate){0};
+}
 
 static void await_entry(struct evidence_gate *g, const struct chain_files *chain, uint64_t index)
 {
@@ -98,10 +108,10 @@ static void await_entry(struct evidence_gate *g, const struct chain_files *chain
 
 /* What our own copy of the chain has at the certificate's place. A later correction is told and
  * fails nothing: the record is what was fixed then. */
-static enum gz_err ask_mirror(struct evidence_gate *g, bool *is_corrected)
+static enum gz_err ask_mirror(struct evidence_gate *g, struct gate_certificate *c)
 {
     const struct chain_files *chain = log_service_chain(g->court->records->log);
-    struct verify_report     *r = &g->report;
+    struct verify_report     *r = &c->report;
     struct chain_entry        entry;
     uint64_t                  by = 0;
     await_entry(g, chain, r->index);
@@ -116,7 +126,7 @@ static enum gz_err ask_mirror(struct evidence_gate *g, bool *is_corrected)
         return GZ_OK;
     }
     verify_judge_node(r, NODE_AGREES);
-    return log_service_superseded(g->court->records->log, r->index, is_corrected, &by);
+    return log_service_superseded(g->court->records->log, r->index, &c->is_corrected, &by);
 }
 
 /* A valid certificate says nothing of a file that it does not disclose. */
@@ -131,53 +141,52 @@ static bool is_disclosed(const struct verify_report *r, const struct hash *sm3)
     return false;
 }
 
-static enum gate_result judge_report(const struct verify_report *r, const struct hash *sm3)
+/* Courts count in days: what they are told was fixed on its day is not also called late. */
+static bool is_fixed_late(const struct verify_report *r)
 {
-    uint64_t                  late_after_s = 0;
+    const struct fixing f = report_fixing(r);
+    uint64_t            late_after_s = 0;
+    return fixing_days(&f) != 0 && report_lateness(r, &late_after_s) == LATENESS_LATE;
+}
+
+static enum gate_result judge_report(const struct verify_report *r, const struct upload *file)
+{
     const enum verify_outcome node = r->outcomes[VERIFY_CHECKS - 1];
     if (r->check == FILES_CHECK) return GATE_DIFFERS;
     if (r->check == VERIFY_CHECKS) return GATE_NOT_ON_CHAIN;
     if (r->result == VERIFY_INVALID) return GATE_INVALID;
-    if (!is_disclosed(r, sm3)) return GATE_DIFFERS;
+    if (file != NULL && !is_disclosed(r, &file->sm3)) return GATE_DIFFERS;
     if (node == OUTCOME_INCOMPLETE) return GATE_PENDING; /* our copy does not reach it yet */
     if (r->version != NULL && r->version->closed == POLICY_COMPROMISED) return GATE_KEY_REVOKED;
-    return report_lateness(r, &late_after_s) == LATENESS_LATE ? GATE_LATE : GATE_MATCHES;
+    return is_fixed_late(r) ? GATE_LATE : GATE_MATCHES;
 }
 
-static enum gz_err verify_item(struct evidence_gate *g, const struct upload *file,
-                               bool *is_corrected)
+static enum gz_err verify_certificate_of(struct evidence_gate *g, const struct upload *file,
+                                         struct gate_certificate *c)
 {
-    const struct verify_file original = {
-        .size = file->size, .sm3 = file->sm3, .sha256 = file->sha256};
+    struct verify_file original = {0};
+    if (file != NULL) original = (struct verify_file){file->size, file->sm3, file->sha256};
     const struct verify_given given = {
-        .history = &g->history, .files_n = 1, .files = &original, .cache = g->cache};
-    const size_t room = verify_arena_size(g->certificate.n);
-    TRY(buf_reserve(&g->work, room));
-    struct arena arena = {.p = g->work.p, .cap = room};
-    TRY(verify_with(buf_bytes(&g->certificate), &given, &arena, &g->report));
-    return g->report.result == VERIFY_INVALID ? GZ_OK : ask_mirror(g, is_corrected);
+        .history = &g->history, .files_n = file != NULL, .files = &original, .cache = g->cache};
+    const size_t room = verify_arena_size(c->wire.n);
+    TRY(buf_reserve(&c->work, room));
+    struct arena arena = {.p = c->work.p, .cap = room};
+    TRY(verify_with(buf_bytes(&c->wire), &given, &arena, &c->report));
+    return c->report.result == VERIFY_INVALID ? GZ_OK : ask_mirror(g, c);
 }
 
 enum gz_err evidence_gate_check(struct evidence_gate *g, const struct court_filer *filer,
                                 const struct upload *file, const struct upload *certificate,
-                                struct gate_evidence *out)
+                                struct gate_certificate *out)
 {
-    *out = (struct gate_evidence){.result = GATE_UNCERTIFIED};
+    out->result = certificate == NULL ? GATE_UNCERTIFIED : GATE_INVALID;
     if (certificate == NULL) return GZ_OK;
-    g->certificate.n = 0;
-    g->work.n = 0;
-    out->result = GATE_INVALID;
     const enum gz_err e =
-        court_file_read(g->court, filer, certificate, CERTIFICATE_SIZE_MAX, &g->certificate);
+        court_file_read(g->court, filer, certificate, CERTIFICATE_SIZE_MAX, &out->wire);
     if (e == GZ_LIMIT) return GZ_OK;
     TRY(e);
-    TRY(verify_item(g, file, &out->is_corrected));
+    TRY(verify_certificate_of(g, file, out));
     out->has_report = true;
-    out->result = judge_report(&g->report, &file->sm3);
-    out->quorum_time = g->report.quorum_time;
-    out->index = g->report.index;
-    if (g->report.has_entry && g->report.entry.id.n == ENTRY_ID_SIZE)
-        (void)snprintf(out->id, sizeof out->id, "%.*s", ENTRY_ID_SIZE,
-                       (const char *)g->report.entry.id.p);
+    out->result = judge_report(&out->report, file);
     return GZ_OK;
 }

@@ -28,6 +28,7 @@ const char *gate_result_name(enum gate_result r);
 const char *gate_result_word(enum gate_result r);
 const char *gate_result_advice(enum gate_result r);
 bool        gate_result_hinders(enum gate_result r); /* the acceptance */
+bool        gate_result_proves(enum gate_result r);  /* that it is what was fixed */
 /* GZ_MALFORMED: no such code. */
 enum gz_err gate_result_of(const char *name, enum gate_result *out);
 
@@ -41,22 +42,22 @@ struct evidence_gate {
     struct policy_history history;
     struct policy_version open; /* of a log with one policy */
     struct verify_cache  *cache;
-    int64_t               patience_ms;       /* for entries that our copy is about to have */
-    struct buf            certificate, work; /* of the last item */
-    struct verify_report  report;            /* likewise; lives until the next */
+    int64_t               patience_ms; /* for entries that our copy is about to have */
 };
 void        evidence_gate_fini(struct evidence_gate *g); /* for DEFER */
 /* GZ_BUSY: the chain's policy cannot be judged by just now. */
 enum gz_err evidence_gate_open(const struct court *c, struct evidence_gate *out);
 
-struct gate_evidence {
-    enum gate_result result;
-    char             id[ENTRY_ID_SIZE + 1]; /* evidence number of the certificate; "": none */
-    uint64_t         quorum_time, index;    /* where it is valid */
-    bool             is_corrected;          /* a later record corrects it */
-    bool             has_report;            /* g->report is of it */
+/* One certificate as it was checked. */
+struct gate_certificate {
+    enum gate_result     result;
+    bool                 is_corrected; /* a later record corrects it */
+    bool                 has_report;   /* else the report is all zeros */
+    struct verify_report report;
+    struct buf           wire, work; /* what the report points into */
 };
-/* certificate NULL: none was given. */
+void        gate_certificate_fini(struct gate_certificate *c); /* for DEFER */
+/* certificate NULL: none was given. file NULL: the certificate is checked by itself. */
 enum gz_err evidence_gate_check(struct evidence_gate *g, const struct court_filer *filer,
                                 const struct upload *file, const struct upload *certificate,
-                                struct gate_evidence *out);
+                                struct gate_certificate *out);

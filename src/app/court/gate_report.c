@@ -62,64 +62,168 @@ static enum gz_err add_factors(const struct verify_report *r, struct buf *out)
     static const char *const factors[][2] = {
         {"source_system", "来源系统"}, {"gen_mechanism", "生成机制"}, {"storage", "存储"},
         {"notarisation", "公证"},      {"witness", "见证"},           {"corroboration", "佐证"}};
+    DEFER(buf_fini) struct buf absent = {0};
     TRY(buf_add_str(out, "  上链前的情况（在线诉讼规则第十八条；为固定者自述，链上不能证明）\n"));
     for (size_t i = 0; i < COUNT_OF(factors); i++) {
         const struct disclosure *d = find_disclosed(r, factors[i][0]);
+        if (d == NULL) {
+            TRY(buf_add_all(&absent, absent.n == 0 ? "    证书里没有：" : "、", factors[i][1]));
+            continue;
+        }
         TRY(buf_addf(out, "    %s：", factors[i][1]));
-        TRY(d == NULL ? buf_add_str(out, "证书未披露") : add_value(d, out));
+        TRY(add_value(d, out));
         TRY(buf_add_str(out, "\n"));
+    }
+    TRY(buf_add(out, buf_bytes(&absent)));
+    return absent.n == 0 ? GZ_OK : buf_add_str(out, "\n");
+}
+
+static enum gz_err add_place(const struct gate_certificate *c, struct buf *out)
+{
+    const struct verify_report *r = &c->report;
+    TRY(buf_addf(out, "  证据编号：%.*s\n  链上序号：%llu\n", (int)r->entry.id.n,
+                 (const char *)r->entry.id.p, (unsigned long long)r->index));
+    if (!gate_result_proves(c->result)) return GZ_OK;
+    TRY(buf_add_str(out, "  不晚于："));
+    TRY(add_time((int64_t)verify_time_shown(r, r->proven_time), out));
+    TRY(buf_add_str(out, "（北京时间）已经固定\n"));
+    return c->is_corrected ? buf_add_str(out, "  注意：固定者后来登记了对这条记录的更正\n") : GZ_OK;
+}
+
+static const char *text_in(const json_t *object, const char *name, const char *otherwise)
+{
+    const char *text = json_string_value(json_object_get(object, name));
+    return text == NULL ? otherwise : text;
+}
+
+static enum gate_result result_in(const json_t *row)
+{
+    enum gate_result r = GATE_PENDING;
+    (void)!gate_result_of(text_in(row, "result", ""), &r);
+    return r;
+}
+
+/* A loan has hundreds of records, so only those stand here of which there is something to say. */
+static enum gz_err add_records(const json_t *records, struct buf *out)
+{
+    if (json_array_size(records) == 0) return GZ_OK;
+    TRY(buf_addf(out, "  依据的记录：交来 %zu 条，逐条核验\n", json_array_size(records)));
+    for (size_t i = 0; i < json_array_size(records); i++) {
+        const json_t          *r = json_array_get(records, i);
+        const enum gate_result result = result_in(r);
+        const bool             is_corrected = json_object_get(r, "is_corrected") != NULL;
+        const bool             is_at_once =
+            json_equal(json_object_get(r, "happened"), json_object_get(r, "fixed"));
+        if (is_at_once && !is_corrected) continue;
+        TRY(buf_addf(out, "    第 %zu 条 %s %s：", i + 1, text_in(r, "kind_label", "记录"),
+                     text_in(r, "id", "")));
+        if (!gate_result_proves(result)) TRY(buf_add_str(out, gate_result_word(result)));
+        else
+            TRY(buf_addf(out, "发生 %s，固定 %s", text_in(r, "happened", "没有说明"),
+                         text_in(r, "fixed", "")));
+        TRY(buf_add_str(out, is_corrected ? "；后来有更正\n" : "\n"));
     }
     return GZ_OK;
 }
 
-static enum gz_err add_place(const struct gate_evidence *found, struct buf *out)
+/* 一致 never stands alone: it says nothing of the time before. */
+static enum gz_err add_conclusion(const struct checked_item *found, struct buf *out)
 {
-    TRY(buf_addf(out, "  证据编号：%s\n  链上序号：%llu\n  不晚于：", found->id,
-                 (unsigned long long)found->index));
-    TRY(add_time((int64_t)found->quorum_time, out));
-    TRY(buf_add_str(out, "（北京时间）已经固定\n"));
-    return found->is_corrected ? buf_add_str(out, "  注意：固定者后来登记了对这条记录的更正\n")
-                               : GZ_OK;
+    char words[FIXING_SHORT_SIZE];
+    TRY(buf_addf(out, "  结论：%s", gate_result_word(found->result)));
+    if (found->result != found->own.result && !gate_result_proves(found->result))
+        TRY(buf_add_str(out, "（它依据的记录）"));
+    if (found->original_fixed.year != 0) {
+        TRY(buf_add_str(out, "\n  存证的是另一份文件，"));
+        TRY(fixing_add_day(found->original_fixed, out));
+        TRY(buf_add_str(out, "固定。"));
+    }
+    if (gate_result_proves(found->result)) {
+        TRY(buf_addf(out, "；%s\n  ", fixing_short(&found->fixing, words)));
+        TRY(fixing_add_sentence(&found->fixing, out));
+    }
+    return buf_add_str(out, "\n");
 }
 
-enum gz_err gate_report_add(const struct evidence_gate *g, const struct filing_evidence *item,
-                            const struct upload *file, const struct gate_evidence *found,
-                            struct buf *out)
+enum gz_err gate_report_add(const struct filing_evidence *item, const struct upload *file,
+                            const struct checked_item *found, struct buf *out)
 {
-    char sm3[2 * HASH_SIZE + 1];
+    const struct verify_report *r = &found->own.report;
+    char                        sm3[2 * HASH_SIZE + 1];
     text_to_hex(BYTES_OF(file->sm3.b), sm3);
     TRY(buf_addf(out, "\n证据 %llu　", (unsigned long long)item->number));
     TRY(add_shown(item->name, out));
-    TRY(buf_addf(out, "\n  结论：%s\n  文件：%llu 字节，SM3 %s\n", gate_result_word(found->result),
-                 (unsigned long long)file->size, sm3));
-    if (!found->has_report)
+    TRY(buf_add_str(out, "\n"));
+    TRY(add_conclusion(found, out));
+    TRY(buf_addf(out, "  文件：%llu 字节，SM3 %s\n", (unsigned long long)file->size, sm3));
+    if (!found->own.has_report)
         return buf_add_str(out, "  没有可以核验的存证证书，由法官依其他证据审查。\n");
-    if (found->quorum_time > 0) TRY(add_place(found, out));
-    TRY(add_checks(&g->report, out));
-    return add_factors(&g->report, out);
+    if (r->quorum_time > 0) TRY(add_place(&found->own, out));
+    TRY(add_checks(r, out));
+    TRY(add_factors(r, out));
+    return add_records(found->records, out);
 }
 
-enum gz_err gate_report_write(const struct court *c, const char *receipt_id, const char *reference,
-                              struct time at, enum gate_result worst, struct bytes items,
-                              struct buf *out)
+/* --- the whole -------------------------------------------------------------------------------- */
+
+enum gate_result checked_evidence_worst(const struct checked_evidence *e)
+{
+    enum gate_result worst = GATE_MATCHES;
+    for (size_t i = 0; i < json_array_size(e->results); i++) {
+        const enum gate_result r = result_in(json_array_get(e->results, i));
+        if (r > worst) worst = r;
+    }
+    return worst;
+}
+
+/* What a judge has to know: whether anything was altered, and each item that proves less than that
+ * it was fixed on its day. */
+static enum gz_err add_summary(const struct checked_evidence *e, struct buf *out)
+{
+    const size_t               n = json_array_size(e->results);
+    size_t                     proved = 0, late = 0;
+    DEFER(buf_fini) struct buf lines = {0};
+    for (size_t i = 0; i < n; i++) {
+        const json_t *row = json_array_get(e->results, i), *fixing = json_object_get(row, "fixing");
+        const bool    is_proved = gate_result_proves(result_in(row));
+        proved += is_proved;
+        late += json_is_true(json_object_get(fixing, "is_late"));
+        if (strcmp(text_in(fixing, "tone", ""), "ok") == 0) continue;
+        TRY(buf_addf(&lines, "  第 %lld 份：%s\n",
+                     (long long)json_integer_value(json_object_get(row, "number")),
+                     is_proved ? text_in(fixing, "short", "") : gate_result_word(result_in(row))));
+    }
+    if (proved == n) TRY(buf_addf(out, "这次交来 %zu 份证据，固定以后都没有改动。", n));
+    else
+        TRY(buf_addf(out, "这次交来 %zu 份证据，有 %zu 份不能证明是固定时的文件。", n, n - proved));
+    if (late > 0)
+        TRY(buf_addf(out, "%zu 份证据固定得很晚；在固定以前有没有改过，不能证明。", late));
+    TRY(buf_add_str(out, "\n"));
+    return buf_add(out, buf_bytes(&lines));
+}
+
+enum gz_err gate_report_write(const struct court *c, const struct filing_row *filed, struct time at,
+                              const struct checked_evidence *e, struct buf *out)
 {
     struct log_status log;
     log_service_status(c->records->log, &log);
     const bool is_chain = policy_count_logs(log_service_policy(c->records->log)) > 1;
-    TRY(buf_addf(out, "证据核验报告\n\n申请编号：%s\n回执编号：%s\n核验时间：", reference,
-                 receipt_id));
+    TRY(buf_add_str(out, "证据核验报告\n\n"));
+    TRY(add_summary(e, out));
+    TRY(buf_addf(out, "\n申请编号：%s\n回执编号：%s\n核验时间：", filed->reference,
+                 filed->receipt_id));
     TRY(add_time(at.s, out));
     TRY(buf_addf(out,
                  "（北京时间）\n核验依据：法院自己的链上副本，已有 %llu 条，共签到 %llu 条\n"
                  "最重的结论：%s\n",
                  (unsigned long long)log.size, (unsigned long long)log.published_size,
-                 gate_result_word(worst)));
+                 gate_result_word(checked_evidence_worst(e))));
     /* LAW 人民法院在线诉讼规则#16 speaks of storage by blockchain technology. */
     TRY(buf_add_str(
         out, is_chain ? "存证方式：联盟链。核验一致的，依在线诉讼规则第十六条推定上链后未经篡改，"
                         "有相反证据足以推翻的除外。\n"
                       : "存证方式：由法院共签的日志，不是联盟链，不适用在线诉讼规则第十六条。\n"));
-    TRY(buf_add(out, items));
+    TRY(buf_add(out, e->report));
     return buf_add_str(out, "\n没有证明的\n"
                             "  内容在固定之前是否真实；此后是否另有约定、还款或更正；"
                             "证书以外的说明。\n"

@@ -2,21 +2,8 @@
 
 #include "app/court/court_files.h"
 #include "app/court/filing_status.h"
-#include "app/court/gate_report.h"
 #include "app/court/make_receipt.h"
 #include "host/host.h"
-
-static enum gate_result worst_of(const json_t *evidence)
-{
-    enum gate_result worst = GATE_MATCHES, r;
-    size_t           i;
-    const json_t    *item;
-    json_array_foreach(evidence, i, item)
-        if (gate_result_of(json_string_value(json_object_get(item, "result")), &r) == GZ_OK &&
-            r > worst)
-            worst = r;
-    return worst;
-}
 
 static const char *report_result(enum gate_result worst)
 {
@@ -28,11 +15,11 @@ enum gz_err report_put(const struct court *c, struct db *db, const struct court_
                        const struct checked_evidence *e, struct filing_row *filed, json_t *status)
 {
     DEFER(buf_fini) struct buf text = {0};
-    const enum gate_result     worst = worst_of(e->results);
+    const enum gate_result     worst = checked_evidence_worst(e);
     const struct time          now = clock_now();
     struct upload              paper;
     if (json_array_size(e->results) == 0) return GZ_OK;
-    TRY(gate_report_write(c, filed->receipt_id, filed->reference, now, worst, e->report, &text));
+    TRY(gate_report_write(c, filed, now, e, &text));
     TRY(court_file_give(c, db, filer, buf_bytes(&text), &paper));
     TRY(upload_keep(db, paper.id, filed->id));
     TRY(gate_report_record(c, db, filed, report_result(worst), buf_bytes(&text), now));

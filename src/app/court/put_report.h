@@ -1,15 +1,8 @@
 /* The report on a filing's evidence, put where both sides and the chain have it: a paper of the
  * case, a record, and an entry of the docket. */
 #pragma once
-#include <jansson.h>
+#include "app/court/gate_report.h"
 
-#include "app/court/filer_key.h"
-#include "store/court/filing_row.h"
-
-struct checked_evidence {
-    const json_t *results; /* of the items, as the interface has them */
-    struct bytes  report;  /* on each, for people */
-};
 /* In a transaction. status: that of filed, which is changed and stored. Without items: nothing. */
 enum gz_err report_put(const struct court *c, struct db *db, const struct court_filer *filer,
                        const struct checked_evidence *e, struct filing_row *filed, json_t *status);

@@ -134,7 +134,7 @@ enum gz_err suit_draft_begin(const struct litigation *l, const struct account *b
         return GZ_CONFLICT;
     }
     TRY(filings_wait_known(l, why));
-    TRY(evidence_link(l->db, &d->loan.facts, d->loan.suit, l->fonts, &d->links));
+    TRY(evidence_link(l, &d->loan.facts, d->loan.suit, &d->links));
     TRY(reserve_suit(l, by, now, d));
     return record_exhibits(l, d, why);
 }

@@ -13,7 +13,7 @@
 #include "store/evidence/record.h"
 #include "witness/witness_clock.h"
 
-enum { BEIJING_MINUTES = 8 * 60, RECORDS_TEXT_MAX = 3900, POLL_MS = 10 };
+enum { BEIJING_MINUTES = 8 * 60, POLL_MS = 10 };
 
 void exhibit_fini(struct exhibit *e)
 {
@@ -29,11 +29,9 @@ static bool exhibit_part(void *ctx, struct bytes name, struct json_item_part *ou
     return true;
 }
 
-static json_t *text_json(struct bytes b, size_t max)
+static json_t *text_json(struct bytes b)
 {
-    size_t n = b.n < max ? b.n : max;
-    while (n < b.n && n > 0 && (b.p[n] & 0xc0) == 0x80) n--; /* whole characters */
-    return json_stringn(n == 0 ? "" : (const char *)b.p, n);
+    return json_stringn(b.n == 0 ? "" : (const char *)b.p, b.n);
 }
 
 static char *item_text_of(const struct loan_facts *f, const char *reference, size_t number,
@@ -49,15 +47,14 @@ static char *item_text_of(const struct loan_facts *f, const char *reference, siz
     (void)snprintf(name, sizeof name, "%s.pdf", e->title);
     DEFER(json_unref)
     json_t *fields =
-        json_pack("{s:o, s:s, s:s, s:o, s:s, s:s}", "contract_no", text_json(no, no.n), "claim_no",
-                  reference, "title", e->title, "records", text_json(e->records, RECORDS_TEXT_MAX),
-                  "records_n", count, "occurred_at", time_encode(now, BEIJING_MINUTES, at));
+        json_pack("{s:o, s:s, s:s, s:o, s:s, s:s}", "contract_no", text_json(no), "claim_no",
+                  reference, "title", e->title, "records", text_json(e->records), "records_n",
+                  count, "occurred_at", time_encode(now, BEIJING_MINUTES, at));
     DEFER(json_unref)
-    json_t *item =
-        json_pack("{s:s, s:o, s:s, s:o, s:O, s:[{s:s, s:s, s:s, s:s}]}", "event_number", event,
-                  "source", text_json(f->source, f->source.n), "kind", "case.exhibit", "matter",
-                  text_json(no, no.n), "fields", fields, "files", "field", "file/1", "name", name,
-                  "media_type", "application/pdf", "part", "pdf");
+    json_t *item = json_pack("{s:s, s:o, s:s, s:o, s:O, s:[{s:s, s:s, s:s, s:s}]}", "event_number",
+                             event, "source", text_json(f->source), "kind", "case.exhibit",
+                             "matter", text_json(no), "fields", fields, "files", "field", "file/1",
+                             "name", name, "media_type", "application/pdf", "part", "pdf");
     return json_dumps(item, JSON_COMPACT);
 }
 

@@ -1,15 +1,15 @@
 /* Exhibits (起诉用材料): a court wants a file for each item of evidence. What has none, such as
- * repayments, is laid out as PDF and fixed as a record of its own, kind case.exhibit; the records
- * beneath it were fixed when they arose. */
+ * repayments, is laid out as PDF and fixed as a record of its own, kind case.exhibit. It cites the
+ * records beneath it, which were fixed each by itself. */
 #pragma once
 #include "app/litigation/litigation.h"
 #include "app/litigation/loan_facts.h"
 #include "core/entry.h"
 
 struct exhibit {
-    const char  *title;   /* 还款明细 */
-    struct buf   pdf;     /* owned */
-    struct bytes records; /* evidence numbers of what it shows, with 、 between; may be cut off */
+    const char  *title;                 /* 还款明细 */
+    struct buf   pdf;                   /* owned */
+    struct bytes records;               /* what it cites (litigation/citation.h) */
     size_t       records_n;             /* all of them */
     char         id[ENTRY_ID_SIZE + 1]; /* its evidence number, once recorded */
 };

@@ -4,8 +4,17 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/cited_records.h"
 #include "app/litigation/verify_evidence.h"
 #include "base/text.h"
+#include "host/json_ref.h"
+#include "store/evidence/matter.h"
+#include "store/evidence/record.h"
+
+enum {
+    ITEM_RECORDS_MAX = 1000, /* as courts take them */
+    LINE_RECORDS_MAX = 2400, /* of 67 bytes each, which leaves the rest of a line 100 KB */
+};
 
 void filing_parcel_fini(struct filing_parcel *p)
 {
@@ -120,10 +129,66 @@ static enum gz_err add_identity(struct filing_parcel *p, struct bytes name, stru
                      json_pack("{s:s, s:s, s:O}", "slot", "identity", "name", text, "sm3", digest));
 }
 
+/* The loan whose records lie beneath the papers. */
+struct parcel_loan {
+    const struct litigation *l;
+    struct loan_facts        facts;
+    json_t                  *digests;   /* by evidence number: papers share records */
+    size_t                   records_n; /* that the line names so far */
+};
+static void parcel_loan_fini(struct parcel_loan *loan)
+{
+    loan_facts_fini(&loan->facts);
+    json_decref(loan->digests);
+}
+
+static enum gz_err read_loan_of(struct bytes id, struct parcel_loan *loan)
+{
+    DEFER(record_fini) struct record r = {0};
+    struct matter                    matter;
+    const char                      *why;
+    TRY(record_get(loan->l->db, id, &r));
+    TRY(matter_get_id(loan->l->db, r.matter_id, &matter));
+    return loan_facts_read(loan->l->bank, loan->l->db, false, bytes_str(matter.handle),
+                           &loan->facts, &why);
+}
+
+static enum gz_err add_record(struct parcel_loan *loan, struct bytes id, struct filing_parcel *p,
+                              json_t *item)
+{
+    DEFER(buf_fini) struct buf certificate = {0};
+    DEFER(json_unref)
+    json_t *digest = json_incref(json_object_getn(loan->digests, (const char *)id.p, id.n));
+    if (digest == NULL) {
+        const enum gz_err e =
+            evidence_record_certificate(loan->l->bank, loan->l->db, id, &certificate);
+        if (e != GZ_OK) return e == GZ_MEMORY || e == GZ_IO ? e : GZ_OK;
+        TRY(add_file(p, (struct bytes){0}, buf_bytes(&certificate), &digest));
+        (void)json_object_setn(loan->digests, (const char *)id.p, id.n, digest);
+    }
+    return append_to(item, "records", json_incref(digest));
+}
+
+/* A suit goes to court also where its records cannot: where they are more than a line takes, or one
+ * cannot be certified now. The court then says that the paper's basis was not checked. */
+static enum gz_err add_records(struct parcel_loan *loan, struct bytes id, struct filing_parcel *p,
+                               json_t *item)
+{
+    DEFER(cited_records_fini) struct cited_records cited = {0};
+    const struct voucher_record                   *paper = cited_record_of(&loan->facts, id);
+    if (paper == NULL) return GZ_OK;
+    TRY(cited_records_find(&loan->facts, paper, &cited));
+    if (cited.n > ITEM_RECORDS_MAX || loan->records_n + cited.n > LINE_RECORDS_MAX) return GZ_OK;
+    loan->records_n += cited.n;
+    for (size_t i = 0; i < cited.n; i++) TRY(add_record(loan, cited.rows[i]->id, p, item));
+    return GZ_OK;
+}
+
 /* row: number, name, source, purpose, as the evidence list has them. */
-static enum gz_err add_evidence(const struct litigation *l, const struct suit_exhibit *e,
+static enum gz_err add_evidence(struct parcel_loan *loan, const struct suit_exhibit *e,
                                 const struct paper_row *row, struct filing_parcel *p)
 {
+    const struct litigation   *l = loan->l;
     DEFER(buf_fini) struct buf original = {0}, certificate = {0};
     json_t                    *digest = NULL, *proof = NULL;
     TRY(evidence_original(l->bank, l->db, e->id, &original));
@@ -140,18 +205,21 @@ static enum gz_err add_evidence(const struct litigation *l, const struct suit_ex
         TRY(add_identity(p, row->cells[1], buf_bytes(&original), digest));
     if (certified != GZ_OK) return GZ_OK;
     TRY(add_file(p, (struct bytes){0}, buf_bytes(&certificate), &proof));
-    return json_object_set_new(item, "certificate", proof) == 0 ? GZ_OK : GZ_MEMORY;
+    if (json_object_set_new(item, "certificate", proof) != 0) return GZ_MEMORY;
+    return add_records(loan, e->id, p, item);
 }
 
 static enum gz_err add_all_evidence(const struct litigation *l, struct opened_suit *s,
                                     struct filing_parcel *p)
 {
-    const struct suit_facts   *f = suit_facts_of(s);
-    const struct suit_exhibit *e = f->evidence.first;
-    struct paper               list;
+    const struct suit_facts                   *f = suit_facts_of(s);
+    const struct suit_exhibit                 *e = f->evidence.first;
+    struct paper                               list;
+    DEFER(parcel_loan_fini) struct parcel_loan loan = {.l = l, .digests = json_object()};
     TRY(suit_paper_rows(s, PAPER_EVIDENCE, &list));
+    if (f->evidence.n > 0) TRY(read_loan_of(e->id, &loan));
     for (size_t i = 0; i < f->evidence.n && i < list.rows_n; i++)
-        TRY(add_evidence(l, &e[i], &list.rows[i], p));
+        TRY(add_evidence(&loan, &e[i], &list.rows[i], p));
     return GZ_OK;
 }
 

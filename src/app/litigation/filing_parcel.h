@@ -5,7 +5,7 @@
 #include "app/litigation/litigation.h"
 #include "store/litigation/filing_file.h"
 
-enum { FILING_FILES_MAX = 2000 };
+enum { FILING_FILES_MAX = 4000 };
 
 struct filing_parcel {
     json_t             *filing; /* owned, as what follows */

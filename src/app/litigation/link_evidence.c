@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/cited_records.h"
 #include "app/litigation/loan_claim.h"
 #include "app/litigation/record_sheet.h"
 #include "app/litigation/scan_subject.h"
@@ -14,6 +15,7 @@
 #include "store/evidence/record.h"
 
 struct linking {
+    const struct bank       *bank;
     struct db               *db;
     const struct loan_facts *f;
     const json_t            *suit;
@@ -77,13 +79,9 @@ static enum gz_err begin_exhibit(struct linking *x, const char *title,
     if (x->out->exhibits_n == EVIDENCE_EXHIBITS_MAX) return GZ_LIMIT;
     struct buf *text = &x->out->texts[x->out->exhibits_n];
     *out = &x->out->exhibits[x->out->exhibits_n++];
-    for (size_t i = 0; i < n; i++) {
-        if (i > 0) TRY(buf_add_str(text, "、"));
-        TRY(buf_add(text, records[i]->id));
-    }
+    TRY(cited_records_write(x->bank, x->f, records, n, text, &(*out)->records_n));
     (*out)->title = title;
     (*out)->records = buf_bytes(text);
-    (*out)->records_n = n;
     return GZ_OK;
 }
 
@@ -105,24 +103,39 @@ static enum gz_err link_sheet(struct linking *x, const char *kind, const char *t
     return link_exhibit(x, kind, about, loan_fact(x->f, records[0], "source_system"), e);
 }
 
-/* One of repayments is made also where nothing was ever repaid: it shows that. */
-static enum gz_err link_voucher(struct linking *x, const char *kind, const char *title,
-                                const char *records_of, enum voucher_form form)
+/* The next exhibit, which rests on all records of these kinds; NULL ends them. */
+static enum gz_err begin_exhibit_of_kinds(struct linking *x, const char *title,
+                                          const char *const *kinds, struct exhibit **out)
 {
     DEFER(free_rows)
     const struct voucher_record **rows = calloc(x->f->rows.records_n + 1, sizeof(void *));
-    struct voucher                v = x->f->rows;
-    struct exhibit               *e;
+    size_t                        n = 0;
     if (rows == NULL) return GZ_MEMORY;
-    const size_t                 n = voucher_list(&v, records_of, 0, "occurred_at", rows);
-    const struct voucher_record *first =
-        n > 0 ? rows[0] : loan_fact_record(x->f, "loan.drawdown", 0);
-    if (first == NULL) return GZ_OK;
+    for (; *kinds != NULL; kinds++)
+        n += voucher_list(&x->f->rows, *kinds, 0, "occurred_at", rows + n);
+    return begin_exhibit(x, title, rows, n, out);
+}
+
+/* A voucher cites all that it prints: contract and drawdowns, and its table. One of repayments is
+ * made also where nothing was ever repaid: it shows that. */
+static enum gz_err link_voucher(struct linking *x, const char *kind, const char *title,
+                                enum voucher_form form)
+{
+    const char *const table = form == VOUCHER_NOTE ? "loan.repayment_plan" : "loan.repayment";
+    const char *const kinds[] = {"loan.contract", "loan.drawdown", table, NULL};
+    const struct voucher_record *drawdown = loan_fact_record(x->f, "loan.drawdown", 0);
+    const struct voucher_record *row =
+        form == VOUCHER_NOTE ? NULL : loan_fact_record(x->f, table, 0);
+    struct voucher  v = x->f->rows;
+    struct exhibit *e;
+    if (drawdown == NULL) return GZ_OK;
     v.form = form;
-    TRY(begin_exhibit(x, title, rows, n, &e));
+    v.matter = bytes_str(x->f->matter);
+    v.is_for_suit = true;
+    TRY(begin_exhibit_of_kinds(x, title, kinds, &e));
     TRY(voucher_pdf(x->fonts, &v, &e->pdf));
-    return link_exhibit(x, kind, (struct bytes){NULL, 0}, loan_fact(x->f, first, "source_system"),
-                        e);
+    return link_exhibit(x, kind, (struct bytes){NULL, 0},
+                        loan_fact(x->f, row != NULL ? row : drawdown, "source_system"), e);
 }
 
 /* --- what proves what ------------------------------------------------------------------------- */
@@ -285,6 +298,8 @@ static enum gz_err draw_calculation(struct linking *x, const char *text, struct 
 /* A paper of the suit itself. Where the suit lacks something, its rules tell. */
 static enum gz_err link_calculation(struct linking *x)
 {
+    static const char *const   kinds[] = {"loan.contract",  "loan.drawdown", "loan.repayment_plan",
+                                          "loan.repayment", "loan.notice",   NULL};
     DEFER(buf_fini) struct buf pdf = {0};
     struct exhibit            *e;
     DEFER(json_unref) json_t  *suit = suit_without_evidence(x->suit);
@@ -294,23 +309,24 @@ static enum gz_err link_calculation(struct linking *x)
     explicit_bzero(text, strlen(text));
     free(text);
     if (drawn != GZ_OK) return drawn == GZ_MALFORMED ? GZ_OK : drawn;
-    TRY(begin_exhibit(x, "利息计算表", NULL, 0, &e));
+    TRY(begin_exhibit_of_kinds(x, "利息计算表", kinds, &e));
     e->pdf = pdf;
     pdf = (struct buf){0};
     return link_exhibit(x, "calculation", (struct bytes){NULL, 0}, BYTES_LIT("固证"), e);
 }
 
-enum gz_err evidence_link(struct db *db, const struct loan_facts *f, const json_t *suit,
-                          struct fonts *fonts, struct evidence_links **out)
+enum gz_err evidence_link(const struct litigation *on, const struct loan_facts *f,
+                          const json_t *suit, struct evidence_links **out)
 {
     DEFER(evidence_links_free) struct evidence_links *l = calloc(1, sizeof *l);
-    struct linking x = {.db = db, .f = f, .suit = suit, .fonts = fonts, .out = l};
     if (l == NULL) return GZ_MEMORY;
+    struct linking x = {
+        .bank = on->bank, .db = on->db, .f = f, .suit = suit, .fonts = on->fonts, .out = l};
     TRY(link_identities(&x));
     TRY(link_check(&x));
     TRY(link_contracts(&x));
-    TRY(link_voucher(&x, "drawdown", "借据及放款凭证", "loan.drawdown", VOUCHER_NOTE));
-    TRY(link_voucher(&x, "repayment", "还款明细", "loan.repayment", VOUCHER_REPAYMENTS));
+    TRY(link_voucher(&x, "drawdown", "借据及放款凭证", VOUCHER_NOTE));
+    TRY(link_voucher(&x, "repayment", "还款明细", VOUCHER_REPAYMENTS));
     TRY(link_notices(&x));
     TRY(link_named(&x));
     TRY(link_calculation(&x));

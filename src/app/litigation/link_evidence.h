@@ -25,8 +25,8 @@ void evidence_links_free(struct evidence_links **l); /* for DEFER */
 /* suit: its JSON so far, with claim and result; of evidence only what staff name (kind, about, id).
  * What is missing is left out; the suit's own rules then say so. The exhibits are drawn, and not
  * recorded yet. */
-enum gz_err evidence_link(struct db *db, const struct loan_facts *f, const json_t *suit,
-                          struct fonts *fonts, struct evidence_links **out);
+enum gz_err evidence_link(const struct litigation *on, const struct loan_facts *f,
+                          const json_t *suit, struct evidence_links **out);
 /* The suit's list, each item verified (verify_evidence.h). Exhibits are recorded and published. A
  * new reference. */
 enum gz_err evidence_list(const struct bank *bank, struct db *db, const struct evidence_links *l,

@@ -1,5 +1,6 @@
 #include "app/litigation/verify_evidence.h"
 
+#include "app/litigation/court_disclosure.h"
 #include "app/record/issue_certificate.h"
 #include "document/pdf_pages.h"
 #include "document/pdf_read.h"
@@ -41,20 +42,31 @@ static const char *check_of(enum gz_err e)
     }
 }
 
+static enum gz_err add_certificate(const struct bank *bank, struct db *db, struct bytes id,
+                                   const struct certificate_choice *choice, struct buf *out)
+{
+    DEFER(issued_certificate_fini) struct issued_certificate c = {0};
+    const char                                              *why;
+    TRY(issue_certificate(bank, db, id, choice, &c, &why));
+    return buf_add(out, buf_bytes(&c.gzcert));
+}
+
 enum gz_err evidence_certificate(const struct bank *bank, struct db *db, struct bytes id,
                                  struct bytes original, struct buf *out)
 {
-    struct issued_certificate       c = {0};
-    const char                     *why;
     const struct verify_file        file = {.size = original.n,
                                             .sm3 = hash_of(SUITE_GM, original),
                                             .sha256 = hash_of(SUITE_INTL, original)};
     const struct certificate_choice choice = {
-        .names = BYTES_LIT("file/1"), .files_n = 1, .files = &file};
-    enum gz_err e = issue_certificate(bank, db, id, &choice, &c, &why);
-    if (e == GZ_OK) e = buf_add(out, buf_bytes(&c.gzcert));
-    issued_certificate_fini(&c);
-    return e;
+        .names = BYTES_LIT("file/1"), .shows = court_sees_field, .files_n = 1, .files = &file};
+    return add_certificate(bank, db, id, &choice, out);
+}
+
+enum gz_err evidence_record_certificate(const struct bank *bank, struct db *db, struct bytes id,
+                                        struct buf *out)
+{
+    const struct certificate_choice choice = {.shows = court_sees_field};
+    return add_certificate(bank, db, id, &choice, out);
 }
 
 enum gz_err evidence_verify(const struct bank *bank, struct db *db, struct bytes id,

@@ -8,10 +8,13 @@
 /* Append the original file/1 of a record. GZ_MISSING: it has none. */
 enum gz_err evidence_original(const struct bank *bank, struct db *db, struct bytes id,
                               struct buf *out);
-/* Append the certificate that discloses file/1 alone. It is issued only if it is valid with this
- * original. GZ_BUSY: the record is not published yet. */
+/* Append the certificate for a court: file/1, and what court_disclosure.h names. It is issued only
+ * if it is valid with this original. GZ_BUSY: the record is not published yet. */
 enum gz_err evidence_certificate(const struct bank *bank, struct db *db, struct bytes id,
                                  struct bytes original, struct buf *out);
+/* The same of a record beneath a paper made for the suit, which goes without its files. */
+enum gz_err evidence_record_certificate(const struct bank *bank, struct db *db, struct bytes id,
+                                        struct buf *out);
 
 struct verified_evidence {
     const char *check; /* 一致, or what is wrong, as the evidence list says it */

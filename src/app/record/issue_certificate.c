@@ -125,6 +125,7 @@ static enum gz_err choose_one(const struct certificate_choice *choice, const str
     const struct kind_field *field = kind_field_named(kind, d->name);
     const bool               is_open = field != NULL && field->mask == MASK_NONE;
     *chosen = choice->masked ? is_open : is_chosen(choice, d->name);
+    if (choice->shows != NULL && field != NULL) *chosen |= choice->shows(kind->name, d->name);
     return choice->masked && !is_open ? note_masked(field, d, out) : GZ_OK;
 }
 

@@ -8,10 +8,12 @@
 /* Which disclosures the holder may see. */
 struct certificate_choice {
     bool         all;
-    struct bytes names;  /* field names apart by commas; empty: none */
-    bool         masked; /* those that their kind shows to everybody; of the others the mask */
+    struct bytes names; /* field names apart by commas; empty: none */
+    /* Besides these, those of the record's fields of which it says so; NULL: none. */
+    bool (*shows)(struct bytes kind, struct bytes field);
+    bool   masked; /* those that their kind shows to everybody; of the others the mask */
     /* Originals as they are now: the certificate is then issued only if it is valid with them. */
-    size_t       files_n;
+    size_t files_n;
     const struct verify_file *files;
 };
 /* A disclosed original. */

@@ -1,0 +1,41 @@
+#include "app/verify/report_fixing.h"
+
+#include "litigation/working_day.h"
+
+bool kind_is_made_for_suit(struct bytes kind)
+{
+    return bytes_eq(kind, BYTES_LIT("case.exhibit"));
+}
+
+struct fixing report_fixing(const struct verify_report *r)
+{
+    /* A witness may sign any number; a day is of the years 1 to 9999. */
+    static const uint64_t year_9999_s = 253370764800;
+    struct fixing         f = {0};
+    if (!r->has_entry || r->proven_time == 0 || r->proven_time > year_9999_s) return f;
+    f.fixed = date_in_beijing((struct time){(int64_t)verify_time_shown(r, r->proven_time), 0});
+    f.is_made = kind_is_made_for_suit(r->entry.kind);
+    if (r->has_occurred_at && !f.is_made && r->occurred_at.s < (int64_t)year_9999_s)
+        f.happened = date_in_beijing(r->occurred_at);
+    return f;
+}
+
+static json_t *known_day_json(struct date d)
+{
+    char text[DATE_TEXT_SIZE];
+    return d.year == 0 ? NULL : json_string(date_encode(d, text));
+}
+
+json_t *fixing_json(const struct fixing *f)
+{
+    char    words[FIXING_SHORT_SIZE];
+    json_t *basis = NULL;
+    if (f->is_made)
+        basis = json_pack("{s:o*, s:I, s:I, s:I, s:b}", "since", known_day_json(f->basis.since),
+                          "records", (json_int_t)f->basis.records, "at_once",
+                          (json_int_t)f->basis.at_once, "days", (json_int_t)f->basis.days,
+                          "checked", fixing_days(f) >= 0);
+    return json_pack("{s:o*, s:o*, s:o*, s:s, s:s, s:b}", "happened", known_day_json(f->happened),
+                     "fixed", known_day_json(f->fixed), "basis", basis, "short",
+                     fixing_short(f, words), "tone", fixing_tone(f), "is_late", fixing_is_late(f));
+}

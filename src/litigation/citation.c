@@ -1,0 +1,60 @@
+#include "litigation/citation.h"
+
+#include "base/text.h"
+
+#define OPENING BYTES_LIT("本事项第 ")
+#define CLOSING BYTES_LIT(" 条")
+#define BETWEEN BYTES_LIT("、")
+
+static enum gz_err encode_places(const struct cited *list, size_t n, struct buf *out)
+{
+    const size_t full = out->n + CITATION_SIZE_MAX - 2 * TEXT_U64_SIZE - BETWEEN.n - CLOSING.n;
+    TRY(buf_add(out, OPENING));
+    for (size_t first = 0, last = 0; first < n && out->n <= full; first = ++last) {
+        while (last + 1 < n && list[last + 1].seq == list[last].seq + 1) last++;
+        if (first > 0) TRY(buf_add(out, BETWEEN));
+        TRY(buf_addf(out, "%llu", (unsigned long long)list[first].seq));
+        if (last > first) TRY(buf_addf(out, "-%llu", (unsigned long long)list[last].seq));
+    }
+    return buf_add(out, CLOSING);
+}
+
+enum gz_err citation_encode(const struct cited *list, size_t n, struct buf *out)
+{
+    if (n > CITATION_IDS_MAX) return encode_places(list, n, out);
+    for (size_t i = 0; i < n; i++) {
+        if (i > 0) TRY(buf_add(out, BETWEEN));
+        TRY(buf_add(out, list[i].id));
+    }
+    return GZ_OK;
+}
+
+/* Parts are ASCII, so the first byte of 、 ends one. */
+static struct bytes take_cited_part(struct bytes *rest)
+{
+    const size_t       end = bytes_find(*rest, BETWEEN.p[0]);
+    const struct bytes part = bytes_slice(*rest, 0, end);
+    *rest = bytes_slice(*rest, end + BETWEEN.n < rest->n ? end + BETWEEN.n : rest->n, rest->n);
+    return part;
+}
+
+/* "202", "3-200" */
+static bool range_holds(struct bytes range, uint64_t seq)
+{
+    const size_t       dash = bytes_find(range, '-');
+    const struct bytes end = dash < range.n ? bytes_slice(range, dash + 1, range.n) : range;
+    uint64_t           first = 0, last = 0;
+    return text_to_u64(bytes_slice(range, 0, dash), UINT64_MAX, &first) == GZ_OK &&
+           text_to_u64(end, UINT64_MAX, &last) == GZ_OK && first <= seq && seq <= last;
+}
+
+bool citation_names(struct bytes text, struct cited record)
+{
+    const bool is_by_place = bytes_starts(text, OPENING) && text.n >= OPENING.n + CLOSING.n;
+    if (is_by_place) text = bytes_slice(text, OPENING.n, text.n - CLOSING.n);
+    while (text.n > 0) {
+        const struct bytes part = take_cited_part(&text);
+        if (is_by_place ? range_holds(part, record.seq) : bytes_eq(part, record.id)) return true;
+    }
+    return false;
+}

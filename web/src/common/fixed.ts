@@ -1,0 +1,77 @@
+/**
+ * The one wording of how soon evidence was fixed. src/litigation/fixing.c has the same for papers and
+ * reports; tests/vectors/fixing.jsonl holds both to it. The words speak of time alone: whether a file
+ * is the one that was fixed is said beside them.
+ */
+import { daysBetween, longDate, monthDay } from './format'
+
+/** Days are those of Beijing. `happened` is absent where the certificate withholds it. */
+export interface Fixed {
+  happened?: string
+  fixed?: string
+  /** Of a paper made for the suit: the records beneath it, and the longest wait of one. */
+  basis?: { since?: string; records: number; at_once: number; days: number; checked: boolean }
+}
+
+/** Up to here a night's batch or a weekend explains it. */
+const LATE_DAYS = 3
+const UNPROVED = '；在这以前有没有改过，不能证明。'
+
+/** From the event to its fixing; of a paper, the most of its records. Below 0: not known. */
+export const fixedDays = (e: Fixed): number => {
+  if (!e.fixed) return -1
+  if (e.basis) return e.basis.checked && e.basis.records > 0 ? e.basis.days : -1
+  return e.happened ? daysBetween(e.happened, e.fixed) : -1
+}
+/** 固定得很晚. */
+export const isLate = (e: Fixed): boolean => fixedDays(e) > LATE_DAYS
+
+const shortOf = (e: Fixed, days: number): string => {
+  if (!e.fixed) return '没有固定'
+  if (e.basis) return days < 0 ? '依据没有核对' : days === 0 ? '依据当天固定' : '依据有晚的'
+  if (!e.happened) return '何时发生没有说明'
+  return days < 0 ? '发生日期有疑问' : days === 0 ? '当天固定' : `${days} 天后才固定`
+}
+
+/** Short, for a column. Green stands only where both days are known and the same. */
+export const fixedWords = (e: Fixed): { tone: 'ok' | 'wait' | 'warn'; short: string } => {
+  const days = fixedDays(e)
+  const lacksDay = days < 0 && e.fixed && !e.basis
+  const tone = days === 0 ? 'ok' : lacksDay || isLate(e) ? 'warn' : 'wait'
+  return { tone, short: shortOf(e, days) }
+}
+
+const basisSentence = (basis: NonNullable<Fixed['basis']>, days: number): string => {
+  if (days < 0) return '它依据的记录没有核对。'
+  const all = `它依据的 ${basis.records} 条记录`
+  if (days === 0) return `${all}，都在发生当天就固定了。`
+  const late = basis.records - basis.at_once
+  return `${all}，有 ${late} 条固定得晚，最多晚了 ${days} 天；在那以前有没有改过，不能证明。`
+}
+
+/** The whole sentence, the same for clerk, judge, borrower and on paper. */
+export const fixedSentence = (e: Fixed): string => {
+  if (!e.fixed) return '这份没有固定过。什么时候有的、有没有改过，要用别的办法证明。'
+  const days = fixedDays(e)
+  if (e.basis) return `为起诉制作，${longDate(e.fixed)}固定。${basisSentence(e.basis, days)}`
+  if (!e.happened) return `何时发生没有说明。${longDate(e.fixed)}固定${UNPROVED}`
+  if (days < 0) return `所记的发生日期在固定以后。${longDate(e.fixed)}固定${UNPROVED}`
+  if (days === 0) return `${longDate(e.happened)}形成，当天固定。`
+  const isSameYear = e.happened.slice(0, 4) === e.fixed.slice(0, 4)
+  const day = isSameYear ? monthDay(e.fixed) : longDate(e.fixed)
+  return `${longDate(e.happened)}形成，过了 ${days} 天，${day}才固定${UNPROVED}`
+}
+
+/** The day in Beijing of a time in Unix seconds. */
+export const dayInBeijing = (seconds: number): string =>
+  new Date((seconds + 8 * 3600) * 1000).toISOString().slice(0, 10)
+
+/** The ends of the lines of a list (Since.vue): its first day, and today. */
+export const axisOf = (
+  list: (Fixed | undefined)[],
+  today: string,
+): { from: string; to: string } => {
+  const days = list.flatMap((e) => [e?.happened, e?.fixed, e?.basis?.since])
+  const known = [today, ...days.filter((day) => day !== undefined)].sort()
+  return { from: known[0]!, to: known.at(-1)! }
+}
