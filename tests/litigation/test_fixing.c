@@ -1,0 +1,119 @@
+/* The words of lateness are those of tests/vectors/fixing.jsonl, which the pages are held to as
+ * well; a paper's citation names its records and no others. */
+#include "litigation/fixing.h"
+
+#include <jansson.h>
+#include <stdio.h>
+
+#include "check.h"
+#include "litigation/citation.h"
+
+static const char *folder;
+
+static struct date day_of(const json_t *object, const char *name)
+{
+    const char *text = json_string_value(json_object_get(object, name));
+    struct date d = {0};
+    if (text != NULL) assert_ok(date_decode(bytes_str(text), &d));
+    return d;
+}
+
+static struct fixing fixing_of(const json_t *of)
+{
+    const json_t *basis = json_object_get(of, "basis");
+    struct fixing f = {day_of(of, "happened"), day_of(of, "fixed"), .is_made = basis != NULL};
+    f.basis.is_checked = json_is_true(json_object_get(basis, "checked"));
+    f.basis.records = (uint64_t)json_integer_value(json_object_get(basis, "records"));
+    f.basis.at_once = (uint64_t)json_integer_value(json_object_get(basis, "at_once"));
+    f.basis.days = json_integer_value(json_object_get(basis, "days"));
+    return f;
+}
+
+static void the_words_are_those_of_the_vectors(void **state)
+{
+    char   path[1024], line[1024], words[FIXING_SHORT_SIZE];
+    size_t n = 0;
+    (void)state;
+    (void)snprintf(path, sizeof path, "%s/fixing.jsonl", folder);
+    FILE *file = fopen(path, "r");
+    assert_non_null(file);
+    for (; fgets(line, sizeof line, file) != NULL; n++) {
+        DEFER(buf_fini) struct buf sentence = {0};
+        json_t                    *row = json_loads(line, 0, NULL);
+        const struct fixing        f = fixing_of(json_object_get(row, "of"));
+        assert_ok(fixing_add_sentence(&f, &sentence));
+        assert_ok(buf_add_byte(&sentence, 0));
+        assert_string_equal(sentence.p, json_string_value(json_object_get(row, "sentence")));
+        assert_string_equal(fixing_short(&f, words),
+                            json_string_value(json_object_get(row, "short")));
+        assert_string_equal(fixing_tone(&f), json_string_value(json_object_get(row, "tone")));
+        assert_int_equal(fixing_is_late(&f), json_is_true(json_object_get(row, "is_late")));
+        json_decref(row);
+    }
+    (void)fclose(file);
+    assert_true(n >= 15);
+}
+
+static void a_paper_is_as_late_as_its_latest_record(void **state)
+{
+    const struct date   june = {2026, 6, 8}, july = {2026, 7, 21}, december = {2026, 12, 22};
+    const struct fixing early[] = {{july, july, .is_made = false}, {june, june, .is_made = false}};
+    struct fixing       paper = {.fixed = december, .is_made = true, .basis.is_checked = true};
+    char                words[FIXING_SHORT_SIZE];
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(early); i++) fixing_add_record(&paper, &early[i]);
+    assert_string_equal(fixing_short(&paper, words), "依据当天固定");
+    assert_int_equal(paper.basis.since.month, 6);
+
+    struct fixing late = paper, silent = paper;
+    fixing_add_record(&late, &(struct fixing){.happened = june, .fixed = december});
+    /* never says 「依据当天固定」: one of three records was fixed half a year late */
+    assert_string_equal(fixing_short(&late, words), "依据有晚的");
+    assert_int_equal(fixing_days(&late), 197);
+    fixing_add_record(&silent, &(struct fixing){.fixed = june});
+    /* never says 「依据当天固定」: one record does not disclose its day */
+    assert_string_equal(fixing_short(&silent, words), "依据没有核对");
+}
+
+static void few_records_are_cited_by_number(void **state)
+{
+    const struct cited         list[] = {{BYTES_LIT("a-1"), 3}, {BYTES_LIT("b-2"), 4}};
+    DEFER(buf_fini) struct buf text = {0};
+    (void)state;
+    assert_ok(citation_encode(list, COUNT_OF(list), &text));
+    assert_true(bytes_eq(buf_bytes(&text), BYTES_LIT("a-1、b-2")));
+    assert_true(citation_names(buf_bytes(&text), (struct cited){BYTES_LIT("b-2"), 9}));
+    assert_false(citation_names(buf_bytes(&text), (struct cited){BYTES_LIT("b"), 4}));
+    assert_false(citation_names(BYTES_LIT("本事项第 "), list[0]));
+    assert_false(citation_names(BYTES_LIT("本事项第 -、x-9、4- 条"), list[1]));
+}
+
+/* Places 1, 2, 4, 5, 7, 8 …: a notice stands between each two repayments. */
+static void many_records_are_cited_by_place(void **state)
+{
+    static struct cited list[3000];
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(list); i++) list[i].seq = i + i / 2 + 1;
+    DEFER(buf_fini) struct buf text = {0}, cut = {0};
+    assert_ok(citation_encode(list, 600, &text));
+    assert_true(bytes_starts(buf_bytes(&text), BYTES_LIT("本事项第 1-2、4-5、")));
+    for (uint64_t seq = 0; seq < 1000; seq++)
+        assert_int_equal(citation_names(buf_bytes(&text), (struct cited){.seq = seq}),
+                         seq % 3 != 0 && seq <= list[599].seq);
+    assert_ok(citation_encode(list, COUNT_OF(list), &cut));
+    assert_true(cut.n <= CITATION_SIZE_MAX);
+    assert_false(citation_names(buf_bytes(&cut), list[COUNT_OF(list) - 1]));
+}
+
+int main(int argc, char **argv)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_words_are_those_of_the_vectors),
+        cmocka_unit_test(a_paper_is_as_late_as_its_latest_record),
+        cmocka_unit_test(few_records_are_cited_by_number),
+        cmocka_unit_test(many_records_are_cited_by_place),
+    };
+    assert(argc > 1);
+    folder = argv[1];
+    RUN_TESTS(tests);
+}
