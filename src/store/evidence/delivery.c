@@ -193,7 +193,7 @@ enum gz_err delivery_count_unpublished(struct db *db, int64_t batch_id, uint64_t
         "  UNION ALL SELECT record_id + max(0, u.size - log_index), record_id + count - 1"
         "  FROM u, place WHERE log_index > u.size - 4096 AND log_index + count > u.size)"
         " SELECT count(*) FROM run JOIN record r ON r.id BETWEEN run.a AND run.z"
-        " WHERE r.batch_id = ?";
+        " WHERE +r.batch_id = ?"; /* without the sign SQLite builds an index of all records first */
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_i64(&q, batch_id);

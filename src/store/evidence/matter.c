@@ -80,9 +80,9 @@ enum gz_err matter_name(struct db *db, const uint8_t folded[HASH_SIZE], int64_t 
 enum gz_err matter_feed_next(struct db *db, int64_t *matter_id, int64_t *record_id)
 {
     static const char sql[] =
-        "SELECT r.matter_id, r.id FROM matter_feed f JOIN record r ON r.seq = 1"
-        " AND r.matter_id > f.after_matter AND r.matter_id <= f.last_matter"
-        " ORDER BY r.matter_id LIMIT 1";
+        "SELECT matter_id, id FROM record WHERE matter_id > (SELECT after_matter FROM matter_feed)"
+        " AND matter_id <= (SELECT last_matter FROM matter_feed) AND seq = 1"
+        " ORDER BY matter_id LIMIT 1";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     TRY(statement_row(&q));

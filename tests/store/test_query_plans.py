@@ -1,0 +1,54 @@
+#!/usr/bin/python3
+"""No statement of the program reads all records to find a few: each one in the built program is
+planned by SQLite on the databases of a bank and of the courts."""
+import re
+import sqlite3
+import sys
+from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "court"))
+from court_client import PROGRAM, Checks, Platform
+
+STATEMENT = re.compile(rb"(?<=\0)(?:SELECT|UPDATE|DELETE|INSERT|WITH) [ -~]+(?=\0)")
+# The newest few in the order of an index; and the number of all, which `guzheng status` tells.
+MEANT = ("SELECT received_ms FROM record ORDER BY received_ms DESC LIMIT",
+         "SELECT (SELECT count(*) FROM record)")
+
+
+def plan(databases, sql):
+    """None: it is of no database of today, such as a step of a migration."""
+    numbered = [int(n) for n in re.findall(r"\?(\d+)", sql)]
+    parameters = [None] * (max(numbered) if numbered else sql.count("?"))
+    for database in databases:
+        try:
+            return [row[3] for row in database.execute(f"EXPLAIN QUERY PLAN {sql}", parameters)]
+        except (sqlite3.Error, sqlite3.Warning):
+            continue
+    return None
+
+
+def reads_all(sql, steps):
+    names = {"record", *re.findall(r"\brecord (?:AS )?([a-z]+)\b", sql)}
+    ways = [step.split() for step in steps if step.startswith(("SCAN", "SEARCH"))]
+    return any(way[1] in names and (way[0] == "SCAN" or "AUTOMATIC" in way)
+               for way in ways if way[-1] != "record_notice")  # an index of one rare kind
+
+
+def main():
+    check = Checks()
+    with Platform() as chain:
+        chain.start_all()
+        chain.open_court()
+        chain.stop_all()
+        databases = [sqlite3.connect(path) for path in chain.folder.rglob("*.sqlite")]
+        statements = {s.decode() for s in STATEMENT.findall(Path(PROGRAM).read_bytes())}
+        plans = {sql: steps for sql in statements if (steps := plan(databases, sql)) is not None}
+        check("the statements were found", len(plans) > 250, len(plans))
+        slow = {sql: steps for sql, steps in plans.items()
+                if reads_all(sql, steps) and not sql.startswith(MEANT)}
+        check("none reads all records", not slow, slow)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
