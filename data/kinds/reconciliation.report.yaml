@@ -9,7 +9,7 @@ retention_days: 3650
 fields:
   - {name: extent, label: 范围, type: enum, choices: [全量, 抽样], class: C1, mask: none, required: true}
   - {name: occurred_at, label: 比对时间, type: time, class: C1, mask: none, required: true}
-  - {name: verdict, label: 结论, type: enum, choices: [一致, 不一致, 没有与法院比对], class: C1, mask: none, required: false}
+  - {name: verdict, label: 结论, type: enum, choices: [一致, 不一致, 没有与法院比对, 部分没有比对], class: C1, mask: none, required: false}
   - {name: records, label: 库中记录数, type: text, max: 20, class: C1, mask: none, required: true}
   - {name: originals, label: 重读的原件数, type: text, max: 20, class: C1, mask: none, required: false}
   - {name: erased, label: 依法销毁的记录数, type: text, max: 20, class: C1, mask: none, required: false}

@@ -110,7 +110,8 @@ def looking(check, cluster):
           text)
     check("it says that the members are as declared, and that no tunnel is", "与申报一致" in text
           and "<dd class=\"alarm\">未满足" in text, text)
-    check("above it not all is well", "一切正常" not in text and "运行正常，但与申报不同" in text and
+    check("never says 「一切正常」: the members have no tunnel, as it was declared",
+          "一切正常" not in text and "运行正常，但与申报不同" in text and
           "没有国密隧道" in seen.stdout, text + seen.stdout)
     found = processes.get(f"{urls[2]}/chain?q={fingerprint}")[1].decode()
     check("it finds a fingerprint", "第 4 条" in found, found)

@@ -229,6 +229,10 @@ def main():
         mirror(chain, check)
         lost_store(chain, check)
         recorded(chain, check)
+        settle(chain)
+        people = run("reconcile", "--socket", chain.socket, "--sample")
+        check("never says 「比对一致」: only a sample was compared", people.returncode == 0
+              and "比对一致" not in people.stdout and "其余没有比对" in people.stdout, people.stdout)
         people = run("reconcile", "--socket", chain.socket)
         check("for people", people.returncode == 0 and "比对一致" in people.stdout, people.stdout)
     check.finish()

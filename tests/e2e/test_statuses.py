@@ -28,7 +28,7 @@ def alarms(answer):
 
 
 def reconcile(chain):
-    return run("reconcile", "--socket", chain.socket, "--sample")
+    return run("reconcile", "--socket", chain.socket)
 
 
 def one_away(chain, check):
@@ -37,8 +37,12 @@ def one_away(chain, check):
     check("one court is away: said, since when, and no alarm", answer.returncode == 0
           and "court.sd：共签至" in answer.stdout and "没有应答，自 2" in answer.stdout
           and not alarms(answer), answer.stdout)
-    answer = reconcile(chain)
-    check("compared with the others alone, and said so", answer.returncode == 0
+    check("never says 「正常」: of fixing evidence, while a court does not answer",
+          "固证    照常进行：有法院没有应答" in answer.stdout, answer.stdout)
+    answer = until(lambda: reconcile(chain), lambda a: "还不全" not in a.stdout)
+    check("never says 「比对一致」: one court is away", answer.returncode == 0
+          and answer.stdout.startswith("与 2 家法院一致，1 家没有比对\n")
+          and "比对一致" not in answer.stdout
           and "没有应答，没有比对：court.sd\n" in answer.stdout, answer.stdout)
 
 
@@ -66,8 +70,9 @@ def two_away(chain, check):
     check("who waits for them is told", "已受理，不会丢" in told, told)
     answer = reconcile(chain)
     check("what waits for the courts is no difference", answer.returncode == 0
-          and "比对一致" in answer.stdout and f"等候共签  {rows(folder)} 条" in answer.stdout,
-          answer.stdout)
+          and f"等候共签  {rows(folder)} 条" in answer.stdout, answer.stdout)
+    check("never says 「比对一致」: two of three courts are away", "比对一致" not in answer.stdout
+          and answer.stdout.startswith("与 1 家法院一致，2 家没有比对\n"), answer.stdout)
     return rows(folder)
 
 
@@ -85,7 +90,7 @@ def all_away(chain, check):
     check("nothing was compared with them: no agreement", answer.returncode == 3
           and "比对一致" not in answer.stdout and "没有与法院比对" in answer.stdout, answer.stdout)
     answer = said(chain)
-    check("the status has the last comparison", "没有法院应答，没有与它们比对" in answer.stdout,
+    check("the status has the last comparison", "没有与法院比对：各家法院都没有应答" in answer.stdout,
           answer.stdout)
 
 

@@ -33,7 +33,8 @@ static json_t *silent_json(const struct reconcile_result *r)
 json_t *reconcile_result_json(const struct reconcile_result *r)
 {
     return json_pack(
-        "{s:s, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:o, s:I, s:I, s:o, s:I, s:I, s:I, s:o, s:o}",
+        "{s:s, s:I, s:I, s:I, s:I, s:I, s:I, s:I, s:o, s:I, s:I, s:o, s:I, s:I, s:I, s:o, s:o,"
+        " s:I}",
         "extent", r->extent == RECONCILE_FULL ? "full" : "sample", "at_ms", (json_int_t)r->at_ms,
         "records", (json_int_t)r->records, "originals", (json_int_t)r->originals, "erased",
         (json_int_t)r->erased, "entries", (json_int_t)r->entries, "lost", (json_int_t)r->lost,
@@ -41,7 +42,7 @@ json_t *reconcile_result_json(const struct reconcile_result *r)
         (json_int_t)r->witnesses, "silent", (json_int_t)r->silent, "silent_courts", silent_json(r),
         "waiting", (json_int_t)r->waiting, "mirror_entries", (json_int_t)r->mirror_entries,
         "differences", (json_int_t)r->differences, "sequenced", lag_json(&r->sequenced),
-        "published", lag_json(&r->published));
+        "published", lag_json(&r->published), "behind", (json_int_t)r->behind);
 }
 
 json_t *difference_json(const struct found_difference *d)

@@ -76,7 +76,8 @@ struct reconcile_result {
     uint64_t              waiting;           /* records that no quorum has cosigned yet */
     size_t                witnesses, silent; /* asked; that gave no answer (no difference) */
     const char           *silent_names[LOG_WITNESSES_MAX]; /* live with the log */
-    uint64_t              mirror_entries;                  /* compared, of all witnesses together */
+    size_t                behind; /* answered with less than log_size: the rest is not compared */
+    uint64_t              mirror_entries;       /* compared, of all witnesses together */
     uint64_t              differences, overdue; /* overdue: 1 where that is one of them */
     struct lag            sequenced, published; /* of 24 hours; in a sample of the newest only */
 };

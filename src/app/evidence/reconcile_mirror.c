@@ -157,6 +157,7 @@ enum gz_err reconcile_mirror(struct reconciliation *r, size_t witness)
     m.name = k->name;
     const int n = snprintf(m.base, sizeof m.base, "%.*s/%s", (int)url.n, (const char *)url.p, hex);
     const enum gz_err e = url.n == 0 || (size_t)n >= sizeof m.base ? GZ_BUSY : compare(&m, k);
+    r->result->behind += e == GZ_OK && m.size < r->result->log_size;
     if (e != GZ_BUSY || reconcile_is_over(r)) return e;
     r->result->silent_names[r->result->silent++] = m.name;
     log_line(LOG_WARNING, "reconcile", "witness=%s gives no answer to compare", m.name);

@@ -5,6 +5,7 @@
 
 #include "cli/bank_client.h"
 #include "cli/commands.h"
+#include "cli/evidence/comparison_words.h"
 #include "cli/json_member.h"
 #include "host/json_ref.h"
 
@@ -88,22 +89,13 @@ static void print_difference(const json_t *d)
     printf("  办法      %s\n", member_text(d, "repair"));
 }
 
-static bool is_alone(const json_t *answer)
-{
-    const long long silent = member_number(answer, "silent");
-    return silent > 0 && silent == member_number(answer, "witnesses");
-}
-
-/* What it says is no more than what was compared. */
 static void print_verdict(const json_t *answer)
 {
     const char *between = "没有应答，没有比对：";
     size_t      i;
     json_t     *court;
-    if (member_number(answer, "differences") > 0) puts("比对不一致");
-    else if (is_alone(answer))
-        puts("没有与法院比对：各家法院都没有应答。本行的库与日志之间没有差异");
-    else puts("比对一致：没有差异");
+    comparison_print_verdict(answer);
+    putchar('\n');
     json_array_foreach(json_object_get(answer, "silent_courts"), i, court) {
         printf("%s%s", between, json_string_value(court));
         between = "、";
@@ -151,7 +143,7 @@ static enum gz_err run_reconcile(const struct options *o, int *status)
         putchar('\n');
     } else print_people(answer);
     if (member_number(answer, "differences") > 0) *status = STATUS_DIFFERS;
-    else *status = is_alone(answer) ? STATUS_ALONE : STATUS_OK;
+    else *status = comparison_was_alone(answer) ? STATUS_ALONE : STATUS_OK;
     return GZ_OK;
 }
 

@@ -5,6 +5,7 @@
 
 #include "cli/bank_client.h"
 #include "cli/commands.h"
+#include "cli/evidence/comparison_words.h"
 #include "cli/evidence/status_advice.h"
 #include "cli/json_member.h"
 #include "host/json_ref.h"
@@ -17,8 +18,8 @@ static const char usage[] =
     "  （以 ! 开头）。\n"
     "  --json    按 JSON 输出\n"
     "  --socket  银行进程的套接字；缺省 $GUZHENG_SOCKET，否则 /run/guzheng/bank.sock\n"
-    "退出码：0 一切正常，1 有须处理的事项（以 ! 开头），2 用法不对，4 银行进程没有应答；\n"
-    "        用 --json 时，只要有应答就是 0\n";
+    "退出码：0 没有须处理的事项，1 有须处理的事项（以 ! 开头），2 用法不对，\n"
+    "        4 银行进程没有应答；用 --json 时，只要有应答就是 0\n";
 
 /* --- for people ------------------------------------------------------------------------------- */
 
@@ -102,7 +103,7 @@ static const char *publishing_word(const json_t *status)
     const char   *name = member_text(status, "publishing");
     const json_t *log = json_object_get(status, "log");
     if (strcmp(name, "running") == 0)
-        return has_silent(log) ? "正常，有应答的法院足够共签" : "正常";
+        return has_silent(log) ? "照常进行：有法院没有应答，其余的足够共签" : "正常";
     if (strcmp(name, "starting") == 0) return "启动中";
     if (strcmp(name, "stopped") == 0) return "已停止";
     const bool lacks_courts = json_is_false(json_object_get(log, "has_quorum")) ||
@@ -126,18 +127,14 @@ static void print_inbox(const json_t *inbox)
 /* The newest comparison, its own or one that was asked for. */
 static void print_comparison(const json_t *r)
 {
-    const long long courts = member_number(r, "witnesses"), silent = member_number(r, "silent");
     if (!json_is_object(r)) {
         puts("比对    启动以来还没有比对过");
         return;
     }
     printf("比对    %s，", strcmp(member_text(r, "extent"), "full") == 0 ? "全量" : "抽样");
     print_time(member_number(r, "at_ms") / 1000);
-    if (member_number(r, "differences") > 0)
-        printf("：%lld 处差异", member_number(r, "differences"));
-    else if (courts > 0 && silent == courts) printf("：没有法院应答，没有与它们比对");
-    else printf("：没有差异");
-    if (silent > 0 && silent < courts) printf("；%lld 家法院没有应答，没有比对", silent);
+    printf("：");
+    comparison_print_verdict(r);
     putchar('\n');
 }
 
