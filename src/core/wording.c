@@ -110,6 +110,10 @@ static const struct {
     /* files */
     {"a given file is none of the disclosed originals", "所给文件与任何一份已披露原件都不一致"},
     {"a disclosed original was not given", "证书披露了原件，但没有给出该文件"},
+    {"the certificate discloses no original to compare the file with",
+     "这份证书没有披露原件，所给文件没有可以对照的"},
+    {"a photograph cannot be compared with the original", "照片不能核对"},
+    {"the file has another format than the original", "所给文件与原件不是同一种格式，不能核对"},
     /* inclusion */
     {"the proof's text has not the form of tlog-proof", "包含证明的格式不合规定"},
     {"the index is not below the tree's size", "位置不小于账本的大小"},
@@ -246,6 +250,17 @@ static const struct {
 static const struct {
     const char *en, *next_zh, *next_en;
 } remedies[] = {
+    {"the certificate discloses no original to compare the file with",
+     "请向出具方索取披露了这份文件的证书；只核验证书本身的，不必给出文件",
+     "ask for a certificate that discloses this file; to verify the certificate alone, give none"},
+    {"a photograph cannot be compared with the original",
+     "照片、扫描件、截图都是另一个文件，对不上不说明有假：请给出当时固定的电子原件",
+     "a photo, a scan or a screenshot is another file, which says nothing of forgery: give the "
+     "electronic original that was fixed"},
+    {"the file has another format than the original",
+     "另存或转换过格式的是另一个文件，对不上不说明有假：请给出当时固定的电子原件",
+     "what was saved in another format is another file, which says nothing of forgery: give the "
+     "electronic original that was fixed"},
     {"it is no certificate",
      "借据、还款明细、扫描件、照片都不是证书，请向出具方索取 .gzcert 文件、PDF 证书或证据包",
      "a voucher, a scan or a photo is none: ask for the .gzcert file, the certificate PDF or the "

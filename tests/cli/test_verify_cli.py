@@ -8,6 +8,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import zipfile
 from pathlib import Path
 
 PROGRAM = sys.argv[1]
@@ -266,14 +267,6 @@ def originals_under_any_name(root):
     altered = VECTORS / "gm-contract-0-altered.pdf"
     status, out, _ = verify("--json", folder / "gm-001.gzcert", altered)
     check("but not in place of a file that was given", status == 1, out)
-    status, out, _ = verify("--json", folder / "gm-001.gzcert", scan)
-    report = json.loads(out)
-    check("a picture was not given as that PDF: the original is looked for, and it is named",
-          status == 0 and report["files_missing"] == 0
-          and [Path(p).name for p in report["strays"]] == ["scan.png"], out)
-    status, out, _ = verify("--json", alone(root, "gm-001.gzcert"), scan)
-    check("where the original lies nowhere, check 3 fails", status == 1
-          and json.loads(out)["check"] == 3, out)
     status, out, _ = verify("--json", folder / "gm-001.gzcert", original, scan)
     check("one paper too many: valid, and named", status == 0
           and [Path(p).name for p in json.loads(out)["strays"]] == ["scan.png"], out)
@@ -292,6 +285,64 @@ def originals_under_any_name(root):
           and lines(out)[-1]["summary"]["certificates"] == 4, out)
     status, out, _ = verify("--set", "--json", folder / "gm-001.gzcert", original, scan)
     check("likewise with --set", status == 0 and "stray_original" in out, out)
+
+
+def compared_with_nothing(root):
+    """A file of which the certificate says nothing is neither confirmed nor called a forgery."""
+    folder = copy(root / "nothing", "gm-001.gzcert", "gm-contract-0.pdf")
+    beside, lone = folder / "gm-001.gzcert", alone(root, "gm-001.gzcert")
+    altered, bare = VECTORS / "gm-contract-0-altered.pdf", VECTORS / "gm-003.gzcert"
+    files = copy(root / "given")
+    for name, content in [("photo.JPG", b"\xff\xd8\xff\xe0"), ("IMG_0001", b"\xff\xd8\xff\xe1"),
+                          ("IMG_0002.HEIC", b"\0\0\0\x18ftypheic"), ("合同.docx", b"PK\x03\x04"),
+                          ("renamed.jpg", altered.read_bytes())]:
+        (files / name).write_bytes(content)
+    for what, certificate, file, cause in [
+            ("a certificate without an original", bare, altered, "没有披露原件"),
+            ("a photo", lone, files / "photo.JPG", "照片不能核对"),
+            ("a photo, while the original lies beside", beside, files / "photo.JPG", "照片不能核对"),
+            ("a photo without a suffix", lone, files / "IMG_0001", "照片不能核对"),
+            ("a phone's photo", lone, files / "IMG_0002.HEIC", "照片不能核对"),
+            ("a copy for Word", lone, files / "合同.docx", "不是同一种格式")]:
+        status, out, _ = verify(certificate, file)
+        verdict = out.splitlines()[0]
+        # never says 「有效」: the file that was given was compared with nothing
+        check(f"{what}: 没有核对, neither 有效 nor 无效", status == 1 and "有效" not in verdict
+              and verdict.startswith("核验结论：没有核对") and cause in verdict
+              and file.name in verdict and "无效" not in out and "下一步：" in out, out)
+        status, out, _ = verify("--json", certificate, file)
+        said = json.loads(out)
+        check(f"{what}: scripts read what they always did", status == 1 and said["uncompared"]
+              and (said["result"], said["check"]) == ("invalid", 3)
+              and said["checks"][2]["outcome"] == "failed", said)
+        status, out, _ = verify("--set", certificate, file)
+        check(f"{what}: in a list too", status == 1 and out.endswith("总体：有文件没有核对\n"), out)
+    for form in ([], ["--set"]):
+        status, out, _ = verify(*form, lone, files / "renamed.jpg")
+        check(f"an altered PDF is one under any name {form}", status == 1
+              and ("总体：无效" if form else "核验结论：无效") in out, out)
+    forged = json.loads(lone.read_text())
+    forged["proof"] = forged["proof"].replace("index 0", "index 1")
+    (files / "forged.gzcert").write_text(json.dumps(forged))
+    status, out, _ = verify(files / "forged.gzcert", files / "photo.JPG")
+    check("a photo hides no forged certificate", status == 1 and "核验结论：无效。第 4 项" in out, out)
+    verify("--render", files / "certificate.pdf", beside)
+    with zipfile.ZipFile(files / "package.zip", "w") as package:
+        package.write(beside, "certificate.gzcert")
+        package.write(files / "certificate.pdf", "certificate.pdf")
+        package.write(folder / "gm-contract-0.pdf", "files/1.pdf")
+    statuses = [verify(files / "package.zip", *given)[0]
+                for given in ([], [folder / "gm-contract-0.pdf"], [files / "photo.JPG"])]
+    status, out, _ = verify(files / "package.zip", altered)
+    check("never says 「有效」: of one's own altered copy, since the package has the right one",
+          statuses == [0, 0, 1] and status == 1 and "核验结论：无效。第 3 项" in out, (statuses, out))
+    shutil.copy(files / "photo.JPG", copy(root / "photo", "gm-001.gzcert") / "gm-001-照片.jpg")
+    status, out, _ = verify(root / "photo")
+    check("a photo in a folder", status == 1 and "：没有核对：照片不能核对" in out
+          and "无效 0" in out and out.endswith("总体：有文件没有核对\n"), out)
+    status, out, _ = verify("--set", VECTORS / "gm-173.gzcert", VECTORS / "gm-175.gzcert")
+    check("other records of a loan are a note", status == 3 and "2 份都有效；同一事项另有 1 条" in out
+          and "总体：尚不完整" not in out, out)
 
 
 def unpacked_packages(root):
@@ -410,6 +461,7 @@ def main():
         many_checkpoints(Path(folder))
         originals_of_a_folder(Path(folder))
         originals_under_any_name(Path(folder))
+        compared_with_nothing(Path(folder))
         unpacked_packages(Path(folder))
         renamed_certificates(Path(folder))
         saved_by_an_editor(Path(folder))

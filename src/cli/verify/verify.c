@@ -33,7 +33,8 @@ static const char usage[] =
     "  RECEIPT   银行的回执：是否为该行所签，承诺是否履行。凭这条记录的证书，或凭 --log 所给的\n"
     "            整部日志、几家法院的副本判断；后者可以证明漏记\n"
     "  --genesis 联盟的 genesis.json；缺省 /etc/guzheng/genesis.json\n"
-    "退出码：0 有效，1 无效或不能核验，3 尚不完整，2 用法不对，或策略不可用\n";
+    "退出码：0 有效，1 无效、不能核验，或所给文件没有核对，3 尚不完整，\n"
+    "        2 用法不对，或策略不可用\n";
 
 struct arguments {
     const char           *policy, *genesis, *logs[LOG_SEARCH_BASES_MAX];
@@ -145,7 +146,7 @@ static int report(const struct verified *v, const struct verify_options *o)
         putchar('\n');
         json_decref(json);
     } else verify_report_print(stdout, o->lang, v);
-    return fflush(stdout) == 0 ? (int)v->report.result : STATUS_USAGE;
+    return fflush(stdout) == 0 ? (int)verified_result(v) : STATUS_USAGE;
 }
 
 /* A page that looks like a certificate is made only of what holds. */
@@ -153,7 +154,7 @@ static enum gz_err render(const struct verifier *verifier, const struct verified
                           const char *path)
 {
     if (path == NULL) return GZ_OK;
-    if (v->report.result != VERIFY_INVALID)
+    if (verified_result(v) != VERIFY_INVALID)
         return render_to_file(&v->report, buf_bytes(&verifier->opened.gzcert), path);
     fprintf(stderr, "guzheng verify: 核验不通过，不生成 %s (invalid: nothing is rendered)\n", path);
     return GZ_OK;

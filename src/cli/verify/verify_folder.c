@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "app/verify/given_format.h"
 #include "app/verify/known_kinds.h"
 #include "cli/commands.h"
 #include "cli/verify/folder_files.h"
@@ -15,7 +16,7 @@
 /* What is kept of each certificate: small and flat, whatever the certificate's size. */
 struct record {
     enum verify_result result;
-    bool               is_read, is_unjudged, is_late, is_corrected;
+    bool               is_read, is_unjudged, is_uncompared, is_late, is_corrected;
     bool               lacks_original;
     size_t             correction; /* in corrections, from 1: what it says as a correction */
     const char        *set_reason;
@@ -42,6 +43,8 @@ struct batch {
     struct verifier              verifier;
     FILE                        *spool; /* the lines, until the comparison has spoken */
     size_t                       conflicts, missing;
+    uint64_t                     absent;  /* records in those gaps */
+    struct string_list           formats; /* of originals that are missing, each media type once */
     FILE                        *findings;
     enum gz_err                  failed; /* while a finding was noted */
 };
@@ -101,6 +104,7 @@ static void print_line(const struct batch *b, FILE *out, const struct verified *
 static void make_unreadable(struct verified *v)
 {
     v->originals_n = 0;
+    v->uncompared = NULL;
     v->report = (struct verify_report){.result = VERIFY_INCOMPLETE,
                                        .reason = "the certificate file cannot be read"};
 }
@@ -123,13 +127,40 @@ static enum gz_err keep_for_comparison(struct batch *b, size_t i, const struct v
 static void note_result(struct record *record, const struct verified *v, bool is_read)
 {
     uint64_t   late_after_s;
-    const bool is_invalid = verified_result(v) == VERIFY_INVALID;
+    const bool is_invalid = !verified_is_sound(v);
     record->is_read = is_read;
     record->result = verified_result(v);
     record->is_unjudged = is_invalid && wording_remedy(LANG_EN, verified_reason(v)) != NULL;
+    record->is_uncompared = verified_is_uncompared(v);
     record->is_late = !is_invalid && report_lateness(&v->report, &late_after_s) == LATENESS_LATE;
     record->is_corrected = !is_invalid && verified_is_corrected(v);
     record->lacks_original = v->report.files_missing > 0;
+}
+
+static bool has_format(const struct batch *b, struct bytes media_type)
+{
+    for (size_t i = 0; i < b->formats.n; i++)
+        if (bytes_eq(bytes_str(b->formats.list[i]), media_type)) return true;
+    return false;
+}
+
+/* Only the end of a list shows which files fit nowhere, and so may be these originals, altered. */
+static enum gz_err note_formats(struct batch *b, const struct verified *v)
+{
+    enum { TYPE_SIZE = 128, FORMATS_MAX = 64 };
+    const struct verify_report *r = &v->report;
+    for (size_t i = 0; r->files_missing > 0 && i < r->disclosures_n; i++) {
+        struct disclosed_file f;
+        char                  type[TYPE_SIZE];
+        if (!bytes_starts(r->disclosures[i].name, BYTES_LIT("file/")) ||
+            disclosed_file_decode(&r->disclosures[i], &f) != GZ_OK)
+            continue;
+        if (b->formats.n == FORMATS_MAX || has_format(b, f.media_type)) continue;
+        (void)snprintf(type, sizeof type, "%.*s", (int)f.media_type.n,
+                       (const char *)f.media_type.p);
+        TRY(string_list_add(&b->formats, type));
+    }
+    return GZ_OK;
 }
 
 static void free_corrections(struct correction **list)
@@ -183,6 +214,7 @@ static enum gz_err judge(struct batch *b, size_t i, FILE *out)
     if (e == GZ_MEMORY) return e;
     if (e != GZ_OK) make_unreadable(&v);
     note_result(&b->records[i], &v, e == GZ_OK);
+    TRY(note_formats(b, &v));
     TRY(keep_for_comparison(b, i, &v));
     print_line(b, out, &v);
     return ferror(out) ? GZ_IO : GZ_OK;
@@ -263,7 +295,10 @@ static void note_finding(void *ctx, const struct set_finding *f)
         b->conflicts++;
         if (b->records[f->a].set_reason == NULL) b->records[f->a].set_reason = f->reason;
         if (b->records[f->b].set_reason == NULL) b->records[f->b].set_reason = f->reason;
-    } else b->missing++;
+    } else {
+        b->missing++;
+        b->absent += f->seq_to - f->seq_from + 1;
+    }
     print_finding(b, f);
 }
 
@@ -295,10 +330,20 @@ static enum gz_err replay(struct batch *b)
 }
 
 struct totals {
-    size_t             of[VERIFY_INCOMPLETE + 1], unreadable, unjudged, late, corrected, stray;
+    size_t             of[VERIFY_INCOMPLETE + 1], unreadable, unjudged, uncompared;
+    size_t             late, corrected, stray;
     bool               lacks_original;
+    bool               is_altered; /* a file of a list may be a missing original, altered */
     enum verify_result worst;
 };
+
+static bool may_be_altered(const struct batch *b, const char *path)
+{
+    const struct given_format format = given_format_of_file(path);
+    for (size_t i = 0; i < b->formats.n; i++)
+        if (given_format_is(format, bytes_str(b->formats.list[i]))) return true;
+    return false;
+}
 
 static struct totals count_all(const struct batch *b)
 {
@@ -308,16 +353,21 @@ static struct totals count_all(const struct batch *b)
         t.of[r->result]++;
         t.unreadable += !r->is_read;
         t.unjudged += r->is_unjudged;
+        t.uncompared += r->is_uncompared;
         t.late += r->is_late;
         t.corrected += r->is_corrected;
         t.lacks_original |= r->lacks_original;
     }
-    for (size_t i = 0; i < b->files.loose.n; i++) t.stray += !b->files.loose.list[i].is_used;
-    /* What was given as an original, and is none, may be the missing one, altered. */
-    const bool is_altered = b->files.folder == NULL && t.stray > 0 && t.lacks_original;
+    for (size_t i = 0; b->files.folder == NULL && i < b->files.loose.n; i++) {
+        const struct loose_file *f = &b->files.loose.list[i];
+        t.stray += !f->is_used;
+        t.is_altered |= !f->is_used && may_be_altered(b, f->path);
+    }
+    /* A paper too many does no harm, but only beside all originals, and beside one at least. */
+    const bool is_in_vain = t.stray > 0 && (t.lacks_original || t.stray == b->files.loose.n);
     t.worst = VERIFY_VALID;
     if (t.of[VERIFY_INCOMPLETE] + b->missing > 0) t.worst = VERIFY_INCOMPLETE;
-    if (t.of[VERIFY_INVALID] + b->conflicts > 0 || is_altered) t.worst = VERIFY_INVALID;
+    if (t.of[VERIFY_INVALID] + b->conflicts > 0 || is_in_vain) t.worst = VERIFY_INVALID;
     return t;
 }
 
@@ -397,14 +447,21 @@ static void print_summary_json(const struct batch *b, const struct totals *t)
     json_decref(json);
 }
 
-/* "无效" is said of what was altered alone: where all that failed could not even be judged, the
- * whole is called that. */
-static const char *overall_word(enum lang lang, const struct batch *b, const struct totals *t)
+/* "无效" is said of what was altered alone, and "尚不完整" of what a certificate lacks: nobody
+ * ever holds all records of a loan. */
+static void print_overall(const struct batch *b, const struct totals *t)
 {
-    const bool is_altered =
-        t->of[VERIFY_INVALID] > t->unjudged || b->conflicts > 0 || t->unjudged == 0;
-    if (t->worst != VERIFY_INVALID || is_altered) return wording_result(lang, t->worst);
-    return lang == LANG_ZH ? "有证书不能核验" : "some could not be verified";
+    const enum lang lang = b->options->lang;
+    const bool      zh = lang == LANG_ZH;
+    const bool      is_altered =
+        t->of[VERIFY_INVALID] > t->unjudged + t->uncompared || b->conflicts > 0 || t->is_altered;
+    if (t->worst == VERIFY_INCOMPLETE && t->of[VERIFY_INCOMPLETE] == 0)
+        printf(zh ? "%zu 份都有效；同一事项另有 %llu 条记录不在这里\n"
+                  : "all %zu are valid; %llu other records of the same matters are not here\n",
+               t->of[VERIFY_VALID], (unsigned long long)b->absent);
+    else if (t->worst != VERIFY_INVALID || is_altered) puts(wording_result(lang, t->worst));
+    else if (t->unjudged > 0) puts(zh ? "有证书不能核验" : "some could not be verified");
+    else puts(zh ? "有文件没有核对" : "some files were not compared");
 }
 
 static void print_summary(const struct batch *b, const struct totals *t)
@@ -412,14 +469,17 @@ static void print_summary(const struct batch *b, const struct totals *t)
     const bool zh = b->options->lang == LANG_ZH;
     printf(zh ? "共 %zu 份证书：有效 %zu，无效 %zu，尚不完整 %zu（其中读不到 %zu）"
               : "%zu certificates: %zu valid, %zu invalid, %zu incomplete (%zu of them unreadable)",
-           b->files.certificates.n, t->of[VERIFY_VALID], t->of[VERIFY_INVALID] - t->unjudged,
-           t->of[VERIFY_INCOMPLETE], t->unreadable);
+           b->files.certificates.n, t->of[VERIFY_VALID],
+           t->of[VERIFY_INVALID] - t->unjudged - t->uncompared, t->of[VERIFY_INCOMPLETE],
+           t->unreadable);
     if (t->unjudged > 0) printf(zh ? "，不能核验 %zu" : ", %zu not to be verified", t->unjudged);
+    if (t->uncompared > 0) printf(zh ? "，没有核对 %zu" : ", %zu not compared", t->uncompared);
     if (t->late > 0) printf(zh ? "；固定得晚 %zu 份" : "; %zu late", t->late);
     if (t->corrected > 0) printf(zh ? "；已被更正 %zu 份" : "; %zu corrected later", t->corrected);
-    printf(zh ? "；比对：矛盾 %zu 处，缺号 %zu 处。总体：%s\n"
-              : "; comparison: %zu conflicts, %zu gaps. Overall: %s\n",
-           b->conflicts, b->missing, overall_word(b->options->lang, b, t));
+    printf(zh ? "；比对：矛盾 %zu 处，缺号 %zu 处。总体："
+              : "; comparison: %zu conflicts, %zu gaps. Overall: ",
+           b->conflicts, b->missing);
+    print_overall(b, t);
 }
 
 /* --- all -------------------------------------------------------------------------------------- */
@@ -431,6 +491,7 @@ static void batch_fini(struct batch *b)
     free(b->items);
     corrections_fini(&b->corrections);
     free(b->corrected.list);
+    string_list_fini(&b->formats);
     verifier_fini(&b->verifier);
     if (b->spool != NULL) fclose(b->spool);
     if (b->findings != NULL) fclose(b->findings);

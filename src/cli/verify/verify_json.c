@@ -113,7 +113,10 @@ static json_t *checks_json(enum lang lang, const struct verified *v)
 {
     json_t *list = json_array();
     for (unsigned i = 1; i <= VERIFY_CHECKS; i++)
-        append(list, check_json(lang, i, v->report.outcomes[i - 1], verify_detail(&v->report, i)));
+        append(list,
+               i == CHECK_FILES && v->uncompared != NULL
+                   ? check_json(lang, i, OUTCOME_FAILED, v->uncompared)
+                   : check_json(lang, i, v->report.outcomes[i - 1], verify_detail(&v->report, i)));
     if (v->set_reason != NULL)
         append(list, check_json(lang, CHECK_SET, OUTCOME_FAILED, v->set_reason));
     return list;
@@ -254,6 +257,7 @@ json_t *verify_report_json(enum lang lang, const struct verified *v)
     set(o, "altered", values_json(r->altered, r->altered_n));
     set(o, "originals", originals_json(v));
     set(o, "strays", strays_json(v));
+    set(o, "uncompared", json_boolean(verified_is_uncompared(v)));
     set(o, "files_missing", json_integer((json_int_t)r->files_missing));
     set(o, "position", position_json(r));
     set(o, "quorum_time", unix_time(r->quorum_time));

@@ -10,17 +10,29 @@
 
 enum verify_result verified_result(const struct verified *v)
 {
-    return v->set_reason != NULL ? VERIFY_INVALID : v->report.result;
+    return v->set_reason != NULL || v->uncompared != NULL ? VERIFY_INVALID : v->report.result;
 }
 
 unsigned verified_check(const struct verified *v)
 {
-    return v->set_reason != NULL ? CHECK_SET : v->report.check;
+    if (v->set_reason != NULL) return CHECK_SET;
+    return v->uncompared != NULL ? CHECK_FILES : v->report.check;
 }
 
 const char *verified_reason(const struct verified *v)
 {
-    return v->set_reason != NULL ? v->set_reason : v->report.reason;
+    if (v->set_reason != NULL) return v->set_reason;
+    return v->uncompared != NULL ? v->uncompared : v->report.reason;
+}
+
+bool verified_is_sound(const struct verified *v)
+{
+    return v->set_reason == NULL && v->report.result != VERIFY_INVALID;
+}
+
+bool verified_is_uncompared(const struct verified *v)
+{
+    return v->set_reason == NULL && v->uncompared != NULL;
 }
 
 bool verified_is_corrected(const struct verified *v)
@@ -145,7 +157,7 @@ static void print_culprits(FILE *out, enum lang lang, const struct verified *v)
         fputs(i == 0 ? head : pick(lang, "、", ", "), out);
         print_label(out, lang, v, v->report.altered[i].name);
     }
-    for (size_t i = 0; v->report.check == 3 && i < v->originals_n; i++) {
+    for (size_t i = 0; verified_check(v) == CHECK_FILES && i < v->originals_n; i++) {
         if (!verified_is_stray(v, i)) continue;
         fputs(head, out);
         text_print_path(out, v->original_paths[i]);
@@ -179,10 +191,23 @@ static void print_valid(FILE *out, enum lang lang, const struct verified *v)
     fputs(pick(lang, " 已经固定，此后未被改动。\n", " and was not altered since.\n"), out);
 }
 
+/* Nothing speaks against the certificate, and nothing is known of the file. */
+static void print_uncompared(FILE *out, enum lang lang, const struct verified *v)
+{
+    fprintf(out, "%s%s", pick(lang, "核验结论：没有核对。", "Verdict: not compared, since "),
+            wording_reason(lang, v->uncompared));
+    print_culprits(out, lang, v);
+    fprintf(out, "%s%s%s",
+            pick(lang, "。\n证书本身没有问题，但它不说明所给文件。\n下一步：",
+                 ".\nThe certificate itself is sound, but says nothing of that file.\nNext: "),
+            wording_remedy(lang, v->uncompared), pick(lang, "。\n", ".\n"));
+}
+
 static void print_verdict(FILE *out, enum lang lang, const struct verified *v)
 {
     const enum verify_result result = verified_result(v);
     const unsigned           check = verified_check(v);
+    if (verified_is_uncompared(v)) return print_uncompared(out, lang, v);
     fprintf(out, "%s%s", pick(lang, "核验结论：", "Verdict: "), wording_result(lang, result));
     if (result == VERIFY_VALID) return print_valid(out, lang, v);
     if (result == VERIFY_INCOMPLETE)
@@ -212,11 +237,12 @@ static void print_unjudged(FILE *out, enum lang lang, const struct verified *v)
 /* Files that do no harm, but of which the certificate says nothing. */
 static void print_strays(FILE *out, enum lang lang, const struct verified *v)
 {
-    for (size_t i = 0; v->report.result != VERIFY_INVALID && i < v->originals_n; i++) {
+    if (v->report.result == VERIFY_INVALID || v->uncompared != NULL) return;
+    for (size_t i = 0; i < v->originals_n; i++) {
         if (!verified_is_stray(v, i)) continue;
         fputs(pick(lang, "提示：", "Note: "), out);
         text_print_path(out, v->original_paths[i]);
-        fputs(pick(lang, " 不属于这份证书，没有核验\n",
+        fputs(pick(lang, " 不属于这份证书，没有核对\n",
                    " belongs to no value of the certificate, and was not verified\n"),
               out);
     }
@@ -233,9 +259,8 @@ static struct bytes disclosed_value(const struct verify_report *r, const char *n
 static bool has_bad_signature(const struct verified *v)
 {
     const struct bytes result = disclosed_value(&v->report, "signature.result");
-    return verified_result(v) != VERIFY_INVALID &&
-           (bytes_eq(result, BYTES_LIT("\"有效但其后被改动\"")) ||
-            bytes_eq(result, BYTES_LIT("\"无效\"")));
+    return verified_is_sound(v) && (bytes_eq(result, BYTES_LIT("\"有效但其后被改动\"")) ||
+                                    bytes_eq(result, BYTES_LIT("\"无效\"")));
 }
 
 static void print_bad_signature(FILE *out, enum lang lang, const struct verified *v)
@@ -313,7 +338,7 @@ static void print_file(FILE *out, enum lang lang, const struct verified *v,
 static void print_disclosed(FILE *out, enum lang lang, const struct verified *v)
 {
     const struct verify_report *r = &v->report;
-    const bool                  proven = verified_result(v) != VERIFY_INVALID;
+    const bool                  proven = verified_is_sound(v);
     if (!r->has_entry) return;
     fputs(proven ? pick(lang, "\n披露的内容（以此处为准，不以打印页面为准）\n",
                         "\nDisclosed values (these count, not a printed page)\n")
@@ -481,9 +506,11 @@ static void print_checks(FILE *out, enum lang lang, const struct verified *v)
 {
     fputs(pick(lang, "\n逐项核验\n", "\nChecks\n"), out);
     for (unsigned i = 1; i <= VERIFY_CHECKS; i++) {
-        const char *detail = wording_reason(lang, verify_detail(&v->report, i));
+        const bool  is_left = i == CHECK_FILES && v->uncompared != NULL;
+        const char *detail =
+            wording_reason(lang, is_left ? v->uncompared : verify_detail(&v->report, i));
         fprintf(out, "  %u %s%s%s", i, wording_check(lang, i), pick(lang, "：", ": "),
-                wording_outcome(lang, v->report.outcomes[i - 1]));
+                wording_outcome(lang, is_left ? OUTCOME_NOT_CHECKED : v->report.outcomes[i - 1]));
         if (detail != NULL) fprintf(out, "%s%s", pick(lang, "，", ", "), detail);
         fputc('\n', out);
     }
@@ -585,7 +612,9 @@ void verify_report_line(FILE *out, enum lang lang, const struct verified *v)
     const enum verify_result result = verified_result(v);
     const char              *reason = verified_reason(v);
     text_print_path(out, v->path);
-    fprintf(out, "%s%s", pick(lang, "：", ": "), wording_verdict(lang, result, reason));
+    fprintf(out, "%s%s", pick(lang, "：", ": "),
+            verified_is_uncompared(v) ? pick(lang, "没有核对", "not compared")
+                                      : wording_verdict(lang, result, reason));
     if (result == VERIFY_VALID) {
         fputs(pick(lang, "，不晚于 ", ", not later than "), out);
         print_cosigned(out, lang, &v->report, v->report.proven_time);
@@ -596,6 +625,6 @@ void verify_report_line(FILE *out, enum lang lang, const struct verified *v)
         fprintf(out, "%s%s", pick(lang, "：", ": "), wording_reason(lang, reason));
         if (v->set_reason == NULL) print_culprits(out, lang, v);
     }
-    if (result != VERIFY_INVALID) print_remarks(out, lang, v);
+    if (verified_is_sound(v)) print_remarks(out, lang, v);
     fputc('\n', out);
 }
