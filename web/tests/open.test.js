@@ -85,17 +85,31 @@ const agree = async (page, policy, files, about) => {
   // Dropped, not named as a certificate: what is alone may be the original.
   if (about === 'a contract alone') return assert.match(ours.word, /没有找到证书/)
   if (theirs === undefined) return assert.match(ours.word, /公钥文件不能用/, about)
-  const word = theirs.isUnjudged ? '不能核验' : WORDS[theirs.result]
+  const word = theirs.uncompared
+    ? '没有核对'
+    : theirs.isUnjudged
+      ? '不能核验'
+      : WORDS[theirs.result]
   assert.ok(ours.word.startsWith(word), `${about}: ${ours.word}, not ${word}`)
-  assert.equal(ours.check, theirs.isUnjudged ? null : theirs.check, about)
+  assert.equal(ours.check, theirs.isUnjudged || theirs.uncompared ? null : theirs.check, about)
   if (theirs.reason) assert.ok(ours.text.includes(theirs.reason), `${about}: ${theirs.reason}`)
 }
+
+/** Until the workers of both public pages have fetched what they keep. */
+const installed = (page) =>
+  page.evaluate(async () => {
+    const isActive = async (scope) =>
+      (await navigator.serviceWorker.getRegistration(scope))?.active?.state === 'activated'
+    while (!(await isActive('/verify')) || !(await isActive('/chain')))
+      await new Promise((done) => setTimeout(done, 50))
+  })
 
 test('valid, incomplete and changed, and nothing leaves the browser', async () => {
   const { certificate, original } = issued()
   for (const site of [BANK, COURT]) {
     const page = await openPage(browser, `${site}/verify`)
     await page.getByText('这份电子文件，有没有被改过').waitFor()
+    await installed(page)
     await page.waitForLoadState('networkidle')
     const asked = []
     page.context().on('request', (request) => asked.push(request.url()))
@@ -125,8 +139,55 @@ test('each state of the verification looks as it should', async () => {
   await checkPage(page, 'open-verify-valid')
   await drop(page, [certificate])
   await checkPage(page, 'open-verify-incomplete')
-  await drop(page, [certificate, vector('gm.policy')])
+  await drop(page, [certificate, vector('gm-contract-0.pdf')])
   await checkPage(page, 'open-verify-invalid')
+})
+
+const photo = (name) => {
+  const path = join(folder, name)
+  writeFileSync(path, Buffer.from([0xff, 0xd8, 0xff, 0xe0]))
+  return path
+}
+
+test('never says 「有效」: of a photo, which is no forgery either', async () => {
+  const { certificate, original } = issued()
+  const page = await openPage(browser, `${COURT}/verify`)
+  assert.equal((await drop(page, [photo('IMG_1.jpg')])).word, '照片不能核对')
+  const { word, text } = await drop(page, [certificate])
+  assert.equal(word, '没有核对 照片不能核对')
+  assert.doesNotMatch(text, /有效|无效|没有改动/)
+  assert.match(text, /IMG_1\.jpg/)
+  await checkPage(page, 'open-verify-photo')
+  assert.match((await drop(page, [original])).word, /^有效/, 'the original completes it')
+  await drop(page, vector('gm.policy'), 'policy')
+  const some = ['gm-173.gzcert', 'gm-174.gzcert'].map(vector)
+  const several = await drop(page, [...some, photo('IMG_2.jpg')])
+  assert.match(several.word, /^没有核对 2 份证书没有问题/)
+})
+
+test('some records of a loan are valid as they are, each counted once', async () => {
+  const page = await openPage(browser, `${COURT}/verify`)
+  await drop(page, vector('gm-003.gzcert'))
+  await drop(page, vector('gm.policy'), 'policy')
+  const twice = join(folder, 'twice.gzcert')
+  copyFileSync(vector('gm-175.gzcert'), twice)
+  const { word, text } = await drop(page, [
+    twice,
+    ...['gm-175.gzcert', 'gm-173.gzcert'].map(vector),
+  ])
+  assert.equal(word, '有效 2 份证书都有效')
+  assert.match(text, /贷款另有 1 条记录不在这里/)
+  assert.match(text, /gm-173\.gzcert[^]*gm-175\.gzcert[^]*twice\.gzcert/)
+  await checkPage(page, 'open-verify-some')
+})
+
+test('a browser that cannot run the verifier is told so', async () => {
+  const page = await openPage(browser, `${COURT}/verify`)
+  await page.addInitScript(() => {
+    WebAssembly.compile = () => Promise.reject(new WebAssembly.CompileError('not allowed'))
+  })
+  await page.reload()
+  assert.equal((await drop(page, [issued().certificate])).word, '这个浏览器太旧')
 })
 
 test('the published vectors give what the program says', async () => {
@@ -244,7 +305,12 @@ with zipfile.ZipFile(sys.argv[1], "w", zipfile.ZIP_DEFLATED) as z:
     ],
     'saved in Notepad as Unicode': [at('wide.gzcert', Buffer.from(`\ufeff${gzcert}`, 'utf16le'))],
     'a changed byte': [at('byte.gzcert', gzcert.toString().replace('"index', '"indey')), contract],
-    'another original': [cert, vector('gm.policy')],
+    'another original': [cert, vector('gm-contract-3.pdf')],
+    'a file of another format': [cert, vector('gm.policy')],
+    'a photo without a suffix': [cert, photo('IMG_3')],
+    'a file for a certificate that discloses none': [vector('gm-003.gzcert'), contract],
+    'a package, and an altered copy of its original': [whole, vector('gm-contract-0-altered.pdf')],
+    'a package, and a photo': [whole, photo('IMG_4.jpg')],
     'an empty file': [at('empty.gzcert', '')],
   }
   const page = await openPage(browser, `${COURT}/verify`)
@@ -291,6 +357,7 @@ test('a folder gives what the program says of it', async () => {
     'one whose original was altered': { 'certificate.gzcert': cert, 'files/1.pdf': altered },
     'issued, altered': { 'a.gzcert': cert, 'files/a/1.pdf': altered },
     'beside it, altered': { 'a.gzcert': cert, 'a-1.pdf': altered },
+    'beside it, a photo': { 'a.gzcert': cert, 'a-1.jpg': photo('IMG_5.jpg') },
     'other papers in a folder of its name': { 'a.gzcert': cert, 'a-1/2.pdf': altered },
     'a certificate in a folder below': { 'a.gzcert': other, 'b/c/d.gzcert': notepad },
     'two unpacked packages': {
@@ -315,7 +382,7 @@ test('a folder gives what the program says of it', async () => {
       }).stdout
     const [, said] = run().match(/总体：(.*)\n$/)
     const { word, text } = await drop(page, own, 'folder')
-    const expected = said === '有证书不能核验' ? '不能核验' : said
+    const expected = said.includes('份都有效') ? '有效' : said.replace(/^有(证书|文件)/, '')
     assert.ok(word.startsWith(expected), `${about}: ${word}, not ${expected}`)
     const { summary } = JSON.parse(run('--json').trim().split('\n').at(-1))
     for (const path of summary.not_checked)
@@ -324,19 +391,10 @@ test('a folder gives what the program says of it', async () => {
   }
 })
 
-test('off line once it was loaded, with the keys that it had', async () => {
+test('off line after the first visit, with the keys that it had', async () => {
   const { certificate, original } = issued()
   const page = await openPage(browser, `${COURT}/verify`)
-  await page.evaluate(async () => {
-    const { active, installing, waiting } = await navigator.serviceWorker.ready
-    const worker = active ?? waiting ?? installing
-    if (worker.state !== 'activated')
-      await new Promise((done) =>
-        worker.addEventListener('statechange', () => worker.state === 'activated' && done()),
-      )
-  })
-  await page.reload()
-  await page.waitForLoadState('networkidle')
+  await installed(page)
   const held = await page.evaluate(async () => (await caches.keys()).length)
   assert.equal(held, 1)
   await page.context().setOffline(true)
@@ -387,6 +445,16 @@ test('the chain: its state, a fingerprint, and one member that is behind', async
     await page.getByText(`账本第 ${said.position.index.toLocaleString('en-US')} 号`).waitFor()
     await page.waitForTimeout(500) // the chart
     await checkPage(page, 'open-chain')
+    await page.fill('#fingerprint', said.entry.id)
+    await page.keyboard.press('Enter')
+    await page.getByText('这是证据编号').waitFor()
+    const { origin, index } = said.position
+    await page.fill(
+      '#fingerprint',
+      `GZ1:${origin}:${index}:${said.entry.fingerprint}:${said.entry.id}`,
+    )
+    await page.keyboard.press('Enter')
+    await page.getByText(`账本第 ${index.toLocaleString('en-US')} 号`).waitFor()
     await page.fill('#fingerprint', 'LS2026')
     await page.keyboard.press('Enter')
     await page.getByText('这不是指纹').waitFor()
@@ -405,6 +473,8 @@ test('the chain: its state, a fingerprint, and one member that is behind', async
   }
   await show((c) => Object.assign(c.members[2], { state: 'behind', size: c.size - 3 }))
   await page.getByText('court.lx 落后，正在追赶。3 家中有 2 家共签就能固定，所以不受影响').waitFor()
+  // never says 「正常」: on the page of the chain, while one court is behind
+  assert.match(await page.locator('h1').innerText(), /^有法院没跟上/)
   await checkPage(page, 'open-chain-behind')
   await show((c) => {
     for (const m of c.members.slice(1)) {

@@ -27,13 +27,15 @@ const lacksCourts = computed(
 const isHeld = computed(() => lacksCourts.value || chain.value!.waiting_since > 0)
 const state = computed((): { tone: Tone; word: string; says: string } => {
   const { state, average_ms, members } = chain.value!
+  if (error.value) return { tone: 'wait', word: t.value.unknown, says: '' }
   if (state === 'starting') return { tone: 'info', word: t.value.starting, says: t.value.starts }
   if (chain.value!.is_held) return { tone: 'warn', word: t.value.stopped, says: t.value.holds }
   if (state === 'stopped') return { tone: 'bad', word: t.value.stopped, says: t.value.stops }
   if (isHeld.value) return { tone: 'warn', word: t.value.slow, says: t.value.waits }
   if (members.length === 0) return { tone: 'wait', word: t.value.unknown, says: '' }
   const says = average_ms === null ? t.value.goesOn : t.value.fixedIn(average_ms)
-  return { tone: 'ok', word: t.value.running, says }
+  const isWhole = members.every((m) => m.state === 'level' || m.standing === 'removed')
+  return { tone: isWhole ? 'ok' : 'warn', word: isWhole ? t.value.running : t.value.partly, says }
 })
 const says = computed(() => {
   const { members, needed, waiting_since } = chain.value!

@@ -11,11 +11,14 @@ const t = computed(() => words.value.chainWords)
 const route = useRoute()
 const text = ref('')
 const found = ref<components['schemas']['Place'][]>()
-const problem = ref<'findBad' | 'findNone' | 'findFailed'>()
+const problem = ref<'findId' | 'findBad' | 'findNone' | 'findFailed'>()
 
 const find = async () => {
-  const fingerprint = text.value.replace(/\s/g, '')
+  const typed = text.value.replace(/\s/g, '')
+  // The code on a certificate reads GZ1:origin:index:fingerprint:id.
+  const fingerprint = typed.startsWith('GZ1:') ? (typed.split(':').at(-2) ?? '') : typed
   found.value = problem.value = undefined
+  if (/^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i.test(typed)) return (problem.value = 'findId')
   if (!/^([0-9a-fA-F]{64}|[\w-]{43})$/.test(fingerprint)) return (problem.value = 'findBad')
   const asked = fingerprint.length === 64 ? fingerprint.toLowerCase() : fingerprint
   const { data, response } = await open

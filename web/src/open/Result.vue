@@ -6,7 +6,7 @@ import Recorded from './Recorded.vue'
 import Trust from './Trust.vue'
 import { useWords } from './language'
 import { shown } from './text'
-import type { Judged } from './verify/judge'
+import { isSound, type Judged } from './verify/judge'
 import { TOO_OLD } from './verify/sort'
 import { badSignature, fixedBy, lateness } from './verify/told'
 
@@ -69,6 +69,7 @@ const says = computed(() => {
   const { result, check, reason } = props.judged
   const { entry, files_missing } = report.value
   if (reason === TOO_OLD) return t.value.tooOld
+  if (props.judged.isUncompared) return t.value.uncomparedFiles(strays.value) + remedy.value
   if (remedy.value) return remedy.value
   if (altered.value.length > 0) return t.value.altered(altered.value) + t.value.nextStep(check!)
   if (result === 'invalid') return (check === 3 ? t.value.changed : '') + t.value.nextStep(check!)
@@ -96,7 +97,7 @@ const checks = computed(() =>
 )
 /** What a judge should know of evidence that is sound. */
 const remarks = computed(() => {
-  if (props.judged.result === 'invalid') return []
+  if (!isSound(props.judged)) return []
   const [signature, late] = [badSignature(report.value), lateness(report.value)]
   return [
     ...(signature === undefined ? [] : [t.value.badSignature(shown(signature))]),
@@ -111,7 +112,9 @@ const print = () => window.print()
   <section class="answer">
     <p class="file">{{ shown(judged.path) }}</p>
     <h1>
-      <Mark v-if="remedy" tone="warn" plain>{{ t.unjudged }}</Mark>
+      <Mark v-if="remedy" tone="warn" plain>{{
+        judged.isUncompared ? t.uncompared : t.unjudged
+      }}</Mark>
       <Mark v-else :tone="TONES[judged.result]!" plain>{{ t.result[judged.result] }}</Mark>{{
         heading
       }}

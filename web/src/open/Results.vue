@@ -5,7 +5,7 @@ import Mark, { type Tone } from '../common/Mark.vue'
 import { useWindow } from '../common/window'
 import { useWords } from './language'
 import { shown } from './text'
-import type { Judged, Judgement } from './verify/judge'
+import { isSound, type Judged, type Judgement } from './verify/judge'
 import { badSignature, fixedBy, lateness } from './verify/told'
 
 /** Several certificates: a line each, those that need a look first. */
@@ -16,31 +16,51 @@ const TONES: Record<Result, Tone> = { valid: 'ok', invalid: 'bad', incomplete: '
 const ORDER: Result[] = ['invalid', 'incomplete', 'valid']
 
 const nameOf = (at: number) => shown(props.judgement.certificates[at]!.path)
-const count = (result: Result) =>
-  props.judgement.certificates.filter((one) => one.result === result).length
-/** "Invalid" is said of what was altered alone. */
-const isUnjudged = ({ reason }: Judged) => t.value.remedy(reason ?? '') !== undefined
-const unjudged = computed(() => props.judgement.certificates.filter(isUnjudged).length)
-const isAllUnjudged = computed(
-  () => unjudged.value > 0 && unjudged.value === count('invalid') && !props.judgement.isAltered,
-)
-const heading = computed(() => {
-  const { result, certificates } = props.judgement
-  const of = certificates.length
-  if (isAllUnjudged.value) return t.value.severalUnjudged(unjudged.value, of)
-  const more = unjudged.value > 0 ? t.value.andUnjudged(unjudged.value) : ''
-  if (result === 'valid') return t.value.severalValid(of)
-  return result === 'invalid'
-    ? t.value.severalInvalid(count('invalid') - unjudged.value, of) + more
-    : t.value.severalIncomplete(count('incomplete'), of)
+/** A record that came as certificate and as package too counts once, by its worst form. */
+const records = computed(() => {
+  const seen = new Set<string>()
+  return rows.value
+    .map(({ one }) => one)
+    .filter(({ report, result }) => {
+      const key = result === 'invalid' ? undefined : report.entry?.fingerprint
+      return key === undefined || (!seen.has(key) && seen.add(key))
+    })
 })
+const count = (is: (one: Judged) => boolean) => records.value.filter(is).length
+/** "Invalid" is said of what was altered alone. */
+const isUnjudged = (one: Judged) => !isSound(one) && t.value.remedy(one.reason ?? '') !== undefined
+const verdict = computed((): { tone: Tone; word: string; says: string } => {
+  const { result, isAltered } = props.judgement
+  const of = records.value.length
+  const unjudged = count(isUnjudged)
+  const altered = count((one) => !isSound(one)) - unjudged
+  const said = (says: string) => ({ tone: TONES[result], word: t.value.result[result], says })
+  if (result === 'valid') return said(t.value.severalValid(of))
+  if (result === 'incomplete')
+    return said(
+      t.value.severalIncomplete(
+        count((one) => one.result === result),
+        of,
+      ),
+    )
+  if (altered > 0 || isAltered)
+    return said(
+      t.value.severalInvalid(altered, of) + (unjudged > 0 ? t.value.andUnjudged(unjudged) : ''),
+    )
+  return unjudged > 0
+    ? { tone: 'warn', word: t.value.unjudged, says: t.value.severalUnjudged(unjudged, of) }
+    : { tone: 'warn', word: t.value.uncompared, says: t.value.severalUncompared(of) }
+})
+const byName = new Intl.Collator('zh', { numeric: true }).compare
 const rows = computed(() =>
   props.judgement.certificates
     .map((one, at) => ({ one, at }))
-    .sort((a, b) => ORDER.indexOf(a.one.result) - ORDER.indexOf(b.one.result)),
+    .sort(
+      (a, b) =>
+        ORDER.indexOf(a.one.result) - ORDER.indexOf(b.one.result) || byName(a.one.path, b.one.path),
+    ),
 )
-const isLate = ({ report, result }: Judged) =>
-  result !== 'invalid' && lateness(report) !== undefined
+const isLate = (one: Judged) => isSound(one) && lateness(one.report) !== undefined
 /** Files that belong to none. */
 const NAMES = 5
 const strays = computed(() => {
@@ -51,20 +71,34 @@ const strays = computed(() => {
 /** With what was found between them. */
 const NOTES = 20
 const late = computed(() => {
-  const n = props.judgement.certificates.filter(isLate).length
+  const n = count(isLate)
   return n > 0 ? [{ tone: 'warn' as const, says: t.value.severalLate(n) }] : []
 })
+/** Records of the same loans that nobody has shown: no fault of those that are here. */
+const absent = computed(() => {
+  const gaps = props.judgement.findings.filter(({ kind }) => kind === 'missing')
+  const n = gaps.reduce((sum, { from, to }) => sum + to! - from! + 1, 0)
+  const entries = gaps.map(
+    (gap) => props.judgement.certificates[gap.certificates[0]!]!.report.entry,
+  )
+  const matters = new Set(entries.map((entry) => entry!.matter)).size
+  return n > 0 ? [{ tone: 'wait' as const, says: t.value.absent(n, matters) }] : []
+})
+const copies = computed(() => {
+  const n = props.judgement.certificates.length - records.value.length
+  return n > 0 ? [{ tone: 'wait' as const, says: t.value.copies(n) }] : []
+})
 const notes = computed((): { tone: Tone; says: string }[] => [
+  ...props.judgement.findings
+    .filter(({ kind }) => kind === 'conflict')
+    .map((f) => ({
+      tone: 'bad' as const,
+      says: t.value.conflict(t.value.reason(f.reason), f.certificates.map(nameOf)),
+    })),
   ...strays.value,
   ...late.value,
-  ...props.judgement.findings.map((f) =>
-    f.kind === 'conflict'
-      ? {
-          tone: 'bad' as const,
-          says: t.value.conflict(t.value.reason(f.reason), f.certificates.map(nameOf)),
-        }
-      : { tone: 'warn' as const, says: t.value.gap(nameOf(f.certificates[0]!), f.from!, f.to!) },
-  ),
+  ...absent.value,
+  ...copies.value,
 ])
 
 const ROW = 42
@@ -80,7 +114,7 @@ const says = (one: Judged) => {
       ? t.value.time(fixedBy(report))
       : [t.value.reason(reason ?? ''), ...altered].join(t.value.colon),
     ...(one.corrections.length > 0 ? [t.value.corrected] : []),
-    ...(result !== 'invalid' && badSignature(report) !== undefined ? [t.value.isBadSignature] : []),
+    ...(isSound(one) && badSignature(report) !== undefined ? [t.value.isBadSignature] : []),
     ...(isLate(one) ? [t.value.isLate] : []),
   ].join(t.value.comma)
 }
@@ -89,9 +123,8 @@ const says = (one: Judged) => {
 <template>
   <section class="all">
     <h1>
-      <Mark v-if="isAllUnjudged" tone="warn" plain>{{ t.unjudged }}</Mark>
-      <Mark v-else :tone="TONES[judgement.result]" plain>{{ t.result[judgement.result] }}</Mark>
-      {{ heading }}
+      <Mark :tone="verdict.tone" plain>{{ verdict.word }}</Mark>
+      {{ verdict.says }}
     </h1>
     <ul v-if="notes.length > 0" class="findings">
       <li v-for="note in notes.slice(0, NOTES)" :key="note.says">
@@ -119,6 +152,7 @@ const says = (one: Judged) => {
           </td>
           <td>
             <Mark v-if="isUnjudged(one)" tone="warn" plain>{{ t.unjudged }}</Mark>
+            <Mark v-else-if="one.isUncompared" tone="warn" plain>{{ t.uncompared }}</Mark>
             <Mark v-else :tone="TONES[one.result]" plain>{{ t.result[one.result] }}</Mark>
           </td>
           <td class="soft says">{{ says(one) }}</td>

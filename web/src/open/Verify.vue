@@ -6,7 +6,8 @@ import Result from './Result.vue'
 import Results from './Results.vue'
 import { useWords } from './language'
 import type { Dropped } from './verify/dropped'
-import { judgeAll, type Judgement } from './verify/judge'
+import { formatOf } from './verify/format'
+import { isSound, judgeAll, type Judged, type Judgement } from './verify/judge'
 import {
   loadVerifier,
   policy,
@@ -21,7 +22,7 @@ const chosen = ref<number>()
 const progress = ref<[done: number, of: number]>()
 /** In place of a result. */
 const problem = ref<{
-  kind: 'noCertificate' | 'nothing' | 'policyBad' | 'policyNone' | 'failed'
+  kind: 'noCertificate' | 'photo' | 'oldBrowser' | 'nothing' | 'policyBad' | 'policyNone' | 'failed'
   why?: string
 }>()
 let last: Dropped[] = []
@@ -30,8 +31,10 @@ let runs = 0
 type Answer = Judgement | NonNullable<typeof problem.value>
 /** What would complete the answer. */
 const lacks = (answer?: Answer): '' | 'certificate' | 'original' => {
-  if (answer && 'kind' in answer) return answer.kind === 'noCertificate' ? 'certificate' : ''
-  return answer?.result === 'incomplete' ? 'original' : ''
+  if (!answer) return ''
+  if ('kind' in answer) return ['noCertificate', 'photo'].includes(answer.kind) ? 'certificate' : ''
+  const isWanting = (one: Judged) => isSound(one) && one.report.files_missing > 0
+  return !answer.isAltered && answer.certificates.some(isWanting) ? 'original' : ''
 }
 
 const one = computed(() => {
@@ -48,13 +51,22 @@ const says = computed(() => {
 })
 
 const run = async (files: Dropped[], isCurrent: () => boolean): Promise<Answer> => {
+  const verifier = await loadVerifier() // first, since the keys are hashed by it
   if (!policy.value) await takeServedPolicy().catch(() => {})
   if (!policy.value) return { kind: 'policyNone' as const }
   if (files.length === 0) return { kind: 'nothing' as const }
-  const all = await judgeAll(files, await loadVerifier(), policy.value.bytes, (done, of) => {
+  const all = await judgeAll(files, verifier, policy.value.bytes, (done, of) => {
     if (isCurrent()) progress.value = [Math.min(done + 1, of), of]
   })
-  return all.certificates.length === 0 ? { kind: 'noCertificate' as const } : all
+  if (all.certificates.length > 0) return all
+  const formats = await Promise.all(files.map(formatOf))
+  return { kind: formats.every(({ isPicture }) => isPicture) ? 'photo' : 'noCertificate' }
+}
+
+const problemOf = (e: Error): Answer => {
+  if (e instanceof PolicyError) return { kind: 'policyBad', why: e.message }
+  const isTooOld = typeof WebAssembly !== 'object' || e instanceof WebAssembly.CompileError
+  return { kind: isTooOld ? 'oldBrowser' : 'failed' }
 }
 
 const verify = async (files: Dropped[]) => {
@@ -63,10 +75,7 @@ const verify = async (files: Dropped[]) => {
   last = files
   judgement.value = problem.value = chosen.value = undefined
   progress.value = [1, files.length]
-  const ask = (some: Dropped[]) =>
-    run(some, () => own === runs).catch((e: Error): Answer =>
-      e instanceof PolicyError ? { kind: 'policyBad', why: e.message } : { kind: 'failed' },
-    )
+  const ask = (some: Dropped[]) => run(some, () => own === runs).catch(problemOf)
   let answer = await ask(files)
   if (own !== runs) return // something else was dropped meanwhile
   // Certificate and original, given one after the other, are meant for each other.
@@ -109,7 +118,7 @@ void takePageDigest().catch(() => {})
       <section v-if="problem" class="problem">
         <h1>{{ t[problem.kind] }}</h1>
         <p>{{ says }}</p>
-        <button v-if="problem.kind !== 'noCertificate'" type="button" @click="verify(last)">
+        <button v-if="!lacks(problem)" type="button" @click="verify(last)">
           {{ t.tryAgain }}
         </button>
       </section>

@@ -75,9 +75,12 @@ const zh = {
     '节点上不是这条记录',
     '几份证书互相矛盾',
   ],
-  changed: '哪怕只改过一个字，或者重新保存过一次，也会是这个结果。',
+  changed: '哪怕只改过一个字，或者重新保存、打印、扫描成 PDF，也会是这个结果。',
   /** Nothing was altered: it is no certificate, or was copied or saved badly. */
   unjudged: '不能核验',
+  /** Nothing is known of the file: the certificate has no original that it could be. */
+  uncompared: '没有核对',
+  uncomparedFiles: (names: string[]) => `证书本身没有问题，但它不说明 ${names.join('、')}。`,
   remedy: (reason: string) => remedies[reason] && `${remedies[reason][0]}。`,
   altered: (fields: string[]) => `和当时登记的不一样：${fields.join('、')}。`,
   corrected: '后来更正过',
@@ -162,22 +165,29 @@ const zh = {
       : '有文件对不上',
   severalUnjudged: (n: number, of: number) => `${count(of)} 份证书，其中 ${count(n)} 份不能核验`,
   andUnjudged: (n: number) => `，另有 ${count(n)} 份不能核验`,
+  severalUncompared: (of: number) => `${count(of)} 份证书没有问题，但有文件没有可以对照的原件`,
   severalIncomplete: (n: number, of: number) =>
-    n > 0 ? `${count(of)} 份证书，${n < of ? `其中 ${count(n)} 份` : '都'}还缺材料` : '中间缺几份',
+    `${count(of)} 份证书，${n < of ? `其中 ${count(n)} 份` : '都'}还缺材料`,
+  copies: (n: number) => `另有 ${count(n)} 个文件是这些证书的另一种形式，也核验了。`,
   certificate: '证书',
   answer: '结果',
   open: (name: string) => `看 ${name} 的详细结果`,
   back: '回到全部结果',
   moreNotes: (n: number) => `还有 ${count(n)} 处`,
   conflict: (reason: string, names: string[]) => `${names.join('、')}：${reason}`,
-  gap: (name: string, from: number, to: number) =>
-    `${name} 所在的事项缺第 ${from === to ? from : `${from} 至 ${to}`} 条`,
+  absent: (n: number, matters: number) =>
+    `${matters > 1 ? `这 ${count(matters)} 笔贷款` : '这笔贷款'}另有 ${count(n)} 条记录不在这里。一件诉讼通常只用其中几条。`,
   strays: (names: string[], more: number) =>
     `没有核验：${names.join('、')}${more > 0 ? ` 等 ${count(names.length + more)} 个文件` : ''}。既不是证书，也不是证书所列的原件。`,
 
   noCertificate: '没有找到证书',
   noCertificateSays:
     '请把证书也放进来：PDF 证书、.gzcert 文件或证据包。只有原件，没有可以对照的；没有证书，请向给您文件的一方索取。',
+  photo: '照片不能核对',
+  photoSays:
+    '照片、扫描件、截图都是另一个文件，核对不了真假。请向给您纸的一方索取电子的证书和原件；这张图片本身就是原件的，请把它的证书也放进来。',
+  oldBrowser: '这个浏览器太旧',
+  oldBrowserSays: '它不能运行核验程序。请更新浏览器，或者换一个再试。',
   nothing: '文件夹里没有文件',
   nothingSays: '请选择放着证书的文件夹。',
   policyBad: '公钥文件不能用',
@@ -194,6 +204,7 @@ const zh = {
     starting: '正在启动',
     stopped: '已停止',
     slow: '有延迟',
+    partly: '有法院没跟上',
     unknown: '还不知道',
     fixedIn: (ms: number) =>
       ms < 100 ? '新的证据平均不到 0.1 秒固定' : `新的证据平均 ${(ms / 1000).toFixed(1)} 秒固定`,
@@ -222,6 +233,7 @@ const zh = {
     findVerify: '核验原件',
     findBad:
       '这不是指纹。指纹有 64 位（0 到 9、a 到 f），或者 43 位（字母、数字、- 和 _），在证书第一页。',
+    findId: '这是证据编号，链上不按它查。请输入证书上的指纹，或者粘贴扫二维码得到的文字。',
     findNone: '链上没有这条指纹。请核对有没有漏字；刚登记的几秒后再查。',
     findAt: (index: number, org: string) =>
       `有。账本第 ${count(index)} 号（自 0 起），由 ${org} 登记`,
@@ -335,8 +347,12 @@ const en: typeof zh = {
     'The node has another record there',
     'Certificates contradict each other',
   ],
-  changed: 'One changed character, or saving it anew, is enough for this result. ',
+  changed:
+    'One changed character, or saving, printing or scanning it anew, is enough for this result. ',
   unjudged: 'Not to be verified',
+  uncompared: 'Not compared',
+  uncomparedFiles: (names) =>
+    `The certificate itself is sound, but says nothing of ${names.join(', ')}. `,
   remedy: (reason) =>
     remedies[reason] && remedies[reason][1].replace(/^./, (x) => x.toUpperCase()) + '.',
   altered: (fields) => `Not as it was recorded: ${fields.join(', ')}. `,
@@ -430,24 +446,30 @@ const en: typeof zh = {
       : 'A file fits none of them',
   severalUnjudged: (n, of) => `${count(n)} of ${count(of)} certificates cannot be verified`,
   andUnjudged: (n) => `, ${count(n)} cannot be verified`,
-  severalIncomplete: (n, of) =>
-    n > 0
-      ? `${count(n)} of ${count(of)} certificates lack something`
-      : 'Some between them are missing',
+  severalUncompared: (of) =>
+    `All ${count(of)} certificates are sound, but a file has no original to be compared with`,
+  severalIncomplete: (n, of) => `${count(n)} of ${count(of)} certificates lack something`,
+  copies: (n) =>
+    `Verified too: ${plural(n, 'file')} with one of these certificates in another form.`,
   certificate: 'Certificate',
   answer: 'Result',
   open: (name) => `See the result of ${name}`,
   back: 'Back to all results',
   moreNotes: (n) => `and ${count(n)} more`,
   conflict: (reason, names) => `${names.join(', ')}: ${reason}`,
-  gap: (name, from, to) =>
-    `The matter of ${name} lacks ${from === to ? `number ${from}` : `numbers ${from} to ${to}`}`,
+  absent: (n, matters) =>
+    `Not here: ${plural(n, 'other record')} of ${matters > 1 ? `these ${count(matters)} loans` : 'this loan'}. A suit rarely uses all.`,
   strays: (names, more) =>
     `Not verified: ${names.join(', ')}${more > 0 ? ` and ${count(more)} more` : ''}. Neither a certificate nor an original of one.`,
 
   noCertificate: 'No certificate found',
   noCertificateSays:
     'Add the certificate too: a PDF certificate, a .gzcert file or a package. An original alone has nothing to be compared with. Whoever gave you the file can give you its certificate.',
+  photo: 'A photo cannot be compared',
+  photoSays:
+    'A photo, a scan or a screenshot is another file, and says nothing of true or false. Ask whoever gave you the paper for the electronic certificate and original. If this picture is the original itself, add its certificate.',
+  oldBrowser: 'This browser is too old',
+  oldBrowserSays: 'It cannot run the verifier. Update it, or try another one.',
   nothing: 'The folder is empty',
   nothingSays: 'Choose the folder that has the certificates.',
   policyBad: 'The key file cannot be used',
@@ -465,6 +487,7 @@ const en: typeof zh = {
     starting: 'Starting',
     stopped: 'Stopped',
     slow: 'Delayed',
+    partly: 'Not all courts',
     unknown: 'Not known yet',
     fixedIn: (ms) =>
       `New evidence is fixed in ${ms < 100 ? 'under 0.1' : (ms / 1000).toFixed(1)} s on average`,
@@ -496,6 +519,8 @@ const en: typeof zh = {
     findVerify: 'verify the original',
     findBad:
       'This is no fingerprint. It has 64 digits (0 to 9, a to f) or 43 characters (letters, digits, - and _), on the first page of the certificate.',
+    findId:
+      'This is an evidence number, which the chain does not know. Enter the fingerprint of the certificate, or paste the text of its QR code.',
     findNone:
       'The chain has no such fingerprint. See whether all of it is there; a new one takes some seconds.',
     findAt: (index, org) => `Yes, at index ${count(index)} (from 0), recorded by ${org}`,

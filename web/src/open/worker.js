@@ -25,6 +25,8 @@ const install = async () => {
       .filter(([path]) => !isOnlineOnly(path))
       .map(take),
   )
+  // The first visit has asked for these before there was a worker to keep them.
+  await Promise.all(ANSWERS.map((path) => cache.add(path).catch(() => {})))
   await self.skipWaiting()
 }
 

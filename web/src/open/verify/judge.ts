@@ -1,6 +1,7 @@
 import type { Check, Original, Report, Result, Verifier } from 'verify-core'
 import { compare, type Finding } from './compare'
 import type { Dropped } from './dropped'
+import { formatOf, formatOfName, hasFormat, uncomparedReason, type Format } from './format'
 import { sortDropped, type Certificate, type Sorted } from './sort'
 
 /** Verifies what was given as `guzheng verify` does, without any of it leaving the page. */
@@ -18,6 +19,8 @@ export interface Judged extends Certificate {
   result: Result
   check: number | null
   reason: string | null
+  /** The certificate is sound, and `reason` says why a given file was compared with nothing. */
+  isUncompared: boolean
   /** Later records among the given ones that correct it; it stays what was fixed then. */
   corrections: Correction[]
 }
@@ -114,78 +117,116 @@ const withoutCopies = (all: Certificate[]): Certificate[] => {
 
 interface Hashed extends Dropped {
   original: Original
+  format: Format
 }
 type Content = Pick<Original, 'size' | 'sm3' | 'sha256'>
+type Disclosed = Content & { media_type: string }
 
 const isSame = (a: Content, b: Content): boolean =>
   a.size === b.size && a.sm3 === b.sm3 && a.sha256 === b.sha256
 
-/** The disclosed files that are not among the given ones. */
-const missingOf = ({ disclosed, originals }: Report): Content[] =>
+const filesOf = ({ disclosed }: Report): Disclosed[] =>
   Object.entries(disclosed)
     .filter(([name]) => name.startsWith('file/'))
-    .map(([, value]) => (value ?? {}) as Content)
-    .filter((file) => !originals.some((original) => isSame(original, file)))
+    .map(([, value]) => (value ?? {}) as Disclosed)
+
+/** The disclosed files that are not among the given ones. */
+const missingOf = (report: Report): Disclosed[] =>
+  filesOf(report).filter((file) => !report.originals.some((original) => isSame(original, file)))
+
+const fits = (report: Report, given: Original) => filesOf(report).some((f) => isSame(f, given))
+const mayBeAltered = (format: Format, files: Disclosed[]) =>
+  files.some((file) => hasFormat(format, file.media_type))
 
 class Judge {
   readonly used = new Set<Original>()
+  readonly #formats: Map<Original, Format>
   constructor(
     readonly verifier: Verifier,
     readonly policy: Uint8Array,
     readonly certificates: Certificate[],
     readonly others: Hashed[],
-  ) {}
-
-  #verify(certificate: Certificate, given: Original[]): Report {
-    const originals = [...certificate.originals, ...given]
-    for (const original of given) this.used.add(original)
-    return this.verifier.verify(certificate.gzcert, this.policy, originals, certificate.path)
+  ) {
+    this.#formats = new Map(others.map(({ original, format }) => [original, format]))
   }
 
-  /** Files that were given singly with one certificate are all meant for it. Of all others, those
-   * that are its originals; where one is still missing, those that have its name: they may be the
-   * original, altered. */
-  #findOriginals(certificate: Certificate): Report {
-    const isAlone = this.certificates.length === 1
-    const meant = this.others.filter(({ path }) => isAlone && !path.includes('/'))
-    let given = meant.map(({ original }) => original)
-    let report = this.#verify(certificate, given)
-    const more = (some: Original[]) => {
-      if (some.length > 0) report = this.#verify(certificate, (given = [...given, ...some]))
-    }
+  #verify({ gzcert, path }: Certificate, originals: Original[]): Report {
+    for (const original of originals) this.used.add(original)
+    return this.verifier.verify(gzcert, this.policy, originals, path)
+  }
+
+  #formatOf(original: Original): Format {
+    return this.#formats.get(original) ?? formatOfName(original.path)
+  }
+
+  /** As complete_files of src/app/verify/verifier.c: `asked` are the files that are meant for this
+   * certificate. Of all others, those count that are its originals. */
+  #withFiles(certificate: Certificate, asked: Original[]): { report: Report; why?: string } {
+    const given = [...certificate.originals, ...asked]
+    const first = this.#verify(certificate, given)
+    if (first.checks[2]!.outcome === 'not_reached') return { report: first }
+    const strays = [...asked, ...certificate.originals].filter((one) => !fits(first, one))
+    const hasAltered = (some: Original[], files: Disclosed[]) =>
+      some.some((one) => mayBeAltered(this.#formatOf(one), files))
+    const isUnanswered = asked.length > 0 && asked.every((one) => strays.includes(one))
+    const missing = missingOf(first)
+    if (hasAltered(strays, missing)) return { report: first }
+    if (isUnanswered && hasAltered(asked, filesOf(first)))
+      return { report: this.#verify(certificate, asked) }
     const about = [...certificate.others, ...this.others.map(({ original }) => original)]
-    const missing = missingOf(report)
-    more(about.filter((one) => !given.includes(one) && missing.some((file) => isSame(one, file))))
-    if (report.files_missing > 0 && report.result !== 'invalid')
-      more(
-        this.others
-          .filter(
-            (one) => one.path.includes('/') && isNamedFor(certificate, one, this.certificates),
-          )
-          .map(({ original }) => original)
-          .filter((one) => !given.includes(one)),
-      )
-    const strays = certificate.others.filter((one) => !given.includes(one)).map(({ path }) => path)
-    return { ...report, strays: [...report.strays, ...strays] }
+    const found = about.filter((one) => missing.some((file) => isSame(one, file)))
+    const report =
+      found.length + strays.length === 0
+        ? first
+        : this.#verify(certificate, [...given.filter((one) => !strays.includes(one)), ...found])
+    const unused = [...strays, ...certificate.others.filter((one) => !found.includes(one))]
+    const isInVain = isUnanswered || (strays.length > 0 && report.files_missing > 0)
+    return {
+      report: { ...report, strays: unused.map(({ path }) => path) },
+      why:
+        isInVain && report.result !== 'invalid'
+          ? uncomparedReason(this.#formatOf(strays[0]!), filesOf(report).length)
+          : undefined,
+    }
+  }
+
+  /** Files that were given singly with one certificate are all meant for it; in a folder, where an
+   * original is missing, those that have its name: they may be the original, altered. */
+  #findOriginals(certificate: Certificate): { report: Report; why?: string } {
+    const those = (isMeant: (one: Hashed) => boolean) =>
+      this.others.filter(isMeant).map(({ original }) => original)
+    const isAlone = this.certificates.length === 1
+    const single = those(({ path }) => isAlone && !path.includes('/'))
+    const answer = this.#withFiles(certificate, single)
+    if (answer.report.files_missing === 0 || answer.report.result === 'invalid') return answer
+    const named = those(
+      (one) => one.path.includes('/') && isNamedFor(certificate, one, this.certificates),
+    )
+    return named.length > 0 ? this.#withFiles(certificate, [...single, ...named]) : answer
   }
 
   judge(certificate: Certificate): Judged {
-    const report =
+    const { report, why } =
       certificate.unreadable === undefined
         ? this.#findOriginals(certificate)
-        : reportOf(certificate.path, certificate.unreadable)
-    const { result, check, reason } = report
-    return { ...certificate, report, result, check, reason, corrections: [] }
+        : { report: reportOf(certificate.path, certificate.unreadable) }
+    const { result, check, reason } = why
+      ? { result: 'invalid' as const, check: 3, reason: why }
+      : report
+    return { ...certificate, report, result, check, reason, isUncompared: !!why, corrections: [] }
   }
 }
+
+/** Nothing speaks against the certificate itself, whatever files were given with it. */
+export const isSound = (one: Judged): boolean => one.result !== 'invalid' || one.isUncompared
 
 const worst = (results: Result[]): Result =>
   results.includes('invalid') ? 'invalid' : results.includes('incomplete') ? 'incomplete' : 'valid'
 
 /** What contradicts another certificate is not to be relied on either. */
 const applyFindings = (judged: Judged[]): Finding[] => {
-  const items = judged.flatMap(({ report, result }, at) =>
-    report.entry && report.position && result !== 'invalid'
+  const items = judged.flatMap(({ report }, at) =>
+    report.entry && report.position && report.result !== 'invalid'
       ? [{ at, origin: report.position.origin, entry: report.entry }]
       : [],
   )
@@ -193,8 +234,13 @@ const applyFindings = (judged: Judged[]): Finding[] => {
   for (const finding of findings)
     if (finding.kind === 'conflict')
       for (const at of finding.certificates)
-        if (judged[at]!.result !== 'invalid')
-          Object.assign(judged[at]!, { result: 'invalid', check: 9, reason: finding.reason })
+        if (isSound(judged[at]!))
+          Object.assign(judged[at]!, {
+            result: 'invalid',
+            check: 9,
+            reason: finding.reason,
+            isUncompared: false,
+          })
   return findings
 }
 
@@ -202,7 +248,7 @@ const asText = (value: unknown) => (typeof value === 'string' ? value : null)
 
 /** Which value a correction is about, as its own certificate says it. */
 const noteCorrections = (judged: Judged[]): void => {
-  const sound = judged.filter(({ report, result }) => report.entry && result !== 'invalid')
+  const sound = judged.filter((one) => one.report.entry && isSound(one))
   const keyOf = ({ report }: Judged, id: string) =>
     `${report.position?.origin}\n${report.entry!.org}\n${id}`
   const byId = new Map(sound.map((one) => [keyOf(one, one.report.entry!.id), one]))
@@ -222,7 +268,8 @@ const noteCorrections = (judged: Judged[]): void => {
 const hashAll = async (verifier: Verifier, { others }: Sorted, progress: () => void) => {
   const hashed: Hashed[] = []
   for (const other of others) {
-    hashed.push({ ...other, original: await verifier.hash(other.file, other.path) })
+    const original = await verifier.hash(other.file, other.path)
+    hashed.push({ ...other, original, format: await formatOf(other) })
     progress()
   }
   return hashed
@@ -251,19 +298,21 @@ export const judgeAll = async (
   const findings = applyFindings(judged)
   noteCorrections(judged)
   const used = new Set([...judge.used].map(({ sm3 }) => sm3)) // a copy of an original is one too
-  const strays = others.filter(({ original }) => !used.has(original.sm3)).map(({ path }) => path)
+  const unused = others.filter(({ original }) => !used.has(original.sm3))
+  const strays = unused.map(({ path }) => path)
   if (judged.length === 1) judged[0]!.report.strays.push(...strays)
-  const results = judged.map(({ result }) => result)
-  // What was given singly and is no original may be the one that is missing, altered.
-  const lacksOriginal = judged.some(({ report }) => report.files_missing > 0)
-  const isAltered = lacksOriginal && strays.some((path) => !path.includes('/'))
-  if (isAltered) results.push('invalid')
-  if (findings.some(({ kind }) => kind === 'missing')) results.push('incomplete')
+  // What was given singly and is no original may be one that is missing, altered. As a paper too
+  // many it does no harm, but only beside all originals, and beside one at least.
+  const single = unused.filter(({ path }) => !path.includes('/'))
+  const missing = judged.flatMap(({ report }) => missingOf(report))
+  const isAltered = single.some(({ format }) => mayBeAltered(format, missing))
+  const isInVain = single.length > 0 && (missing.length > 0 || single.length === others.length)
   return {
     certificates: judged,
     findings,
     strays: judged.length > 1 ? strays : [],
     isAltered,
-    result: worst(results),
+    // Records of the loan that are not among these are a note: nobody ever holds them all.
+    result: isInVain ? 'invalid' : worst(judged.map(({ result }) => result)),
   }
 }
