@@ -198,7 +198,7 @@ static void print_uncompared(FILE *out, enum lang lang, const struct verified *v
             wording_reason(lang, v->uncompared));
     print_culprits(out, lang, v);
     fprintf(out, "%s%s%s",
-            pick(lang, "。\n证书本身没有问题，但它不说明所给文件。\n下一步：",
+            pick(lang, "。\n证书本身没有问题，但不能为所给文件作证。\n下一步：",
                  ".\nThe certificate itself is sound, but says nothing of that file.\nNext: "),
             wording_remedy(lang, v->uncompared), pick(lang, "。\n", ".\n"));
 }

@@ -80,7 +80,7 @@ const zh = {
   unjudged: '不能核验',
   /** Nothing is known of the file: the certificate has no original that it could be. */
   uncompared: '没有核对',
-  uncomparedFiles: (names: string[]) => `证书本身没有问题，但它不说明 ${names.join('、')}。`,
+  uncomparedFiles: (names: string[]) => `证书本身没有问题，但不能为 ${names.join('、')} 作证。`,
   remedy: (reason: string) => remedies[reason] && `${remedies[reason][0]}。`,
   altered: (fields: string[]) => `和当时登记的不一样：${fields.join('、')}。`,
   corrected: '后来更正过',
