@@ -162,7 +162,8 @@ def ruling(chain, desk, filer):
 
 
 def case_number(desk, filer, cases):
-    filer.post(suit("A1"))
+    filer.post(suit("A1", participants=[party("plaintiff", "91379999MA00000016", name="示例银行"),
+                                        party("defendant", "92379999MA00000026")]))
     approved = desk.act("clerk", "accept", "A1")
     check("between the clerk's act and the number it is approved",
           approved["docket"][-1]["code"] == "approved" and "case_number" not in approved)
@@ -178,6 +179,14 @@ def case_number(desk, filer, cases):
                                          "decision"} <= set(codes), end)
     check("papers that came back are not served", codes.count("served") == 1 ==
           codes.count("service_failed"), codes)
+    last = {e["code"]: e for e in end["docket"]} if end else {}
+    check("entries say whom they are about, by his place", all(
+        last[code].get("party") == 2 for code in ("served", "service_failed", "decision_served")),
+        last)
+    check("and judge, room, result and days", "法庭" in last["hearing"]["room"]
+          and last["hearing"]["judge"] == last["assigned"]["judge"]
+          and (last["decision"]["result"], last["decision"]["days"]) == ("judgment", 10)
+          and last["effective"]["until"] > last["effective"]["when"][:10], last)
     check("the case is there once, although its answer was lost",
           len([c for c in cases.truth() if c["ref"]]) == 1, cases.truth())
 

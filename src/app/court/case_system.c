@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "app/court/case_members.h"
 #include "app/court/court_files.h"
 #include "app/court/filing_status.h"
 #include "app/court/suit_request.h"
@@ -131,6 +132,16 @@ static enum gz_err lay_over(void *ctx, const struct filing_row *f)
     return json_object_update(w->line, j) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
+static enum gz_err read_whole_suit(const struct court *c, struct db *db, const struct filing_row *f,
+                                   json_t *line)
+{
+    DEFER(court_filer_fini) struct court_filer filer = {0};
+    struct whole_suit                          w = {c, db, &filer, line};
+    TRY(court_filer_of(c, db, f->filer_id, &filer));
+    TRY(lay_over(&w, f));
+    return filing_row_about(db, f->id, lay_over, &w);
+}
+
 static json_t *parties_of(const struct case_system *s, const json_t *line)
 {
     json_t       *list = json_array();
@@ -149,12 +160,8 @@ static json_t *parties_of(const struct case_system *s, const json_t *line)
 static enum gz_err write_case(const struct court *c, const struct case_system *s, struct db *db,
                               const struct filing_row *f, char **out)
 {
-    DEFER(court_filer_fini) struct court_filer filer = {0};
-    DEFER(json_unref) json_t                  *line = json_object();
-    struct whole_suit                          w = {c, db, &filer, line};
-    TRY(court_filer_of(c, db, f->filer_id, &filer));
-    TRY(lay_over(&w, f));
-    TRY(filing_row_about(db, f->id, lay_over, &w));
+    DEFER(json_unref) json_t *line = json_object();
+    TRY(read_whole_suit(c, db, f, line));
     DEFER(json_unref)
     json_t *j = json_pack("{s:s, s:s, s:O, s:O, s:o}", mapped_word(s, "fields", "ref"),
                           f->receipt_id, mapped_word(s, "fields", "court"), f->court,
@@ -318,10 +325,22 @@ static enum gz_err enter_paper(const struct case_news *n, const struct filing_ro
     return court_paper_give(n->court, n->db, f, buf_bytes(&n->paper), slot, accepted_name, files);
 }
 
+/* The suit is opened only for an event that names a party. */
+static enum gz_err read_members(const struct case_news *n, const struct filing_row *f,
+                                const json_t *says, json_t **out)
+{
+    DEFER(json_unref) json_t *line = json_object();
+    if (json_object_get(json_object_get(n->rule, "members"), "party") != NULL)
+        TRY(read_whole_suit(n->court, n->db, f, line));
+    *out =
+        case_members_of(n->system->mapping, n->rule, says, json_object_get(line, "participants"));
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}
+
 static enum gz_err enter_event(const struct case_news *n, struct filing_row *f)
 {
     const struct case_system *s = n->system;
-    DEFER(json_unref) json_t *status = filing_status_load(f);
+    DEFER(json_unref) json_t *status = filing_status_load(f), *members = NULL;
     const char               *code = rule_word(s, n->rule, n->event, "codes", "code");
     const char               *by = json_string_value(json_object_get(n->rule, "by"));
     const char               *hearing = json_string_value(event_says(s, n->event, "hearing"));
@@ -342,6 +361,8 @@ static enum gz_err enter_event(const struct case_news *n, struct filing_row *f)
     TRY(enter_number(n, json_string_value(event_says(s, n->event, "number")), status, f));
     TRY(set_fee(s, n->event, code, status));
     if (f->state == COURT_WITHDRAWN) TRY(suit_withdrawal_grant(n->db, f, &e));
+    TRY(read_members(n, f, says, &members));
+    e.more = members;
     TRY(enter_paper(n, f, &e.files));
     TRY(filing_status_change(f, status, &e));
     TRY(filing_row_set(n->db, f));
