@@ -11,7 +11,8 @@ import threading
 import time
 import urllib.request
 
-from consortium import ROOT, Checks, Consortium
+from consortium import ROOT, Checks, Consortium, free_ports
+from served_people import check_service
 from test_suits import Desk, typed
 
 SOAK = bool(os.environ.get("GUZHENG_SOAK"))
@@ -26,6 +27,7 @@ class Courts:
     def __init__(self, chain, loans=LOANS):
         self.chain, self.place = chain, chain.chain / "court-high"
         self.case_port = chain.base_port + 6
+        self.pages_port = free_ports(1)
         self.loans = chain.folder / "portfolio"
         subprocess.run([ROOT / "tools/demo/make_portfolio.py", "--loans", str(loans or 2),
                         "--now", str(int(time.time())), "--originals", "first", self.loans],
@@ -44,7 +46,8 @@ class Courts:
             config.write(f"court_url: http://127.0.0.1:{chain.base_port + 5}\n"
                          "court_base: https://court.example\ncourt_key: http.pem\n"
                          f"court_http_keys: ['{self.key('http')}']\n"
-                         f"court_receipt_keys: ['{self.key('receipt')}']\ncourt_read_every: 1s\n")
+                         f"court_receipt_keys: ['{self.key('receipt')}']\ncourt_read_every: 1s\n"
+                         f"pages_port: {self.pages_port}\n")
 
     def key(self, purpose):
         return (self.place / f"{purpose}.vkey").read_text(encoding="utf-8").strip()
@@ -144,6 +147,7 @@ def main():
         at_court = {r: json.loads(courts.clerk(s["court"], "show", r)[1])["status"]
                     for r, s in told.items()}
         check("both sides are equal", at_court == filings(desk), (at_court, filings(desk)))
+        check_service(desk, courts, check)
     check.finish()
 
 

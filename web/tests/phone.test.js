@@ -1,4 +1,4 @@
-// The borrower's pages in the phone app: am I sued, by whom, for how much, and is the evidence whole.
+// The borrower's pages in the phone app: what was served on me, by whom, for how much, and is the evidence whole.
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
@@ -23,16 +23,16 @@ const signInPhone = async (page, number, password = passwordOf(number)) => {
 const openPhone = async (number, width = 390) => {
   const page = await openPage(browser, `${BANK}/phone`, width)
   await signInPhone(page, number)
-  await page.waitForSelector('text=我的贷款 >> visible=true')
+  await page.waitForSelector('#first')
   return page
 }
 const openSuit = async (page) => {
   const end = Date.now() + SERVED_MS
-  while (!(await page.isVisible('text=件诉讼和您有关'))) {
+  while (!(await page.isVisible('text=看看怎么回事'))) {
     assert.ok(Date.now() < end, 'the suit was not served')
     await page.waitForTimeout(1000)
     await page.reload()
-    await page.waitForSelector('#sued')
+    await page.waitForSelector('#first')
   }
 }
 const ask = (page, path) =>
@@ -75,29 +75,83 @@ test('who is not let in is told why', async () => {
   await page.context().close()
 })
 
-test('who is not sued reads so at the top', async () => {
+/** The first screen's words, with these changes to what the bank has answered. */
+const homeWith = async (page, change) => {
+  await page.unroute('**/api/home')
+  const home = JSON.parse((await ask(page, '/phone/api/home')).text)
+  await page.route('**/api/home', (route) => route.fulfill({ json: { ...home, ...change(home) } }))
+  await page.reload()
+  await page.waitForSelector('#first')
+  return page.innerText('main')
+}
+const withLoan = (change) => (home) => ({ loans: [{ ...home.loans[0], ...change }] })
+
+test('who was not served reads of service, and nothing of whether there is a suit', async () => {
   const page = await openPhone(notSued)
-  await page.waitForSelector('text=没有。')
-  await page.waitForSelector('text=如果有，会显示在这里，法院也会另外通知您。')
-  await checkPage(page, 'phone-home-clear')
+  const overdue = await homeWith(page, withLoan({ overdue_days: 40 }))
+  assert.match(overdue, /还没有收到法院送达/)
+  assert.equal(await page.locator('#first .mark').count(), 0)
+  await checkPage(page, 'phone-home-not-served')
+  const paid = { overdue_days: 0, reaches_today: true, is_drawn: true, left: '5.00' }
+  assert.match(await homeWith(page, withLoan(paid)), /没有逾期[^]*[^还]没有收到法院送达/)
+  await checkPage(page, 'phone-home-fine')
+  assert.match(await homeWith(page, withLoan({ ...paid, next_due: null })), /没有要还的/)
+  const behind = await homeWith(page, withLoan({ ...paid, next_due: null, reaches_today: false }))
+  // never says 「没有逾期」: records of the loan that do not reach to today
+  assert.doesNotMatch(behind, /没有逾期/)
+  // never says 「没有要还的」: records of the loan that do not reach to today
+  assert.doesNotMatch(behind, /没有要还的/)
+  const repaid = await homeWith(page, withLoan({ ...paid, left: '0.00', reaches_today: false }))
+  // never says 「本金已经还清」: the bank's last balance is not zero, or a record still waits
+  assert.doesNotMatch(repaid, /还清/)
   await page.context().close()
 })
 
-test('nobody is told “no” while not all is known, and an error says what to do', async () => {
+test('nobody is comforted while not all is known, and an error says what to do', async () => {
   const page = await openPhone(notSued)
-  const nothing = { suits: [], loans: [], unread: 0, is_behind: true }
-  await page.route('**/api/home', (route) => route.fulfill({ json: nothing }))
-  await page.reload()
-  await page.waitForSelector('text=现在查不全')
-  assert.equal(await page.isVisible('text=没有。'), false)
-  await checkPage(page, 'phone-home-partial')
+  const old = { court_news: { is_current: false, read_at: '2026-03-02T09:05:00.000+08:00' } }
+  for (const change of [{ is_behind: true }, { unread: 1 }, old]) {
+    const words = await homeWith(page, () => change)
+    assert.match(words, /现在查不到新消息/)
+    // never says 「还没有收到法院送达」: the court's word is older than a day, or cannot be read
+    assert.doesNotMatch(words, /没有收到法院送达/)
+  }
+  await checkPage(page, 'phone-home-no-news')
   await page.unroute('**/api/home')
   await page.route('**/api/home', (route) => route.abort())
   await page.reload()
   await page.waitForSelector('text=现在看不到')
   await page.unroute('**/api/home')
   await page.click('text=再试一次')
-  await page.waitForSelector('text=没有。')
+  await page.waitForSelector('text=没有收到法院送达')
+  await page.context().close()
+})
+
+test('the first screen follows the stage', async () => {
+  const page = await openPhone(sued)
+  await openSuit(page)
+  const judgment = '支持原告全部诉讼请求'
+  const hearing = { at: '2031-01-20T14:30:00.000+08:00', room: '第三法庭', judge: '钟衡' }
+  for (const [standing, wanted] of [
+    [{ stage: 'waiting' }, /答复的期限过了/],
+    [{ stage: 'hearing', hearing }, /请到庭\s+(2031年)?1月20日 14:30[^]*第三法庭/],
+    [{ stage: 'judged', judgment: '驳回对保证人的请求' }, /请看判决书[^]*15 天以内上诉/],
+    [{ stage: 'may_appeal', judgment, appeal_by: '2031-03-24' }, /以前上诉\s+(2031年)?3月24日/],
+    [{ stage: 'appealed' }, /还没有生效/],
+    [{ stage: 'in_force', judgment, until: '2031-04-07' }, /以前还\s+(2031年)?4月7日/],
+    [{ stage: 'enforced' }, /法院正在强制执行/],
+    [{ stage: 'enforcement_ended', result: 'none' }, /欠的钱还要还/],
+    [{ stage: 'withdrawn', since: '2031-03-02' }, /银行撤诉了\s+法院 3月2日准许/],
+    [{ stage: 'mediated' }, /调解书/],
+  ]) {
+    const words = await homeWith(page, ({ suits: [suit] }) => ({
+      suits: [{ ...suit, standing: { ...suit.standing, may_answer: false, ...standing } }],
+    }))
+    assert.match(words, wanted)
+    // never says 「法院判您不用还」: the court's status does not say whom a judgment frees
+    assert.doesNotMatch(words, /您不用还|已经办完|以前答复法院/)
+    await checkPage(page, `phone-stage-${standing.stage}`)
+  }
   await page.context().close()
 })
 
@@ -107,12 +161,12 @@ test('a suit in plain words, from the answer to the evidence', async () => {
   await checkPage(page, 'phone-home')
   assert.equal(await sheetsOf(page), 1)
 
-  await page.click('text=看看告我什么')
+  await page.click('text=看看怎么回事')
   await page.waitForSelector('text=这笔钱怎么算的')
   await page.click('text=看全部')
   await checkPage(page, 'phone-suit')
   assert.equal(await sheetsOf(page), 1)
-  assert.match(await page.getAttribute('a.way >> nth=-1', 'href'), /^tel:12348$/)
+  assert.match(await page.getAttribute('.ways a >> nth=-1', 'href'), /^tel:12348$/)
 
   await page.click('text=看每一步算式')
   await page.waitForSelector('dialog[open] li')
@@ -145,7 +199,7 @@ test('an altered file is found on the phone', async () => {
     body[body.length >> 1] ^= 1
     await route.fulfill({ response: answer, body })
   })
-  await page.click('text=看看告我什么')
+  await page.click('text=看看怎么回事')
   await page.click('a.link:has-text("借款合同")')
   await page.click('button:has-text("核对这份文件"):enabled')
   await page.waitForSelector('text=这不是当时固定的那份文件')
@@ -158,13 +212,17 @@ test('large type stays, and nothing else is kept', async () => {
   await openSuit(page)
   await page.click('text=大字')
   await page.reload()
-  await page.waitForSelector('text=看看告我什么')
+  await page.waitForSelector('text=看看怎么回事')
   assert.equal(
     await page.evaluate(() => getComputedStyle(document.documentElement).fontSize),
     '20px',
   )
   await checkPage(page, 'phone-home-elder')
-  await page.click('text=看看告我什么')
+  const browserSays = await page.context().newCDPSession(page)
+  await browserSays.send('Page.setFontSizes', { fontSizes: { standard: 24 } })
+  await page.waitForFunction(() => getComputedStyle(document.documentElement).fontSize === '30px')
+  await browserSays.send('Page.setFontSizes', { fontSizes: { standard: 16 } })
+  await page.click('text=看看怎么回事')
   await page.waitForSelector('text=您可以怎么做')
   await checkPage(page, 'phone-suit-elder')
   assert.equal(await sheetsOf(page), 1)
@@ -239,12 +297,13 @@ test('a guarantor sees the suit, and nobody else’s identity card', async () =>
   }
   const page = await openPage(browser, `${BANK}/phone`, 390)
   await signInPhone(page, number, password)
-  await page.waitForSelector('#sued')
+  await page.waitForSelector('#first')
   await openSuit(page)
   await page.waitForSelector('text=为它担保的您')
   await checkPage(page, 'phone-home-guarantor')
-  await page.click('text=看看告我什么')
+  await page.click('text=看看怎么回事')
   await page.waitForSelector('text=在法院看')
+  await page.waitForSelector('text=银行可以只找您一个人要')
   await checkPage(page, 'phone-suit-guarantor')
   const [{ reference }] = JSON.parse((await ask(page, '/phone/api/home')).text).suits
   const suit = JSON.parse((await ask(page, `/phone/api/suits/${reference}`)).text)

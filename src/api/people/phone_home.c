@@ -1,4 +1,4 @@
-/* GET home: what this person has at the bank, and whether he is sued. */
+/* GET home: what this person has at the bank, and which suits were served on him. */
 #include "api/people/phone_operations.h"
 #include "app/litigation/loan_claim.h"
 #include "app/litigation/my_loan.h"
@@ -11,7 +11,9 @@ enum { INDEX_LATE_S = 600 };
 
 struct home {
     const struct phone_site *s;
+    struct time              now;
     struct date              today;
+    struct court_news        news;
     json_t                  *suits, *loans;
     size_t                   unread; /* loans that cannot be shown now */
 };
@@ -45,17 +47,19 @@ static json_t *suit_json(const struct phone_suit *p)
     const json_t *plaintiff = json_object_get(json_object_get(s->suit, "plaintiff"), "name");
     const json_t *total = json_object_get(json_object_get(s->suit, "result"), "total");
     json_t       *debtor = debtor_json(&p->facts, &p->me);
-    return json_pack("{s:s, s:O, s:s, s:o, s:O, s:o, s:b, s:b}", "reference", s->reference,
+    return json_pack("{s:s, s:O, s:s, s:o, s:O, s:o, s:b, s:b, s:o}", "reference", s->reference,
                      "plaintiff", plaintiff, "role", phone_role_name(p->me.role), "debtor", debtor,
-                     "total", total, "answer_by", json_day(s->answer_by.date), "has_one_day",
-                     s->has_one_day, "is_open", phone_suit_is_open(s));
+                     "total", total, "answer_by", json_day(s->standing.answer_by.date),
+                     "has_one_day", s->standing.has_one_day, "is_open", phone_suit_is_open(s),
+                     "standing", phone_standing_json(s));
 }
 
 /* The one about this loan, where there is one; f moves into p. */
-static enum gz_err add_suit(struct home *h, int64_t matter_id, struct loan_facts *f,
-                            const struct loan_person *me, struct phone_suit *p)
+static enum gz_err add_suit(struct home *h, struct loan_facts *f, const struct loan_person *me,
+                            struct phone_suit *p)
 {
-    const enum gz_err e = phone_suit_of(h->s, matter_id, f, me, p);
+    TRY(court_news_add_loan(h->s->db, f->matter_id, &h->news));
+    const enum gz_err e = phone_suit_of(h->s, h->now, f, me, p);
     if (e == GZ_MISSING) return GZ_OK;
     TRY(e);
     return json_array_append_new(h->suits, suit_json(p)) == 0 ? GZ_OK : GZ_CORRUPT;
@@ -66,10 +70,10 @@ static json_t *loan_json(const struct home *h, const struct my_loan *l, const ch
 {
     const int64_t late =
         l->overdue_since.year == 0 ? 0 : date_to_days(h->today) - date_to_days(l->overdue_since);
-    return json_pack("{s:o, s:b, s:s, s:o, s:o, s:I, s:o}", "borrowed_on", json_day(l->borrowed_on),
-                     "is_drawn", l->is_drawn, "role", role, "debtor", debtor, "left",
-                     json_money(l->left), "overdue_days", (json_int_t)late, "next_due",
-                     day_or_null(l->next_due));
+    return json_pack("{s:o, s:b, s:s, s:o, s:o, s:I, s:o, s:b}", "borrowed_on",
+                     json_day(l->borrowed_on), "is_drawn", l->is_drawn, "role", role, "debtor",
+                     debtor, "left", json_money(l->left), "overdue_days", (json_int_t)late,
+                     "next_due", day_or_null(l->next_due), "reaches_today", l->reaches_today);
 }
 
 static enum gz_err add_loan(struct home *h, const uint8_t person[PERSON_HASH_SIZE],
@@ -87,7 +91,7 @@ static enum gz_err add_loan(struct home *h, const uint8_t person[PERSON_HASH_SIZ
     TRY(my_loan_read(&f, h->today, &loan));
     json_t *row = loan_json(h, &loan, phone_role_name(me.role), debtor_json(&f, &me));
     if (json_array_append_new(h->loans, row) != 0) return GZ_MEMORY;
-    return add_suit(h, matter_id, &f, &me, &p);
+    return add_suit(h, &f, &me, &p);
 }
 
 /* --- all of them ------------------------------------------------------------------------------ */
@@ -138,13 +142,19 @@ enum gz_err phone_get_home(struct phone_site *s, struct page_call *call, json_t 
 {
     DEFER(json_unref) json_t *suits = json_array();
     DEFER(json_unref) json_t *loans = json_array();
-    struct home h = {.s = s, .today = date_in_beijing(call->now), .suits = suits, .loans = loans};
+    struct home               h = {.s = s,
+                                   .now = call->now,
+                                   .today = date_in_beijing(call->now),
+                                   .suits = suits,
+                                   .loans = loans};
     uint8_t     person[PERSON_HASH_SIZE];
     bool        is_behind;
     TRY(phone_person(&call->who, person));
     TRY(is_index_behind(s->db, call->now, &is_behind));
+    TRY(court_news_get(s->db, call->now, &h.news));
     TRY(add_loans(&h, person));
-    *answer = json_pack("{s:O, s:O, s:I, s:b}", "suits", suits, "loans", loans, "unread",
-                        (json_int_t)h.unread, "is_behind", is_behind);
+    *answer = json_pack("{s:O, s:O, s:I, s:b, s:o}", "suits", suits, "loans", loans, "unread",
+                        (json_int_t)h.unread, "is_behind", is_behind, "court_news",
+                        phone_court_news_json(&h.news));
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }

@@ -9,17 +9,20 @@ struct phone_suit {
     struct served_suit served;
     struct loan_facts  facts;
     struct loan_person me;
-    const json_t      *defendant; /* that he is, or stands for */
+    struct court_news  news;
 };
 void phone_suit_fini(struct phone_suit *s); /* for DEFER */
 
-/* GZ_MISSING: none was served, or it is not against him. facts move into out. */
-enum gz_err phone_suit_of(const struct phone_site *s, int64_t matter_id, struct loan_facts *facts,
+/* GZ_MISSING: none was served on him. facts move into out. */
+enum gz_err phone_suit_of(const struct phone_site *s, struct time now, struct loan_facts *facts,
                           const struct loan_person *me, struct phone_suit *out);
 /* Who he is by his account. */
 enum gz_err phone_person(const struct account *who, uint8_t out[PERSON_HASH_SIZE]);
 /* The court has not ended it: something can still be said. */
 bool        phone_suit_is_open(const struct served_suit *s);
+/* His stage with its days, and how new the courts' word is. New references. */
+json_t     *phone_standing_json(const struct served_suit *s);
+json_t     *phone_court_news_json(const struct court_news *news);
 /* "borrower", "owner", "guarantor", "pledger". */
 const char *phone_role_name(enum person_role r);
 /* A text of a record; null where it is empty. A new reference. */

@@ -80,7 +80,7 @@ enum gz_err phone_person(const struct account *who, uint8_t out[PERSON_HASH_SIZE
 
 /* matter_id: of a loan in which he has a part. */
 static enum gz_err open_suit(const struct phone_site *s, const uint8_t person[PERSON_HASH_SIZE],
-                             int64_t matter_id, struct phone_suit *out)
+                             int64_t matter_id, struct time now, struct phone_suit *out)
 {
     DEFER(loan_facts_fini) struct loan_facts facts = {0};
     struct loan_person                       me;
@@ -90,20 +90,20 @@ static enum gz_err open_suit(const struct phone_site *s, const uint8_t person[PE
     TRY(matter_get_id(s->db, matter_id, &m));
     TRY(loan_facts_read(s->bank, s->db, false, bytes_str(m.handle), &facts, &why));
     if (!loan_person_find(s->bank, &facts, person, &me)) return GZ_MISSING;
-    return phone_suit_of(s, matter_id, &facts, &me, out);
+    return phone_suit_of(s, now, &facts, &me, out);
 }
 
 /* Another's suit, one that is not served and one that is not there are refused alike. */
-static enum gz_err find_suit(const struct phone_site *s, const struct account *who,
-                             struct bytes reference, struct phone_suit *out, struct buf *why)
+static enum gz_err find_suit(const struct phone_site *s, struct page_call *call,
+                             struct bytes reference, struct phone_suit *out)
 {
     uint8_t                      person[PERSON_HASH_SIZE];
     DEFER(suit_fini) struct suit suit = {0};
-    TRY(phone_person(who, person));
+    TRY(phone_person(&call->who, person));
     enum gz_err e = suit_get(s->db, reference, &suit);
-    if (e == GZ_OK) e = open_suit(s, person, suit.matter_id, out);
+    if (e == GZ_OK) e = open_suit(s, person, suit.matter_id, call->now, out);
     if (e == GZ_OK && strcmp(out->served.reference, suit.reference) != 0) e = GZ_MISSING;
-    if (e == GZ_MISSING) (void)buf_add_str(why, "没有找到这件诉讼。请回到首页再看一次。");
+    if (e == GZ_MISSING) (void)buf_add_str(&call->why, "没有找到这件诉讼。请回到首页再看一次。");
     return e;
 }
 
@@ -143,7 +143,7 @@ static enum gz_err get_suit(void *ctx, struct page_call *call, json_t **answer)
     const size_t       end = bytes_find(call->rest, '/');
     const struct bytes reference = bytes_slice(call->rest, 0, end);
     pthread_mutex_lock(&s->lock);
-    enum gz_err e = find_suit(s, &call->who, reference, &p, &call->why);
+    enum gz_err e = find_suit(s, call, reference, &p);
     if (e == GZ_OK)
         e = answer_suit(s, &p, bytes_slice(call->rest, end, call->rest.n), call, answer);
     phone_suit_fini(&p);

@@ -7,6 +7,8 @@
 #include "host/json_ref.h"
 #include "store/litigation/court_feed.h"
 
+enum { BEIJING_MINUTES = 8 * 60 };
+
 void phone_suit_fini(struct phone_suit *s)
 {
     served_suit_fini(&s->served);
@@ -38,31 +40,27 @@ static bool is_filled_and_equal(struct bytes a, struct bytes b)
     return a.n > 0 && bytes_eq(a, b);
 }
 
-static bool is_against(const json_t *defendant, const struct loan_facts *f,
-                       const struct loan_person *me)
+static struct served_person served_person_of(const struct loan_facts  *f,
+                                             const struct loan_person *me)
 {
-    const json_t *operator= json_object_get(defendant, "operator");
-    return is_filled_and_equal(text_of(defendant, "id_number"), me->id_number) ||
-           is_filled_and_equal(text_of(operator, "id_number"), me->id_number) ||
-           is_filled_and_equal(text_of(defendant, "credit_code"),
-                               loan_fact(f, me->party, "credit_code"));
+    return (struct served_person){.id_number = me->id_number,
+                                  .credit_code = loan_fact(f, me->party, "credit_code")};
 }
 
-enum gz_err phone_suit_of(const struct phone_site *s, int64_t matter_id, struct loan_facts *facts,
+enum gz_err phone_suit_of(const struct phone_site *s, struct time now, struct loan_facts *facts,
                           const struct loan_person *me, struct phone_suit *out)
 {
     DEFER(served_suit_fini) struct served_suit served = {0};
-    const json_t                              *defendant;
-    size_t                                     i;
-    TRY(served_suit_find(s->bank, s->db, matter_id, &served));
-    json_array_foreach(json_object_get(served.suit, "defendants"), i, defendant) {
-        if (!is_against(defendant, facts, me)) continue;
-        *out = (struct phone_suit){served, *facts, *me, defendant};
-        served = (struct served_suit){0};
-        *facts = (struct loan_facts){0};
-        return GZ_OK;
-    }
-    return GZ_MISSING;
+    struct served_person                       who = served_person_of(facts, me);
+    struct court_news                          news;
+    who.today = date_in_beijing(now);
+    TRY(served_suit_find(s->bank, s->db, facts->matter_id, &who, &served));
+    TRY(court_news_get(s->db, now, &news));
+    TRY(court_news_add_loan(s->db, facts->matter_id, &news));
+    *out = (struct phone_suit){served, *facts, *me, news};
+    served = (struct served_suit){0};
+    *facts = (struct loan_facts){0};
+    return GZ_OK;
 }
 
 bool phone_suit_is_open(const struct served_suit *s)
@@ -73,18 +71,35 @@ bool phone_suit_is_open(const struct served_suit *s)
 /* A shop without a name of its own is sued by its operator's. */
 static json_t *defendants_json(const struct phone_suit *p)
 {
-    json_t       *list = json_array();
-    const json_t *d;
-    size_t        i;
+    const struct served_person who = served_person_of(&p->facts, &p->me);
+    json_t                    *list = json_array();
+    const json_t              *d;
+    size_t                     i;
     json_array_foreach(json_object_get(p->served.suit, "defendants"), i, d) {
         json_t *name = json_object_get(d, "name");
         if (name == NULL) name = json_object_get(json_object_get(d, "operator"), "name");
-        json_array_append_new(list,
-                              json_pack("{s:O, s:O, s:O, s:b}", "name", name, "role",
-                                        json_object_get(d, "role"), "kind",
-                                        json_object_get(d, "kind"), "is_me", d == p->defendant));
+        json_array_append_new(list, json_pack("{s:O, s:O, s:O, s:b}", "name", name, "role",
+                                              json_object_get(d, "role"), "kind",
+                                              json_object_get(d, "kind"), "is_me",
+                                              served_person_is(&who, d)));
     }
     return list;
+}
+
+/* How he answers for another's debt, as the complaint says; null: he is no guarantor. */
+static json_t *guarantee_json(const struct phone_suit *p)
+{
+    const struct served_person who = served_person_of(&p->facts, &p->me);
+    const json_t              *d;
+    size_t                     i;
+    json_array_foreach(json_object_get(p->served.suit, "defendants"), i, d) {
+        const json_t *g = json_object_get(d, "guarantee");
+        if (!bytes_eq(text_of(d, "role"), BYTES_LIT("guarantor")) || !served_person_is(&who, d))
+            continue;
+        return json_pack("{s:o, s:O?, s:o}", "mode", phone_text(text_of(g, "mode")), "months",
+                         json_object_get(g, "months"), "limit", phone_text(text_of(g, "max")));
+    }
+    return json_null();
 }
 
 /* --- the court -------------------------------------------------------------------------------- */
@@ -133,6 +148,52 @@ static json_t *news_json(const struct phone_suit *p)
                       phone_text(text_of(entry, "text"))));
     }
     return list;
+}
+
+/* --- his stage -------------------------------------------------------------------------------- */
+
+static json_t *entry_day_json(const json_t *entry)
+{
+    struct date day;
+    return entry != NULL && docket_day(entry, &day) == GZ_OK ? json_day(day) : json_null();
+}
+
+/* The court may write its hour in any zone. */
+static json_t *hearing_json(const struct party_standing *at)
+{
+    struct time when;
+    char        text[TIME_TEXT_SIZE];
+    if (at->stage != PARTY_HEARING && at->stage != PARTY_HEARD) return json_null();
+    const bool is_set = time_decode(text_of(at->entry, "when"), &when) == GZ_OK;
+    return json_pack(
+        "{s:s?, s:o, s:o}", "at", is_set ? time_encode(when, BEIJING_MINUTES, text) : NULL, "room",
+        phone_text(text_of(at->entry, "room")), "judge", phone_text(text_of(at->entry, "judge")));
+}
+
+json_t *phone_standing_json(const struct served_suit *s)
+{
+    const struct party_standing *at = &s->standing;
+    const json_t                *docket = json_object_get(s->status, "docket");
+    /* A withdrawal is the last that the court enters. */
+    const bool    is_ended = at->stage == PARTY_WITHDRAWN || at->stage == PARTY_DEEMED_WITHDRAWN;
+    const json_t *entry =
+        is_ended ? json_array_get(docket, json_array_size(docket) - 1) : at->entry;
+    return json_pack("{s:s, s:o, s:o, s:b, s:o, s:o, s:o, s:o, s:o}", "stage",
+                     party_stage_name(at->stage), "since", entry_day_json(entry), "served_on",
+                     at->has_one_day ? json_day(at->served_on) : json_null(), "may_answer",
+                     at->may_answer, "hearing", hearing_json(at), "appeal_by",
+                     at->appeal_by.year == 0 ? json_null() : json_day(at->appeal_by), "until",
+                     phone_text(text_of(entry, "until")), "result",
+                     phone_text(text_of(entry, "result")), "judgment",
+                     phone_text(text_of(at->judgment, "text")));
+}
+
+json_t *phone_court_news_json(const struct court_news *news)
+{
+    const struct time read = {.s = news->read_ms / 1000};
+    char              text[TIME_TEXT_SIZE];
+    return json_pack("{s:b, s:s?}", "is_current", news->is_current, "read_at",
+                     news->read_ms == 0 ? NULL : time_encode(read, BEIJING_MINUTES, text));
 }
 
 /* --- the claim -------------------------------------------------------------------------------- */
@@ -214,6 +275,8 @@ static enum gz_err claim_json(const json_t *suit, json_t **out)
     TRY(claim_daily(suit, &daily));
     TRY(add_lent(suit, claim));
     json_object_set_new(claim, "daily", json_money(daily));
+    json_object_set_new(claim, "daily_all",
+                        claim_daily_all(suit, &daily) == GZ_OK ? json_money(daily) : json_null());
     json_object_set_new(claim, "until",
                         last_day_json(text_of(json_object_get(suit, "claim"), "cutoff")));
     json_object_set_new(claim, "penalty_from", penalty_from_json(suit));
@@ -271,12 +334,15 @@ enum gz_err phone_suit_json(const struct phone_site *s, const struct phone_suit 
     TRY(claim_json(v->suit, &claim));
     TRY(court_json(s, p, &court));
     *answer = json_pack(
-        "{s:s, s:O, s:o, s:s, s:o, s:O, s:o, s:o, s:o, s:b, s:b, s:o, s:O, s:o}", "reference",
-        v->reference, "plaintiff", json_object_get(plaintiff, "name"), "plaintiff_phone",
-        phone_text(text_of(service, "phone")), "role", phone_role_name(p->me.role), "defendants",
-        defendants_json(p), "court", court, "case_number",
-        phone_text(text_of(v->status, "case_number")), "served_on", json_day(v->served_on),
-        "answer_by", json_day(v->answer_by.date), "has_one_day", v->has_one_day, "is_open",
-        phone_suit_is_open(v), "news", news_json(p), "claim", claim, "evidence", evidence_json(p));
+        "{s:s, s:O, s:o, s:s, s:o, s:O, s:o, s:o, s:o, s:b, s:b, s:o, s:O, s:o, s:o, s:o, s:o}",
+        "reference", v->reference, "plaintiff", json_object_get(plaintiff, "name"),
+        "plaintiff_phone", phone_text(text_of(service, "phone")), "role",
+        phone_role_name(p->me.role), "defendants", defendants_json(p), "court", court,
+        "case_number", phone_text(text_of(v->status, "case_number")), "served_on",
+        json_day(v->standing.served_on), "answer_by", json_day(v->standing.answer_by.date),
+        "has_one_day", v->standing.has_one_day, "is_open", phone_suit_is_open(v), "news",
+        news_json(p), "claim", claim, "evidence", evidence_json(p), "standing",
+        phone_standing_json(v), "court_news", phone_court_news_json(&p->news), "guarantee",
+        guarantee_json(p));
     return *answer == NULL ? GZ_CORRUPT : GZ_OK;
 }

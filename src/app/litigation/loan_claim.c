@@ -261,22 +261,40 @@ bool suit_has_note(const json_t *suit, struct bytes no)
 
 /* --- what goes on ----------------------------------------------------------------------------- */
 
-enum gz_err claim_daily(const json_t *suit, struct money *out)
+/* Of each note a day's interest on one member of its result, at the rate in another. */
+static enum gz_err add_daily(const json_t *suit, const char *amount_member, const char *rate_member,
+                             struct daily_interest *d)
 {
-    const json_t         *asked = json_object_get(json_object_get(suit, "claim"), "notes");
-    const json_t         *notes = json_object_get(json_object_get(suit, "result"), "notes"), *note;
-    struct daily_interest d = {0};
-    size_t                i;
+    const json_t *asked = json_object_get(json_object_get(suit, "claim"), "notes");
+    const json_t *notes = json_object_get(json_object_get(suit, "result"), "notes"), *note;
+    size_t        i;
     json_array_foreach(notes, i, note) {
         const json_t *base = json_object_get(json_array_get(asked, i), "day_base");
-        const char   *overdue = json_string_value(json_object_get(note, "overdue"));
-        const char   *rate = json_string_value(json_object_get(note, "penalty_rate"));
+        const char   *owed = json_string_value(json_object_get(note, amount_member));
+        const char   *rate = json_string_value(json_object_get(note, rate_member));
         struct money  amount;
-        if (overdue == NULL || rate == NULL) return GZ_MALFORMED;
-        TRY(money_decode(bytes_str(overdue), &amount));
-        TRY(daily_interest_add(&d, amount, bytes_str(rate),
+        if (owed == NULL || rate == NULL) return GZ_MALFORMED;
+        TRY(money_decode(bytes_str(owed), &amount));
+        TRY(daily_interest_add(d, amount, bytes_str(rate),
                                base == NULL ? 360 : (int)json_integer_value(base)));
     }
+    return GZ_OK;
+}
+
+enum gz_err claim_daily(const json_t *suit, struct money *out)
+{
+    struct daily_interest d = {0};
+    TRY(add_daily(suit, "overdue", "penalty_rate", &d));
+    *out = daily_interest_of(&d);
+    return GZ_OK;
+}
+
+enum gz_err claim_daily_all(const json_t *suit, struct money *out)
+{
+    struct daily_interest d = {0};
+    if (json_object_get(json_object_get(suit, "result"), "notes") == NULL) return GZ_MALFORMED;
+    TRY(add_daily(suit, "overdue", "penalty_rate", &d));
+    TRY(add_daily(suit, "interest", "compound_rate", &d));
     *out = daily_interest_of(&d);
     return GZ_OK;
 }

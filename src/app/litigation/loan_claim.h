@@ -20,8 +20,12 @@ enum gz_err loan_claim_make(const struct loan_facts *f, struct date cutoff, json
 /* Does the suit (its JSON) rest on the note of this number? */
 bool suit_has_note(const json_t *suit, struct bytes no);
 
-/* What each further day adds to the claim of a suit (its JSON). GZ_MALFORMED: it has none. */
+/* The penalty interest that each further day adds to the claim of a suit (its JSON). GZ_MALFORMED:
+ * it has none. */
 enum gz_err claim_daily(const json_t *suit, struct money *out);
+/* The same with compound interest: all that a day adds. GZ_MALFORMED: the suit does not say it, as
+ * one that was taken over from the court. */
+enum gz_err claim_daily_all(const json_t *suit, struct money *out);
 
 /* Money and days as a suit writes them: "240000.00", "2026-12-01". New references. */
 json_t *json_money(struct money m);

@@ -217,6 +217,7 @@ enum gz_err court_list_read(struct filing_sender *s, bool whole)
     TRY(court_feed_get(s->db, &now)); /* with the rules, which may have come meanwhile */
     (void)snprintf(now.next, sizeof now.next, "%s", r.feed.next);
     now.whole_ms = r.seen != NULL ? r.begun_s * 1000 : r.feed.whole_ms;
+    now.read_ms = r.begun_s * 1000;
     if (is_whole) TRY(end_whole(&r));
     TRY(store_feed(s->db, &now));
     return found_filings_take(s, is_whole);

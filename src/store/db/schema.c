@@ -690,10 +690,15 @@ static const char version_23[] =
     ") STRICT;"
     "INSERT INTO matter_feed SELECT 1, 0, coalesce(max(id), 0) FROM matter;";
 
+/* When the court's list was last read (court_feed.h). */
+static const char version_24[] =
+    "ALTER TABLE court_feed ADD COLUMN read_ms INTEGER NOT NULL DEFAULT 0;"
+    "UPDATE court_feed SET read_ms = whole_ms;";
+
 static const char *const bank_steps[] = {
     version_1,  version_2,  version_3,  version_4,  version_5,  version_6,  version_7,  version_8,
     version_9,  version_10, version_11, version_12, version_13, version_14, version_15, version_16,
-    version_17, version_18, version_19, version_20, version_21, version_22, version_23};
+    version_17, version_18, version_19, version_20, version_21, version_22, version_23, version_24};
 
 /* The courts' platform has records as a bank does, and filings beside them. */
 static const char *const court_steps[] = {

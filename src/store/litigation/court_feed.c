@@ -11,13 +11,14 @@ enum gz_err court_feed_get(struct db *db, struct court_feed *out)
 {
     DEFER(statement_end) struct statement    q = {0};
     DEFER(court_feed_fini) struct court_feed f = {0};
-    TRY(statement_read(db, "SELECT next, whole_ms, policy FROM court_feed", &q));
+    TRY(statement_read(db, "SELECT next, whole_ms, policy, read_ms FROM court_feed", &q));
     const enum gz_err e = statement_row(&q);
     if (e != GZ_OK && e != GZ_MISSING) return e;
     if (e == GZ_OK) {
         TRY(column_text(&q, 0, f.next, sizeof f.next));
         f.whole_ms = column_i64(&q, 1);
         TRY(buf_add(&f.policy, column_bytes(&q, 2)));
+        f.read_ms = column_i64(&q, 3);
     }
     court_feed_fini(out);
     *out = f;
@@ -27,14 +28,15 @@ enum gz_err court_feed_get(struct db *db, struct court_feed *out)
 
 enum gz_err court_feed_set(struct db *db, const struct court_feed *f)
 {
-    static const char sql[] = "INSERT INTO court_feed (id, next, whole_ms, policy)"
-                              " VALUES (1, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET"
+    static const char sql[] = "INSERT INTO court_feed (id, next, whole_ms, policy, read_ms)"
+                              " VALUES (1, ?, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET"
                               " next = excluded.next, whole_ms = excluded.whole_ms,"
-                              " policy = excluded.policy";
+                              " policy = excluded.policy, read_ms = excluded.read_ms";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_write(db, sql, &q));
     bind_text(&q, bytes_str(f->next));
     bind_i64(&q, f->whole_ms);
     bind_text(&q, buf_bytes(&f->policy));
+    bind_i64(&q, f->read_ms);
     return statement_run(&q, NULL);
 }

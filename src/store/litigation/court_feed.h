@@ -9,6 +9,7 @@ enum { COURT_NEXT_MAX = 64 };
 struct court_feed {
     char       next[COURT_NEXT_MAX + 1]; /* where to go on; "": from the begin */
     int64_t    whole_ms;                 /* when the whole list was last read */
+    int64_t    read_ms;                  /* when its changes were last read to their end */
     struct buf policy;                   /* JSON as it came; empty: never read */
 };
 void        court_feed_fini(struct court_feed *f);                 /* for DEFER */

@@ -40,6 +40,21 @@ static void it_says_what_the_line_says(void **state)
     assert_string_equal(text_at(json_object_get(suit, "claim"), "cutoff"), "2027-01-01");
     assert_ok(claim_daily(suit, &daily));
     assert_int_equal(money_fen(daily), 20); /* 1,000.00 at 7.2 % over 360 days */
+    assert_err(claim_daily_all(suit, &daily), GZ_MALFORMED); /* it has no compound rate */
+}
+
+static void a_day_adds_compound_interest_too(void **state)
+{
+    DEFER(json_unref)
+    json_t *suit =
+        json_pack("{s:{s:[{s:s, s:s, s:s, s:s}]}}", "result", "notes", "overdue", "240000.00",
+                  "penalty_rate", "6.525", "interest", "349.00", "compound_rate", "6.525");
+    struct money daily;
+    (void)state;
+    assert_ok(claim_daily(suit, &daily));
+    assert_int_equal(money_fen(daily), 4350);
+    assert_ok(claim_daily_all(suit, &daily));
+    assert_int_equal(money_fen(daily), 4356);
 }
 
 /* Rates of their own for each note: nothing is said rather than something wrong. */
@@ -59,6 +74,7 @@ static void what_the_line_does_not_say_is_left_out(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(it_says_what_the_line_says),
+                                       cmocka_unit_test(a_day_adds_compound_interest_too),
                                        cmocka_unit_test(what_the_line_does_not_say_is_left_out)};
     RUN_TESTS(tests);
 }

@@ -6,18 +6,33 @@ import { useLoad } from '../common/load'
 import Mark, { type Tone } from '../common/Mark.vue'
 import { session } from '../common/session'
 import { phone } from './client'
+import NoNews from './NoNews.vue'
+import Stage from './Stage.vue'
 import State from './State.vue'
 import { suedWords, type MyLoan } from './words'
 
 const { data: home, error, reload } = useLoad(() => taken(phone.GET('/phone/api/home')))
 const today = computed(() => session.value?.today ?? '')
 
-const stateOf = (loan: MyLoan): { tone: Tone; word: string } => {
-  if (!loan.is_drawn) return { tone: 'wait', word: '还没有用款' }
+/** A service may have happened of which this page does not know. */
+const isUnsure = computed(
+  () => !home.value?.court_news.is_current || home.value.unread > 0 || home.value.is_behind,
+)
+/** Who owes nothing that is due is not frightened by a question about suits. */
+const isFine = computed(() => {
+  const h = home.value
+  if (!h || h.suits.length || h.unread || h.is_behind) return false
+  return h.loans.length > 0 && h.loans.every((loan) => loan.reaches_today && !loan.overdue_days)
+})
+const nextDue = computed(() => home.value?.loans.flatMap((loan) => loan.next_due ?? []).sort()[0])
+
+const stateOf = (loan: MyLoan): { tone: Tone; word: string; clock?: boolean } => {
   if (loan.overdue_days > 0) return { tone: 'bad', word: `逾期 ${loan.overdue_days} 天` }
-  if (loan.left === '0.00') return { tone: 'ok', word: '已经还清' }
-  if (loan.next_due) return { tone: 'ok', word: `${dayOf(today.value, loan.next_due)}还款` }
-  return { tone: 'wait', word: '没有要还的' }
+  if (!loan.reaches_today) return { tone: 'wait', word: '记录还不全，请问支行' }
+  if (!loan.is_drawn) return { tone: 'wait', word: '还没有用款' }
+  if (loan.left === '0.00') return { tone: 'ok', word: '本金已经还清' }
+  if (!loan.next_due) return { tone: 'wait', word: '没有要还的' }
+  return { tone: 'wait', word: `${dayOf(today.value, loan.next_due)}还款`, clock: true }
 }
 const whoseOf = (loan: MyLoan): string => {
   if (loan.role === 'owner') return `您的${loan.debtor}`
@@ -36,35 +51,34 @@ const signOut = async () => {
 <template>
   <State v-if="!home" :error="error" @again="reload" />
   <template v-else>
-    <section class="card sued" aria-labelledby="sued">
-      <h2 id="sued">我被起诉了吗？</h2>
+    <section v-if="isFine" id="first" class="card first">
+      <p class="asks">我要做什么？</p>
+      <h2 class="answer">
+        {{ nextDue ? `下一次还款是 ${dayOf(today, nextDue)}` : '现在没有要还的' }}
+      </h2>
+      <p>按银行到今天的记录，没有逾期。</p>
+    </section>
+    <section v-else id="first" class="card first">
+      <p class="asks">有人起诉我吗？</p>
       <template v-if="home.suits.length">
-        <p class="answer">有 {{ home.suits.length }} 件诉讼和您有关。</p>
         <div v-for="s in home.suits" :key="s.reference" class="suit">
-          <p>
-            {{ s.plaintiff }}{{ suedWords(s) }}，要求还款
-            <b class="num">{{ yuan(s.total) }}</b> 元。
-          </p>
-          <p v-if="s.is_open && !s.has_one_day" class="small">
-            从收到起诉状的第二天起，请在 15 天以内答复法院。
-          </p>
-          <div v-else-if="s.is_open" class="by">
-            <span>请在这天以前答复法院</span><b class="num">{{ dayOf(today, s.answer_by) }}</b
-            ><span>{{ left(today, s.answer_by) }}</span>
-          </div>
-          <p v-else class="small over">法院已经办完这件诉讼。</p>
-          <RouterLink class="button" :to="`/suits/${s.reference}`">
-            {{ s.is_open ? '看看告我什么，我能做什么' : '看看这件诉讼' }}
-          </RouterLink>
+          <Stage :facts="{ ...s, sued: suedWords(s) }" />
+          <RouterLink class="button" :to="`/suits/${s.reference}`"
+            >看看怎么回事，我能做什么</RouterLink
+          >
         </div>
+        <p v-if="isUnsure" class="partial" role="status">
+          <b>现在查不到新消息。</b><NoNews :news="home.court_news" />
+        </p>
       </template>
-      <template v-else-if="home.unread || home.is_behind">
-        <p class="answer"><Mark tone="warn" plain>现在查不全。</Mark></p>
-        <p>请过一会儿再看。着急的话，可以自己拨 <a href="tel:12368">12368</a> 问法院。</p>
+      <template v-else-if="isUnsure">
+        <h2 class="answer">现在查不到新消息</h2>
+        <p><NoNews :news="home.court_news" /></p>
       </template>
       <template v-else>
-        <p class="answer"><Mark tone="ok" plain>没有。</Mark></p>
-        <p>如果有，会显示在这里，法院也会另外通知您。</p>
+        <h2 class="answer">还没有收到法院送达</h2>
+        <p>法院把起诉状送给您以后，这里会写出来。拿不准，拨 12368 问。</p>
+        <a class="button quiet" href="tel:12368">拨 12368</a>
       </template>
     </section>
 
@@ -84,7 +98,9 @@ const signOut = async () => {
           <span>
             <b>{{ monthOf(loan.borrowed_on) }}{{ loan.is_drawn ? '借的' : '签的' }}</b>
             <i v-if="whoseOf(loan)" class="small">{{ whoseOf(loan) }}</i>
-            <Mark :tone="stateOf(loan).tone" plain>{{ stateOf(loan).word }}</Mark>
+            <Mark :tone="stateOf(loan).tone" :clock="stateOf(loan).clock" plain>{{
+              stateOf(loan).word
+            }}</Mark>
           </span>
           <span class="sum"
             ><b class="num">{{ yuan(loan.left) }}</b
@@ -92,6 +108,16 @@ const signOut = async () => {
           >
         </li>
       </ul>
+    </section>
+
+    <section v-if="isFine" class="card">
+      <a class="link" href="tel:12368"
+        ><span
+          >诉讼<i class="small"
+            >{{ isUnsure ? '现在查不到新消息' : '没有收到法院送达' }}。拿不准，拨 12368 问</i
+          ></span
+        ></a
+      >
     </section>
 
     <p class="safe">
@@ -103,68 +129,28 @@ const signOut = async () => {
 </template>
 
 <style scoped>
-.sued {
+.first {
   padding: 12px 16px 16px;
 }
-.sued h2 {
+.first > .answer {
   padding: 0;
-  color: var(--ink-2);
-  font-size: var(--body);
-  font-weight: 400;
-}
-.answer {
-  margin-bottom: 6px;
   font-size: var(--title);
-  font-weight: 600;
-  line-height: 1.4;
 }
-.answer .mark {
-  font-size: inherit;
-  font-weight: inherit;
+.asks {
+  color: var(--ink-2);
 }
 .suit + .suit {
   margin-top: 16px;
   padding-top: 14px;
   border-top: 1px solid var(--line);
 }
-.by {
-  display: grid;
-  grid-template-columns: 1fr auto;
-  align-items: baseline;
-  margin-top: 14px;
-  padding: 10px 14px;
-  border-radius: 6px;
-  background: var(--warn-soft);
-  color: #6b4100;
-  font-size: var(--note);
-}
-.by b {
-  grid-row: 2;
-  color: var(--ink);
-  font-size: var(--sum);
-  line-height: 1.35;
-}
-.by span:first-child {
-  grid-column: 1 / -1;
-}
-.by span:last-child {
-  font-size: var(--body);
-  font-weight: 600;
-}
-.over {
-  margin-top: 6px;
-}
-.sued .button {
-  margin-top: 14px;
-}
 .none,
 .partial {
   margin: 4px 16px 14px;
 }
-.partial {
-  padding: 10px 12px;
-  border-radius: 6px;
-  background: var(--warn-soft);
+.first .button,
+.first .partial {
+  margin: 14px 0 0;
 }
 .loan {
   display: flex;
@@ -184,7 +170,9 @@ const signOut = async () => {
   flex: none;
   justify-items: end;
 }
+.link i,
 .loan i {
+  display: block;
   font-style: normal;
 }
 .out {

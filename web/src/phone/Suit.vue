@@ -2,14 +2,16 @@
 import { computed, defineAsyncComponent, ref } from 'vue'
 import { useRoute } from 'vue-router'
 import { taken } from '../common/client'
-import { dayOf, left, longDate, monthDay, yuan } from '../common/format'
+import { longDate, monthDay, yuan } from '../common/format'
 import { useLoad } from '../common/load'
 import Mark from '../common/Mark.vue'
-import { session } from '../common/session'
 import { isUnaltered } from './checked'
 import { phone } from './client'
+import NoNews from './NoNews.vue'
+import { isUndecided } from './stage'
+import Stage from './Stage.vue'
 import State from './State.vue'
-import { nameOf, newsOf, partsOf, type Suit } from './words'
+import { guaranteeWords, nameOf, newsOf, partsOf, suedWords, type Suit } from './words'
 
 const Steps = defineAsyncComponent(() => import('./Steps.vue'))
 const SHOWN = 4
@@ -20,7 +22,7 @@ const {
   error,
   reload,
 } = useLoad(() => taken(phone.GET('/phone/api/suits/{reference}', { params })))
-const today = computed(() => session.value?.today ?? '')
+const isOpen = computed(() => !!suit.value && isUndecided(suit.value.standing))
 const withSteps = ref(false)
 const withAll = ref(false)
 
@@ -31,6 +33,15 @@ const defendantsOf = (s: Suit): string => {
   })
   return words.join('，还有')
 }
+const factsOf = (s: Suit) => {
+  const debtor = s.defendants.find((d) => d.role === 'borrower')?.name ?? null
+  return { ...s, total: s.claim.total, sued: suedWords({ role: s.role, debtor }) }
+}
+/** By when the court wants his objections; after that he can still bring them to the hearing. */
+const objectBy = (s: Suit): string => {
+  if (!s.standing.may_answer) return '尽早'
+  return s.has_one_day ? `${monthDay(s.answer_by)}以前` : '在这 15 天以内'
+}
 const paidOf = (s: Suit): string =>
   s.claim.payments.map((p) => `${monthDay(p.on)}还的 ${yuan(p.amount)} 元`).join('、')
 const print = () => window.print()
@@ -40,9 +51,17 @@ const print = () => window.print()
   <State v-if="!suit" :error="error" @again="reload" />
   <template v-else>
     <section class="card head">
-      <h2>
-        银行要求还款 <span class="num">{{ yuan(suit.claim.total) }} 元</span>
-      </h2>
+      <Stage :facts="factsOf(suit)">
+        <p v-if="suit.guarantee && isOpen" class="guarantee">
+          {{ guaranteeWords(suit.guarantee)
+          }}<span v-if="suit.guarantee.months" class="small"
+            >银行说，合同写着您担保到还款日以后 {{ suit.guarantee.months }} 个月。</span
+          >
+        </p>
+      </Stage>
+      <p v-if="!suit.court_news.is_current" class="partial" role="status">
+        <b>现在查不到新消息。</b><NoNews :news="suit.court_news" />
+      </p>
       <dl>
         <dt>谁起诉</dt>
         <dd>{{ suit.plaintiff }}</dd>
@@ -54,22 +73,19 @@ const print = () => window.print()
           <dt>案号</dt>
           <dd>{{ suit.case_number }}</dd>
         </template>
+        <template v-if="suit.standing.hearing?.judge">
+          <dt>法官</dt>
+          <dd>{{ suit.standing.hearing.judge }}</dd>
+        </template>
         <template v-for="(n, i) in suit.news.map(newsOf)" :key="i">
           <dt>{{ n.what }}</dt>
-          <dd>{{ n.when }}{{ n.text && `，${n.text}` }}</dd>
+          <dd>{{ n.when }}</dd>
         </template>
       </dl>
-      <p v-if="suit.is_open && !suit.has_one_day" class="by">
-        从收到起诉状的第二天起，15 天以内答复法院。
-      </p>
-      <p v-else-if="suit.is_open" class="by">
-        <b>{{ dayOf(today, suit.answer_by) }}</b> 以前答复法院，{{ left(today, suit.answer_by) }}。
-      </p>
-      <p v-else class="by over">法院已经办完这件诉讼。</p>
     </section>
 
     <section class="card">
-      <h2>这笔钱怎么算的</h2>
+      <h2>{{ isOpen ? '这笔钱怎么算的' : '银行起诉时要的钱' }}</h2>
       <ul class="parts">
         <li v-for="p in partsOf(suit.claim)" :key="p.name">
           <span>{{ p.name }}</span><b class="num">{{ yuan(p.sum) }}</b>
@@ -78,10 +94,10 @@ const print = () => window.print()
         <li class="all">
           <span>一共</span><b class="num">{{ yuan(suit.claim.total) }}</b>
           <p class="small">
-            算到 {{ longDate(suit.claim.until) }}。以后每天再加约
-            {{ yuan(suit.claim.daily) }} 元，还清为止。<template v-if="suit.claim.payments.length"
-              >您{{ paidOf(suit) }}已经扣掉。</template
-            >
+            算到 {{ longDate(suit.claim.until) }}。<template v-if="suit.claim.daily_all"
+              >银行要求以后每天再加约 {{ yuan(suit.claim.daily_all) }} 元，还清为止。</template
+            ><template v-else>以后的利息另算。</template
+            ><template v-if="suit.claim.payments.length">{{ paidOf(suit) }}已经扣掉。</template>
           </p>
         </li>
       </ul>
@@ -91,36 +107,20 @@ const print = () => window.print()
       <Steps v-if="withSteps" :reference="reference" @close="withSteps = false" />
     </section>
 
-    <section v-if="suit.is_open" class="card">
+    <section v-if="isOpen" class="card">
       <h2>您可以怎么做</h2>
-      <component
-        :is="suit.plaintiff_phone ? 'a' : 'div'"
-        class="link way"
-        :href="suit.plaintiff_phone ? `tel:${suit.plaintiff_phone}` : undefined"
-      >
-        <span
-          ><b>认可欠款，但一次还不清</b
-          ><i class="small"
-            >和银行谈分期：{{ suit.plaintiff_phone ?? '问贷款的支行' }}。也可以请法院调解</i
-          ></span
-        >
-      </component>
-      <div class="link way">
-        <span
-          ><b>有些地方不对</b
-          ><i class="small"
-            >把哪一项不对、为什么写下来，{{
-              suit.has_one_day ? `${monthDay(suit.answer_by)}以前` : '在这 15 天以内'
-            }}交给法院</i
-          ></span
-        >
-      </div>
-      <div class="link way">
-        <span><b>现在就还清</b><i class="small">保留回单，请银行撤诉</i></span>
-      </div>
-      <a class="link way" href="tel:12348">
-        <span><b>我不懂，想找人问</b><i class="small">拨 12348，免费法律咨询</i></span>
-      </a>
+      <ul class="ways">
+        <li>
+          <b>认可欠款，但一次还不清</b>和银行谈分期，<template v-if="suit.plaintiff_phone"
+            >拨 <a :href="`tel:${suit.plaintiff_phone}`">{{ suit.plaintiff_phone }}</a></template
+          ><template v-else>问贷款的支行</template>。也可以请法院调解。
+        </li>
+        <li>
+          <b>有些地方不对</b>把哪一项不对、为什么写下来，{{ objectBy(suit) }}交到法院，地址在下面。
+        </li>
+        <li><b>现在就还清</b>先问支行今天要还多少。保留回单，请银行撤诉。</li>
+        <li><b>我不懂，想找人问</b>拨 <a href="tel:12348">12348</a>，免费法律咨询。</li>
+      </ul>
       <p class="small tell">不答复，法院也会继续审理；开庭时您仍然可以到场说明。</p>
     </section>
 
@@ -171,9 +171,17 @@ const print = () => window.print()
 </template>
 
 <style scoped>
-.head h2 {
-  font-size: var(--title);
-  line-height: 1.4;
+.head .stage {
+  padding: 14px 16px 6px;
+}
+.head .partial {
+  margin: 6px 16px;
+}
+.guarantee {
+  margin-top: 10px;
+}
+.guarantee span {
+  display: block;
 }
 dl {
   display: grid;
@@ -185,19 +193,6 @@ dt {
   color: var(--ink-2);
   font-size: var(--note);
   line-height: 1.8;
-}
-.by {
-  padding: 12px 16px;
-  background: var(--warn-soft);
-  color: #6b4100;
-}
-.by b {
-  color: var(--ink);
-  font-size: var(--lead);
-}
-.over {
-  background: var(--sunk);
-  color: var(--ink-2);
 }
 .parts {
   padding: 4px 16px 8px;
@@ -224,8 +219,21 @@ dt {
   font-size: var(--lead);
   font-weight: 600;
 }
-.way b {
+/* Advice to read: nothing here opens, so it has no rows as the evidence has. */
+.ways {
+  display: grid;
+  gap: 10px;
+  padding: 6px 16px 14px;
+  color: var(--ink-2);
+  font-size: var(--note);
+}
+.ways b {
   display: block;
+  color: var(--ink);
+  font-size: var(--body);
+  font-weight: 600;
+}
+.ways a {
   font-weight: 600;
 }
 .link i {

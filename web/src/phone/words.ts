@@ -4,6 +4,7 @@ import type { components } from '../api/phone'
 type Schemas = components['schemas']
 export type MyLoan = Schemas['MyLoan']
 export type MySuit = Schemas['MySuit']
+export type CourtNews = Schemas['CourtNews']
 export type Suit = Schemas['Suit']
 export type Claim = Schemas['PhoneClaim']
 export type Item = Schemas['PhoneEvidence']
@@ -27,7 +28,7 @@ export const nameOf = (item: Item): string => item.title ?? KINDS[item.kind]?.[0
 export const aimOf = (item: Item): string => KINDS[item.kind]?.[1] ?? '和这笔贷款有关的事'
 
 /** Whose debt is asked for, said to whoever looks. */
-export const suedWords = (s: MySuit): string => {
+export const suedWords = (s: Pick<MySuit, 'role' | 'debtor'>): string => {
   if (s.role === 'borrower' || !s.debtor) return '起诉了您'
   if (s.role === 'owner') return `起诉了您的${s.debtor}`
   return `起诉了${s.debtor}和为它担保的您`
@@ -48,7 +49,7 @@ export const partsOf = (c: Claim): { name: string; sum: string; why: string }[] 
     {
       name: '到期后的利息',
       sum: c.penalty,
-      why: `从${c.penalty_from ? monthDay(c.penalty_from) : '逾期'}算起，现在每天 ${yuan(c.daily)} 元。合同里叫“罚息”。`,
+      why: `从${c.penalty_from ? monthDay(c.penalty_from) : '逾期'}算起${c.daily === '0.00' ? '' : `，每天 ${yuan(c.daily)} 元`}。合同里叫“罚息”。`,
     },
     {
       name: '利息的利息',
@@ -58,17 +59,26 @@ export const partsOf = (c: Claim): { name: string; sum: string; why: string }[] 
     { name: '讨回欠款的费用', sum: c.costs, why: '律师费等，合同约定由借款人承担。' },
   ].filter((part) => part.sum !== '0.00')
 
+/** What it means for him to be sued as a guarantor (民法典 687, 688, 700). */
+export const guaranteeWords = (g: NonNullable<Suit['guarantee']>): string => {
+  const all = g.limit ? `这笔钱，合同写的最高额是 ${yuan(g.limit)} 元` : '全部的钱'
+  const how =
+    g.mode === 'general'
+      ? `借款人的财产不够还的，银行可以找您一个人要剩下的${g.limit ? all : '全部'}`
+      : `银行可以只找您一个人要${all}`
+  return `您是担保人。${how}。您还了，可以再向借款人要回来。`
+}
+
 const NEWS: Record<string, string> = {
   hearing: '开庭',
-  decision: '法院作出裁判',
+  decision: '法院的结果',
   appeal: '有一方上诉',
-  appeal_decision: '上级法院作出裁判',
+  appeal_decision: '上诉的结果',
   effective: '裁判生效',
   concluded: '结案',
 }
 /** "2027-01-20T14:30:00.000+08:00" → 1月20日 14:30, as the court's clock shows it. */
-export const newsOf = (n: Suit['news'][number]): { what: string; when: string; text: string } => ({
+export const newsOf = (n: Suit['news'][number]): { what: string; when: string } => ({
   what: NEWS[n.code] ?? '法院有新的消息',
   when: n.at ? `${monthDay(n.at)} ${n.at.slice(11, 16)}` : monthDay(n.on),
-  text: n.text ?? '',
 })

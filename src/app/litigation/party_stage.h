@@ -1,0 +1,70 @@
+/* How a suit stands for one of its defendants, by the court's status alone: his own service, his
+ * own last days. An entry of the docket names whom it is about by `party`, his place among the
+ * participants. Entries of older platforms name nobody. */
+#pragma once
+#include <jansson.h>
+
+#include "litigation/working_day.h"
+
+enum {
+    DEFENCE_DAYS = 15, /* LAW 民事诉讼法#128 */
+    APPEAL_DAYS = 15,  /* LAW 民事诉讼法#171 */
+    PARTY_PLACE_MAX = 63,
+};
+
+#define PARTY_STAGES(X)                                                                            \
+    X(SERVED, "served")   /* his days to answer run */                                             \
+    X(WAITING, "waiting") /* they are over, and no hearing is set */                               \
+    X(HEARING, "hearing") /* today or later */                                                     \
+    X(HEARD, "heard")     /* its day is over */                                                    \
+    X(JUDGED, "judged")   /* that he has the judgment is not known */                              \
+    X(MAY_APPEAL, "may_appeal")                                                                    \
+    X(PAST_APPEAL, "past_appeal") /* he cannot appeal; that it is in force is not known */         \
+    X(APPEALED, "appealed")                                                                        \
+    X(APPEAL_DECIDED, "appeal_decided")                                                            \
+    X(MEDIATED, "mediated")                                                                        \
+    X(IN_FORCE, "in_force")                                                                        \
+    X(ENFORCED, "enforced")                                                                        \
+    X(ENFORCEMENT_ENDED, "enforcement_ended")                                                      \
+    X(CONCLUDED, "concluded") /* the court does not say how */                                     \
+    X(WITHDRAWN, "withdrawn")                                                                      \
+    X(DEEMED_WITHDRAWN, "deemed_withdrawn")                                                        \
+    X(DROPPED, "dropped") /* against him alone */                                                  \
+    X(DISMISSED, "dismissed")
+
+enum party_stage {
+#define PARTY_STAGE_ENUM(constant, name) PARTY_##constant,
+    PARTY_STAGES(PARTY_STAGE_ENUM)
+#undef PARTY_STAGE_ENUM
+};
+const char *party_stage_name(enum party_stage s);
+
+/* One person may be two defendants: his shop, and himself as its guarantor. */
+struct party_places {
+    uint64_t his;        /* bit n: he is the participant of place n */
+    size_t   defendants; /* how many the suit has */
+};
+
+/* A date of the year 0 is none. Entries are borrowed from the status. */
+struct party_standing {
+    enum party_stage   stage;
+    struct date        served_on;   /* without has_one_day the first of all: his is not earlier */
+    struct working_day answer_by;   /* counted from served_on */
+    bool               has_one_day; /* served_on is known to be his */
+    bool               may_answer;  /* his days for it may still run, and nothing is decided */
+    struct date        appeal_by;   /* of PARTY_MAY_APPEAL */
+    const json_t      *entry;       /* that has brought the stage about; NULL: none since service */
+    const json_t      *judgment;    /* the newest of either instance; NULL: none */
+};
+/* Where entries name nobody, he counts as served once there are as many as defendants. GZ_MISSING:
+ * he was not served; GZ_MALFORMED: an entry has no time. */
+enum gz_err party_standing_read(const json_t *status, struct party_places places, struct date today,
+                                struct party_standing *out);
+
+/* Has the court served anybody? */
+bool          docket_has_service(const json_t *status);
+/* The Beijing day on which the docket's entry happened. The court's calendar may run ahead of the
+ * clock; nothing has happened later than it was told. */
+enum gz_err   docket_day(const json_t *entry, struct date *out);
+/* The hearing that is set and not overtaken by a later one or by a judgment; NULL: none. */
+const json_t *docket_hearing(const json_t *status);

@@ -1,0 +1,114 @@
+"""What two defendants read on their phones while the case system serves one after the other, hears,
+judges and enforces. test_case_numbers.py runs it on a suit that has its number."""
+import http.client
+import json
+import sqlite3
+import time
+import urllib.request
+from collections.abc import Callable
+from typing import Any
+
+from test_suits import typed
+
+PASSWORD = "a defendant's long password"
+DAY_MS = 24 * 3600 * 1000
+
+
+class Phone:
+    """Somebody signed in at the phone's pages."""
+
+    def __init__(self, desk: Any, port: int, number: str) -> None:
+        self.port, self.number = port, number
+        self.headers = {"Content-Type": "application/json"}
+        typed(f"{number}\n{PASSWORD}", "account", "add", "--config", desk.config,
+              "--role", "borrower", "--by", "test")
+        self.sign_in()
+
+    def sign_in(self) -> None:
+        self.ask("session", {"id_number": self.number, "password": PASSWORD})
+
+    def ask(self, path: str, body: Any = None) -> Any:
+        connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=60)
+        connection.request("POST" if body else "GET", f"/phone/api/{path}",
+                           body and json.dumps(body), self.headers)
+        answer = connection.getresponse()
+        if cookie := answer.getheader("Set-Cookie"):
+            self.headers["Cookie"] = cookie.split(";")[0]
+        said = json.loads(answer.read())
+        connection.close()
+        return said
+
+    def standing(self) -> Any:
+        return next((suit["standing"] for suit in self.ask("home")["suits"]), None)
+
+
+def until(found: Callable[[], Any], seconds: int = 90) -> Any:
+    end = time.monotonic() + seconds
+    while not (value := found()) and time.monotonic() < end:
+        time.sleep(0.1)
+    return value
+
+
+def two_people(desk: Any) -> tuple[str, list[str]]:
+    """A suit against a borrower and his guarantor, and the numbers with which they sign in."""
+    parties = next((desk.chain.folder / "overdue").rglob("party_*.txt"))
+    rows = [line.split("|") for line in parties.read_text("gb18030").splitlines()]
+    contract = next(row[1] for row in rows if row[2:3] == ["保证人"])
+    suit = next(s for s in desk.ask("yu", "list")[1]["suits"] if s["contract_no"] == contract)
+    return suit["reference"], [row[5] for row in rows if row[1:2] == [contract]]
+
+
+def check_service(desk: Any, courts: Any, check: Any) -> None:
+    reference, numbers = two_people(desk)
+    first, second = (Phone(desk, courts.pages_port, number) for number in numbers)
+
+    def status() -> Any:
+        return desk.ask("yu", "status", reference)[1]["suits"][0]["filings"][0]["status"]
+
+    number = status()["case_number"]
+    case = next(c["id"] for c in courts.cases() if c["number"] == number)
+
+    def go_on(*codes: str) -> None:
+        """The case system takes these steps, and the bank has heard of them."""
+        before = len(status()["docket"])
+        for _ in codes:
+            urllib.request.urlopen(f"http://127.0.0.1:{courts.case_port}/ajgl/tj",
+                                   f"id={case}&fate=judged".encode(), timeout=60).close()
+        told = until(lambda: (entries := status()["docket"][before:])[len(codes) - 1:] and entries)
+        assert [entry["code"] for entry in told] == list(codes), told
+
+    until(lambda: first.ask("home")["loans"] and second.ask("home")["loans"])
+    go_on("fee_paid", "assigned")
+    check("nobody is told of a suit before his service", not first.standing()
+          and first.ask("home")["court_news"]["is_current"], first.ask("home"))
+    go_on("served")
+    check("the first sees it, with his own last day", first.standing()["stage"] == "served"
+          and first.ask("home")["suits"][0]["has_one_day"], first.ask("home"))
+    check("the other sees nothing yet", not second.standing()
+          and second.ask(f"suits/{reference}")["status"] == 404, second.ask("home"))
+    go_on("served", "hearing")
+    check("both see hour and room of the hearing", all(
+        "法庭" in (hearing := phone.standing()["hearing"])["room"] and hearing["at"]
+        for phone in (first, second)), second.standing())
+    go_on("decision", "decision_served")
+    check("the days to appeal run for who has the judgment",
+          first.standing()["appeal_by"] and not first.standing()["may_answer"]
+          and second.standing()["stage"] == "judged", (first.standing(), second.standing()))
+    go_on("decision_served", "effective", "enforcement")
+    check("a concluded suit is enforced", first.standing()["stage"] == "enforced")
+    check_silence(desk.chain, first, check)
+
+
+def check_silence(chain: Any, phone: Phone, check: Any) -> None:
+    """The courts' platform is away, and was last read more than a day ago."""
+    chain.kill("court")
+    chain.stop("bank")
+    with sqlite3.connect(chain.chain / "bank/bank.sqlite") as db:
+        db.execute("UPDATE court_feed SET read_ms = read_ms - ?", (DAY_MS + 1000,))
+    db.close()
+    chain.start("bank")
+    chain.wait_ready()
+    phone.sign_in()
+    home = phone.ask("home")
+    check("what is older than a day is not current, and is still shown",
+          not home["court_news"]["is_current"] and home["suits"], home)

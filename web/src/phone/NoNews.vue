@@ -1,0 +1,15 @@
+<script setup lang="ts">
+import { monthDay } from '../common/format'
+import type { CourtNews } from './words'
+
+/** Why nothing can be promised now, and whom to ask. */
+defineProps<{ news: CourtNews }>()
+</script>
+
+<template>
+  <template v-if="news.read_at"
+    >银行上次查法院的消息是
+    <span class="nowrap">{{ monthDay(news.read_at) }} {{ news.read_at.slice(11, 16) }}</span
+    >。</template
+  >请以法院送给您的文书为准，或者拨 <a href="tel:12368">12368</a> 问。
+</template>
