@@ -28,7 +28,7 @@ enum day_person { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
       "件放弃了的案件法院仍收下了", "不撤诉，法院会继续审理。", "决定")                            \
     X(SET_BACK, "set_back", DAY_OFFICER | DAY_REVIEWER, "次恢复没有办完",                          \
       "数据库比账本旧，已停止上链；受理照常。", "接管")                                            \
-    X(FOUND, "found", DAY_OFFICER | DAY_REVIEWER, "件法院已收的申请，本行不知道",                  \
+    X(FOUND, "found", DAY_OFFICER | DAY_REVIEWER, "件法院清单里的申请，本行不知道",                \
       "它们的缴费、补正期限照样在走；也可能有人盗用了本行的密钥。", "核实")                        \
     X(ROBOT_ASKS, "robot_asks", DAY_OFFICER | DAY_REVIEWER, "个机器人在等您回答",                  \
       "没有人回答，它过一刻钟先办别的，稍后再问。", "回答")                                        \

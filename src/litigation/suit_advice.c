@@ -151,19 +151,46 @@ struct suit_advice suit_advice_of(struct bytes code, struct bytes words)
 /* --- what was passed -------------------------------------------------------------------------- */
 
 static const struct suit_rule_group groups[] = {
-    {"记录", "都已取得法院共签，没有矛盾", "unpublished records", false},
-    {"金额", "放款、还款和欠款计算相符", "balance sum ledger notes drawn dates overpaid", false},
-    {"到期", "起诉的本金都已到期", "not_due", false},
-    {"重复起诉", "系统里没有这笔贷款的诉讼", "earlier_suit", false},
-    {"诉讼时效", "从最近一次送达的催收算起，没有届满", "limitation", false},
-    {"保证期间", "每位保证人分别计算，30 天内不会届满", "guarantee_over guarantee_soon", true},
-    {"罚息", "合同记录写明了罚息利率", "penalty surcharge", false},
-    {"利率上限", "息费合计没有超过年利率 24%", "over_24", false},
-    {"合同签名", "没有发现签名无效，或签名以后又有改动", "signature", false},
-    {"管辖", "合同没有约定仲裁", "arbitration", false},
-    {"当事人", "号码校验无误，没有重复", "number same_party no_borrower", false},
-    {"起诉状", "必填内容齐全", "missing form text agents", false},
+    {"记录", "已有的都取得了法院共签，能据以算出欠款", "unpublished records", BASIS_RECORDS, false},
+    {"金额", "放款、还款和欠款计算相符；本金等于最后一次还款后的核心系统余额",
+     "balance sum ledger notes drawn dates overpaid conflict_amount conflict_terms conflict_note "
+     "conflict_repayment conflict_settled",
+     BASIS_RECORDS | BASIS_BALANCES, false},
+    {"到期", "起诉的本金都已到期", "not_due", BASIS_RECORDS, false},
+    {"重复起诉", "本行的存证记录里没有这笔贷款的诉讼；不含法院的记录", "earlier_suit conflict_sued",
+     BASIS_RECORDS, false},
+    {"诉讼时效", "从到期日和最近送达的通知中较晚的一天算起，没有届满", "limitation",
+     BASIS_RECORDS | BASIS_NOTICE, false},
+    {"保证期间", "起诉的每位保证人分别计算，30 天内不会届满", "guarantee_over guarantee_soon",
+     BASIS_RECORDS, true},
+    {"罚息", "合同记录写明了罚息利率", "penalty surcharge", 0, false},
+    {"利率上限", "起诉的利息、罚息和复利合计没有超过年利率 24%", "over_24", BASIS_RECORDS, false},
+    {"合同签名", "存证时核验过电子签名，没有发现无效或签名以后的改动", "signature", BASIS_SIGNATURE,
+     false},
+    {"管辖", "争议解决条款里没有“仲裁”；不含该由哪家法院管", "arbitration", BASIS_CLAUSE, false},
+    {"当事人", "号码的写法和校验位通过，没有重复",
+     "number same_party no_borrower conflict_number conflict_id_type", 0, false},
+    {"起诉状", "必填内容齐全；证据到起草时再查", "missing form text agents", 0, false},
 };
+
+const char *suit_rule_group_lacks(const struct suit_rule_group *g, unsigned basis)
+{
+    static const struct {
+        enum suit_basis basis;
+        const char     *words;
+    } lacks[] = {
+        {BASIS_SUIT, "要等停止的问题处理好"},
+        {BASIS_RECORDS, "有记录还在等法院共签"},
+        {BASIS_BALANCES, "有借据没有核心系统余额可以对照"},
+        {BASIS_NOTICE, "没有已经送达的催收或提前到期通知，只能从到期日算起"},
+        {BASIS_SIGNATURE, "合同没有可以信任的电子签名，请看原件"},
+        {BASIS_CLAUSE, "没有争议解决条款的文字，请看合同"},
+    };
+    const unsigned missing = (g->needs | BASIS_SUIT) & ~basis;
+    for (size_t i = 0; i < COUNT_OF(lacks); i++)
+        if ((missing & lacks[i].basis) != 0) return lacks[i].words;
+    return NULL;
+}
 
 const struct suit_rule_group *suit_rule_groups(size_t *n)
 {

@@ -93,6 +93,18 @@ test('no answer came: the court is asked, and nothing files again', async () => 
   assert.equal(await page.getByRole('button', { name: /^(提交|交回)/ }).count(), 0)
 })
 
+test('never says 「没有等我们处理的案件」: a withdrawn case still has a task', async () => {
+  const page = await open('yu', '/filings', 1440, async (route) => {
+    const answer = await route.fetch()
+    if (answer.status() !== 200) return route.fulfill({ response: answer })
+    const board = await answer.json()
+    const cases = [{ ...board.cases[0], stage: 'withdrawn', has_task: true }]
+    return route.fulfill({ response: answer, json: { ...board, cases } })
+  })
+  await page.getByRole('table').waitFor()
+  assert.equal(await page.innerText('main h1'), '1 件案件等我们处理')
+})
+
 for (const width of [768, 390])
   test(`it fits ${width} px`, async () => {
     const page = await open('yu', '/filings', width)

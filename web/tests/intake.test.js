@@ -93,7 +93,7 @@ test('refused rows are shown, downloaded, mended and taken', async () => {
   ]
   await choose(page, [[`repayment_12月 还款 (1).txt`, fileOf([...rows(9), ...bad, ...rows(3, 9)])]])
   await heading(page, '4 行没有收下，12 行已经收下')
-  await page.getByText('法院都已共签').waitFor()
+  await page.getByText('已经取得法院共签').waitFor()
   assert.equal(await page.locator('.wrong').count(), 5)
   await page.getByText('日历上没有这一天').waitFor()
   await page.getByText('空', { exact: true }).waitFor()
@@ -119,6 +119,28 @@ test('refused rows are shown, downloaded, mended and taken', async () => {
   await heading(page, '4 行全部收下')
   await page.getByRole('link', { name: '改自上一批' }).click()
   await heading(page, '4 行没有收下，12 行已经收下')
+})
+
+test('control totals agree only with a file that was read whole, and with its sum', async () => {
+  const page = await openDesk()
+  await choose(page, [['repayment_totals.txt', fileOf(rows(2, 60))]])
+  await page.locator('.strip').waitFor()
+  const stripWith = async (change) => {
+    await page.route('**/api/intake/batches/*', async (route) => {
+      const answer = await route.fetch()
+      const json = { ...(await answer.json()), rows: 2, state: 'read', ...change }
+      return route.fulfill({ response: answer, json })
+    })
+    await page.reload()
+    return page.locator('.control').innerText()
+  }
+  const control = { rows: 2, sum: '1600.00' }
+  assert.match(await stripWith({ control }), /与文件一致/)
+  // never says 「与文件一致」: the reading broke off before the last row
+  assert.doesNotMatch(await stripWith({ control, rows: 1, state: 'broken_off' }), /一致/)
+  // never says 「与文件一致」: the totals name rows and no sum
+  assert.doesNotMatch(await stripWith({ control: { rows: 2, sum: null } }), /一致/)
+  await page.unrouteAll({ behavior: 'ignoreErrors' })
 })
 
 test('what is still being copied is left out, and said', async () => {

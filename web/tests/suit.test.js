@@ -59,6 +59,27 @@ test('claim, evidence and papers stand on every screen, and keys change between 
   }
 })
 
+test('the principal agrees with the books only by balances of the claim’s day', async () => {
+  const suit = await filedSuit()
+  const page = await openAt(`/suits/${suit.reference}`)
+  const { said } = await ask(page, `/api/suits/${suit.reference}`)
+  const agreeWith = async (at, notes = said.suit.notes) => {
+    const balances = [{ note: notes[0].no, own: '9.00', ours: '9.00', at }]
+    const json = { ...said, balances, suit: { ...said.suit, notes } }
+    await page.route(`**/api/suits/${suit.reference}`, (route) => route.fulfill({ json }))
+    await page.reload()
+    return page.locator('.agree').innerText()
+  }
+  const [note] = said.suit.notes
+  const { cutoff } = said.suit.claim
+  assert.match(await agreeWith(cutoff, [note]), /本金与核心系统余额一致\s+利息、罚息.*没有对照/)
+  // never says 「本金与核心系统余额一致」: the balance is of a day long before the claim's
+  assert.doesNotMatch(await agreeWith(note.drawn_on, [note]), /一致/)
+  // never says 「本金与核心系统余额一致」: one of two notes has no balance
+  assert.doesNotMatch(await agreeWith(cutoff, [note, note]), /一致/)
+  await page.context().close()
+})
+
 test('a figure in a paper tells its formula, its records and its evidence', async () => {
   const { reference } = await filedSuit()
   const page = await openAt(`/suits/${reference}?view=papers`)
@@ -136,6 +157,11 @@ test('drafted by one, given back and approved by another, then filed', async () 
   assert.equal((await ask(reviewer, `/api/suits/${reference}`)).status, 200)
   await officer.getByText('法院可以收件').waitFor()
   await checkPage(officer, 'suit-checked')
+  await officer.route('**/check', (route) => route.fulfill({ json: { result: 'conflict' } }))
+  await press(officer, '先请法院试算')
+  await officer.getByText('收有另一份').waitFor()
+  // never says 「法院可以收件」: the court holds other bytes under this reference
+  assert.equal(await officer.getByText('法院可以收件').count(), 0)
   await press(officer, '提交法院')
   await officer.locator('.next').waitFor({ state: 'detached' })
   await officer.getByText('提交法院').waitFor()

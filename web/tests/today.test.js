@@ -40,7 +40,7 @@ test('each sees what waits for him, and a button leads to where it is done', asy
 for (const width of [768, 390])
   test(`it fits ${width} px`, async () => {
     const page = await open('yu', width)
-    await page.getByRole('heading', { name: '两周内的期限' }).waitFor()
+    await page.getByRole('heading', { name: '两周内法院定的期限' }).waitFor()
     await checkPage(page, `today-${width}`)
   })
 
@@ -53,9 +53,13 @@ test('nothing due: it says so, and names the next date', async () => {
     const json = { ...today, must: 0, groups: [], batches: [], jobs: [], since: [], next }
     return route.fulfill({ response: answer, json })
   })
-  await page.getByRole('heading', { name: '今天没有到期的事' }).waitFor()
+  await page.getByRole('heading', { name: '待办里没有今天到期的' }).waitFor()
+  const words = await page.innerText('main')
+  // never says 「今天没有到期的事」: rights of drafted and stopped loans were not looked at
+  assert.doesNotMatch(words, /今天没有到期的事|这两周没有期限/)
+  assert.match(words, /诉讼时效与保证期间不在这里/)
   await page.getByText('下一个期限是 2031年3月5日：开庭 1 件。').waitFor()
-  await page.getByText('没有等您的事').waitFor()
+  await page.getByText('没有等您的待办').waitFor()
   await checkPage(page, 'today-nothing')
 })
 
@@ -74,7 +78,7 @@ test('a server that fails is told with what to do, and asked again', async () =>
   await checkPage(page, 'today-error')
   isBroken = false
   await page.getByRole('button', { name: '再取一次' }).click()
-  await page.getByRole('heading', { name: '两周内的期限' }).waitFor()
+  await page.getByRole('heading', { name: '两周内法院定的期限' }).waitFor()
 })
 
 // A bank that came back from a copy really does so in tests/e2e/test_copies.py.

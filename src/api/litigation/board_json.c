@@ -5,6 +5,7 @@
 
 #include "api/litigation/case_json.h"
 #include "api/litigation/docket_words.h"
+#include "app/litigation/party_stage.h"
 #include "app/litigation/filing_store.h"
 #include "base/text.h"
 #include "host/json_ref.h"
@@ -161,6 +162,7 @@ static json_t *row_json(const json_t *rules, const struct board_case *c)
                             "due_on", board_date_json(own_deadline(s)));
     json_object_set_new(row, "received_on", board_date_json(board_date(s->status, "received_at")));
     json_object_set_new(row, "review_by", board_date_json(board_date(s->status, "accept_by")));
+    json_object_set_new(row, "has_task", json_boolean(s->told != 0));
     if (fee != NULL) json_object_set(row, "fee", json_object_get(fee, "amount"));
     static const char *const members[] = {"borrower", "contract_no", "court"};
     for (size_t i = 0; i < COUNT_OF(members); i++) {
@@ -302,6 +304,24 @@ static enum gz_err add_filing(void *ctx, const struct filing *f)
     return court_paper_list(d->l->db, f->id, add_paper, &papers);
 }
 
+/* A hearing stands under its own day, which lies ahead, with hour and room. */
+static void set_hearing(const json_t *entry, json_t *row)
+{
+    const char *when = json_string_value(json_object_get(entry, "when"));
+    struct time at;
+    char        text[TIME_TEXT_SIZE];
+    if (when == NULL || time_decode(bytes_str(when), &at) != GZ_OK) {
+        json_object_set_new(row, "what", json_string("法院通知开庭，日期请看传票"));
+        return;
+    }
+    json_object_set_new(row, "on", board_date_json(date_in_beijing(at)));
+    json_object_set_new(row, "happened_on", board_date_json(date_in_beijing(at)));
+    json_object_set_new(
+        row, "hour", json_sprintf("%.5s", time_encode(at, 8 * 60, text) + strlen("2027-01-21T")));
+    if (json_object_get(entry, "room") != NULL)
+        json_object_set(row, "room", json_object_get(entry, "room"));
+}
+
 static json_t *docket_json(const json_t *rules, const json_t *status)
 {
     const json_t *docket = json_object_get(status, "docket");
@@ -311,9 +331,13 @@ static json_t *docket_json(const json_t *rules, const json_t *status)
         const char   *code = json_string_value(json_object_get(entry, "code"));
         const char   *text = json_string_value(json_object_get(entry, "text"));
         const char   *words = docket_words(json_object_get(rules, "labels"), code);
-        json_array_append_new(list, json_pack("{s:o, s:s, s:s}", "on",
-                                              board_date_json(board_date(entry, "at")), "what",
-                                              words, "says", text == NULL ? "" : text));
+        struct date   day;
+        json_t *row = json_pack("{s:o, s:s, s:s}", "on", board_date_json(board_date(entry, "at")),
+                                "what", words, "says", text == NULL ? "" : text);
+        if (docket_day(entry, &day) == GZ_OK)
+            json_object_set_new(row, "happened_on", board_date_json(day));
+        if (code != NULL && strcmp(code, "hearing") == 0) set_hearing(entry, row);
+        json_array_append_new(list, row);
     }
     return list;
 }

@@ -4,6 +4,7 @@
 #include "app/litigation/site_news.h"
 #include "core/base64.h"
 #include "host/host.h"
+#include "app/litigation/filing_label.h"
 #include "host/json_ref.h"
 #include "litigation/court_state.h"
 #include "store/litigation/filing.h"
@@ -34,12 +35,14 @@ static enum gz_err add_filing(void *ctx, const struct filing *f)
 {
     const struct filing_listing *x = ctx;
     DEFER(json_unref) json_t    *tasks = json_array();
+    const char                  *label;
+    TRY(filing_label(x->db, f, &label));
     TRY(filing_todo_list(x->db, f->id, add_task, tasks));
-    json_t *row = json_pack("{s:s, s:s, s:s, s:s, s:I, s:I, s:O, s:o}", "reference", f->reference,
-                            "kind", f->kind, "state", filing_state_name(f->context.state), "label",
-                            filing_state_label(f->context.state), "sent_s",
-                            (json_int_t)f->context.sent_s, "due_s", (json_int_t)f->due_s, "tasks",
-                            tasks, "status", json_of_text(buf_bytes(&f->status)));
+    json_t *row =
+        json_pack("{s:s, s:s, s:s, s:s, s:I, s:I, s:O, s:o}", "reference", f->reference, "kind",
+                  f->kind, "state", filing_state_name(f->context.state), "label", label, "sent_s",
+                  (json_int_t)f->context.sent_s, "due_s", (json_int_t)f->due_s, "tasks", tasks,
+                  "status", json_of_text(buf_bytes(&f->status)));
     return json_array_append_new(x->list, row) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

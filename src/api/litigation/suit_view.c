@@ -196,6 +196,8 @@ static enum gz_err add_docket(void *ctx, const struct filing *f)
         const char   *code = json_string_value(json_object_get(entry, "code"));
         const char   *words = docket_words(x->labels, code);
         if (words[0] == 0) continue;
+        /* This list has the time at which it was told, which is not that of the hearing. */
+        if (strcmp(code, "hearing") == 0) words = "排定开庭";
         json_t *event = json_pack("{s:O, s:s, s:s, s:s}", "at", json_object_get(entry, "at"),
                                   "what", words, "tone", "", "by", "法院");
         if (json_array_append_new(x->list, event) != 0) return GZ_MEMORY;
@@ -285,6 +287,8 @@ enum gz_err suit_view_json(const struct litigation *l, const struct account *who
     TRY(set_sums(v, page));
     if (suit != NULL && claim_daily(suit, &daily) == GZ_OK)
         json_object_set_new(page, "daily", json_money(daily));
+    if (suit != NULL && claim_daily_all(suit, &daily) == GZ_OK)
+        json_object_set_new(page, "daily_all", json_money(daily));
     TRY(set_history(l, v, page));
     TRY(set_acts(l, who, v, page));
     *out = json_incref(page);

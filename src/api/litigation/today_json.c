@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/litigation/party_stage.h"
 #include "host/json_ref.h"
 #include "litigation/day_calendar.h"
 #include "litigation/day_task.h"
@@ -83,19 +84,13 @@ static void add_tasks(struct today *t, const struct board_case *c)
 
 static void add_deadlines(struct today *t, const struct suit_standing *s)
 {
-    const json_t *docket = json_object_get(s->status, "docket");
     if (s->stage == CASE_FEE)
         calendar_add(&t->calendar, board_date(json_object_get(s->status, "fee"), "due_by"),
                      DEADLINE_FEE);
     calendar_add(&t->calendar, board_date(json_object_get(s->status, "supplement"), "due_by"),
                  DEADLINE_SUPPLEMENT);
     calendar_add(&t->calendar, board_date(s->status, "accept_by"), DEADLINE_REVIEW);
-    for (size_t i = 0; i < json_array_size(docket); i++) {
-        const json_t *entry = json_array_get(docket, i);
-        const char   *code = json_string_value(json_object_get(entry, "code"));
-        if (code != NULL && strcmp(code, "hearing") == 0)
-            calendar_add(&t->calendar, board_date(entry, "when"), DEADLINE_HEARING);
-    }
+    calendar_add(&t->calendar, board_date(docket_hearing(s->status), "when"), DEADLINE_HEARING);
 }
 
 /* Two defendants are served with one suit: it counts once. */

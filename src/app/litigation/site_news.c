@@ -195,6 +195,9 @@ static enum gz_err take_status(struct db *db, struct filing *f, json_t *status)
 static enum gz_err note_others(json_t *status, const json_t *once)
 {
     json_t *site = json_object_get(status, "site"), *others;
+    /* A flow that does nothing `once` has not looked into the site's list. */
+    if (json_array_size(once) == 0 && json_object_set_new(site, "unseen", json_true()) != 0)
+        return GZ_MEMORY;
     for (size_t i = 0; i < json_array_size(once); i++) {
         others = json_object_get(json_array_get(once, i), "others");
         if (json_array_size(others) > 0 && json_object_set(site, "others", others) != 0)

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/litigation/screen_loan.h"
+#include "app/litigation/screened_rules.h"
 #include "app/litigation/suit_papers.h"
 #include "app/litigation/suit_standing.h"
 #include "app/litigation/suit_text.h"
@@ -107,26 +107,25 @@ static void set_branch(json_t *row, const struct loan_facts *f, const json_t *su
     json_object_set_new(row, "sub_branch", json_of(loan_fact(f, contract, "sub_branch")));
 }
 
-static enum gz_err read_expiry(struct opened_suit *opened, json_t *row, bool *has_guarantor)
+static enum gz_err read_expiry(struct opened_suit *opened, json_t *row)
 {
     const struct suit_facts *s = suit_facts_of(opened);
     if (s->derived == NULL) return GZ_OK;
     const struct suit_expiry e = suit_first_expiry(s);
-    *has_guarantor = s->derived->guarantors.n > 0;
     json_t *expiry = json_pack("{s:o}", "on", json_day(e.on));
     if (e.guarantor != NULL) json_object_set_new(expiry, "guarantor", json_of(e.guarantor->name));
     return json_object_set_new(row, "expiry", expiry) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 /* *is_whole: what follows from the suit could be told, so that all rules have run. */
-static enum gz_err set_expiry(json_t *row, const json_t *suit, bool *is_whole, bool *has_guarantor)
+static enum gz_err set_expiry(json_t *row, const json_t *suit, bool *is_whole)
 {
     DEFER(suit_close) struct opened_suit *opened = NULL;
     DEFER(json_unref) json_t             *bare = suit_without_evidence(suit);
     char                                 *text = json_dumps(bare, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
     enum gz_err e = suit_open(bytes_str(text), &opened);
-    if (e == GZ_OK) e = read_expiry(opened, row, has_guarantor);
+    if (e == GZ_OK) e = read_expiry(opened, row);
     *is_whole = json_object_get(row, "expiry") != NULL;
     suit_close(&opened);
     explicit_bzero(text, strlen(text));
@@ -151,26 +150,6 @@ static void advise_finding(json_t *finding)
 void suit_findings_advise(json_t *list)
 {
     for (size_t i = 0; i < json_array_size(list); i++) advise_finding(json_array_get(list, i));
-}
-
-static bool is_passed(const struct suit_rule_group *g, const struct suit_findings *f)
-{
-    for (size_t i = 0; i < json_array_size(f->list); i++)
-        if (suit_rule_group_has(g, text_at(json_array_get(f->list, i), "code"))) return false;
-    return true;
-}
-
-static json_t *passed_rules(const struct suit_findings *f, bool has_guarantor)
-{
-    size_t                        n;
-    const struct suit_rule_group *groups = suit_rule_groups(&n);
-    json_t                       *list = json_array();
-    for (size_t i = 0; i < n; i++) {
-        if ((groups[i].of_guarantors && !has_guarantor) || !is_passed(&groups[i], f)) continue;
-        json_array_append_new(
-            list, json_pack("{s:s, s:s}", "name", groups[i].name, "says", groups[i].passed));
-    }
-    return list;
 }
 
 static json_t *find_finding(const struct suit_findings *f, const char *code)
@@ -218,10 +197,10 @@ static enum gz_err seal_screening(const struct litigation *l, struct date today,
 {
     DEFER(json_unref) json_t *row = json_object();
     DEFER(json_unref) json_t *detail = json_pack("{s:o}", "on", json_day(today));
-    bool                      is_whole = false, has_guarantor = false;
+    bool                      is_whole = false;
     if (s->suit != NULL) {
         TRY(suit_findings_judge(s->suit, true, &s->findings));
-        TRY(set_expiry(row, s->suit, &is_whole, &has_guarantor));
+        TRY(set_expiry(row, s->suit, &is_whole));
         suit_set_summary(row, s->suit);
         json_object_set(row, "overdue_since", json_object_get(s->suit, "overdue_since"));
     }
@@ -232,8 +211,10 @@ static enum gz_err seal_screening(const struct litigation *l, struct date today,
     set_result(row, &s->findings);
     json_object_set_new(detail, "findings",
                         s->findings.list == NULL ? json_array() : json_incref(s->findings.list));
-    json_object_set_new(detail, "passed",
-                        is_whole ? passed_rules(&s->findings, has_guarantor) : json_array());
+    TRY(screened_rules_set(s, is_whole ? SCREENED_WHOLE : SCREENED_IN_PART, detail));
+    json_object_set_new(
+        row, "rules_unchecked",
+        json_integer((json_int_t)json_array_size(json_object_get(detail, "unchecked"))));
     return overview_seal(l->bank, l->db, row, detail, o);
 }
 
@@ -330,14 +311,13 @@ static enum gz_err seal_suit(const struct litigation *l, const struct matter *m,
 {
     DEFER(json_unref) json_t *row = json_object();
     DEFER(json_unref) json_t *suit = NULL;
-    bool                      is_whole, has_guarantor;
+    bool                      is_whole;
     TRY(open_suit(l, s, &suit));
     suit_set_summary(row, suit);
     json_object_set(row, "overdue_since", json_object_get(suit, "overdue_since"));
     TRY(set_facts(l, m, suit, row));
     TRY(suit_set_filed(l->db, s->id, row));
-    if (!is_at_court(row) && !suit_is_taken_over(suit))
-        TRY(set_expiry(row, suit, &is_whole, &has_guarantor));
+    if (!is_at_court(row) && !suit_is_taken_over(suit)) TRY(set_expiry(row, suit, &is_whole));
     return overview_seal(l->bank, l->db, row, NULL, o);
 }
 

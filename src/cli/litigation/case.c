@@ -42,7 +42,7 @@ static const char usage[] =
     "  --batch    批次名称：法院据此成批审查\n"
     "  status     法院收件、立案、缴费的情况，以及等人办理的事项；done 办完一项\n"
     "  withdraw   撤诉：附签章的撤诉申请书\n"
-    "  take       法院已收而本行不知道的诉讼：指明它所诉的贷款，由本行接管\n"
+    "  take       法院清单里有而本行不知道的诉讼：指明它所诉的贷款，由本行接管\n"
     "  --answers  本案须由经办填写的事实 (JSON，见 docs/litigation.md)\n"
     "  --decide   筛查停止而仍须起草的理由，如 balance=已与核心系统对账\n"
     "  --confirm  已看过需要确认的提醒\n"

@@ -95,11 +95,21 @@ static void print_defects(const json_t *list)
     }
 }
 
+/* The court's program has looked at the form of it; whether it is registered, a clerk decides. */
+static const char *check_words(const json_t *answer)
+{
+    const char *result = text_of(answer, "result");
+    if (strcmp(result, "defects") == 0) return "有缺陷，法院不能收件";
+    if (strcmp(result, "conflict") == 0) return "法院在这个编号下收有另一份，不能收件";
+    if (strcmp(result, "repeated") == 0) return "法院收过同样的一份，不用再交";
+    return strcmp(result, "ready") == 0 ? "可以提交，是否立案由法院审查"
+                                        : "法院没有给出结论，请再试";
+}
+
 static void print_check(const json_t *answer)
 {
     const json_t *fee = json_object_get(answer, "fee");
-    printf("  %s  %s", text_of(answer, "reference"),
-           case_is_stopped(answer) ? "有缺陷，法院不能收件" : "可以提交");
+    printf("  %s  %s", text_of(answer, "reference"), check_words(answer));
     if (fee != NULL) printf("  诉讼费约%s元", text_of(fee, "amount"));
     putchar('\n');
     print_defects(json_object_get(answer, "errors"));

@@ -1,6 +1,7 @@
 /* What a robot tells of a suit that it has handed in on a court's site. */
 #include "app/litigation/site_news.h"
 
+#include "app/litigation/filing_label.h"
 #include "host/json_ref.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/suit.h"
@@ -39,8 +40,8 @@ static enum gz_err join_receipt(void *ctx, const char *receipt)
 }
 
 /* once: what the robot says of it; then the tasks for people, and what other suits are told that
- * the site has besides. */
-static void tells(const char *once, const char *todo, const char *others)
+ * the site has besides. Returns what staff read as its state. */
+static const char *tells(const char *once, const char *todo, const char *others)
 {
     DEFER(filing_fini)
     struct filing f = {.reference = "S", .kind = "first_instance", .context.state = FILING_SENT};
@@ -60,25 +61,34 @@ static void tells(const char *once, const char *todo, const char *others)
     assert_ok(site_filing_doubles(db, BYTES_LIT("网站"), join_receipt, &known));
     assert_ok(buf_add_byte(&told, 0));
     assert_ok(buf_add_byte(&known, 0));
+    DEFER(filing_fini) struct filing stored = {0};
+    const char                      *label;
+    assert_ok(filing_get_id(db, f.id, &stored));
+    assert_ok(filing_label(db, &stored, &label));
     struct db *open = db;
     db_rollback(&open);
     if (todo[0] == 0) assert_string_equal((const char *)told.p, "");
     else assert_non_null(strstr((const char *)told.p, todo));
     assert_string_equal((const char *)known.p, others);
+    return label;
 }
 
 static void one_that_is_there_once_needs_nobody(void **state)
 {
     (void)state;
-    tells("[{\"proof\":\"收件编号\",\"number\":\"A1\",\"others\":[]}]", "", "");
-    tells("[]", "", ""); /* of a robot from before it looked */
+    assert_string_equal(tells("[{\"proof\":\"收件编号\",\"number\":\"A1\",\"others\":[]}]", "", ""),
+                        "法院已收");
+    /* never says 「法院已收」: a robot that has not looked into the site's list */
+    assert_string_not_equal(tells("[]", "", ""), "法院已收");
 }
 
 static void a_double_is_a_task_with_both_numbers(void **state)
 {
     (void)state;
-    tells("[{\"proof\":\"收件编号\",\"number\":\"A1\",\"others\":[\"A2\"]}]",
-          "请登录网站撤回 A2，留下 A1", "A2 ");
+    const char *label = tells("[{\"proof\":\"收件编号\",\"number\":\"A1\",\"others\":[\"A2\"]}]",
+                              "请登录网站撤回 A2，留下 A1", "A2 ");
+    /* never says 「法院已收」: the site's list shows the suit twice */
+    assert_string_not_equal(label, "法院已收");
 }
 
 static void what_was_not_looked_at_is_no_success(void **state)

@@ -140,9 +140,10 @@ const href = (paper: Schemas['CaseDetail']['papers'][number]) =>
         <h3 class="part">经过</h3>
         <dl class="pair">
           <template v-for="(step, i) in data.docket" :key="i">
-            <dt class="num">{{ step.on ? dayOf(today, step.on) : '' }}</dt>
+            <dt class="num">{{ step.happened_on ? dayOf(today, step.happened_on) : '' }}</dt>
             <dd>
-              {{ step.what }}<span v-if="step.says" class="note">&emsp;{{ step.says }}</span>
+              {{ [step.what, step.hour, step.room].filter(Boolean).join(' ')
+              }}<span v-if="step.says" class="note">&emsp;{{ step.says }}</span>
             </dd>
           </template>
         </dl>

@@ -51,7 +51,9 @@ const rows = computed(() =>
 )
 const ready = computed(() => rows.value.filter((c) => c.stage === 'ready'))
 const waiting = computed(
-  () => inBatch.value.filter((c) => STAGES.indexOf(c.stage) < STAGES.indexOf('unknown')).length,
+  () =>
+    inBatch.value.filter((c) => c.has_task || STAGES.indexOf(c.stage) < STAGES.indexOf('unknown'))
+      .length,
 )
 watch(waiting, () => counts.reload())
 const heading = computed(() =>
@@ -60,7 +62,7 @@ const heading = computed(() =>
     : waiting.value
       ? `${waiting.value} 件案件等我们处理`
       : cases.value.length
-        ? '没有等我们处理的案件'
+        ? `${batch.value === undefined ? '' : '这一批'}没有等我们处理的案件`
         : '还没有提交过案件',
 )
 const chosenBatch = computed(() => board.data.value?.batches.find((b) => b.name === batch.value))

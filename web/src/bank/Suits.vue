@@ -269,7 +269,7 @@ const title = computed(() =>
     <Blank
       v-else-if="data && !all.length"
       kind="empty"
-      title="没有逾期贷款要起诉"
+      :title="data.left ? '还没有筛查完' : '存证记录里没有要起诉的贷款'"
       says="贷款逾期并催收以后，会自动出现在这里。"
     />
     <Blank v-else-if="data" kind="empty" title="没有符合条件的事项" says="放宽条件，或者看全部。">

@@ -14,14 +14,14 @@ const heading = computed(() =>
     ? '今天'
     : today.value.must
       ? `今天有 ${today.value.must} 件事必须办完`
-      : '今天没有到期的事',
+      : '待办里没有今天到期的',
 )
 const next = computed(() => {
   const { next, must } = today.value!
   if (must) return ''
-  if (!next) return '目前没有别的期限。'
+  if (!next) return '没有收到法院定的别的期限。'
   const what = next.items.map((item) => `${item.what} ${item.n} 件`).join('，')
-  return `下一个期限是 ${dayOf(today.value!.today, next.date)}：${what}。`
+  return `法院定的下一个期限是 ${dayOf(today.value!.today, next.date)}：${what}。`
 })
 
 const when = (task: Schemas['Task']): string => {
@@ -49,6 +49,11 @@ const toneOf = (group: string): Tone =>
         {{ monthDay(today.today) }}，星期{{ weekday(today.today) }}。<template v-if="all"
           >一共 {{ all }} 件事等您，按错过的后果排列。</template
         >{{ next }}
+      </p>
+      <p v-if="today" class="soft">
+        已起草的和筛查停止的贷款，诉讼时效与保证期间不在这里，请到<RouterLink to="/suits"
+          >诉讼事项</RouterLink
+        >逐件看。
       </p>
     </div>
     <Blank
@@ -92,7 +97,7 @@ const toneOf = (group: string): Tone =>
         <section v-if="!all" class="panel">
           <Blank
             kind="empty"
-            title="没有等您的事"
+            title="没有等您的待办"
             says="要缴费、补正、复核或提交的案件会自动出现在这里。"
           />
         </section>

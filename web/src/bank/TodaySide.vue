@@ -16,7 +16,7 @@ const part = (job: Schemas['Job']) => (job.of ? (job.done / job.of) * 100 : 0)
 <template>
   <aside>
     <section class="panel side">
-      <h2>两周内的期限</h2>
+      <h2>两周内法院定的期限</h2>
       <ol class="fortnight">
         <li v-for="name in '一二三四五六日'" :key="name" class="dow">{{ name }}</li>
         <li
@@ -40,7 +40,7 @@ const part = (job: Schemas['Job']) => (job.of ? (job.done / job.of) * 100 : 0)
           <dd>{{ says(day.items) }}</dd>
         </template>
       </dl>
-      <p v-else class="none">这两周没有期限。</p>
+      <p v-else class="none">没有收到这两周的缴费、补正或开庭日期。</p>
     </section>
     <section class="panel side">
       <h2>系统正在做</h2>
@@ -59,7 +59,7 @@ const part = (job: Schemas['Job']) => (job.of ? (job.done / job.of) * 100 : 0)
         />
         <p class="note">{{ job.says }}</p>
       </div>
-      <p v-if="!today.jobs.length" class="none">都办完了，没有在等的工作。</p>
+      <p v-if="!today.jobs.length" class="none">没有等共签的记录，也没有送往法院的案件。</p>
     </section>
     <section class="panel side">
       <h2>昨天以来</h2>
@@ -69,7 +69,7 @@ const part = (job: Schemas['Job']) => (job.of ? (job.done / job.of) * 100 : 0)
           <dd class="num">{{ item.says }}</dd>
         </template>
       </dl>
-      <p v-else class="none">没有新的情况。</p>
+      <p v-else class="none">没有收到新的记录或法院消息。</p>
     </section>
   </aside>
 </template>

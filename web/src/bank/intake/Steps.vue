@@ -7,25 +7,41 @@ import { count, isUnderWay, notTaken, type Detail } from './words'
 /** How far the file is: the same strip while it is read and afterwards. */
 const props = defineProps<{ batch: Detail }>()
 
+const TONES: Record<string, Tone> = { waiting: 'wait', running: 'info', read: 'ok' }
+
 /** Rows that the file has, as far as that is known. */
 const expected = computed(() => Math.max(props.batch.lines, props.batch.rows))
 const steps = computed((): { name: string; n: number; says: string; tone: Tone }[] => {
   const b = props.batch
-  const tone: Tone = b.state === 'waiting' ? 'wait' : isUnderWay(b) ? 'info' : 'ok'
+  const tone = TONES[b.state] ?? 'warn'
   const refused = notTaken(b) > 0 ? `${count(notTaken(b))} 行退回` : '没有退回的'
   const before = b.repeated > 0 ? `，${count(b.repeated)} 行以前收过` : ''
   const published = b.accepted - b.unpublished
+  const cosigned = published > 0 ? '已经取得法院共签' : '没有新的'
   return [
     { name: '读取', n: b.rows, says: b.charset ?? '', tone },
-    { name: '逐行校验', n: b.accepted + b.repeated, says: refused + before, tone },
+    {
+      name: '逐行校验',
+      n: b.accepted + b.repeated,
+      says: refused + before,
+      tone: tone === 'ok' && notTaken(b) > 0 ? 'warn' : tone,
+    },
     { name: '封存', n: b.accepted, says: '原值只留在本行', tone },
     {
       name: '上链并公布',
       n: published,
-      says: b.unpublished > 0 ? `其余 ${count(b.unpublished)} 行等法院共签` : '法院都已共签',
+      says: b.unpublished > 0 ? `其余 ${count(b.unpublished)} 行等法院共签` : cosigned,
       tone: tone === 'ok' && b.unpublished > 0 ? 'info' : tone,
     },
   ]
+})
+/** The totals were counted before any row was taken; they hold for what was read only if that was all. */
+const control = computed((): { tone: Tone; word: string } => {
+  const b = props.batch
+  if (b.state !== 'read' || b.rows !== b.control?.rows) return { tone: 'wait', word: '没有读完' }
+  return b.control.sum
+    ? { tone: 'ok', word: '与文件一致' }
+    : { tone: 'wait', word: '行数相同，金额没有核对' }
 })
 </script>
 
@@ -48,7 +64,7 @@ const steps = computed((): { name: string; n: number; says: string; tone: Tone }
         <b class="num">{{
           batch.control.sum ? yuan(batch.control.sum) : `${count(batch.control.rows)} 行`
         }}</b>
-        <Mark tone="ok" plain>与文件一致</Mark>
+        <Mark :tone="control.tone" plain>{{ control.word }}</Mark>
       </li>
     </ol>
   </div>

@@ -38,7 +38,8 @@ export const stateOf = (b: Batch, isMended: boolean): { tone: Tone; word: string
   if (b.state === 'unreadable') return { tone: 'bad', word: '没有读' }
   if (b.state === 'broken_off') return { tone: 'warn', word: '中断' }
   const not = notTaken(b)
-  if (isMended) return { tone: 'ok', word: `${count(not)} 行改后又交` }
+  if (isMended) return { tone: 'wait', word: `${count(not)} 行改后又交` }
+  if (b.rows === 0) return { tone: 'wait', word: '没有行' }
   return not > 0 ? { tone: 'warn', word: `${count(not)} 行没有收下` } : { tone: 'ok', word: '收下' }
 }
 

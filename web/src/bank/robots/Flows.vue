@@ -19,7 +19,7 @@ const heading = computed(() => {
   const parts = [`机器人会办 ${flows.value.length} 样事`]
   if (held) parts.push(`${held} 样现在不能办`)
   if (stopped) parts.push(`${stopped} 样上次停下`)
-  return parts.length > 1 ? parts.join('，') : `${parts[0]}，都正常`
+  return parts.length > 1 ? parts.join('，') : `${parts[0]}，没有上次停下的`
 })
 const stateOf = (flow: Flow): { tone: Tone; word: string } => {
   if (flow.held) return { tone: 'warn', word: '现在不能办' }

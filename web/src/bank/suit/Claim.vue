@@ -7,6 +7,9 @@ import type { Page, Step } from './types'
 /** What is owed, whether the bank's own books say the same, and each step to it. */
 const props = defineProps<{ page: Page }>()
 
+const dayInBeijing = (at: string): string =>
+  at.length <= 10 ? at : new Date(Date.parse(at) + 8 * 3600000).toISOString().slice(0, 10)
+
 const result = computed(() => props.page.suit?.result)
 /** The first day that is not counted; people are told the last one that is. */
 const cutoff = computed(() => props.page.suit?.claim?.cutoff ?? '')
@@ -15,6 +18,10 @@ const last = computed(() => {
   return new Date(day.getTime() - 86400000).toISOString().slice(0, 10)
 })
 const differing = computed(() => props.page.balances.filter((b) => b.own !== b.ours))
+/** Notes of which the bank's books say nothing. */
+const unbooked = computed(() => (props.page.suit?.notes?.length ?? 0) - props.page.balances.length)
+/** A balance of an earlier day does not know of a repayment that was never recorded. */
+const oldest = computed(() => props.page.balances.map((b) => dayInBeijing(b.at)).sort()[0] ?? '')
 const decision = computed(() => props.page.findings.find((f) => f.code === 'balance')?.decision)
 
 const parts = computed(() => {
@@ -95,13 +102,23 @@ const base = computed(() => props.page.suit?.claim?.notes?.[0]?.day_base ?? 360)
             </p>
             <p v-if="decision" class="note">选定按合同计算：{{ decision }}</p>
           </template>
+          <template v-else-if="page.balances.length && unbooked > 0">
+            <Mark tone="wait">{{ unbooked }} 笔借据没有核心系统余额可以对照</Mark>
+            <span class="note">其余的本金与最后记录的余额相同；利息、罚息、复利没有对照</span>
+          </template>
+          <template v-else-if="page.balances.length && oldest < last">
+            <Mark tone="wait">本金只对照到 {{ longDate(oldest) }}</Mark>
+            <span class="note"
+              >与那天的核心系统余额相同；以后的余额，以及利息、罚息、复利没有对照</span
+            >
+          </template>
           <template v-else-if="page.balances.length">
             <Mark tone="ok">本金与核心系统余额一致</Mark>
-            <span class="note">利息由固证按合同另行计算</span>
+            <span class="note">利息、罚息、复利由固证按合同计算，没有对照</span>
           </template>
           <template v-else>
             <Mark tone="wait">没有核心系统余额可以对照</Mark>
-            <span class="note">这笔贷款还没有还款记录</span>
+            <span class="note">没有写着余额的还款记录</span>
           </template>
         </div>
       </div>
@@ -169,7 +186,7 @@ const base = computed(() => props.page.suit?.claim?.notes?.[0]?.day_base ?? 360)
             result.limit_24?.cut === '0.00' ? '，没有超过 24%' : ''
           }}。</template
         >从 {{ monthDay(cutoff) }}起{{
-          page.daily ? `每天增加 ${yuan(page.daily)} 元` : '继续计息'
+          page.daily_all ? `每天增加约 ${yuan(page.daily_all)} 元` : '继续计息'
         }}，到还清为止。
       </p>
     </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import Blank from '../../common/Blank.vue'
-import Mark from '../../common/Mark.vue'
+import Mark, { type Tone } from '../../common/Mark.vue'
 import { taken } from '../../common/client'
 import { yuan } from '../../common/format'
 import { bank } from '../client'
@@ -138,9 +138,16 @@ const file = () =>
   act('file', async () => {
     await taken(bank.POST('/api/suits/{id}/file', { params: { path: path.value }, body: {} }))
   })
-const hindered = computed(
-  () => checked.value?.errors?.filter((e) => e.hinders === 'receipt').length ?? 0,
-)
+const verdictOf = ({ result, errors = [] }: Checked): { tone: Tone; word: string } => {
+  const hindered = errors.filter((e) => e.hinders === 'receipt').length
+  if (hindered) return { tone: 'bad', word: `法院不会收件：${hindered} 处要改` }
+  if (result === 'conflict') return { tone: 'bad', word: '法院在这个编号下收有另一份' }
+  if (result === 'repeated') return { tone: 'wait', word: '法院收过同样的一份' }
+  if (result !== 'ready') return { tone: 'warn', word: '法院没有给出结论，请再试' }
+  return errors.length
+    ? { tone: 'warn', word: `法院可以收件，立案前有 ${errors.length} 处要补正` }
+    : { tone: 'ok', word: '法院可以收件' }
+}
 </script>
 
 <template>
@@ -219,9 +226,7 @@ const hindered = computed(
 
     <div v-if="checked" class="court" aria-live="polite">
       <p>
-        <Mark :tone="hindered ? 'bad' : checked.errors?.length ? 'warn' : 'ok'">{{
-          hindered ? `法院不会收件：${hindered} 处要改` : '法院可以收件'
-        }}</Mark>
+        <Mark :tone="verdictOf(checked).tone">{{ verdictOf(checked).word }}</Mark>
         <span v-if="checked.fee?.amount" class="soft"
           >&emsp;受理费约 {{ yuan(checked.fee.amount) }} 元</span
         >
@@ -231,7 +236,7 @@ const hindered = computed(
           {{ e.detail }}<span class="note">&emsp;{{ e.pointer || '整件' }}</span>
         </li>
       </ol>
-      <p v-else class="note">什么也没有提交。</p>
+      <p v-else class="note">试算只查材料的形式，是否立案由法院审查。什么也没有提交。</p>
     </div>
   </section>
 </template>

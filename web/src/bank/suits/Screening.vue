@@ -8,7 +8,8 @@ import { session } from '../../common/session'
 import { bank } from '../client'
 import { drafting } from './drafting'
 
-/** What is wrong with a loan, what that means and what to do; then what was in order. */
+/** What is wrong with a loan, what that means and what to do; then what was in order, and what
+ * nobody has checked. */
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ draft: [decisions: Record<string, string>] }>()
 
@@ -22,6 +23,13 @@ const canDecide = computed(
 )
 const reasons = reactive<Record<string, string>>({})
 const isReady = computed(() => stops.value.every((finding) => reasons[finding.code]?.trim()))
+/** Rules that could not run, those with one reason together. */
+const unchecked = computed(() => {
+  const names = new Map<string, string[]>()
+  for (const { name, says } of data.value?.unchecked ?? [])
+    names.set(says, [...(names.get(says) ?? []), name])
+  return names
+})
 const isOfficer = computed(() => session.value?.role === 'officer')
 </script>
 
@@ -70,7 +78,9 @@ const isOfficer = computed(() => session.value?.role === 'officer')
         <li v-for="rule in data.passed" :key="rule.name">
           <Mark tone="ok" plain>{{ rule.name }}</Mark><span>{{ rule.says }}</span>
         </li>
-        <li v-if="!data.passed.length" class="soft">其他规则要等上面的问题处理好才能判断。</li>
+        <li v-for="[why, names] in unchecked" :key="why" class="unchecked">
+          <Mark tone="wait" plain>没有查</Mark><span>{{ names.join('、') }}：{{ why }}</span>
+        </li>
       </ul>
     </template>
   </div>

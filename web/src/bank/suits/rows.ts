@@ -50,7 +50,7 @@ export const rowOfLoan = (loan: Loan): Row => ({
   expiry: loan.expiry,
   view: loan.result,
   state: RESULTS[loan.result],
-  reason: loan.reason ?? '',
+  reason: loan.reason ?? (loan.rules_unchecked ? `${loan.rules_unchecked} 项没有查` : ''),
 })
 
 export const rowOfSuit = (suit: Suit): Row => {
