@@ -149,7 +149,15 @@ test('an act is taken back with Z, and given again ends in a case number', async
     .getByText(/民初.*号/)
     .first()
     .waitFor({ timeout: 40000 })
+  await page.getByText(/^经过 \d+ 条$/).click()
   await checkPage(page, 'court-accepted')
+  for (const [name, words] of [
+    ['收件回执', 'guzheng/filing-receipt/v1'],
+    ['核验报告', '证据 1'],
+  ]) {
+    const path = await page.getByRole('link', { name }).first().getAttribute('href')
+    assert.ok((await (await page.request.get(COURT + path)).text()).includes(words), name)
+  }
 })
 
 test('somebody else has decided meanwhile: refused in words', async () => {

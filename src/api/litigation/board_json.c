@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "api/litigation/case_json.h"
-#include "api/litigation/docket_words.h"
+#include "app/docket_words.h"
 #include "app/litigation/party_stage.h"
 #include "app/litigation/filing_store.h"
 #include "base/text.h"
@@ -264,8 +264,8 @@ static enum gz_err add_task(void *ctx, const struct filing_todo *t)
         t->detail.n == 0 ? NULL : json_loadb((const char *)t->detail.p, t->detail.n, 0, NULL);
     if (t->task == FILING_TASK_DEFECTS) add_defects(d, detail);
     json_t *task = json_pack("{s:s, s:s, s:s, s:o, s:b}", "filing", d->filing, "task",
-                             filing_task_name(t->task), "words", words_of(t, detail),
-                             "told_on", board_date_json(board_day(t->told_ms / 1000)), "can_finish",
+                             filing_task_name(t->task), "words", words_of(t, detail), "told_on",
+                             board_date_json(board_day(t->told_ms / 1000)), "can_finish",
                              !filing_task_is_passing(t->task) || is_fee_on_site(d->l->db, t));
     return json_array_append_new(d->tasks, task) == 0 ? GZ_OK : GZ_MEMORY;
 }
@@ -368,7 +368,7 @@ static json_t *acts_json(const json_t *rules, const struct board_case *c, const 
     json_t                     *acts = json_array();
     const bool is_mended = suit_wants_new_papers(s) && suit_has_new_papers(c->suit, s);
     const bool can_file = s->is_filed ? is_mended : c->suit->state == SUIT_APPROVED;
-    const bool                  is_lost = (s->told & 1u << FILING_TASK_VANISHED) != 0;
+    const bool is_lost = (s->told & 1u << FILING_TASK_VANISHED) != 0;
     if (who->role == ROLE_OFFICER && is_lost) json_array_append_new(acts, json_string("resend"));
     if (who->role == ROLE_OFFICER && can_file && !is_lost)
         json_array_append_new(

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "api/litigation/case_json.h"
-#include "api/litigation/docket_words.h"
+#include "app/docket_words.h"
 #include "app/litigation/collected_facts.h"
 #include "app/litigation/loan_claim.h"
 #include "app/litigation/loan_collected.h"

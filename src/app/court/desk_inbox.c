@@ -254,7 +254,8 @@ static bool was_supplemented(const json_t *status)
 static json_t *entry_of(const struct listing *l, const struct filing_row *f, const char *filer,
                         const json_t *line, const json_t *status, const json_t *points)
 {
-    const char    *kind = was_supplemented(status) ? "supplement" : f->kind;
+    const char *kind =
+        f->state == COURT_RECEIVED && was_supplemented(status) ? "supplement" : f->kind;
     enum desk_view view = VIEW_CLOSED;
     const json_t  *evidence = json_object_get(status, "evidence");
     (void)!desk_view_of(l->desk, f, &view);

@@ -12,6 +12,7 @@
 #include "app/court/supplemented.h"
 #include "app/court/told_entries.h"
 #include "app/court/unfiled_cases.h"
+#include "app/docket_words.h"
 #include "base/text.h"
 #include "host/json_ref.h"
 #include "litigation/working_day.h"
@@ -186,9 +187,10 @@ static json_t *docket_json(const struct looking *l)
     json_array_foreach(json_object_get(l->status, "docket"), i, entry) {
         json_t     *copy = json_copy((json_t *)(uintptr_t)entry);
         const char *code = text_of(entry, "code");
-        const bool  is_first = strcmp(code, "received") == 0; /* its label is that of the state */
-        (void)json_object_set_new(
-            copy, "label", json_string(is_first ? "收到申请" : review_label(l->policy, code)));
+        const bool  is_again = i > 0 && strcmp(code, "received") == 0;
+        const char *words =
+            docket_words(json_object_get(l->policy, "labels"), is_again ? "supplemented" : code);
+        (void)json_object_set_new(copy, "label", json_string(words[0] == 0 ? code : words));
         (void)json_array_append_new(list, copy);
     }
     return list;
@@ -414,7 +416,8 @@ enum gz_err desk_review(const struct court_desk *d, struct bytes reference, json
     *out = json_pack("{s:s, s:s, s:I, s:s, s:s, s:s, s:s, s:O*, s:O*, s:O, s:O*, s:O*, s:O*, s:O*}",
                      "organisation", l.filer.name, "reference", l.f.reference, "version",
                      (json_int_t)l.f.version, "view", desk_view_name(l.view), "view_label",
-                     l.view == VIEW_CLOSED ? court_state_label(l.f.state) : desk_view_word(l.view),
+                     l.view == VIEW_CLOSED || l.view == VIEW_ACCEPTED ? court_state_label(l.f.state)
+                                                                      : desk_view_word(l.view),
                      "kind", l.f.kind, "kind_label", review_label(l.policy, l.f.kind), "cause",
                      json_object_get(l.line, "cause"), "amount", json_object_get(l.line, "amount"),
                      "received_at", json_object_get(l.status, "received_at"), "due",
@@ -445,6 +448,11 @@ enum gz_err desk_read_file(const struct court_desk *d, struct bytes reference, s
     struct hash                                digest;
     struct upload                              u;
     TRY(desk_find(d, reference, &f, why));
+    if (bytes_eq(sm3, BYTES_LIT("receipt"))) {
+        DEFER(json_unref) json_t *status = filing_status_load(&f);
+        *type = shown_type("");
+        return buf_add_str(out, text_of(status, "receipt"));
+    }
     if (text_from_hex(sm3, digest.b, sizeof digest.b) != GZ_OK) return GZ_MISSING;
     TRY(upload_of_filing(d->db, f.id, &digest, &u));
     TRY(court_filer_of(d->court, d->db, f.filer_id, &filer));

@@ -12,6 +12,6 @@ enum gz_err desk_review_checks(const struct court_desk *d, struct bytes referenc
 
 enum { DESK_FILE_MAX = 64 * 1024 * 1024 };
 /* A file of the filing, of its supplements or of its docket. type: static. GZ_MISSING: it has none
- * of this SM3 (hex). */
+ * of this SM3 (hex). "receipt" in its place names the receipt, which is no upload. */
 enum gz_err desk_read_file(const struct court_desk *d, struct bytes reference, struct bytes sm3,
                            const char **type, struct buf *out, struct buf *why);

@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import Mark from '../common/Mark.vue'
 import { left, longDate, monthDay, yuan } from '../common/format'
+import DocketList from './DocketList.vue'
 import type { Review } from './linked'
 
 /** Whose filing it is, how far it is, and its two clocks, which never share a line: the first receipt
@@ -28,7 +29,9 @@ const received = computed(
       </p>
     </div>
     <Mark v-if="filing.view === 'decide' && isLast" tone="bad" clock>今天必须决定</Mark>
-    <Mark v-else-if="filing.case_number" tone="ok">{{ filing.case_number }}</Mark>
+    <Mark v-else-if="filing.case_number" :tone="filing.view === 'closed' ? 'wait' : 'ok'"
+      >{{ filing.case_number }}，{{ filing.view_label }}</Mark
+    >
     <Mark v-else-if="filing.view !== 'decide'" tone="info">{{ filing.view_label }}</Mark>
     <div class="acts no-print"><slot /></div>
   </div>
@@ -55,17 +58,7 @@ const received = computed(
         <dd class="num">{{ yuan(filing.fee.amount) }} 元</dd>
       </div>
     </dl>
-    <details class="docket floating">
-      <summary>经过 {{ filing.docket.length }} 条</summary>
-      <ol class="panel">
-        <li v-for="(entry, i) in filing.docket" :key="i">
-          <span class="num soft">{{ monthDay(entry.at) }} {{ entry.at.slice(11, 16) }}</span>
-          <span
-            >{{ entry.label }}<template v-if="entry.text">：{{ entry.text }}</template></span
-          >
-        </li>
-      </ol>
-    </details>
+    <DocketList :filing="filing" />
   </div>
 </template>
 
@@ -128,27 +121,5 @@ dl > div {
 dt {
   white-space: nowrap;
   color: var(--ink-3);
-}
-.docket {
-  margin-left: auto;
-  position: relative;
-}
-summary {
-  color: var(--brand);
-  cursor: pointer;
-}
-.docket ol {
-  position: absolute;
-  right: 0;
-  z-index: 5;
-  width: 360px;
-  max-width: calc(100vw - 32px);
-  padding: 8px 14px;
-  box-shadow: 0 8px 32px rgb(23 33 43 / 0.25);
-}
-.docket li {
-  display: grid;
-  grid-template-columns: 96px 1fr;
-  padding: 4px 0;
 }
 </style>

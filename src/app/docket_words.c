@@ -1,4 +1,4 @@
-#include "api/litigation/docket_words.h"
+#include "app/docket_words.h"
 
 #include <string.h>
 
