@@ -5,6 +5,7 @@
 #include "app/court/check_pending.h"
 #include "app/court/court_files.h"
 #include "app/court/make_receipt.h"
+#include "app/court/suit_comparison.h"
 #include "host/host.h"
 #include "host/worker.h"
 
@@ -16,6 +17,7 @@ struct court_job {
     int64_t                  watched_ms;
     uint64_t                 checked_size; /* of the chain's copy, up to which evidence was
                                               looked for */
+    uint64_t compared_place; /* up to which changed suits were compared with their evidence */
 };
 
 static int64_t sleep_after(enum gz_err e, int64_t wait_ms, const char *what)
@@ -55,9 +57,14 @@ static enum gz_err keep_filings(struct court_job *j)
     return check_pending(j);
 }
 
+/* One suit a turn, so that evidence that waits is not held up by a large batch. */
 static int64_t run_keeper(void *ctx)
 {
-    return sleep_after(keep_filings(ctx), IDLE_MS, "looking after filings");
+    struct court_job *j = ctx;
+    const enum gz_err kept = keep_filings(j);
+    if (kept != GZ_OK) return sleep_after(kept, IDLE_MS, "looking after filings");
+    const enum gz_err e = suit_comparison_next(j->o.teller.court, j->o.keeping, &j->compared_place);
+    return e == GZ_MISSING ? IDLE_MS : sleep_after(e, 0, "comparing suits");
 }
 
 enum gz_err court_job_open(const struct court_job_options *o, struct court_job **out)

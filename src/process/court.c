@@ -10,6 +10,7 @@
 #include "api/court/court_pages.h"
 #include "api/court/court_problem.h"
 #include "api/court/court_routes.h"
+#include "app/litigation/disclosed_claim.h"
 #include "app/court/court_files.h"
 #include "app/evidence/restore_submitted.h"
 #include "app/open_vaults.h"
@@ -245,6 +246,7 @@ static enum gz_err open_court(struct platform *p)
                               .rules = p->rules,
                               .folder = p->parts,
                               .batches = &p->batches,
+                              .recalculate = disclosed_claim_make,
                               .ctx = p,
                               .recorded = wake_publisher,
                               .changed = wake_teller};

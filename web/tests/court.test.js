@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { readFileSync, readdirSync } from 'node:fs'
 import { after, before, test } from 'node:test'
-import { addStaff, atDesk, file, sm3, upload } from './filer.js'
+import { addStaff, atDesk, file, ofAnotherPlaintiff, sm3, upload } from './filer.js'
 import { COURT, FOLDER, checkPage, openBrowser, openPage, passwordOf, signIn } from './world.js'
 
 const HERE = '鲁9902'
@@ -15,7 +15,7 @@ let browser, model
 
 /** A suit that the bank has filed, once more under other numbers; change: what is different. */
 const suit = (reference, change = {}) => {
-  const line = structuredClone(model)
+  const line = ofAnotherPlaintiff(model)
   line.reference = `${run}-${reference}`
   line.subject = [`${run}-${reference}`]
   line.court = HERE

@@ -78,3 +78,14 @@ export const file = async (...lines) => {
   const body = lines.map((line) => JSON.stringify(line) + '\n').join('')
   return (await ask('POST', '/v1/filings', body, 'application/x-ndjson')).results
 }
+
+/** The suit as another branch files it, so that it is no second one on the same contract. */
+export const ofAnotherPlaintiff = (line) => {
+  const SIGNS = '0123456789ABCDEFGHJKLMNPQRTUWXY'
+  const code = `91379999MA${[...randomBytes(7)].map((byte) => SIGNS[byte % 31]).join('')}`
+  const sum = [...code].reduce((all, sign, i) => all + SIGNS.indexOf(sign) * 3 ** i, 0)
+  const copy = structuredClone(line)
+  copy.participants.find((p) => p.role === 'plaintiff').id_number =
+    code + SIGNS[(31 - (sum % 31)) % 31]
+  return copy
+}

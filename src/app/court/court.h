@@ -1,17 +1,26 @@
 /* What the use cases of the courts' platform work with. Everything is the caller's and outlives
  * them. */
 #pragma once
+#include <jansson.h>
+
 #include "app/bank.h"
 #include "app/court/court_rules.h"
 #include "store/db/db.h"
 
 enum { COURT_BEIJING_MINUTES = 8 * 60 };
 
+/* The claim that these records give up to the cutoff. The process hands in the bank's own way of
+ * making it, which lies in another room, so that there is no second one. */
+struct voucher;
+typedef enum gz_err (*claim_recalculator)(const struct voucher *records, struct date cutoff,
+                                          json_t *costs, json_t **answer);
+
 struct court {
     const struct bank        *records; /* organisation, keys, vaults, mirror: its records' side */
     const struct court_rules *rules;
     const char               *folder;  /* of files that are still coming */
     _Atomic int              *batches; /* whose lines are committed and not all synced yet */
+    claim_recalculator        recalculate;
     void                     *ctx;
     void (*recorded)(void *ctx); /* something waits for the chain */
     void (*changed)(void *ctx);  /* somebody has to be told of a filing */

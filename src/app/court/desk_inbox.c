@@ -6,6 +6,7 @@
 #include "app/court/filer_key.h"
 #include "app/court/filing_status.h"
 #include "app/court/review_points.h"
+#include "app/court/suit_comparison.h"
 #include "app/court/supplemented.h"
 #include "app/court/told_entries.h"
 #include "app/court/unfiled_cases.h"
@@ -128,6 +129,7 @@ struct listing {
     json_t                   *policy, *filings;
     struct buf                found; /* struct listed */
     size_t                    total;
+    struct court_filer        filer; /* of the last one: most have the same */
 };
 
 /* What waits for a decision by its last day, all else from the newest back. */
@@ -276,12 +278,14 @@ static json_t *entry_of(const struct listing *l, const struct filing_row *f, con
 
 static enum gz_err list_one(struct listing *l, int64_t id)
 {
-    DEFER(filing_row_fini) struct filing_row   f = {0};
-    DEFER(court_filer_fini) struct court_filer filer = {0};
+    DEFER(filing_row_fini) struct filing_row f = {0};
     DEFER(json_unref) json_t *line = NULL, *status = NULL, *points = NULL, *cases = NULL;
-    DEFER(json_unref) json_t *asked = NULL;
+    DEFER(json_unref) json_t *asked = NULL, *compared = NULL;
     TRY(filing_row_get_id(l->desk->db, id, &f));
-    TRY(court_filer_of(l->desk->court, l->desk->db, f.filer_id, &filer));
+    if (l->filer.id != f.filer_id) {
+        court_filer_fini(&l->filer);
+        TRY(court_filer_of(l->desk->court, l->desk->db, f.filer_id, &l->filer));
+    }
     TRY(supplemented_line(l->desk, &f, &line));
     status = filing_status_load(&f);
     if (status == NULL) return GZ_CORRUPT;
@@ -289,16 +293,18 @@ static enum gz_err list_one(struct listing *l, int64_t id)
     l->total++;
     TRY(unfiled_cases_like(l->desk->db, &f, &cases));
     TRY(supplemented_answer(l->desk, &f, status, l->policy, &asked));
+    TRY(suit_comparison_kept(l->desk, &(struct suit_in_hand){&f, status, line, NULL}, &compared));
     const struct review_input in = {.line = line,
                                     .status = status,
                                     .policy = l->policy,
                                     .cases = cases,
                                     .asked = asked,
+                                    .compared = compared,
                                     .today = date_in_beijing(l->desk->now)};
     TRY(review_points(&in, &points));
-    return json_array_append_new(l->filings, entry_of(l, &f, filer.name, line, status, points)) == 0
-               ? GZ_OK
-               : GZ_MEMORY;
+    json_t   *entry = entry_of(l, &f, l->filer.name, line, status, points);
+    const int failed = json_object_set_new(entry, "is_compared", json_boolean(compared != NULL));
+    return (json_array_append_new(l->filings, entry) | failed) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 static int compare_listed(const void *a, const void *b)
@@ -330,6 +336,7 @@ enum gz_err desk_inbox(const struct court_desk *d, const struct desk_search *s, 
     if (e == GZ_OK) e = note_all(&l);
     if (e == GZ_OK) e = list_all(&l);
     buf_fini(&l.found);
+    court_filer_fini(&l.filer);
     TRY(e);
     *out = json_pack("{s:O, s:I}", "filings", filings, "total", (json_int_t)l.total);
     return *out == NULL ? GZ_MEMORY : GZ_OK;

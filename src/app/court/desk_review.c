@@ -9,6 +9,7 @@
 #include "app/court/filing_status.h"
 #include "app/court/review_heading.h"
 #include "app/court/review_points.h"
+#include "app/court/suit_comparison.h"
 #include "app/court/supplemented.h"
 #include "app/court/told_entries.h"
 #include "app/court/unfiled_cases.h"
@@ -309,6 +310,8 @@ static enum gz_err open_filing(struct looking *l, struct bytes reference, struct
     TRY(read_reports(l, l->status));
     TRY(filed_evidence_read(d, &l->f, l->line, &l->evidence));
     TRY(unfiled_cases_like(d->db, &l->f, &l->cases));
+    const struct suit_in_hand suit = {&l->f, l->status, l->line, l->evidence};
+    if (l->f.about_id == 0) TRY(suit_comparison_make(d, &suit, &l->compared));
     TRY(supplemented_answer(d, &l->f, l->status, l->policy, &l->asked));
     return filing_row_about(d->db, l->f.id, read_later, l);
 }
@@ -330,8 +333,7 @@ static enum gz_err add_checks(const struct looking *l, json_t *out)
     DEFER(json_unref) json_t *checks = NULL;
     TRY(review_checks(&in, &checks));
     json_t *members =
-        json_pack("{s:o, s:O, s:O*}", "heading",
-                  review_heading(checks, json_object_get(l->status, "evidence"), l->asked),
+        json_pack("{s:o, s:O, s:O*}", "heading", review_heading(checks, l->evidence, l->asked),
                   "checks", checks, "asked", l->asked);
     return json_object_update_new(out, members) == 0 ? GZ_OK : GZ_MEMORY;
 }

@@ -16,6 +16,13 @@ static inline bool filed_is(const json_t *object, const char *name, const char *
     return strcmp(filed_text(object, name), text) == 0;
 }
 
+/* Is it this element, or a further one of its kind, such as "principal.2"? */
+static inline bool filed_is_element(const char *name, const char *element)
+{
+    const size_t n = strlen(element);
+    return strncmp(name, element, n) == 0 && (name[n] == 0 || name[n] == '.');
+}
+
 /* The first row of a list with this text in a member. NULL: none. */
 static inline const json_t *filed_row(const json_t *list, const char *name, const char *text)
 {

@@ -11,6 +11,7 @@ enum heading_part {
     PART_MISSING,
     PART_LATE,
     PART_UNDATED,
+    PART_DELAYED,
     PART_UNCERTIFIED,
     PART_PENDING,
     PART_DOUBTFUL,
@@ -24,13 +25,13 @@ static void count_evidence(const json_t *evidence, size_t n[PARTS])
     const json_t *item;
     json_array_foreach(evidence, i, item) {
         const json_t *fixing = json_object_get(item, "fixing");
-        const bool    is_late = json_is_true(json_object_get(fixing, "is_late")) ||
-                             (fixing == NULL && filed_is(item, "result", "late"));
+        const bool    is_late = json_is_true(json_object_get(fixing, "is_late"));
         n[PART_UNCERTIFIED] += filed_is(item, "result", "uncertified");
         n[PART_PENDING] += filed_is(item, "result", "pending");
         if (!filed_is(item, "result", "matches") && !filed_is(item, "result", "late")) continue;
-        n[PART_LATE] += is_late;
-        n[PART_UNDATED] += !is_late && filed_is(fixing, "tone", "warn");
+        if (is_late) n[PART_LATE]++;
+        else if (filed_is(fixing, "tone", "warn")) n[PART_UNDATED]++;
+        else if (filed_is(item, "result", "late")) n[PART_DELAYED]++;
     }
 }
 
@@ -54,19 +55,17 @@ static json_t *heading_of_nothing_open(const json_t *checks)
 
 json_t *review_heading(const json_t *checks, const json_t *evidence, const json_t *asked)
 {
-    static const char *const words[PARTS] = {[PART_DIFFERS] = "处不符",
-                                             [PART_MISSING] = "项补正没有交来",
-                                             [PART_LATE] = "份证据固定得很晚",
-                                             [PART_UNDATED] = "份证据不知道固定得早晚",
-                                             [PART_UNCERTIFIED] = "份证据未附证书",
-                                             [PART_PENDING] = "份证据还在核验",
-                                             [PART_DOUBTFUL] = "处有疑问"};
-    const json_t            *items = json_object_get(asked, "items"), *check;
-    size_t                   i, at = 0;
-    size_t                   n[PARTS] = {[PART_DIFFERS] = count_results(checks, "differs"),
-                                         [PART_MISSING] = count_results(items, "missing"),
-                                         [PART_DOUBTFUL] = count_results(items, "unchecked")};
-    char                     says[HEADING_SIZE];
+    static const char *const words[PARTS] = {
+        [PART_DIFFERS] = "处不符",         [PART_MISSING] = "项补正没有交来",
+        [PART_LATE] = "份证据固定得很晚",  [PART_UNDATED] = "份证据不知道固定得早晚",
+        [PART_DELAYED] = "份证据固定较晚", [PART_UNCERTIFIED] = "份证据未附证书",
+        [PART_PENDING] = "份证据还在核验", [PART_DOUBTFUL] = "处有疑问"};
+    const json_t *items = json_object_get(asked, "items"), *check;
+    size_t        i, at = 0;
+    size_t        n[PARTS] = {[PART_DIFFERS] = count_results(checks, "differs"),
+                              [PART_MISSING] = count_results(items, "missing"),
+                              [PART_DOUBTFUL] = count_results(items, "unchecked")};
+    char          says[HEADING_SIZE];
     count_evidence(evidence, n);
     json_array_foreach(checks, i, check)
         n[PART_DOUBTFUL] += filed_is(check, "result", "unchecked") && review_point_asks(check);

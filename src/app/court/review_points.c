@@ -155,13 +155,12 @@ static enum gz_err add_role(const struct reviewing *r, const char *role, const c
 static enum gz_err add_up(const struct reviewing *r, const char *element, struct money *sum,
                           bool *is_there)
 {
-    const size_t  n = strlen(element);
     const char   *name;
     json_t       *value;
     const json_t *elements = json_object_get(r->in->line, "elements");
     json_object_foreach((json_t *)(uintptr_t)elements, name, value) {
         struct money m;
-        if (strncmp(name, element, n) != 0 || (name[n] != 0 && name[n] != '.')) continue;
+        if (!filed_is_element(name, element)) continue;
         if (!json_is_string(value) ||
             money_decode(bytes_str(json_string_value(value)), &m) != GZ_OK)
             continue;
@@ -378,11 +377,13 @@ static enum gz_err add_unanswered(const struct reviewing *r)
     json_array_foreach(json_object_get(r->in->asked, "items"), i, item) {
         const bool is_missing = filed_is(item, "result", "missing");
         if (filed_is(item, "result", "came")) continue;
+        char says[TEXT_SIZE];
+        (void)snprintf(says, sizeof says, "“%s”%s", filed_text(item, "what"),
+                       is_missing ? "没有交来" : "交没交来，请您看");
         TRY(add_point(r, &(struct point){.group = "补正",
-                                         .label = filed_text(item, "what"),
+                                         .label = "要求过的补正",
                                          .tone = "warn",
-                                         .says = is_missing ? "要求过补正，没有交来"
-                                                            : "要求过补正，交没交来请您看",
+                                         .says = says,
                                          .at = "/supplement",
                                          .reason = is_missing ? filed_text(item, "code") : NULL}));
     }

@@ -1,5 +1,7 @@
 #include "app/verify/known_kinds.h"
 
+#include <pthread.h>
+
 #include "intake/built_in.h"
 #include "intake/kind_file.h"
 
@@ -7,7 +9,7 @@ enum { KINDS_MAX = 64 };
 
 /* Read once, at the first question; they live as long as the process. */
 static struct {
-    bool             is_read, has_common;
+    bool             has_common;
     size_t           n;
     struct kind_file common, files[KINDS_MAX];
 } known;
@@ -34,14 +36,14 @@ static void read_kind(const struct embedded_file *file)
 
 static void read_kinds(void)
 {
-    known.is_read = true;
     for (size_t i = 0; i < built_in_n; i++) read_common(&built_in[i]);
     for (size_t i = 0; i < built_in_n && known.n < KINDS_MAX; i++) read_kind(&built_in[i]);
 }
 
 static const struct kind *find(struct bytes kind)
 {
-    if (!known.is_read) read_kinds();
+    static pthread_once_t once = PTHREAD_ONCE_INIT;
+    (void)pthread_once(&once, read_kinds);
     for (size_t i = 0; i < known.n; i++)
         if (bytes_eq(known.files[i].kind.name, kind)) return &known.files[i].kind;
     return NULL;
@@ -59,6 +61,14 @@ struct bytes field_label(struct bytes kind, struct bytes field)
     if (k == NULL) return (struct bytes){NULL, 0};
     const size_t i = kind_find(k, field);
     return i == k->fields_n ? (struct bytes){NULL, 0} : k->fields[i].label;
+}
+
+struct bytes field_name(struct bytes kind, struct bytes called)
+{
+    const struct kind *k = find(kind);
+    for (size_t i = 0; k != NULL && i < k->fields_n; i++)
+        if (bytes_eq(k->fields[i].label, called)) return k->fields[i].name;
+    return called;
 }
 
 enum lateness report_lateness(const struct verify_report *r, uint64_t *late_after_s)

@@ -7,6 +7,8 @@
 struct bytes kind_label(struct bytes kind);
 /* "合同金额" of loan.contract's amount; empty where kind or field is unknown. */
 struct bytes field_label(struct bytes kind, struct bytes field);
+/* The name of the field that is called so, by its name or its label; else `called` itself. */
+struct bytes field_name(struct bytes kind, struct bytes called);
 
 enum lateness { LATENESS_UNKNOWN, LATENESS_IN_TIME, LATENESS_LATE };
 /* Was the quorum met later than the kind's late_after allows, after recorded_at or a disclosed

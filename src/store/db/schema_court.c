@@ -163,3 +163,18 @@ const char schema_filings_4[] =
     ") STRICT;"
     "INSERT INTO regained VALUES (1, 0);"
     "CREATE INDEX submission_imported ON submission (seq) WHERE records = 'imported';";
+
+/* What a suit's comparison with its evidence has left open, for lists, and the contracts and notes
+ * that this evidence names, as keyed hashes. Suits from before this step are compared at the next
+ * start. */
+const char schema_compared_suits[] = "CREATE TABLE compared_suit ("
+                                     " filed_id INTEGER PRIMARY KEY REFERENCES filed (id),"
+                                     " changes INTEGER NOT NULL,"
+                                     " open TEXT NOT NULL"
+                                     ") STRICT;"
+                                     "CREATE TABLE loan_mark ("
+                                     " hash BLOB NOT NULL CHECK (length(hash) = 32),"
+                                     " filed_id INTEGER NOT NULL REFERENCES filed (id),"
+                                     " PRIMARY KEY (hash, filed_id)"
+                                     ") STRICT, WITHOUT ROWID;"
+                                     "CREATE INDEX loan_mark_filed ON loan_mark (filed_id);";

@@ -1,23 +1,9 @@
 /* A supplement against its request: what came, and all that only looks so. */
 #include "app/court/supplement_answer.h"
 
-#include <stdlib.h>
-
 #include "app/court/filed_value.h"
-#include "check.h"
 #include "host/json_ref.h"
-
-/* JSON with ' for its quotation marks. */
-static json_t *read_quoted(const char *text)
-{
-    char *plain = strdup(text);
-    assert_non_null(plain);
-    for (char *c = strchr(plain, '\''); c != NULL; c = strchr(c, '\'')) *c = '"';
-    json_t *j = json_loads(plain, 0, NULL);
-    free(plain);
-    assert_non_null(j);
-    return j;
-}
+#include "quoted_json.h"
 
 static const char policy[] =
     "{'reasons':[{'code':'identity_unclear','slot':'identity','pointer':'/documents'},"

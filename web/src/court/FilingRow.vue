@@ -52,6 +52,7 @@ const stateOf = (f: Filing) => STATES[f.view] ?? f.state_label
           >，等 {{ filing.hints.length }} 处</template
         ></span
       >
+      <span v-else-if="!filing.is_compared" class="soft">还没有和证据核对</span>
     </td>
     <td class="num soft">{{ monthDay(filing.received_at) }}</td>
   </tr>

@@ -1,0 +1,12 @@
+/* The claim that a loan's records give, for whoever has nothing but these: a court to which they
+ * were disclosed. It is made the way that the bank's own is. */
+#pragma once
+#include <jansson.h>
+
+#include "base/date.h"
+#include "document/voucher.h"
+
+/* cutoff and costs as loan_claim_make takes them, and its errors. *out: the answer of the
+ * calculation, with "drawn", the sum lent on the notes that are in it. */
+enum gz_err disclosed_claim_make(const struct voucher *records, struct date cutoff, json_t *costs,
+                                 json_t **out);

@@ -1,0 +1,106 @@
+#include "store/court/compared_suit.h"
+
+#include "store/db/statement.h"
+
+static enum gz_err remove_loan_marks(struct db *db, int64_t filed_id)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, "DELETE FROM loan_mark WHERE filed_id = ?", &q));
+    bind_i64(&q, filed_id);
+    return statement_run(&q, NULL);
+}
+
+static enum gz_err add_loan_mark(struct db *db, int64_t filed_id, struct bytes hash)
+{
+    static const char sql[] =
+        "INSERT INTO loan_mark (hash, filed_id) VALUES (?, ?) ON CONFLICT DO NOTHING";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_blob(&q, hash);
+    bind_i64(&q, filed_id);
+    return statement_run(&q, NULL);
+}
+
+enum gz_err compared_suit_set(struct db *db, const struct compared_suit *s, struct bytes marks)
+{
+    static const char sql[] =
+        "INSERT OR REPLACE INTO compared_suit (filed_id, changes, open) VALUES (?, ?, ?)";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(remove_loan_marks(db, s->filed_id));
+    for (size_t at = 0; at + HASH_SIZE <= marks.n; at += HASH_SIZE)
+        TRY(add_loan_mark(db, s->filed_id, bytes_slice(marks, at, at + HASH_SIZE)));
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, s->filed_id);
+    bind_i64(&q, s->changes);
+    bind_text(&q, s->open);
+    return statement_run(&q, NULL);
+}
+
+enum gz_err compared_suit_get(struct db *db, int64_t filed_id, int64_t changes, struct buf *open)
+{
+    static const char sql[] = "SELECT open FROM compared_suit WHERE filed_id = ? AND changes = ?";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, filed_id);
+    bind_i64(&q, changes);
+    TRY(statement_row(&q));
+    return buf_add(open, column_bytes(&q, 0));
+}
+
+enum gz_err compared_suit_next(struct db *db, uint64_t *place, int64_t *filed_id)
+{
+    static const char sql[] =
+        "SELECT id, place FROM filed WHERE place > ? AND about_id IS NULL ORDER BY place LIMIT 1";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_u64(&q, *place);
+    TRY(statement_row(&q));
+    *filed_id = column_i64(&q, 0);
+    *place = column_u64(&q, 1);
+    return GZ_OK;
+}
+
+/* --- other suits ------------------------------------------------------------------------------ */
+
+/* Of the suit ?1 and another, f. States 1 to 4 are those of court_state_is_pending; a role is 1 for
+ * a plaintiff and 2 for a defendant. CROSS keeps SQLite from beginning with all suits of a bank. */
+#define IS_PENDING " f.state BETWEEN 1 AND 4"
+#define SHARES(role)                                                                               \
+    " AND EXISTS (SELECT 1 FROM suit_mark a CROSS JOIN suit_mark b WHERE a.filed_id = ?1"          \
+    " AND a.role = " role " AND b.hash = a.hash AND b.role = a.role AND b.filed_id = f.id)"
+#define TWIN(side)                                                                                 \
+    "SELECT f.reference, f.court FROM loan_mark own CROSS JOIN loan_mark m CROSS JOIN filed f"     \
+    " WHERE own.filed_id = ?1 AND m.hash = own.hash AND m.filed_id " side " ?1"                    \
+    " AND f.id = m.filed_id AND" IS_PENDING SHARES("1") SHARES("2") " LIMIT 1"
+
+enum gz_err compared_suit_twin(struct db *db, int64_t filed_id, enum twin_side side,
+                               struct suit_twin *out)
+{
+    static const char                     earlier[] = TWIN("<"), later[] = TWIN(">");
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, side == TWIN_EARLIER ? earlier : later, &q));
+    bind_i64(&q, filed_id);
+    TRY(statement_row(&q));
+    TRY(column_text(&q, 0, out->reference, sizeof out->reference));
+    return column_text(&q, 1, out->court, sizeof out->court);
+}
+
+enum gz_err compared_suit_doubt(struct db *db, int64_t filed_id, enum twin_doubt *out)
+{
+    static const char sql[] =
+        "SELECT EXISTS (SELECT 1 FROM loan_mark WHERE filed_id = ?1)"
+        " AND (SELECT count(DISTINCT role) FROM suit_mark WHERE filed_id = ?1 AND role > 0) = 2,"
+        " EXISTS (SELECT 1 FROM suit_mark own CROSS JOIN suit_mark m CROSS JOIN filed f"
+        " WHERE own.filed_id = ?1 AND own.role = 2 AND m.hash = own.hash AND m.role = 2"
+        " AND m.filed_id <> ?1 AND f.id = m.filed_id"
+        " AND NOT EXISTS (SELECT 1 FROM loan_mark WHERE filed_id = f.id) AND" IS_PENDING SHARES(
+            "1") ")";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, filed_id);
+    TRY(statement_row(&q));
+    *out = column_i64(&q, 0) == 0   ? TWIN_DOUBT_OWN
+           : column_i64(&q, 1) != 0 ? TWIN_DOUBT_OTHER
+                                    : TWIN_DOUBT_NONE;
+    return GZ_OK;
+}
