@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/identity_document.h"
-#include "base/old_character.h"
+#include "base/twin_character.h"
 #include "host/host.h"
 #include "intake/cell_sign.h"
 
@@ -144,7 +144,7 @@ enum gz_err item_builder_text(struct item_builder *m, size_t field, struct bytes
     const struct kind_field *about = &m->kind->fields[field];
     struct field_value      *made = &m->made[field];
     give(m, field, column);
-    TRY(old_character_replace(&text, m->arena));
+    TRY(twin_character_replace(&text, m->arena));
     if (text.n == 0 && about->required) refuse_field(m, field, column, CELL_REQUIRED);
     if (text.n == 0) return GZ_OK;
     assert(about->type != FIELD_FILE);

@@ -54,6 +54,17 @@ static void a_number_is_of_its_document(void **state)
            "id_number 按本条其他字段的取值，此项必填，不能为空\n");
 }
 
+static void a_name_in_radicals_is_recorded_in_characters(void **state)
+{
+    static const char  copied[] = PARTY("\"name\":\"\u2f45\u00ad\u2f29\u2022\u2ee2\"");
+    struct intake_item item;
+    size_t             at = 0;
+    (void)state;
+    assert_ok(json_item_read(reader, bytes_str(copied), 0, now, NULL, &item));
+    while (at < item.values_n && !bytes_eq(item.values[at].field->name, BYTES_LIT("name"))) at++;
+    assert_true(at < item.values_n && bytes_eq(item.values[at].json, BYTES_LIT("\"方小·马\"")));
+}
+
 static void a_firm_has_its_code(void **state)
 {
     (void)state;
@@ -107,6 +118,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_number_is_of_its_document),
+        cmocka_unit_test(a_name_in_radicals_is_recorded_in_characters),
         cmocka_unit_test(a_firm_has_its_code),
         cmocka_unit_test(old_characters_become_those_of_today),
         cmocka_unit_test(a_wrong_order_names_the_other_date),

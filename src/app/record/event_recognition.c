@@ -6,7 +6,7 @@
 #include "app/record/event_digest.h"
 #include "app/record/record_parts.h"
 #include "base/folded_number.h"
-#include "base/old_character.h"
+#include "base/twin_character.h"
 #include "base/wiped_buf.h"
 #include "intake/kind_file.h"
 #include "intake/masked_text.h"
@@ -36,7 +36,7 @@ static void retold_free(struct retold **r)
     *r = NULL;
 }
 
-/* Records of earlier versions have characters at their old code points. */
+/* Records of earlier versions have characters at their old code points, and radicals. */
 static enum gz_err note_values(struct retold *r, const struct kind *kind, struct bytes lines,
                                struct arena *arena)
 {
@@ -49,7 +49,7 @@ static enum gz_err note_values(struct retold *r, const struct kind *kind, struct
         const size_t i = kind_find(kind, d.name);
         if (i == kind->fields_n) continue;
         r->recorded[i] = r->today[i] = d.value;
-        TRY(old_character_replace(&r->today[i], arena));
+        TRY(twin_character_replace(&r->today[i], arena));
     }
     return GZ_OK;
 }

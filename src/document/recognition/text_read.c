@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "base/text.h"
+#include "base/twin_character.h"
 #include "document/recognition/character_list.h"
 
 enum {
@@ -122,12 +123,14 @@ enum gz_err text_line_tidy(struct text_line *l)
     uint32_t                               before = 0x3000;
     l->text = l->sure = (struct buf){0};
     for (size_t at = 0, next = 0; at < text.n; at = next) {
-        const uint32_t rune = text_next_rune(text, &next);
+        const uint32_t read = text_next_rune(text, &next);
         size_t         behind = next;
         const uint32_t after = next < text.n ? text_next_rune(text, &behind) : 0x3000;
+        const uint32_t rune = twin_character_usual(before, read, after);
         const bool     is_by_wide = text_is_wide(before) || text_is_wide(after);
-        if (rune == ' ' && (is_by_wide || after == ' ')) continue;
-        const struct bytes character = bytes_slice(text, at, next);
+        if (rune == 0 || (rune == ' ' && (is_by_wide || after == ' '))) continue;
+        uint8_t            usual[4];
+        const struct bytes character = {usual, text_put_rune(rune, usual)};
         const bool         is_within = at > 0 && next < text.n;
         TRY(line_add(l, is_within && text_is_wide(before) ? as_beside_wide(character) : character,
                      old.sure.p[at]));
