@@ -2,15 +2,15 @@
 #include <libxml/xmlreader.h>
 #include <stdlib.h>
 #include <string.h>
-#include <zip.h>
 
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "intake/sheet_number.h"
 #include "intake/sheet_rows.h"
 #include "intake/sheet_unit.h"
+#include "intake/workbook_part.h"
 
-enum { PATH_SIZE = 256, FORMATS_MAX = 65536 };
+enum { PATH_SIZE = WORKBOOK_PATH_SIZE, FORMATS_MAX = 65536 };
 
 struct sheet {
     char id[64], path[PATH_SIZE], name[WORKBOOK_NAME_MAX + 1];
@@ -22,7 +22,8 @@ struct custom_format {
 struct workbook {
     zip_t            *zip;
     xmlTextReaderPtr  xml;
-    size_t            unpacked;
+    size_t            room; /* bytes that may still be unpacked */
+    char              main[PATH_SIZE], styles[PATH_SIZE], shared[PATH_SIZE]; /* parts */
     size_t            sheets_n;
     struct sheet      sheets[WORKBOOK_SHEETS_MAX]; /* that can be seen */
     enum sheet_epoch  epoch;
@@ -67,27 +68,6 @@ static enum gz_err open_workbook(struct workbook *w, struct bytes content)
     return w->zip == NULL ? GZ_MALFORMED : GZ_OK;
 }
 
-static void close_member(zip_file_t **f)
-{
-    if (*f != NULL) zip_fclose(*f);
-}
-
-/* GZ_MISSING: no such part. */
-static enum gz_err unpack_part(struct workbook *w, const char *name, struct buf *out)
-{
-    zip_stat_t stat;
-    if (zip_stat(w->zip, name, 0, &stat) != 0 || (stat.valid & ZIP_STAT_SIZE) == 0)
-        return GZ_MISSING;
-    if (stat.size > WORKBOOK_UNPACKED_MAX - w->unpacked) return GZ_LIMIT;
-    w->unpacked += stat.size;
-    DEFER(close_member) zip_file_t *f = zip_fopen(w->zip, name, 0);
-    if (f == NULL) return GZ_MALFORMED;
-    TRY(buf_reserve(out, stat.size));
-    if (zip_fread(f, out->p, stat.size) != (zip_int64_t)stat.size) return GZ_MALFORMED;
-    out->n = stat.size;
-    return GZ_OK;
-}
-
 /* The next node; *more false: the end. No such file has a document type, nor entities of its own.
  */
 static enum gz_err step_part(struct workbook *w, bool *more)
@@ -110,7 +90,7 @@ static enum gz_err read_part(struct workbook *w, const char *name,
                              enum gz_err (*take)(struct workbook *w))
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
-    TRY(unpack_part(w, name, &text));
+    TRY(workbook_part_unpack(w->zip, name, &w->room, &text));
     if (w->xml != NULL) xmlFreeTextReader(w->xml);
     w->xml = xmlReaderForMemory((const char *)text.p, (int)text.n, NULL, NULL,
                                 XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING |
@@ -166,16 +146,38 @@ static enum gz_err take_sheet(struct workbook *w)
     return GZ_OK;
 }
 
+/* False: the reader stands at none. type: the last word of it, which strict workbooks share with
+ * the others. */
+static bool take_target(struct workbook *w, const char *from, char type[PATH_SIZE],
+                        char path[PATH_SIZE])
+{
+    char said[PATH_SIZE];
+    if (!is_at(w, XML_READER_TYPE_ELEMENT, "Relationship")) return false;
+    take_attribute(w, "Type", said, sizeof said);
+    const char *slash = strrchr(said, '/');
+    (void)snprintf(type, PATH_SIZE, "%s", slash == NULL ? said : slash + 1);
+    take_attribute(w, "Target", said, sizeof said);
+    workbook_part_target(from, said, path);
+    return true;
+}
+
+static enum gz_err take_main(struct workbook *w)
+{
+    char type[PATH_SIZE], path[PATH_SIZE];
+    if (take_target(w, "", type, path) && strcmp(type, "officeDocument") == 0)
+        memcpy(w->main, path, PATH_SIZE);
+    return GZ_OK;
+}
+
 static enum gz_err take_relation(struct workbook *w)
 {
-    char id[sizeof w->sheets[0].id], path[PATH_SIZE - 4];
-    if (!is_at(w, XML_READER_TYPE_ELEMENT, "Relationship")) return GZ_OK;
+    char id[sizeof w->sheets[0].id], type[PATH_SIZE], path[PATH_SIZE];
+    if (!take_target(w, w->main, type, path)) return GZ_OK;
+    if (strcmp(type, "styles") == 0) memcpy(w->styles, path, PATH_SIZE);
+    if (strcmp(type, "sharedStrings") == 0) memcpy(w->shared, path, PATH_SIZE);
     take_attribute(w, "Id", id, sizeof id);
-    take_attribute(w, "Target", path, sizeof path);
     for (size_t i = 0; i < w->sheets_n; i++)
-        if (strcmp(w->sheets[i].id, id) == 0)
-            (void)snprintf(w->sheets[i].path, PATH_SIZE, "%s%s", path[0] == '/' ? "" : "xl/",
-                           path[0] == '/' ? path + 1 : path);
+        if (strcmp(w->sheets[i].id, id) == 0) memcpy(w->sheets[i].path, path, PATH_SIZE);
     return GZ_OK;
 }
 
@@ -364,17 +366,29 @@ static enum gz_err take_row(struct workbook *w)
 
 /* --- the workbook ----------------------------------------------------------------------------- */
 
+static enum gz_err read_if_there(struct workbook *w, const char *name,
+                                 enum gz_err (*take)(struct workbook *w))
+{
+    const enum gz_err e = read_part(w, name, take);
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+/* Parts that no relation names are looked for where Excel has them. Formats that are named must be
+ * there: without them 5.25% is 0.0525, and a day is a number. */
 static enum gz_err read_index(struct workbook *w)
 {
-    const enum gz_err e = read_part(w, "xl/workbook.xml", take_sheet);
-    if (e == GZ_OK) TRY(read_part(w, "xl/_rels/workbook.xml.rels", take_relation));
+    char relations[PATH_SIZE];
+    (void)snprintf(w->main, PATH_SIZE, "xl/workbook.xml");
+    TRY(read_if_there(w, "_rels/.rels", take_main));
+    workbook_part_relations(w->main, relations);
+    const enum gz_err e = read_part(w, w->main, take_sheet);
+    if (e == GZ_OK) TRY(read_part(w, relations, take_relation));
     else if (e != GZ_MISSING) return e;
     if (w->sheets_n == 0)
         (void)snprintf(w->sheets[w->sheets_n++].path, PATH_SIZE, "xl/worksheets/sheet1.xml");
-    const enum gz_err styles = read_part(w, "xl/styles.xml", take_format);
-    if (styles != GZ_OK && styles != GZ_MISSING) return styles;
-    const enum gz_err texts = read_part(w, "xl/sharedStrings.xml", take_shared);
-    return texts == GZ_MISSING ? GZ_OK : texts;
+    if (w->styles[0] != 0) TRY(read_part(w, w->styles, take_format));
+    else TRY(read_if_there(w, "xl/styles.xml", take_format));
+    return read_if_there(w, w->shared[0] != 0 ? w->shared : "xl/sharedStrings.xml", take_shared);
 }
 
 /* Others may hold a chart, or explain the columns, under an example of the header row too. Rows are
@@ -416,6 +430,7 @@ enum gz_err workbook_read(struct bytes content, const struct workbook_wish *wish
     DEFER(workbook_free) struct workbook *w = calloc(1, sizeof *w);
     if (w == NULL) return GZ_MEMORY;
     w->rows.wish = *wish;
+    w->room = WORKBOOK_UNPACKED_MAX;
     *what = CELL_WORKBOOK;
     TRY(open_workbook(w, content));
     enum gz_err e = read_index(w);

@@ -51,7 +51,8 @@ static int add_file(json_t *files, const char *name, const char *path, uint64_t 
         files, json_pack("{s:s, s:s, s:I}", "名称", name, "路径", path, "大小", (json_int_t)size));
 }
 
-/* Piece by piece, however much a member says that it has. *left: bytes that may still come. */
+/* Piece by piece, however much a member says that it has; at its end the checksum is compared.
+ * to: -1 keeps nothing. *left: bytes that may still come. */
 static enum gz_err copy_member(zip_file_t *from, int to, uint64_t *left, uint64_t *size)
 {
     uint8_t part[PART];
@@ -60,7 +61,7 @@ static enum gz_err copy_member(zip_file_t *from, int to, uint64_t *left, uint64_
         if (got < 0) return GZ_MALFORMED;
         if (got == 0) return GZ_OK;
         if ((uint64_t)got > *left) return GZ_LIMIT;
-        TRY(file_write_all(to, part, (size_t)got, *size));
+        if (to >= 0) TRY(file_write_all(to, part, (size_t)got, *size));
         *size += (uint64_t)got;
         *left -= (uint64_t)got;
     }
@@ -92,8 +93,21 @@ static bool is_document(zip_t *z)
     static const char *const signs[] = {"[Content_Types].xml", "OFD.xml", "mimetype",
                                         "META-INF/MANIFEST.MF"};
     for (size_t i = 0; i < COUNT_OF(signs); i++)
-        if (zip_name_locate(z, signs[i], ZIP_FL_ENC_RAW) >= 0) return true;
+        if (zip_name_locate(z, signs[i], ZIP_FL_ENC_RAW | ZIP_FL_NOCASE) >= 0) return true;
     return false;
+}
+
+/* A document that is kept whole would show its damage only to who opens it, perhaps a judge. */
+static enum gz_err check_document(zip_t *z)
+{
+    uint64_t          left = DOWNLOAD_UNPACKED_MAX, size;
+    const zip_int64_t n = zip_get_num_entries(z, 0);
+    for (zip_int64_t i = 0; i < n; i++) {
+        DEFER(close_member) zip_file_t *from = zip_fopen_index(z, (zip_uint64_t)i, 0);
+        if (from == NULL) return GZ_MALFORMED;
+        TRY(copy_member(from, -1, &left, &size));
+    }
+    return GZ_OK;
 }
 
 static enum gz_err unpack_zip(zip_t *z, const char *folder, json_t *files)
@@ -142,16 +156,18 @@ enum gz_err download_take(const char *path, const char *name, const char *folder
         z = zip_open(path, ZIP_RDONLY, NULL);
         if (z == NULL) e = GZ_MALFORMED;
     }
-    if (e == GZ_OK)
-        e = z == NULL || is_document(z) ? keep_whole(path, name, folder, all)
-                                        : unpack_zip(z, folder, all);
+    const bool is_whole = z == NULL || is_document(z);
+    if (z != NULL) e = is_whole ? check_document(z) : unpack_zip(z, folder, all);
+    const bool is_damaged = z != NULL && is_whole && e == GZ_MALFORMED;
+    if (e == GZ_OK && is_whole) e = keep_whole(path, name, folder, all);
     if (e == GZ_OK) {
         *files = json_incref(all);
         return GZ_OK;
     }
     remove_files(all);
-    (void)buf_add_str(why, e == GZ_MALFORMED ? "下载的压缩包打不开"
-                           : e == GZ_LIMIT   ? "下载的压缩包太大"
+    (void)buf_add_str(why, is_damaged ? "下载的文件已损坏，与它自带的校验和不符"
+                           : e == GZ_MALFORMED ? "下载的压缩包打不开"
+                           : e == GZ_LIMIT     ? "下载的压缩包太大"
                                            : "下载的文件存不下，请看磁盘是否已满");
     return e;
 }

@@ -38,17 +38,18 @@ static void texts_stay_what_they_are(void **state)
                                  "\"<a> & \"\"b\"\"\",\"00123\"\n\"\",\"\"\n\n");
 }
 
-/* A workbook with these parts. */
-static void pack_workbook(struct buf *out, const char *strings, const char *sheet)
+/* Names and contents, not compressed. */
+static void pack_parts(struct buf *out, const char *const (*parts)[2], size_t n)
 {
     zip_source_t *s = zip_source_buffer_create(NULL, 0, 0, NULL);
     zip_stat_t    stat;
     zip_source_keep(s);
     zip_t *zip = zip_open_from_source(s, ZIP_TRUNCATE, NULL);
-    zip_file_add(zip, "xl/sharedStrings.xml", zip_source_buffer(zip, strings, strlen(strings), 0),
-                 0);
-    zip_file_add(zip, "xl/worksheets/sheet1.xml", zip_source_buffer(zip, sheet, strlen(sheet), 0),
-                 0);
+    for (size_t i = 0; i < n; i++) {
+        zip_file_add(zip, parts[i][0], zip_source_buffer(zip, parts[i][1], strlen(parts[i][1]), 0),
+                     0);
+        zip_set_file_compression(zip, i, ZIP_CM_STORE, 0);
+    }
     assert_int_equal(zip_close(zip), 0);
     assert_int_equal(zip_source_stat(s, &stat), 0);
     assert_int_equal(zip_source_open(s), 0);
@@ -57,6 +58,54 @@ static void pack_workbook(struct buf *out, const char *strings, const char *shee
     out->n = (size_t)zip_source_read(s, out->p, stat.size);
     zip_source_close(s);
     zip_source_free(s);
+}
+
+static void pack_workbook(struct buf *out, const char *strings, const char *sheet)
+{
+    const char *const parts[][2] = {{"xl/sharedStrings.xml", strings},
+                                    {"xl/worksheets/sheet1.xml", sheet}};
+    pack_parts(out, parts, COUNT_OF(parts));
+}
+
+static const char *const odd_parts[][2] = {
+    {"_rels\\.rels", "<R><Relationship Type='x/officeDocument' Target='/book/main.xml'/></R>"},
+    {"Book\\Main.xml", "<workbook><sheet name='a' id='r1'/></workbook>"},
+    {"book/_rels/main.xml.rels",
+     "<R><Relationship Id='r1' Type='x/worksheet' Target='./my%20rows.xml'/>"
+     "<Relationship Id='r2' Type='x/sharedStrings' Target='../texts.xml'/>"
+     "<Relationship Id='r3' Type='x/styles' Target='looks.xml'/></R>"},
+    {"/TEXTS.xml", "<sst><si><t>event</t></si><si><t>rate</t></si></sst>"},
+    {"book/my rows.xml", "<w><row><c r='A1' t='s'><v>0</v></c><c r='B1' t='s'><v>1</v></c></row>"
+                         "<row><c r='A2'><v>7</v></c><c r='B2' s='1'><v>0.0435</v></c></row></w>"},
+    {"book/looks.xml", "<s><cellXfs><xf numFmtId='0'/><xf numFmtId='10'/></cellXfs></s>"}};
+static const char odd_rows[] = "\"event\",\"rate\"\n\"7\",\"4.35%\"\n";
+
+static void parts_are_found_by_their_relations(void **state)
+{
+    DEFER(buf_fini) struct buf out = {0}, csv = {0};
+    enum cell_defect           what;
+    (void)state;
+    pack_parts(&out, odd_parts, COUNT_OF(odd_parts));
+    expect_rows(buf_bytes(&out), odd_rows);
+    pack_parts(&out, odd_parts, COUNT_OF(odd_parts) - 1); /* its formats are lost */
+    assert_int_equal(workbook_read(buf_bytes(&out), &wish, &csv, &what), GZ_MALFORMED);
+}
+
+static void no_damaged_byte_changes_a_value(void **state)
+{
+    DEFER(buf_fini) struct buf out = {0};
+    size_t                     refused = 0;
+    (void)state;
+    pack_parts(&out, odd_parts, COUNT_OF(odd_parts));
+    for (size_t i = 0; i < out.n; i++) {
+        DEFER(buf_fini) struct buf csv = {0};
+        enum cell_defect           what;
+        out.p[i] ^= 1;
+        if (workbook_read(buf_bytes(&out), &wish, &csv, &what) != GZ_OK) refused++;
+        else if (!bytes_eq(buf_bytes(&csv), bytes_str(odd_rows))) fail_msg("byte %zu", i);
+        out.p[i] ^= 1;
+    }
+    assert_true(refused > out.n / 2);
 }
 
 static void as_spreadsheets_save_it(void **state)
@@ -130,6 +179,8 @@ int main(void)
         cmocka_unit_test(as_spreadsheets_save_it),
         cmocka_unit_test(formulas_that_came_to_an_empty_text),
         cmocka_unit_test(a_note_under_a_changed_header),
+        cmocka_unit_test(parts_are_found_by_their_relations),
+        cmocka_unit_test(no_damaged_byte_changes_a_value),
         cmocka_unit_test(what_is_none_is_refused),
     };
     RUN_TESTS(tests);

@@ -91,6 +91,25 @@ static void what_is_no_archive_stays_whole(void **state)
     assert_int_equal(json_array_size(sheets), 1);
 }
 
+static void a_damaged_workbook_is_refused(void **state)
+{
+    (void)state;
+    static const struct member sheet[] = {{"[Content_Types].xml", BYTES_LIT("<a/>")},
+                                          {"xl/worksheets/sheet1.xml", BYTES_LIT("5.25")}};
+    DEFER(json_unref) json_t  *files = NULL;
+    DEFER(buf_fini) struct buf packed = {0};
+    pack(in_folder("s.xlsx"), sheet, 2);
+    assert_ok(file_read(in_folder("s.xlsx"), 4096, &packed));
+    uint8_t *rate = memmem(packed.p, packed.n, "5.25", 4); /* too short to be compressed */
+    assert_non_null(rate);
+    *rate = '9';
+    assert_ok(file_create(in_folder("d.xlsx"), buf_bytes(&packed), 0600));
+    assert_err(
+        take(in_folder("d.xlsx"), "d.xlsx", &files, "下载的文件已损坏，与它自带的校验和不符"),
+        GZ_MALFORMED);
+    assert_int_equal(count_files(in_folder("out")), 0);
+}
+
 static void a_bomb_leaves_nothing_behind(void **state)
 {
     (void)state;
@@ -140,11 +159,9 @@ static void a_full_disk_is_said(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        FOLDER_TEST(all_members_come_with_their_names),
-        FOLDER_TEST(what_is_no_archive_stays_whole),
-        FOLDER_TEST(a_bomb_leaves_nothing_behind),
-        FOLDER_TEST(a_damaged_archive_is_refused),
-        FOLDER_TEST(a_full_disk_is_said),
+        FOLDER_TEST(all_members_come_with_their_names), FOLDER_TEST(what_is_no_archive_stays_whole),
+        FOLDER_TEST(a_damaged_workbook_is_refused),     FOLDER_TEST(a_bomb_leaves_nothing_behind),
+        FOLDER_TEST(a_damaged_archive_is_refused),      FOLDER_TEST(a_full_disk_is_said),
     };
     RUN_TESTS(tests);
 }

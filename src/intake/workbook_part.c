@@ -1,0 +1,95 @@
+#include "intake/workbook_part.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/text.h"
+
+/* Programs on Windows write xl\workbook.xml, which Excel opens. */
+static char fold_part_letter(char c)
+{
+    if (c == '\\') return '/';
+    return c >= 'A' && c <= 'Z' ? (char)(c + 0x20) : c;
+}
+
+/* The next letter of a name, in which %20 is a blank. */
+static char take_part_letter(const char **name)
+{
+    const char *p = *name;
+    const int   high = *p == '%' ? text_hex_digit((uint8_t)fold_part_letter(p[1])) : -1;
+    const int   low = high < 0 ? -1 : text_hex_digit((uint8_t)fold_part_letter(p[2]));
+    *name += low < 0 ? 1 : 3;
+    if (low < 0) return fold_part_letter(*p);
+    return fold_part_letter((char)(high << 4 | low));
+}
+
+static bool is_same_part(const char *member, const char *name)
+{
+    if (fold_part_letter(*member) == '/') member++;
+    while (*member != 0 && *name != 0)
+        if (take_part_letter(&member) != take_part_letter(&name)) return false;
+    return *member == *name;
+}
+
+/* With the slash behind it. */
+static size_t part_folder_size(const char *path, size_t n)
+{
+    while (n > 0 && fold_part_letter(path[n - 1]) != '/') n--;
+    return n;
+}
+
+void workbook_part_target(const char *from, const char *target, char out[WORKBOOK_PATH_SIZE])
+{
+    const bool is_rooted = fold_part_letter(*target) == '/';
+    size_t     n = is_rooted ? 0 : part_folder_size(from, strlen(from));
+    if (is_rooted) target++;
+    for (size_t dots;
+         (dots = strspn(target, ".")) > 0 && dots < 3 && fold_part_letter(target[dots]) == '/';
+         target += dots + 1)
+        if (dots == 2 && n > 0) n = part_folder_size(from, n - 1);
+    (void)snprintf(out, WORKBOOK_PATH_SIZE, "%.*s%s", (int)n, from, target);
+}
+
+void workbook_part_relations(const char *part, char out[WORKBOOK_PATH_SIZE])
+{
+    const size_t n = part_folder_size(part, strlen(part));
+    (void)snprintf(out, WORKBOOK_PATH_SIZE, "%.*s_rels/%s.rels", (int)n, part, part + n);
+}
+
+static enum gz_err find_part(zip_t *zip, const char *name, zip_uint64_t *out)
+{
+    const zip_int64_t n = zip_get_num_entries(zip, 0);
+    enum gz_err       e = GZ_MISSING;
+    for (zip_int64_t i = 0; i < n; i++) {
+        const char *member = zip_get_name(zip, (zip_uint64_t)i, ZIP_FL_ENC_RAW);
+        if (member == NULL || !is_same_part(member, name)) continue;
+        if (e == GZ_OK) return GZ_MALFORMED;
+        *out = (zip_uint64_t)i;
+        e = GZ_OK;
+    }
+    return e;
+}
+
+static void close_part(zip_file_t **f)
+{
+    if (*f != NULL) zip_fclose(*f);
+}
+
+enum gz_err workbook_part_unpack(zip_t *zip, const char *name, size_t *room, struct buf *out)
+{
+    zip_stat_t   stat;
+    zip_uint64_t at = 0;
+    uint8_t      more;
+    TRY(find_part(zip, name, &at));
+    if (zip_stat_index(zip, at, 0, &stat) != 0 || (stat.valid & ZIP_STAT_SIZE) == 0)
+        return GZ_MALFORMED;
+    if (stat.size > *room) return GZ_LIMIT;
+    *room -= stat.size;
+    DEFER(close_part) zip_file_t *f = zip_fopen_index(zip, at, 0);
+    if (f == NULL) return GZ_MALFORMED;
+    TRY(buf_reserve(out, stat.size));
+    if (zip_fread(f, out->p, stat.size) != (zip_int64_t)stat.size) return GZ_MALFORMED;
+    out->n = stat.size;
+    /* libzip compares the checksum only when it is asked for more than there is. */
+    return zip_fread(f, &more, 1) == 0 ? GZ_OK : GZ_MALFORMED;
+}
