@@ -9,7 +9,7 @@
 #include "host/file.h"
 #include "host/host.h"
 
-enum { CONNECT_TIMEOUT_MS = 5000, RETRY_AFTER_MAX_S = 3600, REFUSAL_MAX = 64 * 1024 };
+enum { CONNECT_TIMEOUT_MS = 5000, RETRY_AFTER_MAX_S = 24 * 3600, REFUSAL_MAX = 64 * 1024 };
 
 struct http_client {
     CURL *curl;
@@ -63,25 +63,39 @@ static bool header_is(struct bytes line, const char *name, struct bytes *value)
     return true;
 }
 
+/* Unix seconds; 0: it is no date. */
+static int64_t read_http_date(struct bytes value)
+{
+    char text[128];
+    if (value.n >= sizeof text) return 0;
+    memcpy(text, value.p, value.n);
+    text[value.n] = 0;
+    const time_t t = curl_getdate(text, NULL);
+    return t > 0 ? (int64_t)t : 0;
+}
+
+/* RFC 9110 10.2.3: seconds, or a date, by the server's clock where that is known by now. */
+static unsigned read_retry_after(struct bytes value, int64_t date_s)
+{
+    uint64_t seconds;
+    if (text_to_u64(value, UINT64_MAX, &seconds) != GZ_OK) {
+        const int64_t left = read_http_date(value) - (date_s > 0 ? date_s : clock_now().s);
+        seconds = left > 0 ? (uint64_t)left : 0;
+    }
+    return seconds < RETRY_AFTER_MAX_S ? (unsigned)seconds : RETRY_AFTER_MAX_S;
+}
+
 static size_t take_header(char *data, size_t size, size_t n, void *ctx)
 {
     struct http_answer *a = &((struct http_exchange *)ctx)->answer;
     const struct bytes  line = {(const uint8_t *)data, size * n};
     struct bytes        value;
-    uint64_t            seconds;
-    char                text[128];
     if (header_is(line, "Content-Type", &value) && value.n < sizeof a->content_type) {
         memcpy(a->content_type, value.p, value.n);
         a->content_type[value.n] = 0;
-    } else if (header_is(line, "Date", &value) && value.n < sizeof text) {
-        memcpy(text, value.p, value.n);
-        text[value.n] = 0;
-        const time_t t = curl_getdate(text, NULL);
-        a->date_s = t > 0 ? (int64_t)t : 0;
-    } else if (header_is(line, "Retry-After", &value) &&
-               text_to_u64(value, RETRY_AFTER_MAX_S, &seconds) == GZ_OK) {
-        a->retry_after_s = (unsigned)seconds;
-    }
+    } else if (header_is(line, "Date", &value)) a->date_s = read_http_date(value);
+    else if (header_is(line, "Retry-After", &value))
+        a->retry_after_s = read_retry_after(value, a->date_s);
     return size * n;
 }
 

@@ -8,7 +8,7 @@ struct http_answer {
     struct buf body;
     char       content_type[128];
     int64_t    date_s; /* Unix seconds of the Date header, 0 where absent */
-    unsigned   retry_after_s;
+    unsigned   retry_after_s; /* at most a day, 0 where absent */
 };
 void        http_answer_fini(struct http_answer *a);
 enum gz_err http_client_new(struct http_client **out);

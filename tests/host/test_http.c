@@ -31,7 +31,7 @@ static enum gz_err longer(void *ctx, const struct http_request *r, struct http_r
 {
     (void)ctx, (void)r;
     reply->status = 202;
-    reply->retry_after_s = 7;
+    reply->retry_after_s = 7200;
     return buf_add_str(&reply->body, "longer");
 }
 
@@ -135,7 +135,7 @@ static void the_longest_prefix_answers(void **state)
     assert_string_equal(answer.content_type, "text/plain");
     assert_int_equal(get("/a/long/x"), 202);
     assert_true(says("longer"));
-    assert_int_equal(answer.retry_after_s, 7);
+    assert_int_equal(answer.retry_after_s, 7200);
     assert_int_equal(get("/exact"), 200);
     const int64_t away = answer.date_s - clock_now().s;
     assert_true(away >= -2 && away <= 2);
