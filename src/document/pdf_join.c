@@ -4,48 +4,27 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "document/jpeg_head.h"
 #include "document/pdf_surface.h"
 
 enum { A4_WIDTH = 595, A4_HEIGHT = 842, MARGIN = 28, DOTS_PER_INCH = 150, POINTS_PER_INCH = 72 };
 
 /* --- pictures --------------------------------------------------------------------------------- */
 
-struct picture_size {
-    int width, height;
-};
-
 static unsigned read_two(const uint8_t *p)
 {
     return (unsigned)p[0] << 8 | p[1];
 }
 
-/* ITU-T T.81 B.2.2: the frame header follows a marker SOFn; C4, C8 and CC are others. */
-static enum gz_err measure_jpeg(struct bytes jpeg, struct picture_size *out)
-{
-    for (size_t at = 2; at + 9 < jpeg.n && jpeg.p[at] == 0xff;) {
-        const uint8_t marker = jpeg.p[at + 1];
-        const bool    is_frame =
-            marker >= 0xc0 && marker <= 0xcf && marker != 0xc4 && marker != 0xc8 && marker != 0xcc;
-        if (is_frame) {
-            *out = (struct picture_size){(int)read_two(jpeg.p + at + 7),
-                                         (int)read_two(jpeg.p + at + 5)};
-            return out->width > 0 && out->height > 0 ? GZ_OK : GZ_MALFORMED;
-        }
-        at += marker == 0xff ? 1 : 2 + read_two(jpeg.p + at + 2);
-    }
-    return GZ_MALFORMED;
-}
-
 /* Cairo puts the JPEG itself into the PDF and never looks at the surface's own, empty dots. */
-static enum gz_err open_jpeg(struct bytes jpeg, cairo_surface_t **out)
+static enum gz_err open_jpeg(struct bytes jpeg, struct jpeg_head *head, cairo_surface_t **out)
 {
-    struct picture_size s;
-    TRY(measure_jpeg(jpeg, &s));
-    if (s.width > PICTURE_SIDE_MAX || s.height > PICTURE_SIDE_MAX) return GZ_LIMIT;
+    TRY(jpeg_head_read(jpeg, head));
+    if (head->width > PICTURE_SIDE_MAX || head->height > PICTURE_SIDE_MAX) return GZ_LIMIT;
     uint8_t *copy = malloc(jpeg.n);
     if (copy == NULL) return GZ_MEMORY;
     memcpy(copy, jpeg.p, jpeg.n);
-    *out = cairo_image_surface_create(CAIRO_FORMAT_A1, s.width, s.height);
+    *out = cairo_image_surface_create(CAIRO_FORMAT_A1, head->width, head->height);
     if (cairo_surface_set_mime_data(*out, CAIRO_MIME_TYPE_JPEG, copy, jpeg.n, free, copy) ==
         CAIRO_STATUS_SUCCESS)
         return GZ_OK;
@@ -74,11 +53,26 @@ static enum gz_err open_png(struct bytes png, cairo_surface_t **out)
     return cairo_surface_status(*out) == CAIRO_STATUS_SUCCESS ? GZ_OK : GZ_MALFORMED;
 }
 
-static void draw_picture(cairo_surface_t *page, cairo_surface_t *picture)
+/* width, height: of the picture as it is to be seen. */
+static void turn_picture(cairo_t *c, int orientation, int width, int height)
 {
-    const int width = cairo_image_surface_get_width(picture);
-    const int height = cairo_image_surface_get_height(picture);
-    cairo_t  *c = cairo_create(page);
+    /* By the orientations of Exif: xx, yx, xy, yy. */
+    static const int turns[][4] = {{1, 0, 0, 1}, {-1, 0, 0, 1}, {-1, 0, 0, -1}, {1, 0, 0, -1},
+                                   {0, 1, 1, 0}, {0, 1, -1, 0}, {0, -1, -1, 0}, {0, -1, 1, 0}};
+    const int       *t = turns[orientation - 1];
+    cairo_matrix_t   m;
+    cairo_matrix_init(&m, t[0], t[1], t[2], t[3], t[0] + t[2] < 0 ? width : 0,
+                      t[1] + t[3] < 0 ? height : 0);
+    cairo_transform(c, &m);
+}
+
+static void draw_picture(cairo_surface_t *page, cairo_surface_t *picture, int orientation)
+{
+    const int  sides[] = {cairo_image_surface_get_width(picture),
+                          cairo_image_surface_get_height(picture)};
+    const bool is_on_side = orientation > 4;
+    const int  width = sides[is_on_side], height = sides[!is_on_side];
+    cairo_t   *c = cairo_create(page);
     cairo_translate(c, MARGIN, MARGIN);
     /* Whole numbers as far as they go: cairo_scale alone wants the quotient. */
     const int room_x = A4_WIDTH - 2 * MARGIN, room_y = A4_HEIGHT - 2 * MARGIN;
@@ -86,24 +80,10 @@ static void draw_picture(cairo_surface_t *page, cairo_surface_t *picture)
     if (width * to > room_x * from) (void)(to = room_x, from = width);
     if (height * to > room_y * from) (void)(to = room_y, from = height);
     cairo_scale(c, 1.0 * to / from, 1.0 * to / from);
+    turn_picture(c, orientation, width, height);
     cairo_set_source_surface(c, picture, 0, 0);
     cairo_paint(c);
     cairo_destroy(c);
-}
-
-enum gz_err pdf_of_picture(struct bytes picture, struct buf *out)
-{
-    cairo_surface_t *dots = NULL;
-    const bool       is_jpeg = bytes_starts(picture, BYTES_LIT("\xff\xd8\xff"));
-    if (!is_jpeg && !bytes_starts(picture, BYTES_LIT("\x89PNG\r\n\x1a\n"))) return GZ_MALFORMED;
-    enum gz_err e = is_jpeg ? open_jpeg(picture, &dots) : open_png(picture, &dots);
-    if (e == GZ_OK) {
-        cairo_surface_t *page = pdf_surface_new(out, A4_WIDTH, A4_HEIGHT);
-        draw_picture(page, dots);
-        e = pdf_surface_end(page, GZ_OK);
-    }
-    if (dots != NULL) cairo_surface_destroy(dots);
-    return e;
 }
 
 /* --- pages ------------------------------------------------------------------------------------ */
@@ -143,6 +123,39 @@ static enum gz_err write_pdf(qpdf_data q, struct buf *out)
     qpdf_set_object_stream_mode(q, qpdf_o_generate);
     if ((qpdf_write(q) & QPDF_ERRORS) != 0) return GZ_MALFORMED;
     return buf_add(out, (struct bytes){qpdf_get_buffer(q), qpdf_get_buffer_length(q)});
+}
+
+/* Cairo knows nothing of inverted inks, so that white paper would come out black. */
+static enum gz_err invert_inks(struct bytes pdf, struct buf *out)
+{
+    DEFER(cleanup_pdf) qpdf_data q = open_pdf(pdf);
+    if (q == NULL) return GZ_MALFORMED;
+    const qpdf_oh resources = qpdf_oh_get_key(q, qpdf_get_page_n(q, 0), "/Resources");
+    const qpdf_oh pictures = qpdf_oh_get_key(q, resources, "/XObject");
+    qpdf_oh_begin_dict_key_iter(q, pictures);
+    if (!qpdf_oh_dict_more_keys(q)) return GZ_MALFORMED;
+    const qpdf_oh picture = qpdf_oh_get_key(q, pictures, qpdf_oh_dict_next_key(q));
+    qpdf_oh_replace_key(q, qpdf_oh_get_dict(q, picture), "/Decode",
+                        qpdf_oh_parse(q, "[1 0 1 0 1 0 1 0]"));
+    return write_pdf(q, out);
+}
+
+enum gz_err pdf_of_picture(struct bytes picture, struct buf *out)
+{
+    DEFER(buf_fini) struct buf drawn = {0};
+    cairo_surface_t           *dots = NULL;
+    struct jpeg_head           head = {.orientation = 1};
+    const bool                 is_jpeg = bytes_starts(picture, BYTES_LIT("\xff\xd8\xff"));
+    if (!is_jpeg && !bytes_starts(picture, BYTES_LIT("\x89PNG\r\n\x1a\n"))) return GZ_MALFORMED;
+    enum gz_err e = is_jpeg ? open_jpeg(picture, &head, &dots) : open_png(picture, &dots);
+    if (e == GZ_OK) {
+        cairo_surface_t *page =
+            pdf_surface_new(head.is_inverted ? &drawn : out, A4_WIDTH, A4_HEIGHT);
+        draw_picture(page, dots, head.orientation);
+        e = pdf_surface_end(page, GZ_OK);
+    }
+    if (dots != NULL) cairo_surface_destroy(dots);
+    return e == GZ_OK && head.is_inverted ? invert_inks(buf_bytes(&drawn), out) : e;
 }
 
 enum gz_err pdf_join(const struct bytes *pdfs, size_t n, struct buf *out)

@@ -5,6 +5,7 @@
 #include <cairo.h>
 
 #include "check.h"
+#include "document/jpeg_head.h"
 #include "document/pdf_pages.h"
 #include "document/pdf_surface.h"
 
@@ -45,6 +46,38 @@ static enum gz_err count_part(void *ctx, struct bytes pdf)
     return GZ_OK;
 }
 
+/* Nothing here decodes the dots of a JPEG, so its head will do: 3 wide and 2 high. */
+#define FRAME(inks) "\xff\xc0\0\x14\x08\0\x02\0\x03" inks "\1\x11\0\2\x11\0\3\x11\0\4\x11\0\xff\xd9"
+#define EXIF(tiff)                                                                                 \
+    "\xff\xd8\xff\xe1\0\x1e"                                                                       \
+    "Exif\0\0" tiff FRAME("\3")
+#define ADOBE                                                                                      \
+    "\xff\xd8\xff\xee\0\x0e"                                                                       \
+    "Adobe\0\x64\0\0\0\0\0"
+
+static void pictures_are_shown_as_their_heads_say(void)
+{
+    static const struct {
+        struct bytes jpeg;
+        int          orientation;
+        bool         is_inverted;
+    } rows[] = {{BYTES_LIT(EXIF("MM\0*\0\0\0\x08\0\1\x01\x12\0\3\0\0\0\1\0\6\0\0")), 6, false},
+                {BYTES_LIT(EXIF("II*\0\x08\0\0\0\1\0\x12\x01\3\0\1\0\0\0\3\0\0\0")), 3, false},
+                {BYTES_LIT(EXIF("II*\0\xff\xff\0\0\1\0\x12\x01\3\0\1\0\0\0\3\0\0\0")), 1, false},
+                {BYTES_LIT(ADOBE FRAME("\4")), 1, true},
+                {BYTES_LIT(ADOBE FRAME("\3")), 1, false},
+                {BYTES_LIT("\xff\xd8" FRAME("\4")), 1, false}};
+    static const char inverted[] = "[ 1 0 1 0 1 0 1 0 ]";
+    for (size_t i = 0; i < COUNT_OF(rows); i++) {
+        DEFER(buf_fini) struct buf pdf = {0};
+        struct jpeg_head           head;
+        assert_ok(jpeg_head_read(rows[i].jpeg, &head));
+        assert(head.width == 3 && head.height == 2 && head.orientation == rows[i].orientation);
+        assert_ok(pdf_of_picture(rows[i].jpeg, &pdf));
+        assert((memmem(pdf.p, pdf.n, inverted, strlen(inverted)) != NULL) == rows[i].is_inverted);
+    }
+}
+
 int main(void)
 {
     struct buf   pages[PAGES] = {0}, whole = {0}, none = {0};
@@ -76,6 +109,8 @@ int main(void)
     /* A PNG that says to be 65,536 dots wide is not unpacked. */
     assert(pdf_of_picture(BYTES_LIT("\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\x01\0\0\0\0\0\x01"), &none) ==
            GZ_LIMIT);
+
+    pictures_are_shown_as_their_heads_say();
 
     for (size_t i = 0; i < PAGES; i++) buf_fini(&pages[i]);
     buf_fini(&whole);
