@@ -10,7 +10,7 @@ run="make gcc libc6-dev dpkg-dev meson ninja-build pkgconf git ca-certificates o
      libjansson-dev libyaml-dev libsqlite3-dev libxxhash-dev libcmocka-dev libp11-kit-dev
      libargon2-dev
      libpango1.0-dev libcairo2-dev libqpdf-dev libqrencode-dev libzip-dev zlib1g-dev libxml2-dev
-     libleptonica-dev poppler-utils
+     libleptonica-dev poppler-utils poppler-data
      protobuf-c-compiler libprotobuf-c-dev
      libharfbuzz-bin fontconfig fonts-noto-cjk fonts-dejavu-core fonts-babelstone-han
      python3-reportlab python3-pil python3-yaml libfaketime

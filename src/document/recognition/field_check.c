@@ -164,8 +164,22 @@ static enum gz_err check_end(struct paper_value *v)
     return is_cut ? doubt_field(v, "末尾可能缺了字，请对照图片") : GZ_OK;
 }
 
+/* What people write or stamp across a copy is read as a part of the line that it crosses. */
+static enum gz_err check_overprint(struct paper_value *v)
+{
+    static const char *const words[] = {
+        "仅用",     "仅供",     "仅限",   "仅作",     "只用于", "只限", "用于办理", "贷款使用",
+        "贷款专用", "办理贷款", "复印件", "复印无效", "与原件", "他用", "核对一致", "核对无误"};
+    for (size_t i = 0; i < COUNT_OF(words); i++)
+        if (memmem(v->text.p, v->text.n, words[i], strlen(words[i])) != NULL)
+            return doubt_field(v, "可能混进了写在复印件上的字，请对照图片");
+    return GZ_OK;
+}
+
 static enum gz_err check_form(const struct paper_values *p, struct paper_value *v)
 {
+    if (v->form == VALUE_TEXT || v->form == VALUE_LONG_TEXT || v->form == VALUE_ADDRESS)
+        TRY(check_overprint(v));
     switch (v->form) {
     case VALUE_TEXT:
     case VALUE_LONG_TEXT: return check_end(v);

@@ -15,6 +15,8 @@ struct part {
     struct paper_kind rules;
     unsigned          from, to;
     bool              is_other; /* not the one that the file is taken for */
+    const char       *beside;   /* another paper on its first page, by its label; NULL: none */
+    bool              has_back; /* that is only the back of this card */
     struct excerpt    all;      /* its whole text */
 };
 static void part_fini(struct part *p)
@@ -132,6 +134,37 @@ static enum gz_err page_kind_find(const struct paper_rules *rules, const struct 
         const struct paper_kind its = paper_kind_of(rules, k);
         const unsigned          percent = percent_of_signs(t, buf_bytes(&text), &its);
         if (percent > best_percent) *best = k, best_percent = percent;
+    }
+    return GZ_OK;
+}
+
+static unsigned count_word(struct bytes text, struct bytes word)
+{
+    unsigned n = 0;
+    for (size_t at = 0; at < text.n; at++) n += bytes_starts(bytes_slice(text, at, text.n), word);
+    return n;
+}
+
+/* Certificates are often copied together on one sheet: a licence and a card, both sides, the cards
+ * of husband and wife. */
+static enum gz_err part_find_beside(const struct paper_rules *rules, enum recognition_kind own,
+                                    struct part *p)
+{
+    enum { HALF = 50 };
+    DEFER(buf_fini) struct buf text = {0};
+    const struct page_text    *t = &p->paper->pages[p->from];
+    if (!p->rules.is_tight) return GZ_OK;
+    for (size_t i = 0; i < t->n; i++) TRY(buf_add(&text, buf_bytes(&t->lines[i].text)));
+    for (enum recognition_kind k = RECOGNITION_UNKNOWN + 1; k < RECOGNITION_KINDS_N; k++) {
+        struct paper_kind its = paper_kind_of(rules, k);
+        const bool        is_twice = k == RECOGNITION_ID_FRONT && its.needed != NULL &&
+                              its.needed->first != NULL &&
+                              count_word(buf_bytes(&text), its.needed->first->text) > 1;
+        its.needed = NULL; /* small beside another paper, a word of it is easily misread */
+        if (!its.is_tight || (k == own && !is_twice)) continue;
+        if (percent_of_signs(t, buf_bytes(&text), &its) < HALF) continue;
+        p->has_back = p->beside == NULL && own == RECOGNITION_ID_FRONT && k == RECOGNITION_ID_BACK;
+        p->beside = recognition_kind_label(k);
     }
     return GZ_OK;
 }
@@ -419,6 +452,21 @@ static void field_set_apart(const struct part *p, const struct paper_value *v, b
     if (is_first) json_object_set_new(field, "check", json_string(why));
 }
 
+/* Any value may be the other paper's. The back of a card has none of the front's labels, but an
+ * address may run on into it. */
+static enum gz_err part_doubt_values(const struct part *p, struct values *all)
+{
+    for (size_t i = 0; p->beside != NULL && i < all->n; i++) {
+        struct paper_value *v = &all->list[i];
+        if (p->has_back && v->form != VALUE_ADDRESS) continue;
+        v->settled_by_name = false;
+        if (v->check.n > 0) continue;
+        TRY(buf_addf(&v->check, "同一页上还有另一份材料（%s），没有读它：请对照图片，或分开扫描",
+                     p->beside));
+    }
+    return GZ_OK;
+}
+
 static enum gz_err part_add_fields(struct part *p, struct date today, json_t *fields)
 {
     const size_t                     before = json_array_size(fields);
@@ -430,6 +478,7 @@ static enum gz_err part_add_fields(struct part *p, struct date today, json_t *fi
     TRY(part_read(p));
     TRY(part_find_values(p, &all));
     TRY(paper_values_check(all.list, all.n, today));
+    TRY(part_doubt_values(p, &all));
     for (size_t i = 0; i < all.n; i++) {
         const struct paper_value *v = &all.list[i];
         if (v->text.n == 0 && !v->is_needed) continue;
@@ -535,6 +584,7 @@ enum gz_err paper_fields_json(struct paper *p, const struct paper_rules *rules,
         part.to = to;
         part.rules = paper_kind_of(rules, roles[from].kind);
         part.is_other = !file_kind_take(&file, roles[from].kind);
+        TRY(part_find_beside(rules, roles[from].kind, &part));
         TRY(part_add_fields(&part, today, fields));
     }
     TRY(text_write(p, &text));

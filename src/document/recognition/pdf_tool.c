@@ -43,6 +43,8 @@ static void become_tool(char *const *arguments, int file, int out, pid_t parent)
     (void)setrlimit(RLIMIT_CPU, &seconds);
     (void)setrlimit(RLIMIT_AS, &memory);
     (void)setrlimit(RLIMIT_FSIZE, &nothing);
+    /* After a font was installed it tries to write their list anew, and can do without. */
+    (void)signal(SIGXFSZ, SIG_IGN);
     (void)setrlimit(RLIMIT_CORE, &nothing);
     (void)dup2(none, STDIN_FILENO);
     (void)dup2(out, STDOUT_FILENO);

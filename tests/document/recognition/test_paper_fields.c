@@ -116,6 +116,47 @@ static void an_address_goes_on_with_a_word_of_a_label(void **state)
     expect(p, "民族", "汉", NULL);
 }
 
+static void words_across_a_copy_are_told(void **state)
+{
+    (void)state;
+    struct line lines[] = CARD("379999196810120099", 0);
+    lines[8] = (struct line){120, 238, 260, "283号仅供贷款审批", 0};
+    DEFER(json_unref) json_t *p = read_lines(lines, COUNT_OF(lines), RECOGNITION_UNKNOWN);
+    expect(p, "地址", "山东省云汀市云汀开发区建设路283号仅供贷款审批", "复印件");
+    expect(p, "姓名", "王思远", NULL);
+}
+
+static void another_paper_on_the_sheet_is_told(void **state)
+{
+    static const char *const others[][4] = {
+        {"营业执照", "统一社会信用代码", "经营范围", "（营业执照）"},
+        {"姓名李宁", "性别女", "公民身份号码379999198712225806", "（身份证正面）"},
+        {"居民身份证", "签发机关云汀市公安局", "有效期限", "（身份证背面）"}};
+    const struct line card[] = CARD("379999196810120099", 0);
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(others); i++) {
+        struct line lines[COUNT_OF(card) + 3];
+        memcpy(lines, card, sizeof card);
+        for (size_t k = 0; k < 3; k++)
+            lines[COUNT_OF(card) + k] =
+                (struct line){50, (float)(500 + 50 * k), 400, others[i][k], 0};
+        DEFER(json_unref) json_t *p = read_lines(lines, COUNT_OF(lines), RECOGNITION_UNKNOWN);
+        expect(p, "地址", "山东省云汀市云汀开发区建设路283号", others[i][3]);
+        expect(p, "姓名", "王思远", i == 2 ? NULL : others[i][3]);
+    }
+}
+
+static void a_name_in_radicals_is_read_in_characters(void **state)
+{
+    (void)state;
+    DEFER(text_line_fini) struct text_line l = {0};
+    assert_ok(buf_add_str(&l.text, "\u2f45\u00ad\u2f29\u2022\u2ee2"));
+    for (size_t k = 0; k < l.text.n; k++) assert_ok(buf_add_byte(&l.sure, 100));
+    assert_ok(text_line_tidy(&l));
+    assert_true(bytes_eq(buf_bytes(&l.text), BYTES_LIT("方小·马")));
+    assert_int_equal(l.sure.n, l.text.n);
+}
+
 static void a_wrong_digit_is_told(void **state)
 {
     (void)state;
@@ -421,6 +462,9 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_card_is_read),
         cmocka_unit_test(an_address_goes_on_with_a_word_of_a_label),
+        cmocka_unit_test(words_across_a_copy_are_told),
+        cmocka_unit_test(another_paper_on_the_sheet_is_told),
+        cmocka_unit_test(a_name_in_radicals_is_read_in_characters),
         cmocka_unit_test(a_wrong_digit_is_told),
         cmocka_unit_test(birth_and_number_disagree),
         cmocka_unit_test(a_name_that_may_be_rare_is_told),

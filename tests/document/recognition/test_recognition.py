@@ -133,6 +133,22 @@ def differing_figure(folder):
         "合同编号", "贷款人", "借款人", "合同金额", "大写金额", "到期日")), found)
 
 
+def copied_font(folder):
+    """Somebody has copied a font onto the machine, and no program has listed it yet."""
+    (folder / "fonts").mkdir()
+    shutil.copy(FONT, folder / "fonts")
+    (folder / "fonts.conf").write_text(
+        f"<fontconfig><cachedir>{folder}/cache</cachedir><include>/etc/fonts/fonts.conf</include>"
+        f"<dir>{folder}/fonts</dir></fontconfig>", encoding="utf-8")
+    canvas = Canvas(str(folder / "named.pdf"))
+    canvas.drawString(50, 700, "Contract LS2026112401000001")
+    canvas.save()
+    answer = subprocess.run([GUZHENG, "recognise", "--text", folder / "named.pdf"], check=False,
+                            env=os.environ | {"FONTCONFIG_FILE": str(folder / "fonts.conf")},
+                            capture_output=True, text=True)
+    check("a new font damages no PDF", "LS2026112401000001" in answer.stdout, answer.stderr)
+
+
 # --- what it refuses ------------------------------------------------------------------------------
 
 def png(width, height):
@@ -316,6 +332,7 @@ def main():
         pages = papers(folder)
         hostile(folder, pages)
         shown_text_counts(folder)
+        copied_font(folder)
         passing_faults(folder, slow)
         engine(folder)
         models(folder, pages[0][0])
