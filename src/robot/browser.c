@@ -25,7 +25,8 @@ enum {
     SETTLE_MS_MAX = 20 * 1000, /* slow systems answer after ten seconds */
     PAGE_MS_MAX = 40 * 1000,   /* a site that has not answered by then will not */
     FILE_MS_MAX = 15 * 60 * 1000,
-    BROKEN_MS = 3000, /* a download that broke off begins again sooner */
+    BROKEN_MS = 3000,   /* a download that broke off begins again sooner */
+    DIALOGUES_MAX = 20, /* one behind the other */
     HANDLE_SIZE = 128,
     FOLDER_MODE = 0700,
     SCRIPT_ERRORS_MAX = 100, /* a page that is just being replaced fails a few times */
@@ -62,6 +63,19 @@ static void say_refusal(const struct browser *b, struct buf *why)
         const struct bytes code = bytes_slice(said, (size_t)(net - said.p), said.n);
         (void)buf_addf(why, "网页打不开（%.*s）", (int)code.n, (const char *)code.p);
     } else (void)buf_add(why, said);
+}
+
+/* The driver refuses a command while a dialogue is open, such as one that the page has opened by
+ * itself meanwhile. That is accepted, and the command is given again. body: NULL closes. */
+static enum gz_err call_past_dialogues(struct browser *b, const char *path, const json_t *body,
+                                       json_t **value)
+{
+    for (int i = 0; i < DIALOGUES_MAX; i++) {
+        const enum gz_err e = body == NULL ? webdriver_delete(b->web, path, value)
+                                           : webdriver_call(b->web, path, body, value);
+        if (e != GZ_BUSY) return e;
+    }
+    return GZ_MALFORMED;
 }
 
 /* --- opening ---------------------------------------------------------------------------------- */
@@ -206,7 +220,7 @@ enum gz_err browser_close_others(struct browser *b)
         const char *handle = json_string_value(json_array_get(handles, i));
         if (handle == NULL || strcmp(handle, b->first) == 0) continue;
         TRY(take_front(b, handle));
-        TRY(webdriver_delete(b->web, "/window", NULL));
+        TRY(call_past_dialogues(b, "/window", NULL, NULL));
     }
     return take_front(b, b->first);
 }
@@ -218,12 +232,13 @@ enum gz_err browser_begin_anew(struct browser *b)
     json_t *wipe = json_pack("{s:s, s:{}}", "cmd", "Network.clearBrowserCookies", "params");
     DEFER(json_unref) json_t *tab = json_pack("{s:s}", "type", "tab");
     DEFER(json_unref) json_t *opened = NULL;
-    TRY(webdriver_call(b->web, "/goog/cdp/execute", wipe, NULL));
-    TRY(webdriver_call(b->web, "/window/new", tab, &opened));
+    TRY(call_past_dialogues(b, "/goog/cdp/execute", wipe, NULL));
+    TRY(call_past_dialogues(b, "/window/new", tab, &opened));
     const char *handle = json_string_value(json_object_get(opened, "handle"));
     if (handle == NULL || strlen(handle) >= HANDLE_SIZE) return GZ_IO;
     (void)snprintf(b->first, sizeof b->first, "%s", handle);
-    return browser_close_others(b);
+    TRY(browser_close_others(b));
+    return json_array_clear(webdriver_said(b->web)) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 /* --- scripts ---------------------------------------------------------------------------------- */
@@ -338,11 +353,22 @@ static void say_missing(const json_t *value, struct buf *why)
 {
     const json_t *missing = json_object_get(value, "missing");
     const json_t *there = json_object_get(value, "there");
-    if (json_array_size(missing) == 0) return;
+    const char   *said = json_string_value(json_object_get(value, "why"));
+    if (said != NULL) (void)buf_add_str(why, said);
+    if (said != NULL || json_array_size(missing) == 0) return;
     say_list(missing, "页面上没有找到：", why);
     if (json_array_size(there) == 0) return;
     (void)buf_add_str(why, "。如果它在这里另有叫法，请写进 words.yaml");
     say_list(there, "；页面上有：", why);
+}
+
+/* The page has found what no waiting mends. */
+static enum gz_err heed_stop(const json_t *value, struct buf *why)
+{
+    const char *reason = json_string_value(json_object_get(value, "stop"));
+    if (reason == NULL) return GZ_OK;
+    TRY(buf_add_str(why, reason));
+    return GZ_CONFLICT;
 }
 
 enum gz_err browser_ask(struct browser *b, const char *act, const json_t *options, unsigned wait_ms,
@@ -369,6 +395,7 @@ enum gz_err browser_ask(struct browser *b, const char *act, const json_t *option
         if (value == NULL) pause_ms(POLL_MS); /* the page is just being replaced */
         TRY(follow_windows(b));               /* one may open some time after the click */
     }
+    TRY(heed_stop(value, why));
     if (answer != NULL) *answer = json_incref(value);
     return GZ_OK;
 }
@@ -376,18 +403,18 @@ enum gz_err browser_ask(struct browser *b, const char *act, const json_t *option
 enum gz_err browser_go(struct browser *b, const char *url, struct buf *why)
 {
     DEFER(json_unref) json_t *body = json_pack("{s:s}", "url", url);
-    const enum gz_err         e = webdriver_call(b->web, "/url", body, NULL);
+    const enum gz_err         e = call_past_dialogues(b, "/url", body, NULL);
     if (e == GZ_MALFORMED) say_refusal(b, why);
-    if (e != GZ_BUSY) TRY(e);
+    TRY(e);
     return settle_page(b);
 }
 
 enum gz_err browser_back(struct browser *b, struct buf *why)
 {
     DEFER(json_unref) json_t *none = json_object();
-    const enum gz_err         e = webdriver_call(b->web, "/back", none, NULL);
+    const enum gz_err         e = call_past_dialogues(b, "/back", none, NULL);
     if (e == GZ_MALFORMED) (void)buf_add(why, webdriver_why(b->web));
-    if (e != GZ_BUSY) TRY(e);
+    TRY(e);
     return settle_page(b);
 }
 
@@ -428,6 +455,7 @@ enum gz_err browser_download(struct browser *b, const json_t *options, unsigned 
     for (int errors = 0;;) { /* finds where to click, without waiting for a page to come */
         const enum gz_err e = ask_page(b, "click", options, LOOK_MS, &answer);
         if (e == GZ_IO || (e == GZ_MALFORMED && ++errors > SCRIPT_ERRORS_MAX)) return e;
+        if (e == GZ_OK) TRY(heed_stop(answer, why));
         if (e == GZ_OK && json_is_object(json_object_get(answer, "point"))) {
             const enum gz_err clicked = click_at(b, json_object_get(answer, "point"));
             if (clicked == GZ_MALFORMED) say_refusal(b, why);

@@ -31,7 +31,7 @@ bool        browser_is_gone(const struct browser *b);
 enum gz_err browser_go(struct browser *b, const char *url, struct buf *why);
 enum gz_err browser_back(struct browser *b, struct buf *why); /* to the page before */
 /* Asks the page (web/robot/run.js) until it has what it needs, and clicks where it says. answer may
- * be NULL, else gets a new reference. */
+ * be NULL, else gets a new reference. GZ_CONFLICT: the page says why a person has to see to it. */
 enum gz_err browser_ask(struct browser *b, const char *act, const json_t *options, unsigned wait_ms,
                         json_t **answer, struct buf *why);
 /* {"title","address"} of the page that answered last. What stands behind the path may name a

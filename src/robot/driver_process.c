@@ -15,8 +15,19 @@
 
 enum { START_MS_MAX = 30000, GREETING_MAX = 4096, NOT_FOUND = 127 };
 
+/* Our own, but for the zone: pages make their days of numbers, and must come to those that staff
+ * see, whatever the machine is set to. An array of pointers, NULL at its end. */
+static enum gz_err make_driver_environment(struct buf *out)
+{
+    static const char *const own[] = {"TZ=Asia/Shanghai", NULL};
+    for (char **one = environ; *one != NULL; one++)
+        if (strncmp(*one, "TZ=", 3) != 0)
+            TRY(buf_add(out, (struct bytes){(const uint8_t *)one, sizeof *one}));
+    return buf_add(out, (struct bytes){(const uint8_t *)own, sizeof own});
+}
+
 /* In the child, where only this may be called. */
-static void become_driver(const char *program, int out, pid_t parent)
+static void become_driver(const char *program, char *const *environment, int out, pid_t parent)
 {
     char       *arguments[] = {(char *)(uintptr_t)program, (char *)(uintptr_t) "--port=0", NULL};
     const int   none = open("/dev/null", O_RDWR);
@@ -27,7 +38,7 @@ static void become_driver(const char *program, int out, pid_t parent)
     (void)dup2(out, STDOUT_FILENO);
     (void)dup2(none, STDERR_FILENO);
     (void)setpgid(0, 0); /* Ctrl-C is for us: we end the driver and all that it has started */
-    execvp(program, arguments);
+    execvpe(program, arguments, environment);
     _exit(NOT_FOUND);
 }
 
@@ -79,11 +90,13 @@ static enum gz_err say_no_driver(const char *program, int status, struct buf *wh
 
 enum gz_err driver_process_start(const char *program, struct driver_process *out, struct buf *why)
 {
-    int         ends[2];
-    const pid_t parent = getpid();
+    DEFER(buf_fini) struct buf environment = {0};
+    int                        ends[2];
+    const pid_t                parent = getpid();
+    TRY(make_driver_environment(&environment));
     if (pipe2(ends, O_CLOEXEC) != 0) return GZ_IO;
     const pid_t pid = fork();
-    if (pid == 0) become_driver(program, ends[1], parent);
+    if (pid == 0) become_driver(program, (char *const *)environment.p, ends[1], parent);
     (void)close(ends[1]);
     DEFER(file_close) int from = ends[0];
     if (pid < 0) return GZ_IO;

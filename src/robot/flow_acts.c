@@ -213,6 +213,7 @@ static enum gz_err fill_fields(struct player *p, const struct flow_act *a, bool 
     DEFER(json_unref)
     json_t *options = json_pack("{s:o, s:b}", "fields", fields_of(p, a->argument), "all", all);
     TRY(player_ask(p, "fill", options, player_wait_ms(a), &filled, why));
+    player_note_password(p, json_object_get(filled, "hints"));
     const json_t *unknown = json_object_get(filled, "unknown");
     for (size_t i = 0; i < json_array_size(unknown); i++)
         json_array_append_new(
@@ -338,7 +339,7 @@ static enum gz_err act_read(struct player *p, const struct flow_act *a, json_t *
         json_object_set_new(options, "reveal", words_for(p, reason));
         TRY(player_ask(p, "fields", options, REVEAL_MS, &found, why));
     }
-    return reading_fields(p, a, json_object_get(found, "fields"), answer);
+    return reading_fields(p, a, found, answer, why);
 }
 
 /* Page after page, until there is none, or the next one shows the same and the site has not said
@@ -348,15 +349,15 @@ static enum gz_err act_table(struct player *p, const struct flow_act *a, json_t 
 {
     static const struct bytes next = {(const uint8_t *)"下一页", sizeof "下一页" - 1};
     DEFER(json_unref) json_t *options = reading_options(p, a);
-    DEFER(json_unref) json_t *rows = json_array();
-    DEFER(json_unref) json_t *heads = NULL;
+    DEFER(json_unref) json_t *pages = json_array();
+    size_t                    rows = 0;
     const size_t              said = why->n;
     json_object_set_new(options, "next", words_all(p->play->words, next));
     for (int page = 0;; page++) {
         DEFER(json_unref) json_t *found = NULL;
         enum gz_err               e = GZ_OK;
         json_object_set_new(options, "page", json_integer(page + 1));
-        json_object_set_new(options, "before", json_integer((json_int_t)json_array_size(rows)));
+        json_object_set_new(options, "before", json_integer((json_int_t)rows));
         if (page == 0) e = ask_to_read(p, "table", options, player_wait_ms(a), &found, why);
         else e = player_ask(p, "table", options, SAME_PAGE_MS, &found, why);
         if (e == GZ_MISSING && page > 0 && why->n == said) break;
@@ -365,8 +366,8 @@ static enum gz_err act_table(struct player *p, const struct flow_act *a, json_t 
             TRY(buf_addf(why, "表格超过 %d 页，请先在系统里缩小查询范围", PAGES_MAX));
             return GZ_CONFLICT;
         }
-        if (heads == NULL) heads = json_incref(json_object_get(found, "heads"));
-        json_array_extend(rows, json_object_get(found, "rows"));
+        json_array_append(pages, found);
+        rows += json_array_size(json_object_get(found, "rows"));
         json_object_set(options, "seen", json_object_get(found, "sign"));
         json_t *point = json_object_get(found, "next");
         if (!json_is_object(point)) break;
@@ -374,7 +375,7 @@ static enum gz_err act_table(struct player *p, const struct flow_act *a, json_t 
         TRY(player_ask(p, "at", there, FLOW_WAIT_MS, NULL, why));
     }
     why->n = 0;
-    return reading_rows(p, a, rows, heads, answer);
+    return reading_rows(p, a, pages, answer, why);
 }
 
 static enum gz_err act_download(struct player *p, const struct flow_act *a, json_t **answer,
@@ -384,6 +385,7 @@ static enum gz_err act_download(struct player *p, const struct flow_act *a, json
     DEFER(json_unref) json_t  *options = player_at_home(p, wanted);
     DEFER(buf_fini) struct buf path = {0}, name = {0};
     TRY(browser_download(p->play->browser, options, player_wait_ms(a), &path, &name, why));
+    player_note_inside(p);
     const enum gz_err e = download_take((const char *)path.p, (const char *)name.p,
                                         p->play->host->folder, answer, why);
     return e == GZ_MALFORMED ? GZ_MISSING : e; /* another try may bring it whole */

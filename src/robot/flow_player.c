@@ -7,12 +7,14 @@
 #include "host/json_ref.h"
 #include "robot/flow_player_inside.h"
 #include "robot/flow_reading.h"
+#include "robot/flow_sought.h"
 #include "robot/flow_value.h"
 
 enum {
     LOOK_MS = 1500,   /* so long something may be missing before it is asked why */
     CALM_MS = 4500,   /* a page that stands still for so long has all that it will have */
     RESTARTS_MAX = 4, /* of one run, from its safe points */
+    SIGN_INS_MAX = 2, /* after which nothing could be read; many systems lock at the third */
     DOWN_MINUTES = 10,
 };
 
@@ -110,6 +112,41 @@ static enum gz_err tell_broken(struct player *p, struct buf *why)
     return GZ_MALFORMED;
 }
 
+/* Notes what the system says against the password that was typed, on the page, in a dialogue or in
+ * an answer to its own scripts. */
+static enum gz_err hear_refusal(struct player *p)
+{
+    DEFER(buf_fini) struct buf none = {0};
+    DEFER(json_unref) json_t  *heard = NULL;
+    if (p->hints == NULL || json_string_length(p->refusal) > 0) return GZ_OK;
+    DEFER(json_unref)
+    json_t *options = json_pack("{s:O, s:[O?, O?], s:b}", "hints", p->hints, "said", p->said_before,
+                                json_object_get(p->vars, "提示"), "isSigningIn", p->is_signing_in);
+    const enum gz_err e = browser_ask(p->play->browser, "refusal", options, 0, &heard, &none);
+    json_t           *words = json_object_get(heard, "refusal");
+    if (json_is_string(words)) {
+        json_decref(p->refusal);
+        p->refusal = json_incref(words);
+    }
+    return e == GZ_MISSING ? GZ_OK : e; /* the page is just being replaced */
+}
+
+void player_note_password(struct player *p, json_t *hints)
+{
+    if (!p->is_signing_in || hints == NULL) return;
+    if (p->hints == NULL) p->hints = json_incref(hints);
+    json_decref(p->refusal); /* of the try before, whose captcha may have been wrong */
+    p->refusal = NULL;
+}
+
+void player_note_inside(struct player *p)
+{
+    json_decref(p->hints);
+    json_decref(p->refusal);
+    p->hints = p->refusal = NULL;
+    p->sign_ins = 0;
+}
+
 /* Why is it not there? GZ_DENIED: nobody is signed in; GZ_MALFORMED: the site has failed;
  * GZ_MISSING: the page has not moved for so long that it will not come. */
 static enum gz_err find_trouble(struct player *p, struct buf *why)
@@ -123,6 +160,7 @@ static enum gz_err find_trouble(struct player *p, struct buf *why)
     DEFER(json_unref) json_t  *options = json_pack("{s:O, s:O}", "lost", lost, "broken", broken);
     for (size_t i = 0; i < COUNT_OF(failures); i++)
         json_array_append_new(broken, json_string(failures[i]));
+    TRY(hear_refusal(p));
     if (!p->is_signing_in && has_said(p, lost)) return tell_lost(why);
     TRY(browser_ask(p->play->browser, "trouble", options, 0, &found, &none));
     if (!p->is_signing_in && json_is_true(json_object_get(found, "lost"))) return tell_lost(why);
@@ -134,6 +172,7 @@ json_t *player_at_home(const struct player *p, const json_t *options)
 {
     json_t *all = options == NULL ? json_object() : json_copy((json_t *)(uintptr_t)options);
     json_object_set(all, "home", json_object_get(p->play->account, "地址"));
+    if (p->sought != NULL) json_object_set(all, p->is_seeking ? "seeks" : "sought", p->sought);
     return all;
 }
 
@@ -232,6 +271,7 @@ static enum gz_err do_act(struct player *p, const struct flow_run *run, const st
     enum gz_err   e;
     int64_t       number;
     if (a->verb != VERB_FAULTS && a->verb != VERB_IF) begin_to_listen(p);
+    flow_sought_note(p, a);
     if (a->verb == VERB_ONCE) {
         player_forget_click(p);
         p->has_begun_once = true;
@@ -281,12 +321,16 @@ static enum gz_err sign_in(struct player *p, struct buf *why)
     DEFER(json_unref) json_t             *vars = json_pack("{s:O}", "账号", p->play->account);
     json_t *const                         kept = p->vars;
     flow_session_end(s);
+    json_decref(p->hints);
+    p->hints = NULL;
     TRY(browser_begin_anew(p->play->browser));
     if (f->login != NULL) {
         TRY(flow_run_new(f, f->login, vars, NULL, &run));
         p->vars = vars;
         p->is_signing_in = true;
-        const enum gz_err e = run_steps(p, run, why);
+        enum gz_err e = run_steps(p, run, why);
+        if (e == GZ_OK) e = hear_refusal(p);
+        p->sign_ins += p->hints != NULL && e != GZ_MALFORMED;
         p->is_signing_in = false;
         p->vars = kept;
         TRY(e);
@@ -299,6 +343,33 @@ static enum gz_err sign_in(struct player *p, struct buf *why)
     return json_object_set(p->vars, "会话", vars) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
+/* Has the system refused the password? Some say so and show their pages all the same, some say
+ * nothing. Another try would only bring the account nearer to being locked. */
+static bool is_shut_out(const struct player *p, enum gz_err e)
+{
+    if (p->hints == NULL) return false;
+    if (e == GZ_DENIED) return p->refusal != NULL || p->sign_ins >= SIGN_INS_MAX;
+    if (e == GZ_MALFORMED) return json_string_length(p->refusal) > 0;
+    return e == GZ_MISSING && !p->play->session->is_open && p->refusal != NULL;
+}
+
+/* It stops in the log-in, by which the bank knows that the account has to rest. */
+static enum gz_err stop_shut_out(struct player *p, struct buf *why)
+{
+    int64_t number;
+    (void)!player_picture(p, "停在这里", &number);
+    if (p->play->session->is_open) p->out->line = p->play->flow->login->line;
+    flow_session_end(p->play->session);
+    if (p->refusal != NULL) {
+        why->n = 0;
+        TRY(buf_addf(why, "账号或密码不对（%s%s）",
+                     json_string_length(p->refusal) > 0 ? "系统说：" : "系统又回到了登录页",
+                     json_string_value(p->refusal)));
+    } else TRY(buf_add_str(why, "。登录两次都没有进去：账号或密码不对，或者有人同时在用这个账号"));
+    TRY(buf_add_str(why, "。不再试，以免账号被锁：请核对后重新登记账号"));
+    return GZ_CONFLICT;
+}
+
 /* After a failure. GZ_OK: it may begin again at the last safe point. What is missing twice at the
  * same step is not there. */
 static enum gz_err recover_run(struct player *p, enum gz_err e, int restarts, struct buf *why)
@@ -306,6 +377,7 @@ static enum gz_err recover_run(struct player *p, enum gz_err e, int restarts, st
     const bool may_help = e == GZ_MISSING || e == GZ_DENIED || e == GZ_MALFORMED;
     const bool is_again = e == GZ_MISSING && p->failed_line == p->out->line;
     int64_t    number;
+    if (is_shut_out(p, e)) return stop_shut_out(p, why);
     if (!may_help || is_again || p->is_closed || restarts >= RESTARTS_MAX) {
         if (e != GZ_BUSY && e != GZ_IO) (void)!player_picture(p, "停在这里", &number);
         if (e == GZ_DENIED)
@@ -385,6 +457,8 @@ enum gz_err flow_play(const struct flow_play *play, struct flow_result *out, str
         (void)buf_add_str(why, "浏览器中途退出，或者没有了应答");
     }
     player_forget_click(&p);
+    player_note_inside(&p);
+    json_decref(p.sought);
     json_decref(p.said_before);
     json_decref(out->values);
     out->values = flow_run_result(run);

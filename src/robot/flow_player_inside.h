@@ -13,6 +13,12 @@ struct player {
     unsigned                failed_line;    /* at which something was missing before */
     bool                    is_signing_in; /* a field for a password is no sign of a lost session */
     bool                    is_closed;     /* the site says so itself, for hours perhaps */
+    json_t                 *sought;        /* flow_sought.h; NULL: nothing in particular */
+    bool                    is_seeking;    /* this very act asks for it */
+    json_t                 *hints;   /* what the page said of passwords while one was typed into it;
+                                        NULL: none was typed, or the system has let us in since */
+    json_t                 *refusal; /* what it has said of the password since; NULL: nothing */
+    unsigned                sign_ins; /* after which nothing could be read */
 };
 enum { FLOW_WAIT_MS = 15000 };
 
@@ -27,6 +33,10 @@ enum gz_err player_ask(struct player *p, const char *act, const json_t *options,
 json_t     *player_at_home(const struct player *p, const json_t *options);
 /* A covered picture to the host. *number: 0 where nobody wants one. */
 enum gz_err player_picture(struct player *p, const char *what, int64_t *number);
+/* A form was filled. hints: what its page says of passwords; NULL: it had none. */
+void        player_note_password(struct player *p, json_t *hints);
+/* Something was read, so the system has taken the password. */
+void        player_note_inside(struct player *p);
 /* What comes next must not be clicked twice. */
 void        player_forget_click(struct player *p);
 /* GZ_BUSY: the host said no meanwhile. */

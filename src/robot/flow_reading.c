@@ -41,23 +41,78 @@ void reading_note_people(struct player *p, struct bytes name, const json_t *valu
         reading_note_people(p, bytes_str(key), member);
 }
 
-/* One value in its standard form; one that has none is told in the report. */
-static enum gz_err make_value(struct player *p, const struct flow_act *a, const char *name,
-                              const json_t *label, const json_t *text, json_t **out)
+/* As the flow says (单位), else as the nearest statement on the page. around: [{"text","isSure"}],
+ * where isSure says that it can be of no other table. */
+static struct sheet_unit unit_around(const struct flow_act *a, const json_t *around)
+{
+    const json_t *said = json_object_get(a->options, "单位");
+    if (said != NULL) return sheet_unit_read(text_of(said));
+    for (size_t i = 0; i < json_array_size(around); i++) {
+        const json_t           *one = json_array_get(around, i);
+        const struct sheet_unit unit = sheet_unit_stated(text_of(json_object_get(one, "text")));
+        const bool              is_plain = unit.says == UNIT_YUAN && unit.power == 0;
+        if (unit.says == UNIT_UNSAID) continue;
+        if (is_plain || json_is_true(json_object_get(one, "isSure"))) return unit;
+        return (struct sheet_unit){UNIT_UNCLEAR, 0};
+    }
+    return (struct sheet_unit){0};
+}
+
+static void tell_unread(struct player *p, const struct flow_act *a, const char *name,
+                        const struct standard_source *from)
+{
+    json_array_append_new(p->out->unknown,
+                          json_pack("{s:s, s:o, s:o, s:i}", "name", name, "label",
+                                    flow_json_text(from->label), "text", flow_json_text(from->text),
+                                    "line", (int)a->line));
+}
+
+/* What stands under a name that the flow reads, and cannot be a value of its sort. */
+static void tell_unfit(struct player *p, const struct flow_act *a, const json_t *unfit)
+{
+    for (size_t i = 0; i < json_array_size(unfit); i++) {
+        const json_t                *one = json_array_get(unfit, i);
+        const struct standard_source from = {.label = text_of(json_object_get(one, "label")),
+                                             .text = text_of(json_object_get(one, "text"))};
+        tell_unread(p, a, json_string_value(json_object_get(one, "name")), &from);
+    }
+}
+
+static enum gz_err refuse_value(const char *name, struct bytes text, enum standard_end end,
+                                struct buf *why)
+{
+    static const char *const reasons[] = {
+        [STANDARD_UNIT] = "看不准单位：页面上写的单位不止一种，或者不一定是这张表的。"
+                          "请看截图，在流程的这一步写明，如“单位: 万元”",
+        [STANDARD_FOREIGN] = "是外币：这里只登记人民币金额，请由人办理",
+        [STANDARD_NO_RATE] = "不像贷款的利率：看不准是年、月还是日的，是 % 还是 ‰。请由人核对",
+    };
+    TRY(buf_addf(why, "%s“%.*s”%s", name, (int)text.n, (const char *)text.p, reasons[end]));
+    return GZ_CONFLICT;
+}
+
+/* One reading of a page. */
+struct reading {
+    struct player         *p;
+    const struct flow_act *a;
+    struct buf            *why;
+};
+
+/* One value in its standard form. One that has none is told in the report; one that would pass for
+ * what it is not stops the flow. */
+static enum gz_err make_value(const struct reading *r, const char *name,
+                              const struct standard_source *from, json_t **out)
 {
     DEFER(buf_fini) struct buf said = {0};
     enum standard_end          end;
     const struct bytes         named = bytes_str(name);
-    const json_t              *codes = flow_variable(p->vars, BYTES_LIT("会话.代码表"));
-    TRY(standard_value(words_get(p->play->words, named), text_of(label), text_of(text), codes,
-                       &said, &end));
-    if (end == STANDARD_UNKNOWN)
-        json_array_append_new(p->out->unknown,
-                              json_pack("{s:s, s:O?, s:O, s:i}", "name", name, "label", label,
-                                        "text", text, "line", (int)a->line));
+    const json_t              *codes = flow_variable(r->p->vars, BYTES_LIT("会话.代码表"));
+    TRY(standard_value(words_get(r->p->play->words, named), from, codes, &said, &end));
+    if (end > STANDARD_UNKNOWN) return refuse_value(name, from->text, end, r->why);
+    if (end == STANDARD_UNKNOWN) tell_unread(r->p, r->a, name, from);
     *out = flow_json_text(buf_bytes(&said));
     if (*out == NULL) return GZ_MEMORY;
-    note_person(p, named, *out);
+    note_person(r->p, named, *out);
     return GZ_OK;
 }
 
@@ -65,6 +120,7 @@ static enum gz_err make_value(struct player *p, const struct flow_act *a, const 
 static enum gz_err add_reading(struct player *p, const struct flow_act *a, json_t *what)
 {
     int64_t picture = 0;
+    player_note_inside(p);
     json_object_update(what, (json_t *)(uintptr_t)browser_where(p->play->browser));
     (void)!player_picture(p, "读取", &picture);
     json_object_set_new(what, "at", json_integer(time_to_ms(clock_now())));
@@ -73,41 +129,65 @@ static enum gz_err add_reading(struct player *p, const struct flow_act *a, json_
     return json_array_append_new(p->out->readings, what) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-enum gz_err reading_fields(struct player *p, const struct flow_act *a, const json_t *fields,
-                           json_t **values)
+enum gz_err reading_fields(struct player *p, const struct flow_act *a, const json_t *found,
+                           json_t **values, struct buf *why)
 {
     DEFER(json_unref) json_t *all = json_object();
     DEFER(json_unref) json_t *kept = json_array();
+    const json_t             *fields = json_object_get(found, "fields");
+    const struct reading      r = {p, a, why};
     for (size_t i = 0; i < json_array_size(fields); i++) {
-        DEFER(json_unref) json_t *field = json_copy(json_array_get(fields, i));
-        const char               *name = json_string_value(json_object_get(field, "name"));
-        json_t                   *value = NULL;
-        TRY(make_value(p, a, name, json_object_get(field, "label"), json_object_get(field, "text"),
-                       &value));
+        DEFER(json_unref) json_t    *field = json_copy(json_array_get(fields, i));
+        const char                  *name = json_string_value(json_object_get(field, "name"));
+        json_t                      *value = NULL;
+        const struct standard_source from = {.text = text_of(json_object_get(field, "text")),
+                                             .label = text_of(json_object_get(field, "label")),
+                                             .unit =
+                                                 unit_around(a, json_object_get(field, "around"))};
+        TRY(make_value(&r, name, &from, &value));
+        json_object_del(field, "around");
         json_object_set(all, name, value);
         json_object_set_new(field, "value", value);
         json_array_append(kept, field);
     }
+    tell_unfit(p, a, json_object_get(found, "unfit"));
     TRY(add_reading(p, a, json_pack("{s:O}", "fields", kept)));
     *values = json_incref(all);
     return GZ_OK;
 }
 
-enum gz_err reading_rows(struct player *p, const struct flow_act *a, const json_t *rows,
-                         const json_t *heads, json_t **values)
+static enum gz_err add_page_rows(const struct reading *r, const json_t *page, json_t *all)
 {
-    DEFER(json_unref) json_t *all = json_array();
-    const char               *name;
-    json_t                   *text;
+    const json_t           *rows = json_object_get(page, "rows");
+    const struct sheet_unit unit = unit_around(r->a, json_object_get(page, "around"));
+    const char             *name;
+    json_t                 *text;
     for (size_t i = 0; i < json_array_size(rows); i++) {
         DEFER(json_unref) json_t *row = json_object();
         json_object_foreach(json_array_get(rows, i), name, text) {
-            json_t *value = NULL;
-            TRY(make_value(p, a, name, json_object_get(heads, name), text, &value));
+            json_t                      *value = NULL;
+            const struct standard_source from = {
+                .text = text_of(text),
+                .label = text_of(json_object_get(json_object_get(page, "heads"), name)),
+                .above = text_of(json_object_get(json_object_get(page, "above"), name)),
+                .unit = unit};
+            TRY(make_value(r, name, &from, &value));
             json_object_set_new(row, name, value);
         }
         json_array_append(all, row);
     }
+    tell_unfit(r->p, r->a, json_object_get(page, "unfit"));
+    return GZ_OK;
+}
+
+enum gz_err reading_rows(struct player *p, const struct flow_act *a, const json_t *pages,
+                         json_t **values, struct buf *why)
+{
+    DEFER(json_unref) json_t *all = json_array();
+    json_t                   *heads = json_object_get(json_array_get(pages, 0), "heads");
+    const struct reading      r = {p, a, why};
+    for (size_t i = 0; i < json_array_size(pages); i++)
+        TRY(add_page_rows(&r, json_array_get(pages, i), all));
     TRY(add_reading(p, a, json_pack("{s:O, s:O}", "rows", all, "heads", heads)));
     *values = json_incref(all);
     return GZ_OK;

@@ -1,6 +1,7 @@
 # The scripts that run in the pages that a robot opens, in the order of their needs.
 scripts = []
-foreach name : ['text', 'place', 'click', 'hint', 'form', 'read', 'table', 'cover', 'run']
+foreach name : ['text', 'place', 'stale', 'click', 'hint', 'typed', 'form', 'sign_in', 'unit',
+                'read', 'column', 'table', 'cover', 'run']
   scripts += files('../../web/robot/' + name + '.js')
 endforeach
 page_scripts = custom_target('page_scripts', output: 'page_scripts.c', input: scripts,
@@ -23,7 +24,7 @@ built_in_flows = custom_target('built_in_flows', output: 'built_in_flows.c',
   ),
   command: [find_program('../../tools/embed.py'), 'robot/built_in_flows.h', 'built_in_flows',
     '@OUTPUT@', '@INPUT@'])
-robot_deps = [host, core, jansson, dependency('libzip'), dependency('lept').as_system('system')]
+robot_deps = [host, core, intake, jansson, dependency('libzip'), dependency('lept').as_system('system')]
 robot_lib = static_library('robot',
   files(
     'account_file.c',
@@ -39,6 +40,7 @@ robot_lib = static_library('robot',
     'flow_reading.c',
     'flow_run.c',
     'flow_shelf.c',
+    'flow_sought.c',
     'flow_typing.c',
     'flow_value.c',
     'flow_verb.c',
@@ -51,6 +53,7 @@ robot_lib = static_library('robot',
     'screenshot.c',
     'single_sending.c',
     'standard.c',
+    'standard_number.c',
     'suit_terms.c',
     'web_socket.c',
     'webdriver.c',

@@ -107,6 +107,19 @@ static void show_masked(struct recorder *r, json_t *step)
     r->reason = NULL;
 }
 
+/* What the flow is given and the page repeats shows that it is the right page. */
+static void compare_given(const json_t *reading, json_t *step)
+{
+    DEFER(json_unref) json_t *same = json_object();
+    const json_t             *name;
+    size_t                    i;
+    json_array_foreach(json_object_get(reading, "same"), i, name) {
+        const char *text = json_string_value(name);
+        if (text != NULL) json_object_set_new(same, text, json_sprintf("${%s}", text));
+    }
+    if (json_object_size(same) > 0) json_object_set(step, "核对", same);
+}
+
 /* What was looked at until now, once each. */
 static enum gz_err keep_view(struct recorder *r)
 {
@@ -124,6 +137,7 @@ static enum gz_err keep_view(struct recorder *r)
             TRY(add_step(r->steps, json_pack("{s:O, s:o}", text_of(reading, "verb"),
                                              json_object_get(reading, "names"), "存为",
                                              name_result(r, names_it ? clicked : "资料"))));
+            compare_given(reading, find_reading(r, reading));
         }
         show_masked(r, find_reading(r, reading));
     }

@@ -15,7 +15,7 @@ void        recorder_free(struct recorder **r); /* for DEFER */
 /* One act {"act", "first", …}; first: in the window that was there first.
  *   click  {"name","near","login","agrees","isNotice","isReason"}   tick {"near","isOnly"}
  *   fill   {"name","value","login"}; from: other values that would have filled in the same
- *   captcha {"name"}   upload {"slot","files"}   view {"reads":[{"verb","names"}]}
+ *   captcha {"name"}   upload {"slot","files"}   view {"reads":[{"verb","names","same"}]}
  *   reveal: a masked value was shown           end: no more comes
  *   download: the click before brought a file
  *   undone: it only opened a part of a menu, was answered no, or was refused by the site; isRed:

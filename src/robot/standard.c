@@ -1,169 +1,51 @@
 #include "robot/standard.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "base/date.h"
+#include "base/twin_character.h"
+#include "robot/standard_number.h"
 
-enum {
-    DIGITS_MAX = 18,
-    PLACES_MAX = 8,
-    DAYS_OF_YEAR = 360,
-    RATE_PLACES = 4,
-    RATE_LEAST = 1000,      /* 0.1 % a year */
-    RATE_MOST = 100 * 10000 /* 100 % */
-};
-
-static bool text_holds(struct bytes text, const char *part)
-{
-    return memmem(text.p, text.n, part, strlen(part)) != NULL;
-}
-
-/* --- numbers ---------------------------------------------------------------------------------- */
-
-/* A number as whole and places: -1,234.50 → -123450, 2. */
-struct decimal {
-    int64_t digits;
-    int     places;
-};
-
-/* Leaves out what is written around digits: commas, blanks, currency. */
-static size_t skip_around(struct bytes rest)
-{
-    static const char *const around[] = {",", " ", "，",       "￥",     "¥",   "元", "万",
-                                         "%", "‰", "\xc2\xa0", "人民币", "RMB", "CNY"};
-    for (size_t i = 0; i < COUNT_OF(around); i++)
-        if (bytes_starts(rest, bytes_str(around[i]))) return strlen(around[i]);
-    return 0;
-}
-
-/* A minus of any font, and the brackets in which books write what is taken back. */
-static size_t skip_minus(struct bytes rest)
-{
-    static const char *const signs[] = {"-", "−", "－", "(", "（"};
-    for (size_t i = 0; i < COUNT_OF(signs); i++)
-        if (bytes_starts(rest, bytes_str(signs[i]))) return strlen(signs[i]);
-    return 0;
-}
-
-static bool read_decimal(struct bytes text, struct decimal *out)
-{
-    struct decimal d = {0};
-    bool           is_negative = false, has_point = false;
-    int            n = 0;
-    if (bytes_ends(text, bytes_str("）"))) text.n -= strlen("）");
-    else if (bytes_ends(text, bytes_str(")"))) text.n--;
-    for (size_t at = 0; at < text.n;) {
-        const struct bytes rest = bytes_slice(text, at, text.n);
-        const size_t       around = skip_around(rest), minus = n > 0 ? 0 : skip_minus(rest);
-        const uint8_t      c = *rest.p;
-        at += around + minus;
-        is_negative = is_negative || minus > 0;
-        if (around + minus > 0) continue;
-        if (c == '.' && !has_point) has_point = true;
-        else if (c >= '0' && c <= '9' && n < DIGITS_MAX) {
-            d.digits = 10 * d.digits + (c - '0');
-            d.places += has_point ? 1 : 0;
-            n++;
-        } else return false;
-        at++;
-    }
-    if (is_negative) d.digits = -d.digits;
-    *out = d;
-    return n > 0 && d.places <= PLACES_MAX;
-}
-
-static bool scale_decimal(struct decimal *d, int64_t by)
-{
-    return !__builtin_mul_overflow(d->digits, by, &d->digits);
-}
-
-/* To so many places, half away from zero. */
-static bool round_to(struct decimal *d, int places)
-{
-    int64_t unit = 1;
-    for (; d->places < places; d->places++)
-        if (!scale_decimal(d, 10)) return false;
-    for (; d->places > places; d->places--) unit *= 10;
-    const int64_t half = d->digits < 0 ? -unit / 2 : unit / 2;
-    d->digits = (d->digits + half) / unit;
-    return true;
-}
-
-static enum gz_err add_decimal(int64_t digits, int places, struct buf *out)
-{
-    int64_t unit = 1;
-    for (int i = 0; i < places; i++) unit *= 10;
-    const int64_t size = digits < 0 ? -digits : digits;
-    return buf_addf(out, "%s%lld.%0*lld", digits < 0 ? "-" : "", (long long)(size / unit), places,
-                    (long long)(size % unit));
-}
-
-static int64_t unit_of(struct bytes label, struct bytes text)
-{
-    static const struct {
-        const char *name;
-        int64_t     yuan;
-    } units[] = {{"亿元", 100000000}, {"百万元", 1000000}, {"万元", 10000}, {"千元", 1000}};
-    for (size_t i = 0; i < COUNT_OF(units); i++)
-        if (text_holds(label, units[i].name)) return units[i].yuan;
-    return text_holds(text, "万") ? 10000 : 1;
-}
-
-static enum gz_err add_money(struct bytes label, struct bytes text, struct buf *out, bool *is_known)
-{
-    struct decimal d;
-    *is_known =
-        read_decimal(text, &d) && scale_decimal(&d, unit_of(label, text)) && round_to(&d, 2);
-    return *is_known ? add_decimal(d.digits, 2, out) : GZ_OK;
-}
-
-/* Banks state a rate of a year in per cent, of a month in per mille, of a day in ten-thousandths:
- * either of period and unit tells the other where it is not said. */
-static void read_rate_unit(struct bytes label, struct bytes text, int *times, int *places)
-{
-    static const char *const periods[] = {"年", "月", "日利", "日息"};
-    static const char *const units[] = {"%", "％", "百分", "‰", "千分", "万分", "‱"};
-    static const int         times_of[] = {1, 12, DAYS_OF_YEAR, DAYS_OF_YEAR};
-    static const int         places_of[] = {0, 0, 0, 1, 1, 2, 2};
-    *times = *places = -1;
-    for (size_t i = 0; i < COUNT_OF(periods) && *times < 0; i++)
-        if (text_holds(label, periods[i]) || text_holds(text, periods[i])) *times = times_of[i];
-    for (size_t i = 0; i < COUNT_OF(units) && *places < 0; i++)
-        if (text_holds(label, units[i]) || text_holds(text, units[i])) *places = places_of[i];
-    if (*times < 0) *times = *places <= 0 ? 1 : *places == 1 ? 12 : DAYS_OF_YEAR;
-    if (*places < 0) *places = *times == 1 ? 0 : *times == 12 ? 1 : 2;
-}
-
-/* Per cent a year, without zeros behind. One that no loan has is of another unit than we think. */
-static enum gz_err add_rate(struct bytes label, struct bytes text, struct buf *out, bool *is_known)
-{
-    struct decimal d;
-    int            times, places;
-    struct bytes   number = text;
-    for (size_t i = 0; i < text.n; i++) /* 3.625‰（月） */
-        if (i > 0 &&
-            (text.p[i] == '(' || bytes_starts(bytes_slice(text, i, text.n), BYTES_LIT("（")))) {
-            number.n = i;
-            break;
-        }
-    read_rate_unit(label, text, &times, &places);
-    if (!read_decimal(number, &d) || !scale_decimal(&d, times)) return GZ_OK;
-    d.places += places;
-    if (!round_to(&d, RATE_PLACES)) return GZ_OK;
-    *is_known = d.digits == 0 || (d.digits >= RATE_LEAST && d.digits <= RATE_MOST);
-    if (!*is_known) return GZ_OK;
-    const size_t before = out->n;
-    TRY(add_decimal(d.digits, RATE_PLACES, out));
-    while (out->n > before && out->p[out->n - 1] == '0') out->n--;
-    if (out->p[out->n - 1] == '.') out->n--;
-    return GZ_OK;
-}
+enum { BEIJING_MINUTES = 8 * 60, DAY_MINUTES = 24 * 60 };
 
 /* --- days ------------------------------------------------------------------------------------- */
 
+/* Minutes east of Greenwich that a text with a time of day ends with: Z, UTC, +0000, -05:00. */
+static bool read_zone(struct bytes text, int *minutes)
+{
+    size_t sign = bytes_find(text, ':');
+    int    digits = 0, n = 0;
+    if (sign == text.n) return false;
+    while (sign < text.n && text.p[sign] != '+' && text.p[sign] != '-') sign++;
+    for (size_t i = sign + 1; i < text.n && n < 4; i++) {
+        if (text.p[i] == ':') continue;
+        if (text.p[i] < '0' || text.p[i] > '9') break;
+        digits = 10 * digits + (text.p[i] - '0');
+        n++;
+    }
+    *minutes = n <= 2 ? 60 * digits : 60 * (digits / 100) + digits % 100;
+    if (n > 0 && text.p[sign] == '-') *minutes = -*minutes;
+    /* 09:00-11:00 is a span of hours. */
+    if (n > 0) return text.p[sign] == '+' || bytes_find(text, 'T') < sign;
+    return bytes_ends(text, BYTES_LIT("Z")) || bytes_ends(text, BYTES_LIT("UTC")) ||
+           bytes_ends(text, BYTES_LIT("GMT"));
+}
+
+/* 2026-03-04T16:00:00Z is the 5th here. */
+static struct date day_in_beijing(struct date day, struct bytes text)
+{
+    const size_t colon = bytes_find(text, ':');
+    int          zone;
+    if (!read_zone(text, &zone) || colon < 2 || colon + 3 > text.n) return day;
+    const uint8_t *at = text.p + colon;
+    const int      hour = (at[-2] == '1' || at[-2] == '2' ? 10 * (at[-2] - '0') : 0) + at[-1] - '0';
+    const int      minute = 10 * (at[1] - '0') + at[2] - '0';
+    const int      minutes = 60 * hour + minute - zone + BEIJING_MINUTES;
+    return date_of_days(date_to_days(day) + (minutes + DAY_MINUTES) / DAY_MINUTES - 1);
+}
+
 /* Eight digits, or year, month and day with anything between. A time behind them is left out. */
-static enum gz_err add_day(struct bytes text, struct buf *out, bool *is_known)
+static enum gz_err add_day(struct bytes text, struct buf *out, enum standard_end *end)
 {
     int         parts[3] = {0}, n = 0, digits = 0;
     char        encoded[DATE_TEXT_SIZE];
@@ -183,8 +65,8 @@ static enum gz_err add_day(struct bytes text, struct buf *out, bool *is_known)
     }
     day = (struct date){parts[0], parts[1], parts[2]};
     if (!date_is_real(day) || day.year < 1900) return GZ_OK;
-    *is_known = true;
-    return buf_add_str(out, date_encode(day, encoded));
+    *end = STANDARD_DONE;
+    return buf_add_str(out, date_encode(day_in_beijing(day, text), encoded));
 }
 
 /* --- codes ------------------------------------------------------------------------------------ */
@@ -254,25 +136,42 @@ static struct bytes meaning_of(const struct word *word, struct bytes label, stru
     return known.n > 0 ? known : known_meaning(word, without_signs(text));
 }
 
-enum gz_err standard_value(const struct word *word, struct bytes label, struct bytes text,
+/* --- all sorts -------------------------------------------------------------------------------- */
+
+static bool is_sign_for_none(struct bytes text)
+{
+    static const char *const none[] = {"-", "--", "—", "——", "/"};
+    for (size_t i = 0; i < COUNT_OF(none); i++)
+        if (bytes_eq(text, bytes_str(none[i]))) return true;
+    return false;
+}
+
+static enum gz_err add_usual_text(struct bytes text, struct buf *out)
+{
+    DEFER(buf_fini) struct buf room = {0};
+    TRY(buf_reserve(&room, 2 * text.n + 8));
+    struct arena arena = {.p = room.p, .cap = room.cap};
+    TRY(twin_character_replace(&text, &arena));
+    return buf_add(out, text);
+}
+
+enum gz_err standard_value(const struct word *word, const struct standard_source *from,
                            const json_t *codes, struct buf *out, enum standard_end *end)
 {
-    const enum word_sort     sort = word == NULL ? WORD_TEXT : word->sort;
-    static const char *const none[] = {"", "-", "--", "—", "——", "/"};
-    bool                     is_known = sort == WORD_TEXT || sort == WORD_NUMBER;
+    const enum word_sort sort = word == NULL ? WORD_TEXT : word->sort;
+    const struct bytes   text = from->text;
     *end = STANDARD_DONE;
-    for (size_t i = 0; i < COUNT_OF(none); i++)
-        if (bytes_eq(text, bytes_str(none[i]))) return GZ_OK;
-    if (is_known) return buf_add(out, text);
-    if (sort == WORD_MONEY) TRY(add_money(label, text, out, &is_known));
-    if (sort == WORD_RATE) TRY(add_rate(label, text, out, &is_known));
-    if (sort == WORD_DATE) TRY(add_day(text, out, &is_known));
-    if (sort == WORD_CODE) {
-        const struct bytes meaning = meaning_of(word, label, text, codes);
-        is_known = meaning.n > 0;
-        TRY(buf_add(out, meaning));
-    }
-    if (is_known) return GZ_OK;
+    if (text.n == 0) return GZ_OK;
+    /* A line may be a code, in the list of codes and where it is used: - for 冲正. */
+    if (word != NULL && bytes_eq(word->name, BYTES_LIT("代码"))) return buf_add(out, text);
+    const struct bytes meaning =
+        sort == WORD_CODE ? meaning_of(word, from->label, text, codes) : (struct bytes){0};
+    if (meaning.n > 0) return buf_add(out, meaning);
+    if (is_sign_for_none(text)) return GZ_OK;
+    if (sort == WORD_TEXT || sort == WORD_NUMBER) return add_usual_text(text, out);
     *end = STANDARD_UNKNOWN;
-    return buf_add(out, text);
+    if (sort == WORD_MONEY) TRY(standard_number_money(from, out, end));
+    if (sort == WORD_RATE) TRY(standard_number_rate(from, out, end));
+    if (sort == WORD_DATE) TRY(add_day(text, out, end));
+    return *end == STANDARD_DONE ? GZ_OK : buf_add(out, text);
 }

@@ -121,15 +121,17 @@ static void what_was_looked_at_is_read(void **state)
 static void masked_values_are_shown_for_a_reason(void **state)
 {
     (void)state;
-    assert_flow(FLOW_COLLECT, "{}",
+    assert_flow(FLOW_COLLECT, "{\"电话\":\"15400000001\"}",
                 "[{\"act\":\"click\",\"name\":\"全景\"},{\"act\":\"reveal\"},"
                 "{\"act\":\"click\",\"name\":\"司法诉讼\",\"isReason\":true},"
-                "{\"act\":\"view\",\"reads\":[{\"verb\":\"读取\",\"names\":[\"电话\"]}]}]",
+                "{\"act\":\"view\",\"reads\":[{\"verb\":\"读取\",\"names\":[\"电话\"],"
+                "\"same\":[\"电话\"]}]}]",
                 "步骤:\n"
                 "  - 打开: 首页\n"
                 "  - 点击: 全景\n"
                 "  - 读取: [电话]\n"
                 "    存为: 全景\n"
+                "    核对: {电话: '${电话}'}\n"
                 "    看明文: 司法诉讼\n");
 }
 

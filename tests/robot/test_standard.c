@@ -7,7 +7,7 @@
 
 static const char dictionary[] =
     "金额: {类型: 金额}\n日期: {类型: 日期}\n利率: {又叫: [月利率], 类型: 利率}\n号: {类型: 编号}\n"
-    "状态: {又叫: [贷款状态], 代码: {'1': 正常, '2': 逾期}}\n";
+    "代码: [码值]\n状态: {又叫: [贷款状态], 代码: {'1': 正常, '2': 逾期}}\n";
 
 static void becomes(const char *name, const char *label, const char *text, const json_t *codes,
                     const char *wanted, enum standard_end wanted_end)
@@ -16,8 +16,8 @@ static void becomes(const char *name, const char *label, const char *text, const
     DEFER(buf_fini) struct buf      out = {0}, why = {0};
     enum standard_end               end;
     assert_ok(words_new("w", bytes_str(dictionary), &w, &why));
-    assert_ok(standard_value(words_get(w, bytes_str(name)), bytes_str(label), bytes_str(text),
-                             codes, &out, &end));
+    const struct standard_source from = {.text = bytes_str(text), .label = bytes_str(label)};
+    assert_ok(standard_value(words_get(w, bytes_str(name)), &from, codes, &out, &end));
     assert_ok(buf_add_byte(&out, 0));
     assert_string_equal((const char *)out.p, wanted);
     assert_int_equal(end, wanted_end);
@@ -48,9 +48,24 @@ static void money_has_two_places_and_its_unit(void **state)
         {"金额", "（300.00）", "-300.00"},
         {"金额(亿元)", "1.5", "150000000.00"},
         {"金额（千元）", "1.5", "1500.00"},
+        {"金额", "人民币120,000.00元", "120000.00"},
+        {"金额", "RMB 1 200.5 元整", "1200.50"},
+        {"金额", "１２．５千元", "12500.00"},
+        {"金额", "1.2亿", "120000000.00"},
+        {"金额", "12.00(万元)", "120000.00"},
+        {"金额/百万元", "1.5", "1500000.00"},
+        {"余额（折人民币万元）", "1.5", "15000.00"},
+        {"金额(分)", "1250", "12.50"},
+        {"金额(美元)", "0.00", "0.00"},
     };
     all_become("金额", forms, COUNT_OF(forms));
     becomes("金额", "金额", "约五千", NULL, "约五千", STANDARD_UNKNOWN);
+    static const char *const odd[] = {"1万2", "12,50", "1.234,56", "5%", "3期"};
+    for (size_t i = 0; i < COUNT_OF(odd); i++)
+        becomes("金额", "金额", odd[i], NULL, odd[i], STANDARD_UNKNOWN);
+    becomes("金额", "金额(万元)", "120000元", NULL, "120000元", STANDARD_UNIT);
+    becomes("金额", "金额(万美元)", "12", NULL, "12", STANDARD_FOREIGN);
+    becomes("金额", "金额", "12.00 USD", NULL, "12.00 USD", STANDARD_FOREIGN);
     becomes("金额", "金额", "1.2.3", NULL, "1.2.3", STANDARD_UNKNOWN);
     becomes("金额", "金额", "1234567890123456789012", NULL, "1234567890123456789012",
             STANDARD_UNKNOWN);
@@ -62,12 +77,31 @@ static void rates_are_of_a_year(void **state)
 {
     (void)state;
     static const struct form forms[] = {
-        {"月利率‰", "3.62500", "4.35"},     {"执行年利率(%)", "4.3500", "4.35"},
-        {"月利率(‰)", "3.20833", "3.85"},   {"年利率", "4.35%", "4.35"},
-        {"日利率（万分之）", "1.5", "5.4"}, {"月利率", "0.3625%", "4.35"},
-        {"利率", "3.625‰（月）", "4.35"},   {"年利率(‰)", "43.5", "4.35"},
+        {"月利率‰", "3.62500", "4.35"},
+        {"执行年利率(%)", "4.3500", "4.35"},
+        {"月利率(‰)", "3.20833", "3.85"},
+        {"年利率", "4.35%", "4.35"},
+        {"日利率（万分之）", "1.5", "5.4"},
+        {"月利率", "0.3625%", "4.35"},
+        {"利率", "3.625‰（月）", "4.35"},
+        {"年利率(‰)", "43.5", "4.35"},
+        {"年利率", "0.0435", "4.35"},
+        {"月利率", "0.003625", "4.35"},
+        {"日利率", "0.0005", "18"},
+        {"利率", "0.3625%/月", "4.35"},
+        {"利率", "月息3.625‰", "4.35"},
+        {"年利率", "4.35%（按月调整）", "4.35"},
+        {"利率", "3.625（‰）", "4.35"},
+        {"月利率", "3.625（一年期）", "4.35"},
+        {"年利率", "1.00", "1"},
+        {"年利率", "10", "10"},
     };
     all_become("利率", forms, COUNT_OF(forms));
+    static const char *const unlikely[][2] = {
+        {"年利率(%)", "0.0435"}, {"年利率", "43.5"},   {"月利率", "0.3625"}, {"月利率", "1.2"},
+        {"利率", "0.3625%"},     {"利率", "0.003625"}, {"利率", "43.5‰"},    {"日利率", "0.05"}};
+    for (size_t i = 0; i < COUNT_OF(unlikely); i++)
+        becomes("利率", unlikely[i][0], unlikely[i][1], NULL, unlikely[i][1], STANDARD_NO_RATE);
     becomes("利率", "年利率", "LPR+50BP", NULL, "LPR+50BP", STANDARD_UNKNOWN);
 }
 
@@ -75,10 +109,19 @@ static void days_are_written_one_way(void **state)
 {
     (void)state;
     static const struct form forms[] = {
-        {"日", "20260321", "2026-03-21"},       {"日", "2026/3/1", "2026-03-01"},
-        {"日", "2026年3月21日", "2026-03-21"},  {"日", "2026-03-21 09:30:00", "2026-03-21"},
-        {"日", "20260321093000", "2026-03-21"}, {"日", "2026.03.21", "2026-03-21"},
+        {"日", "20260321", "2026-03-21"},
+        {"日", "2026/3/1", "2026-03-01"},
+        {"日", "2026年3月21日", "2026-03-21"},
+        {"日", "2026-03-21 09:30:00", "2026-03-21"},
+        {"日", "20260321093000", "2026-03-21"},
+        {"日", "2026.03.21", "2026-03-21"},
         {"日", "2024-02-29", "2024-02-29"},
+        {"日", "2026-03-04T16:00:00.000Z", "2026-03-05"},
+        {"日", "2026-03-04 15:59:59 UTC", "2026-03-04"},
+        {"日", "2026-02-28T16:00:00+0000", "2026-03-01"},
+        {"日", "2026-03-04T11:00:00-05:00", "2026-03-05"},
+        {"日", "2026-03-05T00:00:00+08:00", "2026-03-05"},
+        {"日", "2026-03-05 09:00-11:00", "2026-03-05"},
     };
     all_become("日期", forms, COUNT_OF(forms));
     static const char *const bad[] = {"2026-02-30", "20261301",   "明天",
@@ -102,11 +145,30 @@ static void codes_mean_what_their_system_says(void **state)
     becomes("号", "号", "0012", NULL, "0012", STANDARD_DONE);
 }
 
+static void a_line_may_be_a_code(void **state)
+{
+    (void)state;
+    DEFER(json_unref)
+    json_t *codes = json_pack("[{s:s,s:s,s:s}]", "参数类别", "状态", "代码", "-", "含义", "冲正");
+    becomes("代码", "代码", "-", NULL, "-", STANDARD_DONE);
+    becomes("状态", "状态", "-", codes, "冲正", STANDARD_DONE);
+    becomes("状态", "状态", "-", NULL, "", STANDARD_DONE);
+    becomes("金额", "金额", "-", codes, "", STANDARD_DONE);
+}
+
+static void a_name_is_brought_in_its_characters(void **state)
+{
+    (void)state;
+    becomes("姓名", "姓名", "\u2f45\u2f29\u2f5f", NULL, "方小玉", STANDARD_DONE);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(money_has_two_places_and_its_unit),
         cmocka_unit_test(rates_are_of_a_year),
+        cmocka_unit_test(a_line_may_be_a_code),
+        cmocka_unit_test(a_name_is_brought_in_its_characters),
         cmocka_unit_test(days_are_written_one_way),
         cmocka_unit_test(codes_mean_what_their_system_says),
     };

@@ -199,16 +199,24 @@
   const fillOne = (field, { controls }) => {
     const [control] = controls
     const values = field.value.split('|')
-    if (control.tagName === 'SELECT') return choose(controls, values)
+    if (control.tagName === 'SELECT') {
+      const end = choose(controls, values)
+      if (end === 'done') robot.noteTyped(field.name, controls.at(-1), controls.at(-1).value)
+      return end
+    }
     if (isMark(control)) return mark(controls, values)
     if (isShut(control, field.value)) return pick(control, values)
     const { text, isLong, most } = written(field, control)
     if (isLong) return { fault: `最多${most}字，现有${text.length}字` }
+    const fault = control.type === 'password' ? null : robot.unsendable(control, text)
+    if (fault) return { fault }
     if (isSearch(control)) return search(control, text)
-    if (control.value === text) return 'done'
-    if (control.readOnly && control.value) return 'done' // the site's own words
+    const isOwn = control.readOnly && control.value && field.type !== '日期'
+    if (isOwn && field.type !== '金额') return 'done' // the site's own words
+    robot.noteTyped(field.name, control, text)
+    if (control.value === text || isOwn) return 'done'
     put(control, text)
-    if (control.value === text) control.blur()
+    control.blur()
     return 'done'
   }
 
@@ -222,8 +230,11 @@
         fillAll([...found].filter(([, group]) => isChoice(group)))
         return { again: true, missing }
       }
-      const end = fillAll(found)
+      let end = fillAll(found)
+      // What is chosen may empty a field that was filled before it.
+      if (!end.again && robot.changedTyped().length) end = fillAll(found)
       if (end.again) return end
+      end.faults.push(...robot.changedTyped())
       if (!all && found.size > known && !end.faults.length) {
         known = found.size
         continue
@@ -232,9 +243,11 @@
         filled: [...found.keys()].map((field) => field.name),
         unknown: all ? [] : rest.filter(isLacking).map((group) => group.label),
         faults: end.faults,
+        ...([...found.values()].some(isPassword) && { hints: robot.willSignIn() }),
       }
     }
   }
+  const isPassword = ({ controls }) => controls[0].type === 'password'
   /** What is chosen may bring further fields. */
   const isChoice = ({ controls: [el] }) =>
     el.tagName === 'SELECT' || el.type === 'radio' || isShut(el, '')

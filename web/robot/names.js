@@ -51,6 +51,10 @@
       .map((name) => ({ name, words: [name] }))
   }
 
+  /** Of these names, those of a value that the flow is given and that stands among the texts. */
+  robot.givenAmong = (names, texts) =>
+    names.filter((one) => values.some(({ name, value }) => name === one && texts.includes(value)))
+
   /** All that a flow could call what says this text. */
   robot.namesFor = (text) => [...inDictionary([text]), ...onScreen([text])]
 

@@ -51,10 +51,57 @@
     return { x: Math.round(x), y: Math.round(y) }
   }
 
+  /** As the browser has it: the robot's own waiting is none of the page's. */
+  robot.setTimeout = window.setTimeout.bind(window)
+
+  const CAUSE_MS = 100
+  const TIMER_MS_MAX = 10000
+  const TIMERS_DEEP = 2 // a clock sets one timer after the other for ever
+  const ANSWER_MAX = 1000
+  /** What begins now was brought about by the last click, by way of so many timers. */
+  let cause = { until: 0, deep: 0 }
+  const goOnWith = (deep) => (cause = { until: performance.now() + CAUSE_MS, deep })
+  const isCaused = () => performance.now() < cause.until
+  /** Short answers of the server are kept while somebody listens (sign_in.js). */
+  const hear = (text) =>
+    typeof text === 'string' && text.length < ANSWER_MAX && robot.answers.push(text)
+  /** Notes the timers that a click has set: a page may ask its server only when one is up. */
+  const watchTimers = (win) => {
+    const { setTimeout: set, clearTimeout: clear } = win
+    const onPress = ({ type }) => {
+      if (type === 'pointerdown') for (const one of every()) one.__awaited?.clear()
+      goOnWith(0)
+    }
+    for (const type of ['pointerdown', 'click']) win.addEventListener(type, onPress, true)
+    win.setTimeout = (then, ms, ...more) => {
+      const { deep } = cause
+      if (!isCaused() || deep >= TIMERS_DEEP || ms > TIMER_MS_MAX) return set(then, ms, ...more)
+      set(() => win.__awaited.delete(id) && goOnWith(deep + 1), ms)
+      const id = set(then, ms, ...more)
+      win.__awaited.add(id)
+      return id
+    }
+    win.clearTimeout = (id) => {
+      win.__awaited.delete(id)
+      clear(id)
+    }
+  }
+  /** A request begins; what is returned ends it. */
+  const beginAsking = (win) => {
+    const request = {}
+    win.__asking++
+    if (isCaused()) win.__awaited.add(request)
+    return () => {
+      win.__asking--
+      if (win.__awaited.delete(request) && cause.deep < TIMERS_DEEP) goOnWith(cause.deep + 1)
+    }
+  }
   /** Counts what each window asks its server for, and notes that it is about to go elsewhere. */
   const watch = (win) => {
     if (win.__asking !== undefined) return
     win.__asking = 0
+    win.__awaited = new Set()
+    watchTimers(win)
     // Nobody looks at what moves, and drawing it takes most of the processor's time.
     const still = win.document.createElement('style')
     still.textContent = '* { animation: none !important; transition: none !important }'
@@ -65,14 +112,22 @@
     })
     const { send } = win.XMLHttpRequest.prototype
     win.XMLHttpRequest.prototype.send = function (...body) {
-      win.__asking++
-      this.addEventListener('loadend', () => win.__asking--)
+      this.addEventListener('loadend', beginAsking(win))
+      if (robot.answers)
+        this.addEventListener('load', () =>
+          hear(this.responseType === 'json' ? JSON.stringify(this.response) : this.response),
+        )
       return send.apply(this, body)
     }
     const { fetch } = win
     win.fetch = (...request) => {
-      win.__asking++
-      return fetch.apply(win, request).finally(() => win.__asking--)
+      const end = beginAsking(win)
+      const listen = (answer) => {
+        if (robot.answers && /json|plain/.test(answer.headers.get('content-type')))
+          answer.clone().text().then(hear, String)
+        return answer
+      }
+      return fetch.apply(win, request).then(listen).finally(end)
     }
   }
   const every = (win = window) => {
@@ -95,6 +150,8 @@
         !(win.performance.now() - win.__leaving < 10000) &&
         !(win.__asking > 0),
     )
+  /** Something that the last click has begun is not over. */
+  robot.isAwaiting = () => every().some((win) => win.__awaited?.size > 0)
   /** A file came in place of a page. */
   robot.stays = () => every().forEach((win) => delete win.__leaving)
 })((window.__robot ??= {}))

@@ -53,11 +53,14 @@
   }
 
   const valueOf = ({ value, text = textOf(value) }) => text
+  const AMOUNT =
+    /^([-+−(¥\s]|人民币|RMB|CNY)*\d[\d,.\s]*\(?(人民币|[A-Z]{3}|港币|[^\d%‰]{0,3}[元圆万亿镑]整?(人民币)?)?\)?$/
+  const RATE = /^([年月日](化|息)?(利率)?)?([百千万]分之)?\s*\d/
   /** Could a value of this sort be written so? What cannot is beside another label of that name. */
   const fits = (type, text) => {
     if (!text || /^[-—/]+$/.test(text)) return true
-    if (type === '金额') return /^[-−(（￥¥]*\d[\d,，.]*\s*(元|万元|万)?[)）]?$/.test(text)
-    if (type === '利率') return /^\d+(\.\d+)?\s*[%‰‱]?/.test(text)
+    if (type === '金额') return AMOUNT.test(text.normalize('NFKC'))
+    if (type === '利率') return RATE.test(text.normalize('NFKC'))
     if (type === '日期') return (text.match(/\d/g) ?? []).length >= 6
     return type !== '代码' || !/^\d[\d,]*\.\d\d$/.test(text)
   }
@@ -83,14 +86,32 @@
 
   /** What is not there although it must be: names that have to be found, or too few of all. The
    * labels that stand there unused tell staff which of them it may be. */
-  const lacking = (names, found, least, labels) => {
+  const lacking = (names, found, least, { labels, unfit }) => {
     const missing = names.filter((name) => !found.has(name))
     const isShort = found.size < least || missing.some((name) => name.must)
     if (!isShort) return null
     const told = missing.filter((name) => name.must || found.size < least)
+    const odd = unfit.find((one) => told.some(({ name }) => name === one.name))
+    const why = odd && `没有读懂${odd.name}：页面上写的是“${odd.text.slice(0, 40)}”`
     const free = labels.map((l) => l.replace(/[：:\s]+/g, '')).filter((l) => /^\D{2,16}$/.test(l))
-    return { again: true, missing: told.map((n) => n.name), there: [...new Set(free)].slice(0, 40) }
+    return {
+      again: true,
+      missing: told.map((n) => n.name),
+      there: [...new Set(free)].slice(0, 40),
+      why,
+    }
   }
+
+  /** What stands beside the label of a name that was not found, since it cannot be of its sort. */
+  const unfitAmong = (free, names, found) =>
+    names
+      .filter((name) => !found.has(name))
+      .flatMap(({ name, words, type }) =>
+        free
+          .filter((pair) => !fits(type, valueOf(pair)) && robot.same(pair.label, words) > 0)
+          .slice(0, 1)
+          .map((pair) => ({ name, label: pair.label, text: valueOf(pair) })),
+      )
 
   const isHidden = (text) => /[*＊]{2}/.test(text)
   /** What shows a masked value: the sign beside it. */
@@ -123,8 +144,8 @@
 
   /** {names: [{name, words, must, is}], least, reveal, turn}. must: no page without it will do; is:
    * nor one that says something else there. reveal: words of the reason for which masked values are
-   * shown, where one is asked for. turn: another one for each reading. */
-  robot.fields = ({ names, least, reveal, turn }) => {
+   * shown, where one is asked for. turn: another one for each reading. sought: stale.js. */
+  robot.fields = ({ names, least, reveal, turn, sought }) => {
     const shown = shownIn(turn)
     if (reveal && shown.root && shown.root !== robot.roots()[0]) {
       const reason = robot.click({ words: reveal })
@@ -133,9 +154,13 @@
     const every = robot.roots().flatMap(pairs)
     const found = matchPairs(names, every)
     const used = new Set(found.values())
-    const free = every.filter((pair) => !used.has(pair)).map((pair) => pair.label)
-    const lack = lacking(names, found, least, free)
+    const free = every.filter((pair) => !used.has(pair))
+    const unfit = unfitAmong(free, names, found)
+    const lack = lacking(names, found, least, { labels: free.map((pair) => pair.label), unfit })
     if (lack) return lack
+    const cells = [...used].map(({ value }) => value)
+    const stale = !reveal && robot.stale(cells, sought, { pairs: every })
+    if (stale) return stale
     const other = names.find((n) => n.is && found.has(n) && valueOf(found.get(n)) !== n.is)
     if (other) return { again: true, missing: [`${other.name} ${other.is}`] }
     for (const pair of used) if (!isHidden(valueOf(pair))) shown.texts[pair.label] = valueOf(pair)
@@ -143,14 +168,30 @@
       ([, pair]) => isHidden(valueOf(pair)) && !hides(valueOf(pair), shown.texts[pair.label]),
     )
     if (reveal && masked.length) return unmask(masked, shown)
-    const fields = [...found].map(([{ name }, pair]) => {
-      return { name, label: pair.label, text: shown.texts[pair.label] ?? valueOf(pair) }
+    const around = robot.unitsAround()
+    const fields = [...found].map(([{ name, type }, pair]) => {
+      const field = { name, label: pair.label, text: shown.texts[pair.label] ?? valueOf(pair) }
+      if (type !== '金额' || !/\d$/.test(field.text)) return field
+      return {
+        ...field,
+        text: field.text + robot.unitBehind(pair.value),
+        around: around(pair.value),
+      }
     })
-    return { fields }
+    return { fields, unfit }
   }
 
   /** For tables, and for who records what a person looks at. */
-  Object.assign(robot, { pairs, matchPairs, eyeOf, isHidden, fits, lacking, valueIn: textOf })
+  Object.assign(robot, {
+    pairs,
+    matchPairs,
+    eyeOf,
+    isHidden,
+    fits,
+    lacking,
+    valueOf,
+    valueIn: textOf,
+  })
 
   const COMPLAINT =
     /不能|不可|不得|必须|须|请(?!求)|错误|不正确|不一致|无效|重复|超过|过长|已存在|未|缺少|格式|失败|非法|只能/
@@ -191,6 +232,8 @@
     all[about] = { text, since: isSame ? before.since : now, asked: now }
     return Math.round(now - all[about].since)
   }
+  /** The page stands still, but is known to be about to change. */
+  robot.stir = () => delete window.__stands?.page
   const calmFor = () => {
     const texts = robot.roots().map((root) => root.innerText)
     return robot.standsFor('page', texts.join())

@@ -1,7 +1,8 @@
 // The door: __robot.run(act, arguments, ms). An answer with `point` asks for a click there; with
 // `again` the same is asked once more afterwards, until the time is over, and `missing` says what for;
-// with `isQuick` at once, whatever the click may bring.
+// with `isQuick` at once, whatever the click may bring. `stop` says why a person has to see to it.
 ;((robot) => {
+  const { setTimeout } = robot
   const WAIT_MS = 30
   // Where nothing is seen to change, longer and longer: a look costs time.
   const STILL_MS = 60
@@ -29,11 +30,18 @@
     home && location.protocol.startsWith('http') && location.origin !== new URL(home).origin
   /** Acts for which a person first puts away a notice that lies over the page. */
   const BEHIND = ['click', 'fill', 'fields', 'table']
+  /** Acts that may send what was typed. */
+  const SENDS = ['click', 'agree']
 
   const answerTo = (act, options) => {
     if (isAbroad(options.home))
       return { again: true, missing: [`本系统的网页（现在的是 ${location.origin}）`] }
+    const changed = SENDS.includes(act) ? robot.changedTyped() : []
+    if (changed.length) return { stop: changed.join('；') }
     const answer = robot[act](options)
+    if (SENDS.includes(act) && answer.point && !answer.again) robot.forgetTyped()
+    if (answer?.point && !answer.again && act !== 'at') robot.willClick()
+    if (answer?.fields || answer?.rows) delete robot.answers // the password was taken
     const shut = answer?.missing && BEHIND.includes(act) && robot.noticeButton()
     return shut ? { again: true, point: shut } : answer
   }
@@ -43,6 +51,7 @@
   robot.run = async (act, options, ms = 0) => {
     const until = performance.now() + ms
     if (act !== 'cover') robot.uncover()
+    if (options?.seeks) robot.willSeek()
     for (let still = STILL_MS; ; still = Math.min(still * 1.5, STILL_MS_MAX)) {
       robot.watch()
       const answer = answerTo(act, options ?? {})

@@ -1,6 +1,6 @@
 // Tables: rows by the words of their columns, page after page.
 ;((robot) => {
-  const { valueIn, fits, lacking } = robot
+  const { valueIn, textIn, lacking, matchColumns } = robot
 
   // --- rows -------------------------------------------------------------------------------------
 
@@ -28,16 +28,11 @@
     cells.length === heads.length && new Set(cells).size >= new Set(heads).size
   const said = (cells) => cells.map((cell) => cell.textContent.trim()).join('|')
 
-  const isUnseen = (el) => robot.windowOf(el).getComputedStyle(el).visibility === 'hidden'
-  /** A column that stays in place while one scrolls is drawn a second time over this one, whose words
-   * are hidden. */
-  const textIn = (cell) =>
-    valueIn(cell) || ([...cell.children].some(isUnseen) ? cell.textContent.trim() : '')
-
   /** Heads may stand in a table of their own, and have a place more, for the bar that scrolls. */
   const bodyOf = (heads, next) => {
     const all = next && robot.isShown(next) ? spread([...next.rows]) : []
-    const at = all.findIndex(isHead)
+    let at = all.findIndex(isHead)
+    while (at >= 0 && all[at + 1] && isHead(all[at + 1])) at++
     const rows = all.slice(at + 1)
     const width = rows[0]?.length
     const isOwn = at < 0 || said(all[at]) === said(heads)
@@ -45,17 +40,46 @@
     const isBar = heads.slice(width).every((head) => !head.textContent.trim())
     return fit && width <= heads.length && isBar ? rows : null
   }
-  const gridOf = (table, next) => {
-    const all = spread([...table.rows])
-    const first = all.findIndex(isHead)
-    if (first < 0 || !robot.isShown(table)) return null
-    let at = first
-    while (all[at + 1] && isHead(all[at + 1])) at++
-    const body = at + 1 < all.length ? null : bodyOf(all[at], next)
-    const rows = (body ?? all.slice(at + 1)).filter(isRow)
-    const heads = body ? all[at].slice(0, body[0].length) : all[at]
+  /** The parts of a table, each under its own rows of heads: {heads, above, rows}. above: for each
+   * column the heads over its own. */
+  const partsOf = (all) => {
+    const parts = []
+    for (const [y, cells] of all.entries()) {
+      if (!isHead(cells)) parts.at(-1)?.rows.push(cells)
+      else if (y > 0 && isHead(all[y - 1])) parts.at(-1).lines.push(cells)
+      else parts.push({ lines: [cells], rows: [] })
+    }
+    return parts.map(({ lines, rows }) => {
+      const heads = lines.at(-1)
+      const over = (head, x) => [...new Set(lines.map((line) => line[x] ?? head))].slice(0, -1)
+      return { heads, above: heads.map(over), rows }
+    })
+  }
+  /** A part whose heads are those of the first, in whatever order, goes on with its rows. */
+  const joinParts = ([first, ...others]) => {
+    const namesOf = ({ heads, above }) => heads.map((head, x) => said([...above[x], head]))
+    const apart = others.filter((part) => {
+      const [own, wanted] = [namesOf(part), namesOf(first)]
+      if (String([...own].sort()) !== String([...wanted].sort())) return true
+      const isTurned = String(own) !== String(wanted)
+      const turn = (cells) => wanted.map((name) => cells[own.indexOf(name)])
+      first.rows.push(...part.rows.map((cells) => (isTurned ? turn(cells) : cells)))
+      return false
+    })
+    return [first, ...apart]
+  }
+  const gridsOf = (table, next) => {
+    const parts = partsOf(spread([...table.rows]))
+    if (!parts.length || !robot.isShown(table)) return []
+    const body = parts[0].rows.length ? null : bodyOf(parts[0].heads, next)
     const el = body ? next : table
-    return { el, from: el, heads, rows: rows.filter((cells) => isRecord(cells, heads)) }
+    const all = body
+      ? [{ ...parts[0], heads: parts[0].heads.slice(0, body[0]?.length), rows: body }]
+      : joinParts(parts)
+    const isData = (cells, heads) => isRow(cells) && isRecord(cells, heads)
+    return all.map((part) => {
+      return { ...part, el, from: el, rows: part.rows.filter((cells) => isData(cells, part.heads)) }
+    })
   }
   /** Boxes that stand like a table. */
   const boxGrid = (head) => {
@@ -74,27 +98,9 @@
   const grids = (root) => {
     const tables = [...root.querySelectorAll('table')]
     const boxes = [...root.querySelectorAll('div, ul')]
-    return [...tables.map((el, i) => gridOf(el, tables[i + 1])), ...boxes.map(boxGrid)].filter(
+    return [...tables.flatMap((el, i) => gridsOf(el, tables[i + 1])), ...boxes.map(boxGrid)].filter(
       Boolean,
     )
-  }
-
-  /** At which column each name stands. */
-  const columnsOf = (names, { heads, rows }) => {
-    const tries = names
-      .flatMap((name) =>
-        heads.map((head, at) => ({ name, at, score: robot.same(head.textContent, name.words) })),
-      )
-      .filter((t) => t.score > 0)
-      .filter(({ name, at }) => rows.every((cells) => fits(name.type, textIn(cells[at]))))
-    const found = new Map()
-    const taken = new Set()
-    for (const { name, at } of tries.sort((a, b) => b.score - a.score)) {
-      if (found.has(name) || taken.has(at)) continue
-      found.set(name, at)
-      taken.add(at)
-    }
-    return found
   }
 
   const EMPTY =
@@ -188,34 +194,72 @@
     return { more }
   }
 
-  const bestOf = (all, names) =>
-    all
-      .map((grid) => ({ ...grid, columns: columnsOf(names, grid) }))
-      .sort((a, b) => b.columns.size - a.columns.size)[0]
+  /** rival: another part of the same table that has the names as well. */
+  const bestOf = (all, names) => {
+    const [best, ...others] = all
+      .map((grid) => ({ ...grid, ...matchColumns(names, grid) }))
+      .sort((a, b) => b.found.size - a.found.size)
+    const isRival = ({ el, from, found, rows, heads }) =>
+      from === el &&
+      el === best.el &&
+      heads !== best.heads &&
+      found.size === best.found.size &&
+      rows.length > 0 &&
+      !rows[0].includes(best.rows[0]?.[0])
+    return best && { ...best, rival: others.find(isRival) }
+  }
+  const doubtOf = ({ twice, rival }) => {
+    if (rival) return '表里有两行不同的表头，下面都有要读的栏目，看不出该读哪一段：请由人核对'
+    if (!twice) return null
+    return (
+      `表里有两列都叫“${twice.label}”，看不出哪一列是${twice.name.name}：` +
+      '上面另有表头的，请把两层连起来写进 words.yaml，如“实还本金”；没有的请由人核对'
+    )
+  }
+  /** The same rows may be of another loan, or of the page before the click. */
+  const staleOf = (grid, sought) => {
+    const [at] = sought ? robot.columnsOf([sought], grid).values() : []
+    const column = at === undefined ? [] : grid.rows.map((cells) => textIn(cells[at]))
+    if (!grid.rows.length) return robot.stale([grid.el])
+    return robot.stale(grid.rows.flat(), sought, { column: column.filter((t) => /\d/.test(t)) })
+  }
   const othersThan = (best, all) =>
     all
       .filter(({ el }) => el.tagName === 'TABLE' && !best.el.contains(el))
       .filter(({ heads }) => said(heads) !== said(best.heads))
       .map(({ el }) => el)
   /** The rows by their names, and a sign by which this page is known again. */
-  const readRows = ({ el, heads, rows, columns }) => {
+  const readRows = ({ el, heads, rows, found, over, unfit }) => {
+    const textOf = (cells, at, type) => {
+      const text = textIn(cells[at])
+      return type === '金额' && /\d$/.test(text) ? text + robot.unitOfRow(heads, cells) : text
+    }
     const texts = (cells) =>
-      Object.fromEntries([...columns].map(([{ name }, at]) => [name, textIn(cells[at])]))
+      Object.fromEntries([...found].map(([{ name, type }, at]) => [name, textOf(cells, at, type)]))
+    const [, amount] = [...found].find(([{ type }]) => type === '金额') ?? []
+    const around = rows[0]?.[amount] ? robot.unitsAround(heads)(rows[0][amount]) : []
     const all = rows.map(texts)
     const pager = el.parentElement.innerText.match(/第\s*\d+\s*.{0,6}页/g)?.join() ?? ''
     const sign = JSON.stringify([pager, all[0], all.at(-1), all.length])
-    return { rows: all, heads: texts(heads), sign }
+    return { rows: all, heads: texts(heads), above: over, around, unfit, sign }
   }
 
   /** {names, least, next, seen, page, before}: the rows of this page and where the next one is. seen:
-   * the sign of the page before, which may still stand there; page: from 1; before: rows so far. */
-  robot.table = ({ names, least, next, seen, page = 1, before = 0 }) => {
+   * the sign of the page before, which may still stand there; page: from 1; before: rows so far;
+   * sought: stale.js. */
+  robot.table = ({ names, least, next, seen, page = 1, before = 0, sought }) => {
     const all = robot.roots().flatMap(grids)
     const best = bestOf(all, names)
-    const used = new Set(best?.columns.values())
+    const used = new Set(best?.found.values())
     const free = (best?.heads ?? []).filter((_, at) => !used.has(at)).map((head) => valueIn(head))
-    const lack = lacking(names, best?.columns ?? new Map(), least, free)
+    const lack = lacking(names, best?.found ?? new Map(), least, {
+      labels: free,
+      unfit: best?.unfit ?? [],
+    })
     if (lack) return lack
+    const stale = page === 1 && staleOf(best, sought)
+    if (stale) return stale
+    if (doubtOf(best)) return { stop: doubtOf(best) }
     if (!best.rows.length && !isEmpty(best)) return { again: true, missing: [] }
     const read = readRows(best)
     const isOld = read.sign === seen
@@ -231,5 +275,5 @@
   }
 
   /** For who records what a person looks at. */
-  Object.assign(robot, { grids, columnsOf })
+  Object.assign(robot, { grids })
 })((window.__robot ??= {}))

@@ -9,7 +9,12 @@
   /** As it stands, and without units: 贷款余额(元), 月利率‰. */
   const forms = (text) => {
     const whole = String(text ?? '').normalize('NFKC')
-    return [plain(whole), plain(whole.replace(/\(.*?\)|\[.*?\]|【.*?】|[%‰]/g, ''))]
+    return [
+      plain(whole),
+      plain(
+        whole.replace(/\(.*?\)|\[.*?\]|【.*?】|[%‰]|(?<=[额息金费款/\s])[百千万亿]*元[:\s]*$/g, ''),
+      ),
+    ]
   }
   const pairs = (text) => Array.from(text).map((c, i, all) => c + (all[i + 1] ?? ''))
   const likeness = (a, b) => {

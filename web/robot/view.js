@@ -63,7 +63,9 @@
       return names.map((name) => all.indexOf(found.get(name)))
     }
     const names = all.length < LEAST_FIELDS ? [] : nameAll(labels, assign)
-    return names.length < LEAST_FIELDS ? null : { verb: '读取', names }
+    if (names.length < LEAST_FIELDS) return null
+    const same = robot.givenAmong(names, all.map(robot.valueOf))
+    return { verb: '读取', names, ...(same.length && { same }) }
   }
   const tableOf = (root, used) => {
     const isUsed = (grid) =>
@@ -83,7 +85,8 @@
     return names.length < LEAST_COLUMNS ? null : { verb: '读表', names }
   }
 
-  /** What can be read now, less the table in which `used` was clicked: [{verb, names}]. */
+  /** What can be read now, less the table in which `used` was clicked: [{verb, names, same}]. same:
+   * names whose value is one that the flow is given. */
   robot.view = (used = null) =>
     robot
       .roots()

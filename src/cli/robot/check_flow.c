@@ -22,8 +22,36 @@ static int list_steps(void)
     return STATUS_OK;
 }
 
+/* The first of its parameters that the step types into a field of the same name; NULL: none. */
+static const struct yaml_node *find_searched(const struct flow *f, const struct yaml_node *step)
+{
+    const struct yaml_node *typed = yaml_get(step, "填写");
+    if (typed == NULL || f->parameters == NULL) return NULL;
+    for (const struct yaml_node *m = f->parameters->first; m != NULL; m = m->next)
+        if (yaml_get(typed, (const char *)m->text.p) != NULL) return m;
+    return NULL;
+}
+
+/* No defect: some pages do not repeat the number, and the robot then goes by what has changed. */
+static void tell_uncompared(const char *path, const struct flow *f)
+{
+    const struct yaml_node *searched = NULL;
+    for (const struct yaml_node *step = f->steps->first; step != NULL; step = step->next) {
+        if (searched == NULL) searched = find_searched(f, step);
+        if (searched == NULL || yaml_get(step, "读取") == NULL) continue;
+        const char *name = (const char *)searched->text.p;
+        if (yaml_get(step, "核对") == NULL)
+            fprintf(stderr,
+                    "%s:%u: 请看一看：查询以后的这一步没有“核对”。页面上写着%s的，请一并读取，"
+                    "并加上 核对: {%s: '${%s}'}\n",
+                    path, step->line, name, name, name);
+        searched = NULL;
+    }
+}
+
 static void tell_flow(const char *path, const struct flow *f)
 {
+    tell_uncompared(path, f);
     printf("%s：%.*s（%s，%.*s），%zu 步，没有缺陷\n", path, (int)f->name.n,
            (const char *)f->name.p, flow_purpose_name(f->purpose), (int)f->system.n,
            (const char *)f->system.p, f->steps->count);

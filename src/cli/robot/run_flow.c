@@ -143,6 +143,18 @@ static enum gz_err open_run_browser(const struct run_options *o, const struct fl
     return e;
 }
 
+/* Who only looks at the values must hear that one of them was not understood. */
+static void tell_unknown(const struct run_options *o, const json_t *unknown)
+{
+    for (size_t i = 0; i < json_array_size(unknown); i++) {
+        const json_t *one = json_array_get(unknown, i);
+        const char   *name = json_string_value(json_object_get(one, "name"));
+        if (name != NULL)
+            fprintf(stderr, "%s:%d: 请看一看：没有读懂“%s”，原文在 unknown 里\n", o->flow,
+                    (int)json_integer_value(json_object_get(one, "line")), name);
+    }
+}
+
 static int tell_result(const struct run_options *o, const struct flow_play *play,
                        const struct flow_result *r, enum gz_err e, const struct buf *why)
 {
@@ -152,6 +164,7 @@ static int tell_result(const struct run_options *o, const struct flow_play *play
     json_t *all = json_pack("{s:O, s:O, s:O, s:O?, s:s}", "values", r->values, "readings",
                             r->readings, "unknown", r->unknown, "once", r->once, "browser",
                             browser_name(play->browser));
+    tell_unknown(o, r->unknown);
     if (why->n > 0 || !is_done)
         fprintf(stderr, "%s:%u: %s%.*s\n", o->flow, r->line, is_done ? "" : "停下：", (int)why->n,
                 (const char *)why->p);

@@ -4,7 +4,8 @@ import { readFileSync } from 'node:fs'
 import { chromium } from 'playwright-core'
 
 const scriptOf = (name) => readFileSync(new URL(`../../robot/${name}.js`, import.meta.url), 'utf8')
-const SCRIPTS = ['text', 'place', 'click', 'hint', 'form', 'read', 'table', 'cover', 'run']
+const SCRIPTS = 'text place stale click hint typed form sign_in unit read column table cover run'
+  .split(' ')
   .map(scriptOf)
   .join('')
 const HEARS = ['names', 'view'].map(scriptOf).join('')

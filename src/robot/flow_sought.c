@@ -1,0 +1,67 @@
+#include "robot/flow_sought.h"
+
+#include <string.h>
+
+#include "host/json_ref.h"
+
+enum { SOUGHT_SIZE_MIN = 4 }; /* bytes: a shorter text stands on any page */
+
+static enum word_sort sought_sort(const struct player *p, const char *name)
+{
+    const struct word *word = words_get(p->play->words, bytes_str(name));
+    return word == NULL ? WORD_TEXT : word->sort;
+}
+
+/* given: a text, or a list or map of them. */
+static bool holds_sought(const json_t *given, const json_t *value)
+{
+    const char *key;
+    json_t     *member;
+    size_t      i;
+    bool        holds =
+        json_is_string(given) && strstr(json_string_value(given), json_string_value(value)) != NULL;
+    json_array_foreach(given, i, member) holds |= holds_sought(member, value);
+    json_object_foreach((json_t *)(uintptr_t)given, key, member) holds |= json_equal(member, value);
+    return holds;
+}
+
+/* Of the members of `among` that are of this sort, the first that the act uses. */
+static json_t *find_sought(const struct player *p, const struct flow_act *a, const json_t *among,
+                           enum word_sort sort)
+{
+    const char *name;
+    json_t     *value;
+    json_object_foreach((json_t *)(uintptr_t)among, name, value) {
+        if (json_string_length(value) < SOUGHT_SIZE_MIN || sought_sort(p, name) != sort) continue;
+        if (holds_sought(a->argument, value) ||
+            holds_sought(json_object_get(a->options, "在"), value))
+            return player_field(p, name, value);
+    }
+    return NULL;
+}
+
+/* Does the act lead to a thing of its own choice, such as each customer of the loan? */
+static bool leaves_sought(const struct flow_act *a)
+{
+    if (a->verb == VERB_FILL) return false;
+    return a->verb != VERB_CLICK || json_object_get(a->options, "在") != NULL ||
+           (a->said.n > 0 && memmem(a->said.p, a->said.n, "${", 2) != NULL);
+}
+
+void flow_sought_note(struct player *p, const struct flow_act *a)
+{
+    const bool is_typed = a->verb == VERB_FILL;
+    p->is_seeking = false;
+    if (p->is_signing_in || !(is_typed || a->verb == VERB_OPEN || a->verb == VERB_CLICK ||
+                              a->verb == VERB_TICK || a->verb == VERB_FORM))
+        return;
+    json_t *sought = find_sought(p, a, p->play->parameters, WORD_NUMBER);
+    /* The numbers in an application are no search. */
+    if (sought == NULL && is_typed && p->play->flow->purpose != FLOW_FILE)
+        sought = find_sought(p, a, a->argument, WORD_NUMBER);
+    if (sought == NULL) sought = find_sought(p, a, p->play->parameters, WORD_TEXT);
+    if (sought == NULL && !leaves_sought(a)) return;
+    json_decref(p->sought);
+    p->sought = sought;
+    p->is_seeking = sought != NULL;
+}

@@ -1,0 +1,57 @@
+// What becomes of what is typed: a page's own script may change it, and its form may not carry it.
+;((robot) => {
+  const NUMBER = /^-?(0|[1-9]\d*)(\.\d+)?$/
+  const DAY = /^((?:19|20)\d\d)\D?(\d\d?)\D?(\d\d?)(?:日|[ T]00:00(?::00)?)?$/
+  const asNumber = (text) =>
+    text.replace(/[,\s¥]|^人民币|元$/g, '').replace(/\.0*$|(\.\d*[1-9])0+$/, '$1')
+  const asDay = (text) => DAY.exec(text)?.slice(1).map(Number).join()
+  /** A point between digits is no separator. */
+  const asWords = (text) => text.toLowerCase().replace(/(?!(?<=\d)\.\d)[^\p{L}\p{N}%‰]/gu, '')
+  /** Does it say the same, in groups, capitals or another form of a day? */
+  const isAlike = (...texts) => {
+    const [typed, shown] = texts.map((text) => text.normalize('NFKC').trim())
+    if (asDay(typed) && asDay(typed) === asDay(shown)) return true
+    if (NUMBER.test(typed) && asNumber(typed) === asNumber(shown)) return true
+    return asWords(typed) === asWords(shown) && typed.startsWith('-') === shown.startsWith('-')
+  }
+
+  let typed = []
+  /** A password is left out: pages put its digest in its place. */
+  robot.noteTyped = (name, control, text) => {
+    typed = typed.filter((one) => one.control !== control)
+    if (control.type !== 'password') typed.push({ name, control, text })
+  }
+  /** A sentence for each field that shows something else by now than it was given. */
+  robot.changedTyped = () =>
+    typed
+      .filter(({ control }) => control.isConnected && robot.isShown(control))
+      .filter(({ control, text }) => !isAlike(text, control.value))
+      .map(({ name }) => `${name}：填进去以后被网页改成了别的，没有往下办`)
+  /** Once a form is sent, the page may do with it what it likes. */
+  robot.forgetTyped = () => (typed = [])
+
+  const repertoires = {}
+  /** All characters of one or two bytes. */
+  const repertoireOf = (charset) => {
+    const bytes = []
+    for (let first = 0x80; first < 0xff; first++) {
+      bytes.push(first, 0x20)
+      for (let second = 0x40; second < 0xff; second++) bytes.push(first, second, 0x20)
+    }
+    return new TextDecoder(charset).decode(new Uint8Array(bytes))
+  }
+  /** Why its form cannot send this text, or null. A browser sends &#134071; for what the form's
+   * encoding lacks, and old systems take that for the name. */
+  robot.unsendable = ({ form, ownerDocument }, text) => {
+    const [asked] = (form?.acceptCharset ?? '').trim().split(/[\s,]+/)
+    const charset = asked || ownerDocument.characterSet
+    const wide = [...text].filter((c) => c > '\x7f')
+    if (!form || !wide.length || !/^(x-)?(gb(?!18030)|big5|windows-|iso-)/i.test(charset))
+      return null
+    repertoires[charset] ??= repertoireOf(charset)
+    const lacking = wide.find((c) => !repertoires[charset].includes(c))
+    return lacking
+      ? `“${lacking}”这个字，网站的编码（${charset}）里没有，送过去会变成别的：请由人办理`
+      : null
+  }
+})((window.__robot ??= {}))
