@@ -281,14 +281,19 @@ static enum gz_err share_text(struct workbook *w, struct buf *cell)
     return buf_add(cell, bytes_slice(buf_bytes(&w->texts), from, w->ends[i]));
 }
 
+static const struct sheet_format *format_of_style(const struct workbook *w, uint64_t style)
+{
+    static const struct sheet_format plain = {0};
+    const struct sheet_format       *all = (const struct sheet_format *)w->formats.p;
+    return style < w->formats.n / sizeof *all ? &all[style] : &plain;
+}
+
 static enum gz_err write_number(struct workbook *w, const char *place, uint64_t style,
                                 struct buf *cell)
 {
     const enum sheet_number_as as = sheet_rows_expect(&w->rows, place);
     char                       text[SHEET_NUMBER_SIZE];
-    const struct sheet_format *all = (const struct sheet_format *)w->formats.p, plain = {0};
-    const bool                 has_style = style < w->formats.n / sizeof *all;
-    const struct sheet_format *format = has_style ? &all[style] : &plain;
+    const struct sheet_format *format = format_of_style(w, style);
     const struct bytes says = sheet_number_text(buf_bytes(cell), format, w->epoch, as, text);
     w->divides |= format->divides;
     if (says.n == 0) return GZ_OK; /* as it stands there */
@@ -323,7 +328,9 @@ static enum gz_err read_value(struct workbook *w, const char *place, const char 
     }
     if (strcmp(type, "d") == 0) { /* 2026-03-05T09:30:00 */
         const size_t at = bytes_find(buf_bytes(cell), 'T');
+        const struct sheet_format *format = format_of_style(w, style);
         if (at < cell->n) cell->p[at] = ' ';
+        if (format->day && !format->time) cell->n = at;
     }
     return type[0] == 0 || strcmp(type, "n") == 0 ? write_number(w, place, style, cell) : GZ_OK;
 }

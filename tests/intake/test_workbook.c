@@ -76,9 +76,11 @@ static const char *const odd_parts[][2] = {
      "<Relationship Id='r3' Type='x/styles' Target='looks.xml'/></R>"},
     {"/TEXTS.xml", "<sst><si><t>event</t></si><si><t>rate</t></si></sst>"},
     {"book/my rows.xml", "<w><row><c r='A1' t='s'><v>0</v></c><c r='B1' t='s'><v>1</v></c></row>"
-                         "<row><c r='A2'><v>7</v></c><c r='B2' s='1'><v>0.0435</v></c></row></w>"},
-    {"book/looks.xml", "<s><cellXfs><xf numFmtId='0'/><xf numFmtId='10'/></cellXfs></s>"}};
-static const char odd_rows[] = "\"event\",\"rate\"\n\"7\",\"4.35%\"\n";
+                         "<row><c r='A2' s='2' t='d'><v>2026-03-05T00:00:00</v></c>"
+                         "<c r='B2' s='1'><v>0.0435</v></c></row></w>"},
+    {"book/looks.xml",
+     "<s><cellXfs><xf numFmtId='0'/><xf numFmtId='10'/><xf numFmtId='14'/></cellXfs></s>"}};
+static const char odd_rows[] = "\"event\",\"rate\"\n\"2026-03-05\",\"4.35%\"\n";
 
 static void parts_are_found_by_their_relations(void **state)
 {
