@@ -5,12 +5,15 @@
   const STATES = /^[(（【[*\s]*((备?注|说明)[:：]\s*)?((金额|货币)?[单單]\s*位|币\s*种)/
   const ONLY_LABEL = /^((金额|货币)?[单單]\s*位|币\s*种|货币)[:：\s]*$/
   const FIGURE = /^(人民币)?[-−(（￥¥\s]*\d[\d,，]*(\.\d+)?\s*[^\d\s]{0,3}$/
+  const AMOUNTS = /(人民币)?\s*\d[\d,.]*\s*[百千万亿]*[美港欧日]?[元圆](人民币)?/g
   /** Such as stands behind one number. */
   const LONE_UNIT = /^[^\d\s:：(（]{0,4}[元圆万亿镑]$|^港币$|^(?!CNY|RMB)[A-Z]{3}$/
   const TITLES = 'caption, legend, h1, h2, h3, h4, h5, h6, [class*=title], [colspan]'
   const INLINE = 'b, i, u, em, strong, font, small, sup, sub'
   const NO_PROSE = 'script, style, select, textarea, a, button'
 
+  /** An amount with its unit states none. */
+  const mayState = (text) => MAY_STATE.test(text.replace(AMOUNTS, ''))
   const isBefore = (a, b) => Boolean(a.compareDocumentPosition(b) & 4)
   /** {el, text} of all that can be read, in its order. */
   const linesOf = (root) => {
@@ -83,7 +86,7 @@
     const lines = linesOf(root)
     const isHead = ({ el }) => heads.some((head) => head.contains(el))
     const statements = lines.flatMap((line, i) =>
-      MAY_STATE.test(line.text) && !isHead(line) && !isOfOne(line, lines[i - 1], lines[i + 1])
+      mayState(line.text) && !isHead(line) && !isOfOne(line, lines[i - 1], lines[i + 1])
         ? [{ ...line, text: statementOf(line, lines[i + 1]) }]
         : [],
     )

@@ -75,6 +75,7 @@ test('a unit holds for its own table, and is in doubt behind another one', async
     [`<p>单位：元</p>${own(`<caption>单位：万元</caption>`)}`, ['单位：万元', '单位：元']],
     [said + other() + own(), ['单位：万元?']],
     [own() + said + other(), []],
+    [`<p>最高可贷 50 万元</p>${own()}`, []],
     [other('<caption>单位：万元</caption>') + own(), []],
     [`<div>${said}${other()}</div>${own()}`, []],
     [`<label>金额(万元) <input></label><p hidden>单位：万元</p>${own()}`, []],
