@@ -96,7 +96,7 @@ static enum gz_err write_line(struct voucher_writer *x, const struct voucher_rec
     DEFER(buf_fini) struct buf value = {0}, label = {0};
     if (voucher_value(x->v, r, line->name).text.n == 0) return GZ_OK;
     if (line->label != NULL) TRY(buf_add_str(&label, line->label));
-    else TRY(fonts_add_text(x->w.fonts, voucher_label(r, line->name), &label));
+    else TRY(fonts_add_text(x->w.fonts, voucher_label(x->v, r, line->name), &label));
     TRY(buf_add_byte(&label, 0));
     TRY(voucher_add_value(x, r, line->name, line->show, &value));
     return write_value(&x->w, (const char *)label.p, buf_bytes(&value), PAGE_BODY);

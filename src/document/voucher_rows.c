@@ -2,8 +2,6 @@
 
 #include <stdlib.h>
 
-static const struct bytes correction = {(const uint8_t *)"evidence.correction", 19};
-
 static const struct voucher_field *field_of(const struct voucher_record *r, struct bytes name)
 {
     for (size_t i = 0; r != NULL && i < r->fields_n; i++)
@@ -19,41 +17,47 @@ static struct bytes text_of(const struct voucher_record *r, const char *name)
 
 struct bytes voucher_recorded(const struct voucher_record *r, struct bytes name_or_label)
 {
-    for (size_t i = 0; i < r->fields_n; i++)
+    for (size_t i = 0; r != NULL && i < r->fields_n; i++)
         if (bytes_eq(r->fields[i].name, name_or_label) ||
             bytes_eq(r->fields[i].label, name_or_label))
             return r->fields[i].text;
     return (struct bytes){NULL, 0};
 }
 
-struct bytes voucher_label(const struct voucher_record *r, const char *name)
+static bool corrects_field(const struct voucher_record *c, const struct voucher_record *r,
+                           struct bytes name)
 {
-    const struct voucher_field *f = field_of(r, bytes_str(name));
-    return f == NULL ? (struct bytes){NULL, 0} : f->label;
-}
-
-static bool corrects(const struct voucher_record *c, const struct voucher_record *r,
-                     const struct voucher_field *f)
-{
-    const struct bytes field = text_of(c, "field");
-    return bytes_eq(c->kind, correction) && bytes_eq(c->corrects, r->id) &&
-           (bytes_eq(field, f->name) || bytes_eq(field, f->label));
+    return name.n > 0 && bytes_eq(c->corrected_name, name) && bytes_eq(c->corrects, r->id);
 }
 
 struct voucher_text voucher_value(const struct voucher *v, const struct voucher_record *r,
                                   const char *name)
 {
-    const struct voucher_field *f = field_of(r, bytes_str(name));
-    struct voucher_text         out = {0};
-    if (f == NULL) return out;
-    out.text = f->text;
-    for (size_t i = 0; r->corrected_by.n > 0 && i < v->records_n; i++) { /* the last counts */
-        if (!corrects(&v->records[i], r, f)) continue;
-        out.by = &v->records[i];
-        out.original = f->text;
-        out.text = text_of(out.by, "value");
-    }
+    struct voucher_text out = {.text = text_of(r, name)};
+    if (r == NULL || r->corrected_by.n == 0) return out;
+    for (size_t i = 0; i < v->records_n; i++) /* the last counts */
+        if (corrects_field(&v->records[i], r, bytes_str(name))) out.by = &v->records[i];
+    if (out.by == NULL) return out;
+    out.original = out.text;
+    out.text = text_of(out.by, "value");
     return out;
+}
+
+struct bytes voucher_label(const struct voucher *v, const struct voucher_record *r,
+                           const char *name)
+{
+    const struct voucher_field  *f = field_of(r, bytes_str(name));
+    const struct voucher_record *by = voucher_value(v, r, name).by;
+    return f != NULL ? f->label : by != NULL ? by->corrected_label : (struct bytes){NULL, 0};
+}
+
+void voucher_join_notes(struct voucher_record *records, size_t n)
+{
+    const struct voucher v = {.records_n = n, .records = records};
+    for (size_t i = 0; i < n; i++) {
+        const struct voucher_record *by = voucher_value(&v, &records[i], "note_no").by;
+        if (by != NULL) records[i].note = by->note;
+    }
 }
 
 bool voucher_is_replaced(const struct voucher *v, const struct voucher_record *r)

@@ -8,12 +8,16 @@ struct voucher_text {
     struct bytes                 original; /* what the record itself says, where corrected */
     const struct voucher_record *by;       /* the correction; NULL: none */
 };
-/* The value of a field; a correction may name it by its name or label. r NULL: nothing. */
+/* The value of a field: that of the correction that was recorded last, also where the record had
+ * none. This is the one place that applies corrections. r NULL: nothing. */
 struct voucher_text voucher_value(const struct voucher *v, const struct voucher_record *r,
                                   const char *name);
 /* What the record itself says in the field of this name or label. */
 struct bytes        voucher_recorded(const struct voucher_record *r, struct bytes name_or_label);
-struct bytes        voucher_label(const struct voucher_record *r, const char *name);
+struct bytes                 voucher_label(const struct voucher *v, const struct voucher_record *r,
+                                           const char *name);
+/* For whoever has read the records: one whose note's number was corrected goes to that note. */
+void                         voucher_join_notes(struct voucher_record *records, size_t n);
 /* Does a later record of the same kind stand in its place? A correction of one value replaces none.
  */
 bool                voucher_is_replaced(const struct voucher *v, const struct voucher_record *r);

@@ -38,6 +38,7 @@ enum gz_err voucher_add_value(const struct voucher_writer *x, const struct vouch
     const struct voucher_text value = voucher_value(x->v, r, name);
     TRY(add_text(x, value.text, show, out));
     if (value.by == NULL) return GZ_OK;
+    if (value.original.n == 0) return buf_add_str(out, "（补记；原登记没有这一项）");
     TRY(buf_add_str(out, "（已更正；原登记："));
     TRY(add_text(x, value.original, show, out));
     return buf_add_str(out, "）");
@@ -59,12 +60,12 @@ static enum gz_err add_correction(const struct voucher_writer *x, const struct v
                                   const struct voucher_record *r, const char *between,
                                   struct buf *out)
 {
-    const struct bytes field = voucher_value(x->v, c, "field").text;
+    const struct bytes field = c->corrected_label, before = voucher_recorded(r, c->corrected_name);
     TRY(buf_add_str(out, field.n > 0 ? "\n更正：" : "\n更正"));
     if (field.n > 0) {
         TRY(fonts_add_text(x->w.fonts, field, out));
-        TRY(buf_add_str(out, "，原登记 "));
-        TRY(fonts_add_text(x->w.fonts, voucher_recorded(r, field), out));
+        TRY(buf_add_str(out, before.n > 0 ? "，原登记 " : "，原登记没有这一项"));
+        TRY(fonts_add_text(x->w.fonts, before, out));
     }
     TRY(buf_add_str(out, "\n"));
     return add_source(x, c, between, out);

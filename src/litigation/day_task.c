@@ -65,6 +65,7 @@ static const struct {
     {FILING_TASK_FEE, DAY_FEE},
     {FILING_TASK_SUPPLEMENT_DUE, DAY_SUPPLEMENT},
     {FILING_TASK_DEFECTS, DAY_UNTAKEN},
+    {FILING_TASK_CHANGED, DAY_CHANGED},
     {FILING_TASK_RETURNED, DAY_STOPPED},
     {FILING_TASK_REFUSED, DAY_STOPPED},
     {FILING_TASK_WITHDRAWN, DAY_STOPPED},
@@ -93,9 +94,10 @@ static uint32_t kinds_drafted(const struct day_case *c)
 {
     switch (c->suit) {
     case SUIT_DRAFTED:
+        if (c->is_changed) return 1u << DAY_REDRAFT;
         if (c->lacks_facts) return 1u << DAY_COMPLETE;
         return c->is_own ? 0 : 1u << DAY_APPROVE;
-    case SUIT_APPROVED: return c->is_filed ? 0 : 1u << DAY_HAND_IN;
+    case SUIT_APPROVED: return c->is_filed ? 0 : 1u << (c->is_changed ? DAY_REDRAFT : DAY_HAND_IN);
     case SUIT_RETURNED: return 1u << DAY_REVISE;
     case SUIT_DROPPED:
     case SUIT_DRAFTING: return 0;

@@ -18,6 +18,8 @@ enum day_person { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
       "过了期限，法院可以退回，诉讼时效和保证期间要重新核对。", "补正")                            \
     X(UNTAKEN, "untaken", DAY_OFFICER, "件起诉材料法院没有收", "法院收件以前，诉讼时效没有中断。", \
       "看原因")                                                                                    \
+    X(CHANGED, "changed", DAY_OFFICER | DAY_REVIEWER, "件案件交给法院以后记录有变",                \
+      "法院手里的当事人或金额已经不对，要补正、变更请求或者撤诉。", "查看")                        \
     X(STOPPED, "stopped", DAY_OFFICER | DAY_REVIEWER, "件案件被退回、驳回或撤诉",                  \
       "诉讼时效和每位保证人的期间要重新核对。", "核对")                                            \
     X(REQUEST_REFUSED, "request_refused", DAY_OFFICER | DAY_REVIEWER, "件案件没有获准撤诉",        \
@@ -35,6 +37,8 @@ enum day_person { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
     X(APPROVE, "approve", DAY_REVIEWER, "件起诉材料等您复核", "复核以后才能向法院提交。", "复核")  \
     X(HAND_IN, "hand_in", DAY_OFFICER, "件复核过的起诉材料还没有提交",                             \
       "法院收件以后，诉讼时效才会中断。", "提交")                                                  \
+    X(REDRAFT, "redraft", DAY_OFFICER, "件起诉材料起草以后记录有变",                               \
+      "重新起草以前，不能复核，也不能提交。", "查看")                                              \
     X(REVISE, "revise", DAY_OFFICER, "件起诉材料被退回修改", "改好、复核以后才能提交。", "修改")   \
     X(COMPLETE, "complete", DAY_OFFICER, "件起诉材料缺少内容", "补齐以前不能复核。", "补齐")       \
     X(SUE, "sue", DAY_OFFICER, "笔逾期贷款可以起诉",                                               \
@@ -61,6 +65,7 @@ struct day_case {
     enum suit_state suit;
     bool            is_own;      /* whoever asks has drafted it: somebody else approves */
     bool            lacks_facts; /* a rule stops its papers */
+    bool            is_changed;  /* its loan's records say something else by now */
     bool            is_filed;    /* something of it went, or goes, to a court */
     bool            is_unknown;  /* no certain answer came */
     uint32_t        told;        /* 1 << enum filing_task: what waits for a person */

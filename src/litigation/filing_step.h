@@ -53,11 +53,12 @@ enum filing_state {
     X(17, VANISHED, "vanished", STAYS,                                                             \
       "法院丢失了已收的申请，或丢失了它的部分经过：请凭回执与法院联系，再照原样重新提交")          \
     X(18, ROBOT, "robot", PASSES,                                                                  \
-      "机器人在法院网站上停下了，可能已经提交：看过原因，让它继续；它会先查，不会重复提交")         \
+      "机器人在法院网站上停下了，可能已经提交：看过原因，让它继续；它会先查，不会重复提交")        \
     X(19, REQUEST_REFUSED, "request_refused", STAYS,                                               \
-      "法院裁定不准许这项申请：案件照常审理，请按时缴费、到庭")                                     \
+      "法院裁定不准许这项申请：案件照常审理，请按时缴费、到庭")                                    \
     X(20, DOUBLE, "double", STAYS, "法院网站上有相同的两件：请登录网站撤回其中一件")               \
-    X(21, UNCHECKED, "unchecked", STAYS, "没有查清法院网站上是否有相同的两件：请登录网站看一看")
+    X(21, UNCHECKED, "unchecked", STAYS, "没有查清法院网站上是否有相同的两件：请登录网站看一看")   \
+    X(22, CHANGED, "changed", STAYS, "记录有变，交给法院的还是原来的：请补正、变更请求或者撤诉")
 
 enum filing_task {
     FILING_TASK_NONE,
@@ -65,7 +66,7 @@ enum filing_task {
     FILING_TASKS(FILING_TASK_ENUM)
 #undef FILING_TASK_ENUM
 };
-enum { FILING_TASK_LAST = FILING_TASK_UNCHECKED };
+enum { FILING_TASK_LAST = FILING_TASK_CHANGED };
 
 enum filing_event_kind {
     FILING_DUE,    /* the time that was set has come */

@@ -12,8 +12,10 @@ from consortium import ROOT, Checks, Consortium, count, free_ports, run
 from played_robot import PlayedRobot
 from test_robot_suit import PASSWORDS, SYSTEMS, Bank, check_conflicts, expected, need_engine
 from test_scans import Pages
+from test_vouchers import records
 
-sys.path[:0] = [str(ROOT / "sandbox"), str(ROOT / "tests/robot")]
+sys.path[:0] = [str(ROOT / "sandbox"), str(ROOT / "tests/robot"), str(ROOT / "tests/api")]
+from evidence_client import Api  # noqa: E402
 from old_world import make_data  # noqa: E402
 from oldsystems.app import App  # noqa: E402
 
@@ -92,6 +94,40 @@ def check_decision(bank, check, truth):
     check("but nobody sues who is not there any more", draft["outcome"] == "stopped", draft)
 
 
+def correct(bank, number, target, field, value):
+    """What was refused."""
+    status, _, answer = Api(bank.chain).post({
+        "event_number": f"C-{time.time_ns()}", "source": target["source"], "matter": number,
+        "kind": "evidence.correction", "fields": {
+            "contract_no": number, "corrects": target["event_number"], "field": field,
+            "value": value, "reason": "已核实", "occurred_at": "2026-01-05T09:00:00+08:00"}})
+    return "" if status < 300 else json.dumps(answer, ensure_ascii=False)
+
+
+def check_corrections(bank, check, truth, drafts):
+    def defendants(number):
+        shown = bank.ask("case", "yu", "show", drafts[number]["reference"], "--json")[1]
+        return json.loads(shown)["suit"]["defendants"]
+
+    clean = (n for n, d in drafts.items() if n not in expected(truth)[1] and "reference" in d)
+    number = next(n for n in clean if "employer" in defendants(n)[0])
+    name, collection = defendants(number)[0]["name"], bank.records(number)[0]
+    party = next(r for r in records(bank.chain, "--contract", number) if r["kind"] == "loan.party")
+    for field, word in (("电话", "当事人记录"), ("无名氏的工作单位", "姓名的工作单位")):
+        refusal = correct(bank, number, collection, field, "某处")
+        check(f"{field} of what robots brought is refused, and the answer tells how",
+              word in refusal, refusal)
+    refusals = [correct(bank, number, collection, f"{name}的工作单位", "云汀市新单位"),
+                correct(bank, number, party, "手机号", "15400000001")]
+    draft = bank.draft(number)[number]
+    levels = {f["code"]: f["level"] for f in draft["findings"]}
+    check("a dead telephone that old systems still have is a notice, and no stop",
+          draft["outcome"] == "drafted" and levels["conflict_phone"] == "提醒", (refusals, draft))
+    borrower = defendants(number)[0]
+    check("the suit has both corrections", (borrower["employer"], borrower["phone"])
+          == ("云汀市新单位", "15400000001"), borrower)
+
+
 def main():
     need_engine()
     check = Checks()
@@ -115,10 +151,12 @@ def main():
         while not all(bank.is_gathered(n) for n in numbers) and time.monotonic() < end:
             time.sleep(1)
         check("one record a loan", all(len(bank.records(n)) == 1 for n in numbers))
-        check_conflicts(truth, check, bank.draft(*numbers))
+        drafts = bank.draft(*numbers)
+        check_conflicts(truth, check, drafts)
         check_record(bank, check, numbers[0])
         check_page(bank, check, truth, port)
         check_decision(bank, check, truth)
+        check_corrections(bank, check, truth, drafts)
         if check.failed:
             print(chain.log("bank"), file=sys.stderr)
     check.finish()

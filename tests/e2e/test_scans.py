@@ -66,6 +66,8 @@ class Robot:
 
 
 class Pages:
+    prefix = "/api/"
+
     def __init__(self, port, user="yu", password=PASSWORD):
         self.connection = http.client.HTTPConnection("127.0.0.1", port, timeout=120)
         self.headers = {"Content-Type": "application/json"}
@@ -74,7 +76,8 @@ class Pages:
         self.headers["X-Csrf-Token"] = session["csrf"]
 
     def ask(self, method, path, body=None):
-        self.connection.request(method, f"/api/{path}", body and json.dumps(body), self.headers)
+        self.connection.request(method, self.prefix + path, body and json.dumps(body),
+                                self.headers)
         answer = self.connection.getresponse()
         if answer.getheader("Set-Cookie"):
             self.headers["Cookie"] = answer.getheader("Set-Cookie").split(";")[0]

@@ -22,6 +22,8 @@ def typed(text, *arguments):
 
 
 class Desk:
+    branch = "青棠支行"  # of the accounts
+
     def __init__(self, chain):
         self.chain = chain
         self.config = chain.chain / "bank/config.yaml"
@@ -36,7 +38,7 @@ class Desk:
         self.chain.start_all()
         for name, role in (("yu", "officer"), ("xue", "officer"), ("feng", "reviewer")):
             made = typed(PASSWORDS[name], "account", "add", "--config", self.config, "--name", name,
-                         "--person", name, "--branch", "青棠支行", "--role", role, "--by", "test")
+                         "--person", name, "--branch", self.branch, "--role", role, "--by", "test")
             assert made.returncode == 0, made.stderr
         for folder in sorted(p for p in overdue.iterdir() if p.is_dir()):
             assert count(self.chain.submit(folder), "refused") == 0

@@ -29,10 +29,12 @@ static enum gz_err add(void *ctx, const struct issued_row *row)
     char                 fingerprint[2 * HASH_SIZE] = {0};
     base64_encode(BASE64_URL_BARE, BYTES_OF(r->fingerprint.b), fingerprint);
     json_t *o = json_pack(
-        "{s:s, s:s, s:o, s:s, s:s, s:s, s:I, s:I, s:I, s:o}", "id", r->uuid, "kind", r->kind,
-        "kind_label", text_of(row->kind_label), "fingerprint", fingerprint, "corrects",
-        row->found->corrects, "corrected_by", row->found->corrected_by, "seq", (json_int_t)r->seq,
-        "index", (json_int_t)r->index, "note", (json_int_t)row->note, "fields", fields_json(row));
+        "{s:s, s:s, s:o, s:s, s:o, s:s, s:o, s:o, s:I, s:I, s:I, s:o}", "id", r->uuid, "kind",
+        r->kind, "kind_label", text_of(row->kind_label), "fingerprint", fingerprint, "corrects",
+        text_of(row->corrects), "corrected_by", row->found->corrected_by, "corrected_name",
+        text_of(row->corrected_name), "corrected_label", text_of(row->corrected_label), "seq",
+        (json_int_t)r->seq, "index", (json_int_t)r->index, "note", (json_int_t)row->note, "fields",
+        fields_json(row));
     return json_array_append_new(records, o) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

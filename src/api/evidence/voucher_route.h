@@ -1,6 +1,7 @@
 /* POST /control/vouchers {"by":"contract"|"matter","value","source","masked"} →
  * {"matter","organisation","origin","log_size","unpublished","records":[{"id","kind","kind_label",
- * "fingerprint","corrects","corrected_by","seq","index","note",
+ * "fingerprint","corrects","corrected_by","corrected_name","corrected_label",
+ * "seq","index","note",
  * "fields":[{"name","label","text"}]}]}
  * (app/record/issue_voucher.h). */
 #pragma once

@@ -32,6 +32,7 @@ static const char *label_of(const json_t *rules, const char *code)
         code == NULL ? NULL
                      : json_string_value(json_object_get(json_object_get(rules, "labels"), code));
     if (label != NULL) return label;
+    if (code != NULL && strcmp(code, "changed") == 0) return "记录有变"; /* the bank's own word */
     return code == NULL ? "" : court_state_label_of(code); /* of a court that has no interface */
 }
 
@@ -163,6 +164,10 @@ static json_t *row_json(const json_t *rules, const struct board_case *c)
     json_object_set_new(row, "received_on", board_date_json(board_date(s->status, "received_at")));
     json_object_set_new(row, "review_by", board_date_json(board_date(s->status, "accept_by")));
     json_object_set_new(row, "has_task", json_boolean(s->told != 0));
+    if (!s->is_filed && c->changes.rows != NULL) {
+        json_object_set_new(row, "says", json_string("起草以后记录有变，不能提交"));
+        json_object_set_new(row, "is_changed", json_true());
+    }
     if (fee != NULL) json_object_set(row, "fee", json_object_get(fee, "amount"));
     static const char *const members[] = {"borrower", "contract_no", "court"};
     for (size_t i = 0; i < COUNT_OF(members); i++) {
@@ -367,7 +372,8 @@ static json_t *acts_json(const json_t *rules, const struct board_case *c, const 
     const struct suit_standing *s = &c->standing;
     json_t                     *acts = json_array();
     const bool is_mended = suit_wants_new_papers(s) && suit_has_new_papers(c->suit, s);
-    const bool can_file = s->is_filed ? is_mended : c->suit->state == SUIT_APPROVED;
+    const bool can_file =
+        c->changes.rows == NULL && (s->is_filed ? is_mended : c->suit->state == SUIT_APPROVED);
     const bool is_lost = (s->told & 1u << FILING_TASK_VANISHED) != 0;
     if (who->role == ROLE_OFFICER && is_lost) json_array_append_new(acts, json_string("resend"));
     if (who->role == ROLE_OFFICER && can_file && !is_lost)
@@ -385,6 +391,9 @@ static const char *guide_of(const struct board_case *c, const struct account *wh
     const bool                  is_officer = who->role == ROLE_OFFICER;
     if ((s->told & 1u << FILING_TASK_VANISHED) != 0)
         return "法院丢失了这一件，或它的部分经过。先凭回执与法院联系，再照原样提交：收件日期不变。";
+    if (c->changes.rows != NULL)
+        return c->changes.is_settled ? "已经没有逾期未还的款项：请放弃起诉，法院已收的请撤诉。"
+                                     : "打开事项，重新起草，另一人复核以后再交给法院。";
     if (!s->is_filed) return is_officer ? "复核已通过，可以提交。" : "复核已通过，等经办人提交。";
     if (suit_wants_new_papers(s)) {
         if (suit_has_new_papers(c->suit, s))
@@ -416,12 +425,16 @@ static enum gz_err detail_json(const struct litigation *l, const struct account 
     d.rules = rules;
     add_defects(&d, reasons_of(status));
     TRY(filing_of_suit(l->db, c->suit->id, add_filing, &d));
-    *out = json_pack("{s:o, s:O, s:O, s:O, s:o, s:o, s:s, s:O?, s:O?}", "case", row_json(rules, c),
-                     "defects", defects, "tasks", tasks, "papers", papers, "docket",
-                     docket_json(rules, status), "acts", acts_json(rules, c, who), "guide",
-                     guide_of(c, who), "payment", fee, "case_number",
-                     json_object_get(status, "case_number"));
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
+    DEFER(json_unref)
+    json_t *detail = json_pack("{s:o, s:O, s:O, s:O, s:o, s:o, s:s, s:O?, s:O?}", "case",
+                               row_json(rules, c), "defects", defects, "tasks", tasks, "papers",
+                               papers, "docket", docket_json(rules, status), "acts",
+                               acts_json(rules, c, who), "guide", guide_of(c, who), "payment", fee,
+                               "case_number", json_object_get(status, "case_number"));
+    if (detail == NULL) return GZ_MEMORY;
+    TRY(board_case_set_news(l, c, detail));
+    *out = json_incref(detail);
+    return GZ_OK;
 }
 
 enum gz_err board_case_json(const struct board_view *v, struct bytes reference, json_t **out,

@@ -5,6 +5,9 @@
 #include <string.h>
 
 #include "api/litigation/case_json.h"
+#include "app/litigation/asked_supplement.h"
+#include "app/litigation/changed_filing.h"
+#include "app/litigation/file_suit.h"
 #include "host/json_ref.h"
 #include "litigation/working_day.h"
 
@@ -54,6 +57,7 @@ void board_case_fini(struct board_case *c)
 {
     suit_standing_fini(&c->standing);
     json_decref(c->brief);
+    suit_changes_fini(&c->changes);
 }
 
 static enum gz_err explain_missing(enum gz_err e, struct buf *why)
@@ -84,7 +88,38 @@ enum gz_err board_case_read(const struct board_view *v, struct board_case *c)
     TRY(suit_standing_get(v->l->db, c->suit->id, &c->standing));
     TRY(case_brief_json(v->l, c->suit, &c->brief));
     (void)(money_decode(text_of(c->brief, "total"), &c->total) == GZ_OK);
+    if (suit_has_papers_in_hand(c->suit, &c->standing))
+        TRY(suit_changes_find(v->l, c->suit, &c->changes));
+    suit_board_name_borrower(v->board, c->suit->id, c->suit->matter_id, c->brief);
     return GZ_OK;
+}
+
+/* What a task is about stays on view while newer papers are drafted. */
+static enum gz_err set_changes(const struct litigation *l, const struct board_case *c, json_t *to)
+{
+    DEFER(suit_changes_fini) struct suit_changes told = {0};
+    if (c->changes.rows != NULL) return suit_changes_set(&c->changes, to);
+    TRY(changed_filing_changes(l, c->suit, &told));
+    return suit_changes_set(&told, to);
+}
+
+/* The clerk's own words, and what new papers would bring to each request. */
+static enum gz_err set_asked(const struct litigation *l, const struct board_case *c, json_t *to)
+{
+    const struct suit_standing *s = &c->standing;
+    const char                 *words = asked_supplement_words(s->status);
+    json_t                     *answers = NULL;
+    if (s->stage != CASE_SUPPLEMENT || !s->is_filed) return GZ_OK;
+    if (words[0] != 0) json_object_set_new(to, "clerk_says", json_string(words));
+    if (hash_eq(c->suit->content, s->papers) || c->changes.rows != NULL) return GZ_OK;
+    TRY(suit_supplement_answers(l, bytes_str(c->suit->reference), &answers));
+    return answers == NULL || json_object_set_new(to, "answers", answers) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err board_case_set_news(const struct litigation *l, const struct board_case *c, json_t *to)
+{
+    TRY(set_changes(l, c, to));
+    return set_asked(l, c, to);
 }
 
 static enum gz_err visit_suit(void *ctx, const struct suit *s)

@@ -2,6 +2,7 @@
 #pragma once
 #include "app/litigation/litigation.h"
 #include "app/litigation/suit_board.h"
+#include "app/litigation/suit_changes.h"
 #include "app/litigation/suit_standing.h"
 
 /* Who looks, and with what: he meets the suits of his branch alone. */
@@ -20,11 +21,15 @@ struct board_case {
     struct suit_standing standing;
     json_t              *brief; /* case_brief_json */
     struct money         total;
+    struct suit_changes  changes; /* of one whose papers may still be approved or handed in */
 };
 void        board_case_fini(struct board_case *c); /* for DEFER */
 /* All but the suit, which is there. GZ_ERASED: the loan was destroyed by order; GZ_MISSING: it is
  * not for him. */
 enum gz_err board_case_read(const struct board_view *v, struct board_case *c);
+/* What only the page of one case has time for, each where there is some: "changes" and
+ * "is_settled" (suit_changes.h); of a request to supplement "clerk_says" and "answers". */
+enum gz_err board_case_set_news(const struct litigation *l, const struct board_case *c, json_t *to);
 /* Newest first. Those that were given up before a court had them, or whose loan was destroyed by
  * order, are left out. */
 typedef enum gz_err (*board_visitor)(void *ctx, const struct board_case *c);

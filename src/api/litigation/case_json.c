@@ -6,6 +6,7 @@
 #include "api/litigation/filing_json.h"
 #include "app/litigation/draft_suit.h"
 #include "app/litigation/exhibit.h"
+#include "app/litigation/suit_changes.h"
 #include "app/litigation/suit_overview.h"
 #include "app/litigation/suit_papers.h"
 #include "app/litigation/suit_text.h"
@@ -46,6 +47,15 @@ static enum gz_err open_suit_json(const struct litigation *l, const struct suit 
     if (e == GZ_OK) *out = json_loadb((const char *)text.p, text.n, 0, NULL);
     if (text.p != NULL) explicit_bzero(text.p, text.n);
     return e == GZ_OK && *out == NULL ? GZ_CORRUPT : e;
+}
+
+static enum gz_err set_changes(const struct litigation *l, const struct suit *s, json_t *to)
+{
+    DEFER(suit_changes_fini) struct suit_changes c = {0};
+    if (s->state == SUIT_DROPPED) return GZ_OK;
+    TRY(suit_changes_find(l, s, &c));
+    if (c.borrower != NULL) json_object_set(to, "borrower", c.borrower);
+    return suit_changes_set(&c, to);
 }
 
 enum gz_err case_brief_json(const struct litigation *l, const struct suit *s, json_t **out)
@@ -96,15 +106,13 @@ enum gz_err case_show_json(const struct litigation *l, struct bytes reference, b
     TRY(suit_decided_open(l->bank, l->db, &s, &f.list));
     f.warnings = json_array_size(f.list);
     TRY(suit_findings_judge(suit, false, &f));
-    json_t *answer = status_json(l, &s);
+    DEFER(json_unref) json_t *answer = status_json(l, &s);
     suit_set_summary(answer, suit);
     json_object_set(answer, "findings", f.list);
     json_object_set(answer, "suit", suit);
-    if (with_papers && set_papers(l, suit, answer) != GZ_OK) {
-        json_decref(answer);
-        return GZ_MEMORY;
-    }
-    *out = answer;
+    TRY(set_changes(l, &s, answer));
+    if (with_papers) TRY(set_papers(l, suit, answer));
+    *out = json_incref(answer);
     return GZ_OK;
 }
 
@@ -120,8 +128,9 @@ static enum gz_err add_suit(void *ctx, const struct suit *s)
     struct listing           *x = ctx;
     DEFER(json_unref) json_t *suit = NULL;
     json_t                   *row = status_json(x->l, s);
-    const enum gz_err         e = open_suit_json(x->l, s, &suit);
+    enum gz_err               e = open_suit_json(x->l, s, &suit);
     if (e == GZ_OK) suit_set_summary(row, suit);
+    if (e == GZ_OK) e = set_changes(x->l, s, row);
     json_array_append_new(x->suits, row);
     return e == GZ_ERASED || e == GZ_CORRUPT ? GZ_OK : e;
 }

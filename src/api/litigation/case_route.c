@@ -72,6 +72,7 @@ static enum gz_err act_status(struct case_site *site, const struct account *who,
 {
     (void)who;
     TRY(filings_json(site->l.db, request_text(request, "reference"), answer, why));
+    TRY(filings_add_changes(&site->l, *answer));
     const bool wants_papers = json_is_true(json_object_get(request, "papers"));
     return wants_papers ? filings_add_papers(site->l.bank, site->l.db, *answer) : GZ_OK;
 }
@@ -79,10 +80,13 @@ static enum gz_err act_status(struct case_site *site, const struct account *who,
 static enum gz_err act_file(struct case_site *site, const struct account *who,
                             const json_t *request, json_t **answer, struct buf *why)
 {
-    TRY(suit_file(&site->l, who, request_text(request, "reference"), request_text(request, "batch"),
-                  why));
+    DEFER(json_unref) json_t *answers = NULL;
+    const struct bytes        reference = request_text(request, "reference");
+    TRY(suit_supplement_answers(&site->l, reference, &answers));
+    TRY(suit_file(&site->l, who, reference, request_text(request, "batch"), why));
     site->filed(site->ctx);
-    return act_status(site, who, request, answer, why);
+    TRY(act_status(site, who, request, answer, why));
+    return answers == NULL || json_object_set(*answer, "answers", answers) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 static enum gz_err act_withdraw(struct case_site *site, const struct account *who,

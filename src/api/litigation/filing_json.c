@@ -1,5 +1,6 @@
 #include "api/litigation/filing_json.h"
 
+#include "app/litigation/changed_filing.h"
 #include "app/litigation/filing_store.h"
 #include "app/litigation/site_news.h"
 #include "core/base64.h"
@@ -160,6 +161,32 @@ enum gz_err filings_add_papers(const struct bank *bank, struct db *db, json_t *a
 }
 
 /* --- tasks ------------------------------------------------------------------------------------ */
+
+static enum gz_err add_changes(const struct litigation *l, const json_t *filing)
+{
+    DEFER(suit_fini) struct suit                 s = {0};
+    DEFER(suit_changes_fini) struct suit_changes c = {0};
+    const json_t                                *tasks = json_object_get(filing, "tasks");
+    for (size_t i = 0; i < json_array_size(tasks); i++) {
+        json_t     *task = json_array_get(tasks, i);
+        const char *name = json_string_value(json_object_get(task, "task"));
+        if (filing_task_named(bytes_str(name)) != FILING_TASK_CHANGED) continue;
+        TRY(suit_get(l->db, bytes_str(json_string_value(json_object_get(filing, "reference"))),
+                     &s));
+        const enum gz_err e = changed_filing_changes(l, &s, &c);
+        return e == GZ_OK ? suit_changes_set(&c, task) : e == GZ_ERASED ? GZ_OK : e;
+    }
+    return GZ_OK;
+}
+
+enum gz_err filings_add_changes(const struct litigation *l, json_t *answer)
+{
+    const json_t *suits = json_object_get(answer, "suits");
+    for (size_t i = 0; i < json_array_size(suits); i++)
+        TRY(add_changes(l,
+                        json_array_get(json_object_get(json_array_get(suits, i), "filings"), 0)));
+    return GZ_OK;
+}
 
 static enum gz_err remove_task(struct db *db, struct bytes reference, struct bytes task)
 {

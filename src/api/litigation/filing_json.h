@@ -5,7 +5,7 @@
 #pragma once
 #include <jansson.h>
 
-#include "app/bank.h"
+#include "app/litigation/litigation.h"
 #include "store/db/db.h"
 
 /* Of one suit, or of all that were filed where reference is empty; then also "found", as below. New
@@ -20,3 +20,5 @@ enum gz_err filings_add_papers(const struct bank *bank, struct db *db, json_t *a
 /* A person has done what a task asked for. GZ_MISSING: it is not there. */
 enum gz_err filing_finish_task(struct db *db, struct bytes reference, struct bytes task,
                                struct buf *why);
+/* To an answer of filings_json: what each task `changed` is about (suit_changes_set). */
+enum gz_err filings_add_changes(const struct litigation *l, json_t *answer);

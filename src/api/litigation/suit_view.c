@@ -5,7 +5,9 @@
 
 #include "api/litigation/case_json.h"
 #include "app/docket_words.h"
+#include "app/litigation/asked_supplement.h"
 #include "app/litigation/collected_facts.h"
+#include "app/litigation/corrected_suit.h"
 #include "app/litigation/loan_claim.h"
 #include "app/litigation/loan_collected.h"
 #include "app/litigation/review_suit.h"
@@ -229,9 +231,16 @@ static enum gz_err set_history(const struct litigation *l, const struct suit_vie
 
 /* --- what he may do --------------------------------------------------------------------------- */
 
+static const char outdated[] = "起草以后记录有变：重新起草以前，不能复核，也不能提交。";
+
 static bool is_waiting_for_papers(const struct suit_view *v, const struct suit_standing *at)
 {
     return suit_wants_new_papers(at) && !suit_has_new_papers(&v->s, at);
+}
+
+static bool is_outdated(const struct suit_view *v)
+{
+    return json_object_get(v->row, "changes") != NULL;
 }
 
 /* The court, which asked for better papers, is not given the same again. */
@@ -239,6 +248,7 @@ static const char *why_not_file(const struct account *who, const struct suit_vie
                                 const struct suit_standing *at)
 {
     if (v->s.state != SUIT_APPROVED) return "复核通过以后才能提交";
+    if (is_outdated(v)) return outdated;
     if (is_waiting_for_papers(v, at)) return "先照法院列出的改好，重新起草；另一人复核以后再交回。";
     return who->role == ROLE_OFFICER ? "" : "由经办人提交。";
 }
@@ -259,6 +269,8 @@ static enum gz_err set_acts(const struct litigation *l, const struct account *wh
         DEFER(buf_fini) struct buf why = {0};
         if (v->s.id == 0) (void)buf_add_str(&why, "还没有起草");
         else (void)suit_may_review(who, acts[i].act, &v->s, &why);
+        if (why.n == 0 && acts[i].act == SUIT_APPROVE && is_outdated(v))
+            (void)buf_add_str(&why, outdated);
         json_object_set_new(list, acts[i].name,
                             json_stringn(why.n == 0 ? "" : (const char *)why.p, why.n));
     }
@@ -268,6 +280,9 @@ static enum gz_err set_acts(const struct litigation *l, const struct account *wh
     if (at.is_filed)
         json_object_set_new(json_object_get(page, "filed"), "is_waiting",
                             json_boolean(is_waiting_for_papers(v, &at)));
+    const char *words = asked_supplement_words(at.status);
+    if (at.is_filed && at.stage == CASE_SUPPLEMENT && words[0] != 0)
+        json_object_set_new(page, "clerk_says", json_string(words));
     return GZ_OK;
 }
 
@@ -339,6 +354,7 @@ enum gz_err suit_view_papers(const struct litigation *l, const struct suit_view 
     TRY(suit_sources(&v->facts, json_object_get(v->row, "suit"), &sources));
     TRY(loan_collected(l, &v->facts, &collected));
     TRY(collected_add_sources(collected, json_object_get(v->row, "suit"), sources));
+    TRY(corrected_suit_sources(&v->facts, collected, json_object_get(v->row, "suit"), sources));
     TRY(buf_add_str(out, "{\"papers\":["));
     const size_t begin = out->n;
     enum gz_err  e = open_text(v, &text, &opened);

@@ -68,6 +68,7 @@ static void add_tasks(struct today *t, const struct board_case *c)
                                          .suit = s->state,
                                          .is_own = s->drafted_by == t->who->id,
                                          .lacks_facts = lacks,
+                                         .is_changed = c->changes.rows != NULL,
                                          .is_filed = at->is_filed,
                                          .is_unknown = at->is_filed && at->stage == CASE_UNKNOWN,
                                          .told = at->told,
@@ -129,7 +130,8 @@ static enum gz_err add_case(void *ctx, const struct board_case *c)
 
 static bool is_about_papers(enum day_task_kind k)
 {
-    return k == DAY_APPROVE || k == DAY_REVISE || k == DAY_COMPLETE || k == DAY_SUE;
+    return k == DAY_APPROVE || k == DAY_REDRAFT || k == DAY_REVISE || k == DAY_COMPLETE ||
+           k == DAY_SUE;
 }
 
 /* Where it is done. One case is opened at once; many are listed. */
@@ -142,7 +144,8 @@ static json_t *task_link(const struct day_task *t)
         {DAY_FEE, "/filings?stage=fee"},        {DAY_SUPPLEMENT, "/filings?stage=supplement"},
         {DAY_UNTAKEN, "/filings?stage=unsent"}, {DAY_UNKNOWN, "/filings?stage=unknown"},
         {DAY_HAND_IN, "/filings?stage=ready"},  {DAY_APPROVE, "/suits?view=suit"},
-        {DAY_REVISE, "/suits?view=suit"},       {DAY_COMPLETE, "/suits?view=suit"}};
+        {DAY_REVISE, "/suits?view=suit"},       {DAY_COMPLETE, "/suits?view=suit"},
+        {DAY_REDRAFT, "/suits?view=suit"}};
     if (t->kind == DAY_ROBOT_ASKS) return json_string("/robots?answer=1");
     if (t->kind == DAY_ROBOT_STOPPED) return json_string("/robots?state=stopped");
     if (t->kind == DAY_SCANS) return json_string("/robots/recognitions");

@@ -3,10 +3,12 @@
 #include <string.h>
 
 #include "app/litigation/collected_facts.h"
+#include "app/litigation/corrected_suit.h"
 #include "app/litigation/loan_collected.h"
 #include "app/litigation/screen_loan.h"
 #include "app/litigation/suit_overview.h"
 #include "app/record/collected.h"
+#include "app/record/find_records.h"
 #include "host/json_ref.h"
 #include "store/evidence/matter.h"
 #include "store/evidence/search.h"
@@ -107,6 +109,27 @@ static enum gz_err set_unknown(const json_t *collected, const json_t *cards, jso
     return GZ_OK;
 }
 
+/* Each fact that was corrected since gets "corrected": the value that counts. */
+static enum gz_err mark_corrected(const struct screened_loan *s, const json_t *collected,
+                                  const json_t *facts)
+{
+    DEFER(json_unref) json_t *sources = json_object();
+    TRY(corrected_suit_sources(&s->facts, collected, s->suit, sources));
+    for (size_t i = 0; i < json_array_size(facts); i++) {
+        json_t       *fact = json_array_get(facts, i);
+        const json_t *by = json_object_get(sources, json_string_value(json_object_get(fact, "at")));
+        if (by != NULL) json_object_set(fact, "corrected", json_object_get(by, "value"));
+    }
+    return GZ_OK;
+}
+
+/* By it a correction names the record. */
+static enum gz_err set_event_number(void *ctx, const struct found_record *f)
+{
+    return json_object_set_new(ctx, "event", json_string(f->origin.number)) == 0 ? GZ_OK
+                                                                                 : GZ_MEMORY;
+}
+
 static enum gz_err set_collected(const struct litigation *l, struct bytes handle, struct time now,
                                  const json_t *collected, json_t *answer, struct buf *why)
 {
@@ -118,6 +141,12 @@ static enum gz_err set_collected(const struct litigation *l, struct bytes handle
     json_object_set(answer, "record", json_object_get(collected, "record"));
     TRY(loan_collected(l, &s.facts, &all));
     TRY(collected_facts(all, s.suit, json_object_get(answer, "facts")));
+    TRY(mark_corrected(&s, all, json_object_get(answer, "facts")));
+    const char *record = json_string_value(json_object_get(collected, "record"));
+    if (record != NULL) {
+        struct find_query q = {.by = FIND_ID, .value = bytes_str(record)};
+        TRY(find_records(l->bank, l->db, &q, set_event_number, answer, &q.after));
+    }
     set_conflicts(&s.findings, answer);
     return set_unknown(collected, json_object_get(all, "cards"), answer);
 }

@@ -14,21 +14,14 @@ const struct voucher_record *cited_record_of(const struct loan_facts *f, struct 
     return NULL;
 }
 
-/* A correction names its field by name or by label, and its value may be an account number. */
-static bool corrects_seen_field(const struct bank *bank, const struct voucher_record *r,
-                                const struct voucher_record *of)
+/* The value of a correction may be an account number. */
+static bool corrects_seen_field(const struct voucher_record *r, const struct voucher_record *of)
 {
-    if (!bytes_eq(r->corrects, of->id) || !bytes_eq(r->kind, BYTES_LIT("evidence.correction")))
-        return false;
-    const struct bytes field = voucher_recorded(r, BYTES_LIT("field"));
-    const struct kind *kind = catalog_kind(bank->catalog, of->kind);
-    for (size_t i = 0; kind != NULL && i < kind->fields_n; i++)
-        if (bytes_eq(kind->fields[i].label, field))
-            return court_sees_field(of->kind, kind->fields[i].name);
-    return court_sees_field(of->kind, field);
+    return bytes_eq(r->corrects, of->id) && r->corrected_name.n > 0 &&
+           court_sees_field(of->kind, r->corrected_name);
 }
 
-enum gz_err cited_records_write(const struct bank *bank, const struct loan_facts *f,
+enum gz_err cited_records_write(const struct loan_facts            *f,
                                 const struct voucher_record *const *records, size_t n,
                                 struct buf *out, size_t *cited_n)
 {
@@ -38,7 +31,7 @@ enum gz_err cited_records_write(const struct bank *bank, const struct loan_facts
     for (size_t i = 0; i < f->rows.records_n; i++) {
         const struct voucher_record *r = &f->rows.records[i];
         size_t                       k = 0;
-        while (k < n && records[k] != r && !corrects_seen_field(bank, r, records[k])) k++;
+        while (k < n && records[k] != r && !corrects_seen_field(r, records[k])) k++;
         if (k < n) list[found++] = (struct cited){r->id, r->seq};
     }
     const enum gz_err e = citation_encode(list, found, out);

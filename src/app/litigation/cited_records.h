@@ -6,7 +6,7 @@
 
 /* Appends the citation (litigation/citation.h) of these records of the loan, and of the corrections
  * of what a court sees of them. *cited_n: how many that are. */
-enum gz_err cited_records_write(const struct bank *bank, const struct loan_facts *f,
+enum gz_err cited_records_write(const struct loan_facts            *f,
                                 const struct voucher_record *const *records, size_t n,
                                 struct buf *out, size_t *cited_n);
 

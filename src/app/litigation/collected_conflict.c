@@ -36,6 +36,29 @@ enum gz_err conflict_tell(struct suit_findings *out, struct conflict *c, const c
     return json_object_set(finding, "values", c->values) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
+const char conflict_outdated_remedy[] =
+    "请知悉存证记录已经更正，起诉状用更正后的，并通知该系统改正";
+
+struct former_search {
+    struct bytes      theirs;
+    conflict_sameness is_same;
+};
+
+static bool is_former_value(const void *ctx, struct bytes value)
+{
+    const struct former_search *s = ctx;
+    return s->is_same(value, s->theirs);
+}
+
+bool conflict_is_outdated(const struct loan_facts *f, const struct voucher_record *r,
+                          const char *field, struct bytes theirs, conflict_sameness is_same)
+{
+    const struct voucher_text  value = loan_value(f, r, field);
+    const struct former_search s = {theirs, is_same};
+    return value.by != NULL &&
+           (value.original.n == 0 || loan_fact_was(f, r, field, is_former_value, &s));
+}
+
 json_t *record_source(const struct loan_facts *f, const struct voucher_record *r)
 {
     const struct bytes at = loan_fact(f, r, "occurred_at");

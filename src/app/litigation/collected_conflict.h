@@ -22,6 +22,16 @@ enum gz_err conflict_say(struct conflict *c, struct bytes value, json_t *source)
 /* It becomes a finding. remedy: 请…. */
 enum gz_err conflict_tell(struct suit_findings *out, struct conflict *c, const char *remedy);
 
+typedef bool (*conflict_sameness)(struct bytes ours, struct bytes theirs);
+
+/* Does a system still say what a correction of this field has replaced? Where the record said
+ * nothing before, that is whatever it says. */
+bool conflict_is_outdated(const struct loan_facts *f, const struct voucher_record *r,
+                          const char *field, struct bytes theirs, conflict_sameness is_same);
+
+/* The remedy of such a one, which is a notice. */
+extern const char conflict_outdated_remedy[];
+
 /* A record of the loan as a source. A new reference. */
 json_t      *record_source(const struct loan_facts *f, const struct voucher_record *r);
 /* What a card says under this name; name NULL: nothing. */

@@ -101,14 +101,23 @@ static const struct party_comparison {
      "请对照证件核实并更正错的一处；存证记录无误的，说明理由后继续", NULL, NULL},
 };
 
+/* An address of which one system leaves out the province is the same. */
+static bool is_same_address(struct bytes ours, struct bytes theirs)
+{
+    return texts_end_with(theirs, ours) || texts_end_with(ours, theirs);
+}
+
+static bool is_same_value(struct bytes ours, struct bytes theirs)
+{
+    return texts_compare(ours, theirs) != TEXTS_DIFFER;
+}
+
 static enum same_text compare_values(const struct party_comparison *c, struct bytes ours,
                                      struct bytes theirs)
 {
     const bool is_hidden = memchr(theirs.p, '*', theirs.n) != NULL;
     if (theirs.n == 0 || is_hidden) return TEXTS_SAME; /* says nothing */
-    /* An address of which one system leaves out the province is the same. */
-    if (c->mask == MASK_ADDRESS && (texts_end_with(theirs, ours) || texts_end_with(ours, theirs)))
-        return TEXTS_SAME;
+    if (c->mask == MASK_ADDRESS && is_same_address(ours, theirs)) return TEXTS_SAME;
     const enum same_text end = texts_compare(ours, theirs);
     return end == TEXTS_RARE && c->mask != MASK_NAME ? TEXTS_DIFFER : end;
 }
@@ -138,13 +147,17 @@ static enum gz_err compare_party_field(const struct comparing        *x,
         const enum same_text end = compare_values(c, ours, theirs);
         if (end == TEXTS_SAME || !is_card_of(x, card, party)) continue;
         if (is_number && bytes_eq(theirs, party_number(x->f, party))) continue; /* a firm's code */
+        const bool is_outdated =
+            conflict_is_outdated(x->f, party, c->field, theirs,
+                                 c->mask == MASK_ADDRESS ? is_same_address : is_same_value);
         if (found.values == NULL) {
             TRY(name_party(x, party, &found));
             TRY(buf_add_all(&found.words, "的", c->label, "不一致"));
             TRY(conflict_say(&found, ours, record_source(x->f, party)));
         }
         TRY(conflict_say(&found, theirs, collected_source(card)));
-        if (end != TEXTS_DIFFER) continue;
+        if (is_outdated && remedy != c->remedy) remedy = conflict_outdated_remedy;
+        if (end != TEXTS_DIFFER || is_outdated) continue;
         found.level = "停止";
         remedy = c->remedy;
     }

@@ -72,6 +72,10 @@ static enum gz_err compare_term(const struct loan_comparing *x, const struct ter
     TRY(buf_add_all(&c.words, t->label, "不一致"));
     TRY(conflict_say(&c, ours, record_source(x->f, x->contract)));
     TRY(conflict_say(&c, theirs, collected_source(x->loan)));
+    if (conflict_is_outdated(x->f, x->contract, t->field, theirs, t->is_same)) {
+        c.level = "提醒";
+        return conflict_tell(x->out, &c, conflict_outdated_remedy);
+    }
     return conflict_tell(x->out, &c,
                          "请对照合同核实并更正错的一处；存证记录与合同一致的，说明理由后继续");
 }
@@ -127,6 +131,11 @@ static bool has_name(struct bytes list, struct bytes name)
     return false;
 }
 
+static bool is_in_line(struct bytes name, struct bytes list)
+{
+    return has_name(list, name);
+}
+
 /* 无, 无保证人, - */
 static bool says_nobody(struct bytes name)
 {
@@ -139,7 +148,8 @@ static bool is_recorded_guarantor(const struct loan_comparing *x, struct bytes n
         const struct voucher_record *r = &x->f->rows.records[i];
         if (record_holds(x->f, r, "loan.party") &&
             bytes_eq(loan_fact(x->f, r, "role"), BYTES_LIT("保证人")) &&
-            is_same_text(loan_fact(x->f, r, "name"), name))
+            (is_same_text(loan_fact(x->f, r, "name"), name) ||
+             conflict_is_outdated(x->f, r, "name", name, is_same_text)))
             return true;
     }
     return false;
@@ -176,7 +186,8 @@ static enum gz_err compare_guarantors(const struct loan_comparing *x)
         if (!record_holds(x->f, r, "loan.party") ||
             !bytes_eq(loan_fact(x->f, r, "role"), BYTES_LIT("保证人")))
             continue;
-        if (!has_name(line, name)) return tell_guarantor(x, NULL, name);
+        if (!has_name(line, name) && !conflict_is_outdated(x->f, r, "name", line, is_in_line))
+            return tell_guarantor(x, NULL, name);
     }
     struct bytes name;
     for (size_t at = 0; next_name(line, &at, &name);)

@@ -46,7 +46,10 @@ static enum gz_err compare_value(const struct note_comparing *x, const struct vo
     TRY(buf_addf(&c.words, "借据%.*s的%s不一致", (int)no.n, (const char *)no.p, v->label));
     TRY(conflict_say(&c, ours, record_source(x->f, r)));
     TRY(conflict_say(&c, theirs, collected_source(card)));
-    return conflict_tell(x->out, &c, remedy);
+    if (!conflict_is_outdated(x->f, r, v->field, theirs, v->is_same))
+        return conflict_tell(x->out, &c, remedy);
+    c.level = "提醒";
+    return conflict_tell(x->out, &c, conflict_outdated_remedy);
 }
 
 static const struct voucher_record *find_drawdown(const struct note_comparing *x, struct bytes no)

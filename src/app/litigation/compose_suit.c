@@ -3,10 +3,11 @@
 #include <string.h>
 
 #include "app/litigation/collected_facts.h"
-#include "litigation/same_text.h"
+#include "app/litigation/corrected_suit.h"
 #include "app/litigation/suit_parties.h"
 #include "app/litigation/suit_settings.h"
 #include "host/json_ref.h"
+#include "litigation/same_text.h"
 
 /* --- answers ---------------------------------------------------------------------------------- */
 
@@ -17,6 +18,13 @@ static bool has_number(const json_t *a, const json_t *b, const char *member)
     return x != NULL && y != NULL && numbers_are_same(bytes_str(x), bytes_str(y));
 }
 
+static bool had_number(const struct loan_facts *f, const json_t *defendant, const json_t *answer,
+                       const char *member)
+{
+    const char *number = json_string_value(json_object_get(answer, member));
+    return number != NULL && corrected_suit_had_number(f, defendant, member, bytes_str(number));
+}
+
 /* Its number stays as it was recorded, in whatever letters it was answered. */
 static enum gz_err complete_defendant(json_t *d, const json_t *answer, const char *number)
 {
@@ -25,14 +33,21 @@ static enum gz_err complete_defendant(json_t *d, const json_t *answer, const cha
     return json_object_set(d, number, recorded) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-/* An answered defendant is the one with the same number; another is added. */
-static enum gz_err answer_defendant(json_t *defendants, json_t *answer)
+/* An answered defendant is the one with the same number, or else who had it before a correction;
+ * another is added. */
+static enum gz_err answer_defendant(const struct loan_facts *f, json_t *defendants, json_t *answer)
 {
     static const char *const numbers[] = {"credit_code", "id_number"};
     for (size_t i = 0; i < json_array_size(defendants); i++) {
         json_t *d = json_array_get(defendants, i);
         for (size_t k = 0; k < COUNT_OF(numbers); k++)
             if (has_number(d, answer, numbers[k])) return complete_defendant(d, answer, numbers[k]);
+    }
+    for (size_t i = 0; i < json_array_size(defendants); i++) {
+        json_t *d = json_array_get(defendants, i);
+        for (size_t k = 0; k < COUNT_OF(numbers); k++)
+            if (had_number(f, d, answer, numbers[k]))
+                return complete_defendant(d, answer, numbers[k]);
     }
     return json_array_append(defendants, answer) == 0 ? GZ_OK : GZ_MEMORY;
 }
@@ -47,11 +62,13 @@ static bool is_reckoned(const char *member)
     return false;
 }
 
-static enum gz_err answer_suit(json_t *suit, const json_t *answers, struct buf *why)
+static enum gz_err answer_suit(const struct loan_facts *f, json_t *suit, const json_t *answers,
+                               struct buf *why)
 {
-    const char *member;
-    json_t     *value;
-    json_object_foreach((json_t *)(uintptr_t)answers, member, value) {
+    DEFER(json_unref) json_t *own = json_deep_copy(answers); /* the suit is written to afterwards */
+    const char               *member;
+    json_t                   *value;
+    json_object_foreach(own, member, value) {
         json_t *there = json_object_get(suit, member);
         /* Which loan it is about, and what the claim has already. */
         if (strcmp(member, "contract_no") == 0 || strcmp(member, "costs") == 0) continue;
@@ -62,7 +79,7 @@ static enum gz_err answer_suit(json_t *suit, const json_t *answers, struct buf *
         }
         if (strcmp(member, "defendants") == 0) {
             for (size_t i = 0; i < json_array_size(value); i++)
-                TRY(answer_defendant(there, json_array_get(value, i)));
+                TRY(answer_defendant(f, there, json_array_get(value, i)));
             continue;
         }
         const int failed = json_is_object(there) && json_is_object(value)
@@ -106,7 +123,7 @@ static enum gz_err set_notes(json_t *suit, const struct loan_claim *claim)
             reminded = n->reminded_on;
         if (reminded.year == 0) reminded = n->reminded_on;
     }
-    json_object_set_new(suit, "overdue_since", json_day(since));
+    if (since.year != 0) json_object_set_new(suit, "overdue_since", json_day(since));
     if (reminded.year != 0) json_object_set_new(suit, "reminded_on", json_day(reminded));
     return GZ_OK;
 }
@@ -154,13 +171,15 @@ enum gz_err suit_compose(const struct loan_facts *f, const struct loan_claim *cl
     const enum gz_err e = set_contract(suit, f, settings);
     if (e == GZ_MALFORMED) (void)buf_add_str(why, "借款合同记录的日期不能使用：请先更正这条记录");
     TRY(e);
+    DEFER(json_unref) json_t *recorded = json_deep_copy(suit);
     TRY(set_notes(suit, claim));
     json_object_set(suit, "claim", claim->question);
     json_object_set(suit, "result", claim->answer);
     json_object_set_new(suit, "evidence", json_array());
     TRY(collected_fill(collected, suit, NULL));
-    TRY(answer_suit(suit, suit_settings_matter(settings, f), why));
-    if (answers != NULL) TRY(answer_suit(suit, answers, why));
+    TRY(answer_suit(f, suit, suit_settings_matter(settings, f), why));
+    if (answers != NULL) TRY(answer_suit(f, suit, answers, why));
+    TRY(corrected_suit_restore(f, recorded, collected, suit));
     suit_defendants_succeed(json_object_get(suit, "defendants"));
     *out = suit;
     suit = NULL;

@@ -1,6 +1,6 @@
 /* The suit of a loan as JSON (docs/litigation.md), without its evidence: what was recorded, the
  * branch's settings, what robots have brought where those are silent, and what staff have answered,
- * which goes before the others. */
+ * which goes before the others; a correction goes before all (corrected_suit.h). */
 #pragma once
 #include "app/litigation/loan_claim.h"
 

@@ -3,16 +3,25 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
+#include "app/litigation/changed_filing.h"
 #include "app/litigation/contract_signature.h"
 #include "app/litigation/found_filings.h"
 #include "app/litigation/suit_text.h"
+#include "app/record/publish_stop.h"
+#include "host/host.h"
 #include "host/json_ref.h"
 #include "litigation/suit_advice.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
+#include "store/litigation/loan_news.h"
 
-enum { PUBLISH_WAIT_MS = 30000 };
+enum {
+    PUBLISH_WAIT_MS = 30000,
+    FRESH_RECORD_MS = 15000, /* from its receipt on, a draft waits so long for a record */
+    FRESH_POLL_MS = 100,
+};
 
 void suit_draft_fini(struct suit_draft *d)
 {
@@ -70,7 +79,7 @@ static enum gz_err reserve_suit(const struct litigation *l, const struct account
                        .drafted_ms = now.s * 1000 + now.ns / 1000000};
     TRY(new_reference(l->db, beijing_day(now), s->reference));
     DEFER(json_unref) json_t *nothing = json_object();
-    TRY(suit_text_seal(l->bank, l->db, nothing, NULL, s));
+    TRY(suit_text_seal(l->bank, l->db, &(struct suit_text){.suit = nothing}, s));
     TRY(suit_add(l->db, s));
     open = NULL;
     return db_commit(l->db);
@@ -117,6 +126,29 @@ static enum gz_err record_exhibits(const struct litigation *l, struct suit_draft
     return GZ_OK;
 }
 
+/* Whoever corrects a value and drafts at once means the new one, which the courts have yet to sign.
+ * The time counts from the record, so that many loans do not wait one after the other for courts
+ * that are away. */
+static enum gz_err screen_when_signed(const struct litigation *l, const struct draft_request *r,
+                                      struct time now, struct screened_loan *out, struct buf *why)
+{
+    const struct timespec pause = {.tv_nsec = FRESH_POLL_MS * 1000000L};
+    struct loan_news      newest;
+    TRY(loan_screen(l, r->by_contract, r->loan, r->answers, beijing_day(now), out, why));
+    if (out->facts.rows.unpublished == 0 || publish_stop_why(l->bank, l->db) != NULL) return GZ_OK;
+    TRY(loan_news_until(l->db, out->facts.matter_id, INT64_MAX, &newest));
+    const int64_t age_ms = time_to_ms(now) - newest.received_ms;
+    const int64_t until = clock_monotonic_ms() + FRESH_RECORD_MS - (age_ms > 0 ? age_ms : 0);
+    while (out->facts.rows.unpublished > 0 && clock_monotonic_ms() < until) {
+        pthread_mutex_unlock(l->turn);
+        (void)nanosleep(&pause, NULL);
+        pthread_mutex_lock(l->turn);
+        screened_loan_fini(out);
+        TRY(loan_screen(l, r->by_contract, r->loan, r->answers, beijing_day(now), out, why));
+    }
+    return GZ_OK;
+}
+
 enum gz_err suit_draft_begin(const struct litigation *l, const struct account *by,
                              const struct draft_request *r, struct time now, struct suit_draft *d,
                              struct buf *why)
@@ -125,7 +157,7 @@ enum gz_err suit_draft_begin(const struct litigation *l, const struct account *b
         (void)buf_add_str(why, "起草诉讼须用经办 (officer) 账号");
         return GZ_DENIED;
     }
-    TRY(loan_screen(l, r->by_contract, r->loan, r->answers, beijing_day(now), &d->loan, why));
+    TRY(screen_when_signed(l, r, now, &d->loan, why));
     TRY(contract_signature_check(l->bank, l->db, &d->loan.facts, now, &d->loan.findings));
     apply_decisions(&d->loan.findings, r->decisions);
     TRY(join_rules(&d->loan));
@@ -136,6 +168,7 @@ enum gz_err suit_draft_begin(const struct litigation *l, const struct account *b
     TRY(filings_wait_known(l, why));
     TRY(evidence_link(l, &d->loan.facts, d->loan.suit, &d->links));
     TRY(reserve_suit(l, by, now, d));
+    TRY(changed_filing_tell(l, &d->suit)); /* the new draft will not show what the court lacks */
     return record_exhibits(l, d, why);
 }
 
@@ -192,7 +225,9 @@ static enum gz_err store_draft(const struct litigation *l, const struct account 
 {
     DEFER(db_rollback) struct db *open = NULL;
     DEFER(json_unref) json_t     *decided = decided_of(&d->loan.findings);
-    TRY(suit_text_seal(l->bank, l->db, d->loan.suit, decided, &d->suit));
+    const struct voucher         *seen = &d->loan.facts.rows;
+    const struct suit_text text = {d->loan.suit, decided, seen->records[seen->records_n - 1].seq};
+    TRY(suit_text_seal(l->bank, l->db, &text, &d->suit));
     TRY(db_begin(l->db));
     open = l->db;
     d->suit.drafted_by = by->id;

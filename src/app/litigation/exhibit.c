@@ -38,7 +38,8 @@ static char *item_text_of(const struct loan_facts *f, const char *reference, siz
                           const struct exhibit *e, struct time now)
 {
     const struct voucher_record *contract = loan_fact_record(f, "loan.contract", 0);
-    const struct bytes           no = loan_fact(f, contract, "contract_no");
+    /* The loan is found by its number as it was recorded, also after a correction of that. */
+    const struct bytes           no = voucher_recorded(contract, BYTES_LIT("contract_no"));
     char                         event[96], at[TIME_TEXT_SIZE], count[24], name[128];
     /* A draft that is made anew has exhibits of its own. */
     (void)snprintf(event, sizeof event, "%s-%lld-%zu", reference,

@@ -3,6 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "app/litigation/asked_supplement.h"
+#include "app/litigation/changed_filing.h"
 #include "app/litigation/court_rules.h"
 #include "app/litigation/filing_news.h"
 #include "app/litigation/filing_store.h"
@@ -21,6 +23,8 @@
 #include "store/evidence/matter.h"
 #include "store/litigation/site_filing.h"
 #include "store/robot/robot_task.h"
+
+static const char nothing_new[] = "没有新的材料可以补交：请先改好材料，并经复核";
 
 static enum gz_err refuse_filing(struct buf *why, enum gz_err e, const char *sentence)
 {
@@ -113,16 +117,42 @@ static enum gz_err make_parcel(const struct litigation *l, const struct suit *s,
     return e;
 }
 
-/* Only what the court does not have, about the suit that it has. */
-static enum gz_err make_supplement(const struct suit_filings *has, const struct suit *s,
-                                   const struct filing *f, struct filing_parcel *p)
+/* The court's request, and what it is answered with. */
+struct supplement_request {
+    json_t                 *status, *rules;
+    struct asked_supplement asked;
+};
+static void supplement_request_fini(struct supplement_request *r)
 {
-    json_t *added = filing_difference(has->file, p->filing);
+    json_decref(r->status);
+    json_decref(r->rules);
+}
+
+static enum gz_err read_request(const struct suit_filings *has, const json_t *whole,
+                                struct supplement_request *out)
+{
+    DEFER(court_feed_fini) struct court_feed feed = {0};
+    const struct buf                        *status = &has->first.status;
+    TRY(court_feed_get(has->l->db, &feed));
+    if (status->n > 0) out->status = json_loadb((const char *)status->p, status->n, 0, NULL);
+    if (feed.policy.n > 0)
+        out->rules = json_loadb((const char *)feed.policy.p, feed.policy.n, 0, NULL);
+    out->asked = (struct asked_supplement){out->status, out->rules, has->file, whole};
+    return GZ_OK;
+}
+
+/* What the court does not have or has asked for, about the suit that it has. */
+static enum gz_err make_supplement(const struct suit_filings *has, const struct suit *s,
+                                   const struct filing *f, struct filing_parcel *p, struct buf *why)
+{
+    DEFER(supplement_request_fini) struct supplement_request request = {0};
+    TRY(read_request(has, p->filing, &request));
+    DEFER(json_unref) json_t *added = asked_supplement_members(&request.asked);
+    if (json_object_size(added) == 0) return refuse_filing(why, GZ_CONFLICT, nothing_new);
     json_t *line =
         json_pack("{s:s, s:s, s:O, s:s}", "reference", f->reference, "kind", "supplement", "court",
                   json_object_get(p->filing, "court"), "about", s->reference);
     const int failed = line == NULL ? -1 : json_object_update(line, added);
-    json_decref(added);
     json_decref(p->filing);
     p->filing = line;
     return failed == 0 ? GZ_OK : GZ_MEMORY;
@@ -179,7 +209,7 @@ static enum gz_err make_site_parcel(const struct litigation *l, const struct sui
     return GZ_OK;
 }
 
-/* A supplement has only what is new. */
+/* A supplement has only some of them. */
 static enum gz_err keep_named_papers(const json_t *filing, struct site_parcel *p, struct buf *why)
 {
     const json_t *named = json_object_get(filing, "documents");
@@ -201,7 +231,7 @@ static enum gz_err keep_named_papers(const json_t *filing, struct site_parcel *p
     for (size_t i = n; i < p->n; i++) buf_fini(&p->papers[i].pdf);
     p->n = n;
     if (n > 0) return GZ_OK;
-    return refuse_filing(why, GZ_CONFLICT, "没有新的材料可以补交：请先改好材料，并经复核");
+    return refuse_filing(why, GZ_CONFLICT, nothing_new);
 }
 
 /* Robots have it from here on: nothing else sends it. In the transaction. */
@@ -292,17 +322,29 @@ static enum gz_err check_approved(const struct litigation *l, const struct suit 
     return refuse_filing(why, GZ_CONFLICT, "只能提交已复核的诉讼：请先由另一人批准");
 }
 
-/* approved: the suit whose papers these are; NULL: they are no suit's. */
+/* The suit whose papers are handed in, as it was found before they were made. */
+struct approved_papers {
+    const struct suit *suit;
+    uint64_t           seq;      /* of suit_check_unchanged */
+    int64_t            first_id; /* of the suit's own filing; 0: this is it */
+};
+
+/* approved NULL: the papers are no suit's. */
 static enum gz_err store_filing(const struct litigation *l, const struct account *by,
-                                const struct suit *approved, struct filing *f,
+                                const struct approved_papers *approved, struct filing *f,
                                 struct filing_parcel *p, struct site_sending *site, struct buf *why)
 {
     DEFER(db_rollback) struct db *open = NULL;
     enum filing_task              told = FILING_TASK_NONE;
     TRY(db_begin(l->db));
     open = l->db;
-    if (approved != NULL) TRY(check_approved(l, approved, why));
+    if (approved != NULL) {
+        TRY(check_approved(l, approved->suit, why));
+        TRY(suit_check_no_news(l->db, approved->suit, approved->seq, why));
+    }
     TRY(f->id == 0 ? add_filing(l, by, f, p) : mend_filing(l, by, f, p, &told));
+    if (approved != NULL && told == FILING_TASK_NONE)
+        TRY(changed_filing_settle(l->db, approved->first_id));
     if (site != NULL && told == FILING_TASK_NONE) TRY(order_on_site(l, f->reference, site));
     open = NULL;
     TRY(db_commit(l->db));
@@ -387,15 +429,17 @@ static enum gz_err file_suit(const struct litigation *l, const struct account *b
     TRY(check_way(l, &has, site, why));
     if (is_on_its_way(&has, &s)) return GZ_OK;
     TRY(choose_filing(&has, &s, &f, why));
+    struct approved_papers approved = {.suit = &s, .first_id = has.first.id};
+    TRY(suit_check_unchanged(l, &s, &approved.seq, why));
     f.approved = s.content;
     TRY(site == NULL ? make_parcel(l, &s, &p, why) : make_site_parcel(l, &s, site, &p, why));
-    if (strcmp(f.kind, "supplement") == 0) TRY(make_supplement(&has, &s, &f, &p));
+    if (strcmp(f.kind, "supplement") == 0) TRY(make_supplement(&has, &s, &f, &p, why));
     if (site != NULL) TRY(keep_named_papers(p.filing, &site->parcel, why));
     TRY(name_batch(&f, &p, batch, why));
     const enum gz_err e = filing_seal(l->bank, l->db, &f, &p);
     if (e == GZ_LIMIT) return refuse_filing(why, e, "案件数据超过法院一件申请的上限");
     TRY(e);
-    return store_filing(l, by, &s, &f, &p, site, why);
+    return store_filing(l, by, &approved, &f, &p, site, why);
 }
 
 enum gz_err suit_file(const struct litigation *l, const struct account *by, struct bytes reference,
@@ -497,6 +541,28 @@ enum gz_err suit_give_up_filing(struct db *db, const struct suit *s, bool *is_fr
 
 /* --- a look beforehand ------------------------------------------------------------------------ */
 
+enum gz_err suit_supplement_answers(const struct litigation *l, struct bytes reference,
+                                    json_t **answers)
+{
+    DEFER(suit_fini) struct suit                             s = {0};
+    DEFER(suit_filings_fini) struct suit_filings             has = {0};
+    DEFER(filing_parcel_fini) struct filing_parcel           p = {0};
+    DEFER(site_sending_fini) struct site_sending             site = {0};
+    DEFER(supplement_request_fini) struct supplement_request request = {0};
+    DEFER(buf_fini) struct buf                               why = {0};
+    *answers = NULL;
+    enum gz_err e = suit_get(l->db, reference, &s);
+    if (e == GZ_OK) e = read_filings(l, s.id, &has);
+    if (e == GZ_OK && filing_court_says(&has.first, BYTES_LIT("supplement_due"))) {
+        e = site_filing_get(l->db, has.first.id, &site.first) == GZ_OK
+                ? make_site_parcel(l, &s, &site, &p, &why)
+                : make_parcel(l, &s, &p, &why);
+        if (e == GZ_OK) e = read_request(&has, p.filing, &request);
+        if (e == GZ_OK) *answers = asked_supplement_answers(&request.asked);
+    }
+    return e == GZ_MEMORY || e == GZ_IO ? e : GZ_OK; /* whoever hands it in is told the others */
+}
+
 static enum gz_err ask_for_check(struct court_client *c, const struct filing_parcel *p,
                                  json_t **result, struct buf *why)
 {
@@ -548,7 +614,9 @@ enum gz_err suit_check_filing(const struct litigation *l, const struct court *co
     DEFER(filing_parcel_fini) struct filing_parcel p = {0};
     DEFER(court_client_close) struct court_client  c = {0};
     DEFER(json_unref) json_t                      *found = NULL;
+    uint64_t                                       seq;
     TRY(find_suit(l, reference, &s, why));
+    TRY(suit_check_unchanged(l, &s, &seq, why));
     TRY(make_parcel(l, &s, &p, why));
     TRY(court_client_open(court, &c));
     TRY(ask_for_check(&c, &p, &found, why));

@@ -17,10 +17,11 @@ struct site_order {
 
 /* batch: a name under which the court's clerks review many together; empty: none. The approved
  * papers of the suit: its first filing; other bytes for one that the court has not
- * taken; or, where the court asks for a supplement, what is new in them. GZ_DENIED: not this
- * person's part; GZ_MISSING: no such suit, or its court takes nothing on line; GZ_CONFLICT: it is
- * not approved, or the court has it already; GZ_BUSY: an earlier sending may still take effect, or
- * the court's rules are not known yet. *why says what to do. */
+ * taken; or, where the court asks for a supplement, what is new in them or was asked for.
+ * GZ_DENIED: not this person's part; GZ_MISSING: no such suit, or its court takes nothing on line;
+ * GZ_CONFLICT: it is not approved, its loan's records have changed (suit_changes.h), or the court
+ * has it already; GZ_BUSY: an earlier sending may still take effect, or the court's rules are not
+ * known yet. *why says what to do. */
 enum gz_err suit_file(const struct litigation *l, const struct account *by, struct bytes reference,
                       struct bytes batch, struct buf *why);
 /* The same on the court's site, which only has pages. Robots get it in the transaction that stores
@@ -44,6 +45,11 @@ enum gz_err suit_has_interface(const struct litigation *l, struct bytes referenc
  * uploaded, nothing is filed. A new reference. GZ_IO: the court does not answer. */
 enum gz_err suit_check_filing(const struct litigation *l, const struct court *court,
                               struct bytes reference, json_t **result, struct buf *why);
+
+/* What a supplement of the suit as it is drafted now would bring to each request of the court
+ * (asked_supplement_answers). A new reference; NULL: none is asked, or none can be made. */
+enum gz_err suit_supplement_answers(const struct litigation *l, struct bytes reference,
+                                    json_t **answers);
 
 /* The signed request to withdraw the suit, as PDF. Errors as of suit_file. */
 enum gz_err suit_withdraw(const struct litigation *l, const struct account *by,

@@ -15,7 +15,6 @@
 #include "store/evidence/record.h"
 
 struct linking {
-    const struct bank       *bank;
     struct db               *db;
     const struct loan_facts *f;
     const json_t            *suit;
@@ -79,7 +78,7 @@ static enum gz_err begin_exhibit(struct linking *x, const char *title,
     if (x->out->exhibits_n == EVIDENCE_EXHIBITS_MAX) return GZ_LIMIT;
     struct buf *text = &x->out->texts[x->out->exhibits_n];
     *out = &x->out->exhibits[x->out->exhibits_n++];
-    TRY(cited_records_write(x->bank, x->f, records, n, text, &(*out)->records_n));
+    TRY(cited_records_write(x->f, records, n, text, &(*out)->records_n));
     (*out)->title = title;
     (*out)->records = buf_bytes(text);
     return GZ_OK;
@@ -320,8 +319,7 @@ enum gz_err evidence_link(const struct litigation *on, const struct loan_facts *
 {
     DEFER(evidence_links_free) struct evidence_links *l = calloc(1, sizeof *l);
     if (l == NULL) return GZ_MEMORY;
-    struct linking x = {
-        .bank = on->bank, .db = on->db, .f = f, .suit = suit, .fonts = on->fonts, .out = l};
+    struct linking x = {.db = on->db, .f = f, .suit = suit, .fonts = on->fonts, .out = l};
     TRY(link_identities(&x));
     TRY(link_check(&x));
     TRY(link_contracts(&x));

@@ -19,6 +19,10 @@ void loan_facts_fini(struct loan_facts *f); /* for DEFER: wipes */
  * records that are not published yet are counted in rows.unpublished. */
 enum gz_err loan_facts_read(const struct bank *bank, struct db *db, bool by_contract,
                             struct bytes value, struct loan_facts *out, const char **why);
+/* The loan as it stood with the record of this seq, whether courts have signed or not: to see what
+ * has changed, never for a paper. */
+enum gz_err loan_facts_read_until(const struct bank *bank, struct db *db, struct bytes handle,
+                                  uint64_t seq, struct loan_facts *out);
 
 /* The newest record of a kind of the loan, or of one note (0: any), that none replaces. */
 const struct voucher_record *loan_fact_record(const struct loan_facts *f, const char *kind,
@@ -26,6 +30,15 @@ const struct voucher_record *loan_fact_record(const struct loan_facts *f, const 
 /* Is it of this kind, and has no later one taken its place? One of which a value was corrected
  * holds all the same. */
 bool record_holds(const struct loan_facts *f, const struct voucher_record *r, const char *kind);
-/* What it says now in a field; empty: nothing. */
-struct bytes loan_fact(const struct loan_facts *f, const struct voucher_record *r,
-                       const char *field);
+/* What it says now in a field, and by which correction. The borrower's name, numbers and telephone
+ * stand in the contract's record and in his own: where both said the same, a correction of one
+ * counts for both. */
+struct voucher_text loan_value(const struct loan_facts *f, const struct voucher_record *r,
+                               const char *field);
+/* The text alone; empty: nothing. */
+struct bytes        loan_fact(const struct loan_facts *f, const struct voucher_record *r,
+                              const char *field);
+/* Was the field corrected, and has it ever said something that passes the test? */
+typedef bool (*loan_value_test)(const void *ctx, struct bytes value);
+bool loan_fact_was(const struct loan_facts *f, const struct voucher_record *r, const char *field,
+                   loan_value_test is_it, const void *ctx);

@@ -38,24 +38,45 @@ static void add_sheet_row(struct sheet_rows *x, struct bytes label, struct bytes
     x->n++;
 }
 
+static void add_field_row(struct sheet_rows *x, const struct voucher_record *r, struct bytes field)
+{
+    char name[128];
+    if (is_technical(field) || field.n >= sizeof name) return;
+    (void)snprintf(name, sizeof name, "%.*s", (int)field.n, (const char *)field.p);
+    const struct voucher_text value = loan_value(x->f, r, name);
+    add_sheet_row(x, voucher_label(&x->f->rows, r, name), value.text,
+                  loan_fact(x->f, r, "source_system"));
+    if (value.by != NULL)
+        x->rows[x->n - 1].cells[4] = bytes_str(value.original.n > 0 ? "已更正" : "补记");
+}
+
+/* Is this the first correction that fills in a field which the record lacks? */
+static bool fills_in_field(const struct loan_facts *f, const struct voucher_record *c,
+                           const struct voucher_record *r)
+{
+    if (c->corrected_name.n == 0 || !bytes_eq(c->corrects, r->id)) return false;
+    for (const struct voucher_record *before = f->rows.records; before < c; before++)
+        if (bytes_eq(before->corrects, r->id) &&
+            bytes_eq(before->corrected_name, c->corrected_name))
+            return false;
+    return voucher_recorded(r, c->corrected_name).n == 0;
+}
+
 static void add_record_rows(struct sheet_rows *x, const struct voucher_record *r)
 {
-    const struct bytes source = loan_fact(x->f, r, "source_system");
+    const struct voucher *all = &x->f->rows;
     add_sheet_row(x, BYTES_LIT("存证编号"), r->id, BYTES_LIT("固证"));
-    for (size_t i = 0; i < r->fields_n; i++) {
-        char name[128];
-        if (is_technical(r->fields[i].name) || r->fields[i].name.n >= sizeof name) continue;
-        (void)snprintf(name, sizeof name, "%.*s", (int)r->fields[i].name.n,
-                       (const char *)r->fields[i].name.p);
-        add_sheet_row(x, r->fields[i].label, loan_fact(x->f, r, name), source);
-    }
+    for (size_t i = 0; i < r->fields_n; i++) add_field_row(x, r, r->fields[i].name);
+    for (size_t i = 0; i < all->records_n; i++)
+        if (fills_in_field(x->f, &all->records[i], r))
+            add_field_row(x, r, all->records[i].corrected_name);
 }
 
 enum gz_err record_sheet_pdf(const struct loan_facts *f, const char *title,
                              const struct voucher_record *const *records, size_t n,
                              struct fonts *fonts, struct buf *out)
 {
-    size_t room = 0;
+    size_t room = f->rows.records_n; /* each may fill in a field */
     for (size_t i = 0; i < n; i++) room += records[i]->fields_n + 1;
     struct sheet_rows x = {
         .f = f, .rows = calloc(room + 1, sizeof *x.rows), .numbers = calloc(room + 1, NUMBER_SIZE)};

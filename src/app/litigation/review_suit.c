@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/litigation/file_suit.h"
+#include "app/litigation/suit_changes.h"
 #include "app/litigation/suit_papers.h"
 #include "app/litigation/suit_text.h"
 #include "host/json_ref.h"
@@ -91,18 +92,33 @@ static enum gz_err store_review(const struct litigation *l, const struct account
     return audit_add(l->db, &a);
 }
 
+/* Before the transaction, since it may read the whole loan. What else is wrong is told there. */
+static enum gz_err check_records(const struct litigation *l, const struct account *by,
+                                 const struct suit_review *r, uint64_t *seq, struct buf *why)
+{
+    DEFER(suit_fini) struct suit s = {0};
+    const enum gz_err            e = suit_get(l->db, r->reference, &s);
+    if (e == GZ_MISSING) return GZ_OK;
+    TRY(e);
+    TRY(check_reviewer(by, r->act, &s, why));
+    return suit_check_unchanged(l, &s, seq, why);
+}
+
 enum gz_err suit_review(const struct litigation *l, const struct account *by,
                         const struct suit_review *r, struct time now, struct buf *why)
 {
     DEFER(db_rollback) struct db *open = NULL;
     DEFER(suit_fini) struct suit  s = {0};
+    uint64_t                      seq = 0;
     assert(r->act != SUIT_DRAFT);
+    if (r->act == SUIT_APPROVE) TRY(check_records(l, by, r, &seq, why));
     TRY(db_begin(l->db));
     open = l->db;
     enum gz_err e = suit_get(l->db, r->reference, &s);
     if (e == GZ_MISSING) return refuse_review(why, e, "没有这个编号的诉讼");
     TRY(e);
     TRY(check_review(l, by, r, &s, why));
+    if (r->act == SUIT_APPROVE) TRY(suit_check_no_news(l->db, &s, seq, why));
     bool is_free = true;
     if (r->act == SUIT_DROP) TRY(suit_give_up_filing(l->db, &s, &is_free, why));
     if (!is_free) { /* what became of the filing is kept */

@@ -18,6 +18,7 @@ struct suit_review {
 enum gz_err suit_may_review(const struct account *by, enum suit_act act, const struct suit *s,
                             struct buf *why);
 /* GZ_DENIED: not this person's part, or his own draft; GZ_MISSING: no such suit; GZ_CONFLICT: it
- * has changed since, is not in a state for this, or something stops it. *why says what. */
+ * or its loan's records (suit_changes.h) have changed since, it is not in a state for this, or
+ * something stops it. *why says what. */
 enum gz_err suit_review(const struct litigation *l, const struct account *by,
                         const struct suit_review *r, struct time now, struct buf *why);

@@ -22,6 +22,7 @@ struct board_row {
     char             id[ENTRY_MATTER_SIZE + 1]; /* of a loan */
     char             lender[ACCOUNT_BRANCH_MAX + 1], sub_branch[ACCOUNT_BRANCH_MAX + 1];
     char            *text; /* members of its JSON, without the braces; NULL: nothing to list */
+    bool             is_changed;
 };
 
 struct suit_board {
@@ -93,6 +94,7 @@ static enum gz_err read_row(json_t *json, struct board_row *r)
     for (int i = RESULT_READY; i < RESULTS; i++)
         if (strcmp(member_of(json, "result"), result_names[i]) == 0) r->result = i;
     (void)(money_decode(bytes_str(member_of(json, "total")), &r->total) == GZ_OK);
+    r->is_changed = json_is_true(json_object_get(json, "is_changed"));
     json_object_del(json, "lender");
     char *text = json_dumps(json, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
@@ -360,4 +362,15 @@ enum gz_err suit_board_admit(struct suit_board *b, const struct account *who, in
         if (b->rows[i].matter_id == matter_id)
             return is_seen(who, &b->rows[i]) ? GZ_OK : GZ_MISSING;
     return GZ_MISSING;
+}
+
+void suit_board_name_borrower(struct suit_board *b, int64_t suit_id, int64_t matter_id, json_t *to)
+{
+    DEFER(unlock_board) pthread_mutex_t *held = &b->lock;
+    pthread_mutex_lock(held);
+    const struct board_row *r = find_row(b, suit_id, matter_id);
+    if (r == NULL || !r->is_changed) return;
+    DEFER(json_unref) json_t *text = json_sprintf("{%s}", r->text);
+    DEFER(json_unref) json_t *row = json_loads(json_string_value(text), 0, NULL);
+    (void)json_object_set(to, "borrower", json_object_get(row, "borrower"));
 }

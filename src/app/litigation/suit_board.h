@@ -31,3 +31,5 @@ enum gz_err suit_board_loan(struct suit_board *b, const struct account *who, str
                             json_t **out);
 /* May he see this matter, by one of its rows? GZ_MISSING. */
 enum gz_err suit_board_admit(struct suit_board *b, const struct account *who, int64_t matter_id);
+/* Where the records of a suit's loan have changed, sets "borrower" as this list has him. */
+void suit_board_name_borrower(struct suit_board *b, int64_t suit_id, int64_t matter_id, json_t *to);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/changed_filing.h"
 #include "app/litigation/screened_rules.h"
 #include "app/litigation/suit_papers.h"
 #include "app/litigation/suit_standing.h"
@@ -290,10 +291,19 @@ static enum gz_err set_facts(const struct litigation *l, const struct matter *m,
                              json_t *row)
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
-    const char                              *why = "";
-    TRY(loan_facts_read(l->bank, l->db, false, bytes_str(m->handle), &f, &why));
+    TRY(loan_facts_read_until(l->bank, l->db, bytes_str(m->handle), m->last_seq, &f));
     set_branch(row, &f, suit);
     return GZ_OK;
+}
+
+/* People look for a borrower by the name that he has now. */
+static enum gz_err set_changed(const struct litigation *l, const struct suit *s, json_t *row)
+{
+    DEFER(suit_changes_fini) struct suit_changes c = {0};
+    TRY(suit_changes_find(l, s, &c));
+    if (c.rows != NULL) json_object_set_new(row, "is_changed", json_true());
+    if (c.borrower != NULL) json_object_set(row, "borrower", c.borrower);
+    return changed_filing_tell(l, s);
 }
 
 static enum gz_err open_suit(const struct litigation *l, const struct suit *s, json_t **out)
@@ -316,6 +326,7 @@ static enum gz_err seal_suit(const struct litigation *l, const struct matter *m,
     suit_set_summary(row, suit);
     json_object_set(row, "overdue_since", json_object_get(suit, "overdue_since"));
     TRY(set_facts(l, m, suit, row));
+    TRY(set_changed(l, s, row));
     TRY(suit_set_filed(l->db, s->id, row));
     if (!is_at_court(row) && !suit_is_taken_over(suit)) TRY(set_expiry(row, suit, &is_whole));
     return overview_seal(l->bank, l->db, row, NULL, o);

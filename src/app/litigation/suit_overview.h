@@ -37,7 +37,7 @@ enum gz_err overview_seal(const struct bank *bank, struct db *db, const json_t *
                           const json_t *detail, struct overview *o);
 /* *row: {"contract_no","borrower","total","lender","sub_branch","expiry":{"on","guarantor"},…}, of
  * a loan with "id" (the matter's handle), "overdue_since","result","reason", of a suit with
- * "court", "filed". *detail, or NULL: of a loan {"on","findings","passed","unchecked"}. New
- * references. GZ_ERASED: the loan was destroyed by order; GZ_CORRUPT. */
+ * "court", "filed", "is_changed". *detail, or NULL: of a loan {"on","findings","passed",
+ * "unchecked"}. New references. GZ_ERASED: the loan was destroyed by order; GZ_CORRUPT. */
 enum gz_err overview_open(const struct bank *bank, struct db *db, const struct overview *o,
                           json_t **row, json_t **detail);

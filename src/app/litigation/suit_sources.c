@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "app/litigation/party_kind.h"
+#include "app/litigation/suit_origin.h"
 #include "base/time.h"
 #include "host/json_ref.h"
 #include "store/evidence/record.h"
@@ -29,21 +30,6 @@ static struct bytes text_at(const json_t *object, const char *member)
 
 /* --- which record says it --------------------------------------------------------------------- */
 
-struct origin {
-    const char *member; /* behind the pointer of its object */
-    const char *field;  /* of the record */
-};
-static const struct origin contract_origins[] = {{"no", "contract_no"},
-                                                 {"signed_on", "occurred_at"},
-                                                 {"place", "channel"},
-                                                 {"amount", "amount"},
-                                                 {"from", "term.start"},
-                                                 {"to", "term.end"},
-                                                 {"method", "repayment_method"},
-                                                 {"bp", "rate_bp"},
-                                                 {"clauses/acceleration", "clause.acceleration"},
-                                                 {"clauses/costs", "clause.costs"},
-                                                 {"clauses/service", "clause.service"}};
 static const struct origin note_origins[] = {
     {"no", "note_no"}, {"drawn_on", "occurred_at"}, {"amount", "amount"}};
 static const struct origin rate_origins[] = {{"annual_rate", "rate"},
@@ -52,19 +38,6 @@ static const struct origin rate_origins[] = {{"annual_rate", "rate"},
                                              {"day_base", "day_base"},
                                              {"compound_mode", "compound_rule"},
                                              {"maturity", "term.end"}};
-static const struct origin party_origins[] = {{"name", "name"},
-                                              {"id_number", "id_number"},
-                                              {"credit_code", "credit_code"},
-                                              {"people", "people"},
-                                              {"address", "address"},
-                                              {"phone", "phone"},
-                                              {"service_address", "service_address"},
-                                              {"head/name", "person.name"},
-                                              {"head/phone", "phone"},
-                                              {"operator/name", "person.name"},
-                                              {"operator/id_number", "id_number"},
-                                              {"operator/people", "people"},
-                                              {"operator/address", "address"}};
 
 struct sourcing {
     const struct loan_facts *f;
@@ -78,7 +51,7 @@ static enum gz_err add_source(const struct sourcing *x, const char *at, const st
     char               pointer[POINTER_MAX];
     if (r == NULL || value.n == 0) return GZ_OK;
     (void)snprintf(pointer, sizeof pointer, "%s/%s", at, o->member);
-    const struct bytes label = voucher_label(r, o->field);
+    const struct bytes label = voucher_label(&x->f->rows, r, o->field);
     json_t *source = json_pack("{s:o, s:o, s:o, s:o, s:o, s:o}", "label", json_of(label), "value",
                                json_of(value), "record", json_of(r->kind_label), "system",
                                json_of(loan_fact(x->f, r, "source_system")), "at",

@@ -96,3 +96,9 @@ bool suit_has_new_papers(const struct suit *s, const struct suit_standing *at)
 {
     return s->state == SUIT_APPROVED && !hash_eq(s->content, at->papers);
 }
+
+bool suit_has_papers_in_hand(const struct suit *s, const struct suit_standing *at)
+{
+    return s->state != SUIT_DROPPED &&
+           (s->state == SUIT_DRAFTED || !at->is_filed || suit_wants_new_papers(at));
+}

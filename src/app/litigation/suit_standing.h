@@ -26,3 +26,5 @@ enum gz_err suit_standing_get(struct db *db, int64_t suit_id, struct suit_standi
 bool        suit_wants_new_papers(const struct suit_standing *s);
 /* What was approved is not what the court was given. */
 bool        suit_has_new_papers(const struct suit *s, const struct suit_standing *at);
+/* Its papers may still be approved, or handed in. */
+bool        suit_has_papers_in_hand(const struct suit *s, const struct suit_standing *at);

@@ -4,9 +4,12 @@
 #include <string.h>
 
 #include "app/record/loan_text.h"
+#include "base/text.h"
 #include "base/wiped_buf.h"
 
-/* A zero byte parts the suit from what was decided: JSON text has none. */
+/* In this order, with a zero byte between: JSON text has none. Older drafts end earlier. */
+enum text_part { PART_SUIT, PART_DECIDED, PART_SEEN };
+
 static enum gz_err add_json(const json_t *value, struct buf *out)
 {
     char *text = json_dumps(value, JSON_INDENT(1));
@@ -17,15 +20,15 @@ static enum gz_err add_json(const json_t *value, struct buf *out)
     return e;
 }
 
-enum gz_err suit_text_seal(const struct bank *bank, struct db *db, const json_t *suit,
-                           const json_t *decided, struct suit *s)
+enum gz_err suit_text_seal(const struct bank *bank, struct db *db, const struct suit_text *t,
+                           struct suit *s)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
-    TRY(add_json(suit, &text));
-    if (json_array_size(decided) > 0) {
-        TRY(buf_add_byte(&text, 0));
-        TRY(add_json(decided, &text));
-    }
+    TRY(add_json(t->suit, &text));
+    TRY(buf_add_byte(&text, 0));
+    if (t->decided != NULL) TRY(add_json(t->decided, &text));
+    TRY(buf_add_byte(&text, 0));
+    TRY(buf_addf(&text, "%llu", (unsigned long long)t->seen_seq));
     s->sealed.n = 0;
     TRY(loan_text_seal(bank, db, s->matter_id, bytes_str(s->reference), buf_bytes(&text),
                        &s->sealed));
@@ -41,11 +44,15 @@ static enum gz_err open_all(const struct bank *bank, struct db *db, const struct
     return hash_eq(hash_of(SUITE_GM, buf_bytes(text)), s->content) ? GZ_OK : GZ_CORRUPT;
 }
 
-/* The suit's part of all. */
-static size_t suit_size(const struct buf *all)
+/* Empty: the text has no such part. */
+static struct bytes part_of_text(const struct buf *all, enum text_part part)
 {
-    const uint8_t *end = all->n == 0 ? NULL : memchr(all->p, 0, all->n);
-    return end == NULL ? all->n : (size_t)(end - all->p);
+    struct bytes rest = buf_bytes(all);
+    for (enum text_part before = PART_SUIT; before < part; before++) {
+        const size_t end = bytes_find(rest, 0);
+        rest = bytes_slice(rest, end + (end < rest.n), rest.n);
+    }
+    return bytes_slice(rest, 0, bytes_find(rest, 0));
 }
 
 enum gz_err suit_text_open(const struct bank *bank, struct db *db, const struct suit *s,
@@ -53,7 +60,7 @@ enum gz_err suit_text_open(const struct bank *bank, struct db *db, const struct 
 {
     DEFER(wiped_buf_fini) struct buf all = {0};
     TRY(open_all(bank, db, s, &all));
-    return buf_add(text, bytes_slice(buf_bytes(&all), 0, suit_size(&all)));
+    return buf_add(text, part_of_text(&all, PART_SUIT));
 }
 
 enum gz_err suit_decided_open(const struct bank *bank, struct db *db, const struct suit *s,
@@ -61,8 +68,17 @@ enum gz_err suit_decided_open(const struct bank *bank, struct db *db, const stru
 {
     DEFER(wiped_buf_fini) struct buf all = {0};
     TRY(open_all(bank, db, s, &all));
-    const size_t n = suit_size(&all);
-    *decided =
-        n == all.n ? json_array() : json_loadb((const char *)all.p + n + 1, all.n - n - 1, 0, NULL);
+    const struct bytes part = part_of_text(&all, PART_DECIDED);
+    *decided = part.n == 0 ? json_array() : json_loadb((const char *)part.p, part.n, 0, NULL);
     return *decided == NULL ? GZ_CORRUPT : GZ_OK;
+}
+
+enum gz_err suit_seen_open(const struct bank *bank, struct db *db, const struct suit *s,
+                           uint64_t *seen_seq)
+{
+    DEFER(wiped_buf_fini) struct buf all = {0};
+    TRY(open_all(bank, db, s, &all));
+    const struct bytes part = part_of_text(&all, PART_SEEN);
+    *seen_seq = 0;
+    return part.n == 0 || text_to_u64(part, INT64_MAX, seen_seq) == GZ_OK ? GZ_OK : GZ_CORRUPT;
 }

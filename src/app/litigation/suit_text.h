@@ -6,14 +6,21 @@
 #include "app/bank.h"
 #include "store/litigation/suit.h"
 
-/* Seals the suit's JSON into s->sealed and sets s->content; s->reference and s->matter_id are set.
- * decided: findings of the screening over which a person went on, or NULL: they are part of what is
- * approved. GZ_ERASED: the loan was destroyed by order. */
-enum gz_err suit_text_seal(const struct bank *bank, struct db *db, const json_t *suit,
-                           const json_t *decided, struct suit *s);
+struct suit_text {
+    const json_t *suit;
+    const json_t *decided;  /* findings of the screening over which a person went on, or NULL */
+    uint64_t      seen_seq; /* of the loan's newest record when it was drafted; 0: not known */
+};
+/* Seals all that into s->sealed and sets s->content, so that it is all part of what is approved;
+ * s->reference and s->matter_id are set. GZ_ERASED: the loan was destroyed by order. */
+enum gz_err suit_text_seal(const struct bank *bank, struct db *db, const struct suit_text *t,
+                           struct suit *s);
 /* Append the suit's JSON. GZ_CORRUPT: it is not what was sealed. */
 enum gz_err suit_text_open(const struct bank *bank, struct db *db, const struct suit *s,
                            struct buf *text);
 /* What was decided: a list, maybe empty. A new reference. */
 enum gz_err suit_decided_open(const struct bank *bank, struct db *db, const struct suit *s,
                               json_t **decided);
+/* 0: the draft does not say. */
+enum gz_err suit_seen_open(const struct bank *bank, struct db *db, const struct suit *s,
+                           uint64_t *seen_seq);

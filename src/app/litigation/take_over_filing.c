@@ -212,7 +212,7 @@ static enum gz_err seal_suit(struct filing_sender *s, const struct lost_filing *
     if (text == NULL) return GZ_MEMORY;
     out->matter_id = l->f.matter_id;
     memcpy(out->reference, l->f.reference, sizeof out->reference);
-    return suit_text_seal(s->bank, s->db, text, NULL, out);
+    return suit_text_seal(s->bank, s->db, &(struct suit_text){.suit = text}, out);
 }
 
 static bool is_pending(const json_t *status)

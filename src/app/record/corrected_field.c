@@ -4,9 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/record/collected_correction.h"
+#include "app/record/correction_target.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "core/json.h"
+#include "host/json_ref.h"
 #include "intake/field_value.h"
 #include "intake/kind_file.h"
 #include "intake/masked_text.h"
@@ -22,18 +25,29 @@ static enum gz_err add_value_of(const struct intake_item *item, const char *name
     return GZ_OK;
 }
 
-static const struct kind_field *field_called(const struct kind *kind, struct bytes name_or_label)
+/* t->kind stays NULL where the item does not say which field it corrects. */
+static enum gz_err read_correction(const struct correcting *c, struct correction_target *t,
+                                   struct buf *value)
 {
-    for (size_t i = 0; i < kind->fields_n; i++)
-        if (bytes_eq(kind->fields[i].name, name_or_label) ||
-            bytes_eq(kind->fields[i].label, name_or_label))
-            return &kind->fields[i];
-    return NULL;
+    DEFER(wiped_buf_fini) struct buf called = {0};
+    TRY(add_value_of(c->item, "field", &called));
+    TRY(add_value_of(c->item, "value", value));
+    if (called.n == 0) return GZ_OK;
+    return correction_target_find(c->bank, c->db, c->record_id, buf_bytes(&called), t);
 }
 
-static bool is_fixed(const struct kind_field *f)
+/* Why a correction of this field could never count. NULL: it can. */
+static const char *why_fixed(const struct kind *kind, const struct kind_field *f)
 {
-    return f->derived || f->type == FIELD_FILE;
+    if (f->type == FIELD_FILE) return "原件不能这样更正：请用新的事件编号登记正确的原件";
+    if (f->derived) return "这个字段由系统在受理时填写，不能更正";
+    if (bytes_eq(kind->name, BYTES_LIT(CORRECTION_KIND)) &&
+        (bytes_eq(f->name, BYTES_LIT("field")) || bytes_eq(f->name, BYTES_LIT("corrects"))))
+        return "更正错了记录或字段的，请先把它更正回原来的内容，再另记一笔更正";
+    if (bytes_eq(f->name, BYTES_LIT("contract_no")) &&
+        !bytes_eq(kind->name, BYTES_LIT("loan.contract")))
+        return "更正不能把记录移到另一笔贷款：请在正确的合同编号下重新登记，并更正这一条的金额";
+    return NULL;
 }
 
 /* --- what to do ------------------------------------------------------------------------------- */
@@ -52,7 +66,7 @@ static void name_fields(const struct kind *kind, char hint[INTAKE_HINT_SIZE])
     bool is_first = true;
     for (size_t i = 0; i < kind->fields_n; i++) {
         const struct bytes label = kind->fields[i].label;
-        if (is_fixed(&kind->fields[i])) continue;
+        if (why_fixed(kind, &kind->fields[i]) != NULL) continue;
         if (strlen(hint) + label.n + 2 * sizeof more >= INTAKE_HINT_SIZE) {
             append_hint(hint, bytes_str(more));
             return;
@@ -79,25 +93,45 @@ static enum gz_err check_value(const struct kind_field *f, struct bytes text, st
     return GZ_OK;
 }
 
-enum gz_err corrected_field_check(const struct kind *kind, const struct intake_item *item,
-                                  struct time now, enum corrected_field *out,
-                                  char hint[INTAKE_HINT_SIZE])
+static enum gz_err check_collected(const struct correcting *c, const struct correction_target *t,
+                                   struct bytes value, enum corrected_field *out,
+                                   char hint[INTAKE_HINT_SIZE])
 {
-    DEFER(wiped_buf_fini) struct buf name = {0}, value = {0};
+    DEFER(json_unref) json_t                                    *collected = NULL;
+    DEFER(collected_correction_fini) struct collected_correction read = {0};
+    TRY(collected_get(c->bank, c->db, t->record.matter_id, &collected));
+    const enum gz_err e = collected_correction_read(json_object_get(collected, "cards"),
+                                                    buf_bytes(&t->called), value, &read, hint);
+    *out = e == GZ_MALFORMED ? CORRECTED_FIELD_VALUE
+           : read.is_one     ? CORRECTED_FIELD_FITS
+                             : CORRECTED_FIELD_UNKNOWN;
+    return GZ_OK;
+}
+
+enum gz_err corrected_field_check(const struct correcting *c, struct time now,
+                                  enum corrected_field *out, char hint[INTAKE_HINT_SIZE])
+{
+    DEFER(correction_target_fini) struct correction_target t = {0};
+    DEFER(wiped_buf_fini) struct buf                       value = {0};
     *out = CORRECTED_FIELD_FITS;
-    TRY(add_value_of(item, "field", &name));
-    TRY(add_value_of(item, "value", &value));
-    if (kind == NULL || name.n == 0) return GZ_OK;
-    const struct kind_field *f = field_called(kind, buf_bytes(&name));
-    if (f == NULL) {
+    TRY(read_correction(c, &t, &value));
+    if (t.kind == NULL) return GZ_OK;
+    if (t.field == NULL && strcmp(t.record.kind, COLLECTION_KIND) == 0)
+        return check_collected(c, &t, buf_bytes(&value), out, hint);
+    if (t.field == NULL) {
         *out = CORRECTED_FIELD_UNKNOWN;
-        name_fields(kind, hint);
-    } else if (is_fixed(f)) {
-        *out = CORRECTED_FIELD_FIXED;
-        (void)snprintf(hint, INTAKE_HINT_SIZE,
-                       f->type == FIELD_FILE ? "原件不能这样更正：请用新的事件编号登记正确的原件"
-                                             : "这个字段由系统在受理时填写，不能更正");
-    } else if (value.n > 0) TRY(check_value(f, buf_bytes(&value), now, out, hint));
+        if (!collected_correction_fits(buf_bytes(&t.called))) name_fields(t.kind, hint);
+        else
+            (void)snprintf(hint, INTAKE_HINT_SIZE,
+                           "所更正的记录没有这个字段：它是机器人采集的，原事件编号请写"
+                           "“起诉信息采集”那条记录的，见事项的“机器人采集”");
+        return GZ_OK;
+    }
+    const char *why = why_fixed(t.kind, t.field);
+    if (why == NULL)
+        return value.n == 0 ? GZ_OK : check_value(t.field, buf_bytes(&value), now, out, hint);
+    *out = CORRECTED_FIELD_FIXED;
+    (void)snprintf(hint, INTAKE_HINT_SIZE, "%s", why);
     return GZ_OK;
 }
 
@@ -131,25 +165,23 @@ static enum gz_err copy_item(const struct intake_item *item, struct bytes value,
     return GZ_OK;
 }
 
-enum gz_err corrected_item_read(const struct kind *kind, const struct intake_item *item,
-                                struct corrected_item **out)
+enum gz_err corrected_item_read(const struct correcting *c, struct corrected_item **out)
 {
-    DEFER(wiped_buf_fini) struct buf name = {0}, value = {0}, room = {0};
-    struct conversion                c = {0};
-    struct bytes                     text = {0};
-    enum cell_defect                 what;
-    if (kind == NULL || !item->is_typed) return GZ_OK;
-    TRY(add_value_of(item, "field", &name));
-    TRY(add_value_of(item, "value", &value));
-    const struct kind_field *f = field_called(kind, buf_bytes(&name));
-    if (f == NULL || is_fixed(f) || value.n == 0) return GZ_OK;
+    DEFER(correction_target_fini) struct correction_target t = {0};
+    DEFER(wiped_buf_fini) struct buf                       value = {0}, room = {0};
+    struct conversion                                      conversion = {0};
+    struct bytes                                           text = {0};
+    enum cell_defect                                       what;
+    if (!c->item->is_typed) return GZ_OK;
+    TRY(read_correction(c, &t, &value));
+    if (t.field == NULL || why_fixed(t.kind, t.field) != NULL || value.n == 0) return GZ_OK;
     TRY(buf_reserve(&room, 4 * value.n + CONVERSION_ROOM));
     struct arena arena = {.p = room.p, .cap = room.cap};
-    typed_cell_expect(f, &c);
-    TRY(conversion_apply(&c, buf_bytes(&value), &arena, &text, &what));
+    typed_cell_expect(t.field, &conversion);
+    TRY(conversion_apply(&conversion, buf_bytes(&value), &arena, &text, &what));
     /* What cannot be read stays: the check says why. */
     if (what != CELL_NONE || text.n == 0 || bytes_eq(text, buf_bytes(&value))) return GZ_OK;
-    return copy_item(item, text, out);
+    return copy_item(c->item, text, out);
 }
 
 const char *corrected_field_code(enum corrected_field c)

@@ -3,14 +3,16 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/record/correction_target.h"
 #include "app/record/record_parts.h"
 #include "base/wiped_buf.h"
+#include "intake/field_value.h"
 #include "intake/masked_text.h"
 
 enum { MEMORY_PER_BYTE = 4, MEMORY_LEAST = 64 * 1024, ENTRY_MEMORY = 4 * ENTRY_SIZE_MAX };
 
 static const char *const kinds[] = {"loan.contract", "loan.drawdown", "loan.repayment_plan",
-                                    "loan.repayment", "evidence.correction"};
+                                    "loan.repayment", CORRECTION_KIND};
 
 struct issuing {
     const struct bank          *bank;
@@ -30,12 +32,15 @@ struct row {
     struct issued_row   row;
     struct issued_value values[VOUCHER_FIELDS_MAX];
     size_t              from[VOUCHER_FIELDS_MAX], to[VOUCHER_FIELDS_MAX]; /* in texts */
+
+    struct correction_target target; /* of a correction */
 };
 
 static void row_free(struct row **r)
 {
     if (*r == NULL) return;
     record_parts_fini(&(*r)->parts);
+    correction_target_fini(&(*r)->target);
     wiped_buf_fini(&(*r)->memory);
     wiped_buf_fini(&(*r)->texts);
     free(*r);
@@ -62,22 +67,41 @@ static enum gz_err note_number(struct issuing *x, struct bytes plain, uint64_t *
     return GZ_OK;
 }
 
-static enum gz_err add_value(struct issuing *x, const struct kind *kind, struct row *r,
-                             const struct disclosure *d)
+/* A correction keeps its value as text; the corrected field may write it otherwise, such as a time.
+ */
+static enum gz_err write_as_corrected(const struct row *r, struct arena *arena, struct bytes *json)
 {
     DEFER(wiped_buf_fini) struct buf plain = {0};
-    const struct kind_field         *field = kind_field_named(kind, d->name);
+    const struct time                then = {.s = r->row.found->record->received_ms / 1000};
+    struct field_value               made;
+    TRY(plain_text_add(*json, &plain));
+    if (plain.n == 0 || r->target.field->type == FIELD_FILE) return GZ_OK;
+    TRY(field_value_make(r->target.field, buf_bytes(&plain), then, arena, &made));
+    if (made.defect == CELL_NONE) *json = made.json;
+    return GZ_OK;
+}
+
+static enum gz_err add_value(struct issuing *x, const struct kind *kind, struct row *r,
+                             struct disclosure d, struct arena *arena)
+{
+    DEFER(wiped_buf_fini) struct buf plain = {0};
+    const struct kind_field         *own = kind_field_named(kind, d.name), *field = own;
     struct issued_row               *row = &r->row;
-    if (bytes_starts(d->name, BYTES_LIT("file/"))) return GZ_OK;
+    if (bytes_starts(d.name, BYTES_LIT("file/"))) return GZ_OK;
     if (row->values_n == VOUCHER_FIELDS_MAX) return refuse(x, GZ_LIMIT, "一条记录的字段过多");
-    TRY(plain_text_add(d->value, &plain));
-    if (bytes_eq(d->name, BYTES_LIT("note_no"))) TRY(note_number(x, buf_bytes(&plain), &row->note));
+    if (r->target.field != NULL && bytes_eq(d.name, BYTES_LIT("value"))) {
+        field = r->target.field;
+        TRY(write_as_corrected(r, arena, &d.value));
+    }
+    TRY(plain_text_add(d.value, &plain));
+    if (bytes_eq(field == NULL ? d.name : field->name, BYTES_LIT("note_no")))
+        TRY(note_number(x, buf_bytes(&plain), &row->note));
     r->from[row->values_n] = r->texts.n;
-    TRY(x->q->masked ? masked_text_add(field, d->value, &r->texts)
+    TRY(x->q->masked ? masked_text_add(field, d.value, &r->texts)
                      : buf_add(&r->texts, buf_bytes(&plain)));
     r->to[row->values_n] = r->texts.n;
     r->values[row->values_n++] =
-        (struct issued_value){.name = d->name, .label = field == NULL ? d->name : field->label};
+        (struct issued_value){.name = d.name, .label = own == NULL ? d.name : own->label};
     return GZ_OK;
 }
 
@@ -89,7 +113,7 @@ static enum gz_err add_part(struct issuing *x, const struct kind *kind, struct b
     const char       *why;
     while (bytes_take_line(&plain, &line)) {
         if (disclosure_decode(line, arena, &d, &why) != GZ_OK) return GZ_CORRUPT;
-        TRY(add_value(x, kind, r, &d));
+        TRY(add_value(x, kind, r, d, arena));
     }
     return GZ_OK;
 }
@@ -112,6 +136,18 @@ static enum gz_err open_parts(struct issuing *x, const struct record *whole, str
     return record_parts_check(&r->parts, &e);
 }
 
+static enum gz_err find_corrected(struct issuing *x, const struct record *head, struct row *r)
+{
+    struct correction_target *t = &r->target;
+    r->row.corrects = bytes_str(r->row.found->corrects);
+    if (r->row.corrects.n == 0 || strcmp(head->kind, CORRECTION_KIND) != 0) return GZ_OK;
+    TRY(correction_target_of(x->bank, x->db, head->id, t));
+    r->row.corrects = bytes_str(t->record.uuid);
+    r->row.corrected_name = t->field == NULL ? buf_bytes(&t->called) : t->field->name;
+    r->row.corrected_label = t->field == NULL ? buf_bytes(&t->called) : t->field->label;
+    return GZ_OK;
+}
+
 static enum gz_err open_row(struct issuing *x, const struct record *head, struct row *r)
 {
     DEFER(record_fini) struct record whole = {0};
@@ -119,6 +155,7 @@ static enum gz_err open_row(struct issuing *x, const struct record *head, struct
     size_t                           room = MEMORY_LEAST;
     TRY(record_get_id(x->db, head->id, &whole));
     TRY(open_parts(x, &whole, r));
+    TRY(find_corrected(x, head, r));
     for (size_t i = 0; i < SIDES; i++) room += MEMORY_PER_BYTE * r->parts.plain[i].n;
     TRY(buf_reserve(&r->memory, room));
     struct arena arena = {.p = r->memory.p, .cap = room};
@@ -153,7 +190,8 @@ static enum gz_err take(void *ctx, const struct found_record *f)
     TRY(note_matter(x, f->matter));
     if (!x->q->every_kind && !is_wanted(f->record->kind)) return GZ_OK;
     if (x->rows++ == VOUCHER_RECORDS_MAX) return refuse(x, GZ_LIMIT, "这笔贷款的记录过多");
-    if (!f->record->has_index || f->record->index >= x->out->log_size) {
+    if (x->q->until_seq != 0 && f->record->seq > x->q->until_seq) return GZ_OK;
+    if (x->q->until_seq == 0 && (!f->record->has_index || f->record->index >= x->out->log_size)) {
         x->out->unpublished++;
         return GZ_OK;
     }

@@ -11,6 +11,8 @@ struct voucher_query {
     struct bytes source;     /* of by_contract; empty: every source */
     bool         masked;     /* each value as its kind shows it to those who may not see it */
     bool         every_kind; /* all that is known of the loan, not only what vouchers show */
+    /* Not 0: the loan as it stood with the record of this seq, published or not. */
+    uint64_t     until_seq;
 };
 struct issued_value {
     struct bytes name, label, text;
@@ -21,6 +23,10 @@ struct issued_row {
     uint64_t                   note; /* rows of the same loan note have the same number; 0: none */
     size_t                     values_n;
     const struct issued_value *values; /* those that are no files */
+    /* What found->corrects, but of a correction the record and field that it is about in the end
+     * (correction_target.h). Its value is written and masked as that field's, and its note is the
+     * one that the value names. */
+    struct bytes               corrects, corrected_name, corrected_label;
 };
 typedef enum gz_err (*voucher_visitor)(void *ctx, const struct issued_row *row);
 

@@ -118,8 +118,8 @@ static enum gz_err read_corrected(struct record_draft *d, struct db *db)
     const enum gz_err e = find_corrected(d, db, &target);
     if (e == GZ_MISSING) return GZ_OK;
     TRY(e);
-    const struct kind *kind = catalog_kind(d->bank->catalog, bytes_str(target.kind));
-    TRY(corrected_item_read(kind, d->item, &d->corrected));
+    const struct correcting c = {d->bank, db, d->item, d->corrects_id};
+    TRY(corrected_item_read(&c, &d->corrected));
     if (d->corrected == NULL) return GZ_OK;
     d->item = &d->corrected->item;
     item_disclosures_fini(d->made);
@@ -138,8 +138,8 @@ static enum gz_err look_for_corrected(struct record_draft *d, struct db *db, str
     TRY(e);
     TRY(answer_item(out, INTAKE_ACCEPTED, 0, NULL, ""));
     if (d->corrects_id == 0 || d->item->id.n > 0) return GZ_OK;
-    const struct kind *kind = catalog_kind(d->bank->catalog, bytes_str(target.kind));
-    TRY(corrected_field_check(kind, d->item, now, &field, hint));
+    const struct correcting c = {d->bank, db, d->item, d->corrects_id};
+    TRY(corrected_field_check(&c, now, &field, hint));
     if (field == CORRECTED_FIELD_FITS) return GZ_OK;
     return answer_item(out, INTAKE_REFUSED, 0, corrected_field_code(field), hint);
 }

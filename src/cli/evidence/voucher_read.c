@@ -2,6 +2,8 @@
 
 #include <stdlib.h>
 
+#include "document/voucher_rows.h"
+
 void voucher_answer_fini(struct voucher_answer *a)
 {
     free(a->records);
@@ -39,6 +41,8 @@ static void read_record(const json_t *o, struct voucher_field *fields, struct vo
                                    .fingerprint = text(o, "fingerprint"),
                                    .corrects = text(o, "corrects"),
                                    .corrected_by = text(o, "corrected_by"),
+                                   .corrected_name = text(o, "corrected_name"),
+                                   .corrected_label = text(o, "corrected_label"),
                                    .seq = number(o, "seq"),
                                    .index = number(o, "index"),
                                    .note = number(o, "note"),
@@ -62,6 +66,7 @@ enum gz_err voucher_answer_read(const json_t *answer, struct voucher_answer *out
         read_record(o, out->fields + used, &out->records[i]);
         used += out->records[i].fields_n;
     }
+    voucher_join_notes(out->records, n);
     out->voucher = (struct voucher){.organisation = text(answer, "organisation"),
                                     .origin = text(answer, "origin"),
                                     .matter = text(answer, "matter"),

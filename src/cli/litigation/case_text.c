@@ -3,6 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "app/litigation/asked_supplement.h"
+
 static const char *text_of(const json_t *object, const char *member)
 {
     const char *text = json_string_value(json_object_get(object, member));
@@ -31,11 +33,22 @@ static void print_findings(const json_t *of)
     }
 }
 
+static void print_changes(const json_t *of)
+{
+    const json_t *list = json_object_get(of, "changes");
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        const json_t *c = json_array_get(list, i);
+        printf("    起草以后有变  %s：%s → %s\n", text_of(c, "what"), text_of(c, "before"),
+               text_of(c, "after"));
+    }
+}
+
 static void print_suit(const json_t *s)
 {
     printf("  %-16s  %s  %s  %s  %s元  %s\n", text_of(s, "reference"), text_of(s, "label"),
            text_of(s, "contract_no"), text_of(s, "borrower"), text_of(s, "total"),
            text_of(s, "note"));
+    print_changes(s);
     print_findings(s);
 }
 
@@ -124,8 +137,11 @@ static void print_filing(const json_t *f)
         const json_t *t = json_array_get(tasks, i);
         printf("    待办 %s：%s\n", text_of(t, "task"), text_of(t, "words"));
         print_defects(json_object_get(t, "detail"));
+        print_changes(t);
     }
     print_defects(json_object_get(json_object_get(status, "supplement"), "reasons"));
+    const char *words = asked_supplement_words(status);
+    if (words[0] != 0) printf("    法院写道：%s\n", words);
 }
 
 static void print_filings(const json_t *answer)
@@ -138,6 +154,10 @@ static void print_filings(const json_t *answer)
         for (size_t k = 0; k < json_array_size(filings); k++)
             print_filing(json_array_get(filings, k));
     }
+    const json_t *answers = json_object_get(answer, "answers");
+    for (size_t i = 0; i < json_array_size(answers); i++)
+        printf("  补正“%s”：%s\n", text_of(json_array_get(answers, i), "asked"),
+               text_of(json_array_get(answers, i), "says"));
 }
 
 enum gz_err case_text_print(const char *verb, const json_t *answer, bool *stopped)

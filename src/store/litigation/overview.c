@@ -186,15 +186,15 @@ enum gz_err overview_stale_suits(struct db *db, size_t max, overview_visitor vis
                                  size_t *all)
 {
     static const char sql[] =
-        "SELECT s.matter_id, s.id, s.drafted_ms, s.filed, count(*) OVER (), coalesce(o.place, 0)"
-        " FROM"
+        "SELECT s.matter_id, s.id, s.drafted_ms + m.last_seq, s.filed, count(*) OVER (),"
+        " coalesce(o.place, 0) FROM"
         " (SELECT id, matter_id, drafted_ms,"
         "   (SELECT ? + coalesce(sum(f.version * 16 + f.state), 0) FROM filing f"
         "    WHERE f.suit_id = suit.id) AS filed FROM suit WHERE state <> ?) s"
         " JOIN matter m ON m.id = s.matter_id"
         " LEFT JOIN overview o ON o.matter_id = s.matter_id AND o.suit_id = s.id"
         " WHERE CASE WHEN length(m.wrapped_key) = 1 THEN coalesce(length(o.sealed), 0) > 0"
-        "  ELSE o.basis IS NOT s.drafted_ms OR o.round IS NOT s.filed END"
+        "  ELSE o.basis IS NOT s.drafted_ms + m.last_seq OR o.round IS NOT s.filed END"
         " ORDER BY coalesce(o.place, 0), s.id LIMIT ?";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));

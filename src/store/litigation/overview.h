@@ -10,7 +10,7 @@ enum { OVERVIEW_FORM = 4 }; /* raised where another program shall make all anew 
 struct overview {
     int64_t    matter_id, suit_id; /* suit_id 0: of the loan itself */
     uint64_t   place;              /* in the order of last changes, from 1; put fills it */
-    uint64_t   basis;              /* a loan's last_seq; a suit's drafted_ms */
+    uint64_t   basis;              /* a loan's last_seq; of a suit that and its drafted_ms */
     uint64_t   round; /* of a loan as the caller counts rounds; of a suit how far its filings are */
     struct buf sealed; /* empty: there is nothing to list */
 };

@@ -26,10 +26,15 @@ static struct voucher_field mended[] = {FIELD("field", "phone"), FIELD("value", 
         .id = BYTES_LIT(number), .kind = BYTES_LIT(sort), .corrected_by = BYTES_LIT(by),           \
         .corrects = BYTES_LIT(of), .fields_n = COUNT_OF(list), .fields = (list)                    \
     }
-static const struct voucher_record records[] = {
-    RECORD("1", "loan.contract", contract, "", ""), RECORD("2", "loan.party", borrower, "", ""),
-    RECORD("3", "loan.party", guarantor, "4", ""),
-    RECORD("4", "evidence.correction", mended, "", "3")};
+static const struct voucher_record records[] = {RECORD("1", "loan.contract", contract, "", ""),
+                                                RECORD("2", "loan.party", borrower, "", ""),
+                                                RECORD("3", "loan.party", guarantor, "4", ""),
+                                                {.id = BYTES_LIT("4"),
+                                                 .kind = BYTES_LIT("evidence.correction"),
+                                                 .corrects = BYTES_LIT("3"),
+                                                 .corrected_name = BYTES_LIT("phone"),
+                                                 .fields_n = COUNT_OF(mended),
+                                                 .fields = mended}};
 
 #define SOURCE "'system':'信贷台账','page':'','at':'','picture':0"
 #define LOAN(values)                                                                               \
@@ -96,6 +101,18 @@ static void another_document_stops_the_suit(void **state)
     assert_found(GUARANTEED, NONE, both, "");
     (void)snprintf(both, sizeof both, "%s,%s", loan, GUARANTOR("'身份证件':'居民身份证'"));
     assert_found(GUARANTEED, NONE, both, "停止 conflict_id_type\n");
+}
+
+/* His telephone was recorded as 3 and corrected to 4. */
+static void a_corrected_value_is_the_last_word(void **state)
+{
+#define TELEPHONE(number) LOAN("'保证人':'乙'") "," GUARANTOR("'电话':'" number "'")
+    (void)state;
+    assert_found(GUARANTEED, NONE, TELEPHONE("4"), "");
+    assert_found(GUARANTEED, NONE, TELEPHONE("3"), "提醒 conflict_phone\n");
+    assert_found(GUARANTEED, NONE, TELEPHONE("5"), "停止 conflict_phone\n");
+    assert_found(GUARANTEED, NONE, TELEPHONE("5") "," GUARANTOR("'电话':'3'"),
+                 "停止 conflict_phone\n");
 }
 
 static void a_guarantor_whom_only_the_ledgers_line_names_is_told(void **state)
@@ -216,7 +233,7 @@ static void a_corrected_record_holds(void **state)
     (void)state;
     assert_found(GUARANTEED, NONE, LOAN("'保证人':'乙'") "," GUARANTOR("'电话':'4'"), "");
     assert_found(GUARANTEED, NONE, LOAN("'保证人':'乙'") "," GUARANTOR("'电话':'3'"),
-                 "停止 conflict_phone\n");
+                 "提醒 conflict_phone\n");
 }
 
 /* A firm's name is nobody's; of two addresses people have to say which one holds. */
@@ -249,6 +266,7 @@ int main(void)
         cmocka_unit_test(a_security_that_only_one_side_has_is_a_notice),
         cmocka_unit_test(a_guarantee_without_a_guarantor_is_a_notice),
         cmocka_unit_test(another_document_stops_the_suit),
+        cmocka_unit_test(a_corrected_value_is_the_last_word),
         cmocka_unit_test(a_guarantor_whom_only_the_ledgers_line_names_is_told),
         cmocka_unit_test(terms_that_the_record_leaves_out_are_compared),
         cmocka_unit_test(notes_of_both_sides_are_the_same),

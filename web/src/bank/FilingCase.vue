@@ -6,6 +6,7 @@ import { dayOf, left, monthDay, yuan } from '../common/format'
 import { useLoad } from '../common/load'
 import FilingWithdraw from './FilingWithdraw.vue'
 import { bank } from './client'
+import Changes from './suit/Changes.vue'
 import type { Schemas } from './today'
 
 /** One case: all that is wrong with it, what can be done now, and what the court has sent. */
@@ -73,6 +74,7 @@ const href = (paper: Schemas['CaseDetail']['papers'][number]) =>
             >最晚 {{ monthDay(one.due_on) }}，{{ left(today, one.due_on) }}。</template
           >
         </p>
+        <p v-if="data.clerk_says" class="once">法院写道：{{ data.clerk_says }}</p>
         <ol class="defects">
           <li v-for="(defect, i) in data.defects" :key="i">
             <span class="n num">{{ i + 1 }}</span>
@@ -80,10 +82,18 @@ const href = (paper: Schemas['CaseDetail']['papers'][number]) =>
               <h3>{{ defect.place }}</h3>
               <p v-if="defect.cause">{{ defect.cause }}</p>
               <p class="fix">{{ defect.remedy }}</p>
+              <p v-if="data.answers?.[i]" :class="{ lacks: data.answers[i].answer !== 'new' }">
+                {{ data.answers[i].says }}。
+              </p>
               <p class="note">代码 {{ defect.code }}</p>
             </div>
           </li>
         </ol>
+      </template>
+
+      <template v-if="data.changes">
+        <h3 class="part">起草以后记录有变</h3>
+        <Changes :changes="data.changes" />
       </template>
 
       <dl v-if="data.payment" class="pair">
@@ -184,6 +194,10 @@ h2 {
   background: var(--bad);
   color: #fff;
   border-radius: 3px;
+}
+.lacks {
+  color: var(--warn);
+  font-weight: 500;
 }
 .fix {
   color: var(--ok);

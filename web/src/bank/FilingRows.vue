@@ -2,7 +2,7 @@
 import { computed, ref, toRef } from 'vue'
 import Mark from '../common/Mark.vue'
 import { dayOf, left, monthDay, yuan } from '../common/format'
-import { CASE_STATES } from '../common/states'
+import { CASE_STATES, CHANGED } from '../common/states'
 import { useWindow } from '../common/window'
 import type { Schemas } from './today'
 
@@ -27,6 +27,7 @@ const shown = computed(() => (isLong.value ? part.shown.value : props.rows))
 const canChoose = computed(
   () => props.omitted !== undefined && props.rows.some((c) => c.stage === 'ready'),
 )
+const stateOf = (one: Case) => (one.is_changed ? CHANGED : CASE_STATES[one.stage]!)
 const tone = (one: Case) =>
   one.due_on && one.due_on <= props.today ? 'urgent' : one.due_on ? 'soon' : ''
 const due = (one: Case) =>
@@ -64,7 +65,7 @@ const due = (one: Case) =>
         >
           <td v-if="canChoose" class="tick">
             <input
-              v-if="one.stage === 'ready'"
+              v-if="one.stage === 'ready' && !one.is_changed"
               type="checkbox"
               :checked="!omitted!.has(one.reference)"
               :aria-label="`一起提交 ${one.borrower}`"
@@ -83,7 +84,7 @@ const due = (one: Case) =>
           </td>
           <td class="right num">{{ yuan(one.total) }}</td>
           <td>
-            <Mark :tone="CASE_STATES[one.stage]!.tone">{{ CASE_STATES[one.stage]!.word }}</Mark>
+            <Mark :tone="stateOf(one).tone">{{ stateOf(one).word }}</Mark>
           </td>
           <td class="num" :class="tone(one)">{{ due(one) }}</td>
           <td class="next soft" :title="one.says">{{ one.says }}</td>

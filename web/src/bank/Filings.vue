@@ -49,7 +49,7 @@ const rows = computed(() =>
         a.reference.localeCompare(b.reference),
     ),
 )
-const ready = computed(() => rows.value.filter((c) => c.stage === 'ready'))
+const ready = computed(() => rows.value.filter((c) => c.stage === 'ready' && !c.is_changed))
 const waiting = computed(
   () =>
     inBatch.value.filter((c) => c.has_task || STAGES.indexOf(c.stage) < STAGES.indexOf('unknown'))

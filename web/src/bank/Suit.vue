@@ -61,7 +61,10 @@ useKeys({
 const state = computed(
   () =>
     page.value &&
-    (stateOf(page.value) ?? { word: page.value.label, tone: STATES[page.value.state] }),
+    (stateOf({ ...page.value, is_changed: !!page.value.changes }) ?? {
+      word: page.value.label,
+      tone: STATES[page.value.state],
+    }),
 )
 /** Who drafted it last. */
 const by = computed(() => page.value?.history.filter((event) => event.what === '起草').at(-1)?.by)

@@ -75,6 +75,12 @@ const ask = async () => {
       </ul>
       <p v-if="data.record" class="note foot">
         采集的结果已经存证，编号 <span class="num">{{ data.record }}</span>
+        <template v-if="data.event"
+          >。有误的可以登记更正：原事件编号写
+          <span class="num">{{
+            data.event
+          }}</span>，字段写成“姓名的工作单位”这样；电话、住所请更正当事人记录。</template
+        >
       </p>
     </section>
 
@@ -105,7 +111,8 @@ const ask = async () => {
             <th scope="row">{{ fact.label }}</th>
             <td>
               {{ fact.value
-              }}<span v-if="!fact.is_used" class="note">没有采用：另有记录或人工填写</span>
+              }}<span v-if="fact.corrected" class="note">已更正为 {{ fact.corrected }}</span
+              ><span v-else-if="!fact.is_used" class="note">没有采用：另有记录或人工填写</span>
             </td>
             <td class="from"><SeenAt :source="fact.source" /></td>
           </tr>

@@ -4,7 +4,9 @@ import Blank from '../../common/Blank.vue'
 import Mark, { type Tone } from '../../common/Mark.vue'
 import { taken } from '../../common/client'
 import { yuan } from '../../common/format'
+import { isOver } from '../../common/states'
 import { bank } from '../client'
+import Changes from './Changes.vue'
 import Facts from './Facts.vue'
 import Findings from './Findings.vue'
 import { answersOf, asksOf, isAsked } from './facts'
@@ -27,6 +29,9 @@ const isAtCourt = computed(
 /** It waits for better papers, and nobody has approved any yet. */
 const isWaiting = computed(() => !isAtCourt.value && !!props.page.filed?.is_waiting)
 
+/** The records say something else than the papers, and that still matters. */
+const changes = computed(() => (isOver(props.page.filed?.stage) ? undefined : props.page.changes))
+
 /** What the last try to draft was told; it goes before what the page says. */
 const stopped = ref<Finding[]>()
 const findings = computed(() => stopped.value ?? props.page.findings)
@@ -42,14 +47,19 @@ watch(asks, (now) => {
   for (const ask of now) given.value[ask.pointer] ??= ask.known
 })
 
+const isSettled = computed(() => !!changes.value && !!props.page.is_settled)
 const isFresh = computed(
   () =>
     ['none', 'returned'].includes(props.page.state) ||
+    (!!changes.value && !isSettled.value) ||
     (props.page.state === 'approved' && isWaiting.value),
 )
 
 const title = computed(() => {
   const { state, filed, version } = props.page
+  if (isSettled.value) return '起草以后，逾期的款项已经还清'
+  if (changes.value)
+    return isAtCourt.value ? '交给法院以后记录有变' : `第 ${version} 稿起草以后记录有变，要重新起草`
   if (filed && isAtCourt.value) return ''
   if (state === 'none')
     return stops.value ? `起草以前有 ${stops.value} 处要处理` : '可以起草，再由另一人复核'
@@ -66,6 +76,11 @@ const title = computed(() => {
 const says = computed(() => {
   const { state, note, refused } = props.page
   if (state === 'returned' || state === 'dropped') return note
+  if (isSettled.value)
+    return props.page.filed ? '不能再起诉：请复核人撤诉。' : '不能再起诉：请放弃起诉。'
+  if (changes.value && isAtCourt.value)
+    return '交给法院的还是原来的：请告知法院，补正、变更诉讼请求或者撤诉。'
+  if (changes.value) return '重新起草以前，不能复核，也不能提交。'
   if (state === 'drafted') return isReviewer.value ? '请先看文书、证据和欠款。' : refused.approve
   if (state === 'approved') return refused.file
   return refused.draft
@@ -82,6 +97,8 @@ const act = async (name: string, run: () => Promise<string | undefined | void>) 
     emit('done', (await run()) ?? undefined)
   } catch (refused) {
     error.value = (refused as Error).message
+    // The refusal may come from records that are newer than this page.
+    if (name !== 'draft') emit('done')
   }
   busy.value = ''
 }
@@ -156,7 +173,11 @@ const verdictOf = ({ result, errors = [] }: Checked): { tone: Tone; word: string
       <div>
         <h2>{{ title }}</h2>
         <p v-if="says" class="soft">{{ says }}</p>
-        <p v-if="page.filed && !isAtCourt">
+        <p v-if="page.clerk_says">法院写道：{{ page.clerk_says }}</p>
+        <p v-if="page.filed && isAtCourt">
+          <RouterLink :to="`/filings?case=${page.reference}`">看这一件在法院的情况</RouterLink>
+        </p>
+        <p v-else-if="page.filed">
           <RouterLink :to="`/filings?case=${page.reference}`">看法院要改什么</RouterLink>
         </p>
       </div>
@@ -183,13 +204,15 @@ const verdictOf = ({ result, errors = [] }: Checked): { tone: Tone; word: string
           >{{ page.state === 'none' ? '起草诉讼' : '重新起草' }}</el-button
         >
         <el-button
-          v-if="page.reference && page.state !== 'dropped' && !page.refused.drop"
-          text
+          v-if="page.reference && page.state !== 'dropped' && !page.refused.drop && !isAtCourt"
+          :type="isSettled ? 'primary' : undefined"
+          :text="!isSettled"
           @click="asking = 'drop'"
           >放弃起诉</el-button
         >
       </div>
     </div>
+    <Changes v-if="changes" :changes="changes" />
     <Blank v-if="error" kind="error" title="没有办成" :says="error" />
     <p v-if="busy === 'draft'" class="soft" role="status">正在整理证据、等法院共签，通常要几秒。</p>
 
@@ -215,7 +238,7 @@ const verdictOf = ({ result, errors = [] }: Checked): { tone: Tone; word: string
       v-if="others.length"
       v-model="decisions"
       :findings="others"
-      :can-decide="canDraft && page.state !== 'approved'"
+      :can-decide="canDraft && (page.state !== 'approved' || isFresh)"
     />
     <el-checkbox
       v-if="page.state === 'drafted' && isReviewer && findings.length > 0 && !stops"
@@ -224,7 +247,7 @@ const verdictOf = ({ result, errors = [] }: Checked): { tone: Tone; word: string
     >
     <Facts v-if="asks.length" v-model="given" :asks="asks" />
 
-    <div v-if="checked" class="court" aria-live="polite">
+    <div v-if="checked && !changes" class="court" aria-live="polite">
       <p>
         <Mark :tone="verdictOf(checked).tone">{{ verdictOf(checked).word }}</Mark>
         <span v-if="checked.fee?.amount" class="soft"

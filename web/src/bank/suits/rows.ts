@@ -1,7 +1,7 @@
 import type { components } from '../../api/bank'
 import type { Tone } from '../../common/Mark.vue'
 import { daysBetween } from '../../common/format'
-import { stateOf } from '../../common/states'
+import { isOver, stateOf } from '../../common/states'
 
 type Schemas = components['schemas']
 export type Loan = Schemas['ListedLoan']
@@ -53,6 +53,12 @@ export const rowOfLoan = (loan: Loan): Row => ({
   reason: loan.reason ?? (loan.rules_unchecked ? `${loan.rules_unchecked} 项没有查` : ''),
 })
 
+/** What is paid after the end of a suit changes no paper. */
+const changeOf = (suit: Suit): string | undefined => {
+  if (!suit.is_changed || suit.state === 'dropped' || isOver(suit.filed?.stage)) return undefined
+  return `${suit.filed?.case_number ?? suit.reference}，${suit.filed ? '记录有变' : '不能复核和提交'}`
+}
+
 export const rowOfSuit = (suit: Suit): Row => {
   return {
     key: suit.reference,
@@ -66,6 +72,7 @@ export const rowOfSuit = (suit: Suit): Row => {
     view: 'suit',
     state: stateOf(suit) ?? { word: suit.label, tone: TONES[suit.state] ?? 'wait' },
     reason:
+      changeOf(suit) ??
       suit.filed?.case_number ??
       `${suit.reference}，${suit.taken_over ? '由法院的清单接管' : suit.drafted_by + '起草'}`,
   }

@@ -1,0 +1,147 @@
+#include "app/record/collected_correction.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/check_digit.h"
+#include "base/text.h"
+#include "litigation/suit_fact.h"
+
+enum { GUARANTEE_MONTHS_MAX = 600 };
+enum subject { OF_PERSON = 1, OF_FIRM = 2, OF_TRADER = 4, OF_GUARANTOR = 8 };
+
+static const struct correctable {
+    const char *label, *member;
+    unsigned    whose;
+    const char *choices; /* with blanks between; NULL: any text */
+} correctables[] = {
+    {"工作单位", "employer", OF_PERSON, NULL},
+    {"法定代表人职务", "head/post", OF_FIRM, NULL},
+    {"职务", "post", OF_PERSON, NULL},
+    {"经常居住地", "residence", OF_PERSON, NULL},
+    {"注册地", "registered", OF_FIRM | OF_TRADER, NULL},
+    {"类型", "type", OF_FIRM, NULL},
+    {"所有制性质", "ownership", OF_FIRM, "国有 国有控股 国有参股 民营 其他"},
+    {"经营者住址", "operator/address", OF_TRADER, NULL},
+    {"保证方式", "guarantee/mode", OF_GUARANTOR, "连带责任保证 一般保证"},
+    {"保证期间（月）", "guarantee/months", OF_GUARANTOR, NULL},
+};
+
+void collected_correction_fini(struct collected_correction *c)
+{
+    json_decref(c->value);
+}
+
+/* --- which fact, and whose -------------------------------------------------------------------- */
+
+static bool cut_ending(struct bytes *text, struct bytes end)
+{
+    if (text->n < end.n || !bytes_eq(bytes_slice(*text, text->n - end.n, text->n), end))
+        return false;
+    text->n -= end.n;
+    return true;
+}
+
+/* *who: what stands before 的; empty: nobody is named. */
+static const struct correctable *find_correctable(struct bytes field, struct bytes *who)
+{
+    for (size_t i = 0; i < COUNT_OF(correctables); i++) {
+        *who = field;
+        if (cut_ending(who, bytes_str(correctables[i].label)) &&
+            (who->n == 0 || cut_ending(who, BYTES_LIT("的"))))
+            return &correctables[i];
+    }
+    return NULL;
+}
+
+bool collected_correction_fits(struct bytes field)
+{
+    struct bytes who;
+    return find_correctable(field, &who) != NULL;
+}
+
+static const char *number_of_card(const json_t *card)
+{
+    const char *of = json_string_value(json_object_get(card, "of"));
+    return of == NULL ? "" : of;
+}
+
+/* The card of an identity says nothing here: a firm's head has one, and is no party. */
+static unsigned subject_of_card(const json_t *card)
+{
+    const struct bytes of = bytes_str(number_of_card(card));
+    if (of.n == 0) return 0;
+    if (collected_is(card, CARD_GUARANTEE)) return OF_GUARANTOR;
+    if (!collected_is(card, CARD_CUSTOMER) && !collected_is(card, CARD_LICENCE)) return 0;
+    if (of.p[0] != '9' || !check_digit_passes(credit_code_check(of))) return OF_PERSON;
+    return of.p[1] == '2' ? OF_TRADER : OF_FIRM;
+}
+
+static bool is_subject_called(const json_t *cards, const char *number, struct bytes who)
+{
+    static const char *const names[] = {"客户名称", "姓名", "名称"};
+    for (size_t i = 0; i < json_array_size(cards); i++) {
+        const json_t *card = json_array_get(cards, i);
+        for (size_t k = 0; k < COUNT_OF(names) && strcmp(number_of_card(card), number) == 0; k++)
+            if (bytes_eq(who, bytes_str(collected_value(card, names[k])))) return true;
+    }
+    return who.n == 0 || bytes_eq(who, bytes_str(number));
+}
+
+static void find_subject(const json_t *cards, const struct correctable *fact, struct bytes who,
+                         struct collected_correction *out)
+{
+    for (size_t i = 0; i < json_array_size(cards); i++) {
+        const json_t *card = json_array_get(cards, i);
+        const char   *of = number_of_card(card);
+        if ((subject_of_card(card) & fact->whose) == 0 || !is_subject_called(cards, of, who))
+            continue;
+        if (out->of == NULL) out->of = of;
+        out->is_one = out->is_one && strcmp(out->of, of) == 0;
+    }
+}
+
+/* --- its value -------------------------------------------------------------------------------- */
+
+/* NULL: the fact takes no such value. */
+static json_t *value_of_fact(const struct correctable *fact, struct bytes text)
+{
+    uint64_t months;
+    if (fact->choices != NULL && !fact_has_word(bytes_str(fact->choices), text)) return NULL;
+    if (strcmp(fact->member, "guarantee/mode") == 0)
+        return json_string(bytes_eq(text, BYTES_LIT("一般保证")) ? "general" : "joint");
+    if (strcmp(fact->member, "guarantee/months") != 0)
+        return json_stringn((const char *)text.p, text.n);
+    return text_to_u64(text, GUARANTEE_MONTHS_MAX, &months) == GZ_OK && months > 0
+               ? json_integer((json_int_t)months)
+               : NULL;
+}
+
+enum gz_err collected_correction_read(const json_t *cards, struct bytes field, struct bytes value,
+                                      struct collected_correction *out, char hint[INTAKE_HINT_SIZE])
+{
+    struct bytes              who;
+    const struct correctable *fact = find_correctable(field, &who);
+    if (fact == NULL) {
+        (void)snprintf(hint, INTAKE_HINT_SIZE,
+                       "采集的内容可以更正：工作单位、职务、经常居住地、注册地、类型、所有制性质、"
+                       "法定代表人职务、经营者住址、保证方式、保证期间（月）；电话、住所等请更正"
+                       "当事人记录");
+        return GZ_MISSING;
+    }
+    struct collected_correction c = {.member = fact->member, .label = fact->label, .is_one = true};
+    find_subject(cards, fact, who, &c);
+    (void)snprintf(hint, INTAKE_HINT_SIZE, "%s：字段请写成“姓名的%s”或“证件号码的%s”",
+                   c.of == NULL ? "采集的内容里没有这样的当事人" : "有几位当事人，分不清是谁的",
+                   fact->label, fact->label);
+    if (c.of == NULL) return GZ_MISSING;
+    c.value = value_of_fact(fact, value);
+    if (c.value == NULL) {
+        (void)snprintf(hint, INTAKE_HINT_SIZE, "更正后的%s：请写%s%s", fact->label,
+                       fact->choices == NULL ? "月数，如 36" : "其中之一：",
+                       fact->choices == NULL ? "" : fact->choices);
+        return GZ_MALFORMED;
+    }
+    *out = c;
+    return GZ_OK;
+}

@@ -1,0 +1,35 @@
+#include "store/litigation/loan_news.h"
+
+#include "store/db/statement.h"
+
+#define NEWEST(condition)                                                                          \
+    "SELECT seq, received_ms FROM record r WHERE matter_id = ? AND " condition                     \
+    " ORDER BY seq DESC LIMIT 1"
+
+static enum gz_err read_news(struct db *db, const char *sql, int64_t matter_id, int64_t bound,
+                             struct loan_news *out)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, matter_id);
+    bind_i64(&q, bound);
+    const enum gz_err e = statement_row(&q);
+    if (e != GZ_OK && e != GZ_MISSING) return e;
+    *out = e == GZ_OK ? (struct loan_news){column_u64(&q, 0), column_i64(&q, 1)}
+                      : (struct loan_news){0};
+    return GZ_OK;
+}
+
+enum gz_err loan_news_until(struct db *db, int64_t matter_id, int64_t until_ms,
+                            struct loan_news *out)
+{
+    static const char sql[] = NEWEST("+received_ms <= ?");
+    return read_news(db, sql, matter_id, until_ms, out);
+}
+
+enum gz_err loan_news_behind(struct db *db, int64_t matter_id, uint64_t seq, struct loan_news *out)
+{
+    static const char sql[] = NEWEST("seq > ? AND (kind GLOB 'loan.*' OR EXISTS"
+                                     " (SELECT 1 FROM correction c WHERE c.record_id = r.id))");
+    return read_news(db, sql, matter_id, (int64_t)seq, out);
+}

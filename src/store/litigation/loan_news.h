@@ -1,0 +1,14 @@
+/* What has come to a loan since some moment, told by the heads of its records alone: a look at the
+ * newest few, and nothing is unsealed. */
+#pragma once
+#include "store/db/db.h"
+
+struct loan_news {
+    uint64_t seq; /* in the matter; 0: there is no such record */
+    int64_t  received_ms;
+};
+/* The newest record that was received until then. */
+enum gz_err loan_news_until(struct db *db, int64_t matter_id, int64_t until_ms,
+                            struct loan_news *out);
+/* The newest one behind this seq that can change a suit: of a kind loan.…, or one that corrects. */
+enum gz_err loan_news_behind(struct db *db, int64_t matter_id, uint64_t seq, struct loan_news *out);

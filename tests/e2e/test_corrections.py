@@ -1,0 +1,396 @@
+#!/usr/bin/python3
+"""A correction counts everywhere: in the paper that the court has, in the lists and on the phone.
+A draft that records have overtaken is neither approved nor filed; of one that the court has, staff
+are told both values; a supplement brings what the court asked for."""
+import json
+import subprocess
+import sys
+import time
+from datetime import datetime, timedelta
+from decimal import Decimal
+
+from consortium import ROOT, Checks, Consortium, count, free_ports, run
+from small_court import CHINA
+from test_filing import SETTLED_S, Filer, tasks
+from test_scans import Pages
+from test_suits import PASSWORDS, typed
+from test_vouchers import CORRECTION, records, text_of, voucher, write
+
+sys.path.insert(0, str(ROOT / "tests/api"))
+from evidence_client import Api
+
+PHONE_PASSWORD = "a borrower's long password"
+OTHER_NUMBER = "379999198704120115"
+
+
+def wait_for(look):
+    """What look() gives, as soon as that is something."""
+    end = time.monotonic() + SETTLED_S
+    while not (seen := look()) and time.monotonic() < end:
+        time.sleep(0.2)
+    return seen
+
+
+class Phone(Pages):
+    prefix = "/phone/api/"
+
+    def __init__(self, desk, number):
+        added = typed(f"{number}\n{PHONE_PASSWORD}", "account", "add", "--config", desk.config,
+                      "--role", "borrower", "--by", "test")
+        assert added.returncode == 0, added.stderr
+        self.number = number
+        super().__init__(desk.port, password=PHONE_PASSWORD)
+
+    def ask(self, method, path, body=None):
+        return super().ask(method, path, body and {**body, "id_number": self.number})
+
+    def loans(self):
+        return self.ask("GET", "home")[1]["loans"]
+
+
+class Branch(Filer):
+    """The bank with its pages, and a system that pushes."""
+
+    branch = "云汀分行"
+
+    def __init__(self, chain):
+        super().__init__(chain)
+        self.port, self.events = free_ports(1), 0
+        with open(self.config, "a", encoding="utf-8") as config:
+            config.write(f"pages_port: {self.port}\n")
+        self.set_up()
+        self.pages = {name: Pages(self.port, name, PASSWORDS[name]) for name in ("yu", "feng")}
+
+    def page(self, path, user="yu"):
+        status, answer = self.pages[user].ask("GET", path)
+        assert status == 200, answer
+        return answer
+
+    def day_tasks(self, user):
+        return {t["kind"]: t["n"] for g in self.page("today", user)["groups"] for t in g["tasks"]}
+
+
+class Suit:
+    def __init__(self, desk, reference):
+        self.desk, self.reference = desk, reference
+        self.text = self.show()["suit"]
+        self.number = self.text["contract"]["no"]
+        self.borrower = self.text["defendants"][0]
+        self.records = records(desk.chain, "--contract", self.number)
+
+    def show(self):
+        return self.desk.ask("yu", "show", self.reference)[1]
+
+    def event(self, kind, place=0):
+        return [r["event_number"] for r in self.records if r["kind"] == kind][place]
+
+    def push(self, kind, fields, at=None):
+        """(event number, what was refused)"""
+        self.desk.events += 1
+        event, at = f"PUSHED-{self.desk.events}", at or datetime.now(CHINA)
+        status, _, answer = Api(self.desk.chain).post({
+            "event_number": event, "source": "demo", "kind": kind, "matter": self.number,
+            "fields": {"contract_no": self.number, "occurred_at": at.isoformat(timespec="seconds"),
+                       **fields}})
+        return event, "" if status < 300 else json.dumps(answer, ensure_ascii=False)
+
+    def offer(self, target, field, value):
+        return self.push("evidence.correction", {"corrects": target, "field": field,
+                                                 "value": value, "reason": "录入有误"})
+
+    def correct(self, target, field, value):
+        event, refusal = self.offer(target, field, value)
+        assert not refusal, refusal
+        return event
+
+    def repay(self, note, **amounts):
+        event, refusal = self.push("loan.repayment", {
+            "note_no": note, "principal": "0.00", "interest": "0.00", "penalty": "0.00", **amounts},
+            datetime.now(CHINA) - timedelta(days=1))
+        assert not refusal, refusal
+        return event
+
+    def redraft(self, *more):
+        _, answer = self.desk.ask("yu", "draft", self.number, *more)
+        assert answer["drafts"][0]["outcome"] == "drafted", answer
+        return self.show()["suit"]
+
+    def approve(self):
+        return self.desk.ask("feng", "approve", self.reference, "--confirm")
+
+    def file(self, suffix=""):
+        """The answer, and the line that the court has got."""
+        assert self.approve()[0] == 0
+        status, answer = self.desk.ask("yu", "file", self.reference)
+        assert status == 0, answer
+        self.desk.wait_state(self.reference + suffix, "filed")
+        return answer, json.loads(self.desk.court.lines[self.reference + suffix][0])
+
+    def row(self):
+        return next(s for s in self.desk.page("suits")["suits"] if s["reference"] == self.reference)
+
+    def case(self):
+        return self.desk.page(f"filings/{self.reference}")
+
+
+def paper_at_court(desk, item):
+    return subprocess.run(["pdftotext", "-layout", "-", "-"], input=desk.court.files[item["sm3"]],
+                          capture_output=True, check=True).stdout.decode().replace(" ", "")
+
+
+def documents(line):
+    return {d["slot"]: d for d in line["documents"]}
+
+
+def changes(shown):
+    return [(c["before"], c["after"]) for c in shown.get("changes", [])]
+
+
+def check_overtaken_draft(desk, check, suit):
+    """By a file; the contract's record alone is corrected, and the party's had said the same."""
+    old = suit.borrower["phone"]
+    waiting = desk.day_tasks("feng")["approve"]
+    now = f"{datetime.now(CHINA):%Y-%m-%d %H:%M:%S}"
+    taken = desk.chain.submit(write(desk.chain.folder / "phone", "correction_1.txt", CORRECTION, [
+        f"F1|{suit.number}|{suit.event('loan.contract')}|手机号|15400000001|空号|{now}"]), False)
+    assert count(taken, "accepted") == 1, taken
+    status, said = suit.approve()
+    check("a draft with the old telephone is not approved: from what to what, and what to do",
+          status == 1 and all(word in said for word in (old, "15400000001", "重新起草")), said)
+    status, said = desk.pages["feng"].ask("POST", f"suits/{suit.reference}/review",
+                                          {"act": "approve", "version": 1, "confirm": True})
+    check("nor on its page", status == 409 and "15400000001" in said["detail"], said)
+    check("never says 「等您复核」: a draft whose telephone was corrected",
+          desk.day_tasks("feng")["approve"] == waiting - 1 and desk.day_tasks("yu")["redraft"] == 1)
+
+
+def check_overtaken_approval(desk, check, suit):
+    suit.redraft()
+    assert suit.approve()[0] == 0
+    check("a new draft has the corrected value, and waits to be handed in",
+          "等您提交" in suit.case()["case"]["says"] and not changes(suit.show()), suit.case())
+    suit.correct(suit.event("loan.party"), "name", "林晓岚")
+    for way in ([], ["--site"]):
+        status, said = desk.ask("yu", "file", suit.reference, *way)
+        check(f"an approved one with the old name is not filed {way}",
+              status == 1 and suit.borrower["name"] in said and "林晓岚" in said, said)
+    for route in ("filings/file", "filings/site"):
+        _, answer = desk.pages["yu"].ask("POST", route, {"references": [suit.reference]})
+        check(f"nor in a batch of {route}", not answer["filed"]
+              and "林晓岚" in answer["refused"][0]["why"], answer)
+    status, said = desk.ask("yu", "check", suit.reference)
+    check("never says 「法院可以收件」: a name that was corrected since the draft",
+          status == 1 and "林晓岚" in said and not desk.court.lines, said)
+    case, page = suit.case(), desk.page(f"suits/{suit.reference}")
+    check("never says 「复核通过，等您提交」: a name that was corrected since the approval",
+          "等您提交" not in json.dumps(case, ensure_ascii=False) and not case["acts"]
+          and "hand_in" not in desk.day_tasks("yu") and page["refused"]["file"]
+          and changes(page) == [(suit.borrower["name"], "林晓岚")], (case, page["refused"]))
+    check("the lists know him by the corrected name", wait_for(lambda: suit.row().get("is_changed"))
+          and suit.row()["borrower"] == suit.case()["case"]["borrower"] == "林晓岚", suit.row())
+
+
+def check_filled_in(desk, check, suit):
+    contract, party = suit.event("loan.contract"), suit.event("loan.party")
+    assert "bp" not in suit.text["contract"]
+    first = suit.correct(contract, "加点（基点）", "57")
+    second = suit.correct(first, "value", "67")
+    suit.correct(second, "rate_bp", "75")
+    suit.correct(suit.event("loan.drawdown"), "payee.name", "林晓岚")
+    phone = suit.correct(party, "phone", "15400000002")
+    for what, offer, word in (
+            ("a value that the field behind it would not take", (phone, "value", "空号"), "手机号"),
+            ("another field in its place", (phone, "field", "address"), "另记一笔"),
+            ("another loan", (party, "合同编号", "X-1"), "重新登记"),
+            ("what robots bring, at a party", (party, "工作单位", "某公司"), "起诉信息采集")):
+        refusal = suit.offer(*offer)[1]
+        check(f"refused, with what to do: {what}", word in refusal, refusal)
+    answers = desk.chain.folder / "answers.json"
+    answers.write_text(json.dumps({"contract": {"bp": "1"}, "defendants": [
+        {"id_number": suit.borrower["id_number"], "phone": "15499999999"}]}), encoding="utf-8")
+    text = suit.redraft("--answers", answers)  # at once: the courts have yet to sign
+    check("a field that the record lacked is filled in, by the last of three corrections; "
+          "they go before what staff answer",
+          (text["contract"]["bp"], text["defendants"][0]["phone"]) == ("75", "15400000002"), text)
+    _, line = suit.file()
+    complaint = paper_at_court(desk, documents(line)["complaint"])
+    check("the paper that the court has says the corrected values, and not the old ones",
+          "林晓岚" in complaint and "15400000002" in complaint
+          and suit.borrower["phone"] not in complaint, complaint)
+    note = paper_at_court(desk, next(e for e in line["evidence"] if "借据" in e["name"]))
+    corrections = [r["id"] for r in records(desk.chain, "--contract", suit.number)
+                   if r["kind"] == "evidence.correction"]
+    check("its loan note says that it was corrected, and by which records",
+          "林晓岚（已更正" in note and sum(number in note for number in corrections) >= 5, note)
+
+
+def check_at_court(desk, check, suit):
+    party = suit.event("loan.party")
+    suit.correct(party, "phone", "15400000003")
+    filing = desk.wait(suit.reference, tasks)
+    check("of a suit that the court has, staff get a task with both values", tasks(filing)
+          == {"changed"} and changes(filing["tasks"][0]) == [("15400000002", "15400000003")]
+          and changes(suit.case()) and desk.day_tasks("yu")["changed"] == 1, filing)
+    check("the filing stays as it is", filing["state"] == "filed"
+          and len(desk.court.lines[suit.reference]) == 1)
+
+
+def check_supplement(desk, check, suit):
+    reasons = [{"pointer": pointer, "code": code, "detail": detail, "hinders": "acceptance"}
+               for pointer, code, detail in (
+                   ("/participants", "defendant_unclear", "请补充被告的联系电话"),
+                   ("/documents", "service_address_missing", "请补交送达地址确认书"),
+                   ("/elements/jurisdiction_clause", "jurisdiction_unclear", "请写明管辖条款"))]
+    with desk.court.lock:
+        desk.court.move(suit.reference, "supplement_due", supplement={
+            "due_by": f"{datetime.now(CHINA) + timedelta(days=7):%Y-%m-%d}", "reasons": reasons})
+        desk.court.statuses[suit.reference]["docket"][-1]["text"] = "被告电话打不通"
+    desk.wait(suit.reference, lambda f: "supplement_due" in tasks(f))
+    check("the clerk's own words stand on both pages", "被告电话打不通"
+          == suit.case()["clerk_says"] == desk.page(f"suits/{suit.reference}")["clerk_says"])
+    status, said = desk.ask("yu", "file", suit.reference)
+    check("no supplement is made of the old papers", status == 1 and "15400000003" in said, said)
+    suit.redraft()
+    answers = [a["answer"] for a in suit.case()["answers"]]
+    check("never says 「这一项有新的内容」: the same paper again, and a clause as it was",
+          answers == ["new", "same", "none"], answers)
+    answer, line = suit.file("-B1")
+    check("the supplement has the corrected complaint, and the paper that was asked for",
+          "15400000003" in paper_at_court(desk, documents(line)["complaint"])
+          and "service_address" in documents(line) and "authority" not in documents(line)
+          and [a["answer"] for a in answer["answers"]] == answers, line)
+    check("which settles both tasks", not tasks(desk.wait(suit.reference, lambda f: not tasks(f))))
+
+
+def check_task_ends(desk, check, suit):
+    party = suit.event("loan.party")
+    suit.correct(party, "phone", "15400000004")
+    desk.wait(suit.reference, tasks)
+    assert desk.ask("yu", "done", suit.reference, "--task", "changed")[0] == 0
+    suit.correct(party, "address", "山东省云汀市青棠区新街1号")
+    task = desk.wait(suit.reference, tasks)["tasks"][0]
+    check("what was seen to is not told again", [after for _, after in changes(task)]
+          == ["山东省云汀市青棠区新街1号"], task)
+    suit.correct(party, "address", changes(task)[0][0])
+    check("a task ends where its change is undone",
+          not tasks(desk.wait(suit.reference, lambda f: not tasks(f))))
+
+
+def check_phone(desk, check, suit):
+    """The guarantor was recorded with another's number; the settings know him by that."""
+    guarantor = suit.text["defendants"][1]
+    wrong, right = Phone(desk, guarantor["id_number"]), Phone(desk, OTHER_NUMBER)
+    assert wait_for(wrong.loans) and not right.loans()
+    suit.correct(suit.event("loan.party", 1), "证件号码", OTHER_NUMBER)
+    suit.correct(suit.event("loan.party"), "name", "云汀市更正商贸有限公司")
+    check("the phone shows the loan to whose number it is, with the corrected name",
+          wait_for(lambda: [loan["debtor"] for loan in right.loans()]
+                   == ["云汀市更正商贸有限公司"]) and not wrong.loans(), right.loans())
+    defendants = suit.redraft()["defendants"]
+    check("what the settings say of him stays his", len(defendants) == 2
+          and defendants[1] == {**guarantor, "id_number": OTHER_NUMBER}, defendants)
+
+
+def check_repayment(desk, check, suit):
+    """It names a note that is not there, until that is corrected."""
+    note, result = suit.text["notes"][0]["no"], suit.text["result"]
+    stray = suit.repay("JJ-X", interest="100.00", balance=result["principal"])
+    assert suit.approve()[0] == 0
+    suit.correct(stray, "借据编号", note)
+    status, said = desk.ask("yu", "file", suit.reference)
+    check("a repayment since the draft stops the filing, with both sums",
+          status == 1 and f"{Decimal(result['total']):,}元" in said and "累计还款" in said, said)
+    less = Decimal(result["total"]) - Decimal(suit.redraft()["result"]["total"])
+    out = desk.chain.folder / "repayments.pdf"
+    voucher(desk.chain, "repayments", out, "--contract", suit.number)
+    check("claim and voucher have it under the corrected note", 100 <= less < 101
+          and "原登记JJ-X" in text_of(out), (less, text_of(out)))
+
+
+def check_held(desk, check, suit):
+    """A busy court has taken nothing yet."""
+    desk.court.manners = ["busy"] * 100
+    assert suit.approve()[0] == 0 and desk.ask("yu", "file", suit.reference)[0] == 0
+    suit.correct(suit.event("loan.party"), "phone", "15400000005")
+    filing = desk.wait_state(suit.reference, "held")
+    desk.court.manners = []
+    check("papers that have not left yet are held", tasks(filing) == {"defects"}
+          and suit.reference not in desk.court.lines, filing)
+    suit.redraft()
+    check("and newer ones go in their place", "15400000005" in json.dumps(suit.file()[1]))
+
+
+def check_site(desk, check, suit):
+    """Of a court without an interface; no robot is at work."""
+    def file():
+        return desk.ask("yu", "file", suit.reference, "--site")
+
+    def redraft():
+        suit.redraft("--answers", answers)
+        assert suit.approve()[0] == 0
+
+    answers = desk.chain.folder / "answers.json"
+    answers.write_text(json.dumps({"court": "云汀市望海区人民法院"}), encoding="utf-8")
+    permitted = run("robot", "permission", "法院立案网站", "--by", "test", "--document", "1号",
+                    "--hours", "00:00-24:00", "--every-day", "--rate", 10,
+                    "--socket", desk.chain.socket)
+    assert permitted.returncode == 0, permitted.stderr
+    redraft()
+    suit.correct(suit.event("loan.party"), "phone", "15400000006")
+    status, said = file()
+    check("no robot is given the old telephone", status == 1 and "15400000006" in said, said)
+    redraft()
+    assert file()[0] == 0
+    suit.correct(suit.event("loan.party"), "phone", "15400000007")
+    filing = desk.wait_state(suit.reference, "held")
+    check("a task that no robot has begun is taken back", tasks(filing) == {"defects"}, filing)
+    redraft()
+    check("and given anew", file()[0] == 0 and desk.filings()[suit.reference]["state"] == "sent")
+
+
+def check_settled(check, suit):
+    for note, owed in zip(suit.text["notes"], suit.text["result"]["notes"], strict=True):
+        parts = {part: owed[part] for part in ("principal", "interest", "penalty", "compound")}
+        suit.repay(note["no"], balance="0.00", **parts)
+    status, said = suit.approve()
+    check("who has paid everything is not sued", status == 1 and "“0.00元”" in said
+          and "放弃起诉" in said, said)
+
+
+def check_harmless_record(check, suit):
+    suit.correct(suit.event("loan.party"), "name", suit.borrower.get("name")
+                 or suit.borrower["operator"]["name"])
+    status, shown = suit.approve()
+    check("a correction that changes nothing stops nothing", status == 0 and not changes(shown),
+          shown)
+
+
+def main():
+    check = Checks()
+    with Consortium() as chain:
+        desk = Branch(chain)
+        drafts = desk.ask("yu", "draft", "--all")[1]["drafts"]
+        assert wait_for(lambda: len(desk.page("suits")["suits"]) == len(drafts))
+        suits = [Suit(desk, d["reference"]) for d in drafts]
+        owner = next(s for s in suits
+                     if s.borrower["kind"] == "person" and "bp" not in s.text["contract"])
+        firm = next(s for s in suits if len(s.text["defendants"]) == 2)
+        paying, paid, untouched, waiting, on_site = [s for s in suits if s not in (owner, firm)][:5]
+        check_overtaken_draft(desk, check, owner)
+        check_overtaken_approval(desk, check, owner)
+        check_filled_in(desk, check, owner)
+        check_at_court(desk, check, owner)
+        check_supplement(desk, check, owner)
+        check_task_ends(desk, check, owner)
+        check_phone(desk, check, firm)
+        check_repayment(desk, check, paying)
+        check_held(desk, check, waiting)
+        check_site(desk, check, on_site)
+        check_settled(check, paid)
+        check_harmless_record(check, untouched)
+        desk.court.close()
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()

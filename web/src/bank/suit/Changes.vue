@@ -1,0 +1,45 @@
+<script setup lang="ts">
+import type { components } from '../../api/bank'
+
+/** What the loan's records say otherwise than the papers: each value as it was, and as it is. */
+defineProps<{ changes: components['schemas']['SuitChange'][] }>()
+</script>
+
+<template>
+  <dl class="changes" aria-label="起草以后的变化">
+    <div v-for="(change, i) in changes" :key="i">
+      <dt>{{ change.what }}</dt>
+      <dd>
+        <span class="before">原来 {{ change.before }}</span>
+        <b>现在 {{ change.after }}</b>
+      </dd>
+    </div>
+  </dl>
+</template>
+
+<style scoped>
+.changes {
+  font-size: var(--t-table);
+}
+.changes > div {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 16px;
+  padding: 6px 0;
+  border-top: 1px solid var(--line);
+}
+dt {
+  flex: 0 1 260px;
+}
+dd {
+  display: flex;
+  flex: 1 1 280px;
+  flex-wrap: wrap;
+  gap: 0 16px;
+  overflow-wrap: anywhere;
+}
+.before {
+  flex: 0 1 200px;
+  color: var(--ink-2);
+}
+</style>
