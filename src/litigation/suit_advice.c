@@ -15,6 +15,7 @@ static const struct {
     {"penalty", "罚息没有依据，被告可以不认", NULL, true},
     {"signature", "被告可以说签的不是这份合同", NULL, true},
     {"collecting", "起诉状可能写不全", NULL, false},
+    {"misread", "这份扫描件不能作当事人的身份证明", NULL, false},
     {"unconfirmed", "扫描件里的内容和证据用不上", NULL, false},
     {"unread", "扫描件里的内容和证据用不上", NULL, false},
     {"conflict_name", "被告的名称写错，法院会要求补正", NULL, true},
@@ -130,6 +131,7 @@ static const struct {
               {"conflict_id_type", "各系统的证件类型不一致"},
               {"conflict_security", "台账的担保与起诉资料不一致"},
               {"unconfirmed", "有扫描件等人确认"},
+              {"misread", "扫描件的号码可能认错了"},
               {"unread", "有扫描件还没有识别"},
               {"missing", "缺少必填内容"},
               {"form", "起诉状有一项不合要求"}};

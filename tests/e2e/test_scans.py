@@ -228,8 +228,15 @@ def check_decisions(pages, check, papers):
     status, said = pages.ask("POST", "recognitions/confirm",
                              {"id": other, "fields": {"信用代码": wrong}})
     check("a typing error is told", status == 400 and "信用代码" in said["detail"], said)
-    status, said = pages.ask("POST", "recognitions/confirm",
-                             {"id": other, "fields": {"名称": "云汀市改过的名称"}})
+    typed = {"名称": "云汀市改过的名称", "信用代码": wrong, "成立日期": "2019年2月30日"}
+    found = pages.ask("POST", "recognitions/check", {"id": other, "fields": typed})[1]
+    check("all that fails its own check is named beforehand",
+          [f["name"] for f in found["faults"]] == ["信用代码", "成立日期"] and found["doubt"], found)
+    body = {"id": other, "fields": typed, "as_is": ["信用代码"]}
+    status, said = pages.ask("POST", "recognitions/confirm", body)
+    check("as it stands is said of each value", status == 400 and "成立日期" in said["detail"], said)
+    typed["成立日期"] = "2019年2月28日"
+    status, said = pages.ask("POST", "recognitions/confirm", body)
     check("a corrected paper becomes a record", status == 200 and said["evidence"], said)
     record = said.get("evidence", "")
     status, _ = pages.ask("POST", "recognitions/confirm", {"id": other})
@@ -240,6 +247,38 @@ def check_decisions(pages, check, papers):
     check("what no case needs is put aside",
           status == 200 and states["菜单.png"] == "dropped", states)
     return record
+
+
+def fields_of(chain, record):
+    """What its certificate discloses, once it is published."""
+    path = chain.folder / f"{record}.gzcert"
+    end = time.monotonic() + READ_S
+    while run("certificate", "--socket", chain.socket, "--all", "-o", path,
+              record).returncode != 0 and time.monotonic() < end:
+        time.sleep(0.5)
+    return run("verify", "--policy", chain.policy, path).stdout
+
+
+def check_correction(chain, pages, check, paper, right):
+    """Of the licence that was confirmed with a wrong number."""
+    shown = pages.ask("GET", f"recognitions/{paper}")[1]
+    first, said = shown["record"], fields_of(chain, shown["record"])
+    check("the record says what was confirmed against its check", "照原样确认：信用代码" in said, said)
+    check("a confirmed paper still has its picture", pages.ask(
+        "GET", shown["recorded_pages"][0]["picture"].removeprefix("/api/"))[0] == 200)
+    body = {"id": paper, "record": first, "reason": "最后一位认错了", "fields": right}
+
+    def correct(**other):
+        return pages.ask("POST", "recognitions/confirm", {**body, **other})
+    check("no correction without a reason or a change, nor one that still fails",
+          [correct(reason=" ")[0], correct(fields={})[0], correct(fields={"名称": "又一名称"})[0]]
+          == [400] * 3)
+    status, said = correct()
+    check("a correction is a record of its own", status == 200 and said["evidence"] != first, said)
+    check("which is not made twice", correct()[0] == 409)
+    said = fields_of(chain, said["evidence"])
+    check("and has the reason, and no such remark",
+          "最后一位认错了" in said and "照原样" not in said and first in said, said)
 
 
 def main():
@@ -281,7 +320,10 @@ def main():
         check("another firm's licence is told", "不一致" in papers["执照.jpg"]["why"], papers)
         check("staff of another branch see none",
               Pages(port, "other").ask("GET", "recognitions")[1]["recognitions"] == [])
+        other = papers["执照.jpg"]["id"]
+        right = {f["name"]: f["text"] for f in pages.ask("GET", f"recognitions/{other}")[1]["fields"]}
         record = check_decisions(pages, check, papers)
+        check_correction(chain, pages, check, other, right)
         check_two_papers(pages, check, papers["两证.tif"])
 
         number, name = loan_with(chain.folder / "overdue", "𠮷")

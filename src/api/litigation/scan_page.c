@@ -5,10 +5,14 @@
 
 #include "api/person_request.h"
 #include "app/litigation/confirm_scan.h"
+#include "app/litigation/loan_facts.h"
+#include "app/litigation/record_scan.h"
+#include "app/litigation/scan_faults.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "document/recognition/recognition.h"
 #include "host/json_ref.h"
+#include "litigation/working_day.h"
 
 enum { DAY_MS = 24 * 3600 * 1000 };
 
@@ -30,13 +34,12 @@ static const char *text_of(const json_t *object, const char *name)
 /* --- looking ------------------------------------------------------------------------------------
  */
 
-/* Not while the board is asked, which goes through the same gate. file NULL: not needed. */
+/* Not while the board is asked, which goes through the same gate. */
 static enum gz_err open_scan(const struct litigation *l, const struct scanned_paper *p,
-                             json_t **about, struct buf *file)
+                             json_t **about)
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
-    TRY(scan_open(l->bank, l->db, p, about));
-    return file == NULL ? GZ_OK : scan_file(l->bank, l->db, p, file);
+    return scan_open(l->bank, l->db, p, about);
 }
 
 static size_t count_doubts(const json_t *fields)
@@ -72,7 +75,7 @@ static enum gz_err list_paper(void *ctx, const struct scanned_paper *p)
     enum gz_err               e = suit_board_admit(v->page->board, &v->call->who, p->matter_id);
     if (e == GZ_MISSING) return GZ_OK;
     if (e == GZ_OK && v->n++ >= SCAN_PAGE_ROWS) return GZ_OK;
-    if (e == GZ_OK) e = open_scan(v->l, p, &about, NULL);
+    if (e == GZ_OK) e = open_scan(v->l, p, &about);
     if (e == GZ_ERASED) return GZ_OK; /* by order; so is the paper */
     TRY(e);
     return json_array_append_new(v->list, scan_json(p, about)) == 0 ? GZ_OK : GZ_MEMORY;
@@ -87,6 +90,27 @@ static json_t *halt_json(struct scan_halt *halt)
     return json_stringn(n == 0 ? "" : (const char *)why.p, n);
 }
 
+static enum gz_err find_loan(const struct litigation *l, const char *contract_no,
+                             int64_t *matter_id)
+{
+    DEFER(key_gate_leave) struct key_gate   *gate = key_gate_enter(l->bank->gate);
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    const char                              *said = "";
+    TRY(loan_facts_read(l->bank, l->db, true, bytes_str(contract_no), &f, &said));
+    *matter_id = f.matter_id;
+    return GZ_OK;
+}
+
+/* All of one loan, however long ago they were decided. */
+static enum gz_err list_of_loan(struct scan_view *v, const char *contract_no)
+{
+    int64_t           matter_id = 0;
+    const enum gz_err e = find_loan(v->l, contract_no, &matter_id);
+    if (e == GZ_MISSING || e == GZ_ERASED || e == GZ_MALFORMED) return GZ_OK;
+    TRY(e);
+    return scanned_paper_list_matter(v->l->db, matter_id, list_paper, v);
+}
+
 static enum gz_err list_scans(void *ctx, struct page_call *call, json_t **answer)
 {
     enum { MANY = 10000 };
@@ -99,9 +123,13 @@ static enum gz_err list_scans(void *ctx, struct page_call *call, json_t **answer
     struct scan_view unread = {page, l, call, waiting, 0};
     TRY(scanned_paper_list(l->db, SCANNED_OPEN, MANY, list_paper, &open));
     TRY(scanned_paper_list(l->db, SCANNED_WAITING, MANY, list_paper, &unread));
+    const char   *contract_no = http_query(call->request, "contract_no");
+    const int64_t since_ms = time_to_ms(call->now) - (int64_t)SCAN_PAGE_DAYS * DAY_MS;
+    if (contract_no != NULL) (void)json_array_clear(list);
     struct scan_view done = {page, l, call, list, json_array_size(list)};
-    TRY(scanned_paper_list_done(l->db, time_to_ms(call->now) - (int64_t)SCAN_PAGE_DAYS * DAY_MS,
-                                SCAN_PAGE_ROWS, list_paper, &done));
+    TRY(contract_no != NULL
+            ? list_of_loan(&done, contract_no)
+            : scanned_paper_list_done(l->db, since_ms, SCAN_PAGE_ROWS, list_paper, &done));
     *answer = json_pack("{s:I, s:I, s:o, s:O}", "open", (json_int_t)open.n, "reading",
                         (json_int_t)unread.n, "halt", halt_json(&page->halt), "recognitions", list);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
@@ -140,24 +168,39 @@ static enum gz_err admit_paper(const struct scan_view *v, int64_t id, struct sca
     return e;
 }
 
-static enum gz_err add_details(const struct scan_view *v, const struct scanned_paper *p,
-                               const json_t *about, json_t *answer)
+static json_t *pages_json(int64_t id, const json_t *result)
 {
-    const json_t *result = json_object_get(about, "result"), *page;
-    json_t       *fields = json_object_get(result, "fields"), *pages = json_array();
+    json_t       *pages = json_array();
+    const json_t *page;
     size_t        i;
-    if (fields == NULL) json_object_set_new(answer, "fields", json_array());
-    else json_object_set(answer, "fields", fields);
-    json_object_set_new(answer, "pages", pages);
     json_array_foreach(json_object_get(result, "pages"), i, page) {
         char path[64];
-        (void)snprintf(path, sizeof path, "/api/recognitions/%lld/pages/%zu", (long long)p->id,
-                       i + 1);
-        if (p->state != SCANNED_OPEN) break;
+        (void)snprintf(path, sizeof path, "/api/recognitions/%lld/pages/%zu", (long long)id, i + 1);
         json_array_append_new(pages, json_pack("{s:O, s:O, s:s}", "width",
                                                json_object_get(page, "width"), "height",
                                                json_object_get(page, "height"), "picture", path));
     }
+    return pages;
+}
+
+static json_t *list_or_empty(const json_t *object, const char *name)
+{
+    json_t *list = json_object_get(object, name);
+    return list == NULL ? json_array() : json_incref(list);
+}
+
+static enum gz_err add_details(const struct scan_view *v, const struct scanned_paper *p,
+                               const json_t *about, json_t *answer)
+{
+    const json_t *result = json_object_get(about, "result");
+    json_t       *faults = NULL;
+    TRY(scan_faults(result, date_in_beijing(v->call->now), &faults));
+    json_t *details = json_pack(
+        "{s:o, s:o, s:o, s:o, s:o, s:o}", "fields", list_or_empty(result, "fields"), "pages",
+        pages_json(p->id, p->state == SCANNED_OPEN ? result : NULL), "recorded_pages",
+        pages_json(p->id, p->state == SCANNED_RECORDED ? result : NULL), "faults", faults, "as_is",
+        list_or_empty(about, "as_is"), "corrections", list_or_empty(about, "corrections"));
+    if (json_object_update_new(answer, details) != 0) return GZ_MEMORY;
     return find_next(v, p->id, answer);
 }
 
@@ -165,7 +208,7 @@ static enum gz_err show_scan(const struct scan_view *v, const struct scanned_pap
                              json_t **answer)
 {
     DEFER(json_unref) json_t *about = NULL;
-    TRY(open_scan(v->l, p, &about, NULL));
+    TRY(open_scan(v->l, p, &about));
     *answer = scan_json(p, about);
     return *answer == NULL ? GZ_MEMORY : add_details(v, p, about, *answer);
 }
@@ -175,7 +218,8 @@ static enum gz_err show_picture(const struct scan_view *v, const struct scanned_
 {
     DEFER(json_unref) json_t        *about = NULL;
     DEFER(wiped_buf_fini) struct buf file = {0};
-    TRY(open_scan(v->l, p, &about, &file));
+    TRY(open_scan(v->l, p, &about));
+    TRY(scan_original(v->l, p, about, &file));
     const json_t *pages = json_object_get(json_object_get(about, "result"), "pages");
     const json_t *shown = page == 0 ? NULL : json_array_get(pages, page - 1);
     if (shown == NULL) return GZ_MISSING;
@@ -213,8 +257,7 @@ static enum gz_err get_scan(void *ctx, struct page_call *call, json_t **answer)
     TRY(admit_paper(&v, (int64_t)id, &p, &call->why));
     if (number == 0) return show_scan(&v, &p, answer);
     const enum gz_err e = show_picture(&v, &p, number, call->reply);
-    if (e == GZ_MISSING)
-        (void)buf_add_str(&call->why, "没有这一页的图片：已经存证的，请看存证原件");
+    if (e == GZ_MISSING) (void)buf_add_str(&call->why, "没有这一页的图片");
     return e;
 }
 
@@ -242,14 +285,23 @@ static enum gz_err decide_scan(void *ctx, struct page_call *call, scan_decision 
     return GZ_OK;
 }
 
+static struct scan_answer answer_of(const json_t *body, int64_t id)
+{
+    return (struct scan_answer){.id = id,
+                                .fields = json_object_get(body, "fields"),
+                                .as_is = json_object_get(body, "as_is"),
+                                .record = json_string_value(json_object_get(body, "record")),
+                                .reason = text_of(body, "reason")};
+}
+
 static enum gz_err confirm_reading(const struct scan_view *v, int64_t id, json_t *answer,
                                    struct buf *why)
 {
-    char        record[ENTRY_ID_SIZE + 1] = "";
-    const char *kind = text_of(v->call->body, "kind");
+    char                     record[ENTRY_ID_SIZE + 1] = "";
+    const char              *kind = text_of(v->call->body, "kind");
+    const struct scan_answer a = answer_of(v->call->body, id);
     TRY(*kind != 0 ? scan_read_as(v->l, &v->call->who, id, kind, v->call->now, why)
-                   : scan_confirm(v->l, &v->call->who, id, json_object_get(v->call->body, "fields"),
-                                  v->call->now, record, why));
+                   : scan_confirm(v->l, &v->call->who, &a, v->call->now, record, why));
     json_object_set_new(answer, "evidence", json_string(record));
     return GZ_OK;
 }
@@ -257,6 +309,20 @@ static enum gz_err confirm_reading(const struct scan_view *v, int64_t id, json_t
 static enum gz_err confirm_scan(void *ctx, struct page_call *call, json_t **answer)
 {
     return decide_scan(ctx, call, confirm_reading, answer);
+}
+
+static enum gz_err check_reading(const struct scan_view *v, int64_t id, json_t *answer,
+                                 struct buf *why)
+{
+    const struct scan_answer a = answer_of(v->call->body, id);
+    json_t                  *found = NULL;
+    TRY(scan_check(v->l, &a, v->call->now, &found, why));
+    return json_object_update_new(answer, found) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err check_scan(void *ctx, struct page_call *call, json_t **answer)
+{
+    return decide_scan(ctx, call, check_reading, answer);
 }
 
 static enum gz_err drop_reading(const struct scan_view *v, int64_t id, json_t *answer,
@@ -274,6 +340,7 @@ static enum gz_err drop_scan(void *ctx, struct page_call *call, json_t **answer)
 const struct page_route scan_routes[] = {
     {"GET", "recognitions", 0, list_scans},
     {"GET", "recognitions/", 0, get_scan},
+    {"POST", "recognitions/check", 0, check_scan},
     {"POST", "recognitions/confirm", 0, confirm_scan},
     {"POST", "recognitions/drop", 0, drop_scan},
 };

@@ -3,9 +3,12 @@
 #include <string.h>
 
 #include "app/litigation/record_scan.h"
-#include "base/check_digit.h"
+#include "app/litigation/scan_faults.h"
+#include "app/litigation/scan_subject.h"
+#include "base/text.h"
 #include "document/recognition/recognition.h"
 #include "host/json_ref.h"
+#include "litigation/working_day.h"
 #include "store/litigation/overview.h"
 
 /* Inside of the key gate. */
@@ -18,41 +21,37 @@ static enum gz_err open_paper(const struct litigation *l, int64_t id, struct sca
     return e == GZ_OK ? scan_open(l->bank, l->db, p, about) : e;
 }
 
-static enum gz_err open_alone(const struct litigation *l, int64_t id, struct scanned_paper *p,
-                              json_t **about, struct buf *why)
+static enum gz_err refuse_answer(struct buf *why, enum gz_err e, const char *text)
+{
+    TRY(buf_add_str(why, text));
+    return e;
+}
+
+static enum gz_err open_answered(const struct litigation *l, const struct scan_answer *a,
+                                 struct scanned_paper *p, json_t **about, struct buf *why)
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
-    return open_paper(l, id, p, about, why);
+    if (a->record == NULL) return open_paper(l, a->id, p, about, why);
+    TRY(scanned_paper_get(l->db, a->id, p));
+    if (p->state != SCANNED_RECORDED)
+        return refuse_answer(why, GZ_CONFLICT, "这份材料没有存证，不用更正：请刷新页面");
+    TRY(scan_open(l->bank, l->db, p, about));
+    if (strcmp(json_string_value(json_object_get(*about, "record")), a->record) == 0) return GZ_OK;
+    return refuse_answer(why, GZ_CONFLICT, "这份材料在您打开以后有人更正过：请刷新页面再看");
 }
 
 /* --- corrections --------------------------------------------------------------------------------
  */
 
-/* What people type is checked as what the program reads. */
-static const char *defect_of(const char *name, struct bytes text, struct time now)
-{
-    enum { DAY = 24 * 3600, BEIJING = 8 * 3600 };
-    const struct date today = date_of_days((now.s + BEIJING) / DAY);
-    if (text.n == 0) return NULL;
-    if (strcmp(name, "证件号码") == 0 && !check_digit_passes(id_number_check(text, today)))
-        return "不是有效的身份证号码：请对照图片，逐位核对";
-    if (strcmp(name, "信用代码") == 0 && !check_digit_passes(credit_code_check(text)))
-        return "不是有效的统一社会信用代码：请对照图片，逐位核对";
-    return NULL;
-}
-
 /* *changed: it said something else before. */
 static enum gz_err correct_field(json_t *fields, const char *name, const json_t *value,
-                                 struct time now, bool *changed, struct buf *why)
+                                 bool *changed, struct buf *why)
 {
-    const char        *text = json_string_value(value);
-    const struct bytes typed = {(const uint8_t *)text, json_string_length(value)};
-    json_t            *f;
-    size_t             i;
-    const char        *defect =
-        text == NULL || typed.n > SCAN_VALUE_MAX ? "不是文字，或太长" : defect_of(name, typed, now);
-    if (defect != NULL) {
-        (void)buf_addf(why, "%s%s", name, defect);
+    const char *text = json_string_value(value);
+    json_t     *f;
+    size_t      i;
+    if (text == NULL || json_string_length(value) > SCAN_VALUE_MAX) {
+        (void)buf_addf(why, "%s不是文字，或太长", name);
         return GZ_MALFORMED;
     }
     json_array_foreach(fields, i, f) {
@@ -65,40 +64,111 @@ static enum gz_err correct_field(json_t *fields, const char *name, const json_t 
     return GZ_MALFORMED;
 }
 
-static enum gz_err correct_fields(json_t *about, const json_t *corrections, struct time now,
-                                  bool *changed, struct buf *why)
+static enum gz_err correct_fields(json_t *read, const json_t *corrections, bool *changed,
+                                  struct buf *why)
 {
-    json_t       *fields = json_object_get(json_object_get(about, "result"), "fields");
+    json_t       *fields = json_object_get(read, "fields");
     const char   *name;
     const json_t *value, *f;
     size_t        i;
+    if (strcmp(json_string_value(json_object_get(read, "kind")), "unknown") == 0)
+        return refuse_answer(why, GZ_MALFORMED,
+                             "还不知道这是什么材料：请先选材料类型，让程序重新识别");
     json_object_foreach((json_t *)(uintptr_t)corrections, name, value)
-        TRY(correct_field(fields, name, value, now, changed, why));
+        TRY(correct_field(fields, name, value, changed, why));
     json_array_foreach(fields, i, f)
         json_object_set_new((json_t *)(uintptr_t)f, "check", json_string(""));
     return GZ_OK;
 }
 
-enum gz_err scan_confirm(const struct litigation *l, const struct account *by, int64_t id,
-                         const json_t *fields, struct time now, char record[ENTRY_ID_SIZE + 1],
-                         struct buf *why)
+static bool is_said_as_is(const struct scan_answer *a, const json_t *name)
+{
+    const json_t *said;
+    size_t        i;
+    json_array_foreach(a->as_is, i, said)
+        if (json_equal(said, name)) return true;
+    return false;
+}
+
+/* A value that fails its own check is fixed only where he has said of it that the paper has it so;
+ * about then names these, for the record. */
+static enum gz_err settle_faults(const struct scan_answer *a, json_t *about, struct time now,
+                                 struct buf *why)
+{
+    DEFER(json_unref) json_t *faults = NULL, *names = json_array();
+    const json_t             *fault;
+    size_t                    i;
+    TRY(scan_faults(json_object_get(about, "result"), date_in_beijing(now), &faults));
+    json_array_foreach(faults, i, fault) {
+        json_t *name = json_object_get(fault, "name");
+        if (json_array_append(names, name) != 0) return GZ_MEMORY;
+        if (is_said_as_is(a, name)) continue;
+        (void)buf_addf(why, "%s：%s，逐位核对。原件就是这样的，请点“照原样，原件就是这样”",
+                       json_string_value(name), json_string_value(json_object_get(fault, "why")));
+        return GZ_MALFORMED;
+    }
+    return json_object_set(about, "as_is", names) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* The record that it was stays, and is named by the next one. */
+static enum gz_err note_correction(const struct scan_answer *a, const struct account *by,
+                                   json_t *about, struct buf *why)
+{
+    const struct bytes reason = bytes_str(a->reason);
+    size_t             characters = 0;
+    for (size_t at = 0; at < reason.n; characters++) (void)text_next_rune(reason, &at);
+    if (strspn(a->reason, " \t\r\n") == reason.n || characters > SCAN_REASON_MAX) {
+        (void)buf_addf(why, "请写明为什么更正，%d 字以内", SCAN_REASON_MAX);
+        return GZ_MALFORMED;
+    }
+    if (json_object_get(about, "corrections") == NULL)
+        (void)json_object_set_new(about, "corrections", json_array());
+    json_t *one = json_pack("{s:s, s:s, s:s}", "record", a->record, "person", by->person, "reason",
+                            a->reason);
+    return json_array_append_new(json_object_get(about, "corrections"), one) == 0 ? GZ_OK
+                                                                                  : GZ_MEMORY;
+}
+
+enum gz_err scan_confirm(const struct litigation *l, const struct account *by,
+                         const struct scan_answer *a, struct time now,
+                         char record[ENTRY_ID_SIZE + 1], struct buf *why)
 {
     DEFER(scanned_paper_fini) struct scanned_paper p = {0};
     DEFER(json_unref) json_t                      *about = NULL;
     bool                                           is_corrected = false;
-    TRY(open_alone(l, id, &p, &about, why));
-    const char *kind = json_string_value(json_object_get(json_object_get(about, "result"), "kind"));
-    if (strcmp(kind, "unknown") == 0) {
-        (void)buf_add_str(why, "还不知道这是什么材料：请先选材料类型，让程序重新识别");
-        return GZ_MALFORMED;
-    }
-    TRY(correct_fields(about, fields, now, &is_corrected, why));
+    TRY(open_answered(l, a, &p, &about, why));
+    TRY(correct_fields(json_object_get(about, "result"), a->fields, &is_corrected, why));
+    if (a->record != NULL && !is_corrected)
+        return refuse_answer(why, GZ_MALFORMED, "还没有改动：请先改正认错的那一项");
+    if (a->record != NULL) TRY(note_correction(a, by, about, why));
+    TRY(settle_faults(a, about, now, why));
     json_object_set_new(about, "person", json_string(by->person));
     p.account_id = by->id;
     TRY(scan_record(l, &p, about, by->name, is_corrected, now, why));
     const char *number = json_string_value(json_object_get(about, "record"));
     memcpy(record, number, strlen(number) + 1);
     return GZ_OK;
+}
+
+enum gz_err scan_check(const struct litigation *l, const struct scan_answer *a, struct time now,
+                       json_t **out, struct buf *why)
+{
+    DEFER(scanned_paper_fini) struct scanned_paper p = {0};
+    DEFER(json_unref) json_t                      *about = NULL, *faults = NULL;
+    DEFER(loan_facts_fini) struct loan_facts       f = {0};
+    bool                                           is_corrected = false;
+    const char                                    *said = "";
+    TRY(open_answered(l, a, &p, &about, why));
+    json_t     *read = json_object_get(about, "result");
+    const char *number = json_string_value(json_object_get(about, "contract_no"));
+    TRY(correct_fields(read, a->fields, &is_corrected, why));
+    TRY(scan_faults(read, date_in_beijing(now), &faults));
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
+    const enum gz_err e = loan_facts_read(l->bank, l->db, true, bytes_str(number), &f, &said);
+    if (e != GZ_OK) return refuse_answer(why, e, said);
+    const char *doubt = scan_subject_of(&f, read).doubt;
+    *out = json_pack("{s:O, s:s}", "faults", faults, "doubt", doubt == NULL ? "" : doubt);
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
 /* --- other decisions ----------------------------------------------------------------------------

@@ -200,7 +200,7 @@ static enum gz_err check_unchanged(const struct litigation *l, const struct acco
 /* Notices that the papers' own rules do not tell. */
 static bool is_for_reviewer(const char *code)
 {
-    static const char *const codes[] = {"collecting", "unread", "unconfirmed"};
+    static const char *const codes[] = {"collecting", "unread", "unconfirmed", "misread"};
     bool                     is = strncmp(code, "conflict_", strlen("conflict_")) == 0;
     for (size_t i = 0; i < COUNT_OF(codes); i++) is |= strcmp(code, codes[i]) == 0;
     return is;

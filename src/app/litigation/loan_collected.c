@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/litigation/scan_subject.h"
 #include "app/record/collected_card.h"
 #include "document/recognition/recognition.h"
 #include "host/json_ref.h"
@@ -68,7 +69,7 @@ enum gz_err scans_add_cards(const struct suit_terms *terms, const struct loan_fa
     const struct cards        c = {terms, cards, unknown};
     for (size_t i = 0; i < f->rows.records_n; i++)
         for (size_t k = 0; k < COUNT_OF(kinds); k++)
-            if (record_holds(f, &f->rows.records[i], kinds[k]))
+            if (scan_holds(f, &f->rows.records[i], kinds[k]))
                 TRY(add_scan(&c, f, &f->rows.records[i]));
     return GZ_OK;
 }

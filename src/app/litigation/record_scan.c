@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "app/litigation/scan_subject.h"
+#include "app/litigation/verify_evidence.h"
 #include "app/record/make_record.h"
 #include "base/wiped_buf.h"
 #include "document/recognition/recognition.h"
@@ -48,6 +49,17 @@ static enum gz_err write_fields(const json_t *about, struct buf *out)
     return GZ_OK;
 }
 
+/* Whoever relies on the record reads that a person has taken these against their check. */
+static enum gz_err write_as_is(const json_t *about, struct buf *out)
+{
+    const json_t *name;
+    size_t        i;
+    json_array_foreach(json_object_get(about, "as_is"), i, name)
+        TRY(buf_add_all(out, i == 0 ? "没有通过校验，经办人对照原件后照原样确认：" : "、",
+                        json_string_value(name)));
+    return GZ_OK;
+}
+
 /* --- the record ---------------------------------------------------------------------------------
  */
 
@@ -57,6 +69,7 @@ struct scan_item {
     const char                *by; /* NULL: nobody had to look at it */
     bool                       is_corrected;
     bool                       has_all_fields; /* older installations have a kind without them */
+    bool                       has_reason;     /* likewise */
     int64_t                    id;
     struct bytes               source, file;
 };
@@ -83,14 +96,29 @@ static const struct scan_type *type_of(struct bytes file)
     return t;
 }
 
+/* Of the paper's first record, and of each that corrects the one before. */
+enum { SCAN_EVENT_SIZE = 64 };
+static const char *scan_event(int64_t id, size_t corrections, char out[SCAN_EVENT_SIZE])
+{
+    (void)snprintf(out, SCAN_EVENT_SIZE, corrections == 0 ? "scan-%lld" : "scan-%lld-%zu",
+                   (long long)id, corrections);
+    return out;
+}
+
+static size_t scan_corrections(const json_t *about)
+{
+    return json_array_size(json_object_get(about, "corrections"));
+}
+
 static json_t *fields_of(const struct scan_item *x, struct time now)
 {
     static const char *const names[] = {"姓名", "名称", "借款人", "付款人", "受送达人"};
     const struct scan_subject       *s = x->subject;
     const json_t                    *result = json_object_get(x->about, "result");
-    DEFER(wiped_buf_fini) struct buf all = {0};
+    DEFER(wiped_buf_fini) struct buf all = {0}, as_is = {0};
     char                             at[TIME_TEXT_SIZE], sure[16];
-    if (write_fields(x->about, &all) != GZ_OK) return NULL;
+    if (write_fields(x->about, &all) != GZ_OK || write_as_is(x->about, &as_is) != GZ_OK)
+        return NULL;
     (void)snprintf(sure, sizeof sure, "%lld%%",
                    (long long)json_integer_value(json_object_get(x->about, "percent")));
     json_t *fields = json_pack(
@@ -108,6 +136,12 @@ static json_t *fields_of(const struct scan_item *x, struct time now)
     if (fields == NULL) return NULL;
     if (all.n > 0 && x->has_all_fields)
         json_object_set_new(fields, "read.fields", json_stringn((char *)all.p, all.n));
+    if (as_is.n > 0)
+        json_object_set_new(fields, "corroboration", json_stringn((char *)as_is.p, as_is.n));
+    const json_t *last =
+        json_array_get(json_object_get(x->about, "corrections"), scan_corrections(x->about) - 1);
+    if (last != NULL && x->has_reason)
+        json_object_set(fields, "reason", json_object_get(last, "reason"));
     if (x->by != NULL) json_object_set_new(fields, "collected_by", json_string(x->by));
     if (x->is_corrected) json_object_set_new(fields, "corrected_by", json_string(x->by));
     if (s->credit_code.n > 0)
@@ -121,8 +155,8 @@ static char *item_text_of(const struct scan_item *x, const char *kind, struct ti
     const struct scan_type *type = type_of(x->file);
     const char             *number = json_string_value(json_object_get(x->about, "contract_no"));
     const json_t           *result = json_object_get(x->about, "result");
-    char                    event[64], name[128];
-    (void)snprintf(event, sizeof event, "scan-%lld", (long long)x->id);
+    char                    event[SCAN_EVENT_SIZE], name[128];
+    (void)scan_event(x->id, scan_corrections(x->about), event);
     /* An archive's own names have folders, or endings that do not fit: nobody could mend them. */
     (void)snprintf(name, sizeof name, "%s.%s", json_string_value(json_object_get(result, "label")),
                    type->suffix);
@@ -141,12 +175,16 @@ static enum gz_err record_as(const struct litigation *l, struct scan_item *x, co
     DEFER(json_item_close) struct json_item_reader *reader = NULL;
     const struct json_item_parts                    parts = {x, file_part, NULL};
     const struct kind *k = catalog_kind(l->bank->catalog, bytes_str(kind));
+    const size_t       corrections = scan_corrections(x->about);
     struct intake_item item;
+    char               before[SCAN_EVENT_SIZE];
+    x->has_reason = k != NULL && kind_find(k, BYTES_LIT("reason")) < k->fields_n;
     x->has_all_fields = k != NULL && kind_find(k, BYTES_LIT("read.fields")) < k->fields_n;
     char *text = item_text_of(x, kind, now);
     if (text == NULL) return GZ_MEMORY;
     enum gz_err e = json_item_open(l->bank->catalog, &reader);
     if (e == GZ_OK) e = json_item_read(reader, bytes_str(text), 0, now, &parts, &item);
+    if (corrections > 0) item.corrects = bytes_str(scan_event(x->id, corrections - 1, before));
     if (e == GZ_OK && item.defects_n > 0) {
         *answer = (struct intake_answer){.result = INTAKE_REFUSED};
         (void)snprintf(answer->hint, sizeof answer->hint, "%s", item.defects[0].hint);
@@ -171,12 +209,23 @@ static enum gz_err item_record(const struct litigation *l, struct scan_item *x, 
     return GZ_OK;
 }
 
+enum gz_err scan_original(const struct litigation *l, const struct scanned_paper *p,
+                          const json_t *about, struct buf *file)
+{
+    const char *record = json_string_value(json_object_get(about, "record"));
+    if (p->state == SCANNED_RECORDED)
+        return evidence_original(l->bank, l->db, bytes_str(record), file);
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
+    return scan_file(l->bank, l->db, p, file);
+}
+
 enum gz_err scan_record(const struct litigation *l, struct scanned_paper *p, json_t *about,
                         const char *by, bool is_corrected, struct time now, struct buf *why)
 {
+    DEFER(wiped_buf_fini) struct buf file = {0};
+    TRY(scan_original(l, p, about, &file));
     DEFER(key_gate_leave) struct key_gate   *gate = key_gate_enter(l->bank->gate);
     DEFER(loan_facts_fini) struct loan_facts f = {0};
-    DEFER(wiped_buf_fini) struct buf         file = {0};
     DEFER(db_rollback) struct db            *open = NULL;
     const char                              *said = NULL;
     char                                     record[ENTRY_ID_SIZE + 1];
@@ -185,7 +234,6 @@ enum gz_err scan_record(const struct litigation *l, struct scanned_paper *p, jso
     const enum gz_err e = loan_facts_read(l->bank, l->db, true, bytes_str(number), &f, &said);
     if (said != NULL) (void)buf_add_str(why, said);
     TRY(e);
-    TRY(scan_file(l->bank, l->db, p, &file));
     json_t                   *read = json_object_get(about, "result");
     const bool                are_known = by != NULL || scan_settle_names(&f, read);
     const struct scan_subject s = scan_subject_of(&f, read);

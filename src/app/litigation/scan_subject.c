@@ -198,18 +198,56 @@ static bool is_of_number(const struct loan_facts *f, const struct voucher_record
             !bytes_eq(loan_fact(f, r, "result"), BYTES_LIT(DIFFERS)));
 }
 
+/* The record that corrects it is of the other kind where the consent has ended in between. */
+bool scan_holds(const struct loan_facts *f, const struct voucher_record *r, const char *kind)
+{
+    if (!record_holds(f, r, kind)) return false;
+    for (size_t i = 0; r->corrected_by.n > 0 && i < f->rows.records_n; i++) {
+        const struct voucher_record *later = &f->rows.records[i];
+        if (bytes_eq(later->corrects, r->id) && loan_fact(f, later, "image_kind").n > 0)
+            return false;
+    }
+    return true;
+}
+
+static const char *const scan_kinds[] = {"image.recognition", "case.scan"};
+
 const struct voucher_record *identity_image(const struct loan_facts *f, enum image_owner owner,
                                             struct bytes number)
 {
-    static const char *const     kinds[] = {"image.recognition", "case.scan"};
     const struct identity_paper *p = &identity_papers[owner];
-    for (size_t k = 0; k < COUNT_OF(kinds) && number.n > 0; k++) {
+    for (size_t k = 0; k < COUNT_OF(scan_kinds) && number.n > 0; k++) {
         for (size_t i = f->rows.records_n; i > 0; i--) {
             const struct voucher_record *r = &f->rows.records[i - 1];
-            if (record_holds(f, r, kinds[k]) && is_image(loan_fact(f, r, "image_kind"), p->image) &&
-                is_of_number(f, r, p, number))
+            if (scan_holds(f, r, scan_kinds[k]) &&
+                is_image(loan_fact(f, r, "image_kind"), p->image) && is_of_number(f, r, p, number))
                 return r;
         }
     }
     return NULL;
+}
+
+static bool party_lacks_image(const struct loan_facts *f, enum image_owner owner)
+{
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        const struct bytes           number =
+            loan_fact(f, r, owner == IMAGE_OF_FIRM ? "credit_code" : "id_number");
+        if (record_holds(f, r, "loan.party") && number.n > 0 &&
+            identity_image(f, owner, number) == NULL)
+            return true;
+    }
+    return false;
+}
+
+bool identity_image_is_misread(const struct loan_facts *f, enum image_owner owner)
+{
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        if ((scan_holds(f, r, scan_kinds[0]) || scan_holds(f, r, scan_kinds[1])) &&
+            is_image(loan_fact(f, r, "image_kind"), identity_papers[owner].image) &&
+            bytes_eq(loan_fact(f, r, "result"), BYTES_LIT(DIFFERS)))
+            return party_lacks_image(f, owner);
+    }
+    return false;
 }

@@ -25,3 +25,7 @@ bool        scan_settle_names(const struct loan_facts *f, json_t *read);
 enum image_owner { IMAGE_OF_PERSON, IMAGE_OF_FIRM };
 const struct voucher_record *identity_image(const struct loan_facts *f, enum image_owner owner,
                                             struct bytes number);
+/* May that be why there is none: a party has none, and one was fixed that agrees with nobody? */
+bool identity_image_is_misread(const struct loan_facts *f, enum image_owner owner);
+/* As record_holds, for the two kinds of scanned papers, which take each other's place. */
+bool scan_holds(const struct loan_facts *f, const struct voucher_record *r, const char *kind);

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "app/litigation/scan_subject.h"
 #include "app/litigation/collected_conflicts.h"
 #include "app/litigation/contract_signature.h"
 #include "app/litigation/loan_collected.h"
@@ -111,7 +112,12 @@ static enum gz_err find_scans(struct screened_loan *s, struct db *db)
         (void)snprintf(words, sizeof words, "有%llu%s", (unsigned long long)n, kinds[i].words);
         if (n > 0) TRY(suit_findings_add(&s->findings, "提醒", kinds[i].code, "", words));
     }
-    return GZ_OK;
+    if (!identity_image_is_misread(&s->facts, IMAGE_OF_FIRM) &&
+        !identity_image_is_misread(&s->facts, IMAGE_OF_PERSON))
+        return GZ_OK;
+    return suit_findings_add(&s->findings, "提醒", "misread", "",
+                             "已存证的执照或身份证与登记的当事人不一致，可能认错了号码；"
+                             "请在“机器人”的“识别待确认”里按合同编号找到它，点“更正”");
 }
 
 /* A system that could not be read has contradicted nothing. */

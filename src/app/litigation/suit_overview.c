@@ -168,6 +168,7 @@ static void set_result(json_t *row, const struct suit_findings *f)
     const char *level = f->stops > 0 ? "停止" : "提醒";
     json_t     *scans = find_finding(f, "unconfirmed");
     if (scans == NULL) scans = find_finding(f, "unread");
+    if (scans == NULL) scans = find_finding(f, "misread");
     json_object_set_new(row, "result",
                         json_string(f->stops > 0      ? "stop"
                                     : f->warnings > 0 ? "attention"

@@ -3,7 +3,9 @@
  *
  * {"contract_no", "source": 影像平台, "name" and "sm3" of the file, "at": when it was handed over,
  *  "as": kind that a person has given it, "" none, "why": of a refusal,
- *  "record": its evidence number, "result": recognition.h, once it was read} */
+ *  "record": its evidence number, "result": recognition.h, once it was read,
+ *  "as_is": [names] that were confirmed against their check,
+ *  "corrections": [{"record": that it was before, "person", "reason"}]} */
 #pragma once
 #include <jansson.h>
 

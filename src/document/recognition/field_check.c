@@ -119,8 +119,15 @@ static enum gz_err check_card_term(const struct paper_values *p)
         date_decode(buf_bytes(&b->text), &to) != GZ_OK)
         return GZ_OK;
     const int years = to.year - from.year;
-    if (years != 5 && years != 10 && years != 20)
-        return doubt_field(b, "有效期不是 5 年、10 年或 20 年，请对照图片");
+    if (years == 5 || years == 10 || years == 20) return GZ_OK;
+    return doubt_field(b, "有效期不是 5 年、10 年或 20 年，请对照图片");
+}
+
+static enum gz_err check_expiry(const struct paper_values *p)
+{
+    struct paper_value *b = value_named(p, "有效期止");
+    struct date         to;
+    if (b == NULL || date_decode(buf_bytes(&b->text), &to) != GZ_OK) return GZ_OK;
     return date_to_days(to) < date_to_days(p->today) ? doubt_field(b, "证件已过有效期") : GZ_OK;
 }
 
@@ -176,22 +183,35 @@ static enum gz_err check_overprint(struct paper_value *v)
     return GZ_OK;
 }
 
+static enum gz_err check_day(struct paper_value *v)
+{
+    const struct bytes text = buf_bytes(&v->text);
+    struct date        day;
+    if (date_decode(text, &day) == GZ_OK) return GZ_OK;
+    if (v->form == VALUE_LAST_DAY && bytes_eq(text, BYTES_LIT("长期"))) return GZ_OK;
+    return doubt_field(v, "没有这一天，请对照图片");
+}
+
 static enum gz_err check_form(const struct paper_values *p, struct paper_value *v)
 {
-    if (v->form == VALUE_TEXT || v->form == VALUE_LONG_TEXT || v->form == VALUE_ADDRESS)
-        TRY(check_overprint(v));
     switch (v->form) {
-    case VALUE_TEXT:
-    case VALUE_LONG_TEXT: return check_end(v);
     case VALUE_ID_NUMBER: return check_id_number(p, v);
     case VALUE_CREDIT_CODE: return check_credit_code(v);
     case VALUE_CAPITALS: return check_capitals(p, v);
-    case VALUE_ADDRESS:
-        return district_end(buf_bytes(&v->text)) > 0
-                   ? GZ_OK
-                   : doubt_field(v, "看不出省、市、区县，请对照图片");
+    case VALUE_DATE:
+    case VALUE_SECOND_DATE:
+    case VALUE_LAST_DAY: return check_day(v);
     default: return GZ_OK;
     }
+}
+
+static enum gz_err check_words(struct paper_value *v)
+{
+    if (v->form == VALUE_TEXT || v->form == VALUE_LONG_TEXT || v->form == VALUE_ADDRESS)
+        TRY(check_overprint(v));
+    if (v->form == VALUE_TEXT || v->form == VALUE_LONG_TEXT) return check_end(v);
+    if (v->form != VALUE_ADDRESS || district_end(buf_bytes(&v->text)) > 0) return GZ_OK;
+    return doubt_field(v, "看不出省、市、区县，请对照图片");
 }
 
 static enum gz_err check_sight(struct paper_value *v)
@@ -223,14 +243,23 @@ static enum gz_err check_names(const struct paper_values *p)
     return GZ_OK;
 }
 
-enum gz_err paper_values_check(struct paper_value *values, size_t n, struct date today)
+enum gz_err paper_values_refute(struct paper_value *values, size_t n, struct date today)
 {
     const struct paper_values p = {values, n, today};
     for (size_t i = 0; i < n; i++)
         if (values[i].text.n > 0) TRY(check_form(&p, &values[i]));
     TRY(check_order(&p, "有效期起", "有效期止"));
     TRY(check_order(&p, "起始日", "到期日"));
-    TRY(check_card_term(&p));
+    return check_card_term(&p);
+}
+
+enum gz_err paper_values_check(struct paper_value *values, size_t n, struct date today)
+{
+    const struct paper_values p = {values, n, today};
+    TRY(paper_values_refute(values, n, today));
+    for (size_t i = 0; i < n; i++)
+        if (values[i].text.n > 0) TRY(check_words(&values[i]));
+    TRY(check_expiry(&p));
     TRY(check_rates(&p));
     for (size_t i = 0; i < n; i++) TRY(check_sight(&values[i]));
     return check_names(&p);

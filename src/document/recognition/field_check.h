@@ -15,5 +15,8 @@ struct paper_value {
     bool            settled_by_name; /* who knows the name from elsewhere needs no check */
 };
 void        paper_value_fini(struct paper_value *v);
-/* Fills check of each. */
+/* Fills check of those alone that cannot be as they stand, whoever has read or typed them. What is
+ * merely unusual or hard to see is none of these. */
+enum gz_err paper_values_refute(struct paper_value *values, size_t n, struct date today);
+/* Fills check of each: of those, and of whatever else a person should look at. */
 enum gz_err paper_values_check(struct paper_value *values, size_t n, struct date today);

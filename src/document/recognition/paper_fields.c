@@ -382,6 +382,7 @@ static json_t *value_json(const struct paper_value *v)
                               v->text.n, "confidence", v->text.n == 0 ? 0 : (int)s->percent, "page",
                               (int)s->page, "box", s->box[0], s->box[1], s->box[2], s->box[3],
                               "check", v->check.n == 0 ? "" : (const char *)v->check.p, v->check.n);
+    (void)json_object_set_new(field, "form", json_string(value_form_word(v->form)));
     if (v->settled_by_name) (void)json_object_set_new(field, "settled_by_name", json_true());
     return field;
 }

@@ -14,6 +14,11 @@ static const struct {
 #undef VALUE_FORM_ROW
 };
 
+const char *value_form_word(enum value_form form)
+{
+    return forms[form].word;
+}
+
 enum value_form value_form_named(struct bytes word)
 {
     for (enum value_form f = 0; f < VALUE_FORMS_N; f++)

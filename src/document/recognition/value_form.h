@@ -30,6 +30,7 @@ enum value_form {
         VALUE_FORMS_N
 };
 enum value_form value_form_named(struct bytes word); /* VALUE_FORMS_N: there is none */
+const char     *value_form_word(enum value_form form);
 bool            value_form_goes_on(enum value_form form);
 
 /* A value within a text, and how the records write it. */
