@@ -3,9 +3,20 @@
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { readFileSync, readdirSync } from 'node:fs'
-import { after, before, test } from 'node:test'
+import { after, afterEach, before, test } from 'node:test'
 import { addStaff, atDesk, file, ofAnotherPlaintiff, sm3, upload } from './filer.js'
-import { COURT, FOLDER, checkPage, openBrowser, openPage, passwordOf, signIn } from './world.js'
+import {
+  COURT,
+  FOLDER,
+  checkPage,
+  openBrowser,
+  openPage,
+  passwordOf,
+  signIn,
+  heldActs,
+  sendNow,
+  stopClock,
+} from './world.js'
 
 const HERE = '鲁9902'
 const ELSEWHERE = '鲁9922'
@@ -46,6 +57,14 @@ const cookieOf = async (who) => {
 const openReview = (reference, who = 'clerk', width = 1440) =>
   openAs(who, `/filings/${organisation}/${run}-${reference}`, width)
 let organisation
+/** A, and where something is open the Enter that its question takes. */
+const accept = async (page) => {
+  const before = await heldActs(page).getByRole('button').count()
+  await page.keyboard.press('a')
+  const question = page.getByRole('dialog', { name: '照样登记立案' })
+  await question.or(heldActs(page).getByRole('button').nth(before)).first().waitFor()
+  if (await question.count()) await page.keyboard.press('Enter')
+}
 
 before(async () => {
   browser = await openBrowser()
@@ -63,6 +82,7 @@ before(async () => {
   await fileOne(suit('fine'))
   await fileOne(poor)
 })
+afterEach(() => Promise.all(browser.contexts().map((context) => context.close())))
 after(() => browser.close())
 
 test('the inbox has what waits for this court, and J, K and Enter open it', async () => {
@@ -134,7 +154,7 @@ const until = async (found) => {
 test('an act is taken back with Z, and given again ends in a case number', async () => {
   const page = await openReview('fine')
   await page.getByText('项没有不符').waitFor()
-  await page.keyboard.press('a')
+  await accept(page)
   await page.getByText('秒后发出').waitFor()
   await page.keyboard.press('z')
   await page.getByRole('button', { name: /登记立案/ }).waitFor()
@@ -143,7 +163,7 @@ test('an act is taken back with Z, and given again ends in a case number', async
     docket.every((entry) => entry.by === 'platform'),
     JSON.stringify(docket),
   )
-  await page.keyboard.press('a')
+  await accept(page)
   await page.goto(`${COURT}/filings/${organisation}/${run}-fine`)
   await page
     .getByText(/民初.*号/)
@@ -165,8 +185,8 @@ test('somebody else has decided meanwhile: refused in words', async () => {
   const page = await openReview('raced')
   await page.getByRole('button', { name: /登记立案/ }).waitFor()
   atDesk(`clerk-${run}`, staff.clerk, 'supplement', `${run}-raced`, '--reason', 'claims_unclear')
-  await page.keyboard.press('a')
-  await page.getByText('在您打开以后有了变化').waitFor({ timeout: 20000 })
+  await sendNow(page, () => accept(page))
+  await page.getByText('在您打开以后有了变化').waitFor()
 })
 
 test("another court's filing is not there, and a judge's act needs a ruling", async () => {
@@ -267,7 +287,7 @@ test('an act that never arrived is asked about at the next visit', async () => {
   await fileOne(suit('lost'))
   const page = await openReview('lost')
   await page.getByRole('button', { name: /登记立案/ }).waitFor()
-  await page.keyboard.press('a')
+  await accept(page)
   await page.getByText('秒后发出').waitFor()
   page.goto('chrome://crash').catch(() => {}) // nothing of the page runs any more
   await page.waitForEvent('crash')
@@ -311,6 +331,120 @@ test('evidence that does not match stands first, with what the gate found', asyn
   await page.getByRole('button', { name: `证据 ${item.number} 文件与存证不符` }).waitFor()
   await page.getByText('逐项结果').first().click()
   await checkPage(page, 'court-differs')
+})
+
+const isApproved = (name) =>
+  atDesk(`clerk-${run}`, staff.clerk, 'show', `${run}-${name}`).status.docket.some(
+    (entry) => entry.code === 'approved',
+  )
+const holdKey = async (page, key) => {
+  for (let i = 0; i < 30; i++) await page.keyboard.down(key)
+}
+/** The first of these filings, with the others behind it, while no time passes. */
+const openRow = async (prefix) => {
+  const page = await openAs('clerk', '/closed')
+  await stopClock(page)
+  await page.goto(`${COURT}/?q=${run}-${prefix}`)
+  await page.locator('tbody a').last().waitFor()
+  await page.keyboard.press('Enter')
+  await page.getByRole('button', { name: /^登记立案/ }).waitFor()
+  return page
+}
+const shownName = (page) => page.url().split(`${run}-`)[1]
+const untilNext = async (page, before) => {
+  await page.getByText(new RegExp(`编号 ${run}-(?!${before})`)).waitFor()
+  return shownName(page)
+}
+
+test('a held key decides one filing, and each act has ten seconds of its own', async () => {
+  for (const n of [1, 2, 3, 4]) await fileOne(suit(`key${n}`))
+  delete cookies.clerk // a session of its own, since this one signs out
+  const page = await openRow('key')
+  const buttons = heldActs(page).getByRole('button')
+  const first = shownName(page)
+  await accept(page)
+  const second = await untilNext(page, first)
+  for (const key of ['a', 'Enter']) {
+    await page.evaluate((key) => {
+      for (let i = 0; i < 30; i++)
+        document.body.dispatchEvent(
+          new KeyboardEvent('keydown', { key, repeat: true, bubbles: true }),
+        )
+    }, key)
+  }
+  assert.deepEqual([await buttons.count(), await page.getByRole('dialog').count()], [1, 0])
+  await page.clock.runFor(6000)
+  await accept(page)
+  const third = await untilNext(page, second)
+  await accept(page)
+  const fourth = await untilNext(page, third)
+  assert.deepEqual((await heldActs(page).innerText()).match(/\d+(?= 秒后)/g), ['10', '10', '4'])
+  assert.ok(!isApproved(first), 'a later act does not send off the one before')
+  if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/court-held.png` })
+
+  await holdKey(page, 'z')
+  await page.keyboard.up('z')
+  assert.equal(await untilNext(page, fourth), third, 'Z takes the newest, and that alone')
+  assert.equal(await buttons.count(), 2)
+  await page.clock.runFor(4000)
+  await until(() => isApproved(first))
+  assert.ok(!isApproved(second))
+  await accept(page)
+  await buttons.nth(1).waitFor()
+  await page.getByRole('button', { name: '退出' }).click()
+  await until(() => isApproved(second) && isApproved(third))
+  delete cookies.clerk
+  assert.ok(!isApproved(fourth))
+})
+
+test('where something is open the first press only asks, however long it lasts', async () => {
+  for (const n of [1, 2]) {
+    const poor = suit(`open${n}`)
+    poor.participants.find((p) => p.role === 'defendant').address = '云汀市青棠区'
+    await fileOne(poor)
+  }
+  const page = await openAs('clerk', `/?q=${run}-open`)
+  await page.locator('tbody a').first().click()
+  const button = page.getByRole('button', { name: /^登记立案/ })
+  const question = page.getByRole('dialog', { name: '照样登记立案' })
+  for (const press of [
+    () => holdKey(page, 'a').then(() => page.keyboard.up('a')),
+    () =>
+      button
+        .focus()
+        .then(() => holdKey(page, 'Enter'))
+        .then(() => page.keyboard.up('Enter')),
+    () =>
+      button
+        .focus()
+        .then(() => holdKey(page, 'Space'))
+        .then(() => page.keyboard.up('Space')),
+    () => button.dblclick(),
+  ]) {
+    await button.waitFor()
+    await press()
+    await question.getByText('住所地没有写到门牌').waitFor()
+    assert.equal(await page.getByText('秒后发出').count(), 0)
+    await page.keyboard.press('Escape')
+    await question.waitFor({ state: 'detached' })
+  }
+  await page.mouse.move(0, 0)
+  await page.keyboard.press('a')
+  await checkPage(page, 'court-ask')
+  await page.setViewportSize({ width: 390, height: 844 })
+  await checkPage(page, 'court-ask-390')
+  await page.setViewportSize({ width: 1440, height: 900 })
+  await page.keyboard.press('s')
+  const tenth = page.getByRole('dialog', { name: '要求补正' }).getByRole('checkbox').nth(9)
+  const wasTicked = await tenth.isChecked()
+  await page.keyboard.press('0')
+  assert.equal(await tenth.isChecked(), !wasTicked)
+  await page.keyboard.press('t')
+  const courts = page.getByRole('dialog', { name: '移送' })
+  await courts.locator(':focus').waitFor({ state: 'attached' })
+  await page.keyboard.press('2')
+  assert.ok(await courts.getByRole('radio').nth(1).isChecked())
+  await checkPage(page, 'court-transfer')
 })
 
 test('the pages fit narrow windows', async () => {

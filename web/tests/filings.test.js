@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { after, before, test } from 'node:test'
 import { approveAnew, approvedSuit, clerkOf } from './cases.js'
-import { BANK, checkPage, openBrowser, openPage, signIn } from './world.js'
+import { BANK, checkPage, openBrowser, openPage, sendNow, signIn } from './world.js'
 
 let browser
 before(async () => (browser = await openBrowser()))
@@ -29,7 +29,7 @@ test('a suit is handed in, supplemented, registered and withdrawn', async () => 
   await stage('待提交')
   await checkPage(page, 'filings-ready')
   await page.getByLabel('批次名称').fill('测试批次')
-  await page.getByRole('button', { name: /提交 \d+ 件给法院/ }).click()
+  await sendNow(page, () => page.getByLabel('批次名称').press('Enter'))
   await stage('法院审查中')
   await page.getByRole('link', { name: /测试批次/ }).waitFor()
 
@@ -42,7 +42,7 @@ test('a suit is handed in, supplemented, registered and withdrawn', async () => 
 
   approveAnew(reference)
   await page.reload()
-  await one.getByRole('button', { name: '交回补正材料' }).click()
+  await sendNow(page, () => one.getByRole('button', { name: '交回补正材料' }).click())
   await stage('法院审查中')
 
   clerkOf(COURT_OF_WAITING, 'accept', reference)

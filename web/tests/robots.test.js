@@ -4,7 +4,17 @@ import { after, before, test } from 'node:test'
 import { readFileSync, readdirSync } from 'node:fs'
 import { bankCase, officerOf } from './cases.js'
 import { askPeople, keepPicture, leaseTask, stopTask, untilStopped } from './robot.js'
-import { BANK, FOLDER, checkPage, openBrowser, openPage, signIn } from './world.js'
+import {
+  BANK,
+  FOLDER,
+  checkPage,
+  openBrowser,
+  openPage,
+  sendNow,
+  signIn,
+  heldActs,
+  stopClock,
+} from './world.js'
 
 const PATIENCE_MS = 240_000
 let browser
@@ -255,13 +265,41 @@ test('a scan that nobody had fixed is confirmed beside its picture, and the suit
   await page.setViewportSize({ width: 1440, height: 900 })
 
   const code = creditCodeOf(paper.contract_no)
+  const shown = async () => (await ask(page, `recognitions/${paper.id}`)).body
+  const asIs = page.getByRole('button', { name: '照原样，原件就是这样' })
+  await page.locator('button:enabled', { hasText: '不用这一份' }).waitFor()
   await field.fill(code.slice(0, -1) + (code.endsWith('1') ? '2' : '1'))
-  await page.getByRole('button', { name: '都对，存证' }).click()
-  await page.getByRole('alert').getByText('逐位核对').waitFor()
-  await field.fill(code)
-  await page.getByRole('button', { name: '都对，存证' }).click()
+  for (const _ of (await shown()).fields) await page.keyboard.press('Enter')
+  await page.getByRole('alert').getByText('信用代码没有通过校验').waitFor()
+  await page.keyboard.press('Enter')
+  await page.locator('button:enabled', { hasText: '照原样' }).waitFor()
+  // never says 「都对，存证」: a credit code whose check digit is wrong
+  assert.ok(await page.getByRole('button', { name: '都对，存证' }).isDisabled())
+  assert.equal(await page.getByText('秒后发出').count(), 0)
+  await checkPage(page, 'recognition-fails')
+  await sendNow(page, () => asIs.click())
   await page.getByRole('heading', { name: '没有等您确认的材料' }).waitFor()
-  const { record } = (await ask(page, `recognitions/${paper.id}`)).body
+  await until(page, 'suits', (list) => loanOf(list).reason === '扫描件的号码可能认错了')
+
+  // It was not so on the paper after all.
+  await page.getByLabel('合同编号').fill(paper.contract_no)
+  await page.keyboard.press('Enter')
+  await page.waitForURL(/contract=/)
+  await page.locator(`a[href$="/recognitions/${paper.id}"]`).click()
+  await page.getByText('信用代码没有通过校验，于雅静照原样确认').waitFor()
+  const wrong = (await shown()).record
+  await page.getByRole('button', { name: '更正' }).click()
+  await page.getByRole('img', { name: '放大：信用代码' }).waitFor()
+  await field.fill(code)
+  const mend = page.getByRole('button', { name: '更正，重新存证' })
+  await mend.click()
+  await page.getByRole('alert').getByText('请写明为什么更正').waitFor()
+  await page.getByLabel('为什么更正').fill('最后一位认错了')
+  await checkPage(page, 'recognition-mend')
+  await sendNow(page, () => mend.click())
+  await page.getByText('更正过：最后一位认错了').waitFor()
+  const { record } = await shown()
+  assert.notEqual(record, wrong)
 
   // The loan lacked what stands on the licence, and the licence itself.
   const { id } = await until(
@@ -289,46 +327,70 @@ const paperOf = (id) => {
   const fields = [{ ...FIELD, text: `第${id}厂` }]
   return { id, ...PAPER, ...READ, ...NOBODY, fields }
 }
-/** Papers without end, which come as slowly as on a busy day: what the page sends about them. */
+const passChecks = (page) =>
+  page.route(/\/api\/recognitions\/check$/, (route) =>
+    route.fulfill({ json: { faults: [], doubt: '', next: null } }),
+  )
+/** Papers that come as slowly as on a busy day: what the page sends about them. */
 const playPapers = async (page) => {
   const sent = []
+  await passChecks(page)
+  await page.route(/\/api\/recognitions$/, (route) => {
+    const left = [1, 2, 3, 4, 5].filter((id) => !sent.some((one) => one.id === id))
+    const recognitions = left.map(paperOf)
+    return route.fulfill({ json: { open: left.length, reading: 0, halt: '', recognitions } })
+  })
   await page.route(/\/api\/recognitions\/\d+$/, async (route) => {
     await new Promise((done) => setTimeout(done, 300))
     await route.fulfill({ json: paperOf(Number(route.request().url().split('/').pop())) })
   })
   await page.route(/\/api\/recognitions\/(confirm|drop)$/, (route) => {
     sent.push(route.request().postDataJSON())
-    return route.fulfill({ json: { evidence: '1', next: sent.at(-1).id + 1 } })
+    return route.fulfill({ json: { evidence: '1', next: null } })
   })
   return sent
 }
-test('a second Enter or click decides nothing about the next paper', async () => {
+test('a held Enter or a double click decides one paper, which can be taken back', async () => {
   const page = await open('/robots')
   const sent = await playPapers(page)
+  await stopClock(page)
   await page.goto(`${BANK}/robots/recognitions/1`)
   const field = page.getByRole('textbox', { name: '名称' })
-  const untilShown = async (id) => {
-    await page.waitForFunction((text) => document.querySelector('textarea')?.value === text, id)
-    await page.waitForTimeout(200) // what was pressed too early would be on its way
-  }
   const drop = page.getByRole('button', { name: '不用这一份' })
+  const untilShown = async (text) => {
+    while ((await field.inputValue()) !== text) await new Promise((go) => setTimeout(go, 50))
+    await page.clock.runFor(800) // the glance before which nothing is decided
+  }
   await untilShown('第1厂')
   await field.fill('改过的厂')
-  await page.locator('button:enabled', { hasText: '不用这一份' }).waitFor()
-  await field.focus()
-  for (let i = 0; i < 20; i++) await page.keyboard.down('Enter') // held
-  await page.keyboard.up('Enter')
-  await page.keyboard.press('Enter')
+  await page.keyboard.down('Enter')
   await untilShown('第2厂')
-  assert.deepEqual(sent, [{ id: 1, fields: { 名称: '改过的厂' } }])
+  for (let i = 0; i < 30; i++) await page.keyboard.down('Enter') // still held
+  await page.keyboard.up('Enter')
+  await field.dispatchEvent('keydown', { key: 'Enter', keyCode: 229 }) // of an input method
   await drop.dblclick()
   await untilShown('第3厂')
-  await page.getByRole('button', { name: '都对，存证' }).dblclick()
+  assert.equal(await heldActs(page).getByRole('button').count(), 2)
+  assert.deepEqual(sent, [])
+
+  await heldActs(page).getByRole('button').last().click()
+  await untilShown('改过的厂')
+  await page.keyboard.press('Enter')
+  await untilShown('第3厂')
+  await page.keyboard.press('Enter')
   await untilShown('第4厂')
-  assert.deepEqual(sent.slice(1), [
-    { id: 2, reason: '立案不需要' },
-    { id: 3, fields: {} },
-  ])
+  await page.keyboard.press('Alt+z')
+  await untilShown('第3厂')
+  assert.ok(!JSON.stringify(await page.evaluate(() => ({ ...localStorage }))).includes('改过的厂'))
+  await page.clock.runFor(10_000)
+  await until(page, 'session', () => sent.length === 2)
+  assert.deepEqual(
+    sent.sort((a, b) => a.id - b.id),
+    [
+      { id: 1, fields: { 名称: '改过的厂' } },
+      { id: 2, reason: '立案不需要' },
+    ],
+  )
 })
 
 test('Enter confirms once every doubt was looked at; another kind of paper is read anew', async () => {
@@ -336,6 +398,7 @@ test('Enter confirms once every doubt was looked at; another kind of paper is re
   const sent = []
   const fields = ['名称', '住所', '信用代码'].map((name) => ({ ...FIELD, name, text: name }))
   let paper = { ...paperOf(1), fields }
+  await passChecks(page)
   await page.route(/\/api\/recognitions\/1$/, (route) => route.fulfill({ json: paper }))
   await page.route(/\/api\/recognitions\/confirm$/, (route) => {
     sent.push(route.request().postDataJSON())
@@ -358,8 +421,10 @@ test('Enter confirms once every doubt was looked at; another kind of paper is re
   assert.ok(await missed.evaluate((at) => at === document.activeElement), 'a doubt above')
   assert.deepEqual(sent, [{ id: 1, kind: 'contract' }])
   await page.getByText('这是最后一处').waitFor()
-  await page.keyboard.press('Enter')
-  await page.waitForURL(/recognitions$/)
+  await sendNow(page, async () => {
+    await page.keyboard.press('Enter')
+    await page.waitForURL((url) => !url.pathname.endsWith('/1'))
+  })
   await page.goBack()
   await page.getByRole('heading', { name: '合同：已存证' }).waitFor()
   await checkPage(page, 'recognition-recorded')

@@ -1,7 +1,7 @@
 // One suit: what is owed, what proves it, its papers; drafting, another person's word, and filing.
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
-import { BANK, checkPage, openBrowser, openPage, signIn } from './world.js'
+import { BANK, checkPage, openBrowser, openPage, sendNow, signIn } from './world.js'
 
 let browser
 before(async () => (browser = await openBrowser()))
@@ -137,7 +137,9 @@ test('drafted by one, given back and approved by another, then filed', async () 
   await press(reviewer, '退回起草人')
   await reviewer.getByLabel('要改什么').fill('请核对送达地址')
   await checkPage(reviewer, 'suit-return')
-  await reviewer.locator('form.reason').getByRole('button', { name: '退回起草人' }).click()
+  await sendNow(reviewer, () =>
+    reviewer.locator('form.reason').getByRole('button', { name: '退回起草人' }).click(),
+  )
   await reviewer.getByText('复核人退回了这一稿').waitFor()
 
   await officer.reload()
@@ -149,6 +151,11 @@ test('drafted by one, given back and approved by another, then filed', async () 
   assert.equal((await ask(reviewer, `/api/suits/${reference}/review`, old)).status, 409)
   await reviewer.reload()
   await press(reviewer, '批准第 2 稿')
+  await reviewer.getByText('已经决定，即将发出').waitFor()
+  await reviewer.keyboard.press('z')
+  await reviewer.clock.fastForward(60_000)
+  assert.equal((await ask(reviewer, `/api/suits/${reference}`)).said.state, 'drafted')
+  await sendNow(reviewer, () => press(reviewer, '批准第 2 稿'))
   await reviewer.getByText('复核已通过').waitFor()
 
   await officer.reload()
@@ -162,7 +169,7 @@ test('drafted by one, given back and approved by another, then filed', async () 
   await officer.getByText('收有另一份').waitFor()
   // never says 「法院可以收件」: the court holds other bytes under this reference
   assert.equal(await officer.getByText('法院可以收件').count(), 0)
-  await press(officer, '提交法院')
+  await sendNow(officer, () => press(officer, '提交法院'))
   await officer.locator('.next').waitFor({ state: 'detached' })
   await officer.getByText('提交法院').waitFor()
 })
@@ -191,6 +198,6 @@ test('facts that no record has are asked, and what was answered stands in the pa
   await page.getByText('15400009999').first().waitFor()
   await press(page, '放弃起诉')
   await page.getByLabel('为什么放弃').fill('试用')
-  await press(page, '放弃这件诉讼')
+  await sendNow(page, () => press(page, '放弃这件诉讼'))
   await page.getByText('这件诉讼已经放弃').waitFor()
 })

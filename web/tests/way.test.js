@@ -1,7 +1,7 @@
 // README's way: from an overdue loan to its case number, by clicking alone, each at his own desk.
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
-import { BANK, COURT, openBrowser, openPage, signIn } from './world.js'
+import { BANK, COURT, openBrowser, openPage, sendNow, signIn } from './world.js'
 
 let browser
 before(async () => (browser = await openBrowser()))
@@ -28,11 +28,11 @@ test('an overdue loan gets a case number', async () => {
 
   const reviewer = await at(`${BANK}/suits`, 'feng')
   await reviewer.locator('tr', { hasText: reference }).getByRole('link').click()
-  await press(reviewer, /^批准第 1 稿$/)
+  await sendNow(reviewer, () => press(reviewer, /^批准第 1 稿$/))
   await reviewer.getByText('复核已通过').waitFor(later)
 
   await drafted.getByRole('link').click()
-  await press(officer, '提交法院')
+  await sendNow(officer, () => press(officer, '提交法院'))
 
   const clerk = await at(`${COURT}/`, 'clerk-9922')
   await clerk.waitForSelector('main table, main .blank')
@@ -42,7 +42,13 @@ test('an overdue loan gets a case number', async () => {
     await clerk.reload()
   }
   await filing.first().click()
-  await press(clerk, /登记立案/)
+  await sendNow(clerk, async () => {
+    await press(clerk, /登记立案/)
+    // Where the review has a hint, the first press only asks.
+    const anyway = clerk.getByRole('button', { name: /照样登记/ })
+    await anyway.or(clerk.getByText('秒后发出')).waitFor()
+    if (await anyway.count()) await anyway.click()
+  })
 
   await officer.goto(`${BANK}/filings?case=${reference}`)
   const number = officer.getByText(/（\d{4}）鲁9922民初\d+号/).first()

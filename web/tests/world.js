@@ -20,6 +20,22 @@ export const passwordOf = (name) => {
 export const openBrowser = () =>
   chromium.launch({ executablePath: '/usr/bin/chromium', args: ['--no-sandbox', '--lang=zh-CN'] })
 
+export const heldActs = (page) => page.getByRole('region', { name: '还可以撤回' })
+/** An act waits ten seconds in the browser. Nobody waits for them here: they are made to pass. */
+export const sendNow = async (page, act) => {
+  await (page.ownClock ??= page.clock.install())
+  await act()
+  await heldActs(page).getByText('秒后发出').first().waitFor()
+  await page.clock.fastForward(10_000)
+}
+
+/** From now on time passes in the page only where the test says so. */
+export const stopClock = async (page) => {
+  const HOUR_MS = 3600e3 // to spare, since a clock cannot be stopped in its past
+  await page.clock.install({ time: Date.now() - HOUR_MS })
+  await page.clock.pauseAt(Date.now())
+}
+
 /** A page of a person of his own. `page.said`: what the console complained of. */
 export const openPage = async (browser, url, width = 1440) => {
   const height = width < 500 ? 844 : width < 1000 ? 1024 : 900

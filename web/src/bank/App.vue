@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import Desk, { type NavItem } from '../common/Desk.vue'
+import HeldActs from '../common/HeldActs.vue'
 import PublishStop from './PublishStop.vue'
 import { useRobotsWaiting } from './robots/waiting'
 import { provideToday } from './today'
@@ -22,7 +23,11 @@ const KEYS: [string, string][] = [
   ['Enter', '打开'],
   ['空格', '展开这一行'],
   ['X', '选中'],
+  ['Z', '撤回最近的决定，每个决定有 10 秒；正在输入时按 Alt Z'],
 ]
+/** Of a suit, a case on the board, or a scanned paper. */
+const nameIn = (thing: { borrower?: string; case?: { borrower: string }; contract_no?: string }) =>
+  (thing.case ?? thing).borrower ?? `合同 ${thing.contract_no ?? ''}`
 </script>
 
 <template>
@@ -36,6 +41,7 @@ const KEYS: [string, string][] = [
   >
     <PublishStop />
     <RouterView />
+    <HeldActs :name-in="nameIn" />
     <template #foot>按 <b>?</b> 看快捷键</template>
   </Desk>
 </template>

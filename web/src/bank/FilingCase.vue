@@ -1,11 +1,13 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import Blank from '../common/Blank.vue'
+import { isHeld, sentTimes } from '../common/acts'
 import { taken } from '../common/client'
 import { dayOf, left, monthDay, yuan } from '../common/format'
 import { useLoad } from '../common/load'
 import FilingWithdraw from './FilingWithdraw.vue'
 import { bank } from './client'
+import { holdHandIn } from './held'
 import Changes from './suit/Changes.vue'
 import type { Schemas } from './today'
 
@@ -20,17 +22,29 @@ const { data, error, reload } = useLoad(
     ),
   30,
 )
-watch(() => props.stage, reload)
+watch([() => props.stage, sentTimes], reload)
+const page = computed(() => `/filings?case=${props.reference}`)
 const one = computed(() => data.value?.case)
-const can = (act: Schemas['CaseDetail']['acts'][number]) => data.value?.acts.includes(act)
+const can = (act: Schemas['CaseDetail']['acts'][number]) =>
+  !isHeld(page.value) && data.value?.acts.includes(act)
 const isBusy = ref(false)
 const refusal = ref('')
 
-const act = async (call: () => Promise<string | undefined>) => {
+const handIn = () =>
+  holdHandIn(
+    { references: [props.reference], batch: one.value!.batch },
+    {
+      name: one.value!.borrower,
+      page: page.value,
+      before: { url: `/api/filings/${props.reference}`, says: { acts: data.value!.acts } },
+    },
+  )
+const finish = async (task: Schemas['CaseDetail']['tasks'][number]) => {
   isBusy.value = true
   refusal.value = ''
   try {
-    refusal.value = (await call()) ?? ''
+    const body = { reference: props.reference, filing: task.filing, task: task.task }
+    await taken(bank.POST('/api/filings/done', { body }))
     await reload()
     emit('changed')
   } catch (e) {
@@ -39,17 +53,10 @@ const act = async (call: () => Promise<string | undefined>) => {
     isBusy.value = false
   }
 }
-const handIn = () =>
-  act(async () => {
-    const body = { references: [props.reference], batch: one.value!.batch }
-    return (await taken(bank.POST('/api/filings/site', { body }))).refused[0]?.why
-  })
-const finish = (task: Schemas['CaseDetail']['tasks'][number]) =>
-  act(async () => {
-    const body = { reference: props.reference, filing: task.filing, task: task.task }
-    await taken(bank.POST('/api/filings/done', { body }))
-    return undefined
-  })
+const withdrawn = async () => {
+  await reload()
+  emit('changed')
+}
 const href = (paper: Schemas['CaseDetail']['papers'][number]) =>
   `/api/filings/papers/${encodeURIComponent(paper.filing)}/${paper.number}`
 </script>
@@ -121,20 +128,14 @@ const href = (paper: Schemas['CaseDetail']['papers'][number]) =>
       <p v-if="data.guide" class="guide">{{ data.guide }}</p>
       <p v-if="refusal" class="refusal" role="alert">{{ refusal }}</p>
       <div v-if="data.acts.length" class="do">
-        <el-button v-if="can('supplement')" type="primary" :loading="isBusy" @click="handIn"
-          >交回补正材料</el-button
-        >
-        <el-button v-if="can('resend')" type="primary" :loading="isBusy" @click="handIn"
-          >照原样再次提交</el-button
-        >
-        <el-button v-if="can('file')" type="primary" :loading="isBusy" @click="handIn"
-          >提交这一件</el-button
-        >
+        <el-button v-if="can('supplement')" type="primary" @click="handIn">交回补正材料</el-button>
+        <el-button v-if="can('resend')" type="primary" @click="handIn">照原样再次提交</el-button>
+        <el-button v-if="can('file')" type="primary" @click="handIn">提交这一件</el-button>
         <FilingWithdraw
           v-if="can('withdraw')"
           :reference="reference"
           :borrower="one.borrower"
-          @done="act(async () => undefined)"
+          @done="withdrawn"
         />
       </div>
 

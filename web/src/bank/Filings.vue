@@ -3,6 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import Blank from '../common/Blank.vue'
 import Units from '../common/Units.vue'
+import { sentTimes } from '../common/acts'
 import { taken } from '../common/client'
 import { yuan } from '../common/format'
 import { useKeys } from '../common/keys'
@@ -92,6 +93,7 @@ const toggle = (reference: string) => {
   omitted.value = next
 }
 const changed = () => Promise.all([board.reload(), counts.reload()])
+watch(sentTimes, changed)
 const print = () => window.print()
 </script>
 
@@ -154,7 +156,6 @@ const print = () => window.print()
       v-if="session?.role === 'officer' && ready.length"
       :ready="ready.filter((c) => !omitted.has(c.reference)).map((c) => c.reference)"
       :name="board.data.value.new_batch"
-      @done="changed"
     />
     <section v-if="!rows.length" class="panel">
       <Blank

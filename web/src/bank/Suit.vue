@@ -3,6 +3,7 @@ import { computed, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import Blank from '../common/Blank.vue'
 import Mark from '../common/Mark.vue'
+import { sentTimes } from '../common/acts'
 import { taken } from '../common/client'
 import { useKeys } from '../common/keys'
 import { useLoad } from '../common/load'
@@ -34,6 +35,7 @@ const {
 } = useLoad(() => taken(bank.GET('/api/suits/{id}/papers', { params: params.value })))
 const reloadAll = () => Promise.all([reload(), reloadPapers()])
 watch(params, (now, before) => now.path.id !== before.path.id && reloadAll())
+watch(sentTimes, reloadAll)
 
 /** A draft has a reference of its own from now on. */
 const done = (reference?: string) =>

@@ -3,7 +3,8 @@ import { ref } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import Seal from './Seal.vue'
 import SignIn from './SignIn.vue'
-import { useKeys } from './keys'
+import { sendAll } from './acts'
+import { useKeys, useSinglePresses } from './keys'
 import { session } from './session'
 
 /** Frame of the desk: bank light, court dark, so that nobody wonders on which side he sits. */
@@ -39,12 +40,14 @@ const main = ref<HTMLElement>()
 const text = ref('')
 const router = useRouter()
 const route = useRoute()
+useSinglePresses()
 useKeys({ '/': () => find.value?.focus(), '?': () => help.value?.showModal() })
 
 const isOn = (to: string) => (to === '/' ? route.path === '/' : route.path.startsWith(to))
 const search = () =>
   router.push({ path: props.findAt, query: { q: text.value.trim() || undefined } })
 const signOut = async () => {
+  if (!(await sendAll())) return
   await fetch('/api/session/end', { method: 'POST' })
   location.assign('/')
 }

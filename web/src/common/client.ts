@@ -27,6 +27,17 @@ const fetchSignedIn = async (request: Request): Promise<Response> => {
 export const makeClient = <Paths extends object>(): Client<Paths> =>
   createClient<Paths>({ baseUrl: location.origin, fetch: fetchSignedIn })
 
+const postAnyway = async (url: string, body: object) => {
+  const headers = { 'Content-Type': 'application/json' }
+  const init = { method: 'POST', keepalive: true, headers, body: JSON.stringify(body) }
+  const response = await fetchSignedIn(new Request(url, init))
+  const said: unknown = await response.json().catch(() => undefined)
+  return { response, data: said, error: said }
+}
+/** A call that the browser finishes after the page is gone. Throws a Refusal. */
+export const postJson = (url: string, body: object): Promise<unknown> =>
+  taken(postAnyway(url, body))
+
 /** The data of an answer, or a Refusal: `const suits = await taken(bank.GET('/api/suits'))`. */
 export const taken = async <T>(
   call: Promise<{ data?: T; error?: unknown; response: Response }>,

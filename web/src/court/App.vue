@@ -1,18 +1,18 @@
 <script setup lang="ts">
 import { computed, onMounted, onUnmounted, watch } from 'vue'
+import { sentTimes } from '../common/acts'
 import { taken } from '../common/client'
 import Desk, { type NavItem } from '../common/Desk.vue'
+import HeldActs from '../common/HeldActs.vue'
 import { useLoad } from '../common/load'
 import { session } from '../common/session'
 import ChainNotice from './ChainNotice.vue'
-import HeldAct from './HeldAct.vue'
 import { court } from './client'
 import { foldUp } from './fold'
-import { lookForLeftOver, sentTimes } from './held'
+import { defendantsOf } from './linked'
 
 const { data: counts, reload } = useLoad(() => taken(court.GET('/api/counts')), 20)
 watch(sentTimes, reload)
-watch(session, (who, before) => who && !before && void lookForLeftOver(), { immediate: true })
 
 const nav = computed<NavItem[]>(() => [
   { to: '/', name: '收件箱', count: counts.value?.decide, hot: !!counts.value?.today },
@@ -36,7 +36,7 @@ const CLERKS: [string, string][] = [
   ['A', '登记立案'],
   ['S', '要求补正'],
   ['T', '移送'],
-  ['Z', '10 秒内撤回刚才的决定'],
+  ['Z', '撤回最近的决定，每个决定有 10 秒'],
 ]
 const keys = computed(() => (session.value?.role === 'clerk' ? [...MOVES, ...CLERKS] : MOVES))
 const fold = (event: MouseEvent) => foldUp(event.target as Node)
@@ -55,7 +55,7 @@ onUnmounted(() => removeEventListener('click', fold))
   >
     <ChainNotice />
     <RouterView />
-    <HeldAct />
+    <HeldActs :name-in="defendantsOf" />
     <template #foot>按 <b>?</b> 看快捷键</template>
   </Desk>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useKeys } from '../common/keys'
+import { numberKeys, useKeys } from '../common/keys'
 import type { Review } from './linked'
 import Sheet from './Sheet.vue'
 
@@ -29,7 +29,7 @@ const toggle = (i: number) => {
     : [...reasons.value, code]
 }
 useKeys({
-  ...Object.fromEntries([1, 2, 3, 4, 5, 6, 7, 8, 9].map((n) => [n, () => toggle(n - 1)])),
+  ...numberKeys(toggle),
   Enter: send,
   Escape: () => emit('close'),
 })
@@ -44,7 +44,7 @@ useKeys({
   >
     <el-checkbox-group v-model="reasons" class="reasons">
       <el-checkbox v-for="(r, i) in filing.reasons" :key="r.code" :value="r.code" :title="r.detail"
-        ><kbd v-if="i < 9">{{ i + 1 }}</kbd
+        ><kbd v-if="i < 10">{{ (i + 1) % 10 }}</kbd
         >{{ r.label
         }}<span v-if="r.found" class="note">（{{ whyTicked(r.code) }}）</span></el-checkbox
       >

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import Mark from '../common/Mark.vue'
 import { monthDay, yuan } from '../common/format'
-import { isHeld, held } from './held'
+import { isHeld } from './held'
 import { nameOf, placeOf, type Filing } from './queue'
 
 /** One filing in a list: who against whom, how much, and what asks for a look. */
@@ -37,7 +37,7 @@ const stateOf = (f: Filing) => STATES[f.view] ?? f.state_label
       <Mark v-else tone="ok" plain>{{ filing.evidence }} 份固定后没有改动</Mark>
     </td>
     <td>
-      <Mark v-if="isHeld(filing)" tone="info" plain>{{ held?.says }}，即将发出</Mark>
+      <Mark v-if="isHeld(filing)" tone="info" plain>已经决定，即将发出</Mark>
       <span v-else-if="filing.case_number" class="num"
         >{{ filing.case_number }} <span class="soft">{{ stateOf(filing) }}</span></span
       >

@@ -1,12 +1,13 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useKeys } from '../common/keys'
+import type { PaperOrder } from './held'
 import Sheet from './Sheet.vue'
 
 /** A judge's act takes effect by its ruling, and the clerk's notice is a paper too: there is none
  * without the PDF, and none by a key. */
 export interface PaperAct {
-  act: 'refuse' | 'withdraw' | 'deem-withdrawn' | 'grant' | 'notice'
+  act: PaperOrder
   /** 裁定准许撤诉 */
   name: string
   /** Of what was asked of the suit, where the ruling is about that. */
@@ -45,7 +46,7 @@ const send = () => {
 </script>
 
 <template>
-  <Sheet :name="title" :title="title" :says="says" @send="send">
+  <Sheet :name="title" :title="title" :says="says">
     <el-radio-group v-if="acts.length > 1" v-model="at">
       <el-radio v-for="(a, i) in acts" :key="a.name" :value="i">{{ a.name }}</el-radio>
     </el-radio-group>
@@ -58,7 +59,7 @@ const send = () => {
     <p v-if="why" class="why" role="alert">{{ why }}</p>
     <template #send>
       <el-input v-model="text" maxlength="500" aria-label="说明" placeholder="说明，可以不写" />
-      <el-button type="primary" native-type="submit" :disabled="!canSend" :loading="isSending"
+      <el-button type="primary" :disabled="!canSend" :loading="isSending" @click="send"
         >{{ act.name }}<template v-if="act.act !== 'notice'">，发出{{ paper }}</template></el-button
       >
       <el-button @click="$emit('close')">取消</el-button>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
+import { sentTimes } from '../common/acts'
 import Blank from '../common/Blank.vue'
 import { taken } from '../common/client'
 import Mark from '../common/Mark.vue'
@@ -8,6 +9,7 @@ import Paper from '../common/Paper.vue'
 import { useKeys } from '../common/keys'
 import { useLoad } from '../common/load'
 import { session } from '../common/session'
+import AskAccept from './AskAccept.vue'
 import AskSupplement from './AskSupplement.vue'
 import AskedPane from './AskedPane.vue'
 import ChecksPane from './ChecksPane.vue'
@@ -18,11 +20,12 @@ import GivePaper, { type PaperAct } from './GivePaper.vue'
 import SameCase from './SameCase.vue'
 import SendElsewhere from './SendElsewhere.vue'
 import ToldEntries from './ToldEntries.vue'
+import { against } from './against'
 import { court } from './client'
 import { foldUp } from './fold'
-import { hold, isDecided, isHeld, refused, send, sentTimes, type Act } from './held'
-import { useLinked } from './linked'
-import { inOrder, nameOf, placeOf, queue } from './queue'
+import { holdOrder, isDecided, isHeld, sendPaper, type Order } from './held'
+import { defendantsOf, useLinked } from './linked'
+import { inOrder, placeOf, queue } from './queue'
 
 const props = defineProps<{ organisation: string; reference: string }>()
 const router = useRouter()
@@ -32,7 +35,7 @@ const { data, error, isLoading, reload, follow } = useLoad(() =>
 )
 const { chosen, litChecks, litItems, pickCheck, pickFigure, pickItem, begin } = useLinked(data)
 const panes = ref<HTMLElement>()
-const sheet = ref<'' | 'supplement' | 'transfer' | 'ruling' | 'notice' | 'case'>('')
+const sheet = ref<'' | 'supplement' | 'transfer' | 'ruling' | 'notice' | 'open' | 'case'>('')
 const isSending = ref(false)
 const HEAD = 44 // px, of a pane
 
@@ -62,9 +65,7 @@ watch(chosen, async () => {
 // The number comes from the case system, a few seconds after the clerk's act.
 follow(3, () => data.value?.view === 'approved')
 
-const name = computed(() =>
-  nameOf((data.value?.points ?? []).filter((p) => p.label.startsWith('被告')).map((p) => p.value)),
-)
+const name = computed(() => defendantsOf(data.value))
 const matching = computed(
   () => (data.value?.evidence ?? []).filter((e) => e.result === 'matches').length,
 )
@@ -92,30 +93,19 @@ const goOn = () => {
 
 const can = (act: string) =>
   !isHeld(path.value) && (data.value?.acts.some((allowed) => allowed === act) ?? false)
-const actOf = (says: string, body: Omit<Act['body'], 'version'>): Act => ({
-  ...path.value,
-  name: name.value,
-  says,
-  body: { ...body, version: data.value!.version },
-})
-const decide = (says: string, body: Omit<Act['body'], 'version'>) => {
-  hold(actOf(says, body))
+const shown = () => ({ ...path.value, version: data.value!.version, name: name.value })
+const decide = (says: string, order: Order) => {
   sheet.value = ''
+  if (isHeld(path.value)) return
+  holdOrder(shown(), says, order)
   goOn()
 }
 const enter = (act: 'enter' | 'reject', told: { id: number; label: string }) =>
-  hold(actOf(`${act === 'enter' ? '补登' : '否认'}“${told.label}”`, { act, entry: told.id }))
-const sendPaper = async ({ act, name, request }: PaperAct, text: string, paper: File) => {
-  const ofSuit = actOf(name, { act, text })
+  holdOrder(shown(), `${act === 'enter' ? '补登' : '否认'}“${told.label}”`, { act, entry: told.id })
+const givePaper = async (act: PaperAct, text: string, paper: File) => {
   isSending.value = true
-  await send({
-    ...ofSuit,
-    reference: request?.reference ?? ofSuit.reference,
-    body: { ...ofSuit.body, version: request?.version ?? ofSuit.body.version },
-    paper,
-  })
+  if (await sendPaper({ ...shown(), ...act.request }, act, text, paper)) sheet.value = ''
   isSending.value = false
-  if (!refused.value) sheet.value = ''
 }
 const RULINGS: Record<string, string> = {
   refuse: '裁定不予受理',
@@ -135,10 +125,15 @@ const rulings = computed<PaperAct[]>(() => [
 const NOTICE: PaperAct[] = [{ act: 'notice', name: '发出通知书' }]
 const toggle = (which: 'supplement' | 'transfer') =>
   can(which) && (sheet.value = sheet.value === which ? '' : which)
-const accept = () => {
-  if (!can('accept') || sheet.value) return
+const open = computed(() => (data.value ? against(data.value) : []))
+const acceptAnyway = () => {
   if (data.value?.cases.length) sheet.value = 'case'
   else decide('登记立案', { act: 'accept' })
+}
+const accept = () => {
+  if (!can('accept') || sheet.value) return
+  if (open.value.length) sheet.value = 'open'
+  else acceptAnyway()
 }
 useKeys({
   a: accept,
@@ -159,11 +154,17 @@ useKeys({
   <template v-if="data">
     <FilingHead :filing="data" :name="name" :today="session?.today ?? ''">
       <div v-if="queue.length > 1" class="pager">
-        <button type="button" :disabled="place <= 0" title="上一件" @click="step(-1)">
+        <button type="button" data-moves :disabled="place <= 0" title="上一件" @click="step(-1)">
           ‹<kbd>K</kbd><span class="sr">上一件</span>
         </button>
         <span v-if="place >= 0" class="num">{{ place + 1 }} / {{ queue.length }}</span>
-        <button type="button" :disabled="place >= queue.length - 1" title="下一件" @click="step(1)">
+        <button
+          type="button"
+          data-moves
+          :disabled="place >= queue.length - 1"
+          title="下一件"
+          @click="step(1)"
+        >
           <kbd>J</kbd>›<span class="sr">下一件</span>
         </button>
       </div>
@@ -238,6 +239,14 @@ useKeys({
       </section>
     </div>
 
+    <AskAccept
+      v-if="sheet === 'open'"
+      :open="open"
+      :can-ask="can('supplement')"
+      @send="acceptAnyway"
+      @ask="sheet = 'supplement'"
+      @close="sheet = ''"
+    />
     <AskSupplement
       v-if="sheet === 'supplement'"
       :filing="data"
@@ -263,7 +272,7 @@ useKeys({
       paper="裁定书"
       :acts="rulings"
       :is-sending="isSending"
-      @send="sendPaper"
+      @send="givePaper"
       @close="sheet = ''"
     />
     <GivePaper
@@ -273,7 +282,7 @@ useKeys({
       paper="通知书"
       :acts="NOTICE"
       :is-sending="isSending"
-      @send="sendPaper"
+      @send="givePaper"
       @close="sheet = ''"
     />
   </template>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useKeys } from '../common/keys'
+import ChooseCourt from './ChooseCourt.vue'
 import type { Review } from './linked'
 import Sheet from './Sheet.vue'
 
@@ -26,9 +27,7 @@ useKeys({ Enter: send, Escape: () => emit('close') })
     says="材料、核验结果和首次提交日一起转过去，当事人不用重新提交。"
     @send="send"
   >
-    <el-radio-group v-model="to" class="courts">
-      <el-radio v-for="c in filing.courts" :key="c.code" :value="c.code">{{ c.name }}</el-radio>
-    </el-radio-group>
+    <ChooseCourt v-model="to" :courts="filing.courts" />
     <template #send>
       <el-input
         v-model="text"
@@ -36,21 +35,10 @@ useKeys({ Enter: send, Escape: () => emit('close') })
         aria-label="移送理由"
         placeholder="理由，当事人看得到"
       />
-      <el-button type="primary" native-type="submit" :disabled="!to">移送</el-button>
+      <el-button type="primary" native-type="submit" :disabled="!to"
+        >移送<kbd>Enter</kbd></el-button
+      >
       <el-button @click="$emit('close')">取消</el-button>
     </template>
   </Sheet>
 </template>
-
-<style scoped>
-.courts {
-  display: grid;
-  grid-template-columns: 1fr 1fr;
-  margin: 6px 0 10px;
-}
-@media (max-width: 700px) {
-  .courts {
-    grid-template-columns: 1fr;
-  }
-}
-</style>

@@ -1,15 +1,20 @@
 <script setup lang="ts">
-import { held, refused } from './held'
+import { onMounted, onUnmounted, ref } from 'vue'
 
-/** What an act still needs, beside the filing that it is about. */
+/** What an act still needs, beside the filing that it is about. The focus goes into it, and
+ * back. It is not modal, so that acts which are held can be taken back meanwhile. */
 defineProps<{ name: string; title: string; says: string }>()
 defineEmits<{ send: [] }>()
+const form = ref<HTMLFormElement>()
+const before = document.activeElement as HTMLElement | null
+onMounted(() => form.value?.querySelector<HTMLElement>('input, button:enabled')?.focus())
+onUnmounted(() => document.activeElement === document.body && before?.focus())
 </script>
 
 <template>
   <form
+    ref="form"
     class="sheet panel"
-    :class="{ raised: held || refused }"
     role="dialog"
     :aria-label="name"
     @submit.prevent="$emit('send')"
@@ -26,18 +31,14 @@ defineEmits<{ send: [] }>()
 .sheet {
   position: fixed;
   right: 24px;
-  bottom: 20px;
+  bottom: calc(20px + var(--held-height, 0px));
   z-index: 10;
   width: 700px;
   max-width: calc(100vw - 32px);
-  max-height: calc(100vh - 80px);
+  max-height: calc(100vh - 80px - var(--held-height, 0px));
   overflow: auto;
   padding: 18px 20px;
   box-shadow: 0 8px 32px rgb(23 33 43 / 0.25);
-}
-/* Above the line that offers to take an act back. */
-.raised {
-  bottom: 84px;
 }
 .send {
   display: flex;

@@ -1,12 +1,16 @@
 import { computed, ref, type Ref } from 'vue'
 import type { components } from '../api/court'
 import type { Figure } from '../common/paper'
+import { nameOf } from './queue'
 
 type Schemas = components['schemas']
 export type Review = Schemas['Review']
 export type Point = Schemas['Point']
 export type Check = Schemas['Check']
 export type Exhibit = Schemas['Exhibit']
+
+export const defendantsOf = (filing?: Review): string =>
+  nameOf((filing?.points ?? []).filter((p) => p.label.startsWith('被告')).map((p) => p.value))
 
 const numberAt = (at = '') => Number(/^\/evidence\/(\d+)$/.exec(at)?.[1] ?? 0)
 /** Everything of a party belongs to all rows that are about him. */

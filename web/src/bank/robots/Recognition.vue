@@ -2,15 +2,18 @@
 import { computed, nextTick, onUnmounted, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import Blank from '../../common/Blank.vue'
+import { isHeld, sentTimes } from '../../common/acts'
 import { taken } from '../../common/client'
 import { useLoad } from '../../common/load'
 import { bank } from '../client'
 import PaperKind from './PaperKind.vue'
 import Scan from './Scan.vue'
+import { holdDecision, nextPage, pageOf, typedBefore } from './deciding'
 import { PAPER_STATES, type Schemas } from './words'
 
 /** A scanned paper beside what was read in it. The doubtful field has the focus and is enlarged; Enter
- * goes on to the next one, and once all were looked at to the next paper. */
+ * goes on to the next one, and once all were looked at to the next paper. What fails its own check is
+ * never confirmed by Enter. A paper that is evidence already can be corrected, with a reason. */
 const route = useRoute()
 const router = useRouter()
 const id = computed(() => Number(route.params.id))
@@ -20,10 +23,17 @@ const {
   reload,
   follow,
 } = useLoad(() => taken(bank.GET('/api/recognitions/{id}', { params: { path: { id: id.value } } })))
-watch(id, reload)
+watch([id, sentTimes], reload)
 follow(2, () => paper.value?.state === 'waiting')
 
 const isOpen = computed(() => paper.value?.state === 'open')
+const isMending = ref(false)
+const isDecided = computed(() => !!paper.value && isHeld(pageOf(paper.value)))
+const canType = computed(() => (isOpen.value || isMending.value) && !isDecided.value)
+const reason = ref('')
+const pages = computed(() =>
+  isOpen.value ? (paper.value?.pages ?? []) : (paper.value?.recorded_pages ?? []),
+)
 const texts = ref<Record<string, string>>({})
 const at = ref(0)
 const inputs = ref<HTMLTextAreaElement[]>([])
@@ -48,60 +58,110 @@ const GLANCE_MS = 700
 const isNew = ref(true)
 let glance = 0
 onUnmounted(() => clearTimeout(glance))
+const failed = ref('')
+/** What the server has against the texts as they stand. */
+const faults = ref<Schemas['RecognitionFault'][]>([])
+const doubt = ref('')
+const stageOf = (p?: Schemas['RecognitionDetail']) => p && [p.id, p.kind, p.state, p.record].join()
 watch(paper, (now, before) => {
-  if (!now || (before?.id === now.id && before.kind === now.kind && before.state === now.state))
-    return
+  if (!now || stageOf(now) === stageOf(before)) return
   isNew.value = true
   clearTimeout(glance)
   glance = window.setTimeout(() => (isNew.value = false), GLANCE_MS)
-  texts.value = Object.fromEntries(now.fields.map((field) => [field.name, field.text]))
+  const typed = typedBefore(now)
+  texts.value = { ...Object.fromEntries(now.fields.map((f) => [f.name, f.text])), ...typed.fields }
+  reason.value = typed.reason ?? ''
+  isMending.value = now.state === 'recorded' && !!typed.fields
+  faults.value = isOpen.value && !typed.fields ? (now.faults ?? []) : []
+  failed.value = doubt.value = ''
   visited.value = new Set()
   if (isOpen.value) void focus(unseen.value[0] ?? 0)
 })
+const faultOf = (field: Schemas['RecognitionField']) =>
+  faults.value.find((fault) => fault.name === field.name)?.why
+const noteOf = (field: Schemas['RecognitionField']) =>
+  faultOf(field) ?? (isOpen.value && !changed(field) ? field.check : '')
+const changed = (field: Schemas['RecognitionField']) =>
+  (texts.value[field.name] ?? '').trim() !== field.text
+const isContested = computed(() => faults.value.length > 0 || !!doubt.value)
+/** He says 照原样 of the texts that were checked, never of others. */
+const typing = () => {
+  faults.value = []
+  failed.value = doubt.value = ''
+}
 
-const failed = ref('')
 const isSending = ref(false)
 /** While the next paper is fetched, the page still shows the one before. */
 const isBusy = computed(
-  () => isSending.value || isNew.value || !isOpen.value || paper.value?.id !== id.value,
+  () => isSending.value || isNew.value || !canType.value || paper.value?.id !== id.value,
 )
-const send = async (act: () => Promise<{ next: number | null }>) => {
-  if (isBusy.value) return
+const decide = async (says: string, verb: 'confirm' | 'drop', body: object) => {
+  const decided = paper.value!
+  holdDecision(decided, says, verb, body)
+  if (isMending.value) return
+  const next = await nextPage()
+  if (route.path === pageOf(decided) && isDecided.value) await router.push(next)
+}
+const answer = () => ({
+  fields: Object.fromEntries(
+    fields.value.filter(changed).map((f) => [f.name, texts.value[f.name]!.trim()]),
+  ),
+  ...(isMending.value ? { record: paper.value!.record } : {}),
+})
+const lacking = () => {
+  if (!isMending.value) return ''
+  if (!fields.value.some(changed)) return '还没有改动：请先改正认错的那一项'
+  return reason.value.trim() ? '' : '请写明为什么更正'
+}
+const fix = (more: object) =>
+  isMending.value
+    ? decide('更正', 'confirm', { ...answer(), ...more, reason: reason.value.trim() })
+    : decide('存证', 'confirm', { ...answer(), ...more })
+const confirm = async () => {
+  if (isBusy.value || (failed.value = lacking())) return
   isSending.value = true
-  failed.value = ''
   try {
-    const { next } = await act()
-    await router.push(next === null ? '/robots/recognitions' : `/robots/recognitions/${next}`)
+    const body = { id: id.value, ...answer() }
+    const found = await taken(bank.POST('/api/recognitions/check', { body }))
+    if (JSON.stringify(body) !== JSON.stringify({ id: id.value, ...answer() })) return
+    faults.value = found.faults
+    doubt.value = found.doubt
+    if (!isContested.value) return await fix({})
+    failed.value = found.faults.length
+      ? `${found.faults.map((f) => f.name).join('、')}没有通过校验，还没有存证。请对照图片，逐位核对。`
+      : `还没有存证。${found.doubt}。`
+    if (found.faults.length) await focus(fields.value.findIndex(faultOf))
   } catch (refused) {
     failed.value = (refused as Error).message
+  } finally {
+    isSending.value = false
   }
-  isSending.value = false
 }
-const doubtIn = (field: Schemas['RecognitionField']) => isOpen.value && !!field.check
-const changed = (field: Schemas['RecognitionField']) =>
-  (texts.value[field.name] ?? '').trim() !== field.text
-const confirm = () =>
-  send(() => {
-    const corrected = fields.value.filter(changed).map((f) => [f.name, texts.value[f.name]!.trim()])
-    const body = { id: id.value, fields: Object.fromEntries(corrected) as Record<string, string> }
-    return taken(bank.POST('/api/recognitions/confirm', { body }))
-  })
+const confirmAsIs = () => {
+  if (isBusy.value || (failed.value = lacking())) return
+  void fix({ as_is: faults.value.map((fault) => fault.name) })
+}
 const goOn = () => {
   if (isBusy.value) return
   const next = unseen.value.find((i) => i > at.value) ?? unseen.value[0]
   if (next === undefined) void confirm()
   else void focus(next)
 }
-/** Long values have several lines, and no line ends of their own. */
-const enter = (event: KeyboardEvent) => {
-  if (event.isComposing) return
-  event.preventDefault()
-  if (!event.repeat) goOn()
-}
-const drop = () =>
-  send(() =>
-    taken(bank.POST('/api/recognitions/drop', { body: { id: id.value, reason: '立案不需要' } })),
+const drop = () => isBusy.value || decide('不用这一份', 'drop', { reason: '立案不需要' })
+const mend = () => {
+  isMending.value = true
+  void focus(
+    Math.max(
+      0,
+      fields.value.findIndex((f) => paper.value?.as_is?.includes(f.name)),
+    ),
   )
+}
+const leaveAsItIs = () => {
+  isMending.value = false
+  texts.value = Object.fromEntries(fields.value.map((field) => [field.name, field.text]))
+  typing()
+}
 /** Taken for another paper: it is read anew, and stays. */
 const readAs = async (kind: string) => {
   if (isBusy.value) return
@@ -117,6 +177,8 @@ const readAs = async (kind: string) => {
 const heading = computed(() => {
   const { label, state, fields } = paper.value!
   if (state === 'waiting') return fields.length ? '正在重新识别' : '正在识别'
+  if (isDecided.value) return `${label}：已经决定，即将发出`
+  if (isMending.value) return `${label}：更正`
   if (state !== 'open') return `${label}：${PAPER_STATES[state].word}`
   const doubts = fields.filter((field) => field.check).length
   return `${label}：${doubts ? `${doubts} 项请对照图片` : '请确认'}`
@@ -144,8 +206,18 @@ const heading = computed(() => {
         </p>
       </div>
       <PaperKind v-if="isOpen" :paper="paper" :is-busy="isBusy" @read="readAs" />
+      <el-button v-if="paper.state === 'recorded' && !isMending" class="no-print" @click="mend"
+        >更正</el-button
+      >
     </div>
     <p v-if="paper.why" class="panel why">{{ paper.why }}</p>
+    <p v-if="paper.state === 'recorded' && paper.as_is?.length" class="panel why">
+      {{ paper.as_is.join('、') }}没有通过校验，{{ paper.person }}照原样确认。
+    </p>
+    <p v-for="one in paper.corrections" :key="one.record" class="soft mended">
+      {{ one.person }}更正过：{{ one.reason }}。原来的证据
+      <span class="num">{{ one.record }}</span> 仍然保留。
+    </p>
     <section v-if="paper.state === 'waiting'" class="panel">
       <Blank
         kind="empty"
@@ -155,11 +227,11 @@ const heading = computed(() => {
     </section>
     <div v-else class="cols">
       <Scan
-        v-if="paper.pages.length"
-        :pages="paper.pages"
+        v-if="pages.length"
+        :pages="pages"
         :fields="paper.fields"
         :at="at"
-        @pick="(i) => (isOpen ? focus(i) : (at = i))"
+        @pick="(i) => (canType ? focus(i) : (at = i))"
       />
       <form class="panel" @submit.prevent>
         <ol>
@@ -170,32 +242,52 @@ const heading = computed(() => {
               ref="inputs"
               v-model="texts[field.name]"
               rows="1"
-              :readonly="!isOpen"
-              :class="{ doubt: doubtIn(field) }"
+              :readonly="!canType"
+              :class="{ doubt: noteOf(field), wrong: faultOf(field) }"
+              :aria-invalid="!!faultOf(field)"
               autocomplete="off"
               spellcheck="false"
-              :aria-describedby="doubtIn(field) ? `check${i}` : undefined"
+              :aria-describedby="noteOf(field) ? `check${i}` : undefined"
               @focus="visit(i)"
-              @keydown.enter="enter"
+              @input="typing"
+              @keydown.enter.prevent="goOn"
             />
-            <p v-if="doubtIn(field)" :id="`check${i}`" class="check">{{ field.check }}</p>
+            <p v-if="noteOf(field)" :id="`check${i}`" class="check">{{ noteOf(field) }}</p>
+          </li>
+          <li v-if="isMending">
+            <label for="reason">为什么更正</label>
+            <textarea
+              id="reason"
+              v-model="reason"
+              rows="1"
+              maxlength="200"
+              :readonly="!canType"
+              @keydown.enter.prevent="confirm"
+            />
           </li>
         </ol>
         <p v-if="!fields.length" class="note none">
           没有读出内容。<template v-if="isOpen">请选对材料的种类，或者不用这一份。</template>
         </p>
         <p v-if="failed" class="failed" role="alert">{{ failed }}</p>
-        <div v-if="isOpen" class="acts">
-          <el-button :disabled="isBusy" @click="drop">不用这一份</el-button>
+        <div v-if="canType" class="acts">
+          <el-button v-if="isMending" @click="leaveAsItIs">不改了</el-button>
+          <el-button v-else :disabled="isBusy" @click="drop">不用这一份</el-button>
+          <el-button v-if="isContested" :disabled="isBusy" @click="confirmAsIs"
+            >照原样，原件就是这样</el-button
+          >
           <el-button
             type="primary"
             :loading="isSending"
-            :disabled="isBusy || !fields.length"
+            :disabled="isBusy || !fields.length || isContested"
             @click="confirm"
-            >都对，存证</el-button
+            >{{ isMending ? '更正，重新存证' : '都对，存证' }}</el-button
           >
         </div>
-        <p v-if="isOpen" class="note keys">
+        <p v-if="canType && isContested" class="note keys">
+          认错了的请改正。原件就是这样的，点“照原样”，存证里会写明。
+        </p>
+        <p v-else-if="canType && isOpen" class="note keys">
           <kbd>Enter</kbd> 看下一处<template v-if="!unseen.length"
             >（这是最后一处，按下就确认）</template
           >
@@ -265,6 +357,16 @@ textarea {
 textarea.doubt {
   border-color: var(--warn);
 }
+textarea.wrong {
+  border-color: var(--bad);
+}
+.wrong + .check {
+  color: var(--bad);
+}
+.mended {
+  margin-bottom: var(--s4);
+  overflow-wrap: anywhere;
+}
 li.on textarea {
   font-size: 18px;
 }
@@ -283,7 +385,13 @@ li.on textarea {
 }
 .acts {
   padding: 12px var(--s4) 0;
-  text-align: right;
+  display: flex;
+  flex-wrap: wrap;
+  justify-content: flex-end;
+  gap: 8px;
+}
+.acts .el-button {
+  margin: 0;
 }
 kbd {
   font: 11px/18px var(--sans);

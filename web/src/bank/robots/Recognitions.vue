@@ -1,28 +1,45 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
-import { useRouter } from 'vue-router'
+import { computed, ref, watch } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
 import Blank from '../../common/Blank.vue'
 import Mark from '../../common/Mark.vue'
+import { isHeld, sentTimes } from '../../common/acts'
 import { taken } from '../../common/client'
 import { useKeys } from '../../common/keys'
 import { useLoad } from '../../common/load'
 import { bank } from '../client'
 import Tabs from './Tabs.vue'
+import { pageOf } from './deciding'
 import { PAPER_STATES, type Schemas } from './words'
 
 /** Scanned papers that a person compares with what was read in them; then what was done of late. */
 type Paper = Schemas['Recognition']
 const router = useRouter()
-const { data, error, reload } = useLoad(() => taken(bank.GET('/api/recognitions')), 10)
+const route = useRoute()
+/** The papers of one loan are listed however long ago they were decided. */
+const contract = computed(() => String(route.query.contract ?? '') || undefined)
+const sought = ref(contract.value ?? '')
+const seek = () => router.replace({ query: { contract: sought.value.trim() || undefined } })
+const { data, error, reload } = useLoad(
+  () =>
+    taken(bank.GET('/api/recognitions', { params: { query: { contract_no: contract.value } } })),
+  10,
+)
+watch([contract, sentTimes], reload)
 const papers = computed(() => data.value?.recognitions ?? [])
-const first = computed(() => papers.value.find((paper) => paper.state === 'open'))
+const first = computed(() => papers.value.find((p) => p.state === 'open' && !isHeld(pageOf(p))))
+const waiting = computed(
+  () =>
+    (data.value?.open ?? 0) -
+    papers.value.filter((p) => p.state === 'open' && isHeld(pageOf(p))).length,
+)
 /** The program cannot read what waits. */
 const isHalted = computed(() => !!data.value?.halt && data.value.reading > 0)
 const heading = computed(() =>
   !data.value
     ? '识别待确认'
-    : data.value.open
-      ? `${data.value.open} 份材料等您确认`
+    : waiting.value
+      ? `${waiting.value} 份材料等您确认`
       : data.value.reading
         ? isHalted.value
           ? `${data.value.reading} 份材料还没有识别`
@@ -34,7 +51,7 @@ const says = (paper: Paper) =>
 const cursor = ref(0)
 const move = (n: number) =>
   (cursor.value = Math.max(0, Math.min(papers.value.length - 1, cursor.value + n)))
-const open = (paper?: Paper) => paper && void router.push(`/robots/recognitions/${paper.id}`)
+const open = (paper?: Paper) => paper && void router.push(pageOf(paper))
 useKeys({ j: () => move(1), k: () => move(-1), Enter: () => open(papers.value[cursor.value]) })
 </script>
 
@@ -52,6 +69,16 @@ useKeys({ j: () => move(1), k: () => move(-1), Enter: () => open(papers.value[cu
     <el-button v-if="first" type="primary" @click="open(first)">开始核对</el-button>
   </div>
   <Tabs />
+  <form class="seek no-print" @submit.prevent="seek">
+    <el-input
+      v-model="sought"
+      clearable
+      aria-label="合同编号"
+      placeholder="合同编号：找更早的，或要更正的"
+      @clear="seek"
+    />
+    <el-button native-type="submit">找这笔贷款的</el-button>
+  </form>
   <p v-if="isHalted" class="panel halt" role="status">
     程序识别不了材料：{{ data?.halt }}。请告诉管理员；处理好以后自动接着识别。
   </p>
@@ -63,7 +90,13 @@ useKeys({ j: () => move(1), k: () => move(-1), Enter: () => open(papers.value[cu
     <Blank
       v-if="!papers.length"
       kind="empty"
-      :title="data.reading ? '识别好的会列在这里' : '还没有识别过材料'"
+      :title="
+        contract
+          ? '这个合同编号下没有扫描件'
+          : data.reading
+            ? '识别好的会列在这里'
+            : '还没有识别过材料'
+      "
       says="机器人从影像平台取来的扫描件，还没有存证的会在这里识别。"
     />
     <table v-else>
@@ -78,13 +111,16 @@ useKeys({ j: () => move(1), k: () => move(-1), Enter: () => open(papers.value[cu
       <tbody>
         <tr v-for="(paper, i) in papers" :key="paper.id" :class="{ cursor: i === cursor }">
           <td>
-            <RouterLink :to="`/robots/recognitions/${paper.id}`">{{ paper.label }}</RouterLink>
+            <RouterLink :to="pageOf(paper)">{{ paper.label }}</RouterLink>
             <span class="note">{{ paper.name }}</span>
           </td>
           <td class="num extra">{{ paper.contract_no }}</td>
           <td class="soft extra">{{ paper.source }}</td>
           <td>
-            <Mark :tone="PAPER_STATES[paper.state].tone">{{ PAPER_STATES[paper.state].word }}</Mark>
+            <Mark v-if="isHeld(pageOf(paper))" tone="info">即将发出</Mark>
+            <Mark v-else :tone="PAPER_STATES[paper.state].tone">{{
+              PAPER_STATES[paper.state].word
+            }}</Mark>
             <span class="soft says">{{ says(paper) }}</span>
           </td>
         </tr>
@@ -100,6 +136,12 @@ useKeys({ j: () => move(1), k: () => move(-1), Enter: () => open(papers.value[cu
   align-items: flex-end;
   flex-wrap: wrap;
   gap: var(--s4);
+  margin-bottom: var(--s4);
+}
+.seek {
+  display: flex;
+  gap: 8px;
+  max-width: 420px;
   margin-bottom: var(--s4);
 }
 .halt {

@@ -2,6 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import Blank from '../../common/Blank.vue'
 import Mark, { type Tone } from '../../common/Mark.vue'
+import { hold, isHeld } from '../../common/acts'
 import { taken } from '../../common/client'
 import { yuan } from '../../common/format'
 import { isOver } from '../../common/states'
@@ -127,17 +128,34 @@ const draft = () =>
 const isConfirmed = ref(false)
 const reason = ref('')
 const asking = ref<'return' | 'drop' | ''>('')
-const review = (name: 'approve' | 'return' | 'drop') =>
-  act(name, async () => {
-    const body = {
-      act: name,
-      version: props.page.version,
-      confirm: isConfirmed.value,
-      reason: reason.value.trim(),
-    }
-    await taken(bank.POST('/api/suits/{id}/review', { params: { path: path.value }, body }))
-    asking.value = reason.value = ''
+const here = computed(() => `/suits/${path.value.id}`)
+/** None of these can be undone once the server has it, so each waits its ten seconds. */
+const decide = (says: string, verb: 'review' | 'file', body: object) => {
+  if (isHeld(here.value)) return
+  const { borrower, state, version, filed } = props.page
+  hold({
+    says,
+    name: borrower ?? path.value.id,
+    page: here.value,
+    url: `/api${here.value}/${verb}`,
+    body,
+    before: { url: `/api${here.value}`, says: { state, version, filed: filed ?? null } },
   })
+}
+const REVIEWS = { approve: '批准', return: '退回起草人', drop: '放弃起诉' }
+const review = (name: keyof typeof REVIEWS) => {
+  decide(REVIEWS[name], 'review', {
+    act: name,
+    version: props.page.version,
+    confirm: isConfirmed.value,
+    reason: name === 'approve' ? '' : reason.value.trim(),
+  })
+  asking.value = ''
+}
+watch(
+  () => props.page.state,
+  () => (reason.value = ''),
+)
 watch(
   () => props.page.version,
   () => (isConfirmed.value = false),
@@ -151,10 +169,7 @@ const check = () =>
   act('check', async () => {
     checked.value = await askCourt()
   })
-const file = () =>
-  act('file', async () => {
-    await taken(bank.POST('/api/suits/{id}/file', { params: { path: path.value }, body: {} }))
-  })
+const file = () => decide('提交法院', 'file', {})
 const verdictOf = ({ result, errors = [] }: Checked): { tone: Tone; word: string } => {
   const hindered = errors.filter((e) => e.hinders === 'receipt').length
   if (hindered) return { tone: 'bad', word: `法院不会收件：${hindered} 处要改` }
@@ -181,20 +196,20 @@ const verdictOf = ({ result, errors = [] }: Checked): { tone: Tone; word: string
           <RouterLink :to="`/filings?case=${page.reference}`">看法院要改什么</RouterLink>
         </p>
       </div>
-      <div class="acts">
+      <p v-if="isHeld(here)" class="soft">已经决定，即将发出。</p>
+      <div v-else class="acts">
         <template v-if="page.state === 'drafted' && isReviewer">
           <el-button @click="asking = 'return'">退回起草人</el-button>
           <el-button
             type="primary"
             :disabled="stops > 0 || (findings.length > 0 && !isConfirmed)"
-            :loading="busy === 'approve'"
             @click="review('approve')"
             >批准第 {{ page.version }} 稿</el-button
           >
         </template>
         <template v-if="page.state === 'approved' && !page.refused.file">
           <el-button :loading="busy === 'check'" @click="check">先请法院试算</el-button>
-          <el-button type="primary" :loading="busy === 'file'" @click="file">提交法院</el-button>
+          <el-button type="primary" @click="file">提交法院</el-button>
         </template>
         <el-button
           v-if="canDraft && page.state !== 'dropped'"
@@ -222,15 +237,9 @@ const verdictOf = ({ result, errors = [] }: Checked): { tone: Tone; word: string
       }}</label>
       <el-input id="reason" v-model="reason" type="textarea" :rows="2" maxlength="166" />
       <div>
-        <el-button
-          native-type="submit"
-          type="primary"
-          :disabled="!reason.trim()"
-          :loading="busy === asking"
-          >{{ asking === 'return' ? '退回起草人' : '放弃这件诉讼' }}</el-button><el-button
-          @click="asking = ''"
-          >取消</el-button
-        >
+        <el-button native-type="submit" type="primary" :disabled="!reason.trim()">{{
+          asking === 'return' ? '退回起草人' : '放弃这件诉讼'
+        }}</el-button><el-button @click="asking = ''">取消</el-button>
       </div>
     </form>
 

@@ -50,6 +50,11 @@ const isOfficer = computed(() => session.value?.role === 'officer')
           <RouterLink v-if="finding.code === 'unconfirmed'" to="/robots/recognitions"
             >去核对</RouterLink
           >
+          <RouterLink
+            v-if="finding.code === 'misread'"
+            :to="{ path: '/robots/recognitions', query: { contract: data.contract_no } }"
+            >去更正</RouterLink
+          >
           <el-input
             v-if="canDecide && isOfficer && finding.level === '停止'"
             v-model="reasons[finding.code]"

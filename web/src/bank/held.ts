@@ -1,0 +1,18 @@
+import { hold, isHeld, type Act } from '../common/acts'
+import type { Schemas } from './today'
+
+/** What goes to a court cannot be called back, so it waits its ten seconds: one suit, or a batch. */
+export const holdHandIn = (
+  body: Schemas['HandIn'],
+  about: Pick<Act, 'name' | 'page' | 'before'>,
+): void => {
+  if (isHeld(about.page) || !body.references.length) return
+  hold({
+    ...about,
+    says: '提交法院',
+    url: '/api/filings/site',
+    body,
+    refusalsIn: (answer: { refused: { reference: string; why: string }[] }) =>
+      answer.refused.map((one) => `${one.reference} 没有提交：${one.why}`),
+  })
+}

@@ -1,0 +1,36 @@
+<script setup lang="ts">
+import { useKeys } from '../common/keys'
+import Sheet from './Sheet.vue'
+
+/** Something speaks against registering it: the first key has only brought this question. */
+defineProps<{ open: string[]; canAsk: boolean }>()
+const emit = defineEmits<{ send: []; ask: []; close: [] }>()
+useKeys({ Enter: () => emit('send'), Escape: () => emit('close') })
+</script>
+
+<template>
+  <Sheet
+    name="照样登记立案"
+    :title="`还有 ${open.length} 处要看，照样登记立案？`"
+    says="登记以后，这些仍然写在案件里，承办法官看得到。"
+    @send="$emit('send')"
+  >
+    <ul>
+      <li v-for="(line, i) in open" :key="i">{{ line }}</li>
+    </ul>
+    <template #send>
+      <el-button type="primary" native-type="submit">照样登记<kbd>Enter</kbd></el-button>
+      <el-button v-if="canAsk" @click="$emit('ask')">先要求补正<kbd>S</kbd></el-button>
+      <el-button @click="$emit('close')">返回</el-button>
+    </template>
+  </Sheet>
+</template>
+
+<style scoped>
+ul {
+  margin: 10px 0 14px;
+  padding-left: 20px;
+  list-style: disc;
+  overflow-wrap: anywhere;
+}
+</style>
