@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/err.h"
+#include "litigation/court_correction.h"
 
 static const struct {
     const char *code, *words;
@@ -34,4 +35,12 @@ const char *docket_words(const json_t *labels, const char *code)
         if (strcmp(steps[i].code, code) == 0) return steps[i].words;
     const char *label = json_string_value(json_object_get(labels, code));
     return label == NULL ? "" : label;
+}
+
+const char *docket_entry_words(const json_t *labels, const json_t *entry)
+{
+    const char *code = json_string_value(json_object_get(entry, "code"));
+    const char *words =
+        court_correction_words(code, json_string_value(json_object_get(entry, "result")));
+    return words != NULL ? words : docket_words(labels, code);
 }

@@ -5,3 +5,5 @@
 /* labels: of the courts' rules of receiving, which name states ("待审核") and whatever is not known
  * here. "": nobody names it. */
 const char *docket_words(const json_t *labels, const char *code);
+/* The same of a whole entry, whose result may say more than its code. */
+const char *docket_entry_words(const json_t *labels, const json_t *entry);

@@ -207,6 +207,11 @@ static enum gz_err check_numbers(const struct filing *f, struct filing_defects *
     return GZ_OK;
 }
 
+bool court_policy_has_cause(const struct court_policy *p, struct bytes cause)
+{
+    return has_text(first_of(p->root, "causes"), cause);
+}
+
 enum gz_err court_policy_check(const struct court_policy *p, const struct filing *f,
                                struct filing_defects *d)
 {
@@ -216,7 +221,7 @@ enum gz_err court_policy_check(const struct court_policy *p, const struct filing
         TRY(refuse_member(d, "court", "court_unknown", "受理规则中没有这个法院代字"));
     if (f->kind.n > 0 && kind == NULL)
         TRY(refuse_member(d, "kind", "kind_unknown", "目前不受理这一种类的申请"));
-    if (f->cause.n > 0 && !has_text(first_of(p->root, "causes"), f->cause))
+    if (f->cause.n > 0 && !court_policy_has_cause(p, f->cause))
         TRY(refuse_member(d, "cause", "cause_unknown", "受理规则中没有这个案由名称"));
     TRY(check_all_elements(p, f, d));
     TRY(check_numbers(f, d));

@@ -33,6 +33,7 @@ bool court_policy_court(const struct court_policy *p, struct bytes code, struct 
 bool court_policy_head(const struct court_policy *p, struct court_row *out);
 /* Is a file of this media type accepted there? */
 bool court_policy_takes(const struct court_policy *p, struct bytes court, const char *type);
+bool court_policy_has_cause(const struct court_policy *p, struct bytes cause);
 /* What a clerk may ask to be mended, by its code. False: no such reason. */
 struct court_reason {
     struct bytes pointer, detail;

@@ -5,6 +5,7 @@ what others say, or what no receipt covers, gives nothing."""
 import json
 from typing import Any
 
+import corrections
 from court_client import (COURT, PDF, Checks, Filer, Platform, document, free_ports, party, sm3,
                           suit)
 from test_desk import CaseSystem, Desk, until
@@ -22,6 +23,7 @@ LINES: dict[str, Any] = {
     "M1": suit("M1", participants=[party("plaintiff", "91379999MA00000016"),
                                    party("defendant", "92379999MA00000077")],
                documents=[document("complaint", MORE)]),
+    "V1": corrections.MOVED,
     "A1-C0": {"reference": "A1-C0", "kind": "withdrawal", "court": COURT, "about": "A1",
               "documents": [document("withdrawal_request", PDF)]},
     "A1-C1": {"reference": "A1-C1", "kind": "withdrawal", "court": COURT, "about": "A1",
@@ -59,6 +61,7 @@ def live_on(desk: Desk, filer: Filer) -> dict[str, Any]:
     filer.post(LINES["A1-C0"])
     desk.act("judge", "refuse", "A1-C0", "--ruling", ruling)
     filer.post(LINES["A1-C1"])
+    corrections.lose_corrections(desk, filer)
     until(lambda: all(filer.get(f"/v1/filings/{name}/certificate")[0] == 200 for name in LINES))
     return {name: filer.get(f"/v1/filings/{name}")[2] for name in LINES}
 
@@ -210,7 +213,12 @@ def main() -> None:
         refusal(desk, filer, held)
         refused_request(desk, filer, held)
         transfer(desk, filer, held)
-        requests(desk, filer, Pages(port, "clerk"), held)
+        clerk = Pages(port, "clerk")
+        give_back(filer, held["V1"])
+        corrections.enter_again(check, desk, filer, clerk)
+        requests(desk, filer, clerk, held)
+        corrections.correct_values(check, desk, filer, clerk)
+        corrections.ask_judge(check, desk, filer, Pages(port, "judge"))
         chain.kill("cases")
         check("it stops when asked", set(chain.stop_all()) == {0})
     check.finish()

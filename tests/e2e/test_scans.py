@@ -321,7 +321,8 @@ def main():
         check("staff of another branch see none",
               Pages(port, "other").ask("GET", "recognitions")[1]["recognitions"] == [])
         other = papers["执照.jpg"]["id"]
-        right = {f["name"]: f["text"] for f in pages.ask("GET", f"recognitions/{other}")[1]["fields"]}
+        read = pages.ask("GET", f"recognitions/{other}")[1]["fields"]
+        right = {f["name"]: f["text"] for f in read}
         record = check_decisions(pages, check, papers)
         check_correction(chain, pages, check, other, right)
         check_two_papers(pages, check, papers["两证.tif"])

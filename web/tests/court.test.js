@@ -447,6 +447,67 @@ test('where something is open the first press only asks, however long it lasts',
   await checkPage(page, 'court-transfer')
 })
 
+test('a wrong registration is corrected with a reason, or goes to the judge or elsewhere', async () => {
+  await registered('wrong')
+  const page = await openReview('wrong')
+  const sheet = page.getByRole('dialog', { name: '登记错了' })
+  const send = sheet.getByRole('button', { name: /送出/ })
+  /** The case system goes on meanwhile, and what was seen before its news is refused. */
+  const correct = async (choose, reason, done) => {
+    for (;;) {
+      await page.getByRole('button', { name: '登记错了' }).click()
+      await choose()
+      await sheet.getByLabel('理由').fill(reason)
+      await sendNow(page, () => send.click())
+      const stale = heldActs(page).getByRole('button', { name: '知道了' })
+      await done.or(stale).first().waitFor()
+      if (!(await stale.count())) return
+      await heldActs(page).getByText('在您打开以后有了变化').waitFor()
+      await stale.click()
+      await page.goto(`${COURT}/filings/${organisation}/${run}-wrong`)
+    }
+  }
+  const strip = page.getByRole('region', { name: '登记更正' })
+  await correct(
+    async () => {
+      await sheet.getByText('资料登记错了').click()
+      await sheet.getByLabel('哪一项').selectOption({ label: '被告1的住所地' })
+      await sheet.getByLabel('改成').fill('山东省云汀市青棠区槐荫巷17号')
+      assert.ok(await send.isDisabled(), 'not without a reason')
+      await checkPage(page, 'court-correct')
+      await page.setViewportSize({ width: 390, height: 844 })
+      await checkPage(page, 'court-correct-390')
+      await page.setViewportSize({ width: 1440, height: 900 })
+    },
+    '门牌录错了',
+    strip.getByText('钟衡更正登记：门牌录错了'),
+  )
+  await strip.getByText('改成 山东省云汀市青棠区槐荫巷17号').waitFor()
+  await page.getByText(/^经过 \d+ 条/).click()
+  await page.locator('.docket li', { hasText: '同意立案' }).getByText('钟衡').waitFor()
+  await checkPage(page, 'court-corrected')
+
+  const ask = () => sheet.getByText('不该受理').click()
+  await correct(ask, '合同约定仲裁', strip.getByText('请法官审查'))
+  const judge = await openAs('judge', '/requests')
+  await judge.locator(`a[href$="${run}-wrong"]`).click()
+  await judge.getByText('钟衡请法官审查是否应当受理：合同约定仲裁').waitFor()
+  await judge.getByRole('button', { name: '作出裁定' }).click()
+  await judge.getByText('裁定驳回起诉').first().waitFor()
+  await checkPage(judge, 'court-referred')
+  atDesk(`judge-${run}`, staff.judge, 'uphold', `${run}-wrong`, '--text', '仲裁条款无效')
+
+  await page.reload()
+  const elsewhere = async () => {
+    await sheet.getByText('不归本院管').click()
+    await page.keyboard.press('1')
+  }
+  await correct(elsewhere, '约定由别的法院管辖', page.getByText(/钟衡移送.*：约定由别的法院管辖/))
+  await page.goto(`${COURT}/?q=${run}-wrong`)
+  await page.getByRole('heading', { name: '1 件已经移送别的法院' }).waitFor()
+  await checkPage(page, 'court-sent-away')
+})
+
 test('the pages fit narrow windows', async () => {
   for (const width of [768, 390]) {
     await checkPage(await ready(await openReview('poor', 'clerk', width)), `court-review-${width}`)

@@ -35,7 +35,9 @@ static enum gz_err read_order(const json_t *request, struct desk_order *o, struc
                              .reference = request_text(request, "reference"),
                              .text = request_text(request, "text"),
                              .court = request_text(request, "court"),
-                             .case_number = request_text(request, "case")};
+                             .case_number = request_text(request, "case"),
+                             .changes = json_object_get(request, "changes"),
+                             .is_for_judge = json_is_true(json_object_get(request, "judge"))};
     const json_int_t days = json_integer_value(json_object_get(request, "days"));
     if (days < 0 || days > DESK_DAYS_MAX || json_array_size(reasons) > DESK_REASONS_MAX)
         return GZ_MALFORMED;

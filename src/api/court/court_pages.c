@@ -7,6 +7,7 @@
 #include "app/court/desk_review.h"
 #include "base/text.h"
 #include "host/json_ref.h"
+#include "app/court/desk_trail.h"
 
 enum { NAME_PARTS = 4, PAPER_BYTES_MAX = 20 * 1024 * 1024 };
 
@@ -46,6 +47,19 @@ static enum gz_err get_inbox(void *ctx, struct page_call *call, json_t **answer)
         return GZ_MALFORMED;
     }
     return desk_inbox(&d, &search, answer);
+}
+
+static enum gz_err get_transfers(void *ctx, struct page_call *call, json_t **answer)
+{
+    struct court_desk_site             *s = ctx;
+    const struct court_desk             d = desk_of(s, call);
+    const char                         *text = http_query(call->request, "q");
+    json_t                             *list = NULL;
+    DEFER(unlock_desk) pthread_mutex_t *held = &s->lock;
+    pthread_mutex_lock(held);
+    TRY(desk_transfers(&d, text == NULL ? "" : text, &list));
+    *answer = json_pack("{s:o}", "transfers", list);
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
 /* --- one filing ------------------------------------------------------------------------------- */
@@ -99,8 +113,10 @@ static enum gz_err post_act(void *ctx, struct page_call *call, json_t **answer)
     struct court_desk         d = desk_of(s, call);
     struct bytes              parts[NAME_PARTS];
     DEFER(json_unref) json_t *request = json_copy((json_t *)(uintptr_t)call->body);
-    if (split_path(call->rest, parts) != 3 || !bytes_eq(parts[2], BYTES_LIT("acts")))
-        return GZ_MISSING;
+    if (split_path(call->rest, parts) != 3) return GZ_MISSING;
+    if (bytes_eq(parts[2], BYTES_LIT("corrections")))
+        (void)json_object_set_new(request, "act", json_string("correct"));
+    else if (!bytes_eq(parts[2], BYTES_LIT("acts"))) return GZ_MISSING;
     const struct bytes name = name_of(call, parts);
     if (request == NULL || !json_is_string(json_object_get(request, "act"))) return GZ_MALFORMED;
     if (json_object_set_new(request, "reference", json_stringn((const char *)name.p, name.n)) != 0)
@@ -112,6 +128,7 @@ static enum gz_err post_act(void *ctx, struct page_call *call, json_t **answer)
 
 const struct page_route court_page_routes[] = {{"GET", "counts", 0, get_counts},
                                                {"GET", "inbox", 0, get_inbox},
+                                               {"GET", "transfers", 0, get_transfers},
                                                {"GET", "filings/", 0, get_filing},
                                                {"POST", "filings/", 0, post_act}};
 const size_t            court_page_routes_n = COUNT_OF(court_page_routes);

@@ -333,9 +333,9 @@ static json_t *docket_json(const json_t *rules, const json_t *status)
     json_t       *list = json_array();
     for (size_t i = json_array_size(docket); i-- > 0;) {
         const json_t *entry = json_array_get(docket, i);
-        const char   *code = json_string_value(json_object_get(entry, "code"));
         const char   *text = json_string_value(json_object_get(entry, "text"));
-        const char   *words = docket_words(json_object_get(rules, "labels"), code);
+        const char   *code = json_string_value(json_object_get(entry, "code"));
+        const char   *words = docket_entry_words(json_object_get(rules, "labels"), entry);
         struct date   day;
         json_t *row = json_pack("{s:o, s:s, s:s}", "on", board_date_json(board_date(entry, "at")),
                                 "what", words, "says", text == NULL ? "" : text);

@@ -196,8 +196,8 @@ static enum gz_err add_docket(void *ctx, const struct filing *f)
     for (size_t i = 0; i < json_array_size(docket); i++) {
         const json_t *entry = json_array_get(docket, i);
         const char   *code = json_string_value(json_object_get(entry, "code"));
-        const char   *words = docket_words(x->labels, code);
-        if (words[0] == 0) continue;
+        const char   *words = docket_entry_words(x->labels, entry);
+        if (code == NULL || words[0] == 0) continue;
         /* This list has the time at which it was told, which is not that of the hearing. */
         if (strcmp(code, "hearing") == 0) words = "排定开庭";
         json_t *event = json_pack("{s:O, s:s, s:s, s:s}", "at", json_object_get(entry, "at"),

@@ -204,16 +204,22 @@ static enum gz_err check_about(const struct filing_batch *b, struct checked_fili
 }
 
 /* A check digit may be written as x or X. */
+struct suit_mark filing_mark(const struct court *c, enum suit_mark_role role, struct bytes text)
+{
+    struct suit_mark mark = {.role = role};
+    uint8_t          folded[MARK_TEXT_MAX] = {(uint8_t)('0' + role)};
+    size_t           n = 1;
+    assert(text.n < MARK_TEXT_MAX);
+    for (size_t i = 0; i < text.n; i++) folded[n++] = (uint8_t)(text.p[i] == 'x' ? 'X' : text.p[i]);
+    vault_keyed_hash(c->records->identity, "suit", (struct bytes){folded, n}, mark.hash);
+    return mark;
+}
+
 static void add_mark(const struct filing_batch *b, enum suit_mark_role role, struct bytes text,
                      struct checked_filing *f)
 {
-    uint8_t folded[MARK_TEXT_MAX] = {(uint8_t)('0' + role)};
-    size_t  n = 1;
-    assert(f->marks_n < COUNT_OF(f->marks) && text.n < MARK_TEXT_MAX);
-    for (size_t i = 0; i < text.n; i++) folded[n++] = (uint8_t)(text.p[i] == 'x' ? 'X' : text.p[i]);
-    struct suit_mark *to = &f->marks[f->marks_n++];
-    to->role = role;
-    vault_keyed_hash(b->court->records->identity, "suit", (struct bytes){folded, n}, to->hash);
+    assert(f->marks_n < COUNT_OF(f->marks));
+    f->marks[f->marks_n++] = filing_mark(b->court, role, text);
 }
 
 static void mark_all(const struct filing_batch *b, struct checked_filing *f)

@@ -38,11 +38,14 @@ struct filing_batch {
     struct buf                ready; /* references, a line each */
 };
 
-bool        filing_is_suit(struct bytes kind);
+bool             filing_is_suit(struct bytes kind);
 /* The line's form alone. */
-enum gz_err filing_open(struct bytes line, struct checked_filing *out);
+enum gz_err      filing_open(struct bytes line, struct checked_filing *out);
 /* All the rest, of one that was opened, with or without defects. */
-enum gz_err filing_check(const struct filing_batch *b, struct checked_filing *f);
+enum gz_err      filing_check(const struct filing_batch *b, struct checked_filing *f);
 /* What others may have changed since: the suit that it names, an earlier suit. Adds defects;
  * f->about is read anew. */
-enum gz_err filing_check_again(const struct filing_batch *b, struct checked_filing *f);
+enum gz_err      filing_check_again(const struct filing_batch *b, struct checked_filing *f);
+/* By which a suit is known again. text: a party's number or a subject, as long as a line may have
+ * it. */
+struct suit_mark filing_mark(const struct court *c, enum suit_mark_role role, struct bytes text);

@@ -15,6 +15,12 @@
 #include "store/court/notice_due.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/outbox.h"
+#include "app/court/desk_trail.h"
+#include "app/court/registration.h"
+#include "app/court/supplemented.h"
+#include "base/text.h"
+#include "litigation/court_correction.h"
+#include "store/court/desk_step.h"
 
 enum { SUPPLEMENT_DAYS = 7, PAPER_MAX = 20 * 1024 * 1024 };
 
@@ -24,6 +30,15 @@ static enum gz_err refuse_act(struct buf *why, enum gz_err e, const char *text)
     return e;
 }
 
+bool desk_text_is_blank(struct bytes text)
+{
+    for (size_t at = 0; at < text.n;) {
+        const uint32_t rune = text_next_rune(text, &at);
+        if (rune > ' ' && rune != U'　' && !text_is_hidden_rune(rune)) return false;
+    }
+    return true;
+}
+
 /* --- which filing ----------------------------------------------------------------------------- */
 
 struct search {
@@ -31,13 +46,22 @@ struct search {
     int64_t                  filer_id; /* 0: of any */
     size_t                   n;
     struct filing_row       *found;
+    bool                     is_sent_away; /* this court has had one of that name */
 };
+
+static enum gz_err note_sent_away(void *ctx, const struct filed_transfer *t)
+{
+    struct search *s = ctx;
+    s->is_sent_away |= bytes_eq(t->from, bytes_str(s->desk->who.branch));
+    return GZ_OK;
+}
 
 static enum gz_err is_it(void *ctx, const struct filing_row *f)
 {
     struct search *s = ctx;
-    if (strcmp(f->court, s->desk->who.branch) != 0) return GZ_OK; /* as if it were not there */
     if (s->filer_id != 0 && f->filer_id != s->filer_id) return GZ_OK;
+    if (strcmp(f->court, s->desk->who.branch) != 0) /* as if it were not there, unless it was */
+        return filed_transfer_list(s->desk->db, f->id, note_sent_away, s);
     s->n++;
     return filing_row_get_id(s->desk->db, f->id, s->found);
 }
@@ -55,6 +79,8 @@ enum gz_err desk_find(const struct court_desk *d, struct bytes name, struct fili
         name = bytes_slice(name, slash + 1, name.n);
     }
     TRY(filing_row_named(d->db, name, is_it, &s));
+    if (s.n == 0 && s.is_sent_away)
+        return refuse_act(why, GZ_MISSING, "这件已经移送别的法院：去向见“移送记录”");
     if (s.n == 0) return refuse_act(why, GZ_MISSING, "本院没有这个编号的申请");
     if (s.n == 1) return GZ_OK;
     return refuse_act(why, GZ_CONFLICT, "几个申请人都用了这个编号：请写成 机构名称/编号");
@@ -70,7 +96,14 @@ struct doing {
     json_t                  *status;
     struct docket_entry      entry;
     struct buf              *why;
+    struct buf               reason; /* what entry.text points to, of a correction */
+    json_t                  *more;   /* likewise entry.more */
 };
+static void doing_fini(struct doing *d)
+{
+    buf_fini(&d->reason);
+    json_decref(d->more);
+}
 
 static enum gz_err move_filing(struct doing *d, enum court_state to)
 {
@@ -150,20 +183,26 @@ static enum gz_err act_return(struct doing *d, enum court_state to)
 }
 
 /* Another court has it from now on; what was received stays received. */
-static enum gz_err act_transfer(struct doing *d, enum court_state to)
+static enum gz_err send_elsewhere(struct doing *d)
 {
     const struct court_policy *p =
         court_rules_on(d->desk->court->rules, date_in_beijing(d->desk->now));
     struct court_row row;
-    (void)to;
-    if (d->f->state != COURT_RECEIVED && d->f->state != COURT_SUPPLEMENT_DUE)
-        return refuse_act(d->why, GZ_CONFLICT, "该申请的现状不允许移送");
     if (!court_policy_court(p, d->order->court, &row) || bytes_eq(row.code, bytes_str(d->f->court)))
         return refuse_act(d->why, GZ_MALFORMED, "请写明移送到哪个法院 (--to 法院代字)");
-    (void)snprintf(d->f->court, sizeof d->f->court, "%.*s", (int)row.code.n,
-                   (const char *)row.code.p);
     d->entry.code = "transferred";
-    return GZ_OK;
+    return filing_transfer(d->desk->db, d->f, row.code, d->desk->now);
+}
+
+static enum gz_err act_transfer(struct doing *d, enum court_state to)
+{
+    (void)to;
+    if (d->f->state == COURT_ACCEPTED)
+        return refuse_act(d->why, GZ_CONFLICT,
+                          "已经立案的，请用“登记错了”移送，写明理由 (court correct --to)");
+    if (d->f->state != COURT_RECEIVED && d->f->state != COURT_SUPPLEMENT_DUE)
+        return refuse_act(d->why, GZ_CONFLICT, "该申请的现状不允许移送");
+    return send_elsewhere(d);
 }
 
 /* What was asked of a registered suit. */
@@ -219,6 +258,85 @@ static enum gz_err act_notice(struct doing *d, enum court_state to)
     return give_paper(d, "notice", "受理案件通知书.pdf");
 }
 
+/* --- a wrong registration --------------------------------------------------------------------- */
+
+/* The entry, with the reason as a status may have it. Names are taken out as they were registered,
+ * and as they are corrected. */
+static enum gz_err enter_correction(struct doing *d, const char *way)
+{
+    DEFER(json_unref) json_t *line = NULL;
+    if (desk_text_is_blank(d->order->text))
+        return refuse_act(d->why, GZ_MALFORMED, "请写明理由，当事人看得到 (--text)");
+    TRY(supplemented_line(d->desk, d->f, &line));
+    TRY(buf_add(&d->reason, d->order->text));
+    TRY(registration_mask(line, &d->reason));
+    if (strcmp(way, CORRECTION_DATA) == 0) {
+        TRY(registration_correct(d->desk, d->f, line, d->order->changes, d->why));
+        TRY(registration_mask(line, &d->reason));
+    }
+    if (d->reason.n > DESK_TEXT_MAX) return refuse_act(d->why, GZ_MALFORMED, "说明过长");
+    TRY(buf_add_byte(&d->reason, 0));
+    d->entry.code = CORRECTION_CODE;
+    d->entry.text = (const char *)d->reason.p;
+    d->entry.more = d->more = json_pack("{s:s}", "result", way);
+    return d->more == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+/* Two entries: why, and the transfer itself, as before a registration. */
+static enum gz_err correct_court(struct doing *d)
+{
+    TRY(enter_correction(d, CORRECTION_TRANSFER));
+    TRY(filing_status_change(d->f, d->status, &d->entry));
+    d->entry.more = NULL;
+    TRY(send_elsewhere(d));
+    return suit_requests_follow(d->desk->db, d->f, &d->entry);
+}
+
+/* 登记错了. No registration is undone by a clerk; that takes a judge's ruling. */
+static enum gz_err act_correct(struct doing *d, enum court_state to)
+{
+    const struct desk_order *o = d->order;
+    const bool               has_changes = json_object_size(o->changes) > 0;
+    const enum referral      referral = registration_referral(d->f);
+    if (d->f->state != to && d->f->state != COURT_CONCLUDED)
+        return refuse_act(d->why, GZ_CONFLICT, "只有已经立案、有了案号的才能更正登记");
+    if (has_changes + (o->court.n > 0) + o->is_for_judge != 1)
+        return refuse_act(d->why, GZ_MALFORMED,
+                          "请选一种改法：改资料 (--set)、移送 (--to)，或请法官审查 (--judge)");
+    if (has_changes) return enter_correction(d, CORRECTION_DATA);
+    if (d->f->state != to || referral == REFERRAL_DISMISSED)
+        return refuse_act(d->why, GZ_CONFLICT, "这件已经了结，只能更正资料");
+    if (referral == REFERRAL_OPEN)
+        return refuse_act(d->why, GZ_CONFLICT, "这件已经请法官审查，请等法官的决定");
+    return o->is_for_judge ? enter_correction(d, CORRECTION_REFERRED) : correct_court(d);
+}
+
+static enum gz_err check_referred(const struct doing *d)
+{
+    if (registration_referral(d->f) == REFERRAL_OPEN) return GZ_OK;
+    return refuse_act(d->why, GZ_CONFLICT, "立案人员没有请法官审查这一件，或者已经审查过");
+}
+
+static enum gz_err act_uphold(struct doing *d, enum court_state to)
+{
+    (void)to;
+    TRY(check_referred(d));
+    return enter_correction(d, CORRECTION_UPHELD);
+}
+
+/* The ruling may be appealed, and it is the case system that ends a case: the state stays. */
+static enum gz_err act_dismiss(struct doing *d, enum court_state to)
+{
+    (void)to;
+    TRY(check_referred(d));
+    if (!has_paper(d)) return refuse_act(d->why, GZ_MALFORMED, "须附裁定书 (--ruling FILE.pdf)");
+    d->entry.code = DISMISSED_CODE;
+    TRY(notice_due_end(d->desk->db, d->f->id));
+    return give_paper(d, "ruling", "裁定书.pdf");
+}
+
+/* --- who may do which ------------------------------------------------------------------------- */
+
 /* Which filings it is for. */
 enum act_object { OF_SUIT = 1, OF_REQUEST = 2 };
 static const struct {
@@ -233,6 +351,9 @@ static const struct {
     {"return", ROLE_CLERK, COURT_RETURNED, act_return, OF_SUIT},
     {"transfer", ROLE_CLERK, COURT_RECEIVED, act_transfer, OF_SUIT},
     {"notice", ROLE_CLERK, COURT_ACCEPTED, act_notice, OF_SUIT},
+    {"correct", ROLE_CLERK, COURT_ACCEPTED, act_correct, OF_SUIT},
+    {"uphold", ROLE_JUDGE, COURT_ACCEPTED, act_uphold, OF_SUIT},
+    {"dismiss", ROLE_JUDGE, COURT_ACCEPTED, act_dismiss, OF_SUIT},
     {"grant", ROLE_JUDGE, COURT_ACCEPTED, act_rule, OF_REQUEST},
     {"refuse", ROLE_JUDGE, COURT_REFUSED, act_rule, OF_SUIT | OF_REQUEST},
     {"withdraw", ROLE_JUDGE, COURT_WITHDRAWN, act_rule, OF_SUIT},
@@ -288,7 +409,8 @@ enum gz_err desk_act(struct court_desk *d, const struct desk_order *o, struct fi
     TRY(desk_find(d, o->reference, out, why));
     TRY(check_unchanged(d, o, out, why));
     DEFER(json_unref) json_t *status = filing_status_load(out);
-    struct doing              x = {.desk = d, .order = o, .f = out, .status = status, .why = why};
+    DEFER(doing_fini)
+    struct doing x = {.desk = d, .order = o, .f = out, .status = status, .why = why};
     if (status == NULL) return GZ_CORRUPT;
     x.entry = (struct docket_entry){.at = d->now, .text = text[0] == 0 ? NULL : text};
     TRY(run_act(&x));
@@ -333,8 +455,11 @@ enum gz_err desk_show(struct court_desk *d, struct bytes reference, json_t **out
     TRY(desk_read_line(d, &f, &line));
     TRY(filing_row_about(d->db, f.id, add_later, &l));
     TRY(told_entries_list(d->db, &f, &told));
-    *out = json_pack("{s:o, s:O, s:O, s:O}", "status", filing_status_load(&f), "line", line,
-                     "supplements", later, "told", told);
+    DEFER(json_unref) json_t *status = filing_status_load(&f);
+    DEFER(json_unref) json_t *trail = json_deep_copy(json_object_get(status, "docket"));
+    TRY(desk_trail_add(d, &f, trail));
+    *out = json_pack("{s:O, s:O, s:O, s:O, s:O}", "status", status, "line", line, "supplements",
+                     later, "told", told, "trail", trail);
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 

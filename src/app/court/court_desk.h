@@ -16,30 +16,36 @@ struct court_desk {
     struct time         now;
 };
 struct desk_order {
-    const char  *act;       /* accept, supplement, return, transfer, refuse, withdraw, … */
-    struct bytes reference; /* REFERENCE, or ORGANISATION/REFERENCE where filers use the same */
-    size_t       reasons_n; /* of a supplement: codes of the rules of receiving, all at once */
-    struct bytes reasons[DESK_REASONS_MAX];
-    int          days;        /* for the supplement; 0: 7 */
-    struct bytes text;        /* for people; may be empty */
-    struct bytes court;       /* of a transfer: to which */
-    struct bytes paper;       /* a PDF: the ruling of a judge's act, or the clerk's notice */
-    uint64_t     version;     /* that he has seen; 0: whichever it is */
-    int64_t      entry;       /* of told_entries.h: which; 0: the first that is his */
-    struct bytes case_number; /* of accept: see unfiled_cases_answer */
+    const char   *act;       /* accept, supplement, return, transfer, refuse, withdraw, … */
+    struct bytes  reference; /* REFERENCE, or ORGANISATION/REFERENCE where filers use the same */
+    size_t        reasons_n; /* of a supplement: codes of the rules of receiving, all at once */
+    struct bytes  reasons[DESK_REASONS_MAX];
+    int           days;        /* for the supplement; 0: 7 */
+    struct bytes  text;        /* for people; may be empty */
+    struct bytes  court;       /* of a transfer: to which */
+    struct bytes  paper;       /* a PDF: the ruling of a judge's act, or the clerk's notice */
+    uint64_t      version;     /* that he has seen; 0: whichever it is */
+    int64_t       entry;       /* of told_entries.h: which; 0: the first that is his */
+    struct bytes  case_number; /* of accept: see unfiled_cases_answer */
+    /* Of correct, exactly one: values {pointer: text} of registration.h, court, or that a judge is
+     * asked whether it should have been accepted. */
+    const json_t *changes;
+    bool          is_for_judge;
 };
 /* GZ_MISSING: no such filing at this court; GZ_DENIED: another's act; GZ_CONFLICT: not from its
  * state, or not yet; GZ_MALFORMED: something is missing. Each with *why for people. *out: as it is
  * then. */
 enum gz_err desk_act(struct court_desk *d, const struct desk_order *o, struct filing_row *out,
                      struct buf *why);
+/* Has it nothing but blanks, of either width? */
+bool        desk_text_is_blank(struct bytes text);
 /* The filing of this name. GZ_MISSING: this court has none. GZ_CONFLICT: several filers have. */
 enum gz_err desk_find(const struct court_desk *d, struct bytes reference, struct filing_row *out,
                       struct buf *why);
 /* What was handed in: a new reference. */
 enum gz_err desk_read_line(const struct court_desk *d, const struct filing_row *f, json_t **out);
-/* {"status","line","supplements","told"}: what was handed in, how far it is, and what the filer was
- * told besides (told_entries.h). */
+/* {"status","line","supplements","told","trail"}: what was handed in, how far it is, what the filer
+ * was told besides (told_entries.h), and the docket as desk_trail.h has it. */
 enum gz_err desk_show(struct court_desk *d, struct bytes reference, json_t **out, struct buf *why);
 /* Statuses of this court's filings in a state, the oldest first. */
 enum gz_err desk_list(struct court_desk *d, enum court_state state, json_t **out);

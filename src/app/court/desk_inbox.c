@@ -15,6 +15,7 @@
 #include "store/court/case_link.h"
 #include "store/court/notice_due.h"
 #include "store/court/told_entry.h"
+#include "app/court/registration.h"
 
 static const struct {
     const char *name, *word;
@@ -53,7 +54,7 @@ static enum gz_err view_registered(const struct court_desk *d, const struct fili
         return GZ_OK;
     }
     const enum gz_err e = filing_row_waiting(d->db, f->id, (struct bytes){0}, &request);
-    if (e == GZ_OK) *out = VIEW_RULING;
+    if (e == GZ_OK || registration_referral(f) == REFERRAL_OPEN) *out = VIEW_RULING;
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
@@ -101,6 +102,13 @@ static enum gz_err count_told(void *ctx, const struct filing_row *f)
     return GZ_OK;
 }
 
+static enum gz_err count_referred(void *ctx, const struct filing_row *f)
+{
+    struct counting *c = ctx;
+    c->n[VIEW_RULING] += registration_referral(f) == REFERRAL_OPEN;
+    return GZ_OK;
+}
+
 enum gz_err desk_counts(const struct court_desk *d, json_t **out)
 {
     struct counting    c = {.desk = d, .today = date_to_days(date_in_beijing(d->now))};
@@ -109,6 +117,7 @@ enum gz_err desk_counts(const struct court_desk *d, json_t **out)
     TRY(filing_row_at_desk(d->db, code, COURT_RECEIVED, count_one, &c));
     TRY(filing_row_at_desk(d->db, code, COURT_SUPPLEMENT_DUE, count_one, &c));
     TRY(told_entry_filings(d->db, code, count_told, &c));
+    TRY(filing_row_referred(d->db, code, count_referred, &c));
     TRY(notice_due_count(d->db, code, &notices));
     *out = json_pack("{s:I, s:I, s:I, s:I, s:I, s:I, s:I}", "decide", (json_int_t)c.n[VIEW_DECIDE],
                      "today", (json_int_t)c.due, "supplement", (json_int_t)c.n[VIEW_SUPPLEMENT],

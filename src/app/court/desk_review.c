@@ -17,6 +17,8 @@
 #include "base/text.h"
 #include "host/json_ref.h"
 #include "litigation/working_day.h"
+#include "app/court/desk_trail.h"
+#include "app/court/registration.h"
 
 enum { REPORT_MAX = 4 * 1024 * 1024 };
 
@@ -186,11 +188,12 @@ static json_t *docket_json(const struct looking *l)
     size_t        i;
     const json_t *entry;
     json_array_foreach(json_object_get(l->status, "docket"), i, entry) {
-        json_t     *copy = json_copy((json_t *)(uintptr_t)entry);
-        const char *code = text_of(entry, "code");
-        const bool  is_again = i > 0 && strcmp(code, "received") == 0;
-        const char *words =
-            docket_words(json_object_get(l->policy, "labels"), is_again ? "supplemented" : code);
+        json_t       *copy = json_copy((json_t *)(uintptr_t)entry);
+        const char   *code = text_of(entry, "code");
+        const json_t *labels = json_object_get(l->policy, "labels");
+        const bool    is_again = i > 0 && strcmp(code, "received") == 0;
+        const char   *words =
+            is_again ? docket_words(labels, "supplemented") : docket_entry_words(labels, entry);
         (void)json_object_set_new(copy, "label", json_string(words[0] == 0 ? code : words));
         (void)json_array_append_new(list, copy);
     }
@@ -267,6 +270,22 @@ static json_t *acts_json(const struct looking *l)
         (void)json_array_append_new(acts, json_string(rows[i].act));
     }
     return acts;
+}
+
+/* 登记错了: what the clerk may do about a registered case, and what waits for the judge. */
+static json_t *registration_json(const struct looking *l)
+{
+    static const char *const referrals[] = {
+        [REFERRAL_NONE] = "none", [REFERRAL_OPEN] = "open", [REFERRAL_DISMISSED] = "dismissed"};
+    const enum referral referral = registration_referral(&l->f);
+    const bool          is_clerk = l->desk->who.role == ROLE_CLERK;
+    const bool          goes_on = l->f.state == COURT_ACCEPTED && referral == REFERRAL_NONE;
+    if (l->f.about_id != 0 || (l->f.state != COURT_ACCEPTED && l->f.state != COURT_CONCLUDED))
+        return NULL;
+    return json_pack("{s:o, s:s, s:b, s:b, s:b}", "values", registration_values(l->line),
+                     "referral", referrals[referral], "can_correct", is_clerk, "can_pass_on",
+                     is_clerk && goes_on, "can_rule",
+                     l->desk->who.role == ROLE_JUDGE && referral == REFERRAL_OPEN);
 }
 
 struct requests {
@@ -398,13 +417,16 @@ static enum gz_err add_members(const struct looking *l, json_t *out, json_t *poi
                    {"courts", courts_json(l)},
                    {"acts", acts_json(l)},
                    {"cases", json_incref(l->cases)},
+                   {"registration", registration_json(l)},
                    {"told", told_json(l)},
                    {"requests", requests_json(l)}};
     int failed = 0;
     for (size_t i = 0; i < COUNT_OF(members); i++)
         if (members[i].value != NULL)
             failed |= json_object_set_new(out, members[i].name, members[i].value);
-    return failed != 0 ? GZ_MEMORY : add_checks(l, out);
+    if (failed != 0) return GZ_MEMORY;
+    TRY(desk_trail_add(l->desk, &l->f, json_object_get(out, "docket")));
+    return add_checks(l, out);
 }
 
 enum gz_err desk_review(const struct court_desk *d, struct bytes reference, json_t **out,

@@ -1,9 +1,11 @@
 #include "app/court/filing_status.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "base/text.h"
 #include "host/json_ref.h"
+#include "store/court/desk_step.h"
 
 static json_t *digest_json(const struct hash *h)
 {
@@ -80,4 +82,12 @@ enum gz_err filing_status_change(struct filing_row *f, json_t *status, const str
     const enum gz_err added = buf_add_str(&f->status, text);
     free(text);
     return added;
+}
+
+enum gz_err filing_transfer(struct db *db, struct filing_row *f, struct bytes court, struct time at)
+{
+    const struct filed_transfer t = {f->id, time_to_ms(at), bytes_str(f->court), court};
+    TRY(filed_transfer_add(db, &t));
+    (void)snprintf(f->court, sizeof f->court, "%.*s", (int)court.n, (const char *)court.p);
+    return GZ_OK;
 }

@@ -25,5 +25,9 @@ json_t     *filing_status_load(const struct filing_row *f);
  * millisecond, which filing_row_set makes unique. */
 enum gz_err filing_status_change(struct filing_row *f, json_t *status,
                                  const struct docket_entry *e);
+/* In a transaction: f is this court's from now on, and the old one keeps a line of it. Its entry,
+ * of the same moment, is the caller's to add. */
+enum gz_err filing_transfer(struct db *db, struct filing_row *f, struct bytes court,
+                            struct time at);
 /* The newest of a document {slot, name, sm3}. */
 json_t     *filing_document(const char *slot, const char *name, const struct hash *sm3);

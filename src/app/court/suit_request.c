@@ -59,3 +59,29 @@ enum gz_err suit_withdrawal_grant(struct db *db, const struct filing_row *suit,
         TRY(enter_ruling(db, &f, court_state_name(f.state), ruling, ruling->text));
     }
 }
+
+static enum gz_err note_waiting(void *ids, const struct filing_row *f)
+{
+    const struct bytes id = {(const uint8_t *)&f->id, sizeof f->id};
+    return f->state == COURT_RECEIVED ? buf_add(ids, id) : GZ_OK;
+}
+
+enum gz_err suit_requests_follow(struct db *db, const struct filing_row *suit,
+                                 const struct docket_entry *transfer)
+{
+    DEFER(buf_fini) struct buf ids = {0};
+    TRY(filing_row_about(db, suit->id, note_waiting, &ids));
+    for (size_t at = 0; at < ids.n; at += sizeof suit->id) {
+        DEFER(filing_row_fini) struct filing_row f = {0};
+        int64_t                                  id;
+        memcpy(&id, ids.p + at, sizeof id);
+        TRY(filing_row_get_id(db, id, &f));
+        DEFER(json_unref) json_t *status = filing_status_load(&f);
+        if (status == NULL) return GZ_CORRUPT;
+        memcpy(f.court, suit->court, sizeof f.court);
+        TRY(filing_status_change(&f, status, transfer));
+        TRY(filing_row_set(db, &f));
+        TRY(call_back_now(db, &f, transfer->at));
+    }
+    return GZ_OK;
+}

@@ -12,3 +12,6 @@ enum gz_err suit_request_rule(struct db *db, const struct filing_row *request,
 /* In a transaction: the judge has let this suit be withdrawn, and so grants what asks for that. */
 enum gz_err suit_withdrawal_grant(struct db *db, const struct filing_row *suit,
                                   const struct docket_entry *ruling);
+/* In a transaction: requests that wait go with their suit to the court that has it now. */
+enum gz_err suit_requests_follow(struct db *db, const struct filing_row *suit,
+                                 const struct docket_entry *transfer);

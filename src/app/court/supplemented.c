@@ -5,6 +5,7 @@
 #include "app/court/filed_value.h"
 #include "app/court/supplement_answer.h"
 #include "host/json_ref.h"
+#include "app/court/registration.h"
 
 struct joining {
     const struct court_desk *desk;
@@ -62,6 +63,7 @@ enum gz_err supplemented_line(const struct court_desk *d, const struct filing_ro
     TRY(desk_read_line(d, f, &line));
     struct joining j = {d, line};
     TRY(filing_row_about(d->db, f->id, join_one, &j));
+    TRY(registration_lay_over(d, f, line));
     *out = json_incref(line);
     return GZ_OK;
 }

@@ -1,5 +1,6 @@
 /* A suit as it stands after its supplements: whatever one gives replaces that of the suit; papers
- * are added, evidence takes the place of its number. */
+ * are added, evidence takes the place of its number. What a clerk has corrected since counts too.
+ */
 #pragma once
 #include "app/court/court_desk.h"
 

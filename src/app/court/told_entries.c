@@ -396,8 +396,7 @@ static enum gz_err transfer_again(const struct deciding *d)
     if (court[0] == 0) return GZ_OK; /* it went on from there */
     if (!court_policy_court(p, bytes_str(court), &row))
         return refuse_entry(d, GZ_CONFLICT, "没有所说的法院：请否认这一步，重新移送");
-    (void)snprintf(d->f->court, sizeof d->f->court, "%s", court);
-    return GZ_OK;
+    return filing_transfer(d->desk->db, d->f, row.code, d->desk->now);
 }
 
 static enum gz_err move_again(const struct deciding *d, enum court_actor by)

@@ -28,10 +28,17 @@ static const char usage[] =
     "       guzheng court notice REFERENCE --file FILE.pdf --user NAME     (受理案件通知书)\n"
     "       guzheng court refuse|withdraw|deem-withdrawn REFERENCE --ruling FILE.pdf --user NAME\n"
     "       guzheng court grant|refuse REQUEST --ruling FILE.pdf --user NAME   (撤诉等待裁定的申请)\n"
+    "       guzheng court correct REFERENCE --text 理由 --set POINTER=VALUE… | --to COURT | --judge\n"
+    "                     --user NAME                      (登记错了：改资料、移送，或请法官审查)\n"
+    "       guzheng court dismiss REFERENCE --ruling FILE.pdf --user NAME   (审查后驳回起诉)\n"
+    "       guzheng court uphold REFERENCE --text 理由 --user NAME          (审查后继续审理)\n"
     "       guzheng court enter|reject REFERENCE [--entry N] --user NAME\n"
     "       guzheng court account …                        (--help: accounts of staff)\n"
     "  受理平台与立案窗口。每人只见本院的申请；密码从标准输入读取。案号只由案件系统给出。\n"
     "  --reason   补正理由的代码（受理规则的 reasons），一次写全\n"
+    "  --set      更正登记的一项：/cause、/amount，或 /participants/N/ 下的 name、id_number、address、\n"
+    "             phone；N 是 show 所列 participants 的序号，从 0 起。首次提交的内容和回执不变\n"
+    "  --version  看过的那一版现状 (show 的 version)；此后有了变化就不办\n"
     "  enter      平台由旧备份恢复后，补登曾告知申请人而平台已失的一步；reject 否认它。--entry 为 show 所列\n"
     "             told 的 id，缺省为第一步；list told 列出有这种步骤的申请\n"
     "  --case     只在平台由旧备份恢复后要写：这件就是案件系统里该案号的案件，不再另取案号；\n"
@@ -41,10 +48,23 @@ static const char usage[] =
 
 struct desk_options {
     const char *verb, *name, *socket, *user, *text, *court, *paper, *case_number;
-    uint64_t    days, entry;
-    json_t     *reasons;
-    bool        help;
+    uint64_t    days, entry, version;
+    json_t     *reasons, *changes;
+    bool        help, is_for_judge;
 };
+static void desk_options_fini(struct desk_options *o)
+{
+    json_decref(o->reasons);
+    json_decref(o->changes);
+}
+
+/* POINTER=VALUE */
+static bool take_change(json_t *changes, const char *text)
+{
+    const char *sign = strchr(text, '=');
+    return sign != NULL &&
+           json_object_setn_new(changes, text, (size_t)(sign - text), json_string(sign + 1)) == 0;
+}
 
 static bool take_desk_option(struct desk_options *o, int c)
 {
@@ -58,6 +78,9 @@ static bool take_desk_option(struct desk_options *o, int c)
     case 'r': return json_array_append_new(o->reasons, json_string(optarg)) == 0;
     case 'd': return text_to_u64(bytes_str(optarg), DAYS_MAX, &o->days) == GZ_OK;
     case 'e': return text_to_u64(bytes_str(optarg), INT64_MAX, &o->entry) == GZ_OK;
+    case 'v': return text_to_u64(bytes_str(optarg), INT64_MAX, &o->version) == GZ_OK;
+    case 'S': return take_change(o->changes, optarg);
+    case 'j': o->is_for_judge = true; return true;
     case 'h': o->help = true; return true;
     default: return false;
     }
@@ -65,13 +88,21 @@ static bool take_desk_option(struct desk_options *o, int c)
 
 static bool parse_desk_options(int argc, char **argv, struct desk_options *o)
 {
-    static const struct option longs[] = {
-        {"socket", required_argument, NULL, 's'}, {"user", required_argument, NULL, 'u'},
-        {"text", required_argument, NULL, 'x'},   {"to", required_argument, NULL, 't'},
-        {"ruling", required_argument, NULL, 'g'}, {"file", required_argument, NULL, 'g'},
-        {"case", required_argument, NULL, 'c'},   {"reason", required_argument, NULL, 'r'},
-        {"days", required_argument, NULL, 'd'},   {"entry", required_argument, NULL, 'e'},
-        {"help", no_argument, NULL, 'h'},         {NULL, 0, NULL, 0}};
+    static const struct option longs[] = {{"socket", required_argument, NULL, 's'},
+                                          {"user", required_argument, NULL, 'u'},
+                                          {"text", required_argument, NULL, 'x'},
+                                          {"to", required_argument, NULL, 't'},
+                                          {"ruling", required_argument, NULL, 'g'},
+                                          {"file", required_argument, NULL, 'g'},
+                                          {"case", required_argument, NULL, 'c'},
+                                          {"reason", required_argument, NULL, 'r'},
+                                          {"days", required_argument, NULL, 'd'},
+                                          {"entry", required_argument, NULL, 'e'},
+                                          {"set", required_argument, NULL, 'S'},
+                                          {"version", required_argument, NULL, 'v'},
+                                          {"judge", no_argument, NULL, 'j'},
+                                          {"help", no_argument, NULL, 'h'},
+                                          {NULL, 0, NULL, 0}};
     for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;)
         if (!take_desk_option(o, c)) return false;
     o->verb = optind < argc ? argv[optind] : "";
@@ -95,10 +126,12 @@ static enum gz_err add_paper(const char *path, json_t *request)
 static json_t *desk_request(const struct desk_options *o, struct bytes password)
 {
     const char *member = strcmp(o->verb, "list") == 0 ? "state" : "reference";
-    return json_pack("{s:s, s:s, s:s%, s:s*, s:s*, s:s*, s:s*, s:O, s:I, s:I}", "act", o->verb,
-                     "user", o->user, "password", password.p, password.n, member, o->name, "text",
-                     o->text, "court", o->court, "case", o->case_number, "reasons", o->reasons,
-                     "days", (json_int_t)o->days, "entry", (json_int_t)o->entry);
+    return json_pack("{s:s, s:s, s:s%, s:s*, s:s*, s:s*, s:s*, s:O, s:I, s:I, s:I, s:O, s:b}",
+                     "act", o->verb, "user", o->user, "password", password.p, password.n, member,
+                     o->name, "text", o->text, "court", o->court, "case", o->case_number, "reasons",
+                     o->reasons, "days", (json_int_t)o->days, "entry", (json_int_t)o->entry,
+                     "version", (json_int_t)o->version, "changes", o->changes, "judge",
+                     o->is_for_judge);
 }
 
 /* After a restore: a suit that is filed anew may have a case already. */
@@ -168,22 +201,16 @@ static enum gz_err run_desk_order(const struct desk_options *o)
 
 int command_court(int argc, char **argv)
 {
-    struct desk_options o = {.reasons = json_array()};
-    if (argc > 1 && strcmp(argv[1], "--config") == 0) {
-        json_decref(o.reasons);
-        return command_court_process(argc, argv);
-    }
-    if (argc > 1 && strcmp(argv[1], "account") == 0) {
-        json_decref(o.reasons);
+    DEFER(desk_options_fini)
+    struct desk_options o = {.reasons = json_array(), .changes = json_object()};
+    if (argc > 1 && strcmp(argv[1], "--config") == 0) return command_court_process(argc, argv);
+    if (argc > 1 && strcmp(argv[1], "account") == 0)
         return command_court_account(argc - 1, argv + 1);
-    }
     if (!parse_desk_options(argc, argv, &o)) {
-        json_decref(o.reasons);
         fputs(usage, stderr);
         return STATUS_USAGE;
     }
     const enum gz_err e = o.help ? GZ_OK : run_desk_order(&o);
-    json_decref(o.reasons);
     if (o.help) return fputs(usage, stdout) < 0;
     if (e == GZ_IO) return STATUS_FAILED;
     return e == GZ_OK ? STATUS_OK : STATUS_REFUSED;

@@ -215,6 +215,18 @@ enum gz_err filing_row_at_desk(struct db *db, struct bytes court, enum court_sta
     return visit_rows(&q, visit, ctx);
 }
 
+enum gz_err filing_row_referred(struct db *db, struct bytes court, filing_row_visitor visit,
+                                void *ctx)
+{
+    static const char sql[] =
+        "SELECT " COLUMNS " FROM filed INDEXED BY filed_referred WHERE court = ?"
+        " AND instr(status, '\"result\":\"referred\"') > 0";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_text(&q, court);
+    return visit_rows(&q, visit, ctx);
+}
+
 enum gz_err filing_row_about(struct db *db, int64_t id, filing_row_visitor visit, void *ctx)
 {
     DEFER(statement_end) struct statement q = {0};

@@ -47,6 +47,9 @@ enum gz_err filing_row_last_place(struct db *db, uint64_t *out);
 /* Those of a court in a state, the oldest first; court "": of all. */
 enum gz_err filing_row_at_desk(struct db *db, struct bytes court, enum court_state state,
                                filing_row_visitor visit, void *ctx);
+/* Those of a court that a clerk has ever referred to its judges. */
+enum gz_err filing_row_referred(struct db *db, struct bytes court, filing_row_visitor visit,
+                                void *ctx);
 /* One whose review ends on this day or before, that nobody has approved, whose filer was told no
  * more than we know, and which is none of unfiled_case.h. GZ_MISSING: none. */
 enum gz_err filing_row_overdue(struct db *db, int64_t day, struct filing_row *out);

@@ -12,6 +12,6 @@ struct suit_mark {
 /* In a transaction: those of a role in place of what stood there. */
 enum gz_err suit_mark_set(struct db *db, int64_t filed_id, enum suit_mark_role role,
                           const struct suit_mark *marks, size_t n);
-/* Is there another suit that is pending or decided, with a plaintiff, a defendant and a subject of
- * these? */
+/* Is there another suit that is pending or decided, and not dismissed, with a plaintiff, a
+ * defendant and a subject of these? */
 enum gz_err suit_mark_find(struct db *db, const struct suit_mark *marks, size_t n, bool *found);

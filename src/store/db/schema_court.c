@@ -178,3 +178,26 @@ const char schema_compared_suits[] = "CREATE TABLE compared_suit ("
                                      " PRIMARY KEY (hash, filed_id)"
                                      ") STRICT, WITHOUT ROWID;"
                                      "CREATE INDEX loan_mark_filed ON loan_mark (filed_id);";
+
+/* What the court keeps of its own acts beside the status, which has no names. */
+const char schema_desk_steps[] =
+    /* sealed: the values of a registered case that a clerk has corrected, under its filer's key. */
+    "CREATE TABLE filed_correction ("
+    " id INTEGER PRIMARY KEY,"
+    " filed_id INTEGER NOT NULL REFERENCES filed (id),"
+    " at_ms INTEGER NOT NULL,"
+    " sealed BLOB NOT NULL"
+    ") STRICT;"
+    "CREATE INDEX filed_correction_of ON filed_correction (filed_id);"
+    "CREATE TABLE filed_transfer ("
+    " id INTEGER PRIMARY KEY,"
+    " filed_id INTEGER NOT NULL REFERENCES filed (id),"
+    " at_ms INTEGER NOT NULL,"
+    " from_court TEXT NOT NULL,"
+    " to_court TEXT NOT NULL"
+    ") STRICT;"
+    "CREATE INDEX filed_transfer_of ON filed_transfer (filed_id);"
+    "CREATE INDEX filed_transfer_from ON filed_transfer (from_court);"
+    "CREATE INDEX filed_referred ON filed (court)"
+    " WHERE instr(status, '\"result\":\"referred\"') > 0;"
+    "CREATE INDEX audit_court_act ON audit (at_ms) WHERE action IN ('court_act', 'court_told');";

@@ -26,6 +26,7 @@ const nav = computed<NavItem[]>(() => [
     : [{ to: '/requests', name: '有申请待裁定', count: counts.value?.ruling }]),
   { to: '/accepted', name: '已立案', gap: true },
   { to: '/closed', name: '退回和撤回' },
+  { to: '/transfers', name: '移送记录' },
 ])
 const MOVES: [string, string][] = [
   ['J K', '下一件，上一件'],

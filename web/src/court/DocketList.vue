@@ -10,12 +10,22 @@ const papersOf = (i: number) => [
   ...(i === 0 ? [RECEIPT] : []),
   ...(props.filing.docket[i]?.files ?? []),
 ]
+const ACTORS: Record<string, string> = {
+  platform: '程序',
+  clerk: '立案人员',
+  judge: '法官',
+  case_system: '办案系统',
+  filer: '申请人',
+}
+/** A person's step with a time of its own was entered again after a restore, by that person. */
+const doneBy = ({ by, person, when }: Review['docket'][number]) =>
+  [ACTORS[by] ?? by, person, person && when && '补登'].filter(Boolean).join(' ')
 </script>
 
 <template>
   <details class="docket floating">
     <summary>经过 {{ filing.docket.length }} 条</summary>
-    <ol class="panel">
+    <ol class="panel" tabindex="0" aria-label="经过">
       <li v-for="(entry, i) in filing.docket" :key="i">
         <span class="num soft">{{ monthDay(entry.at) }} {{ entry.at.slice(11, 16) }}</span>
         <span>
@@ -28,6 +38,8 @@ const papersOf = (i: number) => [
             rel="noopener"
             >{{ paper.name }}</a
           >
+          <span v-if="entry.to" class="soft more">从{{ entry.from }}到{{ entry.to }}</span>
+          <span class="soft more">{{ doneBy(entry) }}</span>
         </span>
       </li>
     </ol>
@@ -49,6 +61,8 @@ summary {
   z-index: 5;
   width: 360px;
   max-width: calc(100vw - 32px);
+  max-height: 70vh;
+  overflow-y: auto;
   padding: 8px 14px;
   box-shadow: 0 8px 32px rgb(23 33 43 / 0.25);
 }
@@ -57,6 +71,9 @@ summary {
   grid-template-columns: 104px minmax(0, 1fr);
   overflow-wrap: anywhere;
   padding: 4px 0;
+}
+.more {
+  display: block;
 }
 a {
   margin-left: 6px;

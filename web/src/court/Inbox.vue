@@ -10,6 +10,7 @@ import { useLoad } from '../common/load'
 import { session } from '../common/session'
 import { court } from './client'
 import FilingRow from './FilingRow.vue'
+import Transfers from './Transfers.vue'
 import { dueOf, inOrder, placeOf, queue, type Filing } from './queue'
 
 type View = Filing['view'] | 'told'
@@ -21,7 +22,7 @@ const COMES: Record<View, string> = {
   approved: '登记立案以后，会在这里等办案系统给出案号。',
   told: '平台由旧备份恢复后，申请人知道而平台没有的步骤会出现在这里。',
   notice: '办案系统给出案号、没有带来受理案件通知书的案件，会出现在这里。',
-  ruling: '当事人对已立案的案件申请撤诉以后，会出现在这里。',
+  ruling: '当事人对已立案的案件申请撤诉，或者立案人员请法官审查以后，会出现在这里。',
   accepted: '办案系统给出案号以后，会出现在这里。',
   closed: '退回、不予受理或撤回以后，会出现在这里。',
 }
@@ -40,6 +41,8 @@ const { data, error, isLoading, reload } = useLoad(
     ),
   30,
 )
+/** How many of what is sought this court has sent elsewhere. */
+const sentAway = ref(0)
 const kind = ref('')
 const at = ref(0)
 const STEP = 200
@@ -87,6 +90,7 @@ const days = computed(() => {
 const urgent = computed(() => all.value.filter((f) => f.due && f.due <= today.value))
 const heading = computed(() => {
   const n = data.value?.total ?? 0
+  if (sought.value && !n && sentAway.value) return `${sentAway.value} 件已经移送别的法院`
   if (sought.value) return n > 0 ? `找到 ${n} 件` : '没有找到'
   if (props.view === 'supplement') return n > 0 ? `${n} 件等当事人补正` : '没有等补正的'
   if (props.view === 'approved') return n > 0 ? `${n} 件已同意立案，等案号` : '没有等案号的'
@@ -137,7 +141,7 @@ const dayName = (due: string, n: number) =>
     >
   </div>
 
-  <section class="panel" aria-label="申请">
+  <section v-if="!sought || all.length || !sentAway" class="panel" aria-label="申请">
     <Blank v-if="error" kind="error" title="没有取到最新的申请" :says="error"
       ><el-button @click="reload">再试</el-button></Blank
     >
@@ -207,6 +211,7 @@ const dayName = (due: string, n: number) =>
       </p>
     </template>
   </section>
+  <Transfers v-if="sought" v-model:found="sentAway" :sought="sought" />
   <p v-if="shown.length" class="note keys no-print">
     <kbd>J</kbd><kbd>K</kbd> 上下，<kbd>Enter</kbd> 打开。<template v-if="view === 'decide'"
       >七天从收到次日起算，最后一天遇休息日顺延；补正后重新起算（民事诉讼法第一百二十六条）。</template

@@ -13,6 +13,8 @@ import AskAccept from './AskAccept.vue'
 import AskSupplement from './AskSupplement.vue'
 import AskedPane from './AskedPane.vue'
 import ChecksPane from './ChecksPane.vue'
+import CorrectCase from './CorrectCase.vue'
+import Corrections from './Corrections.vue'
 import EvidencePane from './EvidencePane.vue'
 import FiledPapers from './FiledPapers.vue'
 import FilingHead from './FilingHead.vue'
@@ -20,10 +22,19 @@ import GivePaper, { type PaperAct } from './GivePaper.vue'
 import SameCase from './SameCase.vue'
 import SendElsewhere from './SendElsewhere.vue'
 import ToldEntries from './ToldEntries.vue'
+import UpholdCase from './UpholdCase.vue'
 import { against } from './against'
 import { court } from './client'
 import { foldUp } from './fold'
-import { holdOrder, isDecided, isHeld, sendPaper, type Order } from './held'
+import {
+  holdCorrection,
+  holdOrder,
+  isDecided,
+  isHeld,
+  sendPaper,
+  type Correction,
+  type Order,
+} from './held'
 import { defendantsOf, useLinked } from './linked'
 import { inOrder, placeOf, queue } from './queue'
 
@@ -35,7 +46,9 @@ const { data, error, isLoading, reload, follow } = useLoad(() =>
 )
 const { chosen, litChecks, litItems, pickCheck, pickFigure, pickItem, begin } = useLinked(data)
 const panes = ref<HTMLElement>()
-const sheet = ref<'' | 'supplement' | 'transfer' | 'ruling' | 'notice' | 'open' | 'case'>('')
+const sheet = ref<
+  '' | 'supplement' | 'transfer' | 'ruling' | 'notice' | 'open' | 'case' | 'correct' | 'uphold'
+>('')
 const isSending = ref(false)
 const HEAD = 44 // px, of a pane
 
@@ -100,6 +113,17 @@ const decide = (says: string, order: Order) => {
   holdOrder(shown(), says, order)
   goOn()
 }
+const registration = computed(() => (isHeld(path.value) ? undefined : data.value?.registration))
+const correct = (says: string, correction: Correction) => {
+  sheet.value = ''
+  if (isHeld(path.value)) return
+  holdCorrection(shown(), says, correction)
+  if (correction.court) void router.push('/transfers')
+}
+const uphold = (text: string) => {
+  sheet.value = ''
+  if (!isHeld(path.value)) holdOrder(shown(), '继续审理', { act: 'uphold', text })
+}
 const enter = (act: 'enter' | 'reject', told: { id: number; label: string }) =>
   holdOrder(shown(), `${act === 'enter' ? '补登' : '否认'}“${told.label}”`, { act, entry: told.id })
 const givePaper = async (act: PaperAct, text: string, paper: File) => {
@@ -118,6 +142,7 @@ const rulings = computed<PaperAct[]>(() => [
     { act: 'grant' as const, name: `裁定准许${request.kind_label}`, request },
     { act: 'refuse' as const, name: `裁定不准许${request.kind_label}`, request },
   ]),
+  ...(registration.value?.can_rule ? [{ act: 'dismiss' as const, name: '裁定驳回起诉' }] : []),
   ...(data.value?.acts ?? [])
     .filter((a) => a in RULINGS && !(a === 'withdraw' && data.value?.requests.length))
     .map((a) => ({ act: a as PaperAct['act'], name: RULINGS[a]! })),
@@ -190,12 +215,25 @@ useKeys({
       <el-button v-if="can('notice')" :aria-expanded="sheet === 'notice'" @click="sheet = 'notice'"
         >发受理案件通知书</el-button
       >
+      <el-button
+        v-if="registration?.can_rule"
+        :aria-expanded="sheet === 'uphold'"
+        @click="sheet = 'uphold'"
+        >继续审理</el-button
+      >
+      <el-button
+        v-if="registration?.can_correct"
+        :aria-expanded="sheet === 'correct'"
+        @click="sheet = 'correct'"
+        >登记错了</el-button
+      >
     </FilingHead>
 
     <p class="first">
       <Mark :tone="data.heading.tone" plain>{{ data.heading.says }}</Mark>
     </p>
 
+    <Corrections :filing="data" />
     <ToldEntries
       v-if="data.told.length"
       :told="data.told"
@@ -253,6 +291,8 @@ useKeys({
       @send="decide('要求补正', { act: 'supplement', ...$event })"
       @close="sheet = ''"
     />
+    <CorrectCase v-if="sheet === 'correct'" :filing="data" @send="correct" @close="sheet = ''" />
+    <UpholdCase v-if="sheet === 'uphold'" @send="uphold" @close="sheet = ''" />
     <SameCase
       v-if="sheet === 'case'"
       :cases="data.cases"

@@ -40,6 +40,9 @@ onUnmounted(() => document.activeElement === document.body && before?.focus())
   padding: 18px 20px;
   box-shadow: 0 8px 32px rgb(23 33 43 / 0.25);
 }
+.soft + .send {
+  margin-top: 10px;
+}
 .send {
   display: flex;
   flex-wrap: wrap;

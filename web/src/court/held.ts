@@ -1,5 +1,5 @@
 import type { components } from '../api/court'
-import { hold, isHeld as isPageHeld, refused, sentTimes, cameBack } from '../common/acts'
+import { cameBack, hold, isHeld as isPageHeld, refused, sentTimes, type Act } from '../common/acts'
 import { taken } from '../common/client'
 import { court } from './client'
 import { placeOf } from './queue'
@@ -17,7 +17,8 @@ export interface Seen extends Named {
   name: string
 }
 export type Order = Omit<Schemas['Act'], 'version'>
-export type PaperOrder = 'refuse' | 'withdraw' | 'deem-withdrawn' | 'grant' | 'notice'
+export type Correction = Omit<Schemas['Correction'], 'version'>
+export type PaperOrder = 'refuse' | 'withdraw' | 'deem-withdrawn' | 'grant' | 'dismiss' | 'notice'
 
 export const isHeld = (filing: Named): boolean => isPageHeld(placeOf(filing))
 const decided = new Set<string>()
@@ -25,18 +26,22 @@ const decided = new Set<string>()
 export const isDecided = (filing: Named): boolean =>
   decided.has(placeOf(filing)) && !cameBack.has(placeOf(filing))
 
-export const holdOrder = (filing: Seen, says: string, order: Order): void => {
+const actOf = (filing: Seen, says: string, verb: string, body: object): Act => {
   const { name, version } = filing
   const page = placeOf(filing)
-  decided.add(page)
-  hold({
-    says,
-    name,
-    page,
-    url: `/api${page}/acts`,
-    body: { ...order, version },
-    before: { url: `/api${page}`, says: { version } },
-  })
+  const before = { url: `/api${page}`, says: { version } }
+  return { says, name, page, url: `/api${page}/${verb}`, body: { ...body, version }, before }
+}
+export const holdOrder = (filing: Seen, says: string, order: Order): void => {
+  decided.add(placeOf(filing))
+  hold(actOf(filing, says, 'acts', order))
+}
+export const holdCorrection = (filing: Seen, says: string, correction: Correction): void =>
+  hold({ ...actOf(filing, says, 'corrections', correction), isPersonal: true })
+/** What he had typed when he took a correction back, or the server refused it. */
+export const correctionBefore = (filing: Named): Partial<Correction> => {
+  const act = cameBack.get(placeOf(filing))
+  return act?.url.endsWith('/corrections') ? act.body : {}
 }
 
 const postPaper = (filing: Seen, act: PaperOrder, text: string, paper: File) => {

@@ -1,0 +1,92 @@
+#include "store/court/desk_step.h"
+
+#include "store/db/statement.h"
+
+enum gz_err filed_correction_add(struct db *db, int64_t filed_id, int64_t at_ms,
+                                 struct bytes sealed)
+{
+    static const char sql[] =
+        "INSERT INTO filed_correction (filed_id, at_ms, sealed) VALUES (?, ?, ?)";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, filed_id);
+    bind_i64(&q, at_ms);
+    bind_blob(&q, sealed);
+    return statement_run(&q, NULL);
+}
+
+enum gz_err filed_correction_list(struct db *db, int64_t filed_id, filed_correction_visitor visit,
+                                  void *ctx)
+{
+    static const char sql[] =
+        "SELECT at_ms, sealed FROM filed_correction WHERE filed_id = ? ORDER BY id";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, filed_id);
+    for (enum gz_err e; (e = statement_row(&q)) != GZ_MISSING;) {
+        TRY(e);
+        TRY(visit(ctx, column_i64(&q, 0), column_bytes(&q, 1)));
+    }
+    return GZ_OK;
+}
+
+#define TRANSFER_COLUMNS "filed_id, at_ms, from_court, to_court"
+
+enum gz_err filed_transfer_add(struct db *db, const struct filed_transfer *t)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, "INSERT INTO filed_transfer (" TRANSFER_COLUMNS ") VALUES (?, ?, ?, ?)",
+                        &q));
+    bind_i64(&q, t->filed_id);
+    bind_i64(&q, t->at_ms);
+    bind_text(&q, t->from);
+    bind_text(&q, t->to);
+    return statement_run(&q, NULL);
+}
+
+static enum gz_err visit_transfers(struct statement *q, filed_transfer_visitor visit, void *ctx)
+{
+    for (enum gz_err e; (e = statement_row(q)) != GZ_MISSING;) {
+        TRY(e);
+        const struct filed_transfer t = {column_i64(q, 0), column_i64(q, 1), column_bytes(q, 2),
+                                         column_bytes(q, 3)};
+        TRY(visit(ctx, &t));
+    }
+    return GZ_OK;
+}
+
+enum gz_err filed_transfer_list(struct db *db, int64_t filed_id, filed_transfer_visitor visit,
+                                void *ctx)
+{
+    static const char sql[] =
+        "SELECT " TRANSFER_COLUMNS " FROM filed_transfer WHERE filed_id = ? ORDER BY id";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, filed_id);
+    return visit_transfers(&q, visit, ctx);
+}
+
+enum gz_err filed_transfer_list_from(struct db *db, struct bytes court,
+                                     filed_transfer_visitor visit, void *ctx)
+{
+    static const char sql[] =
+        "SELECT " TRANSFER_COLUMNS " FROM filed_transfer WHERE from_court = ? ORDER BY id DESC";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_text(&q, court);
+    return visit_transfers(&q, visit, ctx);
+}
+
+enum gz_err desk_step_person(struct db *db, struct bytes reference, int64_t at_ms,
+                             struct buf *person)
+{
+    static const char sql[] = "SELECT person FROM audit JOIN account ON account.name = audit.who"
+                              " WHERE at_ms = ? AND action IN ('court_act', 'court_told')"
+                              " ORDER BY instr(detail, ? || ' ') = 1 DESC LIMIT 1";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, at_ms);
+    bind_text(&q, reference);
+    TRY(statement_row(&q));
+    return buf_add(person, column_bytes(&q, 0));
+}

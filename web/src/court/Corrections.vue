@@ -1,0 +1,48 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { monthDay } from '../common/format'
+import type { Review } from './linked'
+
+/** What was corrected after the registration, and what a judge is asked. The panes show corrected
+ * values; the papers that were handed in do not. */
+const props = defineProps<{ filing: Review }>()
+const corrected = computed(() => props.filing.docket.filter((entry) => entry.changes))
+const question = computed(() =>
+  props.filing.registration?.referral === 'open'
+    ? props.filing.docket.filter((entry) => entry.result === 'referred').at(-1)
+    : undefined,
+)
+const isDismissed = computed(() => props.filing.registration?.referral === 'dismissed')
+</script>
+
+<template>
+  <section v-if="corrected.length || question || isDismissed" class="panel" aria-label="登记更正">
+    <p v-if="isDismissed"><b>已经裁定驳回起诉。</b>裁定书在经过里。</p>
+    <p v-if="question">
+      <b>{{ question.person }}请法官审查是否应当受理：</b>{{ question.text }}
+    </p>
+    <div v-for="(entry, i) in corrected" :key="i">
+      <p>
+        <b>{{ monthDay(entry.when ?? entry.at) }}{{ entry.when ? '' : entry.person }}更正登记：</b
+        >{{ entry.text }}
+      </p>
+      <p v-for="change in entry.changes" :key="change.at">
+        {{ change.label }}原来是 {{ change.before || '空的' }}，改成
+        {{ change.value }}。交来的原件没有变。
+      </p>
+      <p v-if="!entry.changes?.length">
+        平台由旧备份恢复时，这次改的内容丢了。后来没有重新更正的，请再更正一次。
+      </p>
+    </div>
+  </section>
+</template>
+
+<style scoped>
+section {
+  padding: 8px 16px;
+  margin-bottom: 12px;
+  background: var(--warn-soft);
+  font-size: var(--t-table);
+  overflow-wrap: anywhere;
+}
+</style>

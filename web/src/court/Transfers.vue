@@ -1,0 +1,71 @@
+<script setup lang="ts">
+import { watch } from 'vue'
+import Blank from '../common/Blank.vue'
+import { sentTimes } from '../common/acts'
+import { taken } from '../common/client'
+import { longDate } from '../common/format'
+import { useLoad } from '../common/load'
+import { court } from './client'
+import { nameOf } from './queue'
+
+/** A filing opens only at the court that has it; the one that sent it away keeps this line. A page
+ * of its own, and beneath what a search has found. */
+const props = defineProps<{ sought?: string }>()
+const found = defineModel<number>('found')
+const { data, error, reload } = useLoad(() =>
+  taken(court.GET('/api/transfers', { params: { query: { q: props.sought } } })),
+)
+watch([() => props.sought, sentTimes], reload)
+watch(data, (now) => (found.value = now?.transfers.length ?? 0))
+</script>
+
+<template>
+  <div v-if="!sought" class="top">
+    <h1>移送记录</h1>
+    <p class="soft">本院移送出去的，最近的 200 件。更早的请用上方的查找。</p>
+  </div>
+  <Blank v-if="error" kind="error" title="没有取到移送记录" :says="error"
+    ><el-button @click="reload">再试</el-button></Blank
+  >
+  <section
+    v-if="data?.transfers.length"
+    class="panel"
+    :class="{ below: sought }"
+    aria-label="移送出去的"
+  >
+    <ul>
+      <li v-for="(one, i) in data.transfers" :key="i">
+        <p>
+          <b>{{ nameOf(one.defendants) }}</b> <span class="num soft">{{ one.reference }}</span>
+        </p>
+        <p>
+          {{ longDate(one.at) }}{{ one.person }}移送{{ one.to
+          }}{{ one.text ? `：${one.text}` : '' }}
+        </p>
+      </li>
+    </ul>
+  </section>
+  <section v-else-if="data && !sought" class="panel">
+    <Blank
+      kind="empty"
+      title="没有移送记录"
+      says="移送别的法院以后，这里留一行：去了哪里，谁办的，为什么。"
+    />
+  </section>
+</template>
+
+<style scoped>
+.top {
+  margin-bottom: var(--s4);
+}
+.below {
+  margin-top: var(--s4);
+}
+li {
+  padding: 10px 20px;
+  overflow-wrap: anywhere;
+}
+li + li {
+  border-top: 1px solid var(--line);
+}
+</style>
