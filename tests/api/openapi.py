@@ -76,6 +76,7 @@ WORDS = {
     "pattern": lambda s, w, v: not isinstance(v, str) or re.search(w, v) is not None,
     "format": lambda s, w, v: is_format(v, w),
     "minimum": lambda s, w, v: v is None or v >= w,
+    "maximum": lambda s, w, v: v is None or v <= w,
     "minLength": lambda s, w, v: len(v) >= w,
     "maxLength": lambda s, w, v: len(v) <= w,
     "minItems": lambda s, w, v: len(v) >= w,
