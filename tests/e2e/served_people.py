@@ -14,22 +14,16 @@ PASSWORD = "a defendant's long password"
 DAY_MS = 24 * 3600 * 1000
 
 
-class Phone:
-    """Somebody signed in at the phone's pages."""
+class Pages:
+    """Somebody at the bank's pages, or at those for the phone."""
 
-    def __init__(self, desk: Any, port: int, number: str) -> None:
-        self.port, self.number = port, number
+    def __init__(self, port: int, api: str) -> None:
+        self.port, self.api = port, api
         self.headers = {"Content-Type": "application/json"}
-        typed(f"{number}\n{PASSWORD}", "account", "add", "--config", desk.config,
-              "--role", "borrower", "--by", "test")
-        self.sign_in()
-
-    def sign_in(self) -> None:
-        self.ask("session", {"id_number": self.number, "password": PASSWORD})
 
     def ask(self, path: str, body: Any = None) -> Any:
         connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=60)
-        connection.request("POST" if body else "GET", f"/phone/api/{path}",
+        connection.request("POST" if body else "GET", f"{self.api}/{path}",
                            body and json.dumps(body), self.headers)
         answer = connection.getresponse()
         if cookie := answer.getheader("Set-Cookie"):
@@ -37,6 +31,20 @@ class Phone:
         said = json.loads(answer.read())
         connection.close()
         return said
+
+
+class Phone(Pages):
+    """A defendant who has signed in."""
+
+    def __init__(self, desk: Any, port: int, number: str) -> None:
+        super().__init__(port, "/phone/api")
+        self.number = number
+        typed(f"{number}\n{PASSWORD}", "account", "add", "--config", desk.config,
+              "--role", "borrower", "--by", "test")
+        self.sign_in()
+
+    def sign_in(self) -> None:
+        self.ask("session", {"id_number": self.number, "password": PASSWORD})
 
     def standing(self) -> Any:
         return next((suit["standing"] for suit in self.ask("home")["suits"]), None)
@@ -56,6 +64,15 @@ def two_people(desk: Any) -> tuple[str, list[str]]:
     contract = next(row[1] for row in rows if row[2:3] == ["保证人"])
     suit = next(s for s in desk.ask("yu", "list")[1]["suits"] if s["contract_no"] == contract)
     return suit["reference"], [row[5] for row in rows if row[1:2] == [contract]]
+
+
+def newest_step(desk: Any, courts: Any, reference: str) -> Any:
+    """As the bank's page of a case lists it."""
+    typed(PASSWORD, "account", "add", "--config", desk.config, "--name", "head", "--person", "head",
+          "--branch", "云汀分行", "--role", "officer", "--by", "test")
+    staff = Pages(courts.pages_port, "/api")
+    staff.ask("session", {"user": "head", "password": PASSWORD})
+    return staff.ask(f"filings/{reference}")["docket"][0]
 
 
 def check_service(desk: Any, courts: Any, check: Any) -> None:
@@ -90,6 +107,9 @@ def check_service(desk: Any, courts: Any, check: Any) -> None:
     check("both see hour and room of the hearing", all(
         "法庭" in (hearing := phone.standing()["hearing"])["room"] and hearing["at"]
         for phone in (first, second)), second.standing())
+    shown, hearing_at = newest_step(desk, courts, reference), status()["docket"][-1]["when"]
+    check("staff see it under its own day", (shown["on"], shown["hour"]) ==
+          (hearing_at[:10], hearing_at[11:16]) and "法庭" in shown["room"], shown)
     go_on("decision", "decision_served")
     check("the days to appeal run for who has the judgment",
           first.standing()["appeal_by"] and not first.standing()["may_answer"]
