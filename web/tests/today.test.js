@@ -57,7 +57,7 @@ test('nothing due: it says so, and names the next date', async () => {
   const words = await page.innerText('main')
   // never says 「今天没有到期的事」: rights of drafted and stopped loans were not looked at
   assert.doesNotMatch(words, /今天没有到期的事|这两周没有期限/)
-  assert.match(words, /诉讼时效与保证期间不在这里/)
+  assert.match(words, /诉讼时效与保证期间在这里不全/)
   await page.getByText('下一个期限是 2031年3月5日：开庭 1 件。').waitFor()
   await page.getByText('没有等您的待办').waitFor()
   await checkPage(page, 'today-nothing')

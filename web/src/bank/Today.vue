@@ -51,9 +51,7 @@ const toneOf = (group: string): Tone =>
         >{{ next }}
       </p>
       <p v-if="today" class="soft">
-        已起草的和筛查停止的贷款，诉讼时效与保证期间不在这里，请到<RouterLink to="/suits"
-          >诉讼事项</RouterLink
-        >逐件看。
+        诉讼时效与保证期间在这里不全，请到<RouterLink to="/suits">诉讼事项</RouterLink>逐件看。
       </p>
     </div>
     <Blank

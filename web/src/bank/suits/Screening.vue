@@ -83,7 +83,7 @@ const isOfficer = computed(() => session.value?.role === 'officer')
         <li v-for="rule in data.passed" :key="rule.name">
           <Mark tone="ok" plain>{{ rule.name }}</Mark><span>{{ rule.says }}</span>
         </li>
-        <li v-for="[why, names] in unchecked" :key="why" class="unchecked">
+        <li v-for="[why, names] in unchecked" :key="why">
           <Mark tone="wait" plain>没有查</Mark><span>{{ names.join('、') }}：{{ why }}</span>
         </li>
       </ul>
@@ -134,6 +134,7 @@ const isOfficer = computed(() => session.value?.role === 'officer')
 }
 .passed li {
   display: flex;
+  align-items: start;
   gap: 10px;
 }
 .passed li > :first-child:not(:only-child) {
