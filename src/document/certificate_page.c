@@ -3,7 +3,7 @@
 #include "base/text.h"
 #include "core/base64.h"
 #include "core/json.h"
-#include "document/page_text.h"
+#include "document/certificate_facts.h"
 #include "document/pdf_archive.h"
 
 enum { QR_TEXT_MAX = 512 };
@@ -49,21 +49,9 @@ static enum gz_err write_title(struct writer *x)
     return sheet_add(x->w.sheet, &under);
 }
 
-static enum gz_err write_kind(struct writer *x)
-{
-    DEFER(buf_fini) struct buf text = {0};
-    if (x->page->words.kind.n > 0) {
-        TRY(fonts_add_text(x->w.fonts, x->page->words.kind, &text));
-        TRY(buf_add_str(&text, "　"));
-    }
-    TRY(fonts_add_text(x->w.fonts, x->r->entry.kind, &text));
-    return write_value_beside_qr(&x->w, "类别", buf_bytes(&text), PAGE_BODY);
-}
-
 static enum gz_err write_head(struct writer *x)
 {
-    DEFER(buf_fini) struct buf matter = {0};
-    const struct entry        *e = &x->r->entry;
+    const struct entry *e = &x->r->entry;
     TRY(add_qr(x));
     TRY(write_title(x));
     const struct page_row id = {
@@ -73,11 +61,7 @@ static enum gz_err write_head(struct writer *x)
         .inset_pt = PAGE_QR_PT + 16,
         .above_pt = 8};
     TRY(sheet_add(x->w.sheet, &id));
-    TRY(write_kind(x));
     TRY(write_value_beside_qr(&x->w, "提交机构", e->org, PAGE_BODY));
-    TRY(buf_addf(&matter, "%.*s，其中第 %llu 条", (int)e->matter.n, (const char *)e->matter.p,
-                 (unsigned long long)e->seq));
-    TRY(write_value_beside_qr(&x->w, "所属事项", buf_bytes(&matter), PAGE_BODY));
     if (e->supersedes.n > 0)
         TRY(write_value_beside_qr(&x->w, "本条更正", e->supersedes, PAGE_STRONG));
     if (x->page->corrected_by.n == 0) return GZ_OK;
@@ -89,7 +73,7 @@ static enum gz_err write_conclusion(struct writer *x)
     DEFER(buf_fini) struct buf text = {0};
     TRY(buf_add_str(&text, "本记录不晚于 "));
     TRY(page_add_time(verify_time_shown(x->r, x->r->proven_time), &text));
-    TRY(buf_add_str(&text, "已经固定，此后未被改动。"));
+    TRY(buf_add_str(&text, "已经固定。\n此后改过一个字，都能核对出来。"));
     const struct page_row row = {.cells_n = 1,
                                  .cells = {{buf_bytes(&text), PAGE_STRONG, PAGE_CENTER, 0}},
                                  .above_pt = 12,
@@ -113,6 +97,22 @@ static enum gz_err write_masked_banner(struct writer *x)
 }
 
 /* --- what was recorded ------------------------------------------------------------------------ */
+
+/* All identifiers and digests stand behind the page that people read. */
+static enum gz_err write_annex_head(struct writer *x)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    const struct entry        *e = &x->r->entry;
+    const struct page_row      title = {
+             .cells_n = 1,
+             .cells = {{BYTES_LIT("附页　给技术人员"), PAGE_STRONG, PAGE_LEFT, 0}},
+             .first = true};
+    TRY(sheet_add(x->w.sheet, &title));
+    TRY(fonts_add_text(x->w.fonts, e->kind, &text));
+    TRY(buf_addf(&text, "；事项 %.*s，其中第 %llu 条", (int)e->matter.n, (const char *)e->matter.p,
+                 (unsigned long long)e->seq));
+    return write_value(&x->w, "类别", buf_bytes(&text), PAGE_BODY);
+}
 
 static enum gz_err write_disclosed(struct writer *x)
 {
@@ -314,7 +314,8 @@ static enum gz_err write_how(struct writer *x)
 {
     static const char *const lines[] = {
         "1. 向您信任的法院或其公告取得本联盟的信任策略文件；不要向出示本证书的一方索取。",
-        "2. 用核验程序核验本 PDF（证书数据附在其中）和原件，不联网、不需要账号：",
+        ("2. 把本 PDF（证书数据附在其中）和原文件放进法院网站的“核验”页（/verify）。纸、照片、截图不能核对。"
+         "也可以用核验程序，不联网、不需要账号："),
     };
     TRY(write_heading(&x->w, "怎样核验"));
     for (size_t i = 0; i < COUNT_OF(lines); i++) TRY(write_paragraph(&x->w, PAGE_BODY, lines[i]));
@@ -335,13 +336,15 @@ static enum gz_err write_all(struct writer *x)
     TRY(write_head(x));
     TRY(write_conclusion(x));
     TRY(write_masked_banner(x));
+    TRY(certificate_write_facts(&x->w, x->page));
+    TRY(write_limits(x));
+    TRY(write_how(x));
+    TRY(write_annex_head(x));
     TRY(write_disclosed(x));
     TRY(write_masked(x));
     TRY(write_files(x));
     TRY(write_times(x));
-    TRY(write_position(x));
-    TRY(write_limits(x));
-    return write_how(x);
+    return write_position(x);
 }
 
 enum gz_err certificate_pdf(struct fonts *fonts, const struct certificate_page *page,

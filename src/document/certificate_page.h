@@ -2,13 +2,15 @@
 #pragma once
 #include "core/verify.h"
 #include "document/font.h"
+#include "litigation/fixing.h"
 
 /* What this program calls things in Chinese; texts may be empty where it does not know. */
 struct certificate_words {
     struct bytes kind;
     struct bytes (*field)(struct bytes kind, struct bytes field); /* label */
-    bool     is_late; /* over the kind's late_after, which is late_after_s */
-    uint64_t late_after_s;
+    bool          is_late; /* over the kind's late_after, which is late_after_s */
+    uint64_t      late_after_s;
+    struct fixing fixing;
 };
 /* A value that the bank shows masked, and that the certificate does not hold. */
 struct certificate_masked {

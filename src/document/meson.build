@@ -13,6 +13,7 @@ pango = dependency('pangocairo', version: '>=1.44').as_system('system')
 pangofc = dependency('pangofc').as_system('system')
 document_deps = [
   host,
+  litigation,
   pango,
   pangofc,
   dependency('cairo-ft').as_system('system'),
@@ -26,6 +27,7 @@ document_deps = [
 ]
 document_lib = static_library('document',
   files(
+    'certificate_facts.c',
     'certificate_page.c',
     'font.c',
     'glyph.c',

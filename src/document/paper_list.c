@@ -32,6 +32,18 @@ static const struct list evidence = {.side = GRID_ACROSS,
                                                  {MM_10(150), LINE_CENTER, LINE_LIST},
                                                  {MM_10(680), LINE_LEFT, LINE_CODE},
                                                  {MM_10(180), LINE_CENTER, LINE_LIST}}};
+/* The same, and the days on which it happened and was fixed. */
+static const struct list timed_evidence = {.side = GRID_ACROSS,
+                                           .columns_n = 9,
+                                           .columns = {{MM_10(110), LINE_CENTER, LINE_LIST},
+                                                       {MM_10(330), LINE_LEFT, LINE_LIST},
+                                                       {MM_10(190), LINE_LEFT, LINE_LIST},
+                                                       {0, LINE_LEFT, LINE_LIST},
+                                                       {MM_10(110), LINE_CENTER, LINE_LIST},
+                                                       {MM_10(140), LINE_CENTER, LINE_LIST},
+                                                       {MM_10(680), LINE_LEFT, LINE_CODE},
+                                                       {MM_10(120), LINE_CENTER, LINE_LIST},
+                                                       {MM_10(390), LINE_LEFT, LINE_LIST}}};
 /* number, item, from and to, days, formula, amount */
 static const struct list interest = {.side = GRID_ACROSS,
                                      .columns_n = 6,
@@ -127,6 +139,7 @@ enum gz_err paper_write_list(struct grid *g, const struct paper *p)
     const struct list *l = p->kind == PAPER_ELEMENTS   ? &elements
                            : p->kind == PAPER_EVIDENCE ? &evidence
                                                        : &interest;
+    if (l == &evidence && p->columns.cells_n == timed_evidence.columns_n) l = &timed_evidence;
     if (p->columns.cells_n != l->columns_n) return GZ_MALFORMED;
     grid_begin_paper(g, l->side);
     TRY(write_title(g, p->title, p->head));

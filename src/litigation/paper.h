@@ -12,7 +12,8 @@ enum {
 enum paper_kind {
     PAPER_COMPLAINT, /* 民事起诉状: key, label, text; a section title has no label */
     PAPER_ELEMENTS,  /* 案件要素表: code, element, value, source, evidence */
-    PAPER_EVIDENCE,  /* 证据清单: number, name, source, purpose, pages, page, record, check */
+    PAPER_EVIDENCE,  /* 证据清单: number, name, source, purpose, pages, page, record, check;
+ where the suit has them, the days on which it happened and was fixed */
     PAPER_INTEREST,  /* 利息计算表: number, item, from and to, days, formula, amount */
     PAPER_LETTER,    /* one page each: title, paragraphs */
     PAPER_FILING,    /* 在线提交的申请: member, type, value (data/forms/filing.txt) */

@@ -77,7 +77,9 @@ struct suit_note {
     "succession cost calculation"
 struct suit_exhibit {
     struct bytes             at, kind, about, source, id, check;
-    struct date              on;
+    struct bytes             timing; /* how soon it was fixed, in the short words of fixing.h */
+    struct date              on, happened_on, fixed_on;
+    bool                     is_made; /* for the suit, from records */
     uint64_t                 pages, number, first_page, last_page;
     const struct suit_party *party;  /* whom it is about; NULL: nobody, or no party */
     struct suit_list         things; /* suit_thing: which ones a paper on security is about */

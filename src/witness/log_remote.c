@@ -124,15 +124,22 @@ enum gz_err log_remote_size(const struct log_remote *r, struct http_client *http
 }
 
 /* Does it meet the policy, and is it of our chain? */
-static bool is_good(const struct log_remote *r, struct bytes wire, const struct checkpoint *c)
+/* Unix seconds; 0: it is no checkpoint of ours that meets its policy. */
+static uint64_t quorum_time_of(const struct log_remote *r, struct bytes wire,
+                               const struct checkpoint *c)
 {
     struct policy_quorum quorum;
     struct note          note;
     const char          *why = NULL;
-    return note_decode(wire, &note) == GZ_OK && bytes_eq(c->origin, r->origin) &&
-           policy_check_note(policies_at(r->policies, c->size).policy, &note, &quorum, NULL,
-                             &why) == GZ_OK &&
-           quorum.time > 0;
+    const bool is_met = note_decode(wire, &note) == GZ_OK && bytes_eq(c->origin, r->origin) &&
+                        policy_check_note(policies_at(r->policies, c->size).policy, &note, &quorum,
+                                          NULL, &why) == GZ_OK;
+    return is_met ? quorum.time : 0;
+}
+
+static bool is_good(const struct log_remote *r, struct bytes wire, const struct checkpoint *c)
+{
+    return quorum_time_of(r, wire, c) > 0;
 }
 
 /* What the members have decided since: the new entries may be signed with new keys. */
@@ -185,6 +192,24 @@ static bool is_in_mirror(const struct log_remote *r, const struct checkpoint *c)
 {
     struct hash root;
     return chain_root(r->chain, c->size, &root) == GZ_OK && hash_eq(root, c->root);
+}
+
+enum gz_err log_remote_first_time(const struct log_remote *r, struct http_client *http,
+                                  uint64_t index, uint64_t *out)
+{
+    DEFER(http_answer_fini) struct http_answer a = {0};
+    char                                       path[64], url[URL_SIZE];
+    struct checkpoint                          c;
+    (void)snprintf(path, sizeof path, "/checkpoint?covers=%llu", (unsigned long long)index);
+    TRY(url_at(r->submit_url != NULL ? r->submit_url : r->url, path, url));
+    if (http_get(http, url, REMOTE_LOOKUP_MS, CHECKPOINT_NOTE_MAX, &a) != GZ_OK ||
+        a.status != 200 || !read_checkpoint(buf_bytes(&a.body), &c) || c.size <= index ||
+        !is_in_mirror(r, &c))
+        return GZ_BUSY;
+    const uint64_t time = quorum_time_of(r, buf_bytes(&a.body), &c);
+    if (time == 0) return GZ_BUSY;
+    *out = time;
+    return GZ_OK;
 }
 
 /* Of a closed version the last checkpoint is kept whatever comes: certificates and the policy

@@ -11,6 +11,7 @@
 enum {
     REMOTE_URL_MAX = 400,
     REMOTE_SUBMIT_MS = 20 * 1000, /* a node answers within 15 s */
+    REMOTE_LOOKUP_MS = 2000,      /* a person waits for it */
     REMOTE_ANSWER_MAX = 64 * 1024,
 };
 
@@ -37,5 +38,9 @@ enum log_remote_result {
 };
 /* Bring the mirror to the newest checkpoint of the node and keep that. */
 enum log_remote_result log_remote_follow(const struct log_remote *r, struct http_client *http);
+/* When the first checkpoint that the log has over this entry met its quorum, in Unix seconds; it is
+ * verified by the policy and the mirror. GZ_BUSY: no such answer within REMOTE_LOOKUP_MS. */
+enum gz_err            log_remote_first_time(const struct log_remote *r, struct http_client *http,
+                                             uint64_t index, uint64_t *out);
 /* Entries that the node has now, published or not. GZ_BUSY: no answer. */
 enum gz_err log_remote_size(const struct log_remote *r, struct http_client *http, uint64_t *out);

@@ -86,6 +86,12 @@ def page_says_what_the_certificate_says(folder):
                "不是联盟链", "本证书不证明", "提交机构自称", "第1页共2页", "guzhengverify--policy"]
     missing = [w for w in wanted if re.sub(r"\s+", "", w) not in text]
     check("every value and time stands on the page", not missing, missing)
+    first = re.sub(r"\s+", "", run("pdftotext", "-raw", "-l", "1", pdf, "-").stdout.decode())
+    check("the first page has the facts as people write them, and no digest",
+          all(w in first for w in ("张伟", "10,000.00元", "2026年3月5日10:30", "court.sd"))
+          and original["sm3"] not in first, first)
+    check("never says 「当天固定」: a printed certificate, with which no file was compared",
+          "当天固定" not in text)
     fonts = run("pdffonts", pdf).stdout.decode().splitlines()[2:]
     check("all fonts are embedded and cut", fonts and all(" yes yes yes" in f for f in fonts),
           fonts)

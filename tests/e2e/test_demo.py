@@ -108,6 +108,9 @@ def check_cases(check, folder):
     check("all evidence matches the court's copy", all(
         s["evidence"] and {e["result"] for e in s["evidence"]} == {"matches"}
         for s in cases.values()), cases)
+    check("and was fixed on its day, as were the records beneath the papers", all(
+        {e["fixing"]["short"] for e in s["evidence"]} == {"当天固定", "依据当天固定"}
+        for s in cases.values()), cases)
     return cases
 
 

@@ -10,6 +10,7 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "log/comeback.h"
+#include "witness/log_cosigned.h"
 
 enum { EXTEND_EVERY_MS = 5000, LATEST = 8, HOUR_S = 3600 };
 
@@ -204,33 +205,33 @@ static enum gz_err get_chain(struct open_pages *p, const struct http_request *r,
     if (p->bank->members != NULL) member_watch_get(p->bank->members, &members);
     const uint64_t size = status.published_size;
     DEFER(json_unref)
-    json_t *j = json_pack(
-        "{s:s%, s:s, s:b, s:I, s:I, s:I, s:o, s:b, s:I, s:o, s:o, s:o, s:o}", "origin",
-        p->bank->origin.p, p->bank->origin.n, "state", state_word(status.state, held), "is_held",
-        (int)held, "size",
-        (json_int_t)size, "waiting", (json_int_t)(status.size > size ? status.size - size : 0),
-        "time", (json_int_t)status.quorum_time, "needed", needed_json(policy), "has_quorum",
-        (int)members.has_quorum, "waiting_since", (json_int_t)members.waits_since, "average_ms",
-        average_json(&times, now_s), "members", members_json(&members), "latest",
-        latest_json(store, policy), "hours", hours_json(store, &times, now_s));
+    json_t *j =
+        json_pack("{s:s%, s:s, s:b, s:I, s:I, s:I, s:o, s:b, s:I, s:o, s:o, s:o, s:o}", "origin",
+                  p->bank->origin.p, p->bank->origin.n, "state", state_word(status.state, held),
+                  "is_held", (int)held, "size", (json_int_t)size, "waiting",
+                  (json_int_t)(status.size > size ? status.size - size : 0), "time",
+                  (json_int_t)status.quorum_time, "needed", needed_json(policy), "has_quorum",
+                  (int)members.has_quorum, "waiting_since", (json_int_t)members.waits_since,
+                  "average_ms", average_json(&times, now_s), "members", members_json(&members),
+                  "latest", latest_json(store, policy), "hours", hours_json(store, &times, now_s));
     return write_json(reply, j);
 }
 
 static enum gz_err add_place(struct open_pages *p, uint64_t index, json_t *list)
 {
-    struct log_service    *log = p->bank->log;
-    struct kept_checkpoint covering = {0};
-    struct chain_entry     entry;
-    uint64_t               by = 0;
-    bool                   is_corrected = false;
+    struct log_service *log = p->bank->log;
+    struct chain_entry  entry;
+    uint64_t            by = 0;
+    bool                is_corrected = false;
     TRY(chain_entry(log_service_chain(log), index, &entry));
     TRY(log_service_superseded(log, index, &is_corrected, &by));
-    (void)!checkpoint_store_covering(log_service_checkpoints(log), index, NULL, &covering);
+    const struct log_cosigned cosigned = log_cosigned_find(log, index);
     /* Courts sign whole seconds that have begun: by the end of this one it was cosigned. */
-    const uint64_t by_time = covering.quorum_time == 0 ? 0 : covering.quorum_time + 1;
-    json_t *j = json_pack("{s:I, s:s%, s:I, s:o}", "index", (json_int_t)index, "org", entry.org.p,
-                          entry.org.n, "time", (json_int_t)by_time, "corrected_by",
-                          is_corrected ? json_integer((json_int_t)by) : json_null());
+    const uint64_t            by_time = cosigned.time == 0 ? 0 : cosigned.time + 1;
+    json_t                   *j =
+        json_pack("{s:I, s:s%, s:I, s:b, s:o}", "index", (json_int_t)index, "org", entry.org.p,
+                  entry.org.n, "time", (json_int_t)by_time, "is_first", cosigned.is_first,
+                  "corrected_by", is_corrected ? json_integer((json_int_t)by) : json_null());
     return json_array_append_new(list, j) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

@@ -1,6 +1,9 @@
 /* GET suits/REFERENCE/evidence/N/…: what the bank has handed to the court, as it is. */
 #include "api/people/phone_operations.h"
+#include "app/litigation/cited_records.h"
+#include "app/litigation/evidence_fixing.h"
 #include "app/litigation/verify_evidence.h"
+#include "app/verify/report_fixing.h"
 #include "base/content_type.h"
 
 static struct bytes text_of(const json_t *object, const char *name)
@@ -17,6 +20,25 @@ bool phone_is_of_another(const struct phone_suit *p, const json_t *item)
     for (size_t i = 0; i < COUNT_OF(own); i++)
         if (bytes_eq(about, loan_fact(&p->facts, p->me.party, own[i]))) return false;
     return about.n > 0;
+}
+
+/* The court's word, where its status has one. Else the bank's own, which may warn a defendant but
+ * not reassure him: his phone checks the item's own certificate, and not the records beneath. */
+json_t *phone_evidence_fixing(const struct phone_site *s, const struct phone_suit *p,
+                              const json_t *item)
+{
+    const json_t                *results = json_object_get(p->served.status, "evidence");
+    const struct voucher_record *r = cited_record_of(&p->facts, text_of(item, "id"));
+    struct fixing                own;
+    for (size_t i = 0; i < json_array_size(results); i++) {
+        const json_t *result = json_array_get(results, i);
+        json_t       *found = json_object_get(result, "fixing");
+        if (json_is_object(found) && bytes_eq(text_of(result, "id"), text_of(item, "id")))
+            return json_incref(found);
+    }
+    if (r == NULL || evidence_fixing(s->bank, &p->facts, r, &own) != GZ_OK) return NULL;
+    if (fixing_days(&own) == 0) own.basis.is_checked = false;
+    return fixing_json(&own);
 }
 
 static enum gz_err read_file(const struct phone_site *s, struct bytes id, bool is_certificate,

@@ -35,5 +35,8 @@ enum gz_err phone_steps_json(const struct phone_suit *p, json_t **answer);
 /* Item n, from 1. GZ_DENIED: it shows somebody else's identity. */
 enum gz_err phone_get_evidence(const struct phone_site *s, const struct phone_suit *p, size_t n,
                                bool is_certificate, struct page_call *call);
+/* How soon an item was fixed (app/verify/report_fixing.h). A new reference; NULL: not known. */
+json_t     *phone_evidence_fixing(const struct phone_site *s, const struct phone_suit *p,
+                                  const json_t *item);
 /* Is it about another person's identity? A defendant gets that paper from the court alone. */
 bool        phone_is_of_another(const struct phone_suit *p, const json_t *item);

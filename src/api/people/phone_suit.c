@@ -305,7 +305,7 @@ enum gz_err phone_steps_json(const struct phone_suit *p, json_t **answer)
 
 /* --- the whole -------------------------------------------------------------------------------- */
 
-static json_t *evidence_json(const struct phone_suit *p)
+static json_t *evidence_json(const struct phone_site *s, const struct phone_suit *p)
 {
     const json_t *title = json_object_get(json_object_get(p->served.suit, "contract"), "title");
     json_t       *list = json_array();
@@ -314,12 +314,13 @@ static json_t *evidence_json(const struct phone_suit *p)
     json_array_foreach(json_object_get(p->served.suit, "evidence"), i, item) {
         const bool is_contract = bytes_eq(text_of(item, "kind"), BYTES_LIT("contract"));
         json_array_append_new(
-            list, json_pack("{s:I, s:O, s:o, s:o, s:O, s:O, s:b}", "number", (json_int_t)i + 1,
-                            "kind", json_object_get(item, "kind"), "title",
-                            is_contract ? json_copy((json_t *)(uintptr_t)title) : json_null(),
-                            "about", phone_text(text_of(item, "about")), "on",
-                            json_object_get(item, "on"), "pages", json_object_get(item, "pages"),
-                            "is_private", phone_is_of_another(p, item)));
+            list,
+            json_pack("{s:I, s:O, s:o, s:o, s:O, s:O, s:b, s:o*}", "number", (json_int_t)i + 1,
+                      "kind", json_object_get(item, "kind"), "title",
+                      is_contract ? json_copy((json_t *)(uintptr_t)title) : json_null(), "about",
+                      phone_text(text_of(item, "about")), "on", json_object_get(item, "on"),
+                      "pages", json_object_get(item, "pages"), "is_private",
+                      phone_is_of_another(p, item), "fixing", phone_evidence_fixing(s, p, item)));
     }
     return list;
 }
@@ -341,7 +342,7 @@ enum gz_err phone_suit_json(const struct phone_site *s, const struct phone_suit 
         "case_number", phone_text(text_of(v->status, "case_number")), "served_on",
         json_day(v->standing.served_on), "answer_by", json_day(v->standing.answer_by.date),
         "has_one_day", v->standing.has_one_day, "is_open", phone_suit_is_open(v), "news",
-        news_json(p), "claim", claim, "evidence", evidence_json(p), "standing",
+        news_json(p), "claim", claim, "evidence", evidence_json(s, p), "standing",
         phone_standing_json(v), "court_news", phone_court_news_json(&p->news), "guarantee",
         guarantee_json(p));
     return *answer == NULL ? GZ_CORRUPT : GZ_OK;

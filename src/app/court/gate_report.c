@@ -4,6 +4,8 @@
 #include "core/json.h"
 #include "core/wording.h"
 
+enum { RECORDS_NAMED_MAX = 20 };
+
 static enum gz_err add_time(int64_t s, struct buf *out)
 {
     char text[TIME_TEXT_SIZE];
@@ -103,27 +105,34 @@ static enum gate_result result_in(const json_t *row)
     return r;
 }
 
-/* A loan has hundreds of records, so only those stand here of which there is something to say. */
+static enum gz_err add_record(const json_t *r, size_t number, struct buf *out)
+{
+    const enum gate_result result = result_in(r);
+    TRY(buf_addf(out, "    第 %zu 条 %s %s：", number, text_in(r, "kind_label", "记录"),
+                 text_in(r, "id", "")));
+    if (!gate_result_proves(result)) return buf_add_all(out, gate_result_word(result), "\n");
+    return buf_addf(out, "发生 %s，固定 %s%s\n", text_in(r, "happened", "没有说明"),
+                    text_in(r, "fixed", ""),
+                    json_object_get(r, "is_corrected") != NULL ? "；后来有更正" : "");
+}
+
+/* A loan has hundreds of records. Each that failed or was corrected is named, and the first few
+ * that were not fixed on their day. */
 static enum gz_err add_records(const json_t *records, struct buf *out)
 {
+    size_t late = 0;
     if (json_array_size(records) == 0) return GZ_OK;
     TRY(buf_addf(out, "  依据的记录：交来 %zu 条，逐条核验\n", json_array_size(records)));
     for (size_t i = 0; i < json_array_size(records); i++) {
-        const json_t          *r = json_array_get(records, i);
-        const enum gate_result result = result_in(r);
-        const bool             is_corrected = json_object_get(r, "is_corrected") != NULL;
-        const bool             is_at_once =
-            json_equal(json_object_get(r, "happened"), json_object_get(r, "fixed"));
-        if (is_at_once && !is_corrected) continue;
-        TRY(buf_addf(out, "    第 %zu 条 %s %s：", i + 1, text_in(r, "kind_label", "记录"),
-                     text_in(r, "id", "")));
-        if (!gate_result_proves(result)) TRY(buf_add_str(out, gate_result_word(result)));
-        else
-            TRY(buf_addf(out, "发生 %s，固定 %s", text_in(r, "happened", "没有说明"),
-                         text_in(r, "fixed", "")));
-        TRY(buf_add_str(out, is_corrected ? "；后来有更正\n" : "\n"));
+        const json_t *r = json_array_get(records, i);
+        const bool    is_plain =
+            gate_result_proves(result_in(r)) && json_object_get(r, "is_corrected") == NULL;
+        if (is_plain && json_equal(json_object_get(r, "happened"), json_object_get(r, "fixed")))
+            continue;
+        if (!is_plain || ++late <= RECORDS_NAMED_MAX) TRY(add_record(r, i + 1, out));
     }
-    return GZ_OK;
+    if (late <= RECORDS_NAMED_MAX) return GZ_OK;
+    return buf_addf(out, "    这样的另有 %zu 条\n", late - RECORDS_NAMED_MAX);
 }
 
 /* 一致 never stands alone: it says nothing of the time before. */

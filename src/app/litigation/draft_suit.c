@@ -250,7 +250,7 @@ enum gz_err suit_draft_end(const struct litigation *l, const struct account *by,
         exhibits_wait(l, d->links->exhibits, d->links->exhibits_n, PUBLISH_WAIT_MS);
     if (e == GZ_BUSY) (void)buf_add_str(why, exhibits_late(l));
     TRY(e);
-    TRY(evidence_list(l->bank, l->db, d->links, &evidence));
+    TRY(evidence_list(l->bank, l->db, d->loan.facts.matter, d->links, &evidence));
     json_object_set_new(d->loan.suit, "evidence", evidence);
     TRY(suit_findings_judge(d->loan.suit, false, &d->loan.findings));
     return store_draft(l, by, now, d, why);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/litigation/cited_records.h"
+#include "app/litigation/evidence_fixing.h"
 #include "app/litigation/loan_claim.h"
 #include "app/litigation/record_sheet.h"
 #include "app/litigation/scan_subject.h"
@@ -335,8 +336,25 @@ enum gz_err evidence_link(const struct litigation *on, const struct loan_facts *
 
 /* --- the list --------------------------------------------------------------------------------- */
 
-static enum gz_err list_item(const struct bank *bank, struct db *db, const struct evidence_link *l,
-                             json_t *list)
+/* The days and the words that the evidence list prints. */
+static enum gz_err add_timing(const struct bank *bank, const struct loan_facts *f, struct bytes id,
+                              json_t *item)
+{
+    const struct voucher_record *r = cited_record_of(f, id);
+    struct fixing                fixing = {0};
+    char                         words[FIXING_SHORT_SIZE];
+    if (r != NULL) TRY(evidence_fixing(bank, f, r, &fixing));
+    if (fixing.happened.year != 0)
+        json_object_set_new(item, "happened_on", json_day(fixing.happened));
+    if (fixing.fixed.year != 0) json_object_set_new(item, "fixed_on", json_day(fixing.fixed));
+    if (fixing.is_made) json_object_set_new(item, "is_made", json_true());
+    return json_object_set_new(item, "timing", json_string(fixing_short(&fixing, words))) == 0
+               ? GZ_OK
+               : GZ_MEMORY;
+}
+
+static enum gz_err list_item(const struct bank *bank, struct db *db, const struct loan_facts *f,
+                             const struct evidence_link *l, json_t *list)
 {
     const struct bytes       id = l->exhibit != NULL ? bytes_str(l->exhibit->id) : l->id;
     struct verified_evidence v;
@@ -349,16 +367,20 @@ static enum gz_err list_item(const struct bank *bank, struct db *db, const struc
                   (json_int_t)v.pages, "on", json_day(v.on), "check", v.check);
     if (l->about.n > 0)
         json_object_set_new(item, "about", json_stringn((const char *)l->about.p, l->about.n));
-    return json_array_append_new(list, item) == 0 ? GZ_OK : GZ_MEMORY;
+    if (json_array_append_new(list, item) != 0) return GZ_MEMORY;
+    return add_timing(bank, f, id, item);
 }
 
-enum gz_err evidence_list(const struct bank *bank, struct db *db, const struct evidence_links *l,
-                          json_t **out)
+enum gz_err evidence_list(const struct bank *bank, struct db *db, const char *matter,
+                          const struct evidence_links *l, json_t **out)
 {
-    json_t     *list = json_array();
-    enum gz_err e = list == NULL ? GZ_MEMORY : GZ_OK;
-    for (size_t i = 0; e == GZ_OK && i < l->n; i++) e = list_item(bank, db, &l->list[i], list);
-    if (e == GZ_OK) *out = list;
-    else json_decref(list);
-    return e;
+    DEFER(json_unref) json_t *list = json_array();
+    DEFER(loan_facts_fini)
+    struct loan_facts f = {0}; /* anew, since the exhibits belong to it now */
+    const char       *why;
+    if (list == NULL) return GZ_MEMORY;
+    TRY(loan_facts_read(bank, db, false, bytes_str(matter), &f, &why));
+    for (size_t i = 0; i < l->n; i++) TRY(list_item(bank, db, &f, &l->list[i], list));
+    *out = json_incref(list);
+    return GZ_OK;
 }

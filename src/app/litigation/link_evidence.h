@@ -27,7 +27,8 @@ void evidence_links_free(struct evidence_links **l); /* for DEFER */
  * recorded yet. */
 enum gz_err evidence_link(const struct litigation *on, const struct loan_facts *f,
                           const json_t *suit, struct evidence_links **out);
-/* The suit's list, each item verified (verify_evidence.h). Exhibits are recorded and published. A
- * new reference. */
-enum gz_err evidence_list(const struct bank *bank, struct db *db, const struct evidence_links *l,
-                          json_t **out);
+/* The suit's list, each item verified (verify_evidence.h) and with the days on which it happened
+ * and was fixed. Exhibits are recorded and published. matter: the loan's handle. A new reference.
+ */
+enum gz_err evidence_list(const struct bank *bank, struct db *db, const char *matter,
+                          const struct evidence_links *l, json_t **out);

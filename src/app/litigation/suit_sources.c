@@ -4,8 +4,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/cited_records.h"
+#include "app/litigation/evidence_fixing.h"
 #include "app/litigation/party_kind.h"
 #include "app/litigation/suit_origin.h"
+#include "app/verify/report_fixing.h"
 #include "base/time.h"
 #include "host/json_ref.h"
 #include "store/evidence/record.h"
@@ -143,18 +146,10 @@ enum gz_err suit_sources(const struct loan_facts *f, const json_t *suit, json_t 
 
 struct timing {
     const struct litigation *l;
-    const struct loan_facts *f;
     struct bytes             happened;
     int64_t                  lag_s, records;
     bool                     is_late;
 };
-
-static const struct voucher_record *record_of(const struct loan_facts *f, struct bytes id)
-{
-    for (size_t i = 0; i < f->rows.records_n; i++)
-        if (bytes_eq(f->rows.records[i].id, id)) return &f->rows.records[i];
-    return NULL;
-}
 
 static enum gz_err time_record(struct timing *t, const struct voucher_record *r)
 {
@@ -172,31 +167,23 @@ static enum gz_err time_record(struct timing *t, const struct voucher_record *r)
     return GZ_OK;
 }
 
-/* "019ea4f5-…、019ea4f5-…" */
-static enum gz_err time_records(struct timing *t, struct bytes ids)
-{
-    const size_t between = strlen("、");
-    for (size_t at = 0; at + ENTRY_ID_SIZE <= ids.n; at += ENTRY_ID_SIZE + between) {
-        const struct voucher_record *r = record_of(t->f, bytes_slice(ids, at, at + ENTRY_ID_SIZE));
-        if (r != NULL) TRY(time_record(t, r));
-    }
-    return GZ_OK;
-}
-
 static enum gz_err time_item(const struct litigation *l, const struct loan_facts *f, json_t *item)
 {
-    const struct voucher_record *r = record_of(f, text_at(item, "id"));
-    struct timing                t = {.l = l, .f = f};
+    DEFER(cited_records_fini) struct cited_records cited = {0};
+    const struct voucher_record                   *r = cited_record_of(f, text_at(item, "id"));
+    struct timing                                  t = {.l = l};
+    struct fixing                                  fixing;
     if (r == NULL) return GZ_OK;
-    const struct bytes ids = bytes_eq(r->kind, BYTES_LIT("case.exhibit"))
-                                 ? voucher_recorded(r, BYTES_LIT("records"))
-                                 : (struct bytes){0};
-    TRY(ids.n > 0 ? time_records(&t, ids) : time_record(&t, r));
+    TRY(evidence_fixing(l->bank, f, r, &fixing));
+    json_object_set_new(item, "fixing", fixing_json(&fixing));
+    TRY(cited_records_find(f, r, &cited));
+    for (size_t i = 0; i < cited.n; i++) TRY(time_record(&t, cited.rows[i]));
+    if (cited.n == 0) TRY(time_record(&t, r));
     if (t.records == 0) return GZ_OK;
     json_object_set_new(item, "happened", json_of(t.happened));
     json_object_set_new(item, "lag_s", json_integer(t.lag_s));
     json_object_set_new(item, "is_late", json_boolean(t.is_late));
-    json_object_set_new(item, "records", json_integer(ids.n > 0 ? t.records : 0));
+    json_object_set_new(item, "records", json_integer(cited.n > 0 ? t.records : 0));
     return GZ_OK;
 }
 

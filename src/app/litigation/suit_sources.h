@@ -11,8 +11,9 @@ enum gz_err suit_sources(const struct loan_facts *f, const json_t *suit, json_t 
 
 /* The suit's evidence as it is, and with each item "happened" (time), "lag_s" (seconds from then
  * until it was fixed), "is_late" (more than its kind allows) and "records" (how many it lays out).
- * An exhibit has the times of its records: the last one, and the longest lag. They are absent where
- * nothing tells them. A new reference. */
+ * An exhibit has the times of its records: the last one, and the longest lag. "fixing" says it in
+ * days and words (app/verify/report_fixing.h). They are absent where nothing tells them. A new
+ * reference. */
 enum gz_err suit_evidence_times(const struct litigation *l, const struct loan_facts *f,
                                 const json_t *evidence, json_t **out);
 

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "app/verify/known_kinds.h"
+#include "app/verify/report_fixing.h"
 #include "document/certificate_page.h"
 #include "host/file.h"
 
@@ -31,14 +32,14 @@ enum gz_err render_certificate(struct fonts *fonts, const struct verify_report *
                                               text(json_array_get(masked, i), "text")};
     uint64_t                      late_after_s = 0;
     const bool                    is_late = report_lateness(report, &late_after_s) == LATENESS_LATE;
-    const struct certificate_page page = {
-        .gzcert = gzcert,
-        .report = report,
-        .words = {kind_label(report->entry.kind), field_label, is_late, late_after_s},
-        .is_masked = masked != NULL,
-        .masked_n = n,
-        .masked = list,
-        .corrected_by = corrected_by};
+    const struct certificate_page page = {.gzcert = gzcert,
+                                          .report = report,
+                                          .words = {kind_label(report->entry.kind), field_label,
+                                                    is_late, late_after_s, report_fixing(report)},
+                                          .is_masked = masked != NULL,
+                                          .masked_n = n,
+                                          .masked = list,
+                                          .corrected_by = corrected_by};
     return certificate_pdf(fonts, &page, pdf);
 }
 

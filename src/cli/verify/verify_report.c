@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/verify/known_kinds.h"
+#include "app/verify/report_fixing.h"
 #include "base/text.h"
 #include "core/base64.h"
 #include "core/json.h"
@@ -441,10 +442,22 @@ static void print_corrections(FILE *out, enum lang lang, const struct verified *
             (unsigned long long)v->corrected_by);
 }
 
+/* In the words that courts and borrowers read. The all-clear needs the file too. */
+static void print_fixing(FILE *out, enum lang lang, const struct verify_report *r)
+{
+    DEFER(buf_fini) struct buf sentence = {0};
+    const struct fixing        f = report_fixing(r);
+    if (lang != LANG_ZH || f.fixed.year == 0) return;
+    if (fixing_days(&f) == 0 && (r->result != VERIFY_VALID || r->files_stray > 0)) return;
+    if (fixing_add_sentence(&f, &sentence) == GZ_OK)
+        fprintf(out, "  固定的早晚          %.*s\n", (int)sentence.n, (const char *)sentence.p);
+}
+
 static void print_lags(FILE *out, enum lang lang, const struct verify_report *r)
 {
     uint64_t late_after_s;
     if (r->quorum_time > TIME_SHOWN_MAX) return;
+    print_fixing(out, lang, r);
     fputs(pick(lang, "  固证时延（自登记）  ", "  lag since recorded_at  "), out);
     print_lag(out, lang, verify_lag_ms(r, r->entry.recorded_at));
     fputs(pick(lang, "\n  固证时延（自发生）  ", "\n  lag since occurred_at  "), out);

@@ -33,6 +33,7 @@ const WIDTHS: Record<number, number[]> = {
   5: [8, 18, 46, 15, 13],
   6: [6, 12, 26, 7, 34, 15],
   8: [5, 18, 11, 25, 6, 8, 18, 9],
+  9: [5, 14, 9, 20, 5, 7, 15, 7, 18],
 }
 const isNumber = (column: string) => /^(金额|天数|页数|页码)/.test(column)
 const isSection = (row: PaperRow) => row.cells[1] === '' && row.cells[0]!.length === 1

@@ -3,6 +3,7 @@
  * reports; tests/vectors/fixing.jsonl holds both to it. The words speak of time alone: whether a file
  * is the one that was fixed is said beside them.
  */
+import type { Report } from 'verify-core'
 import { daysBetween, longDate, monthDay } from './format'
 
 /** Days are those of Beijing. `happened` is absent where the certificate withholds it. */
@@ -62,9 +63,19 @@ export const fixedSentence = (e: Fixed): string => {
   return `${longDate(e.happened)}形成，过了 ${days} 天，${day}才固定${UNPROVED}`
 }
 
-/** The day in Beijing of a time in Unix seconds. */
-export const dayInBeijing = (seconds: number): string =>
-  new Date((seconds + 8 * 3600) * 1000).toISOString().slice(0, 10)
+const dayInBeijing = (ms: number): string | undefined => {
+  const day = new Date(ms + 8 * 3600_000)
+  return day.getUTCFullYear() <= 9999 ? day.toISOString().slice(0, 10) : undefined
+}
+
+/** Of one certificate by itself: the records beneath a paper made for the suit are not checked. */
+export const fixedOf = ({ entry, disclosed, proven_time }: Report): Fixed => {
+  const fixed = proven_time ? dayInBeijing(proven_time * 1000) : undefined
+  if (entry?.kind === 'case.exhibit')
+    return { fixed, basis: { records: 0, at_once: 0, days: 0, checked: false } }
+  const at = disclosed.occurred_at
+  return { fixed, happened: typeof at === 'string' ? dayInBeijing(Date.parse(at)) : undefined }
+}
 
 /** The ends of the lines of a list (Since.vue): its first day, and today. */
 export const axisOf = (

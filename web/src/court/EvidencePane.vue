@@ -1,16 +1,47 @@
 <script setup lang="ts">
+import { computed } from 'vue'
+import { axisOf, fixedSentence, fixedWords } from '../common/fixed'
+import { longDate } from '../common/format'
 import Mark, { type Tone } from '../common/Mark.vue'
+import { session } from '../common/session'
+import Since from '../common/Since.vue'
 import type { Exhibit, Review } from './linked'
 
 /** Evidence with what the court's own gate found: no word of the bank's counts here. */
-defineProps<{ filing: Review; lit: Set<Exhibit>; fileAt: (sm3: string) => string }>()
+const props = defineProps<{ filing: Review; lit: Set<Exhibit>; fileAt: (sm3: string) => string }>()
 defineEmits<{ pick: [item: Exhibit] }>()
-const TONES: Record<string, Tone> = {
-  matches: 'ok',
-  late: 'warn',
-  uncertified: 'warn',
-  pending: 'info',
+const TONES: Record<string, Tone> = { uncertified: 'warn', pending: 'info' }
+const isUnaltered = (result: string) => result === 'matches' || result === 'late'
+
+/** A file that is the one that was fixed is marked by when it was: 一致 never stands alone. */
+const markOf = (e: Exhibit): { tone: Tone; short: string } => {
+  if (!isUnaltered(e.result)) return { tone: TONES[e.result] ?? 'bad', short: e.result_label }
+  return e.fixing ? fixedWords(e.fixing) : { tone: 'wait', short: '现在核对不了' }
 }
+const items = computed(() =>
+  props.filing.evidence.map((e) => ({
+    e,
+    mark: markOf(e),
+    fixing: isUnaltered(e.result) ? e.fixing : undefined,
+  })),
+)
+const axis = computed(() =>
+  axisOf(
+    items.value.map((item) => item.fixing),
+    session.value?.today ?? '',
+  ),
+)
+type Beneath = NonNullable<Exhibit['records']>[number]
+const recordMark = (r: Beneath): { tone: Tone; short: string } =>
+  isUnaltered(r.result)
+    ? r.kind === 'evidence.correction'
+      ? { tone: 'wait', short: '事后的更正' }
+      : fixedWords(r)
+    : {
+        tone: TONES[r.result] ?? 'bad',
+        short: r.result === 'pending' ? '尚未核验' : '没有通过核验',
+      }
+const dayOr = (day: string | undefined, otherwise: string) => (day ? longDate(day) : otherwise)
 /** The report is text with two blanks for each level. */
 const depthOf = (line: string) => Math.min(3, line.search(/\S/) / 2)
 </script>
@@ -19,7 +50,7 @@ const depthOf = (line: string) => Math.min(3, line.search(/\S/) / 2)
   <p v-if="!filing.evidence.length" class="note how">没有提交证据。登记立案不以证据齐全为条件。</p>
   <ol v-else>
     <li
-      v-for="e in filing.evidence"
+      v-for="{ e, mark, fixing } in items"
       :key="e.number"
       :class="{ lit: lit.has(e) }"
       @click="$emit('pick', e)"
@@ -30,7 +61,29 @@ const depthOf = (line: string) => Math.min(3, line.search(/\S/) / 2)
         <b v-else>{{ e.name }}</b>
         <p>{{ e.proves }}</p>
       </div>
-      <Mark :tone="TONES[e.result] ?? 'bad'" plain>{{ e.result_label }}</Mark>
+      <Mark :tone="mark.tone" plain>{{ mark.short }}</Mark>
+      <div v-if="fixing" class="when">
+        <Since :of="fixing" v-bind="axis" />
+        <p v-if="!fixing.basis || mark.tone === 'ok'" class="days">
+          <span>{{
+            fixing.basis ? '为起诉制作' : `发生 ${dayOr(fixing.happened, '没有说明')}`
+          }}</span><span>固定 {{ dayOr(fixing.fixed, '') }}，以后一致</span>
+        </p>
+        <p v-if="mark.tone !== 'ok'" class="says" :class="mark.tone">
+          {{ fixedSentence(fixing) }}
+        </p>
+      </div>
+      <p v-else-if="e.original_fixed" class="when says">
+        存证的是另一份文件，{{ longDate(e.original_fixed) }}固定。
+      </p>
+      <p v-else-if="e.result === 'uncertified'" class="when says">{{ fixedSentence({}) }}</p>
+      <details v-if="e.records?.length" @click.stop>
+        <summary>交来的 {{ e.records.length }} 条记录</summary>
+        <p v-for="(r, i) in e.records" :key="i" class="record">
+          <span>{{ r.kind_label ?? '记录' }} {{ dayOr(r.happened, '') }}</span>
+          <Mark :tone="recordMark(r).tone" plain>{{ recordMark(r).short }}</Mark>
+        </p>
+      </details>
       <details v-if="e.report" @click.stop>
         <summary>逐项结果</summary>
         <p v-for="(line, i) in e.report" :key="i" :class="`d${depthOf(line)}`">
@@ -40,6 +93,7 @@ const depthOf = (line: string) => Math.min(3, line.search(/\S/) / 2)
     </li>
   </ol>
   <div class="limit note">
+    <p>粗线：证明没有改动的时间。点线：不能证明的时间。细线：所依据的记录固定以后的时间。</p>
     <p>
       “一致”只说明固定以后没有改动，由本院自己的链上副本核对。真实、合法、关联与否，由法庭认定。
     </p>
@@ -78,6 +132,20 @@ li p {
 li > .mark {
   align-self: start;
   line-height: 20px;
+}
+.when {
+  grid-column: 2 / -1;
+  font-size: 12px;
+}
+.days,
+.record {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 8px;
+  justify-content: space-between;
+}
+.says.warn {
+  color: var(--warn);
 }
 details {
   grid-column: 2 / -1;

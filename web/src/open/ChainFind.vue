@@ -31,7 +31,9 @@ const find = async () => {
 const says = (x: components['schemas']['Place']) =>
   [
     t.value.findAt(x.index, x.org),
-    x.time > 0 ? t.value.findBy(words.value.time(x.time)) : t.value.findWaits,
+    x.time === 0
+      ? t.value.findWaits
+      : t.value[x.is_first ? 'findBy' : 'findByLater'](words.value.time(x.time)),
     x.corrected_by === null ? '' : t.value.findCorrected(x.corrected_by),
   ]
     .filter(Boolean)

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { Check } from 'verify-core'
 import { computed } from 'vue'
+import { fixedDays, fixedOf } from '../common/fixed'
 import Mark, { type Tone } from '../common/Mark.vue'
 import Recorded from './Recorded.vue'
 import Trust from './Trust.vue'
@@ -95,12 +96,18 @@ const checks = computed(() =>
     .filter(({ outcome }) => outcome !== 'not_reached')
     .map((check) => ({ ...check, says: saysOf(check) })),
 )
+const fixed = computed(() => fixedOf(report.value))
+/** The all-clear needs the file too. */
+const isAtOnce = computed(
+  () => fixedDays(fixed.value) === 0 && props.judged.result === 'valid' && !strays.value.length,
+)
 /** What a judge should know of evidence that is sound. */
 const remarks = computed(() => {
   if (!isSound(props.judged)) return []
   const [signature, late] = [badSignature(report.value), lateness(report.value)]
   return [
     ...(signature === undefined ? [] : [t.value.badSignature(shown(signature))]),
+    ...(fixed.value.fixed && fixedDays(fixed.value) !== 0 ? [t.value.fixed(fixed.value)] : []),
     ...(late === undefined ? [] : [t.value.late(t.value.lag(late))]),
   ]
 })
@@ -126,6 +133,7 @@ const print = () => window.print()
     <p v-if="strays.length > 0 && judged.result !== 'invalid'">
       {{ t.strays(strays.slice(0, 5), Math.max(0, strays.length - 5)) }}
     </p>
+    <p v-if="isAtOnce">{{ t.fixed(fixed) }}</p>
     <p v-for="remark in remarks" :key="remark" class="late">{{ remark }}</p>
     <p class="only-print">{{ t.printed(t.time(now)) }}</p>
   </section>

@@ -1,4 +1,5 @@
 import { checks, kinds, reasons, remedies } from 'virtual:program-words'
+import { fixedDays, fixedSentence, type Fixed } from '../common/fixed'
 
 /** The public pages speak two languages. English has the type of the Chinese, so nothing can be
  * forgotten; names of checks, reasons and next steps are those of `guzheng verify`. */
@@ -117,7 +118,8 @@ const zh = {
       : ms < 86400000
         ? ` ${count(Math.floor(ms / 1000))} 秒`
         : `约 ${count(Math.floor(ms / 86400000))} 天`,
-  late: (lag: string) => `事情发生${lag}以后才固定，比规定的晚。法官会考虑这一点。`,
+  fixed: (e: Fixed) => fixedSentence(e),
+  late: (lag: string) => `用了${lag}才固定，比这类记录规定的晚。法官会考虑这一点。`,
   isLate: '固定得晚',
   severalLate: (n: number) => `${count(n)} 份固定得晚，超过规定的时间。`,
   /** The file is as it was fixed, and yet not as it was signed. */
@@ -238,6 +240,8 @@ const zh = {
     findAt: (index: number, org: string) =>
       `有。账本第 ${count(index)} 号（自 0 起），由 ${org} 登记`,
     findBy: (when: string) => `不晚于 ${when} 固定`,
+    findByLater: (when: string) =>
+      `这里只查到较晚的一次共签（${when}），固定的时间可能更早，请看证书或稍后再查`,
     findWaits: '还在等法院共签',
     findCorrected: (by: number) => `已由第 ${count(by)} 号更正，请以更正后的为准`,
     findFailed: '没有查成，请稍后再试。',
@@ -398,6 +402,14 @@ const en: typeof zh = {
       : ms < 86400000
         ? plural(Math.floor(ms / 1000), 'second')
         : `about ${plural(Math.floor(ms / 86400000), 'day')}`,
+  fixed: (e) => {
+    const unproved = 'Whether it was altered before that cannot be proved.'
+    const days = fixedDays(e)
+    if (e.basis) return `Made for a suit, fixed on ${e.fixed}. Its records were not checked.`
+    if (!e.happened) return `When it happened is not disclosed. Fixed on ${e.fixed}. ${unproved}`
+    if (days === 0) return `It happened on ${e.happened} and was fixed that day.`
+    return `Said to have happened on ${e.happened}, but fixed on ${e.fixed}. ${unproved}`
+  },
   late: (lag) =>
     `Fixed ${lag} after it happened, later than is set for this kind of record. A judge will consider this.`,
   isLate: 'fixed late',
@@ -525,6 +537,8 @@ const en: typeof zh = {
       'The chain has no such fingerprint. See whether all of it is there; a new one takes some seconds.',
     findAt: (index, org) => `Yes, at index ${count(index)} (from 0), recorded by ${org}`,
     findBy: (when) => `fixed not later than ${when}`,
+    findByLater: (when) =>
+      `only a later cosignature is known here (${when}); it may have been fixed earlier, as its certificate tells`,
     findWaits: 'waits for the courts to cosign',
     findCorrected: (by) => `corrected by index ${count(by)}, which counts`,
     findFailed: 'The search did not work. Try again later.',

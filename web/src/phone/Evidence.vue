@@ -3,9 +3,12 @@ import { computed, onUnmounted, ref, shallowRef, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import type { Report } from 'verify-core'
 import { taken } from '../common/client'
+import { axisOf, fixedOf, fixedSentence, fixedWords } from '../common/fixed'
 import { longDate } from '../common/format'
 import { useLoad } from '../common/load'
 import Mark from '../common/Mark.vue'
+import { session } from '../common/session'
+import Since from '../common/Since.vue'
 import { noteResult } from './checked'
 import { phone } from './client'
 import State from './State.vue'
@@ -47,7 +50,10 @@ const check = async () => {
   try {
     report.value = await proof.value?.check()
     if (report.value && report.value.result !== 'incomplete')
-      noteResult(reference, number, report.value.result === 'valid')
+      noteResult(reference, number, {
+        isUnaltered: report.value.result === 'valid',
+        fixed: fixed.value,
+      })
   } catch {
     why.value = '这部手机的浏览器不能核对。请换一部手机，或者请法院核对。'
   }
@@ -62,9 +68,22 @@ const timeOf = (seconds: number): string => {
   return `${longDate(at)} ${+at.slice(11, 13)}时${at.slice(14, 16)}分`
 }
 const courts = computed(() => Object.keys(report.value?.times.witnesses ?? {}).length)
-const isContract = computed(() =>
-  /^(contract|guarantee|security)$/.test(data.value?.item.kind ?? ''),
-)
+/** The certificate's own days, once it is checked here; the records beneath a paper only a court has. */
+const fixed = computed(() => {
+  const told = data.value?.item.fixing
+  if (report.value?.result !== 'valid') return told
+  const own = fixedOf(report.value)
+  return own.basis && told?.basis ? { ...own, basis: told.basis } : own
+})
+const isAtOnce = computed(() => !!fixed.value && fixedWords(fixed.value).tone === 'ok')
+const axis = computed(() => axisOf([fixed.value], session.value?.today ?? ''))
+const verdict = computed(() => {
+  const isSigned = /^(contract|guarantee|security)$/.test(data.value?.item.kind ?? '')
+  if (isSigned && !fixed.value?.basis)
+    return isAtOnce.value ? '签好以后没有改过' : '签好以后有没有改过，不能证明'
+  if (isAtOnce.value) return '固定以后没有改过'
+  return fixed.value?.basis ? '这是银行为起诉做的材料' : '固定以前有没有改过，不能证明'
+})
 </script>
 
 <template>
@@ -98,14 +117,25 @@ const isContract = computed(() =>
     <section class="card check" aria-live="polite">
       <template v-if="report?.result === 'valid'">
         <h2>
-          <Mark tone="ok" plain>{{ isContract ? '签好以后没有改过' : '固定以后没有改过' }}</Mark>
+          <Mark :tone="isAtOnce ? 'ok' : 'warn'" plain>{{ verdict }}</Mark>
         </h2>
+        <div v-if="fixed" class="when">
+          <p class="small ends">
+            <span>{{ longDate(axis.from) }}</span><span>现在</span>
+          </p>
+          <Since :of="fixed" v-bind="axis" />
+          <p>{{ fixedSentence(fixed) }}</p>
+        </div>
         <ul>
-          <li>和当时固定的文件一样</li>
+          <li>和固定时的文件一样</li>
           <li>{{ courts }} 家法院都有记录</li>
           <li v-if="report.proven_time">固定时间是 {{ timeOf(report.proven_time) }}</li>
         </ul>
-        <p class="not">这只说明文件没有改动。是不是您本人签的、内容对不对，您都可以提出来。</p>
+        <p class="not">
+          这只说明文件{{
+            isAtOnce ? '' : '固定以后'
+          }}没有改动。是不是您本人签的、内容对不对，您都可以提出来。
+        </p>
       </template>
       <template v-else-if="report?.result === 'invalid'">
         <h2><Mark tone="bad" plain>这不是当时固定的那份文件</Mark></h2>
@@ -122,6 +152,7 @@ const isContract = computed(() =>
       </template>
       <template v-else>
         <h2>这份文件有没有被改过？</h2>
+        <p v-if="fixed && !isAtOnce" class="when">{{ fixedSentence(fixed) }}</p>
         <p class="small">在您的手机上核对，断网也可以，不花钱。</p>
         <p v-if="fileError || why" class="why" role="alert">{{ fileError || why }}</p>
         <button v-if="fileError" type="button" class="button" @click="reloadFile">再取一次</button>
@@ -202,6 +233,25 @@ const isContract = computed(() =>
 }
 .check h2 {
   padding: 14px 0 2px;
+}
+.check h2 .mark {
+  align-items: flex-start;
+  line-height: inherit;
+  white-space: normal;
+}
+.check h2 .mark :deep(svg) {
+  margin-top: 0.25em;
+}
+.when {
+  display: grid;
+  gap: 4px;
+  padding: 6px 0;
+  word-break: keep-all;
+  overflow-wrap: anywhere;
+}
+.ends {
+  display: flex;
+  justify-content: space-between;
 }
 .check .button {
   margin-top: 12px;

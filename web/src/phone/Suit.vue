@@ -4,9 +4,9 @@ import { useRoute } from 'vue-router'
 import { taken } from '../common/client'
 import { longDate, monthDay, yuan } from '../common/format'
 import { useLoad } from '../common/load'
-import Mark from '../common/Mark.vue'
-import { isUnaltered } from './checked'
+import { resultOf } from './checked'
 import { phone } from './client'
+import EvidenceMark from './EvidenceMark.vue'
 import NoNews from './NoNews.vue'
 import { isUndecided } from './stage'
 import Stage from './Stage.vue'
@@ -131,18 +131,13 @@ const print = () => window.print()
         v-for="(e, i) in suit.evidence"
         :key="e.number"
         class="link"
-        :class="{ later: !withAll && i >= SHOWN }"
+        :class="{ later: !withAll && i >= SHOWN && !e.fixing?.is_late }"
         :to="e.is_private ? undefined : `/suits/${reference}/evidence/${e.number}`"
       >
         <span
           >{{ nameOf(e) }}<i v-if="e.about" class="small">{{ e.about }}</i></span
         >
-        <Mark v-if="e.is_private" tone="wait" plain>在法院看</Mark>
-        <Mark v-else-if="isUnaltered(reference, e.number) === undefined" tone="wait" plain
-          >未核对</Mark
-        >
-        <Mark v-else-if="isUnaltered(reference, e.number)" tone="ok" plain>没有改过</Mark>
-        <Mark v-else tone="bad" plain>不一致</Mark>
+        <EvidenceMark :item="e" :checked="resultOf(reference, e.number)" />
       </component>
       <button
         v-if="!withAll && suit.evidence.length > SHOWN"

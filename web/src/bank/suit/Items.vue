@@ -2,8 +2,11 @@
 import { computed, ref } from 'vue'
 import Blank from '../../common/Blank.vue'
 import Mark from '../../common/Mark.vue'
+import Since from '../../common/Since.vue'
 import { taken } from '../../common/client'
-import { lag, monthDay } from '../../common/format'
+import { axisOf, fixedSentence, fixedWords, isLate } from '../../common/fixed'
+import { longDate, monthDay } from '../../common/format'
+import { session } from '../../common/session'
 import { bank } from '../client'
 import type { Page, Papers } from './types'
 
@@ -34,6 +37,7 @@ const again = ref<Record<string, string>>()
 const items = computed(() =>
   props.page.evidence.map((item, i) => ({
     ...item,
+    words: item.fixing && fixedWords(item.fixing),
     number: i + 1,
     name: list.value[i]?.cells[1] ?? item.kind,
     proves: list.value[i]?.cells[3] ?? '',
@@ -41,7 +45,14 @@ const items = computed(() =>
   })),
 )
 const wrong = computed(() => items.value.filter((item) => item.check !== '一致'))
-const late = computed(() => items.value.filter((item) => item.is_late).length)
+const late = computed(() => items.value.filter((item) => item.fixing && isLate(item.fixing)).length)
+const isAtOnce = computed(() => items.value.every((item) => item.words?.tone === 'ok'))
+const axis = computed(() =>
+  axisOf(
+    items.value.map((item) => item.fixing),
+    session.value?.today ?? '',
+  ),
+)
 
 const isVerifying = ref(false)
 const error = ref('')
@@ -60,7 +71,6 @@ const verify = async () => {
   isVerifying.value = false
 }
 const original = (id: string) => `/api/suits/${props.page.reference}/evidence/${id}`
-const dayOf = (time: string) => time.slice(0, 10)
 </script>
 
 <template>
@@ -74,14 +84,16 @@ const dayOf = (time: string) => time.slice(0, 10)
     <template v-else>
       <div class="verdict" aria-live="polite">
         <Mark v-if="wrong.length" tone="bad">{{ wrong.length }} 项不一致</Mark>
-        <Mark v-else tone="ok">{{ items.length }} 项全部一致</Mark>
+        <Mark v-else-if="isAtOnce" tone="ok">{{ items.length }} 项全部一致</Mark>
+        <Mark v-else-if="!late" tone="wait">{{ items.length }} 项固定以后都没有改动</Mark>
+        <Mark v-if="late" tone="warn">{{ late }} 份证据固定得很晚</Mark>
         <span>
           <template v-if="wrong.length"
             >第
             {{ wrong.map((item) => item.number).join('、') }}
             项不能用，请从原系统重新取得。</template
           >{{ again ? '刚才重新核验。' : `起草时核验，${monthDay(page.suit?.date ?? '')}。`
-          }}{{ late ? `有 ${late} 项固定得较晚。` : '' }}
+          }}{{ late ? '固定得晚，法院和被告都会看到。' : '' }}
         </span>
         <el-button class="no-print" size="small" :loading="isVerifying" @click="verify"
           >重新核验</el-button
@@ -109,31 +121,31 @@ const dayOf = (time: string) => time.slice(0, 10)
                   item.name
                 }}</a><br /><span class="note"
                   >{{ item.source }}，{{ item.pages }} 页{{
-                    item.records ? `，列出 ${item.records} 条记录` : ''
+                    item.records ? `，依据 ${item.records} 条记录` : ''
                   }}</span
                 >
               </td>
               <td class="soft proves">{{ item.proves }}</td>
-              <td class="soft">{{ USES[item.kind] ?? '' }}</td>
-              <td class="num">
-                <template v-if="item.happened"
-                  >{{ dayOf(item.happened) }}<br /><span class="note">{{
-                    item.happened.slice(11, 19)
-                  }}</span></template
-                >
-              </td>
+              <td class="soft uses">{{ USES[item.kind] ?? '' }}</td>
               <td class="nowrap">
-                <template v-if="item.lag_s !== undefined">
-                  <Mark v-if="item.is_late" tone="warn" plain>{{
-                    lag(Math.ceil(item.lag_s / 60))
-                  }}</Mark>
-                  <span v-else class="soft">{{
-                    lag(Math.max(1, Math.ceil(item.lag_s / 60)))
+                <template v-if="item.fixing?.basis">为起诉制作</template>
+                <template v-else-if="item.fixing?.happened">{{
+                  longDate(item.fixing.happened)
+                }}</template>
+              </td>
+              <td class="fixed">
+                <template v-if="item.fixing && item.words && item.check === '一致'">
+                  <Mark :tone="item.words.tone" plain>{{ item.words.short }}</Mark>
+                  <Since :of="item.fixing" v-bind="axis" />
+                  <span v-if="item.words.tone !== 'ok'" class="note">{{
+                    fixedSentence(item.fixing)
                   }}</span>
                 </template>
               </td>
-              <td>
-                <Mark :tone="item.check === '一致' ? 'ok' : 'bad'" plain>{{ item.check }}</Mark>
+              <td class="nowrap">
+                <Mark v-if="item.check !== '一致'" tone="bad" plain>{{ item.check }}</Mark>
+                <Mark v-else-if="item.words?.tone === 'ok'" tone="ok" plain>一致</Mark>
+                <span v-else class="soft">固定以后一致</span>
               </td>
             </tr>
           </tbody>
@@ -196,6 +208,13 @@ td a {
 .proves,
 td:nth-child(2) {
   min-width: 150px;
+}
+.uses {
+  word-break: keep-all;
+}
+.fixed {
+  min-width: 150px;
+  max-width: 260px;
 }
 .foot {
   padding: 12px 20px 14px;

@@ -1,0 +1,145 @@
+#include "document/certificate_facts.h"
+
+#include "base/money.h"
+#include "core/json.h"
+
+enum { BEIJING_MINUTES = 8 * 60 };
+
+enum part_form { PART_TEXT, PART_YUAN, PART_DAY, PART_FILE_NAME };
+/* A disclosed value with the words around it. */
+struct fact_part {
+    const char    *field, *before, *after;
+    enum part_form form;
+};
+static const struct fact_part document_parts[] = {{"file/1", "", "", PART_FILE_NAME},
+                                                  {"contract_no", "合同编号 ", "", PART_TEXT},
+                                                  {"note_no", "借据编号 ", "", PART_TEXT},
+                                                  {NULL, NULL, NULL, PART_TEXT}};
+/* The signature in a contract's file is often the bank's seal, which says nothing of the borrower.
+ */
+static const struct fact_part signer_parts[] = {
+    {"borrower.name", "记录写明借款人是 ", "", PART_TEXT},
+    {"method", "签署方式是", "", PART_TEXT},
+    {"signature.signer", "文件里的电子签名出自 ", "", PART_TEXT},
+    {"signature.result", "核验电子签名：", "", PART_TEXT},
+    {NULL, NULL, NULL, PART_TEXT}};
+static const struct fact_part loan_parts[] = {{"amount", "", " 元", PART_YUAN},
+                                              {"rate", "年利率 ", "%", PART_TEXT},
+                                              {"term.end", "", "到期", PART_DAY},
+                                              {NULL, NULL, NULL, PART_TEXT}};
+static const struct fact_part repayment_parts[] = {{"principal", "本金 ", " 元", PART_YUAN},
+                                                   {"interest", "利息 ", " 元", PART_YUAN},
+                                                   {"penalty", "罚息 ", " 元", PART_YUAN},
+                                                   {"compound", "复利 ", " 元", PART_YUAN},
+                                                   {NULL, NULL, NULL, PART_TEXT}};
+static const struct {
+    const char             *kind, *label;
+    const struct fact_part *parts;
+} kind_facts[] = {{"loan.contract", "签名的人", signer_parts},
+                  {"loan.contract", "借款", loan_parts},
+                  {"loan.drawdown", "借款", loan_parts},
+                  {"loan.repayment", "还款", repayment_parts}};
+
+static enum gz_err add_file_name(struct fonts *fonts, const struct disclosure *d, struct buf *out)
+{
+    DEFER(buf_fini) struct buf name = {0};
+    struct disclosed_file      file;
+    TRY(disclosed_file_decode(d, &file));
+    TRY(buf_reserve(&name, file.name.n + 1));
+    name.n = json_unescape(file.name, name.p);
+    return fonts_add_text(fonts, buf_bytes(&name), out);
+}
+
+/* A value that has not the form of its type stays as it was recorded. */
+static enum gz_err add_part_value(struct fonts *fonts, const struct disclosure *d,
+                                  enum part_form form, struct buf *out)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    struct money               amount;
+    struct date                day;
+    if (form == PART_FILE_NAME) return add_file_name(fonts, d, out);
+    TRY(page_add_value(fonts, d->value, &text));
+    if (form == PART_YUAN && money_decode(buf_bytes(&text), &amount) == GZ_OK)
+        return money_add_grouped(amount, out);
+    if (form == PART_DAY && date_decode(buf_bytes(&text), &day) == GZ_OK)
+        return fixing_add_day(day, out);
+    return buf_add(out, buf_bytes(&text));
+}
+
+static enum gz_err add_parts(struct fonts *fonts, const struct verify_report *r,
+                             const struct fact_part *parts, struct buf *out)
+{
+    for (const struct fact_part *p = parts; p->field != NULL; p++)
+        for (size_t i = 0; i < r->disclosures_n; i++) {
+            if (!bytes_eq(r->disclosures[i].name, bytes_str(p->field))) continue;
+            TRY(buf_add_all(out, out->n > 0 ? "，" : "", p->before));
+            TRY(add_part_value(fonts, &r->disclosures[i], p->form, out));
+            TRY(buf_add_str(out, p->after));
+        }
+    return GZ_OK;
+}
+
+static enum gz_err write_fact(struct writing *w, const char *label, const struct buf *text)
+{
+    return write_value(w, label, text->n > 0 ? buf_bytes(text) : BYTES_LIT("证书没有披露"),
+                       PAGE_BODY);
+}
+
+/* "2026年6月8日 09:49"; day: of t in Beijing, not known where t is beyond the calendar. */
+static enum gz_err add_minute(struct date day, struct time t, struct buf *out)
+{
+    char text[TIME_TEXT_SIZE];
+    if (day.year == 0) return GZ_OK;
+    TRY(fixing_add_day(day, out));
+    return buf_addf(out, " %.5s", time_encode(t, BEIJING_MINUTES, text) + DATE_TEXT_SIZE);
+}
+
+/* Nobody has compared a file when the page is read, so it warns and gives no all-clear. */
+static enum gz_err write_days(struct writing *w, const struct certificate_page *page)
+{
+    DEFER(buf_fini) struct buf  happened = {0}, fixed = {0}, sentence = {0};
+    const struct verify_report *r = page->report;
+    const struct fixing        *f = &page->words.fixing;
+    const struct time           proven = {(int64_t)verify_time_shown(r, r->proven_time), 0};
+    TRY(add_minute(f->happened, r->occurred_at, &happened));
+    TRY(buf_add_str(&happened, happened.n > 0 ? "（提交机构自称）"
+                               : f->is_made   ? "为起诉制作"
+                                              : "何时发生没有说明"));
+    TRY(write_fact(w, "发生", &happened));
+    TRY(add_minute(f->fixed, proven, &fixed));
+    TRY(write_fact(w, "固定", &fixed));
+    if (fixing_days(f) == 0 || f->fixed.year == 0) return GZ_OK;
+    TRY(fixing_add_sentence(f, &sentence));
+    return write_value(w, "请注意", buf_bytes(&sentence), PAGE_STRONG);
+}
+
+static enum gz_err write_cosigners(struct writing *w, const struct verify_report *r)
+{
+    DEFER(buf_fini) struct buf names = {0};
+    const struct policy       *policy = r->version->policy;
+    size_t                     n = 0;
+    for (size_t i = 0; i < policy_count_witnesses(policy); i++) {
+        if (r->witness_times[i] == 0) continue;
+        if (n++ > 0) TRY(buf_add_str(&names, "、"));
+        TRY(fonts_add_text(w->fonts, bytes_str(policy_witness(policy, i, NULL)->name), &names));
+    }
+    TRY(buf_addf(&names, "，共 %zu 家", n));
+    return write_fact(w, "见证的机构", &names);
+}
+
+enum gz_err certificate_write_facts(struct writing *w, const struct certificate_page *page)
+{
+    DEFER(buf_fini) struct buf  text = {0};
+    const struct verify_report *r = page->report;
+    TRY(fonts_add_text(w->fonts, page->words.kind.n > 0 ? page->words.kind : r->entry.kind, &text));
+    TRY(add_parts(w->fonts, r, document_parts, &text));
+    TRY(write_fact(w, "文件", &text));
+    for (size_t i = 0; i < COUNT_OF(kind_facts); i++) {
+        if (!bytes_eq(r->entry.kind, bytes_str(kind_facts[i].kind))) continue;
+        text.n = 0;
+        TRY(add_parts(w->fonts, r, kind_facts[i].parts, &text));
+        TRY(write_fact(w, kind_facts[i].label, &text));
+    }
+    TRY(write_days(w, page));
+    return write_cosigners(w, r);
+}

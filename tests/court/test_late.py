@@ -1,0 +1,231 @@
+#!/usr/bin/python3
+"""A loan of half a year ago whose records are all fixed today goes from the bank to the courts'
+platform: list, certificates, status and report say so. The gate counts the records beneath a paper
+only if they are those that the paper cites."""
+import base64
+import copy
+import json
+import subprocess
+import time
+import urllib.request
+
+from court_client import Checks, Platform, free_ports, run, sm3, suit
+from test_suits import Desk, count
+
+SETTLED_S = 120
+REPAYMENTS, ACCOUNT = 110, "6200990120000706521"
+check = Checks()
+
+
+def join_court(chain, desk):
+    """The port of the court's pages."""
+    port = free_ports(1)
+    with open(chain.place / "platform.yaml", "a", encoding="utf-8") as config:
+        config.write(f"pages_port: {port}\n")
+    with open(desk.config, "a", encoding="utf-8") as config:
+        config.write(f"court_url: http://127.0.0.1:{chain.court_port}\ncourt_key: http.pem\n"
+                     "court_base: https://court.example\ncourt_read_every: 2s\n")
+        for name in ("http", "receipt"):
+            key = (chain.place / f"{name}.vkey").read_text(encoding="utf-8").strip()
+            config.write(f"court_{name}_keys: ['{key}']\n")
+    return port
+
+
+def repay_often(chain, contract):
+    """More repayments than a paper can cite by number; an account and a sum are corrected."""
+    model = min(chain.folder.glob("overdue/*/repayment_*.txt"))
+    head, *rows = model.read_text(encoding="gb18030").splitlines()
+    row = dict(zip(head.split("|"), next(r for r in rows if contract in r).split("|"), strict=True))
+    row |= {"还本金额": "0.00", "还息金额": "0.01"}
+    many = ["|".join((row | {"事件编号": f"R-{i}", "核心交易流水号": f"HY{i}"}).values())
+            for i in range(REPAYMENTS)]
+    now = time.strftime("%Y-%m-%d %H:%M:%S", time.gmtime(time.time() + 8 * 3600))
+    corrections = ["事件编号|合同编号|原事件编号|字段|更正后内容|原因|更正时间",
+                   f"K-1|{contract}|R-1|付款账号|{ACCOUNT}|录入有误|{now}",
+                   f"K-2|{contract}|R-2|还息金额|0.02|录入有误|{now}"]
+    for name, lines in (("repayment", [head, *many]), ("correction", corrections)):
+        path = chain.folder / model.name.replace("repayment", name).replace("_18", "_77")
+        path.write_text("\n".join(lines) + "\n", encoding="gb18030")
+        assert count(chain.submit(path), "accepted") == len(lines) - 1
+
+
+def text_of(pdf):
+    text = subprocess.run(["pdftotext", "-raw", "-", "-"], input=pdf, capture_output=True,
+                          check=True).stdout.decode()
+    return "".join(text.split())
+
+
+def disclosed(certificate):
+    rows = (base64.urlsafe_b64decode(d + "==") for d in json.loads(certificate)["disclosures"])
+    return {name: value for _, name, value in map(json.loads, rows)}
+
+
+def file_suit(desk, filer, reference):
+    """(status, line) as the court has them."""
+    assert desk.ask("feng", "approve", reference, "--confirm")[0] == 0
+    end = time.monotonic() + SETTLED_S
+    while desk.ask("yu", "file", reference)[0] != 0 and time.monotonic() < end:
+        time.sleep(0.3)  # until the bank has read the court's rules
+    while time.monotonic() < end:
+        code, _, status = filer.get(f"/v1/filings/{reference}")
+        if code == 200 and all(e["result"] != "pending" for e in status["evidence"]):
+            break
+        time.sleep(0.3)
+    return status, json.loads(content_of(filer, status["sm3"]))
+
+
+def content_of(filer, digest):
+    content = filer.get(f"/v1/files/{digest}")[2]
+    return content if isinstance(content, bytes) else json.dumps(content).encode()
+
+
+def report_of(filer, status):
+    entry = [e for e in status["docket"] if e["code"] == "verified"][-1]
+    return content_of(filer, entry["files"][0]["sm3"]).decode()
+
+
+def named(line, word):
+    return next(e for e in line["evidence"] if word in e["name"])
+
+
+def what_is_disclosed(filer, line):
+    contract = disclosed(content_of(filer, named(line, "借款合同")["certificate"]))
+    check("a contract's certificate has the six facts, and what speaks for it", set(contract) >= {
+        "occurred_at", "contract_no", "file/1", "amount", "rate", "term.end", "borrower.name",
+        "source_system", "storage", "signature.result"}, list(contract))
+    digests = {d for e in line["evidence"] for d in e.get("records", [])}
+    records = [disclosed(content_of(filer, d)) for d in digests]
+    check("records come with their days and sums, without files",
+          any("balance" in r for r in records)
+          and all("occurred_at" in r and "file/1" not in r for r in records), records)
+    items = [disclosed(content_of(filer, e["certificate"])) for e in line["evidence"]]
+    names = {name for fields in records + items for name in fields}
+    check("no account, device or address of a network is disclosed",
+          not [n for n in names if "account" in n or "device" in n or n in ("ip", "target")], names)
+    check("a corrected sum goes with its record, a corrected account does not",
+          [r["value"] for r in records if "value" in r] == ["0.02"] and ACCOUNT not in str(records))
+    check("more records than numbers fit are all there",
+          len(named(line, "还款明细")["records"]) > REPAYMENTS)
+
+
+def what_is_said(filer, status, line):
+    fixings = [e["fixing"] for e in status["evidence"]]
+    check("the court finds each item late", all(e["result"] == "late" for e in status["evidence"])
+          and all(f["is_late"] and f["tone"] == "warn" for f in fixings), status["evidence"])
+    made = [e for e, f in zip(line["evidence"], fixings, strict=True) if "basis" in f]
+    check("each paper made for the suit says so, and brings its records", len(made) >= 4 and all(
+        e["records"] and "为起诉制作" in text_of(content_of(filer, e["sm3"])) for e in made), made)
+    report = report_of(filer, status)
+    first = report.split("\n")[2]
+    check("the report begins with what a judge has to know",
+          f"{len(fixings)} 份证据固定得很晚" in first and "不能证明" in first, report[:600])
+    check("and has the factors that were recorded",
+          "来源系统：" in report and "证书未披露" not in report, report[:2000])
+    listed = text_of(content_of(filer, next(d["sm3"] for d in line["documents"]
+                                            if d["slot"] == "evidence_list")))
+    words = fixings[named(line, "借款合同")["number"] - 1]["short"]
+    check("the bank's list has the court's words, and says whose check it is", words in report
+          and "".join(words.split()) in listed and "原告自己核验" in listed, listed)
+    check("never says 「当天固定」: a contract of half a year ago that was fixed today",
+          "当天固定" not in report + listed + json.dumps(status, ensure_ascii=False))
+    check("never says 「依据当天固定」: papers of today over records that were fixed today",
+          all(f["short"] == "依据有晚的" for f in fixings if "basis" in f), fixings)
+
+
+def other_records(filer, line):
+    """The same paper, with other records than it cites."""
+    paper = named(line, "借据")
+    records = paper["records"]
+    foreign = next(d for d in named(line, "利息计算表")["records"] if d not in records)
+    broken = content_of(filer, records[0]).replace(b"\\n", b"\\nx", 3)
+    filer.put(broken)
+    bare = {k: v for k, v in paper.items() if k != "records"}
+    lists = [records[1:], [records[1], *records[1:]], [foreign, *records[1:]], [*records, foreign],
+             [sm3(broken), *records[1:]]]
+    items = [bare, *({**paper, "records": r} for r in lists)]
+    answer = filer.post(suit("L1", evidence=[{**e, "number": i + 1}
+                                             for i, e in enumerate(items)]))[0]
+    found = answer["status"]["evidence"]
+    check("none, one less, one twice, another, one more: the basis is not checked",
+          [e["fixing"]["short"] for e in found[:5]] == ["依据没有核对"] * 5, found)
+    check("a record that does not verify fails its paper", found[5]["result"] == "invalid"
+          and [e["pointer"] for e in answer["errors"] if e["code"] == "evidence"]
+          == ["/evidence/5"], answer)
+    check("never says 「固定以后都没有改动」: a record beneath one paper is altered",
+          "固定以后都没有改动" not in report_of(filer, answer["status"]))
+    wrong = [{**paper, "number": 1, "records": []},
+             {**paper, "number": 2, "records": [records[0], "x", "0" * 64]}]
+    errors = filer.check(suit("L2", evidence=wrong))[0]["errors"]
+    check("each defect of a list is named", {(e["pointer"], e["code"]) for e in errors} == {
+        ("/evidence/0/records", "format"), ("/evidence/1/records/1", "format"),
+        ("/evidence/1/records/2", "file_missing")}, errors)
+
+
+def other_files(chain, filer, line, status):
+    """The contract without its day, without its certificate, and altered."""
+    contract = copy.deepcopy(named(line, "借款合同"))
+    path = chain.folder / "bare.gzcert"
+    run("certificate", "--socket", chain.socket, "--disclose", "file/1", "-o", path,
+        status["evidence"][contract["number"] - 1]["id"])
+    altered = content_of(filer, contract["sm3"]) + b"\n"
+    filer.put(path.read_bytes())
+    filer.put(altered)
+    bare = {**contract, "number": 1, "certificate": sm3(path.read_bytes())}
+    silent = filer.post(suit("L3", evidence=[bare]))[0]["status"]
+    report = report_of(filer, silent)
+    check("never says 「一致」: alone, where the certificate withholds the day",
+          "结论：一致；何时发生没有说明" in report and "当天固定" not in report
+          and silent["evidence"][0]["fixing"]["tone"] == "warn", report)
+    uncertified = {k: v for k, v in contract.items() if k != "certificate"}
+    for reference, item, says in (("L4", uncertified, "未附证书"),
+                                  ("L5", {**contract, "sm3": sm3(altered)}, "存证的是另一份文件")):
+        report = report_of(filer, filer.post(suit(reference, evidence=[item]))[0]["status"])
+        check("never says 「固定以后都没有改动」: an item without a certificate, an altered one",
+              says in report and "固定以后都没有改动" not in report and "不晚于" not in report, report)
+    return path
+
+
+def looked_up(chain, port, certificate):
+    """The platform was started after the record was fixed, and after later checkpoints."""
+    said = json.loads(run("verify", "--policy", chain.chain / "policy", "--json",
+                          certificate).stdout)
+    url = f"http://127.0.0.1:{port}/open/api/entries?fingerprint={said['entry']['fingerprint']}"
+
+    def place():
+        end = time.monotonic() + SETTLED_S
+        while True:
+            with urllib.request.urlopen(url, timeout=60) as answer:
+                entries = json.load(answer)["entries"]
+            if entries or time.monotonic() > end:
+                return entries[0]
+            time.sleep(0.2)
+
+    first = place()
+    check("the court's page has the time of the certificate", first["is_first"]
+          and first["time"] <= said["proven_time"] + 1, (first, said["proven_time"]))
+    chain.kill("bank")
+    later = place()
+    check("while the log is away it knows that it has a later one only",
+          not later["is_first"] and later["time"] > first["time"], later)
+
+
+def main():
+    with Platform() as chain:
+        desk = Desk(chain)
+        port = join_court(chain, desk)
+        desk.set_up()
+        contract = desk.ask("yu", "list")[1]["loans"][0]["contract_no"]
+        repay_often(chain, contract)
+        time.sleep(2)  # checkpoints have whole seconds, and the drafts' has to be a later one
+        reference = desk.ask("yu", "draft", contract)[1]["drafts"][0]["reference"]
+        filer = chain.open_court()
+        status, line = file_suit(desk, filer, reference)
+        what_is_disclosed(filer, line)
+        what_is_said(filer, status, line)
+        other_records(filer, line)
+        looked_up(chain, port, other_files(chain, filer, line, status))
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,24 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { fixedWords } from '../common/fixed'
+import Mark, { type Tone } from '../common/Mark.vue'
+import type { Checked } from './checked'
+import type { Suit } from './words'
+
+/**
+ * An item of evidence in a word. What was fixed late says so before and after its file is checked;
+ * green needs both the check on this phone and the day.
+ */
+const props = defineProps<{ item: Suit['evidence'][number]; checked?: Checked }>()
+const mark = computed((): { tone: Tone; short: string } => {
+  const words = fixedWords(props.checked?.fixed ?? props.item.fixing ?? { fixed: props.item.on })
+  if (props.checked?.isUnaltered === false) return { tone: 'bad', short: '不一致' }
+  if (words.tone !== 'ok') return words
+  if (props.item.is_private) return { tone: 'wait', short: '在法院看' }
+  return props.checked ? { tone: 'ok', short: '没有改过' } : { tone: 'wait', short: '未核对' }
+})
+</script>
+
+<template>
+  <Mark :tone="mark.tone" plain>{{ mark.short }}</Mark>
+</template>
