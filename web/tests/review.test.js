@@ -95,13 +95,24 @@ test('the clerk reads what differs and what did not come, and finds it ticked', 
     { slot: 'identity', name: '营业执照副本.pdf', sm3: sm3(licence) },
   ]
   await fileOne({ reference: `${about}-B1`, kind: 'supplement', about, documents })
-  desk('show', about)
+  const altered = ofAnotherPlaintiff(honest[0].line)
+  altered.evidence[0].sm3 = sm3(licence)
+  await fileAs('altered', altered)
 
   const page = await openPage(browser, `${COURT}/`)
   await signIn(page, CLERK, password)
   await page.getByText('重复起诉：').first().waitFor()
+  // Nobody has opened it since the supplement: the platform compares it again by itself.
+  const forged = page.getByRole('row', { name: '和证据不符' })
+  for (let i = 0; i < 60 && !(await forged.count()); i++) {
+    await page.reload()
+    await page.getByText('重复起诉：').first().waitFor()
+  }
+  const row = await page.getByRole('row', { name: '文件与存证不符' }).innerText()
+  // never says 「固定后没有改动」: one item is not the file that was fixed
+  assert.doesNotMatch(row, /没有改动/)
   await checkPage(page, 'review-inbox')
-  await page.getByRole('row', { name: '和证据不符' }).getByRole('link').first().click()
+  await forged.getByRole('link').first().click()
   await page.getByText(/^4 处不符，2 项补正没有交来/).waitFor()
   await page.getByRole('heading', { name: /等 2 人$/ }).waitFor()
   await page.getByText('要求 3 项，交来 1 项').waitFor()

@@ -142,7 +142,9 @@ static enum gz_err compare_borrower(const struct comparing *c)
     if (name.n == 0 || (number.n == 0 && is_same_name(name, party))) return comparison_add(c, &row);
     row.result = is_same_name(name, party) && is_same_number(number, party) ? COMPARISON_MATCHES
                                                                             : COMPARISON_DIFFERS;
-    if (row.result == COMPARISON_DIFFERS) row.says = "合同上的借款人不在被告当中";
+    if (row.result == COMPARISON_DIFFERS)
+        row.says = is_same_number(number, party) ? "号码相同，名称和合同上的不同"
+                                                 : "合同上的借款人不在被告当中";
     row.filed = write_party(party, filed);
     row.proved = write_pair(name, number, proved);
     row.record = c->contract;

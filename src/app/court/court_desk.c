@@ -425,9 +425,11 @@ enum gz_err desk_read_line(const struct court_desk *d, const struct filing_row *
 {
     DEFER(court_filer_fini) struct court_filer filer = {0};
     DEFER(buf_fini) struct buf                 sealed = {0}, line = {0};
-    TRY(court_filer_of(d->court, d->db, f->filer_id, &filer));
+    const bool is_open = d->filer != NULL && d->filer->id == f->filer_id;
+    if (!is_open) TRY(court_filer_of(d->court, d->db, f->filer_id, &filer));
     TRY(filing_row_get_line(d->db, f->id, &sealed));
-    TRY(vault_unseal(&filer.key, bytes_str(f->receipt_id), buf_bytes(&sealed), &line));
+    TRY(vault_unseal(is_open ? &d->filer->key : &filer.key, bytes_str(f->receipt_id),
+                     buf_bytes(&sealed), &line));
     *out = json_loadb((const char *)line.p, line.n, 0, NULL);
     explicit_bzero(line.p, line.n);
     return *out == NULL ? GZ_CORRUPT : GZ_OK;

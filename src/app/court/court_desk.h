@@ -9,11 +9,14 @@
 
 enum { DESK_REASONS_MAX = 32, DESK_TEXT_MAX = 2000, DESK_DAYS_MAX = 90 };
 
+struct court_filer;
 struct court_desk {
-    const struct court *court;
-    struct db          *db;
-    struct account      who; /* branch: code of his court */
-    struct time         now;
+    const struct court       *court;
+    struct db                *db;
+    struct account            who; /* branch: code of his court */
+    struct time               now;
+    /* One whose key is open already, for a list of many filings; may be NULL. */
+    const struct court_filer *filer;
 };
 struct desk_order {
     const char   *act;       /* accept, supplement, return, transfer, refuse, withdraw, … */

@@ -130,7 +130,8 @@ enum gz_err desk_counts(const struct court_desk *d, json_t **out)
 
 /* One that may be listed; the smaller rank comes first. */
 struct listed {
-    int64_t rank, id;
+    int64_t        rank, id;
+    enum desk_view view;
 };
 struct listing {
     const struct court_desk  *desk;
@@ -152,17 +153,19 @@ static enum gz_err note_one(void *ctx, const struct filing_row *f)
     if (l->search->view != VIEWS && l->search->view != view &&
         (l->search->view != VIEW_ACCEPTED || !is_registered))
         return GZ_OK;
-    const struct listed one = {f->accept_by > 0 ? f->accept_by : INT64_MAX - f->id, f->id};
+    const struct listed one = {f->accept_by > 0 ? f->accept_by : INT64_MAX - f->id, f->id, view};
     return buf_add(&l->found, (struct bytes){(const uint8_t *)&one, sizeof one});
 }
 
 static enum gz_err note_told(void *ctx, const struct filing_row *f)
 {
-    struct listing     *l = ctx;
-    const struct listed one = {f->id, f->id};
-    bool                waits = false;
+    struct listing *l = ctx;
+    struct listed   one = {f->id, f->id, VIEW_CLOSED};
+    bool            waits = false;
     TRY(told_entries_wait(l->desk->db, f, &waits));
-    return waits ? buf_add(&l->found, (struct bytes){(const uint8_t *)&one, sizeof one}) : GZ_OK;
+    if (!waits) return GZ_OK;
+    TRY(desk_view_of(l->desk, f, &one.view));
+    return buf_add(&l->found, (struct bytes){(const uint8_t *)&one, sizeof one});
 }
 
 static enum gz_err note_all(struct listing *l)
@@ -262,19 +265,17 @@ static bool was_supplemented(const json_t *status)
     return n > 1;
 }
 
-static json_t *entry_of(const struct listing *l, const struct filing_row *f, const char *filer,
+static json_t *entry_of(const struct listing *l, const struct filing_row *f, enum desk_view view,
                         const json_t *line, const json_t *status, const json_t *points)
 {
     const char *kind =
         f->state == COURT_RECEIVED && was_supplemented(status) ? "supplement" : f->kind;
-    enum desk_view view = VIEW_CLOSED;
-    const json_t  *evidence = json_object_get(status, "evidence");
-    (void)!desk_view_of(l->desk, f, &view);
+    const json_t *evidence = json_object_get(status, "evidence");
     return json_pack(
         "{s:s, s:s, s:I, s:s, s:s, s:s, s:o, s:o, s:O*, s:O, s:O*, s:O*, s:O*,"
         " s:I, s:I, s:I, s:o, s:s}",
-        "organisation", filer, "reference", f->reference, "version", (json_int_t)f->version, "view",
-        desk_view_name(view), "kind", kind, "kind_label", review_label(l->policy, kind),
+        "organisation", l->filer.name, "reference", f->reference, "version", (json_int_t)f->version,
+        "view", desk_view_name(view), "kind", kind, "kind_label", review_label(l->policy, kind),
         "plaintiffs", names_of(line, "plaintiff"), "defendants", names_of(line, "defendant"),
         "amount", json_object_get(line, "amount"), "received_at",
         json_object_get(status, "received_at"), "due", json_object_get(status, "accept_by"),
@@ -285,12 +286,12 @@ static json_t *entry_of(const struct listing *l, const struct filing_row *f, con
         court_state_label(f->state));
 }
 
-static enum gz_err list_one(struct listing *l, int64_t id)
+static enum gz_err list_one(struct listing *l, const struct listed *one)
 {
     DEFER(filing_row_fini) struct filing_row f = {0};
     DEFER(json_unref) json_t *line = NULL, *status = NULL, *points = NULL, *cases = NULL;
     DEFER(json_unref) json_t *asked = NULL, *compared = NULL;
-    TRY(filing_row_get_id(l->desk->db, id, &f));
+    TRY(filing_row_get_id(l->desk->db, one->id, &f));
     if (l->filer.id != f.filer_id) {
         court_filer_fini(&l->filer);
         TRY(court_filer_of(l->desk->court, l->desk->db, f.filer_id, &l->filer));
@@ -311,7 +312,7 @@ static enum gz_err list_one(struct listing *l, int64_t id)
                                     .compared = compared,
                                     .today = date_in_beijing(l->desk->now)};
     TRY(review_points(&in, &points));
-    json_t   *entry = entry_of(l, &f, l->filer.name, line, status, points);
+    json_t   *entry = entry_of(l, &f, one->view, line, status, points);
     const int failed = json_object_set_new(entry, "is_compared", json_boolean(compared != NULL));
     return (json_array_append_new(l->filings, entry) | failed) == 0 ? GZ_OK : GZ_MEMORY;
 }
@@ -329,7 +330,7 @@ static enum gz_err list_all(struct listing *l)
     const size_t   n = l->found.n / sizeof *found;
     if (n > 0) qsort(found, n, sizeof *found, compare_listed);
     for (size_t i = 0; i < n && json_array_size(l->filings) < DESK_LISTED_MAX; i++)
-        TRY(list_one(l, found[i].id));
+        TRY(list_one(l, &found[i]));
     if (l->search->text.n == 0) l->total = n;
     return GZ_OK;
 }
@@ -340,8 +341,10 @@ enum gz_err desk_inbox(const struct court_desk *d, const struct desk_search *s, 
     DEFER(json_unref)
     json_t *rules = json_loadb((const char *)policy->text.p, policy->text.n, 0, NULL),
            *filings = json_array();
-    struct listing l = {.desk = d, .search = s, .policy = rules, .filings = filings};
-    enum gz_err    e = rules == NULL || filings == NULL ? GZ_MEMORY : GZ_OK;
+    struct court_desk desk = *d;
+    struct listing    l = {.desk = &desk, .search = s, .policy = rules, .filings = filings};
+    desk.filer = &l.filer;
+    enum gz_err e = rules == NULL || filings == NULL ? GZ_MEMORY : GZ_OK;
     if (e == GZ_OK) e = note_all(&l);
     if (e == GZ_OK) e = list_all(&l);
     buf_fini(&l.found);

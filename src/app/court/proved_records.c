@@ -74,10 +74,8 @@ static void fill_row(const json_t *record, struct voucher_field *fields, struct 
                                 .fields = fields};
     json_object_foreach(json_object_get(record, "fields"), name, value)
         if (json_is_string(value))
-            fields[out->fields_n++] =
-                (struct voucher_field){.label = field_label(out->kind, bytes_str(name)),
-                                       .name = bytes_str(name),
-                                       .text = bytes_str(json_string_value(value))};
+            fields[out->fields_n++] = (struct voucher_field){
+                .name = bytes_str(name), .text = bytes_str(json_string_value(value))};
 }
 
 static struct voucher_record *find_earlier(const struct proved_records *p, size_t before,

@@ -79,9 +79,6 @@ watch(chosen, async () => {
 follow(3, () => data.value?.view === 'approved')
 
 const name = computed(() => defendantsOf(data.value))
-const matching = computed(
-  () => (data.value?.evidence ?? []).filter((e) => e.result === 'matches').length,
-)
 const fileAt = (sm3: string) => `/api${placeOf(path.value)}/files/${sm3}`
 
 // Whoever comes by a link has no list yet.
@@ -268,11 +265,7 @@ useKeys({
         />
       </section>
       <section class="panel" aria-label="证据" tabindex="0">
-        <h2>
-          证据<Mark v-if="matching && matching === data.evidence.length" tone="ok"
-            >{{ matching }} 项一致</Mark
-          >
-        </h2>
+        <h2>证据 {{ data.evidence.length }} 份</h2>
         <EvidencePane :filing="data" :lit="litItems" :file-at="fileAt" @pick="pickItem" />
       </section>
     </div>
