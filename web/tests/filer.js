@@ -56,6 +56,8 @@ const ask = async (method, target, body, type) => {
     method,
     body,
     headers: {
+      // A kept connection may have been closed while a command was awaited, unseen by Node.
+      Connection: 'close',
       'Content-Digest': digest,
       'Content-Type': type,
       'Signature-Input': `sig=${params}`,
