@@ -2,6 +2,7 @@
 judges and enforces. test_case_numbers.py runs it on a suit that has its number."""
 import http.client
 import json
+import socket
 import sqlite3
 import time
 import urllib.request
@@ -20,6 +21,11 @@ class Pages:
     def __init__(self, port: int, api: str) -> None:
         self.port, self.api = port, api
         self.headers = {"Content-Type": "application/json"}
+
+    def is_open(self) -> bool:
+        """A bank that starts answers commands before it opens its pages."""
+        with socket.socket() as probe:
+            return probe.connect_ex(("127.0.0.1", self.port)) == 0
 
     def ask(self, path: str, body: Any = None) -> Any:
         connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=60)
@@ -44,6 +50,7 @@ class Phone(Pages):
         self.sign_in()
 
     def sign_in(self) -> None:
+        until(self.is_open)
         self.ask("session", {"id_number": self.number, "password": PASSWORD})
 
     def standing(self) -> Any:
