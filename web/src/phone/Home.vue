@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { taken } from '../common/client'
-import { dayOf, left, longDate, yuan } from '../common/format'
+import { dayOf, longDate, yuan } from '../common/format'
 import { useLoad } from '../common/load'
 import Mark, { type Tone } from '../common/Mark.vue'
 import { session } from '../common/session'
