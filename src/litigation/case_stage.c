@@ -17,6 +17,7 @@ static enum case_stage stage_at_court(const struct case_progress *p)
 {
     for (size_t i = 0; i < COUNT_OF(court_states); i++) {
         if (!bytes_eq(p->court_state, bytes_str(court_states[i].name))) continue;
+        if (court_states[i].stage == CASE_FILED && p->is_dismissed) return CASE_STOPPED;
         const bool owes = court_states[i].stage == CASE_FILED && p->is_fee_open;
         return owes ? CASE_FEE : court_states[i].stage;
     }

@@ -31,7 +31,7 @@ struct case_progress {
     enum filing_state filing;        /* of what was handed in last: the suit, or a supplement */
     bool              is_supplement; /* it is one */
     struct bytes      court_state;   /* of the suit, as the court has said it; empty: not yet */
-    bool              is_fee_open;
+    bool              is_fee_open, is_dismissed;
 };
 enum case_stage case_stage_of(const struct case_progress *p);
 const char     *case_stage_name(enum case_stage s);

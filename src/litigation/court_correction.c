@@ -12,7 +12,7 @@ const char *court_correction_words(const char *code, const char *result)
                 {CORRECTION_REFERRED, "登记更正（请法官审查是否应当受理）"},
                 {CORRECTION_UPHELD, "法官审查后继续审理"}};
     if (code == NULL) return NULL;
-    if (bytes_eq(bytes_str(code), BYTES_LIT(DISMISSED_CODE))) return "裁定驳回起诉";
+    if (bytes_eq(bytes_str(code), BYTES_LIT(DISMISSED_CODE))) return DISMISSED_WORDS;
     if (!bytes_eq(bytes_str(code), BYTES_LIT(CORRECTION_CODE))) return NULL;
     for (size_t i = 0; result != NULL && i < COUNT_OF(ways); i++)
         if (bytes_eq(bytes_str(result), bytes_str(ways[i].result))) return ways[i].words;

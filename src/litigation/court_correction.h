@@ -8,7 +8,8 @@
 #define CORRECTION_REFERRED "referred" /* a judge is asked whether it should have been accepted */
 #define CORRECTION_UPHELD   "upheld"   /* he has found that it goes on */
 /* Or he rules that it does not, which is an entry of its own. */
-#define DISMISSED_CODE "dismissed"
+#define DISMISSED_CODE  "dismissed"
+#define DISMISSED_WORDS "裁定驳回起诉"
 
 /* For people, at the court and at the filer's. NULL: the entry is none of these. Either argument
  * may be NULL. */

@@ -53,7 +53,7 @@ def correct_values(check: Check, desk: Desk, filer: Filer, clerk: Pages) -> None
     status = filer.get("/v1/filings/W1")[2]
     entry = status["docket"][-1]
     check("the filer is told why, without names", (entry["code"], entry["by"], entry["text"]) ==
-          ("corrected", "clerk", "被告1的代码是被告1的证件号码")
+          ("corrected", "clerk", "被告一的代码是被告一的证件号码")
           and RIGHT not in json.dumps(status), status)
     shown = desk.act("clerk", "show", "W1")
     check("the first submission stays", shown["line"] == line and all(

@@ -471,7 +471,7 @@ test('a wrong registration is corrected with a reason, or goes to the judge or e
   await correct(
     async () => {
       await sheet.getByText('资料登记错了').click()
-      await sheet.getByLabel('哪一项').selectOption({ label: '被告1的住所地' })
+      await sheet.getByLabel('哪一项').selectOption({ label: '被告一的住所地' })
       await sheet.getByLabel('改成').fill('山东省云汀市青棠区槐荫巷17号')
       assert.ok(await send.isDisabled(), 'not without a reason')
       await checkPage(page, 'court-correct')

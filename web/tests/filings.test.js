@@ -50,6 +50,14 @@ test('a suit is handed in, supplemented, registered and withdrawn', async () => 
   await stage(/^(待缴费|已立案)$/)
   await one.getByText('诉讼费', { exact: true }).waitFor()
   await checkPage(page, 'filings-fee')
+  const change = ['--set', '/participants/0/phone=15400000000', '--text', '电话录错了']
+  clerkOf(COURT_OF_WAITING, 'correct', reference, ...change)
+  const told = one.getByText(/登记更正（资料）.*电话录错了/)
+  for (const end = Date.now() + later.timeout; !(await told.count()) && Date.now() < end;) {
+    await page.reload()
+    await one.getByText('诉讼费', { exact: true }).waitFor(later)
+  }
+  assert.equal(await told.count(), 1)
   const [file] = await Promise.all([
     page.waitForEvent('download'),
     one.getByRole('link', { name: '收件回执', exact: true }).first().click(),

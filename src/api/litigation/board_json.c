@@ -13,6 +13,7 @@
 #include "store/litigation/court_feed.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/site_filing.h"
+#include "litigation/court_correction.h"
 
 /* --- the court's words ------------------------------------------------------------------------ */
 
@@ -136,6 +137,7 @@ static json_t *says_of(const json_t *rules, const struct suit_standing *s)
         return json_string(has_entry(s->status, "approved") ? "已同意立案，等案号" : "等法院决定");
     case CASE_STOPPED:
     case CASE_WITHDRAWN:
+        if (has_entry(s->status, DISMISSED_CODE)) return json_string(DISMISSED_WORDS);
         return json_string(state == NULL ? "没有交到法院" : label_of(rules, state));
     case CASE_FEE:
     case CASE_FILED:

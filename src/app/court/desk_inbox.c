@@ -16,6 +16,7 @@
 #include "store/court/notice_due.h"
 #include "store/court/told_entry.h"
 #include "app/court/registration.h"
+#include "litigation/court_correction.h"
 
 static const struct {
     const char *name, *word;
@@ -283,7 +284,8 @@ static json_t *entry_of(const struct listing *l, const struct filing_row *f, enu
         "case_number", json_object_get(status, "case_number"), "verified",
         (json_int_t)count_matching(evidence), "evidence", (json_int_t)json_array_size(evidence),
         "untimely", (json_int_t)count_untimely(evidence), "hints", hints_of(points), "state_label",
-        court_state_label(f->state));
+        registration_referral(f) == REFERRAL_DISMISSED ? DISMISSED_WORDS
+                                                       : court_state_label(f->state));
 }
 
 static enum gz_err list_one(struct listing *l, const struct listed *one)

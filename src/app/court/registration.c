@@ -37,18 +37,22 @@ static const struct registered_member {
 
 enum { PARTY_WORD_SIZE = 48 };
 
-/* 被告2: the second of his role. */
+/* 被告二: the second of his role. */
 static const char *party_word(const json_t *parties, size_t at, char out[PARTY_WORD_SIZE])
 {
     static const char *const words[][2] = {
         {"plaintiff", "原告"}, {"defendant", "被告"}, {"third_party", "第三人"}};
+    static const char *const places[] = {"一", "二", "三", "四", "五",
+                                         "六", "七", "八", "九", "十"};
     const char *role = line_text(json_array_get(parties, at), "role"), *word = "代理人";
     size_t      place = 0;
     for (size_t i = 0; i <= at; i++)
         place += strcmp(line_text(json_array_get(parties, i), "role"), role) == 0;
     for (size_t i = 0; i < COUNT_OF(words); i++)
         if (strcmp(words[i][0], role) == 0) word = words[i][1];
-    (void)snprintf(out, PARTY_WORD_SIZE, "%s%zu", word, place);
+    if (place <= COUNT_OF(places))
+        (void)snprintf(out, PARTY_WORD_SIZE, "%s%s", word, places[place - 1]);
+    else (void)snprintf(out, PARTY_WORD_SIZE, "%s%zu", word, place);
     return out;
 }
 

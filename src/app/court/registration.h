@@ -16,7 +16,7 @@ enum gz_err registration_corrections(const struct court_desk *d, const struct fi
 enum gz_err registration_lay_over(const struct court_desk *d, const struct filing_row *f,
                                   json_t *line);
 /* A reason goes into the status, which has no personal data: in text the names, numbers and
- * addresses of line's parties become words such as 被告1. */
+ * addresses of line's parties become words such as 被告一. */
 enum gz_err registration_mask(const json_t *line, struct buf *text);
 
 /* Where the question stands whether it should have been accepted, by the docket. */

@@ -12,6 +12,7 @@
 #include "litigation/filing_receipt.h"
 #include "litigation/suit_fact.h"
 #include "store/litigation/filing_todo.h"
+#include "litigation/court_correction.h"
 
 static struct bytes text_of(const json_t *object, const char *member)
 {
@@ -81,7 +82,7 @@ enum gz_err filing_happen(struct db *db, struct filing *f, struct filing_event e
         const struct filing_act *a = &acts.list[i];
         if (a->kind == FILING_KEEP) TRY(keep_status(db, f, p->status));
         if (a->kind == FILING_WAIT) f->due_s = e.at_s + a->wait_s;
-        const enum filing_task    task = task_for(f, a->task);
+        const enum filing_task task = task_for(f, a->task);
         if (a->kind == FILING_TELL) TRY(tell_person(db, f, task, p == NULL ? NULL : p->detail));
         if (a->kind == FILING_TELL && told != NULL && *told == 0) *told = task;
         if (a->kind == FILING_SEND || a->kind == FILING_QUERY) *act = a->kind;
@@ -117,10 +118,20 @@ bool filing_court_says(const struct filing *f, struct bytes words)
     return state.n > 0 && fact_has_word(words, state);
 }
 
+bool filing_is_dismissed(const json_t *status)
+{
+    const json_t *entry;
+    size_t        i;
+    json_array_foreach(json_object_get(status, "docket"), i, entry)
+        if (bytes_eq(text_of(entry, "code"), BYTES_LIT(DISMISSED_CODE))) return true;
+    return false;
+}
+
 struct money filing_open_fee(const json_t *status)
 {
     const json_t *fee = json_object_get(status, "fee");
     struct money  due = {0}, paid = {0}, left = {0};
+    if (filing_is_dismissed(status)) return left; /* such a case costs no fee */
     if (fee == NULL || money_decode(text_of(fee, "amount"), &due) != GZ_OK) return left;
     (void)(money_decode(text_of(fee, "paid"), &paid) == GZ_OK);
     (void)(money_subtract(due, paid, &left) == GZ_OK); /* more was paid: nothing is left */

@@ -35,3 +35,5 @@ enum gz_err  filing_put_status(const struct court *court, struct db *db, const j
 enum gz_err  filing_take_status(const struct court *court, struct db *db, const json_t *status);
 /* The same for an event that needs no papers. GZ_MISSING: no such filing. */
 enum gz_err  filing_tell(struct db *db, int64_t id, struct filing_event e, const json_t *detail);
+/* Has a judge ruled 驳回起诉? The state stays accepted until the case system ends the case. */
+bool         filing_is_dismissed(const json_t *status);

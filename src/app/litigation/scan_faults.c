@@ -61,7 +61,10 @@ static enum gz_err one_paper_add(struct one_paper *p, const json_t *field)
     v->form = field_form(field, v->name);
     const bool has_ways =
         v->form == VALUE_DATE || v->form == VALUE_LAST_DAY || v->form == VALUE_MONEY;
-    const bool is_found = has_ways && value_find(v->form, text, &found) == GZ_OK;
+    /* On a paper an amount is known by its unit, which nobody types. */
+    TRY(buf_add_all(&v->text, field_text(field, "text"), v->form == VALUE_MONEY ? "元" : ""));
+    const bool is_found = has_ways && value_find(v->form, buf_bytes(&v->text), &found) == GZ_OK;
+    v->text.n = 0;
     return buf_add(&v->text, is_found ? buf_bytes(&found.text) : text);
 }
 

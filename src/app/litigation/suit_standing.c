@@ -40,8 +40,8 @@ static enum gz_err note_filing(void *ctx, const struct filing *f)
     const bool              is_suit = strcmp(f->kind, "first_instance") == 0;
     TRY(filing_todo_list(r->db, f->id, note_task, r->out));
     if (strcmp(f->kind, "withdrawal") == 0) {
-        r->out->is_withdrawing = f->context.state != FILING_DROPPED &&
-                                 !filing_court_says(f, BYTES_LIT("refused"));
+        r->out->is_withdrawing =
+            f->context.state != FILING_DROPPED && !filing_court_says(f, BYTES_LIT("refused"));
         return GZ_OK;
     }
     if (is_suit) note_suit(r->out, f);
@@ -81,6 +81,7 @@ enum gz_err suit_standing_get(struct db *db, int64_t suit_id, struct suit_standi
     if (bytes_eq(r.progress.court_state, bytes_str("supplement_due")) && is_answered(&r))
         r.progress.court_state = bytes_str("received");
     r.progress.is_fee_open = money_fen(s.fee) > 0;
+    r.progress.is_dismissed = filing_is_dismissed(s.status);
     s.stage = case_stage_of(&r.progress);
     *out = s;
     s.status = NULL;

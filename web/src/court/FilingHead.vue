@@ -11,6 +11,7 @@ const props = defineProps<{ filing: Review; name: string; today: string }>()
 const plaintiff = computed(
   () => props.filing.points.find((p) => p.label.startsWith('原告'))?.value ?? '',
 )
+const referral = computed(() => props.filing.registration?.referral)
 const isLast = computed(() => !!props.filing.due && props.filing.due <= props.today)
 const received = computed(
   () => `${longDate(props.filing.received_at)} ${props.filing.received_at.slice(11, 16)}`,
@@ -29,7 +30,12 @@ const received = computed(
       </p>
     </div>
     <Mark v-if="filing.view === 'decide' && isLast" tone="bad" clock>今天必须决定</Mark>
-    <Mark v-else-if="filing.case_number" :tone="filing.view === 'closed' ? 'wait' : 'ok'"
+    <Mark v-else-if="referral === 'dismissed'" tone="wait"
+      >{{ filing.case_number }}，裁定驳回起诉</Mark
+    >
+    <Mark
+      v-else-if="filing.case_number"
+      :tone="filing.view === 'closed' || referral === 'open' ? 'wait' : 'ok'"
       >{{ filing.case_number }}，{{ filing.view_label }}</Mark
     >
     <Mark v-else-if="filing.view !== 'decide'" tone="info">{{ filing.view_label }}</Mark>

@@ -262,6 +262,7 @@ const heading = computed(() => {
               rows="1"
               maxlength="200"
               :readonly="!canType"
+              @input="failed = ''"
               @keydown.enter.prevent="confirm"
             />
           </li>
