@@ -46,13 +46,13 @@ static const char *party_word(const json_t *parties, size_t at, char out[PARTY_W
                                          "六", "七", "八", "九", "十"};
     const char *role = line_text(json_array_get(parties, at), "role"), *word = "代理人";
     size_t      place = 0;
-    for (size_t i = 0; i <= at; i++)
+    for (size_t i = 0; i < at; i++)
         place += strcmp(line_text(json_array_get(parties, i), "role"), role) == 0;
     for (size_t i = 0; i < COUNT_OF(words); i++)
         if (strcmp(words[i][0], role) == 0) word = words[i][1];
-    if (place <= COUNT_OF(places))
-        (void)snprintf(out, PARTY_WORD_SIZE, "%s%s", word, places[place - 1]);
-    else (void)snprintf(out, PARTY_WORD_SIZE, "%s%zu", word, place);
+    if (place < COUNT_OF(places))
+        (void)snprintf(out, PARTY_WORD_SIZE, "%s%s", word, places[place]);
+    else (void)snprintf(out, PARTY_WORD_SIZE, "%s%zu", word, place + 1);
     return out;
 }
 
