@@ -96,8 +96,11 @@ static void link_correction(const struct proved_records *p, size_t at)
     if (!bytes_eq(r->kind, correction)) return;
     const struct bytes called = voucher_recorded(r, BYTES_LIT("field"));
     const bool         is_second = bytes_eq(old->kind, correction);
-    r->corrected_name = is_second ? old->corrected_name : field_name(old->kind, called);
-    if (is_second) r->corrects = old->corrects;
+    const bool is_value = is_second && bytes_eq(field_name(old->kind, called), BYTES_LIT("value"));
+    const struct voucher_record *first = is_second ? find_earlier(p, at, old->corrects) : old;
+    if (first == NULL) return;
+    r->corrected_name = is_value ? old->corrected_name : field_name(first->kind, called);
+    r->corrects = first->id;
 }
 
 /* Records of one note get the place of the first of them. */

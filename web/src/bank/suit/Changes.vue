@@ -39,7 +39,7 @@ dd {
   overflow-wrap: anywhere;
 }
 .before {
-  flex: 0 1 200px;
+  flex: 0 1 min(200px, 45%);
   color: var(--ink-2);
 }
 </style>

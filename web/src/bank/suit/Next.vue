@@ -58,7 +58,7 @@ const isFresh = computed(
 
 const title = computed(() => {
   const { state, filed, version } = props.page
-  if (isSettled.value) return '起草以后，逾期的款项已经还清'
+  if (isSettled.value) return '起草以后记录有变，已经没有逾期未还的款项'
   if (changes.value)
     return isAtCourt.value ? '交给法院以后记录有变' : `第 ${version} 稿起草以后记录有变，要重新起草`
   if (filed && isAtCourt.value) return ''
