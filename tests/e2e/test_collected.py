@@ -109,23 +109,27 @@ def check_corrections(bank, check, truth, drafts):
         shown = bank.ask("case", "yu", "show", drafts[number]["reference"], "--json")[1]
         return json.loads(shown)["suit"]["defendants"]
 
-    clean = (n for n, d in drafts.items() if n not in expected(truth)[1] and "reference" in d)
-    number = next(n for n in clean if "employer" in defendants(n)[0])
-    name, collection = defendants(number)[0]["name"], bank.records(number)[0]
+    wanted = expected(truth)[1]
+    number = next(n for n, d in drafts.items() if "reference" in d and wanted.get(n) != "stop"
+                  and "name" in defendants(n)[0])
+    first, collection = defendants(number)[0], bank.records(number)[0]
+    is_person = first["kind"] == "person"
+    label, member = ("工作单位", "employer") if is_person else ("注册地", "registered")
+    whose = first.get("credit_code") or first["id_number"]
     party = next(r for r in records(bank.chain, "--contract", number) if r["kind"] == "loan.party")
     for field, word in (("电话", "当事人记录"), ("无名氏的工作单位", "姓名的工作单位")):
         refusal = correct(bank, number, collection, field, "某处")
         check(f"{field} of what robots brought is refused, and the answer tells how",
               word in refusal, refusal)
-    refusals = [correct(bank, number, collection, f"{name}的工作单位", "云汀市新单位"),
+    refusals = [correct(bank, number, collection, f"{whose}的{label}", "云汀市新处"),
                 correct(bank, number, party, "手机号", "15400000001")]
     draft = bank.draft(number)[number]
     levels = {f["code"]: f["level"] for f in draft["findings"]}
     check("a dead telephone that old systems still have is a notice, and no stop",
           draft["outcome"] == "drafted" and levels["conflict_phone"] == "提醒", (refusals, draft))
     borrower = defendants(number)[0]
-    check("the suit has both corrections", (borrower["employer"], borrower["phone"])
-          == ("云汀市新单位", "15400000001"), borrower)
+    check("the suit has both corrections", (borrower[member], borrower["phone"])
+          == ("云汀市新处", "15400000001"), borrower)
 
 
 def main():
