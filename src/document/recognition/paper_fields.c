@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "base/check_digit.h"
 #include "base/text.h"
 #include "document/recognition/field_check.h"
 #include "document/recognition/labelled_cell.h"
@@ -138,34 +139,41 @@ static enum gz_err page_kind_find(const struct paper_rules *rules, const struct 
     return GZ_OK;
 }
 
-static unsigned count_word(struct bytes text, struct bytes word)
+/* The pale labels of a card are the first to be lost on a copy; its number stays. */
+static enum gz_err count_id_numbers(const struct page_text *t, struct date today, unsigned *n)
 {
-    unsigned n = 0;
-    for (size_t at = 0; at < text.n; at++) n += bytes_starts(bytes_slice(text, at, text.n), word);
-    return n;
+    for (size_t i = 0; i < t->n; i++) {
+        DEFER(value_fini) struct value found = {0};
+        const enum gz_err e = value_find(VALUE_ID_NUMBER, buf_bytes(&t->lines[i].text), &found);
+        if (e != GZ_MISSING) TRY(e);
+        *n += e == GZ_OK && check_digit_passes(id_number_check(buf_bytes(&found.text), today));
+    }
+    return GZ_OK;
 }
 
 /* Certificates are often copied together on one sheet: a licence and a card, both sides, the cards
  * of husband and wife. */
 static enum gz_err part_find_beside(const struct paper_rules *rules, enum recognition_kind own,
-                                    struct part *p)
+                                    struct date today, struct part *p)
 {
     enum { HALF = 50 };
     DEFER(buf_fini) struct buf text = {0};
     const struct page_text    *t = &p->paper->pages[p->from];
+    unsigned                   cards = 0;
     if (!p->rules.is_tight) return GZ_OK;
     for (size_t i = 0; i < t->n; i++) TRY(buf_add(&text, buf_bytes(&t->lines[i].text)));
     for (enum recognition_kind k = RECOGNITION_UNKNOWN + 1; k < RECOGNITION_KINDS_N; k++) {
         struct paper_kind its = paper_kind_of(rules, k);
-        const bool        is_twice = k == RECOGNITION_ID_FRONT && its.needed != NULL &&
-                              its.needed->first != NULL &&
-                              count_word(buf_bytes(&text), its.needed->first->text) > 1;
         its.needed = NULL; /* small beside another paper, a word of it is easily misread */
-        if (!its.is_tight || (k == own && !is_twice)) continue;
+        if (!its.is_tight || k == own) continue;
         if (percent_of_signs(t, buf_bytes(&text), &its) < HALF) continue;
         p->has_back = p->beside == NULL && own == RECOGNITION_ID_FRONT && k == RECOGNITION_ID_BACK;
         p->beside = recognition_kind_label(k);
     }
+    TRY(count_id_numbers(t, today, &cards));
+    if (cards <= (own == RECOGNITION_ID_FRONT ? 1 : 0)) return GZ_OK;
+    p->beside = recognition_kind_label(RECOGNITION_ID_FRONT);
+    p->has_back = false;
     return GZ_OK;
 }
 
@@ -585,7 +593,7 @@ enum gz_err paper_fields_json(struct paper *p, const struct paper_rules *rules,
         part.to = to;
         part.rules = paper_kind_of(rules, roles[from].kind);
         part.is_other = !file_kind_take(&file, roles[from].kind);
-        TRY(part_find_beside(rules, roles[from].kind, &part));
+        TRY(part_find_beside(rules, roles[from].kind, today, &part));
         TRY(part_add_fields(&part, today, fields));
     }
     TRY(text_write(p, &text));

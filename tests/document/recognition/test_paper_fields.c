@@ -130,7 +130,7 @@ static void another_paper_on_the_sheet_is_told(void **state)
 {
     static const char *const others[][4] = {
         {"营业执照", "统一社会信用代码", "经营范围", "（营业执照）"},
-        {"姓名李宁", "性别女", "公民身份号码379999198712225806", "（身份证正面）"},
+        {"李宁", "女", "379999198712225806", "（身份证正面）"},
         {"居民身份证", "签发机关云汀市公安局", "有效期限", "（身份证背面）"}};
     const struct line card[] = CARD("379999196810120099", 0);
     (void)state;
