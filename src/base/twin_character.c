@@ -85,22 +85,26 @@ uint32_t twin_character_usual(uint32_t before, uint32_t rune, uint32_t after)
     return find_twin(rune);
 }
 
-/* Every value of every record passes here. ASCII goes by eight bytes at a time, and common Chinese
- * characters (first bytes E4 to E9) and marks (U+3000 to U+303F, U+FF00 to U+FF3F) undecoded. */
+/* Chinese characters (first bytes E4 to E9) and marks (U+3000 to U+303F, U+FF00 to U+FF3F). */
+static bool is_common_wide(const uint8_t *p, size_t n)
+{
+    return (*p >= 0xe4 && *p <= 0xe9) ||
+           (n > 2 && ((*p == 0xe3 && p[1] == 0x80) || (*p == 0xef && p[1] == 0xbc)));
+}
+
+/* Every value of every record passes here: nothing is decoded, and ASCII goes by eight bytes. */
 static bool may_have_twin(struct bytes text)
 {
     for (size_t at = 0; at < text.n;) {
-        const uint8_t *p = text.p + at;
-        uint64_t       eight = UINT64_MAX;
-        if (*p >= 0xe4 && *p <= 0xe9) at += 3;
-        else if (*p < 0x80) {
-            const size_t from = text.n - at >= sizeof eight ? at : text.n - sizeof eight;
-            if (text.n >= sizeof eight) memcpy(&eight, text.p + from, sizeof eight);
-            at += (eight & UINT64_C(0x8080808080808080)) == 0 ? sizeof eight : 1;
-        } else if (text.n - at > 2 &&
-                   ((*p == 0xe3 && p[1] == 0x80) || (*p == 0xef && p[1] == 0xbc)))
+        uint64_t eight = UINT64_MAX;
+        if (text.p[at] >= 0x80) {
+            if (!is_common_wide(text.p + at, text.n - at)) return true;
             at += 3;
-        else return true;
+            continue;
+        }
+        const size_t from = text.n - at >= sizeof eight ? at : text.n - sizeof eight;
+        if (text.n >= sizeof eight) memcpy(&eight, text.p + from, sizeof eight);
+        at += (eight & UINT64_C(0x8080808080808080)) == 0 ? sizeof eight : 1;
     }
     return false;
 }

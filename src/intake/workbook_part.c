@@ -9,7 +9,7 @@
 static char fold_part_letter(char c)
 {
     if (c == '\\') return '/';
-    return c >= 'A' && c <= 'Z' ? (char)(c + 0x20) : c;
+    return (char)(c >= 'A' && c <= 'Z' ? c + 0x20 : c);
 }
 
 /* The next letter of a name, in which %20 is a blank. */
