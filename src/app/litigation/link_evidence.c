@@ -11,6 +11,7 @@
 #include "app/litigation/suit_findings.h"
 #include "app/litigation/suit_papers.h"
 #include "app/litigation/verify_evidence.h"
+#include "document/paper_page.h"
 #include "document/voucher.h"
 #include "host/json_ref.h"
 #include "store/evidence/record.h"
@@ -291,8 +292,11 @@ static enum gz_err link_named(struct linking *x)
 static enum gz_err draw_calculation(struct linking *x, const char *text, struct buf *pdf)
 {
     DEFER(suit_close) struct opened_suit *suit = NULL;
+    struct paper                          table;
     TRY(suit_open(bytes_str(text), &suit));
-    return suit_paper_pdf(suit, PAPER_INTEREST, x->fonts, pdf);
+    TRY(suit_paper_rows(suit, PAPER_INTEREST, &table));
+    table.foot = BYTES_LIT("本表为起诉制作，依据的是合同、放款、还款等各自固定的记录。");
+    return paper_pdf(x->fonts, &table, pdf);
 }
 
 /* A paper of the suit itself. Where the suit lacks something, its rules tell. */
