@@ -181,7 +181,8 @@ def other_files(chain, filer, line, status):
                                   ("L5", {**contract, "sm3": sm3(altered)}, "存证的是另一份文件")):
         report = report_of(filer, filer.post(suit(reference, evidence=[item]))[0]["status"])
         check("never says 「固定以后都没有改动」: an item without a certificate, an altered one",
-              says in report and "固定以后都没有改动" not in report and "不晚于" not in report, report)
+              says in report and "固定以后都没有改动" not in report and "不晚于" not in report,
+              report)
     return path
 
 
