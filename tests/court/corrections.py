@@ -79,8 +79,10 @@ def ask_judge(check: Check, desk: Desk, filer: Filer, judge: Pages) -> None:
     desk.act("clerk", "correct", "W1", "--judge", "--text", "合同约定仲裁")
     check("once asked he finds it", "W1" in waiting()
           and judge.ask("GET", "counts")[1]["ruling"] == counted + 1)
-    check("he may let it go on, with a reason", desk.act("judge", "uphold", "W1") == 1 and
-          desk.act("judge", "uphold", "W1", "--text", "仲裁条款无效") != 1 and "W1" not in waiting())
+    check("he may let it go on, with a reason",
+          desk.act("judge", "uphold", "W1") == 1 and
+          desk.act("judge", "uphold", "W1", "--text", "仲裁条款无效") != 1
+          and "W1" not in waiting())
     desk.act("clerk", "correct", "W1", "--judge", "--text", "原告不适格")
     check("no clerk dismisses, and no judge without a ruling", desk.act("judge", "dismiss", "W1") ==
           desk.act("clerk", "dismiss", "W1", "--ruling", ruling) == 1)

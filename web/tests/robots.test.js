@@ -269,7 +269,7 @@ test('a scan that nobody had fixed is confirmed beside its picture, and the suit
   const asIs = page.getByRole('button', { name: '照原样，原件就是这样' })
   await page.locator('button:enabled', { hasText: '不用这一份' }).waitFor()
   await field.fill(code.slice(0, -1) + (code.endsWith('1') ? '2' : '1'))
-  for (const _ of (await shown()).fields) await page.keyboard.press('Enter')
+  for (let n = (await shown()).fields.length; n > 0; n--) await page.keyboard.press('Enter')
   await page.getByRole('alert').getByText('信用代码没有通过校验').waitFor()
   await page.keyboard.press('Enter')
   await page.locator('button:enabled', { hasText: '照原样' }).waitFor()
