@@ -1,5 +1,7 @@
 #include "intake/sheet_unit.h"
 
+#include <strings.h>
+
 #include "base/err.h"
 #include "base/text.h"
 #include "intake/field_value.h"
@@ -202,6 +204,22 @@ static struct sheet_unit read_bare(struct bytes before, struct bytes *text)
     return (struct sheet_unit){UNIT_UNCLEAR, 0};
 }
 
+/* Report tools write "in thousands" and "Unit: RMB 10K". Their words are too many to be read with
+ * certainty, but the amounts below them must not pass for yuan. */
+static bool has_english_scale(struct bytes before, struct bytes text)
+{
+    static const char *const all[] = {"thousand", "thousands", "million", "millions", "billion",
+                                      "billions", "10k",       "mn",      "mln",      "bn",
+                                      "000s",     "kcny",      "krmb",    "cents"};
+    const uint32_t           last = last_rune(before);
+    size_t                   n = 0;
+    if (last < 0x80 && is_letter(last)) return false;
+    while (n < text.n && text.p[n] < 0x80 && is_letter(text.p[n])) n++;
+    for (size_t i = 0; i < COUNT_OF(all); i++)
+        if (n == strlen(all[i]) && strncasecmp((const char *)text.p, all[i], n) == 0) return true;
+    return false;
+}
+
 struct sheet_unit sheet_unit_join(struct sheet_unit a, struct sheet_unit b)
 {
     const bool is_clear = a.says > UNIT_UNCLEAR && b.says > UNIT_UNCLEAR;
@@ -219,7 +237,9 @@ struct sheet_unit sheet_unit_stated(struct bytes text)
         const struct bytes before = bytes_slice(text, 0, text.n - rest.n);
         const size_t       left = rest.n;
         size_t             at = 0;
-        const bool         is_labelled = take_label(&rest);
+        if (has_english_scale(before, rest))
+            all = sheet_unit_join(all, (struct sheet_unit){UNIT_UNCLEAR, 0});
+        const bool is_labelled = take_label(&rest);
         all = sheet_unit_join(all, is_labelled ? read_labelled(before, &rest)
                                                : read_bare(before, &rest));
         if (rest.n < left) continue;

@@ -51,7 +51,12 @@ static void what_a_text_states(void **state)
         {"还款明细万元版", "unclear"},
         {"注册资本（万元）", "unclear"},
         {"工作单位：万元", "unclear"},
+        {"Unit: RMB 10K", "unclear"},
+        {"(CNY in Thousands)", "unclear"},
+        {"单位：RMB mn", "unclear"},
+        {"单位：万元 Unit: RMB 10K", "万元"},
         /* of something else */
+        {"Repayments of March, column A10K", "-"},
         {"", "-"},
         {"单位：个", "-"},
         {"单位：100人", "-"},
