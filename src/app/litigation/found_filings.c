@@ -251,6 +251,11 @@ enum gz_err found_filing_assign(const struct litigation *l, const struct account
 
 /* --- deciding --------------------------------------------------------------------------------- */
 
+enum found_state found_state_after(enum found_state state, int64_t waited_ms)
+{
+    return state == FOUND_UNREAD && waited_ms > UNREAD_MS_MAX ? FOUND_WITHHELD : state;
+}
+
 static enum gz_err set_state(struct db *db, const char *reference, enum found_state state)
 {
     DEFER(db_rollback) struct db                *open = NULL;
@@ -258,6 +263,7 @@ static enum gz_err set_state(struct db *db, const char *reference, enum found_st
     TRY(db_begin(db));
     open = db;
     TRY(found_filing_get(db, bytes_str(reference), &f));
+    state = found_state_after(state, time_to_ms(clock_now()) - f.found_ms);
     if (state != f.state && found_state_is_open(state))
         log_line(LOG_ALARM, "filing", "a person is needed reference=%s found=%s", reference,
                  found_state_name(state));

@@ -10,6 +10,7 @@
 enum {
     FOUND_AGAIN_MS = 10 * 60 * 1000, /* then it is looked at again: the loan may have come */
     UNREAD_AGAIN_MS = 30 * 1000,     /* likewise where the court did not give out its line */
+    UNREAD_MS_MAX = 3600 * 1000,     /* then a person is told that it does not */
     KNOWN_WAIT_MS = 30 * 1000,
 };
 
@@ -19,7 +20,9 @@ enum {
 enum gz_err filings_wait_known(const struct litigation *l, struct buf *why);
 
 /* From the list; whatever it was before, the newest status is kept. */
-enum gz_err found_filing_note(struct db *db, const json_t *status);
+enum gz_err      found_filing_note(struct db *db, const json_t *status);
+/* What becomes of one that is still in this state so long after it was found. */
+enum found_state found_state_after(enum found_state state, int64_t waited_ms);
 /* A reviewer has looked at it: it is no suit of the bank's, or settled with the court. GZ_MISSING:
  * it does not wait for anybody. */
 enum gz_err found_filing_settle(struct db *db, const struct account *by, struct bytes reference,

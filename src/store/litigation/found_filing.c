@@ -36,7 +36,7 @@ enum found_state found_state_named(struct bytes name)
 
 bool found_state_is_open(enum found_state s)
 {
-    return s == FOUND_HOMELESS || s == FOUND_FOREIGN || s == FOUND_CLASHING;
+    return s == FOUND_HOMELESS || s == FOUND_FOREIGN || s == FOUND_CLASHING || s == FOUND_WITHHELD;
 }
 
 void found_filing_fini(struct found_filing *f)

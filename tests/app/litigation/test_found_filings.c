@@ -42,9 +42,19 @@ static void a_withdrawal_gets_no_loan_of_its_own(void **state)
     assert_int_equal(f.matter_id, 0);
 }
 
+/* Its last days run at the court meanwhile. */
+static void what_a_court_never_gives_out_waits_for_a_person(void **state)
+{
+    (void)state;
+    assert_false(found_state_is_open(found_state_after(FOUND_UNREAD, UNREAD_AGAIN_MS)));
+    assert_true(found_state_is_open(found_state_after(FOUND_UNREAD, UNREAD_MS_MAX + 1)));
+    assert_int_equal(found_state_after(FOUND_FOREIGN, UNREAD_MS_MAX + 1), FOUND_FOREIGN);
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {STORE_TEST(who_drafts_cannot_settle_them),
-                                       STORE_TEST(a_withdrawal_gets_no_loan_of_its_own)};
+    const struct CMUnitTest tests[] = {
+        STORE_TEST(who_drafts_cannot_settle_them), STORE_TEST(a_withdrawal_gets_no_loan_of_its_own),
+        cmocka_unit_test(what_a_court_never_gives_out_waits_for_a_person)};
     RUN_TESTS(tests);
 }
