@@ -63,6 +63,9 @@ def two_away(chain, check):
     taken = chain.submit(folder, wait=False)
     check("records are taken", taken and count(taken, "accepted") == rows(folder), taken)
     until(chain.status, lambda s: s["records"]["integrated"] == rows(folder))
+    told = said(chain).stdout
+    check("never says 「已固证」: of records that one court alone has cosigned",
+          f"已固证 {status['records']['published']}，已入账待共签 {rows(folder)}，" in told, told)
     with subprocess.Popen([PROGRAM, "submit", "--socket", str(chain.socket), "--wait", str(folder)],
                           stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True) as waits:
         told = waits.stderr.readline() + waits.stderr.readline()

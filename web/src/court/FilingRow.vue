@@ -34,7 +34,7 @@ const stateOf = (f: Filing) => STATES[f.view] ?? f.state_label
       <Mark v-else-if="filing.untimely" tone="wait" plain
         >{{ filing.untimely }} 份不能证明当天固定</Mark
       >
-      <Mark v-else tone="ok" plain>{{ filing.evidence }} 份固定后没有改动</Mark>
+      <Mark v-else tone="ok" plain>{{ filing.evidence }} 份固定以后都没有改动</Mark>
     </td>
     <td>
       <Mark v-if="isHeld(filing)" tone="info" plain>已经决定，即将发出</Mark>
