@@ -83,14 +83,10 @@ bool text_is_plain(struct bytes text)
     return (others & tops) == 0;
 }
 
-uint32_t text_next_rune(struct bytes text, size_t *at)
+uint32_t text_next_wide_rune(struct bytes text, size_t *at)
 {
     const uint8_t *p = text.p + *at;
-    if (p[0] < 0x80) {
-        (*at)++;
-        return p[0];
-    }
-    const size_t step = utf8_sequence(p, text.n - *at);
+    const size_t   step = utf8_sequence(p, text.n - *at);
     assert(step != 0);
     static const uint8_t mask[] = {0, 0x7f, 0x1f, 0x0f, 0x07};
     uint32_t             rune = p[0] & mask[step];
