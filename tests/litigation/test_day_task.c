@@ -114,7 +114,7 @@ static void nothing_waits(void **state)
 static const char *stage_suit(enum filing_state filing, const char *court, bool owes,
                               bool is_supplement)
 {
-    const struct case_progress p = {filing, is_supplement, bytes_str(court), owes};
+    const struct case_progress p = {filing, is_supplement, bytes_str(court), owes, false};
     return case_stage_name(case_stage_of(&p));
 }
 
