@@ -231,10 +231,12 @@ def check_decisions(pages, check, papers):
     typed = {"名称": "云汀市改过的名称", "信用代码": wrong, "成立日期": "2019年2月30日"}
     found = pages.ask("POST", "recognitions/check", {"id": other, "fields": typed})[1]
     check("all that fails its own check is named beforehand",
-          [f["name"] for f in found["faults"]] == ["信用代码", "成立日期"] and found["doubt"], found)
+          [f["name"] for f in found["faults"]] == ["信用代码", "成立日期"] and found["doubt"],
+          found)
     body = {"id": other, "fields": typed, "as_is": ["信用代码"]}
     status, said = pages.ask("POST", "recognitions/confirm", body)
-    check("as it stands is said of each value", status == 400 and "成立日期" in said["detail"], said)
+    check("as it stands is said of each value", status == 400 and "成立日期" in said["detail"],
+          said)
     typed["成立日期"] = "2019年2月28日"
     status, said = pages.ask("POST", "recognitions/confirm", body)
     check("a corrected paper becomes a record", status == 200 and said["evidence"], said)
@@ -263,7 +265,8 @@ def check_correction(chain, pages, check, paper, right):
     """Of the licence that was confirmed with a wrong number."""
     shown = pages.ask("GET", f"recognitions/{paper}")[1]
     first, said = shown["record"], fields_of(chain, shown["record"])
-    check("the record says what was confirmed against its check", "照原样确认：信用代码" in said, said)
+    check("the record says what was confirmed against its check", "照原样确认：信用代码" in said,
+          said)
     check("a confirmed paper still has its picture", pages.ask(
         "GET", shown["recorded_pages"][0]["picture"].removeprefix("/api/"))[0] == 200)
     body = {"id": paper, "record": first, "reason": "最后一位认错了", "fields": right}

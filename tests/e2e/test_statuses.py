@@ -93,8 +93,8 @@ def all_away(chain, check):
     check("nothing was compared with them: no agreement", answer.returncode == 3
           and "比对一致" not in answer.stdout and "没有与法院比对" in answer.stdout, answer.stdout)
     answer = said(chain)
-    check("the status has the last comparison", "没有与法院比对：各家法院都没有应答" in answer.stdout,
-          answer.stdout)
+    check("the status has the last comparison",
+          "没有与法院比对：各家法院都没有应答" in answer.stdout, answer.stdout)
 
 
 def back_again(chain, check, wanted):

@@ -109,7 +109,7 @@ test('the clerk reads what differs and what did not come, and finds it ticked', 
     await page.getByText('重复起诉：').first().waitFor()
   }
   const row = await page.getByRole('row', { name: '文件与存证不符' }).innerText()
-  // never says 「固定后没有改动」: one item is not the file that was fixed
+  // never says 「固定以后都没有改动」: one item is not the file that was fixed
   assert.doesNotMatch(row, /没有改动/)
   await checkPage(page, 'review-inbox')
   await forged.getByRole('link').first().click()
