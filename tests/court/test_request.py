@@ -87,7 +87,9 @@ def notice(chain, filer, desk):
     check("a judge sends none, nor is there one without the paper",
           [desk.act("judge", "notice", "N2", "--file", paper), desk.act("clerk", "notice", "N2")]
           == [1, 1])
-    desk.act("clerk", "notice", "N2", "--file", paper)
+    seen_long_ago = ("clerk", "notice", "N2", "--file", paper, "--version", "1")
+    desk.act(*seen_long_ago)
+    check("a second clerk who saw the same does not send it again", desk.act(*seen_long_ago) == 1)
     entry = status(filer, "N2")["docket"][-1]
     check("until he has uploaded it, and the filer gets it", entry["code"] == "notice"
           and filer.get(f"/v1/files/{entry['files'][0]['sm3']}")[2] == paper.read_bytes()

@@ -122,7 +122,10 @@ static enum gz_err check_unchanged(const struct court_desk *d, const struct desk
     if (e != GZ_OK && e != GZ_MISSING) return e;
     if (e == GZ_OK && (f->state == COURT_RECEIVED || f->state == COURT_SUPPLEMENT_DUE))
         return refuse_act(why, GZ_CONFLICT, "这件已经同意立案，正在等案号");
-    if (o->version == 0 || o->version == f->version) return GZ_OK;
+    /* A notice that is still owed is owed whatever the case system has told meanwhile. */
+    bool is_owed = false;
+    if (strcmp(o->act, "notice") == 0) TRY(notice_due_has(d->db, f->id, &is_owed));
+    if (o->version == 0 || o->version == f->version || is_owed) return GZ_OK;
     return refuse_act(why, GZ_CONFLICT, "这件申请在您打开以后有了变化：请看过新的情况再决定");
 }
 
