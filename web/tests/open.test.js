@@ -95,24 +95,15 @@ const agree = async (page, policy, files, about) => {
   if (theirs.reason) assert.ok(ours.text.includes(theirs.reason), `${about}: ${theirs.reason}`)
 }
 
-/** Until the workers of both public pages have fetched what they keep. */
-const installed = (page) =>
-  page.evaluate(async () => {
-    const isActive = async (scope) =>
-      (await navigator.serviceWorker.getRegistration(scope))?.active?.state === 'activated'
-    while (!(await isActive('/verify')) || !(await isActive('/chain')))
-      await new Promise((done) => setTimeout(done, 50))
-  })
-
 test('valid, incomplete and changed, and nothing leaves the browser', async () => {
   const { certificate, original } = issued()
   for (const site of [BANK, COURT]) {
     const page = await openPage(browser, `${site}/verify`)
     await page.getByText('这份电子文件，有没有被改过').waitFor()
-    await installed(page)
     await page.waitForLoadState('networkidle')
     const asked = []
-    page.context().on('request', (request) => asked.push(request.url()))
+    // The worker may still be fetching what it keeps; whatever the page asks of it counts.
+    page.context().on('request', (request) => request.serviceWorker() || asked.push(request.url()))
     assert.match(
       (await drop(page, [certificate, original])).word,
       /^有效 .*以后，这份文件没有改动$/,
@@ -394,7 +385,14 @@ test('a folder gives what the program says of it', async () => {
 test('off line after the first visit, with the keys that it had', async () => {
   const { certificate, original } = issued()
   const page = await openPage(browser, `${COURT}/verify`)
-  await installed(page)
+  await page.evaluate(async () => {
+    const { active, installing, waiting } = await navigator.serviceWorker.ready
+    const worker = active ?? waiting ?? installing
+    if (worker.state !== 'activated')
+      await new Promise((done) =>
+        worker.addEventListener('statechange', () => worker.state === 'activated' && done()),
+      )
+  })
   const held = await page.evaluate(async () => (await caches.keys()).length)
   assert.equal(held, 1)
   await page.context().setOffline(true)
