@@ -152,12 +152,19 @@ wait_for() { # what, command…: until it succeeds, at most 30 s, and all childr
     fail "等候超时：$what"
 }
 
+# Filings that wait for a person do not hold up a start: he decides them on the pages.
+bank_is_ready() {
+    local said
+    said=$("$program" status --socket "$socket")
+    [ $? -le 1 ] && ! grep '^!' <<<"$said" | grep -qv 'guzheng case status'
+}
+
 start_all() {
     for court in $courts; do
         start "$court" "$program" witness --config "$folder/$court/config.yaml"
     done
     start bank "$program" bank --config "$folder/bank/config.yaml"
-    wait_for "银行就绪" "$program" status --socket "$socket"
+    wait_for "银行就绪" bank_is_ready
 }
 
 # How many the bank has, in a line.

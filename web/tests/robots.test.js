@@ -1,6 +1,6 @@
 // Robots at work, over the demonstration's robot and the old systems in which it works.
 import assert from 'node:assert/strict'
-import { after, before, test } from 'node:test'
+import { after, afterEach, before, test } from 'node:test'
 import { readFileSync, readdirSync } from 'node:fs'
 import { bankCase, officerOf } from './cases.js'
 import { askPeople, keepPicture, leaseTask, stopTask, untilStopped } from './robot.js'
@@ -19,6 +19,7 @@ import {
 const PATIENCE_MS = 240_000
 let browser
 before(async () => (browser = await openBrowser()))
+afterEach(() => Promise.all(browser.contexts().map((context) => context.close())))
 after(() => browser.close())
 
 const open = async (path, width, who = ['yu']) => {
