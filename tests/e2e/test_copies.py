@@ -255,7 +255,7 @@ def started_together(check, chain, one):
     status = other.until(lambda s: s["publishing"] == "running")
     check("a twin asks nobody at its start", not waits(status), status)
     goes_on(check, "the first one to append", one, 21)
-    status = other.until(waits)
+    status = other.until(lambda s: waits(s) and s["publishing"] == "stopped")
     check("the twin notices it, and waits for a person", waits(status) and
           status["publishing"] == "stopped", status)
     check("its intake goes on", other.submit(22, wait=False))

@@ -27,6 +27,8 @@ async function programReport(row) {
   if (done.status === 2) return undefined;
   const report = JSON.parse(done.stdout);
   delete report.times.late; // needs the bank's kinds
+  assert.equal(report.uncompared, false); // needs the formats of files, which the module never sees
+  delete report.uncompared;
   return report;
 }
 

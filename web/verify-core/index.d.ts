@@ -34,7 +34,7 @@ export interface Entry {
   suite: "gm" | "intl";
   fingerprint: string;
 }
-/** What `guzheng verify --json --lang en` prints, but for `times.late` and check 8. */
+/** What `guzheng verify --json --lang en` prints, but for `times.late`, `uncompared` and check 8. */
 export interface Report {
   certificate: string;
   form: "gzcert";
