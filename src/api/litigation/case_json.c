@@ -6,6 +6,7 @@
 #include "api/litigation/filing_json.h"
 #include "app/litigation/draft_suit.h"
 #include "app/litigation/exhibit.h"
+#include "app/litigation/judge_suit.h"
 #include "app/litigation/suit_changes.h"
 #include "app/litigation/suit_overview.h"
 #include "app/litigation/suit_papers.h"
@@ -63,7 +64,7 @@ enum gz_err case_brief_json(const struct litigation *l, const struct suit *s, js
     DEFER(json_unref) json_t                      *suit = NULL;
     DEFER(suit_findings_fini) struct suit_findings f = {0};
     TRY(open_suit_json(l, s, &suit));
-    if (s->state == SUIT_DRAFTED) TRY(suit_findings_judge(suit, false, &f));
+    if (s->state == SUIT_DRAFTED) TRY(suit_judge(suit, false, &f));
     json_t *brief = json_pack("{s:I}", "stops", (json_int_t)f.stops);
     if (brief == NULL) return GZ_MEMORY;
     suit_set_summary(brief, suit);
@@ -105,7 +106,7 @@ enum gz_err case_show_json(const struct litigation *l, struct bytes reference, b
     TRY(open_suit_json(l, &s, &suit));
     TRY(suit_decided_open(l->bank, l->db, &s, &f.list));
     f.warnings = json_array_size(f.list);
-    TRY(suit_findings_judge(suit, false, &f));
+    TRY(suit_judge(suit, false, &f));
     DEFER(json_unref) json_t *answer = status_json(l, &s);
     suit_set_summary(answer, suit);
     json_object_set(answer, "findings", f.list);
@@ -160,7 +161,7 @@ static enum gz_err add_loan(const struct litigation *l, int64_t matter_id, struc
     if (e == GZ_ERASED || e == GZ_MISSING || e == GZ_CORRUPT) return GZ_OK;
     TRY(e);
     if (s.claim.notes_n == 0) return GZ_OK; /* it was paid after all */
-    if (s.suit != NULL) TRY(suit_findings_judge(s.suit, true, &s.findings));
+    if (s.suit != NULL) TRY(suit_judge(s.suit, true, &s.findings));
     json_t *row = json_pack("{s:I}", "stops", (json_int_t)s.findings.stops);
     suit_set_summary(row, s.suit);
     json_object_set(row, "findings", s.findings.list);

@@ -8,6 +8,7 @@
 #include "app/litigation/asked_supplement.h"
 #include "app/litigation/collected_facts.h"
 #include "app/litigation/corrected_suit.h"
+#include "app/litigation/judge_suit.h"
 #include "app/litigation/loan_claim.h"
 #include "app/litigation/loan_collected.h"
 #include "app/litigation/review_suit.h"
@@ -16,6 +17,7 @@
 #include "app/litigation/suit_papers.h"
 #include "app/litigation/suit_sources.h"
 #include "app/litigation/suit_standing.h"
+#include "app/litigation/suit_text.h"
 #include "core/json.h"
 #include "document/paper_page.h"
 #include "host/json_ref.h"
@@ -61,7 +63,7 @@ static enum gz_err screen_view(const struct litigation *l, const char *handle, s
 {
     DEFER(screened_loan_fini) struct screened_loan s = {0};
     TRY(loan_screen(l, false, bytes_str(handle), NULL, date_in_beijing(now), &s, why));
-    if (s.suit != NULL) TRY(suit_findings_judge(s.suit, true, &s.findings));
+    if (s.suit != NULL) TRY(suit_judge(s.suit, true, &s.findings));
     v->row = json_pack("{s:s, s:s, s:s, s:i, s:s, s:O?, s:O?}", "reference", "", "state", "none",
                        "label", "尚未起草", "version", 0, "note", "", "findings", s.findings.list,
                        "suit", s.suit);

@@ -8,6 +8,7 @@
 #include "app/litigation/changed_filing.h"
 #include "app/litigation/contract_signature.h"
 #include "app/litigation/found_filings.h"
+#include "app/litigation/judge_suit.h"
 #include "app/litigation/suit_text.h"
 #include "app/record/publish_stop.h"
 #include "host/host.h"
@@ -109,7 +110,7 @@ static enum gz_err join_rules(struct screened_loan *loan)
 {
     DEFER(suit_findings_fini) struct suit_findings rules = {0};
     if (loan->suit == NULL) return GZ_OK;
-    TRY(suit_findings_judge(loan->suit, true, &rules));
+    TRY(suit_judge(loan->suit, true, &rules));
     if (rules.stops == 0) return GZ_OK; /* the notes are told at the end */
     if (loan->findings.list == NULL) loan->findings.list = json_array();
     loan->findings.stops += rules.stops;
@@ -252,6 +253,6 @@ enum gz_err suit_draft_end(const struct litigation *l, const struct account *by,
     TRY(e);
     TRY(evidence_list(l->bank, l->db, d->loan.facts.matter, d->links, &evidence));
     json_object_set_new(d->loan.suit, "evidence", evidence);
-    TRY(suit_findings_judge(d->loan.suit, false, &d->loan.findings));
+    TRY(suit_judge(d->loan.suit, false, &d->loan.findings));
     return store_draft(l, by, now, d, why);
 }

@@ -5,6 +5,7 @@
 
 #include "app/litigation/cited_records.h"
 #include "app/litigation/evidence_fixing.h"
+#include "app/litigation/judge_suit.h"
 #include "app/litigation/loan_claim.h"
 #include "app/litigation/record_sheet.h"
 #include "app/litigation/scan_subject.h"

@@ -3,7 +3,6 @@
 #include "app/litigation/compose_suit.h"
 #include "app/litigation/loan_collected.h"
 #include "app/litigation/suit_difference.h"
-#include "app/litigation/suit_overview.h"
 #include "app/litigation/suit_text.h"
 #include "app/litigation/taken_suit.h"
 #include "base/wiped_buf.h"

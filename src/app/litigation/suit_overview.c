@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "app/litigation/changed_filing.h"
+#include "app/litigation/judge_suit.h"
 #include "app/litigation/screened_rules.h"
 #include "app/litigation/suit_papers.h"
 #include "app/litigation/suit_standing.h"
@@ -31,20 +32,6 @@ static struct bytes text_at(const json_t *object, const char *name)
 {
     const json_t *value = json_object_get(object, name);
     return json_is_string(value) ? bytes_str(json_string_value(value)) : (struct bytes){0};
-}
-
-void suit_set_summary(json_t *to, const json_t *suit)
-{
-    const json_t *first = json_array_get(json_object_get(suit, "defendants"), 0);
-    json_t       *name = json_object_get(first, "name");
-    if (name == NULL) name = json_object_get(json_object_get(first, "operator"), "name");
-    json_t *const values[] = {json_object_get(json_object_get(suit, "contract"), "no"), name,
-                              json_object_get(json_object_get(suit, "result"), "total"),
-                              json_object_get(suit, "court")};
-    static const char *const members[] = {"contract_no", "borrower", "total", "court"};
-    for (size_t i = 0; i < COUNT_OF(members); i++)
-        if (values[i] != NULL) json_object_set(to, members[i], values[i]);
-    if (suit_is_taken_over(suit)) json_object_set_new(to, "taken_over", json_true());
 }
 
 /* --- sealing ---------------------------------------------------------------------------------- */
@@ -201,7 +188,7 @@ static enum gz_err seal_screening(const struct litigation *l, struct date today,
     DEFER(json_unref) json_t *detail = json_pack("{s:o}", "on", json_day(today));
     bool                      is_whole = false;
     if (s->suit != NULL) {
-        TRY(suit_findings_judge(s->suit, true, &s->findings));
+        TRY(suit_judge(s->suit, true, &s->findings));
         TRY(set_expiry(row, s->suit, &is_whole));
         suit_set_summary(row, s->suit);
         json_object_set(row, "overdue_since", json_object_get(s->suit, "overdue_since"));

@@ -5,10 +5,6 @@
 #include "base/time.h"
 #include "store/litigation/overview.h"
 
-/* Who is sued, on which contract, for how much, in which court: members contract_no, borrower,
- * total and court, as far as the suit has them. */
-void suit_set_summary(json_t *to, const json_t *suit);
-
 /* How it stands at the court, or on its way there: "filed":{"state","label","stage","case_number"},
  * stage as on the board of filings. Nothing where it was never filed. */
 enum gz_err suit_set_filed(struct db *db, int64_t suit_id, json_t *to);

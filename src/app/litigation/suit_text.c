@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/taken_suit.h"
 #include "app/record/loan_text.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -81,4 +82,18 @@ enum gz_err suit_seen_open(const struct bank *bank, struct db *db, const struct 
     const struct bytes part = part_of_text(&all, PART_SEEN);
     *seen_seq = 0;
     return part.n == 0 || text_to_u64(part, INT64_MAX, seen_seq) == GZ_OK ? GZ_OK : GZ_CORRUPT;
+}
+
+void suit_set_summary(json_t *to, const json_t *suit)
+{
+    const json_t *first = json_array_get(json_object_get(suit, "defendants"), 0);
+    json_t       *name = json_object_get(first, "name");
+    if (name == NULL) name = json_object_get(json_object_get(first, "operator"), "name");
+    json_t *const values[] = {json_object_get(json_object_get(suit, "contract"), "no"), name,
+                              json_object_get(json_object_get(suit, "result"), "total"),
+                              json_object_get(suit, "court")};
+    static const char *const members[] = {"contract_no", "borrower", "total", "court"};
+    for (size_t i = 0; i < COUNT_OF(members); i++)
+        if (values[i] != NULL) json_object_set(to, members[i], values[i]);
+    if (suit_is_taken_over(suit)) json_object_set_new(to, "taken_over", json_true());
 }

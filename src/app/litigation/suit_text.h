@@ -24,3 +24,7 @@ enum gz_err suit_decided_open(const struct bank *bank, struct db *db, const stru
 /* 0: the draft does not say. */
 enum gz_err suit_seen_open(const struct bank *bank, struct db *db, const struct suit *s,
                            uint64_t *seen_seq);
+
+/* Who is sued, on which contract, for how much, in which court: members contract_no, borrower,
+ * total and court, as far as the suit has them. */
+void suit_set_summary(json_t *to, const json_t *suit);
