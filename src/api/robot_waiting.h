@@ -1,7 +1,7 @@
 /* What robots wait for, as the page of today and the menu count it: each person's own loans. */
 #pragma once
 #include "api/page_site.h"
-#include "app/litigation/suit_board.h"
+#include "app/litigation/board/suit_board.h"
 
 /* Whose loans somebody may see: of his own sub-branch, or all where he belongs to the bank itself.
  */

@@ -1,7 +1,7 @@
 /* What the bank's use cases work with. Everything is the caller's and outlives them. */
 #pragma once
 #include "app/key_gate.h"
-#include "document/signature_roots.h"
+#include "document/signature/signature_roots.h"
 #include "host/signer.h"
 #include "intake/catalog.h"
 #include "vault/blob.h"

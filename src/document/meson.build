@@ -1,14 +1,3 @@
-# Without what draws pages, so that intake can have it.
-signature_deps = [host, crypto, dependency('zlib')]
-signature_lib = static_library('signature',
-  files('cms_gm.c', 'cms_signature.c', 'der.c', 'pdf_afterwards.c', 'pdf_annotations.c',
-    'pdf_appearance.c', 'pdf_changes.c', 'pdf_colour.c', 'pdf_mark.c', 'pdf_page_list.c', 'pdf_permission.c',
-    'pdf_revision.c', 'pdf_same.c', 'pdf_signature.c', 'pdf_signature_find.c', 'pdf_signature_list.c', 'pdf_timestamp.c',
-    'pdf_unpack.c', 'pdf_value.c', 'seal_signature.c', 'signature_roots.c', 'signer_certificate.c',
-    'timestamp_token.c'),
-  include_directories: inc, dependencies: signature_deps)
-signature = declare_dependency(link_with: signature_lib, dependencies: signature_deps)
-
 pango = dependency('pangocairo', version: '>=1.44').as_system('system')
 pangofc = dependency('pangofc').as_system('system')
 document_deps = [

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "app/litigation/suit_overview.h"
+#include "app/litigation/board/suit_overview.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/worker.h"

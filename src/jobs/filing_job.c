@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <time.h>
 
-#include "app/litigation/fetch_court_papers.h"
-#include "app/litigation/read_court_list.h"
-#include "app/litigation/send_filings.h"
+#include "app/litigation/filing/fetch_court_papers.h"
+#include "app/litigation/filing/read_court_list.h"
+#include "app/litigation/filing/send_filings.h"
 #include "host/host.h"
 #include "host/worker.h"
 #include "store/litigation/filing.h"

@@ -2,7 +2,7 @@
  * database connection of its own. */
 #pragma once
 #include "app/bank.h"
-#include "app/litigation/court_client.h"
+#include "app/litigation/filing/court_client.h"
 
 struct filing_job;
 struct filing_job_options {

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "app/litigation/loan_people.h"
+#include "app/loan/loan_people.h"
 #include "app/record/loan_number.h"
 #include "host/host.h"
 #include "host/worker.h"

@@ -1,4 +1,4 @@
-/* The thread that keeps the index from persons to their loans (app/litigation/loan_people.h): at
+/* The thread that keeps the index from persons to their loans (app/loan/loan_people.h): at
  * its start of what is there already, then of what comes. Before that it completes the numbers of
  * loans that an earlier version has recorded (app/record/loan_number.h). */
 #pragma once

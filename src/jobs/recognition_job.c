@@ -5,7 +5,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#include "app/litigation/read_scan.h"
+#include "app/litigation/brought/read_scan.h"
 #include "host/file.h"
 #include "host/host.h"
 #include "host/worker.h"

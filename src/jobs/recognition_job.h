@@ -2,8 +2,8 @@
  * process. The engine takes 300 MB: it is opened when a paper waits, and closed once none has for
  * some minutes. */
 #pragma once
+#include "app/litigation/brought/scan_halt.h"
 #include "app/litigation/litigation.h"
-#include "app/litigation/scan_halt.h"
 
 struct recognition_options {
     const char *engine; /* as recognition_open */

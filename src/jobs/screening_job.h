@@ -1,8 +1,8 @@
 /* The thread that keeps ready what the list of suits shows: it screens loans in default anew when
  * their records, the settings or the day have changed. It has a database connection of its own. */
 #pragma once
+#include "app/litigation/board/suit_board.h"
 #include "app/litigation/litigation.h"
-#include "app/litigation/suit_board.h"
 
 struct screening_job;
 /* All the caller's; l->db is used by the thread alone until close. board: is told how many are

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "app/litigation/site_news.h"
+#include "app/litigation/filing/site_news.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/worker.h"

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "app/litigation/suit_settings.h"
+#include "app/litigation/suit/suit_settings.h"
 #include "process/pages.h"
 #include "process/process_store.h"
 #include "robot/flow_shelf.h"

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "app/evidence/destroy_order.h"
-#include "app/litigation/court_client.h"
+#include "app/litigation/filing/court_client.h"
 #include "consortium/outside_witnesses.h"
 #include "core/submission.h"
 

@@ -15,7 +15,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "document/cms_signature.h"
+#include "document/signature/cms_signature.h"
 #include "host/file.h"
 
 enum { FILE_MAX = 4 * 1024 * 1024 };

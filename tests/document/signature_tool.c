@@ -11,9 +11,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "document/cms_gm.h"
-#include "document/pdf_signature.h"
-#include "document/pdf_signature_find.h"
+#include "document/signature/cms_gm.h"
+#include "document/signature/pdf_signature.h"
+#include "document/signature/pdf_signature_find.h"
 #include "host/file.h"
 
 enum { FILE_MAX = 64 * 1024 * 1024 };

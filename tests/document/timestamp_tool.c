@@ -13,7 +13,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "document/timestamp_token.h"
+#include "document/signature/timestamp_token.h"
 #include "host/file.h"
 
 enum { FILE_MAX = 1024 * 1024, NONCE = 77 };

@@ -1,19 +1,20 @@
 /* Signatures of PDFs: whatever the bytes, there is an answer; who signed is UTF-8 without anything
  * hidden.
- * fuzz-with: src/document/pdf_signature.c src/document/pdf_signature_find.c
- * fuzz-with: src/document/pdf_signature_list.c
- * fuzz-with: src/document/pdf_timestamp.c src/document/timestamp_token.c src/document/der.c
- * fuzz-with: src/document/pdf_afterwards.c src/document/pdf_annotations.c
- * fuzz-with: src/document/pdf_appearance.c src/document/pdf_colour.c src/document/pdf_mark.c
- * fuzz-with: src/document/pdf_changes.c src/document/pdf_page_list.c
- * fuzz-with: src/document/pdf_permission.c src/document/pdf_revision.c
- * fuzz-with: src/document/pdf_same.c src/document/pdf_unpack.c src/document/pdf_value.c -lz
- * fuzz-with: src/document/cms_signature.c src/document/signature_roots.c src/document/cms_gm.c
- * fuzz-with: src/document/signer_certificate.c src/document/seal_signature.c
- * fuzz-with: src/host/file.c src/host/host.c -lcrypto */
+ * fuzz-with: src/document/signature/pdf_signature.c src/document/signature/pdf_signature_find.c
+ * fuzz-with: src/document/signature/pdf_signature_list.c src/document/signature/pdf_timestamp.c
+ * fuzz-with: src/document/signature/timestamp_token.c src/document/signature/der.c
+ * fuzz-with: src/document/signature/pdf_afterwards.c src/document/signature/pdf_annotations.c
+ * fuzz-with: src/document/signature/pdf_appearance.c src/document/signature/pdf_colour.c
+ * fuzz-with: src/document/signature/pdf_mark.c src/document/signature/pdf_changes.c
+ * fuzz-with: src/document/signature/pdf_page_list.c src/document/signature/pdf_permission.c
+ * fuzz-with: src/document/signature/pdf_revision.c src/document/signature/pdf_same.c
+ * fuzz-with: src/document/signature/pdf_unpack.c src/document/signature/pdf_value.c -lz
+ * fuzz-with: src/document/signature/cms_signature.c src/document/signature/signature_roots.c
+ * fuzz-with: src/document/signature/cms_gm.c src/document/signature/signer_certificate.c
+ * fuzz-with: src/document/signature/seal_signature.c src/host/file.c src/host/host.c -lcrypto */
 #include "base/text.h"
-#include "document/pdf_signature.h"
-#include "document/pdf_signature_list.h"
+#include "document/signature/pdf_signature.h"
+#include "document/signature/pdf_signature_list.h"
 #include "fuzz.h"
 
 static struct signature_roots *no_roots(void)

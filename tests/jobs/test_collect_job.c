@@ -4,7 +4,7 @@
 #include <time.h>
 
 #include "app/bank_fixture.h"
-#include "app/litigation/suit_overview.h"
+#include "app/litigation/board/suit_overview.h"
 #include "host/json_ref.h"
 #include "store/litigation/suit.h"
 #include "store/robot/robot_collection.h"

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/record/issue_voucher.h"
+#include "app/loan/issue_voucher.h"
 #include "core/base64.h"
 #include "host/json_ref.h"
 

@@ -3,7 +3,7 @@
  * "fingerprint","corrects","corrected_by","corrected_name","corrected_label",
  * "seq","index","note",
  * "fields":[{"name","label","text"}]}]}
- * (app/record/issue_voucher.h). */
+ * (app/loan/issue_voucher.h). */
 #pragma once
 #include "app/bank.h"
 #include "host/http_server.h"

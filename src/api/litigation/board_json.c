@@ -5,15 +5,15 @@
 
 #include "api/litigation/case_json.h"
 #include "app/docket_words.h"
-#include "app/litigation/party_stage.h"
-#include "app/litigation/filing_store.h"
+#include "app/litigation/filing/filing_store.h"
+#include "app/litigation/filing/party_stage.h"
 #include "base/text.h"
 #include "host/json_ref.h"
+#include "litigation/court_correction.h"
 #include "litigation/court_state.h"
 #include "store/litigation/court_feed.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/site_filing.h"
-#include "litigation/court_correction.h"
 
 /* --- the court's words ------------------------------------------------------------------------ */
 

@@ -8,7 +8,7 @@
 #include "api/litigation/filing_json.h"
 #include "api/litigation/today_json.h"
 #include "api/person_request.h"
-#include "app/litigation/file_suit.h"
+#include "app/litigation/filing/file_suit.h"
 #include "base/text.h"
 #include "host/json_ref.h"
 

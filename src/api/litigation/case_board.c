@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "api/litigation/case_json.h"
-#include "app/litigation/asked_supplement.h"
-#include "app/litigation/changed_filing.h"
-#include "app/litigation/file_suit.h"
+#include "app/litigation/filing/asked_supplement.h"
+#include "app/litigation/filing/changed_filing.h"
+#include "app/litigation/filing/file_suit.h"
 #include "host/json_ref.h"
 #include "litigation/working_day.h"
 

@@ -1,9 +1,9 @@
 /* All suits of the bank with how far they are, as the pages of today and of batches need them. */
 #pragma once
+#include "app/litigation/board/suit_board.h"
+#include "app/litigation/board/suit_standing.h"
 #include "app/litigation/litigation.h"
-#include "app/litigation/suit_board.h"
-#include "app/litigation/suit_changes.h"
-#include "app/litigation/suit_standing.h"
+#include "app/litigation/suit/suit_changes.h"
 
 /* Who looks, and with what: he meets the suits of his branch alone. */
 struct board_view {

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/litigation/filing_news.h"
+#include "app/litigation/filing/filing_news.h"
 #include "base/text.h"
 #include "host/host.h"
 #include "host/http_signature.h"

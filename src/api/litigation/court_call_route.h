@@ -3,7 +3,7 @@
 #pragma once
 #include <pthread.h>
 
-#include "app/litigation/court_client.h"
+#include "app/litigation/filing/court_client.h"
 #include "host/http_server.h"
 
 enum { COURT_CALL_MAX = 4 * 1024 * 1024 };

@@ -2,7 +2,7 @@
 
 #include "api/litigation/filing_json.h"
 #include "api/person_request.h"
-#include "app/litigation/found_filings.h"
+#include "app/litigation/filing/found_filings.h"
 #include "host/json_ref.h"
 #include "store/evidence/lost_time.h"
 

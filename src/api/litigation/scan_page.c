@@ -4,10 +4,10 @@
 #include <string.h>
 
 #include "api/person_request.h"
-#include "app/litigation/confirm_scan.h"
-#include "app/litigation/loan_facts.h"
-#include "app/litigation/record_scan.h"
-#include "app/litigation/scan_faults.h"
+#include "app/litigation/brought/confirm_scan.h"
+#include "app/litigation/brought/record_scan.h"
+#include "app/litigation/brought/scan_faults.h"
+#include "app/loan/loan_facts.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "document/recognition/recognition.h"

@@ -5,10 +5,10 @@
 #include "api/litigation/case_json.h"
 #include "api/litigation/suit_view.h"
 #include "api/person_request.h"
-#include "app/litigation/file_suit.h"
-#include "app/litigation/review_suit.h"
-#include "app/litigation/suit_overview.h"
-#include "app/litigation/verify_evidence.h"
+#include "app/litigation/board/suit_overview.h"
+#include "app/litigation/filing/file_suit.h"
+#include "app/litigation/filing/review_suit.h"
+#include "app/loan/verify_evidence.h"
 #include "host/json_ref.h"
 
 /* What a handler works with: a connection, and the suit that the path names. */

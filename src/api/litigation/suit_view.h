@@ -2,7 +2,7 @@
  * what it lacks, and the records behind it. */
 #pragma once
 #include "app/litigation/litigation.h"
-#include "app/litigation/loan_facts.h"
+#include "app/loan/loan_facts.h"
 #include "base/time.h"
 #include "store/litigation/suit.h"
 #include "store/people/account.h"

@@ -1,8 +1,8 @@
 #include "api/litigation/suits_page.h"
 
 #include "api/litigation/case_json.h"
+#include "app/litigation/board/suit_overview.h"
 #include "app/litigation/litigation_pool.h"
-#include "app/litigation/suit_overview.h"
 #include "host/json_ref.h"
 #include "store/evidence/search.h"
 #include "store/litigation/suit.h"

@@ -6,8 +6,8 @@
 #pragma once
 #include "api/litigation/case_route.h"
 #include "api/page_site.h"
-#include "app/litigation/scan_halt.h"
-#include "app/litigation/suit_board.h"
+#include "app/litigation/board/suit_board.h"
+#include "app/litigation/brought/scan_halt.h"
 
 enum { DRAFTS_MAX = 50 /* in one call */ };
 

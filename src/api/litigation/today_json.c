@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "app/litigation/party_stage.h"
+#include "app/litigation/filing/party_stage.h"
 #include "host/json_ref.h"
 #include "litigation/day_calendar.h"
 #include "litigation/day_task.h"

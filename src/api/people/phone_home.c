@@ -1,7 +1,7 @@
 /* GET home: what this person has at the bank, and which suits were served on him. */
 #include "api/people/phone_operations.h"
-#include "app/litigation/loan_claim.h"
-#include "app/litigation/my_loan.h"
+#include "app/loan/loan_claim.h"
+#include "app/loan/my_loan.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "store/evidence/matter.h"

@@ -1,8 +1,8 @@
 /* The operations of phone_site.h, and what they share. The site's lock is held. */
 #pragma once
 #include "api/people/phone_site.h"
-#include "app/litigation/loan_people.h"
-#include "app/litigation/served_suit.h"
+#include "app/litigation/filing/served_suit.h"
+#include "app/loan/loan_people.h"
 
 /* How somebody stands in a suit. */
 struct phone_suit {

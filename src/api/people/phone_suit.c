@@ -2,8 +2,8 @@
 #include <string.h>
 
 #include "api/people/phone_operations.h"
-#include "app/litigation/loan_claim.h"
-#include "app/litigation/loan_note.h"
+#include "app/loan/loan_claim.h"
+#include "app/loan/loan_note.h"
 #include "host/json_ref.h"
 #include "store/litigation/court_feed.h"
 

@@ -2,11 +2,11 @@
 
 #include <string.h>
 
-#include "app/litigation/collected_facts.h"
-#include "app/litigation/corrected_suit.h"
-#include "app/litigation/loan_collected.h"
-#include "app/litigation/screen_loan.h"
-#include "app/litigation/suit_overview.h"
+#include "app/litigation/board/suit_overview.h"
+#include "app/litigation/brought/collected_facts.h"
+#include "app/litigation/brought/loan_collected.h"
+#include "app/litigation/suit/corrected_suit.h"
+#include "app/litigation/suit/screen_loan.h"
 #include "app/record/collected.h"
 #include "app/record/find_records.h"
 #include "host/json_ref.h"

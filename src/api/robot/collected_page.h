@@ -2,8 +2,8 @@
  */
 #pragma once
 #include "api/page_site.h"
+#include "app/litigation/board/suit_board.h"
 #include "app/litigation/litigation_pool.h"
-#include "app/litigation/suit_board.h"
 #include "app/robot/robot_office.h"
 
 struct collected_page {

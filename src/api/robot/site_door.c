@@ -1,7 +1,7 @@
 #include "api/robot/site_door.h"
 
 #include "api/person_request.h"
-#include "app/litigation/file_suit.h"
+#include "app/litigation/filing/file_suit.h"
 #include "app/robot/robot_accounts.h"
 #include "app/robot/robot_traces.h"
 #include "host/host.h"

@@ -2,8 +2,8 @@
  * are stored in one transaction. Where the court has an interface, that is taken instead. */
 #pragma once
 #include "api/page_site.h"
+#include "app/litigation/board/suit_board.h"
 #include "app/litigation/litigation_pool.h"
-#include "app/litigation/suit_board.h"
 #include "app/robot/robot_office.h"
 
 enum { SITE_TOGETHER_MAX = 1000 /* suits handed in by one call */ };

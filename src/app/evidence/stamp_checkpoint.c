@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "document/timestamp_token.h"
+#include "document/signature/timestamp_token.h"
 #include "host/host.h"
 #include "store/evidence/timestamp.h"
 

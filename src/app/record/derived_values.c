@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "core/json.h"
-#include "document/pdf_signature.h"
+#include "document/signature/pdf_signature.h"
 #include "intake/item_value.h"
 #include "intake/kind_file.h"
 

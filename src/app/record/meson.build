@@ -2,7 +2,6 @@ app_sources += files(
   'annotation_target.c',
   'check_consent.c',
   'collected.c',
-  'collected_card.c',
   'collected_correction.c',
   'corrected_field.c',
   'correction_target.c',
@@ -12,7 +11,6 @@ app_sources += files(
   'event_recognition.c',
   'find_records.c',
   'issue_certificate.c',
-  'issue_voucher.c',
   'item_disclosures.c',
   'loan_number.c',
   'loan_text.c',
@@ -30,6 +28,5 @@ app_sources += files(
   'record_pipeline.c',
   'restored_backup.c',
   'running_contract.c',
-  'scan.c',
   'seal_originals.c',
 )

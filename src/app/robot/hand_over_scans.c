@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "app/record/scan.h"
+#include "app/loan/scan.h"
 #include "app/robot/robot_desk.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"

@@ -1,4 +1,4 @@
-/* Scanned papers among what robots have downloaded go to whoever reads them (app/record/scan.h). */
+/* Scanned papers among what robots have downloaded go to whoever reads them (app/loan/scan.h). */
 #pragma once
 #include "app/robot/gather_round.h"
 

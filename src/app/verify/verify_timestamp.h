@@ -1,7 +1,7 @@
 /* Check 7 of a certificate, against the authorities whose certificates were given. */
 #pragma once
 #include "core/verify.h"
-#include "document/timestamp_token.h"
+#include "document/signature/timestamp_token.h"
 
 /* What tokens that hold say. */
 struct seen_timestamps {

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/litigation/asked_supplement.h"
+#include "app/litigation/filing/asked_supplement.h"
 
 static const char *text_of(const json_t *object, const char *member)
 {

@@ -2,7 +2,7 @@
 #include "app/court/comparison.h"
 
 #include "app/court/filed_value.h"
-#include "app/litigation/disclosed_claim.h"
+#include "app/loan/disclosed_claim.h"
 #include "host/json_ref.h"
 #include "quoted_json.h"
 

@@ -1,0 +1,435 @@
+#include "app/litigation/board/suit_overview.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/litigation/board/suit_standing.h"
+#include "app/litigation/filing/changed_filing.h"
+#include "app/litigation/suit/judge_suit.h"
+#include "app/litigation/suit/screened_rules.h"
+#include "app/litigation/suit/suit_papers.h"
+#include "app/litigation/suit/suit_text.h"
+#include "app/litigation/suit/taken_suit.h"
+#include "app/record/loan_text.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+#include "litigation/court_state.h"
+#include "litigation/suit_advice.h"
+#include "litigation/suit_check.h"
+#include "litigation/suit_claim.h"
+#include "litigation/working_day.h"
+#include "store/evidence/matter.h"
+#include "store/litigation/filing.h"
+#include "store/litigation/suit.h"
+
+static json_t *json_of(struct bytes b)
+{
+    return json_stringn(b.n == 0 ? "" : (const char *)b.p, b.n);
+}
+
+static struct bytes text_at(const json_t *object, const char *name)
+{
+    const json_t *value = json_object_get(object, name);
+    return json_is_string(value) ? bytes_str(json_string_value(value)) : (struct bytes){0};
+}
+
+/* --- sealing ---------------------------------------------------------------------------------- */
+
+/* None takes the place of another of the same loan. */
+static struct bytes about_of(const struct overview *o, char out[40])
+{
+    (void)snprintf(out, 40, "overview %lld", (long long)o->suit_id);
+    return bytes_str(out);
+}
+
+/* A zero byte parts the row from the detail: JSON text has none. */
+enum gz_err overview_seal(const struct bank *bank, struct db *db, const json_t *row,
+                          const json_t *detail, struct overview *o)
+{
+    DEFER(buf_fini) struct buf             text = {0};
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
+    char                                   about[40];
+    const json_t *const                    parts[] = {row, detail};
+    for (size_t i = 0; i < COUNT_OF(parts) && parts[i] != NULL; i++) {
+        char *part = json_dumps(parts[i], JSON_COMPACT);
+        if (part == NULL) return GZ_MEMORY;
+        enum gz_err e = i == 0 ? GZ_OK : buf_add_byte(&text, 0);
+        if (e == GZ_OK) e = buf_add_str(&text, part);
+        explicit_bzero(part, strlen(part));
+        free(part);
+        TRY(e);
+    }
+    const enum gz_err e =
+        loan_text_seal(bank, db, o->matter_id, about_of(o, about), buf_bytes(&text), &o->sealed);
+    explicit_bzero(text.p, text.n);
+    return e;
+}
+
+enum gz_err overview_open(const struct bank *bank, struct db *db, const struct overview *o,
+                          json_t **row, json_t **detail)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    char                       about[40];
+    TRY(loan_text_open(bank, db, o->matter_id, about_of(o, about), buf_bytes(&o->sealed), &text));
+    const size_t n = bytes_find(buf_bytes(&text), 0);
+    *row = json_loadb((const char *)text.p, n, 0, NULL);
+    if (detail != NULL)
+        *detail = n == text.n ? json_object()
+                              : json_loadb((const char *)text.p + n + 1, text.n - n - 1, 0, NULL);
+    explicit_bzero(text.p, text.n);
+    if (*row != NULL && (detail == NULL || *detail != NULL)) return GZ_OK;
+    json_decref(*row);
+    return GZ_CORRUPT;
+}
+
+/* --- what both have --------------------------------------------------------------------------- */
+
+/* Whose loan it is within the bank: staff of another sub-branch may not see it. */
+static void set_branch(json_t *row, const struct loan_facts *f, const json_t *suit)
+{
+    const struct voucher_record *contract = loan_fact_record(f, "loan.contract", 0);
+    const struct bytes           lender = loan_fact(f, contract, "lender");
+    const struct bytes           plaintiff = text_at(json_object_get(suit, "plaintiff"), "name");
+    json_object_set_new(row, "lender", json_of(plaintiff.n > 0 ? plaintiff : lender));
+    json_object_set_new(row, "sub_branch", json_of(loan_fact(f, contract, "sub_branch")));
+}
+
+static enum gz_err read_expiry(struct opened_suit *opened, json_t *row)
+{
+    const struct suit_facts *s = suit_facts_of(opened);
+    if (s->derived == NULL) return GZ_OK;
+    const struct suit_expiry e = suit_first_expiry(s);
+    json_t *expiry = json_pack("{s:o}", "on", json_day(e.on));
+    if (e.guarantor != NULL) json_object_set_new(expiry, "guarantor", json_of(e.guarantor->name));
+    return json_object_set_new(row, "expiry", expiry) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* *is_whole: what follows from the suit could be told, so that all rules have run. */
+static enum gz_err set_expiry(json_t *row, const json_t *suit, bool *is_whole)
+{
+    DEFER(suit_close) struct opened_suit *opened = NULL;
+    DEFER(json_unref) json_t             *bare = suit_without_evidence(suit);
+    char                                 *text = json_dumps(bare, JSON_COMPACT);
+    if (text == NULL) return GZ_MEMORY;
+    enum gz_err e = suit_open(bytes_str(text), &opened);
+    if (e == GZ_OK) e = read_expiry(opened, row);
+    *is_whole = json_object_get(row, "expiry") != NULL;
+    suit_close(&opened);
+    explicit_bzero(text, strlen(text));
+    free(text);
+    return e == GZ_MALFORMED ? GZ_OK : e;
+}
+
+/* --- a loan ----------------------------------------------------------------------------------- */
+
+static void advise_finding(json_t *finding)
+{
+    const struct suit_advice a =
+        suit_advice_of(text_at(finding, "code"), text_at(finding, "words"));
+    json_t *reason = json_of(a.reason), *remedy = json_of(a.remedy);
+    json_object_set_new(finding, "title", json_of(a.title));
+    json_object_set_new(finding, "reason", reason);
+    json_object_set_new(finding, "effect", json_of(a.effect));
+    json_object_set_new(finding, "remedy", remedy);
+    json_object_set_new(finding, "can_decide", json_boolean(a.can_decide));
+}
+
+void suit_findings_advise(json_t *list)
+{
+    for (size_t i = 0; i < json_array_size(list); i++) advise_finding(json_array_get(list, i));
+}
+
+static json_t *find_finding(const struct suit_findings *f, const char *code)
+{
+    for (size_t i = 0; i < json_array_size(f->list); i++)
+        if (bytes_eq(text_at(json_array_get(f->list, i), "code"), bytes_str(code)))
+            return json_array_get(f->list, i);
+    return NULL;
+}
+
+/* What stops it comes first. What is missing may stand on a scan that nobody has confirmed, or that
+ * the program has not read. */
+static void set_result(json_t *row, const struct suit_findings *f)
+{
+    const char *level = f->stops > 0 ? "停止" : "提醒";
+    json_t     *scans = find_finding(f, "unconfirmed");
+    if (scans == NULL) scans = find_finding(f, "unread");
+    if (scans == NULL) scans = find_finding(f, "misread");
+    json_object_set_new(row, "result",
+                        json_string(f->stops > 0      ? "stop"
+                                    : f->warnings > 0 ? "attention"
+                                                      : "ready"));
+    for (size_t i = 0; i < json_array_size(f->list); i++) {
+        json_t *finding = json_array_get(f->list, i);
+        if (!bytes_eq(text_at(finding, "level"), bytes_str(level))) continue;
+        if (scans != NULL && bytes_eq(text_at(finding, "code"), BYTES_LIT("missing")))
+            finding = scans;
+        json_object_set(row, "reason", json_object_get(finding, "title"));
+        return;
+    }
+}
+
+/* Where no suit can be made yet, the records name the loan. */
+static void name_loan(json_t *row, const struct loan_facts *f)
+{
+    static const char *const     members[][2] = {{"contract_no", "contract_no"},
+                                                 {"borrower", "borrower.name"}};
+    const struct voucher_record *contract = loan_fact_record(f, "loan.contract", 0);
+    for (size_t i = 0; i < COUNT_OF(members); i++)
+        if (json_object_get(row, members[i][0]) == NULL)
+            json_object_set_new(row, members[i][0], json_of(loan_fact(f, contract, members[i][1])));
+}
+
+static enum gz_err seal_screening(const struct litigation *l, struct date today,
+                                  struct screened_loan *s, struct overview *o)
+{
+    DEFER(json_unref) json_t *row = json_object();
+    DEFER(json_unref) json_t *detail = json_pack("{s:o}", "on", json_day(today));
+    bool                      is_whole = false;
+    if (s->suit != NULL) {
+        TRY(suit_judge(s->suit, true, &s->findings));
+        TRY(set_expiry(row, s->suit, &is_whole));
+        suit_set_summary(row, s->suit);
+        json_object_set(row, "overdue_since", json_object_get(s->suit, "overdue_since"));
+    }
+    suit_findings_advise(s->findings.list);
+    json_object_set_new(row, "id", json_string(s->facts.matter));
+    name_loan(row, &s->facts);
+    set_branch(row, &s->facts, s->suit);
+    set_result(row, &s->findings);
+    json_object_set_new(detail, "findings",
+                        s->findings.list == NULL ? json_array() : json_incref(s->findings.list));
+    TRY(screened_rules_set(s, is_whole ? SCREENED_WHOLE : SCREENED_IN_PART, detail));
+    json_object_set_new(
+        row, "rules_unchecked",
+        json_integer((json_int_t)json_array_size(json_object_get(detail, "unchecked"))));
+    return overview_seal(l->bank, l->db, row, detail, o);
+}
+
+/* Of one that cannot be read any more, or that was paid after all, there is nothing to list. */
+static enum gz_err make_loan(const struct litigation *l, struct date today, struct overview *o)
+{
+    DEFER(screened_loan_fini) struct screened_loan s = {0};
+    DEFER(buf_fini) struct buf                     why = {0};
+    struct matter                                  m;
+    TRY(matter_get_id(l->db, o->matter_id, &m));
+    const enum gz_err e = loan_screen(l, false, bytes_str(m.handle), NULL, today, &s, &why);
+    if (e == GZ_ERASED || e == GZ_MISSING || e == GZ_CORRUPT) return GZ_OK;
+    TRY(e);
+    if (s.facts.rows.unpublished > 0) o->round = 0;
+    return find_finding(&s.findings, "not_overdue") != NULL ? GZ_OK
+                                                            : seal_screening(l, today, &s, o);
+}
+
+/* --- a suit ----------------------------------------------------------------------------------- */
+
+static const char *court_label(struct bytes state)
+{
+    for (int i = COURT_RECEIVED; i <= COURT_DEEMED_WITHDRAWN; i++)
+        if (bytes_eq(state, bytes_str(court_state_name((enum court_state)i))))
+            return court_state_label((enum court_state)i);
+    return NULL;
+}
+
+/* The suit's own filing says how it stands; what follows it, such as a supplement, does not. */
+static enum gz_err note_filing(void *ctx, const struct filing *f)
+{
+    json_t *row = ctx;
+    if (json_object_get(row, "filed") != NULL) return GZ_OK;
+    DEFER(json_unref)
+    json_t *status =
+        f->status.n == 0 ? NULL : json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
+    const struct bytes state = text_at(status, "state");
+    const char        *label = court_label(state);
+    const bool         is_there = f->context.state == FILING_FILED && label != NULL;
+    json_t            *filed =
+        json_pack("{s:s%, s:s}", "state",
+                  is_there ? (const char *)state.p : filing_state_name(f->context.state),
+                  is_there ? state.n : strlen(filing_state_name(f->context.state)), "label",
+                  is_there ? label : filing_state_label(f->context.state));
+    json_t *number = json_object_get(status, "case_number");
+    if (number != NULL) json_object_set(filed, "case_number", number);
+    return json_object_set_new(row, "filed", filed) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err suit_set_filed(struct db *db, int64_t suit_id, json_t *to)
+{
+    DEFER(suit_standing_fini) struct suit_standing at = {0};
+    TRY(filing_of_suit(db, suit_id, note_filing, to));
+    json_t *filed = json_object_get(to, "filed");
+    if (filed == NULL) return GZ_OK;
+    TRY(suit_standing_get(db, suit_id, &at));
+    return json_object_set_new(filed, "stage", json_string(case_stage_name(at.stage))) == 0
+               ? GZ_OK
+               : GZ_MEMORY;
+}
+
+/* Rights run out until a court has the suit, and again once it has given it back. */
+static bool is_at_court(const json_t *row)
+{
+    static const char *const states[] = {"received", "supplement_due", "accepted", "concluded"};
+    const struct bytes       state = text_at(json_object_get(row, "filed"), "state");
+    for (size_t i = 0; i < COUNT_OF(states); i++)
+        if (bytes_eq(state, bytes_str(states[i]))) return true;
+    return false;
+}
+
+static enum gz_err set_facts(const struct litigation *l, const struct matter *m, const json_t *suit,
+                             json_t *row)
+{
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    TRY(loan_facts_read_until(l->bank, l->db, bytes_str(m->handle), m->last_seq, &f));
+    set_branch(row, &f, suit);
+    return GZ_OK;
+}
+
+/* People look for a borrower by the name that he has now. */
+static enum gz_err set_changed(const struct litigation *l, const struct suit *s, json_t *row)
+{
+    DEFER(suit_changes_fini) struct suit_changes c = {0};
+    TRY(suit_changes_find(l, s, &c));
+    if (c.rows != NULL) json_object_set_new(row, "is_changed", json_true());
+    if (c.borrower != NULL) json_object_set(row, "borrower", c.borrower);
+    return changed_filing_tell(l, s);
+}
+
+static enum gz_err open_suit(const struct litigation *l, const struct suit *s, json_t **out)
+{
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
+    DEFER(buf_fini) struct buf             text = {0};
+    TRY(suit_text_open(l->bank, l->db, s, &text));
+    *out = json_loadb((const char *)text.p, text.n, 0, NULL);
+    explicit_bzero(text.p, text.n);
+    return *out == NULL ? GZ_CORRUPT : GZ_OK;
+}
+
+static enum gz_err seal_suit(const struct litigation *l, const struct matter *m,
+                             const struct suit *s, struct overview *o)
+{
+    DEFER(json_unref) json_t *row = json_object();
+    DEFER(json_unref) json_t *suit = NULL;
+    bool                      is_whole;
+    TRY(open_suit(l, s, &suit));
+    suit_set_summary(row, suit);
+    json_object_set(row, "overdue_since", json_object_get(suit, "overdue_since"));
+    TRY(set_facts(l, m, suit, row));
+    TRY(set_changed(l, s, row));
+    TRY(suit_set_filed(l->db, s->id, row));
+    if (!is_at_court(row) && !suit_is_taken_over(suit)) TRY(set_expiry(row, suit, &is_whole));
+    return overview_seal(l->bank, l->db, row, NULL, o);
+}
+
+static enum gz_err make_suit(const struct litigation *l, struct overview *o)
+{
+    DEFER(suit_fini) struct suit s = {0};
+    struct matter                m;
+    TRY(suit_get_id(l->db, o->suit_id, &s));
+    TRY(matter_get_id(l->db, o->matter_id, &m));
+    const enum gz_err e = seal_suit(l, &m, &s, o);
+    return e == GZ_ERASED || e == GZ_CORRUPT || e == GZ_MISSING ? GZ_OK : e;
+}
+
+/* --- rounds ----------------------------------------------------------------------------------- */
+
+struct stale_list {
+    size_t          n, max;
+    struct overview list[];
+};
+
+static enum gz_err add_stale(void *ctx, const struct overview *o)
+{
+    struct stale_list *s = ctx;
+    if (s->n < s->max) s->list[s->n++] = *o;
+    return GZ_OK;
+}
+
+/* Together, so that the others who write wait once. */
+static enum gz_err store_made(struct db *db, struct stale_list *s)
+{
+    DEFER(db_rollback) struct db *open = NULL;
+    if (s->n == 0) return GZ_OK;
+    TRY(db_begin_early(db));
+    open = db;
+    for (size_t i = 0; i < s->n; i++) TRY(overview_put_listed(db, &s->list[i]));
+    open = NULL;
+    return db_commit(db);
+}
+
+/* What is wrong with one must not keep the others from the list. */
+static enum gz_err make_one(const struct litigation *l, struct date today, struct overview *o)
+{
+    const enum gz_err e = o->suit_id > 0 ? make_suit(l, o) : make_loan(l, today, o);
+    if (e == GZ_OK || e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
+    log_line(LOG_WARNING, "screening", "not listed: %s matter=%lld suit=%lld", err_name(e),
+             (long long)o->matter_id, (long long)o->suit_id);
+    o->sealed.n = 0;
+    return GZ_OK;
+}
+
+static enum gz_err make_listed(const struct litigation *l, struct stale_list *s, struct date today,
+                               struct overview_round *out)
+{
+    for (size_t i = 0; i < s->n; i++) {
+        const uint64_t round = s->list[i].round;
+        TRY(make_one(l, today, &s->list[i]));
+        out->waiting += s->list[i].round != round;
+    }
+    TRY(store_made(l->db, s));
+    out->made += s->n;
+    return GZ_OK;
+}
+
+static void free_stale(struct stale_list **s)
+{
+    for (size_t i = 0; *s != NULL && i < (*s)->n; i++) overview_fini(&(*s)->list[i]);
+    free(*s);
+}
+
+static struct stale_list *stale_list_new(size_t max)
+{
+    struct stale_list *s = calloc(1, sizeof *s + max * sizeof s->list[0]);
+    if (s != NULL) s->max = max;
+    return s;
+}
+
+uint64_t overview_settings_mark(const json_t *settings)
+{
+    char             *text = json_dumps(settings, JSON_COMPACT | JSON_SORT_KEYS);
+    const struct hash h = hash_of(SUITE_GM, bytes_str(text == NULL ? "" : text));
+    free(text);
+    return read_be64(h.b);
+}
+
+uint64_t overview_round_of(uint64_t settings_mark, struct time now)
+{
+    const uint64_t day = (uint64_t)date_to_days(date_in_beijing(now));
+    /* Never 0, which marks what waits for the courts. */
+    return ((settings_mark + (uint64_t)OVERVIEW_FORM * 1000003 + 2 * day) & INT64_MAX) | 1;
+}
+
+enum gz_err overviews_make_suits(const struct litigation *l, size_t max, struct overview_round *out)
+{
+    DEFER(free_stale) struct stale_list *s = stale_list_new(max);
+    size_t                               all = 0;
+    if (s == NULL) return GZ_MEMORY;
+    TRY(overview_stale_suits(l->db, max, add_stale, s, &all));
+    const enum gz_err e = make_listed(l, s, (struct date){0}, out);
+    out->left += all - s->n;
+    return e;
+}
+
+enum gz_err overviews_make(const struct litigation *l, uint64_t settings_mark, struct time now,
+                           size_t max, struct overview_round *out)
+{
+    DEFER(free_stale) struct stale_list *s = stale_list_new(max);
+    size_t                               all = 0;
+    *out = (struct overview_round){0};
+    if (s == NULL) return GZ_MEMORY;
+    TRY(overviews_make_suits(l, max, out));
+    TRY(overview_stale_loans(l->db, overview_round_of(settings_mark, now), max, add_stale, s,
+                             &all));
+    const enum gz_err e = make_listed(l, s, date_in_beijing(now), out);
+    out->left += all - s->n;
+    return e;
+}

@@ -1,0 +1,105 @@
+#include "app/litigation/board/suit_standing.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "app/litigation/filing/filing_news.h"
+#include "base/time.h"
+#include "store/litigation/filing_todo.h"
+
+void suit_standing_fini(struct suit_standing *s)
+{
+    json_decref(s->status);
+}
+
+struct standing_reader {
+    struct db            *db;
+    struct suit_standing *out;
+    struct case_progress  progress;
+    int64_t               mended_s; /* when the last supplement went */
+};
+
+static enum gz_err note_task(void *ctx, const struct filing_todo *t)
+{
+    struct suit_standing *s = ctx;
+    s->told |= 1u << t->task;
+    if (s->told_ms == 0 || t->told_ms < s->told_ms) s->told_ms = t->told_ms;
+    return GZ_OK;
+}
+
+static void note_suit(struct suit_standing *s, const struct filing *f)
+{
+    (void)snprintf(s->batch, sizeof s->batch, "%s", f->batch);
+    s->handed_in_s = f->context.sent_s;
+    if (f->status.n > 0) s->status = json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
+}
+
+static enum gz_err note_filing(void *ctx, const struct filing *f)
+{
+    struct standing_reader *r = ctx;
+    const bool              is_suit = strcmp(f->kind, "first_instance") == 0;
+    TRY(filing_todo_list(r->db, f->id, note_task, r->out));
+    if (strcmp(f->kind, "withdrawal") == 0) {
+        r->out->is_withdrawing =
+            f->context.state != FILING_DROPPED && !filing_court_says(f, BYTES_LIT("refused"));
+        return GZ_OK;
+    }
+    if (is_suit) note_suit(r->out, f);
+    r->out->papers = f->approved;
+    r->progress.filing = f->context.state;
+    r->progress.is_supplement = !is_suit;
+    r->mended_s = is_suit ? 0 : f->context.sent_s;
+    return GZ_OK;
+}
+
+/* The court tells that a supplement came with its next news: until then its old demand is met. */
+static bool is_answered(const struct standing_reader *r)
+{
+    const json_t *docket = json_object_get(r->out->status, "docket");
+    int64_t       asked_s = 0;
+    for (size_t i = 0; i < json_array_size(docket); i++) {
+        const json_t *entry = json_array_get(docket, i);
+        const char   *code = json_string_value(json_object_get(entry, "code"));
+        const char   *at = json_string_value(json_object_get(entry, "at"));
+        struct time   t;
+        if (code != NULL && at != NULL && strcmp(code, "supplement_due") == 0 &&
+            time_decode(bytes_str(at), &t) == GZ_OK)
+            asked_s = t.s;
+    }
+    return r->progress.filing == FILING_FILED && r->mended_s > asked_s;
+}
+
+enum gz_err suit_standing_get(struct db *db, int64_t suit_id, struct suit_standing *out)
+{
+    DEFER(suit_standing_fini) struct suit_standing s = {0};
+    struct standing_reader                         r = {.db = db, .out = &s};
+    TRY(filing_of_suit(db, suit_id, note_filing, &r));
+    const char *state = json_string_value(json_object_get(s.status, "state"));
+    s.is_filed = r.progress.filing != 0;
+    s.fee = filing_open_fee(s.status);
+    r.progress.court_state = bytes_str(state == NULL ? "" : state);
+    if (bytes_eq(r.progress.court_state, bytes_str("supplement_due")) && is_answered(&r))
+        r.progress.court_state = bytes_str("received");
+    r.progress.is_fee_open = money_fen(s.fee) > 0;
+    r.progress.is_dismissed = filing_is_dismissed(s.status);
+    s.stage = case_stage_of(&r.progress);
+    *out = s;
+    s.status = NULL;
+    return GZ_OK;
+}
+
+bool suit_wants_new_papers(const struct suit_standing *s)
+{
+    return s->is_filed && (s->stage == CASE_SUPPLEMENT || s->stage == CASE_UNSENT);
+}
+
+bool suit_has_new_papers(const struct suit *s, const struct suit_standing *at)
+{
+    return s->state == SUIT_APPROVED && !hash_eq(s->content, at->papers);
+}
+
+bool suit_has_papers_in_hand(const struct suit *s, const struct suit_standing *at)
+{
+    return s->state != SUIT_DROPPED &&
+           (s->state == SUIT_DRAFTED || !at->is_filed || suit_wants_new_papers(at));
+}

@@ -1,0 +1,249 @@
+#include "app/litigation/brought/collected_conflicts.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/litigation/brought/collected_conflict.h"
+#include "app/litigation/brought/collected_facts.h"
+#include "app/loan/party_kind.h"
+#include "litigation/same_text.h"
+
+struct comparing {
+    const struct loan_facts *f;
+    const json_t            *suit, *cards;
+    struct suit_findings    *out;
+};
+
+/* --- whose card ------------------------------------------------------------------------------- */
+
+static bool is_guarantor(const struct comparing *x, const struct voucher_record *party)
+{
+    return bytes_eq(loan_fact(x->f, party, "role"), BYTES_LIT("保证人"));
+}
+
+static bool has_customer(const struct comparing *x, struct bytes number)
+{
+    for (size_t i = 0; i < json_array_size(x->cards); i++) {
+        const json_t *card = json_array_get(x->cards, i);
+        const char   *of = json_string_value(json_object_get(card, "of"));
+        if (collected_is(card, CARD_CUSTOMER) && bytes_eq(bytes_str(of), number)) return true;
+    }
+    return false;
+}
+
+/* A customer of the same name and another number is a namesake, unless the party has no other: then
+ * one of the two numbers is wrong. */
+static bool is_card_of(const struct comparing *x, const json_t *card,
+                       const struct voucher_record *party)
+{
+    const struct bytes number = party_number(x->f, party), name = loan_fact(x->f, party, "name");
+    const char        *of = json_string_value(json_object_get(card, "of"));
+    if (collected_is(card, CARD_LOAN))
+        return bytes_eq(loan_fact(x->f, loan_fact_record(x->f, "loan.contract", 0),
+                                  "borrower.id_number"),
+                        loan_fact(x->f, party, "id_number")) &&
+               party_kind_of(x->f, party).is_main;
+    if (collected_is(card, CARD_GUARANTOR))
+        return is_guarantor(x, party) &&
+               (bytes_eq(card_text(card, "证件号码"), number) ||
+                texts_compare(name, card_text(card, "担保人姓名")) != TEXTS_DIFFER);
+    if (collected_is(card, CARD_LICENCE)) return bytes_eq(bytes_str(of), number);
+    if (collected_is(card, CARD_IDENTITY)) /* a firm's record has its head's number */
+        return strcmp(party_kind_of(x->f, party).kind, "person") == 0 &&
+               bytes_eq(bytes_str(of), number);
+    if (!collected_is(card, CARD_CUSTOMER)) return false;
+    return bytes_eq(bytes_str(of), number) ||
+           (!has_customer(x, number) &&
+            texts_compare(name, card_text(card, "客户名称")) == TEXTS_SAME);
+}
+
+/* --- parties ---------------------------------------------------------------------------------- */
+
+/* A firm's name is nobody's, and masked it would say nothing. A shop without one has its owner's.
+ */
+static enum mask mask_of_name(const struct comparing *x, const struct voucher_record *party)
+{
+    const bool is_firm =
+        loan_fact(x->f, party, "credit_code").n > 0 &&
+        !bytes_eq(loan_fact(x->f, party, "name"), loan_fact(x->f, party, "person.name"));
+    return is_firm ? MASK_NONE : MASK_NAME;
+}
+
+static enum gz_err name_party(const struct comparing *x, const struct voucher_record *party,
+                              struct conflict *c)
+{
+    return mask_add(mask_of_name(x, party), loan_fact(x->f, party, "name"), &c->words);
+}
+
+static const struct party_comparison {
+    const char *code, *label, *field; /* of the party's record */
+    enum mask   mask;
+    const char *loan, *guarantor, *customer,
+        *customer_too; /* names on the cards; NULL: not there */
+    const char *remedy;
+    const char *paper, *paper_too; /* on a scanned licence or identity card */
+} party_comparisons[] = {
+    {"conflict_name", "名称", "name", MASK_NAME, "借款人", "担保人姓名", "客户名称", NULL,
+     "请对照证件核实；存证记录无误的，说明理由后继续", "名称", "姓名"},
+    {"conflict_name", "法定代表人或经营者", "person.name", MASK_NAME, "法定代表人", NULL,
+     "法定代表人", NULL, "请对照营业执照核实；存证记录无误的，说明理由后继续", "法定代表人", NULL},
+    {"conflict_number", "证件号码", "id_number", MASK_ID, "证件号码", "证件号码", "证件号码", NULL,
+     "请对照证件核实并更正错的一处；存证记录无误的，说明理由后继续", NULL, NULL},
+    {"conflict_number", "统一社会信用代码", "credit_code", MASK_ID, "信用代码", NULL, "信用代码",
+     NULL, "请对照营业执照核实并更正错的一处；存证记录无误的，说明理由后继续", NULL, NULL},
+    {"conflict_phone", "电话", "phone", MASK_PHONE, "电话", "电话", "电话", NULL,
+     "请向当事人核实并更正错的一处；存证记录无误的，说明理由后继续", NULL, NULL},
+    {"conflict_address", "住所", "address", MASK_ADDRESS, "地址", "地址", "登记地址", "户籍所在地",
+     "请核实哪一个有效并更正错的一处；存证记录无误的，说明理由后继续", NULL, NULL},
+    /* The borrower's is that of the contract: a firm's party row names its licence. */
+    {"conflict_id_type", "证件类型", "id_type", MASK_NONE, NULL, "身份证件", NULL, NULL,
+     "请对照证件核实并更正错的一处；存证记录无误的，说明理由后继续", NULL, NULL},
+};
+
+/* An address of which one system leaves out the province is the same. */
+static bool is_same_address(struct bytes ours, struct bytes theirs)
+{
+    return texts_end_with(theirs, ours) || texts_end_with(ours, theirs);
+}
+
+static bool is_same_value(struct bytes ours, struct bytes theirs)
+{
+    return texts_compare(ours, theirs) != TEXTS_DIFFER;
+}
+
+static enum same_text compare_values(const struct party_comparison *c, struct bytes ours,
+                                     struct bytes theirs)
+{
+    const bool is_hidden = memchr(theirs.p, '*', theirs.n) != NULL;
+    if (theirs.n == 0 || is_hidden) return TEXTS_SAME; /* says nothing */
+    if (c->mask == MASK_ADDRESS && is_same_address(ours, theirs)) return TEXTS_SAME;
+    const enum same_text end = texts_compare(ours, theirs);
+    return end == TEXTS_RARE && c->mask != MASK_NAME ? TEXTS_DIFFER : end;
+}
+
+static struct bytes theirs_of(const struct party_comparison *c, const json_t *card)
+{
+    if (collected_is(card, CARD_LOAN)) return card_text(card, c->loan);
+    if (collected_is(card, CARD_GUARANTOR)) return card_text(card, c->guarantor);
+    const bool is_paper = collected_is(card, CARD_LICENCE) || collected_is(card, CARD_IDENTITY);
+    const struct bytes value = card_text(card, is_paper ? c->paper : c->customer);
+    return value.n > 0 ? value : card_text(card, is_paper ? c->paper_too : c->customer_too);
+}
+
+static enum gz_err compare_party_field(const struct comparing        *x,
+                                       const struct voucher_record   *party,
+                                       const struct party_comparison *c)
+{
+    DEFER(conflict_fini)
+    struct conflict    found = {.level = "提醒", .code = c->code, .mask = c->mask};
+    const struct bytes ours = loan_fact(x->f, party, c->field);
+    const bool         is_number = strcmp(c->field, "id_number") == 0;
+    const char        *remedy = "请确认起诉状使用存证记录的写法";
+    if (strcmp(c->field, "name") == 0) found.mask = mask_of_name(x, party);
+    for (size_t i = 0; ours.n > 0 && i < json_array_size(x->cards); i++) {
+        const json_t        *card = json_array_get(x->cards, i);
+        const struct bytes   theirs = theirs_of(c, card);
+        const enum same_text end = compare_values(c, ours, theirs);
+        if (end == TEXTS_SAME || !is_card_of(x, card, party)) continue;
+        if (is_number && bytes_eq(theirs, party_number(x->f, party))) continue; /* a firm's code */
+        const bool is_outdated =
+            conflict_is_outdated(x->f, party, c->field, theirs,
+                                 c->mask == MASK_ADDRESS ? is_same_address : is_same_value);
+        if (found.values == NULL) {
+            TRY(name_party(x, party, &found));
+            TRY(buf_add_all(&found.words, "的", c->label, "不一致"));
+            TRY(conflict_say(&found, ours, record_source(x->f, party)));
+        }
+        TRY(conflict_say(&found, theirs, collected_source(card)));
+        if (is_outdated && remedy != c->remedy) remedy = conflict_outdated_remedy;
+        if (end != TEXTS_DIFFER || is_outdated) continue;
+        found.level = "停止";
+        remedy = c->remedy;
+    }
+    return found.values == NULL ? GZ_OK : conflict_tell(x->out, &found, remedy);
+}
+
+/* Another address that somebody gave after the contract: papers may not reach the old one. */
+static enum gz_err find_newer_address(const struct comparing *x, const struct voucher_record *party)
+{
+    const struct bytes ours = loan_fact(x->f, party, "address"), number = party_number(x->f, party);
+    const struct bytes since = loan_fact(x->f, party, "occurred_at");
+    for (size_t i = 0; ours.n > 0 && i < json_array_size(x->cards); i++) {
+        DEFER(conflict_fini)
+        struct conflict found = {
+            .level = "提醒", .code = "conflict_newer_address", .mask = MASK_ADDRESS};
+        const json_t *card = json_array_get(x->cards, i);
+        const char   *of = json_string_value(json_object_get(card, "of"));
+        const struct bytes theirs = card_text(card, "详细地址"), on = card_text(card, "更新日期");
+        if (!collected_is(card, CARD_ADDRESS) ||
+            !bytes_eq(card_text(card, "是否有效"), BYTES_LIT("是")) ||
+            !bytes_eq(bytes_str(of), number) || theirs.n == 0 || on.n < 10 || since.n < 10 ||
+            memcmp(on.p, since.p, 10) <= 0 || texts_compare(ours, theirs) == TEXTS_SAME)
+            continue;
+        TRY(name_party(x, party, &found));
+        TRY(buf_add_str(&found.words, "在签约以后留了新的地址"));
+        TRY(conflict_say(&found, ours, record_source(x->f, party)));
+        TRY(conflict_say(&found, theirs, collected_source(card)));
+        TRY(conflict_tell(x->out, &found, "请核实现在住在哪里，送达时两处都寄"));
+    }
+    return GZ_OK;
+}
+
+/* A defendant who answers for this party has taken its place already. */
+static bool is_replaced(const struct comparing *x, struct bytes name)
+{
+    const json_t *defendants = json_object_get(x->suit, "defendants");
+    for (size_t i = 0; i < json_array_size(defendants); i++) {
+        const char *of = json_string_value(
+            json_object_get(json_object_get(json_array_get(defendants, i), "stands_for"), "name"));
+        if (of != NULL && texts_compare(name, bytes_str(of)) == TEXTS_SAME) return true;
+    }
+    return false;
+}
+
+static enum gz_err find_closed(const struct comparing *x, const struct voucher_record *party)
+{
+    const struct bytes name = loan_fact(x->f, party, "name");
+    for (size_t i = 0; i < json_array_size(x->cards); i++) {
+        DEFER(conflict_fini)
+        struct conflict found = {.level = "停止", .code = "conflict_closed", .mask = MASK_NONE};
+        const json_t   *card = json_array_get(x->cards, i);
+        const struct bytes state = card_text(card, "主体状态");
+        const bool         is_gone =
+            bytes_eq(state, BYTES_LIT("已注销")) || bytes_eq(state, BYTES_LIT("已死亡"));
+        if (!is_gone || !is_card_of(x, card, party) || is_replaced(x, name)) continue;
+        TRY(name_party(x, party, &found));
+        TRY(buf_add_str(&found.words, "已经不能作被告"));
+        TRY(conflict_say(&found, card_text(card, "客户状态"), collected_source(card)));
+        return conflict_tell(x->out, &found,
+                             "请查登记信息，在诉讼设置的 matters 里填写由谁承担债务 (stands_for)");
+    }
+    return GZ_OK;
+}
+
+static enum gz_err compare_parties(const struct comparing *x)
+{
+    const struct voucher_record **rows = calloc(x->f->rows.records_n + 1, sizeof(void *));
+    const size_t n = rows == NULL ? 0 : voucher_list(&x->f->rows, "loan.party", 0, "", rows);
+    enum gz_err  e = rows == NULL ? GZ_MEMORY : GZ_OK;
+    for (size_t i = 0; e == GZ_OK && i < n; i++) {
+        for (size_t k = 0; e == GZ_OK && k < COUNT_OF(party_comparisons); k++)
+            e = compare_party_field(x, rows[i], &party_comparisons[k]);
+        if (e == GZ_OK) e = find_newer_address(x, rows[i]);
+        if (e == GZ_OK) e = find_closed(x, rows[i]);
+    }
+    free((void *)rows);
+    return e;
+}
+
+enum gz_err collected_compare(const struct loan_facts *f, const json_t *suit,
+                              const json_t *collected, struct suit_findings *out)
+{
+    const struct comparing x = {f, suit, json_object_get(collected, "cards"), out};
+    if (collected == NULL) return GZ_OK;
+    TRY(compare_parties(&x));
+    TRY(collected_compare_loan(f, collected, out));
+    TRY(collected_compare_notes(f, suit, x.cards, out));
+    return collected_compare_securities(f, suit, collected, out);
+}

@@ -1,0 +1,287 @@
+#include "app/litigation/brought/collected_facts.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/record/collected.h"
+#include "host/json_ref.h"
+
+enum { POINTER_MAX = 128, FROM_MAX = 3 };
+#define SECURITIES "/collateral"
+
+/* Where a member of a defendant may come from, the best first. */
+static const struct fact_rule {
+    const char *kind;   /* of the defendant */
+    const char *member; /* "employer", or of an object in it "head/post" */
+    const char *label;
+    const char *number; /* the member by whose value its cards are found */
+    struct {
+        enum collected_card about;
+        const char         *name;
+    } from[FROM_MAX];
+    /* The record of a shop has the shop's address; its operator's own stands on his card. */
+    bool is_better;
+} rules[] = {
+    {"person", "employer", "工作单位", "id_number", {{CARD_CUSTOMER, "就业单位"}}, false},
+    {"person", "post", "职务", "id_number", {{CARD_CUSTOMER, "担任职务"}}, false},
+    {"person", "residence", "经常居住地", "id_number", {{CARD_CUSTOMER, "经常居住地"}}, false},
+    {"person",
+     "people",
+     "民族",
+     "id_number",
+     {{CARD_IDENTITY, "民族"}, {CARD_CUSTOMER, "民族"}},
+     false},
+    {"person",
+     "address",
+     "住所地",
+     "id_number",
+     {{CARD_IDENTITY, "地址"}, {CARD_CUSTOMER, "户籍所在地"}},
+     false},
+    {"person", "phone", "联系电话", "id_number", {{CARD_CUSTOMER, "电话"}}, false},
+    {"firm",
+     "registered",
+     "注册地",
+     "credit_code",
+     {{CARD_CUSTOMER, "登记地址"}, {CARD_LICENCE, "地址"}},
+     false},
+    {"firm", "type", "类型", "credit_code", {{CARD_LICENCE, "组织形式"}}, false},
+    {"firm", "ownership", "所有制性质", "credit_code", {{CARD_LICENCE, "所有制"}}, false},
+    {"firm",
+     "head/name",
+     "法定代表人",
+     "credit_code",
+     {{CARD_LICENCE, "法定代表人"}, {CARD_CUSTOMER, "法定代表人"}},
+     false},
+    {"firm", "head/post", "法定代表人职务", "credit_code", {{CARD_CUSTOMER, "担任职务"}}, false},
+    {"firm", "head/phone", "法定代表人电话", "credit_code", {{CARD_CUSTOMER, "电话"}}, false},
+    {"trader",
+     "registered",
+     "注册地",
+     "credit_code",
+     {{CARD_CUSTOMER, "登记地址"}, {CARD_LICENCE, "地址"}},
+     false},
+    {"trader",
+     "operator/people",
+     "经营者民族",
+     "operator/id_number",
+     {{CARD_IDENTITY, "民族"}},
+     false},
+    {"trader", "operator/people", "经营者民族", "credit_code", {{CARD_CUSTOMER, "民族"}}, false},
+    {"trader",
+     "operator/address",
+     "经营者住址",
+     "operator/id_number",
+     {{CARD_IDENTITY, "地址"}, {CARD_CUSTOMER, "户籍所在地"}},
+     true},
+};
+
+/* --- finding ---------------------------------------------------------------------------------- */
+
+/* The member at "a/b"; with `make`, the object on the way is there afterwards. */
+static json_t *owner_of(json_t *object, const char *member, bool make, const char **last)
+{
+    const char *slash = strchr(member, '/');
+    char        first[32];
+    *last = slash == NULL ? member : slash + 1;
+    if (slash == NULL) return object;
+    (void)snprintf(first, sizeof first, "%.*s", (int)(slash - member), member);
+    json_t *inner = json_object_get(object, first);
+    if (inner != NULL || !make) return inner;
+    inner = json_object();
+    return json_object_set_new(object, first, inner) == 0 ? inner : NULL;
+}
+
+static const char *text_of(const json_t *object, const char *member)
+{
+    const char   *last;
+    const json_t *owner = owner_of((json_t *)(uintptr_t)object, member, false, &last);
+    const char   *text = json_string_value(json_object_get(owner, last));
+    return text == NULL ? "" : text;
+}
+
+/* The newest reading of a thing about a party comes last. */
+static const json_t *find_card(const json_t *collected, enum collected_card about,
+                               const char *number, const char *name)
+{
+    const json_t *cards = json_object_get(collected, "cards"), *found = NULL;
+    for (size_t i = 0; number[0] != 0 && i < json_array_size(cards); i++) {
+        const json_t *card = json_array_get(cards, i);
+        const char   *of = json_string_value(json_object_get(card, "of"));
+        if (collected_is(card, about) && of != NULL && strcmp(of, number) == 0 &&
+            collected_value(card, name)[0] != 0)
+            found = card;
+    }
+    return found;
+}
+
+json_t *collected_source(const json_t *card)
+{
+    static const char *const members[] = {"system", "page", "at", "picture", "record"};
+    json_t                  *source = json_object();
+    for (size_t i = 0; i < COUNT_OF(members); i++)
+        json_object_set(source, members[i], json_object_get(card, members[i]));
+    return source;
+}
+
+/* --- filling ---------------------------------------------------------------------------------- */
+
+struct filling {
+    const json_t *collected;
+    json_t       *suit, *facts; /* facts may be NULL */
+};
+
+static const char *name_of(const json_t *defendant)
+{
+    const char *name = text_of(defendant, "name");
+    return name[0] != 0 ? name : text_of(defendant, "operator/name");
+}
+
+static enum gz_err note_fact(const struct filling *x, size_t place, const char *member,
+                             const char *label, const char *value, const json_t *card)
+{
+    const json_t *d = json_array_get(json_object_get(x->suit, "defendants"), place);
+    char          at[POINTER_MAX];
+    if (x->facts == NULL) return GZ_OK;
+    (void)snprintf(at, sizeof at, "/defendants/%zu/%s", place, member);
+    for (size_t i = 0; i < json_array_size(x->facts); i++) /* a better rule has told it */
+        if (strcmp(text_of(json_array_get(x->facts, i), "at"), at) == 0) return GZ_OK;
+    json_t *fact = json_pack("{s:s, s:s, s:s, s:s, s:o}", "at", at, "who", name_of(d), "label",
+                             label, "value", value, "source", collected_source(card));
+    return json_array_append_new(x->facts, fact) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err fill_member(const struct filling *x, size_t place, const struct fact_rule *r)
+{
+    json_t       *d = json_array_get(json_object_get(x->suit, "defendants"), place);
+    const json_t *card = NULL;
+    const char   *value = "", *last;
+    for (size_t i = 0; card == NULL && i < FROM_MAX && r->from[i].name != NULL; i++) {
+        card = find_card(x->collected, r->from[i].about, text_of(d, r->number), r->from[i].name);
+        if (card != NULL) value = collected_value(card, r->from[i].name);
+    }
+    if (card == NULL) return GZ_OK;
+    TRY(note_fact(x, place, r->member, r->label, value, card));
+    json_t *owner = owner_of(d, r->member, true, &last);
+    if (owner == NULL) return GZ_MEMORY;
+    if (text_of(owner, last)[0] != 0 && !r->is_better) return GZ_OK;
+    return json_object_set_new(owner, last, json_string(value)) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* What the clause of the loan contract says of him. Without a mode it is of no use to a suit; where
+ * the period was not read staff are asked, since null would say that none was agreed. A guarantee
+ * with a paper of its own has another title and day, and perhaps a limit: staff have it all. */
+static enum gz_err fill_guarantee(const struct filling *x, size_t place)
+{
+    json_t       *d = json_array_get(json_object_get(x->suit, "defendants"), place);
+    const json_t *contract = json_object_get(x->suit, "contract");
+    const char   *number = text_of(d, "id_number");
+    if (number[0] == 0) number = text_of(d, "credit_code");
+    const json_t *card = find_card(x->collected, CARD_GUARANTEE, number, "保证责任");
+    if (card == NULL || strcmp(text_of(d, "role"), "guarantor") != 0) return GZ_OK;
+    const char *months = collected_value(card, "保证月数");
+    TRY(note_fact(x, place, "guarantee/mode", "保证方式", collected_value(card, "保证责任"), card));
+    TRY(note_fact(x, place, "guarantee/months", "保证期间（月）", months, card));
+    if (json_object_get(d, "guarantee") != NULL || collected_value(card, "保证合同")[0] != 0)
+        return GZ_OK;
+    json_t *guarantee = json_pack("{s:s, s:O?, s:O?}", "mode", collected_value(card, "保证责任"),
+                                  "title", json_object_get(contract, "title"), "signed_on",
+                                  json_object_get(contract, "signed_on"));
+    if (months[0] != 0)
+        json_object_set_new(guarantee, "months", json_integer(strtol(months, NULL, 10)));
+    return json_object_set_new(d, "guarantee", guarantee) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* How the ledger says that the loan is secured: a suit without security names none. */
+static enum gz_err note_security(const struct filling *x)
+{
+    const json_t *loan = collected_first(json_object_get(x->collected, "cards"), CARD_LOAN);
+    const char   *kind = loan == NULL ? "" : collected_value(loan, "担保种类");
+    if (x->facts == NULL || *kind == 0) return GZ_OK;
+    json_t *fact = json_pack("{s:s, s:s, s:s, s:s, s:o}", "at", SECURITIES, "who", "", "label",
+                             "担保方式", "value", kind, "source", collected_source(loan));
+    return json_array_append_new(x->facts, fact) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err collected_fill(const json_t *collected, json_t *suit, json_t *facts)
+{
+    const json_t        *defendants = json_object_get(suit, "defendants");
+    const struct filling x = {collected, suit, facts};
+    for (size_t i = 0; collected != NULL && i < json_array_size(defendants); i++) {
+        const char *kind = text_of(json_array_get(defendants, i), "kind");
+        for (size_t k = 0; k < COUNT_OF(rules); k++)
+            if (strcmp(rules[k].kind, kind) == 0) TRY(fill_member(&x, i, &rules[k]));
+        TRY(fill_guarantee(&x, i));
+    }
+    return collected == NULL ? GZ_OK : note_security(&x);
+}
+
+/* --- where a figure of the suit came from ----------------------------------------------------- */
+
+/* 保证、抵押: of mortgages and pledges the suit has what the ledger has. */
+static bool is_secured_by(const json_t *suit, const char *value)
+{
+    static const char *const kinds[] = {"抵押", "质押"};
+    const json_t            *things = json_object_get(suit, "collateral");
+    for (size_t k = 0; k < COUNT_OF(kinds); k++) {
+        bool has = false;
+        for (size_t i = 0; i < json_array_size(things); i++)
+            has |= strcmp(text_of(json_array_get(things, i), "kind"), kinds[k]) == 0;
+        if (has != (strstr(value, kinds[k]) != NULL)) return false;
+    }
+    return true;
+}
+
+/* The member of the suit at "/defendants/0/head/post" as text. */
+static bool suit_says(const json_t *suit, const char *at, const char *value)
+{
+    static const char front[] = "/defendants/";
+    const char       *last;
+    char             *end;
+    if (strcmp(at, SECURITIES) == 0) return is_secured_by(suit, value);
+    if (strncmp(at, front, sizeof front - 1) != 0) return false;
+    const size_t place = strtoul(at + sizeof front - 1, &end, 10);
+    if (*end != '/') return false;
+    json_t       *d = json_array_get(json_object_get(suit, "defendants"), place);
+    const json_t *owner = owner_of(d, end + 1, false, &last);
+    const json_t *said = json_object_get(owner, last);
+    if (json_is_integer(said)) return json_integer_value(said) == strtol(value, NULL, 10);
+    return json_is_string(said) && strcmp(json_string_value(said), value) == 0;
+}
+
+enum gz_err collected_facts(const json_t *collected, const json_t *suit, json_t *facts)
+{
+    DEFER(json_unref) json_t *copy = json_deep_copy(suit);
+    TRY(collected_fill(collected, copy, facts));
+    for (size_t i = 0; i < json_array_size(facts); i++) {
+        json_t     *fact = json_array_get(facts, i);
+        const char *at = json_string_value(json_object_get(fact, "at"));
+        const char *value = json_string_value(json_object_get(fact, "value"));
+        json_object_set_new(fact, "is_used", json_boolean(suit_says(suit, at, value)));
+    }
+    return GZ_OK;
+}
+
+enum gz_err collected_add_sources(const json_t *collected, const json_t *suit, json_t *sources)
+{
+    DEFER(json_unref) json_t *facts = json_array();
+    TRY(collected_facts(collected, suit, facts));
+    for (size_t i = 0; i < json_array_size(facts); i++) {
+        const json_t *fact = json_array_get(facts, i), *source = json_object_get(fact, "source");
+        const char   *at = json_string_value(json_object_get(fact, "at"));
+        const json_t *before = json_object_get(json_object_get(sources, at), "value");
+        json_t       *scan = json_object_get(source, "record"); /* NULL: it stood on a page */
+        if (!json_is_true(json_object_get(fact, "is_used")) ||
+            json_equal(before, json_object_get(fact, "value")))
+            continue;
+        json_t *row = json_pack(
+            "{s:O, s:O, s:s, s:O, s:O, s:O?, s:O, s:O}", "label", json_object_get(fact, "label"),
+            "value", json_object_get(fact, "value"), "record",
+            scan == NULL ? "起诉信息采集" : "图像识别", "system", json_object_get(source, "system"),
+            "at", json_object_get(source, "at"), "id",
+            scan == NULL ? json_object_get(collected, "record") : scan, "page",
+            json_object_get(source, "page"), "picture", json_object_get(source, "picture"));
+        if (json_object_set_new(sources, at, row) != 0) return GZ_MEMORY;
+    }
+    return GZ_OK;
+}

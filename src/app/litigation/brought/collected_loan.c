@@ -1,0 +1,379 @@
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/litigation/brought/collected_conflict.h"
+#include "app/litigation/brought/collected_facts.h"
+#include "base/money.h"
+#include "host/json_ref.h"
+#include "litigation/input_value.h"
+#include "litigation/repayment_method.h"
+#include "litigation/same_text.h"
+
+struct loan_comparing {
+    const struct loan_facts     *f;
+    const struct voucher_record *contract;
+    const json_t                *collected, *cards;
+    const json_t                *loan; /* its card; NULL: no ledger was read */
+    struct suit_findings        *out;
+};
+
+/* --- terms ------------------------------------------------------------------------------------ */
+
+static bool is_same_text(struct bytes ours, struct bytes theirs)
+{
+    return texts_compare(ours, theirs) != TEXTS_DIFFER;
+}
+
+static bool is_same_amount(struct bytes ours, struct bytes theirs)
+{
+    struct money a, b;
+    return money_decode(ours, &a) == GZ_OK && money_decode(theirs, &b) == GZ_OK &&
+           money_cmp(a, b) == 0;
+}
+
+/* A ledger with monthly rates has rounded them. */
+static bool is_same_rate(struct bytes ours, struct bytes theirs)
+{
+    enum { ROUNDED_PPM = 50 };
+    int32_t a = 0, b = 0;
+    return input_rate_decode(ours, &a) && input_rate_decode(theirs, &b) &&
+           abs(a - b) <= ROUNDED_PPM;
+}
+
+static bool is_same_method(struct bytes ours, struct bytes theirs)
+{
+    return bytes_eq(repayment_method_of(ours).form, repayment_method_of(theirs).form);
+}
+
+static const struct term_comparison {
+    const char *code, *label, *field, *name; /* of the contract's record, on the ledger's card */
+    bool (*is_same)(struct bytes ours, struct bytes theirs);
+    const char *usual; /* what the claim takes where the record says nothing; NULL: nothing */
+} terms[] = {
+    {"conflict_amount", "合同金额", "amount", "合同金额", is_same_amount, NULL},
+    {"conflict_terms", "年利率", "rate", "年利率", is_same_rate, NULL},
+    {"conflict_terms", "罚息年利率", "penalty_rate", "罚息年利率", is_same_rate, NULL},
+    {"conflict_terms", "起始日", "term.start", "起始日", is_same_text, NULL},
+    {"conflict_terms", "到期日", "term.end", "到期日", is_same_text, NULL},
+    {"conflict_terms", "还款方式", "repayment_method", "约定还款方式", is_same_method, NULL},
+    {"conflict_terms", "计息年天数", "day_base", "计息年天数", is_same_text, "360"},
+    {"conflict_terms", "复利", "compound_rule", "复利", is_same_text, "计收"},
+    {"conflict_id_type", "借款人的证件类型", "borrower.id_type", "身份证件", is_same_text, NULL},
+};
+
+static enum gz_err compare_term(const struct loan_comparing *x, const struct term_comparison *t)
+{
+    DEFER(conflict_fini) struct conflict c = {.level = "停止", .code = t->code, .mask = MASK_NONE};
+    const struct bytes                   recorded = loan_fact(x->f, x->contract, t->field);
+    const struct bytes ours = recorded.n == 0 && t->usual != NULL ? bytes_str(t->usual) : recorded;
+    const struct bytes theirs = card_text(x->loan, t->name);
+    if (ours.n == 0 || theirs.n == 0 || t->is_same(ours, theirs)) return GZ_OK;
+    TRY(buf_add_all(&c.words, t->label, "不一致"));
+    TRY(conflict_say(&c, ours, record_source(x->f, x->contract)));
+    TRY(conflict_say(&c, theirs, collected_source(x->loan)));
+    if (conflict_is_outdated(x->f, x->contract, t->field, theirs, t->is_same)) {
+        c.level = "提醒";
+        return conflict_tell(x->out, &c, conflict_outdated_remedy);
+    }
+    return conflict_tell(x->out, &c,
+                         "请对照合同核实并更正错的一处；存证记录与合同一致的，说明理由后继续");
+}
+
+/* --- how the loan stands ---------------------------------------------------------------------- */
+
+static enum gz_err find_state(const struct loan_comparing *x)
+{
+    static const struct {
+        const char *state, *code, *words, *remedy;
+    } states[] = {
+        {"已起诉", "conflict_sued", "台账上这笔贷款已经起诉过",
+         "请核对前案结果；仍须起诉的，说明理由后继续"},
+        {"已结清", "conflict_settled", "台账上这笔贷款已经结清",
+         "请与台账对账；确实还有欠款的，说明理由后继续"},
+    };
+    const struct bytes state = card_text(x->loan, "诉讼状态");
+    for (size_t i = 0; i < COUNT_OF(states); i++) {
+        DEFER(conflict_fini)
+        struct conflict c = {.level = "停止", .code = states[i].code, .mask = MASK_NONE};
+        if (!bytes_eq(state, bytes_str(states[i].state))) continue;
+        TRY(buf_add_str(&c.words, states[i].words));
+        TRY(conflict_say(&c, card_text(x->loan, "贷款状态"), collected_source(x->loan)));
+        TRY(conflict_tell(x->out, &c, states[i].remedy));
+    }
+    return GZ_OK;
+}
+
+/* --- guarantors ------------------------------------------------------------------------------- */
+
+/* The next of 沈秀兰、王某 from *at on. */
+static bool next_name(struct bytes list, size_t *at, struct bytes *name)
+{
+    static const char *const marks[] = {"、", "，", ",", "；", ";", " ", "/"};
+    for (size_t from = *at; from < list.n; from = *at) {
+        size_t to = from, mark = 0;
+        for (; to < list.n && mark == 0; to += mark == 0)
+            for (size_t i = 0; i < COUNT_OF(marks) && mark == 0; i++)
+                if (bytes_starts(bytes_slice(list, to, list.n), bytes_str(marks[i])))
+                    mark = strlen(marks[i]);
+        *at = to + mark;
+        *name = bytes_slice(list, from, to);
+        if (name->n > 0) return true;
+    }
+    return false;
+}
+
+static bool has_name(struct bytes list, struct bytes name)
+{
+    struct bytes one;
+    for (size_t at = 0; next_name(list, &at, &one);)
+        if (is_same_text(name, one)) return true;
+    return false;
+}
+
+static bool is_in_line(struct bytes name, struct bytes list)
+{
+    return has_name(list, name);
+}
+
+/* 无, 无保证人, - */
+static bool says_nobody(struct bytes name)
+{
+    return name.n < 2 || bytes_eq(name, BYTES_LIT("无")) || bytes_starts(name, BYTES_LIT("无保证"));
+}
+
+static bool is_recorded_guarantor(const struct loan_comparing *x, struct bytes name)
+{
+    for (size_t i = 0; i < x->f->rows.records_n; i++) {
+        const struct voucher_record *r = &x->f->rows.records[i];
+        if (record_holds(x->f, r, "loan.party") &&
+            bytes_eq(loan_fact(x->f, r, "role"), BYTES_LIT("保证人")) &&
+            (is_same_text(loan_fact(x->f, r, "name"), name) ||
+             conflict_is_outdated(x->f, r, "name", name, is_same_text)))
+            return true;
+    }
+    return false;
+}
+
+static enum gz_err tell_guarantor(const struct loan_comparing *x, const json_t *card,
+                                  struct bytes name)
+{
+    DEFER(conflict_fini)
+    struct conflict    c = {.level = "停止", .code = "conflict_guarantor", .mask = MASK_NAME};
+    const struct bytes recorded = is_recorded_guarantor(x, name) ? name : (struct bytes){0};
+    TRY(buf_add_str(&c.words, "保证人不一致"));
+    TRY(conflict_say(&c, recorded, record_source(x->f, x->contract)));
+    TRY(conflict_say(&c, card_text(x->loan, "保证人"), collected_source(x->loan)));
+    if (card != NULL) TRY(conflict_say(&c, name, collected_source(card)));
+    return conflict_tell(x->out, &c, "请对照保证合同核实；存证记录无误的，说明理由后继续");
+}
+
+/* The ledger's own page of guarantors, its line about them, and the records name the same people.
+ */
+static enum gz_err compare_guarantors(const struct loan_comparing *x)
+{
+    const struct bytes line = card_text(x->loan, "保证人");
+    for (size_t i = 0; i < json_array_size(x->cards); i++) {
+        const json_t      *card = json_array_get(x->cards, i);
+        const struct bytes name = card_text(card, "担保人姓名");
+        if (!collected_is(card, CARD_GUARANTOR) || name.n == 0) continue;
+        if (!has_name(line, name) || !is_recorded_guarantor(x, name))
+            return tell_guarantor(x, card, name);
+    }
+    for (size_t i = 0; i < x->f->rows.records_n; i++) {
+        const struct voucher_record *r = &x->f->rows.records[i];
+        const struct bytes           name = loan_fact(x->f, r, "name");
+        if (!record_holds(x->f, r, "loan.party") ||
+            !bytes_eq(loan_fact(x->f, r, "role"), BYTES_LIT("保证人")))
+            continue;
+        if (!has_name(line, name) && !conflict_is_outdated(x->f, r, "name", line, is_in_line))
+            return tell_guarantor(x, NULL, name);
+    }
+    struct bytes name;
+    for (size_t at = 0; next_name(line, &at, &name);)
+        if (!says_nobody(name) && !is_recorded_guarantor(x, name))
+            return tell_guarantor(x, NULL, name);
+    return GZ_OK;
+}
+
+/* --- repayments ------------------------------------------------------------------------------- */
+
+struct paid {
+    int64_t      fen;
+    struct bytes last; /* day of the last one; empty: none */
+};
+
+static int64_t fen_of(struct bytes text)
+{
+    struct money m;
+    const bool   is_negative = text.n > 0 && text.p[0] == '-';
+    if (is_negative) text = bytes_slice(text, 1, text.n);
+    return money_decode(text, &m) != GZ_OK ? 0 : is_negative ? -money_fen(m) : money_fen(m);
+}
+
+static bool is_until(struct bytes at, struct bytes day)
+{
+    return day.n < 10 || (at.n >= 10 && memcmp(at.p, day.p, 10) <= 0);
+}
+
+static void note_day(struct paid *p, struct bytes at)
+{
+    if (at.n >= 10 && (p->last.n == 0 || memcmp(at.p, p->last.p, 10) > 0))
+        p->last = bytes_slice(at, 0, 10);
+}
+
+/* What a note's repayments add up to until a day (empty: all). What was taken back (冲正) counts
+ * against them, whichever sign the ledger gives it. */
+static struct paid ledger_paid(const struct loan_comparing *x, struct bytes note,
+                               struct bytes until)
+{
+    static const char *const parts[] = {"还本", "还息", "还罚息", "还复利"};
+    struct paid              p = {0};
+    for (size_t i = 0; i < json_array_size(x->cards); i++) {
+        const json_t      *card = json_array_get(x->cards, i);
+        const struct bytes at = card_text(card, "还款日期");
+        const bool         is_back = bytes_eq(card_text(card, "交易类型"), BYTES_LIT("冲正"));
+        if (!collected_is(card, CARD_REPAYMENT) || !bytes_eq(card_text(card, "借据编号"), note) ||
+            !is_until(at, until))
+            continue;
+        for (size_t k = 0; k < COUNT_OF(parts); k++) {
+            const int64_t fen = fen_of(card_text(card, parts[k]));
+            p.fen += is_back ? -llabs(fen) : fen;
+        }
+        note_day(&p, at);
+    }
+    return p;
+}
+
+static struct paid recorded_paid(const struct loan_comparing *x, struct bytes note,
+                                 struct bytes until)
+{
+    static const char *const parts[] = {"principal", "interest", "penalty", "compound"};
+    struct paid              p = {0};
+    for (size_t i = 0; i < x->f->rows.records_n; i++) {
+        const struct voucher_record *r = &x->f->rows.records[i];
+        const struct bytes           at = loan_fact(x->f, r, "occurred_at");
+        if (!record_holds(x->f, r, "loan.repayment") ||
+            !bytes_eq(loan_fact(x->f, r, "note_no"), note) || !is_until(at, until))
+            continue;
+        for (size_t k = 0; k < COUNT_OF(parts); k++) p.fen += fen_of(loan_fact(x->f, r, parts[k]));
+        note_day(&p, at);
+    }
+    return p;
+}
+
+static struct bytes money_text(int64_t fen, char out[32])
+{
+    (void)snprintf(out, 32, "%s%lld.%02lld元", fen < 0 ? "-" : "", llabs(fen) / 100,
+                   llabs(fen) % 100);
+    return bytes_str(out);
+}
+
+/* What the ledger has had since the records' last one would be claimed again, or, where it was
+ * taken back, not at all. *is_newer: it has. */
+static enum gz_err find_newer(const struct loan_comparing *x, struct bytes no, struct paid theirs,
+                              struct paid ours, bool *is_newer)
+{
+    DEFER(conflict_fini)
+    struct conflict c = {.level = "停止", .code = "conflict_repayment", .mask = MASK_NONE};
+    const int64_t   known = ours.last.n == 0 ? 0 : ledger_paid(x, no, ours.last).fen;
+    char            a[32];
+    *is_newer = theirs.fen != known;
+    if (!*is_newer) return GZ_OK;
+    TRY(buf_addf(&c.words, "借据%.*s有新的还款或冲正还没有存证", (int)no.n, (const char *)no.p));
+    TRY(conflict_say(&c, (struct bytes){0}, record_source(x->f, x->contract)));
+    TRY(conflict_say(&c, money_text(theirs.fen - known, a), collected_source(x->loan)));
+    return conflict_tell(
+        x->out, &c, "请先把核心系统的还款文件导入存证，再重新起草；台账有误的，说明理由后继续");
+}
+
+/* Until the last day that both know; what the records alone have is no more than repaid. */
+static enum gz_err compare_repayments(const struct loan_comparing *x, const json_t *note)
+{
+    DEFER(conflict_fini)
+    struct conflict    c = {.level = "停止", .code = "conflict_repayment", .mask = MASK_NONE};
+    const struct bytes no = card_text(note, "借据编号");
+    const struct paid  theirs = ledger_paid(x, no, (struct bytes){0}),
+                      ours = recorded_paid(x, no, (struct bytes){0});
+    char a[32], b[32];
+    bool is_newer;
+    TRY(find_newer(x, no, theirs, ours, &is_newer));
+    if (is_newer || theirs.last.n == 0 || ours.last.n == 0) return GZ_OK;
+    const struct bytes until = memcmp(theirs.last.p, ours.last.p, 10) < 0 ? theirs.last : ours.last;
+    const int64_t      own = recorded_paid(x, no, until).fen, other = ledger_paid(x, no, until).fen;
+    if (own == other) return GZ_OK;
+    TRY(buf_addf(&c.words, "借据%.*s到%.*s为止的还款不一致", (int)no.n, (const char *)no.p,
+                 (int)until.n, (const char *)until.p));
+    TRY(conflict_say(&c, money_text(own, a), record_source(x->f, x->contract)));
+    TRY(conflict_say(&c, money_text(other, b), collected_source(x->loan)));
+    return conflict_tell(x->out, &c, "请与核心系统对账；存证记录无误的，说明理由后继续");
+}
+
+/* --- files ------------------------------------------------------------------------------------ */
+
+static bool is_party(const struct loan_comparing *x, struct bytes number)
+{
+    for (size_t i = 0; i < x->f->rows.records_n; i++) {
+        const struct voucher_record *r = &x->f->rows.records[i];
+        if (record_holds(x->f, r, "loan.party") &&
+            (texts_compare(loan_fact(x->f, r, "id_number"), number) == TEXTS_SAME ||
+             texts_compare(loan_fact(x->f, r, "credit_code"), number) == TEXTS_SAME))
+            return true;
+    }
+    return false;
+}
+
+/* A card or licence of somebody who has no part in the loan, or a file that another loan's records
+ * have and this one's do not. */
+static enum gz_err find_strange_files(const struct loan_comparing *x)
+{
+    static const char remedy[] =
+        "请在影像平台改正归档，再重新采集；不影响本案证据的，说明理由后继续";
+    const json_t *files = json_object_get(x->collected, "files");
+    for (size_t i = 0; i < json_array_size(x->cards); i++) {
+        DEFER(conflict_fini)
+        struct conflict c = {.level = "停止", .code = "conflict_image", .mask = MASK_ID};
+        const json_t   *card = json_array_get(x->cards, i);
+        const char     *of = json_string_value(json_object_get(card, "of"));
+        if ((!collected_is(card, CARD_IDENTITY) && !collected_is(card, CARD_LICENCE)) ||
+            of[0] == 0 || is_party(x, bytes_str(of)))
+            continue;
+        TRY(buf_add_str(&c.words, "影像里的证件不是本案当事人的"));
+        TRY(conflict_say(&c, bytes_str(of), collected_source(card)));
+        return conflict_tell(x->out, &c, remedy);
+    }
+    for (size_t i = 0; i < json_array_size(files); i++) {
+        DEFER(conflict_fini)
+        struct conflict c = {.level = "停止", .code = "conflict_image", .mask = MASK_NONE};
+        const json_t   *file = json_array_get(files, i);
+        if (!json_is_true(json_object_get(file, "elsewhere"))) continue;
+        TRY(buf_add_str(&c.words, "影像里有一份文件是另一笔贷款的"));
+        TRY(conflict_say(&c, bytes_str(json_string_value(json_object_get(file, "name"))),
+                         collected_source(file)));
+        return conflict_tell(x->out, &c, remedy);
+    }
+    return GZ_OK;
+}
+
+/* --- all -------------------------------------------------------------------------------------- */
+
+enum gz_err collected_compare_loan(const struct loan_facts *f, const json_t *collected,
+                                   struct suit_findings *out)
+{
+    const json_t               *cards = json_object_get(collected, "cards");
+    const struct loan_comparing x = {.f = f,
+                                     .contract = loan_fact_record(f, "loan.contract", 0),
+                                     .collected = collected,
+                                     .cards = cards,
+                                     .loan = collected_first(cards, CARD_LOAN),
+                                     .out = out};
+    TRY(find_strange_files(&x));
+    if (x.loan == NULL) return GZ_OK;
+    for (size_t i = 0; i < COUNT_OF(terms); i++) TRY(compare_term(&x, &terms[i]));
+    TRY(find_state(&x));
+    TRY(compare_guarantors(&x));
+    for (size_t i = 0; i < json_array_size(cards); i++)
+        if (collected_is(json_array_get(cards, i), CARD_NOTE))
+            TRY(compare_repayments(&x, json_array_get(cards, i)));
+    return GZ_OK;
+}

@@ -1,0 +1,130 @@
+/* The ledger's notes (借据) against what was recorded when they were drawn. */
+#include "app/litigation/brought/collected_conflict.h"
+#include "app/litigation/brought/collected_facts.h"
+#include "app/loan/loan_claim.h"
+#include "base/money.h"
+
+struct note_comparing {
+    const struct loan_facts *f;
+    const json_t            *cards;
+    struct suit_findings    *out;
+};
+
+static const char remedy[] = "请对照借据核实并更正错的一处；存证记录无误的，说明理由后继续";
+
+static bool is_same_amount(struct bytes ours, struct bytes theirs)
+{
+    struct money a, b;
+    return money_decode(ours, &a) == GZ_OK && money_decode(theirs, &b) == GZ_OK &&
+           money_cmp(a, b) == 0;
+}
+
+static bool is_same_day(struct bytes ours, struct bytes theirs)
+{
+    struct date a, b;
+    return loan_day(ours, &a) == GZ_OK && loan_day(theirs, &b) == GZ_OK &&
+           date_to_days(a) == date_to_days(b);
+}
+
+static const struct note_value {
+    const char *label, *field, *name; /* of the record, on the card */
+    bool (*is_same)(struct bytes ours, struct bytes theirs);
+} note_values[] = {
+    {"金额", "amount", "借据金额", is_same_amount},
+    {"发放日", "occurred_at", "发放日", is_same_day},
+    {"到期日", "term.end", "借据到期日", is_same_day},
+};
+
+static enum gz_err compare_value(const struct note_comparing *x, const struct voucher_record *r,
+                                 const json_t *card, const struct note_value *v)
+{
+    DEFER(conflict_fini)
+    struct conflict    c = {.level = "停止", .code = "conflict_note", .mask = MASK_NONE};
+    const struct bytes ours = loan_fact(x->f, r, v->field), theirs = card_text(card, v->name),
+                       no = loan_fact(x->f, r, "note_no");
+    if (ours.n == 0 || theirs.n == 0 || v->is_same(ours, theirs)) return GZ_OK;
+    TRY(buf_addf(&c.words, "借据%.*s的%s不一致", (int)no.n, (const char *)no.p, v->label));
+    TRY(conflict_say(&c, ours, record_source(x->f, r)));
+    TRY(conflict_say(&c, theirs, collected_source(card)));
+    if (!conflict_is_outdated(x->f, r, v->field, theirs, v->is_same))
+        return conflict_tell(x->out, &c, remedy);
+    c.level = "提醒";
+    return conflict_tell(x->out, &c, conflict_outdated_remedy);
+}
+
+static const struct voucher_record *find_drawdown(const struct note_comparing *x, struct bytes no)
+{
+    for (size_t i = 0; i < x->f->rows.records_n; i++) {
+        const struct voucher_record *r = &x->f->rows.records[i];
+        if (record_holds(x->f, r, "loan.drawdown") && bytes_eq(loan_fact(x->f, r, "note_no"), no))
+            return r;
+    }
+    return NULL;
+}
+
+static const json_t *find_card(const struct note_comparing *x, struct bytes no)
+{
+    for (size_t i = 0; i < json_array_size(x->cards); i++) {
+        const json_t *card = json_array_get(x->cards, i);
+        if (collected_is(card, CARD_NOTE) && bytes_eq(card_text(card, "借据编号"), no)) return card;
+    }
+    return NULL;
+}
+
+/* One that is repaid is no part of a claim. */
+static bool is_open(const json_t *card)
+{
+    struct money left;
+    return money_decode(card_text(card, "借据余额"), &left) != GZ_OK || money_fen(left) > 0;
+}
+
+/* It would be left out of the claim. */
+static enum gz_err tell_unrecorded(const struct note_comparing *x, const json_t *card)
+{
+    DEFER(conflict_fini)
+    struct conflict    c = {.level = "停止", .code = "conflict_note", .mask = MASK_NONE};
+    const struct bytes no = card_text(card, "借据编号");
+    TRY(buf_addf(&c.words, "借据%.*s没有存证", (int)no.n, (const char *)no.p));
+    TRY(conflict_say(&c, (struct bytes){0},
+                     record_source(x->f, loan_fact_record(x->f, "loan.contract", 0))));
+    TRY(conflict_say(&c, card_text(card, "借据金额"), collected_source(card)));
+    return conflict_tell(x->out, &c,
+                         "请先把这笔放款导入存证，再重新起草；台账有误的，说明理由后继续");
+}
+
+/* Only of those sued upon: a ledger may list no more what was repaid. */
+static enum gz_err tell_unknown(const struct note_comparing *x, const struct voucher_record *r,
+                                const json_t *loan)
+{
+    DEFER(conflict_fini)
+    struct conflict    c = {.level = "停止", .code = "conflict_note", .mask = MASK_NONE};
+    const struct bytes no = loan_fact(x->f, r, "note_no");
+    TRY(buf_addf(&c.words, "台账上没有借据%.*s", (int)no.n, (const char *)no.p));
+    TRY(conflict_say(&c, loan_fact(x->f, r, "amount"), record_source(x->f, r)));
+    TRY(conflict_say(&c, (struct bytes){0}, collected_source(loan)));
+    return conflict_tell(x->out, &c, remedy);
+}
+
+enum gz_err collected_compare_notes(const struct loan_facts *f, const json_t *suit,
+                                    const json_t *cards, struct suit_findings *out)
+{
+    const struct note_comparing x = {f, cards, out};
+    const json_t               *first = collected_first(cards, CARD_NOTE);
+    for (size_t i = 0; i < json_array_size(cards); i++) {
+        const json_t      *card = json_array_get(cards, i);
+        const struct bytes no = card_text(card, "借据编号");
+        if (!collected_is(card, CARD_NOTE) || no.n == 0) continue;
+        const struct voucher_record *r = find_drawdown(&x, no);
+        if (r == NULL && is_open(card)) TRY(tell_unrecorded(&x, card));
+        for (size_t k = 0; r != NULL && k < COUNT_OF(note_values); k++)
+            TRY(compare_value(&x, r, card, &note_values[k]));
+    }
+    for (size_t i = 0; first != NULL && i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        const struct bytes           no = loan_fact(f, r, "note_no");
+        if (record_holds(f, r, "loan.drawdown") && suit_has_note(suit, no) &&
+            find_card(&x, no) == NULL)
+            TRY(tell_unknown(&x, r, first));
+    }
+    return GZ_OK;
+}

@@ -1,0 +1,78 @@
+#include <string.h>
+
+#include "app/litigation/brought/collected_conflict.h"
+#include "app/litigation/brought/collected_facts.h"
+
+/* Ways to secure a loan, as a ledger and a suit call them, and whose record tells of one. */
+static const struct security {
+    const char *kind, *role, *paper;
+} securities[] = {
+    {"保证", "保证人", "保证合同"}, {"抵押", "抵押人", "抵押合同"}, {"质押", "出质人", "质押合同"}};
+
+static const struct voucher_record *find_party(const struct loan_facts *f, const char *role)
+{
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        if (record_holds(f, r, "loan.party") && bytes_eq(loan_fact(f, r, "role"), bytes_str(role)))
+            return r;
+    }
+    return NULL;
+}
+
+/* What the borrower himself has given stands in no record: staff have answered it. */
+static bool has_collateral(const json_t *suit, const char *kind)
+{
+    const json_t *things = json_object_get(suit, "collateral"), *thing;
+    size_t        i;
+    json_array_foreach(things, i, thing) {
+        const char *own = json_string_value(json_object_get(thing, "kind"));
+        if (own != NULL && strcmp(own, kind) == 0) return true;
+    }
+    return false;
+}
+
+static bool is_told(const struct suit_findings *out, const char *code)
+{
+    const json_t *finding;
+    size_t        i;
+    json_array_foreach(out->list, i, finding) {
+        if (strcmp(json_string_value(json_object_get(finding, "code")), code) == 0) return true;
+    }
+    return false;
+}
+
+static enum gz_err tell_security(const struct security *s, struct bytes ours, json_t *ours_at,
+                                 const json_t *loan, struct suit_findings *out)
+{
+    DEFER(conflict_fini)
+    struct conflict c = {.level = "提醒", .code = "conflict_security", .mask = MASK_NONE};
+    char            remedy[200];
+    (void)snprintf(remedy, sizeof remedy, "请对照%s核实%s", s->paper,
+                   ours.n > 0                     ? "，并更正台账"
+                   : strcmp(s->kind, "保证") == 0 ? "，有保证人的补交当事人记录"
+                                                  : "，有担保物的在起诉资料里补填");
+    TRY(buf_add_all(&c.words, ours.n > 0 ? "起诉资料里有" : "台账上有", s->kind,
+                    ours.n > 0 ? "，台账上没有" : "，起诉资料里没有"));
+    TRY(conflict_say(&c, ours, ours_at));
+    TRY(conflict_say(&c, card_text(loan, "担保方式"), collected_source(loan)));
+    return conflict_tell(out, &c, remedy);
+}
+
+enum gz_err collected_compare_securities(const struct loan_facts *f, const json_t *suit,
+                                         const json_t *collected, struct suit_findings *out)
+{
+    const json_t *loan = collected_first(json_object_get(collected, "cards"), CARD_LOAN);
+    const char   *theirs = loan == NULL ? "" : collected_value(loan, "担保种类");
+    for (size_t i = 0; *theirs != 0 && i < COUNT_OF(securities); i++) {
+        const struct security       *s = &securities[i];
+        const struct voucher_record *party = find_party(f, s->role);
+        const bool                   is_ours = party != NULL || has_collateral(suit, s->kind);
+        if (is_ours == (strstr(theirs, s->kind) != NULL) ||
+            (strcmp(s->kind, "保证") == 0 && is_told(out, "conflict_guarantor")))
+            continue;
+        if (party == NULL) party = loan_fact_record(f, "loan.contract", 0);
+        TRY(tell_security(s, bytes_str(is_ours ? s->kind : ""), record_source(f, party), loan,
+                          out));
+    }
+    return GZ_OK;
+}

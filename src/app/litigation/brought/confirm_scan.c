@@ -1,0 +1,219 @@
+#include "app/litigation/brought/confirm_scan.h"
+
+#include <string.h>
+
+#include "app/litigation/brought/record_scan.h"
+#include "app/litigation/brought/scan_faults.h"
+#include "app/litigation/brought/scan_subject.h"
+#include "base/text.h"
+#include "document/recognition/recognition.h"
+#include "host/json_ref.h"
+#include "litigation/working_day.h"
+#include "store/litigation/overview.h"
+
+/* Inside of the key gate. */
+static enum gz_err open_paper(const struct litigation *l, int64_t id, struct scanned_paper *p,
+                              json_t **about, struct buf *why)
+{
+    enum gz_err e = scanned_paper_get(l->db, id, p);
+    if (e == GZ_OK && p->state != SCANNED_OPEN) e = GZ_MISSING;
+    if (e == GZ_MISSING) (void)buf_add_str(why, "这份材料已经有人处理，或还在识别：请刷新页面");
+    return e == GZ_OK ? scan_open(l->bank, l->db, p, about) : e;
+}
+
+static enum gz_err refuse_answer(struct buf *why, enum gz_err e, const char *text)
+{
+    TRY(buf_add_str(why, text));
+    return e;
+}
+
+static enum gz_err open_answered(const struct litigation *l, const struct scan_answer *a,
+                                 struct scanned_paper *p, json_t **about, struct buf *why)
+{
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
+    if (a->record == NULL) return open_paper(l, a->id, p, about, why);
+    TRY(scanned_paper_get(l->db, a->id, p));
+    if (p->state != SCANNED_RECORDED)
+        return refuse_answer(why, GZ_CONFLICT, "这份材料没有存证，不用更正：请刷新页面");
+    TRY(scan_open(l->bank, l->db, p, about));
+    if (strcmp(json_string_value(json_object_get(*about, "record")), a->record) == 0) return GZ_OK;
+    return refuse_answer(why, GZ_CONFLICT, "这份材料在您打开以后有人更正过：请刷新页面再看");
+}
+
+/* --- corrections --------------------------------------------------------------------------------
+ */
+
+/* *changed: it said something else before. */
+static enum gz_err correct_field(json_t *fields, const char *name, const json_t *value,
+                                 bool *changed, struct buf *why)
+{
+    const char *text = json_string_value(value);
+    json_t     *f;
+    size_t      i;
+    if (text == NULL || json_string_length(value) > SCAN_VALUE_MAX) {
+        (void)buf_addf(why, "%s不是文字，或太长", name);
+        return GZ_MALFORMED;
+    }
+    json_array_foreach(fields, i, f) {
+        if (strcmp(json_string_value(json_object_get(f, "name")), name) != 0) continue;
+        *changed |= strcmp(json_string_value(json_object_get(f, "text")), text) != 0;
+        json_object_set_new(f, "text", json_string(text));
+        return GZ_OK;
+    }
+    (void)buf_addf(why, "这种材料没有“%s”这一项", name);
+    return GZ_MALFORMED;
+}
+
+static enum gz_err correct_fields(json_t *read, const json_t *corrections, bool *changed,
+                                  struct buf *why)
+{
+    json_t       *fields = json_object_get(read, "fields");
+    const char   *name;
+    const json_t *value, *f;
+    size_t        i;
+    if (strcmp(json_string_value(json_object_get(read, "kind")), "unknown") == 0)
+        return refuse_answer(why, GZ_MALFORMED,
+                             "还不知道这是什么材料：请先选材料类型，让程序重新识别");
+    json_object_foreach((json_t *)(uintptr_t)corrections, name, value)
+        TRY(correct_field(fields, name, value, changed, why));
+    json_array_foreach(fields, i, f)
+        json_object_set_new((json_t *)(uintptr_t)f, "check", json_string(""));
+    return GZ_OK;
+}
+
+static bool is_said_as_is(const struct scan_answer *a, const json_t *name)
+{
+    const json_t *said;
+    size_t        i;
+    json_array_foreach(a->as_is, i, said)
+        if (json_equal(said, name)) return true;
+    return false;
+}
+
+/* A value that fails its own check is fixed only where he has said of it that the paper has it so;
+ * about then names these, for the record. */
+static enum gz_err settle_faults(const struct scan_answer *a, json_t *about, struct time now,
+                                 struct buf *why)
+{
+    DEFER(json_unref) json_t *faults = NULL, *names = json_array();
+    const json_t             *fault;
+    size_t                    i;
+    TRY(scan_faults(json_object_get(about, "result"), date_in_beijing(now), &faults));
+    json_array_foreach(faults, i, fault) {
+        json_t *name = json_object_get(fault, "name");
+        if (json_array_append(names, name) != 0) return GZ_MEMORY;
+        if (is_said_as_is(a, name)) continue;
+        (void)buf_addf(why, "%s：%s，逐位核对。原件就是这样的，请点“照原样，原件就是这样”",
+                       json_string_value(name), json_string_value(json_object_get(fault, "why")));
+        return GZ_MALFORMED;
+    }
+    return json_object_set(about, "as_is", names) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* The record that it was stays, and is named by the next one. */
+static enum gz_err note_correction(const struct scan_answer *a, const struct account *by,
+                                   json_t *about, struct buf *why)
+{
+    const struct bytes reason = bytes_str(a->reason);
+    size_t             characters = 0;
+    for (size_t at = 0; at < reason.n; characters++) (void)text_next_rune(reason, &at);
+    if (strspn(a->reason, " \t\r\n") == reason.n || characters > SCAN_REASON_MAX) {
+        (void)buf_addf(why, "请写明为什么更正，%d 字以内", SCAN_REASON_MAX);
+        return GZ_MALFORMED;
+    }
+    if (json_object_get(about, "corrections") == NULL)
+        (void)json_object_set_new(about, "corrections", json_array());
+    json_t *one = json_pack("{s:s, s:s, s:s}", "record", a->record, "person", by->person, "reason",
+                            a->reason);
+    return json_array_append_new(json_object_get(about, "corrections"), one) == 0 ? GZ_OK
+                                                                                  : GZ_MEMORY;
+}
+
+enum gz_err scan_confirm(const struct litigation *l, const struct account *by,
+                         const struct scan_answer *a, struct time now,
+                         char record[ENTRY_ID_SIZE + 1], struct buf *why)
+{
+    DEFER(scanned_paper_fini) struct scanned_paper p = {0};
+    DEFER(json_unref) json_t                      *about = NULL;
+    bool                                           is_corrected = false;
+    TRY(open_answered(l, a, &p, &about, why));
+    TRY(correct_fields(json_object_get(about, "result"), a->fields, &is_corrected, why));
+    if (a->record != NULL && !is_corrected)
+        return refuse_answer(why, GZ_MALFORMED, "还没有改动：请先改正认错的那一项");
+    if (a->record != NULL) TRY(note_correction(a, by, about, why));
+    TRY(settle_faults(a, about, now, why));
+    json_object_set_new(about, "person", json_string(by->person));
+    p.account_id = by->id;
+    TRY(scan_record(l, &p, about, by->name, is_corrected, now, why));
+    const char *number = json_string_value(json_object_get(about, "record"));
+    memcpy(record, number, strlen(number) + 1);
+    return GZ_OK;
+}
+
+enum gz_err scan_check(const struct litigation *l, const struct scan_answer *a, struct time now,
+                       json_t **out, struct buf *why)
+{
+    DEFER(scanned_paper_fini) struct scanned_paper p = {0};
+    DEFER(json_unref) json_t                      *about = NULL, *faults = NULL;
+    DEFER(loan_facts_fini) struct loan_facts       f = {0};
+    bool                                           is_corrected = false;
+    const char                                    *said = "";
+    TRY(open_answered(l, a, &p, &about, why));
+    json_t     *read = json_object_get(about, "result");
+    const char *number = json_string_value(json_object_get(about, "contract_no"));
+    TRY(correct_fields(read, a->fields, &is_corrected, why));
+    TRY(scan_faults(read, date_in_beijing(now), &faults));
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
+    const enum gz_err e = loan_facts_read(l->bank, l->db, true, bytes_str(number), &f, &said);
+    if (e != GZ_OK) return refuse_answer(why, e, said);
+    const char *doubt = scan_subject_of(&f, read).doubt;
+    *out = json_pack("{s:O, s:s}", "faults", faults, "doubt", doubt == NULL ? "" : doubt);
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+/* --- other decisions ----------------------------------------------------------------------------
+ */
+
+static enum gz_err decide_scan(const struct litigation *l, const struct account *by, int64_t id,
+                               enum scanned_state state, const char *member, const char *text,
+                               struct time now, struct buf *why)
+{
+    DEFER(key_gate_leave) struct key_gate         *gate = key_gate_enter(l->bank->gate);
+    DEFER(scanned_paper_fini) struct scanned_paper p = {0};
+    DEFER(json_unref) json_t                      *about = NULL;
+    DEFER(db_rollback) struct db                  *open = NULL;
+    TRY(db_begin(l->db));
+    open = l->db;
+    TRY(open_paper(l, id, &p, &about, why));
+    json_object_set_new(about, member, json_string(text));
+    json_object_set_new(about, "person", json_string(by->person));
+    p.state = state;
+    p.account_id = by->id;
+    p.changed_ms = time_to_ms(now);
+    TRY(scan_seal(l->bank, l->db, about, &p));
+    TRY(scanned_paper_set(l->db, &p));
+    TRY(overview_forget_loan(l->db, p.matter_id));
+    open = NULL;
+    return db_commit(l->db);
+}
+
+enum gz_err scan_read_as(const struct litigation *l, const struct account *by, int64_t id,
+                         const char *kind, struct time now, struct buf *why)
+{
+    const enum recognition_kind k = recognition_kind_named(bytes_str(kind));
+    if (k == RECOGNITION_KINDS_N || k == RECOGNITION_UNKNOWN) {
+        (void)buf_add_str(why, "请从列表里选材料类型");
+        return GZ_MALFORMED;
+    }
+    return decide_scan(l, by, id, SCANNED_WAITING, "as", recognition_kind_word(k), now, why);
+}
+
+enum gz_err scan_drop(const struct litigation *l, const struct account *by, int64_t id,
+                      const char *reason, struct time now, struct buf *why)
+{
+    if (*reason == 0 || strlen(reason) > (size_t)4 * SCAN_REASON_MAX) {
+        (void)buf_addf(why, "请写明为什么不用它，%d 字以内", SCAN_REASON_MAX);
+        return GZ_MALFORMED;
+    }
+    return decide_scan(l, by, id, SCANNED_DROPPED, "why", reason, now, why);
+}

@@ -1,0 +1,15 @@
+app_sources += files(
+  'collected_conflict.c',
+  'collected_conflicts.c',
+  'collected_facts.c',
+  'collected_loan.c',
+  'collected_notes.c',
+  'collected_security.c',
+  'confirm_scan.c',
+  'loan_collected.c',
+  'read_scan.c',
+  'record_scan.c',
+  'scan_faults.c',
+  'scan_halt.c',
+  'scan_subject.c',
+)

@@ -1,0 +1,119 @@
+#include "app/litigation/brought/read_scan.h"
+
+#include <string.h>
+
+#include "app/litigation/brought/record_scan.h"
+#include "base/wiped_buf.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+#include "store/litigation/overview.h"
+
+enum gz_err scan_is_waiting(struct db *db, bool *out)
+{
+    DEFER(scanned_paper_fini) struct scanned_paper p = {0};
+    const enum gz_err e = scanned_paper_next(db, SCANNED_WAITING, 0, &p);
+    *out = e == GZ_OK;
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+/* Of all fields that were found; 0: a field is missing, or the program does not know the paper. A
+ * name that the loan may settle is no doubt yet. */
+static unsigned worst_percent(const json_t *result, size_t *doubts)
+{
+    const json_t *fields = json_object_get(result, "fields"), *f;
+    unsigned      worst = 100;
+    size_t        i;
+    *doubts = 0;
+    json_array_foreach(fields, i, f) {
+        const unsigned percent = (unsigned)json_integer_value(json_object_get(f, "confidence"));
+        if (percent < worst) worst = percent;
+        *doubts += json_string_length(json_object_get(f, "check")) > 0 &&
+                   !json_is_true(json_object_get(f, "settled_by_name"));
+    }
+    return json_array_size(fields) == 0 ? 0 : worst;
+}
+
+static enum gz_err store_state(const struct litigation *l, struct scanned_paper *p,
+                               const json_t *about, struct time now)
+{
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
+    DEFER(db_rollback) struct db          *open = NULL;
+    TRY(db_begin(l->db));
+    open = l->db;
+    p->changed_ms = time_to_ms(now);
+    if (about != NULL) TRY(scan_seal(l->bank, l->db, about, p));
+    TRY(scanned_paper_set(l->db, p));
+    TRY(overview_forget_loan(l->db, p->matter_id));
+    open = NULL;
+    return db_commit(l->db);
+}
+
+static enum gz_err open_waiting(const struct litigation *l, const struct scanned_paper *p,
+                                json_t **about, struct buf *file)
+{
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
+    TRY(scan_open(l->bank, l->db, p, about));
+    return scan_file(l->bank, l->db, p, file);
+}
+
+static bool is_for_later(enum gz_err e)
+{
+    return e == GZ_BUSY || e == GZ_MEMORY || e == GZ_IO;
+}
+
+/* What was read goes to a person, or becomes a record where nothing is in doubt. */
+static enum gz_err keep_result(const struct litigation *l, struct scanned_paper *p, json_t *about,
+                               json_t *result, struct time now)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    size_t                     doubts;
+    enum gz_err                e = GZ_DENIED;
+    p->percent = worst_percent(result, &doubts);
+    json_object_set_new(about, "percent", json_integer(p->percent));
+    json_object_set(about, "result", result);
+    const bool is_known =
+        strcmp(json_string_value(json_object_get(result, "kind")), "unknown") != 0;
+    if (doubts == 0 && is_known) e = scan_record(l, p, about, NULL, false, now, &why);
+    if (e == GZ_OK || is_for_later(e)) return e;
+    json_object_set_new(about, "why", json_stringn(why.n == 0 ? "" : (const char *)why.p, why.n));
+    p->state = SCANNED_OPEN;
+    return store_state(l, p, about, now);
+}
+
+static enum gz_err read_waiting(const struct litigation *l, struct recognition *r,
+                                struct scanned_paper *p, struct time now, struct buf *halt)
+{
+    DEFER(json_unref) json_t        *about = NULL;
+    DEFER(json_unref) json_t        *result = NULL;
+    DEFER(wiped_buf_fini) struct buf file = {0};
+    DEFER(buf_fini) struct buf       why = {0};
+    TRY(open_waiting(l, p, &about, &file));
+    const char                 *as = json_string_value(json_object_get(about, "as"));
+    const enum recognition_kind kind =
+        *as == 0 ? RECOGNITION_UNKNOWN : recognition_kind_named(bytes_str(as));
+    const enum gz_err e = recognition_read(r, buf_bytes(&file), kind, &result, &why);
+    if (e == GZ_OK) return keep_result(l, p, about, result, now);
+    if (is_for_later(e)) {
+        TRY(buf_add(halt, buf_bytes(&why)));
+        return e;
+    }
+    json_object_set_new(about, "why", json_stringn(why.n == 0 ? "" : (const char *)why.p, why.n));
+    p->state = SCANNED_UNREADABLE;
+    return store_state(l, p, about, now);
+}
+
+enum gz_err scan_read_next(const struct litigation *l, struct recognition *r, struct time now,
+                           bool *did, struct buf *why)
+{
+    DEFER(scanned_paper_fini) struct scanned_paper p = {0};
+    enum gz_err e = scanned_paper_next(l->db, SCANNED_WAITING, 0, &p);
+    *did = e == GZ_OK;
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    e = read_waiting(l, r, &p, now, why);
+    if (e == GZ_OK || is_for_later(e)) return e;
+    /* Its loan was destroyed by order, or what is stored is damaged: others do not wait for it. */
+    log_line(LOG_ERROR, "recognition", "a scanned paper cannot be read id=%lld error=%s",
+             (long long)p.id, err_name(e));
+    p.state = SCANNED_UNREADABLE;
+    return store_state(l, &p, NULL, now);
+}

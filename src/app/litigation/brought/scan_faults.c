@@ -1,0 +1,101 @@
+#include "app/litigation/brought/scan_faults.h"
+
+#include <string.h>
+
+#include "document/recognition/field_check.h"
+#include "host/json_ref.h"
+
+enum { FAULT_VALUES_MAX = 64 };
+
+/* The values of one paper; a file may hold several. */
+struct one_paper {
+    struct paper_value values[FAULT_VALUES_MAX];
+    const char        *names[FAULT_VALUES_MAX]; /* as the file's fields have them */
+    size_t             n;
+};
+static void one_paper_fini(struct one_paper *p)
+{
+    for (size_t i = 0; i < p->n; i++) paper_value_fini(&p->values[i]);
+}
+
+static const char *field_text(const json_t *field, const char *member)
+{
+    const char *text = json_string_value(json_object_get(field, member));
+    return text == NULL ? "" : text;
+}
+
+/* Fields of a further paper have its page behind their names: 地址（第2页）. */
+static const char *field_page(const json_t *field)
+{
+    const char *name = field_text(field, "name"), *page = strstr(name, "（第");
+    return page == NULL ? name + strlen(name) : page;
+}
+
+/* What an earlier version has read does not say its form; the names of the rules that it had do. */
+static enum value_form field_form(const json_t *field, struct bytes name)
+{
+    static const struct {
+        const char     *end;
+        enum value_form form;
+    } ends[] = {{"证件号码", VALUE_ID_NUMBER}, {"信用代码", VALUE_CREDIT_CODE},
+                {"大写金额", VALUE_CAPITALS},  {"金额", VALUE_MONEY},
+                {"日期", VALUE_DATE},          {"起始日", VALUE_DATE},
+                {"到期日", VALUE_DATE},        {"有效期起", VALUE_DATE},
+                {"有效期止", VALUE_LAST_DAY}};
+    const enum value_form said = value_form_named(bytes_str(field_text(field, "form")));
+    if (said != VALUE_FORMS_N) return said == VALUE_SECOND_DATE ? VALUE_DATE : said;
+    for (size_t i = 0; i < COUNT_OF(ends); i++)
+        if (bytes_ends(name, bytes_str(ends[i].end))) return ends[i].form;
+    return VALUE_TEXT;
+}
+
+/* People may write a day or an amount as the paper does. A number counts as it is typed. */
+static enum gz_err one_paper_add(struct one_paper *p, const json_t *field)
+{
+    const char                    *name = field_text(field, "name");
+    const struct bytes             text = bytes_str(field_text(field, "text"));
+    DEFER(value_fini) struct value found = {0};
+    struct paper_value            *v = &p->values[p->n];
+    p->names[p->n++] = name;
+    v->name = (struct bytes){(const uint8_t *)name, (size_t)(field_page(field) - name)};
+    v->form = field_form(field, v->name);
+    const bool has_ways =
+        v->form == VALUE_DATE || v->form == VALUE_LAST_DAY || v->form == VALUE_MONEY;
+    /* On a paper an amount is known by its unit, which nobody types. */
+    TRY(buf_add_all(&v->text, field_text(field, "text"), v->form == VALUE_MONEY ? "元" : ""));
+    const bool is_found = has_ways && value_find(v->form, buf_bytes(&v->text), &found) == GZ_OK;
+    v->text.n = 0;
+    return buf_add(&v->text, is_found ? buf_bytes(&found.text) : text);
+}
+
+/* Of the paper whose first field is *at, which is then the first of the next one. */
+static enum gz_err add_paper_faults(const json_t *fields, size_t *at, struct date today,
+                                    json_t *faults)
+{
+    DEFER(one_paper_fini) struct one_paper p = {.n = 0};
+    const char                            *page = field_page(json_array_get(fields, *at));
+    for (; *at < json_array_size(fields) && p.n < FAULT_VALUES_MAX; (*at)++) {
+        const json_t *field = json_array_get(fields, *at);
+        if (strcmp(field_page(field), page) != 0) break;
+        TRY(one_paper_add(&p, field));
+    }
+    TRY(paper_values_refute(p.values, p.n, today));
+    for (size_t i = 0; i < p.n; i++) {
+        const struct buf *why = &p.values[i].check;
+        if (why->n == 0) continue;
+        json_t *fault = json_pack("{s:s, s:s%}", "name", p.names[i], "why", why->p, why->n);
+        if (json_array_append_new(faults, fault) != 0) return GZ_MEMORY;
+    }
+    return GZ_OK;
+}
+
+enum gz_err scan_faults(const json_t *read, struct date today, json_t **out)
+{
+    DEFER(json_unref) json_t *faults = json_array();
+    const json_t             *fields = json_object_get(read, "fields");
+    if (faults == NULL) return GZ_MEMORY;
+    for (size_t at = 0; at < json_array_size(fields);)
+        TRY(add_paper_faults(fields, &at, today, faults));
+    *out = json_incref(faults);
+    return GZ_OK;
+}

@@ -1,0 +1,253 @@
+#include "app/litigation/brought/scan_subject.h"
+
+#include <string.h>
+
+#include "litigation/same_text.h"
+
+#define AGREES       "通过"
+#define DIFFERS      "不通过"
+#define NOT_COMPARED "未比对"
+
+const char *scan_value(const json_t *read, const char *name)
+{
+    const json_t *fields = json_object_get(read, "fields"), *f;
+    size_t        i;
+    json_array_foreach(fields, i, f) {
+        if (strcmp(json_string_value(json_object_get(f, "name")), name) == 0)
+            return json_string_value(json_object_get(f, "text"));
+    }
+    return "";
+}
+
+/* --- names --------------------------------------------------------------------------------------
+ */
+
+/* The party's name as it was registered, if it is this one but for characters that the networks do
+ * not know; empty: it is nobody's. */
+static struct bytes registered_name(const struct loan_facts *f, struct bytes name)
+{
+    static const char *const fields[] = {"name", "person.name", "enterprise.name"};
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        if (!record_holds(f, r, "loan.party")) continue;
+        for (size_t k = 0; k < COUNT_OF(fields); k++) {
+            const struct bytes its = loan_fact(f, r, fields[k]);
+            if (its.n > 0 && texts_compare(its, name) != TEXTS_DIFFER) return its;
+        }
+    }
+    return (struct bytes){0};
+}
+
+bool scan_settle_names(const struct loan_facts *f, json_t *read)
+{
+    json_t *fields = json_object_get(read, "fields"), *field;
+    bool    is_settled = true;
+    size_t  i;
+    json_array_foreach(fields, i, field) {
+        if (!json_is_true(json_object_get(field, "settled_by_name"))) continue;
+        const char        *text = json_string_value(json_object_get(field, "text"));
+        const struct bytes name = registered_name(f, bytes_str(text));
+        is_settled &= name.n > 0;
+        if (name.n == 0) continue;
+        json_object_set_new(field, "text", json_stringn((const char *)name.p, name.n));
+        json_object_set_new(field, "check", json_string(""));
+        json_object_del(field, "settled_by_name");
+    }
+    return is_settled;
+}
+
+/* Brackets, blanks and middle dots differ from one printer to the next. */
+static bool is_same(struct bytes recorded, struct bytes read)
+{
+    return texts_compare(recorded, read) == TEXTS_SAME;
+}
+
+/* --- whose it is --------------------------------------------------------------------------------
+ */
+
+/* Its holder is the party with this number, under the name that the paper has; a name that differs
+ * tells a character that was taken for another, or a registration that is wrong. */
+struct holder_query {
+    const char  *number_field, *own_name; /* of a party; own_name goes before name */
+    struct bytes number, name;
+};
+
+static const struct voucher_record *find_holder(const struct loan_facts   *f,
+                                                const struct holder_query *q, const char **result)
+{
+    const struct voucher_record *found = NULL;
+    *result = DIFFERS;
+    for (size_t i = 0; i < f->rows.records_n && q->number.n > 0; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        if (!record_holds(f, r, "loan.party") ||
+            !bytes_eq(loan_fact(f, r, q->number_field), q->number))
+            continue;
+        const struct bytes own = loan_fact(f, r, q->own_name);
+        if (found == NULL) found = r;
+        if (!is_same(own.n > 0 ? own : loan_fact(f, r, "name"), q->name)) continue;
+        *result = AGREES;
+        return r;
+    }
+    return found;
+}
+
+static void take_card(const struct loan_facts *f, const json_t *read, struct scan_subject *s)
+{
+    const struct holder_query    q = {"id_number", "person.name",
+                                      bytes_str(scan_value(read, "证件号码")),
+                                      bytes_str(scan_value(read, "姓名"))};
+    const struct voucher_record *holder = find_holder(f, &q, &s->result);
+    if (holder == NULL) return;
+    const struct bytes person = loan_fact(f, holder, "person.name");
+    s->name = person.n > 0 ? person : loan_fact(f, holder, "name");
+    s->id_number = loan_fact(f, holder, "id_number");
+    s->credit_code = (struct bytes){0};
+}
+
+/* A firm of which no person was recorded leaves the borrower's beside its code. */
+static void take_licence(const struct loan_facts *f, const json_t *read, struct scan_subject *s)
+{
+    const struct holder_query    q = {"credit_code", "enterprise.name",
+                                      bytes_str(scan_value(read, "信用代码")),
+                                      bytes_str(scan_value(read, "名称"))};
+    const struct voucher_record *holder = find_holder(f, &q, &s->result);
+    const bool is_borrowers = q.number.n > 0 && bytes_eq(q.number, s->credit_code);
+    if (holder == NULL && is_borrowers) s->result = AGREES;
+    if (holder == NULL || is_borrowers) return;
+    const struct bytes number = loan_fact(f, holder, "id_number");
+    s->credit_code = loan_fact(f, holder, "credit_code");
+    if (number.n == 0) return;
+    s->name = loan_fact(f, holder, "name");
+    s->id_number = number;
+}
+
+/* Has the loan another natural person beside the borrower? */
+static bool has_others(const struct loan_facts *f, struct bytes borrower)
+{
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        const struct bytes           number = loan_fact(f, r, "id_number");
+        if (record_holds(f, r, "loan.party") && number.n > 0 && !bytes_eq(number, borrower))
+            return true;
+    }
+    return false;
+}
+
+/* Slips and notices are of this loan where one of those whom they name is a party. */
+static bool names_party(const struct loan_facts *f, const json_t *read, struct bytes borrower)
+{
+    static const char *const fields[] = {"付款人", "收款人", "受送达人"};
+    for (size_t i = 0; i < COUNT_OF(fields); i++) {
+        const struct bytes name = bytes_str(scan_value(read, fields[i]));
+        if (name.n > 0 && (is_same(borrower, name) || registered_name(f, name).n > 0)) return true;
+    }
+    return false;
+}
+
+struct scan_subject scan_subject_of(const struct loan_facts *f, const json_t *read)
+{
+    const struct voucher_record *contract = loan_fact_record(f, "loan.contract", 0);
+    const char                  *kind = json_string_value(json_object_get(read, "kind"));
+    struct scan_subject          s = {.name = loan_fact(f, contract, "borrower.name"),
+                                      .id_number = loan_fact(f, contract, "borrower.id_number"),
+                                      .credit_code = loan_fact(f, contract, "borrower.credit_code"),
+                                      .result = NOT_COMPARED};
+    const char *number = scan_value(read, "合同编号"), *borrower = scan_value(read, "借款人");
+    const bool  names_somebody = strcmp(kind, "receipt") == 0 || strcmp(kind, "delivery") == 0;
+    if (strcmp(kind, "id_front") == 0) {
+        take_card(f, read, &s);
+    } else if (strcmp(kind, "licence") == 0) {
+        take_licence(f, read, &s);
+    } else if (strcmp(kind, "id_back") == 0 && has_others(f, s.id_number)) {
+        s.doubt = "背面没有姓名：是借款人的才存证，别人的请不用这一份";
+    } else if (*number != 0) {
+        const bool is_its = is_same(loan_fact(f, contract, "contract_no"), bytes_str(number));
+        const bool is_his = *borrower == 0 || is_same(s.name, bytes_str(borrower));
+        s.result = is_its && is_his ? AGREES : DIFFERS;
+    }
+    if (names_somebody && !names_party(f, read, s.name))
+        s.doubt = "上面没有这笔贷款的当事人：是这笔贷款的才存证";
+    if (strcmp(s.result, DIFFERS) == 0) s.doubt = "与这笔贷款登记的当事人或编号不一致，请核对";
+    return s;
+}
+
+/* --- what shows who is sued ---------------------------------------------------------------------
+ */
+
+static const struct identity_paper {
+    const char *image, *subject, *read;
+} identity_papers[] = {
+    [IMAGE_OF_PERSON] = {"身份证正面", "subject.id_number", "read.id_number"},
+    [IMAGE_OF_FIRM] = {"营业执照", "subject.credit_code", "read.credit_code"},
+};
+
+/* Who has no identity card shows a passport or permit. */
+static bool is_image(struct bytes kind, const char *wanted)
+{
+    return bytes_eq(kind, bytes_str(wanted)) ||
+           (strcmp(wanted, "身份证正面") == 0 && bytes_eq(kind, BYTES_LIT("护照或通行证")));
+}
+
+/* The number was read on it, or it is the subject's: a licence is shown by a person. One that did
+ * not agree with its subject is somebody else's. */
+static bool is_of_number(const struct loan_facts *f, const struct voucher_record *r,
+                         const struct identity_paper *p, struct bytes number)
+{
+    return bytes_eq(loan_fact(f, r, p->read), number) ||
+           (bytes_eq(loan_fact(f, r, p->subject), number) &&
+            !bytes_eq(loan_fact(f, r, "result"), BYTES_LIT(DIFFERS)));
+}
+
+/* The record that corrects it is of the other kind where the consent has ended in between. */
+bool scan_holds(const struct loan_facts *f, const struct voucher_record *r, const char *kind)
+{
+    if (!record_holds(f, r, kind)) return false;
+    for (size_t i = 0; r->corrected_by.n > 0 && i < f->rows.records_n; i++) {
+        const struct voucher_record *later = &f->rows.records[i];
+        if (bytes_eq(later->corrects, r->id) && loan_fact(f, later, "image_kind").n > 0)
+            return false;
+    }
+    return true;
+}
+
+static const char *const scan_kinds[] = {"image.recognition", "case.scan"};
+
+const struct voucher_record *identity_image(const struct loan_facts *f, enum image_owner owner,
+                                            struct bytes number)
+{
+    const struct identity_paper *p = &identity_papers[owner];
+    for (size_t k = 0; k < COUNT_OF(scan_kinds) && number.n > 0; k++) {
+        for (size_t i = f->rows.records_n; i > 0; i--) {
+            const struct voucher_record *r = &f->rows.records[i - 1];
+            if (scan_holds(f, r, scan_kinds[k]) &&
+                is_image(loan_fact(f, r, "image_kind"), p->image) && is_of_number(f, r, p, number))
+                return r;
+        }
+    }
+    return NULL;
+}
+
+static bool party_lacks_image(const struct loan_facts *f, enum image_owner owner)
+{
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        const struct bytes           number =
+            loan_fact(f, r, owner == IMAGE_OF_FIRM ? "credit_code" : "id_number");
+        if (record_holds(f, r, "loan.party") && number.n > 0 &&
+            identity_image(f, owner, number) == NULL)
+            return true;
+    }
+    return false;
+}
+
+bool identity_image_is_misread(const struct loan_facts *f, enum image_owner owner)
+{
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        if ((scan_holds(f, r, scan_kinds[0]) || scan_holds(f, r, scan_kinds[1])) &&
+            is_image(loan_fact(f, r, "image_kind"), identity_papers[owner].image) &&
+            bytes_eq(loan_fact(f, r, "result"), BYTES_LIT(DIFFERS)))
+            return party_lacks_image(f, owner);
+    }
+    return false;
+}

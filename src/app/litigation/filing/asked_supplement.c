@@ -1,0 +1,172 @@
+#include "app/litigation/filing/asked_supplement.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/litigation/filing/filing_line.h"
+#include "host/json_path.h"
+#include "host/json_ref.h"
+
+static const char *text_at(const json_t *object, const char *path)
+{
+    const char *text = json_string_value(json_path_get(object, path));
+    return text == NULL ? "" : text;
+}
+
+const char *asked_supplement_words(const json_t *status)
+{
+    const json_t *docket = json_object_get(status, "docket");
+    if (json_object_get(status, "supplement") == NULL) return "";
+    for (size_t i = json_array_size(docket); i-- > 0;)
+        if (strcmp(text_at(json_array_get(docket, i), "code"), "supplement_due") == 0)
+            return text_at(json_array_get(docket, i), "text");
+    return "";
+}
+
+/* --- which papers are asked for --------------------------------------------------------------- */
+
+/* "05_送达地址确认书.pdf" → 送达地址确认书: the number changes with the papers before it. */
+static struct bytes title_of_document(const json_t *document)
+{
+    const char *name = text_at(document, "name");
+    name += strspn(name, "0123456789_");
+    return (struct bytes){(const uint8_t *)name, strcspn(name, ".")};
+}
+
+static bool names_document(const char *words, const json_t *document)
+{
+    const struct bytes title = title_of_document(document);
+    return title.n > 0 && memmem(words, strlen(words), title.p, title.n) != NULL;
+}
+
+/* By the slot that the rules give to the reason, or by the paper's title in its words. */
+static bool asks_for_document(const struct asked_supplement *a, const json_t *reason,
+                              const json_t *document)
+{
+    const json_t *known = json_object_get(a->rules, "reasons");
+    for (size_t i = 0; i < json_array_size(known); i++) {
+        const json_t *rule = json_array_get(known, i);
+        if (json_equal(json_object_get(rule, "code"), json_object_get(reason, "code")) &&
+            json_equal(json_object_get(rule, "slot"), json_object_get(document, "slot")))
+            return true;
+    }
+    return names_document(text_at(reason, "detail"), document);
+}
+
+/* "/evidence" asks for all, "/evidence/2/sm3" for the third. */
+static bool asks_for_evidence(const json_t *reason, size_t place)
+{
+    static const char front[] = "/evidence";
+    const char       *pointer = text_at(reason, "pointer");
+    if (strncmp(pointer, front, strlen(front)) != 0) return false;
+    pointer += strlen(front);
+    return pointer[0] == 0 || strtoul(pointer + 1, NULL, 10) == place;
+}
+
+static bool asks_for_file(const struct asked_supplement *a, const json_t *reason,
+                          const char *member, size_t place)
+{
+    return strcmp(member, "evidence") == 0
+               ? asks_for_evidence(reason, place)
+               : asks_for_document(a, reason,
+                                   json_array_get(json_object_get(a->whole, member), place));
+}
+
+/* --- what is new ------------------------------------------------------------------------------ */
+
+static bool has_digest(const json_t *list, const json_t *file)
+{
+    for (size_t i = 0; i < json_array_size(list); i++)
+        if (json_equal(json_object_get(json_array_get(list, i), "sm3"),
+                       json_object_get(file, "sm3")))
+            return true;
+    return false;
+}
+
+/* A value that was corrected back gives a paper the bytes of an older one, which a later one has
+ * replaced at the court. */
+static bool is_superseded(const json_t *had, const json_t *whole, const json_t *document)
+{
+    const json_t *newest = NULL;
+    for (size_t i = 0; i < json_array_size(had); i++)
+        if (bytes_eq(title_of_document(json_array_get(had, i)), title_of_document(document)))
+            newest = json_array_get(had, i);
+    return newest != NULL && !has_digest(whole, newest);
+}
+
+static bool goes_with_supplement(const struct asked_supplement *a, const char *member, size_t place)
+{
+    const json_t *reasons = json_path_get(a->status, "supplement/reasons");
+    const json_t *had = json_object_get(a->had, member), *whole = json_object_get(a->whole, member);
+    const json_t *file = json_array_get(whole, place);
+    for (size_t i = 0; i < json_array_size(reasons); i++)
+        if (asks_for_file(a, json_array_get(reasons, i), member, place)) return true;
+    return !has_digest(had, file) || (strcmp(member, "documents") == 0 &&
+                                      (is_superseded(had, whole, file) ||
+                                       names_document(asked_supplement_words(a->status), file)));
+}
+
+static const char *const file_members[] = {"documents", "evidence"};
+
+json_t *asked_supplement_members(const struct asked_supplement *a)
+{
+    json_t *members = filing_difference(a->had, a->whole);
+    for (size_t k = 0; k < COUNT_OF(file_members); k++) {
+        DEFER(json_unref) json_t *files = json_array();
+        const json_t             *whole = json_object_get(a->whole, file_members[k]);
+        for (size_t i = 0; i < json_array_size(whole); i++)
+            if (goes_with_supplement(a, file_members[k], i))
+                json_array_append(files, json_array_get(whole, i));
+        if (json_array_size(files) > 0) json_object_set(members, file_members[k], files);
+    }
+    return members;
+}
+
+/* --- what staff are told ---------------------------------------------------------------------- */
+
+enum answer { ANSWER_NEW, ANSWER_SAME, ANSWER_NONE, ANSWER_UNKNOWN };
+static const struct {
+    const char *name, *says;
+} answers[] = {
+    [ANSWER_NEW] = {"new", "这一项有新的内容；是不是法院要的，请自己看一遍"},
+    [ANSWER_SAME] = {"same", "要的材料再交一次，其中有与上次完全相同的；法院看得出来"},
+    [ANSWER_NONE] = {"none", "这一项没有新的内容可交；法院会对照它的要求"},
+    [ANSWER_UNKNOWN] = {"unknown", "程序看不出交回的材料是否补了这一项，请自己对照"},
+};
+
+static enum answer answer_to_reason(const struct asked_supplement *a, const json_t *reason)
+{
+    const char *pointer = text_at(reason, "pointer");
+    bool        is_asked = false;
+    for (size_t k = 0; k < COUNT_OF(file_members); k++) {
+        const json_t *whole = json_object_get(a->whole, file_members[k]);
+        for (size_t i = 0; i < json_array_size(whole); i++) {
+            if (!asks_for_file(a, reason, file_members[k], i)) continue;
+            if (has_digest(json_object_get(a->had, file_members[k]), json_array_get(whole, i)))
+                return ANSWER_SAME;
+            is_asked = true;
+        }
+    }
+    if (is_asked) return ANSWER_NEW;
+    if (pointer[0] != '/') return ANSWER_UNKNOWN;
+    const json_t *now = json_path_get(a->whole, pointer + 1);
+    const bool    is_file = strncmp(pointer, "/documents", strlen("/documents")) == 0;
+    return is_file || now == NULL || json_equal(now, json_path_get(a->had, pointer + 1))
+               ? ANSWER_NONE
+               : ANSWER_NEW;
+}
+
+json_t *asked_supplement_answers(const struct asked_supplement *a)
+{
+    const json_t *reasons = json_path_get(a->status, "supplement/reasons");
+    json_t       *list = json_array();
+    for (size_t i = 0; i < json_array_size(reasons); i++) {
+        const json_t     *reason = json_array_get(reasons, i);
+        const enum answer answer = answer_to_reason(a, reason);
+        json_array_append_new(list,
+                              json_pack("{s:s, s:s, s:s, s:s}", "code", text_at(reason, "code"),
+                                        "asked", text_at(reason, "detail"), "answer",
+                                        answers[answer].name, "says", answers[answer].says));
+    }
+    return list;
+}

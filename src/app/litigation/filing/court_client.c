@@ -1,0 +1,143 @@
+#include "app/litigation/filing/court_client.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "host/host.h"
+#include "host/http_signature.h"
+
+enum { TARGET_MAX = 512, URL_MAX = 1024 };
+
+static bool goes_on(void *ctx, uint64_t received)
+{
+    const struct court_client *c = ctx;
+    (void)received;
+    return !c->is_ending && clock_monotonic_ms() < c->deadline_ms;
+}
+
+/* Each request has a connection of its own. On a kept one that the court's gateway has closed
+ * meanwhile it would be lost, or sent a second time with the same nonce. */
+static enum gz_err connect_anew(struct court_client *c)
+{
+    http_client_free(&c->http);
+    TRY(http_client_new(&c->http));
+    http_client_watch(c->http, goes_on, c);
+    return GZ_OK;
+}
+
+enum gz_err court_client_open(const struct court *court, struct court_client *c)
+{
+    c->court = court;
+    return connect_anew(c);
+}
+
+void court_client_close(struct court_client *c)
+{
+    http_client_free(&c->http);
+}
+
+void court_answer_fini(struct court_answer *a)
+{
+    json_decref(a->body);
+    buf_fini(&a->raw);
+    *a = (struct court_answer){0};
+}
+
+/* A gateway may have sent a request twice. Then the court refuses one copy for its nonce or its
+ * age, and has taken or will take the other. */
+static bool may_have_a_twin(const struct court_answer *a)
+{
+    return strcmp(a->code, "nonce_reused") == 0 || strcmp(a->code, "signature_time") == 0;
+}
+
+static void judge_answer(const struct http_answer *http, struct court_answer *a)
+{
+    const char *code = json_string_value(json_object_get(a->body, "code"));
+    a->status = http->status;
+    a->after_s = http->retry_after_s;
+    a->outcome = COURT_LOST;
+    if (http->status == 200 && json_is_object(a->body)) a->outcome = COURT_DONE;
+    if (http->status / 100 == 2 || code == NULL) return;
+    (void)snprintf(a->code, sizeof a->code, "%s", code);
+    if (http->status == 500 || may_have_a_twin(a)) return;
+    a->outcome =
+        http->status == 404 && strcmp(code, "not_found") == 0 ? COURT_ABSENT : COURT_REFUSED;
+}
+
+static enum gz_err exchange_signed(struct court_client *c, const char *method, const char *target,
+                                   const char *media_type, struct bytes body,
+                                   struct court_answer *out)
+{
+    DEFER(buf_fini) struct buf                   headers = {0};
+    DEFER(http_answer_fini) struct http_answer   answer = {0};
+    DEFER(court_answer_fini) struct court_answer a = {.outcome = COURT_LOST};
+    char                                         url[URL_MAX];
+    const struct http_to_sign                    sign = {.method = method,
+                                                         .base = c->court->base,
+                                                         .target = target,
+                                                         .content_type = media_type,
+                                                         .body = body,
+                                                         .created_s = clock_now().s};
+    if (snprintf(url, sizeof url, "%s%s", c->court->url, target) >= (int)sizeof url)
+        return GZ_LIMIT;
+    const unsigned timeout_ms = media_type == NULL ? COURT_ASK_MS : COURT_SEND_MS;
+    TRY(http_signature_make(c->court->signer, &sign, &headers));
+    TRY(connect_anew(c));
+    c->deadline_ms = clock_monotonic_ms() + timeout_ms;
+    const struct http_client_request r = {.method = method,
+                                          .url = url,
+                                          .headers = buf_bytes(&headers),
+                                          .body = body,
+                                          .timeout_ms = timeout_ms,
+                                          .body_max = COURT_ANSWER_MAX};
+    const enum gz_err                e = http_client_send(c->http, &r, &answer);
+    if (e == GZ_MEMORY || e == GZ_MALFORMED) return e;
+    if (e == GZ_OK) {
+        a.body = json_loadb((const char *)answer.body.p, answer.body.n, 0, NULL);
+        judge_answer(&answer, &a);
+        a.raw = answer.body;
+        answer.body = (struct buf){0};
+    }
+    c->lost_n = a.outcome == COURT_LOST ? c->lost_n + 1 : 0;
+    court_answer_fini(out);
+    *out = a;
+    a = (struct court_answer){0};
+    return GZ_OK;
+}
+
+enum gz_err court_call(struct court_client *c, const char *target, const char *media_type,
+                       struct bytes body, struct court_answer *out)
+{
+    return exchange_signed(c, media_type == NULL ? "GET" : "POST", target, media_type, body, out);
+}
+
+enum gz_err court_get_raw(struct court_client *c, const char *target, struct buf *out)
+{
+    DEFER(court_answer_fini) struct court_answer a = {0};
+    TRY(court_call(c, target, NULL, (struct bytes){0}, &a));
+    return a.status == 200 ? buf_add(out, buf_bytes(&a.raw)) : GZ_MISSING;
+}
+
+enum gz_err court_put_piece(struct court_client *c, struct hash file, uint64_t size,
+                            uint64_t offset, struct bytes piece, struct court_answer *out,
+                            uint64_t *received)
+{
+    char target[TARGET_MAX], hex[2 * HASH_SIZE + 1];
+    text_to_hex(BYTES_OF(file.b), hex);
+    (void)snprintf(target, sizeof target, "/v1/files/%s?size=%" PRIu64 "&offset=%" PRIu64, hex,
+                   size, offset);
+    TRY(exchange_signed(c, "PUT", target, "application/octet-stream", piece, out));
+    *received = (uint64_t)json_integer_value(json_object_get(out->body, "received"));
+    return GZ_OK;
+}
+
+struct filing_event court_event_of(const struct court_answer *a)
+{
+    switch (a->outcome) {
+    case COURT_REFUSED: return (struct filing_event){.kind = FILING_REFUSED, .after_s = a->after_s};
+    case COURT_ABSENT: return (struct filing_event){.kind = FILING_ABSENT};
+    default: return (struct filing_event){.kind = FILING_LOST};
+    }
+}

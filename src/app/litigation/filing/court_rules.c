@@ -1,0 +1,58 @@
+#include "app/litigation/filing/court_rules.h"
+
+#include <stdio.h>
+
+#include "app/litigation/filing/upload_files.h"
+#include "host/json_ref.h"
+
+enum { LINES = 100, BATCH = 8 * 1024 * 1024 };
+
+static json_t *read_rules(const struct court_feed *f)
+{
+    return f->policy.n == 0 ? NULL : json_loadb((const char *)f->policy.p, f->policy.n, 0, NULL);
+}
+
+static size_t least_of(const json_t *limits, const char *member, size_t ours)
+{
+    const json_int_t v = json_integer_value(json_object_get(limits, member));
+    return v > 0 && (size_t)v < ours ? (size_t)v : ours;
+}
+
+struct court_limits court_limits_of(const struct court_feed *f)
+{
+    DEFER(json_unref) json_t *rules = read_rules(f);
+    const json_t             *limits = json_object_get(rules, "limits");
+    return (struct court_limits){.lines = least_of(limits, "batch_lines", LINES),
+                                 .batch = least_of(limits, "batch_bytes", BATCH),
+                                 .piece = least_of(limits, "chunk_bytes", UPLOAD_PIECE_MAX)};
+}
+
+enum gz_err court_code_of(const struct court_feed *f, struct bytes name,
+                          char code[COURT_CODE_MAX + 1])
+{
+    DEFER(json_unref) json_t *rules = read_rules(f);
+    const json_t             *courts = json_object_get(rules, "courts");
+    if (rules == NULL) return GZ_BUSY;
+    for (size_t i = 0; i < json_array_size(courts); i++) {
+        const json_t *court = json_array_get(courts, i);
+        const char   *found = json_string_value(json_object_get(court, "name"));
+        const char   *its = json_string_value(json_object_get(court, "code"));
+        if (found == NULL || its == NULL || !bytes_eq(bytes_str(found), name)) continue;
+        return snprintf(code, COURT_CODE_MAX + 1, "%s", its) <= COURT_CODE_MAX ? GZ_OK : GZ_MISSING;
+    }
+    return GZ_MISSING;
+}
+
+void court_name_of(const struct court_feed *f, struct bytes code, char name[COURT_NAME_MAX + 1])
+{
+    DEFER(json_unref) json_t *rules = read_rules(f);
+    const json_t             *courts = json_object_get(rules, "courts");
+    (void)snprintf(name, COURT_NAME_MAX + 1, "%.*s", (int)code.n, (const char *)code.p);
+    for (size_t i = 0; i < json_array_size(courts); i++) {
+        const json_t *court = json_array_get(courts, i);
+        const char   *found = json_string_value(json_object_get(court, "name"));
+        const char   *its = json_string_value(json_object_get(court, "code"));
+        if (found != NULL && its != NULL && bytes_eq(bytes_str(its), code))
+            (void)snprintf(name, COURT_NAME_MAX + 1, "%s", found);
+    }
+}

@@ -1,0 +1,258 @@
+#include "app/litigation/filing/draft_suit.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include "app/litigation/filing/changed_filing.h"
+#include "app/litigation/filing/found_filings.h"
+#include "app/litigation/suit/contract_signature.h"
+#include "app/litigation/suit/judge_suit.h"
+#include "app/litigation/suit/suit_text.h"
+#include "app/record/publish_stop.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+#include "litigation/suit_advice.h"
+#include "store/evidence/audit.h"
+#include "store/evidence/matter.h"
+#include "store/litigation/loan_news.h"
+
+enum {
+    PUBLISH_WAIT_MS = 30000,
+    FRESH_RECORD_MS = 15000, /* from its receipt on, a draft waits so long for a record */
+    FRESH_POLL_MS = 100,
+};
+
+void suit_draft_fini(struct suit_draft *d)
+{
+    screened_loan_fini(&d->loan);
+    suit_fini(&d->suit);
+    evidence_links_free(&d->links);
+}
+
+static struct date beijing_day(struct time t)
+{
+    return date_of_days((t.s + 8 * 3600) / (24 * 3600));
+}
+
+/* Here, or at a court that has it in our name. */
+static enum gz_err is_reference_free(struct db *db, struct bytes reference, bool *is_free)
+{
+    DEFER(suit_fini) struct suit                 s = {0};
+    DEFER(found_filing_fini) struct found_filing f = {0};
+    enum gz_err                                  e = suit_get(db, reference, &s);
+    if (e == GZ_MISSING) e = found_filing_get(db, reference, &f);
+    *is_free = e == GZ_MISSING;
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+/* S, the day, and a running number: "S20261221-0001". */
+static enum gz_err new_reference(struct db *db, struct date day, char out[SUIT_REFERENCE_MAX + 1])
+{
+    uint64_t n = 0;
+    char     front[16];
+    bool     is_free = false;
+    (void)snprintf(front, sizeof front, "S%04d%02d%02d-", day.year, day.month, day.day);
+    TRY(suit_count(db, bytes_str(front), &n));
+    while (!is_free) {
+        (void)snprintf(out, SUIT_REFERENCE_MAX + 1, "%s%04llu", front, (unsigned long long)++n);
+        TRY(is_reference_free(db, bytes_str(out), &is_free));
+    }
+    return GZ_OK;
+}
+
+/* A new suit takes its reference at once, since its exhibits carry it. One that is drafted anew
+ * stays as it is until the end. */
+static enum gz_err reserve_suit(const struct litigation *l, const struct account *by,
+                                struct time now, struct suit_draft *d)
+{
+    DEFER(db_rollback) struct db *open = NULL;
+    struct suit                  *s = &d->suit;
+    TRY(db_begin(l->db));
+    open = l->db;
+    const enum gz_err e = suit_of_matter(l->db, d->loan.facts.matter_id, s);
+    if (e != GZ_MISSING) return e;
+    *s = (struct suit){.matter_id = d->loan.facts.matter_id,
+                       .state = SUIT_DRAFTING,
+                       .version = 1,
+                       .drafted_by = by->id,
+                       .drafted_ms = now.s * 1000 + now.ns / 1000000};
+    TRY(new_reference(l->db, beijing_day(now), s->reference));
+    DEFER(json_unref) json_t *nothing = json_object();
+    TRY(suit_text_seal(l->bank, l->db, &(struct suit_text){.suit = nothing}, s));
+    TRY(suit_add(l->db, s));
+    open = NULL;
+    return db_commit(l->db);
+}
+
+/* A stop that a person has decided about becomes a note of it. */
+static void apply_decisions(struct suit_findings *f, const json_t *decisions)
+{
+    for (size_t i = 0; i < json_array_size(f->list); i++) {
+        json_t     *finding = json_array_get(f->list, i);
+        const char *code = json_string_value(json_object_get(finding, "code"));
+        const char *level = json_string_value(json_object_get(finding, "level"));
+        const char *reason = json_string_value(json_object_get(decisions, code));
+        if (reason == NULL || reason[0] == 0 || strlen(reason) > DECISION_MAX ||
+            strcmp(level, "停止") != 0 ||
+            !suit_advice_of(bytes_str(code), (struct bytes){0}).can_decide)
+            continue;
+        json_object_set_new(finding, "level", json_string("提醒"));
+        json_object_set_new(finding, "decision", json_string(reason));
+        f->stops--;
+        f->warnings++;
+    }
+}
+
+/* What stops the papers whatever proves them is told before anything is recorded. */
+static enum gz_err join_rules(struct screened_loan *loan)
+{
+    DEFER(suit_findings_fini) struct suit_findings rules = {0};
+    if (loan->suit == NULL) return GZ_OK;
+    TRY(suit_judge(loan->suit, true, &rules));
+    if (rules.stops == 0) return GZ_OK; /* the notes are told at the end */
+    if (loan->findings.list == NULL) loan->findings.list = json_array();
+    loan->findings.stops += rules.stops;
+    return json_array_extend(loan->findings.list, rules.list) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err record_exhibits(const struct litigation *l, struct suit_draft *d,
+                                   struct buf *why)
+{
+    if (d->links->exhibits_n == 0) return GZ_OK;
+    TRY(exhibits_record(l->bank, l->db, &d->loan.facts, d->suit.reference, d->links->exhibits,
+                        d->links->exhibits_n, why));
+    l->recorded(l->ctx);
+    return GZ_OK;
+}
+
+/* Whoever corrects a value and drafts at once means the new one, which the courts have yet to sign.
+ * The time counts from the record, so that many loans do not wait one after the other for courts
+ * that are away. */
+static enum gz_err screen_when_signed(const struct litigation *l, const struct draft_request *r,
+                                      struct time now, struct screened_loan *out, struct buf *why)
+{
+    const struct timespec pause = {.tv_nsec = FRESH_POLL_MS * 1000000L};
+    struct loan_news      newest;
+    TRY(loan_screen(l, r->by_contract, r->loan, r->answers, beijing_day(now), out, why));
+    if (out->facts.rows.unpublished == 0 || publish_stop_why(l->bank, l->db) != NULL) return GZ_OK;
+    TRY(loan_news_until(l->db, out->facts.matter_id, INT64_MAX, &newest));
+    const int64_t age_ms = time_to_ms(now) - newest.received_ms;
+    const int64_t until = clock_monotonic_ms() + FRESH_RECORD_MS - (age_ms > 0 ? age_ms : 0);
+    while (out->facts.rows.unpublished > 0 && clock_monotonic_ms() < until) {
+        pthread_mutex_unlock(l->turn);
+        (void)nanosleep(&pause, NULL);
+        pthread_mutex_lock(l->turn);
+        screened_loan_fini(out);
+        TRY(loan_screen(l, r->by_contract, r->loan, r->answers, beijing_day(now), out, why));
+    }
+    return GZ_OK;
+}
+
+enum gz_err suit_draft_begin(const struct litigation *l, const struct account *by,
+                             const struct draft_request *r, struct time now, struct suit_draft *d,
+                             struct buf *why)
+{
+    if (by->role != ROLE_OFFICER) {
+        (void)buf_add_str(why, "起草诉讼须用经办 (officer) 账号");
+        return GZ_DENIED;
+    }
+    TRY(screen_when_signed(l, r, now, &d->loan, why));
+    TRY(contract_signature_check(l->bank, l->db, &d->loan.facts, now, &d->loan.findings));
+    apply_decisions(&d->loan.findings, r->decisions);
+    TRY(join_rules(&d->loan));
+    if (d->loan.findings.stops > 0) {
+        (void)buf_add_str(why, "筛查未通过，没有起草");
+        return GZ_CONFLICT;
+    }
+    TRY(filings_wait_known(l, why));
+    TRY(evidence_link(l, &d->loan.facts, d->loan.suit, &d->links));
+    TRY(reserve_suit(l, by, now, d));
+    TRY(changed_filing_tell(l, &d->suit)); /* the new draft will not show what the court lacks */
+    return record_exhibits(l, d, why);
+}
+
+static enum gz_err note_draft(const struct litigation *l, const struct account *by,
+                              const struct suit_draft *d)
+{
+    const struct audit a = {.at_ms = d->suit.drafted_ms,
+                            .action = BYTES_LIT("suit_drafted"),
+                            .matter = bytes_str(d->loan.facts.matter),
+                            .who = bytes_str(by->name),
+                            .detail = bytes_str(d->suit.reference)};
+    return audit_add(l->db, &a);
+}
+
+/* Does the suit still stand as it stood at the begin? */
+static enum gz_err check_unchanged(const struct litigation *l, const struct account *by,
+                                   const struct suit_draft *d, struct buf *why)
+{
+    DEFER(suit_fini) struct suit now = {0};
+    TRY(suit_get(l->db, bytes_str(d->suit.reference), &now));
+    if (now.version != d->suit.version || now.state != d->suit.state ||
+        suit_step(&now.state, SUIT_DRAFT) != GZ_OK) {
+        (void)buf_add_str(why, "这件诉讼同时被别人办理过：请先看现在的状态");
+        return GZ_CONFLICT;
+    }
+    return note_draft(l, by, d);
+}
+
+/* Notices that the papers' own rules do not tell. */
+static bool is_for_reviewer(const char *code)
+{
+    static const char *const codes[] = {"collecting", "unread", "unconfirmed", "misread"};
+    bool                     is = strncmp(code, "conflict_", strlen("conflict_")) == 0;
+    for (size_t i = 0; i < COUNT_OF(codes); i++) is |= strcmp(code, codes[i]) == 0;
+    return is;
+}
+
+/* What the reviewer must see too. */
+static json_t *decided_of(const struct suit_findings *f)
+{
+    json_t *list = json_array();
+    for (size_t i = 0; i < json_array_size(f->list); i++) {
+        json_t       *finding = json_array_get(f->list, i);
+        const json_t *code = json_object_get(finding, "code");
+        if (json_object_get(finding, "decision") != NULL ||
+            is_for_reviewer(json_string_value(code)))
+            json_array_append(list, finding);
+    }
+    return list;
+}
+
+static enum gz_err store_draft(const struct litigation *l, const struct account *by,
+                               struct time now, struct suit_draft *d, struct buf *why)
+{
+    DEFER(db_rollback) struct db *open = NULL;
+    DEFER(json_unref) json_t     *decided = decided_of(&d->loan.findings);
+    const struct voucher         *seen = &d->loan.facts.rows;
+    const struct suit_text text = {d->loan.suit, decided, seen->records[seen->records_n - 1].seq};
+    TRY(suit_text_seal(l->bank, l->db, &text, &d->suit));
+    TRY(db_begin(l->db));
+    open = l->db;
+    d->suit.drafted_by = by->id;
+    d->suit.drafted_ms = now.s * 1000 + now.ns / 1000000;
+    d->suit.approved_by = d->suit.approved_ms = 0;
+    d->suit.note[0] = 0;
+    TRY(check_unchanged(l, by, d, why));
+    if (d->suit.state != SUIT_DRAFTING) d->suit.version++;
+    d->suit.state = SUIT_DRAFTED;
+    TRY(suit_set(l->db, &d->suit));
+    open = NULL;
+    return db_commit(l->db);
+}
+
+enum gz_err suit_draft_end(const struct litigation *l, const struct account *by, struct time now,
+                           struct suit_draft *d, struct buf *why)
+{
+    json_t           *evidence = NULL;
+    const enum gz_err e =
+        exhibits_wait(l, d->links->exhibits, d->links->exhibits_n, PUBLISH_WAIT_MS);
+    if (e == GZ_BUSY) (void)buf_add_str(why, exhibits_late(l));
+    TRY(e);
+    TRY(evidence_list(l->bank, l->db, d->loan.facts.matter, d->links, &evidence));
+    json_object_set_new(d->loan.suit, "evidence", evidence);
+    TRY(suit_judge(d->loan.suit, false, &d->loan.findings));
+    return store_draft(l, by, now, d, why);
+}

@@ -1,0 +1,122 @@
+#include "app/litigation/filing/fetch_court_papers.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/litigation/filing/filing_store.h"
+#include "base/text.h"
+#include "host/json_ref.h"
+
+static const char certificate_slot[] = "receipt_certificate";
+
+/* Papers that are not here. */
+struct wanted_papers {
+    struct db *db;
+    size_t     n;
+    struct wanted_paper {
+        int64_t            filing_id;
+        struct court_paper paper; /* content: zeros of a certificate, whose digest nobody states */
+    } list[COURT_PAPERS_TOGETHER];
+};
+
+/* --- what is missing -------------------------------------------------------------------------- */
+
+static enum gz_err look_at_paper(void *ctx, const struct court_paper *have)
+{
+    struct court_paper *wanted = ctx;
+    const bool          is_certificate = strcmp(wanted->slot, certificate_slot) == 0;
+    const bool          is_here = is_certificate ? strcmp(have->slot, certificate_slot) == 0
+                                                 : hash_eq(have->content, wanted->content);
+    if (is_here) wanted->filing_id = have->filing_id;
+    return GZ_OK;
+}
+
+static enum gz_err want_paper(struct wanted_papers *w, int64_t filing_id,
+                              const struct court_paper *p)
+{
+    struct court_paper found = *p;
+    if (w->n == COUNT_OF(w->list)) return GZ_OK;
+    TRY(court_paper_list(w->db, filing_id, look_at_paper, &found));
+    if (found.filing_id == 0) w->list[w->n++] = (struct wanted_paper){filing_id, *p};
+    return GZ_OK;
+}
+
+/* A name that a court gives becomes that of a file here. */
+static void take_name(const json_t *file, struct court_paper *p)
+{
+    const char *name = json_string_value(json_object_get(file, "name"));
+    const char *slot = json_string_value(json_object_get(file, "slot"));
+    const bool  is_safe = name != NULL && name[0] != 0 && name[0] != '.' &&
+                         strlen(name) <= COURT_PAPER_NAME_MAX && strpbrk(name, "/\\\n\r") == NULL;
+    (void)snprintf(p->name, sizeof p->name, "%s", is_safe ? name : "paper.pdf");
+    (void)snprintf(p->slot, sizeof p->slot, "%s", slot == NULL ? "" : slot);
+}
+
+static enum gz_err want_papers(void *ctx, const struct filing *f)
+{
+    DEFER(json_unref) json_t *status = json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
+    const json_t             *docket = json_object_get(status, "docket");
+    struct court_paper        certificate = {.name = "receipt.gzcert"};
+    (void)snprintf(certificate.slot, sizeof certificate.slot, "%s", certificate_slot);
+    for (size_t i = 0; i < json_array_size(docket); i++) {
+        const json_t *files = json_object_get(json_array_get(docket, i), "files");
+        for (size_t k = 0; k < json_array_size(files); k++) {
+            const json_t      *file = json_array_get(files, k);
+            const char        *digest = json_string_value(json_object_get(file, "sm3"));
+            struct court_paper p = {0};
+            take_name(file, &p);
+            if (digest != NULL && text_from_hex(bytes_str(digest), p.content.b, HASH_SIZE) == GZ_OK)
+                TRY(want_paper(ctx, f->id, &p));
+        }
+    }
+    /* Certificates come late; where many are missing, they leave room for rulings. */
+    const struct wanted_papers *w = ctx;
+    return w->n < COUNT_OF(w->list) / 2 ? want_paper(ctx, f->id, &certificate) : GZ_OK;
+}
+
+/* --- fetching --------------------------------------------------------------------------------- */
+
+static enum gz_err keep_paper(struct filing_sender *s, const struct filing *f, struct bytes content,
+                              struct court_paper *p)
+{
+    DEFER(db_rollback) struct db *open = NULL;
+    TRY(court_paper_seal(s->bank, s->db, f, content, p));
+    TRY(db_begin(s->db));
+    open = s->db;
+    TRY(court_paper_add(s->db, p));
+    open = NULL;
+    return db_commit(s->db);
+}
+
+static enum gz_err fetch_paper(struct filing_sender *s, const struct wanted_paper *w)
+{
+    DEFER(court_paper_fini) struct court_paper p = w->paper;
+    DEFER(filing_fini) struct filing           f = {0};
+    DEFER(buf_fini) struct buf                 content = {0};
+    const bool is_certificate = strcmp(p.slot, certificate_slot) == 0;
+    char       target[160], hex[2 * HASH_SIZE + 1];
+    TRY(filing_get_id(s->db, w->filing_id, &f));
+    text_to_hex(BYTES_OF(p.content.b), hex);
+    if (is_certificate)
+        (void)snprintf(target, sizeof target, "/v1/filings/%s/certificate", f.reference);
+    else (void)snprintf(target, sizeof target, "/v1/files/%s", hex);
+    const enum gz_err e = court_get_raw(&s->client, target, &content);
+    if (e == GZ_MISSING) return GZ_OK;
+    TRY(e);
+    const struct hash came = hash_of(SUITE_GM, buf_bytes(&content));
+    if (!is_certificate && !hash_eq(came, p.content)) return GZ_OK; /* altered on its way */
+    return keep_paper(s, &f, buf_bytes(&content), &p);
+}
+
+enum gz_err court_papers_fetch(struct filing_sender *s)
+{
+    struct wanted_papers *w = calloc(1, sizeof *w);
+    if (w == NULL) return GZ_MEMORY;
+    w->db = s->db;
+    enum gz_err e = filing_in_state(s->db, FILING_FILED, want_papers, w);
+    for (size_t i = 0; e == GZ_OK && i < w->n && !filing_sender_is_paused(s); i++)
+        e = fetch_paper(s, &w->list[i]);
+    free(w);
+    return e;
+}

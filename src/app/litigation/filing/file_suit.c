@@ -1,0 +1,630 @@
+#include "app/litigation/filing/file_suit.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "app/litigation/filing/asked_supplement.h"
+#include "app/litigation/filing/changed_filing.h"
+#include "app/litigation/filing/court_rules.h"
+#include "app/litigation/filing/filing_news.h"
+#include "app/litigation/filing/filing_store.h"
+#include "app/litigation/filing/found_filings.h"
+#include "app/litigation/filing/hand_in_again.h"
+#include "app/litigation/filing/site_news.h"
+#include "app/litigation/filing/upload_files.h"
+#include "app/litigation/suit/suit_text.h"
+#include "app/loan/verify_evidence.h"
+#include "base/text.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+#include "litigation/suit_fact.h"
+#include "store/evidence/audit.h"
+#include "store/evidence/hold.h"
+#include "store/evidence/matter.h"
+#include "store/litigation/site_filing.h"
+#include "store/robot/robot_task.h"
+
+static const char nothing_new[] = "没有新的材料可以补交：请先改好材料，并经复核";
+
+static enum gz_err refuse_filing(struct buf *why, enum gz_err e, const char *sentence)
+{
+    (void)buf_add_str(why, sentence);
+    return e;
+}
+
+/* --- what a court has already ----------------------------------------------------------------- */
+
+/* The filings of one suit, as they stand. */
+struct suit_filings {
+    const struct litigation *l;
+    size_t                   n;
+    json_t                  *file;       /* members and papers that the court has of all of them */
+    struct filing            first;      /* the suit itself; id 0: none */
+    struct filing            newest;     /* the suit or its last supplement */
+    struct filing            withdrawal; /* the last one; id 0: none */
+};
+static void suit_filings_fini(struct suit_filings *f)
+{
+    json_decref(f->file);
+    filing_fini(&f->first);
+    filing_fini(&f->newest);
+    filing_fini(&f->withdrawal);
+}
+
+static enum gz_err note_filing(void *ctx, const struct filing *f)
+{
+    struct suit_filings *x = ctx;
+    const bool           is_suit = strcmp(f->kind, "first_instance") == 0;
+    x->n++;
+    if (strcmp(f->kind, "withdrawal") == 0) return filing_get_id(x->l->db, f->id, &x->withdrawal);
+    if (!is_suit && strcmp(f->kind, "supplement") != 0) return GZ_OK;
+    if (is_suit) TRY(filing_get_id(x->l->db, f->id, &x->first));
+    return filing_get_id(x->l->db, f->id, &x->newest);
+}
+
+static enum gz_err merge_line(void *ctx, const struct filing *f)
+{
+    struct suit_filings       *x = ctx;
+    DEFER(buf_fini) struct buf line = {0};
+    if (f->context.state != FILING_FILED) return GZ_OK;
+    TRY(filing_open_line(x->l->bank, x->l->db, f, &line));
+    DEFER(json_unref) json_t *said = json_loadb((const char *)line.p, line.n, 0, NULL);
+    return said == NULL ? GZ_CORRUPT : filing_merge(x->file, said);
+}
+
+static enum gz_err read_filings(const struct litigation *l, int64_t suit_id,
+                                struct suit_filings *out)
+{
+    out->l = l;
+    out->file = json_object();
+    TRY(filing_of_suit(l->db, suit_id, note_filing, out));
+    return filing_of_suit(l->db, suit_id, merge_line, out);
+}
+
+/* --- what goes there -------------------------------------------------------------------------- */
+
+static enum gz_err find_suit(const struct litigation *l, struct bytes reference, struct suit *s,
+                             struct buf *why)
+{
+    const enum gz_err e = suit_get(l->db, reference, s);
+    return e == GZ_MISSING ? refuse_filing(why, e, "没有这个编号的诉讼") : e;
+}
+
+static enum gz_err find_court(const struct litigation *l, struct bytes name,
+                              char code[COURT_CODE_MAX + 1], struct buf *why)
+{
+    DEFER(court_feed_fini) struct court_feed feed = {0};
+    TRY(court_feed_get(l->db, &feed));
+    const enum gz_err e = court_code_of(&feed, name, code);
+    if (e == GZ_BUSY) return refuse_filing(why, e, "尚未读到法院的受理规则：请稍后再试");
+    return e == GZ_MISSING ? refuse_filing(why, e, "受诉法院不在在线受理的法院之列") : e;
+}
+
+static enum gz_err make_parcel(const struct litigation *l, const struct suit *s,
+                               struct filing_parcel *out, struct buf *why)
+{
+    DEFER(buf_fini) struct buf            text = {0};
+    DEFER(suit_close) struct opened_suit *suit = NULL;
+    char                                  code[COURT_CODE_MAX + 1];
+    TRY(suit_text_open(l->bank, l->db, s, &text));
+    enum gz_err e = suit_open(buf_bytes(&text), &suit);
+    if (e == GZ_OK) {
+        TRY(find_court(l, suit_facts_of(suit)->court, code, why));
+        e = filing_parcel_of_suit(l, suit, s->reference, code, out);
+    }
+    if (e == GZ_MALFORMED) /* such as one that was taken over from the court's list */
+        return refuse_filing(why, GZ_CONFLICT, "原稿不全，做不出文书：请先重新起草，由另一人复核");
+    return e;
+}
+
+/* The court's request, and what it is answered with. */
+struct supplement_request {
+    json_t                 *status, *rules;
+    struct asked_supplement asked;
+};
+static void supplement_request_fini(struct supplement_request *r)
+{
+    json_decref(r->status);
+    json_decref(r->rules);
+}
+
+static enum gz_err read_request(const struct suit_filings *has, const json_t *whole,
+                                struct supplement_request *out)
+{
+    DEFER(court_feed_fini) struct court_feed feed = {0};
+    const struct buf                        *status = &has->first.status;
+    TRY(court_feed_get(has->l->db, &feed));
+    if (status->n > 0) out->status = json_loadb((const char *)status->p, status->n, 0, NULL);
+    if (feed.policy.n > 0)
+        out->rules = json_loadb((const char *)feed.policy.p, feed.policy.n, 0, NULL);
+    out->asked = (struct asked_supplement){out->status, out->rules, has->file, whole};
+    return GZ_OK;
+}
+
+/* What the court does not have or has asked for, about the suit that it has. */
+static enum gz_err make_supplement(const struct suit_filings *has, const struct suit *s,
+                                   const struct filing *f, struct filing_parcel *p, struct buf *why)
+{
+    DEFER(supplement_request_fini) struct supplement_request request = {0};
+    TRY(read_request(has, p->filing, &request));
+    DEFER(json_unref) json_t *added = asked_supplement_members(&request.asked);
+    if (json_object_size(added) == 0) return refuse_filing(why, GZ_CONFLICT, nothing_new);
+    json_t *line =
+        json_pack("{s:s, s:s, s:O, s:s}", "reference", f->reference, "kind", "supplement", "court",
+                  json_object_get(p->filing, "court"), "about", s->reference);
+    const int failed = line == NULL ? -1 : json_object_update(line, added);
+    json_decref(p->filing);
+    p->filing = line;
+    return failed == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* --- on a site -------------------------------------------------------------------------------- */
+
+/* What goes to a site, beside the filing that keeps it. NULL where it goes over the interface. */
+struct site_sending {
+    const struct site_way *way;
+    struct site_parcel     parcel;
+    struct site_filing     first; /* of the suit, where this is a supplement */
+};
+
+static void site_sending_fini(struct site_sending *s)
+{
+    site_parcel_fini(&s->parcel);
+}
+
+/* A suit goes on the way on which it began. */
+static enum gz_err check_way(const struct litigation *l, const struct suit_filings *has,
+                             struct site_sending *site, struct buf *why)
+{
+    struct site_filing s;
+    if (has->first.id == 0) return GZ_OK;
+    const enum gz_err e = site_filing_get(l->db, has->first.id, &s);
+    if (e != GZ_OK && e != GZ_MISSING) return e;
+    if (site != NULL) site->first = s;
+    if ((e == GZ_OK) == (site != NULL)) return GZ_OK;
+    return refuse_filing(why, GZ_CONFLICT,
+                         site == NULL ? "这件诉讼在法院网站上办理：请用 guzheng case file --site"
+                                      : "这件诉讼已通过法院的接口提交，不能再到网站上提交");
+}
+
+/* The filing keeps what a robot types and hands in, as it keeps a line for the interface. */
+static enum gz_err make_site_parcel(const struct litigation *l, const struct suit *s,
+                                    struct site_sending *site, struct filing_parcel *out,
+                                    struct buf *why)
+{
+    DEFER(buf_fini) struct buf            text = {0};
+    DEFER(suit_close) struct opened_suit *suit = NULL;
+    struct site_parcel                   *p = &site->parcel;
+    TRY(suit_text_open(l->bank, l->db, s, &text));
+    TRY(suit_open(buf_bytes(&text), &suit));
+    TRY(site_parcel_make(l, suit, p, why));
+    const struct bytes court = suit_facts_of(suit)->court;
+    out->filing =
+        json_pack("{s:s, s:s, s:s%, s:O}", "reference", s->reference, "kind", "first_instance",
+                  "court", court.p, court.n, "application", p->application);
+    if (out->filing == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < p->n; i++)
+        TRY(filing_parcel_add_paper(out, p->papers[i].slot, p->papers[i].name,
+                                    buf_bytes(&p->papers[i].pdf)));
+    return GZ_OK;
+}
+
+/* A supplement has only some of them. */
+static enum gz_err keep_named_papers(const json_t *filing, struct site_parcel *p, struct buf *why)
+{
+    const json_t *named = json_object_get(filing, "documents");
+    size_t        n = 0;
+    for (size_t i = 0; i < p->n; i++) {
+        char              sm3[2 * HASH_SIZE + 1];
+        const struct hash h = hash_of(SUITE_GM, buf_bytes(&p->papers[i].pdf));
+        size_t            k = 0;
+        text_to_hex(BYTES_OF(h.b), sm3);
+        while (k < json_array_size(named) &&
+               strcmp(sm3, json_string_value(json_object_get(json_array_get(named, k), "sm3"))) !=
+                   0)
+            k++;
+        const struct site_paper paper = p->papers[i];
+        p->papers[i] = p->papers[n];
+        p->papers[n] = paper;
+        n += k < json_array_size(named);
+    }
+    for (size_t i = n; i < p->n; i++) buf_fini(&p->papers[i].pdf);
+    p->n = n;
+    if (n > 0) return GZ_OK;
+    return refuse_filing(why, GZ_CONFLICT, nothing_new);
+}
+
+/* Robots have it from here on: nothing else sends it. In the transaction. */
+static enum gz_err order_on_site(const struct litigation *l, const char *reference,
+                                 struct site_sending *site)
+{
+    DEFER(filing_fini) struct filing f = {0};
+    struct site_filing               s = {.task_state = ROBOT_WAITING};
+    struct site_order    order = {&f, site->first.login, site->first.receipt, &site->parcel};
+    enum filing_act_kind act;
+    TRY(filing_get(l->db, bytes_str(reference), &f));
+    TRY(site_task_void(l->db, f.id, clock_now()));
+    TRY(site->way->order(site->way->ctx, &order, &s.task_id));
+    TRY(filing_happen(l->db, &f, (struct filing_event){.kind = FILING_DUE}, NULL, &act, NULL));
+    s.filing_id = f.id;
+    (void)snprintf(s.system, sizeof s.system, "%.*s", (int)site->way->system.n,
+                   (const char *)site->way->system.p);
+    return site_filing_put(l->db, &s);
+}
+
+/* --- storing it ------------------------------------------------------------------------------- */
+
+static enum gz_err note_filed(const struct litigation *l, const struct account *by,
+                              const struct filing *f, const char *action)
+{
+    struct matter     m;
+    const struct time now = clock_now();
+    TRY(matter_get_id(l->db, f->matter_id, &m));
+    const struct audit a = {.at_ms = now.s * 1000 + now.ns / 1000000,
+                            .action = bytes_str(action),
+                            .matter = bytes_str(m.handle),
+                            .who = bytes_str(by->name),
+                            .detail = bytes_str(f->reference)};
+    return audit_add(l->db, &a);
+}
+
+/* While a court has the suit, nothing of the loan is destroyed; a person ends that, as any hold. */
+static enum gz_err hold_loan(const struct litigation *l, const struct account *by,
+                             const struct filing *f)
+{
+    struct hold h = {.matter_id = f->matter_id, .added_ms = clock_now().s * 1000};
+    (void)snprintf(h.reason, sizeof h.reason, "诉讼 %s 已向法院提交", f->reference);
+    (void)snprintf(h.by, sizeof h.by, "%s", by->name);
+    TRY(hold_add(l->db, &h));
+    return note_filed(l, by, f, "hold_added");
+}
+
+static enum gz_err add_filing(const struct litigation *l, const struct account *by,
+                              struct filing *f, struct filing_parcel *p)
+{
+    f->context = (struct filing_context){.state = FILING_READY};
+    f->due_s = clock_now().s;
+    f->filed_by = by->id;
+    TRY(filing_add(l->db, f));
+    TRY(filing_put_files(l->db, f, p));
+    if (strcmp(f->kind, "first_instance") == 0) TRY(hold_loan(l, by, f));
+    return note_filed(l, by, f, "suit_filed");
+}
+
+/* Other bytes under the same reference, if the machine lets them in. */
+static enum gz_err mend_filing(const struct litigation *l, const struct account *by,
+                               const struct filing *mended, struct filing_parcel *p,
+                               enum filing_task *told)
+{
+    DEFER(filing_fini) struct filing f = {0};
+    enum filing_act_kind             act;
+    TRY(filing_get(l->db, bytes_str(mended->reference), &f));
+    TRY(site_task_take_back(l->db, &f, clock_now()));
+    TRY(filing_happen(l->db, &f, (struct filing_event){.kind = FILING_MEND}, NULL, &act, told));
+    if (f.context.state != FILING_READY) return GZ_OK;
+    f.approved = mended->approved;
+    f.line = mended->line;
+    (void)snprintf(f.batch, sizeof f.batch, "%s", mended->batch);
+    f.filed_by = by->id;
+    f.sealed.n = 0;
+    TRY(buf_add(&f.sealed, buf_bytes(&mended->sealed)));
+    TRY(filing_set(l->db, &f));
+    TRY(filing_put_files(l->db, &f, p));
+    return note_filed(l, by, &f, "suit_filed");
+}
+
+/* Does the suit still stand as it was approved when its papers were made? */
+static enum gz_err check_approved(const struct litigation *l, const struct suit *s, struct buf *why)
+{
+    DEFER(suit_fini) struct suit now = {0};
+    TRY(suit_get(l->db, bytes_str(s->reference), &now));
+    if (now.state == SUIT_APPROVED && hash_eq(now.content, s->content)) return GZ_OK;
+    return refuse_filing(why, GZ_CONFLICT, "只能提交已复核的诉讼：请先由另一人批准");
+}
+
+/* The suit whose papers are handed in, as it was found before they were made. */
+struct approved_papers {
+    const struct suit *suit;
+    uint64_t           seq;      /* of suit_check_unchanged */
+    int64_t            first_id; /* of the suit's own filing; 0: this is it */
+};
+
+/* approved NULL: the papers are no suit's. */
+static enum gz_err store_filing(const struct litigation *l, const struct account *by,
+                                const struct approved_papers *approved, struct filing *f,
+                                struct filing_parcel *p, struct site_sending *site, struct buf *why)
+{
+    DEFER(db_rollback) struct db *open = NULL;
+    enum filing_task              told = FILING_TASK_NONE;
+    TRY(db_begin(l->db));
+    open = l->db;
+    if (approved != NULL) {
+        TRY(check_approved(l, approved->suit, why));
+        TRY(suit_check_no_news(l->db, approved->suit, approved->seq, why));
+    }
+    TRY(f->id == 0 ? add_filing(l, by, f, p) : mend_filing(l, by, f, p, &told));
+    if (approved != NULL && told == FILING_TASK_NONE)
+        TRY(changed_filing_settle(l->db, approved->first_id));
+    if (site != NULL && told == FILING_TASK_NONE) TRY(order_on_site(l, f->reference, site));
+    open = NULL;
+    TRY(db_commit(l->db));
+    if (told == FILING_TASK_NONE) return GZ_OK;
+    return refuse_filing(why, told == FILING_TASK_IN_FLIGHT ? GZ_BUSY : GZ_CONFLICT,
+                         filing_task_sentence(told));
+}
+
+static enum gz_err name_filing(struct filing *f, const struct suit *s, const char *kind,
+                               const char *mark, size_t number)
+{
+    f->matter_id = s->matter_id;
+    f->suit_id = s->id;
+    (void)snprintf(f->kind, sizeof f->kind, "%s", kind);
+    const int n = number == 0 ? snprintf(f->reference, sizeof f->reference, "%s", s->reference)
+                              : snprintf(f->reference, sizeof f->reference, "%s-%s%zu",
+                                         s->reference, mark, number);
+    return n < (int)sizeof f->reference ? GZ_OK : GZ_LIMIT;
+}
+
+static enum gz_err name_batch(struct filing *f, struct filing_parcel *p, struct bytes batch,
+                              struct buf *why)
+{
+    if (batch.n == 0) return GZ_OK;
+    if (batch.n > FILING_BATCH_MAX)
+        return refuse_filing(why, GZ_MALFORMED, "批次名称最多 20 个字：请写短一些");
+    memcpy(f->batch, batch.p, batch.n);
+    f->batch[batch.n] = 0;
+    json_t *name = json_stringn((const char *)batch.p, batch.n);
+    return json_object_set_new(p->filing, "batch", name) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* --- acts ------------------------------------------------------------------------------------- */
+
+/* Whoever asks twice changes nothing. */
+static bool is_on_its_way(const struct suit_filings *has, const struct suit *s)
+{
+    const enum filing_state state = has->newest.context.state;
+    return has->newest.id != 0 && hash_eq(has->newest.approved, s->content) &&
+           (state == FILING_READY || state == FILING_SENT || state == FILING_UNKNOWN);
+}
+
+/* Which filing the approved papers belong to now: a new one, or one that the court has not taken.
+ */
+static enum gz_err choose_filing(const struct suit_filings *has, const struct suit *s,
+                                 struct filing *f, struct buf *why)
+{
+    if (has->first.id == 0) return name_filing(f, s, "first_instance", "", 0);
+    const enum filing_state state = has->newest.context.state;
+    const bool              is_suit = has->newest.id == has->first.id;
+    if (state != FILING_FILED && (is_suit || state != FILING_DROPPED)) {
+        TRY(name_filing(f, s, has->newest.kind, "", 0));
+        (void)snprintf(f->reference, sizeof f->reference, "%s", has->newest.reference);
+        f->id = has->newest.id;
+        return GZ_OK;
+    }
+    if (filing_court_says(&has->first, BYTES_LIT("returned refused withdrawn deemed_withdrawn")))
+        return refuse_filing(why, GZ_CONFLICT,
+                             "这一件在法院已经了结：要重新起诉，请先放弃它，再为这笔贷款重新起草");
+    if (!filing_court_says(&has->first, BYTES_LIT("supplement_due")))
+        return refuse_filing(why, GZ_CONFLICT, filing_task_sentence(FILING_TASK_USE_SUPPLEMENT));
+    return name_filing(f, s, "supplement", "B", has->n);
+}
+
+static enum gz_err file_suit(const struct litigation *l, const struct account *by,
+                             struct bytes reference, struct bytes batch, struct site_sending *site,
+                             struct buf *why)
+{
+    DEFER(suit_fini) struct suit                   s = {0};
+    DEFER(suit_filings_fini) struct suit_filings   has = {0};
+    DEFER(filing_fini) struct filing               f = {0};
+    DEFER(filing_parcel_fini) struct filing_parcel p = {0};
+    if (by->role != ROLE_OFFICER)
+        return refuse_filing(why, GZ_DENIED, "向法院提交须用经办 (officer) 账号");
+    TRY(find_suit(l, reference, &s, why));
+    TRY(filings_wait_known(l, why));
+    bool is_again = false;
+    if (site == NULL) TRY(suit_hand_in_again(l, by, s.id, &is_again));
+    if (is_again) return GZ_OK;
+    TRY(check_approved(l, &s, why));
+    TRY(read_filings(l, s.id, &has));
+    TRY(check_way(l, &has, site, why));
+    if (is_on_its_way(&has, &s)) return GZ_OK;
+    TRY(choose_filing(&has, &s, &f, why));
+    struct approved_papers approved = {.suit = &s, .first_id = has.first.id};
+    TRY(suit_check_unchanged(l, &s, &approved.seq, why));
+    f.approved = s.content;
+    TRY(site == NULL ? make_parcel(l, &s, &p, why) : make_site_parcel(l, &s, site, &p, why));
+    if (strcmp(f.kind, "supplement") == 0) TRY(make_supplement(&has, &s, &f, &p, why));
+    if (site != NULL) TRY(keep_named_papers(p.filing, &site->parcel, why));
+    TRY(name_batch(&f, &p, batch, why));
+    const enum gz_err e = filing_seal(l->bank, l->db, &f, &p);
+    if (e == GZ_LIMIT) return refuse_filing(why, e, "案件数据超过法院一件申请的上限");
+    TRY(e);
+    return store_filing(l, by, &approved, &f, &p, site, why);
+}
+
+enum gz_err suit_file(const struct litigation *l, const struct account *by, struct bytes reference,
+                      struct bytes batch, struct buf *why)
+{
+    return file_suit(l, by, reference, batch, NULL, why);
+}
+
+enum gz_err suit_file_on_site(const struct litigation *l, const struct account *by,
+                              struct bytes reference, struct bytes batch,
+                              const struct site_way *way, struct buf *why)
+{
+    DEFER(site_sending_fini) struct site_sending site = {.way = way};
+    return file_suit(l, by, reference, batch, &site, why);
+}
+
+enum gz_err suit_has_interface(const struct litigation *l, struct bytes reference, bool *has,
+                               struct buf *why)
+{
+    DEFER(suit_fini) struct suit             s = {0};
+    DEFER(buf_fini) struct buf               text = {0};
+    DEFER(suit_close) struct opened_suit    *suit = NULL;
+    DEFER(court_feed_fini) struct court_feed feed = {0};
+    DEFER(filing_fini) struct filing         f = {0};
+    struct site_filing                       on_site;
+    char                                     code[COURT_CODE_MAX + 1];
+    TRY(find_suit(l, reference, &s, why));
+    *has = false;
+    if (filing_get(l->db, reference, &f) == GZ_OK) { /* it goes on where it began */
+        *has = site_filing_get(l->db, f.id, &on_site) != GZ_OK;
+        return GZ_OK;
+    }
+    TRY(suit_text_open(l->bank, l->db, &s, &text));
+    TRY(suit_open(buf_bytes(&text), &suit));
+    TRY(court_feed_get(l->db, &feed));
+    const enum gz_err e = court_code_of(&feed, suit_facts_of(suit)->court, code);
+    if (e == GZ_BUSY) return refuse_filing(why, e, "尚未读到法院的受理规则：请稍后再试");
+    *has = e == GZ_OK;
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err suit_withdraw(const struct litigation *l, const struct account *by,
+                          struct bytes reference, struct bytes request, struct buf *why)
+{
+    struct site_filing                             on_site;
+    DEFER(suit_fini) struct suit                   s = {0};
+    DEFER(suit_filings_fini) struct suit_filings   has = {0};
+    DEFER(filing_fini) struct filing               f = {0};
+    DEFER(filing_parcel_fini) struct filing_parcel p = {0};
+    if (by->role != ROLE_REVIEWER)
+        return refuse_filing(why, GZ_DENIED, "撤诉影响时效与保证期间，由复核人办理");
+    if (!bytes_starts(request, BYTES_LIT("%PDF-")))
+        return refuse_filing(why, GZ_MALFORMED, "请用 --request 附上签章的撤诉申请书 (PDF)");
+    TRY(find_suit(l, reference, &s, why));
+    TRY(filings_wait_known(l, why));
+    TRY(read_filings(l, s.id, &has));
+    if (site_filing_get(l->db, has.first.id, &on_site) == GZ_OK)
+        return refuse_filing(why, GZ_CONFLICT,
+                             "在法院网站上立的案，请向立案窗口递交撤诉申请书；"
+                             "法院裁定以后，用 guzheng case done --task withdrawn 登记");
+    if (has.first.context.state != FILING_FILED)
+        return refuse_filing(why, GZ_CONFLICT, "法院尚未收件：不须撤诉，用 guzheng case drop 放弃");
+    const enum filing_state earlier = has.withdrawal.context.state;
+    const bool is_over = earlier == FILING_DROPPED ||
+                         filing_court_says(&has.withdrawal, BYTES_LIT("refused"));
+    if (earlier == FILING_FILED && !is_over)
+        return refuse_filing(why, GZ_CONFLICT, "撤诉申请已提交：请等法院办理");
+    TRY(name_filing(&f, &s, "withdrawal", "C", has.n));
+    if (has.withdrawal.id != 0 && !is_over) { /* the court has not taken it */
+        f.id = has.withdrawal.id;
+        (void)snprintf(f.reference, sizeof f.reference, "%s", has.withdrawal.reference);
+    }
+    p.filing = json_pack("{s:s, s:s, s:O, s:s}", "reference", f.reference, "kind", f.kind, "court",
+                         json_object_get(has.file, "court"), "about", s.reference);
+    if (p.filing == NULL) return GZ_MEMORY;
+    f.approved = hash_of(SUITE_GM, request);
+    TRY(filing_parcel_add_paper(&p, "withdrawal_request", "01_撤诉申请书.pdf", request));
+    TRY(filing_seal(l->bank, l->db, &f, &p));
+    return store_filing(l, by, NULL, &f, &p, NULL, why);
+}
+
+enum gz_err suit_give_up_filing(struct db *db, const struct suit *s, bool *is_free, struct buf *why)
+{
+    DEFER(filing_fini) struct filing f = {0};
+    enum filing_task                 told = FILING_TASK_NONE;
+    enum filing_act_kind             act;
+    const enum gz_err                e = filing_get(db, bytes_str(s->reference), &f);
+    *is_free = true;
+    if (e == GZ_MISSING) return GZ_OK; /* it never went to a court */
+    TRY(e);
+    if (filing_court_says(&f, BYTES_LIT("returned refused withdrawn deemed_withdrawn")))
+        return GZ_OK;
+    TRY(site_task_take_back(db, &f, clock_now()));
+    TRY(filing_happen(db, &f, (struct filing_event){.kind = FILING_DROP}, NULL, &act, &told));
+    *is_free = f.context.state == FILING_DROPPED;
+    if (*is_free) TRY(site_task_void(db, f.id, clock_now()));
+    return *is_free ? GZ_OK : buf_add_str(why, filing_task_sentence(told));
+}
+
+/* --- a look beforehand ------------------------------------------------------------------------ */
+
+enum gz_err suit_supplement_answers(const struct litigation *l, struct bytes reference,
+                                    json_t **answers)
+{
+    DEFER(suit_fini) struct suit                             s = {0};
+    DEFER(suit_filings_fini) struct suit_filings             has = {0};
+    DEFER(filing_parcel_fini) struct filing_parcel           p = {0};
+    DEFER(site_sending_fini) struct site_sending             site = {0};
+    DEFER(supplement_request_fini) struct supplement_request request = {0};
+    DEFER(buf_fini) struct buf                               why = {0};
+    *answers = NULL;
+    enum gz_err e = suit_get(l->db, reference, &s);
+    if (e == GZ_OK) e = read_filings(l, s.id, &has);
+    if (e == GZ_OK && filing_court_says(&has.first, BYTES_LIT("supplement_due"))) {
+        e = site_filing_get(l->db, has.first.id, &site.first) == GZ_OK
+                ? make_site_parcel(l, &s, &site, &p, &why)
+                : make_parcel(l, &s, &p, &why);
+        if (e == GZ_OK) e = read_request(&has, p.filing, &request);
+        if (e == GZ_OK) *answers = asked_supplement_answers(&request.asked);
+    }
+    return e == GZ_MEMORY || e == GZ_IO ? e : GZ_OK; /* whoever hands it in is told the others */
+}
+
+static enum gz_err ask_for_check(struct court_client *c, const struct filing_parcel *p,
+                                 json_t **result, struct buf *why)
+{
+    DEFER(court_answer_fini) struct court_answer a = {0};
+    DEFER(buf_fini) struct buf                   line = {0};
+    TRY(filing_write_line(p->filing, &line));
+    TRY(buf_add_byte(&line, '\n'));
+    TRY(court_call(c, "/v1/check", "application/x-ndjson", buf_bytes(&line), &a));
+    json_t *first = json_array_get(json_object_get(a.body, "results"), 0);
+    if (a.outcome != COURT_DONE || first == NULL) {
+        (void)buf_addf(why, "法院平台没有答复：请稍后再试 (%s)", a.code[0] == 0 ? "-" : a.code);
+        return GZ_IO;
+    }
+    json_decref(*result);
+    *result = json_incref(first);
+    return GZ_OK;
+}
+
+static bool lacks_files(const json_t *result)
+{
+    const json_t *errors = json_object_get(result, "errors");
+    for (size_t i = 0; i < json_array_size(errors); i++) {
+        const char *code = json_string_value(json_object_get(json_array_get(errors, i), "code"));
+        if (code != NULL && strcmp(code, "file_missing") == 0) return true;
+    }
+    return false;
+}
+
+static enum gz_err upload_parcel(const struct litigation *l, struct court_client *c,
+                                 const struct filing_parcel *p)
+{
+    for (size_t i = 0; i < p->files_n; i++) {
+        DEFER(court_answer_fini) struct court_answer a = {0};
+        DEFER(buf_fini) struct buf                   original = {0};
+        const struct filing_file                    *f = &p->files[i];
+        bool                                         has_all;
+        if (f->record[0] != 0)
+            TRY(evidence_original(l->bank, l->db, bytes_str(f->record), &original));
+        TRY(upload_content(c, f->content, buf_bytes(f->record[0] != 0 ? &original : &f->sealed),
+                           UPLOAD_PIECE_MAX, &a, &has_all));
+    }
+    return GZ_OK;
+}
+
+enum gz_err suit_check_filing(const struct litigation *l, const struct court *court,
+                              struct bytes reference, json_t **result, struct buf *why)
+{
+    DEFER(suit_fini) struct suit                   s = {0};
+    DEFER(filing_parcel_fini) struct filing_parcel p = {0};
+    DEFER(court_client_close) struct court_client  c = {0};
+    DEFER(json_unref) json_t                      *found = NULL;
+    uint64_t                                       seq;
+    TRY(find_suit(l, reference, &s, why));
+    TRY(suit_check_unchanged(l, &s, &seq, why));
+    TRY(make_parcel(l, &s, &p, why));
+    TRY(court_client_open(court, &c));
+    TRY(ask_for_check(&c, &p, &found, why));
+    if (lacks_files(found)) {
+        TRY(upload_parcel(l, &c, &p));
+        TRY(ask_for_check(&c, &p, &found, why));
+    }
+    *result = found;
+    found = NULL;
+    return GZ_OK;
+}

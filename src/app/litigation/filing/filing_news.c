@@ -1,0 +1,234 @@
+#include "app/litigation/filing/filing_news.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/litigation/filing/hand_in_again.h"
+#include "base/money.h"
+#include "base/text.h"
+#include "core/receipt.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+#include "litigation/court_correction.h"
+#include "litigation/filing_receipt.h"
+#include "litigation/suit_fact.h"
+#include "store/litigation/filing_todo.h"
+
+static struct bytes text_of(const json_t *object, const char *member)
+{
+    const json_t *v = json_object_get(object, member);
+    return (struct bytes){(const uint8_t *)json_string_value(v), json_string_length(v)};
+}
+
+/* --- one event -------------------------------------------------------------------------------- */
+
+static enum gz_err dump_json(const json_t *value, struct buf *out)
+{
+    char *text = json_dumps(value, JSON_COMPACT);
+    if (text == NULL) return GZ_MEMORY;
+    out->n = 0;
+    const enum gz_err e = buf_add_str(out, text);
+    free(text);
+    return e;
+}
+
+static enum gz_err keep_status(struct db *db, struct filing *f, const json_t *status)
+{
+    assert(status != NULL);
+    TRY(dump_json(status, &f->status));
+    if (f->receipt.n == 0) TRY(buf_add(&f->receipt, text_of(status, "receipt")));
+    return filing_todo_pass(db, f->id);
+}
+
+static enum gz_err tell_person(struct db *db, const struct filing *f, enum filing_task task,
+                               const json_t *detail)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    const struct time          now = clock_now();
+    const bool                 wants_detail = task == FILING_TASK_DEFECTS;
+    if (wants_detail && detail != NULL) TRY(dump_json(detail, &text));
+    log_line(LOG_WARNING, "filing", "a person is needed reference=%s task=%s", f->reference,
+             filing_task_name(task));
+    const struct filing_todo t = {.filing_id = f->id,
+                                  .task = task,
+                                  .told_ms = now.s * 1000 + now.ns / 1000000,
+                                  .detail = buf_bytes(&text)};
+    return filing_todo_put(db, &t);
+}
+
+/* A suit that is refused ends, and may be appealed; of a registered one a judge refuses only what
+ * was asked, and it goes on. */
+static enum filing_task task_for(const struct filing *f, enum filing_task told)
+{
+    const bool is_suit = strcmp(f->kind, "first_instance") == 0;
+    return told == FILING_TASK_REFUSED && !is_suit ? FILING_TASK_REQUEST_REFUSED : told;
+}
+
+enum gz_err filing_happen(struct db *db, struct filing *f, struct filing_event e,
+                          const struct filing_papers *p, enum filing_act_kind *act,
+                          enum filing_task *told)
+{
+    const enum filing_state before = f->context.state;
+    struct filing_acts      acts;
+    e.at_s = clock_now().s;
+    *act = FILING_WAIT;
+    if (e.kind == FILING_DUE) f->due_s = 0;
+    filing_step(&f->context, &e, &acts);
+    const bool is_changed = e.kind == FILING_MEND || e.kind == FILING_DROP;
+    if (is_changed && (f->context.state == FILING_READY || f->context.state == FILING_DROPPED))
+        TRY(filing_todo_pass(db, f->id));
+    if (f->context.state == FILING_FILED || f->context.state == FILING_DROPPED) f->due_s = 0;
+    for (size_t i = 0; i < acts.n; i++) {
+        const struct filing_act *a = &acts.list[i];
+        if (a->kind == FILING_KEEP) TRY(keep_status(db, f, p->status));
+        if (a->kind == FILING_WAIT) f->due_s = e.at_s + a->wait_s;
+        const enum filing_task task = task_for(f, a->task);
+        if (a->kind == FILING_TELL) TRY(tell_person(db, f, task, p == NULL ? NULL : p->detail));
+        if (a->kind == FILING_TELL && told != NULL && *told == 0) *told = task;
+        if (a->kind == FILING_SEND || a->kind == FILING_QUERY) *act = a->kind;
+    }
+    if (f->context.state != before)
+        log_line(LOG_INFO, "filing", "reference=%s state=%s", f->reference,
+                 filing_state_name(f->context.state));
+    return filing_set(db, f);
+}
+
+enum gz_err filing_tell(struct db *db, int64_t id, struct filing_event e, const json_t *detail)
+{
+    DEFER(db_rollback) struct db    *open = NULL;
+    DEFER(filing_fini) struct filing f = {0};
+    const struct filing_papers       p = {.detail = detail};
+    enum filing_act_kind             act;
+    TRY(db_begin(db));
+    open = db;
+    TRY(filing_get_id(db, id, &f));
+    TRY(filing_happen(db, &f, e, &p, &act, NULL));
+    open = NULL;
+    return db_commit(db);
+}
+
+/* --- statuses --------------------------------------------------------------------------------- */
+
+bool filing_court_says(const struct filing *f, struct bytes words)
+{
+    DEFER(json_unref)
+    json_t *status =
+        f->status.n == 0 ? NULL : json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
+    const struct bytes state = text_of(status, "state");
+    return state.n > 0 && fact_has_word(words, state);
+}
+
+bool filing_is_dismissed(const json_t *status)
+{
+    const json_t *entry;
+    size_t        i;
+    json_array_foreach(json_object_get(status, "docket"), i, entry)
+        if (bytes_eq(text_of(entry, "code"), BYTES_LIT(DISMISSED_CODE))) return true;
+    return false;
+}
+
+struct money filing_open_fee(const json_t *status)
+{
+    const json_t *fee = json_object_get(status, "fee");
+    struct money  due = {0}, paid = {0}, left = {0};
+    if (filing_is_dismissed(status)) return left; /* such a case costs no fee */
+    if (fee == NULL || money_decode(text_of(fee, "amount"), &due) != GZ_OK) return left;
+    (void)(money_decode(text_of(fee, "paid"), &paid) == GZ_OK);
+    (void)(money_subtract(due, paid, &left) == GZ_OK); /* more was paid: nothing is left */
+    return left;
+}
+
+/* NULL: the court has said nothing yet. */
+static json_t *status_of(const struct filing *f)
+{
+    return f->status.n == 0 ? NULL : json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
+}
+
+static bool is_our_line(const struct filing *f, const json_t *status)
+{
+    struct hash line;
+    return text_from_hex(text_of(status, "sm3"), line.b, sizeof line.b) == GZ_OK &&
+           hash_eq(line, f->line);
+}
+
+/* Signed by the court, for these bytes, at the time that the status gives. */
+static enum gz_err check_receipt(const struct court *court, const struct filing *f,
+                                 const json_t *status, const char **why)
+{
+    const char           *filer = signer_key(court->signer)->name;
+    struct filing_receipt r;
+    struct note           note;
+    struct time           received_at;
+    TRY(filing_receipt_decode(text_of(status, "receipt"), &note, &r, why));
+    const struct receipt signed_by = {.org = r.court};
+    TRY(receipt_verify(&note, &signed_by, court->receipt_keys, court->receipt_keys_n, why));
+    *why = "a receipt for something else";
+    const bool fits = bytes_eq(r.filer, bytes_str(filer)) && hash_eq(r.sm3, f->line) &&
+                      bytes_eq(r.reference, bytes_str(f->reference)) &&
+                      time_decode(text_of(status, "received_at"), &received_at) == GZ_OK &&
+                      time_cmp(r.received_at, received_at) == 0;
+    return fits ? GZ_OK : GZ_MISMATCH;
+}
+
+/* The first receipt proves the day. Only where the court had lost the filing, and was given it
+ * again, may it have made another one, which holds beside the first. */
+enum gz_err filing_check_status(const struct court *court, const struct filing *f,
+                                const json_t *status, const char **why)
+{
+    DEFER(json_unref) json_t *held = status_of(f);
+    const struct bytes        wire = text_of(status, "receipt");
+    *why = "another receipt than before";
+    if (f->receipt.n > 0 && bytes_eq(buf_bytes(&f->receipt), wire)) return GZ_OK;
+    if (held != NULL && bytes_eq(text_of(held, "receipt"), wire)) return GZ_OK;
+    if (f->receipt.n > 0 && f->context.version > 0) return GZ_MISMATCH;
+    return check_receipt(court, f, status, why) == GZ_OK ? GZ_OK : GZ_MISMATCH;
+}
+
+static enum gz_err refuse_status(struct db *db, const struct filing *f, const char *why)
+{
+    log_line(LOG_ALARM, "filing", "a status is not taken: %s reference=%s", why, f->reference);
+    return tell_person(db, f, FILING_TASK_RECEIPT, NULL);
+}
+
+/* The docket only ever grows. One that does not go on from ours comes from a court that was set
+ * back, also where its version is larger; what was handed in again begins anew. */
+static enum gz_err keep_longer_docket(struct db *db, const struct filing *f, const json_t *status,
+                                      uint64_t version)
+{
+    DEFER(json_unref) json_t *held = status_of(f);
+    const bool                is_news = f->context.version > 0 && version > f->context.version;
+    return is_news && docket_has_lost(held, status) ? filing_note_lost(db, f) : GZ_OK;
+}
+
+enum gz_err filing_put_status(const struct court *court, struct db *db, const json_t *status,
+                              bool *is_wrong)
+{
+    DEFER(filing_fini) struct filing f = {0};
+    const struct filing_papers       p = {.status = status};
+    const json_t                    *version = json_object_get(status, "version");
+    enum filing_act_kind             act;
+    const char                      *why;
+    TRY(filing_get(db, text_of(status, "reference"), &f));
+    if (!is_our_line(&f, status))
+        return filing_happen(db, &f, (struct filing_event){.kind = FILING_OTHER}, &p, &act, NULL);
+    *is_wrong = filing_check_status(court, &f, status, &why) != GZ_OK;
+    if (*is_wrong) return refuse_status(db, &f, why);
+    TRY(keep_longer_docket(db, &f, status, (uint64_t)json_integer_value(version)));
+    const struct filing_event e = {.kind = FILING_STATUS,
+                                   .version = (uint64_t)json_integer_value(version),
+                                   .court_state = text_of(status, "state"),
+                                   .is_fee_open = money_fen(filing_open_fee(status)) > 0};
+    return filing_happen(db, &f, e, &p, &act, NULL);
+}
+
+enum gz_err filing_take_status(const struct court *court, struct db *db, const json_t *status)
+{
+    DEFER(db_rollback) struct db *open = NULL;
+    bool                          is_wrong = false;
+    TRY(db_begin(db));
+    open = db;
+    TRY(filing_put_status(court, db, status, &is_wrong));
+    open = NULL;
+    TRY(db_commit(db));
+    return is_wrong ? GZ_MISMATCH : GZ_OK;
+}

@@ -1,0 +1,111 @@
+#include "app/litigation/filing/filing_store.h"
+
+#include <stdio.h>
+
+#include "app/litigation/suit/suit_text.h"
+#include "app/record/loan_text.h"
+#include "base/text.h"
+
+enum { ABOUT_MAX = 160 };
+
+/* What a sealed text is, so that none takes another's place. */
+static struct bytes about_line(const struct filing *f, char about[ABOUT_MAX])
+{
+    char hex[2 * HASH_SIZE + 1];
+    text_to_hex(BYTES_OF(f->line.b), hex);
+    (void)snprintf(about, ABOUT_MAX, "filing %s %s", f->reference, hex);
+    return bytes_str(about);
+}
+
+static struct bytes about_file(const struct filing *f, struct hash content, char about[ABOUT_MAX])
+{
+    char hex[2 * HASH_SIZE + 1];
+    text_to_hex(BYTES_OF(content.b), hex);
+    (void)snprintf(about, ABOUT_MAX, "filing file %s %s", f->reference, hex);
+    return bytes_str(about);
+}
+
+enum gz_err filing_seal(const struct bank *bank, struct db *db, struct filing *f,
+                        struct filing_parcel *p)
+{
+    DEFER(buf_fini) struct buf line = {0};
+    TRY(filing_write_line(p->filing, &line));
+    return filing_seal_line(bank, db, f, buf_bytes(&line), p);
+}
+
+enum gz_err filing_seal_line(const struct bank *bank, struct db *db, struct filing *f,
+                             struct bytes line, struct filing_parcel *p)
+{
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
+    char                                   about[ABOUT_MAX];
+    f->line = hash_of(SUITE_GM, line);
+    f->sealed.n = 0;
+    TRY(loan_text_seal(bank, db, f->matter_id, about_line(f, about), line, &f->sealed));
+    for (size_t i = 0; i < p->files_n; i++) {
+        struct filing_file *file = &p->files[i];
+        struct buf          sealed = {0};
+        if (file->record[0] != 0) continue;
+        const enum gz_err e =
+            loan_text_seal(bank, db, f->matter_id, about_file(f, file->content, about),
+                           buf_bytes(&file->sealed), &sealed);
+        buf_fini(&file->sealed);
+        file->sealed = sealed;
+        TRY(e);
+    }
+    return GZ_OK;
+}
+
+enum gz_err filing_put_files(struct db *db, const struct filing *f, struct filing_parcel *p)
+{
+    TRY(filing_file_remove_all(db, f->id));
+    for (size_t i = 0; i < p->files_n; i++) {
+        p->files[i].filing_id = f->id;
+        TRY(filing_file_add(db, &p->files[i]));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err open_sealed(const struct bank *bank, struct db *db, const struct filing *f,
+                               struct bytes about, struct bytes sealed, struct hash wanted,
+                               struct buf *out)
+{
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
+    const size_t                           before = out->n;
+    TRY(loan_text_open(bank, db, f->matter_id, about, sealed, out));
+    const struct bytes said = bytes_slice(buf_bytes(out), before, out->n);
+    return hash_eq(hash_of(SUITE_GM, said), wanted) ? GZ_OK : GZ_CORRUPT;
+}
+
+enum gz_err filing_open_line(const struct bank *bank, struct db *db, const struct filing *f,
+                             struct buf *line)
+{
+    char about[ABOUT_MAX];
+    return open_sealed(bank, db, f, about_line(f, about), buf_bytes(&f->sealed), f->line, line);
+}
+
+enum gz_err filing_file_open(const struct bank *bank, struct db *db, const struct filing *f,
+                             const struct filing_file *file, struct buf *content)
+{
+    char about[ABOUT_MAX];
+    return open_sealed(bank, db, f, about_file(f, file->content, about), buf_bytes(&file->sealed),
+                       file->content, content);
+}
+
+enum gz_err court_paper_seal(const struct bank *bank, struct db *db, const struct filing *f,
+                             struct bytes content, struct court_paper *p)
+{
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
+    char                                   about[ABOUT_MAX];
+    p->filing_id = f->id;
+    p->content = hash_of(SUITE_GM, content);
+    return loan_text_seal(bank, db, f->matter_id, about_file(f, p->content, about), content,
+                          &p->sealed);
+}
+
+enum gz_err court_paper_open(const struct bank *bank, struct db *db, const struct filing *f,
+                             const struct court_paper *p, struct buf *content)
+{
+    char about[ABOUT_MAX];
+    return open_sealed(bank, db, f, about_file(f, p->content, about), buf_bytes(&p->sealed),
+                       p->content, content);
+}

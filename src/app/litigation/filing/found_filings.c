@@ -1,0 +1,354 @@
+#include "app/litigation/filing/found_filings.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include "app/litigation/filing/take_over_filing.h"
+#include "app/loan/loan_facts.h"
+#include "app/record/lookup_hash.h"
+#include "app/record/notice_lost_time.h"
+#include "base/text.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+#include "store/evidence/audit.h"
+#include "store/evidence/matter.h"
+#include "store/evidence/search.h"
+#include "store/litigation/filing_file.h"
+
+enum { LOANS_MAX = 32, ROUNDS_MAX = 8 };
+
+static const char *text_at(const json_t *object, const char *member)
+{
+    const char *text = json_string_value(json_object_get(object, member));
+    return text == NULL ? "" : text;
+}
+
+/* --- until all are known ---------------------------------------------------------------------- */
+
+static enum gz_err are_known(const struct litigation *l, bool *out)
+{
+    struct lost_time  lost = {0};
+    const enum gz_err noticed = lost_time_notice(l->bank, l->db);
+    *out = false;
+    if (noticed == GZ_BUSY) return GZ_OK;
+    TRY(noticed);
+    const enum gz_err e = lost_time_last(l->db, &lost);
+    *out = e == GZ_MISSING || (e == GZ_OK && lost.listed_ms != 0);
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err filings_wait_known(const struct litigation *l, struct buf *why)
+{
+    const int64_t         until_ms = clock_monotonic_ms() + KNOWN_WAIT_MS;
+    const struct timespec pause = {.tv_nsec = 50 * 1000000};
+    bool                  is_known = !l->has_court;
+    while (!is_known) {
+        TRY(are_known(l, &is_known));
+        if (is_known) return GZ_OK;
+        if (clock_monotonic_ms() > until_ms) {
+            (void)buf_add_str(why, "正在向法院核对本行已提交的诉讼，以免重复起诉：请稍后再试");
+            return GZ_BUSY;
+        }
+        pthread_mutex_unlock(l->turn);
+        (void)nanosleep(&pause, NULL);
+        pthread_mutex_lock(l->turn);
+    }
+    return GZ_OK;
+}
+
+/* --- noting them ------------------------------------------------------------------------------ */
+
+static enum gz_err put_found(struct db *db, const json_t *status, struct found_filing *f)
+{
+    char *text = json_dumps(status, JSON_COMPACT);
+    if (text == NULL) return GZ_MEMORY;
+    f->status.n = 0;
+    const enum gz_err e = buf_add_str(&f->status, text);
+    free(text);
+    TRY(e);
+    return found_filing_put(db, f);
+}
+
+enum gz_err found_filing_note(struct db *db, const json_t *status)
+{
+    DEFER(db_rollback) struct db                *open = NULL;
+    DEFER(found_filing_fini) struct found_filing f = {0};
+    const char                                  *reference = text_at(status, "reference");
+    if (reference[0] == 0 || strlen(reference) > FILING_REFERENCE_MAX) return GZ_OK;
+    TRY(db_begin(db));
+    open = db;
+    const enum gz_err e = found_filing_get(db, bytes_str(reference), &f);
+    if (e != GZ_OK && e != GZ_MISSING) return e;
+    if (e == GZ_MISSING) {
+        f = (struct found_filing){.state = FOUND_UNREAD, .found_ms = time_to_ms(clock_now())};
+        (void)snprintf(f.reference, sizeof f.reference, "%s", reference);
+        log_line(LOG_ALARM, "filing",
+                 "the court has a filing in our name that we do not know reference=%s", reference);
+    }
+    TRY(put_found(db, status, &f));
+    open = NULL;
+    return db_commit(db);
+}
+
+/* --- whose it is ------------------------------------------------------------------------------ */
+
+/* Loans that have one of the originals which the line names. */
+struct loan_search {
+    size_t  n;
+    int64_t loans[LOANS_MAX];
+    bool    has_unsent; /* one of them that no filing of ours has taken to a court */
+};
+
+static enum gz_err note_loan(void *ctx, const struct record *r)
+{
+    struct loan_search *x = ctx;
+    for (size_t i = 0; i < x->n; i++)
+        if (x->loans[i] == r->matter_id) return GZ_OK;
+    if (x->n < LOANS_MAX) x->loans[x->n++] = r->matter_id;
+    return GZ_OK;
+}
+
+static enum gz_err search_originals(const struct filing_sender *s, const json_t *line,
+                                    struct loan_search *x)
+{
+    const json_t *list = json_object_get(line, "evidence");
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        const char  *digest = text_at(json_array_get(list, i), "sm3");
+        const size_t before = x->n;
+        struct hash  sm3;
+        uint8_t      keyed[HASH_SIZE];
+        bool         is_sent = false;
+        if (text_from_hex(bytes_str(digest), sm3.b, HASH_SIZE) != GZ_OK) continue;
+        lookup_hash_file(s->bank, sm3, keyed);
+        TRY(search_by_file(s->db, keyed, 0, note_loan, x));
+        if (x->n == before) continue;
+        TRY(filing_file_was_sent(s->db, sm3, &is_sent));
+        x->has_unsent |= !is_sent;
+    }
+    return GZ_OK;
+}
+
+/* A customer's identity card is an original of each of his loans; the contract is of one. */
+static enum gz_err is_about_loan(const struct filing_sender *s, int64_t matter_id,
+                                 const json_t *line, bool *is)
+{
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    const char                              *why = "";
+    const char   *no = text_at(json_object_get(line, "elements"), "contract_number");
+    struct matter m;
+    TRY(matter_get_id(s->db, matter_id, &m));
+    const enum gz_err e = loan_facts_read(s->bank, s->db, false, bytes_str(m.handle), &f, &why);
+    if (e == GZ_ERASED || e == GZ_MISSING || e == GZ_CORRUPT) return GZ_OK;
+    TRY(e);
+    const struct bytes own = loan_fact(&f, loan_fact_record(&f, "loan.contract", 0), "contract_no");
+    *is = own.n > 0 && bytes_eq(own, bytes_str(no));
+    return GZ_OK;
+}
+
+/* matter_id stays 0 where the loan is not known. *is_ours: only the bank had what the line names,
+ * or it was filed in a time that the store has lost. */
+static enum gz_err find_owner(const struct filing_sender *s, struct lost_filing *l, bool *is_ours)
+{
+    DEFER(filing_fini) struct filing about = {0};
+    struct loan_search               x = {0};
+    const json_t                    *line = l->parcel.filing;
+    const char                      *named = text_at(line, "about");
+    TRY(lost_time_covers(s->db, l->f.context.sent_s * 1000, FILING_FENCE_S * 1000, is_ours));
+    TRY(search_originals(s, line, &x));
+    *is_ours |= x.has_unsent;
+    if (named[0] != 0) {
+        const enum gz_err e = filing_get(s->db, bytes_str(named), &about);
+        l->f.matter_id = about.matter_id;
+        l->f.suit_id = about.suit_id;
+        return e == GZ_MISSING ? GZ_OK : e;
+    }
+    for (size_t i = 0; i < x.n && l->f.matter_id == 0; i++) {
+        bool is_it = false;
+        TRY(is_about_loan(s, x.loans[i], line, &is_it));
+        if (is_it) l->f.matter_id = x.loans[i];
+    }
+    return GZ_OK;
+}
+
+/* --- what a person says of it ----------------------------------------------------------------- */
+
+static enum gz_err note_person(struct db *db, const struct account *by, const char *action,
+                               int64_t matter_id, const char *reference)
+{
+    struct matter m = {0};
+    if (matter_id != 0) TRY(matter_get_id(db, matter_id, &m));
+    const struct audit a = {.at_ms = time_to_ms(clock_now()),
+                            .action = bytes_str(action),
+                            .matter = bytes_str(m.handle),
+                            .who = bytes_str(by->name),
+                            .detail = bytes_str(reference)};
+    return audit_add(db, &a);
+}
+
+/* Of those that still wait for somebody. */
+static enum gz_err get_open(struct db *db, struct bytes reference, struct found_filing *f,
+                            struct buf *why)
+{
+    enum gz_err e = found_filing_get(db, reference, f);
+    if (e == GZ_OK && !found_state_is_open(f->state)) e = GZ_MISSING;
+    if (e == GZ_MISSING) (void)buf_add_str(why, "没有这件待核实的申请：见 guzheng case status");
+    return e;
+}
+
+enum gz_err found_filing_settle(struct db *db, const struct account *by, struct bytes reference,
+                                struct buf *why)
+{
+    DEFER(db_rollback) struct db                *open = NULL;
+    DEFER(found_filing_fini) struct found_filing f = {0};
+    if (by->role != ROLE_REVIEWER) {
+        (void)buf_add_str(why, "核实只有法院知道的申请须用复核 (reviewer) 账号");
+        return GZ_DENIED;
+    }
+    TRY(db_begin(db));
+    open = db;
+    TRY(get_open(db, reference, &f, why));
+    f.state = FOUND_NOTED;
+    TRY(found_filing_put(db, &f));
+    TRY(note_person(db, by, "found_filing_noted", 0, f.reference));
+    open = NULL;
+    return db_commit(db);
+}
+
+/* What names a suit goes where that one is; alone it would become a suit of its own. */
+static enum gz_err check_is_suit(struct db *db, struct bytes reference, struct buf *why)
+{
+    DEFER(found_filing_fini) struct found_filing f = {0};
+    TRY(get_open(db, reference, &f, why));
+    DEFER(json_unref) json_t *status = json_loadb((const char *)f.status.p, f.status.n, 0, NULL);
+    if (strcmp(text_at(status, "kind"), "first_instance") == 0) return GZ_OK;
+    (void)buf_add_str(why, "这是对另一件诉讼的申请：请先指明那件诉讼的贷款，这件随后自动接管");
+    return GZ_CONFLICT;
+}
+
+enum gz_err found_filing_assign(const struct litigation *l, const struct account *by,
+                                struct bytes reference, struct bytes contract_no, struct buf *why)
+{
+    DEFER(db_rollback) struct db                *open = NULL;
+    DEFER(found_filing_fini) struct found_filing f = {0};
+    DEFER(loan_facts_fini) struct loan_facts     loan = {0};
+    const char                                  *sentence = "";
+    TRY(check_is_suit(l->db, reference, why));
+    const enum gz_err e = loan_facts_read(l->bank, l->db, true, contract_no, &loan, &sentence);
+    if (e != GZ_OK) (void)buf_add_str(why, sentence);
+    TRY(e);
+    TRY(db_begin(l->db));
+    open = l->db;
+    TRY(get_open(l->db, reference, &f, why));
+    f.matter_id = loan.matter_id;
+    f.due_ms = 0;
+    TRY(found_filing_put(l->db, &f));
+    TRY(note_person(l->db, by, "found_filing_assigned", f.matter_id, f.reference));
+    open = NULL;
+    return db_commit(l->db);
+}
+
+/* --- deciding --------------------------------------------------------------------------------- */
+
+enum found_state found_state_after(enum found_state state, int64_t waited_ms)
+{
+    return state == FOUND_UNREAD && waited_ms > UNREAD_MS_MAX ? FOUND_WITHHELD : state;
+}
+
+static enum gz_err set_state(struct db *db, const char *reference, enum found_state state)
+{
+    DEFER(db_rollback) struct db                *open = NULL;
+    DEFER(found_filing_fini) struct found_filing f = {0};
+    TRY(db_begin(db));
+    open = db;
+    TRY(found_filing_get(db, bytes_str(reference), &f));
+    state = found_state_after(state, time_to_ms(clock_now()) - f.found_ms);
+    if (state != f.state && found_state_is_open(state))
+        log_line(LOG_ALARM, "filing", "a person is needed reference=%s found=%s", reference,
+                 found_state_name(state));
+    f.state = state;
+    f.due_ms = time_to_ms(clock_now()) + (state == FOUND_UNREAD ? UNREAD_AGAIN_MS : FOUND_AGAIN_MS);
+    TRY(found_filing_put(db, &f));
+    open = NULL;
+    return db_commit(db);
+}
+
+/* FOUND_TAKEN: it was taken over, and says so itself. */
+static enum gz_err decide_found(struct filing_sender *s, const struct found_filing *found,
+                                enum found_state *out)
+{
+    DEFER(lost_filing_fini) struct lost_filing l = {0};
+    DEFER(json_unref)
+    json_t     *status = json_loadb((const char *)found->status.p, found->status.n, 0, NULL);
+    const char *why = "";
+    bool        is_ours = false;
+    enum gz_err e = lost_filing_read(s, status, &l, &why);
+    *out = found->state;
+    if (e == GZ_MISSING) return GZ_OK;
+    if (e == GZ_MISMATCH) {
+        log_line(LOG_ALARM, "filing", "not taken over: %s reference=%s", why, found->reference);
+        *out = FOUND_FOREIGN;
+        return GZ_OK;
+    }
+    TRY(e);
+    TRY(find_owner(s, &l, &is_ours));
+    if (found->matter_id != 0) { /* a person knows better */
+        l.f.matter_id = found->matter_id;
+        is_ours = true;
+    }
+    *out = !is_ours ? FOUND_FOREIGN : l.f.matter_id == 0 ? FOUND_HOMELESS : FOUND_TAKEN;
+    if (*out != FOUND_TAKEN) return GZ_OK;
+    e = lost_filing_take(s, &l);
+    if (e == GZ_CONFLICT) *out = FOUND_CLASHING;
+    return e == GZ_CONFLICT ? GZ_OK : e;
+}
+
+/* All that are due. *taken: how many are ours again. */
+static enum gz_err look_through(struct filing_sender *s, size_t *taken)
+{
+    *taken = 0;
+    while (!s->client.is_ending && !filing_sender_is_paused(s)) {
+        DEFER(found_filing_fini) struct found_filing f = {0};
+        enum found_state                             state = FOUND_UNREAD;
+        enum gz_err e = found_filing_next(s->db, time_to_ms(clock_now()), &f);
+        if (e == GZ_MISSING) return GZ_OK;
+        TRY(e);
+        e = decide_found(s, &f, &state);
+        if (e == GZ_MEMORY || e == GZ_IO) return e;
+        /* It holds up no other; a court that answers nothing at all has the sender pause. */
+        if (e != GZ_OK && e != GZ_BUSY)
+            log_line(LOG_ALARM, "filing", "not taken over: %s reference=%s", err_name(e),
+                     f.reference);
+        *taken += e == GZ_OK && state == FOUND_TAKEN;
+        if (e != GZ_OK || state != FOUND_TAKEN)
+            TRY(set_state(s->db, f.reference, e == GZ_OK ? state : f.state));
+    }
+    return GZ_BUSY;
+}
+
+static enum gz_err call_all(struct db *db)
+{
+    DEFER(db_rollback) struct db *open = NULL;
+    TRY(db_begin(db));
+    open = db;
+    TRY(found_filing_call_all(db));
+    open = NULL;
+    return db_commit(db);
+}
+
+enum gz_err found_filings_take(struct filing_sender *s, bool all)
+{
+    struct log_status log;
+    size_t            taken = 0;
+    log_service_status(s->bank->log, &log);
+    if (log.state == LOG_ASKING) return GZ_OK;
+    if (all) TRY(call_all(s->db));
+    TRY(look_through(s, &taken));
+    /* What names a suit may stand before it in the list. */
+    for (size_t i = 0; taken > 0 && i < ROUNDS_MAX; i++) {
+        TRY(call_all(s->db));
+        TRY(look_through(s, &taken));
+    }
+    return GZ_OK;
+}

@@ -1,0 +1,220 @@
+#include "app/litigation/filing/hand_in_again.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/litigation/filing/filing_news.h"
+#include "app/litigation/filing/filing_store.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+#include "store/evidence/audit.h"
+#include "store/evidence/matter.h"
+#include "store/litigation/filing_todo.h"
+#include "store/litigation/kept_status.h"
+
+/* --- what is lost ----------------------------------------------------------------------------- */
+
+/* An entry that a clerk has entered again stands at another time, and says in `when` its own. */
+static bool is_same_entry(const json_t *a, const json_t *b)
+{
+    static const char *const times[] = {"at", "when"};
+    if (!json_equal(json_object_get(a, "code"), json_object_get(b, "code"))) return false;
+    if (json_integer_value(json_object_get(a, "party")) !=
+        json_integer_value(json_object_get(b, "party")))
+        return false; /* each is served by himself, also on one day */
+    for (size_t i = 0; i < COUNT_OF(times); i++)
+        for (size_t k = 0; k < COUNT_OF(times); k++)
+            if (json_equal(json_object_get(a, times[i]), json_object_get(b, times[k]))) return true;
+    return false;
+}
+
+static bool docket_has(const json_t *docket, const json_t *entry)
+{
+    for (size_t i = 0; i < json_array_size(docket); i++)
+        if (is_same_entry(entry, json_array_get(docket, i))) return true;
+    return false;
+}
+
+bool docket_has_lost(const json_t *held, const json_t *newer)
+{
+    const json_t *ours = json_object_get(held, "docket"),
+                 *theirs = json_object_get(newer, "docket");
+    for (size_t i = 0; i < json_array_size(ours); i++)
+        if (!docket_has(theirs, json_array_get(ours, i))) return true;
+    return false;
+}
+
+static enum gz_err note_task(void *ctx, const struct filing_todo *t)
+{
+    if (t->task == FILING_TASK_VANISHED) *(bool *)ctx = true;
+    return GZ_OK;
+}
+
+/* kept, with the entries that only the newer status has behind its own. */
+static enum gz_err write_joined(const json_t *kept, const json_t *newer, struct buf *out)
+{
+    DEFER(json_unref) json_t *all = json_deep_copy(kept);
+    json_t                   *docket = json_object_get(all, "docket");
+    const json_t             *later = json_object_get(newer, "docket");
+    for (size_t i = 0; i < json_array_size(later); i++) {
+        json_t *entry = json_array_get(later, i);
+        if (!docket_has(docket, entry) && json_array_append(docket, entry) != 0) return GZ_MEMORY;
+    }
+    char *text = all == NULL ? NULL : json_dumps(all, JSON_COMPACT);
+    if (text == NULL) return GZ_MEMORY;
+    const enum gz_err e = buf_add_str(out, text);
+    free(text);
+    return e;
+}
+
+/* What was kept when the court lost it before, and it has not entered again yet, would else be gone
+ * for good: it goes back with the rest. */
+static enum gz_err keep_status(struct db *db, const struct filing *f)
+{
+    DEFER(kept_status_fini) struct kept_status old = {0}, now = {0};
+    const enum gz_err                          e = kept_status_get(db, f->id, &old);
+    if (e != GZ_OK && e != GZ_MISSING) return e;
+    DEFER(json_unref) json_t *kept = json_loadb((const char *)old.status.p, old.status.n, 0, NULL);
+    DEFER(json_unref) json_t *last = json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
+    if (docket_has_lost(kept, last)) TRY(write_joined(kept, last, &now.status));
+    else TRY(buf_add(&now.status, buf_bytes(&f->status)));
+    now.filing_id = f->id;
+    now.kept_ms = time_to_ms(clock_now());
+    return kept_status_put(db, &now);
+}
+
+/* What was kept and never went back to the court says more than what came after it. */
+enum gz_err filing_note_lost(struct db *db, const struct filing *f)
+{
+    const struct filing_todo t = {.filing_id = f->id,
+                                  .task = FILING_TASK_VANISHED,
+                                  .told_ms = time_to_ms(clock_now())};
+    bool                     is_told = false;
+    TRY(filing_todo_list(db, f->id, note_task, &is_told));
+    log_line(LOG_ALARM, "filing", "the court has lost a filing, or entries of it reference=%s",
+             f->reference);
+    if (!is_told) TRY(keep_status(db, f));
+    return filing_todo_put(db, &t);
+}
+
+/* --- a person hands it in again --------------------------------------------------------------- */
+
+struct lost_filings {
+    struct db *db;
+    size_t     n;
+    int64_t    ids[64];
+};
+
+static enum gz_err note_lost(void *ctx, const struct filing *f)
+{
+    struct lost_filings *l = ctx;
+    bool                 is_told = false;
+    if (f->context.state != FILING_FILED || l->n == COUNT_OF(l->ids)) return GZ_OK;
+    TRY(filing_todo_list(l->db, f->id, note_task, &is_told));
+    if (is_told) l->ids[l->n++] = f->id;
+    return GZ_OK;
+}
+
+static enum gz_err note_again(struct db *db, const struct account *by, const struct filing *f)
+{
+    struct matter m;
+    TRY(matter_get_id(db, f->matter_id, &m));
+    const struct audit a = {.at_ms = time_to_ms(clock_now()),
+                            .action = BYTES_LIT("suit_filed_again"),
+                            .matter = bytes_str(m.handle),
+                            .who = bytes_str(by->name),
+                            .detail = bytes_str(f->reference)};
+    return audit_add(db, &a);
+}
+
+/* The task stays until the court has answered: else it would be settled by a list that was read
+ * before the line went out. */
+static enum gz_err send_again(struct db *db, const struct account *by, int64_t id)
+{
+    DEFER(filing_fini) struct filing f = {0};
+    enum filing_act_kind             act;
+    TRY(filing_get_id(db, id, &f));
+    TRY(filing_happen(db, &f, (struct filing_event){.kind = FILING_RESEND}, NULL, &act, NULL));
+    TRY(filing_file_forget_uploads(db, id));
+    return note_again(db, by, &f);
+}
+
+enum gz_err suit_hand_in_again(const struct litigation *l, const struct account *by,
+                               int64_t suit_id, bool *did)
+{
+    DEFER(db_rollback) struct db *open = NULL;
+    struct lost_filings           lost = {.db = l->db};
+    TRY(db_begin(l->db));
+    open = l->db;
+    TRY(filing_of_suit(l->db, suit_id, note_lost, &lost));
+    *did = lost.n > 0;
+    if (!*did) return GZ_OK;
+    for (size_t i = 0; i < lost.n; i++) TRY(send_again(l->db, by, lost.ids[i]));
+    open = NULL;
+    return db_commit(l->db);
+}
+
+enum gz_err filing_settle_lost(struct db *db, int64_t id)
+{
+    DEFER(db_rollback) struct db *open = NULL;
+    bool                          is_told = false;
+    TRY(filing_todo_list(db, id, note_task, &is_told));
+    if (!is_told) return GZ_OK;
+    TRY(db_begin(db));
+    open = db;
+    const enum gz_err e = filing_todo_done(db, id, FILING_TASK_VANISHED);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    open = NULL;
+    return db_commit(db);
+}
+
+/* --- what goes with it ------------------------------------------------------------------------ */
+
+/* One paper at a time is read from the database, and then sent. */
+struct paper_place {
+    size_t             at, wanted;
+    struct court_paper found; /* filing_id 0: there are not so many */
+};
+
+static enum gz_err take_paper(void *ctx, const struct court_paper *p)
+{
+    struct paper_place *x = ctx;
+    if (x->at++ != x->wanted) return GZ_OK;
+    x->found = *p;
+    x->found.sealed = (struct buf){0};
+    return buf_add(&x->found.sealed, buf_bytes(&p->sealed));
+}
+
+static void paper_place_fini(struct paper_place *x)
+{
+    court_paper_fini(&x->found);
+}
+
+static enum gz_err upload_papers(struct court_client *c, const struct bank *bank, struct db *db,
+                                 const struct filing *f, size_t piece_max,
+                                 struct court_answer *answer, bool *has_all)
+{
+    for (size_t i = 0; *has_all; i++) {
+        DEFER(paper_place_fini) struct paper_place x = {.wanted = i};
+        DEFER(buf_fini) struct buf                 content = {0};
+        TRY(court_paper_list(db, f->id, take_paper, &x));
+        if (x.found.filing_id == 0) return GZ_OK;
+        TRY(court_paper_open(bank, db, f, &x.found, &content));
+        TRY(upload_content(c, x.found.content, buf_bytes(&content), piece_max, answer, has_all));
+    }
+    return GZ_OK;
+}
+
+enum gz_err upload_kept_status(struct court_client *c, const struct bank *bank, struct db *db,
+                               const struct filing *f, size_t piece_max,
+                               struct court_answer *answer, bool *has_all)
+{
+    DEFER(kept_status_fini) struct kept_status k = {0};
+    const enum gz_err                          e = kept_status_get(db, f->id, &k);
+    *has_all = true;
+    if (e == GZ_MISSING) return GZ_OK;
+    TRY(e);
+    const struct bytes status = buf_bytes(&k.status);
+    TRY(upload_content(c, hash_of(SUITE_GM, status), status, piece_max, answer, has_all));
+    return upload_papers(c, bank, db, f, piece_max, answer, has_all);
+}

@@ -1,0 +1,235 @@
+#include "app/litigation/filing/party_stage.h"
+
+#include <string.h>
+
+#include "app/loan/loan_note.h"
+
+const char *party_stage_name(enum party_stage s)
+{
+    static const char *const names[] = {
+#define PARTY_STAGE_NAME(constant, name) name,
+        PARTY_STAGES(PARTY_STAGE_NAME)
+#undef PARTY_STAGE_NAME
+    };
+    return names[s];
+}
+
+/* --- entries ---------------------------------------------------------------------------------- */
+
+static const char *entry_text(const json_t *entry, const char *member)
+{
+    const char *text = json_string_value(json_object_get(entry, member));
+    return text == NULL ? "" : text;
+}
+
+static bool entry_says(const json_t *entry, const char *member, const char *word)
+{
+    return strcmp(entry_text(entry, member), word) == 0;
+}
+
+/* The bit of whom it names; 0: nobody. */
+static uint64_t entry_party(const json_t *entry)
+{
+    const json_int_t place = json_integer_value(json_object_get(entry, "party"));
+    return place < 1 || place > PARTY_PLACE_MAX ? 0 : (uint64_t)1 << place;
+}
+
+static bool is_day_before(struct date a, struct date b)
+{
+    return date_to_days(a) < date_to_days(b);
+}
+
+enum gz_err docket_day(const json_t *entry, struct date *out)
+{
+    struct date told, happened;
+    TRY(loan_day(bytes_str(entry_text(entry, "at")), &told));
+    if (loan_day(bytes_str(entry_text(entry, "when")), &happened) != GZ_OK) happened = told;
+    *out = is_day_before(happened, told) ? happened : told;
+    return GZ_OK;
+}
+
+bool docket_has_service(const json_t *status)
+{
+    const json_t *entry;
+    size_t        i;
+    json_array_foreach(json_object_get(status, "docket"), i, entry)
+        if (entry_says(entry, "code", "served")) return true;
+    return false;
+}
+
+/* Older entries have no result, and say in their text alone that the parties have settled. */
+static bool is_mediation(const json_t *entry)
+{
+    return entry_says(entry, "code", "decision") &&
+           (entry_says(entry, "result", "mediation") ||
+            (entry_says(entry, "result", "") && strstr(entry_text(entry, "text"), "调解") != NULL));
+}
+
+/* A ruling, as on a preservation, decides nothing of the claim. */
+static bool is_judgment(const json_t *entry)
+{
+    return entry_says(entry, "code", "decision") && !entry_says(entry, "result", "ruling") &&
+           !is_mediation(entry);
+}
+
+const json_t *docket_hearing(const json_t *status)
+{
+    const json_t *entry, *hearing = NULL;
+    size_t        i;
+    json_array_foreach(json_object_get(status, "docket"), i, entry) {
+        if (entry_says(entry, "code", "hearing")) hearing = entry;
+        if (is_judgment(entry) || is_mediation(entry) ||
+            entry_says(entry, "code", "appeal_decision"))
+            hearing = NULL;
+    }
+    return entry_says(status, "state", "withdrawn") ||
+                   entry_says(status, "state", "deemed_withdrawn")
+               ? NULL
+               : hearing;
+}
+
+/* --- his service ------------------------------------------------------------------------------ */
+
+struct service_days {
+    size_t      n;
+    struct date first, last;
+};
+
+static void add_service_day(struct service_days *s, struct date day)
+{
+    if (s->n == 0 || is_day_before(day, s->first)) s->first = day;
+    if (s->n == 0 || is_day_before(s->last, day)) s->last = day;
+    s->n++;
+}
+
+static enum gz_err read_service(const json_t *status, struct party_places places, struct date today,
+                                struct party_standing *out)
+{
+    struct service_days own = {0}, nameless = {0};
+    uint64_t            named = 0;
+    const json_t       *entry;
+    size_t              i;
+    json_array_foreach(json_object_get(status, "docket"), i, entry) {
+        struct date day;
+        if (!entry_says(entry, "code", "served")) continue;
+        TRY(docket_day(entry, &day));
+        named |= entry_party(entry);
+        if ((entry_party(entry) & places.his) != 0) add_service_day(&own, day);
+        if (json_object_get(entry, "party") == NULL) add_service_day(&nameless, day);
+    }
+    const size_t all = nameless.n + (size_t)__builtin_popcountll(named);
+    if (own.n == 0 && (nameless.n == 0 || all < places.defendants)) return GZ_MISSING;
+    const struct date latest = own.n > 0 ? own.first : nameless.last;
+    out->served_on = own.n > 0 ? own.first : nameless.first;
+    out->answer_by = working_day_after(out->served_on, DEFENCE_DAYS);
+    out->has_one_day = !is_day_before(out->served_on, latest);
+    out->may_answer = !is_day_before(working_day_after(latest, DEFENCE_DAYS).date, today);
+    return GZ_OK;
+}
+
+/* --- what came of it -------------------------------------------------------------------------- */
+
+/* While the docket is gone through. */
+struct party_walk {
+    struct party_standing at;
+    uint64_t              his, dropped;
+    bool                  is_small; /* LAW 民事诉讼法#165: a small claim has one instance */
+    bool                  has_appealed, is_decided;
+};
+
+/* Nothing is weightier for him than an enforcement that goes on. */
+static void walk_to(struct party_walk *w, enum party_stage stage, const json_t *entry)
+{
+    if (w->at.stage == PARTY_ENFORCED && stage != PARTY_ENFORCEMENT_ENDED) return;
+    w->at.stage = stage;
+    w->at.entry = entry;
+    w->is_decided |= stage != PARTY_HEARING;
+}
+
+static void walk_judgment(struct party_walk *w, const json_t *entry)
+{
+    const bool is_first_instance = is_judgment(entry);
+    if (!is_first_instance && !entry_says(entry, "code", "appeal_decision")) return;
+    w->at.judgment = entry;
+    w->at.appeal_by = (struct date){0};
+    w->has_appealed = !is_first_instance;
+    walk_to(w, is_first_instance ? PARTY_JUDGED : PARTY_APPEAL_DECIDED, entry);
+}
+
+static enum gz_err walk_his_entry(struct party_walk *w, const json_t *entry)
+{
+    struct date day;
+    if (entry_says(entry, "code", "appeal")) w->has_appealed = true;
+    if (entry_says(entry, "code", "dropped")) w->dropped |= entry_party(entry);
+    if (entry_says(entry, "code", "dropped") && w->dropped == w->his)
+        walk_to(w, PARTY_DROPPED, entry);
+    if (!entry_says(entry, "code", "decision_served")) return GZ_OK;
+    if (w->at.judgment == NULL || w->at.appeal_by.year != 0) return GZ_OK;
+    TRY(docket_day(entry, &day));
+    w->at.appeal_by = working_day_after(day, APPEAL_DAYS).date;
+    return GZ_OK;
+}
+
+static enum gz_err walk_entry(struct party_walk *w, const json_t *entry)
+{
+    static const struct {
+        const char      *code;
+        enum party_stage stage;
+    } moves[] = {{"hearing", PARTY_HEARING},
+                 {"appeal", PARTY_APPEALED},
+                 {"enforcement", PARTY_ENFORCED},
+                 {"enforcement_ended", PARTY_ENFORCEMENT_ENDED},
+                 {"dismissed", PARTY_DISMISSED}};
+    if (w->at.stage == PARTY_DROPPED) return GZ_OK;
+    for (size_t i = 0; i < COUNT_OF(moves); i++)
+        if (entry_says(entry, "code", moves[i].code)) walk_to(w, moves[i].stage, entry);
+    if (entry_says(entry, "code", "accepted")) w->is_small = entry_says(entry, "result", "small");
+    if (is_mediation(entry)) walk_to(w, PARTY_MEDIATED, entry);
+    /* What was agreed holds from its signature on, and a dismissal asks nothing of him. */
+    if (entry_says(entry, "code", "effective") && w->at.stage < PARTY_MEDIATED)
+        walk_to(w, PARTY_IN_FORCE, entry);
+    walk_judgment(w, entry);
+    return (entry_party(entry) & w->his) != 0 ? walk_his_entry(w, entry) : GZ_OK;
+}
+
+/* His own days for an appeal run on where another has appealed. */
+static enum party_stage stage_of_judgment(const struct party_walk *w, struct date today)
+{
+    const struct party_standing *at = &w->at;
+    if (w->is_small) return at->stage == PARTY_JUDGED ? PARTY_PAST_APPEAL : at->stage;
+    if (at->appeal_by.year == 0 || w->has_appealed) return at->stage;
+    if (!is_day_before(at->appeal_by, today)) return PARTY_MAY_APPEAL;
+    return at->stage == PARTY_JUDGED ? PARTY_PAST_APPEAL : at->stage;
+}
+
+/* A case system calls a suit concluded while an appeal or an enforcement is still to come. */
+static enum party_stage stage_today(const struct party_walk *w, const json_t *status,
+                                    struct date today)
+{
+    const enum party_stage stage = w->at.stage;
+    struct date            day;
+    if (entry_says(status, "state", "withdrawn")) return PARTY_WITHDRAWN;
+    if (entry_says(status, "state", "deemed_withdrawn")) return PARTY_DEEMED_WITHDRAWN;
+    if (!w->is_decided && entry_says(status, "state", "concluded")) return PARTY_CONCLUDED;
+    if (stage == PARTY_JUDGED || stage == PARTY_APPEALED) return stage_of_judgment(w, today);
+    if (stage == PARTY_SERVED) return w->at.may_answer ? PARTY_SERVED : PARTY_WAITING;
+    const bool is_past = stage == PARTY_HEARING &&
+                         loan_day(bytes_str(entry_text(w->at.entry, "when")), &day) == GZ_OK &&
+                         is_day_before(day, today);
+    return is_past ? PARTY_HEARD : stage;
+}
+
+enum gz_err party_standing_read(const json_t *status, struct party_places places, struct date today,
+                                struct party_standing *out)
+{
+    struct party_walk w = {.at = {.stage = PARTY_SERVED}, .his = places.his};
+    const json_t     *entry;
+    size_t            i;
+    TRY(read_service(status, places, today, &w.at));
+    json_array_foreach(json_object_get(status, "docket"), i, entry) TRY(walk_entry(&w, entry));
+    *out = w.at;
+    out->stage = stage_today(&w, status, today);
+    out->may_answer &= !w.is_decided && out->stage <= PARTY_HEARING;
+    if (out->stage != PARTY_MAY_APPEAL) out->appeal_by = (struct date){0};
+    return GZ_OK;
+}

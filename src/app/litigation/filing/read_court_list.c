@@ -1,0 +1,224 @@
+#include "app/litigation/filing/read_court_list.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "app/litigation/filing/filing_news.h"
+#include "app/litigation/filing/found_filings.h"
+#include "app/litigation/filing/hand_in_again.h"
+#include "app/record/notice_lost_time.h"
+#include "base/text.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+#include "store/litigation/filing_todo.h"
+#include "store/litigation/site_filing.h"
+
+enum { DAY_MS = 24 * 3600 * 1000, PAGES_MAX = 100000 };
+
+/* References that the whole list has shown, as names of an object. */
+struct reading {
+    struct filing_sender *s;
+    struct court_feed     feed;
+    json_t               *seen; /* NULL: only changes are read */
+    int64_t               begun_s;
+};
+static void reading_fini(struct reading *r)
+{
+    court_feed_fini(&r->feed);
+    json_decref(r->seen);
+}
+
+static enum gz_err store_feed(struct db *db, const struct court_feed *feed)
+{
+    DEFER(db_rollback) struct db *open = NULL;
+    TRY(db_begin(db));
+    open = db;
+    TRY(court_feed_set(db, feed));
+    open = NULL;
+    return db_commit(db);
+}
+
+/* --- rules ------------------------------------------------------------------------------------ */
+
+static bool has_rules(const struct court_feed *f, json_int_t newest)
+{
+    DEFER(json_unref)
+    json_t *rules =
+        f->policy.n == 0 ? NULL : json_loadb((const char *)f->policy.p, f->policy.n, 0, NULL);
+    return rules != NULL && json_integer_value(json_object_get(rules, "version")) >= newest;
+}
+
+enum gz_err court_rules_read(struct filing_sender *s, json_int_t newest)
+{
+    DEFER(court_answer_fini) struct court_answer a = {0};
+    DEFER(court_feed_fini) struct court_feed     feed = {0};
+    TRY(court_feed_get(s->db, &feed));
+    if (!has_rules(&feed, newest)) {
+        TRY(court_call(&s->client, "/v1/policy", NULL, (struct bytes){0}, &a));
+        filing_sender_note(s, &a);
+        if (a.outcome != COURT_DONE) return GZ_BUSY;
+        char *text = json_dumps(a.body, JSON_COMPACT);
+        if (text == NULL) return GZ_MEMORY;
+        feed.policy.n = 0;
+        const enum gz_err e = buf_add_str(&feed.policy, text);
+        free(text);
+        TRY(e);
+        TRY(store_feed(s->db, &feed));
+    }
+    s->limits = court_limits_of(&feed);
+    return GZ_OK;
+}
+
+/* --- the list --------------------------------------------------------------------------------- */
+
+static enum gz_err tell_lost(struct db *db, const struct filing *f)
+{
+    DEFER(db_rollback) struct db *open = NULL;
+    TRY(db_begin(db));
+    open = db;
+    TRY(filing_note_lost(db, f));
+    open = NULL;
+    return db_commit(db);
+}
+
+/* The list says less than we hold: an old page of it, or a court that was set back. What it answers
+ * now, after f was read, tells. */
+static enum gz_err ask_again(struct reading *r, const struct filing *f)
+{
+    DEFER(court_answer_fini) struct court_answer a = {0};
+    char                                         target[128];
+    (void)snprintf(target, sizeof target, "/v1/filings/%s", f->reference);
+    TRY(court_call(&r->s->client, target, NULL, (struct bytes){0}, &a));
+    filing_sender_note(r->s, &a);
+    const json_t *version = json_object_get(a.body, "version");
+    const bool    is_older = a.outcome == COURT_DONE && json_is_integer(version) &&
+                          (uint64_t)json_integer_value(version) < f->context.version;
+    return is_older ? tell_lost(r->s->db, f) : GZ_OK;
+}
+
+static bool is_other_line(const struct filing *f, const json_t *status)
+{
+    const char *digest = json_string_value(json_object_get(status, "sm3"));
+    struct hash line;
+    return digest != NULL && text_from_hex(bytes_str(digest), line.b, HASH_SIZE) == GZ_OK &&
+           !hash_eq(line, f->line);
+}
+
+/* Other bytes than ours were taken. If that was in a time that our store has lost, they were
+ * mended then, and are taken over. */
+static enum gz_err take_mended(struct reading *r, const json_t *status)
+{
+    const char *at = json_string_value(json_object_get(status, "received_at"));
+    struct time received_at;
+    bool        is_lost = false;
+    if (at == NULL || time_decode(bytes_str(at), &received_at) != GZ_OK) return GZ_OK;
+    TRY(lost_time_covers(r->s->db, time_to_ms(received_at), FILING_FENCE_S * 1000, &is_lost));
+    return is_lost ? found_filing_note(r->s->db, status) : GZ_OK;
+}
+
+static enum gz_err take_entry(struct reading *r, const json_t *status)
+{
+    DEFER(filing_fini) struct filing f = {0};
+    const char       *reference = json_string_value(json_object_get(status, "reference"));
+    const json_t     *version = json_object_get(status, "version");
+    const enum gz_err e = filing_take_status(r->s->client.court, r->s->db, status);
+    if (reference == NULL) return GZ_OK;
+    if (r->seen != NULL) json_object_set_new(r->seen, reference, json_true());
+    if (e == GZ_MISSING) return found_filing_note(r->s->db, status);
+    if (e == GZ_MISMATCH) return GZ_OK;
+    TRY(e);
+    TRY(filing_get(r->s->db, bytes_str(reference), &f));
+    if (f.context.state != FILING_FILED && is_other_line(&f, status)) return take_mended(r, status);
+    const bool is_behind = f.context.state == FILING_FILED && json_is_integer(version) &&
+                           (uint64_t)json_integer_value(version) < f.context.version;
+    return is_behind ? ask_again(r, &f) : GZ_OK;
+}
+
+static enum gz_err read_page(struct reading *r, bool *more)
+{
+    DEFER(court_answer_fini) struct court_answer a = {0};
+    char                                         target[128];
+    (void)snprintf(target, sizeof target, "/v1/filings?limit=100%s%s",
+                   r->feed.next[0] == 0 ? "" : "&after=", r->feed.next);
+    TRY(court_call(&r->s->client, target, NULL, (struct bytes){0}, &a));
+    filing_sender_note(r->s, &a);
+    const json_t *filings = json_object_get(a.body, "filings");
+    const char   *next = json_string_value(json_object_get(a.body, "next"));
+    if (a.outcome != COURT_DONE || !json_is_array(filings) || next == NULL) return GZ_BUSY;
+    for (size_t i = 0; i < json_array_size(filings); i++)
+        TRY(take_entry(r, json_array_get(filings, i)));
+    if (snprintf(r->feed.next, sizeof r->feed.next, "%s", next) >= (int)sizeof r->feed.next)
+        return GZ_BUSY;
+    *more = json_array_size(filings) > 0;
+    return court_rules_read(r->s, json_integer_value(json_object_get(a.body, "policy_version")));
+}
+
+/* --- what it does not show -------------------------------------------------------------------- */
+
+static enum gz_err look_for(void *ctx, const struct filing *f)
+{
+    struct reading    *r = ctx;
+    struct site_filing on_site; /* in no list but the site's */
+    if (f->context.sent_s >= r->begun_s || json_object_get(r->seen, f->reference) != NULL)
+        return GZ_OK;
+    const enum gz_err e = site_filing_get(r->s->db, f->id, &on_site);
+    return e == GZ_MISSING ? filing_note_lost(r->s->db, f) : e;
+}
+
+static enum gz_err look_for_lost(struct reading *r)
+{
+    DEFER(db_rollback) struct db *open = NULL;
+    TRY(db_begin(r->s->db));
+    open = r->s->db;
+    TRY(filing_in_state(r->s->db, FILING_FILED, look_for, r));
+    open = NULL;
+    return db_commit(r->s->db);
+}
+
+/* After our store was set back, the list has what it lacks; else once a day, since a court that has
+ * lost a filing says nothing of it. */
+static enum gz_err wants_whole(const struct reading *r, bool *is_wanted)
+{
+    struct lost_time  lost = {0};
+    const int64_t     kept_ms = r->begun_s * 1000 - r->feed.whole_ms;
+    const enum gz_err noticed = lost_time_notice(r->s->bank, r->s->db);
+    if (noticed != GZ_BUSY) TRY(noticed);
+    const enum gz_err e = lost_time_last(r->s->db, &lost);
+    if (e != GZ_MISSING) TRY(e);
+    *is_wanted = kept_ms >= DAY_MS || kept_ms < 0 || (e == GZ_OK && lost.listed_ms == 0);
+    return GZ_OK;
+}
+
+static enum gz_err end_whole(struct reading *r)
+{
+    DEFER(db_rollback) struct db *open = NULL;
+    TRY(look_for_lost(r));
+    TRY(db_begin(r->s->db));
+    open = r->s->db;
+    TRY(lost_time_listed(r->s->db, r->begun_s * 1000 + 999));
+    open = NULL;
+    return db_commit(r->s->db);
+}
+
+enum gz_err court_list_read(struct filing_sender *s, bool whole)
+{
+    DEFER(reading_fini) struct reading r = {.s = s};
+    bool                               more = true, is_whole = false;
+    TRY(court_feed_get(s->db, &r.feed));
+    r.begun_s = clock_now().s;
+    TRY(wants_whole(&r, &is_whole));
+    is_whole |= whole;
+    if (is_whole) {
+        r.seen = json_object();
+        r.feed.next[0] = 0;
+    }
+    for (size_t i = 0; more && i < PAGES_MAX; i++) TRY(read_page(&r, &more));
+    DEFER(court_feed_fini) struct court_feed now = {0};
+    TRY(court_feed_get(s->db, &now)); /* with the rules, which may have come meanwhile */
+    (void)snprintf(now.next, sizeof now.next, "%s", r.feed.next);
+    now.whole_ms = r.seen != NULL ? r.begun_s * 1000 : r.feed.whole_ms;
+    now.read_ms = r.begun_s * 1000;
+    if (is_whole) TRY(end_whole(&r));
+    TRY(store_feed(s->db, &now));
+    return found_filings_take(s, is_whole);
+}

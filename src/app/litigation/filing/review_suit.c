@@ -1,0 +1,134 @@
+#include "app/litigation/filing/review_suit.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "app/litigation/filing/file_suit.h"
+#include "app/litigation/suit/suit_changes.h"
+#include "app/litigation/suit/suit_papers.h"
+#include "app/litigation/suit/suit_text.h"
+#include "host/json_ref.h"
+#include "store/evidence/audit.h"
+#include "store/evidence/matter.h"
+
+static const char wrong_state[] = "这件诉讼现在的状态不能这样办理";
+
+static enum gz_err refuse_review(struct buf *why, enum gz_err e, const char *sentence)
+{
+    (void)buf_add_str(why, sentence);
+    return e;
+}
+
+/* Who may do this with this suit? */
+static enum gz_err check_reviewer(const struct account *by, enum suit_act act, const struct suit *s,
+                                  struct buf *why)
+{
+    const bool is_own = by->id == s->drafted_by;
+    if (act == SUIT_DROP && is_own) return GZ_OK;
+    if (by->role != ROLE_REVIEWER)
+        return refuse_review(why, GZ_DENIED, "由复核人批准，经办账号不能复核");
+    return is_own ? refuse_review(why, GZ_DENIED, "自己起草的诉讼须由另一人复核") : GZ_OK;
+}
+
+enum gz_err suit_may_review(const struct account *by, enum suit_act act, const struct suit *s,
+                            struct buf *why)
+{
+    enum suit_state state = s->state;
+    TRY(check_reviewer(by, act, s, why));
+    return suit_step(&state, act) == GZ_OK ? GZ_OK : refuse_review(why, GZ_CONFLICT, wrong_state);
+}
+
+/* The papers as they would go out are looked at once more. */
+static enum gz_err check_content(const struct litigation *l, const struct suit_review *r,
+                                 const struct suit *s, struct buf *why)
+{
+    DEFER(buf_fini) struct buf            text = {0};
+    DEFER(suit_close) struct opened_suit *suit = NULL;
+    DEFER(json_unref) json_t             *decided = NULL;
+    const struct suit_defects            *defects;
+    TRY(suit_text_open(l->bank, l->db, s, &text));
+    TRY(suit_decided_open(l->bank, l->db, s, &decided));
+    TRY(suit_open(buf_bytes(&text), &suit));
+    TRY(suit_defects_of(suit, &defects));
+    if (defects->stops > 0)
+        return refuse_review(why, GZ_CONFLICT, "有核对项目未通过，不能批准：见 guzheng case show");
+    if (defects->n + json_array_size(decided) > 0 && !r->is_confirmed)
+        return refuse_review(why, GZ_CONFLICT,
+                             "有需要确认的提醒：见 guzheng case show；看过后加 --confirm");
+    return GZ_OK;
+}
+
+static enum gz_err check_review(const struct litigation *l, const struct account *by,
+                                const struct suit_review *r, const struct suit *s, struct buf *why)
+{
+    TRY(check_reviewer(by, r->act, s, why));
+    if (r->version != 0 && r->version != s->version)
+        return refuse_review(why, GZ_CONFLICT, "这件诉讼已重新起草：请先看新稿");
+    if (r->act == SUIT_APPROVE) return check_content(l, r, s, why);
+    if (r->reason.n == 0 || r->reason.n > SUIT_NOTE_MAX)
+        return refuse_review(why, GZ_MALFORMED, "请说明理由，至多166个汉字");
+    return GZ_OK;
+}
+
+static enum gz_err store_review(const struct litigation *l, const struct account *by,
+                                const struct suit_review *r, int64_t now_ms, struct suit *s)
+{
+    static const char *const actions[] = {[SUIT_APPROVE] = "suit_approved",
+                                          [SUIT_RETURN] = "suit_returned",
+                                          [SUIT_DROP] = "suit_dropped"};
+    struct matter            m;
+    const bool               is_approved = r->act == SUIT_APPROVE;
+    s->approved_by = is_approved ? by->id : 0;
+    s->approved_ms = is_approved ? now_ms : 0;
+    (void)snprintf(s->note, sizeof s->note, "%.*s", (int)r->reason.n,
+                   r->reason.n == 0 ? "" : (const char *)r->reason.p);
+    TRY(suit_set(l->db, s));
+    TRY(matter_get_id(l->db, s->matter_id, &m));
+    const struct audit a = {.at_ms = now_ms,
+                            .action = bytes_str(actions[r->act]),
+                            .matter = bytes_str(m.handle),
+                            .who = bytes_str(by->name),
+                            .detail = bytes_str(s->reference)};
+    return audit_add(l->db, &a);
+}
+
+/* Before the transaction, since it may read the whole loan. What else is wrong is told there. */
+static enum gz_err check_records(const struct litigation *l, const struct account *by,
+                                 const struct suit_review *r, uint64_t *seq, struct buf *why)
+{
+    DEFER(suit_fini) struct suit s = {0};
+    const enum gz_err            e = suit_get(l->db, r->reference, &s);
+    if (e == GZ_MISSING) return GZ_OK;
+    TRY(e);
+    TRY(check_reviewer(by, r->act, &s, why));
+    return suit_check_unchanged(l, &s, seq, why);
+}
+
+enum gz_err suit_review(const struct litigation *l, const struct account *by,
+                        const struct suit_review *r, struct time now, struct buf *why)
+{
+    DEFER(db_rollback) struct db *open = NULL;
+    DEFER(suit_fini) struct suit  s = {0};
+    uint64_t                      seq = 0;
+    assert(r->act != SUIT_DRAFT);
+    if (r->act == SUIT_APPROVE) TRY(check_records(l, by, r, &seq, why));
+    TRY(db_begin(l->db));
+    open = l->db;
+    enum gz_err e = suit_get(l->db, r->reference, &s);
+    if (e == GZ_MISSING) return refuse_review(why, e, "没有这个编号的诉讼");
+    TRY(e);
+    TRY(check_review(l, by, r, &s, why));
+    if (r->act == SUIT_APPROVE) TRY(suit_check_no_news(l->db, &s, seq, why));
+    bool is_free = true;
+    if (r->act == SUIT_DROP) TRY(suit_give_up_filing(l->db, &s, &is_free, why));
+    if (!is_free) { /* what became of the filing is kept */
+        open = NULL;
+        TRY(db_commit(l->db));
+        return GZ_CONFLICT;
+    }
+    e = suit_step(&s.state, r->act);
+    if (e != GZ_OK) return refuse_review(why, e, wrong_state);
+    TRY(store_review(l, by, r, now.s * 1000 + now.ns / 1000000, &s));
+    open = NULL;
+    return db_commit(l->db);
+}

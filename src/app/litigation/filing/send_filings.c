@@ -1,0 +1,319 @@
+#include "app/litigation/filing/send_filings.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/litigation/filing/filing_news.h"
+#include "app/litigation/filing/filing_store.h"
+#include "app/litigation/filing/hand_in_again.h"
+#include "app/litigation/filing/upload_files.h"
+#include "base/wiped_buf.h"
+#include "host/host.h"
+#include "store/litigation/filing_todo.h"
+#include "store/litigation/site_filing.h"
+
+enum {
+    FAILURES_BORNE = 4, /* in a row; then the court is left alone for a while */
+    PAUSE_FIRST_MS = 5 * 1000,
+    PAUSE_MAX_MS = 30 * 1000,
+    PAUSE_REFUSED_MS = 60 * 1000,
+    GATHER_MS = 5 * 1000, /* for the files of others a line waits no longer */
+};
+
+/* --- the court itself ------------------------------------------------------------------------- */
+
+static void pause_sender(struct filing_sender *s, int64_t ms)
+{
+    const int64_t until = clock_monotonic_ms() + ms;
+    if (until > s->paused_until_ms) s->paused_until_ms = until;
+}
+
+void filing_sender_note(struct filing_sender *s, const struct court_answer *a)
+{
+    if (a->status == 401 && a->outcome == COURT_REFUSED) {
+        log_line(LOG_ALARM, "filing", "the court refuses our signature code=%s", a->code);
+        return pause_sender(s, PAUSE_REFUSED_MS);
+    }
+    if (a->status == 429 || a->status == 503)
+        return pause_sender(s, a->after_s == 0 ? PAUSE_FIRST_MS : (int64_t)a->after_s * 1000);
+    const unsigned lost_n = s->client.lost_n;
+    int64_t        ms = PAUSE_FIRST_MS;
+    if (lost_n <= FAILURES_BORNE) return;
+    log_line(LOG_INFO, "filing", "the court does not answer status=%d code=%s times=%u", a->status,
+             a->code, lost_n);
+    for (unsigned i = FAILURES_BORNE + 1; i < lost_n && ms < PAUSE_MAX_MS; i++) ms *= 2;
+    pause_sender(s, ms < PAUSE_MAX_MS ? ms : PAUSE_MAX_MS);
+}
+
+bool filing_sender_is_paused(const struct filing_sender *s)
+{
+    return clock_monotonic_ms() < s->paused_until_ms;
+}
+
+/* --- after a restart -------------------------------------------------------------------------- */
+
+struct lost_list {
+    size_t   n;
+    int64_t *ids;
+};
+
+static enum gz_err note_lost(void *ctx, const struct filing *f)
+{
+    struct lost_list *l = ctx;
+    const bool        asks = f->context.state != FILING_HELD || f->context.fence_s != 0;
+    if (f->due_s != 0 || !asks) return GZ_OK; /* nothing was under way */
+    int64_t *ids = reallocarray(l->ids, l->n + 1, sizeof *ids);
+    if (ids == NULL) return GZ_MEMORY;
+    l->ids = ids;
+    ids[l->n++] = f->id;
+    return GZ_OK;
+}
+
+enum gz_err filings_recover(struct db *db)
+{
+    static const enum filing_state waiting[] = {FILING_SENT, FILING_UNKNOWN, FILING_HELD};
+    struct lost_list               l = {0};
+    enum gz_err                    e = GZ_OK;
+    for (size_t i = 0; e == GZ_OK && i < COUNT_OF(waiting); i++)
+        e = filing_in_state(db, waiting[i], note_lost, &l);
+    for (size_t i = 0; e == GZ_OK && i < l.n; i++) {
+        struct site_filing on_site; /* robots have that one */
+        e = site_filing_get(db, l.ids[i], &on_site);
+        if (e == GZ_MISSING)
+            e = filing_tell(db, l.ids[i], (struct filing_event){.kind = FILING_LOST}, NULL);
+    }
+    free(l.ids);
+    return e;
+}
+
+/* --- a batch ---------------------------------------------------------------------------------- */
+
+/* Lines that go out together. */
+struct batch {
+    size_t n;
+    struct batch_line {
+        int64_t     id;
+        struct hash line;
+        size_t      from, to;  /* in text, with its LF */
+        bool        has_files; /* the court has had all of them */
+    } lines[SEND_TOGETHER_MAX];
+    struct buf text, body;
+};
+
+static void free_batch(struct batch **b)
+{
+    if (*b == NULL) return;
+    wiped_buf_fini(&(*b)->text);
+    wiped_buf_fini(&(*b)->body);
+    free(*b);
+    *b = NULL;
+}
+
+/* GZ_BUSY: the court cannot take its files now; the filing stays due. */
+static enum gz_err add_to_batch(struct filing_sender *s, const struct filing *f, struct batch *b)
+{
+    DEFER(court_answer_fini) struct court_answer answer = {0};
+    struct batch_line                            line = {f->id, f->line, b->text.n, 0, false};
+    TRY(upload_filing(&s->client, s->bank, s->db, f, s->limits.piece, &answer, &line.has_files));
+    if (line.has_files)
+        TRY(upload_kept_status(&s->client, s->bank, s->db, f, s->limits.piece, &answer,
+                               &line.has_files));
+    if (answer.status != 0 || !line.has_files) filing_sender_note(s, &answer);
+    /* What it will never take, it names among the defects of the line. */
+    const bool is_refused = answer.status == 400 || answer.status == 403 || answer.status == 413;
+    if (!line.has_files && !is_refused) return GZ_BUSY;
+    TRY(filing_open_line(s->bank, s->db, f, &b->text));
+    TRY(buf_add_byte(&b->text, '\n'));
+    line.to = b->text.n;
+    b->lines[b->n++] = line;
+    return GZ_OK;
+}
+
+/* DUE for each that is still as it was when its line was read; the others are left out. All of them
+ * are stored as sent just before they are: the fence counts from here. */
+static enum gz_err begin_batch(struct filing_sender *s, struct batch *b)
+{
+    DEFER(db_rollback) struct db *open = NULL;
+    size_t                        n = 0;
+    TRY(db_begin(s->db));
+    open = s->db;
+    for (size_t i = 0; i < b->n; i++) {
+        DEFER(filing_fini) struct filing f = {0};
+        const struct batch_line          line = b->lines[i];
+        enum filing_act_kind             act;
+        TRY(filing_get_id(s->db, line.id, &f));
+        if (f.context.state != FILING_READY || !hash_eq(f.line, line.line)) continue;
+        TRY(filing_happen(s->db, &f, (struct filing_event){.kind = FILING_DUE}, NULL, &act, NULL));
+        assert(act == FILING_SEND);
+        TRY(buf_add(&b->body, bytes_slice(buf_bytes(&b->text), line.from, line.to)));
+        b->lines[n++] = line;
+    }
+    b->n = n;
+    open = NULL;
+    return db_commit(s->db);
+}
+
+/* The court had the files, and has them no more. */
+static bool lacks_only_files(const json_t *errors)
+{
+    size_t missing = 0, others = 0;
+    for (size_t i = 0; i < json_array_size(errors); i++) {
+        const json_t *e = json_array_get(errors, i);
+        const char   *code = json_string_value(json_object_get(e, "code"));
+        const char   *hinders = json_string_value(json_object_get(e, "hinders"));
+        if (code != NULL && strcmp(code, "file_missing") == 0) missing++;
+        else others += hinders == NULL || strcmp(hinders, "receipt") == 0;
+    }
+    return missing > 0 && others == 0;
+}
+
+static enum gz_err forget_uploads(struct db *db, int64_t id)
+{
+    DEFER(db_rollback) struct db *open = NULL;
+    TRY(db_begin(db));
+    open = db;
+    TRY(filing_file_forget_uploads(db, id));
+    open = NULL;
+    return db_commit(db);
+}
+
+static enum gz_err take_result(struct filing_sender *s, int64_t id, bool had_files,
+                               const json_t *result, unsigned after_s)
+{
+    const char         *said = json_string_value(json_object_get(result, "result"));
+    const json_t       *status = json_object_get(result, "status");
+    const json_t       *errors = json_object_get(result, "errors");
+    struct filing_event e = {.kind = FILING_LOST};
+    if (said == NULL) said = "";
+    if (status != NULL && strcmp(said, "conflict") != 0) {
+        const enum gz_err taken = filing_take_status(s->client.court, s->db, status);
+        if (taken == GZ_OK) TRY(filing_settle_lost(s->db, id));
+        if (taken != GZ_MISMATCH && taken != GZ_MISSING) return taken;
+    } else if (strcmp(said, "conflict") == 0) e.kind = FILING_OTHER;
+    else if (strcmp(said, "busy") == 0)
+        e = (struct filing_event){.kind = FILING_REFUSED, .after_s = after_s};
+    else if (strcmp(said, "defects") == 0) e.kind = FILING_DEFECTS;
+    if (e.kind == FILING_DEFECTS && had_files && lacks_only_files(errors)) {
+        TRY(forget_uploads(s->db, id));
+        e.kind = FILING_REFUSED;
+    }
+    return filing_tell(s->db, id, e, errors);
+}
+
+/* The result for line i + 1. NULL: the court does not speak of it. */
+static const json_t *result_of(const json_t *results, size_t i)
+{
+    for (size_t k = 0; k < json_array_size(results); k++) {
+        const json_t *r = json_array_get(results, (i + k) % json_array_size(results));
+        if (json_integer_value(json_object_get(r, "line")) == (json_int_t)i + 1) return r;
+    }
+    return NULL;
+}
+
+static enum gz_err take_results(struct filing_sender *s, const struct batch *b,
+                                const struct court_answer *a)
+{
+    const json_t *results = json_object_get(a->body, "results");
+    for (size_t i = 0; i < b->n; i++) {
+        const struct batch_line *l = &b->lines[i];
+        if (a->outcome == COURT_DONE)
+            TRY(take_result(s, l->id, l->has_files, result_of(results, i), a->after_s));
+        else TRY(filing_tell(s->db, l->id, court_event_of(a), NULL));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err send_batch(struct filing_sender *s, struct batch *b)
+{
+    DEFER(court_answer_fini) struct court_answer a = {0};
+    if (b->n == 0) return GZ_OK;
+    TRY(begin_batch(s, b));
+    if (b->n == 0) return GZ_OK;
+    const enum gz_err e =
+        court_call(&s->client, "/v1/filings", "application/x-ndjson", buf_bytes(&b->body), &a);
+    if (e != GZ_OK) a.outcome = COURT_REFUSED; /* it never went out */
+    else filing_sender_note(s, &a);
+    TRY(take_results(s, b, &a));
+    return e;
+}
+
+/* --- questions -------------------------------------------------------------------------------- */
+
+static enum gz_err begin_question(struct db *db, int64_t id, enum filing_act_kind *act)
+{
+    DEFER(db_rollback) struct db    *open = NULL;
+    DEFER(filing_fini) struct filing f = {0};
+    *act = FILING_WAIT;
+    TRY(db_begin(db));
+    open = db;
+    TRY(filing_get_id(db, id, &f));
+    if (f.context.state == FILING_READY) return GZ_OK; /* its turn comes with a batch */
+    TRY(filing_happen(db, &f, (struct filing_event){.kind = FILING_DUE}, NULL, act, NULL));
+    open = NULL;
+    return db_commit(db);
+}
+
+static enum gz_err ask_court(struct filing_sender *s, const struct filing *f)
+{
+    DEFER(court_answer_fini) struct court_answer a = {0};
+    enum filing_act_kind                         act;
+    char                                         target[128];
+    TRY(begin_question(s->db, f->id, &act));
+    if (act != FILING_QUERY) return GZ_OK;
+    (void)snprintf(target, sizeof target, "/v1/filings/%s", f->reference);
+    const enum gz_err sent = court_call(&s->client, target, NULL, (struct bytes){0}, &a);
+    if (sent != GZ_OK) a.outcome = COURT_LOST;
+    else filing_sender_note(s, &a);
+    if (a.outcome == COURT_DONE) {
+        const enum gz_err e = filing_take_status(s->client.court, s->db, a.body);
+        if (e == GZ_OK) TRY(filing_settle_lost(s->db, f->id));
+        if (e != GZ_MISMATCH && e != GZ_MISSING) return e;
+        a.outcome = COURT_LOST;
+    }
+    return filing_tell(s->db, f->id, court_event_of(&a), NULL);
+}
+
+/* A paper of it cannot be read any more. That holds up this filing, and no other. */
+static enum gz_err put_off(struct db *db, const struct filing *read, enum gz_err why)
+{
+    DEFER(db_rollback) struct db    *open = NULL;
+    DEFER(filing_fini) struct filing f = {0};
+    const struct time                now = clock_now();
+    const struct filing_todo         stuck = {
+                .filing_id = read->id, .task = FILING_TASK_STUCK, .told_ms = now.s * 1000};
+    log_line(LOG_ALARM, "filing", "it cannot be sent: %s reference=%s", err_name(why),
+             read->reference);
+    TRY(db_begin(db));
+    open = db;
+    TRY(filing_get_id(db, read->id, &f));
+    f.due_s = now.s + FILING_WAIT_MAX_S;
+    TRY(filing_set(db, &f));
+    TRY(filing_todo_put(db, &stuck));
+    open = NULL;
+    return db_commit(db);
+}
+
+/* --- a round ---------------------------------------------------------------------------------- */
+
+enum gz_err filings_send(struct filing_sender *s)
+{
+    DEFER(free_batch) struct batch *b = calloc(1, sizeof *b);
+    int64_t                         ids[SEND_TOGETHER_MAX];
+    size_t                          n;
+    enum gz_err                     e = GZ_OK;
+    if (b == NULL) return GZ_MEMORY;
+    const int64_t begun_ms = clock_monotonic_ms();
+    TRY(filing_due(s->db, clock_now().s, ids, s->limits.lines, &n));
+    for (size_t i = 0; e == GZ_OK && i < n && !filing_sender_is_paused(s); i++) {
+        DEFER(filing_fini) struct filing f = {0};
+        TRY(filing_get_id(s->db, ids[i], &f));
+        const bool is_late = b->n > 0 && clock_monotonic_ms() - begun_ms > GATHER_MS;
+        if (is_late || b->text.n + f.sealed.n > s->limits.batch) break; /* the rest: next round */
+        e = f.context.state == FILING_READY ? add_to_batch(s, &f, b) : ask_court(s, &f);
+        if (e == GZ_BUSY) e = GZ_OK; /* the others may have more luck */
+        if (e != GZ_OK && e != GZ_MEMORY && e != GZ_IO) e = put_off(s->db, &f, e);
+    }
+    const enum gz_err sent = filing_sender_is_paused(s) ? GZ_OK : send_batch(s, b);
+    return e == GZ_OK ? sent : e;
+}

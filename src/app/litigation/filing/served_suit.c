@@ -1,0 +1,213 @@
+#include "app/litigation/filing/served_suit.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/litigation/filing/filing_news.h"
+#include "app/litigation/filing/filing_store.h"
+#include "app/litigation/suit/suit_text.h"
+#include "base/wiped_buf.h"
+#include "host/json_ref.h"
+#include "store/litigation/court_feed.h"
+#include "store/litigation/filing_todo.h"
+#include "store/litigation/site_filing.h"
+
+enum { NEWS_AGE_MS_MAX = 24 * 3600 * 1000 };
+
+void served_suit_fini(struct served_suit *s)
+{
+    json_decref(s->suit);
+    json_decref(s->status);
+    *s = (struct served_suit){0};
+}
+
+/* --- who is meant ----------------------------------------------------------------------------- */
+
+static struct bytes text_of(const json_t *object, const char *name)
+{
+    const char *text = json_string_value(json_object_get(object, name));
+    return text == NULL ? (struct bytes){NULL, 0} : bytes_str(text);
+}
+
+static bool has_number(const json_t *party, const char *member, struct bytes number)
+{
+    return number.n > 0 && bytes_eq(text_of(party, member), number);
+}
+
+bool served_person_is(const struct served_person *who, const json_t *defendant)
+{
+    return has_number(defendant, "id_number", who->id_number) ||
+           has_number(json_object_get(defendant, "operator"), "id_number", who->id_number) ||
+           has_number(defendant, "credit_code", who->credit_code);
+}
+
+/* A line names a person by his own number and an organisation by its code. */
+static uint64_t places_of_defendant(const json_t *participants, const json_t *defendant)
+{
+    const json_t *p;
+    size_t        i;
+    uint64_t      places = 0;
+    json_array_foreach(participants, i, p) {
+        const struct bytes number = text_of(p, "id_number");
+        const bool         is_he = has_number(defendant, "id_number", number) ||
+                           has_number(defendant, "credit_code", number);
+        if (is_he && i < PARTY_PLACE_MAX && bytes_eq(text_of(p, "role"), BYTES_LIT("defendant")))
+            places |= (uint64_t)1 << (i + 1);
+    }
+    return places;
+}
+
+/* --- his suit --------------------------------------------------------------------------------- */
+
+struct search {
+    const struct bank          *bank;
+    struct db                  *db;
+    const struct served_person *who;
+    struct served_suit         *out;
+};
+
+/* Of the suit that is looked at. */
+struct suit_at_court {
+    const struct search *search;
+    json_t              *status, *participants; /* owned */
+};
+static void suit_at_court_fini(struct suit_at_court *s)
+{
+    json_decref(s->status);
+    json_decref(s->participants);
+}
+
+static enum gz_err note_status(void *ctx, const struct filing *f)
+{
+    struct suit_at_court *s = ctx;
+    if (strcmp(f->kind, "first_instance") != 0 || f->status.n == 0) return GZ_OK;
+    json_decref(s->status);
+    s->status = json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
+    return json_is_array(json_object_get(s->status, "docket")) ? GZ_OK : GZ_CORRUPT;
+}
+
+/* Places are those of what the court has taken, which a later draft does not change. */
+static enum gz_err note_participants(void *ctx, const struct filing *f)
+{
+    struct suit_at_court            *s = ctx;
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    if (f->status.n == 0) return GZ_OK;
+    TRY(filing_open_line(s->search->bank, s->search->db, f, &text));
+    DEFER(json_unref) json_t *line = json_loadb((const char *)text.p, text.n, 0, NULL);
+    json_t                   *participants = json_object_get(line, "participants");
+    if (participants == NULL) return GZ_OK;
+    json_decref(s->participants);
+    s->participants = json_incref(participants);
+    return GZ_OK;
+}
+
+static enum gz_err read_suit_text(const struct search *x, const struct suit *s, json_t **out)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    const enum gz_err          e = suit_text_open(x->bank, x->db, s, &text);
+    if (e == GZ_OK) *out = json_loadb((const char *)text.p, text.n, 0, NULL);
+    if (text.p != NULL) explicit_bzero(text.p, text.n);
+    return e == GZ_OK && *out == NULL ? GZ_CORRUPT : e;
+}
+
+/* false: the suit is not against him. */
+static bool find_places(const struct suit_at_court *at, const json_t *suit,
+                        struct party_places *out)
+{
+    const json_t *defendants = json_object_get(suit, "defendants"), *defendant;
+    size_t        i;
+    bool          is_against = false;
+    *out = (struct party_places){.defendants = json_array_size(defendants)};
+    json_array_foreach(defendants, i, defendant) {
+        if (!served_person_is(at->search->who, defendant)) continue;
+        is_against = true;
+        out->his |= places_of_defendant(at->participants, defendant);
+    }
+    return is_against;
+}
+
+/* The first that fits is the newest. */
+static enum gz_err look_at_suit(void *ctx, const struct suit *s)
+{
+    struct search                                 *x = ctx;
+    DEFER(suit_at_court_fini) struct suit_at_court at = {.search = x};
+    DEFER(json_unref) json_t                      *suit = NULL;
+    struct party_places                            places;
+    struct party_standing                          standing;
+    if (x->out->suit != NULL) return GZ_OK;
+    TRY(filing_of_suit(x->db, s->id, note_status, &at));
+    if (!docket_has_service(at.status)) return GZ_OK;
+    TRY(filing_of_suit(x->db, s->id, note_participants, &at));
+    TRY(read_suit_text(x, s, &suit));
+    if (!find_places(&at, suit, &places)) return GZ_OK;
+    const enum gz_err e = party_standing_read(at.status, places, x->who->today, &standing);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : GZ_CORRUPT;
+    *x->out = (struct served_suit){
+        .suit = json_incref(suit), .status = json_incref(at.status), .standing = standing};
+    memcpy(x->out->reference, s->reference, sizeof s->reference);
+    return GZ_OK;
+}
+
+enum gz_err served_suit_find(const struct bank *bank, struct db *db, int64_t matter_id,
+                             const struct served_person *who, struct served_suit *out)
+{
+    DEFER(served_suit_fini) struct served_suit found = {0};
+    DEFER(key_gate_leave) struct key_gate     *gate = key_gate_enter(bank->gate);
+    struct search x = {.bank = bank, .db = db, .who = who, .out = &found};
+    TRY(suit_list_matter(db, matter_id, look_at_suit, &x));
+    if (found.suit == NULL) return GZ_MISSING;
+    *out = found;
+    found = (struct served_suit){0};
+    return GZ_OK;
+}
+
+/* --- how new it is ---------------------------------------------------------------------------- */
+
+enum gz_err court_news_get(struct db *db, struct time now, struct court_news *out)
+{
+    DEFER(court_feed_fini) struct court_feed feed = {0};
+    TRY(court_feed_get(db, &feed));
+    *out =
+        (struct court_news){.is_current = llabs(time_to_ms(now) - feed.read_ms) <= NEWS_AGE_MS_MAX,
+                            .read_ms = feed.read_ms};
+    return GZ_OK;
+}
+
+struct news_search {
+    struct db         *db;
+    struct court_news *news;
+};
+
+/* With one of these open, what the court says of the suit is not taken or not understood. */
+static enum gz_err note_news_task(void *ctx, const struct filing_todo *t)
+{
+    struct court_news *news = ctx;
+    if (t->task == FILING_TASK_RECEIPT || t->task == FILING_TASK_VANISHED ||
+        t->task == FILING_TASK_UNKNOWN_STATE || t->task == FILING_TASK_CONFLICT)
+        news->is_current = false;
+    return GZ_OK;
+}
+
+/* A court's site tells nothing of what follows the case number. */
+static enum gz_err note_news_filing(void *ctx, const struct filing *f)
+{
+    const struct news_search *x = ctx;
+    struct site_filing        on_site;
+    if (strcmp(f->kind, "first_instance") != 0) return GZ_OK;
+    const enum gz_err e = site_filing_get(x->db, f->id, &on_site);
+    if (e != GZ_OK && e != GZ_MISSING) return e;
+    if (e == GZ_OK && filing_court_says(f, BYTES_LIT("accepted"))) x->news->is_current = false;
+    return filing_todo_list(x->db, f->id, note_news_task, x->news);
+}
+
+static enum gz_err note_news_suit(void *ctx, const struct suit *s)
+{
+    const struct news_search *x = ctx;
+    return filing_of_suit(x->db, s->id, note_news_filing, ctx);
+}
+
+enum gz_err court_news_add_loan(struct db *db, int64_t matter_id, struct court_news *news)
+{
+    struct news_search x = {db, news};
+    return suit_list_matter(db, matter_id, note_news_suit, &x);
+}

@@ -1,0 +1,37 @@
+/* A suit as a defendant may see it: once the court has served it on him, as its status says. */
+#pragma once
+#include <jansson.h>
+
+#include "app/bank.h"
+#include "app/litigation/filing/party_stage.h"
+#include "store/litigation/filing.h"
+#include "store/litigation/suit.h"
+
+/* Who looks, and when. */
+struct served_person {
+    struct bytes id_number, credit_code; /* his own, and that of his firm or shop; may be empty */
+    struct date  today;
+};
+/* Is this defendant of a suit he, or his firm or shop? */
+bool served_person_is(const struct served_person *who, const json_t *defendant);
+
+struct served_suit {
+    char                  reference[SUIT_REFERENCE_MAX + 1];
+    json_t               *suit, *status; /* what it says, and the court's newest word; owned */
+    struct party_standing standing;
+};
+void served_suit_fini(struct served_suit *s); /* for DEFER */
+
+/* The newest one of a loan. GZ_MISSING: none was served on him; GZ_CORRUPT: a status cannot be
+ * read, so that nobody knows. */
+enum gz_err served_suit_find(const struct bank *bank, struct db *db, int64_t matter_id,
+                             const struct served_person *who, struct served_suit *out);
+
+/* Would the bank know by now what the courts have done until a day ago? */
+struct court_news {
+    bool    is_current;
+    int64_t read_ms; /* when their list was last read to its end; 0: never */
+};
+enum gz_err court_news_get(struct db *db, struct time now, struct court_news *out);
+/* It is not current either where this loan has a suit of which the list does not tell. */
+enum gz_err court_news_add_loan(struct db *db, int64_t matter_id, struct court_news *news);

@@ -1,0 +1,274 @@
+#include "app/litigation/filing/site_application.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "app/litigation/filing/filing_line.h"
+#include "base/text.h"
+#include "host/json_ref.h"
+
+enum { PATH_PARTS = 3, NAME_SIZE = 64, PHONE_DIGITS = 11, DIVISION_AT = 2 };
+
+/* GB/T 2260, the first two digits: what an address begins with. */
+static const struct {
+    const char *code, *name, *brief;
+} provinces[] = {
+    {"11", "北京市", "北京"},           {"12", "天津市", "天津"},
+    {"13", "河北省", "河北"},           {"14", "山西省", "山西"},
+    {"15", "内蒙古自治区", "内蒙古"},   {"21", "辽宁省", "辽宁"},
+    {"22", "吉林省", "吉林"},           {"23", "黑龙江省", "黑龙江"},
+    {"31", "上海市", "上海"},           {"32", "江苏省", "江苏"},
+    {"33", "浙江省", "浙江"},           {"34", "安徽省", "安徽"},
+    {"35", "福建省", "福建"},           {"36", "江西省", "江西"},
+    {"37", "山东省", "山东"},           {"41", "河南省", "河南"},
+    {"42", "湖北省", "湖北"},           {"43", "湖南省", "湖南"},
+    {"44", "广东省", "广东"},           {"45", "广西壮族自治区", "广西"},
+    {"46", "海南省", "海南"},           {"50", "重庆市", "重庆"},
+    {"51", "四川省", "四川"},           {"52", "贵州省", "贵州"},
+    {"53", "云南省", "云南"},           {"54", "西藏自治区", "西藏"},
+    {"61", "陕西省", "陕西"},           {"62", "甘肃省", "甘肃"},
+    {"63", "青海省", "青海"},           {"64", "宁夏回族自治区", "宁夏"},
+    {"65", "新疆维吾尔自治区", "新疆"}, {"71", "台湾省", "台湾"},
+    {"81", "香港特别行政区", "香港"},   {"82", "澳门特别行政区", "澳门"},
+};
+
+static struct bytes text_of(const json_t *object, const char *member)
+{
+    const json_t *v = json_object_get(object, member);
+    return (struct bytes){(const uint8_t *)json_string_value(v), json_string_length(v)};
+}
+
+static size_t count_characters(struct bytes text)
+{
+    size_t n = 0;
+    /* A line end goes out as two. */
+    for (size_t at = 0; at < text.n;) n += text_next_rune(text, &at) == '\n' ? 2 : 1;
+    return n;
+}
+
+/* --- rows ------------------------------------------------------------------------------------- */
+
+static json_t *member_at(json_t *list, size_t number)
+{
+    while (json_array_size(list) < number) json_array_append_new(list, json_object());
+    return json_array_get(list, number - 1);
+}
+
+/* "被告.2.民族" goes into the second of the list 被告. "诉讼请求.简" only where the whole text is
+ * too long. */
+static enum gz_err put_row(json_t *out, struct bytes key, json_t *value)
+{
+    char     name[NAME_SIZE * PATH_PARTS];
+    uint64_t number = 0;
+    if (key.n >= sizeof name) return GZ_MALFORMED;
+    (void)snprintf(name, sizeof name, "%.*s", (int)key.n, (const char *)key.p);
+    char *rest = strchr(name, '.');
+    if (rest == NULL) return json_object_set(out, name, value) == 0 ? GZ_OK : GZ_MEMORY;
+    *rest++ = 0;
+    char *member = strchr(rest, '.');
+    if (member == NULL) {
+        const bool is_long = count_characters(text_of(out, name)) > SITE_TEXT_MAX;
+        return !is_long || json_object_set(out, name, value) == 0 ? GZ_OK : GZ_MEMORY;
+    }
+    *member++ = 0;
+    TRY(text_to_u64(bytes_str(rest), PAPER_ROWS_MAX, &number));
+    if (json_object_get(out, name) == NULL) json_object_set_new(out, name, json_array());
+    json_t *one = member_at(json_object_get(out, name), number);
+    return json_object_set(one, member, value) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err read_rows(struct opened_suit *s, json_t *out)
+{
+    struct paper complaint, rows;
+    TRY(suit_paper_rows(s, PAPER_COMPLAINT, &complaint));
+    TRY(suit_paper_rows(s, PAPER_SITE, &rows));
+    for (size_t i = 0; i < rows.rows_n; i++) {
+        DEFER(json_unref) json_t *value = filing_row_value(&complaint, &rows.rows[i]);
+        if (value != NULL) TRY(put_row(out, rows.rows[i].cells[0], value));
+    }
+    return GZ_OK;
+}
+
+/* --- addresses -------------------------------------------------------------------------------- */
+
+static const char *province_of(struct bytes address)
+{
+    for (size_t i = 0; i < COUNT_OF(provinces); i++)
+        if (bytes_starts(address, bytes_str(provinces[i].name))) return provinces[i].name;
+    return NULL;
+}
+
+static size_t city_length(struct bytes address)
+{
+    const uint8_t *end = memmem(address.p, address.n, "市", strlen("市"));
+    return end == NULL ? 0 : (size_t)(end - address.p) + strlen("市");
+}
+
+/* The province before the same city in another address. */
+static const char *province_beside(struct bytes address, struct bytes other)
+{
+    const char  *province = province_of(other);
+    const size_t city = city_length(address);
+    if (province == NULL || city == 0) return NULL;
+    const struct bytes rest = bytes_slice(other, strlen(province), other.n);
+    return bytes_starts(rest, bytes_slice(address, 0, city)) ? province : NULL;
+}
+
+/* 吉林市 is a city of 吉林省, 海南藏族自治州 is not in 海南省. rest: behind the short name. */
+static bool is_province(struct bytes rest)
+{
+    static const char *const others[] = {"市", "州", "藏族", "蒙古族", "县"};
+    for (size_t i = 0; i < COUNT_OF(others); i++)
+        if (bytes_starts(rest, bytes_str(others[i]))) return false;
+    return true;
+}
+
+/* Courts want an address from the province on; records often begin with the city. */
+static enum gz_err complete_address(const json_t *application, json_t *party, const char *member,
+                                    const char *code_member)
+{
+    const struct bytes address = text_of(party, member), code = text_of(party, code_member);
+    const json_t      *parties = json_object_get(application, "被告");
+    struct bytes       rest = address;
+    const char        *province = NULL;
+    if (address.n == 0 || province_of(address) != NULL) return GZ_OK;
+    for (size_t i = 0; i < COUNT_OF(provinces); i++)
+        if (bytes_starts(address, bytes_str(provinces[i].brief))) {
+            const struct bytes behind = bytes_slice(address, strlen(provinces[i].brief), address.n);
+            if (is_province(behind)) rest = behind;
+            if (is_province(behind) || bytes_starts(behind, BYTES_LIT("市")))
+                province = provinces[i].name;
+        }
+    if (province == NULL) province = province_beside(address, text_of(application, "原告住所"));
+    for (size_t i = 0; province == NULL && i < json_array_size(parties); i++)
+        province = province_beside(address, text_of(json_array_get(parties, i), "被告住所"));
+    /* GB 32100: where an organisation is registered. */
+    for (size_t i = 0; province == NULL && i < COUNT_OF(provinces) && code.n > DIVISION_AT + 2; i++)
+        if (memcmp(code.p + DIVISION_AT, provinces[i].code, 2) == 0) province = provinces[i].name;
+    if (province == NULL) return GZ_OK;
+    json_t *whole = json_sprintf("%s%.*s", province, (int)rest.n, (const char *)rest.p);
+    return json_object_set_new(party, member, whole) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* --- parties ---------------------------------------------------------------------------------- */
+
+/* Sites take the characters of the first standard, and want to be told of others. */
+static bool has_rare(struct bytes name)
+{
+    for (size_t at = 0; at < name.n;) {
+        const uint32_t r = text_next_rune(name, &at);
+        const bool     is_common =
+            (r >= 0x4e00 && r <= 0x9fa5) || r == 0xb7 || r < 0x80 || r == 0xff08 || r == 0xff09;
+        if (!is_common) return true;
+    }
+    return false;
+}
+
+/* Without blanks, and with full-width brackets. */
+static enum gz_err complete_name(json_t *party, const char *member)
+{
+    DEFER(buf_fini) struct buf name = {0};
+    const struct bytes         text = text_of(party, member);
+    for (size_t i = 0; i < text.n; i++) {
+        if (text.p[i] == '(') TRY(buf_add_str(&name, "（"));
+        else if (text.p[i] == ')') TRY(buf_add_str(&name, "）"));
+        else if (text.p[i] != ' ') TRY(buf_add_byte(&name, text.p[i]));
+    }
+    if (name.n == 0) return GZ_OK;
+    json_t *whole = json_stringn((const char *)name.p, name.n);
+    return json_object_set_new(party, member, whole) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err complete_party(const json_t *application, json_t *party)
+{
+    const struct bytes people = text_of(party, "民族");
+    TRY(complete_name(party, "被告名称"));
+    TRY(complete_address(application, party, "被告住所", "被告信用代码"));
+    if (has_rare(text_of(party, "被告名称")))
+        json_object_set_new(party, "生僻字", json_string("是"));
+    /* Some lists stop at the larger peoples. */
+    if (people.n > 0)
+        json_object_set_new(party, "民族",
+                            json_sprintf("%.*s|其他", (int)people.n, (const char *)people.p));
+    return GZ_OK;
+}
+
+static enum gz_err list_names(json_t *application)
+{
+    DEFER(buf_fini) struct buf names = {0};
+    const json_t              *parties = json_object_get(application, "被告");
+    for (size_t i = 0; i < json_array_size(parties); i++) {
+        if (i > 0) TRY(buf_add_str(&names, "、"));
+        TRY(buf_add(&names, text_of(json_array_get(parties, i), "被告名称")));
+    }
+    json_t *text = json_stringn((const char *)names.p, names.n);
+    return json_object_set_new(application, "被告名单", text) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static bool is_mobile(struct bytes phone)
+{
+    size_t digits = 0;
+    while (digits < phone.n && phone.p[digits] >= '0' && phone.p[digits] <= '9') digits++;
+    return digits == phone.n && phone.n == PHONE_DIGITS && phone.p[0] == '1';
+}
+
+/* The court's messages go to the agent: one with a mobile phone that is not the head's. */
+static enum gz_err choose_agent(json_t *application, struct buf *why)
+{
+    const json_t      *agents = json_object_get(application, "代理人");
+    const struct bytes head = text_of(application, "负责人电话");
+    for (size_t i = 0; i < json_array_size(agents); i++) {
+        json_t            *agent = json_array_get(agents, i);
+        const struct bytes phone = text_of(agent, "代理人电话");
+        if (!is_mobile(phone) || bytes_eq(phone, head)) continue;
+        if (json_object_update(application, agent) != 0) return GZ_MEMORY;
+        json_object_del(application, "代理人");
+        return GZ_OK;
+    }
+    return buf_add_str(why, "代理人要有自己的手机号码，不能与负责人的相同（诉讼设置 agents）；");
+}
+
+/* --- what a site would refuse ----------------------------------------------------------------- */
+
+static enum gz_err check_party(const json_t *party, struct buf *why)
+{
+    const struct bytes name = text_of(party, "被告名称");
+    const int          n = (int)name.n;
+    const char        *who = (const char *)name.p;
+    if (!is_mobile(text_of(party, "被告电话")))
+        TRY(buf_addf(why, "%.*s没有 11 位手机号码；", n, who));
+    if (province_of(text_of(party, "被告住所")) == NULL)
+        TRY(buf_addf(why, "%.*s的住所没有写省份；", n, who));
+    return GZ_OK;
+}
+
+static enum gz_err check_application(const json_t *application, struct buf *why)
+{
+    static const char *const texts[] = {"诉讼请求", "事实与理由"};
+    const json_t            *parties = json_object_get(application, "被告");
+    for (size_t i = 0; i < json_array_size(parties); i++)
+        TRY(check_party(json_array_get(parties, i), why));
+    for (size_t i = 0; i < COUNT_OF(texts); i++)
+        if (count_characters(text_of(application, texts[i])) > SITE_TEXT_MAX)
+            TRY(buf_addf(why, "%s超过 %d 字，网站写不下：请到立案窗口提交；", texts[i],
+                         SITE_TEXT_MAX));
+    return GZ_OK;
+}
+
+enum gz_err site_application_make(struct opened_suit *s, json_t **out, struct buf *why)
+{
+    DEFER(json_unref) json_t *application = json_object();
+    const size_t              before = why->n;
+    TRY(read_rows(s, application));
+    json_t *parties = json_object_get(application, "被告");
+    TRY(complete_address(application, application, "原告住所", "原告信用代码"));
+    for (size_t i = 0; i < json_array_size(parties); i++)
+        TRY(complete_party(application, json_array_get(parties, i)));
+    TRY(list_names(application));
+    TRY(choose_agent(application, why));
+    TRY(check_application(application, why));
+    if (why->n > before)
+        return buf_add_str(why, "请补齐、复核后再提交") == GZ_OK ? GZ_CONFLICT : GZ_MEMORY;
+    *out = json_incref(application);
+    return GZ_OK;
+}

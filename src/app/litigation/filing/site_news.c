@@ -1,0 +1,379 @@
+#include "app/litigation/filing/site_news.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/litigation/filing/filing_news.h"
+#include "base/date.h"
+#include "host/json_ref.h"
+#include "robot/flow_once.h"
+#include "store/litigation/filing_todo.h"
+
+enum { BEIJING_MINUTES = 8 * 60, FIRST_LOOK_MS = 10 * 60 * 1000 };
+
+static const char *text_of(const json_t *object, const char *member)
+{
+    const char *text = json_string_value(json_object_get(object, member));
+    return text == NULL ? "" : text;
+}
+
+/* --- tasks ------------------------------------------------------------------------------------ */
+
+/* It has an end, so that its papers go in time. */
+static enum gz_err void_task(struct db *db, struct robot_task *t, struct time now)
+{
+    t->state = ROBOT_VOID;
+    if (t->ended_ms == 0) t->ended_ms = time_to_ms(now);
+    return robot_task_set(db, t);
+}
+
+enum gz_err site_task_void(struct db *db, int64_t filing_id, struct time now)
+{
+    DEFER(robot_task_fini) struct robot_task t = {0};
+    struct site_filing                       s;
+    enum gz_err                              e = site_filing_get(db, filing_id, &s);
+    if (e == GZ_OK) e = robot_task_get(db, s.task_id, &t);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    return t.state == ROBOT_DONE ? GZ_OK : void_task(db, &t, now);
+}
+
+enum gz_err site_task_take_back(struct db *db, struct filing *f, struct time now)
+{
+    DEFER(robot_task_fini) struct robot_task t = {0};
+    struct site_filing                       s;
+    enum filing_act_kind                     act;
+    enum gz_err                              e = site_filing_get(db, f->id, &s);
+    if (e == GZ_OK) e = robot_task_get(db, s.task_id, &t);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    if (t.state != ROBOT_WAITING || t.begun_ms != 0 || s.receipt[0] != 0) return GZ_OK;
+    TRY(void_task(db, &t, now));
+    TRY(filing_happen(db, f, (struct filing_event){.kind = FILING_REFUSED}, NULL, &act, NULL));
+    f->due_s = 0; /* nothing sends it over the interface */
+    return filing_set(db, f);
+}
+
+/* --- the site's words as a status ------------------------------------------------------------- */
+
+/* What the site calls it, and what that is to the bank. */
+static const struct {
+    const char *word, *state, *code; /* code: of the docket */
+} words[] = {
+    {"提交中", "received", NULL},         {"待审核", "received", NULL},
+    {"审核通过", "received", "approved"}, {"待补正", "supplement_due", "supplement_due"},
+    {"已立案", "accepted", "accepted"},   {"审核不通过", "returned", "returned"},
+    {"不予立案", "refused", "refused"},
+};
+
+static json_t *time_json(struct time t)
+{
+    char text[TIME_TEXT_SIZE];
+    return json_string(time_encode(t, BEIJING_MINUTES, text));
+}
+
+static enum gz_err add_to_docket(json_t *status, const char *by, const char *code, const char *text,
+                                 struct time now)
+{
+    json_t *entry = json_pack("{s:o, s:s, s:s, s:s}", "at", time_json(now), "by", by, "code", code,
+                              "text", text);
+    return json_array_append_new(json_object_get(status, "docket"), entry) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* The status as it is, to be changed. A new reference. */
+static json_t *status_of(const struct filing *f, const struct site_filing *s, struct time now)
+{
+    if (f->status.n > 0) return json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
+    return json_pack("{s:s, s:s, s:s, s:o, s:[], s:[], s:{s:s, s:s}}", "reference", f->reference,
+                     "kind", f->kind, "state", "received", "received_at", time_json(now),
+                     "evidence", "docket", "site", "name", s->system, "receipt", s->receipt);
+}
+
+/* "请于2026年12月27日前补正" → 2026-12-27. A date without a year is none. */
+static bool find_day(const char *text, char out[DATE_TEXT_SIZE])
+{
+    for (const char *year = strstr(text, "年"); year != NULL; year = strstr(year + 1, "年")) {
+        struct date d = {0};
+        const char *c = year;
+        for (int unit = 1; c > text && c[-1] >= '0' && c[-1] <= '9'; unit *= 10)
+            d.year += unit * (*--c - '0');
+        c = year + strlen("年");
+        for (; *c >= '0' && *c <= '9'; c++) d.month = 10 * d.month + (*c - '0');
+        if (strncmp(c, "月", strlen("月")) == 0) c += strlen("月");
+        for (; *c >= '0' && *c <= '9'; c++) d.day = 10 * d.day + (*c - '0');
+        if (d.year < 1990 || d.year > 2099 || !date_is_real(d)) continue;
+        (void)date_encode(d, out);
+        return true;
+    }
+    return false;
+}
+
+/* The clerk's words, as they stand there. */
+static enum gz_err put_supplement(json_t *status, const char *said)
+{
+    char    day[DATE_TEXT_SIZE];
+    json_t *asked = json_pack("{s:[{s:s, s:s, s:s}]}", "reasons", "code", "site", "pointer", "",
+                              "detail", said);
+    if (asked == NULL) return GZ_MEMORY;
+    if (find_day(said, day)) json_object_set_new(asked, "due_by", json_string(day));
+    return json_object_set_new(status, "supplement", asked) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err put_fee(json_t *status, const json_t *progress)
+{
+    static const char *const members[][2] = {
+        {"amount", "案件受理费"}, {"payment_code", "缴费码"}, {"due_by", "缴费截止日"}};
+    if (text_of(progress, "案件受理费")[0] == 0) return GZ_OK;
+    json_t *fee = json_object_get(status, "fee");
+    if (fee == NULL) json_object_set_new(status, "fee", fee = json_object());
+    for (size_t i = 0; i < COUNT_OF(members); i++)
+        if (text_of(progress, members[i][1])[0] != 0)
+            json_object_set(fee, members[i][0], json_object_get(progress, members[i][1]));
+    return GZ_OK;
+}
+
+/* （2026）鲁9921民初348号, whatever the site writes around it. A new reference; NULL: none is
+ * there. */
+static json_t *case_number_of(const json_t *progress)
+{
+    const char *text = text_of(progress, "案号");
+    const char *from = strstr(text, "（");
+    if (from == NULL) from = strchr(text, '(');
+    const char *end = from == NULL ? NULL : strstr(from, "号");
+    if (end == NULL) return NULL;
+    return json_stringn(from, (size_t)(end - from) + strlen("号"));
+}
+
+/* The newest remark stands above the others. */
+static const char *remark_of(const json_t *result)
+{
+    return text_of(json_array_get(json_object_get(result, "经过"), 0), "审核意见");
+}
+
+/* *is_new: something has changed. GZ_MISSING: a word that is not known. */
+static enum gz_err put_progress(json_t *status, const json_t *result, struct time now, bool *is_new)
+{
+    const json_t *progress = json_object_get(result, "进度");
+    const char   *word = text_of(progress, "审核状态"), *remark = remark_of(result);
+    size_t        i = 0;
+    while (i < COUNT_OF(words) && strcmp(words[i].word, word) != 0) i++;
+    if (i == COUNT_OF(words)) return GZ_MISSING;
+    DEFER(json_unref) json_t *before = json_deep_copy(status);
+    json_object_set_new(status, "state", json_string(words[i].state));
+    json_object_del(status, "supplement");
+    if (strcmp(words[i].state, "supplement_due") == 0) TRY(put_supplement(status, remark));
+    json_t *number = case_number_of(progress);
+    if (number != NULL) json_object_set_new(status, "case_number", number);
+    TRY(put_fee(status, progress));
+    const json_t *docket = json_object_get(status, "docket");
+    const json_t *last = json_array_get(docket, json_array_size(docket) - 1);
+    const bool    is_told =
+        words[i].code == NULL || (strcmp(text_of(last, "code"), words[i].code) == 0 &&
+                                  strcmp(text_of(last, "text"), remark) == 0);
+    if (!is_told) TRY(add_to_docket(status, "clerk", words[i].code, remark, now));
+    *is_new = !json_equal(before, status);
+    return GZ_OK;
+}
+
+/* A newer status than the one before goes into the filing and tells people. */
+static enum gz_err take_status(struct db *db, struct filing *f, json_t *status)
+{
+    const uint64_t version = f->context.version + 1;
+    const char    *state = text_of(status, "state");
+    json_object_set_new(status, "version", json_integer((json_int_t)version));
+    const struct filing_papers p = {.status = status};
+    const struct filing_event  e = {.kind = FILING_STATUS,
+                                    .version = version,
+                                    .court_state = bytes_str(state),
+                                    .is_fee_open = money_fen(filing_open_fee(status)) > 0};
+    enum filing_act_kind       act;
+    return filing_happen(db, f, e, &p, &act, NULL);
+}
+
+/* --- what became of a task -------------------------------------------------------------------- */
+
+/* Numbers of others like it, which the site has besides: no other suit takes one for its own. */
+static enum gz_err note_others(json_t *status, const json_t *once)
+{
+    json_t *site = json_object_get(status, "site"), *others;
+    /* A flow that does nothing `once` has not looked into the site's list. */
+    if (json_array_size(once) == 0 && json_object_set_new(site, "unseen", json_true()) != 0)
+        return GZ_MEMORY;
+    for (size_t i = 0; i < json_array_size(once); i++) {
+        others = json_object_get(json_array_get(once, i), "others");
+        if (json_array_size(others) > 0 && json_object_set(site, "others", others) != 0)
+            return GZ_MEMORY;
+    }
+    return GZ_OK;
+}
+
+/* Is it there once? Where it is not, or that is not known, a person looks. */
+static enum gz_err tell_double(struct db *db, const struct site_news *news, const struct filing *f,
+                               const json_t *once)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    enum flow_once             is = FLOW_ONCE_ALONE;
+    TRY(flow_once_tell(once, &is, &why));
+    if (is == FLOW_ONCE_ALONE) return GZ_OK;
+    DEFER(json_unref)
+    json_t *detail = json_pack("[{s:s, s:s, s:s%}]", "code", "site", "pointer", "", "detail", why.p,
+                               why.n);
+    char *text = detail == NULL ? NULL : json_dumps(detail, JSON_COMPACT);
+    if (text == NULL) return GZ_MEMORY;
+    const struct filing_todo told = {
+        .filing_id = f->id,
+        .task = is == FLOW_ONCE_DOUBLE ? FILING_TASK_DOUBLE : FILING_TASK_UNCHECKED,
+        .told_ms = time_to_ms(news->now),
+        .detail = bytes_str(text)};
+    const enum gz_err e = filing_todo_put(db, &told);
+    free(text);
+    return e;
+}
+
+static enum gz_err take_receipt(struct db *db, const struct site_news *news, struct filing *f,
+                                struct site_filing *s)
+{
+    const json_t *result = json_object_get(news->said, "result");
+    const json_t *values = json_object_get(result, "values");
+    const json_t *once = json_object_get(result, "once");
+    const bool    is_suit = strcmp(f->kind, "first_instance") == 0;
+    char          text[SITE_NAME_MAX + 32];
+    /* A supplement is seen under the number of its suit, which stays alone with it. */
+    if (is_suit) (void)snprintf(s->receipt, sizeof s->receipt, "%s", text_of(values, "收件编号"));
+    (void)snprintf(s->login, sizeof s->login, "%s", news->task->login);
+    s->look_ms =
+        is_suit ? time_to_ms(news->now) +
+                      (news->look_every_ms < FIRST_LOOK_MS ? news->look_every_ms : FIRST_LOOK_MS)
+                : 0;
+    const enum gz_err e = site_filing_put(db, s);
+    if (e == GZ_CONFLICT) { /* the site has one filing for two suits */
+        enum filing_act_kind act;
+        s->receipt[0] = 0;
+        s->look_ms = 0;
+        TRY(filing_happen(db, f, (struct filing_event){.kind = FILING_OTHER}, NULL, &act, NULL));
+        f->due_s = 0;
+        return filing_set(db, f);
+    }
+    TRY(e);
+    DEFER(json_unref) json_t *status = status_of(f, s, news->now);
+    if (status == NULL) return GZ_CORRUPT;
+    (void)snprintf(text, sizeof text, "收件编号 %s", text_of(values, "收件编号"));
+    TRY(add_to_docket(status, "platform", "received", text, news->now));
+    f->context.sent_s = news->now.s;
+    TRY(note_others(status, once));
+    TRY(take_status(db, f, status));
+    return tell_double(db, news, f, once);
+}
+
+/* Had the robot pressed the button, and not looked since whether that came to anything? Then only
+ * the site knows. */
+static enum gz_err take_stop(struct db *db, const struct site_news *news, struct filing *f)
+{
+    const json_t *begun = json_object_get(json_object_get(news->said, "saved"), "begun");
+    const bool    may_be_there = json_object_size(begun) > 0;
+    DEFER(json_unref)
+    json_t *detail = json_pack("[{s:s, s:s, s:s}]", "code", "site", "pointer", "", "detail",
+                               text_of(news->said, "why"));
+    const struct filing_papers p = {.detail = detail};
+    enum filing_act_kind       act;
+    const struct filing_event  e = {.kind = may_be_there ? FILING_LOST : FILING_DEFECTS};
+    if (!may_be_there) f->context.fence_s = 0;
+    TRY(filing_happen(db, f, e, &p, &act, NULL));
+    f->due_s = 0; /* a robot looks, once somebody lets it go on: not the interface */
+    TRY(filing_set(db, f));
+    const struct filing_todo told = {
+        .filing_id = f->id, .task = FILING_TASK_ROBOT, .told_ms = time_to_ms(news->now)};
+    return may_be_there ? filing_todo_put(db, &told) : GZ_OK;
+}
+
+/* Somebody lets a stopped task go on: the same papers are on their way again. */
+static enum gz_err take_return(struct db *db, struct filing *f)
+{
+    enum filing_act_kind act;
+    if (f->context.state != FILING_HELD || f->context.fence_s != 0) return GZ_OK;
+    TRY(filing_happen(db, f, (struct filing_event){.kind = FILING_MEND}, NULL, &act, NULL));
+    return filing_happen(db, f, (struct filing_event){.kind = FILING_DUE}, NULL, &act, NULL);
+}
+
+static enum gz_err take_look(struct db *db, const struct site_news *news, struct filing *f,
+                             struct site_filing *s)
+{
+    const json_t *values = json_object_get(json_object_get(news->said, "result"), "values");
+    DEFER(json_unref) json_t *status = status_of(f, s, news->now);
+    bool                      is_new = false;
+    if (status == NULL) return GZ_CORRUPT;
+    /* What the court has ruled the site does not know. */
+    s->look_ms = strstr(text_of(status, "state"), "withdrawn") != NULL
+                     ? 0
+                     : time_to_ms(news->now) + news->look_every_ms;
+    if (s->look_ms == 0) return GZ_OK;
+    if (news->task->state != ROBOT_DONE) return GZ_OK; /* the task says why; it is tried again */
+    const enum gz_err e = put_progress(status, values, news->now, &is_new);
+    if (e == GZ_MISSING) {
+        const struct filing_todo told = {.filing_id = f->id,
+                                         .task = FILING_TASK_UNKNOWN_STATE,
+                                         .told_ms = time_to_ms(news->now)};
+        return filing_todo_put(db, &told);
+    }
+    TRY(e);
+    const char *state = text_of(status, "state");
+    const bool  is_numbered =
+        json_object_get(status, "case_number") != NULL && json_object_get(status, "fee") != NULL;
+    const bool is_over = strcmp(state, "refused") == 0 || strcmp(state, "returned") == 0 ||
+                         (strcmp(state, "accepted") == 0 && is_numbered);
+    if (is_over) s->look_ms = 0;
+    return is_new ? take_status(db, f, status) : GZ_OK;
+}
+
+enum gz_err site_news_take(struct db *db, const struct site_news *news, struct site_filing *s)
+{
+    DEFER(filing_fini) struct filing f = {0};
+    const enum robot_state           state = news->task->state;
+    const bool is_over = state == ROBOT_DONE || state == ROBOT_STOPPED || state == ROBOT_CANCELLED;
+    TRY(filing_get_id(db, s->filing_id, &f));
+    s->task_state = state;
+    if (s->receipt[0] != 0) {
+        if (is_over) TRY(take_look(db, news, &f, s));
+    } else if (state == ROBOT_DONE) TRY(take_receipt(db, news, &f, s));
+    else if (is_over) TRY(take_stop(db, news, &f));
+    else if (state != ROBOT_VOID) TRY(take_return(db, &f));
+    return site_filing_put(db, s);
+}
+
+/* What is known of a filing on a court's site. *status NULL: nothing that can be read. */
+static enum gz_err read_status(struct db *db, int64_t filing_id, struct time now, struct filing *f,
+                               struct site_filing *s, json_t **status)
+{
+    TRY(site_filing_get(db, filing_id, s));
+    TRY(filing_get_id(db, filing_id, f));
+    *status = status_of(f, s, now);
+    return GZ_OK;
+}
+
+enum gz_err site_fee_paid(struct db *db, int64_t filing_id, struct time now)
+{
+    DEFER(filing_fini) struct filing f = {0};
+    DEFER(json_unref) json_t        *status = NULL;
+    struct site_filing               s;
+    TRY(read_status(db, filing_id, now, &f, &s, &status));
+    json_t *fee = json_object_get(status, "fee");
+    if (fee == NULL) return GZ_MISSING;
+    json_object_set(fee, "paid", json_object_get(fee, "amount"));
+    TRY(add_to_docket(status, "filer", "fee_paid", text_of(fee, "amount"), now));
+    return take_status(db, &f, status);
+}
+
+enum gz_err site_withdrawn(struct db *db, int64_t filing_id, const char *state, struct time now)
+{
+    DEFER(filing_fini) struct filing f = {0};
+    DEFER(json_unref) json_t        *status = NULL;
+    struct site_filing               s;
+    TRY(read_status(db, filing_id, now, &f, &s, &status));
+    if (status == NULL) return GZ_CORRUPT;
+    if (f.context.state != FILING_FILED || strcmp(text_of(status, "state"), state) == 0)
+        return GZ_MISSING;
+    s.look_ms = 0;
+    TRY(site_filing_put(db, &s));
+    json_object_set_new(status, "state", json_string(state));
+    TRY(add_to_docket(status, "filer", state, "", now));
+    return take_status(db, &f, status);
+}

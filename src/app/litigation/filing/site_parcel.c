@@ -1,0 +1,180 @@
+#include "app/litigation/filing/site_parcel.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/loan/verify_evidence.h"
+#include "document/pdf_join.h"
+
+enum { MB = 1024 * 1024 };
+
+/* Where papers go, how many files there may be, and how large: what the strictest site takes. */
+enum slot { COMPLAINT, IDENTITY, AUTHORITY, EVIDENCE, ADDRESS, SLOTS };
+static const struct {
+    const char *name;
+    size_t      files, size;
+} slots[SLOTS] = {
+    [COMPLAINT] = {"起诉状", 1, 5 * MB},       [IDENTITY] = {"主体材料", 5, 5 * MB},
+    [AUTHORITY] = {"委托材料", 3, 5 * MB},     [EVIDENCE] = {"证据材料", 10, 15 * MB},
+    [ADDRESS] = {"送达地址确认书", 1, 5 * MB},
+};
+
+/* Our papers by their files (suit_papers.h). Lists stand before the evidence, whose pages are
+ * counted from its own first one. */
+static const struct {
+    const char *file;
+    enum slot   slot;
+} papers[] = {
+    {"complaint", COMPLAINT},     {"elements", EVIDENCE},     {"evidence-list", EVIDENCE},
+    {"interest", EVIDENCE},       {"head", IDENTITY},         {"authority", AUTHORITY},
+    {"service-address", ADDRESS}, {"preservation", EVIDENCE},
+};
+
+void site_parcel_fini(struct site_parcel *p)
+{
+    for (size_t i = 0; i < p->n; i++) buf_fini(&p->papers[i].pdf);
+    free(p->papers);
+    json_decref(p->application);
+    buf_fini(&p->contract_no);
+    *p = (struct site_parcel){0};
+}
+
+/* --- what goes into each slot ----------------------------------------------------------------- */
+
+struct stack {
+    size_t      n;
+    struct buf *pdfs;
+};
+struct stacks {
+    struct stack of[SLOTS], exhibits;
+};
+
+static void stack_fini(struct stack *s)
+{
+    for (size_t i = 0; i < s->n; i++) buf_fini(&s->pdfs[i]);
+    free(s->pdfs);
+}
+
+static void stacks_fini(struct stacks *s)
+{
+    for (size_t i = 0; i < SLOTS; i++) stack_fini(&s->of[i]);
+    stack_fini(&s->exhibits);
+}
+
+static enum gz_err stack_add(struct stack *s, struct bytes pdf)
+{
+    struct buf *pdfs = reallocarray(s->pdfs, s->n + 1, sizeof *pdfs);
+    if (pdfs == NULL) return GZ_MEMORY;
+    s->pdfs = pdfs;
+    pdfs[s->n] = (struct buf){0};
+    return buf_add(&pdfs[s->n++], pdf);
+}
+
+static enum gz_err add_suit_paper(void *ctx, const char *file, struct bytes pdf)
+{
+    struct stacks *all = ctx;
+    for (size_t i = 0; i < COUNT_OF(papers); i++) {
+        const size_t n = strlen(papers[i].file);
+        if (strncmp(file, papers[i].file, n) == 0 && strchr(".-", file[n]) != NULL)
+            return stack_add(&all->of[papers[i].slot], pdf);
+    }
+    assert(!"each paper has its slot");
+    return GZ_MALFORMED;
+}
+
+static enum gz_err add_exhibit(const struct litigation *l, const struct suit_exhibit *e,
+                               struct stacks *all, struct buf *why)
+{
+    DEFER(buf_fini) struct buf original = {0}, page = {0};
+    TRY(evidence_original(l->bank, l->db, e->id, &original));
+    const bool        is_pdf = bytes_starts(buf_bytes(&original), BYTES_LIT("%PDF-"));
+    const enum gz_err drawn = is_pdf ? GZ_OK : pdf_of_picture(buf_bytes(&original), &page);
+    if (drawn == GZ_MALFORMED || drawn == GZ_LIMIT) {
+        TRY(buf_addf(why, "证据 %llu 不是 PDF 或图片，网站不收：请到立案窗口提交",
+                     (unsigned long long)e->number));
+        return GZ_CONFLICT;
+    }
+    TRY(drawn);
+    const struct bytes pdf = buf_bytes(is_pdf ? &original : &page);
+    if (bytes_eq(e->kind, BYTES_LIT("identity"))) TRY(stack_add(&all->of[IDENTITY], pdf));
+    return stack_add(&all->exhibits, pdf);
+}
+
+/* --- files ------------------------------------------------------------------------------------ */
+
+struct filling {
+    struct site_parcel *p;
+    const char         *slot, *name;
+    size_t              part;
+};
+
+static enum gz_err add_file(void *ctx, struct bytes pdf)
+{
+    struct filling     *f = ctx;
+    struct site_parcel *p = f->p;
+    struct site_paper  *more = reallocarray(p->papers, p->n + 1, sizeof *more);
+    if (more == NULL) return GZ_MEMORY;
+    p->papers = more;
+    struct site_paper *one = &more[p->n];
+    *one = (struct site_paper){.slot = f->slot};
+    if (f->part++ == 0) (void)snprintf(one->name, sizeof one->name, "%s.pdf", f->name);
+    else (void)snprintf(one->name, sizeof one->name, "%s%zu.pdf", f->name, f->part);
+    TRY(buf_add(&one->pdf, pdf));
+    p->n++;
+    return GZ_OK;
+}
+
+static enum gz_err put_stack(struct site_parcel *p, const struct stack *s, enum slot slot,
+                             const char *name, struct buf *why)
+{
+    DEFER(buf_fini) struct buf whole = {0};
+    struct filling             f = {.p = p, .slot = slots[slot].name, .name = name};
+    struct bytes              *pdfs = calloc(s->n + 1, sizeof *pdfs);
+    if (s->n == 0 || pdfs == NULL) {
+        free(pdfs);
+        return s->n == 0 ? GZ_OK : GZ_MEMORY;
+    }
+    for (size_t i = 0; i < s->n; i++) pdfs[i] = buf_bytes(&s->pdfs[i]);
+    /* One alone keeps its bytes, and with them its signature. */
+    enum gz_err e = s->n == 1 ? buf_add(&whole, pdfs[0]) : pdf_join(pdfs, s->n, &whole);
+    free(pdfs);
+    if (e == GZ_OK) e = pdf_split(buf_bytes(&whole), slots[slot].size, add_file, &f);
+    if (e != GZ_MALFORMED && e != GZ_LIMIT && f.part <= slots[slot].files) return e;
+    TRY(buf_addf(why, "%s过大，或者有加密的 PDF，网站不收：请到立案窗口提交", name));
+    return GZ_CONFLICT;
+}
+
+/* {"起诉状": ["起诉状.pdf"], …} */
+static enum gz_err name_files(struct site_parcel *p)
+{
+    json_t *files = json_object();
+    if (json_object_set_new(p->application, "材料", files) != 0) return GZ_MEMORY;
+    for (size_t i = 0; i < p->n; i++) {
+        const struct site_paper *one = &p->papers[i];
+        if (json_object_get(files, one->slot) == NULL)
+            json_object_set_new(files, one->slot, json_array());
+        json_array_append_new(json_object_get(files, one->slot), json_string(one->name));
+    }
+    return GZ_OK;
+}
+
+enum gz_err site_parcel_make(const struct litigation *l, struct opened_suit *s,
+                             struct site_parcel *out, struct buf *why)
+{
+    DEFER(site_parcel_fini) struct site_parcel p = {0};
+    DEFER(stacks_fini) struct stacks           all = {0};
+    const struct suit_facts                   *f = suit_facts_of(s);
+    const struct suit_exhibit                 *e = f->evidence.first;
+    TRY(site_application_make(s, &p.application, why));
+    TRY(suit_papers_each(s, l->fonts, add_suit_paper, &all));
+    for (size_t i = 0; i < f->evidence.n; i++) TRY(add_exhibit(l, &e[i], &all, why));
+    for (enum slot i = 0; i < SLOTS; i++)
+        TRY(put_stack(&p, &all.of[i], i, i == EVIDENCE ? "证据清单" : slots[i].name, why));
+    TRY(put_stack(&p, &all.exhibits, EVIDENCE, "证据材料", why));
+    TRY(name_files(&p));
+    TRY(buf_add(&p.contract_no, f->contract->no));
+    *out = p;
+    p = (struct site_parcel){0};
+    return GZ_OK;
+}

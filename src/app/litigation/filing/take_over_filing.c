@@ -1,0 +1,352 @@
+#include "app/litigation/filing/take_over_filing.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/litigation/filing/filing_news.h"
+#include "app/litigation/filing/filing_store.h"
+#include "app/litigation/suit/suit_text.h"
+#include "app/litigation/suit/taken_suit.h"
+#include "app/loan/verify_evidence.h"
+#include "app/record/lookup_hash.h"
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+#include "litigation/suit_fact.h"
+#include "store/evidence/audit.h"
+#include "store/evidence/hold.h"
+#include "store/evidence/matter.h"
+#include "store/evidence/search.h"
+#include "store/litigation/filing_todo.h"
+#include "store/litigation/found_filing.h"
+#include "store/litigation/suit.h"
+#include "store/people/account.h"
+
+static const char taken_note[] = "由法院的清单接管：原稿已随数据库丢失，内容以法院所收的申请为准";
+
+static const char *text_at(const json_t *object, const char *member)
+{
+    const char *text = json_string_value(json_object_get(object, member));
+    return text == NULL ? "" : text;
+}
+
+void lost_filing_fini(struct lost_filing *l)
+{
+    filing_fini(&l->f);
+    filing_parcel_fini(&l->parcel);
+    wiped_buf_fini(&l->line);
+    for (size_t i = 0; i < l->papers_n; i++) court_paper_fini(&l->papers[i]);
+    free(l->papers);
+}
+
+/* --- from the court --------------------------------------------------------------------------- */
+
+static enum gz_err get_content(struct filing_sender *s, struct hash digest, struct buf *out)
+{
+    DEFER(court_answer_fini) struct court_answer a = {0};
+    char                                         target[160], hex[2 * HASH_SIZE + 1];
+    text_to_hex(BYTES_OF(digest.b), hex);
+    (void)snprintf(target, sizeof target, "/v1/files/%s", hex);
+    TRY(court_call(&s->client, target, NULL, (struct bytes){0}, &a));
+    if (a.status == 404) return GZ_MISSING;
+    if (a.status != 200) {
+        filing_sender_note(s, &a);
+        return GZ_BUSY;
+    }
+    TRY(buf_add(out, buf_bytes(&a.raw)));
+    return hash_eq(hash_of(SUITE_GM, buf_bytes(out)), digest) ? GZ_OK : GZ_MISMATCH;
+}
+
+enum gz_err lost_filing_read(struct filing_sender *s, const json_t *status, struct lost_filing *out,
+                             const char **why)
+{
+    struct filing *f = &out->f;
+    struct time    received_at;
+    const int n = snprintf(f->reference, sizeof f->reference, "%s", text_at(status, "reference"));
+    *why = "the status has not its form";
+    out->status = status;
+    if (n <= 0 || n >= (int)sizeof f->reference ||
+        text_from_hex(bytes_str(text_at(status, "sm3")), f->line.b, HASH_SIZE) != GZ_OK ||
+        time_decode(bytes_str(text_at(status, "received_at")), &received_at) != GZ_OK)
+        return GZ_MISMATCH;
+    f->context = (struct filing_context){.state = FILING_READY, .sent_s = received_at.s};
+    TRY(filing_check_status(s->client.court, f, status, why));
+    *why = "the line is not what the receipt is for";
+    TRY(get_content(s, f->line, &out->line));
+    out->parcel.filing =
+        json_loadb((const char *)out->line.p, out->line.n, JSON_REJECT_DUPLICATES, NULL);
+    const json_t *line = out->parcel.filing;
+    (void)snprintf(f->kind, sizeof f->kind, "%s", text_at(line, "kind"));
+    (void)snprintf(f->batch, sizeof f->batch, "%s", text_at(line, "batch"));
+    return strcmp(text_at(line, "reference"), f->reference) == 0 && f->kind[0] != 0 ? GZ_OK
+                                                                                    : GZ_MISMATCH;
+}
+
+/* --- its papers ------------------------------------------------------------------------------- */
+
+struct original_search {
+    int64_t matter_id;
+    char    record[ENTRY_ID_SIZE + 1];
+};
+
+static enum gz_err note_original(void *ctx, const struct record *r)
+{
+    struct original_search *x = ctx;
+    if (r->matter_id == x->matter_id) (void)snprintf(x->record, sizeof x->record, "%s", r->uuid);
+    return GZ_OK;
+}
+
+/* An original of ours stays where it is; all else comes from the court, and what it does not give
+ * out now is left out: the line names it all the same. */
+static enum gz_err take_file(struct filing_sender *s, struct lost_filing *l, const char *digest)
+{
+    DEFER(wiped_buf_fini) struct buf content = {0};
+    struct original_search           x = {.matter_id = l->f.matter_id};
+    struct hash                      sm3;
+    uint8_t                          keyed[HASH_SIZE];
+    if (text_from_hex(bytes_str(digest), sm3.b, HASH_SIZE) != GZ_OK) return GZ_OK;
+    lookup_hash_file(s->bank, sm3, keyed);
+    TRY(search_by_file(s->db, keyed, 0, note_original, &x));
+    if (x.record[0] != 0 &&
+        evidence_original(s->bank, s->db, bytes_str(x.record), &content) == GZ_OK &&
+        hash_eq(hash_of(SUITE_GM, buf_bytes(&content)), sm3))
+        return filing_parcel_add_file(&l->parcel, bytes_str(x.record), buf_bytes(&content));
+    content.n = 0;
+    const enum gz_err e = get_content(s, sm3, &content);
+    if (e == GZ_MISSING || e == GZ_MISMATCH || content.n == 0) {
+        log_line(LOG_WARNING, "filing", "the court does not give out a paper reference=%s sm3=%s",
+                 l->f.reference, digest);
+        return GZ_OK;
+    }
+    TRY(e);
+    return filing_parcel_add_file(&l->parcel, (struct bytes){0}, buf_bytes(&content));
+}
+
+static enum gz_err take_files(struct filing_sender *s, struct lost_filing *l)
+{
+    static const char *const lists[] = {"documents", "evidence"};
+    for (size_t i = 0; i < COUNT_OF(lists); i++) {
+        const json_t *list = json_object_get(l->parcel.filing, lists[i]);
+        for (size_t k = 0; k < json_array_size(list); k++) {
+            const json_t *item = json_array_get(list, k);
+            const json_t *records = json_object_get(item, "records");
+            TRY(take_file(s, l, text_at(item, "sm3")));
+            if (json_object_get(item, "certificate") != NULL)
+                TRY(take_file(s, l, text_at(item, "certificate")));
+            for (size_t r = 0; r < json_array_size(records); r++) {
+                const char *digest = json_string_value(json_array_get(records, r));
+                if (digest != NULL) TRY(take_file(s, l, digest));
+            }
+        }
+    }
+    return GZ_OK;
+}
+
+static const struct filing_file *find_file(const struct filing_parcel *p, const char *digest)
+{
+    struct hash sm3;
+    if (text_from_hex(bytes_str(digest), sm3.b, HASH_SIZE) != GZ_OK) return NULL;
+    for (size_t i = 0; i < p->files_n; i++)
+        if (p->files[i].record[0] == 0 && hash_eq(p->files[i].content, sm3)) return &p->files[i];
+    return NULL;
+}
+
+/* They stand among those that the court has issued, since nothing here could print them again. */
+static enum gz_err keep_papers(struct filing_sender *s, struct lost_filing *l)
+{
+    const json_t *list = json_object_get(l->parcel.filing, "documents");
+    const size_t  n = json_array_size(list);
+    l->papers = calloc(n + 1, sizeof *l->papers);
+    if (l->papers == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < n; i++) {
+        const json_t             *one = json_array_get(list, i);
+        const struct filing_file *file = find_file(&l->parcel, text_at(one, "sm3"));
+        struct court_paper       *p = &l->papers[l->papers_n];
+        if (file == NULL) continue;
+        (void)snprintf(p->slot, sizeof p->slot, "%s", text_at(one, "slot"));
+        (void)snprintf(p->name, sizeof p->name, "%s", text_at(one, "name"));
+        l->papers_n++;
+        TRY(court_paper_seal(s->bank, s->db, &l->f, buf_bytes(&file->sealed), p));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err put_papers(struct db *db, struct lost_filing *l)
+{
+    for (size_t i = 0; i < l->papers_n; i++) {
+        l->papers[i].filing_id = l->f.id;
+        const enum gz_err e = court_paper_add(db, &l->papers[i]);
+        if (e != GZ_CONFLICT) TRY(e); /* the same paper under two names */
+    }
+    return GZ_OK;
+}
+
+/* --- the suit --------------------------------------------------------------------------------- */
+
+/* Who drafted it is lost: an account that nobody can use stands in his place. */
+static enum gz_err find_nobody(struct db *db, int64_t *id)
+{
+    struct account    a = {.name = "taken-over",
+                           .person = "由法院清单接管",
+                           .branch = "-",
+                           .password = "-",
+                           .role = ROLE_OFFICER,
+                           .is_disabled = true};
+    const enum gz_err e = account_get(db, bytes_str(a.name), &a);
+    if (e == GZ_MISSING) TRY(account_add(db, &a));
+    else TRY(e);
+    *id = a.id;
+    return GZ_OK;
+}
+
+static enum gz_err seal_suit(struct filing_sender *s, const struct lost_filing *l, struct suit *out)
+{
+    DEFER(key_gate_leave) struct key_gate   *gate = key_gate_enter(s->bank->gate);
+    DEFER(court_feed_fini) struct court_feed feed = {0};
+    char                                     court[COURT_NAME_MAX + 1];
+    TRY(court_feed_get(s->db, &feed));
+    court_name_of(&feed, bytes_str(text_at(l->parcel.filing, "court")), court);
+    DEFER(json_unref) json_t *text = taken_suit_make(l->parcel.filing, court);
+    if (text == NULL) return GZ_MEMORY;
+    out->matter_id = l->f.matter_id;
+    memcpy(out->reference, l->f.reference, sizeof out->reference);
+    return suit_text_seal(s->bank, s->db, &(struct suit_text){.suit = text}, out);
+}
+
+static bool is_pending(const json_t *status)
+{
+    return !fact_has_word(BYTES_LIT("returned refused withdrawn deemed_withdrawn"),
+                          bytes_str(text_at(status, "state")));
+}
+
+static enum gz_err note_any(void *ctx, const struct filing *f)
+{
+    (void)f;
+    *(bool *)ctx = true;
+    return GZ_OK;
+}
+
+/* A loan has one suit: a draft that never went to a court gives way to the one that did. Where that
+ * one is over, the draft is the new suit, and what is taken over stands behind it. */
+static enum gz_err give_way(struct db *db, const struct lost_filing *l, struct suit *taken)
+{
+    DEFER(suit_fini) struct suit other = {0};
+    bool                         is_filed = false;
+    const enum gz_err            e = suit_of_matter(db, l->f.matter_id, &other);
+    if (e == GZ_MISSING) return GZ_OK;
+    TRY(e);
+    TRY(filing_of_suit(db, other.id, note_any, &is_filed));
+    if (!is_pending(l->status)) taken->state = SUIT_DROPPED;
+    if (is_filed || !is_pending(l->status)) return GZ_OK;
+    other.state = SUIT_DROPPED;
+    other.approved_by = other.approved_ms = 0;
+    (void)snprintf(other.note, sizeof other.note, "法院已有这笔贷款的诉讼 %s", taken->reference);
+    return suit_set(db, &other);
+}
+
+/* One that was drafted before the copy was made stands as it was drafted. */
+static enum gz_err put_suit(struct db *db, struct lost_filing *l, struct suit *taken)
+{
+    DEFER(suit_fini) struct suit known = {0};
+    const enum gz_err            e = suit_get(db, bytes_str(l->f.reference), &known);
+    if (e != GZ_OK && e != GZ_MISSING) return e;
+    if (e == GZ_OK && known.matter_id != l->f.matter_id) return GZ_CONFLICT;
+    l->f.suit_id = known.id;
+    l->f.approved = known.content;
+    if (known.state == SUIT_DROPPED)
+        l->f.context.state = FILING_DROPPED; /* which a person is told */
+    if (e == GZ_OK && known.state != SUIT_DRAFTING) return GZ_OK;
+    taken->state = SUIT_APPROVED;
+    taken->version = 1;
+    taken->drafted_ms = l->f.context.sent_s * 1000;
+    (void)snprintf(taken->note, sizeof taken->note, "%s", taken_note);
+    TRY(find_nobody(db, &taken->drafted_by));
+    l->f.approved = taken->content;
+    taken->id = known.id;
+    if (e == GZ_OK) return suit_set(db, taken);
+    TRY(give_way(db, l, taken));
+    TRY(suit_add(db, taken));
+    l->f.suit_id = taken->id;
+    return GZ_OK;
+}
+
+/* --- storing it ------------------------------------------------------------------------------- */
+
+static enum gz_err note_taken(struct db *db, const struct lost_filing *l)
+{
+    struct matter m;
+    TRY(matter_get_id(db, l->f.matter_id, &m));
+    const struct audit a = {.at_ms = time_to_ms(clock_now()),
+                            .action = BYTES_LIT("suit_taken_over"),
+                            .matter = bytes_str(m.handle),
+                            .who = BYTES_LIT("guzheng"),
+                            .detail = bytes_str(l->f.reference)};
+    return audit_add(db, &a);
+}
+
+/* As when it was filed. */
+static enum gz_err hold_loan(struct db *db, const struct filing *f)
+{
+    struct hold h = {
+        .matter_id = f->matter_id, .added_ms = time_to_ms(clock_now()), .by = "固证"};
+    if (strcmp(f->kind, "first_instance") != 0) return GZ_OK;
+    (void)snprintf(h.reason, sizeof h.reason, "诉讼 %s 已向法院提交", f->reference);
+    return hold_add(db, &h);
+}
+
+/* One that the copy knew as it was before it was mended and taken becomes what the court has; its
+ * loan is held already. */
+static enum gz_err put_filing(struct db *db, struct filing *f)
+{
+    DEFER(filing_fini) struct filing old = {0};
+    const enum gz_err                e = filing_get(db, bytes_str(f->reference), &old);
+    if (e == GZ_MISSING) {
+        TRY(filing_add(db, f));
+        return hold_loan(db, f);
+    }
+    TRY(e);
+    if (old.context.state == FILING_FILED || old.matter_id != f->matter_id) return GZ_CONFLICT;
+    f->id = old.id;
+    f->suit_id = old.suit_id;
+    TRY(filing_set(db, f));
+    const enum gz_err told = filing_todo_done(db, f->id, FILING_TASK_CONFLICT);
+    return told == GZ_MISSING ? GZ_OK : told;
+}
+
+static enum gz_err store_all(struct filing_sender *s, struct lost_filing *l, struct suit *taken)
+{
+    DEFER(db_rollback) struct db                *open = NULL;
+    DEFER(found_filing_fini) struct found_filing found = {0};
+    bool                                         is_wrong = false;
+    TRY(db_begin(s->db));
+    open = s->db;
+    TRY(find_nobody(s->db, &l->f.filed_by));
+    if (l->f.suit_id == 0) TRY(put_suit(s->db, l, taken));
+    TRY(put_filing(s->db, &l->f));
+    TRY(filing_put_files(s->db, &l->f, &l->parcel));
+    for (size_t i = 0; i < l->parcel.files_n; i++)
+        TRY(filing_file_set_uploaded(s->db, l->parcel.files[i].id, l->f.context.sent_s * 1000));
+    TRY(put_papers(s->db, l));
+    TRY(note_taken(s->db, l));
+    TRY(filing_put_status(s->client.court, s->db, l->status, &is_wrong));
+    if (is_wrong) return GZ_MISMATCH;
+    TRY(found_filing_get(s->db, bytes_str(l->f.reference), &found));
+    found.state = FOUND_TAKEN;
+    TRY(found_filing_put(s->db, &found));
+    open = NULL;
+    return db_commit(s->db);
+}
+
+enum gz_err lost_filing_take(struct filing_sender *s, struct lost_filing *l)
+{
+    DEFER(suit_fini) struct suit taken = {0};
+    TRY(take_files(s, l));
+    TRY(keep_papers(s, l));
+    TRY(filing_seal_line(s->bank, s->db, &l->f, buf_bytes(&l->line), &l->parcel));
+    if (l->f.suit_id == 0) TRY(seal_suit(s, l, &taken));
+    TRY(store_all(s, l, &taken));
+    log_line(LOG_WARNING, "filing", "taken over from the court reference=%s", l->f.reference);
+    return GZ_OK;
+}

@@ -1,0 +1,64 @@
+#include "app/litigation/suit/cited_records.h"
+
+#include <stdlib.h>
+
+#include "app/loan/court_disclosure.h"
+#include "app/verify/report_fixing.h"
+#include "base/text.h"
+#include "litigation/citation.h"
+
+const struct voucher_record *cited_record_of(const struct loan_facts *f, struct bytes id)
+{
+    for (size_t i = 0; i < f->rows.records_n; i++)
+        if (bytes_eq(f->rows.records[i].id, id)) return &f->rows.records[i];
+    return NULL;
+}
+
+/* The value of a correction may be an account number. */
+static bool corrects_seen_field(const struct voucher_record *r, const struct voucher_record *of)
+{
+    return bytes_eq(r->corrects, of->id) && r->corrected_name.n > 0 &&
+           court_sees_field(of->kind, r->corrected_name);
+}
+
+enum gz_err cited_records_write(const struct loan_facts            *f,
+                                const struct voucher_record *const *records, size_t n,
+                                struct buf *out, size_t *cited_n)
+{
+    struct cited *list = calloc(f->rows.records_n + 1, sizeof *list);
+    size_t        found = 0;
+    if (list == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        size_t                       k = 0;
+        while (k < n && records[k] != r && !corrects_seen_field(r, records[k])) k++;
+        if (k < n) list[found++] = (struct cited){r->id, r->seq};
+    }
+    const enum gz_err e = citation_encode(list, found, out);
+    free(list);
+    *cited_n = found;
+    return e;
+}
+
+void cited_records_fini(struct cited_records *c)
+{
+    free((void *)c->rows);
+    *c = (struct cited_records){0};
+}
+
+enum gz_err cited_records_find(const struct loan_facts *f, const struct voucher_record *paper,
+                               struct cited_records *out)
+{
+    const struct bytes citation = voucher_recorded(paper, BYTES_LIT("records"));
+    uint64_t           said_n = 0;
+    if (!kind_is_made_for_suit(paper->kind)) return GZ_OK;
+    out->rows = (const struct voucher_record **)calloc(f->rows.records_n + 1, sizeof(void *));
+    if (out->rows == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        if (citation_names(citation, (struct cited){r->id, r->seq})) out->rows[out->n++] = r;
+    }
+    (void)!text_to_u64(voucher_recorded(paper, BYTES_LIT("records_n")), UINT64_MAX, &said_n);
+    out->is_whole = out->n == said_n;
+    return GZ_OK;
+}

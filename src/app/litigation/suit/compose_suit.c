@@ -1,0 +1,187 @@
+#include "app/litigation/suit/compose_suit.h"
+
+#include <string.h>
+
+#include "app/litigation/brought/collected_facts.h"
+#include "app/litigation/suit/corrected_suit.h"
+#include "app/litigation/suit/suit_parties.h"
+#include "app/litigation/suit/suit_settings.h"
+#include "host/json_ref.h"
+#include "litigation/same_text.h"
+
+/* --- answers ---------------------------------------------------------------------------------- */
+
+static bool has_number(const json_t *a, const json_t *b, const char *member)
+{
+    const char *x = json_string_value(json_object_get(a, member));
+    const char *y = json_string_value(json_object_get(b, member));
+    return x != NULL && y != NULL && numbers_are_same(bytes_str(x), bytes_str(y));
+}
+
+static bool had_number(const struct loan_facts *f, const json_t *defendant, const json_t *answer,
+                       const char *member)
+{
+    const char *number = json_string_value(json_object_get(answer, member));
+    return number != NULL && corrected_suit_had_number(f, defendant, member, bytes_str(number));
+}
+
+/* Its number stays as it was recorded, in whatever letters it was answered. */
+static enum gz_err complete_defendant(json_t *d, const json_t *answer, const char *number)
+{
+    DEFER(json_unref) json_t *recorded = json_incref(json_object_get(d, number));
+    if (json_object_update_recursive(d, (json_t *)(uintptr_t)answer) != 0) return GZ_MEMORY;
+    return json_object_set(d, number, recorded) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* An answered defendant is the one with the same number, or else who had it before a correction;
+ * another is added. */
+static enum gz_err answer_defendant(const struct loan_facts *f, json_t *defendants, json_t *answer)
+{
+    static const char *const numbers[] = {"credit_code", "id_number"};
+    for (size_t i = 0; i < json_array_size(defendants); i++) {
+        json_t *d = json_array_get(defendants, i);
+        for (size_t k = 0; k < COUNT_OF(numbers); k++)
+            if (has_number(d, answer, numbers[k])) return complete_defendant(d, answer, numbers[k]);
+    }
+    for (size_t i = 0; i < json_array_size(defendants); i++) {
+        json_t *d = json_array_get(defendants, i);
+        for (size_t k = 0; k < COUNT_OF(numbers); k++)
+            if (had_number(f, d, answer, numbers[k]))
+                return complete_defendant(d, answer, numbers[k]);
+    }
+    return json_array_append(defendants, answer) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* What records and calculation say is not for staff to answer. */
+static bool is_reckoned(const char *member)
+{
+    static const char *const members[] = {"notes", "claim", "result", "overdue_since",
+                                          "reminded_on"};
+    for (size_t i = 0; i < COUNT_OF(members); i++)
+        if (strcmp(member, members[i]) == 0) return true;
+    return false;
+}
+
+static enum gz_err answer_suit(const struct loan_facts *f, json_t *suit, const json_t *answers,
+                               struct buf *why)
+{
+    DEFER(json_unref) json_t *own = json_deep_copy(answers); /* the suit is written to afterwards */
+    const char               *member;
+    json_t                   *value;
+    json_object_foreach(own, member, value) {
+        json_t *there = json_object_get(suit, member);
+        /* Which loan it is about, and what the claim has already. */
+        if (strcmp(member, "contract_no") == 0 || strcmp(member, "costs") == 0) continue;
+        if (is_reckoned(member)) {
+            (void)buf_addf(why, "%s 由存证记录和计算得出，不能填写：请删去这一项，或更正记录",
+                           member);
+            return GZ_MALFORMED;
+        }
+        if (strcmp(member, "defendants") == 0) {
+            for (size_t i = 0; i < json_array_size(value); i++)
+                TRY(answer_defendant(f, there, json_array_get(value, i)));
+            continue;
+        }
+        const int failed = json_is_object(there) && json_is_object(value)
+                               ? json_object_update_recursive(there, value)
+                               : json_object_set(suit, member, value);
+        if (failed != 0) return GZ_MEMORY;
+    }
+    return GZ_OK;
+}
+
+/* --- notes ------------------------------------------------------------------------------------ */
+
+static enum gz_err add_note(json_t *list, const struct loan_note *n)
+{
+    struct money principal = {0}, interest = {0};
+    for (size_t i = 0; i < n->repaid_n; i++) {
+        TRY(money_add(principal, n->repaid[i].principal, &principal));
+        TRY(money_add(interest, n->repaid[i].interest, &interest));
+    }
+    json_t *note = json_pack("{s:s%, s:o, s:o, s:{s:o, s:o}}", "no", n->no.p, n->no.n, "drawn_on",
+                             json_day(n->drawn_on), "amount", json_money(n->drawn), "paid",
+                             "principal", json_money(principal), "interest", json_money(interest));
+    return json_array_append_new(list, note) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static bool is_earlier_or_first(struct date a, struct date b)
+{
+    return b.year == 0 || date_to_days(a) < date_to_days(b);
+}
+
+static enum gz_err set_notes(json_t *suit, const struct loan_claim *claim)
+{
+    struct date since = {0}, reminded = {0};
+    json_t     *notes = json_array();
+    json_object_set_new(suit, "notes", notes);
+    for (size_t i = 0; i < claim->notes_n; i++) {
+        const struct loan_note *n = &claim->notes[i];
+        TRY(add_note(notes, n));
+        if (is_earlier_or_first(n->overdue_since, since)) since = n->overdue_since;
+        if (n->reminded_on.year != 0 && !is_earlier_or_first(n->reminded_on, reminded))
+            reminded = n->reminded_on;
+        if (reminded.year == 0) reminded = n->reminded_on;
+    }
+    if (since.year != 0) json_object_set_new(suit, "overdue_since", json_day(since));
+    if (reminded.year != 0) json_object_set_new(suit, "reminded_on", json_day(reminded));
+    return GZ_OK;
+}
+
+/* --- the suit --------------------------------------------------------------------------------- */
+
+/* Clauses of the text that was signed, and behind them those that the record names. */
+static enum gz_err set_contract(json_t *suit, const struct loan_facts *f, const json_t *settings)
+{
+    json_t *recorded = NULL;
+    json_t *text = suit_settings_contract(settings, f);
+    TRY(suit_contract(f, &recorded));
+    json_t   *contract = text == NULL ? json_object() : json_deep_copy(text);
+    const int failed = json_object_update_recursive(contract, recorded);
+    json_decref(recorded);
+    json_object_set_new(suit, "contract", contract);
+    return failed != 0 ? GZ_MEMORY : GZ_OK;
+}
+
+static enum gz_err set_branch(json_t *suit, const struct loan_facts *f, const json_t *settings,
+                              struct buf *why)
+{
+    static const char *const members[] = {"form", "court", "mediation", "plaintiff"};
+    const json_t            *branch = suit_settings_branch(settings, f);
+    if (branch == NULL) {
+        (void)buf_add_str(why, "诉讼设置里没有这份合同的贷款人或支行：请在 branches 中补上");
+        return GZ_MISSING;
+    }
+    for (size_t i = 0; i < COUNT_OF(members); i++) {
+        json_t *value = json_object_get(branch, members[i]);
+        if (value != NULL) json_object_set_new(suit, members[i], json_deep_copy(value));
+    }
+    return GZ_OK;
+}
+
+enum gz_err suit_compose(const struct loan_facts *f, const struct loan_claim *claim,
+                         const json_t *settings, const json_t *collected, const json_t *answers,
+                         struct date today, json_t **out, struct buf *why)
+{
+    DEFER(json_unref) json_t *suit = json_object();
+    if (suit == NULL) return GZ_MEMORY;
+    TRY(set_branch(suit, f, settings, why));
+    json_object_set_new(suit, "date", json_day(today));
+    json_object_set_new(suit, "defendants", suit_defendants(f));
+    const enum gz_err e = set_contract(suit, f, settings);
+    if (e == GZ_MALFORMED) (void)buf_add_str(why, "借款合同记录的日期不能使用：请先更正这条记录");
+    TRY(e);
+    DEFER(json_unref) json_t *recorded = json_deep_copy(suit);
+    TRY(set_notes(suit, claim));
+    json_object_set(suit, "claim", claim->question);
+    json_object_set(suit, "result", claim->answer);
+    json_object_set_new(suit, "evidence", json_array());
+    TRY(collected_fill(collected, suit, NULL));
+    TRY(answer_suit(f, suit, suit_settings_matter(settings, f), why));
+    if (answers != NULL) TRY(answer_suit(f, suit, answers, why));
+    TRY(corrected_suit_restore(f, recorded, collected, suit));
+    suit_defendants_succeed(json_object_get(suit, "defendants"));
+    *out = suit;
+    suit = NULL;
+    return GZ_OK;
+}

@@ -1,0 +1,185 @@
+#include "app/litigation/suit/corrected_suit.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "app/litigation/suit/suit_origin.h"
+#include "app/loan/party_kind.h"
+#include "app/record/collected_correction.h"
+#include "host/json_path.h"
+#include "host/json_ref.h"
+#include "litigation/same_text.h"
+
+static json_t *json_of_text(struct bytes text)
+{
+    return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
+}
+
+static bool has_number(const json_t *defendant, const char *member, struct bytes number)
+{
+    const char *own = json_string_value(json_path_get(defendant, member));
+    return own != NULL && bytes_eq(bytes_str(own), number);
+}
+
+static bool is_record_of(const struct loan_facts *f, const struct voucher_record *r,
+                         const json_t *defendant)
+{
+    if (!record_holds(f, r, "loan.party")) return false;
+    const struct bytes number = party_number(f, r);
+    return has_number(defendant, "credit_code", number) ||
+           has_number(defendant, "id_number", number);
+}
+
+/* --- of records ------------------------------------------------------------------------------- */
+
+static enum gz_err restore_contract(const struct loan_facts *f, const json_t *recorded,
+                                    json_t *contract)
+{
+    const struct voucher_record *r = loan_fact_record(f, "loan.contract", 0);
+    for (size_t i = 0; i < CONTRACT_ORIGINS; i++) {
+        const struct origin *o = &contract_origins[i];
+        json_t              *value = json_path_get(recorded, o->member);
+        if (value != NULL && loan_value(f, r, o->field).by != NULL)
+            TRY(json_path_set(contract, o->member, json_incref(value)));
+    }
+    return GZ_OK;
+}
+
+/* A party may have several records. What was said last counts, if a correction has said it. */
+static struct voucher_text last_word(const struct loan_facts *f, const json_t *defendant,
+                                     const char *field)
+{
+    struct voucher_text last = {0};
+    uint64_t            last_seq = 0;
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        if (!is_record_of(f, r, defendant)) continue;
+        const struct voucher_text value = loan_value(f, r, field);
+        const uint64_t            seq = value.by != NULL ? value.by->seq : r->seq;
+        if (value.text.n == 0 || seq < last_seq) continue;
+        last = value;
+        last_seq = seq;
+    }
+    return last;
+}
+
+/* The record of a shop has the shop's address, which says nothing of where its operator lives. */
+static enum gz_err restore_defendant(const struct loan_facts *f, const json_t *recorded,
+                                     json_t *defendant)
+{
+    for (size_t i = 0; i < PARTY_ORIGINS; i++) {
+        const struct origin *o = &party_origins[i];
+        if (json_path_get(recorded, o->member) == NULL ||
+            strcmp(o->member, "operator/address") == 0)
+            continue;
+        const struct voucher_text value = last_word(f, recorded, o->field);
+        if (value.by != NULL) TRY(json_path_set(defendant, o->member, json_of_text(value.text)));
+    }
+    return GZ_OK;
+}
+
+static bool is_same_number(const void *ctx, struct bytes value)
+{
+    return numbers_are_same(*(const struct bytes *)ctx, value);
+}
+
+bool corrected_suit_had_number(const struct loan_facts *f, const json_t *defendant,
+                               const char *member, struct bytes number)
+{
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        if (record_holds(f, r, "loan.party") &&
+            has_number(defendant, member, loan_fact(f, r, member)) &&
+            loan_fact_was(f, r, member, is_same_number, &number))
+            return true;
+    }
+    return false;
+}
+
+/* --- of what robots have brought -------------------------------------------------------------- */
+
+static bool corrects_collection(const struct loan_facts *f, const struct voucher_record *c)
+{
+    for (size_t i = 0; c->corrected_name.n > 0 && i < f->rows.records_n; i++)
+        if (bytes_eq(f->rows.records[i].id, c->corrects))
+            return bytes_eq(f->rows.records[i].kind, BYTES_LIT(COLLECTION_KIND));
+    return false;
+}
+
+static bool is_subject(const struct loan_facts *f, const json_t *defendant, const char *of)
+{
+    static const char *const numbers[] = {"credit_code", "id_number"};
+    for (size_t i = 0; i < COUNT_OF(numbers); i++)
+        if (has_number(defendant, numbers[i], bytes_str(of)) ||
+            corrected_suit_had_number(f, defendant, numbers[i], bytes_str(of)))
+            return true;
+    return false;
+}
+
+static enum gz_err add_source(const struct loan_facts *f, const struct voucher_record *c,
+                              const json_t *cards, const json_t *defendants, json_t *sources)
+{
+    DEFER(collected_correction_fini) struct collected_correction read = {0};
+    char                                                         hint[INTAKE_HINT_SIZE], at[64];
+    const struct bytes text = voucher_recorded(c, BYTES_LIT("value"));
+    if (collected_correction_read(cards, c->corrected_name, text, &read, hint) != GZ_OK)
+        return GZ_OK; /* robots have been there again, and know nobody of that name */
+    for (size_t i = 0; i < json_array_size(defendants); i++) {
+        if (!is_subject(f, json_array_get(defendants, i), read.of)) continue;
+        (void)snprintf(at, sizeof at, "/defendants/%zu/%s", i, read.member);
+        json_t *source = json_pack(
+            "{s:s, s:o, s:O, s:o, s:o, s:o, s:o}", "label", read.label, "value", json_of_text(text),
+            "member", read.value, "record", json_of_text(c->kind_label), "system",
+            json_of_text(loan_fact(f, c, "source_system")), "at",
+            json_of_text(loan_fact(f, c, "occurred_at")), "id", json_of_text(c->id));
+        return json_object_set_new(sources, at, source) == 0 ? GZ_OK : GZ_MEMORY;
+    }
+    return GZ_OK;
+}
+
+/* Each with "member": its value as the suit writes it. */
+static enum gz_err add_sources(const struct loan_facts *f, const json_t *collected,
+                               const json_t *suit, json_t *sources)
+{
+    for (size_t i = 0; i < f->rows.records_n; i++)
+        if (corrects_collection(f, &f->rows.records[i]))
+            TRY(add_source(f, &f->rows.records[i], json_object_get(collected, "cards"),
+                           json_object_get(suit, "defendants"), sources));
+    return GZ_OK;
+}
+
+enum gz_err corrected_suit_sources(const struct loan_facts *f, const json_t *collected,
+                                   const json_t *suit, json_t *sources)
+{
+    DEFER(json_unref) json_t *all = json_object();
+    const char               *at;
+    json_t                   *source;
+    TRY(add_sources(f, collected, suit, all));
+    json_object_foreach(all, at, source) {
+        const bool is_said =
+            json_equal(json_path_get(suit, at + 1), json_object_get(source, "member"));
+        json_object_del(source, "member");
+        if (is_said && json_object_set(sources, at, source) != 0) return GZ_MEMORY;
+    }
+    return GZ_OK;
+}
+
+/* --- all -------------------------------------------------------------------------------------- */
+
+enum gz_err corrected_suit_restore(const struct loan_facts *f, const json_t *recorded,
+                                   const json_t *collected, json_t *suit)
+{
+    DEFER(json_unref) json_t *brought = json_object();
+    const json_t             *defendants = json_object_get(recorded, "defendants");
+    const char               *at;
+    json_t                   *source;
+    TRY(restore_contract(f, json_object_get(recorded, "contract"),
+                         json_object_get(suit, "contract")));
+    for (size_t i = 0; i < json_array_size(defendants); i++)
+        TRY(restore_defendant(f, json_array_get(defendants, i),
+                              json_array_get(json_object_get(suit, "defendants"), i)));
+    TRY(add_sources(f, collected, recorded, brought));
+    json_object_foreach(brought, at, source)
+        TRY(json_path_set(suit, at + 1, json_incref(json_object_get(source, "member"))));
+    return GZ_OK;
+}

@@ -1,0 +1,391 @@
+#include "app/litigation/suit/link_evidence.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/litigation/brought/scan_subject.h"
+#include "app/litigation/suit/cited_records.h"
+#include "app/litigation/suit/evidence_fixing.h"
+#include "app/litigation/suit/judge_suit.h"
+#include "app/litigation/suit/record_sheet.h"
+#include "app/litigation/suit/suit_papers.h"
+#include "app/litigation/suit_findings.h"
+#include "app/loan/loan_claim.h"
+#include "app/loan/verify_evidence.h"
+#include "document/paper_page.h"
+#include "document/voucher.h"
+#include "host/json_ref.h"
+#include "store/evidence/record.h"
+
+struct linking {
+    struct db               *db;
+    const struct loan_facts *f;
+    const json_t            *suit;
+    struct fonts            *fonts;
+    struct evidence_links   *out;
+};
+
+void evidence_links_free(struct evidence_links **l)
+{
+    if (*l == NULL) return;
+    for (size_t i = 0; i < (*l)->exhibits_n; i++) {
+        exhibit_fini(&(*l)->exhibits[i]);
+        buf_fini(&(*l)->texts[i]);
+    }
+    free(*l);
+    *l = NULL;
+}
+
+static void free_rows(const struct voucher_record ***rows)
+{
+    free((void *)*rows);
+}
+
+/* --- links ------------------------------------------------------------------------------------ */
+
+static enum gz_err add_link(struct linking *x, struct evidence_link link)
+{
+    if (x->out->n == EVIDENCE_LINKS_MAX) return GZ_LIMIT;
+    x->out->list[x->out->n++] = link;
+    return GZ_OK;
+}
+
+static enum gz_err has_file(struct linking *x, const struct voucher_record *r, bool *out)
+{
+    DEFER(record_fini) struct record whole = {0};
+    struct record_file               file;
+    TRY(record_get(x->db, r->id, &whole));
+    const enum gz_err e = record_get_file(x->db, whole.id, 1, &file);
+    *out = e == GZ_OK;
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+static enum gz_err link_record(struct linking *x, const char *kind, struct bytes about,
+                               const struct voucher_record *r)
+{
+    return r == NULL
+               ? GZ_OK
+               : add_link(x, (struct evidence_link){.kind = kind,
+                                                    .about = about,
+                                                    .source = loan_fact(x->f, r, "source_system"),
+                                                    .id = r->id});
+}
+
+/* --- exhibits --------------------------------------------------------------------------------- */
+
+/* The next exhibit, which shows these records; its PDF is still to be drawn. */
+static enum gz_err begin_exhibit(struct linking *x, const char *title,
+                                 const struct voucher_record *const *records, size_t n,
+                                 struct exhibit **out)
+{
+    if (x->out->exhibits_n == EVIDENCE_EXHIBITS_MAX) return GZ_LIMIT;
+    struct buf *text = &x->out->texts[x->out->exhibits_n];
+    *out = &x->out->exhibits[x->out->exhibits_n++];
+    TRY(cited_records_write(x->f, records, n, text, &(*out)->records_n));
+    (*out)->title = title;
+    (*out)->records = buf_bytes(text);
+    return GZ_OK;
+}
+
+static enum gz_err link_exhibit(struct linking *x, const char *kind, struct bytes about,
+                                struct bytes source, const struct exhibit *e)
+{
+    return add_link(
+        x, (struct evidence_link){.kind = kind, .about = about, .source = source, .exhibit = e});
+}
+
+static enum gz_err link_sheet(struct linking *x, const char *kind, const char *title,
+                              struct bytes about, const struct voucher_record *const *records,
+                              size_t n)
+{
+    struct exhibit *e;
+    if (n == 0) return GZ_OK;
+    TRY(begin_exhibit(x, title, records, n, &e));
+    TRY(record_sheet_pdf(x->f, title, records, n, x->fonts, &e->pdf));
+    return link_exhibit(x, kind, about, loan_fact(x->f, records[0], "source_system"), e);
+}
+
+/* The next exhibit, which rests on all records of these kinds; NULL ends them. */
+static enum gz_err begin_exhibit_of_kinds(struct linking *x, const char *title,
+                                          const char *const *kinds, struct exhibit **out)
+{
+    DEFER(free_rows)
+    const struct voucher_record **rows = calloc(x->f->rows.records_n + 1, sizeof(void *));
+    size_t                        n = 0;
+    if (rows == NULL) return GZ_MEMORY;
+    for (; *kinds != NULL; kinds++)
+        n += voucher_list(&x->f->rows, *kinds, 0, "occurred_at", rows + n);
+    return begin_exhibit(x, title, rows, n, out);
+}
+
+/* A voucher cites all that it prints: contract and drawdowns, and its table. One of repayments is
+ * made also where nothing was ever repaid: it shows that. */
+static enum gz_err link_voucher(struct linking *x, const char *kind, const char *title,
+                                enum voucher_form form)
+{
+    const char *const table = form == VOUCHER_NOTE ? "loan.repayment_plan" : "loan.repayment";
+    const char *const kinds[] = {"loan.contract", "loan.drawdown", table, NULL};
+    const struct voucher_record *drawdown = loan_fact_record(x->f, "loan.drawdown", 0);
+    const struct voucher_record *row =
+        form == VOUCHER_NOTE ? NULL : loan_fact_record(x->f, table, 0);
+    struct voucher  v = x->f->rows;
+    struct exhibit *e;
+    if (drawdown == NULL) return GZ_OK;
+    v.form = form;
+    v.matter = bytes_str(x->f->matter);
+    v.is_for_suit = true;
+    TRY(begin_exhibit_of_kinds(x, title, kinds, &e));
+    TRY(voucher_pdf(x->fonts, &v, &e->pdf));
+    return link_exhibit(x, kind, (struct bytes){NULL, 0},
+                        loan_fact(x->f, row != NULL ? row : drawdown, "source_system"), e);
+}
+
+/* --- what proves what ------------------------------------------------------------------------- */
+
+static struct bytes member_text(const json_t *object, const char *member)
+{
+    const char *text = json_string_value(json_object_get(object, member));
+    return text == NULL ? (struct bytes){NULL, 0} : bytes_str(text);
+}
+
+/* The records of a kind that no other replaces, in the order in which they happened. NULL: no
+ * memory. */
+static const struct voucher_record **rows_of(const struct loan_facts *f, const char *kind,
+                                             size_t *n)
+{
+    const struct voucher_record **rows = calloc(f->rows.records_n + 1, sizeof(void *));
+    if (rows != NULL) *n = voucher_list(&f->rows, kind, 0, "occurred_at", rows);
+    return rows;
+}
+
+/* A shop without a name is sued in the person of its operator. */
+static const json_t *person_of(const json_t *defendant)
+{
+    if (bytes_eq(member_text(defendant, "kind"), BYTES_LIT("person"))) return defendant;
+    return json_object_get(defendant, "name") == NULL ? json_object_get(defendant, "operator")
+                                                      : NULL;
+}
+
+static enum gz_err link_identities(struct linking *x)
+{
+    const json_t *defendants = json_object_get(x->suit, "defendants");
+    for (size_t i = 0; i < json_array_size(defendants); i++) {
+        const json_t                *d = json_array_get(defendants, i), *person = person_of(d);
+        const struct voucher_record *r =
+            person != NULL ? identity_image(x->f, IMAGE_OF_PERSON, member_text(person, "id_number"))
+                           : identity_image(x->f, IMAGE_OF_FIRM, member_text(d, "credit_code"));
+        TRY(link_record(x, "identity", member_text(person != NULL ? person : d, "name"), r));
+    }
+    return GZ_OK;
+}
+
+/* Who signed the contract for the borrower was looked at then: the last time that he passed. */
+static enum gz_err link_check(struct linking *x)
+{
+    const struct bytes signer =
+        loan_fact(x->f, loan_fact_record(x->f, "loan.contract", 0), "borrower.id_number");
+    const struct voucher_record                   *found = NULL;
+    size_t                                         n = 0;
+    DEFER(free_rows) const struct voucher_record **rows = rows_of(x->f, "identity.check", &n);
+    if (rows == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < n; i++)
+        if (bytes_eq(loan_fact(x->f, rows[i], "occasion"), BYTES_LIT("签署借款合同")) &&
+            bytes_eq(loan_fact(x->f, rows[i], "result"), BYTES_LIT("通过")) &&
+            bytes_eq(loan_fact(x->f, rows[i], "subject.id_number"), signer))
+            found = rows[i];
+    return found == NULL ? GZ_OK
+                         : link_sheet(x, "check", "签约身份核验记录",
+                                      loan_fact(x->f, found, "subject.name"), &found, 1);
+}
+
+/* A guarantee without a paper of its own stands in the loan contract. */
+static enum gz_err link_contracts(struct linking *x)
+{
+    const struct voucher_record *contract = loan_fact_record(x->f, "loan.contract", 0);
+    const json_t                *defendants = json_object_get(x->suit, "defendants");
+    const json_t *title = json_object_get(json_object_get(x->suit, "contract"), "title");
+    TRY(link_record(x, "contract", (struct bytes){NULL, 0}, contract));
+    for (size_t i = 0; i < json_array_size(defendants); i++) {
+        const json_t *d = json_array_get(defendants, i);
+        const json_t *own = json_object_get(json_object_get(d, "guarantee"), "title");
+        if (own != NULL && json_equal(own, title))
+            TRY(link_record(x, "guarantee", member_text(d, "name"), contract));
+    }
+    return GZ_OK;
+}
+
+/* Is the notice about a note that is sued upon? One that names none is about all. */
+static bool is_sued_upon(const struct linking *x, const struct voucher_record *notice)
+{
+    const struct bytes no = loan_fact(x->f, notice, "note_no");
+    return no.n == 0 || suit_has_note(x->suit, no);
+}
+
+static enum gz_err link_notice(struct linking *x, const char *kind, const char *title,
+                               const struct voucher_record *r)
+{
+    bool is_file = false;
+    TRY(has_file(x, r, &is_file));
+    const struct bytes nobody = {NULL, 0};
+    return is_file ? link_record(x, kind, nobody, r) : link_sheet(x, kind, title, nobody, &r, 1);
+}
+
+/* Did a note become due early on the day of its arrival? */
+static bool is_effective(const struct linking *x, const struct voucher_record *notice)
+{
+    const json_t *notes = json_object_get(json_object_get(x->suit, "claim"), "notes");
+    struct date   arrived, due;
+    if (loan_notice_day(x->f, notice, &arrived) != GZ_OK) return false;
+    for (size_t i = 0; i < json_array_size(notes); i++)
+        if (loan_day(member_text(json_array_get(notes, i), "accelerated_on"), &due) == GZ_OK &&
+            date_to_days(due) == date_to_days(arrived))
+            return true;
+    return false;
+}
+
+static bool is_pleaded(const struct linking *x, const struct voucher_record *reminder)
+{
+    struct date arrived, said;
+    return loan_notice_day(x->f, reminder, &arrived) == GZ_OK &&
+           loan_day(member_text(x->suit, "reminded_on"), &said) == GZ_OK &&
+           date_to_days(arrived) == date_to_days(said);
+}
+
+/* Notices that arrived: the reminder that the suit names, and of each note that of its early
+ * maturity. */
+static enum gz_err link_notices(struct linking *x)
+{
+    const struct voucher_record                   *reminder = NULL;
+    size_t                                         n = 0, early = 0;
+    DEFER(free_rows) const struct voucher_record **rows = rows_of(x->f, "loan.notice", &n);
+    if (rows == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < n; i++) {
+        if (!loan_notice_arrived(x->f, rows[i]) || !is_sued_upon(x, rows[i])) continue;
+        const bool is_early = loan_notice_accelerates(x->f, rows[i]);
+        if (!is_early && is_pleaded(x, rows[i])) reminder = rows[i];
+        if (is_early && is_effective(x, rows[i])) rows[early++] = rows[i];
+    }
+    if (reminder != NULL && json_object_get(x->suit, "reminded_on") != NULL)
+        TRY(link_notice(x, "reminder", "催收记录", reminder));
+    for (size_t i = 0; i < early; i++)
+        TRY(link_notice(x, "acceleration", "提前到期通知记录", rows[i]));
+    return GZ_OK;
+}
+
+/* What no record tells by its kind, such as an invoice: staff name the record that has the paper.
+ * One that is not of this loan proves nothing, and its rule says what is missing. */
+static enum gz_err link_named(struct linking *x)
+{
+    static const char *const kinds[] = {"cost", "security", "succession", "guarantee"};
+    const json_t            *named = json_object_get(x->suit, "evidence");
+    for (size_t i = 0; i < json_array_size(named); i++) {
+        const json_t      *item = json_array_get(named, i);
+        const struct bytes id = member_text(item, "id"), kind = member_text(item, "kind");
+        for (size_t k = 0; k < COUNT_OF(kinds); k++)
+            for (size_t r = 0; r < x->f->rows.records_n && bytes_eq(kind, bytes_str(kinds[k])); r++)
+                if (bytes_eq(x->f->rows.records[r].id, id))
+                    TRY(link_record(x, kinds[k], member_text(item, "about"),
+                                    &x->f->rows.records[r]));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err draw_calculation(struct linking *x, const char *text, struct buf *pdf)
+{
+    DEFER(suit_close) struct opened_suit *suit = NULL;
+    struct paper                          table;
+    TRY(suit_open(bytes_str(text), &suit));
+    TRY(suit_paper_rows(suit, PAPER_INTEREST, &table));
+    table.foot = BYTES_LIT("本表为起诉制作，依据的是合同、放款、还款等各自固定的记录。");
+    return paper_pdf(x->fonts, &table, pdf);
+}
+
+/* A paper of the suit itself. Where the suit lacks something, its rules tell. */
+static enum gz_err link_calculation(struct linking *x)
+{
+    static const char *const   kinds[] = {"loan.contract",  "loan.drawdown", "loan.repayment_plan",
+                                          "loan.repayment", "loan.notice",   NULL};
+    DEFER(buf_fini) struct buf pdf = {0};
+    struct exhibit            *e;
+    DEFER(json_unref) json_t  *suit = suit_without_evidence(x->suit);
+    char                      *text = json_dumps(suit, JSON_COMPACT);
+    if (text == NULL) return GZ_MEMORY;
+    const enum gz_err drawn = draw_calculation(x, text, &pdf);
+    explicit_bzero(text, strlen(text));
+    free(text);
+    if (drawn != GZ_OK) return drawn == GZ_MALFORMED ? GZ_OK : drawn;
+    TRY(begin_exhibit_of_kinds(x, "利息计算表", kinds, &e));
+    e->pdf = pdf;
+    pdf = (struct buf){0};
+    return link_exhibit(x, "calculation", (struct bytes){NULL, 0}, BYTES_LIT("固证"), e);
+}
+
+enum gz_err evidence_link(const struct litigation *on, const struct loan_facts *f,
+                          const json_t *suit, struct evidence_links **out)
+{
+    DEFER(evidence_links_free) struct evidence_links *l = calloc(1, sizeof *l);
+    if (l == NULL) return GZ_MEMORY;
+    struct linking x = {.db = on->db, .f = f, .suit = suit, .fonts = on->fonts, .out = l};
+    TRY(link_identities(&x));
+    TRY(link_check(&x));
+    TRY(link_contracts(&x));
+    TRY(link_voucher(&x, "drawdown", "借据及放款凭证", VOUCHER_NOTE));
+    TRY(link_voucher(&x, "repayment", "还款明细", VOUCHER_REPAYMENTS));
+    TRY(link_notices(&x));
+    TRY(link_named(&x));
+    TRY(link_calculation(&x));
+    *out = l;
+    l = NULL;
+    return GZ_OK;
+}
+
+/* --- the list --------------------------------------------------------------------------------- */
+
+/* The days and the words that the evidence list prints. */
+static enum gz_err add_timing(const struct bank *bank, const struct loan_facts *f, struct bytes id,
+                              json_t *item)
+{
+    const struct voucher_record *r = cited_record_of(f, id);
+    struct fixing                fixing = {0};
+    char                         words[FIXING_SHORT_SIZE];
+    if (r != NULL) TRY(evidence_fixing(bank, f, r, &fixing));
+    if (fixing.happened.year != 0)
+        json_object_set_new(item, "happened_on", json_day(fixing.happened));
+    if (fixing.fixed.year != 0) json_object_set_new(item, "fixed_on", json_day(fixing.fixed));
+    if (fixing.is_made) json_object_set_new(item, "is_made", json_true());
+    return json_object_set_new(item, "timing", json_string(fixing_short(&fixing, words))) == 0
+               ? GZ_OK
+               : GZ_MEMORY;
+}
+
+static enum gz_err list_item(const struct bank *bank, struct db *db, const struct loan_facts *f,
+                             const struct evidence_link *l, json_t *list)
+{
+    const struct bytes       id = l->exhibit != NULL ? bytes_str(l->exhibit->id) : l->id;
+    struct verified_evidence v;
+    const enum gz_err        e = evidence_verify(bank, db, id, &v);
+    if (e == GZ_MISSING) return GZ_OK; /* without an original it proves nothing to a court */
+    TRY(e);
+    json_t *item =
+        json_pack("{s:s, s:s%, s:s%, s:I, s:o, s:s}", "kind", l->kind, "id", id.p, id.n, "source",
+                  l->source.n == 0 ? "" : (const char *)l->source.p, l->source.n, "pages",
+                  (json_int_t)v.pages, "on", json_day(v.on), "check", v.check);
+    if (l->about.n > 0)
+        json_object_set_new(item, "about", json_stringn((const char *)l->about.p, l->about.n));
+    if (json_array_append_new(list, item) != 0) return GZ_MEMORY;
+    return add_timing(bank, f, id, item);
+}
+
+enum gz_err evidence_list(const struct bank *bank, struct db *db, const char *matter,
+                          const struct evidence_links *l, json_t **out)
+{
+    DEFER(json_unref) json_t *list = json_array();
+    DEFER(loan_facts_fini)
+    struct loan_facts f = {0}; /* anew, since the exhibits belong to it now */
+    const char       *why;
+    if (list == NULL) return GZ_MEMORY;
+    TRY(loan_facts_read(bank, db, false, bytes_str(matter), &f, &why));
+    for (size_t i = 0; i < l->n; i++) TRY(list_item(bank, db, &f, &l->list[i], list));
+    *out = json_incref(list);
+    return GZ_OK;
+}

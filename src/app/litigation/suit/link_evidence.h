@@ -1,0 +1,34 @@
+/* The evidence of a suit, linked by itself from the loan's records: which record proves what, and
+ * which records need an exhibit, since they have no file. */
+#pragma once
+#include <jansson.h>
+
+#include "app/litigation/suit/exhibit.h"
+#include "document/font.h"
+
+enum { EVIDENCE_LINKS_MAX = 400, EVIDENCE_EXHIBITS_MAX = 110 };
+
+struct evidence_link {
+    const char           *kind; /* as in a suit's JSON: identity, contract, … */
+    struct bytes          about, source;
+    struct bytes          id;      /* of the record; empty: its exhibit has it */
+    const struct exhibit *exhibit; /* NULL: the record has a file of its own */
+};
+struct evidence_links {
+    size_t               n, exhibits_n;
+    struct evidence_link list[EVIDENCE_LINKS_MAX];
+    struct exhibit       exhibits[EVIDENCE_EXHIBITS_MAX];
+    struct buf           texts[EVIDENCE_EXHIBITS_MAX]; /* the exhibits' records point here */
+};
+void evidence_links_free(struct evidence_links **l); /* for DEFER */
+
+/* suit: its JSON so far, with claim and result; of evidence only what staff name (kind, about, id).
+ * What is missing is left out; the suit's own rules then say so. The exhibits are drawn, and not
+ * recorded yet. */
+enum gz_err evidence_link(const struct litigation *on, const struct loan_facts *f,
+                          const json_t *suit, struct evidence_links **out);
+/* The suit's list, each item verified (verify_evidence.h) and with the days on which it happened
+ * and was fixed. Exhibits are recorded and published. matter: the loan's handle. A new reference.
+ */
+enum gz_err evidence_list(const struct bank *bank, struct db *db, const char *matter,
+                          const struct evidence_links *l, json_t **out);

@@ -1,0 +1,188 @@
+#include "app/litigation/suit/screen_loan.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "app/litigation/brought/collected_conflicts.h"
+#include "app/litigation/brought/loan_collected.h"
+#include "app/litigation/brought/scan_subject.h"
+#include "app/litigation/suit/contract_signature.h"
+#include "app/litigation/suit/suit_settings.h"
+#include "host/json_ref.h"
+#include "store/robot/robot_collection.h"
+#include "store/robot/scanned_paper.h"
+
+void screened_loan_fini(struct screened_loan *s)
+{
+    suit_findings_fini(&s->findings);
+    json_decref(s->suit);
+    loan_claim_fini(&s->claim);
+    loan_facts_fini(&s->facts);
+    *s = (struct screened_loan){0};
+}
+
+/* The bank's own figure: the balance that its last repayment left. */
+static enum gz_err compare_balance(struct screened_loan *s)
+{
+    const json_t *notes = json_object_get(s->claim.answer, "notes");
+    for (size_t i = 0; i < s->claim.notes_n; i++) {
+        const struct loan_note *n = &s->claim.notes[i];
+        const struct bytes      balance = loan_fact(&s->facts, n->last_repayment, "balance");
+        const char *own = json_string_value(json_object_get(json_array_get(notes, i), "principal"));
+        char        words[400];
+        struct money theirs, ours;
+        if (balance.n == 0 || own == NULL) continue;
+        if (money_decode(balance, &theirs) == GZ_OK &&
+            money_decode(bytes_str(own), &ours) == GZ_OK && money_cmp(theirs, ours) == 0)
+            continue;
+        (void)snprintf(
+            words, sizeof words,
+            "借据%.*s：核心系统余额%.*s元，按合同计算尚欠本金%s元；请与核心系统对账，或说明理由后"
+            "继续",
+            (int)n->no.n, (const char *)n->no.p, (int)balance.n, (const char *)balance.p, own);
+        TRY(suit_findings_add(&s->findings, "停止", "balance", "B1", words));
+    }
+    return GZ_OK;
+}
+
+/* One of before there were suits here, or by another way. */
+static enum gz_err find_earlier_suit(struct screened_loan *s)
+{
+    static const char *const filed[] = {"case.complaint", "court.receipt", "court.decision"};
+    for (size_t i = 0; i < COUNT_OF(filed); i++)
+        if (loan_fact_record(&s->facts, filed[i], 0) != NULL)
+            return suit_findings_add(
+                &s->findings, "停止", "earlier_suit", "",
+                "这笔贷款已经起诉过：请核对前案结果；仍须起诉的，说明理由后继续");
+    return GZ_OK;
+}
+
+/* A repayment that the courts have not cosigned yet would be missing from the claim. */
+static enum gz_err find_unpublished(struct screened_loan *s)
+{
+    char words[200];
+    if (s->facts.rows.unpublished == 0) return GZ_OK;
+    (void)snprintf(words, sizeof words,
+                   "这笔贷款有%llu条记录尚未取得法院共签，不能计入：请稍后再起草",
+                   (unsigned long long)s->facts.rows.unpublished);
+    return suit_findings_add(&s->findings, "停止", "unpublished", "", words);
+}
+
+/* The calculation would take half of the rate more, which not every contract says. */
+static enum gz_err find_penalty(struct screened_loan *s)
+{
+    const struct voucher_record *contract = loan_fact_record(&s->facts, "loan.contract", 0);
+    return loan_fact(&s->facts, contract, "penalty_rate").n > 0
+               ? GZ_OK
+               : suit_findings_add(&s->findings, "停止", "penalty", "D5",
+                                   "合同记录没有罚息年利率，按上浮50%计算：请核对合同文本，一致的"
+                                   "说明理由后继续");
+}
+
+/* Facts that robots are still to bring would be missing from the papers. */
+static enum gz_err find_collecting(struct screened_loan *s, struct db *db)
+{
+    DEFER(robot_collection_fini) struct robot_collection c = {0};
+    bool                                                 is_open = false;
+    const enum gz_err e = robot_collection_get(db, s->facts.matter_id, &c);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    TRY(robot_collection_is_open(db, c.round, &is_open));
+    return is_open ? suit_findings_add(&s->findings, "提醒", "collecting", "",
+                                       "机器人还在采集这笔贷款的立案信息；请等采集完成后重新起草")
+                   : GZ_OK;
+}
+
+/* What the suit lacks may stand on a paper that the program could not read for sure, or has not
+ * read yet. */
+static enum gz_err find_scans(struct screened_loan *s, struct db *db)
+{
+    static const struct {
+        enum scanned_state state;
+        const char        *code, *words;
+    } kinds[] = {
+        {SCANNED_OPEN, "unconfirmed",
+         "份扫描件识别以后没有人确认；请在“机器人”的“识别待确认”里对照图片核对"},
+        {SCANNED_WAITING, "unread",
+         "份扫描件还没有识别；请等识别完再起草，“机器人”的“识别待确认”里写着进度"},
+    };
+    for (size_t i = 0; i < COUNT_OF(kinds); i++) {
+        uint64_t n = 0;
+        char     words[200];
+        TRY(scanned_paper_count(db, s->facts.matter_id, kinds[i].state, &n));
+        (void)snprintf(words, sizeof words, "有%llu%s", (unsigned long long)n, kinds[i].words);
+        if (n > 0) TRY(suit_findings_add(&s->findings, "提醒", kinds[i].code, "", words));
+    }
+    if (!identity_image_is_misread(&s->facts, IMAGE_OF_FIRM) &&
+        !identity_image_is_misread(&s->facts, IMAGE_OF_PERSON))
+        return GZ_OK;
+    return suit_findings_add(&s->findings, "提醒", "misread", "",
+                             "已存证的执照或身份证与登记的当事人不一致，可能认错了号码；"
+                             "请在“机器人”的“识别待确认”里按合同编号找到它，点“更正”");
+}
+
+/* A system that could not be read has contradicted nothing. */
+static enum gz_err find_unread(struct screened_loan *s, const json_t *collected)
+{
+    const json_t *runs = json_object_get(collected, "runs");
+    for (size_t i = 0; i < json_array_size(runs); i++) {
+        const json_t *run = json_array_get(runs, i);
+        char          words[400];
+        if (strcmp(json_string_value(json_object_get(run, "state")), "done") == 0) continue;
+        (void)snprintf(words, sizeof words, "机器人没有读到%s；请看这项任务的原因，处理后重新采集",
+                       json_string_value(json_object_get(run, "system")));
+        TRY(suit_findings_add(&s->findings, "提醒", "collecting", "", words));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err note_refusal(struct screened_loan *s, const char *code, struct buf *why)
+{
+    TRY(buf_add_byte(why, 0));
+    why->n--;
+    const enum gz_err e = suit_findings_add(&s->findings, "停止", code, "", (const char *)why->p);
+    why->n = 0;
+    return e;
+}
+
+static bool is_about_the_loan(enum gz_err e)
+{
+    return e == GZ_MISSING || e == GZ_MALFORMED || e == GZ_LIMIT;
+}
+
+enum gz_err loan_screen(const struct litigation *l, bool by_contract, struct bytes value,
+                        const json_t *answers, struct date today, struct screened_loan *out,
+                        struct buf *why)
+{
+    DEFER(screened_loan_fini) struct screened_loan s = {0};
+    const char                                    *sentence = "";
+    enum gz_err e = loan_facts_read(l->bank, l->db, by_contract, value, &s.facts, &sentence);
+    if (e != GZ_OK) (void)buf_add_str(why, sentence);
+    TRY(e);
+    TRY(find_unpublished(&s));
+    const json_t *costs = json_object_get(answers, "costs");
+    if (costs == NULL)
+        costs = json_object_get(suit_settings_matter(l->settings, &s.facts), "costs");
+    e = loan_claim_make(&s.facts, today, (json_t *)(uintptr_t)costs, &s.claim, why);
+    if (e != GZ_OK && !is_about_the_loan(e)) return e;
+    if (e != GZ_OK) TRY(note_refusal(&s, e == GZ_MISSING ? "not_overdue" : "records", why));
+    DEFER(json_unref) json_t *collected = NULL;
+    TRY(loan_collected(l, &s.facts, &collected));
+    if (e == GZ_OK) {
+        e = suit_compose(&s.facts, &s.claim, l->settings, collected, answers, today, &s.suit, why);
+        if (e != GZ_OK && !is_about_the_loan(e)) return e;
+        if (e != GZ_OK) TRY(note_refusal(&s, "settings", why));
+    }
+    if (s.suit != NULL) {
+        TRY(compare_balance(&s));
+        TRY(find_earlier_suit(&s));
+        TRY(find_penalty(&s));
+        TRY(contract_signature_screen(&s.facts, &s.findings));
+        TRY(collected_compare(&s.facts, s.suit, collected, &s.findings));
+        TRY(find_collecting(&s, l->db));
+        TRY(find_scans(&s, l->db));
+        TRY(find_unread(&s, collected));
+    }
+    *out = s;
+    s = (struct screened_loan){0};
+    return GZ_OK;
+}

@@ -1,0 +1,20 @@
+/* May a loan be sued upon as things stand? Amounts against records and contract, an earlier suit,
+ * what is missing, what is not due yet: each with its reason and its remedy. */
+#pragma once
+#include "app/litigation/litigation.h"
+#include "app/litigation/suit/compose_suit.h"
+#include "app/litigation/suit_findings.h"
+
+struct screened_loan {
+    struct loan_facts    facts;
+    struct loan_claim    claim;
+    json_t              *suit; /* without evidence; NULL: there is none to make */
+    struct suit_findings findings;
+};
+void screened_loan_fini(struct screened_loan *s); /* for DEFER */
+
+/* answers as of suit_compose. A loan on which nothing is overdue, or whose records contradict one
+ * another, has a finding that stops it and no suit. GZ_MISSING: no such loan, *why. */
+enum gz_err loan_screen(const struct litigation *l, bool by_contract, struct bytes value,
+                        const json_t *answers, struct date today, struct screened_loan *out,
+                        struct buf *why);

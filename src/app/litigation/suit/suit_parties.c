@@ -1,0 +1,174 @@
+#include "app/litigation/suit/suit_parties.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/loan/loan_claim.h"
+#include "app/loan/party_kind.h"
+#include "litigation/repayment_method.h"
+#include "litigation/same_text.h"
+
+static void set_text(json_t *object, const char *member, struct bytes text)
+{
+    if (text.n > 0) json_object_set_new(object, member, json_stringn((const char *)text.p, text.n));
+}
+
+static void set_person(json_t *to, const struct loan_facts *f, const struct voucher_record *r,
+                       const char *name_field)
+{
+    set_text(to, "name", loan_fact(f, r, name_field));
+    set_text(to, "id_number", loan_fact(f, r, "id_number"));
+    set_text(to, "people", loan_fact(f, r, "people"));
+    set_text(to, "address", loan_fact(f, r, "address"));
+}
+
+static json_t *head_of_firm(const struct loan_facts *f, const struct voucher_record *r)
+{
+    json_t *head = json_object();
+    set_text(head, "name", loan_fact(f, r, "person.name"));
+    set_text(head, "phone", loan_fact(f, r, "phone"));
+    return head;
+}
+
+static json_t *defendant_of(const struct loan_facts *f, const struct voucher_record *r,
+                            const char *role, const char *kind)
+{
+    json_t *d = json_pack("{s:s, s:s}", "role", role, "kind", kind);
+    if (strcmp(kind, "person") == 0) set_person(d, f, r, "name");
+    else {
+        set_text(d, "name", loan_fact(f, r, "name"));
+        set_text(d, "credit_code", loan_fact(f, r, "credit_code"));
+        set_text(d, "address", loan_fact(f, r, "address"));
+    }
+    if (strcmp(kind, "firm") == 0) json_object_set_new(d, "head", head_of_firm(f, r));
+    if (strcmp(kind, "trader") == 0) {
+        /* Without a name on the licence (字号) the operator's is recorded in its place. */
+        if (bytes_eq(loan_fact(f, r, "name"), loan_fact(f, r, "person.name")))
+            json_object_del(d, "name");
+        json_t *operator= json_object();
+        set_person(operator, f, r, "person.name");
+        json_object_set_new(d, "operator", operator);
+    }
+    set_text(d, "phone", loan_fact(f, r, "phone"));
+    set_text(d, "service_address", loan_fact(f, r, "service_address"));
+    return d;
+}
+
+static json_t *defendant_of_party(const struct loan_facts *f, const struct voucher_record *r)
+{
+    const struct party_kind k = party_kind_of(f, r);
+    return k.role == NULL ? NULL : defendant_of(f, r, k.role, k.kind);
+}
+
+static size_t rank_of_role(const json_t *d)
+{
+    static const char *const roles[] = {"borrower", "guarantor", "owner"};
+    const char              *role = json_string_value(json_object_get(d, "role"));
+    size_t                   i = 0;
+    while (i < COUNT_OF(roles) && strcmp(roles[i], role) != 0) i++;
+    return i;
+}
+
+/* A shop without a name is sued in the person of its operator. */
+static const char *number_of(const json_t *d, const char *member)
+{
+    const json_t *operator= json_object_get(d, "operator");
+    const bool is_keeper = json_object_get(d, "name") == NULL && strcmp(member, "id_number") == 0;
+    return json_string_value(json_object_get(is_keeper && operator!= NULL ? operator: d, member));
+}
+
+/* Who is named twice in the records stands in a suit once, as he was recorded last. A borrower who
+ * also gave a security stands there as the borrower. */
+static void add_defendant(json_t *list, json_t *d)
+{
+    static const char *const numbers[] = {"credit_code", "id_number"};
+    for (size_t i = 0; i < json_array_size(list); i++)
+        for (size_t k = 0; k < COUNT_OF(numbers); k++) {
+            const char *number = number_of(d, numbers[k]);
+            const char *other = number_of(json_array_get(list, i), numbers[k]);
+            if (number == NULL || other == NULL || strcmp(number, other) != 0) continue;
+            if (rank_of_role(json_array_get(list, i)) < rank_of_role(d)) json_decref(d);
+            else json_array_set_new(list, i, d);
+            return;
+        }
+    json_array_append_new(list, d);
+}
+
+json_t *suit_defendants(const struct loan_facts *f)
+{
+    json_t                       *list = json_array();
+    const struct voucher_record **rows = calloc(f->rows.records_n + 1, sizeof(void *));
+    /* Without those that another record replaces: they may name the wrong person. */
+    const size_t n = rows == NULL ? 0 : voucher_list(&f->rows, "loan.party", 0, "", rows);
+    for (size_t i = 0; list != NULL && i < n; i++) {
+        json_t *d = defendant_of_party(f, rows[i]);
+        if (d != NULL) add_defendant(list, d);
+    }
+    free((void *)rows);
+    return list;
+}
+
+static bool has_successor(const json_t *list, const json_t *d)
+{
+    const json_t *name = json_object_get(d, "name"), *other;
+    size_t        i;
+    if (name == NULL) name = json_object_get(json_object_get(d, "operator"), "name");
+    json_array_foreach(list, i, other) {
+        const json_t *of = json_object_get(json_object_get(other, "stands_for"), "name");
+        if (name != NULL && of != NULL && json_object_get(d, "stands_for") == NULL &&
+            texts_compare(bytes_str(json_string_value(name)), bytes_str(json_string_value(of))) ==
+                TEXTS_SAME)
+            return true;
+    }
+    return false;
+}
+
+void suit_defendants_succeed(json_t *list)
+{
+    for (size_t i = json_array_size(list); i-- > 0;)
+        if (has_successor(list, json_array_get(list, i))) json_array_remove(list, i);
+}
+
+static enum gz_err set_day(json_t *object, const char *member, struct bytes text)
+{
+    struct date day;
+    TRY(loan_day(text, &day));
+    return json_object_set_new(object, member, json_day(day)) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static json_t *recorded_clauses(const struct loan_facts *f, const struct voucher_record *contract)
+{
+    static const char *const clauses[][2] = {{"acceleration", "clause.acceleration"},
+                                             {"costs", "clause.costs"},
+                                             {"service", "clause.service"}};
+    json_t                  *out = json_object();
+    for (size_t i = 0; i < COUNT_OF(clauses); i++)
+        set_text(out, clauses[i][0], loan_fact(f, contract, clauses[i][1]));
+    return out;
+}
+
+static const char *place_of(struct bytes channel)
+{
+    if (bytes_eq(channel, BYTES_LIT("手机银行"))) return "手机银行（线上签订）";
+    if (bytes_eq(channel, BYTES_LIT("网上银行"))) return "网上银行（线上签订）";
+    return NULL; /* a counter has an address, which staff know */
+}
+
+enum gz_err suit_contract(const struct loan_facts *f, json_t **out)
+{
+    const struct voucher_record  *r = loan_fact_record(f, "loan.contract", 0);
+    const struct repayment_method method = repayment_method_of(loan_fact(f, r, "repayment_method"));
+    const char                   *place = place_of(loan_fact(f, r, "channel"));
+    json_t                       *c = json_object();
+    *out = c;
+    if (c == NULL) return GZ_MEMORY;
+    set_text(c, "no", loan_fact(f, r, "contract_no"));
+    if (place != NULL) json_object_set_new(c, "place", json_string(place));
+    set_text(c, "amount", loan_fact(f, r, "amount"));
+    set_text(c, "method", method.form);
+    set_text(c, "bp", loan_fact(f, r, "rate_bp"));
+    json_object_set_new(c, "clauses", recorded_clauses(f, r));
+    TRY(set_day(c, "signed_on", loan_fact(f, r, "occurred_at")));
+    TRY(set_day(c, "from", loan_fact(f, r, "term.start")));
+    return set_day(c, "to", loan_fact(f, r, "term.end"));
+}

@@ -1,0 +1,157 @@
+#include "app/litigation/suit/taken_suit.h"
+
+#include <stdint.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/date.h"
+#include "base/err.h"
+#include "host/json_ref.h"
+
+static const char mark[] = "taken_over";
+
+/* Where the line says it among its elements. */
+static const struct {
+    const char *element, *group, *member;
+} facts[] = {
+    {"contract_name", "contract", "title"},
+    {"contract_number", "contract", "no"},
+    {"contract_date", "contract", "signed_on"},
+    {"agreed_amount", "contract", "amount"},
+    {"term_from", "contract", "from"},
+    {"term_until", "contract", "to"},
+    {"principal", "result", "principal"},
+    {"term_interest", "result", "interest"},
+    {"penalty_interest", "result", "penalty"},
+    {"compound_interest", "result", "compound"},
+    {"costs", "result", "costs"},
+    {"overdue_from", NULL, "overdue_since"},
+};
+
+static json_t *group_of(json_t *suit, const char *name)
+{
+    if (name == NULL) return suit;
+    if (json_object_get(suit, name) == NULL) json_object_set_new(suit, name, json_object());
+    return json_object_get(suit, name);
+}
+
+static void copy_member(json_t *to, const char *name, const json_t *from, const char *member)
+{
+    json_t *value = json_object_get(from, member);
+    if (value != NULL) json_object_set(to, name, value);
+}
+
+/* "guarantor", "guarantor.2": is he one of them? */
+static bool is_named(const json_t *elements, const char *element, const json_t *name)
+{
+    const char *member;
+    json_t     *value;
+    json_object_foreach((json_t *)(uintptr_t)elements, member, value)
+        if (strncmp(member, element, strlen(element)) == 0 && json_equal(value, name)) return true;
+    return false;
+}
+
+static const char *role_of(const json_t *elements, const json_t *participant)
+{
+    const json_t *name = json_object_get(participant, "name");
+    if (is_named(elements, "guarantor", name)) return "guarantor";
+    return is_named(elements, "collateral_provider", name) ? "owner" : "borrower";
+}
+
+static json_t *party_of(const json_t *elements, const json_t *participant)
+{
+    const char *type = json_string_value(json_object_get(participant, "type"));
+    const bool  is_person = type != NULL && strcmp(type, "person") == 0;
+    json_t     *party = json_pack("{s:s, s:s}", "role", role_of(elements, participant), "kind",
+                              is_person ? "person" : "firm");
+    copy_member(party, "name", participant, "name");
+    copy_member(party, "address", participant, "address");
+    copy_member(party, "phone", participant, "phone");
+    copy_member(party, is_person ? "id_number" : "credit_code", participant, "id_number");
+    return party;
+}
+
+static void add_participants(json_t *suit, const json_t *line)
+{
+    const json_t *elements = json_object_get(line, "elements");
+    const json_t *list = json_object_get(line, "participants");
+    json_t       *defendants = json_array();
+    json_object_set_new(suit, "defendants", defendants);
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        const json_t *one = json_array_get(list, i);
+        const char   *role = json_string_value(json_object_get(one, "role"));
+        if (role != NULL && strcmp(role, "defendant") == 0)
+            json_array_append_new(defendants, party_of(elements, one));
+        if (role != NULL && strcmp(role, "plaintiff") == 0)
+            json_object_set_new(suit, "plaintiff", party_of(elements, one));
+    }
+}
+
+/* What every claim has; a part that the line does not name is none. */
+static void fill_result(json_t *result)
+{
+    static const char *const parts[] = {"principal", "interest", "penalty", "compound", "costs"};
+    for (size_t i = 0; i < COUNT_OF(parts); i++)
+        if (json_object_get(result, parts[i]) == NULL)
+            json_object_set_new(result, parts[i], json_string("0.00"));
+    json_object_set_new(result, "steps", json_array());
+}
+
+/* Until when the claim counts, and what each further day adds: whom it is claimed from asks that.
+ * Where the notes have rates of their own, the line does not say enough. */
+static void add_days(json_t *suit, const json_t *elements)
+{
+    const char *until = json_string_value(json_object_get(elements, "interest_until"));
+    const char *rate = json_string_value(json_object_get(elements, "penalty_rate"));
+    json_t     *result = json_object_get(suit, "result");
+    struct date last;
+    char        next[DATE_TEXT_SIZE];
+    if (until != NULL && date_decode(bytes_str(until), &last) == GZ_OK)
+        json_object_set_new(
+            suit, "claim",
+            json_pack("{s:s}", "cutoff", date_encode(date_of_days(date_to_days(last) + 1), next)));
+    if (rate != NULL && rate[strspn(rate, "0123456789.")] == 0 &&
+        json_object_get(elements, "penalty_rate.2") == NULL)
+        json_object_set_new(result, "notes",
+                            json_pack("[{s:O, s:s}]", "overdue",
+                                      json_object_get(result, "principal"), "penalty_rate", rate));
+}
+
+/* What was drawn by each, and with the first what of all was paid back. */
+static void add_notes(json_t *suit, const json_t *line)
+{
+    const json_t *elements = json_object_get(line, "elements");
+    const json_t *subject = json_object_get(line, "subject");
+    json_t       *notes = json_array();
+    json_object_set_new(suit, "notes", notes);
+    for (size_t i = 0; i < json_array_size(subject); i++) {
+        char          name[64] = "drawdown_amount";
+        const json_t *paid = i == 0 ? json_object_get(elements, "principal_paid") : NULL;
+        if (i > 0) (void)snprintf(name, sizeof name, "drawdown_amount.%zu", i + 1);
+        json_t *note = json_pack("{s:O, s:{}}", "no", json_array_get(subject, i), "paid");
+        copy_member(note, "amount", elements, name);
+        if (paid != NULL)
+            json_object_set(json_object_get(note, "paid"), "principal", (json_t *)(uintptr_t)paid);
+        json_array_append_new(notes, note);
+    }
+}
+
+json_t *taken_suit_make(const json_t *line, const char *court_name)
+{
+    const json_t *elements = json_object_get(line, "elements");
+    json_t       *suit = json_pack("{s:b, s:s}", mark, 1, "court", court_name);
+    if (suit == NULL) return NULL;
+    add_participants(suit, line);
+    for (size_t i = 0; i < COUNT_OF(facts); i++)
+        copy_member(group_of(suit, facts[i].group), facts[i].member, elements, facts[i].element);
+    copy_member(group_of(suit, "result"), "total", line, "amount");
+    fill_result(json_object_get(suit, "result"));
+    add_days(suit, elements);
+    add_notes(suit, line);
+    return suit;
+}
+
+bool suit_is_taken_over(const json_t *suit)
+{
+    return json_is_true(json_object_get(suit, mark));
+}

@@ -1,0 +1,51 @@
+#include "app/loan/collected_card.h"
+
+#include "host/json_ref.h"
+
+const struct card_paper card_papers[CARD_PAPERS] = {
+    {RECOGNITION_ID_FRONT, CARD_IDENTITY, "证件号码"},
+    {RECOGNITION_LICENCE, CARD_LICENCE, "信用代码"}};
+
+enum gz_err card_tell_unknown(const struct cards *c, const json_t *card, const char *label,
+                              const json_t *value, const char *remedy)
+{
+    static const char *const members[] = {"system", "page", "at", "picture"};
+    json_t *row = json_pack("{s:s, s:O, s:s}", "label", label, "value", value, "remedy", remedy);
+    for (size_t i = 0; i < COUNT_OF(members); i++)
+        json_object_set(row, members[i], json_object_get(card, members[i]));
+    return json_array_append_new(c->unknown, row) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* From province to door number. */
+static enum gz_err complete_address(const struct cards *c, const json_t *card, json_t *values)
+{
+    static const char *const names[] = {"地址", "详细地址"};
+    for (size_t i = 0; i < COUNT_OF(names); i++) {
+        DEFER(buf_fini) struct buf whole = {0};
+        const json_t              *text = json_object_get(values, names[i]);
+        const char                *remedy;
+        if (json_string_length(text) == 0) continue;
+        TRY(suit_terms_address(c->terms, bytes_str(json_string_value(text)), &whole, &remedy));
+        if (remedy != NULL) TRY(card_tell_unknown(c, card, names[i], text, remedy));
+        json_object_set_new(values, names[i], json_stringn((const char *)whole.p, whole.n));
+    }
+    return GZ_OK;
+}
+
+enum gz_err card_add(const struct cards *c, const char *about, const char *of, const char *system,
+                     const json_t *where, json_t *values)
+{
+    DEFER(json_unref) json_t *unknown = json_array();
+    DEFER(json_unref)
+    json_t *card = json_pack("{s:s, s:s, s:s, s:o}", "about", about, "of", of, "system", system,
+                             "values", values);
+    if (card == NULL || json_object_update(card, (json_t *)(uintptr_t)where) != 0) return GZ_MEMORY;
+    TRY(suit_terms_apply(c->terms, values, unknown));
+    TRY(complete_address(c, card, values));
+    for (size_t i = 0; i < json_array_size(unknown); i++) {
+        const json_t *u = json_array_get(unknown, i);
+        TRY(card_tell_unknown(c, card, json_string_value(json_array_get(u, 0)),
+                              json_array_get(u, 1), json_string_value(json_array_get(u, 2))));
+    }
+    return json_array_append(c->list, card) == 0 ? GZ_OK : GZ_MEMORY;
+}

@@ -1,0 +1,55 @@
+#include "app/loan/court_disclosure.h"
+
+#include "base/err.h"
+
+/* Names stand between blanks. A field that is not named here is closed, so a new one is too. */
+static const struct {
+    const char *kind /* NULL: every kind */, *fields;
+} disclosed[] = {
+    {NULL, "occurred_at contract_no signature.result signature.signer signature.time "
+           "signature.algorithm signature.detail"},
+    /* LAW 人民法院在线诉讼规则#18 */
+    {NULL, "source_system gen_mechanism storage notarisation witness corroboration"},
+    {"loan.contract", "amount rate term.start term.end repayment_method rate_type penalty_rate "
+                      "day_base compound_rule rest_days grace_days allocation borrower.name "
+                      "borrower.id_number borrower.credit_code lender guarantee guarantor.name "
+                      "clause.acceleration clause.jurisdiction clause.costs clause.service method"},
+    {"loan.party", "name role id_number credit_code address service_address phone person.name "
+                   "enterprise.name"},
+    {"loan.drawdown", "note_no amount rate term.end repayment_method payee.name"},
+    {"loan.repayment_plan", "note_no instalment due_date principal interest plan_version"},
+    {"loan.repayment", "note_no principal interest penalty compound balance balance.interest "
+                       "balance.penalty balance.compound balance.as_of channel transaction_no "
+                       "overdue_since reverses"},
+    {"loan.notice", "notice_kind delivery note_no delivered_at overdue_since party.name"},
+    {"loan.rate", "rate from note_no"},
+    {"loan.status", "status note_no party.name"},
+    {"identity.check", "subject.name subject.id_number subject.credit_code occasion method result"},
+    {"image.recognition", "image_kind subject.name subject.id_number subject.credit_code read.name "
+                          "read.id_number read.credit_code read.valid_until result"},
+    {"case.scan", "image_kind subject.name subject.id_number subject.credit_code read.name "
+                  "read.id_number read.credit_code read.valid_until result"},
+    {"case.exhibit", "title records records_n"},
+    /* A correction goes to a court only where the field that it corrects does: cited_records.c. */
+    {"evidence.correction", "corrects field value"},
+};
+
+static bool names_field(struct bytes names, struct bytes field)
+{
+    while (names.n > 0) {
+        const size_t end = bytes_find(names, ' ');
+        if (bytes_eq(bytes_slice(names, 0, end), field)) return true;
+        names = bytes_slice(names, end + (end < names.n), names.n);
+    }
+    return false;
+}
+
+bool court_sees_field(struct bytes kind, struct bytes field)
+{
+    for (size_t i = 0; i < COUNT_OF(disclosed); i++) {
+        const bool applies =
+            disclosed[i].kind == NULL || bytes_eq(kind, bytes_str(disclosed[i].kind));
+        if (applies && names_field(bytes_str(disclosed[i].fields), field)) return true;
+    }
+    return false;
+}

@@ -1,0 +1,244 @@
+#include "app/loan/loan_facts.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/loan/issue_voucher.h"
+#include "core/base64.h"
+#include "store/evidence/search.h"
+
+/* One allocation a record: itself, its fields, and behind them their texts. */
+struct loan_row {
+    struct loan_row      *next;
+    size_t                size;
+    struct voucher_record record;
+    struct voucher_field  fields[];
+};
+
+struct facts_reading {
+    struct loan_facts *out;
+    struct loan_row  **end;
+    size_t             n;
+};
+
+void loan_facts_fini(struct loan_facts *f)
+{
+    for (struct loan_row *r = f->list, *next; r != NULL; r = next) {
+        next = r->next;
+        explicit_bzero(r, r->size);
+        free(r);
+    }
+    free((void *)(uintptr_t)f->rows.records);
+    *f = (struct loan_facts){0};
+}
+
+static struct bytes put_text(struct bytes text, uint8_t **at)
+{
+    const struct bytes kept = {*at, text.n};
+    if (text.n > 0) memcpy(*at, text.p, text.n);
+    *at += text.n;
+    return kept;
+}
+
+static size_t size_of_row(const struct issued_row *row, struct bytes fingerprint)
+{
+    size_t size = sizeof(struct loan_row) + row->values_n * sizeof(struct voucher_field);
+    size += 3 * ENTRY_ID_SIZE + strlen(row->found->record->kind) + row->kind_label.n +
+            fingerprint.n + strlen(row->found->origin.source) + row->corrected_name.n +
+            row->corrected_label.n;
+    for (size_t i = 0; i < row->values_n; i++)
+        size += row->values[i].name.n + row->values[i].label.n + row->values[i].text.n;
+    return size;
+}
+
+static enum gz_err keep_row(void *ctx, const struct issued_row *row)
+{
+    struct facts_reading *x = ctx;
+    const struct record  *r = row->found->record;
+    char                  fingerprint[2 * HASH_SIZE] = {0};
+    base64_encode(BASE64_URL_BARE, BYTES_OF(r->fingerprint.b), fingerprint);
+    const size_t     size = size_of_row(row, bytes_str(fingerprint));
+    struct loan_row *kept = calloc(1, size);
+    if (kept == NULL) return GZ_MEMORY;
+    uint8_t *at = (uint8_t *)&kept->fields[row->values_n];
+    kept->size = size;
+    kept->record =
+        (struct voucher_record){.id = put_text(bytes_str(r->uuid), &at),
+                                .kind = put_text(bytes_str(r->kind), &at),
+                                .kind_label = put_text(row->kind_label, &at),
+                                .fingerprint = put_text(bytes_str(fingerprint), &at),
+                                .corrects = put_text(row->corrects, &at),
+                                .corrected_by = put_text(bytes_str(row->found->corrected_by), &at),
+                                .corrected_name = put_text(row->corrected_name, &at),
+                                .corrected_label = put_text(row->corrected_label, &at),
+                                .seq = r->seq,
+                                .index = r->index,
+                                .note = row->note,
+                                .fields_n = row->values_n,
+                                .fields = kept->fields};
+    for (size_t i = 0; i < row->values_n; i++)
+        kept->fields[i] = (struct voucher_field){.name = put_text(row->values[i].name, &at),
+                                                 .label = put_text(row->values[i].label, &at),
+                                                 .text = put_text(row->values[i].text, &at)};
+    if (strcmp(r->kind, "loan.contract") == 0)
+        x->out->source = put_text(bytes_str(row->found->origin.source), &at);
+    *x->end = kept;
+    x->end = &kept->next;
+    x->n++;
+    return GZ_OK;
+}
+
+/* voucher_rows works on an array. */
+static enum gz_err list_rows(struct loan_facts *f, size_t n)
+{
+    struct voucher_record *records = calloc(n + 1, sizeof *records);
+    if (records == NULL) return GZ_MEMORY;
+    f->rows.records = records;
+    for (const struct loan_row *r = f->list; r != NULL; r = r->next)
+        records[f->rows.records_n++] = r->record;
+    voucher_join_notes(records, n);
+    return GZ_OK;
+}
+
+static enum gz_err read_facts(const struct bank *bank, struct db *db, const struct voucher_query *q,
+                              struct loan_facts *out, const char **why)
+{
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    struct facts_reading                     x = {.out = &f, .end = &f.list};
+    struct voucher_summary                   summary;
+    const enum gz_err e = issue_voucher(bank, db, q, keep_row, &x, &summary, why);
+    if (e == GZ_MISSING) *why = "没有这笔贷款，请核对合同编号";
+    TRY(e);
+    TRY(list_rows(&f, x.n));
+    memcpy(f.matter, summary.matter, sizeof f.matter);
+    TRY(search_matter(db, bytes_str(f.matter), &f.matter_id));
+    f.rows.organisation = bank->organisation;
+    f.rows.origin = bank->origin;
+    f.rows.matter = bytes_str(out->matter);
+    f.rows.log_size = summary.log_size;
+    f.rows.unpublished = summary.unpublished;
+    *out = f;
+    f = (struct loan_facts){0};
+    return GZ_OK;
+}
+
+enum gz_err loan_facts_read(const struct bank *bank, struct db *db, bool by_contract,
+                            struct bytes value, struct loan_facts *out, const char **why)
+{
+    const struct voucher_query q = {.by_contract = by_contract, .value = value, .every_kind = true};
+    return read_facts(bank, db, &q, out, why);
+}
+
+enum gz_err loan_facts_read_until(const struct bank *bank, struct db *db, struct bytes handle,
+                                  uint64_t seq, struct loan_facts *out)
+{
+    const struct voucher_query q = {.value = handle, .every_kind = true, .until_seq = seq};
+    const char                *why;
+    assert(seq > 0);
+    return read_facts(bank, db, &q, out, &why);
+}
+
+const struct voucher_record *loan_fact_record(const struct loan_facts *f, const char *kind,
+                                              uint64_t note)
+{
+    return voucher_find(&f->rows, kind, note);
+}
+
+/* --- values ----------------------------------------------------------------------------------- */
+
+/* What both the contract's record and the borrower's own say of him. */
+enum { OF_CONTRACT, OF_PARTY };
+static const char *const twin_fields[][2] = {{"borrower.name", "name"},
+                                             {"borrower.id_number", "id_number"},
+                                             {"borrower.credit_code", "credit_code"},
+                                             {"borrower.phone", "phone"}};
+static const char *const twin_kinds[] = {"loan.contract", "loan.party"};
+
+static bool is_recorded_alike(const struct voucher_record *const pair[2], const char *const *twin)
+{
+    return bytes_eq(voucher_recorded(pair[OF_CONTRACT], bytes_str(twin[OF_CONTRACT])),
+                    voucher_recorded(pair[OF_PARTY], bytes_str(twin[OF_PARTY])));
+}
+
+/* By role, and by name and number as they were recorded: a guarantor's row may have the borrower's
+ * by mistake, and then its correction is its own. */
+static bool is_borrower_of(const struct loan_facts *f, const struct voucher_record *const pair[2])
+{
+    return bytes_eq(voucher_value(&f->rows, pair[OF_CONTRACT], "borrower.kind").text,
+                    voucher_value(&f->rows, pair[OF_PARTY], "role").text) &&
+           is_recorded_alike(pair, twin_fields[0]) && is_recorded_alike(pair, twin_fields[1]);
+}
+
+/* Fills the other side of the pair. False: no corrected record has said the same. */
+static bool find_twin(const struct loan_facts *f, const char *const *twin, size_t side,
+                      const struct voucher_record *pair[2])
+{
+    for (size_t i = f->rows.records_n; i-- > 0;) {
+        const struct voucher_record *r = pair[1 - side] = &f->rows.records[i];
+        if (r->corrected_by.n > 0 && record_holds(f, r, twin_kinds[1 - side]) &&
+            is_borrower_of(f, pair) &&
+            (is_recorded_alike(pair, twin) ||
+             voucher_recorded(pair[side], bytes_str(twin[side])).n == 0))
+            return true;
+    }
+    return false;
+}
+
+/* The other record that has said what r says in this field, and its name for it. NULL: none. */
+static const struct voucher_record *twin_of(const struct loan_facts     *f,
+                                            const struct voucher_record *r, const char **field)
+{
+    const size_t side = bytes_eq(r->kind, BYTES_LIT("loan.party")) ? OF_PARTY : OF_CONTRACT;
+    const struct voucher_record *pair[2] = {r, r};
+    if (!bytes_eq(r->kind, bytes_str(twin_kinds[side]))) return NULL;
+    for (size_t i = 0; i < COUNT_OF(twin_fields); i++) {
+        if (strcmp(*field, twin_fields[i][side]) != 0 || !find_twin(f, twin_fields[i], side, pair))
+            continue;
+        *field = twin_fields[i][1 - side];
+        return pair[1 - side];
+    }
+    return NULL;
+}
+
+struct voucher_text loan_value(const struct loan_facts *f, const struct voucher_record *r,
+                               const char *field)
+{
+    const struct voucher_text    own = voucher_value(&f->rows, r, field);
+    const struct voucher_record *twin = r == NULL ? NULL : twin_of(f, r, &field);
+    const struct voucher_text    other = voucher_value(&f->rows, twin, field);
+    return other.by != NULL && (own.by == NULL || own.by->seq < other.by->seq) ? other : own;
+}
+
+struct bytes loan_fact(const struct loan_facts *f, const struct voucher_record *r,
+                       const char *field)
+{
+    return loan_value(f, r, field).text;
+}
+
+static bool has_said(const struct loan_facts *f, const struct voucher_record *r, const char *field,
+                     loan_value_test is_it, const void *ctx)
+{
+    for (size_t i = 0; r != NULL && i < f->rows.records_n; i++) {
+        const struct voucher_record *c = &f->rows.records[i];
+        if (bytes_eq(c->corrects, r->id) && bytes_eq(c->corrected_name, bytes_str(field)) &&
+            is_it(ctx, voucher_recorded(c, BYTES_LIT("value"))))
+            return true;
+    }
+    return false;
+}
+
+bool loan_fact_was(const struct loan_facts *f, const struct voucher_record *r, const char *field,
+                   loan_value_test is_it, const void *ctx)
+{
+    const struct voucher_text now = loan_value(f, r, field);
+    if (now.by == NULL) return false;
+    if ((now.original.n > 0 && is_it(ctx, now.original)) || has_said(f, r, field, is_it, ctx))
+        return true;
+    const struct voucher_record *twin = twin_of(f, r, &field);
+    return has_said(f, twin, field, is_it, ctx);
+}
+
+bool record_holds(const struct loan_facts *f, const struct voucher_record *r, const char *kind)
+{
+    return bytes_eq(r->kind, bytes_str(kind)) && !voucher_is_replaced(&f->rows, r);
+}

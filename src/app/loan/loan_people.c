@@ -1,0 +1,98 @@
+#include "app/loan/loan_people.h"
+
+#include <string.h>
+
+#include "app/record/lookup_hash.h"
+#include "host/host.h"
+#include "store/evidence/matter.h"
+
+static const struct {
+    const char      *recorded;
+    enum person_role role;
+} person_roles[] = {
+    {"企业", PERSON_OWNER},          {"小微企业", PERSON_OWNER},      {"个体工商户", PERSON_OWNER},
+    {"小微企业主", PERSON_BORROWER}, {"共同借款人", PERSON_BORROWER}, {"保证人", PERSON_GUARANTOR},
+    {"抵押人", PERSON_PLEDGER},      {"出质人", PERSON_PLEDGER},
+};
+
+bool loan_person_of(const struct loan_facts *f, const struct voucher_record *r,
+                    struct loan_person *out)
+{
+    const struct bytes role = loan_fact(f, r, "role"), number = loan_fact(f, r, "id_number");
+    if (!bytes_eq(r->kind, BYTES_LIT("loan.party")) || voucher_is_replaced(&f->rows, r) ||
+        number.n == 0)
+        return false;
+    for (size_t i = 0; i < COUNT_OF(person_roles); i++) {
+        if (!bytes_eq(role, bytes_str(person_roles[i].recorded))) continue;
+        *out = (struct loan_person){person_roles[i].role, number, r};
+        return true;
+    }
+    return false;
+}
+
+bool loan_person_find(const struct bank *bank, const struct loan_facts *f,
+                      const uint8_t person[PERSON_HASH_SIZE], struct loan_person *out)
+{
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        uint8_t            hash[PERSON_HASH_SIZE];
+        struct loan_person p;
+        if (!loan_person_of(f, &f->rows.records[i], &p)) continue;
+        lookup_hash_person(bank, p.id_number, hash);
+        if (memcmp(hash, person, sizeof hash) != 0) continue;
+        *out = p;
+        return true;
+    }
+    return false;
+}
+
+/* --- the index -------------------------------------------------------------------------------- */
+
+static enum gz_err add_people(const struct bank *bank, struct db *db, const struct loan_facts *f,
+                              int64_t matter_id)
+{
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        struct person_loan row = {.matter_id = matter_id};
+        struct loan_person p;
+        if (!loan_person_of(f, &f->rows.records[i], &p)) continue;
+        row.role = p.role;
+        lookup_hash_person(bank, p.id_number, row.person);
+        TRY(person_loan_add(db, &row));
+    }
+    return GZ_OK;
+}
+
+/* A loan that was destroyed since its records were read stays out. */
+static enum gz_err store_people(const struct bank *bank, struct db *db, const struct loan_facts *f,
+                                int64_t matter_id, int64_t record_id)
+{
+    DEFER(db_rollback) struct db *open = NULL;
+    struct matter                 m;
+    TRY(db_begin_early(db)); /* after a crash it is done again */
+    open = db;
+    TRY(matter_get_id(db, matter_id, &m));
+    TRY(person_loan_remove(db, matter_id));
+    if (!matter_is_erased(&m)) TRY(add_people(bank, db, f, matter_id));
+    TRY(person_feed_set(db, record_id));
+    open = NULL;
+    return db_commit(db);
+}
+
+enum gz_err loan_people_index(const struct bank *bank, struct db *db, bool *did)
+{
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    struct matter                            m;
+    int64_t                                  record_id, matter_id;
+    const char                              *why = "";
+    const enum gz_err                        next = person_feed_next(db, &record_id, &matter_id);
+    *did = false;
+    if (next != GZ_OK) return next == GZ_MISSING ? GZ_OK : next;
+    TRY(matter_get_id(db, matter_id, &m));
+    const enum gz_err e = loan_facts_read(bank, db, false, bytes_str(m.handle), &f, &why);
+    if (e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
+    if (e == GZ_OK && f.rows.unpublished > 0) return GZ_OK;
+    if (e != GZ_OK && e != GZ_ERASED)
+        log_line(LOG_ERROR, "people", "loan left out of the index matter=%s error=%s", m.handle,
+                 err_name(e));
+    *did = true;
+    return store_people(bank, db, &f, matter_id, record_id);
+}

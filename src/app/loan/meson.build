@@ -1,0 +1,15 @@
+app_sources += files(
+  'collected_card.c',
+  'court_disclosure.c',
+  'disclosed_claim.c',
+  'issue_voucher.c',
+  'loan_claim.c',
+  'loan_facts.c',
+  'loan_note.c',
+  'loan_people.c',
+  'my_loan.c',
+  'note_arrears.c',
+  'party_kind.c',
+  'scan.c',
+  'verify_evidence.c',
+)

@@ -1,0 +1,83 @@
+#include "app/loan/scan.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/record/loan_text.h"
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "core/crypto/hash.h"
+#include "document/recognition/image_header.h"
+#include "host/json_ref.h"
+
+#define ABOUT      BYTES_LIT("scan")
+#define FILE_ABOUT BYTES_LIT("scan.file")
+enum { BEIJING_MINUTES = 8 * 60 };
+
+bool scan_is_paper(struct bytes file)
+{
+    static const struct {
+        size_t      at;
+        const char *text;
+    } pictures[] = {{0, "\xff\xd8\xff"}, {1, "PNG\r\n"}, {0, "GIF8"},
+                    {8, "WEBPVP8"},      {4, "ftyphei"}, {4, "ftypmif1"}};
+    struct image_header h;
+    bool                is_picture = image_header_read(file, &h) != GZ_MALFORMED;
+    for (size_t i = 0; i < COUNT_OF(pictures); i++) {
+        const struct bytes text = bytes_str(pictures[i].text);
+        is_picture |= file.n >= pictures[i].at + text.n &&
+                      memcmp(file.p + pictures[i].at, text.p, text.n) == 0;
+    }
+    return is_picture;
+}
+
+enum gz_err scan_seal(const struct bank *bank, struct db *db, const json_t *about,
+                      struct scanned_paper *p)
+{
+    char *text = json_dumps(about, JSON_COMPACT);
+    if (text == NULL) return GZ_MEMORY;
+    p->sealed.n = 0;
+    const enum gz_err e =
+        loan_text_seal(bank, db, p->matter_id, ABOUT, bytes_str(text), &p->sealed);
+    explicit_bzero(text, strlen(text));
+    free(text);
+    return e;
+}
+
+enum gz_err scan_hand_over(const struct bank *bank, struct db *db, const struct scan_origin *o,
+                           struct bytes file, struct time now)
+{
+    DEFER(scanned_paper_fini)
+    struct scanned_paper p = {
+        .matter_id = o->matter_id, .state = SCANNED_WAITING, .changed_ms = time_to_ms(now)};
+    DEFER(buf_fini) struct buf sealed = {0};
+    const struct hash          h = hash_of(SUITE_GM, file);
+    char                       at[TIME_TEXT_SIZE], sm3[2 * HASH_SIZE + 1];
+    text_to_hex(BYTES_OF(h.b), sm3);
+    DEFER(json_unref)
+    json_t *about = json_pack(
+        "{s:s%, s:s%, s:s%, s:s, s:s, s:s, s:s, s:s}", "contract_no", o->contract_no.p,
+        o->contract_no.n, "source", o->source.p, o->source.n, "name", o->name.p, o->name.n, "sm3",
+        sm3, "at", time_encode(now, BEIJING_MINUTES, at), "as", "", "why", "", "record", "");
+    if (about == NULL) return GZ_MEMORY;
+    TRY(scan_seal(bank, db, about, &p));
+    TRY(loan_text_seal(bank, db, o->matter_id, FILE_ABOUT, file, &sealed));
+    return scanned_paper_add(db, &p, buf_bytes(&sealed));
+}
+
+enum gz_err scan_open(const struct bank *bank, struct db *db, const struct scanned_paper *p,
+                      json_t **about)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    TRY(loan_text_open(bank, db, p->matter_id, ABOUT, buf_bytes(&p->sealed), &text));
+    *about = json_loadb((const char *)text.p, text.n, 0, NULL);
+    return *about == NULL ? GZ_CORRUPT : GZ_OK;
+}
+
+enum gz_err scan_file(const struct bank *bank, struct db *db, const struct scanned_paper *p,
+                      struct buf *file)
+{
+    DEFER(buf_fini) struct buf sealed = {0};
+    TRY(scanned_paper_file(db, p->id, &sealed));
+    return loan_text_open(bank, db, p->matter_id, FILE_ABOUT, buf_bytes(&sealed), file);
+}

@@ -1,0 +1,86 @@
+#include "app/loan/verify_evidence.h"
+
+#include "app/loan/court_disclosure.h"
+#include "app/record/issue_certificate.h"
+#include "document/pdf_pages.h"
+#include "document/pdf_read.h"
+#include "store/evidence/record.h"
+
+enum { BEIJING_S = 8 * 3600, DAY_S = 24 * 3600, ORIGINAL_SIZE_MAX = 256 * 1024 * 1024 };
+
+enum gz_err evidence_original(const struct bank *bank, struct db *db, struct bytes id,
+                              struct buf *out)
+{
+    DEFER(blob_reader_close) struct blob_reader *reader = NULL;
+    uint64_t                                     size = 0;
+    struct bytes                                 piece;
+    enum gz_err                                  e;
+    TRY(issue_original(bank, db, id, 1, &reader, &size));
+    while ((e = blob_reader_next(reader, &piece)) == GZ_OK) {
+        e = out->n + piece.n > ORIGINAL_SIZE_MAX ? GZ_LIMIT : buf_add(out, piece);
+        if (e != GZ_OK) break;
+    }
+    blob_reader_close(&reader);
+    key_gate_return(bank->gate);
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+static size_t pages_of(struct bytes original)
+{
+    size_t n = 1;
+    if (!pdf_is_one(original) || pdf_count_pages(original, &n) != GZ_OK) return 1;
+    return n;
+}
+
+static const char *check_of(enum gz_err e)
+{
+    switch (e) {
+    case GZ_OK: return "一致";
+    case GZ_BUSY: return "尚未固证";
+    case GZ_ERASED: return "已依法销毁";
+    default: return "不一致";
+    }
+}
+
+static enum gz_err add_certificate(const struct bank *bank, struct db *db, struct bytes id,
+                                   const struct certificate_choice *choice, struct buf *out)
+{
+    DEFER(issued_certificate_fini) struct issued_certificate c = {0};
+    const char                                              *why;
+    TRY(issue_certificate(bank, db, id, choice, &c, &why));
+    return buf_add(out, buf_bytes(&c.gzcert));
+}
+
+enum gz_err evidence_certificate(const struct bank *bank, struct db *db, struct bytes id,
+                                 struct bytes original, struct buf *out)
+{
+    const struct verify_file        file = {.size = original.n,
+                                            .sm3 = hash_of(SUITE_GM, original),
+                                            .sha256 = hash_of(SUITE_INTL, original)};
+    const struct certificate_choice choice = {
+        .names = BYTES_LIT("file/1"), .shows = court_sees_field, .files_n = 1, .files = &file};
+    return add_certificate(bank, db, id, &choice, out);
+}
+
+enum gz_err evidence_record_certificate(const struct bank *bank, struct db *db, struct bytes id,
+                                        struct buf *out)
+{
+    const struct certificate_choice choice = {.shows = court_sees_field};
+    return add_certificate(bank, db, id, &choice, out);
+}
+
+enum gz_err evidence_verify(const struct bank *bank, struct db *db, struct bytes id,
+                            struct verified_evidence *out)
+{
+    DEFER(buf_fini) struct buf       original = {0}, certificate = {0};
+    DEFER(record_fini) struct record r = {0};
+    TRY(record_get(db, id, &r));
+    const struct date day = date_of_days((r.received_ms / 1000 + BEIJING_S) / DAY_S);
+    *out = (struct verified_evidence){.pages = 1, .on = day};
+    enum gz_err e = evidence_original(bank, db, id, &original);
+    if (e == GZ_MISSING || e == GZ_MEMORY || e == GZ_IO) return e;
+    if (e == GZ_OK) e = evidence_certificate(bank, db, id, buf_bytes(&original), &certificate);
+    out->pages = pages_of(buf_bytes(&original));
+    out->check = check_of(e);
+    return e == GZ_MEMORY || e == GZ_IO ? e : GZ_OK;
+}

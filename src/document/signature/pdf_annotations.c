@@ -1,0 +1,364 @@
+#include "document/signature/pdf_annotations.h"
+
+#include <stdlib.h>
+
+#include "document/signature/pdf_appearance.h"
+#include "document/signature/pdf_mark.h"
+
+enum { ANNOTATIONS_MAX = 100000 };
+/* Of a field (ISO 32000-1, table 221). The first three say what may be done with it, not how it
+ * looks. */
+enum { FLAG_READ_ONLY = 1, FLAGS_UNSEEN = 7, FLAG_COMBO = 1 << 17 };
+
+struct annotation {
+    uint32_t     number, order; /* number 0: it stands in the list itself */
+    struct bytes dictionary;
+};
+struct annotations {
+    struct annotation *list;
+    size_t             n, cap;
+};
+/* One page in both revisions. */
+struct comparison {
+    struct pdf_comparison *of;
+    struct pdf_sameness   *same;
+    struct pdf_changes    *out;
+    uint32_t               page;
+    uint32_t               number; /* of the annotation that is looked at, in the new one */
+};
+
+static void annotations_fini(struct annotations *a)
+{
+    free(a->list);
+}
+
+static enum gz_err add_annotation(struct annotations *a, struct annotation one)
+{
+    if (a->n == ANNOTATIONS_MAX) return GZ_LIMIT;
+    if (a->n == a->cap) {
+        const size_t       cap = a->cap == 0 ? 16 : 2 * a->cap;
+        struct annotation *list = realloc(a->list, cap * sizeof *list);
+        if (list == NULL) return GZ_MEMORY;
+        a->list = list;
+        a->cap = cap;
+    }
+    one.order = (uint32_t)a->n;
+    a->list[a->n++] = one;
+    return GZ_OK;
+}
+
+static int annotation_cmp(const void *a, const void *b)
+{
+    const struct annotation *x = a, *y = b;
+    if (x->number != y->number) return x->number < y->number ? -1 : 1;
+    return x->order < y->order ? -1 : 1;
+}
+
+/* The annotations of a page, sorted by the numbers of their objects. */
+static enum gz_err list_annotations(struct pdf_revision *r, struct bytes page,
+                                    struct annotations *out)
+{
+    struct pdf_object list, one;
+    struct pdf_value  v;
+    size_t            at = 0;
+    enum gz_err       e;
+    TRY(pdf_revision_member(r, page, "Annots", &list));
+    if (list.value.type == PDF_NOTHING) return GZ_OK;
+    if (list.value.type != PDF_ARRAY) return GZ_MALFORMED;
+    while ((e = pdf_value_next(list.value.text, &at, &v)) == GZ_OK) {
+        TRY(pdf_revision_follow(r, &v, &one));
+        if (one.value.type == PDF_DICTIONARY)
+            TRY(add_annotation(out, (struct annotation){v.number, 0, one.value.text}));
+    }
+    if (out->n > 0) qsort(out->list, out->n, sizeof *out->list, annotation_cmp);
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+static enum gz_err note_annotation(const struct comparison *c, struct pdf_revision *r,
+                                   struct bytes annotation)
+{
+    bool is_covering;
+    TRY(pdf_mark_covers(r, annotation, &is_covering));
+    pdf_changes_note(c->out, is_covering ? PDF_CHANGE_COVER : PDF_CHANGE_NOTE, c->page);
+    return GZ_OK;
+}
+
+/* --- fields of forms -------------------------------------------------------------------------- */
+
+static enum gz_err is_widget(struct pdf_revision *r, struct bytes annotation, bool *out)
+{
+    struct pdf_object subtype;
+    TRY(pdf_revision_member(r, annotation, "Subtype", &subtype));
+    *out = pdf_name_is(&subtype.value, "Widget");
+    return GZ_OK;
+}
+
+/* A widget names its field, but for those of some writers, which the field alone names. */
+static enum gz_err find_field(struct pdf_revision *r, struct bytes widget, uint32_t number,
+                              struct bytes *out)
+{
+    struct pdf_object root, form, fields, field, kids;
+    struct pdf_value  type, v, kid;
+    enum gz_err       e;
+    *out = widget;
+    TRY(pdf_field_member(r, widget, "FT", &type));
+    if (type.type != PDF_NOTHING) return GZ_OK;
+    TRY(pdf_revision_member(r, r->trailer, "Root", &root));
+    TRY(pdf_revision_member(r, root.value.text, "AcroForm", &form));
+    TRY(pdf_revision_member(r, form.value.text, "Fields", &fields));
+    for (size_t at = 0; (e = pdf_value_next(fields.value.text, &at, &v)) == GZ_OK;) {
+        TRY(pdf_revision_follow(r, &v, &field));
+        TRY(pdf_revision_member(r, field.value.text, "Kids", &kids));
+        for (size_t i = 0; (e = pdf_value_next(kids.value.text, &i, &kid)) == GZ_OK;)
+            if (kid.type == PDF_REFERENCE && kid.number == number) *out = field.value.text;
+        if (e != GZ_MISSING) return e;
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+/* The signature in a field; NULL: none that is judged by itself. */
+static enum gz_err find_signature(const struct comparison *c, struct pdf_revision *r,
+                                  struct bytes field, const struct pdf_signature_place **out)
+{
+    struct pdf_value value;
+    TRY(pdf_field_member(r, field, "V", &value));
+    return pdf_signature_list_find(c->of->all, r, &value, out);
+}
+
+/* A field for signatures that shows nothing, nor did before, or the seal of one who signed since. A
+ * seal that shows another's signature once more could be laid over anything. */
+static enum gz_err is_seal(const struct comparison *c, struct bytes widget, enum pdf_ink before,
+                           bool *out)
+{
+    const struct pdf_signature_place *signature;
+    struct pdf_revision              *r = c->same->now;
+    struct pdf_value                  type;
+    struct bytes                      field;
+    enum pdf_ink                      ink;
+    *out = false;
+    TRY(find_field(r, widget, c->number, &field));
+    TRY(pdf_field_member(r, field, "FT", &type));
+    if (!pdf_name_is(&type, "Sig")) return GZ_OK;
+    TRY(find_signature(c, r, field, &signature));
+    *out = signature != NULL && signature->gap >= c->of->signature->end;
+    if (*out || before == PDF_INK_PRINT) return GZ_OK;
+    TRY(pdf_appearance_read(r, widget, &ink));
+    *out = ink == PDF_INK_NONE;
+    return GZ_OK;
+}
+
+static enum gz_err note_widget(const struct comparison *c, struct bytes widget, enum pdf_ink before)
+{
+    bool is_fine;
+    TRY(is_seal(c, widget, before, &is_fine));
+    if (!is_fine) pdf_changes_note(c->out, PDF_CHANGE_FIELD, c->page);
+    return GZ_OK;
+}
+
+/* A signature refers back to the whole document. Its own bytes are signed. */
+static enum gz_err compare_seals(const struct comparison *c, struct bytes old, struct bytes now)
+{
+    static const char *const shown[] = {"AP", "AS", "F"};
+    struct pdf_value         a, b;
+    for (size_t i = 0; i < COUNT_OF(shown); i++) TRY(pdf_same_member(c->same, old, now, shown[i]));
+    TRY(pdf_field_member(c->same->old, old, "V", &a));
+    TRY(pdf_field_member(c->same->now, now, "V", &b));
+    if (a.type == PDF_NOTHING) return b.type == PDF_NOTHING ? GZ_OK : GZ_MISMATCH;
+    const bool is_same = a.type == PDF_REFERENCE && a.number == b.number &&
+                         pdf_revision_shares(c->same->old, c->same->now, a.number);
+    return is_same || (a.text.n > 0 && a.text.p == b.text.p) ? GZ_OK : GZ_MISMATCH;
+}
+
+static enum gz_err read_flags(struct pdf_revision *r, struct bytes field, uint32_t *out)
+{
+    struct pdf_value  v;
+    struct pdf_object o;
+    *out = 0;
+    TRY(pdf_field_member(r, field, "Ff", &v));
+    TRY(pdf_revision_follow(r, &v, &o));
+    (void)pdf_value_number(&o.value, out);
+    return GZ_OK;
+}
+
+/* What a field shows: its appearance and state, and all from which a reader would draw it anew. */
+static enum gz_err compare_shown(const struct comparison *c, struct bytes old, struct bytes now)
+{
+    static const char *const own[] = {"AP", "AS", "F", "MK"};
+    static const char *const inherited[] = {"V", "RV", "I", "DA", "Q", "FT", "MaxLen", "Opt"};
+    struct pdf_value         a, b;
+    uint32_t                 before, after;
+    for (size_t i = 0; i < COUNT_OF(own); i++) TRY(pdf_same_member(c->same, old, now, own[i]));
+    for (size_t i = 0; i < COUNT_OF(inherited); i++) {
+        TRY(pdf_field_member(c->same->old, old, inherited[i], &a));
+        TRY(pdf_field_member(c->same->now, now, inherited[i], &b));
+        TRY(pdf_same_value(c->same, &a, &b));
+    }
+    TRY(read_flags(c->same->old, old, &before));
+    TRY(read_flags(c->same->now, now, &after));
+    return (before | FLAGS_UNSEEN) == (after | FLAGS_UNSEEN) ? GZ_OK : GZ_MISMATCH;
+}
+
+static enum gz_err had_value(struct pdf_revision *r, struct bytes field, bool *out)
+{
+    struct pdf_value  v;
+    struct pdf_object value;
+    TRY(pdf_field_member(r, field, "V", &v));
+    TRY(pdf_revision_follow(r, &v, &value));
+    *out = value.value.type != PDF_NOTHING && !pdf_name_is(&value.value, "Off") &&
+           !pdf_string_is_blank(&value.value);
+    return GZ_OK;
+}
+
+/* Readers show the appearance, whatever the value says: a picture upon a button, a tick, a text.
+ * Lines and areas alone are the frame of an empty field. */
+static enum gz_err had_content(struct pdf_revision *r, struct bytes widget, bool *out)
+{
+    struct pdf_object look, normal, state, icon;
+    enum pdf_ink      ink;
+    TRY(pdf_revision_member(r, widget, "AP", &look));
+    TRY(pdf_revision_member(r, look.value.text, "N", &normal));
+    TRY(pdf_revision_member(r, widget, "AS", &state));
+    *out = state.value.type == PDF_NAME && !pdf_name_is(&state.value, "Off");
+    if (!normal.is_stream) return GZ_OK;
+    TRY(pdf_appearance_read(r, widget, &ink));
+    TRY(pdf_revision_member(r, widget, "MK", &look));
+    TRY(pdf_revision_member(r, look.value.text, "I", &icon));
+    *out = ink == PDF_INK_PRINT || icon.is_stream;
+    return GZ_OK;
+}
+
+/* It shows what can be chosen, which is no value. */
+static enum gz_err is_list_of_choices(struct pdf_revision *r, struct bytes field, bool *out)
+{
+    struct pdf_value type;
+    uint32_t         flags;
+    TRY(pdf_field_member(r, field, "FT", &type));
+    TRY(read_flags(r, field, &flags));
+    *out = pdf_name_is(&type, "Ch") && (flags & FLAG_COMBO) == 0;
+    return GZ_OK;
+}
+
+/* Drawn by a value that it does not have, a text is gone. Buttons are drawn by other things. */
+static enum gz_err note_redrawn(const struct comparison *c, struct bytes old)
+{
+    struct pdf_value type;
+    bool             is_filled;
+    TRY(pdf_field_member(c->same->old, old, "FT", &type));
+    TRY(had_content(c->same->old, old, &is_filled));
+    if (is_filled && !pdf_name_is(&type, "Btn"))
+        pdf_changes_note(c->out, PDF_CHANGE_REFILLED, c->page);
+    return GZ_OK;
+}
+
+/* What was for nobody to fill in counts as filled. */
+static enum gz_err compare_fields(const struct comparison *c, struct bytes old, struct bytes now)
+{
+    bool     has_value, is_locked, is_list;
+    uint32_t flags;
+    TRY(had_value(c->same->old, old, &has_value));
+    TRY(read_flags(c->same->old, old, &flags));
+    bool is_filled = has_value || (flags & FLAG_READ_ONLY) != 0;
+    c->of->has_filled |= is_filled;
+    const enum gz_err e = compare_shown(c, old, now);
+    if (e != GZ_OK && e != GZ_MISMATCH) return e;
+    TRY(is_list_of_choices(c->same->old, old, &is_list));
+    if (e == GZ_OK) return c->of->is_redrawn && !has_value && !is_list ? note_redrawn(c, old) : e;
+    TRY(pdf_permission_locks(&c->of->permission, c->same->old, old, &is_locked));
+    if (!is_filled && !is_list) TRY(had_content(c->same->old, old, &is_filled));
+    pdf_changes_note(c->out,
+                     is_locked   ? PDF_CHANGE_LOCKED
+                     : is_filled ? PDF_CHANGE_REFILLED
+                                 : PDF_CHANGE_FORM,
+                     c->page);
+    return GZ_OK;
+}
+
+/* A field that was not signed may have shown a text all the same. */
+static enum gz_err compare_unsigned(const struct comparison *c, struct bytes old, struct bytes now)
+{
+    enum pdf_ink before;
+    TRY(pdf_appearance_read(c->same->old, old, &before));
+    return note_widget(c, now, before);
+}
+
+/* Whether the signer's own field was cleared and signed again. */
+static enum gz_err note_successor(const struct comparison *c, struct bytes old, struct bytes now)
+{
+    const struct pdf_signature_place *before, *after;
+    TRY(find_signature(c, c->same->old, old, &before));
+    TRY(find_signature(c, c->same->now, now, &after));
+    if (before == c->of->signature && after != NULL && after->gap >= before->end)
+        c->out->successor = (uint32_t)(after - c->of->all->list) + 1;
+    return GZ_OK;
+}
+
+static enum gz_err compare_widgets(const struct comparison *c, struct bytes old, struct bytes now)
+{
+    static const char *const filled[] = {"AP",   "AS", "V",  "F",      "DA", "Q",  "Ff",
+                                         "Type", "MK", "P",  "Parent", "M",  "NM", "DV",
+                                         "Kids", "I",  "TI", "RV",     NULL};
+    struct pdf_value         type, value;
+    const enum gz_err        moved = pdf_same_but(c->same, old, now, filled);
+    if (moved == GZ_MISMATCH) pdf_changes_note(c->out, PDF_CHANGE_FIELD, c->page);
+    if (moved != GZ_OK) return moved == GZ_MISMATCH ? GZ_OK : moved;
+    TRY(pdf_field_member(c->same->old, old, "FT", &type));
+    TRY(pdf_field_member(c->same->old, old, "V", &value));
+    if (!pdf_name_is(&type, "Sig")) return compare_fields(c, old, now);
+    const enum gz_err e = compare_seals(c, old, now);
+    if (e != GZ_MISMATCH) return e;
+    if (value.type == PDF_NOTHING) return compare_unsigned(c, old, now);
+    pdf_changes_note(c->out, PDF_CHANGE_SEAL, c->page);
+    return note_successor(c, old, now);
+}
+
+/* --- all -------------------------------------------------------------------------------------- */
+
+/* One that stands where another stood may have taken its text away, or hide some itself. */
+static enum gz_err compare_kept(const struct comparison *c, struct bytes old, struct bytes now)
+{
+    static const char *const unseen[] = {"M", "NM", "P", "Parent", "Popup", "StructParent", NULL};
+    bool                     was_widget;
+    TRY(is_widget(c->same->old, old, &was_widget));
+    if (was_widget) return compare_widgets(c, old, now);
+    const enum gz_err e = pdf_same_but(c->same, old, now, unseen);
+    if (e != GZ_MISMATCH) return e;
+    TRY(note_annotation(c, c->same->old, old));
+    return note_annotation(c, c->same->now, now);
+}
+
+static enum gz_err note_added(const struct comparison *c, struct bytes now)
+{
+    bool is_field;
+    TRY(is_widget(c->same->now, now, &is_field));
+    return is_field ? note_widget(c, now, PDF_INK_NONE) : note_annotation(c, c->same->now, now);
+}
+
+/* What one took away may have hidden something. */
+static enum gz_err note_removed(const struct comparison *c, struct bytes old)
+{
+    bool was_widget;
+    TRY(is_widget(c->same->old, old, &was_widget));
+    if (!was_widget) return note_annotation(c, c->same->old, old);
+    pdf_changes_note(c->out, PDF_CHANGE_FIELD, c->page);
+    return GZ_OK;
+}
+
+enum gz_err pdf_annotations_compare(struct pdf_comparison *of, struct bytes old, struct bytes now,
+                                    uint32_t page)
+{
+    DEFER(annotations_fini) struct annotations a = {0}, b = {0};
+    struct comparison                          c = {of, &of->same, of->out, page, 0};
+    TRY(list_annotations(of->same.old, old, &a));
+    TRY(list_annotations(of->same.now, now, &b));
+    for (size_t i = 0, k = 0; i < a.n || k < b.n;) {
+        const uint64_t x = i < a.n ? a.list[i].number : UINT64_MAX;
+        const uint64_t y = k < b.n ? b.list[k].number : UINT64_MAX;
+        c.number = k < b.n ? b.list[k].number : 0;
+        if (x == y) TRY(compare_kept(&c, a.list[i].dictionary, b.list[k].dictionary));
+        if (x < y) TRY(note_removed(&c, a.list[i].dictionary));
+        if (x > y) TRY(note_added(&c, b.list[k].dictionary));
+        i += x <= y;
+        k += x >= y;
+    }
+    return GZ_OK;
+}

@@ -1,0 +1,234 @@
+#include "document/signature/pdf_appearance.h"
+
+#include "document/signature/pdf_colour.h"
+#include "document/signature/pdf_unpack.h"
+
+enum { FORM_DEPTH_MAX = 8, SAVED_MAX = 16, OPERANDS_MAX = 4 };
+
+/* --- content streams -------------------------------------------------------------------------- */
+
+struct pen {
+    bool              multiplies; /* its colour with that of the page */
+    struct pdf_colour colour[2];  /* of areas, of lines */
+    int64_t           opacity[2];
+};
+struct painter {
+    struct pdf_revision *r;
+    struct bytes         resources;
+    struct pen           pen, saved[SAVED_MAX];
+    unsigned             n_saved, depth;
+    bool                 is_isolated; /* its parts blend with one another, not with the page */
+    bool                 has_spaces;  /* of colours, which can give RGB another meaning */
+    struct pdf_value     operands[OPERANDS_MAX];
+    unsigned             n; /* operands; more than OPERANDS_MAX are counted */
+    enum pdf_ink         ink;
+};
+
+static void add_ink(struct painter *p, enum pdf_ink ink)
+{
+    if (ink > p->ink) p->ink = ink;
+}
+
+/* A resource by its kind and the name that the content gives it. GZ_MALFORMED: there are two, of
+ * which readers take this one or that. */
+static enum gz_err find_resource(struct painter *p, const char *kind, struct pdf_object *out)
+{
+    struct pdf_object list;
+    struct pdf_value  key, value;
+    size_t            at = 0;
+    enum gz_err       e;
+    *out = (struct pdf_object){0};
+    if (p->n != 1) add_ink(p, PDF_INK_DRAWING);
+    TRY(pdf_revision_member(p->r, p->resources, kind, &list));
+    if (p->n != 1 || list.value.type != PDF_DICTIONARY) return GZ_OK;
+    TRY(pdf_file_charge(p->r->file, list.value.text));
+    while ((e = pdf_member_next(list.value.text, &at, &key, &value)) == GZ_OK) {
+        if (!pdf_value_equal(&key, &p->operands[0])) continue;
+        if (out->value.type != PDF_NOTHING) return GZ_MALFORMED;
+        TRY(pdf_revision_follow(p->r, &value, out));
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+static enum gz_err set_opacity(struct painter *p, struct bytes state)
+{
+    static const char *const keys[] = {"ca", "CA"};
+    struct pdf_object        opacity;
+    for (size_t i = 0; i < COUNT_OF(keys); i++) {
+        TRY(pdf_revision_member(p->r, state, keys[i], &opacity));
+        (void)pdf_value_thousandths(&opacity.value, &p->pen.opacity[i]);
+    }
+    return GZ_OK;
+}
+
+static enum gz_err set_state(struct painter *p)
+{
+    struct pdf_object state, mode;
+    TRY(find_resource(p, "ExtGState", &state));
+    if (state.value.type != PDF_DICTIONARY) return GZ_OK;
+    TRY(set_opacity(p, state.value.text));
+    TRY(pdf_revision_member(p->r, state.value.text, "BM", &mode));
+    if (mode.value.type != PDF_NOTHING && !p->is_isolated)
+        p->pen.multiplies = pdf_name_is(&mode.value, "Multiply");
+    return GZ_OK;
+}
+
+static enum gz_err paint_form(struct painter *p, const struct pdf_object *form);
+
+static enum gz_err paint_object(struct painter *p)
+{
+    struct pdf_object o, subtype;
+    TRY(find_resource(p, "XObject", &o));
+    if (!o.is_stream) return GZ_OK;
+    TRY(pdf_revision_member(p->r, o.value.text, "Subtype", &subtype));
+    if (pdf_name_is(&subtype.value, "Form") && p->depth < FORM_DEPTH_MAX) return paint_form(p, &o);
+    add_ink(p, PDF_INK_PRINT);
+    return GZ_OK;
+}
+
+static void paint_path(struct painter *p, bool has_area, bool has_lines)
+{
+    const struct pen *pen = &p->pen;
+    const bool        is_tint = pen->multiplies &&
+                         (!has_area || pdf_colour_is_marker(&pen->colour[0], pen->opacity[0])) &&
+                         (!has_lines || pdf_colour_is_marker(&pen->colour[1], pen->opacity[1]));
+    add_ink(p, is_tint ? PDF_INK_TINT : PDF_INK_DRAWING);
+}
+
+static void save_pen(struct painter *p)
+{
+    if (p->n_saved == SAVED_MAX) add_ink(p, PDF_INK_DRAWING);
+    else p->saved[p->n_saved++] = p->pen;
+}
+
+static void restore_pen(struct painter *p)
+{
+    if (p->n_saved > 0) p->pen = p->saved[--p->n_saved];
+}
+
+static bool is_one_of(struct bytes word, const char *words)
+{
+    for (struct bytes rest = bytes_str(words); rest.n > 0;) {
+        const size_t n = bytes_find(rest, ' ');
+        if (bytes_eq(word, bytes_slice(rest, 0, n))) return true;
+        rest = bytes_slice(rest, n < rest.n ? n + 1 : n, rest.n);
+    }
+    return false;
+}
+
+/* Of areas in small letters, of lines in capitals. Only what means the same everywhere is looked
+ * at: grey, RGB and CMYK. */
+static void set_colour(struct painter *p, struct bytes word)
+{
+    const unsigned     n = is_one_of(word, "g G") ? 1 : is_one_of(word, "rg RG") ? 3 : 4;
+    const bool         is_plain = is_one_of(word, "g rg k G RG K") && !p->has_spaces && p->n == n;
+    struct pdf_colour *colour = &p->pen.colour[word.p[0] < 'a'];
+    if (!is_plain || !pdf_colour_read(p->operands, n, colour)) *colour = (struct pdf_colour){0};
+}
+
+/* The string to be shown comes last; in an array there are distances between several. */
+static bool shows_spaces(const struct painter *p)
+{
+    if (p->n == 0 || p->n > OPERANDS_MAX) return false;
+    struct pdf_value   text = p->operands[p->n - 1];
+    const bool         is_list = text.type == PDF_ARRAY;
+    const struct bytes list = text.text;
+    size_t             at = 0;
+    if (!is_list) return pdf_string_is_blank(&text);
+    while (pdf_value_next(list, &at, &text) == GZ_OK)
+        if (text.type != PDF_NUMBER && !pdf_string_is_blank(&text)) return false;
+    return true;
+}
+
+static enum gz_err paint_word(struct painter *p, struct bytes word)
+{
+    const bool has_area = is_one_of(word, "f F f* B B* b b*");
+    const bool has_lines = is_one_of(word, "S s B B* b b*");
+    if (has_area || has_lines) paint_path(p, has_area, has_lines);
+    if (is_one_of(word, "Tj TJ ' \"")) add_ink(p, shows_spaces(p) ? PDF_INK_SPACES : PDF_INK_PRINT);
+    if (is_one_of(word, "BI")) add_ink(p, PDF_INK_PRINT);
+    if (is_one_of(word, "sh")) add_ink(p, PDF_INK_DRAWING);
+    if (is_one_of(word, "g rg k cs sc scn G RG K CS SC SCN")) set_colour(p, word);
+    if (is_one_of(word, "q")) save_pen(p);
+    if (is_one_of(word, "Q")) restore_pen(p);
+    if (is_one_of(word, "gs")) return set_state(p);
+    return is_one_of(word, "Do") ? paint_object(p) : GZ_OK;
+}
+
+static enum gz_err paint_content(struct painter *p, struct bytes content)
+{
+    struct pdf_value v;
+    size_t           at = 0;
+    enum gz_err      e = GZ_OK;
+    TRY(pdf_file_charge(p->r->file, content));
+    while (p->ink < PDF_INK_PRINT && (e = pdf_value_next(content, &at, &v)) == GZ_OK) {
+        if (v.type == PDF_WORD) TRY(paint_word(p, v.text));
+        else if (p->n < OPERANDS_MAX) p->operands[p->n] = v;
+        p->n = v.type == PDF_WORD ? 0 : p->n + 1;
+    }
+    if (e == GZ_MALFORMED) add_ink(p, PDF_INK_PRINT);
+    return e == GZ_MISSING || e == GZ_MALFORMED ? GZ_OK : e;
+}
+
+/* Inside of an isolated group colours blend with nothing, so there white is a white sheet. */
+static enum gz_err is_isolated_group(struct pdf_revision *r, struct bytes form, bool *out)
+{
+    struct pdf_object group, isolated;
+    *out = false;
+    TRY(pdf_revision_member(r, form, "Group", &group));
+    if (group.value.type != PDF_DICTIONARY) return GZ_OK;
+    TRY(pdf_revision_member(r, group.value.text, "I", &isolated));
+    *out = bytes_eq(isolated.value.text, BYTES_LIT("true"));
+    return GZ_OK;
+}
+
+/* A form begins with the pen of the content that shows it. */
+static enum gz_err paint_form(struct painter *p, const struct pdf_object *form)
+{
+    DEFER(buf_fini) struct buf content = {0};
+    struct pdf_object          resources;
+    struct pdf_value           spaces;
+    bool                       is_isolated;
+    struct painter             inner = {
+                    .r = p->r, .resources = p->resources, .pen = p->pen, .depth = p->depth + 1};
+    TRY(pdf_revision_member(p->r, form->value.text, "Resources", &resources));
+    if (resources.value.type == PDF_DICTIONARY) inner.resources = resources.value.text;
+    TRY(pdf_member(inner.resources, "ColorSpace", &spaces));
+    inner.has_spaces = spaces.type != PDF_NOTHING;
+    TRY(is_isolated_group(p->r, form->value.text, &is_isolated));
+    inner.is_isolated = p->is_isolated || is_isolated;
+    const enum gz_err e = pdf_unpack(form->value.text, form->data, PDF_APPEARANCE_MAX, &content);
+    if (e == GZ_MEMORY) return e;
+    if (e != GZ_OK) add_ink(p, PDF_INK_PRINT);
+    if (e == GZ_OK) TRY(paint_content(&inner, buf_bytes(&content)));
+    add_ink(p, inner.ink);
+    return GZ_OK;
+}
+
+/* --- an annotation's -------------------------------------------------------------------------- */
+
+/* A stream, or a dictionary with one for each state or way of looking at it. */
+static enum gz_err paint_all(struct painter *p, const struct pdf_value *v, unsigned depth)
+{
+    struct pdf_object o;
+    struct pdf_value  key, value;
+    size_t            at = 0;
+    enum gz_err       e;
+    TRY(pdf_revision_follow(p->r, v, &o));
+    if (o.is_stream) return paint_form(p, &o);
+    if (o.value.type != PDF_DICTIONARY || depth == 2) return GZ_OK;
+    TRY(pdf_file_charge(p->r->file, o.value.text));
+    while ((e = pdf_member_next(o.value.text, &at, &key, &value)) == GZ_OK)
+        TRY(paint_all(p, &value, depth + 1));
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err pdf_appearance_read(struct pdf_revision *r, struct bytes annotation, enum pdf_ink *out)
+{
+    struct painter   p = {.r = r, .pen.opacity = {PDF_COLOUR_FULL, PDF_COLOUR_FULL}};
+    struct pdf_value appearance;
+    TRY(pdf_member(annotation, "AP", &appearance));
+    TRY(paint_all(&p, &appearance, 0));
+    *out = p.ink;
+    return GZ_OK;
+}

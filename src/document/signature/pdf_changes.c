@@ -1,0 +1,241 @@
+#include "document/signature/pdf_changes.h"
+
+#include "document/signature/pdf_annotations.h"
+#include "document/signature/pdf_page_list.h"
+
+static const struct {
+    enum pdf_change_level level;
+    const char           *words;
+} changes[] = {
+#define PDF_CHANGE_ROW(name, level, words) [PDF_CHANGE_##name] = {PDF_LEVEL_##level, words},
+    PDF_CHANGE_TABLE(PDF_CHANGE_ROW)
+#undef PDF_CHANGE_ROW
+};
+
+/* --- what is said of them --------------------------------------------------------------------- */
+
+void pdf_changes_note(struct pdf_changes *c, enum pdf_change_kind kind, uint32_t page)
+{
+    const uint32_t n = c->of[kind].n;
+    if (n > 0 && n <= PDF_CHANGE_PAGES_MAX && c->of[kind].pages[n - 1] == page) return;
+    if (n < PDF_CHANGE_PAGES_MAX) c->of[kind].pages[n] = page;
+    c->of[kind].n++;
+}
+
+enum pdf_change_level pdf_changes_level(const struct pdf_changes *c)
+{
+    enum pdf_change_level worst = PDF_LEVEL_NONE;
+    for (size_t i = 0; i < PDF_CHANGE_KINDS; i++)
+        if (c->of[i].n > 0 && changes[i].level > worst) worst = changes[i].level;
+    return worst;
+}
+
+static enum gz_err tell_pages(const uint32_t *pages, uint32_t n, struct buf *out)
+{
+    const uint32_t shown = n < PDF_CHANGE_PAGES_MAX ? n : PDF_CHANGE_PAGES_MAX;
+    TRY(buf_add_str(out, "第"));
+    for (uint32_t i = 0; i < shown; i++)
+        TRY(buf_addf(out, "%s%u", i == 0 ? " " : "、", (unsigned)pages[i]));
+    return shown < n ? buf_addf(out, " 等共 %u 页", (unsigned)n) : buf_add_str(out, " 页");
+}
+
+enum gz_err pdf_changes_tell(const struct pdf_changes *c, struct buf *out)
+{
+    const bool   is_changed = pdf_changes_level(c) == PDF_LEVEL_CHANGED;
+    const size_t from = out->n;
+    for (size_t i = 0; i < PDF_CHANGE_KINDS; i++) {
+        const char *words = changes[i].words;
+        if (c->of[i].n == 0 || (changes[i].level == PDF_LEVEL_CHANGED) != is_changed) continue;
+        if (out->n > from) TRY(buf_add_str(out, "，"));
+        if (words[0] == '%') TRY(tell_pages(c->of[i].pages, c->of[i].n, out));
+        TRY(buf_add_str(out, words[0] == '%' ? words + 2 : words));
+    }
+    return GZ_OK;
+}
+
+/* --- pages ------------------------------------------------------------------------------------ */
+
+static void comparison_close(struct pdf_comparison *c)
+{
+    pdf_sameness_close(&c->same);
+}
+
+static enum gz_err note_mismatch(struct pdf_comparison *c, enum gz_err e, enum pdf_change_kind kind,
+                                 uint32_t page)
+{
+    if (e == GZ_MISMATCH) pdf_changes_note(c->out, kind, page);
+    return e == GZ_MISMATCH ? GZ_OK : e;
+}
+
+static enum gz_err compare_page(struct pdf_comparison *c, const struct pdf_page *old,
+                                const struct pdf_page *now, uint32_t page)
+{
+    /* The first four are compared with what is inherited. Nobody sees the last ones. */
+    static const char *const apart[] = {
+        "Resources", "MediaBox",     "CropBox",   "Rotate", "Contents",      "Annots", "Parent",
+        "Metadata",  "LastModified", "PieceInfo", "Tabs",   "StructParents", "Thumb",  NULL};
+    struct pdf_object a, b;
+    TRY(pdf_revision_object(c->same.old, old->number, &a));
+    TRY(pdf_revision_object(c->same.now, now->number, &b));
+    enum gz_err e = pdf_same_member(&c->same, a.value.text, b.value.text, "Contents");
+    TRY(note_mismatch(c, e, PDF_CHANGE_CONTENT, page));
+    for (size_t i = 0; i < PDF_INHERITED; i++) {
+        e = pdf_same_value(&c->same, &old->inherited[i], &now->inherited[i]);
+        TRY(note_mismatch(c, e, i == 0 ? PDF_CHANGE_RESOURCES : PDF_CHANGE_FRAME, page));
+    }
+    e = pdf_same_but(&c->same, a.value.text, b.value.text, apart);
+    return note_mismatch(c, e, PDF_CHANGE_FRAME, page);
+}
+
+static enum gz_err compare_annotations(struct pdf_comparison *c, const struct pdf_page *old,
+                                       const struct pdf_page *now, uint32_t page)
+{
+    struct pdf_object a, b;
+    TRY(pdf_revision_object(c->same.old, old->number, &a));
+    TRY(pdf_revision_object(c->same.now, now->number, &b));
+    return pdf_annotations_compare(c, a.value.text, b.value.text, page);
+}
+
+/* Where pages were added or taken away, which of the others are the same is not asked: that their
+ * number is another says enough. */
+static enum gz_err compare_pages(struct pdf_comparison *c, struct pdf_page_list *old,
+                                 struct pdf_page_list *now)
+{
+    if (old->n != now->n) {
+        pdf_changes_note(c->out, PDF_CHANGE_PAGES, 0);
+        return GZ_OK;
+    }
+    for (uint32_t i = 0; i < old->n; i++)
+        pdf_same_assume(&c->same, old->list[i].number, now->list[i].number);
+    for (uint32_t i = 0; i < old->n; i++) TRY(compare_page(c, &old->list[i], &now->list[i], i + 1));
+    for (uint32_t i = 0; i < old->n; i++)
+        TRY(compare_annotations(c, &old->list[i], &now->list[i], i + 1));
+    return GZ_OK;
+}
+
+/* --- the whole file --------------------------------------------------------------------------- */
+
+/* Fonts may be added to a form, but each that it had is the same. */
+static enum gz_err compare_fonts(struct pdf_comparison *c, struct bytes old, struct bytes now)
+{
+    struct pdf_object a, b;
+    struct pdf_value  name, font, other;
+    size_t            at = 0;
+    enum gz_err       e;
+    TRY(pdf_revision_member(c->same.old, old, "DR", &a));
+    TRY(pdf_revision_member(c->same.now, now, "DR", &b));
+    TRY(pdf_revision_member(c->same.old, a.value.text, "Font", &a));
+    TRY(pdf_revision_member(c->same.now, b.value.text, "Font", &b));
+    while ((e = pdf_member_next(a.value.text, &at, &name, &font)) == GZ_OK) {
+        TRY(pdf_same_find(&c->same, b.value.text, &name, &other));
+        TRY(pdf_same_value(&c->same, &font, &other));
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+/* How readers show what was filled in, when they do not take the appearance that was signed. */
+static enum gz_err compare_styles(struct pdf_comparison *c, struct bytes old, struct bytes now)
+{
+    struct pdf_value style;
+    TRY(pdf_member(old, "DA", &style));
+    enum gz_err e = compare_fonts(c, old, now);
+    if (e == GZ_OK && style.type != PDF_NOTHING) e = pdf_same_member(&c->same, old, now, "DA");
+    if (e == GZ_OK) e = pdf_same_member(&c->same, old, now, "Q");
+    TRY(note_mismatch(c, e, PDF_CHANGE_STYLE, 0));
+    if (c->is_redrawn) pdf_changes_note(c->out, PDF_CHANGE_REDRAWN, 0);
+    return GZ_OK;
+}
+
+static enum gz_err compare_catalogs(struct pdf_comparison *c, struct bytes old, struct bytes now)
+{
+    /* Compared apart, or nothing that shows: proofs for the archive, dates, what readers aloud use.
+     */
+    static const char *const apart[] = {
+        "Pages", "AcroForm", "DSS",  "Extensions", "Version", "StructTreeRoot", "Perms", "Metadata",
+        "Type",  "MarkInfo", "Lang", "PieceInfo",  NULL};
+    static const char *const fields[] = {"Fields",          "DR",       "DA", "Q",
+                                         "NeedAppearances", "SigFlags", "CO", NULL};
+    struct pdf_object        a, b;
+    enum gz_err              e = pdf_same_but(&c->same, old, now, apart);
+    TRY(note_mismatch(c, e, PDF_CHANGE_CATALOG, 0));
+    TRY(pdf_revision_member(c->same.old, old, "AcroForm", &a));
+    TRY(pdf_revision_member(c->same.now, now, "AcroForm", &b));
+    e = pdf_same_but(&c->same, a.value.text, b.value.text, fields);
+    TRY(note_mismatch(c, e, PDF_CHANGE_CATALOG, 0));
+    return c->has_filled ? compare_styles(c, a.value.text, b.value.text) : GZ_OK;
+}
+
+static enum gz_err needs_appearances(struct pdf_revision *r, struct bytes catalog, bool *out)
+{
+    struct pdf_object form, needs;
+    TRY(pdf_revision_member(r, catalog, "AcroForm", &form));
+    TRY(pdf_revision_member(r, form.value.text, "NeedAppearances", &needs));
+    *out = bytes_eq(needs.value.text, BYTES_LIT("true"));
+    return GZ_OK;
+}
+
+static enum gz_err find_redrawn(struct pdf_comparison *c, struct bytes old, struct bytes now)
+{
+    bool before, after;
+    TRY(needs_appearances(c->same.old, old, &before));
+    TRY(needs_appearances(c->same.now, now, &after));
+    c->is_redrawn = after && !before;
+    return GZ_OK;
+}
+
+static enum gz_err read_catalog(struct pdf_revision *r, struct bytes *out)
+{
+    struct pdf_object root;
+    TRY(pdf_revision_member(r, r->trailer, "Root", &root));
+    if (root.value.type != PDF_DICTIONARY) return GZ_MALFORMED;
+    *out = root.value.text;
+    return GZ_OK;
+}
+
+static enum gz_err compare_revisions(struct pdf_comparison *c)
+{
+    DEFER(pdf_page_list_fini) struct pdf_page_list old = {0}, now = {0};
+    struct bytes      a = c->same.old->trailer, b = c->same.now->trailer;
+    /* By another key the same text would be another, and another text the same. */
+    const enum gz_err e = pdf_same_member(&c->same, a, b, "Encrypt");
+    if (e != GZ_OK) return e == GZ_MISMATCH ? GZ_MALFORMED : e;
+    TRY(read_catalog(c->same.old, &a));
+    TRY(read_catalog(c->same.now, &b));
+    TRY(pdf_permission_read(c->same.old, a, c->signature->gap, &c->permission));
+    c->out->permitted = c->permission.permitted;
+    TRY(pdf_page_list_read(c->same.old, a, &old));
+    TRY(pdf_page_list_read(c->same.now, b, &now));
+    TRY(find_redrawn(c, a, b));
+    TRY(compare_pages(c, &old, &now));
+    return compare_catalogs(c, a, b);
+}
+
+static bool has_word(struct bytes part, const char *word)
+{
+    return part.n > 0 && memmem(part.p, part.n, word, strlen(word)) != NULL;
+}
+
+bool pdf_changes_possible(struct bytes added)
+{
+    return has_word(added, "obj") || has_word(added, "startxref");
+}
+
+enum gz_err pdf_changes_find(struct pdf_file *f, const struct pdf_signature_list *all,
+                             unsigned which, struct pdf_changes *out)
+{
+    DEFER(pdf_revision_close) struct pdf_revision old = {0}, now = {0};
+    DEFER(comparison_close)
+    struct pdf_comparison c = {.signature = &all->list[which], .all = all, .out = out};
+    const size_t          signed_size = c.signature->end;
+    const struct bytes    added = bytes_slice(f->bytes, signed_size, f->bytes.n);
+    *out = (struct pdf_changes){0};
+    if (!pdf_changes_possible(added)) return GZ_OK;
+    TRY(pdf_revision_open(f, f->bytes.n, &now));
+    /* Readers that find no cross reference for it search the file and show what they find. */
+    if ((has_word(added, "obj") && now.newest < signed_size) ||
+        has_word(bytes_slice(f->bytes, now.end, f->bytes.n), "obj"))
+        pdf_changes_note(out, PDF_CHANGE_STRAY, 0);
+    TRY(pdf_revision_open(f, signed_size, &old));
+    TRY(pdf_sameness_open(&old, &now, &c.same));
+    return compare_revisions(&c);
+}

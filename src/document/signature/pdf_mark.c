@@ -1,0 +1,100 @@
+#include "document/signature/pdf_mark.h"
+
+#include "document/signature/pdf_appearance.h"
+#include "document/signature/pdf_colour.h"
+
+/* Sides of the icons of notes, in thousandths of a point: those of programs have 17 to 24 points.
+ */
+enum { ICON_MIN = 16000, ICON_MAX = 36000 };
+enum { LINE_MAX = 3000, PAPER = PDF_COLOUR_FULL * 9 / 10 }; /* as wide; as bright as paper */
+
+static bool is_one_of(const struct pdf_value *name, const char *const *names)
+{
+    while (*names != NULL && !pdf_name_is(name, *names)) names++;
+    return *names != NULL;
+}
+
+/* The numbers of an array, as many as fit. */
+static enum gz_err read_numbers(struct pdf_revision *r, struct bytes annotation, const char *key,
+                                struct pdf_value out[4], unsigned *n)
+{
+    struct pdf_object list;
+    size_t            at = 0;
+    enum gz_err       e = GZ_OK;
+    *n = 0;
+    TRY(pdf_revision_member(r, annotation, key, &list));
+    if (list.value.type != PDF_ARRAY) return GZ_OK;
+    while (*n < 4 && (e = pdf_value_next(list.value.text, &at, &out[*n])) == GZ_OK) ++*n;
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+static enum gz_err is_icon(struct pdf_revision *r, struct bytes annotation, bool *out)
+{
+    struct pdf_value corners[4];
+    int64_t          v[4];
+    unsigned         n;
+    *out = false;
+    TRY(read_numbers(r, annotation, "Rect", corners, &n));
+    for (unsigned i = 0; i < 4; i++)
+        if (n < 4 || !pdf_value_thousandths(&corners[i], &v[i])) return GZ_OK;
+    const int64_t width = v[2] > v[0] ? v[2] - v[0] : v[0] - v[2];
+    const int64_t height = v[3] > v[1] ? v[3] - v[1] : v[1] - v[3];
+    *out = (width > height ? width : height) >= ICON_MIN && width <= ICON_MAX && height <= ICON_MAX;
+    return GZ_OK;
+}
+
+/* Of the lines that programs draw, in thousandths of a point. */
+static enum gz_err read_width(struct pdf_revision *r, struct bytes annotation, int64_t *out)
+{
+    struct pdf_value  border[4];
+    struct pdf_object style, width;
+    unsigned          n;
+    *out = 1000;
+    TRY(read_numbers(r, annotation, "Border", border, &n));
+    if (n >= 3) (void)pdf_value_thousandths(&border[2], out);
+    TRY(pdf_revision_member(r, annotation, "BS", &style));
+    if (style.value.type != PDF_DICTIONARY) return GZ_OK;
+    TRY(pdf_revision_member(r, style.value.text, "W", &width));
+    (void)pdf_value_thousandths(&width.value, out);
+    return GZ_OK;
+}
+
+/* Without an appearance programs draw it in its own colour: a highlight by multiplying, the others
+ * as lines, which in the colour of paper would erase. */
+static enum gz_err covers_by_itself(struct pdf_revision *r, struct bytes annotation,
+                                    bool is_highlight, bool *out)
+{
+    struct pdf_value  numbers[4];
+    struct pdf_object opacity;
+    struct pdf_colour colour;
+    unsigned          n;
+    int64_t           width, part = PDF_COLOUR_FULL;
+    TRY(read_width(r, annotation, &width));
+    TRY(pdf_revision_member(r, annotation, "CA", &opacity));
+    (void)pdf_value_thousandths(&opacity.value, &part);
+    TRY(read_numbers(r, annotation, "C", numbers, &n));
+    const bool has_colour = pdf_colour_read(numbers, n, &colour);
+    const bool erases = width > 0 && has_colour && pdf_colour_brightness(&colour) > PAPER;
+    *out = width > LINE_MAX || erases;
+    if (is_highlight) *out = has_colour && !pdf_colour_is_marker(&colour, part);
+    return GZ_OK;
+}
+
+enum gz_err pdf_mark_covers(struct pdf_revision *r, struct bytes annotation, bool *out)
+{
+    static const char *const icons[] = {"Text", "FileAttachment", "Popup", NULL};
+    static const char *const marks[] = {"Link",      "Highlight", "Underline", "Squiggly",
+                                        "StrikeOut", "Caret",     NULL};
+    struct pdf_object        subtype;
+    enum pdf_ink             ink;
+    TRY(pdf_revision_member(r, annotation, "Subtype", &subtype));
+    TRY(pdf_appearance_read(r, annotation, &ink));
+    const bool can_be_icon = is_one_of(&subtype.value, icons);
+    *out = ink > PDF_INK_TINT || (!can_be_icon && !is_one_of(&subtype.value, marks));
+    if (ink == PDF_INK_NONE && !*out && !can_be_icon)
+        return covers_by_itself(r, annotation, pdf_name_is(&subtype.value, "Highlight"), out);
+    if (ink != PDF_INK_DRAWING || !can_be_icon) return GZ_OK;
+    TRY(is_icon(r, annotation, out));
+    *out = !*out;
+    return GZ_OK;
+}

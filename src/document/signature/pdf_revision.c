@@ -1,0 +1,445 @@
+#include "document/signature/pdf_revision.h"
+
+#include <stdlib.h>
+
+#include "document/signature/pdf_unpack.h"
+
+/* How a stream's /Length may stand: anywhere, but that of an object stream in none of its kind, and
+ * that of cross references, by which all else is found, in the dictionary itself. */
+enum { LENGTH_ANYWHERE, LENGTH_IN_FILE, LENGTH_DIRECT, WIDTH_MAX = 8 };
+
+/* The content of an object stream, and where each of its objects begins. */
+struct pdf_packed {
+    uint32_t number, from;
+};
+struct pdf_unpacked {
+    size_t             at; /* of the stream in the file */
+    struct buf         content;
+    struct pdf_packed *objects;
+    uint32_t           n;
+};
+
+void pdf_file_fini(struct pdf_file *f)
+{
+    for (size_t i = 0; i < f->n; i++) {
+        buf_fini(&f->list[i].content);
+        free(f->list[i].objects);
+    }
+    free(f->list);
+    *f = (struct pdf_file){0};
+}
+
+void pdf_revision_close(struct pdf_revision *r)
+{
+    free(r->places);
+    *r = (struct pdf_revision){0};
+}
+
+enum gz_err pdf_file_charge(struct pdf_file *f, struct bytes text)
+{
+    f->read += text.n + 1;
+    return f->read > PDF_READ_MAX ? GZ_LIMIT : GZ_OK;
+}
+
+/* --- objects in the file ---------------------------------------------------------------------- */
+
+static enum gz_err read_number(struct bytes in, size_t *at, uint32_t *out)
+{
+    struct pdf_value  v;
+    const enum gz_err e = pdf_value_next(in, at, &v);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_MALFORMED : e;
+    return pdf_value_number(&v, out) ? GZ_OK : GZ_MALFORMED;
+}
+
+static bool take_word(struct bytes in, size_t *at, const char *word)
+{
+    struct pdf_value v;
+    size_t           n = *at;
+    if (pdf_value_next(in, &n, &v) != GZ_OK || !bytes_eq(v.text, bytes_str(word))) return false;
+    *at = n;
+    return true;
+}
+
+static enum gz_err read_at(struct pdf_revision *r, size_t at, int length, uint32_t *number,
+                           struct pdf_object *out);
+
+static enum gz_err read_length(struct pdf_revision *r, struct bytes dictionary, int length,
+                               uint32_t *out)
+{
+    struct pdf_value  v;
+    struct pdf_object o;
+    uint32_t          number;
+    TRY(pdf_member(dictionary, "Length", &v));
+    if (v.type == PDF_REFERENCE) {
+        if (length == LENGTH_DIRECT || v.number >= r->n) return GZ_MALFORMED;
+        const struct pdf_place place = r->places[v.number];
+        if (place.kind == PDF_PLACE_FILE) TRY(read_at(r, place.at, LENGTH_DIRECT, &number, &o));
+        else if (length == LENGTH_IN_FILE) return GZ_MALFORMED;
+        else TRY(pdf_revision_object(r, v.number, &o));
+        v = o.value;
+    }
+    return pdf_value_number(&v, out) ? GZ_OK : GZ_MALFORMED;
+}
+
+/* Behind the word "stream" and the end of its line. Where the stated length is wrong, readers of
+ * PDF look for the end, and so does this. */
+static enum gz_err read_data(struct pdf_revision *r, size_t at, int length, struct pdf_object *out)
+{
+    const struct bytes in = r->bytes;
+    uint32_t           n;
+    if (at < in.n && in.p[at] == '\r') at++;
+    if (at < in.n && in.p[at] == '\n') at++;
+    out->is_stream = true;
+    const enum gz_err e = read_length(r, out->value.text, length, &n);
+    if (e != GZ_OK && e != GZ_MALFORMED) return e;
+    size_t end = e == GZ_OK && n <= in.n - at ? at + n : in.n;
+    out->data = bytes_slice(in, at, end);
+    if (end < in.n && take_word(in, &end, "endstream")) return GZ_OK;
+    const struct bytes rest = bytes_slice(in, at, in.n);
+    const uint8_t     *found = memmem(rest.p, rest.n, "endstream", strlen("endstream"));
+    if (found == NULL) return GZ_MALFORMED;
+    out->data = bytes_slice(rest, 0, (size_t)(found - rest.p));
+    return pdf_file_charge(r->file, out->data);
+}
+
+/* "12 0 obj"; *at is then behind it. */
+static enum gz_err read_head(struct pdf_revision *r, size_t *at, uint32_t *number)
+{
+    uint32_t generation;
+    if (*at >= r->bytes.n) return GZ_MALFORMED;
+    TRY(read_number(r->bytes, at, number));
+    TRY(read_number(r->bytes, at, &generation));
+    return take_word(r->bytes, at, "obj") ? GZ_OK : GZ_MALFORMED;
+}
+
+/* Its head, a value, and a stream's data. */
+static enum gz_err read_at(struct pdf_revision *r, size_t at, int length, uint32_t *number,
+                           struct pdf_object *out)
+{
+    const size_t from = at;
+    *out = (struct pdf_object){0};
+    TRY(read_head(r, &at, number));
+    const enum gz_err e = pdf_value_next(r->bytes, &at, &out->value);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_MALFORMED : e;
+    TRY(pdf_file_charge(r->file, bytes_slice(r->bytes, from, at)));
+    if (out->value.type != PDF_DICTIONARY || !take_word(r->bytes, &at, "stream")) return GZ_OK;
+    return read_data(r, at, length, out);
+}
+
+/* --- objects in object streams ---------------------------------------------------------------- */
+
+static enum gz_err list_packed(struct pdf_unpacked *u, uint32_t count, uint32_t first)
+{
+    const struct bytes content = buf_bytes(&u->content);
+    size_t             at = 0;
+    if (first > content.n || count > content.n) return GZ_MALFORMED;
+    u->objects = calloc(count + 1, sizeof *u->objects);
+    if (u->objects == NULL) return GZ_MEMORY;
+    for (u->n = 0; u->n < count; u->n++) {
+        struct pdf_packed *o = &u->objects[u->n];
+        TRY(read_number(bytes_slice(content, 0, first), &at, &o->number));
+        TRY(read_number(bytes_slice(content, 0, first), &at, &o->from));
+        if (o->from > content.n - first) return GZ_MALFORMED;
+        o->from += first;
+    }
+    return GZ_OK;
+}
+
+static enum gz_err unpack_objects(struct pdf_revision *r, size_t at, struct pdf_unpacked *out)
+{
+    struct pdf_object o;
+    struct pdf_value  n, first;
+    uint32_t          number, count, from;
+    TRY(read_at(r, at, LENGTH_IN_FILE, &number, &o));
+    if (!o.is_stream) return GZ_MALFORMED;
+    TRY(pdf_member(o.value.text, "N", &n));
+    TRY(pdf_member(o.value.text, "First", &first));
+    if (!pdf_value_number(&n, &count) || !pdf_value_number(&first, &from)) return GZ_MALFORMED;
+    const size_t room = PDF_UNPACKED_MAX - r->file->unpacked;
+    TRY(pdf_unpack(o.value.text, o.data, room, &out->content));
+    r->file->unpacked += out->content.n < room ? out->content.n : room;
+    return list_packed(out, count, from);
+}
+
+/* The object stream at this place, unpacked once for all revisions. */
+static enum gz_err find_unpacked(struct pdf_revision *r, size_t at, const struct pdf_unpacked **out)
+{
+    struct pdf_file *f = r->file;
+    for (size_t i = f->n; i > 0; i--) {
+        *out = &f->list[i - 1];
+        if ((*out)->at == at) return (*out)->n > 0 ? GZ_OK : GZ_MALFORMED;
+    }
+    TRY(pdf_file_charge(f, (struct bytes){NULL, f->n * sizeof *f->list}));
+    struct pdf_unpacked *list = realloc(f->list, (f->n + 1) * sizeof *list);
+    if (list == NULL) return GZ_MEMORY;
+    f->list = list;
+    *out = &list[f->n];
+    list[f->n++] = (struct pdf_unpacked){.at = at};
+    return unpack_objects(r, at, &list[f->n - 1]);
+}
+
+static enum gz_err read_packed(struct pdf_revision *r, uint32_t number, struct pdf_place place,
+                               struct pdf_object *out)
+{
+    const struct pdf_unpacked *u;
+    if (place.at >= r->n || r->places[place.at].kind != PDF_PLACE_FILE) return GZ_MALFORMED;
+    TRY(find_unpacked(r, r->places[place.at].at, &u));
+    if (place.index >= u->n || u->objects[place.index].number != number) return GZ_MALFORMED;
+    size_t            at = u->objects[place.index].from;
+    const size_t      from = at;
+    const enum gz_err e = pdf_value_next(buf_bytes(&u->content), &at, &out->value);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_MALFORMED : e;
+    return pdf_file_charge(r->file, bytes_slice(buf_bytes(&u->content), from, at));
+}
+
+/* --- finding them ----------------------------------------------------------------------------- */
+
+enum gz_err pdf_revision_object(struct pdf_revision *r, uint32_t number, struct pdf_object *out)
+{
+    uint32_t found;
+    *out = (struct pdf_object){0};
+    if (number >= r->n) return GZ_OK;
+    const struct pdf_place place = r->places[number];
+    if (place.kind == PDF_PLACE_STREAM) return read_packed(r, number, place, out);
+    if (place.kind != PDF_PLACE_FILE) return GZ_OK;
+    TRY(read_at(r, place.at, LENGTH_ANYWHERE, &found, out));
+    return found == number ? GZ_OK : GZ_MALFORMED;
+}
+
+enum gz_err pdf_revision_begin(struct pdf_revision *r, uint32_t number, size_t *out)
+{
+    uint32_t found;
+    *out = 0;
+    if (number >= r->n || r->places[number].kind != PDF_PLACE_FILE) return GZ_OK;
+    size_t       at = r->places[number].at;
+    const size_t from = at;
+    TRY(read_head(r, &at, &found));
+    if (found != number) return GZ_MALFORMED;
+    *out = at;
+    return pdf_file_charge(r->file, bytes_slice(r->bytes, from, at));
+}
+
+enum gz_err pdf_revision_object_at(struct pdf_revision *r, size_t at, struct pdf_object *out)
+{
+    uint32_t found = 0;
+    TRY(pdf_file_charge(r->file, (struct bytes){NULL, r->n}));
+    for (uint32_t i = 1; i < r->n; i++) {
+        const struct pdf_place *place = &r->places[i];
+        if (place->kind == PDF_PLACE_FILE && place->at <= at &&
+            (found == 0 || place->at > r->places[found].at))
+            found = i;
+    }
+    return pdf_revision_object(r, found, out);
+}
+
+enum gz_err pdf_revision_follow(struct pdf_revision *r, const struct pdf_value *v,
+                                struct pdf_object *out)
+{
+    *out = (struct pdf_object){.value = *v};
+    if (v->type != PDF_REFERENCE) return GZ_OK;
+    TRY(pdf_revision_object(r, v->number, out));
+    return out->value.type == PDF_REFERENCE ? GZ_MALFORMED : GZ_OK;
+}
+
+enum gz_err pdf_revision_member(struct pdf_revision *r, struct bytes dictionary, const char *key,
+                                struct pdf_object *out)
+{
+    struct pdf_value v;
+    TRY(pdf_file_charge(r->file, dictionary));
+    TRY(pdf_member(dictionary, key, &v));
+    return pdf_revision_follow(r, &v, out);
+}
+
+bool pdf_revision_shares(const struct pdf_revision *a, const struct pdf_revision *b,
+                         uint32_t number)
+{
+    if (number >= a->n || number >= b->n) return false;
+    const struct pdf_place x = a->places[number], y = b->places[number];
+    if (x.kind != y.kind || x.at != y.at || x.index != y.index) return false;
+    return x.kind != PDF_PLACE_STREAM ||
+           (x.at < a->n && x.at < b->n && a->places[x.at].at == b->places[x.at].at);
+}
+
+/* --- cross references ------------------------------------------------------------------------- */
+
+static enum gz_err reserve_places(struct pdf_revision *r, uint64_t n)
+{
+    if (n <= r->n) return GZ_OK;
+    if (n > PDF_REVISION_OBJECTS_MAX) return GZ_LIMIT;
+    const size_t      cap = n < 2 * (size_t)r->n ? 2 * (size_t)r->n : n;
+    struct pdf_place *places = realloc(r->places, cap * sizeof *places);
+    if (places == NULL) return GZ_MEMORY;
+    memset(places + r->n, 0, (cap - r->n) * sizeof *places);
+    r->places = places;
+    r->n = (uint32_t)cap;
+    return GZ_OK;
+}
+
+/* Sections are read from the newest to the oldest, so the first place of an object counts. */
+static enum gz_err note_place(struct pdf_revision *r, uint64_t number, struct pdf_place place)
+{
+    TRY(reserve_places(r, number + 1));
+    if (r->places[number].kind == PDF_PLACE_UNKNOWN) r->places[number] = place;
+    return GZ_OK;
+}
+
+/* Some writers count from 1 though their first entry is that of object 0. */
+static bool is_head_of_free(struct bytes in, size_t at)
+{
+    uint32_t offset, generation;
+    return read_number(in, &at, &offset) == GZ_OK && read_number(in, &at, &generation) == GZ_OK &&
+           offset == 0 && generation == UINT16_MAX && take_word(in, &at, "f");
+}
+
+/* The entries of one table that are in use, or with PDF_PLACE_FREE the others. Moves behind it. */
+static enum gz_err read_table(struct pdf_revision *r, size_t *at, int kind)
+{
+    uint32_t     first, count, offset, generation;
+    const size_t from = *at;
+    while (!take_word(r->bytes, at, "trailer")) {
+        TRY(read_number(r->bytes, at, &first));
+        TRY(read_number(r->bytes, at, &count));
+        if (first == 1 && is_head_of_free(r->bytes, *at)) first = 0;
+        for (uint64_t i = first; i < (uint64_t)first + count; i++) {
+            TRY(read_number(r->bytes, at, &offset));
+            TRY(read_number(r->bytes, at, &generation));
+            const bool is_used = take_word(r->bytes, at, "n");
+            if (!is_used && !take_word(r->bytes, at, "f")) return GZ_MALFORMED;
+            const int found = is_used && offset > 0 ? PDF_PLACE_FILE : PDF_PLACE_FREE;
+            if (found == kind) TRY(note_place(r, i, (struct pdf_place){found, offset, 0}));
+        }
+    }
+    return pdf_file_charge(r->file, bytes_slice(r->bytes, from, *at));
+}
+
+struct entry_form {
+    uint32_t     widths[3];
+    struct bytes rows;
+};
+
+static uint64_t take_field(struct entry_form *f, size_t which, uint64_t otherwise)
+{
+    uint64_t v = 0;
+    for (uint32_t i = 0; i < f->widths[which]; i++) v = v << 8 | f->rows.p[i];
+    f->rows = bytes_slice(f->rows, f->widths[which], f->rows.n);
+    return f->widths[which] == 0 ? otherwise : v;
+}
+
+static enum gz_err read_entries(struct pdf_revision *r, uint32_t first, uint32_t count,
+                                struct entry_form *f)
+{
+    const size_t row = f->widths[0] + f->widths[1] + f->widths[2];
+    if (row == 0) return GZ_MALFORMED;
+    for (uint64_t i = first; i < (uint64_t)first + count && f->rows.n >= row; i++) {
+        const uint64_t kind = take_field(f, 0, 1), at = take_field(f, 1, 0);
+        const uint64_t index = take_field(f, 2, 0);
+        if (at > UINT32_MAX || index > UINT32_MAX) return GZ_MALFORMED;
+        struct pdf_place place = {PDF_PLACE_FREE, 0, 0};
+        if (kind == 1) place = (struct pdf_place){PDF_PLACE_FILE, (uint32_t)at, 0};
+        if (kind == 2) place = (struct pdf_place){PDF_PLACE_STREAM, (uint32_t)at, (uint32_t)index};
+        TRY(note_place(r, i, place));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err read_widths(struct bytes dictionary, struct entry_form *out)
+{
+    struct pdf_value w;
+    size_t           at = 0;
+    TRY(pdf_member(dictionary, "W", &w));
+    if (w.type != PDF_ARRAY) return GZ_MALFORMED;
+    for (size_t i = 0; i < 3; i++) {
+        TRY(read_number(w.text, &at, &out->widths[i]));
+        if (out->widths[i] > WIDTH_MAX) return GZ_MALFORMED;
+    }
+    return GZ_OK;
+}
+
+/* A cross reference stream's entries; its dictionary is a trailer too. */
+static enum gz_err read_stream(struct pdf_revision *r, size_t at, struct bytes *trailer)
+{
+    DEFER(buf_fini) struct buf rows = {0};
+    struct entry_form          form;
+    struct pdf_object          o;
+    struct pdf_value           type, index, size;
+    uint32_t                   number, first = 0, count;
+    TRY(read_at(r, at, LENGTH_DIRECT, &number, &o));
+    if (!o.is_stream) return GZ_MALFORMED;
+    *trailer = o.value.text;
+    TRY(pdf_member(*trailer, "Type", &type));
+    TRY(pdf_member(*trailer, "Size", &size));
+    TRY(pdf_member(*trailer, "Index", &index));
+    if (!pdf_name_is(&type, "XRef") || !pdf_value_number(&size, &count)) return GZ_MALFORMED;
+    TRY(read_widths(*trailer, &form));
+    TRY(pdf_unpack(*trailer, o.data, PDF_UNPACKED_MAX, &rows));
+    TRY(pdf_file_charge(r->file, buf_bytes(&rows)));
+    form.rows = buf_bytes(&rows);
+    if (index.type != PDF_ARRAY) return read_entries(r, first, count, &form);
+    for (at = 0; read_number(index.text, &at, &first) == GZ_OK;) {
+        TRY(read_number(index.text, &at, &count));
+        TRY(read_entries(r, first, count, &form));
+    }
+    return GZ_OK;
+}
+
+/* A table, and the stream beside it in a file that has both: what the table calls free may stand
+ * there (7.5.8.4). */
+static enum gz_err read_both(struct pdf_revision *r, size_t at, struct bytes *trailer)
+{
+    struct pdf_value v;
+    struct bytes     unused;
+    uint32_t         stream;
+    const size_t     from = at;
+    TRY(read_table(r, &at, PDF_PLACE_FILE));
+    const enum gz_err e = pdf_value_next(r->bytes, &at, &v);
+    if (e != GZ_OK || v.type != PDF_DICTIONARY) return e == GZ_LIMIT ? e : GZ_MALFORMED;
+    *trailer = v.text;
+    TRY(pdf_member(*trailer, "XRefStm", &v));
+    if (v.type != PDF_NOTHING && !pdf_value_number(&v, &stream)) return GZ_MALFORMED;
+    if (v.type != PDF_NOTHING) TRY(read_stream(r, stream, &unused));
+    at = from;
+    return read_table(r, &at, PDF_PLACE_FREE);
+}
+
+/* From the newest section back to the first. */
+static enum gz_err read_sections(struct pdf_revision *r, uint32_t at)
+{
+    struct pdf_value previous;
+    r->newest = at;
+    for (unsigned i = 0; i < PDF_SECTIONS_MAX; i++) {
+        struct bytes trailer = {0};
+        size_t       from = at;
+        if (at >= r->bytes.n) return GZ_MALFORMED;
+        TRY(take_word(r->bytes, &from, "xref") ? read_both(r, from, &trailer)
+                                               : read_stream(r, at, &trailer));
+        if (i == 0) r->trailer = trailer;
+        TRY(pdf_member(trailer, "Prev", &previous));
+        if (previous.type == PDF_NOTHING) return GZ_OK;
+        if (!pdf_value_number(&previous, &at)) return GZ_MALFORMED;
+    }
+    return GZ_LIMIT;
+}
+
+/* Behind the last such word; 0: there is none. */
+static size_t find_last(struct bytes in, struct bytes word)
+{
+    for (size_t n = in.n; n >= word.n;) {
+        const uint8_t *p = memrchr(in.p, word.p[0], n - word.n + 1);
+        if (p == NULL) return 0;
+        n = (size_t)(p - in.p) + word.n;
+        if (memcmp(p, word.p, word.n) == 0) return n;
+        n--;
+    }
+    return 0;
+}
+
+enum gz_err pdf_revision_open(struct pdf_file *f, size_t size, struct pdf_revision *out)
+{
+    uint32_t first;
+    *out = (struct pdf_revision){.file = f, .bytes = bytes_slice(f->bytes, 0, size)};
+    size_t at = find_last(out->bytes, BYTES_LIT("startxref"));
+    if (at == 0) return GZ_MALFORMED;
+    TRY(read_number(out->bytes, &at, &first));
+    out->end = at;
+    return read_sections(out, first);
+}

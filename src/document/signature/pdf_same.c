@@ -1,0 +1,189 @@
+#include "document/signature/pdf_same.h"
+
+#include <stdlib.h>
+
+enum { MIXED_MAX = 8 }; /* references against values that stand in place, inside of one another */
+
+static const char *const no_keys[] = {NULL};
+static const char *const stream_keys[] = {"Length", NULL}; /* the data are compared themselves */
+
+enum gz_err pdf_sameness_open(struct pdf_revision *old, struct pdf_revision *now,
+                              struct pdf_sameness *out)
+{
+    *out = (struct pdf_sameness){.old = old, .now = now};
+    out->twins = calloc(old->n + 1, sizeof *out->twins);
+    return out->twins == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+void pdf_sameness_close(struct pdf_sameness *s)
+{
+    free(s->twins);
+    free(s->queue);
+    *s = (struct pdf_sameness){0};
+}
+
+void pdf_same_assume(struct pdf_sameness *s, uint32_t old, uint32_t now)
+{
+    if (old < s->old->n) s->twins[old] = now;
+}
+
+/* Objects refer to one another in circles and long chains, so they are put into a queue. */
+static enum gz_err queue_objects(struct pdf_sameness *s, uint32_t old, uint32_t now)
+{
+    if (old >= s->old->n) return now >= s->now->n ? GZ_OK : GZ_MISMATCH;
+    if (s->twins[old] != 0) return s->twins[old] == now ? GZ_OK : GZ_MISMATCH;
+    if (s->n == s->cap) {
+        const size_t     cap = s->cap == 0 ? 64 : 2 * s->cap;
+        struct pdf_pair *queue = realloc(s->queue, cap * sizeof *queue);
+        if (queue == NULL) return GZ_MEMORY;
+        s->queue = queue;
+        s->cap = cap;
+    }
+    s->twins[old] = now;
+    s->queue[s->n++] = (struct pdf_pair){old, now};
+    return GZ_OK;
+}
+
+/* --- one object ------------------------------------------------------------------------------- */
+
+static enum gz_err compare_values(struct pdf_sameness *s, const struct pdf_value *old,
+                                  const struct pdf_value *now);
+
+static enum gz_err compare_arrays(struct pdf_sameness *s, struct bytes old, struct bytes now)
+{
+    struct pdf_value a, b;
+    size_t           i = 0, k = 0;
+    for (;;) {
+        const enum gz_err e = pdf_value_next(old, &i, &a), f = pdf_value_next(now, &k, &b);
+        if (e == GZ_MISSING || f == GZ_MISSING) return e == f ? GZ_OK : GZ_MISMATCH;
+        TRY(e);
+        TRY(f);
+        TRY(compare_values(s, &a, &b));
+    }
+}
+
+static bool is_listed(const struct pdf_value *key, const char *const *keys)
+{
+    while (*keys != NULL && !pdf_name_is(key, *keys)) keys++;
+    return *keys != NULL;
+}
+
+/* The next that counts: what is null is as if it were not there. */
+static enum gz_err next_member(struct bytes in, size_t *at, const char *const *but,
+                               struct pdf_value *key, struct pdf_value *value)
+{
+    do {
+        TRY(pdf_member_next(in, at, key, value));
+    } while (value->type == PDF_NOTHING || is_listed(key, but));
+    return GZ_OK;
+}
+
+enum gz_err pdf_same_find(struct pdf_sameness *s, struct bytes now, const struct pdf_value *key,
+                          struct pdf_value *out)
+{
+    struct pdf_value name;
+    size_t           at = 0;
+    enum gz_err      e;
+    TRY(pdf_file_charge(s->now->file, now));
+    while ((e = pdf_member_next(now, &at, &name, out)) == GZ_OK)
+        if (pdf_value_equal(&name, key)) return GZ_OK;
+    return e == GZ_MISSING ? GZ_MISMATCH : e;
+}
+
+/* Most writers keep the order of keys, so one is searched for only where the order differs. */
+static enum gz_err compare_dictionaries(struct pdf_sameness *s, struct bytes old, struct bytes now,
+                                        const char *const *but)
+{
+    struct pdf_value key, value, name, other;
+    size_t           i = 0, k = 0;
+    for (;;) {
+        const enum gz_err e = next_member(old, &i, but, &key, &value);
+        const enum gz_err f = next_member(now, &k, but, &name, &other);
+        if (e == GZ_MISSING || f == GZ_MISSING) return e == f ? GZ_OK : GZ_MISMATCH;
+        TRY(e);
+        TRY(f);
+        if (!pdf_value_equal(&key, &name)) TRY(pdf_same_find(s, now, &key, &other));
+        TRY(compare_values(s, &value, &other));
+    }
+}
+
+static enum gz_err compare_objects(struct pdf_sameness *s, const struct pdf_object *old,
+                                   const struct pdf_object *now)
+{
+    if (old->is_stream != now->is_stream) return GZ_MISMATCH;
+    if (!old->is_stream) return compare_values(s, &old->value, &now->value);
+    if (old->data.p != now->data.p && !bytes_eq(old->data, now->data)) return GZ_MISMATCH;
+    return compare_dictionaries(s, old->value.text, now->value.text, stream_keys);
+}
+
+/* In one revision the value stands in place, in the other there is a reference to it. */
+static enum gz_err compare_mixed(struct pdf_sameness *s, const struct pdf_value *old,
+                                 const struct pdf_value *now)
+{
+    struct pdf_object a, b;
+    if (s->mixed == MIXED_MAX) return GZ_LIMIT;
+    TRY(pdf_revision_follow(s->old, old, &a));
+    TRY(pdf_revision_follow(s->now, now, &b));
+    s->mixed++;
+    const enum gz_err e = compare_objects(s, &a, &b);
+    s->mixed--;
+    return e;
+}
+
+static enum gz_err compare_values(struct pdf_sameness *s, const struct pdf_value *old,
+                                  const struct pdf_value *now)
+{
+    if (old->type == PDF_REFERENCE && now->type == PDF_REFERENCE)
+        return queue_objects(s, old->number, now->number);
+    if (old->type == PDF_REFERENCE || now->type == PDF_REFERENCE) return compare_mixed(s, old, now);
+    if (old->type != now->type) return GZ_MISMATCH;
+    if (old->type == PDF_ARRAY) return compare_arrays(s, old->text, now->text);
+    if (old->type == PDF_DICTIONARY) return compare_dictionaries(s, old->text, now->text, no_keys);
+    return pdf_value_equal(old, now) ? GZ_OK : GZ_MISMATCH;
+}
+
+/* --- with all that it refers to --------------------------------------------------------------- */
+
+static enum gz_err compare_queued(struct pdf_sameness *s)
+{
+    struct pdf_object a, b;
+    for (size_t i = 0; i < s->n; i++) {
+        const struct pdf_pair pair = s->queue[i];
+        TRY(pdf_revision_object(s->old, pair.old, &a));
+        TRY(pdf_revision_object(s->now, pair.now, &b));
+        TRY(compare_objects(s, &a, &b));
+    }
+    return GZ_OK;
+}
+
+/* Of objects in a circle none is known to be the same until all are. */
+static enum gz_err finish_comparison(struct pdf_sameness *s, enum gz_err e)
+{
+    if (e == GZ_OK) e = compare_queued(s);
+    for (size_t i = 0; e != GZ_OK && i < s->n; i++) s->twins[s->queue[i].old] = 0;
+    s->n = 0;
+    return e;
+}
+
+enum gz_err pdf_same_value(struct pdf_sameness *s, const struct pdf_value *old,
+                           const struct pdf_value *now)
+{
+    return finish_comparison(s, compare_values(s, old, now));
+}
+
+enum gz_err pdf_same_but(struct pdf_sameness *s, struct bytes old, struct bytes now,
+                         const char *const *keys)
+{
+    return finish_comparison(s, compare_dictionaries(s, old, now, keys));
+}
+
+enum gz_err pdf_same_member(struct pdf_sameness *s, struct bytes old, struct bytes now,
+                            const char *key)
+{
+    struct pdf_value a, b;
+    TRY(pdf_file_charge(s->old->file, old));
+    TRY(pdf_file_charge(s->now->file, now));
+    TRY(pdf_member(old, key, &a));
+    TRY(pdf_member(now, key, &b));
+    return pdf_same_value(s, &a, &b);
+}

@@ -1,0 +1,97 @@
+#include "document/signature/pdf_signature_list.h"
+
+#include <stdlib.h>
+
+void pdf_signature_list_fini(struct pdf_signature_list *l)
+{
+    free(l->list);
+    *l = (struct pdf_signature_list){0};
+}
+
+static enum gz_err add_place(struct pdf_signature_list *l, const struct pdf_signature_place *place)
+{
+    if ((l->n & (l->n - 1)) == 0) { /* full: there is room for a power of two */
+        const size_t                cap = l->n == 0 ? 1 : 2 * (size_t)l->n;
+        struct pdf_signature_place *list = realloc(l->list, cap * sizeof *list);
+        if (list == NULL) return GZ_MEMORY;
+        l->list = list;
+    }
+    l->list[l->n++] = *place;
+    return GZ_OK;
+}
+
+/* Whether this byte is of a stream's data. Where that cannot be read it is not. */
+static enum gz_err is_in_stream(struct pdf_revision *r, size_t at, bool *out)
+{
+    struct pdf_object o;
+    *out = false;
+    const enum gz_err e = pdf_revision_object_at(r, at, &o);
+    if (e != GZ_OK || !o.is_stream) return e == GZ_MEMORY ? e : GZ_OK;
+    const size_t from = (size_t)(o.data.p - r->bytes.p);
+    *out = from <= at && at - from < o.data.n;
+    return GZ_OK;
+}
+
+static enum gz_err open_newest(struct pdf_file *f, struct pdf_revision *out)
+{
+    const enum gz_err e = pdf_revision_open(f, f->bytes.n, out);
+    if (e == GZ_OK) return e;
+    pdf_revision_close(out);
+    out->file = f;
+    return e == GZ_MEMORY ? e : GZ_OK;
+}
+
+/* Whether its own string stands in this text of the file. */
+static bool is_within(const struct pdf_signature_place *place, struct bytes file, struct bytes text)
+{
+    const uintptr_t own = (uintptr_t)file.p + place->gap, from = (uintptr_t)text.p;
+    return own >= from && own - from < text.n;
+}
+
+enum gz_err pdf_signature_list_find(const struct pdf_signature_list *l, struct pdf_revision *r,
+                                    const struct pdf_value            *value,
+                                    const struct pdf_signature_place **out)
+{
+    const bool is_apart = value->type == PDF_REFERENCE;
+    size_t     object = 0;
+    *out = NULL;
+    if (is_apart) TRY(pdf_revision_begin(r, value->number, &object));
+    for (unsigned i = 0; i < l->n && *out == NULL; i++) {
+        const struct pdf_signature_place *place = &l->list[i];
+        if (place->defect == NULL &&
+            (is_apart ? place->object == object : is_within(place, r->file->bytes, value->text)))
+            *out = place;
+    }
+    return GZ_OK;
+}
+
+static void limit_checked(struct pdf_signature_list *l)
+{
+    uint64_t covered = 0;
+    for (l->checked = 0; l->checked < l->n; l->checked++) {
+        const struct pdf_signature_place *place = &l->list[l->checked];
+        covered += place->gap + (place->end - place->rest);
+        if (covered > PDF_COVERED_MAX) return;
+    }
+}
+
+enum gz_err pdf_signature_list_read(struct pdf_file *f, struct pdf_signature_list *out)
+{
+    DEFER(pdf_revision_close) struct pdf_revision r = {0};
+    struct pdf_signature_search                   search = {.pdf = f->bytes};
+    struct pdf_signature_place                    place;
+    enum gz_err                                   e;
+    bool                                          is_open = false, is_attached;
+    *out = (struct pdf_signature_list){0};
+    while ((e = pdf_signature_next(&search, &place)) == GZ_OK && out->n < PDF_SIGNATURES_MAX) {
+        if (!is_open) TRY(open_newest(f, &r));
+        is_open = true;
+        TRY(is_in_stream(&r, place.at, &is_attached));
+        if (is_attached) continue;
+        TRY(add_place(out, &place));
+        if (place.end > out->covered) out->covered = place.end;
+    }
+    out->is_cut = e != GZ_MISSING;
+    limit_checked(out);
+    return GZ_OK;
+}

@@ -1,0 +1,98 @@
+#include "document/signature/pdf_unpack.h"
+
+#include <stdlib.h>
+#include <zlib.h>
+
+#include "document/signature/pdf_value.h"
+
+enum { STEP = 64 * 1024, PNG_FIRST = 10, ROW_MAX = 1024 };
+
+static enum gz_err inflate_all(z_stream *z, size_t max, struct buf *out)
+{
+    int          status = Z_OK;
+    const size_t before = out->n;
+    while (status == Z_OK) {
+        if (out->n - before > max) return GZ_LIMIT;
+        TRY(buf_reserve(out, STEP));
+        z->next_out = out->p + out->n;
+        z->avail_out = STEP;
+        status = inflate(z, Z_NO_FLUSH);
+        out->n += STEP - z->avail_out;
+    }
+    /* Writers leave out the check digits at the end now and then, and readers take it. */
+    return status == Z_STREAM_END || status == Z_BUF_ERROR ? GZ_OK : GZ_MALFORMED;
+}
+
+static uint8_t paeth(int left, int up, int corner)
+{
+    const int p = left + up - corner, a = abs(p - left), b = abs(p - up), c = abs(p - corner);
+    return (uint8_t)(a <= b && a <= c ? left : b <= c ? up : corner);
+}
+
+/* Undoes the rows' filters (PNG, 9) in place: each row has a byte before it that names its own. */
+static enum gz_err undo_predictor(struct buf *b, size_t from, size_t columns)
+{
+    const uint8_t *up = NULL;
+    uint8_t       *to = b->p + from;
+    for (size_t at = from; b->n - at > columns; at += columns + 1) {
+        const uint8_t filter = b->p[at], *row = b->p + at + 1;
+        if (filter > 4) return GZ_MALFORMED;
+        for (size_t i = 0; i < columns; i++) {
+            const uint8_t left = i == 0 ? 0 : to[i - 1], above = up == NULL ? 0 : up[i];
+            const uint8_t corner = i == 0 || up == NULL ? 0 : up[i - 1];
+            const uint8_t guesses[] = {0, left, above, (uint8_t)((left + above) / 2),
+                                       paeth(left, above, corner)};
+            to[i] = (uint8_t)(row[i] + guesses[filter]);
+        }
+        up = to;
+        to += columns;
+    }
+    b->n = (size_t)(to - b->p);
+    return GZ_OK;
+}
+
+/* Out of an array with one member, which many writers put around a lone value. */
+static enum gz_err member_alone(struct bytes dictionary, const char *key, struct pdf_value *out)
+{
+    size_t           at = 0;
+    struct pdf_value more;
+    TRY(pdf_member(dictionary, key, out));
+    if (out->type != PDF_ARRAY) return GZ_OK;
+    const struct bytes list = out->text;
+    const enum gz_err  e = pdf_value_next(list, &at, out);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    return pdf_value_next(list, &at, &more) == GZ_MISSING ? GZ_OK : GZ_MALFORMED;
+}
+
+/* 0: the rows have no filters. */
+static enum gz_err read_columns(struct bytes dictionary, uint32_t *out)
+{
+    struct pdf_value parameters, predictor, columns;
+    uint32_t         kind = 0;
+    *out = 0;
+    TRY(member_alone(dictionary, "DecodeParms", &parameters));
+    if (parameters.type != PDF_DICTIONARY)
+        return parameters.type == PDF_NOTHING ? GZ_OK : GZ_MALFORMED;
+    TRY(pdf_member(parameters.text, "Predictor", &predictor));
+    TRY(pdf_member(parameters.text, "Columns", &columns));
+    if (!pdf_value_number(&predictor, &kind) || kind < 2) return GZ_OK;
+    *out = 1;
+    if (columns.type != PDF_NOTHING && !pdf_value_number(&columns, out)) return GZ_MALFORMED;
+    return kind >= PNG_FIRST && *out > 0 && *out <= ROW_MAX ? GZ_OK : GZ_MALFORMED;
+}
+
+enum gz_err pdf_unpack(struct bytes dictionary, struct bytes packed, size_t max, struct buf *out)
+{
+    struct pdf_value filter;
+    uint32_t         columns;
+    const size_t     from = out->n;
+    z_stream         z = {.next_in = (Bytef *)(uintptr_t)packed.p, .avail_in = (uInt)packed.n};
+    TRY(member_alone(dictionary, "Filter", &filter));
+    if (filter.type == PDF_NOTHING) return packed.n > max ? GZ_LIMIT : buf_add(out, packed);
+    if (!pdf_name_is(&filter, "FlateDecode")) return GZ_MALFORMED;
+    TRY(read_columns(dictionary, &columns));
+    if (inflateInit(&z) != Z_OK) return GZ_MEMORY;
+    const enum gz_err e = inflate_all(&z, max, out);
+    inflateEnd(&z);
+    return e == GZ_OK && columns > 0 ? undo_predictor(out, from, columns) : e;
+}

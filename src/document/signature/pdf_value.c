@@ -1,0 +1,352 @@
+#include "document/signature/pdf_value.h"
+
+/* --- characters ------------------------------------------------------------------------------- */
+
+enum { SPACE = 1, DELIMITER = 2 };
+
+static const uint8_t classes[256] = {
+    [0] = SPACE,       ['\t'] = SPACE,    ['\n'] = SPACE,    ['\f'] = SPACE,
+    ['\r'] = SPACE,    [' '] = SPACE,     ['('] = DELIMITER, [')'] = DELIMITER,
+    ['<'] = DELIMITER, ['>'] = DELIMITER, ['['] = DELIMITER, [']'] = DELIMITER,
+    ['{'] = DELIMITER, ['}'] = DELIMITER, ['/'] = DELIMITER, ['%'] = DELIMITER,
+};
+
+static bool is_digit(uint8_t c)
+{
+    return c >= '0' && c <= '9';
+}
+
+static int hex_digit(uint8_t c)
+{
+    if (is_digit(c)) return c - '0';
+    c |= 0x20;
+    return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
+}
+
+static void skip_blanks(struct bytes in, size_t *at)
+{
+    while (*at < in.n) {
+        if (in.p[*at] == '%')
+            while (*at < in.n && in.p[*at] != '\n' && in.p[*at] != '\r') ++*at;
+        else if (classes[in.p[*at]] == SPACE) ++*at;
+        else return;
+    }
+}
+
+static void skip_regular(struct bytes in, size_t *at)
+{
+    while (*at < in.n && classes[in.p[*at]] == 0) ++*at;
+}
+
+static enum gz_err skip_string(struct bytes in, size_t *at)
+{
+    unsigned open = 0;
+    for (; *at < in.n; ++*at) {
+        const uint8_t c = in.p[*at];
+        if (c == '\\') ++*at;
+        if (c == '(') open++;
+        if (c != ')' || --open > 0) continue;
+        ++*at;
+        return GZ_OK;
+    }
+    return GZ_MALFORMED;
+}
+
+static enum gz_err skip_hex(struct bytes in, size_t *at)
+{
+    const uint8_t *end = memchr(in.p + *at, '>', in.n - *at);
+    if (end == NULL) return GZ_MALFORMED;
+    *at = (size_t)(end - in.p) + 1;
+    return GZ_OK;
+}
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+static bool is_double(struct bytes in, size_t at, uint8_t c)
+{
+    return in.n - at >= 2 && in.p[at] == c && in.p[at + 1] == c;
+}
+
+/* A string, name, number or word. */
+static enum gz_err skip_simple(struct bytes in, size_t *at)
+{
+    const uint8_t c = in.p[*at];
+    if (c == '(') return skip_string(in, at);
+    if (c == '<') return skip_hex(in, at);
+    if (classes[c] != 0 && c != '/') return GZ_MALFORMED;
+    ++*at;
+    skip_regular(in, at);
+    return GZ_OK;
+}
+
+/* Behind the bracket that closes the one at *at. Each open one is remembered as a bit. */
+static enum gz_err skip_container(struct bytes in, size_t *at)
+{
+    uint64_t open = 1;
+    do {
+        skip_blanks(in, at);
+        if (*at == in.n) return GZ_MALFORMED;
+        const uint8_t c = in.p[*at];
+        const bool    is_array = c == '[' || c == ']';
+        if (!is_array && !is_double(in, *at, '<') && !is_double(in, *at, '>')) {
+            TRY(skip_simple(in, at));
+            continue;
+        }
+        *at += is_array ? 1 : 2;
+        if (c == '[' || c == '<') {
+            if (open >> PDF_NESTED_MAX != 0) return GZ_LIMIT;
+            open = open << 1 | is_array;
+            continue;
+        }
+        if ((open & 1) != is_array) return GZ_MALFORMED;
+        open >>= 1;
+    } while (open != 1);
+    return GZ_OK;
+}
+
+static bool read_digits(struct bytes in, size_t *at, uint32_t *out)
+{
+    uint64_t     v = 0;
+    const size_t from = *at;
+    for (; *at < in.n && is_digit(in.p[*at]); ++*at) {
+        v = v * 10 + (uint64_t)(in.p[*at] - '0');
+        if (v > UINT32_MAX) return false;
+    }
+    *out = (uint32_t)v;
+    return *at > from;
+}
+
+/* "12 0 R" from its first digit on. */
+static bool read_reference(struct bytes in, size_t *at, uint32_t *number)
+{
+    size_t   n = *at;
+    uint32_t generation;
+    if (!read_digits(in, &n, number) || n == in.n || classes[in.p[n]] != SPACE) return false;
+    skip_blanks(in, &n);
+    if (!read_digits(in, &n, &generation) || n == in.n || classes[in.p[n]] != SPACE) return false;
+    skip_blanks(in, &n);
+    if (n == in.n || in.p[n] != 'R' || (n + 1 < in.n && classes[in.p[n + 1]] == 0)) return false;
+    *at = n + 1;
+    return true;
+}
+
+static enum gz_err read_word(struct bytes in, size_t *at, struct pdf_value *out)
+{
+    const size_t  from = *at;
+    const uint8_t c = in.p[from];
+    out->type = PDF_REFERENCE;
+    if (is_digit(c) && read_reference(in, at, &out->number)) return GZ_OK;
+    skip_regular(in, at);
+    out->text = bytes_slice(in, from, *at);
+    const bool is_number = is_digit(c) || c == '+' || c == '-' || c == '.';
+    const bool is_null = bytes_eq(out->text, BYTES_LIT("null"));
+    out->type = is_number ? PDF_NUMBER : is_null ? PDF_NOTHING : PDF_WORD;
+    return out->text.n > 0 ? GZ_OK : GZ_MALFORMED;
+}
+
+enum gz_err pdf_value_next(struct bytes in, size_t *at, struct pdf_value *out)
+{
+    *out = (struct pdf_value){0};
+    skip_blanks(in, at);
+    if (*at == in.n) return GZ_MISSING;
+    const size_t  from = *at;
+    const uint8_t c = in.p[from];
+    const bool    is_dictionary = is_double(in, from, '<');
+    if (classes[c] == 0) return read_word(in, at, out);
+    if (c == '[' || is_dictionary) {
+        const size_t bracket = is_dictionary ? 2 : 1;
+        TRY(skip_container(in, at));
+        out->type = is_dictionary ? PDF_DICTIONARY : PDF_ARRAY;
+        out->text = bytes_slice(in, from + bracket, *at - bracket);
+        return GZ_OK;
+    }
+    TRY(skip_simple(in, at));
+    out->type = c == '/' ? PDF_NAME : PDF_STRING;
+    out->text = bytes_slice(in, from, *at);
+    return GZ_OK;
+}
+
+enum gz_err pdf_member_next(struct bytes in, size_t *at, struct pdf_value *key,
+                            struct pdf_value *value)
+{
+    TRY(pdf_value_next(in, at, key));
+    if (key->type != PDF_NAME) return GZ_MALFORMED;
+    const enum gz_err e = pdf_value_next(in, at, value);
+    return e == GZ_MISSING ? GZ_MALFORMED : e;
+}
+
+enum gz_err pdf_member(struct bytes in, const char *key, struct pdf_value *out)
+{
+    struct pdf_value name, value;
+    size_t           at = 0;
+    bool             is_found = false;
+    enum gz_err      e;
+    *out = (struct pdf_value){0};
+    while ((e = pdf_member_next(in, &at, &name, &value)) == GZ_OK) {
+        if (!pdf_name_is(&name, key)) continue;
+        if (is_found) return GZ_MALFORMED;
+        is_found = true;
+        *out = value;
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+/* --- what they mean --------------------------------------------------------------------------- */
+
+/* One byte of a name behind its slash, or -1 at its end. */
+static int name_byte(struct bytes name, size_t *at)
+{
+    if (*at >= name.n) return -1;
+    const uint8_t c = name.p[(*at)++];
+    if (c != '#' || name.n - *at < 2) return c;
+    const int high = hex_digit(name.p[*at]), low = hex_digit(name.p[*at + 1]);
+    if (high < 0 || low < 0) return c;
+    *at += 2;
+    return high << 4 | low;
+}
+
+static int escaped_byte(struct bytes s, size_t *at)
+{
+    static const char letters[] = "nrtbf", meant[] = "\n\r\t\b\f";
+    if (*at >= s.n) return -1;
+    const uint8_t c = s.p[(*at)++];
+    const char   *letter = c == 0 ? NULL : strchr(letters, c);
+    if (letter != NULL) return meant[letter - letters];
+    if (c < '0' || c > '7') return c;
+    int v = c - '0';
+    for (int i = 0; i < 2 && *at < s.n && s.p[*at] >= '0' && s.p[*at] <= '7'; i++)
+        v = v * 8 + s.p[(*at)++] - '0';
+    return v & 0xff;
+}
+
+/* Over the ends of lines that go on: a backslash stands before each. */
+static void skip_joined_lines(struct bytes s, size_t *at)
+{
+    while (s.p[*at] == '\\' && (s.p[*at + 1] == '\n' || s.p[*at + 1] == '\r'))
+        *at += s.p[*at + 1] == '\r' && s.p[*at + 2] == '\n' ? 3 : 2;
+}
+
+static int hex_byte(struct bytes s, size_t *at)
+{
+    int high = -1;
+    while (*at < s.n) {
+        const int v = hex_digit(s.p[(*at)++]);
+        if (v < 0) continue;
+        if (high >= 0) return high << 4 | v;
+        high = v;
+    }
+    return high < 0 ? -1 : high << 4;
+}
+
+/* One byte of a string behind its opening bracket, or -1 at its end. */
+static int string_byte(struct bytes s, size_t *at)
+{
+    if (s.p[0] == '<') return hex_byte(s, at);
+    skip_joined_lines(s, at);
+    if (*at >= s.n - 1) return -1;
+    const uint8_t c = s.p[(*at)++];
+    return c == '\\' ? escaped_byte(s, at) : c;
+}
+
+/* Without sign and zeros that mean nothing: "-00.50" is "0.5" or rather ".5". */
+static struct bytes trim_number(struct bytes text, bool *is_negative)
+{
+    size_t from = 0, to = text.n;
+    *is_negative = text.n > 0 && text.p[0] == '-';
+    while (from < to && strchr("+-0", text.p[from]) != NULL) from++;
+    if (bytes_find(text, '.') < text.n)
+        while (to > from && text.p[to - 1] == '0') to--;
+    if (to > from && text.p[to - 1] == '.') to--;
+    if (from == to) *is_negative = false;
+    return bytes_slice(text, from, to);
+}
+
+static bool numbers_equal(struct bytes a, struct bytes b)
+{
+    bool               is_negative[2];
+    const struct bytes x = trim_number(a, &is_negative[0]), y = trim_number(b, &is_negative[1]);
+    return bytes_eq(x, y) && is_negative[0] == is_negative[1];
+}
+
+bool pdf_value_equal(const struct pdf_value *a, const struct pdf_value *b)
+{
+    if (a->type != b->type) return false;
+    if (a->type == PDF_NUMBER) return numbers_equal(a->text, b->text);
+    if (bytes_eq(a->text, b->text)) return true;
+    if (a->type != PDF_NAME && a->type != PDF_STRING) return false;
+    int (*const next)(struct bytes, size_t *) = a->type == PDF_NAME ? name_byte : string_byte;
+    size_t i = 1, k = 1;
+    int    c;
+    do {
+        c = next(a->text, &i);
+        if (c != next(b->text, &k)) return false;
+    } while (c >= 0);
+    return true;
+}
+
+bool pdf_name_is(const struct pdf_value *v, const char *name)
+{
+    size_t at = 1;
+    if (v->type != PDF_NAME) return false;
+    for (; *name != 0; name++)
+        if (name_byte(v->text, &at) != (uint8_t)*name) return false;
+    return at == v->text.n;
+}
+
+/* In UTF-16 a space has a zero before it, and the text may have a mark at its begin. */
+bool pdf_string_is_blank(const struct pdf_value *v)
+{
+    size_t at = 1;
+    int    c;
+    if (v->type != PDF_STRING) return false;
+    const int first = string_byte(v->text, &at), second = string_byte(v->text, &at);
+    if (first != 0xfe || second != 0xff) at = 1;
+    while ((c = string_byte(v->text, &at)) == 0 || c == ' ') continue;
+    return c < 0;
+}
+
+bool pdf_value_number(const struct pdf_value *v, uint32_t *out)
+{
+    size_t at = 0;
+    return v->type == PDF_NUMBER && read_digits(v->text, &at, out) && at == v->text.n;
+}
+
+bool pdf_value_thousandths(const struct pdf_value *v, int64_t *out)
+{
+    const bool is_signed = v->text.n > 0 && (v->text.p[0] == '-' || v->text.p[0] == '+');
+    size_t     at = is_signed, behind = 0; /* digits behind the point, and one */
+    int64_t    n = 0;
+    if (v->type != PDF_NUMBER) return false;
+    for (; at < v->text.n; at++) {
+        const uint8_t c = v->text.p[at];
+        if (c == '.' ? behind > 0 : !is_digit(c)) return false;
+        if (c != '.' && behind <= 3) n = n * 10 + (c - '0');
+        behind += behind > 0 || c == '.';
+        if (n > INT32_MAX) return false;
+    }
+    for (; behind < 4; behind += behind == 0 ? 2 : 1) n *= 10;
+    *out = v->text.p[0] == '-' ? -n : n;
+    return true;
+}
+
+enum gz_err pdf_value_text(const struct pdf_value *v, struct buf *out)
+{
+    size_t       at = 1;
+    int          c;
+    const size_t from = out->n;
+    if (v->type != PDF_STRING) return GZ_OK;
+    while ((c = string_byte(v->text, &at)) >= 0) TRY(buf_add_byte(out, (uint8_t)c));
+    const size_t n = out->n - from;
+    if (n >= 2 && out->p[from] == 0xfe && out->p[from + 1] == 0xff) {
+        memmove(out->p + from, out->p + from + 2, n - 2);
+        out->n -= 2;
+        return GZ_OK;
+    }
+    TRY(buf_reserve(out, n));
+    for (size_t i = n; i > 0; i--) { /* from the back, as they need twice the room */
+        out->p[from + 2 * i - 1] = out->p[from + i - 1];
+        out->p[from + 2 * i - 2] = 0;
+    }
+    out->n += n;
+    return GZ_OK;
+}

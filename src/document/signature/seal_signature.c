@@ -1,0 +1,298 @@
+#include "document/signature/seal_signature.h"
+
+#include <openssl/err.h>
+#include <openssl/evp.h>
+#include <openssl/x509.h>
+#include <string.h>
+#include <time.h>
+
+#include "core/crypto/sm2_steps.h"
+#include "document/signature/der.h"
+#include "document/signature/signer_certificate.h"
+#include "document/signature/timestamp_token.h"
+
+enum { CERTIFICATES_WHOLE = 1 }; /* certListType; else their digests */
+
+/* What was signed, by whom, with what result. */
+struct signed_part {
+    struct bytes body, certificate, signature; /* body with its header */
+};
+struct seal {
+    struct signed_part document, picture; /* by its holder; by the maker of seals */
+    struct bytes       certificates;      /* of those who may use it */
+    bool               has_digests;       /* they are named by digests */
+    struct bytes       begin, end, time;  /* as ASN.1 times */
+    struct bytes       digest, token;
+};
+
+/* --- form ------------------------------------------------------------------------------------- */
+
+/* An element with its header. */
+static bool take_whole(struct bytes *rest, int tag, struct bytes *whole)
+{
+    const uint8_t *from = rest->p;
+    struct bytes   content;
+    if (!der_take_universal(rest, tag, &content)) return false;
+    *whole = (struct bytes){from, (size_t)(rest->p - from)};
+    return true;
+}
+
+static bool take_bits(struct bytes *rest, struct bytes *out)
+{
+    struct bytes bits;
+    if (!der_take_universal(rest, V_ASN1_BIT_STRING, &bits) || bits.n == 0 || bits.p[0] != 0)
+        return false;
+    *out = bytes_slice(bits, 1, bits.n);
+    return true;
+}
+
+/* The newer form has GeneralizedTime, the older one UTCTime. */
+static bool take_time(struct bytes *rest, struct bytes *out)
+{
+    return take_whole(rest, V_ASN1_GENERALIZEDTIME, out) || take_whole(rest, V_ASN1_UTCTIME, out);
+}
+
+/* Certificate, algorithm, signature. */
+static bool take_signer(struct bytes *rest, struct signed_part *out)
+{
+    struct bytes algorithm;
+    return der_take_universal(rest, V_ASN1_OCTET_STRING, &out->certificate) &&
+           der_take_universal(rest, V_ASN1_OBJECT, &algorithm) && take_bits(rest, &out->signature);
+}
+
+/* Who may use the seal, and from when to when. */
+static bool read_property(struct bytes property, struct seal *out)
+{
+    struct bytes type, name, list_type = {0}, created;
+    if (!der_take_universal(&property, V_ASN1_INTEGER, &type) ||
+        !der_take_universal(&property, V_ASN1_UTF8STRING, &name))
+        return false;
+    if (der_take_universal(&property, V_ASN1_INTEGER, &list_type))
+        out->has_digests = list_type.n != 1 || list_type.p[0] != CERTIFICATES_WHOLE;
+    return der_take_universal(&property, V_ASN1_SEQUENCE, &out->certificates) &&
+           take_time(&property, &created) && take_time(&property, &out->begin) &&
+           take_time(&property, &out->end);
+}
+
+/* The seal itself, which its maker signed. The older form has what the maker adds in a sequence. */
+static bool read_picture(struct bytes seal, struct seal *out)
+{
+    struct bytes info, header, id, property, signer;
+    if (!take_whole(&seal, V_ASN1_SEQUENCE, &out->picture.body)) return false;
+    struct bytes body = out->picture.body;
+    return der_take_universal(&body, V_ASN1_SEQUENCE, &info) &&
+           der_take_universal(&info, V_ASN1_SEQUENCE, &header) &&
+           der_take_universal(&info, V_ASN1_IA5STRING, &id) &&
+           der_take_universal(&info, V_ASN1_SEQUENCE, &property) && read_property(property, out) &&
+           take_signer(der_take_universal(&seal, V_ASN1_SEQUENCE, &signer) ? &signer : &seal,
+                       &out->picture);
+}
+
+/* What the two forms have in common; *rest is what follows in what was signed. */
+static bool read_signed(struct bytes *all, struct bytes *rest, struct seal *out)
+{
+    struct bytes version, seal, about;
+    if (!take_whole(all, V_ASN1_SEQUENCE, &out->document.body)) return false;
+    struct bytes body = out->document.body;
+    if (!der_take_universal(&body, V_ASN1_SEQUENCE, rest) ||
+        !der_take_universal(rest, V_ASN1_INTEGER, &version) ||
+        !der_take_universal(rest, V_ASN1_SEQUENCE, &seal) || !read_picture(seal, out))
+        return false;
+    if (!take_time(rest, &out->time) && !take_bits(rest, &out->time)) return false;
+    return take_bits(rest, &out->digest) && der_take_universal(rest, V_ASN1_IA5STRING, &about);
+}
+
+static bool read_seal(struct bytes der, struct seal *out)
+{
+    struct bytes all, rest, token;
+    if (!der_take_universal(&der, V_ASN1_SEQUENCE, &all) || !read_signed(&all, &rest, out))
+        return false;
+    if (take_bits(&all, &out->document.signature)) { /* GM/T 0031: the rest is among the signed */
+        struct bytes algorithm;
+        return der_take_universal(&rest, V_ASN1_OCTET_STRING, &out->document.certificate) &&
+               der_take_universal(&rest, V_ASN1_OBJECT, &algorithm);
+    }
+    if (!take_signer(&all, &out->document)) return false;
+    if (der_take(&all, 0, V_ASN1_CONTEXT_SPECIFIC, &token)) (void)take_bits(&token, &out->token);
+    return true;
+}
+
+/* --- what it says ----------------------------------------------------------------------------- */
+
+static void free_x509(X509 **x)
+{
+    X509_free(*x);
+}
+static void free_pkey(EVP_PKEY **k)
+{
+    EVP_PKEY_free(*k);
+}
+
+static X509 *read_certificate(struct bytes der)
+{
+    const uint8_t *p = der.p;
+    X509          *x = d2i_X509(NULL, &p, (long)der.n);
+    if (x != NULL) signer_certificate_prepare(x);
+    ERR_clear_error();
+    return x;
+}
+
+/* An older seal may have a time stamp there, or a text: then it has no time of its own. */
+static bool read_time(struct bytes der, struct time *out)
+{
+    struct tm      tm;
+    const uint8_t *p = der.p;
+    ASN1_TIME     *t = d2i_ASN1_TIME(NULL, &p, (long)der.n);
+    const bool     is_read = t != NULL && ASN1_TIME_to_tm(t, &tm) == 1;
+    if (is_read) *out = (struct time){timegm(&tm), 0};
+    ASN1_TIME_free(t);
+    ERR_clear_error();
+    return is_read;
+}
+
+static bool is_signed_by(const struct signed_part *part, X509 *x)
+{
+    DEFER(free_pkey) EVP_PKEY *key = X509_get_pubkey(x);
+    return key != NULL && EVP_PKEY_is_a(key, "SM2") &&
+           signer_key_verify(key, EVP_sm3(), &part->body, 1, part->signature);
+}
+
+/* Some makers hash the bytes alone, others as for an SM2 signature, the signer's identity first. */
+static bool is_digest(const struct cms_question *q, struct bytes stated, const X509 *x)
+{
+    const ASN1_BIT_STRING *point = X509_get0_pubkey_bitstr(x);
+    struct hasher          plain, with_identity;
+    if (ASN1_STRING_length(point) != SM2_POINT_SIZE) return false;
+    const struct hash identity = sm2_identity(ASN1_STRING_get0_data(point));
+    hasher_init(&plain, SUITE_GM);
+    hasher_add(&plain, q->head);
+    hasher_add(&plain, q->tail);
+    const struct hash first = hasher_end(&plain);
+    if (bytes_eq(stated, BYTES_OF(first.b))) return true;
+    hasher_init(&with_identity, SUITE_GM);
+    hasher_add(&with_identity, BYTES_OF(identity.b));
+    hasher_add(&with_identity, q->head);
+    hasher_add(&with_identity, q->tail);
+    const struct hash second = hasher_end(&with_identity);
+    return bytes_eq(stated, BYTES_OF(second.b));
+}
+
+/* The seal names those who may use it: by certificate, or by { algorithm, digest }. */
+static bool may_use(const struct seal *seal)
+{
+    const struct hash digest = hash_of(SUITE_GM, seal->document.certificate);
+    struct bytes      rest = seal->certificates, one, kind, value;
+    if (!seal->has_digests) {
+        while (der_take_universal(&rest, V_ASN1_OCTET_STRING, &one))
+            if (bytes_eq(one, seal->document.certificate)) return true;
+        return false;
+    }
+    while (der_take_universal(&rest, V_ASN1_SEQUENCE, &one))
+        if (der_take_universal(&one, V_ASN1_PRINTABLESTRING, &kind) &&
+            der_take_universal(&one, V_ASN1_OCTET_STRING, &value) &&
+            bytes_eq(value, BYTES_OF(digest.b)))
+            return true;
+    return false;
+}
+
+/* --- the answer ------------------------------------------------------------------------------- */
+
+static bool settle_seal(struct cms_answer *out, enum cms_state state, const char *why)
+{
+    out->state = state;
+    out->why = why;
+    return false;
+}
+
+/* The bytes, the one who sealed them, and that the seal is that one's. */
+static bool check_seal(const struct cms_question *q, const struct seal *seal, X509 *holder,
+                       X509 *maker, struct cms_answer *out)
+{
+    if (!is_signed_by(&seal->document, holder))
+        return settle_seal(out, CMS_INVALID, "电子签章与签章人证书中的公钥不符");
+    if (!is_digest(q, seal->digest, holder))
+        return settle_seal(out, CMS_INVALID, "加盖电子印章之后文件被改动过");
+    if (!is_signed_by(&seal->picture, maker))
+        return settle_seal(out, CMS_INVALID, "电子印章本身不是其制作者签发的，或被改动过");
+    if (!may_use(seal)) return settle_seal(out, CMS_INVALID, "签章人不是这枚电子印章的使用人");
+    return true;
+}
+
+/* When it was there at the latest: now, or as time stamps prove. */
+static enum gz_err find_latest(const struct cms_question *q, const struct seal *seal,
+                               struct time *latest)
+{
+    struct timestamp t;
+    *latest = q->now;
+    if (q->has_proof && time_cmp(q->proof, *latest) < 0) *latest = q->proof;
+    if (seal->token.n == 0) return GZ_OK;
+    TRY(timestamp_check_parts(seal->token, seal->document.signature, (struct bytes){0}, q->roots,
+                              q->now, &t));
+    if (t.state == TIMESTAMP_VALID && time_cmp(t.time, *latest) < 0) *latest = t.time;
+    return GZ_OK;
+}
+
+static struct certificate_answer ask_certificate(const struct cms_question *q, X509 *x,
+                                                 struct time latest, bool has_time,
+                                                 struct time stated)
+{
+    const struct certificate_question about = {.x509 = x,
+                                               .roots = q->roots,
+                                               .use = CERTIFICATE_SIGNS_CONTRACTS,
+                                               .latest = latest,
+                                               .has_time = has_time,
+                                               .time = stated};
+    return signer_certificate_check(&about);
+}
+
+static enum gz_err judge_trust(const struct cms_question *q, const struct seal *seal, X509 *holder,
+                               X509 *maker, struct cms_answer *out)
+{
+    struct time latest, begin, end;
+    TRY(find_latest(q, seal, &latest));
+    TRY(signer_certificate_identify(holder, &out->identity));
+    const struct certificate_answer by =
+        ask_certificate(q, holder, latest, out->has_time, out->time);
+    (void)settle_seal(out, by.is_trusted ? CMS_VALID : CMS_UNTRUSTED, by.why);
+    if (!by.is_trusted) return GZ_OK;
+    if (!read_time(seal->begin, &begin) || !read_time(seal->end, &end) ||
+        (out->has_time && (time_cmp(out->time, begin) < 0 || time_cmp(out->time, end) > 0)))
+        (void)settle_seal(out, CMS_UNTRUSTED, "签章时间不在电子印章的有效期内");
+    else if (!ask_certificate(q, maker, latest, true, begin).is_trusted)
+        (void)settle_seal(out, CMS_UNTRUSTED, "电子印章制作者的证书不能追溯到所信任的根证书");
+    return GZ_OK;
+}
+
+/* Into sequences, each the first thing in the one around it. */
+static bool enter_sequences(struct bytes *at, unsigned depth)
+{
+    while (depth-- > 0)
+        if (!der_take_universal(at, V_ASN1_SEQUENCE, at)) return false;
+    return true;
+}
+
+/* { { version, { { { "ES", …: the head of the seal. */
+bool is_seal_signature(struct bytes der)
+{
+    struct bytes at = der, version, kind;
+    return enter_sequences(&at, 2) && der_take_universal(&at, V_ASN1_INTEGER, &version) &&
+           enter_sequences(&at, 3) && der_take_universal(&at, V_ASN1_IA5STRING, &kind) &&
+           bytes_eq(kind, BYTES_LIT("ES"));
+}
+
+enum gz_err seal_signature_check(const struct cms_question *q, struct cms_answer *out)
+{
+    struct seal seal = {0};
+    *out = (struct cms_answer){.state = CMS_UNSUPPORTED,
+                               .why = "签名是电子印章（GB/T 38540），其格式或证书不能识别"};
+    if (!read_seal(q->cms, &seal)) return GZ_OK;
+    DEFER(free_x509) X509 *holder = read_certificate(seal.document.certificate);
+    DEFER(free_x509) X509 *maker = read_certificate(seal.picture.certificate);
+    if (holder == NULL || maker == NULL) return GZ_OK;
+    signer_certificate_name(holder, out->signer);
+    strcpy(out->algorithm, "SM2-256 SM3");
+    out->time = q->time;
+    out->has_time = read_time(seal.time, &out->time) || q->has_time;
+    if (!check_seal(q, &seal, holder, maker, out)) return GZ_OK;
+    return judge_trust(q, &seal, holder, maker, out);
+}

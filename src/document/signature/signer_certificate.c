@@ -1,0 +1,231 @@
+#include "document/signature/signer_certificate.h"
+
+#include <openssl/err.h>
+#include <openssl/x509_vfy.h>
+#include <openssl/x509v3.h>
+#include <string.h>
+#include <time.h>
+
+#include "base/text.h"
+
+/* Of OpenSSL: at least 112 bits, which rules out MD5, SHA-1 and RSA below 2048 bits. The signature
+ * of a trusted certificate upon itself counts for nothing, its key does. */
+enum { AUTH_LEVEL = 2 };
+
+static const char sm2_id[] = "1234567812345678";
+
+/* --- the certificate -------------------------------------------------------------------------- */
+
+void signer_certificate_prepare(void *x509)
+{
+    const X509 *x = x509;
+    if (X509_get_signature_nid(x) != NID_SM2_with_SM3) return;
+    ASN1_OCTET_STRING *id = ASN1_OCTET_STRING_new();
+    if (id != NULL && ASN1_OCTET_STRING_set(id, (const uint8_t *)sm2_id, sizeof sm2_id - 1))
+        X509_set0_distinguishing_id(x509, id);
+    else ASN1_OCTET_STRING_free(id);
+}
+
+static void copy_visible(struct bytes text, char out[SIGNER_NAME_SIZE])
+{
+    size_t n = 0;
+    if (!text_is_utf8(text)) return;
+    for (size_t at = 0; at < text.n;) {
+        const size_t from = at;
+        const bool   is_hidden = text_is_hidden_rune(text_next_rune(text, &at));
+        const size_t size = is_hidden ? 1 : at - from;
+        if (n + size > SIGNER_NAME_SIZE - 1) break;
+        if (is_hidden) out[n] = '?';
+        else memcpy(out + n, text.p + from, size);
+        n += size;
+    }
+    out[n] = 0;
+}
+
+void signer_certificate_name(const void *x509, char out[SIGNER_NAME_SIZE])
+{
+    const X509_NAME *subject = X509_get_subject_name(x509);
+    int              at = X509_NAME_get_index_by_NID(subject, NID_commonName, -1);
+    uint8_t         *text = NULL;
+    out[0] = 0;
+    if (at < 0) at = X509_NAME_get_index_by_NID(subject, NID_organizationName, -1);
+    if (at < 0) return;
+    const int n =
+        ASN1_STRING_to_UTF8(&text, X509_NAME_ENTRY_get_data(X509_NAME_get_entry(subject, at)));
+    if (n >= 0) copy_visible((struct bytes){text, (size_t)n}, out);
+    OPENSSL_free(text);
+}
+
+enum gz_err signer_certificate_identify(const void *x509, struct signer_identity *out)
+{
+    const EVP_MD *digest = EVP_sha256();
+    return X509_NAME_digest(X509_get_subject_name(x509), digest, out->subject, NULL) == 1 &&
+                   X509_NAME_digest(X509_get_issuer_name(x509), digest, out->issuer, NULL) == 1 &&
+                   X509_pubkey_digest(x509, digest, out->key, NULL) == 1
+               ? GZ_OK
+               : GZ_MEMORY;
+}
+
+static void free_md_ctx(EVP_MD_CTX **c)
+{
+    EVP_MD_CTX_free(*c);
+}
+static void free_pkey_ctx(EVP_PKEY_CTX **c)
+{
+    EVP_PKEY_CTX_free(*c);
+}
+
+bool signer_key_verify(void *key, const void *digest, const struct bytes *parts, size_t n,
+                       struct bytes signature)
+{
+    DEFER(free_md_ctx) EVP_MD_CTX     *ctx = EVP_MD_CTX_new();
+    DEFER(free_pkey_ctx) EVP_PKEY_CTX *with = EVP_PKEY_CTX_new(key, NULL);
+    if (ctx == NULL || with == NULL) return false;
+    if (EVP_PKEY_is_a(key, "SM2") &&
+        EVP_PKEY_CTX_set1_id(with, sm2_id, (int)sizeof sm2_id - 1) <= 0)
+        return false;
+    EVP_MD_CTX_set_pkey_ctx(ctx, with);
+    bool is_fine = EVP_DigestVerifyInit(ctx, NULL, digest, NULL, key) == 1;
+    for (size_t i = 0; i < n && is_fine; i++)
+        is_fine = EVP_DigestVerifyUpdate(ctx, parts[i].p, parts[i].n) == 1;
+    is_fine = is_fine && EVP_DigestVerifyFinal(ctx, signature.p, signature.n) == 1;
+    ERR_clear_error();
+    return is_fine;
+}
+
+/* --- what it is for --------------------------------------------------------------------------- */
+
+static void free_purposes(EXTENDED_KEY_USAGE **p)
+{
+    sk_ASN1_OBJECT_pop_free(*p, ASN1_OBJECT_free);
+}
+
+/* Of machines, services and programs: nobody declares anything with it. */
+static bool is_for_machines(int purpose)
+{
+    static const int purposes[] = {
+        NID_server_auth,    NID_code_sign,   NID_time_stamp,  NID_OCSP_sign,   NID_dvcs,
+        NID_ns_sgc,         NID_ms_sgc,      NID_ms_code_ind, NID_ms_code_com, NID_ms_efs,
+        NID_ipsecEndSystem, NID_ipsecTunnel, NID_ipsecUser,   NID_ipsec_IKE};
+    for (size_t i = 0; i < COUNT_OF(purposes); i++)
+        if (purpose == purposes[i]) return true;
+    return false;
+}
+
+/* Many people sign with the certificate that they log in with (clientAuth); one that names
+ * serverAuth as well is a web site's. */
+static bool has_personal_purpose(const X509 *x)
+{
+    DEFER(free_purposes)
+    EXTENDED_KEY_USAGE *all = X509_get_ext_d2i(x, NID_ext_key_usage, NULL, NULL);
+    bool                is_client = false, is_server = false;
+    for (int i = 0; i < sk_ASN1_OBJECT_num(all); i++) {
+        const int purpose = OBJ_obj2nid(sk_ASN1_OBJECT_value(all, i));
+        is_client |= purpose == NID_client_auth;
+        is_server |= purpose == NID_server_auth;
+        if (purpose != NID_client_auth && !is_for_machines(purpose)) return true;
+    }
+    return is_client && !is_server;
+}
+
+/* RFC 5280 sections 4.2.1.3, 4.2.1.9 and 4.2.1.12. NULL: it may sign contracts. The key of an
+ * encryption certificate is also held by the authority that issued it (GM/T 0015). */
+static const char *find_misuse(X509 *x)
+{
+    const uint32_t flags = X509_get_extension_flags(x);
+    if ((flags & EXFLAG_INVALID) != 0) return "签名人的证书格式有误";
+    if ((flags & EXFLAG_CA) != 0) return "所用的是签发证书的机构证书，不能用于签署合同";
+    if ((X509_get_key_usage(x) & (KU_DIGITAL_SIGNATURE | KU_NON_REPUDIATION)) == 0)
+        return "所用的不是签名证书（如加密证书，其私钥可能另有人持有），不能用于签署合同";
+    if ((flags & EXFLAG_XKUSAGE) != 0 && !has_personal_purpose(x))
+        return "所用的是网站、软件等专用的证书，不能用于签署合同";
+    return NULL;
+}
+
+/* --- the chain -------------------------------------------------------------------------------- */
+
+static void free_store_ctx(X509_STORE_CTX **c)
+{
+    X509_STORE_CTX_free(*c);
+}
+
+/* X509_V_OK, or the first thing that is wrong with the chain at that time. */
+static int verify_chain(const struct certificate_question *q, struct time at)
+{
+    DEFER(free_store_ctx) X509_STORE_CTX *ctx = X509_STORE_CTX_new();
+    if (q->roots == NULL) return X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY;
+    if (ctx == NULL ||
+        !X509_STORE_CTX_init(ctx, signature_roots_store(q->roots), q->x509, q->others))
+        return X509_V_ERR_OUT_OF_MEM;
+    X509_VERIFY_PARAM *rules = X509_STORE_CTX_get0_param(ctx);
+    X509_VERIFY_PARAM_set_time(rules, (time_t)at.s);
+    X509_VERIFY_PARAM_set_flags(rules, X509_V_FLAG_PARTIAL_CHAIN);
+    X509_VERIFY_PARAM_set_auth_level(rules, AUTH_LEVEL);
+    X509_VERIFY_PARAM_set_depth(rules, CERTIFICATE_DEPTH_MAX);
+    if (q->use == CERTIFICATE_SIGNS_TIME &&
+        X509_STORE_CTX_set_purpose(ctx, X509_PURPOSE_TIMESTAMP_SIGN) != 1)
+        return X509_V_ERR_INVALID_PURPOSE;
+    const bool is_fine = X509_verify_cert(ctx) == 1;
+    ERR_clear_error();
+    return is_fine ? X509_V_OK : X509_STORE_CTX_get_error(ctx);
+}
+
+static const char *chain_defect(int error)
+{
+    switch (error) {
+    case X509_V_OK: return NULL;
+    case X509_V_ERR_CERT_HAS_EXPIRED: return "签名时证书已过期";
+    case X509_V_ERR_CERT_NOT_YET_VALID: return "签名时证书尚未生效";
+    case X509_V_ERR_EE_KEY_TOO_SMALL:
+    case X509_V_ERR_CA_KEY_TOO_SMALL:
+        return "签发证书所用的密钥过短（RSA 应不短于 2048 位），证书不足为凭";
+    case X509_V_ERR_CA_MD_TOO_WEAK:
+        return "签发证书所用的摘要算法过弱（如 MD5、SHA-1），证书不足为凭";
+    case X509_V_ERR_INVALID_PURPOSE: return "证书的用途不符";
+    default: return "签名人的证书不能追溯到所信任的根证书";
+    }
+}
+
+/* --- when ------------------------------------------------------------------------------------- */
+
+static struct time begin_of(const X509 *x)
+{
+    struct tm tm;
+    return ASN1_TIME_to_tm(X509_get0_notBefore(x), &tm) == 1 ? (struct time){timegm(&tm), 0}
+                                                             : (struct time){0};
+}
+
+/* One made for a single signing begins in the second in which it is asked for. */
+static struct time stated_time(const struct certificate_question *q)
+{
+    const struct time begin = begin_of(q->x509);
+    const int64_t     early = begin.s - q->time.s;
+    return early > 0 && early <= CERTIFICATE_CLOCK_TOLERANCE ? begin : q->time;
+}
+
+/* Why the stated time cannot be, although the certificate is good. */
+static const char *time_defect(const struct certificate_question *q, struct time stated)
+{
+    if (!q->has_time) return NULL;
+    if (time_cmp(stated, begin_of(q->x509)) < 0)
+        return "签名人所称的签名时间早于其证书生效的时间，不可信";
+    if (stated.s > q->latest.s + CERTIFICATE_CLOCK_TOLERANCE)
+        return "签名人所称的签名时间晚于收到文件（或时间戳）的时间，不可信";
+    return NULL;
+}
+
+struct certificate_answer signer_certificate_check(const struct certificate_question *q)
+{
+    const struct time stated = stated_time(q);
+    const char       *why = q->use == CERTIFICATE_SIGNS_CONTRACTS ? find_misuse(q->x509) : NULL;
+    if (why != NULL) return (struct certificate_answer){false, why};
+    const int error = verify_chain(q, q->latest);
+    if (error == X509_V_OK) return (struct certificate_answer){true, time_defect(q, stated)};
+    if (error != X509_V_ERR_CERT_HAS_EXPIRED)
+        return (struct certificate_answer){false, chain_defect(error)};
+    if (!q->has_time)
+        return (struct certificate_answer){false, "签名没有说明时间；收到文件时证书已过期"};
+    const int then = verify_chain(q, time_cmp(stated, q->latest) < 0 ? stated : q->latest);
+    if (then != X509_V_OK) return (struct certificate_answer){false, chain_defect(then)};
+    return (struct certificate_answer){true, "签名时间为签名人自称；收到文件时证书已过期"};
+}

@@ -1,0 +1,147 @@
+/* How a suit stands for each of two defendants, entry by entry. */
+#include "app/litigation/filing/party_stage.h"
+
+#include "check.h"
+#include "host/json_ref.h"
+
+/* A status is written with ' for ". The plaintiff and his agent have the places 1 and 2. */
+#define ENTRY(code, day, more) "{'code':'" code "','at':'" day "T10:00:00.000+08:00'" more "},"
+#define SERVED_FIRST           ENTRY("served", "2026-03-02", ",'party':3")
+#define SERVED_BOTH            SERVED_FIRST ENTRY("served", "2026-03-09", ",'party':4")
+#define HEARING                ENTRY("hearing", "2026-03-10", ",'when':'2026-04-15T14:30:00+08:00'")
+#define DECISION               ENTRY("decision", "2026-05-06", ",'result':'judgment'")
+#define JUDGED                 SERVED_BOTH HEARING DECISION
+#define HANDED                 JUDGED ENTRY("decision_served", "2026-05-11", ",'party':3")
+
+enum { FIRST = 1 << 3, SECOND = 1 << 4 };
+
+static json_t *status_of(const char *state, const char *entries)
+{
+    char text[2048];
+    (void)snprintf(text, sizeof text, "{'state':'%s','docket':[%s{'code':'notice'}]}", state,
+                   entries);
+    for (char *c = strchr(text, '\''); c != NULL; c = strchr(c, '\'')) *c = '"';
+    json_t *status = json_loads(text, 0, NULL);
+    assert_non_null(status);
+    return status;
+}
+
+/* His stage, and behind it the last days that he is told. */
+static const char *told(const char *state, const char *entries, uint64_t his, const char *today)
+{
+    static char               text[128];
+    DEFER(json_unref) json_t *status = status_of(state, entries);
+    struct party_standing     at;
+    struct date               day;
+    char                      answer[DATE_TEXT_SIZE], appeal[DATE_TEXT_SIZE];
+    assert_ok(date_decode(bytes_str(today), &day));
+    const enum gz_err e = party_standing_read(status, (struct party_places){his, 2}, day, &at);
+    if (e == GZ_MISSING) return "nothing";
+    assert_ok(e);
+    const char *answer_by = at.has_one_day ? date_encode(at.answer_by.date, answer) : "in 15 days";
+    (void)snprintf(text, sizeof text, "%s%s%s%s%s", party_stage_name(at.stage),
+                   at.may_answer ? ", answer " : "", at.may_answer ? answer_by : "",
+                   at.appeal_by.year != 0 ? ", appeal " : "",
+                   at.appeal_by.year != 0 ? date_encode(at.appeal_by, appeal) : "");
+    return text;
+}
+#define TOLD(state, entries, his, today, words)                                                    \
+    assert_string_equal(told(state, entries, his, today), words)
+
+static void each_is_told_by_his_own_service(void **state)
+{
+    (void)state;
+    TOLD("accepted", SERVED_FIRST, FIRST, "2026-03-05", "served, answer 2026-03-17");
+    TOLD("accepted", SERVED_FIRST, SECOND, "2026-03-05", "nothing");
+    TOLD("accepted", SERVED_FIRST SERVED_FIRST, SECOND, "2026-03-05", "nothing");
+    TOLD("accepted", ENTRY("service_failed", "2026-03-02", ",'party':3"), FIRST, "2026-03-05",
+         "nothing");
+    TOLD("accepted", SERVED_BOTH, SECOND, "2026-03-18", "served, answer 2026-03-24");
+    TOLD("accepted", SERVED_BOTH, FIRST, "2026-03-17", "served, answer 2026-03-17");
+    TOLD("accepted", SERVED_BOTH, FIRST, "2026-03-18", "waiting");
+    TOLD("accepted", SERVED_BOTH, FIRST | SECOND, "2026-03-10", "served, answer 2026-03-17");
+}
+
+static void entries_without_a_party_count_once_all_are_served(void **state)
+{
+#define EARLY ENTRY("served", "2026-03-02", "")
+#define LATE  ENTRY("served", "2026-03-09", "")
+    (void)state;
+    TOLD("accepted", EARLY, FIRST, "2026-03-05", "nothing");
+    TOLD("accepted", EARLY EARLY, SECOND, "2026-03-05", "served, answer 2026-03-17");
+    TOLD("accepted", EARLY LATE, FIRST, "2026-03-24", "served, answer in 15 days");
+    TOLD("accepted", EARLY LATE, FIRST, "2026-03-25", "waiting");
+    TOLD("accepted", SERVED_FIRST LATE, SECOND, "2026-03-10", "served, answer 2026-03-24");
+}
+
+static void a_hearing_is_ahead_until_its_day_is_over(void **state)
+{
+    DEFER(json_unref) json_t *set = status_of("accepted", SERVED_BOTH HEARING);
+    DEFER(json_unref) json_t *judged = status_of("accepted", JUDGED);
+    (void)state;
+    TOLD("accepted", SERVED_BOTH HEARING, FIRST, "2026-03-12", "hearing, answer 2026-03-17");
+    TOLD("accepted", SERVED_BOTH HEARING, FIRST, "2026-04-15", "hearing");
+    TOLD("accepted", SERVED_BOTH HEARING, FIRST, "2026-04-16", "heard");
+    TOLD("accepted", SERVED_BOTH ENTRY("decision", "2026-03-10", ",'result':'ruling'"), FIRST,
+         "2026-03-12", "served, answer 2026-03-17");
+    assert_non_null(docket_hearing(set));
+    assert_null(docket_hearing(judged));
+}
+
+static void his_days_to_appeal_are_his_own(void **state)
+{
+#define APPEAL(party) ENTRY("appeal", "2026-05-12", ",'party':" #party)
+    (void)state;
+    TOLD("accepted", JUDGED, FIRST, "2026-03-12", "judged"); /* and no day to answer */
+    TOLD("concluded", HANDED, FIRST, "2026-05-26", "may_appeal, appeal 2026-05-26");
+    TOLD("concluded", HANDED, FIRST, "2026-05-27", "past_appeal");
+    TOLD("concluded", HANDED, SECOND, "2026-05-27", "judged");
+    TOLD("concluded", HANDED APPEAL(4), FIRST, "2026-05-13", "may_appeal, appeal 2026-05-26");
+    TOLD("concluded", HANDED APPEAL(4), FIRST, "2026-05-27", "appealed");
+    TOLD("concluded", HANDED APPEAL(3), FIRST, "2026-05-13", "appealed");
+    TOLD("concluded", HANDED APPEAL(3) ENTRY("appeal_decision", "2026-05-14", ""), FIRST,
+         "2026-05-15", "appeal_decided");
+    TOLD("accepted", ENTRY("accepted", "2026-02-02", ",'result':'small'") HANDED, FIRST,
+         "2026-05-13", "past_appeal");
+}
+
+static void a_concluded_suit_goes_on(void **state)
+{
+#define IN_FORCE HANDED ENTRY("effective", "2026-05-20", "")
+#define ENFORCED IN_FORCE ENTRY("enforcement", "2026-07-01", "")
+    (void)state;
+    TOLD("concluded", IN_FORCE, FIRST, "2026-05-21", "in_force");
+    TOLD("concluded", ENFORCED ENTRY("effective", "2026-07-02", ""), FIRST, "2026-07-02",
+         "enforced");
+    TOLD("concluded", ENFORCED ENTRY("enforcement_ended", "2026-09-01", ""), FIRST, "2026-09-02",
+         "enforcement_ended");
+    TOLD("concluded", SERVED_BOTH, FIRST, "2026-03-12", "concluded");
+}
+
+static void other_ends_leave_no_last_day(void **state)
+{
+#define DROPPED SERVED_BOTH ENTRY("dropped", "2026-03-10", ",'party':4") HEARING
+    (void)state;
+    TOLD("withdrawn", SERVED_BOTH HEARING, FIRST, "2026-03-12", "withdrawn");
+    TOLD("concluded",
+         SERVED_BOTH ENTRY("decision", "2026-03-10", ",'result':'mediation'")
+             ENTRY("decision_served", "2026-03-10", ",'party':3")
+                 ENTRY("effective", "2026-03-10", ""),
+         FIRST, "2026-03-12", "mediated");
+    TOLD("accepted", SERVED_BOTH ENTRY("decision", "2026-03-10", ",'text':'双方达成调解协议'"),
+         FIRST, "2026-03-12", "mediated");
+    TOLD("accepted", DROPPED, SECOND, "2026-03-12", "dropped");
+    TOLD("accepted", DROPPED, FIRST | SECOND, "2026-03-20", "hearing");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(each_is_told_by_his_own_service),
+        cmocka_unit_test(entries_without_a_party_count_once_all_are_served),
+        cmocka_unit_test(a_hearing_is_ahead_until_its_day_is_over),
+        cmocka_unit_test(his_days_to_appeal_are_his_own),
+        cmocka_unit_test(a_concluded_suit_goes_on),
+        cmocka_unit_test(other_ends_leave_no_last_day)};
+    return cmocka_run_group_tests(tests, NULL, NULL) != 0;
+}

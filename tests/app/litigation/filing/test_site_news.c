@@ -1,0 +1,107 @@
+/* What a robot tells of a suit that it has handed in on a court's site. */
+#include "app/litigation/filing/site_news.h"
+
+#include "app/litigation/filing/filing_label.h"
+#include "host/json_ref.h"
+#include "store/litigation/filing_todo.h"
+#include "store/litigation/suit.h"
+#include "store/people/account.h"
+#include "store/store_fixture.h"
+
+/* A suit that a robot has done its task for. */
+static void add_filed(struct filing *f, struct robot_task *t, struct site_filing *site)
+{
+    struct account a = {
+        .name = "a", .role = ROLE_OFFICER, .person = "x", .branch = "x", .password = "x"};
+    struct suit   s = {.reference = "S", .state = SUIT_APPROVED, .version = 1, .drafted_ms = 5};
+    struct matter m;
+    add_matter(1, &m);
+    assert_ok(account_add(db, &a));
+    s.matter_id = f->matter_id = t->matter_id = m.id;
+    s.drafted_by = f->filed_by = a.id;
+    assert_ok(suit_add(db, &s));
+    f->suit_id = s.id;
+    assert_ok(buf_add_str(&f->sealed, "sealed"));
+    assert_ok(filing_add(db, f));
+    assert_ok(robot_task_add(db, t));
+    *site = (struct site_filing){.filing_id = f->id, .system = "网站", .task_id = t->id};
+    assert_ok(site_filing_put(db, site));
+}
+
+static enum gz_err join_todo(void *ctx, const struct filing_todo *t)
+{
+    return buf_addf(ctx, "%s %.*s\n", filing_task_name(t->task), (int)t->detail.n,
+                    (const char *)t->detail.p);
+}
+
+static enum gz_err join_receipt(void *ctx, const char *receipt)
+{
+    return buf_addf(ctx, "%s ", receipt);
+}
+
+/* once: what the robot says of it; then the tasks for people, and what other suits are told that
+ * the site has besides. Returns what staff read as its state. */
+static const char *tells(const char *once, const char *todo, const char *others)
+{
+    DEFER(filing_fini)
+    struct filing f = {.reference = "S", .kind = "first_instance", .context.state = FILING_SENT};
+    DEFER(robot_task_fini)
+    struct robot_task          t = {.flow = "court-filing", .state = ROBOT_DONE};
+    DEFER(json_unref) json_t  *said = json_pack("{s:{s:{s:s}}}", "result", "values", "收件编号", "A1");
+    DEFER(buf_fini) struct buf told = {0}, known = {0};
+    struct site_filing         site;
+    json_t                    *list = json_loads(once, 0, NULL);
+    assert_int_equal(json_object_set_new(json_object_get(said, "result"), "once", list), 0);
+    assert_ok(db_begin(db));
+    add_filed(&f, &t, &site);
+    const struct site_news news = {&t, said, {1800000000, 0}, 1000};
+    assert_ok(site_news_take(db, &news, &site));
+    assert_string_equal(site.receipt, "A1");
+    assert_ok(filing_todo_list(db, f.id, join_todo, &told));
+    assert_ok(site_filing_doubles(db, BYTES_LIT("网站"), join_receipt, &known));
+    assert_ok(buf_add_byte(&told, 0));
+    assert_ok(buf_add_byte(&known, 0));
+    DEFER(filing_fini) struct filing stored = {0};
+    const char                      *label;
+    assert_ok(filing_get_id(db, f.id, &stored));
+    assert_ok(filing_label(db, &stored, &label));
+    struct db *open = db;
+    db_rollback(&open);
+    if (todo[0] == 0) assert_string_equal((const char *)told.p, "");
+    else assert_non_null(strstr((const char *)told.p, todo));
+    assert_string_equal((const char *)known.p, others);
+    return label;
+}
+
+static void one_that_is_there_once_needs_nobody(void **state)
+{
+    (void)state;
+    assert_string_equal(tells("[{\"proof\":\"收件编号\",\"number\":\"A1\",\"others\":[]}]", "", ""),
+                        "法院已收");
+    /* never says 「法院已收」: a robot that has not looked into the site's list */
+    assert_string_not_equal(tells("[]", "", ""), "法院已收");
+}
+
+static void a_double_is_a_task_with_both_numbers(void **state)
+{
+    (void)state;
+    const char *label = tells("[{\"proof\":\"收件编号\",\"number\":\"A1\",\"others\":[\"A2\"]}]",
+                              "请登录网站撤回 A2，留下 A1", "A2 ");
+    /* never says 「法院已收」: the site's list shows the suit twice */
+    assert_string_not_equal(label, "法院已收");
+}
+
+static void what_was_not_looked_at_is_no_success(void **state)
+{
+    (void)state;
+    tells("[{\"proof\":\"收件编号\",\"number\":\"A1\",\"others\":[],\"unchecked\":\"网站出错\"}]",
+          "unchecked ", "");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {STORE_TEST(one_that_is_there_once_needs_nobody),
+                                       STORE_TEST(a_double_is_a_task_with_both_numbers),
+                                       STORE_TEST(what_was_not_looked_at_is_no_success)};
+    RUN_TESTS(tests);
+}

@@ -1,0 +1,115 @@
+/* Whom a suit names, from what the loan's records say of its parties. */
+#include "app/litigation/suit/suit_parties.h"
+
+#include "check.h"
+#include "host/json_ref.h"
+#include "quoted_json.h"
+
+#define FIELD(n, t)                                                                                \
+    {                                                                                              \
+        .name = BYTES_LIT(n), .label = BYTES_LIT(n), .text = BYTES_LIT(t)                          \
+    }
+#define PARTY(list)                                                                                \
+    {                                                                                              \
+        .kind = BYTES_LIT("loan.party"), .fields_n = COUNT_OF(list), .fields = (list)              \
+    }
+#define CODE "91379999MA0YTFH131"
+#define SHOP "92379999MA0YTFH131"
+
+static struct voucher_field firm[] = {FIELD("role", "小微企业"),      FIELD("name", "甲公司"),
+                                      FIELD("id_type", "居民身份证"), FIELD("id_number", "1"),
+                                      FIELD("credit_code", CODE),     FIELD("person.name", "张三")};
+/* The firm's head, who stands surety: his row has the firm's code. */
+static struct voucher_field head[] = {FIELD("role", "保证人"),        FIELD("name", "张三"),
+                                      FIELD("id_type", "居民身份证"), FIELD("id_number", "1"),
+                                      FIELD("credit_code", CODE),     FIELD("person.name", "张三")};
+/* The same, by a system that fills in less. */
+static struct voucher_field brief[] = {FIELD("role", "保证人"), FIELD("name", "张三"),
+                                       FIELD("id_type", "居民身份证"), FIELD("id_number", "1"),
+                                       FIELD("credit_code", CODE)};
+static struct voucher_field named[] = {FIELD("role", "保证人"), FIELD("name", "丁公司"),
+                                       FIELD("id_type", "营业执照"), FIELD("credit_code", "91-3"),
+                                       FIELD("enterprise.name", "丁公司")};
+/* With its head's number, and without his name. */
+static struct voucher_field other[] = {FIELD("role", "保证人"), FIELD("name", "乙公司"),
+                                       FIELD("id_type", "居民身份证"), FIELD("credit_code", "91-2"),
+                                       FIELD("id_number", "4")};
+static struct voucher_field shop[] = {FIELD("role", "抵押人"),      FIELD("name", "丙店"),
+                                      FIELD("id_type", "营业执照"), FIELD("credit_code", SHOP),
+                                      FIELD("person.name", "王五"), FIELD("id_number", "5")};
+/* Without a name on the licence. */
+static struct voucher_field keeper[] = {
+    FIELD("role", "个体工商户"), FIELD("name", "赵六"),      FIELD("id_type", "居民身份证"),
+    FIELD("id_number", "6"),     FIELD("credit_code", SHOP), FIELD("person.name", "赵六")};
+static struct voucher_field surety[] = {FIELD("role", "抵押人"), FIELD("name", "赵六"),
+                                        FIELD("id_type", "居民身份证"), FIELD("id_number", "6")};
+
+/* said: "role kind name" of each; a shop without a name has its operator's. */
+static void assert_parties(const struct voucher_record *records, size_t n, const char *said)
+{
+    const struct loan_facts    f = {.rows = {.records_n = n, .records = records}};
+    DEFER(json_unref) json_t  *list = suit_defendants(&f);
+    DEFER(buf_fini) struct buf all = {0};
+    json_t                    *d;
+    size_t                     i;
+    json_array_foreach(list, i, d) {
+        json_t *name = json_object_get(d, "name");
+        if (name == NULL) name = json_object_get(json_object_get(d, "operator"), "name");
+        assert_ok(buf_addf(&all, "%s %s %s\n", json_string_value(json_object_get(d, "role")),
+                           json_string_value(json_object_get(d, "kind")), json_string_value(name)));
+    }
+    assert_ok(buf_add_byte(&all, 0));
+    assert_string_equal((const char *)all.p, said);
+}
+
+static void a_guarantor_is_what_he_is_himself(void **state)
+{
+    static const struct voucher_record all[] = {PARTY(firm), PARTY(head), PARTY(other),
+                                                PARTY(shop)};
+    (void)state;
+    assert_parties(all, COUNT_OF(all),
+                   "borrower firm 甲公司\nguarantor person 张三\nguarantor firm 乙公司\n"
+                   "owner trader 丙店\n");
+}
+
+static void a_row_that_says_little_is_read_beside_the_others(void **state)
+{
+    static const struct voucher_record all[] = {PARTY(firm), PARTY(brief), PARTY(named)};
+    (void)state;
+    assert_parties(all, COUNT_OF(all),
+                   "borrower firm 甲公司\nguarantor person 张三\nguarantor firm 丁公司\n");
+}
+
+static void who_keeps_a_shop_without_a_name_stands_there_once(void **state)
+{
+    static const struct voucher_record all[] = {PARTY(keeper), PARTY(surety)},
+                                       turned[] = {PARTY(surety), PARTY(keeper)};
+    (void)state;
+    assert_parties(all, COUNT_OF(all), "borrower trader 赵六\n");
+    assert_parties(turned, COUNT_OF(turned), "borrower trader 赵六\n");
+}
+
+static void who_is_no_more_is_not_sued_beside_his_successor(void **state)
+{
+    (void)state;
+    DEFER(json_unref)
+    json_t *list =
+        json_quoted("[{'name':'丙店(东区)'},{'operator':{'name':'赵六'}},{'name':'甲公司'},"
+                    "{'name':'王五','stands_for':{'name':'丙店（东区）'}},"
+                    "{'name':'赵七','stands_for':{'name':'赵六'}}]");
+    suit_defendants_succeed(list);
+    assert_int_equal(json_array_size(list), 3);
+    assert_string_equal(json_string_value(json_object_get(json_array_get(list, 0), "name")),
+                        "甲公司");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_guarantor_is_what_he_is_himself),
+        cmocka_unit_test(a_row_that_says_little_is_read_beside_the_others),
+        cmocka_unit_test(who_keeps_a_shop_without_a_name_stands_there_once),
+        cmocka_unit_test(who_is_no_more_is_not_sued_beside_his_successor),
+    };
+    RUN_TESTS(tests);
+}

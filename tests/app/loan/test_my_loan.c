@@ -1,0 +1,67 @@
+/* Whether a loan's records reach to today, which every all-clear on the phone needs. */
+#include "app/loan/my_loan.h"
+
+#include "check.h"
+
+#define FIELD(n, t)                                                                                \
+    {                                                                                              \
+        .name = BYTES_LIT(n), .label = BYTES_LIT(n), .text = BYTES_LIT(t)                          \
+    }
+#define RECORD(k, list)                                                                            \
+    {                                                                                              \
+        .kind = BYTES_LIT(k), .note = 1, .fields_n = COUNT_OF(list), .fields = (list)              \
+    }
+
+struct loan_told {
+    const char *repaid, *balance; /* of 100.00 */
+    bool        has_plan;
+    uint64_t    unpublished;
+};
+
+static bool reaches_today(struct loan_told told)
+{
+    struct voucher_field drawn[] = {FIELD("occurred_at", "2026-01-05"), FIELD("amount", "100.00"),
+                                    FIELD("term.end", "2027-01-05")};
+    struct voucher_field plan[] = {FIELD("occurred_at", "2026-01-05"), FIELD("instalment", "1"),
+                                   FIELD("due_date", "2027-01-05"), FIELD("principal", "100.00")};
+    struct voucher_field paid[] = {FIELD("occurred_at", "2026-02-05"), FIELD("principal", ""),
+                                   FIELD("balance", "")};
+    paid[1].text = bytes_str(told.repaid);
+    paid[2].text = bytes_str(told.balance);
+    const struct voucher_record records[] = {
+        RECORD("loan.contract", drawn), RECORD("loan.drawdown", drawn),
+        RECORD("loan.repayment", paid), RECORD("loan.repayment_plan", plan)};
+    const struct loan_facts f = {.rows = {.records = records,
+                                          .records_n = COUNT_OF(records) - !told.has_plan,
+                                          .unpublished = told.unpublished}};
+    struct my_loan          loan;
+    assert_ok(my_loan_read(&f, (struct date){2026, 3, 2}, &loan));
+    assert_int_equal(loan.overdue_since.year, 0);
+    return loan.reaches_today;
+}
+
+static void an_open_note_needs_its_plan_and_no_word_against_it(void **state)
+{
+    (void)state;
+    assert_true(reaches_today((struct loan_told){"40.00", "60.00", true, 0}));
+    assert_true(reaches_today((struct loan_told){"40.00", "", true, 0}));
+    assert_false(reaches_today((struct loan_told){"40.00", "70.00", true, 0}));
+    assert_false(reaches_today((struct loan_told){"40.00", "60.00", false, 0}));
+    assert_false(reaches_today((struct loan_told){"40.00", "60.00", true, 1}));
+}
+
+static void a_repaid_note_needs_a_balance_of_zero(void **state)
+{
+    (void)state;
+    assert_true(reaches_today((struct loan_told){"100.00", "0.00", false, 0}));
+    assert_false(reaches_today((struct loan_told){"100.00", "", true, 0}));
+    assert_false(reaches_today((struct loan_told){"100.00", "10.00", true, 0}));
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(an_open_note_needs_its_plan_and_no_word_against_it),
+        cmocka_unit_test(a_repaid_note_needs_a_balance_of_zero)};
+    return cmocka_run_group_tests(tests, NULL, NULL) != 0;
+}
