@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "api/page_files.h"
+#include "base/beijing.h"
 #include "base/date.h"
 #include "host/host.h"
 #include "host/json_ref.h"

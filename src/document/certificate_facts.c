@@ -1,9 +1,8 @@
 #include "document/certificate_facts.h"
 
+#include "base/beijing.h"
 #include "base/money.h"
 #include "core/json.h"
-
-enum { BEIJING_MINUTES = 8 * 60 };
 
 enum part_form { PART_TEXT, PART_YUAN, PART_DAY, PART_FILE_NAME };
 /* A disclosed value with the words around it. */

@@ -4,13 +4,12 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/beijing.h"
 #include "base/text.h"
 #include "core/base64.h"
 #include "host/host.h"
 
 enum {
-    BEIJING_S = 8 * 3600,
-    DAY_S = 24 * 3600,
     CREATED_MAX = 999999999999999, /* an Integer of RFC 8941 */
     DIGEST_SIZE = 64,              /* "sha-256=:", 44 characters, ":" and NUL */
 };
@@ -359,7 +358,7 @@ static enum gz_err check_coverage(const struct http_head *head, const struct cov
 static enum gz_err check_key(const struct http_signature_judge *j, const struct given *g,
                              struct http_signature *s)
 {
-    const int64_t     today = (j->now_s + BEIJING_S) / DAY_S;
+    const int64_t     today = date_to_days(date_in_beijing((struct time){j->now_s, 0}));
     struct http_key   k;
     const enum gz_err e = j->find_key(j->ctx, g->keyid, &k);
     if (e != GZ_OK && e != GZ_MISSING) return e;

@@ -1,10 +1,9 @@
 #include "litigation/filing_receipt.h"
 
+#include "base/beijing.h"
 #include "base/text.h"
 #include "core/entry.h"
 #include "core/receipt.h"
-
-enum { BEIJING_MINUTES = 8 * 60 };
 
 /* The lines, in their order. */
 enum {

@@ -1,8 +1,6 @@
 #include "litigation/working_day.h"
 
 enum { WEEK = 7, THURSDAY = 4 /* 1970-01-01, where Sunday is 0 */, SATURDAY = 6 };
-enum { BEIJING_S = 8 * 3600, DAY_S = 24 * 3600 };
-
 static const int known_years[] = {
 #define REST_YEAR(year, announced, source) year,
 #define REST_DAYS(first, last, name)
@@ -26,12 +24,6 @@ static const struct exception {
 #undef REST_DAYS
 #undef WORKED_DAY
 };
-
-struct date date_in_beijing(struct time t)
-{
-    const int64_t s = t.s + BEIJING_S;
-    return date_of_days(s / DAY_S - (s % DAY_S < 0));
-}
 
 bool working_year_is_known(int year)
 {

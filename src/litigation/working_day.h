@@ -1,6 +1,7 @@
 /* Working days and the ends of periods, in Beijing days that end at 24:00 (date_in_beijing). Rest
  * days and the weekend days worked for them are data/legal/rest-days.tbl. Pure. */
 #pragma once
+#include "base/beijing.h"
 #include "base/date.h"
 #include "base/time.h"
 
@@ -12,8 +13,6 @@ struct working_day {
      * the date may have to be moved on. Say so beside it, and compute it again once they are. */
     bool        is_provisional;
 };
-/* The day that it is in Beijing at t. */
-struct date        date_in_beijing(struct time t);
 /* Are the rest days of this year in the data? */
 bool               working_year_is_known(int year);
 /* d itself, or the first working day after it. */

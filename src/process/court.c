@@ -15,6 +15,7 @@
 #include "app/loan/disclosed_claim.h"
 #include "app/open_vaults.h"
 #include "app/verify/known_kinds.h"
+#include "base/beijing.h"
 #include "host/file.h"
 #include "host/host.h"
 #include "jobs/case_job.h"

@@ -2,11 +2,12 @@
 
 #include <string.h>
 
+#include "base/beijing.h"
 #include "base/date.h"
 #include "base/twin_character.h"
 #include "robot/standard_number.h"
 
-enum { BEIJING_MINUTES = 8 * 60, DAY_MINUTES = 24 * 60 };
+enum { DAY_MINUTES = 24 * 60 };
 
 /* --- days ------------------------------------------------------------------------------------- */
 

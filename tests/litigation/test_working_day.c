@@ -1,4 +1,5 @@
 /* Periods end on working days, and a year without its calendar says so. */
+#include "base/beijing.h"
 #include "litigation/working_day.h"
 
 #include <stdio.h>

@@ -1,5 +1,6 @@
 /* What anybody may ask: the rules of receiving, health, the description and the page of it. */
 #include "api/court/court_operations.h"
+#include "base/beijing.h"
 #include "base/text.h"
 #include "host/host.h"
 

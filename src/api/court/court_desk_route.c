@@ -7,6 +7,7 @@
 #include "app/court/desk_review.h"
 #include "app/court/told_entries.h"
 #include "app/court/unfiled_cases.h"
+#include "base/beijing.h"
 #include "core/base64.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -92,9 +93,9 @@ enum gz_err court_chain_state(const struct court_desk_site *s, const struct acco
         json_pack("{s:b, s:b, s:O, s:I, s:s*}", "stopped",
                   strcmp(s->publish_state(s->ctx), "stopped") == 0, "wants_import",
                   s->wants_import(s->ctx), "cases", cases, "lost", (json_int_t)lost, "lost_since",
-                  lost == 0 || since_ms == 0 ? NULL
-                                             : time_encode((struct time){since_ms / 1000, 0},
-                                                           COURT_BEIJING_MINUTES, since));
+                  lost == 0 || since_ms == 0
+                      ? NULL
+                      : time_encode((struct time){since_ms / 1000, 0}, BEIJING_MINUTES, since));
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 

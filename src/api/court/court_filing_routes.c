@@ -5,6 +5,7 @@
 #include "api/media_type.h"
 #include "app/court/take_filing.h"
 #include "app/record/issue_certificate.h"
+#include "base/beijing.h"
 #include "base/text.h"
 #include "host/host.h"
 

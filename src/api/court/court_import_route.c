@@ -3,6 +3,7 @@
 #include "api/import_route.h"
 #include "api/person_request.h"
 #include "app/evidence/import_submissions.h"
+#include "base/beijing.h"
 #include "host/json_ref.h"
 
 static void unlock_desk(pthread_mutex_t **lock)

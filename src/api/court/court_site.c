@@ -2,6 +2,8 @@
 
 #include <stdlib.h>
 
+#include "base/beijing.h"
+
 enum gz_err court_site_new(const struct court_options *o, struct court_site **out)
 {
     struct court_site *s = calloc(1, sizeof *s);

@@ -5,10 +5,9 @@
 #include <string.h>
 
 #include "app/evidence/batch_report.h"
+#include "base/beijing.h"
 #include "base/text.h"
 #include "host/json_ref.h"
-
-enum { BEIJING_MINUTES = 8 * 60 };
 
 void intake_page_init(struct intake_page *p)
 {

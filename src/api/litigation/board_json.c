@@ -7,6 +7,7 @@
 #include "app/docket_words.h"
 #include "app/litigation/filing/filing_store.h"
 #include "app/litigation/filing/party_stage.h"
+#include "base/beijing.h"
 #include "base/text.h"
 #include "host/json_ref.h"
 #include "litigation/court_correction.h"

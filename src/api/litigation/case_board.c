@@ -8,6 +8,7 @@
 #include "app/litigation/filing/asked_supplement.h"
 #include "app/litigation/filing/changed_filing.h"
 #include "app/litigation/filing/file_suit.h"
+#include "base/beijing.h"
 #include "host/json_ref.h"
 #include "litigation/working_day.h"
 

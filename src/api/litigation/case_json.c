@@ -11,17 +11,13 @@
 #include "app/litigation/suit/suit_changes.h"
 #include "app/litigation/suit/suit_papers.h"
 #include "app/litigation/suit/suit_text.h"
+#include "base/beijing.h"
 #include "core/base64.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "store/evidence/matter.h"
 
-enum { BEIJING_S = 8 * 3600, DAY_S = 24 * 3600, LOANS_MAX = 10000 };
-
-static struct date beijing_day(struct time t)
-{
-    return date_of_days((t.s + BEIJING_S) / DAY_S);
-}
+enum { LOANS_MAX = 10000 };
 
 /* --- one suit --------------------------------------------------------------------------------- */
 
@@ -157,7 +153,7 @@ static enum gz_err add_loan(const struct litigation *l, int64_t matter_id, struc
     struct matter                                  m;
     TRY(matter_get_id(l->db, matter_id, &m));
     const enum gz_err e =
-        loan_screen(l, false, bytes_str(m.handle), NULL, beijing_day(now), &s, &why);
+        loan_screen(l, false, bytes_str(m.handle), NULL, date_in_beijing(now), &s, &why);
     if (e == GZ_ERASED || e == GZ_MISSING || e == GZ_CORRUPT) return GZ_OK;
     TRY(e);
     if (s.claim.notes_n == 0) return GZ_OK; /* it was paid after all */

@@ -8,6 +8,7 @@
 #include "app/litigation/brought/record_scan.h"
 #include "app/litigation/brought/scan_faults.h"
 #include "app/loan/loan_facts.h"
+#include "base/beijing.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "document/recognition/recognition.h"

@@ -18,6 +18,7 @@
 #include "app/litigation/suit/suit_sources.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/loan/loan_claim.h"
+#include "base/beijing.h"
 #include "core/json.h"
 #include "document/paper_page.h"
 #include "host/json_ref.h"
@@ -27,8 +28,6 @@
 #include "store/evidence/search.h"
 #include "store/litigation/court_feed.h"
 #include "store/litigation/filing.h"
-
-enum { BEIJING_MINUTES = 8 * 60 };
 
 void suit_view_fini(struct suit_view *v)
 {

@@ -3,13 +3,14 @@
 #include <string.h>
 
 #include "app/litigation/filing/party_stage.h"
+#include "base/beijing.h"
 #include "host/json_ref.h"
 #include "litigation/day_calendar.h"
 #include "litigation/day_task.h"
 #include "litigation/working_day.h"
 #include "store/evidence/lag.h"
 
-enum { DAY_S = 24 * 3600, BEIJING_S = 8 * 3600 };
+enum { DAY_S = 24 * 3600 };
 
 /* What has happened, by the court's codes; the bank's own steps are counted beside them. */
 #define NEWS(X)                                                                                    \
@@ -310,7 +311,7 @@ enum gz_err today_json(const struct board_view *v, const struct robot_waiting *r
 {
     DEFER(today_fini)
     struct today t = {.who = v->who, .day = date_in_beijing(now), .references = json_array()};
-    t.since_s = (date_to_days(t.day) - 1) * DAY_S - BEIJING_S;
+    t.since_s = beijing_midnight(t.day).s - DAY_S;
     calendar_init(&t.calendar, t.day);
     TRY(board_each(v, add_case, &t));
     if (v->who->role == ROLE_OFFICER) {

@@ -2,6 +2,7 @@
 #include "api/people/phone_operations.h"
 #include "app/loan/loan_claim.h"
 #include "app/loan/my_loan.h"
+#include "base/beijing.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "store/evidence/matter.h"

@@ -8,6 +8,7 @@
 #include "app/litigation/suit/link_evidence.h"
 #include "app/people/log_in.h"
 #include "app/record/lookup_hash.h"
+#include "base/beijing.h"
 #include "base/identity_document.h"
 #include "base/text.h"
 #include "litigation/working_day.h"

@@ -4,10 +4,9 @@
 #include "api/people/phone_operations.h"
 #include "app/loan/loan_claim.h"
 #include "app/loan/loan_note.h"
+#include "base/beijing.h"
 #include "host/json_ref.h"
 #include "store/litigation/court_feed.h"
-
-enum { BEIJING_MINUTES = 8 * 60 };
 
 void phone_suit_fini(struct phone_suit *s)
 {

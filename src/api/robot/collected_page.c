@@ -9,6 +9,7 @@
 #include "app/litigation/suit/screen_loan.h"
 #include "app/record/collected.h"
 #include "app/record/find_records.h"
+#include "base/beijing.h"
 #include "host/json_ref.h"
 #include "store/evidence/matter.h"
 #include "store/evidence/search.h"
@@ -135,7 +136,7 @@ static enum gz_err set_collected(const struct litigation *l, struct bytes handle
 {
     DEFER(screened_loan_fini) struct screened_loan s = {0};
     DEFER(json_unref) json_t                      *all = NULL;
-    const struct date today = date_of_days((now.s + 8 * 3600) / (24 * 3600));
+    const struct date                              today = date_in_beijing(now);
     TRY(loan_screen(l, false, handle, NULL, today, &s, why));
     json_object_set(answer, "at", json_object_get(collected, "at"));
     json_object_set(answer, "record", json_object_get(collected, "record"));

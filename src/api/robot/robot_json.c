@@ -1,11 +1,12 @@
 #include "api/robot/robot_json.h"
 
 #include "app/robot/robot_accounts.h"
+#include "base/beijing.h"
 #include "core/base64.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 
-enum { TASKS_MAX = 2000, BEIJING_MINUTES = 8 * 60, DAY_MS = 24 * 3600 * 1000 };
+enum { TASKS_MAX = 2000, DAY_MS = 24 * 3600 * 1000 };
 
 json_t *robot_time_json(int64_t ms)
 {

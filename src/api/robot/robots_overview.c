@@ -5,12 +5,12 @@
 #include "api/robot/robot_json.h"
 #include "api/robot/robots_run.h"
 #include "app/robot/robot_accounts.h"
+#include "base/beijing.h"
 #include "host/json_ref.h"
 #include "store/robot/robot_access.h"
 
 enum {
     DAY_MS = 24 * 3600 * 1000,
-    BEIJING_MS = 8 * 3600 * 1000,
     THERE_MS = 30 * 1000,          /* a robot without work asks every few seconds */
     ASKED_MS_MAX = 15 * 60 * 1000, /* then it does something else, and asks again later */
 };
@@ -78,14 +78,15 @@ static const struct robot_office *office_of(const struct overview *x)
 static void overview_init(struct robots_view *v, struct overview *x)
 {
     const int64_t now = time_to_ms(v->call->now);
-    *x = (struct overview){.view = v,
-                           .now_ms = now,
-                           .day_ms = now - (now + BEIJING_MS) % DAY_MS,
-                           .questions = json_array(),
-                           .running = json_array(),
-                           .stopped = json_array(),
-                           .robots = json_object(),
-                           .held = json_object()};
+    *x = (struct overview){
+        .view = v,
+        .now_ms = now,
+        .day_ms = time_to_ms(beijing_midnight(date_in_beijing((struct time){now / 1000, 0}))),
+        .questions = json_array(),
+        .running = json_array(),
+        .stopped = json_array(),
+        .robots = json_object(),
+        .held = json_object()};
 }
 
 /* --- what robots ask -------------------------------------------------------------------------- */

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "app/court/gate_report.h"
+#include "base/beijing.h"
 #include "host/json_ref.h"
 
 enum { MARK_TEXT_MAX = 512 };

@@ -3,6 +3,7 @@
 
 #include "app/court/comparison.h"
 #include "app/court/filed_value.h"
+#include "base/beijing.h"
 #include "litigation/input_value.h"
 #include "litigation/same_text.h"
 #include "litigation/working_day.h"

@@ -7,8 +7,6 @@
 #include "app/court/court_rules.h"
 #include "store/db/db.h"
 
-enum { COURT_BEIJING_MINUTES = 8 * 60 };
-
 /* The claim that these records give up to the cutoff. The process hands in the bank's own way of
  * making it, which lies in another room, so that there is no second one. */
 struct voucher;

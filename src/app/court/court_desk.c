@@ -8,6 +8,7 @@
 #include "app/court/told_entries.h"
 #include "app/court/unfiled_cases.h"
 #include "app/record/restored_backup.h"
+#include "base/beijing.h"
 #include "host/json_ref.h"
 #include "litigation/working_day.h"
 #include "store/court/call_back.h"

@@ -10,6 +10,7 @@
 #include "app/court/supplemented.h"
 #include "app/court/told_entries.h"
 #include "app/court/unfiled_cases.h"
+#include "base/beijing.h"
 #include "host/json_ref.h"
 #include "litigation/working_day.h"
 #include "store/court/case_link.h"

@@ -14,6 +14,7 @@
 #include "app/court/told_entries.h"
 #include "app/court/unfiled_cases.h"
 #include "app/docket_words.h"
+#include "base/beijing.h"
 #include "base/text.h"
 #include "host/json_ref.h"
 #include "litigation/working_day.h"

@@ -3,6 +3,7 @@
 #include "app/court/filer_key.h"
 #include "app/court/filing_status.h"
 #include "app/court/registration.h"
+#include "base/beijing.h"
 #include "host/json_ref.h"
 #include "litigation/court_correction.h"
 #include "litigation/working_day.h"

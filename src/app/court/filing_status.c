@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/beijing.h"
 #include "base/text.h"
 #include "host/json_ref.h"
 #include "store/court/desk_step.h"
@@ -26,8 +27,8 @@ json_t *filing_status_new(const struct filing_row *f, struct bytes receipt, json
                                   (int32_t)(f->received_ms % 1000) * 1000000};
     return json_pack("{s:s, s:s, s:s, s:o, s:s, s:s%, s:o, s:[]}", "reference", f->reference,
                      "kind", f->kind, "court", f->court, "sm3", digest_json(&f->sm3), "received_at",
-                     time_encode(received, COURT_BEIJING_MINUTES, at), "receipt",
-                     (const char *)receipt.p, receipt.n, "evidence", evidence, "docket");
+                     time_encode(received, BEIJING_MINUTES, at), "receipt", (const char *)receipt.p,
+                     receipt.n, "evidence", evidence, "docket");
 }
 
 json_t *filing_status_load(const struct filing_row *f)
@@ -40,8 +41,8 @@ static enum gz_err add_entry(json_t *status, const struct docket_entry *e)
     char    at[TIME_TEXT_SIZE];
     json_t *entry =
         json_pack("{s:s, s:s, s:s, s:s*, s:s*, s:o*}", "at",
-                  time_encode(e->at, COURT_BEIJING_MINUTES, at), "by", court_actor_name(e->by),
-                  "code", e->code, "when", e->when, "text", e->text, "files", e->files);
+                  time_encode(e->at, BEIJING_MINUTES, at), "by", court_actor_name(e->by), "code",
+                  e->code, "when", e->when, "text", e->text, "files", e->files);
     if (e->more != NULL) (void)json_object_update_missing(entry, (json_t *)(uintptr_t)e->more);
     return json_array_append_new(json_object_get(status, "docket"), entry) == 0 ? GZ_OK : GZ_MEMORY;
 }

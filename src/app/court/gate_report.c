@@ -1,5 +1,6 @@
 #include "app/court/gate_report.h"
 
+#include "base/beijing.h"
 #include "base/text.h"
 #include "core/json.h"
 #include "core/wording.h"
@@ -9,7 +10,7 @@ enum { RECORDS_NAMED_MAX = 20 };
 static enum gz_err add_time(int64_t s, struct buf *out)
 {
     char text[TIME_TEXT_SIZE];
-    (void)time_encode((struct time){s, 0}, COURT_BEIJING_MINUTES, text);
+    (void)time_encode((struct time){s, 0}, BEIJING_MINUTES, text);
     return buf_addf(out, "%.10s %.8s", text, text + 11);
 }
 

@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "app/record/make_record.h"
+#include "base/beijing.h"
 #include "host/host.h"
 #include "intake/kind_file.h"
 #include "litigation/filing_receipt.h"
@@ -105,7 +106,7 @@ enum gz_err gate_report_record(const struct court *c, struct db *db, const struc
                    (long long)time_to_ms(now));
     (void)snprintf(id, sizeof id, "\"%s\"", f->receipt_id);
     (void)snprintf(word, sizeof word, "\"%s\"", result);
-    (void)snprintf(when, sizeof when, "\"%s\"", time_encode(now, COURT_BEIJING_MINUTES, at));
+    (void)snprintf(when, sizeof when, "\"%s\"", time_encode(now, BEIJING_MINUTES, at));
     item.number = bytes_str(number);
     add_value(&item, kind, "evidence_no", (struct intake_value){.json = bytes_str(id)});
     add_value(&item, kind, "result", (struct intake_value){.json = bytes_str(word)});

@@ -6,6 +6,7 @@
 #include "app/court/check_filing.h"
 #include "app/court/filer_key.h"
 #include "app/court/filing_status.h"
+#include "base/beijing.h"
 #include "base/check_digit.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"

@@ -4,6 +4,7 @@
 
 #include "app/court/filed_value.h"
 #include "app/court/supplement_answer.h"
+#include "base/beijing.h"
 #include "host/json_ref.h"
 #include "app/court/registration.h"
 
@@ -90,7 +91,7 @@ static enum gz_err note_files(json_t *known, const json_t *line, int64_t receive
     size_t                   k;
     const json_t            *file;
     int                      failed = 0;
-    (void)time_encode((struct time){received_ms / 1000, 0}, COURT_BEIJING_MINUTES, at);
+    (void)time_encode((struct time){received_ms / 1000, 0}, BEIJING_MINUTES, at);
     for (size_t i = 0; i < COUNT_OF(lists); i++)
         json_array_foreach(json_object_get(line, lists[i]), k, file)
             if (json_object_get(known, filed_text(file, "sm3")) == NULL)

@@ -8,6 +8,7 @@
 #include "app/court/put_report.h"
 #include "app/court/suit_request.h"
 #include "app/court/told_entries.h"
+#include "base/beijing.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "litigation/court_fee.h"
@@ -275,7 +276,7 @@ static enum gz_err add_filed(struct taking *t, struct time now)
     char                          when[TIME_TEXT_SIZE];
     struct docket_entry           e = {
                   .by = BY_PLATFORM, .code = court_state_name(t->filed.state), .at = now};
-    if (was_taken(t)) e.when = time_encode(t->held.received_at, COURT_BEIJING_MINUTES, when);
+    if (was_taken(t)) e.when = time_encode(t->held.received_at, BEIJING_MINUTES, when);
     if (status == NULL) return GZ_MEMORY;
     TRY(filing_status_change(&t->filed, status, &e));
     TRY(vault_seal(&t->b->filer->key, bytes_str(t->filed.receipt_id), t->f.line, &sealed));

@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "base/beijing.h"
 #include "host/host.h"
 #include "store/court/filer.h"
 #include "store/court/filing_row.h"
@@ -21,7 +22,7 @@ static enum gz_err write_body(const struct filing_row *f, struct time now, struc
 {
     char at[TIME_TEXT_SIZE];
     TRY(buf_addf(out, "{\"type\":\"filing.changed\",\"timestamp\":\"%s\",\"data\":",
-                 time_encode(now, COURT_BEIJING_MINUTES, at)));
+                 time_encode(now, BEIJING_MINUTES, at)));
     TRY(buf_add(out, buf_bytes(&f->status)));
     return buf_add_byte(out, '}');
 }

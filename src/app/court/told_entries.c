@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "app/court/filing_status.h"
+#include "base/beijing.h"
 #include "base/text.h"
 #include "host/json_ref.h"
 #include "store/court/call_back.h"

@@ -1,5 +1,6 @@
 #include "app/evidence/confirm_old_off.h"
 
+#include "base/beijing.h"
 #include "log/comeback.h"
 #include "store/evidence/audit.h"
 
@@ -9,7 +10,6 @@ static enum gz_err note_confirmation(struct db *db, const struct comeback *c, st
     DEFER(db_rollback) struct db *open = NULL;
     DEFER(buf_fini) struct buf    detail = {0};
     char                          text[TIME_TEXT_SIZE];
-    enum { BEIJING_MINUTES = 8 * 60 };
     TRY(buf_addf(&detail, "noticed=%s",
                  time_encode((struct time){c->noticed_s, 0}, BEIJING_MINUTES, text)));
     const struct audit a = {.at_ms = time_to_ms(now),

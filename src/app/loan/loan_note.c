@@ -4,9 +4,10 @@
 #include <string.h>
 
 #include "app/loan/note_arrears.h"
+#include "base/beijing.h"
 #include "base/time.h"
 
-enum { DATE_SIZE = 10, BEIJING_S = 8 * 3600, DAY_S = 24 * 3600 };
+enum { DATE_SIZE = 10 };
 
 static const char no_amount[] = "一条记录的金额或日期不能使用：请先更正这条记录";
 
@@ -15,8 +16,7 @@ enum gz_err loan_day(struct bytes text, struct date *out)
     struct time t;
     if (text.n == DATE_SIZE) return date_decode(text, out);
     TRY(time_decode(text, &t));
-    const int64_t s = t.s + BEIJING_S;
-    *out = date_of_days(s >= 0 ? s / DAY_S : -((-s + DAY_S - 1) / DAY_S));
+    *out = date_in_beijing(t);
     return GZ_OK;
 }
 

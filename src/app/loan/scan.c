@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/record/loan_text.h"
+#include "base/beijing.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "core/crypto/hash.h"
@@ -12,8 +13,6 @@
 
 #define ABOUT      BYTES_LIT("scan")
 #define FILE_ABOUT BYTES_LIT("scan.file")
-enum { BEIJING_MINUTES = 8 * 60 };
-
 bool scan_is_paper(struct bytes file)
 {
     static const struct {

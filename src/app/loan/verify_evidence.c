@@ -2,11 +2,12 @@
 
 #include "app/loan/court_disclosure.h"
 #include "app/record/issue_certificate.h"
+#include "base/beijing.h"
 #include "document/pdf_pages.h"
 #include "document/pdf_read.h"
 #include "store/evidence/record.h"
 
-enum { BEIJING_S = 8 * 3600, DAY_S = 24 * 3600, ORIGINAL_SIZE_MAX = 256 * 1024 * 1024 };
+enum { ORIGINAL_SIZE_MAX = 256 * 1024 * 1024 };
 
 enum gz_err evidence_original(const struct bank *bank, struct db *db, struct bytes id,
                               struct buf *out)
@@ -75,7 +76,7 @@ enum gz_err evidence_verify(const struct bank *bank, struct db *db, struct bytes
     DEFER(buf_fini) struct buf       original = {0}, certificate = {0};
     DEFER(record_fini) struct record r = {0};
     TRY(record_get(db, id, &r));
-    const struct date day = date_of_days((r.received_ms / 1000 + BEIJING_S) / DAY_S);
+    const struct date day = date_in_beijing((struct time){r.received_ms / 1000, 0});
     *out = (struct verified_evidence){.pages = 1, .on = day};
     enum gz_err e = evidence_original(bank, db, id, &original);
     if (e == GZ_MISSING || e == GZ_MEMORY || e == GZ_IO) return e;

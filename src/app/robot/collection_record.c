@@ -5,12 +5,13 @@
 #include <string.h>
 
 #include "app/record/make_record.h"
+#include "base/beijing.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "intake/json_item.h"
 #include "witness/witness_clock.h"
 
-enum { BEIJING_MINUTES = 8 * 60, COUNT_SIZE = 24 };
+enum { COUNT_SIZE = 24 };
 
 static bool paper_part(void *ctx, struct bytes name, struct json_item_part *out)
 {

@@ -9,10 +9,9 @@
 #include "app/robot/gather_files.h"
 #include "app/robot/hand_over_scans.h"
 #include "app/robot/result_cards.h"
+#include "base/beijing.h"
 #include "host/host.h"
 #include "host/json_ref.h"
-
-enum { BEIJING_MINUTES = 8 * 60 };
 
 struct reading_tasks {
     const struct gathering *g;

@@ -3,10 +3,9 @@
 #include <string.h>
 
 #include "app/record/collected.h"
+#include "base/beijing.h"
 #include "base/time.h"
 #include "host/json_ref.h"
-
-enum { BEIJING_MINUTES = 8 * 60 };
 
 /* Results of flows by their names (结果), and what each row of them is about. */
 static const struct {

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "litigation/working_day.h"
@@ -13,7 +14,6 @@
 enum {
     HOUR_MS = 3600 * 1000,
     DAY_MINUTES = 24 * 60,
-    BEIJING_MINUTES = 8 * 60,
     RUN_MINUTES = 20 /* a filing, for whose captcha it waits a quarter of an hour */
 };
 static const struct bytes key_about = {(const uint8_t *)ROBOT_KEY_ABOUT,

@@ -6,6 +6,7 @@
 
 #include "app/record/loan_text.h"
 #include "app/record/loan_number.h"
+#include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
 #include "store/evidence/audit.h"
@@ -18,7 +19,6 @@ enum {
     ABOUT_SIZE = 128,
     COLLECTED_MAX = 2000,
     DAY_MINUTES = 24 * 60,
-    BEIJING_MINUTES = 8 * 60,
 };
 
 /* --- what a task says ------------------------------------------------------------------------- */

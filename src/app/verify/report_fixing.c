@@ -1,5 +1,6 @@
 #include "app/verify/report_fixing.h"
 
+#include "base/beijing.h"
 #include "litigation/working_day.h"
 
 bool kind_is_made_for_suit(struct bytes kind)

@@ -4,12 +4,13 @@
 #include <string.h>
 
 #include "app/verify/known_kinds.h"
+#include "base/beijing.h"
 #include "base/time.h"
 #include "cli/bank_client.h"
 #include "core/entry.h"
 #include "host/json_ref.h"
 
-enum { BEIJING_MINUTES = 8 * 60, KINDS_MAX = 64, DAY_TEXT = 10 };
+enum { KINDS_MAX = 64, DAY_TEXT = 10 };
 
 /* --- what the bank has of the loan ------------------------------------------------------------ */
 

@@ -4,15 +4,16 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/beijing.h"
 #include "base/time.h"
 #include "cli/json_member.h"
 
-enum { BEIJING = 8 * 60, NAMES_SIZE = 2048 };
+enum { NAMES_SIZE = 2048 };
 
 const char *status_time(long long seconds, char out[static STATUS_TIME_SIZE])
 {
     char text[TIME_TEXT_SIZE];
-    time_encode((struct time){seconds, 0}, BEIJING, text);
+    time_encode((struct time){seconds, 0}, BEIJING_MINUTES, text);
     (void)snprintf(out, STATUS_TIME_SIZE, "%.10s %.8s", text, text + sizeof "2026-11-25T" - 1);
     return out;
 }

@@ -2,6 +2,7 @@
 
 #include "app/open_vaults.h"
 #include "app/record/lookup_hash.h"
+#include "base/beijing.h"
 #include "base/identity_document.h"
 #include "base/text.h"
 #include "cli/read_password.h"

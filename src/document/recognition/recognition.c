@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "base/beijing.h"
 #include "document/recognition/paper_fields.h"
 #include "document/recognition/paper_pages.h"
 #include "host/host.h"
@@ -91,8 +92,7 @@ enum gz_err recognition_take_rules(struct recognition *r, struct bytes yaml, str
 
 static struct date today_in_china(void)
 {
-    enum { HOUR = 3600, DAY = 24 * HOUR };
-    return date_of_days((clock_now().s + 8 * HOUR) / DAY);
+    return date_in_beijing(clock_now());
 }
 
 enum gz_err recognition_read(struct recognition *r, struct bytes file, enum recognition_kind kind,

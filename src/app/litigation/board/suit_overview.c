@@ -12,6 +12,7 @@
 #include "app/litigation/suit/suit_text.h"
 #include "app/litigation/suit/taken_suit.h"
 #include "app/record/loan_text.h"
+#include "base/beijing.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "litigation/court_state.h"

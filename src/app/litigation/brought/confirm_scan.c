@@ -5,6 +5,7 @@
 #include "app/litigation/brought/record_scan.h"
 #include "app/litigation/brought/scan_faults.h"
 #include "app/litigation/brought/scan_subject.h"
+#include "base/beijing.h"
 #include "base/text.h"
 #include "document/recognition/recognition.h"
 #include "host/json_ref.h"

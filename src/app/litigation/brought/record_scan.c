@@ -7,6 +7,7 @@
 #include "app/litigation/brought/scan_subject.h"
 #include "app/loan/verify_evidence.h"
 #include "app/record/make_record.h"
+#include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "document/recognition/recognition.h"
 #include "host/json_ref.h"
@@ -14,7 +15,7 @@
 #include "intake/kind_file.h"
 #include "witness/witness_clock.h"
 
-enum { BEIJING_MINUTES = 8 * 60, FIELDS_TEXT_MAX = 3900 };
+enum { FIELDS_TEXT_MAX = 3900 };
 
 /* --- what it says -------------------------------------------------------------------------------
  */

@@ -11,6 +11,7 @@
 #include "app/litigation/suit/judge_suit.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/record/publish_stop.h"
+#include "base/beijing.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "litigation/suit_advice.h"
@@ -29,11 +30,6 @@ void suit_draft_fini(struct suit_draft *d)
     screened_loan_fini(&d->loan);
     suit_fini(&d->suit);
     evidence_links_free(&d->links);
-}
-
-static struct date beijing_day(struct time t)
-{
-    return date_of_days((t.s + 8 * 3600) / (24 * 3600));
 }
 
 /* Here, or at a court that has it in our name. */
@@ -78,7 +74,7 @@ static enum gz_err reserve_suit(const struct litigation *l, const struct account
                        .version = 1,
                        .drafted_by = by->id,
                        .drafted_ms = now.s * 1000 + now.ns / 1000000};
-    TRY(new_reference(l->db, beijing_day(now), s->reference));
+    TRY(new_reference(l->db, date_in_beijing(now), s->reference));
     DEFER(json_unref) json_t *nothing = json_object();
     TRY(suit_text_seal(l->bank, l->db, &(struct suit_text){.suit = nothing}, s));
     TRY(suit_add(l->db, s));
@@ -135,7 +131,7 @@ static enum gz_err screen_when_signed(const struct litigation *l, const struct d
 {
     const struct timespec pause = {.tv_nsec = FRESH_POLL_MS * 1000000L};
     struct loan_news      newest;
-    TRY(loan_screen(l, r->by_contract, r->loan, r->answers, beijing_day(now), out, why));
+    TRY(loan_screen(l, r->by_contract, r->loan, r->answers, date_in_beijing(now), out, why));
     if (out->facts.rows.unpublished == 0 || publish_stop_why(l->bank, l->db) != NULL) return GZ_OK;
     TRY(loan_news_until(l->db, out->facts.matter_id, INT64_MAX, &newest));
     const int64_t age_ms = time_to_ms(now) - newest.received_ms;
@@ -145,7 +141,7 @@ static enum gz_err screen_when_signed(const struct litigation *l, const struct d
         (void)nanosleep(&pause, NULL);
         pthread_mutex_lock(l->turn);
         screened_loan_fini(out);
-        TRY(loan_screen(l, r->by_contract, r->loan, r->answers, beijing_day(now), out, why));
+        TRY(loan_screen(l, r->by_contract, r->loan, r->answers, date_in_beijing(now), out, why));
     }
     return GZ_OK;
 }

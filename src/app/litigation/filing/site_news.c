@@ -5,12 +5,13 @@
 #include <string.h>
 
 #include "app/litigation/filing/filing_news.h"
+#include "base/beijing.h"
 #include "base/date.h"
 #include "host/json_ref.h"
 #include "robot/flow_once.h"
 #include "store/litigation/filing_todo.h"
 
-enum { BEIJING_MINUTES = 8 * 60, FIRST_LOOK_MS = 10 * 60 * 1000 };
+enum { FIRST_LOOK_MS = 10 * 60 * 1000 };
 
 static const char *text_of(const json_t *object, const char *member)
 {

@@ -2,6 +2,7 @@
 
 #include "app/litigation/suit/cited_records.h"
 #include "app/verify/report_fixing.h"
+#include "base/beijing.h"
 #include "litigation/working_day.h"
 
 /* A correction is fixed on its own day, but speaks of the day of the record that it corrects. */

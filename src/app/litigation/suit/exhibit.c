@@ -7,13 +7,14 @@
 
 #include "app/record/make_record.h"
 #include "app/record/publish_stop.h"
+#include "base/beijing.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "intake/json_item.h"
 #include "store/evidence/record.h"
 #include "witness/witness_clock.h"
 
-enum { BEIJING_MINUTES = 8 * 60, POLL_MS = 10 };
+enum { POLL_MS = 10 };
 
 void exhibit_fini(struct exhibit *e)
 {
