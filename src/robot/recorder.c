@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "robot/recorder_inside.h"
 
@@ -27,12 +28,6 @@ void recorder_free(struct recorder **r)
     free((*r)->reason);
     free(*r);
     *r = NULL;
-}
-
-static const char *text_of(const json_t *act, const char *name)
-{
-    const char *text = json_string_value(json_object_get(act, name));
-    return text == NULL ? "" : text;
 }
 
 static bool is_true(const json_t *act, const char *name)
@@ -66,7 +61,7 @@ static void cut_steps(json_t *steps, size_t n)
 static bool is_result(const struct recorder *r, const char *name)
 {
     for (size_t i = 0; i < json_array_size(r->steps); i++)
-        if (strcmp(text_of(json_array_get(r->steps, i), "存为"), name) == 0) return true;
+        if (strcmp(json_member_str(json_array_get(r->steps, i), "存为"), name) == 0) return true;
     return false;
 }
 
@@ -88,7 +83,7 @@ static json_t *name_result(const struct recorder *r, const char *base)
 /* The step that reads just this; NULL: none does yet. */
 static json_t *find_reading(const struct recorder *r, const json_t *reading)
 {
-    const char   *verb = text_of(reading, "verb");
+    const char   *verb = json_member_str(reading, "verb");
     const json_t *names = json_object_get(reading, "names");
     json_t       *step;
     size_t        i;
@@ -132,9 +127,9 @@ static enum gz_err keep_view(struct recorder *r)
     if (is_passed || json_array_size(r->steps) == 0) return GZ_OK;
     json_array_foreach(view, i, reading) {
         if (find_reading(r, reading) == NULL) {
-            const char *clicked = text_of(last_of(r->steps), "点击");
+            const char *clicked = json_member_str(last_of(r->steps), "点击");
             const bool  names_it = *clicked != 0 && strpbrk(clicked, "$=. ?}") == NULL;
-            TRY(add_step(r->steps, json_pack("{s:O, s:o}", text_of(reading, "verb"),
+            TRY(add_step(r->steps, json_pack("{s:O, s:o}", json_member_str(reading, "verb"),
                                              json_object_get(reading, "names"), "存为",
                                              name_result(r, names_it ? clicked : "资料"))));
             compare_given(reading, find_reading(r, reading));
@@ -192,13 +187,14 @@ static bool is_given(const char *text)
  * what the flow is given, whatever was looked at there. */
 static void forget_search(struct recorder *r, const json_t *act)
 {
-    const char *name = text_of(act, "name");
+    const char *name = json_member_str(act, "name");
     for (size_t i = 0; i < json_array_size(r->steps); i++) {
         const json_t *step = json_array_get(r->steps, i);
-        const char   *before = text_of(json_object_get(step, "填写"), name);
+        const char   *before = json_member_str(json_object_get(step, "填写"), name);
         const json_t *kind = json_object_get(json_object_get(step, "@kind"), name);
         if (*before == 0 || !json_equal(kind, json_object_get(act, "kind"))) continue;
-        if (has_gained(r, i) && (is_given(before) || !is_given(text_of(act, "value")))) continue;
+        if (has_gained(r, i) && (is_given(before) || !is_given(json_member_str(act, "value"))))
+            continue;
         cut_steps(r->steps, i + 1);
         return;
     }
@@ -213,13 +209,14 @@ static bool is_typed(const json_t *step)
  * was only filled in meanwhile is what the first click had lacked. */
 static void forget_click(struct recorder *r, const json_t *click)
 {
-    const char *name = text_of(click, "点击"), *near = text_of(click, "在");
+    const char *name = json_member_str(click, "点击"), *near = json_member_str(click, "在");
     const bool  is_of_flow = is_given(name) || is_given(near);
     size_t      typed = 0;
     for (size_t i = json_array_size(r->steps); *name != 0 && i > 0; i--) {
         const json_t *step = json_array_get(r->steps, i - 1);
         const size_t  since = json_array_size(r->steps) - i;
-        const bool is_other = !is_given(text_of(step, "点击")) && !is_given(text_of(step, "在"));
+        const bool    is_other =
+            !is_given(json_member_str(step, "点击")) && !is_given(json_member_str(step, "在"));
         typed += is_typed(step) ? 1 : 0;
         if (!json_equal(json_object_get(step, "@kind"), json_object_get(click, "@kind"))) continue;
         const bool is_again = is_same(step, click);
@@ -233,7 +230,7 @@ static bool is_return(const json_t *step)
 {
     static const char *const words[] = {"返回", "关闭", "收起"};
     for (size_t i = 0; i < COUNT_OF(words); i++)
-        if (strcmp(text_of(step, "点击"), words[i]) == 0) return true;
+        if (strcmp(json_member_str(step, "点击"), words[i]) == 0) return true;
     return json_object_get(step, "关闭窗口") != NULL || json_object_get(step, "后退") != NULL;
 }
 
@@ -307,7 +304,7 @@ static void forget_field(json_t *step, const json_t *act)
     void         *next;
     json_object_foreach_safe(json_object_get(step, "@kind"), next, name, other)
     {
-        if (json_equal(other, kind) && strcmp(name, text_of(act, "name")) != 0)
+        if (json_equal(other, kind) && strcmp(name, json_member_str(act, "name")) != 0)
             json_object_del(json_object_get(step, "填写"), name);
     }
 }
@@ -315,7 +312,7 @@ static void forget_field(json_t *step, const json_t *act)
 static enum gz_err take_fill(struct recorder *r, const json_t *act)
 {
     const bool  is_login = is_true(act, "login");
-    const char *name = text_of(act, "name");
+    const char *name = json_member_str(act, "name");
     if (is_login) begin_log_in(r);
     else if (r->purpose != FLOW_FILE) forget_search(r, act);
     json_t *steps = is_login ? r->login : r->steps;
@@ -347,7 +344,7 @@ static enum gz_err take_captcha(struct recorder *r, const json_t *act)
 
 static json_t *click_step(const json_t *act)
 {
-    const char *name = text_of(act, "name"), *near = text_of(act, "near");
+    const char *name = json_member_str(act, "name"), *near = json_member_str(act, "near");
     json_t *step = is_true(act, "agrees") ? json_pack("{s:s, s:s}", "读完", name, "最多", "60")
                                           : json_pack("{s:s}", "点击", name);
     if (*near != 0 && !is_true(act, "agrees")) json_object_set_new(step, "在", json_string(near));
@@ -368,10 +365,10 @@ static enum gz_err take_click(struct recorder *r, const json_t *act)
     }
     if (r->reason != NULL && is_true(act, "isReason")) { /* why somebody wants to see it */
         free(r->reason);
-        r->reason = strdup(text_of(act, "name"));
+        r->reason = strdup(json_member_str(act, "name"));
         return GZ_OK;
     }
-    const char *name = text_of(act, "name");
+    const char *name = json_member_str(act, "name");
     if (r->after == NULL && !is_true(act, "isNotice") && strpbrk(name, "$=") == NULL)
         r->after = strdup(name);
     const size_t n = json_array_size(r->steps);
@@ -391,7 +388,7 @@ static enum gz_err take_tick(struct recorder *r, const json_t *act)
     r->is_searching = true;
     if (is_true(act, "isOnly") && json_object_get(last_of(r->steps), "选中") != NULL)
         cut_steps(r->steps, json_array_size(r->steps) - 1);
-    return add_step(r->steps, json_pack("{s:s}", "选中", text_of(act, "near")));
+    return add_step(r->steps, json_pack("{s:s}", "选中", json_member_str(act, "near")));
 }
 
 /* The click before did not count: it opened a menu, was called off, or the site refused it. What a
@@ -465,7 +462,7 @@ static bool find_papers(const json_t *value, const char *slot, const char *file,
 static enum gz_err take_upload(struct recorder *r, const json_t *act)
 {
     DEFER(buf_fini) struct buf path = {0}, value = {0};
-    const char                *slot = text_of(act, "slot");
+    const char                *slot = json_member_str(act, "slot");
     json_t                    *files = json_object_get(act, "files");
     const char                *file = json_string_value(json_array_get(files, 0));
     if (file == NULL) return GZ_OK;
@@ -511,7 +508,7 @@ static enum gz_err follow_window(struct recorder *r, const json_t *act)
 
 enum gz_err recorder_take(struct recorder *r, const json_t *act)
 {
-    const char *name = text_of(act, "act");
+    const char *name = json_member_str(act, "act");
     for (size_t i = 0; i < COUNT_OF(acts); i++)
         if (strcmp(acts[i].name, name) == 0) {
             if (acts[i].take != take_view) TRY(follow_window(r, act));

@@ -5,6 +5,7 @@
 #include "base/beijing.h"
 #include "base/date.h"
 #include "base/twin_character.h"
+#include "host/json_member.h"
 #include "robot/standard_number.h"
 
 enum { DAY_MINUTES = 24 * 60 };
@@ -72,14 +73,6 @@ static enum gz_err add_day(struct bytes text, struct buf *out, enum standard_end
 
 /* --- codes ------------------------------------------------------------------------------------ */
 
-static struct bytes member_of(const json_t *row, const char *name)
-{
-    const json_t *v = json_object_get(row, name);
-    return json_is_string(v)
-               ? (struct bytes){(const uint8_t *)json_string_value(v), json_string_length(v)}
-               : (struct bytes){0};
-}
-
 static bool is_name_of(const struct word *word, struct bytes name)
 {
     if (bytes_eq(word->name, name)) return true;
@@ -115,10 +108,11 @@ static struct bytes listed_meaning(const struct word *word, struct bytes label, 
     bool         is_clear = true;
     for (size_t i = 0; i < json_array_size(codes); i++) {
         const json_t      *row = json_array_get(codes, i);
-        const struct bytes sort = member_of(row, "参数类别"), meaning = member_of(row, "含义");
+        const struct bytes sort = json_member_bytes(row, "参数类别"),
+                           meaning = json_member_bytes(row, "含义");
         const bool         is_own = bytes_eq(sort, label) || is_name_of(word, sort);
         if (is_own && bytes_eq(meaning, text)) return meaning;
-        if (!bytes_eq(member_of(row, "代码"), text)) continue;
+        if (!bytes_eq(json_member_bytes(row, "代码"), text)) continue;
         if (is_own) return meaning;
         const struct bytes known = known_meaning(word, meaning);
         if (known.n == 0) continue;

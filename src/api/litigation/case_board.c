@@ -9,14 +9,9 @@
 #include "app/litigation/filing/changed_filing.h"
 #include "app/litigation/filing/file_suit.h"
 #include "base/beijing.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/working_day.h"
-
-static struct bytes text_of(const json_t *object, const char *member)
-{
-    const json_t *v = json_object_get(object, member);
-    return (struct bytes){(const uint8_t *)json_string_value(v), json_string_length(v)};
-}
 
 /* --- days and money --------------------------------------------------------------------------- */
 
@@ -27,7 +22,7 @@ struct date board_day(int64_t s)
 
 struct date board_date(const json_t *object, const char *member)
 {
-    const struct bytes text = text_of(object, member);
+    const struct bytes text = json_member_bytes(object, member);
     struct date        day = {0};
     struct time        moment;
     if (date_decode(text, &day) == GZ_OK) return day;
@@ -88,7 +83,7 @@ enum gz_err board_case_read(const struct board_view *v, struct board_case *c)
     TRY(suit_board_admit(v->board, v->who, c->suit->matter_id));
     TRY(suit_standing_get(v->l->db, c->suit->id, &c->standing));
     TRY(case_brief_json(v->l, c->suit, &c->brief));
-    (void)(money_decode(text_of(c->brief, "total"), &c->total) == GZ_OK);
+    (void)(money_decode(json_member_bytes(c->brief, "total"), &c->total) == GZ_OK);
     if (suit_has_papers_in_hand(c->suit, &c->standing))
         TRY(suit_changes_find(v->l, c->suit, &c->changes));
     suit_board_name_borrower(v->board, c->suit->id, c->suit->matter_id, c->brief);

@@ -12,6 +12,7 @@
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "document/recognition/recognition.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/working_day.h"
 
@@ -25,12 +26,6 @@ struct scan_view {
     json_t                  *list;
     size_t                   n; /* that he may see, also those behind the list's end */
 };
-
-static const char *text_of(const json_t *object, const char *name)
-{
-    const char *text = json_string_value(json_object_get(object, name));
-    return text == NULL ? "" : text;
-}
 
 /* --- looking ------------------------------------------------------------------------------------
  */
@@ -47,7 +42,7 @@ static size_t count_doubts(const json_t *fields)
 {
     const json_t *f;
     size_t        i, n = 0;
-    json_array_foreach(fields, i, f) n += *text_of(f, "check") != 0;
+    json_array_foreach(fields, i, f) n += *json_member_str(f, "check") != 0;
     return n;
 }
 
@@ -55,18 +50,18 @@ static size_t count_doubts(const json_t *fields)
 static json_t *scan_json(const struct scanned_paper *p, const json_t *about)
 {
     const json_t *result = json_object_get(about, "result");
-    const char   *kind =
-        result == NULL ? recognition_kind_word(RECOGNITION_UNKNOWN) : text_of(result, "kind");
-    const char *label =
-        result == NULL ? recognition_kind_label(RECOGNITION_UNKNOWN) : text_of(result, "label");
+    const char   *kind = result == NULL ? recognition_kind_word(RECOGNITION_UNKNOWN)
+                                        : json_member_str(result, "kind");
+    const char   *label = result == NULL ? recognition_kind_label(RECOGNITION_UNKNOWN)
+                                         : json_member_str(result, "label");
     return json_pack("{s:I, s:s, s:s, s:s, s:s, s:s, s:s, s:s, s:i, s:i, s:s, s:s, s:s}", "id",
-                     (json_int_t)p->id, "contract_no", text_of(about, "contract_no"), "name",
-                     text_of(about, "name"), "kind", kind, "label", label, "source",
-                     text_of(about, "source"), "at", text_of(about, "at"), "state",
+                     (json_int_t)p->id, "contract_no", json_member_str(about, "contract_no"),
+                     "name", json_member_str(about, "name"), "kind", kind, "label", label, "source",
+                     json_member_str(about, "source"), "at", json_member_str(about, "at"), "state",
                      scanned_state_word(p->state), "confidence", (int)p->percent, "doubts",
                      (int)count_doubts(json_object_get(result, "fields")), "why",
-                     text_of(about, "why"), "record", text_of(about, "record"), "person",
-                     text_of(about, "person"));
+                     json_member_str(about, "why"), "record", json_member_str(about, "record"),
+                     "person", json_member_str(about, "person"));
 }
 
 static enum gz_err list_paper(void *ctx, const struct scanned_paper *p)
@@ -292,14 +287,14 @@ static struct scan_answer answer_of(const json_t *body, int64_t id)
                                 .fields = json_object_get(body, "fields"),
                                 .as_is = json_object_get(body, "as_is"),
                                 .record = json_string_value(json_object_get(body, "record")),
-                                .reason = text_of(body, "reason")};
+                                .reason = json_member_str(body, "reason")};
 }
 
 static enum gz_err confirm_reading(const struct scan_view *v, int64_t id, json_t *answer,
                                    struct buf *why)
 {
     char                     record[ENTRY_ID_SIZE + 1] = "";
-    const char              *kind = text_of(v->call->body, "kind");
+    const char              *kind = json_member_str(v->call->body, "kind");
     const struct scan_answer a = answer_of(v->call->body, id);
     TRY(*kind != 0 ? scan_read_as(v->l, &v->call->who, id, kind, v->call->now, why)
                    : scan_confirm(v->l, &v->call->who, &a, v->call->now, record, why));
@@ -330,7 +325,8 @@ static enum gz_err drop_reading(const struct scan_view *v, int64_t id, json_t *a
                                 struct buf *why)
 {
     (void)answer;
-    return scan_drop(v->l, &v->call->who, id, text_of(v->call->body, "reason"), v->call->now, why);
+    return scan_drop(v->l, &v->call->who, id, json_member_str(v->call->body, "reason"),
+                     v->call->now, why);
 }
 
 static enum gz_err drop_scan(void *ctx, struct page_call *call, json_t **answer)

@@ -5,17 +5,13 @@
 #include "app/loan/verify_evidence.h"
 #include "app/verify/report_fixing.h"
 #include "base/content_type.h"
-
-static struct bytes text_of(const json_t *object, const char *name)
-{
-    const char *text = json_string_value(json_object_get(object, name));
-    return text == NULL ? (struct bytes){NULL, 0} : bytes_str(text);
-}
+#include "host/json_member.h"
 
 bool phone_is_of_another(const struct phone_suit *p, const json_t *item)
 {
     static const char *const own[] = {"name", "person.name", "enterprise.name"};
-    const struct bytes       kind = text_of(item, "kind"), about = text_of(item, "about");
+    const struct bytes       kind = json_member_bytes(item, "kind"),
+                       about = json_member_bytes(item, "about");
     if (!bytes_eq(kind, BYTES_LIT("identity")) && !bytes_eq(kind, BYTES_LIT("check"))) return false;
     for (size_t i = 0; i < COUNT_OF(own); i++)
         if (bytes_eq(about, loan_fact(&p->facts, p->me.party, own[i]))) return false;
@@ -28,12 +24,13 @@ json_t *phone_evidence_fixing(const struct phone_site *s, const struct phone_sui
                               const json_t *item)
 {
     const json_t                *results = json_object_get(p->served.status, "evidence");
-    const struct voucher_record *r = cited_record_of(&p->facts, text_of(item, "id"));
+    const struct voucher_record *r = cited_record_of(&p->facts, json_member_bytes(item, "id"));
     struct fixing                own;
     for (size_t i = 0; i < json_array_size(results); i++) {
         const json_t *result = json_array_get(results, i);
         json_t       *found = json_object_get(result, "fixing");
-        if (json_is_object(found) && bytes_eq(text_of(result, "id"), text_of(item, "id")))
+        if (json_is_object(found) &&
+            bytes_eq(json_member_bytes(result, "id"), json_member_bytes(item, "id")))
             return json_incref(found);
     }
     if (r == NULL || evidence_fixing(s->bank, &p->facts, r, &own) != GZ_OK) return NULL;
@@ -67,7 +64,7 @@ enum gz_err phone_get_evidence(const struct phone_site *s, const struct phone_su
         (void)buf_add_str(&call->why, "这是别人的身份材料，只能在法院看。");
         return GZ_DENIED;
     }
-    TRY(read_file(s, text_of(item, "id"), is_certificate, call->reply));
+    TRY(read_file(s, json_member_bytes(item, "id"), is_certificate, call->reply));
     call->reply->status = 200;
     return GZ_OK;
 }

@@ -5,6 +5,7 @@
 #include "app/loan/loan_claim.h"
 #include "app/loan/loan_note.h"
 #include "base/beijing.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "store/litigation/court_feed.h"
 
@@ -24,12 +25,6 @@ const char *phone_role_name(enum person_role r)
 json_t *phone_text(struct bytes text)
 {
     return text.n == 0 ? json_null() : json_stringn((const char *)text.p, text.n);
-}
-
-static struct bytes text_of(const json_t *object, const char *name)
-{
-    const char *text = json_string_value(json_object_get(object, name));
-    return text == NULL ? (struct bytes){NULL, 0} : bytes_str(text);
 }
 
 /* --- who is meant ----------------------------------------------------------------------------- */
@@ -64,7 +59,7 @@ enum gz_err phone_suit_of(const struct phone_site *s, struct time now, struct lo
 
 bool phone_suit_is_open(const struct served_suit *s)
 {
-    return bytes_eq(text_of(s->status, "state"), BYTES_LIT("accepted"));
+    return bytes_eq(json_member_bytes(s->status, "state"), BYTES_LIT("accepted"));
 }
 
 /* A shop without a name of its own is sued by its operator's. */
@@ -93,10 +88,12 @@ static json_t *guarantee_json(const struct phone_suit *p)
     size_t                     i;
     json_array_foreach(json_object_get(p->served.suit, "defendants"), i, d) {
         const json_t *g = json_object_get(d, "guarantee");
-        if (!bytes_eq(text_of(d, "role"), BYTES_LIT("guarantor")) || !served_person_is(&who, d))
+        if (!bytes_eq(json_member_bytes(d, "role"), BYTES_LIT("guarantor")) ||
+            !served_person_is(&who, d))
             continue;
-        return json_pack("{s:o, s:O?, s:o}", "mode", phone_text(text_of(g, "mode")), "months",
-                         json_object_get(g, "months"), "limit", phone_text(text_of(g, "max")));
+        return json_pack("{s:o, s:O?, s:o}", "mode", phone_text(json_member_bytes(g, "mode")),
+                         "months", json_object_get(g, "months"), "limit",
+                         phone_text(json_member_bytes(g, "max")));
     }
     return json_null();
 }
@@ -107,21 +104,21 @@ static json_t *guarantee_json(const struct phone_suit *p)
 static enum gz_err court_json(const struct phone_site *s, const struct phone_suit *p, json_t **out)
 {
     DEFER(court_feed_fini) struct court_feed feed = {0};
-    const struct bytes                       code = text_of(p->served.status, "court");
+    const struct bytes                       code = json_member_bytes(p->served.status, "court");
     const json_t                            *row;
     size_t                                   i;
     TRY(court_feed_get(s->db, &feed));
     DEFER(json_unref)
     json_t *policy = json_loadb((const char *)feed.policy.p, feed.policy.n, 0, NULL);
     json_array_foreach(json_object_get(policy, "courts"), i, row) {
-        if (!is_filled_and_equal(text_of(row, "code"), code)) continue;
-        *out = json_pack("{s:o, s:o, s:o}", "name", phone_text(text_of(row, "name")), "address",
-                         phone_text(text_of(row, "address")), "phone",
-                         phone_text(text_of(row, "phone")));
+        if (!is_filled_and_equal(json_member_bytes(row, "code"), code)) continue;
+        *out = json_pack("{s:o, s:o, s:o}", "name", phone_text(json_member_bytes(row, "name")),
+                         "address", phone_text(json_member_bytes(row, "address")), "phone",
+                         phone_text(json_member_bytes(row, "phone")));
         return *out == NULL ? GZ_MEMORY : GZ_OK;
     }
-    *out = json_pack("{s:o, s:n, s:n}", "name", phone_text(text_of(p->served.suit, "court")),
-                     "address", "phone");
+    *out = json_pack("{s:o, s:n, s:n}", "name",
+                     phone_text(json_member_bytes(p->served.suit, "court")), "address", "phone");
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
@@ -134,7 +131,7 @@ static json_t *news_json(const struct phone_suit *p)
     const json_t            *entry;
     size_t                   i;
     json_array_foreach(json_object_get(p->served.status, "docket"), i, entry) {
-        const struct bytes code = text_of(entry, "code");
+        const struct bytes code = json_member_bytes(entry, "code");
         const bool         is_hearing = bytes_eq(code, BYTES_LIT("hearing"));
         struct date        day;
         bool               is_told = false;
@@ -143,8 +140,8 @@ static json_t *news_json(const struct phone_suit *p)
         json_array_append_new(
             list,
             json_pack("{s:o, s:o, s:o, s:o}", "code", phone_text(code), "on", json_day(day), "at",
-                      phone_text(is_hearing ? text_of(entry, "when") : (struct bytes){0}), "text",
-                      phone_text(text_of(entry, "text"))));
+                      phone_text(is_hearing ? json_member_bytes(entry, "when") : (struct bytes){0}),
+                      "text", phone_text(json_member_bytes(entry, "text"))));
     }
     return list;
 }
@@ -163,10 +160,11 @@ static json_t *hearing_json(const struct party_standing *at)
     struct time when;
     char        text[TIME_TEXT_SIZE];
     if (at->stage != PARTY_HEARING && at->stage != PARTY_HEARD) return json_null();
-    const bool is_set = time_decode(text_of(at->entry, "when"), &when) == GZ_OK;
-    return json_pack(
-        "{s:s?, s:o, s:o}", "at", is_set ? time_encode(when, BEIJING_MINUTES, text) : NULL, "room",
-        phone_text(text_of(at->entry, "room")), "judge", phone_text(text_of(at->entry, "judge")));
+    const bool is_set = time_decode(json_member_bytes(at->entry, "when"), &when) == GZ_OK;
+    return json_pack("{s:s?, s:o, s:o}", "at",
+                     is_set ? time_encode(when, BEIJING_MINUTES, text) : NULL, "room",
+                     phone_text(json_member_bytes(at->entry, "room")), "judge",
+                     phone_text(json_member_bytes(at->entry, "judge")));
 }
 
 json_t *phone_standing_json(const struct served_suit *s)
@@ -182,9 +180,9 @@ json_t *phone_standing_json(const struct served_suit *s)
                      at->has_one_day ? json_day(at->served_on) : json_null(), "may_answer",
                      at->may_answer, "hearing", hearing_json(at), "appeal_by",
                      at->appeal_by.year == 0 ? json_null() : json_day(at->appeal_by), "until",
-                     phone_text(text_of(entry, "until")), "result",
-                     phone_text(text_of(entry, "result")), "judgment",
-                     phone_text(text_of(at->judgment, "text")));
+                     phone_text(json_member_bytes(entry, "until")), "result",
+                     phone_text(json_member_bytes(entry, "result")), "judgment",
+                     phone_text(json_member_bytes(at->judgment, "text")));
 }
 
 json_t *phone_court_news_json(const struct court_news *news)
@@ -208,7 +206,7 @@ static json_t *last_day_json(struct bytes end)
 static struct money money_of(const json_t *object, const char *name)
 {
     struct money m = {0};
-    return money_decode(text_of(object, name), &m) == GZ_OK ? m : (struct money){0};
+    return money_decode(json_member_bytes(object, name), &m) == GZ_OK ? m : (struct money){0};
 }
 
 /* Drawn and repaid principal of all notes that are sued upon. */
@@ -253,7 +251,8 @@ static json_t *penalty_from_json(const json_t *suit)
     size_t        i;
     json_array_foreach(json_object_get(json_object_get(suit, "result"), "steps"), i, step) {
         const char *from = json_string_value(json_object_get(step, "from"));
-        if (!bytes_eq(text_of(step, "kind"), BYTES_LIT("penalty")) || from == NULL) continue;
+        if (!bytes_eq(json_member_bytes(step, "kind"), BYTES_LIT("penalty")) || from == NULL)
+            continue;
         if (first == NULL || strcmp(from, json_string_value(first)) < 0)
             first = json_object_get(step, "from");
     }
@@ -277,7 +276,7 @@ static enum gz_err claim_json(const json_t *suit, json_t **out)
     json_object_set_new(claim, "daily_all",
                         claim_daily_all(suit, &daily) == GZ_OK ? json_money(daily) : json_null());
     json_object_set_new(claim, "until",
-                        last_day_json(text_of(json_object_get(suit, "claim"), "cutoff")));
+                        last_day_json(json_member_bytes(json_object_get(suit, "claim"), "cutoff")));
     json_object_set_new(claim, "penalty_from", penalty_from_json(suit));
     json_object_set_new(claim, "payments", payments_json(suit));
     return GZ_OK;
@@ -289,14 +288,15 @@ enum gz_err phone_steps_json(const struct phone_suit *p, json_t **answer)
     json_t       *list = json_array();
     size_t        i;
     json_array_foreach(json_object_get(result, "steps"), i, step) {
-        const struct bytes from = text_of(step, "from"), on = text_of(step, "date");
+        const struct bytes from = json_member_bytes(step, "from"),
+                           on = json_member_bytes(step, "date");
         json_array_append_new(list, json_pack("{s:O, s:o, s:o, s:I, s:O, s:o}", "kind",
                                               json_object_get(step, "kind"), "from",
                                               phone_text(from.n > 0 ? from : on), "until",
-                                              last_day_json(text_of(step, "to")), "days",
+                                              last_day_json(json_member_bytes(step, "to")), "days",
                                               json_integer_value(json_object_get(step, "days")),
                                               "amount", json_object_get(step, "amount"), "formula",
-                                              phone_text(text_of(step, "formula"))));
+                                              phone_text(json_member_bytes(step, "formula"))));
     }
     *answer = json_pack("{s:o}", "steps", list);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
@@ -311,15 +311,15 @@ static json_t *evidence_json(const struct phone_site *s, const struct phone_suit
     const json_t *item;
     size_t        i;
     json_array_foreach(json_object_get(p->served.suit, "evidence"), i, item) {
-        const bool is_contract = bytes_eq(text_of(item, "kind"), BYTES_LIT("contract"));
+        const bool is_contract = bytes_eq(json_member_bytes(item, "kind"), BYTES_LIT("contract"));
         json_array_append_new(
-            list,
-            json_pack("{s:I, s:O, s:o, s:o, s:O, s:O, s:b, s:o*}", "number", (json_int_t)i + 1,
-                      "kind", json_object_get(item, "kind"), "title",
-                      is_contract ? json_copy((json_t *)(uintptr_t)title) : json_null(), "about",
-                      phone_text(text_of(item, "about")), "on", json_object_get(item, "on"),
-                      "pages", json_object_get(item, "pages"), "is_private",
-                      phone_is_of_another(p, item), "fixing", phone_evidence_fixing(s, p, item)));
+            list, json_pack("{s:I, s:O, s:o, s:o, s:O, s:O, s:b, s:o*}", "number",
+                            (json_int_t)i + 1, "kind", json_object_get(item, "kind"), "title",
+                            is_contract ? json_copy((json_t *)(uintptr_t)title) : json_null(),
+                            "about", phone_text(json_member_bytes(item, "about")), "on",
+                            json_object_get(item, "on"), "pages", json_object_get(item, "pages"),
+                            "is_private", phone_is_of_another(p, item), "fixing",
+                            phone_evidence_fixing(s, p, item)));
     }
     return list;
 }
@@ -336,9 +336,9 @@ enum gz_err phone_suit_json(const struct phone_site *s, const struct phone_suit 
     *answer = json_pack(
         "{s:s, s:O, s:o, s:s, s:o, s:O, s:o, s:o, s:o, s:b, s:b, s:o, s:O, s:o, s:o, s:o, s:o}",
         "reference", v->reference, "plaintiff", json_object_get(plaintiff, "name"),
-        "plaintiff_phone", phone_text(text_of(service, "phone")), "role",
+        "plaintiff_phone", phone_text(json_member_bytes(service, "phone")), "role",
         phone_role_name(p->me.role), "defendants", defendants_json(p), "court", court,
-        "case_number", phone_text(text_of(v->status, "case_number")), "served_on",
+        "case_number", phone_text(json_member_bytes(v->status, "case_number")), "served_on",
         json_day(v->standing.served_on), "answer_by", json_day(v->standing.answer_by.date),
         "has_one_day", v->standing.has_one_day, "is_open", phone_suit_is_open(v), "news",
         news_json(p), "claim", claim, "evidence", evidence_json(s, p), "standing",

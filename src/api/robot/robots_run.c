@@ -4,15 +4,10 @@
 
 #include "api/robot/robot_json.h"
 #include "app/robot/robot_desk.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 
 /* --- steps ------------------------------------------------------------------------------------ */
-
-static const char *text_of(const json_t *j, const char *name)
-{
-    const char *text = json_string_value(json_object_get(j, name));
-    return text == NULL ? "" : text;
-}
 
 static struct bytes line_of(struct bytes text, int64_t line)
 {
@@ -28,7 +23,7 @@ static struct bytes line_of(struct bytes text, int64_t line)
 /* What stands behind the verb in the flow's file, where that still has this step in this line. */
 static struct bytes argument_of(const struct flow *f, const json_t *step)
 {
-    const struct bytes verb = bytes_str(text_of(step, "verb"));
+    const struct bytes verb = bytes_str(json_member_str(step, "verb"));
     const int64_t      number = json_integer_value(json_object_get(step, "line"));
     if (f == NULL || verb.n == 0 || number <= 0) return (struct bytes){0};
     const struct bytes line = line_of(buf_bytes(&f->source), number);
@@ -63,7 +58,7 @@ static enum gz_err add_plain(struct bytes text, struct buf *out)
  */
 static json_t *says_json(const struct flow *f, const json_t *step)
 {
-    const char                *what = text_of(step, "what"), *verb = text_of(step, "verb");
+    const char *what = json_member_str(step, "what"), *verb = json_member_str(step, "verb");
     const struct bytes         own = argument_of(f, step);
     DEFER(buf_fini) struct buf plain = {0};
     const bool                 is_bare = what[0] == 0 || strcmp(verb, "如果") == 0;
@@ -79,7 +74,7 @@ static json_t *step_json(const struct flow *f, const json_t *step)
     return json_pack("{s:o, s:O, s:o, s:s, s:s, s:O, s:[]}", "at",
                      robot_time_json(json_integer_value(json_object_get(step, "at"))), "line",
                      json_object_get(step, "line"), "says", says_json(f, step), "end",
-                     text_of(step, "end"), "why", text_of(step, "why"), "ms",
+                     json_member_str(step, "end"), "why", json_member_str(step, "why"), "ms",
                      json_object_get(step, "ms"), "pictures");
 }
 
@@ -192,7 +187,7 @@ static enum gz_err parts_json(const struct robot_office *o, int64_t round, json_
     size_t                    i;
     TRY(robot_task_list_round(o->db, round, add_part, parts));
     json_array_foreach(parts, i, part) {
-        const struct flow *f = flow_shelf_find(o->flows, text_of(part, "name"));
+        const struct flow *f = flow_shelf_find(o->flows, json_member_str(part, "name"));
         if (f != NULL)
             json_object_set_new(part, "name", json_stringn((const char *)f->name.p, f->name.n));
     }

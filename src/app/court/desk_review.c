@@ -16,6 +16,7 @@
 #include "app/docket_words.h"
 #include "base/beijing.h"
 #include "base/text.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/working_day.h"
 #include "app/court/desk_trail.h"
@@ -44,12 +45,6 @@ static void looking_fini(struct looking *l)
     json_decref(l->evidence);
     court_filer_fini(&l->filer);
     filing_row_fini(&l->f);
-}
-
-static const char *text_of(const json_t *object, const char *name)
-{
-    const char *text = json_string_value(json_object_get(object, name));
-    return text == NULL ? "" : text;
 }
 
 /* --- the gate's report ------------------------------------------------------------------------ */
@@ -108,8 +103,8 @@ static enum gz_err read_reports(const struct looking *l, const json_t *status)
     const json_t *entry, *file;
     json_array_foreach(json_object_get(status, "docket"), i, entry)
         json_array_foreach(json_object_get(entry, "files"), k, file)
-            if (strcmp(text_of(file, "slot"), "report") == 0)
-                TRY(read_report(l, text_of(file, "sm3")));
+            if (strcmp(json_member_str(file, "slot"), "report") == 0)
+                TRY(read_report(l, json_member_str(file, "sm3")));
     return GZ_OK;
 }
 
@@ -154,7 +149,7 @@ static json_t *evidence_json(const struct looking *l)
     json_array_foreach(json_object_get(l->line, "evidence"), i, item) {
         const json_t *number = json_object_get(item, "number");
         const json_t *found = result_of(l, number);
-        const char   *result = text_of(found, "result");
+        const char   *result = json_member_str(found, "result");
         char          key[TEXT_U64_SIZE];
         (void)json_array_append_new(
             list,
@@ -178,7 +173,7 @@ static json_t *documents_json(const struct looking *l)
     json_array_foreach(json_object_get(l->line, "documents"), i, item)
         (void)json_array_append_new(
             list, json_pack("{s:O, s:s, s:O, s:O}", "slot", json_object_get(item, "slot"), "label",
-                            review_label(l->policy, text_of(item, "slot")), "name",
+                            review_label(l->policy, json_member_str(item, "slot")), "name",
                             json_object_get(item, "name"), "sm3", json_object_get(item, "sm3")));
     return list;
 }
@@ -190,7 +185,7 @@ static json_t *docket_json(const struct looking *l)
     const json_t *entry;
     json_array_foreach(json_object_get(l->status, "docket"), i, entry) {
         json_t       *copy = json_copy((json_t *)(uintptr_t)entry);
-        const char   *code = text_of(entry, "code");
+        const char   *code = json_member_str(entry, "code");
         const json_t *labels = json_object_get(l->policy, "labels");
         const bool    is_again = i > 0 && strcmp(code, "received") == 0;
         const char   *words =
@@ -208,13 +203,14 @@ static json_t *reasons_json(const struct looking *l, const json_t *points)
     size_t        i, k;
     const json_t *reason, *point;
     json_array_foreach(json_object_get(l->policy, "reasons"), i, reason) {
-        const char *code = text_of(reason, "code");
+        const char *code = json_member_str(reason, "code");
         bool        is_found = false;
         json_array_foreach(points, k, point)
-            is_found |= strcmp(text_of(point, "reason"), code) == 0;
+            is_found |= strcmp(json_member_str(point, "reason"), code) == 0;
         (void)json_array_append_new(list, json_pack("{s:s, s:s, s:s, s:b}", "code", code, "label",
                                                     review_label(l->policy, code), "detail",
-                                                    text_of(reason, "detail"), "found", is_found));
+                                                    json_member_str(reason, "detail"), "found",
+                                                    is_found));
     }
     return list;
 }
@@ -226,10 +222,10 @@ static json_t *courts_json(const struct looking *l)
     size_t        i;
     const json_t *court;
     json_array_foreach(json_object_get(l->policy, "courts"), i, court)
-        if (strcmp(text_of(court, "code"), l->f.court) != 0)
-            (void)json_array_append_new(list,
-                                        json_pack("{s:s, s:s}", "code", text_of(court, "code"),
-                                                  "name", text_of(court, "name")));
+        if (strcmp(json_member_str(court, "code"), l->f.court) != 0)
+            (void)json_array_append_new(list, json_pack("{s:s, s:s}", "code",
+                                                        json_member_str(court, "code"), "name",
+                                                        json_member_str(court, "name")));
     return list;
 }
 
@@ -238,7 +234,7 @@ static json_t *courts_json(const struct looking *l)
 static bool is_lapsed(const struct looking *l)
 {
     struct date due;
-    const char *text = text_of(json_object_get(l->status, "supplement"), "due_by");
+    const char *text = json_member_str(json_object_get(l->status, "supplement"), "due_by");
     return date_decode(bytes_str(text), &due) == GZ_OK &&
            date_to_days(date_in_beijing(l->desk->now)) > date_to_days(due);
 }
@@ -391,12 +387,12 @@ static json_t *told_json(const struct looking *l)
     json_array_foreach(told, i, row) {
         const json_t     *entry = json_object_get(row, "entry");
         enum account_role role = ROLE_CLERK;
-        (void)!account_role_of(text_of(row, "role"), &role);
+        (void)!account_role_of(json_member_str(row, "role"), &role);
         (void)json_array_append_new(
             list,
             json_pack("{s:O, s:b, s:s, s:s, s:O, s:O*, s:O*}", "id", json_object_get(row, "id"),
                       "is_his", role == l->desk->who.role, "who", account_role_label(role), "label",
-                      review_label(l->policy, text_of(entry, "code")), "at",
+                      review_label(l->policy, json_member_str(entry, "code")), "at",
                       json_object_get(entry, "at"), "text", json_object_get(entry, "text"), "files",
                       json_object_get(entry, "files")));
     }
@@ -476,7 +472,7 @@ enum gz_err desk_read_file(const struct court_desk *d, struct bytes reference, s
     if (bytes_eq(sm3, BYTES_LIT("receipt"))) {
         DEFER(json_unref) json_t *status = filing_status_load(&f);
         *type = shown_type("");
-        return buf_add_str(out, text_of(status, "receipt"));
+        return buf_add_str(out, json_member_str(status, "receipt"));
     }
     if (text_from_hex(sm3, digest.b, sizeof digest.b) != GZ_OK) return GZ_MISSING;
     TRY(upload_of_filing(d->db, f.id, &digest, &u));

@@ -10,6 +10,7 @@
 #include "base/check_digit.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/court_correction.h"
 #include "litigation/working_day.h"
@@ -17,12 +18,6 @@
 
 #define CORRECTION_ABOUT BYTES_LIT("correction")
 #define PARTY_POINTER    "/participants/"
-
-static const char *line_text(const json_t *object, const char *name)
-{
-    const char *text = json_string_value(json_object_get(object, name));
-    return text == NULL ? "" : text;
-}
 
 /* --- which values ----------------------------------------------------------------------------- */
 
@@ -45,10 +40,10 @@ static const char *party_word(const json_t *parties, size_t at, char out[PARTY_W
         {"plaintiff", "原告"}, {"defendant", "被告"}, {"third_party", "第三人"}};
     static const char *const places[] = {"一", "二", "三", "四", "五",
                                          "六", "七", "八", "九", "十"};
-    const char *role = line_text(json_array_get(parties, at), "role"), *word = "代理人";
+    const char *role = json_member_str(json_array_get(parties, at), "role"), *word = "代理人";
     size_t      place = 0;
     for (size_t i = 0; i < at; i++)
-        place += strcmp(line_text(json_array_get(parties, i), "role"), role) == 0;
+        place += strcmp(json_member_str(json_array_get(parties, i), "role"), role) == 0;
     for (size_t i = 0; i < COUNT_OF(words); i++)
         if (strcmp(words[i][0], role) == 0) word = words[i][1];
     if (place < COUNT_OF(places))
@@ -66,17 +61,18 @@ json_t *registration_values(const json_t *line)
         char word[PARTY_WORD_SIZE];
         for (size_t k = 0; k < COUNT_OF(party_members); k++) {
             const struct registered_member *m = &party_members[k];
-            (void)json_array_append_new(list,
-                                        json_pack("{s:o, s:s++, s:s}", "at",
-                                                  json_sprintf(PARTY_POINTER "%zu/%s", i, m->name),
-                                                  "label", party_word(parties, i, word), "的",
-                                                  m->label, "value", line_text(party, m->name)));
+            (void)json_array_append_new(
+                list, json_pack("{s:o, s:s++, s:s}", "at",
+                                json_sprintf(PARTY_POINTER "%zu/%s", i, m->name), "label",
+                                party_word(parties, i, word), "的", m->label, "value",
+                                json_member_str(party, m->name)));
         }
     }
     for (size_t k = 0; k < COUNT_OF(case_members); k++) {
         const struct registered_member *m = &case_members[k];
-        (void)json_array_append_new(list, json_pack("{s:s+, s:s, s:s}", "at", "/", m->name, "label",
-                                                    m->label, "value", line_text(line, m->name)));
+        (void)json_array_append_new(list,
+                                    json_pack("{s:s+, s:s, s:s}", "at", "/", m->name, "label",
+                                              m->label, "value", json_member_str(line, m->name)));
     }
     return list;
 }
@@ -99,7 +95,7 @@ static enum gz_err apply_changes(const json_t *changes, json_t *line)
     const json_t *change;
     size_t        i;
     json_array_foreach(changes, i, change) {
-        const char *at = line_text(change, "at");
+        const char *at = json_member_str(change, "at");
         json_t     *owner = value_owner(line, at);
         if (owner != NULL &&
             json_object_set(owner, value_name(at), json_object_get(change, "value")) != 0)
@@ -140,10 +136,11 @@ static bool is_party_number(struct bytes text, struct date today)
 static const char *value_defect(const struct court_desk *d, const json_t *known, struct bytes text)
 {
     const struct date today = date_in_beijing(d->now);
-    const char       *name = value_name(line_text(known, "at"));
+    const char       *name = value_name(json_member_str(known, "at"));
     if (desk_text_is_blank(text)) return "不能是空的";
     if (!value_fits(name, text)) return "太长，或者有看不见的字符";
-    if (bytes_eq(text, bytes_str(line_text(known, "value")))) return "和现在登记的一样，不用更正";
+    if (bytes_eq(text, bytes_str(json_member_str(known, "value"))))
+        return "和现在登记的一样，不用更正";
     if (strcmp(name, "id_number") == 0 && !is_party_number(text, today))
         return "校验码不对：请对照证件，逐位核对";
     if (strcmp(name, "amount") == 0 && !is_amount(text)) return "请写成元，带两位小数，如 1200.00";
@@ -158,7 +155,7 @@ static const json_t *value_at(const json_t *values, const char *at)
     const json_t *value;
     size_t        i;
     json_array_foreach(values, i, value)
-        if (strcmp(line_text(value, "at"), at) == 0) return value;
+        if (strcmp(json_member_str(value, "at"), at) == 0) return value;
     return NULL;
 }
 
@@ -177,12 +174,12 @@ static enum gz_err check_changes(const struct court_desk *d, const json_t *line,
         }
         const char *defect = value_defect(d, known, bytes_str(json_string_value(value)));
         if (defect != NULL) {
-            TRY(buf_add_all(why, line_text(known, "label"), defect));
+            TRY(buf_add_all(why, json_member_str(known, "label"), defect));
             return GZ_MALFORMED;
         }
         json_t *one =
-            json_pack("{s:s, s:s, s:s, s:O}", "at", at, "label", line_text(known, "label"),
-                      "before", line_text(known, "value"), "value", value);
+            json_pack("{s:s, s:s, s:s, s:O}", "at", at, "label", json_member_str(known, "label"),
+                      "before", json_member_str(known, "value"), "value", value);
         if (json_array_append_new(checked, one) != 0) return GZ_MEMORY;
     }
     return GZ_OK;
@@ -197,11 +194,11 @@ static enum gz_err mark_parties(const struct court_desk *d, const struct filing_
     size_t           n = 0, i;
     const json_t    *party;
     json_array_foreach(json_object_get(line, "participants"), i, party) {
-        const char *role = line_text(party, "role");
+        const char *role = json_member_str(party, "role");
         const bool  is_plaintiff = strcmp(role, "plaintiff") == 0;
         if (n == COUNT_OF(marks) || (!is_plaintiff && strcmp(role, "defendant") != 0)) continue;
         marks[n++] = filing_mark(d->court, is_plaintiff ? MARK_PLAINTIFF : MARK_DEFENDANT,
-                                 bytes_str(line_text(party, "id_number")));
+                                 bytes_str(json_member_str(party, "id_number")));
     }
     TRY(suit_mark_set(d->db, f->id, MARK_PLAINTIFF, marks, n));
     return suit_mark_set(d->db, f->id, MARK_DEFENDANT, marks, n);
@@ -285,7 +282,7 @@ static size_t find_personal(const json_t *parties, struct bytes text, struct buf
     char          who[PARTY_WORD_SIZE];
     json_array_foreach(parties, i, party) {
         for (size_t k = 0; k < COUNT_OF(party_members); k++) {
-            const struct bytes value = bytes_str(line_text(party, party_members[k].name));
+            const struct bytes value = bytes_str(json_member_str(party, party_members[k].name));
             if (value.n < SHORTEST || value.n <= longest || !bytes_starts(text, value)) continue;
             word->n = 0;
             if (buf_add_all(word, party_word(parties, i, who), k == 0 ? "" : "的",
@@ -322,7 +319,8 @@ enum referral registration_referral(const struct filing_row *f)
         return REFERRAL_NONE;
     DEFER(json_unref) json_t *status = filing_status_load(f);
     json_array_foreach(json_object_get(status, "docket"), i, entry) {
-        const char *code = line_text(entry, "code"), *result = line_text(entry, "result");
+        const char *code = json_member_str(entry, "code"),
+                   *result = json_member_str(entry, "result");
         if (strcmp(code, DISMISSED_CODE) == 0) return REFERRAL_DISMISSED;
         if (strcmp(code, CORRECTION_CODE) != 0) continue;
         if (strcmp(result, CORRECTION_REFERRED) == 0) referral = REFERRAL_OPEN;

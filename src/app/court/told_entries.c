@@ -6,6 +6,7 @@
 #include "app/court/filing_status.h"
 #include "base/beijing.h"
 #include "base/text.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "store/court/call_back.h"
 #include "store/court/case_link.h"
@@ -13,12 +14,6 @@
 #include "store/court/regained.h"
 #include "store/court/told_entry.h"
 #include "store/evidence/audit.h"
-
-static const char *member_text(const json_t *object, const char *name)
-{
-    const char *text = json_string_value(json_object_get(object, name));
-    return text == NULL ? "" : text;
-}
 
 /* --- what a filer says ------------------------------------------------------------------------ */
 
@@ -39,7 +34,7 @@ static bool is_paper(const json_t *value)
 {
     return is_text(json_object_get(value, "slot"), WORD_MAX) &&
            is_text(json_object_get(value, "name"), TEXT_MAX) &&
-           filing_is_digest(bytes_str(member_text(value, "sm3")));
+           filing_is_digest(bytes_str(json_member_str(value, "sm3")));
 }
 
 static bool is_list(const json_t *value, bool (*is_item)(const json_t *))
@@ -90,7 +85,7 @@ static bool fits_docket(const char *name, const json_t *value)
 
 static bool is_entry(const json_t *entry)
 {
-    const char   *name, *code = member_text(entry, "code");
+    const char   *name, *code = json_member_str(entry, "code");
     const json_t *value;
     if (json_object_get(entry, "at") == NULL || code[0] == 0) return false;
     if (strspn(code, "abcdefghijklmnopqrstuvwxyz0123456789_") != strlen(code)) return false;
@@ -113,8 +108,8 @@ static bool is_whole(const json_t *status, const json_t *entry)
 {
     const json_t *asked = json_object_get(status, "supplement");
     const char   *open = court_state_name(COURT_SUPPLEMENT_DUE);
-    if (strcmp(member_text(entry, "code"), open) != 0) return true;
-    if (strcmp(member_text(status, "state"), open) != 0) return true;
+    if (strcmp(json_member_str(entry, "code"), open) != 0) return true;
+    if (strcmp(json_member_str(status, "state"), open) != 0) return true;
     return is_day(json_object_get(asked, "due_by")) && json_object_size(asked) == 2 &&
            is_list(json_object_get(asked, "reasons"), is_reason);
 }
@@ -124,16 +119,16 @@ static bool is_whole(const json_t *status, const json_t *entry)
 /* Its own time, which stays when it is entered again. */
 static const char *time_of_entry(const json_t *entry)
 {
-    const char *when = member_text(entry, "when");
-    return when[0] != 0 ? when : member_text(entry, "at");
+    const char *when = json_member_str(entry, "when");
+    return when[0] != 0 ? when : json_member_str(entry, "at");
 }
 
 static bool is_same_entry(const json_t *a, const json_t *b)
 {
     const json_t *party = json_object_get(a, "party"), *other = json_object_get(b, "party");
-    return strcmp(member_text(a, "code"), member_text(b, "code")) == 0 &&
+    return strcmp(json_member_str(a, "code"), json_member_str(b, "code")) == 0 &&
            json_integer_value(party) == json_integer_value(other) &&
-           (strcmp(member_text(a, "at"), member_text(b, "at")) == 0 ||
+           (strcmp(json_member_str(a, "at"), json_member_str(b, "at")) == 0 ||
             strcmp(time_of_entry(a), time_of_entry(b)) == 0);
 }
 
@@ -148,7 +143,7 @@ static bool docket_has(const json_t *docket, const json_t *entry)
 
 static bool is_by(const json_t *entry, enum court_actor actor)
 {
-    return strcmp(member_text(entry, "by"), court_actor_name(actor)) == 0;
+    return strcmp(json_member_str(entry, "by"), court_actor_name(actor)) == 0;
 }
 
 static bool is_of_staff(const json_t *entry)
@@ -163,7 +158,7 @@ static bool is_overtaken(const json_t *docket, size_t at)
     enum court_state s;
     for (size_t i = at + 1; i < json_array_size(docket); i++) {
         const json_t *later = json_array_get(docket, i);
-        if (!is_of_staff(later) && court_state_of(member_text(later, "code"), &s) == GZ_OK)
+        if (!is_of_staff(later) && court_state_of(json_member_str(later, "code"), &s) == GZ_OK)
             return true;
     }
     return false;
@@ -173,8 +168,8 @@ static bool is_overtaken(const json_t *docket, size_t at)
 static json_t *told_json(const json_t *status, const json_t *docket, size_t at)
 {
     json_t     *entry = json_array_get(docket, at);
-    const char *code = member_text(entry, "code");
-    const bool  is_asked = strcmp(code, member_text(status, "state")) == 0;
+    const char *code = json_member_str(entry, "code");
+    const bool  is_asked = strcmp(code, json_member_str(status, "state")) == 0;
     const bool  is_sent = strcmp(code, "transferred") == 0;
     return json_pack("{s:O, s:b, s:O*, s:O*}", "entry", entry, "moves", !is_overtaken(docket, at),
                      "supplement", is_asked ? json_object_get(status, "supplement") : NULL, "court",
@@ -206,7 +201,7 @@ static enum gz_err keep_papers(struct db *db, const struct filing_row *f, const 
     json_array_foreach(json_object_get(entry, "files"), i, paper) {
         struct hash   sm3;
         struct upload u = {0};
-        TRY(text_from_hex(bytes_str(member_text(paper, "sm3")), sm3.b, sizeof sm3.b));
+        TRY(text_from_hex(bytes_str(json_member_str(paper, "sm3")), sm3.b, sizeof sm3.b));
         const enum gz_err e = upload_get(db, f->filer_id, &sm3, &u);
         if (e != GZ_OK && e != GZ_MISSING) return e;
         if (e == GZ_OK && upload_is_whole(&u)) TRY(upload_keep(db, u.id, f->id));
@@ -218,7 +213,7 @@ static enum gz_err keep_papers(struct db *db, const struct filing_row *f, const 
 /* Each report on evidence was a record on the chain, as the receipt was. */
 static bool was_recorded(const json_t *entry)
 {
-    return is_by(entry, BY_PLATFORM) && strcmp(member_text(entry, "code"), "verified") == 0 &&
+    return is_by(entry, BY_PLATFORM) && strcmp(json_member_str(entry, "code"), "verified") == 0 &&
            json_array_size(json_object_get(entry, "files")) > 0;
 }
 
@@ -255,7 +250,7 @@ static enum account_role role_of(const json_t *entry)
         "refused",  "withdrawn", "deemed_withdrawn", "dismissed", "jurisdiction_ruled",
         "decision", "finding",   "appeal_decision",  "preserved", "released"};
     for (size_t i = 0; i < COUNT_OF(rulings); i++)
-        if (strcmp(rulings[i], member_text(entry, "code")) == 0) return ROLE_JUDGE;
+        if (strcmp(rulings[i], json_member_str(entry, "code")) == 0) return ROLE_JUDGE;
     return is_by(entry, BY_JUDGE) ? ROLE_JUDGE : ROLE_CLERK;
 }
 
@@ -263,7 +258,7 @@ static enum account_role role_of(const json_t *entry)
 static bool is_back(const json_t *status, const json_t *entry)
 {
     return docket_has(json_object_get(status, "docket"), entry) ||
-           (strcmp(member_text(entry, "code"), "approved") == 0 &&
+           (strcmp(json_member_str(entry, "code"), "approved") == 0 &&
             json_object_get(status, "case_number") != NULL);
 }
 
@@ -392,7 +387,7 @@ static enum gz_err transfer_again(const struct deciding *d)
 {
     const struct court_policy *p =
         court_rules_on(d->desk->court->rules, date_in_beijing(d->desk->now));
-    const char      *court = member_text(d->told, "court");
+    const char      *court = json_member_str(d->told, "court");
     struct court_row row;
     if (court[0] == 0) return GZ_OK; /* it went on from there */
     if (!court_policy_court(p, bytes_str(court), &row))
@@ -402,7 +397,7 @@ static enum gz_err transfer_again(const struct deciding *d)
 
 static enum gz_err move_again(const struct deciding *d, enum court_actor by)
 {
-    const char      *code = member_text(d->entry, "code");
+    const char      *code = json_member_str(d->entry, "code");
     json_t          *asked = json_object_get(d->told, "supplement");
     enum court_state to;
     if (!json_is_true(json_object_get(d->told, "moves"))) return GZ_OK;
@@ -426,7 +421,7 @@ static bool brings_notice(const json_t *entry)
     size_t        i;
     const json_t *paper;
     json_array_foreach(json_object_get(entry, "files"), i, paper)
-        if (strcmp(member_text(paper, "slot"), "notice") == 0) return true;
+        if (strcmp(json_member_str(paper, "slot"), "notice") == 0) return true;
     return false;
 }
 
@@ -436,7 +431,7 @@ static enum gz_err enter_told(const struct deciding *d)
     struct db                *db = d->desk->db;
     bool                      has_all;
     const struct docket_entry e = {.by = by,
-                                   .code = member_text(d->entry, "code"),
+                                   .code = json_member_str(d->entry, "code"),
                                    .at = d->desk->now,
                                    .when = time_of_entry(d->entry),
                                    .more = d->entry};
@@ -455,7 +450,7 @@ static enum gz_err note_decision(const struct deciding *d)
 {
     char detail[FILING_REFERENCE_MAX + FILING_CODE_MAX + 16];
     (void)snprintf(detail, sizeof detail, "%s %s %s", d->f->reference, d->order->act,
-                   member_text(d->entry, "code"));
+                   json_member_str(d->entry, "code"));
     return audit_add(d->desk->db, &(struct audit){.at_ms = time_to_ms(d->desk->now),
                                                   .action = BYTES_LIT("court_told"),
                                                   .who = bytes_str(d->desk->who.name),

@@ -9,6 +9,7 @@
 #include "base/wiped_buf.h"
 #include "document/paper_page.h"
 #include "document/pdf_archive.h"
+#include "host/json_member.h"
 
 enum { NAME_SIZE = 48, TEXT_SIZE = 64 };
 
@@ -42,12 +43,6 @@ static const char *label_of(const json_t *card)
     return "";
 }
 
-static const char *text_at(const json_t *object, const char *name)
-{
-    const char *text = json_string_value(json_object_get(object, name));
-    return text == NULL ? "" : text;
-}
-
 static enum gz_err write_line(const json_t *card, size_t number, struct paper_line *out)
 {
     const char   *name;
@@ -62,8 +57,9 @@ static enum gz_err write_line(const json_t *card, size_t number, struct paper_li
         if (out->said.n > 0) TRY(buf_add_str(&out->said, "；"));
         TRY(buf_add_all(&out->said, name, "：", text));
     }
-    TRY(buf_add_all(&out->from, text_at(card, "system"), "\n", text_at(card, "page")));
-    const char *at = text_at(card, "at"); /* 2026-12-21T21:40:05 in two lines */
+    TRY(buf_add_all(&out->from, json_member_str(card, "system"), "\n",
+                    json_member_str(card, "page")));
+    const char *at = json_member_str(card, "at"); /* 2026-12-21T21:40:05 in two lines */
     return strlen(at) < 19 ? GZ_OK : buf_addf(&out->from, "\n%.10s\n%.8s", at, at + 11);
 }
 

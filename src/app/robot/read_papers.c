@@ -6,6 +6,7 @@
 #include "base/content_type.h"
 #include "host/file.h"
 #include "host/host.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 
 /* Where cards of a paper go, and where it lay. */
@@ -15,12 +16,6 @@ struct paper_source {
     json_t             *place;  /* {"page","at","picture"} */
     const char         *remedy; /* for what is in doubt */
 };
-
-static const char *text_at(const json_t *object, const char *name)
-{
-    const char *text = json_string_value(json_object_get(object, name));
-    return text == NULL ? "" : text;
-}
 
 /* --- fields ----------------------------------------------------------------------------------- */
 
@@ -34,7 +29,7 @@ static enum gz_err tell_unsure(const struct paper_source *s, const char *name, c
 
 static bool is_sure_field(const json_t *field)
 {
-    return text_at(field, "check")[0] == 0 &&
+    return json_member_str(field, "check")[0] == 0 &&
            json_integer_value(json_object_get(field, "confidence")) >= RECOGNITION_SURE_PERCENT;
 }
 
@@ -43,7 +38,7 @@ static enum gz_err take_fields(const struct paper_source *s, const json_t *field
 {
     for (size_t i = 0; i < json_array_size(fields); i++) {
         const json_t *field = json_array_get(fields, i);
-        const char   *name = text_at(field, "name");
+        const char   *name = json_member_str(field, "name");
         json_t       *text = json_object_get(field, "text");
         if (json_string_length(text) == 0) continue;
         if (is_sure_field(field)) json_object_set(values, name, text);
@@ -55,12 +50,12 @@ static enum gz_err take_fields(const struct paper_source *s, const json_t *field
 static enum gz_err take_paper(const struct paper_source *s, const json_t *read)
 {
     for (size_t i = 0; i < CARD_PAPERS; i++) {
-        if (strcmp(text_at(read, "kind"), recognition_kind_word(card_papers[i].kind)) != 0)
+        if (strcmp(json_member_str(read, "kind"), recognition_kind_word(card_papers[i].kind)) != 0)
             continue;
         DEFER(json_unref) json_t *values = json_object();
         TRY(take_fields(s, json_object_get(read, "fields"), values));
         return card_add(s->cards, collected_card_word(card_papers[i].about),
-                        text_at(values, card_papers[i].number), s->system, s->place,
+                        json_member_str(values, card_papers[i].number), s->system, s->place,
                         json_incref(values));
     }
     return GZ_OK;
@@ -102,9 +97,9 @@ static enum gz_err check_guarantee(const struct paper_source *s, const json_t *f
     static const char *const about[] = {"保证方式", "保证期间"};
     for (size_t i = 0; i < json_array_size(fields); i++) {
         const json_t *field = json_array_get(fields, i);
-        const char   *name = text_at(field, "name");
+        const char   *name = json_member_str(field, "name");
         if ((strcmp(name, about[0]) != 0 && strcmp(name, about[1]) != 0) || is_sure_field(field) ||
-            text_at(field, "text")[0] == 0)
+            json_member_str(field, "text")[0] == 0)
             continue;
         *is_sure = false;
         TRY(tell_unsure(s, name, json_object_get(field, "text")));
@@ -117,7 +112,7 @@ static bool is_own_paper(const struct paper_source *s, const char *text)
 {
     enum { TITLE_MAX = 200 };
     static const char title[] = "保证合同";
-    return strstr(text_at(s->place, "page"), title) != NULL ||
+    return strstr(json_member_str(s->place, "page"), title) != NULL ||
            memmem(text, strnlen(text, TITLE_MAX), title, strlen(title)) != NULL;
 }
 
@@ -129,7 +124,7 @@ static enum gz_err take_contract(const struct paper_source *s, const json_t *rea
     const size_t               n = json_array_size(cards); /* the list grows */
     TRY(check_guarantee(s, json_object_get(read, "fields"), &is_sure));
     if (!is_sure) return GZ_OK;
-    TRY(add_without_blanks(text_at(read, "text"), &text));
+    TRY(add_without_blanks(json_member_str(read, "text"), &text));
     for (size_t i = 0; i < n; i++) {
         const json_t *card = json_array_get(cards, i);
         const char   *number = collected_value(card, "证件号码");
@@ -152,10 +147,10 @@ static enum gz_err take_contract(const struct paper_source *s, const json_t *rea
  * address; and whatever was never fixed, since it may be somebody else's. */
 static bool is_of_use(const json_t *cards, const json_t *file, bool is_pdf)
 {
-    const char   *name = text_at(file, "page");
+    const char   *name = json_member_str(file, "page");
     const json_t *loan = collected_first(cards, CARD_LOAN);
     const char   *kind = loan == NULL ? "" : collected_value(loan, "被告种类");
-    const bool    is_known = text_at(file, "known")[0] != 0 && kind[0] != 0;
+    const bool    is_known = json_member_str(file, "known")[0] != 0 && kind[0] != 0;
     if (is_pdf)
         return strstr(name, "合同") != NULL && strstr(name, "授权") == NULL &&
                collected_first(cards, CARD_GUARANTOR) != NULL;
@@ -204,8 +199,8 @@ enum gz_err collected_paper_read(struct paper_reader *reader, const struct cards
     const bool                is_pdf = strcmp(content_type_of(content), "application/pdf") == 0;
     /* One that no record has goes to a person beside this. */
     const struct paper_source s = {
-        c, text_at(file, "system"), place,
-        *text_at(file, "known") == 0
+        c, json_member_str(file, "system"), place,
+        *json_member_str(file, "known") == 0
             ? "图像识别对这一项没有把握：请在“识别待确认”里对照图片核对"
             : "图像识别对这一项没有把握：请对照影像核实，需要时在 matters 里填写"};
     if (!is_of_use(c->list, file, is_pdf) || !is_open(reader)) return GZ_OK;

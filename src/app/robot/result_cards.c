@@ -5,6 +5,7 @@
 #include "app/record/collected.h"
 #include "base/beijing.h"
 #include "base/time.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 
 /* Results of flows by their names (结果), and what each row of them is about. */
@@ -13,12 +14,6 @@ static const struct {
     enum collected_card about;
 } results[] = {{"合同", CARD_LOAN},      {"借据", CARD_NOTE},   {"还款", CARD_REPAYMENT},
                {"担保", CARD_GUARANTOR}, {"催收", CARD_NOTICE}, {"客户", CARD_CUSTOMER}};
-
-static const char *text_at(const json_t *object, const char *name)
-{
-    const char *text = json_string_value(json_object_get(object, name));
-    return text == NULL ? "" : text;
-}
 
 /* --- where it stood --------------------------------------------------------------------------- */
 
@@ -31,7 +26,7 @@ static bool is_reading_of(const json_t *reading, const json_t *value)
     for (size_t i = 0; i < json_array_size(fields); i++) {
         const json_t *field = json_array_get(fields, i);
         if (!json_equal(json_object_get(field, "value"),
-                        json_object_get(value, text_at(field, "name"))))
+                        json_object_get(value, json_member_str(field, "name"))))
             return false;
     }
     return true;
@@ -47,7 +42,7 @@ static json_t *place_of(const json_t *result, const json_t *value)
         if (!is_reading_of(r, value)) continue;
         const int64_t     ms = json_integer_value(json_object_get(r, "at"));
         const struct time then = {ms / 1000, (int32_t)(ms % 1000) * 1000000};
-        return json_pack("{s:s, s:s, s:I}", "page", text_at(r, "title"), "at",
+        return json_pack("{s:s, s:s, s:I}", "page", json_member_str(r, "title"), "at",
                          time_encode(then, BEIJING_MINUTES, at), "picture",
                          json_integer_value(json_object_get(r, "picture")));
     }
@@ -77,7 +72,8 @@ static enum gz_err choose_addresses(const struct cards *c, const char *of, const
         const json_t              *row = suit_terms_choose(c->terms, uses[i], rows);
         const char                *remedy;
         if (row == NULL) continue;
-        TRY(suit_terms_address(c->terms, bytes_str(text_at(row, "详细地址")), &whole, &remedy));
+        TRY(suit_terms_address(c->terms, bytes_str(json_member_str(row, "详细地址")), &whole,
+                               &remedy));
         json_t *values = json_pack("{s:s%}", uses[i], whole.p, whole.n);
         TRY(card_add(c, collected_card_word(CARD_CUSTOMER), of, system, where, values));
     }
@@ -102,7 +98,7 @@ static const char *customer_number(const json_t *file)
 {
     const bool is_person =
         json_object_get(file, "工作单位") != NULL || json_object_get(file, "名下企业") != NULL;
-    const char *code = text_at(file, "信用代码"), *id = text_at(file, "证件号码");
+    const char *code = json_member_str(file, "信用代码"), *id = json_member_str(file, "证件号码");
     return (is_person && id[0] != 0) || code[0] == 0 ? id : code;
 }
 
@@ -117,7 +113,7 @@ static enum gz_err add_customer(const struct cards *c, const char *system, const
     const char               *of = customer_number(file);
     json_t                   *values = json_copy((json_t *)(uintptr_t)file);
     /* Some layouts show it in the list of customers alone. */
-    if (text_at(file, "客户状态")[0] == 0 && text_at(customer, "状态")[0] != 0)
+    if (json_member_str(file, "客户状态")[0] == 0 && json_member_str(customer, "状态")[0] != 0)
         json_object_set(values, "客户状态", json_object_get(customer, "状态"));
     TRY(card_add(c, collected_card_word(CARD_CUSTOMER), of, system, where, values));
     TRY(choose_addresses(c, of, system, list_at, addresses));
@@ -150,8 +146,8 @@ static enum gz_err add_unknown(const struct cards *c, const char *system, const 
         DEFER(json_unref)
         json_t *card =
             json_pack("{s:s, s:s, s:s, s:i}", "system", system, "page", "", "at", "", "picture", 0);
-        const char *label = text_at(u, "label");
-        TRY(card_tell_unknown(c, card, label[0] == 0 ? text_at(u, "name") : label,
+        const char *label = json_member_str(u, "label");
+        TRY(card_tell_unknown(c, card, label[0] == 0 ? json_member_str(u, "name") : label,
                               json_object_get(u, "text"),
                               "在词典 words.yaml 里给这一项添上代码或叫法，然后重新采集"));
     }

@@ -4,20 +4,16 @@
 #include <string.h>
 
 #include "app/litigation/filing/asked_supplement.h"
-
-static const char *text_of(const json_t *object, const char *member)
-{
-    const char *text = json_string_value(json_object_get(object, member));
-    return text == NULL ? "" : text;
-}
+#include "host/json_member.h"
 
 bool case_is_stopped(const json_t *answer)
 {
     const json_t *drafts = json_object_get(answer, "drafts");
     for (size_t i = 0; i < json_array_size(drafts); i++)
-        if (strcmp(text_of(json_array_get(drafts, i), "outcome"), "drafted") != 0) return true;
-    return strcmp(text_of(answer, "result"), "defects") == 0 ||
-           strcmp(text_of(answer, "result"), "conflict") == 0;
+        if (strcmp(json_member_str(json_array_get(drafts, i), "outcome"), "drafted") != 0)
+            return true;
+    return strcmp(json_member_str(answer, "result"), "defects") == 0 ||
+           strcmp(json_member_str(answer, "result"), "conflict") == 0;
 }
 
 static void print_findings(const json_t *of)
@@ -25,11 +21,11 @@ static void print_findings(const json_t *of)
     const json_t *list = json_object_get(of, "findings");
     for (size_t i = 0; i < json_array_size(list); i++) {
         const json_t *f = json_array_get(list, i);
-        const char   *place = text_of(f, "place");
-        printf("    %s  %s%s%s%s\n", text_of(f, "level"), text_of(f, "words"),
+        const char   *place = json_member_str(f, "place");
+        printf("    %s  %s%s%s%s\n", json_member_str(f, "level"), json_member_str(f, "words"),
                place[0] == 0 ? "" : "（", place, place[0] == 0 ? "" : "）");
         if (json_object_get(f, "decision") != NULL)
-            printf("          经办决定继续：%s\n", text_of(f, "decision"));
+            printf("          经办决定继续：%s\n", json_member_str(f, "decision"));
     }
 }
 
@@ -38,16 +34,16 @@ static void print_changes(const json_t *of)
     const json_t *list = json_object_get(of, "changes");
     for (size_t i = 0; i < json_array_size(list); i++) {
         const json_t *c = json_array_get(list, i);
-        printf("    起草以后有变  %s：%s → %s\n", text_of(c, "what"), text_of(c, "before"),
-               text_of(c, "after"));
+        printf("    起草以后有变  %s：%s → %s\n", json_member_str(c, "what"),
+               json_member_str(c, "before"), json_member_str(c, "after"));
     }
 }
 
 static void print_suit(const json_t *s)
 {
-    printf("  %-16s  %s  %s  %s  %s元  %s\n", text_of(s, "reference"), text_of(s, "label"),
-           text_of(s, "contract_no"), text_of(s, "borrower"), text_of(s, "total"),
-           text_of(s, "note"));
+    printf("  %-16s  %s  %s  %s  %s元  %s\n", json_member_str(s, "reference"),
+           json_member_str(s, "label"), json_member_str(s, "contract_no"),
+           json_member_str(s, "borrower"), json_member_str(s, "total"), json_member_str(s, "note"));
     print_changes(s);
     print_findings(s);
 }
@@ -57,9 +53,9 @@ static void print_found(const json_t *list)
 {
     for (size_t i = 0; i < json_array_size(list); i++) {
         const json_t *f = json_array_get(list, i), *status = json_object_get(f, "status");
-        printf("  %-20s  只在法院  %s  %s\n    待办 %s：%s\n", text_of(f, "reference"),
-               text_of(status, "state"), text_of(status, "case_number"), text_of(f, "task"),
-               text_of(f, "words"));
+        printf("  %-20s  只在法院  %s  %s\n    待办 %s：%s\n", json_member_str(f, "reference"),
+               json_member_str(status, "state"), json_member_str(status, "case_number"),
+               json_member_str(f, "task"), json_member_str(f, "words"));
     }
 }
 
@@ -73,8 +69,8 @@ static void print_list(const json_t *answer)
     printf("逾期未起诉 %zu 笔\n", json_array_size(loans));
     for (size_t i = 0; i < json_array_size(loans); i++) {
         const json_t *l = json_array_get(loans, i);
-        printf("  %s  %s  %s元\n", text_of(l, "contract_no"), text_of(l, "borrower"),
-               text_of(l, "total"));
+        printf("  %s  %s  %s元\n", json_member_str(l, "contract_no"),
+               json_member_str(l, "borrower"), json_member_str(l, "total"));
         print_findings(l);
     }
 }
@@ -85,9 +81,9 @@ static void print_drafts(const json_t *answer)
     if (json_array_size(drafts) == 0) puts("没有可以起草的逾期贷款");
     for (size_t i = 0; i < json_array_size(drafts); i++) {
         const json_t *d = json_array_get(drafts, i);
-        const bool    is_done = strcmp(text_of(d, "outcome"), "drafted") == 0;
-        printf("  %s  %s  %s\n", text_of(d, "contract_no"), is_done ? "已起草" : "未起草",
-               is_done ? text_of(d, "reference") : text_of(d, "why"));
+        const bool    is_done = strcmp(json_member_str(d, "outcome"), "drafted") == 0;
+        printf("  %s  %s  %s\n", json_member_str(d, "contract_no"), is_done ? "已起草" : "未起草",
+               is_done ? json_member_str(d, "reference") : json_member_str(d, "why"));
         print_findings(d);
     }
 }
@@ -98,20 +94,20 @@ static void print_defects(const json_t *list)
 {
     for (size_t i = 0; i < json_array_size(list); i++) {
         const json_t *d = json_array_get(list, i);
-        const bool    is_stop = strcmp(text_of(d, "hinders"), "receipt") == 0;
-        if (strcmp(text_of(d, "code"), "site") == 0) { /* in the words of a court's site */
-            printf("    %s\n", text_of(d, "detail"));
+        const bool    is_stop = strcmp(json_member_str(d, "hinders"), "receipt") == 0;
+        if (strcmp(json_member_str(d, "code"), "site") == 0) { /* in the words of a court's site */
+            printf("    %s\n", json_member_str(d, "detail"));
             continue;
         }
-        printf("    %s  %s（%s）\n", is_stop ? "不能收件" : "立案前补正", text_of(d, "detail"),
-               text_of(d, "pointer"));
+        printf("    %s  %s（%s）\n", is_stop ? "不能收件" : "立案前补正",
+               json_member_str(d, "detail"), json_member_str(d, "pointer"));
     }
 }
 
 /* The court's program has looked at the form of it; whether it is registered, a clerk decides. */
 static const char *check_words(const json_t *answer)
 {
-    const char *result = text_of(answer, "result");
+    const char *result = json_member_str(answer, "result");
     if (strcmp(result, "defects") == 0) return "有缺陷，法院不能收件";
     if (strcmp(result, "conflict") == 0) return "法院在这个编号下收有另一份，不能收件";
     if (strcmp(result, "repeated") == 0) return "法院收过同样的一份，不用再交";
@@ -122,8 +118,8 @@ static const char *check_words(const json_t *answer)
 static void print_check(const json_t *answer)
 {
     const json_t *fee = json_object_get(answer, "fee");
-    printf("  %s  %s", text_of(answer, "reference"), check_words(answer));
-    if (fee != NULL) printf("  诉讼费约%s元", text_of(fee, "amount"));
+    printf("  %s  %s", json_member_str(answer, "reference"), check_words(answer));
+    if (fee != NULL) printf("  诉讼费约%s元", json_member_str(fee, "amount"));
     putchar('\n');
     print_defects(json_object_get(answer, "errors"));
 }
@@ -131,11 +127,11 @@ static void print_check(const json_t *answer)
 static void print_filing(const json_t *f)
 {
     const json_t *status = json_object_get(f, "status"), *tasks = json_object_get(f, "tasks");
-    printf("  %-20s  %s  %s  %s\n", text_of(f, "reference"), text_of(f, "label"),
-           text_of(status, "state"), text_of(status, "case_number"));
+    printf("  %-20s  %s  %s  %s\n", json_member_str(f, "reference"), json_member_str(f, "label"),
+           json_member_str(status, "state"), json_member_str(status, "case_number"));
     for (size_t i = 0; i < json_array_size(tasks); i++) {
         const json_t *t = json_array_get(tasks, i);
-        printf("    待办 %s：%s\n", text_of(t, "task"), text_of(t, "words"));
+        printf("    待办 %s：%s\n", json_member_str(t, "task"), json_member_str(t, "words"));
         print_defects(json_object_get(t, "detail"));
         print_changes(t);
     }
@@ -156,8 +152,8 @@ static void print_filings(const json_t *answer)
     }
     const json_t *answers = json_object_get(answer, "answers");
     for (size_t i = 0; i < json_array_size(answers); i++)
-        printf("  补正“%s”：%s\n", text_of(json_array_get(answers, i), "asked"),
-               text_of(json_array_get(answers, i), "says"));
+        printf("  补正“%s”：%s\n", json_member_str(json_array_get(answers, i), "asked"),
+               json_member_str(json_array_get(answers, i), "says"));
 }
 
 enum gz_err case_text_print(const char *verb, const json_t *answer, bool *stopped)

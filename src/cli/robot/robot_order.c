@@ -12,6 +12,7 @@
 #include "cli/read_password.h"
 #include "cli/robot/flow_files.h"
 #include "cli/robot/robot_commands.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 
 enum { STATUS_REFUSED = 1, STATUS_FAILED = 4 };
@@ -175,12 +176,6 @@ static enum gz_err staff_request(const struct order_options *o, json_t **r)
 
 /* --- answers ---------------------------------------------------------------------------------- */
 
-static const char *text_of(const json_t *row, const char *name)
-{
-    const char *text = json_string_value(json_object_get(row, name));
-    return text == NULL ? "" : text;
-}
-
 static int tell_answer(const struct order_options *o, const json_t *answer)
 {
     const json_t *tasks = json_object_get(answer, "tasks"), *row;
@@ -193,21 +188,22 @@ static int tell_answer(const struct order_options *o, const json_t *answer)
     }
     json_array_foreach(tasks, i, row)
         printf("%lld  %s  %s  %s  %s\n", json_integer_value(json_object_get(row, "id")),
-               text_of(row, "contract_no"), text_of(row, "name"), text_of(row, "label"),
-               text_of(row, "why"));
+               json_member_str(row, "contract_no"), json_member_str(row, "name"),
+               json_member_str(row, "label"), json_member_str(row, "why"));
     json_array_foreach(questions, i, row)
         printf("等人回答 %lld  任务 %lld  %s（图见 --json 的 picture）\n",
                json_integer_value(json_object_get(row, "question")),
-               json_integer_value(json_object_get(row, "task")), text_of(row, "text"));
+               json_integer_value(json_object_get(row, "task")), json_member_str(row, "text"));
     if (o->by != NULL)
         printf("%s %s\n", o->account != NULL || o->document != NULL ? "已登记" : "已删去",
                o->names[0]);
     if (json_object_get(answer, "asked") != NULL)
-        printf("已交给机器人：%lld 份合同%s%s\n",
-               json_integer_value(json_object_get(answer, "asked")),
-               *text_of(answer, "begins") == 0 ? "" : "，", text_of(answer, "begins"));
+        printf(
+            "已交给机器人：%lld 份合同%s%s\n", json_integer_value(json_object_get(answer, "asked")),
+            *json_member_str(answer, "begins") == 0 ? "" : "，", json_member_str(answer, "begins"));
     json_array_foreach(refused, i, row)
-        printf("没有交办  %s  %s\n", text_of(row, "contract_no"), text_of(row, "why"));
+        printf("没有交办  %s  %s\n", json_member_str(row, "contract_no"),
+               json_member_str(row, "why"));
     return json_array_size(refused) > 0 ? STATUS_REFUSED : STATUS_OK;
 }
 

@@ -7,6 +7,7 @@
 
 #include "app/litigation/board/suit_overview.h"
 #include "base/date.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "store/litigation/suit.h"
 
@@ -77,23 +78,18 @@ static void unlock_board(pthread_mutex_t **lock)
 
 /* --- taking over what was made anew ----------------------------------------------------------- */
 
-static const char *member_of(const json_t *row, const char *name)
-{
-    const char *text = json_string_value(json_object_get(row, name));
-    return text == NULL ? "" : text;
-}
-
 static enum gz_err read_row(json_t *json, struct board_row *r)
 {
     struct date   day;
     const json_t *expiry = json_object_get(json, "expiry");
-    (void)snprintf(r->id, sizeof r->id, "%s", member_of(json, "id"));
-    (void)snprintf(r->lender, sizeof r->lender, "%s", member_of(json, "lender"));
-    (void)snprintf(r->sub_branch, sizeof r->sub_branch, "%s", member_of(json, "sub_branch"));
-    if (date_decode(bytes_str(member_of(expiry, "on")), &day) == GZ_OK) r->ends = date_to_days(day);
+    (void)snprintf(r->id, sizeof r->id, "%s", json_member_str(json, "id"));
+    (void)snprintf(r->lender, sizeof r->lender, "%s", json_member_str(json, "lender"));
+    (void)snprintf(r->sub_branch, sizeof r->sub_branch, "%s", json_member_str(json, "sub_branch"));
+    if (date_decode(bytes_str(json_member_str(expiry, "on")), &day) == GZ_OK)
+        r->ends = date_to_days(day);
     for (int i = RESULT_READY; i < RESULTS; i++)
-        if (strcmp(member_of(json, "result"), result_names[i]) == 0) r->result = i;
-    (void)(money_decode(bytes_str(member_of(json, "total")), &r->total) == GZ_OK);
+        if (strcmp(json_member_str(json, "result"), result_names[i]) == 0) r->result = i;
+    (void)(money_decode(bytes_str(json_member_str(json, "total")), &r->total) == GZ_OK);
     r->is_changed = json_is_true(json_object_get(json, "is_changed"));
     json_object_del(json, "lender");
     char *text = json_dumps(json, JSON_COMPACT);

@@ -14,6 +14,7 @@
 #include "app/record/loan_text.h"
 #include "base/beijing.h"
 #include "host/host.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/court_state.h"
 #include "litigation/suit_advice.h"
@@ -27,12 +28,6 @@
 static json_t *json_of(struct bytes b)
 {
     return json_stringn(b.n == 0 ? "" : (const char *)b.p, b.n);
-}
-
-static struct bytes text_at(const json_t *object, const char *name)
-{
-    const json_t *value = json_object_get(object, name);
-    return json_is_string(value) ? bytes_str(json_string_value(value)) : (struct bytes){0};
 }
 
 /* --- sealing ---------------------------------------------------------------------------------- */
@@ -91,7 +86,7 @@ static void set_branch(json_t *row, const struct loan_facts *f, const json_t *su
 {
     const struct voucher_record *contract = loan_fact_record(f, "loan.contract", 0);
     const struct bytes           lender = loan_fact(f, contract, "lender");
-    const struct bytes           plaintiff = text_at(json_object_get(suit, "plaintiff"), "name");
+    const struct bytes plaintiff = json_member_bytes(json_object_get(suit, "plaintiff"), "name");
     json_object_set_new(row, "lender", json_of(plaintiff.n > 0 ? plaintiff : lender));
     json_object_set_new(row, "sub_branch", json_of(loan_fact(f, contract, "sub_branch")));
 }
@@ -127,7 +122,7 @@ static enum gz_err set_expiry(json_t *row, const json_t *suit, bool *is_whole)
 static void advise_finding(json_t *finding)
 {
     const struct suit_advice a =
-        suit_advice_of(text_at(finding, "code"), text_at(finding, "words"));
+        suit_advice_of(json_member_bytes(finding, "code"), json_member_bytes(finding, "words"));
     json_t *reason = json_of(a.reason), *remedy = json_of(a.remedy);
     json_object_set_new(finding, "title", json_of(a.title));
     json_object_set_new(finding, "reason", reason);
@@ -144,7 +139,7 @@ void suit_findings_advise(json_t *list)
 static json_t *find_finding(const struct suit_findings *f, const char *code)
 {
     for (size_t i = 0; i < json_array_size(f->list); i++)
-        if (bytes_eq(text_at(json_array_get(f->list, i), "code"), bytes_str(code)))
+        if (bytes_eq(json_member_bytes(json_array_get(f->list, i), "code"), bytes_str(code)))
             return json_array_get(f->list, i);
     return NULL;
 }
@@ -163,8 +158,8 @@ static void set_result(json_t *row, const struct suit_findings *f)
                                                       : "ready"));
     for (size_t i = 0; i < json_array_size(f->list); i++) {
         json_t *finding = json_array_get(f->list, i);
-        if (!bytes_eq(text_at(finding, "level"), bytes_str(level))) continue;
-        if (scans != NULL && bytes_eq(text_at(finding, "code"), BYTES_LIT("missing")))
+        if (!bytes_eq(json_member_bytes(finding, "level"), bytes_str(level))) continue;
+        if (scans != NULL && bytes_eq(json_member_bytes(finding, "code"), BYTES_LIT("missing")))
             finding = scans;
         json_object_set(row, "reason", json_object_get(finding, "title"));
         return;
@@ -241,7 +236,7 @@ static enum gz_err note_filing(void *ctx, const struct filing *f)
     DEFER(json_unref)
     json_t *status =
         f->status.n == 0 ? NULL : json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
-    const struct bytes state = text_at(status, "state");
+    const struct bytes state = json_member_bytes(status, "state");
     const char        *label = court_label(state);
     const bool         is_there = f->context.state == FILING_FILED && label != NULL;
     json_t            *filed =
@@ -270,7 +265,7 @@ enum gz_err suit_set_filed(struct db *db, int64_t suit_id, json_t *to)
 static bool is_at_court(const json_t *row)
 {
     static const char *const states[] = {"received", "supplement_due", "accepted", "concluded"};
-    const struct bytes       state = text_at(json_object_get(row, "filed"), "state");
+    const struct bytes       state = json_member_bytes(json_object_get(row, "filed"), "state");
     for (size_t i = 0; i < COUNT_OF(states); i++)
         if (bytes_eq(state, bytes_str(states[i]))) return true;
     return false;

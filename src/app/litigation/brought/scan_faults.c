@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "document/recognition/field_check.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 
 enum { FAULT_VALUES_MAX = 64 };
@@ -18,16 +19,10 @@ static void one_paper_fini(struct one_paper *p)
     for (size_t i = 0; i < p->n; i++) paper_value_fini(&p->values[i]);
 }
 
-static const char *field_text(const json_t *field, const char *member)
-{
-    const char *text = json_string_value(json_object_get(field, member));
-    return text == NULL ? "" : text;
-}
-
 /* Fields of a further paper have its page behind their names: 地址（第2页）. */
 static const char *field_page(const json_t *field)
 {
-    const char *name = field_text(field, "name"), *page = strstr(name, "（第");
+    const char *name = json_member_str(field, "name"), *page = strstr(name, "（第");
     return page == NULL ? name + strlen(name) : page;
 }
 
@@ -42,7 +37,7 @@ static enum value_form field_form(const json_t *field, struct bytes name)
                 {"日期", VALUE_DATE},          {"起始日", VALUE_DATE},
                 {"到期日", VALUE_DATE},        {"有效期起", VALUE_DATE},
                 {"有效期止", VALUE_LAST_DAY}};
-    const enum value_form said = value_form_named(bytes_str(field_text(field, "form")));
+    const enum value_form said = value_form_named(bytes_str(json_member_str(field, "form")));
     if (said != VALUE_FORMS_N) return said == VALUE_SECOND_DATE ? VALUE_DATE : said;
     for (size_t i = 0; i < COUNT_OF(ends); i++)
         if (bytes_ends(name, bytes_str(ends[i].end))) return ends[i].form;
@@ -52,8 +47,8 @@ static enum value_form field_form(const json_t *field, struct bytes name)
 /* People may write a day or an amount as the paper does. A number counts as it is typed. */
 static enum gz_err one_paper_add(struct one_paper *p, const json_t *field)
 {
-    const char                    *name = field_text(field, "name");
-    const struct bytes             text = bytes_str(field_text(field, "text"));
+    const char                    *name = json_member_str(field, "name");
+    const struct bytes             text = bytes_str(json_member_str(field, "text"));
     DEFER(value_fini) struct value found = {0};
     struct paper_value            *v = &p->values[p->n];
     p->names[p->n++] = name;
@@ -62,7 +57,7 @@ static enum gz_err one_paper_add(struct one_paper *p, const json_t *field)
     const bool has_ways =
         v->form == VALUE_DATE || v->form == VALUE_LAST_DAY || v->form == VALUE_MONEY;
     /* On a paper an amount is known by its unit, which nobody types. */
-    TRY(buf_add_all(&v->text, field_text(field, "text"), v->form == VALUE_MONEY ? "元" : ""));
+    TRY(buf_add_all(&v->text, json_member_str(field, "text"), v->form == VALUE_MONEY ? "元" : ""));
     const bool is_found = has_ways && value_find(v->form, buf_bytes(&v->text), &found) == GZ_OK;
     v->text.n = 0;
     return buf_add(&v->text, is_found ? buf_bytes(&found.text) : text);

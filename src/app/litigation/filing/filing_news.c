@@ -8,17 +8,12 @@
 #include "base/text.h"
 #include "core/receipt.h"
 #include "host/host.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/court_correction.h"
 #include "litigation/filing_receipt.h"
 #include "litigation/suit_fact.h"
 #include "store/litigation/filing_todo.h"
-
-static struct bytes text_of(const json_t *object, const char *member)
-{
-    const json_t *v = json_object_get(object, member);
-    return (struct bytes){(const uint8_t *)json_string_value(v), json_string_length(v)};
-}
 
 /* --- one event -------------------------------------------------------------------------------- */
 
@@ -36,7 +31,7 @@ static enum gz_err keep_status(struct db *db, struct filing *f, const json_t *st
 {
     assert(status != NULL);
     TRY(dump_json(status, &f->status));
-    if (f->receipt.n == 0) TRY(buf_add(&f->receipt, text_of(status, "receipt")));
+    if (f->receipt.n == 0) TRY(buf_add(&f->receipt, json_member_bytes(status, "receipt")));
     return filing_todo_pass(db, f->id);
 }
 
@@ -114,7 +109,7 @@ bool filing_court_says(const struct filing *f, struct bytes words)
     DEFER(json_unref)
     json_t *status =
         f->status.n == 0 ? NULL : json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
-    const struct bytes state = text_of(status, "state");
+    const struct bytes state = json_member_bytes(status, "state");
     return state.n > 0 && fact_has_word(words, state);
 }
 
@@ -123,7 +118,7 @@ bool filing_is_dismissed(const json_t *status)
     const json_t *entry;
     size_t        i;
     json_array_foreach(json_object_get(status, "docket"), i, entry)
-        if (bytes_eq(text_of(entry, "code"), BYTES_LIT(DISMISSED_CODE))) return true;
+        if (bytes_eq(json_member_bytes(entry, "code"), BYTES_LIT(DISMISSED_CODE))) return true;
     return false;
 }
 
@@ -132,8 +127,8 @@ struct money filing_open_fee(const json_t *status)
     const json_t *fee = json_object_get(status, "fee");
     struct money  due = {0}, paid = {0}, left = {0};
     if (filing_is_dismissed(status)) return left; /* such a case costs no fee */
-    if (fee == NULL || money_decode(text_of(fee, "amount"), &due) != GZ_OK) return left;
-    (void)(money_decode(text_of(fee, "paid"), &paid) == GZ_OK);
+    if (fee == NULL || money_decode(json_member_bytes(fee, "amount"), &due) != GZ_OK) return left;
+    (void)(money_decode(json_member_bytes(fee, "paid"), &paid) == GZ_OK);
     (void)(money_subtract(due, paid, &left) == GZ_OK); /* more was paid: nothing is left */
     return left;
 }
@@ -147,7 +142,7 @@ static json_t *status_of(const struct filing *f)
 static bool is_our_line(const struct filing *f, const json_t *status)
 {
     struct hash line;
-    return text_from_hex(text_of(status, "sm3"), line.b, sizeof line.b) == GZ_OK &&
+    return text_from_hex(json_member_bytes(status, "sm3"), line.b, sizeof line.b) == GZ_OK &&
            hash_eq(line, f->line);
 }
 
@@ -159,14 +154,15 @@ static enum gz_err check_receipt(const struct court *court, const struct filing 
     struct filing_receipt r;
     struct note           note;
     struct time           received_at;
-    TRY(filing_receipt_decode(text_of(status, "receipt"), &note, &r, why));
+    TRY(filing_receipt_decode(json_member_bytes(status, "receipt"), &note, &r, why));
     const struct receipt signed_by = {.org = r.court};
     TRY(receipt_verify(&note, &signed_by, court->receipt_keys, court->receipt_keys_n, why));
     *why = "a receipt for something else";
-    const bool fits = bytes_eq(r.filer, bytes_str(filer)) && hash_eq(r.sm3, f->line) &&
-                      bytes_eq(r.reference, bytes_str(f->reference)) &&
-                      time_decode(text_of(status, "received_at"), &received_at) == GZ_OK &&
-                      time_cmp(r.received_at, received_at) == 0;
+    const bool fits =
+        bytes_eq(r.filer, bytes_str(filer)) && hash_eq(r.sm3, f->line) &&
+        bytes_eq(r.reference, bytes_str(f->reference)) &&
+        time_decode(json_member_bytes(status, "received_at"), &received_at) == GZ_OK &&
+        time_cmp(r.received_at, received_at) == 0;
     return fits ? GZ_OK : GZ_MISMATCH;
 }
 
@@ -176,10 +172,10 @@ enum gz_err filing_check_status(const struct court *court, const struct filing *
                                 const json_t *status, const char **why)
 {
     DEFER(json_unref) json_t *held = status_of(f);
-    const struct bytes        wire = text_of(status, "receipt");
+    const struct bytes        wire = json_member_bytes(status, "receipt");
     *why = "another receipt than before";
     if (f->receipt.n > 0 && bytes_eq(buf_bytes(&f->receipt), wire)) return GZ_OK;
-    if (held != NULL && bytes_eq(text_of(held, "receipt"), wire)) return GZ_OK;
+    if (held != NULL && bytes_eq(json_member_bytes(held, "receipt"), wire)) return GZ_OK;
     if (f->receipt.n > 0 && f->context.version > 0) return GZ_MISMATCH;
     return check_receipt(court, f, status, why) == GZ_OK ? GZ_OK : GZ_MISMATCH;
 }
@@ -208,7 +204,7 @@ enum gz_err filing_put_status(const struct court *court, struct db *db, const js
     const json_t                    *version = json_object_get(status, "version");
     enum filing_act_kind             act;
     const char                      *why;
-    TRY(filing_get(db, text_of(status, "reference"), &f));
+    TRY(filing_get(db, json_member_bytes(status, "reference"), &f));
     if (!is_our_line(&f, status))
         return filing_happen(db, &f, (struct filing_event){.kind = FILING_OTHER}, &p, &act, NULL);
     *is_wrong = filing_check_status(court, &f, status, &why) != GZ_OK;
@@ -216,7 +212,7 @@ enum gz_err filing_put_status(const struct court *court, struct db *db, const js
     TRY(keep_longer_docket(db, &f, status, (uint64_t)json_integer_value(version)));
     const struct filing_event e = {.kind = FILING_STATUS,
                                    .version = (uint64_t)json_integer_value(version),
-                                   .court_state = text_of(status, "state"),
+                                   .court_state = json_member_bytes(status, "state"),
                                    .is_fee_open = money_fen(filing_open_fee(status)) > 0};
     return filing_happen(db, &f, e, &p, &act, NULL);
 }

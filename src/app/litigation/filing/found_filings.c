@@ -11,6 +11,7 @@
 #include "app/record/notice_lost_time.h"
 #include "base/text.h"
 #include "host/host.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
@@ -18,12 +19,6 @@
 #include "store/litigation/filing_file.h"
 
 enum { LOANS_MAX = 32, ROUNDS_MAX = 8 };
-
-static const char *text_at(const json_t *object, const char *member)
-{
-    const char *text = json_string_value(json_object_get(object, member));
-    return text == NULL ? "" : text;
-}
 
 /* --- until all are known ---------------------------------------------------------------------- */
 
@@ -75,7 +70,7 @@ enum gz_err found_filing_note(struct db *db, const json_t *status)
 {
     DEFER(db_rollback) struct db                *open = NULL;
     DEFER(found_filing_fini) struct found_filing f = {0};
-    const char                                  *reference = text_at(status, "reference");
+    const char                                  *reference = json_member_str(status, "reference");
     if (reference[0] == 0 || strlen(reference) > FILING_REFERENCE_MAX) return GZ_OK;
     TRY(db_begin(db));
     open = db;
@@ -115,7 +110,7 @@ static enum gz_err search_originals(const struct filing_sender *s, const json_t 
 {
     const json_t *list = json_object_get(line, "evidence");
     for (size_t i = 0; i < json_array_size(list); i++) {
-        const char  *digest = text_at(json_array_get(list, i), "sm3");
+        const char  *digest = json_member_str(json_array_get(list, i), "sm3");
         const size_t before = x->n;
         struct hash  sm3;
         uint8_t      keyed[HASH_SIZE];
@@ -136,7 +131,7 @@ static enum gz_err is_about_loan(const struct filing_sender *s, int64_t matter_i
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
     const char                              *why = "";
-    const char   *no = text_at(json_object_get(line, "elements"), "contract_number");
+    const char   *no = json_member_str(json_object_get(line, "elements"), "contract_number");
     struct matter m;
     TRY(matter_get_id(s->db, matter_id, &m));
     const enum gz_err e = loan_facts_read(s->bank, s->db, false, bytes_str(m.handle), &f, &why);
@@ -154,7 +149,7 @@ static enum gz_err find_owner(const struct filing_sender *s, struct lost_filing 
     DEFER(filing_fini) struct filing about = {0};
     struct loan_search               x = {0};
     const json_t                    *line = l->parcel.filing;
-    const char                      *named = text_at(line, "about");
+    const char                      *named = json_member_str(line, "about");
     TRY(lost_time_covers(s->db, l->f.context.sent_s * 1000, FILING_FENCE_S * 1000, is_ours));
     TRY(search_originals(s, line, &x));
     *is_ours |= x.has_unsent;
@@ -222,7 +217,7 @@ static enum gz_err check_is_suit(struct db *db, struct bytes reference, struct b
     DEFER(found_filing_fini) struct found_filing f = {0};
     TRY(get_open(db, reference, &f, why));
     DEFER(json_unref) json_t *status = json_loadb((const char *)f.status.p, f.status.n, 0, NULL);
-    if (strcmp(text_at(status, "kind"), "first_instance") == 0) return GZ_OK;
+    if (strcmp(json_member_str(status, "kind"), "first_instance") == 0) return GZ_OK;
     (void)buf_add_str(why, "这是对另一件诉讼的申请：请先指明那件诉讼的贷款，这件随后自动接管");
     return GZ_CONFLICT;
 }

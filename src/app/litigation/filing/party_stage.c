@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "app/loan/loan_note.h"
+#include "host/json_member.h"
 
 const char *party_stage_name(enum party_stage s)
 {
@@ -16,15 +17,9 @@ const char *party_stage_name(enum party_stage s)
 
 /* --- entries ---------------------------------------------------------------------------------- */
 
-static const char *entry_text(const json_t *entry, const char *member)
-{
-    const char *text = json_string_value(json_object_get(entry, member));
-    return text == NULL ? "" : text;
-}
-
 static bool entry_says(const json_t *entry, const char *member, const char *word)
 {
-    return strcmp(entry_text(entry, member), word) == 0;
+    return strcmp(json_member_str(entry, member), word) == 0;
 }
 
 /* The bit of whom it names; 0: nobody. */
@@ -42,8 +37,8 @@ static bool is_day_before(struct date a, struct date b)
 enum gz_err docket_day(const json_t *entry, struct date *out)
 {
     struct date told, happened;
-    TRY(loan_day(bytes_str(entry_text(entry, "at")), &told));
-    if (loan_day(bytes_str(entry_text(entry, "when")), &happened) != GZ_OK) happened = told;
+    TRY(loan_day(bytes_str(json_member_str(entry, "at")), &told));
+    if (loan_day(bytes_str(json_member_str(entry, "when")), &happened) != GZ_OK) happened = told;
     *out = is_day_before(happened, told) ? happened : told;
     return GZ_OK;
 }
@@ -62,7 +57,8 @@ static bool is_mediation(const json_t *entry)
 {
     return entry_says(entry, "code", "decision") &&
            (entry_says(entry, "result", "mediation") ||
-            (entry_says(entry, "result", "") && strstr(entry_text(entry, "text"), "调解") != NULL));
+            (entry_says(entry, "result", "") &&
+             strstr(json_member_str(entry, "text"), "调解") != NULL));
 }
 
 /* A ruling, as on a preservation, decides nothing of the claim. */
@@ -214,7 +210,7 @@ static enum party_stage stage_today(const struct party_walk *w, const json_t *st
     if (stage == PARTY_JUDGED || stage == PARTY_APPEALED) return stage_of_judgment(w, today);
     if (stage == PARTY_SERVED) return w->at.may_answer ? PARTY_SERVED : PARTY_WAITING;
     const bool is_past = stage == PARTY_HEARING &&
-                         loan_day(bytes_str(entry_text(w->at.entry, "when")), &day) == GZ_OK &&
+                         loan_day(bytes_str(json_member_str(w->at.entry, "when")), &day) == GZ_OK &&
                          is_day_before(day, today);
     return is_past ? PARTY_HEARD : stage;
 }

@@ -7,6 +7,7 @@
 #include "app/litigation/filing/filing_store.h"
 #include "app/litigation/suit/suit_text.h"
 #include "base/wiped_buf.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "store/litigation/court_feed.h"
 #include "store/litigation/filing_todo.h"
@@ -23,15 +24,9 @@ void served_suit_fini(struct served_suit *s)
 
 /* --- who is meant ----------------------------------------------------------------------------- */
 
-static struct bytes text_of(const json_t *object, const char *name)
-{
-    const char *text = json_string_value(json_object_get(object, name));
-    return text == NULL ? (struct bytes){NULL, 0} : bytes_str(text);
-}
-
 static bool has_number(const json_t *party, const char *member, struct bytes number)
 {
-    return number.n > 0 && bytes_eq(text_of(party, member), number);
+    return number.n > 0 && bytes_eq(json_member_bytes(party, member), number);
 }
 
 bool served_person_is(const struct served_person *who, const json_t *defendant)
@@ -48,10 +43,11 @@ static uint64_t places_of_defendant(const json_t *participants, const json_t *de
     size_t        i;
     uint64_t      places = 0;
     json_array_foreach(participants, i, p) {
-        const struct bytes number = text_of(p, "id_number");
+        const struct bytes number = json_member_bytes(p, "id_number");
         const bool         is_he = has_number(defendant, "id_number", number) ||
                            has_number(defendant, "credit_code", number);
-        if (is_he && i < PARTY_PLACE_MAX && bytes_eq(text_of(p, "role"), BYTES_LIT("defendant")))
+        if (is_he && i < PARTY_PLACE_MAX &&
+            bytes_eq(json_member_bytes(p, "role"), BYTES_LIT("defendant")))
             places |= (uint64_t)1 << (i + 1);
     }
     return places;

@@ -5,6 +5,7 @@
 
 #include "app/litigation/filing/filing_line.h"
 #include "base/text.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 
 enum { PATH_PARTS = 3, NAME_SIZE = 64, PHONE_DIGITS = 11, DIVISION_AT = 2 };
@@ -31,12 +32,6 @@ static const struct {
     {"65", "新疆维吾尔自治区", "新疆"}, {"71", "台湾省", "台湾"},
     {"81", "香港特别行政区", "香港"},   {"82", "澳门特别行政区", "澳门"},
 };
-
-static struct bytes text_of(const json_t *object, const char *member)
-{
-    const json_t *v = json_object_get(object, member);
-    return (struct bytes){(const uint8_t *)json_string_value(v), json_string_length(v)};
-}
 
 static size_t count_characters(struct bytes text)
 {
@@ -67,7 +62,7 @@ static enum gz_err put_row(json_t *out, struct bytes key, json_t *value)
     *rest++ = 0;
     char *member = strchr(rest, '.');
     if (member == NULL) {
-        const bool is_long = count_characters(text_of(out, name)) > SITE_TEXT_MAX;
+        const bool is_long = count_characters(json_member_bytes(out, name)) > SITE_TEXT_MAX;
         return !is_long || json_object_set(out, name, value) == 0 ? GZ_OK : GZ_MEMORY;
     }
     *member++ = 0;
@@ -127,7 +122,8 @@ static bool is_province(struct bytes rest)
 static enum gz_err complete_address(const json_t *application, json_t *party, const char *member,
                                     const char *code_member)
 {
-    const struct bytes address = text_of(party, member), code = text_of(party, code_member);
+    const struct bytes address = json_member_bytes(party, member),
+                       code = json_member_bytes(party, code_member);
     const json_t      *parties = json_object_get(application, "被告");
     struct bytes       rest = address;
     const char        *province = NULL;
@@ -139,9 +135,11 @@ static enum gz_err complete_address(const json_t *application, json_t *party, co
             if (is_province(behind) || bytes_starts(behind, BYTES_LIT("市")))
                 province = provinces[i].name;
         }
-    if (province == NULL) province = province_beside(address, text_of(application, "原告住所"));
+    if (province == NULL)
+        province = province_beside(address, json_member_bytes(application, "原告住所"));
     for (size_t i = 0; province == NULL && i < json_array_size(parties); i++)
-        province = province_beside(address, text_of(json_array_get(parties, i), "被告住所"));
+        province =
+            province_beside(address, json_member_bytes(json_array_get(parties, i), "被告住所"));
     /* GB 32100: where an organisation is registered. */
     for (size_t i = 0; province == NULL && i < COUNT_OF(provinces) && code.n > DIVISION_AT + 2; i++)
         if (memcmp(code.p + DIVISION_AT, provinces[i].code, 2) == 0) province = provinces[i].name;
@@ -168,7 +166,7 @@ static bool has_rare(struct bytes name)
 static enum gz_err complete_name(json_t *party, const char *member)
 {
     DEFER(buf_fini) struct buf name = {0};
-    const struct bytes         text = text_of(party, member);
+    const struct bytes         text = json_member_bytes(party, member);
     for (size_t i = 0; i < text.n; i++) {
         if (text.p[i] == '(') TRY(buf_add_str(&name, "（"));
         else if (text.p[i] == ')') TRY(buf_add_str(&name, "）"));
@@ -181,10 +179,10 @@ static enum gz_err complete_name(json_t *party, const char *member)
 
 static enum gz_err complete_party(const json_t *application, json_t *party)
 {
-    const struct bytes people = text_of(party, "民族");
+    const struct bytes people = json_member_bytes(party, "民族");
     TRY(complete_name(party, "被告名称"));
     TRY(complete_address(application, party, "被告住所", "被告信用代码"));
-    if (has_rare(text_of(party, "被告名称")))
+    if (has_rare(json_member_bytes(party, "被告名称")))
         json_object_set_new(party, "生僻字", json_string("是"));
     /* Some lists stop at the larger peoples. */
     if (people.n > 0)
@@ -199,7 +197,7 @@ static enum gz_err list_names(json_t *application)
     const json_t              *parties = json_object_get(application, "被告");
     for (size_t i = 0; i < json_array_size(parties); i++) {
         if (i > 0) TRY(buf_add_str(&names, "、"));
-        TRY(buf_add(&names, text_of(json_array_get(parties, i), "被告名称")));
+        TRY(buf_add(&names, json_member_bytes(json_array_get(parties, i), "被告名称")));
     }
     json_t *text = json_stringn((const char *)names.p, names.n);
     return json_object_set_new(application, "被告名单", text) == 0 ? GZ_OK : GZ_MEMORY;
@@ -216,10 +214,10 @@ static bool is_mobile(struct bytes phone)
 static enum gz_err choose_agent(json_t *application, struct buf *why)
 {
     const json_t      *agents = json_object_get(application, "代理人");
-    const struct bytes head = text_of(application, "负责人电话");
+    const struct bytes head = json_member_bytes(application, "负责人电话");
     for (size_t i = 0; i < json_array_size(agents); i++) {
         json_t            *agent = json_array_get(agents, i);
-        const struct bytes phone = text_of(agent, "代理人电话");
+        const struct bytes phone = json_member_bytes(agent, "代理人电话");
         if (!is_mobile(phone) || bytes_eq(phone, head)) continue;
         if (json_object_update(application, agent) != 0) return GZ_MEMORY;
         json_object_del(application, "代理人");
@@ -232,12 +230,12 @@ static enum gz_err choose_agent(json_t *application, struct buf *why)
 
 static enum gz_err check_party(const json_t *party, struct buf *why)
 {
-    const struct bytes name = text_of(party, "被告名称");
+    const struct bytes name = json_member_bytes(party, "被告名称");
     const int          n = (int)name.n;
     const char        *who = (const char *)name.p;
-    if (!is_mobile(text_of(party, "被告电话")))
+    if (!is_mobile(json_member_bytes(party, "被告电话")))
         TRY(buf_addf(why, "%.*s没有 11 位手机号码；", n, who));
-    if (province_of(text_of(party, "被告住所")) == NULL)
+    if (province_of(json_member_bytes(party, "被告住所")) == NULL)
         TRY(buf_addf(why, "%.*s的住所没有写省份；", n, who));
     return GZ_OK;
 }
@@ -249,7 +247,7 @@ static enum gz_err check_application(const json_t *application, struct buf *why)
     for (size_t i = 0; i < json_array_size(parties); i++)
         TRY(check_party(json_array_get(parties, i), why));
     for (size_t i = 0; i < COUNT_OF(texts); i++)
-        if (count_characters(text_of(application, texts[i])) > SITE_TEXT_MAX)
+        if (count_characters(json_member_bytes(application, texts[i])) > SITE_TEXT_MAX)
             TRY(buf_addf(why, "%s超过 %d 字，网站写不下：请到立案窗口提交；", texts[i],
                          SITE_TEXT_MAX));
     return GZ_OK;

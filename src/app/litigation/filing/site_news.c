@@ -7,17 +7,12 @@
 #include "app/litigation/filing/filing_news.h"
 #include "base/beijing.h"
 #include "base/date.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "robot/flow_once.h"
 #include "store/litigation/filing_todo.h"
 
 enum { FIRST_LOOK_MS = 10 * 60 * 1000 };
-
-static const char *text_of(const json_t *object, const char *member)
-{
-    const char *text = json_string_value(json_object_get(object, member));
-    return text == NULL ? "" : text;
-}
 
 /* --- tasks ------------------------------------------------------------------------------------ */
 
@@ -123,11 +118,11 @@ static enum gz_err put_fee(json_t *status, const json_t *progress)
 {
     static const char *const members[][2] = {
         {"amount", "案件受理费"}, {"payment_code", "缴费码"}, {"due_by", "缴费截止日"}};
-    if (text_of(progress, "案件受理费")[0] == 0) return GZ_OK;
+    if (json_member_str(progress, "案件受理费")[0] == 0) return GZ_OK;
     json_t *fee = json_object_get(status, "fee");
     if (fee == NULL) json_object_set_new(status, "fee", fee = json_object());
     for (size_t i = 0; i < COUNT_OF(members); i++)
-        if (text_of(progress, members[i][1])[0] != 0)
+        if (json_member_str(progress, members[i][1])[0] != 0)
             json_object_set(fee, members[i][0], json_object_get(progress, members[i][1]));
     return GZ_OK;
 }
@@ -136,7 +131,7 @@ static enum gz_err put_fee(json_t *status, const json_t *progress)
  * there. */
 static json_t *case_number_of(const json_t *progress)
 {
-    const char *text = text_of(progress, "案号");
+    const char *text = json_member_str(progress, "案号");
     const char *from = strstr(text, "（");
     if (from == NULL) from = strchr(text, '(');
     const char *end = from == NULL ? NULL : strstr(from, "号");
@@ -147,14 +142,14 @@ static json_t *case_number_of(const json_t *progress)
 /* The newest remark stands above the others. */
 static const char *remark_of(const json_t *result)
 {
-    return text_of(json_array_get(json_object_get(result, "经过"), 0), "审核意见");
+    return json_member_str(json_array_get(json_object_get(result, "经过"), 0), "审核意见");
 }
 
 /* *is_new: something has changed. GZ_MISSING: a word that is not known. */
 static enum gz_err put_progress(json_t *status, const json_t *result, struct time now, bool *is_new)
 {
     const json_t *progress = json_object_get(result, "进度");
-    const char   *word = text_of(progress, "审核状态"), *remark = remark_of(result);
+    const char   *word = json_member_str(progress, "审核状态"), *remark = remark_of(result);
     size_t        i = 0;
     while (i < COUNT_OF(words) && strcmp(words[i].word, word) != 0) i++;
     if (i == COUNT_OF(words)) return GZ_MISSING;
@@ -168,8 +163,8 @@ static enum gz_err put_progress(json_t *status, const json_t *result, struct tim
     const json_t *docket = json_object_get(status, "docket");
     const json_t *last = json_array_get(docket, json_array_size(docket) - 1);
     const bool    is_told =
-        words[i].code == NULL || (strcmp(text_of(last, "code"), words[i].code) == 0 &&
-                                  strcmp(text_of(last, "text"), remark) == 0);
+        words[i].code == NULL || (strcmp(json_member_str(last, "code"), words[i].code) == 0 &&
+                                  strcmp(json_member_str(last, "text"), remark) == 0);
     if (!is_told) TRY(add_to_docket(status, "clerk", words[i].code, remark, now));
     *is_new = !json_equal(before, status);
     return GZ_OK;
@@ -179,7 +174,7 @@ static enum gz_err put_progress(json_t *status, const json_t *result, struct tim
 static enum gz_err take_status(struct db *db, struct filing *f, json_t *status)
 {
     const uint64_t version = f->context.version + 1;
-    const char    *state = text_of(status, "state");
+    const char    *state = json_member_str(status, "state");
     json_object_set_new(status, "version", json_integer((json_int_t)version));
     const struct filing_papers p = {.status = status};
     const struct filing_event  e = {.kind = FILING_STATUS,
@@ -239,7 +234,8 @@ static enum gz_err take_receipt(struct db *db, const struct site_news *news, str
     const bool    is_suit = strcmp(f->kind, "first_instance") == 0;
     char          text[SITE_NAME_MAX + 32];
     /* A supplement is seen under the number of its suit, which stays alone with it. */
-    if (is_suit) (void)snprintf(s->receipt, sizeof s->receipt, "%s", text_of(values, "收件编号"));
+    if (is_suit)
+        (void)snprintf(s->receipt, sizeof s->receipt, "%s", json_member_str(values, "收件编号"));
     (void)snprintf(s->login, sizeof s->login, "%s", news->task->login);
     s->look_ms =
         is_suit ? time_to_ms(news->now) +
@@ -257,7 +253,7 @@ static enum gz_err take_receipt(struct db *db, const struct site_news *news, str
     TRY(e);
     DEFER(json_unref) json_t *status = status_of(f, s, news->now);
     if (status == NULL) return GZ_CORRUPT;
-    (void)snprintf(text, sizeof text, "收件编号 %s", text_of(values, "收件编号"));
+    (void)snprintf(text, sizeof text, "收件编号 %s", json_member_str(values, "收件编号"));
     TRY(add_to_docket(status, "platform", "received", text, news->now));
     f->context.sent_s = news->now.s;
     TRY(note_others(status, once));
@@ -273,7 +269,7 @@ static enum gz_err take_stop(struct db *db, const struct site_news *news, struct
     const bool    may_be_there = json_object_size(begun) > 0;
     DEFER(json_unref)
     json_t *detail = json_pack("[{s:s, s:s, s:s}]", "code", "site", "pointer", "", "detail",
-                               text_of(news->said, "why"));
+                               json_member_str(news->said, "why"));
     const struct filing_papers p = {.detail = detail};
     enum filing_act_kind       act;
     const struct filing_event  e = {.kind = may_be_there ? FILING_LOST : FILING_DEFECTS};
@@ -303,7 +299,7 @@ static enum gz_err take_look(struct db *db, const struct site_news *news, struct
     bool                      is_new = false;
     if (status == NULL) return GZ_CORRUPT;
     /* What the court has ruled the site does not know. */
-    s->look_ms = strstr(text_of(status, "state"), "withdrawn") != NULL
+    s->look_ms = strstr(json_member_str(status, "state"), "withdrawn") != NULL
                      ? 0
                      : time_to_ms(news->now) + news->look_every_ms;
     if (s->look_ms == 0) return GZ_OK;
@@ -316,7 +312,7 @@ static enum gz_err take_look(struct db *db, const struct site_news *news, struct
         return filing_todo_put(db, &told);
     }
     TRY(e);
-    const char *state = text_of(status, "state");
+    const char *state = json_member_str(status, "state");
     const bool  is_numbered =
         json_object_get(status, "case_number") != NULL && json_object_get(status, "fee") != NULL;
     const bool is_over = strcmp(state, "refused") == 0 || strcmp(state, "returned") == 0 ||
@@ -359,7 +355,7 @@ enum gz_err site_fee_paid(struct db *db, int64_t filing_id, struct time now)
     json_t *fee = json_object_get(status, "fee");
     if (fee == NULL) return GZ_MISSING;
     json_object_set(fee, "paid", json_object_get(fee, "amount"));
-    TRY(add_to_docket(status, "filer", "fee_paid", text_of(fee, "amount"), now));
+    TRY(add_to_docket(status, "filer", "fee_paid", json_member_str(fee, "amount"), now));
     return take_status(db, &f, status);
 }
 
@@ -370,7 +366,7 @@ enum gz_err site_withdrawn(struct db *db, int64_t filing_id, const char *state, 
     struct site_filing               s;
     TRY(read_status(db, filing_id, now, &f, &s, &status));
     if (status == NULL) return GZ_CORRUPT;
-    if (f.context.state != FILING_FILED || strcmp(text_of(status, "state"), state) == 0)
+    if (f.context.state != FILING_FILED || strcmp(json_member_str(status, "state"), state) == 0)
         return GZ_MISSING;
     s.look_ms = 0;
     TRY(site_filing_put(db, &s));

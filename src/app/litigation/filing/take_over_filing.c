@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/suit_fact.h"
 #include "store/evidence/audit.h"
@@ -25,12 +26,6 @@
 #include "store/people/account.h"
 
 static const char taken_note[] = "由法院的清单接管：原稿已随数据库丢失，内容以法院所收的申请为准";
-
-static const char *text_at(const json_t *object, const char *member)
-{
-    const char *text = json_string_value(json_object_get(object, member));
-    return text == NULL ? "" : text;
-}
 
 void lost_filing_fini(struct lost_filing *l)
 {
@@ -64,12 +59,13 @@ enum gz_err lost_filing_read(struct filing_sender *s, const json_t *status, stru
 {
     struct filing *f = &out->f;
     struct time    received_at;
-    const int n = snprintf(f->reference, sizeof f->reference, "%s", text_at(status, "reference"));
+    const int      n =
+        snprintf(f->reference, sizeof f->reference, "%s", json_member_str(status, "reference"));
     *why = "the status has not its form";
     out->status = status;
     if (n <= 0 || n >= (int)sizeof f->reference ||
-        text_from_hex(bytes_str(text_at(status, "sm3")), f->line.b, HASH_SIZE) != GZ_OK ||
-        time_decode(bytes_str(text_at(status, "received_at")), &received_at) != GZ_OK)
+        text_from_hex(bytes_str(json_member_str(status, "sm3")), f->line.b, HASH_SIZE) != GZ_OK ||
+        time_decode(bytes_str(json_member_str(status, "received_at")), &received_at) != GZ_OK)
         return GZ_MISMATCH;
     f->context = (struct filing_context){.state = FILING_READY, .sent_s = received_at.s};
     TRY(filing_check_status(s->client.court, f, status, why));
@@ -78,10 +74,11 @@ enum gz_err lost_filing_read(struct filing_sender *s, const json_t *status, stru
     out->parcel.filing =
         json_loadb((const char *)out->line.p, out->line.n, JSON_REJECT_DUPLICATES, NULL);
     const json_t *line = out->parcel.filing;
-    (void)snprintf(f->kind, sizeof f->kind, "%s", text_at(line, "kind"));
-    (void)snprintf(f->batch, sizeof f->batch, "%s", text_at(line, "batch"));
-    return strcmp(text_at(line, "reference"), f->reference) == 0 && f->kind[0] != 0 ? GZ_OK
-                                                                                    : GZ_MISMATCH;
+    (void)snprintf(f->kind, sizeof f->kind, "%s", json_member_str(line, "kind"));
+    (void)snprintf(f->batch, sizeof f->batch, "%s", json_member_str(line, "batch"));
+    return strcmp(json_member_str(line, "reference"), f->reference) == 0 && f->kind[0] != 0
+               ? GZ_OK
+               : GZ_MISMATCH;
 }
 
 /* --- its papers ------------------------------------------------------------------------------- */
@@ -132,9 +129,9 @@ static enum gz_err take_files(struct filing_sender *s, struct lost_filing *l)
         for (size_t k = 0; k < json_array_size(list); k++) {
             const json_t *item = json_array_get(list, k);
             const json_t *records = json_object_get(item, "records");
-            TRY(take_file(s, l, text_at(item, "sm3")));
+            TRY(take_file(s, l, json_member_str(item, "sm3")));
             if (json_object_get(item, "certificate") != NULL)
-                TRY(take_file(s, l, text_at(item, "certificate")));
+                TRY(take_file(s, l, json_member_str(item, "certificate")));
             for (size_t r = 0; r < json_array_size(records); r++) {
                 const char *digest = json_string_value(json_array_get(records, r));
                 if (digest != NULL) TRY(take_file(s, l, digest));
@@ -162,11 +159,11 @@ static enum gz_err keep_papers(struct filing_sender *s, struct lost_filing *l)
     if (l->papers == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < n; i++) {
         const json_t             *one = json_array_get(list, i);
-        const struct filing_file *file = find_file(&l->parcel, text_at(one, "sm3"));
+        const struct filing_file *file = find_file(&l->parcel, json_member_str(one, "sm3"));
         struct court_paper       *p = &l->papers[l->papers_n];
         if (file == NULL) continue;
-        (void)snprintf(p->slot, sizeof p->slot, "%s", text_at(one, "slot"));
-        (void)snprintf(p->name, sizeof p->name, "%s", text_at(one, "name"));
+        (void)snprintf(p->slot, sizeof p->slot, "%s", json_member_str(one, "slot"));
+        (void)snprintf(p->name, sizeof p->name, "%s", json_member_str(one, "name"));
         l->papers_n++;
         TRY(court_paper_seal(s->bank, s->db, &l->f, buf_bytes(&file->sealed), p));
     }
@@ -207,7 +204,7 @@ static enum gz_err seal_suit(struct filing_sender *s, const struct lost_filing *
     DEFER(court_feed_fini) struct court_feed feed = {0};
     char                                     court[COURT_NAME_MAX + 1];
     TRY(court_feed_get(s->db, &feed));
-    court_name_of(&feed, bytes_str(text_at(l->parcel.filing, "court")), court);
+    court_name_of(&feed, bytes_str(json_member_str(l->parcel.filing, "court")), court);
     DEFER(json_unref) json_t *text = taken_suit_make(l->parcel.filing, court);
     if (text == NULL) return GZ_MEMORY;
     out->matter_id = l->f.matter_id;
@@ -218,7 +215,7 @@ static enum gz_err seal_suit(struct filing_sender *s, const struct lost_filing *
 static bool is_pending(const json_t *status)
 {
     return !fact_has_word(BYTES_LIT("returned refused withdrawn deemed_withdrawn"),
-                          bytes_str(text_at(status, "state")));
+                          bytes_str(json_member_str(status, "state")));
 }
 
 static enum gz_err note_any(void *ctx, const struct filing *f)

@@ -14,6 +14,7 @@
 #include "app/loan/verify_evidence.h"
 #include "document/paper_page.h"
 #include "document/voucher.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "store/evidence/record.h"
 
@@ -142,12 +143,6 @@ static enum gz_err link_voucher(struct linking *x, const char *kind, const char 
 
 /* --- what proves what ------------------------------------------------------------------------- */
 
-static struct bytes member_text(const json_t *object, const char *member)
-{
-    const char *text = json_string_value(json_object_get(object, member));
-    return text == NULL ? (struct bytes){NULL, 0} : bytes_str(text);
-}
-
 /* The records of a kind that no other replaces, in the order in which they happened. NULL: no
  * memory. */
 static const struct voucher_record **rows_of(const struct loan_facts *f, const char *kind,
@@ -161,7 +156,7 @@ static const struct voucher_record **rows_of(const struct loan_facts *f, const c
 /* A shop without a name is sued in the person of its operator. */
 static const json_t *person_of(const json_t *defendant)
 {
-    if (bytes_eq(member_text(defendant, "kind"), BYTES_LIT("person"))) return defendant;
+    if (bytes_eq(json_member_bytes(defendant, "kind"), BYTES_LIT("person"))) return defendant;
     return json_object_get(defendant, "name") == NULL ? json_object_get(defendant, "operator")
                                                       : NULL;
 }
@@ -172,9 +167,10 @@ static enum gz_err link_identities(struct linking *x)
     for (size_t i = 0; i < json_array_size(defendants); i++) {
         const json_t                *d = json_array_get(defendants, i), *person = person_of(d);
         const struct voucher_record *r =
-            person != NULL ? identity_image(x->f, IMAGE_OF_PERSON, member_text(person, "id_number"))
-                           : identity_image(x->f, IMAGE_OF_FIRM, member_text(d, "credit_code"));
-        TRY(link_record(x, "identity", member_text(person != NULL ? person : d, "name"), r));
+            person != NULL
+                ? identity_image(x->f, IMAGE_OF_PERSON, json_member_bytes(person, "id_number"))
+                : identity_image(x->f, IMAGE_OF_FIRM, json_member_bytes(d, "credit_code"));
+        TRY(link_record(x, "identity", json_member_bytes(person != NULL ? person : d, "name"), r));
     }
     return GZ_OK;
 }
@@ -209,7 +205,7 @@ static enum gz_err link_contracts(struct linking *x)
         const json_t *d = json_array_get(defendants, i);
         const json_t *own = json_object_get(json_object_get(d, "guarantee"), "title");
         if (own != NULL && json_equal(own, title))
-            TRY(link_record(x, "guarantee", member_text(d, "name"), contract));
+            TRY(link_record(x, "guarantee", json_member_bytes(d, "name"), contract));
     }
     return GZ_OK;
 }
@@ -237,7 +233,8 @@ static bool is_effective(const struct linking *x, const struct voucher_record *n
     struct date   arrived, due;
     if (loan_notice_day(x->f, notice, &arrived) != GZ_OK) return false;
     for (size_t i = 0; i < json_array_size(notes); i++)
-        if (loan_day(member_text(json_array_get(notes, i), "accelerated_on"), &due) == GZ_OK &&
+        if (loan_day(json_member_bytes(json_array_get(notes, i), "accelerated_on"), &due) ==
+                GZ_OK &&
             date_to_days(due) == date_to_days(arrived))
             return true;
     return false;
@@ -247,7 +244,7 @@ static bool is_pleaded(const struct linking *x, const struct voucher_record *rem
 {
     struct date arrived, said;
     return loan_notice_day(x->f, reminder, &arrived) == GZ_OK &&
-           loan_day(member_text(x->suit, "reminded_on"), &said) == GZ_OK &&
+           loan_day(json_member_bytes(x->suit, "reminded_on"), &said) == GZ_OK &&
            date_to_days(arrived) == date_to_days(said);
 }
 
@@ -280,11 +277,12 @@ static enum gz_err link_named(struct linking *x)
     const json_t            *named = json_object_get(x->suit, "evidence");
     for (size_t i = 0; i < json_array_size(named); i++) {
         const json_t      *item = json_array_get(named, i);
-        const struct bytes id = member_text(item, "id"), kind = member_text(item, "kind");
+        const struct bytes id = json_member_bytes(item, "id"),
+                           kind = json_member_bytes(item, "kind");
         for (size_t k = 0; k < COUNT_OF(kinds); k++)
             for (size_t r = 0; r < x->f->rows.records_n && bytes_eq(kind, bytes_str(kinds[k])); r++)
                 if (bytes_eq(x->f->rows.records[r].id, id))
-                    TRY(link_record(x, kinds[k], member_text(item, "about"),
+                    TRY(link_record(x, kinds[k], json_member_bytes(item, "about"),
                                     &x->f->rows.records[r]));
     }
     return GZ_OK;

@@ -1,14 +1,9 @@
 #include "app/litigation/suit/screened_rules.h"
 
 #include "document/signature/pdf_signature.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/suit_advice.h"
-
-static struct bytes screened_text(const json_t *object, const char *name)
-{
-    const char *text = json_string_value(json_object_get(object, name));
-    return text == NULL ? (struct bytes){0} : bytes_str(text);
-}
 
 static unsigned basis_of_notes(const struct screened_loan *s)
 {
@@ -31,7 +26,7 @@ static unsigned basis_of_loan(const struct screened_loan *s)
     if (bytes_eq(loan_fact(&s->facts, contract, "signature.result"),
                  bytes_str(pdf_signature_word(PDF_SIGNATURE_VALID))))
         basis |= BASIS_SIGNATURE;
-    if (screened_text(json_object_get(clauses, "jurisdiction"), "text").n > 0)
+    if (json_member_bytes(json_object_get(clauses, "jurisdiction"), "text").n > 0)
         basis |= BASIS_CLAUSE;
     return basis;
 }
@@ -41,7 +36,7 @@ static bool suit_has_guarantor(const json_t *suit)
     const json_t *defendant;
     size_t        i;
     json_array_foreach(json_object_get(suit, "defendants"), i, defendant)
-        if (bytes_eq(screened_text(defendant, "role"), BYTES_LIT("guarantor"))) return true;
+        if (bytes_eq(json_member_bytes(defendant, "role"), BYTES_LIT("guarantor"))) return true;
     return false;
 }
 
@@ -50,7 +45,7 @@ static bool rule_has_finding(const struct suit_rule_group *g, const struct suit_
     const json_t *finding;
     size_t        i;
     json_array_foreach(f->list, i, finding)
-        if (suit_rule_group_has(g, screened_text(finding, "code"))) return true;
+        if (suit_rule_group_has(g, json_member_bytes(finding, "code"))) return true;
     return false;
 }
 

@@ -10,6 +10,7 @@
 #include "app/loan/party_kind.h"
 #include "app/verify/report_fixing.h"
 #include "base/time.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "store/evidence/record.h"
 
@@ -23,12 +24,6 @@ static void free_rows(const struct voucher_record ***rows)
 static json_t *json_of(struct bytes text)
 {
     return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
-}
-
-static struct bytes text_at(const json_t *object, const char *member)
-{
-    const char *text = json_string_value(json_object_get(object, member));
-    return text == NULL ? (struct bytes){0} : bytes_str(text);
 }
 
 /* --- which record says it --------------------------------------------------------------------- */
@@ -88,8 +83,8 @@ static enum gz_err add_notes(const struct sourcing *x, const json_t *notes)
     for (size_t i = 0; i < json_array_size(notes); i++) {
         const struct voucher_record *r = NULL;
         char                         at[POINTER_MAX / 2];
-        TRY(find_record(x->f, "loan.drawdown", "note_no", text_at(json_array_get(notes, i), "no"),
-                        &r));
+        TRY(find_record(x->f, "loan.drawdown", "note_no",
+                        json_member_bytes(json_array_get(notes, i), "no"), &r));
         (void)snprintf(at, sizeof at, "/notes/%zu", i);
         TRY(add_sources(x, at, note_origins, COUNT_OF(note_origins), r));
         (void)snprintf(at, sizeof at, "/claim/notes/%zu", i);
@@ -108,9 +103,9 @@ static enum gz_err find_party(const struct loan_facts *f, const json_t *d,
     DEFER(free_rows)
     const struct voucher_record **rows = calloc(f->rows.records_n + 1, sizeof(void *));
     const json_t                 *keeper = json_object_get(d, "operator");
-    struct bytes                  number = text_at(d, "credit_code");
+    struct bytes                  number = json_member_bytes(d, "credit_code");
     if (rows == NULL) return GZ_MEMORY;
-    if (number.n == 0) number = text_at(keeper != NULL ? keeper : d, "id_number");
+    if (number.n == 0) number = json_member_bytes(keeper != NULL ? keeper : d, "id_number");
     const size_t n = voucher_list(&f->rows, "loan.party", 0, "occurred_at", rows);
     for (size_t i = 0; number.n > 0 && i < n; i++)
         if (bytes_eq(party_number(f, rows[i]), number)) *out = rows[i];
@@ -170,7 +165,7 @@ static enum gz_err time_record(struct timing *t, const struct voucher_record *r)
 static enum gz_err time_item(const struct litigation *l, const struct loan_facts *f, json_t *item)
 {
     DEFER(cited_records_fini) struct cited_records cited = {0};
-    const struct voucher_record                   *r = cited_record_of(f, text_at(item, "id"));
+    const struct voucher_record *r = cited_record_of(f, json_member_bytes(item, "id"));
     struct timing                                  t = {.l = l};
     struct fixing                                  fixing;
     if (r == NULL) return GZ_OK;
@@ -252,7 +247,7 @@ enum gz_err suit_loan_history(const struct loan_facts *f, const json_t *suit, js
 {
     DEFER(json_unref) json_t  *list = json_array();
     DEFER(buf_fini) struct buf missed = {0};
-    const struct bytes         since = text_at(suit, "overdue_since");
+    const struct bytes         since = json_member_bytes(suit, "overdue_since");
     TRY(add_amount_event(f, loan_fact_record(f, "loan.contract", 0), "签订借款合同，", "amount",
                          list));
     TRY(add_drawdowns(f, list));
@@ -273,7 +268,7 @@ enum gz_err suit_balances(const struct loan_facts *f, const json_t *suit, json_t
     const json_t             *notes = json_object_get(suit, "notes");
     const json_t             *results = json_object_get(json_object_get(suit, "result"), "notes");
     for (size_t i = 0; i < json_array_size(notes); i++) {
-        const struct bytes           no = text_at(json_array_get(notes, i), "no");
+        const struct bytes           no = json_member_bytes(json_array_get(notes, i), "no");
         const struct voucher_record *r = NULL;
         TRY(find_record(f, "loan.repayment", "note_no", no, &r));
         const struct bytes own = loan_fact(f, r, "balance"),
@@ -281,7 +276,7 @@ enum gz_err suit_balances(const struct loan_facts *f, const json_t *suit, json_t
         if (own.n == 0) continue;
         json_t *row =
             json_pack("{s:o, s:o, s:o, s:o}", "note", json_of(no), "own", json_of(own), "ours",
-                      json_of(text_at(json_array_get(results, i), "principal")), "at",
+                      json_of(json_member_bytes(json_array_get(results, i), "principal")), "at",
                       json_of(as_of.n > 0 ? as_of : loan_fact(f, r, "occurred_at")));
         if (json_array_append_new(list, row) != 0) return GZ_MEMORY;
     }

@@ -5,6 +5,7 @@
 
 #include "app/loan/loan_claim.h"
 #include "check.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 
 static const char line[] =
@@ -16,12 +17,6 @@ static const char line[] =
     "\"elements\":{\"contract_number\":\"HT-1\",\"principal\":\"1000.00\",\"guarantor\":\"丙\","
     "\"interest_until\":\"2026-12-31\",\"penalty_rate\":\"7.2\",\"drawdown_amount\":\"1200.00\"}}";
 
-static const char *text_at(const json_t *of, const char *member)
-{
-    const char *text = json_string_value(json_object_get(of, member));
-    return text == NULL ? "" : text;
-}
-
 static void it_says_what_the_line_says(void **state)
 {
     DEFER(json_unref) json_t *said = json_loads(line, 0, NULL);
@@ -31,13 +26,13 @@ static void it_says_what_the_line_says(void **state)
     struct money              daily;
     (void)state;
     assert_true(suit_is_taken_over(suit) && !suit_is_taken_over(said));
-    assert_string_equal(text_at(json_object_get(suit, "contract"), "no"), "HT-1");
+    assert_string_equal(json_member_str(json_object_get(suit, "contract"), "no"), "HT-1");
     assert_int_equal(json_array_size(defendants), 2); /* and no agent */
-    assert_string_equal(text_at(json_array_get(defendants, 0), "role"), "borrower");
-    assert_string_equal(text_at(json_array_get(defendants, 1), "role"), "guarantor");
-    assert_string_equal(text_at(result, "total"), "1050.00");
-    assert_string_equal(text_at(result, "compound"), "0.00");
-    assert_string_equal(text_at(json_object_get(suit, "claim"), "cutoff"), "2027-01-01");
+    assert_string_equal(json_member_str(json_array_get(defendants, 0), "role"), "borrower");
+    assert_string_equal(json_member_str(json_array_get(defendants, 1), "role"), "guarantor");
+    assert_string_equal(json_member_str(result, "total"), "1050.00");
+    assert_string_equal(json_member_str(result, "compound"), "0.00");
+    assert_string_equal(json_member_str(json_object_get(suit, "claim"), "cutoff"), "2027-01-01");
     assert_ok(claim_daily(suit, &daily));
     assert_int_equal(money_fen(daily), 20); /* 1,000.00 at 7.2 % over 360 days */
     assert_err(claim_daily_all(suit, &daily), GZ_MALFORMED); /* it has no compound rate */
