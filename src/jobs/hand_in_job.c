@@ -16,12 +16,9 @@ struct hand_in_job {
 /* Reports whose days are over, and what was sent and never handed in. */
 static enum gz_err forget_old(const struct hand_in_job *j)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    const struct time             now = clock_now();
-    TRY(db_begin(j->o.db));
-    open = j->o.db;
+    const struct time now = clock_now();
+    DB_BEGIN(j->o.db);
     TRY(delivery_forget_reports(j->o.db, now.s * 1000));
-    open = NULL;
     TRY(db_commit(j->o.db));
     return hand_in_sweep(j->o.db, j->o.root, now);
 }
@@ -41,11 +38,8 @@ static int64_t run_round(void *ctx)
 /* What the process before this one was reading waits again. */
 static enum gz_err recover_deliveries(struct db *db)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    TRY(db_begin(db));
-    open = db;
+    DB_BEGIN(db);
     TRY(delivery_recover(db));
-    open = NULL;
     return db_commit(db);
 }
 

@@ -204,12 +204,9 @@ static enum gz_err remove_task(struct db *db, struct bytes reference, struct byt
 enum gz_err filing_finish_task(struct db *db, struct bytes reference, struct bytes task,
                                struct buf *why)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    TRY(db_begin(db));
-    open = db;
+    DB_BEGIN(db);
     const enum gz_err e = remove_task(db, reference, task);
     if (e == GZ_MISSING) (void)buf_add_str(why, "没有这项待办：见 guzheng case status");
     TRY(e);
-    open = NULL;
     return db_commit(db);
 }

@@ -206,22 +206,16 @@ static enum gz_err hand_over(const struct court *c, const struct case_system *s,
 
 static enum gz_err note_link(struct db *db, struct case_link *l)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    TRY(db_begin(db));
-    open = db;
+    DB_BEGIN(db);
     TRY(case_link_set(db, l));
-    open = NULL;
     return db_commit(db);
 }
 
 /* Nobody has told its clerk of a case that it may be: he decides once more. */
 static enum gz_err take_back_approval(const struct court *c, struct db *db, int64_t filed_id)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    TRY(db_begin(db));
-    open = db;
+    DB_BEGIN(db);
     TRY(case_link_end(db, filed_id));
-    open = NULL;
     TRY(db_commit(db));
     log_line(LOG_WARNING, "court", "an approved suit may have a case already: its clerk is asked");
     c->changed(c->ctx);
@@ -416,7 +410,6 @@ static enum gz_err fetch_paper(struct http_client *http, struct case_news *n)
 
 static enum gz_err take_event(struct case_news *n, struct http_client *http)
 {
-    DEFER(db_rollback) struct db            *open = NULL;
     DEFER(filing_row_fini) struct filing_row f = {0};
     const struct case_system                *s = n->system;
     const json_t                            *event = n->event;
@@ -428,8 +421,7 @@ static enum gz_err take_event(struct case_news *n, struct http_client *http)
     if (ref == NULL || sort == NULL || seq <= 0) return GZ_MALFORMED;
     n->rule = json_object_get(json_object_get(s->mapping, "events"), sort);
     TRY(fetch_paper(http, n));
-    TRY(db_begin(n->db));
-    open = n->db;
+    DB_BEGIN(n->db);
     const enum gz_err e = filing_row_of_receipt(n->db, bytes_str(ref), &f);
     if (e != GZ_OK && e != GZ_MISSING) return e;
     /* Its filing may have come back just now, and the events before this one not be entered yet. */
@@ -438,7 +430,6 @@ static enum gz_err take_event(struct case_news *n, struct http_client *http)
         TRY(e == GZ_OK && !waits ? enter_event(n, &f) : keep_event(n, (uint64_t)seq, ref));
     if (n->rule == NULL) log_line(LOG_WARNING, "court", "an event of the case system has no rule");
     TRY(case_feed_set(n->db, (uint64_t)seq));
-    open = NULL;
     return db_commit(n->db);
 }
 
@@ -478,19 +469,16 @@ enum gz_err case_system_follow(const struct court *c, const struct case_system *
 static enum gz_err enter_kept(struct case_news *n, struct http_client *http,
                               const struct case_event *kept)
 {
-    DEFER(db_rollback) struct db            *open = NULL;
     DEFER(filing_row_fini) struct filing_row f = {0};
     const char                              *sort = mapped_word(n->system, "fields", "sort");
     const char *code = json_string_value(json_object_get(n->event, sort));
     if (code != NULL)
         n->rule = json_object_get(json_object_get(n->system->mapping, "events"), code);
     if (n->rule != NULL) TRY(fetch_paper(http, n));
-    TRY(db_begin(n->db));
-    open = n->db;
+    DB_BEGIN(n->db);
     TRY(filing_row_get_id(n->db, kept->filed_id, &f));
     if (n->rule != NULL) TRY(enter_event(n, &f));
     TRY(case_event_end(n->db, kept->seq));
-    open = NULL;
     return db_commit(n->db);
 }
 
@@ -528,19 +516,16 @@ static const json_t *acceptance_rule(const struct case_system *s)
 static enum gz_err enter_late_number(const struct court *c, const struct case_system *s,
                                      struct db *db, const json_t *number, int64_t filed_id)
 {
-    DEFER(db_rollback) struct db            *open = NULL;
     DEFER(filing_row_fini) struct filing_row f = {0};
     DEFER(json_unref)
     json_t *event = json_pack("{s:{s:O}}", mapped_word(s, "fields", "says"),
                               mapped_word(s, "says", "number"), number);
     if (event == NULL) return GZ_MEMORY;
-    TRY(db_begin(db));
-    open = db;
+    DB_BEGIN(db);
     TRY(filing_row_get_id(db, filed_id, &f));
     const struct case_news n = {
         .court = c, .system = s, .db = db, .rule = acceptance_rule(s), .event = event};
     TRY(enter_event(&n, &f));
-    open = NULL;
     return db_commit(db);
 }
 

@@ -404,12 +404,10 @@ static enum gz_err store_act(struct doing *d)
 enum gz_err desk_act(struct court_desk *d, const struct desk_order *o, struct filing_row *out,
                      struct buf *why)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    char                          text[DESK_TEXT_MAX + 1];
+    char text[DESK_TEXT_MAX + 1];
     if (o->text.n > DESK_TEXT_MAX) return refuse_act(why, GZ_MALFORMED, "说明过长");
     (void)snprintf(text, sizeof text, "%.*s", (int)o->text.n, (const char *)o->text.p);
-    TRY(db_begin(d->db));
-    open = d->db;
+    DB_BEGIN(d->db);
     TRY(desk_find(d, o->reference, out, why));
     TRY(check_unchanged(d, o, out, why));
     DEFER(json_unref) json_t *status = filing_status_load(out);
@@ -419,7 +417,6 @@ enum gz_err desk_act(struct court_desk *d, const struct desk_order *o, struct fi
     x.entry = (struct docket_entry){.at = d->now, .text = text[0] == 0 ? NULL : text};
     TRY(run_act(&x));
     TRY(store_act(&x));
-    open = NULL;
     return db_commit(d->db);
 }
 
@@ -508,17 +505,14 @@ enum gz_err desk_list_unnoticed(struct court_desk *d, json_t **out)
 
 static enum gz_err register_first(struct db *db, struct filing_row *f, struct time now)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    DEFER(json_unref) json_t     *status = filing_status_load(f);
-    const struct docket_entry     e = {
-            .by = BY_PLATFORM, .code = "approved", .at = now, .text = "审查期限届满，先行立案"};
+    DEFER(json_unref) json_t *status = filing_status_load(f);
+    const struct docket_entry e = {
+        .by = BY_PLATFORM, .code = "approved", .at = now, .text = "审查期限届满，先行立案"};
     if (status == NULL) return GZ_CORRUPT;
-    TRY(db_begin(db));
-    open = db;
+    DB_BEGIN(db);
     TRY(case_link_set(db, &(struct case_link){.filed_id = f->id, .next_ms = time_to_ms(now)}));
     TRY(filing_status_change(f, status, &e));
     TRY(filing_row_set(db, f));
-    open = NULL;
     return db_commit(db);
 }
 

@@ -178,12 +178,9 @@ enum gz_err court_file_read(const struct court *c, const struct court_filer *fil
 /* Its filer has it no more. The file itself stays for a while, as in blob_sweep. */
 static enum gz_err expire_one(const struct court *c, struct db *db, struct time now)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    struct upload                 u;
-    TRY(db_begin(db));
-    open = db;
+    struct upload u;
+    DB_BEGIN(db);
     TRY(upload_expire(db, time_to_ms(now) - (int64_t)COURT_FILE_KEPT_DAYS * DAY_MS, &u));
-    open = NULL;
     TRY(db_commit(db));
     return upload_is_whole(&u) ? blob_remove_old(c->records->identity, u.blob, now) : GZ_OK;
 }

@@ -9,19 +9,16 @@ void court_filer_fini(struct court_filer *f)
 
 static enum gz_err make_filer(const struct court *c, struct db *db, struct bytes organisation)
 {
-    DEFER(db_rollback) struct db          *open = NULL;
     DEFER(vault_key_fini) struct vault_key key = {0};
     struct filer                           f = {.wrapped_n = VAULT_WRAPPED_SIZE};
     if (organisation.n > FILER_NAME_MAX) return GZ_LIMIT;
     (void)snprintf(f.name, sizeof f.name, "%.*s", (int)organisation.n,
                    (const char *)organisation.p);
     TRY(vault_key_make(c->records->identity, organisation, &key, f.wrapped));
-    TRY(db_begin(db));
-    open = db;
+    DB_BEGIN(db);
     const enum gz_err e = filer_add(db, &f);
     if (e == GZ_CONFLICT) return GZ_OK; /* another request was first */
     TRY(e);
-    open = NULL;
     return db_commit(db);
 }
 

@@ -460,11 +460,9 @@ static enum gz_err note_decision(const struct deciding *d)
 enum gz_err told_entry_decide(struct court_desk *desk, const struct desk_order *o,
                               struct filing_row *out, struct buf *why)
 {
-    DEFER(db_rollback) struct db        *open = NULL;
     DEFER(deciding_fini) struct deciding d = {.desk = desk, .order = o, .f = out, .why = why};
     const bool                           is_true = strcmp(o->act, "enter") == 0;
-    TRY(db_begin(desk->db));
-    open = desk->db;
+    DB_BEGIN(desk->db);
     TRY(desk_find(desk, o->reference, out, why));
     d.status = filing_status_load(out);
     if (d.status == NULL) return GZ_CORRUPT;
@@ -472,6 +470,5 @@ enum gz_err told_entry_decide(struct court_desk *desk, const struct desk_order *
     if (is_true) TRY(enter_told(&d));
     TRY(told_entry_settle(desk->db, d.id, is_true ? TOLD_ENTERED : TOLD_REJECTED));
     TRY(note_decision(&d));
-    open = NULL;
     return db_commit(desk->db);
 }

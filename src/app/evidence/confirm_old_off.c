@@ -7,9 +7,8 @@
 static enum gz_err note_confirmation(struct db *db, const struct comeback *c, struct bytes by,
                                      struct time now)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    DEFER(buf_fini) struct buf    detail = {0};
-    char                          text[TIME_TEXT_SIZE];
+    DEFER(buf_fini) struct buf detail = {0};
+    char                       text[TIME_TEXT_SIZE];
     TRY(buf_addf(&detail, "noticed=%s",
                  time_encode((struct time){c->noticed_s, 0}, BEIJING_MINUTES, text)));
     const struct audit a = {.at_ms = time_to_ms(now),
@@ -17,10 +16,8 @@ static enum gz_err note_confirmation(struct db *db, const struct comeback *c, st
                             .matter = BYTES_LIT(""),
                             .who = by,
                             .detail = buf_bytes(&detail)};
-    TRY(db_begin(db));
-    open = db;
+    DB_BEGIN(db);
     TRY(audit_add(db, &a));
-    open = NULL;
     return db_commit(db);
 }
 

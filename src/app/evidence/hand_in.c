@@ -138,17 +138,15 @@ static enum gz_err check_file(struct db *db, const char *folder, const struct de
 enum gz_err hand_in(struct db *db, const char *root, int64_t account, const char *folder,
                     struct delivery *d, size_t n)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    const struct time             now = clock_now();
-    char                          path[PATH_MAX], originals[PATH_MAX], mark[PATH_MAX];
+    const struct time now = clock_now();
+    char              path[PATH_MAX], originals[PATH_MAX], mark[PATH_MAX];
     TRY(find_folder(root, account, folder, path));
     TRY(path_join(path, "files", originals, sizeof originals));
     for (size_t i = 0; i < n; i++) TRY(check_file(db, path, &d[i]));
     TRY(folder_sync(originals));
     TRY(path_join(path, given_mark, mark, sizeof mark));
     TRY(file_replace(mark, (struct bytes){0}, FILE_MODE));
-    TRY(db_begin(db));
-    open = db;
+    DB_BEGIN(db);
     for (size_t i = 0; i < n; i++) {
         d[i].door = DOOR_PAGE;
         d[i].state = DELIVERY_WAITING;
@@ -156,7 +154,6 @@ enum gz_err hand_in(struct db *db, const char *root, int64_t account, const char
         (void)snprintf(d[i].folder, sizeof d[i].folder, "%s", folder);
         TRY(delivery_add(db, &d[i]));
     }
-    open = NULL;
     return db_commit(db);
 }
 
@@ -164,12 +161,9 @@ enum gz_err hand_in(struct db *db, const char *root, int64_t account, const char
 
 static enum gz_err set_state(struct db *db, struct delivery *d, enum delivery_state state)
 {
-    DEFER(db_rollback) struct db *open = NULL;
     d->state = state;
-    TRY(db_begin(db));
-    open = db;
+    DB_BEGIN(db);
     TRY(delivery_set(db, d));
-    open = NULL;
     return db_commit(db);
 }
 

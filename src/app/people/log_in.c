@@ -13,15 +13,12 @@ static int64_t seconds_to_wait(const struct account *a, int64_t now_ms)
 /* Counted in the row as it is by then: others may have tried meanwhile. */
 static enum gz_err note_attempt(struct db *db, int64_t id, bool is_right, int64_t now_ms)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    struct account                a;
-    TRY(db_begin(db));
-    open = db;
+    struct account a;
+    DB_BEGIN(db);
     TRY(account_get_id(db, id, &a));
     a.failures = is_right ? 0 : a.failures + 1;
     a.failed_ms = is_right ? 0 : now_ms;
     TRY(account_set(db, &a));
-    open = NULL;
     return db_commit(db);
 }
 

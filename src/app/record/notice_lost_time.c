@@ -6,14 +6,11 @@
 
 static enum gz_err add_lost_time(struct db *db)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    struct lost_time              t = {.found_ms = time_to_ms(clock_now())};
-    TRY(db_begin(db));
-    open = db;
+    struct lost_time t = {.found_ms = time_to_ms(clock_now())};
+    DB_BEGIN(db);
     TRY(outbox_last_answer(db, &t.since_ms));
     TRY(lost_time_add(db, &t));
     log_line(LOG_ALARM, "import", "the store knows nothing of a time that the log has");
-    open = NULL;
     return db_commit(db);
 }
 
@@ -34,10 +31,8 @@ enum gz_err lost_time_notice(const struct bank *bank, struct db *db)
 
 enum gz_err lost_time_end(struct db *db, uint64_t submissions, uint64_t lost)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    struct lost_time              t = {0};
-    TRY(db_begin(db));
-    open = db;
+    struct lost_time t = {0};
+    DB_BEGIN(db);
     const enum gz_err e = lost_time_last(db, &t);
     if (e == GZ_MISSING) return GZ_OK;
     TRY(e);
@@ -45,6 +40,5 @@ enum gz_err lost_time_end(struct db *db, uint64_t submissions, uint64_t lost)
     t.submissions += submissions;
     t.lost += lost;
     TRY(lost_time_set(db, &t));
-    open = NULL;
     return db_commit(db);
 }

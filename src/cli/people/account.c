@@ -197,19 +197,16 @@ static enum gz_err change_account(struct db *db, const struct account_options *o
 /* The password is read and hashed before the database is held. */
 static enum gz_err store_account(struct db *db, const struct account_options *o, struct buf *why)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    struct account                a = {0};
-    const bool                    is_new = strcmp(o->verb, "add") == 0;
+    struct account a = {0};
+    const bool     is_new = strcmp(o->verb, "add") == 0;
     if (is_new) TRY(fill_new_account(o, &a, why));
     else {
         TRY(say_account_error(account_get(db, bytes_str(o->name), &a), o, why));
         TRY(change_account(db, o, &a, why));
     }
-    TRY(db_begin(db));
-    open = db;
+    DB_BEGIN(db);
     TRY(say_account_error(is_new ? account_add(db, &a) : account_set(db, &a), o, why));
     TRY(note_account_change(db, o));
-    open = NULL;
     TRY(db_commit(db));
     printf("%s：%s，%s，%s%s\n", a.name, a.person, a.branch, account_role_label(a.role),
            a.is_disabled ? "，已停用" : "");

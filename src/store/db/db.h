@@ -52,6 +52,10 @@ enum gz_err db_begin_early(struct db *db);
  * Then nothing is known of what was committed early, and from now on this process only reads the
  * database (db_begin: GZ_IO), until it is started anew. */
 enum gz_err db_sync(struct db *db);
-/* For DEFER on a second `struct db *`: rolls back if a transaction is open, so not after db_commit.
- */
+/* For DEFER on a second `struct db *`: rolls back if a transaction is open. */
 void        db_rollback(struct db **db);
+
+/* A transaction that is rolled back when its block is left before db_commit. Returns as TRY. */
+#define DB_BEGIN(on)                                                                               \
+    TRY(db_begin(on));                                                                             \
+    DEFER(db_rollback) struct db *begun_ = (on)

@@ -182,9 +182,7 @@ static enum gz_err decide_scan(const struct litigation *l, const struct account 
     DEFER(key_gate_leave) struct key_gate         *gate = key_gate_enter(l->bank->gate);
     DEFER(scanned_paper_fini) struct scanned_paper p = {0};
     DEFER(json_unref) json_t                      *about = NULL;
-    DEFER(db_rollback) struct db                  *open = NULL;
-    TRY(db_begin(l->db));
-    open = l->db;
+    DB_BEGIN(l->db);
     TRY(open_paper(l, id, &p, &about, why));
     json_object_set_new(about, member, json_string(text));
     json_object_set_new(about, "person", json_string(by->person));
@@ -194,7 +192,6 @@ static enum gz_err decide_scan(const struct litigation *l, const struct account 
     TRY(scan_seal(l->bank, l->db, about, &p));
     TRY(scanned_paper_set(l->db, &p));
     TRY(overview_forget_loan(l->db, p.matter_id));
-    open = NULL;
     return db_commit(l->db);
 }
 

@@ -37,14 +37,11 @@ static enum gz_err store_state(const struct litigation *l, struct scanned_paper 
                                const json_t *about, struct time now)
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
-    DEFER(db_rollback) struct db          *open = NULL;
-    TRY(db_begin(l->db));
-    open = l->db;
+    DB_BEGIN(l->db);
     p->changed_ms = time_to_ms(now);
     if (about != NULL) TRY(scan_seal(l->bank, l->db, about, p));
     TRY(scanned_paper_set(l->db, p));
     TRY(overview_forget_loan(l->db, p->matter_id));
-    open = NULL;
     return db_commit(l->db);
 }
 

@@ -227,7 +227,6 @@ enum gz_err scan_record(const struct litigation *l, struct scanned_paper *p, jso
     TRY(scan_original(l, p, about, &file));
     DEFER(key_gate_leave) struct key_gate   *gate = key_gate_enter(l->bank->gate);
     DEFER(loan_facts_fini) struct loan_facts f = {0};
-    DEFER(db_rollback) struct db            *open = NULL;
     const char                              *said = NULL;
     char                                     record[ENTRY_ID_SIZE + 1];
     const char *number = json_string_value(json_object_get(about, "contract_no"));
@@ -249,8 +248,7 @@ enum gz_err scan_record(const struct litigation *l, struct scanned_paper *p, jso
                           .id = p->id,
                           .source = f.source,
                           .file = buf_bytes(&file)};
-    TRY(db_begin(l->db));
-    open = l->db;
+    DB_BEGIN(l->db);
     TRY(item_record(l, &x, now, record, why));
     json_object_set_new(about, "record", json_string(record));
     json_object_set_new(about, "why", json_string(""));
@@ -258,7 +256,6 @@ enum gz_err scan_record(const struct litigation *l, struct scanned_paper *p, jso
     p->changed_ms = time_to_ms(now);
     TRY(scan_seal(l->bank, l->db, about, p));
     TRY(scanned_paper_set(l->db, p));
-    open = NULL;
     TRY(db_commit(l->db));
     l->recorded(l->ctx);
     return GZ_OK;

@@ -125,7 +125,6 @@ enum gz_err changed_filing_tell(const struct litigation *l, const struct suit *s
 {
     DEFER(changed_filing_fini) struct changed_filing c = {0};
     DEFER(suit_changes_fini) struct suit_changes     changes = {0};
-    DEFER(db_rollback) struct db                    *open = NULL;
     DEFER(suit_fini) struct suit                     now = {0};
     struct matter                                    m;
     uint64_t                                         seen = 0, told = 0;
@@ -138,8 +137,7 @@ enum gz_err changed_filing_tell(const struct litigation *l, const struct suit *s
     if (!has_task) c.from = seen > told ? seen : told;
     TRY(suit_changes_since(l, s, c.from, &changes));
     if (changes.rows == NULL && !has_task) return GZ_OK;
-    TRY(db_begin(l->db));
-    open = l->db;
+    DB_BEGIN(l->db);
     TRY(suit_get_id(l->db, s->id, &now));
     if (!hash_eq(now.content, s->content)) return GZ_OK; /* the new draft is looked at by itself */
     if (changes.rows != NULL) TRY(hold_unsent_papers(l->db, s));
@@ -147,7 +145,6 @@ enum gz_err changed_filing_tell(const struct litigation *l, const struct suit *s
     if (changes.rows == NULL || !is_out_of_hand(&c.filing))
         TRY(changed_filing_settle(l->db, c.filing.id));
     else if (changes.seq > told) TRY(put_task(l->db, &c, &m, changes.seq));
-    open = NULL;
     return db_commit(l->db);
 }
 

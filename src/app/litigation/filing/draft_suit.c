@@ -63,10 +63,8 @@ static enum gz_err new_reference(struct db *db, struct date day, char out[SUIT_R
 static enum gz_err reserve_suit(const struct litigation *l, const struct account *by,
                                 struct time now, struct suit_draft *d)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    struct suit                  *s = &d->suit;
-    TRY(db_begin(l->db));
-    open = l->db;
+    struct suit *s = &d->suit;
+    DB_BEGIN(l->db);
     const enum gz_err e = suit_of_matter(l->db, d->loan.facts.matter_id, s);
     if (e != GZ_MISSING) return e;
     *s = (struct suit){.matter_id = d->loan.facts.matter_id,
@@ -78,7 +76,6 @@ static enum gz_err reserve_suit(const struct litigation *l, const struct account
     DEFER(json_unref) json_t *nothing = json_object();
     TRY(suit_text_seal(l->bank, l->db, &(struct suit_text){.suit = nothing}, s));
     TRY(suit_add(l->db, s));
-    open = NULL;
     return db_commit(l->db);
 }
 
@@ -220,13 +217,11 @@ static json_t *decided_of(const struct suit_findings *f)
 static enum gz_err store_draft(const struct litigation *l, const struct account *by,
                                struct time now, struct suit_draft *d, struct buf *why)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    DEFER(json_unref) json_t     *decided = decided_of(&d->loan.findings);
-    const struct voucher         *seen = &d->loan.facts.rows;
+    DEFER(json_unref) json_t *decided = decided_of(&d->loan.findings);
+    const struct voucher     *seen = &d->loan.facts.rows;
     const struct suit_text text = {d->loan.suit, decided, seen->records[seen->records_n - 1].seq};
     TRY(suit_text_seal(l->bank, l->db, &text, &d->suit));
-    TRY(db_begin(l->db));
-    open = l->db;
+    DB_BEGIN(l->db);
     d->suit.drafted_by = by->id;
     d->suit.drafted_ms = now.s * 1000 + now.ns / 1000000;
     d->suit.approved_by = d->suit.approved_ms = 0;
@@ -235,7 +230,6 @@ static enum gz_err store_draft(const struct litigation *l, const struct account 
     if (d->suit.state != SUIT_DRAFTING) d->suit.version++;
     d->suit.state = SUIT_DRAFTED;
     TRY(suit_set(l->db, &d->suit));
-    open = NULL;
     return db_commit(l->db);
 }
 

@@ -80,12 +80,9 @@ static enum gz_err want_papers(void *ctx, const struct filing *f)
 static enum gz_err keep_paper(struct filing_sender *s, const struct filing *f, struct bytes content,
                               struct court_paper *p)
 {
-    DEFER(db_rollback) struct db *open = NULL;
     TRY(court_paper_seal(s->bank, s->db, f, content, p));
-    TRY(db_begin(s->db));
-    open = s->db;
+    DB_BEGIN(s->db);
     TRY(court_paper_add(s->db, p));
-    open = NULL;
     return db_commit(s->db);
 }
 

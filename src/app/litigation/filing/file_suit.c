@@ -334,10 +334,8 @@ static enum gz_err store_filing(const struct litigation *l, const struct account
                                 const struct approved_papers *approved, struct filing *f,
                                 struct filing_parcel *p, struct site_sending *site, struct buf *why)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    enum filing_task              told = FILING_TASK_NONE;
-    TRY(db_begin(l->db));
-    open = l->db;
+    enum filing_task told = FILING_TASK_NONE;
+    DB_BEGIN(l->db);
     if (approved != NULL) {
         TRY(check_approved(l, approved->suit, why));
         TRY(suit_check_no_news(l->db, approved->suit, approved->seq, why));
@@ -346,7 +344,6 @@ static enum gz_err store_filing(const struct litigation *l, const struct account
     if (approved != NULL && told == FILING_TASK_NONE)
         TRY(changed_filing_settle(l->db, approved->first_id));
     if (site != NULL && told == FILING_TASK_NONE) TRY(order_on_site(l, f->reference, site));
-    open = NULL;
     TRY(db_commit(l->db));
     if (told == FILING_TASK_NONE) return GZ_OK;
     return refuse_filing(why, told == FILING_TASK_IN_FLIGHT ? GZ_BUSY : GZ_CONFLICT,
@@ -503,8 +500,8 @@ enum gz_err suit_withdraw(const struct litigation *l, const struct account *by,
     if (has.first.context.state != FILING_FILED)
         return refuse_filing(why, GZ_CONFLICT, "法院尚未收件：不须撤诉，用 guzheng case drop 放弃");
     const enum filing_state earlier = has.withdrawal.context.state;
-    const bool is_over = earlier == FILING_DROPPED ||
-                         filing_court_says(&has.withdrawal, BYTES_LIT("refused"));
+    const bool              is_over =
+        earlier == FILING_DROPPED || filing_court_says(&has.withdrawal, BYTES_LIT("refused"));
     if (earlier == FILING_FILED && !is_over)
         return refuse_filing(why, GZ_CONFLICT, "撤诉申请已提交：请等法院办理");
     TRY(name_filing(&f, &s, "withdrawal", "C", has.n));

@@ -90,15 +90,12 @@ enum gz_err filing_happen(struct db *db, struct filing *f, struct filing_event e
 
 enum gz_err filing_tell(struct db *db, int64_t id, struct filing_event e, const json_t *detail)
 {
-    DEFER(db_rollback) struct db    *open = NULL;
     DEFER(filing_fini) struct filing f = {0};
     const struct filing_papers       p = {.detail = detail};
     enum filing_act_kind             act;
-    TRY(db_begin(db));
-    open = db;
+    DB_BEGIN(db);
     TRY(filing_get_id(db, id, &f));
     TRY(filing_happen(db, &f, e, &p, &act, NULL));
-    open = NULL;
     return db_commit(db);
 }
 
@@ -219,12 +216,9 @@ enum gz_err filing_put_status(const struct court *court, struct db *db, const js
 
 enum gz_err filing_take_status(const struct court *court, struct db *db, const json_t *status)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    bool                          is_wrong = false;
-    TRY(db_begin(db));
-    open = db;
+    bool is_wrong = false;
+    DB_BEGIN(db);
     TRY(filing_put_status(court, db, status, &is_wrong));
-    open = NULL;
     TRY(db_commit(db));
     return is_wrong ? GZ_MISMATCH : GZ_OK;
 }

@@ -68,12 +68,10 @@ static enum gz_err put_found(struct db *db, const json_t *status, struct found_f
 
 enum gz_err found_filing_note(struct db *db, const json_t *status)
 {
-    DEFER(db_rollback) struct db                *open = NULL;
     DEFER(found_filing_fini) struct found_filing f = {0};
     const char                                  *reference = json_member_str(status, "reference");
     if (reference[0] == 0 || strlen(reference) > FILING_REFERENCE_MAX) return GZ_OK;
-    TRY(db_begin(db));
-    open = db;
+    DB_BEGIN(db);
     const enum gz_err e = found_filing_get(db, bytes_str(reference), &f);
     if (e != GZ_OK && e != GZ_MISSING) return e;
     if (e == GZ_MISSING) {
@@ -83,7 +81,6 @@ enum gz_err found_filing_note(struct db *db, const json_t *status)
                  "the court has a filing in our name that we do not know reference=%s", reference);
     }
     TRY(put_found(db, status, &f));
-    open = NULL;
     return db_commit(db);
 }
 
@@ -195,19 +192,16 @@ static enum gz_err get_open(struct db *db, struct bytes reference, struct found_
 enum gz_err found_filing_settle(struct db *db, const struct account *by, struct bytes reference,
                                 struct buf *why)
 {
-    DEFER(db_rollback) struct db                *open = NULL;
     DEFER(found_filing_fini) struct found_filing f = {0};
     if (by->role != ROLE_REVIEWER) {
         (void)buf_add_str(why, "核实只有法院知道的申请须用复核 (reviewer) 账号");
         return GZ_DENIED;
     }
-    TRY(db_begin(db));
-    open = db;
+    DB_BEGIN(db);
     TRY(get_open(db, reference, &f, why));
     f.state = FOUND_NOTED;
     TRY(found_filing_put(db, &f));
     TRY(note_person(db, by, "found_filing_noted", 0, f.reference));
-    open = NULL;
     return db_commit(db);
 }
 
@@ -225,7 +219,6 @@ static enum gz_err check_is_suit(struct db *db, struct bytes reference, struct b
 enum gz_err found_filing_assign(const struct litigation *l, const struct account *by,
                                 struct bytes reference, struct bytes contract_no, struct buf *why)
 {
-    DEFER(db_rollback) struct db                *open = NULL;
     DEFER(found_filing_fini) struct found_filing f = {0};
     DEFER(loan_facts_fini) struct loan_facts     loan = {0};
     const char                                  *sentence = "";
@@ -233,14 +226,12 @@ enum gz_err found_filing_assign(const struct litigation *l, const struct account
     const enum gz_err e = loan_facts_read(l->bank, l->db, true, contract_no, &loan, &sentence);
     if (e != GZ_OK) (void)buf_add_str(why, sentence);
     TRY(e);
-    TRY(db_begin(l->db));
-    open = l->db;
+    DB_BEGIN(l->db);
     TRY(get_open(l->db, reference, &f, why));
     f.matter_id = loan.matter_id;
     f.due_ms = 0;
     TRY(found_filing_put(l->db, &f));
     TRY(note_person(l->db, by, "found_filing_assigned", f.matter_id, f.reference));
-    open = NULL;
     return db_commit(l->db);
 }
 
@@ -253,10 +244,8 @@ enum found_state found_state_after(enum found_state state, int64_t waited_ms)
 
 static enum gz_err set_state(struct db *db, const char *reference, enum found_state state)
 {
-    DEFER(db_rollback) struct db                *open = NULL;
     DEFER(found_filing_fini) struct found_filing f = {0};
-    TRY(db_begin(db));
-    open = db;
+    DB_BEGIN(db);
     TRY(found_filing_get(db, bytes_str(reference), &f));
     state = found_state_after(state, time_to_ms(clock_now()) - f.found_ms);
     if (state != f.state && found_state_is_open(state))
@@ -265,7 +254,6 @@ static enum gz_err set_state(struct db *db, const char *reference, enum found_st
     f.state = state;
     f.due_ms = time_to_ms(clock_now()) + (state == FOUND_UNREAD ? UNREAD_AGAIN_MS : FOUND_AGAIN_MS);
     TRY(found_filing_put(db, &f));
-    open = NULL;
     return db_commit(db);
 }
 
@@ -324,11 +312,8 @@ static enum gz_err look_through(struct filing_sender *s, size_t *taken)
 
 static enum gz_err call_all(struct db *db)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    TRY(db_begin(db));
-    open = db;
+    DB_BEGIN(db);
     TRY(found_filing_call_all(db));
-    open = NULL;
     return db_commit(db);
 }
 

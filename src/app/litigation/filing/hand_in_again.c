@@ -86,10 +86,9 @@ static enum gz_err keep_status(struct db *db, const struct filing *f)
 /* What was kept and never went back to the court says more than what came after it. */
 enum gz_err filing_note_lost(struct db *db, const struct filing *f)
 {
-    const struct filing_todo t = {.filing_id = f->id,
-                                  .task = FILING_TASK_VANISHED,
-                                  .told_ms = time_to_ms(clock_now())};
-    bool                     is_told = false;
+    const struct filing_todo t = {
+        .filing_id = f->id, .task = FILING_TASK_VANISHED, .told_ms = time_to_ms(clock_now())};
+    bool is_told = false;
     TRY(filing_todo_list(db, f->id, note_task, &is_told));
     log_line(LOG_ALARM, "filing", "the court has lost a filing, or entries of it reference=%s",
              f->reference);
@@ -142,29 +141,23 @@ static enum gz_err send_again(struct db *db, const struct account *by, int64_t i
 enum gz_err suit_hand_in_again(const struct litigation *l, const struct account *by,
                                int64_t suit_id, bool *did)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    struct lost_filings           lost = {.db = l->db};
-    TRY(db_begin(l->db));
-    open = l->db;
+    struct lost_filings lost = {.db = l->db};
+    DB_BEGIN(l->db);
     TRY(filing_of_suit(l->db, suit_id, note_lost, &lost));
     *did = lost.n > 0;
     if (!*did) return GZ_OK;
     for (size_t i = 0; i < lost.n; i++) TRY(send_again(l->db, by, lost.ids[i]));
-    open = NULL;
     return db_commit(l->db);
 }
 
 enum gz_err filing_settle_lost(struct db *db, int64_t id)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    bool                          is_told = false;
+    bool is_told = false;
     TRY(filing_todo_list(db, id, note_task, &is_told));
     if (!is_told) return GZ_OK;
-    TRY(db_begin(db));
-    open = db;
+    DB_BEGIN(db);
     const enum gz_err e = filing_todo_done(db, id, FILING_TASK_VANISHED);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    open = NULL;
     return db_commit(db);
 }
 

@@ -30,11 +30,8 @@ static void reading_fini(struct reading *r)
 
 static enum gz_err store_feed(struct db *db, const struct court_feed *feed)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    TRY(db_begin(db));
-    open = db;
+    DB_BEGIN(db);
     TRY(court_feed_set(db, feed));
-    open = NULL;
     return db_commit(db);
 }
 
@@ -73,11 +70,8 @@ enum gz_err court_rules_read(struct filing_sender *s, json_int_t newest)
 
 static enum gz_err tell_lost(struct db *db, const struct filing *f)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    TRY(db_begin(db));
-    open = db;
+    DB_BEGIN(db);
     TRY(filing_note_lost(db, f));
-    open = NULL;
     return db_commit(db);
 }
 
@@ -167,11 +161,8 @@ static enum gz_err look_for(void *ctx, const struct filing *f)
 
 static enum gz_err look_for_lost(struct reading *r)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    TRY(db_begin(r->s->db));
-    open = r->s->db;
+    DB_BEGIN(r->s->db);
     TRY(filing_in_state(r->s->db, FILING_FILED, look_for, r));
-    open = NULL;
     return db_commit(r->s->db);
 }
 
@@ -191,12 +182,9 @@ static enum gz_err wants_whole(const struct reading *r, bool *is_wanted)
 
 static enum gz_err end_whole(struct reading *r)
 {
-    DEFER(db_rollback) struct db *open = NULL;
     TRY(look_for_lost(r));
-    TRY(db_begin(r->s->db));
-    open = r->s->db;
+    DB_BEGIN(r->s->db);
     TRY(lost_time_listed(r->s->db, r->begun_s * 1000 + 999));
-    open = NULL;
     return db_commit(r->s->db);
 }
 

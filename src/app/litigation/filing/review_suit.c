@@ -107,13 +107,11 @@ static enum gz_err check_records(const struct litigation *l, const struct accoun
 enum gz_err suit_review(const struct litigation *l, const struct account *by,
                         const struct suit_review *r, struct time now, struct buf *why)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    DEFER(suit_fini) struct suit  s = {0};
-    uint64_t                      seq = 0;
+    DEFER(suit_fini) struct suit s = {0};
+    uint64_t                     seq = 0;
     assert(r->act != SUIT_DRAFT);
     if (r->act == SUIT_APPROVE) TRY(check_records(l, by, r, &seq, why));
-    TRY(db_begin(l->db));
-    open = l->db;
+    DB_BEGIN(l->db);
     enum gz_err e = suit_get(l->db, r->reference, &s);
     if (e == GZ_MISSING) return refuse_review(why, e, "没有这个编号的诉讼");
     TRY(e);
@@ -122,13 +120,11 @@ enum gz_err suit_review(const struct litigation *l, const struct account *by,
     bool is_free = true;
     if (r->act == SUIT_DROP) TRY(suit_give_up_filing(l->db, &s, &is_free, why));
     if (!is_free) { /* what became of the filing is kept */
-        open = NULL;
         TRY(db_commit(l->db));
         return GZ_CONFLICT;
     }
     e = suit_step(&s.state, r->act);
     if (e != GZ_OK) return refuse_review(why, e, wrong_state);
     TRY(store_review(l, by, r, now.s * 1000 + now.ns / 1000000, &s));
-    open = NULL;
     return db_commit(l->db);
 }

@@ -134,10 +134,8 @@ static enum gz_err add_to_batch(struct filing_sender *s, const struct filing *f,
  * are stored as sent just before they are: the fence counts from here. */
 static enum gz_err begin_batch(struct filing_sender *s, struct batch *b)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    size_t                        n = 0;
-    TRY(db_begin(s->db));
-    open = s->db;
+    size_t n = 0;
+    DB_BEGIN(s->db);
     for (size_t i = 0; i < b->n; i++) {
         DEFER(filing_fini) struct filing f = {0};
         const struct batch_line          line = b->lines[i];
@@ -150,7 +148,6 @@ static enum gz_err begin_batch(struct filing_sender *s, struct batch *b)
         b->lines[n++] = line;
     }
     b->n = n;
-    open = NULL;
     return db_commit(s->db);
 }
 
@@ -170,11 +167,8 @@ static bool lacks_only_files(const json_t *errors)
 
 static enum gz_err forget_uploads(struct db *db, int64_t id)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    TRY(db_begin(db));
-    open = db;
+    DB_BEGIN(db);
     TRY(filing_file_forget_uploads(db, id));
-    open = NULL;
     return db_commit(db);
 }
 
@@ -242,15 +236,12 @@ static enum gz_err send_batch(struct filing_sender *s, struct batch *b)
 
 static enum gz_err begin_question(struct db *db, int64_t id, enum filing_act_kind *act)
 {
-    DEFER(db_rollback) struct db    *open = NULL;
     DEFER(filing_fini) struct filing f = {0};
     *act = FILING_WAIT;
-    TRY(db_begin(db));
-    open = db;
+    DB_BEGIN(db);
     TRY(filing_get_id(db, id, &f));
     if (f.context.state == FILING_READY) return GZ_OK; /* its turn comes with a batch */
     TRY(filing_happen(db, &f, (struct filing_event){.kind = FILING_DUE}, NULL, act, NULL));
-    open = NULL;
     return db_commit(db);
 }
 
@@ -277,20 +268,17 @@ static enum gz_err ask_court(struct filing_sender *s, const struct filing *f)
 /* A paper of it cannot be read any more. That holds up this filing, and no other. */
 static enum gz_err put_off(struct db *db, const struct filing *read, enum gz_err why)
 {
-    DEFER(db_rollback) struct db    *open = NULL;
     DEFER(filing_fini) struct filing f = {0};
     const struct time                now = clock_now();
     const struct filing_todo         stuck = {
                 .filing_id = read->id, .task = FILING_TASK_STUCK, .told_ms = now.s * 1000};
     log_line(LOG_ALARM, "filing", "it cannot be sent: %s reference=%s", err_name(why),
              read->reference);
-    TRY(db_begin(db));
-    open = db;
+    DB_BEGIN(db);
     TRY(filing_get_id(db, read->id, &f));
     f.due_s = now.s + FILING_WAIT_MAX_S;
     TRY(filing_set(db, &f));
     TRY(filing_todo_put(db, &stuck));
-    open = NULL;
     return db_commit(db);
 }
 

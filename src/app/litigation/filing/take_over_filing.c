@@ -286,8 +286,7 @@ static enum gz_err note_taken(struct db *db, const struct lost_filing *l)
 /* As when it was filed. */
 static enum gz_err hold_loan(struct db *db, const struct filing *f)
 {
-    struct hold h = {
-        .matter_id = f->matter_id, .added_ms = time_to_ms(clock_now()), .by = "固证"};
+    struct hold h = {.matter_id = f->matter_id, .added_ms = time_to_ms(clock_now()), .by = "固证"};
     if (strcmp(f->kind, "first_instance") != 0) return GZ_OK;
     (void)snprintf(h.reason, sizeof h.reason, "诉讼 %s 已向法院提交", f->reference);
     return hold_add(db, &h);
@@ -314,11 +313,9 @@ static enum gz_err put_filing(struct db *db, struct filing *f)
 
 static enum gz_err store_all(struct filing_sender *s, struct lost_filing *l, struct suit *taken)
 {
-    DEFER(db_rollback) struct db                *open = NULL;
     DEFER(found_filing_fini) struct found_filing found = {0};
     bool                                         is_wrong = false;
-    TRY(db_begin(s->db));
-    open = s->db;
+    DB_BEGIN(s->db);
     TRY(find_nobody(s->db, &l->f.filed_by));
     if (l->f.suit_id == 0) TRY(put_suit(s->db, l, taken));
     TRY(put_filing(s->db, &l->f));
@@ -332,7 +329,6 @@ static enum gz_err store_all(struct filing_sender *s, struct lost_filing *l, str
     TRY(found_filing_get(s->db, bytes_str(l->f.reference), &found));
     found.state = FOUND_TAKEN;
     TRY(found_filing_put(s->db, &found));
-    open = NULL;
     return db_commit(s->db);
 }
 

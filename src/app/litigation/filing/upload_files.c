@@ -35,11 +35,8 @@ static enum gz_err read_content(const struct bank *bank, struct db *db, const st
 
 static enum gz_err note_uploaded(struct db *db, int64_t id, int64_t now_ms)
 {
-    DEFER(db_rollback) struct db *open = NULL;
-    TRY(db_begin(db));
-    open = db;
+    DB_BEGIN(db);
     TRY(filing_file_set_uploaded(db, id, now_ms));
-    open = NULL;
     return db_commit(db);
 }
 

@@ -87,11 +87,9 @@ enum gz_err exhibits_record(const struct bank *bank, struct db *db, const struct
 {
     DEFER(key_gate_leave) struct key_gate          *gate = key_gate_enter(bank->gate);
     DEFER(json_item_close) struct json_item_reader *reader = NULL;
-    DEFER(db_rollback) struct db                   *open = NULL;
     if (!witness_clock_is_trusted(bank->clock)) return GZ_BUSY;
     TRY(json_item_open(bank->catalog, &reader));
-    TRY(db_begin(db));
-    open = db;
+    DB_BEGIN(db);
     for (size_t i = 0; i < n; i++) {
         char *text = item_text_of(f, reference, i + 1, &list[i], clock_now());
         if (text == NULL) return GZ_MEMORY;
@@ -99,7 +97,6 @@ enum gz_err exhibits_record(const struct bank *bank, struct db *db, const struct
         free(text);
         TRY(e);
     }
-    open = NULL;
     return db_commit(db);
 }
 
