@@ -4,6 +4,7 @@ by its own scripts `lint` and `types`.
 
 `lint.py [ROOT [BUILD]]` passes on what the tools say. Status 1: a defect; 2: a tool is not to be
 had. Files from before this check stand in tools/lint-exempt.txt and are left alone.
+GUZHENG_SOAK=1: the analyzer follows the paths of each function as far as it does by default.
 """
 import os
 import re
@@ -19,6 +20,7 @@ from tidy import tracked
 SUFFIXES = (".c", ".h", ".py", ".sh")
 EXEMPT = "tools/lint-exempt.txt"
 PYTHON_TOOLS = ["ruff==0.17.8", "mypy==2.5.0"]
+ANALYZER_STEPS = 25000  # in a function; with its default, 225,000, C takes four times as long
 
 
 class MissingToolError(Exception):
@@ -80,10 +82,12 @@ def check_c(root: Path, build: Path, files: list[Path]) -> bool:
     """A header, which no compile database has, is compiled as a source near it is."""
     if not files:
         return True
-    tidy = program("clang-tidy-14")
+    tidy: list[str | Path] = [program("clang-tidy-14"), "--quiet", "-p", build]
+    if not os.environ.get("GUZHENG_SOAK"):
+        bound = ["-Xclang", "-analyzer-config", "-Xclang", f"max-nodes={ANALYZER_STEPS}"]
+        tidy += [f"--extra-arg-before={word}" for word in bound]
     with ThreadPoolExecutor(os.cpu_count()) as pool:
-        good = list(pool.map(
-            lambda path: passes(root, [tidy, "--quiet", "-p", build, root / path]), files))
+        good = list(pool.map(lambda path: passes(root, [*tidy, root / path]), files))
     return all(good)
 
 
