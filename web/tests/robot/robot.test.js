@@ -304,6 +304,7 @@ test('an empty table is believed once it says so or has stood still', async () =
   await page.setContent(table('<tr><td colspan="2">暂无数据</td></tr>'))
   assert.deepEqual((await look(0)).rows, [])
   await page.setContent(table(''))
+  await page.waitForTimeout(700) // with the 600 ms of before, it would have stood long enough
   assert.ok((await look(0)).again)
   assert.deepEqual((await look(3000)).rows, [])
 })
