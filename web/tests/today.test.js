@@ -18,7 +18,9 @@ const open = async (name, width, answer) => {
 
 test('each sees what waits for him, and a button leads to where it is done', async () => {
   // A suit that a court has already can be drafted anew: that changes nothing there.
-  const { reference, contract_no } = bankCase('yu', 'list').suits.at(-1)
+  const { reference, contract_no } = bankCase('yu', 'list').suits.findLast(
+    (suit) => suit.state === 'approved',
+  )
   bankCase('yu', 'draft', contract_no)
   const reviewer = await open('feng')
   const task = (page, text) => page.getByRole('listitem').filter({ hasText: text })
