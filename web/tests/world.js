@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { chromium } from 'playwright-core'
+
+export { openBrowser } from './browser.js'
 
 const axe = readFileSync(fileURLToPath(import.meta.resolve('axe-core/axe.min.js')), 'utf8')
 
@@ -16,9 +17,6 @@ export const passwordOf = (name) => {
   const lines = readFileSync(`${FOLDER}/accounts`, 'utf8').split('\n')
   return lines.find((line) => line.startsWith(`${name} `)).slice(name.length + 1)
 }
-
-export const openBrowser = () =>
-  chromium.launch({ executablePath: '/usr/bin/chromium', args: ['--no-sandbox', '--lang=zh-CN'] })
 
 export const heldActs = (page) => page.getByRole('region', { name: '还可以撤回' })
 /** An act waits ten seconds in the browser. Nobody waits for them here: they are made to pass. */
@@ -59,6 +57,15 @@ export const signIn = async (page, name, password = passwordOf(name)) => {
   await page.click('dialog[open] button[type=submit]')
 }
 
+/** In the page. The rules whose findings would be let pass are not run. */
+const seriousFaults = async () => {
+  const { axe } = window
+  const slight = axe._audit.rules.filter((rule) => /minor|moderate/.test(rule.impact))
+  const rules = Object.fromEntries(slight.map((rule) => [rule.id, { enabled: false }]))
+  const { violations } = await axe.run(document, { resultTypes: ['violations'], rules })
+  return violations.map(({ id, nodes: [at] }) => `${id} ${at.target} ${at.any[0]?.message ?? ''}`)
+}
+
 /** No complaint in the console, nothing wider than the window, nothing serious for axe-core. The
  * picture is for people. */
 export const checkPage = async (page, name) => {
@@ -68,10 +75,9 @@ export const checkPage = async (page, name) => {
   await page.waitForFunction(fits, null, { timeout: SETTLE_MS }).catch(() => undefined)
   const over = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)
   assert.ok(over <= 0, `${name} is ${over} px wider than its window`)
-  const found = await page.evaluate(`(() => { const module = undefined, exports = undefined; ${axe}
-    return axe.run(document, { resultTypes: ['violations'] }).then((r) => r.violations
-      .filter((v) => /serious|critical/.test(v.impact))
-      .map((v) => v.id + ' ' + v.nodes[0].target + ' ' + (v.nodes[0].any[0]?.message ?? ''))) })()`)
+  if (await page.evaluate(() => !window.axe))
+    await page.evaluate(`(() => { const module = undefined, exports = undefined; ${axe} })()`)
+  const found = await page.evaluate(seriousFaults)
   assert.deepEqual(found, [], `${name}: axe-core`)
   assert.deepEqual(page.said, [], `${name}: console`)
 }

@@ -1,7 +1,8 @@
 // Small pages of a system that nobody runs, in a browser that has the robot's scripts as the program has
 // them, and a person's real mouse and keys.
 import { readFileSync } from 'node:fs'
-import { chromium } from 'playwright-core'
+
+export { openBrowser } from '../browser.js'
 
 const scriptOf = (name) => readFileSync(new URL(`../../robot/${name}.js`, import.meta.url), 'utf8')
 const SCRIPTS = 'text place stale click hint typed form sign_in unit read column table cover run'
@@ -10,9 +11,6 @@ const SCRIPTS = 'text place stale click hint typed form sign_in unit read column
   .join('')
 const HEARS = ['names', 'view'].map(scriptOf).join('')
 const HOME = 'http://old.test'
-
-export const openBrowser = () =>
-  chromium.launch({ executablePath: '/usr/bin/chromium', args: ['--no-sandbox', '--lang=zh-CN'] })
 
 /** pages: {path: body}, or a text, which stands at every path. */
 const openPages = async (browser, pages, scripts) => {
