@@ -63,18 +63,17 @@ static enum gz_err store_round(const struct gathering *g, const struct bytes con
                                const struct buf *paper, json_t *collected,
                                struct robot_collection *c, struct time now)
 {
-    DEFER(db_rollback) struct db *db = g->office.db;
-    TRY(db_begin(db));
+    DB_BEGIN(g->office.db);
     TRY(collection_record(&g->office, contract_no, collected, buf_bytes(paper), now));
-    TRY(collected_seal(g->office.bank, db, collected, c));
-    TRY(robot_collection_set(db, c));
+    TRY(collected_seal(g->office.bank, g->office.db, collected, c));
+    TRY(robot_collection_set(g->office.db, c));
     TRY(scans_hand_over(g, c->matter_id, contract_no, collected, now));
     const json_t *runs = task_member(collected, "runs");
     for (size_t i = 0; i < json_array_size(runs); i++)
-        TRY(robot_file_remove(db, json_integer_value(task_member(json_array_get(runs, i), "task")),
+        TRY(robot_file_remove(g->office.db,
+                              json_integer_value(task_member(json_array_get(runs, i), "task")),
                               ROBOT_DOWNLOAD));
-    TRY(db_commit(db));
-    db = NULL;
+    TRY(db_commit(g->office.db));
     g->recorded(g->ctx);
     return GZ_OK;
 }
@@ -82,12 +81,9 @@ static enum gz_err store_round(const struct gathering *g, const struct bytes con
 /* Nothing came of it, so what was known before stays. */
 static enum gz_err leave_round(const struct gathering *g, const struct robot_collection *c)
 {
-    DEFER(db_rollback) struct db *db = g->office.db;
-    TRY(db_begin(db));
-    TRY(robot_collection_set(db, c));
-    TRY(db_commit(db));
-    db = NULL;
-    return GZ_OK;
+    DB_BEGIN(g->office.db);
+    TRY(robot_collection_set(g->office.db, c));
+    return db_commit(g->office.db);
 }
 
 static enum gz_err gather_results(const struct gathering *g, struct robot_collection *c,

@@ -66,31 +66,25 @@ enum gz_err robot_account_keep(const struct robot_office *o, struct bytes system
                                const json_t *values, struct bytes by, struct time now)
 {
     DEFER(robot_account_fini) struct robot_account a = {0};
-    DEFER(db_rollback) struct db                  *db = o->db;
     if (system.n == 0 || system.n > ROBOT_SYSTEM_MAX || name.n == 0 || name.n > ROBOT_NAME_MAX ||
         !json_is_object(values))
         return GZ_MALFORMED;
     memcpy(a.system, system.p, system.n);
     memcpy(a.name, name.p, name.n);
-    TRY(db_begin(db));
+    DB_BEGIN(o->db);
     TRY(seal_values(o, values, &a));
-    TRY(robot_account_put(db, &a));
+    TRY(robot_account_put(o->db, &a));
     TRY(note_account(o, "robot_account_set", system, by, now));
-    TRY(db_commit(db));
-    db = NULL;
-    return GZ_OK;
+    return db_commit(o->db);
 }
 
 enum gz_err robot_account_drop(const struct robot_office *o, struct bytes system, struct bytes name,
                                struct bytes by, struct time now)
 {
-    DEFER(db_rollback) struct db *db = o->db;
-    TRY(db_begin(db));
-    TRY(robot_account_remove(db, system, name));
+    DB_BEGIN(o->db);
+    TRY(robot_account_remove(o->db, system, name));
     TRY(note_account(o, "robot_account_removed", system, by, now));
-    TRY(db_commit(db));
-    db = NULL;
-    return GZ_OK;
+    return db_commit(o->db);
 }
 
 enum gz_err robot_account_lend(const struct robot_office *o, struct bytes system,
@@ -216,38 +210,29 @@ enum gz_err robot_waits_for(const struct robot_office *o, const struct flow *f, 
 
 enum gz_err robot_permission_keep(const struct robot_office *o, const struct robot_permission *p)
 {
-    DEFER(db_rollback) struct db *db = o->db;
     if (p->document[0] == 0 || p->per_hour == 0 || p->opens < 0 || p->closes > DAY_MINUTES ||
         p->opens >= p->closes)
         return GZ_MALFORMED;
-    TRY(db_begin(db));
-    TRY(robot_permission_put(db, p));
+    DB_BEGIN(o->db);
+    TRY(robot_permission_put(o->db, p));
     TRY(note_account(o, "robot_permitted", bytes_str(p->system), bytes_str(p->by),
                      (struct time){p->at_ms / 1000, 0}));
-    TRY(db_commit(db));
-    db = NULL;
-    return GZ_OK;
+    return db_commit(o->db);
 }
 
 enum gz_err robot_permission_end(const struct robot_office *o, const struct robot_permission *p)
 {
-    DEFER(db_rollback) struct db *db = o->db;
-    TRY(db_begin(db));
-    TRY(robot_permission_remove(db, bytes_str(p->system)));
+    DB_BEGIN(o->db);
+    TRY(robot_permission_remove(o->db, bytes_str(p->system)));
     TRY(note_account(o, "robot_forbidden", bytes_str(p->system), bytes_str(p->by),
                      (struct time){p->at_ms / 1000, 0}));
-    TRY(db_commit(db));
-    db = NULL;
-    return GZ_OK;
+    return db_commit(o->db);
 }
 
 enum gz_err robot_note_seen(const struct robot_office *o, const struct robot_seen *seen)
 {
-    DEFER(db_rollback) struct db *db = o->db;
     if (seen->name.n == 0 || seen->name.n > ROBOT_NAME_MAX) return GZ_MALFORMED;
-    TRY(db_begin(db));
-    TRY(robot_seen_put(db, seen));
-    TRY(db_commit(db));
-    db = NULL;
-    return GZ_OK;
+    DB_BEGIN(o->db);
+    TRY(robot_seen_put(o->db, seen));
+    return db_commit(o->db);
 }

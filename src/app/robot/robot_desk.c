@@ -172,22 +172,20 @@ static enum gz_err lease_any(const struct robot_office *o, const struct own_acco
 enum gz_err robot_desk_lease(const struct robot_office *o, struct bytes robot, struct bytes browser,
                              struct time now, json_t **answer)
 {
-    struct own_account            own = {.browser = browser};
-    DEFER(db_rollback) struct db *db = o->db;
+    struct own_account own = {.browser = browser};
     *answer = NULL;
-    TRY(db_begin(db));
-    TRY(robot_account_list(db, find_own, &own));
+    DB_BEGIN(o->db);
+    TRY(robot_account_list(o->db, find_own, &own));
     /* Who asks for work has none: what it had was lost when it was killed. */
     for (size_t i = 0; own.name[0] != 0 && i < flow_shelf_count(o->flows); i++) {
         const char        *id;
         const struct flow *f = flow_shelf_at(o->flows, i, &id);
         if (bytes_eq(f->system, bytes_str(own.system)))
-            TRY(robot_task_leave(db, bytes_str(id), robot, bytes_str(own.name)));
+            TRY(robot_task_leave(o->db, bytes_str(id), robot, bytes_str(own.name)));
     }
     TRY(take_back_lost(o, time_to_ms(now)));
     TRY(lease_any(o, &own, robot, now, answer));
-    TRY(db_commit(db));
-    db = NULL;
+    TRY(db_commit(o->db));
     if (*answer == NULL) *answer = json_object();
     return GZ_OK;
 }
@@ -208,18 +206,16 @@ enum gz_err robot_desk_beat(const struct robot_office *o, const struct robot_lea
                             const json_t *steps, struct time now, bool *goes_on)
 {
     DEFER(robot_task_fini) struct robot_task t = {0};
-    DEFER(db_rollback) struct db            *db = o->db;
     *goes_on = false;
-    TRY(db_begin(db));
+    DB_BEGIN(o->db);
     const enum gz_err e = own_task(o, l, &t);
     if (e != GZ_OK) return e == GZ_CONFLICT || e == GZ_MISSING ? GZ_OK : e;
     t.lease_ms = time_to_ms(now) + ROBOT_LEASE_MS;
     const struct flow *f = flow_shelf_find(o->flows, t.flow);
-    if (f != NULL) TRY(robot_account_hold(db, f->system, bytes_str(t.login), t.lease_ms));
-    TRY(robot_task_set(db, &t));
+    if (f != NULL) TRY(robot_account_hold(o->db, f->system, bytes_str(t.login), t.lease_ms));
+    TRY(robot_task_set(o->db, &t));
     TRY(robot_steps_add(o, &t, steps));
-    TRY(db_commit(db));
-    db = NULL;
+    TRY(db_commit(o->db));
     *goes_on = t.state == ROBOT_RUNNING;
     return GZ_OK;
 }
@@ -261,15 +257,12 @@ enum gz_err robot_desk_save(const struct robot_office *o, const struct robot_lea
                             const json_t *saved, struct time now)
 {
     DEFER(robot_task_fini) struct robot_task t = {0};
-    DEFER(db_rollback) struct db            *db = o->db;
-    TRY(db_begin(db));
+    DB_BEGIN(o->db);
     TRY(own_task(o, l, &t));
     t.lease_ms = time_to_ms(now) + ROBOT_LEASE_MS;
     TRY(set_member(o, &t, "saved", saved));
-    TRY(robot_task_set(db, &t));
-    TRY(db_commit(db));
-    db = NULL;
-    return GZ_OK;
+    TRY(robot_task_set(o->db, &t));
+    return db_commit(o->db);
 }
 
 enum gz_err robot_desk_file(const struct robot_office *o, const struct robot_lease *l,
@@ -277,13 +270,10 @@ enum gz_err robot_desk_file(const struct robot_office *o, const struct robot_lea
                             struct time now, int64_t *number)
 {
     DEFER(robot_task_fini) struct robot_task t = {0};
-    DEFER(db_rollback) struct db            *db = o->db;
-    TRY(db_begin(db));
+    DB_BEGIN(o->db);
     TRY(own_task(o, l, &t));
     TRY(robot_file_keep(o, &t, kind, name, content, now, number));
-    TRY(db_commit(db));
-    db = NULL;
-    return GZ_OK;
+    return db_commit(o->db);
 }
 
 enum gz_err robot_desk_ask(const struct robot_office *o, const struct robot_lease *l,
@@ -291,14 +281,12 @@ enum gz_err robot_desk_ask(const struct robot_office *o, const struct robot_leas
                            int64_t *number)
 {
     DEFER(robot_task_fini) struct robot_task t = {0};
-    DEFER(db_rollback) struct db            *db = o->db;
     struct robot_question q = {.task_id = l->task, .text = text, .picture = picture};
     q.at_ms = time_to_ms(now);
-    TRY(db_begin(db));
+    DB_BEGIN(o->db);
     TRY(own_task(o, l, &t));
-    TRY(robot_question_add(db, &q));
-    TRY(db_commit(db));
-    db = NULL;
+    TRY(robot_question_add(o->db, &q));
+    TRY(db_commit(o->db));
     *number = q.id;
     return GZ_OK;
 }
@@ -370,8 +358,7 @@ enum gz_err robot_desk_end(const struct robot_office *o, const struct robot_leas
     static const char *const                 members[] = {"why", "line", "result", "saved"};
     DEFER(robot_task_fini) struct robot_task t = {0};
     DEFER(json_unref) json_t                *text = NULL;
-    DEFER(db_rollback) struct db            *db = o->db;
-    TRY(db_begin(db));
+    DB_BEGIN(o->db);
     TRY(own_task(o, l, &t));
     TRY(robot_steps_add(o, &t, json_object_get(end, "steps")));
     TRY(robot_task_open(o, &t, &text));
@@ -382,9 +369,8 @@ enum gz_err robot_desk_end(const struct robot_office *o, const struct robot_leas
     TRY(robot_task_seal(o, text, &t));
     settle_state(o, &t, end, time_to_ms(now));
     TRY(note_refusal(o, &t, json_integer_value(json_object_get(end, "line")), time_to_ms(now)));
-    TRY(robot_task_set(db, &t));
-    TRY(db_commit(db));
-    db = NULL;
+    TRY(robot_task_set(o->db, &t));
+    TRY(db_commit(o->db));
     if (o->ended != NULL && t.state != ROBOT_WAITING) o->ended(o->ctx);
     return GZ_OK;
 }

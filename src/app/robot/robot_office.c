@@ -145,12 +145,10 @@ const char *robot_begins_text(int64_t from_ms, struct time now, char out[ROBOT_B
 static enum gz_err hasten_loan(const struct robot_office *o, int64_t matter_id, int64_t from_ms,
                                const char **refused)
 {
-    uint64_t                      n = 0;
-    DEFER(db_rollback) struct db *db = o->db;
-    TRY(db_begin(db));
-    TRY(robot_task_hasten(db, matter_id, from_ms, &n));
-    TRY(db_commit(db));
-    db = NULL;
+    uint64_t n = 0;
+    DB_BEGIN(o->db);
+    TRY(robot_task_hasten(o->db, matter_id, from_ms, &n));
+    TRY(db_commit(o->db));
     if (n == 0) *refused = "机器人已经在办这份合同";
     return GZ_OK;
 }
@@ -177,15 +175,12 @@ static enum gz_err collect_one(const struct robot_office *o, const struct robot_
     if (is_open)
         return hasten_loan(o, order.matter_id, order.from_ms == 0 ? time_to_ms(now) : order.from_ms,
                            refused);
-    DEFER(db_rollback) struct db *db = o->db;
-    TRY(db_begin(db));
+    DB_BEGIN(o->db);
     enum gz_err added = robot_order_add(o, &order, now, &round);
-    if (added == GZ_OK) added = robot_collection_ask(db, order.matter_id, round);
+    if (added == GZ_OK) added = robot_collection_ask(o->db, order.matter_id, round);
     if (added == GZ_ERASED) *refused = "这笔贷款的数据已依法销毁";
     if (added != GZ_OK) return added == GZ_ERASED ? GZ_OK : added;
-    TRY(db_commit(db));
-    db = NULL;
-    return GZ_OK;
+    return db_commit(o->db);
 }
 
 enum gz_err robot_collect(const struct robot_office *o, const struct account *by,
@@ -232,50 +227,41 @@ enum gz_err robot_stop(const struct robot_office *o, const struct account *by, i
                        struct time now)
 {
     DEFER(robot_task_fini) struct robot_task t = {0};
-    DEFER(db_rollback) struct db            *db = o->db;
-    TRY(db_begin(db));
-    TRY(robot_task_get(db, task, &t));
+    DB_BEGIN(o->db);
+    TRY(robot_task_get(o->db, task, &t));
     if (t.state == ROBOT_RUNNING) t.state = ROBOT_STOPPING;
     else if (t.state == ROBOT_WAITING || t.state == ROBOT_STOPPED) {
         t.state = ROBOT_CANCELLED;
         t.ended_ms = time_to_ms(now);
     } else return GZ_MISSING;
-    TRY(robot_task_set(db, &t));
+    TRY(robot_task_set(o->db, &t));
     TRY(note_act(o, by, &t, "robot_stopped", now));
-    TRY(db_commit(db));
-    db = NULL;
-    return GZ_OK;
+    return db_commit(o->db);
 }
 
 enum gz_err robot_again(const struct robot_office *o, const struct account *by, int64_t task,
                         struct time now)
 {
     DEFER(robot_task_fini) struct robot_task t = {0};
-    DEFER(db_rollback) struct db            *db = o->db;
-    TRY(db_begin(db));
-    TRY(robot_task_get(db, task, &t));
+    DB_BEGIN(o->db);
+    TRY(robot_task_get(o->db, task, &t));
     if (t.state != ROBOT_STOPPED && t.state != ROBOT_CANCELLED) return GZ_MISSING;
     t.state = ROBOT_WAITING;
     t.tries = 0;
     t.ended_ms = 0;
     t.not_before_ms = time_to_ms(now);
     const struct flow *f = flow_shelf_find(o->flows, t.flow);
-    if (f != NULL) TRY(robot_account_refuse(db, f->system, bytes_str(t.login), 0));
-    TRY(robot_task_set(db, &t));
+    if (f != NULL) TRY(robot_account_refuse(o->db, f->system, bytes_str(t.login), 0));
+    TRY(robot_task_set(o->db, &t));
     TRY(note_act(o, by, &t, "robot_again", now));
-    TRY(db_commit(db));
-    db = NULL;
-    return GZ_OK;
+    return db_commit(o->db);
 }
 
 enum gz_err robot_reply(const struct robot_office *o, const struct account *by, int64_t question,
                         struct bytes answer, struct time now)
 {
-    DEFER(db_rollback) struct db *db = o->db;
     if (answer.n == 0 || answer.n > ROBOT_ANSWER_MAX) return GZ_MALFORMED;
-    TRY(db_begin(db));
-    TRY(robot_question_answer(db, question, answer, by->id, time_to_ms(now)));
-    TRY(db_commit(db));
-    db = NULL;
-    return GZ_OK;
+    DB_BEGIN(o->db);
+    TRY(robot_question_answer(o->db, question, answer, by->id, time_to_ms(now)));
+    return db_commit(o->db);
 }
