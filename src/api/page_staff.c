@@ -1,29 +1,28 @@
 #include "api/page_staff.h"
 
 #include "api/person_request.h"
+#include "host/turn.h"
 
-void page_staff_init(struct page_staff *s, struct db *db)
+void page_staff_init(struct page_staff *s, struct db_pool *pool)
 {
-    s->db = db;
-    (void)pthread_mutex_init(&s->lock, NULL);
+    s->pool = pool;
+    (void)pthread_mutex_init(&s->turn, NULL);
 }
 
 static enum gz_err sign_in_staff(void *ctx, const json_t *request, struct time now,
                                  struct account *who, struct buf *why)
 {
     struct page_staff *s = ctx;
-    pthread_mutex_lock(&s->lock);
-    const enum gz_err e = request_log_in(s->db, request, now, who, why);
-    pthread_mutex_unlock(&s->lock);
-    return e;
+    DB_SESSION(db, s->pool);
+    TURN_TAKE(s->turn);
+    return request_log_in(db, request, now, who, why);
 }
 
 static enum gz_err get_staff(void *ctx, int64_t id, struct account *who)
 {
     struct page_staff *s = ctx;
-    pthread_mutex_lock(&s->lock);
-    const enum gz_err e = account_get_id(s->db, id, who);
-    pthread_mutex_unlock(&s->lock);
+    DB_SESSION(db, s->pool);
+    const enum gz_err e = account_get_id(db, id, who);
     return e == GZ_OK && who->is_disabled ? GZ_MISSING : e;
 }
 

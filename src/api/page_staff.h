@@ -3,10 +3,11 @@
 #include <pthread.h>
 
 #include "api/page_site.h"
+#include "store/db/db_pool.h"
 
 struct page_staff {
-    struct db      *db;
-    pthread_mutex_t lock; /* one thread at a time works with db */
+    struct db_pool *pool;
+    pthread_mutex_t turn; /* to sign in: a wrong password is counted before the next is tried */
 };
-void               page_staff_init(struct page_staff *s, struct db *db);
+void               page_staff_init(struct page_staff *s, struct db_pool *pool);
 struct page_people page_staff_people(struct page_staff *s);

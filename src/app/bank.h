@@ -4,6 +4,7 @@
 #include "document/signature/signature_roots.h"
 #include "host/signer.h"
 #include "intake/catalog.h"
+#include "store/db/db_pool.h"
 #include "vault/blob.h"
 #include "witness/log_service.h"
 #include "witness/member_watch.h"
@@ -24,6 +25,7 @@ struct bank {
     struct witness_clock_check *clock;
     struct member_watch        *members; /* how the courts are; NULL: nobody asks them */
 
+    struct db_pool  *pool; /* of a running process, for its doors and jobs; else NULL */
     struct key_gate *gate; /* for whoever opens a matter's keys; NULL: nobody else is there */
 
     /* Of the signers of originals; NULL: none is trusted. */

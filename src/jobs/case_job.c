@@ -43,14 +43,14 @@ static int64_t run_round(void *ctx)
 }
 
 enum gz_err case_job_open(const struct court *court, const struct case_system *system,
-                          struct db *db, struct case_job **out)
+                          struct case_job **out)
 {
     DEFER(case_job_close) struct case_job *j = calloc(1, sizeof *j);
     if (j == NULL) return GZ_MEMORY;
     j->court = court;
     j->system = system;
-    j->db = db;
     TRY(http_client_new(&j->http));
+    TRY(db_session_open(court->records->pool, &j->db));
     TRY(worker_start(run_round, j, &j->worker));
     *out = j;
     j = NULL;
@@ -61,6 +61,7 @@ void case_job_close(struct case_job **j)
 {
     if (*j == NULL) return;
     worker_stop(&(*j)->worker);
+    db_close(&(*j)->db);
     http_client_free(&(*j)->http);
     free(*j);
     *j = NULL;

@@ -63,8 +63,11 @@ enum gz_err collect_job_open(const struct robot_office *office, struct bytes fro
     if (j == NULL) return GZ_MEMORY;
     j->office = *office;
     j->from = from;
+    j->office.db = NULL;
+    TRY(db_session_open(office->bank->pool, &j->office.db));
     /* Of no loan at all: it refuses what is no time. */
-    TRY(robot_collect(office, &the_bank, &(struct robot_wish){none, from}, clock_now(), &answer));
+    TRY(robot_collect(&j->office, &the_bank, &(struct robot_wish){none, from}, clock_now(),
+                      &answer));
     TRY(worker_start(run_round, j, &j->worker));
     *out = j;
     j = NULL;
@@ -75,6 +78,7 @@ void collect_job_close(struct collect_job **j)
 {
     if (*j == NULL) return;
     worker_stop(&(*j)->worker);
+    db_close(&(*j)->office.db);
     free(*j);
     *j = NULL;
 }

@@ -4,8 +4,8 @@
 #include "app/robot/robot_office.h"
 
 struct collect_job;
-/* office: its db is used by the thread alone until close. from: "20:00", not before clocks in
- * Beijing show it. GZ_MALFORMED: it is no such time. */
+/* office: but for its db. from: "20:00", not before clocks in Beijing show it. GZ_MALFORMED: it is
+ * no such time. */
 enum gz_err collect_job_open(const struct robot_office *office, struct bytes from,
                              struct collect_job **out);
 void        collect_job_close(struct collect_job **j); /* for DEFER; ends the thread */

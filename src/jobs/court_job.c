@@ -12,12 +12,13 @@
 enum { IDLE_MS = 10 * 1000, AGAIN_MS = 1000, WATCH_EVERY_MS = 5 * 60 * 1000 };
 
 struct court_job {
-    struct court_job_options o;
-    struct worker           *teller, *keeper;
-    int64_t                  watched_ms;
-    uint64_t                 checked_size; /* of the chain's copy, up to which evidence was
-                                              looked for */
-    uint64_t compared_place; /* up to which changed suits were compared with their evidence */
+    struct teller  teller;
+    struct worker *telling_thread, *keeping_thread;
+    struct db     *telling, *keeping;
+    int64_t        watched_ms;
+    uint64_t       checked_size;   /* of the chain's copy, up to which evidence was
+                                      looked for */
+    uint64_t       compared_place; /* up to which changed suits were compared with their evidence */
 };
 
 static int64_t sleep_after(enum gz_err e, int64_t wait_ms, const char *what)
@@ -31,27 +32,27 @@ static int64_t tell_filers(void *ctx)
 {
     struct court_job *j = ctx;
     int64_t           wait_ms = 0;
-    const enum gz_err e = filer_tell(&j->o.teller, j->o.telling, &wait_ms);
+    const enum gz_err e = filer_tell(&j->teller, j->telling, &wait_ms);
     return sleep_after(e, wait_ms, "telling filers");
 }
 
 static enum gz_err check_pending(struct court_job *j)
 {
-    const struct court *c = j->o.teller.court;
+    const struct court *c = j->teller.court;
     const uint64_t      size = chain_size(log_service_chain(c->records->log));
     if (size == j->checked_size) return GZ_OK;
-    TRY(pending_evidence_check(c, j->o.keeping));
+    TRY(pending_evidence_check(c, j->keeping));
     j->checked_size = size;
     return GZ_OK;
 }
 
 static enum gz_err keep_filings(struct court_job *j)
 {
-    const struct court *c = j->o.teller.court;
+    const struct court *c = j->teller.court;
     const int64_t       now_ms = clock_monotonic_ms();
     if (j->watched_ms == 0 || now_ms - j->watched_ms > WATCH_EVERY_MS) {
-        TRY(court_files_expire(c, j->o.keeping, clock_now()));
-        TRY(court_receipts_watch(c, j->o.keeping, clock_now()));
+        TRY(court_files_expire(c, j->keeping, clock_now()));
+        TRY(court_receipts_watch(c, j->keeping, clock_now()));
         j->watched_ms = now_ms;
     }
     return check_pending(j);
@@ -63,19 +64,21 @@ static int64_t run_keeper(void *ctx)
     struct court_job *j = ctx;
     const enum gz_err kept = keep_filings(j);
     if (kept != GZ_OK) return sleep_after(kept, IDLE_MS, "looking after filings");
-    const enum gz_err e = suit_comparison_next(j->o.teller.court, j->o.keeping, &j->compared_place);
+    const enum gz_err e = suit_comparison_next(j->teller.court, j->keeping, &j->compared_place);
     return e == GZ_MISSING ? IDLE_MS : sleep_after(e, 0, "comparing suits");
 }
 
-enum gz_err court_job_open(const struct court_job_options *o, struct court_job **out)
+enum gz_err court_job_open(const struct teller *teller, struct court_job **out)
 {
     DEFER(court_job_close) struct court_job *j = calloc(1, sizeof *j);
     if (j == NULL) return GZ_MEMORY;
-    j->o = *o;
-    j->o.teller.http = NULL;
-    TRY(http_many_new(&j->o.teller.http));
-    TRY(worker_start(tell_filers, j, &j->teller));
-    TRY(worker_start(run_keeper, j, &j->keeper));
+    j->teller = *teller;
+    j->teller.http = NULL;
+    TRY(db_session_open(teller->court->records->pool, &j->telling));
+    TRY(db_session_open(teller->court->records->pool, &j->keeping));
+    TRY(http_many_new(&j->teller.http));
+    TRY(worker_start(tell_filers, j, &j->telling_thread));
+    TRY(worker_start(run_keeper, j, &j->keeping_thread));
     *out = j;
     j = NULL;
     return GZ_OK;
@@ -84,9 +87,11 @@ enum gz_err court_job_open(const struct court_job_options *o, struct court_job *
 void court_job_close(struct court_job **j)
 {
     if (*j == NULL) return;
-    worker_stop(&(*j)->keeper);
-    worker_stop(&(*j)->teller);
-    http_many_free(&(*j)->o.teller.http);
+    worker_stop(&(*j)->keeping_thread);
+    worker_stop(&(*j)->telling_thread);
+    db_close(&(*j)->keeping);
+    db_close(&(*j)->telling);
+    http_many_free(&(*j)->teller.http);
     free(*j);
     *j = NULL;
 }
@@ -94,7 +99,7 @@ void court_job_close(struct court_job **j)
 void court_job_wake(struct court_job *j)
 {
     if (j == NULL) return; /* its own threads may have news before it is opened */
-    worker_wake(j->keeper);
-    worker_wake(j->teller);
-    http_many_wake(j->o.teller.http);
+    worker_wake(j->keeping_thread);
+    worker_wake(j->telling_thread);
+    http_many_wake(j->teller.http);
 }

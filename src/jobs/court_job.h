@@ -5,12 +5,8 @@
 
 struct court_job;
 
-/* Each of the threads uses a database connection of its own. */
-struct court_job_options {
-    struct teller teller; /* its http is the job's own; all else is the caller's until close */
-    struct db    *telling, *keeping;
-};
-enum gz_err court_job_open(const struct court_job_options *o, struct court_job **out);
+/* teller: its http is the job's own; all else is the caller's until close. */
+enum gz_err court_job_open(const struct teller *teller, struct court_job **out);
 void        court_job_close(struct court_job **j); /* for DEFER; ends the threads */
 /* A filing has changed. */
 void        court_job_wake(struct court_job *j);

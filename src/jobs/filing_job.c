@@ -45,7 +45,7 @@ static int64_t run_round(void *ctx)
         return TROUBLE_MS;
     }
     /* A full batch leaves some that are due already. */
-    const bool is_due = filing_next_due(j->o.db, &due_s) == GZ_OK && due_s <= clock_now().s;
+    const bool is_due = filing_next_due(j->sender.db, &due_s) == GZ_OK && due_s <= clock_now().s;
     return is_due && !filing_sender_is_paused(&j->sender) ? 0 : LOOK_MS;
 }
 
@@ -55,10 +55,10 @@ enum gz_err filing_job_open(const struct filing_job_options *o, struct filing_jo
     struct court_feed                          none = {0};
     if (j == NULL) return GZ_MEMORY;
     j->o = *o;
-    j->sender =
-        (struct filing_sender){.bank = o->bank, .db = o->db, .limits = court_limits_of(&none)};
+    j->sender = (struct filing_sender){.bank = o->bank, .limits = court_limits_of(&none)};
+    TRY(db_session_open(o->bank->pool, &j->sender.db));
     TRY(court_client_open(o->court, &j->sender.client));
-    TRY(filings_recover(o->db));
+    TRY(filings_recover(j->sender.db));
     TRY(worker_start(run_round, j, &j->worker));
     *out = j;
     j = NULL;
@@ -88,6 +88,7 @@ void filing_job_close(struct filing_job **j)
     if (*j == NULL) return;
     (*j)->sender.client.is_ending = true;
     worker_stop(&(*j)->worker);
+    db_close(&(*j)->sender.db);
     court_client_close(&(*j)->sender.client);
     free(*j);
     *j = NULL;

@@ -1,5 +1,4 @@
-/* The thread that files with the court what was approved, and reads what has become of it. It has a
- * database connection of its own. */
+/* The thread that files with the court what was approved, and reads what has become of it. */
 #pragma once
 #include "app/bank.h"
 #include "app/litigation/filing/court_client.h"
@@ -7,13 +6,12 @@
 struct filing_job;
 struct filing_job_options {
     const struct bank  *bank;
-    struct db          *db; /* the caller's, used by the thread alone until close */
     const struct court *court;
     int64_t             read_every_ms; /* the court's list */
 };
 /* What was under way when the last process ended has no answer from here on. */
 enum gz_err filing_job_open(const struct filing_job_options *o, struct filing_job **out);
-void        filing_job_wake(struct filing_job *j);   /* there is something new to file */
+void        filing_job_wake(struct filing_job *j); /* there is something new to file */
 /* Has the court's whole list read now, whatever is unknown here taken over, and waits for that.
  * GZ_BUSY: not within ms; it is done as soon as the court answers. */
 enum gz_err filing_job_list(struct filing_job *j, int64_t ms);

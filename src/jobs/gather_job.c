@@ -32,6 +32,8 @@ enum gz_err gather_job_open(const struct gathering *g, struct gather_job **out)
     j->g = *g;
     j->reader = *g->reader;
     j->g.reader = &j->reader;
+    j->g.office.db = NULL;
+    TRY(db_session_open(g->office.bank->pool, &j->g.office.db));
     TRY(worker_start(gather_next, j, &j->worker));
     *out = j;
     j = NULL;
@@ -47,6 +49,7 @@ void gather_job_close(struct gather_job **j)
 {
     if (*j == NULL) return;
     worker_stop(&(*j)->worker);
+    db_close(&(*j)->g.office.db);
     paper_reader_close(&(*j)->reader);
     free(*j);
     *j = NULL;

@@ -4,8 +4,7 @@
 #include "app/robot/gather_round.h"
 
 struct gather_job;
-/* g->reader: not open; only its names are taken. g->office.db: the caller's, used by the thread
- * alone until close. */
+/* g->reader: not open; only its names are taken. g->office: but for its db. */
 enum gz_err gather_job_open(const struct gathering *g, struct gather_job **out);
 /* A task is over: there may be something to do. */
 void        gather_job_wake(struct gather_job *j);

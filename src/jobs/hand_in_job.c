@@ -10,6 +10,7 @@ enum { LOOK_MS = 10 * 60 * 1000, AGAIN_MS = 10000, FOLDER_MODE = 0700 };
 
 struct hand_in_job {
     struct hand_in_job_options o;
+    struct db                 *db;
     struct worker             *worker;
 };
 
@@ -17,16 +18,16 @@ struct hand_in_job {
 static enum gz_err forget_old(const struct hand_in_job *j)
 {
     const struct time now = clock_now();
-    DB_BEGIN(j->o.db);
-    TRY(delivery_forget_reports(j->o.db, now.s * 1000));
-    TRY(db_commit(j->o.db));
-    return hand_in_sweep(j->o.db, j->o.root, now);
+    DB_BEGIN(j->db);
+    TRY(delivery_forget_reports(j->db, now.s * 1000));
+    TRY(db_commit(j->db));
+    return hand_in_sweep(j->db, j->o.root, now);
 }
 
 static int64_t run_round(void *ctx)
 {
     const struct hand_in_job *j = ctx;
-    enum gz_err               e = hand_in_take(j->o.bank, j->o.db, j->o.root);
+    enum gz_err               e = hand_in_take(j->o.bank, j->db, j->o.root);
     if (e != GZ_MISSING) j->o.recorded(j->o.ctx);
     if (e == GZ_OK) return 0;
     if (e == GZ_MISSING) e = forget_old(j);
@@ -46,14 +47,15 @@ static enum gz_err recover_deliveries(struct db *db)
 enum gz_err hand_in_job_open(const struct hand_in_job_options *o, struct hand_in_job **out)
 {
     TRY(folder_make(o->root, FOLDER_MODE));
-    TRY(recover_deliveries(o->db));
-    struct hand_in_job *j = calloc(1, sizeof *j);
+    DEFER(hand_in_job_close) struct hand_in_job *j = calloc(1, sizeof *j);
     if (j == NULL) return GZ_MEMORY;
     j->o = *o;
-    const enum gz_err e = worker_start(run_round, j, &j->worker);
-    if (e != GZ_OK) free(j);
-    else *out = j;
-    return e;
+    TRY(db_session_open(o->bank->pool, &j->db));
+    TRY(recover_deliveries(j->db));
+    TRY(worker_start(run_round, j, &j->worker));
+    *out = j;
+    j = NULL;
+    return GZ_OK;
 }
 
 void hand_in_job_wake(struct hand_in_job *j)
@@ -65,6 +67,7 @@ void hand_in_job_close(struct hand_in_job **j)
 {
     if (*j == NULL) return;
     worker_stop(&(*j)->worker);
+    db_close(&(*j)->db);
     free(*j);
     *j = NULL;
 }

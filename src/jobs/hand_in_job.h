@@ -1,12 +1,10 @@
-/* The thread that reads what people hand in by a page, one file after the other. It has a database
- * connection of its own. */
+/* The thread that reads what people hand in by a page, one file after the other. */
 #pragma once
 #include "app/evidence/hand_in.h"
 
 struct hand_in_job;
 struct hand_in_job_options {
     const struct bank *bank;
-    struct db         *db;   /* used by the thread alone until close */
     const char        *root; /* folder of folders, made where missing; lives as long */
     void              *ctx;
     void (*recorded)(void *ctx); /* there may be new records to publish */

@@ -29,12 +29,12 @@ static int64_t run_round(void *ctx)
     return AGAIN_MS;
 }
 
-enum gz_err people_job_open(const struct bank *bank, struct db *db, struct people_job **out)
+enum gz_err people_job_open(const struct bank *bank, struct people_job **out)
 {
     DEFER(people_job_close) struct people_job *j = calloc(1, sizeof *j);
     if (j == NULL) return GZ_MEMORY;
     j->bank = bank;
-    j->db = db;
+    TRY(db_session_open(bank->pool, &j->db));
     TRY(worker_start(run_round, j, &j->worker));
     *out = j;
     j = NULL;
@@ -45,6 +45,7 @@ void people_job_close(struct people_job **j)
 {
     if (*j == NULL) return;
     worker_stop(&(*j)->worker);
+    db_close(&(*j)->db);
     free(*j);
     *j = NULL;
 }

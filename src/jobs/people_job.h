@@ -3,9 +3,7 @@
  * loans that an earlier version has recorded (app/record/loan_number.h). */
 #pragma once
 #include "app/bank.h"
-#include "store/db/db.h"
 
 struct people_job;
-/* db: the caller's, used by the thread alone until close. */
-enum gz_err people_job_open(const struct bank *bank, struct db *db, struct people_job **out);
+enum gz_err people_job_open(const struct bank *bank, struct people_job **out);
 void        people_job_close(struct people_job **j); /* for DEFER; ends the thread */

@@ -211,13 +211,13 @@ static int64_t run_round(void *ctx)
     return AGAIN_MS;
 }
 
-enum gz_err publish_job_open(const struct bank *bank, struct db *db, struct publish_job **out)
+enum gz_err publish_job_open(const struct bank *bank, struct publish_job **out)
 {
     DEFER(publish_job_close) struct publish_job *j = calloc(1, sizeof *j);
     if (j == NULL) return GZ_MEMORY;
     j->bank = bank;
-    j->db = db;
     pthread_mutex_init(&j->lock, NULL);
+    TRY(db_session_open(bank->pool, &j->db));
     TRY(worker_start(run_round, j, &j->worker));
     *out = j;
     j = NULL;
@@ -228,6 +228,7 @@ void publish_job_close(struct publish_job **j)
 {
     if (*j == NULL) return;
     worker_stop(&(*j)->worker);
+    db_close(&(*j)->db);
     pthread_mutex_destroy(&(*j)->lock);
     free(*j);
     *j = NULL;

@@ -1,8 +1,6 @@
-/* The thread that empties the outbox into the log and notes what is published. It has a database
- * connection of its own. */
+/* The thread that empties the outbox into the log and notes what is published. */
 #pragma once
 #include "app/bank.h"
-#include "store/db/db.h"
 
 struct publish_job;
 
@@ -18,13 +16,12 @@ enum publish_state {
  */
 const char *publish_state_name(enum publish_state s);
 
-/* Both the caller's; db is used by the thread alone until close. */
-enum gz_err publish_job_open(const struct bank *bank, struct db *db, struct publish_job **out);
-void        publish_job_close(struct publish_job **j); /* for DEFER; ends the thread */
+enum gz_err        publish_job_open(const struct bank *bank, struct publish_job **out);
+void               publish_job_close(struct publish_job **j); /* for DEFER; ends the thread */
 /* There is something new in the outbox. */
-void        publish_job_wake(struct publish_job *j);
+void               publish_job_wake(struct publish_job *j);
 /* What had stopped it was repaired: it looks again. */
-void        publish_job_resume(struct publish_job *j);
+void               publish_job_resume(struct publish_job *j);
 enum publish_state publish_job_state(struct publish_job *j);
 /* Halted, whatever else, until a person has confirmed that no other copy of this bank runs
  * (comeback.h). Once he has, it goes on by itself. */

@@ -90,8 +90,10 @@ enum gz_err recognition_job_open(const struct litigation *l, const struct recogn
     DEFER(recognition_job_close) struct recognition_job *j = calloc(1, sizeof *j);
     if (j == NULL) return GZ_MEMORY;
     j->l = *l;
+    assert(l->db == NULL);
     j->o = *o;
     j->halt = halt;
+    TRY(db_session_open(l->bank->pool, &j->l.db));
     TRY(worker_start(read_next, j, &j->worker));
     *out = j;
     j = NULL;
@@ -102,6 +104,7 @@ void recognition_job_close(struct recognition_job **j)
 {
     if (*j == NULL) return;
     worker_stop(&(*j)->worker);
+    db_close(&(*j)->l.db);
     recognition_close(&(*j)->engine);
     free(*j);
     *j = NULL;

@@ -10,8 +10,8 @@ struct recognition_options {
     const char *rules;  /* a file in place of data/recognition/papers.yaml; "" none */
 };
 struct recognition_job;
-/* l->db: the caller's, used by the thread alone until close; so are the texts of o. halt: says why
- * papers wait, while it tries again. */
+/* l: without db. The texts of o are the caller's until close. halt: says why papers wait, while it
+ * tries again. */
 enum gz_err recognition_job_open(const struct litigation *l, const struct recognition_options *o,
                                  struct scan_halt *halt, struct recognition_job **out);
 void        recognition_job_close(struct recognition_job **j); /* for DEFER; ends the thread */

@@ -12,6 +12,7 @@ enum { DAY_S = 24 * 3600, BEIJING_S = 8 * 3600, STEP_MS = 1000 };
 struct reconcile_job {
     struct reconcile_job_options o;
     pthread_mutex_t              lock;
+    struct db                   *db;
     struct worker               *worker;
     struct reconcile_memory      memory;
     _Atomic bool                 is_ending;
@@ -32,13 +33,13 @@ static void run_one(struct reconcile_job *j, enum reconcile_extent extent)
     struct reconcile_result         r;
     uint64_t                        seed;
     random_bytes((uint8_t *)&seed, sizeof seed);
-    enum gz_err e = reconcile(j->o.bank, j->o.db, extent, seed, &listener, &r);
+    enum gz_err e = reconcile(j->o.bank, j->db, extent, seed, &listener, &r);
     if (e == GZ_OK && extent == RECONCILE_FULL) {
         log_line(LOG_INFO, "reconcile",
                  "full records=%llu entries=%llu differences=%llu courts=%zu silent=%zu",
                  (unsigned long long)r.records, (unsigned long long)r.entries,
                  (unsigned long long)r.differences, r.witnesses, r.silent);
-        e = record_reconciliation(j->o.bank, j->o.db, &r);
+        e = record_reconciliation(j->o.bank, j->db, &r);
         j->o.recorded(j->o.ctx);
     }
     if (e != GZ_OK) {
@@ -85,6 +86,7 @@ enum gz_err reconcile_job_open(const struct reconcile_job_options *o, struct rec
     /* A start in the middle of a day is no reason to compare everything: that is for the next. */
     (void)full_is_due(j);
     j->sample_at_ms = clock_monotonic_ms() + o->sample_every_ms;
+    TRY(db_session_open(o->bank->pool, &j->db));
     TRY(worker_start(run_round, j, &j->worker));
     *out = j;
     j = NULL;
@@ -96,6 +98,7 @@ void reconcile_job_close(struct reconcile_job **j)
     if (*j == NULL) return;
     (*j)->is_ending = true;
     worker_stop(&(*j)->worker);
+    db_close(&(*j)->db);
     pthread_mutex_destroy(&(*j)->lock);
     free(*j);
     *j = NULL;

@@ -1,12 +1,11 @@
 /* The thread that compares all the time: a sample every few minutes, everything once a day, which
- * it puts on the chain. It has a database connection of its own. */
+ * it puts on the chain. */
 #pragma once
 #include "app/evidence/reconcile.h"
 
 struct reconcile_job;
 struct reconcile_job_options {
     const struct bank *bank;
-    struct db         *db;              /* used by the thread alone until close */
     int64_t            sample_every_ms; /* 0: never */
     int                full_at_minute;  /* of the day in China; -1: never */
     void              *ctx;

@@ -24,14 +24,11 @@ struct robot_expiry_job {
 
 static enum gz_err remove_some(const struct robot_expiry_job *j, uint64_t *removed)
 {
-    const int64_t                 now_ms = time_to_ms(clock_now());
-    uint64_t                      files = 0, tasks = 0;
-    DEFER(db_rollback) struct db *open = NULL;
-    TRY(db_begin(j->db));
-    open = j->db;
-    TRY(robot_file_expire(open, now_ms - j->files_days * DAY_MS, FILES_MAX, &files));
-    TRY(robot_task_expire(open, now_ms - ROBOT_TASK_DAYS * DAY_MS, TASKS_MAX, &tasks));
-    open = NULL;
+    const int64_t now_ms = time_to_ms(clock_now());
+    uint64_t      files = 0, tasks = 0;
+    DB_BEGIN(j->db);
+    TRY(robot_file_expire(j->db, now_ms - j->files_days * DAY_MS, FILES_MAX, &files));
+    TRY(robot_task_expire(j->db, now_ms - ROBOT_TASK_DAYS * DAY_MS, TASKS_MAX, &tasks));
     TRY(db_commit(j->db));
     *removed = files + tasks;
     return GZ_OK;
@@ -47,12 +44,13 @@ static int64_t run_round(void *ctx)
     return AGAIN_MS;
 }
 
-enum gz_err robot_expiry_job_open(struct db *db, int files_days, struct robot_expiry_job **out)
+enum gz_err robot_expiry_job_open(struct db_pool *pool, int files_days,
+                                  struct robot_expiry_job **out)
 {
     DEFER(robot_expiry_job_close) struct robot_expiry_job *j = calloc(1, sizeof *j);
     if (j == NULL) return GZ_MEMORY;
-    j->db = db;
     j->files_days = files_days;
+    TRY(db_session_open(pool, &j->db));
     TRY(worker_start(run_round, j, &j->worker));
     *out = j;
     j = NULL;
@@ -63,6 +61,7 @@ void robot_expiry_job_close(struct robot_expiry_job **j)
 {
     if (*j == NULL) return;
     worker_stop(&(*j)->worker);
+    db_close(&(*j)->db);
     free(*j);
     *j = NULL;
 }

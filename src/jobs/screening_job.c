@@ -41,8 +41,10 @@ enum gz_err screening_job_open(const struct litigation *l, struct suit_board *bo
     DEFER(screening_job_close) struct screening_job *j = calloc(1, sizeof *j);
     if (j == NULL) return GZ_MEMORY;
     j->l = *l;
+    assert(l->db == NULL);
     j->board = board;
     j->settings_mark = overview_settings_mark(l->settings);
+    TRY(db_session_open(l->bank->pool, &j->l.db));
     TRY(worker_start(run_round, j, &j->worker));
     *out = j;
     j = NULL;
@@ -58,6 +60,7 @@ void screening_job_close(struct screening_job **j)
 {
     if (*j == NULL) return;
     worker_stop(&(*j)->worker);
+    db_close(&(*j)->l.db);
     free(*j);
     *j = NULL;
 }

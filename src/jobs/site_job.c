@@ -32,14 +32,11 @@ static enum gz_err take_task(const struct site_job *j, struct site_filing *s)
 /* One in a transaction of its own. GZ_MISSING: there is none left. */
 static enum gz_err take_next(const struct site_job *j)
 {
-    struct site_filing            s;
-    DEFER(db_rollback) struct db *db = j->office.db;
-    TRY(db_begin(db));
-    TRY(site_filing_moved(db, &s));
+    struct site_filing s;
+    DB_BEGIN(j->office.db);
+    TRY(site_filing_moved(j->office.db, &s));
     TRY(take_task(j, &s));
-    TRY(db_commit(db));
-    db = NULL;
-    return GZ_OK;
+    return db_commit(j->office.db);
 }
 
 /* --- news ------------------------------------------------------------------------------------- */
@@ -77,14 +74,11 @@ static enum gz_err order_look(const struct site_job *j, struct site_filing *s)
 
 static enum gz_err look_next(const struct site_job *j)
 {
-    struct site_filing            s;
-    DEFER(db_rollback) struct db *db = j->office.db;
-    TRY(db_begin(db));
-    TRY(site_filing_due(db, time_to_ms(clock_now()), &s));
+    struct site_filing s;
+    DB_BEGIN(j->office.db);
+    TRY(site_filing_due(j->office.db, time_to_ms(clock_now()), &s));
     TRY(order_look(j, &s));
-    TRY(db_commit(db));
-    db = NULL;
-    return GZ_OK;
+    return db_commit(j->office.db);
 }
 
 /* --- the thread ------------------------------------------------------------------------------- */
@@ -110,6 +104,8 @@ enum gz_err site_job_open(const struct robot_office *office, int64_t look_every_
     if (j == NULL) return GZ_MEMORY;
     j->office = *office;
     j->look_every_ms = look_every_ms;
+    j->office.db = NULL;
+    TRY(db_session_open(office->bank->pool, &j->office.db));
     TRY(worker_start(run_round, j, &j->worker));
     *out = j;
     j = NULL;
@@ -125,6 +121,7 @@ void site_job_close(struct site_job **j)
 {
     if (*j == NULL) return;
     worker_stop(&(*j)->worker);
+    db_close(&(*j)->office.db);
     free(*j);
     *j = NULL;
 }

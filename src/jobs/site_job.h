@@ -4,8 +4,8 @@
 #include "app/robot/robot_office.h"
 
 struct site_job;
-/* office: its db is used by the thread alone until close. look_every_ms: so often each filing is
- * looked at while its court has something before it. */
+/* office: but for its db. look_every_ms: so often each filing is looked at while its court has
+ * something before it. */
 enum gz_err site_job_open(const struct robot_office *office, int64_t look_every_ms,
                           struct site_job **out);
 void        site_job_wake(struct site_job *j);   /* a task is over */

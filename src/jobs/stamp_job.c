@@ -11,6 +11,7 @@ enum { LOOK_MS = 1000 };
 struct stamp_job {
     struct stamp_job_options o;
     struct http_client      *http;
+    struct db               *db;
     struct worker           *worker;
     const char              *told; /* why the last try failed; NULL: it did not */
     _Atomic enum stamp_state state;
@@ -44,7 +45,7 @@ static int64_t run_round(void *ctx)
     struct stamp_job     *j = ctx;
     const struct stamping s = {.url = j->o.url, .roots = j->o.roots, .http = j->http};
     const char           *why = NULL;
-    const enum gz_err     e = stamp_checkpoint(j->o.bank, j->o.db, &s, &why);
+    const enum gz_err     e = stamp_checkpoint(j->o.bank, j->db, &s, &why);
     if (e == GZ_MISSING) return LOOK_MS;
     tell_result(j, e, e == GZ_OK ? NULL : why != NULL ? why : err_name(e));
     return j->o.every_ms;
@@ -56,6 +57,7 @@ enum gz_err stamp_job_open(const struct stamp_job_options *o, struct stamp_job *
     if (j == NULL) return GZ_MEMORY;
     j->o = *o;
     TRY(http_client_new(&j->http));
+    TRY(db_session_open(o->bank->pool, &j->db));
     TRY(worker_start(run_round, j, &j->worker));
     *out = j;
     j = NULL;
@@ -66,6 +68,7 @@ void stamp_job_close(struct stamp_job **j)
 {
     if (*j == NULL) return;
     worker_stop(&(*j)->worker);
+    db_close(&(*j)->db);
     http_client_free(&(*j)->http);
     free(*j);
     *j = NULL;

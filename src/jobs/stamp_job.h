@@ -1,12 +1,11 @@
 /* The thread that has checkpoints stamped by an authority, one each time that is due and when there
- * are new ones. It has a database connection of its own. */
+ * are new ones. */
 #pragma once
 #include "app/evidence/stamp_checkpoint.h"
 
 struct stamp_job;
 struct stamp_job_options {
     const struct bank            *bank;
-    struct db                    *db; /* the caller's, used by the thread alone until close */
     const char                   *url;
     const struct signature_roots *roots;
     int64_t                       every_ms;

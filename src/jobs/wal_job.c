@@ -32,13 +32,13 @@ static int64_t run_round(void *ctx)
     return e == GZ_OK ? IDLE_MS : AGAIN_MS;
 }
 
-enum gz_err wal_job_open(struct db *db, struct wal_job **out)
+enum gz_err wal_job_open(struct db_pool *pool, struct wal_job **out)
 {
     DEFER(wal_job_close) struct wal_job *j = calloc(1, sizeof *j);
     if (j == NULL) return GZ_MEMORY;
-    j->db = db;
+    TRY(db_session_open(pool, &j->db));
     TRY(worker_start(run_round, j, &j->worker));
-    TRY(db_set_keeper(db, (struct wal_keeper){tell, j}));
+    TRY(db_set_keeper(j->db, (struct wal_keeper){tell, j}));
     *out = j;
     j = NULL;
     return GZ_OK;
@@ -49,8 +49,9 @@ enum gz_err wal_job_open(struct db *db, struct wal_job **out)
 void wal_job_close(struct wal_job **j)
 {
     if (*j == NULL) return;
-    while (db_set_keeper((*j)->db, (struct wal_keeper){0}) == GZ_BUSY) continue;
+    while ((*j)->db != NULL && db_set_keeper((*j)->db, (struct wal_keeper){0}) == GZ_BUSY) continue;
     worker_stop(&(*j)->worker);
+    db_close(&(*j)->db);
     free(*j);
     *j = NULL;
 }

@@ -1,10 +1,10 @@
 /* The thread that takes the databases' logs back into their files, so that nobody who commits waits
- * for it. It has a connection of its own. */
+ * for it. */
 #pragma once
-#include "store/db/db.h"
+#include "store/db/db_pool.h"
 
 struct wal_job;
 
-/* db: the caller's, used by the thread alone until close. GZ_MEMORY, or as db_set_keeper. */
-enum gz_err wal_job_open(struct db *db, struct wal_job **out);
+/* GZ_MEMORY, or as db_set_keeper. */
+enum gz_err wal_job_open(struct db_pool *pool, struct wal_job **out);
 void        wal_job_close(struct wal_job **j); /* for DEFER; ends the thread */

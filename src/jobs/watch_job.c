@@ -11,6 +11,7 @@ enum { LOOK_MS = 1000, AGAIN_MS = 10000 };
 
 struct watch_job {
     struct watch_job_options o;
+    struct db               *db;
     struct worker           *worker;
     pthread_mutex_t          lock;
     struct inbox_counts      counts; /* behind lock for others than the thread */
@@ -37,8 +38,7 @@ static int64_t run_round(void *ctx)
 {
     struct watch_job   *j = ctx;
     struct inbox_counts counts = j->counts;
-    const enum gz_err   e =
-        inbox_take(j->o.bank, j->o.db, j->o.inbox, j->o.done, clock_now(), &counts);
+    const enum gz_err e = inbox_take(j->o.bank, j->db, j->o.inbox, j->o.done, clock_now(), &counts);
     const uint64_t taken = counts.taken - j->counts.taken;
     tell_waiting(&j->counts, &counts);
     pthread_mutex_lock(&j->lock);
@@ -53,14 +53,15 @@ static int64_t run_round(void *ctx)
 
 enum gz_err watch_job_open(const struct watch_job_options *o, struct watch_job **out)
 {
-    struct watch_job *j = calloc(1, sizeof *j);
+    DEFER(watch_job_close) struct watch_job *j = calloc(1, sizeof *j);
     if (j == NULL) return GZ_MEMORY;
     j->o = *o;
     pthread_mutex_init(&j->lock, NULL);
-    const enum gz_err e = worker_start(run_round, j, &j->worker);
-    if (e != GZ_OK) free(j);
-    else *out = j;
-    return e;
+    TRY(db_session_open(o->bank->pool, &j->db));
+    TRY(worker_start(run_round, j, &j->worker));
+    *out = j;
+    j = NULL;
+    return GZ_OK;
 }
 
 void watch_job_counts(struct watch_job *j, struct inbox_counts *out)
@@ -74,6 +75,7 @@ void watch_job_close(struct watch_job **j)
 {
     if (*j == NULL) return;
     worker_stop(&(*j)->worker);
+    db_close(&(*j)->db);
     pthread_mutex_destroy(&(*j)->lock);
     free(*j);
     *j = NULL;

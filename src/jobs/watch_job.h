@@ -1,12 +1,10 @@
-/* The thread that looks into the folder of incoming batch files every second. It has a database
- * connection of its own. */
+/* The thread that looks into the folder of incoming batch files every second. */
 #pragma once
 #include "app/evidence/take_inbox.h"
 
 struct watch_job;
 struct watch_job_options {
     const struct bank *bank;
-    struct db         *db;           /* used by the thread alone until close */
     const char        *inbox, *done; /* as inbox_check wants them */
     void              *ctx;
     void (*recorded)(void *ctx); /* there may be new records to publish */

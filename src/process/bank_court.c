@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "host/host.h"
-#include "process/process_store.h"
 
 enum { CALL_THREADS = 2 };
 
@@ -56,7 +55,7 @@ static enum gz_err open_court_keys(const struct config *config, const struct ban
 
 /* --- call-backs ------------------------------------------------------------------------------- */
 
-static enum gz_err open_calls(const struct config *config, struct db *writer,
+static enum gz_err open_calls(const struct config *config, struct db_pool *pool,
                               struct bank_court *out, struct buf *why)
 {
     static const struct http_route routes[] = {
@@ -70,11 +69,9 @@ static enum gz_err open_calls(const struct config *config, struct db *writer,
     if (o.port == 0) return GZ_OK;
     out->site.court = &out->court;
     out->site.base = config_text(config, "court_call_base");
-    (void)pthread_mutex_init(&out->site.lock, NULL);
+    out->site.pool = pool;
     if (out->site.base[0] == 0 || out->court.http_keys_n == 0)
         return refuse_entry(why, GZ_MISSING, "接收回调须填写 court_call_base 与 court_http_keys");
-    TRY(process_open_database(config, &out->site.db, why));
-    db_write_by(out->site.db, writer);
     const enum gz_err e = http_server_open(&o, &out->server);
     return e == GZ_OK ? e : refuse_entry(why, e, "回调端口不可用 (court_call_port)");
 }
@@ -82,19 +79,15 @@ static enum gz_err open_calls(const struct config *config, struct db *writer,
 /* --- the whole -------------------------------------------------------------------------------- */
 
 enum gz_err bank_court_open(const struct config *config, const struct bank *bank,
-                            const struct genesis *genesis, struct db *writer,
-                            struct bank_court *out, struct buf *why)
+                            const struct genesis *genesis, struct bank_court *out, struct buf *why)
 {
     const char *url = config_text(config, "court_url"), *base = config_text(config, "court_base");
     if (url[0] == 0) return GZ_OK;
     TRY(open_court_keys(config, bank, genesis, out, why));
     out->court.url = url;
     out->court.base = base[0] == 0 ? url : base;
-    TRY(process_open_database(config, &out->filing, why));
-    db_write_by(out->filing, writer);
-    TRY(open_calls(config, writer, out, why));
+    TRY(open_calls(config, bank->pool, out, why));
     const struct filing_job_options o = {.bank = bank,
-                                         .db = out->filing,
                                          .court = &out->court,
                                          .read_every_ms =
                                              config_integer(config, "court_read_every")};
@@ -107,7 +100,5 @@ void bank_court_close(struct bank_court *c)
 {
     http_server_close(&c->server);
     filing_job_close(&c->job);
-    db_close(&c->site.db);
-    db_close(&c->filing);
     signer_free(&c->signer);
 }

@@ -9,15 +9,12 @@
 struct bank_court {
     struct court           court; /* url NULL: there is none */
     struct signer         *signer;
-    struct db             *filing; /* of the job */
     struct filing_job     *job;
     struct court_call_site site;
     struct http_server    *server;
 };
 
-/* writer: of the bank's other connections. Nothing happens without court_url. *why: which entry of
- * the configuration is wrong, and how. */
+/* Nothing happens without court_url. *why: which entry of the configuration is wrong, and how. */
 enum gz_err bank_court_open(const struct config *config, const struct bank *bank,
-                            const struct genesis *genesis, struct db *writer,
-                            struct bank_court *out, struct buf *why);
+                            const struct genesis *genesis, struct bank_court *out, struct buf *why);
 void        bank_court_close(struct bank_court *c);

@@ -1,7 +1,6 @@
 #include "process/bank_intake.h"
 
 #include "host/file.h"
-#include "process/process_store.h"
 
 static void handed_in(void *ctx)
 {
@@ -9,20 +8,15 @@ static void handed_in(void *ctx)
     hand_in_job_wake(i->job);
 }
 
-enum gz_err bank_intake_open(const struct config *config, const struct bank *bank,
-                             struct db *writer, void *ctx, void (*recorded)(void *ctx),
-                             struct bank_intake *out, struct buf *why)
+enum gz_err bank_intake_open(const struct config *config, const struct bank *bank, void *ctx,
+                             void (*recorded)(void *ctx), struct bank_intake *out)
 {
     TRY(path_join(config_text(config, "folder"), "handed-in", out->folder, sizeof out->folder));
-    TRY(process_open_database(config, &out->reading, why));
-    db_write_by(out->reading, writer);
     const struct hand_in_job_options o = {
-        .bank = bank, .db = out->reading, .root = out->folder, .ctx = ctx, .recorded = recorded};
+        .bank = bank, .root = out->folder, .ctx = ctx, .recorded = recorded};
     TRY(hand_in_job_open(&o, &out->job));
     out->page =
         (struct intake_page){.bank = bank, .root = out->folder, .ctx = out, .handed_in = handed_in};
-    TRY(process_open_database(config, &out->page.db, why));
-    db_write_by(out->page.db, writer);
     intake_page_init(&out->page);
     return GZ_OK;
 }
@@ -36,7 +30,4 @@ void bank_intake_add_pages(struct bank_intake *i, struct pages *pages)
 void bank_intake_close(struct bank_intake *i)
 {
     hand_in_job_close(&i->job);
-    intake_page_fini(&i->page);
-    db_close(&i->page.db);
-    db_close(&i->reading);
 }

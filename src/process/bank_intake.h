@@ -6,16 +6,13 @@
 #include "process/process_config.h"
 
 struct bank_intake {
-    struct db          *reading;                       /* of the job */
     char                folder[PROCESS_PATH_MAX + 16]; /* where files wait */
     struct hand_in_job *job;
     struct intake_page  page;
 };
 
-/* Before any other door of intake: it closes what an earlier process has left open. writer: of the
- * bank's other connections. *why: what is wrong. */
-enum gz_err bank_intake_open(const struct config *config, const struct bank *bank,
-                             struct db *writer, void *ctx, void (*recorded)(void *ctx),
-                             struct bank_intake *out, struct buf *why);
+/* Before any other door of intake: it closes what an earlier process has left open. */
+enum gz_err bank_intake_open(const struct config *config, const struct bank *bank, void *ctx,
+                             void (*recorded)(void *ctx), struct bank_intake *out);
 void        bank_intake_add_pages(struct bank_intake *i, struct pages *pages);
 void        bank_intake_close(struct bank_intake *i); /* after the pages */

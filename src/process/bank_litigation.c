@@ -3,84 +3,42 @@
 #include <string.h>
 
 #include "app/litigation/suit/suit_settings.h"
-#include "process/pages.h"
-#include "process/process_store.h"
 #include "robot/flow_shelf.h"
 
-static enum gz_err open_for_page(void *ctx, struct db **out, struct buf *why)
+/* Only for pages: what their list of suits shows is kept ready, and scanned papers are read. */
+static enum gz_err open_jobs(const struct config *config, const struct litigation *l,
+                             struct bank_litigation *x)
 {
-    const struct bank_litigation *x = ctx;
-    TRY(process_open_database(x->config, out, why));
-    db_write_by(*out, x->writer);
-    return GZ_OK;
+    const struct recognition_options o = {config_text(config, "recognition"),
+                                          config_text(config, "recognition_rules")};
+    if (config_integer(config, "pages_port") == 0) return GZ_OK;
+    TRY(suit_board_new(l->bank, &x->page.board));
+    TRY(screening_job_open(l, x->page.board, &x->job));
+    return recognition_job_open(l, &o, &x->page.halt, &x->reader);
 }
 
-/* Pages work beside the local socket, and beside one another. */
-static enum gz_err open_pool(struct bank_litigation *x)
-{
-    struct litigation_pool_options o = {
-        .common = x->site.l, .n = PAGES_THREADS, .open_ctx = x, .open = open_for_page};
-    o.common.db = NULL;
-    o.common.fonts = NULL;
-    return litigation_pool_new(&o, &x->site.pages);
-}
-
-/* What the page of suits lists, kept ready beside those who draft. */
-static enum gz_err open_list(struct bank_litigation *x, struct buf *why)
-{
-    struct litigation l = x->site.l;
-    if (config_integer(x->config, "pages_port") == 0) return GZ_OK;
-    TRY(process_open_database(x->config, &x->listing, why));
-    TRY(process_open_database(x->config, &x->screening, why));
-    db_write_by(x->screening, x->writer);
-    l.db = x->screening;
-    TRY(suit_board_new(l.bank, x->listing, &x->page.board));
-    return screening_job_open(&l, x->page.board, &x->job);
-}
-
-/* Scanned papers are read beside all others. */
-static enum gz_err open_reader(struct bank_litigation *x, struct buf *why)
-{
-    const struct recognition_options o = {config_text(x->config, "recognition"),
-                                          config_text(x->config, "recognition_rules")};
-    struct litigation                l = x->site.l;
-    if (x->job == NULL) return GZ_OK;
-    TRY(process_open_database(x->config, &x->scans, why));
-    db_write_by(x->scans, x->writer);
-    l.db = x->scans;
-    return recognition_job_open(&l, &o, &x->page.halt, &x->reader);
-}
-
-enum gz_err bank_litigation_open(const struct config *config, const struct bank *bank,
-                                 struct db *writer, void *ctx, void (*recorded)(void *ctx),
-                                 struct bank_litigation *out, struct buf *why)
+enum gz_err bank_litigation_open(const struct config *config, const struct bank *bank, void *ctx,
+                                 void (*recorded)(void *ctx), struct bank_litigation *out,
+                                 struct buf *why)
 {
     const char *path = config_text(config, "suits");
-    (void)pthread_mutex_init(&out->site.lock, NULL);
+    (void)pthread_mutex_init(&out->site.turn, NULL);
     out->page.site = &out->site;
     scan_halt_init(&out->page.halt);
     if (path[0] == 0) return GZ_OK;
     TRY(suit_settings_read(path, &out->settings, why));
-    TRY(fonts_open(NULL, &out->fonts, why));
-    TRY(process_open_database(config, &out->db, why));
-    db_write_by(out->db, writer);
-    TRY(suit_settings_tell(out->settings, bank, out->db));
+    DB_SESSION(db, bank->pool);
+    TRY(suit_settings_tell(out->settings, bank, db));
     DEFER(buf_fini) struct buf defects = {0};
     (void)!flow_shelf_open(config_text(config, "flows"), &out->flows, &defects);
-    out->site.l =
-        (struct litigation){.bank = bank,
-                            .db = out->db,
-                            .fonts = out->fonts,
-                            .settings = out->settings,
-                            .terms = out->flows == NULL ? NULL : flow_shelf_terms(out->flows),
-                            .has_court = config_text(config, "court_url")[0] != 0,
-                            .ctx = ctx,
-                            .recorded = recorded};
-    out->config = config;
-    out->writer = writer;
-    TRY(open_list(out, why));
-    TRY(open_reader(out, why));
-    return open_pool(out);
+    const struct litigation l = {.bank = bank,
+                                 .settings = out->settings,
+                                 .terms = out->flows == NULL ? NULL : flow_shelf_terms(out->flows),
+                                 .has_court = config_text(config, "court_url")[0] != 0,
+                                 .ctx = ctx,
+                                 .recorded = recorded};
+    TRY(litigation_pool_new(&l, &out->site.pool, why));
+    return open_jobs(config, &l, out);
 }
 
 struct bytes bank_litigation_house(void *l, const struct account *who)
@@ -98,15 +56,10 @@ struct bytes bank_litigation_house(void *l, const struct account *who)
 
 void bank_litigation_close(struct bank_litigation *l)
 {
-    litigation_pool_free(&l->site.pages);
+    litigation_pool_free(&l->site.pool);
     recognition_job_close(&l->reader);
-    db_close(&l->scans);
     screening_job_close(&l->job);
     suit_board_free(&l->page.board);
-    db_close(&l->screening);
-    db_close(&l->listing);
-    db_close(&l->db);
-    if (l->fonts != NULL) fonts_close(&l->fonts);
     flow_shelf_close(&l->flows);
     json_decref(l->settings);
     scan_halt_fini(&l->page.halt);

@@ -9,20 +9,17 @@
 struct bank_litigation {
     struct case_site        site;
     struct suits_page       page;
-    struct db              *db, *writer, *listing, *screening, *scans;
     struct screening_job   *job;    /* NULL: there are no pages here */
     struct recognition_job *reader; /* likewise: nobody could confirm what it reads */
-    struct fonts           *fonts;
     json_t                 *settings;
     struct flow_shelf      *flows; /* for its tables; NULL: it has defects, as robots are told */
-    const struct config    *config;
 };
 
-/* writer: of the bank's other connections. Without settings the site only says so. *why: what is
- * wrong with them, or that a font is missing. */
-enum gz_err  bank_litigation_open(const struct config *config, const struct bank *bank,
-                                  struct db *writer, void *ctx, void (*recorded)(void *ctx),
-                                  struct bank_litigation *out, struct buf *why);
+/* Without settings the site only says so. *why: what is wrong with them, or that a font is
+ * missing. */
+enum gz_err  bank_litigation_open(const struct config *config, const struct bank *bank, void *ctx,
+                                  void (*recorded)(void *ctx), struct bank_litigation *out,
+                                  struct buf *why);
 /* Who sues for the sub-branch of this account. */
 struct bytes bank_litigation_house(void *l, const struct account *who);
 void         bank_litigation_close(struct bank_litigation *l);

@@ -2,24 +2,12 @@
 
 #include <string.h>
 
-#include "process/process_store.h"
-
-static enum gz_err open_database(const struct config *config, struct db *writer, struct db **out,
-                                 struct buf *why)
+enum gz_err bank_phone_open(const struct config *config, const struct bank *bank,
+                            struct page_house house, struct bank_phone *out)
 {
-    TRY(process_open_database(config, out, why));
-    db_write_by(*out, writer);
-    return GZ_OK;
-}
-
-enum gz_err bank_phone_open(const struct config *config, const struct bank *bank, struct db *writer,
-                            struct page_house house, struct bank_phone *out, struct buf *why)
-{
-    TRY(open_database(config, writer, &out->indexing, why));
-    TRY(people_job_open(bank, out->indexing, &out->job));
+    TRY(people_job_open(bank, &out->job));
     if (config_integer(config, "pages_port") == 0) return GZ_OK;
-    TRY(open_database(config, writer, &out->db, why));
-    phone_site_init(&out->site, bank, out->db);
+    phone_site_init(&out->site, bank);
     out->pages = (struct page_site){
         .prefix = "/phone/api/",
         .cookie = "phone_session",
@@ -35,6 +23,4 @@ void bank_phone_close(struct bank_phone *p)
 {
     people_job_close(&p->job);
     page_sessions_free(&p->pages.sessions);
-    db_close(&p->db);
-    db_close(&p->indexing);
 }

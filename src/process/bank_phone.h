@@ -8,11 +8,10 @@
 struct bank_phone {
     struct page_site   pages;
     struct phone_site  site;
-    struct db         *db, *indexing;
     struct people_job *job;
 };
 
-/* writer: of the bank's other connections; house: who it is. *why: what is wrong. */
-enum gz_err bank_phone_open(const struct config *config, const struct bank *bank, struct db *writer,
-                            struct page_house house, struct bank_phone *out, struct buf *why);
+/* house: who it is. */
+enum gz_err bank_phone_open(const struct config *config, const struct bank *bank,
+                            struct page_house house, struct bank_phone *out);
 void        bank_phone_close(struct bank_phone *p);

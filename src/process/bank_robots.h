@@ -12,24 +12,20 @@
 
 struct bank_robots {
     struct robot_site        site;
-    struct robots_page       page; /* for people, with a connection of its own */
-    struct db               *db, *looking, *expiring, *gathering; /* the last two are jobs' */
+    struct robots_page       page;
     struct flow_shelf       *flows;
     struct robot_expiry_job *expiry;
     struct http_server      *server;
     struct fonts            *fonts; /* of the next */
     struct gather_job       *job;
-    struct db               *following; /* of the next */
     struct site_job         *sites;
-    struct db               *asking; /* of the next */
     struct collect_job      *collector;
     struct collected_page    collected; /* of the pages */
 };
 /* recorded: there are new records to publish. Flows with defects are told in *why and leave robots
  * without work; the bank goes on. */
-enum gz_err bank_robots_open(const struct config *config, const struct bank *bank,
-                             struct db *writer, void *ctx, void (*recorded)(void *ctx),
-                             struct bank_robots *out, struct buf *why);
+enum gz_err bank_robots_open(const struct config *config, const struct bank *bank, void *ctx,
+                             void (*recorded)(void *ctx), struct bank_robots *out, struct buf *why);
 /* Suits can go to courts' sites: litigation and the courts' interface are open. */
 void        bank_robots_set_suits(struct bank_robots *r, const struct case_site *suits,
                                   struct suit_board *board);

@@ -46,9 +46,7 @@ struct platform {
     struct catalog        *catalog;
     struct court_rules    *rules;
     struct vault          *vaults[SIDES];
-    struct db             *writer; /* of all the following */
-    struct db *starting, *publishing, *telling, *keeping, *carrying, *judging, *linking, *people;
-    struct db *serving[COURT_THREADS];
+    struct db_pool             *pool;
     int        sender; /* lock of the file `submitted`; 0: not held */
     struct log_service         *log;
     struct member_watch        *members;
@@ -82,16 +80,7 @@ static void platform_fini(struct platform *p)
     witness_clock_close(&p->clock);
     member_watch_close(&p->members);
     log_service_close(&p->log);
-    for (size_t i = COURT_THREADS; i-- > 0;) db_close(&p->serving[i]);
-    db_close(&p->people);
-    db_close(&p->linking);
-    db_close(&p->judging);
-    db_close(&p->carrying);
-    db_close(&p->telling);
-    db_close(&p->keeping);
-    db_close(&p->publishing);
-    db_close(&p->starting);
-    db_close(&p->writer);
+    db_pool_close(&p->pool);
     for (size_t i = 0; i < SIDES; i++) vault_close(&p->vaults[i]);
     court_rules_close(&p->rules);
     catalog_close(&p->catalog);
@@ -132,29 +121,19 @@ static enum gz_err make_master(const struct platform *p, struct buf *why)
     return master_create(&(struct master_source){.path = path}, why);
 }
 
-static enum gz_err open_connection(struct platform *p, struct db **out)
-{
-    DEFER(buf_fini) struct buf why = {0};
-    TRY(process_say("court", "数据库打不开 (database)",
-                    process_open_court_database(p->config, out, &why), &why));
-    if (p->writer != *out) db_write_by(*out, p->writer);
-    return GZ_OK;
-}
-
 static enum gz_err open_store(struct platform *p)
 {
-    struct db **const connections[] = {&p->writer,  &p->starting, &p->publishing,
-                                       &p->telling, &p->keeping,  &p->carrying,
-                                       &p->judging, &p->linking,  &p->people};
-
     struct vault_options       options[SIDES];
     DEFER(buf_fini) struct buf why = {0};
     TRY(process_say("court", "主密钥 (master_key)", make_master(p, &why), &why));
-    for (size_t i = 0; i < COUNT_OF(connections); i++) TRY(open_connection(p, connections[i]));
-    for (size_t i = 0; i < COURT_THREADS; i++) TRY(open_connection(p, &p->serving[i]));
+    struct db  *writer = NULL;
+    enum gz_err e = process_open_court_database(p->config, &writer, &why);
+    if (e == GZ_OK) e = db_pool_open(&writer, &p->pool);
+    TRY(process_say("court", "数据库打不开 (database)", e, &why));
+    DB_SESSION(db, p->pool);
     process_vault_options(p->config, options);
-    return process_say("court", "保险库打不开 (vault)",
-                       vaults_open(options, p->starting, p->vaults, &why), &why);
+    return process_say("court", "保险库打不开 (vault)", vaults_open(options, db, p->vaults, &why),
+                       &why);
 }
 
 /* Two processes that send for one organisation would sign two bodies for a number. */
@@ -168,7 +147,8 @@ static enum gz_err claim_sender(struct platform *p)
                     e == GZ_BUSY ? "另一进程正以本机构名义发送交易 (submitted)"
                                  : "已发交易的文件写不了 (submitted)",
                     e, &none));
-    return restore_submitted(p->starting, p->genesis.genesis.suite, path, &n);
+    DB_SESSION(db, p->pool);
+    return restore_submitted(db, p->genesis.genesis.suite, path, &n);
 }
 
 /* The witness serves each log below the hash of its origin. */
@@ -242,7 +222,8 @@ static enum gz_err open_court(struct platform *p)
                                .receipt_signer = p->receipt_signer,
                                .submitted_path = config_text(p->config, "submitted"),
                                .clock = p->clock,
-                               .members = p->members};
+                               .members = p->members,
+                               .pool = p->pool};
     p->court = (struct court){.records = &p->records,
                               .rules = p->rules,
                               .folder = p->parts,
@@ -258,7 +239,8 @@ static enum gz_err open_court(struct platform *p)
 static enum gz_err sweep_vaults(struct platform *p)
 {
     uint64_t removed = 0;
-    TRY(court_files_sweep(&p->court, p->starting, &removed));
+    DB_SESSION(db, p->pool);
+    TRY(court_files_sweep(&p->court, db, &removed));
     if (removed > 0)
         log_line(LOG_INFO, "court", "orphans swept count=%llu", (unsigned long long)removed);
     return GZ_OK;
@@ -266,14 +248,12 @@ static enum gz_err sweep_vaults(struct platform *p)
 
 static enum gz_err open_jobs(struct platform *p)
 {
-    const struct court_job_options o = {.teller = {.court = &p->court,
-                                                   .admissions = {p->admissions_n, p->admissions},
-                                                   .signer = p->http_signer},
-                                        .telling = p->telling,
-                                        .keeping = p->keeping};
-    TRY(wal_job_open(p->carrying, &p->wal));
-    TRY(publish_job_open(&p->records, p->publishing, &p->publisher));
-    return court_job_open(&o, &p->job);
+    const struct teller teller = {.court = &p->court,
+                                  .admissions = {p->admissions_n, p->admissions},
+                                  .signer = p->http_signer};
+    TRY(wal_job_open(p->pool, &p->wal));
+    TRY(publish_job_open(&p->records, &p->publisher));
+    return court_job_open(&teller, &p->job);
 }
 
 /* Only where one is configured: a court may also be without. */
@@ -286,7 +266,7 @@ static enum gz_err open_cases(struct platform *p)
                     case_system_open(url, config_text(p->config, "case_system"),
                                      config_text(p->config, "case_system_key"), &p->cases, &why),
                     &why));
-    return case_job_open(&p->court, &p->cases, p->linking, &p->linker);
+    return case_job_open(&p->court, &p->cases, &p->linker);
 }
 
 static void wake_case_system(void *ctx)
@@ -316,13 +296,12 @@ static enum gz_err open_desk(struct platform *p)
         {"POST", "/control/court", court_desk_handle, COURT_DESK_BODY_MAX}};
     DEFER(buf_fini) struct buf none = {0};
     p->desk = (struct court_desk_site){.court = &p->court,
-                                       .db = p->judging,
                                        .ctx = p,
                                        .approved = wake_case_system,
                                        .publish_state = publish_state,
                                        .wants_import = wants_import,
                                        .imported = resume_publisher};
-    (void)pthread_mutex_init(&p->desk.lock, NULL);
+    (void)pthread_mutex_init(&p->desk.turn, NULL);
     const struct http_options o = {.socket_path = config_text(p->config, "socket"),
                                    .threads = DESK_THREADS,
                                    .ctx = &p->desk,
@@ -334,11 +313,10 @@ static enum gz_err open_desk(struct platform *p)
 
 static enum gz_err open_server(struct platform *p)
 {
-    struct court_options site = {.court = &p->court,
-                                 .admissions = {p->admissions_n, p->admissions},
-                                 .base = config_text(p->config, "base_url"),
-                                 .gateway_header = config_text(p->config, "gateway_header")};
-    memcpy(site.connections, p->serving, sizeof site.connections);
+    const struct court_options site = {.court = &p->court,
+                                       .admissions = {p->admissions_n, p->admissions},
+                                       .base = config_text(p->config, "base_url"),
+                                       .gateway_header = config_text(p->config, "gateway_header")};
     TRY(court_site_new(&site, &p->site));
     const struct http_options o = {.address = config_text(p->config, "listen_address"),
                                    .port = (uint16_t)config_integer(p->config, "listen_port"),
@@ -382,7 +360,7 @@ static enum gz_err open_pages(struct platform *p)
     (void)court_policy_head(rules, &head);
     const struct pages_owner owner = {
         .process = "court", .cookie = "court_session", .bank = &p->records, .name = head.name};
-    return pages_open(&p->pages, &owner, p->config, p->people);
+    return pages_open(&p->pages, &owner, p->config);
 }
 
 static enum gz_err open_all(struct platform *p)

@@ -72,12 +72,12 @@ static void list_routes(struct pages *p)
 }
 
 enum gz_err pages_open(struct pages *p, const struct pages_owner *owner,
-                       const struct config *config, struct db *db)
+                       const struct config *config)
 {
     const int64_t port = config_integer(config, "pages_port");
     if (port == 0) return GZ_OK;
     list_routes(p);
-    page_staff_init(&p->people, db);
+    page_staff_init(&p->people, owner->bank->pool);
     p->staff.prefix = "/api/";
     p->staff.cookie = owner->cookie;
     p->staff.is_https = strncmp(config_text(config, "pages_url"), "https://", 8) == 0;

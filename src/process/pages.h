@@ -28,7 +28,7 @@ struct pages_owner {
     const struct bank *bank; /* whose log the public pages tell of */
     struct bytes       name; /* of who provides them */
 };
-/* db: for who signs in. Says what is wrong on standard error. */
+/* Says what is wrong on standard error. */
 enum gz_err pages_open(struct pages *p, const struct pages_owner *owner,
-                       const struct config *config, struct db *db);
+                       const struct config *config);
 void        pages_close(struct pages *p);

@@ -94,9 +94,20 @@ static inline void fixture_open(struct bank_fixture *f)
                             .clock = f->clock};
 }
 
+/* For doors and jobs, beside f->db. */
+static inline void fixture_open_pool(struct bank_fixture *f)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    struct db                 *writer = NULL;
+    assert_ok(db_open(fixture_path(f, "bank.sqlite"), &writer, &why));
+    assert_ok(db_join_identity(writer, fixture_path(f, "identity.sqlite"), &why));
+    assert_ok(db_pool_open(&writer, &f->bank.pool));
+}
+
 static inline void fixture_close(struct bank_fixture *f)
 {
     witness_clock_close(&f->clock);
+    db_pool_close(&f->bank.pool);
     db_close(&f->db);
     for (size_t i = 0; i < SIDES; i++) vault_close(&f->vaults[i]);
     catalog_close(&f->catalog);

@@ -3,11 +3,14 @@
 papers agree with the calculation and with the rules that guzheng papers and calc apply by
 themselves; who may not, cannot; evidence that was altered stops a suit."""
 import json
+import signal
 import subprocess
 import sys
 import time
+from concurrent.futures import ThreadPoolExecutor
 
-from consortium import PROGRAM, ROOT, Checks, Consortium, count, run
+from consortium import COURTS, PROGRAM, ROOT, Checks, Consortium, count, free_ports, run
+from test_scans import Pages
 
 OVERDUE = 9  # loans that make_overdue.py tells of
 PASSWORDS = {"yu": "officer's long password", "xue": "another officer's one",
@@ -118,6 +121,45 @@ def check_review(desk, check, contract, reference):
     check("and is then not approved", status == 1 and "状态" in said, said)
 
 
+def has_grown(chain, before):
+    """There are more records than `before`, and the log has taken them all."""
+    end = time.monotonic() + 20
+    while time.monotonic() < end:
+        records = chain.status()["records"]
+        if records["total"] > before and records["outbox"] == 0:
+            return True
+        time.sleep(0.02)
+    return False
+
+
+def check_silent_courts(desk, check, port, references):
+    """More drafts wait than the bank opens connections to its database at its start."""
+    chain, password = desk.chain, PASSWORDS["yu"]
+    typed(password, "account", "add", "--config", desk.config, "--name", "bai", "--person", "bai",
+          "--branch", "云汀分行", "--role", "officer", "--by", "test")
+    onlooker, *officers = (Pages(port, "bai", password) for _ in range(1 + len(references)))
+    drafts, published = [], []
+    with ThreadPoolExecutor(len(officers)) as threads:
+        for court in COURTS:
+            chain.children[court].send_signal(signal.SIGSTOP)
+        for officer, reference in zip(officers, references, strict=True):
+            before = chain.status()["records"]["total"]
+            drafts.append(threads.submit(officer.ask, "POST", f"suits/{reference}/draft",
+                                         {"answers": {}}))
+            published.append(has_grown(chain, before))
+        looks = [onlooker.ask("GET", path)[0] for path in ("today", "suits", "intake/batches")]
+        looks.append(desk.ask("feng", "list")[0])
+        waiting = [not draft.done() for draft in drafts]
+        for court in COURTS:
+            chain.children[court].send_signal(signal.SIGCONT)
+    check("drafts that wait for the courts stop neither publishing nor pages nor commands",
+          all(waiting) and all(published) and looks == [200, 200, 200, 0],
+          (waiting, published, looks))
+    check("and end once the courts answer",
+          all(d.result()[1].get("outcome") == "drafted" for d in drafts),
+          [d.result() for d in drafts])
+
+
 def check_altered_evidence(desk, check, contract):
     """A byte of an original in the vault: that suit stops, the others go on."""
     found = run("find", "--socket", desk.chain.socket, "--contract", contract, "--json").stdout
@@ -143,13 +185,16 @@ def check_altered_evidence(desk, check, contract):
 def main():
     check = Checks()
     with Consortium() as chain:
-        desk = Desk(chain)
+        desk, port = Desk(chain), free_ports(1)
+        with open(desk.config, "a", encoding="utf-8") as config:
+            config.write(f"pages_port: {port}\n")
         desk.set_up()
         references = check_drafts(desk, check)
         (first, reference), (second, _) = sorted(references.items())[:2]
         check_files(desk, check, reference)
         check_who_may(desk, check, reference)
         check_review(desk, check, first, reference)
+        check_silent_courts(desk, check, port, list(references.values())[:6])
         check_altered_evidence(desk, check, second)
         audit = subprocess.run(["sqlite3", chain.chain / "bank/bank.sqlite",
                                 "SELECT action || ' ' || who FROM audit"], text=True,

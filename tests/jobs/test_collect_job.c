@@ -45,7 +45,6 @@ static void what_comes_into_default_is_collected_once(void **state)
     DEFER(buf_fini) struct buf                 why = {0};
     DEFER(flow_shelf_close) struct flow_shelf *flows = NULL;
     struct collect_job                        *job = NULL;
-    struct db                                 *other = NULL;
     struct fixture_result                      r;
     (void)state;
     fixture_init(&f);
@@ -57,9 +56,7 @@ static void what_comes_into_default_is_collected_once(void **state)
     struct robot_office office = {.bank = &f.bank, .db = f.db, .flows = flows};
     int64_t             repaid, overdue = add_overdue(&f, &office, "L1");
     assert_ok(robot_find_loan(&office, BYTES_LIT("L2"), &repaid));
-    assert_ok(db_open(fixture_path(&f, "bank.sqlite"), &other, &why));
-    assert_ok(db_join_identity(other, fixture_path(&f, "identity.sqlite"), &why));
-    office.db = other;
+    fixture_open_pool(&f);
     assert_err(collect_job_open(&office, BYTES_LIT("8 pm"), &job), GZ_MALFORMED);
 
     assert_ok(collect_job_open(&office, BYTES_LIT("20:00"), &job));
@@ -73,7 +70,6 @@ static void what_comes_into_default_is_collected_once(void **state)
     wait_for_robots(&f, later);
     collect_job_close(&job);
     assert_int_equal(round_of(&f, overdue), first);
-    db_close(&other);
     fixture_fini(&f);
 }
 

@@ -56,15 +56,17 @@ static void what_is_old_goes_by_itself(void **state)
 {
     struct robot_expiry_job *job = NULL;
     struct matter            m;
-    struct db               *other = NULL;
+    struct db               *writer = NULL;
+    struct db_pool          *pool = NULL;
     (void)state;
     assert_ok(db_begin(db));
     add_matter(1, &m);
     const int64_t ancient = add_task(m.id, ROBOT_TASK_DAYS + 1);
     const int64_t old = add_task(m.id, FILES_DAYS + 1), young = add_task(m.id, FILES_DAYS - 1);
     assert_ok(db_commit(db));
-    assert_ok(open_code(in_folder("db"), &other));
-    assert_ok(robot_expiry_job_open(other, FILES_DAYS, &job));
+    assert_ok(open_code(in_folder("db"), &writer));
+    assert_ok(db_pool_open(&writer, &pool));
+    assert_ok(robot_expiry_job_open(pool, FILES_DAYS, &job));
     const int64_t until = clock_monotonic_ms() + PATIENCE_MS;
     while ((has_task(ancient) || count_files(old) > 0) && clock_monotonic_ms() < until)
         (void)nanosleep(&(struct timespec){.tv_nsec = 10 * 1000 * 1000}, NULL);
@@ -72,7 +74,7 @@ static void what_is_old_goes_by_itself(void **state)
     assert_int_equal(count_files(old), 0);
     assert_true(has_task(old));
     robot_expiry_job_close(&job); /* it has looked at all */
-    db_close(&other);
+    db_pool_close(&pool);
     assert_int_equal(count_files(young), 20);
 }
 

@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """No statement of the program reads all records to find a few: each one in the built program is
-planned by SQLite on the databases of a bank and of the courts."""
+planned by SQLite on the databases of a bank and of the courts. A connection has room to keep
+all of them prepared."""
 import re
 import sqlite3
 import sys
@@ -13,6 +14,8 @@ STATEMENT = re.compile(rb"(?<=\0)(?:SELECT|UPDATE|DELETE|INSERT|WITH) [ -~]+(?=\
 # The newest few in the order of an index; and the number of all, which `guzheng status` tells.
 MEANT = ("SELECT received_ms FROM record ORDER BY received_ms DESC LIMIT",
          "SELECT (SELECT count(*) FROM record)")
+HEADER = Path(__file__).resolve().parents[2] / "src/store/db/statement.h"
+CONTROL = 16  # texts that begin, commit or ask for a setting
 
 
 def plan(databases, sql):
@@ -44,6 +47,8 @@ def main():
         statements = {s.decode() for s in STATEMENT.findall(Path(PROGRAM).read_bytes())}
         plans = {sql: steps for sql in statements if (steps := plan(databases, sql)) is not None}
         check("the statements were found", len(plans) > 250, len(plans))
+        room = int(re.findall(r"DB_STATEMENTS_MAX = (\d+)", HEADER.read_text())[0])
+        check("all stay prepared", len(statements) + CONTROL <= room, len(statements))
         slow = {sql: steps for sql, steps in plans.items()
                 if reads_all(sql, steps) and not sql.startswith(MEANT)}
         check("none reads all records", not slow, slow)

@@ -63,9 +63,7 @@ static enum gz_err admit_caller(struct court_call *c, const struct http_request 
 
 void court_call_rest(struct court_call **c)
 {
-    if (*c == NULL || (*c)->db == NULL) return;
-    court_give_db((*c)->site, (*c)->db);
-    (*c)->db = NULL;
+    if (*c != NULL) db_close(&(*c)->db);
 }
 
 void court_call_fini(struct court_call *c)
@@ -84,8 +82,8 @@ enum gz_err court_call_open(struct court_site *s, const struct http_request *r,
                             struct http_reply *reply, struct court_call *out)
 {
     out->site = s;
-    out->db = court_take_db(s);
-    const enum gz_err e = admit_caller(out, r, reply);
+    enum gz_err e = db_session_open(s->o.court->records->pool, &out->db);
+    if (e == GZ_OK) e = admit_caller(out, r, reply);
     return e == GZ_OK ? GZ_OK : court_refuse_error(r, e, reply);
 }
 
@@ -132,10 +130,10 @@ enum gz_err court_call_resume(const struct http_request *r, struct http_reply *r
                               struct court_call **out)
 {
     struct court_call *c = r->upload;
-    const enum gz_err  e = http_signature_check_body(&c->signature, hasher_end(&c->hasher));
+    enum gz_err        e = http_signature_check_body(&c->signature, hasher_end(&c->hasher));
     if (e == GZ_DENIED) return court_refuse_signature(r, &c->signature, reply);
+    if (e == GZ_OK) e = db_session_open(c->site->o.court->records->pool, &c->db);
     if (e != GZ_OK) return court_refuse_error(r, e, reply);
-    c->db = court_take_db(c->site);
     *out = c;
     return GZ_OK;
 }

@@ -24,7 +24,7 @@ enum gz_err court_call_open(struct court_site *s, const struct http_request *r,
 /* Of one whose body has come whole: its digest is checked. Likewise. */
 enum gz_err court_call_resume(const struct http_request *r, struct http_reply *reply,
                               struct court_call **out);
-void        court_call_rest(struct court_call **c); /* for DEFER: others may have its connection */
+void        court_call_rest(struct court_call **c); /* for DEFER: ends its session */
 
 /* Bodies (http_upload). */
 enum gz_err court_body_open(void *ctx, const struct http_request *r, struct http_reply *reply,

@@ -11,13 +11,9 @@
 #include "core/base64.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/turn.h"
 #include "store/court/regained.h"
 #include "store/evidence/outbox.h"
-
-static void unlock_desk(pthread_mutex_t **lock)
-{
-    pthread_mutex_unlock(*lock);
-}
 
 static enum gz_err read_state(struct bytes name, enum court_state *out)
 {
@@ -85,9 +81,10 @@ enum gz_err court_chain_state(const struct court_desk_site *s, const struct acco
     uint64_t                  lost = 0, regained = 0;
     int64_t                   since_ms = 0;
     char                      since[TIME_TEXT_SIZE];
-    TRY(outbox_lost(s->db, &lost, &since_ms));
-    TRY(regained_get(s->db, &regained));
-    TRY(unfiled_cases_list(s->db, bytes_str(who->branch), &cases));
+    DB_SESSION(db, s->court->records->pool);
+    TRY(outbox_lost(db, &lost, &since_ms));
+    TRY(regained_get(db, &regained));
+    TRY(unfiled_cases_list(db, bytes_str(who->branch), &cases));
     lost -= regained < lost ? regained : lost;
     *answer =
         json_pack("{s:b, s:b, s:O, s:I, s:s*}", "stopped",
@@ -102,11 +99,11 @@ enum gz_err court_chain_state(const struct court_desk_site *s, const struct acco
 static enum gz_err run_request(struct court_desk_site *s, const json_t *request, json_t **answer,
                                struct buf *why)
 {
-    struct court_desk                   d = {.court = s->court, .db = s->db, .now = clock_now()};
+    DB_SESSION(db, s->court->records->pool);
+    struct court_desk                   d = {.court = s->court, .db = db, .now = clock_now()};
     const struct bytes                  act = request_text(request, "act");
     enum court_state                    state;
-    DEFER(unlock_desk) pthread_mutex_t *held = &s->lock;
-    pthread_mutex_lock(held);
+    TURN_TAKE(s->turn);
     TRY(request_log_in(d.db, request, d.now, &d.who, why));
     if (bytes_eq(act, BYTES_LIT("show"))) {
         TRY(desk_show(&d, request_text(request, "reference"), answer, why));

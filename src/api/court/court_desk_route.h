@@ -10,16 +10,14 @@ enum { COURT_DESK_BODY_MAX = 32 * 1024 * 1024 }; /* with a ruling in Base64 */
 
 struct court_desk_site {
     const struct court *court;
-    struct db          *db; /* used by it alone */
-    pthread_mutex_t     lock;
+    pthread_mutex_t     turn; /* of acts, imports and commands: each sees what the last has done */
     void               *ctx;
     void (*approved)(void *ctx); /* something may go to the case system */
     const char *(*publish_state)(void *ctx);
     bool (*wants_import)(void *ctx); /* stopped, since the database is older than the chain */
     void (*imported)(void *ctx);
 };
-/* An act by who is known already; the lock is held. *answer: the status
- * then. */
+/* An act by who is known already; he has the turn. *answer: the status then. */
 enum gz_err court_desk_run(struct court_desk_site *s, struct court_desk *d,
                            const struct desk_order *o, json_t **answer, struct buf *why);
 /* Likewise, as the request names it. */
@@ -27,7 +25,7 @@ enum gz_err court_desk_order(struct court_desk_site *s, struct court_desk *d, co
                              json_t **answer, struct buf *why);
 /* {"stopped","wants_import","cases","lost","lost_since"}: do receipts reach the chain, and if not,
  * does an import help? Which cases of his court have no suit here (unfiled_cases.h)? How many
- * records in our name are on the chain alone, and since when. The lock is held. */
+ * records in our name are on the chain alone, and since when. */
 enum gz_err court_chain_state(const struct court_desk_site *s, const struct account *who,
                               json_t **answer);
 enum gz_err court_desk_handle(void *ctx, const struct http_request *r, struct http_reply *reply);

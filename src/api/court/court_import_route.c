@@ -5,11 +5,7 @@
 #include "app/evidence/import_submissions.h"
 #include "base/beijing.h"
 #include "host/json_ref.h"
-
-static void unlock_desk(pthread_mutex_t **lock)
-{
-    pthread_mutex_unlock(*lock);
-}
+#include "host/turn.h"
 
 /* Only while nothing is sent: what is on its way is no news of the chain's. */
 static enum gz_err check_stopped(const struct court_desk_site *s, struct buf *why)
@@ -23,10 +19,10 @@ static enum gz_err answer_import(struct court_desk_site *s, struct bytes body,
                                  struct http_reply *reply, struct buf *why)
 {
     bool                                is_done = false;
-    DEFER(unlock_desk) pthread_mutex_t *held = &s->lock;
-    pthread_mutex_lock(held);
+    DB_SESSION(db, s->court->records->pool);
+    TURN_TAKE(s->turn);
     TRY(check_stopped(s, why));
-    TRY(import_route(s->court->records, s->db, body, reply, &is_done));
+    TRY(import_route(s->court->records, db, body, reply, &is_done));
     if (is_done) s->imported(s->ctx);
     return GZ_OK;
 }
@@ -50,9 +46,7 @@ static bool may_import(const struct court_desk_site *s, const struct page_call *
 
 static enum gz_err get_chain(void *ctx, struct page_call *call, json_t **answer)
 {
-    struct court_desk_site             *s = ctx;
-    DEFER(unlock_desk) pthread_mutex_t *held = &s->lock;
-    pthread_mutex_lock(held);
+    struct court_desk_site *s = ctx;
     TRY(court_chain_state(s, &call->who, answer));
     return json_object_set_new(*answer, "may_import", json_boolean(may_import(s, call))) == 0
                ? GZ_OK
@@ -67,14 +61,14 @@ static enum gz_err post_import(void *ctx, struct page_call *call, json_t **answe
         .by = is_wanted ? bytes_str(call->who.name) : (struct bytes){NULL, 0},
         .unnoted = json_is_true(json_object_get(call->body, "unnoted"))};
     struct import_result                r;
-    DEFER(unlock_desk) pthread_mutex_t *held = &s->lock;
-    pthread_mutex_lock(held);
+    DB_SESSION(db, s->court->records->pool);
+    TURN_TAKE(s->turn);
     if (!may_import(s, call)) {
         TRY(buf_add_str(&call->why, "平台由高级法院管理：请其工作人员导入"));
         return GZ_DENIED;
     }
     TRY(check_stopped(s, &call->why));
-    TRY(import_submissions(s->court->records, s->db, &order, &r));
+    TRY(import_submissions(s->court->records, db, &order, &r));
     if (r.is_done) s->imported(s->ctx);
     *answer = json_pack("{s:I, s:I, s:I, s:I, s:b}", "submissions", (json_int_t)r.submissions,
                         "records", (json_int_t)r.records, "lost", (json_int_t)r.lost, "unnoted",

@@ -8,17 +8,14 @@
 #include "base/text.h"
 #include "host/json_ref.h"
 #include "app/court/desk_trail.h"
+#include "host/turn.h"
 
 enum { NAME_PARTS = 4, PAPER_BYTES_MAX = 20 * 1024 * 1024 };
 
-static void unlock_desk(pthread_mutex_t **lock)
+static struct court_desk desk_of(const struct court_desk_site *s, struct db *db,
+                                 const struct page_call *call)
 {
-    pthread_mutex_unlock(*lock);
-}
-
-static struct court_desk desk_of(const struct court_desk_site *s, const struct page_call *call)
-{
-    return (struct court_desk){.court = s->court, .db = s->db, .who = call->who, .now = call->now};
+    return (struct court_desk){.court = s->court, .db = db, .who = call->who, .now = call->now};
 }
 
 /* --- lists ------------------------------------------------------------------------------------ */
@@ -26,21 +23,19 @@ static struct court_desk desk_of(const struct court_desk_site *s, const struct p
 static enum gz_err get_counts(void *ctx, struct page_call *call, json_t **answer)
 {
     struct court_desk_site             *s = ctx;
-    const struct court_desk             d = desk_of(s, call);
-    DEFER(unlock_desk) pthread_mutex_t *held = &s->lock;
-    pthread_mutex_lock(held);
+    DB_SESSION(db, s->court->records->pool);
+    const struct court_desk d = desk_of(s, db, call);
     return desk_counts(&d, answer);
 }
 
 static enum gz_err get_inbox(void *ctx, struct page_call *call, json_t **answer)
 {
     struct court_desk_site             *s = ctx;
-    const struct court_desk             d = desk_of(s, call);
+    DB_SESSION(db, s->court->records->pool);
+    const struct court_desk             d = desk_of(s, db, call);
     const char                         *view = http_query(call->request, "view");
     const char                         *text = http_query(call->request, "q");
     struct desk_search                  search = {.view = VIEWS};
-    DEFER(unlock_desk) pthread_mutex_t *held = &s->lock;
-    pthread_mutex_lock(held);
     if (text != NULL) search.text = bytes_str(text);
     if (view != NULL && desk_view_of_name(view, &search.view) != GZ_OK) {
         TRY(buf_add_str(&call->why, "没有这种状态"));
@@ -52,11 +47,10 @@ static enum gz_err get_inbox(void *ctx, struct page_call *call, json_t **answer)
 static enum gz_err get_transfers(void *ctx, struct page_call *call, json_t **answer)
 {
     struct court_desk_site             *s = ctx;
-    const struct court_desk             d = desk_of(s, call);
+    DB_SESSION(db, s->court->records->pool);
+    const struct court_desk             d = desk_of(s, db, call);
     const char                         *text = http_query(call->request, "q");
     json_t                             *list = NULL;
-    DEFER(unlock_desk) pthread_mutex_t *held = &s->lock;
-    pthread_mutex_lock(held);
     TRY(desk_transfers(&d, text == NULL ? "" : text, &list));
     *answer = json_pack("{s:o}", "transfers", list);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
@@ -98,11 +92,10 @@ static enum gz_err give_file(const struct court_desk *d, struct page_call *call,
 static enum gz_err get_filing(void *ctx, struct page_call *call, json_t **answer)
 {
     struct court_desk_site             *s = ctx;
-    const struct court_desk             d = desk_of(s, call);
+    DB_SESSION(db, s->court->records->pool);
+    const struct court_desk             d = desk_of(s, db, call);
     struct bytes                        parts[NAME_PARTS];
     const size_t                        n = split_path(call->rest, parts);
-    DEFER(unlock_desk) pthread_mutex_t *held = &s->lock;
-    pthread_mutex_lock(held);
     if (n == 4 && bytes_eq(parts[2], BYTES_LIT("files"))) return give_file(&d, call, parts);
     return n == 2 ? desk_review(&d, name_of(call, parts), answer, &call->why) : GZ_MISSING;
 }
@@ -110,7 +103,8 @@ static enum gz_err get_filing(void *ctx, struct page_call *call, json_t **answer
 static enum gz_err post_act(void *ctx, struct page_call *call, json_t **answer)
 {
     struct court_desk_site   *s = ctx;
-    struct court_desk         d = desk_of(s, call);
+    DB_SESSION(db, s->court->records->pool);
+    struct court_desk         d = desk_of(s, db, call);
     struct bytes              parts[NAME_PARTS];
     DEFER(json_unref) json_t *request = json_copy((json_t *)(uintptr_t)call->body);
     if (split_path(call->rest, parts) != 3) return GZ_MISSING;
@@ -121,8 +115,7 @@ static enum gz_err post_act(void *ctx, struct page_call *call, json_t **answer)
     if (request == NULL || !json_is_string(json_object_get(request, "act"))) return GZ_MALFORMED;
     if (json_object_set_new(request, "reference", json_stringn((const char *)name.p, name.n)) != 0)
         return GZ_MEMORY;
-    DEFER(unlock_desk) pthread_mutex_t *held = &s->lock;
-    pthread_mutex_lock(held);
+    TURN_TAKE(s->turn);
     return court_desk_order(s, &d, request, answer, &call->why);
 }
 
@@ -165,7 +158,7 @@ static enum gz_err open_paper(void *ctx, struct page_call *call, const char *act
     if (r == NULL) return GZ_MEMORY;
     *state = r;
     r->site = ctx;
-    r->desk = desk_of(ctx, call);
+    r->desk = desk_of(ctx, NULL, call); /* end_paper has a session */
     if (organisation == NULL || reference == NULL || act == NULL || version == NULL ||
         text_to_u64(bytes_str(version), INT64_MAX, &r->version) != GZ_OK) {
         TRY(buf_add_str(&call->why, "须写明是哪一件、哪一种文书"));
@@ -190,9 +183,11 @@ static enum gz_err end_paper(void *state, json_t **answer, struct buf *why)
                                              .text = buf_bytes(&r->text),
                                              .paper = buf_bytes(&r->paper),
                                              .version = r->version};
-    DEFER(unlock_desk) pthread_mutex_t *held = &r->site->lock;
-    pthread_mutex_lock(held);
-    return court_desk_run(r->site, &r->desk, &o, answer, why);
+    struct court_desk                   d = r->desk;
+    DB_SESSION(db, d.court->records->pool);
+    d.db = db;
+    TURN_TAKE(r->site->turn);
+    return court_desk_run(r->site, &d, &o, answer, why);
 }
 
 static enum gz_err open_ruling(void *ctx, struct page_call *call, void **state)

@@ -1,5 +1,5 @@
 /* What the pages of a court's staff ask: data/api/pages/court/filings.json. ctx of the handlers:
- * struct court_desk_site, whose lock and connection they share with the local socket. */
+ * struct court_desk_site, whose turn they share with the local socket. */
 #pragma once
 #include "api/page_upload.h"
 

@@ -18,7 +18,6 @@ extern const size_t               court_documents_n;
 /* Everything is the caller's and outlives the site. */
 struct court_options {
     const struct court *court;
-    struct db          *connections[COURT_THREADS]; /* used by the site alone */
     struct admissions   admissions;
     const char         *base;           /* of the signatures' addresses: "https://court.example" */
     const char         *gateway_header; /* in which the gateway names the client's organisation;

@@ -11,8 +11,6 @@ enum gz_err court_site_new(const struct court_options *o, struct court_site **ou
     s->o = *o;
     s->loads = calloc(o->admissions.n + 1, sizeof *s->loads);
     (void)pthread_mutex_init(&s->lock, NULL);
-    (void)pthread_cond_init(&s->freed, NULL);
-    for (size_t i = 0; i < COURT_THREADS; i++) s->free[s->free_n++] = o->connections[i];
     *out = s;
     return s->loads == NULL ? GZ_MEMORY : GZ_OK;
 }
@@ -21,28 +19,10 @@ void court_site_free(struct court_site **site)
 {
     struct court_site *s = *site;
     if (s == NULL) return;
-    (void)pthread_cond_destroy(&s->freed);
     (void)pthread_mutex_destroy(&s->lock);
     free(s->loads);
     free(s);
     *site = NULL;
-}
-
-struct db *court_take_db(struct court_site *s)
-{
-    pthread_mutex_lock(&s->lock);
-    while (s->free_n == 0) pthread_cond_wait(&s->freed, &s->lock);
-    struct db *db = s->free[--s->free_n];
-    pthread_mutex_unlock(&s->lock);
-    return db;
-}
-
-void court_give_db(struct court_site *s, struct db *db)
-{
-    pthread_mutex_lock(&s->lock);
-    s->free[s->free_n++] = db;
-    pthread_cond_signal(&s->freed);
-    pthread_mutex_unlock(&s->lock);
 }
 
 /* --- loads ------------------------------------------------------------------------------------ */

@@ -14,17 +14,11 @@ struct court_load {
 };
 struct court_site {
     struct court_options o;
-    pthread_mutex_t      lock; /* over all below */
-    pthread_cond_t       freed;
-    size_t               free_n;
-    struct db           *free[COURT_THREADS]; /* connections that nobody uses */
+    pthread_mutex_t      lock;                /* over all below */
     struct court_load   *loads;               /* as many as admissions */
     uint64_t             body_bytes;
 };
 
-/* A connection for one request. */
-struct db *court_take_db(struct court_site *s);
-void       court_give_db(struct court_site *s, struct db *db);
 /* False: too fast or too many at once; else court_end_request follows. */
 bool       court_begin_request(struct court_site *s, const char *organisation, struct time now);
 void       court_end_request(struct court_site *s, const char *organisation);

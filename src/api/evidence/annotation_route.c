@@ -7,16 +7,10 @@
 
 static const struct bytes prefix = {(const uint8_t *)"/notes/", 7};
 
-void annotation_site_init(struct annotation_site *s, struct log_service *log, struct db *db)
+void annotation_site_init(struct annotation_site *s, struct log_service *log, struct db_pool *pool)
 {
     s->chain = chain_site_of_log(log);
-    s->db = db;
-    pthread_mutex_init(&s->lock, NULL);
-}
-
-void annotation_site_fini(struct annotation_site *s)
-{
-    if (s->db != NULL) pthread_mutex_destroy(&s->lock);
+    s->pool = pool;
 }
 
 struct listing {
@@ -58,9 +52,8 @@ enum gz_err annotation_handle(void *ctx, const struct http_request *r, struct ht
     struct annotation_site *s = ctx;
     uint64_t                index;
     TRY(text_to_u64(bytes_slice(r->path, prefix.n, r->path.n), INT64_MAX, &index));
-    pthread_mutex_lock(&s->lock);
-    const enum gz_err e = list(s->db, index, &reply->body);
-    pthread_mutex_unlock(&s->lock);
+    DB_SESSION(db, s->pool);
+    const enum gz_err e = list(db, index, &reply->body);
     if (e != GZ_OK) buf_fini(&reply->body);
     reply->status = 200;
     reply->content_type = "application/json";

@@ -22,6 +22,7 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/path_text.h"
+#include "host/turn.h"
 #include "log/comeback.h"
 #include "store/evidence/matter.h"
 #include "store/evidence/outbox.h"
@@ -29,29 +30,18 @@
 
 struct control_site {
     struct control_options o;
-    /* Each of its connection. */
-    pthread_mutex_t        intake_lock, queries_lock, comparing_lock, destroying_lock;
+    /* One at a time: a file or an import; a comparison, which reads everything; a destruction. */
+    pthread_mutex_t        intake_turn, comparing_turn, destroying_turn;
 };
-
-static void unlock(pthread_mutex_t **lock)
-{
-    pthread_mutex_unlock(*lock);
-}
-
-/* Hold a lock to the end of the scope. */
-#define HOLD(mutex)                                                                                \
-    DEFER(unlock) pthread_mutex_t *held_ = &(mutex);                                               \
-    pthread_mutex_lock(held_)
 
 enum gz_err control_site_new(const struct control_options *o, struct control_site **out)
 {
     struct control_site *s = calloc(1, sizeof *s);
     if (s == NULL) return GZ_MEMORY;
     s->o = *o;
-    pthread_mutex_init(&s->intake_lock, NULL);
-    pthread_mutex_init(&s->queries_lock, NULL);
-    pthread_mutex_init(&s->comparing_lock, NULL);
-    pthread_mutex_init(&s->destroying_lock, NULL);
+    pthread_mutex_init(&s->intake_turn, NULL);
+    pthread_mutex_init(&s->comparing_turn, NULL);
+    pthread_mutex_init(&s->destroying_turn, NULL);
     *out = s;
     return GZ_OK;
 }
@@ -59,10 +49,9 @@ enum gz_err control_site_new(const struct control_options *o, struct control_sit
 void control_site_free(struct control_site **s)
 {
     if (*s == NULL) return;
-    pthread_mutex_destroy(&(*s)->intake_lock);
-    pthread_mutex_destroy(&(*s)->comparing_lock);
-    pthread_mutex_destroy(&(*s)->destroying_lock);
-    pthread_mutex_destroy(&(*s)->queries_lock);
+    pthread_mutex_destroy(&(*s)->intake_turn);
+    pthread_mutex_destroy(&(*s)->comparing_turn);
+    pthread_mutex_destroy(&(*s)->destroying_turn);
     free(*s);
     *s = NULL;
 }
@@ -103,12 +92,12 @@ static json_t *text_of(struct bytes b)
 /* Each record is counted under the furthest state that it has reached. */
 static enum gz_err records_json(struct control_site *s, const struct log_status *log, json_t **out)
 {
-    HOLD(s->queries_lock);
+    DB_SESSION(db, s->o.bank->pool);
     struct record_counts c;
     uint64_t             waiting;
     int64_t              oldest_ms;
-    TRY(record_count(s->o.queries, log->published_size, &c));
-    TRY(outbox_count(s->o.queries, &waiting, &oldest_ms));
+    TRY(record_count(db, log->published_size, &c));
+    TRY(outbox_count(db, &waiting, &oldest_ms));
     *out = json_pack("{s:I, s:I, s:I, s:I, s:I, s:I}", "total", (json_int_t)c.total, "received",
                      (json_int_t)c.received, "integrated", (json_int_t)(c.sequenced - c.published),
                      "published", (json_int_t)c.published, "outbox", (json_int_t)waiting,
@@ -119,11 +108,11 @@ static enum gz_err records_json(struct control_site *s, const struct log_status 
 /* What was not known here after the store was set back. */
 static enum gz_err lost_json(struct control_site *s, json_t **lost, json_t **filings)
 {
-    HOLD(s->queries_lock);
+    DB_SESSION(db, s->o.bank->pool);
     uint64_t items, open, foreign, taken;
     int64_t  since_ms;
-    TRY(lost_time_sum(s->o.queries, &items, &since_ms));
-    TRY(found_filing_count(s->o.queries, &open, &foreign, &taken));
+    TRY(lost_time_sum(db, &items, &since_ms));
+    TRY(found_filing_count(db, &open, &foreign, &taken));
     *lost = json_pack("{s:I, s:I}", "items", (json_int_t)items, "since_ms", (json_int_t)since_ms);
     *filings = json_pack("{s:I, s:I, s:I}", "taken_over", (json_int_t)taken, "open",
                          (json_int_t)open, "foreign", (json_int_t)foreign);
@@ -305,6 +294,7 @@ static enum gz_err look_at_path(const struct control_site *s, const char *path,
 static enum gz_err post_batches(struct control_site *s, const struct http_request *r,
                                 struct http_reply *reply)
 {
+    DB_SESSION(db, s->o.bank->pool);
     DEFER(json_unref) json_t *request = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
     const char               *path = json_string_value(json_object_get(request, "path"));
     const char               *results = json_string_value(json_object_get(request, "results"));
@@ -316,10 +306,10 @@ static enum gz_err post_batches(struct control_site *s, const struct http_reques
     DEFER(result_file_fini)
     struct result_file           result = {.folder = results, .next = &answer_listener};
     const struct submit_listener result_listener = result_file_listener(&result);
-    pthread_mutex_lock(&s->intake_lock);
-    const enum gz_err e = submit_batch(s->o.bank, s->o.intake, path, DOOR_COMMAND,
+    pthread_mutex_lock(&s->intake_turn);
+    const enum gz_err e = submit_batch(s->o.bank, db, path, DOOR_COMMAND,
                                        results == NULL ? &answer_listener : &result_listener);
-    pthread_mutex_unlock(&s->intake_lock);
+    pthread_mutex_unlock(&s->intake_turn);
     s->o.recorded(s->o.ctx);
     json_decref(a.defects);
     json_decref(a.notices);
@@ -358,16 +348,15 @@ static enum gz_err add_to_page(void *ctx, const struct record *r)
 static enum gz_err get_records(struct control_site *s, const struct http_request *r,
                                struct http_reply *reply)
 {
-    HOLD(s->queries_lock);
+    DB_SESSION(db, s->o.bank->pool);
     const char       *after = http_query(r, "after");
     uint64_t          from = 0;
     struct log_status log;
     if (after != NULL && text_to_u64(bytes_str(after), INT64_MAX, &from) != GZ_OK)
         return reply_problem(GZ_MALFORMED, "after is an index", reply);
     log_service_status(s->o.bank->log, &log);
-    struct page       p = {.db = s->o.queries, .records = json_array(), .next = from};
-    const enum gz_err e =
-        record_list_published(s->o.queries, log.published_size, from, add_to_page, &p);
+    struct page       p = {.db = db, .records = json_array(), .next = from};
+    const enum gz_err e = record_list_published(db, log.published_size, from, add_to_page, &p);
     const bool                is_full = json_array_size(p.records) == RECORD_LIST_MAX;
     DEFER(json_unref) json_t *answer = json_pack("{s:o}", "records", p.records);
     TRY(e);
@@ -408,11 +397,9 @@ static enum gz_err post_certificates(struct control_site *s, const struct http_r
         .all = json_is_true(json_object_get(request, "all")),
         .masked = json_is_true(json_object_get(request, "masked")),
         .names = names == NULL ? (struct bytes){NULL, 0} : bytes_str(names)};
-    pthread_mutex_lock(&s->queries_lock);
-    const enum gz_err e =
-        issue_certificate(s->o.bank, s->o.queries, bytes_str(id), &choice, &c, &why);
-    const char *stop = e == GZ_BUSY ? publish_stop_why(s->o.bank, s->o.queries) : NULL;
-    pthread_mutex_unlock(&s->queries_lock);
+    DB_SESSION(db, s->o.bank->pool);
+    const enum gz_err e = issue_certificate(s->o.bank, db, bytes_str(id), &choice, &c, &why);
+    const char       *stop = e == GZ_BUSY ? publish_stop_why(s->o.bank, db) : NULL;
     if (e == GZ_MISSING) return reply_problem(e, why, reply);
     if (stop != NULL) return reply_problem(e, stop, reply);
     if (e == GZ_BUSY) return reply_problem(e, "这条记录还没有达到法院共签门限，请稍后再取", reply);
@@ -443,7 +430,7 @@ static void close_reader(void *ctx)
 /* <id>/<n> */
 static enum gz_err get_original(struct control_site *s, struct bytes path, struct http_reply *reply)
 {
-    HOLD(s->queries_lock);
+    DB_SESSION(db, s->o.bank->pool);
     const size_t slash = bytes_find(path, '/');
     uint64_t     n;
     if (slash == path.n) return GZ_MISSING;
@@ -454,8 +441,7 @@ static enum gz_err get_original(struct control_site *s, struct bytes path, struc
     uint64_t              size = 0;
     if (o == NULL) return GZ_MEMORY;
     o->gate = s->o.bank->gate;
-    const enum gz_err e =
-        issue_original(s->o.bank, s->o.queries, id, (unsigned)n, &o->reader, &size);
+    const enum gz_err e = issue_original(s->o.bank, db, id, (unsigned)n, &o->reader, &size);
     if (e != GZ_OK) free(o);
     TRY(e);
     reply->source = (struct http_source){o, size, next_piece, close_reader};
@@ -466,8 +452,8 @@ static enum gz_err get_original(struct control_site *s, struct bytes path, struc
 
 static enum gz_err get_receipt(struct control_site *s, struct bytes id, struct http_reply *reply)
 {
-    HOLD(s->queries_lock);
-    const enum gz_err e = issue_receipt(s->o.bank, s->o.queries, id, &reply->body);
+    DB_SESSION(db, s->o.bank->pool);
+    const enum gz_err e = issue_receipt(s->o.bank, db, id, &reply->body);
     if (e == GZ_MISSING) return reply_problem(e, "没有这个证据编号的记录，请核对编号", reply);
     TRY(e);
     reply->status = 200;
@@ -478,8 +464,8 @@ static enum gz_err get_receipt(struct control_site *s, struct bytes id, struct h
 static enum gz_err find(struct control_site *s, const struct http_request *r,
                         struct http_reply *reply)
 {
-    HOLD(s->queries_lock);
-    const enum gz_err e = find_route(s->o.bank, s->o.queries, r->body, reply);
+    DB_SESSION(db, s->o.bank->pool);
+    const enum gz_err e = find_route(s->o.bank, db, r->body, reply);
     return e == GZ_MALFORMED
                ? reply_problem(e, "所给的值不合这种条件的形式，请核对 (not of its form)", reply)
                : e;
@@ -492,9 +478,9 @@ static enum gz_err end_import(struct control_site *s, bool is_done, struct http_
     json_t *answer = json_loadb((const char *)reply->body.p, reply->body.n, 0, NULL);
     json_t *lost = NULL, *filings = NULL;
     if (is_done) {
-        HOLD(s->intake_lock);
-        TRY(lost_time_end(s->o.intake,
-                          (uint64_t)json_integer_value(json_object_get(answer, "submissions")),
+        DB_SESSION(db, s->o.bank->pool);
+        TURN_TAKE(s->intake_turn);
+        TRY(lost_time_end(db, (uint64_t)json_integer_value(json_object_get(answer, "submissions")),
                           (uint64_t)json_integer_value(json_object_get(answer, "lost"))));
     }
     if (is_done) {
@@ -514,10 +500,11 @@ enum gz_err control_import(struct control_site *s, struct bytes body, struct htt
     bool is_done = false;
     if (strcmp(s->o.publish_state(s->o.ctx), "stopped") != 0)
         return reply_problem(GZ_CONFLICT, "银行进程没有停止上链，不需要导入", reply);
-    pthread_mutex_lock(&s->intake_lock);
-    enum gz_err e = lost_time_notice(s->o.bank, s->o.intake);
-    if (e == GZ_OK || e == GZ_BUSY) e = import_route(s->o.bank, s->o.intake, body, reply, &is_done);
-    pthread_mutex_unlock(&s->intake_lock);
+    DB_SESSION(db, s->o.bank->pool);
+    pthread_mutex_lock(&s->intake_turn);
+    enum gz_err e = lost_time_notice(s->o.bank, db);
+    if (e == GZ_OK || e == GZ_BUSY) e = import_route(s->o.bank, db, body, reply, &is_done);
+    pthread_mutex_unlock(&s->intake_turn);
     return e == GZ_OK ? end_import(s, is_done, reply) : e;
 }
 
@@ -525,9 +512,8 @@ static enum gz_err post_vouchers(struct control_site *s, const struct http_reque
                                  struct http_reply *reply)
 {
     const char *why = "";
-    pthread_mutex_lock(&s->queries_lock);
-    const enum gz_err e = voucher_route(s->o.bank, s->o.queries, r->body, reply, &why);
-    pthread_mutex_unlock(&s->queries_lock);
+    DB_SESSION(db, s->o.bank->pool);
+    const enum gz_err e = voucher_route(s->o.bank, db, r->body, reply, &why);
     return e == GZ_OK || why[0] == 0 ? e : reply_problem(e, why, reply);
 }
 
@@ -535,9 +521,10 @@ static enum gz_err compare(struct control_site *s, const struct http_request *r,
                            struct http_reply *reply)
 {
     struct reconcile_result result;
-    pthread_mutex_lock(&s->comparing_lock);
-    const enum gz_err e = reconcile_route(s->o.bank, s->o.comparing, r->body, &result, reply);
-    pthread_mutex_unlock(&s->comparing_lock);
+    DB_SESSION(db, s->o.bank->pool);
+    pthread_mutex_lock(&s->comparing_turn);
+    const enum gz_err e = reconcile_route(s->o.bank, db, r->body, &result, reply);
+    pthread_mutex_unlock(&s->comparing_turn);
     if (e == GZ_OK) s->o.reconciled(s->o.ctx, &result);
     s->o.recorded(s->o.ctx);
     if (e == GZ_MALFORMED) return reply_problem(e, "wanted: {\"extent\": full or sample}", reply);
@@ -547,7 +534,7 @@ static enum gz_err compare(struct control_site *s, const struct http_request *r,
 static enum gz_err destroy(struct control_site *s, const struct http_request *r,
                            struct http_reply *reply)
 {
-    HOLD(s->destroying_lock);
+    TURN_TAKE(s->destroying_turn);
     DEFER(buf_fini) struct buf why = {0};
     const enum gz_err          e = destroy_route(&s->o.destroying, r->body, reply, &why);
     if (e == GZ_OK || why.n == 0) return e;

@@ -23,7 +23,6 @@
 #include "app/evidence/reconcile.h"
 #include "app/evidence/take_inbox.h"
 #include "host/http_server.h"
-#include "store/db/db.h"
 
 enum {
     CONTROL_PAGE = 1000,
@@ -32,8 +31,7 @@ enum {
 
 struct control_site;
 struct control_options {
-    const struct bank *bank;
-    struct db *intake, *queries, *comparing; /* a connection each, used by this site alone */
+    const struct bank  *bank;
     struct destroy_site destroying;
     void               *ctx;
     void (*recorded)(void *ctx);             /* there may be new records to publish */

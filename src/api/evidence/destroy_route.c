@@ -12,7 +12,8 @@ enum gz_err destroy_route(const struct destroy_site *s, struct bytes body, struc
     if (!json_is_string(order)) return GZ_MALFORMED;
     const struct bytes text = {(const uint8_t *)json_string_value(order),
                                json_string_length(order)};
-    TRY(destroy_matter(s->bank, s->db, s->operators, s->operators_n, text, clock_now(), why));
+    DB_SESSION(db, s->bank->pool);
+    TRY(destroy_matter(s->bank, db, s->operators, s->operators_n, text, clock_now(), why));
     reply->status = 200;
     reply->content_type = "application/json";
     return buf_add_str(&reply->body, "{}");

@@ -4,11 +4,9 @@
 #include "app/bank.h"
 #include "app/evidence/destroy_order.h"
 #include "host/http_server.h"
-#include "store/db/db.h"
 
 struct destroy_site {
     const struct bank *bank;
-    struct db         *db; /* used by it alone */
     size_t             operators_n;
     const struct key  *operators;
 };

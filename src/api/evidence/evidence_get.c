@@ -10,16 +10,6 @@
 #include "core/base64.h"
 #include "core/json.h"
 
-static void unlock(pthread_mutex_t **lock)
-{
-    pthread_mutex_unlock(*lock);
-}
-
-/* Hold a lock to the end of the scope. */
-#define HOLD(mutex)                                                                                \
-    DEFER(unlock) pthread_mutex_t *held_ = &(mutex);                                               \
-    pthread_mutex_lock(held_)
-
 /* The {id} of /v1/evidence/{id}… */
 static struct bytes id_of(const struct http_request *r)
 {
@@ -101,13 +91,12 @@ static enum gz_err describe(void *ctx, const struct found_record *f)
 
 static enum gz_err find(struct evidence_site *s, struct bytes id, struct description *d)
 {
-    HOLD(s->queries_lock);
     const struct find_query q = {.by = FIND_ID, .value = id};
     struct log_status       log;
     int64_t                 next;
     log_service_status(s->o.bank->log, &log);
     d->published_size = log.published_size;
-    const enum gz_err e = find_records(s->o.bank, s->o.queries, &q, describe, d, &next);
+    const enum gz_err e = find_records(s->o.bank, d->db, &q, describe, d, &next);
     if (e == GZ_MALFORMED) return GZ_MISSING; /* no number of ours has this form */
     return e == GZ_OK && !d->is_there ? GZ_MISSING : e;
 }
@@ -116,7 +105,8 @@ enum gz_err evidence_get(void *ctx, const struct http_request *r, struct http_re
 {
     DEFER(buf_fini) struct buf receipt = {0};
     struct evidence_site      *s = ctx;
-    struct description         d = {.bank = s->o.bank, .db = s->o.queries, .out = &reply->body};
+    DB_SESSION(db, s->o.bank->pool);
+    struct description d = {.bank = s->o.bank, .db = db, .out = &reply->body};
     TRY(find(s, id_of(r), &d));
     TRY(sign_receipt(s->o.bank, d.fingerprint, d.received_ms, &receipt));
     TRY(evidence_add_receipt(buf_bytes(&receipt), &reply->body));
@@ -129,9 +119,9 @@ enum gz_err evidence_get(void *ctx, const struct http_request *r, struct http_re
 
 static enum gz_err find_record(struct evidence_site *s, struct bytes id, struct record *out)
 {
-    HOLD(s->queries_lock);
-    TRY(record_get(s->o.queries, id, out));
-    return out->has_index ? GZ_OK : db_sync(s->o.queries);
+    DB_SESSION(db, s->o.bank->pool);
+    TRY(record_get(db, id, out));
+    return out->has_index ? GZ_OK : db_sync(db);
 }
 
 enum gz_err evidence_get_receipt(void *ctx, const struct http_request *r, struct http_reply *reply)
@@ -153,12 +143,12 @@ static void issued_fini(struct issued_certificate *c)
 static enum gz_err issue(struct evidence_site *s, struct bytes id, const char *disclose,
                          struct issued_certificate *out, const char **why)
 {
-    HOLD(s->queries_lock);
+    DB_SESSION(db, s->o.bank->pool);
     const bool                      all = disclose != NULL && strcmp(disclose, "all") == 0;
     const struct certificate_choice choice = {
         .all = all, .names = all || disclose == NULL ? (struct bytes){0} : bytes_str(disclose)};
-    const enum gz_err e = issue_certificate(s->o.bank, s->o.queries, id, &choice, out, why);
-    if (e == GZ_BUSY) *why = publish_stop_why(s->o.bank, s->o.queries);
+    const enum gz_err e = issue_certificate(s->o.bank, db, id, &choice, out, why);
+    if (e == GZ_BUSY) *why = publish_stop_why(s->o.bank, db);
     return e;
 }
 

@@ -4,7 +4,6 @@
 #pragma once
 #include "app/evidence/intake_queue.h"
 #include "host/http_server.h"
-#include "store/db/db.h"
 
 #define EVIDENCE_BATCHES_PATH "/v1/evidence/batches"
 #define EVIDENCE_BATCH_MAX    (UINT64_C(16) << 30) /* bytes of a body */
@@ -21,7 +20,6 @@ struct evidence_site;
 struct evidence_options {
     const struct bank   *bank;
     struct intake_queue *queue;
-    struct db           *queries; /* used by this site alone */
     const char          *folder;  /* where the results of a large batch wait, in no named file */
 };
 enum gz_err evidence_site_new(const struct evidence_options *o, struct evidence_site **out);

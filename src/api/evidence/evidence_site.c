@@ -8,7 +8,6 @@ enum gz_err evidence_site_new(const struct evidence_options *o, struct evidence_
     struct evidence_site *s = calloc(1, sizeof *s);
     if (s == NULL) return GZ_MEMORY;
     s->o = *o;
-    pthread_mutex_init(&s->queries_lock, NULL);
     pthread_mutex_init(&s->lock, NULL);
     *out = s;
     return GZ_OK;
@@ -20,7 +19,6 @@ void evidence_site_free(struct evidence_site **site)
     if (s == NULL) return;
     for (size_t i = 0; i < s->readers_n; i++) json_item_close(&s->readers[i]);
     pthread_mutex_destroy(&s->lock);
-    pthread_mutex_destroy(&s->queries_lock);
     free(s);
     *site = NULL;
 }

@@ -9,7 +9,6 @@ enum { EVIDENCE_READERS_MAX = 256, EVIDENCE_READER_KEEPS = 1024 * 1024 };
 
 struct evidence_site {
     struct evidence_options  o;
-    pthread_mutex_t          queries_lock; /* of the connection */
     pthread_mutex_t          lock;         /* over all below */
     size_t                   readers_n;    /* idle ones: each holds its memory ready */
     struct json_item_reader *readers[EVIDENCE_READERS_MAX];

@@ -8,24 +8,12 @@
 #include "base/beijing.h"
 #include "base/text.h"
 #include "host/json_ref.h"
+#include "host/turn.h"
 
 void intake_page_init(struct intake_page *p)
 {
-    pthread_mutex_init(&p->lock, NULL);
+    pthread_mutex_init(&p->turn, NULL);
 }
-
-void intake_page_fini(struct intake_page *p)
-{
-    if (p->db != NULL) pthread_mutex_destroy(&p->lock);
-}
-
-static void unlock_page(pthread_mutex_t **lock)
-{
-    pthread_mutex_unlock(*lock);
-}
-#define HOLD(mutex)                                                                                \
-    DEFER(unlock_page) pthread_mutex_t *held = &(mutex);                                           \
-    pthread_mutex_lock(held)
 
 static enum gz_err refuse_intake(struct buf *why, enum gz_err e, const char *words)
 {
@@ -40,6 +28,12 @@ static enum gz_err read_number(const char *text, uint64_t *out)
     return text == NULL ? GZ_OK : text_to_u64(bytes_str(text), INT64_MAX, out);
 }
 
+/* What one call reads with. */
+struct intake_view {
+    const struct bank *bank;
+    struct db         *db;
+};
+
 /* --- what was handed in ----------------------------------------------------------------------- */
 
 static json_t *time_json(int64_t ms)
@@ -50,7 +44,7 @@ static json_t *time_json(int64_t ms)
 }
 
 /* By which its rows are read; NULL: none has its name. */
-static const struct mapping *mapping_of(const struct intake_page *p, const struct delivery *d)
+static const struct mapping *mapping_of(const struct intake_view *p, const struct delivery *d)
 {
     struct delivery first;
     if (delivery_origin(p->db, d, &first) != GZ_OK) return NULL;
@@ -63,7 +57,7 @@ static json_t *kind_json(const struct mapping *m)
     return json_stringn((const char *)m->kind->label.p, m->kind->label.n);
 }
 
-static json_t *delivery_json(const struct intake_page *p, const struct delivery *d)
+static json_t *delivery_json(const struct intake_view *p, const struct delivery *d)
 {
     const struct batch *b = &d->batch;
     return json_pack("{s:I, s:s, s:o, s:s, s:s, s:s, s:o, s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:s,"
@@ -78,14 +72,14 @@ static json_t *delivery_json(const struct intake_page *p, const struct delivery 
 }
 
 struct listing {
-    const struct intake_page *page;
+    const struct intake_view *view;
     json_t                   *list;
 };
 
 static enum gz_err add_delivery(void *ctx, const struct delivery *d)
 {
     const struct listing *l = ctx;
-    return json_array_append_new(l->list, delivery_json(l->page, d)) == 0 ? GZ_OK : GZ_MEMORY;
+    return json_array_append_new(l->list, delivery_json(l->view, d)) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 /* Rows name people of every sub-branch. So staff of the bank itself see all files, others those
@@ -103,10 +97,11 @@ static enum gz_err list_batches(void *ctx, struct page_call *call, json_t **answ
     char                own[HAND_IN_OWN_SIZE];
     if (read_number(http_query(call->request, "before"), &before) != GZ_OK)
         return refuse_intake(&call->why, GZ_MALFORMED, "before 须为批次编号");
-    HOLD(p->lock);
+    DB_SESSION(db, p->bank->pool);
+    const struct intake_view  v = {p->bank, db};
     DEFER(json_unref) json_t *list = json_array();
-    struct listing            l = {p, list};
-    TRY(delivery_list(p->db, visible_to(call, own), (int64_t)before, add_delivery, &l));
+    struct listing            l = {&v, list};
+    TRY(delivery_list(db, visible_to(call, own), (int64_t)before, add_delivery, &l));
     *answer = json_pack("{s:O, s:b}", "batches", list, "has_more",
                         json_array_size(list) == DELIVERY_PAGE);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
@@ -149,7 +144,7 @@ static enum gz_err add_mapping(const struct mapping *m, const char *name, json_t
 
 /* Until when the refused rows are kept, how many, the totals that the file stated, and what it was
  * taken to mean, which reports of earlier versions have not. */
-static enum gz_err add_report(const struct intake_page *p, int64_t id, json_t *answer)
+static enum gz_err add_report(const struct intake_view *p, int64_t id, json_t *answer)
 {
     DEFER(json_unref) json_t *report = NULL;
     int64_t                   until_ms = 0;
@@ -165,7 +160,7 @@ static enum gz_err add_report(const struct intake_page *p, int64_t id, json_t *a
     return facts != NULL && json_object_update(answer, facts) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-static enum gz_err get_batch(struct intake_page *p, const struct delivery *d, json_t **answer)
+static enum gz_err get_batch(const struct intake_view *p, const struct delivery *d, json_t **answer)
 {
     uint64_t                  waiting = 0;
     DEFER(json_unref) json_t *out = delivery_json(p, d);
@@ -179,7 +174,7 @@ static enum gz_err get_batch(struct intake_page *p, const struct delivery *d, js
 }
 
 /* name: "rows", or "noticed", which reports of earlier versions have not. */
-static enum gz_err get_rows(struct intake_page *p, struct page_call *call, int64_t id,
+static enum gz_err get_rows(const struct intake_view *p, struct page_call *call, int64_t id,
                             const char *name, json_t **answer)
 {
     DEFER(json_unref) json_t *report = NULL, *page = json_array();
@@ -215,7 +210,8 @@ static enum gz_err add_file_name(const char *name, struct buf *fields)
     return e == GZ_OK ? buf_add_str(fields, "\r\n") : e;
 }
 
-static enum gz_err get_file(struct intake_page *p, struct page_call *call, const struct delivery *d)
+static enum gz_err get_file(const struct intake_view *p, struct page_call *call,
+                            const struct delivery *d)
 {
     const enum gz_err e = batch_report_file(p->bank, p->db, d->id, &call->reply->body);
     if (e == GZ_MISSING) return refuse_intake(&call->why, e, "这批没有收下的行已经删除");
@@ -236,15 +232,16 @@ static enum gz_err get_one(void *ctx, struct page_call *call, json_t **answer)
     const size_t        slash = bytes_find(call->rest, '/');
     const struct bytes  part = bytes_slice(call->rest, slash, call->rest.n);
     if (text_to_u64(bytes_slice(call->rest, 0, slash), INT64_MAX, &id) != GZ_OK) return GZ_MISSING;
-    HOLD(p->lock);
-    enum gz_err e = delivery_get(p->db, (int64_t)id, &d);
+    DB_SESSION(db, p->bank->pool);
+    const struct intake_view v = {p->bank, db};
+    enum gz_err              e = delivery_get(db, (int64_t)id, &d);
     if (e == GZ_OK && !bytes_starts(bytes_str(d.folder), visible_to(call, own))) e = GZ_MISSING;
     if (e == GZ_MISSING) return refuse_intake(&call->why, e, "没有这个批次");
     TRY(e);
-    if (part.n == 0) return get_batch(p, &d, answer);
-    if (bytes_eq(part, BYTES_LIT("/rows"))) return get_rows(p, call, d.id, "rows", answer);
-    if (bytes_eq(part, BYTES_LIT("/noticed"))) return get_rows(p, call, d.id, "noticed", answer);
-    return bytes_eq(part, BYTES_LIT("/file")) ? get_file(p, call, &d) : GZ_MISSING;
+    if (part.n == 0) return get_batch(&v, &d, answer);
+    if (bytes_eq(part, BYTES_LIT("/rows"))) return get_rows(&v, call, d.id, "rows", answer);
+    if (bytes_eq(part, BYTES_LIT("/noticed"))) return get_rows(&v, call, d.id, "noticed", answer);
+    return bytes_eq(part, BYTES_LIT("/file")) ? get_file(&v, call, &d) : GZ_MISSING;
 }
 
 /* --- sending ---------------------------------------------------------------------------------- */
@@ -403,8 +400,9 @@ static enum gz_err post_batches(void *ctx, struct page_call *call, json_t **answ
     if (d == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < n; i++)
         TRY(read_batch(json_array_get(list, i), call, mends, &d[i], &call->why));
-    HOLD(p->lock);
-    const enum gz_err e = hand_in(p->db, p->root, call->who.id, folder, d, n);
+    DB_SESSION(db, p->bank->pool);
+    TURN_TAKE(p->turn);
+    const enum gz_err e = hand_in(db, p->root, call->who.id, folder, d, n);
     if (e != GZ_OK) return explain_upload(&call->why, e);
     p->handed_in(p->ctx);
     return answer_ids(d, n, answer);

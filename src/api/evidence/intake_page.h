@@ -10,14 +10,12 @@ enum { INTAKE_PAGE_ROWS = 200 }; /* refused rows of an answer */
 
 struct intake_page {
     const struct bank *bank;
-    struct db         *db;   /* used by this page alone */
     const char        *root; /* as the job's that reads them */
     void              *ctx;
     void (*handed_in)(void *ctx); /* something waits to be read */
-    pthread_mutex_t lock;         /* of the connection */
+    pthread_mutex_t turn; /* to hand in: a folder that is handed in twice at once counts once */
 };
-void intake_page_init(struct intake_page *p); /* with all but the lock set */
-void intake_page_fini(struct intake_page *p);
+void intake_page_init(struct intake_page *p); /* with all but the turn set */
 
 /* ctx = struct intake_page *. */
 extern const struct page_route  intake_page_routes[];

@@ -26,7 +26,7 @@ static enum gz_err get_today(void *ctx, struct page_call *call, json_t **answer)
 {
     struct suits_page                        *p = ctx;
     DEFER(litigation_give) struct litigation *l = NULL;
-    TRY(litigation_take(p->site->pages, &l, &call->why));
+    TRY(litigation_take(p->site->pool, &l, &call->why));
     const struct board_view v = {l, p->board, &call->who};
     struct loan_view        loans = {p->board, &call->who, call->house, 0, false};
     struct robot_waiting    robots;
@@ -40,7 +40,7 @@ static enum gz_err get_board(void *ctx, struct page_call *call, json_t **answer)
 {
     struct suits_page                        *p = ctx;
     DEFER(litigation_give) struct litigation *l = NULL;
-    TRY(litigation_take(p->site->pages, &l, &call->why));
+    TRY(litigation_take(p->site->pool, &l, &call->why));
     const struct board_view v = {l, p->board, &call->who};
     return board_json(&v, call->now, answer);
 }
@@ -49,7 +49,7 @@ static enum gz_err get_case(void *ctx, struct page_call *call, json_t **answer)
 {
     struct suits_page                        *p = ctx;
     DEFER(litigation_give) struct litigation *l = NULL;
-    TRY(litigation_take(p->site->pages, &l, &call->why));
+    TRY(litigation_take(p->site->pool, &l, &call->why));
     const struct board_view v = {l, p->board, &call->who};
     return board_case_json(&v, call->rest, answer, &call->why);
 }
@@ -88,7 +88,7 @@ static enum gz_err get_paper(void *ctx, struct page_call *call, json_t **answer)
     uint64_t           number;
     (void)answer;
     DEFER(litigation_give) struct litigation *l = NULL;
-    TRY(litigation_take(p->site->pages, &l, &call->why));
+    TRY(litigation_take(p->site->pool, &l, &call->why));
     const struct board_view v = {l, p->board, &call->who};
     enum gz_err             e = read_paper_path(call->rest, &filing, &number);
     if (e == GZ_OK) e = board_paper(&v, filing, number, name, &call->reply->body);
@@ -126,7 +126,7 @@ static enum gz_err post_file(void *ctx, struct page_call *call, json_t **answer)
     DEFER(json_unref) json_t                 *refused = json_array();
     DEFER(litigation_give) struct litigation *l = NULL;
     TRY(check_court(p->site, &call->why));
-    TRY(litigation_take(p->site->pages, &l, &call->why));
+    TRY(litigation_take(p->site->pool, &l, &call->why));
     const struct board_view v = {l, p->board, &call->who};
     if (n == 0 || n > BOARD_TOGETHER_MAX) {
         (void)buf_addf(&call->why, "请选 1 至 %d 件案件再提交", BOARD_TOGETHER_MAX);
@@ -146,7 +146,7 @@ static enum gz_err post_done(void *ctx, struct page_call *call, json_t **answer)
     struct suits_page                        *p = ctx;
     DEFER(litigation_give) struct litigation *l = NULL;
     DEFER(buf_fini) struct buf                why = {0};
-    TRY(litigation_take(p->site->pages, &l, &call->why));
+    TRY(litigation_take(p->site->pool, &l, &call->why));
     const struct board_view v = {l, p->board, &call->who};
     TRY(board_admit_filing(&v, request_text(call->body, "filing"), &call->why));
     const enum gz_err e = filing_finish_task(l->db, request_text(call->body, "filing"),
@@ -210,7 +210,7 @@ static enum gz_err end_withdrawal(void *state, json_t **answer, struct buf *why)
         (void)buf_add_str(why, "这不是 PDF：请选签章后的撤诉申请书，扫描件存成 PDF");
         return GZ_MALFORMED;
     }
-    TRY(litigation_take(w->page->site->pages, &l, why));
+    TRY(litigation_take(w->page->site->pool, &l, why));
     const struct board_view v = {l, w->page->board, &w->who};
     TRY(board_admit(&v, bytes_str(w->reference), why));
     TRY(suit_withdraw(l, &w->who, bytes_str(w->reference), request, why));

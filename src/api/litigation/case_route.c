@@ -12,36 +12,37 @@
 #include "core/base64.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/turn.h"
 
-static void unlock_site(pthread_mutex_t **lock)
-{
-    pthread_mutex_unlock(*lock);
-}
+struct case_call {
+    const struct case_site  *site;
+    const struct litigation *l;
+};
 
 /* --- acts ------------------------------------------------------------------------------------- */
 
-static enum gz_err act_list(struct case_site *site, const struct account *who,
+static enum gz_err act_list(const struct case_call *c, const struct account *who,
                             const json_t *request, json_t **answer, struct buf *why)
 {
     (void)who, (void)request, (void)why;
-    return case_list_json(&site->l, clock_now(), answer);
+    return case_list_json(c->l, clock_now(), answer);
 }
 
-static enum gz_err act_show(struct case_site *site, const struct account *who,
+static enum gz_err act_show(const struct case_call *c, const struct account *who,
                             const json_t *request, json_t **answer, struct buf *why)
 {
     (void)who;
-    return case_show_json(&site->l, request_text(request, "reference"),
+    return case_show_json(c->l, request_text(request, "reference"),
                           json_is_true(json_object_get(request, "papers")), answer, why);
 }
 
-static enum gz_err act_draft(struct case_site *site, const struct account *who,
+static enum gz_err act_draft(const struct case_call *c, const struct account *who,
                              const json_t *request, json_t **answer, struct buf *why)
 {
-    return case_draft_json(&site->l, who, request, answer, why);
+    return case_draft_json(c->l, who, request, answer, why);
 }
 
-static enum gz_err act_review(struct case_site *site, const struct account *who,
+static enum gz_err act_review(const struct case_call *c, const struct account *who,
                               const json_t *request, json_t **answer, struct buf *why)
 {
     const struct bytes       act = request_text(request, "act");
@@ -53,43 +54,42 @@ static enum gz_err act_review(struct case_site *site, const struct account *who,
         .version = (uint64_t)json_integer_value(json_object_get(request, "version")),
         .is_confirmed = json_is_true(json_object_get(request, "confirm")),
         .reason = request_text(request, "reason")};
-    TRY(suit_review(&site->l, who, &r, clock_now(), why));
-    return case_show_json(&site->l, r.reference, false, answer, why);
+    TRY(suit_review(c->l, who, &r, clock_now(), why));
+    return case_show_json(c->l, r.reference, false, answer, why);
 }
 
 /* --- at the court ----------------------------------------------------------------------------- */
 
-static enum gz_err act_check(struct case_site *site, const struct account *who,
+static enum gz_err act_check(const struct case_call *c, const struct account *who,
                              const json_t *request, json_t **answer, struct buf *why)
 {
     (void)who;
-    return suit_check_filing(&site->l, site->court, request_text(request, "reference"), answer,
-                             why);
+    return suit_check_filing(c->l, c->site->court, request_text(request, "reference"), answer, why);
 }
 
-static enum gz_err act_status(struct case_site *site, const struct account *who,
+static enum gz_err act_status(const struct case_call *c, const struct account *who,
                               const json_t *request, json_t **answer, struct buf *why)
 {
     (void)who;
-    TRY(filings_json(site->l.db, request_text(request, "reference"), answer, why));
-    TRY(filings_add_changes(&site->l, *answer));
+    TRY(filings_json(c->l->db, request_text(request, "reference"), answer, why));
+    TRY(filings_add_changes(c->l, *answer));
     const bool wants_papers = json_is_true(json_object_get(request, "papers"));
-    return wants_papers ? filings_add_papers(site->l.bank, site->l.db, *answer) : GZ_OK;
+    return wants_papers ? filings_add_papers(c->l->bank, c->l->db, *answer) : GZ_OK;
 }
 
-static enum gz_err act_file(struct case_site *site, const struct account *who,
+static enum gz_err act_file(const struct case_call *c, const struct account *who,
                             const json_t *request, json_t **answer, struct buf *why)
 {
     DEFER(json_unref) json_t *answers = NULL;
     const struct bytes        reference = request_text(request, "reference");
-    TRY(suit_supplement_answers(&site->l, reference, &answers));
-    TRY(suit_file(&site->l, who, reference, request_text(request, "batch"), why));
-    site->filed(site->ctx);
-    TRY(act_status(site, who, request, answer, why));
+    TRY(suit_supplement_answers(c->l, reference, &answers));
+    TRY(suit_file(c->l, who, reference, request_text(request, "batch"), why));
+    c->site->filed(c->site->ctx);
+    TRY(act_status(c, who, request, answer, why));
     return answers == NULL || json_object_set(*answer, "answers", answers) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-static enum gz_err act_withdraw(struct case_site *site, const struct account *who,
+static enum gz_err act_withdraw(const struct case_call *c, const struct account *who,
                                 const json_t *request, json_t **answer, struct buf *why)
 {
     DEFER(buf_fini) struct buf pdf = {0};
@@ -98,35 +98,35 @@ static enum gz_err act_withdraw(struct case_site *site, const struct account *wh
     const enum gz_err e = base64_decode(BASE64_STD_PADDED, text, pdf.p, pdf.cap, &pdf.n);
     if (e != GZ_OK) (void)buf_add_str(why, "request: Base64");
     TRY(e);
-    TRY(suit_withdraw(&site->l, who, request_text(request, "reference"), buf_bytes(&pdf), why));
-    site->filed(site->ctx);
-    return act_status(site, who, request, answer, why);
+    TRY(suit_withdraw(c->l, who, request_text(request, "reference"), buf_bytes(&pdf), why));
+    c->site->filed(c->site->ctx);
+    return act_status(c, who, request, answer, why);
 }
 
-static enum gz_err act_done(struct case_site *site, const struct account *who,
+static enum gz_err act_done(const struct case_call *c, const struct account *who,
                             const json_t *request, json_t **answer, struct buf *why)
 {
     const struct bytes reference = request_text(request, "reference");
     const struct bytes task = request_text(request, "task");
     TRY(found_state_is_open(found_state_named(task))
-            ? found_filing_settle(site->l.db, who, reference, why)
-            : filing_finish_task(site->l.db, reference, task, why));
-    return filings_json(site->l.db, (struct bytes){0}, answer, why);
+            ? found_filing_settle(c->l->db, who, reference, why)
+            : filing_finish_task(c->l->db, reference, task, why));
+    return filings_json(c->l->db, (struct bytes){0}, answer, why);
 }
 
 /* The filer takes it over as soon as the court answers. */
-static enum gz_err act_take(struct case_site *site, const struct account *who,
+static enum gz_err act_take(const struct case_call *c, const struct account *who,
                             const json_t *request, json_t **answer, struct buf *why)
 {
-    TRY(found_filing_assign(&site->l, who, request_text(request, "reference"),
+    TRY(found_filing_assign(c->l, who, request_text(request, "reference"),
                             request_text(request, "contract_no"), why));
-    site->list_court(site->ctx);
-    return filings_json(site->l.db, (struct bytes){0}, answer, why);
+    c->site->list_court(c->site->ctx);
+    return filings_json(c->l->db, (struct bytes){0}, answer, why);
 }
 
 static const struct {
     const char *name;
-    enum gz_err (*run)(struct case_site *site, const struct account *who, const json_t *request,
+    enum gz_err (*run)(const struct case_call *c, const struct account *who, const json_t *request,
                        json_t **answer, struct buf *why);
     bool needs_court;
 } acts[] = {
@@ -140,18 +140,16 @@ static enum gz_err run_act(struct case_site *site, const json_t *request, json_t
 {
     const struct bytes act = request_text(request, "act");
     struct account     who;
-    if (site->l.settings == NULL) {
-        (void)buf_add_str(why, "没有诉讼设置：请在银行配置的 suits 一项写明设置文件");
-        return GZ_MISSING;
-    }
-    DEFER(unlock_site) pthread_mutex_t *held = &site->lock;
-    pthread_mutex_lock(held);
-    site->l.turn = held;
-    TRY(request_log_in(site->l.db, request, clock_now(), &who, why));
+    DEFER(litigation_give) struct litigation *l = NULL;
+    TURN_TAKE(site->turn);
+    TRY(litigation_take(site->pool, &l, why));
+    l->turn = &site->turn;
+    const struct case_call c = {site, l};
+    TRY(request_log_in(l->db, request, clock_now(), &who, why));
     for (size_t i = 0; i < COUNT_OF(acts); i++) {
         if (!bytes_eq(act, bytes_str(acts[i].name))) continue;
         if (!acts[i].needs_court || site->court != NULL)
-            return acts[i].run(site, &who, request, answer, why);
+            return acts[i].run(&c, &who, request, answer, why);
         (void)buf_add_str(why, "没有设置法院平台：请在银行配置中写明 court_url 等各项");
         return GZ_MISSING;
     }

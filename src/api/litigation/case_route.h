@@ -22,11 +22,9 @@
 #include "app/litigation/litigation_pool.h"
 #include "host/http_server.h"
 
-/* settings NULL: suits are not set up here, which each call says. */
 struct case_site {
-    struct litigation       l;
-    pthread_mutex_t         lock;  /* one thread at a time works with l */
-    struct litigation_pool *pages; /* for pages: litigation_take; NULL: suits are not set up */
+    struct litigation_pool *pool;  /* NULL: suits are not set up here, which each call says */
+    pthread_mutex_t         turn;  /* of commands, which take effect one after the other */
     const struct court     *court; /* NULL: suits are drafted, and filed on paper */
     void                   *ctx;
     void (*filed)(void *ctx);      /* there is something for the court */

@@ -49,16 +49,10 @@ static enum gz_err check_caller(struct court_call_site *site, const struct http_
     return e;
 }
 
-static void unlock_calls(pthread_mutex_t **lock)
-{
-    pthread_mutex_unlock(*lock);
-}
-
 static enum gz_err take_call(struct court_call_site *site, const json_t *status)
 {
-    DEFER(unlock_calls) pthread_mutex_t *held = &site->lock;
-    pthread_mutex_lock(held);
-    return filing_take_status(site->court, site->db, status);
+    DB_SESSION(db, site->pool);
+    return filing_take_status(site->court, db, status);
 }
 
 enum gz_err court_call_handle(void *ctx, const struct http_request *r, struct http_reply *reply)

@@ -1,18 +1,16 @@
 /* The court's call-backs: POST /court-calls with a signed status. They only save waiting, since the
  * list says the same; so they may come twice, late and in any order. */
 #pragma once
-#include <pthread.h>
-
 #include "app/litigation/filing/court_client.h"
 #include "host/http_server.h"
+#include "store/db/db_pool.h"
 
 enum { COURT_CALL_MAX = 4 * 1024 * 1024 };
 
 struct court_call_site {
     const struct court *court;
     const char         *base; /* of the address that the court has: "https://bank.example" */
-    struct db          *db;
-    pthread_mutex_t     lock; /* one thread at a time works with db */
+    struct db_pool     *pool;
 };
 /* Handler for http_route "/court-calls", ctx = struct court_call_site *. 200 once it is stored; 401
  * where the signature fails, which changes nothing. */

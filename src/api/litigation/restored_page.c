@@ -44,7 +44,7 @@ static enum gz_err get_restored(void *ctx, struct page_call *call, json_t **answ
 {
     struct suits_page                        *p = ctx;
     DEFER(litigation_give) struct litigation *l = NULL;
-    TRY(litigation_take(p->site->pages, &l, &call->why));
+    TRY(litigation_take(p->site->pool, &l, &call->why));
     return restored_json(p->site, l->db, answer);
 }
 
@@ -67,7 +67,7 @@ static enum gz_err post_take(void *ctx, struct page_call *call, json_t **answer)
     struct suits_page *p = ctx;
     {
         DEFER(litigation_give) struct litigation *l = NULL;
-        TRY(litigation_take(p->site->pages, &l, &call->why));
+        TRY(litigation_take(p->site->pool, &l, &call->why));
         TRY(found_filing_assign(l, &call->who, request_text(call->body, "reference"),
                                 request_text(call->body, "contract_no"), &call->why));
     }
@@ -79,7 +79,7 @@ static enum gz_err post_done(void *ctx, struct page_call *call, json_t **answer)
 {
     struct suits_page                        *p = ctx;
     DEFER(litigation_give) struct litigation *l = NULL;
-    TRY(litigation_take(p->site->pages, &l, &call->why));
+    TRY(litigation_take(p->site->pool, &l, &call->why));
     TRY(found_filing_settle(l->db, &call->who, request_text(call->body, "reference"), &call->why));
     return restored_json(p->site, l->db, answer);
 }

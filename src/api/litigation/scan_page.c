@@ -114,7 +114,7 @@ static enum gz_err list_scans(void *ctx, struct page_call *call, json_t **answer
     DEFER(json_unref) json_t                 *list = json_array();
     DEFER(json_unref) json_t                 *waiting = json_array();
     DEFER(litigation_give) struct litigation *l = NULL;
-    TRY(litigation_take(page->site->pages, &l, &call->why));
+    TRY(litigation_take(page->site->pool, &l, &call->why));
     struct scan_view open = {page, l, call, list, 0};
     struct scan_view unread = {page, l, call, waiting, 0};
     TRY(scanned_paper_list(l->db, SCANNED_OPEN, MANY, list_paper, &open));
@@ -248,7 +248,7 @@ static enum gz_err get_scan(void *ctx, struct page_call *call, json_t **answer)
     DEFER(scanned_paper_fini) struct scanned_paper p = {0};
     DEFER(litigation_give) struct litigation      *l = NULL;
     TRY(read_path(call->rest, &id, &number));
-    TRY(litigation_take(page->site->pages, &l, &call->why));
+    TRY(litigation_take(page->site->pool, &l, &call->why));
     const struct scan_view v = {page, l, call, NULL, 0};
     TRY(admit_paper(&v, (int64_t)id, &p, &call->why));
     if (number == 0) return show_scan(&v, &p, answer);
@@ -272,7 +272,7 @@ static enum gz_err decide_scan(void *ctx, struct page_call *call, scan_decision 
     DEFER(scanned_paper_fini) struct scanned_paper p = {0};
     DEFER(litigation_give) struct litigation      *l = NULL;
     const int64_t id = json_integer_value(json_object_get(call->body, "id"));
-    TRY(litigation_take(page->site->pages, &l, &call->why));
+    TRY(litigation_take(page->site->pool, &l, &call->why));
     const struct scan_view v = {page, l, call, NULL, 0};
     TRY(admit_paper(&v, id, &p, &call->why));
     TRY(decide(&v, id, a, &call->why));

@@ -11,7 +11,7 @@
 #include "app/loan/verify_evidence.h"
 #include "host/json_ref.h"
 
-/* What a handler works with: a connection, and the suit that the path names. */
+/* What a handler works with: a session and fonts, and the suit that the path names. */
 struct suit_call {
     struct case_site  *site;
     struct litigation *l;
@@ -210,7 +210,7 @@ static enum gz_err handle_suit(void *ctx, struct page_call *call, json_t **answe
     DEFER(suit_call_fini) struct suit_call c = {.site = ctx, .page = call};
     const size_t                           end = bytes_find(call->rest, '/');
     const struct bytes                     id = bytes_slice(call->rest, 0, end);
-    TRY(litigation_take(c.site->pages, &c.l, &call->why));
+    TRY(litigation_take(c.site->pool, &c.l, &call->why));
     TRY(suit_view_open(c.l, &call->who, id, call->now, &c.view, &call->why));
     return run_operation(&c, bytes_slice(call->rest, end + (end < call->rest.n), call->rest.n),
                          answer);

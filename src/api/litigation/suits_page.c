@@ -86,7 +86,7 @@ static enum gz_err draft_loans(void *ctx, struct page_call *call, json_t **answe
     TRY(check_is_set_up(p, call));
     TRY(check_request(call->body, &call->why));
     DEFER(litigation_give) struct litigation *l = NULL;
-    TRY(litigation_take(p->site->pages, &l, &call->why));
+    TRY(litigation_take(p->site->pool, &l, &call->why));
     for (size_t i = 0; i < json_array_size(loans); i++)
         TRY(choose_loan(p, l->db, call, json_string_value(json_array_get(loans, i)), chosen,
                         refused));

@@ -20,7 +20,7 @@ bool phone_is_of_another(const struct phone_suit *p, const json_t *item)
 
 /* The court's word, where its status has one. Else the bank's own, which may warn a defendant but
  * not reassure him: his phone checks the item's own certificate, and not the records beneath. */
-json_t *phone_evidence_fixing(const struct phone_site *s, const struct phone_suit *p,
+json_t *phone_evidence_fixing(const struct phone_view *s, const struct phone_suit *p,
                               const json_t *item)
 {
     const json_t                *results = json_object_get(p->served.status, "evidence");
@@ -38,7 +38,7 @@ json_t *phone_evidence_fixing(const struct phone_site *s, const struct phone_sui
     return fixing_json(&own);
 }
 
-static enum gz_err read_file(const struct phone_site *s, struct bytes id, bool is_certificate,
+static enum gz_err read_file(const struct phone_view *s, struct bytes id, bool is_certificate,
                              struct http_reply *reply)
 {
     DEFER(buf_fini) struct buf original = {0};
@@ -55,7 +55,7 @@ static enum gz_err read_file(const struct phone_site *s, struct bytes id, bool i
     return GZ_OK;
 }
 
-enum gz_err phone_get_evidence(const struct phone_site *s, const struct phone_suit *p, size_t n,
+enum gz_err phone_get_evidence(const struct phone_view *s, const struct phone_suit *p, size_t n,
                                bool is_certificate, struct page_call *call)
 {
     const json_t *item = json_array_get(json_object_get(p->served.suit, "evidence"), n - 1);

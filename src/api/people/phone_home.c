@@ -11,7 +11,7 @@
 enum { INDEX_LATE_S = 600 };
 
 struct home {
-    const struct phone_site *s;
+    const struct phone_view *s;
     struct time              now;
     struct date              today;
     struct court_news        news;
@@ -139,7 +139,7 @@ static enum gz_err is_index_behind(struct db *db, struct time now, bool *out)
     return GZ_OK;
 }
 
-enum gz_err phone_get_home(struct phone_site *s, struct page_call *call, json_t **answer)
+enum gz_err phone_get_home(const struct phone_view *s, struct page_call *call, json_t **answer)
 {
     DEFER(json_unref) json_t *suits = json_array();
     DEFER(json_unref) json_t *loans = json_array();

@@ -1,8 +1,14 @@
-/* The operations of phone_site.h, and what they share. The site's lock is held. */
+/* The operations of phone_site.h, and what they share. */
 #pragma once
 #include "api/people/phone_site.h"
 #include "app/litigation/filing/served_suit.h"
 #include "app/loan/loan_people.h"
+
+/* What one call reads with. */
+struct phone_view {
+    const struct bank *bank;
+    struct db         *db;
+};
 
 /* How somebody stands in a suit. */
 struct phone_suit {
@@ -14,7 +20,7 @@ struct phone_suit {
 void phone_suit_fini(struct phone_suit *s); /* for DEFER */
 
 /* GZ_MISSING: none was served on him. facts move into out. */
-enum gz_err phone_suit_of(const struct phone_site *s, struct time now, struct loan_facts *facts,
+enum gz_err phone_suit_of(const struct phone_view *s, struct time now, struct loan_facts *facts,
                           const struct loan_person *me, struct phone_suit *out);
 /* Who he is by his account. */
 enum gz_err phone_person(const struct account *who, uint8_t out[PERSON_HASH_SIZE]);
@@ -28,15 +34,15 @@ const char *phone_role_name(enum person_role r);
 /* A text of a record; null where it is empty. A new reference. */
 json_t     *phone_text(struct bytes text);
 
-enum gz_err phone_get_home(struct phone_site *s, struct page_call *call, json_t **answer);
-enum gz_err phone_suit_json(const struct phone_site *s, const struct phone_suit *p,
+enum gz_err phone_get_home(const struct phone_view *s, struct page_call *call, json_t **answer);
+enum gz_err phone_suit_json(const struct phone_view *s, const struct phone_suit *p,
                             json_t **answer);
 enum gz_err phone_steps_json(const struct phone_suit *p, json_t **answer);
 /* Item n, from 1. GZ_DENIED: it shows somebody else's identity. */
-enum gz_err phone_get_evidence(const struct phone_site *s, const struct phone_suit *p, size_t n,
+enum gz_err phone_get_evidence(const struct phone_view *s, const struct phone_suit *p, size_t n,
                                bool is_certificate, struct page_call *call);
 /* How soon an item was fixed (app/verify/report_fixing.h). A new reference; NULL: not known. */
-json_t     *phone_evidence_fixing(const struct phone_site *s, const struct phone_suit *p,
+json_t     *phone_evidence_fixing(const struct phone_view *s, const struct phone_suit *p,
                                   const json_t *item);
 /* Is it about another person's identity? A defendant gets that paper from the court alone. */
 bool        phone_is_of_another(const struct phone_suit *p, const json_t *item);

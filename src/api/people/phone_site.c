@@ -11,14 +11,14 @@
 #include "base/beijing.h"
 #include "base/identity_document.h"
 #include "base/text.h"
+#include "host/turn.h"
 #include "litigation/working_day.h"
 #include "store/evidence/matter.h"
 
-void phone_site_init(struct phone_site *s, const struct bank *bank, struct db *db)
+void phone_site_init(struct phone_site *s, const struct bank *bank)
 {
     s->bank = bank;
-    s->db = db;
-    (void)pthread_mutex_init(&s->lock, NULL);
+    (void)pthread_mutex_init(&s->turn, NULL);
 }
 
 /* --- who asks --------------------------------------------------------------------------------- */
@@ -32,8 +32,10 @@ static enum gz_err sign_in(struct phone_site *s, const json_t *request, struct t
     int64_t            wait_s = 0;
     lookup_hash_person(s->bank, number, person);
     text_to_hex(BYTES_OF(person), name);
+    DB_SESSION(db, s->bank->pool);
+    TURN_TAKE(s->turn);
     enum gz_err e =
-        log_in(s->db, bytes_str(name), request_text(request, "password"), now, who, &wait_s);
+        log_in(db, bytes_str(name), request_text(request, "password"), now, who, &wait_s);
     if (e == GZ_OK && who->role != ROLE_BORROWER) e = GZ_DENIED;
     if (e == GZ_DENIED)
         (void)buf_add_str(why, "身份证号码或密码不对。请再核对一遍；忘记密码，请到支行重设。");
@@ -52,18 +54,14 @@ static enum gz_err sign_in_person(void *ctx, const json_t *request, struct time 
         (void)buf_add_str(why, "身份证号码应当有 18 位，最后一位可能是 X。");
         return GZ_MALFORMED;
     }
-    pthread_mutex_lock(&s->lock);
-    const enum gz_err e = sign_in(s, request, now, who, why);
-    pthread_mutex_unlock(&s->lock);
-    return e;
+    return sign_in(s, request, now, who, why);
 }
 
 static enum gz_err get_person(void *ctx, int64_t id, struct account *who)
 {
     struct phone_site *s = ctx;
-    pthread_mutex_lock(&s->lock);
-    const enum gz_err e = account_get_id(s->db, id, who);
-    pthread_mutex_unlock(&s->lock);
+    DB_SESSION(db, s->bank->pool);
+    const enum gz_err e = account_get_id(db, id, who);
     return e == GZ_OK && (who->is_disabled || who->role != ROLE_BORROWER) ? GZ_MISSING : e;
 }
 
@@ -80,7 +78,7 @@ enum gz_err phone_person(const struct account *who, uint8_t out[PERSON_HASH_SIZE
 /* --- one suit --------------------------------------------------------------------------------- */
 
 /* matter_id: of a loan in which he has a part. */
-static enum gz_err open_suit(const struct phone_site *s, const uint8_t person[PERSON_HASH_SIZE],
+static enum gz_err open_suit(const struct phone_view *s, const uint8_t person[PERSON_HASH_SIZE],
                              int64_t matter_id, struct time now, struct phone_suit *out)
 {
     DEFER(loan_facts_fini) struct loan_facts facts = {0};
@@ -95,7 +93,7 @@ static enum gz_err open_suit(const struct phone_site *s, const uint8_t person[PE
 }
 
 /* Another's suit, one that is not served and one that is not there are refused alike. */
-static enum gz_err find_suit(const struct phone_site *s, struct page_call *call,
+static enum gz_err find_suit(const struct phone_view *s, struct page_call *call,
                              struct bytes reference, struct phone_suit *out)
 {
     uint8_t                      person[PERSON_HASH_SIZE];
@@ -109,7 +107,7 @@ static enum gz_err find_suit(const struct phone_site *s, struct page_call *call,
 }
 
 /* "REFERENCE", "REFERENCE/steps", "REFERENCE/evidence/3/original". */
-static enum gz_err answer_suit(const struct phone_site *s, const struct phone_suit *p,
+static enum gz_err answer_suit(const struct phone_view *s, const struct phone_suit *p,
                                struct bytes rest, struct page_call *call, json_t **answer)
 {
     static const struct bytes evidence = BYTES_LIT("/evidence/");
@@ -131,25 +129,20 @@ static enum gz_err answer_suit(const struct phone_site *s, const struct phone_su
 static enum gz_err get_home(void *ctx, struct page_call *call, json_t **answer)
 {
     struct phone_site *s = ctx;
-    pthread_mutex_lock(&s->lock);
-    const enum gz_err e = phone_get_home(s, call, answer);
-    pthread_mutex_unlock(&s->lock);
-    return e;
+    DB_SESSION(db, s->bank->pool);
+    return phone_get_home(&(struct phone_view){s->bank, db}, call, answer);
 }
 
 static enum gz_err get_suit(void *ctx, struct page_call *call, json_t **answer)
 {
     struct phone_site *s = ctx;
-    struct phone_suit  p = {0};
     const size_t       end = bytes_find(call->rest, '/');
     const struct bytes reference = bytes_slice(call->rest, 0, end);
-    pthread_mutex_lock(&s->lock);
-    enum gz_err e = find_suit(s, call, reference, &p);
-    if (e == GZ_OK)
-        e = answer_suit(s, &p, bytes_slice(call->rest, end, call->rest.n), call, answer);
-    phone_suit_fini(&p);
-    pthread_mutex_unlock(&s->lock);
-    return e;
+    DB_SESSION(db, s->bank->pool);
+    const struct phone_view                  v = {s->bank, db};
+    DEFER(phone_suit_fini) struct phone_suit p = {0};
+    TRY(find_suit(&v, call, reference, &p));
+    return answer_suit(&v, &p, bytes_slice(call->rest, end, call->rest.n), call, answer);
 }
 
 const struct page_route phone_routes[] = {{"GET", "home", 0, get_home},

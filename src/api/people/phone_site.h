@@ -16,10 +16,9 @@
 
 struct phone_site {
     const struct bank *bank;
-    struct db         *db;
-    pthread_mutex_t    lock; /* one thread at a time works with db */
+    pthread_mutex_t    turn; /* to sign in: a wrong password is counted before the next is tried */
 };
-void               phone_site_init(struct phone_site *s, const struct bank *bank, struct db *db);
+void                           phone_site_init(struct phone_site *s, const struct bank *bank);
 struct page_people phone_site_people(struct phone_site *s);
 extern const struct page_route phone_routes[]; /* ctx = struct phone_site * */
 extern const size_t            phone_routes_n;

@@ -41,7 +41,7 @@ static struct served_person served_person_of(const struct loan_facts  *f,
                                   .credit_code = loan_fact(f, me->party, "credit_code")};
 }
 
-enum gz_err phone_suit_of(const struct phone_site *s, struct time now, struct loan_facts *facts,
+enum gz_err phone_suit_of(const struct phone_view *s, struct time now, struct loan_facts *facts,
                           const struct loan_person *me, struct phone_suit *out)
 {
     DEFER(served_suit_fini) struct served_suit served = {0};
@@ -101,7 +101,7 @@ static json_t *guarantee_json(const struct phone_suit *p)
 /* --- the court -------------------------------------------------------------------------------- */
 
 /* As the courts' rules have it, which the bank reads again and again. */
-static enum gz_err court_json(const struct phone_site *s, const struct phone_suit *p, json_t **out)
+static enum gz_err court_json(const struct phone_view *s, const struct phone_suit *p, json_t **out)
 {
     DEFER(court_feed_fini) struct court_feed feed = {0};
     const struct bytes                       code = json_member_bytes(p->served.status, "court");
@@ -304,7 +304,7 @@ enum gz_err phone_steps_json(const struct phone_suit *p, json_t **answer)
 
 /* --- the whole -------------------------------------------------------------------------------- */
 
-static json_t *evidence_json(const struct phone_site *s, const struct phone_suit *p)
+static json_t *evidence_json(const struct phone_view *s, const struct phone_suit *p)
 {
     const json_t *title = json_object_get(json_object_get(p->served.suit, "contract"), "title");
     json_t       *list = json_array();
@@ -324,7 +324,7 @@ static json_t *evidence_json(const struct phone_site *s, const struct phone_suit
     return list;
 }
 
-enum gz_err phone_suit_json(const struct phone_site *s, const struct phone_suit *p, json_t **answer)
+enum gz_err phone_suit_json(const struct phone_view *s, const struct phone_suit *p, json_t **answer)
 {
     const struct served_suit *v = &p->served;
     const json_t             *plaintiff = json_object_get(v->suit, "plaintiff");

@@ -163,7 +163,7 @@ static enum gz_err show_collected(void *ctx, struct page_call *call, json_t **ou
     struct matter                             m;
     int64_t                                   matter_id = 0;
     DEFER(litigation_give) struct litigation *l = NULL;
-    TRY(litigation_take(p->pages, &l, &call->why));
+    TRY(litigation_take(p->pool, &l, &call->why));
     enum gz_err e = find_matter(l->db, call->rest, &matter_id);
     if (e == GZ_OK) e = suit_board_admit(p->board, &call->who, matter_id);
     if (e == GZ_MISSING) (void)buf_add_str(&call->why, "没有这笔贷款，或者它属于别的支行");

@@ -8,7 +8,7 @@
 
 struct collected_page {
     const struct robot_office *office; /* its flows and bank */
-    struct litigation_pool    *pages;
+    struct litigation_pool    *pool;
     struct suit_board         *board; /* NULL: no settings for suits, so nobody is shown anything */
 };
 /* Their ctx: struct collected_page *. */

@@ -10,11 +10,7 @@
 #include "core/base64.h"
 #include "host/host.h"
 #include "host/json_ref.h"
-
-static void unlock_site(pthread_mutex_t **lock)
-{
-    pthread_mutex_unlock(*lock);
-}
+#include "host/turn.h"
 
 static int64_t number_of(const json_t *request, const char *name)
 {
@@ -253,17 +249,19 @@ static enum gz_err run_act(struct robot_site *site, enum speaker most, const jso
     /* Its papers take a second: robots go on meanwhile. A robot's own file names its task. */
     if (most >= STAFF && bytes_eq(act, BYTES_LIT("file")) && json_object_get(r, "task") == NULL)
         return site_door_file(&site->door, r, answer, why);
-    DEFER(unlock_site) pthread_mutex_t *held = &site->lock;
-    pthread_mutex_lock(held);
+    struct robot_office office = site->office;
+    DB_SESSION(db, office.bank->pool);
+    office.db = db;
+    TURN_TAKE(site->turn);
     for (size_t i = 0; i < COUNT_OF(acts); i++) {
         if (!bytes_eq(act, bytes_str(acts[i].name))) continue;
         if (acts[i].speaker > most) {
             (void)buf_add_str(why, "这个套接字只供机器人领取和交回任务");
             return GZ_DENIED;
         }
-        if (acts[i].own != NULL) return acts[i].own(&site->office, r, answer, why);
-        TRY(request_log_in(site->office.db, r, clock_now(), &who, why));
-        return acts[i].staff(&site->office, &who, r, answer, why);
+        if (acts[i].own != NULL) return acts[i].own(&office, r, answer, why);
+        TRY(request_log_in(db, r, clock_now(), &who, why));
+        return acts[i].staff(&office, &who, r, answer, why);
     }
     (void)buf_add_str(why,
                       "act: lease, beat, paper, save, file, ask, answer, end, account, permission, "

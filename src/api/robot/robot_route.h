@@ -30,7 +30,7 @@ enum { ROBOT_BODY_MAX = 96 * 1024 * 1024 };
 
 struct robot_site {
     struct robot_office office;
-    pthread_mutex_t     lock; /* one thread at a time works with it */
+    pthread_mutex_t     turn; /* one act at a time: some look first, and write in a later step */
     struct site_door    door; /* by which suits go to courts' sites */
 };
 /* Handlers for http_route "/control/robots", ctx = struct robot_site *; the first takes only what

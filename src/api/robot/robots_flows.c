@@ -40,7 +40,7 @@ static enum gz_err ended_json(const struct flow_record *r, const struct robot_he
     *out = json_null();
     if (h->id == 0) return GZ_OK;
     TRY(robots_view_task(r->view, h->id, &t));
-    return robot_task_json(&r->view->page->office, &t, out);
+    return robot_task_json(&r->view->office, &t, out);
 }
 
 /* --- where it goes ---------------------------------------------------------------------------- */
@@ -91,7 +91,7 @@ static enum gz_err add_record(struct robots_view *v, const char *id, json_t *flo
     const int64_t      now_ms = time_to_ms(v->call->now);
     struct flow_record r = {.view = v, .flow = bytes_str(id), .since_ms = now_ms - WEEK_MS};
     json_t            *last = NULL, *failure = NULL;
-    TRY(robot_head_list(v->page->office.db, r.since_ms, add_head, &r));
+    TRY(robot_head_list(v->office.db, r.since_ms, add_head, &r));
     TRY(ended_json(&r, &r.last, &last));
     json_object_set_new(flow, "last", last);
     TRY(ended_json(&r, &r.failure, &failure));
@@ -105,7 +105,7 @@ static enum gz_err add_record(struct robots_view *v, const char *id, json_t *flo
 static enum gz_err flow_json(struct robots_view *v, const char *id, const struct flow *f,
                              json_t **out)
 {
-    const struct robot_office *o = &v->page->office;
+    const struct robot_office *o = &v->office;
     DEFER(json_unref) json_t  *accounts = json_array();
     DEFER(buf_fini) struct buf held = {0};
     struct account_listing     listing = {f->system, time_to_ms(v->call->now), accounts};
@@ -128,7 +128,7 @@ static enum gz_err flow_json(struct robots_view *v, const char *id, const struct
 
 enum gz_err robots_flows_json(struct robots_view *v, json_t **out)
 {
-    const struct flow_shelf  *shelf = v->page->office.flows;
+    const struct flow_shelf  *shelf = v->office.flows;
     DEFER(json_unref) json_t *flows = json_array();
     for (size_t i = 0; i < flow_shelf_count(shelf); i++) {
         const char        *id;
@@ -143,7 +143,7 @@ enum gz_err robots_flows_json(struct robots_view *v, json_t **out)
 
 enum gz_err robots_flow_json(struct robots_view *v, struct bytes id, json_t **out)
 {
-    const struct flow_shelf *shelf = v->page->office.flows;
+    const struct flow_shelf *shelf = v->office.flows;
     for (size_t i = 0; i < flow_shelf_count(shelf); i++) {
         const char        *own;
         const struct flow *f = flow_shelf_at(shelf, i, &own);

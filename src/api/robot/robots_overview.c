@@ -72,7 +72,7 @@ static void overview_fini(struct overview *x)
 
 static const struct robot_office *office_of(const struct overview *x)
 {
-    return &x->view->page->office;
+    return &x->view->office;
 }
 
 static void overview_init(struct robots_view *v, struct overview *x)

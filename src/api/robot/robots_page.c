@@ -9,6 +9,7 @@
 #include "app/robot/robot_desk.h"
 #include "base/text.h"
 #include "host/json_ref.h"
+#include "host/turn.h"
 
 enum { CONTRACTS_MAX = 2000 };
 
@@ -17,7 +18,7 @@ enum { CONTRACTS_MAX = 2000 };
 enum gz_err robots_view_task(struct robots_view *v, int64_t id, struct robot_task *out)
 {
     DEFER(robot_task_fini) struct robot_task t = {0};
-    TRY(robot_task_get(v->page->office.db, id, &t));
+    TRY(robot_task_get(v->office.db, id, &t));
     if (!loan_view_has(&v->loans, t.matter_id)) return GZ_MISSING;
     *out = t;
     t = (struct robot_task){0};
@@ -41,18 +42,16 @@ static enum gz_err number_of_path(const struct page_call *call, int64_t *out)
 
 /* --- looking ---------------------------------------------------------------------------------- */
 
-/* Has the connection until its scope ends. */
 static enum gz_err view_begin(struct robots_page *p, struct page_call *call, struct robots_view *v)
 {
     TRY(check_is_set_up(p, call));
-    pthread_mutex_lock(&p->lock);
-    *v = (struct robots_view){p, call, {p->board, &call->who, call->house, 0, false}};
-    return GZ_OK;
+    *v = (struct robots_view){p->office, call, {p->board, &call->who, call->house, 0, false}};
+    return db_session_open(p->office.bank->pool, &v->office.db);
 }
 
 static void view_end(struct robots_view *v) /* for DEFER */
 {
-    if (v->page != NULL) pthread_mutex_unlock(&v->page->lock);
+    db_close(&v->office.db);
 }
 
 static enum gz_err get_overview(void *ctx, struct page_call *call, json_t **answer)
@@ -69,7 +68,7 @@ static enum gz_err get_waiting(void *ctx, struct page_call *call, json_t **answe
     DEFER(view_end) struct robots_view v = {0};
     TRY(view_begin(p, call, &v));
     struct robot_waiting w;
-    TRY(robot_waiting_count(p->office.db, &v.loans, &w));
+    TRY(robot_waiting_count(v.office.db, &v.loans, &w));
     *answer = json_pack("{s:I, s:I, s:I}", "questions", (json_int_t)w.asks, "stopped",
                         (json_int_t)w.stopped, "scans", (json_int_t)w.scans);
     return GZ_OK;
@@ -145,9 +144,9 @@ static enum gz_err get_picture(void *ctx, struct page_call *call, json_t **answe
     DEFER(view_end) struct robots_view v = {0};
     TRY(view_begin(p, call, &v));
     TRY(number_of_path(call, &id));
-    TRY(robot_file_visit(p->office.db, id, find_task_of_picture, &task));
+    TRY(robot_file_visit(v.office.db, id, find_task_of_picture, &task));
     TRY(robots_view_task(&v, task, &t));
-    TRY(robot_file_open(&p->office, id, &name, &call->reply->body));
+    TRY(robot_file_open(&v.office, id, &name, &call->reply->body));
     return reply_picture(call);
 }
 
@@ -173,7 +172,7 @@ static enum gz_err get_question_picture(void *ctx, struct page_call *call, json_
     TRY(view_begin(p, call, &v));
     struct question_picture x = {&v, &call->reply->body};
     TRY(number_of_path(call, &id));
-    TRY(robot_question_visit(p->office.db, id, copy_question_picture, &x));
+    TRY(robot_question_visit(v.office.db, id, copy_question_picture, &x));
     return reply_picture(call);
 }
 
@@ -191,7 +190,7 @@ static enum gz_err choose_contract(struct robots_view *v, json_t *number, json_t
 {
     int64_t           matter_id = 0;
     const enum gz_err e =
-        robot_find_loan(&v->page->office, bytes_str(json_string_value(number)), &matter_id);
+        robot_find_loan(&v->office, bytes_str(json_string_value(number)), &matter_id);
     if (e != GZ_OK && e != GZ_MISSING) return e;
     if (e == GZ_OK && !loan_view_has(&v->loans, matter_id))
         return refuse_contract(refused, number, "没有这份合同，或者它不是本支行的逾期贷款");
@@ -222,7 +221,8 @@ static enum gz_err post_collect(void *ctx, struct page_call *call, json_t **answ
     TRY(view_begin(p, call, &v));
     json_array_foreach(contracts, i, number) TRY(choose_contract(&v, number, chosen, refused));
     const struct robot_wish wish = {chosen, request_text(call->body, "from")};
-    const enum gz_err       e = robot_collect(&p->office, &call->who, &wish, call->now, answer);
+    TURN_TAKE(p->turn);
+    const enum gz_err e = robot_collect(&v.office, &call->who, &wish, call->now, answer);
     if (e == GZ_MALFORMED) (void)buf_add_str(&call->why, "从几点起：请写作 20:00");
     TRY(e);
     return json_array_extend(json_object_get(*answer, "refused"), refused) == 0 ? GZ_OK : GZ_MEMORY;
@@ -244,8 +244,8 @@ static enum gz_err post_reply(void *ctx, struct page_call *call, json_t **answer
     (void)answer;
     DEFER(view_end) struct robots_view v = {0};
     TRY(view_begin(p, call, &v));
-    enum gz_err e = robot_question_visit(p->office.db, id, admit_question, &v);
-    if (e == GZ_OK) e = robot_reply(&p->office, &call->who, id, said, call->now);
+    enum gz_err e = robot_question_visit(v.office.db, id, admit_question, &v);
+    if (e == GZ_OK) e = robot_reply(&v.office, &call->who, id, said, call->now);
     if (e == GZ_MISSING) (void)buf_add_str(&call->why, "已经有人回答，或者机器人不再等了");
     if (e == GZ_MALFORMED) (void)buf_addf(&call->why, "请写 1 至 %d 个字节", ROBOT_ANSWER_MAX);
     return e;
@@ -266,7 +266,7 @@ static enum gz_err act_on_tasks(struct robots_page *p, struct page_call *call, c
         DEFER(view_end) struct robots_view       v = {0};
         TRY(view_begin(p, call, &v));
         enum gz_err e = robots_view_task(&v, json_integer_value(task), &t);
-        if (e == GZ_OK) e = act(&p->office, &call->who, t.id, call->now);
+        if (e == GZ_OK) e = act(&v.office, &call->who, t.id, call->now);
         if (e != GZ_OK && e != GZ_MISSING) return e;
         done += e == GZ_OK;
     }
@@ -300,7 +300,7 @@ static enum gz_err list_open(struct robots_page *p, struct page_call *call, json
     DEFER(view_end) struct robots_view v = {0};
     TRY(view_begin(p, call, &v));
     struct open_tasks x = {&v, waiting, running};
-    return robot_head_list(p->office.db, time_to_ms(call->now), take_open, &x);
+    return robot_head_list(v.office.db, time_to_ms(call->now), take_open, &x);
 }
 
 static enum gz_err post_stop(void *ctx, struct page_call *call, json_t **answer)

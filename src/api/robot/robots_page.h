@@ -19,15 +19,15 @@
 #include "store/robot/robot_heads.h"
 
 struct robots_page {
-    struct robot_office office; /* with a connection of its own: robots have another one */
+    struct robot_office office;
     struct suit_board  *board;  /* whose loan it is; NULL: suits are not set up here */
-    pthread_mutex_t     lock;   /* one thread at a time works with the connection */
+    pthread_mutex_t     turn;   /* to collect: a loan that is asked for twice at once counts once */
 };
 extern const struct page_route robots_page_routes[]; /* ctx = struct robots_page * */
 extern const size_t            robots_page_routes_n;
 
 struct robots_view {
-    struct robots_page     *page;
+    struct robot_office     office; /* the page's, with a session */
     const struct page_call *call;
     struct loan_view        loans;
 };

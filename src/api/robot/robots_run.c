@@ -197,7 +197,7 @@ static enum gz_err parts_json(const struct robot_office *o, int64_t round, json_
 
 enum gz_err robots_run_json(struct robots_view *v, int64_t task, json_t **out)
 {
-    const struct robot_office               *o = &v->page->office;
+    const struct robot_office               *o = &v->office;
     DEFER(robot_task_fini) struct robot_task t = {0};
     DEFER(json_unref) json_t                *text = NULL;
     DEFER(json_unref) json_t                *head = NULL;

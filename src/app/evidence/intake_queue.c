@@ -32,6 +32,7 @@ struct recorded {
 
 struct intake_queue {
     struct intake_queue_options o;
+    struct db                  *db;
     struct record_group         left; /* by the thread's transaction, for its end */
     pthread_mutex_t             lock; /* over all below */
     pthread_cond_t              news;
@@ -61,7 +62,7 @@ struct together {
 static enum gz_err describe(struct intake_queue *q, struct intake_request *r, int64_t record_id)
 {
     DEFER(record_fini) struct record record = {0};
-    TRY(record_get_id(q->o.db, record_id, &record));
+    TRY(record_get_id(q->db, record_id, &record));
     memcpy(r->record.uuid, record.uuid, sizeof r->record.uuid);
     r->record.fingerprint = record.fingerprint;
     r->record.received_ms = record.received_ms;
@@ -74,7 +75,7 @@ static enum gz_err note_key(struct intake_queue *q, const struct intake_request 
                             .was_new = r->answer.result == INTAKE_ACCEPTED};
     if (r->answer.result != INTAKE_ACCEPTED && r->answer.result != INTAKE_REPEATED) return GZ_OK;
     memcpy(i.key, r->key->key, sizeof i.key);
-    return idempotency_add(q->o.db, &i);
+    return idempotency_add(q->db, &i);
 }
 
 /* Does the item's number belong to this record? Then it cannot become a new one. */
@@ -84,7 +85,7 @@ static enum gz_err is_of(struct intake_queue *q, const struct intake_item *item,
     const struct event event = {.source = item->source, .number = item->event_number};
     enum event_answer  known;
     int64_t            id = 0;
-    TRY(event_find(q->o.db, &event, &known, &id));
+    TRY(event_find(q->db, &event, &known, &id));
     *out = known != EVENT_IS_NEW && id == record_id;
     return GZ_OK;
 }
@@ -97,7 +98,7 @@ static enum gz_err answer_again(struct intake_queue *q, struct intake_request *r
     TRY(is_of(q, r->item, before->record_id, &is_same));
     r->key_is_taken = !is_same;
     if (!is_same) return GZ_OK;
-    TRY(record_make(q->o.bank, q->o.db, r->item, 0, clock_now(), &r->answer));
+    TRY(record_make(q->o.bank, q->db, r->item, 0, clock_now(), &r->answer));
     r->key_is_taken = r->answer.result != INTAKE_REPEATED;
     if (before->was_new) r->answer.result = INTAKE_ACCEPTED;
     return describe(q, r, before->record_id);
@@ -110,10 +111,10 @@ static enum gz_err record_one(struct intake_queue *q, struct intake_request *r, 
     struct idempotency before;
     r->key_is_taken = false;
     const enum gz_err e =
-        r->key == NULL ? GZ_MISSING : idempotency_get(q->o.db, r->key->key, &before);
+        r->key == NULL ? GZ_MISSING : idempotency_get(q->db, r->key->key, &before);
     if (e == GZ_OK) return answer_again(q, r, &before);
     if (e != GZ_MISSING) return e;
-    TRY(record_make_of(q->o.bank, q->o.db, r->item, &help, 0, clock_now(), &r->answer));
+    TRY(record_make_of(q->o.bank, q->db, r->item, &help, 0, clock_now(), &r->answer));
     if (r->answer.result == INTAKE_REFUSED && r->answer.record_id == 0) return GZ_OK;
     if (r->answer.result == INTAKE_ACCEPTED) r->record = r->answer.record;
     else TRY(describe(q, r, r->answer.record_id));
@@ -136,18 +137,18 @@ static enum gz_err record_together(struct intake_queue *q, struct intake_request
     DEFER(together_fini) struct together   t = {.left = &q->left, .check = check};
     DEFER(db_rollback) struct db          *open = NULL;
     *at = n;
-    TRY(n > 1 ? db_begin_early(q->o.db) : db_begin(q->o.db));
-    open = q->o.db;
+    TRY(n > 1 ? db_begin_early(q->db) : db_begin(q->db));
+    open = q->db;
     for (size_t i = 0; i < n; i++) {
         const enum gz_err e = record_one(q, group[i], &t);
         if (e == GZ_OK) continue;
         *at = i;
         return e;
     }
-    TRY(record_make_end(q->o.db, &(struct record_help){.matter = &t.matter, .group = t.left}));
+    TRY(record_make_end(q->db, &(struct record_help){.matter = &t.matter, .group = t.left}));
     if (check != NULL) TRY(readback_check_end(check));
     open = NULL;
-    return db_commit(q->o.db);
+    return db_commit(q->db);
 }
 
 static void answer_all(struct intake_request **group, size_t n, enum gz_err e)
@@ -235,7 +236,7 @@ static enum gz_err sync_piece(struct intake_queue *q, uint64_t piece)
 {
     const uint64_t given = q->given;
     if (piece < q->synced) return GZ_OK;
-    TRY(db_sync(q->o.db));
+    TRY(db_sync(q->db));
     q->synced = given;
     return GZ_OK;
 }
@@ -346,6 +347,7 @@ enum gz_err intake_queue_open(const struct intake_queue_options *o, struct intak
     q->last = &q->first;
     pthread_mutex_init(&q->lock, NULL);
     pthread_cond_init(&q->news, NULL);
+    TRY(db_session_open(o->bank->pool, &q->db));
     TRY(readback_check_open(&q->check));
     TRY(ordered_worker_open(answer_group, q, &q->answering));
     TRY(ordered_worker_open(sync_group, q, &q->syncing));
@@ -369,6 +371,7 @@ void intake_queue_close(struct intake_queue **out)
     ordered_worker_close(&q->syncing);
     ordered_worker_close(&q->answering);
     readback_check_close(&q->check);
+    db_close(&q->db);
     pthread_cond_destroy(&q->news);
     pthread_mutex_destroy(&q->lock);
     free(q);

@@ -26,8 +26,7 @@ struct intake_request {
 
 struct intake_queue;
 struct intake_queue_options {
-    const struct bank *bank;
-    struct db         *db; /* used by the thread alone until close */
+    const struct bank *bank; /* with a pool */
     void              *ctx;
     void (*recorded)(void *ctx); /* there are new records to publish */
     /* Requests of intake_queue_add that were together: each has its error, or its answer, which is

@@ -1,5 +1,5 @@
 /* What the use cases of suits work with. Everything is the caller's and outlives them; one thread
- * at a time: the one that holds `turn`. Drafting gives it back while it waits for the courts. */
+ * at a time. */
 #pragma once
 #include <jansson.h>
 #include <pthread.h>
@@ -16,7 +16,10 @@ struct litigation {
     const json_t            *settings; /* suit_settings.h */
     const struct suit_terms *terms;    /* of what stands on papers; NULL: it fills no suit */
     bool                     has_court; /* suits are filed on line */
-    pthread_mutex_t         *turn;
+    pthread_mutex_t         *turn;      /* held by a caller who goes one at a time; else NULL */
     void                    *ctx;
     void (*recorded)(void *ctx); /* there are new records to publish */
 };
+
+/* Between two looks at what the courts have yet to do. Others have the turn meanwhile. */
+void litigation_pause(const struct litigation *l, int ms);

@@ -5,62 +5,65 @@
 struct place {
     struct litigation       l; /* first, so that litigation_give finds the rest */
     struct litigation_pool *pool;
-    pthread_mutex_t         turn; /* drafting gives it back and takes it again: nobody else does */
-    bool                    is_taken;
+    struct place           *next;
 };
 struct litigation_pool {
-    struct litigation_pool_options o;
-    pthread_mutex_t                lock; /* of is_taken */
-    struct place                   places[];
+    struct litigation common;
+    pthread_mutex_t   lock; /* over idle */
+    struct place     *idle;
 };
 
-enum gz_err litigation_pool_new(const struct litigation_pool_options *o,
-                                struct litigation_pool              **out)
+static void close_place(struct place **place)
 {
-    struct litigation_pool *p = calloc(1, sizeof *p + o->n * sizeof p->places[0]);
+    if (*place == NULL) return;
+    db_close(&(*place)->l.db);
+    if ((*place)->l.fonts != NULL) fonts_close(&(*place)->l.fonts);
+    free(*place);
+    *place = NULL;
+}
+
+static enum gz_err open_place(struct litigation_pool *p, struct place **out, struct buf *why)
+{
+    DEFER(close_place) struct place *place = malloc(sizeof *place);
+    if (place == NULL) return GZ_MEMORY;
+    *place = (struct place){.l = p->common, .pool = p};
+    TRY(db_session_open(p->common.bank->pool, &place->l.db));
+    TRY(fonts_open(NULL, &place->l.fonts, why));
+    *out = place;
+    place = NULL;
+    return GZ_OK;
+}
+
+static struct place *take_place(struct litigation_pool *p)
+{
+    pthread_mutex_lock(&p->lock);
+    struct place *place = p->idle;
+    if (place != NULL) p->idle = place->next;
+    pthread_mutex_unlock(&p->lock);
+    return place;
+}
+
+enum gz_err litigation_pool_new(const struct litigation *common, struct litigation_pool **out,
+                                struct buf *why)
+{
+    DEFER(litigation_pool_free) struct litigation_pool *p = calloc(1, sizeof *p);
     if (p == NULL) return GZ_MEMORY;
-    p->o = *o;
+    assert(common->db == NULL && common->fonts == NULL && common->turn == NULL);
+    p->common = *common;
     (void)pthread_mutex_init(&p->lock, NULL);
-    for (size_t i = 0; i < o->n; i++) {
-        struct place *place = &p->places[i];
-        (void)pthread_mutex_init(&place->turn, NULL);
-        place->pool = p;
-        place->l = o->common;
-        place->l.turn = &place->turn;
-    }
+    TRY(open_place(p, &p->idle, why));
     *out = p;
+    p = NULL;
     return GZ_OK;
 }
 
 void litigation_pool_free(struct litigation_pool **p)
 {
     if (*p == NULL) return;
-    for (size_t i = 0; i < (*p)->o.n; i++) {
-        struct litigation *l = &(*p)->places[i].l;
-        assert(!(*p)->places[i].is_taken);
-        db_close(&l->db);
-        if (l->fonts != NULL) fonts_close(&l->fonts);
-    }
+    for (struct place *place; (place = take_place(*p)) != NULL;) close_place(&place);
+    (void)pthread_mutex_destroy(&(*p)->lock);
     free(*p);
     *p = NULL;
-}
-
-static struct place *take_place(struct litigation_pool *p)
-{
-    struct place *found = NULL;
-    pthread_mutex_lock(&p->lock);
-    for (size_t i = 0; i < p->o.n && found == NULL; i++)
-        if (!p->places[i].is_taken) found = &p->places[i];
-    if (found != NULL) found->is_taken = true;
-    pthread_mutex_unlock(&p->lock);
-    return found;
-}
-
-static enum gz_err open_place(struct place *place, struct buf *why)
-{
-    struct litigation *l = &place->l;
-    if (l->db == NULL) TRY(place->pool->o.open(place->pool->o.open_ctx, &l->db, why));
-    return l->fonts == NULL ? fonts_open(NULL, &l->fonts, why) : GZ_OK;
 }
 
 enum gz_err litigation_take(struct litigation_pool *p, struct litigation **out, struct buf *why)
@@ -70,24 +73,20 @@ enum gz_err litigation_take(struct litigation_pool *p, struct litigation **out, 
         return GZ_MISSING;
     }
     struct place *place = take_place(p);
-    if (place == NULL) {
-        (void)buf_add_str(why, "同时办理的人太多：请稍后再试");
-        return GZ_BUSY;
-    }
-    pthread_mutex_lock(&place->turn);
+    if (place == NULL) TRY(open_place(p, &place, why));
     *out = &place->l;
-    const enum gz_err e = open_place(place, why);
-    if (e != GZ_OK) litigation_give(out);
-    return e;
+    return GZ_OK;
 }
 
 void litigation_give(struct litigation **l)
 {
     if (*l == NULL) return;
-    struct place *place = (struct place *)(void *)*l;
-    pthread_mutex_unlock(&place->turn);
-    pthread_mutex_lock(&place->pool->lock);
-    place->is_taken = false;
-    pthread_mutex_unlock(&place->pool->lock);
+    struct place           *place = (struct place *)(void *)*l;
+    struct litigation_pool *p = place->pool;
+    place->l.turn = NULL;
+    pthread_mutex_lock(&p->lock);
+    place->next = p->idle;
+    p->idle = place;
+    pthread_mutex_unlock(&p->lock);
     *l = NULL;
 }

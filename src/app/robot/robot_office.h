@@ -16,7 +16,7 @@
 /* One thread at a time. */
 struct robot_office {
     const struct bank       *bank;
-    struct db               *db;
+    struct db               *db; /* NULL in a door, whose calls copy it and add their own */
     const struct flow_shelf *flows;
     void                    *ctx;
     void (*ended)(void *ctx); /* a task is over: somebody may take its results */

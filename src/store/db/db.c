@@ -46,6 +46,8 @@ static enum gz_err connect_to(const char *path, const struct schema *schema, int
     db->schema = schema;
     db->writer = db;
     db->log = -1;
+    db->kept = calloc(DB_KEPT_PLACES, sizeof *db->kept);
+    if (db->kept == NULL) return GZ_MEMORY;
     TRY(db_error(db, sqlite3_open_v2(path, &db->c, flags | SQLITE_OPEN_NOMUTEX, NULL)));
     (void)sqlite3_extended_result_codes(db->c, 1);
     (void)sqlite3_busy_timeout(db->c, DB_BUSY_MS);
@@ -215,24 +217,51 @@ enum gz_err db_join_identity(struct db *db, const char *path, struct buf *why)
     return open_schema(path, &schema_identity, &db->identity, why);
 }
 
+/* Nothing is made, migrated or synced: whoever opened db has done that. */
+static enum gz_err open_one_beside(const struct db *db, struct db **out)
+{
+    const char *file = sqlite3_db_filename(db->c, "main");
+    TRY(connect_to(file, db->schema, SQLITE_OPEN_READWRITE, out));
+    TRY(write_turn_open(file, &(*out)->turn));
+    return (*out)->turn == db->turn ? set_durable(*out) : GZ_IO;
+}
+
+enum gz_err db_open_beside(const struct db *db, struct db **out)
+{
+    DEFER(db_close) struct db *other = NULL;
+    TRY(open_one_beside(db, &other));
+    if (db->identity != NULL) TRY(open_one_beside(db->identity, &other->identity));
+    *out = other;
+    other = NULL;
+    return GZ_OK;
+}
+
 bool db_has_identity(const struct db *db)
 {
     return db->identity != NULL;
 }
 
-void db_close(struct db **db)
+static void disconnect(struct db *d)
 {
-    struct db *d = *db;
-    if (d == NULL) return;
-    db_rollback(&d);
-    db_close(&d->identity);
-    for (size_t i = 0; i < d->kept_n; i++) (void)sqlite3_finalize(d->kept[i].s);
+    for (size_t i = 0; d->kept != NULL && i < DB_KEPT_PLACES; i++)
+        (void)sqlite3_finalize(d->kept[i].s);
+    free(d->kept);
     if (deferred_sync_is_unsure(d)) /* the next process reads its log again */
         (void)sqlite3_db_config(d->c, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
     file_close(&d->log);
     const int code = sqlite3_close(d->c);
     assert(code == SQLITE_OK); /* else a statement was left in use */
     write_turn_close(&d->turn);
+}
+
+void db_close(struct db **db)
+{
+    struct db *d = *db;
+    if (d == NULL) return;
+    assert(d->borrowed_n == 0); /* else a statement was left in use */
+    db_rollback(&d);
+    db_close(&d->identity);
+    if (d->pool == NULL) disconnect(d);
     free(d);
     *db = NULL;
 }
@@ -282,18 +311,13 @@ static int is_true(void *flag)
 
 void db_read_until(struct db *db, _Atomic bool *is_over)
 {
-    assert(!db->in_transaction);
-    sqlite3_progress_handler(db->c, is_over == NULL ? 0 : ASK_EVERY, is_true, is_over);
+    assert(!db->in_transaction && db->borrowed_n == 0);
+    db->is_over = is_over;
+    if (db->pool == NULL)
+        sqlite3_progress_handler(db->c, is_over == NULL ? 0 : ASK_EVERY, is_true, is_over);
 }
 
 /* --- transactions ----------------------------------------------------------------------------- */
-
-void db_write_by(struct db *db, struct db *writer)
-{
-    assert(!db->in_transaction && db->turn == writer->turn && db->turn != NULL);
-    db->writer = writer;
-    if (db->identity != NULL) db_write_by(db->identity, writer->identity);
-}
 
 static enum gz_err run(struct db *db, const char *sql)
 {

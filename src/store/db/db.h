@@ -1,6 +1,6 @@
-/* The bank's database: SQLite, WAL, synchronous=FULL, foreign keys on. One struct db is one
- * connection, used by one thread at a time; the process opens one for intake, one for publishing,
- * one for queries. All SQL stands beside its noun: batch.c, event.c, matter.c, record.c, outbox.c.
+/* The bank's database: SQLite, WAL, synchronous=FULL, foreign keys on. One struct db is used by
+ * one thread at a time: a connection of its own (db_open), as a command has it, or in a running
+ * process a session of the pool (db_pool.h). All SQL stands beside its noun: batch.c, record.c.
  * Whatever writes is called between db_begin and db_commit (asserted); after an error of it the
  * caller rolls back. Whatever reads may be called anywhere. Any of them may return GZ_CORRUPT (a
  * row is not what was written), GZ_BUSY, GZ_IO or GZ_MEMORY. */
@@ -32,10 +32,6 @@ enum gz_err db_check(struct db *db, struct buf *why);
 /* For long reading that nobody waits for: once *is_over is true, whatever this connection runs ends
  * with GZ_BUSY, also in the middle. Until it is called with NULL; nothing is written meanwhile. */
 void db_read_until(struct db *db, _Atomic bool *is_over);
-
-/* From now on db's transactions run on writer's connection, which is used by nothing else and
- * closed later: SQLite forgets all pages that it holds when another connection has written. */
-void db_write_by(struct db *db, struct db *writer);
 
 /* BEGIN IMMEDIATE. One level only (asserted). */
 enum gz_err db_begin(struct db *db);

@@ -44,11 +44,12 @@ enum gz_err db_error(struct db *db, int code)
 
 /* --- statements ------------------------------------------------------------------------------- */
 
+/* Its place, or the free one that it would take. */
 static struct statement_kept *find_kept(struct db *db, const char *sql)
 {
-    for (size_t i = 0; i < db->kept_n; i++)
-        if (db->kept[i].sql == sql) return &db->kept[i];
-    return NULL;
+    size_t at = (size_t)(((uintptr_t)sql * UINT64_C(0x9e3779b97f4a7c15)) >> 32) % DB_KEPT_PLACES;
+    while (db->kept[at].sql != NULL && db->kept[at].sql != sql) at = (at + 1) % DB_KEPT_PLACES;
+    return &db->kept[at];
 }
 
 static enum gz_err prepare(struct db *db, const char *sql, unsigned flags, sqlite3_stmt **out)
@@ -60,23 +61,33 @@ static enum gz_err prepare(struct db *db, const char *sql, unsigned flags, sqlit
 static enum gz_err take(struct db *db, const char *sql, struct statement *out)
 {
     struct statement_kept *kept = find_kept(db, sql);
-    if (kept == NULL && db->kept_n < DB_STATEMENTS_MAX) {
+    if (kept->sql == NULL && db->kept_n < DB_STATEMENTS_MAX) {
         sqlite3_stmt *s = NULL;
         TRY(prepare(db, sql, SQLITE_PREPARE_PERSISTENT, &s));
-        kept = &db->kept[db->kept_n++];
+        db->kept_n++;
         *kept = (struct statement_kept){sql, s, false};
     }
     *out = (struct statement){.db = db};
-    if (kept == NULL || kept->in_use) return prepare(db, sql, 0, &out->s);
+    if (kept->sql == NULL || kept->in_use) return prepare(db, sql, 0, &out->s);
     kept->in_use = true;
     out->kept = kept;
     out->s = kept->s;
     return GZ_OK;
 }
 
+static enum gz_err take_borrowed(struct db *db, const char *sql, struct statement *out)
+{
+    struct db *connection = NULL;
+    TRY(db_borrow(db, &connection));
+    const enum gz_err e = take(connection, sql, out);
+    if (e == GZ_OK) out->reader = db;
+    else db_give_back(db);
+    return e;
+}
+
 enum gz_err statement_read(struct db *db, const char *sql, struct statement *out)
 {
-    if (!db->in_transaction) return take(db, sql, out);
+    if (!db->in_transaction) return take_borrowed(db, sql, out);
     /* A full disk makes SQLite roll back by itself; what comes then must not stand alone. */
     return sqlite3_get_autocommit(db->writer->c) ? GZ_IO : take(db->writer, sql, out);
 }
@@ -97,6 +108,7 @@ void statement_end(struct statement *s)
         (void)sqlite3_clear_bindings(s->s);
         s->kept->in_use = false;
     }
+    if (s->reader != NULL) db_give_back(s->reader);
     *s = (struct statement){0};
 }
 

@@ -6,28 +6,48 @@
 #include "store/db/db.h"
 #include "store/db/write_turn.h"
 
-enum { DB_STATEMENTS_MAX = 96 }; /* kept prepared */
+/* Kept prepared: every connection of a pool comes to meet all statements of the program. */
+enum { DB_STATEMENTS_MAX = 512 };
+
+struct statement_kept {
+    const char   *sql; /* NULL: the place is free */
+    sqlite3_stmt *s;
+    bool          in_use;
+};
+enum { DB_KEPT_PLACES = 2 * DB_STATEMENTS_MAX };
 
 struct schema;
 struct db {
-    sqlite3             *c;
     const struct schema *schema;
     struct db           *identity; /* of the bank's database, where it was joined; owned */
-    struct db           *writer;   /* on whose connection transactions run; often itself */
+    struct db           *writer;   /* on whose connection transactions run: itself, or the pool's */
     struct write_turn   *turn;     /* NULL of a database in memory, which has one connection */
     int                  log;      /* its -wal, for db_sync; -1: none */
     bool                 in_transaction; /* by db_begin: until db_commit or a rollback */
     bool                 is_early;       /* that one is synced later */
     struct settled       settled;        /* once this transaction is committed */
-    size_t               kept_n;
-    struct statement_kept {
-        const char   *sql;
-        sqlite3_stmt *s;
-        bool          in_use;
-    } kept[DB_STATEMENTS_MAX];
+    _Atomic bool        *is_over;        /* of db_read_until */
+
+    /* Of a connection. */
+    sqlite3               *c;
+    size_t                 kept_n;
+    struct statement_kept *kept; /* DB_KEPT_PLACES, found by the address of the text */
+    struct db             *next_idle;
+
+    /* Of a session; else NULL. */
+    struct db_pool *pool;
+    struct db      *borrower; /* itself; of the identity store's, the bank's: they borrow as one */
+    struct db      *borrowed;
+    size_t          borrowed_n; /* db_borrow without db_give_back */
 };
+/* Another connection for reading to the very files of db. GZ_IO: they are no longer there. */
+enum gz_err db_open_beside(const struct db *db, struct db **out);
+/* The connection on which db reads, until db_give_back: itself, unless it is a session. Nests. */
+enum gz_err db_borrow(struct db *db, struct db **connection);
+void        db_give_back(struct db *db);
 
 struct statement {
+    struct db             *reader; /* that has borrowed db for it; NULL: it is a transaction's */
     struct db             *db;
     sqlite3_stmt          *s;
     struct statement_kept *kept;  /* NULL: finalised at its end */

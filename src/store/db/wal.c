@@ -106,6 +106,10 @@ static enum gz_err carry_one(struct db *db)
 
 enum gz_err db_carry_wal(struct db *db)
 {
-    TRY(carry_one(db));
-    return db->identity == NULL ? GZ_OK : carry_one(db->identity);
+    struct db *connection = NULL;
+    TRY(db_borrow(db, &connection));
+    enum gz_err e = carry_one(connection);
+    if (e == GZ_OK && connection->identity != NULL) e = carry_one(connection->identity);
+    db_give_back(db);
+    return e;
 }

@@ -39,7 +39,8 @@ static int set_up(void **state)
     struct world *w = calloc(1, sizeof *w);
     char          name[ACCOUNT_NAME_MAX + 1];
     fixture_init(&w->f);
-    phone_site_init(&w->site, &w->f.bank, w->f.db);
+    fixture_open_pool(&w->f);
+    phone_site_init(&w->site, &w->f.bank);
     w->people = phone_site_people(&w->site);
     name_of(w, NUMBER, name);
     add_account(w, name, ROLE_BORROWER);

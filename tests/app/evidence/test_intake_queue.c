@@ -11,7 +11,6 @@
 enum { CALLERS = 24, EACH = 12, TEXT = 512, TOO_LARGE = 64 * 1024 * 1024 + 1 };
 
 static struct bank_fixture  f;
-static struct db           *db;
 static struct intake_queue *queue;
 static _Atomic int          told;
 
@@ -32,16 +31,13 @@ static void recorded(void *ctx)
 
 static int set_up(void **state)
 {
-    DEFER(buf_fini) struct buf why = {0};
     (void)state;
     log_set_level(LOG_ALARM);
     fixture_init(&f);
     told = 0;
-    assert_ok(db_open(fixture_path(&f, "bank.sqlite"), &db, &why));
-    assert_ok(db_join_identity(db, fixture_path(&f, "identity.sqlite"), &why));
+    fixture_open_pool(&f);
     for (int i = 0; i < 400 && !witness_clock_is_trusted(f.clock); i++) (void)usleep(50000);
-    const struct intake_queue_options o = {
-        .bank = &f.bank, .db = db, .recorded = recorded, .answer = answer};
+    const struct intake_queue_options o = {.bank = &f.bank, .recorded = recorded, .answer = answer};
     return intake_queue_open(&o, &queue) != GZ_OK;
 }
 
@@ -49,7 +45,6 @@ static int tear_down(void **state)
 {
     (void)state;
     intake_queue_close(&queue);
-    db_close(&db);
     fixture_fini(&f);
     return 0;
 }

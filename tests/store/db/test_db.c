@@ -359,39 +359,6 @@ static void closing_rolls_back(void **state)
     assert_int_equal(count_records(), 0);
 }
 
-/* Each sees of the others what is committed, and closing one ends its transaction alone. */
-static void many_write_by_one_connection(void **state)
-{
-    (void)state;
-    struct db    *writer, *list[2] = {db, NULL};
-    struct matter m;
-    assert_ok(open_code(in_folder("db"), &writer));
-    assert_ok(open_code(in_folder("db"), &list[1]));
-    for (size_t i = 0; i < COUNT_OF(list); i++) db_write_by(list[i], writer);
-    for (uint64_t n = 0; n < 10; n++) {
-        db = list[n % 2];
-        assert_ok(db_begin(db));
-        add_matter(n, &m);
-        assert_ok(take_in(n, &m, NULL));
-        assert_int_equal(count_records(), n + 1);
-        db = list[1 - n % 2];
-        assert_int_equal(count_records(), n);
-        assert_ok(db_commit(list[n % 2]));
-        assert_int_equal(count_records(), n + 1);
-    }
-    assert_ok(db_begin(list[1]));
-    db = list[1];
-    add_matter(10, &m);
-    assert_ok(take_in(10, &m, NULL));
-    db_close(&list[1]);
-    db = list[0];
-    take_in_many(10, 1);
-    assert_int_equal(count_records(), 11);
-    assert_sound();
-    db_close(&db);
-    db_close(&writer);
-}
-
 static void one_writes_while_another_reads(void **state)
 {
     (void)state;
@@ -485,7 +452,6 @@ int main(void)
         STORE_TEST(a_flipped_bit_is_an_error_or_of_no_account),
         STORE_TEST(leaving_early_rolls_back),
         STORE_TEST(closing_rolls_back),
-        STORE_TEST(many_write_by_one_connection),
         STORE_TEST(one_writes_while_another_reads),
         STORE_TEST(long_reading_ends_when_it_is_over),
         STORE_TEST(a_second_writer_waits_and_is_told),

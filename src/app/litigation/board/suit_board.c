@@ -28,8 +28,8 @@ struct board_row {
 
 struct suit_board {
     const struct bank *bank;
+    pthread_mutex_t    lock; /* over all below */
     struct db         *db;
-    pthread_mutex_t    lock; /* over all below, and db */
     uint64_t           place;
     size_t             n, cap;
     struct board_row  *rows;   /* by suit and matter */
@@ -37,14 +37,15 @@ struct suit_board {
     _Atomic size_t     left;
 };
 
-enum gz_err suit_board_new(const struct bank *bank, struct db *db, struct suit_board **out)
+enum gz_err suit_board_new(const struct bank *bank, struct suit_board **out)
 {
-    struct suit_board *b = calloc(1, sizeof *b);
+    DEFER(suit_board_free) struct suit_board *b = calloc(1, sizeof *b);
     if (b == NULL) return GZ_MEMORY;
     b->bank = bank;
-    b->db = db;
     (void)pthread_mutex_init(&b->lock, NULL);
+    TRY(db_session_open(bank->pool, &b->db));
     *out = b;
+    b = NULL;
     return GZ_OK;
 }
 
@@ -60,6 +61,7 @@ void suit_board_free(struct suit_board **b)
     if (*b == NULL) return;
     for (size_t i = 0; i < (*b)->n; i++) wipe_row(&(*b)->rows[i]);
     (void)pthread_mutex_destroy(&(*b)->lock);
+    db_close(&(*b)->db);
     free((*b)->rows);
     free((void *)(*b)->by_end);
     free(*b);

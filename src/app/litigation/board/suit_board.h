@@ -10,8 +10,8 @@
 #include <jansson.h>
 
 struct suit_board;
-/* All the caller's; db is used by the board alone until free. */
-enum gz_err suit_board_new(const struct bank *bank, struct db *db, struct suit_board **out);
+/* bank: the caller's, with a pool. */
+enum gz_err suit_board_new(const struct bank *bank, struct suit_board **out);
 void        suit_board_free(struct suit_board **b); /* for DEFER: wipes */
 /* How many loans have not been screened today. From any thread. */
 void        suit_board_set_left(struct suit_board *b, size_t left);

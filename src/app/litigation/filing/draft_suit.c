@@ -126,7 +126,6 @@ static enum gz_err record_exhibits(const struct litigation *l, struct suit_draft
 static enum gz_err screen_when_signed(const struct litigation *l, const struct draft_request *r,
                                       struct time now, struct screened_loan *out, struct buf *why)
 {
-    const struct timespec pause = {.tv_nsec = FRESH_POLL_MS * 1000000L};
     struct loan_news      newest;
     TRY(loan_screen(l, r->by_contract, r->loan, r->answers, date_in_beijing(now), out, why));
     if (out->facts.rows.unpublished == 0 || publish_stop_why(l->bank, l->db) != NULL) return GZ_OK;
@@ -134,9 +133,7 @@ static enum gz_err screen_when_signed(const struct litigation *l, const struct d
     const int64_t age_ms = time_to_ms(now) - newest.received_ms;
     const int64_t until = clock_monotonic_ms() + FRESH_RECORD_MS - (age_ms > 0 ? age_ms : 0);
     while (out->facts.rows.unpublished > 0 && clock_monotonic_ms() < until) {
-        pthread_mutex_unlock(l->turn);
-        (void)nanosleep(&pause, NULL);
-        pthread_mutex_lock(l->turn);
+        litigation_pause(l, FRESH_POLL_MS);
         screened_loan_fini(out);
         TRY(loan_screen(l, r->by_contract, r->loan, r->answers, date_in_beijing(now), out, why));
     }

@@ -18,7 +18,7 @@
 #include "store/evidence/search.h"
 #include "store/litigation/filing_file.h"
 
-enum { LOANS_MAX = 32, ROUNDS_MAX = 8 };
+enum { LOANS_MAX = 32, ROUNDS_MAX = 8, KNOWN_POLL_MS = 50 };
 
 /* --- until all are known ---------------------------------------------------------------------- */
 
@@ -37,7 +37,6 @@ static enum gz_err are_known(const struct litigation *l, bool *out)
 enum gz_err filings_wait_known(const struct litigation *l, struct buf *why)
 {
     const int64_t         until_ms = clock_monotonic_ms() + KNOWN_WAIT_MS;
-    const struct timespec pause = {.tv_nsec = 50 * 1000000};
     bool                  is_known = !l->has_court;
     while (!is_known) {
         TRY(are_known(l, &is_known));
@@ -46,9 +45,7 @@ enum gz_err filings_wait_known(const struct litigation *l, struct buf *why)
             (void)buf_add_str(why, "正在向法院核对本行已提交的诉讼，以免重复起诉：请稍后再试");
             return GZ_BUSY;
         }
-        pthread_mutex_unlock(l->turn);
-        (void)nanosleep(&pause, NULL);
-        pthread_mutex_lock(l->turn);
+        litigation_pause(l, KNOWN_POLL_MS);
     }
     return GZ_OK;
 }

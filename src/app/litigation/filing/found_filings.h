@@ -15,8 +15,8 @@ enum {
 };
 
 /* Until the bank knows again what courts have of it: a store that was set back would give out
- * numbers a second time, and file what is filed. Gives l->turn back meanwhile. GZ_BUSY: not within
- * KNOWN_WAIT_MS; *why. */
+ * numbers a second time, and file what is filed. Others have the turn meanwhile. GZ_BUSY: not
+ * within KNOWN_WAIT_MS; *why. */
 enum gz_err filings_wait_known(const struct litigation *l, struct buf *why);
 
 /* From the list; whatever it was before, the newest status is kept. */

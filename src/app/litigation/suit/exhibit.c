@@ -119,8 +119,7 @@ const char *exhibits_late(const struct litigation *l)
 enum gz_err exhibits_wait(const struct litigation *l, const struct exhibit *list, size_t n,
                           int64_t ms)
 {
-    const int64_t         until = clock_monotonic_ms() + ms;
-    const struct timespec pause = {.tv_nsec = POLL_MS * 1000000};
+    const int64_t until = clock_monotonic_ms() + ms;
     for (size_t i = 0; i < n;) {
         bool is_there = false;
         TRY(is_published(l->bank, l->db, list[i].id, &is_there));
@@ -128,9 +127,7 @@ enum gz_err exhibits_wait(const struct litigation *l, const struct exhibit *list
         if (is_there) continue;
         if (clock_monotonic_ms() > until || publish_stop_why(l->bank, l->db) != NULL)
             return GZ_BUSY;
-        pthread_mutex_unlock(l->turn);
-        (void)nanosleep(&pause, NULL);
-        pthread_mutex_lock(l->turn);
+        litigation_pause(l, POLL_MS);
     }
     return GZ_OK;
 }

@@ -16,23 +16,19 @@ static const char lender[] = "示范银行股份有限公司云汀分行";
 
 struct board_fixture {
     struct bank_fixture f;
-    struct db          *listing;
     struct suit_board  *board;
 };
 
 static void board_set_up(struct board_fixture *x)
 {
-    DEFER(buf_fini) struct buf why = {0};
     fixture_init(&x->f);
-    assert_ok(db_open(fixture_path(&x->f, "bank.sqlite"), &x->listing, &why));
-    assert_ok(db_join_identity(x->listing, fixture_path(&x->f, "identity.sqlite"), &why));
-    assert_ok(suit_board_new(&x->f.bank, x->listing, &x->board));
+    fixture_open_pool(&x->f);
+    assert_ok(suit_board_new(&x->f.bank, &x->board));
 }
 
 static void board_tear_down(struct board_fixture *x)
 {
     suit_board_free(&x->board);
-    db_close(&x->listing);
     fixture_fini(&x->f);
 }
 
