@@ -18,9 +18,10 @@ const open = async (name, width, answer) => {
 
 test('each sees what waits for him, and a button leads to where it is done', async () => {
   // A suit that a court has already can be drafted anew: that changes nothing there.
-  const { reference, contract_no } = bankCase('yu', 'list').suits.findLast(
-    (suit) => suit.state === 'approved',
-  )
+  // Where another script has filed a second suit for a loan, drafting would go to that one.
+  const all = bankCase('yu', 'list').suits
+  const isAlone = (suit) => all.filter((s) => s.contract_no === suit.contract_no).length === 1
+  const { reference, contract_no } = all.findLast(isAlone)
   bankCase('yu', 'draft', contract_no)
   const reviewer = await open('feng')
   const task = (page, text) => page.getByRole('listitem').filter({ hasText: text })
