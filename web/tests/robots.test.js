@@ -456,6 +456,9 @@ test('loans are handed to robots from the list of suits, which says what came of
   await said.getByText('1 份合同已经交给机器人').waitFor()
   await checkPage(page, 'suits-collect')
   const task = await leased
+  const { id } = (await ask(page, 'suits')).body.loans.find((l) => l.contract_no === contract)
+  const isCollecting = ({ findings }) => findings?.some(({ words }) => words.includes('还在采集'))
+  await until(page, `loans/${id}`, isCollecting) // screened anew, though no record has come
   await hand() // the bar is there again, without closing what it said
   await said.getByText('机器人已经在办这份合同').waitFor()
   await said.getByRole('link', { name: '看机器人' }).click()

@@ -12,6 +12,7 @@
 #include "base/beijing.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "store/litigation/overview.h"
 
 struct reading_tasks {
     const struct gathering *g;
@@ -83,6 +84,7 @@ static enum gz_err leave_round(const struct gathering *g, const struct robot_col
 {
     DB_BEGIN(g->office.db);
     TRY(robot_collection_set(g->office.db, c));
+    TRY(overview_forget_loan(g->office.db, c->matter_id)); /* it says that robots collect */
     return db_commit(g->office.db);
 }
 

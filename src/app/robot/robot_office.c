@@ -12,6 +12,7 @@
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
 #include "store/evidence/search.h"
+#include "store/litigation/overview.h"
 #include "store/robot/robot_access.h"
 #include "store/robot/robot_collection.h"
 
@@ -180,6 +181,7 @@ static enum gz_err collect_one(const struct robot_office *o, const struct robot_
     if (added == GZ_OK) added = robot_collection_ask(o->db, order.matter_id, round);
     if (added == GZ_ERASED) *refused = "这笔贷款的数据已依法销毁";
     if (added != GZ_OK) return added == GZ_ERASED ? GZ_OK : added;
+    TRY(overview_forget_loan(o->db, order.matter_id)); /* its screening tells of the robots */
     return db_commit(o->db);
 }
 
