@@ -5,19 +5,27 @@
 set -uo pipefail
 cd "$(dirname "$0")/.."
 build=${1:?usage: $0 BUILD [soak|quick]}
-multiplier=1
+multiplier=2 # a limit ends what hangs, not what is slow
 if [ "${2:-}" = soak ]; then
     export GUZHENG_SOAK=1
     multiplier=30
 fi
-suite=()
-[ "${2:-}" = quick ] && suite=(--suite quick)
-log=$build/meson-logs/testlog.json
-rm -f "$log"
-# Tests of robots wait for slow systems half of the time: one more than there are processors.
-meson test -C "$build" "${suite[@]}" --num-processes $(($(nproc) + 1)) --print-errorlogs \
-    --timeout-multiplier "$multiplier" </dev/null
-status=$?
-/usr/bin/python3 tools/sum_up_tests.py "$log"
-counted=$?
-[ "$status" -eq 0 ] && [ "$counted" -eq 0 ]
+logs=$build/meson-logs
+rm -f "$logs"/testlog*.json
+
+lane() { # name, tests at a time, which
+    meson test -C "$build" --no-rebuild --logbase "testlog-$1" --num-processes "$2" "${@:3}" \
+        --print-errorlogs --timeout-multiplier "$multiplier" </dev/null
+}
+
+ninja -C "$build" all meson-test-prereq || exit
+status=0
+if [ "${2:-}" = quick ]; then
+    lane quick $(($(nproc) + 1)) --suite quick || status=1
+else
+    lane waits 2 --suite waits &
+    lane works $(($(nproc) + 1)) --no-suite waits --no-suite alone || status=1
+    wait $! || status=1
+    lane alone 1 --suite alone || status=1
+fi
+/usr/bin/python3 tools/sum_up_tests.py "$logs"/testlog-*.json && exit $status

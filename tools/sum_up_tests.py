@@ -1,5 +1,6 @@
-"""The end of a test run, from Meson's log: `sum_up_tests.py testlog.json`. Of each failed test the
+"""The end of a test run, from Meson's logs: `sum_up_tests.py LOG.json…`. Of each failed test the
 checks that failed, else its last lines; then how many passed."""
+import fileinput
 import json
 import re
 import sys
@@ -22,8 +23,8 @@ def tell(test: dict[str, str]) -> None:
 def main() -> None:
     counts: Counter[str] = Counter()
     try:
-        with open(sys.argv[1], encoding="utf-8") as log:
-            for test in map(json.loads, log):
+        with fileinput.input(sys.argv[1:], encoding="utf-8") as lines:
+            for test in map(json.loads, lines):
                 sort = SORTS.get(test["result"], "failed")
                 counts[sort] += 1
                 if sort == "failed":
