@@ -73,15 +73,28 @@ static enum gz_err set_cookie(const struct page_site *s, const char *value,
                        value[0] == 0 ? "; Max-Age=0" : "", "\r\n");
 }
 
+/* The acts of these pages for which the table names his role. */
+static json_t *may_json(const struct page_site *s, const struct account *who)
+{
+    json_t *list = json_array();
+    bool    is_here[ACTS] = {false};
+    for (size_t i = 0; i < route_table_n; i++)
+        if ((route_table[i].doors & s->door) != 0) is_here[route_table[i].act] = true;
+    for (enum act act = ACT_NONE + 1; act < ACTS; act++)
+        if (is_here[act] && account_may(who, act))
+            (void)json_array_append_new(list, json_string(permission_of(act)->name));
+    return list;
+}
+
 static json_t *session_json(const struct page_site *s, const struct account *who,
                             const struct page_session *session, struct time now)
 {
-    const struct bytes house = s->house.name(s->house.ctx, who);
+    const struct bytes house = s->house.name(s->house.ctx, bytes_str(who->branch));
     char               day[DATE_TEXT_SIZE];
-    return json_pack("{s:s, s:s, s:s, s:s, s:s%, s:s, s:s, s:s}", "user", who->name, "person",
-                     who->person, "role", account_role_name(who->role), "role_label",
-                     account_role_label(who->role), "house", house.p, house.n, "place", who->branch,
-                     "csrf", session->csrf, "today", date_encode(date_in_beijing(now), day));
+    return json_pack("{s:s, s:s, s:s, s:s, s:s%, s:s, s:s, s:s, s:o}", "user", who->name, "person",
+                     who->person, "role", role_name(who->role), "role_label", role_label(who->role),
+                     "house", house.p, house.n, "place", who->branch, "csrf", session->csrf,
+                     "today", date_encode(date_in_beijing(now), day), "may", may_json(s, who));
 }
 
 /* A page of somebody else's may make a browser send this, with our cookie: browsers say so. */
@@ -139,91 +152,75 @@ static enum gz_err admit_caller(const struct page_site *s, const struct http_req
     return GZ_DENIED;
 }
 
-static enum gz_err check_role(unsigned roles, const struct account *who, struct http_reply *reply)
+/* GZ_DENIED: likewise. */
+static enum gz_err admit_role(const struct page_site *s, const struct route *route,
+                              struct page_call *call)
 {
-    if (roles == 0 || (roles & PAGE_ROLE(who->role)) != 0) return GZ_OK;
-    TRY(refuse_call(reply, 403, "role", "这一步不由您的角色办理"));
+    call->permit = account_permit(&call->who, route->act);
+    call->permit.house = s->house.name(s->house.ctx, permit_unit(&call->permit));
+    if (route_admits(route, call->who.role)) return GZ_OK;
+    TRY(route->asks == ASKS_ROLE_WORDS
+            ? refuse_call(call->reply, 403, err_name(GZ_DENIED), permission_refusal(route->act))
+            : refuse_call(call->reply, 403, "role", PERMISSION_REFUSAL));
     return GZ_DENIED;
 }
 
-enum gz_err page_site_admit(struct page_site *s, const struct http_request *r, unsigned roles,
-                            struct account *who, struct http_reply *reply)
+enum gz_err page_site_admit(struct page_site *s, struct page_call *call)
 {
     struct page_session session;
-    TRY(page_add_fields(reply, "no-store"));
-    TRY(admit_caller(s, r, clock_now(), who, &session, reply));
-    return check_role(roles, who, reply);
+    struct routed       found;
+    TRY(page_add_fields(call->reply, "no-store"));
+    TRY(admit_caller(s, call->request, call->now, &call->who, &session, call->reply));
+    TRY(route_find(s->door, call->request, NULL, &found));
+    return admit_role(s, found.route, call);
 }
 
 /* --- operations ------------------------------------------------------------------------------- */
 
-/* What a handler has to look at: what lies below a path with a slash at its end, or the one name
- * for which a star stands. */
-static bool is_route(const struct page_route *route, const struct http_request *r,
-                     struct bytes path, struct bytes *rest)
+const struct page_route *page_site_handler(const struct page_site *s, const struct route *route,
+                                           void **ctx)
 {
-    const struct bytes own = bytes_str(route->path);
-    const size_t       star = bytes_find(own, '*');
-    *rest = (struct bytes){0};
-    if (strcmp(route->method, r->method) != 0) return false;
-    if (star == own.n && own.p[own.n - 1] != '/') return bytes_eq(path, own);
-    if (!bytes_starts(path, bytes_slice(own, 0, star)) || path.n <= star) return false;
-    *rest = bytes_slice(path, star, path.n);
-    if (star == own.n) return true;
-    const size_t name = bytes_find(*rest, '/');
-    const bool   is_it =
-        name > 0 && bytes_eq(bytes_slice(*rest, name, rest->n), bytes_slice(own, star + 1, own.n));
-    *rest = bytes_slice(*rest, 0, name);
-    return is_it;
-}
-
-/* The longest path wins. */
-static const struct page_route *find_route(const struct page_site *s, const struct http_request *r,
-                                           struct bytes path, void **ctx, struct bytes *rest)
-{
-    const struct page_route *best = NULL;
     for (size_t i = 0; i < s->parts_n; i++)
         for (size_t k = 0; k < s->parts[i].n; k++) {
-            const struct page_route *route = &s->parts[i].list[k];
-            struct bytes             behind;
-            if (!is_route(route, r, path, &behind)) continue;
-            if (best != NULL && strlen(best->path) >= strlen(route->path)) continue;
-            best = route;
-            *rest = behind;
+            if (!route_is(route, s->parts[i].list[k].route)) continue;
             *ctx = s->parts[i].ctx;
+            return &s->parts[i].list[k];
         }
-    return best;
+    return NULL;
 }
 
-static enum gz_err run_route(const struct page_route *route, void *ctx, struct page_call *call)
+static enum gz_err run_handler(const struct page_site *s, const struct route *route,
+                               struct page_call *call)
 {
-    const struct http_request *r = call->request;
-    DEFER(json_unref) json_t  *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
-    DEFER(json_unref) json_t  *answer = NULL;
-    if (r->body.n > 0 && !json_is_object(body))
+    DEFER(json_unref) json_t *answer = NULL;
+    void                     *ctx = NULL;
+    const struct page_route  *bound = page_site_handler(s, route, &ctx);
+    if (bound == NULL) return GZ_MISSING; /* an upload, which does not come this way */
+    if (call->request->body.n > 0 && !json_is_object(call->body))
         return refuse_call(call->reply, 400, "json", "请求体须是一个 JSON 对象");
-    call->body = body;
-    const enum gz_err e = route->handler(ctx, call, &answer);
+    const enum gz_err e = bound->handler(ctx, call, &answer);
     if (e != GZ_OK) return page_write_error(call->reply, e, &call->why);
     return call->reply->status != 0 ? GZ_OK : page_write_json(call->reply, 200, answer);
 }
 
 static enum gz_err run_call(const struct page_site *s, const struct http_request *r,
-                            struct bytes path, struct http_reply *reply)
+                            struct http_reply *reply)
 {
-    struct page_call         call = {.request = r, .now = clock_now(), .reply = reply};
-    struct page_session      session;
-    void                    *ctx = NULL;
-    const struct page_route *route = find_route(s, r, path, &ctx, &call.rest);
+    struct routed    found;
+    struct page_call call = {
+        .request = r, .now = clock_now(), .names = found.names, .reply = reply};
+    struct page_session session;
     TRY(admit_caller(s, r, call.now, &call.who, &session, reply));
-    if (bytes_eq(path, BYTES_LIT("session"))) {
+    DEFER(json_unref) json_t *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
+    if (route_find(s->door, r, body, &found) != GZ_OK)
+        return refuse_call(reply, 404, "missing", "没有这个地址");
+    TRY(admit_role(s, found.route, &call));
+    if (found.route->act == ACT_SESSION) {
         DEFER(json_unref) json_t *answer = session_json(s, &call.who, &session, call.now);
         return page_write_json(reply, 200, answer);
     }
-    if (route == NULL) return refuse_call(reply, 404, "missing", "没有这个地址");
-    TRY(check_role(route->roles, &call.who, reply));
-    call.house = s->house.name(s->house.ctx, &call.who);
-    const enum gz_err e = run_route(route, ctx, &call);
+    call.body = body;
+    const enum gz_err e = run_handler(s, found.route, &call);
     buf_fini(&call.why);
     return e;
 }
@@ -238,6 +235,6 @@ enum gz_err page_site_handle(void *ctx, const struct http_request *r, struct htt
         return refuse_call(reply, 403, "origin", "不接受其他网页发来的请求");
     if (is_post && bytes_eq(path, BYTES_LIT("session"))) return sign_in(s, r, reply);
     if (is_post && bytes_eq(path, BYTES_LIT("session/end"))) return sign_out(s, r, reply);
-    const enum gz_err e = run_call(s, r, path, reply);
+    const enum gz_err e = run_call(s, r, reply);
     return e == GZ_DENIED && reply->status != 0 ? GZ_OK : e;
 }

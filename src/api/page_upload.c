@@ -23,8 +23,7 @@ static enum gz_err open_admitted(struct page_uploads *u, size_t i, struct page_c
                                  void **state)
 {
     const struct page_upload *upload = u->list[i].upload;
-    const enum gz_err         e =
-        page_site_admit(u->site, call->request, upload->roles, &call->who, call->reply);
+    const enum gz_err         e = page_site_admit(u->site, call);
     if (e != GZ_OK) return e == GZ_DENIED && call->reply->status != 0 ? GZ_OK : e;
     struct receiving *r = calloc(1, sizeof *r);
     if (r == NULL) return GZ_MEMORY;

@@ -5,7 +5,6 @@
 /* Errors are answered as those of a page_handler. */
 struct page_upload {
     const char *path; /* all of it: "/api/intake/files" */
-    unsigned    roles;
     size_t      body_max;
     enum gz_err (*open)(void *ctx, struct page_call *call,
                         void **state); /* before anything comes */

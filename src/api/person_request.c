@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/people/log_in.h"
+#include "host/host.h"
 #include "host/json_ref.h"
 
 struct bytes request_text(const json_t *request, const char *name)
@@ -18,11 +19,21 @@ enum gz_err request_log_in(struct db *db, const json_t *request, struct time now
     int64_t     wait_s = 0;
     enum gz_err e = log_in(db, request_text(request, "user"), request_text(request, "password"),
                            now, who, &wait_s);
-    if (e == GZ_OK && who->role == ROLE_BORROWER) e = GZ_DENIED;
+    if (e == GZ_OK && account_may(who, ACT_PHONE_READ)) e = GZ_DENIED; /* a customer */
     if (e == GZ_DENIED) (void)buf_add_str(why, "登录名或密码不对，或账号已停用");
     if (e == GZ_BUSY && wait_s > 0)
         (void)buf_addf(why, "密码连续输错，请 %lld 秒后再试", (long long)wait_s);
     return e;
+}
+
+enum gz_err request_admit(struct db *db, const struct route *route, const json_t *request,
+                          struct account *who, struct buf *why)
+{
+    *who = (struct account){.role = ROLE_NOBODY};
+    if (route->asks != ASKS_NOTHING) TRY(request_log_in(db, request, clock_now(), who, why));
+    if (route_admits(route, who->role)) return GZ_OK;
+    TRY(buf_add_str(why, permission_refusal(route->act)));
+    return GZ_DENIED;
 }
 
 /* The password stands in the body, and personal data in the answer. */

@@ -2,6 +2,7 @@
 #pragma once
 #include <jansson.h>
 
+#include "api/route.h"
 #include "base/time.h"
 #include "host/http_server.h"
 #include "store/people/account.h"
@@ -11,6 +12,10 @@ struct bytes request_text(const json_t *request, const char *name);
 /* Who asks; *why is for them where it is not known. */
 enum gz_err  request_log_in(struct db *db, const json_t *request, struct time now,
                             struct account *who, struct buf *why);
+/* Who asks at a socket, as far as its route wants to know; else *who is nobody. GZ_DENIED: he is
+ * not known, or the act is another role's. */
+enum gz_err  request_admit(struct db *db, const struct route *route, const json_t *request,
+                           struct account *who, struct buf *why);
 /* The answer, or after an error what was wrong. */
 enum gz_err  request_answer(enum gz_err e, const json_t *answer, const struct buf *why,
                             struct http_reply *reply);

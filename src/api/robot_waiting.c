@@ -8,16 +8,14 @@ enum { SCANS_MAX = 10000 };
 
 bool loan_view_has(struct loan_view *v, int64_t matter_id)
 {
-    /* Whoever covers a sub-branch that does not exist belongs to the bank itself. */
-    if (account_covers(v->who, v->house, BYTES_LIT("*"))) return true;
+    if (permit_reaches(v->permit, &(struct thing){0})) return true;
     if (v->matter_id != matter_id)
-        v->may_see = v->board != NULL && suit_board_admit(v->board, v->who, matter_id) == GZ_OK;
+        v->may_see = loan_admit(v->bank, v->db, v->permit, matter_id) == GZ_OK;
     v->matter_id = matter_id;
     return v->may_see;
 }
 
 struct counting {
-    struct db            *db;
     struct loan_view     *view;
     struct robot_waiting *out;
 };
@@ -31,7 +29,7 @@ static enum gz_err count_question(void *ctx, const struct robot_question *q)
 {
     const struct counting                   *c = ctx;
     DEFER(robot_task_fini) struct robot_task t = {0};
-    TRY(robot_task_get(c->db, q->task_id, &t));
+    TRY(robot_task_get(c->view->db, q->task_id, &t));
     if (loan_view_has(c->view, t.matter_id)) count_one(&c->out->asks, &c->out->asks_ms, q->at_ms);
     return GZ_OK;
 }
@@ -52,9 +50,10 @@ static enum gz_err count_scan(void *ctx, const struct scanned_paper *p)
     return GZ_OK;
 }
 
-enum gz_err robot_waiting_count(struct db *db, struct loan_view *v, struct robot_waiting *out)
+enum gz_err robot_waiting_count(struct loan_view *v, struct robot_waiting *out)
 {
-    struct counting c = {db, v, out};
+    struct db      *db = v->db;
+    struct counting c = {v, out};
     *out = (struct robot_waiting){0};
     TRY(robot_question_list(db, count_question, &c));
     TRY(scanned_paper_list(db, SCANNED_OPEN, SCANS_MAX, count_scan, &c));

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "app/loan/loan_people.h"
+#include "app/loan/loan_reach.h"
 #include "app/record/loan_number.h"
 #include "host/host.h"
 #include "host/worker.h"
@@ -21,10 +22,11 @@ struct people_job {
 static int64_t run_round(void *ctx)
 {
     struct people_job *j = ctx;
-    bool               did = false;
+    bool               did = false, did_branches = false;
     enum gz_err        e = loan_number_catch_up(j->bank, j->db, &did);
     if (e == GZ_OK && !did) e = loan_people_index(j->bank, j->db, &did);
-    if (e == GZ_OK) return did ? PAUSE_MS : LOOK_MS;
+    if (e == GZ_OK) e = loan_branches_catch_up(j->bank, j->db, &did_branches);
+    if (e == GZ_OK) return did || did_branches ? PAUSE_MS : LOOK_MS;
     if (e != GZ_BUSY) log_line(LOG_ERROR, "people", "index of loans waits: %s", err_name(e));
     return AGAIN_MS;
 }

@@ -41,14 +41,14 @@ enum gz_err bank_litigation_open(const struct config *config, const struct bank 
     return open_jobs(config, &l, out);
 }
 
-struct bytes bank_litigation_house(void *l, const struct account *who)
+struct bytes bank_litigation_house(void *l, struct bytes unit)
 {
     const struct bank_litigation *x = l;
     const json_t *branches = json_object_get(x->settings, "branches"), *row, *found = NULL;
     size_t        i;
     json_array_foreach(branches, i, row) {
         const char *own = json_string_value(json_object_get(row, "sub_branch"));
-        if (found == NULL || (own != NULL && strcmp(own, who->branch) == 0)) found = row;
+        if (found == NULL || (own != NULL && bytes_eq(bytes_str(own), unit))) found = row;
     }
     const char *name = json_string_value(json_object_get(found, "lender"));
     return bytes_str(name == NULL ? "银行工作台" : name);

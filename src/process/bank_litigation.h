@@ -20,6 +20,6 @@ struct bank_litigation {
 enum gz_err  bank_litigation_open(const struct config *config, const struct bank *bank, void *ctx,
                                   void (*recorded)(void *ctx), struct bank_litigation *out,
                                   struct buf *why);
-/* Who sues for the sub-branch of this account. */
-struct bytes bank_litigation_house(void *l, const struct account *who);
+/* Who sues for this sub-branch. */
+struct bytes bank_litigation_house(void *l, struct bytes unit);
 void         bank_litigation_close(struct bank_litigation *l);

@@ -9,6 +9,7 @@ enum gz_err bank_phone_open(const struct config *config, const struct bank *bank
     if (config_integer(config, "pages_port") == 0) return GZ_OK;
     phone_site_init(&out->site, bank);
     out->pages = (struct page_site){
+        .door = AT_PHONE,
         .prefix = "/phone/api/",
         .cookie = "phone_session",
         .is_https = strncmp(config_text(config, "pages_url"), "https://", 8) == 0,

@@ -53,12 +53,10 @@ enum gz_err bank_robots_open(const struct config *config, const struct bank *ban
                                  &out->expiry);
 }
 
-void bank_robots_set_suits(struct bank_robots *r, const struct case_site *suits,
-                           struct suit_board *board)
+void bank_robots_set_suits(struct bank_robots *r, const struct case_site *suits)
 {
     r->site.door = (struct site_door){.office = &r->site.office,
                                       .suits = suits->pool,
-                                      .board = board,
                                       .has_interface = suits->court != NULL,
                                       .ctx = suits->ctx,
                                       .filed = suits->filed};

@@ -335,13 +335,12 @@ static enum gz_err open_server(struct platform *p)
     return e;
 }
 
-static struct bytes name_court(void *ctx, const struct account *who)
+static struct bytes name_court(void *ctx, struct bytes unit)
 {
     const struct platform     *p = ctx;
     const struct court_policy *rules = court_rules_on(p->rules, date_in_beijing(clock_now()));
     struct court_row           row;
-    return court_policy_court(rules, bytes_str(who->branch), &row) ? row.name
-                                                                   : BYTES_LIT("法院受理");
+    return court_policy_court(rules, unit, &row) ? row.name : BYTES_LIT("法院受理");
 }
 
 /* Only where a port is set for them. */
@@ -358,8 +357,11 @@ static enum gz_err open_pages(struct platform *p)
     struct court_row           head = {.name = BYTES_LIT("法院受理平台")};
     const struct court_policy *rules = court_rules_on(p->rules, date_in_beijing(clock_now()));
     (void)court_policy_head(rules, &head);
-    const struct pages_owner owner = {
-        .process = "court", .cookie = "court_session", .bank = &p->records, .name = head.name};
+    const struct pages_owner owner = {.process = "court",
+                                      .cookie = "court_session",
+                                      .door = AT_COURT_PAGES,
+                                      .bank = &p->records,
+                                      .name = head.name};
     return pages_open(&p->pages, &owner, p->config);
 }
 

@@ -71,6 +71,42 @@ static void list_routes(struct pages *p)
     }
 }
 
+/* --- each operation has its row, and each row its handler ------------------------------------- */
+
+static bool is_upload_of(const struct route *route, const struct page_upload *u)
+{
+    static const char post[] = "POST ";
+    return strncmp(route->name, post, sizeof post - 1) == 0 &&
+           strcmp(route->name + sizeof post - 1, u->path) == 0;
+}
+
+static bool is_served(const struct pages *p, const struct page_site *s, const struct route *route)
+{
+    void *ctx = NULL;
+    for (size_t i = 0; i < p->uploads.n; i++)
+        if (is_upload_of(route, p->uploads.list[i].upload)) return true;
+    return route->act == ACT_SESSION || page_site_handler(s, route, &ctx) != NULL;
+}
+
+static bool has_row(enum route_door door, const char *name)
+{
+    for (size_t i = 0; i < route_table_n; i++)
+        if ((route_table[i].doors & door) != 0 && strcmp(route_table[i].name, name) == 0)
+            return true;
+    return false;
+}
+
+static void assert_routed(const struct pages *p, const struct page_site *s)
+{
+    for (size_t i = 0; i < route_table_n; i++)
+        assert((route_table[i].doors & s->door) == 0 || is_served(p, s, &route_table[i]));
+    for (size_t i = 0; i < s->parts_n; i++)
+        for (size_t k = 0; k < s->parts[i].n; k++)
+            assert(has_row(s->door, s->parts[i].list[k].route));
+}
+
+/* --- the listener ----------------------------------------------------------------------------- */
+
 enum gz_err pages_open(struct pages *p, const struct pages_owner *owner,
                        const struct config *config)
 {
@@ -78,6 +114,9 @@ enum gz_err pages_open(struct pages *p, const struct pages_owner *owner,
     if (port == 0) return GZ_OK;
     list_routes(p);
     page_staff_init(&p->people, owner->bank->pool);
+    p->staff.door = owner->door;
+    assert_routed(p, &p->staff);
+    if (p->phone != NULL) assert_routed(p, p->phone);
     p->staff.prefix = "/api/";
     p->staff.cookie = owner->cookie;
     p->staff.is_https = strncmp(config_text(config, "pages_url"), "https://", 8) == 0;

@@ -25,6 +25,7 @@ void pages_add(struct pages *p, void *ctx, const struct page_route *routes, size
 void pages_add_upload(struct pages *p, void *ctx, const struct page_upload *upload);
 struct pages_owner {
     const char        *process, *cookie;
+    enum route_door    door; /* of its staff */
     const struct bank *bank; /* whose log the public pages tell of */
     struct bytes       name; /* of who provides them */
 };

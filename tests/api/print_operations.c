@@ -1,18 +1,46 @@
-/* The operations of the push API, or with an argument of the courts' platform, as the program has
- * them, "METHOD path" a line: for the script that
- * compares them with the description. */
+/* The route table and the permission table as the program has them, for the scripts that compare
+ * them with the documents and walk them. A line of JSON for each act, and for each route at each of
+ * its doors. */
 #include <stdio.h>
 
-#include "api/court/court_routes.h"
-#include "api/evidence/evidence_routes.h"
+#include "api/route.h"
 
-int main(int argc, char **argv)
+static void print_act(enum act act)
 {
-    (void)argv;
-    for (size_t i = 0; argc > 1 && i < court_operations_n; i++)
-        printf("%s %s\n", court_operations[i].method, court_operations[i].path);
-    if (argc > 1) return 0;
-    for (size_t i = 0; i < evidence_operations_n; i++)
-        printf("%s %s\n", evidence_operations[i].method, evidence_operations[i].path);
+    static const char *const reaches[] = {
+        [REACH_ANY] = "any", [REACH_HOUSE] = "house", [REACH_UNIT] = "unit", [REACH_OWN] = "own"};
+    const struct permission *p = permission_of(act);
+    const char              *comma = "";
+    printf("{\"act\":\"%s\",\"reach\":\"%s\",\"refusal\":\"%s\",\"roles\":[", p->name,
+           reaches[p->reach], permission_refusal(act));
+    for (enum role r = ROLE_NOBODY; r < ROLES; r++) {
+        if (!permission_names(act, r)) continue;
+        printf("%s\"%s\"", comma, role_name(r));
+        comma = ",";
+    }
+    puts("]}");
+}
+
+static void print_route(const struct route *route)
+{
+    /* By the bits of enum route_door. */
+    static const char *const doors[] = {"bank",         "phone",       "court",  "open",
+                                        "push",         "calls",       "filing", "bank socket",
+                                        "court socket", "robot socket"};
+    static const char *const asks[] = {[ASKS_ROLE] = "role",
+                                       [ASKS_ROLE_WORDS] = "role, words",
+                                       [ASKS_NAME] = "name",
+                                       [ASKS_NOTHING] = "nothing"};
+    assert(route->doors >> COUNT_OF(doors) == 0);
+    for (size_t i = 0; i < COUNT_OF(doors); i++)
+        if ((route->doors >> i & 1U) != 0)
+            printf("{\"door\":\"%s\",\"name\":\"%s\",\"act\":\"%s\",\"asks\":\"%s\"}\n", doors[i],
+                   route->name, permission_of(route->act)->name, asks[route->asks]);
+}
+
+int main(void)
+{
+    for (enum act act = ACT_NONE + 1; act < ACTS; act++) print_act(act);
+    for (size_t i = 0; i < route_table_n; i++) print_route(&route_table[i]);
     return 0;
 }

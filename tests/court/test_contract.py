@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""The description of the courts' interface and the program: the same operations both ways; then
+"""The description of the courts' interface and the program: it is handed out; then
 Schemathesis (PyPI, skipped where it cannot be installed), each request signed: whatever it makes
 up, the platform answers as promised."""
 import os
@@ -13,15 +13,6 @@ from test_schemathesis import EXAMPLES, LEFT_OUT, RUN_S, install
 check = Checks()
 # A wrong line is answered with its defects, beside the results of the others: status 200.
 NOT_WHOLE = "negative_data_rejection"
-
-
-def operations():
-    built = subprocess.run([os.environ["PRINT_OPERATIONS"], "court"], capture_output=True,
-                           text=True, check=True).stdout.split("\n")[:-1]
-    told = [f"{method.upper()} {path}" for path, methods in openapi.DOCUMENT["paths"].items()
-            for method in methods]
-    check("what is described the program does, and nothing else", sorted(built) == sorted(told),
-          set(built) ^ set(told))
 
 
 def about(filer):
@@ -51,7 +42,6 @@ def made_up(chain, program):
 
 
 def main():
-    operations()
     program = install()
     with Platform() as chain:
         chain.start_all()

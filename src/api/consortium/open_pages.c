@@ -5,6 +5,7 @@
 
 #include "api/consortium/fingerprint_route.h"
 #include "api/page_files.h"
+#include "api/route.h"
 #include "app/verify/policy_history.h"
 #include "base/text.h"
 #include "host/host.h"
@@ -253,14 +254,16 @@ static enum gz_err get_entries(struct open_pages *p, const struct http_request *
 enum gz_err open_pages_handle(void *ctx, const struct http_request *r, struct http_reply *reply)
 {
     static const struct {
-        const char *path;
+        const char *route;
         enum gz_err (*get)(struct open_pages *, const struct http_request *, struct http_reply *);
-    } rows[] = {{"/open/api/house", get_house},
-                {"/open/api/policy", get_policy},
-                {"/open/api/chain", get_chain},
-                {"/open/api/entries", get_entries}};
+    } rows[] = {{"GET /open/api/house", get_house},
+                {"GET /open/api/policy", get_policy},
+                {"GET /open/api/chain", get_chain},
+                {"GET /open/api/entries", get_entries}};
+    struct routed found;
     TRY(page_add_fields(reply, "no-cache"));
+    TRY(route_enter(AT_OPEN_PAGES, r, ROLE_NOBODY, &found));
     for (size_t i = 0; i < COUNT_OF(rows); i++)
-        if (bytes_eq(r->path, bytes_str(rows[i].path))) return rows[i].get(ctx, r, reply);
+        if (route_is(found.route, rows[i].route)) return rows[i].get(ctx, r, reply);
     return GZ_MISSING;
 }

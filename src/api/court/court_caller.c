@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "api/court/court_problem.h"
+#include "api/route.h"
 #include "host/host.h"
 #include "store/court/nonce.h"
 
@@ -56,6 +57,8 @@ static enum gz_err admit_caller(struct court_call *c, const struct http_request 
     if (header[0] != 0) by_gateway = http_header(r, header);
     if (header[0] != 0 && (by_gateway == NULL || strcmp(by_gateway, court_caller(c)) != 0))
         return court_refuse(r, COURT_DENIED, NULL, reply);
+    struct routed found;
+    TRY(route_enter(AT_FILING_API, r, ROLE_FILER, &found));
     c->has_begun = court_begin_request(c->site, court_caller(c), clock_now());
     if (!c->has_begun) return court_refuse(r, COURT_TOO_MANY, NULL, reply);
     return court_filer_open(c->site->o.court, c->db, bytes_str(court_caller(c)), &c->filer);

@@ -74,7 +74,7 @@ enum gz_err court_desk_order(struct court_desk_site *s, struct court_desk *d, co
     return GZ_MALFORMED;
 }
 
-enum gz_err court_chain_state(const struct court_desk_site *s, const struct account *who,
+enum gz_err court_chain_state(const struct court_desk_site *s, const struct permit *permit,
                               json_t **answer)
 {
     DEFER(json_unref) json_t *cases = NULL;
@@ -84,7 +84,7 @@ enum gz_err court_chain_state(const struct court_desk_site *s, const struct acco
     DB_SESSION(db, s->court->records->pool);
     TRY(outbox_lost(db, &lost, &since_ms));
     TRY(regained_get(db, &regained));
-    TRY(unfiled_cases_list(db, bytes_str(who->branch), &cases));
+    TRY(unfiled_cases_list(db, permit_unit(permit), &cases));
     lost -= regained < lost ? regained : lost;
     *answer =
         json_pack("{s:b, s:b, s:O, s:I, s:s*}", "stopped",
@@ -96,22 +96,22 @@ enum gz_err court_chain_state(const struct court_desk_site *s, const struct acco
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-static enum gz_err run_request(struct court_desk_site *s, const json_t *request, json_t **answer,
-                               struct buf *why)
+static enum gz_err run_request(struct court_desk_site *s, const struct route *route,
+                               const json_t *request, json_t **answer, struct buf *why)
 {
     DB_SESSION(db, s->court->records->pool);
     struct court_desk                   d = {.court = s->court, .db = db, .now = clock_now()};
     const struct bytes                  act = request_text(request, "act");
     enum court_state                    state;
     TURN_TAKE(s->turn);
-    TRY(request_log_in(d.db, request, d.now, &d.who, why));
+    TRY(request_admit(db, route, request, &d.who, why));
+    d.permit = account_permit(&d.who, route->act);
     if (bytes_eq(act, BYTES_LIT("show"))) {
         TRY(desk_show(&d, request_text(request, "reference"), answer, why));
         return desk_review_checks(&d, request_text(request, "reference"), *answer, why);
     }
-    if (bytes_eq(act, BYTES_LIT("chain"))) return court_chain_state(s, &d.who, answer);
-    if (act.n > 0 && !bytes_eq(act, BYTES_LIT("list")))
-        return court_desk_order(s, &d, request, answer, why);
+    if (bytes_eq(act, BYTES_LIT("chain"))) return court_chain_state(s, &d.permit, answer);
+    if (!bytes_eq(act, BYTES_LIT("list"))) return court_desk_order(s, &d, request, answer, why);
     if (bytes_eq(request_text(request, "state"), BYTES_LIT("notice")))
         return desk_list_unnoticed(&d, answer);
     if (bytes_eq(request_text(request, "state"), BYTES_LIT("told")))
@@ -122,11 +122,24 @@ static enum gz_err run_request(struct court_desk_site *s, const json_t *request,
     return GZ_MALFORMED;
 }
 
+/* One that names no act asks for the list. */
+static enum gz_err find_request(const struct http_request *r, json_t *request, struct routed *out,
+                                struct buf *why)
+{
+    if (request_text(request, "act").n == 0)
+        (void)json_object_set_new(request, "act", json_string("list"));
+    if (route_find(AT_COURT_SOCKET, r, request, out) == GZ_OK) return GZ_OK;
+    (void)buf_add_str(why, "没有这种操作");
+    return GZ_MALFORMED;
+}
+
 enum gz_err court_desk_handle(void *ctx, const struct http_request *r, struct http_reply *reply)
 {
     DEFER(json_unref) json_t  *request = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
     DEFER(json_unref) json_t  *answer = NULL;
     DEFER(buf_fini) struct buf why = {0};
-    const enum gz_err          e = run_request(ctx, request, &answer, &why);
+    struct routed              found;
+    enum gz_err                e = find_request(r, request, &found, &why);
+    if (e == GZ_OK) e = run_request(ctx, found.route, request, &answer, &why);
     return request_answer(e, answer, &why, reply);
 }

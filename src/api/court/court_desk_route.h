@@ -26,6 +26,6 @@ enum gz_err court_desk_order(struct court_desk_site *s, struct court_desk *d, co
 /* {"stopped","wants_import","cases","lost","lost_since"}: do receipts reach the chain, and if not,
  * does an import help? Which cases of his court have no suit here (unfiled_cases.h)? How many
  * records in our name are on the chain alone, and since when. */
-enum gz_err court_chain_state(const struct court_desk_site *s, const struct account *who,
+enum gz_err court_chain_state(const struct court_desk_site *s, const struct permit *permit,
                               json_t **answer);
 enum gz_err court_desk_handle(void *ctx, const struct http_request *r, struct http_reply *reply);

@@ -30,7 +30,9 @@ static enum gz_err answer_import(struct court_desk_site *s, struct bytes body,
 enum gz_err court_import_handle(void *ctx, const struct http_request *r, struct http_reply *reply)
 {
     DEFER(buf_fini) struct buf why = {0};
-    const enum gz_err          e = answer_import(ctx, r->body, reply, &why);
+    struct routed              found;
+    TRY(route_enter(AT_COURT_SOCKET, r, ROLE_NOBODY, &found));
+    const enum gz_err e = answer_import(ctx, r->body, reply, &why);
     return e == GZ_OK ? GZ_OK : request_answer(e, NULL, &why, reply);
 }
 
@@ -41,13 +43,15 @@ static bool may_import(const struct court_desk_site *s, const struct page_call *
 {
     struct court_row           head;
     const struct court_policy *rules = court_rules_on(s->court->rules, date_in_beijing(call->now));
-    return court_policy_head(rules, &head) && bytes_eq(head.code, bytes_str(call->who.branch));
+    struct permit              permit = account_permit(&call->who, ACT_DESK_IMPORT);
+    if (court_policy_head(rules, &head)) permit.house = head.code;
+    return permit_ask(&permit, NULL) == VERDICT_ALLOWED;
 }
 
 static enum gz_err get_chain(void *ctx, struct page_call *call, json_t **answer)
 {
     struct court_desk_site *s = ctx;
-    TRY(court_chain_state(s, &call->who, answer));
+    TRY(court_chain_state(s, &call->permit, answer));
     return json_object_set_new(*answer, "may_import", json_boolean(may_import(s, call))) == 0
                ? GZ_OK
                : GZ_MEMORY;
@@ -76,6 +80,8 @@ static enum gz_err post_import(void *ctx, struct page_call *call, json_t **answe
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-const struct page_route court_import_pages[] = {{"GET", "chain", 0, get_chain},
-                                                {"POST", "import", 0, post_import}};
-const size_t            court_import_pages_n = COUNT_OF(court_import_pages);
+const struct page_route court_import_pages[] = {
+    {"GET /api/chain", get_chain},
+    {"POST /api/import", post_import},
+};
+const size_t court_import_pages_n = COUNT_OF(court_import_pages);

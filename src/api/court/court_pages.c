@@ -10,12 +10,17 @@
 #include "app/court/desk_trail.h"
 #include "host/turn.h"
 
-enum { NAME_PARTS = 4, PAPER_BYTES_MAX = 20 * 1024 * 1024 };
+enum { PAPER_BYTES_MAX = 20 * 1024 * 1024 };
 
+/* No court reaches the filings of another, so his permit there names no house. */
 static struct court_desk desk_of(const struct court_desk_site *s, struct db *db,
                                  const struct page_call *call)
 {
-    return (struct court_desk){.court = s->court, .db = db, .who = call->who, .now = call->now};
+    return (struct court_desk){.court = s->court,
+                               .db = db,
+                               .who = call->who,
+                               .permit = account_permit(&call->who, call->permit.act),
+                               .now = call->now};
 }
 
 /* --- lists ------------------------------------------------------------------------------------ */
@@ -58,30 +63,21 @@ static enum gz_err get_transfers(void *ctx, struct page_call *call, json_t **ans
 
 /* --- one filing ------------------------------------------------------------------------------- */
 
-/* "ORGANISATION/REFERENCE/files/SM3": its parts; how many. */
-static size_t split_path(struct bytes path, struct bytes parts[NAME_PARTS])
+/* The name as the desk has it, and the path too: ORGANISATION/REFERENCE. */
+static struct bytes name_of(const struct page_call *call)
 {
-    size_t n = 0;
-    while (path.n > 0 && n < NAME_PARTS) {
-        const size_t end = bytes_find(path, '/');
-        parts[n++] = bytes_slice(path, 0, end);
-        path = bytes_slice(path, end + (end < path.n), path.n);
-    }
-    return path.n > 0 ? 0 : n;
+    return (struct bytes){call->names[0].p, call->names[0].n + 1 + call->names[1].n};
 }
 
-/* The name as the desk has it: ORGANISATION/REFERENCE. */
-static struct bytes name_of(const struct page_call *call, const struct bytes parts[NAME_PARTS])
+static enum gz_err get_file(void *ctx, struct page_call *call, json_t **answer)
 {
-    return bytes_slice(call->rest, 0, parts[0].n + 1 + parts[1].n);
-}
-
-static enum gz_err give_file(const struct court_desk *d, struct page_call *call,
-                             const struct bytes parts[NAME_PARTS])
-{
-    const char       *type = NULL;
-    const enum gz_err e =
-        desk_read_file(d, name_of(call, parts), parts[3], &type, &call->reply->body, &call->why);
+    struct court_desk_site *s = ctx;
+    const char             *type = NULL;
+    (void)answer;
+    DB_SESSION(db, s->court->records->pool);
+    const struct court_desk d = desk_of(s, db, call);
+    const enum gz_err       e =
+        desk_read_file(&d, name_of(call), call->names[2], &type, &call->reply->body, &call->why);
     if (e == GZ_MISSING && call->why.n == 0) TRY(buf_add_str(&call->why, "这件申请没有这个文件"));
     TRY(e);
     call->reply->status = 200;
@@ -91,27 +87,21 @@ static enum gz_err give_file(const struct court_desk *d, struct page_call *call,
 
 static enum gz_err get_filing(void *ctx, struct page_call *call, json_t **answer)
 {
-    struct court_desk_site             *s = ctx;
+    struct court_desk_site *s = ctx;
     DB_SESSION(db, s->court->records->pool);
-    const struct court_desk             d = desk_of(s, db, call);
-    struct bytes                        parts[NAME_PARTS];
-    const size_t                        n = split_path(call->rest, parts);
-    if (n == 4 && bytes_eq(parts[2], BYTES_LIT("files"))) return give_file(&d, call, parts);
-    return n == 2 ? desk_review(&d, name_of(call, parts), answer, &call->why) : GZ_MISSING;
+    const struct court_desk d = desk_of(s, db, call);
+    return desk_review(&d, name_of(call), answer, &call->why);
 }
 
 static enum gz_err post_act(void *ctx, struct page_call *call, json_t **answer)
 {
-    struct court_desk_site   *s = ctx;
+    struct court_desk_site *s = ctx;
     DB_SESSION(db, s->court->records->pool);
     struct court_desk         d = desk_of(s, db, call);
-    struct bytes              parts[NAME_PARTS];
+    const struct bytes        name = name_of(call);
     DEFER(json_unref) json_t *request = json_copy((json_t *)(uintptr_t)call->body);
-    if (split_path(call->rest, parts) != 3) return GZ_MISSING;
-    if (bytes_eq(parts[2], BYTES_LIT("corrections")))
+    if (call->permit.act == ACT_DESK_CORRECT) /* which its own path says */
         (void)json_object_set_new(request, "act", json_string("correct"));
-    else if (!bytes_eq(parts[2], BYTES_LIT("acts"))) return GZ_MISSING;
-    const struct bytes name = name_of(call, parts);
     if (request == NULL || !json_is_string(json_object_get(request, "act"))) return GZ_MALFORMED;
     if (json_object_set_new(request, "reference", json_stringn((const char *)name.p, name.n)) != 0)
         return GZ_MEMORY;
@@ -119,12 +109,16 @@ static enum gz_err post_act(void *ctx, struct page_call *call, json_t **answer)
     return court_desk_order(s, &d, request, answer, &call->why);
 }
 
-const struct page_route court_page_routes[] = {{"GET", "counts", 0, get_counts},
-                                               {"GET", "inbox", 0, get_inbox},
-                                               {"GET", "transfers", 0, get_transfers},
-                                               {"GET", "filings/", 0, get_filing},
-                                               {"POST", "filings/", 0, post_act}};
-const size_t            court_page_routes_n = COUNT_OF(court_page_routes);
+const struct page_route court_page_routes[] = {
+    {"GET /api/counts", get_counts},
+    {"GET /api/inbox", get_inbox},
+    {"GET /api/transfers", get_transfers},
+    {"GET /api/filings/{organisation}/{reference}", get_filing},
+    {"GET /api/filings/{organisation}/{reference}/files/{sm3}", get_file},
+    {"POST /api/filings/{organisation}/{reference}/acts", post_act},
+    {"POST /api/filings/{organisation}/{reference}/corrections", post_act},
+};
+const size_t court_page_routes_n = COUNT_OF(court_page_routes);
 
 /* --- papers ----------------------------------------------------------------------------------- */
 
@@ -201,14 +195,12 @@ static enum gz_err open_notice(void *ctx, struct page_call *call, void **state)
 }
 
 const struct page_upload court_page_ruling = {.path = "/api/rulings",
-                                              .roles = PAGE_ROLE(ROLE_JUDGE),
                                               .body_max = PAPER_BYTES_MAX,
                                               .open = open_ruling,
                                               .take = take_paper,
                                               .end = end_paper,
                                               .close = close_paper};
 const struct page_upload court_page_notice = {.path = "/api/notices",
-                                              .roles = PAGE_ROLE(ROLE_CLERK),
                                               .body_max = PAPER_BYTES_MAX,
                                               .open = open_notice,
                                               .take = take_paper,

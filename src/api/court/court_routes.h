@@ -32,11 +32,3 @@ extern const struct http_route  court_http_routes[];
 extern const size_t             court_http_routes_n;
 extern const struct http_upload court_http_uploads[];
 extern const size_t             court_http_uploads_n;
-
-/* The same operations by the paths of the description, for the test that compares the two. */
-struct court_operation {
-    const char  *method, *path;
-    http_handler handler;
-};
-extern const struct court_operation court_operations[];
-extern const size_t                 court_operations_n;

@@ -11,6 +11,7 @@
 #include "api/evidence/log_status_json.h"
 #include "api/evidence/reconcile_route.h"
 #include "api/evidence/voucher_route.h"
+#include "api/route.h"
 #include "app/verify/policy_history.h"
 #include "app/evidence/issue_receipt.h"
 #include "app/evidence/look_batch.h"
@@ -55,6 +56,12 @@ void control_site_free(struct control_site **s)
     free(*s);
     *s = NULL;
 }
+
+/* A request, with what stands in its path for the braces of its template. */
+struct control_call {
+    const struct http_request *r;
+    const struct bytes        *names;
+};
 
 /* --- replies ---------------------------------------------------------------------------------- */
 
@@ -157,8 +164,10 @@ static enum gz_err comeback_json(const struct bank *bank, json_t **out)
     return GZ_OK;
 }
 
-static enum gz_err get_status(struct control_site *s, struct http_reply *reply)
+static enum gz_err get_status(struct control_site *s, const struct control_call *call,
+                              struct http_reply *reply)
 {
+    (void)call;
     struct log_seen         seen;
     struct reconcile_memory compared;
     json_t                 *records = NULL, *lost = NULL, *filings = NULL, *comeback = NULL;
@@ -181,8 +190,10 @@ static enum gz_err get_status(struct control_site *s, struct http_reply *reply)
     return reply_json(answer, reply);
 }
 
-static enum gz_err get_progress(struct http_reply *reply)
+static enum gz_err get_progress(struct control_site *s, const struct control_call *call,
+                                struct http_reply *reply)
 {
+    (void)s, (void)call;
     DEFER(json_unref) json_t *answer = json_pack("{s:I}", "steps", (json_int_t)progress_count());
     return reply_json(answer, reply);
 }
@@ -291,13 +302,14 @@ static enum gz_err look_at_path(const struct control_site *s, const char *path,
     return reply_json(answer, reply);
 }
 
-static enum gz_err post_batches(struct control_site *s, const struct http_request *r,
+static enum gz_err post_batches(struct control_site *s, const struct control_call *call,
                                 struct http_reply *reply)
 {
     DB_SESSION(db, s->o.bank->pool);
-    DEFER(json_unref) json_t *request = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
-    const char               *path = json_string_value(json_object_get(request, "path"));
-    const char               *results = json_string_value(json_object_get(request, "results"));
+    DEFER(json_unref)
+    json_t     *request = json_loadb((const char *)call->r->body.p, call->r->body.n, 0, NULL);
+    const char *path = json_string_value(json_object_get(request, "path"));
+    const char *results = json_string_value(json_object_get(request, "results"));
     if (path == NULL) return reply_problem(GZ_MALFORMED, "wanted: {\"path\": …}", reply);
     if (json_is_true(json_object_get(request, "look"))) return look_at_path(s, path, reply);
     struct batch_answer a = {json_array(), json_array(), json_array(), json_array(), NULL, 0};
@@ -345,11 +357,11 @@ static enum gz_err add_to_page(void *ctx, const struct record *r)
                : GZ_MEMORY;
 }
 
-static enum gz_err get_records(struct control_site *s, const struct http_request *r,
+static enum gz_err get_records(struct control_site *s, const struct control_call *call,
                                struct http_reply *reply)
 {
     DB_SESSION(db, s->o.bank->pool);
-    const char       *after = http_query(r, "after");
+    const char       *after = http_query(call->r, "after");
     uint64_t          from = 0;
     struct log_status log;
     if (after != NULL && text_to_u64(bytes_str(after), INT64_MAX, &from) != GZ_OK)
@@ -384,10 +396,11 @@ static void issued_fini(struct issued_certificate *c)
     issued_certificate_fini(c);
 }
 
-static enum gz_err post_certificates(struct control_site *s, const struct http_request *r,
+static enum gz_err post_certificates(struct control_site *s, const struct control_call *call,
                                      struct http_reply *reply)
 {
-    DEFER(json_unref) json_t *request = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
+    DEFER(json_unref)
+    json_t *request = json_loadb((const char *)call->r->body.p, call->r->body.n, 0, NULL);
     DEFER(issued_fini) struct issued_certificate c = {0};
     const char *id = json_string_value(json_object_get(request, "id"));
     const char *names = json_string_value(json_object_get(request, "disclose"));
@@ -427,16 +440,13 @@ static void close_reader(void *ctx)
     free(o);
 }
 
-/* <id>/<n> */
-static enum gz_err get_original(struct control_site *s, struct bytes path, struct http_reply *reply)
+static enum gz_err get_original(struct control_site *s, const struct control_call *call,
+                                struct http_reply *reply)
 {
     DB_SESSION(db, s->o.bank->pool);
-    const size_t slash = bytes_find(path, '/');
-    uint64_t     n;
-    if (slash == path.n) return GZ_MISSING;
-    const struct bytes id = bytes_slice(path, 0, slash);
-    const struct bytes number = bytes_slice(path, slash + 1, path.n);
-    if (text_to_u64(number, 9999, &n) != GZ_OK) return GZ_MISSING;
+    const struct bytes id = call->names[0];
+    uint64_t           n;
+    if (text_to_u64(call->names[1], 9999, &n) != GZ_OK) return GZ_MISSING;
     struct sent_original *o = calloc(1, sizeof *o);
     uint64_t              size = 0;
     if (o == NULL) return GZ_MEMORY;
@@ -450,10 +460,11 @@ static enum gz_err get_original(struct control_site *s, struct bytes path, struc
     return GZ_OK;
 }
 
-static enum gz_err get_receipt(struct control_site *s, struct bytes id, struct http_reply *reply)
+static enum gz_err get_receipt(struct control_site *s, const struct control_call *call,
+                               struct http_reply *reply)
 {
     DB_SESSION(db, s->o.bank->pool);
-    const enum gz_err e = issue_receipt(s->o.bank, db, id, &reply->body);
+    const enum gz_err e = issue_receipt(s->o.bank, db, call->names[0], &reply->body);
     if (e == GZ_MISSING) return reply_problem(e, "没有这个证据编号的记录，请核对编号", reply);
     TRY(e);
     reply->status = 200;
@@ -461,11 +472,11 @@ static enum gz_err get_receipt(struct control_site *s, struct bytes id, struct h
     return GZ_OK;
 }
 
-static enum gz_err find(struct control_site *s, const struct http_request *r,
+static enum gz_err find(struct control_site *s, const struct control_call *call,
                         struct http_reply *reply)
 {
     DB_SESSION(db, s->o.bank->pool);
-    const enum gz_err e = find_route(s->o.bank, db, r->body, reply);
+    const enum gz_err e = find_route(s->o.bank, db, call->r->body, reply);
     return e == GZ_MALFORMED
                ? reply_problem(e, "所给的值不合这种条件的形式，请核对 (not of its form)", reply)
                : e;
@@ -508,22 +519,22 @@ enum gz_err control_import(struct control_site *s, struct bytes body, struct htt
     return e == GZ_OK ? end_import(s, is_done, reply) : e;
 }
 
-static enum gz_err post_vouchers(struct control_site *s, const struct http_request *r,
+static enum gz_err post_vouchers(struct control_site *s, const struct control_call *call,
                                  struct http_reply *reply)
 {
     const char *why = "";
     DB_SESSION(db, s->o.bank->pool);
-    const enum gz_err e = voucher_route(s->o.bank, db, r->body, reply, &why);
+    const enum gz_err e = voucher_route(s->o.bank, db, call->r->body, reply, &why);
     return e == GZ_OK || why[0] == 0 ? e : reply_problem(e, why, reply);
 }
 
-static enum gz_err compare(struct control_site *s, const struct http_request *r,
+static enum gz_err compare(struct control_site *s, const struct control_call *call,
                            struct http_reply *reply)
 {
     struct reconcile_result result;
     DB_SESSION(db, s->o.bank->pool);
     pthread_mutex_lock(&s->comparing_turn);
-    const enum gz_err e = reconcile_route(s->o.bank, db, r->body, &result, reply);
+    const enum gz_err e = reconcile_route(s->o.bank, db, call->r->body, &result, reply);
     pthread_mutex_unlock(&s->comparing_turn);
     if (e == GZ_OK) s->o.reconciled(s->o.ctx, &result);
     s->o.recorded(s->o.ctx);
@@ -531,19 +542,21 @@ static enum gz_err compare(struct control_site *s, const struct http_request *r,
     return e;
 }
 
-static enum gz_err destroy(struct control_site *s, const struct http_request *r,
+static enum gz_err destroy(struct control_site *s, const struct control_call *call,
                            struct http_reply *reply)
 {
     TURN_TAKE(s->destroying_turn);
     DEFER(buf_fini) struct buf why = {0};
-    const enum gz_err          e = destroy_route(&s->o.destroying, r->body, reply, &why);
+    const enum gz_err          e = destroy_route(&s->o.destroying, call->r->body, reply, &why);
     if (e == GZ_OK || why.n == 0) return e;
     why.p[why.n - 1] = 0; /* the end of its last line */
     return reply_problem(e, (const char *)why.p, reply);
 }
 
-static enum gz_err get_policy(struct control_site *s, struct http_reply *reply)
+static enum gz_err get_policy(struct control_site *s, const struct control_call *call,
+                              struct http_reply *reply)
 {
+    (void)call;
     const struct bank *bank = s->o.bank;
     TRY(policy_of_log_write(bank->log, bank->origin, bank->policy_text, &reply->body));
     reply->status = 200;
@@ -551,29 +564,40 @@ static enum gz_err get_policy(struct control_site *s, struct http_reply *reply)
     return GZ_OK;
 }
 
+static enum gz_err post_import(struct control_site *s, const struct control_call *call,
+                               struct http_reply *reply)
+{
+    return control_import(s, call->r->body, reply);
+}
+
+static const struct {
+    const char *route;
+    enum gz_err (*run)(struct control_site *s, const struct control_call *call,
+                       struct http_reply *reply);
+} handlers[] = {
+    {"GET /control/status", get_status},
+    {"GET /control/progress", get_progress},
+    {"GET /control/policy", get_policy},
+    {"GET /control/records", get_records},
+    {"GET /control/originals/{id}/{number}", get_original},
+    {"GET /control/receipts/{id*}", get_receipt},
+    {"POST /control/batches", post_batches},
+    {"POST /control/import", post_import},
+    {"POST /control/reconcile", compare},
+    {"POST /control/vouchers", post_vouchers},
+    {"POST /control/destroy", destroy},
+    {"POST /control/find", find},
+    {"POST /control/certificates", post_certificates},
+};
+
 enum gz_err control_handle(void *ctx, const struct http_request *r, struct http_reply *reply)
 {
-    struct control_site *s = ctx;
-    const bool           is_post = strcmp(r->method, "POST") == 0;
-    const struct bytes   originals = BYTES_LIT("/control/originals/");
-    const struct bytes   receipts = BYTES_LIT("/control/receipts/");
-    const struct bytes   p = r->path;
-    if (!is_post && bytes_eq(p, BYTES_LIT("/control/status"))) return get_status(s, reply);
-    if (!is_post && bytes_eq(p, BYTES_LIT("/control/progress"))) return get_progress(reply);
-    if (!is_post && bytes_eq(p, BYTES_LIT("/control/policy"))) return get_policy(s, reply);
-    if (!is_post && bytes_eq(p, BYTES_LIT("/control/records"))) return get_records(s, r, reply);
-    if (!is_post && bytes_starts(p, originals))
-        return get_original(s, bytes_slice(p, originals.n, p.n), reply);
-    if (!is_post && bytes_starts(p, receipts))
-        return get_receipt(s, bytes_slice(p, receipts.n, p.n), reply);
-    if (is_post && bytes_eq(p, BYTES_LIT("/control/batches"))) return post_batches(s, r, reply);
-    if (is_post && bytes_eq(p, BYTES_LIT("/control/import")))
-        return control_import(s, r->body, reply);
-    if (is_post && bytes_eq(p, BYTES_LIT("/control/reconcile"))) return compare(s, r, reply);
-    if (is_post && bytes_eq(p, BYTES_LIT("/control/vouchers"))) return post_vouchers(s, r, reply);
-    if (is_post && bytes_eq(p, BYTES_LIT("/control/destroy"))) return destroy(s, r, reply);
-    if (is_post && bytes_eq(p, BYTES_LIT("/control/find"))) return find(s, r, reply);
-    if (is_post && bytes_eq(p, BYTES_LIT("/control/certificates")))
-        return post_certificates(s, r, reply);
+    DEFER(json_unref) json_t *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
+    struct routed             found;
+    TRY(route_find(AT_BANK_SOCKET, r, body, &found));
+    if (!route_admits(found.route, ROLE_NOBODY)) return GZ_DENIED;
+    for (size_t i = 0; i < COUNT_OF(handlers); i++)
+        if (route_is(found.route, handlers[i].route))
+            return handlers[i].run(ctx, &(struct control_call){r, found.names}, reply);
     return GZ_MISSING;
 }

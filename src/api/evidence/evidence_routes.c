@@ -5,37 +5,19 @@
 
 #include "api/evidence/evidence_site.h"
 #include "api/problem.h"
+#include "api/route.h"
 
-const struct evidence_operation evidence_operations[] = {
-    {"POST", "/v1/evidence", evidence_post},
-    {"POST", EVIDENCE_BATCHES_PATH, evidence_post_batch},
-    {"GET", "/v1/evidence/{id}", evidence_get},
-    {"GET", "/v1/evidence/{id}/receipt", evidence_get_receipt},
-    {"GET", "/v1/evidence/{id}/certificate", evidence_get_certificate},
-    {"GET", "/v1/kinds", evidence_get_kinds},
-    {"GET", "/healthz", evidence_get_health},
-    {"GET", "/openapi.json", evidence_get_openapi},
-    {"GET", "/docs", evidence_get_docs},
+static const struct route_handler handlers[] = {
+    {"POST /v1/evidence", evidence_post},
+    {"POST " EVIDENCE_BATCHES_PATH, evidence_post_batch},
+    {"GET /v1/evidence/{id}", evidence_get},
+    {"GET /v1/evidence/{id}/receipt", evidence_get_receipt},
+    {"GET /v1/evidence/{id}/certificate", evidence_get_certificate},
+    {"GET /v1/kinds", evidence_get_kinds},
+    {"GET /healthz", evidence_get_health},
+    {"GET /openapi.json", evidence_get_openapi},
+    {"GET /docs", evidence_get_docs},
 };
-const size_t evidence_operations_n = COUNT_OF(evidence_operations);
-
-static bool segment_fits(struct bytes template, struct bytes segment)
-{
-    return template.n > 0 && template.p[0] == '{' ? segment.n > 0 : bytes_eq(template, segment);
-}
-
-static bool path_fits(struct bytes template, struct bytes path)
-{
-    while (template.n > 0 && path.n > 0) {
-        const size_t a = bytes_find(template, '/'), b = bytes_find(path, '/');
-        if (!segment_fits(bytes_slice(template, 0, a), bytes_slice(path, 0, b))) return false;
-        if ((a == template.n) != (b == path.n)) return false;
-        if (a == template.n) return true;
-        template = bytes_slice(template, a + 1, template.n);
-        path = bytes_slice(path, b + 1, path.n);
-    }
-    return false;
-}
 
 /* "127.0.0.1:18084", "[::1]", "localhost:18084" */
 static bool is_address(const char *host)
@@ -53,7 +35,9 @@ enum gz_err evidence_check_caller(const struct http_request *r, struct http_repl
     const struct problem p = {.kind = PROBLEM_DENIED, .request_id = r->id};
     const char          *host = http_header(r, "Host");
     const bool           is_page = http_header(r, "Origin") != NULL;
-    return is_page || (host != NULL && !is_address(host)) ? problem_reply(&p, reply) : GZ_OK;
+    struct routed        found;
+    if (is_page || (host != NULL && !is_address(host))) return problem_reply(&p, reply);
+    return route_enter(AT_PUSH_API, r, ROLE_CALLER, &found);
 }
 
 /* The server has seen to it that a path of the table is asked for with its method only. */
@@ -61,12 +45,9 @@ static enum gz_err handle(void *ctx, const struct http_request *r, struct http_r
 {
     TRY(evidence_check_caller(r, reply));
     if (reply->status != 0) return GZ_OK;
-    for (size_t i = 0; i < evidence_operations_n; i++) {
-        const struct evidence_operation *o = &evidence_operations[i];
-        if (strcmp(o->method, r->method) == 0 && path_fits(bytes_str(o->path), r->path))
-            return o->handler(ctx, r, reply);
-    }
-    return GZ_MISSING;
+    struct routed found;
+    TRY(route_find(AT_PUSH_API, r, NULL, &found));
+    return route_handler_of(found.route, handlers, COUNT_OF(handlers))(ctx, r, reply);
 }
 
 const struct http_route evidence_http_routes[] = {

@@ -28,13 +28,6 @@ void        evidence_site_free(struct evidence_site **s); /* for DEFER */
 void        evidence_answer_posts(struct evidence_site *s, struct intake_request *const *requests,
                                   size_t n);
 
-/* An operation as openapi.json has it: "{id}" in the path stands for one segment. */
-struct evidence_operation {
-    const char  *method, *path;
-    http_handler handler; /* ctx = struct evidence_site * */
-};
-extern const struct evidence_operation evidence_operations[];
-extern const size_t                    evidence_operations_n;
 /* What http_options of the listener are made of; ctx = struct evidence_site *. */
 extern const struct http_route         evidence_http_routes[];
 extern const size_t                    evidence_http_routes_n;

@@ -28,7 +28,8 @@ bool evidence_key_enter(struct evidence_site *s, const uint8_t key[HASH_SIZE]);
 void evidence_key_leave(struct evidence_site *s, const uint8_t key[HASH_SIZE]);
 
 /* A page of somebody else's in a browser on this machine reaches loopback too: what carries Origin,
- * or was asked for by another name than the address (DNS rebinding), is refused in the reply. */
+ * or was asked for by another name than the address (DNS rebinding), is refused in the reply.
+ * Anybody else is a caller, for whom the route table is asked. */
 enum gz_err evidence_check_caller(const struct http_request *r, struct http_reply *reply);
 
 /* Bodies of the two POST operations (http_upload). */

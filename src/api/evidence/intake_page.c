@@ -86,7 +86,7 @@ static enum gz_err add_delivery(void *ctx, const struct delivery *d)
  * that they have handed in: their folders begin so. */
 static struct bytes visible_to(const struct page_call *call, char own[HAND_IN_OWN_SIZE])
 {
-    const bool is_all = account_covers(&call->who, call->house, BYTES_LIT("*"));
+    const bool is_all = permit_reaches(&call->permit, &(struct thing){0});
     return is_all ? (struct bytes){0} : hand_in_own(call->who.id, own);
 }
 
@@ -222,26 +222,50 @@ static enum gz_err get_file(const struct intake_view *p, struct page_call *call,
     return GZ_OK;
 }
 
-/* "12", "12/rows", "12/noticed", "12/file" */
-static enum gz_err get_one(void *ctx, struct page_call *call, json_t **answer)
+/* The batch that the path names, if he reaches it. */
+static enum gz_err find_delivery(struct db *db, struct page_call *call, struct delivery *out)
 {
-    struct intake_page *p = ctx;
-    struct delivery     d;
-    uint64_t            id;
-    char                own[HAND_IN_OWN_SIZE];
-    const size_t        slash = bytes_find(call->rest, '/');
-    const struct bytes  part = bytes_slice(call->rest, slash, call->rest.n);
-    if (text_to_u64(bytes_slice(call->rest, 0, slash), INT64_MAX, &id) != GZ_OK) return GZ_MISSING;
+    uint64_t id;
+    if (text_to_u64(call->names[0], INT64_MAX, &id) != GZ_OK) return GZ_MISSING;
+    enum gz_err e = delivery_get(db, (int64_t)id, out);
+    if (e == GZ_OK &&
+        !permit_reaches(&call->permit, &(struct thing){.owner = hand_in_owner(out->folder)}))
+        e = GZ_MISSING;
+    return e == GZ_MISSING ? refuse_intake(&call->why, e, "没有这个批次") : e;
+}
+
+enum batch_part { PART_HEAD, PART_ROWS, PART_NOTICED, PART_FILE };
+
+static enum gz_err get_part(const struct intake_page *p, struct page_call *call,
+                            enum batch_part part, json_t **answer)
+{
+    struct delivery d;
     DB_SESSION(db, p->bank->pool);
     const struct intake_view v = {p->bank, db};
-    enum gz_err              e = delivery_get(db, (int64_t)id, &d);
-    if (e == GZ_OK && !bytes_starts(bytes_str(d.folder), visible_to(call, own))) e = GZ_MISSING;
-    if (e == GZ_MISSING) return refuse_intake(&call->why, e, "没有这个批次");
-    TRY(e);
-    if (part.n == 0) return get_batch(&v, &d, answer);
-    if (bytes_eq(part, BYTES_LIT("/rows"))) return get_rows(&v, call, d.id, "rows", answer);
-    if (bytes_eq(part, BYTES_LIT("/noticed"))) return get_rows(&v, call, d.id, "noticed", answer);
-    return bytes_eq(part, BYTES_LIT("/file")) ? get_file(&v, call, &d) : GZ_MISSING;
+    TRY(find_delivery(db, call, &d));
+    if (part == PART_HEAD) return get_batch(&v, &d, answer);
+    if (part == PART_FILE) return get_file(&v, call, &d);
+    return get_rows(&v, call, d.id, part == PART_ROWS ? "rows" : "noticed", answer);
+}
+
+static enum gz_err show_batch(void *ctx, struct page_call *call, json_t **answer)
+{
+    return get_part(ctx, call, PART_HEAD, answer);
+}
+
+static enum gz_err show_rows(void *ctx, struct page_call *call, json_t **answer)
+{
+    return get_part(ctx, call, PART_ROWS, answer);
+}
+
+static enum gz_err show_noticed(void *ctx, struct page_call *call, json_t **answer)
+{
+    return get_part(ctx, call, PART_NOTICED, answer);
+}
+
+static enum gz_err show_file(void *ctx, struct page_call *call, json_t **answer)
+{
+    return get_part(ctx, call, PART_FILE, answer);
 }
 
 /* --- sending ---------------------------------------------------------------------------------- */
@@ -409,8 +433,14 @@ static enum gz_err post_batches(void *ctx, struct page_call *call, json_t **answ
 }
 
 const struct page_route intake_page_routes[] = {
-    {"GET", "intake/names", 0, list_names},      {"GET", "intake/batches", 0, list_batches},
-    {"GET", "intake/batches/", 0, get_one},      {"POST", "intake/uploads", 0, open_folder},
-    {"POST", "intake/batches", 0, post_batches}, {"POST", "intake/readings", 0, post_readings},
+    {"GET /api/intake/names", list_names},
+    {"GET /api/intake/batches", list_batches},
+    {"GET /api/intake/batches/{id}", show_batch},
+    {"GET /api/intake/batches/{id}/rows", show_rows},
+    {"GET /api/intake/batches/{id}/noticed", show_noticed},
+    {"GET /api/intake/batches/{id}/file", show_file},
+    {"POST /api/intake/uploads", open_folder},
+    {"POST /api/intake/batches", post_batches},
+    {"POST /api/intake/readings", post_readings},
 };
 const size_t intake_page_routes_n = COUNT_OF(intake_page_routes);

@@ -26,5 +26,7 @@ static enum gz_err get_publishing(void *ctx, struct page_call *call, json_t **an
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-const struct page_route publishing_page_routes[] = {{"GET", "publishing", 0, get_publishing}};
-const size_t            publishing_page_routes_n = COUNT_OF(publishing_page_routes);
+const struct page_route publishing_page_routes[] = {
+    {"GET /api/publishing", get_publishing},
+};
+const size_t publishing_page_routes_n = COUNT_OF(publishing_page_routes);

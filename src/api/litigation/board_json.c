@@ -7,6 +7,7 @@
 #include "app/docket_words.h"
 #include "app/litigation/filing/filing_store.h"
 #include "app/litigation/filing/party_stage.h"
+#include "app/loan/loan_reach.h"
 #include "base/beijing.h"
 #include "base/text.h"
 #include "host/json_ref.h"
@@ -378,11 +379,12 @@ static json_t *acts_json(const json_t *rules, const struct board_case *c, const 
     const bool can_file =
         c->changes.rows == NULL && (s->is_filed ? is_mended : c->suit->state == SUIT_APPROVED);
     const bool is_lost = (s->told & 1u << FILING_TASK_VANISHED) != 0;
-    if (who->role == ROLE_OFFICER && is_lost) json_array_append_new(acts, json_string("resend"));
-    if (who->role == ROLE_OFFICER && can_file && !is_lost)
+    const bool may_file = account_may(who, ACT_SUIT_FILE);
+    if (may_file && is_lost) json_array_append_new(acts, json_string("resend"));
+    if (may_file && can_file && !is_lost)
         json_array_append_new(
             acts, json_string(s->stage == CASE_SUPPLEMENT && s->is_filed ? "supplement" : "file"));
-    if (who->role == ROLE_REVIEWER && can_withdraw(rules, s))
+    if (account_may(who, ACT_SUIT_WITHDRAW) && can_withdraw(rules, s))
         json_array_append_new(acts, json_string("withdraw"));
     return acts;
 }
@@ -391,17 +393,17 @@ static json_t *acts_json(const json_t *rules, const struct board_case *c, const 
 static const char *guide_of(const struct board_case *c, const struct account *who)
 {
     const struct suit_standing *s = &c->standing;
-    const bool                  is_officer = who->role == ROLE_OFFICER;
+    const bool                  may_file = account_may(who, ACT_SUIT_FILE);
     if ((s->told & 1u << FILING_TASK_VANISHED) != 0)
         return "法院丢失了这一件，或它的部分经过。先凭回执与法院联系，再照原样提交：收件日期不变。";
     if (c->changes.rows != NULL)
         return c->changes.is_settled ? "已经没有逾期未还的款项：请放弃起诉，法院已收的请撤诉。"
                                      : "打开事项，重新起草，另一人复核以后再交给法院。";
-    if (!s->is_filed) return is_officer ? "复核已通过，可以提交。" : "复核已通过，等经办人提交。";
+    if (!s->is_filed) return may_file ? "复核已通过，可以提交。" : "复核已通过，等经办人提交。";
     if (suit_wants_new_papers(s)) {
         if (suit_has_new_papers(c->suit, s))
-            return is_officer ? "改好的材料已经复核，可以交回法院。"
-                              : "改好的材料已经复核，等经办人交回。";
+            return may_file ? "改好的材料已经复核，可以交回法院。"
+                            : "改好的材料已经复核，等经办人交回。";
         if (c->suit->state == SUIT_DRAFTED) return "改好的材料在等另一人复核，复核以后再交回。";
         return "打开事项，把材料改好，另一人复核以后回到这里交回。";
     }
@@ -475,7 +477,7 @@ enum gz_err board_paper(const struct board_view *v, struct bytes filing, uint64_
     DEFER(filing_fini) struct filing f = {0};
     struct paper_search              s = {v->l, &f, number, name, content};
     TRY(filing_get(v->l->db, filing, &f));
-    TRY(suit_board_admit(v->board, v->who, f.matter_id));
+    TRY(loan_admit(v->l->bank, v->l->db, v->permit, f.matter_id));
     if (number == 0) {
         (void)snprintf(name, COURT_PAPER_NAME_MAX + 1, "receipt.txt");
         return f.receipt.n == 0 ? GZ_MISSING : buf_add(content, buf_bytes(&f.receipt));

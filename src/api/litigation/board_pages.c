@@ -27,11 +27,11 @@ static enum gz_err get_today(void *ctx, struct page_call *call, json_t **answer)
     struct suits_page                        *p = ctx;
     DEFER(litigation_give) struct litigation *l = NULL;
     TRY(litigation_take(p->site->pool, &l, &call->why));
-    const struct board_view v = {l, p->board, &call->who};
-    struct loan_view        loans = {p->board, &call->who, call->house, 0, false};
+    const struct board_view v = {l, p->board, &call->who, &call->permit};
+    struct loan_view        loans = {.bank = l->bank, .db = l->db, .permit = &call->permit};
     struct robot_waiting    robots;
     struct restored_waiting restored;
-    TRY(robot_waiting_count(l->db, &loans, &robots));
+    TRY(robot_waiting_count(&loans, &robots));
     TRY(restored_waiting_count(p->site, l->db, &restored));
     return today_json(&v, &robots, &restored, call->now, answer);
 }
@@ -41,7 +41,7 @@ static enum gz_err get_board(void *ctx, struct page_call *call, json_t **answer)
     struct suits_page                        *p = ctx;
     DEFER(litigation_give) struct litigation *l = NULL;
     TRY(litigation_take(p->site->pool, &l, &call->why));
-    const struct board_view v = {l, p->board, &call->who};
+    const struct board_view v = {l, p->board, &call->who, &call->permit};
     return board_json(&v, call->now, answer);
 }
 
@@ -50,8 +50,8 @@ static enum gz_err get_case(void *ctx, struct page_call *call, json_t **answer)
     struct suits_page                        *p = ctx;
     DEFER(litigation_give) struct litigation *l = NULL;
     TRY(litigation_take(p->site->pool, &l, &call->why));
-    const struct board_view v = {l, p->board, &call->who};
-    return board_case_json(&v, call->rest, answer, &call->why);
+    const struct board_view v = {l, p->board, &call->who, &call->permit};
+    return board_case_json(&v, call->names[0], answer, &call->why);
 }
 
 /* --- papers ----------------------------------------------------------------------------------- */
@@ -69,29 +69,17 @@ static enum gz_err add_file_name(const char *name, struct buf *fields)
     return buf_add_str(fields, "\r\nX-Content-Type-Options: nosniff\r\n");
 }
 
-/* REFERENCE/NUMBER → both. */
-static enum gz_err read_paper_path(struct bytes rest, struct bytes *filing, uint64_t *number)
-{
-    size_t at = rest.n;
-    while (at > 0 && rest.p[at - 1] != '/') at--;
-    if (at == 0) return GZ_MISSING;
-    *filing = bytes_slice(rest, 0, at - 1);
-    return text_to_u64(bytes_slice(rest, at, rest.n), UINT32_MAX, number) == GZ_OK ? GZ_OK
-                                                                                   : GZ_MISSING;
-}
-
 static enum gz_err get_paper(void *ctx, struct page_call *call, json_t **answer)
 {
     struct suits_page *p = ctx;
     char               name[COURT_PAPER_NAME_MAX + 1];
-    struct bytes       filing;
     uint64_t           number;
     (void)answer;
     DEFER(litigation_give) struct litigation *l = NULL;
     TRY(litigation_take(p->site->pool, &l, &call->why));
-    const struct board_view v = {l, p->board, &call->who};
-    enum gz_err             e = read_paper_path(call->rest, &filing, &number);
-    if (e == GZ_OK) e = board_paper(&v, filing, number, name, &call->reply->body);
+    const struct board_view v = {l, p->board, &call->who, &call->permit};
+    enum gz_err e = text_to_u64(call->names[1], UINT32_MAX, &number) == GZ_OK ? GZ_OK : GZ_MISSING;
+    if (e == GZ_OK) e = board_paper(&v, call->names[0], number, name, &call->reply->body);
     if (e == GZ_MISSING) (void)buf_add_str(&call->why, "没有这份文书：请刷新页面再下载");
     TRY(e);
     call->reply->content_type = "application/octet-stream";
@@ -127,7 +115,7 @@ static enum gz_err post_file(void *ctx, struct page_call *call, json_t **answer)
     DEFER(litigation_give) struct litigation *l = NULL;
     TRY(check_court(p->site, &call->why));
     TRY(litigation_take(p->site->pool, &l, &call->why));
-    const struct board_view v = {l, p->board, &call->who};
+    const struct board_view v = {l, p->board, &call->who, &call->permit};
     if (n == 0 || n > BOARD_TOGETHER_MAX) {
         (void)buf_addf(&call->why, "请选 1 至 %d 件案件再提交", BOARD_TOGETHER_MAX);
         return GZ_MALFORMED;
@@ -147,7 +135,7 @@ static enum gz_err post_done(void *ctx, struct page_call *call, json_t **answer)
     DEFER(litigation_give) struct litigation *l = NULL;
     DEFER(buf_fini) struct buf                why = {0};
     TRY(litigation_take(p->site->pool, &l, &call->why));
-    const struct board_view v = {l, p->board, &call->who};
+    const struct board_view v = {l, p->board, &call->who, &call->permit};
     TRY(board_admit_filing(&v, request_text(call->body, "filing"), &call->why));
     const enum gz_err e = filing_finish_task(l->db, request_text(call->body, "filing"),
                                              request_text(call->body, "task"), &why);
@@ -157,12 +145,12 @@ static enum gz_err post_done(void *ctx, struct page_call *call, json_t **answer)
 }
 
 const struct page_route board_routes[] = {
-    {"GET", "today", 0, get_today},
-    {"GET", "filings", 0, get_board},
-    {"GET", "filings/", 0, get_case},
-    {"GET", "filings/papers/", 0, get_paper},
-    {"POST", "filings/file", PAGE_ROLE(ROLE_OFFICER), post_file},
-    {"POST", "filings/done", 0, post_done},
+    {"GET /api/today", get_today},
+    {"GET /api/filings", get_board},
+    {"GET /api/filings/{reference}", get_case},
+    {"GET /api/filings/papers/{filing}/{number}", get_paper},
+    {"POST /api/filings/file", post_file},
+    {"POST /api/filings/done", post_done},
 };
 const size_t board_routes_n = COUNT_OF(board_routes);
 
@@ -172,6 +160,7 @@ const size_t board_routes_n = COUNT_OF(board_routes);
 struct withdrawal {
     struct suits_page *page;
     struct account     who;
+    struct permit      permit;
     char               reference[SUIT_REFERENCE_MAX + 1];
     struct buf         request;
 };
@@ -190,6 +179,7 @@ static enum gz_err open_withdrawal(void *ctx, struct page_call *call, void **sta
     *state = w;
     w->page = p;
     w->who = call->who;
+    w->permit = call->permit;
     (void)snprintf(w->reference, sizeof w->reference, "%s", reference);
     return GZ_OK;
 }
@@ -211,7 +201,7 @@ static enum gz_err end_withdrawal(void *state, json_t **answer, struct buf *why)
         return GZ_MALFORMED;
     }
     TRY(litigation_take(w->page->site->pool, &l, why));
-    const struct board_view v = {l, w->page->board, &w->who};
+    const struct board_view v = {l, w->page->board, &w->who, &w->permit};
     TRY(board_admit(&v, bytes_str(w->reference), why));
     TRY(suit_withdraw(l, &w->who, bytes_str(w->reference), request, why));
     w->page->site->filed(w->page->site->ctx);
@@ -226,7 +216,6 @@ static void close_withdrawal(void *state)
 }
 
 const struct page_upload withdrawal_upload = {.path = "/api/filings/withdraw",
-                                              .roles = PAGE_ROLE(ROLE_REVIEWER),
                                               .body_max = BOARD_REQUEST_MAX,
                                               .open = open_withdrawal,
                                               .take = take_withdrawal,

@@ -8,6 +8,7 @@
 #include "app/litigation/filing/asked_supplement.h"
 #include "app/litigation/filing/changed_filing.h"
 #include "app/litigation/filing/file_suit.h"
+#include "app/loan/loan_reach.h"
 #include "base/beijing.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -66,7 +67,7 @@ enum gz_err board_admit(const struct board_view *v, struct bytes reference, stru
 {
     DEFER(suit_fini) struct suit s = {0};
     enum gz_err                  e = suit_get(v->l->db, reference, &s);
-    if (e == GZ_OK) e = suit_board_admit(v->board, v->who, s.matter_id);
+    if (e == GZ_OK) e = loan_admit(v->l->bank, v->l->db, v->permit, s.matter_id);
     return explain_missing(e, why);
 }
 
@@ -74,13 +75,13 @@ enum gz_err board_admit_filing(const struct board_view *v, struct bytes filing, 
 {
     DEFER(filing_fini) struct filing f = {0};
     enum gz_err                      e = filing_get(v->l->db, filing, &f);
-    if (e == GZ_OK) e = suit_board_admit(v->board, v->who, f.matter_id);
+    if (e == GZ_OK) e = loan_admit(v->l->bank, v->l->db, v->permit, f.matter_id);
     return explain_missing(e, why);
 }
 
 enum gz_err board_case_read(const struct board_view *v, struct board_case *c)
 {
-    TRY(suit_board_admit(v->board, v->who, c->suit->matter_id));
+    TRY(loan_admit(v->l->bank, v->l->db, v->permit, c->suit->matter_id));
     TRY(suit_standing_get(v->l->db, c->suit->id, &c->standing));
     TRY(case_brief_json(v->l, c->suit, &c->brief));
     (void)(money_decode(json_member_bytes(c->brief, "total"), &c->total) == GZ_OK);

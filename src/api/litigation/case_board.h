@@ -5,11 +5,12 @@
 #include "app/litigation/litigation.h"
 #include "app/litigation/suit/suit_changes.h"
 
-/* Who looks, and with what: he meets the suits of his branch alone. */
+/* Who looks, and with what: he meets the suits that he reaches alone. */
 struct board_view {
     const struct litigation *l;
     struct suit_board       *board;
     const struct account    *who;
+    const struct permit     *permit;
 };
 /* May he see the suit of this reference, or of a filing of it? GZ_MISSING, also where there is
  * none. */

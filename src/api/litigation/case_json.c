@@ -220,7 +220,7 @@ static json_t *draft_row(const struct suit_draft *d, const char *outcome, const 
 /* What ends one draft must not end the others. */
 static bool ends_all(enum gz_err e)
 {
-    return e == GZ_MEMORY || e == GZ_IO || e == GZ_DENIED;
+    return e == GZ_MEMORY || e == GZ_IO;
 }
 
 static enum gz_err end_drafts(struct drafting *x)

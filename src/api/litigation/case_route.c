@@ -125,37 +125,50 @@ static enum gz_err act_take(const struct case_call *c, const struct account *who
 }
 
 static const struct {
-    const char *name;
+    const char *route;
     enum gz_err (*run)(const struct case_call *c, const struct account *who, const json_t *request,
                        json_t **answer, struct buf *why);
     bool needs_court;
-} acts[] = {
-    {"list", act_list, false},        {"show", act_show, false},     {"draft", act_draft, false},
-    {"approve", act_review, false},   {"return", act_review, false}, {"drop", act_review, false},
-    {"check", act_check, true},       {"file", act_file, true},      {"status", act_status, false},
-    {"withdraw", act_withdraw, true}, {"done", act_done, false},     {"take", act_take, true}};
+} acts[] = {{"POST /control/cases:list", act_list, false},
+            {"POST /control/cases:show", act_show, false},
+            {"POST /control/cases:draft", act_draft, false},
+            {"POST /control/cases:approve", act_review, false},
+            {"POST /control/cases:return", act_review, false},
+            {"POST /control/cases:drop", act_review, false},
+            {"POST /control/cases:check", act_check, true},
+            {"POST /control/cases:file", act_file, true},
+            {"POST /control/cases:status", act_status, false},
+            {"POST /control/cases:withdraw", act_withdraw, true},
+            {"POST /control/cases:done", act_done, false},
+            {"POST /control/cases:take", act_take, true}};
 
-static enum gz_err run_act(struct case_site *site, const json_t *request, json_t **answer,
-                           struct buf *why)
+static enum gz_err refuse_unknown(struct buf *why)
 {
-    const struct bytes act = request_text(request, "act");
-    struct account     who;
+    (void)buf_add_str(why, "act: list, show, draft, approve, return, drop, check, file, status, "
+                           "withdraw, done or take");
+    return GZ_MALFORMED;
+}
+
+static enum gz_err run_act(struct case_site *site, const struct http_request *r,
+                           const json_t *request, json_t **answer, struct buf *why)
+{
+    struct routed  found;
+    struct account who;
+    if (route_find(AT_BANK_SOCKET, r, request, &found) != GZ_OK) return refuse_unknown(why);
     DEFER(litigation_give) struct litigation *l = NULL;
     TURN_TAKE(site->turn);
     TRY(litigation_take(site->pool, &l, why));
     l->turn = &site->turn;
     const struct case_call c = {site, l};
-    TRY(request_log_in(l->db, request, clock_now(), &who, why));
+    TRY(request_admit(l->db, found.route, request, &who, why));
     for (size_t i = 0; i < COUNT_OF(acts); i++) {
-        if (!bytes_eq(act, bytes_str(acts[i].name))) continue;
+        if (!route_is(found.route, acts[i].route)) continue;
         if (!acts[i].needs_court || site->court != NULL)
             return acts[i].run(&c, &who, request, answer, why);
         (void)buf_add_str(why, "没有设置法院平台：请在银行配置中写明 court_url 等各项");
         return GZ_MISSING;
     }
-    (void)buf_add_str(why, "act: list, show, draft, approve, return, drop, check, file, status, "
-                           "withdraw, done or take");
-    return GZ_MALFORMED;
+    return refuse_unknown(why);
 }
 
 enum gz_err case_handle(void *ctx, const struct http_request *r, struct http_reply *reply)
@@ -163,6 +176,6 @@ enum gz_err case_handle(void *ctx, const struct http_request *r, struct http_rep
     DEFER(json_unref) json_t  *request = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
     DEFER(json_unref) json_t  *answer = NULL;
     DEFER(buf_fini) struct buf why = {0};
-    const enum gz_err          e = run_act(ctx, request, &answer, &why);
+    const enum gz_err          e = run_act(ctx, r, request, &answer, &why);
     return request_answer(e, answer, &why, reply);
 }

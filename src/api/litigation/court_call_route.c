@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "api/route.h"
 #include "app/litigation/filing/filing_news.h"
 #include "base/text.h"
 #include "host/host.h"
@@ -64,6 +65,8 @@ enum gz_err court_call_handle(void *ctx, const struct http_request *r, struct ht
         return buf_add_str(&reply->body, "{\"status\":401,\"title\":\"signature\"}");
     }
     TRY(caller);
+    struct routed found;
+    TRY(route_enter(AT_COURT_CALLS, r, ROLE_CALLER, &found));
     DEFER(json_unref) json_t *call = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
     const json_t             *status = json_object_get(call, "data");
     if (!json_is_object(status)) return GZ_MALFORMED;

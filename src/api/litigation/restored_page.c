@@ -3,6 +3,8 @@
 #include "api/litigation/filing_json.h"
 #include "api/person_request.h"
 #include "app/litigation/filing/found_filings.h"
+#include "app/loan/loan_facts.h"
+#include "app/loan/loan_reach.h"
 #include "host/json_ref.h"
 #include "store/evidence/lost_time.h"
 
@@ -62,12 +64,25 @@ static enum gz_err post_import(void *ctx, struct page_call *call, json_t **answe
     return e;
 }
 
+/* A loan that he does not reach is refused as one that is not there. */
+static enum gz_err admit_contract(const struct litigation *l, struct page_call *call)
+{
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    const char                              *said = "";
+    enum gz_err                              e =
+        loan_facts_read(l->bank, l->db, true, request_text(call->body, "contract_no"), &f, &said);
+    if (e == GZ_OK) e = loan_admit(l->bank, l->db, &call->permit, f.matter_id);
+    if (e != GZ_OK) (void)buf_add_str(&call->why, e == GZ_MISSING ? LOAN_IS_MISSING : said);
+    return e;
+}
+
 static enum gz_err post_take(void *ctx, struct page_call *call, json_t **answer)
 {
     struct suits_page *p = ctx;
     {
         DEFER(litigation_give) struct litigation *l = NULL;
         TRY(litigation_take(p->site->pool, &l, &call->why));
+        TRY(admit_contract(l, call));
         TRY(found_filing_assign(l, &call->who, request_text(call->body, "reference"),
                                 request_text(call->body, "contract_no"), &call->why));
     }
@@ -85,9 +100,9 @@ static enum gz_err post_done(void *ctx, struct page_call *call, json_t **answer)
 }
 
 const struct page_route restored_routes[] = {
-    {"GET", "restored", 0, get_restored},
-    {"POST", "restored/import", PAGE_ROLE(ROLE_REVIEWER), post_import},
-    {"POST", "restored/take", 0, post_take},
-    {"POST", "restored/done", PAGE_ROLE(ROLE_REVIEWER), post_done},
+    {"GET /api/restored", get_restored},
+    {"POST /api/restored/import", post_import},
+    {"POST /api/restored/take", post_take},
+    {"POST /api/restored/done", post_done},
 };
 const size_t restored_routes_n = COUNT_OF(restored_routes);

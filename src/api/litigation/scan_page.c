@@ -8,6 +8,7 @@
 #include "app/litigation/brought/record_scan.h"
 #include "app/litigation/brought/scan_faults.h"
 #include "app/loan/loan_facts.h"
+#include "app/loan/loan_reach.h"
 #include "base/beijing.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -20,7 +21,6 @@ enum { DAY_MS = 24 * 3600 * 1000 };
 
 /* Of one request. */
 struct scan_view {
-    const struct suits_page *page;
     const struct litigation *l;
     const struct page_call  *call;
     json_t                  *list;
@@ -30,7 +30,12 @@ struct scan_view {
 /* --- looking ------------------------------------------------------------------------------------
  */
 
-/* Not while the board is asked, which goes through the same gate. */
+static enum gz_err admit_loan_of(const struct scan_view *v, const struct scanned_paper *p)
+{
+    return loan_admit(v->l->bank, v->l->db, &v->call->permit, p->matter_id);
+}
+
+/* Not while a loan is admitted, which goes through the same gate. */
 static enum gz_err open_scan(const struct litigation *l, const struct scanned_paper *p,
                              json_t **about)
 {
@@ -68,7 +73,7 @@ static enum gz_err list_paper(void *ctx, const struct scanned_paper *p)
 {
     struct scan_view         *v = ctx;
     DEFER(json_unref) json_t *about = NULL;
-    enum gz_err               e = suit_board_admit(v->page->board, &v->call->who, p->matter_id);
+    enum gz_err               e = admit_loan_of(v, p);
     if (e == GZ_MISSING) return GZ_OK;
     if (e == GZ_OK && v->n++ >= SCAN_PAGE_ROWS) return GZ_OK;
     if (e == GZ_OK) e = open_scan(v->l, p, &about);
@@ -115,14 +120,14 @@ static enum gz_err list_scans(void *ctx, struct page_call *call, json_t **answer
     DEFER(json_unref) json_t                 *waiting = json_array();
     DEFER(litigation_give) struct litigation *l = NULL;
     TRY(litigation_take(page->site->pool, &l, &call->why));
-    struct scan_view open = {page, l, call, list, 0};
-    struct scan_view unread = {page, l, call, waiting, 0};
+    struct scan_view open = {l, call, list, 0};
+    struct scan_view unread = {l, call, waiting, 0};
     TRY(scanned_paper_list(l->db, SCANNED_OPEN, MANY, list_paper, &open));
     TRY(scanned_paper_list(l->db, SCANNED_WAITING, MANY, list_paper, &unread));
     const char   *contract_no = http_query(call->request, "contract_no");
     const int64_t since_ms = time_to_ms(call->now) - (int64_t)SCAN_PAGE_DAYS * DAY_MS;
     if (contract_no != NULL) (void)json_array_clear(list);
-    struct scan_view done = {page, l, call, list, json_array_size(list)};
+    struct scan_view done = {l, call, list, json_array_size(list)};
     TRY(contract_no != NULL
             ? list_of_loan(&done, contract_no)
             : scanned_paper_list_done(l->db, since_ms, SCAN_PAGE_ROWS, list_paper, &done));
@@ -141,7 +146,7 @@ static enum gz_err note_next(void *ctx, const struct scanned_paper *p)
 {
     struct scan_search *s = ctx;
     if (s->found != 0 || p->id == s->behind) return GZ_OK;
-    const enum gz_err e = suit_board_admit(s->view.page->board, &s->view.call->who, p->matter_id);
+    const enum gz_err e = admit_loan_of(&s->view, p);
     if (e == GZ_OK) s->found = p->id;
     return e == GZ_MISSING ? GZ_OK : e;
 }
@@ -159,7 +164,7 @@ static enum gz_err admit_paper(const struct scan_view *v, int64_t id, struct sca
                                struct buf *why)
 {
     enum gz_err e = scanned_paper_get(v->l->db, id, p);
-    if (e == GZ_OK) e = suit_board_admit(v->page->board, &v->call->who, p->matter_id);
+    if (e == GZ_OK) e = admit_loan_of(v, p);
     if (e == GZ_MISSING) (void)buf_add_str(why, "没有这份材料，或者它属于别的支行的贷款");
     return e;
 }
@@ -227,18 +232,13 @@ static enum gz_err show_picture(const struct scan_view *v, const struct scanned_
     return GZ_OK;
 }
 
-/* ID or ID/pages/N; page 0: the first. */
-static enum gz_err read_path(struct bytes rest, uint64_t *id, uint64_t *page)
+/* The template's second name is the page; without one, *page is 0. */
+static enum gz_err read_path(const struct bytes *names, uint64_t *id, uint64_t *page)
 {
-    static const struct bytes between = BYTES_LIT("/pages/");
-    const size_t              end = bytes_find(rest, '/');
     *page = 0;
-    if (text_to_u64(bytes_slice(rest, 0, end), INT64_MAX, id) != GZ_OK) return GZ_MISSING;
-    if (end == rest.n) return GZ_OK;
-    const struct bytes behind = bytes_slice(rest, end, rest.n);
-    if (!bytes_starts(behind, between)) return GZ_MISSING;
-    const struct bytes number = bytes_slice(behind, between.n, behind.n);
-    return text_to_u64(number, UINT32_MAX, page) == GZ_OK && *page > 0 ? GZ_OK : GZ_MISSING;
+    if (text_to_u64(names[0], INT64_MAX, id) != GZ_OK) return GZ_MISSING;
+    if (names[1].n == 0) return GZ_OK;
+    return text_to_u64(names[1], UINT32_MAX, page) == GZ_OK && *page > 0 ? GZ_OK : GZ_MISSING;
 }
 
 static enum gz_err get_scan(void *ctx, struct page_call *call, json_t **answer)
@@ -247,9 +247,9 @@ static enum gz_err get_scan(void *ctx, struct page_call *call, json_t **answer)
     uint64_t                                       id, number;
     DEFER(scanned_paper_fini) struct scanned_paper p = {0};
     DEFER(litigation_give) struct litigation      *l = NULL;
-    TRY(read_path(call->rest, &id, &number));
+    TRY(read_path(call->names, &id, &number));
     TRY(litigation_take(page->site->pool, &l, &call->why));
-    const struct scan_view v = {page, l, call, NULL, 0};
+    const struct scan_view v = {l, call, NULL, 0};
     TRY(admit_paper(&v, (int64_t)id, &p, &call->why));
     if (number == 0) return show_scan(&v, &p, answer);
     const enum gz_err e = show_picture(&v, &p, number, call->reply);
@@ -273,7 +273,7 @@ static enum gz_err decide_scan(void *ctx, struct page_call *call, scan_decision 
     DEFER(litigation_give) struct litigation      *l = NULL;
     const int64_t id = json_integer_value(json_object_get(call->body, "id"));
     TRY(litigation_take(page->site->pool, &l, &call->why));
-    const struct scan_view v = {page, l, call, NULL, 0};
+    const struct scan_view v = {l, call, NULL, 0};
     TRY(admit_paper(&v, id, &p, &call->why));
     TRY(decide(&v, id, a, &call->why));
     TRY(find_next(&v, id, a));
@@ -335,10 +335,11 @@ static enum gz_err drop_scan(void *ctx, struct page_call *call, json_t **answer)
 }
 
 const struct page_route scan_routes[] = {
-    {"GET", "recognitions", 0, list_scans},
-    {"GET", "recognitions/", 0, get_scan},
-    {"POST", "recognitions/check", 0, check_scan},
-    {"POST", "recognitions/confirm", 0, confirm_scan},
-    {"POST", "recognitions/drop", 0, drop_scan},
+    {"GET /api/recognitions", list_scans},
+    {"GET /api/recognitions/{id}", get_scan},
+    {"GET /api/recognitions/{id}/pages/{page}", get_scan},
+    {"POST /api/recognitions/check", check_scan},
+    {"POST /api/recognitions/confirm", confirm_scan},
+    {"POST /api/recognitions/drop", drop_scan},
 };
 const size_t scan_routes_n = COUNT_OF(scan_routes);

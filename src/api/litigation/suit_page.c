@@ -17,7 +17,6 @@ struct suit_call {
     struct litigation *l;
     struct page_call  *page;
     struct suit_view   view;
-    struct bytes       rest; /* of the path, behind "papers/" */
 };
 
 /* --- reading ---------------------------------------------------------------------------------- */
@@ -40,7 +39,7 @@ static enum gz_err show_papers(struct suit_call *c, json_t **answer)
 static enum gz_err show_pdf(struct suit_call *c, json_t **answer)
 {
     struct http_reply *reply = c->page->reply;
-    const enum gz_err  e = suit_view_pdf(c->l, &c->view, c->rest, &reply->body);
+    const enum gz_err  e = suit_view_pdf(c->l, &c->view, c->page->names[1], &reply->body);
     (void)answer;
     if (e == GZ_MISSING) (void)buf_add_str(&c->page->why, "这件诉讼没有这份文书");
     TRY(e);
@@ -66,9 +65,9 @@ static const char *type_of_original(struct bytes content)
 static enum gz_err show_original(struct suit_call *c, json_t **answer)
 {
     struct http_reply *reply = c->page->reply;
-    enum gz_err        e = suit_view_has_record(&c->view, c->rest) ? GZ_OK : GZ_MISSING;
+    enum gz_err        e = suit_view_has_record(&c->view, c->page->names[1]) ? GZ_OK : GZ_MISSING;
     (void)answer;
-    if (e == GZ_OK) e = evidence_original(c->l->bank, c->l->db, c->rest, &reply->body);
+    if (e == GZ_OK) e = evidence_original(c->l->bank, c->l->db, c->page->names[1], &reply->body);
     if (e == GZ_MISSING) (void)buf_add_str(&c->page->why, "这笔贷款没有这份原件");
     TRY(e);
     reply->content_type = type_of_original(buf_bytes(&reply->body));
@@ -168,54 +167,80 @@ static enum gz_err file_suit(struct suit_call *c, json_t **answer)
 
 /* --- which one -------------------------------------------------------------------------------- */
 
-static const struct {
-    const char *method, *path; /* behind the suit's id; with a / at its end: what lies below it */
-    enum gz_err (*run)(struct suit_call *c, json_t **answer);
-    bool needs_suit;
-} operations[] = {{"GET", "", show_suit, false},         {"GET", "papers", show_papers, false},
-                  {"GET", "papers/", show_pdf, false},   {"GET", "evidence/", show_original, false},
-                  {"POST", "verify", verify_suit, true}, {"POST", "draft", draft_suit, false},
-                  {"POST", "review", review_suit, true}, {"POST", "check", check_suit, true},
-                  {"POST", "file", file_suit, true}};
-
-static bool is_operation(const char *own, struct bytes path)
-{
-    const struct bytes o = bytes_str(own);
-    return o.n > 0 && o.p[o.n - 1] == '/' ? bytes_starts(path, o) && path.n > o.n
-                                          : bytes_eq(path, o);
-}
-
-static enum gz_err run_operation(struct suit_call *c, struct bytes path, json_t **answer)
-{
-    for (size_t i = 0; i < COUNT_OF(operations); i++) {
-        if (strcmp(c->page->request->method, operations[i].method) != 0 ||
-            !is_operation(operations[i].path, path))
-            continue;
-        if (operations[i].needs_suit && c->view.s.id == 0) break;
-        c->rest = bytes_slice(path, strlen(operations[i].path), path.n);
-        return operations[i].run(c, answer);
-    }
-    (void)buf_add_str(&c->page->why, "没有这个地址，或者这笔贷款还没有起草诉讼");
-    return GZ_MISSING;
-}
-
 static void suit_call_fini(struct suit_call *c)
 {
     suit_view_fini(&c->view);
     litigation_give(&c->l);
 }
 
-static enum gz_err handle_suit(void *ctx, struct page_call *call, json_t **answer)
+typedef enum gz_err (*suit_operation)(struct suit_call *c, json_t **answer);
+enum suit_wanted { LOAN_WILL_DO, SUIT_IS_NEEDED };
+
+static enum gz_err run_on_suit(void *ctx, struct page_call *call, suit_operation run,
+                               enum suit_wanted wanted, json_t **answer)
 {
     DEFER(suit_call_fini) struct suit_call c = {.site = ctx, .page = call};
-    const size_t                           end = bytes_find(call->rest, '/');
-    const struct bytes                     id = bytes_slice(call->rest, 0, end);
     TRY(litigation_take(c.site->pool, &c.l, &call->why));
-    TRY(suit_view_open(c.l, &call->who, id, call->now, &c.view, &call->why));
-    return run_operation(&c, bytes_slice(call->rest, end + (end < call->rest.n), call->rest.n),
-                         answer);
+    TRY(suit_view_open(c.l, &call->permit, call->names[0], call->now, &c.view, &call->why));
+    if (wanted == LOAN_WILL_DO || c.view.s.id != 0) return run(&c, answer);
+    (void)buf_add_str(&call->why, "没有这个地址，或者这笔贷款还没有起草诉讼");
+    return GZ_MISSING;
 }
 
-const struct page_route suit_page_routes[] = {{"GET", "suits/", 0, handle_suit},
-                                              {"POST", "suits/", 0, handle_suit}};
-const size_t            suit_page_routes_n = COUNT_OF(suit_page_routes);
+static enum gz_err get_suit(void *ctx, struct page_call *call, json_t **answer)
+{
+    return run_on_suit(ctx, call, show_suit, LOAN_WILL_DO, answer);
+}
+
+static enum gz_err get_papers(void *ctx, struct page_call *call, json_t **answer)
+{
+    return run_on_suit(ctx, call, show_papers, LOAN_WILL_DO, answer);
+}
+
+static enum gz_err get_pdf(void *ctx, struct page_call *call, json_t **answer)
+{
+    return run_on_suit(ctx, call, show_pdf, LOAN_WILL_DO, answer);
+}
+
+static enum gz_err get_original(void *ctx, struct page_call *call, json_t **answer)
+{
+    return run_on_suit(ctx, call, show_original, LOAN_WILL_DO, answer);
+}
+
+static enum gz_err post_verify(void *ctx, struct page_call *call, json_t **answer)
+{
+    return run_on_suit(ctx, call, verify_suit, SUIT_IS_NEEDED, answer);
+}
+
+static enum gz_err post_draft(void *ctx, struct page_call *call, json_t **answer)
+{
+    return run_on_suit(ctx, call, draft_suit, LOAN_WILL_DO, answer);
+}
+
+static enum gz_err post_review(void *ctx, struct page_call *call, json_t **answer)
+{
+    return run_on_suit(ctx, call, review_suit, SUIT_IS_NEEDED, answer);
+}
+
+static enum gz_err post_check(void *ctx, struct page_call *call, json_t **answer)
+{
+    return run_on_suit(ctx, call, check_suit, SUIT_IS_NEEDED, answer);
+}
+
+static enum gz_err post_file(void *ctx, struct page_call *call, json_t **answer)
+{
+    return run_on_suit(ctx, call, file_suit, SUIT_IS_NEEDED, answer);
+}
+
+const struct page_route suit_page_routes[] = {
+    {"GET /api/suits/{id}", get_suit},
+    {"GET /api/suits/{id}/papers", get_papers},
+    {"GET /api/suits/{id}/papers/{name}", get_pdf},
+    {"GET /api/suits/{id}/evidence/{record}", get_original},
+    {"POST /api/suits/{id}/verify", post_verify},
+    {"POST /api/suits/{id}/draft", post_draft},
+    {"POST /api/suits/{id}/review", post_review},
+    {"POST /api/suits/{id}/check", post_check},
+    {"POST /api/suits/{id}/file", post_file},
+};
+const size_t suit_page_routes_n = COUNT_OF(suit_page_routes);

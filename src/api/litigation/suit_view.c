@@ -18,6 +18,7 @@
 #include "app/litigation/suit/suit_sources.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/loan/loan_claim.h"
+#include "app/loan/loan_reach.h"
 #include "base/beijing.h"
 #include "core/json.h"
 #include "document/paper_page.h"
@@ -84,27 +85,17 @@ static enum gz_err read_view(const struct litigation *l, const char *handle, str
     return case_show_json(l, bytes_str(v->s.reference), false, &v->row, why);
 }
 
-static bool is_for_him(const struct account *who, const struct loan_facts *f)
-{
-    const struct voucher_record *contract = loan_fact_record(f, "loan.contract", 0);
-    return account_covers(who, loan_fact(f, contract, "lender"),
-                          loan_fact(f, contract, "sub_branch"));
-}
-
-enum gz_err suit_view_open(const struct litigation *l, const struct account *who, struct bytes id,
+enum gz_err suit_view_open(const struct litigation *l, const struct permit *permit, struct bytes id,
                            struct time now, struct suit_view *out, struct buf *why)
 {
-    static const char missing[] = "没有这件诉讼，或者它属于别的支行";
     DEFER(suit_view_fini) struct suit_view v = {0};
     struct matter                          m;
-    const enum gz_err                      e = find_suit(l->db, id, &v.s, &m);
-    if (e == GZ_MISSING) (void)buf_add_str(why, missing);
+    enum gz_err                            e = find_suit(l->db, id, &v.s, &m);
+    /* Of a destroyed loan there is only to tell that it was. */
+    if (e == GZ_OK && !matter_is_erased(&m)) e = loan_admit(l->bank, l->db, permit, m.id);
+    if (e == GZ_MISSING) (void)buf_add_str(why, "没有这件诉讼，或者它属于别的支行");
     TRY(e);
     TRY(v.s.id == 0 ? screen_view(l, m.handle, now, &v, why) : read_view(l, m.handle, &v, why));
-    if (!is_for_him(who, &v.facts)) {
-        (void)buf_add_str(why, missing);
-        return GZ_MISSING;
-    }
     suit_findings_advise(json_object_get(v.row, "findings"));
     *out = v;
     v = (struct suit_view){0};
@@ -251,7 +242,7 @@ static const char *why_not_file(const struct account *who, const struct suit_vie
     if (v->s.state != SUIT_APPROVED) return "复核通过以后才能提交";
     if (is_outdated(v)) return outdated;
     if (is_waiting_for_papers(v, at)) return "先照法院列出的改好，重新起草；另一人复核以后再交回。";
-    return who->role == ROLE_OFFICER ? "" : "由经办人提交。";
+    return account_may(who, ACT_SUIT_FILE) ? "" : "由经办人提交。";
 }
 
 /* Each act with the reason why it is not his to do, or "". */
@@ -276,7 +267,7 @@ static enum gz_err set_acts(const struct litigation *l, const struct account *wh
                             json_stringn(why.n == 0 ? "" : (const char *)why.p, why.n));
     }
     json_object_set_new(list, "draft",
-                        json_string(who->role == ROLE_OFFICER ? "" : "由经办人起草。"));
+                        json_string(account_may(who, ACT_SUIT_DRAFT) ? "" : "由经办人起草。"));
     json_object_set_new(list, "file", json_string(why_not_file(who, v, &at)));
     if (at.is_filed)
         json_object_set_new(json_object_get(page, "filed"), "is_waiting",

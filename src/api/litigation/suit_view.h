@@ -15,9 +15,9 @@ struct suit_view {
 };
 void suit_view_fini(struct suit_view *v); /* for DEFER: wipes */
 
-/* id: a suit's reference, or the matter's handle. GZ_MISSING: there is none, or his branch may not
- * see it. */
-enum gz_err suit_view_open(const struct litigation *l, const struct account *who, struct bytes id,
+/* id: a suit's reference, or the matter's handle. GZ_MISSING: there is none, or he does not reach
+ * it. */
+enum gz_err suit_view_open(const struct litigation *l, const struct permit *permit, struct bytes id,
                            struct time now, struct suit_view *out, struct buf *why);
 /* Is it a record of this loan? */
 bool        suit_view_has_record(const struct suit_view *v, struct bytes id);

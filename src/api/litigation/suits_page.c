@@ -3,6 +3,7 @@
 #include "api/litigation/case_json.h"
 #include "app/litigation/board/suit_overview.h"
 #include "app/litigation/litigation_pool.h"
+#include "app/loan/loan_reach.h"
 #include "host/json_ref.h"
 #include "store/evidence/search.h"
 #include "store/litigation/suit.h"
@@ -19,7 +20,7 @@ static enum gz_err list_suits(void *ctx, struct page_call *call, json_t **answer
     const struct suits_page *p = ctx;
     (void)answer;
     TRY(check_is_set_up(p, call));
-    TRY(suit_board_list(p->board, &call->who, &call->reply->body));
+    TRY(suit_board_list(p->board, &call->permit, &call->reply->body));
     call->reply->content_type = "application/json";
     call->reply->status = 200;
     return GZ_OK;
@@ -29,7 +30,7 @@ static enum gz_err show_loan(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct suits_page *p = ctx;
     TRY(check_is_set_up(p, call));
-    const enum gz_err e = suit_board_loan(p->board, &call->who, call->rest, answer);
+    const enum gz_err e = suit_board_loan(p->board, &call->permit, call->names[0], answer);
     if (e == GZ_MISSING)
         (void)buf_add_str(&call->why, "这笔贷款已经不在清单中：可能刚还清，或者已经起草诉讼");
     return e;
@@ -45,17 +46,16 @@ static enum gz_err refuse_draft(json_t *rows, const char *id, const char *why)
 }
 
 /* Another draft would take back what somebody has approved meanwhile: that is done at the suit. */
-static enum gz_err choose_loan(const struct suits_page *p, struct db *db,
-                               const struct page_call *call, const char *id, json_t *chosen,
-                               json_t *rows)
+static enum gz_err choose_loan(const struct litigation *l, const struct page_call *call,
+                               const char *id, json_t *chosen, json_t *rows)
 {
     DEFER(suit_fini) struct suit s = {0};
     int64_t                      matter_id = 0;
-    enum gz_err                  e = search_matter(db, bytes_str(id), &matter_id);
-    if (e == GZ_OK) e = suit_board_admit(p->board, &call->who, matter_id);
+    enum gz_err                  e = search_matter(l->db, bytes_str(id), &matter_id);
+    if (e == GZ_OK) e = loan_admit(l->bank, l->db, &call->permit, matter_id);
     if (e == GZ_MISSING) return refuse_draft(rows, id, "没有这笔贷款，或者它属于别的支行");
     TRY(e);
-    e = suit_of_matter(db, matter_id, &s);
+    e = suit_of_matter(l->db, matter_id, &s);
     if (e != GZ_OK && e != GZ_MISSING) return e;
     if (e == GZ_OK && s.state != SUIT_DRAFTING)
         return refuse_draft(rows, id, "已经有人起草了这笔贷款的诉讼");
@@ -88,8 +88,7 @@ static enum gz_err draft_loans(void *ctx, struct page_call *call, json_t **answe
     DEFER(litigation_give) struct litigation *l = NULL;
     TRY(litigation_take(p->site->pool, &l, &call->why));
     for (size_t i = 0; i < json_array_size(loans); i++)
-        TRY(choose_loan(p, l->db, call, json_string_value(json_array_get(loans, i)), chosen,
-                        refused));
+        TRY(choose_loan(l, call, json_string_value(json_array_get(loans, i)), chosen, refused));
     json_t *decisions = json_object_get(call->body, "decisions");
     if (decisions != NULL) json_object_set(request, "decisions", decisions);
     TRY(case_draft_json(l, &call->who, request, answer, &call->why));
@@ -98,7 +97,8 @@ static enum gz_err draft_loans(void *ctx, struct page_call *call, json_t **answe
 }
 
 const struct page_route suits_page_routes[] = {
-    {"GET", "suits", 0, list_suits},
-    {"GET", "loans/", 0, show_loan},
-    {"POST", "drafts", PAGE_ROLE(ROLE_OFFICER), draft_loans}};
+    {"GET /api/suits", list_suits},
+    {"GET /api/loans/{id}", show_loan},
+    {"POST /api/drafts", draft_loans},
+};
 const size_t suits_page_routes_n = COUNT_OF(suits_page_routes);

@@ -80,7 +80,7 @@ static void add_tasks(struct today *t, const struct board_case *c)
                                          .supplement_due = board_date(asked, "due_by"),
                                          .total = c->total,
                                          .fee = at->fee};
-    day_add_case(&state, t->who->role == ROLE_REVIEWER ? DAY_REVIEWER : DAY_OFFICER, t->day,
+    day_add_case(&state, account_may(t->who, ACT_SUIT_REVIEW) ? DAY_REVIEWER : DAY_OFFICER, t->day,
                  &t->tasks);
 }
 
@@ -314,9 +314,9 @@ enum gz_err today_json(const struct board_view *v, const struct robot_waiting *r
     t.since_s = beijing_midnight(t.day).s - DAY_S;
     calendar_init(&t.calendar, t.day);
     TRY(board_each(v, add_case, &t));
-    if (v->who->role == ROLE_OFFICER) {
+    if (account_may(v->who, ACT_SUIT_DRAFT)) {
         struct day_loans ready;
-        TRY(suit_board_ready(v->board, v->who, &ready));
+        TRY(suit_board_ready(v->board, v->permit, &ready));
         day_add_loans(&ready, t.day, &t.tasks);
     }
     day_add_others(DAY_ROBOT_ASKS, robots->asks, board_day(robots->asks_ms / 1000), &t.tasks);

@@ -36,7 +36,7 @@ static enum gz_err sign_in(struct phone_site *s, const json_t *request, struct t
     TURN_TAKE(s->turn);
     enum gz_err e =
         log_in(db, bytes_str(name), request_text(request, "password"), now, who, &wait_s);
-    if (e == GZ_OK && who->role != ROLE_BORROWER) e = GZ_DENIED;
+    if (e == GZ_OK && !account_may(who, ACT_PHONE_READ)) e = GZ_DENIED;
     if (e == GZ_DENIED)
         (void)buf_add_str(why, "身份证号码或密码不对。请再核对一遍；忘记密码，请到支行重设。");
     if (e == GZ_BUSY && wait_s > 0)
@@ -62,7 +62,7 @@ static enum gz_err get_person(void *ctx, int64_t id, struct account *who)
     struct phone_site *s = ctx;
     DB_SESSION(db, s->bank->pool);
     const enum gz_err e = account_get_id(db, id, who);
-    return e == GZ_OK && (who->is_disabled || who->role != ROLE_BORROWER) ? GZ_MISSING : e;
+    return e == GZ_OK && (who->is_disabled || !account_may(who, ACT_PHONE_READ)) ? GZ_MISSING : e;
 }
 
 struct page_people phone_site_people(struct phone_site *s)
@@ -106,24 +106,6 @@ static enum gz_err find_suit(const struct phone_view *s, struct page_call *call,
     return e;
 }
 
-/* "REFERENCE", "REFERENCE/steps", "REFERENCE/evidence/3/original". */
-static enum gz_err answer_suit(const struct phone_view *s, const struct phone_suit *p,
-                               struct bytes rest, struct page_call *call, json_t **answer)
-{
-    static const struct bytes evidence = BYTES_LIT("/evidence/");
-    uint64_t                  n = 0;
-    if (rest.n == 0) return phone_suit_json(s, p, answer);
-    if (bytes_eq(rest, BYTES_LIT("/steps"))) return phone_steps_json(p, answer);
-    if (!bytes_starts(rest, evidence)) return GZ_MISSING;
-    rest = bytes_slice(rest, evidence.n, rest.n);
-    const size_t end = bytes_find(rest, '/');
-    if (text_to_u64(bytes_slice(rest, 0, end), EVIDENCE_LINKS_MAX, &n) != GZ_OK) return GZ_MISSING;
-    const struct bytes what = bytes_slice(rest, end, rest.n);
-    const bool         is_certificate = bytes_eq(what, BYTES_LIT("/certificate"));
-    if (!is_certificate && !bytes_eq(what, BYTES_LIT("/original"))) return GZ_MISSING;
-    return phone_get_evidence(s, p, (size_t)n, is_certificate, call);
-}
-
 /* --- operations ------------------------------------------------------------------------------- */
 
 static enum gz_err get_home(void *ctx, struct page_call *call, json_t **answer)
@@ -133,18 +115,47 @@ static enum gz_err get_home(void *ctx, struct page_call *call, json_t **answer)
     return phone_get_home(&(struct phone_view){s->bank, db}, call, answer);
 }
 
-static enum gz_err get_suit(void *ctx, struct page_call *call, json_t **answer)
+enum suit_part { PART_SUIT, PART_STEPS, PART_ORIGINAL, PART_CERTIFICATE };
+
+static enum gz_err get_part(const struct phone_site *s, struct page_call *call, enum suit_part part,
+                            json_t **answer)
 {
-    struct phone_site *s = ctx;
-    const size_t       end = bytes_find(call->rest, '/');
-    const struct bytes reference = bytes_slice(call->rest, 0, end);
     DB_SESSION(db, s->bank->pool);
     const struct phone_view                  v = {s->bank, db};
     DEFER(phone_suit_fini) struct phone_suit p = {0};
-    TRY(find_suit(&v, call, reference, &p));
-    return answer_suit(&v, &p, bytes_slice(call->rest, end, call->rest.n), call, answer);
+    uint64_t                                 n = 0;
+    TRY(find_suit(&v, call, call->names[0], &p));
+    if (part == PART_SUIT) return phone_suit_json(&v, &p, answer);
+    if (part == PART_STEPS) return phone_steps_json(&p, answer);
+    if (text_to_u64(call->names[1], EVIDENCE_LINKS_MAX, &n) != GZ_OK) return GZ_MISSING;
+    return phone_get_evidence(&v, &p, (size_t)n, part == PART_CERTIFICATE, call);
 }
 
-const struct page_route phone_routes[] = {{"GET", "home", 0, get_home},
-                                          {"GET", "suits/", 0, get_suit}};
-const size_t            phone_routes_n = COUNT_OF(phone_routes);
+static enum gz_err get_suit(void *ctx, struct page_call *call, json_t **answer)
+{
+    return get_part(ctx, call, PART_SUIT, answer);
+}
+
+static enum gz_err get_steps(void *ctx, struct page_call *call, json_t **answer)
+{
+    return get_part(ctx, call, PART_STEPS, answer);
+}
+
+static enum gz_err get_original(void *ctx, struct page_call *call, json_t **answer)
+{
+    return get_part(ctx, call, PART_ORIGINAL, answer);
+}
+
+static enum gz_err get_certificate(void *ctx, struct page_call *call, json_t **answer)
+{
+    return get_part(ctx, call, PART_CERTIFICATE, answer);
+}
+
+const struct page_route phone_routes[] = {
+    {"GET /phone/api/home", get_home},
+    {"GET /phone/api/suits/{reference}", get_suit},
+    {"GET /phone/api/suits/{reference}/steps", get_steps},
+    {"GET /phone/api/suits/{reference}/evidence/{number}/original", get_original},
+    {"GET /phone/api/suits/{reference}/evidence/{number}/certificate", get_certificate},
+};
+const size_t phone_routes_n = COUNT_OF(phone_routes);

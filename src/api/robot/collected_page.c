@@ -7,6 +7,7 @@
 #include "app/litigation/brought/loan_collected.h"
 #include "app/litigation/suit/corrected_suit.h"
 #include "app/litigation/suit/screen_loan.h"
+#include "app/loan/loan_reach.h"
 #include "app/record/collected.h"
 #include "app/record/find_records.h"
 #include "base/beijing.h"
@@ -164,8 +165,8 @@ static enum gz_err show_collected(void *ctx, struct page_call *call, json_t **ou
     int64_t                                   matter_id = 0;
     DEFER(litigation_give) struct litigation *l = NULL;
     TRY(litigation_take(p->pool, &l, &call->why));
-    enum gz_err e = find_matter(l->db, call->rest, &matter_id);
-    if (e == GZ_OK) e = suit_board_admit(p->board, &call->who, matter_id);
+    enum gz_err e = find_matter(l->db, call->names[0], &matter_id);
+    if (e == GZ_OK) e = loan_admit(l->bank, l->db, &call->permit, matter_id);
     if (e == GZ_MISSING) (void)buf_add_str(&call->why, "没有这笔贷款，或者它属于别的支行");
     TRY(e);
     e = robot_collection_get(l->db, matter_id, &c);
@@ -180,5 +181,7 @@ static enum gz_err show_collected(void *ctx, struct page_call *call, json_t **ou
     return GZ_OK;
 }
 
-const struct page_route collected_page_routes[] = {{"GET", "loans/*/collected", 0, show_collected}};
-const size_t            collected_page_routes_n = COUNT_OF(collected_page_routes);
+const struct page_route collected_page_routes[] = {
+    {"GET /api/loans/{id}/collected", show_collected},
+};
+const size_t collected_page_routes_n = COUNT_OF(collected_page_routes);

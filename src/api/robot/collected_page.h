@@ -2,14 +2,12 @@
  */
 #pragma once
 #include "api/page_site.h"
-#include "app/litigation/board/suit_board.h"
 #include "app/litigation/litigation_pool.h"
 #include "app/robot/robot_office.h"
 
 struct collected_page {
     const struct robot_office *office; /* its flows and bank */
-    struct litigation_pool    *pool;
-    struct suit_board         *board; /* NULL: no settings for suits, so nobody is shown anything */
+    struct litigation_pool    *pool; /* NULL: no settings for suits, so nobody is shown anything */
 };
 /* Their ctx: struct collected_page *. */
 extern const struct page_route collected_page_routes[];

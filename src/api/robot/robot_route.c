@@ -215,77 +215,91 @@ static enum gz_err act_reply(struct robot_office *o, const struct account *who, 
     return e;
 }
 
-enum speaker { ROBOT, OWNER, STAFF };
 typedef enum gz_err (*own_act)(struct robot_office *o, const json_t *r, json_t **answer,
                                struct buf *why);
 typedef enum gz_err (*staff_act)(struct robot_office *o, const struct account *who, const json_t *r,
                                  json_t **answer, struct buf *why);
 static const struct {
-    const char  *name;
-    enum speaker speaker;
-    own_act      own;
-    staff_act    staff; /* who says who he is */
+    const char *route;
+    own_act     own;
+    staff_act   staff; /* who says who he is */
 } acts[] = {
-    {"lease", ROBOT, act_lease, NULL},     {"beat", ROBOT, act_beat, NULL},
-    {"paper", ROBOT, act_paper, NULL},     {"save", ROBOT, act_save, NULL},
-    {"file", ROBOT, act_file, NULL},       {"ask", ROBOT, act_ask, NULL},
-    {"answer", ROBOT, act_answer, NULL},   {"end", ROBOT, act_end, NULL},
-    {"account", OWNER, act_account, NULL}, {"permission", OWNER, act_permission, NULL},
-    {"collect", STAFF, NULL, act_collect}, {"list", STAFF, NULL, act_list},
-    {"stop", STAFF, NULL, act_stop},       {"again", STAFF, NULL, act_again},
-    {"reply", STAFF, NULL, act_reply},
+    {"POST /control/robots:lease", act_lease, NULL},
+    {"POST /control/robots:beat", act_beat, NULL},
+    {"POST /control/robots:paper", act_paper, NULL},
+    {"POST /control/robots:save", act_save, NULL},
+    {"POST /control/robots:file(task)", act_file, NULL},
+    {"POST /control/robots:ask", act_ask, NULL},
+    {"POST /control/robots:answer", act_answer, NULL},
+    {"POST /control/robots:end", act_end, NULL},
+    {"POST /control/robots:account", act_account, NULL},
+    {"POST /control/robots:permission", act_permission, NULL},
+    {"POST /control/robots:collect", NULL, act_collect},
+    {"POST /control/robots:list", NULL, act_list},
+    {"POST /control/robots:stop", NULL, act_stop},
+    {"POST /control/robots:again", NULL, act_again},
+    {"POST /control/robots:reply", NULL, act_reply},
 };
 
-/* most: the last of those who may speak here. */
-static enum gz_err run_act(struct robot_site *site, enum speaker most, const json_t *r,
+static enum gz_err run_act(struct robot_site *site, const struct route *route, const json_t *r,
                            json_t **answer, struct buf *why)
 {
-    const struct bytes act = request_text(r, "act");
-    struct account     who;
-    if (site->office.flows == NULL) {
-        (void)buf_add_str(why, "没有可用的流程：请看银行进程的日志");
-        return GZ_MISSING;
-    }
-    /* Its papers take a second: robots go on meanwhile. A robot's own file names its task. */
-    if (most >= STAFF && bytes_eq(act, BYTES_LIT("file")) && json_object_get(r, "task") == NULL)
-        return site_door_file(&site->door, r, answer, why);
     struct robot_office office = site->office;
+    struct account      who;
+    /* Its papers take a second: robots go on meanwhile. */
+    if (route->act == ACT_SUIT_FILE) return site_door_file(&site->door, route, r, answer, why);
     DB_SESSION(db, office.bank->pool);
     office.db = db;
     TURN_TAKE(site->turn);
+    TRY(request_admit(db, route, r, &who, why));
     for (size_t i = 0; i < COUNT_OF(acts); i++) {
-        if (!bytes_eq(act, bytes_str(acts[i].name))) continue;
-        if (acts[i].speaker > most) {
-            (void)buf_add_str(why, "这个套接字只供机器人领取和交回任务");
-            return GZ_DENIED;
-        }
-        if (acts[i].own != NULL) return acts[i].own(&office, r, answer, why);
-        TRY(request_log_in(db, r, clock_now(), &who, why));
-        return acts[i].staff(&office, &who, r, answer, why);
+        if (!route_is(route, acts[i].route)) continue;
+        return acts[i].own != NULL ? acts[i].own(&office, r, answer, why)
+                                   : acts[i].staff(&office, &who, r, answer, why);
     }
-    (void)buf_add_str(why,
-                      "act: lease, beat, paper, save, file, ask, answer, end, account, permission, "
-                      "collect, list, stop, again, reply or file");
-    return GZ_MALFORMED;
+    return GZ_MISSING;
 }
 
-static enum gz_err handle_act(struct robot_site *site, enum speaker most,
+static enum gz_err find_act(enum route_door door, const struct http_request *r,
+                            const json_t *request, struct routed *out, struct buf *why)
+{
+    if (route_find(door, r, request, out) != GZ_OK) {
+        (void)buf_add_str(why, "act: lease, beat, paper, save, file, ask, answer, end, account, "
+                               "permission, collect, list, stop, again, reply or file");
+        return GZ_MALFORMED;
+    }
+    if (door != AT_ROBOT_SOCKET || permission_names(out->route->act, ROLE_ROBOT)) return GZ_OK;
+    (void)buf_add_str(why, "这个套接字只供机器人领取和交回任务");
+    return GZ_DENIED;
+}
+
+static enum gz_err check_flows(const struct robot_site *site, struct buf *why)
+{
+    if (site->office.flows != NULL) return GZ_OK;
+    (void)buf_add_str(why, "没有可用的流程：请看银行进程的日志");
+    return GZ_MISSING;
+}
+
+static enum gz_err handle_act(struct robot_site *site, enum route_door door,
                               const struct http_request *r, struct http_reply *reply)
 {
     DEFER(json_unref) json_t  *request = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
     DEFER(json_unref) json_t  *answer = NULL;
     DEFER(buf_fini) struct buf why = {0};
-    const enum gz_err          e = run_act(site, most, request, &answer, &why);
+    struct routed              found;
+    enum gz_err                e = check_flows(site, &why);
+    if (e == GZ_OK) e = find_act(door, r, request, &found, &why);
+    if (e == GZ_OK) e = run_act(site, found.route, request, &answer, &why);
     if (e == GZ_OK && answer == NULL) answer = json_object();
     return request_answer(e, answer, &why, reply);
 }
 
 enum gz_err robot_handle_robot(void *ctx, const struct http_request *r, struct http_reply *reply)
 {
-    return handle_act(ctx, ROBOT, r, reply);
+    return handle_act(ctx, AT_ROBOT_SOCKET, r, reply);
 }
 
 enum gz_err robot_handle(void *ctx, const struct http_request *r, struct http_reply *reply)
 {
-    return handle_act(ctx, STAFF, r, reply);
+    return handle_act(ctx, AT_BANK_SOCKET, r, reply);
 }

@@ -35,7 +35,7 @@ static enum gz_err check_is_set_up(const struct robots_page *p, struct page_call
 static enum gz_err number_of_path(const struct page_call *call, int64_t *out)
 {
     uint64_t n = 0;
-    if (text_to_u64(call->rest, INT64_MAX, &n) != GZ_OK) return GZ_MISSING;
+    if (text_to_u64(call->names[0], INT64_MAX, &n) != GZ_OK) return GZ_MISSING;
     *out = (int64_t)n;
     return GZ_OK;
 }
@@ -45,8 +45,10 @@ static enum gz_err number_of_path(const struct page_call *call, int64_t *out)
 static enum gz_err view_begin(struct robots_page *p, struct page_call *call, struct robots_view *v)
 {
     TRY(check_is_set_up(p, call));
-    *v = (struct robots_view){p->office, call, {p->board, &call->who, call->house, 0, false}};
-    return db_session_open(p->office.bank->pool, &v->office.db);
+    *v = (struct robots_view){p->office, call, {.bank = p->office.bank, .permit = &call->permit}};
+    TRY(db_session_open(p->office.bank->pool, &v->office.db));
+    v->loans.db = v->office.db;
+    return GZ_OK;
 }
 
 static void view_end(struct robots_view *v) /* for DEFER */
@@ -68,7 +70,7 @@ static enum gz_err get_waiting(void *ctx, struct page_call *call, json_t **answe
     DEFER(view_end) struct robots_view v = {0};
     TRY(view_begin(p, call, &v));
     struct robot_waiting w;
-    TRY(robot_waiting_count(v.office.db, &v.loans, &w));
+    TRY(robot_waiting_count(&v.loans, &w));
     *answer = json_pack("{s:I, s:I, s:I}", "questions", (json_int_t)w.asks, "stopped",
                         (json_int_t)w.stopped, "scans", (json_int_t)w.scans);
     return GZ_OK;
@@ -113,7 +115,7 @@ static enum gz_err get_flow(void *ctx, struct page_call *call, json_t **answer)
     struct robots_page                *p = ctx;
     DEFER(view_end) struct robots_view v = {0};
     TRY(view_begin(p, call, &v));
-    const enum gz_err e = robots_flow_json(&v, call->rest, answer);
+    const enum gz_err e = robots_flow_json(&v, call->names[0], answer);
     if (e == GZ_MISSING) (void)buf_add_str(&call->why, "没有这个流程：它的文件可能改了名");
     return e;
 }
@@ -321,17 +323,17 @@ static enum gz_err post_again(void *ctx, struct page_call *call, json_t **answer
 }
 
 const struct page_route robots_page_routes[] = {
-    {"GET", "robots", 0, get_overview},
-    {"GET", "robots/waiting", 0, get_waiting},
-    {"GET", "robots/rounds", 0, get_rounds},
-    {"GET", "robots/tasks/", 0, get_run},
-    {"GET", "robots/pictures/", 0, get_picture},
-    {"GET", "robots/questions/", 0, get_question_picture},
-    {"GET", "robots/flows", 0, get_flows},
-    {"GET", "robots/flows/", 0, get_flow},
-    {"POST", "robots/collect", PAGE_ROLE(ROLE_OFFICER), post_collect},
-    {"POST", "robots/reply", 0, post_reply},
-    {"POST", "robots/stop", 0, post_stop},
-    {"POST", "robots/again", 0, post_again},
+    {"GET /api/robots", get_overview},
+    {"GET /api/robots/waiting", get_waiting},
+    {"GET /api/robots/rounds", get_rounds},
+    {"GET /api/robots/tasks/{id}", get_run},
+    {"GET /api/robots/pictures/{id}", get_picture},
+    {"GET /api/robots/questions/{id}", get_question_picture},
+    {"GET /api/robots/flows", get_flows},
+    {"GET /api/robots/flows/{id}", get_flow},
+    {"POST /api/robots/collect", post_collect},
+    {"POST /api/robots/reply", post_reply},
+    {"POST /api/robots/stop", post_stop},
+    {"POST /api/robots/again", post_again},
 };
 const size_t robots_page_routes_n = COUNT_OF(robots_page_routes);

@@ -20,8 +20,7 @@
 
 struct robots_page {
     struct robot_office office;
-    struct suit_board  *board;  /* whose loan it is; NULL: suits are not set up here */
-    pthread_mutex_t     turn;   /* to collect: a loan that is asked for twice at once counts once */
+    pthread_mutex_t     turn; /* to collect: a loan that is asked for twice at once counts once */
 };
 extern const struct page_route robots_page_routes[]; /* ctx = struct robots_page * */
 extern const size_t            robots_page_routes_n;

@@ -2,10 +2,12 @@
 
 #include "api/person_request.h"
 #include "app/litigation/filing/file_suit.h"
+#include "app/loan/loan_reach.h"
 #include "app/robot/robot_accounts.h"
 #include "app/robot/robot_traces.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "store/litigation/suit.h"
 
 /* The flows that know courts' sites. */
 static const char file_flow[] = "court-filing", mend_flow[] = "court-supplement";
@@ -73,14 +75,14 @@ static enum gz_err file_one(const struct site_door *d, const struct litigation *
     return suit_file_on_site(l, who, reference, batch, &way, why);
 }
 
-enum gz_err site_door_file(const struct site_door *d, const json_t *request, json_t **answer,
-                           struct buf *why)
+enum gz_err site_door_file(const struct site_door *d, const struct route *route,
+                           const json_t *request, json_t **answer, struct buf *why)
 {
     DEFER(litigation_give) struct litigation *l = NULL;
     struct account                            who;
     bool                                      has_interface;
     TRY(litigation_take(d->suits, &l, why));
-    TRY(request_log_in(l->db, request, clock_now(), &who, why));
+    TRY(request_admit(l->db, route, request, &who, why));
     TRY(file_one(d, l, &who, request_text(request, "reference"), request_text(request, "batch"),
                  &has_interface, why));
     *answer = json_pack("{s:s}", "way", has_interface ? "interface" : "site");
@@ -98,7 +100,7 @@ static enum gz_err file_from_page(const struct site_door *d, const struct litiga
     DEFER(suit_fini) struct suit s = {0};
     bool                         has_interface;
     enum gz_err                  e = suit_get(l->db, bytes_str(reference), &s);
-    if (e == GZ_OK) e = suit_board_admit(d->board, &call->who, s.matter_id);
+    if (e == GZ_OK) e = loan_admit(l->bank, l->db, &call->permit, s.matter_id);
     if (e == GZ_OK)
         e = file_one(d, l, &call->who, bytes_str(reference), request_text(call->body, "batch"),
                      &has_interface, &why);
@@ -131,6 +133,6 @@ static enum gz_err post_site(void *ctx, struct page_call *call, json_t **answer)
 }
 
 const struct page_route site_door_routes[] = {
-    {"POST", "filings/site", PAGE_ROLE(ROLE_OFFICER), post_site},
+    {"POST /api/filings/site", post_site},
 };
 const size_t site_door_routes_n = COUNT_OF(site_door_routes);

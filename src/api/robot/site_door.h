@@ -2,7 +2,6 @@
  * are stored in one transaction. Where the court has an interface, that is taken instead. */
 #pragma once
 #include "api/page_site.h"
-#include "app/litigation/board/suit_board.h"
 #include "app/litigation/litigation_pool.h"
 #include "app/robot/robot_office.h"
 
@@ -11,15 +10,14 @@ enum { SITE_TOGETHER_MAX = 1000 /* suits handed in by one call */ };
 struct site_door {
     const struct robot_office *office; /* its db is not used */
     struct litigation_pool    *suits;
-    struct suit_board         *board; /* for pages */
-    bool  has_interface;              /* the bank's configuration names the courts' platform */
+    bool  has_interface; /* the bank's configuration names the courts' platform */
     void *ctx;
     void (*filed)(void *ctx); /* there is something for the courts' platform */
 };
 
 /* {"user","password","reference","batch"} → {"way": "site" | "interface"}. */
-enum gz_err site_door_file(const struct site_door *d, const json_t *request, json_t **answer,
-                           struct buf *why);
+enum gz_err site_door_file(const struct site_door *d, const struct route *route,
+                           const json_t *request, json_t **answer, struct buf *why);
 
 /* POST filings/site {"references","batch"} → {"filed":[…],"refused":[{"reference","why"}]}; ctx =
  * struct site_door *. */

@@ -50,10 +50,15 @@ struct search {
     bool                     is_sent_away; /* this court has had one of that name */
 };
 
+static bool is_reached(const struct court_desk *d, struct bytes court)
+{
+    return permit_reaches(&d->permit, &(struct thing){.unit = court});
+}
+
 static enum gz_err note_sent_away(void *ctx, const struct filed_transfer *t)
 {
     struct search *s = ctx;
-    s->is_sent_away |= bytes_eq(t->from, bytes_str(s->desk->who.branch));
+    s->is_sent_away |= is_reached(s->desk, t->from);
     return GZ_OK;
 }
 
@@ -61,7 +66,7 @@ static enum gz_err is_it(void *ctx, const struct filing_row *f)
 {
     struct search *s = ctx;
     if (s->filer_id != 0 && f->filer_id != s->filer_id) return GZ_OK;
-    if (strcmp(f->court, s->desk->who.branch) != 0) /* as if it were not there, unless it was */
+    if (!is_reached(s->desk, bytes_str(f->court))) /* as if it were not there, unless it was */
         return filed_transfer_list(s->desk->db, f->id, note_sent_away, s);
     s->n++;
     return filing_row_get_id(s->desk->db, f->id, s->found);
@@ -344,37 +349,45 @@ static enum gz_err act_dismiss(struct doing *d, enum court_state to)
 /* Which filings it is for. */
 enum act_object { OF_SUIT = 1, OF_REQUEST = 2 };
 static const struct {
-    const char       *name;
-    enum account_role role;
-    enum court_state  to;
+    const char      *name;
+    enum act         act;
+    enum court_state to;
     enum gz_err (*run)(struct doing *d, enum court_state to);
     unsigned objects;
 } acts[] = {
-    {"accept", ROLE_CLERK, COURT_ACCEPTED, act_accept, OF_SUIT},
-    {"supplement", ROLE_CLERK, COURT_SUPPLEMENT_DUE, act_supplement, OF_SUIT},
-    {"return", ROLE_CLERK, COURT_RETURNED, act_return, OF_SUIT},
-    {"transfer", ROLE_CLERK, COURT_RECEIVED, act_transfer, OF_SUIT},
-    {"notice", ROLE_CLERK, COURT_ACCEPTED, act_notice, OF_SUIT},
-    {"correct", ROLE_CLERK, COURT_ACCEPTED, act_correct, OF_SUIT},
-    {"uphold", ROLE_JUDGE, COURT_ACCEPTED, act_uphold, OF_SUIT},
-    {"dismiss", ROLE_JUDGE, COURT_ACCEPTED, act_dismiss, OF_SUIT},
-    {"grant", ROLE_JUDGE, COURT_ACCEPTED, act_rule, OF_REQUEST},
-    {"refuse", ROLE_JUDGE, COURT_REFUSED, act_rule, OF_SUIT | OF_REQUEST},
-    {"withdraw", ROLE_JUDGE, COURT_WITHDRAWN, act_rule, OF_SUIT},
-    {"deem-withdrawn", ROLE_JUDGE, COURT_DEEMED_WITHDRAWN, act_rule, OF_SUIT},
+    {"accept", ACT_DESK_DECIDE, COURT_ACCEPTED, act_accept, OF_SUIT},
+    {"supplement", ACT_DESK_DECIDE, COURT_SUPPLEMENT_DUE, act_supplement, OF_SUIT},
+    {"return", ACT_DESK_DECIDE, COURT_RETURNED, act_return, OF_SUIT},
+    {"transfer", ACT_DESK_DECIDE, COURT_RECEIVED, act_transfer, OF_SUIT},
+    {"notice", ACT_DESK_DECIDE, COURT_ACCEPTED, act_notice, OF_SUIT},
+    {"correct", ACT_DESK_CORRECT, COURT_ACCEPTED, act_correct, OF_SUIT},
+    {"uphold", ACT_DESK_RULE, COURT_ACCEPTED, act_uphold, OF_SUIT},
+    {"dismiss", ACT_DESK_RULE, COURT_ACCEPTED, act_dismiss, OF_SUIT},
+    {"grant", ACT_DESK_RULE, COURT_ACCEPTED, act_rule, OF_REQUEST},
+    {"refuse", ACT_DESK_RULE, COURT_REFUSED, act_rule, OF_SUIT | OF_REQUEST},
+    {"withdraw", ACT_DESK_RULE, COURT_WITHDRAWN, act_rule, OF_SUIT},
+    {"deem-withdrawn", ACT_DESK_RULE, COURT_DEEMED_WITHDRAWN, act_rule, OF_SUIT},
 };
 
+bool desk_may(const struct court_desk *d, const char *name)
+{
+    for (size_t i = 0; i < COUNT_OF(acts); i++)
+        if (strcmp(acts[i].name, name) == 0) return account_may(&d->who, acts[i].act);
+    return false;
+}
+
+/* The router has asked too, but the upload of a ruling names its act in the query. */
 static enum gz_err run_act(struct doing *d)
 {
     for (size_t i = 0; i < COUNT_OF(acts); i++) {
         if (strcmp(acts[i].name, d->order->act) != 0) continue;
-        if (acts[i].role != d->desk->who.role)
-            return refuse_act(d->why, GZ_DENIED, "这一步不由您的角色办理");
+        if (!account_may(&d->desk->who, acts[i].act))
+            return refuse_act(d->why, GZ_DENIED, permission_refusal(acts[i].act));
         if ((acts[i].objects & (d->f->about_id == 0 ? OF_SUIT : OF_REQUEST)) == 0)
             return refuse_act(d->why, GZ_CONFLICT,
                               d->f->about_id == 0 ? "准许的是对已立案件的申请：请写该申请的编号"
                                                   : "这是对另一案的申请：请对原案办理这一步");
-        d->entry.by = acts[i].role == ROLE_JUDGE ? BY_JUDGE : BY_CLERK;
+        d->entry.by = acts[i].act == ACT_DESK_RULE ? BY_JUDGE : BY_CLERK;
         return acts[i].run(d, acts[i].to);
     }
     return refuse_act(d->why, GZ_MALFORMED, "没有这种操作");
@@ -475,7 +488,7 @@ enum gz_err desk_list(struct court_desk *d, enum court_state state, json_t **out
 {
     *out = json_array();
     if (*out == NULL) return GZ_MEMORY;
-    return filing_row_at_desk(d->db, bytes_str(d->who.branch), state, add_status, *out);
+    return filing_row_at_desk(d->db, permit_unit(&d->permit), state, add_status, *out);
 }
 
 struct lacking {
@@ -493,7 +506,7 @@ static enum gz_err add_lacking(void *ctx, const struct filing_row *f)
 
 enum gz_err desk_list_unnoticed(struct court_desk *d, json_t **out)
 {
-    const struct bytes court = bytes_str(d->who.branch);
+    const struct bytes court = permit_unit(&d->permit);
     struct lacking     l = {d, json_array()};
     *out = l.list;
     if (l.list == NULL) return GZ_MEMORY;

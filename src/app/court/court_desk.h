@@ -13,8 +13,9 @@ struct court_filer;
 struct court_desk {
     const struct court       *court;
     struct db                *db;
-    struct account            who; /* branch: code of his court */
-    struct time               now;
+    struct account            who;
+    struct permit permit; /* for what he has come; in no house, so he reaches his own court */
+    struct time   now;
     /* One whose key is open already, for a list of many filings; may be NULL. */
     const struct court_filer *filer;
 };
@@ -40,6 +41,8 @@ struct desk_order {
  * then. */
 enum gz_err desk_act(struct court_desk *d, const struct desk_order *o, struct filing_row *out,
                      struct buf *why);
+/* Is the act of this name for his role? */
+bool        desk_may(const struct court_desk *d, const char *name);
 /* Has it nothing but blanks, of either width? */
 bool        desk_text_is_blank(struct bytes text);
 /* The filing of this name. GZ_MISSING: this court has none. GZ_CONFLICT: several filers have. */

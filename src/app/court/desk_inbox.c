@@ -50,7 +50,7 @@ static enum gz_err view_registered(const struct court_desk *d, const struct fili
     DEFER(filing_row_fini) struct filing_row request = {0};
     bool                                     is_due = false;
     *out = VIEW_ACCEPTED;
-    if (d->who.role == ROLE_CLERK) {
+    if (desk_may(d, "notice")) {
         TRY(notice_due_has(d->db, f->id, &is_due));
         if (is_due) *out = VIEW_NOTICE;
         return GZ_OK;
@@ -114,7 +114,7 @@ static enum gz_err count_referred(void *ctx, const struct filing_row *f)
 enum gz_err desk_counts(const struct court_desk *d, json_t **out)
 {
     struct counting    c = {.desk = d, .today = date_to_days(date_in_beijing(d->now))};
-    const struct bytes code = bytes_str(d->who.branch);
+    const struct bytes code = permit_unit(&d->permit);
     uint64_t           notices = 0;
     TRY(filing_row_at_desk(d->db, code, COURT_RECEIVED, count_one, &c));
     TRY(filing_row_at_desk(d->db, code, COURT_SUPPLEMENT_DUE, count_one, &c));
@@ -173,7 +173,7 @@ static enum gz_err note_told(void *ctx, const struct filing_row *f)
 static enum gz_err note_all(struct listing *l)
 {
     const struct court_desk *d = l->desk;
-    const struct bytes       court = bytes_str(d->who.branch);
+    const struct bytes       court = permit_unit(&d->permit);
     if (l->search->view == VIEW_TOLD) return told_entry_filings(d->db, court, note_told, l);
     for (enum court_state state = COURT_RECEIVED; state <= COURT_DEEMED_WITHDRAWN; state++)
         TRY(filing_row_at_desk(d->db, court, state, note_one, l));

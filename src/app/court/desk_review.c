@@ -243,25 +243,18 @@ static bool is_lapsed(const struct looking *l)
 static json_t *acts_json(const struct looking *l)
 {
     static const struct {
-        enum account_role role;
-        enum court_state  state;
-        const char       *act;
-    } rows[] = {{ROLE_CLERK, COURT_RECEIVED, "accept"},
-                {ROLE_CLERK, COURT_RECEIVED, "supplement"},
-                {ROLE_CLERK, COURT_RECEIVED, "transfer"},
-                {ROLE_CLERK, COURT_SUPPLEMENT_DUE, "accept"},
-                {ROLE_CLERK, COURT_SUPPLEMENT_DUE, "return"},
-                {ROLE_CLERK, COURT_SUPPLEMENT_DUE, "transfer"},
-                {ROLE_CLERK, COURT_ACCEPTED, "notice"},
-                {ROLE_CLERK, COURT_CONCLUDED, "notice"},
-                {ROLE_JUDGE, COURT_RECEIVED, "refuse"},
-                {ROLE_JUDGE, COURT_SUPPLEMENT_DUE, "refuse"},
-                {ROLE_JUDGE, COURT_RETURNED, "refuse"},
-                {ROLE_JUDGE, COURT_ACCEPTED, "withdraw"},
-                {ROLE_JUDGE, COURT_ACCEPTED, "deem-withdrawn"}};
+        enum court_state state;
+        const char      *act;
+    } rows[] = {{COURT_RECEIVED, "accept"},        {COURT_RECEIVED, "supplement"},
+                {COURT_RECEIVED, "transfer"},      {COURT_SUPPLEMENT_DUE, "accept"},
+                {COURT_SUPPLEMENT_DUE, "return"},  {COURT_SUPPLEMENT_DUE, "transfer"},
+                {COURT_ACCEPTED, "notice"},        {COURT_CONCLUDED, "notice"},
+                {COURT_RECEIVED, "refuse"},        {COURT_SUPPLEMENT_DUE, "refuse"},
+                {COURT_RETURNED, "refuse"},        {COURT_ACCEPTED, "withdraw"},
+                {COURT_ACCEPTED, "deem-withdrawn"}};
     json_t *acts = json_array();
     for (size_t i = 0; i < COUNT_OF(rows) && l->view != VIEW_APPROVED; i++) {
-        if (rows[i].role != l->desk->who.role || rows[i].state != l->f.state) continue;
+        if (rows[i].state != l->f.state || !desk_may(l->desk, rows[i].act)) continue;
         if (strcmp(rows[i].act, "return") == 0 && !is_lapsed(l)) continue;
         if (strcmp(rows[i].act, "notice") == 0 && l->view != VIEW_NOTICE) continue;
         (void)json_array_append_new(acts, json_string(rows[i].act));
@@ -275,14 +268,14 @@ static json_t *registration_json(const struct looking *l)
     static const char *const referrals[] = {
         [REFERRAL_NONE] = "none", [REFERRAL_OPEN] = "open", [REFERRAL_DISMISSED] = "dismissed"};
     const enum referral referral = registration_referral(&l->f);
-    const bool          is_clerk = l->desk->who.role == ROLE_CLERK;
+    const bool          may_correct = desk_may(l->desk, "correct");
     const bool          goes_on = l->f.state == COURT_ACCEPTED && referral == REFERRAL_NONE;
     if (l->f.about_id != 0 || (l->f.state != COURT_ACCEPTED && l->f.state != COURT_CONCLUDED))
         return NULL;
     return json_pack("{s:o, s:s, s:b, s:b, s:b}", "values", registration_values(l->line),
-                     "referral", referrals[referral], "can_correct", is_clerk, "can_pass_on",
-                     is_clerk && goes_on, "can_rule",
-                     l->desk->who.role == ROLE_JUDGE && referral == REFERRAL_OPEN);
+                     "referral", referrals[referral], "can_correct", may_correct, "can_pass_on",
+                     may_correct && goes_on, "can_rule",
+                     desk_may(l->desk, "uphold") && referral == REFERRAL_OPEN);
 }
 
 struct requests {
@@ -304,8 +297,7 @@ static enum gz_err add_request(void *ctx, const struct filing_row *f)
 static json_t *requests_json(const struct looking *l)
 {
     struct requests r = {l, json_array()};
-    if (l->desk->who.role == ROLE_JUDGE)
-        (void)!filing_row_about(l->desk->db, l->f.id, add_request, &r);
+    if (desk_may(l->desk, "grant")) (void)!filing_row_about(l->desk->db, l->f.id, add_request, &r);
     return r.list;
 }
 
@@ -385,16 +377,15 @@ static json_t *told_json(const struct looking *l)
     size_t                    i;
     if (told_entries_list(l->desk->db, &l->f, &told) != GZ_OK) return list;
     json_array_foreach(told, i, row) {
-        const json_t     *entry = json_object_get(row, "entry");
-        enum account_role role = ROLE_CLERK;
-        (void)!account_role_of(json_member_str(row, "role"), &role);
+        const json_t  *entry = json_object_get(row, "entry");
+        const enum act act = told_entry_act(entry);
         (void)json_array_append_new(
-            list,
-            json_pack("{s:O, s:b, s:s, s:s, s:O, s:O*, s:O*}", "id", json_object_get(row, "id"),
-                      "is_his", role == l->desk->who.role, "who", account_role_label(role), "label",
-                      review_label(l->policy, json_member_str(entry, "code")), "at",
-                      json_object_get(entry, "at"), "text", json_object_get(entry, "text"), "files",
-                      json_object_get(entry, "files")));
+            list, json_pack("{s:O, s:b, s:s, s:s, s:O, s:O*, s:O*}", "id",
+                            json_object_get(row, "id"), "is_his", account_may(&l->desk->who, act),
+                            "who", role_label(permission_first_role(act)), "label",
+                            review_label(l->policy, json_member_str(entry, "code")), "at",
+                            json_object_get(entry, "at"), "text", json_object_get(entry, "text"),
+                            "files", json_object_get(entry, "files")));
     }
     return list;
 }

@@ -149,7 +149,7 @@ enum gz_err desk_transfers(const struct court_desk *d, const char *sought, json_
 {
     DEFER(json_unref) json_t *list = json_array();
     struct transfer_search    s = {d, sought, list};
-    TRY(filed_transfer_list_from(d->db, bytes_str(d->who.branch), add_transfer, &s));
+    TRY(filed_transfer_list_from(d->db, permit_unit(&d->permit), add_transfer, &s));
     *out = json_incref(list);
     return GZ_OK;
 }

@@ -244,14 +244,14 @@ enum gz_err told_entries_take(struct db *db, const struct filing_row *f,
 /* --- who decides ------------------------------------------------------------------------------ */
 
 /* What takes a ruling or a judgment is the judge's. */
-static enum account_role role_of(const json_t *entry)
+enum act told_entry_act(const json_t *entry)
 {
     static const char *const rulings[] = {
         "refused",  "withdrawn", "deemed_withdrawn", "dismissed", "jurisdiction_ruled",
         "decision", "finding",   "appeal_decision",  "preserved", "released"};
     for (size_t i = 0; i < COUNT_OF(rulings); i++)
-        if (strcmp(rulings[i], json_member_str(entry, "code")) == 0) return ROLE_JUDGE;
-    return is_by(entry, BY_JUDGE) ? ROLE_JUDGE : ROLE_CLERK;
+        if (strcmp(rulings[i], json_member_str(entry, "code")) == 0) return ACT_DESK_RULE;
+    return is_by(entry, BY_JUDGE) ? ACT_DESK_RULE : ACT_DESK_DECIDE;
 }
 
 /* Has it come back by itself? An approval is for the number alone. */
@@ -288,9 +288,10 @@ enum gz_err told_entries_list(struct db *db, const struct filing_row *f, json_t 
     for (;;) {
         DEFER(json_unref) json_t *told = NULL;
         if ((e = next_told(db, f, own, &id, &told)) != GZ_OK) break;
-        const json_t *entry = json_object_get(told, "entry");
-        json_t       *row = json_pack("{s:I, s:s, s:O}", "id", (json_int_t)id, "role",
-                                      account_role_name(role_of(entry)), "entry", entry);
+        const json_t   *entry = json_object_get(told, "entry");
+        const enum role whose = permission_first_role(told_entry_act(entry));
+        json_t *row = json_pack("{s:I, s:s, s:O}", "id", (json_int_t)id, "role", role_name(whose),
+                                "entry", entry);
         if (json_array_append_new(list, row) != 0) return GZ_MEMORY;
     }
     if (e != GZ_MISSING) return e;
@@ -325,7 +326,7 @@ enum gz_err told_entries_filings(const struct court_desk *d, json_t **out)
 {
     DEFER(json_unref) json_t *statuses = json_array();
     struct listing            l = {d->db, statuses};
-    TRY(told_entry_filings(d->db, bytes_str(d->who.branch), add_waiting, &l));
+    TRY(told_entry_filings(d->db, permit_unit(&d->permit), add_waiting, &l));
     *out = json_incref(statuses);
     return GZ_OK;
 }
@@ -363,10 +364,10 @@ static enum gz_err find_told(struct deciding *d)
         if (e == GZ_MISSING) return refuse_entry(d, e, "这件申请没有等您补登的这一步");
         TRY(e);
         d->entry = json_object_get(d->told, "entry");
-        const bool is_his = role_of(d->entry) == d->desk->who.role;
+        const bool is_his = account_may(&d->desk->who, told_entry_act(d->entry));
         if (d->order->entry == 0 && is_his) return GZ_OK;
         if (d->order->entry != d->id) continue;
-        return is_his ? GZ_OK : refuse_entry(d, GZ_DENIED, "这一步不由您的角色办理");
+        return is_his ? GZ_OK : refuse_entry(d, GZ_DENIED, PERMISSION_REFUSAL);
     }
 }
 
@@ -427,7 +428,7 @@ static bool brings_notice(const json_t *entry)
 
 static enum gz_err enter_told(const struct deciding *d)
 {
-    const enum court_actor    by = d->desk->who.role == ROLE_JUDGE ? BY_JUDGE : BY_CLERK;
+    const enum court_actor    by = told_entry_act(d->entry) == ACT_DESK_RULE ? BY_JUDGE : BY_CLERK;
     struct db                *db = d->desk->db;
     bool                      has_all;
     const struct docket_entry e = {.by = by,

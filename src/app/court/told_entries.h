@@ -9,6 +9,8 @@
  * it names and that are here stay with f. Each step is taken once, however often it comes. */
 enum gz_err told_entries_take(struct db *db, const struct filing_row *f,
                               const struct held_filing *held);
+/* Whoever may do this act decides about the entry. */
+enum act    told_entry_act(const json_t *entry);
 /* Those of f that wait, in their order: [{"id","role","entry":{a docket's entry}}]. */
 enum gz_err told_entries_list(struct db *db, const struct filing_row *f, json_t **out);
 /* Does any wait that has not come back by itself? */

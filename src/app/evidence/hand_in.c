@@ -28,6 +28,15 @@ struct bytes hand_in_own(int64_t account, char out[HAND_IN_OWN_SIZE])
     return bytes_str(out);
 }
 
+int64_t hand_in_owner(const char *folder)
+{
+    const struct bytes name = bytes_str(folder);
+    uint64_t           account = 0;
+    const enum gz_err  e =
+        text_to_u64(bytes_slice(name, 0, bytes_find(name, '-')), INT64_MAX, &account);
+    return e == GZ_OK ? (int64_t)account : 0;
+}
+
 enum gz_err hand_in_open(const char *root, int64_t account, char folder[DELIVERY_FOLDER_MAX + 1])
 {
     uint8_t random[FOLDER_RANDOM];

@@ -15,6 +15,8 @@ enum {
 /* How the names of this account's folders begin: "12-". */
 enum { HAND_IN_OWN_SIZE = 24 };
 struct bytes hand_in_own(int64_t account, char out[HAND_IN_OWN_SIZE]);
+/* The account of such a folder; 0: the file came another way. */
+int64_t      hand_in_owner(const char *folder);
 /* A folder of its own for this account; its name is what later calls say. */
 enum gz_err  hand_in_open(const char *root, int64_t account, char folder[DELIVERY_FOLDER_MAX + 1]);
 

@@ -168,8 +168,10 @@ static enum gz_err open_row(struct issuing *x, const struct record *head, struct
     return GZ_OK;
 }
 
-static bool is_wanted(const char *kind)
+static bool is_wanted(const struct voucher_query *q, const char *kind)
 {
+    if (q->is_contract_alone)
+        return strcmp(kind, "loan.contract") == 0 || strcmp(kind, CORRECTION_KIND) == 0;
     for (size_t i = 0; i < COUNT_OF(kinds); i++)
         if (strcmp(kind, kinds[i]) == 0) return true;
     return false;
@@ -188,7 +190,7 @@ static enum gz_err take(void *ctx, const struct found_record *f)
     struct issuing             *x = ctx;
     DEFER(row_free) struct row *r = NULL;
     TRY(note_matter(x, f->matter));
-    if (!x->q->every_kind && !is_wanted(f->record->kind)) return GZ_OK;
+    if (!x->q->every_kind && !is_wanted(x->q, f->record->kind)) return GZ_OK;
     if (x->rows++ == VOUCHER_RECORDS_MAX) return refuse(x, GZ_LIMIT, "这笔贷款的记录过多");
     if (x->q->until_seq != 0 && f->record->seq > x->q->until_seq) return GZ_OK;
     if (x->q->until_seq == 0 && (!f->record->has_index || f->record->index >= x->out->log_size)) {
@@ -210,14 +212,14 @@ enum gz_err issue_voucher(const struct bank *bank, struct db *db, const struct v
                           voucher_visitor visit, void *ctx, struct voucher_summary *out,
                           const char **why)
 {
-    struct log_status log;
+    struct log_status log = {0};
     struct find_query find = {
         .by = q->by_contract ? FIND_CONTRACT : FIND_MATTER, .value = q->value, .source = q->source};
     struct issuing x = {
         .bank = bank, .db = db, .q = q, .visit = visit, .ctx = ctx, .out = out, .why = why};
 
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
-    log_service_status(bank->log, &log);
+    if (!q->is_contract_alone) log_service_status(bank->log, &log);
     *out = (struct voucher_summary){.log_size = log.published_size};
     *why = "";
     do {

@@ -107,7 +107,7 @@ static enum gz_err read_facts(const struct bank *bank, struct db *db, const stru
     struct facts_reading                     x = {.out = &f, .end = &f.list};
     struct voucher_summary                   summary;
     const enum gz_err e = issue_voucher(bank, db, q, keep_row, &x, &summary, why);
-    if (e == GZ_MISSING) *why = "没有这笔贷款，请核对合同编号";
+    if (e == GZ_MISSING) *why = LOAN_IS_MISSING;
     TRY(e);
     TRY(list_rows(&f, x.n));
     memcpy(f.matter, summary.matter, sizeof f.matter);
@@ -135,6 +135,15 @@ enum gz_err loan_facts_read_until(const struct bank *bank, struct db *db, struct
     const struct voucher_query q = {.value = handle, .every_kind = true, .until_seq = seq};
     const char                *why;
     assert(seq > 0);
+    return read_facts(bank, db, &q, out, &why);
+}
+
+enum gz_err loan_facts_read_contract(const struct bank *bank, struct db *db, struct bytes handle,
+                                     struct loan_facts *out)
+{
+    const struct voucher_query q = {
+        .value = handle, .until_seq = UINT64_MAX, .is_contract_alone = true};
+    const char *why;
     return read_facts(bank, db, &q, out, &why);
 }
 

@@ -5,6 +5,8 @@
 #include "document/voucher_rows.h"
 #include "store/db/db.h"
 
+#define LOAN_IS_MISSING "没有这笔贷款，请核对合同编号"
+
 struct loan_row;
 struct loan_facts {
     struct voucher   rows; /* records in the order of intake; form is of no matter */
@@ -23,6 +25,9 @@ enum gz_err loan_facts_read(const struct bank *bank, struct db *db, bool by_cont
  * has changed, never for a paper. */
 enum gz_err loan_facts_read_until(const struct bank *bank, struct db *db, struct bytes handle,
                                   uint64_t seq, struct loan_facts *out);
+/* Its contract and all corrections alone, likewise, as they are now. */
+enum gz_err loan_facts_read_contract(const struct bank *bank, struct db *db, struct bytes handle,
+                                     struct loan_facts *out);
 
 /* The newest record of a kind of the loan, or of one note (0: any), that none replaces. */
 const struct voucher_record *loan_fact_record(const struct loan_facts *f, const char *kind,

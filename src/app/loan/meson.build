@@ -7,6 +7,7 @@ app_sources += files(
   'loan_facts.c',
   'loan_note.c',
   'loan_people.c',
+  'loan_reach.c',
   'my_loan.c',
   'note_arrears.c',
   'party_kind.c',

@@ -77,7 +77,7 @@ static bool take_account_option(struct account_options *o, int c)
 
 static bool is_of_borrower(const struct account_options *o)
 {
-    return o->role != NULL && strcmp(o->role, account_role_name(ROLE_BORROWER)) == 0;
+    return o->role != NULL && strcmp(o->role, role_name(ROLE_BORROWER)) == 0;
 }
 
 /* Whose identity number stands in the place of all that names staff. */
@@ -157,7 +157,7 @@ static enum gz_err fill_new_account(const struct account_options *o, struct acco
         (void)buf_add_str(why, "登录名至多 32 个字符；姓名与支行须填写，各至多 32 个汉字\n");
         return GZ_MALFORMED;
     }
-    if (account_role_of(o->role, &a->role) != GZ_OK) {
+    if (role_of_account(o->role, &a->role) != GZ_OK) {
         (void)buf_add_str(why, "--role 只能是 --help 所列的\n");
         return GZ_MALFORMED;
     }
@@ -208,7 +208,7 @@ static enum gz_err store_account(struct db *db, const struct account_options *o,
     TRY(say_account_error(is_new ? account_add(db, &a) : account_set(db, &a), o, why));
     TRY(note_account_change(db, o));
     TRY(db_commit(db));
-    printf("%s：%s，%s，%s%s\n", a.name, a.person, a.branch, account_role_label(a.role),
+    printf("%s：%s，%s，%s%s\n", a.name, a.person, a.branch, role_label(a.role),
            a.is_disabled ? "，已停用" : "");
     return GZ_OK;
 }
@@ -217,13 +217,13 @@ static enum gz_err show_account(void *ctx, const struct account *a)
 {
     json_t *list = ctx;
     if (list == NULL) {
-        printf("%-20s  %s  %s  %s%s\n", a->name, account_role_label(a->role), a->person, a->branch,
+        printf("%-20s  %s  %s  %s%s\n", a->name, role_label(a->role), a->person, a->branch,
                a->is_disabled ? "  已停用" : "");
         return GZ_OK;
     }
     json_t *o =
         json_pack("{s:s, s:s, s:s, s:s, s:b}", "name", a->name, "person", a->person, "branch",
-                  a->branch, "role", account_role_name(a->role), "disabled", a->is_disabled);
+                  a->branch, "role", role_name(a->role), "disabled", a->is_disabled);
     return json_array_append_new(list, o) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

@@ -695,10 +695,29 @@ static const char version_24[] =
     "ALTER TABLE court_feed ADD COLUMN read_ms INTEGER NOT NULL DEFAULT 0;"
     "UPDATE court_feed SET read_ms = whole_ms;";
 
+/* Whose loan it is within the bank (loan_branch.h). record_id: the newest record that it has taken
+ * into account. The job that fills it begins with the oldest. */
+static const char version_25[] = "CREATE TABLE loan_branch ("
+                                 " matter_id INTEGER PRIMARY KEY REFERENCES matter (id),"
+                                 " record_id INTEGER NOT NULL CHECK (record_id > 0),"
+                                 " lender TEXT NOT NULL,"
+                                 " sub_branch TEXT NOT NULL"
+                                 ") STRICT;"
+                                 "CREATE TABLE branch_feed ("
+                                 " id INTEGER PRIMARY KEY CHECK (id = 1),"
+                                 " after_record INTEGER NOT NULL CHECK (after_record >= 0)"
+                                 ") STRICT;"
+                                 "INSERT INTO branch_feed VALUES (1, 0);"
+                                 "CREATE INDEX record_branch ON record (id, matter_id)"
+                                 " WHERE kind IN ('loan.contract', 'evidence.correction');"
+                                 "CREATE INDEX record_branch_matter ON record (matter_id, id)"
+                                 " WHERE kind IN ('loan.contract', 'evidence.correction');";
+
 static const char *const bank_steps[] = {
-    version_1,  version_2,  version_3,  version_4,  version_5,  version_6,  version_7,  version_8,
-    version_9,  version_10, version_11, version_12, version_13, version_14, version_15, version_16,
-    version_17, version_18, version_19, version_20, version_21, version_22, version_23, version_24};
+    version_1,  version_2,  version_3,  version_4,  version_5,  version_6,  version_7,
+    version_8,  version_9,  version_10, version_11, version_12, version_13, version_14,
+    version_15, version_16, version_17, version_18, version_19, version_20, version_21,
+    version_22, version_23, version_24, version_25};
 
 /* The courts' platform has records as a bank does, and filings beside them. */
 static const char *const court_steps[] = {

@@ -4,45 +4,16 @@
 
 #define COLUMNS "id, name, person, branch, role, password, disabled, failures, failed_ms, row_sum"
 
-static const struct {
-    enum account_role role;
-    const char       *name, *label;
-} roles[] = {{ROLE_OFFICER, "officer", "经办"},
-             {ROLE_REVIEWER, "reviewer", "复核"},
-             {ROLE_CLERK, "clerk", "立案人员"},
-             {ROLE_JUDGE, "judge", "法官"},
-             {ROLE_BORROWER, "borrower", "借款人"}};
-
-const char *account_role_name(enum account_role r)
+struct permit account_permit(const struct account *a, enum act act)
 {
-    for (size_t i = 0; i < COUNT_OF(roles); i++)
-        if (roles[i].role == r) return roles[i].name;
-    return "";
+    struct permit p = {.act = act, .role = a->role, .account = a->id};
+    memcpy(p.unit, a->branch, sizeof p.unit);
+    return p;
 }
 
-const char *account_role_label(enum account_role r)
+bool account_may(const struct account *a, enum act act)
 {
-    for (size_t i = 0; i < COUNT_OF(roles); i++)
-        if (roles[i].role == r) return roles[i].label;
-    return "";
-}
-
-enum gz_err account_role_of(const char *name, enum account_role *out)
-{
-    for (size_t i = 0; i < COUNT_OF(roles); i++)
-        if (strcmp(roles[i].name, name) == 0) {
-            *out = roles[i].role;
-            return GZ_OK;
-        }
-    return GZ_MALFORMED;
-}
-
-bool account_covers(const struct account *a, struct bytes lender, struct bytes sub_branch)
-{
-    const struct bytes own = bytes_str(a->branch);
-    if (sub_branch.n == 0 || bytes_eq(own, sub_branch)) return true;
-    return own.n > 0 && own.n <= lender.n &&
-           bytes_eq(own, bytes_slice(lender, lender.n - own.n, lender.n));
+    return permission_names(act, a->role);
 }
 
 static struct hash account_sum(const struct account *a)
@@ -61,7 +32,7 @@ static struct hash account_sum(const struct account *a)
 static enum gz_err read_account(const struct statement *q, struct account *out)
 {
     struct account a = {.id = column_i64(q, 0),
-                        .role = (enum account_role)column_i64(q, 4),
+                        .role = (enum role)column_i64(q, 4),
                         .is_disabled = column_i64(q, 6) != 0,
                         .failures = column_u64(q, 7),
                         .failed_ms = column_i64(q, 8)};

@@ -17,7 +17,7 @@ struct world {
     struct page_people  people;
 };
 
-static void add_account(struct world *w, const char *name, enum account_role role)
+static void add_account(struct world *w, const char *name, enum role role)
 {
     struct account a = {.role = role, .person = "本人", .branch = "手机页面"};
     (void)snprintf(a.name, sizeof a.name, "%s", name);

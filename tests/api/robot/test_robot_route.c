@@ -8,8 +8,9 @@
 static void assert_refused(struct robot_site *site, const char *act, bool is_refused)
 {
     struct http_reply         reply = {0};
-    const struct http_request r = {.body = bytes_str(act)};
-    const enum gz_err         e = robot_handle_robot(site, &r, &reply);
+    const struct http_request r = {
+        .method = "POST", .path = BYTES_LIT("/control/robots"), .body = bytes_str(act)};
+    const enum gz_err e = robot_handle_robot(site, &r, &reply);
     assert_int_equal(e == GZ_DENIED || reply.status == 403, is_refused);
     buf_fini(&reply.body);
 }
@@ -18,12 +19,12 @@ static void only_robots_are_heard(void **state)
 {
     DEFER(flow_shelf_close) struct flow_shelf *flows = NULL;
     DEFER(buf_fini) struct buf                 why = {0};
-    struct robot_site                          site = {.lock = PTHREAD_MUTEX_INITIALIZER};
+    struct robot_site                          site = {0};
     (void)state;
     assert_ok(flow_shelf_open("/nowhere", &flows, &why)); /* the program's own */
     site.office.flows = flows;
     static const char *const of_people[] = {"account", "permission", "collect", "list",
-                                            "stop",    "again",      "reply"};
+                                            "stop",    "again",      "reply",   "file"};
     for (size_t i = 0; i < COUNT_OF(of_people); i++) {
         char act[64];
         (void)snprintf(act, sizeof act, "{\"act\":\"%s\"}", of_people[i]);

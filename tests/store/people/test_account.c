@@ -3,7 +3,7 @@
 
 #include "store/store_fixture.h"
 
-static struct account make_account(const char *name, enum account_role role)
+static struct account make_account(const char *name, enum role role)
 {
     struct account a = {.role = role, .password = "$argon2id$"};
     (void)snprintf(a.name, sizeof a.name, "%s", name);
@@ -22,7 +22,7 @@ static void what_was_added_is_found_and_changed(void **state)
     assert_ok(account_get(db, BYTES_LIT("yu.yajing"), &found));
     assert_int_equal(found.id, a.id);
     assert_string_equal(found.person, "于雅静");
-    assert_string_equal(account_role_name(found.role), "officer");
+    assert_string_equal(role_name(found.role), "officer");
     found.is_disabled = true;
     found.failures = 3;
     assert_ok(db_begin(db));

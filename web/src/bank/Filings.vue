@@ -8,7 +8,7 @@ import { taken } from '../common/client'
 import { yuan } from '../common/format'
 import { useKeys } from '../common/keys'
 import { useLoad } from '../common/load'
-import { session } from '../common/session'
+import { may, session } from '../common/session'
 import { CASE_STATES } from '../common/states'
 import FilingCase from './FilingCase.vue'
 import FilingRows from './FilingRows.vue'
@@ -153,7 +153,7 @@ const print = () => window.print()
       </dl>
     </section>
     <HandIn
-      v-if="session?.role === 'officer' && ready.length"
+      v-if="may('suit.file') && ready.length"
       :ready="ready.filter((c) => !omitted.has(c.reference)).map((c) => c.reference)"
       :name="board.data.value.new_batch"
     />
@@ -178,7 +178,7 @@ const print = () => window.print()
         :rows="rows"
         :today="today"
         :at="at?.reference"
-        :omitted="session?.role === 'officer' ? omitted : undefined"
+        :omitted="may('suit.file') ? omitted : undefined"
         @open="open"
         @toggle="toggle"
       />

@@ -4,14 +4,13 @@ import Blank from '../common/Blank.vue'
 import { taken } from '../common/client'
 import { longDate, monthDay } from '../common/format'
 import { useLoad } from '../common/load'
-import { session } from '../common/session'
+import { may } from '../common/session'
 import { bank } from './client'
 import { useToday, type Schemas } from './today'
 
 /** After the bank or its court came back from a copy: what was taken over, and what a person decides. */
 const { data, error, reload } = useLoad(() => taken(bank.GET('/api/restored')), 30)
 const today = useToday()
-const isReviewer = computed(() => session.value?.role === 'reviewer')
 const isBusy = ref(false)
 const refusal = ref('')
 const withUnnoted = ref(false)
@@ -89,7 +88,7 @@ const heading = computed(() => {
         <dt>法院的申请</dt>
         <dd>已从法院接管 {{ data.import.filings.taken_over }} 件</dd>
       </dl>
-      <label v-if="data.import.unnoted && isReviewer" class="sure">
+      <label v-if="data.import.unnoted && may('restore.import')" class="sure">
         <input v-model="withUnnoted" type="checkbox" />
         <span
           >其中 {{ data.import.unnoted }} 笔不在 submitted
@@ -98,7 +97,7 @@ const heading = computed(() => {
       </label>
       <div class="do">
         <el-button
-          v-if="isReviewer"
+          v-if="may('restore.import')"
           type="primary"
           :loading="isBusy"
           :disabled="data.import.unnoted > 0 && !withUnnoted"
@@ -137,7 +136,10 @@ const heading = computed(() => {
             <el-button native-type="submit" :disabled="isBusy || !contracts[one.reference]?.trim()"
               >接管到这笔贷款</el-button
             >
-            <el-button v-if="isReviewer" :disabled="isBusy" @click="finish(one.reference)"
+            <el-button
+              v-if="may('restore.settle')"
+              :disabled="isBusy"
+              @click="finish(one.reference)"
               >已经核实</el-button
             >
           </form>

@@ -4,7 +4,7 @@ import { useRoute, useRouter } from 'vue-router'
 import Blank from '../common/Blank.vue'
 import { taken } from '../common/client'
 import { useLoad } from '../common/load'
-import { session } from '../common/session'
+import { may } from '../common/session'
 import { bank } from './client'
 import Answer from './robots/Answer.vue'
 import AskRobots from './robots/AskRobots.vue'
@@ -18,7 +18,6 @@ import { hours, stopTasks, type RoundState } from './robots/words'
 const { data: robots, error, reload } = useLoad(() => taken(bank.GET('/api/robots')), 3)
 const route = useRoute()
 const router = useRouter()
-const isOfficer = computed(() => session.value?.role === 'officer')
 
 const count = (state: RoundState) => robots.value?.counts.find((c) => c.state === state)?.n ?? 0
 const atWork = computed(() => count('running') + count('asks'))
@@ -66,7 +65,9 @@ const stopAll = async () => {
     </div>
     <div class="acts no-print">
       <el-button v-if="robots?.open" @click="stopping?.showModal()">全部停下</el-button>
-      <el-button v-if="isOfficer" type="primary" @click="asks = true">让机器人采集</el-button>
+      <el-button v-if="may('robot.collect')" type="primary" @click="asks = true"
+        >让机器人采集</el-button
+      >
     </div>
   </div>
   <Tabs />

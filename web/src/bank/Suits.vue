@@ -7,7 +7,7 @@ import { taken } from '../common/client'
 import { dayOf, daysBetween, left, yuan } from '../common/format'
 import { useKeys } from '../common/keys'
 import { useLoad } from '../common/load'
-import { session } from '../common/session'
+import { may, session } from '../common/session'
 import { useWindow } from '../common/window'
 import { bank } from './client'
 import { useCollecting } from './robots/collecting'
@@ -37,7 +37,7 @@ const SOON_DAYS = 7
 const route = useRoute()
 const router = useRouter()
 const today = computed(() => session.value!.today)
-const isOfficer = computed(() => session.value?.role === 'officer')
+const mayDraft = computed(() => may('suit.draft'))
 const { data, error, reload } = useLoad(() => taken(bank.GET('/api/suits')), 300)
 
 const filter = ref<Filter>({ view: 'all', text: '', branch: '', within: 0 })
@@ -82,7 +82,7 @@ const choose = (next: Map<string, Loan>) => {
   drafting.results = []
   robots.close()
 }
-const canChoose = (row?: Row) => isOfficer.value && !!row?.loan && row.view !== 'stop'
+const canChoose = (row?: Row) => mayDraft.value && !!row?.loan && row.view !== 'stop'
 const toggle = (row?: Row) => {
   if (!row?.loan || !canChoose(row)) return
   const next = new Map(chosen.value)
@@ -144,7 +144,7 @@ const title = computed(() =>
     <h1>{{ title }}</h1>
     <p class="soft">逾期贷款每天自动筛查，最先到期的排在前面。</p>
     <el-button
-      v-if="isOfficer && lacking.length"
+      v-if="may('robot.collect') && lacking.length"
       class="collect"
       :loading="robots.isSending.value"
       @click="collect(lacking)"
@@ -167,7 +167,7 @@ const title = computed(() =>
     <Blank v-if="!data && !error" kind="loading" />
     <table v-if="found.length" :aria-rowcount="found.length + 1">
       <colgroup>
-        <col v-if="isOfficer" class="c-tick" />
+        <col v-if="mayDraft" class="c-tick" />
         <col class="c-name" />
         <col v-if="has.no" class="c-no" />
         <col class="c-sum" />
@@ -178,7 +178,7 @@ const title = computed(() =>
       </colgroup>
       <thead>
         <tr aria-rowindex="1">
-          <th v-if="isOfficer" class="tick">
+          <th v-if="mayDraft" class="tick">
             <input
               type="checkbox"
               :checked="hasAllReady"
@@ -204,7 +204,7 @@ const title = computed(() =>
             :aria-rowindex="first + i + 2"
             @click="cursor = first + i"
           >
-            <td v-if="isOfficer" class="tick">
+            <td v-if="mayDraft" class="tick">
               <input
                 v-if="row.loan"
                 type="checkbox"
@@ -257,7 +257,7 @@ const title = computed(() =>
             <td v-if="has.branch" class="soft" :title="row.branch">{{ row.branch }}</td>
           </tr>
           <tr v-if="row.loan && open === row.key" class="detail">
-            <td v-if="isOfficer" />
+            <td v-if="mayDraft" />
             <td :colspan="has.columns">
               <Screening :id="row.loan.id" @draft="(why) => start([row.loan!], why)" />
             </td>

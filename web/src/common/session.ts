@@ -4,16 +4,18 @@ import { ref, shallowRef } from 'vue'
 export interface Session {
   user: string
   person: string
-  role: string
   role_label: string
   /** Whose pages these are: the bank's branch, or the court. */
   house: string
   place: string
   csrf: string
   today: string
+  /** The acts that his role may do, as the documents name them (x-act). */
+  may: string[]
 }
 
 export const session = shallowRef<Session | null>(null)
+export const may = (act: string): boolean => !!session.value?.may.includes(act)
 /** The sign-in stands above the page, which keeps what was typed. */
 export const isAsked = ref(false)
 const waiting: (() => void)[] = []

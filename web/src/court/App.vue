@@ -5,7 +5,7 @@ import { taken } from '../common/client'
 import Desk, { type NavItem } from '../common/Desk.vue'
 import HeldActs from '../common/HeldActs.vue'
 import { useLoad } from '../common/load'
-import { session } from '../common/session'
+import { may } from '../common/session'
 import ChainNotice from './ChainNotice.vue'
 import { court } from './client'
 import { foldUp } from './fold'
@@ -21,7 +21,7 @@ const nav = computed<NavItem[]>(() => [
   ...(counts.value?.told
     ? [{ to: '/told', name: '待补登', count: counts.value.told, hot: true }]
     : []),
-  ...(session.value?.role === 'clerk'
+  ...(may('desk.decide')
     ? [{ to: '/notices', name: '待发受理通知书', count: counts.value?.notice }]
     : [{ to: '/requests', name: '有申请待裁定', count: counts.value?.ruling }]),
   { to: '/accepted', name: '已立案', gap: true },
@@ -39,7 +39,7 @@ const CLERKS: [string, string][] = [
   ['T', '移送'],
   ['Z', '撤回最近的决定，每个决定有 10 秒'],
 ]
-const keys = computed(() => (session.value?.role === 'clerk' ? [...MOVES, ...CLERKS] : MOVES))
+const keys = computed(() => (may('desk.decide') ? [...MOVES, ...CLERKS] : MOVES))
 const fold = (event: MouseEvent) => foldUp(event.target as Node)
 onMounted(() => addEventListener('click', fold))
 onUnmounted(() => removeEventListener('click', fold))

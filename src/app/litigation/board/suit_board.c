@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "app/litigation/board/suit_overview.h"
+#include "app/loan/loan_reach.h"
 #include "base/date.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -20,10 +21,11 @@ struct board_row {
     int64_t          ends; /* day since 1970 on which the first right ends; INT64_MAX: unknown */
     enum loan_result result;
     struct money     total;
-    char             id[ENTRY_MATTER_SIZE + 1]; /* of a loan */
-    char             lender[ACCOUNT_BRANCH_MAX + 1], sub_branch[ACCOUNT_BRANCH_MAX + 1];
-    char            *text; /* members of its JSON, without the braces; NULL: nothing to list */
-    bool             is_changed;
+    char             id[ENTRY_MATTER_SIZE + 1];   /* of a loan */
+    enum { UNPLACED, PLACED, OF_NOBODY } placing; /* is its branch known? */
+    struct loan_branch lent_by;
+    char              *text; /* members of its JSON, without the braces; NULL: nothing to list */
+    bool               is_changed;
 };
 
 struct suit_board {
@@ -31,6 +33,8 @@ struct suit_board {
     pthread_mutex_t    lock; /* over all below */
     struct db         *db;
     uint64_t           place;
+    int64_t            branch_record; /* the last that its rows' branches take into account */
+    bool               has_unplaced;
     size_t             n, cap;
     struct board_row  *rows;   /* by suit and matter */
     struct board_row **by_end; /* n of them, those first whose right ends first */
@@ -85,15 +89,13 @@ static enum gz_err read_row(json_t *json, struct board_row *r)
     struct date   day;
     const json_t *expiry = json_object_get(json, "expiry");
     (void)snprintf(r->id, sizeof r->id, "%s", json_member_str(json, "id"));
-    (void)snprintf(r->lender, sizeof r->lender, "%s", json_member_str(json, "lender"));
-    (void)snprintf(r->sub_branch, sizeof r->sub_branch, "%s", json_member_str(json, "sub_branch"));
     if (date_decode(bytes_str(json_member_str(expiry, "on")), &day) == GZ_OK)
         r->ends = date_to_days(day);
     for (int i = RESULT_READY; i < RESULTS; i++)
         if (strcmp(json_member_str(json, "result"), result_names[i]) == 0) r->result = i;
     (void)(money_decode(bytes_str(json_member_str(json, "total")), &r->total) == GZ_OK);
     r->is_changed = json_is_true(json_object_get(json, "is_changed"));
-    json_object_del(json, "lender");
+    json_object_del(json, "lender"); /* which earlier versions kept there */
     char *text = json_dumps(json, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
     const size_t n = strlen(text);
@@ -128,6 +130,7 @@ static enum gz_err take_change(void *ctx, const struct overview *o)
     }
     r.place = b->place = o->place;
     b->rows[b->n++] = r;
+    b->has_unplaced = true;
     return GZ_OK;
 }
 
@@ -169,7 +172,7 @@ static enum gz_err sort_rows(struct suit_board *b)
     return GZ_OK;
 }
 
-static enum gz_err bring_up_to_date(struct suit_board *b)
+static enum gz_err take_changes(struct suit_board *b)
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(b->bank->gate);
     const uint64_t                         place = b->place;
@@ -178,11 +181,60 @@ static enum gz_err bring_up_to_date(struct suit_board *b)
     return e;
 }
 
+/* --- whose they are --------------------------------------------------------------------------- */
+
+static int by_matter(const void *a, const void *b)
+{
+    const struct branch_record *x = a, *y = b;
+    return x->matter_id < y->matter_id ? -1 : x->matter_id > y->matter_id;
+}
+
+/* A record that may have moved a loan counts before its overview is made anew. After more than a
+ * few, all rows are looked up again. */
+static enum gz_err forget_moved(struct suit_board *b)
+{
+    struct branch_record news[LOAN_BRANCH_LOT];
+    size_t               n = 0;
+    TRY(branch_records_after(b->db, b->branch_record, news, &n));
+    if (n == 0) return GZ_OK;
+    const bool is_many = n == LOAN_BRANCH_LOT;
+    if (is_many) TRY(branch_records_last(b->db, &b->branch_record));
+    else b->branch_record = news[n - 1].id;
+    qsort(news, n, sizeof *news, by_matter);
+    for (size_t i = 0; i < b->n; i++) {
+        const struct branch_record key = {.matter_id = b->rows[i].matter_id};
+        if (is_many || bsearch(&key, news, n, sizeof *news, by_matter) != NULL)
+            b->rows[i].placing = UNPLACED;
+    }
+    b->has_unplaced = true;
+    return GZ_OK;
+}
+
+static enum gz_err place_rows(struct suit_board *b)
+{
+    for (size_t i = 0; b->has_unplaced && i < b->n; i++) {
+        struct board_row *r = &b->rows[i];
+        if (r->placing != UNPLACED) continue;
+        const enum gz_err e = loan_branch_of(b->bank, b->db, r->matter_id, &r->lent_by);
+        if (e != GZ_OK && e != GZ_MISSING) return e;
+        r->placing = e == GZ_OK ? PLACED : OF_NOBODY;
+    }
+    b->has_unplaced = false;
+    return GZ_OK;
+}
+
+static enum gz_err bring_up_to_date(struct suit_board *b)
+{
+    TRY(take_changes(b));
+    TRY(forget_moved(b));
+    return place_rows(b);
+}
+
 /* --- answers ---------------------------------------------------------------------------------- */
 
-static bool is_seen(const struct account *who, const struct board_row *r)
+static bool is_seen(const struct permit *who, const struct board_row *r)
 {
-    return account_covers(who, bytes_str(r->lender), bytes_str(r->sub_branch));
+    return r->placing == PLACED && loan_is_reached(who, &r->lent_by);
 }
 
 static const struct board_row *find_row(const struct suit_board *b, int64_t suit_id,
@@ -202,7 +254,7 @@ static const struct board_row *find_row(const struct suit_board *b, int64_t suit
 
 struct suit_heads {
     const struct suit_board *b;
-    const struct account    *who;
+    const struct permit     *who;
     struct buf              *out;
     size_t                   n, cap;
     int64_t                 *sued; /* matters of suits that stand */
@@ -289,7 +341,7 @@ static enum gz_err write_list(struct suit_heads *x)
                     atomic_load(&x->b->left));
 }
 
-enum gz_err suit_board_list(struct suit_board *b, const struct account *who, struct buf *out)
+enum gz_err suit_board_list(struct suit_board *b, const struct permit *who, struct buf *out)
 {
     DEFER(unlock_board) pthread_mutex_t *held = &b->lock;
     struct suit_heads                    x = {.b = b, .who = who, .out = out};
@@ -319,7 +371,7 @@ static enum gz_err count_ready(struct suit_heads *x, struct day_loans *out)
     return GZ_OK;
 }
 
-enum gz_err suit_board_ready(struct suit_board *b, const struct account *who, struct day_loans *out)
+enum gz_err suit_board_ready(struct suit_board *b, const struct permit *who, struct day_loans *out)
 {
     DEFER(unlock_board) pthread_mutex_t *held = &b->lock;
     struct suit_heads                    x = {.b = b, .who = who};
@@ -331,7 +383,7 @@ enum gz_err suit_board_ready(struct suit_board *b, const struct account *who, st
     return e;
 }
 
-enum gz_err suit_board_loan(struct suit_board *b, const struct account *who, struct bytes id,
+enum gz_err suit_board_loan(struct suit_board *b, const struct permit *who, struct bytes id,
                             json_t **out)
 {
     DEFER(unlock_board) pthread_mutex_t *held = &b->lock;
@@ -351,21 +403,11 @@ enum gz_err suit_board_loan(struct suit_board *b, const struct account *who, str
     return json_object_update(*out, detail) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-enum gz_err suit_board_admit(struct suit_board *b, const struct account *who, int64_t matter_id)
-{
-    DEFER(unlock_board) pthread_mutex_t *held = &b->lock;
-    pthread_mutex_lock(held);
-    TRY(bring_up_to_date(b));
-    for (size_t i = 0; i < b->n; i++)
-        if (b->rows[i].matter_id == matter_id)
-            return is_seen(who, &b->rows[i]) ? GZ_OK : GZ_MISSING;
-    return GZ_MISSING;
-}
-
 void suit_board_name_borrower(struct suit_board *b, int64_t suit_id, int64_t matter_id, json_t *to)
 {
     DEFER(unlock_board) pthread_mutex_t *held = &b->lock;
     pthread_mutex_lock(held);
+    if (take_changes(b) != GZ_OK) return;
     const struct board_row *r = find_row(b, suit_id, matter_id);
     if (r == NULL || !r->is_changed) return;
     DEFER(json_unref) json_t *text = json_sprintf("{%s}", r->text);

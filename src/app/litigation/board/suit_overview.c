@@ -81,13 +81,9 @@ enum gz_err overview_open(const struct bank *bank, struct db *db, const struct o
 
 /* --- what both have --------------------------------------------------------------------------- */
 
-/* Whose loan it is within the bank: staff of another sub-branch may not see it. */
-static void set_branch(json_t *row, const struct loan_facts *f, const json_t *suit)
+static void set_branch(json_t *row, const struct loan_facts *f)
 {
     const struct voucher_record *contract = loan_fact_record(f, "loan.contract", 0);
-    const struct bytes           lender = loan_fact(f, contract, "lender");
-    const struct bytes plaintiff = json_member_bytes(json_object_get(suit, "plaintiff"), "name");
-    json_object_set_new(row, "lender", json_of(plaintiff.n > 0 ? plaintiff : lender));
     json_object_set_new(row, "sub_branch", json_of(loan_fact(f, contract, "sub_branch")));
 }
 
@@ -192,7 +188,7 @@ static enum gz_err seal_screening(const struct litigation *l, struct date today,
     suit_findings_advise(s->findings.list);
     json_object_set_new(row, "id", json_string(s->facts.matter));
     name_loan(row, &s->facts);
-    set_branch(row, &s->facts, s->suit);
+    set_branch(row, &s->facts);
     set_result(row, &s->findings);
     json_object_set_new(detail, "findings",
                         s->findings.list == NULL ? json_array() : json_incref(s->findings.list));
@@ -271,12 +267,11 @@ static bool is_at_court(const json_t *row)
     return false;
 }
 
-static enum gz_err set_facts(const struct litigation *l, const struct matter *m, const json_t *suit,
-                             json_t *row)
+static enum gz_err set_facts(const struct litigation *l, const struct matter *m, json_t *row)
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
     TRY(loan_facts_read_until(l->bank, l->db, bytes_str(m->handle), m->last_seq, &f));
-    set_branch(row, &f, suit);
+    set_branch(row, &f);
     return GZ_OK;
 }
 
@@ -309,7 +304,7 @@ static enum gz_err seal_suit(const struct litigation *l, const struct matter *m,
     TRY(open_suit(l, s, &suit));
     suit_set_summary(row, suit);
     json_object_set(row, "overdue_since", json_object_get(suit, "overdue_since"));
-    TRY(set_facts(l, m, suit, row));
+    TRY(set_facts(l, m, row));
     TRY(set_changed(l, s, row));
     TRY(suit_set_filed(l->db, s->id, row));
     if (!is_at_court(row) && !suit_is_taken_over(suit)) TRY(set_expiry(row, suit, &is_whole));

@@ -31,7 +31,7 @@ enum gz_err overviews_make_suits(const struct litigation *l, size_t max,
  * NULL. GZ_ERASED: the loan was destroyed by order. */
 enum gz_err overview_seal(const struct bank *bank, struct db *db, const json_t *row,
                           const json_t *detail, struct overview *o);
-/* *row: {"contract_no","borrower","total","lender","sub_branch","expiry":{"on","guarantor"},…}, of
+/* *row: {"contract_no","borrower","total","sub_branch","expiry":{"on","guarantor"},…}, of
  * a loan with "id" (the matter's handle), "overdue_since","result","reason", of a suit with
  * "court", "filed", "is_changed". *detail, or NULL: of a loan {"on","findings","passed",
  * "unchecked"}. New references. GZ_ERASED: the loan was destroyed by order; GZ_CORRUPT. */

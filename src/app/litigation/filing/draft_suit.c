@@ -144,10 +144,6 @@ enum gz_err suit_draft_begin(const struct litigation *l, const struct account *b
                              const struct draft_request *r, struct time now, struct suit_draft *d,
                              struct buf *why)
 {
-    if (by->role != ROLE_OFFICER) {
-        (void)buf_add_str(why, "起草诉讼须用经办 (officer) 账号");
-        return GZ_DENIED;
-    }
     TRY(screen_when_signed(l, r, now, &d->loan, why));
     TRY(contract_signature_check(l->bank, l->db, &d->loan.facts, now, &d->loan.findings));
     apply_decisions(&d->loan.findings, r->decisions);

@@ -24,7 +24,7 @@ struct draft_request {
                                 {"balance": "…", "earlier_suit": "…"} */
 };
 
-/* GZ_DENIED: not this person's part; GZ_MISSING: no such loan.
+/* The router has asked for his role. GZ_MISSING: no such loan.
  * GZ_CONFLICT: screening stops it: d->loan.findings says why. */
 enum gz_err suit_draft_begin(const struct litigation *l, const struct account *by,
                              const struct draft_request *r, struct time now, struct suit_draft *d,

@@ -414,8 +414,6 @@ static enum gz_err file_suit(const struct litigation *l, const struct account *b
     DEFER(suit_filings_fini) struct suit_filings   has = {0};
     DEFER(filing_fini) struct filing               f = {0};
     DEFER(filing_parcel_fini) struct filing_parcel p = {0};
-    if (by->role != ROLE_OFFICER)
-        return refuse_filing(why, GZ_DENIED, "向法院提交须用经办 (officer) 账号");
     TRY(find_suit(l, reference, &s, why));
     TRY(filings_wait_known(l, why));
     bool is_again = false;
@@ -486,8 +484,6 @@ enum gz_err suit_withdraw(const struct litigation *l, const struct account *by,
     DEFER(suit_filings_fini) struct suit_filings   has = {0};
     DEFER(filing_fini) struct filing               f = {0};
     DEFER(filing_parcel_fini) struct filing_parcel p = {0};
-    if (by->role != ROLE_REVIEWER)
-        return refuse_filing(why, GZ_DENIED, "撤诉影响时效与保证期间，由复核人办理");
     if (!bytes_starts(request, BYTES_LIT("%PDF-")))
         return refuse_filing(why, GZ_MALFORMED, "请用 --request 附上签章的撤诉申请书 (PDF)");
     TRY(find_suit(l, reference, &s, why));

@@ -190,8 +190,8 @@ enum gz_err found_filing_settle(struct db *db, const struct account *by, struct 
                                 struct buf *why)
 {
     DEFER(found_filing_fini) struct found_filing f = {0};
-    if (by->role != ROLE_REVIEWER) {
-        (void)buf_add_str(why, "核实只有法院知道的申请须用复核 (reviewer) 账号");
+    if (!account_may(by, ACT_RESTORE_SETTLE)) {
+        (void)buf_add_str(why, permission_refusal(ACT_RESTORE_SETTLE));
         return GZ_DENIED;
     }
     DB_BEGIN(db);

@@ -19,14 +19,15 @@ static enum gz_err refuse_review(struct buf *why, enum gz_err e, const char *sen
     return e;
 }
 
-/* Who may do this with this suit? */
+/* A suit is dropped by whoever has drafted it, or could review it. */
 static enum gz_err check_reviewer(const struct account *by, enum suit_act act, const struct suit *s,
                                   struct buf *why)
 {
-    const bool is_own = by->id == s->drafted_by;
+    const struct permit review = account_permit(by, ACT_SUIT_REVIEW);
+    const bool is_own = permit_is_same_person(&review, &(struct thing){.did = s->drafted_by});
     if (act == SUIT_DROP && is_own) return GZ_OK;
-    if (by->role != ROLE_REVIEWER)
-        return refuse_review(why, GZ_DENIED, "由复核人批准，经办账号不能复核");
+    if (!account_may(by, ACT_SUIT_REVIEW))
+        return refuse_review(why, GZ_DENIED, permission_refusal(ACT_SUIT_REVIEW));
     return is_own ? refuse_review(why, GZ_DENIED, "自己起草的诉讼须由另一人复核") : GZ_OK;
 }
 

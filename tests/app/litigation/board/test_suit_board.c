@@ -9,6 +9,7 @@
 #include "app/record/matter_keys.h"
 #include "host/json_ref.h"
 #include "store/litigation/suit.h"
+#include "store/people/loan_branch.h"
 
 enum { MANY = 10000 };
 
@@ -58,13 +59,17 @@ static void put_loan(struct board_fixture *x, int64_t matter_id, int n, const ch
     DEFER(overview_fini) struct overview o = {.matter_id = matter_id};
     assert_ok(overview_seal(&x->f.bank, x->f.db, row, detail, &o));
     assert_ok(overview_put(x->f.db, &o));
+    struct loan_branch b;
+    (void)snprintf(b.lender, sizeof b.lender, "%s", lender);
+    (void)snprintf(b.sub_branch, sizeof b.sub_branch, "%s", sub_branch);
+    assert_ok(loan_branch_put(x->f.db, (struct branch_record){1, matter_id}, &b));
 }
 
 static json_t *list_for(struct board_fixture *x, const char *branch)
 {
     DEFER(buf_fini) struct buf out = {0};
-    struct account             who = {.role = ROLE_OFFICER};
-    (void)snprintf(who.branch, sizeof who.branch, "%s", branch);
+    struct permit              who = {.act = ACT_SUIT_LIST};
+    (void)snprintf(who.unit, sizeof who.unit, "%s", branch);
     assert_ok(suit_board_list(x->board, &who, &out));
     json_t *list = json_loadb((const char *)out.p, out.n, 0, NULL);
     assert_non_null(list);
@@ -104,20 +109,18 @@ static void staff_see_what_their_branch_has_lent(void **state)
     assert_loans(&x, "青棠支行", "loan-2 loan-0 ");
     assert_loans(&x, "白鹭支行", "");
 
-    const struct account own = {.branch = "青棠支行"};
-    struct day_loans     ready;
+    const struct permit own = {.act = ACT_SUIT_LIST, .unit = "青棠支行"};
+    struct day_loans    ready;
     assert_ok(suit_board_ready(x.board, &own, &ready));
     assert_int_equal(ready.n, 2);
     assert_int_equal(money_fen(ready.total), 2 * 123456789);
     assert_int_equal(ready.first_end.month, 2);
 
-    const struct account other = {.branch = "澜屿支行"};
+    const struct permit other = {.act = ACT_SUIT_LIST, .unit = "澜屿支行"};
     assert_ok(suit_board_ready(x.board, &other, &ready));
     assert_int_equal(ready.n, 0);
     json_t *none = NULL;
     assert_err(suit_board_loan(x.board, &other, BYTES_LIT("loan-0"), &none), GZ_MISSING);
-    assert_err(suit_board_admit(x.board, &other, ids[0]), GZ_MISSING);
-    assert_ok(suit_board_admit(x.board, &other, ids[1]));
     DEFER(json_unref) json_t *loan = NULL;
     assert_ok(suit_board_loan(x.board, &other, BYTES_LIT("loan-1"), &loan));
     assert_true(json_is_array(json_object_get(loan, "findings")));
@@ -160,7 +163,7 @@ static void ten_thousand_rows_are_no_trouble(void **state)
     for (int i = 0; i < MANY; i++)
         put_loan(&x, add_matter(&x, i), i, i % 3 == 0 ? "stop" : "ready", "2027-03-01", "青棠支行");
     assert_ok(db_commit(x.f.db));
-    const struct account who = {.branch = "青棠支行"};
+    const struct permit  who = {.act = ACT_SUIT_LIST, .unit = "青棠支行"};
     double               took[2];
     size_t               size = 0;
     for (size_t i = 0; i < COUNT_OF(took); i++) {

@@ -5,7 +5,7 @@ import Blank from '../../common/Blank.vue'
 import Mark from '../../common/Mark.vue'
 import { taken } from '../../common/client'
 import { useLoad } from '../../common/load'
-import { session } from '../../common/session'
+import { may } from '../../common/session'
 import { bank } from '../client'
 import { useCollecting } from '../robots/collecting'
 import { TASK_TONES } from '../robots/words'
@@ -56,7 +56,7 @@ const ask = async () => {
       <header>
         <h2>{{ heading }}</h2>
         <el-button
-          v-if="session?.role === 'officer' && contract && data.state !== 'running'"
+          v-if="may('robot.collect') && contract && data.state !== 'running'"
           :loading="isSending"
           @click="ask"
           >{{ data.state === 'none' ? '让机器人采集' : '再采集一次' }}</el-button

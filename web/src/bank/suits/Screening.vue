@@ -4,7 +4,7 @@ import Blank from '../../common/Blank.vue'
 import Mark from '../../common/Mark.vue'
 import { taken } from '../../common/client'
 import { useLoad } from '../../common/load'
-import { session } from '../../common/session'
+import { may } from '../../common/session'
 import { bank } from '../client'
 import { drafting } from './drafting'
 
@@ -30,7 +30,6 @@ const unchecked = computed(() => {
     names.set(says, [...(names.get(says) ?? []), name])
   return names
 })
-const isOfficer = computed(() => session.value?.role === 'officer')
 </script>
 
 <template>
@@ -56,7 +55,7 @@ const isOfficer = computed(() => session.value?.role === 'officer')
             >去更正</RouterLink
           >
           <el-input
-            v-if="canDecide && isOfficer && finding.level === '停止'"
+            v-if="canDecide && may('suit.draft') && finding.level === '停止'"
             v-model="reasons[finding.code]"
             size="small"
             maxlength="200"
@@ -64,7 +63,7 @@ const isOfficer = computed(() => session.value?.role === 'officer')
             :aria-label="`${finding.reason}：继续的理由`"
           />
         </li>
-        <li v-if="canDecide && isOfficer">
+        <li v-if="canDecide && may('suit.draft')">
           <el-button
             type="primary"
             size="small"

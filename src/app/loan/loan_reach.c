@@ -1,0 +1,90 @@
+#include "app/loan/loan_reach.h"
+
+#include "app/loan/loan_facts.h"
+#include "store/evidence/matter.h"
+
+/* Of a longer name the end is kept, which is what names the branch. */
+static void keep_name(struct bytes name, char out[LOAN_BRANCH_MAX + 1])
+{
+    if (name.n > LOAN_BRANCH_MAX) name = bytes_slice(name, name.n - LOAN_BRANCH_MAX, name.n);
+    if (name.n > 0) memcpy(out, name.p, name.n);
+    out[name.n] = 0;
+}
+
+/* What is wrong with a loan is told where all of it is read. */
+static enum gz_err read_branch(const struct bank *bank, struct db *db, int64_t matter_id,
+                               struct loan_branch *out)
+{
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    struct matter                            m;
+    enum gz_err                              e = matter_get_id(db, matter_id, &m);
+    if (e == GZ_OK && matter_is_erased(&m)) e = GZ_ERASED;
+    if (e == GZ_OK) e = loan_facts_read_contract(bank, db, bytes_str(m.handle), &f);
+    if (e != GZ_OK) return e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY ? e : GZ_MISSING;
+    const struct voucher_record *contract = loan_fact_record(&f, "loan.contract", 0);
+    keep_name(loan_fact(&f, contract, "lender"), out->lender);
+    keep_name(loan_fact(&f, contract, "sub_branch"), out->sub_branch);
+    return GZ_OK;
+}
+
+enum gz_err loan_branch_of(const struct bank *bank, struct db *db, int64_t matter_id,
+                           struct loan_branch *out)
+{
+    const enum gz_err e = loan_branch_get(db, matter_id, out);
+    return e == GZ_MISSING ? read_branch(bank, db, matter_id, out) : e;
+}
+
+bool loan_is_reached(const struct permit *p, const struct loan_branch *b)
+{
+    const struct thing loan = {.house = bytes_str(b->lender),
+                               .unit = bytes_str(b->sub_branch),
+                               .is_of_all_units = b->sub_branch[0] == 0};
+    return permit_reaches(p, &loan);
+}
+
+enum gz_err loan_admit(const struct bank *bank, struct db *db, const struct permit *p,
+                       int64_t matter_id)
+{
+    struct loan_branch b;
+    TRY(loan_branch_of(bank, db, matter_id, &b));
+    return loan_is_reached(p, &b) ? GZ_OK : GZ_MISSING;
+}
+
+/* --- the rows --------------------------------------------------------------------------------- */
+
+struct branch_lot {
+    size_t               n;
+    struct branch_record records[LOAN_BRANCH_LOT];
+    struct loan_branch   branches[LOAN_BRANCH_LOT];
+    bool                 is_read[LOAN_BRANCH_LOT];
+};
+
+/* A loan that was destroyed since its records were read stays out. */
+static enum gz_err store_branches(struct db *db, const struct branch_lot *lot)
+{
+    TRY(db_begin_early(db)); /* after a crash it is done again */
+    DEFER(db_rollback) struct db *open = db;
+    for (size_t i = 0; i < lot->n; i++) {
+        struct matter m;
+        if (!lot->is_read[i]) continue;
+        TRY(matter_get_id(db, lot->records[i].matter_id, &m));
+        if (!matter_is_erased(&m)) TRY(loan_branch_put(db, lot->records[i], &lot->branches[i]));
+    }
+    TRY(branch_feed_set(db, lot->records[lot->n - 1].id));
+    return db_commit(db);
+}
+
+enum gz_err loan_branches_catch_up(const struct bank *bank, struct db *db, bool *did)
+{
+    struct branch_lot lot;
+    int64_t           after = 0;
+    TRY(branch_feed_get(db, &after));
+    TRY(branch_records_after(db, after, lot.records, &lot.n));
+    *did = lot.n > 0;
+    for (size_t i = 0; i < lot.n; i++) {
+        const enum gz_err e = read_branch(bank, db, lot.records[i].matter_id, &lot.branches[i]);
+        if (e != GZ_OK && e != GZ_MISSING) return e;
+        lot.is_read[i] = e == GZ_OK;
+    }
+    return lot.n == 0 ? GZ_OK : store_branches(db, &lot);
+}

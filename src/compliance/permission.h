@@ -1,0 +1,103 @@
+/* Who may do what: the one table that every door asks (docs/permissions.md). The router asks it for
+ * the role before a handler runs; whoever opens a thing asks it for the reach. Pure. */
+#pragma once
+#include "base/bytes.h"
+#include "compliance/role.h"
+
+/* Never stored by number. */
+enum act {
+    ACT_NONE,
+    ACT_SESSION,
+    ACT_OPEN,
+    ACT_STATUS,
+    ACT_EVIDENCE_ADD,
+    ACT_EVIDENCE_BATCHES,
+    ACT_EVIDENCE_ROWS,
+    ACT_EVIDENCE_FIND,
+    ACT_EVIDENCE_PROVE,
+    ACT_EVIDENCE_DISCLOSE,
+    ACT_EVIDENCE_COMPARE,
+    ACT_EVIDENCE_IMPORT,
+    ACT_LOAN_DESTROY,
+    ACT_RESTORE_IMPORT,
+    ACT_RESTORE_SETTLE,
+    ACT_SUIT_LIST,
+    ACT_SUIT_READ,
+    ACT_SUIT_DRAFT,
+    ACT_SUIT_ENTER,
+    ACT_SUIT_CHECK,
+    ACT_SUIT_REVIEW,
+    ACT_SUIT_DROP,
+    ACT_SUIT_FILE,
+    ACT_SUIT_WITHDRAW,
+    ACT_TASK_DONE,
+    ACT_SCAN_READ,
+    ACT_SCAN_SETTLE,
+    ACT_ROBOT_READ,
+    ACT_ROBOT_COLLECT,
+    ACT_ROBOT_STEER,
+    ACT_ROBOT_KEYS,
+    ACT_ROBOT_WORK,
+    ACT_PHONE_READ,
+    ACT_FILING_MAKE,
+    ACT_COURT_CALL,
+    ACT_DESK_READ,
+    ACT_DESK_DECIDE,
+    ACT_DESK_CORRECT,
+    ACT_DESK_ENTER,
+    ACT_DESK_RULE,
+    ACT_DESK_IMPORT,
+    ACTS
+};
+
+/* Which things of an act somebody reaches. Whoever is of the house reaches all; a program only its
+ * own, unless it is ANY. */
+enum reach {
+    REACH_ANY,
+    REACH_HOUSE, /* nobody else */
+    REACH_UNIT,  /* those of his sub-branch, or his court */
+    REACH_OWN    /* those that he has made himself */
+};
+struct permission {
+    const char *name;  /* "suit.draft" */
+    uint32_t    roles; /* a bit for each, by its number */
+    enum reach  reach;
+    enum act    other_than; /* whoever did that act of the thing may not do this one */
+    const char *refusal;    /* for another role, where more can be said than PERMISSION_REFUSAL */
+};
+#define PERMISSION_REFUSAL "这一步不由您的角色办理"
+
+const struct permission *permission_of(enum act act);
+bool                     permission_names(enum act act, enum role role);
+/* The first role that the row names, for words about whose turn it is. */
+enum role                permission_first_role(enum act act);
+/* What another role is told. */
+const char              *permission_refusal(enum act act);
+
+/* Somebody who wants to do an act. A plain value, but for house. */
+enum { PERMIT_UNIT_MAX = 96 };
+struct permit {
+    enum act     act;
+    enum role    role;
+    int64_t      account;
+    char         unit[PERMIT_UNIT_MAX + 1]; /* sub-branch; of a court its code */
+    struct bytes house; /* where he has signed in; he is of it if his unit ends this name */
+};
+/* What it is done to. All zero: one that only the house reaches. */
+struct thing {
+    struct bytes house; /* whose it is, such as a loan's lender; empty: the permit's */
+    struct bytes unit;
+    bool         is_of_all_units;
+    int64_t      owner; /* an account; 0: none */
+    int64_t      did;   /* the account that did the row's other_than; 0: none */
+};
+
+/* The first refusal that fits, in this order. */
+enum verdict { VERDICT_ALLOWED, VERDICT_ROLE, VERDICT_REACH, VERDICT_SAME_PERSON };
+/* thing NULL: a list, or something new; then only REACH_HOUSE refuses. */
+enum verdict permit_ask(const struct permit *p, const struct thing *thing);
+/* The single questions, for whoever comes after the router. */
+bool         permit_reaches(const struct permit *p, const struct thing *thing);
+bool         permit_is_same_person(const struct permit *p, const struct thing *thing);
+/* The unit to which the query of a list is narrowed, for somebody who is not of the house. */
+struct bytes permit_unit(const struct permit *p);

@@ -1,0 +1,40 @@
+#include "compliance/role.h"
+
+#include <string.h>
+
+static const struct {
+    const char *name, *label;
+    bool        is_program;
+} roles[ROLES] = {
+    [ROLE_NOBODY] = {"nobody", "未登录", false},   [ROLE_OFFICER] = {"officer", "经办", false},
+    [ROLE_REVIEWER] = {"reviewer", "复核", false}, [ROLE_CLERK] = {"clerk", "立案人员", false},
+    [ROLE_JUDGE] = {"judge", "法官", false},       [ROLE_BORROWER] = {"borrower", "借款人", false},
+    [ROLE_CALLER] = {"caller", "接入系统", true},  [ROLE_FILER] = {"filer", "申请人", true},
+    [ROLE_ROBOT] = {"robot", "机器人", true},
+};
+
+/* An account that a later version has made may have a role that this one does not know. */
+const char *role_name(enum role r)
+{
+    return r < ROLES ? roles[r].name : "";
+}
+
+const char *role_label(enum role r)
+{
+    return r < ROLES ? roles[r].label : "";
+}
+
+bool role_is_program(enum role r)
+{
+    return r < ROLES && roles[r].is_program;
+}
+
+enum gz_err role_of_account(const char *name, enum role *out)
+{
+    for (enum role r = ROLE_OFFICER; r < ROLES; r++) {
+        if (roles[r].is_program || strcmp(roles[r].name, name) != 0) continue;
+        *out = r;
+        return GZ_OK;
+    }
+    return GZ_MALFORMED;
+}

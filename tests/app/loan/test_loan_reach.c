@@ -1,0 +1,149 @@
+/* Each loan's sub-branch: right as soon as a contract or a correction is recorded, whether or not
+ * its row was made yet; and made for the loans of a database from before there were such rows. */
+#include "app/loan/loan_reach.h"
+
+#include <sqlite3.h>
+
+#include "app/relation_fixture.h"
+
+enum { MANY = LOAN_BRANCH_LOT + 3, STEPS_BEFORE = 24 };
+
+#define FIELD(name)                                                                                \
+    "  - {name: " name ", label: " name ", type: text, max: 96, class: C1, mask: none, "           \
+    "required: false}\n"
+#define LENDER "示范银行云汀分行"
+
+static void write_joined(const struct bank_fixture *f, const char *name, const char *begin,
+                         const char *end)
+{
+    char text[2048];
+    (void)snprintf(text, sizeof text, "%s%s", begin, end);
+    fixture_write(f, name, text);
+}
+
+static void submit(struct bank_fixture *f, const char *name, const char *header, const char *row)
+{
+    struct fixture_result r;
+    relation_submit(f, name, header, row, &r);
+    assert_string_equal(r.codes, "");
+    assert_true(r.counts.accepted > 0);
+}
+
+static void lend(struct bank_fixture *f, const char *rows)
+{
+    submit(f, "contract", "event|contract|name|amount|file|lender|branch\n", rows);
+}
+
+static void correct(struct bank_fixture *f, const char *row)
+{
+    submit(f, "correction", "event|contract|what|why|field|value\n", row);
+}
+
+/* Loan 1 is of a sub-branch, 2 names none, 3 names no lender. */
+static int set_up(void **state)
+{
+    struct bank_fixture *f = malloc(sizeof *f);
+    fixture_init(f);
+    fixture_close(f);
+    write_joined(f, "kinds/loan.contract.yaml", fixture_kind, FIELD("lender") FIELD("sub_branch"));
+    write_joined(f, "mappings/contract.yaml", fixture_mapping,
+                 "  lender: lender\n  branch: sub_branch\n");
+    write_joined(f, "kinds/evidence.correction.yaml", correction_kind,
+                 FIELD("field") FIELD("value"));
+    write_joined(f, "mappings/correction.yaml", correction_mapping,
+                 "  field: field\n  value: value\n");
+    fixture_open(f);
+    lend(f, "E1|L1|甲|1.00||" LENDER "|青棠支行\nE2|L2|乙|2.00||" LENDER "|\n"
+            "E3|L3|丙|3.00|||青棠支行\n");
+    *state = f;
+    return 0;
+}
+
+static bool reaches(struct bank_fixture *f, const char *unit, int64_t matter_id)
+{
+    struct permit p = {.act = ACT_SUIT_READ, .role = ROLE_OFFICER, .house = BYTES_LIT(LENDER)};
+    (void)snprintf(p.unit, sizeof p.unit, "%s", unit);
+    const enum gz_err e = loan_admit(&f->bank, f->db, &p, matter_id);
+    assert_true(e == GZ_OK || e == GZ_MISSING);
+    return e == GZ_OK;
+}
+
+static void catch_up(struct bank_fixture *f)
+{
+    for (bool did = true; did;) assert_ok(loan_branches_catch_up(&f->bank, f->db, &did));
+}
+
+static void assert_row(struct bank_fixture *f, int64_t matter_id, const char *sub_branch)
+{
+    struct loan_branch b;
+    assert_ok(loan_branch_get(f->db, matter_id, &b));
+    assert_string_equal(b.sub_branch, sub_branch);
+}
+
+static void each_reaches_his_own(void **state)
+{
+    struct bank_fixture *f = *state;
+    for (int has_rows = 0; has_rows < 2; has_rows++) {
+        assert_true(reaches(f, "青棠支行", 1) && reaches(f, "云汀分行", 1));
+        assert_false(reaches(f, "澜屿支行", 1));
+        assert_true(reaches(f, "澜屿支行", 2));
+        assert_true(reaches(f, "云汀分行", 3) && !reaches(f, "澜屿支行", 3));
+        assert_false(reaches(f, "云汀分行", 4));
+        catch_up(f);
+    }
+    assert_row(f, 1, "青棠支行");
+}
+
+static void a_correction_counts_at_once(void **state)
+{
+    struct bank_fixture *f = *state;
+    struct loan_branch   b;
+    catch_up(f);
+    correct(f, "K1|L1|E1|录错|sub_branch|澜屿支行\n");
+    assert_err(loan_branch_get(f->db, 1, &b), GZ_MISSING);
+    assert_row(f, 3, "青棠支行");
+    assert_true(reaches(f, "澜屿支行", 1) && !reaches(f, "青棠支行", 1));
+    catch_up(f);
+    assert_row(f, 1, "澜屿支行");
+    correct(f, "K2|L1|K1|又录错|value|白鹭支行\nK3|L2|E2|漏了|sub_branch|白鹭支行\n");
+    catch_up(f);
+    assert_row(f, 1, "白鹭支行");
+    assert_false(reaches(f, "澜屿支行", 2));
+}
+
+static void loans_of_an_earlier_version_get_their_rows(void **state)
+{
+    struct bank_fixture *f = *state;
+    sqlite3             *c = NULL;
+    char                 text[256];
+    for (int i = 4; i <= MANY; i++) {
+        (void)snprintf(text, sizeof text, "E%d|L%d|丁|1.00||" LENDER "|支行%d\n", i, i, i);
+        lend(f, text);
+    }
+    correct(f, "K1|L1|E1|录错|sub_branch|澜屿支行\n");
+    fixture_close(f);
+    (void)snprintf(text, sizeof text,
+                   "DROP TABLE loan_branch; DROP TABLE branch_feed; DROP INDEX record_branch;"
+                   "DROP INDEX record_branch_matter; DELETE FROM migration WHERE version > %d",
+                   STEPS_BEFORE);
+    assert_int_equal(sqlite3_open(fixture_path(f, "bank.sqlite"), &c), SQLITE_OK);
+    assert_int_equal(sqlite3_exec(c, text, NULL, NULL, NULL), SQLITE_OK);
+    assert_int_equal(sqlite3_close(c), SQLITE_OK);
+    fixture_open(f);
+    assert_true(reaches(f, "澜屿支行", 1) && !reaches(f, "青棠支行", 1));
+    catch_up(f);
+    assert_row(f, 1, "澜屿支行");
+    assert_row(f, 2, "");
+    (void)snprintf(text, sizeof text, "支行%d", MANY);
+    assert_row(f, MANY, text);
+}
+
+#define REACH_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, relation_tear_down)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {REACH_TEST(each_reaches_his_own),
+                                       REACH_TEST(a_correction_counts_at_once),
+                                       REACH_TEST(loans_of_an_earlier_version_get_their_rows)};
+    RUN_TESTS(tests);
+}
