@@ -82,7 +82,8 @@ def newest_step(desk: Any, courts: Any, reference: str) -> Any:
     return staff.ask(f"filings/{reference}")["docket"][0]
 
 
-def check_service(desk: Any, courts: Any, check: Any) -> None:
+def check_service(desk: Any, courts: Any, check: Any) -> tuple[Phone, dict[str, str]]:
+    """The first defendant, and which suit was served on him."""
     reference, numbers = two_people(desk)
     first, second = (Phone(desk, courts.pages_port, number) for number in numbers)
 
@@ -123,7 +124,7 @@ def check_service(desk: Any, courts: Any, check: Any) -> None:
           and second.standing()["stage"] == "judged", (first.standing(), second.standing()))
     go_on("decision_served", "effective", "enforcement")
     check("a concluded suit is enforced", first.standing()["stage"] == "enforced")
-    check_silence(desk.chain, first, check)
+    return first, {"reference": reference, "court": status()["court"], "number": numbers[0]}
 
 
 def check_silence(chain: Any, phone: Phone, check: Any) -> None:

@@ -12,8 +12,9 @@ import time
 import urllib.request
 
 from consortium import ROOT, Checks, Consortium, free_ports
-from served_people import check_service
+from served_people import check_service, check_silence
 from test_suits import Desk, typed
+from walked_doors import Doors, check_doors
 
 SOAK = bool(os.environ.get("GUZHENG_SOAK"))
 SEED = int(os.environ.get("GUZHENG_SEED", "20261221"))
@@ -124,6 +125,7 @@ def main():
     check = Checks()
     print(f"seed {SEED}")
     with Consortium() as chain:
+        doors = Doors(chain)
         courts, desk, over = Courts(chain), Desk(chain), threading.Event()
         courts.start("cases")
         courts.start("court")
@@ -147,7 +149,9 @@ def main():
         at_court = {r: json.loads(courts.clerk(s["court"], "show", r)[1])["status"]
                     for r, s in told.items()}
         check("both sides are equal", at_court == filings(desk), (at_court, filings(desk)))
-        check_service(desk, courts, check)
+        phone, served = check_service(desk, courts, check)
+        check_doors(doors, courts.pages_port, served, check)
+        check_silence(chain, phone, check)
     check.finish()
 
 
