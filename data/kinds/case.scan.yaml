@@ -25,5 +25,5 @@ fields:
   - {name: algorithm_version, label: 算法版本, type: text, max: 32, class: C1, mask: none, required: true}
   - {name: occurred_at, label: 识别时间, type: time, class: C2, mask: none, store: business, required: true}
   - {name: file/1, label: 影像, type: file, class: C2, mask: hidden, required: true}
-  - {name: read.fields, label: 识别：全部字段, type: text, max: 4000, class: C2, mask: hidden, required: false}
+  - {name: read.fields, label: 识别：全部字段, type: text, max: 8000, class: C2, mask: hidden, required: false}
   - {name: reason, label: 更正原因, type: text, max: 200, class: C2, mask: hidden, required: false}

@@ -1,4 +1,5 @@
 # 存证类别：更正。原记录不变、不删；更正说明哪一条、哪一项、改为什么、为什么。
+# 更正后的内容能写多长，以所更正的字段为准。
 kind: evidence.correction
 label: 更正
 basis: duty
@@ -11,6 +12,6 @@ fields:
   - {name: contract_no, label: 合同编号, type: text, max: 40, class: C2, mask: last6, store: business, required: true}
   - {name: corrects, label: 所更正的事件编号, type: text, max: 64, class: C1, mask: none, required: true}
   - {name: field, label: 所更正的字段, type: text, max: 64, class: C1, mask: none, required: true}
-  - {name: value, label: 更正后的内容, type: text, max: 500, class: C2, mask: hidden, store: business, required: true}
+  - {name: value, label: 更正后的内容, type: text, max: 8000, class: C2, mask: hidden, store: business, required: true}
   - {name: reason, label: 更正原因, type: text, max: 200, class: C2, mask: none, store: business, required: true}
   - {name: occurred_at, label: 更正时间, type: time, class: C2, mask: none, store: business, required: true}

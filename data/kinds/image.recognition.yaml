@@ -31,5 +31,5 @@ fields:
   - {name: captured_at, label: 拍摄时间, type: time, class: C2, mask: none, store: business, required: false}
   - {name: occurred_at, label: 识别时间, type: time, class: C2, mask: none, store: business, required: true}
   - {name: file/1, label: 影像, type: file, class: C2, mask: hidden, required: true}
-  - {name: read.fields, label: 识别：全部字段, type: text, max: 4000, class: C2, mask: hidden, required: false}
+  - {name: read.fields, label: 识别：全部字段, type: text, max: 8000, class: C2, mask: hidden, required: false}
   - {name: reason, label: 更正原因, type: text, max: 200, class: C2, mask: hidden, required: false}

@@ -9,22 +9,71 @@
 #include "host/file.h"
 #include "host/folder_list.h"
 #include "intake/built_in.h"
+#include "intake/kind_completion.h"
 #include "intake/mapping_file.h"
 
 enum { PATH_SIZE = 4096 };
 
-/* Kinds of records that the program itself makes. An installation from before they existed has no
- * file of them, and takes the program's own. */
-static const char *const own_kinds[] = {"kinds/case.collection.yaml", "kinds/case.exhibit.yaml",
-                                        "kinds/case.scan.yaml"};
-
 struct catalog {
-    size_t               kinds_n, mappings_n;
-    bool                 has_common;
-    struct kind_file     common; /* fields that kinds point to */
-    struct kind_file    *kinds;
+    size_t               kinds_n, mappings_n, known_n;
+    struct kind_file     common, known_common; /* the folder's and the program's */
+    struct kind_file    *kinds, *known;        /* known: the program's, without common fields */
     struct mapping_file *mappings;
 };
+
+/* Stands for the common fields where a kind gets them later, by completion. */
+static const struct kind_file no_fields = {.usable = true};
+
+/* --- what the program knows ------------------------------------------------------------------- */
+
+/* A kind that the folder has no file of is read a second time, as one of the installation. */
+static enum gz_err read_known_kind(struct catalog *c, const struct embedded_file *file,
+                                   struct buf *why)
+{
+    struct kind_file *known = &c->known[c->known_n++];
+    TRY(kind_file_decode(file->content, file->name, &no_fields, known, why));
+    for (size_t i = 0; i < c->kinds_n; i++)
+        if (bytes_eq(c->kinds[i].kind.name, known->kind.name))
+            return c->kinds[i].usable ? kind_complete(&c->kinds[i], &known->kind) : GZ_OK;
+    return kind_file_decode(file->content, file->name, &no_fields, &c->kinds[c->kinds_n++], why);
+}
+
+/* A correction's value is judged by the field that it corrects (app/record/corrected_field.h), so
+ * it has room for the longest. */
+static void widen_correction(struct catalog *c)
+{
+    struct kind_field *value = NULL;
+    size_t             longest = 0;
+    for (size_t i = 0; i < c->kinds_n; i++) {
+        const struct kind_file *k = &c->kinds[i];
+        const bool              corrects = bytes_eq(k->kind.name, BYTES_LIT("evidence.correction"));
+        for (size_t n = 0; n < k->kind.fields_n; n++) {
+            if (k->fields[n].max > longest) longest = k->fields[n].max;
+            if (corrects && bytes_eq(k->fields[n].name, BYTES_LIT("value"))) value = &k->fields[n];
+        }
+    }
+    if (value != NULL && value->type == FIELD_TEXT) value->max = longest;
+}
+
+/* c->kinds has room for all that are built in. */
+static enum gz_err complete_kinds(struct catalog *c, struct buf *why)
+{
+    c->known = calloc(built_in_n, sizeof c->known[0]);
+    if (c->known == NULL) return GZ_MEMORY;
+    for (const struct embedded_file *f = built_in; f < built_in + built_in_n; f++) {
+        if (!bytes_starts(bytes_str(f->name), BYTES_LIT("kinds/"))) continue;
+        TRY(kind_file_is_common(f->name)
+                ? kind_common_decode(f->content, f->name, &c->known_common, why)
+                : read_known_kind(c, f, why));
+    }
+    for (struct kind_file *k = c->kinds; k < c->kinds + c->kinds_n; k++) {
+        if (!k->usable || !k->has_common) continue;
+        if (c->common.usable) TRY(kind_complete(k, &c->common.kind));
+        TRY(kind_complete(k, &c->known_common.kind));
+    }
+    widen_correction(c);
+    return GZ_OK;
+}
 
 /* --- folders ---------------------------------------------------------------------------------- */
 
@@ -76,37 +125,7 @@ static enum gz_err read_common(struct catalog *c, const char *folder, const stru
         const enum gz_err e = read_file(folder, l->entries[i]->d_name, path, &text, why);
         if (is_told(e)) continue;
         TRY(e);
-        c->has_common = true;
         TRY(kind_common_decode(buf_bytes(&text), path, &c->common, why));
-    }
-    return GZ_OK;
-}
-
-static bool has_kind_file(const struct folder_list *l, const char *name)
-{
-    for (int i = 0; i < l->n; i++)
-        if (strcmp(l->entries[i]->d_name, strrchr(name, '/') + 1) == 0) return true;
-    return false;
-}
-
-static struct bytes built_in_file(const char *name)
-{
-    for (size_t i = 0; i < built_in_n; i++)
-        if (strcmp(built_in[i].name, name) == 0) return built_in[i].content;
-    assert(!"a kind of ours is not built in");
-    return (struct bytes){NULL, 0};
-}
-
-/* With the common fields of the folder, or where it has none with the program's own. */
-static enum gz_err read_own_kinds(struct catalog *c, const struct folder_list *l, struct buf *why)
-{
-    static const char common[] = "kinds/common.yaml";
-    for (size_t i = 0; i < COUNT_OF(own_kinds); i++) {
-        if (has_kind_file(l, own_kinds[i])) continue;
-        if (!c->has_common) TRY(kind_common_decode(built_in_file(common), common, &c->common, why));
-        c->has_common = true;
-        TRY(kind_file_decode(built_in_file(own_kinds[i]), own_kinds[i], &c->common,
-                             &c->kinds[c->kinds_n++], why));
     }
     return GZ_OK;
 }
@@ -116,8 +135,8 @@ static enum gz_err read_kinds(struct catalog *c, const char *folder, struct buf 
     DEFER(folder_list_fini) struct folder_list l = {0};
     TRY(list(folder, &l, why));
     TRY(read_common(c, folder, &l, why));
-    const struct kind_file *common = c->has_common ? &c->common : NULL;
-    c->kinds = calloc((size_t)l.n + COUNT_OF(own_kinds), sizeof c->kinds[0]);
+    const struct kind_file *common = c->common.usable ? &c->common : &no_fields;
+    c->kinds = calloc((size_t)l.n + built_in_n, sizeof c->kinds[0]);
     if (c->kinds == NULL) return GZ_MEMORY;
     for (int i = 0; i < l.n; i++) {
         DEFER(buf_fini) struct buf text = {0};
@@ -129,7 +148,7 @@ static enum gz_err read_kinds(struct catalog *c, const char *folder, struct buf 
         struct kind_file *into = &c->kinds[c->kinds_n++];
         TRY(kind_file_decode(buf_bytes(&text), path, common, into, why));
     }
-    return read_own_kinds(c, &l, why);
+    return complete_kinds(c, why);
 }
 
 static bool takes_same_files(const struct mapping *a, const struct mapping *b)
@@ -188,19 +207,11 @@ enum gz_err catalog_open(const char *kinds, const char *mappings, struct catalog
 
 enum gz_err catalog_open_built_in(struct catalog **out, struct buf *why)
 {
-    static const char                    common[] = "kinds/common.yaml";
     DEFER(catalog_close) struct catalog *c = calloc(1, sizeof *c);
     if (c == NULL) return GZ_MEMORY;
     c->kinds = calloc(built_in_n, sizeof c->kinds[0]);
     if (c->kinds == NULL) return GZ_MEMORY;
-    TRY(kind_common_decode(built_in_file(common), common, &c->common, why));
-    c->has_common = true;
-    for (size_t i = 0; i < built_in_n; i++) {
-        const char *name = built_in[i].name;
-        if (!bytes_starts(bytes_str(name), BYTES_LIT("kinds/")) || strcmp(name, common) == 0)
-            continue;
-        TRY(kind_file_decode(built_in[i].content, name, &c->common, &c->kinds[c->kinds_n++], why));
-    }
+    TRY(complete_kinds(c, why));
     *out = c;
     c = NULL;
     return GZ_OK;
@@ -211,7 +222,10 @@ void catalog_close(struct catalog **c)
     if (*c == NULL) return;
     for (size_t i = 0; i < (*c)->mappings_n; i++) mapping_file_fini(&(*c)->mappings[i]);
     for (size_t i = 0; i < (*c)->kinds_n; i++) kind_file_fini(&(*c)->kinds[i]);
+    for (size_t i = 0; i < (*c)->known_n; i++) kind_file_fini(&(*c)->known[i]);
     kind_file_fini(&(*c)->common);
+    kind_file_fini(&(*c)->known_common);
+    free((*c)->known);
     free((*c)->mappings);
     free((*c)->kinds);
     free(*c);

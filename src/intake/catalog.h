@@ -1,5 +1,6 @@
 /* The kinds and mappings of an installation, read once at start: data/kinds/<kind>.yaml says what a
- * record of a kind holds, data/mappings/<name>.yaml how a source's columns become its fields. */
+ * record of a kind holds, data/mappings/<name>.yaml how a source's columns become its fields.
+ * Kinds, fields and choices that the program knows and the folder lacks count too. */
 #pragma once
 #include "base/buf.h"
 #include "base/date.h"
@@ -11,7 +12,7 @@
 enum {
     CATALOG_FIELDS_MAX = 128,  /* of a kind */
     CATALOG_COLUMNS_MAX = 256, /* of a mapping */
-    CATALOG_TEXT_MAX = 4096,   /* bytes of a field, whatever the kind says */
+    CATALOG_TEXT_MAX = 24576,  /* bytes of a field, whatever the kind says */
     CATALOG_FILES_MAX = 256,   /* of a folder */
 };
 

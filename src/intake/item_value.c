@@ -27,11 +27,10 @@ const char *item_text(const struct intake_item *item, const char *field, char ou
     const struct intake_value *v = item_value(item, field);
     struct bytes               body;
     out[0] = 0;
-    if (v == NULL || json_body(v->json, &body) != GZ_OK || body.n > 2 * CATALOG_TEXT_MAX)
-        return out;
-    uint8_t      text[2 * CATALOG_TEXT_MAX + 1];
+    if (v == NULL || json_body(v->json, &body) != GZ_OK || body.n > 2 * ITEM_TEXT_MAX) return out;
+    uint8_t      text[2 * ITEM_TEXT_MAX + 1];
     const size_t n = json_unescape(body, text);
-    if (n > CATALOG_TEXT_MAX) return out;
+    if (n > ITEM_TEXT_MAX) return out;
     memcpy(out, text, n);
     out[n] = 0;
     return out;

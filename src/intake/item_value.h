@@ -2,12 +2,12 @@
 #pragma once
 #include "intake/intake_item.h"
 
-enum { ITEM_TEXT_SIZE = CATALOG_TEXT_MAX + 1 };
+enum { ITEM_TEXT_MAX = 4096 /* bytes */, ITEM_TEXT_SIZE = ITEM_TEXT_MAX + 1 };
 
 /* NULL: the item has no such value. */
 const struct intake_value *item_value(const struct intake_item *item, const char *field);
 /* The text of a JSON string as field_value_make writes it, unescaped, with NUL; "" where the item
- * has no such value. */
+ * has no such value, or a longer one. */
 const char *item_text(const struct intake_item *item, const char *field, char out[ITEM_TEXT_SIZE]);
 /* Unix milliseconds. GZ_MISSING: no such value. */
 enum gz_err item_time_ms(const struct intake_item *item, const char *field, int64_t *ms);

@@ -195,7 +195,7 @@ static enum gz_err resolve_not_before(struct yaml_form *f, const struct yaml_nod
     return GZ_OK;
 }
 
-static bool has_choice(const struct kind_field *field, struct bytes text)
+bool kind_field_has_choice(const struct kind_field *field, struct bytes text)
 {
     for (size_t i = 0; i < field->choices_n; i++)
         if (bytes_eq(field->choices[i], text)) return true;
@@ -224,7 +224,7 @@ static bool has_choices(const struct kind_field *field, struct bytes choices)
 {
     for (size_t from = 0, to; from <= choices.n; from = to + 1) {
         to = from + bytes_find(bytes_slice(choices, from, choices.n), '|');
-        if (!has_choice(field, bytes_slice(choices, from, to))) return false;
+        if (!kind_field_has_choice(field, bytes_slice(choices, from, to))) return false;
     }
     return true;
 }

@@ -1,4 +1,4 @@
-/* The fields of a kind's file. For kind_file.c. */
+/* The fields of a kind's file. For kind_file.c and kind_completion.c. */
 #pragma once
 #include "intake/kind_file.h"
 #include "intake/yaml_form.h"
@@ -12,3 +12,4 @@ enum gz_err kind_fields_join(struct yaml_form *f, unsigned line, const struct ki
                              struct kind_file *out);
 /* [a-z][a-z0-9_]*, so many parts or more, apart by dots. */
 bool        kind_name_is_dotted(struct bytes name, size_t parts_min);
+bool        kind_field_has_choice(const struct kind_field *field, struct bytes text);

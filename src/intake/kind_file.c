@@ -71,9 +71,8 @@ static enum gz_err read_ground(struct yaml_form *f, const struct yaml_node *root
 static enum gz_err join_common(struct yaml_form *f, const struct yaml_node *root,
                                const struct kind_file *common, struct kind_file *out)
 {
-    bool wants = false;
-    TRY(yaml_form_bool(f, root, "common", YAML_OPTIONAL, &wants));
-    if (!wants) return GZ_OK;
+    TRY(yaml_form_bool(f, root, "common", YAML_OPTIONAL, &out->has_common));
+    if (!out->has_common) return GZ_OK;
     const unsigned line = yaml_get(root, "common")->line;
     if (common == NULL) return yaml_form_say(f, line, "common", "there is no common.yaml");
     return common->usable ? kind_fields_join(f, line, common, out) : GZ_OK;
@@ -151,6 +150,10 @@ enum gz_err kind_common_decode(struct bytes text, const char *path, struct kind_
 
 void kind_file_fini(struct kind_file *k)
 {
+    for (struct kind_memory *m = k->added, *next; m != NULL; m = next) {
+        next = m->next;
+        free(m);
+    }
     free(k->fields);
     free(k->choices);
     yaml_tree_free(&k->tree);

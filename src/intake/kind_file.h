@@ -15,13 +15,19 @@ enum {
     KIND_FILES_MAX = 16,   /* fields of type file */
 };
 
+struct kind_memory {
+    struct kind_memory *next;
+    struct bytes        room[];
+};
 /* Owns what kind points to. */
 struct kind_file {
-    struct yaml_tree  *tree; /* the texts */
-    struct kind_field *fields;
-    struct bytes      *choices;
-    struct kind        kind;
-    bool               usable; /* false: it has defects, only kind.name may be asked for */
+    struct yaml_tree   *tree; /* the texts */
+    struct kind_field  *fields;
+    struct bytes       *choices;
+    struct kind_memory *added; /* for choices that were not in the file (kind_completion.h) */
+    struct kind         kind;
+    bool                has_common; /* it says `common: true` */
+    bool                usable;     /* false: it has defects, only kind.name may be asked for */
 };
 /* text is that of path, whose name must be <kind>.yaml. Defects are told in *why and make it
  * unusable; an error is returned only where memory ends. fini also after an error. common: the

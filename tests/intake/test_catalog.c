@@ -118,7 +118,8 @@ static void each_defect_of_a_kind(void **state)
          "k/loan.test.yaml:6: name: occurred_at must be of type time\n"},
         {"name: no,", "", "k/loan.test.yaml:6: name: is required\n"},
         {"max: 40,", "", "k/loan.test.yaml:6: max: is required\n"},
-        {"max: 40,", "max: 4097,", "k/loan.test.yaml:6: max: not a whole number from 1 to 4096\n"},
+        {"max: 40,", "max: 24577,",
+         "k/loan.test.yaml:6: max: not a whole number from 1 to 24576\n"},
         {"type: text", "type: words",
          "k/loan.test.yaml:6: type: none of text enum money rate date time id_number "
          "credit_code phone account file\n"},

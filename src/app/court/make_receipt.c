@@ -53,8 +53,7 @@ static void add_value(struct court_item *item, const struct kind *kind, const ch
                       struct intake_value v)
 {
     const size_t i = kind_find(kind, bytes_str(name));
-    assert(item->n < VALUES_MAX);
-    if (i == kind->fields_n) return; /* an installation's own kind may leave it out */
+    assert(item->n < VALUES_MAX && i < kind->fields_n);
     v.field = &kind->fields[i];
     item->values[item->n++] = v;
 }
@@ -86,7 +85,6 @@ enum gz_err court_receipt_record(const struct court *c, struct db *db, const str
 {
     const struct kind *kind = catalog_kind(c->records->catalog, BYTES_LIT("court.receipt"));
     struct court_item  item = {.id = bytes_str(f->receipt_id), .number = bytes_str(f->receipt_id)};
-    if (kind == NULL) return GZ_MISSING;
     add_value(&item, kind, "file/1",
               (struct intake_value){.file_name = BYTES_LIT("receipt.txt"),
                                     .media_type = media_type,
@@ -101,7 +99,6 @@ enum gz_err gate_report_record(const struct court *c, struct db *db, const struc
     char               number[INTAKE_EVENT_NUMBER_MAX], id[ENTRY_ID_SIZE + 3], word[32];
     char               at[TIME_TEXT_SIZE], when[TIME_TEXT_SIZE + 2];
     struct court_item  item = {0};
-    if (kind == NULL) return GZ_MISSING;
     (void)snprintf(number, sizeof number, "report-%lld-%lld", (long long)f->id,
                    (long long)time_to_ms(now));
     (void)snprintf(id, sizeof id, "\"%s\"", f->receipt_id);

@@ -60,15 +60,16 @@ static void fill(struct report *to, const struct reconcile_result *r)
     add_number(to, "published_max_ms", (uint64_t)r->published.max_ms);
 }
 
-/* In the order of the kind's fields; every field of the kind must be one of ours. */
+/* In the order of the kind's fields; one that the bank has added stays empty. */
 static enum gz_err bind(const struct kind *kind, const struct report *report,
-                        struct intake_value *values)
+                        struct intake_value *values, size_t *n)
 {
     for (size_t i = 0; i < kind->fields_n; i++) {
         size_t k = 0;
         while (k < report->n && !bytes_eq(kind->fields[i].name, bytes_str(report->names[k]))) k++;
-        if (k == report->n) return GZ_MALFORMED;
-        values[i] =
+        if (k == report->n && kind->fields[i].required) return GZ_MALFORMED;
+        if (k == report->n) continue;
+        values[(*n)++] =
             (struct intake_value){.field = &kind->fields[i], .json = bytes_str(report->texts[k])};
     }
     return GZ_OK;
@@ -82,17 +83,17 @@ enum gz_err record_reconciliation(const struct bank *bank, struct db *db,
     const struct kind   *kind = catalog_kind(bank->catalog, BYTES_LIT("reconciliation.report"));
     struct report        report = {0};
     struct intake_value  values[CATALOG_FIELDS_MAX];
+    size_t               values_n = 0;
     struct intake_answer answer;
     char                 number[INTAKE_EVENT_NUMBER_MAX];
-    if (kind == NULL) return GZ_MISSING;
     fill(&report, r);
-    TRY(bind(kind, &report, values));
+    TRY(bind(kind, &report, values, &values_n));
     snprintf(number, sizeof number, "reconcile-%lld", (long long)r->at_ms);
     const struct intake_item item = {.source = BYTES_LIT("guzheng"),
                                      .kind = kind,
                                      .event_number = bytes_str(number),
                                      .matter = BYTES_LIT("reconciliation"),
-                                     .values_n = kind->fields_n,
+                                     .values_n = values_n,
                                      .values = values};
     TRY(db_begin(db));
     open = db;

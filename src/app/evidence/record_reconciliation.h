@@ -4,6 +4,6 @@
 #include "app/evidence/reconcile.h"
 
 /* One for each day (China) and extent, and each further one of a day with its time in its number.
- * GZ_MISSING: the catalogue has no such kind; GZ_MALFORMED: that kind lacks a field. */
+ * GZ_MALFORMED: the bank has added a required field to the kind. */
 enum gz_err record_reconciliation(const struct bank *bank, struct db *db,
                                   const struct reconcile_result *r);

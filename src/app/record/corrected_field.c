@@ -93,6 +93,10 @@ static enum gz_err check_value(const struct kind_field *f, struct bytes text, st
     return GZ_OK;
 }
 
+/* What robots have brought stands in no kind that could say how long it may be. */
+static const struct kind_field collected_field = {
+    .label = {(const uint8_t *)"内容", sizeof "内容" - 1}, .type = FIELD_TEXT, .max = 500};
+
 static enum gz_err check_collected(const struct correcting *c, const struct correction_target *t,
                                    struct bytes value, enum corrected_field *out,
                                    char hint[INTAKE_HINT_SIZE])
@@ -116,8 +120,11 @@ enum gz_err corrected_field_check(const struct correcting *c, struct time now,
     *out = CORRECTED_FIELD_FITS;
     TRY(read_correction(c, &t, &value));
     if (t.kind == NULL) return GZ_OK;
-    if (t.field == NULL && strcmp(t.record.kind, COLLECTION_KIND) == 0)
-        return check_collected(c, &t, buf_bytes(&value), out, hint);
+    if (t.field == NULL && strcmp(t.record.kind, COLLECTION_KIND) == 0) {
+        TRY(check_collected(c, &t, buf_bytes(&value), out, hint));
+        if (*out != CORRECTED_FIELD_FITS || value.n == 0) return GZ_OK;
+        return check_value(&collected_field, buf_bytes(&value), now, out, hint);
+    }
     if (t.field == NULL) {
         *out = CORRECTED_FIELD_UNKNOWN;
         if (!collected_correction_fits(buf_bytes(&t.called))) name_fields(t.kind, hint);

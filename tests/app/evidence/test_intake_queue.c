@@ -6,6 +6,7 @@
 #include <pthread.h>
 
 #include "app/bank_fixture.h"
+#include "intake/masked_text.h"
 #include "store/evidence/record.h"
 
 enum { CALLERS = 24, EACH = 12, TEXT = 512, TOO_LARGE = 64 * 1024 * 1024 + 1 };
@@ -49,6 +50,11 @@ static int tear_down(void **state)
     return 0;
 }
 
+static const struct kind_field *field_named(const char *name)
+{
+    return kind_field_named(catalog_kind(f.catalog, BYTES_LIT("loan.contract")), bytes_str(name));
+}
+
 /* An item of the fixture's kind. number and amount live as long. */
 struct made {
     struct intake_value values[4];
@@ -61,9 +67,12 @@ static void make(struct made *m, const char *number, const char *amount)
     memset(m, 0, sizeof *m);
     snprintf(m->number, sizeof m->number, "%s", number);
     snprintf(m->amount, sizeof m->amount, "\"%s\"", amount);
-    m->values[0] = (struct intake_value){.field = &k->fields[0], .json = BYTES_LIT("\"L1\"")};
-    m->values[1] = (struct intake_value){.field = &k->fields[1], .json = BYTES_LIT("\"甲\"")};
-    m->values[2] = (struct intake_value){.field = &k->fields[2], .json = bytes_str(m->amount)};
+    m->values[0] =
+        (struct intake_value){.field = field_named("contract_no"), .json = BYTES_LIT("\"L1\"")};
+    m->values[1] =
+        (struct intake_value){.field = field_named("borrower.name"), .json = BYTES_LIT("\"甲\"")};
+    m->values[2] =
+        (struct intake_value){.field = field_named("amount"), .json = bytes_str(m->amount)};
     m->item = (struct intake_item){.source = BYTES_LIT("core"),
                                    .kind = k,
                                    .event_number = bytes_str(m->number),
@@ -135,7 +144,7 @@ static void one_that_fails(void (*record)(struct intake_request *r, size_t n))
         make(&m[i], numbers[i], "1.00");
         r[i].item = &m[i].item;
     }
-    m[1].values[3] = (struct intake_value){.field = &m[1].item.kind->fields[3],
+    m[1].values[3] = (struct intake_value){.field = field_named("file/1"),
                                            .file_name = BYTES_LIT("a.pdf"),
                                            .media_type = "application/pdf",
                                            .original = {large, TOO_LARGE}};
@@ -170,7 +179,7 @@ static void a_disk_that_refuses(void **state)
     (void)state;
     make(&m[0], "F1", "1.00");
     make(&m[1], "F2", "1.00");
-    m[1].values[3] = (struct intake_value){.field = &m[1].item.kind->fields[3],
+    m[1].values[3] = (struct intake_value){.field = field_named("file/1"),
                                            .file_name = BYTES_LIT("a.pdf"),
                                            .media_type = "application/pdf",
                                            .original = BYTES_LIT("%PDF-1.4")};
@@ -218,7 +227,7 @@ static void many_that_fail(void **state)
         make(&m[i], number, "1.00");
         r[i].item = &m[i].item;
         if (i % 2 == 0) continue;
-        m[i].values[3] = (struct intake_value){.field = &m[i].item.kind->fields[3],
+        m[i].values[3] = (struct intake_value){.field = field_named("file/1"),
                                                .file_name = BYTES_LIT("a.pdf"),
                                                .media_type = "application/pdf",
                                                .original = BYTES_LIT("%PDF-1.4")};

@@ -1,0 +1,157 @@
+#include "intake/kind_completion.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "host/host.h"
+#include "intake/kind_field.h"
+
+/* Lengths that released versions have written into installations, and that were too short for what
+ * the program itself records there. Any other length is the bank's own choice. */
+static const struct {
+    const char *field;
+    size_t      max;
+} former_lengths[] = {{"read.fields", 4000}, {"signature.detail", 200}};
+
+/* Lives as long as k. NULL: no memory. */
+static void *kind_memory_new(struct kind_file *k, size_t size)
+{
+    struct kind_memory *m = malloc(sizeof *m + size);
+    if (m == NULL) return NULL;
+    m->next = k->added;
+    k->added = m;
+    return m->room;
+}
+
+/* The index in k of the field that has this index in known; -1: none of its name and type. */
+static int kind_index_of(const struct kind *k, const struct kind *known, int index)
+{
+    if (index < 0) return -1;
+    const size_t i = kind_find(k, known->fields[index].name);
+    return i < k->fields_n && k->fields[i].type == known->fields[index].type ? (int)i : -1;
+}
+
+/* --- fields that it has ----------------------------------------------------------------------- */
+
+static bool is_among_choices(struct bytes choices, struct bytes choice)
+{
+    for (size_t from = 0, to; from < choices.n; from = to + 1) {
+        to = from + bytes_find(bytes_slice(choices, from, choices.n), '|');
+        if (bytes_eq(bytes_slice(choices, from, to), choice)) return true;
+    }
+    return false;
+}
+
+/* A passport needs its number as an identity card does. No item with this choice was taken before,
+ * so nobody is asked for more than he was. */
+static enum gz_err extend_conditions(struct kind_file *k, const struct kind *known, int field,
+                                     struct bytes choice)
+{
+    for (size_t i = 0; i < known->fields_n; i++) {
+        const struct kind_field *its = &known->fields[i];
+        const int                asked = kind_index_of(&k->kind, known, (int)i);
+        if (asked < 0 || k->fields[asked].when_field != field ||
+            kind_index_of(&k->kind, known, its->when_field) != field ||
+            !is_among_choices(its->when_choices, choice))
+            continue;
+        struct bytes *when = &k->fields[asked].when_choices;
+        uint8_t      *text = kind_memory_new(k, when->n + 1 + choice.n);
+        if (text == NULL) return GZ_MEMORY;
+        memcpy(text, when->p, when->n);
+        text[when->n] = '|';
+        memcpy(text + when->n + 1, choice.p, choice.n);
+        *when = (struct bytes){text, when->n + 1 + choice.n};
+    }
+    return GZ_OK;
+}
+
+static enum gz_err add_choice(struct kind_file *k, struct kind_field *field, struct bytes choice)
+{
+    struct bytes *all = kind_memory_new(k, (field->choices_n + 1) * sizeof *all);
+    if (all == NULL) return GZ_MEMORY;
+    memcpy(all, field->choices, field->choices_n * sizeof *all);
+    all[field->choices_n++] = choice;
+    field->choices = all;
+    return GZ_OK;
+}
+
+static enum gz_err complete_field(struct kind_file *k, const struct kind *known, size_t index)
+{
+    const struct kind_field *its = &known->fields[index];
+    const int                at = kind_index_of(&k->kind, known, (int)index);
+    if (at < 0) return GZ_OK; /* the bank means something else by this name */
+    struct kind_field *own = &k->fields[at];
+    for (size_t i = 0; i < COUNT_OF(former_lengths); i++)
+        if (own->max == former_lengths[i].max &&
+            bytes_eq(own->name, bytes_str(former_lengths[i].field)))
+            own->max = its->max;
+    for (size_t i = 0; i < its->choices_n; i++) {
+        if (kind_field_has_choice(own, its->choices[i])) continue;
+        TRY(add_choice(k, own, its->choices[i]));
+        TRY(extend_conditions(k, known, at, its->choices[i]));
+    }
+    return GZ_OK;
+}
+
+/* --- fields that it lacks --------------------------------------------------------------------- */
+
+static bool kind_has_room(const struct kind *k, enum field_type type)
+{
+    size_t files = 0;
+    for (size_t i = 0; i < k->fields_n; i++) files += k->fields[i].type == FIELD_FILE;
+    return k->fields_n < CATALOG_FIELDS_MAX && (type != FIELD_FILE || files < KIND_FILES_MAX);
+}
+
+static bool kind_has_label(const struct kind *k, struct bytes label)
+{
+    for (size_t i = 0; i < k->fields_n; i++)
+        if (bytes_eq(k->fields[i].label, label)) return true;
+    return false;
+}
+
+static enum gz_err insert_field(struct kind_file *k, size_t at, const struct kind_field *field)
+{
+    struct kind_field *all = reallocarray(k->fields, k->kind.fields_n + 1, sizeof *all);
+    if (all == NULL) return GZ_MEMORY;
+    memmove(all + at + 1, all + at, (k->kind.fields_n++ - at) * sizeof *all);
+    all[at] = *field;
+    k->kind.fields = k->fields = all;
+    for (size_t i = 0; i < k->kind.fields_n; i++) {
+        all[i].not_before += all[i].not_before >= (int)at;
+        all[i].when_field += all[i].when_field >= (int)at;
+        all[i].document += all[i].document >= (int)at;
+    }
+    return GZ_OK;
+}
+
+/* It stands where the program's own file has it, so that nothing moves when the bank takes that
+ * file one day. */
+static enum gz_err add_known_field(struct kind_file *k, const struct kind *known, size_t index)
+{
+    struct kind_field field = known->fields[index];
+    const int         before = kind_index_of(&k->kind, known, (int)index - 1);
+    if (!kind_has_room(&k->kind, field.type)) {
+        log_line(LOG_WARNING, "intake", "a kind has no room for a field kind=%.*s field=%.*s",
+                 (int)k->kind.name.n, (const char *)k->kind.name.p, (int)field.name.n,
+                 (const char *)field.name.p);
+        return GZ_OK;
+    }
+    field.required = false;
+    field.when_field = -1;
+    field.not_before = kind_index_of(&k->kind, known, field.not_before);
+    field.document = kind_index_of(&k->kind, known, field.document);
+    /* Recorded corrections may call the bank's own field by this label. Common fields, whose kind
+     * has no name, stand last and take no label away. */
+    if (known->name.n > 0 && kind_has_label(&k->kind, field.label)) field.label = field.name;
+    return insert_field(k, before < 0 ? k->kind.fields_n : (size_t)before + 1, &field);
+}
+
+enum gz_err kind_complete(struct kind_file *k, const struct kind *known)
+{
+    assert(k->usable);
+    for (size_t i = 0; i < known->fields_n; i++) {
+        const bool is_there = kind_find(&k->kind, known->fields[i].name) < k->kind.fields_n;
+        TRY(is_there ? complete_field(k, known, i) : add_known_field(k, known, i));
+    }
+    return GZ_OK;
+}

@@ -1,0 +1,29 @@
+# 存证类别：还款。
+kind: loan.repayment
+label: 还款
+basis: contract
+legal_ground: 个人信息保护法第十三条第一款第二项 (订立、履行合同所必需)
+consent: none
+late_after: 3600
+retention_days: 10950
+common: true
+fields:
+  - {name: contract_no, label: 合同编号, type: text, max: 40, class: C2, mask: last6, store: business, required: true}
+  - {name: note_no, label: 借据编号, type: text, max: 40, class: C2, mask: last6, store: business, required: true}
+  - {name: occurred_at, label: 还款时间, type: time, class: C2, mask: none, store: business, required: true}
+  - {name: principal, label: 还本金额, type: money, class: C2, mask: hidden, store: business, required: true}
+  - {name: interest, label: 还息金额, type: money, class: C2, mask: hidden, store: business, required: true}
+  - {name: penalty, label: 罚息金额, type: money, class: C2, mask: hidden, store: business, required: true}
+  - {name: balance, label: 余额, type: money, class: C2, mask: hidden, store: business, required: true}
+  - {name: compound, label: 复利金额, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: channel, label: 还款渠道, type: enum, choices: [手机银行, 网上银行, 柜面, 自动扣款, 代偿], class: C1, mask: none, required: false}
+  - {name: transaction_no, label: 核心交易流水号, type: text, max: 40, class: C2, mask: last6, store: business, required: false}
+  - {name: payer.account, label: 付款账号, type: account, class: C2, mask: card, required: false}
+  - {name: balance.interest, label: 欠息余额, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: balance.penalty, label: 罚息余额, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: balance.compound, label: 复利余额, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: balance.as_of, label: 余额截止日, type: date, class: C2, mask: none, store: business, required: false}
+  - {name: calc_rule_version, label: 计算规则版本, type: text, max: 32, class: C1, mask: none, required: false}
+  - {name: calc_sm3, label: 计算过程的 SM3, type: text, max: 64, class: C1, mask: none, required: false}
+  - {name: overdue_since, label: 逾期起日, type: date, class: C2, mask: none, store: business, required: false}
+  - {name: overdue_days, label: 逾期天数, type: text, max: 6, class: C2, mask: none, store: business, required: false}
