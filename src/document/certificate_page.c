@@ -5,6 +5,8 @@
 #include "core/json.h"
 #include "document/certificate_facts.h"
 #include "document/pdf_archive.h"
+#include "document/read_fields.h"
+#include "host/json_ref.h"
 
 enum { QR_TEXT_MAX = 512 };
 
@@ -114,18 +116,31 @@ static enum gz_err write_annex_head(struct writer *x)
     return write_value(&x->w, "类别", buf_bytes(&text), PAGE_BODY);
 }
 
+/* What a scan said stands in rows of its own, set in so that none passes for a field. */
+static enum gz_err write_disclosure(struct writer *x, const struct disclosure *d)
+{
+    DEFER(buf_fini) struct buf value = {0};
+    DEFER(json_unref) json_t  *rows = read_fields_disclosed(x->r->entry.kind, d->name, d->value);
+    const char                *name;
+    const json_t              *text;
+    TRY(rows == NULL ? page_add_value(x->w.fonts, d->value, &value)
+                     : buf_addf(&value, "以下 %zu 项", json_object_size(rows)));
+    TRY(write_field(&x->w, x->page->words.field(x->r->entry.kind, d->name), d->name,
+                    buf_bytes(&value)));
+    json_object_foreach(rows, name, text)
+        TRY(write_field_part(&x->w, bytes_str(name), bytes_str(json_string_value(text))));
+    return GZ_OK;
+}
+
 static enum gz_err write_disclosed(struct writer *x)
 {
     const struct verify_report *r = x->r;
     size_t                      shown = 0;
     TRY(write_heading(&x->w, "披露的内容"));
     for (size_t i = 0; i < r->disclosures_n; i++) {
-        DEFER(buf_fini) struct buf value = {0};
-        const struct disclosure   *d = &r->disclosures[i];
+        const struct disclosure *d = &r->disclosures[i];
         if (bytes_starts(d->name, BYTES_LIT("file/"))) continue;
-        TRY(page_add_value(x->w.fonts, d->value, &value));
-        TRY(write_field(&x->w, x->page->words.field(r->entry.kind, d->name), d->name,
-                        buf_bytes(&value)));
+        TRY(write_disclosure(x, d));
         shown++;
     }
     if (shown == 0) TRY(write_paragraph(&x->w, PAGE_BODY, "（没有披露字段）"));

@@ -1,12 +1,14 @@
 #include "document/page_text.h"
 
 #include "core/json.h"
+#include "document/page_internal.h"
 
 enum {
     BEIJING_MINUTES = 8 * 60,
     MS_PER_S = 1000,
     MS_PER_DAY = 24 * 3600 * MS_PER_S,
-    FIELD_LABEL_PT = 148
+    FIELD_LABEL_PT = 148,
+    PART_INDENT_PT = 8
 };
 #define YEAR_9999_END INT64_C(253402300799)
 
@@ -110,6 +112,21 @@ enum gz_err write_field(struct writing *w, struct bytes label, struct bytes name
         .cells_n = 2,
         .cells = {{.text = buf_bytes(&both), .style = PAGE_LABEL, .width_pt = FIELD_LABEL_PT},
                   {.text = value, .style = PAGE_BODY}},
+        .ruled = true};
+    return sheet_add(w->sheet, &row);
+}
+
+enum gz_err write_field_part(struct writing *w, struct bytes name, struct bytes text)
+{
+    DEFER(buf_fini) struct buf label = {0}, value = {0};
+    TRY(fonts_add_text(w->fonts, name, &label));
+    TRY(fonts_add_text(w->fonts, text, &value));
+    const int             label_pt = FIELD_LABEL_PT - PART_INDENT_PT - PAGE_GAP_PT;
+    const struct page_row row = {
+        .cells_n = 3,
+        .cells = {{.style = PAGE_LABEL, .width_pt = PART_INDENT_PT},
+                  {.text = buf_bytes(&label), .style = PAGE_LABEL, .width_pt = label_pt},
+                  {.text = buf_bytes(&value), .style = PAGE_BODY}},
         .ruled = true};
     return sheet_add(w->sheet, &row);
 }

@@ -32,3 +32,5 @@ enum gz_err write_value_beside_qr(struct writing *w, const char *label, struct b
 /* "amount" under its Chinese label (may be empty), with its value. */
 enum gz_err write_field(struct writing *w, struct bytes label, struct bytes name,
                         struct bytes value);
+/* A row that belongs to the field above it. Name and text are as they were recorded. */
+enum gz_err write_field_part(struct writing *w, struct bytes name, struct bytes text);

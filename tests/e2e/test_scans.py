@@ -1,12 +1,13 @@
 #!/usr/bin/python3
 """Scanned papers that a robot brings: one that agrees with its loan becomes a record by itself, the
-others wait for staff, who correct, confirm or put aside. Skipped where the models are not installed
-(tools/install-recognition.sh)."""
+others wait for staff, who correct, confirm or put aside. The bank has the kinds that released
+versions have left. Skipped where the models are not installed (tools/install-recognition.sh)."""
 import base64
 import http.client
 import io
 import json
 import os
+import shutil
 import socket
 import subprocess
 import sys
@@ -17,12 +18,14 @@ from PIL import Image
 
 from consortium import PROGRAM, ROOT, SKIPPED, Checks, Consortium, free_ports, run
 
-sys.path.insert(0, str(ROOT / "tools/demo"))
+sys.path[:0] = [str(ROOT / "tools/demo"), str(ROOT / "tests/api")]
 import suit_facts
+from evidence_client import Api
 
 PASSWORD = "a long password of yu"
 SYSTEMS = {"loan-ledger": "信贷台账", "image-archive": "影像平台", "customer": "客户系统"}
 READ_S = 200
+RELEASES = ["f311646", "48cc470"]
 
 
 class Local(http.client.HTTPConnection):
@@ -97,6 +100,11 @@ class Pages:
         sys.exit("the bank does not read what waits")
 
 
+def install_kinds(chain, release):
+    shutil.rmtree(chain.chain / "bank/kinds")
+    shutil.copytree(ROOT / "tests/released" / release / "kinds", chain.chain / "bank/kinds")
+
+
 def set_up(chain, port):
     settings = chain.folder / "suits.json"
     facts = {"branches": suit_facts.branches(), "texts": suit_facts.texts()}
@@ -146,10 +154,10 @@ def loan_with(folder, text):
     sys.exit(f"no demonstration loan has {text} in its name")
 
 
-def again(path):
+def again(path, quality=90):
     """The same picture as other bytes, which no record has."""
     out = io.BytesIO()
-    Image.open(path).save(out, "JPEG", quality=90)
+    Image.open(path).save(out, "JPEG", quality=quality)
     return out.getvalue()
 
 
@@ -284,6 +292,97 @@ def check_correction(chain, pages, check, paper, right):
           "最后一位认错了" in said and "照原样" not in said and first in said, said)
 
 
+def found_record(chain, record):
+    return json.loads(run("find", "--socket", chain.socket, "--json", "--id", record).stdout)
+
+
+def correct_field(chain, number, record, field, value):
+    """What was refused."""
+    target = found_record(chain, record)
+    status, _, answer = Api(chain).post({
+        "event_number": f"C-{time.time_ns()}", "source": target["source"], "matter": number,
+        "kind": "evidence.correction", "fields": {
+            "contract_no": number, "corrects": target["event_number"], "field": field,
+            "value": value, "reason": "已核实", "occurred_at": "2026-01-05T09:00:00+08:00"}})
+    return "" if status < 300 else json.dumps(answer, ensure_ascii=False)
+
+
+def reaches_suit(chain, pages, record, value):
+    """Does the suit of its loan take this value from that record?"""
+    path = f"loans/{found_record(chain, record)['matter']}/collected"
+    end = time.monotonic() + READ_S
+    while (answer := pages.ask("GET", path))[0] != 200 and time.monotonic() < end:
+        time.sleep(0.5)
+    return any(f["source"].get("record") == record and f["value"].endswith(value)
+               for f in answer[1]["facts"])
+
+
+def readings(chain):
+    return (chain.folder / "bank.log").read_text("utf-8").count("reading a scanned paper")
+
+
+def check_release(chain, pages, check, number, picture):
+    """A scan and its corrections come to a loan's records, whatever kinds the bank has."""
+    before, name = readings(chain), f"{number}.jpg"
+    Robot(chain.socket).bring(number, {name: again(picture, quality=85)})
+    paper = pages.read_all(name)[name]
+    check("what the round has read is not read again", readings(chain) == before)
+    shown = pages.ask("GET", f"recognitions/{paper['id']}")[1]
+    texts = {f["name"]: f["text"] for f in shown["fields"]}
+    check("what a scan says reaches the suit", paper["state"] == "recorded"
+          and reaches_suit(chain, pages, shown["record"], texts["地址"]), shown)
+    body = {"id": paper["id"], "record": shown["record"], "reason": "漏了门牌"}
+    said = pages.ask("POST", "recognitions/confirm", {**body, "fields": {"地址": "甲\n乙"}})[1]
+    check("a line break is refused", "地址里有换行" in said.get("detail", ""), said)
+    texts["地址"] += "；信用代码：3号"
+    record = pages.ask("POST", "recognitions/confirm", {**body, "fields": texts})[1]["evidence"]
+    check("signs in a value stay in it", reaches_suit(chain, pages, record, texts["地址"]))
+    said = fields_of(chain, record)
+    check("verify prints rows, and the reason", f"\n      地址：{texts['地址']}\n" in said
+          and "{" not in said and "漏了门牌" in said, said)
+    check_rows_on_paper(chain, check, record)
+    long = json.dumps({**texts, "经营范围": "零售" * 3000}, ensure_ascii=False)
+    refusals = [correct_field(chain, number, record, "read.fields", long),
+                correct_field(chain, number, record, "read.address", "云汀市新街9号"),
+                correct_field(chain, number, record, "read.name", "名" * 97)]
+    check("a correction is as long as its field may be",
+          refusals[:2] == ["", ""] and "至多 96 字" in refusals[2], refusals)
+    check("the record's own field comes first", reaches_suit(chain, pages, record, "新街9号"))
+    refusal = correct_field(chain, number, record, "read.fields", "地址：云汀市旧街；民族：汉")
+    check("also beside a sentence",
+          not refusal and reaches_suit(chain, pages, record, "新街9号"), refusal)
+
+
+def check_rows_on_paper(chain, check, record):
+    path = chain.folder / f"{record}.gzcert"
+    run("certificate", "--socket", chain.socket, "--all", "--pdf", "-o", path, record)
+    text = subprocess.run(["pdftotext", "-layout", f"{path}.pdf", "-"], capture_output=True,
+                          text=True, check=False).stdout
+    check("so does the certificate", "{" not in text
+          and any(line.split()[:1] == ["地址"] for line in text.splitlines()), text)
+
+
+def pages_once_open(port):
+    end = time.monotonic() + READ_S
+    while time.monotonic() < end:
+        try:
+            return Pages(port)
+        except ConnectionRefusedError:
+            time.sleep(0.05)
+    sys.exit("the pages do not open")
+
+
+def check_releases(chain, port, check, loans):
+    """The first loan is a person's, the second a business's."""
+    for release, number, picture in zip(RELEASES, loans, ["id-front.jpg", "licence.jpg"],
+                                        strict=False):
+        chain.stop("bank")
+        install_kinds(chain, release)
+        chain.start_all()
+        print(f"with the kinds of {release}")
+        check_release(chain, pages_once_open(port), check, number, loans[number][picture])
+
+
 def main():
     if not (Path(PROGRAM).resolve().parent / "recognition/.packages").exists():
         print("no models: tools/install-recognition.sh")
@@ -292,6 +391,7 @@ def main():
     with Consortium() as chain:
         port = free_ports(1)
         hidden = without_poppler(chain.folder)
+        install_kinds(chain, RELEASES[0])
         set_up(chain, port)
         loans = overdue_loans(chain)
         (number, files), (_, strange) = list(loans.items())[:2]
@@ -341,6 +441,8 @@ def main():
         found = run("history", "--socket", chain.socket, "--id", record, "--json").stdout
         check("the record is of its kind",
               "case.scan" in found or "image.recognition" in found, found)
+        check("papers that no round has read are read later", readings(chain) > 0)
+        check_releases(chain, port, check, loans)
     return check.finish()
 
 

@@ -59,6 +59,7 @@ enum gz_err scan_hand_over(const struct bank *bank, struct db *db, const struct 
         o->contract_no.n, "source", o->source.p, o->source.n, "name", o->name.p, o->name.n, "sm3",
         sm3, "at", time_encode(now, BEIJING_MINUTES, at), "as", "", "why", "", "record", "");
     if (about == NULL) return GZ_MEMORY;
+    if (o->read != NULL && json_object_set(about, "brought", o->read) != 0) return GZ_MEMORY;
     TRY(scan_seal(bank, db, about, &p));
     TRY(loan_text_seal(bank, db, o->matter_id, FILE_ABOUT, file, &sealed));
     return scanned_paper_add(db, &p, buf_bytes(&sealed));

@@ -2,6 +2,7 @@
  * records it. What is known of it rests sealed under the loan's key beside the file:
  *
  * {"contract_no", "source": 影像平台, "name" and "sm3" of the file, "at": when it was handed over,
+ *  "brought": recognition.h, where who has handed it over has read it, until that is taken up,
  *  "as": kind that a person has given it, "" none, "why": of a refusal,
  *  "record": its evidence number, "result": recognition.h, once it was read,
  *  "as_is": [names] that were confirmed against their check,
@@ -16,6 +17,7 @@
 struct scan_origin {
     int64_t      matter_id;
     struct bytes contract_no, source, name;
+    json_t      *read; /* what recognition_read has made of it without a kind; NULL: not read */
 };
 /* Can it be one? By the file's first bytes. Pictures that are too large, damaged or of a format
  * that is not read are some, too: who reads them tells staff why they cannot be used. */

@@ -15,6 +15,7 @@
 void gathered_files_fini(struct gathered_files *f)
 {
     collected_files_free(f->list, f->n);
+    json_decref(f->readings);
     *f = (struct gathered_files){0};
 }
 
@@ -91,11 +92,11 @@ static enum gz_err add_number(void *ctx, int64_t number)
 
 /* What stands in a paper counts as what stands on a page. */
 static enum gz_err read_file(const struct gathering *g, const json_t *file, struct bytes content,
-                             json_t *collected)
+                             json_t *collected, json_t *readings)
 {
     const struct cards c = {flow_shelf_terms(g->office.flows), json_object_get(collected, "cards"),
                             json_object_get(collected, "unknown")};
-    return collected_paper_read(g->reader, &c, file, content);
+    return collected_paper_read(g->reader, &c, file, content, readings);
 }
 
 /* run: the task that has brought it. */
@@ -117,7 +118,7 @@ static enum gz_err take_file(const struct gathering *g, int64_t matter_id, const
                             json_object_get(run, "system"), "page", name.p, name.n, "at",
                             json_object_get(collected, "at"), "picture", 0);
     if (json_array_append_new(json_object_get(collected, "files"), row) != 0) return GZ_MEMORY;
-    TRY(read_file(g, row, buf_bytes(&content), collected));
+    TRY(read_file(g, row, buf_bytes(&content), collected, out->readings));
     return x.own[0] != 0 ? GZ_OK : keep_file(out, 0, &name, &content);
 }
 
@@ -125,6 +126,8 @@ enum gz_err files_gather(const struct gathering *g, int64_t matter_id, json_t *c
                          struct gathered_files *out)
 {
     const json_t *runs = json_object_get(collected, "runs");
+    out->readings = json_object();
+    if (out->readings == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < json_array_size(runs); i++) {
         DEFER(json_unref) json_t *numbers = json_array();
         const json_t             *run = json_array_get(runs, i);

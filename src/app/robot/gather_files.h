@@ -7,6 +7,7 @@
 struct gathered_files {
     size_t                 n, room, size;
     struct collected_file *list; /* pictures that cards name, and files that were fixed nowhere */
+    json_t                *readings; /* of those files, as read_papers.h has them */
 };
 void gathered_files_fini(struct gathered_files *f); /* for DEFER */
 

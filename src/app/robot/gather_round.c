@@ -60,16 +60,15 @@ static json_t *new_collected(int64_t round, struct time now)
 }
 
 /* One transaction: the record, what it holds, and no more copies of files. */
-static enum gz_err store_round(const struct gathering *g, const struct bytes contract_no,
-                               const struct buf *paper, json_t *collected,
-                               struct robot_collection *c, struct time now)
+static enum gz_err store_round(const struct gathering *g, const struct gathered_round *r,
+                               const struct buf *paper, struct robot_collection *c, struct time now)
 {
     DB_BEGIN(g->office.db);
-    TRY(collection_record(&g->office, contract_no, collected, buf_bytes(paper), now));
-    TRY(collected_seal(g->office.bank, g->office.db, collected, c));
+    TRY(collection_record(&g->office, r->contract_no, r->collected, buf_bytes(paper), now));
+    TRY(collected_seal(g->office.bank, g->office.db, r->collected, c));
     TRY(robot_collection_set(g->office.db, c));
-    TRY(scans_hand_over(g, c->matter_id, contract_no, collected, now));
-    const json_t *runs = task_member(collected, "runs");
+    TRY(scans_hand_over(g, r, now));
+    const json_t *runs = task_member(r->collected, "runs");
     for (size_t i = 0; i < json_array_size(runs); i++)
         TRY(robot_file_remove(g->office.db,
                               json_integer_value(task_member(json_array_get(runs, i), "task")),
@@ -100,8 +99,10 @@ static enum gz_err gather_results(const struct gathering *g, struct robot_collec
     if (e == GZ_OK) e = files_gather(g, c->matter_id, collected, &files);
     if (e == GZ_OK && json_array_size(task_member(collected, "cards")) == 0) e = leave_round(g, c);
     else if (e == GZ_OK) {
+        const struct gathered_round r = {c->matter_id, buf_bytes(&x.contract_no), collected,
+                                         files.readings};
         e = collection_paper(g->fonts, collected, files.list, files.n, now, &paper);
-        if (e == GZ_OK) e = store_round(g, buf_bytes(&x.contract_no), &paper, collected, c, now);
+        if (e == GZ_OK) e = store_round(g, &r, &paper, c, now);
     }
     buf_fini(&x.contract_no);
     return e;

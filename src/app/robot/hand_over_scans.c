@@ -14,6 +14,7 @@
 struct known_files {
     const struct gathering *g;
     json_t                 *sm3; /* set */
+    const json_t           *readings;
 };
 
 static enum gz_err note_scan(void *ctx, const struct scanned_paper *p)
@@ -38,14 +39,6 @@ static enum gz_err find_known(struct known_files *known, int64_t matter_id, cons
     return scanned_paper_list_matter(known->g->office.db, matter_id, note_scan, known);
 }
 
-static bool is_known(const struct known_files *known, struct bytes content)
-{
-    const struct hash h = hash_of(SUITE_GM, content);
-    char              sm3[2 * HASH_SIZE + 1];
-    text_to_hex(BYTES_OF(h.b), sm3);
-    return json_object_get(known->sm3, sm3) != NULL;
-}
-
 static enum gz_err add_number(void *ctx, int64_t number)
 {
     return json_array_append_new(ctx, json_integer(number)) == 0 ? GZ_OK : GZ_MEMORY;
@@ -58,23 +51,30 @@ static enum gz_err hand_over_file(const struct known_files *known, struct scan_o
     const struct robot_office       *office = &known->g->office;
     TRY(robot_file_open(office, number, &name, &content));
     o->name = buf_bytes(&name);
-    if (!scan_is_paper(buf_bytes(&content)) || is_known(known, buf_bytes(&content))) return GZ_OK;
+    if (!scan_is_paper(buf_bytes(&content))) return GZ_OK;
+    const struct hash h = hash_of(SUITE_GM, buf_bytes(&content));
+    char              sm3[2 * HASH_SIZE + 1];
+    text_to_hex(BYTES_OF(h.b), sm3);
+    if (json_object_get(known->sm3, sm3) != NULL) return GZ_OK;
+    o->read = json_object_get(known->readings, sm3);
     return scan_hand_over(office->bank, office->db, o, buf_bytes(&content), now);
 }
 
-enum gz_err scans_hand_over(const struct gathering *g, int64_t matter_id, struct bytes contract_no,
-                            const json_t *collected, struct time now)
+enum gz_err scans_hand_over(const struct gathering *g, const struct gathered_round *r,
+                            struct time now)
 {
     DEFER(json_unref) json_t *sm3 = json_object();
-    struct known_files        known = {g, sm3};
-    const json_t             *runs = json_object_get(collected, "runs"), *run;
+    struct known_files        known = {g, sm3, r->readings};
+    const json_t             *runs = json_object_get(r->collected, "runs"), *run;
     size_t                    i;
-    TRY(find_known(&known, matter_id, collected));
+    TRY(find_known(&known, r->matter_id, r->collected));
     json_array_foreach(runs, i, run) {
         DEFER(json_unref) json_t *numbers = json_array();
         const char               *system = json_string_value(json_object_get(run, "system"));
         struct scan_origin        o = {
-                   .matter_id = matter_id, .contract_no = contract_no, .source = bytes_str(system)};
+                   .matter_id = r->matter_id,
+                   .contract_no = r->contract_no,
+                   .source = bytes_str(system)};
         TRY(robot_file_list(g->office.db, json_integer_value(json_object_get(run, "task")),
                             ROBOT_DOWNLOAD, add_number, numbers));
         for (size_t k = 0; k < json_array_size(numbers); k++)

@@ -188,26 +188,29 @@ void paper_reader_close(struct paper_reader *r)
 }
 
 enum gz_err collected_paper_read(struct paper_reader *reader, const struct cards *c,
-                                 const json_t *file, struct bytes content)
+                                 const json_t *file, struct bytes content, json_t *readings)
 {
-    DEFER(json_unref) json_t  *read = NULL;
+    DEFER(json_unref) json_t  *read = NULL, *contract = NULL;
     DEFER(buf_fini) struct buf why = {0};
     DEFER(json_unref)
     json_t *place =
         json_pack("{s:O, s:O, s:O}", "page", json_object_get(file, "page"), "at",
                   json_object_get(file, "at"), "picture", json_object_get(file, "picture"));
     const bool                is_pdf = strcmp(content_type_of(content), "application/pdf") == 0;
+    const bool                is_new = *json_member_str(file, "known") == 0;
     /* One that no record has goes to a person beside this. */
     const struct paper_source s = {
         c, json_member_str(file, "system"), place,
-        *json_member_str(file, "known") == 0
-            ? "图像识别对这一项没有把握：请在“识别待确认”里对照图片核对"
-            : "图像识别对这一项没有把握：请对照影像核实，需要时在 matters 里填写"};
+        is_new ? "图像识别对这一项没有把握：请在“识别待确认”里对照图片核对"
+               : "图像识别对这一项没有把握：请对照影像核实，需要时在 matters 里填写"};
     if (!is_of_use(c->list, file, is_pdf) || !is_open(reader)) return GZ_OK;
-    const enum gz_err e = recognition_read(
-        reader->r, content, is_pdf ? RECOGNITION_CONTRACT : RECOGNITION_UNKNOWN, &read, &why);
+    const enum gz_err e =
+        is_pdf ? recognition_read_contract(reader->r, content, &read, &contract, &why)
+               : recognition_read(reader->r, content, RECOGNITION_UNKNOWN, &read, &why);
+    if (e == GZ_OK && is_new && json_object_set(readings, json_member_str(file, "sm3"), read) != 0)
+        return GZ_MEMORY;
     if (e == GZ_MEMORY || e == GZ_BUSY) return e; /* the round is gathered later */
-    if (e == GZ_OK) return is_pdf ? take_contract(&s, read) : take_paper(&s, read);
+    if (e == GZ_OK) return is_pdf ? take_contract(&s, contract) : take_paper(&s, read);
     log_line(LOG_WARNING, "robot", "a paper of the archive cannot be read: %s", err_name(e));
     return GZ_OK;
 }

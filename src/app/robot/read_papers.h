@@ -15,6 +15,6 @@ void paper_reader_close(struct paper_reader *r); /* also while there is nothing 
 
 /* file: its row in collected.h; page is the name by which the archive calls it. Papers of other
  * kinds give nothing, and neither does one that cannot be read, or whose content a suit does not
- * need. */
+ * need. What was read of a file that no record has goes into readings, {sm3: recognition.h}. */
 enum gz_err collected_paper_read(struct paper_reader *reader, const struct cards *c,
-                                 const json_t *file, struct bytes content);
+                                 const json_t *file, struct bytes content, json_t *readings);

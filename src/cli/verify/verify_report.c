@@ -8,6 +8,8 @@
 #include "base/text.h"
 #include "core/base64.h"
 #include "core/json.h"
+#include "document/read_fields.h"
+#include "host/json_ref.h"
 
 enum verify_result verified_result(const struct verified *v)
 {
@@ -89,6 +91,27 @@ static void print_value(FILE *out, struct bytes value)
         json_string_raw(&j, &body) == GZ_OK)
         print_body(out, body);
     else text_print(out, value);
+}
+
+/* What a scan said: a line each, set in further than any field. */
+static void print_rows(FILE *out, enum lang lang, json_t *rows)
+{
+    const char   *name;
+    const json_t *text;
+    json_object_foreach(rows, name, text) {
+        fputs("\n      ", out);
+        print_c(out, name);
+        fputs(pick(lang, "：", ": "), out);
+        print_c(out, json_string_value(text));
+    }
+}
+
+static void print_disclosure(FILE *out, enum lang lang, const struct verified *v,
+                             const struct disclosure *d)
+{
+    DEFER(json_unref) json_t *rows = read_fields_disclosed(v->report.entry.kind, d->name, d->value);
+    if (rows != NULL) print_rows(out, lang, rows);
+    else print_value(out, d->value);
 }
 
 static void print_hex(FILE *out, struct hash h)
@@ -355,7 +378,7 @@ static void print_disclosed(FILE *out, enum lang lang, const struct verified *v)
         fputs(pick(lang, "：", ": "), out);
         if (bytes_starts(d->name, BYTES_LIT("file/")) && disclosed_file_decode(d, &file) == GZ_OK)
             print_file(out, lang, v, &file);
-        else print_value(out, d->value);
+        else print_disclosure(out, lang, v, d);
         fputc('\n', out);
     }
     if (r->disclosures_n < r->entry.digests_n && v->report.outcomes[1] == OUTCOME_PASSED)
@@ -376,7 +399,7 @@ static void print_altered(FILE *out, enum lang lang, const struct verified *v)
         fputs("  ", out);
         print_label(out, lang, v, r->altered[i].name);
         fputs(pick(lang, "：", ": "), out);
-        print_value(out, r->altered[i].value);
+        print_disclosure(out, lang, v, &r->altered[i]);
         fputc('\n', out);
     }
 }
@@ -402,9 +425,15 @@ static void print_change(FILE *out, enum lang lang, const struct verified *v,
     print_field(out, lang, v, c);
     fputs(pick(lang, "：原为 ", ": "), out);
     if (old == NULL) fputs(pick(lang, "（没有披露）", "(not disclosed)"), out);
-    else print_value(out, old->value);
-    fputs(pick(lang, "，更正为 ", " became "), out);
-    print_c(out, c->value);
+    else print_disclosure(out, lang, v, old);
+    DEFER(json_unref) json_t *rows = read_fields_rows(bytes_str(c->value));
+    if (rows == NULL) {
+        fputs(pick(lang, "，更正为 ", " became "), out);
+        print_c(out, c->value);
+        return;
+    }
+    fputs(pick(lang, "\n    更正为", "\n    became"), out);
+    print_rows(out, lang, rows);
 }
 
 static void print_correction(FILE *out, enum lang lang, const struct verified *v,

@@ -95,24 +95,46 @@ static struct date today_in_china(void)
     return date_in_beijing(clock_now());
 }
 
+static enum gz_err recognition_find_lines(struct recognition *r, struct bytes file, struct paper *p,
+                                          struct buf *why)
+{
+    if (file.n <= RECOGNITION_FILE_MAX) return paper_read(&r->reader, file, r->threads, p, why);
+    (void)buf_addf(why, "文件太大：不超过 %d MB", RECOGNITION_FILE_MAX / 1024 / 1024);
+    return GZ_LIMIT;
+}
+
+static enum gz_err recognition_find_fields(struct recognition *r, struct paper *p,
+                                           enum recognition_kind kind, json_t **out)
+{
+    DEFER(json_unref) json_t *found = NULL;
+    for (size_t n = 1; n > 0;) { /* once lines are read, a field may rest on another one */
+        json_decref(found);
+        found = NULL;
+        TRY(paper_fields_json(p, r->rules, kind, today_in_china(), &found));
+        TRY(paper_read_used(&r->reader, r->threads, p, &n));
+    }
+    *out = found;
+    found = NULL;
+    return GZ_OK;
+}
+
 enum gz_err recognition_read(struct recognition *r, struct bytes file, enum recognition_kind kind,
                              json_t **out, struct buf *why)
 {
     DEFER(paper_fini) struct paper p = {0};
-    if (file.n > RECOGNITION_FILE_MAX) {
-        (void)buf_addf(why, "文件太大：不超过 %d MB", RECOGNITION_FILE_MAX / 1024 / 1024);
-        return GZ_LIMIT;
-    }
-    DEFER(json_unref) json_t *found = NULL;
-    TRY(paper_read(&r->reader, file, r->threads, &p, why));
-    for (size_t n = 1; n > 0;) { /* once lines are read, a field may rest on another one */
-        json_decref(found);
-        found = NULL;
-        TRY(paper_fields_json(&p, r->rules, kind, today_in_china(), &found));
-        TRY(paper_read_used(&r->reader, r->threads, &p, &n));
-    }
-    *out = found;
-    found = NULL;
+    TRY(recognition_find_lines(r, file, &p, why));
+    return recognition_find_fields(r, &p, kind, out);
+}
+
+enum gz_err recognition_read_contract(struct recognition *r, struct bytes file, json_t **found,
+                                      json_t **contract, struct buf *why)
+{
+    DEFER(paper_fini) struct paper p = {0};
+    DEFER(json_unref) json_t      *first = NULL;
+    TRY(recognition_find_lines(r, file, &p, why));
+    TRY(recognition_find_fields(r, &p, RECOGNITION_UNKNOWN, &first));
+    TRY(recognition_find_fields(r, &p, RECOGNITION_CONTRACT, contract));
+    *found = json_incref(first);
     return GZ_OK;
 }
 

@@ -61,5 +61,9 @@ enum gz_err recognition_take_rules(struct recognition *r, struct bytes yaml, str
  * page as it then lies (of a PDF at 150 dots an inch). */
 enum gz_err recognition_read(struct recognition *r, struct bytes file, enum recognition_kind kind,
                              json_t **out, struct buf *why);
+/* One reading with two results: what the file is found to be, and what it says when it is taken for
+ * a loan contract, as a guarantee's clauses are. */
+enum gz_err recognition_read_contract(struct recognition *r, struct bytes file, json_t **found,
+                                      json_t **contract, struct buf *why);
 /* One page of the file, upright, as JPEG: what boxes are drawn on. page: from 1. turn: as above. */
 enum gz_err recognition_picture(struct bytes file, unsigned page, unsigned turn, struct buf *jpeg);

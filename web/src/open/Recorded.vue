@@ -4,6 +4,7 @@ import { kinds } from 'virtual:program-words'
 import { computed } from 'vue'
 import { yuan } from '../common/format'
 import { useWords } from './language'
+import { disclosedRows } from './read-fields'
 import { shown } from './text'
 
 /** The disclosed values, as they were fixed; of a certificate that fails none is shown. */
@@ -36,6 +37,7 @@ const rows = computed(() =>
     name,
     label: shown(t.value.fieldName(props.report.entry!.kind, name)),
     file: name.startsWith('file/') ? (value as FileValue) : undefined,
+    parts: disclosedRows(props.report.entry!.kind, name, value),
     text: readable(name, asText(value)),
   })),
 )
@@ -55,6 +57,14 @@ const rows = computed(() =>
             <span class="note">{{ t.fileSays(row.file.size) }}</span>
             <span class="mono digest">SM3 {{ row.file.sm3 }}</span>
             <span class="mono digest">SHA-256 {{ row.file.sha256 }}</span>
+          </dd>
+          <dd v-else-if="row.parts.length > 0">
+            <dl class="parts">
+              <template v-for="[name, text] in row.parts" :key="name">
+                <dt>{{ shown(name) }}</dt>
+                <dd>{{ shown(text) }}</dd>
+              </template>
+            </dl>
           </dd>
           <dd v-else>{{ row.text }}</dd>
         </template>
@@ -91,6 +101,14 @@ dd {
 }
 dt {
   color: var(--ink-2);
+}
+.parts {
+  grid-template-columns: fit-content(40%) minmax(0, 1fr);
+  margin: 0;
+}
+.parts > * {
+  padding: 0 12px 4px 0;
+  border: 0;
 }
 .digest {
   display: block;

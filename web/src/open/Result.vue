@@ -6,6 +6,7 @@ import Mark, { type Tone } from '../common/Mark.vue'
 import Recorded from './Recorded.vue'
 import Trust from './Trust.vue'
 import { useWords } from './language'
+import { changedRows } from './read-fields'
 import { shown } from './text'
 import { isSound, type Judged } from './verify/judge'
 import { TOO_OLD } from './verify/sort'
@@ -49,10 +50,11 @@ const corrections = computed(() =>
     const { kind } = report.value.entry!
     const isIt = (name: string) => name === field || t.value.fieldName(kind, name) === field
     const old = Object.entries(report.value.disclosed).find(([name]) => isIt(name))
-    const was = typeof old?.[1] === 'string' ? shown(old[1]) : null
+    const was = typeof old?.[1] === 'string' ? shown(changedRows(old[1], value)) : null
+    const is = value && shown(changedRows(value, old?.[1]))
     const name = old ? t.value.fieldName(kind, old[0]) : (field ?? '')
     return [
-      ...(field && value ? [t.value.correctedTo(shown(name), was, shown(value))] : []),
+      ...(field && is ? [t.value.correctedTo(shown(name), was, is)] : []),
       ...(reason ? [t.value.correctedWhy(shown(reason))] : []),
       t.value.correctedBy(id),
     ].join(t.value.comma)

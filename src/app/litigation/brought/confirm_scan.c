@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "document/recognition/recognition.h"
 #include "host/json_ref.h"
+#include "intake/field_value.h"
 #include "litigation/working_day.h"
 #include "store/litigation/overview.h"
 
@@ -53,6 +54,10 @@ static enum gz_err correct_field(json_t *fields, const char *name, const json_t 
     size_t      i;
     if (text == NULL || json_string_length(value) > SCAN_VALUE_MAX) {
         (void)buf_addf(why, "%s不是文字，或太长", name);
+        return GZ_MALFORMED;
+    }
+    if (field_has_hidden(bytes_str(text))) {
+        (void)buf_addf(why, "%s里有换行或看不见的字符：请删去", name);
         return GZ_MALFORMED;
     }
     json_array_foreach(fields, i, f) {

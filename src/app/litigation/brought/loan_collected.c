@@ -1,51 +1,54 @@
 #include "app/litigation/brought/loan_collected.h"
 
-#include <string.h>
-
+#include "app/litigation/brought/record_scan.h"
 #include "app/litigation/brought/scan_subject.h"
 #include "app/loan/collected_card.h"
+#include "document/read_fields.h"
 #include "document/recognition/recognition.h"
 #include "host/json_ref.h"
-
-/* "姓名：王思远；性别：男", as record_scan.c writes it. Only the last field may have the same signs
- * in its text. */
-static json_t *values_of(struct bytes text)
-{
-    static const char behind[] = "；", between[] = "：";
-    json_t           *values = json_object();
-    while (text.n > 0) {
-        const uint8_t *end = memmem(text.p, text.n, behind, strlen(behind));
-        const size_t   n = end == NULL ? text.n : (size_t)(end - text.p);
-        const uint8_t *mark = memmem(text.p, n, between, strlen(between));
-        char           name[64];
-        if (mark != NULL && (size_t)(mark - text.p) < sizeof name) {
-            const struct bytes value =
-                bytes_slice(text, (size_t)(mark - text.p) + strlen(between), n);
-            memcpy(name, text.p, (size_t)(mark - text.p));
-            name[mark - text.p] = 0;
-            json_object_set_new(values, name, json_stringn((const char *)value.p, value.n));
-        }
-        text = bytes_slice(text, end == NULL ? n : n + strlen(behind), text.n);
-    }
-    return values;
-}
 
 static json_t *text_json(struct bytes text)
 {
     return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
 }
 
+/* The record's own fields come first: a correction names one of them, and in the sentence of an
+ * earlier record nothing tells a name from a value that looks like one. */
+static json_t *scan_values(const struct loan_facts *f, const struct voucher_record *r,
+                           enum recognition_kind kind)
+{
+    const char *const own[][2] = {{"read.name", kind == RECOGNITION_LICENCE ? "名称" : "姓名"},
+                                  {"read.id_number", "证件号码"},
+                                  {"read.credit_code", "信用代码"},
+                                  {"read.address", "地址"},
+                                  {"read.valid_until", "有效期止"}};
+    json_t           *values = read_fields_values(loan_fact(f, r, READ_FIELDS));
+    for (size_t i = 0; i < COUNT_OF(own); i++) {
+        const struct bytes text = loan_fact(f, r, own[i][0]);
+        if (text.n > 0) (void)json_object_set_new(values, own[i][1], text_json(text));
+    }
+    return values;
+}
+
+/* Pictures that came with the loan are older than what robots bring, and so say nothing here. The
+ * program's own count also where an earlier version has recorded them without all their fields. */
+static bool is_read_for_suit(const struct loan_facts *f, const struct voucher_record *r)
+{
+    return loan_fact(f, r, READ_FIELDS).n > 0 ||
+           bytes_eq(loan_fact(f, r, "algorithm"), BYTES_LIT(SCAN_ALGORITHM));
+}
+
 /* A paper of somebody else was confirmed as what it is, and says nothing of this loan. */
 static enum gz_err add_scan(const struct cards *c, const struct loan_facts *f,
                             const struct voucher_record *r)
 {
-    const struct bytes text = loan_fact(f, r, "read.fields"), kind = loan_fact(f, r, "image_kind");
+    const struct bytes kind = loan_fact(f, r, "image_kind");
     for (size_t i = 0; i < CARD_PAPERS; i++) {
-        if (text.n == 0 ||
+        if (!is_read_for_suit(f, r) ||
             !bytes_eq(kind, bytes_str(recognition_kind_label(card_papers[i].kind))) ||
             !bytes_eq(loan_fact(f, r, "result"), BYTES_LIT("通过")))
             continue;
-        DEFER(json_unref) json_t *values = values_of(text);
+        DEFER(json_unref) json_t *values = scan_values(f, r, card_papers[i].kind);
         DEFER(json_unref) json_t *system = text_json(loan_fact(f, r, "source_system"));
         DEFER(json_unref)
         json_t *number = json_incref(json_object_get(values, card_papers[i].number));

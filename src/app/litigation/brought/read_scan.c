@@ -85,6 +85,10 @@ static enum gz_err read_waiting(const struct litigation *l, struct recognition *
     DEFER(wiped_buf_fini) struct buf file = {0};
     DEFER(buf_fini) struct buf       why = {0};
     TRY(open_waiting(l, p, &about, &file));
+    result = json_incref(json_object_get(about, "brought"));
+    (void)json_object_del(about, "brought");
+    if (result != NULL) return keep_result(l, p, about, result, now);
+    log_line(LOG_INFO, "recognition", "reading a scanned paper id=%lld", (long long)p->id);
     const char                 *as = json_string_value(json_object_get(about, "as"));
     const enum recognition_kind kind =
         *as == 0 ? RECOGNITION_UNKNOWN : recognition_kind_named(bytes_str(as));

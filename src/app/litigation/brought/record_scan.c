@@ -9,13 +9,12 @@
 #include "app/record/make_record.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
+#include "document/read_fields.h"
 #include "document/recognition/recognition.h"
 #include "host/json_ref.h"
 #include "intake/json_item.h"
-#include "intake/kind_file.h"
+#include "intake/masked_text.h"
 #include "witness/witness_clock.h"
-
-enum { FIELDS_TEXT_MAX = 3900 };
 
 /* --- what it says -------------------------------------------------------------------------------
  */
@@ -33,21 +32,6 @@ static const char *first_value(const json_t *about, const char *const *names, si
         if (*text != 0) return text;
     }
     return "";
-}
-
-/* "姓名：王思远；性别：男" */
-static enum gz_err write_fields(const json_t *about, struct buf *out)
-{
-    const json_t *fields = json_object_get(json_object_get(about, "result"), "fields"), *f;
-    size_t        i;
-    json_array_foreach(fields, i, f) {
-        const char *name = json_string_value(json_object_get(f, "name"));
-        const char *text = json_string_value(json_object_get(f, "text"));
-        if (*text == 0) continue;
-        if (out->n + strlen(name) + strlen(text) + 6 > FIELDS_TEXT_MAX) break;
-        TRY(buf_addf(out, "%s%s：%s", out->n == 0 ? "" : "；", name, text));
-    }
-    return GZ_OK;
 }
 
 /* Whoever relies on the record reads that a person has taken these against their check. */
@@ -69,8 +53,6 @@ struct scan_item {
     const struct scan_subject *subject;
     const char                *by; /* NULL: nobody had to look at it */
     bool                       is_corrected;
-    bool                       has_all_fields; /* older installations have a kind without them */
-    bool                       has_reason;     /* likewise */
     int64_t                    id;
     struct bytes               source, file;
 };
@@ -111,14 +93,17 @@ static size_t scan_corrections(const json_t *about)
     return json_array_size(json_object_get(about, "corrections"));
 }
 
-static json_t *fields_of(const struct scan_item *x, struct time now)
+static json_t *fields_of(const struct scan_item *x, const struct kind *kind, struct time now)
 {
     static const char *const names[] = {"姓名", "名称", "借款人", "付款人", "受送达人"};
     const struct scan_subject       *s = x->subject;
     const json_t                    *result = json_object_get(x->about, "result");
     DEFER(wiped_buf_fini) struct buf all = {0}, as_is = {0};
     char                             at[TIME_TEXT_SIZE], sure[16];
-    if (write_fields(x->about, &all) != GZ_OK || write_as_is(x->about, &as_is) != GZ_OK)
+    const struct kind_field         *room = kind_field_named(kind, BYTES_LIT(READ_FIELDS));
+    if (read_fields_encode(json_object_get(result, "fields"), room == NULL ? 0 : room->max,
+                           CATALOG_TEXT_MAX, &all) != GZ_OK ||
+        write_as_is(x->about, &as_is) != GZ_OK)
         return NULL;
     (void)snprintf(sure, sizeof sure, "%lld%%",
                    (long long)json_integer_value(json_object_get(x->about, "percent")));
@@ -131,18 +116,16 @@ static json_t *fields_of(const struct scan_item *x, struct time now)
         read_value(x->about, "证件号码"), "read.credit_code", read_value(x->about, "信用代码"),
         "read.address", read_value(x->about, "地址"), "read.valid_until",
         read_value(x->about, "有效期止"), "confidence", sure, "result", s->result, "algorithm",
-        "PP-OCR", "algorithm_version", "v6", "gen_mechanism", "图像识别", "source_system",
+        SCAN_ALGORITHM, "algorithm_version", "v6", "gen_mechanism", "图像识别", "source_system",
         json_string_value(json_object_get(x->about, "source")), "occurred_at",
         time_encode(now, BEIJING_MINUTES, at));
     if (fields == NULL) return NULL;
-    if (all.n > 0 && x->has_all_fields)
-        json_object_set_new(fields, "read.fields", json_stringn((char *)all.p, all.n));
+    if (all.n > 0) json_object_set_new(fields, READ_FIELDS, json_stringn((char *)all.p, all.n));
     if (as_is.n > 0)
         json_object_set_new(fields, "corroboration", json_stringn((char *)as_is.p, as_is.n));
     const json_t *last =
         json_array_get(json_object_get(x->about, "corrections"), scan_corrections(x->about) - 1);
-    if (last != NULL && x->has_reason)
-        json_object_set(fields, "reason", json_object_get(last, "reason"));
+    if (last != NULL) json_object_set(fields, "reason", json_object_get(last, "reason"));
     if (x->by != NULL) json_object_set_new(fields, "collected_by", json_string(x->by));
     if (x->is_corrected) json_object_set_new(fields, "corrected_by", json_string(x->by));
     if (s->credit_code.n > 0)
@@ -151,7 +134,7 @@ static json_t *fields_of(const struct scan_item *x, struct time now)
     return fields;
 }
 
-static char *item_text_of(const struct scan_item *x, const char *kind, struct time now)
+static char *item_text_of(const struct scan_item *x, const struct kind *kind, struct time now)
 {
     const struct scan_type *type = type_of(x->file);
     const char             *number = json_string_value(json_object_get(x->about, "contract_no"));
@@ -162,10 +145,11 @@ static char *item_text_of(const struct scan_item *x, const char *kind, struct ti
     (void)snprintf(name, sizeof name, "%s.%s", json_string_value(json_object_get(result, "label")),
                    type->suffix);
     DEFER(json_unref)
-    json_t *item = json_pack("{s:s, s:s%, s:s, s:s, s:o, s:[{s:s, s:s, s:s, s:s}]}", "event_number",
-                             event, "source", x->source.p, x->source.n, "kind", kind, "matter",
-                             number, "fields", fields_of(x, now), "files", "field", "file/1",
-                             "name", name, "media_type", type->media_type, "part", "file");
+    json_t *item =
+        json_pack("{s:s, s:s%, s:s%, s:s, s:o, s:[{s:s, s:s, s:s, s:s}]}", "event_number", event,
+                  "source", x->source.p, x->source.n, "kind", kind->name.p, kind->name.n, "matter",
+                  number, "fields", fields_of(x, kind, now), "files", "field", "file/1", "name",
+                  name, "media_type", type->media_type, "part", "file");
     return item == NULL ? NULL : json_dumps(item, JSON_COMPACT);
 }
 
@@ -179,9 +163,7 @@ static enum gz_err record_as(const struct litigation *l, struct scan_item *x, co
     const size_t       corrections = scan_corrections(x->about);
     struct intake_item item;
     char               before[SCAN_EVENT_SIZE];
-    x->has_reason = k != NULL && kind_find(k, BYTES_LIT("reason")) < k->fields_n;
-    x->has_all_fields = k != NULL && kind_find(k, BYTES_LIT("read.fields")) < k->fields_n;
-    char *text = item_text_of(x, kind, now);
+    char              *text = item_text_of(x, k, now);
     if (text == NULL) return GZ_MEMORY;
     enum gz_err e = json_item_open(l->bank->catalog, &reader);
     if (e == GZ_OK) e = json_item_read(reader, bytes_str(text), 0, now, &parts, &item);

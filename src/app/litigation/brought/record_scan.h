@@ -4,6 +4,9 @@
 #include "app/litigation/litigation.h"
 #include "app/loan/scan.h"
 
+/* What these records name as their `algorithm`. */
+#define SCAN_ALGORITHM "PP-OCR"
+
 /* In a transaction of its own: the record, and p as recorded; where it was so before, the new
  * record corrects that one, for the last reason of about. by: who has confirmed it; NULL: it
  * needed nobody, and GZ_DENIED where it does: the paper does not agree with the loan. is_corrected:

@@ -1,0 +1,28 @@
+// What a scan said is shown as rows where the program shows rows, and else as it was fixed.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { fileURLToPath } from 'node:url'
+import { runnerImport } from 'vite'
+
+const path = fileURLToPath(new URL('../src/open/read-fields.ts', import.meta.url))
+
+test('an object of texts is rows, and nothing else is', async () => {
+  const { rowsOf, disclosedRows, changedRows } = (await runnerImport(path)).module
+  const said = '{"地址":"\\"东\\"；3号", "1": "{,}"}'
+  assert.deepEqual(disclosedRows('case.scan', 'read.fields', said), [
+    ['地址', '"东"；3号'],
+    ['1', '{,}'],
+  ])
+  assert.deepEqual(disclosedRows('case.scan', 'reason', said), [])
+  for (const other of [
+    '姓名：王',
+    '{}',
+    '{"a":1}',
+    '{"a":"1"}x',
+    '{"a":"1","a":"2"}',
+    '{"a":"\\x"}',
+  ])
+    assert.deepEqual(rowsOf(other), [], other)
+  assert.equal(changedRows('{"甲":"1","乙":"2"}', '{"甲":"1","乙":"3"}'), '乙“2”')
+  assert.equal(changedRows('3.85', '4.20'), '3.85')
+})
