@@ -7,7 +7,7 @@ which are opened only when a text has them. Shared parts of outlines are taken a
 would carry all of them:
 
     serif.otf  serif-bold.otf  mono.ttf     every page
-    form.otf  form-bold.otf  form-sans.otf  papers of a suit: data/fonts/characters.txt
+    form.otf  form-bold.otf  form-sans.otf  looked into first: data/fonts/characters.txt
     sans.otf                                a title of other characters
     serif-rest.otf  symbols.ttf             names such as 喆, characters such as 䶮 and 𠮷; ☑
     han-rest.ttf                            what Noto Serif CJK SC does not have

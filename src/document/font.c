@@ -76,6 +76,30 @@ static enum gz_err open_tier(struct fonts *f, unsigned tier, struct buf *why)
     return GZ_OK;
 }
 
+/* Cairo goes through a font's whole map for each new glyph, and copies all its outlines for each
+ * PDF. So Pango is to take what it can from the small files of forms, which have the same glyphs:
+ * fontconfig prefers a font that knows the language (English for Latin letters), and of equal ones
+ * the newest. Without them a page only takes longer. */
+static enum gz_err prefer_small_files(struct fonts *f)
+{
+    static const char *const names[] = {"form.otf", "form-bold.otf"};
+    for (size_t i = 0; i < COUNT_OF(names); i++) {
+        char path[FONT_PATH_MAX + 32], rule[512];
+        (void)snprintf(path, sizeof path, "%s/%s", f->folder, names[i]);
+        (void)snprintf(rule, sizeof rule,
+                       "<fontconfig><match target='scan'>"
+                       "<test name='file' compare='contains'><string>/%s</string></test>"
+                       "<edit name='lang'><langset><string>zh-cn</string><string>en</string>"
+                       "</langset></edit>"
+                       "<edit name='fontversion'><int>%d</int></edit></match></fontconfig>",
+                       names[i], INT32_MAX);
+        if (!FcConfigParseAndLoadFromMemory(f->config, (const FcChar8 *)rule, FcTrue))
+            return GZ_MEMORY;
+        (void)FcConfigAppFontAddFile(f->config, (const FcChar8 *)path);
+    }
+    return GZ_OK;
+}
+
 enum gz_err fonts_open(const char *folder, struct fonts **out, struct buf *why)
 {
     DEFER(fonts_close) struct fonts *f = calloc(1, sizeof *f);
@@ -85,6 +109,7 @@ enum gz_err fonts_open(const char *folder, struct fonts **out, struct buf *why)
     f->config = FcConfigCreate();
     if (f->config == NULL) return GZ_MEMORY;
     TRY(open_tier(f, 0, why));
+    TRY(prefer_small_files(f));
     f->map = pango_cairo_font_map_new_for_font_type(CAIRO_FONT_TYPE_FT);
     if (f->map == NULL) return GZ_MEMORY;
     pango_fc_font_map_set_config(PANGO_FC_FONT_MAP(f->map), f->config);

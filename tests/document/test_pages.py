@@ -79,6 +79,22 @@ def reproducible(folder):
     check("no date of making", b"CreationDate" not in one.read_bytes())
 
 
+def small_fonts_come_first(folder):
+    """They show the same, and common text takes nothing from the large ones."""
+    large = folder / "large"
+    large.mkdir()
+    for name in ("serif.otf", "serif-bold.otf", "mono.ttf"):
+        (large / name).symlink_to(Path(FONTS) / name)
+    one, other, text = folder / "one.pdf", folder / "other.pdf", "借款合同 LS-2026，鲸"
+    make(one, text)
+    make(other, text, fonts=large)
+    check("the small fonts change no dot", run("pdftoppm", "-r", "100", one).stdout
+          == run("pdftoppm", "-r", "100", other).stdout != b"")
+    make(other, text[:-1])
+    counts = [run("pdffonts", pdf).stdout.count(b"CJKsc-Regular") for pdf in (one, other)]
+    check("only a less common character takes the large one", counts == [2, 1], counts)
+
+
 def fonts_are_missing(folder):
     """Without the files of rare characters those are written out; without the others it says so."""
     some = folder / "fonts"
@@ -94,7 +110,8 @@ def fonts_are_missing(folder):
 def main():
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
-        for test in (characters, what_could_deceive, long_values, reproducible, fonts_are_missing):
+        for test in (characters, what_could_deceive, long_values, reproducible,
+                     small_fonts_come_first, fonts_are_missing):
             test(folder)
     return 1 if failed else 0
 
