@@ -24,6 +24,8 @@ struct issuing {
     const char                **why;
     size_t                      rows, notes_n;
     struct hash                 notes[VOUCHER_NOTES_MAX]; /* of the number of each */
+    bool                        has_keys;
+    struct matter_keys         *keys; /* all rows are of one matter */
 };
 /* A row being opened. */
 struct row {
@@ -120,6 +122,17 @@ static enum gz_err add_part(struct issuing *x, const struct kind *kind, struct b
 
 /* --- rows ------------------------------------------------------------------------------------- */
 
+static enum gz_err open_keys(struct issuing *x, int64_t matter_id)
+{
+    struct matter m;
+    if (x->has_keys) return GZ_OK;
+    const enum gz_err e = matter_get_id(x->db, matter_id, &m);
+    TRY(e == GZ_MISSING ? GZ_CORRUPT : e);
+    TRY(matter_keys_get(x->bank, x->db, &m, x->keys));
+    x->has_keys = true;
+    return GZ_OK;
+}
+
 /* Both parts are there, and are the entry's. */
 static enum gz_err open_parts(struct issuing *x, const struct record *whole, struct row *r)
 {
@@ -129,7 +142,8 @@ static enum gz_err open_parts(struct issuing *x, const struct record *whole, str
     TRY(buf_reserve(&memory, ENTRY_MEMORY));
     struct arena arena = {.p = memory.p, .cap = ENTRY_MEMORY};
     if (entry_decode(buf_bytes(&whole->entry), &arena, &e, &why) != GZ_OK) return GZ_CORRUPT;
-    TRY(record_parts_open(x->bank, x->db, whole, &r->parts));
+    TRY(open_keys(x, whole->matter_id));
+    TRY(record_parts_unseal(x->db, whole, x->keys, &r->parts));
     for (size_t i = 0; i < SIDES; i++)
         if (r->parts.state[i] != GZ_OK)
             return r->parts.state[i] == GZ_ERASED ? GZ_ERASED : GZ_CORRUPT;
@@ -218,7 +232,9 @@ enum gz_err issue_voucher(const struct bank *bank, struct db *db, const struct v
     struct issuing x = {
         .bank = bank, .db = db, .q = q, .visit = visit, .ctx = ctx, .out = out, .why = why};
 
-    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
+    DEFER(key_gate_leave) struct key_gate     *gate = key_gate_enter(bank->gate);
+    DEFER(matter_keys_fini) struct matter_keys keys = {0}; /* wiped before the gate is left */
+    x.keys = &keys;
     if (!q->is_contract_alone) log_service_status(bank->log, &log);
     *out = (struct voucher_summary){.log_size = log.published_size};
     *why = "";

@@ -152,7 +152,7 @@ static enum gz_err find_notes(const struct loan_facts *f, struct date cutoff,
 {
     const struct date today = date_of_days(date_to_days(cutoff) - 1);
     const char       *defect = "";
-    out->notes = calloc(CLAIM_NOTES_MAX, sizeof *out->notes);
+    out->notes = malloc(CLAIM_NOTES_MAX * sizeof *out->notes); /* megabytes, mostly untouched */
     if (out->notes == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < f->rows.records_n; i++) {
         const struct voucher_record *r = &f->rows.records[i];
