@@ -3,7 +3,6 @@
 #include <jansson.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <time.h>
 
 #include "app/record/make_record.h"
 #include "app/record/publish_stop.h"
@@ -60,43 +59,60 @@ static char *item_text_of(const struct loan_facts *f, const char *reference, siz
     return json_dumps(item, JSON_COMPACT);
 }
 
-static enum gz_err exhibit_record(const struct bank *bank, struct db *db,
-                                  struct json_item_reader *r, const char *text, struct exhibit *e,
+/* The exhibits of one transaction, whose PDFs are synced together. */
+struct recording {
+    const struct bank       *bank;
+    struct db               *db;
+    struct json_item_reader *reader;
+    struct record_group      group;
+};
+
+static void recording_fini(struct recording *x)
+{
+    blob_group_drop(&x->group.blobs);
+    json_item_close(&x->reader);
+}
+
+static enum gz_err exhibit_record(struct recording *x, const char *text, struct exhibit *e,
                                   struct buf *why)
 {
+    DEFER(item_disclosures_fini) struct item_disclosures made = {0};
+    DEFER(matter_session_fini) struct matter_session     matter = {0};
+    const struct record_help     help = {.made = &made, .matter = &matter, .group = &x->group};
     const struct json_item_parts parts = {e, exhibit_part, NULL};
     const struct time            now = clock_now();
     struct intake_item           item;
     struct intake_answer         answer;
-    TRY(json_item_read(r, bytes_str(text), 0, now, &parts, &item));
+    TRY(json_item_read(x->reader, bytes_str(text), 0, now, &parts, &item));
     if (item.defects_n > 0) {
         (void)buf_addf(why, "%s：%s", e->title, item.defects[0].hint);
         return GZ_MALFORMED;
     }
-    TRY(record_make(bank, db, &item, 0, now, &answer));
+    TRY(record_make_of(x->bank, x->db, &item, &help, 0, now, &answer));
     if (answer.result != INTAKE_ACCEPTED) {
         (void)buf_addf(why, "%s：%s", e->title, answer.hint);
         return GZ_CONFLICT;
     }
     (void)snprintf(e->id, sizeof e->id, "%s", answer.record.uuid);
-    return GZ_OK;
+    return matter_session_keep(x->db, &matter);
 }
 
 enum gz_err exhibits_record(const struct bank *bank, struct db *db, const struct loan_facts *f,
                             const char *reference, struct exhibit *list, size_t n, struct buf *why)
 {
-    DEFER(key_gate_leave) struct key_gate          *gate = key_gate_enter(bank->gate);
-    DEFER(json_item_close) struct json_item_reader *reader = NULL;
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
+    DEFER(recording_fini) struct recording x = {.bank = bank, .db = db};
     if (!witness_clock_is_trusted(bank->clock)) return GZ_BUSY;
-    TRY(json_item_open(bank->catalog, &reader));
+    TRY(json_item_open(bank->catalog, &x.reader));
     DB_BEGIN(db);
     for (size_t i = 0; i < n; i++) {
         char *text = item_text_of(f, reference, i + 1, &list[i], clock_now());
         if (text == NULL) return GZ_MEMORY;
-        const enum gz_err e = exhibit_record(bank, db, reader, text, &list[i], why);
+        const enum gz_err e = exhibit_record(&x, text, &list[i], why);
         free(text);
         TRY(e);
     }
+    TRY(record_group_end(db, &x.group));
     return db_commit(db);
 }
 
