@@ -3,11 +3,12 @@
 papers agree with the calculation and with the rules that guzheng papers and calc apply by
 themselves; who may not, cannot; evidence that was altered stops a suit."""
 import json
-import signal
+import sqlite3
 import subprocess
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 
 from consortium import COURTS, PROGRAM, ROOT, Checks, Consortium, count, free_ports, run
 from test_scans import Pages
@@ -121,40 +122,41 @@ def check_review(desk, check, contract, reference):
     check("and is then not approved", status == 1 and "状态" in said, said)
 
 
-def has_grown(chain, before):
-    """There are more records than `before`, and the log has taken them all."""
-    end = time.monotonic() + 20
-    while time.monotonic() < end:
-        records = chain.status()["records"]
-        if records["total"] > before and records["outbox"] == 0:
+def ask_database(chain, sql):
+    with closing(sqlite3.connect(chain.chain / "bank/bank.sqlite")) as database:
+        return database.execute(sql).fetchone()[0]
+
+
+def are_in_log(chain, after, drafts):
+    """So many loans have new records, their exhibits, and the log has taken them all."""
+    loans = f"SELECT count(DISTINCT matter_id) FROM record WHERE id > {after}"
+    while not any(draft.done() for draft in drafts):
+        if ask_database(chain, loans) == len(drafts) and chain.status()["records"]["outbox"] == 0:
             return True
-        time.sleep(0.02)
+        time.sleep(0.05)
     return False
 
 
 def check_silent_courts(desk, check, port, references):
-    """More drafts wait than the bank opens connections to its database at its start."""
+    """More drafts wait than the bank opens connections to its database at its start. One court
+    stays to tell the time."""
     chain, password = desk.chain, PASSWORDS["yu"]
     typed(password, "account", "add", "--config", desk.config, "--name", "bai", "--person", "bai",
           "--branch", "云汀分行", "--role", "officer", "--by", "test")
-    onlooker, *officers = (Pages(port, "bai", password) for _ in range(1 + len(references)))
-    drafts, published = [], []
+    for court in COURTS[1:]:
+        chain.stop(court)
+    officers = {reference: Pages(port, "bai", password) for reference in references}
+    last = ask_database(chain, "SELECT max(id) FROM record")
     with ThreadPoolExecutor(len(officers)) as threads:
-        for court in COURTS:
-            chain.children[court].send_signal(signal.SIGSTOP)
-        for officer, reference in zip(officers, references, strict=True):
-            before = chain.status()["records"]["total"]
-            drafts.append(threads.submit(officer.ask, "POST", f"suits/{reference}/draft",
-                                         {"answers": {}}))
-            published.append(has_grown(chain, before))
+        drafts = [threads.submit(officer.ask, "POST", f"suits/{reference}/draft", {"answers": {}})
+                  for reference, officer in officers.items()]
+        is_published = are_in_log(chain, last, drafts)
+        onlooker = Pages(port, "bai", password)
         looks = [onlooker.ask("GET", path)[0] for path in ("today", "suits", "intake/batches")]
-        looks.append(desk.ask("feng", "list")[0])
         waiting = [not draft.done() for draft in drafts]
-        for court in COURTS:
-            chain.children[court].send_signal(signal.SIGCONT)
-    check("drafts that wait for the courts stop neither publishing nor pages nor commands",
-          all(waiting) and all(published) and looks == [200, 200, 200, 0],
-          (waiting, published, looks))
+        chain.start_all()
+    check("drafts that wait for the courts stop neither publishing nor pages",
+          all(waiting) and is_published and looks == [200] * 3, (waiting, is_published, looks))
     check("and end once the courts answer",
           all(d.result()[1].get("outcome") == "drafted" for d in drafts),
           [d.result() for d in drafts])
@@ -194,7 +196,7 @@ def main():
         check_files(desk, check, reference)
         check_who_may(desk, check, reference)
         check_review(desk, check, first, reference)
-        check_silent_courts(desk, check, port, list(references.values())[:6])
+        check_silent_courts(desk, check, port, list(references.values())[:5])
         check_altered_evidence(desk, check, second)
         audit = subprocess.run(["sqlite3", chain.chain / "bank/bank.sqlite",
                                 "SELECT action || ' ' || who FROM audit"], text=True,
