@@ -18,7 +18,8 @@ from PIL import Image
 
 from consortium import PROGRAM, ROOT, SKIPPED, Checks, Consortium, free_ports, run
 
-sys.path[:0] = [str(ROOT / "tools/demo"), str(ROOT / "tests/api")]
+sys.path.insert(0, str(ROOT / "tools/demo"))
+sys.path.insert(0, str(ROOT / "tests/api"))
 import suit_facts
 from evidence_client import Api
 
