@@ -96,6 +96,13 @@ static bool has_row(enum route_door door, const char *name)
     return false;
 }
 
+static bool has_upload_row(enum route_door door, const struct page_upload *u)
+{
+    for (size_t i = 0; i < route_table_n; i++)
+        if ((route_table[i].doors & door) != 0 && is_upload_of(&route_table[i], u)) return true;
+    return false;
+}
+
 static void assert_routed(const struct pages *p, const struct page_site *s)
 {
     for (size_t i = 0; i < route_table_n; i++)
@@ -116,6 +123,8 @@ enum gz_err pages_open(struct pages *p, const struct pages_owner *owner,
     page_staff_init(&p->people, owner->bank->pool);
     p->staff.door = owner->door;
     assert_routed(p, &p->staff);
+    for (size_t i = 0; i < p->uploads.n; i++)
+        assert(has_upload_row(owner->door, p->uploads.list[i].upload));
     if (p->phone != NULL) assert_routed(p, p->phone);
     p->staff.prefix = "/api/";
     p->staff.cookie = owner->cookie;

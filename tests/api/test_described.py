@@ -30,8 +30,7 @@ def described(pattern):
 
 def documented():
     text = (ROOT / "docs/permissions.md").read_text(encoding="utf-8")
-    for act, who, reach in re.findall(r"^\| `([\w.]+)` \|[^|]*\| ([^|]*) \| (\w+) \|$", text, re.M):
-        yield act, who, reach
+    return re.findall(r"^\| `([\w.]+)` \|[^|]*\| ([^|]*) \| (\w+) \|$", text, re.M)
 
 
 def who(act):

@@ -8,6 +8,7 @@ import re
 import sys
 from collections.abc import Callable
 from dataclasses import dataclass, field
+from datetime import datetime
 from typing import Any
 from urllib.parse import quote
 
@@ -17,8 +18,8 @@ from served_people import PASSWORD, until
 from test_suits import typed
 
 sys.path[:0] = [str(ROOT / "tests/api"), str(ROOT / "tests/court")]
-from court_client import Key, signed
-from route_table import ROUTES, Route
+from court_client import Key, signed  # noqa: E402
+from route_table import ROUTES, Route  # noqa: E402
 
 Answer = tuple[int, str]
 STRANGER = "379999198704120115"  # has no loan
@@ -283,8 +284,8 @@ def walk_reach(doors: Doors, route: Route, answers: list[tuple[Person, Answer]])
         return "nothing tells which thing it is about: add it to SAID, LISTS or WITHOUT_THING"
     ghosts = [doors.ask(route, who, doors.things | GHOSTS) for who, _ in far]
     if route.name == "POST /api/robots/collect":  # which has other words for an unknown contract
-        ghosts = [(status, re.sub("没有这份合同的[^\"]*", "没有这份合同，或者它不是本支行的逾期贷款", text))
-                  for status, text in ghosts]
+        words = "没有这份合同，或者它不是本支行的逾期贷款"
+        ghosts = [(status, re.sub('没有这份合同的[^"]*', words, text)) for status, text in ghosts]
     if not far or ghosts != [answer for _, answer in far]:
         return f"out of reach {[answer for _, answer in far]}, not there {ghosts}"
     return f"the right person is told {near}" if near and all(a in ghosts for a in near) else ""
@@ -304,6 +305,28 @@ def walk_route(doors: Doors, route: Route, people: list[Person]) -> str:
     return walk_reach(doors, route, admitted) if has_reach(route) else ""
 
 
+def check_moved_loan(doors: Doors, near: Person, far: Person, check: Any) -> None:
+    """Its sub-branch is corrected to that of the far officer."""
+    contract, suit = doors.things["contract"], doors.things["suit"]
+
+    def sees(who: Person) -> tuple[bool, bool]:
+        opened = send(doors.at["bank"], "GET", f"/api/filings/{suit}", None, who.headers)[0] == 200
+        return opened, suit in [row["reference"] for row in doors.page(who, "suits")["suits"]]
+
+    found = run("find", "--socket", doors.chain.socket, "--contract", contract, "--json").stdout
+    record = next(r for r in map(json.loads, found.splitlines()) if r["kind"] == "loan.contract")
+    pushed = send(doors.at["push"], "POST", "/v1/evidence", json.dumps({
+        "event_number": "MOVED", "source": "demo", "kind": "evidence.correction",
+        "matter": contract, "fields": {
+            "contract_no": contract, "corrects": record["event_number"], "field": "sub_branch",
+            "value": "别处支行", "reason": "录入有误",
+            "occurred_at": datetime.now().astimezone().isoformat(timespec="seconds")}}),
+        {"Content-Type": "application/json"})
+    seen = sees(near), sees(far)
+    check("a corrected sub-branch counts at once, also in lists",
+          seen == ((False, False), (True, True)), (pushed, seen))
+
+
 def check_doors(doors: Doors, pages_port: int, served: dict[str, str], check: Any) -> None:
     """served: the suit's reference and court, and the identity number of its borrower."""
     doors.at |= dict.fromkeys(("bank", "phone", "open"), pages_port)
@@ -320,10 +343,15 @@ def check_doors(doors: Doors, pages_port: int, served: dict[str, str], check: An
     shown = [doors.ask(route, far, doors.things)[0] for route in ROUTES for far in
              people["bank socket"][2:] if route.name == "POST /control/cases:show"]
     check("commands reach every sub-branch", shown == [200, 200], shown)
+    wrong: dict[str, str] = {}
+
+    def walk(routes: list[Route]) -> None:
+        wrong.update({f"{route.door}: {route.name}": said[:600] for route in routes
+                      if (said := walk_route(doors, route, people[route.door]))})
+
     # Signing in has been done by all; signing out comes last.
-    routes = sorted((r for r in ROUTES if not (r.method == "POST" and r.path.endswith("/session"))),
-                    key=lambda r: r.path.endswith("/session/end"))
-    wrong = {f"{route.door}: {route.name}": said[:600] for route in routes
-             if (said := walk_route(doors, route, people[route.door]))}
-    check(f"{len(routes)} routes admit the right people, and them alone", not wrong,
+    walk([r for r in ROUTES if r.method == "GET" or r.act.act != "session"])
+    check_moved_loan(doors, officer, people["bank"][3], check)
+    walk([r for r in ROUTES if r.path.endswith("/session/end")])
+    check(f"{len(ROUTES)} routes admit the right people, and them alone", not wrong,
           json.dumps(wrong, ensure_ascii=False, indent=1))

@@ -14,6 +14,7 @@
 #include "store/evidence/audit.h"
 #include "store/evidence/erasure.h"
 #include "store/evidence/hold.h"
+#include "store/people/loan_branch.h"
 #include "store/people/person_loan.h"
 
 #define HEADER "event|contract|name|amount|file\n"
@@ -205,6 +206,7 @@ static void restore(struct bank_fixture *f)
 static void what_is_destroyed_is_erased_and_the_rest_is_whole(void **state)
 {
     const struct person_loan   whose = {{7}, 1, PERSON_BORROWER};
+    struct loan_branch         lent = {"云汀分行", "青棠支行"};
     struct bank_fixture       *f = *state;
     DEFER(buf_fini) struct buf old = {0}, new = {0};
     struct fixture_result      r;
@@ -215,10 +217,12 @@ static void what_is_destroyed_is_erased_and_the_rest_is_whole(void **state)
     expect(f, "");
     assert_ok(db_begin(f->db));
     assert_ok(person_loan_add(f->db, &whose));
+    assert_ok(loan_branch_put(f->db, (struct branch_record){INT64_MAX, 1}, &lent));
     assert_ok(db_commit(f->db));
     assert_ok(destroy(f, &good, 4000));
     expect(f, "1:erased 3:erased ");
     assert_err(person_loan_check(f->db, whose.person, whose.matter_id), GZ_MISSING);
+    assert_err(loan_branch_get(f->db, 1, &lent), GZ_MISSING);
     assert_ok(file_read(fixture_path(f, "master"), 100, &new));
     assert_false(bytes_eq(buf_bytes(&old), buf_bytes(&new)));
     snprintf(path, sizeof path, "%s/%.2s/%s", fixture_path(f, "identity"), file.blob, file.blob);
