@@ -15,7 +15,7 @@ struct branch_record {
     int64_t id, matter_id;
 };
 
-/* GZ_MISSING: it has no row, or one that a later record may have overtaken. */
+/* GZ_MISSING: it has no row, a damaged one, or one that a later record may have overtaken. */
 enum gz_err loan_branch_get(struct db *db, int64_t matter_id, struct loan_branch *out);
 /* In a transaction: what the loan's records say up to this one, at least. */
 enum gz_err loan_branch_put(struct db *db, struct branch_record as_of, const struct loan_branch *b);

@@ -111,6 +111,18 @@ static void a_correction_counts_at_once(void **state)
     assert_false(reaches(f, "澜屿支行", 2));
 }
 
+static void a_damaged_row_admits_nobody_else(void **state)
+{
+    struct bank_fixture *f = *state;
+    sqlite3             *c = NULL;
+    catch_up(f);
+    assert_int_equal(sqlite3_open(fixture_path(f, "bank.sqlite"), &c), SQLITE_OK);
+    assert_int_equal(sqlite3_exec(c, "UPDATE loan_branch SET sub_branch = ''", NULL, NULL, NULL),
+                     SQLITE_OK);
+    assert_int_equal(sqlite3_close(c), SQLITE_OK);
+    assert_true(reaches(f, "青棠支行", 1) && !reaches(f, "澜屿支行", 1));
+}
+
 static void loans_of_an_earlier_version_get_their_rows(void **state)
 {
     struct bank_fixture *f = *state;
@@ -144,6 +156,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {REACH_TEST(each_reaches_his_own),
                                        REACH_TEST(a_correction_counts_at_once),
+                                       REACH_TEST(a_damaged_row_admits_nobody_else),
                                        REACH_TEST(loans_of_an_earlier_version_get_their_rows)};
     RUN_TESTS(tests);
 }
