@@ -132,7 +132,7 @@ test('the borrower is not told that it was unaltered since he signed', async () 
   await page.fill('input[name=id_number]', sued)
   await page.fill('input[name=password]', passwordOf(sued))
   await page.click('form button[type=submit]')
-  await page.waitForSelector('text=我的贷款 >> visible=true')
+  await page.getByRole('heading', { name: '我的贷款', exact: true }).waitFor()
   const served = async () => (await (await fetch('/phone/api/home')).json()).suits[0]?.reference
   let reference
   for (const end = Date.now() + SERVED_MS; !(reference = await page.evaluate(served));) {

@@ -106,7 +106,9 @@ test('evidence is verified once more, and what is not there is refused in words'
   const other = `/api/suits/${reference}/evidence/019ea4f5-0000-7000-8000-000000000000`
   assert.equal((await ask(page, other)).status, 404)
   assert.equal((await ask(page, `/api/suits/${reference}/papers/none.pdf`)).status, 404)
-  assert.equal((await ask(page, `/api/suits/${reference}/review`, { act: 'sell' })).status, 400)
+  const review = async (act) => (await ask(page, `/api/suits/${reference}/review`, { act })).status
+  assert.equal(await review('drop'), 400, 'without the version that he has seen')
+  assert.equal(await review('sell'), 403, 'all but giving up is for a reviewer')
   await page.goto(`${BANK}/suits/S20000101-0001`)
   await page.getByText('没有这件诉讼').waitFor()
   await checkPage(page, 'suit-none')
