@@ -15,7 +15,7 @@ from consortium import ROOT, Checks, free_ports
 
 sys.path.insert(0, str(ROOT / "tests/robot"))
 from old_world import OldWorld, Robot, application, make_data
-from test_robot_faults import overdue
+from test_robot_faults import SOAK, overdue
 
 Fault = dict[str, object]
 check = Checks()
@@ -189,7 +189,7 @@ def main() -> None:
         with OldWorld(data, "1", free_ports(1)) as world:
             it_leaves_once(world)
             only_what_was_approved_leaves_the_machine(world)
-        for layout in ("1", "2"):
+        for layout in ["1", "2"] if SOAK else ["1"]:
             for act in (one_stands_alone, a_double_is_told, what_cannot_be_looked_at_is_told):
                 with OldWorld(data, layout, free_ports(1)) as world:
                     act(world)
