@@ -8,7 +8,7 @@ from collections import Counter
 
 LINES, WIDTH = 12, 300
 SORTS = {"OK": "passed", "EXPECTEDFAIL": "passed", "SKIP": "skipped", "IGNORED": "skipped"}
-FAILED = re.compile(r"FAIL|\[  FAILED|×|✘")  # of ours, cmocka, Vitest
+FAILED = re.compile(r"FAIL|\[  FAILED|×|✘|✖")  # of ours, cmocka, Vitest, Node
 
 
 def tell(test: dict[str, str]) -> None:
