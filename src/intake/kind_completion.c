@@ -13,7 +13,7 @@ static const struct {
     size_t      max;
 } former_lengths[] = {{"read.fields", 4000}, {"signature.detail", 200}};
 
-/* Lives as long as k. NULL: no memory. */
+/* The room lives as long as k. NULL: no memory. */
 static void *kind_memory_new(struct kind_file *k, size_t size)
 {
     struct kind_memory *m = malloc(sizeof *m + size);
@@ -42,8 +42,8 @@ static bool is_among_choices(struct bytes choices, struct bytes choice)
     return false;
 }
 
-/* A passport needs its number as an identity card does. No item with this choice was taken before,
- * so nobody is asked for more than he was. */
+/* A new choice brings its condition along: a passport needs its number as an identity card does.
+ * No item with this choice was taken before, so nobody is asked for more than he was. */
 static enum gz_err extend_conditions(struct kind_file *k, const struct kind *known, int field,
                                      struct bytes choice)
 {

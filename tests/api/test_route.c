@@ -5,8 +5,8 @@
 #include "check.h"
 #include "host/json_ref.h"
 
-static const char *find(enum route_door door, const char *method, const char *path,
-                        const char *body, struct routed *out)
+static const char *find_route_name(enum route_door door, const char *method, const char *path,
+                                   const char *body, struct routed *out)
 {
     DEFER(json_unref) json_t *json = json_loads(body, 0, NULL);
     const struct http_request r = {.method = method, .path = bytes_str(path)};
@@ -23,7 +23,7 @@ static void assert_found_by_itself(const struct route *route, enum route_door do
     if (colon != NULL) assert_int_equal(sscanf(colon, ":%31[^(]", word), 1);
     if (bracket != NULL) assert_int_equal(sscanf(bracket, "(%31[^)]", member), 1);
     (void)snprintf(body, sizeof body, "{\"act\":\"%s\",\"%s\":1}", word, member);
-    assert_string_equal(find(door, method, path, body, &found), route->name);
+    assert_string_equal(find_route_name(door, method, path, body, &found), route->name);
     assert_ptr_equal(found.route, route);
 }
 
@@ -39,11 +39,13 @@ static void names_are_cut_out(void **state)
 {
     struct routed f;
     (void)state;
-    assert_string_equal(find(AT_BANK_PAGES, "GET", "/api/suits/S-1/papers/a.pdf", "", &f),
-                        "GET /api/suits/{id}/papers/{name}");
+    assert_string_equal(
+        find_route_name(AT_BANK_PAGES, "GET", "/api/suits/S-1/papers/a.pdf", "", &f),
+        "GET /api/suits/{id}/papers/{name}");
     assert_true(bytes_eq(f.names[0], BYTES_LIT("S-1")) && bytes_eq(f.names[1], BYTES_LIT("a.pdf")));
-    assert_string_equal(find(AT_FILING_API, "GET", "/v1/filings/a/b/certificate", "", &f),
-                        "GET /v1/filings/{reference*}/certificate");
+    assert_string_equal(
+        find_route_name(AT_FILING_API, "GET", "/v1/filings/a/b/certificate", "", &f),
+        "GET /v1/filings/{reference*}/certificate");
     assert_true(bytes_eq(f.names[0], BYTES_LIT("a/b")));
 }
 
@@ -59,12 +61,12 @@ static void what_resembles_an_operation_is_none(void **state)
     struct routed            f;
     (void)state;
     for (size_t i = 0; i < COUNT_OF(paths); i++)
-        assert_string_equal(find(AT_BANK_PAGES, "GET", paths[i], "", &f), "");
-    assert_string_equal(find(AT_BANK_PAGES, "POST", "/api/suits", "", &f), "");
-    assert_string_equal(find(AT_BANK_SOCKET, "POST", "/control/cases", "{\"act\":\"lis\"}", &f),
-                        "");
+        assert_string_equal(find_route_name(AT_BANK_PAGES, "GET", paths[i], "", &f), "");
+    assert_string_equal(find_route_name(AT_BANK_PAGES, "POST", "/api/suits", "", &f), "");
     assert_string_equal(
-        find(AT_BANK_SOCKET, "POST", "/control/certificates", "{\"all\":false}", &f),
+        find_route_name(AT_BANK_SOCKET, "POST", "/control/cases", "{\"act\":\"lis\"}", &f), "");
+    assert_string_equal(
+        find_route_name(AT_BANK_SOCKET, "POST", "/control/certificates", "{\"all\":false}", &f),
         "POST /control/certificates");
 }
 

@@ -35,7 +35,7 @@ static void signs_in_a_value_stay_in_it(void **state)
 
 /* Licences, whose scope of business makes them the longest papers: 300 characters, and 25 for each
  * of eight more fields. */
-static json_t *licences(int pages)
+static json_t *licence_pages(int pages)
 {
     json_t *fields = json_array();
     for (int i = 0; i < 9 * pages; i++) {
@@ -50,7 +50,7 @@ static json_t *licences(int pages)
 
 static void twelve_pages_fit_and_more_are_told(void **state)
 {
-    DEFER(json_unref) json_t  *twelve = licences(12), *sixty = licences(60);
+    DEFER(json_unref) json_t  *twelve = licence_pages(12), *sixty = licence_pages(60);
     DEFER(buf_fini) struct buf text = {0};
     char                       told[64];
     (void)state;

@@ -241,7 +241,7 @@ bool db_has_identity(const struct db *db)
     return db->identity != NULL;
 }
 
-static void disconnect(struct db *d)
+static void close_connection(struct db *d)
 {
     for (size_t i = 0; d->kept != NULL && i < DB_KEPT_PLACES; i++)
         (void)sqlite3_finalize(d->kept[i].s);
@@ -261,7 +261,7 @@ void db_close(struct db **db)
     assert(d->borrowed_n == 0); /* else a statement was left in use */
     db_rollback(&d);
     db_close(&d->identity);
-    if (d->pool == NULL) disconnect(d);
+    if (d->pool == NULL) close_connection(d);
     free(d);
     *db = NULL;
 }

@@ -21,7 +21,8 @@ static void write_joined(const struct bank_fixture *f, const char *name, const c
     fixture_write(f, name, text);
 }
 
-static void submit(struct bank_fixture *f, const char *name, const char *header, const char *row)
+static void submit_rows(struct bank_fixture *f, const char *name, const char *header,
+                        const char *row)
 {
     struct fixture_result r;
     relation_submit(f, name, header, row, &r);
@@ -29,14 +30,14 @@ static void submit(struct bank_fixture *f, const char *name, const char *header,
     assert_true(r.counts.accepted > 0);
 }
 
-static void lend(struct bank_fixture *f, const char *rows)
+static void record_contracts(struct bank_fixture *f, const char *rows)
 {
-    submit(f, "contract", "event|contract|name|amount|file|lender|branch\n", rows);
+    submit_rows(f, "contract", "event|contract|name|amount|file|lender|branch\n", rows);
 }
 
-static void correct(struct bank_fixture *f, const char *row)
+static void record_corrections(struct bank_fixture *f, const char *row)
 {
-    submit(f, "correction", "event|contract|what|why|field|value\n", row);
+    submit_rows(f, "correction", "event|contract|what|why|field|value\n", row);
 }
 
 /* Loan 1 is of a sub-branch, 2 names none, 3 names no lender. */
@@ -53,13 +54,13 @@ static int set_up(void **state)
     write_joined(f, "mappings/correction.yaml", correction_mapping,
                  "  field: field\n  value: value\n");
     fixture_open(f);
-    lend(f, "E1|L1|甲|1.00||" LENDER "|青棠支行\nE2|L2|乙|2.00||" LENDER "|\n"
-            "E3|L3|丙|3.00|||青棠支行\n");
+    record_contracts(f, "E1|L1|甲|1.00||" LENDER "|青棠支行\nE2|L2|乙|2.00||" LENDER "|\n"
+                        "E3|L3|丙|3.00|||青棠支行\n");
     *state = f;
     return 0;
 }
 
-static bool reaches(struct bank_fixture *f, const char *unit, int64_t matter_id)
+static bool unit_reaches(struct bank_fixture *f, const char *unit, int64_t matter_id)
 {
     struct permit p = {.act = ACT_SUIT_READ, .role = ROLE_OFFICER, .house = BYTES_LIT(LENDER)};
     (void)snprintf(p.unit, sizeof p.unit, "%s", unit);
@@ -84,11 +85,11 @@ static void each_reaches_his_own(void **state)
 {
     struct bank_fixture *f = *state;
     for (int has_rows = 0; has_rows < 2; has_rows++) {
-        assert_true(reaches(f, "青棠支行", 1) && reaches(f, "云汀分行", 1));
-        assert_false(reaches(f, "澜屿支行", 1));
-        assert_true(reaches(f, "澜屿支行", 2));
-        assert_true(reaches(f, "云汀分行", 3) && !reaches(f, "澜屿支行", 3));
-        assert_false(reaches(f, "云汀分行", 4));
+        assert_true(unit_reaches(f, "青棠支行", 1) && unit_reaches(f, "云汀分行", 1));
+        assert_false(unit_reaches(f, "澜屿支行", 1));
+        assert_true(unit_reaches(f, "澜屿支行", 2));
+        assert_true(unit_reaches(f, "云汀分行", 3) && !unit_reaches(f, "澜屿支行", 3));
+        assert_false(unit_reaches(f, "云汀分行", 4));
         catch_up(f);
     }
     assert_row(f, 1, "青棠支行");
@@ -99,16 +100,16 @@ static void a_correction_counts_at_once(void **state)
     struct bank_fixture *f = *state;
     struct loan_branch   b;
     catch_up(f);
-    correct(f, "K1|L1|E1|录错|sub_branch|澜屿支行\n");
+    record_corrections(f, "K1|L1|E1|录错|sub_branch|澜屿支行\n");
     assert_err(loan_branch_get(f->db, 1, &b), GZ_MISSING);
     assert_row(f, 3, "青棠支行");
-    assert_true(reaches(f, "澜屿支行", 1) && !reaches(f, "青棠支行", 1));
+    assert_true(unit_reaches(f, "澜屿支行", 1) && !unit_reaches(f, "青棠支行", 1));
     catch_up(f);
     assert_row(f, 1, "澜屿支行");
-    correct(f, "K2|L1|K1|又录错|value|白鹭支行\nK3|L2|E2|漏了|sub_branch|白鹭支行\n");
+    record_corrections(f, "K2|L1|K1|又录错|value|白鹭支行\nK3|L2|E2|漏了|sub_branch|白鹭支行\n");
     catch_up(f);
     assert_row(f, 1, "白鹭支行");
-    assert_false(reaches(f, "澜屿支行", 2));
+    assert_false(unit_reaches(f, "澜屿支行", 2));
 }
 
 static void a_damaged_row_admits_nobody_else(void **state)
@@ -120,7 +121,7 @@ static void a_damaged_row_admits_nobody_else(void **state)
     assert_int_equal(sqlite3_exec(c, "UPDATE loan_branch SET sub_branch = ''", NULL, NULL, NULL),
                      SQLITE_OK);
     assert_int_equal(sqlite3_close(c), SQLITE_OK);
-    assert_true(reaches(f, "青棠支行", 1) && !reaches(f, "澜屿支行", 1));
+    assert_true(unit_reaches(f, "青棠支行", 1) && !unit_reaches(f, "澜屿支行", 1));
 }
 
 static void loans_of_an_earlier_version_get_their_rows(void **state)
@@ -130,9 +131,9 @@ static void loans_of_an_earlier_version_get_their_rows(void **state)
     char                 text[256];
     for (int i = 4; i <= MANY; i++) {
         (void)snprintf(text, sizeof text, "E%d|L%d|丁|1.00||" LENDER "|支行%d\n", i, i, i);
-        lend(f, text);
+        record_contracts(f, text);
     }
-    correct(f, "K1|L1|E1|录错|sub_branch|澜屿支行\n");
+    record_corrections(f, "K1|L1|E1|录错|sub_branch|澜屿支行\n");
     fixture_close(f);
     (void)snprintf(text, sizeof text,
                    "DROP TABLE loan_branch; DROP TABLE branch_feed; DROP INDEX record_branch;"
@@ -142,7 +143,7 @@ static void loans_of_an_earlier_version_get_their_rows(void **state)
     assert_int_equal(sqlite3_exec(c, text, NULL, NULL, NULL), SQLITE_OK);
     assert_int_equal(sqlite3_close(c), SQLITE_OK);
     fixture_open(f);
-    assert_true(reaches(f, "澜屿支行", 1) && !reaches(f, "青棠支行", 1));
+    assert_true(unit_reaches(f, "澜屿支行", 1) && !unit_reaches(f, "青棠支行", 1));
     catch_up(f);
     assert_row(f, 1, "澜屿支行");
     assert_row(f, 2, "");
