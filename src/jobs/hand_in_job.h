@@ -1,4 +1,4 @@
-/* The thread that reads what people hand in by a page, one file after the other. */
+/* The thread that reads what people hand in by a page, in the order of hand_in_take. */
 #pragma once
 #include "app/evidence/hand_in.h"
 

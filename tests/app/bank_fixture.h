@@ -198,5 +198,6 @@ static inline enum gz_err fixture_submit(struct bank_fixture *f, const char *nam
     const struct submit_listener listener = {
         .ctx = r, .defect = fixture_defect, .notice = fixture_notice, .file = fixture_file};
     memset(r, 0, sizeof *r);
-    return submit_batch(&f->bank, f->db, fixture_path(f, name), DOOR_COMMAND, &listener);
+    return submit_batch(&f->bank, f->db, fixture_path(f, name),
+                        &(struct submit_door){.kind = DOOR_COMMAND}, &listener);
 }

@@ -129,7 +129,8 @@ static void submit(struct bank_fixture *f, const char *name, unsigned accepted, 
 {
     struct outcome               o = {0};
     const struct submit_listener l = {.ctx = &o, .defect = take_defect, .file = take_file};
-    assert_ok(submit_batch(&f->bank, f->db, fixture_path(f, name), DOOR_COMMAND, &l));
+    assert_ok(submit_batch(&f->bank, f->db, fixture_path(f, name),
+                           &(struct submit_door){.kind = DOOR_COMMAND}, &l));
     assert_ok(buf_add_byte(&o.told, 0));
     if (o.counts.accepted != accepted || o.counts.repeated != repeated)
         fail_msg("%s: %.2000s", name, o.told.p);

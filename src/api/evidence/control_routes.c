@@ -31,8 +31,9 @@
 
 struct control_site {
     struct control_options o;
-    /* One at a time: a file or an import; a comparison, which reads everything; a destruction. */
-    pthread_mutex_t        intake_turn, comparing_turn, destroying_turn;
+    struct file_turns      intake; /* an import takes a turn too */
+    /* One at a time: a comparison, which reads everything; a destruction. */
+    pthread_mutex_t        comparing_turn, destroying_turn;
 };
 
 enum gz_err control_site_new(const struct control_options *o, struct control_site **out)
@@ -40,7 +41,7 @@ enum gz_err control_site_new(const struct control_options *o, struct control_sit
     struct control_site *s = calloc(1, sizeof *s);
     if (s == NULL) return GZ_MEMORY;
     s->o = *o;
-    pthread_mutex_init(&s->intake_turn, NULL);
+    file_turns_init(&s->intake);
     pthread_mutex_init(&s->comparing_turn, NULL);
     pthread_mutex_init(&s->destroying_turn, NULL);
     *out = s;
@@ -50,7 +51,7 @@ enum gz_err control_site_new(const struct control_options *o, struct control_sit
 void control_site_free(struct control_site **s)
 {
     if (*s == NULL) return;
-    pthread_mutex_destroy(&(*s)->intake_turn);
+    file_turns_fini(&(*s)->intake);
     pthread_mutex_destroy(&(*s)->comparing_turn);
     pthread_mutex_destroy(&(*s)->destroying_turn);
     free(*s);
@@ -318,10 +319,9 @@ static enum gz_err post_batches(struct control_site *s, const struct control_cal
     DEFER(result_file_fini)
     struct result_file           result = {.folder = results, .next = &answer_listener};
     const struct submit_listener result_listener = result_file_listener(&result);
-    pthread_mutex_lock(&s->intake_turn);
-    const enum gz_err e = submit_batch(s->o.bank, db, path, DOOR_COMMAND,
+    const struct submit_door     door = {.kind = DOOR_COMMAND, .turns = &s->intake};
+    const enum gz_err            e = submit_batch(s->o.bank, db, path, &door,
                                        results == NULL ? &answer_listener : &result_listener);
-    pthread_mutex_unlock(&s->intake_turn);
     s->o.recorded(s->o.ctx);
     json_decref(a.defects);
     json_decref(a.notices);
@@ -490,7 +490,7 @@ static enum gz_err end_import(struct control_site *s, bool is_done, struct http_
     json_t *lost = NULL, *filings = NULL;
     if (is_done) {
         DB_SESSION(db, s->o.bank->pool);
-        TURN_TAKE(s->intake_turn);
+        DEFER(file_turns_give) struct file_turns *turn = file_turns_take(&s->intake);
         TRY(lost_time_end(db, (uint64_t)json_integer_value(json_object_get(answer, "submissions")),
                           (uint64_t)json_integer_value(json_object_get(answer, "lost"))));
     }
@@ -512,10 +512,10 @@ enum gz_err control_import(struct control_site *s, struct bytes body, struct htt
     if (strcmp(s->o.publish_state(s->o.ctx), "stopped") != 0)
         return reply_problem(GZ_CONFLICT, "银行进程没有停止上链，不需要导入", reply);
     DB_SESSION(db, s->o.bank->pool);
-    pthread_mutex_lock(&s->intake_turn);
+    struct file_turns *turn = file_turns_take(&s->intake);
     enum gz_err e = lost_time_notice(s->o.bank, db);
     if (e == GZ_OK || e == GZ_BUSY) e = import_route(s->o.bank, db, body, reply, &is_done);
-    pthread_mutex_unlock(&s->intake_turn);
+    file_turns_give(&turn);
     return e == GZ_OK ? end_import(s, is_done, reply) : e;
 }
 

@@ -185,22 +185,65 @@ static enum gz_err remove_unless_needed(struct db *db, const char *root, const c
     return is_needed ? GZ_OK : folder_remove(path);
 }
 
-enum gz_err hand_in_take(const struct bank *bank, struct db *db, const char *root)
+/* Who reads what waits. */
+struct reader {
+    const struct bank *bank;
+    struct db         *db;
+    const char        *root;
+    bool               has_failed; /* in letting one pass: the rest wait for their own turn */
+};
+
+static enum gz_err find_rows(const char *root, const struct delivery *d, char path[PATH_MAX])
 {
-    struct delivery d;
-    char            folder[PATH_MAX], path[PATH_MAX];
-    TRY(delivery_next(db, &d));
-    TRY(path_join(root, d.folder, folder, sizeof folder));
-    TRY(name_file(folder, HAND_IN_ROWS, d.file, (struct bytes){0}, path));
-    const enum gz_err e = submit_delivery(bank, db, &d, folder, path);
+    char folder[PATH_MAX];
+    TRY(path_join(root, d->folder, folder, sizeof folder));
+    return name_file(folder, HAND_IN_ROWS, d->file, (struct bytes){0}, path);
+}
+
+static enum gz_err read_delivery(const struct reader *r, struct delivery *d,
+                                 const struct submit_door *door)
+{
+    char path[PATH_MAX];
+    TRY(find_rows(r->root, d, path));
+    const enum gz_err e = submit_delivery(r->bank, r->db, d, path, door);
     if (e == GZ_MISSING) { /* somebody has removed it: nothing would bring it back */
-        (void)snprintf(d.reason, sizeof d.reason, "文件不在了，没有读：请重新上传");
-        TRY(set_state(db, &d, DELIVERY_UNREADABLE));
+        (void)snprintf(d->reason, sizeof d->reason, "文件不在了，没有读：请重新上传");
+        TRY(set_state(r->db, d, DELIVERY_UNREADABLE));
     } else if (e != GZ_OK) {
-        (void)set_state(db, &d, DELIVERY_WAITING);
+        (void)set_state(r->db, d, DELIVERY_WAITING);
         return e;
     }
-    return remove_unless_needed(db, root, d.folder);
+    return remove_unless_needed(r->db, r->root, d->folder);
+}
+
+/* GZ_MISSING: none of the other folders has one next that may pass. */
+static enum gz_err find_passing(const struct reader *r, struct delivery *out)
+{
+    struct delivery first;
+    char            path[PATH_MAX];
+    for (int64_t after = 0;; after = out->id) {
+        TRY(delivery_next_of_folder(r->db, after, out));
+        TRY(delivery_origin(r->db, out, &first));
+        TRY(find_rows(r->root, out, path));
+        if (file_may_pass(catalog_mapping(r->bank->catalog, first.name), path)) return GZ_OK;
+    }
+}
+
+static void let_one_pass(void *ctx)
+{
+    struct reader  *r = ctx;
+    struct delivery d;
+    if (r->has_failed || find_passing(r, &d) != GZ_OK) return;
+    r->has_failed = read_delivery(r, &d, &(struct submit_door){.kind = DOOR_PAGE}) != GZ_OK;
+}
+
+enum gz_err hand_in_take(const struct bank *bank, struct db *db, const char *root)
+{
+    struct reader            r = {.bank = bank, .db = db, .root = root};
+    const struct submit_door door = {.kind = DOOR_PAGE, .between = let_one_pass, .ctx = &r};
+    struct delivery          d;
+    TRY(delivery_next(db, &d));
+    return read_delivery(&r, &d, &door);
 }
 
 /* --- what nobody needs ------------------------------------------------------------------------ */

@@ -49,7 +49,8 @@ enum gz_err hand_in(struct db *db, const char *root, int64_t account, const char
                     struct delivery *d, size_t n);
 
 /* Read the first that waits; then its folder goes, unless another needs it. GZ_MISSING: none waits.
- * Errors as submit_batch: it goes on waiting. */
+ * Errors as submit_batch: it goes on waiting. Behind each group of its rows the next file of
+ * another folder is read, where that may pass (file_turns.h). */
 enum gz_err hand_in_take(const struct bank *bank, struct db *db, const char *root);
 /* Folders that nobody needs. */
 enum gz_err hand_in_sweep(struct db *db, const char *root, struct time now);

@@ -29,7 +29,7 @@ static const char still_written[] =
 struct job {
     const struct bank            *bank;
     struct db                    *db;
-    enum delivery_door            door;
+    const struct submit_door     *door;
     const struct submit_listener *listener; /* NULL: nobody */
     const struct mapping         *mapping;
     struct record_pipeline       *lots;
@@ -133,6 +133,7 @@ static enum gz_err take_row(struct job *j, struct pipeline_row *row)
 static enum gz_err take_group(struct job *j, bool *more)
 {
     struct pipeline_group                              *group = batch_pipeline_next(j->rows);
+    DEFER(file_turns_give) struct file_turns           *turn = file_turns_take(j->door->turns);
     DEFER(key_gate_leave) struct key_gate              *gate = key_gate_enter(j->bank->gate);
     DEFER(record_pipeline_drop) struct record_pipeline *lots = j->lots;
     DEFER(db_rollback) struct db                       *open = NULL;
@@ -158,7 +159,10 @@ static enum gz_err take_groups(struct job *j, struct batch_file *file)
     j->lots = lots;
     TRY(batch_pipeline_open(j->bank, file, &rows));
     j->rows = rows;
-    for (bool more = true; more;) TRY(take_group(j, &more));
+    for (bool more = true; more;) {
+        TRY(take_group(j, &more));
+        if (j->door->between != NULL) j->door->between(j->door->ctx);
+    }
     return GZ_OK;
 }
 
@@ -199,6 +203,7 @@ static enum gz_err end_early(struct job *j, enum delivery_state state)
 static enum gz_err begin_batch(struct job *j, struct bytes content, struct bytes rows,
                                bool *was_read)
 {
+    DEFER(file_turns_give) struct file_turns *turn = file_turns_take(j->door->turns);
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(j->bank->gate);
     DEFER(db_rollback) struct db          *open = NULL;
     struct batch                           before;
@@ -221,6 +226,7 @@ static enum gz_err begin_batch(struct job *j, struct bytes content, struct bytes
 
 static enum gz_err finish_batch(struct job *j, struct bytes rows, bool was_read)
 {
+    DEFER(file_turns_give) struct file_turns *turn = file_turns_take(j->door->turns);
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(j->bank->gate);
     DEFER(db_rollback) struct db          *open = NULL;
     j->counts.finished = true;
@@ -330,6 +336,8 @@ static bool was_changed(const char *path, const struct stat *before)
 /* By the mapping that the job has. */
 static enum gz_err take_path(struct job *j, const char *folder, const char *path)
 {
+    DEFER(file_turns_give_large)
+    struct file_turns         *large = file_turns_take_large(j->door->turns, path);
     DEFER(buf_fini) struct buf content = {0}, control = {0};
     const enum gz_err          e = file_read(path, BATCH_FILE_MAX, &content);
     if (e == GZ_LIMIT)
@@ -383,7 +391,7 @@ static enum gz_err submit_named(struct job *j, const char *folder, const char *n
 static enum gz_err submit_file(struct job *j, const char *folder, const char *name)
 {
     j->counts = (struct batch){0};
-    j->delivery = (struct delivery){.door = j->door};
+    j->delivery = (struct delivery){.door = j->door->kind};
     const enum gz_err e = submit_named(j, folder, name);
     batch_report_fini(&j->report);
     batch_text_fini(&j->text);
@@ -443,7 +451,7 @@ static bool clock_is_trusted(const struct bank *bank)
 }
 
 enum gz_err submit_batch(const struct bank *bank, struct db *db, const char *path,
-                         enum delivery_door door, const struct submit_listener *listener)
+                         const struct submit_door *door, const struct submit_listener *listener)
 {
     struct job  j = {.bank = bank, .db = db, .door = door, .listener = listener};
     struct stat s;
@@ -512,12 +520,15 @@ static enum gz_err take_mended(struct job *j, struct mapping *m, const char *fol
 }
 
 enum gz_err submit_delivery(const struct bank *bank, struct db *db, struct delivery *waiting,
-                            const char *folder, const char *path)
+                            const char *path, const struct submit_door *door)
 {
-    struct job     j = {.bank = bank, .db = db, .delivery = *waiting};
+    struct job     j = {.bank = bank, .db = db, .door = door, .delivery = *waiting};
+    char           copy[PATH_MAX];
     struct mapping mapping = {0};
     bool           is_known = false;
     if (!clock_is_trusted(bank)) return GZ_BUSY;
+    if (snprintf(copy, sizeof copy, "%s", path) >= PATH_MAX) return GZ_LIMIT;
+    const char *folder = dirname(copy);
     snprintf(j.counts.name, sizeof j.counts.name, "%.*s", BATCH_NAME_MAX, waiting->name);
     TRY(find_mapping(&j, &mapping, &is_known));
     j.mapping = &mapping;

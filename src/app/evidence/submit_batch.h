@@ -5,6 +5,7 @@
 #include "app/bank.h"
 #include "app/evidence/batch_pipeline.h"
 #include "app/evidence/batch_reading.h"
+#include "app/evidence/file_turns.h"
 #include "intake/batch_name.h"
 #include "store/evidence/delivery.h"
 
@@ -35,17 +36,27 @@ struct submit_listener {
     void (*read_as)(void *ctx, json_t *reading);
 };
 
+/* Where files come in, and how they let others in. */
+struct submit_door {
+    enum delivery_door kind;
+    struct file_turns *turns; /* where several threads bring files; else NULL */
+    /* Where one thread does: called behind each group of rows, outside of the transaction and the
+     * key gate, so that it may submit another file. NULL: nobody is let in. */
+    void (*between)(void *ctx);
+    void *ctx;
+};
+
 /* path: a batch file, or a folder whose files are taken in the order of their names (its folders,
  * and what is none by its name, are passed over). Each becomes a delivery (store: delivery.h) that
  * came by this door. GZ_MISSING: no such path; GZ_LIMIT: too many files; GZ_BUSY: our clock cannot
  * be trusted, nothing was read; GZ_IO, GZ_CORRUPT: the rest was not read; what was reported by then
  * is durable. */
 enum gz_err submit_batch(const struct bank *bank, struct db *db, const char *path,
-                         enum delivery_door door, const struct submit_listener *listener);
-/* A file that waits, which lies at path under another name; its originals are in folder. One that
+                         const struct submit_door *door, const struct submit_listener *listener);
+/* A file that waits, which lies at path under another name; its originals are beside it. One that
  * mends another goes by that one's mapping, and has no control totals: these were of the whole
  * file. Nobody but the delivery is told. */
 enum gz_err submit_delivery(const struct bank *bank, struct db *db, struct delivery *waiting,
-                            const char *folder, const char *path);
+                            const char *path, const struct submit_door *door);
 /* Is this the name of a batch file? */
 bool        submit_is_batch(const char *name);

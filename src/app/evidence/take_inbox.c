@@ -43,6 +43,7 @@ struct inbox_file {
     char                name[NAME_MAX + 1], target[NAME_MAX + 1]; /* its name here, and there */
     const char         *code;                                     /* of the last defect */
     enum submit_outcome outcome;
+    struct submit_door  door;
 };
 
 enum gz_err inbox_check(const char *inbox, const char *done)
@@ -158,7 +159,7 @@ static enum gz_err take(const struct bank *bank, struct db *db, struct inbox_fil
     const struct submit_listener listener = result_file_listener(&told);
     char                         path[PATH_MAX];
     TRY(path_of(f->inbox, f->name, "", path));
-    TRY(submit_batch(bank, db, path, DOOR_INBOX, &listener));
+    TRY(submit_batch(bank, db, path, &f->door, &listener));
     TRY(told.error);
     assert(told.finished);
     TRY(move(f, ""));
@@ -184,6 +185,8 @@ struct round {
     bool                *is_marked; /* each of them: a mark means it */
     struct time          now;
     struct inbox_counts *counts;
+    const struct round  *before; /* between whose rows this one looks for what may pass; or NULL */
+    bool                 has_taken;
 };
 
 static void round_fini(struct round *r)
@@ -195,6 +198,7 @@ static void round_fini(struct round *r)
 static void note_wait(struct round *r, const char *name, enum inbox_wait_kind kind)
 {
     struct inbox_counts *c = r->counts;
+    if (r->before != NULL) return; /* the next whole round tells it */
     if (c->waiting < INBOX_WAITS_MAX) {
         struct inbox_wait *w = &c->waits[c->waiting];
         w->kind = kind;
@@ -276,6 +280,13 @@ static int first_from(const struct folder_list *l, const char *text)
     return from;
 }
 
+/* -1: it is not there. */
+static int find_name(const struct folder_list *l, const char *name)
+{
+    const int at = first_from(l, name);
+    return at < l->n && strcmp(l->entries[at]->d_name, name) == 0 ? at : -1;
+}
+
 /* How many files a mark may mean: the one of this very name, or else those that have an ending
  * behind it. *at: the first. */
 static int find_marked(const struct folder_list *l, const char *about, int *at)
@@ -316,7 +327,17 @@ static enum gz_err take_ready(const struct bank *bank, struct db *db, struct inb
     TRY(find_target(f, &last));
     TRY(take(bank, db, f));
     count_taken(f, r->counts);
+    r->has_taken = true;
     return GZ_OK;
+}
+
+/* A mark that was renamed looks new, though the round before has its file in hand. */
+static bool may_pass(const struct bank *bank, const struct round *before, const char *name,
+                     const char *path)
+{
+    const int at = find_name(&before->names, name);
+    if (at >= 0 && before->is_marked[at]) return false;
+    return file_may_pass(catalog_mapping(bank->catalog, name), path);
 }
 
 static enum gz_err take_marked(const struct bank *bank, struct db *db, struct inbox_file *f,
@@ -335,6 +356,7 @@ static enum gz_err take_marked(const struct bank *bank, struct db *db, struct in
     (void)snprintf(f->name, sizeof f->name, "%s", r->names.entries[at]->d_name);
     TRY(path_of(f->inbox, mark_name, "", mark_path));
     TRY(path_of(f->inbox, f->name, "", path));
+    if (r->before != NULL && !may_pass(bank, r->before, f->name, path)) return GZ_OK;
     const enum inbox_wait_kind why = look_at_marked(mark_path, path);
     if (why == INBOX_WAIT_KINDS) return take_ready(bank, db, f, mark_path, r);
     note_wait(r, f->name, why);
@@ -346,6 +368,47 @@ static enum gz_err take_marked(const struct bank *bank, struct db *db, struct in
 static int is_visible(const struct dirent *d)
 {
     return d->d_name[0] != '.' && strlen(d->d_name) <= INBOX_NAME_MAX;
+}
+
+static enum gz_err round_begin(const char *inbox, struct round *r)
+{
+    const enum gz_err e = folder_list_read(inbox, is_visible, &r->names);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_IO : e; /* it was there at start */
+    r->is_marked = calloc((size_t)r->names.n + 1, sizeof *r->is_marked);
+    return r->is_marked == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+/* Who looks between two groups of rows for files that were marked since the round began. */
+struct passing {
+    const struct bank  *bank;
+    struct db          *db;
+    const char         *inbox, *done;
+    const struct round *round;
+    int64_t             next_ms; /* not before */
+};
+
+/* A folder of thousands is looked through less often, so that its own files lose little by it. */
+static enum gz_err take_passing(struct passing *p)
+{
+    enum { REST = 20 /* times as long as a look took */ };
+    DEFER(round_fini)
+    struct round      r = {.now = p->round->now, .counts = p->round->counts, .before = p->round};
+    struct inbox_file f = {.inbox = p->inbox, .done = p->done, .door = {.kind = DOOR_INBOX}};
+    const int64_t     began_ms = clock_monotonic_ms();
+    TRY(round_begin(p->inbox, &r));
+    for (int i = 0; i < r.names.n && !r.has_taken; i++) {
+        const char *name = r.names.entries[i]->d_name;
+        if (find_name(&p->round->names, name) < 0) TRY(take_marked(p->bank, p->db, &f, name, &r));
+    }
+    if (!r.has_taken) p->next_ms = began_ms + REST * (clock_monotonic_ms() - began_ms);
+    return GZ_OK;
+}
+
+/* What fails here waits for the next round, which tells the error. */
+static void let_one_pass(void *ctx)
+{
+    struct passing *p = ctx;
+    if (clock_monotonic_ms() >= p->next_ms && take_passing(p) != GZ_OK) p->next_ms = INT64_MAX;
 }
 
 static enum gz_err take_all(const struct bank *bank, struct db *db, struct inbox_file *f,
@@ -364,11 +427,11 @@ enum gz_err inbox_take(const struct bank *bank, struct db *db, const char *inbox
                        struct time now, struct inbox_counts *counts)
 {
     DEFER(round_fini) struct round r = {.now = now, .counts = counts};
-    struct inbox_file              f = {.inbox = inbox, .done = done};
-    const enum gz_err              e = folder_list_read(inbox, is_visible, &r.names);
-    if (e != GZ_OK) return e == GZ_MISSING ? GZ_IO : e; /* it was there at start */
-    r.is_marked = calloc((size_t)r.names.n + 1, sizeof *r.is_marked);
-    if (r.is_marked == NULL) return GZ_MEMORY;
+    struct passing    p = {.bank = bank, .db = db, .inbox = inbox, .done = done, .round = &r};
+    struct inbox_file f = {.inbox = inbox,
+                           .done = done,
+                           .door = {.kind = DOOR_INBOX, .between = let_one_pass, .ctx = &p}};
+    TRY(round_begin(inbox, &r));
     counts->waiting = 0;
     const enum gz_err taken = take_all(bank, db, &f, &r);
     find_forgotten(&r, inbox);

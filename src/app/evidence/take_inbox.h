@@ -55,6 +55,7 @@ enum gz_err inbox_check(const char *inbox, const char *done);
 /* Every complete file, in the order of their names; they are added to *counts. now: the system's
  * time, by which files wait. A file of a name that is in done already gets "~2", "~3" … behind its
  * name there, and one whose name is no UTF-8 has it as text there. What could not be taken is left
- * for the next round; the first error is returned. */
+ * for the next round; the first error is returned. Behind each group of rows a file is taken that
+ * was marked meanwhile, where it may pass (file_turns.h). */
 enum gz_err inbox_take(const struct bank *bank, struct db *db, const char *inbox, const char *done,
                        struct time now, struct inbox_counts *counts);

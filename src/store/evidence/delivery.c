@@ -130,6 +130,18 @@ enum gz_err delivery_next(struct db *db, struct delivery *out)
     return read_row(&q, out);
 }
 
+enum gz_err delivery_next_of_folder(struct db *db, int64_t after, struct delivery *out)
+{
+    static const char sql[] =
+        SELECT " WHERE d.id IN (SELECT min(id) FROM delivery WHERE state <= 2 GROUP BY folder)"
+               " AND d.state = 1 AND +d.id > ? ORDER BY d.id LIMIT 1";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, after);
+    TRY(statement_row(&q));
+    return read_row(&q, out);
+}
+
 /* --- many ------------------------------------------------------------------------------------- */
 
 enum gz_err delivery_list(struct db *db, struct bytes folder, int64_t before,

@@ -52,6 +52,9 @@ enum gz_err delivery_get(struct db *db, int64_t id, struct delivery *out); /* GZ
 enum gz_err delivery_origin(struct db *db, const struct delivery *d, struct delivery *out);
 /* The first that waits. GZ_MISSING: none. */
 enum gz_err delivery_next(struct db *db, struct delivery *out);
+/* The first behind the id `after` that waits, and is the next of its folder while none of that
+ * folder is being read. GZ_MISSING: none. */
+enum gz_err delivery_next_of_folder(struct db *db, int64_t after, struct delivery *out);
 typedef enum gz_err (*delivery_visitor)(void *ctx, const struct delivery *d);
 /* The newest first, DELIVERY_PAGE at most, behind the one with this id; 0: from the newest. Of
  * those alone whose folder begins so. */
