@@ -4,8 +4,10 @@
 
 #include "app/court/check_pending.h"
 #include "app/court/court_files.h"
+#include "app/court/listed_suit.h"
 #include "app/court/make_receipt.h"
 #include "app/court/suit_comparison.h"
+#include "base/beijing.h"
 #include "host/host.h"
 #include "host/worker.h"
 
@@ -19,6 +21,8 @@ struct court_job {
     uint64_t       checked_size;   /* of the chain's copy, up to which evidence was
                                       looked for */
     uint64_t       compared_place; /* up to which changed suits were compared with their evidence */
+    uint64_t       listed_place;   /* up to which their rows of lists were made, on listed_day */
+    int64_t        listed_day;
 };
 
 static int64_t sleep_after(enum gz_err e, int64_t wait_ms, const char *what)
@@ -58,13 +62,23 @@ static enum gz_err keep_filings(struct court_job *j)
     return check_pending(j);
 }
 
+/* A row holds for a day, and says what its comparison has found: so it comes behind that. */
+static enum gz_err prepare_lists(struct court_job *j)
+{
+    const int64_t today = date_to_days(date_in_beijing(clock_now()));
+    if (today != j->listed_day) j->listed_place = 0;
+    j->listed_day = today;
+    return listed_suits_prepare(j->teller.court, j->keeping, j->compared_place, &j->listed_place);
+}
+
 /* One suit a turn, so that evidence that waits is not held up by a large batch. */
 static int64_t run_keeper(void *ctx)
 {
     struct court_job *j = ctx;
     const enum gz_err kept = keep_filings(j);
     if (kept != GZ_OK) return sleep_after(kept, IDLE_MS, "looking after filings");
-    const enum gz_err e = suit_comparison_next(j->teller.court, j->keeping, &j->compared_place);
+    enum gz_err e = suit_comparison_next(j->teller.court, j->keeping, &j->compared_place);
+    if (e == GZ_MISSING) e = prepare_lists(j);
     return e == GZ_MISSING ? IDLE_MS : sleep_after(e, 0, "comparing suits");
 }
 

@@ -11,6 +11,7 @@
 #include "api/court/court_problem.h"
 #include "api/court/court_routes.h"
 #include "app/court/court_files.h"
+#include "app/court/kept_texts.h"
 #include "app/evidence/restore_submitted.h"
 #include "app/loan/disclosed_claim.h"
 #include "app/open_vaults.h"
@@ -52,6 +53,7 @@ struct platform {
     struct member_watch        *members;
     struct witness_clock_check *clock;
     struct bank                 records;
+    struct kept_texts          *kept;
     struct court                court;
     _Atomic int                 batches;
     struct wal_job             *wal;
@@ -77,6 +79,7 @@ static void platform_fini(struct platform *p)
     court_job_close(&p->job);
     publish_job_close(&p->publisher);
     wal_job_close(&p->wal);
+    kept_texts_free(&p->kept);
     witness_clock_close(&p->clock);
     member_watch_close(&p->members);
     log_service_close(&p->log);
@@ -209,6 +212,7 @@ static enum gz_err open_court(struct platform *p)
     const struct genesis *g = &p->genesis.genesis;
     TRY(member_watch_open(p->log, g->origin, &p->members));
     TRY(open_clock(p));
+    TRY(kept_texts_new(&p->kept));
     p->records = (struct bank){.suite = g->suite,
                                .organisation = bytes_str(config_text(p->config, "organisation")),
                                .origin = g->origin,
@@ -228,6 +232,7 @@ static enum gz_err open_court(struct platform *p)
                               .rules = p->rules,
                               .folder = p->parts,
                               .batches = &p->batches,
+                              .kept = p->kept,
                               .recalculate = disclosed_claim_make,
                               .ctx = p,
                               .recorded = wake_publisher,
@@ -302,6 +307,7 @@ static enum gz_err open_desk(struct platform *p)
                                        .wants_import = wants_import,
                                        .imported = resume_publisher};
     (void)pthread_mutex_init(&p->desk.turn, NULL);
+    (void)pthread_mutex_init(&p->desk.door_turn, NULL);
     const struct http_options o = {.socket_path = config_text(p->config, "socket"),
                                    .threads = DESK_THREADS,
                                    .ctx = &p->desk,

@@ -3,6 +3,7 @@ platform has lost it."""
 import json
 from collections.abc import Callable
 from typing import Any
+from urllib.parse import quote
 
 from court_client import COURT, PDF, Filer, party, sm3, suit
 from test_desk import Desk, until
@@ -65,6 +66,24 @@ def correct_values(check: Check, desk: Desk, filer: Filer, clerk: Pages) -> None
     check("and the corrected value counts", RIGHT in [v["value"] for v in values], values)
     again = filer.post(against("W2", RIGHT, "JJ-W"))[0]
     check("also against a second suit", again["errors"][0]["code"] == "duplicate_suit", again)
+
+
+def search_follows(check: Check, desk: Desk, clerk: Pages) -> None:
+    """Lists keep what they have made of a suit, here of W1 before its next correction."""
+    def found(text: str) -> list[tuple[str, list[str]]]:
+        answer = clerk.ask("GET", f"inbox?q={quote(text)}")[1]
+        return [(f["reference"], f["defendants"]) for f in answer["filings"]
+                if f["reference"] == "W1"]
+    number = desk.act("clerk", "show", "W1")["status"]["case_number"]
+    check("a suit is found by a part of a name, of its reference and of its number",
+          found("恒润五") == found("W1") == found(number[1:]) == [("W1", ["云汀恒润五金店"])]
+          and not found("商店云汀"), found("恒润五"))
+    desk.act("clerk", "correct", "W1", "--set", "/participants/1/name=云汀恒瑞五金店", "--text", "录错")
+    check("at once by its corrected name, and not by the old one",
+          found("恒瑞") == [("W1", ["云汀恒瑞五金店"])] and not found("恒润"), found("恒瑞"))
+    stored = [p.read_bytes() for p in (desk.chain.place / "platform").rglob("*") if p.is_file()]
+    check("no name that is searched rests on the disk",
+          stored and not [s for s in stored if "五金店".encode() in s])
 
 
 def ask_judge(check: Check, desk: Desk, filer: Filer, judge: Pages) -> None:

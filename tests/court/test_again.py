@@ -218,6 +218,7 @@ def main() -> None:
         corrections.enter_again(check, desk, filer, clerk)
         requests(desk, filer, clerk, held)
         corrections.correct_values(check, desk, filer, clerk)
+        corrections.search_follows(check, desk, clerk)
         corrections.ask_judge(check, desk, filer, Pages(port, "judge"))
         chain.kill("cases")
         check("it stops when asked", set(chain.stop_all()) == {0})

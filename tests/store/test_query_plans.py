@@ -14,6 +14,8 @@ STATEMENT = re.compile(rb"(?<=\0)(?:SELECT|UPDATE|DELETE|INSERT|WITH) [ -~]+(?=\
 # The newest few in the order of an index; and the number of all, which `guzheng status` tells.
 MEANT = ("SELECT received_ms FROM record ORDER BY received_ms DESC LIMIT",
          "SELECT (SELECT count(*) FROM record)")
+# The newest, from the end; and those in a state for staff of no court.
+MEANT_FILINGS = ("received_ms < ? ORDER BY id DESC LIMIT 1", "WHERE state = ? ORDER BY id")
 HEADER = Path(__file__).resolve().parents[2] / "src/store/db/statement.h"
 CONTROL = 16  # texts that begin, commit or ask for a setting
 
@@ -37,6 +39,14 @@ def reads_all(sql, steps):
                for way in ways if way[-1] != "record_notice")  # an index of one rare kind
 
 
+def reads_all_filings(sql, steps):
+    """Indexes that hold a few rare filings may be read whole."""
+    names = {"filed", "filed_upload", *re.findall(r"\bfiled(?:_upload)? ([a-z])\b", sql)}
+    ways = [step.split() for step in steps if step.startswith(("SCAN", "SEARCH"))]
+    return any(way[1] in names and (way[0] == "SCAN" or "AUTOMATIC" in way)
+               for way in ways if way[-1] not in ("filed_referred", "filed_pending"))
+
+
 def main():
     check = Checks()
     with Platform() as chain:
@@ -52,6 +62,9 @@ def main():
         slow = {sql: steps for sql, steps in plans.items()
                 if reads_all(sql, steps) and not sql.startswith(MEANT)}
         check("none reads all records", not slow, slow)
+        slow = {sql: steps for sql, steps in plans.items()
+                if reads_all_filings(sql, steps) and not sql.endswith(MEANT_FILINGS)}
+        check("nor all filings of the courts", not slow, slow)
     check.finish()
 
 

@@ -96,6 +96,16 @@ enum gz_err court_chain_state(const struct court_desk_site *s, const struct perm
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
+static enum gz_err admit_request(struct court_desk_site *s, const struct route *route,
+                                 const json_t *request, struct court_desk *d, struct buf *why)
+{
+    TURN_TAKE(s->door_turn);
+    TRY(request_admit(d->db, route, request, &d->who, why));
+    d->permit = account_permit(&d->who, route->act);
+    return GZ_OK;
+}
+
+/* Only an act takes the desk's turn, so that a long list holds up nobody. */
 static enum gz_err run_request(struct court_desk_site *s, const struct route *route,
                                const json_t *request, json_t **answer, struct buf *why)
 {
@@ -103,15 +113,16 @@ static enum gz_err run_request(struct court_desk_site *s, const struct route *ro
     struct court_desk                   d = {.court = s->court, .db = db, .now = clock_now()};
     const struct bytes                  act = request_text(request, "act");
     enum court_state                    state;
-    TURN_TAKE(s->turn);
-    TRY(request_admit(db, route, request, &d.who, why));
-    d.permit = account_permit(&d.who, route->act);
+    TRY(admit_request(s, route, request, &d, why));
     if (bytes_eq(act, BYTES_LIT("show"))) {
         TRY(desk_show(&d, request_text(request, "reference"), answer, why));
         return desk_review_checks(&d, request_text(request, "reference"), *answer, why);
     }
     if (bytes_eq(act, BYTES_LIT("chain"))) return court_chain_state(s, &d.permit, answer);
-    if (!bytes_eq(act, BYTES_LIT("list"))) return court_desk_order(s, &d, request, answer, why);
+    if (!bytes_eq(act, BYTES_LIT("list"))) {
+        TURN_TAKE(s->turn);
+        return court_desk_order(s, &d, request, answer, why);
+    }
     if (bytes_eq(request_text(request, "state"), BYTES_LIT("notice")))
         return desk_list_unnoticed(&d, answer);
     if (bytes_eq(request_text(request, "state"), BYTES_LIT("told")))

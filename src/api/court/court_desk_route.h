@@ -10,7 +10,8 @@ enum { COURT_DESK_BODY_MAX = 32 * 1024 * 1024 }; /* with a ruling in Base64 */
 
 struct court_desk_site {
     const struct court *court;
-    pthread_mutex_t     turn; /* of acts, imports and commands: each sees what the last has done */
+    pthread_mutex_t     turn;      /* of acts and imports: each sees what the last has done */
+    pthread_mutex_t     door_turn; /* of commands: a wrong password is counted before the next */
     void               *ctx;
     void (*approved)(void *ctx); /* something may go to the case system */
     const char *(*publish_state)(void *ctx);

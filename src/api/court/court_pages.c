@@ -41,12 +41,16 @@ static enum gz_err get_inbox(void *ctx, struct page_call *call, json_t **answer)
     const char                         *view = http_query(call->request, "view");
     const char                         *text = http_query(call->request, "q");
     struct desk_search                  search = {.view = VIEWS};
+    (void)answer;
     if (text != NULL) search.text = bytes_str(text);
     if (view != NULL && desk_view_of_name(view, &search.view) != GZ_OK) {
         TRY(buf_add_str(&call->why, "没有这种状态"));
         return GZ_MALFORMED;
     }
-    return desk_inbox(&d, &search, answer);
+    TRY(desk_inbox(&d, &search, &call->reply->body));
+    call->reply->status = 200;
+    call->reply->content_type = "application/json";
+    return GZ_OK;
 }
 
 static enum gz_err get_transfers(void *ctx, struct page_call *call, json_t **answer)

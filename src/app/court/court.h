@@ -13,11 +13,13 @@ struct voucher;
 typedef enum gz_err (*claim_recalculator)(const struct voucher *records, struct date cutoff,
                                           json_t *costs, json_t **answer);
 
+struct kept_texts;
 struct court {
     const struct bank        *records; /* organisation, keys, vaults, mirror: its records' side */
     const struct court_rules *rules;
     const char               *folder;  /* of files that are still coming */
     _Atomic int              *batches; /* whose lines are committed and not all synced yet */
+    struct kept_texts        *kept;    /* for the desks' lists */
     claim_recalculator        recalculate;
     void                     *ctx;
     void (*recorded)(void *ctx); /* something waits for the chain */

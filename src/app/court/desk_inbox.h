@@ -38,6 +38,6 @@ struct desk_search {
     enum desk_view view;
     struct bytes   text; /* empty: all */
 };
-/* {"filings":[…],"total"}: those whose last day comes first; data/api/pages/court/ says the rest.
- */
-enum gz_err desk_inbox(const struct court_desk *d, const struct desk_search *s, json_t **out);
+/* Appends the JSON {"filings":[…],"total"}: those whose last day comes first; data/api/pages/court/
+ * says the rest. */
+enum gz_err desk_inbox(const struct court_desk *d, const struct desk_search *s, struct buf *out);

@@ -85,6 +85,20 @@ enum gz_err compared_suit_twin(struct db *db, int64_t filed_id, enum twin_side s
     return column_text(&q, 1, out->court, sizeof out->court);
 }
 
+enum gz_err compared_suit_basis(struct db *db, int64_t filed_id, struct buf *out)
+{
+    static const char sql[] = "SELECT changes || open FROM compared_suit WHERE filed_id = ?";
+    DEFER(statement_end) struct statement q = {0};
+    struct suit_twin                      twin;
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, filed_id);
+    enum gz_err e = statement_row(&q);
+    if (e == GZ_OK) e = buf_add(out, column_bytes(&q, 0));
+    if (e == GZ_OK) e = compared_suit_twin(db, filed_id, TWIN_EARLIER, &twin);
+    if (e == GZ_OK) e = buf_add_all(out, twin.court, " ", twin.reference);
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
 enum gz_err compared_suit_doubt(struct db *db, int64_t filed_id, enum twin_doubt *out)
 {
     static const char sql[] =

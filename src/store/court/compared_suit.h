@@ -27,3 +27,5 @@ enum gz_err compared_suit_twin(struct db *db, int64_t filed_id, enum twin_side s
  * between the same parties has none of a loan. */
 enum twin_doubt { TWIN_DOUBT_NONE, TWIN_DOUBT_OWN, TWIN_DOUBT_OTHER };
 enum gz_err compared_suit_doubt(struct db *db, int64_t filed_id, enum twin_doubt *out);
+/* Appends a text that changes whenever what is kept of the suit does, or its earlier twin. */
+enum gz_err compared_suit_basis(struct db *db, int64_t filed_id, struct buf *out);

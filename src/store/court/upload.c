@@ -40,16 +40,18 @@ enum gz_err upload_get_id(struct db *db, int64_t id, struct upload *out)
     return read_upload(&q, out);
 }
 
+/* From the file to the filing: a review asks this for each of thousands of certificates. */
 enum gz_err upload_of_filing(struct db *db, int64_t filed_id, const struct hash *sm3,
                              struct upload *out)
 {
     static const char sql[] =
-        "SELECT " COLUMNS " FROM upload WHERE sm3 = ? AND id IN (SELECT u.upload_id"
-        " FROM filed_upload u JOIN filed f ON f.id = u.filed_id WHERE f.id = ? OR f.about_id = ?)";
+        "SELECT " COLUMNS " FROM upload WHERE sm3 = ?1"
+        " AND filer_id = (SELECT filer_id FROM filed WHERE id = ?2)"
+        " AND EXISTS (SELECT 1 FROM filed f CROSS JOIN filed_upload u"
+        "  WHERE (f.id = ?2 OR f.about_id = ?2) AND u.upload_id = upload.id AND u.filed_id = f.id)";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_blob(&q, BYTES_OF(sm3->b));
-    bind_i64(&q, filed_id);
     bind_i64(&q, filed_id);
     TRY(statement_row(&q));
     return read_upload(&q, out);

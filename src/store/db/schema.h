@@ -20,7 +20,7 @@ struct schema {
 extern const struct schema schema_bank, schema_court, schema_identity;
 /* Steps of schema_court alone, in schema_court.c: filings, which stand beside its records. */
 extern const char schema_filings_1[], schema_filings_2[], schema_filings_3[], schema_filings_4[];
-extern const char schema_desk_steps[];
+extern const char schema_desk_steps[], schema_desk_indexes[];
 extern const char schema_compared_suits[];
 
 /* In both of a bank: the generation of the master key that wraps the keys of this database. */

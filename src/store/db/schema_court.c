@@ -201,3 +201,8 @@ const char schema_desk_steps[] =
     "CREATE INDEX filed_referred ON filed (court)"
     " WHERE instr(status, '\"result\":\"referred\"') > 0;"
     "CREATE INDEX audit_court_act ON audit (at_ms) WHERE action IN ('court_act', 'court_told');";
+
+/* For a province's filings: what lists choose by (desk_row.h), and the suits whose review ends. */
+const char schema_desk_indexes[] =
+    "CREATE INDEX filed_listed ON filed (court, state, about_id, accept_by, place);"
+    "CREATE INDEX filed_waiting ON filed (accept_by) WHERE state = 1 AND about_id IS NULL;";

@@ -5,6 +5,8 @@
 
 #include "folder_fixture.h"
 #include "store/court/case_event.h"
+#include "store/court/case_link.h"
+#include "store/court/desk_row.h"
 #include "store/court/held_status.h"
 #include "store/court/told_entry.h"
 #include "store/db/migration.h"
@@ -83,6 +85,43 @@ static void a_place_is_never_given_twice(void **state)
         assert_ok(db_commit(db));
         assert_int_equal(f.place, 1797816600000 + more);
     }
+}
+
+static enum gz_err keep_desk_row(void *ctx, const struct desk_row *r)
+{
+    *(struct desk_row *)ctx = *r;
+    return GZ_OK;
+}
+
+static void an_old_filing_is_listed_at_its_court_alone(void **state)
+{
+    (void)state;
+    const struct court_states waiting = {COURT_RECEIVED, COURT_SUPPLEMENT_DUE};
+    const struct court_states later = {COURT_ACCEPTED, COURT_DEEMED_WITHDRAWN};
+    struct desk_row           r = {0};
+    assert_ok(desk_row_each(db, BYTES_LIT("鲁9903"), waiting, keep_desk_row, &r));
+    assert_ok(desk_row_each(db, BYTES_LIT("鲁9902"), later, keep_desk_row, &r));
+    assert_int_equal(r.id, 0);
+    assert_ok(desk_row_each(db, BYTES_LIT("鲁9902"), waiting, keep_desk_row, &r));
+    assert_true(r.id == 1 && r.place == 7 && !r.is_approved && !r.is_request && !r.was_referred);
+    assert_ok(db_begin(db));
+    assert_ok(case_link_set(db, &(struct case_link){.filed_id = 1}));
+    assert_ok(db_commit(db));
+    assert_ok(desk_row_get(db, 1, &r));
+    assert_true(r.is_approved);
+}
+
+static void a_file_is_of_the_filings_that_name_it(void **state)
+{
+    (void)state;
+    const struct hash sm3 = {0};
+    struct upload     u;
+    assert_err(upload_of_filing(db, 1, &sm3, &u), GZ_MISSING);
+    assert_ok(db_begin(db));
+    assert_ok(upload_keep(db, 1, 1));
+    assert_ok(db_commit(db));
+    assert_ok(upload_of_filing(db, 1, &sm3, &u));
+    assert_err(upload_of_filing(db, 2, &sm3, &u), GZ_MISSING);
 }
 
 /* It is a file that no filing names, until the line comes. */
@@ -179,10 +218,13 @@ static void a_suit_that_may_have_a_case_waits_for_a_person(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {
-        OLD_TEST(filings_are_as_they_were), OLD_TEST(a_place_is_never_given_twice),
-        OLD_TEST(a_held_status_goes_with_its_upload), OLD_TEST(a_told_step_is_asked_about_once),
-        OLD_TEST(events_of_a_filing_wait_for_those_before_them),
-        OLD_TEST(a_suit_that_may_have_a_case_waits_for_a_person)};
+    const struct CMUnitTest tests[] = {OLD_TEST(filings_are_as_they_were),
+                                       OLD_TEST(a_place_is_never_given_twice),
+                                       OLD_TEST(an_old_filing_is_listed_at_its_court_alone),
+                                       OLD_TEST(a_file_is_of_the_filings_that_name_it),
+                                       OLD_TEST(a_held_status_goes_with_its_upload),
+                                       OLD_TEST(a_told_step_is_asked_about_once),
+                                       OLD_TEST(events_of_a_filing_wait_for_those_before_them),
+                                       OLD_TEST(a_suit_that_may_have_a_case_waits_for_a_person)};
     RUN_TESTS(tests);
 }

@@ -1,0 +1,153 @@
+#!/usr/bin/python3
+"""A province's courts: how long clerks wait for their pages. All filings are of one court, whose
+lists are then the longest; a tenth waits for a decision, the others have their case number. There
+is no peer.
+
+    GUZHENG=build/guzheng bench/bench_province.py [FILINGS [CLERKS]]
+"""
+import http.client
+import json
+import random
+import sys
+import threading
+import time
+from collections import defaultdict
+from concurrent.futures import ThreadPoolExecutor
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+from typing import Any, ClassVar
+from urllib.parse import parse_qsl, quote, urlsplit
+
+ROOT = Path(__file__).resolve().parents[1]
+sys.path[:0] = [str(ROOT / "tests/court"), str(ROOT / "tools/demo")]
+from check_digits import credit_code  # noqa: E402
+from court_client import Platform, ndjson, party, signed, suit  # noqa: E402
+from test_desk import Desk, until  # noqa: E402
+from test_evidence import item, record  # noqa: E402
+from test_restore import Pages  # noqa: E402
+
+from table import head, row  # noqa: E402
+
+FILINGS, CLERKS, EVIDENCE, BATCH = 20_000, 50, 6, 200
+ROUND_S, ROUNDS = 30, 2  # an open inbox asks again after 30 s
+
+
+class CaseSystem(BaseHTTPRequestHandler):
+    """It gives each case its number at once; that of sandbox/ takes longer with each case."""
+    protocol_version, wbufsize = "HTTP/1.1", -1
+    cases: ClassVar[dict[str, Any]] = {}
+    events: ClassVar[list[Any]] = []
+
+    def reply(self, result: Any) -> None:
+        body = json.dumps({"status": 200, "result": result}).encode()
+        self.send_response(200)
+        self.send_header("Content-Length", str(len(body)))
+        self.end_headers()
+        self.wfile.write(body)
+
+    def do_GET(self) -> None:
+        asked = dict(parse_qsl(urlsplit(self.path).query))
+        if "after" in asked:
+            self.reply(self.events[int(asked["after"]):int(asked["after"]) + int(asked["limit"])])
+        else:
+            self.reply([case for case in [self.cases.get(asked["outerCaseId"])] if case])
+
+    def do_POST(self) -> None:
+        receipt = json.loads(self.rfile.read(int(self.headers["Content-Length"])))["outerCaseId"]
+        number = f"（2026）鲁9902民初{len(self.cases) + 1}号"
+        self.cases[receipt] = {"outerCaseId": receipt, "caseNo": number}
+        self.events.append({"offset": len(self.events) + 1, "nodeCode": "N010",
+                            "outerCaseId": receipt, "nodeData": {"number": number},
+                            "nodeTime": time.strftime("%Y-%m-%d %H:%M:%S")})
+        self.reply(self.cases[receipt])
+
+    def log_message(self, *_: Any) -> None:
+        pass
+
+
+def configure(chain: Any) -> None:
+    cases = ThreadingHTTPServer(("127.0.0.1", chain.base_port + 6), CaseSystem)
+    threading.Thread(target=cases.serve_forever, daemon=True).start()
+    (chain.place / "case.key").write_text("key\n", encoding="ascii")
+    (chain.place / "case.key").chmod(0o600)
+    with open(chain.place / "platform.yaml", "a", encoding="utf-8") as config:
+        config.write(f"pages_port: {chain.base_port + 7}\ncase_system_key: case.key\n"
+                     f"case_system_url: http://127.0.0.1:{cases.server_port}\n"
+                     f"case_system: {ROOT}/data/court/case-system-2020.json\n")
+
+
+def hand_in(chain: Any, filer: Any, filings: int) -> None:
+    """Past the filer's own way of asking, whose check of each answer takes longer than it."""
+    certificate, original = record(chain)
+    filer.put(certificate)
+    filer.put(original)
+    evidence = [item(n + 1, original, certificate) for n in range(EVIDENCE)]
+    for begin in range(0, filings, BATCH):
+        body = ndjson(*(suit(f"P{n}", evidence=evidence, participants=[
+            party("plaintiff", "91379999MA00000016"),
+            party("defendant", credit_code(2, "379999", f"{n:08}"), name=f"云汀第{n}商店")])
+            for n in range(begin, min(begin + BATCH, filings))))
+        filer.connection.request("POST", "/v1/filings", body, signed(
+            filer.key, "POST", "/v1/filings", body, "application/x-ndjson"))
+        results = json.load(filer.connection.getresponse())["results"]
+        if refused := [r for r in results if r["result"] != "received"]:
+            sys.exit(f"a suit was not taken: {refused[0]}")
+
+
+def register(clerk: Any, cases: int) -> float:
+    """Cases a second, from the first act to the last number."""
+    begin = time.monotonic()
+    for n in range(cases):
+        status, answer = clerk.ask("POST", f"filings/ccb.sd/P{n}/acts", {"act": "accept"})
+        if status != 200:
+            sys.exit(f"a suit was not accepted: {answer}")
+    if not until(lambda: clerk.ask("GET", "counts")[1]["approved"] == 0, cases):
+        sys.exit("the case numbers do not come")
+    return cases / (time.monotonic() - begin)
+
+
+def work(clerk: Any, number: int, filings: int, waits: dict[str, list[float]]) -> None:
+    """In each round he sees all pages once, at moments of his own, and decides one suit."""
+    connection = http.client.HTTPConnection("127.0.0.1", clerk.connection.port, timeout=300)
+    rng, begin = random.Random(number), time.monotonic()
+    for turn in range(ROUNDS):
+        own = f"filings/ccb.sd/P{filings - 1 - number * ROUNDS - turn}"
+        pages = [("inbox", "inbox?view=decide", None), ("counts", "counts", None),
+                 ("registered cases", "inbox?view=accepted", None),
+                 ("a search", "inbox?q=" + quote(f"第{rng.randrange(filings)}商店"), None),
+                 ("a filing", own, None), ("accepting it", f"{own}/acts", '{"act": "accept"}')]
+        moments = sorted((turn + rng.random()) * ROUND_S for _ in pages)
+        for moment, (name, path, body) in zip(moments, pages, strict=True):
+            time.sleep(max(0, begin + moment - time.monotonic()))
+            asked = time.monotonic()
+            connection.request("POST" if body else "GET", f"/api/{path}", body, clerk.headers)
+            answer = connection.getresponse()
+            content = answer.read()
+            waits[name].append((time.monotonic() - asked) * 1000)
+            if answer.status != 200 or content.startswith(b'{"filings":[]'):
+                sys.exit(f"{name}: {answer.status} {content[:200]!r}")
+
+
+def main() -> None:
+    filings = int(sys.argv[1]) if len(sys.argv) > 1 else FILINGS
+    clerks = int(sys.argv[2]) if len(sys.argv) > 2 else CLERKS
+    waiting = max(filings // 10, clerks * ROUNDS + 1)
+    head(f"courts: {filings} filings, {clerks} clerks", "")
+    with Platform() as chain:
+        configure(chain)
+        chain.start_all()
+        filer = chain.open_court()
+        Desk(chain)
+        hand_in(chain, filer, filings)
+        clerk = Pages(chain.base_port + 7, "clerk")
+        row("suits accepted and numbered a second", register(clerk, filings - waiting))
+        waits: dict[str, list[float]] = defaultdict(list)
+        with ThreadPoolExecutor(clerks) as pool:
+            list(pool.map(lambda n: work(clerk, n, filings, waits), range(clerks)))
+        for name, times in sorted(waits.items()):
+            row(f"{name}, ms: median, worst", f"{sorted(times)[len(times) // 2]:.0f}, "
+                f"{max(times):.0f}", 0, "300 at worst")
+
+
+if __name__ == "__main__":
+    main()

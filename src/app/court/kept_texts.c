@@ -1,0 +1,80 @@
+#include "app/court/kept_texts.h"
+
+#include <stdlib.h>
+
+#include "host/turn.h"
+
+struct kept_text {
+    struct hash basis;
+    size_t      n;
+    uint8_t     p[];
+};
+struct kept_texts {
+    pthread_mutex_t    lock;
+    size_t             room;
+    struct kept_text **places; /* by place_of; numbers of filings have no gaps */
+};
+
+static size_t place_of(const struct kept_key *key)
+{
+    assert(key->filed_id > 0);
+    return (size_t)key->filed_id * KEPT_SORTS + key->sort;
+}
+
+static void kept_text_free(struct kept_text **t)
+{
+    if (*t != NULL) explicit_bzero((*t)->p, (*t)->n);
+    free(*t);
+}
+
+enum gz_err kept_texts_new(struct kept_texts **out)
+{
+    *out = calloc(1, sizeof **out);
+    if (*out == NULL) return GZ_MEMORY;
+    (void)pthread_mutex_init(&(*out)->lock, NULL);
+    return GZ_OK;
+}
+
+void kept_texts_free(struct kept_texts **k)
+{
+    if (*k == NULL) return;
+    for (size_t i = 0; i < (*k)->room; i++) kept_text_free(&(*k)->places[i]);
+    (void)pthread_mutex_destroy(&(*k)->lock);
+    free((void *)(*k)->places);
+    free(*k);
+    *k = NULL;
+}
+
+enum gz_err kept_texts_get(struct kept_texts *k, const struct kept_key *key, struct buf *out)
+{
+    TURN_TAKE(k->lock);
+    const struct kept_text *t = place_of(key) < k->room ? k->places[place_of(key)] : NULL;
+    if (t == NULL || !hash_eq(t->basis, key->basis)) return GZ_MISSING;
+    return buf_add(out, (struct bytes){t->p, t->n});
+}
+
+static enum gz_err kept_texts_grow(struct kept_texts *k, size_t room)
+{
+    struct kept_text **places =
+        (struct kept_text **)reallocarray((void *)k->places, room, sizeof(void *));
+    if (places == NULL) return GZ_MEMORY;
+    k->places = places;
+    while (k->room < room) places[k->room++] = NULL;
+    return GZ_OK;
+}
+
+enum gz_err kept_texts_put(struct kept_texts *k, const struct kept_key *key, struct bytes text)
+{
+    DEFER(kept_text_free) struct kept_text *spare = malloc(sizeof *spare + text.n);
+    const size_t                            at = place_of(key);
+    if (spare == NULL) return GZ_MEMORY;
+    spare->basis = key->basis;
+    spare->n = text.n;
+    if (text.n > 0) memcpy(spare->p, text.p, text.n);
+    TURN_TAKE(k->lock);
+    if (at >= k->room) TRY(kept_texts_grow(k, 2 * at));
+    struct kept_text *made = spare;
+    spare = k->places[at];
+    k->places[at] = made;
+    return GZ_OK;
+}

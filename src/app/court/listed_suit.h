@@ -1,0 +1,31 @@
+/* A suit in a court's lists: its row, and whether a search finds it. Both need its line unsealed,
+ * so both are kept (kept_texts.h), and made anew by whoever first finds that the suit has changed.
+ */
+#pragma once
+#include "app/court/court_desk.h"
+#include "app/court/filer_key.h"
+#include "store/court/desk_row.h"
+
+/* What the suits of one list share. Only desk is set by the caller. */
+struct suit_lister {
+    struct court_desk  desk;
+    struct court_filer filer;                       /* of the last one: most have the same */
+    json_t            *policy;                      /* today's rules, once a row is made */
+    char               court[FILING_COURT_MAX + 1]; /* whose list it is; "": none was begun */
+    struct buf         shared;                      /* what all its rows are made from */
+    struct buf         text;                        /* for each in turn */
+};
+void        suit_lister_fini(struct suit_lister *l); /* for DEFER */
+/* Before the first suit of this court. */
+enum gz_err suit_lister_begin(struct suit_lister *l, struct bytes court);
+
+/* Does the text stand in its reference, its case number or the name of a participant? */
+enum gz_err listed_suit_has(struct suit_lister *l, const struct desk_row *r, struct bytes text,
+                            bool *out);
+/* Appends its row, a JSON object (FiledSuit of data/api/pages/court/) that names this view. */
+enum gz_err listed_suit_write(struct suit_lister *l, const struct desk_row *r, const char *view,
+                              struct buf *out);
+/* So that no clerk waits for it: makes what is kept of some suits that have changed behind *place
+ * and not behind until, and moves *place on. GZ_MISSING: none is left. */
+enum gz_err listed_suits_prepare(const struct court *c, struct db *db, uint64_t until,
+                                 uint64_t *place);
