@@ -43,6 +43,9 @@
     X(FILE_KIND, "file_kind", "不是普通文件，请放入原件本身")                                      \
     X(FILE_EMPTY, "file_empty", "原件为空，请重新导出原件")                                        \
     X(FILE_LIMIT, "file_size", "原件超过 2 GiB，请压缩或拆分")                                     \
+    X(FILE_COURT, "court_size",                                                                    \
+      "原件超过 20 MB，法院在线立案一般不收：起诉时只能交缩小的副本（起草时自动制作），"           \
+      "或者带原件到立案窗口；以后请把扫描件控制在 20 MB 以内")                                     \
     X(FILE_CHANGED, "file_changed", "读取期间原件被改动，请待它写完后重新提交")                    \
     X(FILE_CUT, "file_cut", "原件没有传完，或在途中损坏：请从原系统重新取一份，传完后再交")        \
     X(FILE_AS_TEXT, "file_as_text",                                                                \

@@ -199,6 +199,8 @@ void item_builder_original(struct item_builder *m, size_t field, struct bytes co
     item_builder_spoilt(m, field, column, o->defect);
     if (o->defect != CELL_NONE) return;
     trip(m, column, m->kind->fields[field].name, tripwire_name(o->name));
+    if (o->size > ORIGINAL_COURT_MAX)
+        item_builder_notice(m, column, m->kind->fields[field].name, CELL_FILE_COURT);
     m->by_field[field] = (struct intake_value){.field = &m->kind->fields[field],
                                                .file_name = o->name,
                                                .media_type = o->media_type,

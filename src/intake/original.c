@@ -155,6 +155,7 @@ static enum gz_err judge_content(const struct original_source *content, struct o
                           : CELL_FILE_CONTENT;
     else out->defect = type->check_end(&r);
     out->media_type = type == NULL ? NULL : type->media_type;
+    out->size = content->size;
     return r.error;
 }
 

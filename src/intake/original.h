@@ -5,11 +5,14 @@
 #include "intake/original_reader.h"
 
 enum { ORIGINAL_NAME_MAX = 255, ORIGINAL_BEGIN = 8 };
+/* Bytes of a file that courts commonly take on line; who sends a larger one is told. */
+enum { ORIGINAL_COURT_MAX = 20 * 1024 * 1024 };
 
 struct original {
     struct bytes     name;       /* borrowed from the cell; without folder */
     const char      *media_type; /* static */
     enum cell_defect defect;     /* any: the rest, and what was read, is of no use */
+    uint64_t         size;
 };
 /* Does the name end as that of an original: .pdf, .jpg …? */
 bool        original_has_type(struct bytes name);

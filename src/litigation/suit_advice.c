@@ -18,6 +18,8 @@ static const struct {
     {"misread", "这份扫描件不能作当事人的身份证明", NULL, false},
     {"unconfirmed", "扫描件里的内容和证据用不上", NULL, false},
     {"unread", "扫描件里的内容和证据用不上", NULL, false},
+    {"copy", "副本不是原件，法院可能要求核对原件", NULL, false},
+    {"too_large", "这件诉讼不能在线提交", NULL, false},
     {"conflict_name", "被告的名称写错，法院会要求补正", NULL, true},
     {"conflict_number", "法院核对身份时通不过", NULL, true},
     {"conflict_phone", "法院可能联系不上被告", NULL, true},

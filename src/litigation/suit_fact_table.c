@@ -284,6 +284,7 @@ static const struct fact exhibit_facts[] = {
     OPTIONAL(exhibit, DATE, fixed_on, "证据固定日期"),
     OPTIONAL(exhibit, TEXT, timing, "固定的早晚"),
     OPTIONAL(exhibit, TRUTH, is_made, "是否为起诉制作"),
+    OPTIONAL(exhibit, TRUTH, is_copy, "是否为缩小的副本"),
     FACT(exhibit, NUMBER, number, .from = "/evidence"),
     FACT(exhibit, NUMBER, first_page, .from = "/evidence"),
     FACT(exhibit, NUMBER, last_page, .from = "/evidence"),

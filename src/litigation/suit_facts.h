@@ -80,6 +80,7 @@ struct suit_exhibit {
     struct bytes             timing; /* how soon it was fixed, in the short words of fixing.h */
     struct date              on, happened_on, fixed_on;
     bool                     is_made; /* for the suit, from records */
+    bool                     is_copy; /* made smaller, of an original that is too large */
     uint64_t                 pages, number, first_page, last_page;
     const struct suit_party *party;  /* whom it is about; NULL: nobody, or no party */
     struct suit_list         things; /* suit_thing: which ones a paper on security is about */

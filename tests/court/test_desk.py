@@ -23,11 +23,14 @@ STAFF = {"clerk": (COURT, "clerk"), "judge": (COURT, "judge"), "other": ("鲁990
 
 
 class Desk:
-    def __init__(self, chain):
+    def __init__(self, chain, own=COURT):
         self.chain = chain
         for name, (court, role) in STAFF.items():
-            self.run("account", "add", "--config", chain.place / "platform.yaml", "--name", name,
-                     "--person", name, "--branch", court, "--role", role, "--by", "test")
+            self.add(name, own if court == COURT else court, role)
+
+    def add(self, name, court, role):
+        self.run("account", "add", "--config", self.chain.place / "platform.yaml", "--name", name,
+                 "--person", name, "--branch", court, "--role", role, "--by", "test")
 
     def run(self, *arguments):
         done = subprocess.run([PROGRAM, "court", *map(str, arguments)], input=PASSWORD,

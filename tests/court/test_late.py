@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """A loan of half a year ago whose records are all fixed today goes from the bank to the courts'
 platform: list, certificates, status and report say so. The gate counts the records beneath a paper
-only if they are those that the paper cites."""
+only if they are those that the paper cites. A contract that is too large goes as a smaller copy."""
 import base64
 import copy
 import json
@@ -9,7 +9,11 @@ import subprocess
 import time
 import urllib.request
 
-from court_client import Checks, Platform, free_ports, run, sm3, suit
+from court_client import PDF, Checks, Platform, free_ports, run, sm3, suit
+from large_scans import LargeScans
+from test_desk import Desk as CourtDesk
+from test_desk import until
+from test_restore import Pages
 from test_suits import Desk, count
 
 SETTLED_S = 120
@@ -186,6 +190,62 @@ def other_files(chain, filer, line, status):
     return path
 
 
+def smaller_copy(desk, filer, court, scans):
+    check("a file that no court takes is told when it is recorded, and no other",
+          scans.notices.count("court_size") == 2, scans.notices)
+    drafted = desk.ask("yu", "draft", scans.contracts[0])[1]["drafts"][0]
+    said = [f["words"] for f in drafted["findings"] if f["code"] == "copy"]
+    reference = drafted["reference"]
+    check("and when the suit is drafted, for the reviewer too",
+          len(said) == 1 and "22 MB" in said[0] and "20 MB" in said[0] and "copy" in
+          [f["code"] for f in desk.ask("feng", "show", reference)[1]["findings"]], drafted)
+    status, line = file_suit(desk, filer, reference)
+    item = named(line, "借款合同")
+    found, pdf = status["evidence"][item["number"] - 1], content_of(filer, item["sm3"])
+    own = disclosed(content_of(filer, item["certificate"]))
+    rows = run("find", "--socket", desk.chain.socket, "--contract", scans.contracts[0], "--json")
+    original = next(r for r in map(json.loads, rows.stdout.splitlines())
+                    if r["kind"] == "loan.contract")
+    check("the court takes a copy, whose certificate names the original",
+          status["state"] == "received" and original["id"] == own["records"]
+          and found["fixing"]["basis"]["checked"], (found, own, original))
+    check("list, certificate and first page say that it is no original",
+          all("不是原件" in text for text in (item["name"], own["title"], text_of(pdf)))
+          and sm3(scans.files[0]) in text_of(pdf), (item, own, text_of(pdf)))
+    pictures = subprocess.run(["pdfimages", "-list", "-"], input=pdf, capture_output=True,
+                              check=True).stdout
+    check("it has each page", pictures.count(b"jpeg") == 2, pictures)
+    court.add("second", line["court"], "clerk")
+    checks = court.act("second", "show", reference)["checks"]
+    check("the complaint is still compared with the contract's own record",
+          any(c["result"] == "matches" and c["at"] == "/elements/contract_number" for c in checks),
+          checks)
+
+
+def no_copy(desk, filer, contract):
+    drafted = desk.ask("yu", "draft", contract)[1]["drafts"][0]
+    said = [f["words"] for f in drafted["findings"] if f["code"] == "too_large"]
+    check("where no copy can be made, the draft names the counter",
+          len(said) == 1 and "立案窗口" in said[0], drafted)
+    desk.ask("feng", "approve", drafted["reference"], "--confirm")
+    status, said = desk.ask("yu", "file", drafted["reference"])
+    check("and nothing is sent", status == 1 and "立案窗口" in str(said)
+          and filer.get(f"/v1/filings/{drafted['reference']}")[0] == 404, said)
+
+
+def hints_follow(court, filer, clerk, line):
+    """A suit's row changes with another suit, though lists keep what they have made."""
+    def is_second():
+        row = clerk.ask("GET", "inbox?q=TWIN")[1]["filings"][0]
+        return any("重复起诉" in hint["text"] for hint in row["hints"])
+    filer.post({**line, "reference": "TWIN", "subject": ["another name"]})
+    check("a second suit about the loan is marked in the list", until(is_second))
+    ruling = court.chain.folder / "ruling.pdf"
+    ruling.write_bytes(PDF)
+    court.act("judge", "refuse", line["reference"], "--ruling", ruling)
+    check("until the first one has ended", not is_second())
+
+
 def looked_up(chain, port, certificate):
     """The platform was started after the record was fixed, and after later checkpoints."""
     said = json.loads(run("verify", "--policy", chain.chain / "policy", "--json",
@@ -214,8 +274,12 @@ def main():
     with Platform() as chain:
         desk = Desk(chain)
         port = join_court(chain, desk)
+        scans = LargeScans(chain.submit)
+        chain.submit = scans.submit
         desk.set_up()
-        contract = desk.ask("yu", "list")[1]["loans"][0]["contract_no"]
+        chain.submit = scans.send
+        contract = next(loan["contract_no"] for loan in desk.ask("yu", "list")[1]["loans"]
+                        if loan["contract_no"] not in scans.contracts)
         repay_often(chain, contract)
         time.sleep(2)  # checkpoints have whole seconds, and the drafts' has to be a later one
         reference = desk.ask("yu", "draft", contract)[1]["drafts"][0]["reference"]
@@ -224,6 +288,10 @@ def main():
         what_is_disclosed(filer, line)
         what_is_said(filer, status, line)
         other_records(filer, line)
+        court = CourtDesk(chain, line["court"])
+        hints_follow(court, filer, Pages(port, "clerk"), line)
+        smaller_copy(desk, filer, court, scans)
+        no_copy(desk, filer, scans.contracts[1])
         looked_up(chain, port, other_files(chain, filer, line, status))
     check.finish()
 

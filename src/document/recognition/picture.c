@@ -50,14 +50,39 @@ enum gz_err picture_turn(struct picture *p, unsigned quarters)
     return turned == NULL ? GZ_MEMORY : picture_take(p, turned);
 }
 
-enum gz_err picture_jpeg(const struct picture *p, struct buf *out)
+enum gz_err picture_fit(struct picture *p, int side)
+{
+    const bool is_wide = p->width > p->height;
+    if ((is_wide ? p->width : p->height) <= side) return GZ_OK;
+    PIX *smaller = pixScaleToSize(p->pix, is_wide ? side : 0, is_wide ? 0 : side);
+    return smaller == NULL ? GZ_MALFORMED : picture_take(p, smaller); /* too thin to be scaled */
+}
+
+static enum gz_err write_jpeg(const struct picture *p, int quality, struct buf *out)
 {
     l_uint8 *data = NULL;
     size_t   n = 0;
-    if (pixWriteMemJpeg(&data, &n, p->pix, JPEG_QUALITY, 0) != 0) return GZ_MEMORY;
+    if (pixWriteMemJpeg(&data, &n, p->pix, quality, 0) != 0) return GZ_MEMORY;
     const enum gz_err e = buf_add(out, (struct bytes){data, n});
     free(data);
     return e;
+}
+
+enum gz_err picture_jpeg(const struct picture *p, struct buf *out)
+{
+    return write_jpeg(p, JPEG_QUALITY, out);
+}
+
+enum gz_err picture_jpeg_near(const struct picture *p, size_t size, struct buf *out)
+{
+    static const int qualities[] = {JPEG_QUALITY, 60, 40};
+    const size_t     before = out->n;
+    for (size_t i = 0; i < COUNT_OF(qualities); i++) {
+        out->n = before;
+        TRY(write_jpeg(p, qualities[i], out));
+        if (out->n - before <= size) break;
+    }
+    return GZ_OK;
 }
 
 static float picture_channel(uint32_t pixel, int c) /* 0 blue, 1 green, 2 red */

@@ -23,7 +23,11 @@ struct slanted_box {
 enum gz_err picture_decode(struct bytes file, const struct image_header *h, unsigned page,
                            struct picture *out);
 enum gz_err picture_turn(struct picture *p, unsigned quarters); /* clockwise */
+/* No side is longer than this afterwards; it is never enlarged. */
+enum gz_err picture_fit(struct picture *p, int side);
 enum gz_err picture_jpeg(const struct picture *p, struct buf *out);
+/* Coarser where that gets it below size bytes; larger than that where print would not survive. */
+enum gz_err picture_jpeg_near(const struct picture *p, size_t size, struct buf *out);
 
 /* The whole page as a network takes it that finds text: planes of width × height for blue, green
  * and red, each in deviations from its mean over many photographs, as the network was trained. */

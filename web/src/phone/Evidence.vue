@@ -75,6 +75,7 @@ const fixed = computed(() => {
   const own = fixedOf(report.value)
   return own.basis && told?.basis ? { ...own, basis: told.basis } : own
 })
+const fileWord = computed(() => (data.value?.item.is_copy ? '副本' : '原件'))
 const isAtOnce = computed(() => !!fixed.value && fixedWords(fixed.value).tone === 'ok')
 const axis = computed(() => axisOf([fixed.value], session.value?.today ?? ''))
 const verdict = computed(() => {
@@ -104,7 +105,7 @@ const verdict = computed(() => {
           ><i /><i /><i /><i
         /></span>
         <span class="open"
-          ><b>打开原件</b
+          ><b>打开{{ fileWord }}</b
           ><span class="small"
             >{{ data.item.pages }} 页<template v-if="proof"
               >，{{ sizeOf(proof.original.size) }}</template
@@ -163,7 +164,8 @@ const verdict = computed(() => {
       <details v-if="report">
         <summary>不想只靠银行的页面？</summary>
         <p class="small">
-          这一页由银行提供。把<a :href="file" download>原件</a>和<a
+          这一页由银行提供。把<a :href="file" download>{{ fileWord }}</a
+          >和<a
             :href="certificate"
             :download="`证据${number}.gzcert`"
             >证书</a

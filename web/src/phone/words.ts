@@ -24,7 +24,8 @@ const KINDS: Record<string, [name: string, aim: string]> = {
   cost: ['费用单据', '为讨回欠款花的钱'],
   calculation: ['利息计算表', '欠的钱是怎么算出来的'],
 }
-export const nameOf = (item: Item): string => item.title ?? KINDS[item.kind]?.[0] ?? '其他材料'
+export const nameOf = (item: Item): string =>
+  (item.title ?? KINDS[item.kind]?.[0] ?? '其他材料') + (item.is_copy ? '（缩小的副本）' : '')
 export const aimOf = (item: Item): string => KINDS[item.kind]?.[1] ?? '和这笔贷款有关的事'
 
 /** Whose debt is asked for, said to whoever looks. */

@@ -3,7 +3,9 @@
 #include <stdio.h>
 
 #include "app/litigation/filing/upload_files.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "intake/original.h"
 
 enum { LINES = 100, BATCH = 8 * 1024 * 1024 };
 
@@ -55,4 +57,17 @@ void court_name_of(const struct court_feed *f, struct bytes code, char name[COUR
         if (found != NULL && its != NULL && bytes_eq(bytes_str(its), code))
             (void)snprintf(name, COURT_NAME_MAX + 1, "%s", found);
     }
+}
+
+uint64_t court_file_max(const struct court_feed *f, const char *member, struct bytes value)
+{
+    DEFER(json_unref) json_t *rules = read_rules(f);
+    const json_t             *courts = json_object_get(rules, "courts");
+    if (rules == NULL) return ORIGINAL_COURT_MAX;
+    for (size_t i = 0; i < json_array_size(courts); i++) {
+        const json_t    *court = json_array_get(courts, i);
+        const json_int_t max = json_integer_value(json_object_get(court, "file_bytes"));
+        if (max > 0 && bytes_eq(json_member_bytes(court, member), value)) return (uint64_t)max;
+    }
+    return UINT64_MAX;
 }

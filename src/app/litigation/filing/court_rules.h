@@ -17,3 +17,7 @@ enum gz_err         court_code_of(const struct court_feed *f, struct bytes name,
                                   char code[COURT_CODE_MAX + 1]);
 /* And back; the code itself where the rules do not know it. */
 void court_name_of(const struct court_feed *f, struct bytes code, char name[COURT_NAME_MAX + 1]);
+/* Bytes of the largest file that the court takes whose member, "name" or "code", is this value.
+ * UINT64_MAX: it takes nothing on line, or names no bound. Until the rules are read, what courts
+ * commonly take. */
+uint64_t court_file_max(const struct court_feed *f, const char *member, struct bytes value);

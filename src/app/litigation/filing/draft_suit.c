@@ -6,6 +6,7 @@
 #include <time.h>
 
 #include "app/litigation/filing/changed_filing.h"
+#include "app/litigation/filing/court_rules.h"
 #include "app/litigation/filing/found_filings.h"
 #include "app/litigation/suit/contract_signature.h"
 #include "app/litigation/suit/judge_suit.h"
@@ -13,6 +14,7 @@
 #include "app/record/publish_stop.h"
 #include "base/beijing.h"
 #include "host/host.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/suit_advice.h"
 #include "store/evidence/audit.h"
@@ -110,6 +112,17 @@ static enum gz_err join_rules(struct screened_loan *loan)
     return json_array_extend(loan->findings.list, rules.list) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
+/* Without a courts' platform suits go to a site, which takes an original in parts, or on paper. */
+static enum gz_err fit_evidence(const struct litigation *l, struct suit_draft *d)
+{
+    DEFER(court_feed_fini) struct court_feed feed = {0};
+    if (!l->has_court) return GZ_OK;
+    TRY(court_feed_get(l->db, &feed));
+    const uint64_t file_max =
+        court_file_max(&feed, "name", json_member_bytes(d->loan.suit, "court"));
+    return evidence_links_fit(l, &d->loan.facts, file_max, d->links, &d->loan.findings);
+}
+
 static enum gz_err record_exhibits(const struct litigation *l, struct suit_draft *d,
                                    struct buf *why)
 {
@@ -154,6 +167,7 @@ enum gz_err suit_draft_begin(const struct litigation *l, const struct account *b
     }
     TRY(filings_wait_known(l, why));
     TRY(evidence_link(l, &d->loan.facts, d->loan.suit, &d->links));
+    TRY(fit_evidence(l, d));
     TRY(reserve_suit(l, by, now, d));
     TRY(changed_filing_tell(l, &d->suit)); /* the new draft will not show what the court lacks */
     return record_exhibits(l, d, why);
@@ -187,7 +201,8 @@ static enum gz_err check_unchanged(const struct litigation *l, const struct acco
 /* Notices that the papers' own rules do not tell. */
 static bool is_for_reviewer(const char *code)
 {
-    static const char *const codes[] = {"collecting", "unread", "unconfirmed", "misread"};
+    static const char *const codes[] = {"collecting", "unread", "unconfirmed",
+                                        "misread",    "copy",   "too_large"};
     bool                     is = strncmp(code, "conflict_", strlen("conflict_")) == 0;
     for (size_t i = 0; i < COUNT_OF(codes); i++) is |= strcmp(code, codes[i]) == 0;
     return is;

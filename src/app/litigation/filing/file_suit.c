@@ -16,6 +16,7 @@
 #include "app/loan/verify_evidence.h"
 #include "base/text.h"
 #include "host/host.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/suit_fact.h"
 #include "store/evidence/audit.h"
@@ -115,6 +116,27 @@ static enum gz_err make_parcel(const struct litigation *l, const struct suit *s,
     if (e == GZ_MALFORMED) /* such as one that was taken over from the court's list */
         return refuse_filing(why, GZ_CONFLICT, "原稿不全，做不出文书：请先重新起草，由另一人复核");
     return e;
+}
+
+/* The court would refuse it too, but only after the upload, and it knows no way out. */
+static enum gz_err check_sizes(const struct litigation *l, const struct filing_parcel *p,
+                               struct buf *why)
+{
+    enum { MB = 1024 * 1024 };
+    DEFER(court_feed_fini) struct court_feed feed = {0};
+    TRY(court_feed_get(l->db, &feed));
+    const uint64_t max = court_file_max(&feed, "code", json_member_bytes(p->filing, "court"));
+    for (size_t i = 0; i < p->files_n; i++) {
+        if (p->files[i].size <= max) continue;
+        TRY(buf_addf(
+            why,
+            "有一份文件有 %llu MB，法院在线只收 %llu MB 以内的：请重新起草，换成缩小的副本；"
+            "做不成副本的，请带原件到立案窗口提交",
+            (unsigned long long)((p->files[i].size + MB - 1) / MB),
+            (unsigned long long)(max / MB)));
+        return GZ_CONFLICT;
+    }
+    return GZ_OK;
 }
 
 /* The court's request, and what it is answered with. */
@@ -429,6 +451,7 @@ static enum gz_err file_suit(const struct litigation *l, const struct account *b
     f.approved = s.content;
     TRY(site == NULL ? make_parcel(l, &s, &p, why) : make_site_parcel(l, &s, site, &p, why));
     if (strcmp(f.kind, "supplement") == 0) TRY(make_supplement(&has, &s, &f, &p, why));
+    else if (site == NULL) TRY(check_sizes(l, &p, why));
     if (site != NULL) TRY(keep_named_papers(p.filing, &site->parcel, why));
     TRY(name_batch(&f, &p, batch, why));
     const enum gz_err e = filing_seal(l->bank, l->db, &f, &p);

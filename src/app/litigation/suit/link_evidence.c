@@ -1,5 +1,6 @@
 #include "app/litigation/suit/link_evidence.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,6 +9,7 @@
 #include "app/litigation/suit/evidence_fixing.h"
 #include "app/litigation/suit/judge_suit.h"
 #include "app/litigation/suit/record_sheet.h"
+#include "app/litigation/suit/smaller_copy.h"
 #include "app/litigation/suit/suit_papers.h"
 #include "app/litigation/suit_findings.h"
 #include "app/loan/loan_claim.h"
@@ -51,13 +53,14 @@ static enum gz_err add_link(struct linking *x, struct evidence_link link)
     return GZ_OK;
 }
 
-static enum gz_err has_file(struct linking *x, const struct voucher_record *r, bool *out)
+/* *out: 0 where the record has no file. */
+static enum gz_err file_size_of(struct linking *x, struct bytes id, uint64_t *out)
 {
     DEFER(record_fini) struct record whole = {0};
     struct record_file               file;
-    TRY(record_get(x->db, r->id, &whole));
+    TRY(record_get(x->db, id, &whole));
     const enum gz_err e = record_get_file(x->db, whole.id, 1, &file);
-    *out = e == GZ_OK;
+    *out = e == GZ_OK ? file.size : 0;
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
@@ -220,10 +223,10 @@ static bool is_sued_upon(const struct linking *x, const struct voucher_record *n
 static enum gz_err link_notice(struct linking *x, const char *kind, const char *title,
                                const struct voucher_record *r)
 {
-    bool is_file = false;
-    TRY(has_file(x, r, &is_file));
+    uint64_t size = 0;
+    TRY(file_size_of(x, r->id, &size));
     const struct bytes nobody = {NULL, 0};
-    return is_file ? link_record(x, kind, nobody, r) : link_sheet(x, kind, title, nobody, &r, 1);
+    return size > 0 ? link_record(x, kind, nobody, r) : link_sheet(x, kind, title, nobody, &r, 1);
 }
 
 /* Did a note become due early on the day of its arrival? */
@@ -337,6 +340,78 @@ enum gz_err evidence_link(const struct litigation *on, const struct loan_facts *
     return GZ_OK;
 }
 
+/* --- what a court does not take --------------------------------------------------------------- */
+
+/* Only of the very file that was fixed: a copy would hide that it was altered. */
+static enum gz_err draw_copy(const struct litigation *on, struct bytes id, uint64_t file_max,
+                             struct buf *pdf)
+{
+    DEFER(buf_fini) struct buf original = {0}, certificate = {0};
+    TRY(evidence_original(on->bank, on->db, id, &original));
+    TRY(evidence_certificate(on->bank, on->db, id, buf_bytes(&original), &certificate));
+    const struct copied_original o = {id, buf_bytes(&original)};
+    if (on->turn != NULL) pthread_mutex_unlock(on->turn);
+    const enum gz_err e = smaller_copy_pdf(on->fonts, &o, file_max, pdf);
+    if (on->turn != NULL) pthread_mutex_lock(on->turn);
+    return e;
+}
+
+/* A contract may prove several things: all that show it get the one copy. */
+static enum gz_err link_copy(struct linking *x, const struct voucher_record *r, struct buf *pdf)
+{
+    struct exhibit *e;
+    TRY(begin_exhibit(x, SMALLER_COPY_TITLE, &r, 1, &e));
+    e->pdf = *pdf;
+    *pdf = (struct buf){0};
+    for (struct evidence_link *l = x->out->list; l < x->out->list + x->out->n; l++) {
+        if (!bytes_eq(l->id, r->id)) continue;
+        l->exhibit = e;
+        l->is_copy = true;
+    }
+    return GZ_OK;
+}
+
+static enum gz_err tell_too_large(const struct voucher_record *r, uint64_t size, uint64_t file_max,
+                                  bool has_copy, struct suit_findings *findings)
+{
+    enum { MB = 1024 * 1024 };
+    char words[512];
+    (void)snprintf(words, sizeof words, "%.*s的原件有 %llu MB，法院在线只收 %llu MB 以内的文件，%s",
+                   (int)r->kind_label.n, (const char *)r->kind_label.p,
+                   (unsigned long long)((size + MB - 1) / MB), (unsigned long long)(file_max / MB),
+                   has_copy ? "证据里换成了缩小的副本：请打开副本，看每一页是否清楚；"
+                              "不清楚的，带原件到立案窗口提交"
+                            : "也没有做成缩小的副本：请打印起诉材料，带原件到立案窗口提交");
+    return suit_findings_add(findings, "提醒", has_copy ? "copy" : "too_large", "", words);
+}
+
+static bool is_first_link(const struct evidence_links *l, size_t at)
+{
+    size_t first = 0;
+    while (!bytes_eq(l->list[first].id, l->list[at].id)) first++;
+    return first == at;
+}
+
+enum gz_err evidence_links_fit(const struct litigation *on, const struct loan_facts *f,
+                               uint64_t file_max, struct evidence_links *l,
+                               struct suit_findings *findings)
+{
+    struct linking x = {.db = on->db, .f = f, .out = l};
+    for (size_t i = 0; i < l->n; i++) {
+        DEFER(buf_fini) struct buf pdf = {0};
+        uint64_t                   size = 0;
+        if (l->list[i].exhibit != NULL || !is_first_link(l, i)) continue;
+        TRY(file_size_of(&x, l->list[i].id, &size));
+        if (size <= file_max) continue;
+        const struct voucher_record *r = cited_record_of(f, l->list[i].id);
+        const enum gz_err            drawn = draw_copy(on, r->id, file_max, &pdf);
+        if (drawn == GZ_MEMORY) return drawn;
+        if (drawn == GZ_OK) TRY(link_copy(&x, r, &pdf));
+        TRY(tell_too_large(r, size, file_max, drawn == GZ_OK, findings));
+    }
+    return GZ_OK;
+}
+
 /* --- the list --------------------------------------------------------------------------------- */
 
 /* The days and the words that the evidence list prints. */
@@ -370,6 +445,7 @@ static enum gz_err list_item(const struct bank *bank, struct db *db, const struc
                   (json_int_t)v.pages, "on", json_day(v.on), "check", v.check);
     if (l->about.n > 0)
         json_object_set_new(item, "about", json_stringn((const char *)l->about.p, l->about.n));
+    if (l->is_copy) json_object_set_new(item, "is_copy", json_true());
     if (json_array_append_new(list, item) != 0) return GZ_MEMORY;
     return add_timing(bank, f, id, item);
 }

@@ -4,6 +4,7 @@
 #include <jansson.h>
 
 #include "app/litigation/suit/exhibit.h"
+#include "app/litigation/suit_findings.h"
 #include "document/font.h"
 
 enum { EVIDENCE_LINKS_MAX = 400, EVIDENCE_EXHIBITS_MAX = 110 };
@@ -13,6 +14,7 @@ struct evidence_link {
     struct bytes          about, source;
     struct bytes          id;      /* of the record; empty: its exhibit has it */
     const struct exhibit *exhibit; /* NULL: the record has a file of its own */
+    bool                  is_copy; /* the exhibit is a smaller copy of that file */
 };
 struct evidence_links {
     size_t               n, exhibits_n;
@@ -27,6 +29,12 @@ void evidence_links_free(struct evidence_links **l); /* for DEFER */
  * recorded yet. */
 enum gz_err evidence_link(const struct litigation *on, const struct loan_facts *f,
                           const json_t *suit, struct evidence_links **out);
+/* An original of more than file_max bytes gives way to a smaller copy (smaller_copy.h), an exhibit
+ * that cites its record. One of which none can be made stays, for the court's counter. Both are
+ * told in *findings. Others may have the turn meanwhile. */
+enum gz_err evidence_links_fit(const struct litigation *on, const struct loan_facts *f,
+                               uint64_t file_max, struct evidence_links *l,
+                               struct suit_findings *findings);
 /* The suit's list, each item verified (verify_evidence.h) and with the days on which it happened
  * and was fixed. Exhibits are recorded and published. matter: the loan's handle. A new reference.
  */

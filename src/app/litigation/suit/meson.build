@@ -10,6 +10,7 @@ app_sources += files(
   'record_sheet.c',
   'screen_loan.c',
   'screened_rules.c',
+  'smaller_copy.c',
   'suit_changes.c',
   'suit_difference.c',
   'suit_origin.c',
