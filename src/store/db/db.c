@@ -149,16 +149,20 @@ static enum gz_err check_version(struct db *db)
     return version == 0 ? GZ_CORRUPT : GZ_OK;
 }
 
-static enum gz_err set_durable(struct db *db)
+/* A cache that holds what a transaction of a batch changes: SQLite's own of 2 MB writes pages to
+ * the log before their time, and reads them again. */
+static const char writer_cache[] = "PRAGMA cache_size = -16384"; /* KiB */
+/* A pool has a reader for each thread, and each forgets its pages whenever another has written. */
+static const char reader_cache[] = "PRAGMA cache_size = -1024";
+
+static enum gz_err set_durable(struct db *db, const char *cache)
 {
-    /* A cache that holds what a transaction of a batch changes: SQLite's own of 2 MB writes pages
-     * to the log before their time, and reads them again. */
     static const char                     pragmas[] = "PRAGMA synchronous = FULL;"
                                                       "PRAGMA foreign_keys = ON;"
-                                                      "PRAGMA cell_size_check = ON;"
-                                                      "PRAGMA cache_size = -16384;"; /* KiB */
+                                                      "PRAGMA cell_size_check = ON;";
     DEFER(statement_end) struct statement q = {0};
     TRY(db_error(db, sqlite3_exec(db->c, pragmas, NULL, NULL, NULL)));
+    TRY(db_error(db, sqlite3_exec(db->c, cache, NULL, NULL, NULL)));
     TRY(statement_read(db, "PRAGMA journal_mode = WAL", &q));
     TRY(statement_row(&q));
     if (!bytes_eq(column_bytes(&q, 0), BYTES_LIT("wal"))) {
@@ -191,7 +195,7 @@ static enum gz_err open_schema(const char *path, const struct schema *schema, st
     enum gz_err e = connect_to(file, schema, SQLITE_OPEN_READWRITE, &db);
     if (e == GZ_OK) e = write_turn_open(file, &db->turn);
     if (e == GZ_OK) e = check_version(db);
-    if (e == GZ_OK) e = set_durable(db);
+    if (e == GZ_OK) e = set_durable(db, writer_cache);
     if (e == GZ_OK) e = migration_run(db);
     if (e == GZ_OK) e = deferred_sync_open(db, file); /* there since something was read */
     if (e == GZ_MISSING || e == GZ_MALFORMED) e = GZ_CORRUPT;
@@ -223,7 +227,7 @@ static enum gz_err open_one_beside(const struct db *db, struct db **out)
     const char *file = sqlite3_db_filename(db->c, "main");
     TRY(connect_to(file, db->schema, SQLITE_OPEN_READWRITE, out));
     TRY(write_turn_open(file, &(*out)->turn));
-    return (*out)->turn == db->turn ? set_durable(*out) : GZ_IO;
+    return (*out)->turn == db->turn ? set_durable(*out, reader_cache) : GZ_IO;
 }
 
 enum gz_err db_open_beside(const struct db *db, struct db **out)

@@ -212,6 +212,24 @@ static void all_statements_stay_prepared_up_to_the_limit(void **state)
 
 #define POOL_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
+static int64_t cache_kib(struct db *session)
+{
+    DEFER(statement_end) struct statement q = {0};
+    assert_ok(statement_read(session, "PRAGMA cache_size", &q));
+    assert_ok(statement_row(&q));
+    return -column_i64(&q, 0);
+}
+
+static void only_the_writer_has_a_large_cache(void **state)
+{
+    (void)state;
+    assert_int_equal(cache_kib(db), 1024);
+    assert_int_equal(cache_kib(db->identity), 1024);
+    assert_ok(db_begin(db));
+    assert_int_equal(cache_kib(db), 16384);
+    assert_ok(db_commit(db));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -222,6 +240,7 @@ int main(void)
         POOL_TEST(breaking_off_ends_one_session_alone),
         POOL_TEST(no_connection_goes_to_another_file),
         POOL_TEST(threads_read_what_they_have_written),
+        POOL_TEST(only_the_writer_has_a_large_cache),
         POOL_TEST(all_statements_stay_prepared_up_to_the_limit),
     };
     (void)store_set_up, (void)store_tear_down;
