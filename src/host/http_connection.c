@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
+#include <poll.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/epoll.h>
@@ -269,6 +270,12 @@ bool http_connection_is_busy(struct http_connection *c)
     DEFER(unlock) pthread_mutex_t *held = &c->lock;
     (void)pthread_mutex_lock(held);
     return c->step == HTTP_LINGER ? false : c->step != HTTP_HEAD || c->in.n > 0;
+}
+
+bool http_connection_is_left(const struct http_connection *c)
+{
+    struct pollfd end = {.fd = c->fd, .events = POLLRDHUP};
+    return poll(&end, 1, 0) > 0;
 }
 
 bool http_connection_is_silent(struct http_connection *c, int64_t now_ms)

@@ -20,6 +20,7 @@ struct http_connection {
     struct http_connection *next, *before; /* the server's own, as the next */
     struct http_connection *waiting;
     struct http_server     *server;
+    bool                    has_waited; /* all workers were at work when its call came */
 
     int                 fd, epoll;
     pthread_mutex_t     lock;     /* over what follows; of the call only while it is not away */
@@ -57,6 +58,8 @@ enum http_next http_connection_event(struct http_connection *c);
 void           http_connection_back(struct http_connection *c, bool is_last);
 /* Is a request on its way? */
 bool           http_connection_is_busy(struct http_connection *c);
+/* Has the client hung up, or ended his sending? */
+bool           http_connection_is_left(const struct http_connection *c);
 /* Has it asked nothing for a second, so that it can go where places are short? */
 bool           http_connection_is_silent(struct http_connection *c, int64_t now_ms);
 static inline struct http_connection *http_connection_of(struct http_call *call)

@@ -76,6 +76,17 @@ void http_answer(const struct http_request *r, enum gz_err e)
     give_back(c->server, c);
 }
 
+/* Only a look is left out: a page that is closed still sends the acts that it holds. The refusal
+ * is for a caller who has only ended his sending. */
+static void run_if_wanted(struct http_server *s, struct http_connection *c)
+{
+    const bool is_look = c->call.has_all && strcmp(c->call.route->method, "GET") == 0;
+    if (s->options.spares_gone && c->has_waited && is_look && http_connection_is_left(c)) {
+        http_call_refuse(&c->call, GZ_BUSY);
+        give_back(s, c);
+    } else run(s, c);
+}
+
 static void *work(void *ctx)
 {
     struct http_server *s = ctx;
@@ -87,7 +98,7 @@ static void *work(void *ctx)
         s->first = c->waiting;
         if (s->first == NULL) s->last = &s->first;
         (void)pthread_mutex_unlock(&s->mutex);
-        run(s, c);
+        run_if_wanted(s, c);
         (void)pthread_mutex_lock(&s->mutex);
     }
     (void)pthread_mutex_unlock(&s->mutex);
@@ -103,6 +114,7 @@ static void hand_over(struct http_server *s, struct http_connection *c)
     s->running++;
     if (is_open && !is_short) {
         c->waiting = NULL;
+        c->has_waited = s->running > s->threads_n;
         *s->last = c;
         s->last = &c->waiting;
         (void)pthread_cond_signal(&s->more);

@@ -102,6 +102,7 @@ struct http_options {
     unsigned                  loops;   /* threads that move the bytes; 0: one */
     bool                      allow_other;
     bool                      no_store; /* every answer says Cache-Control: no-store */
+    bool                      spares_gone; /* 503 for a GET that waited, if its caller hung up */
     void                     *ctx;
     const struct http_route  *routes;
     size_t                    routes_n;

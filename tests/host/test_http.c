@@ -1,6 +1,7 @@
 #include <arpa/inet.h>
 #include <netinet/in.h>
 #include <pthread.h>
+#include <semaphore.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -582,6 +583,68 @@ static void a_child_that_holds_our_sockets_disturbs_nobody(void **state)
     assert_int_equal(waitpid(child, NULL, 0), child);
 }
 
+struct counter {
+    sem_t       entered, may_go;
+    _Atomic int looks, acts;
+};
+
+static enum gz_err hold_worker(void *ctx, const struct http_request *r, struct http_reply *reply)
+{
+    struct counter *c = ctx;
+    (void)r, (void)reply;
+    (void)sem_post(&c->entered);
+    return sem_wait(&c->may_go) == 0 ? GZ_OK : GZ_IO;
+}
+
+static enum gz_err count_call(void *ctx, const struct http_request *r, struct http_reply *reply)
+{
+    struct counter *c = ctx;
+    (void)reply;
+    (void)(strcmp(r->method, "GET") == 0 ? c->looks++ : c->acts++);
+    return GZ_OK;
+}
+
+static int send_raw(const char *request)
+{
+    const int fd = connect_raw();
+    assert_int_equal(send(fd, request, strlen(request), 0), strlen(request));
+    return fd;
+}
+
+static void a_look_whose_caller_has_gone_is_left_out(void **state)
+{
+    static const struct http_route own[] = {{"GET", "/hold", hold_worker, 0},
+                                            {"GET", "/count", count_call, 0},
+                                            {"POST", "/count", count_call, 0}};
+    static const char              look[] = "GET /count HTTP/1.1\r\nHost: x\r\n\r\n";
+    struct counter                 c = {0};
+    char                           got[16] = {0};
+    const struct http_options      o = {.address = "127.0.0.1",
+                                        .threads = 1,
+                                        .spares_gone = true,
+                                        .ctx = &c,
+                                        .routes = own,
+                                        .routes_n = COUNT_OF(own)};
+    (void)state;
+    assert_true(sem_init(&c.entered, 0, 0) == 0 && sem_init(&c.may_go, 0, 0) == 0);
+    http_server_close(&server);
+    assert_ok(http_server_open(&o, &server));
+    const int holder = send_raw("GET /hold HTTP/1.1\r\nHost: x\r\n\r\n");
+    assert_int_equal(sem_wait(&c.entered), 0);
+    for (int i = 0; i < 5; i++) (void)close(send_raw(look));
+    (void)close(send_raw("POST /count HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\n\r\n"));
+    const int stays = send_raw(look);
+    assert_int_equal(get("/none"), 404); /* by the loop, which has read all before it */
+    (void)sem_post(&c.may_go);
+    assert_int_equal(read(stays, got, 12), 12);
+    assert_string_equal(got, "HTTP/1.1 200");
+    (void)close(stays);
+    (void)close(holder);
+    http_server_close(&server);
+    assert_int_equal(c.looks, 1);
+    assert_int_equal(c.acts, 1);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -600,6 +663,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(who_finds_no_place_waits, set_up, tear_down),
         cmocka_unit_test_setup_teardown(head_has_headers_only, set_up, tear_down),
         cmocka_unit_test_setup_teardown(slow_ones_block_nobody, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(a_look_whose_caller_has_gone_is_left_out, set_up,
+                                        tear_down),
         cmocka_unit_test_setup_teardown(nor_do_those_that_never_end, set_up, tear_down),
         cmocka_unit_test_setup_teardown(who_does_not_go_is_cut_off, set_up, tear_down),
         cmocka_unit_test_setup_teardown(sixty_four_at_once_get_their_own, set_up, tear_down),
