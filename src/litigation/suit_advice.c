@@ -38,6 +38,7 @@ static const struct {
     {"conflict_security", "漏写的担保，判决以后不能优先受偿", NULL, false},
     {"unpublished", "漏算这些记录，金额就不对", NULL, false},
     {"records", "欠款算不出来", "更正这笔贷款的记录，更正后自动重新筛查", false},
+    {"too_large", "不能自动起草", NULL, false},
     {"settings", "起诉状写不全", NULL, false},
     {"missing", "起诉状写不全，法院会要求补正", NULL, false},
     {"form", "起诉状写不全，法院会要求补正", "按提示改正这一项", false},
@@ -155,7 +156,8 @@ struct suit_advice suit_advice_of(struct bytes code, struct bytes words)
 /* --- what was passed -------------------------------------------------------------------------- */
 
 static const struct suit_rule_group groups[] = {
-    {"记录", "已有的都取得了法院共签，能据以算出欠款", "unpublished records", BASIS_RECORDS, false},
+    {"记录", "已有的都取得了法院共签，能据以算出欠款", "unpublished records too_large",
+     BASIS_RECORDS, false},
     {"金额", "放款、还款和欠款计算相符；本金等于最后一次还款后的核心系统余额",
      "balance sum ledger notes drawn dates overpaid conflict_amount conflict_terms conflict_note "
      "conflict_repayment conflict_settled",

@@ -23,7 +23,9 @@ enum gz_err bank_litigation_open(const struct config *config, const struct bank 
 {
     const char *path = config_text(config, "suits");
     (void)pthread_mutex_init(&out->site.turn, NULL);
+    out->page.bank = bank;
     out->page.site = &out->site;
+    shared_figures_init(&out->page.figures);
     scan_halt_init(&out->page.halt);
     if (path[0] == 0) return GZ_OK;
     TRY(suit_settings_read(path, &out->settings, why));
@@ -62,6 +64,7 @@ void bank_litigation_close(struct bank_litigation *l)
     suit_board_free(&l->page.board);
     flow_shelf_close(&l->flows);
     json_decref(l->settings);
+    shared_figures_fini(&l->page.figures);
     scan_halt_fini(&l->page.halt);
     *l = (struct bank_litigation){0};
 }

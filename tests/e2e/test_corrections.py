@@ -59,6 +59,9 @@ class Branch(Filer):
         with open(self.config, "a", encoding="utf-8") as config:
             config.write(f"pages_port: {self.port}\n")
         self.set_up()
+        self.sign_in()
+
+    def sign_in(self):
         self.pages = {name: Pages(self.port, name, PASSWORDS[name]) for name in ("yu", "feng")}
 
     def page(self, path, user="yu"):
@@ -68,6 +71,15 @@ class Branch(Filer):
 
     def day_tasks(self, user):
         return {t["kind"]: t["n"] for g in self.page("today", user)["groups"] for t in g["tasks"]}
+
+    def news(self, path, mark="", user="yu"):
+        """As a page that asks by itself: (the next mark, the answer or None)."""
+        pages = self.pages[user]
+        pages.connection.request("GET", f"/api/{path}?since={mark}", headers=pages.headers)
+        answer = pages.connection.getresponse()
+        text = answer.read()
+        assert answer.status == (200 if text else 204), text
+        return answer.getheader("X-Mark"), json.loads(text or "null")
 
 
 class Suit:
@@ -161,7 +173,8 @@ def check_overtaken_draft(desk, check, suit):
                                           {"act": "approve", "version": 1, "confirm": True})
     check("nor on its page", status == 409 and "15400000001" in said["detail"], said)
     check("never says 「等您复核」: a draft whose telephone was corrected",
-          desk.day_tasks("feng")["approve"] == waiting - 1 and desk.day_tasks("yu")["redraft"] == 1)
+          wait_for(lambda: desk.day_tasks("feng")["approve"] == waiting - 1)
+          and desk.day_tasks("yu")["redraft"] == 1)
 
 
 def check_overtaken_approval(desk, check, suit):
@@ -184,10 +197,25 @@ def check_overtaken_approval(desk, check, suit):
     case, page = suit.case(), desk.page(f"suits/{suit.reference}")
     check("never says 「复核通过，等您提交」: a name that was corrected since the approval",
           "等您提交" not in json.dumps(case, ensure_ascii=False) and not case["acts"]
-          and "hand_in" not in desk.day_tasks("yu") and page["refused"]["file"]
+          and wait_for(lambda: "hand_in" not in desk.day_tasks("yu")) and page["refused"]["file"]
           and changes(page) == [(suit.borrower["name"], "林晓岚")], (case, page["refused"]))
     check("the lists know him by the corrected name", wait_for(lambda: suit.row().get("is_changed"))
           and suit.row()["borrower"] == suit.case()["case"]["borrower"] == "林晓岚", suit.row())
+
+
+def check_following(desk, check, suit):
+    """The suit is approved, and its name was corrected since."""
+    mark, whole = desk.news("filings")
+    check("a page that has all is told nothing", whole["cases"] == [suit.case()["case"]]
+          and "gone" not in whole and desk.news("filings", mark)[1] is None
+          and wait_for(lambda: desk.news("today", desk.news("today")[0])[1] is None), whole)
+    check("with another's mark, or with none that is one, it gets all",
+          desk.news("filings", mark, "feng")[1] == desk.news("filings", mark + "x")[1] == whole)
+    today = desk.news("today")[0]
+    suit.redraft()
+    check("a suit that was drafted anew has gone from the list, and today is another",
+          [desk.news("filings", mark)[1][m] for m in ("cases", "gone")] == [[], [suit.reference]]
+          and wait_for(lambda: desk.news("today", today)[1]))
 
 
 def check_filled_in(desk, check, suit):
@@ -378,6 +406,7 @@ def main():
         paying, paid, untouched, waiting, on_site = [s for s in suits if s not in (owner, firm)][:5]
         check_overtaken_draft(desk, check, owner)
         check_overtaken_approval(desk, check, owner)
+        check_following(desk, check, owner)
         check_filled_in(desk, check, owner)
         check_at_court(desk, check, owner)
         check_supplement(desk, check, owner)

@@ -2,7 +2,7 @@
 """Loans as a portfolio brings them, from the records to the suit: forty drawdowns, a name that few
 fonts have, text that looks like markup, a shop without a name of its own, a borrower who also gave
 the security, one who never repaid anything, a name and an amount that were corrected, a contract
-that was changed after its signature."""
+that was changed after its signature, more notes than can be reckoned."""
 import json
 import re
 import sys
@@ -89,8 +89,9 @@ def make_loans(days):
     early = Loan(owner, 5, days)
     early.notify(days[3], LETTER)
     changed = Loan(owner, 6, days).default(days)
+    large = Loan(owner, 7, days).default(days)
     return {"many": many, "shop": shop, "security": security, "wrong": wrong, "early": early,
-            "changed": changed}
+            "changed": changed, "large": large}
 
 
 def change_contract(life, folder, signer):
@@ -205,6 +206,17 @@ def check_costs(desk, check, life):
     check("what is reckoned cannot be answered", drafted["outcome"] == "stopped", drafted)
 
 
+def check_too_large(desk, check, life):
+    status, listed = desk.ask("yu", "list")
+    stopped = [row for row in listed["loans"] if row["stops"]
+               and row["contract_no"] == life.loan.number] if status == 0 else []
+    check("a loan that is too large is listed with its reason, and the others as ever",
+          stopped and "借据超过200笔" in stopped[0]["findings"][0]["words"]
+          and stopped[0]["borrower"] and listed["suits"] and len(listed["loans"]) > 1, listed)
+    drafted, _ = draft(desk, life)
+    check("and is not drafted", [f["code"] for f in drafted["findings"]] == ["too_large"], drafted)
+
+
 def check_two_at_once(desk, check, life):
     """What the first one drafts is not replaced unseen by the second."""
     with ThreadPoolExecutor(2) as pool:
@@ -224,6 +236,9 @@ def main():
         days = overdue.shared_days(date.today())
         loans = make_loans(days)
         add_drawdowns(loans["many"], 40)
+        add_drawdowns(loans["large"], 201)
+        loans["large"].diary.events[:] = [e for e in loans["large"].diary.events
+                                          if e.kind != "loan.repayment_plan"]
         desk.set_up()
         facts = suit_facts([life.loan for life in loans.values()])
         (chain.folder / "overdue/suit-facts.json").write_text(json.dumps(facts), encoding="utf-8")
@@ -240,6 +255,7 @@ def main():
         check_decision(desk, check, loans["wrong"])
         check_costs(desk, check, loans["shop"])
         check_signature(desk, check, loans["changed"])
+        check_too_large(desk, check, loans["large"])
     check.finish()
 
 

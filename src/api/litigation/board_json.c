@@ -5,6 +5,8 @@
 
 #include "api/litigation/case_json.h"
 #include "app/docket_words.h"
+#include "app/litigation/board/board_value.h"
+#include "app/litigation/board/case_row.h"
 #include "app/litigation/filing/filing_store.h"
 #include "app/litigation/filing/party_stage.h"
 #include "app/loan/loan_reach.h"
@@ -13,31 +15,10 @@
 #include "host/json_ref.h"
 #include "litigation/court_correction.h"
 #include "litigation/court_state.h"
-#include "store/litigation/court_feed.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/site_filing.h"
 
 /* --- the court's words ------------------------------------------------------------------------ */
-
-/* Its rules of receiving as they were read last; an empty object where they were not. */
-static enum gz_err read_rules(struct db *db, json_t **out)
-{
-    DEFER(court_feed_fini) struct court_feed feed = {0};
-    TRY(court_feed_get(db, &feed));
-    if (feed.policy.n > 0) *out = json_loadb((const char *)feed.policy.p, feed.policy.n, 0, NULL);
-    if (*out == NULL) *out = json_object();
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
-}
-
-static const char *label_of(const json_t *rules, const char *code)
-{
-    const char *label =
-        code == NULL ? NULL
-                     : json_string_value(json_object_get(json_object_get(rules, "labels"), code));
-    if (label != NULL) return label;
-    if (code != NULL && strcmp(code, "changed") == 0) return "记录有变"; /* the bank's own word */
-    return code == NULL ? "" : court_state_label_of(code); /* of a court that has no interface */
-}
 
 static const char *element_label(const json_t *rules, const char *name)
 {
@@ -85,146 +66,6 @@ static json_t *place_json(const json_t *rules, const char *pointer)
     return json_string(label == NULL ? pointer : label);
 }
 
-/* --- a row ------------------------------------------------------------------------------------ */
-
-static json_t *reasons_of(const json_t *status)
-{
-    return json_object_get(json_object_get(status, "supplement"), "reasons");
-}
-
-static json_t *says_reasons(const json_t *rules, const json_t *reasons)
-{
-    DEFER(buf_fini) struct buf text = {0};
-    (void)buf_addf(&text, "%zu 处：", json_array_size(reasons));
-    for (size_t i = 0; i < json_array_size(reasons); i++) {
-        const char *code = json_string_value(json_object_get(json_array_get(reasons, i), "code"));
-        (void)buf_add_all(&text, i == 0 ? "" : "、", label_of(rules, code));
-    }
-    return json_stringn((const char *)text.p, text.n);
-}
-
-/* A site says in one text what is to be mended. */
-static bool is_in_own_words(const json_t *reasons)
-{
-    const char *code = json_string_value(json_object_get(json_array_get(reasons, 0), "code"));
-    return code != NULL && strcmp(code, "site") == 0;
-}
-
-static bool has_entry(const json_t *status, const char *code)
-{
-    const json_t *docket = json_object_get(status, "docket");
-    for (size_t i = 0; i < json_array_size(docket); i++) {
-        const char *own = json_string_value(json_object_get(json_array_get(docket, i), "code"));
-        if (own != NULL && strcmp(own, code) == 0) return true;
-    }
-    return false;
-}
-
-/* The case number, or else in a few words what the case waits for. */
-static json_t *says_of(const json_t *rules, const struct suit_standing *s)
-{
-    const char *state = json_string_value(json_object_get(s->status, "state"));
-    json_t     *number = json_object_get(s->status, "case_number");
-    if (!s->is_filed) return json_string("复核通过，等您提交");
-    if (s->is_withdrawing && s->stage < CASE_CONCLUDED)
-        return json_string("撤诉申请已交，等法院办理");
-    switch (s->stage) {
-    case CASE_UNSENT: return json_string("法院没有收，点开看原因");
-    case CASE_SUPPLEMENT:
-        return is_in_own_words(reasons_of(s->status)) ? json_string("点开看法院要补什么")
-                                                      : says_reasons(rules, reasons_of(s->status));
-    case CASE_UNKNOWN: return json_string("正在向法院查询，不会重复提交");
-    case CASE_SENDING: return json_string("正在送往法院");
-    case CASE_REVIEW:
-        return json_string(has_entry(s->status, "approved") ? "已同意立案，等案号" : "等法院决定");
-    case CASE_STOPPED:
-    case CASE_WITHDRAWN:
-        if (has_entry(s->status, DISMISSED_CODE)) return json_string(DISMISSED_WORDS);
-        return json_string(state == NULL ? "没有交到法院" : label_of(rules, state));
-    case CASE_FEE:
-    case CASE_FILED:
-    case CASE_CONCLUDED:
-    case CASE_STAGES_N: break;
-    }
-    return number == NULL ? json_string("") : json_incref(number);
-}
-
-/* The day until which the bank has to act. */
-static struct date own_deadline(const struct suit_standing *s)
-{
-    if (s->stage == CASE_FEE) return board_date(json_object_get(s->status, "fee"), "due_by");
-    return board_date(json_object_get(s->status, "supplement"), "due_by");
-}
-
-static json_t *row_json(const json_t *rules, const struct board_case *c)
-{
-    const struct suit_standing *s = &c->standing;
-    const json_t               *fee = json_object_get(s->status, "fee");
-    const char                 *stage = s->is_filed ? case_stage_name(s->stage) : "ready";
-    json_t *row = json_pack("{s:s, s:s, s:s, s:o, s:o, s:o, s:o}", "reference", c->suit->reference,
-                            "batch", s->batch, "stage", stage, "says", says_of(rules, s), "total",
-                            board_money_json(c->total), "fee_open", board_money_json(s->fee),
-                            "due_on", board_date_json(own_deadline(s)));
-    json_object_set_new(row, "received_on", board_date_json(board_date(s->status, "received_at")));
-    json_object_set_new(row, "review_by", board_date_json(board_date(s->status, "accept_by")));
-    json_object_set_new(row, "has_task", json_boolean(s->told != 0));
-    if (!s->is_filed && c->changes.rows != NULL) {
-        json_object_set_new(row, "says", json_string("起草以后记录有变，不能提交"));
-        json_object_set_new(row, "is_changed", json_true());
-    }
-    if (fee != NULL) json_object_set(row, "fee", json_object_get(fee, "amount"));
-    static const char *const members[] = {"borrower", "contract_no", "court"};
-    for (size_t i = 0; i < COUNT_OF(members); i++) {
-        json_t *v = json_object_get(c->brief, members[i]);
-        if (v != NULL) json_object_set(row, members[i], v);
-        else json_object_set_new(row, members[i], json_string(""));
-    }
-    return row;
-}
-
-/* --- all -------------------------------------------------------------------------------------- */
-
-struct board_listing {
-    json_t              *rules, *cases;
-    struct board_batches batches;
-};
-static void board_listing_fini(struct board_listing *b)
-{
-    json_decref(b->rules);
-    json_decref(b->cases);
-    board_batches_fini(&b->batches);
-}
-
-static enum gz_err add_row(void *ctx, const struct board_case *c)
-{
-    struct board_listing *b = ctx;
-    if (!c->standing.is_filed && c->suit->state != SUIT_APPROVED) return GZ_OK;
-    if (json_array_append_new(b->cases, row_json(b->rules, c)) != 0) return GZ_MEMORY;
-    return c->standing.is_filed ? board_batches_add(&b->batches, c) : GZ_OK;
-}
-
-/* A name for the next batch that none of this year has: 2026年第 3 批. */
-static json_t *new_batch_name(const struct board_batches *b, struct date today)
-{
-    char name[FILING_BATCH_MAX + 1];
-    for (size_t n = 1;; n++) {
-        size_t i = 0;
-        (void)snprintf(name, sizeof name, "%d年第 %zu 批", today.year, n);
-        while (i < b->n && strcmp(b->list[i].name, name) != 0) i++;
-        if (i == b->n) return json_string(name);
-    }
-}
-
-enum gz_err board_json(const struct board_view *v, struct time now, json_t **out)
-{
-    DEFER(board_listing_fini) struct board_listing b = {.cases = json_array()};
-    TRY(read_rules(v->l->db, &b.rules));
-    TRY(board_each(v, add_row, &b));
-    *out = json_pack("{s:O, s:o, s:o}", "cases", b.cases, "batches", board_batches_json(&b.batches),
-                     "new_batch", new_batch_name(&b.batches, board_day(now.s)));
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
-}
-
 /* --- one -------------------------------------------------------------------------------------- */
 
 struct case_detail {
@@ -244,7 +85,7 @@ static void add_defects(struct case_detail *d, const json_t *list)
         const char   *pointer = json_string_value(json_object_get(one, "pointer"));
         json_array_append_new(
             d->defects, json_pack("{s:o, s:s, s:s, s:s}", "place", place_json(d->rules, pointer),
-                                  "cause", label_of(d->rules, code), "remedy",
+                                  "cause", case_label_of(d->rules, code), "remedy",
                                   remedy == NULL ? "" : remedy, "code", code == NULL ? "" : code));
     }
 }
@@ -299,7 +140,7 @@ static enum gz_err add_paper(void *ctx, const struct court_paper *p)
     struct paper_count *c = ctx;
     const bool          is_certificate = strcmp(p->slot, "receipt_certificate") == 0;
     return put_paper(c->d, ++c->n, p->name,
-                     is_certificate ? "回执的存证证书" : label_of(c->d->rules, p->slot));
+                     is_certificate ? "回执的存证证书" : case_label_of(c->d->rules, p->slot));
 }
 
 static enum gz_err add_filing(void *ctx, const struct filing *f)
@@ -307,7 +148,7 @@ static enum gz_err add_filing(void *ctx, const struct filing *f)
     struct case_detail *d = ctx;
     struct paper_count  papers = {d, 0};
     d->filing = f->reference;
-    d->kind = strcmp(f->kind, "first_instance") == 0 ? "" : label_of(d->rules, f->kind);
+    d->kind = strcmp(f->kind, "first_instance") == 0 ? "" : case_label_of(d->rules, f->kind);
     TRY(filing_todo_list(d->l->db, f->id, add_task, d));
     if (f->receipt.n > 0) TRY(put_paper(d, 0, "receipt.txt", "收件回执"));
     return court_paper_list(d->l->db, f->id, add_paper, &papers);
@@ -426,14 +267,16 @@ static enum gz_err detail_json(const struct litigation *l, const struct account 
     struct case_detail        d = {.l = l, .defects = defects, .tasks = tasks, .papers = papers};
     const json_t             *status = c->standing.status;
     json_t                   *fee = json_object_get(status, "fee");
-    TRY(read_rules(l->db, &rules));
+    TRY(case_rules_read(l->db, &rules));
     d.rules = rules;
-    add_defects(&d, reasons_of(status));
+    add_defects(&d, case_reasons_of(status));
     TRY(filing_of_suit(l->db, c->suit->id, add_filing, &d));
+    const struct case_row row = {c->suit->reference, &c->standing, c->brief, c->total,
+                                 c->changes.rows != NULL};
     DEFER(json_unref)
     json_t *detail = json_pack("{s:o, s:O, s:O, s:O, s:o, s:o, s:s, s:O?, s:O?}", "case",
-                               row_json(rules, c), "defects", defects, "tasks", tasks, "papers",
-                               papers, "docket", docket_json(rules, status), "acts",
+                               case_row_json(rules, &row), "defects", defects, "tasks", tasks,
+                               "papers", papers, "docket", docket_json(rules, status), "acts",
                                acts_json(rules, c, who), "guide", guide_of(c, who), "payment", fee,
                                "case_number", json_object_get(status, "case_number"));
     if (detail == NULL) return GZ_MEMORY;

@@ -1,13 +1,10 @@
-/* Cases at the courts for the page of batches: each in a row, and one with all that is wrong with
- * it and what can be done. data/api/pages/bank/filings.json has the members. */
+/* One case on the page of batches, with all that is wrong with it and what can be done.
+ * data/api/pages/bank/filings.json has the members. */
 #pragma once
 #include "api/litigation/case_board.h"
 #include "store/litigation/court_paper.h"
 
-/* {"cases":[…],"batches":[…],"new_batch"}: all that are at a court, and those that were approved
- * for one. */
-enum gz_err board_json(const struct board_view *v, struct time now, json_t **out);
-/* One of them. GZ_MISSING. */
+/* GZ_MISSING: there is none, or not for him. */
 enum gz_err board_case_json(const struct board_view *v, struct bytes reference, json_t **out,
                             struct buf *why);
 /* Number 0: the court's receipt for the filing; from 1 on what the court has issued on it. Appends

@@ -5,10 +5,12 @@
 #include <string.h>
 
 #include "api/litigation/board_json.h"
+#include "api/litigation/board_list.h"
 #include "api/litigation/filing_json.h"
 #include "api/litigation/today_json.h"
 #include "api/person_request.h"
 #include "app/litigation/filing/file_suit.h"
+#include "base/beijing.h"
 #include "base/text.h"
 #include "host/json_ref.h"
 
@@ -22,27 +24,54 @@ static enum gz_err check_court(const struct case_site *site, struct buf *why)
 
 /* --- looking ---------------------------------------------------------------------------------- */
 
-static enum gz_err get_today(void *ctx, struct page_call *call, json_t **answer)
+/* A page that asks by itself says in `since` the mark of the answer that it shows. */
+static const char *mark_asked(const struct page_call *call)
 {
-    struct suits_page                        *p = ctx;
-    DEFER(litigation_give) struct litigation *l = NULL;
-    TRY(litigation_take(p->site->pool, &l, &call->why));
-    const struct board_view v = {l, p->board, &call->who, &call->permit};
-    struct loan_view        loans = {.bank = l->bank, .db = l->db, .permit = &call->permit};
-    struct robot_waiting    robots;
-    struct restored_waiting restored;
-    TRY(robot_waiting_count(&loans, &robots));
-    TRY(restored_waiting_count(p->site, l->db, &restored));
-    return today_json(&v, &robots, &restored, call->now, answer);
+    const char *since = http_query(call->request, "since");
+    return since == NULL ? "" : since;
 }
 
+/* An empty body: nothing has changed. */
+static enum gz_err answer_marked(struct http_reply *reply, const char *mark)
+{
+    reply->status = reply->body.n == 0 ? 204 : 200;
+    reply->content_type = reply->body.n == 0 ? NULL : "application/json";
+    return buf_add_all(&reply->fields, "X-Mark: ", mark, "\r\n");
+}
+
+/* The answer is small, and made of many things: its mark is its digest. */
+static enum gz_err get_today(void *ctx, struct page_call *call, json_t **answer)
+{
+    struct suits_page *p = ctx;
+    char               mark[2 * HASH_SIZE + 1];
+    TRY(suits_page_check(p, call));
+    DB_SESSION(db, p->bank->pool);
+    TRY(today_json(p, db, call, answer));
+    TRY(page_write_json(call->reply, 200, *answer));
+    const struct hash digest = hash_of(SUITE_GM, buf_bytes(&call->reply->body));
+    text_to_hex(BYTES_OF(digest.b), mark);
+    if (strcmp(mark, mark_asked(call)) == 0) call->reply->body.n = 0;
+    return answer_marked(call->reply, mark);
+}
+
+/* The mark: account, year (which the name of a new batch has), and the board's stamp. Any other
+ * gets the whole list. */
 static enum gz_err get_board(void *ctx, struct page_call *call, json_t **answer)
 {
-    struct suits_page                        *p = ctx;
-    DEFER(litigation_give) struct litigation *l = NULL;
-    TRY(litigation_take(p->site->pool, &l, &call->why));
-    const struct board_view v = {l, p->board, &call->who, &call->permit};
-    return board_json(&v, call->now, answer);
+    const struct suits_page *p = ctx;
+    const struct date        today = date_in_beijing(call->now);
+    const char              *asked = mark_asked(call);
+    struct board_look        look = {0};
+    char                     mark[3 * TEXT_U64_SIZE];
+    const size_t             front =
+        (size_t)snprintf(mark, sizeof mark, "%lld-%d-", (long long)call->who.id, today.year);
+    (void)answer;
+    TRY(suits_page_check(p, call));
+    if (strncmp(asked, mark, front) == 0)
+        (void)(text_to_u64(bytes_str(asked + front), UINT64_MAX, &look.since) == GZ_OK);
+    TRY(board_list_write(p->board, &call->permit, today, &look, &call->reply->body));
+    (void)snprintf(mark + front, sizeof mark - front, "%llu", (unsigned long long)look.stamp);
+    return answer_marked(call->reply, mark);
 }
 
 static enum gz_err get_case(void *ctx, struct page_call *call, json_t **answer)

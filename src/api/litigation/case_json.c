@@ -57,11 +57,9 @@ static enum gz_err set_changes(const struct litigation *l, const struct suit *s,
 
 enum gz_err case_brief_json(const struct litigation *l, const struct suit *s, json_t **out)
 {
-    DEFER(json_unref) json_t                      *suit = NULL;
-    DEFER(suit_findings_fini) struct suit_findings f = {0};
+    DEFER(json_unref) json_t *suit = NULL;
     TRY(open_suit_json(l, s, &suit));
-    if (s->state == SUIT_DRAFTED) TRY(suit_judge(suit, false, &f));
-    json_t *brief = json_pack("{s:I}", "stops", (json_int_t)f.stops);
+    json_t *brief = json_object();
     if (brief == NULL) return GZ_MEMORY;
     suit_set_summary(brief, suit);
     *out = brief;
@@ -154,12 +152,13 @@ static enum gz_err add_loan(const struct litigation *l, int64_t matter_id, struc
     TRY(matter_get_id(l->db, matter_id, &m));
     const enum gz_err e =
         loan_screen(l, false, bytes_str(m.handle), NULL, date_in_beijing(now), &s, &why);
-    if (e == GZ_ERASED || e == GZ_MISSING || e == GZ_CORRUPT) return GZ_OK;
+    if (e == GZ_ERASED || e == GZ_MISSING || e == GZ_CORRUPT || e == GZ_LIMIT) return GZ_OK;
     TRY(e);
-    if (s.claim.notes_n == 0) return GZ_OK; /* it was paid after all */
+    if (s.claim.notes_n == 0 && !s.is_too_large) return GZ_OK; /* it was paid after all */
     if (s.suit != NULL) TRY(suit_judge(s.suit, true, &s.findings));
     json_t *row = json_pack("{s:I}", "stops", (json_int_t)s.findings.stops);
     suit_set_summary(row, s.suit);
+    screened_loan_name(&s, row);
     json_object_set(row, "findings", s.findings.list);
     return json_array_append_new(loans, row) == 0 ? GZ_OK : GZ_MEMORY;
 }
@@ -252,7 +251,8 @@ static enum gz_err begin_draft(struct drafting *x, struct bytes loan, struct buf
     x->request.loan = loan;
     const enum gz_err e = suit_draft_begin(x->l, x->by, &x->request, clock_now(), d, &own);
     if (e == GZ_OK) return ++x->n == DRAFT_GROUP ? end_drafts(x) : GZ_OK;
-    const bool is_told = x->request.by_contract || x->is_chosen || d->loan.claim.notes_n > 0;
+    const bool is_told =
+        x->request.by_contract || x->is_chosen || d->loan.claim.notes_n > 0 || d->loan.is_too_large;
     if (ends_all(e) || (e == GZ_MISSING && x->request.by_contract))
         (void)buf_add(why, buf_bytes(&own));
     else if (is_told) json_array_append_new(x->rows, draft_row(d, "stopped", &own));

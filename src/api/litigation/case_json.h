@@ -6,9 +6,8 @@
 
 enum { DRAFT_GROUP = 50 /* suits that wait for the courts together */ };
 
-/* Who is sued, on which contract, for how much: {"contract_no","borrower","total","court"}, and
- * "stops", how many rules stop its papers, of one that nobody has approved. GZ_ERASED: the loan was
- * destroyed by order. */
+/* Who is sued, on which contract, for how much: {"contract_no","borrower","total","court"}.
+ * GZ_ERASED: the loan was destroyed by order. */
 enum gz_err case_brief_json(const struct litigation *l, const struct suit *s, json_t **out);
 enum gz_err case_list_json(const struct litigation *l, struct time now, json_t **out);
 enum gz_err case_show_json(const struct litigation *l, struct bytes reference, bool with_papers,

@@ -8,7 +8,7 @@
 #include "store/evidence/search.h"
 #include "store/litigation/suit.h"
 
-static enum gz_err check_is_set_up(const struct suits_page *p, struct page_call *call)
+enum gz_err suits_page_check(const struct suits_page *p, struct page_call *call)
 {
     if (p->board != NULL) return GZ_OK;
     (void)buf_add_str(&call->why, "没有诉讼设置：请在银行配置的 suits 一项写明设置文件");
@@ -19,7 +19,7 @@ static enum gz_err list_suits(void *ctx, struct page_call *call, json_t **answer
 {
     const struct suits_page *p = ctx;
     (void)answer;
-    TRY(check_is_set_up(p, call));
+    TRY(suits_page_check(p, call));
     TRY(suit_board_list(p->board, &call->permit, &call->reply->body));
     call->reply->content_type = "application/json";
     call->reply->status = 200;
@@ -29,7 +29,7 @@ static enum gz_err list_suits(void *ctx, struct page_call *call, json_t **answer
 static enum gz_err show_loan(void *ctx, struct page_call *call, json_t **answer)
 {
     const struct suits_page *p = ctx;
-    TRY(check_is_set_up(p, call));
+    TRY(suits_page_check(p, call));
     const enum gz_err e = suit_board_loan(p->board, &call->permit, call->names[0], answer);
     if (e == GZ_MISSING)
         (void)buf_add_str(&call->why, "这笔贷款已经不在清单中：可能刚还清，或者已经起草诉讼");
@@ -83,7 +83,7 @@ static enum gz_err draft_loans(void *ctx, struct page_call *call, json_t **answe
     DEFER(json_unref) json_t *refused = json_array();
     DEFER(json_unref) json_t *request = json_pack("{s:O}", "loans", chosen);
     struct overview_round     r = {0};
-    TRY(check_is_set_up(p, call));
+    TRY(suits_page_check(p, call));
     TRY(check_request(call->body, &call->why));
     DEFER(litigation_give) struct litigation *l = NULL;
     TRY(litigation_take(p->site->pool, &l, &call->why));

@@ -6,6 +6,7 @@
 #pragma once
 #include "api/litigation/case_route.h"
 #include "api/page_site.h"
+#include "app/litigation/board/record_figures.h"
 #include "app/litigation/board/suit_board.h"
 #include "app/litigation/brought/scan_halt.h"
 
@@ -13,9 +14,13 @@ enum { DRAFTS_MAX = 50 /* in one call */ };
 
 /* board NULL: suits are not set up here, which each operation says. */
 struct suits_page {
-    struct case_site  *site;
-    struct suit_board *board;
-    struct scan_halt   halt;
+    const struct bank    *bank;
+    struct case_site     *site;
+    struct suit_board    *board;
+    struct shared_figures figures;
+    struct scan_halt      halt;
 };
+/* GZ_MISSING, with call->why: there is no board. */
+enum gz_err                    suits_page_check(const struct suits_page *p, struct page_call *call);
 extern const struct page_route suits_page_routes[]; /* ctx = struct suits_page * */
 extern const size_t            suits_page_routes_n;

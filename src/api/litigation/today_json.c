@@ -1,130 +1,60 @@
 #include "api/litigation/today_json.h"
 
-#include <string.h>
-
-#include "app/litigation/filing/party_stage.h"
+#include "api/litigation/board_batches.h"
+#include "api/litigation/restored_page.h"
+#include "api/robot_waiting.h"
+#include "app/litigation/board/board_value.h"
 #include "base/beijing.h"
 #include "host/json_ref.h"
 #include "litigation/day_calendar.h"
 #include "litigation/day_task.h"
 #include "litigation/working_day.h"
-#include "store/evidence/lag.h"
 
 enum { DAY_S = 24 * 3600 };
 
-/* What has happened, by the court's codes; the bank's own steps are counted beside them. */
-#define NEWS(X)                                                                                    \
-    X("accepted", "法院登记立案")                                                                  \
-    X("supplement_due", "法院要求补正")                                                            \
-    X("returned", "法院退回")                                                                      \
-    X("refused", "裁定不予受理")                                                                   \
-    X("fee_paid", "诉讼费到账")                                                                    \
-    X("served", "送达被告")                                                                        \
-    X("hearing", "排定开庭")                                                                       \
-    X("concluded", "结案")
-
-static const struct {
-    const char *code, *words;
-} news[] = {
-#define NEWS_ROW(code, words) {code, words},
-    NEWS(NEWS_ROW)
-#undef NEWS_ROW
-};
-
 /* All that is counted on the way through the suits. */
 struct today {
-    const struct account *who;
+    int64_t               account;
+    enum day_person       person;
     struct date           day;
-    int64_t               since_s;    /* yesterday 0:00 in Beijing */
-    json_t               *references; /* of all suits: the tasks borrow theirs */
+    int64_t               since_s; /* yesterday 0:00 in Beijing */
     struct day_list       tasks;
     struct day_calendar   calendar;
     struct board_batches  batches;
     size_t                stages[CASE_STAGES_N];
-    size_t                news[COUNT_OF(news)], approved, handed_in;
+    size_t                news[CASE_NEWS_N], approved, handed_in;
+    struct record_figures records;
 };
 static void today_fini(struct today *t)
 {
-    json_decref(t->references);
     board_batches_fini(&t->batches);
 }
 
 /* --- what one suit adds ----------------------------------------------------------------------- */
 
-static struct bytes keep_reference(struct today *t, const char *reference)
+static void add_deadlines(struct today *t, const struct kept_case *c)
 {
-    json_t *kept = json_string(reference);
-    return json_array_append_new(t->references, kept) == 0 ? bytes_str(json_string_value(kept))
-                                                           : (struct bytes){0};
+    if (c->stage == CASE_FEE) calendar_add(&t->calendar, c->day.fee_due, DEADLINE_FEE);
+    calendar_add(&t->calendar, c->day.supplement_due, DEADLINE_SUPPLEMENT);
+    calendar_add(&t->calendar, c->review_by, DEADLINE_REVIEW);
+    calendar_add(&t->calendar, c->hearing_on, DEADLINE_HEARING);
 }
 
-static void add_tasks(struct today *t, const struct board_case *c)
+static enum gz_err add_case(void *ctx, const struct kept_suit *s)
 {
-    const bool                  lacks = json_integer_value(json_object_get(c->brief, "stops")) > 0;
-    const struct suit          *s = c->suit;
-    const struct suit_standing *at = &c->standing;
-    const json_t               *asked = json_object_get(at->status, "supplement");
-    const json_t               *fee = json_object_get(at->status, "fee");
-    const struct day_case       state = {.reference = keep_reference(t, s->reference),
-                                         .suit = s->state,
-                                         .is_own = s->drafted_by == t->who->id,
-                                         .lacks_facts = lacks,
-                                         .is_changed = c->changes.rows != NULL,
-                                         .is_filed = at->is_filed,
-                                         .is_unknown = at->is_filed && at->stage == CASE_UNKNOWN,
-                                         .told = at->told,
-                                         .drafted_on = board_day(s->drafted_ms / 1000),
-                                         .approved_on = board_day(s->approved_ms / 1000),
-                                         .told_on = board_day(at->told_ms / 1000),
-                                         .fee_due = board_date(fee, "due_by"),
-                                         .supplement_due = board_date(asked, "due_by"),
-                                         .total = c->total,
-                                         .fee = at->fee};
-    day_add_case(&state, account_may(t->who, ACT_SUIT_REVIEW) ? DAY_REVIEWER : DAY_OFFICER, t->day,
-                 &t->tasks);
-}
-
-static void add_deadlines(struct today *t, const struct suit_standing *s)
-{
-    if (s->stage == CASE_FEE)
-        calendar_add(&t->calendar, board_date(json_object_get(s->status, "fee"), "due_by"),
-                     DEADLINE_FEE);
-    calendar_add(&t->calendar, board_date(json_object_get(s->status, "supplement"), "due_by"),
-                 DEADLINE_SUPPLEMENT);
-    calendar_add(&t->calendar, board_date(s->status, "accept_by"), DEADLINE_REVIEW);
-    calendar_add(&t->calendar, board_date(docket_hearing(s->status), "when"), DEADLINE_HEARING);
-}
-
-/* Two defendants are served with one suit: it counts once. */
-static void add_entry(struct today *t, const json_t *entry, bool seen[COUNT_OF(news)])
-{
-    const json_t *at = json_object_get(entry, "at");
-    const char   *code = json_string_value(json_object_get(entry, "code"));
-    struct time   moment;
-    const bool    is_new = code != NULL && json_is_string(at) &&
-                        time_decode(bytes_str(json_string_value(at)), &moment) == GZ_OK &&
-                        moment.s >= t->since_s;
-    for (size_t i = 0; is_new && i < COUNT_OF(news); i++)
-        if (strcmp(code, news[i].code) == 0 && !seen[i]) {
-            t->news[i]++;
-            seen[i] = true;
-        }
-}
-
-static enum gz_err add_case(void *ctx, const struct board_case *c)
-{
-    struct today *t = ctx;
-    const json_t *docket = json_object_get(c->standing.status, "docket");
-    bool          seen[COUNT_OF(news)] = {0};
-    add_tasks(t, c);
-    t->approved += c->suit->approved_ms / 1000 >= t->since_s;
-    if (!c->standing.is_filed) return GZ_OK;
-    t->stages[c->standing.stage]++;
-    t->handed_in += c->standing.handed_in_s >= t->since_s;
-    add_deadlines(t, &c->standing);
-    for (size_t i = 0; i < json_array_size(docket); i++)
-        add_entry(t, json_array_get(docket, i), seen);
-    return board_batches_add(&t->batches, c);
+    struct today           *t = ctx;
+    const struct kept_case *c = &s->now;
+    struct day_case         state = c->day;
+    if (!c->is_counted) return GZ_OK;
+    state.is_own = s->head.drafted_by == t->account;
+    day_add_case(&state, t->person, t->day, &t->tasks);
+    t->approved += s->head.approved_ms / 1000 >= t->since_s;
+    if (!c->day.is_filed) return GZ_OK;
+    t->stages[c->stage]++;
+    t->handed_in += c->handed_in_s >= t->since_s;
+    add_deadlines(t, c);
+    for (size_t i = 0; i < CASE_NEWS_N; i++) t->news[i] += c->news_s[i] >= t->since_s;
+    return board_batches_add(&t->batches, s);
 }
 
 /* --- tasks ------------------------------------------------------------------------------------ */
@@ -244,15 +174,12 @@ static void add_job(json_t *jobs, const char *name, json_t *says, uint64_t done,
                                           "done", (json_int_t)done, "of", (json_int_t)of));
 }
 
-static enum gz_err jobs_json(struct db *db, const struct today *t, struct time now, json_t *jobs,
-                             uint64_t *records)
+static json_t *jobs_json(const struct today *t)
 {
-    const size_t sending = t->stages[CASE_SENDING], unknown = t->stages[CASE_UNKNOWN];
-    uint64_t     waiting = 0;
-    int64_t      oldest_ms = 0;
-    TRY(lag_received(db, t->since_s * 1000, records));
-    TRY(lag_overdue(db, now.s * 1000, &waiting, &oldest_ms));
-    const uint64_t all = *records > waiting ? *records : waiting;
+    const size_t   sending = t->stages[CASE_SENDING], unknown = t->stages[CASE_UNKNOWN];
+    const uint64_t waiting = t->records.waiting;
+    const uint64_t all = t->records.received > waiting ? t->records.received : waiting;
+    json_t        *jobs = json_array();
     if (waiting > 0)
         add_job(jobs, "固定业务记录",
                 json_sprintf("其余 %llu 条等法院共签", (unsigned long long)waiting), all - waiting,
@@ -263,7 +190,7 @@ static enum gz_err jobs_json(struct db *db, const struct today *t, struct time n
     if (unknown > 0)
         add_job(jobs, "向法院查询结果", json_sprintf("%zu 件没有回音，不会重复提交", unknown), 0,
                 0);
-    return GZ_OK;
+    return jobs;
 }
 
 static void add_news(json_t *list, const char *what, uint64_t n, const char *unit)
@@ -274,13 +201,18 @@ static void add_news(json_t *list, const char *what, uint64_t n, const char *uni
                                         json_sprintf("%llu %s", (unsigned long long)n, unit)));
 }
 
-static json_t *since_json(const struct today *t, uint64_t records)
+static json_t *since_json(const struct today *t)
 {
+    static const char *const news[] = {
+#define CASE_NEWS_WORDS(constant, code, words) words,
+        CASE_NEWS(CASE_NEWS_WORDS)
+#undef CASE_NEWS_WORDS
+    };
     json_t *list = json_array();
-    for (size_t i = 0; i < COUNT_OF(news); i++) add_news(list, news[i].words, t->news[i], "件");
+    for (size_t i = 0; i < CASE_NEWS_N; i++) add_news(list, news[i], t->news[i], "件");
     add_news(list, "交给法院", t->handed_in, "件");
     add_news(list, "复核通过", t->approved, "件");
-    add_news(list, "收到业务记录", records, "条");
+    add_news(list, "收到业务记录", t->records.received, "条");
     return list;
 }
 
@@ -293,37 +225,51 @@ static json_t *next_json(const struct day_calendar *c)
                                          items_json(c->next_n));
 }
 
-static enum gz_err answer_today(struct db *db, const struct today *t, struct time now, json_t **out)
+static json_t *answer_json(const struct today *t)
 {
-    DEFER(json_unref) json_t *jobs = json_array();
-    uint64_t                  records = 0;
-    TRY(jobs_json(db, t, now, jobs, &records));
-    *out = json_pack("{s:o, s:I, s:o, s:o, s:o, s:O, s:o, s:o, s:o}", "today",
+    return json_pack("{s:o, s:I, s:o, s:o, s:o, s:o, s:o, s:o, s:o}", "today",
                      board_date_json(t->day), "must", (json_int_t)count_due(&t->tasks), "groups",
                      groups_json(&t->tasks), "next", next_json(&t->calendar), "days",
-                     days_json(&t->calendar), "jobs", jobs, "since", since_json(t, records),
+                     days_json(&t->calendar), "jobs", jobs_json(t), "since", since_json(t),
                      "batches", board_batches_json(&t->batches), "counts", counts_json(&t->tasks));
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-enum gz_err today_json(const struct board_view *v, const struct robot_waiting *robots,
-                       const struct restored_waiting *restored, struct time now, json_t **out)
+/* What belongs to no suit. */
+static enum gz_err add_others(const struct suits_page *p, struct db *db, const struct permit *who,
+                              struct today *t)
 {
+    struct loan_view        loans = {.bank = p->bank, .db = db, .permit = who};
+    struct robot_waiting    robots;
+    struct restored_waiting restored;
+    TRY(robot_waiting_count(&loans, &robots));
+    TRY(restored_waiting_count(p->site, db, &restored));
+    day_add_others(DAY_ROBOT_ASKS, robots.asks, board_day(robots.asks_ms / 1000), &t->tasks);
+    day_add_others(DAY_SCANS, robots.scans, board_day(robots.scans_ms / 1000), &t->tasks);
+    day_add_others(DAY_ROBOT_STOPPED, robots.stopped, board_day(robots.stopped_ms / 1000),
+                   &t->tasks);
+    day_add_others(DAY_SET_BACK, restored.wants_import, t->day, &t->tasks);
+    day_add_others(DAY_FOUND, restored.found, board_day(restored.found_ms / 1000), &t->tasks);
+    return GZ_OK;
+}
+
+enum gz_err today_json(struct suits_page *p, struct db *db, const struct page_call *call,
+                       json_t **out)
+{
+    const bool reviews = account_may(&call->who, ACT_SUIT_REVIEW);
     DEFER(today_fini)
-    struct today t = {.who = v->who, .day = date_in_beijing(now), .references = json_array()};
+    struct today t = {.account = call->who.id,
+                      .person = reviews ? DAY_REVIEWER : DAY_OFFICER,
+                      .day = date_in_beijing(call->now)};
     t.since_s = beijing_midnight(t.day).s - DAY_S;
     calendar_init(&t.calendar, t.day);
-    TRY(board_each(v, add_case, &t));
-    if (account_may(v->who, ACT_SUIT_DRAFT)) {
+    TRY(suit_board_each(p->board, &call->permit, &(struct board_look){0}, add_case, &t));
+    if (account_may(&call->who, ACT_SUIT_DRAFT)) {
         struct day_loans ready;
-        TRY(suit_board_ready(v->board, v->permit, &ready));
+        TRY(suit_board_ready(p->board, &call->permit, &ready));
         day_add_loans(&ready, t.day, &t.tasks);
     }
-    day_add_others(DAY_ROBOT_ASKS, robots->asks, board_day(robots->asks_ms / 1000), &t.tasks);
-    day_add_others(DAY_SCANS, robots->scans, board_day(robots->scans_ms / 1000), &t.tasks);
-    day_add_others(DAY_ROBOT_STOPPED, robots->stopped, board_day(robots->stopped_ms / 1000),
-                   &t.tasks);
-    day_add_others(DAY_SET_BACK, restored->wants_import, t.day, &t.tasks);
-    day_add_others(DAY_FOUND, restored->found, board_day(restored->found_ms / 1000), &t.tasks);
-    return answer_today(v->l->db, &t, now, out);
+    TRY(add_others(p, db, &call->permit, &t));
+    TRY(shared_figures_get(&p->figures, db, t.since_s, call->now, &t.records));
+    *out = answer_json(&t);
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
 }

@@ -2,9 +2,8 @@
  * follows if it is missed, the dates of two weeks, what the program does and what has happened.
  * data/api/pages/bank/today.json has the members. */
 #pragma once
-#include "api/litigation/case_board.h"
-#include "api/litigation/restored_page.h"
-#include "api/robot_waiting.h"
+#include "api/litigation/suits_page.h"
 
-enum gz_err today_json(const struct board_view *v, const struct robot_waiting *robots,
-                       const struct restored_waiting *restored, struct time now, json_t **out);
+/* db: a session of the caller's. p has a board. */
+enum gz_err today_json(struct suits_page *p, struct db *db, const struct page_call *call,
+                       json_t **out);

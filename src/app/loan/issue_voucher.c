@@ -14,6 +14,10 @@ enum { MEMORY_PER_BYTE = 4, MEMORY_LEAST = 64 * 1024, ENTRY_MEMORY = 4 * ENTRY_S
 static const char *const kinds[] = {"loan.contract", "loan.drawdown", "loan.repayment_plan",
                                     "loan.repayment", CORRECTION_KIND};
 
+#define BY_HAND "，不能合并计算：请改由人工办理，每条记录仍可单独出具证书"
+static const char too_many_records[] = "这笔贷款的记录超过20000条" BY_HAND;
+static const char too_many_notes[] = "这笔贷款的借据超过200笔" BY_HAND;
+
 struct issuing {
     const struct bank          *bank;
     struct db                  *db;
@@ -63,7 +67,7 @@ static enum gz_err note_number(struct issuing *x, struct bytes plain, uint64_t *
     const struct hash h = hash_of(SUITE_GM, plain);
     size_t            i = 0;
     while (i < x->notes_n && !hash_eq(x->notes[i], h)) i++;
-    if (i == VOUCHER_NOTES_MAX) return refuse(x, GZ_LIMIT, "这笔贷款的借据过多");
+    if (i == VOUCHER_NOTES_MAX) return refuse(x, GZ_LIMIT, too_many_notes);
     if (i == x->notes_n) x->notes[x->notes_n++] = h;
     *out = i + 1;
     return GZ_OK;
@@ -205,8 +209,8 @@ static enum gz_err take(void *ctx, const struct found_record *f)
     DEFER(row_free) struct row *r = NULL;
     TRY(note_matter(x, f->matter));
     if (!x->q->every_kind && !is_wanted(x->q, f->record->kind)) return GZ_OK;
-    if (x->rows++ == VOUCHER_RECORDS_MAX) return refuse(x, GZ_LIMIT, "这笔贷款的记录过多");
     if (x->q->until_seq != 0 && f->record->seq > x->q->until_seq) return GZ_OK;
+    if (x->rows++ == VOUCHER_RECORDS_MAX) return refuse(x, GZ_LIMIT, too_many_records);
     if (x->q->until_seq == 0 && (!f->record->has_index || f->record->index >= x->out->log_size)) {
         x->out->unpublished++;
         return GZ_OK;

@@ -3,7 +3,8 @@
 #pragma once
 #include "app/record/find_records.h"
 
-enum { VOUCHER_RECORDS_MAX = 5000, VOUCHER_NOTES_MAX = 200, VOUCHER_FIELDS_MAX = 128 };
+/* 100 notes with monthly plans and repayments have 2,400 records a year. */
+enum { VOUCHER_RECORDS_MAX = 20000, VOUCHER_NOTES_MAX = 200, VOUCHER_FIELDS_MAX = 128 };
 
 struct voucher_query {
     bool         by_contract; /* value is the bank's number of the loan, else the matter's handle */

@@ -138,12 +138,14 @@ enum gz_err loan_facts_read_until(const struct bank *bank, struct db *db, struct
     return read_facts(bank, db, &q, out, &why);
 }
 
-enum gz_err loan_facts_read_contract(const struct bank *bank, struct db *db, struct bytes handle,
-                                     struct loan_facts *out)
+enum gz_err loan_facts_read_contract(const struct bank *bank, struct db *db, bool by_contract,
+                                     struct bytes value, struct loan_facts *out)
 {
-    const struct voucher_query q = {
-        .value = handle, .until_seq = UINT64_MAX, .is_contract_alone = true};
-    const char *why;
+    const struct voucher_query q = {.by_contract = by_contract,
+                                    .value = value,
+                                    .until_seq = UINT64_MAX,
+                                    .is_contract_alone = true};
+    const char                *why;
     return read_facts(bank, db, &q, out, &why);
 }
 

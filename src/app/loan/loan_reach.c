@@ -19,7 +19,7 @@ static enum gz_err read_branch(const struct bank *bank, struct db *db, int64_t m
     struct matter                            m;
     enum gz_err                              e = matter_get_id(db, matter_id, &m);
     if (e == GZ_OK && matter_is_erased(&m)) e = GZ_ERASED;
-    if (e == GZ_OK) e = loan_facts_read_contract(bank, db, bytes_str(m.handle), &f);
+    if (e == GZ_OK) e = loan_facts_read_contract(bank, db, false, bytes_str(m.handle), &f);
     if (e != GZ_OK) return e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY ? e : GZ_MISSING;
     const struct voucher_record *contract = loan_fact_record(&f, "loan.contract", 0);
     keep_name(loan_fact(&f, contract, "lender"), out->lender);

@@ -69,8 +69,9 @@ static void print_list(const json_t *answer)
     printf("逾期未起诉 %zu 笔\n", json_array_size(loans));
     for (size_t i = 0; i < json_array_size(loans); i++) {
         const json_t *l = json_array_get(loans, i);
-        printf("  %s  %s  %s元\n", json_member_str(l, "contract_no"),
-               json_member_str(l, "borrower"), json_member_str(l, "total"));
+        const char   *total = json_member_str(l, "total");
+        printf("  %s  %s  %s%s\n", json_member_str(l, "contract_no"),
+               json_member_str(l, "borrower"), total, total[0] == 0 ? "" : "元");
         print_findings(l);
     }
 }

@@ -714,11 +714,38 @@ static const char version_25[] = "CREATE TABLE loan_branch ("
                                  "CREATE INDEX record_branch_matter ON record (matter_id, id)"
                                  " WHERE kind IN ('loan.contract', 'evidence.correction');";
 
+/* Loans at which something has changed that lists show (loan_change.h). Triggers note it, so that
+ * nobody who writes can forget to. State 5: a first draft is under way. An overview of the basis 0
+ * was forgotten; a wrapped key of one byte is that of a loan that was destroyed. */
+#define NOTE_CHANGE(name, event, loan)                                                             \
+    "CREATE TRIGGER " name " AFTER " event " BEGIN INSERT INTO loan_change (place, matter_id)"     \
+    " SELECT (SELECT coalesce(max(place), 0) + 1 FROM loan_change), " loan                         \
+    " ON CONFLICT (matter_id) DO UPDATE SET place = excluded.place; END;"
+#define OF_ROW          "NEW.matter_id WHERE true"
+#define OF_TASK(of_row) "matter_id FROM filing WHERE id = " of_row ".filing_id"
+// clang-format off
+static const char version_26[] =
+    "CREATE TABLE loan_change ("
+    " place INTEGER PRIMARY KEY,"
+    " matter_id INTEGER NOT NULL UNIQUE REFERENCES matter (id)"
+    ") STRICT;"
+    NOTE_CHANGE("suit_added", "INSERT ON suit WHEN NEW.state <> 5", OF_ROW)
+    NOTE_CHANGE("suit_set", "UPDATE ON suit", OF_ROW)
+    NOTE_CHANGE("filing_added", "INSERT ON filing", OF_ROW)
+    NOTE_CHANGE("filing_set", "UPDATE ON filing", OF_ROW)
+    NOTE_CHANGE("task_added", "INSERT ON filing_task", OF_TASK("NEW"))
+    NOTE_CHANGE("task_set", "UPDATE ON filing_task", OF_TASK("NEW"))
+    NOTE_CHANGE("task_done", "DELETE ON filing_task", OF_TASK("OLD"))
+    NOTE_CHANGE("overview_forgotten", "INSERT ON overview WHEN NEW.basis = 0", OF_ROW)
+    NOTE_CHANGE("matter_destroyed", "UPDATE OF wrapped_key ON matter"
+                " WHEN length(NEW.wrapped_key) = 1", "NEW.id WHERE true");
+// clang-format on
+
 static const char *const bank_steps[] = {
     version_1,  version_2,  version_3,  version_4,  version_5,  version_6,  version_7,
     version_8,  version_9,  version_10, version_11, version_12, version_13, version_14,
     version_15, version_16, version_17, version_18, version_19, version_20, version_21,
-    version_22, version_23, version_24, version_25};
+    version_22, version_23, version_24, version_25, version_26};
 
 /* The courts' platform has records as a bank does, and filings beside them. */
 static const char *const court_steps[] = {

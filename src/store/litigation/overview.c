@@ -142,7 +142,7 @@ enum gz_err overview_uncollected(struct db *db, size_t max, overview_visitor vis
 
 /* --- what is stale ---------------------------------------------------------------------------- */
 
-static const int64_t form_step = INT64_C(1) << 40; /* more than filings of a suit come to */
+static const uint64_t form_step = UINT64_C(1) << 40; /* more than filings of a suit come to */
 
 static enum gz_err visit_stale(struct statement *q, overview_visitor visit, void *ctx, size_t *all)
 {
@@ -160,46 +160,66 @@ static enum gz_err visit_stale(struct statement *q, overview_visitor visit, void
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-/* A wrapped key of one byte is that of a loan that was destroyed. */
+/* A wrapped key of one byte is that of a loan that was destroyed. The parameters of both: the round
+ * or the form, what `which` and `end` ask for, and the two states in which a suit does not stand.
+ */
+#define STALE_LOANS(which, end)                                                                    \
+    "SELECT m.id, 0, m.last_seq, ?1, count(*) OVER (), coalesce(o.place, 0)"                       \
+    " FROM matter m LEFT JOIN overview o ON o.matter_id = m.id AND o.suit_id = 0"                  \
+    " WHERE m.id IN (SELECT matter_id FROM record WHERE kind = 'loan.notice'" which ")"            \
+    " AND CASE WHEN length(m.wrapped_key) = 1 THEN coalesce(length(o.sealed), 0) > 0"              \
+    "  ELSE o.basis IS NOT m.last_seq OR o.round IS NOT ?1 END"                                    \
+    " AND (length(m.wrapped_key) = 1 OR NOT EXISTS"                                                \
+    "  (SELECT 1 FROM suit s WHERE s.matter_id = m.id AND s.state NOT IN (?3, ?4)))" end
+#define STALE_SUITS(which, end)                                                                    \
+    "SELECT s.matter_id, s.id, s.drafted_ms + m.last_seq, s.filed, count(*) OVER (),"              \
+    " coalesce(o.place, 0) FROM"                                                                   \
+    " (SELECT id, matter_id, drafted_ms,"                                                          \
+    "   (SELECT ?1 + coalesce(sum(f.version * 16 + f.state), 0) FROM filing f"                     \
+    "    WHERE f.suit_id = suit.id) AS filed FROM suit WHERE state <> ?4" which ") s"              \
+    " JOIN matter m ON m.id = s.matter_id"                                                         \
+    " LEFT JOIN overview o ON o.matter_id = s.matter_id AND o.suit_id = s.id"                      \
+    " WHERE CASE WHEN length(m.wrapped_key) = 1 THEN coalesce(length(o.sealed), 0) > 0"            \
+    "  ELSE o.basis IS NOT s.drafted_ms + m.last_seq OR o.round IS NOT s.filed END" end
+
+static enum gz_err ask_stale(struct db *db, const char *sql, uint64_t round, uint64_t asked,
+                             struct statement *q)
+{
+    TRY(statement_read(db, sql, q));
+    bind_u64(q, round);
+    bind_u64(q, asked);
+    bind_i64(q, SUIT_DROPPED);
+    bind_i64(q, SUIT_DRAFTING);
+    return GZ_OK;
+}
+
 enum gz_err overview_stale_loans(struct db *db, uint64_t round, size_t max, overview_visitor visit,
                                  void *ctx, size_t *all)
 {
-    static const char sql[] =
-        "SELECT m.id, 0, m.last_seq, ?1, count(*) OVER (), coalesce(o.place, 0)"
-        " FROM matter m LEFT JOIN overview o ON o.matter_id = m.id AND o.suit_id = 0"
-        " WHERE m.id IN (SELECT matter_id FROM record WHERE kind = 'loan.notice')"
-        " AND CASE WHEN length(m.wrapped_key) = 1 THEN coalesce(length(o.sealed), 0) > 0"
-        "  ELSE o.basis IS NOT m.last_seq OR o.round IS NOT ?1 END"
-        " AND (length(m.wrapped_key) = 1 OR NOT EXISTS"
-        "  (SELECT 1 FROM suit s WHERE s.matter_id = m.id AND s.state NOT IN (?, ?)))"
-        " ORDER BY coalesce(o.place, 0), m.id LIMIT ?";
+    static const char sql[] = STALE_LOANS("", " ORDER BY coalesce(o.place, 0), m.id LIMIT ?2");
     DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_u64(&q, round);
-    bind_i64(&q, SUIT_DROPPED);
-    bind_i64(&q, SUIT_DRAFTING);
-    bind_u64(&q, max);
+    TRY(ask_stale(db, sql, round, max, &q));
     return visit_stale(&q, visit, ctx, all);
 }
 
 enum gz_err overview_stale_suits(struct db *db, size_t max, overview_visitor visit, void *ctx,
                                  size_t *all)
 {
-    static const char sql[] =
-        "SELECT s.matter_id, s.id, s.drafted_ms + m.last_seq, s.filed, count(*) OVER (),"
-        " coalesce(o.place, 0) FROM"
-        " (SELECT id, matter_id, drafted_ms,"
-        "   (SELECT ? + coalesce(sum(f.version * 16 + f.state), 0) FROM filing f"
-        "    WHERE f.suit_id = suit.id) AS filed FROM suit WHERE state <> ?) s"
-        " JOIN matter m ON m.id = s.matter_id"
-        " LEFT JOIN overview o ON o.matter_id = s.matter_id AND o.suit_id = s.id"
-        " WHERE CASE WHEN length(m.wrapped_key) = 1 THEN coalesce(length(o.sealed), 0) > 0"
-        "  ELSE o.basis IS NOT s.drafted_ms + m.last_seq OR o.round IS NOT s.filed END"
-        " ORDER BY coalesce(o.place, 0), s.id LIMIT ?";
+    static const char sql[] = STALE_SUITS("", " ORDER BY coalesce(o.place, 0), s.id LIMIT ?2");
     DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, OVERVIEW_FORM * form_step);
-    bind_i64(&q, SUIT_DRAFTING);
-    bind_u64(&q, max);
+    TRY(ask_stale(db, sql, OVERVIEW_FORM * form_step, max, &q));
     return visit_stale(&q, visit, ctx, all);
+}
+
+enum gz_err overview_stale_of(struct db *db, int64_t matter_id, uint64_t round,
+                              overview_visitor visit, void *ctx)
+{
+    static const char                     suits[] = STALE_SUITS(" AND matter_id = ?2", "");
+    static const char                     loan[] = STALE_LOANS(" AND matter_id = ?2", "");
+    DEFER(statement_end) struct statement of_suits = {0}, of_loan = {0};
+    size_t                                all;
+    TRY(ask_stale(db, suits, OVERVIEW_FORM * form_step, (uint64_t)matter_id, &of_suits));
+    TRY(visit_stale(&of_suits, visit, ctx, &all));
+    TRY(ask_stale(db, loan, round, (uint64_t)matter_id, &of_loan));
+    return visit_stale(&of_loan, visit, ctx, &all);
 }

@@ -5,7 +5,7 @@
 #include "base/buf.h"
 #include "store/db/db.h"
 
-enum { OVERVIEW_FORM = 4 }; /* raised where another program shall make all anew */
+enum { OVERVIEW_FORM = 5 }; /* raised where another program shall make all anew */
 
 struct overview {
     int64_t    matter_id, suit_id; /* suit_id 0: of the loan itself */
@@ -41,3 +41,6 @@ enum gz_err overview_stale_loans(struct db *db, uint64_t round, size_t max, over
                                  void *ctx, size_t *all);
 enum gz_err overview_stale_suits(struct db *db, size_t max, overview_visitor visit, void *ctx,
                                  size_t *all);
+/* The same of one loan and its suits, suits first, without a look at any other. */
+enum gz_err overview_stale_of(struct db *db, int64_t matter_id, uint64_t round,
+                              overview_visitor visit, void *ctx);

@@ -172,24 +172,41 @@ enum gz_err suit_list_matter(struct db *db, int64_t matter_id, suit_visitor visi
     return visit_suits(&q, visit, ctx);
 }
 
-enum gz_err suit_list_heads(struct db *db, suit_head_visitor visit, void *ctx)
+#define HEADS                                                                                      \
+    "SELECT s.id, s.matter_id, s.reference, s.state, s.drafted_by, s.drafted_ms,"                  \
+    " coalesce(s.approved_ms, 0), a.person FROM suit s JOIN account a ON a.id = s.drafted_by"
+
+static enum gz_err visit_heads(struct statement *q, suit_head_visitor visit, void *ctx)
 {
-    static const char sql[] =
-        "SELECT s.id, s.matter_id, s.reference, s.state, s.drafted_ms, a.person FROM suit s"
-        " JOIN account a ON a.id = s.drafted_by ORDER BY s.id DESC";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
-    while ((e = statement_row(&q)) == GZ_OK) {
-        struct suit_head s = {.id = column_i64(&q, 0),
-                              .matter_id = column_i64(&q, 1),
-                              .state = (enum suit_state)column_i64(&q, 3),
-                              .drafted_ms = column_i64(&q, 4),
-                              .drafted_by = column_bytes(&q, 5)};
-        TRY(column_text(&q, 2, s.reference, sizeof s.reference));
+    enum gz_err e;
+    while ((e = statement_row(q)) == GZ_OK) {
+        struct suit_head s = {.id = column_i64(q, 0),
+                              .matter_id = column_i64(q, 1),
+                              .state = (enum suit_state)column_i64(q, 3),
+                              .drafted_by = column_i64(q, 4),
+                              .drafted_ms = column_i64(q, 5),
+                              .approved_ms = column_i64(q, 6),
+                              .drafter = column_bytes(q, 7)};
+        TRY(column_text(q, 2, s.reference, sizeof s.reference));
         TRY(visit(ctx, &s));
     }
     return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err suit_list_heads(struct db *db, suit_head_visitor visit, void *ctx)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, HEADS " ORDER BY s.id DESC", &q));
+    return visit_heads(&q, visit, ctx);
+}
+
+enum gz_err suit_list_matter_heads(struct db *db, int64_t matter_id, suit_head_visitor visit,
+                                   void *ctx)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, HEADS " WHERE s.matter_id = ? ORDER BY s.id DESC", &q));
+    bind_i64(&q, matter_id);
+    return visit_heads(&q, visit, ctx);
 }
 
 enum gz_err suit_list_candidates(struct db *db, matter_visitor visit, void *ctx)

@@ -46,12 +46,14 @@ struct suit_head {
     int64_t         id, matter_id;
     char            reference[SUIT_REFERENCE_MAX + 1];
     enum suit_state state;
-    int64_t         drafted_ms;
-    struct bytes    drafted_by; /* the person's name; lives until the next one */
+    int64_t         drafted_by, drafted_ms, approved_ms; /* as of struct suit */
+    struct bytes    drafter; /* the person's name; lives until the next one */
 };
 /* Newest first. */
 typedef enum gz_err (*suit_head_visitor)(void *ctx, const struct suit_head *s);
 enum gz_err suit_list_heads(struct db *db, suit_head_visitor visit, void *ctx);
+enum gz_err suit_list_matter_heads(struct db *db, int64_t matter_id, suit_head_visitor visit,
+                                   void *ctx);
 
 /* Matters of which a notice (催收) was recorded, and that have no suit but dropped ones, or one
  * whose first draft never came to its end. */

@@ -2,6 +2,7 @@
  * only. */
 #include "store/litigation/overview.h"
 
+#include "store/litigation/loan_change.h"
 #include "store/litigation/suit.h"
 #include "store/people/account.h"
 #include "store/store_fixture.h"
@@ -145,6 +146,10 @@ static void a_suit_takes_the_loan_s_place(void **state)
     assert_ok(suit_set(db, &suit));
     struct seen s = stale_suits();
     assert_true(stale_loans(ROUND, &all).n == 0 && s.n == 1 && s.list[0].suit_id == suit.id);
+    struct seen own = {0};
+    assert_ok(overview_stale_of(db, m.id, ROUND, see_overview, &own));
+    assert_true(own.n == 1 && own.list[0].suit_id == suit.id);
+    assert_true(own.list[0].basis == s.list[0].basis && own.list[0].round == s.list[0].round);
     put_overview(s.list[0], "in brief");
     assert_int_equal(stale_suits().n, 0);
     suit.drafted_ms = 6;
@@ -174,12 +179,59 @@ static void changes_come_in_their_order(void **state)
     assert_true(s.list[0].matter_id == m[2].id && s.list[1].matter_id == m[0].id);
 }
 
+static enum gz_err see_matter(void *ctx, int64_t matter_id)
+{
+    return see_overview(ctx, &(struct overview){.matter_id = matter_id});
+}
+
+static void news_name_the_loans_to_look_at(void **state)
+{
+    struct matter late, other, sound;
+    struct seen   news = {0}, stale = {0}, changed = {0};
+    int64_t       record = 0, place = 0;
+    (void)state;
+    assert_ok(db_begin(db));
+    add_matter(1, &late);
+    add_matter(2, &other);
+    add_matter(3, &sound);
+    take_notice(4, &late);
+    take_notice(5, &other);
+    assert_ok(loan_records_last(db, &record));
+    assert_ok(take_in(6, &sound, NULL));
+    assert_ok(take_in(7, &late, NULL));
+    for (int i = 0; i < 2; i++) assert_ok(loan_records_after(db, &record, see_matter, &news));
+    assert_true(news.n == 1 && news.list[0].matter_id == late.id);
+
+    assert_ok(overview_stale_of(db, sound.id, ROUND, see_overview, &stale));
+    assert_ok(overview_stale_of(db, late.id, ROUND, see_overview, &stale));
+    assert_true(stale.n == 1 && stale.list[0].matter_id == late.id);
+    put_overview(stale.list[0], "x");
+    assert_ok(overview_stale_of(db, late.id, ROUND, see_overview, &stale));
+    assert_ok(loan_changes_after(db, &place, see_matter, &changed));
+    assert_true(stale.n == 1 && changed.n == 0);
+
+    for (size_t i = 1; i <= 2; i++) {
+        assert_ok(overview_forget_loan(db, late.id));
+        assert_ok(loan_changes_after(db, &place, see_matter, &changed));
+        assert_true(changed.n == i && changed.list[i - 1].matter_id == late.id);
+    }
+    assert_ok(matter_set_key(db, &other)); /* wrapped anew, as all are with a new master key */
+    sound.wrapped_key[0] = 0;
+    sound.wrapped_key_n = MATTER_ERASED_SIZE;
+    assert_ok(matter_set_key(db, &sound));
+    assert_ok(loan_changes_after(db, &place, see_matter, &changed));
+    assert_true(changed.n == 3 && changed.list[2].matter_id == sound.id);
+    assert_ok(db_commit(db));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         STORE_TEST(a_loan_is_stale_until_it_is_made),
         STORE_TEST(what_was_forgotten_while_it_was_made_is_made_again),
-        STORE_TEST(a_destroyed_loan_is_made_once_more), STORE_TEST(a_suit_takes_the_loan_s_place),
-        STORE_TEST(changes_come_in_their_order)};
+        STORE_TEST(a_destroyed_loan_is_made_once_more),
+        STORE_TEST(a_suit_takes_the_loan_s_place),
+        STORE_TEST(changes_come_in_their_order),
+        STORE_TEST(news_name_the_loans_to_look_at)};
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;
 }

@@ -4,22 +4,27 @@ import { useRoute, useRouter } from 'vue-router'
 import Blank from '../common/Blank.vue'
 import Units from '../common/Units.vue'
 import { sentTimes } from '../common/acts'
-import { taken } from '../common/client'
 import { yuan } from '../common/format'
 import { useKeys } from '../common/keys'
-import { useLoad } from '../common/load'
 import { may, session } from '../common/session'
 import { CASE_STATES } from '../common/states'
 import FilingCase from './FilingCase.vue'
 import FilingRows from './FilingRows.vue'
 import HandIn from './HandIn.vue'
 import { bank } from './client'
+import { useFollowed } from './followed'
 import { useToday, type Schemas } from './today'
 
-const board = useLoad(() => taken(bank.GET('/api/filings')), 30)
+const board = useFollowed(
+  '/api/filings',
+  () => bank.GET('/api/filings'),
+  (shown, news) => {
+    if (!news.gone) return news
+    const told = new Set([...news.gone, ...news.cases.map((c) => c.reference)])
+    return { ...news, cases: [...news.cases, ...shown.cases.filter((c) => !told.has(c.reference))] }
+  },
+)
 const counts = useToday()
-/** What is on its way has its answer within seconds. */
-board.follow(3, () => cases.value.some((c) => c.stage === 'sending'))
 const route = useRoute()
 const router = useRouter()
 const today = computed(() => session.value!.today)

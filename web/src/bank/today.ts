@@ -1,8 +1,8 @@
 import { inject, provide, type InjectionKey } from 'vue'
 import type { components } from '../api/bank'
-import { taken } from '../common/client'
-import { useLoad, type Loaded } from '../common/load'
+import type { Loaded } from '../common/load'
 import { bank } from './client'
+import { useFollowed } from './followed'
 
 export type Schemas = components['schemas']
 export type Today = Schemas['Today']
@@ -11,7 +11,7 @@ const key: InjectionKey<Loaded<Today>> = Symbol('today')
 
 /** The frame asks once for its counts and for the first page. */
 export const provideToday = (): Loaded<Today> => {
-  const today = useLoad(() => taken(bank.GET('/api/today')), 60)
+  const today = useFollowed<Today>('/api/today', () => bank.GET('/api/today'))
   provide(key, today)
   return today
 }

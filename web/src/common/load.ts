@@ -7,8 +7,8 @@ export interface Loaded<T> {
   isLoading: Ref<boolean>
   reload: () => Promise<void>
   /** Asks again every so many seconds as long as `moves` says so; never while nobody looks, or while
-   * an answer is on its way, as behind the sign-in. */
-  follow: (everySeconds: number, moves?: () => boolean) => void
+   * an answer is on its way, as behind the sign-in. `again`: in place of `reload`. */
+  follow: (everySeconds: number, moves?: () => boolean, again?: () => Promise<void>) => void
 }
 
 /** What a page shows: asked at once, and again on `reload` or every so many seconds. */
@@ -32,9 +32,14 @@ export const useLoad = <T>(ask: () => Promise<T>, everySeconds = 0): Loaded<T> =
     }
   }
   void reload()
-  const follow = (seconds: number, moves = () => true) => {
-    const isDue = () => !document.hidden && !isLoading.value && moves()
-    const timer = setInterval(() => isDue() && void reload(), seconds * 1000)
+  const follow = (seconds: number, moves = () => true, again = reload) => {
+    let isAsking = false
+    const askIfDue = async () => {
+      if (document.hidden || isLoading.value || isAsking || !moves()) return
+      isAsking = true
+      await again().finally(() => (isAsking = false))
+    }
+    const timer = setInterval(() => void askIfDue(), seconds * 1000)
     onUnmounted(() => clearInterval(timer))
   }
   if (everySeconds > 0) follow(everySeconds)

@@ -1,4 +1,8 @@
 app_sources += files(
+  'board_value.c',
+  'case_row.c',
+  'kept_suit.c',
+  'record_figures.c',
   'suit_board.c',
   'suit_overview.c',
   'suit_standing.c',

@@ -5,71 +5,97 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/board/board_value.h"
+#include "app/litigation/board/case_row.h"
 #include "app/litigation/board/suit_overview.h"
 #include "app/loan/loan_reach.h"
-#include "base/date.h"
+#include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
-#include "store/litigation/suit.h"
+#include "store/litigation/court_feed.h"
+#include "store/litigation/loan_change.h"
 
 enum loan_result { RESULT_NONE, RESULT_READY, RESULT_ATTENTION, RESULT_STOP, RESULTS };
 static const char *const result_names[RESULTS] = {"", "ready", "attention", "stop"};
 
-struct board_row {
-    int64_t          matter_id, suit_id;
+/* Whose a row is. */
+struct row_owner {
+    bool               is_known; /* false: the loan was destroyed, or cannot be read */
+    struct loan_branch lent_by;
+};
+struct listed_loan {
+    int64_t          matter_id;
     uint64_t         place;
     int64_t          ends; /* day since 1970 on which the first right ends; INT64_MAX: unknown */
     enum loan_result result;
+    bool             is_sued, is_stale; /* stale: its owner has to be looked up */
     struct money     total;
-    char             id[ENTRY_MATTER_SIZE + 1];   /* of a loan */
-    enum { UNPLACED, PLACED, OF_NOBODY } placing; /* is its branch known? */
-    struct loan_branch lent_by;
-    char              *text; /* members of its JSON, without the braces; NULL: nothing to list */
-    bool               is_changed;
+    char            *text; /* members of its JSON; NULL: nothing to list */
+    char             id[ENTRY_MATTER_SIZE + 1];
+    struct row_owner owner;
+};
+struct listed_suit {
+    bool             is_stale; /* it has to be renewed, and its owner looked up */
+    struct kept_suit kept;
+    struct row_owner owner;
 };
 
 struct suit_board {
     const struct bank *bank;
+    _Atomic size_t     left;
     pthread_mutex_t    lock; /* over all below */
     struct db         *db;
-    uint64_t           place;
-    int64_t            branch_record; /* the last that its rows' branches take into account */
-    bool               has_unplaced;
-    size_t             n, cap;
-    struct board_row  *rows;   /* by suit and matter */
-    struct board_row **by_end; /* n of them, those first whose right ends first */
-    _Atomic size_t     left;
+
+    /* How far it has followed the database. */
+    bool       has_begun;
+    uint64_t   place; /* of overviews */
+    int64_t    change, branch_record;
+    struct buf policy; /* the courts' rules as they came */
+    json_t    *rules;
+
+    bool                 has_stale, is_unsorted;
+    size_t               loans_n, loans_cap;
+    struct listed_loan  *loans;  /* by matter */
+    struct listed_loan **by_end; /* loans_n of them, those first whose right ends first */
+    size_t               suits_n;
+    struct listed_suit **suits; /* by id; NULL: there is none */
+    uint64_t             stamp; /* of the newest change */
+    uint64_t             whole; /* whoever has looked before this stamp needs all again */
 };
 
 enum gz_err suit_board_new(const struct bank *bank, struct suit_board **out)
 {
     DEFER(suit_board_free) struct suit_board *b = calloc(1, sizeof *b);
+    uint8_t                                   run[8];
     if (b == NULL) return GZ_MEMORY;
     b->bank = bank;
     (void)pthread_mutex_init(&b->lock, NULL);
+    random_bytes(run, sizeof run); /* so that no stamp of another run is taken for one of this */
+    b->stamp = b->whole = (read_be64(run) >> 2) + 1;
     TRY(db_session_open(bank->pool, &b->db));
     *out = b;
     b = NULL;
     return GZ_OK;
 }
 
-static void wipe_row(struct board_row *r)
+void suit_board_free(struct suit_board **board)
 {
-    if (r->text != NULL) explicit_bzero(r->text, strlen(r->text));
-    free(r->text);
-    r->text = NULL;
-}
-
-void suit_board_free(struct suit_board **b)
-{
-    if (*b == NULL) return;
-    for (size_t i = 0; i < (*b)->n; i++) wipe_row(&(*b)->rows[i]);
-    (void)pthread_mutex_destroy(&(*b)->lock);
-    db_close(&(*b)->db);
-    free((*b)->rows);
-    free((void *)(*b)->by_end);
-    free(*b);
-    *b = NULL;
+    struct suit_board *b = *board;
+    if (b == NULL) return;
+    for (size_t i = 0; i < b->loans_n; i++) json_members_free(&b->loans[i].text);
+    for (size_t i = 0; i < b->suits_n; i++) {
+        if (b->suits[i] != NULL) kept_suit_fini(&b->suits[i]->kept);
+        free(b->suits[i]);
+    }
+    (void)pthread_mutex_destroy(&b->lock);
+    db_close(&b->db);
+    buf_fini(&b->policy);
+    json_decref(b->rules);
+    free(b->loans);
+    free((void *)b->by_end);
+    free((void *)b->suits);
+    free(b);
+    *board = NULL;
 }
 
 void suit_board_set_left(struct suit_board *b, size_t left)
@@ -82,305 +108,335 @@ static void unlock_board(pthread_mutex_t **lock)
     pthread_mutex_unlock(*lock);
 }
 
-/* --- taking over what was made anew ----------------------------------------------------------- */
+/* --- loans ------------------------------------------------------------------------------------ */
 
-static enum gz_err read_row(json_t *json, struct board_row *r)
+/* row NULL: there is nothing to list any more. */
+static enum gz_err add_loan(struct suit_board *b, const struct overview *o, const json_t *row)
 {
-    struct date   day;
-    const json_t *expiry = json_object_get(json, "expiry");
-    (void)snprintf(r->id, sizeof r->id, "%s", json_member_str(json, "id"));
-    if (date_decode(bytes_str(json_member_str(expiry, "on")), &day) == GZ_OK)
-        r->ends = date_to_days(day);
-    for (int i = RESULT_READY; i < RESULTS; i++)
-        if (strcmp(json_member_str(json, "result"), result_names[i]) == 0) r->result = i;
-    (void)(money_decode(bytes_str(json_member_str(json, "total")), &r->total) == GZ_OK);
-    r->is_changed = json_is_true(json_object_get(json, "is_changed"));
-    json_object_del(json, "lender"); /* which earlier versions kept there */
-    char *text = json_dumps(json, JSON_COMPACT);
-    if (text == NULL) return GZ_MEMORY;
-    const size_t n = strlen(text);
-    memmove(text, text + 1, n - 2);
-    text[n - 2] = 0;
-    r->text = text;
-    return GZ_OK;
-}
-
-static enum gz_err make_room(struct suit_board *b)
-{
-    if (b->n < b->cap) return GZ_OK;
-    const size_t      cap = b->cap == 0 ? 1024 : 2 * b->cap;
-    struct board_row *rows = realloc(b->rows, cap * sizeof *rows);
-    if (rows == NULL) return GZ_MEMORY;
-    b->rows = rows;
-    b->cap = cap;
-    return GZ_OK;
-}
-
-/* One that cannot be opened is not listed; a destroyed one is among them. */
-static enum gz_err take_change(void *ctx, const struct overview *o)
-{
-    struct suit_board        *b = ctx;
-    DEFER(json_unref) json_t *json = NULL;
-    struct board_row r = {.matter_id = o->matter_id, .suit_id = o->suit_id, .ends = INT64_MAX};
-    TRY(make_room(b));
-    if (o->sealed.n > 0) {
-        const enum gz_err e = overview_open(b->bank, b->db, o, &json, NULL);
-        if (e != GZ_OK && e != GZ_ERASED && e != GZ_CORRUPT) return e;
-        if (e == GZ_OK) TRY(read_row(json, &r));
+    if (b->loans_n == b->loans_cap) {
+        const size_t        cap = b->loans_cap == 0 ? 1024 : 2 * b->loans_cap;
+        struct listed_loan *loans = reallocarray(b->loans, cap, sizeof *loans);
+        if (loans == NULL) return GZ_MEMORY;
+        b->loans = loans;
+        b->loans_cap = cap;
     }
-    r.place = b->place = o->place;
-    b->rows[b->n++] = r;
-    b->has_unplaced = true;
+    b->is_unsorted = b->has_stale = true;
+    const struct date  ends = board_date(json_object_get(row, "expiry"), "on");
+    struct listed_loan l = {.matter_id = o->matter_id,
+                            .place = o->place,
+                            .ends = ends.year == 0 ? INT64_MAX : date_to_days(ends),
+                            .is_stale = true,
+                            .text = row == NULL ? NULL : json_members_text(row)};
+    if (row != NULL && l.text == NULL) return GZ_MEMORY;
+    (void)snprintf(l.id, sizeof l.id, "%s", json_member_str(row, "id"));
+    for (int i = RESULT_READY; i < RESULTS; i++)
+        if (strcmp(json_member_str(row, "result"), result_names[i]) == 0) l.result = i;
+    (void)(money_decode(json_member_bytes(row, "total"), &l.total) == GZ_OK);
+    b->loans[b->loans_n++] = l;
     return GZ_OK;
 }
 
-static int compare_ids(const struct board_row *a, const struct board_row *b)
+static int by_matter(const void *a, const void *b)
 {
-    if (a->suit_id != b->suit_id) return a->suit_id < b->suit_id ? -1 : 1;
-    return a->matter_id < b->matter_id ? -1 : a->matter_id > b->matter_id;
+    const struct listed_loan *x = a, *y = b;
+    return x->matter_id < y->matter_id ? -1 : x->matter_id > y->matter_id;
 }
 
-static int by_ids(const void *a, const void *b)
+static int by_matter_and_place(const void *a, const void *b)
 {
-    const struct board_row *x = a, *y = b;
-    const int               order = compare_ids(x, y);
+    const struct listed_loan *x = a, *y = b;
+    const int                 order = by_matter(x, y);
     return order != 0 ? order : x->place < y->place ? -1 : x->place > y->place;
 }
 
 static int by_end(const void *a, const void *b)
 {
-    const struct board_row *x = *(struct board_row *const *)a, *y = *(struct board_row *const *)b;
-    return x->ends != y->ends ? (x->ends < y->ends ? -1 : 1) : compare_ids(x, y);
+    const struct listed_loan *x = *(struct listed_loan *const *)a;
+    const struct listed_loan *y = *(struct listed_loan *const *)b;
+    return x->ends != y->ends ? (x->ends < y->ends ? -1 : 1) : by_matter(x, y);
 }
 
-/* Of each loan and suit the newest stays. */
-static enum gz_err sort_rows(struct suit_board *b)
+/* Of each loan the newest stays. */
+static enum gz_err sort_loans(struct suit_board *b)
 {
     size_t kept = 0;
-    qsort(b->rows, b->n, sizeof *b->rows, by_ids);
-    for (size_t i = 0; i < b->n; i++) {
-        const bool is_last = i + 1 == b->n || compare_ids(&b->rows[i], &b->rows[i + 1]) != 0;
-        if (is_last && b->rows[i].text != NULL) b->rows[kept++] = b->rows[i];
-        else wipe_row(&b->rows[i]);
+    qsort(b->loans, b->loans_n, sizeof *b->loans, by_matter_and_place);
+    for (size_t i = 0; i < b->loans_n; i++) {
+        struct listed_loan *l = &b->loans[i];
+        const bool          is_last = i + 1 == b->loans_n || l[1].matter_id != l->matter_id;
+        if (is_last && l->text != NULL) b->loans[kept++] = *l;
+        else json_members_free(&l->text);
     }
-    b->n = kept;
-    struct board_row **list = realloc((void *)b->by_end, (kept + 1) * sizeof *list);
+    b->loans_n = kept;
+    struct listed_loan **list = reallocarray((void *)b->by_end, kept + 1, sizeof(void *));
     if (list == NULL) return GZ_MEMORY;
-    for (size_t i = 0; i < kept; i++) list[i] = &b->rows[i];
+    for (size_t i = 0; i < kept; i++) list[i] = &b->loans[i];
+    qsort((void *)list, kept, sizeof(void *), by_end);
     b->by_end = list;
-    if (kept > 0) qsort((void *)list, kept, sizeof *list, by_end);
+    b->is_unsorted = false;
     return GZ_OK;
 }
 
-static enum gz_err take_changes(struct suit_board *b)
+static struct listed_loan *find_loan(const struct suit_board *b, int64_t matter_id)
+{
+    const struct listed_loan key = {.matter_id = matter_id};
+    return b->loans_n == 0 ? NULL : bsearch(&key, b->loans, b->loans_n, sizeof key, by_matter);
+}
+
+/* --- suits ------------------------------------------------------------------------------------ */
+
+/* The suit of this id, which is about to change; made where it is new. */
+static enum gz_err touch_suit(struct suit_board *b, int64_t id, struct kept_suit **out)
+{
+    if (id <= 0) return GZ_CORRUPT;
+    const size_t at = (size_t)id;
+    if (at >= b->suits_n) {
+        struct listed_suit **suits = reallocarray((void *)b->suits, at + 1, sizeof(void *));
+        if (suits == NULL) return GZ_MEMORY;
+        while (b->suits_n <= at) suits[b->suits_n++] = NULL;
+        b->suits = suits;
+    }
+    if (b->suits[at] == NULL) b->suits[at] = calloc(1, sizeof(struct listed_suit));
+    if (b->suits[at] == NULL) return GZ_MEMORY;
+    b->suits[at]->is_stale = b->has_stale = true;
+    *out = &b->suits[at]->kept;
+    return GZ_OK;
+}
+
+static enum gz_err take_head(void *ctx, const struct suit_head *head)
+{
+    struct kept_suit *s;
+    TRY(touch_suit(ctx, head->id, &s));
+    return kept_suit_set_head(s, head);
+}
+
+/* --- following the database ------------------------------------------------------------------- */
+
+/* One that cannot be opened is not listed; a destroyed one is among them. */
+static enum gz_err take_overview(void *ctx, const struct overview *o)
+{
+    struct suit_board *b = ctx;
+    struct kept_suit  *s;
+    json_t            *opened = NULL;
+    const enum gz_err  e =
+        o->sealed.n == 0 ? GZ_ERASED : overview_open(b->bank, b->db, o, &opened, NULL);
+    if (e != GZ_OK && e != GZ_ERASED && e != GZ_CORRUPT) return e;
+    DEFER(json_unref) json_t *row = e == GZ_OK ? opened : NULL;
+    json_object_del(row, "lender"); /* which earlier versions kept there */
+    if (o->suit_id == 0) TRY(add_loan(b, o, row));
+    else {
+        TRY(touch_suit(b, o->suit_id, &s));
+        TRY(kept_suit_set_brief(s, row));
+    }
+    b->place = o->place;
+    return GZ_OK;
+}
+
+static enum gz_err take_overviews(struct suit_board *b)
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(b->bank->gate);
-    const uint64_t                         place = b->place;
-    const enum gz_err                      e = overview_changes(b->db, place, take_change, b);
-    if (b->place != place || b->by_end == NULL) TRY(sort_rows(b));
-    return e;
+    TRY(overview_changes(b->db, b->place, take_overview, b));
+    return b->is_unsorted ? sort_loans(b) : GZ_OK;
 }
 
-/* --- whose they are --------------------------------------------------------------------------- */
-
-static int by_matter(const void *a, const void *b)
+static enum gz_err take_matter(void *ctx, int64_t matter_id)
 {
-    const struct branch_record *x = a, *y = b;
-    return x->matter_id < y->matter_id ? -1 : x->matter_id > y->matter_id;
+    struct suit_board  *b = ctx;
+    struct listed_loan *l = find_loan(b, matter_id);
+    if (l != NULL) l->is_stale = b->has_stale = true;
+    return suit_list_matter_heads(b->db, matter_id, take_head, b);
 }
 
-/* A record that may have moved a loan counts before its overview is made anew. After more than a
- * few, all rows are looked up again. */
-static enum gz_err forget_moved(struct suit_board *b)
+/* A record that may have moved a loan to another sub-branch counts before its overview is made
+ * anew. */
+static enum gz_err take_moved(struct suit_board *b)
 {
     struct branch_record news[LOAN_BRANCH_LOT];
-    size_t               n = 0;
-    TRY(branch_records_after(b->db, b->branch_record, news, &n));
-    if (n == 0) return GZ_OK;
-    const bool is_many = n == LOAN_BRANCH_LOT;
-    if (is_many) TRY(branch_records_last(b->db, &b->branch_record));
-    else b->branch_record = news[n - 1].id;
-    qsort(news, n, sizeof *news, by_matter);
-    for (size_t i = 0; i < b->n; i++) {
-        const struct branch_record key = {.matter_id = b->rows[i].matter_id};
-        if (is_many || bsearch(&key, news, n, sizeof *news, by_matter) != NULL)
-            b->rows[i].placing = UNPLACED;
+    for (size_t n = LOAN_BRANCH_LOT; n == LOAN_BRANCH_LOT;) {
+        TRY(branch_records_after(b->db, b->branch_record, news, &n));
+        for (size_t i = 0; i < n; i++) {
+            TRY(take_matter(b, news[i].matter_id));
+            b->branch_record = news[i].id;
+        }
     }
-    b->has_unplaced = true;
     return GZ_OK;
 }
 
-static enum gz_err place_rows(struct suit_board *b)
+/* The places come first: what changes meanwhile is taken twice, and never missed. */
+static enum gz_err begin_following(struct suit_board *b)
 {
-    for (size_t i = 0; b->has_unplaced && i < b->n; i++) {
-        struct board_row *r = &b->rows[i];
-        if (r->placing != UNPLACED) continue;
-        const enum gz_err e = loan_branch_of(b->bank, b->db, r->matter_id, &r->lent_by);
-        if (e != GZ_OK && e != GZ_MISSING) return e;
-        r->placing = e == GZ_OK ? PLACED : OF_NOBODY;
-    }
-    b->has_unplaced = false;
+    TRY(loan_changes_last(b->db, &b->change));
+    TRY(branch_records_last(b->db, &b->branch_record));
+    TRY(suit_list_heads(b->db, take_head, b));
+    b->has_begun = true;
     return GZ_OK;
 }
 
+/* Rows have the courts' own words. */
+static enum gz_err take_rules(struct suit_board *b)
+{
+    DEFER(court_feed_fini) struct court_feed feed = {0};
+    json_t                                  *rules = NULL;
+    TRY(court_feed_get(b->db, &feed));
+    if (b->rules != NULL && bytes_eq(buf_bytes(&feed.policy), buf_bytes(&b->policy))) return GZ_OK;
+    TRY(case_rules_read(b->db, &rules));
+    json_decref(b->rules);
+    b->rules = rules;
+    for (size_t i = 0; i < b->suits_n; i++)
+        if (b->suits[i] != NULL) b->suits[i]->is_stale = b->has_stale = true;
+    b->policy.n = 0;
+    return buf_add(&b->policy, buf_bytes(&feed.policy));
+}
+
+static enum gz_err find_owner(const struct suit_board *b, int64_t matter_id, struct row_owner *out)
+{
+    struct row_owner  owner = {0};
+    const enum gz_err e = loan_branch_of(b->bank, b->db, matter_id, &owner.lent_by);
+    if (e != GZ_OK && e != GZ_MISSING) return e;
+    owner.is_known = e == GZ_OK;
+    *out = owner;
+    return GZ_OK;
+}
+
+static bool is_same_owner(const struct row_owner *a, const struct row_owner *b)
+{
+    return a->is_known == b->is_known && strcmp(a->lent_by.lender, b->lent_by.lender) == 0 &&
+           strcmp(a->lent_by.sub_branch, b->lent_by.sub_branch) == 0;
+}
+
+/* Who no longer reaches a suit cannot be told by its reference that it has gone, since the others
+ * who never reached it would be told too. */
+static enum gz_err renew_suit(struct suit_board *b, struct listed_suit *s)
+{
+    struct row_owner owner;
+    const bool       was_listed = s->kept.stamp != 0;
+    bool             differs = false;
+    TRY(find_owner(b, s->kept.head.matter_id, &owner));
+    TRY(kept_suit_renew(&s->kept, b->db, b->rules, &differs));
+    if (differs) s->kept.stamp = ++b->stamp;
+    if (was_listed && !is_same_owner(&owner, &s->owner)) b->whole = ++b->stamp;
+    s->owner = owner;
+    s->is_stale = false;
+    return GZ_OK;
+}
+
+static bool suit_stands(const struct kept_suit *s)
+{
+    return s->head.state != SUIT_DRAFTING && s->head.state != SUIT_DROPPED;
+}
+
+static enum gz_err renew_stale(struct suit_board *b)
+{
+    for (size_t i = 0; i < b->loans_n; i++) {
+        struct listed_loan *l = &b->loans[i];
+        if (l->is_stale) TRY(find_owner(b, l->matter_id, &l->owner));
+        l->is_stale = l->is_sued = false;
+    }
+    for (size_t i = 0; i < b->suits_n; i++) {
+        struct listed_suit *s = b->suits[i];
+        if (s == NULL) continue;
+        if (s->is_stale) TRY(renew_suit(b, s));
+        struct listed_loan *l = find_loan(b, s->kept.head.matter_id);
+        if (l != NULL && suit_stands(&s->kept)) l->is_sued = true;
+    }
+    b->has_stale = false;
+    return GZ_OK;
+}
+
+/* Overviews before heads, so that each suit that has one has its head too. After an error nothing
+ * is answered, and the next call goes on where this one has ended. */
 static enum gz_err bring_up_to_date(struct suit_board *b)
 {
-    TRY(take_changes(b));
-    TRY(forget_moved(b));
-    return place_rows(b);
+    TRY(take_overviews(b));
+    if (!b->has_begun) TRY(begin_following(b));
+    TRY(loan_changes_after(b->db, &b->change, take_matter, b));
+    TRY(take_moved(b));
+    TRY(take_rules(b));
+    return b->has_stale ? renew_stale(b) : GZ_OK;
+}
+
+enum gz_err suit_board_refresh(struct suit_board *b)
+{
+    DEFER(unlock_board) pthread_mutex_t *held = &b->lock;
+    pthread_mutex_lock(held);
+    return bring_up_to_date(b);
 }
 
 /* --- answers ---------------------------------------------------------------------------------- */
 
-static bool is_seen(const struct permit *who, const struct board_row *r)
+static bool is_seen(const struct permit *who, const struct row_owner *owner)
 {
-    return r->placing == PLACED && loan_is_reached(who, &r->lent_by);
+    return owner->is_known && loan_is_reached(who, &owner->lent_by);
 }
 
-static const struct board_row *find_row(const struct suit_board *b, int64_t suit_id,
-                                        int64_t matter_id)
+static enum gz_err visit_seen(const struct suit_board *b, const struct permit *who,
+                              kept_suit_visitor visit, void *ctx)
 {
-    const struct board_row key = {.suit_id = suit_id, .matter_id = matter_id};
-    size_t                 from = 0, to = b->n;
-    while (from < to) {
-        const size_t at = from + (to - from) / 2;
-        const int    order = compare_ids(&b->rows[at], &key);
-        if (order == 0) return &b->rows[at];
-        if (order < 0) from = at + 1;
-        else to = at;
-    }
-    return NULL;
-}
-
-struct suit_heads {
-    const struct suit_board *b;
-    const struct permit     *who;
-    struct buf              *out;
-    size_t                   n, cap;
-    int64_t                 *sued; /* matters of suits that stand */
-};
-
-static enum gz_err note_sued(struct suit_heads *x, int64_t matter_id)
-{
-    if (x->n == x->cap) {
-        x->cap = x->cap == 0 ? 1024 : 2 * x->cap;
-        int64_t *list = realloc(x->sued, x->cap * sizeof *list);
-        if (list == NULL) return GZ_MEMORY;
-        x->sued = list;
-    }
-    x->sued[x->n++] = matter_id;
-    return GZ_OK;
-}
-
-static enum gz_err begin_row(struct buf *out)
-{
-    return out->p[out->n - 1] == '[' ? GZ_OK : buf_add_byte(out, ',');
-}
-
-/* The state is the database's of this moment; the rest is the suit in brief. */
-static enum gz_err add_suit(void *ctx, const struct suit_head *s)
-{
-    struct suit_heads      *x = ctx;
-    const struct board_row *r = find_row(x->b, s->id, s->matter_id);
-    if (s->state == SUIT_DRAFTING) return GZ_OK;
-    if (s->state != SUIT_DROPPED) TRY(note_sued(x, s->matter_id));
-    if (r == NULL || !is_seen(x->who, r)) return GZ_OK;
-    DEFER(json_unref)
-    json_t *head =
-        json_pack("{s:s, s:s, s:s, s:s%, s:I}", "reference", s->reference, "state",
-                  suit_state_name(s->state), "label", suit_state_label(s->state), "drafted_by",
-                  s->drafted_by.p, s->drafted_by.n, "drafted_ms", (json_int_t)s->drafted_ms);
-    char *text = json_dumps(head, JSON_COMPACT);
-    if (text == NULL) return GZ_MEMORY;
-    text[strlen(text) - 1] = 0;
-    enum gz_err e = begin_row(x->out);
-    if (e == GZ_OK) e = buf_add_all(x->out, text, ",", r->text, "}");
-    free(text);
-    return e;
-}
-
-static int by_number(const void *a, const void *b)
-{
-    const int64_t x = *(const int64_t *)a, y = *(const int64_t *)b;
-    return x < y ? -1 : x > y;
-}
-
-/* One for which there is no suit, and which he may see. */
-static bool is_open_loan(const struct suit_heads *x, const struct board_row *r)
-{
-    const bool is_sued =
-        x->n > 0 && bsearch(&r->matter_id, x->sued, x->n, sizeof *x->sued, by_number) != NULL;
-    return r->suit_id == 0 && !is_sued && is_seen(x->who, r);
-}
-
-static enum gz_err add_loans(const struct suit_heads *x, size_t counts[RESULTS])
-{
-    for (size_t i = 0; i < x->b->n; i++) {
-        const struct board_row *r = x->b->by_end[i];
-        if (!is_open_loan(x, r)) continue;
-        counts[r->result]++;
-        TRY(begin_row(x->out));
-        TRY(buf_add_all(x->out, "{", r->text, "}"));
+    for (size_t i = b->suits_n; i-- > 0;) {
+        const struct listed_suit *s = b->suits[i];
+        if (s != NULL && is_seen(who, &s->owner)) TRY(visit(ctx, &s->kept));
     }
     return GZ_OK;
 }
 
-static enum gz_err write_list(struct suit_heads *x)
+enum gz_err suit_board_each(struct suit_board *b, const struct permit *who, struct board_look *look,
+                            kept_suit_visitor visit, void *ctx)
 {
-    size_t counts[RESULTS] = {0};
-    TRY(buf_add_str(x->out, "{\"suits\":["));
-    TRY(suit_list_heads(x->b->db, add_suit, x));
-    if (x->n > 0) qsort(x->sued, x->n, sizeof *x->sued, by_number);
-    TRY(buf_add_str(x->out, "],\"loans\":["));
-    TRY(add_loans(x, counts));
-    return buf_addf(x->out,
-                    "],\"total\":%zu,\"counts\":{\"ready\":%zu,\"attention\":%zu,\"stop\":%zu},"
-                    "\"left\":%zu}",
-                    counts[RESULT_READY] + counts[RESULT_ATTENTION] + counts[RESULT_STOP],
-                    counts[RESULT_READY], counts[RESULT_ATTENTION], counts[RESULT_STOP],
-                    atomic_load(&x->b->left));
+    DEFER(unlock_board) pthread_mutex_t *held = &b->lock;
+    pthread_mutex_lock(held);
+    TRY(bring_up_to_date(b));
+    if (look->since < b->whole || look->since > b->stamp) look->since = 0;
+    look->stamp = b->stamp;
+    return visit_seen(b, who, visit, ctx);
+}
+
+static const char *row_begin(const struct buf *out)
+{
+    return out->p[out->n - 1] == '[' ? "{" : ",{";
+}
+
+static enum gz_err write_suit(void *ctx, const struct kept_suit *s)
+{
+    if (s->brief == NULL || s->head.state == SUIT_DRAFTING) return GZ_OK;
+    return buf_add_all(ctx, row_begin(ctx), s->state, ",", s->brief, "}");
 }
 
 enum gz_err suit_board_list(struct suit_board *b, const struct permit *who, struct buf *out)
 {
     DEFER(unlock_board) pthread_mutex_t *held = &b->lock;
-    struct suit_heads                    x = {.b = b, .who = who, .out = out};
+    size_t                               counts[RESULTS] = {0};
     pthread_mutex_lock(held);
     TRY(bring_up_to_date(b));
-    const enum gz_err e = write_list(&x);
-    free(x.sued);
-    return e;
-}
-
-static enum gz_err note_head(void *ctx, const struct suit_head *s)
-{
-    const bool stands = s->state != SUIT_DRAFTING && s->state != SUIT_DROPPED;
-    return stands ? note_sued(ctx, s->matter_id) : GZ_OK;
-}
-
-static enum gz_err count_ready(struct suit_heads *x, struct day_loans *out)
-{
-    TRY(suit_list_heads(x->b->db, note_head, x));
-    if (x->n > 0) qsort(x->sued, x->n, sizeof *x->sued, by_number);
-    for (size_t i = 0; i < x->b->n; i++) {
-        const struct board_row *r = x->b->by_end[i];
-        if (r->result != RESULT_READY || !is_open_loan(x, r)) continue;
-        if (out->n++ == 0 && r->ends != INT64_MAX) out->first_end = date_of_days(r->ends);
-        TRY(money_add(out->total, r->total, &out->total));
+    TRY(buf_add_str(out, "{\"suits\":["));
+    TRY(visit_seen(b, who, write_suit, out));
+    TRY(buf_add_str(out, "],\"loans\":["));
+    for (size_t i = 0; i < b->loans_n; i++) {
+        const struct listed_loan *l = b->by_end[i];
+        if (l->is_sued || !is_seen(who, &l->owner)) continue;
+        counts[l->result]++;
+        TRY(buf_add_all(out, row_begin(out), l->text, "}"));
     }
-    return GZ_OK;
+    return buf_addf(out,
+                    "],\"total\":%zu,\"counts\":{\"ready\":%zu,\"attention\":%zu,\"stop\":%zu},"
+                    "\"left\":%zu}",
+                    counts[RESULT_READY] + counts[RESULT_ATTENTION] + counts[RESULT_STOP],
+                    counts[RESULT_READY], counts[RESULT_ATTENTION], counts[RESULT_STOP],
+                    atomic_load(&b->left));
 }
 
 enum gz_err suit_board_ready(struct suit_board *b, const struct permit *who, struct day_loans *out)
 {
     DEFER(unlock_board) pthread_mutex_t *held = &b->lock;
-    struct suit_heads                    x = {.b = b, .who = who};
     pthread_mutex_lock(held);
     *out = (struct day_loans){0};
     TRY(bring_up_to_date(b));
-    const enum gz_err e = count_ready(&x, out);
-    free(x.sued);
-    return e;
+    for (size_t i = 0; i < b->loans_n; i++) {
+        const struct listed_loan *l = b->by_end[i];
+        if (l->result != RESULT_READY || l->is_sued || !is_seen(who, &l->owner)) continue;
+        if (out->n++ == 0 && l->ends != INT64_MAX) out->first_end = date_of_days(l->ends);
+        TRY(money_add(out->total, l->total, &out->total));
+    }
+    return GZ_OK;
 }
 
 enum gz_err suit_board_loan(struct suit_board *b, const struct permit *who, struct bytes id,
@@ -391,26 +447,25 @@ enum gz_err suit_board_loan(struct suit_board *b, const struct permit *who, stru
     DEFER(json_unref) json_t            *detail = NULL;
     pthread_mutex_lock(held);
     TRY(bring_up_to_date(b));
-    const struct board_row *r = NULL;
-    for (size_t i = 0; i < b->n && r == NULL; i++)
-        if (b->rows[i].suit_id == 0 && bytes_eq(bytes_str(b->rows[i].id), id)) r = &b->rows[i];
-    if (r == NULL || !is_seen(who, r)) return GZ_MISSING;
+    const struct listed_loan *l = NULL;
+    for (size_t i = 0; i < b->loans_n && l == NULL; i++)
+        if (bytes_eq(bytes_str(b->loans[i].id), id)) l = &b->loans[i];
+    if (l == NULL || !is_seen(who, &l->owner)) return GZ_MISSING;
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(b->bank->gate);
-    TRY(overview_get(b->db, r->matter_id, 0, &o));
+    TRY(overview_get(b->db, l->matter_id, 0, &o));
     if (o.sealed.n == 0) return GZ_MISSING;
     TRY(overview_open(b->bank, b->db, &o, out, &detail));
     json_object_del(*out, "lender");
     return json_object_update(*out, detail) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-void suit_board_name_borrower(struct suit_board *b, int64_t suit_id, int64_t matter_id, json_t *to)
+void suit_board_name_borrower(struct suit_board *b, int64_t suit_id, json_t *to)
 {
     DEFER(unlock_board) pthread_mutex_t *held = &b->lock;
     pthread_mutex_lock(held);
-    if (take_changes(b) != GZ_OK) return;
-    const struct board_row *r = find_row(b, suit_id, matter_id);
-    if (r == NULL || !r->is_changed) return;
-    DEFER(json_unref) json_t *text = json_sprintf("{%s}", r->text);
-    DEFER(json_unref) json_t *row = json_loads(json_string_value(text), 0, NULL);
-    (void)json_object_set(to, "borrower", json_object_get(row, "borrower"));
+    if (bring_up_to_date(b) != GZ_OK || (size_t)suit_id >= b->suits_n) return;
+    const struct listed_suit *s = b->suits[suit_id];
+    if (s == NULL || !s->kept.is_changed) return;
+    DEFER(json_unref) json_t *brief = kept_suit_brief(&s->kept);
+    (void)json_object_set(to, "borrower", json_object_get(brief, "borrower"));
 }

@@ -1,12 +1,12 @@
-/* The list of suits and of loans in default, as staff see it: held in memory, so that hundreds of
- * people may open ten thousand rows. The database has what is shown, sealed; whatever was made anew
- * there is taken over before each answer. */
+/* Suits and loans in default as staff see them in lists: held in memory, so that hundreds of people
+ * may look at ten thousand rows. Before each answer it takes over what has changed in the database,
+ * and only that. Acts and courts' answers are therefore there at once; what a record or a new draft
+ * means is there once its overview has been made (suit_overview.h). */
 #pragma once
 #include "app/bank.h"
+#include "app/litigation/board/kept_suit.h"
 #include "base/time.h"
 #include "compliance/permission.h"
-#include "litigation/day_task.h"
-#include <jansson.h>
 
 struct suit_board;
 /* bank: the caller's, with a pool. */
@@ -14,6 +14,8 @@ enum gz_err suit_board_new(const struct bank *bank, struct suit_board **out);
 void        suit_board_free(struct suit_board **b); /* for DEFER: wipes */
 /* How many loans have not been screened today. From any thread. */
 void        suit_board_set_left(struct suit_board *b, size_t left);
+/* Takes over what has changed, so that whoever looks next need not. From any thread. */
+enum gz_err suit_board_refresh(struct suit_board *b);
 
 /* From any thread, each: he sees the loans that he reaches (loan_reach.h).
  *
@@ -28,4 +30,16 @@ enum gz_err suit_board_ready(struct suit_board *b, const struct permit *who, str
 enum gz_err suit_board_loan(struct suit_board *b, const struct permit *who, struct bytes id,
                             json_t **out);
 /* Where the records of a suit's loan have changed, sets "borrower" as this list has him. */
-void suit_board_name_borrower(struct suit_board *b, int64_t suit_id, int64_t matter_id, json_t *to);
+void        suit_board_name_borrower(struct suit_board *b, int64_t suit_id, json_t *to);
+
+/* For whoever has looked before, and wants to know what has changed since. */
+struct board_look {
+    /* The stamp of his last look: suits with a later one have changed. Set to 0, before any visit,
+     * where that does not tell all: it is of another run, or a suit has left somebody's reach. */
+    uint64_t since;
+    uint64_t stamp; /* filled: that of this look */
+};
+/* Newest first. Others wait while visit runs. Of s only the reference may be used afterwards. */
+typedef enum gz_err (*kept_suit_visitor)(void *ctx, const struct kept_suit *s);
+enum gz_err suit_board_each(struct suit_board *b, const struct permit *who, struct board_look *look,
+                            kept_suit_visitor visit, void *ctx);

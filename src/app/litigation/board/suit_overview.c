@@ -162,17 +162,6 @@ static void set_result(json_t *row, const struct suit_findings *f)
     }
 }
 
-/* Where no suit can be made yet, the records name the loan. */
-static void name_loan(json_t *row, const struct loan_facts *f)
-{
-    static const char *const     members[][2] = {{"contract_no", "contract_no"},
-                                                 {"borrower", "borrower.name"}};
-    const struct voucher_record *contract = loan_fact_record(f, "loan.contract", 0);
-    for (size_t i = 0; i < COUNT_OF(members); i++)
-        if (json_object_get(row, members[i][0]) == NULL)
-            json_object_set_new(row, members[i][0], json_of(loan_fact(f, contract, members[i][1])));
-}
-
 static enum gz_err seal_screening(const struct litigation *l, struct date today,
                                   struct screened_loan *s, struct overview *o)
 {
@@ -187,7 +176,7 @@ static enum gz_err seal_screening(const struct litigation *l, struct date today,
     }
     suit_findings_advise(s->findings.list);
     json_object_set_new(row, "id", json_string(s->facts.matter));
-    name_loan(row, &s->facts);
+    screened_loan_name(s, row);
     set_branch(row, &s->facts);
     set_result(row, &s->findings);
     json_object_set_new(detail, "findings",
@@ -270,7 +259,7 @@ static bool is_at_court(const json_t *row)
 static enum gz_err set_facts(const struct litigation *l, const struct matter *m, json_t *row)
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
-    TRY(loan_facts_read_until(l->bank, l->db, bytes_str(m->handle), m->last_seq, &f));
+    TRY(loan_facts_read_contract(l->bank, l->db, false, bytes_str(m->handle), &f));
     set_branch(row, &f);
     return GZ_OK;
 }
@@ -283,6 +272,16 @@ static enum gz_err set_changed(const struct litigation *l, const struct suit *s,
     if (c.rows != NULL) json_object_set_new(row, "is_changed", json_true());
     if (c.borrower != NULL) json_object_set(row, "borrower", c.borrower);
     return changed_filing_tell(l, s);
+}
+
+/* Only a new draft waits for approval, so no other is judged. */
+static enum gz_err set_lacks(const struct suit *s, const json_t *suit, json_t *row)
+{
+    DEFER(suit_findings_fini) struct suit_findings f = {0};
+    if (s->state != SUIT_DRAFTED) return GZ_OK;
+    TRY(suit_judge(suit, false, &f));
+    if (f.stops > 0) json_object_set_new(row, "lacks_facts", json_true());
+    return GZ_OK;
 }
 
 static enum gz_err open_suit(const struct litigation *l, const struct suit *s, json_t **out)
@@ -305,6 +304,7 @@ static enum gz_err seal_suit(const struct litigation *l, const struct matter *m,
     suit_set_summary(row, suit);
     json_object_set(row, "overdue_since", json_object_get(suit, "overdue_since"));
     TRY(set_facts(l, m, row));
+    TRY(set_lacks(s, suit, row));
     TRY(set_changed(l, s, row));
     TRY(suit_set_filed(l->db, s->id, row));
     if (!is_at_court(row) && !suit_is_taken_over(suit)) TRY(set_expiry(row, suit, &is_whole));
@@ -324,7 +324,7 @@ static enum gz_err make_suit(const struct litigation *l, struct overview *o)
 /* --- rounds ----------------------------------------------------------------------------------- */
 
 struct stale_list {
-    size_t          n, max;
+    size_t          n, max, left; /* left: those for which it had no room */
     struct overview list[];
 };
 
@@ -332,6 +332,7 @@ static enum gz_err add_stale(void *ctx, const struct overview *o)
 {
     struct stale_list *s = ctx;
     if (s->n < s->max) s->list[s->n++] = *o;
+    else s->left++;
     return GZ_OK;
 }
 
@@ -408,6 +409,18 @@ enum gz_err overviews_make_suits(const struct litigation *l, size_t max, struct 
     const enum gz_err e = make_listed(l, s, (struct date){0}, out);
     out->left += all - s->n;
     return e;
+}
+
+enum gz_err overviews_make_of(const struct litigation *l, uint64_t settings_mark, struct time now,
+                              const int64_t *matter_ids, size_t n, struct overview_round *out)
+{
+    DEFER(free_stale) struct stale_list *s = stale_list_new(2 * n); /* mostly a suit or the loan */
+    const uint64_t                       round = overview_round_of(settings_mark, now);
+    if (s == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < n; i++)
+        TRY(overview_stale_of(l->db, matter_ids[i], round, add_stale, s));
+    *out = (struct overview_round){.left = s->left};
+    return make_listed(l, s, date_in_beijing(now), out);
 }
 
 enum gz_err overviews_make(const struct litigation *l, uint64_t settings_mark, struct time now,

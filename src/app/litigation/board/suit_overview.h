@@ -23,6 +23,9 @@ uint64_t overview_settings_mark(const json_t *settings);
 /* Makes at most max of the stale ones, suits first. */
 enum gz_err overviews_make(const struct litigation *l, uint64_t settings_mark, struct time now,
                            size_t max, struct overview_round *out);
+/* Those that are stale of these n loans and their suits, without a look at any other. */
+enum gz_err overviews_make_of(const struct litigation *l, uint64_t settings_mark, struct time now,
+                              const int64_t *matter_ids, size_t n, struct overview_round *out);
 /* Only those of suits, which is quick: after a draft, so that the list has it at once. */
 enum gz_err overviews_make_suits(const struct litigation *l, size_t max,
                                  struct overview_round *out);
@@ -33,7 +36,8 @@ enum gz_err overview_seal(const struct bank *bank, struct db *db, const json_t *
                           const json_t *detail, struct overview *o);
 /* *row: {"contract_no","borrower","total","sub_branch","expiry":{"on","guarantor"},…}, of
  * a loan with "id" (the matter's handle), "overdue_since","result","reason", of a suit with
- * "court", "filed", "is_changed". *detail, or NULL: of a loan {"on","findings","passed",
- * "unchecked"}. New references. GZ_ERASED: the loan was destroyed by order; GZ_CORRUPT. */
+ * "court", "filed", "is_changed", and "lacks_facts" where a rule stops a draft. *detail, or NULL:
+ * of a loan {"on","findings","passed","unchecked"}. New references. GZ_ERASED: the loan was
+ * destroyed by order; GZ_CORRUPT. */
 enum gz_err overview_open(const struct bank *bank, struct db *db, const struct overview *o,
                           json_t **row, json_t **detail);

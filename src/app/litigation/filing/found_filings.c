@@ -129,7 +129,7 @@ static enum gz_err is_about_loan(const struct filing_sender *s, int64_t matter_i
     struct matter m;
     TRY(matter_get_id(s->db, matter_id, &m));
     const enum gz_err e = loan_facts_read(s->bank, s->db, false, bytes_str(m.handle), &f, &why);
-    if (e == GZ_ERASED || e == GZ_MISSING || e == GZ_CORRUPT) return GZ_OK;
+    if (e == GZ_ERASED || e == GZ_MISSING || e == GZ_CORRUPT || e == GZ_LIMIT) return GZ_OK;
     TRY(e);
     const struct bytes own = loan_fact(&f, loan_fact_record(&f, "loan.contract", 0), "contract_no");
     *is = own.n > 0 && bytes_eq(own, bytes_str(no));

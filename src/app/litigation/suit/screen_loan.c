@@ -149,6 +149,19 @@ static bool is_about_the_loan(enum gz_err e)
     return e == GZ_MISSING || e == GZ_MALFORMED || e == GZ_LIMIT;
 }
 
+/* Its contract alone is read, so that a list can name it. */
+static enum gz_err screen_too_large(const struct litigation *l, bool by_contract,
+                                    struct bytes value, const char *sentence,
+                                    struct screened_loan *out)
+{
+    DEFER(screened_loan_fini) struct screened_loan s = {.is_too_large = true};
+    TRY(loan_facts_read_contract(l->bank, l->db, by_contract, value, &s.facts));
+    TRY(suit_findings_add(&s.findings, "停止", "too_large", "", sentence));
+    *out = s;
+    s = (struct screened_loan){0};
+    return GZ_OK;
+}
+
 enum gz_err loan_screen(const struct litigation *l, bool by_contract, struct bytes value,
                         const json_t *answers, struct date today, struct screened_loan *out,
                         struct buf *why)
@@ -156,6 +169,7 @@ enum gz_err loan_screen(const struct litigation *l, bool by_contract, struct byt
     DEFER(screened_loan_fini) struct screened_loan s = {0};
     const char                                    *sentence = "";
     enum gz_err e = loan_facts_read(l->bank, l->db, by_contract, value, &s.facts, &sentence);
+    if (e == GZ_LIMIT) return screen_too_large(l, by_contract, value, sentence, out);
     if (e != GZ_OK) (void)buf_add_str(why, sentence);
     TRY(e);
     TRY(find_unpublished(&s));
@@ -164,6 +178,7 @@ enum gz_err loan_screen(const struct litigation *l, bool by_contract, struct byt
         costs = json_object_get(suit_settings_matter(l->settings, &s.facts), "costs");
     e = loan_claim_make(&s.facts, today, (json_t *)(uintptr_t)costs, &s.claim, why);
     if (e != GZ_OK && !is_about_the_loan(e)) return e;
+    s.is_too_large = e == GZ_LIMIT;
     if (e != GZ_OK) TRY(note_refusal(&s, e == GZ_MISSING ? "not_overdue" : "records", why));
     DEFER(json_unref) json_t *collected = NULL;
     TRY(loan_collected(l, &s.facts, &collected));
@@ -185,4 +200,17 @@ enum gz_err loan_screen(const struct litigation *l, bool by_contract, struct byt
     *out = s;
     s = (struct screened_loan){0};
     return GZ_OK;
+}
+
+void screened_loan_name(const struct screened_loan *s, json_t *row)
+{
+    static const char *const     members[][2] = {{"contract_no", "contract_no"},
+                                                 {"borrower", "borrower.name"}};
+    const struct voucher_record *contract = loan_fact_record(&s->facts, "loan.contract", 0);
+    for (size_t i = 0; i < COUNT_OF(members); i++) {
+        const struct bytes text = loan_fact(&s->facts, contract, members[i][1]);
+        if (json_object_get(row, members[i][0]) == NULL)
+            json_object_set_new(row, members[i][0],
+                                json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n));
+    }
 }

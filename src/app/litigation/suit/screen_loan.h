@@ -10,11 +10,15 @@ struct screened_loan {
     struct loan_claim    claim;
     json_t              *suit; /* without evidence; NULL: there is none to make */
     struct suit_findings findings;
+    bool is_too_large; /* for one suit; of its facts there may be the contract alone */
 };
 void screened_loan_fini(struct screened_loan *s); /* for DEFER */
 
-/* answers as of suit_compose. A loan on which nothing is overdue, or whose records contradict one
- * another, has a finding that stops it and no suit. GZ_MISSING: no such loan, *why. */
+/* answers as of suit_compose. A loan on which nothing is overdue, that is too large, or whose
+ * records contradict one another, has a finding that stops it and no suit. GZ_MISSING: no such
+ * loan, *why. */
 enum gz_err loan_screen(const struct litigation *l, bool by_contract, struct bytes value,
                         const json_t *answers, struct date today, struct screened_loan *out,
                         struct buf *why);
+/* Where no suit names the loan, its contract does: sets "contract_no" and "borrower" if missing. */
+void        screened_loan_name(const struct screened_loan *s, json_t *row);

@@ -68,7 +68,10 @@ static enum gz_err read_state(const struct recounting *x, uint64_t seq, struct l
     const struct litigation                 *l = x->l;
     DEFER(loan_claim_fini) struct loan_claim claim = {0};
     DEFER(json_unref) json_t                *collected = NULL;
-    TRY(loan_facts_read_until(l->bank, l->db, bytes_str(x->matter.handle), seq, &out->facts));
+    const enum gz_err                        read =
+        loan_facts_read_until(l->bank, l->db, bytes_str(x->matter.handle), seq, &out->facts);
+    if (read == GZ_LIMIT) return buf_add_str(&out->why_not, "记录或借据过多，不能再核对");
+    TRY(read);
     TRY(recount_claim(x, out, &claim));
     TRY(loan_collected(l, &out->facts, &collected));
     const enum gz_err e = suit_compose(&out->facts, &claim, l->settings, collected, NULL, x->cutoff,

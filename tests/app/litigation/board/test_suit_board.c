@@ -8,7 +8,9 @@
 #include "app/litigation/board/suit_overview.h"
 #include "app/record/matter_keys.h"
 #include "host/json_ref.h"
+#include "store/litigation/filing_todo.h"
 #include "store/litigation/suit.h"
+#include "store/people/account.h"
 #include "store/people/loan_branch.h"
 
 enum { MANY = 10000 };
@@ -149,6 +151,132 @@ static void what_is_made_anew_takes_the_old_one_s_place(void **state)
     board_tear_down(&x);
 }
 
+/* --- suits ------------------------------------------------------------------------------------ */
+
+/* In a transaction: a draft with its overview, of the loan n. */
+static struct suit add_suit(struct board_fixture *x, int n, const char *sub_branch)
+{
+    struct account a = {.role = ROLE_OFFICER, .person = "x", .branch = "x", .password = "x"};
+    struct suit    s = {.matter_id = add_matter(x, n), .state = SUIT_DRAFTED, .version = 1};
+    (void)snprintf(a.name, sizeof a.name, "a%d", n);
+    (void)snprintf(s.reference, sizeof s.reference, "S%d", n);
+    put_loan(x, s.matter_id, n, "ready", "2027-03-01", sub_branch);
+    assert_ok(account_add(x->f.db, &a));
+    s.drafted_by = a.id;
+    assert_ok(buf_add_str(&s.sealed, "sealed"));
+    assert_ok(suit_add(x->f.db, &s));
+    DEFER(json_unref) json_t *row = json_pack("{s:s}", "total", "5.00");
+    DEFER(overview_fini)
+    struct overview o = {.matter_id = s.matter_id, .suit_id = s.id, .basis = 1};
+    assert_ok(overview_seal(&x->f.bank, x->f.db, row, NULL, &o));
+    assert_ok(overview_put(x->f.db, &o));
+    return s;
+}
+
+static void set_state(struct board_fixture *x, struct suit *s, enum suit_state state)
+{
+    s->state = state;
+    assert_ok(db_begin(x->f.db));
+    assert_ok(suit_set(x->f.db, s));
+    assert_ok(db_commit(x->f.db));
+}
+
+struct follower {
+    struct board_look look;
+    char              told[64];
+};
+
+/* Each that has changed: its reference, and - gone, + listed, ! with a task. */
+static enum gz_err note_change(void *ctx, const struct kept_suit *s)
+{
+    struct follower *f = ctx;
+    const size_t     n = strlen(f->told);
+    const char      *how = s->row == NULL ? "-" : strstr(s->row, "\"has_task\":true") ? "!" : "+";
+    if (s->stamp > f->look.since)
+        (void)snprintf(f->told + n, sizeof f->told - n, "%s%s", s->reference, how);
+    return GZ_OK;
+}
+
+static const char *follow(struct board_fixture *x, struct follower *f)
+{
+    const struct permit who = {.act = ACT_SUIT_LIST, .unit = "青棠支行"};
+    *f = (struct follower){.look = {.since = f->look.stamp}};
+    assert_ok(suit_board_each(x->board, &who, &f->look, note_change, f));
+    return f->told;
+}
+
+static void who_follows_is_told_what_has_changed_and_no_more(void **state)
+{
+    struct board_fixture x;
+    struct follower      f = {0};
+    (void)state;
+    board_set_up(&x);
+    assert_ok(db_begin(x.f.db));
+    DEFER(suit_fini)
+    struct suit one = add_suit(&x, 1, "青棠支行"),
+                two = add_suit(&x, 2, "青棠支行");
+    DEFER(suit_fini) struct suit far = add_suit(&x, 3, "澜屿支行");
+    assert_ok(db_commit(x.f.db));
+    assert_string_equal(follow(&x, &f), "");
+    assert_loans(&x, "云汀分行", ""); /* they are sued */
+    set_state(&x, &one, SUIT_APPROVED);
+    set_state(&x, &two, SUIT_APPROVED);
+    set_state(&x, &far, SUIT_APPROVED);
+    assert_string_equal(follow(&x, &f), "S2+S1+");
+    set_state(&x, &one, SUIT_APPROVED);
+    assert_string_equal(follow(&x, &f), "");
+    set_state(&x, &two, SUIT_DROPPED);
+    assert_string_equal(follow(&x, &f), "S2-");
+    assert_loans(&x, "云汀分行", "loan-2 ");
+
+    DEFER(filing_fini)
+    struct filing filing = {.matter_id = one.matter_id,
+                            .suit_id = one.id,
+                            .reference = "S1",
+                            .kind = "first_instance",
+                            .context = {.state = FILING_READY},
+                            .filed_by = one.drafted_by};
+    assert_ok(buf_add_str(&filing.sealed, "sealed"));
+    const char *const told[] = {"S1+", "S1!", "S1+"};
+    for (size_t i = 0; i < COUNT_OF(told); i++) {
+        const struct filing_todo task = {filing.id, FILING_TASK_STUCK, 1, BYTES_LIT("{}")};
+        assert_ok(db_begin(x.f.db));
+        if (i == 0) assert_ok(filing_add(x.f.db, &filing));
+        for (int twice = 0; i == 1 && twice < 2; twice++) assert_ok(filing_todo_put(x.f.db, &task));
+        if (i == 2) assert_ok(filing_todo_done(x.f.db, filing.id, FILING_TASK_STUCK));
+        assert_ok(db_commit(x.f.db));
+        assert_string_equal(follow(&x, &f), told[i]);
+        assert_true(f.look.since != 0);
+    }
+    board_tear_down(&x);
+}
+
+static void who_cannot_be_told_gets_all(void **state)
+{
+    struct board_fixture x;
+    struct follower      f = {0};
+    (void)state;
+    board_set_up(&x);
+    assert_ok(db_begin(x.f.db));
+    DEFER(suit_fini)
+    struct suit one = add_suit(&x, 1, "青棠支行"),
+                two = add_suit(&x, 2, "青棠支行");
+    assert_ok(db_commit(x.f.db));
+    set_state(&x, &one, SUIT_APPROVED);
+    set_state(&x, &two, SUIT_APPROVED);
+    assert_string_equal(follow(&x, &f), "S2+S1+");
+    suit_board_free(&x.board); /* another run */
+    assert_ok(suit_board_new(&x.f.bank, &x.board));
+    assert_string_equal(follow(&x, &f), "S2+S1+");
+
+    assert_ok(db_begin(x.f.db));
+    put_loan(&x, two.matter_id, 2, "ready", "2027-03-01", "澜屿支行");
+    assert_ok(db_commit(x.f.db));
+    assert_string_equal(follow(&x, &f), "S1+");
+    assert_true(f.look.since == 0);
+    board_tear_down(&x);
+}
+
 static double cpu_ms(void)
 {
     return (double)clock() * 1000 / CLOCKS_PER_SEC;
@@ -184,6 +312,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(staff_see_what_their_branch_has_lent),
         cmocka_unit_test(what_is_made_anew_takes_the_old_one_s_place),
+        cmocka_unit_test(who_follows_is_told_what_has_changed_and_no_more),
+        cmocka_unit_test(who_cannot_be_told_gets_all),
         cmocka_unit_test(ten_thousand_rows_are_no_trouble)};
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;
 }

@@ -1,0 +1,125 @@
+#include "app/litigation/board/case_row.h"
+
+#include <string.h>
+
+#include "app/docket_words.h"
+#include "app/litigation/board/board_value.h"
+#include "app/litigation/filing/party_stage.h"
+#include "litigation/court_correction.h"
+#include "litigation/court_state.h"
+#include "store/litigation/court_feed.h"
+
+enum gz_err case_rules_read(struct db *db, json_t **out)
+{
+    DEFER(court_feed_fini) struct court_feed feed = {0};
+    TRY(court_feed_get(db, &feed));
+    if (feed.policy.n > 0) *out = json_loadb((const char *)feed.policy.p, feed.policy.n, 0, NULL);
+    if (*out == NULL) *out = json_object();
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+const char *case_label_of(const json_t *rules, const char *code)
+{
+    const char *label =
+        code == NULL ? NULL
+                     : json_string_value(json_object_get(json_object_get(rules, "labels"), code));
+    if (label != NULL) return label;
+    if (code != NULL && strcmp(code, "changed") == 0) return "记录有变"; /* the bank's own word */
+    return code == NULL ? "" : court_state_label_of(code); /* of a court that has no interface */
+}
+
+json_t *case_reasons_of(const json_t *status)
+{
+    return json_object_get(json_object_get(status, "supplement"), "reasons");
+}
+
+static json_t *says_reasons(const json_t *rules, const json_t *reasons)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    (void)buf_addf(&text, "%zu 处：", json_array_size(reasons));
+    for (size_t i = 0; i < json_array_size(reasons); i++) {
+        const char *code = json_string_value(json_object_get(json_array_get(reasons, i), "code"));
+        (void)buf_add_all(&text, i == 0 ? "" : "、", case_label_of(rules, code));
+    }
+    return json_stringn((const char *)text.p, text.n);
+}
+
+/* A site says in one text what is to be mended. */
+static bool is_in_own_words(const json_t *reasons)
+{
+    const char *code = json_string_value(json_object_get(json_array_get(reasons, 0), "code"));
+    return code != NULL && strcmp(code, "site") == 0;
+}
+
+static bool has_entry(const json_t *status, const char *code)
+{
+    const json_t *docket = json_object_get(status, "docket");
+    for (size_t i = 0; i < json_array_size(docket); i++) {
+        const char *own = json_string_value(json_object_get(json_array_get(docket, i), "code"));
+        if (own != NULL && strcmp(own, code) == 0) return true;
+    }
+    return false;
+}
+
+/* The case number, or else in a few words what the case waits for. */
+static json_t *says_of(const json_t *rules, const struct suit_standing *s)
+{
+    const char *state = json_string_value(json_object_get(s->status, "state"));
+    json_t     *number = json_object_get(s->status, "case_number");
+    if (!s->is_filed) return json_string("复核通过，等您提交");
+    if (s->is_withdrawing && s->stage < CASE_CONCLUDED)
+        return json_string("撤诉申请已交，等法院办理");
+    switch (s->stage) {
+    case CASE_UNSENT: return json_string("法院没有收，点开看原因");
+    case CASE_SUPPLEMENT:
+        return is_in_own_words(case_reasons_of(s->status))
+                   ? json_string("点开看法院要补什么")
+                   : says_reasons(rules, case_reasons_of(s->status));
+    case CASE_UNKNOWN: return json_string("正在向法院查询，不会重复提交");
+    case CASE_SENDING: return json_string("正在送往法院");
+    case CASE_REVIEW:
+        return json_string(has_entry(s->status, "approved") ? "已同意立案，等案号" : "等法院决定");
+    case CASE_STOPPED:
+    case CASE_WITHDRAWN:
+        if (has_entry(s->status, DISMISSED_CODE)) return json_string(DISMISSED_WORDS);
+        return json_string(state == NULL ? "没有交到法院" : case_label_of(rules, state));
+    case CASE_FEE:
+    case CASE_FILED:
+    case CASE_CONCLUDED:
+    case CASE_STAGES_N: break;
+    }
+    return number == NULL ? json_string("") : json_incref(number);
+}
+
+/* The day until which the bank has to act. */
+static struct date own_deadline(const struct suit_standing *s)
+{
+    if (s->stage == CASE_FEE) return board_date(json_object_get(s->status, "fee"), "due_by");
+    return board_date(json_object_get(s->status, "supplement"), "due_by");
+}
+
+json_t *case_row_json(const json_t *rules, const struct case_row *c)
+{
+    const struct suit_standing *s = c->standing;
+    const json_t               *fee = json_object_get(s->status, "fee");
+    const char                 *stage = s->is_filed ? case_stage_name(s->stage) : "ready";
+    json_t *row = json_pack("{s:s, s:s, s:s, s:o, s:o, s:o, s:o}", "reference", c->reference,
+                            "batch", s->batch, "stage", stage, "says", says_of(rules, s), "total",
+                            board_money_json(c->total), "fee_open", board_money_json(s->fee),
+                            "due_on", board_date_json(own_deadline(s)));
+    json_object_set_new(row, "received_on", board_date_json(board_date(s->status, "received_at")));
+    json_object_set_new(row, "review_by", board_date_json(board_date(s->status, "accept_by")));
+    json_object_set_new(row, "has_task", json_boolean(s->told != 0));
+    if (!s->is_filed && c->is_changed) {
+        json_object_set_new(row, "says", json_string("起草以后记录有变，不能提交"));
+        json_object_set_new(row, "is_changed", json_true());
+    }
+    if (fee != NULL) json_object_set(row, "fee", json_object_get(fee, "amount"));
+    static const char *const members[] = {"borrower", "contract_no", "court"};
+    for (size_t i = 0; i < COUNT_OF(members); i++) {
+        json_t *v = json_object_get(c->brief, members[i]);
+        if (v != NULL) json_object_set(row, members[i], v);
+        else json_object_set_new(row, members[i], json_string(""));
+    }
+    return row;
+}

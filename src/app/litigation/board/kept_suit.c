@@ -1,0 +1,154 @@
+#include "app/litigation/board/kept_suit.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/litigation/board/board_value.h"
+#include "app/litigation/board/case_row.h"
+#include "app/litigation/filing/party_stage.h"
+#include "base/time.h"
+#include "base/wiped_buf.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+char *json_members_text(const json_t *object)
+{
+    return json_dumps(object, JSON_COMPACT | JSON_EMBED);
+}
+
+void json_members_free(char **text)
+{
+    if (*text != NULL) explicit_bzero(*text, strlen(*text));
+    free(*text);
+    *text = NULL;
+}
+
+/* object NULL: none. */
+static enum gz_err replace_members(char **text, const json_t *object)
+{
+    char *made = object == NULL ? NULL : json_members_text(object);
+    if (object != NULL && made == NULL) return GZ_MEMORY;
+    json_members_free(text);
+    *text = made;
+    return GZ_OK;
+}
+
+void kept_suit_fini(struct kept_suit *s)
+{
+    json_members_free(&s->state);
+    json_members_free(&s->brief);
+    json_members_free(&s->row);
+    json_decref(s->court);
+}
+
+/* --- its parts -------------------------------------------------------------------------------- */
+
+enum gz_err kept_suit_set_head(struct kept_suit *s, const struct suit_head *head)
+{
+    DEFER(json_unref)
+    json_t *state = json_pack("{s:s, s:s, s:s, s:s%, s:I}", "reference", head->reference, "state",
+                              suit_state_name(head->state), "label", suit_state_label(head->state),
+                              "drafted_by", head->drafter.p, head->drafter.n, "drafted_ms",
+                              (json_int_t)head->drafted_ms);
+    if (state == NULL) return GZ_MEMORY;
+    TRY(replace_members(&s->state, state));
+    if (s->reference[0] == 0) memcpy(s->reference, head->reference, sizeof s->reference);
+    s->head = *head;
+    s->head.drafter = (struct bytes){0};
+    return GZ_OK;
+}
+
+enum gz_err kept_suit_set_brief(struct kept_suit *s, json_t *overview)
+{
+    s->is_changed = json_is_true(json_object_get(overview, "is_changed"));
+    s->lacks_facts = json_is_true(json_object_get(overview, "lacks_facts"));
+    json_object_del(overview, "lacks_facts");
+    json_decref(s->court);
+    s->court = json_incref(json_object_get(overview, "court"));
+    return replace_members(&s->brief, overview);
+}
+
+json_t *kept_suit_brief(const struct kept_suit *s)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    if (s->brief == NULL || buf_add_all(&text, "{", s->brief, "}") != GZ_OK) return NULL;
+    return json_loadb((const char *)text.p, text.n, 0, NULL);
+}
+
+/* --- what follows from them ------------------------------------------------------------------- */
+
+static void note_news(const json_t *entry, int64_t news_s[CASE_NEWS_N])
+{
+    static const char *const codes[] = {
+#define CASE_NEWS_CODE(constant, code, words) code,
+        CASE_NEWS(CASE_NEWS_CODE)
+#undef CASE_NEWS_CODE
+    };
+    struct time at;
+    if (time_decode(json_member_bytes(entry, "at"), &at) != GZ_OK) return;
+    for (size_t i = 0; i < CASE_NEWS_N; i++)
+        if (strcmp(json_member_str(entry, "code"), codes[i]) == 0 && at.s > news_s[i])
+            news_s[i] = at.s;
+}
+
+static struct kept_case case_of(const struct kept_suit *s, const struct case_row *row)
+{
+    const struct suit_standing *at = row->standing;
+    const json_t               *docket = json_object_get(at->status, "docket");
+    struct kept_case            c = {.is_counted = s->head.state != SUIT_DROPPED || at->is_filed,
+                                     .stage = at->stage,
+                                     .handed_in_s = at->handed_in_s,
+                                     .review_by = board_date(at->status, "accept_by"),
+                                     .hearing_on = board_date(docket_hearing(at->status), "when")};
+    c.day = (struct day_case){.reference = bytes_str(s->reference),
+                              .suit = s->head.state,
+                              .lacks_facts = s->lacks_facts,
+                              .is_changed = row->is_changed,
+                              .is_filed = at->is_filed,
+                              .is_unknown = at->is_filed && at->stage == CASE_UNKNOWN,
+                              .told = at->told,
+                              .drafted_on = board_day(s->head.drafted_ms / 1000),
+                              .approved_on = board_day(s->head.approved_ms / 1000),
+                              .told_on = board_day(at->told_ms / 1000),
+                              .fee_due = board_date(json_object_get(at->status, "fee"), "due_by"),
+                              .supplement_due =
+                                  board_date(json_object_get(at->status, "supplement"), "due_by"),
+                              .total = row->total,
+                              .fee = at->fee};
+    memcpy(c.batch, at->batch, sizeof c.batch);
+    for (size_t i = 0; i < json_array_size(docket); i++)
+        note_news(json_array_get(docket, i), c.news_s);
+    return c;
+}
+
+/* One whose filings are damaged is not counted, and holds up no other. */
+static enum gz_err read_case(const struct kept_suit *s, struct db *db, const json_t *rules,
+                             struct kept_case *out, char **text)
+{
+    DEFER(suit_standing_fini) struct suit_standing at = {0};
+    if (s->brief == NULL || s->state == NULL || s->head.state == SUIT_DRAFTING) return GZ_OK;
+    const enum gz_err e = suit_standing_get(db, s->head.id, &at);
+    if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
+    DEFER(json_unref) json_t *brief = kept_suit_brief(s);
+    if (brief == NULL) return GZ_MEMORY;
+    const bool is_in_hand = suit_has_papers_in_hand(&(struct suit){.state = s->head.state}, &at);
+    struct case_row row = {s->head.reference, &at, brief, {0}, s->is_changed && is_in_hand};
+    (void)(money_decode(json_member_bytes(brief, "total"), &row.total) == GZ_OK);
+    *out = case_of(s, &row);
+    if (!at.is_filed && s->head.state != SUIT_APPROVED) return GZ_OK;
+    DEFER(json_unref) json_t *made = case_row_json(rules, &row);
+    return made == NULL ? GZ_MEMORY : replace_members(text, made);
+}
+
+enum gz_err kept_suit_renew(struct kept_suit *s, struct db *db, const json_t *rules, bool *differs)
+{
+    struct kept_case now = {0};
+    char            *row = NULL;
+    TRY(read_case(s, db, rules, &now, &row));
+    *differs = now.handed_in_s != s->now.handed_in_s ||
+               strcmp(row == NULL ? "" : row, s->row == NULL ? "" : s->row) != 0;
+    json_members_free(&s->row);
+    s->row = row;
+    s->now = now;
+    return GZ_OK;
+}

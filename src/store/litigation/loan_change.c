@@ -1,0 +1,57 @@
+#include "store/litigation/loan_change.h"
+
+#include "store/db/statement.h"
+
+static enum gz_err read_last(struct db *db, const char *sql, int64_t *out)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    TRY(statement_row(&q));
+    *out = column_i64(&q, 0);
+    return GZ_OK;
+}
+
+enum gz_err loan_changes_last(struct db *db, int64_t *place)
+{
+    return read_last(db, "SELECT max(place) FROM loan_change", place);
+}
+
+enum gz_err loan_changes_after(struct db *db, int64_t *place, matter_visitor visit, void *ctx)
+{
+    static const char sql[] =
+        "SELECT matter_id, place FROM loan_change WHERE place > ? ORDER BY place";
+    DEFER(statement_end) struct statement q = {0};
+    enum gz_err                           e;
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, *place);
+    while ((e = statement_row(&q)) == GZ_OK) {
+        TRY(visit(ctx, column_i64(&q, 0)));
+        *place = column_i64(&q, 1);
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err loan_records_last(struct db *db, int64_t *id)
+{
+    return read_last(db, "SELECT max(id) FROM record", id);
+}
+
+enum gz_err loan_records_after(struct db *db, int64_t *id, matter_visitor visit, void *ctx)
+{
+    static const char sql[] =
+        "SELECT matter_id FROM record r WHERE id > ? AND id <= ? AND kind <> 'case.exhibit' AND"
+        " (EXISTS (SELECT 1 FROM record n INDEXED BY record_notice"
+        "   WHERE n.kind = 'loan.notice' AND n.matter_id = r.matter_id)"
+        "  OR EXISTS (SELECT 1 FROM suit s WHERE s.matter_id = r.matter_id))";
+    DEFER(statement_end) struct statement q = {0};
+    int64_t                               last = 0;
+    enum gz_err                           e;
+    TRY(loan_records_last(db, &last));
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, *id);
+    bind_i64(&q, last);
+    while ((e = statement_row(&q)) == GZ_OK) TRY(visit(ctx, column_i64(&q, 0)));
+    if (e != GZ_MISSING) return e;
+    *id = last;
+    return GZ_OK;
+}
