@@ -1,0 +1,201 @@
+#!/usr/bin/python3
+"""How long the bank's pages wait at a month's end: thousands of suits, hundreds of open pages that
+ask by themselves as the real ones do, somebody who opens one page after the other, and a large file
+that comes in. Bank, three courts and all callers share this machine.
+
+Nine suits are drafted, and most of them approved and filed; the others are their copies, each on a
+loan of its own (copy_suits.c). Everybody sees all of them.
+
+    GUZHENG=build/guzheng bench/bench_pages.py [SUITS [PAGES [ROWS]]]
+"""
+import base64
+import http.client
+import json
+import re
+import subprocess
+import sys
+import threading
+import time
+import urllib.request
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from typing import Any
+
+ROOT = Path(__file__).resolve().parents[1]
+sys.path.insert(0, str(ROOT / "tests/e2e"))
+from consortium import PROGRAM, Consortium, count  # noqa: E402
+from test_corrections import Branch, Suit  # noqa: E402
+
+import repayments  # noqa: E402
+from table import head, row  # noqa: E402
+
+SIZES = [5000, 400, 200_000]
+TICK_S = 5
+# What an open page asks by itself, every so many ticks; one page in four shows the batches.
+ASKED = {"today": 1, "robots/waiting": 2, "publishing": 6}
+PATIENCE_S = 600
+
+
+def wait_until(is_so: Callable[[], Any], step_s: float) -> None:
+    end = time.monotonic() + PATIENCE_S
+    while not is_so():
+        if time.monotonic() > end:
+            sys.exit("the pages do not show it")
+        time.sleep(step_s)
+
+
+def make_originals(desk: Any) -> Any:
+    """One stays approved, one a draft; the court answers the others. The approved one."""
+    references = sorted(d["reference"] for d in desk.ask("yu", "draft", "--all")[1]["drafts"])
+    for reference in references[1:]:
+        desk.ask("feng", "approve", reference, "--confirm")
+    for number, reference in enumerate(references[2:]):
+        desk.ask("yu", "file", reference)
+        desk.wait_state(reference, "filed")
+        if number % 2:
+            desk.court.issue(reference, "受理案件通知书.pdf", b"%PDF-1.4\n")
+            desk.wait(reference, lambda filing: filing["status"]["state"] == "accepted")
+    return Suit(desk, references[1])
+
+
+def push_contracts(chain: Any, n: int, paper: bytes) -> None:
+    fields = {"borrower.kind": "小微企业主", "borrower.name": "林晓岚", "amount": "100000.00",
+              "borrower.id_type": "居民身份证", "borrower.id_number": "379999198704120115",
+              "borrower.phone": "15430000001",
+              "rate": "3.60", "term.start": "2025-01-05", "term.end": "2026-01-05",
+              "repayment_method": "按月付息到期还本", "sub_branch": "青棠支行",
+              "lender": "鲁商示范银行股份有限公司云汀分行",
+              "occurred_at": "2025-01-05T09:30:00+08:00"}
+    lines = "".join(json.dumps({
+        "event_number": f"C-{i}", "source": "demo", "kind": "loan.contract", "matter": f"C-{i}",
+        "fields": {**fields, "contract_no": f"C-{i}"},
+        "files": [{"field": "file/1", "name": "contract.pdf",
+                   "content_base64": base64.b64encode(paper % i).decode()}]}) + "\n"
+        for i in range(n))
+    request = urllib.request.Request(f"http://127.0.0.1:{chain.api_port}/v1/evidence/batches",
+                                     lines.encode(), {"Content-Type": "application/x-ndjson"})
+    with urllib.request.urlopen(request, timeout=PATIENCE_S) as answer:
+        refused = [line.decode() for line in answer if json.loads(line)["status"] >= 400]
+    if refused:
+        sys.exit(refused[0])
+
+
+def add_copies(desk: Any, suits: int) -> None:
+    """The court knows nothing of them, so the bank goes on without it."""
+    build = Path(PROGRAM).parent
+    subprocess.run(["ninja", "-C", build, "bench/copy_suits"], check=True, capture_output=True)
+    desk.sign_in()  # the connections have been idle for long
+    push_contracts(desk.chain, suits - len(desk.page("suits")["suits"]),
+                   b"%%PDF-1.4\n%% %d\n%%%%EOF\n")
+    desk.chain.stop("bank")
+    desk.court.close()
+    desk.config.write_text(re.sub(r"(?m)^court_(url|key|http|receipt|read|call).*\n", "",
+                                  desk.config.read_text(encoding="utf-8")), encoding="utf-8")
+    subprocess.run([build / "bench/copy_suits", desk.config], check=True)
+    desk.chain.start_all()
+    desk.sign_in()
+    wait_until(lambda: len(desk.page("suits")["suits"]) == suits, 2)
+
+
+class Browser:
+    def __init__(self, desk: Any, user: str) -> None:
+        self.connection = http.client.HTTPConnection("127.0.0.1", desk.port, timeout=PATIENCE_S)
+        self.headers = desk.pages[user].headers
+        self.marks: dict[str, str] = {}
+        self.waits_ms: list[float] = []
+
+    def get(self, path: str) -> bytes:
+        begin = time.monotonic()
+        try:
+            self.connection.request("GET", f"/api/{path}", headers=self.headers)
+            answer = self.connection.getresponse()
+        except ConnectionError:  # it was idle, and the server has closed it
+            self.connection.close()
+            self.connection.request("GET", f"/api/{path}", headers=self.headers)
+            answer = self.connection.getresponse()
+        text = answer.read()
+        self.waits_ms.append((time.monotonic() - begin) * 1000)
+        if answer.status >= 300:
+            raise RuntimeError(f"{path}: {text.decode()}")
+        self.marks[path.partition("?")[0]] = answer.getheader("X-Mark", "")
+        return text
+
+    def news(self, path: str) -> bytes:
+        return self.get(f"{path}?since={self.marks.get(path, '')}")
+
+
+def stay_open(browser: Browser, number: int, pages: int, over: threading.Event) -> None:
+    asked = ASKED | ({"filings": 1} if number % 4 == 0 else {})
+    due, tick = time.monotonic() + TICK_S * number / pages, number
+    while not over.wait(max(0, due - time.monotonic())):
+        for path in (path for path, every in asked.items() if tick % every == 0):
+            browser.news(path)
+        due, tick = due + TICK_S, tick + 1
+
+
+def click_through(browser: Browser, reference: str, over: threading.Event) -> None:
+    while not over.is_set():
+        for path in ("today", "suits", f"suits/{reference}", "filings", f"filings/{reference}"):
+            browser.get(path)
+            over.wait(0.2)
+
+
+def correct_names(browser: Browser, suit: Any, over: threading.Event) -> list[float]:
+    """ms from each acknowledgement until the list of batches has the new name."""
+    lags_ms: list[float] = []
+    browser.news("filings")
+    while not lags_ms or not over.wait(1.03):
+        name = f"林晓{chr(ord('岚') + len(lags_ms))}"
+        suit.correct(suit.event("loan.party"), "name", name)
+        begin = time.monotonic()
+        wait_until(lambda: name.encode() in browser.news("filings"), 0.05)  # noqa: B023
+        lags_ms.append((time.monotonic() - begin) * 1000)
+    return lags_ms
+
+
+def report(work: str, waits_ms: list[float], bar: int) -> None:
+    waits_ms.sort()
+    row(f"{work}, median", f"{waits_ms[len(waits_ms) // 2]:.1f}")
+    row(f"{work}, worst of {len(waits_ms)}", waits_ms[-1], 0, f"at most {bar}")
+
+
+def measure(desk: Any, suit: Any, pages: int, rows: int) -> None:
+    folder = repayments.write(desk.chain.folder / "month", "month", rows)
+    browsers = [Browser(desk, "feng" if i % 5 == 0 else "yu") for i in range(pages)]
+    person, over = Browser(desk, "yu"), threading.Event()
+    with ThreadPoolExecutor(pages + 2) as pool:
+        try:
+            jobs = [pool.submit(stay_open, b, i, pages, over) for i, b in enumerate(browsers)]
+            time.sleep(TICK_S)  # until each is open
+            jobs.append(pool.submit(click_through, person, suit.reference, over))
+            lags = pool.submit(correct_names, Browser(desk, "yu"), suit, over)
+            begin = time.monotonic()
+            taken = count(desk.chain.submit(folder), "accepted")
+            took = time.monotonic() - begin
+        finally:
+            over.set()
+    for job in jobs:
+        job.result()
+    if taken != rows:
+        sys.exit(f"{taken} of {rows} rows were taken")
+    report("open pages", [ms for b in browsers for ms in b.waits_ms], 300)
+    report("pages that are opened", person.waits_ms, 300)
+    report("a record until it is listed", lags.result(), 1000)
+    row("rows of the file a second, meanwhile", rows / took)
+    status = Path(f"/proc/{desk.chain.children['bank'].pid}/status").read_text(encoding="utf-8")
+    row("the bank's memory afterwards, MB", int(re.findall(r"RssAnon:\s*(\d+)", status)[0]) / 1024)
+
+
+def main() -> None:
+    suits, pages, rows = [*map(int, sys.argv[1:]), *SIZES[len(sys.argv) - 1:]]
+    head(f"ms, {suits} suits, {pages} pages, {rows} rows", "")
+    with Consortium() as chain:
+        desk = Branch(chain)
+        suit = make_originals(desk)
+        add_copies(desk, suits)
+        measure(desk, suit, pages, rows)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,97 @@
+/* `copy_suits CONFIG`, on a bank that stands still: each loan that has one record alone gets a copy
+ * of one of the bank's suits, with its filing and tasks, sealed under that loan's own key. To draft
+ * and file thousands would take half an hour. The copies serve lists and cannot be sent. */
+#include <stdio.h>
+
+#include "app/record/loan_text.h"
+#include "process/process_store.h"
+#include "store/evidence/matter.h"
+#include "store/litigation/filing.h"
+#include "store/litigation/filing_todo.h"
+#include "store/litigation/suit.h"
+
+enum { OF_A_BATCH = 100 };
+
+struct copying {
+    struct config *config;
+    struct db     *db;
+    struct vault  *vaults[SIDES];
+    int64_t        filing_id; /* of the copy that is being made */
+};
+static void copying_fini(struct copying *x)
+{
+    for (size_t i = 0; i < SIDES; i++) vault_close(&x->vaults[i]);
+    db_close(&x->db);
+    config_free(&x->config);
+}
+
+static enum gz_err copy_task(void *ctx, const struct filing_todo *t)
+{
+    const struct copying *x = ctx;
+    struct filing_todo    copy = *t;
+    copy.filing_id = x->filing_id;
+    return filing_todo_put(x->db, &copy);
+}
+
+static enum gz_err copy_filing(struct copying *x, struct bytes reference, const struct suit *to)
+{
+    DEFER(filing_fini) struct filing f = {0};
+    const enum gz_err                e = filing_get(x->db, reference, &f);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    const int64_t original = f.id;
+    f.matter_id = to->matter_id;
+    f.suit_id = to->id;
+    f.due_s = 0;
+    (void)snprintf(f.reference, sizeof f.reference, "%s", to->reference);
+    (void)snprintf(f.batch, sizeof f.batch, "第 %lld 批", (long long)to->id / OF_A_BATCH + 1);
+    TRY(filing_add(x->db, &f));
+    x->filing_id = f.id;
+    return filing_todo_list(x->db, original, copy_task, x);
+}
+
+static enum gz_err copy_suit(struct copying *x, int64_t suit_id, int64_t matter_id)
+{
+    const struct bank            bank = {.vault = x->vaults[SIDE_BUSINESS],
+                                         .identity = x->vaults[SIDE_IDENTITY]};
+    DEFER(suit_fini) struct suit original = {0}, s = {0};
+    DEFER(buf_fini) struct buf   text = {0};
+    TRY(suit_get_id(x->db, suit_id, &original));
+    const struct bytes reference = bytes_str(original.reference);
+    TRY(loan_text_open(&bank, x->db, original.matter_id, reference, buf_bytes(&original.sealed),
+                       &text));
+    s = original;
+    s.sealed = (struct buf){0};
+    s.matter_id = matter_id;
+    (void)snprintf(s.reference, sizeof s.reference, "COPY-%09lld", (long long)matter_id);
+    TRY(loan_text_seal(&bank, x->db, matter_id, bytes_str(s.reference), buf_bytes(&text),
+                       &s.sealed));
+    TRY(suit_add(x->db, &s));
+    return copy_filing(x, reference, &s);
+}
+
+static enum gz_err copy_all(const char *config, struct buf *why)
+{
+    DEFER(copying_fini) struct copying x = {0};
+    struct matter                      m;
+    uint64_t                           originals = 0;
+    enum gz_err                        e;
+    TRY(config_read(config, bank_config, bank_config_n, &x.config, why));
+    TRY(process_open_database(x.config, &x.db, why));
+    TRY(process_open_vaults(x.config, x.db, x.vaults, why));
+    TRY(suit_count(x.db, BYTES_LIT("S"), &originals));
+    if (originals == 0) return GZ_MISSING;
+    DB_BEGIN(x.db);
+    for (int64_t id = 1; (e = matter_get_id(x.db, id, &m)) == GZ_OK; id++)
+        if (m.last_seq == 1) TRY(copy_suit(&x, id % (int64_t)originals + 1, id));
+    return e == GZ_MISSING ? db_commit(x.db) : e;
+}
+
+int main(int argc, char **argv)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    const enum gz_err          e = argc == 2 ? copy_all(argv[1], &why) : GZ_MALFORMED;
+    if (e != GZ_OK)
+        (void)fprintf(stderr, "copy_suits CONFIG: %s %.*s\n", err_name(e), (int)why.n,
+                      why.n == 0 ? "" : (const char *)why.p);
+    return e != GZ_OK;
+}
