@@ -216,7 +216,10 @@ enum gz_err file_read(const char *path, size_t max, struct buf *out)
         if ((size_t)n > left) return GZ_LIMIT;
         content.n += (size_t)n;
     }
-    return buf_add(out, buf_bytes(&content));
+    if (out->p != NULL || content.n <= READ_STEP) return buf_add(out, buf_bytes(&content));
+    *out = content; /* a copy would have a large file in memory twice */
+    content = (struct buf){0};
+    return GZ_OK;
 }
 
 static void folder_of(const char *path, char out[PATH_SIZE])

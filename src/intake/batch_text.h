@@ -6,7 +6,9 @@
 #include "intake/saved_head.h"
 #include "intake/workbook.h"
 
-enum { BATCH_FILE_MAX = 64 * 1024 * 1024 };
+/* 200,000 repayments have 30 MB as text, 80 as JSON Lines, and 115 where that escapes its Chinese.
+ */
+enum { BATCH_FILE_MAX = 256 * 1024 * 1024 };
 
 struct batch_text {
     struct mapping mapping; /* how rows are to be read; borrows from the one that was given */

@@ -4,14 +4,15 @@
 
 #define FILE_DEFECT_TABLE(X)                                                                       \
     /* of the file */                                                                              \
-    X(FILE_SIZE, "size", "批量文件超过 64 MiB，请分成几个文件提交")                                \
+    X(FILE_SIZE, "size", "批量文件超过 256 MiB，请分成几个文件提交")                               \
     X(BATCH_EMPTY, "empty", "文件是空的，请检查导出是否完成")                                      \
     X(BATCH_BINARY, "format", "这不是文本，而是工作簿、压缩包之类：请导出为映射规定的文本格式")    \
     X(WORKBOOK, "format", "工作簿打不开，或不是 .xlsx：请用 Excel 或 WPS 另存为 .xlsx，再交一次")  \
     X(WORKBOOK_OLD, "format",                                                                      \
       "这是旧式 .xls 工作簿，或加了密码：请用 Excel 或 WPS 另存为 .xlsx，不加密码，再交一次")      \
     X(WORKBOOK_SIZE, "size",                                                                       \
-      "工作簿过大（展开后超过 256 MiB，或列数超过 1024）：请只留要交的表，或分成几个文件")         \
+      "工作簿过大（展开后超过 256 MiB，文字超过 64 MiB，或列数超过 1024）："                       \
+      "请只留要交的表，或分成几个文件")                                                            \
     X(WORKBOOK_SHEETS, "format",                                                                   \
       "不止一张工作表在列名行下有内容：请每张另存为一个文件，不是要交的请删去或隐藏")              \
     X(WORKBOOK_MERGED, "format",                                                                   \

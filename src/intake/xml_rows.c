@@ -12,6 +12,7 @@
 #include "base/buf.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
+#include "intake/batch_text.h"
 #include "intake/charset.h"
 #include "intake/field_value.h"
 #include "intake/row_reader.h"
@@ -258,7 +259,7 @@ static enum gz_err parse(struct load *l, struct bytes text)
                                           .cdataBlock = characters};
     static const int           options =
         XML_PARSE_NONET | XML_PARSE_IGNORE_ENC | XML_PARSE_NOERROR | XML_PARSE_NOWARNING;
-    static_assert(2 * (long long)64 * 1024 * 1024 < INT_MAX);
+    static_assert(2 * (long long)BATCH_FILE_MAX < INT_MAX);
     xmlInitParser();
     l->parser = xmlCreateMemoryParserCtxt((const char *)text.p, (int)text.n);
     if (l->parser == NULL) return GZ_MEMORY;

@@ -61,5 +61,6 @@ void process_say_not_listening(const char *command, const struct http_options *o
  * process_wait, and a reader that hangs up (SIGPIPE) is an error of the write alone. As many
  * descriptors may be open as the system allows and we can use; a shell gives 1,024. */
 void process_begin(void);
-/* Until SIGTERM or SIGINT; which one. One that came since process_begin counts. */
+/* Until SIGTERM or SIGINT; which one. One that came since process_begin counts. Meanwhile
+ * free memory is given back every minute. */
 int  process_wait(void);

@@ -242,8 +242,8 @@ static void workbooks_with_notes_on_a_sheet_of_their_own(void **state)
     expect_workbook(before, "3 E1 \"L1\" \"王芳\" \"1.00\"\n");
     expect_workbook(far, "3 E1 \"L1\" \"王芳\" \"1.00\"\n");
     expect_workbook(alone,
-                    "size  工作簿过大（展开后超过 256 MiB，或列数超过 1024）：请只留要交的表，"
-                    "或分成几个文件");
+                    "size  工作簿过大（展开后超过 256 MiB，文字超过 64 MiB，或列数超过 1024）："
+                    "请只留要交的表，或分成几个文件");
     expect_workbook(headless, "header 编号 前 20 行中都没有这一列，找不到列名行：请检查列名");
 }
 

@@ -284,8 +284,8 @@ static enum gz_err explain_upload(struct buf *why, enum gz_err e)
     switch (e) {
     case GZ_MISSING: return refuse_intake(why, e, "这次上传已经过期：请重新选择文件");
     case GZ_LIMIT:
-        return refuse_intake(why, e,
-                             "文件太大：批量文件至多 64 MiB，原件至多 2 GiB。请分成几个文件");
+        return refuse_intake(
+            why, e, "文件太大：批量文件每个至多 256 MiB，原件每个至多 2 GiB。请分成几个文件");
     case GZ_IO:
         return refuse_intake(why, e,
                              "银行一侧的磁盘写不进去，什么都没有收下：请通知运维，稍后再传");

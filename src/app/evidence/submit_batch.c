@@ -15,6 +15,7 @@
 #include "base/text.h"
 #include "host/folder_list.h"
 #include "host/host.h"
+#include "host/memory.h"
 #include "host/settled_file.h"
 #include "intake/control_total.h"
 #include "intake/workbook.h"
@@ -342,7 +343,7 @@ static enum gz_err take_path(struct job *j, const char *folder, const char *path
     const enum gz_err          e = file_read(path, BATCH_FILE_MAX, &content);
     if (e == GZ_LIMIT)
         return refuse_file(j, &(struct intake_defect){.code = "too_large",
-                                                      .hint = "文件超过 64 MiB：请拆成几个文件"});
+                                                      .hint = cell_defect_hint(CELL_FILE_SIZE)});
     TRY(e);
     if (j->before != NULL && was_changed(path, j->before))
         return refuse_file(j,
@@ -387,14 +388,21 @@ static enum gz_err submit_named(struct job *j, const char *folder, const char *n
     return e;
 }
 
+/* Groups of rows leave tens of megabytes in the heaps of their threads. */
+static void forget_file(struct job *j)
+{
+    batch_report_fini(&j->report);
+    batch_text_fini(&j->text);
+    if (j->counts.rows >= PIPELINE_GROUP_ROWS) memory_give_back();
+}
+
 /* What the job holds of one file alone. */
 static enum gz_err submit_file(struct job *j, const char *folder, const char *name)
 {
     j->counts = (struct batch){0};
     j->delivery = (struct delivery){.door = j->door->kind};
     const enum gz_err e = submit_named(j, folder, name);
-    batch_report_fini(&j->report);
-    batch_text_fini(&j->text);
+    forget_file(j);
     j->report = (struct batch_report){0};
     j->reading = (struct batch_reading){0};
     if (e != GZ_OK && j->delivery.id != 0) (void)end_early(j, DELIVERY_BROKEN_OFF);
@@ -536,8 +544,7 @@ enum gz_err submit_delivery(const struct bank *bank, struct db *db, struct deliv
     if (!is_known) e = refuse_name(&j);
     else if (waiting->mends != 0) e = take_mended(&j, &mapping, folder, path);
     else e = take_path(&j, folder, path);
-    batch_report_fini(&j.report);
-    batch_text_fini(&j.text);
+    forget_file(&j);
     *waiting = j.delivery;
     return e;
 }

@@ -1,7 +1,6 @@
 #include "document/recognition/recognition.h"
 
 #include <limits.h>
-#include <malloc.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -11,6 +10,7 @@
 #include "document/recognition/paper_pages.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/memory.h"
 
 struct recognition {
     struct onnx        *library;
@@ -78,7 +78,7 @@ void recognition_close(struct recognition **r)
     onnx_close(&x->library);
     paper_rules_free(&x->rules);
     free(x);
-    (void)malloc_trim(0); /* else the process keeps some hundred megabytes */
+    memory_give_back(); /* else the process keeps some hundred megabytes */
 }
 
 enum gz_err recognition_take_rules(struct recognition *r, struct bytes yaml, struct buf *why)

@@ -7,9 +7,9 @@ export interface Chosen {
 }
 
 const MIB = 1024 * 1024
-const ROWS_MAX = 64 * MIB
+const        ROWS_MAX = 256 * MIB
 const ORIGINAL_MAX = 2048 * MIB
-export const LIMITS = '批量文件每个至多 64 MiB，原件每个至多 2 GiB。'
+export const LIMITS = '批量文件每个至多 256 MiB，原件每个至多 2 GiB。'
 
 /** Macs part é into two characters; rows have it as one. */
 export const nameOf = (file: File): string => file.name.normalize('NFC')

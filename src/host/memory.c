@@ -1,0 +1,18 @@
+#include "host/memory.h"
+
+#include <malloc.h>
+
+enum { OWN_MAPPING = 1024 * 1024, FREE_END_MAX = 2 * OWN_MAPPING }; /* bytes */
+
+/* Where they are not set, glibc raises both with each large block that is freed, to 32 and 64 MiB;
+ * and malloc_trim does not shorten the heap of a thread. */
+void memory_keep_little(void)
+{
+    (void)mallopt(M_MMAP_THRESHOLD, OWN_MAPPING);
+    (void)mallopt(M_TRIM_THRESHOLD, FREE_END_MAX);
+}
+
+void memory_give_back(void)
+{
+    (void)malloc_trim(0);
+}
