@@ -115,7 +115,9 @@ static enum gz_err sweep_parts(struct db *db, struct time now, uint64_t *removed
 enum gz_err vaults_sweep(struct vault *const vaults[SIDES], struct db *db, struct time now,
                          uint64_t *removed)
 {
-    return vaults_sweep_beside(vaults, db, now, NULL, removed);
+    *removed = 0;
+    for (size_t i = 0; i < SIDES; i++) TRY(blob_sweep_halves(vaults[i]));
+    return sweep_parts(db, now, removed);
 }
 
 enum gz_err vaults_sweep_beside(struct vault *const vaults[SIDES], struct db *db, struct time now,

@@ -9,10 +9,11 @@
  * like: of db. */
 enum gz_err vaults_open(const struct vault_options options[SIDES], struct db *db,
                         struct vault *out[SIDES], struct buf *why);
-/* At start, while nobody writes: originals and identity parts that no record has. *removed: how
- * many. As blob_sweep and identity_sweep: each only after 30 days. */
+/* At start, while nobody writes: files half written, and identity parts that no record has had for
+ * 30 days (identity_sweep). *removed: how many of these. Originals are left to jobs/sweep_job.h. */
 enum gz_err vaults_sweep(struct vault *const vaults[SIDES], struct db *db, struct time now,
                          uint64_t *removed);
-/* The same where others than records have blobs there too: other is asked with db. */
+/* The same, and originals that no record has (blob_sweep). other: who else has blobs there, asked
+ * with db; or NULL. */
 enum gz_err vaults_sweep_beside(struct vault *const vaults[SIDES], struct db *db, struct time now,
                                 blob_holder other, uint64_t *removed);

@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/text.h"
@@ -216,11 +217,11 @@ static enum gz_err sweep_blob(struct sweep *s, int folder, const char *name)
 }
 
 /* Blobs only where blob_get would look for them; anything else is not ours to remove. */
-static enum gz_err sweep_part(struct sweep *s, const char *path, const char *part)
+static enum gz_err sweep_part(void *ctx, const char *path, const char *part)
 {
+    struct sweep            *s = ctx;
     DEFER(close_folder) DIR *d = NULL;
     const uint64_t           before = s->removed;
-    if (s->removes) TRY(folder_sweep(path));
     TRY(open_folder(path, &d));
     for (const struct dirent *e; (e = readdir(d)) != NULL;) {
         if (!is_hex(e->d_name, BLOB_NAME_SIZE)) continue;
@@ -230,7 +231,9 @@ static enum gz_err sweep_part(struct sweep *s, const char *path, const char *par
     return s->removed > before ? folder_sync(path) : GZ_OK;
 }
 
-static enum gz_err sweep_all(struct vault *v, struct sweep *s)
+typedef enum gz_err (*part_visitor)(void *ctx, const char *path, const char *part);
+
+static enum gz_err visit_parts(struct vault *v, part_visitor visit, void *ctx)
 {
     DEFER(close_folder) DIR *d = NULL;
     char                     path[VAULT_PATH_MAX];
@@ -238,26 +241,37 @@ static enum gz_err sweep_all(struct vault *v, struct sweep *s)
     for (const struct dirent *e; (e = readdir(d)) != NULL;) {
         if (!is_hex(e->d_name, PART_NAME_SIZE)) continue;
         TRY(path_join(vault_folder(v), e->d_name, path, sizeof path));
-        TRY(sweep_part(s, path, e->d_name));
+        TRY(visit(ctx, path, e->d_name));
     }
     return GZ_OK;
 }
 
-static enum gz_err sweep_locked(struct vault *v, struct sweep counting, uint64_t *removed)
+static enum gz_err sweep_orphans(struct vault *v, struct sweep counting, uint64_t *removed)
 {
     struct sweep removing = counting;
     removing.removes = true;
-    TRY(sweep_all(v, &counting));
+    TRY(visit_parts(v, sweep_part, &counting));
     if (counting.held == 0 && counting.orphans > BLOB_SWEEP_UNHELD) {
         log_line(LOG_ALARM, "vault", "no blob is known to the database: none removed blobs=%llu",
                  (unsigned long long)counting.orphans);
         *removed = 0;
         return GZ_OK; /* a start after a crash in the first batch must not fail by it */
     }
-    TRY(folder_sweep(vault_folder(v)));
-    TRY(sweep_all(v, &removing));
+    if (counting.orphans > 0) TRY(visit_parts(v, sweep_part, &removing));
     *removed = removing.removed;
     return GZ_OK;
+}
+
+static enum gz_err sweep_halves_of_part(void *ctx, const char *path, const char *part)
+{
+    (void)ctx, (void)part;
+    return folder_sweep(path);
+}
+
+static enum gz_err sweep_halves(struct vault *v)
+{
+    TRY(folder_sweep(vault_folder(v)));
+    return visit_parts(v, sweep_halves_of_part, NULL);
 }
 
 enum gz_err blob_sweep(struct vault *v, struct time now, blob_holder holds, void *ctx,
@@ -265,5 +279,25 @@ enum gz_err blob_sweep(struct vault *v, struct time now, blob_holder holds, void
 {
     TRY(vault_lock(v));
     DEFER(vault_share) struct vault *locked = v;
-    return sweep_locked(locked, (struct sweep){.holds = holds, .ctx = ctx, .now = now}, removed);
+    TRY(sweep_halves(locked));
+    return sweep_orphans(locked, (struct sweep){.holds = holds, .ctx = ctx, .now = now}, removed);
+}
+
+enum gz_err blob_sweep_halves(struct vault *v)
+{
+    TRY(vault_lock(v));
+    DEFER(vault_share) struct vault *locked = v;
+    return sweep_halves(locked);
+}
+
+/* The disk may be another machine's, with a clock of its own: by ours, a blob whose transaction is
+ * still open could look old. */
+enum gz_err blob_sweep_orphans(struct vault *v, struct time now, blob_holder holds, void *ctx,
+                               uint64_t *removed)
+{
+    struct stat touched;
+    if (utimensat(AT_FDCWD, vault_folder(v), NULL, 0) != 0 || stat(vault_folder(v), &touched) != 0)
+        return GZ_IO;
+    if (touched.st_mtime < now.s) now.s = touched.st_mtime;
+    return sweep_orphans(v, (struct sweep){.holds = holds, .ctx = ctx, .now = now}, removed);
 }

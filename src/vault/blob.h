@@ -50,6 +50,13 @@ enum gz_err blob_remove(struct vault *v, const char *name);
 typedef enum gz_err (*blob_holder)(void *ctx, const char *name, bool *holds);
 enum gz_err blob_sweep(struct vault *v, struct time now, blob_holder holds, void *ctx,
                        uint64_t *removed);
+/* Its two steps, for who cannot wait for holds to be asked of every blob. Files half written: only
+ * while no thread writes; GZ_BUSY as above. */
+enum gz_err blob_sweep_halves(struct vault *v);
+/* Blobs that nobody holds, also while others write: each must be that old by the disk's clock too.
+ */
+enum gz_err blob_sweep_orphans(struct vault *v, struct time now, blob_holder holds, void *ctx,
+                               uint64_t *removed);
 /* As blob_remove, for one of which this database alone says that it is over: where it was written
  * later than that, it stays for the sweep. */
 enum gz_err blob_remove_old(struct vault *v, const char *name, struct time now);

@@ -392,6 +392,28 @@ static void an_orphan_stays_for_thirty_days(void **state)
         assert_int_equal(exists(path_of(names[i])), rows[i].stays);
 }
 
+/* Whatever our clock says, what is being written or not yet committed stays. */
+static void beside_writers_only_old_orphans_are_swept(void **state)
+{
+    (void)state;
+    const struct vault_key k = new_key();
+    const struct timespec  at = {.tv_sec =
+                                     clock_now().s - (time_t)(BLOB_ORPHAN_DAYS + 1) * 24 * 3600};
+    char                   old[BLOB_NAME_SIZE + 1], fresh[BLOB_NAME_SIZE + 1], half[128];
+    uint64_t               removed = 99;
+    assert_ok(blob_put(vault, &k, CANARY, old));
+    assert_ok(blob_put(vault, &k, CANARY, fresh));
+    assert_int_equal(utimensat(AT_FDCWD, path_of(old), (struct timespec[]){at, at}, 0), 0);
+    (void)snprintf(half, sizeof half, "vault/%.2s/%s.new-0123456789abcdef", old, old);
+    assert_ok(file_replace(in_folder(half), BYTES_LIT("half"), 0600));
+    assert_ok(blob_sweep_orphans(vault, when_orphans_go(), hold_nothing, NULL, &removed));
+    assert_int_equal(removed, 1);
+    assert_true(exists(in_folder(half)));
+    assert_ok(blob_sweep_halves(vault));
+    assert_false(exists(in_folder(half)));
+    assert_true(exists(path_of(fresh)));
+}
+
 static void an_error_of_the_holder_removes_nothing(void **state)
 {
     (void)state;
@@ -571,6 +593,7 @@ int main(void)
         VAULT_TEST(kill_9_leaves_whole_blobs),
         VAULT_TEST(only_orphans_are_swept),
         VAULT_TEST(an_orphan_stays_for_thirty_days),
+        VAULT_TEST(beside_writers_only_old_orphans_are_swept),
         VAULT_TEST(an_error_of_the_holder_removes_nothing),
         VAULT_TEST(an_empty_database_sweeps_nothing),
         VAULT_TEST(what_another_process_writes_is_not_swept),

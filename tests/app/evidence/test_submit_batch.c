@@ -216,7 +216,7 @@ static void every_failing_file_operation_leaves_nothing_half_done(void **state)
         file_fault_set(FILE_FAULT_NONE, 0, 0);
         if (e != GZ_OK) assert_int_equal(count_records(f), 0);
         const struct time late = time_add_s(clock_now(), (BLOB_ORPHAN_DAYS + 1) * 24 * 3600);
-        assert_ok(vaults_sweep(f->vaults, f->db, late, &removed));
+        assert_ok(vaults_sweep_beside(f->vaults, f->db, late, NULL, &removed));
         assert_int_equal(count_blobs(f), e == GZ_OK ? 2 : 0);
     }
     assert_in_range(n, 5, 199);

@@ -1,0 +1,61 @@
+#include "jobs/sweep_job.h"
+
+#include <pthread.h>
+#include <stdlib.h>
+
+#include "host/host.h"
+#include "store/evidence/record.h"
+
+struct sweep_job {
+    const struct bank *bank;
+    struct db         *db;
+    enum vault_side    side; /* that is looked through */
+    _Atomic bool       is_ending;
+    bool               has_thread;
+    pthread_t          thread;
+};
+
+static enum gz_err ask_records(void *ctx, const char *name, bool *holds)
+{
+    struct sweep_job *j = ctx;
+    return j->is_ending ? GZ_BUSY : record_holds_blob(j->db, j->side, name, holds);
+}
+
+static void *sweep_vaults(void *ctx)
+{
+    struct sweep_job *j = ctx;
+    for (size_t i = 0; i < SIDES && !j->is_ending; i++) {
+        uint64_t removed = 0;
+        j->side = (enum vault_side)i;
+        const enum gz_err e =
+            blob_sweep_orphans(bank_vault(j->bank, j->side), clock_now(), ask_records, j, &removed);
+        if (e != GZ_OK && !j->is_ending)
+            log_line(LOG_ALARM, "vault", "sweeping failed: %s; run fsck", err_name(e));
+        if (removed > 0)
+            log_line(LOG_INFO, "vault", "orphans swept count=%llu", (unsigned long long)removed);
+    }
+    return NULL;
+}
+
+enum gz_err sweep_job_open(const struct bank *bank, struct sweep_job **out)
+{
+    DEFER(sweep_job_close) struct sweep_job *j = calloc(1, sizeof *j);
+    if (j == NULL) return GZ_MEMORY;
+    j->bank = bank;
+    TRY(db_session_open(bank->pool, &j->db));
+    j->has_thread = pthread_create(&j->thread, NULL, sweep_vaults, j) == 0;
+    if (!j->has_thread) return GZ_MEMORY;
+    *out = j;
+    j = NULL;
+    return GZ_OK;
+}
+
+void sweep_job_close(struct sweep_job **j)
+{
+    if (*j == NULL) return;
+    (*j)->is_ending = true;
+    if ((*j)->has_thread) pthread_join((*j)->thread, NULL);
+    db_close(&(*j)->db);
+    free(*j);
+    *j = NULL;
+}
