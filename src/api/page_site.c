@@ -6,6 +6,7 @@
 #include "api/page_files.h"
 #include "base/beijing.h"
 #include "base/date.h"
+#include "host/error_text.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "litigation/working_day.h"
@@ -43,7 +44,7 @@ static enum gz_err refuse_call(struct http_reply *reply, int status, const char 
 
 enum gz_err page_write_error(struct http_reply *reply, enum gz_err e, const struct buf *why)
 {
-    const struct bytes detail = why->n > 0 ? buf_bytes(why) : bytes_str(err_sentence(e));
+    const struct bytes detail = why->n > 0 ? buf_bytes(why) : bytes_str(error_text(e));
     return write_problem(reply, err_status(e), err_name(e), detail);
 }
 

@@ -9,6 +9,7 @@
 struct receiving {
     const struct page_upload *upload;
     void                     *state; /* its own */
+    size_t                    size;  /* so far */
 };
 
 /* What goes wrong is told in words, and ends the request. */
@@ -19,12 +20,20 @@ static enum gz_err answer_error(struct http_reply *reply, enum gz_err e, struct 
     return e;
 }
 
+static enum gz_err refuse_size(const struct page_upload *upload, struct http_reply *reply)
+{
+    struct buf why = {0};
+    TRY(buf_add_str(&why, upload->too_large));
+    return answer_error(reply, GZ_LIMIT, &why);
+}
+
 static enum gz_err open_admitted(struct page_uploads *u, size_t i, struct page_call *call,
                                  void **state)
 {
     const struct page_upload *upload = u->list[i].upload;
     const enum gz_err         e = page_site_admit(u->site, call);
     if (e != GZ_OK) return e == GZ_DENIED && call->reply->status != 0 ? GZ_OK : e;
+    if (call->request->declared > upload->body_max) return refuse_size(upload, call->reply);
     struct receiving *r = calloc(1, sizeof *r);
     if (r == NULL) return GZ_MEMORY;
     r->upload = upload;
@@ -44,8 +53,10 @@ enum gz_err page_upload_open(struct page_uploads *u, const struct http_request *
 
 enum gz_err page_upload_take(void *state, struct bytes piece, struct http_reply *reply)
 {
-    const struct receiving *r = state;
-    struct buf              why = {0};
+    struct receiving *r = state;
+    struct buf        why = {0};
+    if (piece.n > r->upload->body_max - r->size) return refuse_size(r->upload, reply);
+    r->size += piece.n;
     return answer_error(reply, r->upload->take(r->state, piece, &why), &why);
 }
 

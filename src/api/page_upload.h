@@ -6,6 +6,7 @@
 struct page_upload {
     const char *path; /* all of it: "/api/intake/files" */
     size_t      body_max;
+    const char *too_large; /* what is said of a larger one: the limit, and what to do */
     enum gz_err (*open)(void *ctx, struct page_call *call,
                         void **state); /* before anything comes */
     enum gz_err (*take)(void *state, struct bytes piece, struct buf *why);

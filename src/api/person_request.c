@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/people/log_in.h"
+#include "host/error_text.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 
@@ -51,7 +52,7 @@ static enum gz_err write_answer(const json_t *answer, struct http_reply *reply)
 
 static enum gz_err write_problem(enum gz_err e, const struct buf *why, struct http_reply *reply)
 {
-    const char *detail = why->n == 0 ? err_sentence(e) : (const char *)why->p;
+    const char *detail = why->n == 0 ? error_text(e) : (const char *)why->p;
     DEFER(json_unref)
     json_t *problem =
         json_pack("{s:i, s:s, s:s, s:s%}", "status", err_status(e), "code", err_name(e), "title",

@@ -117,6 +117,7 @@ static enum problem_kind kind_of_name(const char *name)
 
 enum gz_err problem_write_refusal(const struct http_refusal *r, struct buf *out)
 {
-    const struct problem p = {.kind = kind_of_name(r->code), .request_id = r->request_id};
+    const struct problem p = {
+        .kind = kind_of_name(r->code), .detail = r->detail, .request_id = r->request_id};
     return write(&p, out);
 }

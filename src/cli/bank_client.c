@@ -8,7 +8,7 @@
 #include <sys/un.h>
 
 #include "base/text.h"
-#include "cli/error_text.h"
+#include "host/error_text.h"
 #include "host/host.h"
 #include "host/http_client.h"
 

@@ -15,6 +15,7 @@
 #include "cli/fsck_repair.h"
 #include "cli/fsck_text.h"
 #include "core/base64.h"
+#include "host/error_text.h"
 #include "host/file.h"
 #include "log/governance_file.h"
 #include "log/log_fsck.h"
@@ -133,7 +134,7 @@ static enum gz_err say_unchecked(struct fsck *f, const char *folder, enum gz_err
     if (e == GZ_BUSY)
         fprintf(stderr, "guzheng fsck: %s 正在使用：请先停止该进程，或检查一份副本 (in use)\n",
                 folder);
-    else fprintf(stderr, "guzheng fsck: %s 不能检查：%s\n", folder, err_sentence(e));
+    else fprintf(stderr, "guzheng fsck: %s 不能检查：%s\n", folder, error_text(e));
     return e;
 }
 

@@ -4,7 +4,7 @@
 #include <unistd.h>
 
 #include "app/evidence/check_store.h"
-#include "cli/error_text.h"
+#include "host/error_text.h"
 #include "process/process_store.h"
 
 /* What of the bank's side could be opened; the rest is NULL, and counts as lost. */

@@ -3,8 +3,8 @@
 #include <stdio.h>
 #include <sys/stat.h>
 
-#include "cli/error_text.h"
 #include "cli/fsck_text.h"
+#include "host/error_text.h"
 #include "host/file.h"
 #include "log/folder_repair.h"
 

@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/demo_consortium.h"
+#include "host/error_text.h"
 #include "host/file.h"
 #include "process/process.h"
 
@@ -137,7 +138,7 @@ static enum gz_err make(const struct options *o)
     if (e == GZ_OK) return GZ_OK;
     undo(o->folder);
     fprintf(stderr, "guzheng init-demo: 没有建成，已清除：%s (not made, nothing is left)\n",
-            err_sentence(e));
+            error_text(e));
     return e;
 }
 
@@ -163,7 +164,7 @@ static enum gz_err make_locked(const struct options *o)
     DEFER(file_close) int fd = -1;
     const enum gz_err     e = folder_make(o->folder, FOLDER_MODE);
     if (e != GZ_OK)
-        fprintf(stderr, "guzheng init-demo: 不能建立目录 %s：%s\n", o->folder, err_sentence(e));
+        fprintf(stderr, "guzheng init-demo: 不能建立目录 %s：%s\n", o->folder, error_text(e));
     TRY(e);
     TRY(lock(o->folder, &fd));
     TRY(check_free(o->folder));

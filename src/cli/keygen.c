@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "cli/commands.h"
+#include "host/error_text.h"
 #include "process/process.h"
 
 enum { STATUS_FAILED = 1 };
@@ -78,7 +79,7 @@ static int refuse(const struct options *o, enum gz_err e)
                 o->out);
     else if (e == GZ_MISSING)
         fprintf(stderr, "guzheng keygen: %s 所在的目录不存在 (no such folder)\n", o->out);
-    else fprintf(stderr, "guzheng keygen: 不能写 %s：%s\n", o->out, err_sentence(e));
+    else fprintf(stderr, "guzheng keygen: 不能写 %s：%s\n", o->out, error_text(e));
     return STATUS_FAILED;
 }
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "host/error_text.h"
 #include "host/file.h"
 #include "host/typed_word.h"
 #include "host/yaml.h"
@@ -249,7 +250,8 @@ enum gz_err config_read(const char *path, const struct config_row *rows, size_t 
     const char                *slash = strrchr(path, '/');
     const enum gz_err          e = file_read(path, CONFIG_FILE_MAX, &text);
     if (e != GZ_OK) {
-        TRY(buf_addf(defects, "%s: %s\n", path, err_sentence(e)));
+        char words[ERROR_TEXT_SIZE];
+        TRY(buf_addf(defects, "%s: %s\n", path, error_text_of_file(e, CONFIG_FILE_MAX, words)));
         return e;
     }
     if (strlen(path) >= sizeof folder) return GZ_LIMIT;

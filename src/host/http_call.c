@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/wiped_buf.h"
+#include "host/error_text.h"
 #include "host/file.h"
 #include "host/host.h"
 
@@ -17,10 +18,10 @@ static const char problem_type[] = "application/problem+json";
 /* RFC 9457. Every word in it is ours. */
 static enum gz_err write_refusal(const struct http_refusal *r, struct buf *out)
 {
-    return buf_addf(out,
-                    "{\"type\":\"about:blank\",\"title\":\"%s\",\"status\":%d,"
-                    "\"code\":\"%s\",\"request_id\":\"%s\"}\n",
-                    r->title, r->status, r->code, r->request_id);
+    TRY(buf_addf(out, "{\"type\":\"about:blank\",\"title\":\"%s\",\"status\":%d,", r->title,
+                 r->status));
+    if (r->detail != NULL) TRY(buf_addf(out, "\"detail\":\"%s\",", r->detail));
+    return buf_addf(out, "\"code\":\"%s\",\"request_id\":\"%s\"}\n", r->code, r->request_id);
 }
 
 static void forget_reply(struct http_reply *reply)
@@ -48,9 +49,10 @@ static enum gz_err keep(struct http_call *call, struct bytes some)
     return e;
 }
 
-static void refuse(struct http_call *call, int status, const char *code, const char *title)
+static void refuse(struct http_call *call, int status, const char *code, const char *title,
+                   const char *detail)
 {
-    const struct http_refusal r = {status, code, title, call->request_id};
+    const struct http_refusal r = {status, code, title, call->request_id, detail};
     forget_reply(&call->reply);
     call->route = NULL;
     forget_body(call);
@@ -65,7 +67,15 @@ static void refuse(struct http_call *call, int status, const char *code, const c
 
 void http_call_refuse(struct http_call *call, enum gz_err e)
 {
-    refuse(call, err_status(e), err_name(e), err_sentence(e));
+    refuse(call, err_status(e), err_name(e), err_sentence(e), NULL);
+}
+
+static void refuse_body(struct http_call *call)
+{
+    char size[SIZE_TEXT_SIZE], detail[ERROR_TEXT_SIZE];
+    (void)snprintf(detail, sizeof detail, "一次发送的内容超过 %s：请减小，或分几次发送",
+                   size_text(call->body_max, size));
+    refuse(call, err_status(GZ_LIMIT), err_name(GZ_LIMIT), err_sentence(GZ_LIMIT), detail);
 }
 
 static bool path_fits(const struct http_route *r, const char *path)
@@ -139,12 +149,12 @@ static void find_route(struct http_call *call)
     const char             *wanted = strcmp(h->method, "HEAD") == 0 ? "GET" : h->method;
     call->route = find(call->o, wanted, h->path, call->allow);
     if (call->route == NULL && call->allow[0] != 0)
-        refuse(call, 405, "METHOD_NOT_ALLOWED", "this path has other methods");
+        refuse(call, 405, "METHOD_NOT_ALLOWED", "this path has other methods", NULL);
     else if (call->route == NULL) http_call_refuse(call, GZ_MISSING);
     if (call->route == NULL) return;
     call->body_max = call->route->body_max > 0 ? call->route->body_max : HTTP_BODY_MAX_DEFAULT;
     call->upload = find_upload(call->o, call->route);
-    if (h->length > call->body_max) http_call_refuse(call, GZ_LIMIT);
+    if (h->length > call->body_max) refuse_body(call);
 }
 
 void http_call_begin(struct http_call *call, const struct http_options *o, _Atomic uint64_t *kept,
@@ -159,7 +169,9 @@ void http_call_begin(struct http_call *call, const struct http_options *o, _Atom
         return;
     }
     call->head = (struct http_head){0}; /* no body, and nothing after it */
-    http_call_refuse(call, e);
+    const bool is_large = e == GZ_LIMIT || text.n == 0;
+    refuse(call, err_status(e), err_name(e), err_sentence(e),
+           is_large ? "请求头至多 64 KiB，首部和查询参数各至多 64 个：请删去多余的" : NULL);
 }
 
 void http_call_end(struct http_call *call)
@@ -174,7 +186,7 @@ void http_call_end(struct http_call *call)
 enum http_call_taken http_call_take(struct http_call *call, struct bytes some)
 {
     if (call->route != NULL && some.n > call->body_max - call->received) {
-        http_call_refuse(call, GZ_LIMIT);
+        refuse_body(call);
     } else if (call->route != NULL) {
         const enum gz_err e = call->upload != NULL ? buf_add(&call->body, some) : keep(call, some);
         call->received += some.n;

@@ -90,6 +90,7 @@ void http_answer(const struct http_request *r, enum gz_err e);
 struct http_refusal {
     int         status;
     const char *code, *title, *request_id;
+    const char *detail; /* of a limit: which, and what to do, in Chinese; else NULL */
 };
 struct http_server;
 struct http_options {

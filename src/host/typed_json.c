@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "host/error_text.h"
 #include "host/file.h"
 #include "host/saved_text.h"
 
@@ -116,7 +117,8 @@ enum gz_err typed_json_file(const char *path, size_t max, json_t **out, struct b
 {
     DEFER(buf_fini) struct buf text = {0};
     const enum gz_err          e = file_read(path, max, &text);
-    if (e != GZ_OK) TRY(buf_addf(why, "%s: %s\n", path, err_sentence(e)));
+    char                       words[ERROR_TEXT_SIZE];
+    if (e != GZ_OK) TRY(buf_addf(why, "%s: %s\n", path, error_text_of_file(e, max, words)));
     TRY(e);
     return typed_json(path, buf_bytes(&text), out, why);
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "host/error_text.h"
 #include "host/file.h"
 #include "host/folder_list.h"
 #include "intake/built_in.h"
@@ -105,7 +106,10 @@ static enum gz_err read_file(const char *folder, const char *name, char path[PAT
 {
     enum gz_err e = path_join(folder, name, path, PATH_SIZE);
     if (e == GZ_OK) e = file_read(path, YAML_SIZE_MAX, content);
-    if (e != GZ_OK) TRY(buf_addf(why, "%s/%s: %s\n", folder, name, err_sentence(e)));
+    char words[ERROR_TEXT_SIZE];
+    if (e != GZ_OK)
+        TRY(buf_addf(why, "%s/%s: %s\n", folder, name,
+                     error_text_of_file(e, YAML_SIZE_MAX, words)));
     return e;
 }
 

@@ -63,7 +63,8 @@ static void list_routes(struct pages *p)
     p->uploads.site = &p->staff;
     for (size_t i = 0; i < p->uploads.n; i++) {
         const struct page_upload *u = p->uploads.list[i].upload;
-        p->routes[PAGES_ROUTES + i] = (struct http_route){"POST", u->path, end_upload, u->body_max};
+        /* page_upload.c holds each to its own limit, and says it in its words. */
+        p->routes[PAGES_ROUTES + i] = (struct http_route){"POST", u->path, end_upload, SIZE_MAX};
         p->received[i] = (struct http_upload){.prefix = u->path,
                                               .open = open_upload,
                                               .take = page_upload_take,

@@ -161,7 +161,9 @@ def too_large_is_said_before_the_body(api):
                           f"{expect}Content-Length: {size}\r\n\r\n".encode())
                 head, _, body = s.makefile("rb").read().partition(b"\r\n\r\n")
             check(f"{size} bytes of {kind} {expect.strip()}: refused at once", head.startswith(
-                b"HTTP/1.1 413 ") and json.loads(body)["code"] == "too_large", (head, body))
+                b"HTTP/1.1 413 ") and json.loads(body)["code"] == "too_large"
+                and ("16 GiB" if size > most else "48 MiB") in json.loads(body)["detail"],
+                (head, body))
 
 
 def at_once(do, things):

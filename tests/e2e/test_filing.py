@@ -172,7 +172,10 @@ def check_supplement(desk, check, reference):
 
 def check_withdrawal(desk, check, reference):
     request = desk.chain.folder / "request.pdf"
-    request.write_bytes(b"%PDF-1.4\n% signed\n")
+    request.write_bytes(b"%PDF-1.4\n" + bytes(10 << 20))
+    status, said = desk.ask("feng", "withdraw", reference, "--request", request)
+    check("a scan over the limit is told the limit", status == 1 and "超过 10 MB" in said, said)
+    request.write_bytes(b"%PDF-1.4\n% signed\n" + bytes(3 << 20))
     status, said = desk.ask("yu", "withdraw", reference, "--request", request)
     check("who files does not withdraw", status == 1 and "复核人" in said, said)
     status, said = desk.ask("feng", "drop", reference, "--reason", "x")
@@ -188,6 +191,7 @@ def check_withdrawal(desk, check, reference):
 def check_ruling(desk, check, reference):
     """Of a registered suit a judge decides: he refuses the first request and grants the second."""
     request = desk.chain.folder / "request.pdf"
+    request.write_bytes(b"%PDF-1.4\n% signed\n")
     desk.ask("feng", "withdraw", reference, "--request", request)
     asked = desk.wait_state(f"{reference}-C1", "filed")
     check("a withdrawal waits for the judge, and nobody is told of an end",

@@ -181,6 +181,7 @@ static void bodies_over_the_limit_are_refused(void **state)
     assert_int_equal(post("/a/x", 4 << 20), 413);
     assert_int_equal(post("/only-post", HTTP_BODY_MAX_DEFAULT), 200);
     assert_int_equal(post("/only-post", HTTP_BODY_MAX_DEFAULT + 1), 413);
+    assert_true(says("超过 1 MiB：请"));
     assert_int_equal(get("/exact"), 200); /* and the server lives on */
 }
 

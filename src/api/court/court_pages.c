@@ -3,14 +3,13 @@
 #include <stdlib.h>
 
 #include "api/court/court_desk_route.h"
+#include "api/paper_limit.h"
 #include "app/court/desk_inbox.h"
 #include "app/court/desk_review.h"
 #include "base/text.h"
 #include "host/json_ref.h"
 #include "app/court/desk_trail.h"
 #include "host/turn.h"
-
-enum { PAPER_BYTES_MAX = 20 * 1024 * 1024 };
 
 /* No court reaches the filings of another, so his permit there names no house. */
 static struct court_desk desk_of(const struct court_desk_site *s, struct db *db,
@@ -199,13 +198,15 @@ static enum gz_err open_notice(void *ctx, struct page_call *call, void **state)
 }
 
 const struct page_upload court_page_ruling = {.path = "/api/rulings",
-                                              .body_max = PAPER_BYTES_MAX,
+                                              .body_max = COURT_PAPER_MAX,
+                                              .too_large = COURT_PAPER_TOO_LARGE,
                                               .open = open_ruling,
                                               .take = take_paper,
                                               .end = end_paper,
                                               .close = close_paper};
 const struct page_upload court_page_notice = {.path = "/api/notices",
-                                              .body_max = PAPER_BYTES_MAX,
+                                              .body_max = COURT_PAPER_MAX,
+                                              .too_large = COURT_PAPER_TOO_LARGE,
                                               .open = open_notice,
                                               .take = take_paper,
                                               .end = end_paper,

@@ -78,6 +78,7 @@ enum gz_err court_write_refusal(const struct http_refusal *r, struct buf *out)
     while (i < COURT_FAILED && problems[i].status != r->status) i++;
     if (r->status == 503) i = COURT_UNAVAILABLE;
     if (r->status == 400) i = COURT_MALFORMED;
-    return write_problem(r->status, problems[i].code, problems[i].title, (struct bytes){NULL, 0},
-                         r->request_id, out);
+    const struct bytes detail = r->detail == NULL ? (struct bytes){0} : bytes_str(r->detail);
+    return write_problem(r->status, problems[i].code, problems[i].title, detail, r->request_id,
+                         out);
 }

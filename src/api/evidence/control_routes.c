@@ -278,7 +278,7 @@ static const char *why_not_read(const struct bank *bank, enum gz_err e)
 {
     switch (e) {
     case GZ_MISSING: return "没有这个文件或目录，或银行进程无权读取";
-    case GZ_LIMIT: return "目录里的文件太多：请分几次提交";
+    case GZ_LIMIT: return "目录里的文件超过 10000 个：请分成几个目录提交";
     case GZ_BUSY: return why_busy(bank);
     case GZ_CORRUPT: return "一条记录写入后核对不符，其余没有读：请停止银行进程，检查磁盘与内存";
     default:

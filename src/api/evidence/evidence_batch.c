@@ -30,6 +30,7 @@ struct line {
 };
 struct batch_upload {
     struct evidence_site         *site;
+    const char                   *request_id;
     const struct json_item_parts *parts;
     bool                          is_multipart, with_receipts;
     bool                          is_skipping; /* the rest of a line that is too long */
@@ -221,6 +222,7 @@ enum gz_err evidence_batch_open(void *ctx, const struct http_request *r, struct 
     struct batch_upload *u = calloc(1, sizeof *u);
     if (u == NULL) return GZ_MEMORY;
     u->site = ctx;
+    u->request_id = r->id;
     u->file = -1;
     *state = u;
     return check(ctx, r, u, reply);
@@ -230,8 +232,7 @@ enum gz_err evidence_batch_take(void *state, struct bytes piece, struct http_rep
 {
     struct batch_upload *u = state;
     struct bytes         rest;
-    (void)reply;
-    if (u->is_multipart) return received_body_add(&u->received, piece);
+    if (u->is_multipart) return evidence_body_add(u->request_id, &u->received, piece, reply);
     TRY(buf_add(&u->pending, piece));
     TRY(take_lines(u, buf_bytes(&u->pending), &rest));
     return keep(u, rest);

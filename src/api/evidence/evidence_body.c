@@ -89,6 +89,15 @@ static enum gz_err take_document(const struct http_request *r, const struct evid
     return GZ_OK;
 }
 
+enum gz_err evidence_body_add(const char *request_id, struct received_body *received,
+                              struct bytes piece, struct http_reply *reply)
+{
+    const enum gz_err    e = received_body_add(received, piece);
+    const struct problem p = {
+        .kind = PROBLEM_TOO_LARGE, .detail = received->too_large, .request_id = request_id};
+    return e == GZ_LIMIT ? problem_reply(&p, reply) : e;
+}
+
 enum gz_err evidence_body_read(const struct http_request *r, const struct evidence_form *f,
                                const struct received_body *received, struct evidence_body *out,
                                struct http_reply *reply)

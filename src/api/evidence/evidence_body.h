@@ -24,6 +24,9 @@ enum gz_err evidence_body_check(const struct http_request *r, const struct evide
 enum gz_err evidence_body_begin(const struct http_request *r, const struct evidence_form *f,
                                 struct evidence_site *site, struct received_body *out,
                                 struct http_reply *reply);
+/* As received_body_add; a limit is told in the reply. */
+enum gz_err evidence_body_add(const char *request_id, struct received_body *received,
+                              struct bytes piece, struct http_reply *reply);
 /* When all has come. received and out stay where they are. A body that is none is told in the
  * reply. */
 enum gz_err evidence_body_read(const struct http_request *r, const struct evidence_form *f,

@@ -136,19 +136,21 @@ enum gz_err evidence_post_open(void *ctx, const struct http_request *r, struct h
     bool         is_multipart;
     if (p == NULL) return GZ_MEMORY;
     p->site = ctx;
+    p->r = r;
+    p->reply = reply;
     *state = p;
     TRY(evidence_check_caller(r, reply));
     if (reply->status == 0) TRY(evidence_body_check(r, &form, &is_multipart, reply));
     if (reply->status != 0) return GZ_OK;
-    if (!is_multipart && r->declared > JSON_ITEM_MAX) return GZ_LIMIT;
+    if (!is_multipart && r->declared > JSON_ITEM_MAX)
+        return refuse(p, PROBLEM_TOO_LARGE, EVIDENCE_ITEM_TOO_LARGE);
     return evidence_body_begin(r, &form, ctx, &p->received, reply);
 }
 
 enum gz_err evidence_post_take(void *state, struct bytes piece, struct http_reply *reply)
 {
     struct post *p = state;
-    (void)reply;
-    return received_body_add(&p->received, piece);
+    return evidence_body_add(p->r->id, &p->received, piece, reply);
 }
 
 void evidence_post_close(void *state)
@@ -165,7 +167,8 @@ static enum gz_err read_item(struct post *p)
 {
     TRY(evidence_body_read(p->r, &form, &p->received, &p->body, p->reply));
     if (p->reply->status != 0) return GZ_OK;
-    if (p->body.text.n > JSON_ITEM_MAX) return refuse(p, PROBLEM_TOO_LARGE, NULL);
+    if (p->body.text.n > JSON_ITEM_MAX)
+        return refuse(p, PROBLEM_TOO_LARGE, EVIDENCE_ITEM_TOO_LARGE);
     TRY(take_key(p));
     if (p->reply->status != 0) return GZ_OK;
     TRY(evidence_take_reader(p->site, &p->reader));
@@ -181,8 +184,6 @@ enum gz_err evidence_post(void *ctx, const struct http_request *r, struct http_r
 {
     struct post *p = r->upload;
     (void)ctx;
-    p->r = r;
-    p->reply = reply;
     p->request.item = &p->item;
     const enum gz_err e = read_item(p);
     if (e == GZ_OK && reply->status == 0) {

@@ -279,13 +279,14 @@ static enum gz_err open_folder(void *ctx, struct page_call *call, json_t **answe
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
+static const char too_large[] =
+    "文件太大：批量文件每个至多 256 MiB，原件每个至多 2 GiB。请分成几个文件";
+
 static enum gz_err explain_upload(struct buf *why, enum gz_err e)
 {
     switch (e) {
     case GZ_MISSING: return refuse_intake(why, e, "这次上传已经过期：请重新选择文件");
-    case GZ_LIMIT:
-        return refuse_intake(
-            why, e, "文件太大：批量文件每个至多 256 MiB，原件每个至多 2 GiB。请分成几个文件");
+    case GZ_LIMIT: return refuse_intake(why, e, too_large);
     case GZ_IO:
         return refuse_intake(why, e,
                              "银行一侧的磁盘写不进去，什么都没有收下：请通知运维，稍后再传");
@@ -351,6 +352,7 @@ static void close_file(void *state)
 
 const struct page_upload intake_page_upload = {.path = "/api/intake/files",
                                                .body_max = INTAKE_ORIGINAL_MAX,
+                                               .too_large = too_large,
                                                .open = open_file,
                                                .take = take_piece,
                                                .end = end_file,

@@ -24,9 +24,18 @@ void received_body_fini(struct received_body *b)
     wiped_buf_fini(&b->text);
 }
 
+static enum gz_err refuse_size(struct received_body *b, const char *words)
+{
+    b->too_large = words;
+    return GZ_LIMIT;
+}
+
 static enum gz_err keep(struct received_body *b, struct bytes piece)
 {
-    if (piece.n > EVIDENCE_BODY_MAX - b->text.n) return GZ_LIMIT;
+    if (piece.n > EVIDENCE_BODY_MAX - b->text.n)
+        return refuse_size(b, b->delimiter[0] == 0
+                                  ? EVIDENCE_ITEM_TOO_LARGE
+                                  : "除去超过 1 MiB 的原件，各部分合计至多 64 MiB：请分几次提交");
     if (!evidence_keep(b->site, piece.n)) return GZ_BUSY;
     const enum gz_err e = buf_add(&b->text, piece);
     if (e != GZ_OK) evidence_let_go(b->site, piece.n);
@@ -40,7 +49,8 @@ static enum gz_err take_out(struct received_body *b, size_t end)
 {
     struct blob_draft *d = b->originals[b->n - 1].sealed;
     const size_t       at = b->content + ORIGINAL_BEGIN, n = end - at;
-    if (n > INTAKE_ORIGINAL_MAX - blob_draft_sums(d)->size) return GZ_LIMIT;
+    if (n > INTAKE_ORIGINAL_MAX - blob_draft_sums(d)->size)
+        return refuse_size(b, "一个原件至多 2 GiB：请分成几个文件");
     TRY(blob_draft_add(d, bytes_slice(buf_bytes(&b->text), at, end)));
     memmove(b->text.p + at, b->text.p + end, b->text.n - end);
     explicit_bzero(b->text.p + b->text.n - n, n);
@@ -65,7 +75,7 @@ static bool is_document(const struct received_body *b)
 static enum gz_err begin_original(struct received_body *b)
 {
     struct received_original *o = &b->originals[b->n];
-    if (b->n == COUNT_OF(b->originals)) return GZ_LIMIT;
+    if (b->n == COUNT_OF(b->originals)) return refuse_size(b, "一次至多 256 个部分：请分几次提交");
     TRY(blob_draft_open(b->site->o.bank->identity, &o->sealed));
     o->at = b->content;
     b->n++;

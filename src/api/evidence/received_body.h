@@ -4,6 +4,8 @@
 #include "api/evidence/evidence_site.h"
 #include "api/multipart.h"
 
+#define EVIDENCE_ITEM_TOO_LARGE "一笔的 JSON 至多 48 MiB：原件较大时请用 multipart/form-data 另附"
+
 /* An original that was taken out. */
 struct received_original {
     size_t             at; /* where its content begins in the text; ORIGINAL_BEGIN bytes are left */
@@ -18,6 +20,7 @@ struct received_body {
     bool                     is_open;                 /* the last original is being written */
     size_t                   n;
     struct received_original originals[MULTIPART_PARTS_MAX];
+    const char              *too_large; /* after GZ_LIMIT: which limit, and what to do */
 };
 /* boundary NULL: no multipart. document lives as long. */
 void received_body_init(struct received_body *b, struct evidence_site *site, const char *boundary,

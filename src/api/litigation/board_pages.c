@@ -8,10 +8,12 @@
 #include "api/litigation/board_list.h"
 #include "api/litigation/filing_json.h"
 #include "api/litigation/today_json.h"
+#include "api/paper_limit.h"
 #include "api/person_request.h"
 #include "app/litigation/filing/file_suit.h"
 #include "base/beijing.h"
 #include "base/text.h"
+#include "host/error_text.h"
 #include "host/json_ref.h"
 
 /* Filing needs a court's platform besides the settings for suits. */
@@ -129,7 +131,7 @@ static enum gz_err file_one(const struct board_view *v, const struct page_call *
         e = suit_file(v->l, v->who, bytes_str(reference), request_text(call->body, "batch"), &why);
     if (e == GZ_OK)
         return json_array_append_new(filed, json_string(reference)) == 0 ? e : GZ_MEMORY;
-    if (why.n == 0) (void)buf_add_str(&why, err_sentence(e));
+    if (why.n == 0) (void)buf_add_str(&why, error_text(e));
     json_t *row = json_pack("{s:s, s:s%}", "reference", reference, "why", why.p, why.n);
     return json_array_append_new(refused, row) == 0 ? GZ_OK : GZ_MEMORY;
 }
@@ -245,7 +247,8 @@ static void close_withdrawal(void *state)
 }
 
 const struct page_upload withdrawal_upload = {.path = "/api/filings/withdraw",
-                                              .body_max = BOARD_REQUEST_MAX,
+                                              .body_max = WITHDRAWAL_PAPER_MAX,
+                                              .too_large = WITHDRAWAL_PAPER_TOO_LARGE,
                                               .open = open_withdrawal,
                                               .take = take_withdrawal,
                                               .end = end_withdrawal,

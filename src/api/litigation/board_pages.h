@@ -4,10 +4,7 @@
 #include "api/litigation/suits_page.h"
 #include "api/page_upload.h"
 
-enum {
-    BOARD_TOGETHER_MAX = 1000,            /* suits handed in by one call */
-    BOARD_REQUEST_MAX = 10 * 1024 * 1024, /* bytes of a scanned paper */
-};
+enum { BOARD_TOGETHER_MAX = 1000 /* suits handed in by one call */ };
 
 /* ctx of all = struct suits_page *. */
 extern const struct page_route  board_routes[];

@@ -5,6 +5,7 @@
 
 #include "api/litigation/case_json.h"
 #include "api/litigation/filing_json.h"
+#include "api/paper_limit.h"
 #include "api/person_request.h"
 #include "app/litigation/filing/file_suit.h"
 #include "app/litigation/filing/found_filings.h"
@@ -98,6 +99,10 @@ static enum gz_err act_withdraw(const struct case_call *c, const struct account 
     const enum gz_err e = base64_decode(BASE64_STD_PADDED, text, pdf.p, pdf.cap, &pdf.n);
     if (e != GZ_OK) (void)buf_add_str(why, "request: Base64");
     TRY(e);
+    if (pdf.n > WITHDRAWAL_PAPER_MAX) {
+        (void)buf_add_str(why, WITHDRAWAL_PAPER_TOO_LARGE);
+        return GZ_LIMIT;
+    }
     TRY(suit_withdraw(c->l, who, request_text(request, "reference"), buf_bytes(&pdf), why));
     c->site->filed(c->site->ctx);
     return act_status(c, who, request, answer, why);

@@ -5,6 +5,7 @@
 #include "app/loan/loan_reach.h"
 #include "app/robot/robot_accounts.h"
 #include "app/robot/robot_traces.h"
+#include "host/error_text.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "store/litigation/suit.h"
@@ -106,7 +107,7 @@ static enum gz_err file_from_page(const struct site_door *d, const struct litiga
                      &has_interface, &why);
     if (e == GZ_OK)
         return json_array_append_new(filed, json_string(reference)) == 0 ? e : GZ_MEMORY;
-    if (why.n == 0) TRY(buf_add_str(&why, err_sentence(e)));
+    if (why.n == 0) TRY(buf_add_str(&why, error_text(e)));
     json_t *row = json_pack("{s:s, s:s%}", "reference", reference, "why", why.p, why.n);
     return json_array_append_new(refused, row) == 0 ? GZ_OK : GZ_MEMORY;
 }

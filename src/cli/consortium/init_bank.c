@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "cli/bank_folder.h"
 #include "cli/commands.h"
+#include "host/error_text.h"
 #include "host/file.h"
 #include "process/process.h"
 #include "process/process_config.h"
@@ -113,7 +114,7 @@ static enum gz_err make_bank(const struct options *o, const struct config *node)
     if (e == GZ_OK) e = write_config(o, node);
     if (e == GZ_OK) return GZ_OK;
     (void)!folder_remove(o->folder);
-    fprintf(stderr, "guzheng init-bank: 没有建成，已清除：%s\n", err_sentence(e));
+    fprintf(stderr, "guzheng init-bank: 没有建成，已清除：%s\n", error_text(e));
     return e;
 }
 

@@ -9,6 +9,7 @@
 #include "cli/commands.h"
 #include "cli/consortium/continued_log.h"
 #include "cli/consortium/engine_files.h"
+#include "host/error_text.h"
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -292,6 +293,6 @@ int command_init_chain(int argc, char **argv)
     const size_t      n = (size_t)(argc - optind);
     const enum gz_err e = (o.policy ? print_policy : make)(&o, argv + optind, n);
     if (e == GZ_OK) return STATUS_OK;
-    fprintf(stderr, "guzheng init-chain: 没有完成：%s\n", err_sentence(e));
+    fprintf(stderr, "guzheng init-chain: 没有完成：%s\n", error_text(e));
     return STATUS_FAILED;
 }

@@ -12,6 +12,7 @@
 #include "cli/consortium/chain_trust.h"
 #include "cli/consortium/continued_log.h"
 #include "cli/consortium/engine_files.h"
+#include "host/error_text.h"
 #include "host/file.h"
 #include "host/json_ref.h"
 #include "process/process.h"
@@ -377,6 +378,6 @@ int command_init_node(int argc, char **argv)
     }
     const enum gz_err e = o.join != NULL ? join(&o) : create(&o);
     if (e == GZ_OK) return STATUS_OK;
-    fprintf(stderr, "guzheng init-node: 没有完成：%s\n", err_sentence(e));
+    fprintf(stderr, "guzheng init-node: 没有完成：%s\n", error_text(e));
     return STATUS_FAILED;
 }

@@ -5,15 +5,17 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "api/paper_limit.h"
 #include "base/text.h"
 #include "cli/bank_client.h"
 #include "cli/commands.h"
 #include "cli/read_password.h"
 #include "core/base64.h"
+#include "host/error_text.h"
 #include "host/file.h"
 #include "host/json_ref.h"
 
-enum { STATUS_REFUSED = 1, STATUS_FAILED = 4, PAPER_MAX = 20 * 1024 * 1024, DAYS_MAX = 90 };
+enum { STATUS_REFUSED = 1, STATUS_FAILED = 4, DAYS_MAX = 90 };
 
 static const char usage[] =
     "usage: guzheng court --config FILE                    (the platform: --config FILE --help)\n"
@@ -115,8 +117,10 @@ static bool parse_desk_options(int argc, char **argv, struct desk_options *o)
 static enum gz_err add_paper(const char *path, json_t *request)
 {
     DEFER(buf_fini) struct buf pdf = {0}, text = {0};
-    const enum gz_err          e = file_read(path, PAPER_MAX, &pdf);
-    if (e != GZ_OK) fprintf(stderr, "guzheng court: %s: %s\n", path, err_sentence(e));
+    const enum gz_err          e = file_read(path, COURT_PAPER_MAX, &pdf);
+    if (e != GZ_OK)
+        fprintf(stderr, "guzheng court: %s: %s\n", path,
+                e == GZ_LIMIT ? COURT_PAPER_TOO_LARGE : error_text(e));
     TRY(e);
     TRY(base64_add(BASE64_STD_PADDED, buf_bytes(&pdf), &text));
     json_t *j = json_stringn((const char *)text.p, text.n);

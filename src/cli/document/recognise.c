@@ -6,8 +6,8 @@
 
 #include "base/text.h"
 #include "cli/commands.h"
-#include "cli/error_text.h"
 #include "document/recognition/recognition.h"
+#include "host/error_text.h"
 #include "host/file.h"
 #include "host/json_ref.h"
 
@@ -120,6 +120,7 @@ static int recognise_file(struct recognition *r, const char *path, const struct 
     DEFER(buf_fini) struct buf file = {0}, why = {0};
     DEFER(json_unref) json_t  *paper = NULL;
     enum gz_err                e = file_read(path, RECOGNITION_FILE_MAX, &file);
+    if (e == GZ_LIMIT) (void)buf_add_str(&why, RECOGNITION_TOO_LARGE);
     if (e == GZ_OK) e = recognition_read(r, buf_bytes(&file), o->kind, &paper, &why);
     if (e != GZ_OK) {
         say_why(path, e, &why);

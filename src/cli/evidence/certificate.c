@@ -7,9 +7,9 @@
 #include "app/verify/known_kinds.h"
 #include "cli/bank_client.h"
 #include "cli/commands.h"
-#include "cli/error_text.h"
 #include "cli/evidence/certificate_forms.h"
 #include "cli/evidence/voucher_file.h"
+#include "host/error_text.h"
 #include "host/file.h"
 #include "host/json_ref.h"
 

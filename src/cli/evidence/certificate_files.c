@@ -7,8 +7,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cli/error_text.h"
 #include "core/certificate.h"
+#include "host/error_text.h"
 #include "host/file.h"
 #include "host/json_ref.h"
 

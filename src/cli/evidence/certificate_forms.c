@@ -7,9 +7,9 @@
 #include <string.h>
 
 #include "app/verify/render.h"
-#include "cli/error_text.h"
 #include "core/verify.h"
 #include "document/package_write.h"
+#include "host/error_text.h"
 #include "host/file.h"
 
 enum { POLICY_MEMORY = 8 * 1024 * 1024, FORM_MODE = 0600, ORIGINALS_MAX = 64 };

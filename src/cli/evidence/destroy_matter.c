@@ -5,7 +5,7 @@
 #include "app/evidence/destroy_matter.h"
 #include "cli/bank_client.h"
 #include "cli/commands.h"
-#include "cli/error_text.h"
+#include "host/error_text.h"
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_ref.h"

@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "base/time.h"
 #include "cli/commands.h"
-#include "cli/error_text.h"
+#include "host/error_text.h"
 #include "host/host.h"
 #include "host/signer.h"
 #include "process/process_store.h"

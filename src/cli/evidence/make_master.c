@@ -5,7 +5,7 @@
 #include <unistd.h>
 
 #include "cli/commands.h"
-#include "cli/error_text.h"
+#include "host/error_text.h"
 #include "process/process_store.h"
 
 enum { STATUS_FAILED = 1 };

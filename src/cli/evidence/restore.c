@@ -9,7 +9,7 @@
 
 #include "app/evidence/confirm_old_off.h"
 #include "cli/commands.h"
-#include "cli/error_text.h"
+#include "host/error_text.h"
 #include "host/file.h"
 #include "log/comeback.h"
 #include "process/process_store.h"

@@ -6,8 +6,8 @@
 
 #include "app/evidence/destroy_order.h"
 #include "cli/commands.h"
-#include "cli/error_text.h"
 #include "cli/evidence/order_words.h"
+#include "host/error_text.h"
 #include "host/file.h"
 #include "host/signer.h"
 

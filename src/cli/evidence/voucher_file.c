@@ -3,8 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/error_text.h"
 #include "cli/evidence/voucher_read.h"
+#include "host/error_text.h"
 #include "host/file.h"
 #include "host/json_ref.h"
 

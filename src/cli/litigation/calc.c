@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "cli/commands.h"
+#include "host/error_text.h"
 #include "litigation/claim_json.h"
 #include "litigation/court_fee.h"
 #include "litigation/json_form.h"
@@ -118,6 +119,6 @@ int command_calc(int argc, char **argv)
     if (c == NULL) return say_usage(stderr, STATUS_USAGE);
     const enum gz_err e = answer_question(c, &is_refused);
     if (e == GZ_OK) return is_refused ? STATUS_REFUSED : STATUS_OK;
-    fprintf(stderr, "guzheng calc: 输入或输出失败：%s\n", err_sentence(e));
+    fprintf(stderr, "guzheng calc: 输入或输出失败：%s\n", error_text(e));
     return STATUS_FAILED;
 }

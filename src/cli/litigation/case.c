@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "api/paper_limit.h"
 #include "base/text.h"
 #include "cli/bank_client.h"
 #include "cli/commands.h"
@@ -12,16 +13,12 @@
 #include "cli/litigation/case_text.h"
 #include "cli/read_password.h"
 #include "core/base64.h"
+#include "host/error_text.h"
 #include "host/file.h"
 #include "host/json_ref.h"
 #include "host/typed_json.h"
 
-enum {
-    STATUS_REFUSED = 1,
-    STATUS_FAILED = 4,
-    CASE_PAPER_MAX = 2 * 1024 * 1024,
-    CASE_ANSWERS_MAX = 4 * 1024 * 1024
-};
+enum { STATUS_REFUSED = 1, STATUS_FAILED = 4, CASE_ANSWERS_MAX = 4 * 1024 * 1024 };
 
 static const char usage[] =
     "usage: guzheng case list --user NAME\n"
@@ -41,7 +38,7 @@ static const char usage[] =
     "  --site     法院只有网站：由机器人在网站上提交；法院有接口的仍走接口\n"
     "  --batch    批次名称：法院据此成批审查\n"
     "  status     法院收件、立案、缴费的情况，以及等人办理的事项；done 办完一项\n"
-    "  withdraw   撤诉：附签章的撤诉申请书\n"
+    "  withdraw   撤诉：附签章的撤诉申请书（PDF，10 MB 以内）\n"
     "  take       法院清单里有而本行不知道的诉讼：指明它所诉的贷款，由本行接管\n"
     "  --answers  本案须由经办填写的事实 (JSON，见 docs/litigation.md)\n"
     "  --decide   筛查停止而仍须起草的理由，如 balance=已与核心系统对账\n"
@@ -168,8 +165,10 @@ static enum gz_err read_paper(const char *path, json_t **out)
 {
     DEFER(buf_fini) struct buf pdf = {0}, text = {0};
     if (path == NULL) return GZ_OK;
-    const enum gz_err e = file_read(path, CASE_PAPER_MAX, &pdf);
-    if (e != GZ_OK) fprintf(stderr, "guzheng case: %s: %s\n", path, err_sentence(e));
+    const enum gz_err e = file_read(path, WITHDRAWAL_PAPER_MAX, &pdf);
+    if (e != GZ_OK)
+        fprintf(stderr, "guzheng case: %s: %s\n", path,
+                e == GZ_LIMIT ? WITHDRAWAL_PAPER_TOO_LARGE : error_text(e));
     TRY(e);
     TRY(base64_add(BASE64_STD_PADDED, buf_bytes(&pdf), &text));
     *out = json_stringn((const char *)text.p, text.n);

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/error_text.h"
 #include "core/base64.h"
+#include "host/error_text.h"
 #include "host/file.h"
 #include "host/json_ref.h"
 

@@ -7,8 +7,8 @@
 
 #include "base/text.h"
 #include "cli/commands.h"
-#include "cli/error_text.h"
 #include "document/paper_page.h"
+#include "host/error_text.h"
 #include "host/file.h"
 #include "litigation/paper_make.h"
 #include "litigation/suit_check.h"

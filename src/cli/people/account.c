@@ -7,9 +7,9 @@
 
 #include "base/text.h"
 #include "cli/commands.h"
-#include "cli/error_text.h"
 #include "cli/people/borrower_name.h"
 #include "cli/read_password.h"
+#include "host/error_text.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "process/court_config.h"

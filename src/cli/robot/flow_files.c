@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 
 #include "base/wiped_buf.h"
+#include "host/error_text.h"
 #include "host/file.h"
 #include "host/json_ref.h"
 #include "host/typed_json.h"
@@ -20,7 +21,7 @@ static enum gz_err say_failure(const char *path, enum gz_err e, const struct buf
     const char *said = e == GZ_MISSING  ? "没有这个文件"
                        : e == GZ_DENIED ? "不能读取：请查看文件的权限"
                        : e == GZ_LIMIT  ? "文件太大"
-                                        : err_sentence(e);
+                                        : error_text(e);
     if (why->n > 0) (void)fwrite(why->p, 1, why->n, stderr);
     else fprintf(stderr, "guzheng robot: %s: %s\n", path, said);
     return e;

@@ -12,6 +12,7 @@
 #include "cli/commands.h"
 #include "cli/robot/flow_files.h"
 #include "cli/robot/robot_commands.h"
+#include "host/error_text.h"
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -226,7 +227,7 @@ static int write_flow(const struct record_options *o, const struct recorder *r,
     enum gz_err                   e = recorder_write(r, head, &text);
     if (e == GZ_OK) e = file_create(o->out, buf_bytes(&text), FILE_MODE);
     if (e != GZ_OK) {
-        fprintf(stderr, "guzheng robot: %s: %s\n", o->out, err_sentence(e));
+        fprintf(stderr, "guzheng robot: %s: %s\n", o->out, error_text(e));
         return STATUS_EMPTY;
     }
     e = flow_new(o->out, buf_bytes(&text), &flow, &why);

@@ -85,10 +85,12 @@ struct onnx_model {
 static enum gz_err onnx_end(const struct onnx *o, void *status, struct buf *why)
 {
     if (status == NULL) return GZ_OK;
-    if (why != NULL) (void)buf_addf(why, "图像识别的运行库报错：%s", o->call.status_text(status));
-    else log_line(LOG_ERROR, "recognition", "run failed");
+    const char *text = o->call.status_text(status);
+    const bool  is_memory = strstr(text, "bad_alloc") != NULL || strstr(text, "allocate") != NULL;
+    if (why == NULL) log_line(LOG_ERROR, "recognition", "run failed");
+    else if (!is_memory) (void)buf_addf(why, "图像识别的运行库报错：%s", text);
     o->call.status_free(status);
-    return GZ_IO;
+    return is_memory ? GZ_MEMORY : GZ_IO;
 }
 
 static void onnx_functions_take(struct onnx *o, void *const *table)

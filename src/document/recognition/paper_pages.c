@@ -154,8 +154,10 @@ static enum gz_err count_pages(struct bytes file, struct image_header *h, struct
 {
     enum gz_err e = image_header_read(file, h);
     if (e == GZ_LIMIT)
-        (void)buf_addf(why, "图片太大：每页最长边不超过 %d 像素，总共不超过 %d 万像素",
-                       IMAGE_SIDE_MAX, IMAGE_PIXELS_MAX / 10000);
+        (void)buf_addf(
+            why,
+            "图片太大：每页最长边不超过 %d 像素，总共不超过 %d 万像素。请用较低的分辨率重新扫描",
+            IMAGE_SIDE_MAX, IMAGE_PIXELS_MAX / 10000);
     if (e == GZ_OK && h->format == IMAGE_PDF)
         e = explain_pdf(pdf_tool_count_pages(file, &h->pages), why);
     if (e == GZ_MALFORMED)
@@ -179,6 +181,7 @@ enum gz_err paper_read(const struct page_reader *r, struct bytes file, unsigned 
     enum gz_err e = read_side_by_side(&w, threads);
     if (h.format == IMAGE_PDF) e = explain_pdf(e, why);
     if (e == GZ_MALFORMED) (void)buf_add_str(why, "文件已损坏，读不出其中的图像");
+    if (e == GZ_MEMORY) (void)buf_add_str(why, "内存不足：大的图片要用到 1 GB，请腾出内存后再读");
     TRY(e);
     *out = p;
     p = (struct paper){0};

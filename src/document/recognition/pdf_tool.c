@@ -84,6 +84,7 @@ static enum gz_err tool_end(pid_t pid, enum gz_err e)
     TRY(e);
     if (WIFEXITED(status) && WEXITSTATUS(status) == NOT_FOUND) return GZ_IO;
     if (WIFSIGNALED(status) && WTERMSIG(status) == SIGXCPU) return GZ_LIMIT;
+    if (WIFSIGNALED(status) && WTERMSIG(status) == SIGKILL) return GZ_MEMORY; /* by the kernel */
     return WIFEXITED(status) && WEXITSTATUS(status) == 0 ? GZ_OK : GZ_MALFORMED;
 }
 
@@ -98,7 +99,7 @@ static enum gz_err tool_run(struct bytes file, const char *const *arguments, siz
     TRY(file_write_all(content, file.p, file.n, 0));
     const pid_t pid = fork();
     if (pid == 0) become_tool((char *const *)(uintptr_t)arguments, content, to, parent);
-    if (pid < 0) return GZ_IO;
+    if (pid < 0) return errno == ENOMEM ? GZ_MEMORY : GZ_IO;
     file_close(&to);
     return tool_end(pid, take_output(from, max, out));
 }
@@ -128,7 +129,9 @@ enum gz_err pdf_tool_draw(struct bytes file, unsigned page, struct picture *out)
                  (const char *const[]){"pdftoppm", "-f", number, "-l", number, "-scale-to", side,
                                        "/dev/fd/3", NULL},
                  PICTURE_BYTES_MAX, &ppm));
-    return picture_take(out, pixReadMemPnm(ppm.p, ppm.n));
+    errno = 0;
+    PIX *pix = pixReadMemPnm(ppm.p, ppm.n);
+    return pix == NULL && errno == ENOMEM ? GZ_MEMORY : picture_take(out, pix);
 }
 
 enum gz_err pdf_tool_text(struct bytes file, unsigned page, const struct picture *p,

@@ -1,5 +1,6 @@
 #include "document/recognition/picture.h"
 
+#include <errno.h>
 #include <leptonica/allheaders.h>
 #include <math.h>
 #include <stdlib.h>
@@ -24,20 +25,31 @@ enum gz_err picture_take(struct picture *p, struct Pix *pix)
     return GZ_OK;
 }
 
+/* What is transparent lies on white. In place: the library's way holds three more pictures. */
+static void lay_on_white(PIX *pix)
+{
+    uint32_t    *pixels = pixGetData(pix);
+    const size_t n = (size_t)pixGetWpl(pix) * (size_t)pixGetHeight(pix);
+    for (size_t i = 0; i < n; i++) {
+        const uint32_t alpha = pixels[i] & 0xff, dark = ~pixels[i];
+        uint32_t       left = 0;
+        for (unsigned shift = 8; shift < 32; shift += 8)
+            left |= (dark >> shift & 0xff) * alpha / 0xff << shift;
+        pixels[i] = ~left;
+    }
+    (void)pixSetSpp(pix, CHANNELS);
+}
+
 enum gz_err picture_decode(struct bytes file, const struct image_header *h, unsigned page,
                            struct picture *out)
 {
     assert(h->format != IMAGE_PDF);
     (void)setMsgSeverity(L_SEVERITY_NONE); /* what is wrong with a file is told by us */
+    errno = 0;                             /* the library returns NULL whatever the cause */
     PIX *pix = h->format == IMAGE_TIFF ? pixReadMemTiff(file.p, file.n, (l_int32)page)
                                        : pixReadMem(file.p, file.n);
-    if (pix == NULL) return GZ_MALFORMED;
-    if (pixGetSpp(pix) == 4) { /* what is transparent lies on white */
-        PIX *white = pixAlphaBlendUniform(pix, 0xffffff00);
-        pixDestroy(&pix);
-        if (white == NULL) return GZ_MEMORY;
-        pix = white;
-    }
+    if (pix == NULL) return errno == ENOMEM ? GZ_MEMORY : GZ_MALFORMED;
+    if (pixGetDepth(pix) == 32 && pixGetSpp(pix) == 4) lay_on_white(pix);
     PIX *colours = pixGetDepth(pix) == 32 ? pixClone(pix) : pixConvertTo32(pix); /* else a copy */
     pixDestroy(&pix);
     return colours == NULL ? GZ_MEMORY : picture_take(out, colours);

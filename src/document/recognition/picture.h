@@ -19,7 +19,7 @@ struct slanted_box {
     float x, y, ux, uy, width, height;
 };
 
-/* h: as read from file; page from 0. No PDF. GZ_MALFORMED: damaged. */
+/* h: as read from file; page from 0. No PDF. GZ_MALFORMED: damaged; GZ_MEMORY. */
 enum gz_err picture_decode(struct bytes file, const struct image_header *h, unsigned page,
                            struct picture *out);
 enum gz_err picture_turn(struct picture *p, unsigned quarters); /* clockwise */

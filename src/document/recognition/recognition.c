@@ -99,7 +99,7 @@ static enum gz_err recognition_find_lines(struct recognition *r, struct bytes fi
                                           struct buf *why)
 {
     if (file.n <= RECOGNITION_FILE_MAX) return paper_read(&r->reader, file, r->threads, p, why);
-    (void)buf_addf(why, "文件太大：不超过 %d MB", RECOGNITION_FILE_MAX / 1024 / 1024);
+    (void)buf_add_str(why, RECOGNITION_TOO_LARGE);
     return GZ_LIMIT;
 }
 

@@ -151,13 +151,13 @@ def copied_font(folder):
 
 # --- what it refuses ------------------------------------------------------------------------------
 
-def png(width, height):
+def png(width, height, colours=0):
     """All black, which packs well."""
     def part(name, content):
         return (struct.pack(">I", len(content)) + name + content +
                 struct.pack(">I", zlib.crc32(name + content)))
     rows = zlib.compress(bytes(1000) * 1000)
-    head = struct.pack(">IIBBBBB", width, height, 8, 0, 0, 0, 0)
+    head = struct.pack(">IIBBBBB", width, height, 8, colours, 0, 0, 0)
     return (b"\x89PNG\r\n\x1a\n" + part(b"IHDR", head) + part(b"IDAT", rows) + part(b"IEND", b""))
 
 
@@ -201,9 +201,15 @@ def passing_faults(folder, slow):
     paper = folder / "copier.pdf"
     for name, script, says in (("renewed", "exit 127", "poppler-utils"),
                                ("endless", "kill -XCPU $$", "太复杂"),
+                               ("killed", "kill -KILL $$", "内存不足"),
                                ("broken", "exit 1", "已损坏")):
         said = with_pdfinfo(folder, name, script, paper).communicate()[0]
         check(f"{name}: the reason is told", says in said, said)
+    large = folder / "large.png"
+    large.write_bytes(png(10900, 10000, colours=6))  # just below the limit: 436 MB once decoded
+    said = subprocess.run(["prlimit", "--data=400000000", GUZHENG, "recognise", large],
+                          capture_output=True, text=True, check=False).stderr
+    check("short memory is not called damage", "内存不足" in said, said)
     said = slow.communicate()[0]
     check("a PDF may wait for a busy machine", "借款合同" in said, said)
 

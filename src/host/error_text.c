@@ -1,4 +1,6 @@
-#include "cli/error_text.h"
+#include "host/error_text.h"
+
+#include <stdio.h>
 
 /* By number; the table of err.h only grows at its end, and so does this one. */
 static const char *const sentences[] = {
@@ -20,6 +22,24 @@ static_assert(COUNT_OF(sentences) == GZ_ERASED + 1);
 const char *error_text(enum gz_err e)
 {
     return (size_t)e < COUNT_OF(sentences) ? sentences[e] : "未知错误";
+}
+
+const char *size_text(uint64_t bytes, char out[SIZE_TEXT_SIZE])
+{
+    static const char *const units[] = {"字节", "KiB", "MiB", "GiB"};
+    size_t                   unit = 0;
+    for (; unit + 1 < COUNT_OF(units) && bytes > 0 && bytes % 1024 == 0; unit++) bytes /= 1024;
+    (void)snprintf(out, SIZE_TEXT_SIZE, "%llu %s", (unsigned long long)bytes, units[unit]);
+    return out;
+}
+
+const char *error_text_of_file(enum gz_err e, uint64_t max, char out[ERROR_TEXT_SIZE])
+{
+    char size[SIZE_TEXT_SIZE];
+    if (e != GZ_LIMIT) return error_text(e);
+    (void)snprintf(out, ERROR_TEXT_SIZE, "文件超过 %s：请看是否选错了文件，或把它减小",
+                   size_text(max, size));
+    return out;
 }
 
 enum gz_err error_of_status(int status)
