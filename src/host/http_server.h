@@ -94,8 +94,7 @@ struct http_refusal {
 };
 struct http_server;
 struct http_options {
-    const char
-        *socket_path; /* a local socket of mode 0600 instead of address and port; NULL: none */
+    const char               *socket_path;  /* local, mode 0600, for address and port; or NULL */
     bool                      is_for_group; /* of the socket's folder: mode 0660 */
     const char               *address;
     uint16_t                  port;    /* 0: any free one, see http_server_port */
