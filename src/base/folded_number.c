@@ -38,6 +38,27 @@ enum gz_err folded_number_add(struct bytes number, struct buf *out)
     return GZ_OK;
 }
 
+static bool is_digit_at(struct bytes text, size_t at)
+{
+    return at < text.n && text.p[at] >= '0' && text.p[at] <= '9';
+}
+
+enum gz_err folded_number_add_parts(struct bytes number, struct buf *out)
+{
+    DEFER(buf_fini) struct buf folded = {0};
+    TRY(folded_number_add(number, &folded));
+    const struct bytes text = buf_bytes(&folded);
+    for (size_t from = 0, to = 0; from < text.n; from = to + (to < text.n && text.p[to] == '-')) {
+        const bool is_digits = is_digit_at(text, from);
+        if (from > 0) TRY(buf_add_byte(out, '-'));
+        while (is_digits && text.p[from] == '0' && is_digit_at(text, from + 1)) from++;
+        for (to = from; to < text.n && text.p[to] != '-' && is_digit_at(text, to) == is_digits;)
+            to++;
+        TRY(buf_add(out, bytes_slice(text, from, to)));
+    }
+    return GZ_OK;
+}
+
 bool folded_number_is(struct bytes number)
 {
     bool was_mark = true; /* none may begin it */

@@ -37,9 +37,24 @@ static void other_numbers_stay_apart(void **state)
     assert_false(folded_number_is(BYTES_LIT("JJ-1-")));
 }
 
+static void alike_numbers_have_the_same_parts(void **state)
+{
+    static const char *const rows[][2] = {
+        {"JJ01", "JJ-1"}, {"ｊｊ－００１", "JJ-1"},   {"JJ-1-01", "JJ-1-1"},
+        {"000", "0"},     {"借10字00", "借-10-字-0"}, {"A-B", "A-B"},
+        {"--", ""}};
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(rows); i++) {
+        DEFER(buf_fini) struct buf parts = {0};
+        assert_ok(folded_number_add_parts(bytes_str(rows[i][0]), &parts));
+        assert_true(bytes_eq(buf_bytes(&parts), bytes_str(rows[i][1])));
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(alike_numbers_have_the_same_parts),
         cmocka_unit_test(one_number_in_many_typings),
         cmocka_unit_test(other_numbers_stay_apart),
     };
