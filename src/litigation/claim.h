@@ -3,13 +3,14 @@
  *
  * Of a note, S is interest_from, K the cutoff, B the bankruptcy day; D, the earliest of maturity,
  * accelerated_on and B: all is due; E, the earlier of K and B: the end of all interest.
- * - Pay days are the day after each posting day (the last of a shorter month) between S and the
- *   earlier of D and E, and that earlier one, if after S.
+ * - Pay days are the note's pay_days, else the day after each posting day (the last of a shorter
+ *   month), between S and the earlier of D and E; and that earlier one, if after S.
  * - Each day from S to before K, first a pay day posts the interest of the period that ends; then
  *   payments act; then, before E, principal bears interest: what is not due at the contract rate,
  *   what is overdue at the penalty rate in its place. So does the unpaid rest of each posted
- *   interest (compound interest): at the contract rate before D, at the penalty rate from then on.
- *   Nothing else does. A day is a day_base-th of the year.
+ *   interest once it is due (compound interest): at the contract rate before D, at the penalty rate
+ *   from then on. Nothing else does. A day is a day_base-th of the year; but by months, the
+ * contract interest of a period of 28 to 31 days is that of a twelfth of a year.
  * - Rounded half up are a period's interest when it is posted; penalty interest since the last time
  *   when a payment comes to the note, and at K; compound interest on one period's interest, as one
  *   sum since its pay day.

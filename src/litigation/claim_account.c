@@ -22,7 +22,7 @@ static int32_t last_pay_day(const struct claim_account *a)
     return a->all_due < a->cutoff ? a->all_due : a->cutoff;
 }
 
-static int32_t next_pay_day(struct claim_account *a)
+static int32_t next_posted_pay_day(struct claim_account *a)
 {
     const int32_t last = last_pay_day(a);
     while (a->note->posting != POSTING_AT_MATURITY) {
@@ -32,6 +32,32 @@ static int32_t next_pay_day(struct claim_account *a)
         if (day > a->day) return day;
     }
     return last > a->day ? last : NEVER;
+}
+
+/* One that falls on the last pay day keeps its own due day. */
+static int32_t next_given_pay_day(struct claim_account *a, struct date *due)
+{
+    const int32_t last = last_pay_day(a);
+    for (; a->pay_days_n < a->note->pay_days_n; a->pay_days_n++) {
+        const struct claim_pay_day *given = &a->note->pay_days[a->pay_days_n];
+        const int32_t               day = (int32_t)date_to_days(given->to);
+        if (day > last) break;
+        if (day <= a->day) continue;
+        *due = given->due;
+        return day;
+    }
+    return last > a->day ? last : NEVER;
+}
+
+static void begin_period(struct claim_account *a)
+{
+    struct date   due = {0};
+    const int32_t end =
+        a->note->pay_days_n > 0 ? next_given_pay_day(a, &due) : next_posted_pay_day(a);
+    a->next[EVENT_PAY_DAY] = end;
+    a->period_from = a->day;
+    a->period_due = due.year != 0 ? (int32_t)date_to_days(due) : end;
+    a->period_year_days = claim_year_days(a->note->day_base, a->note->months, end - a->day);
 }
 
 static int first_posting_month(const struct claim_note *note)
@@ -71,22 +97,45 @@ void claim_account_set_principal(struct claim_account *a)
     history_set(&a->not_due_over_time, a->day, a->not_due);
 }
 
+int64_t claim_account_accrued(const struct claim_account *a)
+{
+    return (int64_t)exact_round(a->interest_sum, (exact)RATE_WHOLE * a->period_year_days);
+}
+
 /* The sum is never taken up again, whatever it was rounded to. */
 static void post_period(struct claim_account *a)
 {
-    const int64_t interest = (int64_t)exact_round(a->interest_sum, a->year);
+    const int64_t interest = claim_account_accrued(a);
     if (interest > 0)
         a->items[a->items_n++] = (struct claim_item){.from = a->period_from,
                                                      .pay_day = a->day,
+                                                     .due = a->period_due,
+                                                     .year_days = a->period_year_days,
                                                      .interest = interest,
                                                      .posted = interest - a->paid_ahead,
-                                                     .unpaid = interest - a->paid_ahead,
-                                                     .counted = a->compound_count};
+                                                     .unpaid = interest - a->paid_ahead};
+    if (a->period_due < a->next[EVENT_ITEM_DUE]) a->next[EVENT_ITEM_DUE] = a->period_due;
     a->interest_unpaid += interest - a->paid_ahead;
     a->interest_sum = 0;
     a->paid_ahead = 0;
-    a->period_from = a->day;
-    a->next[EVENT_PAY_DAY] = next_pay_day(a);
+    begin_period(a);
+}
+
+/* Items need not fall due in the order in which they were posted. */
+static void take_due_items(struct claim_account *a)
+{
+    a->next[EVENT_ITEM_DUE] = NEVER;
+    for (size_t i = a->items_due; i < a->items_n; i++) {
+        struct claim_item *item = &a->items[i];
+        if (!item->is_due && item->due <= a->day) {
+            item->is_due = true;
+            item->counted = a->compound_count;
+            a->interest_bearing += item->unpaid;
+        }
+        if (item->is_due && i == a->items_due) a->items_due++;
+        if (!item->is_due && item->due < a->next[EVENT_ITEM_DUE])
+            a->next[EVENT_ITEM_DUE] = item->due;
+    }
 }
 
 static int32_t next_rate_step(const struct claim_account *a)
@@ -120,6 +169,7 @@ static void take_instalments(struct claim_account *a)
 static void begin_day(struct claim_account *a)
 {
     if (a->next[EVENT_PAY_DAY] == a->day) post_period(a);
+    if (a->next[EVENT_ITEM_DUE] == a->day) take_due_items(a);
     if (a->next[EVENT_BANKRUPTCY] <= a->day) {
         a->is_bankrupt = true; /* LAW 破产法#46 */
         a->next[EVENT_BANKRUPTCY] = NEVER;
@@ -138,7 +188,7 @@ static void count_days(struct claim_account *a, int32_t days)
     const int64_t        left = a->not_due + a->overdue;
     const exact          interest = (exact)a->not_due * a->contract_rate;
     const exact          penalty = (exact)a->overdue * a->penalty_rate;
-    const exact          compound = (exact)a->interest_unpaid * a->compound_rate;
+    const exact          compound = (exact)a->interest_bearing * a->compound_rate;
     const exact          over = interest + penalty + compound - (exact)left * line;
     a->not_due_before = a->not_due;
     if (a->is_bankrupt) return;
@@ -174,7 +224,7 @@ static void set_dates(struct claim_account *a, const struct claim_input *in)
     for (size_t i = 0; i < COUNT_OF(ends); i++)
         if (ends[i] < a->all_due) a->all_due = ends[i];
     a->cutoff = (int32_t)date_to_days(claim_cutoff_of(in, a->note));
-    a->day = a->period_from = a->penalty_from = (int32_t)date_to_days(a->note->interest_from);
+    a->day = a->penalty_from = (int32_t)date_to_days(a->note->interest_from);
     a->next[EVENT_ALL_DUE] = a->all_due;
     a->next[EVENT_BANKRUPTCY] = ends[2];
 }
@@ -185,8 +235,9 @@ static enum gz_err allocate_account(struct claim_account *a, size_t payments_max
     const struct claim_note *n = a->note;
     const int32_t            end = last_pay_day(a);
     const size_t             months = end > a->day ? (size_t)(end - a->day) / 28 + 2 : 0;
-    const size_t             items = n->posting == POSTING_AT_MATURITY ? 1 : months,
-                 rates = n->rate_steps_n + 3;
+    const size_t             posted = n->posting == POSTING_AT_MATURITY ? 1 : months;
+    const size_t             items = n->pay_days_n > 0 ? n->pay_days_n + 1 : posted;
+    const size_t             rates = n->rate_steps_n + 3;
     const size_t amounts = n->schedule_n + payments_max + 2;
     a->items = arena_array(arena, items, sizeof *a->items);
     a->item_payments = arena_array(arena, items + payments_max, sizeof *a->item_payments);
@@ -214,7 +265,8 @@ enum gz_err claim_account_open(struct claim_account *a, const struct claim_input
     TRY(allocate_account(a, payments_max, arena));
     a->next[EVENT_RATE_STEP] = next_rate_step(a);
     a->next[EVENT_INSTALMENT] = next_instalment(a);
-    a->next[EVENT_PAY_DAY] = next_pay_day(a);
+    a->next[EVENT_ITEM_DUE] = NEVER;
+    begin_period(a);
     begin_day(a);
     return GZ_OK;
 }

@@ -12,6 +12,9 @@
 /* Interest of one period, posted on its pay day (付息日). */
 struct claim_item {
     int32_t from, pay_day;        /* first day of the period, and its end */
+    int32_t due;                  /* it bears compound interest from this day on */
+    bool    is_due;               /* that day has come */
+    int     year_days;            /* what the period's days are a part of */
     int64_t interest;             /* of the period, rounded */
     int64_t posted, unpaid;       /* less what was paid ahead: then, and now */
     int64_t counted;              /* compound_count up to which sum holds */
@@ -26,6 +29,7 @@ struct claim_stretch {
 
 enum claim_event {
     EVENT_PAY_DAY,
+    EVENT_ITEM_DUE,
     EVENT_RATE_STEP,
     EVENT_INSTALMENT,
     EVENT_ALL_DUE,
@@ -39,6 +43,7 @@ struct claim_account {
     int32_t                  day;                    /* what lies before it is counted */
     int32_t                  next[CLAIM_EVENTS];     /* all after day; INT32_MAX: none */
     size_t                   steps_n, instalments_n; /* those that have come */
+    size_t                   pay_days_n;             /* of the note's, those before the next */
     int                      posting_month;          /* the next one, year × 12 + month - 1 */
     exact                    year;                   /* what a sum is divided by */
 
@@ -50,9 +55,12 @@ struct claim_account {
     bool    is_bankrupt; /* nothing bears interest any more */
 
     int32_t period_from, penalty_from;
+    int32_t period_due; /* of the current period's interest */
+    int     period_year_days;
     exact   interest_sum, penalty_sum; /* of the current period, and since the last rounding */
     int64_t paid_ahead;                /* on the current period */
     int64_t interest_unpaid;           /* of all items */
+    int64_t interest_bearing;          /* unpaid, of those that are due */
     int64_t penalty_unpaid;
     int64_t compound_count;  /* sum over days of the rate of compound interest */
     int64_t compound_closed; /* on items that are paid, rounded */
@@ -61,6 +69,7 @@ struct claim_account {
     exact   principal_days; /* unpaid principal × days */
 
     size_t                items_n, items_open; /* all before items_open are paid */
+    size_t                items_due;           /* all before it are due */
     struct claim_item    *items;
     struct run           *item_payments;
     size_t                item_payments_n;
@@ -89,6 +98,8 @@ enum claim_pot {
     POT_ACCRUED, /* interest of the current period, ahead of its pay day */
     POT_NOT_DUE, /* principal */
 };
+/* What the current period has borne so far, rounded. */
+int64_t claim_account_accrued(const struct claim_account *a);
 /* Principal overdue and not yet due, after what was paid or fell due on this day. */
 void    claim_account_set_principal(struct claim_account *a);
 /* Returns what the pot takes of money. */

@@ -61,6 +61,18 @@ static enum gz_err check_steps(const struct checked *c)
     return GZ_OK;
 }
 
+static enum gz_err check_pay_days(const struct checked *c)
+{
+    const struct claim_pay_day *days = c->note->pay_days;
+    for (size_t i = 0; i < c->note->pay_days_n; i++) {
+        if (i > 0 && !is_before(days[i - 1].to, days[i].to))
+            TRY(refuse_entry(c, "pay_days", i, "to", "不晚于前一个付息日：请按日期先后排列"));
+        if (days[i].due.year != 0 && is_before(days[i].due, days[i].to))
+            TRY(refuse_entry(c, "pay_days", i, "due", "早于它的付息日：请核对，或者删去"));
+    }
+    return GZ_OK;
+}
+
 static enum gz_err check_schedule(const struct checked *c)
 {
     const struct claim_note *n = c->note;
@@ -97,6 +109,7 @@ static enum gz_err check_note(const struct checked *c, struct date common_cutoff
     const struct claim_note *n = c->note;
     TRY(check_dates(c));
     TRY(check_steps(c));
+    TRY(check_pay_days(c));
     TRY(check_schedule(c));
     TRY(check_payments(c, n->payments, n->payments_n, n->interest_from, claim_cutoff_of(c->in, n)));
     if (n->penalty_rate_ppm != CLAIM_RATE_NONE && n->penalty_surcharge_ppm != CLAIM_RATE_NONE)

@@ -14,6 +14,10 @@ static const struct json_member step_members[] = {
     {MEMBER(claim_rate_step, from), .type = FORM_DATE, .required = true},
     {RATE_MEMBER(claim_rate_step, annual_rate), .required = true},
 };
+static const struct json_member pay_day_members[] = {
+    {MEMBER(claim_pay_day, to), .type = FORM_DATE, .required = true},
+    {MEMBER(claim_pay_day, due), .type = FORM_DATE},
+};
 static const struct json_member instalment_members[] = {
     {MEMBER(claim_instalment, due), .type = FORM_DATE, .required = true},
     {MEMBER(claim_instalment, principal), .type = FORM_MONEY, .required = true},
@@ -28,6 +32,7 @@ static const struct json_member cost_members[] = {
     {MEMBER(claim_cost, date), .type = FORM_DATE},
 };
 static const struct json_form step_form = {FORM_OF(claim_rate_step, step_members), NULL};
+static const struct json_form pay_day_form = {FORM_OF(claim_pay_day, pay_day_members), NULL};
 static const struct json_form instalment_form = {FORM_OF(claim_instalment, instalment_members),
                                                  NULL};
 static const struct json_form payment_form = {FORM_OF(claim_payment, payment_members), NULL};
@@ -66,6 +71,9 @@ static const struct json_member note_members[] = {
      .hint = "请写 monthly（按月）、quarterly（按季）或 at_maturity（利随本清）"},
     {MEMBER(claim_note, posting_day), .type = FORM_NUMBER, .fits = is_posting_day,
      .hint = "请写 1 至 31"},
+    {LIST_MEMBER(claim_note, pay_days, pay_day_form, CLAIM_PAY_DAYS_MAX),
+     .hint = "最多 400 个付息日：请从利息已经付清的那一期以后写起"},
+    {MEMBER(claim_note, months), .type = FORM_TRUTH},
     {LIST_MEMBER(claim_note, rate_steps, step_form, CLAIM_RATE_STEPS_MAX),
      .hint = "最多 400 次调整：请去掉利率没有变化的几次"},
     {LIST_MEMBER(claim_note, schedule, instalment_form, CLAIM_INSTALMENTS_MAX),

@@ -9,6 +9,7 @@ enum {
     CLAIM_NOTES_MAX = 100,
     CLAIM_RATE_STEPS_MAX = 400,  /* of a note */
     CLAIM_INSTALMENTS_MAX = 400, /* of a note */
+    CLAIM_PAY_DAYS_MAX = 400,    /* of a note */
     CLAIM_PAYMENTS_MAX = 1000,   /* of a note, and beside the notes */
     CLAIM_COSTS_MAX = 100,       /* likewise */
     CLAIM_RATE_NONE = -1,        /* a rate that is not given */
@@ -22,6 +23,10 @@ enum claim_interest { CLAIM_INTEREST, CLAIM_PENALTY, CLAIM_COMPOUND, CLAIM_INTER
 struct claim_rate_step {
     struct date from;
     int32_t     annual_rate_ppm;
+};
+/* Interest is posted on `to`, and bears compound interest from `due` on (year 0: from `to` on). */
+struct claim_pay_day {
+    struct date to, due;
 };
 struct claim_instalment {
     struct date  due;
@@ -48,7 +53,9 @@ struct claim_note {
     int                            day_base;              /* 360 or 365 */
     enum claim_posting             posting;
     int                            posting_day; /* 1 to 31 */
-    size_t                         rate_steps_n, schedule_n, payments_n, costs_n;
+    bool                        months; /* 28 to 31 days are a twelfth of a year (按月计息) */
+    size_t                      pay_days_n, rate_steps_n, schedule_n, payments_n, costs_n;
+    const struct claim_pay_day *pay_days; /* where there are any, in the place of the posting */
     const struct claim_rate_step  *rate_steps;
     const struct claim_instalment *schedule;
     struct date                    accelerated_on; /* may be absent */
@@ -70,6 +77,8 @@ struct claim_input {
     struct date                 cutoff, bankruptcy_on; /* for notes without their own */
 };
 
+/* The days of the year of which those of a period of so many are a part. */
+int         claim_year_days(int day_base, bool by_months, int32_t period_days);
 /* What holds for a note: its own, or that beside the notes. */
 struct date claim_cutoff_of(const struct claim_input *in, const struct claim_note *note);
 struct date claim_bankruptcy_of(const struct claim_input *in, const struct claim_note *note);

@@ -19,6 +19,7 @@ void claim_account_round_penalty(struct claim_account *a)
 /* An item's compound interest, with the days since its amount last changed. */
 static exact sum_item(const struct claim_account *a, const struct claim_item *item)
 {
+    if (!item->is_due) return 0;
     return item->sum + (exact)item->unpaid * (a->compound_count - item->counted);
 }
 
@@ -40,6 +41,7 @@ static void pay_item(struct claim_account *a, struct claim_item *item, int64_t m
     item->counted = a->compound_count;
     item->unpaid -= money;
     a->interest_unpaid -= money;
+    if (item->is_due) a->interest_bearing -= money;
     if (item->payments_n++ == 0) item->payments = a->item_payments_n;
     a->item_payments[a->item_payments_n++] = (struct run){a->day, item->unpaid};
 }
@@ -67,7 +69,7 @@ static int64_t pay_principal(struct claim_account *a, int64_t money)
 
 static int64_t pay_ahead(struct claim_account *a, int64_t money)
 {
-    const int64_t accrued = (int64_t)exact_round(a->interest_sum, a->year) - a->paid_ahead;
+    const int64_t accrued = claim_account_accrued(a) - a->paid_ahead;
     const int64_t part = least_amount(money, accrued);
     a->paid_ahead += part;
     return part;

@@ -48,9 +48,9 @@ static struct claim_parts parts_of_item(const struct claim_account *a,
     return (struct claim_parts){.base = payments,
                                 .base_end = payments + item->payments_n,
                                 .base_now = item->posted,
-                                .rate = rate->runs + history_find(rate, item->pay_day),
+                                .rate = rate->runs + history_find(rate, item->due),
                                 .rate_end = rate->runs + rate->n,
-                                .day = item->pay_day,
+                                .day = item->due,
                                 .end = a->cutoff};
 }
 
@@ -79,6 +79,7 @@ static bool step_of_account(const struct claim_account *a, enum claim_step_kind 
     } else if (kind == STEP_INTEREST) {
         const struct claim_item *item = &a->items[at];
         out->amount = item->interest;
+        out->year_days = item->year_days;
         out->parts =
             parts_between(&a->not_due_over_time, &a->contract_over_time, item->from, item->pay_day);
     } else if (kind == STEP_PENALTY) {
@@ -97,7 +98,7 @@ static bool next_of_notes(struct claim_steps *s, struct claim_step *out)
     while (s->note < s->result->notes_n) {
         const struct claim_account *a = &s->result->accounts[s->note];
         *out = (struct claim_step){
-            .kind = s->kind, .note = s->note + 1, .day_base = a->note->day_base};
+            .kind = s->kind, .note = s->note + 1, .year_days = a->note->day_base};
         if (step_of_account(a, s->kind, s->at, out)) {
             s->at++;
             if (out->amount == 0) continue;
@@ -158,11 +159,12 @@ enum gz_err claim_step_add_formula(const struct claim_step *step, struct buf *ou
     struct claim_part  part;
     const char        *join = " = ";
     char               base[FEN_TEXT_SIZE], rate[RATE_TEXT_SIZE], days[TEXT_U64_SIZE];
+    char               digits[TEXT_U64_SIZE];
+    const char        *year = text_of_u64((uint64_t)step->year_days, digits);
     assert(step->kind >= STEP_INTEREST && step->kind <= STEP_COMPOUND);
     TRY(buf_add_str(out, names[step->kind]));
     for (; claim_parts_next(&parts, &part); join = " + ")
         TRY(buf_add_all(out, join, fen_encode(part.base, base), "元×", rate_encode(part.rate, rate),
-                        step->day_base == 360 ? "%÷360×" : "%÷365×",
-                        text_of_u64((uint64_t)part.days, days), "天"));
+                        "%÷", year, "×", text_of_u64((uint64_t)part.days, days), "天"));
     return GZ_OK;
 }

@@ -35,7 +35,7 @@ struct claim_step {
     fen                  amount;   /* below zero: a payment */
     struct date          from, to; /* of interest, penalty, compound: first and last part */
     int32_t              days;     /* of all parts */
-    int                  day_base;
+    int                  year_days; /* what the days are divided by */
     struct claim_parts   parts;
     struct bytes         name; /* of a cost */
     struct date          date; /* of a payment */

@@ -69,6 +69,14 @@ static enum gz_err read_text(const struct reading *r)
     return GZ_OK;
 }
 
+static enum gz_err read_truth(const struct reading *r)
+{
+    if (r->value->kind != JSON_BOOL)
+        return refuse_value(r, REFUSAL_TYPE, "请写 true 或 false，不带引号");
+    *(bool *)r->out = bytes_eq(r->value->text, BYTES_LIT("true"));
+    return GZ_OK;
+}
+
 static enum gz_err read_number(const struct reading *r)
 {
     int64_t v = 0;
@@ -125,6 +133,7 @@ static enum gz_err read_member(const struct reading *r, void *whole)
 {
     switch (r->member->type) {
     case FORM_NUMBER: return read_number(r);
+    case FORM_TRUTH: return read_truth(r);
     case FORM_CHOICE: return read_choice(r);
     case FORM_ORDER: return read_order(r);
     case FORM_TEXT: return read_text(r);

@@ -12,6 +12,7 @@ enum form_type {
     FORM_RATE,   /* int32_t, ppm */
     FORM_DATE,   /* struct date */
     FORM_NUMBER, /* int: one that fits() */
+    FORM_TRUTH,  /* bool */
     FORM_CHOICE, /* an enum: index of the text in choices */
     FORM_ORDER,  /* an array of that enum: a list that has each of the choices once */
     FORM_TEXT,   /* struct bytes: 1 to INPUT_TEXT_MAX characters */

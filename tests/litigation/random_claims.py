@@ -50,6 +50,13 @@ def some_rate_steps(dice: Random, first: date) -> list[Json]:
     return [{"from": str(day), "annual_rate": some_rate(dice)} for day in sorted(days)]
 
 
+def some_pay_days(dice: Random, first: date, term: int) -> list[Json]:
+    step = dice.choice([28, 30, 31, 91, dice.randint(10, 40)])
+    days = {after(first, n) for n in [*range(-dice.randrange(step), term + 40, step), term]}
+    return [{"to": str(day), "due": dice.choice([None, str(after(day, dice.choice([0, 2, 45])))])}
+            for day in sorted(days)]
+
+
 def some_costs(dice: Random, first: date) -> list[Json]:
     costs: list[Json] = [{"name": dice.choice(["律师费", "保全费", "公告费\"\\/\t", "费𠮷"]),
               "amount": yuan(dice.choice([dice.randrange(1, 10_000), 800_000])),
@@ -69,6 +76,8 @@ def some_note(dice: Random, first: date) -> Json:
         "day_base": (0.5, dice.choice([360, 365])),
         "posting": (0.6, dice.choice(["monthly", "quarterly", "at_maturity"])),
         "posting_day": (0.6, dice.randint(1, 31)),
+        "pay_days": (0.3, some_pay_days(dice, first, term)),
+        "months": (0.3, dice.random() < 0.8),
         "rate_steps": (0.3, some_rate_steps(dice, first)),
         "schedule": (0.5, some_schedule(dice, first, term, principal)),
         "accelerated_on": (0.2, str(after(first, dice.randint(0, term)))),
@@ -90,6 +99,7 @@ def turning_days(note: Json) -> list[date]:
     """Days on which something may happen to the note, in order."""
     days = [note.get(m) for m in ("interest_from", "maturity", "accelerated_on", "bankruptcy_on")]
     days += [step["from"] for step in note.get("rate_steps", ())]
+    days += [day for given in note.get("pay_days", ()) for day in given.values()]
     days += [instalment["due"] for instalment in note.get("schedule", ())]
     year, month = map(int, note["interest_from"].split("-")[:2])
     months = [(year + m // 12, m % 12 + 1) for m in range(month - 1, month + 11)]

@@ -70,6 +70,7 @@ class Days:
 class Item:
     """The posted interest of one period."""
     pay_day: date
+    due: date
     unpaid: int
     compound: Days
 
@@ -81,7 +82,8 @@ class Note:
         self.due = min(terms.maturity, terms.accelerated_on or date.max, bankruptcy)
         self.end = min(terms.cutoff, bankruptcy)
         self.principal_paid = 0
-        self.period = Days(terms.day_base)
+        self.dues = {given.to: given.due for given in terms.pay_days}
+        self.period = self.period_from(terms.interest_from)
         self.paid_ahead = 0
         self.items: list[Item] = []
         self.compound_paid = 0
@@ -118,7 +120,11 @@ class Note:
     def is_pay_day(self, day: date) -> bool:
         last = min(self.due, self.end)
         return self.terms.interest_from < day <= last and (
-            day == last or self.is_posting_day(day - DAY))
+            day == last or (day in self.dues if self.dues else self.is_posting_day(day - DAY)))
+
+    def period_from(self, first: date) -> Days:
+        days = next((n for n in range(1, 32) if self.is_pay_day(first + n * DAY)), 0)
+        return Days(12 * days if self.terms.months and days >= 28 else self.terms.day_base)
 
     def is_posting_day(self, day: date) -> bool:
         months = {"monthly": range(1, 13), "quarterly": (3, 6, 9, 12), "at_maturity": ()}
@@ -142,9 +148,9 @@ class Note:
 
     def post(self, day: date) -> None:
         unpaid = self.period.rounded() - self.paid_ahead
-        self.items.append(Item(day, unpaid, Days(self.terms.day_base)))
+        self.items.append(Item(day, self.dues.get(day) or day, unpaid, Days(self.terms.day_base)))
         self.posted.append(self.period)
-        self.period = Days(self.terms.day_base)
+        self.period = self.period_from(day)
         self.paid_ahead = 0
 
     def bear(self, day: date) -> None:
@@ -152,11 +158,12 @@ class Note:
             self.contract_rate(day), self.penalty_rate(day), self.compound_rate(day))
         self.period.add(day, self.not_due(day), contract)
         self.open_penalty.add(day, self.overdue(day), penalty)
-        for item in self.items:
+        bearing = [item for item in self.items if item.due <= day]
+        for item in bearing:
             item.compound.add(day, item.unpaid, compound)
         if self.left() > 0:
             borne = (self.not_due(day) * contract + self.overdue(day) * penalty
-                     + sum(item.unpaid for item in self.items) * compound)
+                     + sum(item.unpaid for item in bearing) * compound)
             self.excess += max(0, borne - self.left() * 24 * PER_CENT)
             self.principal_days += self.left()
 

@@ -41,6 +41,12 @@ class RateStep:
 
 
 @dataclass(frozen=True)
+class PayDay:
+    to: Day
+    due: Day | None = None
+
+
+@dataclass(frozen=True)
 class Instalment:
     due: Day
     principal: int
@@ -59,6 +65,8 @@ class Terms:
     day_base: int = 360
     posting: str = "monthly"
     posting_day: int = 20
+    pay_days: tuple[PayDay, ...] = ()
+    months: bool = False
     rate_steps: tuple[RateStep, ...] = ()
     schedule: tuple[Instalment, ...] = ()
     accelerated_on: Day | None = None
@@ -183,6 +191,12 @@ def whole_number(*allowed: int) -> Reader:
     return reader
 
 
+def truth(value: Any, pointer: str, defects: Defects) -> Any:
+    if not isinstance(value, bool):
+        defects.add((pointer, "type"))
+    return value
+
+
 def interest_order(value: Any, pointer: str, defects: Defects) -> Any:
     if type(value) is not list or not all(isinstance(entry, str) for entry in value):
         defects.add((pointer, "type"))
@@ -238,6 +252,7 @@ COST = object_of({"name": text_of(name), "amount": text_of(money), "date": text_
                  {"name", "amount"}, Cost)
 RATE_STEP = object_of({"from": text_of(day), "annual_rate": text_of(rate)}, {"from", "annual_rate"},
                       lambda **step: RateStep(step["from"], step["annual_rate"]))
+PAY_DAY = object_of({"to": text_of(day), "due": text_of(day)}, {"to"}, PayDay)
 INSTALMENT = object_of({"due": text_of(day), "principal": text_of(money)}, {"due", "principal"},
                        Instalment)
 BESIDE_NOTES: dict[str, Reader] = {
@@ -256,6 +271,8 @@ NOTE: dict[str, Reader] = BESIDE_NOTES | {
     "day_base": whole_number(360, 365),
     "posting": one_of("monthly", "quarterly", "at_maturity"),
     "posting_day": whole_number(*range(1, 32)),
+    "pay_days": list_of(PAY_DAY, 0, 400),
+    "months": truth,
     "rate_steps": list_of(RATE_STEP, 0, 400),
     "schedule": list_of(INSTALMENT, 0, 400),
     "accelerated_on": text_of(day),
@@ -319,10 +336,19 @@ def wrong_in_note(note: dict[str, Any], at: str, beside: dict[str, Any]
     for i, (before, step) in enumerate(pairwise(note.get("rate_steps", ())), 1):
         if step.start <= before.start:
             yield f"{at}/rate_steps/{i}/from", "order"
+    yield from wrong_pay_days(note.get("pay_days", ()), at)
     yield from wrong_schedule(note, at)
     if "penalty_surcharge" in note and "penalty_rate" in note:
         yield f"{at}/penalty_rate", "conflict"
     yield from wrong_payments(note, at, first, note.get("cutoff") or beside["cutoff"])
+
+
+def wrong_pay_days(days: tuple[PayDay, ...], at: str) -> Iterator[tuple[str, str]]:
+    for i, given in enumerate(days):
+        if i > 0 and given.to <= days[i - 1].to:
+            yield f"{at}/pay_days/{i}/to", "order"
+        if given.due and given.due < given.to:
+            yield f"{at}/pay_days/{i}/due", "order"
 
 
 def wrong_schedule(note: dict[str, Any], at: str) -> Iterator[tuple[str, str]]:

@@ -132,7 +132,7 @@ static void parts_explain_their_step(const struct invented *v)
         if (step.days == 0) continue;
         for (struct claim_parts p = step.parts; claim_parts_next(&p, &part);)
             sum += (exact)part.base * part.rate * part.days;
-        if (exact_round(sum, (exact)RATE_WHOLE * step.day_base) != step.amount)
+        if (exact_round(sum, (exact)RATE_WHOLE * step.year_days) != step.amount)
             fail_msg("seed %" PRIu64 ": note %zu, kind %d", seed, step.note, (int)step.kind);
     }
 }
