@@ -5,8 +5,7 @@
 
 #include "api/litigation/filing_json.h"
 #include "app/litigation/board/suit_overview.h"
-#include "app/litigation/filing/draft_suit.h"
-#include "app/litigation/suit/exhibit.h"
+#include "app/litigation/filing/draft_group.h"
 #include "app/litigation/suit/judge_suit.h"
 #include "app/litigation/suit/suit_changes.h"
 #include "app/litigation/suit/suit_papers.h"
@@ -200,7 +199,7 @@ struct drafting {
     bool                     is_chosen; /* by a person, who is told of each */
     json_t                  *rows;
     size_t                   n;
-    struct suit_draft        list[DRAFT_GROUP];
+    struct group_loan        list[DRAFT_GROUP];
 };
 
 static json_t *draft_row(const struct suit_draft *d, const char *outcome, const struct buf *why)
@@ -216,49 +215,38 @@ static json_t *draft_row(const struct suit_draft *d, const char *outcome, const 
     return row;
 }
 
-/* What ends one draft must not end the others. */
-static bool ends_all(enum gz_err e)
+/* One that screening stops is told, unless everything was paid after all. */
+static enum gz_err tell_draft(struct drafting *x, const struct group_loan *g, struct buf *why)
 {
-    return e == GZ_MEMORY || e == GZ_IO;
+    const struct screened_loan *loan = &g->draft.loan;
+    const bool                  is_told =
+        x->request.by_contract || x->is_chosen || loan->claim.notes_n > 0 || loan->is_too_large;
+    const char *outcome = !g->is_begun ? "stopped" : g->error == GZ_OK ? "drafted" : "failed";
+    if (g->error == GZ_MISSING && x->request.by_contract && !g->is_begun) {
+        (void)buf_add(why, buf_bytes(&g->why));
+        return GZ_MISSING;
+    }
+    if (is_told) json_array_append_new(x->rows, draft_row(&g->draft, outcome, &g->why));
+    return GZ_OK;
 }
 
-static enum gz_err end_drafts(struct drafting *x)
+static enum gz_err end_drafts(struct drafting *x, struct buf *why)
 {
-    enum gz_err e = GZ_OK;
-    bool        is_late = false;
+    enum gz_err e = draft_group_make(x->l, x->by, &x->request, x->list, x->n);
     for (size_t i = 0; i < x->n; i++) {
-        DEFER(buf_fini) struct buf why = {0};
-        struct suit_draft         *d = &x->list[i];
-        /* Where the courts do not answer, one of them has waited for all. */
-        const enum gz_err          one =
-            e == GZ_OK && !is_late ? suit_draft_end(x->l, x->by, clock_now(), d, &why) : GZ_BUSY;
-        if (is_late) (void)buf_add_str(&why, exhibits_late(x->l));
-        is_late = is_late || one == GZ_BUSY;
-        json_array_append_new(x->rows, draft_row(d, one == GZ_OK ? "drafted" : "failed", &why));
-        if (ends_all(one)) e = one;
-        suit_draft_fini(d);
-        *d = (struct suit_draft){0};
+        DEFER(group_loan_fini) struct group_loan g = x->list[i];
+        if (e == GZ_OK) e = tell_draft(x, &g, why);
+        else if (g.error == e && why->n == 0) (void)buf_add(why, buf_bytes(&g.why));
     }
     x->n = 0;
     return e;
 }
 
-/* One that screening stops is told, unless everything was paid after all. */
 static enum gz_err begin_draft(struct drafting *x, struct bytes loan, struct buf *why)
 {
-    DEFER(buf_fini) struct buf own = {0};
-    struct suit_draft         *d = &x->list[x->n];
-    x->request.loan = loan;
-    const enum gz_err e = suit_draft_begin(x->l, x->by, &x->request, clock_now(), d, &own);
-    if (e == GZ_OK) return ++x->n == DRAFT_GROUP ? end_drafts(x) : GZ_OK;
-    const bool is_told =
-        x->request.by_contract || x->is_chosen || d->loan.claim.notes_n > 0 || d->loan.is_too_large;
-    if (ends_all(e) || (e == GZ_MISSING && x->request.by_contract))
-        (void)buf_add(why, buf_bytes(&own));
-    else if (is_told) json_array_append_new(x->rows, draft_row(d, "stopped", &own));
-    suit_draft_fini(d);
-    *d = (struct suit_draft){0};
-    return ends_all(e) || (e == GZ_MISSING && x->request.by_contract) ? e : GZ_OK;
+    x->list[x->n] = (struct group_loan){0};
+    TRY(buf_add(&x->list[x->n].name, loan));
+    return ++x->n == DRAFT_GROUP ? end_drafts(x, why) : GZ_OK;
 }
 
 static enum gz_err draft_all(struct drafting *x, struct buf *why)
@@ -298,7 +286,7 @@ enum gz_err case_draft_json(const struct litigation *l, const struct account *by
     const enum gz_err e = loans != NULL ? draft_chosen(x, loans, why)
                           : no != NULL  ? begin_draft(x, bytes_str(no), why)
                                         : draft_all(x, why);
-    const enum gz_err last = end_drafts(x);
+    const enum gz_err last = end_drafts(x, why);
     if (e == GZ_OK && last == GZ_OK) *out = json_pack("{s:O}", "drafts", x->rows);
     json_decref(x->rows);
     free(x);

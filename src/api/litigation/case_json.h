@@ -4,8 +4,6 @@
 #include "store/litigation/suit.h"
 #include "store/people/account.h"
 
-enum { DRAFT_GROUP = 50 /* suits that wait for the courts together */ };
-
 /* Who is sued, on which contract, for how much: {"contract_no","borrower","total","court"}.
  * GZ_ERASED: the loan was destroyed by order. */
 enum gz_err case_brief_json(const struct litigation *l, const struct suit *s, json_t **out);

@@ -9,12 +9,14 @@
 #include "robot/suit_terms.h"
 #include "store/db/db.h"
 
+struct litigation_pool;
 struct litigation {
     const struct bank       *bank;
     struct db               *db;
     struct fonts            *fonts;
-    const json_t            *settings; /* suit_settings.h */
-    const struct suit_terms *terms;    /* of what stands on papers; NULL: it fills no suit */
+    struct litigation_pool  *pool;      /* has more of these, for further threads; may be NULL */
+    const json_t            *settings;  /* suit_settings.h */
+    const struct suit_terms *terms;     /* of what stands on papers; NULL: it fills no suit */
     bool                     has_court; /* suits are filed on line */
     pthread_mutex_t         *turn;      /* held by a caller who goes one at a time; else NULL */
     void                    *ctx;

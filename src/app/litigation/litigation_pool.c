@@ -3,9 +3,8 @@
 #include <stdlib.h>
 
 struct place {
-    struct litigation       l; /* first, so that litigation_give finds the rest */
-    struct litigation_pool *pool;
-    struct place           *next;
+    struct litigation l; /* first, so that litigation_give finds the rest */
+    struct place     *next;
 };
 struct litigation_pool {
     struct litigation common;
@@ -26,7 +25,7 @@ static enum gz_err open_place(struct litigation_pool *p, struct place **out, str
 {
     DEFER(close_place) struct place *place = malloc(sizeof *place);
     if (place == NULL) return GZ_MEMORY;
-    *place = (struct place){.l = p->common, .pool = p};
+    *place = (struct place){.l = p->common};
     TRY(db_session_open(p->common.bank->pool, &place->l.db));
     TRY(fonts_open(NULL, &place->l.fonts, why));
     *out = place;
@@ -50,6 +49,7 @@ enum gz_err litigation_pool_new(const struct litigation *common, struct litigati
     if (p == NULL) return GZ_MEMORY;
     assert(common->db == NULL && common->fonts == NULL && common->turn == NULL);
     p->common = *common;
+    p->common.pool = p;
     (void)pthread_mutex_init(&p->lock, NULL);
     TRY(open_place(p, &p->idle, why));
     *out = p;
@@ -82,7 +82,7 @@ void litigation_give(struct litigation **l)
 {
     if (*l == NULL) return;
     struct place           *place = (struct place *)(void *)*l;
-    struct litigation_pool *p = place->pool;
+    struct litigation_pool *p = place->l.pool;
     place->l.turn = NULL;
     pthread_mutex_lock(&p->lock);
     place->next = p->idle;

@@ -10,8 +10,7 @@
 #pragma once
 #include "app/litigation/litigation.h"
 
-struct litigation_pool;
-/* common: all but db, fonts and turn. GZ_MISSING with *why: a font is not there. */
+/* common: all but db, fonts, pool and turn. GZ_MISSING with *why: a font is not there. */
 enum gz_err litigation_pool_new(const struct litigation *common, struct litigation_pool **out,
                                 struct buf *why);
 void        litigation_pool_free(struct litigation_pool **p); /* once all were given back */

@@ -239,6 +239,7 @@ enum gz_err issue_voucher(const struct bank *bank, struct db *db, const struct v
     DEFER(key_gate_leave) struct key_gate     *gate = key_gate_enter(bank->gate);
     DEFER(matter_keys_fini) struct matter_keys keys = {0}; /* wiped before the gate is left */
     x.keys = &keys;
+    find.kinds = q->kinds;
     if (!q->is_contract_alone) log_service_status(bank->log, &log);
     *out = (struct voucher_summary){.log_size = log.published_size};
     *why = "";

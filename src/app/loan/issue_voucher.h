@@ -14,7 +14,8 @@ struct voucher_query {
     bool         every_kind; /* all that is known of the loan, not only what vouchers show */
     /* Not 0: the loan as it stood with the record of this seq, published or not. */
     uint64_t     until_seq;
-    bool is_contract_alone; /* with corrections, and with an until_seq: the log is not asked */
+    bool is_contract_alone;   /* with corrections, and with an until_seq: the log is not asked */
+    const char *const *kinds; /* of every_kind, as in struct find_query */
 };
 struct issued_value {
     struct bytes name, label, text;

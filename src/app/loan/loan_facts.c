@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/loan/issue_voucher.h"
+#include "app/record/correction_target.h"
 #include "core/base64.h"
 #include "store/evidence/search.h"
 
@@ -145,6 +146,15 @@ enum gz_err loan_facts_read_contract(const struct bank *bank, struct db *db, boo
                                     .value = value,
                                     .until_seq = UINT64_MAX,
                                     .is_contract_alone = true};
+    const char                *why;
+    return read_facts(bank, db, &q, out, &why);
+}
+
+enum gz_err loan_facts_read_people(const struct bank *bank, struct db *db, struct bytes handle,
+                                   struct loan_facts *out)
+{
+    static const char *const   kinds[] = {"loan.party", "loan.contract", CORRECTION_KIND, NULL};
+    const struct voucher_query q = {.value = handle, .every_kind = true, .kinds = kinds};
     const char                *why;
     return read_facts(bank, db, &q, out, &why);
 }

@@ -28,6 +28,9 @@ enum gz_err loan_facts_read_until(const struct bank *bank, struct db *db, struct
 /* Its contract and all corrections alone, likewise, as they are now. */
 enum gz_err loan_facts_read_contract(const struct bank *bank, struct db *db, bool by_contract,
                                      struct bytes value, struct loan_facts *out);
+/* Its parties alone, with what may correct them: the contract, and all corrections. */
+enum gz_err loan_facts_read_people(const struct bank *bank, struct db *db, struct bytes handle,
+                                   struct loan_facts *out);
 
 /* The newest record of a kind of the loan, or of one note (0: any), that none replaces. */
 const struct voucher_record *loan_fact_record(const struct loan_facts *f, const char *kind,

@@ -82,12 +82,11 @@ enum gz_err loan_people_index(const struct bank *bank, struct db *db, bool *did)
     DEFER(loan_facts_fini) struct loan_facts f = {0};
     struct matter                            m;
     int64_t                                  record_id, matter_id;
-    const char                              *why = "";
     const enum gz_err                        next = person_feed_next(db, &record_id, &matter_id);
     *did = false;
     if (next != GZ_OK) return next == GZ_MISSING ? GZ_OK : next;
     TRY(matter_get_id(db, matter_id, &m));
-    const enum gz_err e = loan_facts_read(bank, db, false, bytes_str(m.handle), &f, &why);
+    const enum gz_err e = loan_facts_read_people(bank, db, bytes_str(m.handle), &f);
     if (e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
     if (e == GZ_OK && f.rows.unpublished > 0) return GZ_OK;
     if (e != GZ_OK && e != GZ_ERASED)

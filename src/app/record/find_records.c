@@ -83,6 +83,12 @@ static enum gz_err add_notes(struct db *db, struct found_record *f)
     return annotation_list(db, f->record->id, add_note, &n);
 }
 
+static bool is_of_kinds(const char *const *kinds, const struct record *r)
+{
+    while (kinds != NULL && *kinds != NULL && strcmp(*kinds, r->kind) != 0) kinds++;
+    return kinds == NULL || *kinds != NULL;
+}
+
 static enum gz_err show(void *ctx, const struct record *r)
 {
     struct search      *s = ctx;
@@ -90,6 +96,7 @@ static enum gz_err show(void *ctx, const struct record *r)
     struct matter       m;
     s->n++;
     s->last = r->id;
+    if (!is_of_kinds(s->q->kinds, r)) return GZ_OK;
     TRY(search_origin(s->db, r, &f.origin));
     TRY(matter_get_id(s->db, r->matter_id, &m));
     memcpy(f.matter, m.handle, sizeof f.matter);

@@ -129,6 +129,7 @@ static enum gz_err record_exhibits(const struct litigation *l, struct suit_draft
     if (d->links->exhibits_n == 0) return GZ_OK;
     TRY(exhibits_record(l->bank, l->db, &d->loan.facts, d->suit.reference, d->links->exhibits,
                         d->links->exhibits_n, why));
+    for (size_t i = 0; i < d->links->exhibits_n; i++) exhibit_fini(&d->links->exhibits[i]);
     l->recorded(l->ctx);
     return GZ_OK;
 }
@@ -139,7 +140,7 @@ static enum gz_err record_exhibits(const struct litigation *l, struct suit_draft
 static enum gz_err screen_when_signed(const struct litigation *l, const struct draft_request *r,
                                       struct time now, struct screened_loan *out, struct buf *why)
 {
-    struct loan_news      newest;
+    struct loan_news newest;
     TRY(loan_screen(l, r->by_contract, r->loan, r->answers, date_in_beijing(now), out, why));
     if (out->facts.rows.unpublished == 0 || publish_stop_why(l->bank, l->db) != NULL) return GZ_OK;
     TRY(loan_news_until(l->db, out->facts.matter_id, INT64_MAX, &newest));
@@ -153,9 +154,8 @@ static enum gz_err screen_when_signed(const struct litigation *l, const struct d
     return GZ_OK;
 }
 
-enum gz_err suit_draft_begin(const struct litigation *l, const struct account *by,
-                             const struct draft_request *r, struct time now, struct suit_draft *d,
-                             struct buf *why)
+enum gz_err suit_draft_prepare(const struct litigation *l, const struct draft_request *r,
+                               struct time now, struct suit_draft *d, struct buf *why)
 {
     TRY(screen_when_signed(l, r, now, &d->loan, why));
     TRY(contract_signature_check(l->bank, l->db, &d->loan.facts, now, &d->loan.findings));
@@ -167,10 +167,28 @@ enum gz_err suit_draft_begin(const struct litigation *l, const struct account *b
     }
     TRY(filings_wait_known(l, why));
     TRY(evidence_link(l, &d->loan.facts, d->loan.suit, &d->links));
-    TRY(fit_evidence(l, d));
+    return fit_evidence(l, d);
+}
+
+enum gz_err suit_draft_begin(const struct litigation *l, const struct account *by, struct time now,
+                             struct suit_draft *d, struct buf *why)
+{
     TRY(reserve_suit(l, by, now, d));
     TRY(changed_filing_tell(l, &d->suit)); /* the new draft will not show what the court lacks */
     return record_exhibits(l, d, why);
+}
+
+enum gz_err suit_draft_prove(const struct litigation *l, bool may_wait, struct suit_draft *d,
+                             struct buf *why)
+{
+    json_t           *evidence = NULL;
+    const enum gz_err e =
+        exhibits_wait(l, d->links->exhibits, d->links->exhibits_n, may_wait ? PUBLISH_WAIT_MS : 0);
+    if (e == GZ_BUSY) (void)buf_add_str(why, exhibits_late(l));
+    TRY(e);
+    TRY(evidence_list(l->bank, l->db, d->loan.facts.matter, d->links, &evidence));
+    json_object_set_new(d->loan.suit, "evidence", evidence);
+    return suit_judge(d->loan.suit, false, &d->loan.findings);
 }
 
 static enum gz_err note_draft(const struct litigation *l, const struct account *by,
@@ -222,8 +240,8 @@ static json_t *decided_of(const struct suit_findings *f)
     return list;
 }
 
-static enum gz_err store_draft(const struct litigation *l, const struct account *by,
-                               struct time now, struct suit_draft *d, struct buf *why)
+enum gz_err suit_draft_end(const struct litigation *l, const struct account *by, struct time now,
+                           struct suit_draft *d, struct buf *why)
 {
     DEFER(json_unref) json_t *decided = decided_of(&d->loan.findings);
     const struct voucher     *seen = &d->loan.facts.rows;
@@ -239,18 +257,4 @@ static enum gz_err store_draft(const struct litigation *l, const struct account 
     d->suit.state = SUIT_DRAFTED;
     TRY(suit_set(l->db, &d->suit));
     return db_commit(l->db);
-}
-
-enum gz_err suit_draft_end(const struct litigation *l, const struct account *by, struct time now,
-                           struct suit_draft *d, struct buf *why)
-{
-    json_t           *evidence = NULL;
-    const enum gz_err e =
-        exhibits_wait(l, d->links->exhibits, d->links->exhibits_n, PUBLISH_WAIT_MS);
-    if (e == GZ_BUSY) (void)buf_add_str(why, exhibits_late(l));
-    TRY(e);
-    TRY(evidence_list(l->bank, l->db, d->loan.facts.matter, d->links, &evidence));
-    json_object_set_new(d->loan.suit, "evidence", evidence);
-    TRY(suit_judge(d->loan.suit, false, &d->loan.findings));
-    return store_draft(l, by, now, d, why);
 }

@@ -1,6 +1,7 @@
 /* Draft a suit: the loan is screened, its claim calculated, its evidence linked, verified and,
- * where it has no file, fixed as exhibits; then it waits for another person's review. In two steps,
- * so that many suits wait once for the courts' cosignatures. */
+ * where it has no file, fixed as exhibits; then it waits for another person's review. In four
+ * steps, of which the first and the third only read: draft_group.h takes many loans through them.
+ */
 #pragma once
 #include "app/litigation/suit/link_evidence.h"
 #include "app/litigation/suit/screen_loan.h"
@@ -24,12 +25,17 @@ struct draft_request {
                                 {"balance": "…", "earlier_suit": "…"} */
 };
 
-/* The router has asked for his role. GZ_MISSING: no such loan.
- * GZ_CONFLICT: screening stops it: d->loan.findings says why. */
-enum gz_err suit_draft_begin(const struct litigation *l, const struct account *by,
-                             const struct draft_request *r, struct time now, struct suit_draft *d,
-                             struct buf *why);
-/* d->suit is stored. What its rules find is in d->loan.findings: a draft may have stops, and is
+/* Screens the loan and draws its exhibits. GZ_MISSING: no such loan. GZ_CONFLICT: screening stops
+ * it: d->loan.findings says why. */
+enum gz_err suit_draft_prepare(const struct litigation *l, const struct draft_request *r,
+                               struct time now, struct suit_draft *d, struct buf *why);
+/* Gives the suit its reference, and records the exhibits. The router has asked for his role. */
+enum gz_err suit_draft_begin(const struct litigation *l, const struct account *by, struct time now,
+                             struct suit_draft *d, struct buf *why);
+/* Verifies the evidence. What the rules find is in d->loan.findings: a draft may have stops, and is
  * then not approved. GZ_BUSY: the courts have not cosigned its exhibits yet. */
+enum gz_err suit_draft_prove(const struct litigation *l, bool may_wait, struct suit_draft *d,
+                             struct buf *why);
+/* d->suit is stored. GZ_CONFLICT: somebody else has changed it meanwhile. */
 enum gz_err suit_draft_end(const struct litigation *l, const struct account *by, struct time now,
                            struct suit_draft *d, struct buf *why);

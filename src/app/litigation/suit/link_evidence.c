@@ -350,10 +350,7 @@ static enum gz_err draw_copy(const struct litigation *on, struct bytes id, uint6
     TRY(evidence_original(on->bank, on->db, id, &original));
     TRY(evidence_certificate(on->bank, on->db, id, buf_bytes(&original), &certificate));
     const struct copied_original o = {id, buf_bytes(&original)};
-    if (on->turn != NULL) pthread_mutex_unlock(on->turn);
-    const enum gz_err e = smaller_copy_pdf(on->fonts, &o, file_max, pdf);
-    if (on->turn != NULL) pthread_mutex_lock(on->turn);
-    return e;
+    return smaller_copy_pdf(on->fonts, &o, file_max, pdf);
 }
 
 /* A contract may prove several things: all that show it get the one copy. */

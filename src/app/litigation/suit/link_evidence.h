@@ -31,7 +31,7 @@ enum gz_err evidence_link(const struct litigation *on, const struct loan_facts *
                           const json_t *suit, struct evidence_links **out);
 /* An original of more than file_max bytes gives way to a smaller copy (smaller_copy.h), an exhibit
  * that cites its record. One of which none can be made stays, for the court's counter. Both are
- * told in *findings. Others may have the turn meanwhile. */
+ * told in *findings. */
 enum gz_err evidence_links_fit(const struct litigation *on, const struct loan_facts *f,
                                uint64_t file_max, struct evidence_links *l,
                                struct suit_findings *findings);

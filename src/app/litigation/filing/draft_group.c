@@ -1,0 +1,92 @@
+#include "app/litigation/filing/draft_group.h"
+
+#include <stdatomic.h>
+
+#include "app/litigation/litigation_pool.h"
+#include "host/host.h"
+#include "host/side_by_side.h"
+
+struct draft_group {
+    const struct account       *by;
+    const struct draft_request *request;
+    struct group_loan          *list;
+    const struct litigation    *hands[HANDS_MAX];
+    _Atomic enum gz_err         end_of_all;
+    atomic_bool                 is_late; /* the courts do not answer: one has waited for all */
+};
+
+void group_loan_fini(struct group_loan *g)
+{
+    buf_fini(&g->name);
+    buf_fini(&g->why);
+    suit_draft_fini(&g->draft);
+    *g = (struct group_loan){0};
+}
+
+static bool goes_on(struct draft_group *x, struct group_loan *g)
+{
+    if (g->error == GZ_OK) g->error = x->end_of_all;
+    return g->error == GZ_OK;
+}
+
+static void note_outcome(struct draft_group *x, struct group_loan *g, enum gz_err e)
+{
+    g->error = e;
+    if (e == GZ_MEMORY || e == GZ_IO) x->end_of_all = e;
+}
+
+static void prepare_draft(void *ctx, size_t hand, size_t piece)
+{
+    struct draft_group  *x = ctx;
+    struct group_loan   *g = &x->list[piece];
+    struct draft_request r = *x->request;
+    r.loan = buf_bytes(&g->name);
+    if (goes_on(x, g))
+        note_outcome(x, g, suit_draft_prepare(x->hands[hand], &r, clock_now(), &g->draft, &g->why));
+}
+
+static void begin_draft(void *ctx, size_t hand, size_t piece)
+{
+    struct draft_group *x = ctx;
+    struct group_loan  *g = &x->list[piece];
+    if (!goes_on(x, g)) return;
+    note_outcome(x, g, suit_draft_begin(x->hands[hand], x->by, clock_now(), &g->draft, &g->why));
+    g->is_begun = g->error == GZ_OK;
+}
+
+static void prove_draft(void *ctx, size_t hand, size_t piece)
+{
+    struct draft_group *x = ctx;
+    struct group_loan  *g = &x->list[piece];
+    if (!goes_on(x, g)) return;
+    note_outcome(x, g, suit_draft_prove(x->hands[hand], !x->is_late, &g->draft, &g->why));
+    if (g->error == GZ_BUSY) x->is_late = true;
+}
+
+static void end_draft(void *ctx, size_t hand, size_t piece)
+{
+    struct draft_group *x = ctx;
+    struct group_loan  *g = &x->list[piece];
+    if (goes_on(x, g))
+        note_outcome(x, g, suit_draft_end(x->hands[hand], x->by, clock_now(), &g->draft, &g->why));
+}
+
+enum gz_err draft_group_make(const struct litigation *l, const struct account *by,
+                             const struct draft_request *r, struct group_loan *list, size_t n)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    struct litigation          own = *l, *taken[HANDS_MAX] = {0};
+    struct draft_group         x = {.by = by, .request = r, .list = list, .hands = {&own}};
+    size_t                     hands = 1;
+    own.turn = NULL;
+    for (; hands < side_by_side_hands(n); hands++) {
+        if (litigation_take(l->pool, &taken[hands], &why) != GZ_OK) break;
+        x.hands[hands] = taken[hands];
+    }
+    if (l->turn != NULL) pthread_mutex_unlock(l->turn);
+    side_by_side_run(&(struct side_by_side){n, &x, prepare_draft, begin_draft}, hands);
+    side_by_side_run(&(struct side_by_side){n, &x, prove_draft, end_draft}, hands);
+    if (l->turn != NULL) pthread_mutex_lock(l->turn);
+    while (hands > 1) litigation_give(&taken[--hands]);
+    return x.end_of_all;
+}
