@@ -24,6 +24,12 @@ fields:
   - {name: service_address, label: 送达地址, type: text, max: 256, class: C2, mask: address, required: false}
   - {name: e_service, label: 同意电子送达, type: enum, choices: [是, 否], class: C1, mask: none, required: false}
   - {name: email, label: 电子送达邮箱, type: text, max: 128, class: C2, mask: email, required: false}
+  - {name: guarantee.mode, label: 保证方式, type: enum, choices: [连带责任保证, 一般保证], class: C1, mask: none, required: false}
+  - {name: guarantee.months, label: 保证期间月数, type: text, max: 4, class: C1, mask: none, required: false}   # 0：没有约定
+  - {name: guarantee.each, label: 保证期间分期计算, type: enum, choices: [是, 否], class: C1, mask: none, required: false}
+  - {name: guarantee.max, label: 最高债权额, type: money, positive: true, class: C2, mask: hidden, store: business, required: false}
+  - {name: guarantee.title, label: 保证合同名称, type: text, max: 64, class: C1, mask: none, required: false}
+  - {name: guarantee.signed_on, label: 保证合同签订日, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}
   - {name: occurred_at, label: 采集时间, type: time, class: C2, mask: none, store: business, required: true}
   - {name: file/1, label: 证件影像, type: file, class: C2, mask: hidden, required: false}
   - {name: file/2, label: 送达地址确认书, type: file, class: C2, mask: hidden, required: false}

@@ -1,4 +1,4 @@
-# 存证类别：还款。
+# 存证类别：还款。银行放弃的金额记为渠道“减免”；冲正另记一条，金额与原来的相同，写明所冲正的流水号。
 kind: loan.repayment
 label: 还款
 basis: contract
@@ -14,10 +14,11 @@ fields:
   - {name: principal, label: 还本金额, type: money, class: C2, mask: hidden, store: business, required: true}
   - {name: interest, label: 还息金额, type: money, class: C2, mask: hidden, store: business, required: true}
   - {name: penalty, label: 罚息金额, type: money, class: C2, mask: hidden, store: business, required: true}
-  - {name: balance, label: 余额, type: money, class: C2, mask: hidden, store: business, required: true}
+  - {name: balance, label: 余额, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: compound, label: 复利金额, type: money, class: C2, mask: hidden, store: business, required: false}
-  - {name: channel, label: 还款渠道, type: enum, choices: [手机银行, 网上银行, 柜面, 自动扣款, 代偿], class: C1, mask: none, required: false}
+  - {name: channel, label: 还款渠道, type: enum, choices: [手机银行, 网上银行, 柜面, 自动扣款, 代偿, 减免], class: C1, mask: none, required: false}
   - {name: transaction_no, label: 核心交易流水号, type: text, max: 40, class: C2, mask: last6, store: business, required: false}
+  - {name: reverses, label: 所冲正的流水号, type: text, max: 40, class: C2, mask: last6, store: business, required: false}
   - {name: payer.account, label: 付款账号, type: account, class: C2, mask: card, required: false}
   - {name: balance.interest, label: 欠息余额, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: balance.penalty, label: 罚息余额, type: money, class: C2, mask: hidden, store: business, required: false}

@@ -40,3 +40,7 @@ columns:
   费用承担条款: clause.costs
   送达地址条款: clause.service
   管辖条款: clause.jurisdiction
+  利率类型: {field: rate_type, optional: true}
+  节假日顺延: {field: rest_days, optional: true}
+  宽限期天数: {field: grace_days, optional: true}
+  还款顺序: {field: allocation, optional: true}

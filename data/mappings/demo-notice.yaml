@@ -29,3 +29,4 @@ columns:
   发出时间: occurred_at
   通知文件: file/1
   送达回执: file/2
+  收件人: {field: party.name, optional: true}

@@ -29,3 +29,9 @@ columns:
   采集时间: occurred_at
   证件影像: file/1
   送达地址确认书: file/2
+  保证方式: {field: guarantee.mode, optional: true}
+  保证期间月数: {field: guarantee.months, optional: true}
+  保证期间分期计算: {field: guarantee.each, optional: true}
+  最高债权额: {field: guarantee.max, optional: true}
+  保证合同名称: {field: guarantee.title, optional: true}
+  保证合同签订日: {field: guarantee.signed_on, optional: true}

@@ -21,3 +21,9 @@ columns:
   还款渠道: channel
   付款账号: payer.account
   核心交易流水号: transaction_no
+  所冲正的流水号: {field: reverses, optional: true}
+  欠息余额: {field: balance.interest, optional: true}
+  罚息余额: {field: balance.penalty, optional: true}
+  复利余额: {field: balance.compound, optional: true}
+  余额截止日: {field: balance.as_of, optional: true}
+  逾期起日: {field: overdue_since, optional: true}

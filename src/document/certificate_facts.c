@@ -26,18 +26,27 @@ static const struct fact_part loan_parts[] = {{"amount", "", " 元", PART_YUAN},
                                               {"rate", "年利率 ", "%", PART_TEXT},
                                               {"term.end", "", "到期", PART_DAY},
                                               {NULL, NULL, NULL, PART_TEXT}};
-static const struct fact_part repayment_parts[] = {{"principal", "本金 ", " 元", PART_YUAN},
-                                                   {"interest", "利息 ", " 元", PART_YUAN},
-                                                   {"penalty", "罚息 ", " 元", PART_YUAN},
-                                                   {"compound", "复利 ", " 元", PART_YUAN},
-                                                   {NULL, NULL, NULL, PART_TEXT}};
+static const struct fact_part repayment_parts[] = {
+    {"reverses", "冲正流水号 ", " 的还款", PART_TEXT},
+    {"principal", "本金 ", " 元", PART_YUAN},
+    {"interest", "利息 ", " 元", PART_YUAN},
+    {"penalty", "罚息 ", " 元", PART_YUAN},
+    {"compound", "复利 ", " 元", PART_YUAN},
+    {"channel", "渠道是", "", PART_TEXT},
+    {NULL, NULL, NULL, PART_TEXT}};
+static const struct fact_part rate_parts[] = {{"from", "自", "起", PART_DAY},
+                                              {"rate", "年利率 ", "%", PART_TEXT},
+                                              {NULL, NULL, NULL, PART_TEXT}};
+static const struct fact_part status_parts[] = {{"status", "", "", PART_TEXT},
+                                                {"party.name", "当事人是 ", "", PART_TEXT},
+                                                {NULL, NULL, NULL, PART_TEXT}};
 static const struct {
     const char             *kind, *label;
     const struct fact_part *parts;
-} kind_facts[] = {{"loan.contract", "签名的人", signer_parts},
-                  {"loan.contract", "借款", loan_parts},
-                  {"loan.drawdown", "借款", loan_parts},
-                  {"loan.repayment", "还款", repayment_parts}};
+} kind_facts[] = {
+    {"loan.contract", "签名的人", signer_parts}, {"loan.contract", "借款", loan_parts},
+    {"loan.drawdown", "借款", loan_parts},       {"loan.repayment", "还款", repayment_parts},
+    {"loan.rate", "利率", rate_parts},           {"loan.status", "状态", status_parts}};
 
 static enum gz_err add_file_name(struct fonts *fonts, const struct disclosure *d, struct buf *out)
 {

@@ -148,6 +148,7 @@ static enum gz_err write_note(struct voucher_writer *x, const struct voucher_rec
     TRY(write_sources(x, contract, drawdown));
     TRY(write_unpublished(x));
     TRY(write_lines(x, contract, drawdown));
+    if (x->v->form == VOUCHER_NOTE) TRY(voucher_write_rates(x, drawdown->note));
     if (x->v->form == VOUCHER_NOTE) TRY(voucher_write_plan(x, drawdown->note));
     else TRY(voucher_write_repayments(x, drawdown));
     return write_how(x);

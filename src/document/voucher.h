@@ -12,6 +12,8 @@ struct voucher_record {
     struct bytes          id, kind, kind_label, fingerprint;
     struct bytes          corrects, corrected_by;          /* evidence numbers; empty: none */
     struct bytes          corrected_name, corrected_label; /* of a correction: which field */
+    struct bytes          source, event;                   /* who has sent it, under which number */
+    bool                  is_unpublished;
     uint64_t              seq, index;
     uint64_t              note; /* records with the same number are of one loan note; 0: of none */
     size_t                fields_n;

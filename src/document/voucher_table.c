@@ -90,9 +90,28 @@ enum gz_err voucher_write_source(struct voucher_writer *x, const struct voucher_
     return write_value(&x->w, label, buf_bytes(&text), PAGE_SMALL);
 }
 
+static struct bytes reversed_by(const struct voucher_writer *x, const struct voucher_record *r)
+{
+    return voucher_value(x->v, r, "reverses").text;
+}
+
+/* What a reader would else take for money that the borrower has paid. */
+static enum gz_err add_remark(const struct voucher_writer *x, const struct voucher_record *r,
+                              struct buf *out)
+{
+    const struct bytes channel = voucher_value(x->v, r, "channel").text;
+    if (bytes_eq(channel, BYTES_LIT("减免"))) TRY(buf_add_str(out, "银行减免，不是实际付款\n"));
+    if (bytes_eq(channel, BYTES_LIT("代偿"))) TRY(buf_add_str(out, "保证人代偿\n"));
+    if (reversed_by(x, r).n == 0) return GZ_OK;
+    TRY(buf_add_str(out, "冲正流水号 "));
+    TRY(fonts_add_text(x->w.fonts, reversed_by(x, r), out));
+    return buf_add_str(out, " 的还款：这一行从合计中减去\n");
+}
+
 static enum gz_err write_row_source(struct voucher_writer *x, const struct voucher_record *r)
 {
     DEFER(buf_fini) struct buf text = {0};
+    TRY(add_remark(x, r, &text));
     TRY(add_sources(x, r, "　", &text));
     const struct page_row row = {.cells_n = 1,
                                  .cells = {{buf_bytes(&text), PAGE_SMALL, PAGE_LEFT, 0}},
@@ -156,6 +175,19 @@ enum gz_err voucher_write_plan(struct voucher_writer *x, uint64_t note)
     return write_rows(x, columns, COUNT_OF(columns), n);
 }
 
+enum gz_err voucher_write_rates(struct voucher_writer *x, uint64_t note)
+{
+    static const struct column columns[] = {{"生效日", "from", SHOW_TEXT, PAGE_LEFT, 150},
+                                            {"年利率", "rate", SHOW_PERCENT, PAGE_LEFT, 0}};
+    const size_t               all = voucher_list(x->v, "loan.rate", 0, "from", x->rows);
+    size_t                     n = 0;
+    for (size_t i = 0; i < all; i++)
+        if (x->rows[i]->note == 0 || x->rows[i]->note == note) x->rows[n++] = x->rows[i];
+    if (n == 0) return GZ_OK;
+    TRY(write_heading(&x->w, "利率调整"));
+    return write_rows(x, columns, COUNT_OF(columns), n);
+}
+
 /* --- repayments and their sums ---------------------------------------------------------------- */
 
 static const char *const parts[] = {"principal", "interest", "penalty", "compound"};
@@ -163,15 +195,20 @@ struct sums {
     struct money of[COUNT_OF(parts)];
 };
 
+/* GZ_LIMIT: more was reversed than repaid. */
 static enum gz_err add_up(const struct voucher_writer *x, size_t n, struct sums *out)
 {
-    *out = (struct sums){0};
-    for (size_t i = 0; i < n; i++)
+    struct sums paid = {0}, reversed = {0};
+    for (size_t i = 0; i < n; i++) {
+        struct sums *sums = reversed_by(x, x->rows[i]).n > 0 ? &reversed : &paid;
         for (size_t k = 0; k < COUNT_OF(parts); k++) {
             struct money one;
             TRY(voucher_amount(x->v, x->rows[i], parts[k], &one));
-            TRY(money_add(out->of[k], one, &out->of[k]));
+            TRY(money_add(sums->of[k], one, &sums->of[k]));
         }
+    }
+    for (size_t k = 0; k < COUNT_OF(parts); k++)
+        TRY(money_subtract(paid.of[k], reversed.of[k], &out->of[k]));
     return GZ_OK;
 }
 
@@ -195,6 +232,15 @@ static enum gz_err find_balance(const struct voucher_writer *x, size_t n, struct
     return GZ_OK;
 }
 
+/* Leaves those in x->rows that state a balance, and gives their number. */
+static size_t keep_with_balance(struct voucher_writer *x, size_t n)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < n; i++)
+        if (voucher_value(x->v, x->rows[i], "balance").text.n > 0) x->rows[kept++] = x->rows[i];
+    return kept;
+}
+
 /* What is left by this list, against what the bank recorded. */
 static enum gz_err write_balance(struct voucher_writer *x, const struct voucher_record *drawdown,
                                  size_t n, struct money repaid)
@@ -204,6 +250,8 @@ static enum gz_err write_balance(struct voucher_writer *x, const struct voucher_
     if (money_subtract(drawn, repaid, &left) != GZ_OK)
         return write_paragraph(&x->w, PAGE_STRONG, "还本合计超过放款金额：请核对各条记录。");
     TRY(write_sum(x, "按本明细的本金余额", left));
+    n = keep_with_balance(x, n);
+    if (n == 0) return GZ_OK;
     TRY(find_balance(x, n, left, &stated));
     TRY(write_sum(x, "最后一次登记的余额", stated));
     if (money_cmp(left, stated) == 0) return GZ_OK;
@@ -221,6 +269,8 @@ static enum gz_err write_sums(struct voucher_writer *x, const struct voucher_rec
     TRY(write_heading(&x->w, "合计"));
     if (e == GZ_MALFORMED)
         return write_paragraph(&x->w, PAGE_BODY, "有金额被遮盖或不是数额，不作合计。");
+    if (e == GZ_LIMIT)
+        return write_paragraph(&x->w, PAGE_STRONG, "冲正多于还款，不作合计：请核对各条记录。");
     TRY(e);
     for (size_t k = 0; k < COUNT_OF(labels); k++)
         if (k < 3 || money_cmp(sums.of[k], (struct money){0}) > 0)

@@ -18,5 +18,7 @@ enum gz_err voucher_add_value(const struct voucher_writer *x, const struct vouch
 enum gz_err voucher_write_source(struct voucher_writer *x, const struct voucher_record *r,
                                  const char *label);
 enum gz_err voucher_write_plan(struct voucher_writer *x, uint64_t note);
+/* Nothing where the rate was never changed. */
+enum gz_err voucher_write_rates(struct voucher_writer *x, uint64_t note);
 enum gz_err voucher_write_repayments(struct voucher_writer       *x,
                                      const struct voucher_record *drawdown);

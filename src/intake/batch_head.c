@@ -63,7 +63,8 @@ static struct bytes find_unknown(const struct mapping *m, const struct head_row 
                                  const struct batch_header *h)
 {
     size_t missing = 0;
-    for (size_t i = 0; i < m->columns_n; i++) missing += h->cell[i] == BATCH_CELLS_MAX;
+    for (size_t i = 0; i < m->columns_n; i++)
+        missing += h->cell[i] == BATCH_NO_CELL && !m->columns[i].is_optional;
     for (size_t i = 0; i < h->passed_n && missing == 1; i++)
         if (!batch_header_passes(m, row->cells[h->passed[i]])) return row->cells[h->passed[i]];
     return (struct bytes){0};

@@ -5,8 +5,6 @@
 #include "intake/header_text.h"
 #include "intake/row_reader.h"
 
-enum { NO_CELL = BATCH_CELLS_MAX };
-
 /* --- the cells of a header row ---------------------------------------------------------------- */
 
 bool batch_header_is(const struct mapping *m, struct bytes cell, struct bytes header)
@@ -61,8 +59,8 @@ static bool is_ignored(const struct mapping *m, struct bytes header)
 static size_t find_event(const struct mapping *m, const struct bytes *cells, size_t n)
 {
     size_t i = 0;
-    while (i < n && i < NO_CELL && !batch_header_is(m, cells[i], m->event_header)) i++;
-    return i < n && (i == 0 || m->spreadsheet) ? i : NO_CELL;
+    while (i < n && i < BATCH_NO_CELL && !batch_header_is(m, cells[i], m->event_header)) i++;
+    return i < n && (i == 0 || m->spreadsheet) ? i : BATCH_NO_CELL;
 }
 
 /* Beside the columns people number the rows, and say in which unit the amounts are. */
@@ -86,7 +84,7 @@ static enum cell_defect take_header(const struct mapping *m, struct bytes header
         out->passed[out->passed_n++] = cell;
         return batch_header_passes(m, header) ? CELL_NONE : CELL_HEADER_OTHER;
     }
-    if (out->cell[column] != NO_CELL) return CELL_HEADER_TWICE;
+    if (out->cell[column] != BATCH_NO_CELL) return CELL_HEADER_TWICE;
     out->cell[column] = cell;
     return CELL_NONE;
 }
@@ -96,8 +94,8 @@ struct batch_header_defect batch_header_match(const struct mapping *m, const str
 {
     struct batch_header_defect wrong = {.what = CELL_NONE};
     *out = (struct batch_header){.cells_n = n, .event = find_event(m, cells, n)};
-    for (size_t i = 0; i < m->columns_n; i++) out->cell[i] = NO_CELL;
-    if (out->event == NO_CELL)
+    for (size_t i = 0; i < m->columns_n; i++) out->cell[i] = BATCH_NO_CELL;
+    if (out->event == BATCH_NO_CELL)
         return (struct batch_header_defect){CELL_HEADER_FIRST, m->event_header, 0};
     for (size_t i = 0; i < n && i < BATCH_CELLS_MAX; i++) {
         if (i == out->event) continue;
@@ -106,7 +104,7 @@ struct batch_header_defect batch_header_match(const struct mapping *m, const str
             wrong = (struct batch_header_defect){what, {0}, i};
     }
     for (size_t i = 0; i < m->columns_n; i++)
-        if (out->cell[i] == NO_CELL)
+        if (out->cell[i] == BATCH_NO_CELL && !m->columns[i].is_optional)
             return (struct batch_header_defect){CELL_HEADER_MISSING, m->columns[i].header, 0};
     if (wrong.what == CELL_NONE && n > BATCH_CELLS_MAX) wrong.what = CELL_HEADER_SIZE;
     return wrong;

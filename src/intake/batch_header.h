@@ -6,14 +6,15 @@
 
 enum {
     BATCH_CELLS_MAX = 2 * CATALOG_COLUMNS_MAX + 1, /* event number, columns, ignored ones */
-    BATCH_HEAD_ROWS = 20,                          /* among which the header row is looked for */
+    BATCH_NO_CELL = BATCH_CELLS_MAX,
+    BATCH_HEAD_ROWS = 20, /* among which the header row is looked for */
 };
 
 /* Where the columns stand in a row. */
 struct batch_header {
     size_t cells_n; /* of a row */
     size_t event;   /* cell of the event number: the first, but for a spreadsheet */
-    size_t cell[CATALOG_COLUMNS_MAX];
+    size_t cell[CATALOG_COLUMNS_MAX]; /* BATCH_NO_CELL: an optional one that the file lacks */
     size_t blank_n, blank[BATCH_CELLS_MAX];   /* cells without a header: nothing stands in them */
     size_t passed_n, passed[BATCH_CELLS_MAX]; /* cells of columns that are passed over unread */
 };
@@ -34,8 +35,9 @@ bool   batch_header_passes(const struct mapping *m, struct bytes header);
  * first alone may explain that column. */
 bool   batch_header_has_event(const struct mapping *m, const struct bytes *cells, size_t n);
 bool   batch_header_has_column(const struct mapping *m, const struct bytes *cells, size_t n);
-/* The header row's cells: all columns of the mapping and no other but those it ignores, in any
- * order; unless people save it with a spreadsheet, the event number first. */
+/* The header row's cells: all columns of the mapping that are not optional, and no other but
+ * those it ignores, in any order; unless people save it with a spreadsheet, the event number first.
+ */
 struct batch_header_defect batch_header_match(const struct mapping *m, const struct bytes *cells,
                                               size_t n, struct batch_header *out);
 /* line: the bytes of the first row without its end. An error is returned where memory ends or iconv

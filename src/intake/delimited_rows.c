@@ -204,6 +204,7 @@ static enum cell_defect compare_header(const struct delimited_reader *r, size_t 
         memcmp(again.cell, r->header.cell, m->columns_n * sizeof again.cell[0]) != 0)
         return CELL_HEADER_CHANGED;
     for (size_t i = 0; i < m->columns_n; i++) {
+        if (again.cell[i] == BATCH_NO_CELL) continue;
         const struct sheet_unit unit = header_text_read(r->cells[again.cell[i]]).unit;
         if (unit.power != first->units[again.cell[i]].power) return CELL_UNIT_CHANGED;
     }
@@ -295,7 +296,7 @@ static void take_cells(struct delimited_reader *r, size_t n, struct row *out)
     }
     out->has_cells = true;
     for (size_t i = 0; i < r->base.m->columns_n; i++)
-        out->cells[i].text = r->cells[r->header.cell[i]];
+        if (r->header.cell[i] != BATCH_NO_CELL) out->cells[i].text = r->cells[r->header.cell[i]];
 }
 
 static enum gz_err read_row(struct delimited_reader *r, struct bytes line, struct arena *arena,

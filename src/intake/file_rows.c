@@ -86,7 +86,8 @@ static enum gz_err fill_dittos(struct file_rows *r, unsigned line)
         TRY(row_reader_next(r->reader, &r->arena, &r->row));
     } while (r->row.line < line);
     for (size_t i = 0; i < r->m->columns_n && r->row.has_cells; i++)
-        r->found.cells[r->m->head->header.cell[i]] = r->row.cells[i].text;
+        if (r->m->head->header.cell[i] != BATCH_NO_CELL)
+            r->found.cells[r->m->head->header.cell[i]] = r->row.cells[i].text;
     return GZ_OK;
 }
 

@@ -13,6 +13,13 @@ static const struct {
     size_t      max;
 } former_lengths[] = {{"read.fields", 4000}, {"signature.detail", 200}};
 
+/* Releases asked every repayment for a balance, which a reversal or a waiver has not. */
+static bool was_required(const struct kind *k, const struct kind_field *field)
+{
+    return bytes_eq(k->name, BYTES_LIT("loan.repayment")) &&
+           bytes_eq(field->name, BYTES_LIT("balance"));
+}
+
 /* The room lives as long as k. NULL: no memory. */
 static void *kind_memory_new(struct kind_file *k, size_t size)
 {
@@ -85,6 +92,7 @@ static enum gz_err complete_field(struct kind_file *k, const struct kind *known,
         if (own->max == former_lengths[i].max &&
             bytes_eq(own->name, bytes_str(former_lengths[i].field)))
             own->max = its->max;
+    if (was_required(known, its)) own->required = false;
     for (size_t i = 0; i < its->choices_n; i++) {
         if (kind_field_has_choice(own, its->choices[i])) continue;
         TRY(add_choice(k, own, its->choices[i]));

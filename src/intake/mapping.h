@@ -10,6 +10,7 @@ struct mapping_column {
     struct bytes      header;
     size_t            field; /* index in kind->fields */
     struct conversion conversion;
+    bool              is_optional; /* a file may lack it: its cells are empty then */
 };
 /* What the source never says and holds for each of its rows, such as its own name. */
 struct mapping_constant {

@@ -94,8 +94,9 @@ static enum gz_err read_conversion(struct yaml_form *f, const struct yaml_node *
                                    const struct kind_field *field, struct mapping_file *out,
                                    struct conversion *c)
 {
-    static const char *const names[] = {"field", "trim",       "half_width", "thousands", "fen",
-                                        "date",  "keep_zeros", "digits",     "codes",     "rate"};
+    static const char *const names[] = {"field", "trim", "half_width", "thousands",
+                                        "fen",   "date", "keep_zeros", "digits",
+                                        "codes", "rate", "optional"};
     uint64_t                 digits = 0;
     TRY(yaml_form_names(f, map, names, COUNT_OF(names)));
     TRY(yaml_form_bool(f, map, "trim", YAML_OPTIONAL, &c->trim));
@@ -153,8 +154,13 @@ static enum gz_err read_column(struct yaml_form *f, const struct yaml_node *node
     const char           *defect =
         node->duplicate ? "stands here twice" : column_defect(m, node, &column.field);
     if (defect != NULL) return yaml_form_say(f, node->line, (const char *)node->key.p, defect);
-    if (node->kind == YAML_MAP)
-        TRY(read_conversion(f, node, &m->kind->fields[column.field], out, &column.conversion));
+    const struct kind_field *field = &m->kind->fields[column.field];
+    if (node->kind == YAML_MAP) {
+        TRY(read_conversion(f, node, field, out, &column.conversion));
+        TRY(yaml_form_bool(f, node, "optional", YAML_OPTIONAL, &column.is_optional));
+    }
+    if (column.is_optional && field->required)
+        TRY(yaml_form_say(f, node->line, "optional", "the field is required by the kind"));
     out->columns[m->columns_n++] = column;
     return GZ_OK;
 }

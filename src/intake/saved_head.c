@@ -229,9 +229,11 @@ static enum gz_err refuse_statement(const struct statement *s, struct batch_refu
     }
 }
 
-static bool is_money(const struct mapping *m, size_t column)
+/* And the file has it. */
+static bool is_money(const struct mapping *m, const struct saved_head *h, size_t column)
 {
-    return m->kind->fields[m->columns[column].field].type == FIELD_MONEY;
+    return m->kind->fields[m->columns[column].field].type == FIELD_MONEY &&
+           h->header.cell[column] != BATCH_NO_CELL;
 }
 
 /* The header as a name with its unit: rows that are mended come back without their title. */
@@ -276,14 +278,15 @@ static enum gz_err take_unit(const struct mapping *m, size_t column, struct save
 
 /* A statement below the table or beside it comes too late for whoever reads on, and may be of
  * another table: it must say what is known. */
-static enum gz_err compare_edges(const struct mapping *m, const struct statement *below,
+static enum gz_err compare_edges(const struct mapping *m, const struct saved_head *h,
+                                 const struct statement      *below,
                                  const struct mapping_column *columns, struct batch_refusal *why)
 {
     if (below->unit.says == UNIT_UNSAID) return GZ_OK;
     for (size_t i = 0; i < m->columns_n; i++) {
         const struct conversion *c = &columns[i].conversion;
         const int                power = c->fen ? FEN_POWER : c->power;
-        if (!is_money(m, i) || (below->unit.says == UNIT_YUAN && below->unit.power == power))
+        if (!is_money(m, h, i) || (below->unit.says == UNIT_YUAN && below->unit.power == power))
             continue;
         return batch_refuse_saying(
             why, CELL_UNIT,
@@ -298,7 +301,8 @@ static enum gz_err take_units(const struct mapping *m, struct saved_head *h,
                               struct mapping_column *columns, struct batch_refusal *why)
 {
     for (size_t i = 0; i < m->columns_n; i++) {
-        if (is_money(m, i)) TRY(take_unit(m, i, h, &columns[i].conversion, why));
+        if (h->header.cell[i] == BATCH_NO_CELL) continue;
+        if (is_money(m, h, i)) TRY(take_unit(m, i, h, &columns[i].conversion, why));
         if (header_text_read(h->names[h->header.cell[i]]).is_percent)
             columns[i].conversion.rate = RATE_PERCENT;
     }
@@ -310,14 +314,14 @@ static bool are_told(const struct mapping *m, const struct saved_head *h)
 {
     bool all = true;
     for (size_t i = 0; i < m->columns_n; i++)
-        if (is_money(m, i)) all &= h->units[h->header.cell[i]].says != UNIT_UNSAID;
+        if (is_money(m, h, i)) all &= h->units[h->header.cell[i]].says != UNIT_UNSAID;
     return all;
 }
 
-static bool has_money(const struct mapping *m)
+static bool has_money(const struct mapping *m, const struct saved_head *h)
 {
     bool has = m->corrects_field >= 0;
-    for (size_t i = 0; i < m->columns_n; i++) has |= is_money(m, i);
+    for (size_t i = 0; i < m->columns_n; i++) has |= is_money(m, h, i);
     return has;
 }
 
@@ -327,7 +331,7 @@ enum gz_err saved_head_take_units(const struct mapping *m, struct bytes rows, st
 {
     DEFER(charset_close) struct charset_decoder *decoder = NULL;
     struct statement                             said = {0}, below = {0};
-    if (!has_money(m)) return GZ_OK;
+    if (!has_money(m, h)) return GZ_OK;
     TRY(charset_open(m->charset, &decoder));
     struct edge_reader r = {.m = m, .decoder = decoder, .arena = &h->arena};
     read_titles(&r, rows, h, &said);
@@ -345,5 +349,5 @@ enum gz_err saved_head_take_units(const struct mapping *m, struct bytes rows, st
     TRY(take_units(m, h, columns, why));
     read_edges(&r, rows, h, &below);
     if (below.unit.says == UNIT_UNCLEAR && said.unit.says != UNIT_UNSAID) return GZ_OK;
-    return compare_edges(m, &below, columns, why);
+    return compare_edges(m, h, &below, columns, why);
 }

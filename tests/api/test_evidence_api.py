@@ -101,11 +101,11 @@ def corrections(api):
 def defects(api):
     spoilt = repayment("E9 ")
     spoilt["fields"].update(principal=5, interest="1,0", more="x")
-    del spoilt["fields"]["balance"]
+    del spoilt["fields"]["penalty"]
     problem("all defects at once", api.post(spoilt), 422, "defects",
             [("/event_number", "event_number"), ("/fields/principal", "type"),
              ("/fields/interest", "money"), ("/fields/more", "unknown_member"),
-             ("/fields/balance", "required")])
+             ("/fields/penalty", "required")])
     problem("a kind that is not there", api.post(repayment("E9", kind="no.kind")), 422, "defects",
             [("/kind", "kind")])
     for name, body in (("nothing", b""), ("cut", b'{"event_number":"E9"'), ("deep", b"[" * 5000),

@@ -56,6 +56,19 @@ def posted_late(folder):
           and "最后一次登记的余额0.00元" in first and "余额不同" not in first, first)
 
 
+def adjusted(folder):
+    out = folder / "adjusted.pdf"
+    run(MAKER, out, "adjusted", 3)
+    first = "".join(pages(out)).split("JJ2")[0]
+    check("a waiver and a reversal are told as such", "银行减免，不是实际付款" in first
+          and "冲正流水号HX1的还款" in first, first)
+    check("the reversal is taken off", "还本合计200.00元" in first and "还息合计10.15元" in first, first)
+    check("no balance is none of zero", "最后一次登记的余额300.00元" in first, first)
+    run(MAKER, out, "note-adjusted", 0)
+    first, second = "".join(pages(out)).split("JJ2")
+    check("a new rate stands at its note", "2026-03-213.75%" in second and "利率调整" not in first)
+
+
 def long_list(folder):
     out = folder / "long.pdf"
     check("a list of 1000", run(MAKER, out, "repayments", 1000).returncode == 0)
@@ -84,7 +97,7 @@ def note(folder):
 
 def main():
     with tempfile.TemporaryDirectory() as name:
-        for test in (repayments, posted_late, long_list, note):
+        for test in (repayments, posted_late, adjusted, long_list, note):
             test(Path(name))
     return 1 if failed else 0
 

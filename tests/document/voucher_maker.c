@@ -85,6 +85,22 @@ static void post_late(struct voucher *v)
     set(r, "balance", "余额", "0.00");
 }
 
+/* A waiver, the reversal of a repayment and a new rate: none of them states a balance. */
+static void adjust(struct voucher *v)
+{
+    struct voucher_record *r = add(v, "loan.repayment", 1);
+    set(r, "occurred_at", "还款时间", "2026-03-01T09:00:00.000+08:00");
+    set(r, "interest", "还息金额", "7.00");
+    set(r, "channel", "还款渠道", "减免");
+    r = add(v, "loan.repayment", 1);
+    set(r, "occurred_at", "还款时间", "2026-03-02T09:00:00.000+08:00");
+    set(r, "principal", "还本金额", "100.00");
+    set(r, "reverses", "所冲正的流水号", "HX1");
+    r = add(v, "loan.rate", 2);
+    set(r, "from", "生效日", "2026-03-21");
+    set(r, "rate", "年利率", "3.75");
+}
+
 int main(int argc, char **argv)
 {
     DEFER(fonts_close) struct fonts *fonts = NULL;
@@ -97,11 +113,13 @@ int main(int argc, char **argv)
     if (argc < 4 || fonts_open(getenv("GUZHENG_FONTS"), &fonts, &why) != GZ_OK) return 2;
     const int n = atoi(argv[3]);
     if (n < 0 || n > RECORDS_MAX - 8) return 2;
-    v.form = strcmp(argv[2], "note") == 0 ? VOUCHER_NOTE : VOUCHER_REPAYMENTS;
+    v.form =
+        bytes_starts(bytes_str(argv[2]), BYTES_LIT("note")) ? VOUCHER_NOTE : VOUCHER_REPAYMENTS;
     v.masked = argc > 4;
     fill(&v, n);
     if (strcmp(argv[2], "empty") == 0) v.records_n = 1;
     if (strcmp(argv[2], "late") == 0) post_late(&v);
+    if (bytes_ends(bytes_str(argv[2]), BYTES_LIT("adjusted"))) adjust(&v);
     const enum gz_err e = voucher_pdf(fonts, &v, &pdf);
     if (e != GZ_OK) printf("%s\n", err_name(e));
     return e == GZ_OK && file_replace(argv[1], buf_bytes(&pdf), 0644) == GZ_OK ? 0 : 1;

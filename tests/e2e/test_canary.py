@@ -100,7 +100,7 @@ def through_a_batch(chain, name, fields):
     (folder / "files/c.pdf").write_bytes(original())
     mapping = (chain.chain / "bank/mappings/demo-contract.yaml").read_text()
     columns = dict(line.strip().split(": ") for line in
-                   mapping.split("columns:\n")[1].splitlines())
+                   mapping.split("columns:\n")[1].splitlines() if "optional" not in line)
     row = {**fields, "file/1": "files/c.pdf"}
     lines = ["|".join(["事件编号", *columns]),
              "|".join([f"{name}-1", *(row.get(field, "") for field in columns.values())])]

@@ -104,6 +104,20 @@ static void optional_fields_may_be_empty(void **state)
 }
 
 /* 𠮷 (four bytes in GB 18030), 䶮, and a character whose second byte is the column mark's. */
+/* By the sample mapping; a balance may be empty too. */
+static void optional_columns_may_be_missing(void **state)
+{
+#define SAMPLE "事件编号|合同编号|借据编号|还款时间|还本金额|还息金额|罚息金额|余额|复利金额|"
+#define ROW    "R1|L1|J1|2026-11-25 10:00:00|1.00|1.00|0.00|||减免||"
+    DEFER(catalog_close) struct catalog *c = catalog_beside(vectors, "../../data/mappings");
+    const struct mapping                *m = catalog_mapping(c, "repayment_1");
+    (void)state;
+    expect_batch(m, SAMPLE "还款渠道|付款账号|核心交易流水号\n" ROW "\n", folder, "2 R1 ok\n");
+    expect_batch(m, SAMPLE "还款渠道|付款账号|核心交易流水号|欠息余额\n" ROW "|x\n", folder,
+                 "2 R1 money:balance.interest\n");
+    expect_batch(m, SAMPLE "还款渠道|付款账号\n", folder, "GZ_MALFORMED header:核心交易流水号");
+}
+
 static void rare_characters_survive(void **state)
 {
     (void)state;
@@ -324,7 +338,7 @@ static void a_tenth_of_a_thousand_rows(void **state)
         const char *rest, *want;
     } spoils[] = {
         {"|L1|J1|2026-11-25 10:00:00|-1.00|1.00|0.00|9.00", " money:principal"},
-        {"||J1|2026-11-25 10:00:00|1.00|1.00|0.00|", " required:contract_no required:balance"},
+        {"||J1|2026-11-25 10:00:00|1.00|1.00|0.00|", " required:contract_no"},
         {"|L1|J1|2026-02-29 10:00:00|1.00|1,0.00|0.00|9.00", " time:occurred_at money:interest"},
         {"|L1|J1|2026-11-25 10:00:00|1.00|1.00|0.00", " columns:"},
         {"| L1|J1 |2026-11-25|1|１.00|1E+5|x",
@@ -470,6 +484,7 @@ int main(int argc, char **argv)
         cmocka_unit_test(a_contract_gives_its_values),
         cmocka_unit_test(ends_of_lines_and_order_of_columns),
         cmocka_unit_test(optional_fields_may_be_empty),
+        cmocka_unit_test(optional_columns_may_be_missing),
         cmocka_unit_test(rare_characters_survive),
         cmocka_unit_test(a_file_in_utf_8),
         cmocka_unit_test(headers_that_do_not_fit),

@@ -536,7 +536,7 @@ static void the_installed_files_are_right(void **state)
         assert_non_null(m);
         assert_ptr_equal(m->kind, contract);
         assert_true(bytes_eq(m->event_header, BYTES_LIT("事件编号")));
-        assert_int_equal(m->columns_n, 31);
+        assert_int_equal(m->columns_n, 35);
     }
     static const char *const others[] = {
         "",     "contract",        "contract.txt",     "contracts_1.txt",

@@ -39,6 +39,9 @@ static void released_kinds_become_those_of_today(void **state)
             for (size_t k = 0; k < new->fields_n; k++)
                 assert_same_field(&old->fields[k], &new->fields[k]);
         }
+        const struct kind *repayment = catalog_kind(c, BYTES_LIT("loan.repayment"));
+        assert_false(kind_field_named(repayment, BYTES_LIT("balance"))->required);
+        assert_true(kind_field_named(repayment, BYTES_LIT("principal"))->required);
     }
 }
 

@@ -14,11 +14,13 @@ MAPPINGS = Path(__file__).resolve().parents[2] / "data" / "mappings"
 
 @dataclass
 class Columns:
-    """A mapping: the file's name, its headers in order, the field of each."""
+    """A mapping: the file's name, its headers in order, the field of each, and the headers that a
+    file may lack."""
     file: str
     event: str
     headers: list
     fields: list
+    optional: set
 
 
 def read_mappings(folder):
@@ -28,8 +30,9 @@ def read_mappings(folder):
         m = yaml.safe_load(path.read_text(encoding="utf-8"))
         if m["charset"] != "gb18030" or m.get("format", "delimited") != "delimited":
             continue
+        optional = {h for h, c in m["columns"].items() if isinstance(c, dict) and c.get("optional")}
         found[m["kind"]] = Columns(m["file"], m["event_number"], list(m["columns"]),
-                                   [field_of(c) for c in m["columns"].values()])
+                                   [field_of(c) for c in m["columns"].values()], optional)
     return found
 
 
@@ -78,8 +81,11 @@ class Batch:
         total = 0
         for kind, rows in self.rows.items():
             columns = self.mappings[kind]
-            lines = ["|".join([columns.event, *columns.headers])]
-            lines += ["|".join(cells) for _, cells in sorted(rows, key=lambda r: (r[0], r[1][0]))]
+            head = [columns.event, *columns.headers]
+            kept = [i for i, header in enumerate(head)
+                    if header not in columns.optional or any(cells[i] for _, cells in rows)]
+            table = [head, *(cells for _, cells in sorted(rows, key=lambda r: (r[0], r[1][0])))]
+            lines = ["|".join(cells[i] for i in kept) for cells in table]
             total += len(rows)
             path = self.folder / f"{columns.file}_{self.stem}.txt"
             path.write_bytes("".join(line + "\n" for line in lines).encode("gb18030"))

@@ -5,14 +5,15 @@
 
 #include "app/record/correction_target.h"
 #include "app/record/record_parts.h"
+#include "base/folded_number.h"
 #include "base/wiped_buf.h"
 #include "intake/field_value.h"
 #include "intake/masked_text.h"
 
 enum { MEMORY_PER_BYTE = 4, MEMORY_LEAST = 64 * 1024, ENTRY_MEMORY = 4 * ENTRY_SIZE_MAX };
 
-static const char *const kinds[] = {"loan.contract", "loan.drawdown", "loan.repayment_plan",
-                                    "loan.repayment", CORRECTION_KIND};
+static const char *const kinds[] = {"loan.contract",  "loan.drawdown", "loan.repayment_plan",
+                                    "loan.repayment", "loan.rate",     CORRECTION_KIND};
 
 #define BY_HAND "，不能合并计算：请改由人工办理，每条记录仍可单独出具证书"
 static const char too_many_records[] = "这笔贷款的记录超过20000条" BY_HAND;
@@ -61,10 +62,13 @@ static enum gz_err refuse(struct issuing *x, enum gz_err e, const char *why)
 
 /* --- values ----------------------------------------------------------------------------------- */
 
-/* Loan notes are told apart by their whole number, also where it is shown masked. */
+/* Loan notes are told apart by their whole number as it is compared, also where it is shown masked.
+ */
 static enum gz_err note_number(struct issuing *x, struct bytes plain, uint64_t *out)
 {
-    const struct hash h = hash_of(SUITE_GM, plain);
+    DEFER(wiped_buf_fini) struct buf folded = {0};
+    TRY(folded_number_add(plain, &folded));
+    const struct hash h = hash_of(SUITE_GM, buf_bytes(&folded));
     size_t            i = 0;
     while (i < x->notes_n && !hash_eq(x->notes[i], h)) i++;
     if (i == VOUCHER_NOTES_MAX) return refuse(x, GZ_LIMIT, too_many_notes);
@@ -211,13 +215,14 @@ static enum gz_err take(void *ctx, const struct found_record *f)
     if (!x->q->every_kind && !is_wanted(x->q, f->record->kind)) return GZ_OK;
     if (x->q->until_seq != 0 && f->record->seq > x->q->until_seq) return GZ_OK;
     if (x->rows++ == VOUCHER_RECORDS_MAX) return refuse(x, GZ_LIMIT, too_many_records);
-    if (x->q->until_seq == 0 && (!f->record->has_index || f->record->index >= x->out->log_size)) {
-        x->out->unpublished++;
-        return GZ_OK;
-    }
+    const bool is_unpublished =
+        x->q->until_seq == 0 && (!f->record->has_index || f->record->index >= x->out->log_size);
+    x->out->unpublished += is_unpublished;
+    if (is_unpublished && !x->q->with_unpublished) return GZ_OK;
     r = calloc(1, sizeof *r);
     if (r == NULL) return GZ_MEMORY;
     r->row.found = f;
+    r->row.is_unpublished = is_unpublished;
     const enum gz_err e = open_row(x, f->record, r);
     if (e == GZ_ERASED) return refuse(x, e, "这笔贷款的内容已依法销毁，不能再生成");
     if (e == GZ_CORRUPT)

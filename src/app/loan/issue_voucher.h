@@ -1,5 +1,5 @@
-/* What the vouchers of a loan are made of: the values of its contract, drawdowns, plans, repayments
- * and their corrections, as the vaults give them. Reads only. */
+/* What the vouchers of a loan are made of: the values of its contract, drawdowns, plans, rates,
+ * repayments and their corrections, as the vaults give them. Reads only. */
 #pragma once
 #include "app/record/find_records.h"
 
@@ -12,6 +12,7 @@ struct voucher_query {
     struct bytes source;     /* of by_contract; empty: every source */
     bool         masked;     /* each value as its kind shows it to those who may not see it */
     bool         every_kind; /* all that is known of the loan, not only what vouchers show */
+    bool         with_unpublished; /* those are visited too, and counted all the same */
     /* Not 0: the loan as it stood with the record of this seq, published or not. */
     uint64_t     until_seq;
     bool is_contract_alone;   /* with corrections, and with an until_seq: the log is not asked */
@@ -24,6 +25,7 @@ struct issued_row {
     const struct found_record *found;
     struct bytes               kind_label;
     uint64_t                   note; /* rows of the same loan note have the same number; 0: none */
+    bool                       is_unpublished;
     size_t                     values_n;
     const struct issued_value *values; /* those that are no files */
     /* What found->corrects, but of a correction the record and field that it is about in the end

@@ -45,8 +45,8 @@ static size_t size_of_row(const struct issued_row *row, struct bytes fingerprint
 {
     size_t size = sizeof(struct loan_row) + row->values_n * sizeof(struct voucher_field);
     size += 3 * ENTRY_ID_SIZE + strlen(row->found->record->kind) + row->kind_label.n +
-            fingerprint.n + strlen(row->found->origin.source) + row->corrected_name.n +
-            row->corrected_label.n;
+            fingerprint.n + strlen(row->found->origin.source) + strlen(row->found->origin.number) +
+            row->corrected_name.n + row->corrected_label.n;
     for (size_t i = 0; i < row->values_n; i++)
         size += row->values[i].name.n + row->values[i].label.n + row->values[i].text.n;
     return size;
@@ -72,6 +72,9 @@ static enum gz_err keep_row(void *ctx, const struct issued_row *row)
                                 .corrected_by = put_text(bytes_str(row->found->corrected_by), &at),
                                 .corrected_name = put_text(row->corrected_name, &at),
                                 .corrected_label = put_text(row->corrected_label, &at),
+                                .source = put_text(bytes_str(row->found->origin.source), &at),
+                                .event = put_text(bytes_str(row->found->origin.number), &at),
+                                .is_unpublished = row->is_unpublished,
                                 .seq = r->seq,
                                 .index = r->index,
                                 .note = row->note,
@@ -81,8 +84,7 @@ static enum gz_err keep_row(void *ctx, const struct issued_row *row)
         kept->fields[i] = (struct voucher_field){.name = put_text(row->values[i].name, &at),
                                                  .label = put_text(row->values[i].label, &at),
                                                  .text = put_text(row->values[i].text, &at)};
-    if (strcmp(r->kind, "loan.contract") == 0)
-        x->out->source = put_text(bytes_str(row->found->origin.source), &at);
+    if (strcmp(r->kind, "loan.contract") == 0) x->out->source = kept->record.source;
     *x->end = kept;
     x->end = &kept->next;
     x->n++;
@@ -127,6 +129,14 @@ enum gz_err loan_facts_read(const struct bank *bank, struct db *db, bool by_cont
                             struct bytes value, struct loan_facts *out, const char **why)
 {
     const struct voucher_query q = {.by_contract = by_contract, .value = value, .every_kind = true};
+    return read_facts(bank, db, &q, out, why);
+}
+
+enum gz_err loan_facts_read_all(const struct bank *bank, struct db *db, bool by_contract,
+                                struct bytes value, struct loan_facts *out, const char **why)
+{
+    const struct voucher_query q = {
+        .by_contract = by_contract, .value = value, .every_kind = true, .with_unpublished = true};
     return read_facts(bank, db, &q, out, why);
 }
 

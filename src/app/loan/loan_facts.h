@@ -21,6 +21,9 @@ void loan_facts_fini(struct loan_facts *f); /* for DEFER: wipes */
  * records that are not published yet are counted in rows.unpublished. */
 enum gz_err loan_facts_read(const struct bank *bank, struct db *db, bool by_contract,
                             struct bytes value, struct loan_facts *out, const char **why);
+/* The same with those among the rows too, each with is_unpublished. */
+enum gz_err loan_facts_read_all(const struct bank *bank, struct db *db, bool by_contract,
+                                struct bytes value, struct loan_facts *out, const char **why);
 /* The loan as it stood with the record of this seq, whether courts have signed or not: to see what
  * has changed, never for a paper. */
 enum gz_err loan_facts_read_until(const struct bank *bank, struct db *db, struct bytes handle,

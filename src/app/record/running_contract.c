@@ -72,7 +72,8 @@ static enum gz_err note_plain(struct question *q, struct bytes kind, struct byte
     if (bytes_eq(kind, BYTES_LIT("loan.contract"))) return note_contract(q, plain, &arena);
     if (bytes_eq(kind, BYTES_LIT("loan.drawdown")))
         return add_amount(plain, "amount", &arena, &q->drawn);
-    return add_amount(plain, "principal", &arena, &q->repaid);
+    const bool is_reversal = find_value(plain, "reverses", &arena, &value) == GZ_OK;
+    return add_amount(plain, "principal", &arena, is_reversal ? &q->drawn : &q->repaid);
 }
 
 static enum gz_err note_record(struct question *q, int64_t id)

@@ -4,6 +4,7 @@
 
 #include <sqlite3.h>
 
+#include "app/earlier_fixture.h"
 #include "app/relation_fixture.h"
 
 enum { MANY = LOAN_BRANCH_LOT + 3, STEPS_BEFORE = 24 };
@@ -127,22 +128,13 @@ static void a_damaged_row_admits_nobody_else(void **state)
 static void loans_of_an_earlier_version_get_their_rows(void **state)
 {
     struct bank_fixture *f = *state;
-    sqlite3             *c = NULL;
     char                 text[256];
     for (int i = 4; i <= MANY; i++) {
         (void)snprintf(text, sizeof text, "E%d|L%d|丁|1.00||" LENDER "|支行%d\n", i, i, i);
         record_contracts(f, text);
     }
     record_corrections(f, "K1|L1|E1|录错|sub_branch|澜屿支行\n");
-    fixture_close(f);
-    (void)snprintf(text, sizeof text,
-                   "DROP TABLE loan_branch; DROP TABLE branch_feed; DROP INDEX record_branch;"
-                   "DROP INDEX record_branch_matter; DELETE FROM migration WHERE version > %d",
-                   STEPS_BEFORE);
-    assert_int_equal(sqlite3_open(fixture_path(f, "bank.sqlite"), &c), SQLITE_OK);
-    assert_int_equal(sqlite3_exec(c, text, NULL, NULL, NULL), SQLITE_OK);
-    assert_int_equal(sqlite3_close(c), SQLITE_OK);
-    fixture_open(f);
+    fixture_set_back(f, STEPS_BEFORE);
     assert_true(unit_reaches(f, "澜屿支行", 1) && !unit_reaches(f, "青棠支行", 1));
     catch_up(f);
     assert_row(f, 1, "澜屿支行");

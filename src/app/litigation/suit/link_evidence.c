@@ -128,7 +128,8 @@ static enum gz_err link_voucher(struct linking *x, const char *kind, const char 
                                 enum voucher_form form)
 {
     const char *const table = form == VOUCHER_NOTE ? "loan.repayment_plan" : "loan.repayment";
-    const char *const kinds[] = {"loan.contract", "loan.drawdown", table, NULL};
+    const char *const            rates = form == VOUCHER_NOTE ? "loan.rate" : NULL;
+    const char *const            kinds[] = {"loan.contract", "loan.drawdown", table, rates, NULL};
     const struct voucher_record *drawdown = loan_fact_record(x->f, "loan.drawdown", 0);
     const struct voucher_record *row =
         form == VOUCHER_NOTE ? NULL : loan_fact_record(x->f, table, 0);
