@@ -1,4 +1,4 @@
-/* The rules that stop the papers of a suit, or ask for a person's word (SUIT_RULES). Pure. */
+/* The rules that stop the papers of a suit, or ask for a person's word (finding.h). Pure. */
 #pragma once
 #include "litigation/suit_defect.h"
 #include "litigation/suit_facts.h"

@@ -26,7 +26,7 @@ static enum gz_err need_exhibit(const struct suit_facts *s, struct suit_defects 
         TRY(buf_add_str(&words, "）"));
     }
     const struct bytes fill = buf_bytes(&words);
-    return suit_defect_add(d, RULE_PROOF, (struct bytes){0}, &fill);
+    return suit_defect_add(d, FINDING_PAPER_PROOF, (struct bytes){0}, &fill);
 }
 
 static struct bytes succession_paper(struct bytes why)
@@ -54,8 +54,9 @@ static enum gz_err check_exhibit(const struct suit_facts *s, const struct suit_e
     const bool                 is_late = date_to_days(e->on) > date_to_days(s->date);
     TRY(buf_addf(&number, "%llu", (unsigned long long)e->number));
     const struct bytes fill = buf_bytes(&number), none = {0};
-    if (!bytes_eq(e->check, BYTES_LIT("一致"))) TRY(suit_defect_add(d, RULE_CHECK, none, &fill));
-    return is_late ? suit_defect_add(d, RULE_LATE, none, &fill) : GZ_OK;
+    if (!bytes_eq(e->check, BYTES_LIT("一致")))
+        TRY(suit_defect_add(d, FINDING_PAPER_CHECK, none, &fill));
+    return is_late ? suit_defect_add(d, FINDING_PAPER_LATE, none, &fill) : GZ_OK;
 }
 
 enum gz_err suit_check_proof(const struct suit_facts *s, struct suit_defects *d)

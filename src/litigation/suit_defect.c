@@ -1,58 +1,35 @@
 #include "litigation/suit_defect.h"
 
-static const struct rule {
-    const char *code;
-    bool        stops;
-    const char *place, *words;
-} rules[] = {
-#define SUIT_RULE_ROW(name, code, stops, place, words) {code, stops, place, words},
-    SUIT_RULES(SUIT_RULE_ROW)
-#undef SUIT_RULE_ROW
-};
-
-/* The words with each {} filled, in the arena. */
-static enum gz_err fill_words(struct arena *arena, struct bytes words, const struct bytes *fill,
-                              struct bytes *out)
+static enum gz_err keep_text(struct arena *arena, struct bytes text, struct bytes *out)
 {
-    size_t n = words.n;
-    for (size_t i = 0, k = 0; i + 1 < words.n; i++)
-        if (words.p[i] == '{') n += fill[k++].n;
-    uint8_t *p = arena_alloc(arena, n);
+    uint8_t *p = arena_alloc(arena, text.n + 1);
     if (p == NULL) return GZ_MEMORY;
-    *out = (struct bytes){p, 0};
-    for (size_t i = 0; i < words.n; i++) {
-        if (words.p[i] != '{') {
-            p[out->n++] = words.p[i];
-            continue;
-        }
-        if (fill->n > 0) memcpy(p + out->n, fill->p, fill->n);
-        out->n += fill++->n;
-        i++;
-    }
+    if (text.n > 0) memcpy(p, text.p, text.n);
+    *out = (struct bytes){p, text.n};
     return GZ_OK;
 }
 
-enum gz_err suit_defect_add(struct suit_defects *d, enum suit_rule rule, struct bytes place,
+enum gz_err suit_defect_add(struct suit_defects *d, enum finding rule, struct bytes place,
                             const struct bytes *fill)
 {
-    const struct rule  *r = &rules[rule];
-    struct suit_defect *defect = arena_alloc(d->arena, sizeof *defect);
+    DEFER(buf_fini) struct buf says = {0};
+    const struct finding_row  *r = finding_row(rule);
+    struct suit_defect        *defect = arena_alloc(d->arena, sizeof *defect);
     if (defect == NULL) return GZ_MEMORY;
-    *defect = (struct suit_defect){
-        .code = r->code,
-        .stops = r->stops,
-        .place = r->place[0] != '\0' ? bytes_str(r->place) : place,
-    };
-    TRY(fill_words(d->arena, bytes_str(r->words), fill, &defect->words));
+    *defect = (struct suit_defect){.rule = rule,
+                                   .place = r->place[0] != '\0' ? bytes_str(r->place) : place};
+    TRY(finding_say(rule, fill, &says));
+    TRY(keep_text(d->arena, buf_bytes(&says), &defect->says));
+    if (rule == FINDING_PAPER_MISSING) TRY(keep_text(d->arena, fill[0], &defect->lacks));
     if (d->last == NULL) d->first = defect;
     else d->last->next = defect;
     d->last = defect;
     d->n++;
-    d->stops += r->stops;
+    d->stops += r->level == FINDING_STOP;
     return GZ_OK;
 }
 
-enum gz_err suit_defect_add_at(struct suit_defects *d, enum suit_rule rule, struct bytes at,
+enum gz_err suit_defect_add_at(struct suit_defects *d, enum finding rule, struct bytes at,
                                const char *member, const struct bytes *fill)
 {
     struct bytes place;
@@ -75,10 +52,12 @@ enum gz_err suit_pointer(struct arena *arena, struct bytes at, struct bytes memb
 enum gz_err suit_defects_add_lines(const struct suit_defects *d, struct buf *out)
 {
     for (const struct suit_defect *f = d->first; f != NULL; f = f->next) {
-        TRY(buf_add_all(out, f->stops ? "停止|" : "提醒|", f->code, "|"));
+        const struct finding_row *r = finding_row(f->rule);
+        TRY(buf_add_all(out, finding_level_label(r->level), "|", r->code, "|"));
         TRY(buf_add(out, f->place));
         TRY(buf_add_byte(out, '|'));
-        TRY(buf_add(out, f->words));
+        TRY(buf_add(out, f->says));
+        if (r->joint[0] != '\0') TRY(buf_add_all(out, r->joint, r->remedy));
         TRY(buf_add_byte(out, '\n'));
     }
     return GZ_OK;

@@ -20,7 +20,7 @@ size_t suit_memory(size_t n)
     return json_tree_memory(n, &limits) + 16 * n + PAPERS_MEMORY;
 }
 
-static enum gz_err refuse_member(struct suit_defects *d, enum suit_rule rule, struct bytes at,
+static enum gz_err refuse_member(struct suit_defects *d, enum finding rule, struct bytes at,
                                  const char *member, const char *words)
 {
     const struct bytes fill = bytes_str(words);
@@ -153,9 +153,10 @@ static enum gz_err read_entry(struct suit_defects *d, const struct fact_group *g
                        label = bytes_str(only->label);
     const bool is_text = only->from != NULL && only->from[0] == '.';
     if (node->kind == JSON_OBJECT && !is_text) return read_group(d, group, node, at, out);
-    if (node->kind != JSON_STRING || !is_text) return suit_defect_add(d, RULE_FORM, at, &wrong);
-    if (!is_printable(node->text)) return suit_defect_add(d, RULE_TEXT, at, NULL);
-    if (is_blank(node->text)) return suit_defect_add(d, RULE_MISSING, at, &label);
+    if (node->kind != JSON_STRING || !is_text)
+        return suit_defect_add(d, FINDING_PAPER_FORM, at, &wrong);
+    if (!is_printable(node->text)) return suit_defect_add(d, FINDING_PAPER_TEXT, at, NULL);
+    if (is_blank(node->text)) return suit_defect_add(d, FINDING_PAPER_MISSING, at, &label);
     *(struct bytes *)out = at;
     *(struct bytes *)(void *)(out + only->offset) = node->text;
     return GZ_OK;
@@ -167,7 +168,7 @@ static enum gz_err read_list(struct suit_defects *d, const struct fact *f,
     const struct fact_group *group = f->group;
     if (node->count > group->max) {
         const struct bytes fill = BYTES_LIT("项数过多，请分案或减少");
-        return suit_defect_add(d, RULE_FORM, at, &fill);
+        return suit_defect_add(d, FINDING_PAPER_FORM, at, &fill);
     }
     uint8_t *entry = arena_array(d->arena, node->count, group->size);
     if (entry == NULL) return GZ_MEMORY;
@@ -200,10 +201,12 @@ static enum gz_err read_member(struct suit_defects *d, const struct fact *f,
         return read_list(d, f, node, place, field);
     }
     if (node->kind != JSON_STRING) wrong = read_plain(f, node, field);
-    else if (!is_printable(node->text)) return refuse_member(d, RULE_TEXT, at, f->name, "");
+    else if (!is_printable(node->text))
+        return refuse_member(d, FINDING_PAPER_TEXT, at, f->name, "");
     else wrong = read_string(f, node->text, field);
     if (wrong == NULL) return GZ_OK;
-    return refuse_member(d, wrong == f->choices ? RULE_CHOICE : RULE_FORM, at, f->name, wrong);
+    return refuse_member(d, wrong == f->choices ? FINDING_PAPER_CHOICE : FINDING_PAPER_FORM, at,
+                         f->name, wrong);
 }
 
 /* What is needed may depend on the party's role and kind. */
@@ -249,7 +252,7 @@ static enum gz_err refuse_strangers(struct suit_defects *d, const struct fact_gr
                      : BYTES_LIT("没有这个成员，请核对名称（docs/litigation.md）或删去");
         struct bytes place = at;
         if (is_plain_name(n->key)) TRY(suit_pointer(d->arena, at, n->key, &place));
-        TRY(suit_defect_add(d, RULE_FORM, place, &fill));
+        TRY(suit_defect_add(d, FINDING_PAPER_FORM, place, &fill));
     }
     return GZ_OK;
 }
@@ -264,7 +267,8 @@ static enum gz_err read_group(struct suit_defects *d, const struct fact_group *g
         const struct json_node *member = json_tree_get(node, bytes_str(f->name));
         uint8_t                *field = (uint8_t *)out + f->offset;
         if (is_given(f, member)) TRY(read_member(d, f, member, at, field));
-        else if (is_needed(f, node)) TRY(refuse_member(d, RULE_MISSING, at, f->name, f->label));
+        else if (is_needed(f, node))
+            TRY(refuse_member(d, FINDING_PAPER_MISSING, at, f->name, f->label));
     }
     return refuse_strangers(d, group, node, at);
 }

@@ -187,7 +187,8 @@ test('facts that no record has are asked, and what was answered stands in the pa
     const json = await answer.json()
     const words = { words: '请补填：被告联系电话', reason: '缺少被告联系电话', remedy: '' }
     const finding = { level: '停止', code: 'missing', place: missing, effect: '法院会要求补正' }
-    json.findings = [{ ...finding, ...words, can_decide: false }]
+    const known = { source: 'paper', grade: 'stop', lacks: '被告联系电话', can_decide: false }
+    json.findings = [{ ...finding, ...words, ...known }]
     json.suit.defendants[0].phone = undefined
     await route.fulfill({ json })
   })

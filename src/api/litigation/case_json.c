@@ -97,8 +97,7 @@ enum gz_err case_show_json(const struct litigation *l, struct bytes reference, b
     if (e == GZ_MISSING) (void)buf_add_str(why, "没有这个编号的诉讼");
     TRY(e);
     TRY(open_suit_json(l, &s, &suit));
-    TRY(suit_decided_open(l->bank, l->db, &s, &f.list));
-    f.warnings = json_array_size(f.list);
+    TRY(suit_decided_open(l->bank, l->db, &s, &f));
     TRY(suit_judge(suit, false, &f));
     DEFER(json_unref) json_t *answer = status_json(l, &s);
     suit_set_summary(answer, suit);

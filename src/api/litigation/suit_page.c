@@ -112,7 +112,6 @@ static enum gz_err draft_suit(struct suit_call *c, json_t **answer)
     if (request == NULL) return GZ_MEMORY;
     TRY(case_draft_json(c->l, &c->page->who, request, &drafts, &c->page->why));
     *answer = json_incref(json_array_get(json_object_get(drafts, "drafts"), 0));
-    suit_findings_advise(json_object_get(*answer, "findings"));
     return overviews_make_suits(c->l, 1, &r);
 }
 

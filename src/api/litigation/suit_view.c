@@ -96,7 +96,6 @@ enum gz_err suit_view_open(const struct litigation *l, const struct permit *perm
     if (e == GZ_MISSING) (void)buf_add_str(why, "没有这件诉讼，或者它属于别的支行");
     TRY(e);
     TRY(v.s.id == 0 ? screen_view(l, m.handle, now, &v, why) : read_view(l, m.handle, &v, why));
-    suit_findings_advise(json_object_get(v.row, "findings"));
     *out = v;
     v = (struct suit_view){0};
     return GZ_OK;

@@ -66,17 +66,14 @@ static enum gz_err set_systems(const struct collected_page *p, struct db *db, in
 
 /* --- what came of it -------------------------------------------------------------------------- */
 
-static void set_conflicts(struct suit_findings *findings, json_t *answer)
+static void set_conflicts(const struct suit_findings *findings, json_t *answer)
 {
-    static const char *const levels[] = {"停止", "提醒"};
-    json_t                  *conflicts = json_object_get(answer, "conflicts");
-    suit_findings_advise(findings->list);
-    for (size_t k = 0; k < COUNT_OF(levels); k++)
+    json_t *conflicts = json_object_get(answer, "conflicts");
+    for (enum finding_level level = FINDING_STOP; level <= FINDING_NOTICE; level++)
         for (size_t i = 0; i < json_array_size(findings->list); i++) {
-            json_t     *finding = json_array_get(findings->list, i);
-            const char *code = json_string_value(json_object_get(finding, "code"));
-            const char *level = json_string_value(json_object_get(finding, "level"));
-            if (strncmp(code, "conflict_", 9) == 0 && strcmp(level, levels[k]) == 0)
+            json_t *finding = json_array_get(findings->list, i);
+            if (finding_row(finding_of(finding))->source == FINDING_FROM_CONFLICT &&
+                finding_level_of(finding) == level)
                 json_array_append(conflicts, finding);
         }
 }

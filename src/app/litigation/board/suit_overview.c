@@ -17,7 +17,6 @@
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/court_state.h"
-#include "litigation/suit_advice.h"
 #include "litigation/suit_check.h"
 #include "litigation/suit_claim.h"
 #include "litigation/working_day.h"
@@ -115,48 +114,22 @@ static enum gz_err set_expiry(json_t *row, const json_t *suit, bool *is_whole)
 
 /* --- a loan ----------------------------------------------------------------------------------- */
 
-static void advise_finding(json_t *finding)
-{
-    const struct suit_advice a =
-        suit_advice_of(json_member_bytes(finding, "code"), json_member_bytes(finding, "words"));
-    json_t *reason = json_of(a.reason), *remedy = json_of(a.remedy);
-    json_object_set_new(finding, "title", json_of(a.title));
-    json_object_set_new(finding, "reason", reason);
-    json_object_set_new(finding, "effect", json_of(a.effect));
-    json_object_set_new(finding, "remedy", remedy);
-    json_object_set_new(finding, "can_decide", json_boolean(a.can_decide));
-}
-
-void suit_findings_advise(json_t *list)
-{
-    for (size_t i = 0; i < json_array_size(list); i++) advise_finding(json_array_get(list, i));
-}
-
-static json_t *find_finding(const struct suit_findings *f, const char *code)
-{
-    for (size_t i = 0; i < json_array_size(f->list); i++)
-        if (bytes_eq(json_member_bytes(json_array_get(f->list, i), "code"), bytes_str(code)))
-            return json_array_get(f->list, i);
-    return NULL;
-}
-
 /* What stops it comes first. What is missing may stand on a scan that nobody has confirmed, or that
  * the program has not read. */
 static void set_result(json_t *row, const struct suit_findings *f)
 {
-    const char *level = f->stops > 0 ? "停止" : "提醒";
-    json_t     *scans = find_finding(f, "unconfirmed");
-    if (scans == NULL) scans = find_finding(f, "unread");
-    if (scans == NULL) scans = find_finding(f, "misread");
+    const enum finding_level level = f->stops > 0 ? FINDING_STOP : FINDING_NOTICE;
+    json_t                  *scans = suit_findings_find(f, FINDING_SCREEN_UNCONFIRMED);
+    if (scans == NULL) scans = suit_findings_find(f, FINDING_SCREEN_UNREAD);
+    if (scans == NULL) scans = suit_findings_find(f, FINDING_SCREEN_MISREAD);
     json_object_set_new(row, "result",
                         json_string(f->stops > 0      ? "stop"
                                     : f->warnings > 0 ? "attention"
                                                       : "ready"));
     for (size_t i = 0; i < json_array_size(f->list); i++) {
         json_t *finding = json_array_get(f->list, i);
-        if (!bytes_eq(json_member_bytes(finding, "level"), bytes_str(level))) continue;
-        if (scans != NULL && bytes_eq(json_member_bytes(finding, "code"), BYTES_LIT("missing")))
-            finding = scans;
+        if (finding_level_of(finding) != level) continue;
+        if (scans != NULL && finding_is(finding, FINDING_PAPER_MISSING)) finding = scans;
         json_object_set(row, "reason", json_object_get(finding, "title"));
         return;
     }
@@ -174,7 +147,6 @@ static enum gz_err seal_screening(const struct litigation *l, struct date today,
         suit_set_summary(row, s->suit);
         json_object_set(row, "overdue_since", json_object_get(s->suit, "overdue_since"));
     }
-    suit_findings_advise(s->findings.list);
     json_object_set_new(row, "id", json_string(s->facts.matter));
     screened_loan_name(s, row);
     set_branch(row, &s->facts);
@@ -199,8 +171,7 @@ static enum gz_err make_loan(const struct litigation *l, struct date today, stru
     if (e == GZ_ERASED || e == GZ_MISSING || e == GZ_CORRUPT) return GZ_OK;
     TRY(e);
     if (s.facts.rows.unpublished > 0) o->round = 0;
-    return find_finding(&s.findings, "not_overdue") != NULL ? GZ_OK
-                                                            : seal_screening(l, today, &s, o);
+    return screened_loan_is_in_default(&s) ? seal_screening(l, today, &s, o) : GZ_OK;
 }
 
 /* --- a suit ----------------------------------------------------------------------------------- */

@@ -8,8 +8,6 @@
 /* How it stands at the court, or on its way there: "filed":{"state","label","stage","case_number"},
  * stage as on the board of filings. Nothing where it was never filed. */
 enum gz_err suit_set_filed(struct db *db, int64_t suit_id, json_t *to);
-/* Adds to each finding its parts, which a page shows apart: reason, effect, remedy, can_decide. */
-void        suit_findings_advise(json_t *list);
 
 struct overview_round {
     size_t made;

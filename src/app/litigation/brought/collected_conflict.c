@@ -29,10 +29,9 @@ enum gz_err conflict_tell(struct suit_findings *out, struct conflict *c, const c
 {
     if (json_array_size(c->values) > 1 && !c->is_clear)
         TRY(buf_add_str(&c->words, "（不同的是遮住的部分）"));
-    TRY(buf_add_all(&c->words, "；", remedy));
-    TRY(buf_add_byte(&c->words, 0));
-    TRY(suit_findings_add(out, c->level, c->code, "", (const char *)c->words.p));
-    json_t *finding = json_array_get(out->list, json_array_size(out->list) - 1);
+    TRY(suit_findings_add_said(out, c->id, buf_bytes(&c->words), remedy));
+    json_t *finding = suit_findings_last(out);
+    if (c->is_harmless) suit_findings_soften(out, finding);
     return json_object_set(finding, "values", c->values) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

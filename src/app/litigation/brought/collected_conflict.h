@@ -7,19 +7,20 @@
 #include "compliance/masking.h"
 
 struct conflict {
-    const char *level, *code; /* 停止 or 提醒 */
-    enum mask   mask;
-    struct buf  words;    /* begun by the caller: what is not the same */
-    json_t     *values;   /* [{"value","source"}]; NULL: nobody has said anything yet */
-    struct buf  first;    /* masked, of the first source */
-    bool        is_clear; /* another one differs from it although both are masked */
+    enum finding id;
+    bool         is_harmless; /* a notice, whatever its row says */
+    enum mask    mask;
+    struct buf   words;    /* begun by the caller: what is not the same */
+    json_t      *values;   /* [{"value","source"}]; NULL: nobody has said anything yet */
+    struct buf   first;    /* masked, of the first source */
+    bool         is_clear; /* another one differs from it although both are masked */
 };
 void conflict_fini(struct conflict *c); /* for DEFER */
 
 /* One source's value; empty: it says that there is none. source is taken over. Words are masked; so
  * are rows, but for addresses, of which people have to say which one holds. */
 enum gz_err conflict_say(struct conflict *c, struct bytes value, json_t *source);
-/* It becomes a finding. remedy: 请…. */
+/* It becomes a finding. remedy: 请…; NULL: that of its row. */
 enum gz_err conflict_tell(struct suit_findings *out, struct conflict *c, const char *remedy);
 
 typedef bool (*conflict_sameness)(struct bytes ours, struct bytes theirs);

@@ -77,28 +77,30 @@ static enum gz_err name_party(const struct comparing *x, const struct voucher_re
 }
 
 static const struct party_comparison {
-    const char *code, *label, *field; /* of the party's record */
-    enum mask   mask;
-    const char *loan, *guarantor, *customer,
-        *customer_too; /* names on the cards; NULL: not there */
-    const char *remedy;
+    enum finding id;
+    enum mask    mask;
+    const char  *label, *field; /* of the party's record */
+    const char  *loan, *guarantor, *customer,
+        *customer_too;             /* names on the cards; NULL: not there */
     const char *paper, *paper_too; /* on a scanned licence or identity card */
+    const char *remedy;            /* NULL: that of the finding's row */
 } party_comparisons[] = {
-    {"conflict_name", "名称", "name", MASK_NAME, "借款人", "担保人姓名", "客户名称", NULL,
-     "请对照证件核实；存证记录无误的，说明理由后继续", "名称", "姓名"},
-    {"conflict_name", "法定代表人或经营者", "person.name", MASK_NAME, "法定代表人", NULL,
-     "法定代表人", NULL, "请对照营业执照核实；存证记录无误的，说明理由后继续", "法定代表人", NULL},
-    {"conflict_number", "证件号码", "id_number", MASK_ID, "证件号码", "证件号码", "证件号码", NULL,
-     "请对照证件核实并更正错的一处；存证记录无误的，说明理由后继续", NULL, NULL},
-    {"conflict_number", "统一社会信用代码", "credit_code", MASK_ID, "信用代码", NULL, "信用代码",
-     NULL, "请对照营业执照核实并更正错的一处；存证记录无误的，说明理由后继续", NULL, NULL},
-    {"conflict_phone", "电话", "phone", MASK_PHONE, "电话", "电话", "电话", NULL,
-     "请向当事人核实并更正错的一处；存证记录无误的，说明理由后继续", NULL, NULL},
-    {"conflict_address", "住所", "address", MASK_ADDRESS, "地址", "地址", "登记地址", "户籍所在地",
-     "请核实哪一个有效并更正错的一处；存证记录无误的，说明理由后继续", NULL, NULL},
+    {FINDING_CONFLICT_NAME, MASK_NAME, "名称", "name", "借款人", "担保人姓名", "客户名称", NULL,
+     "名称", "姓名", NULL},
+    {FINDING_CONFLICT_NAME, MASK_NAME, "法定代表人或经营者", "person.name", "法定代表人", NULL,
+     "法定代表人", NULL, "法定代表人", NULL, "请对照营业执照核实；存证记录无误的，说明理由后继续"},
+    {FINDING_CONFLICT_NUMBER, MASK_ID, "证件号码", "id_number", "证件号码", "证件号码", "证件号码",
+     NULL, NULL, NULL, NULL},
+    {FINDING_CONFLICT_NUMBER, MASK_ID, "统一社会信用代码", "credit_code", "信用代码", NULL,
+     "信用代码", NULL, NULL, NULL,
+     "请对照营业执照核实并更正错的一处；存证记录无误的，说明理由后继续"},
+    {FINDING_CONFLICT_PHONE, MASK_PHONE, "电话", "phone", "电话", "电话", "电话", NULL, NULL, NULL,
+     NULL},
+    {FINDING_CONFLICT_ADDRESS, MASK_ADDRESS, "住所", "address", "地址", "地址", "登记地址",
+     "户籍所在地", NULL, NULL, NULL},
     /* The borrower's is that of the contract: a firm's party row names its licence. */
-    {"conflict_id_type", "证件类型", "id_type", MASK_NONE, NULL, "身份证件", NULL, NULL,
-     "请对照证件核实并更正错的一处；存证记录无误的，说明理由后继续", NULL, NULL},
+    {FINDING_CONFLICT_ID_TYPE, MASK_NONE, "证件类型", "id_type", NULL, "身份证件", NULL, NULL, NULL,
+     NULL, NULL},
 };
 
 /* An address of which one system leaves out the province is the same. */
@@ -136,7 +138,7 @@ static enum gz_err compare_party_field(const struct comparing        *x,
                                        const struct party_comparison *c)
 {
     DEFER(conflict_fini)
-    struct conflict    found = {.level = "提醒", .code = c->code, .mask = c->mask};
+    struct conflict    found = {.id = c->id, .is_harmless = true, .mask = c->mask};
     const struct bytes ours = loan_fact(x->f, party, c->field);
     const bool         is_number = strcmp(c->field, "id_number") == 0;
     const char        *remedy = "请确认起诉状使用存证记录的写法";
@@ -156,9 +158,9 @@ static enum gz_err compare_party_field(const struct comparing        *x,
             TRY(conflict_say(&found, ours, record_source(x->f, party)));
         }
         TRY(conflict_say(&found, theirs, collected_source(card)));
-        if (is_outdated && remedy != c->remedy) remedy = conflict_outdated_remedy;
+        if (is_outdated && found.is_harmless) remedy = conflict_outdated_remedy;
         if (end != TEXTS_DIFFER || is_outdated) continue;
-        found.level = "停止";
+        found.is_harmless = false;
         remedy = c->remedy;
     }
     return found.values == NULL ? GZ_OK : conflict_tell(x->out, &found, remedy);
@@ -171,8 +173,7 @@ static enum gz_err find_newer_address(const struct comparing *x, const struct vo
     const struct bytes since = loan_fact(x->f, party, "occurred_at");
     for (size_t i = 0; ours.n > 0 && i < json_array_size(x->cards); i++) {
         DEFER(conflict_fini)
-        struct conflict found = {
-            .level = "提醒", .code = "conflict_newer_address", .mask = MASK_ADDRESS};
+        struct conflict    found = {.id = FINDING_CONFLICT_NEWER_ADDRESS, .mask = MASK_ADDRESS};
         const json_t *card = json_array_get(x->cards, i);
         const char   *of = json_string_value(json_object_get(card, "of"));
         const struct bytes theirs = card_text(card, "详细地址"), on = card_text(card, "更新日期");
@@ -185,7 +186,7 @@ static enum gz_err find_newer_address(const struct comparing *x, const struct vo
         TRY(buf_add_str(&found.words, "在签约以后留了新的地址"));
         TRY(conflict_say(&found, ours, record_source(x->f, party)));
         TRY(conflict_say(&found, theirs, collected_source(card)));
-        TRY(conflict_tell(x->out, &found, "请核实现在住在哪里，送达时两处都寄"));
+        TRY(conflict_tell(x->out, &found, NULL));
     }
     return GZ_OK;
 }
@@ -207,7 +208,7 @@ static enum gz_err find_closed(const struct comparing *x, const struct voucher_r
     const struct bytes name = loan_fact(x->f, party, "name");
     for (size_t i = 0; i < json_array_size(x->cards); i++) {
         DEFER(conflict_fini)
-        struct conflict found = {.level = "停止", .code = "conflict_closed", .mask = MASK_NONE};
+        struct conflict    found = {.id = FINDING_CONFLICT_CLOSED, .mask = MASK_NONE};
         const json_t   *card = json_array_get(x->cards, i);
         const struct bytes state = card_text(card, "主体状态");
         const bool         is_gone =
@@ -216,8 +217,7 @@ static enum gz_err find_closed(const struct comparing *x, const struct voucher_r
         TRY(name_party(x, party, &found));
         TRY(buf_add_str(&found.words, "已经不能作被告"));
         TRY(conflict_say(&found, card_text(card, "客户状态"), collected_source(card)));
-        return conflict_tell(x->out, &found,
-                             "请查登记信息，在诉讼设置的 matters 里填写由谁承担债务 (stands_for)");
+        return conflict_tell(x->out, &found, NULL);
     }
     return GZ_OK;
 }

@@ -47,24 +47,26 @@ static bool is_same_method(struct bytes ours, struct bytes theirs)
 }
 
 static const struct term_comparison {
-    const char *code, *label, *field, *name; /* of the contract's record, on the ledger's card */
+    enum finding id;
+    const char  *label, *field, *name; /* of the contract's record, on the ledger's card */
     bool (*is_same)(struct bytes ours, struct bytes theirs);
     const char *usual; /* what the claim takes where the record says nothing; NULL: nothing */
 } terms[] = {
-    {"conflict_amount", "合同金额", "amount", "合同金额", is_same_amount, NULL},
-    {"conflict_terms", "年利率", "rate", "年利率", is_same_rate, NULL},
-    {"conflict_terms", "罚息年利率", "penalty_rate", "罚息年利率", is_same_rate, NULL},
-    {"conflict_terms", "起始日", "term.start", "起始日", is_same_text, NULL},
-    {"conflict_terms", "到期日", "term.end", "到期日", is_same_text, NULL},
-    {"conflict_terms", "还款方式", "repayment_method", "约定还款方式", is_same_method, NULL},
-    {"conflict_terms", "计息年天数", "day_base", "计息年天数", is_same_text, "360"},
-    {"conflict_terms", "复利", "compound_rule", "复利", is_same_text, "计收"},
-    {"conflict_id_type", "借款人的证件类型", "borrower.id_type", "身份证件", is_same_text, NULL},
+    {FINDING_CONFLICT_AMOUNT, "合同金额", "amount", "合同金额", is_same_amount, NULL},
+    {FINDING_CONFLICT_TERMS, "年利率", "rate", "年利率", is_same_rate, NULL},
+    {FINDING_CONFLICT_TERMS, "罚息年利率", "penalty_rate", "罚息年利率", is_same_rate, NULL},
+    {FINDING_CONFLICT_TERMS, "起始日", "term.start", "起始日", is_same_text, NULL},
+    {FINDING_CONFLICT_TERMS, "到期日", "term.end", "到期日", is_same_text, NULL},
+    {FINDING_CONFLICT_TERMS, "还款方式", "repayment_method", "约定还款方式", is_same_method, NULL},
+    {FINDING_CONFLICT_TERMS, "计息年天数", "day_base", "计息年天数", is_same_text, "360"},
+    {FINDING_CONFLICT_TERMS, "复利", "compound_rule", "复利", is_same_text, "计收"},
+    {FINDING_CONFLICT_ID_TYPE, "借款人的证件类型", "borrower.id_type", "身份证件", is_same_text,
+     NULL},
 };
 
 static enum gz_err compare_term(const struct loan_comparing *x, const struct term_comparison *t)
 {
-    DEFER(conflict_fini) struct conflict c = {.level = "停止", .code = t->code, .mask = MASK_NONE};
+    DEFER(conflict_fini) struct conflict c = {.id = t->id, .mask = MASK_NONE};
     const struct bytes                   recorded = loan_fact(x->f, x->contract, t->field);
     const struct bytes ours = recorded.n == 0 && t->usual != NULL ? bytes_str(t->usual) : recorded;
     const struct bytes theirs = card_text(x->loan, t->name);
@@ -73,11 +75,10 @@ static enum gz_err compare_term(const struct loan_comparing *x, const struct ter
     TRY(conflict_say(&c, ours, record_source(x->f, x->contract)));
     TRY(conflict_say(&c, theirs, collected_source(x->loan)));
     if (conflict_is_outdated(x->f, x->contract, t->field, theirs, t->is_same)) {
-        c.level = "提醒";
+        c.is_harmless = true;
         return conflict_tell(x->out, &c, conflict_outdated_remedy);
     }
-    return conflict_tell(x->out, &c,
-                         "请对照合同核实并更正错的一处；存证记录与合同一致的，说明理由后继续");
+    return conflict_tell(x->out, &c, NULL);
 }
 
 /* --- how the loan stands ---------------------------------------------------------------------- */
@@ -85,21 +86,21 @@ static enum gz_err compare_term(const struct loan_comparing *x, const struct ter
 static enum gz_err find_state(const struct loan_comparing *x)
 {
     static const struct {
-        const char *state, *code, *words, *remedy;
+        const char  *state;
+        enum finding id;
+        const char  *words;
     } states[] = {
-        {"已起诉", "conflict_sued", "台账上这笔贷款已经起诉过",
-         "请核对前案结果；仍须起诉的，说明理由后继续"},
-        {"已结清", "conflict_settled", "台账上这笔贷款已经结清",
-         "请与台账对账；确实还有欠款的，说明理由后继续"},
+        {"已起诉", FINDING_CONFLICT_SUED, "台账上这笔贷款已经起诉过"},
+        {"已结清", FINDING_CONFLICT_SETTLED, "台账上这笔贷款已经结清"},
     };
     const struct bytes state = card_text(x->loan, "诉讼状态");
     for (size_t i = 0; i < COUNT_OF(states); i++) {
         DEFER(conflict_fini)
-        struct conflict c = {.level = "停止", .code = states[i].code, .mask = MASK_NONE};
+        struct conflict c = {.id = states[i].id, .mask = MASK_NONE};
         if (!bytes_eq(state, bytes_str(states[i].state))) continue;
         TRY(buf_add_str(&c.words, states[i].words));
         TRY(conflict_say(&c, card_text(x->loan, "贷款状态"), collected_source(x->loan)));
-        TRY(conflict_tell(x->out, &c, states[i].remedy));
+        TRY(conflict_tell(x->out, &c, NULL));
     }
     return GZ_OK;
 }
@@ -159,13 +160,13 @@ static enum gz_err tell_guarantor(const struct loan_comparing *x, const json_t *
                                   struct bytes name)
 {
     DEFER(conflict_fini)
-    struct conflict    c = {.level = "停止", .code = "conflict_guarantor", .mask = MASK_NAME};
+    struct conflict    c = {.id = FINDING_CONFLICT_GUARANTOR, .mask = MASK_NAME};
     const struct bytes recorded = is_recorded_guarantor(x, name) ? name : (struct bytes){0};
     TRY(buf_add_str(&c.words, "保证人不一致"));
     TRY(conflict_say(&c, recorded, record_source(x->f, x->contract)));
     TRY(conflict_say(&c, card_text(x->loan, "保证人"), collected_source(x->loan)));
     if (card != NULL) TRY(conflict_say(&c, name, collected_source(card)));
-    return conflict_tell(x->out, &c, "请对照保证合同核实；存证记录无误的，说明理由后继续");
+    return conflict_tell(x->out, &c, NULL);
 }
 
 /* The ledger's own page of guarantors, its line about them, and the records name the same people.
@@ -275,7 +276,7 @@ static enum gz_err find_newer(const struct loan_comparing *x, struct bytes no, s
                               struct paid ours, bool *is_newer)
 {
     DEFER(conflict_fini)
-    struct conflict c = {.level = "停止", .code = "conflict_repayment", .mask = MASK_NONE};
+    struct conflict c = {.id = FINDING_CONFLICT_REPAYMENT, .mask = MASK_NONE};
     const int64_t   known = ours.last.n == 0 ? 0 : ledger_paid(x, no, ours.last).fen;
     char            a[32];
     *is_newer = theirs.fen != known;
@@ -291,7 +292,7 @@ static enum gz_err find_newer(const struct loan_comparing *x, struct bytes no, s
 static enum gz_err compare_repayments(const struct loan_comparing *x, const json_t *note)
 {
     DEFER(conflict_fini)
-    struct conflict    c = {.level = "停止", .code = "conflict_repayment", .mask = MASK_NONE};
+    struct conflict    c = {.id = FINDING_CONFLICT_REPAYMENT, .mask = MASK_NONE};
     const struct bytes no = card_text(note, "借据编号");
     const struct paid  theirs = ledger_paid(x, no, (struct bytes){0}),
                       ours = recorded_paid(x, no, (struct bytes){0});
@@ -306,7 +307,7 @@ static enum gz_err compare_repayments(const struct loan_comparing *x, const json
                  (int)until.n, (const char *)until.p));
     TRY(conflict_say(&c, money_text(own, a), record_source(x->f, x->contract)));
     TRY(conflict_say(&c, money_text(other, b), collected_source(x->loan)));
-    return conflict_tell(x->out, &c, "请与核心系统对账；存证记录无误的，说明理由后继续");
+    return conflict_tell(x->out, &c, NULL);
 }
 
 /* --- files ------------------------------------------------------------------------------------ */
@@ -327,12 +328,10 @@ static bool is_party(const struct loan_comparing *x, struct bytes number)
  * have and this one's do not. */
 static enum gz_err find_strange_files(const struct loan_comparing *x)
 {
-    static const char remedy[] =
-        "请在影像平台改正归档，再重新采集；不影响本案证据的，说明理由后继续";
     const json_t *files = json_object_get(x->collected, "files");
     for (size_t i = 0; i < json_array_size(x->cards); i++) {
         DEFER(conflict_fini)
-        struct conflict c = {.level = "停止", .code = "conflict_image", .mask = MASK_ID};
+        struct conflict c = {.id = FINDING_CONFLICT_IMAGE, .mask = MASK_ID};
         const json_t   *card = json_array_get(x->cards, i);
         const char     *of = json_string_value(json_object_get(card, "of"));
         if ((!collected_is(card, CARD_IDENTITY) && !collected_is(card, CARD_LICENCE)) ||
@@ -340,17 +339,17 @@ static enum gz_err find_strange_files(const struct loan_comparing *x)
             continue;
         TRY(buf_add_str(&c.words, "影像里的证件不是本案当事人的"));
         TRY(conflict_say(&c, bytes_str(of), collected_source(card)));
-        return conflict_tell(x->out, &c, remedy);
+        return conflict_tell(x->out, &c, NULL);
     }
     for (size_t i = 0; i < json_array_size(files); i++) {
         DEFER(conflict_fini)
-        struct conflict c = {.level = "停止", .code = "conflict_image", .mask = MASK_NONE};
+        struct conflict c = {.id = FINDING_CONFLICT_IMAGE, .mask = MASK_NONE};
         const json_t   *file = json_array_get(files, i);
         if (!json_is_true(json_object_get(file, "elsewhere"))) continue;
         TRY(buf_add_str(&c.words, "影像里有一份文件是另一笔贷款的"));
         TRY(conflict_say(&c, bytes_str(json_string_value(json_object_get(file, "name"))),
                          collected_source(file)));
-        return conflict_tell(x->out, &c, remedy);
+        return conflict_tell(x->out, &c, NULL);
     }
     return GZ_OK;
 }

@@ -10,8 +10,6 @@ struct note_comparing {
     struct suit_findings    *out;
 };
 
-static const char remedy[] = "请对照借据核实并更正错的一处；存证记录无误的，说明理由后继续";
-
 static bool is_same_amount(struct bytes ours, struct bytes theirs)
 {
     struct money a, b;
@@ -39,7 +37,7 @@ static enum gz_err compare_value(const struct note_comparing *x, const struct vo
                                  const json_t *card, const struct note_value *v)
 {
     DEFER(conflict_fini)
-    struct conflict    c = {.level = "停止", .code = "conflict_note", .mask = MASK_NONE};
+    struct conflict    c = {.id = FINDING_CONFLICT_NOTE, .mask = MASK_NONE};
     const struct bytes ours = loan_fact(x->f, r, v->field), theirs = card_text(card, v->name),
                        no = loan_fact(x->f, r, "note_no");
     if (ours.n == 0 || theirs.n == 0 || v->is_same(ours, theirs)) return GZ_OK;
@@ -47,8 +45,8 @@ static enum gz_err compare_value(const struct note_comparing *x, const struct vo
     TRY(conflict_say(&c, ours, record_source(x->f, r)));
     TRY(conflict_say(&c, theirs, collected_source(card)));
     if (!conflict_is_outdated(x->f, r, v->field, theirs, v->is_same))
-        return conflict_tell(x->out, &c, remedy);
-    c.level = "提醒";
+        return conflict_tell(x->out, &c, NULL);
+    c.is_harmless = true;
     return conflict_tell(x->out, &c, conflict_outdated_remedy);
 }
 
@@ -82,7 +80,7 @@ static bool is_open(const json_t *card)
 static enum gz_err tell_unrecorded(const struct note_comparing *x, const json_t *card)
 {
     DEFER(conflict_fini)
-    struct conflict    c = {.level = "停止", .code = "conflict_note", .mask = MASK_NONE};
+    struct conflict    c = {.id = FINDING_CONFLICT_NOTE, .mask = MASK_NONE};
     const struct bytes no = card_text(card, "借据编号");
     TRY(buf_addf(&c.words, "借据%.*s没有存证", (int)no.n, (const char *)no.p));
     TRY(conflict_say(&c, (struct bytes){0},
@@ -97,12 +95,12 @@ static enum gz_err tell_unknown(const struct note_comparing *x, const struct vou
                                 const json_t *loan)
 {
     DEFER(conflict_fini)
-    struct conflict    c = {.level = "停止", .code = "conflict_note", .mask = MASK_NONE};
+    struct conflict    c = {.id = FINDING_CONFLICT_NOTE, .mask = MASK_NONE};
     const struct bytes no = loan_fact(x->f, r, "note_no");
     TRY(buf_addf(&c.words, "台账上没有借据%.*s", (int)no.n, (const char *)no.p));
     TRY(conflict_say(&c, loan_fact(x->f, r, "amount"), record_source(x->f, r)));
     TRY(conflict_say(&c, (struct bytes){0}, collected_source(loan)));
-    return conflict_tell(x->out, &c, remedy);
+    return conflict_tell(x->out, &c, NULL);
 }
 
 enum gz_err collected_compare_notes(const struct loan_facts *f, const json_t *suit,

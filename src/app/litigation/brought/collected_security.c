@@ -31,21 +31,11 @@ static bool has_collateral(const json_t *suit, const char *kind)
     return false;
 }
 
-static bool is_told(const struct suit_findings *out, const char *code)
-{
-    const json_t *finding;
-    size_t        i;
-    json_array_foreach(out->list, i, finding) {
-        if (strcmp(json_string_value(json_object_get(finding, "code")), code) == 0) return true;
-    }
-    return false;
-}
-
 static enum gz_err tell_security(const struct security *s, struct bytes ours, json_t *ours_at,
                                  const json_t *loan, struct suit_findings *out)
 {
     DEFER(conflict_fini)
-    struct conflict c = {.level = "提醒", .code = "conflict_security", .mask = MASK_NONE};
+    struct conflict c = {.id = FINDING_CONFLICT_SECURITY, .mask = MASK_NONE};
     char            remedy[200];
     (void)snprintf(remedy, sizeof remedy, "请对照%s核实%s", s->paper,
                    ours.n > 0                     ? "，并更正台账"
@@ -68,7 +58,7 @@ enum gz_err collected_compare_securities(const struct loan_facts *f, const json_
         const struct voucher_record *party = find_party(f, s->role);
         const bool                   is_ours = party != NULL || has_collateral(suit, s->kind);
         if (is_ours == (strstr(theirs, s->kind) != NULL) ||
-            (strcmp(s->kind, "保证") == 0 && is_told(out, "conflict_guarantor")))
+            (strcmp(s->kind, "保证") == 0 && suit_findings_find(out, FINDING_CONFLICT_GUARANTOR)))
             continue;
         if (party == NULL) party = loan_fact_record(f, "loan.contract", 0);
         TRY(tell_security(s, bytes_str(is_ours ? s->kind : ""), record_source(f, party), loan,

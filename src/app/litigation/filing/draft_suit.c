@@ -16,7 +16,6 @@
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
-#include "litigation/suit_advice.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/loan_news.h"
@@ -81,35 +80,18 @@ static enum gz_err reserve_suit(const struct litigation *l, const struct account
     return db_commit(l->db);
 }
 
-/* A stop that a person has decided about becomes a note of it. */
-static void apply_decisions(struct suit_findings *f, const json_t *decisions)
-{
-    for (size_t i = 0; i < json_array_size(f->list); i++) {
-        json_t     *finding = json_array_get(f->list, i);
-        const char *code = json_string_value(json_object_get(finding, "code"));
-        const char *level = json_string_value(json_object_get(finding, "level"));
-        const char *reason = json_string_value(json_object_get(decisions, code));
-        if (reason == NULL || reason[0] == 0 || strlen(reason) > DECISION_MAX ||
-            strcmp(level, "停止") != 0 ||
-            !suit_advice_of(bytes_str(code), (struct bytes){0}).can_decide)
-            continue;
-        json_object_set_new(finding, "level", json_string("提醒"));
-        json_object_set_new(finding, "decision", json_string(reason));
-        f->stops--;
-        f->warnings++;
-    }
-}
-
 /* What stops the papers whatever proves them is told before anything is recorded. */
 static enum gz_err join_rules(struct screened_loan *loan)
 {
-    DEFER(suit_findings_fini) struct suit_findings rules = {0};
     if (loan->suit == NULL) return GZ_OK;
-    TRY(suit_judge(loan->suit, true, &rules));
-    if (rules.stops == 0) return GZ_OK; /* the notes are told at the end */
-    if (loan->findings.list == NULL) loan->findings.list = json_array();
-    loan->findings.stops += rules.stops;
-    return json_array_extend(loan->findings.list, rules.list) == 0 ? GZ_OK : GZ_MEMORY;
+    DEFER(suit_findings_fini) struct suit_findings with_rules = loan->findings;
+    with_rules.list = json_copy(loan->findings.list);
+    TRY(suit_judge(loan->suit, true, &with_rules));
+    if (with_rules.stops == loan->findings.stops) return GZ_OK; /* the notes are told at the end */
+    suit_findings_fini(&loan->findings);
+    loan->findings = with_rules;
+    with_rules.list = NULL;
+    return GZ_OK;
 }
 
 /* Without a courts' platform suits go to a site, which takes an original in parts, or on paper. */
@@ -159,7 +141,7 @@ enum gz_err suit_draft_prepare(const struct litigation *l, const struct draft_re
 {
     TRY(screen_when_signed(l, r, now, &d->loan, why));
     TRY(contract_signature_check(l->bank, l->db, &d->loan.facts, now, &d->loan.findings));
-    apply_decisions(&d->loan.findings, r->decisions);
+    suit_findings_decide(&d->loan.findings, r->decisions);
     TRY(join_rules(&d->loan));
     if (d->loan.findings.stops > 0) {
         (void)buf_add_str(why, "筛查未通过，没有起草");
@@ -216,25 +198,13 @@ static enum gz_err check_unchanged(const struct litigation *l, const struct acco
     return note_draft(l, by, d);
 }
 
-/* Notices that the papers' own rules do not tell. */
-static bool is_for_reviewer(const char *code)
-{
-    static const char *const codes[] = {"collecting", "unread", "unconfirmed",
-                                        "misread",    "copy",   "too_large"};
-    bool                     is = strncmp(code, "conflict_", strlen("conflict_")) == 0;
-    for (size_t i = 0; i < COUNT_OF(codes); i++) is |= strcmp(code, codes[i]) == 0;
-    return is;
-}
-
-/* What the reviewer must see too. */
+/* What the reviewer must see too, and the papers' own rules do not tell again. */
 static json_t *decided_of(const struct suit_findings *f)
 {
     json_t *list = json_array();
     for (size_t i = 0; i < json_array_size(f->list); i++) {
-        json_t       *finding = json_array_get(f->list, i);
-        const json_t *code = json_object_get(finding, "code");
-        if (json_object_get(finding, "decision") != NULL ||
-            is_for_reviewer(json_string_value(code)))
+        json_t *finding = json_array_get(f->list, i);
+        if (finding_row(finding_of(finding))->source != FINDING_FROM_PAPER)
             json_array_append(list, finding);
     }
     return list;

@@ -15,8 +15,6 @@ struct suit_draft {
 };
 void suit_draft_fini(struct suit_draft *d); /* for DEFER */
 
-enum { DECISION_MAX = 400 };
-
 struct draft_request {
     bool          by_contract; /* loan is the bank's number of it, else the matter's handle */
     struct bytes  loan;

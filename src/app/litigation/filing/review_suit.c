@@ -7,7 +7,6 @@
 #include "app/litigation/suit/suit_changes.h"
 #include "app/litigation/suit/suit_papers.h"
 #include "app/litigation/suit/suit_text.h"
-#include "host/json_ref.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
 
@@ -45,7 +44,7 @@ static enum gz_err check_content(const struct litigation *l, const struct suit_r
 {
     DEFER(buf_fini) struct buf            text = {0};
     DEFER(suit_close) struct opened_suit *suit = NULL;
-    DEFER(json_unref) json_t             *decided = NULL;
+    DEFER(suit_findings_fini) struct suit_findings decided = {0};
     const struct suit_defects            *defects;
     TRY(suit_text_open(l->bank, l->db, s, &text));
     TRY(suit_decided_open(l->bank, l->db, s, &decided));
@@ -53,7 +52,7 @@ static enum gz_err check_content(const struct litigation *l, const struct suit_r
     TRY(suit_defects_of(suit, &defects));
     if (defects->stops > 0)
         return refuse_review(why, GZ_CONFLICT, "有核对项目未通过，不能批准：见 guzheng case show");
-    if (defects->n + json_array_size(decided) > 0 && !r->is_confirmed)
+    if (defects->n + decided.warnings > 0 && !r->is_confirmed)
         return refuse_review(why, GZ_CONFLICT,
                              "有需要确认的提醒：见 guzheng case show；看过后加 --confirm");
     return GZ_OK;

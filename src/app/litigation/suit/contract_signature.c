@@ -16,8 +16,7 @@ static enum gz_err stop_for(enum pdf_signature_state state, struct bytes detail,
         detail.n -= stop.n;
     TRY(buf_add_str(&words, what));
     if (detail.n > 0) TRY(buf_addf(&words, "（%.*s）", (int)detail.n, (const char *)detail.p));
-    TRY(buf_addf(&words, "：请与签约时的合同逐页核对，可以使用的说明理由后继续%c", 0));
-    return suit_findings_add(out, "停止", "signature", "", (const char *)words.p);
+    return suit_findings_add_said(out, FINDING_SCREEN_SIGNATURE, buf_bytes(&words), NULL);
 }
 
 /* Does the record say this of its signatures? */

@@ -1,18 +1,30 @@
 #include "app/litigation/suit/judge_suit.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "app/litigation/suit/suit_papers.h"
 #include "app/litigation/suit/taken_suit.h"
 #include "host/json_ref.h"
 
-static bool is_about_proof(const char *code, struct bytes place)
+static bool is_about_proof(const struct suit_defect *d)
 {
-    static const char *const codes[] = {"proof", "check", "late", "acceleration", "costs"};
-    for (size_t i = 0; i < COUNT_OF(codes); i++)
-        if (strcmp(code, codes[i]) == 0) return true;
-    return bytes_starts(place, BYTES_LIT("/evidence"));
+    return finding_row(d->rule)->group == GROUP_PROOF ||
+           bytes_starts(d->place, BYTES_LIT("/evidence"));
+}
+
+/* The claim has said these two already where it was made of the loan's records. */
+static bool is_told(const struct suit_defect *d, const struct suit_findings *f)
+{
+    return (d->rule == FINDING_PAPER_NOT_DUE && suit_findings_find(f, FINDING_LOAN_NOT_DUE)) ||
+           (d->rule == FINDING_PAPER_BANKRUPTCY && suit_findings_find(f, FINDING_LOAN_BANKRUPTCY));
+}
+
+static enum gz_err set_text(json_t *row, const char *member, struct bytes text)
+{
+    if (text.n == 0) return GZ_OK;
+    return json_object_set_new(row, member, json_stringn((const char *)text.p, text.n)) == 0
+               ? GZ_OK
+               : GZ_MEMORY;
 }
 
 static enum gz_err judge_text(struct bytes text, bool without_proof, struct suit_findings *f)
@@ -22,11 +34,10 @@ static enum gz_err judge_text(struct bytes text, bool without_proof, struct suit
     TRY(suit_open(text, &suit));
     TRY(suit_defects_of(suit, &defects));
     for (const struct suit_defect *d = defects->first; d != NULL; d = d->next) {
-        if (without_proof && is_about_proof(d->code, d->place)) continue;
-        json_t *finding = json_pack("{s:s, s:s, s:s%, s:s%}", "level", d->stops ? "停止" : "提醒",
-                                    "code", d->code, "place", d->place.p, d->place.n, "words",
-                                    d->words.p, d->words.n);
-        TRY(suit_findings_take(f, d->stops, finding));
+        if ((without_proof && is_about_proof(d)) || is_told(d, f)) continue;
+        TRY(suit_findings_add_said(f, d->rule, d->says, NULL));
+        TRY(set_text(suit_findings_last(f), "place", d->place));
+        TRY(set_text(suit_findings_last(f), "lacks", d->lacks));
     }
     return GZ_OK;
 }
@@ -44,17 +55,9 @@ json_t *suit_without_evidence(const json_t *suit)
     return NULL;
 }
 
-/* No rule can judge what is lost. */
-static enum gz_err judge_taken(struct suit_findings *f)
-{
-    return suit_findings_add(f, "提醒", "taken_over", "",
-                             "由法院的清单接管：原稿已丢失，所列内容以法院所收的申请为准；"
-                             "法院要求补正时，请重新起草");
-}
-
 enum gz_err suit_judge(const json_t *suit, bool without_proof, struct suit_findings *f)
 {
-    if (suit_is_taken_over(suit)) return judge_taken(f);
+    if (suit_is_taken_over(suit)) return suit_findings_add(f, FINDING_DRAFT_TAKEN_OVER, NULL);
     DEFER(json_unref) json_t *bare = without_proof ? suit_without_evidence(suit) : NULL;
     char                     *text = json_dumps(without_proof ? bare : suit, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;

@@ -373,14 +373,12 @@ static enum gz_err tell_too_large(const struct voucher_record *r, uint64_t size,
                                   bool has_copy, struct suit_findings *findings)
 {
     enum { MB = 1024 * 1024 };
-    char words[512];
-    (void)snprintf(words, sizeof words, "%.*s的原件有 %llu MB，法院在线只收 %llu MB 以内的文件，%s",
-                   (int)r->kind_label.n, (const char *)r->kind_label.p,
-                   (unsigned long long)((size + MB - 1) / MB), (unsigned long long)(file_max / MB),
-                   has_copy ? "证据里换成了缩小的副本：请打开副本，看每一页是否清楚；"
-                              "不清楚的，带原件到立案窗口提交"
-                            : "也没有做成缩小的副本：请打印起诉材料，带原件到立案窗口提交");
-    return suit_findings_add(findings, "提醒", has_copy ? "copy" : "too_large", "", words);
+    char has[24], takes[24];
+    (void)snprintf(has, sizeof has, "%llu", (unsigned long long)((size + MB - 1) / MB));
+    (void)snprintf(takes, sizeof takes, "%llu", (unsigned long long)(file_max / MB));
+    const struct bytes fill[] = {r->kind_label, bytes_str(has), bytes_str(takes)};
+    return suit_findings_add(findings, has_copy ? FINDING_DRAFT_COPY : FINDING_DRAFT_TOO_LARGE,
+                             fill);
 }
 
 static bool is_first_link(const struct evidence_links *l, size_t at)

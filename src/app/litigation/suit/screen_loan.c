@@ -8,6 +8,7 @@
 #include "app/litigation/brought/scan_subject.h"
 #include "app/litigation/suit/contract_signature.h"
 #include "app/litigation/suit/suit_settings.h"
+#include "base/text.h"
 #include "host/json_ref.h"
 #include "store/robot/robot_collection.h"
 #include "store/robot/scanned_paper.h"
@@ -29,18 +30,13 @@ static enum gz_err compare_balance(struct screened_loan *s)
         const struct loan_note *n = &s->claim.notes[i];
         const struct bytes      balance = loan_fact(&s->facts, n->last_repayment, "balance");
         const char *own = json_string_value(json_object_get(json_array_get(notes, i), "principal"));
-        char        words[400];
         struct money theirs, ours;
         if (balance.n == 0 || own == NULL) continue;
         if (money_decode(balance, &theirs) == GZ_OK &&
             money_decode(bytes_str(own), &ours) == GZ_OK && money_cmp(theirs, ours) == 0)
             continue;
-        (void)snprintf(
-            words, sizeof words,
-            "借据%.*s：核心系统余额%.*s元，按合同计算尚欠本金%s元；请与核心系统对账，或说明理由后"
-            "继续",
-            (int)n->no.n, (const char *)n->no.p, (int)balance.n, (const char *)balance.p, own);
-        TRY(suit_findings_add(&s->findings, "停止", "balance", "B1", words));
+        const struct bytes fill[] = {balance, bytes_str(own)};
+        TRY(suit_findings_add(&s->findings, FINDING_LOAN_BALANCE, fill));
     }
     return GZ_OK;
 }
@@ -51,21 +47,17 @@ static enum gz_err find_earlier_suit(struct screened_loan *s)
     static const char *const filed[] = {"case.complaint", "court.receipt", "court.decision"};
     for (size_t i = 0; i < COUNT_OF(filed); i++)
         if (loan_fact_record(&s->facts, filed[i], 0) != NULL)
-            return suit_findings_add(
-                &s->findings, "停止", "earlier_suit", "",
-                "这笔贷款已经起诉过：请核对前案结果；仍须起诉的，说明理由后继续");
+            return suit_findings_add(&s->findings, FINDING_SCREEN_EARLIER_SUIT, NULL);
     return GZ_OK;
 }
 
-/* A repayment that the courts have not cosigned yet would be missing from the claim. */
-static enum gz_err find_unpublished(struct screened_loan *s)
+/* Of one that says how many there are; nothing where there is none. */
+static enum gz_err add_counted(struct screened_loan *s, enum finding id, uint64_t n)
 {
-    char words[200];
-    if (s->facts.rows.unpublished == 0) return GZ_OK;
-    (void)snprintf(words, sizeof words,
-                   "这笔贷款有%llu条记录尚未取得法院共签，不能计入：请稍后再起草",
-                   (unsigned long long)s->facts.rows.unpublished);
-    return suit_findings_add(&s->findings, "停止", "unpublished", "", words);
+    char text[TEXT_U64_SIZE];
+    (void)snprintf(text, sizeof text, "%llu", (unsigned long long)n);
+    const struct bytes fill = bytes_str(text);
+    return n == 0 ? GZ_OK : suit_findings_add(&s->findings, id, &fill);
 }
 
 /* The calculation would take half of the rate more, which not every contract says. */
@@ -74,9 +66,7 @@ static enum gz_err find_penalty(struct screened_loan *s)
     const struct voucher_record *contract = loan_fact_record(&s->facts, "loan.contract", 0);
     return loan_fact(&s->facts, contract, "penalty_rate").n > 0
                ? GZ_OK
-               : suit_findings_add(&s->findings, "停止", "penalty", "D5",
-                                   "合同记录没有罚息年利率，按上浮50%计算：请核对合同文本，一致的"
-                                   "说明理由后继续");
+               : suit_findings_add(&s->findings, FINDING_LOAN_PENALTY, NULL);
 }
 
 /* Facts that robots are still to bring would be missing from the papers. */
@@ -87,37 +77,22 @@ static enum gz_err find_collecting(struct screened_loan *s, struct db *db)
     const enum gz_err e = robot_collection_get(db, s->facts.matter_id, &c);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     TRY(robot_collection_is_open(db, c.round, &is_open));
-    return is_open ? suit_findings_add(&s->findings, "提醒", "collecting", "",
-                                       "机器人还在采集这笔贷款的立案信息；请等采集完成后重新起草")
-                   : GZ_OK;
+    return is_open ? suit_findings_add(&s->findings, FINDING_SCREEN_COLLECTING, NULL) : GZ_OK;
 }
 
 /* What the suit lacks may stand on a paper that the program could not read for sure, or has not
  * read yet. */
 static enum gz_err find_scans(struct screened_loan *s, struct db *db)
 {
-    static const struct {
-        enum scanned_state state;
-        const char        *code, *words;
-    } kinds[] = {
-        {SCANNED_OPEN, "unconfirmed",
-         "份扫描件识别以后没有人确认；请在“机器人”的“识别待确认”里对照图片核对"},
-        {SCANNED_WAITING, "unread",
-         "份扫描件还没有识别；请等识别完再起草，“机器人”的“识别待确认”里写着进度"},
-    };
-    for (size_t i = 0; i < COUNT_OF(kinds); i++) {
-        uint64_t n = 0;
-        char     words[200];
-        TRY(scanned_paper_count(db, s->facts.matter_id, kinds[i].state, &n));
-        (void)snprintf(words, sizeof words, "有%llu%s", (unsigned long long)n, kinds[i].words);
-        if (n > 0) TRY(suit_findings_add(&s->findings, "提醒", kinds[i].code, "", words));
-    }
+    uint64_t open = 0, waiting = 0;
+    TRY(scanned_paper_count(db, s->facts.matter_id, SCANNED_OPEN, &open));
+    TRY(scanned_paper_count(db, s->facts.matter_id, SCANNED_WAITING, &waiting));
+    TRY(add_counted(s, FINDING_SCREEN_UNCONFIRMED, open));
+    TRY(add_counted(s, FINDING_SCREEN_UNREAD, waiting));
     if (!identity_image_is_misread(&s->facts, IMAGE_OF_FIRM) &&
         !identity_image_is_misread(&s->facts, IMAGE_OF_PERSON))
         return GZ_OK;
-    return suit_findings_add(&s->findings, "提醒", "misread", "",
-                             "已存证的执照或身份证与登记的当事人不一致，可能认错了号码；"
-                             "请在“机器人”的“识别待确认”里按合同编号找到它，点“更正”");
+    return suit_findings_add(&s->findings, FINDING_SCREEN_MISREAD, NULL);
 }
 
 /* A system that could not be read has contradicted nothing. */
@@ -128,18 +103,18 @@ static enum gz_err find_unread(struct screened_loan *s, const json_t *collected)
         const json_t *run = json_array_get(runs, i);
         char          words[400];
         if (strcmp(json_string_value(json_object_get(run, "state")), "done") == 0) continue;
-        (void)snprintf(words, sizeof words, "机器人没有读到%s；请看这项任务的原因，处理后重新采集",
+        (void)snprintf(words, sizeof words, "机器人没有读到%s",
                        json_string_value(json_object_get(run, "system")));
-        TRY(suit_findings_add(&s->findings, "提醒", "collecting", "", words));
+        TRY(suit_findings_add_said(&s->findings, FINDING_SCREEN_COLLECTING, bytes_str(words),
+                                   "请看这项任务的原因，处理后重新采集"));
     }
     return GZ_OK;
 }
 
-static enum gz_err note_refusal(struct screened_loan *s, const char *code, struct buf *why)
+/* A refusal has its remedy in its own sentence. */
+static enum gz_err note_refusal(struct screened_loan *s, enum finding id, struct buf *why)
 {
-    TRY(buf_add_byte(why, 0));
-    why->n--;
-    const enum gz_err e = suit_findings_add(&s->findings, "停止", code, "", (const char *)why->p);
+    const enum gz_err e = suit_findings_add_said(&s->findings, id, buf_bytes(why), "");
     why->n = 0;
     return e;
 }
@@ -156,7 +131,7 @@ static enum gz_err screen_too_large(const struct litigation *l, bool by_contract
 {
     DEFER(screened_loan_fini) struct screened_loan s = {.is_too_large = true};
     TRY(loan_facts_read_contract(l->bank, l->db, by_contract, value, &s.facts));
-    TRY(suit_findings_add(&s.findings, "停止", "too_large", "", sentence));
+    TRY(suit_findings_add_said(&s.findings, FINDING_SCREEN_TOO_LARGE, bytes_str(sentence), ""));
     *out = s;
     s = (struct screened_loan){0};
     return GZ_OK;
@@ -172,20 +147,21 @@ enum gz_err loan_screen(const struct litigation *l, bool by_contract, struct byt
     if (e == GZ_LIMIT) return screen_too_large(l, by_contract, value, sentence, out);
     if (e != GZ_OK) (void)buf_add_str(why, sentence);
     TRY(e);
-    TRY(find_unpublished(&s));
+    TRY(add_counted(&s, FINDING_SCREEN_UNPUBLISHED, s.facts.rows.unpublished));
     const json_t *costs = json_object_get(answers, "costs");
     if (costs == NULL)
         costs = json_object_get(suit_settings_matter(l->settings, &s.facts), "costs");
     e = loan_claim_make(&s.facts, today, (json_t *)(uintptr_t)costs, &s.claim, why);
     if (e != GZ_OK && !is_about_the_loan(e)) return e;
     s.is_too_large = e == GZ_LIMIT;
-    if (e != GZ_OK) TRY(note_refusal(&s, e == GZ_MISSING ? "not_overdue" : "records", why));
+    if (e == GZ_MISSING) TRY(note_refusal(&s, FINDING_SCREEN_NOT_OVERDUE, why));
+    else if (e != GZ_OK) TRY(note_refusal(&s, FINDING_SCREEN_RECORDS, why));
     DEFER(json_unref) json_t *collected = NULL;
     TRY(loan_collected(l, &s.facts, &collected));
     if (e == GZ_OK) {
         e = suit_compose(&s.facts, &s.claim, l->settings, collected, answers, today, &s.suit, why);
         if (e != GZ_OK && !is_about_the_loan(e)) return e;
-        if (e != GZ_OK) TRY(note_refusal(&s, "settings", why));
+        if (e != GZ_OK) TRY(note_refusal(&s, FINDING_SCREEN_SETTINGS, why));
     }
     if (s.suit != NULL) {
         TRY(compare_balance(&s));
@@ -200,6 +176,11 @@ enum gz_err loan_screen(const struct litigation *l, bool by_contract, struct byt
     *out = s;
     s = (struct screened_loan){0};
     return GZ_OK;
+}
+
+bool screened_loan_is_in_default(const struct screened_loan *s)
+{
+    return suit_findings_find(&s->findings, FINDING_SCREEN_NOT_OVERDUE) == NULL;
 }
 
 void screened_loan_name(const struct screened_loan *s, json_t *row)

@@ -20,5 +20,7 @@ void screened_loan_fini(struct screened_loan *s); /* for DEFER */
 enum gz_err loan_screen(const struct litigation *l, bool by_contract, struct bytes value,
                         const json_t *answers, struct date today, struct screened_loan *out,
                         struct buf *why);
+/* Or may be, for all that can be told of its records: lists show it. */
+bool        screened_loan_is_in_default(const struct screened_loan *s);
 /* Where no suit names the loan, its contract does: sets "contract_no" and "borrower" if missing. */
 void        screened_loan_name(const struct screened_loan *s, json_t *row);

@@ -3,7 +3,7 @@
 #include "document/signature/pdf_signature.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
-#include "litigation/suit_advice.h"
+#include "litigation/rule_group.h"
 
 static unsigned basis_of_notes(const struct screened_loan *s)
 {
@@ -45,7 +45,7 @@ static bool rule_has_finding(const struct suit_rule_group *g, const struct suit_
     const json_t *finding;
     size_t        i;
     json_array_foreach(f->list, i, finding)
-        if (suit_rule_group_has(g, json_member_bytes(finding, "code"))) return true;
+        if (finding_row(finding_of(finding))->group == g->findings) return true;
     return false;
 }
 

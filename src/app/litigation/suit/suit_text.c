@@ -7,6 +7,7 @@
 #include "app/record/loan_text.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
+#include "host/json_ref.h"
 
 /* In this order, with a zero byte between: JSON text has none. Older drafts end earlier. */
 enum text_part { PART_SUIT, PART_DECIDED, PART_SEEN };
@@ -65,13 +66,15 @@ enum gz_err suit_text_open(const struct bank *bank, struct db *db, const struct 
 }
 
 enum gz_err suit_decided_open(const struct bank *bank, struct db *db, const struct suit *s,
-                              json_t **decided)
+                              struct suit_findings *out)
 {
     DEFER(wiped_buf_fini) struct buf all = {0};
     TRY(open_all(bank, db, s, &all));
     const struct bytes part = part_of_text(&all, PART_DECIDED);
-    *decided = part.n == 0 ? json_array() : json_loadb((const char *)part.p, part.n, 0, NULL);
-    return *decided == NULL ? GZ_CORRUPT : GZ_OK;
+    DEFER(json_unref)
+    json_t *rows = part.n == 0 ? json_array() : json_loadb((const char *)part.p, part.n, 0, NULL);
+    if (out->list == NULL) out->list = json_array();
+    return rows == NULL ? GZ_CORRUPT : suit_findings_add_kept(out, rows);
 }
 
 enum gz_err suit_seen_open(const struct bank *bank, struct db *db, const struct suit *s,

@@ -4,11 +4,12 @@
 #include <jansson.h>
 
 #include "app/bank.h"
+#include "app/litigation/suit_findings.h"
 #include "store/litigation/suit.h"
 
 struct suit_text {
     const json_t *suit;
-    const json_t *decided;  /* findings of the screening over which a person went on, or NULL */
+    const json_t *decided;  /* the findings of its screening, none of which stops; or NULL */
     uint64_t      seen_seq; /* of the loan's newest record when it was drafted; 0: not known */
 };
 /* Seals all that into s->sealed and sets s->content, so that it is all part of what is approved;
@@ -18,9 +19,9 @@ enum gz_err suit_text_seal(const struct bank *bank, struct db *db, const struct 
 /* Append the suit's JSON. GZ_CORRUPT: it is not what was sealed. */
 enum gz_err suit_text_open(const struct bank *bank, struct db *db, const struct suit *s,
                            struct buf *text);
-/* What was decided: a list, maybe empty. A new reference. */
+/* Adds the findings of its screening, with what was decided about them. */
 enum gz_err suit_decided_open(const struct bank *bank, struct db *db, const struct suit *s,
-                              json_t **decided);
+                              struct suit_findings *out);
 /* 0: the draft does not say. */
 enum gz_err suit_seen_open(const struct bank *bank, struct db *db, const struct suit *s,
                            uint64_t *seen_seq);

@@ -19,7 +19,7 @@ const { data, error, reload } = useLoad(
   10,
 )
 watch(() => props.id, reload)
-const stops = computed(() => data.value?.conflicts.filter((c) => c.level === '停止').length ?? 0)
+const stops = computed(() => data.value?.conflicts.filter((c) => c.grade === 'stop').length ?? 0)
 const heading = computed(() => {
   const { state, conflicts, facts, systems } = data.value!
   if (state === 'none') return '还没有让机器人采集过'
@@ -86,7 +86,7 @@ const ask = async () => {
 
     <section v-for="conflict in data.conflicts" :key="conflict.code" class="panel conflict">
       <h3>
-        <Mark :tone="conflict.level === '停止' ? 'bad' : 'warn'" plain>{{ conflict.title }}</Mark>
+        <Mark :tone="conflict.grade === 'stop' ? 'bad' : 'warn'" plain>{{ conflict.title }}</Mark>
       </h3>
       <p>{{ conflict.reason }}</p>
       <dl>

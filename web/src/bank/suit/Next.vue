@@ -36,7 +36,8 @@ const changes = computed(() => (isOver(props.page.filed?.stage) ? undefined : pr
 /** What the last try to draft was told; it goes before what the page says. */
 const stopped = ref<Finding[]>()
 const findings = computed(() => stopped.value ?? props.page.findings)
-const stops = computed(() => findings.value.filter((f) => f.level === '停止').length)
+const stops = computed(() => findings.value.filter((f) => f.grade === 'stop').length)
+const notices = computed(() => findings.value.filter((f) => f.grade === 'notice').length)
 const others = computed(() => findings.value.filter((f) => !isAsked(f) || !canDraft.value))
 const canDraft = computed(() => !props.page.refused.draft && !isAtCourt.value)
 const asks = computed(() =>
@@ -202,7 +203,7 @@ const verdictOf = ({ result, errors = [] }: Checked): { tone: Tone; word: string
           <el-button @click="asking = 'return'">退回起草人</el-button>
           <el-button
             type="primary"
-            :disabled="stops > 0 || (findings.length > 0 && !isConfirmed)"
+            :disabled="stops > 0 || (notices > 0 && !isConfirmed)"
             @click="review('approve')"
             >批准第 {{ page.version }} 稿</el-button
           >
@@ -250,9 +251,9 @@ const verdictOf = ({ result, errors = [] }: Checked): { tone: Tone; word: string
       :can-decide="canDraft && (page.state !== 'approved' || isFresh)"
     />
     <el-checkbox
-      v-if="page.state === 'drafted' && isReviewer && findings.length > 0 && !stops"
+      v-if="page.state === 'drafted' && isReviewer && notices > 0 && !stops"
       v-model="isConfirmed"
-      >这 {{ findings.length }} 条提醒我看过了，可以起诉</el-checkbox
+      >这 {{ notices }} 条提醒我看过了，可以起诉</el-checkbox
     >
     <Facts v-if="asks.length" v-model="given" :asks="asks" />
 

@@ -22,7 +22,7 @@ const CHOICES: [RegExp, string][] = [
   [/^\/mediation$/, '是 否 暂不确定'],
 ]
 /** Codes of findings that an answer to a single member mends. */
-const ASKED = ['missing', 'form', 'text', 'number']
+const ASKED: Finding['code'][] = ['missing', 'form', 'text', 'number']
 /** These are whole objects, which take more than an answer. */
 const WHOLE = /\/(guarantee|head|operator|service|agents|clauses|jurisdiction)$/
 
@@ -33,6 +33,7 @@ const valueAt = (suit: unknown, pointer: string): unknown =>
     .reduce<unknown>((at, step) => (at as Record<string, unknown> | undefined)?.[step], suit)
 
 export const isAsked = (finding: Finding): boolean =>
+  finding.source === 'paper' &&
   ASKED.includes(finding.code) &&
   /^\/(defendants\/\d+|contract|mediation|collateral)/.test(finding.place) &&
   !WHOLE.test(finding.place)
@@ -45,7 +46,7 @@ export const asksOf = (findings: Finding[], suit?: SuitText, before?: SuitText):
     const known = valueAt(before, finding.place) ?? valueAt(suit, finding.place)
     return {
       pointer: finding.place,
-      label: finding.words.replace(/^请补填：/, ''),
+      label: finding.lacks ?? finding.words,
       of: defendant ? nameOf(defendant) : '',
       choices: CHOICES.find(([pattern]) => pattern.test(finding.place))?.[1].split(' '),
       known: typeof known === 'string' || typeof known === 'number' ? String(known) : '',

@@ -4,7 +4,7 @@ import type { Tone } from '../../common/Mark.vue'
 
 type Schemas = components['schemas']
 export type Page = Schemas['SuitPage']
-export type Finding = Schemas['SuitFinding']
+export type Finding = Schemas['Finding']
 export type Evidence = Schemas['SuitEvidence']
 export type SuitText = Schemas['SuitText']
 export type Defendant = Schemas['SuitDefendant']

@@ -16,7 +16,10 @@ const emit = defineEmits<{ draft: [decisions: Record<string, string>] }>()
 const { data, error, reload } = useLoad(() =>
   taken(bank.GET('/api/loans/{id}', { params: { path: { id: props.id } } })),
 )
-const stops = computed(() => data.value?.findings.filter((f) => f.level === '停止') ?? [])
+const graded = (grade: string) => data.value?.findings.filter((f) => f.grade === grade) ?? []
+const stops = computed(() => graded('stop'))
+const open = computed(() => [...stops.value, ...graded('notice')])
+const fixed = computed(() => [...new Set(graded('fixed').map((finding) => finding.reason))])
 /** Over some findings a person goes on, with a reason that the reviewer sees. */
 const canDecide = computed(
   () => stops.value.length > 0 && stops.value.every((finding) => finding.can_decide),
@@ -39,9 +42,9 @@ const unchecked = computed(() => {
     </Blank>
     <Blank v-else-if="!data" kind="loading" />
     <template v-else>
-      <ul v-if="data.findings.length" class="findings">
-        <li v-for="finding in data.findings" :key="finding.code + finding.place">
-          <Mark :tone="finding.level === '停止' ? 'bad' : 'warn'" plain class="reason">{{
+      <ul v-if="open.length" class="findings">
+        <li v-for="(finding, i) in open" :key="i">
+          <Mark :tone="finding.grade === 'stop' ? 'bad' : 'warn'" plain class="reason">{{
             finding.reason
           }}</Mark>
           <p v-if="finding.effect">{{ finding.effect }}。</p>
@@ -55,7 +58,7 @@ const unchecked = computed(() => {
             >去更正</RouterLink
           >
           <el-input
-            v-if="canDecide && may('suit.draft') && finding.level === '停止'"
+            v-if="canDecide && may('suit.draft') && finding.grade === 'stop'"
             v-model="reasons[finding.code]"
             size="small"
             maxlength="200"
@@ -81,6 +84,9 @@ const unchecked = computed(() => {
         </li>
         <li v-for="rule in data.passed" :key="rule.name">
           <Mark tone="ok" plain>{{ rule.name }}</Mark><span>{{ rule.says }}</span>
+        </li>
+        <li v-for="says in fixed" :key="says">
+          <span class="note">不用处理</span><span>{{ says }}</span>
         </li>
         <li v-for="[why, names] in unchecked" :key="why">
           <Mark tone="wait" plain>没有查</Mark><span>{{ names.join('、') }}：{{ why }}</span>

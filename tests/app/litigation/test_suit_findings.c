@@ -1,0 +1,49 @@
+/* Findings as rows: who may decide about which, and what an earlier version has kept. */
+#include "app/litigation/suit_findings.h"
+
+#include "check.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+static void a_reason_ends_only_what_a_person_decides(void **state)
+{
+    DEFER(suit_findings_fini) struct suit_findings f = {0};
+    DEFER(json_unref)
+    json_t *reasons =
+        json_pack("{s:s, s:s, s:s}", "twin", "确是两笔", "not_due", "照样起诉", "transaction", "");
+    (void)state;
+    assert_ok(suit_findings_add(&f, FINDING_LOAN_TWIN, NULL));
+    assert_ok(suit_findings_add(&f, FINDING_LOAN_NOT_DUE, NULL));
+    assert_ok(suit_findings_add(&f, FINDING_LOAN_TRANSACTION, NULL));
+    assert_ok(suit_findings_add(&f, FINDING_LOAN_REST_DAY, NULL));
+    suit_findings_decide(&f, reasons);
+    assert_true(f.stops == 2 && f.warnings == 1);
+    const json_t *twin = suit_findings_find(&f, FINDING_LOAN_TWIN);
+    assert_string_equal(json_member_str(twin, "decision"), "确是两笔");
+    assert_string_equal(json_member_str(twin, "level"), "提醒");
+    assert_null(suit_findings_find(&f, FINDING_PAPER_NOT_DUE));
+}
+
+static void what_an_earlier_version_kept_gets_its_row(void **state)
+{
+    DEFER(suit_findings_fini) struct suit_findings f = {0};
+    DEFER(json_unref)
+    json_t *kept = json_pack("[{s:s, s:s, s:s, s:s}, {s:s, s:s, s:s}]", "level", "提醒", "code",
+                             "balance", "words", "余额不同；请对账", "decision", "已对账", "level",
+                             "提醒", "code", "too_large", "words", "原件太大");
+    (void)state;
+    assert_ok(suit_findings_add_kept(&f, kept));
+    assert_true(f.stops == 0 && f.warnings == 2);
+    const json_t *balance = suit_findings_find(&f, FINDING_LOAN_BALANCE);
+    assert_int_equal(finding_level_of(balance), FINDING_NOTICE);
+    assert_string_equal(json_member_str(balance, "words"), "余额不同；请对账");
+    assert_string_equal(json_member_str(balance, "decision"), "已对账");
+    assert_int_equal(finding_of(suit_findings_last(&f)), FINDING_DRAFT_TOO_LARGE);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {cmocka_unit_test(a_reason_ends_only_what_a_person_decides),
+                                       cmocka_unit_test(what_an_earlier_version_kept_gets_its_row)};
+    return cmocka_run_group_tests(tests, NULL, NULL) != 0;
+}
