@@ -257,8 +257,8 @@ def rules():
         suit = example(name)
         alters(suit)
         check(f"no rule: {what}", papers(suit, "check") == (0, "", ""), papers(suit, "check"))
-    table = (ROOT / "src/litigation/suit_defect.h").read_text(encoding="utf-8")
-    codes = set(re.findall(r'X\([A-Z0-9_]+, "(\w+)"', table))
+    table = (ROOT / "data/findings.tbl").read_text(encoding="utf-8")
+    codes = set(re.findall(r'FINDING\(PAPER, \w+, "(\w+)"', table))
     check("each rule is broken here", codes == {row[1] for row in BROKEN},
           codes ^ {row[1] for row in BROKEN})
 
