@@ -5,7 +5,9 @@ systems keep this to themselves.
 
     GUZHENG=build/guzheng bench/bench_suits.py
 """
+import http.client
 import json
+import socket
 import subprocess
 import sys
 import tempfile
@@ -47,6 +49,21 @@ def set_up(chain: Consortium) -> None:
           "--role", "officer", "--by", "bench")
 
 
+def draft_chosen(chain: Consortium, loans: list[str]) -> float:
+    """Suits a second, where staff have chosen those that can be sued, as they do on the page."""
+    request = {"act": "draft", "user": "yu", "password": PASSWORD, "loans": loans}
+    connection = http.client.HTTPConnection("bank")
+    connection.sock = socket.socket(socket.AF_UNIX)
+    connection.sock.connect(str(chain.socket))
+    begin = time.monotonic()
+    connection.request("POST", "/control/cases", json.dumps(request),
+                       {"Content-Type": "application/json"})
+    drafts = json.load(connection.getresponse())["drafts"]
+    if [d["outcome"] for d in drafts] != ["drafted"] * len(loans):
+        sys.exit(f"not all were drafted anew: {drafts}")
+    return len(loans) / (time.monotonic() - begin)
+
+
 def main() -> None:
     tempfile.tempdir = sys.argv[1] if len(sys.argv) > 1 else None
     head("suits", "")
@@ -64,8 +81,10 @@ def main() -> None:
         shown = time.monotonic()
         print(f"{len(listed['loans'])} loans in default, {len(references)} suits", file=sys.stderr)
         row("loans screened a second", len(listed["loans"]) / (screened - begin), 0, "100")
-        row("suits drafted a second, with exhibits", len(references) / (drafted - screened), 0,
-            "10")
+        row("suits drafted a second, of all in default",
+            f"{len(references) / (drafted - screened):.1f}", 0, "10")
+        chosen = [d["id"] for d in drafts if d["outcome"] == "drafted"]
+        row("… of those that can be sued, anew", f"{draft_chosen(chain, chosen):.1f}", 0, "10")
         row("suits a second, all papers as files", 20 / (shown - drafted), 0, "10")
 
 

@@ -9,7 +9,7 @@ would carry all of them:
     serif.otf  serif-bold.otf  mono.ttf     every page
     form.otf  form-bold.otf  form-sans.otf  looked into first: data/fonts/characters.txt
     sans.otf                                a title of other characters
-    serif-rest.otf  symbols.ttf             names such as 喆, characters such as 䶮 and 𠮷; ☑
+    serif-rest-0.otf … -9.otf  symbols.ttf  names such as 喆, characters such as 䶮 and 𠮷; ☑
     han-rest.ttf                            what Noto Serif CJK SC does not have
 """
 import re
@@ -28,6 +28,7 @@ IDEOGRAPHS = set(range(0x3400, 0xA000)) | set(range(0xF900, 0xFB00)) | set(range
 # A font's own characters: whoever sent such a code point meant another sign.
 PRIVATE = set(range(0xE000, 0xF900)) | set(range(0xF0000, 0x110000))
 SYMBOL_BLOCKS = set(range(0x2000, 0x2C00)) | set(range(0x1F300, 0x1F700))
+REST_PARTS = 10  # as FONT_REST_PARTS of src/document/font.h
 
 
 def decodable(name):
@@ -81,7 +82,10 @@ def main():
     cut(SANS, NOTO_SC, form, out / "form-sans.otf")
     cut(SANS, NOTO_SC, common & noto, out / "sans.otf")
     cut(MONO, 0, latin, out / "mono.ttf")
-    cut(NOTO.format("Regular"), NOTO_SC, noto - common, out / "serif-rest.otf")
+    rest = sorted(noto - common)
+    for part in range(REST_PARTS):
+        points = rest[len(rest) * part // REST_PARTS:len(rest) * (part + 1) // REST_PARTS]
+        cut(NOTO.format("Regular"), NOTO_SC, points, out / f"serif-rest-{part}.otf")
     symbols = covered(SYMBOLS) & SYMBOL_BLOCKS - noto
     cut(SYMBOLS, 0, symbols, out / "symbols.ttf")
     cut(HAN, 0, covered(HAN) - noto - symbols - PRIVATE, out / "han-rest.ttf")

@@ -11,13 +11,17 @@
 #include "base/text.h"
 #include "document/glyph.h"
 
+#define REST_ROW(part)                                                                             \
+    {                                                                                              \
+        FONT_REST_FILE(part), 1                                                                    \
+    }
 /* In the order in which a character is looked for; those of tier 0 are opened at once. */
 static const struct font_file {
     const char *name;
     unsigned    tier;
 } files[] = {
-    {"serif.otf", 0},      {"serif-bold.otf", 0}, {"mono.ttf", 0},
-    {"serif-rest.otf", 1}, {"symbols.ttf", 1},    {"han-rest.ttf", 2},
+    {"serif.otf", 0},          {"serif-bold.otf", 0}, {"mono.ttf", 0},
+    FONT_REST_PARTS(REST_ROW), {"symbols.ttf", 1},    {"han-rest.ttf", 2},
 };
 enum { TIERS = 3 };
 

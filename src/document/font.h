@@ -4,6 +4,9 @@
 #include "base/buf.h"
 
 enum { FONT_PATH_MAX = 1024 };
+/* The rare characters of the text's face, in parts: cairo copies all of a file for one name. */
+#define FONT_REST_PARTS(X)   X(0), X(1), X(2), X(3), X(4), X(5), X(6), X(7), X(8), X(9)
+#define FONT_REST_FILE(part) "serif-rest-" #part ".otf"
 
 struct fonts;
 struct glyphs;

@@ -19,18 +19,23 @@ enum {
 
 /* Those of forms are small and have what nearly every paper needs: a page's cost follows the size
  * of the files that it touches. */
-enum { FORM, FORM_BOLD, FORM_HEI, SONG, SONG_BOLD, HEI, SONG_REST, SYMBOLS, HAN_REST, FONTS };
-static const char *const files[FONTS] = {
-    [FORM] = "form.otf",       [FORM_BOLD] = "form-bold.otf",  [FORM_HEI] = "form-sans.otf",
-    [SONG] = "serif.otf",      [SONG_BOLD] = "serif-bold.otf", [HEI] = "sans.otf",
-    [SYMBOLS] = "symbols.ttf", [SONG_REST] = "serif-rest.otf", [HAN_REST] = "han-rest.ttf"};
+enum { FORM, FORM_BOLD, FORM_HEI, SONG, SONG_BOLD, HEI, RARE };
+static const char *const files[] = {[FORM] = "form.otf",
+                                    [FORM_BOLD] = "form-bold.otf",
+                                    [FORM_HEI] = "form-sans.otf",
+                                    [SONG] = "serif.otf",
+                                    [SONG_BOLD] = "serif-bold.otf",
+                                    [HEI] = "sans.otf",
+                                    [RARE] = FONT_REST_PARTS(FONT_REST_FILE),
+                                    "symbols.ttf",
+                                    "han-rest.ttf"};
+enum { FONTS = COUNT_OF(files), SYMBOLS = FONTS - 2 };
 
-/* In the order in which a character is looked for. */
-enum { ORDER_MAX = 7 };
-static const uint16_t order[TYPEFACES][ORDER_MAX] = {
-    [TYPEFACE_SONG] = {FORM, SONG, SONG_REST, SYMBOLS, HAN_REST},
-    [TYPEFACE_SONG_BOLD] = {FORM_BOLD, SONG_BOLD, FORM, SONG, SONG_REST, SYMBOLS, HAN_REST},
-    [TYPEFACE_HEI] = {FORM_HEI, HEI, FORM, SONG, SONG_REST, SYMBOLS, HAN_REST}};
+/* In the order in which a character is looked for; RARE stands for all from there on. */
+static const uint16_t order[TYPEFACES][5] = {
+    [TYPEFACE_SONG] = {FORM, SONG, RARE},
+    [TYPEFACE_SONG_BOLD] = {FORM_BOLD, SONG_BOLD, FORM, SONG, RARE},
+    [TYPEFACE_HEI] = {FORM_HEI, HEI, FORM, SONG, RARE}};
 
 struct glyphs {
     char                 folder[FONT_PATH_MAX];
@@ -110,7 +115,9 @@ static struct glyph look_up(struct glyphs *g, enum typeface face, uint32_t rune)
     struct glyph found = {.is_known = true};
     if (text_is_hidden_rune(rune)) return found;
     bool has = rune == WHITE_SQUARE && ask_font(g, SYMBOLS, BALLOT_BOX, &found);
-    for (size_t i = 0; i < ORDER_MAX && !has; i++) has = ask_font(g, order[face][i], rune, &found);
+    for (const uint16_t *font = order[face]; *font != RARE && !has; font++)
+        has = ask_font(g, *font, rune, &found);
+    for (uint16_t font = RARE; font < FONTS && !has; font++) has = ask_font(g, font, rune, &found);
     return found;
 }
 
