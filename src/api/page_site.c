@@ -9,6 +9,7 @@
 #include "host/error_text.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_text.h"
 #include "litigation/working_day.h"
 
 /* --- answers ---------------------------------------------------------------------------------- */
@@ -16,14 +17,10 @@
 enum gz_err page_write_json(struct http_reply *reply, int status, const json_t *answer)
 {
     DEFER(json_unref) json_t *none = json_object();
-    const json_t             *j = answer == NULL ? none : answer;
-    const size_t              n = json_dumpb(j, NULL, 0, JSON_COMPACT);
-    if (n == 0) return GZ_MEMORY;
+    reply->body.n = 0;
+    TRY(json_add_text(answer == NULL ? none : answer, &reply->body));
     reply->status = status;
     reply->content_type = status < 400 ? "application/json" : "application/problem+json";
-    reply->body.n = 0;
-    TRY(buf_reserve(&reply->body, n));
-    reply->body.n = json_dumpb(j, (char *)reply->body.p, n, JSON_COMPACT);
     return GZ_OK;
 }
 

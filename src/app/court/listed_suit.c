@@ -14,6 +14,7 @@
 #include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_text.h"
 #include "litigation/court_correction.h"
 #include "store/court/compared_suit.h"
 
@@ -27,16 +28,6 @@ void suit_lister_fini(struct suit_lister *l)
     wiped_buf_fini(&l->text);
 }
 
-static int add_dumped(const char *piece, size_t n, void *out)
-{
-    return buf_add(out, (struct bytes){(const uint8_t *)piece, n}) == GZ_OK ? 0 : -1;
-}
-
-static enum gz_err add_json(const json_t *j, struct buf *out)
-{
-    return json_dump_callback(j, add_dumped, out, JSON_COMPACT) == 0 ? GZ_OK : GZ_MEMORY;
-}
-
 /* The day stands for the rules of receiving too. */
 enum gz_err suit_lister_begin(struct suit_lister *l, struct bytes court)
 {
@@ -46,7 +37,7 @@ enum gz_err suit_lister_begin(struct suit_lister *l, struct bytes court)
     l->shared.n = 0;
     TRY(buf_add_str(&l->shared, date_encode(date_in_beijing(l->desk.now), day)));
     TRY(unfiled_cases_list(l->desk.db, court, &cases));
-    return add_json(cases, &l->shared);
+    return json_add_text(cases, &l->shared);
 }
 
 struct unsealed_suit {
@@ -225,7 +216,7 @@ static enum gz_err make_entry(struct suit_lister *l, const struct unsealed_suit 
     DEFER(json_unref) json_t *entry = entry_of(l, s, points);
     if (json_object_set_new(entry, "is_compared", json_boolean(compared != NULL)) != 0)
         return GZ_MEMORY;
-    return add_json(entry, out);
+    return json_add_text(entry, out);
 }
 
 /* Into l->text. Its hints can change while the suit itself does not: with the day, the cases that
