@@ -14,7 +14,9 @@ struct voucher_record {
     struct bytes          corrected_name, corrected_label; /* of a correction: which field */
     struct bytes          source, event;                   /* who has sent it, under which number */
     bool                  is_unpublished;
-    uint64_t              seq, index;
+    uint64_t              seq, index; /* seq: in the loan */
+    int64_t               matter_id;  /* of its entry, as the next: a loan may have several */
+    uint64_t              entry_seq;
     uint64_t              note; /* records with the same number are of one loan note; 0: of none */
     size_t                fields_n;
     struct voucher_field *fields;

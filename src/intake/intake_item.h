@@ -78,12 +78,16 @@ struct intake_record {
     struct hash fingerprint;
     int64_t     received_ms;
 };
+/* What its sender should look at in the contract number of an item that is recorded. */
+struct loan_doubts {
+    bool is_other_typing; /* its loan is known by the same number, typed otherwise */
+    bool is_alike;        /* no contract has it, but one has a number that is alike */
+};
 struct intake_answer {
     enum intake_result   result;
     int64_t              record_id; /* the new record, or the one that was there; 0: none */
     struct intake_record record;    /* of INTAKE_ACCEPTED */
-    /* Of INTAKE_ACCEPTED: its loan is known by its number in another typing. */
-    bool                 is_other_number;
+    struct loan_doubts   doubts;    /* likewise */
     const char          *code; /* of a conflict or refusal: stable (conflict, corrects, consent) */
     char                 hint[INTAKE_HINT_SIZE]; /* what to do, in Chinese, never personal */
 };

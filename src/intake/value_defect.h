@@ -33,6 +33,8 @@
     X(NAME_BLANKS, "name_blanks", "姓名中间有空格，已按原样登记，请与证件核对")                    \
     X(LOAN_NUMBER, "loan_number",                                                                  \
       "与已登记的编号只差全角、大小写或横线，已归入那笔贷款，请核对")                              \
+    X(LOAN_ALIKE, "loan_alike",                                                                    \
+      "与另一份合同的编号只差开头的 0 或分隔符，没有归入那笔贷款，请核对")                         \
     X(LOST_CHARACTER, "lost_character",                                                            \
       "生僻字在导出时丢失，成了问号、方框或系统自造的字：请从原系统重新导出")                      \
     X(LOST_PERHAPS, "lost_character", "含连续的问号，可能是导出时丢失的字：请与原文核对")          \

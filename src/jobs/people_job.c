@@ -2,9 +2,9 @@
 
 #include <stdlib.h>
 
+#include "app/loan/join_matters.h"
 #include "app/loan/loan_people.h"
 #include "app/loan/loan_reach.h"
-#include "app/record/loan_number.h"
 #include "host/host.h"
 #include "host/worker.h"
 
@@ -23,7 +23,7 @@ static int64_t run_round(void *ctx)
 {
     struct people_job *j = ctx;
     bool               did = false, did_branches = false;
-    enum gz_err        e = loan_number_catch_up(j->bank, j->db, &did);
+    enum gz_err        e = join_matters_next(j->bank, j->db, &did);
     if (e == GZ_OK && !did) e = loan_people_index(j->bank, j->db, &did);
     if (e == GZ_OK) e = loan_branches_catch_up(j->bank, j->db, &did_branches);
     if (e == GZ_OK) return did || did_branches ? PAUSE_MS : LOOK_MS;

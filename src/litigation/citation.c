@@ -6,13 +6,29 @@
 #define CLOSING BYTES_LIT(" 条")
 #define BETWEEN BYTES_LIT("、")
 
+enum { PLACES_ROOM = 600 }; /* bytes that evidence numbers leave for the places */
+
+/* Those of other matters, which have no place in the paper's. */
+static enum gz_err encode_others(const struct cited *list, size_t n, size_t full, struct buf *out)
+{
+    for (size_t i = 0; i < n && out->n + PLACES_ROOM <= full; i++) {
+        if (list[i].seq != 0) continue;
+        TRY(buf_add(out, list[i].id));
+        TRY(buf_add(out, BETWEEN));
+    }
+    return GZ_OK;
+}
+
 static enum gz_err encode_places(const struct cited *list, size_t n, struct buf *out)
 {
     const size_t full = out->n + CITATION_SIZE_MAX - 2 * TEXT_U64_SIZE - BETWEEN.n - CLOSING.n;
+    TRY(encode_others(list, n, full, out));
     TRY(buf_add(out, OPENING));
+    const size_t begin = out->n;
     for (size_t first = 0, last = 0; first < n && out->n <= full; first = ++last) {
+        if (list[first].seq == 0) continue;
         while (last + 1 < n && list[last + 1].seq == list[last].seq + 1) last++;
-        if (first > 0) TRY(buf_add(out, BETWEEN));
+        if (out->n > begin) TRY(buf_add(out, BETWEEN));
         TRY(buf_addf(out, "%llu", (unsigned long long)list[first].seq));
         if (last > first) TRY(buf_addf(out, "-%llu", (unsigned long long)list[last].seq));
     }
@@ -50,11 +66,10 @@ static bool range_holds(struct bytes range, uint64_t seq)
 
 bool citation_names(struct bytes text, struct cited record)
 {
-    const bool is_by_place = bytes_starts(text, OPENING) && text.n >= OPENING.n + CLOSING.n;
-    if (is_by_place) text = bytes_slice(text, OPENING.n, text.n - CLOSING.n);
-    while (text.n > 0) {
-        const struct bytes part = take_cited_part(&text);
-        if (is_by_place ? range_holds(part, record.seq) : bytes_eq(part, record.id)) return true;
-    }
+    while (text.n > 0 && !bytes_starts(text, OPENING))
+        if (bytes_eq(take_cited_part(&text), record.id)) return true;
+    if (record.seq == 0 || text.n < OPENING.n + CLOSING.n) return false;
+    for (text = bytes_slice(text, OPENING.n, text.n - CLOSING.n); text.n > 0;)
+        if (range_holds(take_cited_part(&text), record.seq)) return true;
     return false;
 }

@@ -1,7 +1,7 @@
 /* How a paper made for the suit names the records beneath it: the field `records` of its own record
  * (kind case.exhibit), which is fixed with it. A few stand there by their evidence numbers, with 、
- * between. More than fit stand by their places in the paper's matter: "本事项第 3-200、202 条".
- * Pure. */
+ * between. More than fit stand by their places in the paper's matter: "本事项第 3-200、202 条",
+ * behind the evidence numbers of those that another matter of the loan has. Pure. */
 #pragma once
 #include "base/buf.h"
 
@@ -12,9 +12,10 @@ enum {
 
 struct cited {
     struct bytes id;
-    uint64_t     seq;
+    uint64_t     seq; /* in the paper's matter; 0: it is of another */
 };
-/* Appends the text. list: by rising seq. What CITATION_SIZE_MAX does not hold is left out. */
+/* Appends the text. list: as they were recorded. What CITATION_SIZE_MAX does not hold is left out.
+ */
 enum gz_err citation_encode(const struct cited *list, size_t n, struct buf *out);
-/* Does the text name this record of the paper's matter? A text of no known form names none. */
+/* Does the text name this record? A text of no known form names none. */
 bool        citation_names(struct bytes text, struct cited record);

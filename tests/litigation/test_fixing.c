@@ -105,12 +105,30 @@ static void many_records_are_cited_by_place(void **state)
     assert_false(citation_names(buf_bytes(&cut), list[COUNT_OF(list) - 1]));
 }
 
+/* A loan that an earlier version has parted: the second and third are of another matter. */
+static void records_of_other_matters_are_cited_by_number(void **state)
+{
+    static struct cited        list[CITATION_IDS_MAX + 3];
+    DEFER(buf_fini) struct buf text = {0};
+    (void)state;
+    for (size_t i = 3; i < COUNT_OF(list); i++) list[i].seq = i - 1;
+    list[0].seq = 1;
+    list[1].id = BYTES_LIT("a-1");
+    list[2].id = BYTES_LIT("b-2");
+    assert_ok(citation_encode(list, COUNT_OF(list), &text));
+    assert_true(bytes_eq(buf_bytes(&text), BYTES_LIT("a-1、b-2、本事项第 1、2-101 条")));
+    for (size_t i = 0; i < COUNT_OF(list); i++)
+        assert_true(citation_names(buf_bytes(&text), list[i]));
+    assert_false(citation_names(buf_bytes(&text), (struct cited){BYTES_LIT("c-3"), 0}));
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_words_are_those_of_the_vectors),
         cmocka_unit_test(a_paper_is_as_late_as_its_latest_record),
         cmocka_unit_test(few_records_are_cited_by_number),
+        cmocka_unit_test(records_of_other_matters_are_cited_by_number),
         cmocka_unit_test(many_records_are_cited_by_place),
     };
     assert(argc > 1);

@@ -51,16 +51,21 @@ enum gz_err evidence_add_time(const char *name, int64_t ms, struct buf *out)
     return add_moment(name, t, out);
 }
 
+static struct intake_defect notice_of_number(enum cell_defect what)
+{
+    return (struct intake_defect){.column = BYTES_LIT("/matter"),
+                                  .code = cell_defect_code(what),
+                                  .hint = cell_defect_hint(what)};
+}
+
 /* What the sender should look at, though it is recorded. */
 static enum gz_err add_notices(const struct intake_request *r, struct buf *out)
 {
-    struct intake_defect all[INTAKE_NOTICES_MAX + 1];
+    struct intake_defect all[INTAKE_NOTICES_MAX + 2];
     size_t               n = r->item->notices_n;
     if (n > 0) memcpy(all, r->item->notices, n * sizeof all[0]);
-    if (r->answer.is_other_number)
-        all[n++] = (struct intake_defect){.column = BYTES_LIT("/matter"),
-                                          .code = cell_defect_code(CELL_LOAN_NUMBER),
-                                          .hint = cell_defect_hint(CELL_LOAN_NUMBER)};
+    if (r->answer.doubts.is_other_typing) all[n++] = notice_of_number(CELL_LOAN_NUMBER);
+    if (r->answer.doubts.is_alike) all[n++] = notice_of_number(CELL_LOAN_ALIKE);
     if (r->answer.result != INTAKE_ACCEPTED || n == 0) return GZ_OK;
     TRY(buf_add_str(out, ",\"notices\":"));
     return problem_add_errors(all, n, out);

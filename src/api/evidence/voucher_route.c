@@ -33,8 +33,8 @@ static enum gz_err add(void *ctx, const struct issued_row *row)
         r->kind, "kind_label", text_of(row->kind_label), "fingerprint", fingerprint, "corrects",
         text_of(row->corrects), "corrected_by", row->found->corrected_by, "corrected_name",
         text_of(row->corrected_name), "corrected_label", text_of(row->corrected_label), "seq",
-        (json_int_t)r->seq, "index", (json_int_t)r->index, "note", (json_int_t)row->note, "fields",
-        fields_json(row));
+        (json_int_t)row->seq, "index", (json_int_t)r->index, "note", (json_int_t)row->note,
+        "fields", fields_json(row));
     return json_array_append_new(records, o) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

@@ -1,6 +1,7 @@
 /* GET home: what this person has at the bank, and which suits were served on him. */
 #include "api/people/phone_operations.h"
 #include "app/loan/loan_claim.h"
+#include "app/loan/loan_stranger.h"
 #include "app/loan/my_loan.h"
 #include "base/beijing.h"
 #include "host/host.h"
@@ -29,7 +30,7 @@ static struct bytes debtor_of(const struct loan_facts *f)
 {
     for (size_t i = 0; i < f->rows.records_n; i++) {
         struct loan_person p;
-        if (!loan_person_of(f, &f->rows.records[i], &p)) continue;
+        if (!loan_person_of(f, &f->rows.records[i], &p) || loan_stranger_is(f, p.party)) continue;
         if (p.role == PERSON_BORROWER || p.role == PERSON_OWNER)
             return loan_fact(f, p.party, "name");
     }
@@ -89,6 +90,10 @@ static enum gz_err add_loan(struct home *h, const uint8_t person[PERSON_HASH_SIZ
     TRY(matter_get_id(h->s->db, matter_id, &m));
     TRY(loan_facts_read(h->s->bank, h->s->db, false, bytes_str(m.handle), &f, &why));
     if (!loan_person_find(h->s->bank, &f, person, &me)) return GZ_OK; /* corrected since */
+    if (loan_stranger_is_among(&f)) { /* its figures may be another's; a suit is his once served */
+        h->unread++;
+        return add_suit(h, &f, &me, &p);
+    }
     TRY(my_loan_read(&f, h->today, &loan));
     json_t *row = loan_json(h, &loan, phone_role_name(me.role), debtor_json(&f, &me));
     if (json_array_append_new(h->loans, row) != 0) return GZ_MEMORY;

@@ -73,9 +73,9 @@ static bool is_cited(const struct entry *paper, struct bytes citation,
                      const struct gate_certificate *record)
 {
     const struct entry *e = &record->report.entry;
+    const uint64_t      seq = bytes_eq(e->matter, paper->matter) ? e->seq : 0;
     return gate_result_proves(record->result) && bytes_eq(e->org, paper->org) &&
-           bytes_eq(e->matter, paper->matter) &&
-           citation_names(citation, (struct cited){e->id, e->seq});
+           citation_names(citation, (struct cited){e->id, seq});
 }
 
 static const json_t *find_record(const json_t *records, const char *member, const json_t *value)

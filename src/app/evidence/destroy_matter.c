@@ -5,10 +5,12 @@
 #include <unistd.h>
 
 #include "app/evidence/destroy_finish.h"
+#include "app/loan/join_matters.h"
 #include "host/host.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/erasure.h"
 #include "store/evidence/hold.h"
+#include "store/evidence/joined_matter.h"
 #include "store/evidence/matter.h"
 #include "store/evidence/record.h"
 #include "store/evidence/search.h"
@@ -24,7 +26,7 @@ struct job {
     struct buf           wire;  /* as it was signed */
     struct note          note;
     struct destroy_order order;
-    struct matter        matter;
+    struct matter        matter; /* the head of the loan */
     struct buf           memory, who;
     struct buf          *why;
 };
@@ -75,6 +77,7 @@ static enum gz_err find_matter(struct job *j)
         e = record_get(j->db, j->order.record, &r);
         id = r.matter_id;
     } else e = search_matter(j->db, j->order.matter, &id);
+    if (e == GZ_OK) e = joined_matter_loan(j->db, id, &id);
     if (e == GZ_OK) e = matter_get_id(j->db, id, &j->matter);
     if (e == GZ_MISSING) return refuse(j, e, "没有指令所指的贷款或存证");
     TRY(e);
@@ -118,7 +121,7 @@ static enum gz_err check_retention(struct job *j)
     const int64_t    stated = date_to_days(j->order.retention_until);
     do {
         t.n = 0;
-        TRY(search_by_matter(j->db, j->matter.id, t.last_id, note_record, &t));
+        TRY(search_by_loan(j->db, j->matter.id, t.last_id, note_record, &t));
     } while (t.n == SEARCH_PAGE);
     if (t.is_unknown)
         return refuse(j, GZ_CONFLICT, "其中有的记录类别已不在类别目录中，期限无从核对");
@@ -145,22 +148,32 @@ static enum gz_err check_holds(struct job *j)
 
 /* --- ordering --------------------------------------------------------------------------------- */
 
-static enum gz_err store_order(struct job *j)
+static enum gz_err store_order(struct job *j, int64_t matter_id)
 {
     DEFER(erasure_fini)
-    struct erasure             e = {.matter_id = j->matter.id, .ordered_ms = milliseconds(j->now)};
+    struct erasure             e = {.matter_id = matter_id, .ordered_ms = milliseconds(j->now)};
     DEFER(buf_fini) struct buf detail = {0};
+    struct matter              m;
+    TRY(matter_get_id(j->db, matter_id, &m));
     TRY(buf_add(&e.order, buf_bytes(&j->wire)));
     TRY(buf_add(&detail, j->order.reason));
     TRY(buf_add_str(&detail, "; "));
     TRY(buf_add(&detail, j->order.ground));
     const struct audit a = {.at_ms = e.ordered_ms,
                             .action = BYTES_LIT("destroy_ordered"),
-                            .matter = bytes_str(j->matter.handle),
+                            .matter = bytes_str(m.handle),
                             .who = buf_bytes(&j->who),
                             .detail = buf_bytes(&detail)};
     TRY(erasure_add(j->db, &e));
     return audit_add(j->db, &a);
+}
+
+static enum gz_err store_orders(struct job *j)
+{
+    enum gz_err e;
+    for (int64_t id = 0; (e = joined_matter_next(j->db, j->matter.id, &id)) == GZ_OK;)
+        TRY(store_order(j, id));
+    return e == GZ_MISSING ? GZ_OK : e;
 }
 
 /* In one transaction: a hold that another process adds comes before it and counts, or is refused.
@@ -172,7 +185,7 @@ static enum gz_err decide(struct job *j)
     open = j->db;
     TRY(check_holds(j));
     TRY(check_retention(j));
-    TRY(store_order(j));
+    TRY(store_orders(j));
     open = NULL;
     return db_commit(j->db);
 }
@@ -211,6 +224,7 @@ enum gz_err destroy_matter(const struct bank *bank, struct db *db, const struct 
     DEFER(job_fini)
     struct job j = {.bank = bank, .db = db, .now = now, .given = order, .why = why};
     TRY(read_order(&j, operators, operators_n));
+    TRY(join_matters_all(bank, db));
     if (key_gate_be_alone(bank->gate, LENT_WAIT_MS) != GZ_OK)
         return refuse(&j, GZ_BUSY, "有原件正在传出：请稍后再试");
     DEFER(key_gate_reopen) struct key_gate *gate = bank->gate;

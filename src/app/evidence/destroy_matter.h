@@ -1,6 +1,6 @@
-/* Destroy the keys of a matter, so that nothing of it can be read any more, in no backup either: a
- * new master key is made for each vault, every other key is wrapped under it, and the old master
- * keys are destroyed. What was published stays provable. */
+/* Destroy the keys of all matters of a loan, so that nothing of it can be read any more, in no
+ * backup either: a new master key is made for each vault, every other key is wrapped under it, and
+ * the old master keys are destroyed. What was published stays provable. */
 #pragma once
 #include "app/bank.h"
 #include "app/evidence/destroy_order.h"

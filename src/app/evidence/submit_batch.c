@@ -102,13 +102,14 @@ static struct bytes header_of_number(const struct mapping *m)
 }
 
 /* Nobody has to find out later why a repayment stands where it does. */
-static enum gz_err notice_number(struct job *j, const struct intake_item *item)
+static enum gz_err notice_number(struct job *j, const struct intake_item *item,
+                                 enum cell_defect what)
 {
     struct intake_defect n = {.line = item->line,
                               .column = header_of_number(j->mapping),
                               .field = j->mapping->kind->fields[j->mapping->matter_field].name,
-                              .code = cell_defect_code(CELL_LOAN_NUMBER),
-                              .hint = cell_defect_hint(CELL_LOAN_NUMBER)};
+                              .code = cell_defect_code(what),
+                              .hint = cell_defect_hint(what)};
     return notice_one(j, item, &n);
 }
 
@@ -126,7 +127,8 @@ static enum gz_err take_row(struct job *j, struct pipeline_row *row)
     if (answer.result == INTAKE_ACCEPTED || answer.result == INTAKE_REPEATED)
         TRY(batch_reading_add(&j->reading, item));
     if (answer.result == INTAKE_ACCEPTED) TRY(notice_row(j, item));
-    if (answer.is_other_number) TRY(notice_number(j, item));
+    if (answer.doubts.is_other_typing) TRY(notice_number(j, item, CELL_LOAN_NUMBER));
+    if (answer.doubts.is_alike) TRY(notice_number(j, item, CELL_LOAN_ALIKE));
     return answer.code != NULL ? answer_item(j, item, &answer) : GZ_OK;
 }
 

@@ -4,11 +4,13 @@
 #include <string.h>
 
 #include "app/record/correction_target.h"
+#include "app/record/loan_number.h"
 #include "app/record/record_parts.h"
 #include "base/folded_number.h"
 #include "base/wiped_buf.h"
 #include "intake/field_value.h"
 #include "intake/masked_text.h"
+#include "store/evidence/joined_matter.h"
 
 enum { MEMORY_PER_BYTE = 4, MEMORY_LEAST = 64 * 1024, ENTRY_MEMORY = 4 * ENTRY_SIZE_MAX };
 
@@ -29,8 +31,11 @@ struct issuing {
     const char                **why;
     size_t                      rows, notes_n;
     struct hash                 notes[VOUCHER_NOTES_MAX]; /* of the number of each */
-    bool                        has_keys;
-    struct matter_keys         *keys; /* all rows are of one matter */
+    uint64_t                    seq;                      /* of the last record, in the loan */
+    int64_t                     alone_id;   /* not 0: the records of this matter alone count */
+    bool                        has_source; /* the one that is asked for has sent any */
+    int64_t                     keys_id;    /* the matter whose keys are open; 0: none */
+    struct matter_keys         *keys;
 };
 /* A row being opened. */
 struct row {
@@ -133,11 +138,11 @@ static enum gz_err add_part(struct issuing *x, const struct kind *kind, struct b
 static enum gz_err open_keys(struct issuing *x, int64_t matter_id)
 {
     struct matter m;
-    if (x->has_keys) return GZ_OK;
+    if (x->keys_id == matter_id) return GZ_OK;
     const enum gz_err e = matter_get_id(x->db, matter_id, &m);
     TRY(e == GZ_MISSING ? GZ_CORRUPT : e);
     TRY(matter_keys_get(x->bank, x->db, &m, x->keys));
-    x->has_keys = true;
+    x->keys_id = matter_id;
     return GZ_OK;
 }
 
@@ -199,21 +204,15 @@ static bool is_wanted(const struct voucher_query *q, const char *kind)
     return false;
 }
 
-static enum gz_err note_matter(struct issuing *x, const char *matter)
-{
-    if (x->out->matter[0] == 0) memcpy(x->out->matter, matter, sizeof x->out->matter);
-    return strcmp(x->out->matter, matter) == 0
-               ? GZ_OK
-               : refuse(x, GZ_CONFLICT, "多个来源系统都有这个合同编号：请用 --source 指明来源");
-}
-
 static enum gz_err take(void *ctx, const struct found_record *f)
 {
     struct issuing             *x = ctx;
     DEFER(row_free) struct row *r = NULL;
-    TRY(note_matter(x, f->matter));
+    if (x->alone_id != 0 && f->record->matter_id != x->alone_id) return GZ_OK;
+    x->seq++;
+    x->has_source |= bytes_eq(x->q->source, bytes_str(f->origin.source));
     if (!x->q->every_kind && !is_wanted(x->q, f->record->kind)) return GZ_OK;
-    if (x->q->until_seq != 0 && f->record->seq > x->q->until_seq) return GZ_OK;
+    if (x->q->until_seq != 0 && x->seq > x->q->until_seq) return GZ_OK;
     if (x->rows++ == VOUCHER_RECORDS_MAX) return refuse(x, GZ_LIMIT, too_many_records);
     const bool is_unpublished =
         x->q->until_seq == 0 && (!f->record->has_index || f->record->index >= x->out->log_size);
@@ -222,6 +221,7 @@ static enum gz_err take(void *ctx, const struct found_record *f)
     r = calloc(1, sizeof *r);
     if (r == NULL) return GZ_MEMORY;
     r->row.found = f;
+    r->row.seq = x->seq;
     r->row.is_unpublished = is_unpublished;
     const enum gz_err e = open_row(x, f->record, r);
     if (e == GZ_ERASED) return refuse(x, e, "这笔贷款的内容已依法销毁，不能再生成");
@@ -231,25 +231,41 @@ static enum gz_err take(void *ctx, const struct found_record *f)
     return x->visit(x->ctx, &r->row);
 }
 
+/* A seq from before the loan's matters were joined counts within the matter that is named. */
+static enum gz_err find_loan(struct issuing *x)
+{
+    const struct voucher_query *q = x->q;
+    struct joined_loan          loan;
+    struct matter               head;
+    int64_t                     id;
+    TRY(q->by_contract ? loan_number_search(x->bank, x->db, q->source, q->value, &id)
+                       : search_matter(x->db, q->value, &id));
+    TRY(joined_matter_get(x->db, id, &loan));
+    TRY(matter_get_id(x->db, loan.id, &head));
+    if (q->until_seq != 0 && q->until_seq < loan.joined_size) x->alone_id = id;
+    memcpy(x->out->matter, head.handle, sizeof head.handle);
+    x->out->loan_id = loan.id;
+    return GZ_OK;
+}
+
 enum gz_err issue_voucher(const struct bank *bank, struct db *db, const struct voucher_query *q,
                           voucher_visitor visit, void *ctx, struct voucher_summary *out,
                           const char **why)
 {
     struct log_status log = {0};
-    struct find_query find = {
-        .by = q->by_contract ? FIND_CONTRACT : FIND_MATTER, .value = q->value, .source = q->source};
     struct issuing x = {
         .bank = bank, .db = db, .q = q, .visit = visit, .ctx = ctx, .out = out, .why = why};
 
     DEFER(key_gate_leave) struct key_gate     *gate = key_gate_enter(bank->gate);
     DEFER(matter_keys_fini) struct matter_keys keys = {0}; /* wiped before the gate is left */
     x.keys = &keys;
-    find.kinds = q->kinds;
-    if (!q->is_contract_alone) log_service_status(bank->log, &log);
+    if (q->until_seq == 0) log_service_status(bank->log, &log);
     *out = (struct voucher_summary){.log_size = log.published_size};
     *why = "";
+    TRY(find_loan(&x));
+    struct find_query find = {.by = FIND_LOAN, .value = bytes_str(out->matter), .kinds = q->kinds};
     do {
         TRY(find_records(bank, db, &find, take, &x, &find.after));
     } while (find.after != 0);
-    return out->matter[0] == 0 ? GZ_MISSING : GZ_OK;
+    return q->by_contract && q->source.n > 0 && !x.has_source ? GZ_MISSING : GZ_OK;
 }

@@ -7,15 +7,16 @@
 enum { VOUCHER_RECORDS_MAX = 20000, VOUCHER_NOTES_MAX = 200, VOUCHER_FIELDS_MAX = 128 };
 
 struct voucher_query {
-    bool         by_contract; /* value is the bank's number of the loan, else the matter's handle */
+    bool         by_contract; /* value is the bank's number of the loan, else a matter's handle */
     struct bytes value;
-    struct bytes source;     /* of by_contract; empty: every source */
+    struct bytes source;     /* of by_contract: it must have sent a record; empty: any */
     bool         masked;     /* each value as its kind shows it to those who may not see it */
     bool         every_kind; /* all that is known of the loan, not only what vouchers show */
     bool         with_unpublished; /* those are visited too, and counted all the same */
-    /* Not 0: the loan as it stood with the record of this seq, published or not. */
+    /* Not 0: the loan as it stood with the record of this seq, published or not; the log is not
+     * asked. */
     uint64_t     until_seq;
-    bool is_contract_alone;   /* with corrections, and with an until_seq: the log is not asked */
+    bool         is_contract_alone; /* with corrections */
     const char *const *kinds; /* of every_kind, as in struct find_query */
 };
 struct issued_value {
@@ -25,6 +26,7 @@ struct issued_row {
     const struct found_record *found;
     struct bytes               kind_label;
     uint64_t                   note; /* rows of the same loan note have the same number; 0: none */
+    uint64_t                   seq;  /* in the loan; with `kinds`, among those */
     bool                       is_unpublished;
     size_t                     values_n;
     const struct issued_value *values; /* those that are no files */
@@ -36,11 +38,12 @@ struct issued_row {
 typedef enum gz_err (*voucher_visitor)(void *ctx, const struct issued_row *row);
 
 struct voucher_summary {
-    char     matter[ENTRY_MATTER_SIZE + 1];
+    char     matter[ENTRY_MATTER_SIZE + 1]; /* the loan's head, as the next */
+    int64_t  loan_id;
     uint64_t log_size, unpublished; /* unpublished: rows that were left out for that */
 };
-/* Visits the published rows in the order of intake. GZ_MISSING: no such loan; GZ_CONFLICT: several
- * sources have a loan of this number; GZ_LIMIT: too many rows; GZ_ERASED: destroyed by order;
+/* Visits the published rows of all sources and matters in the order of intake. GZ_MISSING: no such
+ * loan; GZ_LIMIT: too many rows; GZ_ERASED: destroyed by order;
  * GZ_CORRUPT: a row cannot be opened, or is not what its entry says. *why for all but the first. */
 enum gz_err issue_voucher(const struct bank *bank, struct db *db, const struct voucher_query *q,
                           voucher_visitor visit, void *ctx, struct voucher_summary *out,

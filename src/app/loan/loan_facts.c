@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "app/loan/issue_voucher.h"
+#include "app/loan/loan_stranger.h"
 #include "app/record/correction_target.h"
 #include "core/base64.h"
-#include "store/evidence/search.h"
 
 /* One allocation a record: itself, its fields, and behind them their texts. */
 struct loan_row {
@@ -17,9 +17,8 @@ struct loan_row {
 };
 
 struct facts_reading {
-    struct loan_facts *out;
-    struct loan_row  **end;
-    size_t             n;
+    struct loan_row **end;
+    size_t            n;
 };
 
 void loan_facts_fini(struct loan_facts *f)
@@ -75,7 +74,9 @@ static enum gz_err keep_row(void *ctx, const struct issued_row *row)
                                 .source = put_text(bytes_str(row->found->origin.source), &at),
                                 .event = put_text(bytes_str(row->found->origin.number), &at),
                                 .is_unpublished = row->is_unpublished,
-                                .seq = r->seq,
+                                .seq = row->seq,
+                                .matter_id = r->matter_id,
+                                .entry_seq = r->seq,
                                 .index = r->index,
                                 .note = row->note,
                                 .fields_n = row->values_n,
@@ -84,7 +85,6 @@ static enum gz_err keep_row(void *ctx, const struct issued_row *row)
         kept->fields[i] = (struct voucher_field){.name = put_text(row->values[i].name, &at),
                                                  .label = put_text(row->values[i].label, &at),
                                                  .text = put_text(row->values[i].text, &at)};
-    if (strcmp(r->kind, "loan.contract") == 0) x->out->source = kept->record.source;
     *x->end = kept;
     x->end = &kept->next;
     x->n++;
@@ -107,14 +107,16 @@ static enum gz_err read_facts(const struct bank *bank, struct db *db, const stru
                               struct loan_facts *out, const char **why)
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
-    struct facts_reading                     x = {.out = &f, .end = &f.list};
+    struct facts_reading                     x = {.end = &f.list};
     struct voucher_summary                   summary;
     const enum gz_err e = issue_voucher(bank, db, q, keep_row, &x, &summary, why);
     if (e == GZ_MISSING) *why = LOAN_IS_MISSING;
     TRY(e);
     TRY(list_rows(&f, x.n));
     memcpy(f.matter, summary.matter, sizeof f.matter);
-    TRY(search_matter(db, bytes_str(f.matter), &f.matter_id));
+    f.matter_id = summary.loan_id;
+    const struct voucher_record *contract = loan_fact_record(&f, "loan.contract", 0);
+    if (contract != NULL) f.source = contract->source;
     f.rows.organisation = bank->organisation;
     f.rows.origin = bank->origin;
     f.rows.matter = bytes_str(out->matter);
@@ -172,7 +174,12 @@ enum gz_err loan_facts_read_people(const struct bank *bank, struct db *db, struc
 const struct voucher_record *loan_fact_record(const struct loan_facts *f, const char *kind,
                                               uint64_t note)
 {
-    return voucher_find(&f->rows, kind, note);
+    if (strcmp(kind, "loan.contract") != 0) return voucher_find(&f->rows, kind, note);
+    for (size_t i = f->rows.records_n; i-- > 0;) {
+        const struct voucher_record *r = &f->rows.records[i];
+        if (record_holds(f, r, kind) && !loan_stranger_is(f, r)) return r;
+    }
+    return NULL;
 }
 
 /* --- values ----------------------------------------------------------------------------------- */

@@ -10,14 +10,14 @@
 struct loan_row;
 struct loan_facts {
     struct voucher   rows; /* records in the order of intake; form is of no matter */
-    char             matter[ENTRY_MATTER_SIZE + 1];
+    char             matter[ENTRY_MATTER_SIZE + 1]; /* the loan's head, as the next */
     int64_t          matter_id;
     struct bytes     source; /* of the contract: whose numbers the loan has */
     struct loan_row *list;   /* owns what rows point to */
 };
 void loan_facts_fini(struct loan_facts *f); /* for DEFER: wipes */
 
-/* by_contract: value is the bank's number of the loan, else the matter's handle. As issue_voucher;
+/* by_contract: value is the bank's number of the loan, else a matter's handle. As issue_voucher;
  * records that are not published yet are counted in rows.unpublished. */
 enum gz_err loan_facts_read(const struct bank *bank, struct db *db, bool by_contract,
                             struct bytes value, struct loan_facts *out, const char **why);
@@ -35,7 +35,8 @@ enum gz_err loan_facts_read_contract(const struct bank *bank, struct db *db, boo
 enum gz_err loan_facts_read_people(const struct bank *bank, struct db *db, struct bytes handle,
                                    struct loan_facts *out);
 
-/* The newest record of a kind of the loan, or of one note (0: any), that none replaces. */
+/* The newest record of a kind of the loan, or of one note (0: any), that none replaces. Of
+ * contracts one of the loan's own borrower (loan_stranger.h). */
 const struct voucher_record *loan_fact_record(const struct loan_facts *f, const char *kind,
                                               uint64_t note);
 /* Is it of this kind, and has no later one taken its place? One of which a value was corrected

@@ -4,6 +4,7 @@
 
 #include "app/record/lookup_hash.h"
 #include "host/host.h"
+#include "store/evidence/joined_matter.h"
 #include "store/evidence/matter.h"
 
 static const struct {
@@ -69,6 +70,7 @@ static enum gz_err store_people(const struct bank *bank, struct db *db, const st
     struct matter                 m;
     TRY(db_begin_early(db)); /* after a crash it is done again */
     open = db;
+    TRY(joined_matter_loan(db, matter_id, &matter_id)); /* it may have been joined since */
     TRY(matter_get_id(db, matter_id, &m));
     TRY(person_loan_remove(db, matter_id));
     if (!matter_is_erased(&m)) TRY(add_people(bank, db, f, matter_id));

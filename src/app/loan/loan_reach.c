@@ -1,6 +1,8 @@
 #include "app/loan/loan_reach.h"
 
 #include "app/loan/loan_facts.h"
+#include "app/loan/loan_stranger.h"
+#include "store/evidence/joined_matter.h"
 #include "store/evidence/matter.h"
 
 /* Of a longer name the end is kept, which is what names the branch. */
@@ -9,6 +11,18 @@ static void keep_name(struct bytes name, char out[LOAN_BRANCH_MAX + 1])
     if (name.n > LOAN_BRANCH_MAX) name = bytes_slice(name, name.n - LOAN_BRANCH_MAX, name.n);
     if (name.n > 0) memcpy(out, name.p, name.n);
     out[name.n] = 0;
+}
+
+/* Another source may send the contract without it, which does not open the loan to all. */
+static struct bytes newest_name(const struct loan_facts *f, const char *field)
+{
+    for (size_t i = f->rows.records_n; i-- > 0;) {
+        const struct voucher_record *r = &f->rows.records[i];
+        if (record_holds(f, r, "loan.contract") && loan_fact(f, r, field).n > 0 &&
+            !loan_stranger_is(f, r))
+            return loan_fact(f, r, field);
+    }
+    return (struct bytes){0};
 }
 
 /* What is wrong with a loan is told where all of it is read. */
@@ -21,17 +35,18 @@ static enum gz_err read_branch(const struct bank *bank, struct db *db, int64_t m
     if (e == GZ_OK && matter_is_erased(&m)) e = GZ_ERASED;
     if (e == GZ_OK) e = loan_facts_read_contract(bank, db, false, bytes_str(m.handle), &f);
     if (e != GZ_OK) return e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY ? e : GZ_MISSING;
-    const struct voucher_record *contract = loan_fact_record(&f, "loan.contract", 0);
-    keep_name(loan_fact(&f, contract, "lender"), out->lender);
-    keep_name(loan_fact(&f, contract, "sub_branch"), out->sub_branch);
+    keep_name(newest_name(&f, "lender"), out->lender);
+    keep_name(newest_name(&f, "sub_branch"), out->sub_branch);
     return GZ_OK;
 }
 
 enum gz_err loan_branch_of(const struct bank *bank, struct db *db, int64_t matter_id,
                            struct loan_branch *out)
 {
-    const enum gz_err e = loan_branch_get(db, matter_id, out);
-    return e == GZ_MISSING ? read_branch(bank, db, matter_id, out) : e;
+    int64_t loan_id;
+    TRY(joined_matter_loan(db, matter_id, &loan_id));
+    const enum gz_err e = loan_branch_get(db, loan_id, out);
+    return e == GZ_MISSING ? read_branch(bank, db, loan_id, out) : e;
 }
 
 bool loan_is_reached(const struct permit *p, const struct loan_branch *b)

@@ -11,3 +11,5 @@
  * such. */
 enum gz_err annotation_target(struct db *db, const struct intake_item *item, int64_t matter_id,
                               int64_t *about);
+/* Of whichever matter. GZ_MISSING also where the item is no note. */
+enum gz_err annotation_target_find(struct db *db, const struct intake_item *item, int64_t *about);

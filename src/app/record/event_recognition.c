@@ -169,7 +169,7 @@ static enum gz_err compare_event(const struct event_search *s, int64_t record_id
     DEFER(record_fini) struct record  old = {0};
     DEFER(retold_free) struct retold *again = NULL;
     *known = EVENT_IS_OTHER;
-    if (!s->matter->is_stored) return GZ_OK;
+    if (!s->matter->choice.is_stored) return GZ_OK;
     TRY(record_get_id(s->db, record_id, &old));
     if (old.matter_id != s->matter->matter.id) return GZ_OK;
     TRY(compare_content(s, s->item, &old, event, known));

@@ -8,6 +8,7 @@
 #include "core/base64.h"
 #include "store/evidence/annotation.h"
 #include "store/evidence/correction.h"
+#include "store/evidence/joined_matter.h"
 #include "store/evidence/matter.h"
 
 static const char *const words[] = {
@@ -19,6 +20,7 @@ static const char *const words[] = {
     [FIND_MATTER] = "matter",
     [FIND_FILE] = "file",
     [FIND_TIME] = "time",
+    [FIND_LOAN] = "loan",
 };
 
 enum gz_err find_by_of(const char *word, enum find_by *out)
@@ -89,6 +91,12 @@ static bool is_of_kinds(const char *const *kinds, const struct record *r)
     return kinds == NULL || *kinds != NULL;
 }
 
+static bool is_of_source(const struct find_query *q, const struct record_origin *origin)
+{
+    return q->by != FIND_CONTRACT || q->source.n == 0 ||
+           bytes_eq(q->source, bytes_str(origin->source));
+}
+
 static enum gz_err show(void *ctx, const struct record *r)
 {
     struct search      *s = ctx;
@@ -98,6 +106,7 @@ static enum gz_err show(void *ctx, const struct record *r)
     s->last = r->id;
     if (!is_of_kinds(s->q->kinds, r)) return GZ_OK;
     TRY(search_origin(s->db, r, &f.origin));
+    if (!is_of_source(s->q, &f.origin)) return GZ_OK;
     TRY(matter_get_id(s->db, r->matter_id, &m));
     memcpy(f.matter, m.handle, sizeof f.matter);
     f.is_erased = matter_is_erased(&m);
@@ -128,7 +137,9 @@ static enum gz_err by_matter(struct search *s)
     const enum gz_err e = search_matter(s->db, s->q->value, &id);
     if (e == GZ_MISSING) return GZ_OK;
     TRY(e);
-    return search_by_matter(s->db, id, s->q->after, show, s);
+    if (s->q->by == FIND_MATTER) return search_by_matter(s->db, id, s->q->after, show, s);
+    TRY(joined_matter_loan(s->db, id, &id));
+    return search_by_loan(s->db, id, s->q->after, show, s);
 }
 
 static enum gz_err by_file(struct search *s)
@@ -140,29 +151,24 @@ static enum gz_err by_file(struct search *s)
     return search_by_file(s->db, digest, s->q->after, show, s);
 }
 
-static enum gz_err of_contract(struct search *s, struct bytes source)
+static enum gz_err by_contract(struct search *s)
 {
-    struct matter     m;
-    const enum gz_err e = loan_number_search(s->bank, s->db, source, s->q->value, &m);
+    int64_t           id;
+    const enum gz_err e = loan_number_search(s->bank, s->db, s->q->source, s->q->value, &id);
     if (e == GZ_MISSING) return GZ_OK;
     TRY(e);
-    return search_by_matter(s->db, m.id, s->q->after, show, s);
-}
-
-static enum gz_err of_event(struct search *s, struct bytes source)
-{
-    return search_by_event(s->db, source, s->q->value, show, s);
+    return search_by_loan(s->db, id, s->q->after, show, s);
 }
 
 /* In the source that is named, or in each that anything was recorded of: whoever pushes names
  * sources that no mapping has. */
-static enum gz_err in_sources(struct search *s,
-                              enum gz_err (*of)(struct search *s, struct bytes source))
+static enum gz_err by_event(struct search *s)
 {
     char        source[EVENT_SOURCE_MAX + 1] = "";
     enum gz_err e;
-    if (s->q->source.n > 0) return of(s, s->q->source);
-    while ((e = search_next_source(s->db, source)) == GZ_OK) TRY(of(s, bytes_str(source)));
+    if (s->q->source.n > 0) return search_by_event(s->db, s->q->source, s->q->value, show, s);
+    while ((e = search_next_source(s->db, source)) == GZ_OK)
+        TRY(search_by_event(s->db, bytes_str(source), s->q->value, show, s));
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
@@ -173,8 +179,9 @@ static enum gz_err run(struct search *s)
     case FIND_ID: return search_by_uuid(s->db, s->q->value, show, s);
     case FIND_FINGERPRINT: return by_fingerprint(s);
     case FIND_INDEX: return by_index(s);
-    case FIND_EVENT: return in_sources(s, of_event);
-    case FIND_CONTRACT: return in_sources(s, of_contract);
+    case FIND_EVENT: return by_event(s);
+    case FIND_CONTRACT: return by_contract(s);
+    case FIND_LOAN:
     case FIND_MATTER: return by_matter(s);
     case FIND_FILE: return by_file(s);
     case FIND_TIME:

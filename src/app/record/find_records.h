@@ -10,15 +10,16 @@ enum find_by {
     FIND_FINGERPRINT, /* base64url */
     FIND_INDEX,       /* in the log */
     FIND_EVENT,       /* the source's event number */
-    FIND_CONTRACT,    /* what the source calls the loan */
+    FIND_CONTRACT,    /* the loan's number */
     FIND_MATTER,      /* its random handle */
     FIND_FILE,        /* SM3 of an original, lower-case hex */
-    FIND_TIME         /* received in from_ms to to_ms */
+    FIND_TIME,        /* received in from_ms to to_ms */
+    FIND_LOAN         /* the handle of any of its matters */
 };
 struct find_query {
     enum find_by by;
     struct bytes value;          /* not of FIND_TIME */
-    struct bytes source;         /* of EVENT, CONTRACT; empty: every source of the catalogue */
+    struct bytes source;         /* of EVENT, CONTRACT: what it has sent; empty: any */
     struct bytes kind;           /* of TIME; empty: every kind */
     int64_t      from_ms, to_ms; /* of TIME */
     int64_t      after;          /* the page behind this record id; 0: the first */
@@ -38,9 +39,10 @@ struct found_record {
 };
 typedef enum gz_err (*found_visitor)(void *ctx, const struct found_record *f);
 
-/* "id" "fingerprint" "index" "event" "contract" "matter" "file" "time". GZ_MALFORMED: none. */
+/* "id" "fingerprint" "index" "event" "contract" "matter" "file" "time" "loan". GZ_MALFORMED: none.
+ */
 enum gz_err find_by_of(const char *word, enum find_by *out);
-/* At most SEARCH_PAGE records for each source; *next: after of the next page, 0: there is none.
+/* At most SEARCH_PAGE records, which may be none; *next: after of the next page, 0: there is none.
  * GZ_MALFORMED: value has not its form. What is not there is not visited. */
 enum gz_err find_records(const struct bank *bank, struct db *db, const struct find_query *q,
                          found_visitor visit, void *ctx, int64_t *next);

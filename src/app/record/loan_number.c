@@ -3,111 +3,99 @@
 #include <string.h>
 
 #include "app/record/lookup_hash.h"
-#include "app/record/record_parts.h"
 #include "base/folded_number.h"
-#include "base/wiped_buf.h"
-#include "intake/masked_text.h"
+#include "intake/kind_file.h"
+#include "store/evidence/joined_matter.h"
 #include "store/evidence/search.h"
 
-enum { CATCH_UP_LOT = 32, ARENA_ROOM = 1024 };
-
-enum gz_err loan_number_of(const struct bank *bank, struct bytes source, struct bytes number,
-                           struct loan_number *out)
+bool loan_number_concerns(const struct kind *kind)
 {
-    DEFER(buf_fini) struct buf folded = {0};
-    out->is_folded = folded_number_is(number);
-    TRY(lookup_hash_matter(bank, source, number, out->typed));
-    memcpy(out->folded, out->typed, HASH_SIZE);
-    if (out->is_folded) return GZ_OK;
-    TRY(folded_number_add(number, &folded));
-    if (folded.n == 0) return GZ_OK; /* nothing but marks */
-    return lookup_hash_matter(bank, source, buf_bytes(&folded), out->folded);
+    return kind->basis != BASIS_NONE || kind_find(kind, BYTES_LIT("contract_no")) < kind->fields_n;
 }
 
-enum gz_err loan_number_find(struct db *db, const struct loan_number *n, struct matter *out)
+/* A number of nothing but marks stays as it is. */
+static enum gz_err fold_number(struct bytes number, struct buf *out)
 {
-    enum gz_err e = matter_get(db, n->typed, out);
-    if (e == GZ_MISSING && !n->is_folded) e = matter_get(db, n->folded, out);
-    return e == GZ_MISSING ? matter_get_folded(db, n->folded, out) : e;
+    TRY(folded_number_add(number, out));
+    return out->n > 0 ? GZ_OK : buf_add(out, number);
 }
 
-enum gz_err loan_number_keep(struct db *db, const struct loan_number *n, const struct matter *m)
+/* Nearly all numbers are typed as they are compared, which saves a hash. */
+static int64_t hash_front(const struct bank *bank, struct bytes text, struct bytes folded,
+                          const struct loan_name *name)
 {
-    const bool is_own = memcmp(n->typed, m->reference, HASH_SIZE) == 0;
-    return n->is_folded || !is_own ? GZ_OK : matter_name(db, n->folded, m->id);
+    uint8_t hash[HASH_SIZE];
+    if (bytes_eq(text, folded)) return (int64_t)read_be64(name->folded);
+    lookup_hash_loan(bank, text, hash);
+    return (int64_t)read_be64(hash);
 }
 
-enum gz_err loan_number_search(const struct bank *bank, struct db *db, struct bytes source,
-                               struct bytes number, struct matter *out)
+enum gz_err loan_number_hash(const struct bank *bank, struct bytes number, struct loan_name *out)
 {
-    struct loan_number n;
-    TRY(loan_number_of(bank, source, number, &n));
-    return loan_number_find(db, &n, out);
-}
-
-/* --- loans of earlier versions ---------------------------------------------------------------- */
-
-/* Empty: the record does not say it, or cannot be read any more. */
-static enum gz_err read_number(const struct record_parts *parts, struct buf *out)
-{
-    DEFER(wiped_buf_fini) struct buf memory = {0};
-    for (size_t i = 0; i < SIDES; i++) {
-        struct bytes lines = buf_bytes(&parts->plain[i]), line;
-        memory.n = 0;
-        TRY(buf_reserve(&memory, 4 * lines.n + ARENA_ROOM));
-        struct arena arena = {.p = memory.p, .cap = memory.cap};
-        while (out->n == 0 && bytes_take_line(&lines, &line)) {
-            struct disclosure d;
-            const char       *why;
-            TRY(disclosure_decode(line, &arena, &d, &why));
-            if (bytes_eq(d.name, BYTES_LIT("contract_no"))) TRY(plain_text_add(d.value, out));
-        }
-    }
+    DEFER(buf_fini) struct buf folded = {0}, parts = {0};
+    struct loan_name           name = {0};
+    TRY(fold_number(number, &folded));
+    TRY(folded_number_add_parts(number, &parts));
+    lookup_hash_loan(bank, buf_bytes(&folded), name.folded);
+    name.typed = hash_front(bank, number, buf_bytes(&folded), &name);
+    name.parts = hash_front(bank, buf_bytes(&parts), buf_bytes(&folded), &name);
+    *out = name;
     return GZ_OK;
 }
 
-static enum gz_err name_loan(const struct bank *bank, struct db *db, int64_t matter_id,
-                             int64_t record_id)
+/* --- by the source that has begun a matter ---------------------------------------------------- */
+
+static enum gz_err find_in_source(const struct bank *bank, struct db *db, struct bytes source,
+                                  struct bytes number, struct matter *out)
 {
-    DEFER(record_fini) struct record             first = {0};
-    DEFER(record_parts_fini) struct record_parts parts = {0};
-    DEFER(wiped_buf_fini) struct buf             number = {0};
-    struct record_origin                         origin;
-    struct matter                                m;
-    struct loan_number                           n;
-    TRY(matter_get_id(db, matter_id, &m));
-    TRY(record_get_id(db, record_id, &first));
-    TRY(search_origin(db, &first, &origin));
-    TRY(record_parts_open(bank, db, &first, &parts));
-    TRY(read_number(&parts, &number));
-    if (number.n == 0) return GZ_OK;
-    TRY(loan_number_of(bank, bytes_str(origin.source), buf_bytes(&number), &n));
-    return loan_number_keep(db, &n, &m);
+    DEFER(buf_fini) struct buf folded = {0};
+    uint8_t                    reference[HASH_SIZE];
+    TRY(lookup_hash_matter(bank, source, number, reference));
+    const enum gz_err e = matter_get(db, reference, out);
+    if (e != GZ_MISSING || folded_number_is(number)) return e;
+    TRY(fold_number(number, &folded));
+    TRY(lookup_hash_matter(bank, source, buf_bytes(&folded), reference));
+    return matter_get(db, reference, out);
 }
 
-/* One that is damaged is told where it is read, and does not hold up the others. */
-static bool may_go_on(enum gz_err e)
+/* One that lives goes before one that was destroyed. */
+static enum gz_err find_in_sources(const struct bank *bank, struct db *db, struct bytes number,
+                                   struct matter *out)
 {
-    return e != GZ_MEMORY && e != GZ_IO && e != GZ_BUSY;
-}
-
-enum gz_err loan_number_catch_up(const struct bank *bank, struct db *db, bool *did)
-{
-    DEFER(db_rollback) struct db *open = NULL;
-    int64_t                       matter_id, record_id;
-    enum gz_err                   e = matter_feed_next(db, &matter_id, &record_id);
-    *did = e == GZ_OK;
-    if (e == GZ_MISSING) return GZ_OK;
-    TRY(e);
-    TRY(db_begin_early(db)); /* after a crash it is done again */
-    open = db;
-    for (size_t i = 0; i < CATCH_UP_LOT && e == GZ_OK; i++) {
-        const enum gz_err named = name_loan(bank, db, matter_id, record_id);
-        if (!may_go_on(named)) return named;
-        TRY(matter_feed_set(db, matter_id));
-        e = matter_feed_next(db, &matter_id, &record_id);
+    char        source[EVENT_SOURCE_MAX + 1] = "";
+    enum gz_err found = GZ_MISSING, e;
+    while ((e = search_next_source(db, source)) == GZ_OK) {
+        e = find_in_source(bank, db, bytes_str(source), number, out);
+        if (e == GZ_MISSING) continue;
+        if (e != GZ_OK || !matter_is_erased(out)) return e;
+        found = GZ_OK;
     }
-    if (e != GZ_OK && e != GZ_MISSING) return e;
-    open = NULL;
-    return db_commit(db);
+    return e == GZ_MISSING ? found : e;
+}
+
+enum gz_err loan_number_find_unnamed(const struct bank *bank, struct db *db, struct bytes number,
+                                     struct matter *out)
+{
+    struct matter_feed feed;
+    struct matter      m;
+    TRY(matter_feed_get(db, &feed));
+    if (feed.last_id == 0) return GZ_MISSING;
+    TRY(find_in_sources(bank, db, number, &m));
+    if (m.id > feed.last_id || (m.id <= feed.after_id && !matter_is_erased(&m))) return GZ_MISSING;
+    *out = m;
+    return GZ_OK;
+}
+
+enum gz_err loan_number_search(const struct bank *bank, struct db *db, struct bytes source,
+                               struct bytes number, int64_t *loan_id)
+{
+    struct loan_name name;
+    struct matter    m;
+    enum gz_err      e = source.n > 0 ? find_in_source(bank, db, source, number, &m) : GZ_MISSING;
+    if (e != GZ_MISSING) return e == GZ_OK ? joined_matter_loan(db, m.id, loan_id) : e;
+    TRY(loan_number_hash(bank, number, &name));
+    e = loan_name_get(db, name.folded, &name);
+    if (e != GZ_MISSING) return e == GZ_OK ? joined_matter_loan(db, name.matter_id, loan_id) : e;
+    TRY(find_in_sources(bank, db, number, &m));
+    return joined_matter_loan(db, m.id, loan_id);
 }

@@ -16,6 +16,11 @@ enum gz_err lookup_hash_matter(const struct bank *bank, struct bytes source, str
     return GZ_OK;
 }
 
+void lookup_hash_loan(const struct bank *bank, struct bytes number, uint8_t out[HASH_SIZE])
+{
+    vault_keyed_hash(bank->identity, "loan", number, out);
+}
+
 void lookup_hash_file(const struct bank *bank, struct hash sm3, uint8_t out[HASH_SIZE])
 {
     vault_keyed_hash(bank->identity, "file", BYTES_OF(sm3.b), out);

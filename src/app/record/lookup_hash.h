@@ -4,9 +4,11 @@
 #include "app/bank.h"
 #include "store/people/person_loan.h"
 
-/* The loan that a source calls by this number (its contract number, say). */
+/* The matter that a source has begun under this number. */
 enum gz_err lookup_hash_matter(const struct bank *bank, struct bytes source, struct bytes number,
                                uint8_t out[HASH_SIZE]);
+/* A contract number, whoever names it. */
+void        lookup_hash_loan(const struct bank *bank, struct bytes number, uint8_t out[HASH_SIZE]);
 /* An original, by its SM3. */
 void        lookup_hash_file(const struct bank *bank, struct hash sm3, uint8_t out[HASH_SIZE]);
 /* A person, by the number of his identity card; a last x may be small. */

@@ -17,13 +17,8 @@ void matter_session_fini(struct matter_session *m)
     *m = (struct matter_session){0};
 }
 
-static enum gz_err find(const struct bank *bank, struct db *db, struct matter_session *m)
+static enum gz_err open_keys(const struct bank *bank, struct db *db, struct matter_session *m)
 {
-    const enum gz_err e = loan_number_find(db, &m->number, &m->matter);
-    if (e == GZ_MISSING) return GZ_OK;
-    TRY(e);
-    m->is_stored = true;
-    TRY(loan_number_keep(db, &m->number, &m->matter)); /* of earlier versions it may lack */
     TRY(matter_keys_get(bank, db, &m->matter, &m->keys));
     for (size_t i = 0; i < SIDES; i++) {
         const enum gz_err state = m->keys.state[i];
@@ -35,12 +30,20 @@ static enum gz_err find(const struct bank *bank, struct db *db, struct matter_se
     return GZ_OK;
 }
 
+/* Takes the text and a line end off the front of *name. False: it does not begin so. */
+static bool take_name_part(struct bytes *name, struct bytes text)
+{
+    if (name->n <= text.n || name->p[text.n] != '\n' || !bytes_starts(*name, text)) return false;
+    *name = bytes_slice(*name, text.n + 1, name->n);
+    return true;
+}
+
+/* What was not there may have been begun since, under another source or typing. */
 bool matter_session_is_of(const struct matter_session *m, const struct intake_item *item)
 {
-    const struct bytes name = buf_bytes(&m->name), source = item->source;
-    return name.n == source.n + 1 + item->matter.n && name.p[source.n] == '\n' &&
-           bytes_eq(bytes_slice(name, 0, source.n), source) &&
-           bytes_eq(bytes_slice(name, source.n + 1, name.n), item->matter);
+    struct bytes name = buf_bytes(&m->name);
+    return m->choice.is_stored && !m->choice.is_parted && take_name_part(&name, item->source) &&
+           take_name_part(&name, item->matter) && bytes_eq(name, matter_choice_number(item));
 }
 
 enum gz_err matter_session_find(const struct bank *bank, struct db *db,
@@ -51,8 +54,10 @@ enum gz_err matter_session_find(const struct bank *bank, struct db *db,
     TRY(buf_add(&found.name, item->source));
     TRY(buf_add_byte(&found.name, '\n'));
     TRY(buf_add(&found.name, item->matter));
-    TRY(loan_number_of(bank, item->source, item->matter, &found.number));
-    TRY(find(bank, db, &found));
+    TRY(buf_add_byte(&found.name, '\n'));
+    TRY(buf_add(&found.name, matter_choice_number(item)));
+    TRY(matter_choose(bank, db, item, &found.choice, &found.matter));
+    if (found.choice.is_stored) TRY(open_keys(bank, db, &found));
     matter_session_fini(m);
     *m = found;
     found = (struct matter_session){0};
@@ -63,21 +68,23 @@ enum gz_err matter_session_complete(const struct bank *bank, struct db *db,
                                     struct matter_session *m)
 {
     uint8_t random[MATTER_RANDOM];
-    if (m->is_stored) return matter_keys_complete(bank, db, &m->matter, &m->keys);
+    if (m->choice.is_stored) return matter_keys_complete(bank, db, &m->matter, &m->keys);
     random_bytes(random, sizeof random);
     base64_encode(BASE64_URL_BARE, BYTES_OF(random), m->matter.handle);
-    TRY(matter_keys_make(bank, db, m->number.typed, &m->matter, &m->keys));
-    m->is_stored = true;
-    return loan_number_keep(db, &m->number, &m->matter);
+    TRY(matter_keys_make(bank, db, m->choice.reference, &m->matter, &m->keys));
+    m->choice.is_stored = true;
+    m->choice.name.matter_id = m->matter.id;
+    return m->choice.has_name ? loan_name_add(db, &m->choice.name) : GZ_OK;
 }
 
-enum gz_err matter_session_compare(const struct bank *bank, const struct matter_session *m,
-                                   const struct intake_item *item, bool *is_other)
+void matter_session_merge(struct matter_session *m, struct matter_session *other)
 {
-    struct loan_number n = m->number;
-    if (!matter_session_is_of(m, item)) TRY(loan_number_of(bank, item->source, item->matter, &n));
-    *is_other = m->is_stored && memcmp(n.typed, m->matter.reference, HASH_SIZE) != 0;
-    return GZ_OK;
+    const struct buf name = m->name;
+    assert(m->matter.id == other->matter.id && other->added == 0);
+    m->name = other->name;
+    m->choice = other->choice;
+    other->name = name;
+    matter_session_fini(other);
 }
 
 enum gz_err matter_session_keep(struct db *db, struct matter_session *m)

@@ -2,7 +2,7 @@
  * kept from one to the next, inside of one transaction only: nobody else changes it meanwhile, and
  * after a rollback it says what never was. */
 #pragma once
-#include "app/record/loan_number.h"
+#include "app/record/matter_choice.h"
 #include "app/record/matter_keys.h"
 #include "intake/intake_item.h"
 #include "store/evidence/matter.h"
@@ -15,9 +15,8 @@ struct matter_sealing {
     struct hash        last;      /* fingerprint */
 };
 struct matter_session {
-    struct buf            name;      /* source and number that it was looked for by; empty: none */
-    bool                  is_stored; /* false: the item begins it */
-    struct loan_number    number;
+    struct buf            name; /* source and numbers that it was looked for by; empty: none */
+    struct matter_choice  choice;
     struct matter         matter; /* as its row is */
     uint64_t              added;  /* records that the row does not say yet */
     size_t                users;  /* of record_pipeline.c: drafts that are not stored yet */
@@ -32,9 +31,8 @@ bool        matter_session_is_of(const struct matter_session *m, const struct in
 /* The item's matter in place of what m was. An error is about reading only: see keys.state. */
 enum gz_err matter_session_find(const struct bank *bank, struct db *db,
                                 const struct intake_item *item, struct matter_session *m);
-/* Is the loan known by another typing of the item's number? */
-enum gz_err matter_session_compare(const struct bank *bank, const struct matter_session *m,
-                                   const struct intake_item *item, bool *is_other);
+/* Both have found one stored matter: m goes on under the name of the other, which is emptied. */
+void        matter_session_merge(struct matter_session *m, struct matter_session *other);
 /* Store it, or the key that it lacks. */
 enum gz_err matter_session_complete(const struct bank *bank, struct db *db,
                                     struct matter_session *m);

@@ -102,7 +102,7 @@ static enum gz_err find_corrected(struct record_draft *d, struct db *db, struct 
     const struct event event = {.source = d->item->source, .number = d->item->corrects};
     enum event_answer  known;
     if (d->item->corrects.n == 0) return GZ_OK;
-    if (!d->matter->is_stored) return GZ_MISSING; /* a correction begins no matter */
+    if (!d->matter->choice.is_stored) return GZ_MISSING; /* a correction begins no matter */
     TRY(event_find(db, &event, &known, &d->corrects_id));
     if (known == EVENT_IS_NEW) return GZ_MISSING;
     TRY(record_get_head(db, d->corrects_id, target));
@@ -184,8 +184,7 @@ enum gz_err record_draft_look(struct record_draft *d, struct db *db, struct time
     TRY(look_for_corrected(d, db, now, out));
     if (out->result != INTAKE_ACCEPTED) return GZ_OK;
     TRY(matter_session_complete(d->bank, db, d->matter));
-    TRY(matter_session_compare(d->bank, d->matter, d->item, &d->is_other_number));
-    out->is_other_number = d->is_other_number;
+    out->doubts = d->doubts = d->matter->choice.doubts;
     take_place(d, now);
     return GZ_OK;
 }
@@ -409,9 +408,8 @@ enum gz_err record_group_end(struct db *db, struct record_group *group)
 
 void record_draft_answer(const struct record_draft *d, struct intake_answer *out)
 {
-    *out = (struct intake_answer){.result = INTAKE_ACCEPTED,
-                                  .record_id = d->record.id,
-                                  .is_other_number = d->is_other_number};
+    *out = (struct intake_answer){
+        .result = INTAKE_ACCEPTED, .record_id = d->record.id, .doubts = d->doubts};
     out->record.fingerprint = d->record.fingerprint;
     out->record.received_ms = d->record.received_ms;
     memcpy(out->record.uuid, d->record.uuid, sizeof out->record.uuid);

@@ -23,7 +23,7 @@ struct record_draft {
     struct event              event;
     struct record             record;
     struct corrected_item    *corrected; /* NULL, or what item points to: this is the draft's own */
-    bool                      is_other_number; /* as in the answer */
+    struct loan_doubts        doubts;    /* as in the answer */
     struct buf                identity;        /* its part for the identity store, sealed */
 };
 void record_draft_fini(struct record_draft *d); /* for DEFER */

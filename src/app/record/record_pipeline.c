@@ -84,14 +84,13 @@ static enum gz_err store_all(struct record_pipeline *l)
 
 /* --- items ------------------------------------------------------------------------------------ */
 
-/* A loan whose number is typed in two ways is one matter, and only one of its copies is counted on.
- */
+/* Several sources and typings lead to one matter, and only one of its copies is counted on. */
 static void use_first_session(struct record_pipeline *l, struct matter_session **m)
 {
-    for (size_t i = 0; i < MATTERS && (*m)->is_stored; i++) {
+    for (size_t i = 0; i < MATTERS && (*m)->choice.is_stored; i++) {
         struct matter_session *other = &l->matters[i];
-        if (other == *m || !other->is_stored || other->matter.id != (*m)->matter.id) continue;
-        matter_session_fini(*m);
+        if (other == *m || other->matter.id != (*m)->matter.id) continue;
+        matter_session_merge(other, *m);
         *m = other;
         return;
     }

@@ -9,6 +9,7 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "intake/json_item.h"
+#include "store/evidence/search.h"
 #include "witness/witness_clock.h"
 
 enum { COUNT_SIZE = 24 };
@@ -118,7 +119,8 @@ enum gz_err collection_record(const struct robot_office *o, struct bytes contrac
     char                                   source[EVENT_SOURCE_MAX + 1];
     int64_t                                matter_id;
     if (!witness_clock_is_trusted(o->bank->clock)) return GZ_BUSY;
-    TRY(robot_find_source(o, contract_no, source, &matter_id));
+    TRY(robot_find_loan(o, contract_no, &matter_id));
+    TRY(search_loan_source(o->db, matter_id, source));
     char *text = item_text(source, contract_no, collected, now);
     if (text == NULL) return GZ_MEMORY;
     const enum gz_err e = record_item(o, text, paper, now, collected);

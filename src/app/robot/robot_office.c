@@ -82,27 +82,10 @@ enum gz_err robot_order_add(const struct robot_office *o, const struct robot_ord
     return GZ_OK;
 }
 
-enum gz_err robot_find_source(const struct robot_office *o, struct bytes contract_no,
-                              char source[EVENT_SOURCE_MAX + 1], int64_t *matter_id)
-{
-    struct matter m;
-    source[0] = 0;
-    for (;;) {
-        TRY(search_next_source(o->db, source)); /* GZ_MISSING: none has it */
-        const enum gz_err e =
-            loan_number_search(o->bank, o->db, bytes_str(source), contract_no, &m);
-        if (e == GZ_MISSING) continue;
-        TRY(e);
-        *matter_id = m.id;
-        return GZ_OK;
-    }
-}
-
 enum gz_err robot_find_loan(const struct robot_office *o, struct bytes contract_no,
                             int64_t *matter_id)
 {
-    char source[EVENT_SOURCE_MAX + 1];
-    return robot_find_source(o, contract_no, source, matter_id);
+    return loan_number_search(o->bank, o->db, (struct bytes){0}, contract_no, matter_id);
 }
 
 static enum gz_err note_open(void *ctx, const struct robot_task *t)

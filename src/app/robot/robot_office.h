@@ -47,9 +47,6 @@ enum gz_err robot_order_add(const struct robot_office *o, const struct robot_ord
 /* The loan that any source calls by this number. GZ_MISSING. */
 enum gz_err robot_find_loan(const struct robot_office *o, struct bytes contract_no,
                             int64_t *matter_id);
-/* The same, and which source that is. */
-enum gz_err robot_find_source(const struct robot_office *o, struct bytes contract_no,
-                              char source[EVENT_SOURCE_MAX + 1], int64_t *matter_id);
 /* All flows that collect (采集), for each of these loans; what waits for a later time comes sooner:
  * {"asked":n,"begins","refused":[{"contract_no","why"}]}. from: "20:00", not before the next time
  * that clocks in Beijing show it, when old systems have less to do; empty: at once, and so is

@@ -225,6 +225,7 @@ static const char *action_text(struct bytes action)
                  {"destroy_ordered", "下令销毁"},
                  {"destroyed", "已销毁"},
                  {"imported", "导入"},
+                 {"matter_joined", "并入同一合同编号的贷款"},
                  {"old_is_off", "确认没有另一份在运行"},
                  {"suit_drafted", "起草诉讼"},
                  {"suit_approved", "批准诉讼"},

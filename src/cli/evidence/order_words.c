@@ -63,7 +63,7 @@ static enum gz_err read_contents(struct bank_client *bank, const struct destroy_
                                  struct contents *out)
 {
     DEFER(json_unref) json_t *found = NULL;
-    DEFER(json_unref) json_t *request = json_pack("{s:s}", "by", "matter");
+    DEFER(json_unref) json_t *request = json_pack("{s:s}", "by", "loan");
     const char               *matter = NULL;
     if (order->record.n > 0) {
         TRY(find_matter(bank, order->record, &found, &matter));

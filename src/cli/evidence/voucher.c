@@ -17,7 +17,7 @@ static const char usage[] =
     "-o OUT MATTER…\n"
     "  把已固证的数据排成可阅读的借据 (note) 或还款明细 (repayments)，PDF/A-3b，每张借据一节。\n"
     "  MATTER      贷款的事项句柄（见 guzheng history）；用 --contract 时为合同编号\n"
-    "  --source S  合同编号只在这个来源系统中找\n"
+    "  --source S  这个来源须登记过这笔贷款；凭证仍列出各个来源的记录\n"
     "  --masked    个人信息按各类别的展示规则遮盖\n"
     "  -o OUT      一笔贷款：写到文件 OUT；多笔：写入目录 OUT，每笔一个 <事项>-note.pdf 等，\n"
     "              用 --contract 而不遮盖时为 <合同编号>-note.pdf\n"

@@ -1,10 +1,30 @@
 #include "store/db/schema.h"
 
-/* joined_matter.h */
-const char schema_one_loan[] = "CREATE TABLE joined_matter ("
-                               " matter_id INTEGER PRIMARY KEY REFERENCES matter (id),"
-                               " loan_id INTEGER NOT NULL REFERENCES matter (id),"
-                               " row_sum BLOB NOT NULL CHECK (length(row_sum) = 32),"
-                               " CHECK (matter_id <> loan_id)"
-                               ") STRICT;"
-                               "CREATE INDEX joined_matter_loan ON joined_matter (loan_id);";
+/* loan_name.h, joined_matter.h. All matters that there are get their names by a job: those behind
+ * after_matter have none yet. */
+const char schema_one_loan[] =
+    "DROP TABLE matter_number;"
+    "DROP TABLE IF EXISTS matter_feed;"
+    "CREATE TABLE matter_feed ("
+    " id INTEGER PRIMARY KEY CHECK (id = 1),"
+    " after_matter INTEGER NOT NULL,"
+    " last_matter INTEGER NOT NULL"
+    ") STRICT;"
+    "INSERT INTO matter_feed SELECT 1, 0, coalesce(max(id), 0) FROM matter;"
+    "CREATE TABLE loan_name ("
+    " folded BLOB PRIMARY KEY CHECK (length(folded) = 32),"
+    " matter_id INTEGER NOT NULL REFERENCES matter (id),"
+    " typed INTEGER NOT NULL,"
+    " parts INTEGER NOT NULL,"
+    " row_sum BLOB NOT NULL CHECK (length(row_sum) = 32)"
+    ") STRICT, WITHOUT ROWID;"
+    "CREATE INDEX loan_name_parts ON loan_name (parts);"
+    "CREATE TABLE joined_matter ("
+    " matter_id INTEGER PRIMARY KEY REFERENCES matter (id),"
+    " loan_id INTEGER NOT NULL REFERENCES matter (id),"
+    " joined_size INTEGER NOT NULL CHECK (joined_size > 0),"
+    " row_sum BLOB NOT NULL CHECK (length(row_sum) = 32),"
+    " CHECK (matter_id <> loan_id)"
+    ") STRICT;"
+    "CREATE INDEX joined_matter_loan ON joined_matter (loan_id);"
+    "CREATE INDEX record_loan_contract ON record (matter_id) WHERE kind = 'loan.contract';";

@@ -2,6 +2,7 @@
 
 #include "store/db/row_sum.h"
 #include "store/evidence/erasure.h"
+#include "store/loan_matters.h"
 
 #define COLUMNS "id, matter_id, reason, by, added_ms, coalesce(removed_ms, 0), row_sum"
 
@@ -87,12 +88,12 @@ enum gz_err hold_remove(struct db *db, int64_t id, int64_t now_ms)
 
 enum gz_err hold_list(struct db *db, int64_t matter_id, hold_visitor visit, void *ctx)
 {
-    static const char sql[] = "SELECT " COLUMNS " FROM hold WHERE removed_ms IS NULL"
-                              " AND (? = 0 OR matter_id = ?) ORDER BY id";
+    static const char sql[] =
+        "SELECT " COLUMNS " FROM hold WHERE removed_ms IS NULL"
+        " AND (?1 = 0 OR matter_id IN " MATTERS_OF(LOAN_OF("?1")) ") ORDER BY id";
     DEFER(statement_end) struct statement q = {0};
     enum gz_err                           e;
     TRY(statement_read(db, sql, &q));
-    bind_i64(&q, matter_id);
     bind_i64(&q, matter_id);
     while ((e = statement_row(&q)) == GZ_OK) {
         struct hold h;

@@ -1,5 +1,5 @@
-/* Legal holds (a court's or a supervisor's order to keep): while one is on a matter, it is not
- * destroyed. */
+/* Legal holds (a court's or a supervisor's order to keep): while one is on a matter, nothing of
+ * its loan is destroyed. */
 #pragma once
 #include "core/entry.h"
 #include "store/db/db.h"
@@ -16,6 +16,6 @@ enum gz_err hold_add(struct db *db, struct hold *h);
 /* GZ_MISSING: no such hold, or not on any more. */
 enum gz_err hold_remove(struct db *db, int64_t id, int64_t now_ms);
 enum gz_err hold_get(struct db *db, int64_t id, struct hold *out);
-/* Those that are on, of one matter (0: of all), in their order. */
+/* Those that are on, of one matter's loan (0: of all), in their order. */
 typedef enum gz_err (*hold_visitor)(void *ctx, const struct hold *h);
 enum gz_err hold_list(struct db *db, int64_t matter_id, hold_visitor visit, void *ctx);

@@ -1,26 +1,97 @@
 #include "store/evidence/joined_matter.h"
 
 #include "store/db/row_sum.h"
+#include "store/loan_matters.h"
 
-static struct row_sum joined_sum(int64_t matter_id, int64_t loan_id)
+static struct row_sum joined_sum(int64_t matter_id, struct joined_loan loan)
 {
     struct row_sum sum;
     row_sum_init(&sum, "joined_matter");
     row_sum_u64(&sum, (uint64_t)matter_id);
-    row_sum_u64(&sum, (uint64_t)loan_id);
+    row_sum_u64(&sum, (uint64_t)loan.id);
+    row_sum_u64(&sum, loan.joined_size);
     return sum;
+}
+
+/* Any row of a loan says the same of it. */
+enum gz_err joined_matter_get(struct db *db, int64_t matter_id, struct joined_loan *out)
+{
+    static const char sql[] = "SELECT matter_id, loan_id, joined_size, row_sum FROM joined_matter"
+                              " WHERE matter_id = ?1 OR loan_id = ?1 LIMIT 1";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, matter_id);
+    const enum gz_err e = statement_row(&q);
+    if (e == GZ_MISSING) *out = (struct joined_loan){.id = matter_id};
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    const struct joined_loan loan = {column_i64(&q, 1), column_u64(&q, 2)};
+    const struct row_sum     sum = joined_sum(column_i64(&q, 0), loan);
+    TRY(row_sum_check(&sum, &q, 3));
+    *out = loan;
+    return GZ_OK;
 }
 
 enum gz_err joined_matter_loan(struct db *db, int64_t matter_id, int64_t *loan_id)
 {
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT loan_id, row_sum FROM joined_matter WHERE matter_id = ?", &q));
-    bind_i64(&q, matter_id);
-    const enum gz_err e = statement_row(&q);
-    if (e == GZ_MISSING) *loan_id = matter_id;
-    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    const struct row_sum sum = joined_sum(matter_id, column_i64(&q, 0));
-    TRY(row_sum_check(&sum, &q, 1));
-    *loan_id = column_i64(&q, 0);
+    struct joined_loan loan;
+    TRY(joined_matter_get(db, matter_id, &loan));
+    *loan_id = loan.id;
     return GZ_OK;
+}
+
+enum gz_err joined_matter_next(struct db *db, int64_t loan_id, int64_t *matter_id)
+{
+    static const char sql[] =
+        "SELECT id FROM matter WHERE id IN " MATTERS_OF("?1") " AND +id > ?2 ORDER BY +id LIMIT 1";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, loan_id);
+    bind_i64(&q, *matter_id);
+    TRY(statement_row(&q));
+    *matter_id = column_i64(&q, 0);
+    return GZ_OK;
+}
+
+static enum gz_err count_both(struct db *db, int64_t loan_id, int64_t other_id, uint64_t *out)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, "SELECT " LOAN_SIZE("?1") " + " LOAN_SIZE("?2"), &q));
+    bind_i64(&q, loan_id);
+    bind_i64(&q, other_id);
+    TRY(statement_row(&q));
+    *out = column_u64(&q, 0);
+    return GZ_OK;
+}
+
+static enum gz_err put_joined(struct db *db, int64_t matter_id, struct joined_loan loan)
+{
+    static const char sql[] = "INSERT OR REPLACE INTO joined_matter"
+                              " (matter_id, loan_id, joined_size, row_sum) VALUES (?, ?, ?, ?)";
+
+    const struct row_sum                  sum = joined_sum(matter_id, loan);
+    const struct hash                     digest = row_sum_end(&sum);
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, matter_id);
+    bind_i64(&q, loan.id);
+    bind_u64(&q, loan.joined_size);
+    bind_blob(&q, BYTES_OF(digest.b));
+    return statement_run(&q, NULL);
+}
+
+static enum gz_err put_matters_of(struct db *db, int64_t from_id, struct joined_loan loan)
+{
+    enum gz_err e;
+    for (int64_t id = 0; (e = joined_matter_next(db, from_id, &id)) == GZ_OK;)
+        if (id != loan.id) TRY(put_joined(db, id, loan));
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err joined_matter_add(struct db *db, int64_t loan_id, int64_t other_id)
+{
+    struct joined_loan loan = {.id = loan_id};
+    assert(loan_id != other_id);
+    TRY(count_both(db, loan_id, other_id, &loan.joined_size));
+    TRY(put_matters_of(db, loan_id, loan));
+    return put_matters_of(db, other_id, loan);
 }

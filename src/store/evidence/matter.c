@@ -56,49 +56,6 @@ enum gz_err matter_get_id(struct db *db, int64_t id, struct matter *out)
     return read_matter(&q, out);
 }
 
-enum gz_err matter_get_folded(struct db *db, const uint8_t folded[HASH_SIZE], struct matter *out)
-{
-    static const char sql[] =
-        SELECT_MATTER "WHERE id = (SELECT matter_id FROM matter_number WHERE folded = ?)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_blob(&q, (struct bytes){folded, HASH_SIZE});
-    return read_matter(&q, out);
-}
-
-enum gz_err matter_name(struct db *db, const uint8_t folded[HASH_SIZE], int64_t id)
-{
-    static const char sql[] =
-        "INSERT OR IGNORE INTO matter_number (folded, matter_id) VALUES (?, ?)";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_blob(&q, (struct bytes){folded, HASH_SIZE});
-    bind_i64(&q, id);
-    return statement_run(&q, NULL);
-}
-
-enum gz_err matter_feed_next(struct db *db, int64_t *matter_id, int64_t *record_id)
-{
-    static const char sql[] =
-        "SELECT matter_id, id FROM record WHERE matter_id > (SELECT after_matter FROM matter_feed)"
-        " AND matter_id <= (SELECT last_matter FROM matter_feed) AND seq = 1"
-        " ORDER BY matter_id LIMIT 1";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    TRY(statement_row(&q));
-    *matter_id = column_i64(&q, 0);
-    *record_id = column_i64(&q, 1);
-    return GZ_OK;
-}
-
-enum gz_err matter_feed_set(struct db *db, int64_t matter_id)
-{
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, "UPDATE matter_feed SET after_matter = ?", &q));
-    bind_i64(&q, matter_id);
-    return statement_run(&q, NULL);
-}
-
 enum gz_err matter_add(struct db *db, const uint8_t reference[HASH_SIZE], struct matter *m)
 {
     static const char sql[] =

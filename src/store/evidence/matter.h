@@ -11,7 +11,7 @@ enum {
 
 struct matter {
     int64_t     id;
-    uint8_t     reference[HASH_SIZE]; /* keyed hash of source and the bank's number */
+    uint8_t     reference[HASH_SIZE]; /* keyed hash of the source that began it, and its number */
     char        handle[ENTRY_MATTER_SIZE + 1];
     uint8_t     wrapped_key[MATTER_WRAPPED_MAX]; /* of the vault */
     size_t      wrapped_key_n;
@@ -26,15 +26,6 @@ static inline bool matter_is_erased(const struct matter *m)
 /* By keyed hash of source and the bank's number. GZ_MISSING. */
 enum gz_err matter_get(struct db *db, const uint8_t reference[HASH_SIZE], struct matter *out);
 enum gz_err matter_get_id(struct db *db, int64_t id, struct matter *out);
-/* Numbers that are typed in another way than they are compared (base/folded_number.h) have a second
- * hash, of source and folded number. matter_name does nothing where it is known. GZ_MISSING. */
-enum gz_err matter_get_folded(struct db *db, const uint8_t folded[HASH_SIZE], struct matter *out);
-enum gz_err matter_name(struct db *db, const uint8_t folded[HASH_SIZE], int64_t id);
-/* The next of those that an earlier version has left without a second hash, and its first record.
- * GZ_MISSING: none. */
-enum gz_err matter_feed_next(struct db *db, int64_t *matter_id, int64_t *record_id);
-/* In a transaction: all up to this matter have theirs. */
-enum gz_err matter_feed_set(struct db *db, int64_t matter_id);
 /* m->id, reference and sum are filled. GZ_CONFLICT: the reference or the handle is there. */
 enum gz_err matter_add(struct db *db, const uint8_t reference[HASH_SIZE], struct matter *m);
 /* After n more records, the last of which has this fingerprint, where the row still is as *m says.

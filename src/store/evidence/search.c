@@ -1,6 +1,7 @@
 #include "store/evidence/search.h"
 
 #include "store/evidence/record_head.h"
+#include "store/loan_matters.h"
 
 /* Runs to the end of the page. */
 static enum gz_err visit_all(struct statement *q, record_visitor visit, void *ctx)
@@ -91,6 +92,41 @@ enum gz_err search_by_matter(struct db *db, int64_t matter_id, int64_t after, re
     bind_i64(&q, matter_id);
     bind_page(&q, after);
     return visit_all(&q, visit, ctx);
+}
+
+/* The plus keeps SQLite from going through all records in the order of their ids. */
+enum gz_err search_by_loan(struct db *db, int64_t loan_id, int64_t after, record_visitor visit,
+                           void *ctx)
+{
+    static const char sql[] = SELECT_HEAD
+        "WHERE r.matter_id IN " MATTERS_OF("?1") " AND +r.id > ?2 ORDER BY +r.id LIMIT ?3";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, loan_id);
+    bind_page(&q, after);
+    return visit_all(&q, visit, ctx);
+}
+
+enum gz_err search_contract(struct db *db, int64_t loan_id, int64_t *record_id)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, "SELECT " CONTRACT_OF("?1"), &q));
+    bind_i64(&q, loan_id);
+    TRY(statement_row(&q));
+    if (column_is_null(&q, 0)) return GZ_MISSING;
+    *record_id = column_i64(&q, 0);
+    return GZ_OK;
+}
+
+enum gz_err search_loan_source(struct db *db, int64_t loan_id, char source[EVENT_SOURCE_MAX + 1])
+{
+    static const char                     sql[] = "SELECT source FROM record WHERE matter_id = ?"
+                                                  " ORDER BY kind <> 'loan.contract', seq LIMIT 1";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, loan_id);
+    TRY(statement_row(&q));
+    return column_text(&q, 0, source, EVENT_SOURCE_MAX + 1);
 }
 
 enum gz_err search_by_file(struct db *db, const uint8_t digest[HASH_SIZE], int64_t after,

@@ -20,6 +20,9 @@ enum gz_err search_by_event(struct db *db, struct bytes source, struct bytes num
 enum gz_err search_next_source(struct db *db, char source[EVENT_SOURCE_MAX + 1]);
 enum gz_err search_by_matter(struct db *db, int64_t matter_id, int64_t after, record_visitor visit,
                              void *ctx);
+/* Those of all its matters (joined_matter.h). */
+enum gz_err search_by_loan(struct db *db, int64_t loan_id, int64_t after, record_visitor visit,
+                           void *ctx);
 /* digest: keyed hash of the original's SM3, as file_digest_add was given. */
 enum gz_err search_by_file(struct db *db, const uint8_t digest[HASH_SIZE], int64_t after,
                            record_visitor visit, void *ctx);
@@ -39,3 +42,7 @@ struct record_origin {
 enum gz_err search_origin(struct db *db, const struct record *r, struct record_origin *out);
 /* A matter by its handle. GZ_MISSING. */
 enum gz_err search_matter(struct db *db, struct bytes handle, int64_t *matter_id);
+/* The first contract of a loan. GZ_MISSING: it has none. */
+enum gz_err search_contract(struct db *db, int64_t loan_id, int64_t *record_id);
+/* Who has sent its contract, or else its first record. */
+enum gz_err search_loan_source(struct db *db, int64_t loan_id, char source[EVENT_SOURCE_MAX + 1]);

@@ -1,10 +1,12 @@
 #include "store/litigation/suit.h"
 
 #include "store/db/row_sum.h"
+#include "store/loan_matters.h"
 
 #define COLUMNS                                                                                    \
     "id, matter_id, reference, state, version, drafted_by, drafted_ms, coalesce(approved_by, 0),"  \
     " coalesce(approved_ms, 0), content, note, sealed, row_sum"
+#define OF_LOAN "SELECT " COLUMNS " FROM suit WHERE matter_id IN " MATTERS_OF(LOAN_OF("?1"))
 enum { SEALED = 11, SUM = 12 };
 
 void suit_fini(struct suit *s)
@@ -123,8 +125,8 @@ enum gz_err suit_get_id(struct db *db, int64_t id, struct suit *out)
 
 enum gz_err suit_of_matter(struct db *db, int64_t matter_id, struct suit *out)
 {
-    static const char sql[] = "SELECT " COLUMNS " FROM suit WHERE matter_id = ? AND state <> ?"
-                              " ORDER BY id DESC LIMIT 1";
+    static const char sql[] =
+        OF_LOAN " AND state <> ?2 ORDER BY " IS_JOINED("suit.matter_id") ", id DESC LIMIT 1";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_i64(&q, matter_id);
@@ -165,7 +167,7 @@ enum gz_err suit_list(struct db *db, suit_visitor visit, void *ctx)
 
 enum gz_err suit_list_matter(struct db *db, int64_t matter_id, suit_visitor visit, void *ctx)
 {
-    static const char sql[] = "SELECT " COLUMNS " FROM suit WHERE matter_id = ? ORDER BY id DESC";
+    static const char                     sql[] = OF_LOAN " ORDER BY +id DESC";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_i64(&q, matter_id);

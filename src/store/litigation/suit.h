@@ -30,14 +30,14 @@ enum gz_err suit_set(struct db *db, const struct suit *s);
 /* GZ_MISSING. */
 enum gz_err suit_get(struct db *db, struct bytes reference, struct suit *out);
 enum gz_err suit_get_id(struct db *db, int64_t id, struct suit *out);
-/* The newest one of a matter that was not dropped. GZ_MISSING. */
+/* The newest one of a matter's loan that was not dropped, the head's first. GZ_MISSING. */
 enum gz_err suit_of_matter(struct db *db, int64_t matter_id, struct suit *out);
 /* How many references begin so. */
 enum gz_err suit_count(struct db *db, struct bytes front, uint64_t *out);
 /* Newest first, without what is sealed. */
 typedef enum gz_err (*suit_visitor)(void *ctx, const struct suit *s);
 enum gz_err suit_list(struct db *db, suit_visitor visit, void *ctx);
-/* Those of a matter, likewise. */
+/* Those of a matter's loan, likewise. */
 enum gz_err suit_list_matter(struct db *db, int64_t matter_id, suit_visitor visit, void *ctx);
 
 /* What a long list needs of a suit, without reading what is sealed: the row's sum is not looked at.

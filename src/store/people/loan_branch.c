@@ -1,6 +1,7 @@
 #include "store/people/loan_branch.h"
 
 #include "store/db/row_sum.h"
+#include "store/loan_matters.h"
 
 /* As the two indexes of such records say it, or SQLite does not use them. */
 #define OF_BRANCH "kind IN ('loan.contract', 'evidence.correction')"
@@ -21,7 +22,7 @@ enum gz_err loan_branch_get(struct db *db, int64_t matter_id, struct loan_branch
     static const char sql[] =
         "SELECT lender, sub_branch, record_id, row_sum FROM loan_branch b WHERE matter_id = ?1"
         " AND NOT EXISTS (SELECT 1 FROM record INDEXED BY record_branch_matter WHERE " OF_BRANCH
-        " AND matter_id = ?1 AND id > b.record_id)";
+        " AND matter_id IN " MATTERS_OF("?1") " AND id > b.record_id)";
     DEFER(statement_end) struct statement q = {0};
     struct loan_branch                    b;
     TRY(statement_read(db, sql, &q));
@@ -67,8 +68,9 @@ enum gz_err loan_branch_remove(struct db *db, int64_t matter_id)
 enum gz_err branch_records_after(struct db *db, int64_t after,
                                  struct branch_record out[LOAN_BRANCH_LOT], size_t *n)
 {
-    static const char sql[] = "SELECT id, matter_id FROM record INDEXED BY record_branch"
-                              " WHERE " OF_BRANCH " AND id > ? ORDER BY id LIMIT ?";
+    static const char sql[] =
+        "SELECT id, " LOAN_OF("r.matter_id") " FROM record r INDEXED BY record_branch"
+                                             " WHERE " OF_BRANCH " AND id > ? ORDER BY id LIMIT ?";
     DEFER(statement_end) struct statement q = {0};
     enum gz_err                           e;
     TRY(statement_read(db, sql, &q));

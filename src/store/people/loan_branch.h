@@ -12,7 +12,7 @@ struct loan_branch {
 };
 /* A record that may say whose loan it is: a contract, or a correction. */
 struct branch_record {
-    int64_t id, matter_id;
+    int64_t id, matter_id; /* the head matter of its loan */
 };
 
 /* GZ_MISSING: it has no row, a damaged one, or one that a later record may have overtaken. */

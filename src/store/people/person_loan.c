@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "store/db/statement.h"
+#include "store/loan_matters.h"
 
 enum gz_err person_loan_add(struct db *db, const struct person_loan *p)
 {
@@ -21,6 +22,16 @@ enum gz_err person_loan_remove(struct db *db, int64_t matter_id)
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_write(db, "DELETE FROM person_loan WHERE matter_id = ?", &q));
     bind_i64(&q, matter_id);
+    return statement_run(&q, NULL);
+}
+
+enum gz_err person_loan_move(struct db *db, int64_t from_id, int64_t to_id)
+{
+    static const char sql[] = "UPDATE OR REPLACE person_loan SET matter_id = ? WHERE matter_id = ?";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, to_id);
+    bind_i64(&q, from_id);
     return statement_run(&q, NULL);
 }
 
@@ -46,7 +57,8 @@ enum gz_err person_loan_list(struct db *db, const uint8_t person[PERSON_HASH_SIZ
 enum gz_err person_loan_check(struct db *db, const uint8_t person[PERSON_HASH_SIZE],
                               int64_t matter_id)
 {
-    static const char sql[] = "SELECT 1 FROM person_loan WHERE person = ? AND matter_id = ?";
+    static const char sql[] =
+        "SELECT 1 FROM person_loan WHERE person = ?1 AND matter_id = " LOAN_OF("?2");
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_blob(&q, (struct bytes){person, PERSON_HASH_SIZE});
@@ -56,9 +68,10 @@ enum gz_err person_loan_check(struct db *db, const uint8_t person[PERSON_HASH_SI
 
 enum gz_err person_feed_next(struct db *db, int64_t *record_id, int64_t *matter_id)
 {
-    static const char sql[] =
-        "SELECT id, matter_id FROM record WHERE kind IN ('loan.party', 'evidence.correction')"
-        " AND id > (SELECT after_record FROM person_feed) ORDER BY id LIMIT 1";
+    static const char sql[] = "SELECT id, " LOAN_OF(
+        "r.matter_id") " FROM record r"
+                       " WHERE kind IN ('loan.party', 'evidence.correction')"
+                       " AND id > (SELECT after_record FROM person_feed) ORDER BY id LIMIT 1";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     TRY(statement_row(&q));

@@ -22,6 +22,7 @@ struct person_loan {
 /* In a transaction, all of them. A second one that says the same is none. */
 enum gz_err person_loan_add(struct db *db, const struct person_loan *p);
 enum gz_err person_loan_remove(struct db *db, int64_t matter_id);
+enum gz_err person_loan_move(struct db *db, int64_t from_id, int64_t to_id);
 
 /* Newest loans first, at most PERSON_LOANS_MAX rows. */
 typedef enum gz_err (*person_loan_visitor)(void *ctx, const struct person_loan *p);

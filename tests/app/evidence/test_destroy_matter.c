@@ -1,6 +1,6 @@
 /* Destroying a matter by order: who may, what is left, and that a crash at any instruction leaves
  * it either untouched or wholly destroyed. */
-#include "app/bank_fixture.h"
+#include "app/earlier_fixture.h"
 
 #include <errno.h>
 #include <sqlite3.h>
@@ -18,7 +18,7 @@
 #include "store/people/person_loan.h"
 
 #define HEADER "event|contract|name|amount|file\n"
-enum { DAY = 24 * 3600, KILLED = 9, SWEEP_MAX = 2000 };
+enum { DAY = 24 * 3600, KILLED = 9, SWEEP_MAX = 2000, STEPS_RELEASED = 20 };
 
 /* Sweeps take each third point, each one with GUZHENG_SOAK. */
 static uint64_t sweep_step(void)
@@ -239,6 +239,31 @@ static void what_is_destroyed_is_erased_and_the_rest_is_whole(void **state)
     assert_int_equal(r.counts.repeated, 1);
     assert_int_equal(r.counts.accepted, 2);
     expect(f, "1:erased 3:erased ");
+}
+
+/* As a release left it: what came under another typing is a matter of its own, which no job has
+ * joined yet. */
+static void all_matters_of_a_loan_are_held_and_destroyed_together(void **state)
+{
+    struct bank_fixture  *f = *state;
+    struct fixture_result r;
+    struct hold           hold = {.matter_id = 3, .reason = "保全", .by = "op", .added_ms = 1};
+    sqlite3              *c = NULL;
+    assert_int_equal(sqlite3_open(fixture_path(f, "bank.sqlite"), &c), SQLITE_OK);
+    earlier_run(c, "DELETE FROM loan_name");
+    assert_int_equal(sqlite3_close(c), SQLITE_OK);
+    fixture_write(f, "batch/contract_1.txt", HEADER "E4|l1|甲|1.00|c.pdf\n");
+    assert_ok(fixture_submit(f, "batch", &r));
+    assert_ok(db_begin(f->db));
+    assert_ok(hold_add(f->db, &hold));
+    assert_ok(db_commit(f->db));
+    fixture_set_back(f, STEPS_RELEASED);
+    assert_err(destroy(f, &good, 4000), GZ_CONFLICT);
+    assert_ok(db_begin(f->db));
+    assert_ok(hold_remove(f->db, hold.id, 2));
+    assert_ok(db_commit(f->db));
+    assert_ok(destroy(f, &good, 4000));
+    expect(f, "1:erased 3:erased 4:erased ");
 }
 
 static void a_backup_of_before_opens_nothing_with_the_keys_of_now(void **state)
@@ -512,6 +537,7 @@ int main(void)
         DESTROY_TEST(an_order_needs_two_listed_people_and_every_condition),
         DESTROY_TEST(an_altered_order_is_nobodys),
         DESTROY_TEST(a_hold_stops_it),
+        DESTROY_TEST(all_matters_of_a_loan_are_held_and_destroyed_together),
         DESTROY_TEST(a_hold_of_the_same_instant_stops_it_or_is_refused),
         DESTROY_TEST(it_is_logged_by_handle),
         DESTROY_TEST(a_key_that_cannot_be_opened_stops_it),

@@ -4,7 +4,6 @@
 
 #include "app/evidence/check_store.h"
 #include "app/record/find_records.h"
-#include "app/record/loan_number.h"
 #include "app/record/record_pipeline.h"
 #include "app/relation_fixture.h"
 #include "store/evidence/matter.h"
@@ -158,49 +157,6 @@ static void a_number_in_many_typings_is_one_loan(void **state)
     assert_int_equal(count_found(f, "l-1"), 0); /* the set-up has L1 */
 }
 
-/* Loans that an earlier version has recorded get their second hash at the next start. */
-static void what_was_recorded_before_is_one_loan_too(void **state)
-{
-    struct bank_fixture  *f = *state;
-    struct fixture_result r;
-    bool                  did = true;
-    fixture_write(f, "batch/contract_1.txt",
-                  "event|contract|name|amount|file\nA1|云（2026）1号|甲|1.00|\nA2|B-1|乙|1.00|\n");
-    assert_ok(fixture_submit(f, "batch/contract_1.txt", &r));
-    assert_int_equal(r.counts.accepted, 2);
-    run_sql(f, "DELETE FROM matter_number;"
-               "UPDATE matter_feed SET last_matter = (SELECT max(id) FROM matter)");
-    assert_int_equal(count_found(f, "云(2026)1号"), 0);
-    assert_ok(loan_number_catch_up(&f->bank, f->db, &did));
-    assert_true(did);
-    assert_int_equal(count_found(f, "云(2026)1号"), 1);
-    assert_int_equal(count_found(f, "b-1"), 1);
-    assert_ok(loan_number_catch_up(&f->bank, f->db, &did));
-    assert_false(did);
-}
-
-/* A database of an earlier version has what today is one loan as two. */
-static void what_was_two_loans_stays_so(void **state)
-{
-    struct bank_fixture  *f = *state;
-    struct fixture_result r;
-    fixture_write(f, "batch/contract_1.txt", "event|contract|name|amount|file\nA1|x-1|甲|1.00|\n");
-    assert_ok(fixture_submit(f, "batch/contract_1.txt", &r));
-    run_sql(f, "DELETE FROM matter_number");
-    fixture_write(f, "batch/contract_1.txt", "event|contract|name|amount|file\nA2|X-1|甲|1.00|\n");
-    assert_ok(fixture_submit(f, "batch/contract_1.txt", &r));
-    assert_string_equal(r.notices, "");
-    fixture_write(f, "batch/contract_1.txt",
-                  "event|contract|name|amount|file\n"
-                  "A1|x-1|甲|1.00|\nA2|X-1|甲|1.00|\nA3|x-1|甲|1.00|\nA4|X-1|甲|1.00|\n");
-    assert_ok(fixture_submit(f, "batch/contract_1.txt", &r));
-    assert_int_equal(r.counts.repeated, 2);
-    assert_int_equal(r.counts.accepted, 2);
-    assert_int_equal(count_found(f, "x-1"), 2);
-    assert_int_equal(count_found(f, "X-1"), 2);
-    check_all(f, 6);
-}
-
 /* Wherever in the lots a row cannot be stored: nothing of the file is left, and it comes in
  * afterwards. */
 static void what_fails_midway_leaves_nothing(void **state)
@@ -237,8 +193,6 @@ int main(void)
         LOTS_TEST(rows_that_repeat_one_another_are_found),
         LOTS_TEST(a_row_corrects_the_one_before_it),
         LOTS_TEST(a_number_in_many_typings_is_one_loan),
-        LOTS_TEST(what_was_recorded_before_is_one_loan_too),
-        LOTS_TEST(what_was_two_loans_stays_so),
         LOTS_TEST(what_fails_midway_leaves_nothing),
     };
     log_set_level(LOG_ALARM + 1); /* the failures are on purpose */

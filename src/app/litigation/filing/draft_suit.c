@@ -11,6 +11,7 @@
 #include "app/litigation/suit/contract_signature.h"
 #include "app/litigation/suit/judge_suit.h"
 #include "app/litigation/suit/suit_text.h"
+#include "app/loan/join_matters.h"
 #include "app/record/publish_stop.h"
 #include "base/beijing.h"
 #include "host/host.h"
@@ -139,6 +140,7 @@ static enum gz_err screen_when_signed(const struct litigation *l, const struct d
 enum gz_err suit_draft_prepare(const struct litigation *l, const struct draft_request *r,
                                struct time now, struct suit_draft *d, struct buf *why)
 {
+    TRY(join_matters_all(l->bank, l->db));
     TRY(screen_when_signed(l, r, now, &d->loan, why));
     TRY(contract_signature_check(l->bank, l->db, &d->loan.facts, now, &d->loan.findings));
     suit_findings_decide(&d->loan.findings, r->decisions);

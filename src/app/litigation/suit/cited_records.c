@@ -14,6 +14,11 @@ const struct voucher_record *cited_record_of(const struct loan_facts *f, struct 
     return NULL;
 }
 
+static struct cited cited_from(int64_t matter_id, const struct voucher_record *r)
+{
+    return (struct cited){r->id, r->matter_id == matter_id ? r->entry_seq : 0};
+}
+
 /* The value of a correction may be an account number. */
 static bool corrects_seen_field(const struct voucher_record *r, const struct voucher_record *of)
 {
@@ -32,7 +37,7 @@ enum gz_err cited_records_write(const struct loan_facts            *f,
         const struct voucher_record *r = &f->rows.records[i];
         size_t                       k = 0;
         while (k < n && records[k] != r && !corrects_seen_field(r, records[k])) k++;
-        if (k < n) list[found++] = (struct cited){r->id, r->seq};
+        if (k < n) list[found++] = cited_from(f->matter_id, r);
     }
     const enum gz_err e = citation_encode(list, found, out);
     free(list);
@@ -56,7 +61,7 @@ enum gz_err cited_records_find(const struct loan_facts *f, const struct voucher_
     if (out->rows == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < f->rows.records_n; i++) {
         const struct voucher_record *r = &f->rows.records[i];
-        if (citation_names(citation, (struct cited){r->id, r->seq})) out->rows[out->n++] = r;
+        if (citation_names(citation, cited_from(paper->matter_id, r))) out->rows[out->n++] = r;
     }
     (void)!text_to_u64(voucher_recorded(paper, BYTES_LIT("records_n")), UINT64_MAX, &said_n);
     out->is_whole = out->n == said_n;

@@ -5,6 +5,7 @@
 #include "app/litigation/suit/suit_difference.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/litigation/suit/taken_suit.h"
+#include "app/loan/join_matters.h"
 #include "base/wiped_buf.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
@@ -150,6 +151,7 @@ enum gz_err suit_check_unchanged(const struct litigation *l, const struct suit *
                                  struct buf *why)
 {
     DEFER(suit_changes_fini) struct suit_changes c = {0};
+    TRY(join_matters_all(l->bank, l->db));
     TRY(suit_changes_find(l, s, &c));
     *seq = c.seq;
     if (c.rows == NULL) return GZ_OK;

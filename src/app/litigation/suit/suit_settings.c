@@ -9,7 +9,6 @@
 #include "host/json_ref.h"
 #include "host/typed_json.h"
 #include "litigation/same_text.h"
-#include "store/evidence/search.h"
 
 /* --- reading ---------------------------------------------------------------------------------- */
 
@@ -143,24 +142,16 @@ json_t *suit_settings_matter(const json_t *settings, const struct loan_facts *f)
 
 /* --- telling ---------------------------------------------------------------------------------- */
 
-static enum gz_err find_loan(const struct bank *bank, struct db *db, struct bytes contract_no)
-{
-    char          source[EVENT_SOURCE_MAX + 1] = "";
-    struct matter m;
-    for (;;) {
-        TRY(search_next_source(db, source)); /* GZ_MISSING: none has it */
-        const enum gz_err e = loan_number_search(bank, db, bytes_str(source), contract_no, &m);
-        if (e != GZ_MISSING) return e;
-    }
-}
-
 enum gz_err suit_settings_tell(const json_t *settings, const struct bank *bank, struct db *db)
 {
     const json_t *rows = json_object_get(settings, "matters"), *row;
     size_t        i;
     json_array_foreach(rows, i, row) {
         const char *contract = json_string_value(json_object_get(row, "contract_no"));
-        enum gz_err e = contract == NULL ? GZ_MISSING : find_loan(bank, db, bytes_str(contract));
+        int64_t     loan_id;
+        enum gz_err e = contract == NULL ? GZ_MISSING
+                                         : loan_number_search(bank, db, (struct bytes){0},
+                                                              bytes_str(contract), &loan_id);
         if (e != GZ_MISSING) TRY(e);
         else
             log_line(LOG_WARNING, "suits",

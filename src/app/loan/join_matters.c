@@ -1,0 +1,153 @@
+#include "app/loan/join_matters.h"
+
+#include <stdio.h>
+
+#include "app/record/loan_number.h"
+#include "app/record/record_value.h"
+#include "base/wiped_buf.h"
+#include "host/host.h"
+#include "store/evidence/audit.h"
+#include "store/evidence/joined_matter.h"
+#include "store/evidence/search.h"
+#include "store/litigation/filing.h"
+#include "store/litigation/overview.h"
+#include "store/litigation/suit.h"
+#include "store/people/loan_branch.h"
+#include "store/people/person_loan.h"
+
+enum { JOIN_LOT = 64 };
+
+/* --- two loans become one --------------------------------------------------------------------- */
+
+/* The one that has come further is the head, since a suit and its papers cannot move. */
+enum loan_rank { RANK_RECORDS, RANK_CONTRACT, RANK_SUIT, RANK_APPROVED, RANK_FILED };
+struct ranked_loan {
+    struct matter  head;
+    struct suit    suit; /* id 0: none */
+    enum loan_rank rank;
+};
+
+static void ranked_loan_fini(struct ranked_loan *l)
+{
+    suit_fini(&l->suit);
+}
+
+static enum gz_err rank_loan(struct db *db, int64_t loan_id, struct ranked_loan *out)
+{
+    DEFER(filing_fini) struct filing filing = {0};
+    int64_t                          contract;
+    TRY(matter_get_id(db, loan_id, &out->head));
+    enum gz_err e = search_contract(db, loan_id, &contract);
+    if (e == GZ_OK) out->rank = RANK_CONTRACT;
+    if (e == GZ_OK || e == GZ_MISSING) e = suit_of_matter(db, loan_id, &out->suit);
+    if (e == GZ_OK) {
+        out->rank = out->suit.state == SUIT_APPROVED ? RANK_APPROVED : RANK_SUIT;
+        e = filing_get(db, bytes_str(out->suit.reference), &filing);
+    }
+    if (e == GZ_OK) out->rank = RANK_FILED;
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+static enum gz_err note_join(struct db *db, const struct matter *m, const char *action,
+                             const char *detail)
+{
+    return audit_add(db, &(struct audit){.at_ms = time_to_ms(clock_now()),
+                                         .action = bytes_str(action),
+                                         .matter = bytes_str(m->handle),
+                                         .who = BYTES_LIT("guzheng"),
+                                         .detail = bytes_str(detail)});
+}
+
+/* One loan has one suit. What a court has, only people can withdraw. */
+static enum gz_err end_second_suit(struct db *db, const struct suit *first,
+                                   struct ranked_loan *second)
+{
+    struct suit *s = &second->suit;
+    if (second->rank == RANK_FILED) {
+        log_line(LOG_ALARM, "loans", "同一笔贷款起诉了两次，请撤回其中一件：%s、%s",
+                 first->reference, s->reference);
+        return GZ_OK;
+    }
+    s->state = SUIT_DROPPED;
+    s->approved_by = s->approved_ms = 0;
+    (void)snprintf(s->note, sizeof s->note, "与 %s 是同一笔贷款，由那件诉讼继续办理",
+                   first->reference);
+    TRY(suit_set(db, s));
+    return note_join(db, &second->head, "suit_dropped", s->reference);
+}
+
+/* What was kept of either for lists and the phone was made of a part of the loan. */
+static enum gz_err join_loan(struct db *db, const struct ranked_loan *head,
+                             struct ranked_loan *other)
+{
+    const int64_t id = head->head.id, other_id = other->head.id;
+    if (other->suit.id != 0) TRY(end_second_suit(db, &head->suit, other));
+    TRY(joined_matter_add(db, id, other_id));
+    TRY(person_loan_move(db, other_id, id));
+    TRY(loan_branch_remove(db, other_id));
+    TRY(loan_branch_remove(db, id));
+    TRY(overview_put(db, &(struct overview){.matter_id = other_id}));
+    TRY(overview_put(db, &(struct overview){.matter_id = id}));
+    return note_join(db, &other->head, "matter_joined", head->head.handle);
+}
+
+static enum gz_err join_loans_of(struct db *db, int64_t matter_id, int64_t other_id)
+{
+    DEFER(ranked_loan_fini) struct ranked_loan a = {0}, b = {0};
+    TRY(joined_matter_loan(db, matter_id, &matter_id));
+    TRY(joined_matter_loan(db, other_id, &other_id));
+    if (matter_id == other_id) return GZ_OK;
+    TRY(rank_loan(db, matter_id, &a));
+    TRY(rank_loan(db, other_id, &b));
+    const bool is_head = a.rank != b.rank ? a.rank > b.rank : matter_id < other_id;
+    return is_head ? join_loan(db, &a, &b) : join_loan(db, &b, &a);
+}
+
+/* --- the matters, one by one ------------------------------------------------------------------ */
+
+static enum gz_err name_matter(const struct bank *bank, struct db *db, int64_t matter_id,
+                               int64_t record_id)
+{
+    DEFER(wiped_buf_fini) struct buf number = {0};
+    struct loan_name                 name, known;
+    enum gz_err e = record_value_read(bank, db, record_id, "contract_no", &number);
+    if (e == GZ_ERASED || (e == GZ_OK && number.n == 0)) return GZ_OK;
+    if (e == GZ_CORRUPT) { /* `guzheng fsck` tells it; it does not hold up the others */
+        log_line(LOG_ERROR, "loans", "a matter cannot be read and stays by itself matter_id=%lld",
+                 (long long)matter_id);
+        return GZ_OK;
+    }
+    TRY(e);
+    TRY(loan_number_hash(bank, buf_bytes(&number), &name));
+    name.matter_id = matter_id;
+    e = loan_name_get(db, name.folded, &known);
+    if (e == GZ_MISSING) return loan_name_add(db, &name);
+    TRY(e);
+    return join_loans_of(db, known.matter_id, matter_id);
+}
+
+enum gz_err join_matters_next(const struct bank *bank, struct db *db, bool *did)
+{
+    int64_t     matter_id, record_id;
+    enum gz_err e = matter_feed_next(db, &matter_id, &record_id);
+    *did = e == GZ_OK;
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
+    TRY(db_begin_early(db)); /* after a crash it is done again */
+    DEFER(db_rollback) struct db *open = db;
+    for (size_t i = 0; i < JOIN_LOT; i++) {
+        e = matter_feed_next(db, &matter_id, &record_id);
+        if (e == GZ_MISSING) break;
+        TRY(e);
+        TRY(name_matter(bank, db, matter_id, record_id));
+        TRY(matter_feed_set(db, matter_id));
+    }
+    progress_note();
+    return db_commit(db);
+}
+
+enum gz_err join_matters_all(const struct bank *bank, struct db *db)
+{
+    for (bool did = true; did;) TRY(join_matters_next(bank, db, &did));
+    return GZ_OK;
+}

@@ -1,0 +1,64 @@
+#include "app/loan/loan_stranger.h"
+
+#include <strings.h>
+
+#include "base/date.h"
+
+static struct bytes day_signed(const struct loan_facts *f, const struct voucher_record *r)
+{
+    const struct bytes at = voucher_value(&f->rows, r, "occurred_at").text;
+    return bytes_slice(at, 0, at.n < DATE_TEXT_SIZE ? at.n : DATE_TEXT_SIZE - 1);
+}
+
+static const struct voucher_record *first_contract(const struct loan_facts *f)
+{
+    const struct voucher_record *first = NULL;
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        if (!record_holds(f, r, "loan.contract")) continue;
+        if (first == NULL || bytes_cmp(day_signed(f, r), day_signed(f, first)) < 0) first = r;
+    }
+    return first;
+}
+
+enum number_match { MATCH_UNKNOWN, MATCH_SAME, MATCH_OTHER };
+
+static enum number_match match_numbers(struct bytes a, struct bytes b)
+{
+    if (a.n == 0 || b.n == 0) return MATCH_UNKNOWN;
+    const bool is_same = a.n == b.n && strncasecmp((const char *)a.p, (const char *)b.p, a.n) == 0;
+    return is_same ? MATCH_SAME : MATCH_OTHER;
+}
+
+static bool is_called_borrower(const struct loan_facts *f, const struct voucher_record *party)
+{
+    static const char *const roles[] = {"企业", "小微企业", "个体工商户", "小微企业主"};
+    for (size_t i = 0; i < COUNT_OF(roles); i++)
+        if (bytes_eq(loan_fact(f, party, "role"), bytes_str(roles[i]))) return true;
+    return false;
+}
+
+/* A firm's own record may have a new representative, so there one number that fits is enough. */
+bool loan_stranger_is(const struct loan_facts *f, const struct voucher_record *r)
+{
+    const bool is_contract = record_holds(f, r, "loan.contract");
+    if (!is_contract && !(record_holds(f, r, "loan.party") && is_called_borrower(f, r)))
+        return false;
+    const struct voucher_record *first = first_contract(f);
+    if (first == NULL || first == r) return false;
+    const enum number_match person =
+        match_numbers(loan_fact(f, first, "borrower.id_number"),
+                      loan_fact(f, r, is_contract ? "borrower.id_number" : "id_number"));
+    const enum number_match firm =
+        match_numbers(loan_fact(f, first, "borrower.credit_code"),
+                      loan_fact(f, r, is_contract ? "borrower.credit_code" : "credit_code"));
+    if (is_contract) return person == MATCH_OTHER || firm == MATCH_OTHER;
+    return !bytes_eq(r->source, first->source) && person != MATCH_SAME && firm != MATCH_SAME;
+}
+
+bool loan_stranger_is_among(const struct loan_facts *f)
+{
+    for (size_t i = 0; i < f->rows.records_n; i++)
+        if (loan_stranger_is(f, &f->rows.records[i])) return true;
+    return false;
+}

@@ -1,0 +1,114 @@
+#include "app/record/matter_choice.h"
+
+#include "app/record/annotation_target.h"
+#include "app/record/check_consent.h"
+#include "app/record/lookup_hash.h"
+#include "intake/item_value.h"
+#include "intake/masked_text.h"
+#include "store/evidence/joined_matter.h"
+#include "store/evidence/search.h"
+
+struct bytes matter_choice_number(const struct intake_item *item)
+{
+    const struct intake_value *v = item_value(item, "contract_no");
+    return v == NULL ? (struct bytes){0} : v->json;
+}
+
+/* Whoever pushes may call the loan by a number of his own: the contract's goes before it. */
+static enum gz_err add_number(const struct intake_item *item, struct buf *out)
+{
+    const struct bytes json = matter_choice_number(item);
+    return json.n > 0 ? plain_text_add(json, out) : buf_add(out, item->matter);
+}
+
+static enum gz_err find_by_name(const struct bank *bank, struct db *db,
+                                const struct intake_item *item, struct matter_choice *c,
+                                struct matter *out)
+{
+    DEFER(buf_fini) struct buf number = {0};
+    struct loan_name           known;
+    TRY(add_number(item, &number));
+    TRY(loan_number_hash(bank, buf_bytes(&number), &c->name));
+    c->has_name = true;
+    const enum gz_err e = loan_name_get(db, c->name.folded, &known);
+    if (e == GZ_MISSING) return loan_number_find_unnamed(bank, db, buf_bytes(&number), out);
+    TRY(e);
+    c->doubts.is_other_typing = known.typed != c->name.typed;
+    return matter_get_id(db, known.matter_id, out);
+}
+
+/* Only a number that no contract has is in doubt. loan_id 0: the item begins the loan. */
+static enum gz_err doubt_number(const struct bank *bank, struct db *db,
+                                const struct intake_item *item, int64_t loan_id,
+                                struct matter_choice *c)
+{
+    DEFER(buf_fini) struct buf number = {0};
+    int64_t                    id;
+    enum gz_err                e = loan_id == 0 ? GZ_MISSING : search_contract(db, loan_id, &id);
+    if (e != GZ_MISSING) return e;
+    if (!c->has_name) {
+        TRY(add_number(item, &number));
+        TRY(loan_number_hash(bank, buf_bytes(&number), &c->name));
+    }
+    e = loan_name_alike(db, &c->name, &id);
+    c->doubts.is_alike = e == GZ_OK;
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+/* --- a loan of several matters ---------------------------------------------------------------- */
+
+static enum gz_err find_event(struct db *db, struct bytes source, struct bytes number, int64_t *id)
+{
+    enum event_answer known;
+    if (number.n == 0) return GZ_MISSING;
+    TRY(event_find(db, &(struct event){.source = source, .number = number}, &known, id));
+    return known == EVENT_IS_NEW ? GZ_MISSING : GZ_OK;
+}
+
+/* The record that the item repeats, corrects or is a note of, or that it may repeat under a number
+ * that has lost its zeros. GZ_MISSING: none. */
+static enum gz_err find_related(struct db *db, const struct intake_item *item, int64_t *id)
+{
+    const struct event own = {.source = item->source, .number = item->event_number};
+    char               with_zeros[EVENT_NUMBER_MAX + 1];
+    enum gz_err        e = find_event(db, item->source, item->event_number, id);
+    if (e == GZ_MISSING) e = find_event(db, item->source, item->corrects, id);
+    if (e == GZ_MISSING) e = annotation_target_find(db, item, id);
+    if (e != GZ_MISSING) return e;
+    TRY(event_find_zeros(db, &own, 0, with_zeros));
+    return find_event(db, item->source, bytes_str(with_zeros), id);
+}
+
+/* A record is recognised, corrected and noted under the keys of its own matter, and so are the
+ * consents that a source has given before. All else goes to the head. */
+static enum gz_err choose_among(struct db *db, const struct intake_item *item, int64_t loan_id,
+                                struct matter *found)
+{
+    struct record     related;
+    int64_t           id = 0, its_loan = 0;
+    const enum gz_err e = find_related(db, item, &id);
+    if (e != GZ_OK && e != GZ_MISSING) return e;
+    if (e == GZ_OK) {
+        TRY(record_get_head(db, id, &related));
+        TRY(joined_matter_loan(db, related.matter_id, &its_loan));
+        if (its_loan == loan_id) return matter_get_id(db, related.matter_id, found);
+    }
+    return consent_concerns(item) ? GZ_OK : matter_get_id(db, loan_id, found);
+}
+
+enum gz_err matter_choose(const struct bank *bank, struct db *db, const struct intake_item *item,
+                          struct matter_choice *out, struct matter *matter)
+{
+    const bool         is_of_loan = loan_number_concerns(item->kind);
+    struct joined_loan loan = {0};
+    *out = (struct matter_choice){0};
+    TRY(lookup_hash_matter(bank, item->source, item->matter, out->reference));
+    enum gz_err e = matter_get(db, out->reference, matter);
+    if (e == GZ_MISSING && is_of_loan) e = find_by_name(bank, db, item, out, matter);
+    if (e != GZ_OK && e != GZ_MISSING) return e;
+    out->is_stored = e == GZ_OK;
+    if (out->is_stored) TRY(joined_matter_get(db, matter->id, &loan));
+    out->is_parted = loan.joined_size > 0;
+    if (out->is_parted) TRY(choose_among(db, item, loan.id, matter));
+    return is_of_loan ? doubt_number(bank, db, item, loan.id, out) : GZ_OK;
+}
