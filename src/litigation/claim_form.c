@@ -66,7 +66,7 @@ static const struct json_member note_members[] = {
     {RATE_MEMBER(claim_note, penalty_surcharge)},
     {RATE_MEMBER(claim_note, penalty_rate)},
     {MEMBER(claim_note, day_base), .type = FORM_NUMBER, .fits = is_day_base,
-     .hint = "请写 360 或 365"},
+     .is_always_written = true, .hint = "请写 360 或 365"},
     {MEMBER(claim_note, posting), .type = FORM_CHOICE, .choices = postings,
      .hint = "请写 monthly（按月）、quarterly（按季）或 at_maturity（利随本清）"},
     {MEMBER(claim_note, posting_day), .type = FORM_NUMBER, .fits = is_posting_day,
@@ -146,6 +146,11 @@ enum gz_err claim_input_decode(struct bytes text, struct refusals *refusals, str
     TRY(json_form_is_given(root, "notes") ? decode_notes(root, refusals, in)
                                           : decode_single(root, refusals, in));
     return refusals->n > 0 ? GZ_MALFORMED : GZ_OK;
+}
+
+enum gz_err claim_input_encode(const struct claim_input *in, struct buf *out)
+{
+    return json_form_write(&input_form, in, out);
 }
 
 enum gz_err claim_bounds_check(const struct claim_input *in, struct refusals *refusals)

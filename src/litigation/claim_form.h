@@ -7,6 +7,8 @@
  * of form at once; GZ_MEMORY: the arena is full; *in is then of no use. */
 enum gz_err claim_input_decode(struct bytes text, struct refusals *refusals,
                                struct claim_input *in);
+/* Append one that is within its bounds, with its notes as a list. */
+enum gz_err claim_input_encode(const struct claim_input *in, struct buf *out);
 /* Is every value within its bounds? For an input that other code has filled. */
 enum gz_err claim_bounds_check(const struct claim_input *in, struct refusals *refusals);
 /* Do the values go together, and where other code filled them, are they within bounds? Errors as

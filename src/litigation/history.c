@@ -25,3 +25,8 @@ size_t history_find(const struct history *h, int32_t day)
     }
     return low;
 }
+
+int64_t history_on(const struct history *h, int32_t day)
+{
+    return h->runs[history_find(h, day)].value;
+}

@@ -24,6 +24,7 @@ struct json_member {
     const char    *name;
     enum form_type type;
     bool           required;
+    bool           is_always_written; /* also where it is the default */
     size_t         at;   /* offset in the struct */
     const char    *hint; /* of NUMBER, CHOICE, ORDER: what is allowed, as a sentence */
     bool (*fits)(int64_t);
@@ -49,6 +50,10 @@ enum gz_err json_form_read(const struct json_form *form, const struct json_node 
  * rate is below zero. GZ_MEMORY as above. */
 enum gz_err json_form_check(const struct json_form *form, const void *whole, const struct place *at,
                             struct refusals *refusals);
+
+/* Append a struct that is within those bounds. Empty lists, absent dates and what is as in the
+ * defaults are left out. */
+enum gz_err json_form_write(const struct json_form *form, const void *whole, struct buf *out);
 
 /* A JSON text of at most FORM_DOCUMENT_MAX bytes as a tree in the refusals' arena. GZ_MALFORMED: it
  * is refused; GZ_MEMORY: the arena is full. */

@@ -1,11 +1,13 @@
 #!/usr/bin/python3
-"""guzheng calc: exit status, help, limits, and an answer of many pieces."""
+"""guzheng calc: exit status, help, limits, an answer of many pieces, and the vectors of loans."""
 import json
 import subprocess
 import sys
+from pathlib import Path
 from typing import Any
 
 PROGRAM = sys.argv[1]
+LOANS = [json.loads(line) for line in (Path(sys.argv[2]) / "loan.jsonl").read_bytes().splitlines()]
 MEGABYTE = 1024 * 1024
 LOAN = {"principal": "500000", "annual_rate": "4.35", "interest_from": "1995-01-01",
         "maturity": "2025-01-01", "cutoff": "2025-06-01"}
@@ -60,7 +62,51 @@ def refusals() -> None:
     check("no room for the answer", done.returncode == 4 and done.stderr != b"", done)
 
 
+def ask_loans(questions: list[Any]) -> tuple[int, list[Any]]:
+    status, out, _ = calc("loan", "--json", text="\n".join(
+        q if isinstance(q, str) else json.dumps(q) for q in questions))
+    return status, [json.loads(line) for line in out.split("\n")[:-1]]
+
+
+def loan_vectors() -> None:
+    status, answered = ask_loans([vector["input"] for vector in LOANS])
+    wrong = [(vector["about"], {m: got.get(m) for m in got | vector["output"]
+                                if got.get(m) != vector["output"].get(m)})
+             for vector, got in zip(LOANS, answered, strict=True) if got != vector["output"]]
+    check(f"{len(LOANS)} loans", status == 0 and len(LOANS) >= 180 and not wrong, wrong)
+
+
+def refused_loans() -> None:
+    good = LOANS[0]["input"]
+    contract, drawdown = good["records"][:2]
+    notes = [drawdown | {"fields": drawdown["fields"] | {"note_no": f"J{n}"}} for n in range(201)]
+    cases = [
+        ("{", [("", "json")]),
+        ({"days": "2026-12-22"},
+         [("/days", "unknown_member"), ("/day", "required"), ("/records", "required")]),
+        ({"day": "2026-02-30", "records": [1, contract | {"fields": {"amount": 5, "other": 5}}]},
+         [("/day", "date"), ("/records/0", "type"), ("/records/1/fields/amount", "type")]),
+        (good | {"settings": {"rest_day": "顺延", "rest_days": "顺", "day_base": 365}},
+         [("/settings/rest_day", "unknown_member"), ("/settings/rest_days", "enum"),
+          ("/settings/day_base", "type")]),
+        (good | {"suit": {"day": "2026-12-01", "findings": [], "parties": [[]], "facts": "0"}},
+         [("/suit/parties/0", "length"), ("/suit/facts", "length")]),
+        (good | {"records": [{}] * 20001}, [("/records", "length")]),
+        (good | {"records": [contract, *notes[:101]]}, [("/records", "length")]),
+        (good | {"records": [contract, *notes]}, [("/records", "length")])]
+    status, answered = ask_loans([*(question for question, _ in cases), "", good])
+    check("the loan after refused ones", (status, answered[-1]) == (1, LOANS[0]["output"]), status)
+    for (_, wanted), got in zip(cases, answered[:-1], strict=True):
+        check(f"a refused loan: {wanted}", errors(json.dumps(got)) == wanted, got)
+    early = drawdown | {"fields": drawdown["fields"] | {"term.end": "2025-01-21"}}
+    _, (got,) = ask_loans([good | {"records": [contract, early]}])
+    check("a maturity before the drawdown stops, and settles nothing",
+          [f["code"] for f in got["findings"]] == ["no_plan", "record"] and not got["claim"], got)
+
+
 usage()
+loan_vectors()
+refused_loans()
 answers()
 refusals()
 sys.exit(bool(failed))

@@ -125,7 +125,10 @@ static enum gz_err note_question(const struct loan_facts *f, const struct loan_n
         json_object_set_new(note, "compound_mode", json_string("none"));
     const struct repayment_method m =
         repayment_method_of(method.n > 0 ? method : loan_fact(f, contract, "repayment_method"));
-    json_object_set_new(note, "posting", json_string(m.posting));
+    json_object_set_new(note, "posting",
+                        json_string(bytes_eq(m.form, BYTES_LIT(REPAID_AT_ONCE)) ? "at_maturity"
+                                    : bytes_starts(m.form, BYTES_LIT("按季"))   ? "quarterly"
+                                                                                : "monthly"));
     if (n->accelerated_on.year != 0)
         json_object_set_new(note, "accelerated_on", json_day(n->accelerated_on));
     set_filled(note, "schedule", schedule_of(n, principal));

@@ -7,18 +7,7 @@
 #include "base/beijing.h"
 #include "base/time.h"
 
-enum { DATE_SIZE = 10 };
-
 static const char no_amount[] = "一条记录的金额或日期不能使用：请先更正这条记录";
-
-enum gz_err loan_day(struct bytes text, struct date *out)
-{
-    struct time t;
-    if (text.n == DATE_SIZE) return date_decode(text, out);
-    TRY(time_decode(text, &t));
-    *out = date_in_beijing(t);
-    return GZ_OK;
-}
 
 static bool is_before(struct date a, struct date b)
 {

@@ -4,6 +4,7 @@
 #include "app/loan/loan_facts.h"
 #include "base/date.h"
 #include "base/money.h"
+#include "litigation/loan/loan_field.h"
 
 enum { NOTE_INSTALMENTS_MAX = 400, NOTE_REPAYMENTS_MAX = 1000 };
 
@@ -34,8 +35,6 @@ struct loan_note {
     struct note_repayment        repaid[NOTE_REPAYMENTS_MAX];
 };
 
-/* The Beijing day of a recorded date or time. GZ_MALFORMED: it is neither. */
-enum gz_err loan_day(struct bytes text, struct date *out);
 /* Was the notice delivered, and does it make all due (宣布提前到期)? */
 bool        loan_notice_arrived(const struct loan_facts *f, const struct voucher_record *r);
 bool        loan_notice_accelerates(const struct loan_facts *f, const struct voucher_record *r);

@@ -7,12 +7,14 @@
 #include "litigation/claim_json.h"
 #include "litigation/court_fee.h"
 #include "litigation/json_form.h"
+#include "litigation/loan/loan_json.h"
 
 enum { STATUS_REFUSED = 1, STATUS_FAILED = 4, READ_SIZE = 64 * 1024 };
 
 static const char usage[] =
     "usage: guzheng calc claim --json < INPUT\n"
     "       guzheng calc fee --json < INPUT\n"
+    "       guzheng calc loan --json < LINES\n"
     "  从标准输入读一个 JSON 对象，在标准输出写一个 JSON 对象；不联网，不读写文件。\n"
     "  claim  逾期贷款债权：本金、利息、罚息、复利、费用，精确到分，附逐步算式\n"
     "         {\"principal\":\"500000.00\",\"annual_rate\":\"4.35\",\n"
@@ -20,7 +22,9 @@ static const char usage[] =
     "          \"cutoff\":\"2024-12-31\"}\n"
     "  fee    财产案件受理费 {\"amount\":\"522978.61\"}\n"
     "         依据%s，自 %s 起施行\n"
-    "  全部成员见 docs/litigation.md。\n"
+    "  loan   由存证记录到欠款：每行一笔贷款 {\"day\",\"records\"}，每行一个回答，\n"
+    "         写明从哪天起逾期、起诉多少、什么使它不能起诉\n"
+    "  全部成员见 docs/litigation.md 和 docs/loan.md。\n"
     "退出码：0 已算出，1 拒绝（{\"errors\":[…]} 写明要改什么），2 用法不对，4 读写失败\n";
 
 static int say_usage(FILE *out, int status)
@@ -72,13 +76,11 @@ static enum gz_err calculate_fee(struct bytes question, struct buf *memory,
     return court_fee_encode(&fee, out);
 }
 
-static const struct calculation {
+struct calculation {
     const char *name;
+    enum gz_err (*answer)(const struct calculation *c, bool *is_refused);
     enum gz_err (*run)(struct bytes question, struct buf *memory, struct refusals *refusals,
-                       struct buf *out);
-} calculations[] = {
-    {"claim", calculate_claim},
-    {"fee", calculate_fee},
+                       struct buf *out); /* of answer_question */
 };
 
 static enum gz_err answer_question(const struct calculation *c, bool *is_refused)
@@ -93,6 +95,41 @@ static enum gz_err answer_question(const struct calculation *c, bool *is_refused
     TRY(write_out(&out));
     return fflush(stdout) == 0 ? GZ_OK : GZ_IO;
 }
+
+/* Without its end. Of one that is too long, one byte more than is allowed is kept. */
+static enum gz_err read_line(struct buf *line, bool *is_last)
+{
+    int c = 0;
+    for (line->n = 0; (c = getchar_unlocked()) != EOF && c != '\n';)
+        if (line->n <= LOAN_DOCUMENT_MAX) TRY(buf_add_byte(line, (uint8_t)c));
+    *is_last = c == EOF;
+    return ferror(stdin) ? GZ_IO : GZ_OK;
+}
+
+/* Each answer goes out at once, for who asks one loan after the other. Empty lines get none. */
+static enum gz_err answer_loans(const struct calculation *c, bool *is_refused)
+{
+    DEFER(buf_fini) struct buf                 line = {0}, out = {0};
+    DEFER(loan_memory_fini) struct loan_memory memory = {0};
+    (void)c;
+    for (bool is_last = false; !is_last;) {
+        TRY(read_line(&line, &is_last));
+        if (line.n == 0 || bytes_eq(buf_bytes(&line), BYTES_LIT("\r"))) continue;
+        const enum gz_err e = loan_answer_text(buf_bytes(&line), &memory, &out);
+        if (e != GZ_MALFORMED) TRY(e);
+        *is_refused |= e == GZ_MALFORMED;
+        TRY(buf_add_byte(&out, '\n'));
+        TRY(write_out(&out));
+        if (fflush(stdout) != 0) return GZ_IO;
+    }
+    return GZ_OK;
+}
+
+static const struct calculation calculations[] = {
+    {"claim", answer_question, calculate_claim},
+    {"fee", answer_question, calculate_fee},
+    {"loan", answer_loans, NULL},
+};
 
 /* NULL: it is no such command line. */
 static const struct calculation *parse_arguments(int argc, char **argv, bool *is_help)
@@ -117,7 +154,7 @@ int command_calc(int argc, char **argv)
     const struct calculation *c = parse_arguments(argc, argv, &is_help);
     if (is_help) return say_usage(stdout, STATUS_OK);
     if (c == NULL) return say_usage(stderr, STATUS_USAGE);
-    const enum gz_err e = answer_question(c, &is_refused);
+    const enum gz_err e = c->answer(c, &is_refused);
     if (e == GZ_OK) return is_refused ? STATUS_REFUSED : STATUS_OK;
     fprintf(stderr, "guzheng calc: 输入或输出失败：%s\n", error_text(e));
     return STATUS_FAILED;

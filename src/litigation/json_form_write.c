@@ -1,0 +1,75 @@
+/* A struct as the JSON object that json_form_read makes it of. */
+#include "base/text.h"
+#include "litigation/fen.h"
+#include "litigation/input_value.h"
+#include "litigation/json_form.h"
+
+static size_t count_entries(const struct json_member *m, const uint8_t *whole)
+{
+    return *(const size_t *)(const void *)(whole + m->count_at);
+}
+
+static bool is_written(const struct json_form *form, const struct json_member *m,
+                       const uint8_t *whole)
+{
+    static const size_t sizes[] = {[FORM_RATE] = sizeof(int32_t),
+                                   [FORM_NUMBER] = sizeof(int),
+                                   [FORM_TRUTH] = sizeof(bool),
+                                   [FORM_CHOICE] = sizeof(int)};
+    const uint8_t      *value = whole + m->at;
+    size_t              size = m->type < COUNT_OF(sizes) ? sizes[m->type] : 0;
+    if (m->type == FORM_LIST) return count_entries(m, whole) > 0;
+    if (m->type == FORM_DATE) return ((const struct date *)(const void *)value)->year != 0;
+    if (m->required || m->is_always_written || form->defaults == NULL) return true;
+    for (size_t i = 0; m->type == FORM_ORDER && m->choices[i] != NULL; i++) size += sizeof(int);
+    return memcmp(value, (const uint8_t *)form->defaults + m->at, size) != 0;
+}
+
+static enum gz_err write_list(const struct json_member *m, const uint8_t *whole, struct buf *out)
+{
+    const uint8_t *entries = *(const uint8_t *const *)(const void *)(whole + m->at);
+    for (size_t i = 0; i < count_entries(m, whole); i++) {
+        TRY(buf_add_byte(out, i == 0 ? '[' : ','));
+        TRY(json_form_write(m->of, entries + i * m->of->size, out));
+    }
+    return buf_add_byte(out, ']');
+}
+
+static enum gz_err write_order(const struct json_member *m, const int *order, struct buf *out)
+{
+    for (size_t i = 0; m->choices[i] != NULL; i++)
+        TRY(buf_add_all(out, i == 0 ? "[\"" : ",\"", m->choices[order[i]], "\""));
+    return buf_add_byte(out, ']');
+}
+
+static enum gz_err write_value(const struct json_member *m, const uint8_t *whole, struct buf *out)
+{
+    const void *value = whole + m->at;
+    char        room[FEN_TEXT_SIZE];
+    const char *text = NULL;
+    switch (m->type) {
+    case FORM_LIST: return write_list(m, whole, out);
+    case FORM_ORDER: return write_order(m, value, out);
+    case FORM_TEXT: return json_add_string(*(const struct bytes *)value, out);
+    case FORM_TRUTH: return buf_add_str(out, *(const bool *)value ? "true" : "false");
+    case FORM_NUMBER: return buf_add_str(out, text_of_u64(*(const unsigned *)value, room));
+    case FORM_CHOICE: text = m->choices[*(const int *)value]; break;
+    case FORM_MONEY: text = fen_encode(money_fen(*(const struct money *)value), room); break;
+    case FORM_RATE: text = rate_encode(*(const int32_t *)value * (int64_t)PPM, room); break;
+    case FORM_DATE: text = date_encode(*(const struct date *)value, room); break;
+    }
+    return buf_add_all(out, "\"", text, "\"");
+}
+
+enum gz_err json_form_write(const struct json_form *form, const void *whole, struct buf *out)
+{
+    const char *join = "";
+    TRY(buf_add_byte(out, '{'));
+    for (const struct json_member *m = form->members; m < form->members + form->members_n; m++) {
+        if (!is_written(form, m, whole)) continue;
+        TRY(buf_add_all(out, join, "\"", m->name, "\":"));
+        TRY(write_value(m, whole, out));
+        join = ",";
+    }
+    return buf_add_byte(out, '}');
+}

@@ -1,0 +1,172 @@
+#include "litigation/loan/loan.h"
+
+#include <stdlib.h>
+
+#include "litigation/loan/loan_count.h"
+
+enum { MEMORY_FIRST = 32 * 1024, MEMORY_A_RECORD = 1024 };
+
+/* --- records ---------------------------------------------------------------------------------- */
+
+static int compare_by_day(const void *a, const void *b)
+{
+    const struct loan_entry *x = *(const struct loan_entry *const *)a;
+    const struct loan_entry *y = *(const struct loan_entry *const *)b;
+    if (x->day != y->day) return x->day < y->day ? -1 : 1;
+    return (x > y) - (x < y);
+}
+
+static enum gz_err sort_entries(struct loan_count *c)
+{
+    struct loan_entry *const end = c->entries + c->question->records_n;
+    struct loan_entry      **next = arena_array(c->arena, c->question->records_n, sizeof(void *));
+    if (next == NULL) return GZ_MEMORY;
+    for (enum loan_kind kind = 0; kind < LOAN_KIND_CORRECTION; next += c->of[kind++].n) {
+        c->of[kind].list = next;
+        for (struct loan_entry *e = c->entries; e < end; e++)
+            if (e->kind == kind && e->use == LOAN_USE_COUNTS) next[c->of[kind].n++] = e;
+        qsort(next, c->of[kind].n, sizeof(void *), compare_by_day);
+    }
+    for (const struct loan_entry *e = c->entries; e < end; e++)
+        if (e->use == LOAN_USE_UNREADABLE && !loan_entry_is_mere_reminder(e))
+            LOAN_TELL(c, RECORD, .record = e);
+    return GZ_OK;
+}
+
+static int compare_parties(const void *a, const void *b)
+{
+    const struct loan_party *x = a, *y = b;
+    int                      order = bytes_cmp(x->role, y->role);
+    if (order == 0) order = bytes_cmp(x->name, y->name);
+    return order != 0 ? order : bytes_cmp(x->number, y->number);
+}
+
+static enum gz_err list_parties(struct loan_count *c, struct loan_answer *out)
+{
+    const struct loan_entries *all = &c->of[LOAN_KIND_PARTY];
+    struct loan_party         *list = arena_array(c->arena, 2 * all->n, sizeof *list);
+    size_t                     n = 0;
+    if (list == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < all->n; i++) {
+        const struct loan_entry *e = all->list[i];
+        const struct bytes       code = loan_entry_text(e, LOAN_CREDIT_CODE);
+        const struct loan_party  p = {loan_entry_text(e, LOAN_ROLE), loan_entry_text(e, LOAN_NAME),
+                                      loan_entry_text(e, LOAN_ID_NUMBER)};
+        if (p.number.n > 0 || code.n == 0) list[n++] = p;
+        if (code.n > 0) list[n++] = (struct loan_party){p.role, p.name, code};
+    }
+    qsort(list, n, sizeof *list, compare_parties);
+    for (size_t i = 0; i < n; i++)
+        if (i == 0 || compare_parties(&list[i - 1], &list[i]) != 0)
+            list[out->parties_n++] = list[i];
+    out->parties = list;
+    return GZ_OK;
+}
+
+/* --- notes ------------------------------------------------------------------------------------ */
+
+static enum gz_err count_note(struct loan_count *c, struct loan_note *n)
+{
+    TRY(note_read_payments(c, n));
+    TRY(note_read_plans(c, n));
+    TRY(note_count_interest(c, n));
+    note_find_default(c, n);
+    TRY(note_make_claim(c, n));
+    TRY(note_compare_books(c, n));
+    if (!n->is_sued) return GZ_OK;
+    note_tell_doubts(c, n);
+    return note_find_box(c, n);
+}
+
+static enum gz_err join_claims(struct loan_count *c, struct loan_answer *out)
+{
+    struct claim_note *asked = arena_array(c->arena, c->notes_n, sizeof *asked);
+    if (asked == NULL) return GZ_MEMORY;
+    out->claim = (struct claim_input){.notes = asked, .cutoff = c->question->day};
+    for (const struct loan_note *n = c->notes; n < c->notes + c->notes_n; n++) {
+        if (!n->is_sued) continue;
+        asked[out->claim.notes_n++] = n->asked;
+        out->claimed = loan_sums_add(out->claimed, n->claimed);
+    }
+    if (out->claim.notes_n <= CLAIM_NOTES_MAX) return GZ_OK;
+    c->too_large = "一件诉讼至多100笔借据，请分开起诉";
+    return GZ_LIMIT;
+}
+
+/* A repayment of today counts tomorrow, and changes what is due then. */
+static struct date find_next_look(struct loan_count *c)
+{
+    const struct loan_entries *paid = &c->of[LOAN_KIND_REPAYMENT];
+    int32_t                    first = LOAN_NEVER;
+    for (size_t i = 0; i < c->notes_n; i++) {
+        const int32_t day = note_next_look(c, &c->notes[i]);
+        if (day < first) first = day;
+    }
+    for (size_t i = 0; i < paid->n; i++)
+        if (paid->list[i]->use == LOAN_USE_NOT_YET && paid->list[i]->day < first)
+            first = paid->list[i]->day + 1;
+    return first == LOAN_NEVER ? (struct date){0} : date_of_days(first);
+}
+
+static enum gz_err count_notes(struct loan_count *c, struct loan_answer *out)
+{
+    loan_join_records(c);
+    loan_read_statuses(c);
+    for (size_t i = 0; i < c->notes_n; i++) TRY(count_note(c, &c->notes[i]));
+    TRY(join_claims(c, out));
+    out->notes = c->notes;
+    out->notes_n = c->notes_n;
+    out->standing = out->claim.notes_n > 0 || c->is_undecided ? LOAN_IN_DEFAULT : LOAN_IN_ORDER;
+    if (out->claim.notes_n > 0 && !loan_entry_has(&c->contract, LOAN_COMPOUND_RULE))
+        LOAN_TELL(c, COMPOUND, 0);
+    if (out->standing == LOAN_IN_DEFAULT) return GZ_OK;
+    LOAN_TELL(c, SETTLED, 0);
+    out->look_again = find_next_look(c);
+    return GZ_OK;
+}
+
+/* --- the whole -------------------------------------------------------------------------------- */
+
+static enum gz_err count_loan(struct loan_count *c, struct loan_answer *out)
+{
+    const struct loan_question *q = c->question;
+    struct loan_entry          *contract = arena_alloc(c->arena, sizeof *contract);
+    if (contract == NULL) return GZ_MEMORY;
+    TRY(loan_entries_read(q->records, q->records_n, c->arena, &c->entries));
+    *out = (struct loan_answer){.day = q->day, .entries_n = q->records_n, .entries = c->entries};
+    TRY(loan_entries_digest(c->entries, q->records_n, c->arena, &out->facts));
+    TRY(sort_entries(c));
+    TRY(list_parties(c, out));
+    TRY(loan_read_contract(c));
+    TRY(loan_find_notes(c));
+    *contract = c->contract;
+    if (contract->record != NULL) out->contract = contract;
+    if (contract->record != NULL && c->notes_n > 0) TRY(count_notes(c, out));
+    return loan_list_findings(c, out);
+}
+
+enum gz_err loan_count(const struct loan_question *q, struct buf *memory, struct loan_answer *out,
+                       const char **why)
+{
+    DEFER(buf_fini) struct buf scratch = {0};
+    *why = "这笔贷款的记录超过20000条，不能合并计算：请改由人工办理";
+    if (q->records_n > LOAN_RECORDS_MAX) return GZ_LIMIT;
+    for (size_t size = MEMORY_FIRST + MEMORY_A_RECORD * q->records_n;; size = 2 * memory->cap) {
+        if (memory->cap < size) buf_fini(memory); /* nothing in it need be copied */
+        memory->n = 0;
+        TRY(buf_reserve(memory, size));
+        struct arena       arena = {memory->p, 0, memory->cap};
+        struct loan_answer answer;
+        struct loan_count  c = {.question = q,
+                                .day = (int32_t)date_to_days(q->day),
+                                .arena = &arena,
+                                .scratch = &scratch,
+                                .bankruptcy_on = LOAN_NEVER};
+        const enum gz_err  e = count_loan(&c, &answer);
+        if (e == GZ_MEMORY || c.is_full) continue;
+        memory->n = arena.n;
+        *why = c.too_large;
+        if (e == GZ_OK) *out = answer;
+        return e;
+    }
+}

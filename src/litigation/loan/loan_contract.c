@@ -1,0 +1,154 @@
+/* The terms that are in force: the first contract, the lender's settings where it is silent, and
+ * supplementary agreements (补充协议). */
+#include <stdlib.h>
+
+#include "litigation/loan/loan_count.h"
+
+/* Another record of the contract is an agreement only where one of these differs. */
+static const struct {
+    enum loan_field field;
+    const char     *label, *unit;
+} terms[] = {{LOAN_AMOUNT, "金额", "元"},
+             {LOAN_RATE, "年利率", "%"},
+             {LOAN_TERM_END, "到期日", ""},
+             {LOAN_REPAYMENT_METHOD, "还款方式", ""},
+             {LOAN_PENALTY_RATE, "罚息年利率", "%"}};
+
+static const struct {
+    enum loan_field field;
+    const char     *words[3];
+} choices[] = {{LOAN_REST_DAYS, {"顺延", "仅到期日顺延", "不顺延"}},
+               {LOAN_ALLOCATION, {"费用利息本金", "先本后息", "逾期90天后先本后息"}},
+               {LOAN_COMPOUND_RULE, {"计收", "不计收"}}};
+
+bool loan_setting_fits(struct loan_given_field setting)
+{
+    const enum loan_field field = loan_field_named(LOAN_KIND_CONTRACT, setting.name);
+    int64_t               number = 0;
+    if ((loan_kinds[LOAN_KIND_CONTRACT].optional & LOAN_FIELD_BIT(field)) == 0) return false;
+    if (setting.value.n == 0) return true;
+    for (size_t i = 0; i < COUNT_OF(choices); i++) {
+        const char *const *words = choices[i].words;
+        if (choices[i].field != field) continue;
+        for (size_t k = 0; k < COUNT_OF(choices[i].words) && words[k] != NULL; k++)
+            if (bytes_eq(setting.value, bytes_str(words[k]))) return true;
+        return false;
+    }
+    return loan_field_decode(field, setting.value, &number);
+}
+
+static void take_settings(struct loan_count *c)
+{
+    for (size_t i = 0; i < c->question->settings_n; i++) {
+        const struct loan_given_field setting = c->question->settings[i];
+        const enum loan_field         field = loan_field_named(LOAN_KIND_CONTRACT, setting.name);
+        if (loan_setting_fits(setting) && !loan_entry_has(&c->contract, field))
+            (void)loan_entry_set(&c->contract, field, setting.value);
+    }
+}
+
+/* --- later records of the contract ------------------------------------------------------------ */
+
+static bool are_same_numbers(struct loan_count *c, struct bytes a, struct bytes b)
+{
+    return bytes_eq(a, b) || bytes_eq(loan_fold(c, a), loan_fold(c, b));
+}
+
+bool loan_names_borrower(struct loan_count *c, const struct loan_entry *e)
+{
+    const struct bytes name = loan_entry_text(e, LOAN_PARTY_NAME);
+    const struct bytes borrower = loan_entry_text(&c->contract, LOAN_BORROWER_NAME);
+    return name.n == 0 || (borrower.n > 0 && are_same_numbers(c, name, borrower));
+}
+
+static bool has_other_borrower(struct loan_count *c, const struct loan_entry *e)
+{
+    static const enum loan_field numbers[] = {LOAN_BORROWER_ID_NUMBER, LOAN_BORROWER_CREDIT_CODE};
+    for (size_t i = 0; i < COUNT_OF(numbers); i++) {
+        const struct bytes ours = loan_entry_text(&c->contract, numbers[i]);
+        const struct bytes its = loan_entry_text(e, numbers[i]);
+        if (ours.n > 0 && its.n > 0 && !are_same_numbers(c, ours, its)) return true;
+    }
+    return false;
+}
+
+static bool changes_term(const struct loan_entry *in_force, const struct loan_entry *e,
+                         enum loan_field field)
+{
+    if (!loan_entry_has(e, field)) return false;
+    if (field == LOAN_REPAYMENT_METHOD || !loan_entry_has(in_force, field))
+        return !bytes_eq(loan_entry_text(e, field), loan_entry_text(in_force, field));
+    return loan_entry_number(e, field) != loan_entry_number(in_force, field);
+}
+
+/* "年利率3.45%、到期日2027-03-15"; nothing where it changes none of the terms. */
+static enum gz_err say_changes(const struct loan_entry *in_force, const struct loan_entry *e,
+                               struct buf *out)
+{
+    for (size_t i = 0; i < COUNT_OF(terms); i++) {
+        if (!changes_term(in_force, e, terms[i].field)) continue;
+        TRY(buf_add_all(out, out->n > 0 ? "、" : "", terms[i].label));
+        TRY(buf_add(out, loan_entry_text(e, terms[i].field)));
+        TRY(buf_add_str(out, terms[i].unit));
+    }
+    return GZ_OK;
+}
+
+static void take_agreement(struct loan_count *c, const struct loan_entry *e)
+{
+    const int32_t start = loan_entry_day(e, LOAN_TERM_START);
+    const int32_t end = loan_entry_day(&c->contract, LOAN_TERM_END);
+    if (changes_term(&c->contract, e, LOAN_RATE))
+        c->changes[c->changes_n++] = (struct loan_rate_change){e, start > e->day ? start : e->day};
+    if (loan_entry_day(e, LOAN_TERM_END) > end) c->put_off[c->put_off_n++] = end;
+    if (loan_entry_has(e, LOAN_PENALTY_RATE)) c->penalty_upon = loan_entry_number(e, LOAN_RATE);
+    for (enum loan_field field = 0; field < LOAN_FIELDS_N; field++)
+        if (loan_entry_has(e, field))
+            (void)loan_entry_set(&c->contract, field, loan_entry_text(e, field));
+}
+
+static void take_later_contract(struct loan_count *c, struct loan_entry *e)
+{
+    if (has_other_borrower(c, e)) {
+        e->use = LOAN_USE_CONTRADICTS;
+        LOAN_TELL(c, BORROWER, .record = e);
+        return;
+    }
+    const struct bytes changes = loan_keep_scratch(c, say_changes(&c->contract, e, c->scratch));
+    if (changes.n == 0) {
+        e->use = LOAN_USE_REPEATED;
+        LOAN_TELL(c, SAME_CONTRACT, .record = e);
+        return;
+    }
+    LOAN_TELL(c, SUPPLEMENT, .record = e, .fill = {changes});
+    take_agreement(c, e);
+}
+
+static int compare_changes(const void *a, const void *b)
+{
+    const struct loan_rate_change *x = a, *y = b;
+    if (x->from != y->from) return x->from < y->from ? -1 : 1;
+    return (x->entry > y->entry) - (x->entry < y->entry);
+}
+
+enum gz_err loan_read_contract(struct loan_count *c)
+{
+    const struct loan_entries *contracts = &c->of[LOAN_KIND_CONTRACT];
+    const struct loan_entries *rates = &c->of[LOAN_KIND_RATE];
+    if (contracts->n == 0) {
+        LOAN_TELL(c, NO_CONTRACT, 0);
+        return GZ_OK;
+    }
+    c->changes = arena_array(c->arena, contracts->n + rates->n, sizeof *c->changes);
+    c->put_off = arena_array(c->arena, contracts->n, sizeof *c->put_off);
+    if (c->changes == NULL || c->put_off == NULL) return GZ_MEMORY;
+    TRY(loan_entry_copy(contracts->list[0], c->arena, &c->contract));
+    c->penalty_upon = loan_entry_number(&c->contract, LOAN_RATE);
+    take_settings(c);
+    for (size_t i = 1; i < contracts->n; i++) take_later_contract(c, contracts->list[i]);
+    for (size_t i = 0; i < rates->n; i++)
+        c->changes[c->changes_n++] =
+            (struct loan_rate_change){rates->list[i], loan_entry_day(rates->list[i], LOAN_FROM)};
+    qsort(c->changes, c->changes_n, sizeof *c->changes, compare_changes);
+    return GZ_OK;
+}

@@ -1,0 +1,167 @@
+#include "litigation/loan/loan_entry.h"
+
+#include <stdlib.h>
+
+static uint64_t fields_of_kind(enum loan_kind kind)
+{
+    return kind == LOAN_KINDS ? 0 : loan_kinds[kind].needed | loan_kinds[kind].optional;
+}
+
+static size_t count_fields(uint64_t bits)
+{
+    return (size_t)__builtin_popcountll(bits);
+}
+
+/* NULL: its kind has no such field. */
+static struct loan_entry_value *value_of_entry(const struct loan_entry *e, enum loan_field field)
+{
+    const uint64_t all = fields_of_kind(e->kind), bit = LOAN_FIELD_BIT(field);
+    return (all & bit) == 0 ? NULL : &e->values[count_fields(all & (bit - 1))];
+}
+
+struct bytes loan_entry_text(const struct loan_entry *e, enum loan_field field)
+{
+    const struct loan_entry_value *v = value_of_entry(e, field);
+    return v == NULL ? (struct bytes){0} : v->text;
+}
+
+int64_t loan_entry_number(const struct loan_entry *e, enum loan_field field)
+{
+    const struct loan_entry_value *v = value_of_entry(e, field);
+    return v == NULL ? 0 : v->number;
+}
+
+bool loan_entry_has(const struct loan_entry *e, enum loan_field field)
+{
+    return loan_entry_text(e, field).n > 0;
+}
+
+bool loan_entry_says(const struct loan_entry *e, enum loan_field field, const char *word)
+{
+    return bytes_eq(loan_entry_text(e, field), bytes_str(word));
+}
+
+int32_t loan_entry_day(const struct loan_entry *e, enum loan_field field)
+{
+    return loan_entry_has(e, field) ? (int32_t)loan_entry_number(e, field) : e->day;
+}
+
+bool loan_entry_is_call(const struct loan_entry *e)
+{
+    return loan_entry_says(e, LOAN_NOTICE_KIND, "宣布提前到期") ||
+           loan_entry_says(e, LOAN_NOTICE_KIND, "解除合同");
+}
+
+bool loan_entry_is_mere_reminder(const struct loan_entry *e)
+{
+    return e->kind == LOAN_KIND_NOTICE && !loan_entry_is_call(e) &&
+           !loan_entry_has(e, LOAN_OVERDUE_SINCE);
+}
+
+bool loan_entry_set(struct loan_entry *e, enum loan_field field, struct bytes text)
+{
+    struct loan_entry_value *v = value_of_entry(e, field);
+    assert(v != NULL);
+    *v = (struct loan_entry_value){.text = text};
+    return text.n == 0 || loan_field_decode(field, text, &v->number);
+}
+
+enum gz_err loan_entry_copy(const struct loan_entry *e, struct arena *arena, struct loan_entry *out)
+{
+    const size_t             size = count_fields(fields_of_kind(e->kind)) * sizeof *e->values;
+    struct loan_entry_value *values = arena_alloc(arena, size);
+    if (values == NULL) return GZ_MEMORY;
+    *out = *e;
+    out->values = memcpy(values, e->values, size);
+    return GZ_OK;
+}
+
+/* --- corrections ------------------------------------------------------------------------------ */
+
+static int compare_event(const struct loan_entry *e, struct bytes source, struct bytes event)
+{
+    const int order = bytes_cmp(e->record->source, source);
+    return order != 0 ? order : bytes_cmp(e->record->event, event);
+}
+
+static int compare_by_event(const void *a, const void *b)
+{
+    const struct loan_entry *const *x = a, *const *y = b;
+    return compare_event(*x, (*y)->record->source, (*y)->record->event);
+}
+
+/* A field that a later correction has set stays as it is. */
+static void apply_correction(const struct loan_entry *c, struct loan_entry *const *sorted, size_t n)
+{
+    const struct bytes source = c->record->source, event = loan_entry_text(c, LOAN_CORRECTS);
+    size_t             at = 0;
+    for (size_t end = n; at < end;) {
+        const size_t middle = at + (end - at) / 2;
+        if (compare_event(sorted[middle], source, event) < 0) at = middle + 1;
+        else end = middle;
+    }
+    for (; at < n && compare_event(sorted[at], source, event) == 0; at++) {
+        struct loan_entry    *e = sorted[at];
+        const enum loan_field field = loan_field_named(e->kind, loan_entry_text(c, LOAN_FIELD));
+        if (field == LOAN_FIELDS_N || (e->corrected & LOAN_FIELD_BIT(field)) != 0) continue;
+        e->corrected |= LOAN_FIELD_BIT(field);
+        value_of_entry(e, field)->text = loan_entry_text(c, LOAN_VALUE);
+    }
+}
+
+/* From the last to the first, so that a correction is itself corrected before it is applied. */
+static enum gz_err apply_corrections(struct loan_entry *entries, size_t n, struct arena *arena)
+{
+    struct loan_entry **sorted = arena_array(arena, n, sizeof(void *));
+    if (sorted == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < n; i++) sorted[i] = &entries[i];
+    qsort(sorted, n, sizeof(void *), compare_by_event);
+    for (size_t i = n; i-- > 0;)
+        if (entries[i].kind == LOAN_KIND_CORRECTION) apply_correction(&entries[i], sorted, n);
+    return GZ_OK;
+}
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+static enum gz_err take_texts(struct loan_entry *e, struct arena *arena)
+{
+    e->kind = loan_kind_named(e->record->kind);
+    e->values = arena_array(arena, count_fields(fields_of_kind(e->kind)), sizeof *e->values);
+    if (e->values == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < e->record->fields_n; i++) {
+        const enum loan_field field = loan_field_named(e->kind, e->record->fields[i].name);
+        if (field != LOAN_FIELDS_N) value_of_entry(e, field)->text = e->record->fields[i].value;
+    }
+    return GZ_OK;
+}
+
+static void read_values(struct loan_entry *e)
+{
+    struct loan_entry_value *v = e->values;
+    if (e->kind >= LOAN_KIND_CORRECTION) return;
+    e->use = LOAN_USE_COUNTS;
+    for (uint64_t left = fields_of_kind(e->kind); left != 0; left &= left - 1, v++) {
+        const enum loan_field field = (enum loan_field)__builtin_ctzll(left);
+        const bool            is_needed = (loan_kinds[e->kind].needed & LOAN_FIELD_BIT(field)) != 0;
+        if (v->text.n == 0 ? is_needed : !loan_field_decode(field, v->text, &v->number))
+            e->use = LOAN_USE_UNREADABLE;
+    }
+    e->day = (int32_t)loan_entry_number(e, LOAN_OCCURRED_AT);
+}
+
+enum gz_err loan_entries_read(const struct loan_record *records, size_t n, struct arena *arena,
+                              struct loan_entry **out)
+{
+    struct loan_entry *entries = arena_array(arena, n, sizeof *entries);
+    bool               has_correction = false;
+    if (entries == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < n; i++) {
+        entries[i] = (struct loan_entry){.record = &records[i], .place = i};
+        TRY(take_texts(&entries[i], arena));
+        has_correction |= entries[i].kind == LOAN_KIND_CORRECTION;
+    }
+    if (has_correction) TRY(apply_corrections(entries, n, arena));
+    for (size_t i = 0; i < n; i++) read_values(&entries[i]);
+    *out = entries;
+    return GZ_OK;
+}

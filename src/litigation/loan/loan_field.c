@@ -1,0 +1,163 @@
+#include "litigation/loan/loan_field.h"
+
+#include "base/beijing.h"
+#include "base/text.h"
+#include "litigation/input_value.h"
+#include "litigation/working_day.h"
+
+enum field_type { AS_TEXT, AS_MONEY, AS_RATE, AS_DAY, AS_DAYS, AS_YEAR_DAYS };
+
+static const struct {
+    struct bytes    name;
+    enum field_type type;
+} fields[LOAN_FIELDS_N] = {
+#define FIELD(constant, text, as)                                                                  \
+    [LOAN_##constant] = {{(const uint8_t *)(text), sizeof(text) - 1}, as}
+    FIELD(ADDRESS, "address", AS_TEXT),
+    FIELD(ALLOCATION, "allocation", AS_TEXT),
+    FIELD(AMOUNT, "amount", AS_MONEY),
+    FIELD(BALANCE, "balance", AS_MONEY),
+    FIELD(BALANCE_AS_OF, "balance.as_of", AS_DAY),
+    FIELD(BALANCE_COMPOUND, "balance.compound", AS_MONEY),
+    FIELD(BALANCE_INTEREST, "balance.interest", AS_MONEY),
+    FIELD(BALANCE_PENALTY, "balance.penalty", AS_MONEY),
+    FIELD(BORROWER_CREDIT_CODE, "borrower.credit_code", AS_TEXT),
+    FIELD(BORROWER_ID_NUMBER, "borrower.id_number", AS_TEXT),
+    FIELD(BORROWER_NAME, "borrower.name", AS_TEXT),
+    FIELD(CHANNEL, "channel", AS_TEXT),
+    FIELD(COMPOUND, "compound", AS_MONEY),
+    FIELD(COMPOUND_RULE, "compound_rule", AS_TEXT),
+    FIELD(CORRECTS, "corrects", AS_TEXT),
+    FIELD(CREDIT_CODE, "credit_code", AS_TEXT),
+    FIELD(DAY_BASE, "day_base", AS_YEAR_DAYS),
+    FIELD(DELIVERED_AT, "delivered_at", AS_DAY),
+    FIELD(DELIVERY, "delivery", AS_TEXT),
+    FIELD(DUE_DATE, "due_date", AS_DAY),
+    FIELD(FIELD, "field", AS_TEXT),
+    FIELD(FROM, "from", AS_DAY),
+    FIELD(GRACE_DAYS, "grace_days", AS_DAYS),
+    FIELD(ID_NUMBER, "id_number", AS_TEXT),
+    FIELD(INSTALMENT, "instalment", AS_TEXT),
+    FIELD(INTEREST, "interest", AS_MONEY),
+    FIELD(NAME, "name", AS_TEXT),
+    FIELD(NOTE_NO, "note_no", AS_TEXT),
+    FIELD(NOTICE_KIND, "notice_kind", AS_TEXT),
+    FIELD(OCCURRED_AT, "occurred_at", AS_DAY),
+    FIELD(OVERDUE_SINCE, "overdue_since", AS_DAY),
+    FIELD(PARTY_NAME, "party.name", AS_TEXT),
+    FIELD(PENALTY, "penalty", AS_MONEY),
+    FIELD(PENALTY_RATE, "penalty_rate", AS_RATE),
+    FIELD(PHONE, "phone", AS_TEXT),
+    FIELD(PLAN_VERSION, "plan_version", AS_TEXT),
+    FIELD(PRINCIPAL, "principal", AS_MONEY),
+    FIELD(RATE, "rate", AS_RATE),
+    FIELD(RATE_TYPE, "rate_type", AS_TEXT),
+    FIELD(REPAYMENT_METHOD, "repayment_method", AS_TEXT),
+    FIELD(REST_DAYS, "rest_days", AS_TEXT),
+    FIELD(REVERSES, "reverses", AS_TEXT),
+    FIELD(ROLE, "role", AS_TEXT),
+    FIELD(SERVICE_ADDRESS, "service_address", AS_TEXT),
+    FIELD(STATUS, "status", AS_TEXT),
+    FIELD(TERM_END, "term.end", AS_DAY),
+    FIELD(TERM_START, "term.start", AS_DAY),
+    FIELD(TRANSACTION_NO, "transaction_no", AS_TEXT),
+    FIELD(VALUE, "value", AS_TEXT),
+#undef FIELD
+};
+
+#define BIT(constant) LOAN_FIELD_BIT(LOAN_##constant)
+const struct loan_kind_row loan_kinds[LOAN_KINDS] = {
+    [LOAN_KIND_CONTRACT] = {"loan.contract",
+                            BIT(OCCURRED_AT) | BIT(AMOUNT) | BIT(RATE) | BIT(TERM_START) |
+                                BIT(TERM_END),
+                            BIT(REPAYMENT_METHOD) | BIT(RATE_TYPE) | BIT(PENALTY_RATE) |
+                                BIT(DAY_BASE) | BIT(COMPOUND_RULE) | BIT(BORROWER_NAME) |
+                                BIT(BORROWER_ID_NUMBER) | BIT(BORROWER_CREDIT_CODE) |
+                                BIT(REST_DAYS) | BIT(GRACE_DAYS) | BIT(ALLOCATION)},
+    [LOAN_KIND_PARTY] = {"loan.party", BIT(OCCURRED_AT) | BIT(NAME),
+                         BIT(ROLE) | BIT(ID_NUMBER) | BIT(CREDIT_CODE) | BIT(ADDRESS) |
+                             BIT(SERVICE_ADDRESS) | BIT(PHONE)},
+    [LOAN_KIND_DRAWDOWN] = {"loan.drawdown",
+                            BIT(OCCURRED_AT) | BIT(NOTE_NO) | BIT(AMOUNT) | BIT(RATE) |
+                                BIT(TERM_END),
+                            BIT(REPAYMENT_METHOD)},
+    [LOAN_KIND_PLAN] = {"loan.repayment_plan",
+                        BIT(OCCURRED_AT) | BIT(NOTE_NO) | BIT(INSTALMENT) | BIT(DUE_DATE) |
+                            BIT(PRINCIPAL) | BIT(INTEREST),
+                        BIT(PLAN_VERSION)},
+    [LOAN_KIND_REPAYMENT] = {"loan.repayment",
+                             BIT(OCCURRED_AT) | BIT(NOTE_NO) | BIT(PRINCIPAL) | BIT(INTEREST) |
+                                 BIT(PENALTY),
+                             BIT(COMPOUND) | BIT(BALANCE) | BIT(BALANCE_INTEREST) |
+                                 BIT(BALANCE_PENALTY) | BIT(BALANCE_COMPOUND) | BIT(BALANCE_AS_OF) |
+                                 BIT(CHANNEL) | BIT(TRANSACTION_NO) | BIT(OVERDUE_SINCE) |
+                                 BIT(REVERSES)},
+    [LOAN_KIND_NOTICE] = {"loan.notice", BIT(OCCURRED_AT) | BIT(NOTICE_KIND) | BIT(DELIVERY),
+                          BIT(NOTE_NO) | BIT(DELIVERED_AT) | BIT(OVERDUE_SINCE) | BIT(PARTY_NAME)},
+    [LOAN_KIND_RATE] = {"loan.rate", BIT(OCCURRED_AT) | BIT(RATE) | BIT(FROM), BIT(NOTE_NO)},
+    [LOAN_KIND_STATUS] = {"loan.status", BIT(OCCURRED_AT) | BIT(STATUS),
+                          BIT(NOTE_NO) | BIT(PARTY_NAME)},
+    [LOAN_KIND_CORRECTION] = {"evidence.correction", BIT(CORRECTS) | BIT(FIELD), BIT(VALUE)},
+};
+
+enum loan_kind loan_kind_named(struct bytes name)
+{
+    enum loan_kind kind = LOAN_KIND_CONTRACT;
+    while (kind < LOAN_KINDS && !bytes_eq(name, bytes_str(loan_kinds[kind].name))) kind++;
+    return kind;
+}
+
+enum loan_field loan_field_named(enum loan_kind kind, struct bytes name)
+{
+    uint64_t left = kind == LOAN_KINDS ? 0 : loan_kinds[kind].needed | loan_kinds[kind].optional;
+    for (; left != 0; left &= left - 1) {
+        const enum loan_field field = (enum loan_field)__builtin_ctzll(left);
+        if (bytes_eq(name, fields[field].name)) return field;
+    }
+    return LOAN_FIELDS_N;
+}
+
+const char *loan_field_name(enum loan_field field)
+{
+    return (const char *)fields[field].name.p;
+}
+
+enum gz_err loan_day(struct bytes text, struct date *out)
+{
+    struct time t;
+    if (text.n == DATE_TEXT_SIZE - 1) return date_decode(text, out);
+    TRY(time_decode(text, &t));
+    *out = date_in_beijing(t);
+    return GZ_OK;
+}
+
+bool loan_field_decode(enum loan_field field, struct bytes text, int64_t *out)
+{
+    struct money money = {0};
+    struct date  day = {0};
+    int32_t      ppm = 0;
+    uint64_t     days = 0;
+    bool         is_read = true;
+    switch (fields[field].type) {
+    case AS_TEXT: *out = 0; break;
+    case AS_MONEY:
+        is_read = input_money_decode(text, &money);
+        *out = money_fen(money);
+        break;
+    case AS_RATE:
+        is_read = input_rate_decode(text, &ppm);
+        *out = ppm;
+        break;
+    case AS_DAY:
+        is_read = loan_day(text, &day) == GZ_OK && input_date_fits(day);
+        *out = is_read ? date_to_days(day) : 0;
+        break;
+    case AS_DAYS:
+    case AS_YEAR_DAYS:
+        is_read = text_to_u64(text, PERIOD_DAYS_MAX, &days) == GZ_OK &&
+                  (fields[field].type == AS_DAYS || days == 360 || days == 365);
+        *out = (int64_t)days;
+        break;
+    }
+    return is_read;
+}

@@ -1,0 +1,87 @@
+/* The kinds and fields of records that a claim rests on. Others are not looked at. Pure. */
+#pragma once
+#include "base/date.h"
+
+enum loan_kind {
+    LOAN_KIND_CONTRACT,
+    LOAN_KIND_PARTY,
+    LOAN_KIND_DRAWDOWN,
+    LOAN_KIND_PLAN,
+    LOAN_KIND_REPAYMENT,
+    LOAN_KIND_NOTICE,
+    LOAN_KIND_RATE,
+    LOAN_KIND_STATUS,
+    LOAN_KIND_CORRECTION,
+    LOAN_KINDS, /* any other */
+};
+
+/* In the order of their names, which is that of the digest. */
+enum loan_field {
+    LOAN_ADDRESS,
+    LOAN_ALLOCATION,
+    LOAN_AMOUNT,
+    LOAN_BALANCE,
+    LOAN_BALANCE_AS_OF,
+    LOAN_BALANCE_COMPOUND,
+    LOAN_BALANCE_INTEREST,
+    LOAN_BALANCE_PENALTY,
+    LOAN_BORROWER_CREDIT_CODE,
+    LOAN_BORROWER_ID_NUMBER,
+    LOAN_BORROWER_NAME,
+    LOAN_CHANNEL,
+    LOAN_COMPOUND,
+    LOAN_COMPOUND_RULE,
+    LOAN_CORRECTS,
+    LOAN_CREDIT_CODE,
+    LOAN_DAY_BASE,
+    LOAN_DELIVERED_AT,
+    LOAN_DELIVERY,
+    LOAN_DUE_DATE,
+    LOAN_FIELD,
+    LOAN_FROM,
+    LOAN_GRACE_DAYS,
+    LOAN_ID_NUMBER,
+    LOAN_INSTALMENT,
+    LOAN_INTEREST,
+    LOAN_NAME,
+    LOAN_NOTE_NO,
+    LOAN_NOTICE_KIND,
+    LOAN_OCCURRED_AT,
+    LOAN_OVERDUE_SINCE,
+    LOAN_PARTY_NAME,
+    LOAN_PENALTY,
+    LOAN_PENALTY_RATE,
+    LOAN_PHONE,
+    LOAN_PLAN_VERSION,
+    LOAN_PRINCIPAL,
+    LOAN_RATE,
+    LOAN_RATE_TYPE,
+    LOAN_REPAYMENT_METHOD,
+    LOAN_REST_DAYS,
+    LOAN_REVERSES,
+    LOAN_ROLE,
+    LOAN_SERVICE_ADDRESS,
+    LOAN_STATUS,
+    LOAN_TERM_END,
+    LOAN_TERM_START,
+    LOAN_TRANSACTION_NO,
+    LOAN_VALUE,
+    LOAN_FIELDS_N, /* any other */
+};
+#define LOAN_FIELD_BIT(field) (UINT64_C(1) << (field))
+
+struct loan_kind_row {
+    const char *name;
+    uint64_t    needed, optional; /* bits of fields */
+};
+extern const struct loan_kind_row loan_kinds[LOAN_KINDS];
+
+enum loan_kind  loan_kind_named(struct bytes name);
+/* LOAN_FIELDS_N also for a field that is not read in this kind. */
+enum loan_field loan_field_named(enum loan_kind kind, struct bytes name);
+const char     *loan_field_name(enum loan_field field);
+/* Money in fen, a rate in ppm, a day since 1970-01-01, or a number of days; 0 of a text. False: it
+ * cannot be read. */
+bool            loan_field_decode(enum loan_field field, struct bytes text, int64_t *out);
+/* The Beijing day of a recorded date or time. GZ_MALFORMED: it is neither. */
+enum gz_err     loan_day(struct bytes text, struct date *out);

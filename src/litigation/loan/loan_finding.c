@@ -1,0 +1,105 @@
+/* Findings are told as they are met, and listed once for each code and note. */
+#include <stdlib.h>
+
+#include "litigation/loan/loan_count.h"
+
+struct loan_told {
+    const struct loan_told *before;
+    size_t                  at;
+    enum finding            code;
+    struct loan_telling     what;
+};
+
+void loan_tell(struct loan_count *c, enum finding code, const struct loan_telling *what)
+{
+    struct loan_told *told = arena_alloc(c->arena, sizeof *told);
+    c->is_full |= told == NULL;
+    if (told == NULL) return;
+    *told = (struct loan_told){c->told, c->told_n++, code, *what};
+    c->told = told;
+}
+
+/* --- texts ------------------------------------------------------------------------------------ */
+
+struct bytes loan_keep_scratch(struct loan_count *c, enum gz_err written)
+{
+    const size_t n = c->scratch->n;
+    uint8_t     *kept = written == GZ_OK ? arena_alloc(c->arena, n) : NULL;
+    c->scratch->n = 0;
+    c->is_full |= kept == NULL;
+    if (kept == NULL || n == 0) return (struct bytes){0};
+    return (struct bytes){memcpy(kept, c->scratch->p, n), n};
+}
+
+struct bytes loan_yuan_words(struct loan_count *c, int64_t amount)
+{
+    enum gz_err e = amount < 0 ? buf_add_byte(c->scratch, '-') : GZ_OK;
+    if (e == GZ_OK) e = money_add_grouped(money_of_fen(llabs(amount)), c->scratch);
+    return loan_keep_scratch(c, e);
+}
+
+struct bytes loan_day_words(struct loan_count *c, int32_t day)
+{
+    const struct date d = date_of_days(day);
+    return loan_keep_scratch(c, buf_addf(c->scratch, "%d年%d月%d日", d.year, d.month, d.day));
+}
+
+/* --- the list --------------------------------------------------------------------------------- */
+
+static struct bytes number_of_told(const struct loan_told *t)
+{
+    return t->what.note == NULL ? (struct bytes){0} : t->what.note->no;
+}
+
+static int compare_told(const void *a, const void *b)
+{
+    const struct loan_told *x = a, *y = b;
+    if (x->code != y->code) return x->code < y->code ? -1 : 1;
+    const int order = bytes_cmp(number_of_told(x), number_of_told(y));
+    return order != 0 ? order : (x->at > y->at) - (x->at < y->at);
+}
+
+static int compare_events(const void *a, const void *b)
+{
+    const struct loan_entry *x = *(const struct loan_entry *const *)a;
+    const struct loan_entry *y = *(const struct loan_entry *const *)b;
+    const int                order = bytes_cmp(x->record->event, y->record->event);
+    return order != 0 ? order : (x > y) - (x < y);
+}
+
+/* One finding of those at the front that have its code and note; returns how many they are. */
+static size_t join_told(const struct loan_told *told, size_t n, const struct loan_entry **records,
+                        struct loan_finding *out)
+{
+    size_t end = 0, found = 0;
+    *out = (struct loan_finding){.code = told->code, .note = told->what.note, .records = records};
+    memcpy(out->fill, told->what.fill, sizeof out->fill);
+    for (; end < n && told[end].code == out->code && told[end].what.note == out->note; end++)
+        if (told[end].what.record != NULL) records[found++] = told[end].what.record;
+    qsort(records, found, sizeof(void *), compare_events);
+    for (size_t i = 0; i < found; i++)
+        if (i == 0 || records[i] != records[i - 1]) records[out->records_n++] = records[i];
+    return end;
+}
+
+enum gz_err loan_list_findings(struct loan_count *c, struct loan_answer *out)
+{
+    const size_t              n = c->told_n;
+    struct loan_told         *told = arena_array(c->arena, n, sizeof *told);
+    struct loan_finding      *findings = arena_array(c->arena, n, sizeof *findings);
+    const struct loan_entry **records = arena_array(c->arena, n, sizeof(void *));
+    if (told == NULL || findings == NULL || records == NULL || c->is_full) return GZ_MEMORY;
+    for (const struct loan_told *t = c->told; t != NULL; t = t->before) told[t->at] = *t;
+    qsort(told, n, sizeof *told, compare_told);
+    out->findings = findings;
+    for (size_t at = 0; at < n;)
+        at += join_told(told + at, n - at, records + at, &findings[out->findings_n++]);
+    return GZ_OK;
+}
+
+const struct loan_finding *loan_answer_find(const struct loan_answer *a, enum finding code)
+{
+    for (size_t i = 0; i < a->findings_n; i++)
+        if (a->findings[i].code == code) return &a->findings[i];
+    return NULL;
+}

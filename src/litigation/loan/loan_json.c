@@ -1,0 +1,136 @@
+#include "litigation/loan/loan_json.h"
+
+#include "base/text.h"
+#include "core/json.h"
+#include "litigation/claim_form.h"
+#include "litigation/fen.h"
+#include "litigation/question.h"
+
+static enum gz_err add_text(const char *before, struct bytes text, struct buf *out)
+{
+    TRY(buf_add_str(out, before));
+    return json_add_string(text, out);
+}
+
+static enum gz_err add_yuan(const char *before, int64_t amount, struct buf *out)
+{
+    char text[FEN_TEXT_SIZE];
+    return buf_add_all(out, before, "\"", fen_encode(amount, text), "\"");
+}
+
+static enum gz_err add_finding(const struct loan_finding *f, struct buf *out)
+{
+    const struct finding_row *row = finding_row(f->code);
+    TRY(buf_add_all(out, "{\"code\":\"", row->code, "\",\"level\":\"",
+                    finding_level_name(row->level), "\",\"note\":"));
+    TRY(f->note == NULL ? buf_add_str(out, "null") : json_add_string(f->note->no, out));
+    TRY(buf_add_str(out, ",\"records\":["));
+    for (size_t i = 0; i < f->records_n; i++)
+        TRY(add_text(i == 0 ? "" : ",", f->records[i]->record->event, out));
+    return buf_add_str(out, "]}");
+}
+
+static enum gz_err add_notes(const struct loan_answer *a, struct buf *out)
+{
+    const char *begin = "{\"no\":";
+    char        day[DATE_TEXT_SIZE];
+    for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++) {
+        if (!n->is_sued) continue;
+        TRY(add_text(begin, n->no, out));
+        TRY(buf_add_all(out, ",\"overdue_since\":\"",
+                        date_encode(date_of_days(n->overdue_since), day)));
+        TRY(add_text("\",\"box\":", n->box, out));
+        TRY(buf_add_byte(out, '}'));
+        begin = ",{\"no\":";
+    }
+    return GZ_OK;
+}
+
+static enum gz_err add_claim(const struct loan_answer *a, struct buf *out)
+{
+    if (a->claim.notes_n == 0) return buf_add_str(out, "\"claim\":null,\"result\":null");
+    TRY(buf_add_str(out, "\"claim\":"));
+    TRY(claim_input_encode(&a->claim, out));
+    TRY(add_yuan(",\"result\":{\"principal\":", a->claimed.principal, out));
+    TRY(add_yuan(",\"interest\":", a->claimed.interest, out));
+    TRY(add_yuan(",\"penalty\":", a->claimed.penalty, out));
+    TRY(add_yuan(",\"compound\":", a->claimed.compound, out));
+    TRY(add_yuan(",\"total\":", loan_sums_total(a->claimed), out));
+    return buf_add_byte(out, '}');
+}
+
+static enum gz_err add_parties(const struct loan_answer *a, struct buf *out)
+{
+    for (size_t i = 0; i < a->parties_n; i++) {
+        TRY(add_text(i == 0 ? "[" : ",[", a->parties[i].role, out));
+        TRY(add_text(",", a->parties[i].name, out));
+        TRY(add_text(",", a->parties[i].number, out));
+        TRY(buf_add_byte(out, ']'));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err add_since(const struct loan_since *since, struct buf *out)
+{
+    static const char *const names[] = {"settled", "stopped", "party", "recount", "paid"};
+    const char              *join = "";
+    TRY(buf_add_str(out, ",\"since\":["));
+    for (size_t i = 0; i < COUNT_OF(names); i++) {
+        if ((since->reasons & 1U << i) == 0) continue;
+        TRY(buf_add_all(out, join, "\"", names[i], "\""));
+        join = ",";
+    }
+    return add_yuan("],\"paid\":", since->paid, out);
+}
+
+enum gz_err loan_answer_encode(const struct loan_answer *a, const struct loan_since *since,
+                               struct buf *out)
+{
+    char facts[2 * HASH_SIZE + 1];
+    text_to_hex(BYTES_OF(a->facts.b), facts);
+    TRY(buf_add_str(out, "{\"findings\":["));
+    for (size_t i = 0; i < a->findings_n; i++) {
+        if (i > 0) TRY(buf_add_byte(out, ','));
+        TRY(add_finding(&a->findings[i], out));
+    }
+    TRY(buf_add_str(out, "],\"notes\":["));
+    TRY(add_notes(a, out));
+    TRY(buf_add_str(out, "],"));
+    TRY(add_claim(a, out));
+    TRY(buf_add_str(out, ",\"parties\":["));
+    TRY(add_parties(a, out));
+    TRY(buf_add_all(out, "],\"facts\":\"", facts, "\""));
+    if (since != NULL) TRY(add_since(since, out));
+    return buf_add_byte(out, '}');
+}
+
+/* --- from text to text ------------------------------------------------------------------------ */
+
+void loan_memory_fini(struct loan_memory *m)
+{
+    buf_fini(&m->question);
+    buf_fini(&m->answer);
+}
+
+static enum gz_err answer_input(const struct loan_input *in, struct buf *memory, struct buf *out,
+                                const char **why)
+{
+    struct loan_answer answer;
+    struct loan_since  since;
+    TRY(loan_count(&in->question, memory, &answer, why));
+    if (in->suit != NULL) TRY(loan_since_find(&in->question, &answer, in->suit, &since, why));
+    return loan_answer_encode(&answer, in->suit == NULL ? NULL : &since, out);
+}
+
+enum gz_err loan_answer_text(struct bytes question, struct loan_memory *m, struct buf *out)
+{
+    struct refusal    too_large = {.code = REFUSAL_LENGTH, .pointer = BYTES_LIT("/records")};
+    struct refusals   refusals;
+    struct loan_input in;
+    enum gz_err e = question_answer(loan_input_decode, question, &m->question, &refusals, &in);
+    if (e == GZ_OK) e = answer_input(&in, &m->answer, out, &too_large.detail);
+    if (e == GZ_LIMIT) refusals = (struct refusals){.n = 1, .first = &too_large};
+    else if (e != GZ_MALFORMED) return e;
+    TRY(refusals_encode(&refusals, out));
+    return GZ_MALFORMED;
+}

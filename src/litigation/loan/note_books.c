@@ -1,0 +1,84 @@
+/* The bank's own balances of a note, held against ours of the same day. */
+#include "litigation/loan/loan_count.h"
+
+/* Systems that know no rest days count penalty interest so much longer. */
+enum { REST_DAYS_USUAL = 3 };
+
+static const struct loan_entry *find_balances(const struct loan_note *n)
+{
+    for (size_t i = n->payments_n; i-- > 0;)
+        if (loan_entry_has(n->payments[i], LOAN_BALANCE))
+            return n->payments[i]->day < n->written_off_on ? n->payments[i] : NULL;
+    return NULL;
+}
+
+/* Since the last pay day, with the day itself. Many systems show it only once it is due. */
+static int64_t running_interest(const struct loan_note *n, int32_t day)
+{
+    int32_t from = n->drawn_on;
+    if (day >= n->moved_maturity || day >= n->called_on) return 0;
+    for (size_t i = 0; i < n->rows_n && n->rows[i].due <= day; i++)
+        if (n->rows[i].interest > 0) from = n->rows[i].due;
+    return note_bear(&n->bearing, &n->rates, from, day + 1, n->day_base);
+}
+
+static int64_t bear_rest_days(const struct loan_count *c, const struct loan_note *n,
+                              int64_t principal)
+{
+    const bool    has_own = loan_entry_has(&c->contract, LOAN_PENALTY_RATE);
+    const int64_t rate = loan_entry_number(&c->contract, has_own ? LOAN_PENALTY_RATE : LOAN_RATE);
+    if (principal <= 0) return 0;
+    return (int64_t)exact_round((exact)principal * rate * REST_DAYS_USUAL,
+                                (exact)PPM * n->day_base);
+}
+
+/* As one sum, since systems part interest, penalty and compound interest differently. */
+static void compare_interest(struct loan_count *c, struct loan_note *n, struct loan_sums ours,
+                             int64_t room)
+{
+    const struct {
+        enum loan_field field;
+        int64_t         ours;
+    } parts[] = {{LOAN_BALANCE_INTEREST, ours.interest},
+                 {LOAN_BALANCE_PENALTY, ours.penalty},
+                 {LOAN_BALANCE_COMPOUND, ours.compound}};
+    struct loan_books *b = &n->books;
+    for (size_t i = 0; i < COUNT_OF(parts); i++) {
+        if (!loan_entry_has(b->repayment, parts[i].field)) continue;
+        b->has_interest = true;
+        b->interest += loan_entry_number(b->repayment, parts[i].field);
+        b->our_interest += parts[i].ours;
+    }
+    if (loan_entry_has(b->repayment, LOAN_BALANCE_INTEREST)) room += running_interest(n, b->as_of);
+    const int64_t more = b->interest - b->our_interest;
+    if (more >= -room && more <= room) return;
+    loan_tell(c, more < 0 ? FINDING_LOAN_BOOKS_LESS : FINDING_LOAN_BOOKS_MORE,
+              &(struct loan_telling){
+                  .note = n,
+                  .record = b->repayment,
+                  .fill = {loan_yuan_words(c, b->interest), loan_yuan_words(c, b->our_interest)}});
+}
+
+enum gz_err note_compare_books(struct loan_count *c, struct loan_note *n)
+{
+    const struct loan_entry *e = find_balances(n);
+    if (e == NULL) return GZ_OK;
+    const int32_t    said = loan_entry_day(e, LOAN_BALANCE_AS_OF);
+    const int32_t    day = said < c->day ? said : c->day - 1;
+    struct loan_sums ours = {.principal = n->drawn - history_on(&n->repaid, day),
+                             .interest = running_interest(n, day)};
+    if (n->is_sued && day >= n->overdue_since && day >= n->drawn_on)
+        TRY(note_claim_until(c, n, day + 1, &ours));
+    n->books = (struct loan_books){.repayment = e,
+                                   .as_of = day,
+                                   .principal = loan_entry_number(e, LOAN_BALANCE),
+                                   .our_principal = ours.principal};
+    const int64_t room = LOAN_LITTLE_FEN + bear_rest_days(c, n, ours.principal);
+    const int64_t more = n->books.principal - ours.principal;
+    if (more < -LOAN_LITTLE_FEN || more > room)
+        LOAN_TELL(
+            c, BALANCE, .note = n, .record = e,
+            .fill = {loan_yuan_words(c, n->books.principal), loan_yuan_words(c, ours.principal)});
+    if (n->is_sued) compare_interest(c, n, ours, room);
+    return GZ_OK;
+}

@@ -1,0 +1,233 @@
+/* The question that a note in default puts to the calculation (claim.h), and whether it is sued
+ * upon. */
+#include "litigation/claim.h"
+#include "litigation/loan/loan_count.h"
+
+enum {
+    REST_OF_SETTLED_FEN = 100 * 100, /* up to which the bank's balance of zero goes before ours */
+    SURCHARGE_ROUNDING_PPM = 50,     /* of a penalty rate that was recorded with two places */
+    PER_CENT = 100,
+};
+
+/* S: up to then all interest was due, and paid. */
+static int32_t find_interest_from(const struct loan_note *n)
+{
+    int32_t from = n->drawn_on;
+    for (size_t i = 0; i < n->rows_n && n->rows[i].moved < n->overdue_since; i++)
+        if (n->rows[i].interest > 0) from = n->rows[i].due;
+    return from;
+}
+
+/* As the contract's clause has it, a surcharge upon the rate follows each change of that. */
+static void set_penalty(struct loan_count *c, struct loan_note *n)
+{
+    const int64_t recorded = loan_entry_number(&c->contract, LOAN_PENALTY_RATE);
+    const int64_t upon = c->penalty_upon, has_changed = n->rates.n > 1;
+    if (!loan_entry_has(&c->contract, LOAN_PENALTY_RATE)) {
+        LOAN_TELL(c, PENALTY, 0);
+        return;
+    }
+    const exact   above = (exact)(recorded - upon) * PER_CENT;
+    const int64_t nearest = above > 0 && upon > 0 ? (int64_t)exact_round(above, upon) : 0;
+    const int64_t surcharge = nearest < PER_CENT ? nearest : PER_CENT;
+    const int64_t gap = upon * (PER_CENT + surcharge) - recorded * PER_CENT;
+    if ((gap < 0 ? -gap : gap) <= has_changed * SURCHARGE_ROUNDING_PPM * PER_CENT) {
+        n->asked.penalty_surcharge_ppm = (int32_t)surcharge * (PPM / PER_CENT);
+        return;
+    }
+    n->asked.penalty_rate_ppm = (int32_t)recorded;
+    if (has_changed)
+        LOAN_TELL(c, PENALTY_FIXED, .note = n,
+                  .fill = {loan_entry_text(&c->contract, LOAN_PENALTY_RATE)});
+}
+
+static void set_terms(const struct loan_count *c, struct loan_note *n, int32_t from)
+{
+    struct claim_note       *q = &n->asked;
+    const struct loan_entry *contract = &c->contract;
+    q->annual_rate_ppm = (int32_t)history_on(&n->rates, from);
+    q->interest_from = date_of_days(from);
+    q->maturity = date_of_days(n->moved_maturity);
+    q->day_base = n->day_base;
+    q->months = n->by_months;
+    if (n->called_on != LOAN_NEVER) q->accelerated_on = date_of_days(n->called_on);
+    if (c->bankruptcy_on != LOAN_NEVER)
+        q->bankruptcy_on = date_of_days(c->bankruptcy_on > from ? c->bankruptcy_on : from);
+    if (loan_entry_says(contract, LOAN_COMPOUND_RULE, "不计收")) q->compound_mode = COMPOUND_NONE;
+    if (loan_entry_says(contract, LOAN_ALLOCATION, "先本后息"))
+        q->allocation = ALLOCATION_PRINCIPAL_FIRST;
+    if (loan_entry_says(contract, LOAN_ALLOCATION, "逾期90天后先本后息"))
+        q->allocation = ALLOCATION_PRINCIPAL_FIRST_90;
+}
+
+/* --- lists ------------------------------------------------------------------------------------ */
+
+static enum gz_err list_rate_steps(struct loan_count *c, struct loan_note *n, int32_t from)
+{
+    const size_t            first = history_find(&n->rates, from) + 1;
+    const size_t            end = history_find(&n->rates, c->day) + 1;
+    struct claim_rate_step *steps =
+        arena_array(c->arena, end > first ? end - first : 0, sizeof *steps);
+    if (steps == NULL) return GZ_MEMORY;
+    for (size_t i = first; i < end; i++)
+        steps[n->asked.rate_steps_n++] = (struct claim_rate_step){
+            date_of_days(n->rates.runs[i].from), (int32_t)n->rates.runs[i].value};
+    n->asked.rate_steps = steps;
+    return GZ_OK;
+}
+
+static enum gz_err list_pay_days(struct loan_count *c, struct loan_note *n, int32_t from)
+{
+    struct claim_pay_day *days = arena_array(c->arena, n->rows_n, sizeof *days);
+    if (days == NULL) return GZ_MEMORY;
+    for (const struct loan_instalment *row = n->rows; row->due < n->maturity; row++)
+        if (row->interest > 0 && row->due > from && row->due <= c->day)
+            days[n->asked.pay_days_n++] =
+                (struct claim_pay_day){date_of_days(row->due), date_of_days(row->moved)};
+    n->asked.pay_days = days;
+    if (n->asked.pay_days_n == 0) n->asked.posting = POSTING_AT_MATURITY;
+    return GZ_OK;
+}
+
+/* Principal that was repaid early counts for the next instalments; a fen that lacked before stands
+ * in the first. The last row, on the maturity, ends the loop. */
+static enum gz_err list_instalments(struct loan_count *c, struct loan_note *n)
+{
+    struct claim_instalment *list = arena_array(c->arena, n->rows_n, sizeof *list);
+    int64_t                  due = 0, listed = n->drawn - money_fen(n->asked.principal);
+    if (list == NULL) return GZ_MEMORY;
+    for (const struct loan_instalment *row = n->rows;
+         row->moved < n->moved_maturity && row->moved <= c->day; row++) {
+        due = due + row->principal < n->drawn ? due + row->principal : n->drawn;
+        if (row->moved < n->overdue_since || row->moved == row[1].moved || due <= listed) continue;
+        list[n->asked.schedule_n++] =
+            (struct claim_instalment){date_of_days(row->moved), money_of_fen(due - listed)};
+        listed = due;
+    }
+    n->asked.schedule = list;
+    return GZ_OK;
+}
+
+/* Interest that was repaid before the default and is not used up, less that of the principal which
+ * was repaid with it: the claim begins with what was left. */
+static enum gz_err find_paid_ahead(struct loan_count *c, const struct loan_note *n, int32_t from,
+                                   int64_t *out)
+{
+    const int32_t  eve = n->overdue_since - 1;
+    const int64_t  left = history_on(&n->bearing, eve);
+    struct history gone;
+    if (!history_init(&gone, n->bearing.n, c->arena)) return GZ_MEMORY;
+    for (size_t i = 0; i < n->bearing.n && n->bearing.runs[i].from <= eve; i++)
+        history_set(&gone, n->bearing.runs[i].from, n->bearing.runs[i].value - left);
+    *out = note_arrears_on(n, n->called_on, eve).interest_repaid -
+           note_bear(&gone, &n->rates, from, n->overdue_since, n->day_base);
+    return GZ_OK;
+}
+
+static enum gz_err list_payments(struct loan_count *c, struct loan_note *n, int32_t from)
+{
+    struct claim_payment *list = arena_array(c->arena, n->payments_n + 1, sizeof *list);
+    int32_t               day = n->overdue_since;
+    int64_t               sum = 0;
+    if (list == NULL) return GZ_MEMORY;
+    TRY(find_paid_ahead(c, n, from, &sum));
+    if (sum <= LOAN_LITTLE_FEN) sum = 0;
+    for (size_t i = 0; i <= n->payments_n; i++) {
+        const int32_t next = i < n->payments_n ? n->payments[i]->day : LOAN_NEVER;
+        if (next < n->overdue_since) continue;
+        if (next > day && sum > 0) {
+            list[n->asked.payments_n++] =
+                (struct claim_payment){date_of_days(day), money_of_fen(sum)};
+            sum = 0;
+        }
+        day = next;
+        if (i < n->payments_n) sum += loan_sums_total(loan_sums_of(n->payments[i]));
+    }
+    n->asked.payments = list;
+    return GZ_OK;
+}
+
+static enum gz_err check_lengths(struct loan_count *c, const struct claim_note *q)
+{
+    if (q->pay_days_n > CLAIM_PAY_DAYS_MAX || q->schedule_n > CLAIM_INSTALMENTS_MAX)
+        c->too_large = "一笔借据逾期未还的超过400期，不能自动计算：请改由人工办理";
+    if (q->rate_steps_n > CLAIM_RATE_STEPS_MAX)
+        c->too_large = "一笔借据逾期以后的利率调整超过400次，不能自动计算：请改由人工办理";
+    if (q->payments_n > CLAIM_PAYMENTS_MAX)
+        c->too_large = "一笔借据逾期以后的还款超过1000天次，不能自动计算：请改由人工办理";
+    return c->too_large == NULL ? GZ_OK : GZ_LIMIT;
+}
+
+static enum gz_err make_question(struct loan_count *c, struct loan_note *n)
+{
+    const int32_t from = find_interest_from(n);
+    set_terms(c, n, from);
+    TRY(list_rate_steps(c, n, from));
+    TRY(list_pay_days(c, n, from));
+    TRY(list_instalments(c, n));
+    TRY(list_payments(c, n, from));
+    return check_lengths(c, &n->asked);
+}
+
+/* --- the answer ------------------------------------------------------------------------------- */
+
+/* Notes bear nothing on one another, so each is calculated alone, in memory that is given back. */
+static enum gz_err calculate_note(struct loan_count *c, struct claim_note q, int32_t cutoff,
+                                  struct loan_sums *out, unsigned *warnings)
+{
+    struct arena             arena = *c->arena;
+    struct refusals          refusals = {.arena = &arena};
+    struct claim_result      r;
+    const struct claim_input in = {.notes_n = 1, .notes = &q, .cutoff = date_of_days(cutoff)};
+    while (q.payments_n > 0 && date_to_days(q.payments[q.payments_n - 1].date) >= cutoff)
+        q.payments_n--;
+    TRY(claim_calculate(&in, &refusals, &r));
+    if (r.total > INT64_MAX / LOAN_NOTES_MAX) return GZ_MALFORMED;
+    *out = (struct loan_sums){(int64_t)r.principal, (int64_t)r.interest, (int64_t)r.penalty,
+                              (int64_t)r.compound};
+    *warnings = r.warnings;
+    return GZ_OK;
+}
+
+enum gz_err note_claim_until(struct loan_count *c, const struct loan_note *n, int32_t cutoff,
+                             struct loan_sums *out)
+{
+    unsigned warnings = 0;
+    return calculate_note(c, n->asked, cutoff, out, &warnings);
+}
+
+static bool is_worth_a_suit(const struct loan_note *n)
+{
+    const struct loan_entry *newest = n->payments_n == 0 ? NULL : n->payments[n->payments_n - 1];
+    const bool is_settled_in_books = newest != NULL && n->written_off_on == LOAN_NEVER &&
+                                     loan_entry_has(newest, LOAN_BALANCE) &&
+                                     loan_entry_number(newest, LOAN_BALANCE) == 0;
+    return loan_sums_total(n->claimed) >=
+           (is_settled_in_books ? REST_OF_SETTLED_FEN : LOAN_LITTLE_FEN);
+}
+
+enum gz_err note_make_claim(struct loan_count *c, struct loan_note *n)
+{
+    unsigned warnings = 0;
+    if (n->overdue_since == LOAN_NEVER) return GZ_OK;
+    const int64_t principal = n->drawn - history_on(&n->repaid, n->overdue_since - 1);
+    n->asked = claim_note_defaults;
+    n->asked.principal = money_of_fen(principal);
+    set_penalty(c, n);
+    if (principal <= LOAN_LITTLE_FEN) {
+        c->is_undecided = true;
+        LOAN_TELL(c, ONLY_INTEREST, .note = n, .fill = {n->no});
+        return GZ_OK;
+    }
+    TRY(make_question(c, n));
+    const enum gz_err e = calculate_note(c, n->asked, c->day, &n->claimed, &warnings);
+    if (e == GZ_MALFORMED) { /* such as a maturity before the drawdown */
+        c->is_undecided = true;
+        LOAN_TELL(c, RECORD, .record = n->drawdown);
+        return GZ_OK;
+    }
+    TRY(e);
+    n->is_sued = is_worth_a_suit(n);
+    if (n->is_sued && (warnings & WARNING_NOT_DUE) != 0) LOAN_TELL(c, NOT_DUE, 0);
+    return GZ_OK;
+}

@@ -1,0 +1,139 @@
+/* Since when a note is in default: due days as they move, early maturity, and what has lacked. */
+#include "litigation/loan/loan_count.h"
+#include "litigation/working_day.h"
+
+/* LAW 民法典#203, 204 */
+static void move_due_days(const struct loan_count *c, struct loan_note *n)
+{
+    const int64_t grace = loan_entry_number(&c->contract, LOAN_GRACE_DAYS);
+    const bool    moves_maturity = !loan_entry_says(&c->contract, LOAN_REST_DAYS, "不顺延");
+    const bool    moves_all =
+        moves_maturity && !loan_entry_says(&c->contract, LOAN_REST_DAYS, "仅到期日顺延");
+    for (struct loan_instalment *row = n->rows; row < n->rows + n->rows_n; row++) {
+        const struct date day = date_of_days(row->due + grace);
+        const bool        moves = row->due == n->maturity ? moves_maturity : moves_all;
+        row->moved = (int32_t)date_to_days(moves ? working_day_from(day).date : day);
+        n->moved_maturity = row->moved;
+    }
+}
+
+/* --- notices ---------------------------------------------------------------------------------- */
+
+/* The day on which it reached the borrower. LOAN_NEVER: it has not, or is about another note. */
+static int32_t arrival_of(struct loan_count *c, const struct loan_entry *notice,
+                          const struct loan_note *n)
+{
+    const bool has_arrived = loan_entry_is_about(notice, n) &&
+                             (loan_entry_says(notice, LOAN_DELIVERY, "已送达") ||
+                              loan_entry_says(notice, LOAN_DELIVERY, "已签收")) &&
+                             loan_names_borrower(c, notice);
+    return has_arrived ? loan_entry_day(notice, LOAN_DELIVERED_AT) : LOAN_NEVER;
+}
+
+/* A plan that was made after a call has ended it. */
+static void find_call(struct loan_count *c, struct loan_note *n)
+{
+    const struct loan_entries *notices = &c->of[LOAN_KIND_NOTICE];
+    const int32_t planned_on = n->plans_n > 0 ? n->plans[n->plans_n - 1].day : n->drawn_on;
+    bool          is_called_off = false;
+    for (size_t i = 0; i < notices->n; i++) {
+        const struct loan_entry *e = notices->list[i];
+        const int32_t            day = loan_entry_is_call(e) ? arrival_of(c, e, n) : LOAN_NEVER;
+        if (day < n->drawn_on) continue;
+        is_called_off |= day < planned_on;
+        if (day < planned_on || day >= n->moved_maturity || day >= c->day || day >= n->called_on)
+            continue;
+        n->call = e;
+        n->called_on = day;
+    }
+    if (is_called_off) LOAN_TELL(c, CALLED_OFF, .note = n);
+}
+
+/* The last one; but one about arrears that were made good since tells nothing of these. */
+static void find_reminder(struct loan_count *c, struct loan_note *n)
+{
+    const struct loan_entries *notices = &c->of[LOAN_KIND_NOTICE];
+    int32_t                    last = n->overdue_since;
+    for (size_t i = 0; i < notices->n; i++) {
+        const struct loan_entry *e = notices->list[i];
+        const int32_t            day = loan_entry_is_call(e) ? LOAN_NEVER : arrival_of(c, e, n);
+        if (day == LOAN_NEVER || day < last) continue;
+        n->reminder = e;
+        last = day;
+    }
+}
+
+/* --- what lacks ------------------------------------------------------------------------------- */
+
+struct walk {
+    const struct loan_note *note;
+    int32_t                 called_on; /* LOAN_NEVER once it has come */
+    size_t                  row, payment;
+    int64_t                 principal_due, interest_due;
+    struct note_arrears     now;
+};
+
+static int32_t next_day_of_walk(const struct walk *w)
+{
+    const struct loan_note *n = w->note;
+    int32_t                 day = w->called_on;
+    if (w->row < n->rows_n && n->rows[w->row].moved < day) day = n->rows[w->row].moved;
+    if (w->payment < n->payments_n && n->payments[w->payment]->day < day)
+        day = n->payments[w->payment]->day;
+    return day;
+}
+
+static void walk_day(struct walk *w, int32_t day)
+{
+    const struct loan_note *n = w->note;
+    struct note_arrears    *a = &w->now;
+    for (; w->row < n->rows_n && n->rows[w->row].moved == day; w->row++) {
+        w->principal_due += n->rows[w->row].principal;
+        w->interest_due += n->rows[w->row].interest_due;
+    }
+    for (; w->payment < n->payments_n && n->payments[w->payment]->day == day; w->payment++)
+        a->interest_repaid += loan_entry_number(n->payments[w->payment], LOAN_INTEREST);
+    if (day == w->called_on || w->principal_due > n->drawn) w->principal_due = n->drawn;
+    if (day == w->called_on) w->called_on = LOAN_NEVER;
+    a->principal = w->principal_due - history_on(&n->repaid, day);
+    a->interest = w->interest_due - a->interest_repaid;
+    if (a->principal > LOAN_LITTLE_FEN || a->interest > LOAN_LITTLE_FEN) {
+        if (a->since == LOAN_NEVER) a->since = day;
+        return;
+    }
+    a->since = LOAN_NEVER;
+    a->interest_repaid = a->interest < 0 ? -a->interest : 0;
+    w->interest_due = 0;
+}
+
+struct note_arrears note_arrears_on(const struct loan_note *n, int32_t called_on, int32_t day)
+{
+    struct walk w = {.note = n, .called_on = called_on, .now = {.since = LOAN_NEVER}};
+    for (int32_t next = next_day_of_walk(&w); next <= day; next = next_day_of_walk(&w))
+        walk_day(&w, next);
+    return w.now;
+}
+
+void note_find_default(struct loan_count *c, struct loan_note *n)
+{
+    move_due_days(c, n);
+    find_call(c, n);
+    n->overdue_since = note_arrears_on(n, n->called_on, c->day - 1).since;
+    find_reminder(c, n);
+    if (n->call != NULL && (note_arrears_on(n, LOAN_NEVER, n->called_on).since == LOAN_NEVER ||
+                            note_arrears_on(n, LOAN_NEVER, c->day - 1).since == LOAN_NEVER))
+        LOAN_TELL(c, CALLED_WITHOUT_ARREARS, .note = n);
+}
+
+/* A rest that is too small to be sued upon grows each day. */
+int32_t note_next_look(struct loan_count *c, const struct loan_note *n)
+{
+    const struct loan_entries *notices = &c->of[LOAN_KIND_NOTICE];
+    int32_t                    first = note_arrears_on(n, n->called_on, LOAN_NEVER - 1).since;
+    for (size_t i = 0; i < notices->n; i++) {
+        const struct loan_entry *e = notices->list[i];
+        const int32_t            day = loan_entry_is_call(e) ? arrival_of(c, e, n) : LOAN_NEVER;
+        if (day >= c->day && day < first) first = day;
+    }
+    return first == LOAN_NEVER ? first : (first > c->day ? first : c->day) + 1;
+}

@@ -1,0 +1,104 @@
+/* The way of repaying, in the words of the court's form. The plan goes before what was recorded. */
+#include <stdlib.h>
+
+#include "litigation/loan/loan_count.h"
+#include "litigation/repayment_method.h"
+
+struct bytes note_recorded_method(const struct loan_count *c, const struct loan_note *n)
+{
+    const bool has_own = loan_entry_has(n->drawdown, LOAN_REPAYMENT_METHOD);
+    return loan_entry_text(has_own ? n->drawdown : &c->contract, LOAN_REPAYMENT_METHOD);
+}
+
+struct span {
+    int64_t least, most;
+};
+
+static void widen_span(struct span *s, int64_t value)
+{
+    if (value < s->least) s->least = value;
+    if (value > s->most) s->most = value;
+}
+
+/* The first and the last instalment are mostly uneven. NULL: it tells nothing. */
+static const char *method_of_instalments(const struct loan_plan *plan)
+{
+    struct span principal = {INT64_MAX, 0}, whole = principal;
+    if (plan->n < 4) return NULL;
+    for (size_t i = 1; i + 1 < plan->n; i++) {
+        widen_span(&principal, plan->rows[i].principal);
+        widen_span(&whole, plan->rows[i].principal + plan->rows[i].interest);
+    }
+    if (principal.most - principal.least <= LOAN_LITTLE_FEN) return "等额本金";
+    return whole.most - whole.least <= LOAN_LITTLE_FEN ? "等额本息" : "分期还本";
+}
+
+static int compare_months(const void *a, const void *b)
+{
+    const int32_t *x = a, *y = b;
+    return (*x > *y) - (*x < *y);
+}
+
+/* By the most frequent number of months between pay days; of equally frequent, the largest. */
+static const char *method_of_months(int32_t *months, size_t n)
+{
+    int32_t usual = 0;
+    size_t  most = 0;
+    if (n == 0) return NULL;
+    qsort(months, n, sizeof *months, compare_months);
+    for (size_t first = 0, end = 0; first < n; first = end) {
+        while (end < n && months[end] == months[first]) end++;
+        if (end - first < most) continue;
+        most = end - first;
+        usual = months[first];
+    }
+    if (usual <= 1) return "按月" INTEREST_THEN_PRINCIPAL;
+    if (usual <= 4) return "按季" INTEREST_THEN_PRINCIPAL;
+    return usual <= 8 ? "按半年" INTEREST_THEN_PRINCIPAL : "按年" INTEREST_THEN_PRINCIPAL;
+}
+
+static enum gz_err method_of_pay_days(struct loan_count *c, const struct loan_note *n,
+                                      const struct loan_plan *plan, const char **out)
+{
+    enum { TEN_MONTHS_DAYS = 304 };
+    int32_t *months = arena_array(c->arena, plan->n, sizeof *months);
+    int32_t  before = plan == n->plans ? n->drawn_on : LOAN_NEVER;
+    size_t   found = 0;
+    if (months == NULL) return GZ_MEMORY;
+    for (const struct loan_instalment *row = plan->rows; row < plan->rows + plan->n; row++) {
+        if (row->interest == 0) continue;
+        if (before <= row->due)
+            months[found++] =
+                (int32_t)exact_round((exact)(row->due - before) * 10, TEN_MONTHS_DAYS);
+        before = row->due;
+    }
+    *out = method_of_months(months, found);
+    return GZ_OK;
+}
+
+/* Of the plan with most rows, and of these the newest. *out NULL: it tells nothing. */
+static enum gz_err method_of_plans(struct loan_count *c, const struct loan_note *n,
+                                   const struct repayment_method *recorded, const char **out)
+{
+    const struct loan_plan *plan = n->plans;
+    bool                    has_instalments = false;
+    for (size_t i = 0; i < n->plans_n; i++)
+        if (n->plans[i].n >= plan->n) plan = &n->plans[i];
+    for (size_t i = 0; i + 1 < plan->n; i++) has_instalments |= plan->rows[i].principal > 0;
+    if (plan->n == 1) *out = recorded->is_known ? NULL : REPAID_AT_ONCE;
+    else if (has_instalments) *out = method_of_instalments(plan);
+    else return method_of_pay_days(c, n, plan, out);
+    return GZ_OK;
+}
+
+enum gz_err note_find_box(struct loan_count *c, struct loan_note *n)
+{
+    const struct repayment_method recorded = repayment_method_of(note_recorded_method(c, n));
+    const char                   *planned = NULL;
+    if (n->plans_n > 0 && !bytes_eq(recorded.form, BYTES_LIT(REPAID_AT_WILL)))
+        TRY(method_of_plans(c, n, &recorded, &planned));
+    n->box = planned == NULL ? recorded.form : bytes_str(planned);
+    if (recorded.is_known && !bytes_eq(n->box, recorded.form))
+        LOAN_TELL(c, METHOD, .note = n, .fill = {n->no});
+    return GZ_OK;
+}

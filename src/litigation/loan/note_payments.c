@@ -1,0 +1,260 @@
+/* Which repayments of a note count: one that came by two ways counts once, one that was taken back
+ * (冲正) not at all. Each rule sorts them so that those which it compares stand together. */
+#include <stdlib.h>
+
+#include "litigation/loan/loan_count.h"
+
+struct loan_sums loan_sums_of(const struct loan_entry *repayment)
+{
+    return (struct loan_sums){
+        loan_entry_number(repayment, LOAN_PRINCIPAL), loan_entry_number(repayment, LOAN_INTEREST),
+        loan_entry_number(repayment, LOAN_PENALTY), loan_entry_number(repayment, LOAN_COMPOUND)};
+}
+
+struct loan_sums loan_sums_add(struct loan_sums a, struct loan_sums b)
+{
+    return (struct loan_sums){a.principal + b.principal, a.interest + b.interest,
+                              a.penalty + b.penalty, a.compound + b.compound};
+}
+
+struct payment {
+    struct loan_entry *entry;
+    struct bytes       number; /* folded: its transaction's, or the one that it reverses */
+    struct loan_sums   sums;
+    int64_t            balance; /* below zero: it has none */
+};
+struct payments {
+    struct payment *list;
+    size_t          n;
+};
+
+/* --- orders ----------------------------------------------------------------------------------- */
+
+static int compare_numbers(int64_t a, int64_t b)
+{
+    return (a > b) - (a < b);
+}
+
+/* Any order will do that keeps equal sums together. */
+static int compare_sums(const struct loan_sums *a, const struct loan_sums *b)
+{
+    return memcmp(a, b, sizeof *a);
+}
+
+static int compare_day_and_sums(const struct payment *x, const struct payment *y)
+{
+    const int order = compare_numbers(x->entry->day, y->entry->day);
+    return order != 0 ? order : compare_sums(&x->sums, &y->sums);
+}
+
+static int or_as_recorded(int order, const struct payment *x, const struct payment *y)
+{
+    return order != 0 ? order : (x->entry > y->entry) - (x->entry < y->entry);
+}
+
+static int by_number(const void *a, const void *b)
+{
+    const struct payment *x = a, *y = b;
+    return or_as_recorded(bytes_cmp(x->number, y->number), x, y);
+}
+
+static int by_number_and_sums(const void *a, const void *b)
+{
+    const struct payment *x = a, *y = b;
+    const int             order = bytes_cmp(x->number, y->number);
+    return or_as_recorded(order != 0 ? order : compare_sums(&x->sums, &y->sums), x, y);
+}
+
+static int by_number_day_and_sums(const void *a, const void *b)
+{
+    const struct payment *x = a, *y = b;
+    const int             order = bytes_cmp(x->number, y->number);
+    return or_as_recorded(order != 0 ? order : compare_day_and_sums(x, y), x, y);
+}
+
+static int by_day_sums_and_balance(const void *a, const void *b)
+{
+    const struct payment *x = a, *y = b;
+    const int             order = compare_day_and_sums(x, y);
+    return order != 0 ? order : compare_numbers(x->balance, y->balance);
+}
+
+static void sort_payments(const struct payments *p, int (*order)(const void *, const void *))
+{
+    qsort(p->list, p->n, sizeof *p->list, order);
+}
+
+/* --- the same one twice ----------------------------------------------------------------------- */
+
+/* They are sorted so that a repetition follows what it repeats. A reversal is repeated also on
+ * another day. */
+static void leave_out_repeated(struct loan_count *c, struct payments *p)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < p->n; i++) {
+        const struct payment *x = &p->list[i], *before = &p->list[kept == 0 ? 0 : kept - 1];
+        const bool is_same = kept > 0 && x->number.n > 0 && bytes_eq(x->number, before->number) &&
+                             compare_sums(&x->sums, &before->sums) == 0;
+        if (is_same &&
+            (x->entry->day == before->entry->day || loan_entry_has(x->entry, LOAN_REVERSES))) {
+            x->entry->use = LOAN_USE_REPEATED;
+            LOAN_TELL(c, SAME_PAYMENT, .note = x->entry->note, .record = x->entry);
+        } else p->list[kept++] = *x;
+    }
+    p->n = kept;
+}
+
+static bool sums_overlap(struct loan_sums a, struct loan_sums b)
+{
+    return (a.principal > 0 && b.principal > 0) || (a.interest > 0 && b.interest > 0) ||
+           (a.penalty > 0 && b.penalty > 0) || (a.compound > 0 && b.compound > 0);
+}
+
+/* Principal and interest of one transaction may stand in two records of one day. */
+static void tell_transactions(struct loan_count *c, const struct payments *p)
+{
+    sort_payments(p, by_number);
+    for (size_t first = 0, i = 0; first < p->n; first = i) {
+        const struct payment *x = &p->list[first];
+        struct loan_sums      before = x->sums;
+        bool                  has_other_day = false;
+        for (i = first + 1; i < p->n && x->number.n > 0 && bytes_eq(p->list[i].number, x->number);
+             i++) {
+            const struct payment *y = &p->list[i];
+            has_other_day |= y->entry->day != x->entry->day;
+            if (has_other_day || sums_overlap(before, y->sums))
+                LOAN_TELL(c, TRANSACTION, .note = y->entry->note, .record = y->entry);
+            before = loan_sums_add(before, y->sums);
+        }
+    }
+}
+
+struct twin_count {
+    size_t all, unnumbered;
+};
+
+/* Of those at the front that have this balance. */
+static struct twin_count count_with_balance(const struct payment *list, size_t n, int64_t balance)
+{
+    struct twin_count count = {0};
+    for (; count.all < n && list[count.all].balance == balance; count.all++)
+        count.unnumbered += list[count.all].number.n == 0;
+    return count;
+}
+
+/* Of one day and the same sums, by balance. Two are told apart where both have a number, or by
+ * their balances. */
+static void tell_twins_among(struct loan_count *c, const struct payment *list, size_t n)
+{
+    const struct twin_count without = count_with_balance(list, n, -1);
+    struct twin_count       any = {.all = n};
+    for (size_t i = 0; i < n; i++) any.unnumbered += list[i].number.n == 0;
+    for (size_t i = 0; i < n;) {
+        const struct twin_count same = count_with_balance(list + i, n - i, list[i].balance);
+        struct twin_count like = {same.all + without.all, same.unnumbered + without.unnumbered};
+        if (list[i].balance < 0) like = any;
+        for (const size_t end = i + same.all; i < end; i++)
+            if (list[i].number.n > 0 ? like.unnumbered > 0 : like.all > 1)
+                LOAN_TELL(c, TWIN, .note = list[i].entry->note, .record = list[i].entry);
+    }
+}
+
+static void tell_twins(struct loan_count *c, const struct payments *p)
+{
+    sort_payments(p, by_day_sums_and_balance);
+    for (size_t first = 0, end = 0; first < p->n; first = end) {
+        while (end < p->n && compare_day_and_sums(&p->list[first], &p->list[end]) == 0) end++;
+        tell_twins_among(c, p->list + first, end - first);
+    }
+}
+
+/* --- reversals -------------------------------------------------------------------------------- */
+
+/* list: the repayments that have its number, by day. */
+static void reverse_payments(struct loan_count *c, const struct payment *reversal,
+                             const struct payment *list, size_t n)
+{
+    struct loan_entry *e = reversal->entry;
+    struct loan_sums   sums = {0};
+    size_t             end = 0;
+    for (; end < n && list[end].entry->day <= e->day; end++)
+        if (list[end].entry->use == LOAN_USE_COUNTS) sums = loan_sums_add(sums, list[end].sums);
+    if (reversal->number.n == 0 || compare_sums(&sums, &reversal->sums) != 0) {
+        e->use = LOAN_USE_VAIN_REVERSAL;
+        LOAN_TELL(c, REVERSAL, .note = e->note, .record = e);
+        return;
+    }
+    for (size_t i = 0; i < end; i++) list[i].entry->use = LOAN_USE_REVERSED;
+    e->use = LOAN_USE_REVERSAL;
+    LOAN_TELL(c, REVERSED, .note = e->note, .record = e);
+}
+
+static void take_reversals(struct loan_count *c, struct payments *reversals,
+                           const struct payments *p)
+{
+    size_t first = 0, end = 0;
+    if (reversals->n == 0) return;
+    sort_payments(reversals, by_number_and_sums);
+    leave_out_repeated(c, reversals);
+    sort_payments(reversals, by_number);
+    sort_payments(p, by_number_day_and_sums);
+    for (const struct payment *r = reversals->list; r < reversals->list + reversals->n; r++) {
+        while (first < p->n && bytes_cmp(p->list[first].number, r->number) < 0) first++;
+        while (end < p->n && bytes_cmp(p->list[end].number, r->number) <= 0) end++;
+        reverse_payments(c, r, p->list + first, end - first);
+    }
+}
+
+/* --- all of a note ---------------------------------------------------------------------------- */
+
+static void add_payment(struct loan_count *c, struct loan_entry *e, enum loan_field number,
+                        struct payments *p)
+{
+    p->list[p->n++] = (struct payment){
+        .entry = e,
+        .number = loan_fold(c, loan_entry_text(e, number)),
+        .sums = loan_sums_of(e),
+        .balance = loan_entry_has(e, LOAN_BALANCE) ? loan_entry_number(e, LOAN_BALANCE) : -1};
+}
+
+static enum gz_err judge_payments(struct loan_count *c, const struct loan_entries *own)
+{
+    struct payments p = {.list = arena_array(c->arena, own->n, sizeof *p.list)};
+    struct payments reversals = {.list = arena_array(c->arena, own->n, sizeof *p.list)};
+    if (p.list == NULL || reversals.list == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < own->n; i++) {
+        struct loan_entry *e = own->list[i];
+        if (loan_sums_total(loan_sums_of(e)) == 0) e->use = LOAN_USE_NONE;
+        else if (loan_entry_has(e, LOAN_REVERSES)) add_payment(c, e, LOAN_REVERSES, &reversals);
+        else add_payment(c, e, LOAN_TRANSACTION_NO, &p);
+    }
+    sort_payments(&p, by_number_day_and_sums);
+    leave_out_repeated(c, &p);
+    tell_transactions(c, &p);
+    tell_twins(c, &p);
+    take_reversals(c, &reversals, &p);
+    return GZ_OK;
+}
+
+enum gz_err note_read_payments(struct loan_count *c, struct loan_note *n)
+{
+    struct loan_entries own;
+    int64_t             repaid = 0;
+    TRY(loan_entries_about(c, LOAN_KIND_REPAYMENT, n, &own));
+    TRY(judge_payments(c, &own));
+    n->payments = arena_array(c->arena, own.n, sizeof(void *));
+    if (n->payments == NULL || !history_init(&n->repaid, own.n + 1, c->arena)) return GZ_MEMORY;
+    history_set(&n->repaid, INT32_MIN, 0);
+    for (size_t i = 0; i < own.n; i++) {
+        struct loan_entry *e = own.list[i];
+        if (e->use == LOAN_USE_COUNTS && e->day >= c->day) {
+            e->use = LOAN_USE_NOT_YET;
+            LOAN_TELL(c, PAID_TODAY, .note = n);
+        }
+        if (e->use != LOAN_USE_COUNTS) continue;
+        n->payments[n->payments_n++] = e;
+        repaid += loan_entry_number(e, LOAN_PRINCIPAL);
+        history_set(&n->repaid, e->day, repaid);
+    }
+    return GZ_OK;
+}

@@ -1,0 +1,192 @@
+/* The plan that rules: one that was made anew rules what is due after its day, and what was due up
+ * to then stays as it was. */
+#include <stdlib.h>
+
+#include "litigation/loan/loan_count.h"
+#include "litigation/repayment_method.h"
+
+/* --- plans as they were recorded -------------------------------------------------------------- */
+
+/* A plan is the rows of one version, or without one those of one day. */
+static int compare_plans_of(const struct loan_entry *x, const struct loan_entry *y)
+{
+    const struct bytes version = loan_entry_text(x, LOAN_PLAN_VERSION);
+    const int          order = bytes_cmp(version, loan_entry_text(y, LOAN_PLAN_VERSION));
+    return order != 0 || version.n > 0 ? order : (x->day > y->day) - (x->day < y->day);
+}
+
+static int compare_instalments_of(const struct loan_entry *x, const struct loan_entry *y)
+{
+    return bytes_cmp(loan_entry_text(x, LOAN_INSTALMENT), loan_entry_text(y, LOAN_INSTALMENT));
+}
+
+static int compare_recorded_rows(const void *a, const void *b)
+{
+    const struct loan_entry *x = *(const struct loan_entry *const *)a;
+    const struct loan_entry *y = *(const struct loan_entry *const *)b;
+    int                      order = compare_plans_of(x, y);
+    if (order == 0) order = compare_instalments_of(x, y);
+    return order != 0 ? order : (x > y) - (x < y);
+}
+
+static int compare_due_days(const void *a, const void *b)
+{
+    const struct loan_instalment *x = a, *y = b;
+    return (x->due > y->due) - (x->due < y->due);
+}
+
+static int compare_plans(const void *a, const void *b)
+{
+    const struct loan_plan *x = a, *y = b;
+    if (x->day != y->day) return x->day < y->day ? -1 : 1;
+    return (x->last_place > y->last_place) - (x->last_place < y->last_place);
+}
+
+/* Rows come by day; those of one day are added up. */
+static void add_row(struct loan_instalment *rows, size_t *n, struct loan_instalment row)
+{
+    if (*n == 0 || rows[*n - 1].due != row.due) {
+        rows[(*n)++] = row;
+        return;
+    }
+    rows[*n - 1].principal += row.principal;
+    rows[*n - 1].interest += row.interest;
+}
+
+/* An instalment that was recorded twice counts as it was recorded last. */
+static struct loan_plan make_plan(struct loan_entry *const *records, size_t n,
+                                  struct loan_instalment *rows)
+{
+    struct loan_plan plan = {.day = LOAN_NEVER, .rows = rows};
+    size_t           found = 0;
+    for (size_t i = 0; i < n; i++) {
+        const struct loan_entry *e = records[i];
+        if (e->day < plan.day) plan.day = e->day;
+        if (e->place > plan.last_place) plan.last_place = e->place;
+        if (i + 1 < n && compare_instalments_of(e, records[i + 1]) == 0) continue;
+        rows[found++] = (struct loan_instalment){.due = loan_entry_day(e, LOAN_DUE_DATE),
+                                                 .principal = loan_entry_number(e, LOAN_PRINCIPAL),
+                                                 .interest = loan_entry_number(e, LOAN_INTEREST)};
+    }
+    qsort(rows, found, sizeof *rows, compare_due_days);
+    for (size_t i = 0; i < found; i++) add_row(rows, &plan.n, rows[i]);
+    return plan;
+}
+
+static enum gz_err find_plans(struct loan_count *c, const struct loan_entries *own,
+                              struct loan_note *n)
+{
+    struct loan_instalment *rows = arena_array(c->arena, own->n, sizeof *rows);
+    n->plans = arena_array(c->arena, own->n, sizeof *n->plans);
+    if (rows == NULL || n->plans == NULL) return GZ_MEMORY;
+    qsort(own->list, own->n, sizeof(void *), compare_recorded_rows);
+    for (size_t first = 0, end = 0; first < own->n; first = end) {
+        while (end < own->n && compare_plans_of(own->list[first], own->list[end]) == 0) end++;
+        n->plans[n->plans_n++] = make_plan(own->list + first, end - first, rows + first);
+    }
+    qsort(n->plans, n->plans_n, sizeof *n->plans, compare_plans);
+    return GZ_OK;
+}
+
+/* --- put together ----------------------------------------------------------------------------- */
+
+static int64_t sum_principal(const struct loan_instalment *rows, size_t n)
+{
+    int64_t sum = 0;
+    for (size_t i = 0; i < n; i++) sum += rows[i].principal;
+    return sum;
+}
+
+/* Drops the rows that are due after the plan's day. Its first interest may be counted from the last
+ * pay day that is left, from its own day, or from a pay day that it drops. */
+static enum gz_err drop_replaced_rows(struct loan_count *c, struct loan_note *n,
+                                      struct loan_plan *plan)
+{
+    const size_t before = n->rows_n;
+    int32_t      last = n->drawn_on;
+    while (n->rows_n > 0 && n->rows[n->rows_n - 1].due > plan->day) n->rows_n--;
+    plan->starts = arena_array(c->arena, before - n->rows_n + 2, sizeof *plan->starts);
+    if (plan->starts == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < before; i++) {
+        if (n->rows[i].interest == 0) continue;
+        if (i < n->rows_n) last = n->rows[i].due;
+        else plan->starts[plan->starts_n++] = n->rows[i].due;
+    }
+    plan->starts[plan->starts_n++] = last;
+    plan->starts[plan->starts_n++] = plan->day;
+    return GZ_OK;
+}
+
+/* What old rows and new plan together lack of the sum drawn was repaid early; what they have too
+ * much are arrears that were put into the new plan. */
+static void close_gap(struct loan_count *c, struct loan_note *n, const struct loan_plan *plan)
+{
+    const int64_t left = sum_principal(n->rows, n->rows_n);
+    const int64_t gap = n->drawn - sum_principal(plan->rows, plan->n) - left;
+    const int64_t ahead = history_on(&n->repaid, plan->day) - left;
+    const int64_t early = gap < ahead ? gap : ahead;
+    int64_t       rolled = -gap;
+    if (early > 0)
+        add_row(n->rows, &n->rows_n,
+                (struct loan_instalment){.due = plan->day, .principal = early, .was_early = true});
+    if (rolled > LOAN_LITTLE_FEN)
+        LOAN_TELL(c, ROLLED, .note = n, .fill = {loan_yuan_words(c, rolled)});
+    for (size_t i = n->rows_n; rolled > 0 && i-- > 0;) {
+        const int64_t part = rolled < n->rows[i].principal ? rolled : n->rows[i].principal;
+        n->rows[i].principal -= part;
+        rolled -= part;
+    }
+}
+
+/* A later plan without a row after its own day is left out. */
+static enum gz_err join_plans(struct loan_count *c, struct loan_note *n)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < n->plans_n; i++) {
+        struct loan_plan plan = n->plans[i];
+        for (; i > 0 && plan.n > 0 && plan.rows->due <= plan.day; plan.n--) plan.rows++;
+        if (plan.n == 0) continue;
+        if (i == 0) {
+            plan.starts = &n->drawn_on;
+            plan.starts_n = 1;
+        } else {
+            TRY(drop_replaced_rows(c, n, &plan));
+            close_gap(c, n, &plan);
+        }
+        for (size_t k = 0; k < plan.n; k++) add_row(n->rows, &n->rows_n, plan.rows[k]);
+        n->plans[kept++] = plan;
+    }
+    n->plans_n = kept;
+    return GZ_OK;
+}
+
+/* What no plan has is due at the end. */
+static void find_maturity(struct loan_count *c, struct loan_note *n)
+{
+    const int32_t end = loan_entry_day(n->drawdown, LOAN_TERM_END);
+    const int64_t rest = n->drawn - sum_principal(n->rows, n->rows_n);
+    const bool    is_short = n->rows_n > 0 && rest > LOAN_LITTLE_FEN;
+    n->maturity = n->rows_n == 0 ? end : n->rows[n->rows_n - 1].due;
+    if (is_short && end > n->maturity) n->maturity = end;
+    if (is_short) LOAN_TELL(c, PLAN_SHORT, .note = n);
+    if (rest < -LOAN_LITTLE_FEN) LOAN_TELL(c, PLAN_SUM, .note = n, .fill = {n->no});
+    if (n->rows_n == 0 &&
+        !bytes_eq(repayment_method_of(note_recorded_method(c, n)).form, BYTES_LIT(REPAID_AT_ONCE)))
+        LOAN_TELL(c, NO_PLAN, .note = n, .fill = {n->no});
+    if (n->maturity > end)
+        LOAN_TELL(c, EXTENDED, .note = n, .fill = {n->no, loan_day_words(c, n->maturity)});
+    add_row(n->rows, &n->rows_n,
+            (struct loan_instalment){.due = n->maturity, .principal = rest > 0 ? rest : 0});
+}
+
+enum gz_err note_read_plans(struct loan_count *c, struct loan_note *n)
+{
+    struct loan_entries own;
+    TRY(loan_entries_about(c, LOAN_KIND_PLAN, n, &own));
+    TRY(find_plans(c, &own, n));
+    n->rows = arena_array(c->arena, own.n + n->plans_n + 1, sizeof *n->rows);
+    if (n->rows == NULL) return GZ_MEMORY;
+    TRY(join_plans(c, n));
+    find_maturity(c, n);
+    return GZ_OK;
+}
