@@ -13,5 +13,6 @@ fields:
   - {name: title, label: 材料名称, type: text, max: 96, class: C1, mask: none, required: true}
   - {name: records, label: 所依据的证据编号, type: text, max: 4000, class: C1, mask: none, required: false}
   - {name: records_n, label: 所依据的记录数, type: text, max: 6, class: C1, mask: none, required: true}
+  - {name: terms, label: 按贷款人设置计算的条件, type: text, max: 200, class: C1, mask: none, required: false}
   - {name: occurred_at, label: 生成时间, type: time, class: C2, mask: none, store: business, required: true}
   - {name: file/1, label: 材料, type: file, class: C2, mask: hidden, required: true}

@@ -18,6 +18,7 @@ struct voucher_record {
     int64_t               matter_id;  /* of its entry, as the next: a loan may have several */
     uint64_t              entry_seq;
     uint64_t              note; /* records with the same number are of one loan note; 0: of none */
+    const char           *uncounted; /* why a repayment is left out of the sums; NULL: it is not */
     size_t                fields_n;
     struct voucher_field *fields;
 };

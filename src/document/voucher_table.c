@@ -100,6 +100,7 @@ static enum gz_err add_remark(const struct voucher_writer *x, const struct vouch
                               struct buf *out)
 {
     const struct bytes channel = voucher_value(x->v, r, "channel").text;
+    if (r->uncounted != NULL) return buf_add_all(out, r->uncounted, "\n");
     if (bytes_eq(channel, BYTES_LIT("减免"))) TRY(buf_add_str(out, "银行减免，不是实际付款\n"));
     if (bytes_eq(channel, BYTES_LIT("代偿"))) TRY(buf_add_str(out, "保证人代偿\n"));
     if (reversed_by(x, r).n == 0) return GZ_OK;
@@ -200,6 +201,7 @@ static enum gz_err add_up(const struct voucher_writer *x, size_t n, struct sums 
 {
     struct sums paid = {0}, reversed = {0};
     for (size_t i = 0; i < n; i++) {
+        if (x->rows[i]->uncounted != NULL) continue;
         struct sums *sums = reversed_by(x, x->rows[i]).n > 0 ? &reversed : &paid;
         for (size_t k = 0; k < COUNT_OF(parts); k++) {
             struct money one;

@@ -306,6 +306,17 @@ static const struct fact       preserve_facts[] = {
 };
 static const struct fact_group preserve_group = GROUP(preserve, preserve_facts);
 
+static const struct fact books_facts[] = {
+    NEEDED(books, TEXT, no, "借据编号"),
+    NEEDED(books, DATE, as_of, "核心系统余额的日期"),
+    NEEDED(books, MONEY, principal, "核心系统尚欠本金"),
+    OPTIONAL(books, MONEY, interest, "核心系统欠息合计"),
+    OPTIONAL(books, TRUTH, has_interest, "核心系统是否记载欠息"),
+    NEEDED(books, MONEY, difference, "与核心系统的差额"),
+    NEEDED(books, TEXT, reason, "差额的原因"),
+};
+static const struct fact_group books_group = GROUP(books, books_facts, .max = 100);
+
 static const struct fact suit_facts_facts[] = {
     NEEDED(facts, TEXT, form, "起诉状表格的版本"),
     NEEDED(facts, TEXT, court, "受诉法院"),
@@ -319,6 +330,7 @@ static const struct fact suit_facts_facts[] = {
     OPTIONAL(facts, DATE, reminded_on, "最近一次催收日期"),
     NEEDED(facts, GROUP, claim, "债权计算的输入", .group = &claim_group),
     NEEDED(facts, GROUP, result, "债权计算的结果", .group = &result_group),
+    OPTIONAL(facts, LIST, books, "核心系统的记载", .group = &books_group),
     NEEDED(facts, LIST, evidence, "证据", .group = &exhibit_group),
     NEEDED(facts, TEXT, mediation, "是否考虑先行调解", .choices = "是 否 暂不确定"),
     OPTIONAL(facts, GROUP, preserved, "诉前保全", .group = &preserved_group),

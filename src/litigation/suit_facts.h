@@ -85,6 +85,12 @@ struct suit_exhibit {
     const struct suit_party *party;  /* whom it is about; NULL: nobody, or no party */
     struct suit_list         things; /* suit_thing: which ones a paper on security is about */
 };
+struct suit_books { /* the bank's own figures of a note, where they differ, and why */
+    struct bytes at, no, reason;
+    struct date  as_of;
+    struct money principal, interest, difference;
+    bool         has_interest;
+};
 struct suit_facts {
     struct bytes                 at, form, court, mediation;
     struct date                  date, overdue_since, reminded_on;
@@ -94,6 +100,7 @@ struct suit_facts {
     const struct suit_result    *result;
     struct suit_list             defendants /* suit_party */, collateral /* suit_thing */,
         notes /* suit_note */, evidence /* suit_exhibit, in the order of the evidence list */;
+    struct suit_list books; /* suit_books */
     const struct suit_preserved {
         struct bytes at, court, case_no;
         struct date  on;

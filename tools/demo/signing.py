@@ -103,6 +103,7 @@ def conclude(loan, diary):
         "borrower.credit_code": party.credit_code, "amount": yuan(loan.amount_fen),
         "rate": percent(loan.rate), "penalty_rate": percent(loan.penalty_rate),
         "day_base": str(loan.base), "compound_rule": "计收" if loan.compounds else "不计收",
+        "rest_days": "不顺延",
         "term.start": loan.start.isoformat(), "term.end": loan.end.isoformat(),
         "repayment_method": loan.method, "product": loan.product, "purpose": loan.purpose,
         "guarantor.name": loan.guarantor.name if loan.guarantor else "",

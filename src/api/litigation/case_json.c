@@ -152,7 +152,7 @@ static enum gz_err add_loan(const struct litigation *l, int64_t matter_id, struc
         loan_screen(l, false, bytes_str(m.handle), NULL, date_in_beijing(now), &s, &why);
     if (e == GZ_ERASED || e == GZ_MISSING || e == GZ_CORRUPT || e == GZ_LIMIT) return GZ_OK;
     TRY(e);
-    if (s.claim.notes_n == 0 && !s.is_too_large) return GZ_OK; /* it was paid after all */
+    if (!screened_loan_is_in_default(&s)) return GZ_OK; /* it was paid after all */
     if (s.suit != NULL) TRY(suit_judge(s.suit, true, &s.findings));
     json_t *row = json_pack("{s:I}", "stops", (json_int_t)s.findings.stops);
     suit_set_summary(row, s.suit);
@@ -218,8 +218,8 @@ static json_t *draft_row(const struct suit_draft *d, const char *outcome, const 
 static enum gz_err tell_draft(struct drafting *x, const struct group_loan *g, struct buf *why)
 {
     const struct screened_loan *loan = &g->draft.loan;
-    const bool                  is_told =
-        x->request.by_contract || x->is_chosen || loan->claim.notes_n > 0 || loan->is_too_large;
+    const bool is_told = x->request.by_contract || x->is_chosen || loan->is_too_large ||
+                         loan->claim.counted.standing == LOAN_IN_DEFAULT;
     const char *outcome = !g->is_begun ? "stopped" : g->error == GZ_OK ? "drafted" : "failed";
     if (g->error == GZ_MISSING && x->request.by_contract && !g->is_begun) {
         (void)buf_add(why, buf_bytes(&g->why));

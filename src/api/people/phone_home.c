@@ -1,5 +1,6 @@
 /* GET home: what this person has at the bank, and which suits were served on him. */
 #include "api/people/phone_operations.h"
+#include "app/litigation/suit/suit_settings.h"
 #include "app/loan/loan_claim.h"
 #include "app/loan/loan_stranger.h"
 #include "app/loan/my_loan.h"
@@ -94,7 +95,7 @@ static enum gz_err add_loan(struct home *h, const uint8_t person[PERSON_HASH_SIZ
         h->unread++;
         return add_suit(h, &f, &me, &p);
     }
-    TRY(my_loan_read(&f, h->today, &loan));
+    TRY(my_loan_read(&f, suit_settings_terms(h->s->suit_settings, &f), h->today, &loan));
     json_t *row = loan_json(h, &loan, phone_role_name(me.role), debtor_json(&f, &me));
     if (json_array_append_new(h->loans, row) != 0) return GZ_MEMORY;
     return add_suit(h, &f, &me, &p);

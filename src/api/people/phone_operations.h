@@ -8,6 +8,7 @@
 struct phone_view {
     const struct bank *bank;
     struct db         *db;
+    const json_t      *suit_settings; /* NULL: there are none */
 };
 
 /* How somebody stands in a suit. */

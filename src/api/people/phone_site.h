@@ -16,6 +16,7 @@
 
 struct phone_site {
     const struct bank *bank;
+    const json_t      *suit_settings; /* for the lender's terms; may be NULL */
     pthread_mutex_t    turn; /* to sign in: a wrong password is counted before the next is tried */
 };
 void                           phone_site_init(struct phone_site *s, const struct bank *bank);

@@ -3,7 +3,6 @@
 
 #include "api/people/phone_operations.h"
 #include "app/loan/loan_claim.h"
-#include "app/loan/loan_note.h"
 #include "base/beijing.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"

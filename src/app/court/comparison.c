@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "app/court/filed_value.h"
+#include "base/folded_number.h"
 #include "host/json_ref.h"
 #include "litigation/same_text.h"
 
@@ -49,11 +50,22 @@ enum gz_err comparison_add(const struct comparing *c, const struct comparison *r
     return json_array_append_new(c->checks, check) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-/* The newest one with the complaint's number, else any: its number will be said to differ. */
+bool comparison_is_of_contract(const struct comparing *c, const struct voucher_record *r)
+{
+    DEFER(buf_fini) struct buf ours = {0}, its = {0};
+    const struct bytes         number = proved_value(c->proved, c->contract, "contract_no");
+    const struct bytes         own = proved_value(c->proved, r, "contract_no");
+    return numbers_are_same(own, number) ||
+           (folded_number_add(number, &ours) == GZ_OK && folded_number_add(own, &its) == GZ_OK &&
+            ours.n > 0 && bytes_eq(buf_bytes(&ours), buf_bytes(&its)));
+}
+
+/* The first one with the complaint's number, which later ones repeat or supplement; else any: its
+ * number will be said to differ. */
 static const struct voucher_record *find_contract(const struct proved_records *p,
                                                   struct bytes                 number)
 {
-    for (size_t i = p->rows.records_n; i-- > 0;)
+    for (size_t i = 0; i < p->rows.records_n; i++)
         if (proved_is(p, &p->records[i], "loan.contract") &&
             numbers_are_same(proved_value(p, &p->records[i], "contract_no"), number))
             return &p->records[i];

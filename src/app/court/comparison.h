@@ -27,6 +27,8 @@ struct comparison {
     const struct voucher_record *record; /* the counterpart; NULL: `with` says what is */
     const char                  *with;   /* NULL: the record's kind */
 };
+/* Has the record the contract's number, however its system writes it? */
+bool        comparison_is_of_contract(const struct comparing *c, const struct voucher_record *r);
 enum gz_err comparison_add(const struct comparing *c, const struct comparison *row);
 
 /* The groups of rows, in the order in which they have to run. */

@@ -38,6 +38,18 @@ static bool is_subject(const struct comparing *c, struct bytes note)
     return false;
 }
 
+/* A number that no drawdown has just so is left to the claim's own rules. */
+static bool is_other_note(const struct comparing *c, struct bytes note)
+{
+    const struct proved_records *p = c->proved;
+    if (note.n == 0 || is_subject(c, note)) return false;
+    for (const struct voucher_record *r = p->records; r < p->records + p->rows.records_n; r++)
+        if (proved_is(p, r, "loan.drawdown") &&
+            numbers_are_same(proved_value(p, r, "note_no"), note))
+            return true;
+    return false;
+}
+
 /* Those of the contract; where the filer names notes of it, without the other notes. */
 static size_t select_records(const struct comparing *c, struct voucher_record *out)
 {
@@ -51,8 +63,8 @@ static size_t select_records(const struct comparing *c, struct voucher_record *o
     for (size_t i = 0; i < p->rows.records_n && contract.n > 0; i++) {
         const struct voucher_record *r = &p->records[i];
         const struct bytes           note = proved_value(p, r, "note_no");
-        if (!numbers_are_same(proved_value(p, r, "contract_no"), contract)) continue;
-        if (!names_notes || note.n == 0 || is_subject(c, note)) out[n++] = *r;
+        if (!comparison_is_of_contract(c, r)) continue;
+        if (!names_notes || !is_other_note(c, note)) out[n++] = *r;
     }
     return n;
 }

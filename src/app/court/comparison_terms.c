@@ -35,6 +35,23 @@ static const struct contract_term {
              {"合同金额", "agreed_amount", "amount", are_same_sums},
              {"到期日", "term_until", "term.end", are_same_days}};
 
+/* A supplementary agreement (补充协议) has changed sum or term, or another system has repeated
+ * them.
+ */
+static void find_agreed_term(const struct comparing *c, const struct contract_term *t,
+                             struct comparison *row)
+{
+    const struct proved_records *p = c->proved;
+    for (const struct voucher_record *r = p->records; r < p->records + p->rows.records_n; r++) {
+        const struct bytes own = proved_value(p, r, t->field);
+        if (!proved_is(p, r, "loan.contract") || own.n == 0 || !comparison_is_of_contract(c, r))
+            continue;
+        if (t->are_same(row->filed, row->proved)) return;
+        row->record = r;
+        row->proved = own;
+    }
+}
+
 static enum gz_err compare_term(const struct comparing *c, const struct contract_term *t)
 {
     char              place[PLACE_SIZE];
@@ -46,6 +63,7 @@ static enum gz_err compare_term(const struct comparing *c, const struct contract
     (void)snprintf(place, sizeof place, "/elements/%s", t->element);
     if (row.proved.n == 0) return comparison_add(c, &row);
     row.record = c->contract;
+    find_agreed_term(c, t, &row);
     if (row.filed.n == 0) row.says = "起诉状的要素没有写，没有核对";
     else row.result = t->are_same(row.filed, row.proved) ? COMPARISON_MATCHES : COMPARISON_DIFFERS;
     return comparison_add(c, &row);
@@ -59,7 +77,7 @@ static enum gz_err compare_loans(const struct comparing *c)
     for (size_t i = 0; i < c->proved->rows.records_n; i++) {
         const struct voucher_record *r = &c->proved->records[i];
         const struct bytes           own = proved_value(c->proved, r, "contract_no");
-        if (own.n == 0 || numbers_are_same(own, number)) continue;
+        if (own.n == 0 || comparison_is_of_contract(c, r)) continue;
         return comparison_add(
             c, &(struct comparison){.what = "证据属于哪份合同",
                                     .at = "/elements/contract_number",
@@ -81,13 +99,14 @@ static bool are_same_rates(struct bytes filed, struct bytes proved)
     return input_rate_decode(filed, &a) && input_rate_decode(proved, &b) && a == b;
 }
 
-/* A note may have a rate of its own. */
+/* A note may have a rate of its own, and either may have changed. */
 static const struct voucher_record *prove_rate(const struct comparing *c, struct bytes rate)
 {
     if (are_same_rates(rate, proved_value(c->proved, c->contract, "rate"))) return c->contract;
     for (size_t i = 0; i < c->proved->rows.records_n; i++) {
         const struct voucher_record *r = &c->proved->records[i];
-        if (proved_is(c->proved, r, "loan.drawdown") &&
+        if ((proved_is(c->proved, r, "loan.drawdown") || proved_is(c->proved, r, "loan.rate") ||
+             proved_is(c->proved, r, "loan.contract")) &&
             are_same_rates(rate, proved_value(c->proved, r, "rate")))
             return r;
     }

@@ -29,7 +29,7 @@ static const struct {
                           "read.id_number read.credit_code read.valid_until result"},
     {"case.scan", "image_kind subject.name subject.id_number subject.credit_code read.name "
                   "read.id_number read.credit_code read.valid_until result"},
-    {"case.exhibit", "title records records_n"},
+    {"case.exhibit", "title records records_n terms"},
     /* A correction goes to a court only where the field that it corrects does: cited_records.c. */
     {"evidence.correction", "corrects field value"},
 };

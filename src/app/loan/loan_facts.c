@@ -7,6 +7,7 @@
 #include "app/loan/loan_stranger.h"
 #include "app/record/correction_target.h"
 #include "core/base64.h"
+#include "litigation/loan/loan_field.h"
 
 /* One allocation a record: itself, its fields, and behind them their texts. */
 struct loan_row {
@@ -180,6 +181,23 @@ const struct voucher_record *loan_fact_record(const struct loan_facts *f, const 
         if (record_holds(f, r, kind) && !loan_stranger_is(f, r)) return r;
     }
     return NULL;
+}
+
+const struct voucher_record *loan_first_contract(const struct loan_facts *f)
+{
+    const struct voucher_record *first = NULL;
+    int64_t                      first_day = 0;
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        int64_t                      day = 0;
+        if (!record_holds(f, r, "loan.contract")) continue;
+        if (!loan_field_decode(LOAN_OCCURRED_AT, loan_fact(f, r, "occurred_at"), &day))
+            day = INT64_MAX;
+        if (first != NULL && day >= first_day) continue;
+        first = r;
+        first_day = day;
+    }
+    return first;
 }
 
 /* --- values ----------------------------------------------------------------------------------- */

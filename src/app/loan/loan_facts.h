@@ -39,6 +39,9 @@ enum gz_err loan_facts_read_people(const struct bank *bank, struct db *db, struc
  * contracts one of the loan's own borrower (loan_stranger.h). */
 const struct voucher_record *loan_fact_record(const struct loan_facts *f, const char *kind,
                                               uint64_t note);
+/* The contract that was signed first, which papers name; later ones repeat or supplement it. NULL:
+ * none. */
+const struct voucher_record *loan_first_contract(const struct loan_facts *f);
 /* Is it of this kind, and has no later one taken its place? One of which a value was corrected
  * holds all the same. */
 bool record_holds(const struct loan_facts *f, const struct voucher_record *r, const char *kind);

@@ -1,75 +1,68 @@
 #include "app/loan/my_loan.h"
 
-#include <stdlib.h>
-
-#include "app/loan/loan_note.h"
+#include "app/loan/loan_claim.h"
 
 /* Year 0 is no day. */
-static struct date earlier_of(struct date a, struct date b)
+static void take_earlier(struct date *day, int32_t other)
 {
-    if (a.year == 0 || b.year == 0) return a.year == 0 ? b : a;
-    return date_to_days(a) < date_to_days(b) ? a : b;
+    if (other != LOAN_NEVER && (day->year == 0 || other < date_to_days(*day)))
+        *day = date_of_days(other);
 }
 
-static enum gz_err note_left(const struct loan_note *n, struct money *left)
+/* The day of the plan, for which he has the money ready; once that is past, the day to which it has
+ * moved. */
+static int32_t next_due_of(const struct loan_note *n, int64_t today)
 {
-    *left = n->drawn;
-    for (size_t i = 0; i < n->repaid_n; i++)
-        TRY(money_subtract(*left, n->repaid[i].principal, left));
-    return GZ_OK;
+    for (const struct loan_instalment *row = n->rows; row < n->rows + n->rows_n; row++)
+        if (!row->was_early && row->moved >= today)
+            return row->due >= today ? row->due : row->moved;
+    return LOAN_NEVER;
 }
 
-static struct date next_due_of(const struct loan_note *n, struct date today)
+static bool note_reaches_today(const struct loan_note *n, int64_t left)
 {
-    for (size_t i = 0; i < n->plan_n; i++)
-        if (!n->plan[i].was_early && date_to_days(n->plan[i].due) >= date_to_days(today))
-            return n->plan[i].due;
-    return date_to_days(n->maturity) >= date_to_days(today) ? n->maturity : (struct date){0};
+    const struct loan_entry *last = n->payments_n == 0 ? NULL : n->payments[n->payments_n - 1];
+    const bool               has_balance = last != NULL && loan_entry_has(last, LOAN_BALANCE);
+    const bool               agrees = has_balance && loan_entry_number(last, LOAN_BALANCE) == left;
+    return left <= 0 ? agrees : (agrees || !has_balance) && n->plans_n > 0;
 }
 
-static bool note_reaches_today(const struct loan_facts *f, const struct loan_note *n,
-                               struct money left)
+/* May more, or less, have been repaid than is counted? */
+static bool has_doubtful_records(const struct loan_answer *a)
 {
-    const struct bytes balance = loan_fact(f, n->last_repayment, "balance");
-    struct money       booked;
-    const bool agrees = money_decode(balance, &booked) == GZ_OK && money_cmp(booked, left) == 0;
-    if (money_fen(left) == 0) return agrees;
-    return (agrees || balance.n == 0) &&
-           loan_fact_record(f, "loan.repayment_plan", n->drawdown->note) != NULL;
+    static const enum finding doubts[] = {FINDING_LOAN_BORROWER, FINDING_LOAN_DRAWDOWN,
+                                          FINDING_LOAN_PLAN_SUM, FINDING_LOAN_REVERSAL,
+                                          FINDING_LOAN_STRAY,    FINDING_LOAN_TRANSACTION,
+                                          FINDING_LOAN_TWIN};
+    for (size_t i = 0; i < COUNT_OF(doubts); i++)
+        if (loan_answer_find(a, doubts[i]) != NULL) return true;
+    return false;
 }
 
-static enum gz_err add_note(const struct loan_facts *f, const struct voucher_record *drawdown,
-                            struct date today, struct loan_note *n, struct my_loan *out)
+static void add_note(const struct loan_answer *a, const struct loan_note *n, int64_t today,
+                     struct my_loan *out)
 {
-    const char  *why;
-    struct money left = {0};
-    TRY(loan_note_read(f, drawdown, today, n, &why));
-    TRY(note_left(n, &left));
-    TRY(money_add(out->left, left, &out->left));
-    out->reaches_today &= note_reaches_today(f, n, left);
-    out->borrowed_on = out->is_drawn ? earlier_of(out->borrowed_on, n->drawn_on) : n->drawn_on;
-    out->is_drawn = true;
-    out->overdue_since = earlier_of(out->overdue_since, n->overdue_since);
-    if (money_fen(left) != 0) out->next_due = earlier_of(out->next_due, next_due_of(n, today));
-    return GZ_OK;
+    const int64_t left = n->drawn - history_on(&n->repaid, LOAN_NEVER);
+    out->reaches_today &= note_reaches_today(n, left);
+    take_earlier(&out->borrowed_on, n->drawn_on);
+    if (a->standing == LOAN_IN_DEFAULT) take_earlier(&out->overdue_since, n->overdue_since);
+    if (left <= 0) return;
+    out->left = money_of_fen(money_fen(out->left) + left);
+    take_earlier(&out->next_due, next_due_of(n, today));
 }
 
-enum gz_err my_loan_read(const struct loan_facts *f, struct date today, struct my_loan *out)
+enum gz_err my_loan_read(const struct loan_facts *f, const json_t *terms, struct date today,
+                         struct my_loan *out)
 {
-    const struct voucher_record *contract = loan_fact_record(f, "loan.contract", 0);
-    struct my_loan               loan = {.reaches_today = f->rows.unpublished == 0};
-    if (contract == NULL) return GZ_MISSING;
-    TRY(loan_day(loan_fact(f, contract, "occurred_at"), &loan.borrowed_on));
-    struct loan_note *n = calloc(1, sizeof *n);
-    enum gz_err       e = n == NULL ? GZ_MEMORY : GZ_OK;
-    for (size_t i = 0; e == GZ_OK && i < f->rows.records_n; i++) {
-        const struct voucher_record *r = &f->rows.records[i];
-        if (bytes_eq(r->kind, BYTES_LIT("loan.drawdown")) &&
-            voucher_find(&f->rows, "loan.drawdown", r->note) == r)
-            e = add_note(f, r, today, n, &loan);
-    }
-    free(n);
-    TRY(e);
+    DEFER(loan_claim_fini) struct loan_claim claim = {0};
+    const struct loan_answer                *a = &claim.counted;
+    TRY(loan_claim_count(f, terms, date_of_days(date_to_days(today) + 1), &claim));
+    if (loan_answer_find(a, FINDING_LOAN_RECORD) != NULL) return GZ_MALFORMED;
+    if (a->contract == NULL) return GZ_MISSING;
+    struct my_loan loan = {.is_drawn = a->notes_n > 0,
+                           .reaches_today = f->rows.unpublished == 0 && !has_doubtful_records(a)};
+    for (size_t i = 0; i < a->notes_n; i++) add_note(a, &a->notes[i], date_to_days(today), &loan);
+    if (!loan.is_drawn) loan.borrowed_on = date_of_days(a->contract->day);
     *out = loan;
     return GZ_OK;
 }

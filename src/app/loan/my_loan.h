@@ -1,5 +1,7 @@
 /* A loan in the few figures that its own people look at. */
 #pragma once
+#include <jansson.h>
+
 #include "app/loan/loan_facts.h"
 #include "base/date.h"
 #include "base/money.h"
@@ -10,10 +12,12 @@ struct my_loan {
     struct money left;          /* principal */
     struct date  overdue_since; /* the first missed day; year 0: all that was due is paid */
     struct date  next_due;      /* of what is not overdue; year 0: nothing more will be */
-    /* No record waits for the courts, and of each note the bank's last balance agrees: zero where
-     * all is repaid, else with a plan that says what is due. Only then does "nothing is overdue"
-     * mean more than that nothing is known. */
+    /* No record waits for the courts or is in doubt, and of each note the bank's last balance
+     * agrees: zero where all is repaid, else with a plan that says what is due. Only then does
+     * "nothing is overdue" mean more than that nothing is known. */
     bool         reaches_today;
 };
-/* GZ_MISSING: no contract is recorded; GZ_MALFORMED: a record is of no use. */
-enum gz_err my_loan_read(const struct loan_facts *f, struct date today, struct my_loan *out);
+/* terms as of loan_claim_count. GZ_MISSING: no contract is recorded; GZ_MALFORMED: a record is of
+ * no use; GZ_LIMIT: the loan is too large. */
+enum gz_err my_loan_read(const struct loan_facts *f, const json_t *terms, struct date today,
+                         struct my_loan *out);

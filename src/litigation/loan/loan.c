@@ -170,3 +170,15 @@ enum gz_err loan_count(const struct loan_question *q, struct buf *memory, struct
         return e;
     }
 }
+
+const struct loan_entry *loan_answer_reminder(const struct loan_answer *a)
+{
+    const struct loan_entry *last = NULL;
+    for (size_t i = 0; i < a->notes_n; i++) {
+        const struct loan_entry *own = a->notes[i].is_sued ? a->notes[i].reminder : NULL;
+        if (own != NULL && (last == NULL || loan_entry_day(own, LOAN_DELIVERED_AT) >=
+                                                loan_entry_day(last, LOAN_DELIVERED_AT)))
+            last = own;
+    }
+    return last;
+}

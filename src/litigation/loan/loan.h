@@ -18,9 +18,7 @@ struct loan_question {
     const struct loan_given_field *settings;
 };
 bool loan_setting_fits(struct loan_given_field setting);
-#define LOAN_SETTINGS_HINT                                                                                                       \
-    "请写成带引号的文字：rest_days 是顺延、仅到期日顺延或不顺延，grace_days 是天数，allocation 是" \
-    "费用利息本金、先本后息或逾期90天后先本后息，compound_rule 是计收或不计收，day_base 是 360 或 365"
+extern const char loan_settings_hint[]; /* what fits, for people */
 
 struct loan_finding {
     enum finding                    code;
@@ -60,5 +58,7 @@ struct loan_answer {
  * remedy. */
 enum gz_err loan_count(const struct loan_question *q, struct buf *memory, struct loan_answer *out,
                        const char **why);
+/* The last reminder that arrived about a note which is sued upon. NULL: none. */
+const struct loan_entry   *loan_answer_reminder(const struct loan_answer *a);
 /* NULL: there is none of this code. */
 const struct loan_finding *loan_answer_find(const struct loan_answer *a, enum finding code);

@@ -21,6 +21,11 @@ static const struct {
                {LOAN_ALLOCATION, {"费用利息本金", "先本后息", "逾期90天后先本后息"}},
                {LOAN_COMPOUND_RULE, {"计收", "不计收"}}};
 
+const char loan_settings_hint[] =
+    "请写成带引号的文字：rest_days 是顺延、仅到期日顺延或不顺延，grace_days 是天数，"
+    "allocation 是费用利息本金、先本后息或逾期90天后先本后息，compound_rule 是计收或不计收，"
+    "day_base 是 360 或 365";
+
 bool loan_setting_fits(struct loan_given_field setting)
 {
     const enum loan_field field = loan_field_named(LOAN_KIND_CONTRACT, setting.name);

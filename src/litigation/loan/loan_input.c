@@ -224,7 +224,7 @@ static enum gz_err read_setting(const struct given *g, void *out)
     setting->name = g->node->key;
     if (!loan_setting_fits(*setting)) return refuse_given(g, REFUSAL_UNKNOWN_MEMBER, NULL);
     if (g->node->kind != JSON_NULL) TRY(read_text(g, &setting->value));
-    return loan_setting_fits(*setting) ? GZ_OK : refuse_given(g, REFUSAL_ENUM, LOAN_SETTINGS_HINT);
+    return loan_setting_fits(*setting) ? GZ_OK : refuse_given(g, REFUSAL_ENUM, loan_settings_hint);
 }
 
 static enum gz_err read_settings(const struct given *root, struct loan_question *q)

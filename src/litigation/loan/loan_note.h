@@ -74,6 +74,11 @@ static inline int64_t loan_sums_total(struct loan_sums s)
 {
     return s.principal + s.interest + s.penalty + s.compound;
 }
+/* Has its newest repayment the bank's own balance, which was then held against ours? */
+static inline bool loan_note_has_last_balance(const struct loan_note *n)
+{
+    return n->books.repayment != NULL && n->books.repayment == n->payments[n->payments_n - 1];
+}
 /* The four sums of a repayment. */
 struct loan_sums loan_sums_of(const struct loan_entry *repayment);
 struct loan_sums loan_sums_add(struct loan_sums a, struct loan_sums b);

@@ -10,6 +10,7 @@
     "'id':'c','seq':2,'kind':'loan.contract','kind_label':'借款合同','fields':{"               \
     "'contract_no':'HT-1','borrower.name':'恒润五金店','borrower.credit_code':'92X',"         \
     "'amount':'100000.00','rate':'4.60','penalty_rate':'6.90','term.end':'2026-07-01',"            \
+    "'term.start':'2026-01-01',"                                                                   \
     "'repayment_method':'利随本清','guarantor.name':'罗春燕',"                              \
     "'occurred_at':'2025-12-31T16:30:00Z'}"
 static const char evidence_text[] =

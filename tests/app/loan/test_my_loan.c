@@ -20,12 +20,18 @@ struct loan_told {
 
 static bool reaches_today(struct loan_told told)
 {
-    struct voucher_field drawn[] = {FIELD("occurred_at", "2026-01-05"), FIELD("amount", "100.00"),
-                                    FIELD("term.end", "2027-01-05")};
+    struct voucher_field drawn[] = {FIELD("occurred_at", "2026-01-05"),
+                                    FIELD("amount", "100.00"),
+                                    FIELD("term.end", "2027-01-05"),
+                                    FIELD("term.start", "2026-01-05"),
+                                    FIELD("rate", "0"),
+                                    FIELD("note_no", "J")};
     struct voucher_field plan[] = {FIELD("occurred_at", "2026-01-05"), FIELD("instalment", "1"),
-                                   FIELD("due_date", "2027-01-05"), FIELD("principal", "100.00")};
-    struct voucher_field paid[] = {FIELD("occurred_at", "2026-02-05"), FIELD("principal", ""),
-                                   FIELD("balance", "")};
+                                   FIELD("due_date", "2027-01-05"),    FIELD("principal", "100.00"),
+                                   FIELD("interest", "0.00"),          FIELD("note_no", "J")};
+    struct voucher_field paid[] = {
+        FIELD("occurred_at", "2026-02-05"), FIELD("principal", ""),   FIELD("balance", ""),
+        FIELD("interest", "0.00"),          FIELD("penalty", "0.00"), FIELD("note_no", "J")};
     paid[1].text = bytes_str(told.repaid);
     paid[2].text = bytes_str(told.balance);
     const struct voucher_record records[] = {
@@ -35,7 +41,7 @@ static bool reaches_today(struct loan_told told)
                                           .records_n = COUNT_OF(records) - !told.has_plan,
                                           .unpublished = told.unpublished}};
     struct my_loan          loan;
-    assert_ok(my_loan_read(&f, (struct date){2026, 3, 2}, &loan));
+    assert_ok(my_loan_read(&f, NULL, (struct date){2026, 3, 2}, &loan));
     assert_int_equal(loan.overdue_since.year, 0);
     return loan.reaches_today;
 }

@@ -4,6 +4,7 @@
 
 #include "app/litigation/brought/collected_conflict.h"
 #include "app/litigation/brought/collected_facts.h"
+#include "app/loan/loan_claim.h"
 #include "base/money.h"
 #include "host/json_ref.h"
 #include "litigation/input_value.h"
@@ -12,6 +13,7 @@
 
 struct loan_comparing {
     const struct loan_facts     *f;
+    const struct loan_answer    *counted;
     const struct voucher_record *contract;
     const json_t                *collected, *cards;
     const json_t                *loan; /* its card; NULL: no ledger was read */
@@ -249,15 +251,16 @@ static struct paid ledger_paid(const struct loan_comparing *x, struct bytes note
 static struct paid recorded_paid(const struct loan_comparing *x, struct bytes note,
                                  struct bytes until)
 {
-    static const char *const parts[] = {"principal", "interest", "penalty", "compound"};
-    struct paid              p = {0};
-    for (size_t i = 0; i < x->f->rows.records_n; i++) {
+    struct paid p = {0};
+    for (size_t i = 0; i < x->counted->entries_n; i++) {
         const struct voucher_record *r = &x->f->rows.records[i];
         const struct bytes           at = loan_fact(x->f, r, "occurred_at");
-        if (!record_holds(x->f, r, "loan.repayment") ||
-            !bytes_eq(loan_fact(x->f, r, "note_no"), note) || !is_until(at, until))
+        const struct loan_entry     *e = &x->counted->entries[i];
+        if (e->kind != LOAN_KIND_REPAYMENT || e->use == LOAN_USE_REPEATED ||
+            !bytes_eq(e->note != NULL ? e->note->no : loan_entry_text(e, LOAN_NOTE_NO), note) ||
+            !is_until(at, until))
             continue;
-        for (size_t k = 0; k < COUNT_OF(parts); k++) p.fen += fen_of(loan_fact(x->f, r, parts[k]));
+        p.fen += (loan_entry_has(e, LOAN_REVERSES) ? -1 : 1) * loan_sums_total(loan_sums_of(e));
         note_day(&p, at);
     }
     return p;
@@ -360,14 +363,17 @@ enum gz_err collected_compare_loan(const struct loan_facts *f, const json_t *col
                                    struct suit_findings *out)
 {
     const json_t               *cards = json_object_get(collected, "cards");
-    const struct loan_comparing x = {.f = f,
-                                     .contract = loan_fact_record(f, "loan.contract", 0),
-                                     .collected = collected,
-                                     .cards = cards,
-                                     .loan = collected_first(cards, CARD_LOAN),
-                                     .out = out};
+    DEFER(loan_claim_fini) struct loan_claim claim = {0};
+    const struct loan_comparing              x = {.f = f,
+                                                  .contract = loan_fact_record(f, "loan.contract", 0),
+                                                  .counted = &claim.counted,
+                                                  .collected = collected,
+                                                  .cards = cards,
+                                                  .loan = collected_first(cards, CARD_LOAN),
+                                                  .out = out};
     TRY(find_strange_files(&x));
     if (x.loan == NULL) return GZ_OK;
+    TRY(loan_claim_sort(f, &claim));
     for (size_t i = 0; i < COUNT_OF(terms); i++) TRY(compare_term(&x, &terms[i]));
     TRY(find_state(&x));
     TRY(compare_guarantors(&x));

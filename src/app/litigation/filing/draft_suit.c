@@ -10,6 +10,7 @@
 #include "app/litigation/filing/found_filings.h"
 #include "app/litigation/suit/contract_signature.h"
 #include "app/litigation/suit/judge_suit.h"
+#include "app/litigation/suit/loan_findings.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/loan/join_matters.h"
 #include "app/record/publish_stop.h"
@@ -144,13 +145,14 @@ enum gz_err suit_draft_prepare(const struct litigation *l, const struct draft_re
     TRY(screen_when_signed(l, r, now, &d->loan, why));
     TRY(contract_signature_check(l->bank, l->db, &d->loan.facts, now, &d->loan.findings));
     suit_findings_decide(&d->loan.findings, r->decisions);
+    TRY(loan_findings_set_books(&d->loan.claim, &d->loan.findings, d->loan.suit));
     TRY(join_rules(&d->loan));
     if (d->loan.findings.stops > 0) {
         (void)buf_add_str(why, "筛查未通过，没有起草");
         return GZ_CONFLICT;
     }
     TRY(filings_wait_known(l, why));
-    TRY(evidence_link(l, &d->loan.facts, d->loan.suit, &d->links));
+    TRY(evidence_link(l, &d->loan.facts, &d->loan.claim, d->loan.suit, &d->links));
     return fit_evidence(l, d);
 }
 

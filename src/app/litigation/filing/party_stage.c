@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "app/loan/loan_note.h"
+#include "litigation/loan/loan_field.h"
 #include "host/json_member.h"
 
 const char *party_stage_name(enum party_stage s)

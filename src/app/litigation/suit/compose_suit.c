@@ -1,5 +1,6 @@
 #include "app/litigation/suit/compose_suit.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "app/litigation/brought/collected_facts.h"
@@ -55,8 +56,8 @@ static enum gz_err answer_defendant(const struct loan_facts *f, json_t *defendan
 /* What records and calculation say is not for staff to answer. */
 static bool is_reckoned(const char *member)
 {
-    static const char *const members[] = {"notes", "claim", "result", "overdue_since",
-                                          "reminded_on"};
+    static const char *const members[] = {"notes",         "claim",       "result",
+                                          "overdue_since", "reminded_on", "books"};
     for (size_t i = 0; i < COUNT_OF(members); i++)
         if (strcmp(member, members[i]) == 0) return true;
     return false;
@@ -92,40 +93,83 @@ static enum gz_err answer_suit(const struct loan_facts *f, json_t *suit, const j
 
 /* --- notes ------------------------------------------------------------------------------------ */
 
+/* All that was ever paid. The books may have taken a payment in arrears for more principal than the
+ * calculation, which counts the complaint's way; where the bank's balance was held against ours, or
+ * the difference is little, the complaint tells it as the calculation does. */
 static enum gz_err add_note(json_t *list, const struct loan_note *n)
 {
-    struct money principal = {0}, interest = {0};
-    for (size_t i = 0; i < n->repaid_n; i++) {
-        TRY(money_add(principal, n->repaid[i].principal, &principal));
-        TRY(money_add(interest, n->repaid[i].interest, &interest));
-    }
-    json_t *note = json_pack("{s:s%, s:o, s:o, s:{s:o, s:o}}", "no", n->no.p, n->no.n, "drawn_on",
-                             json_day(n->drawn_on), "amount", json_money(n->drawn), "paid",
-                             "principal", json_money(principal), "interest", json_money(interest));
+    struct loan_sums paid = {0};
+    for (size_t i = 0; i < n->payments_n; i++)
+        paid = loan_sums_add(paid, loan_sums_of(n->payments[i]));
+    const int64_t counted = n->drawn - n->claimed.principal;
+    const bool    is_as_counted =
+        loan_note_has_last_balance(n) || llabs(counted - paid.principal) <= LOAN_LITTLE_FEN;
+    const int64_t principal = is_as_counted ? counted : paid.principal;
+    const int64_t interest = loan_sums_total(paid) - principal;
+    json_t       *note =
+        json_pack("{s:s%, s:o, s:o, s:{s:o, s:o}}", "no", n->no.p, n->no.n, "drawn_on",
+                  json_day(date_of_days(n->drawn_on)), "amount", json_money(money_of_fen(n->drawn)),
+                  "paid", "principal", json_money(money_of_fen(principal)), "interest",
+                  json_money(money_of_fen(interest > 0 ? interest : 0)));
     return json_array_append_new(list, note) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-static bool is_earlier_or_first(struct date a, struct date b)
+static enum gz_err set_notes(json_t *suit, const struct loan_answer *a)
 {
-    return b.year == 0 || date_to_days(a) < date_to_days(b);
+    const struct loan_entry *reminder = loan_answer_reminder(a);
+    int32_t                  since = LOAN_NEVER;
+    json_t                  *notes = json_array();
+    json_object_set_new(suit, "notes", notes);
+    for (size_t i = 0; i < a->notes_n; i++) {
+        if (!a->notes[i].is_sued) continue;
+        TRY(add_note(notes, &a->notes[i]));
+        if (a->notes[i].overdue_since < since) since = a->notes[i].overdue_since;
+    }
+    if (since != LOAN_NEVER)
+        json_object_set_new(suit, "overdue_since", json_day(date_of_days(since)));
+    if (reminder != NULL)
+        json_object_set_new(suit, "reminded_on",
+                            json_day(date_of_days(loan_entry_day(reminder, LOAN_DELIVERED_AT))));
+    return GZ_OK;
 }
 
-static enum gz_err set_notes(json_t *suit, const struct loan_claim *claim)
+/* Sum and term as supplementary agreements have left them; the way of repaying as the first note's
+ * plan has it. */
+static void set_terms_in_force(json_t *contract, const struct loan_answer *a)
 {
-    struct date since = {0}, reminded = {0};
-    json_t     *notes = json_array();
-    json_object_set_new(suit, "notes", notes);
-    for (size_t i = 0; i < claim->notes_n; i++) {
-        const struct loan_note *n = &claim->notes[i];
-        TRY(add_note(notes, n));
-        if (is_earlier_or_first(n->overdue_since, since)) since = n->overdue_since;
-        if (n->reminded_on.year != 0 && !is_earlier_or_first(n->reminded_on, reminded))
-            reminded = n->reminded_on;
-        if (reminded.year == 0) reminded = n->reminded_on;
+    const struct loan_note *n = a->notes;
+    if (a->claim.notes_n == 0) return;
+    while (!n->is_sued) n++;
+    json_object_set_new(contract, "amount",
+                        json_money(money_of_fen(loan_entry_number(a->contract, LOAN_AMOUNT))));
+    json_object_set_new(contract, "to",
+                        json_day(date_of_days(loan_entry_day(a->contract, LOAN_TERM_END))));
+    if (n->box.n > 0)
+        json_object_set_new(contract, "method", json_stringn((const char *)n->box.p, n->box.n));
+}
+
+/* --- defendants ------------------------------------------------------------------------------- */
+
+/* A guarantee without a paper of its own stands in the loan contract. */
+static void name_guarantees(json_t *suit)
+{
+    json_t *title = json_object_get(json_object_get(suit, "contract"), "title"), *d;
+    size_t  i;
+    json_array_foreach(json_object_get(suit, "defendants"), i, d) {
+        json_t *guarantee = json_object_get(d, "guarantee");
+        if (guarantee != NULL && title != NULL && json_object_get(guarantee, "title") == NULL)
+            json_object_set(guarantee, "title", title);
     }
-    if (since.year != 0) json_object_set_new(suit, "overdue_since", json_day(since));
-    if (reminded.year != 0) json_object_set_new(suit, "reminded_on", json_day(reminded));
-    return GZ_OK;
+}
+
+/* Staff answer "sued": false of a guarantor who is bankrupt, say. */
+static void leave_out_unsued(json_t *defendants)
+{
+    for (size_t i = json_array_size(defendants); i-- > 0;) {
+        const json_t *sued = json_object_get(json_array_get(defendants, i), "sued");
+        if (json_is_false(sued)) json_array_remove(defendants, i);
+        else if (json_is_true(sued)) json_object_del(json_array_get(defendants, i), "sued");
+    }
 }
 
 /* --- the suit --------------------------------------------------------------------------------- */
@@ -171,8 +215,10 @@ enum gz_err suit_compose(const struct loan_facts *f, const struct loan_claim *cl
     const enum gz_err e = set_contract(suit, f, settings);
     if (e == GZ_MALFORMED) (void)buf_add_str(why, "借款合同记录的日期不能使用：请先更正这条记录");
     TRY(e);
+    set_terms_in_force(json_object_get(suit, "contract"), &claim->counted);
+    name_guarantees(suit);
     DEFER(json_unref) json_t *recorded = json_deep_copy(suit);
-    TRY(set_notes(suit, claim));
+    TRY(set_notes(suit, &claim->counted));
     json_object_set(suit, "claim", claim->question);
     json_object_set(suit, "result", claim->answer);
     json_object_set_new(suit, "evidence", json_array());
@@ -180,6 +226,7 @@ enum gz_err suit_compose(const struct loan_facts *f, const struct loan_claim *cl
     TRY(answer_suit(f, suit, suit_settings_matter(settings, f), why));
     if (answers != NULL) TRY(answer_suit(f, suit, answers, why));
     TRY(corrected_suit_restore(f, recorded, collected, suit));
+    leave_out_unsued(json_object_get(suit, "defendants"));
     suit_defendants_succeed(json_object_get(suit, "defendants"));
     *out = suit;
     suit = NULL;

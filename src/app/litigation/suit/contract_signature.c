@@ -22,15 +22,14 @@ static enum gz_err stop_for(enum pdf_signature_state state, struct bytes detail,
 /* Does the record say this of its signatures? */
 static bool is_said(const struct loan_facts *f, enum pdf_signature_state state)
 {
-    const struct voucher_record *contract = loan_fact_record(f, "loan.contract", 0);
+    const struct voucher_record *contract = loan_first_contract(f);
     return bytes_eq(loan_fact(f, contract, "signature.result"),
                     bytes_str(pdf_signature_word(state)));
 }
 
 enum gz_err contract_signature_screen(const struct loan_facts *f, struct suit_findings *out)
 {
-    const struct bytes detail =
-        loan_fact(f, loan_fact_record(f, "loan.contract", 0), "signature.detail");
+    const struct bytes detail = loan_fact(f, loan_first_contract(f), "signature.detail");
     if (is_said(f, PDF_SIGNATURE_CHANGED)) return stop_for(PDF_SIGNATURE_CHANGED, detail, out);
     return is_said(f, PDF_SIGNATURE_INVALID) ? stop_for(PDF_SIGNATURE_INVALID, detail, out) : GZ_OK;
 }
@@ -41,7 +40,7 @@ enum gz_err contract_signature_check(const struct bank *bank, struct db *db,
 {
     DEFER(buf_fini) struct buf   original = {0};
     struct pdf_signatures        found;
-    const struct voucher_record *contract = loan_fact_record(f, "loan.contract", 0);
+    const struct voucher_record *contract = loan_first_contract(f);
     if (contract == NULL || is_said(f, PDF_SIGNATURE_CHANGED) || is_said(f, PDF_SIGNATURE_INVALID))
         return GZ_OK;
     const enum gz_err e = evidence_original(bank, db, contract->id, &original);

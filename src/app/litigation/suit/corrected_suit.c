@@ -35,7 +35,7 @@ static bool is_record_of(const struct loan_facts *f, const struct voucher_record
 static enum gz_err restore_contract(const struct loan_facts *f, const json_t *recorded,
                                     json_t *contract)
 {
-    const struct voucher_record *r = loan_fact_record(f, "loan.contract", 0);
+    const struct voucher_record *r = loan_first_contract(f);
     for (size_t i = 0; i < CONTRACT_ORIGINS; i++) {
         const struct origin *o = &contract_origins[i];
         json_t              *value = json_path_get(recorded, o->member);

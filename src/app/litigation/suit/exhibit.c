@@ -18,6 +18,7 @@ enum { POLL_MS = 10 };
 void exhibit_fini(struct exhibit *e)
 {
     buf_fini(&e->pdf);
+    buf_fini(&e->terms);
 }
 
 /* The PDF stands beside the JSON, as a part of a multipart request does. */
@@ -51,6 +52,7 @@ static char *item_text_of(const struct loan_facts *f, const char *reference, siz
         json_pack("{s:o, s:s, s:s, s:o, s:s, s:s}", "contract_no", text_json(no), "claim_no",
                   reference, "title", e->title, "records", text_json(e->records), "records_n",
                   count, "occurred_at", time_encode(now, BEIJING_MINUTES, at));
+    if (e->terms.n > 0) json_object_set_new(fields, "terms", text_json(buf_bytes(&e->terms)));
     DEFER(json_unref)
     json_t *item = json_pack("{s:s, s:o, s:s, s:o, s:O, s:[{s:s, s:s, s:s, s:s}]}", "event_number",
                              event, "source", text_json(f->source), "kind", "case.exhibit",

@@ -11,6 +11,7 @@ struct exhibit {
     struct buf   pdf;                   /* owned */
     struct bytes records;               /* what it cites (litigation/citation.h) */
     size_t       records_n;             /* all of them */
+    struct buf   terms; /* of a calculation: the lender's settings that count; owned */
     char         id[ENTRY_ID_SIZE + 1]; /* its evidence number, once recorded */
 };
 void exhibit_fini(struct exhibit *e); /* for DEFER */

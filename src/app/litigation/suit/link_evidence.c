@@ -12,7 +12,6 @@
 #include "app/litigation/suit/smaller_copy.h"
 #include "app/litigation/suit/suit_papers.h"
 #include "app/litigation/suit_findings.h"
-#include "app/loan/loan_claim.h"
 #include "app/loan/verify_evidence.h"
 #include "document/paper_page.h"
 #include "document/voucher.h"
@@ -23,6 +22,7 @@
 struct linking {
     struct db               *db;
     const struct loan_facts *f;
+    const struct loan_claim *claim;
     const json_t            *suit;
     struct fonts            *fonts;
     struct evidence_links   *out;
@@ -122,6 +122,36 @@ static enum gz_err begin_exhibit_of_kinds(struct linking *x, const char *title,
     return begin_exhibit(x, title, rows, n, out);
 }
 
+/* Each row under the note for which it was counted. Of contracts and drawdowns only those that a
+ * note stands on are left; a repayment that does not count says so. */
+static void mark_as_counted(const struct loan_answer *a, const struct loan_entry *e,
+                            struct voucher_record *r)
+{
+    const bool is_head = e->kind == LOAN_KIND_CONTRACT || e->kind == LOAN_KIND_DRAWDOWN;
+    if (e->kind >= LOAN_KIND_CORRECTION) return;
+    r->note = e->note != NULL ? (uint64_t)(e->note - a->notes) + 1 : 0;
+    if (e->use == LOAN_USE_STRAY) r->note = UINT64_MAX;
+    if (is_head && e->note == NULL && e->place != a->contract->place) r->kind = (struct bytes){0};
+    if (e->use == LOAN_USE_REPEATED) r->uncounted = "与另一条记录是同一笔，不计入合计";
+}
+
+static enum gz_err draw_voucher(struct linking *x, enum voucher_form form, struct buf *pdf)
+{
+    const struct loan_answer *a = &x->claim->counted;
+    struct voucher            v = x->f->rows;
+    struct voucher_record    *rows = calloc(v.records_n + 1, sizeof *rows);
+    if (rows == NULL) return GZ_MEMORY;
+    memcpy(rows, v.records, v.records_n * sizeof *rows);
+    for (size_t i = 0; i < a->entries_n; i++) mark_as_counted(a, &a->entries[i], &rows[i]);
+    v.records = rows;
+    v.form = form;
+    v.matter = bytes_str(x->f->matter);
+    v.is_for_suit = true;
+    const enum gz_err e = voucher_pdf(x->fonts, &v, pdf);
+    free(rows);
+    return e;
+}
+
 /* A voucher cites all that it prints: contract and drawdowns, and its table. One of repayments is
  * made also where nothing was ever repaid: it shows that. */
 static enum gz_err link_voucher(struct linking *x, const char *kind, const char *title,
@@ -133,14 +163,10 @@ static enum gz_err link_voucher(struct linking *x, const char *kind, const char 
     const struct voucher_record *drawdown = loan_fact_record(x->f, "loan.drawdown", 0);
     const struct voucher_record *row =
         form == VOUCHER_NOTE ? NULL : loan_fact_record(x->f, table, 0);
-    struct voucher  v = x->f->rows;
     struct exhibit *e;
     if (drawdown == NULL) return GZ_OK;
-    v.form = form;
-    v.matter = bytes_str(x->f->matter);
-    v.is_for_suit = true;
     TRY(begin_exhibit_of_kinds(x, title, kinds, &e));
-    TRY(voucher_pdf(x->fonts, &v, &e->pdf));
+    TRY(draw_voucher(x, form, &e->pdf));
     return link_exhibit(x, kind, (struct bytes){NULL, 0},
                         loan_fact(x->f, row != NULL ? row : drawdown, "source_system"), e);
 }
@@ -182,8 +208,7 @@ static enum gz_err link_identities(struct linking *x)
 /* Who signed the contract for the borrower was looked at then: the last time that he passed. */
 static enum gz_err link_check(struct linking *x)
 {
-    const struct bytes signer =
-        loan_fact(x->f, loan_fact_record(x->f, "loan.contract", 0), "borrower.id_number");
+    const struct bytes signer = loan_fact(x->f, loan_first_contract(x->f), "borrower.id_number");
     const struct voucher_record                   *found = NULL;
     size_t                                         n = 0;
     DEFER(free_rows) const struct voucher_record **rows = rows_of(x->f, "identity.check", &n);
@@ -201,10 +226,15 @@ static enum gz_err link_check(struct linking *x)
 /* A guarantee without a paper of its own stands in the loan contract. */
 static enum gz_err link_contracts(struct linking *x)
 {
-    const struct voucher_record *contract = loan_fact_record(x->f, "loan.contract", 0);
+    const struct voucher_record *contract = loan_first_contract(x->f);
     const json_t                *defendants = json_object_get(x->suit, "defendants");
     const json_t *title = json_object_get(json_object_get(x->suit, "contract"), "title");
+    const struct loan_finding   *agreed =
+        loan_answer_find(&x->claim->counted, FINDING_LOAN_SUPPLEMENT);
     TRY(link_record(x, "contract", (struct bytes){NULL, 0}, contract));
+    for (size_t i = 0; agreed != NULL && i < agreed->records_n; i++)
+        TRY(link_record(x, "contract", BYTES_LIT("补充协议"),
+                        loan_claim_record(x->claim, agreed->records[i])));
     for (size_t i = 0; i < json_array_size(defendants); i++) {
         const json_t *d = json_array_get(defendants, i);
         const json_t *own = json_object_get(json_object_get(d, "guarantee"), "title");
@@ -212,13 +242,6 @@ static enum gz_err link_contracts(struct linking *x)
             TRY(link_record(x, "guarantee", json_member_bytes(d, "name"), contract));
     }
     return GZ_OK;
-}
-
-/* Is the notice about a note that is sued upon? One that names none is about all. */
-static bool is_sued_upon(const struct linking *x, const struct voucher_record *notice)
-{
-    const struct bytes no = loan_fact(x->f, notice, "note_no");
-    return no.n == 0 || suit_has_note(x->suit, no);
 }
 
 static enum gz_err link_notice(struct linking *x, const char *kind, const char *title,
@@ -230,46 +253,25 @@ static enum gz_err link_notice(struct linking *x, const char *kind, const char *
     return size > 0 ? link_record(x, kind, nobody, r) : link_sheet(x, kind, title, nobody, &r, 1);
 }
 
-/* Did a note become due early on the day of its arrival? */
-static bool is_effective(const struct linking *x, const struct voucher_record *notice)
+static bool is_first_with_call(const struct loan_answer *a, const struct loan_note *n)
 {
-    const json_t *notes = json_object_get(json_object_get(x->suit, "claim"), "notes");
-    struct date   arrived, due;
-    if (loan_notice_day(x->f, notice, &arrived) != GZ_OK) return false;
-    for (size_t i = 0; i < json_array_size(notes); i++)
-        if (loan_day(json_member_bytes(json_array_get(notes, i), "accelerated_on"), &due) ==
-                GZ_OK &&
-            date_to_days(due) == date_to_days(arrived))
-            return true;
-    return false;
-}
-
-static bool is_pleaded(const struct linking *x, const struct voucher_record *reminder)
-{
-    struct date arrived, said;
-    return loan_notice_day(x->f, reminder, &arrived) == GZ_OK &&
-           loan_day(json_member_bytes(x->suit, "reminded_on"), &said) == GZ_OK &&
-           date_to_days(arrived) == date_to_days(said);
+    for (const struct loan_note *before = a->notes; before < n; before++)
+        if (before->is_sued && before->call == n->call) return false;
+    return n->is_sued && n->call != NULL;
 }
 
 /* Notices that arrived: the reminder that the suit names, and of each note that of its early
  * maturity. */
 static enum gz_err link_notices(struct linking *x)
 {
-    const struct voucher_record                   *reminder = NULL;
-    size_t                                         n = 0, early = 0;
-    DEFER(free_rows) const struct voucher_record **rows = rows_of(x->f, "loan.notice", &n);
-    if (rows == NULL) return GZ_MEMORY;
-    for (size_t i = 0; i < n; i++) {
-        if (!loan_notice_arrived(x->f, rows[i]) || !is_sued_upon(x, rows[i])) continue;
-        const bool is_early = loan_notice_accelerates(x->f, rows[i]);
-        if (!is_early && is_pleaded(x, rows[i])) reminder = rows[i];
-        if (is_early && is_effective(x, rows[i])) rows[early++] = rows[i];
-    }
-    if (reminder != NULL && json_object_get(x->suit, "reminded_on") != NULL)
-        TRY(link_notice(x, "reminder", "催收记录", reminder));
-    for (size_t i = 0; i < early; i++)
-        TRY(link_notice(x, "acceleration", "提前到期通知记录", rows[i]));
+    const struct loan_answer *a = &x->claim->counted;
+    const struct loan_entry  *reminder = loan_answer_reminder(a);
+    if (reminder != NULL)
+        TRY(link_notice(x, "reminder", "催收记录", loan_claim_record(x->claim, reminder)));
+    for (size_t i = 0; i < a->notes_n; i++)
+        if (is_first_with_call(a, &a->notes[i]))
+            TRY(link_notice(x, "acceleration", "提前到期通知记录",
+                            loan_claim_record(x->claim, a->notes[i].call)));
     return GZ_OK;
 }
 
@@ -305,8 +307,9 @@ static enum gz_err draw_calculation(struct linking *x, const char *text, struct 
 /* A paper of the suit itself. Where the suit lacks something, its rules tell. */
 static enum gz_err link_calculation(struct linking *x)
 {
-    static const char *const   kinds[] = {"loan.contract",  "loan.drawdown", "loan.repayment_plan",
-                                          "loan.repayment", "loan.notice",   NULL};
+    static const char *const kinds[] = {
+        "loan.contract", "loan.drawdown", "loan.repayment_plan", "loan.repayment",
+        "loan.notice",   "loan.rate",     "loan.status",         NULL};
     DEFER(buf_fini) struct buf pdf = {0};
     struct exhibit            *e;
     DEFER(json_unref) json_t  *suit = suit_without_evidence(x->suit);
@@ -316,18 +319,21 @@ static enum gz_err link_calculation(struct linking *x)
     explicit_bzero(text, strlen(text));
     free(text);
     if (drawn != GZ_OK) return drawn == GZ_MALFORMED ? GZ_OK : drawn;
-    TRY(begin_exhibit_of_kinds(x, "利息计算表", kinds, &e));
+    TRY(begin_exhibit_of_kinds(x, CALCULATION_TITLE, kinds, &e));
+    TRY(loan_claim_add_terms(x->claim, &e->terms));
     e->pdf = pdf;
     pdf = (struct buf){0};
     return link_exhibit(x, "calculation", (struct bytes){NULL, 0}, BYTES_LIT("固证"), e);
 }
 
 enum gz_err evidence_link(const struct litigation *on, const struct loan_facts *f,
-                          const json_t *suit, struct evidence_links **out)
+                          const struct loan_claim *claim, const json_t *suit,
+                          struct evidence_links **out)
 {
     DEFER(evidence_links_free) struct evidence_links *l = calloc(1, sizeof *l);
     if (l == NULL) return GZ_MEMORY;
-    struct linking x = {.db = on->db, .f = f, .suit = suit, .fonts = on->fonts, .out = l};
+    struct linking x = {
+        .db = on->db, .f = f, .claim = claim, .suit = suit, .fonts = on->fonts, .out = l};
     TRY(link_identities(&x));
     TRY(link_check(&x));
     TRY(link_contracts(&x));

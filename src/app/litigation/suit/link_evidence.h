@@ -5,6 +5,7 @@
 
 #include "app/litigation/suit/exhibit.h"
 #include "app/litigation/suit_findings.h"
+#include "app/loan/loan_claim.h"
 #include "document/font.h"
 
 enum { EVIDENCE_LINKS_MAX = 400, EVIDENCE_EXHIBITS_MAX = 110 };
@@ -28,7 +29,8 @@ void evidence_links_free(struct evidence_links **l); /* for DEFER */
  * What is missing is left out; the suit's own rules then say so. The exhibits are drawn, and not
  * recorded yet. */
 enum gz_err evidence_link(const struct litigation *on, const struct loan_facts *f,
-                          const json_t *suit, struct evidence_links **out);
+                          const struct loan_claim *claim, const json_t *suit,
+                          struct evidence_links **out);
 /* An original of more than file_max bytes gives way to a smaller copy (smaller_copy.h), an exhibit
  * that cites its record. One of which none can be made stays, for the court's counter. Both are
  * told in *findings. */

@@ -7,6 +7,7 @@ app_sources += files(
   'exhibit.c',
   'judge_suit.c',
   'link_evidence.c',
+  'loan_findings.c',
   'record_sheet.c',
   'screen_loan.c',
   'screened_rules.c',

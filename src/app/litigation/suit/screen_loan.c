@@ -7,6 +7,7 @@
 #include "app/litigation/brought/loan_collected.h"
 #include "app/litigation/brought/scan_subject.h"
 #include "app/litigation/suit/contract_signature.h"
+#include "app/litigation/suit/loan_findings.h"
 #include "app/litigation/suit/suit_settings.h"
 #include "base/text.h"
 #include "host/json_ref.h"
@@ -20,25 +21,6 @@ void screened_loan_fini(struct screened_loan *s)
     loan_claim_fini(&s->claim);
     loan_facts_fini(&s->facts);
     *s = (struct screened_loan){0};
-}
-
-/* The bank's own figure: the balance that its last repayment left. */
-static enum gz_err compare_balance(struct screened_loan *s)
-{
-    const json_t *notes = json_object_get(s->claim.answer, "notes");
-    for (size_t i = 0; i < s->claim.notes_n; i++) {
-        const struct loan_note *n = &s->claim.notes[i];
-        const struct bytes      balance = loan_fact(&s->facts, n->last_repayment, "balance");
-        const char *own = json_string_value(json_object_get(json_array_get(notes, i), "principal"));
-        struct money theirs, ours;
-        if (balance.n == 0 || own == NULL) continue;
-        if (money_decode(balance, &theirs) == GZ_OK &&
-            money_decode(bytes_str(own), &ours) == GZ_OK && money_cmp(theirs, ours) == 0)
-            continue;
-        const struct bytes fill[] = {balance, bytes_str(own)};
-        TRY(suit_findings_add(&s->findings, FINDING_LOAN_BALANCE, fill));
-    }
-    return GZ_OK;
 }
 
 /* One of before there were suits here, or by another way. */
@@ -58,15 +40,6 @@ static enum gz_err add_counted(struct screened_loan *s, enum finding id, uint64_
     (void)snprintf(text, sizeof text, "%llu", (unsigned long long)n);
     const struct bytes fill = bytes_str(text);
     return n == 0 ? GZ_OK : suit_findings_add(&s->findings, id, &fill);
-}
-
-/* The calculation would take half of the rate more, which not every contract says. */
-static enum gz_err find_penalty(struct screened_loan *s)
-{
-    const struct voucher_record *contract = loan_fact_record(&s->facts, "loan.contract", 0);
-    return loan_fact(&s->facts, contract, "penalty_rate").n > 0
-               ? GZ_OK
-               : suit_findings_add(&s->findings, FINDING_LOAN_PENALTY, NULL);
 }
 
 /* Facts that robots are still to bring would be missing from the papers. */
@@ -137,6 +110,18 @@ static enum gz_err screen_too_large(const struct litigation *l, bool by_contract
     return GZ_OK;
 }
 
+static enum gz_err screen_claim(const struct litigation *l, const json_t *answers,
+                                struct date today, struct screened_loan *s, struct buf *why)
+{
+    json_t *costs = json_object_get(answers, "costs");
+    if (costs == NULL)
+        costs = json_object_get(suit_settings_matter(l->settings, &s->facts), "costs");
+    const enum gz_err e = loan_claim_make(&s->facts, suit_settings_terms(l->settings, &s->facts),
+                                          today, costs, &s->claim, why);
+    s->is_too_large = e == GZ_LIMIT;
+    return is_about_the_loan(e) ? note_refusal(s, FINDING_SCREEN_RECORDS, why) : e;
+}
+
 enum gz_err loan_screen(const struct litigation *l, bool by_contract, struct bytes value,
                         const json_t *answers, struct date today, struct screened_loan *out,
                         struct buf *why)
@@ -148,25 +133,17 @@ enum gz_err loan_screen(const struct litigation *l, bool by_contract, struct byt
     if (e != GZ_OK) (void)buf_add_str(why, sentence);
     TRY(e);
     TRY(add_counted(&s, FINDING_SCREEN_UNPUBLISHED, s.facts.rows.unpublished));
-    const json_t *costs = json_object_get(answers, "costs");
-    if (costs == NULL)
-        costs = json_object_get(suit_settings_matter(l->settings, &s.facts), "costs");
-    e = loan_claim_make(&s.facts, today, (json_t *)(uintptr_t)costs, &s.claim, why);
-    if (e != GZ_OK && !is_about_the_loan(e)) return e;
-    s.is_too_large = e == GZ_LIMIT;
-    if (e == GZ_MISSING) TRY(note_refusal(&s, FINDING_SCREEN_NOT_OVERDUE, why));
-    else if (e != GZ_OK) TRY(note_refusal(&s, FINDING_SCREEN_RECORDS, why));
+    TRY(screen_claim(l, answers, today, &s, why));
     DEFER(json_unref) json_t *collected = NULL;
     TRY(loan_collected(l, &s.facts, &collected));
-    if (e == GZ_OK) {
+    if (s.claim.notes_n > 0) {
         e = suit_compose(&s.facts, &s.claim, l->settings, collected, answers, today, &s.suit, why);
         if (e != GZ_OK && !is_about_the_loan(e)) return e;
         if (e != GZ_OK) TRY(note_refusal(&s, FINDING_SCREEN_SETTINGS, why));
     }
+    TRY(loan_findings_add(&s.claim, s.suit, &s.findings));
     if (s.suit != NULL) {
-        TRY(compare_balance(&s));
         TRY(find_earlier_suit(&s));
-        TRY(find_penalty(&s));
         TRY(contract_signature_screen(&s.facts, &s.findings));
         TRY(collected_compare(&s.facts, s.suit, collected, &s.findings));
         TRY(find_collecting(&s, l->db));
@@ -180,7 +157,10 @@ enum gz_err loan_screen(const struct litigation *l, bool by_contract, struct byt
 
 bool screened_loan_is_in_default(const struct screened_loan *s)
 {
-    return suit_findings_find(&s->findings, FINDING_SCREEN_NOT_OVERDUE) == NULL;
+    if (s->claim.counted.standing != LOAN_UNKNOWN)
+        return s->claim.counted.standing == LOAN_IN_DEFAULT;
+    /* It could not be counted; or it lacks contract or drawdown, and somebody has sent a notice. */
+    return s->claim.counted.day.year == 0 || loan_fact_record(&s->facts, "loan.notice", 0) != NULL;
 }
 
 void screened_loan_name(const struct screened_loan *s, json_t *row)

@@ -8,18 +8,18 @@
 static unsigned basis_of_notes(const struct screened_loan *s)
 {
     unsigned basis = s->claim.notes_n > 0 ? BASIS_BALANCES : 0;
-    for (size_t i = 0; i < s->claim.notes_n; i++) {
-        const struct loan_note *n = &s->claim.notes[i];
-        if (loan_fact(&s->facts, n->last_repayment, "balance").n == 0)
-            basis &= ~(unsigned)BASIS_BALANCES;
-        if (n->reminded_on.year != 0 || n->accelerated_on.year != 0) basis |= BASIS_NOTICE;
+    for (size_t i = 0; i < s->claim.counted.notes_n; i++) {
+        const struct loan_note *n = &s->claim.counted.notes[i];
+        if (!n->is_sued) continue;
+        if (!loan_note_has_last_balance(n)) basis &= ~(unsigned)BASIS_BALANCES;
+        if (n->reminder != NULL || n->call != NULL) basis |= BASIS_NOTICE;
     }
     return basis;
 }
 
 static unsigned basis_of_loan(const struct screened_loan *s)
 {
-    const struct voucher_record *contract = loan_fact_record(&s->facts, "loan.contract", 0);
+    const struct voucher_record *contract = loan_first_contract(&s->facts);
     const json_t *clauses = json_object_get(json_object_get(s->suit, "contract"), "clauses");
     unsigned      basis = BASIS_SUIT | basis_of_notes(s);
     if (s->facts.rows.unpublished == 0) basis |= BASIS_RECORDS;

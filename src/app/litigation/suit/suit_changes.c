@@ -3,6 +3,7 @@
 #include "app/litigation/brought/loan_collected.h"
 #include "app/litigation/suit/compose_suit.h"
 #include "app/litigation/suit/suit_difference.h"
+#include "app/litigation/suit/suit_settings.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/litigation/suit/taken_suit.h"
 #include "app/loan/join_matters.h"
@@ -51,15 +52,11 @@ static struct date day_after_repayments(const struct loan_facts *f, struct date 
 static enum gz_err recount_claim(const struct recounting *x, struct loan_state *s,
                                  struct loan_claim *out)
 {
-    enum gz_err e = loan_claim_make(&s->facts, x->cutoff, x->costs, out, &s->why_not);
-    if (e == GZ_MALFORMED) {
-        s->why_not.n = 0;
-        e = loan_claim_make(&s->facts, day_after_repayments(&s->facts, x->cutoff), x->costs, out,
-                            &s->why_not);
-    }
+    const enum gz_err e =
+        loan_claim_make(&s->facts, suit_settings_terms(x->l->settings, &s->facts),
+                        day_after_repayments(&s->facts, x->cutoff), x->costs, out, &s->why_not);
     s->result = json_incref(out->answer);
-    s->is_settled = e == GZ_MISSING;
-    if (s->is_settled) s->why_not.n = 0;
+    s->is_settled = out->counted.standing == LOAN_IN_ORDER;
     return is_about_the_loan(e) ? GZ_OK : e;
 }
 

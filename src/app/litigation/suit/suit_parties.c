@@ -5,6 +5,7 @@
 
 #include "app/loan/loan_claim.h"
 #include "app/loan/party_kind.h"
+#include "base/text.h"
 #include "litigation/repayment_method.h"
 #include "litigation/same_text.h"
 
@@ -54,10 +55,34 @@ static json_t *defendant_of(const struct loan_facts *f, const struct voucher_rec
     return d;
 }
 
+/* What a guarantor's own record says that he has promised. Without a mode it is of no use. */
+static json_t *recorded_guarantee(const struct loan_facts *f, const struct voucher_record *r)
+{
+    const struct bytes mode = loan_fact(f, r, "guarantee.mode");
+    const struct bytes said_day = loan_fact(f, r, "guarantee.signed_on");
+    uint64_t           months = 0;
+    struct date        day;
+    if (mode.n == 0) return NULL;
+    json_t *g =
+        json_pack("{s:s}", "mode", bytes_eq(mode, BYTES_LIT("一般保证")) ? "general" : "joint");
+    set_text(g, "title", loan_fact(f, r, "guarantee.title"));
+    set_text(g, "max", loan_fact(f, r, "guarantee.max"));
+    if (loan_day(said_day.n > 0 ? said_day : loan_fact(f, loan_first_contract(f), "occurred_at"),
+                 &day) == GZ_OK)
+        json_object_set_new(g, "signed_on", json_day(day));
+    if (text_to_u64(loan_fact(f, r, "guarantee.months"), INT32_MAX, &months) == GZ_OK)
+        json_object_set_new(g, "months", months == 0 ? json_null() : json_integer((int)months));
+    return g;
+}
+
 static json_t *defendant_of_party(const struct loan_facts *f, const struct voucher_record *r)
 {
     const struct party_kind k = party_kind_of(f, r);
-    return k.role == NULL ? NULL : defendant_of(f, r, k.role, k.kind);
+    if (k.role == NULL) return NULL;
+    json_t *d = defendant_of(f, r, k.role, k.kind);
+    json_t *guarantee = strcmp(k.role, "guarantor") == 0 ? recorded_guarantee(f, r) : NULL;
+    if (guarantee != NULL) json_object_set_new(d, "guarantee", guarantee);
+    return d;
 }
 
 static size_t rank_of_role(const json_t *d)
@@ -156,7 +181,7 @@ static const char *place_of(struct bytes channel)
 
 enum gz_err suit_contract(const struct loan_facts *f, json_t **out)
 {
-    const struct voucher_record  *r = loan_fact_record(f, "loan.contract", 0);
+    const struct voucher_record  *r = loan_first_contract(f);
     const struct repayment_method method = repayment_method_of(loan_fact(f, r, "repayment_method"));
     const char                   *place = place_of(loan_fact(f, r, "channel"));
     json_t                       *c = json_object();

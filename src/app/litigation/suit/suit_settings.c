@@ -8,6 +8,7 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/typed_json.h"
+#include "litigation/loan/loan.h"
 #include "litigation/same_text.h"
 
 /* --- reading ---------------------------------------------------------------------------------- */
@@ -55,6 +56,34 @@ static int trim_value(json_t *value)
                : json_string_setn(value, json_string_value(kept), json_string_length(kept));
 }
 
+/* A slip must not turn into a default that claims something else. */
+static bool terms_fit(json_t *terms)
+{
+    static const enum loan_field allowed[] = {LOAN_REST_DAYS, LOAN_GRACE_DAYS, LOAN_ALLOCATION,
+                                              LOAN_COMPOUND_RULE, LOAN_DAY_BASE};
+    size_t                       fitting = 0;
+    for (size_t i = 0; i < COUNT_OF(allowed); i++) {
+        const char *name = loan_field_name(allowed[i]);
+        const char *value = json_string_value(json_object_get(terms, name));
+        fitting += value != NULL &&
+                   loan_setting_fits((struct loan_given_field){bytes_str(name), bytes_str(value)});
+    }
+    return terms == NULL || (json_is_object(terms) && fitting == json_object_size(terms));
+}
+
+static enum gz_err check_terms(const char *path, const json_t *settings, struct buf *why)
+{
+    const json_t *row;
+    size_t        i;
+    json_array_foreach(json_object_get(settings, "branches"), i, row) {
+        if (terms_fit(json_object_get(row, "terms"))) continue;
+        (void)buf_addf(why, "%s: branches 第 %zu 项的 terms 不能使用，%s\n", path, i + 1,
+                       loan_settings_hint);
+        return GZ_MALFORMED;
+    }
+    return GZ_OK;
+}
+
 enum gz_err suit_settings_read(const char *path, json_t **out, struct buf *why)
 {
     static const char *const  lists[] = {"branches", "texts", "matters"};
@@ -70,6 +99,7 @@ enum gz_err suit_settings_read(const char *path, json_t **out, struct buf *why)
     if (trim_all(json_object_get(settings, "branches")) != 0 ||
         trim_all(json_object_get(settings, "matters")) != 0)
         return GZ_MEMORY;
+    TRY(check_terms(path, settings, why));
     *out = json_incref(settings);
     return GZ_OK;
 }
@@ -87,7 +117,7 @@ static bool row_says(const json_t *row, const char *member, struct bytes text)
 static json_t *row_of_contract(const json_t *settings, const char *list,
                                const char *const members[2], const struct loan_facts *f)
 {
-    const struct voucher_record *contract = loan_fact_record(f, "loan.contract", 0);
+    const struct voucher_record *contract = loan_first_contract(f);
     const json_t                *rows = json_object_get(settings, list);
     for (size_t i = 0; i < json_array_size(rows); i++) {
         json_t *row = json_array_get(rows, i);
@@ -102,6 +132,11 @@ json_t *suit_settings_branch(const json_t *settings, const struct loan_facts *f)
 {
     static const char *const members[] = {"lender", "sub_branch"};
     return row_of_contract(settings, "branches", members, f);
+}
+
+json_t *suit_settings_terms(const json_t *settings, const struct loan_facts *f)
+{
+    return json_object_get(suit_settings_branch(settings, f), "terms");
 }
 
 json_t *suit_settings_contract(const json_t *settings, const struct loan_facts *f)
@@ -122,7 +157,7 @@ static enum gz_err is_same_loan(struct bytes folded, struct bytes typed, bool *i
 
 json_t *suit_settings_matter(const json_t *settings, const struct loan_facts *f)
 {
-    const struct bytes no = loan_fact(f, loan_fact_record(f, "loan.contract", 0), "contract_no");
+    const struct bytes         no = loan_fact(f, loan_first_contract(f), "contract_no");
     const json_t      *rows = json_object_get(settings, "matters");
     json_t            *found = NULL;
     DEFER(buf_fini) struct buf folded = {0};

@@ -12,6 +12,8 @@ enum { SUIT_SETTINGS_MAX = 16 * 1024 * 1024 };
 enum gz_err suit_settings_read(const char *path, json_t **out, struct buf *why);
 /* The row for the loan's lender and sub-branch: form, court, mediation, plaintiff. NULL: none. */
 json_t     *suit_settings_branch(const json_t *settings, const struct loan_facts *f);
+/* Of that row, what holds where the contract's record is silent. NULL: nothing. */
+json_t     *suit_settings_terms(const json_t *settings, const struct loan_facts *f);
 /* The title and clauses of the text that was signed. NULL: none. */
 json_t     *suit_settings_contract(const json_t *settings, const struct loan_facts *f);
 /* What was answered about this loan. NULL: nothing. */

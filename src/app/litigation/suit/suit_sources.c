@@ -7,11 +7,13 @@
 #include "app/litigation/suit/cited_records.h"
 #include "app/litigation/suit/evidence_fixing.h"
 #include "app/litigation/suit/suit_origin.h"
+#include "app/loan/loan_claim.h"
 #include "app/loan/party_kind.h"
 #include "app/verify/report_fixing.h"
 #include "base/time.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "litigation/input_value.h"
 #include "store/evidence/record.h"
 
 enum { POINTER_MAX = 128 };
@@ -77,9 +79,32 @@ static enum gz_err find_record(const struct loan_facts *f, const char *kind, con
     return GZ_OK;
 }
 
-static enum gz_err add_notes(const struct sourcing *x, const json_t *notes)
+static bool has_rate(const struct loan_facts *f, const struct voucher_record *r, struct bytes rate)
 {
-    const struct voucher_record *contract = loan_fact_record(x->f, "loan.contract", 0);
+    int32_t own = 0, wanted = 0;
+    return input_rate_decode(loan_fact(f, r, "rate"), &own) && input_rate_decode(rate, &wanted) &&
+           own == wanted;
+}
+
+/* A claim may begin with a rate that a later record has set. */
+static const struct voucher_record *find_rate(const struct loan_facts     *f,
+                                              const struct voucher_record *drawdown,
+                                              struct bytes                 rate)
+{
+    for (size_t i = f->rows.records_n; !has_rate(f, drawdown, rate) && i-- > 0;) {
+        const struct voucher_record *r = &f->rows.records[i];
+        if ((record_holds(f, r, "loan.rate") || record_holds(f, r, "loan.contract")) &&
+            has_rate(f, r, rate))
+            return r;
+    }
+    return drawdown;
+}
+
+static enum gz_err add_notes(const struct sourcing *x, const json_t *suit)
+{
+    const json_t                *notes = json_object_get(suit, "notes");
+    const json_t                *asked = json_object_get(json_object_get(suit, "claim"), "notes");
+    const struct voucher_record *contract = loan_first_contract(x->f);
     for (size_t i = 0; i < json_array_size(notes); i++) {
         const struct voucher_record *r = NULL;
         char                         at[POINTER_MAX / 2];
@@ -90,7 +115,8 @@ static enum gz_err add_notes(const struct sourcing *x, const json_t *notes)
         (void)snprintf(at, sizeof at, "/claim/notes/%zu", i);
         TRY(add_sources(x, at, rate_origins, COUNT_OF(rate_origins), contract));
         /* A note's own rate and day go before the contract's. */
-        TRY(add_source(x, at, &rate_origins[0], r));
+        const struct bytes rate = json_member_bytes(json_array_get(asked, i), "annual_rate");
+        TRY(add_source(x, at, &rate_origins[0], find_rate(x->f, r, rate)));
         TRY(add_source(x, at, &rate_origins[COUNT_OF(rate_origins) - 1], r));
     }
     return GZ_OK;
@@ -130,8 +156,8 @@ enum gz_err suit_sources(const struct loan_facts *f, const json_t *suit, json_t 
     DEFER(json_unref) json_t *sources = json_object();
     const struct sourcing     x = {f, sources};
     TRY(add_sources(&x, "/contract", contract_origins, COUNT_OF(contract_origins),
-                    loan_fact_record(f, "loan.contract", 0)));
-    TRY(add_notes(&x, json_object_get(suit, "notes")));
+                    loan_first_contract(f)));
+    TRY(add_notes(&x, suit));
     TRY(add_parties(&x, json_object_get(suit, "defendants")));
     *out = json_incref(sources);
     return GZ_OK;
@@ -248,8 +274,7 @@ enum gz_err suit_loan_history(const struct loan_facts *f, const json_t *suit, js
     DEFER(json_unref) json_t  *list = json_array();
     DEFER(buf_fini) struct buf missed = {0};
     const struct bytes         since = json_member_bytes(suit, "overdue_since");
-    TRY(add_amount_event(f, loan_fact_record(f, "loan.contract", 0), "签订借款合同，", "amount",
-                         list));
+    TRY(add_amount_event(f, loan_first_contract(f), "签订借款合同，", "amount", list));
     TRY(add_drawdowns(f, list));
     TRY(add_amount_event(f, loan_fact_record(f, "loan.repayment", 0), "最近一次还款，本金还剩 ",
                          "balance", list));
@@ -262,15 +287,27 @@ enum gz_err suit_loan_history(const struct loan_facts *f, const json_t *suit, js
 
 /* --- the bank's own figure -------------------------------------------------------------------- */
 
+static const struct voucher_record *find_last_repayment(const struct loan_claim *c, struct bytes no)
+{
+    for (size_t i = 0; i < c->counted.notes_n; i++) {
+        const struct loan_note *n = &c->counted.notes[i];
+        if (bytes_eq(n->no, no) && n->payments_n > 0)
+            return loan_claim_record(c, n->payments[n->payments_n - 1]);
+    }
+    return NULL;
+}
+
 enum gz_err suit_balances(const struct loan_facts *f, const json_t *suit, json_t **out)
 {
-    DEFER(json_unref) json_t *list = json_array();
-    const json_t             *notes = json_object_get(suit, "notes");
-    const json_t             *results = json_object_get(json_object_get(suit, "result"), "notes");
+    DEFER(json_unref) json_t                *list = json_array();
+    DEFER(loan_claim_fini) struct loan_claim claim = {0};
+    const json_t                            *notes = json_object_get(suit, "notes");
+    const json_t     *results = json_object_get(json_object_get(suit, "result"), "notes");
+    const enum gz_err e = loan_claim_sort(f, &claim);
+    if (e != GZ_LIMIT) TRY(e);
     for (size_t i = 0; i < json_array_size(notes); i++) {
         const struct bytes           no = json_member_bytes(json_array_get(notes, i), "no");
-        const struct voucher_record *r = NULL;
-        TRY(find_record(f, "loan.repayment", "note_no", no, &r));
+        const struct voucher_record *r = find_last_repayment(&claim, no);
         const struct bytes own = loan_fact(f, r, "balance"),
                            as_of = loan_fact(f, r, "balance.as_of");
         if (own.n == 0) continue;

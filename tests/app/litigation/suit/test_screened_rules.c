@@ -13,9 +13,11 @@
 
 /* A loan of two notes with all that the rules read; each test takes something away. */
 struct world {
-    struct voucher_field  signature, balance;
-    struct voucher_record records[2];
+    struct voucher_field     signature;
+    struct voucher_record    records[1];
     struct loan_note      notes[2];
+    struct loan_entry        entry;
+    const struct loan_entry *payment;
     struct screened_loan  loan;
     enum screened_extent  extent;
 };
@@ -25,16 +27,16 @@ static int set_up(void **state)
     struct world *w = calloc(1, sizeof *w);
     assert_non_null(w);
     w->signature = (struct voucher_field)FIELD("signature.result", "有效");
-    w->balance = (struct voucher_field)FIELD("balance", "9.00");
     w->records[0] = (struct voucher_record){
         .kind = BYTES_LIT("loan.contract"), .fields_n = 1, .fields = &w->signature};
-    w->records[1] = (struct voucher_record){
-        .kind = BYTES_LIT("loan.repayment"), .fields_n = 1, .fields = &w->balance};
-    w->notes[0].last_repayment = w->notes[1].last_repayment = &w->records[1];
-    w->notes[0].reminded_on = (struct date){2026, 3, 2};
+    w->payment = &w->entry;
+    w->notes[0] = w->notes[1] = (struct loan_note){
+        .is_sued = true, .payments_n = 1, .payments = &w->payment, .books.repayment = w->payment};
+    w->notes[0].reminder = &w->entry;
     w->loan = (struct screened_loan){
         .facts.rows = {.records_n = COUNT_OF(w->records), .records = w->records},
-        .claim = {.notes_n = COUNT_OF(w->notes), .notes = w->notes},
+        .claim = {.notes_n = COUNT_OF(w->notes),
+                  .counted = {.notes_n = COUNT_OF(w->notes), .notes = w->notes}},
         .suit = json_pack("{s:{s:{s:{s:s}}}}", "contract", "clauses", "jurisdiction", "text",
                           "向贷款人住所地法院起诉")};
     w->extent = SCREENED_WHOLE;
@@ -72,11 +74,11 @@ static void with_all_records_all_rules_have_run(void **state)
 static void what_is_not_there_was_not_checked(void **state)
 {
     struct world *w = *state;
-    w->notes[1].last_repayment = NULL;
+    w->notes[1].books.repayment = NULL;
     /* never says 「计算相符」: one of two notes has no balance of the bank's books */
     assert_false(is_said(w, "passed", "计算相符"));
     assert_true(is_said(w, "unchecked", "金额"));
-    w->notes[0].reminded_on = (struct date){0};
+    w->notes[0].reminder = NULL;
     /* never says 「没有届满」: no notice has arrived from which limitation could be counted */
     assert_false(is_said(w, "passed", "没有届满"));
     assert_true(is_said(w, "unchecked", "诉讼时效"));

@@ -96,8 +96,7 @@ static void a_code_in_small_letters_is_no_other_defendant(void **state)
     DEFER(json_unref) json_t  *suit = NULL;
     DEFER(buf_fini) struct buf why = {0};
     const struct date          today = {2026, 3, 5};
-    struct loan_note note = {.no = BYTES_LIT("JJ-1"), .drawn_on = today, .overdue_since = today};
-    const struct loan_claim claim = {.notes = &note, .notes_n = 1};
+    const struct loan_claim    claim = {0};
     assert_ok(suit_compose(&facts, &claim, settings, NULL, NULL, today, &suit, &why));
     const json_t *list = json_object_get(suit, "defendants"), *first = json_array_get(list, 0);
     assert_int_equal(json_array_size(list), 2);
