@@ -2,14 +2,16 @@
 """Loans as a portfolio brings them, from the records to the suit: forty drawdowns, a name that few
 fonts have, text that looks like markup, a shop without a name of its own, a borrower who also gave
 the security, one who never repaid anything, a name and an amount that were corrected, a contract
-that was changed after its signature, more notes than can be reckoned."""
+that was changed after its signature, more notes than can be reckoned, one with the habits of
+several systems."""
 import json
 import re
+import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
 from datetime import date, timedelta
 
-from consortium import ROOT, Checks, Consortium, count, run
+from consortium import PROGRAM, ROOT, Checks, Consortium, count, run
 from test_suits import Desk
 
 sys.path.insert(0, str(ROOT / "tests/document"))
@@ -70,6 +72,25 @@ def take_name_away(party):
     party.enterprise.name = party.person.name
 
 
+def make_habits(days):
+    """Its contract is silent on rest days. One repayment came twice under another spelling of the
+    note's number, one was taken back, the rate fell, the guarantor is bankrupt."""
+    life = Loan(overdue.STORIES[0], 8, days)
+    life.pay(days[1])
+    paid = life.diary.events[-1].values
+    next(e for e in life.diary.events if e.kind == "loan.contract").values["rest_days"] = ""
+    paid["note_no"] = "jj-0" + life.note_number[2:]
+    life.diary.add("loan.repayment", life.morning(days[1]), {**paid})
+    life.diary.add("loan.repayment", life.morning(days[2]), {**paid, "transaction_no": "HX-1"})
+    life.diary.add("loan.repayment", life.morning(days[2]),
+                   {**paid, "transaction_no": "HX-2", "reverses": "hx 1", "balance": ""})
+    life.diary.add("loan.rate", life.morning(days[3]), {"rate": "3.50", "from": str(days[3])})
+    life.default(days)
+    life.diary.add("loan.status", life.at, {"status": "破产受理",
+                                            "party.name": life.loan.guarantor.name})
+    return life
+
+
 def make_loans(days):
     owner, trader = overdue.STORIES[2], overdue.STORIES[1]
     many = Loan(owner, 1, days, rename)
@@ -85,13 +106,13 @@ def make_loans(days):
     wrong = Loan(owner, 4, days)
     wrong.pay(days[1])
     wrong.default(days)
-    correct(wrong, "loan.repayment", "principal", "1.00")
+    correct(wrong, "loan.repayment", "balance", "1.00")
     early = Loan(owner, 5, days)
     early.notify(days[3], LETTER)
     changed = Loan(owner, 6, days).default(days)
     large = Loan(owner, 7, days).default(days)
     return {"many": many, "shop": shop, "security": security, "wrong": wrong, "early": early,
-            "changed": changed, "large": large}
+            "changed": changed, "large": large, "habits": make_habits(days)}
 
 
 def change_contract(life, folder, signer):
@@ -169,8 +190,32 @@ def check_decision(desk, check, life):
     decided = [f.get("decision") for f in shown["findings"]] if shown else None
     check("a person's decision is shown to the reviewer", decided
           and "已与核心系统对账" in decided, (drafted, shown))
+    table = subprocess.run([PROGRAM, "papers", "interest"], input=json.dumps(shown["suit"]),
+                           capture_output=True, encoding="utf-8", check=False).stdout
+    check("and with the bank's own figure to the court",
+          "记载尚欠本金1.00元；与本表相差" in table and "原因：已与核心系统对账" in table, table)
     status, said = desk.ask("feng", "approve", drafted["reference"])
     check("who must confirm it", status == 1 and "confirm" in said, said)
+
+
+def check_habits(desk, check, life, days):
+    drafted, _ = draft(desk, life)
+    check("what several systems have sent is put right, and a bankrupt guarantor stops the suit",
+          [f["code"] for f in drafted["findings"]]
+          == ["party_bankrupt", "number", "reversed", "same_payment"], drafted)
+    answers = desk.chain.folder / "without.json"
+    answers.write_text(json.dumps({"defendants": [
+        {"id_number": life.loan.guarantor.id_number, "sued": False}]}), encoding="utf-8")
+    drafted, shown = draft(desk, life, "--answers", answers)
+    suit, paid = shown["suit"], next(e for e in life.diary.events if e.kind == "loan.repayment")
+    asked = suit["claim"]["notes"][0]
+    check("without him it is drafted, with the one repayment that counts",
+          len(suit["defendants"]) == 1 and not [f for f in shown["findings"] if f["level"] == "停止"]
+          and suit["notes"][0]["paid"]["interest"] == paid.values["interest"], (drafted, shown))
+    check("at the rates that were recorded, and by the lender's terms",
+          asked["rate_steps"] == [{"from": str(days[3]), "annual_rate": "3.5"}]
+          and suit["overdue_since"] == str(days[2])
+          and all(day["due"] == day["to"] for day in asked["pay_days"]), suit)
 
 
 def check_signature(desk, check, life):
@@ -241,6 +286,8 @@ def main():
                                           if e.kind != "loan.repayment_plan"]
         desk.set_up()
         facts = suit_facts([life.loan for life in loans.values()])
+        for branch in facts["branches"]:
+            branch["terms"] = {"rest_days": "不顺延"}
         (chain.folder / "overdue/suit-facts.json").write_text(json.dumps(facts), encoding="utf-8")
         chain.stop("bank")
         chain.start_all()
@@ -253,6 +300,7 @@ def main():
         check_people(desk, check, loans)
         check_not_due(desk, check, loans["early"])
         check_decision(desk, check, loans["wrong"])
+        check_habits(desk, check, loans["habits"], days)
         check_costs(desk, check, loans["shop"])
         check_signature(desk, check, loans["changed"])
         check_too_large(desk, check, loans["large"])

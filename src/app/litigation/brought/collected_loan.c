@@ -364,13 +364,14 @@ enum gz_err collected_compare_loan(const struct loan_facts *f, const json_t *col
 {
     const json_t               *cards = json_object_get(collected, "cards");
     DEFER(loan_claim_fini) struct loan_claim claim = {0};
-    const struct loan_comparing              x = {.f = f,
-                                                  .contract = loan_fact_record(f, "loan.contract", 0),
-                                                  .counted = &claim.counted,
-                                                  .collected = collected,
-                                                  .cards = cards,
-                                                  .loan = collected_first(cards, CARD_LOAN),
-                                                  .out = out};
+
+    const struct loan_comparing x = {.f = f,
+                                     .contract = loan_fact_record(f, "loan.contract", 0),
+                                     .counted = &claim.counted,
+                                     .collected = collected,
+                                     .cards = cards,
+                                     .loan = collected_first(cards, CARD_LOAN),
+                                     .out = out};
     TRY(find_strange_files(&x));
     if (x.loan == NULL) return GZ_OK;
     TRY(loan_claim_sort(f, &claim));

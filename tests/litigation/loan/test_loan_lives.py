@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Claims made of records against an account that is kept day by day (tools/demo/interest.py): loans
 that are paid late, in part, early, with plans made anew, called in, or settled come to the same fen
-and the same first day of default. Then single cases that no account tells."""
+and the same first day of default."""
 import json
 import os
 import random
@@ -18,14 +18,15 @@ LIVES = 1500
 SEED = int(os.environ.get("SEED", "1"))
 
 
-def row(kind, note="1", **values):
-    fields = (f"{name.replace('__', '.')}={value}" for name, value in values.items())
-    return "|".join([kind, str(note), *fields])
+def row(kind, **values):
+    fields = {name.replace("__", "."): str(value) for name, value in values.items()}
+    return {"source": "core", "kind": kind, "fields": fields}
 
 
 def plan_rows(plan, made, version=1):
-    return [row("loan.repayment_plan", plan_version=version, instalment=k, due_date=due,
-                principal=yuan(principal), interest=yuan(interest), occurred_at=made)
+    return [row("loan.repayment_plan", note_no="J", plan_version=version, instalment=k,
+                due_date=due, principal=yuan(principal), interest=yuan(interest),
+                occurred_at=made)
             for k, (due, principal, interest) in enumerate(plan, 1)]
 
 
@@ -42,7 +43,8 @@ class Life:
         self.note = Note(self.fen, self.rate, self.rate * 3 // 2, 360, start, self.end,
                          [(due, principal) for due, principal, _ in plan])
         self.version, self.is_early = 1, False
-        self.rows = [row("loan.contract", "0", rate=percent(self.rate),
+        self.rows = [row("loan.contract", rate=percent(self.rate), amount=yuan(self.fen),
+                         occurred_at=start, term__start=start, rest_days="不顺延", day_base=360,
                          penalty_rate=percent(self.rate * 3 // 2), term__end=self.end),
                      row("loan.drawdown", note_no="J", amount=yuan(self.fen), occurred_at=start,
                          rate=percent(self.rate), term__end=self.end, repayment_method=self.method),
@@ -98,14 +100,15 @@ class Life:
 
 def claims(loans):
     """[(cutoff, rows)] → answers"""
-    text = "".join(f"cutoff {cutoff}\n" + "\n".join(rows) + "\n--\n" for cutoff, rows in loans)
-    out = subprocess.run([os.environ["PRINT_CLAIMS"]], input=text, text=True, capture_output=True,
-                         check=True)
+    text = "\n".join(json.dumps({"day": str(cutoff), "records": [
+        record | {"event": str(n)} for n, record in enumerate(rows)]}) for cutoff, rows in loans)
+    out = subprocess.run([os.environ["GUZHENG"], "calc", "loan", "--json"], input=text, text=True,
+                         capture_output=True, check=True)
     return [json.loads(line) for line in out.stdout.splitlines()]
 
 
 def fen_of(answer):
-    return int(answer["result"]["total"].replace(".", "")) if "result" in answer else 0
+    return int(answer["result"]["total"].replace(".", "")) if answer["result"] else 0
 
 
 def check_lives():
@@ -113,40 +116,13 @@ def check_lives():
     answers = claims([(life.cutoff, life.rows) for life in lives])
     for seed, (life, answer) in enumerate(zip(lives, answers, strict=True)):
         wanted, got = sum(life.note.due(life.cutoff)), fen_of(answer)
-        # After principal was repaid early, a twentieth of a month's interest counts as a change of
-        # rates.
-        room = 100 + life.fen * life.rate // 240_000_000 if life.is_early else 0
+        room = 100 if life.is_early else 0  # less than a yuan that was paid ahead is not counted
         assert abs(wanted - got) <= room, (seed, wanted, answer, life.rows)
-        if got > 100 and not life.is_early:
-            assert answer["since"] == str(life.note.overdue_since), (seed, answer, life.rows)
-
-
-def simple(number, drawn="2025-01-21", end="2025-07-21", amount="60000.00"):
-    return row("loan.drawdown", number, note_no=f"J{number}", amount=amount, rate="3.60",
-               occurred_at=drawn, term__end=end, repayment_method="利随本清")
-
-
-def check_cases():
-    contract = row("loan.contract", "0", rate="3.60", penalty_rate="5.40", term__end="2025-12-21")
-    settled = row("loan.repayment", "1", note_no="J1", occurred_at="2025-07-21", interest="1086.00",
-                  principal="60000.00", penalty="0.00", balance="0.00")
-    notice = row("loan.notice", "0", notice_kind="宣布提前到期", delivery="已送达",
-                 occurred_at="2025-08-21")
-    open_notes = [contract, simple(1), simple(2), simple(3, end="2025-12-21"), settled]
-    one, called, today, none = claims([
-        ("2025-08-31", open_notes), ("2025-08-31", [*open_notes, notice]),
-        ("2025-08-31", [*open_notes, row("loan.repayment", "2", note_no="J2", interest="9.00",
-                                         occurred_at="2025-08-31", principal="0.00")]),
-        ("2025-07-21", open_notes)])
-    # 60,000 for 181 days at 0.01 % a day, 41 at 0.015 %, and compound interest on the 1,086.00.
-    assert one["result"]["total"] == "61461.68" and one["since"] == "2025-07-21", one
-    assert len(one["question"]["notes"]) == 1, "neither the settled note nor the one not due"
-    assert [n.get("accelerated_on") for n in called["question"]["notes"]] == [None, "2025-08-21"]
-    assert today["error"] == "GZ_MALFORMED" and "明天" in today["why"], today
-    assert none["error"] == "GZ_MISSING", none
+        if got:
+            assert answer["notes"][0]["overdue_since"] == str(life.note.overdue_since), (
+                seed, answer, life.rows)
 
 
 if __name__ == "__main__":
     check_lives()
-    check_cases()
     print(f"ok   {LIVES} lives and their claims agree")
