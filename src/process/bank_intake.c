@@ -18,16 +18,21 @@ enum gz_err bank_intake_open(const struct config *config, const struct bank *ban
     out->page =
         (struct intake_page){.bank = bank, .root = out->folder, .ctx = out, .handed_in = handed_in};
     intake_page_init(&out->page);
-    return GZ_OK;
+    out->strays = (struct stray_page){bank, out->strays.files_in_minute, ctx, recorded};
+    const struct stray_job_options looking = {bank, out->strays.files_in_minute,
+                                              config_text(config, "inbox_done")};
+    return stray_job_open(&looking, &out->looking);
 }
 
 void bank_intake_add_pages(struct bank_intake *i, struct pages *pages)
 {
     pages_add(pages, &i->page, intake_page_routes, intake_page_routes_n);
+    pages_add(pages, &i->strays, stray_page_routes, stray_page_routes_n);
     pages_add_upload(pages, &i->page, &intake_page_upload);
 }
 
 void bank_intake_close(struct bank_intake *i)
 {
+    stray_job_close(&i->looking);
     hand_in_job_close(&i->job);
 }

@@ -202,6 +202,13 @@ const struct config_row bank_config[] = {
      .max = 300 * 1000,
      .preset = "1m",
      .sentence = "有新检查点时每隔多久加一次时间戳"},
+    {.name = "files_in_by",
+     .type = CONFIG_STRING,
+     .min = 5,
+     .max = 5,
+     .preset = "07:00",
+     .sentence =
+         "夜里的文件到齐的时刻（北京时间 HH:MM）：此前收到而找不到贷款的记录，从这时起告知"},
     {.name = "inbox",
      .type = CONFIG_PATH,
      .max = PROCESS_PATH_MAX,

@@ -78,6 +78,15 @@ def kinds(api):
         check(f"an item of {made['kind']} that keeps to it is taken", api.post(made)[0] == 201)
 
 
+def strays(api):
+    said = api.post(repayment("S1", matter="HT01"))[2]
+    check("a number that is only alike to a contract's is told at once",
+          [n["code"] for n in said.get("notices", [])] == ["loan_alike"], said)
+    status, _, body = api.get("/v1/strays?source=elsewhere")
+    check("a source without strays has none", (status, body) == (200, {"strays": [], "next": None}))
+    check("a page that is none is refused", api.get("/v1/strays?after=x")[0] == 400)
+
+
 def main():
     operations()
     codes()
@@ -87,6 +96,7 @@ def main():
         check("the description is handed out", api.get("/openapi.json")[2] == openapi.DOCUMENT)
         page(api)
         kinds(api)
+        strays(api)
         the_example_of_the_readme(chain)
         the_example_of_the_description(api)
     check.finish()

@@ -82,6 +82,44 @@ const openCalls = async () => {
 
 // --- the way of a file ---------------------------------------------------------------------------
 
+test('a repayment that finds no drawdown is shown and mended; a waiver is entered', async () => {
+  const [, contract, note] = sample[1].split('|')
+  const stray = row('stray', { 1: contract, 2: `${note}X`, 4: '0.00', 5: '0.00', 6: '0.00', 7: '' })
+  const page = await openDesk()
+  await choose(page, [['repayment_stray.txt', fileOf([stray])]])
+  await heading(page, '1 行全部收下')
+  const strays = page.getByRole('region', { name: '找不到贷款' })
+  const hasCome = () =>
+    strays.waitFor({ timeout: 2000 }).then(
+      () => true,
+      () => false,
+    )
+  for (let tries = 0; tries < 300 && !(await hasCome()); tries++) await page.reload()
+  const early = strays.getByRole('button', { name: '现在就看' })
+  if (await early.isVisible()) await early.click()
+  await strays.getByText(`可能是 ${note}`).waitFor()
+  await page.mouse.move(0, 0) // a link is paler under it
+  await page.evaluate('Promise.all(document.getAnimations().map((a) => a.finished))')
+  await checkPage(page, 'intake-stray')
+  await strays.getByRole('button', { name: '更正借据编号' }).click()
+  assert.equal(await page.getByLabel('正确的借据编号').inputValue(), note)
+  await page.getByLabel('更正原因').fill('多写了一位')
+  await page.getByRole('button', { name: '登记', exact: true }).click()
+  await strays.getByText('已经登记').waitFor()
+
+  await page.goto(`${BANK}/intake`)
+  await page.getByRole('button', { name: '减免' }).click()
+  await page.getByLabel('合同编号').fill('没有的合同')
+  await page.getByLabel('借据编号').fill(note)
+  await page.getByLabel('减免日').fill('2026-01-05')
+  await page.getByRole('button', { name: '登记', exact: true }).click()
+  await page.getByRole('alert').getByText('没有这份合同').waitFor()
+  await checkPage(page, 'intake-entry')
+  await page.getByLabel('合同编号').fill(contract)
+  await page.getByRole('button', { name: '登记', exact: true }).click()
+  await page.getByText('已经登记，证据编号').waitFor()
+})
+
 test('refused rows are shown, downloaded, mended and taken', async () => {
   const page = await openDesk()
   await page.getByRole('heading', { name: '最近交来的文件' }).waitFor()

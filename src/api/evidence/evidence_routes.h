@@ -21,6 +21,7 @@ struct evidence_options {
     const struct bank   *bank;
     struct intake_queue *queue;
     const char          *folder;  /* where the results of a large batch wait, in no named file */
+    int                  files_in_minute; /* as of strays_told_until */
 };
 enum gz_err evidence_site_new(const struct evidence_options *o, struct evidence_site **out);
 void        evidence_site_free(struct evidence_site **s); /* for DEFER */

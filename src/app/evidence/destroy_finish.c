@@ -8,7 +8,7 @@
 #include "store/evidence/erasure.h"
 #include "store/evidence/identity.h"
 #include "store/evidence/record.h"
-#include "store/evidence/search.h"
+#include "store/evidence/stray.h"
 #include "store/people/loan_branch.h"
 #include "store/people/person_loan.h"
 #include "store/robot/robot_access.h"
@@ -119,6 +119,7 @@ static enum gz_err change_both(struct change *c)
     }
     TRY(person_loan_remove(c->db, c->erased));
     TRY(loan_branch_remove(c->db, c->erased));
+    TRY(stray_remove_loan(c->db, c->erased));
     open = NULL;
     c->is_committing = true;
     return db_commit(c->db);

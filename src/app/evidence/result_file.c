@@ -8,8 +8,7 @@
 
 static const char head[] = "\xef\xbb\xbf行号,列名,字段,代码,说明,事件编号\r\n";
 
-/* Always quoted. What a spreadsheet would take for a formula gets the mark of a text. */
-static enum gz_err add_cell(struct buf *out, struct bytes cell, const char *end)
+enum gz_err result_file_add_cell(struct buf *out, struct bytes cell, const char *end)
 {
     const bool formula = cell.n > 0 && strchr("=+-@\t\r", cell.p[0]) != NULL;
     TRY(buf_add_str(out, formula ? "\"'" : "\""));
@@ -27,11 +26,11 @@ static enum gz_err add_defect(struct result_file *r, const struct intake_defect 
     if (r->defects_n++ >= RESULT_DEFECTS_MAX) return GZ_OK;
     if (d->line > 0) TRY(buf_addf(&r->text, "%u", d->line));
     TRY(buf_add_byte(&r->text, ','));
-    TRY(add_cell(&r->text, d->column, ","));
-    TRY(add_cell(&r->text, d->field, ","));
-    TRY(add_cell(&r->text, bytes_str(d->code), ","));
-    TRY(add_cell(&r->text, bytes_str(d->hint), ","));
-    return add_cell(&r->text, d->event_number, "\r\n");
+    TRY(result_file_add_cell(&r->text, d->column, ","));
+    TRY(result_file_add_cell(&r->text, d->field, ","));
+    TRY(result_file_add_cell(&r->text, bytes_str(d->code), ","));
+    TRY(result_file_add_cell(&r->text, bytes_str(d->hint), ","));
+    return result_file_add_cell(&r->text, d->event_number, "\r\n");
 }
 
 /* Its row was recorded, which the sentence says. */
@@ -103,7 +102,7 @@ static enum gz_err add_units(struct result_file *r, const json_t *reading)
         if (unit == NULL) continue;
         if (r->text.n == 0) TRY(buf_add_str(&r->text, head));
         TRY(buf_add_str(&r->text, "合计,"));
-        TRY(add_cell(&r->text, bytes_str(column), ",,unit,"));
+        TRY(result_file_add_cell(&r->text, bytes_str(column), ",,unit,"));
         TRY(buf_addf(&r->text, "文件以%s计，在册各行合计 %s 元\r\n", unit,
                      json_string_value(json_object_get(one, "sum"))));
     }

@@ -21,3 +21,6 @@ struct result_file {
 /* Tells r what submit_batch says. */
 struct submit_listener result_file_listener(struct result_file *r);
 void                   result_file_fini(struct result_file *r); /* for DEFER */
+/* Appends a cell and what ends it. It is always quoted, and what a spreadsheet would take for a
+ * formula gets the mark of a text. */
+enum gz_err            result_file_add_cell(struct buf *out, struct bytes cell, const char *end);

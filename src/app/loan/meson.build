@@ -2,6 +2,7 @@ app_sources += files(
   'collected_card.c',
   'court_disclosure.c',
   'disclosed_claim.c',
+  'find_strays.c',
   'issue_voucher.c',
   'join_matters.c',
   'loan_claim.c',
@@ -13,5 +14,6 @@ app_sources += files(
   'my_loan.c',
   'party_kind.c',
   'scan.c',
+  'stray_numbers.c',
   'verify_evidence.c',
 )

@@ -28,3 +28,16 @@ const char schema_one_loan[] =
     ") STRICT;"
     "CREATE INDEX joined_matter_loan ON joined_matter (loan_id);"
     "CREATE INDEX record_loan_contract ON record (matter_id) WHERE kind = 'loan.contract';";
+
+/* stray.h. The job that fills it begins with the oldest record. */
+const char schema_strays[] = "CREATE TABLE stray ("
+                             " record_id INTEGER PRIMARY KEY REFERENCES record (id),"
+                             " loan_id INTEGER NOT NULL REFERENCES matter (id),"
+                             " reason INTEGER NOT NULL CHECK (reason IN (1, 2))"
+                             ") STRICT;"
+                             "CREATE INDEX stray_loan ON stray (loan_id);"
+                             "CREATE TABLE stray_feed ("
+                             " id INTEGER PRIMARY KEY CHECK (id = 1),"
+                             " after_record INTEGER NOT NULL CHECK (after_record >= 0)"
+                             ") STRICT;"
+                             "INSERT INTO stray_feed VALUES (1, 0);";

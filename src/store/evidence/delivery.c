@@ -130,6 +130,18 @@ enum gz_err delivery_next(struct db *db, struct delivery *out)
     return read_row(&q, out);
 }
 
+enum gz_err delivery_is_open(struct db *db, int64_t before_ms, bool *out)
+{
+    static const char sql[] =
+        "SELECT EXISTS (SELECT 1 FROM delivery WHERE state <= 2 AND given_ms < ?)";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, before_ms);
+    TRY(statement_row(&q));
+    *out = column_i64(&q, 0) != 0;
+    return GZ_OK;
+}
+
 enum gz_err delivery_next_of_folder(struct db *db, int64_t after, struct delivery *out)
 {
     static const char sql[] =

@@ -60,6 +60,8 @@ typedef enum gz_err (*delivery_visitor)(void *ctx, const struct delivery *d);
  * those alone whose folder begins so. */
 enum gz_err delivery_list(struct db *db, struct bytes folder, int64_t before,
                           delivery_visitor visit, void *ctx);
+/* Does any that was handed in before then still wait, or is it being read? */
+enum gz_err delivery_is_open(struct db *db, int64_t before_ms, bool *out);
 /* Does any that waits need this folder? */
 enum gz_err delivery_needs(struct db *db, struct bytes folder, bool *out);
 /* Was anything of it ever handed in, as this database knows? */

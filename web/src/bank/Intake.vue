@@ -6,6 +6,9 @@ import { useLoad } from '../common/load'
 import { bank } from './client'
 import Batches from './intake/Batches.vue'
 import Drop from './intake/Drop.vue'
+import { loanForms } from './intake/entries'
+import Entry from './intake/Entry.vue'
+import Strays from './intake/Strays.vue'
 import { count, isUnderWay, notTaken, type Batch } from './intake/words'
 
 const { data, error, isLoading, reload } = useLoad(() => taken(bank.GET('/api/intake/batches')))
@@ -41,6 +44,9 @@ const heading = computed(() => {
   return all.value.length > 0 ? '交来的行都已经收下' : '数据接入'
 })
 
+const entry = ref<InstanceType<typeof Entry>>()
+const entered = ref('')
+
 // Quickly while something is read, slowly for what comes by other ways.
 let timer = 0
 const lookAgain = () => {
@@ -55,6 +61,15 @@ onUnmounted(() => clearTimeout(timer))
   <h1 aria-live="polite">{{ heading }}</h1>
   <p class="soft context">核心系统导出的文件，逐行核对后封存、上链。好的行不受坏行影响。</p>
   <Drop @handed="reload" />
+  <p class="by-hand no-print">
+    <span class="soft">系统没有送来的，补记一条：</span>
+    <el-button v-for="f in loanForms" :key="f.title" @click="entry?.open(f)">{{
+      f.title
+    }}</el-button>
+    <span v-if="entered" role="status">{{ entered }}</span>
+  </p>
+  <Entry ref="entry" @done="entered = $event" />
+  <Strays />
   <section class="panel" aria-labelledby="recent">
     <h2 id="recent">最近交来的文件</h2>
     <Blank v-if="error" kind="error" title="没有取到最新的列表" :says="error">
@@ -90,6 +105,16 @@ onUnmounted(() => clearTimeout(timer))
 <style scoped>
 .context {
   margin: 4px 0 var(--s4);
+}
+.by-hand {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 8px;
+  align-items: center;
+  margin-bottom: var(--s4);
+}
+.by-hand .el-button {
+  margin: 0;
 }
 h2 {
   padding: 14px 20px 12px;

@@ -9,6 +9,7 @@ import Reading from './Reading.vue'
 import Refused from './Refused.vue'
 import { isSending, send, sending } from './sending'
 import Steps from './Steps.vue'
+import Strays from './Strays.vue'
 import { count, headline, isUnderWay, moment, notTaken, sender } from './words'
 
 /** One batch file: what became of it, and what to do about its refused rows. */
@@ -119,6 +120,7 @@ const sendMended = async () => {
         />
       </section>
       <Refused v-if="(data.noticed ?? 0) > 0" :key="`noticed ${data.id}`" :batch="data" noticed />
+      <Strays v-if="!isUnderWay(data)" :key="`strays ${data.id}`" :batch="data.id" />
     </template>
   </template>
 </template>

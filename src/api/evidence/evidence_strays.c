@@ -1,0 +1,46 @@
+/* GET /v1/strays: what a source has sent and does not find its loan. No answer to a push can say
+ * so, since the contract may come with the night's files. */
+#include "api/evidence/evidence_site.h"
+#include "api/page_site.h"
+#include "api/problem.h"
+#include "app/loan/find_strays.h"
+#include "base/text.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+
+enum { STRAYS_ANSWERED = 1000 };
+
+static enum gz_err add_stray(const struct stray *s, json_t *rows)
+{
+    const struct stray_words *words = stray_words_of(s->reason);
+    json_t *row = json_pack("{s:s, s:s, s:s, s:s, s:s++}", "id", s->uuid, "source",
+                            s->origin.source, "event_number", s->origin.number, "code", words->code,
+                            "hint", words->says, "：", words->remedy);
+    return json_array_append_new(rows, row) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err evidence_get_strays(void *ctx, const struct http_request *r, struct http_reply *reply)
+{
+    const struct evidence_site *site = ctx;
+    const char                 *source = http_query(r, "source"), *after = http_query(r, "after");
+    DEFER(json_unref) json_t   *rows = json_array();
+    uint64_t                    after_id = 0;
+    struct stray                s;
+    enum gz_err                 e;
+    if (after != NULL && text_to_u64(bytes_str(after), INT64_MAX, &after_id) != GZ_OK)
+        return problem_reply(&(struct problem){.kind = PROBLEM_PARAMETER, .request_id = r->id},
+                             reply);
+    struct stray_query q = {.after = (int64_t)after_id,
+                            .source = bytes_str(source == NULL ? "" : source)};
+    DB_SESSION(db, site->o.bank->pool);
+    TRY(strays_told_until(db, site->o.files_in_minute, clock_now(), &q.until_ms));
+    while ((e = stray_next(db, &q, &s)) == GZ_OK && json_array_size(rows) < STRAYS_ANSWERED) {
+        TRY(add_stray(&s, rows));
+        q.after = s.record_id;
+    }
+    if (e != GZ_OK && e != GZ_MISSING) return e;
+    DEFER(json_unref)
+    json_t *answer = json_pack("{s:O, s:o}", "strays", rows, "next",
+                               e == GZ_OK ? json_integer(q.after) : json_null());
+    return answer == NULL ? GZ_MEMORY : page_write_json(reply, 200, answer);
+}

@@ -1,0 +1,100 @@
+#include "api/evidence/stray_page.h"
+
+#include "app/evidence/enter_record.h"
+#include "app/loan/find_strays.h"
+#include "app/loan/stray_numbers.h"
+#include "base/beijing.h"
+#include "base/text.h"
+#include "host/json_ref.h"
+#include "store/evidence/delivery.h"
+
+enum {
+    STRAY_PAGE_ROWS = 50,
+    STRAY_PAGE_LOOKS = 5000, /* most may be of other sub-branches */
+};
+
+static json_t *number_json(const struct buf *number)
+{
+    return number->n == 0 ? json_null() : json_stringn((const char *)number->p, number->n);
+}
+
+/* Nothing where he does not reach it. */
+static enum gz_err add_stray(const struct bank *bank, struct db *db, const struct permit *who,
+                             const struct stray *s, int64_t told_ms, json_t *rows)
+{
+    DEFER(stray_numbers_fini) struct stray_numbers n = {0};
+    const struct stray_words                      *words = stray_words_of(s->reason);
+    const struct kind *kind = catalog_kind(bank->catalog, bytes_str(s->kind));
+    const struct bytes label = kind == NULL ? bytes_str(s->kind) : kind->label;
+    char               at[TIME_TEXT_SIZE];
+    const enum gz_err  e = stray_numbers_read(bank, db, who, s, &n);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    json_t *row =
+        json_pack("{s:s, s:s%, s:s, s:s, s:s, s:s, s:b, s:s, s:s, s:s, s:o, s:o, s:o}", "id",
+                  s->uuid, "kind", label.p, label.n, "source", s->origin.source, "event_number",
+                  s->origin.number, "file", s->origin.batch, "received_at",
+                  time_encode((struct time){.s = s->received_ms / 1000}, BEIJING_MINUTES, at),
+                  "is_due", s->received_ms < told_ms, "code", words->code, "says", words->says,
+                  "remedy", words->remedy, "contract_no", number_json(&n.contract_no), "note_no",
+                  number_json(&n.note_no), "likely", number_json(&n.likely));
+    return json_array_append_new(rows, row) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* A delivery of which nothing was read has none. */
+static enum gz_err read_query(struct db *db, struct page_call *call, struct stray_query *out)
+{
+    const char     *after = http_query(call->request, "after");
+    const char     *batch = http_query(call->request, "batch");
+    uint64_t        after_id = 0, delivery_id = 0;
+    struct delivery d = {0};
+    if ((after != NULL && text_to_u64(bytes_str(after), INT64_MAX, &after_id) != GZ_OK) ||
+        (batch != NULL && text_to_u64(bytes_str(batch), INT64_MAX, &delivery_id) != GZ_OK)) {
+        TRY(buf_add_str(&call->why, "after 和 batch 须为数字"));
+        return GZ_MALFORMED;
+    }
+    const enum gz_err e = batch == NULL ? GZ_OK : delivery_get(db, (int64_t)delivery_id, &d);
+    const bool        has_none = batch != NULL && d.batch.id == 0;
+    *out = (struct stray_query){
+        .after = (int64_t)after_id, .until_ms = has_none ? 0 : INT64_MAX, .batch_id = d.batch.id};
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+static enum gz_err list_strays(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct stray_page  *p = ctx;
+    DEFER(json_unref) json_t *rows = json_array();
+    struct stray_query        q;
+    struct stray              s;
+    int64_t                   told_ms = 0;
+    enum gz_err               e;
+    DB_SESSION(db, p->bank->pool);
+    TRY(read_query(db, call, &q));
+    TRY(strays_told_until(db, p->files_in_minute, call->now, &told_ms));
+    for (size_t n = 0; (e = stray_next(db, &q, &s)) == GZ_OK; n++, q.after = s.record_id) {
+        if (n == STRAY_PAGE_LOOKS || json_array_size(rows) == STRAY_PAGE_ROWS) break;
+        TRY(add_stray(p->bank, db, &call->permit, &s, told_ms, rows));
+    }
+    if (e != GZ_OK && e != GZ_MISSING) return e;
+    *answer = json_pack("{s:O, s:o}", "strays", rows, "next",
+                        e == GZ_OK ? json_integer(q.after) : json_null());
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+/* A file may have rows of any loan; by hand he writes only into those that he can look up. */
+static enum gz_err post_record(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct stray_page *p = ctx;
+    struct permit            reach = call->permit;
+    reach.act = ACT_EVIDENCE_FIND;
+    DB_SESSION(db, p->bank->pool);
+    const struct record_entering x = {p->bank, db, &call->who, &reach, call->now};
+    TRY(enter_record(&x, call->body, answer, &call->why));
+    p->recorded(p->ctx);
+    return GZ_OK;
+}
+
+const struct page_route stray_page_routes[] = {
+    {"GET /api/intake/strays", list_strays},
+    {"POST /api/intake/records", post_record},
+};
+const size_t stray_page_routes_n = COUNT_OF(stray_page_routes);

@@ -1,0 +1,179 @@
+/* What does not find its loan is told after the night and not before, and goes once it is mended.
+ */
+#include "app/loan/find_strays.h"
+
+#include "app/evidence/enter_record.h"
+#include "app/evidence/stray_file.h"
+#include "app/loan/stray_numbers.h"
+#include "base/beijing.h"
+#include "host/json_ref.h"
+#include "sources_fixture.h"
+
+enum { SEVEN = 7 * 60, HOUR_S = 3600 };
+
+#define OF(number, event) ((struct sent){"core", event, number})
+
+static struct permit officer_of(const char *unit)
+{
+    struct permit p = {.act = ACT_EVIDENCE_FIND, .role = ROLE_OFFICER, .house = BYTES_LIT("分行")};
+    (void)snprintf(p.unit, sizeof p.unit, "%s", unit);
+    return p;
+}
+
+static void look(struct installed_bank *b)
+{
+    for (bool did = true; did;) assert_ok(strays_find_next(&b->f.bank, b->f.db, INT64_MAX, &did));
+}
+
+/* wanted: "event:code:likely " of each that an officer of this sub-branch sees. */
+static void expect_seen(struct installed_bank *b, const char *unit, const char *wanted)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    const struct permit        who = officer_of(unit);
+    struct stray_query         q = {.until_ms = INT64_MAX};
+    look(b);
+    for (struct stray s; stray_next(b->f.db, &q, &s) == GZ_OK; q.after = s.record_id) {
+        DEFER(stray_numbers_fini) struct stray_numbers n = {0};
+        if (stray_numbers_read(&b->f.bank, b->f.db, &who, &s, &n) != GZ_OK)
+            assert_ok(buf_add(&n.likely, BYTES_LIT("hidden")));
+        assert_ok(buf_addf(&text, "%s:%s:", s.origin.number, stray_words_of(s.reason)->code));
+        assert_ok(buf_add(&text, buf_bytes(&n.likely)));
+        assert_ok(buf_add_byte(&text, ' '));
+    }
+    assert_ok(buf_add_byte(&text, 0));
+    assert_string_equal((const char *)text.p, wanted);
+}
+
+static void expect(struct installed_bank *b, const char *wanted)
+{
+    expect_seen(b, "青棠支行", wanted);
+}
+
+static void a_repayment_waits_for_its_contract_and_drawdown(void **state)
+{
+    struct installed_bank *b = *state;
+    ACCEPTED(send_repayment(b, OF("HT-1", "R1"), "JJ-1"));
+    expect(b, "R1:no_contract: ");
+    ACCEPTED(send_contract(b, OF("HT-1", "C1"), LIN, "青棠支行"));
+    expect(b, "R1:no_drawdown: ");
+    ACCEPTED(send_drawdown(b, OF("HT-1", "D1"), "JJ-1"));
+    ACCEPTED(send_repayment(b, OF("HT-1", "R2"), "jj 1"));
+    ACCEPTED(send_repayment(b, OF("HT-1", "R3"), "JJ01"));
+    expect(b, "");
+    ACCEPTED(send_correction(b, OF("HT-1", "K1"), "D1", "note_no", "JJ-2"));
+    expect(b, "R1:no_drawdown:JJ-2 R2:no_drawdown:JJ-2 R3:no_drawdown:JJ-2 ");
+}
+
+/* entry: JSON with ' for ". */
+static enum gz_err enter(struct installed_bank *b, const char *unit, const char *entry,
+                         const char *about)
+{
+    const struct account         who = {.name = "yu"};
+    const struct permit          permit = officer_of(unit);
+    const struct record_entering x = {&b->f.bank, b->f.db, &who, &permit, clock_now()};
+    DEFER(buf_fini) struct buf   why = {0};
+    DEFER(json_unref) json_t    *answer = NULL;
+    char                         text[512];
+    (void)snprintf(text, sizeof text, "{%s,'about':'%s'}", entry, about);
+    for (char *c = text; *c != 0; c++)
+        if (*c == '\'') *c = '"';
+    DEFER(json_unref) json_t *body = json_loads(text, 0, NULL);
+    for (int i = 0; i < 1000 && !witness_clock_is_trusted(b->f.clock); i++) (void)usleep(10000);
+    const enum gz_err e = enter_record(&x, body, &answer, &why);
+    assert_int_equal(why.n > 0, e != GZ_OK);
+    return e;
+}
+
+static void staff_see_the_likely_number_and_mend_it(void **state)
+{
+    static const char      mend[] = "'key':'1','kind':'evidence.correction',"
+                                    "'fields':{'field':'note_no','value':'JJ-1','reason':'录错'}";
+    static const char      note[] = "'key':'2','kind':'evidence.note',"
+                                    "'fields':{'note':'已重新登记','reason':'补充说明'}";
+    struct installed_bank *b = *state;
+    ACCEPTED(send_contract(b, OF("HT-1", "C1"), LIN, "青棠支行"));
+    ACCEPTED(send_drawdown(b, OF("HT-1", "D1"), "JJ-1"));
+    ACCEPTED(send_repayment(b, OF("HT01", "R1"), "JJ-1"));
+    const struct intake_record alike = b->answer.record;
+    ACCEPTED(send_repayment(b, OF("HT-1", "R2"), "JJ-7"));
+    const struct intake_record mistyped = b->answer.record;
+    expect(b, "R1:no_contract:HT-1 R2:no_drawdown:JJ-1 ");
+    expect_seen(b, "澜屿支行", "R1:no_contract: R2:no_drawdown:hidden ");
+    assert_err(enter(b, "澜屿支行", mend, mistyped.uuid), GZ_MISSING);
+    assert_ok(enter(b, "青棠支行", mend, mistyped.uuid));
+    expect(b, "R1:no_contract:HT-1 ");
+    assert_ok(enter(b, "青棠支行", note, alike.uuid));
+    expect(b, "");
+}
+
+static void a_rate_is_entered_once_and_begins_no_loan(void **state)
+{
+#define RATE(number, rate)                                                                         \
+    "'key':'1','kind':'loan.rate','contract_no':'" number "',"                                     \
+    "'fields':{'rate':'" rate "','from':'2026-02-01'}"
+    struct installed_bank *b = *state;
+    ACCEPTED(send_contract(b, OF("HT-1", "C1"), LIN, "青棠支行"));
+    assert_err(enter(b, "青棠支行", RATE("HT-2", "3.75"), ""), GZ_MISSING);
+    assert_err(enter(b, "澜屿支行", RATE("HT-1", "3.75"), ""), GZ_MISSING);
+    assert_err(enter(b, "青棠支行", RATE("HT-1", "0.0375"), ""), GZ_MALFORMED);
+    assert_ok(enter(b, "青棠支行", RATE("HT-1", "3.75"), ""));
+    assert_err(enter(b, "青棠支行", RATE("HT-1", "3.75"), ""), GZ_CONFLICT);
+    expect(b, "");
+}
+
+static int64_t told_until(struct installed_bank *b, struct time now)
+{
+    int64_t until_ms = 0;
+    assert_ok(strays_told_until(b->f.db, SEVEN, now, &until_ms));
+    return until_ms;
+}
+
+static void nobody_is_told_before_the_night_is_over(void **state)
+{
+    struct installed_bank *b = *state;
+    const struct time seven = time_add_s(beijing_midnight((struct date){2026, 3, 5}), 7 * HOUR_S);
+    const int64_t     yesterday_ms = time_to_ms(time_add_s(seven, -24 * HOUR_S));
+    struct delivery   late = {.name = "contract_1.txt", .state = DELIVERY_RUNNING, .given_ms = 1};
+    assert_int_equal(told_until(b, time_add_s(seven, -1)), yesterday_ms);
+    assert_int_equal(told_until(b, time_add_s(seven, HOUR_S)), time_to_ms(seven));
+    assert_ok(db_begin(b->f.db));
+    assert_ok(delivery_add(b->f.db, &late));
+    assert_ok(db_commit(b->f.db));
+    assert_int_equal(told_until(b, time_add_s(seven, HOUR_S)), yesterday_ms);
+}
+
+static void the_senders_file_comes_and_goes(void **state)
+{
+    struct installed_bank     *b = *state;
+    DEFER(buf_fini) struct buf text = {0};
+    struct fixture_result      r;
+    fixture_write(&b->f, "batch/rate_1.txt",
+                  "\xef\xbb\xbf事件编号|合同编号|年利率|生效日|调整时间\n"
+                  "E1|HT-1|3.75|2026-02-01|2026-01-30 10:00:00\n");
+    assert_ok(fixture_submit(&b->f, "batch/rate_1.txt", &r));
+    look(b);
+    assert_ok(stray_file_write(b->f.db, b->f.folder, 1));
+    assert_err(file_read(fixture_path(&b->f, "strays.csv"), 4096, &text), GZ_MISSING);
+    assert_ok(stray_file_write(b->f.db, b->f.folder, INT64_MAX));
+    assert_ok(file_read(fixture_path(&b->f, "strays.csv"), 4096, &text));
+    assert_ok(buf_add_byte(&text, 0));
+    assert_non_null(strstr((const char *)text.p, "\"demo\",\"rate_1.txt\",\"E1\",\"no_contract\""));
+    ACCEPTED(send_contract(b, OF("HT-1", "C1"), LIN, "青棠支行"));
+    look(b);
+    assert_ok(stray_file_write(b->f.db, b->f.folder, INT64_MAX));
+    assert_err(file_read(fixture_path(&b->f, "strays.csv"), 4096, &text), GZ_MISSING);
+}
+
+int main(int argc, char **argv)
+{
+    const struct CMUnitTest tests[] = {
+        INSTALLED_TEST(a_repayment_waits_for_its_contract_and_drawdown),
+        INSTALLED_TEST(staff_see_the_likely_number_and_mend_it),
+        INSTALLED_TEST(a_rate_is_entered_once_and_begins_no_loan),
+        INSTALLED_TEST(nobody_is_told_before_the_night_is_over),
+        INSTALLED_TEST(the_senders_file_comes_and_goes),
+    };
+    assert(argc > 1);
+    (void)snprintf(installed_data, sizeof installed_data, "%s/../../data", argv[1]);
+    RUN_TESTS(tests);
+}

@@ -1,0 +1,128 @@
+<script setup lang="ts">
+import { computed, ref, shallowRef } from 'vue'
+import Blank from '../../common/Blank.vue'
+import { taken } from '../../common/client'
+import { useLoad } from '../../common/load'
+import Mark from '../../common/Mark.vue'
+import { bank } from '../client'
+import { mendForm, noteForm, type EntryForm, type Stray } from './entries'
+import Entry from './Entry.vue'
+import { count, moment } from './words'
+
+/** Records that find no contract or no drawdown: all that he reaches, or those of one batch file.
+ * What came since the last night may still find it, and is shown only to who asks. */
+const props = defineProps<{ batch?: number }>()
+const ask = (after?: number) =>
+  taken(bank.GET('/api/intake/strays', { params: { query: { after, batch: props.batch } } }))
+const { data, error, reload } = useLoad(ask)
+const further = shallowRef<NonNullable<typeof data.value>[]>([])
+const pages = computed(() => (data.value ? [data.value, ...further.value] : []))
+const next = computed(() => pages.value.at(-1)?.next ?? undefined)
+const showFurther = async () => (further.value = [...further.value, await ask(next.value)])
+
+const mended = ref<string[]>([])
+const all = computed(() =>
+  pages.value.flatMap((p) => p.strays).filter((s) => !mended.value.includes(s.id)),
+)
+const due = computed(() => all.value.filter((s) => s.is_due))
+const wantsAll = ref(false)
+const rows = computed(() => (wantsAll.value ? all.value : due.value))
+const waiting = computed(() => all.value.length - due.value.length)
+
+const entry = ref<InstanceType<typeof Entry>>()
+const said = ref('')
+let inHand = ''
+const mend = (form: EntryForm, stray: Stray) => {
+  inHand = stray.id
+  entry.value?.open(form, stray)
+}
+const noteDone = (words: string) => {
+  said.value = words
+  mended.value.push(inHand)
+}
+</script>
+
+<template>
+  <Blank v-if="error" kind="partial" title="没有取到找不到贷款的记录" :says="error">
+    <el-button @click="reload">再取一次</el-button>
+  </Blank>
+  <section v-else-if="all.length > 0 || next || said" class="panel" aria-labelledby="strays">
+    <div class="cap">
+      <h2 id="strays">
+        {{ due.length > 0 ? `${count(due.length)} 条记录找不到贷款` : '找不到贷款的记录' }}
+      </h2>
+      <p v-if="waiting > 0" class="soft">
+        {{ count(waiting) }} 条新来的还没有找到合同或放款，等夜里的文件到齐再看。
+        <el-button link type="primary" @click="wantsAll = !wantsAll">
+          {{ wantsAll ? '收起' : '现在就看' }}
+        </el-button>
+      </p>
+      <p v-if="said" role="status">{{ said }}</p>
+    </div>
+    <ul v-if="rows.length > 0">
+      <li v-for="s in rows" :key="s.id">
+        <div>
+          <p>
+            <b>{{ s.kind }}</b> 合同 <span class="mono">{{ s.contract_no }}</span>
+            <template v-if="s.note_no">
+              借据 <span class="mono">{{ s.note_no }}</span>
+            </template>
+            <template v-if="s.likely"
+              >，可能是 <b class="mono">{{ s.likely }}</b>
+            </template>
+          </p>
+          <p>
+            <Mark :tone="s.is_due ? 'warn' : 'wait'" plain>{{ s.says }}</Mark>
+          </p>
+          <p class="soft">{{ s.remedy }}</p>
+          <p class="soft">
+            {{ moment(s.received_at) }} 来自 {{ s.source }} {{ s.file }}，事件 {{ s.event_number }}
+          </p>
+        </div>
+        <div class="no-print">
+          <el-button v-if="s.note_no" @click="mend(mendForm, s)">更正借据编号</el-button>
+          <el-button @click="mend(noteForm, s)">记附注</el-button>
+        </div>
+      </li>
+    </ul>
+    <p v-if="next" class="foot">
+      <el-button link type="primary" @click="showFurther">再往后</el-button>
+    </p>
+    <Entry ref="entry" @done="noteDone" />
+  </section>
+</template>
+
+<style scoped>
+.panel {
+  margin-block: var(--s4);
+}
+.cap,
+li {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 4px 16px;
+  align-items: baseline;
+  padding: 12px 20px;
+}
+ul {
+  margin: 0;
+  padding: 0;
+}
+li {
+  justify-content: space-between;
+}
+li,
+.foot {
+  border-top: 1px solid var(--line);
+}
+p {
+  font-size: var(--t-table);
+  overflow-wrap: anywhere;
+}
+li :deep(.mark) {
+  white-space: normal;
+}
+.foot {
+  padding: 10px 20px;
+}
+</style>
