@@ -59,6 +59,7 @@ const struct route route_table[] = {
     {BANK, "POST /api/filings/file", ACT_SUIT_FILE, ASKS_ROLE},
     {BANK, "POST /api/filings/site", ACT_SUIT_FILE, ASKS_ROLE},
     {BANK, "POST /api/filings/withdraw", ACT_SUIT_WITHDRAW, ASKS_ROLE},
+    {BANK, "POST /api/filings/amend", ACT_SUIT_WITHDRAW, ASKS_ROLE},
     {BANK, "POST /api/filings/done", ACT_TASK_DONE, ASKS_ROLE},
     {BANK, "GET /api/restored", ACT_STATUS, ASKS_ROLE},
     {BANK, "POST /api/restored/import", ACT_RESTORE_IMPORT, ASKS_ROLE},
@@ -170,6 +171,7 @@ const struct route route_table[] = {
     {SOCKET, "POST /control/cases:check", ACT_SUIT_CHECK, ASKS_NAME},
     {SOCKET, "POST /control/cases:file", ACT_SUIT_FILE, ASKS_ROLE_WORDS},
     {SOCKET, "POST /control/cases:withdraw", ACT_SUIT_WITHDRAW, ASKS_ROLE_WORDS},
+    {SOCKET, "POST /control/cases:amend", ACT_SUIT_WITHDRAW, ASKS_ROLE_WORDS},
     {SOCKET, "POST /control/cases:done", ACT_TASK_DONE, ASKS_NAME},
     {SOCKET, "POST /control/cases:take", ACT_SUIT_ENTER, ASKS_NAME},
 

@@ -65,7 +65,6 @@ static const struct {
     {FILING_TASK_FEE, DAY_FEE},
     {FILING_TASK_SUPPLEMENT_DUE, DAY_SUPPLEMENT},
     {FILING_TASK_DEFECTS, DAY_UNTAKEN},
-    {FILING_TASK_CHANGED, DAY_CHANGED},
     {FILING_TASK_RETURNED, DAY_STOPPED},
     {FILING_TASK_REFUSED, DAY_STOPPED},
     {FILING_TASK_WITHDRAWN, DAY_STOPPED},
@@ -89,6 +88,15 @@ static uint32_t kinds_told(uint32_t told)
     return found;
 }
 
+/* It is for whoever has drafted the suit, and after its last day for reviewers too. */
+static uint32_t kinds_changed(const struct day_case *c, enum day_person who, struct date today)
+{
+    if ((c->told & 1u << FILING_TASK_CHANGED) == 0) return 0;
+    if (who == DAY_OFFICER) return c->is_own ? 1u << DAY_CHANGED : 0;
+    if (c->has_reason) return 1u << DAY_CONFIRM;
+    return is_earlier(c->change_due, today) ? 1u << DAY_CHANGED : 0;
+}
+
 /* Of the papers themselves: who has them now. */
 static uint32_t kinds_drafted(const struct day_case *c)
 {
@@ -110,6 +118,7 @@ static struct day_task task_of(const struct day_case *c, enum day_task_kind kind
     const bool      is_told = kind < DAY_APPROVE || kind > DAY_COMPLETE;
     struct day_task t = {.kind = kind, .n = 1, .amount = c->total, .first = c->reference};
     if (kind == DAY_FEE) t.due = c->fee_due;
+    else if (kind == DAY_CHANGED || kind == DAY_CONFIRM) t.due = c->change_due;
     /* Papers that are being mended for the court have its time, whoever has them. */
     else if (!is_told || kind == DAY_SUPPLEMENT) t.due = c->supplement_due;
     if (kind == DAY_FEE) t.amount = c->fee;
@@ -121,8 +130,8 @@ static struct day_task task_of(const struct day_case *c, enum day_task_kind kind
 void day_add_case(const struct day_case *c, enum day_person who, struct date today,
                   struct day_list *out)
 {
-    const uint32_t needed =
-        kinds_told(c->told) | kinds_drafted(c) | (c->is_unknown ? 1u << DAY_UNKNOWN : 0);
+    const uint32_t needed = kinds_told(c->told) | kinds_changed(c, who, today) | kinds_drafted(c) |
+                            (c->is_unknown ? 1u << DAY_UNKNOWN : 0);
     for (size_t k = 0; k < DAY_TASK_KINDS; k++) {
         if ((needed & 1u << k) == 0 || (kinds[k].whose & who) == 0) continue;
         struct day_task t = task_of(c, (enum day_task_kind)k);

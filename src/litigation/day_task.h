@@ -20,6 +20,8 @@ enum day_person { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
       "看原因")                                                                                    \
     X(CHANGED, "changed", DAY_OFFICER | DAY_REVIEWER, "件案件交给法院以后记录有变",                \
       "法院手里的当事人或金额已经不对，要补正、变更请求或者撤诉。", "查看")                        \
+    X(CONFIRM, "confirm", DAY_REVIEWER, "件记录有变的案件要照原样继续，等您确认",                  \
+      "确认以后，不再向法院申请变更。", "看理由")                                                  \
     X(STOPPED, "stopped", DAY_OFFICER | DAY_REVIEWER, "件案件被退回、驳回或撤诉",                  \
       "诉讼时效和每位保证人的期间要重新核对。", "核对")                                            \
     X(REQUEST_REFUSED, "request_refused", DAY_OFFICER | DAY_REVIEWER, "件案件没有获准撤诉",        \
@@ -69,8 +71,9 @@ struct day_case {
     bool            is_filed;    /* something of it went, or goes, to a court */
     bool            is_unknown;  /* no certain answer came */
     uint32_t        told;        /* 1 << enum filing_task: what waits for a person */
+    bool            has_reason;  /* somebody says why it goes on although records have changed */
     struct date     drafted_on, approved_on, told_on;
-    struct date     fee_due, supplement_due;
+    struct date     fee_due, supplement_due, change_due;
     struct money    total, fee; /* claimed; of the fee, what is not paid */
 };
 

@@ -5,16 +5,17 @@
 #include "app/litigation/suit/suit_settings.h"
 #include "robot/flow_shelf.h"
 
-/* Only for pages: what their list of suits shows is kept ready, and scanned papers are read. */
+/* Loans and suits are always looked at. Only for pages lists are held in memory, and scanned papers
+ * are read. */
 static enum gz_err open_jobs(const struct config *config, const struct litigation *l,
                              struct bank_litigation *x)
 {
     const struct recognition_options o = {config_text(config, "recognition"),
                                           config_text(config, "recognition_rules")};
-    if (config_integer(config, "pages_port") == 0) return GZ_OK;
-    TRY(suit_board_new(l->bank, &x->page.board));
+    const bool                       has_pages = config_integer(config, "pages_port") != 0;
+    if (has_pages) TRY(suit_board_new(l->bank, &x->page.board));
     TRY(screening_job_open(l, x->page.board, &x->job));
-    return recognition_job_open(l, &o, &x->page.halt, &x->reader);
+    return has_pages ? recognition_job_open(l, &o, &x->page.halt, &x->reader) : GZ_OK;
 }
 
 enum gz_err bank_litigation_open(const struct config *config, const struct bank *bank, void *ctx,

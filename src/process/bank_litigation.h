@@ -9,7 +9,7 @@
 struct bank_litigation {
     struct case_site        site;
     struct suits_page       page;
-    struct screening_job   *job;    /* NULL: there are no pages here */
+    struct screening_job   *job;    /* NULL: suits are not set up */
     struct recognition_job *reader; /* likewise: nobody could confirm what it reads */
     json_t                 *settings;
     struct flow_shelf      *flows; /* for its tables; NULL: it has defects, as robots are told */

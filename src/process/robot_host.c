@@ -24,6 +24,19 @@ bool robot_host_goes_on(void *ctx)
     return h->goes_on;
 }
 
+static enum gz_err admit_once(void *ctx, struct buf *why)
+{
+    struct robot_host        *h = ctx;
+    DEFER(json_unref) json_t *answer = NULL;
+    json_t                   *said =
+        json_pack("{s:I, s:[], s:b}", "task", (json_int_t)h->task, "steps", "submits", 1);
+    TRY(robot_link_call(h->link, "beat", said, &answer));
+    const char *refusal = json_string_value(json_object_get(answer, "refusal"));
+    if (refusal == NULL) return GZ_OK;
+    TRY(buf_add_str(why, refusal));
+    return GZ_CONFLICT;
+}
+
 static enum gz_err save_state(void *ctx, const json_t *saved)
 {
     struct robot_host *h = ctx;
@@ -100,6 +113,7 @@ void robot_host_init(struct robot_host *h, struct robot_link *link, const _Atomi
                              .flow = {.ctx = h,
                                       .goes_on = robot_host_goes_on,
                                       .save = save_state,
+                                      .admit = admit_once,
                                       .ask = ask_people,
                                       .note = note_step,
                                       .picture = send_picture,

@@ -233,12 +233,15 @@ static void tell_step(const struct player *p, const struct flow_act *a, enum gz_
 }
 
 /* What is kept by the host rather than done in the browser. */
-static enum gz_err keep_state(struct player *p, const struct flow_run *run, enum flow_verb verb,
+static enum gz_err keep_state(struct player *p, struct flow_run *run, const struct flow_act *a,
                               struct buf *why)
 {
+    const struct flow_host *host = p->play->host;
+    const enum gz_err       e =
+        a->verb == VERB_ONCE && host->admit != NULL ? host->admit(host->ctx, why) : GZ_OK;
+    if (e != GZ_OK) flow_run_take_back(run, a);
+    TRY(e);
     DEFER(json_unref) json_t *saved = flow_run_saved(run);
-    const struct flow_host   *host = p->play->host;
-    if (verb == VERB_ONCE && host->admit != NULL) TRY(host->admit(host->ctx, why));
     return host->save == NULL ? GZ_OK : host->save(host->ctx, saved);
 }
 
@@ -264,7 +267,7 @@ static void begin_to_listen(struct player *p)
     json_object_del(p->vars, "提示");
 }
 
-static enum gz_err do_act(struct player *p, const struct flow_run *run, const struct flow_act *a,
+static enum gz_err do_act(struct player *p, struct flow_run *run, const struct flow_act *a,
                           json_t **answer, struct buf *why)
 {
     const int64_t begun = clock_monotonic_ms();
@@ -277,7 +280,7 @@ static enum gz_err do_act(struct player *p, const struct flow_run *run, const st
         p->has_begun_once = true;
         (void)!player_picture(p, "提交之前", &number);
     }
-    e = a->verb == VERB_SAFE || a->verb == VERB_ONCE ? keep_state(p, run, a->verb, why)
+    e = a->verb == VERB_SAFE || a->verb == VERB_ONCE ? keep_state(p, run, a, why)
                                                      : player_act(p, a, answer, why);
     tell_missing(p, a, e, why);
     if (json_object_get(p->vars, "提示") == NULL)

@@ -148,6 +148,12 @@ void flow_run_restart(struct flow_run *r)
     (void)!push_place(r, (struct place){.next = r->safe});
 }
 
+void flow_run_take_back(struct flow_run *r, const struct flow_act *once)
+{
+    assert(once->verb == VERB_ONCE);
+    json_object_del(r->begun, json_string_value(once->argument));
+}
+
 json_t *flow_run_saved(const struct flow_run *r)
 {
     return json_pack("{s:s, s:O, s:O}", "safe_point", r->safe_name, "variables", r->safe_vars,

@@ -46,3 +46,5 @@ json_t     *flow_run_once(const struct flow_run *r);
 /* The run goes on behind what is done, without knowing whether there is another. false: there was
  * nothing to compare. */
 bool        flow_run_give_up_comparing(struct flow_run *r, struct bytes why);
+/* What was about to be done once was not admitted, so nobody need look whether it happened. */
+void        flow_run_take_back(struct flow_run *r, const struct flow_act *once);

@@ -10,6 +10,7 @@ from datetime import datetime, timedelta
 from decimal import Decimal
 
 from consortium import ROOT, Checks, Consortium, count, free_ports, run
+from played_robot import PlayedRobot
 from small_court import CHINA
 from test_filing import SETTLED_S, Filer, tasks
 from test_scans import Pages
@@ -294,7 +295,8 @@ def check_task_ends(desk, check, suit):
     party = suit.event("loan.party")
     suit.correct(party, "phone", "15400000004")
     desk.wait(suit.reference, tasks)
-    assert desk.ask("yu", "done", suit.reference, "--task", "changed")[0] == 0
+    for user, reason in (("yu", ["--reason", "已电话告知法院"]), ("feng", [])):
+        assert desk.ask(user, "done", suit.reference, "--task", "changed", *reason)[0] == 0
     suit.correct(party, "address", "山东省云汀市青棠区新街1号")
     task = desk.wait(suit.reference, tasks)["tasks"][0]
     check("what was seen to is not told again", [after for _, after in changes(task)]
@@ -322,8 +324,10 @@ def check_phone(desk, check, suit):
 def check_repayment(desk, check, suit):
     """It names a note that is not there, until that is corrected."""
     note, result = suit.text["notes"][0]["no"], suit.text["result"]
-    stray = suit.repay("JJ-X", interest="100.00", balance=result["principal"])
     assert suit.approve()[0] == 0
+    stray = suit.repay("JJ-X", interest="100.00", balance=result["principal"])
+    status, said = desk.ask("yu", "file", suit.reference)
+    check("a repayment that finds no note stops the filing", status == 1 and "JJ-X" in said, said)
     suit.correct(stray, "借据编号", note)
     status, said = desk.ask("yu", "file", suit.reference)
     check("a repayment since the draft stops the filing, with both sums",
@@ -376,13 +380,32 @@ def check_site(desk, check, suit):
     check("and given anew", file()[0] == 0 and desk.filings()[suit.reference]["state"] == "sent")
 
 
+def check_robot(desk, check, suit):
+    """It has the task that check_site has given, and has come to the last button."""
+    robot = PlayedRobot(desk.chain.socket, None, None, None)
+    robot.call("account", system="法院立案网站", name="lian", by="test",
+               values={"地址": "http://127.0.0.1:1/", "用户": "lian", "密码": "Lian@2026"})
+    task = robot.call("lease", browser="1", version="played")["task"]
+    robot.lease = task["lease"]
+
+    def refusal():
+        return robot.call("beat", task=task["id"], steps=[], submits=True).get("refusal")
+    check("a robot may submit what is up to date", not refusal())
+    suit.correct(suit.event("loan.party"), "phone", "15400000008")
+    said = refusal()
+    check("and not what was overtaken while it typed", said and "154" not in said, said)
+    robot.call("end", task=task["id"], outcome="stopped", why=said, steps=[], saved={"begun": {}})
+    filing = desk.wait(suit.reference, lambda f: tasks(f) == {"defects"})
+    check("which is held then", (filing["state"], tasks(filing)) == ("held", {"defects"}), filing)
+
+
 def check_settled(check, suit):
     for note, owed in zip(suit.text["notes"], suit.text["result"]["notes"], strict=True):
         parts = {part: owed[part] for part in ("principal", "interest", "penalty", "compound")}
         suit.repay(note["no"], balance="0.00", **parts)
     status, said = suit.approve()
     check("who has paid everything is not sued", status == 1 and "“0.00元”" in said
-          and "放弃起诉" in said, said)
+          and "放弃起诉" in said and suit.show()["state"] == "dropped", said)
 
 
 def check_harmless_record(check, suit):
@@ -415,6 +438,7 @@ def main():
         check_repayment(desk, check, paying)
         check_held(desk, check, waiting)
         check_site(desk, check, on_site)
+        check_robot(desk, check, on_site)
         check_settled(check, paid)
         check_harmless_record(check, untouched)
         desk.court.close()

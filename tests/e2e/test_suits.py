@@ -32,11 +32,14 @@ class Desk:
         self.chain = chain
         self.config = chain.chain / "bank/config.yaml"
 
+    def write_loans(self, folder, now):
+        subprocess.run([ROOT / "tools/demo/make_overdue.py", "--now", str(now), folder], check=True,
+                       capture_output=True)
+
     def set_up(self, now=None):
         """Accounts, the branches' settings, loans in default."""
         overdue = self.chain.folder / "overdue"
-        subprocess.run([ROOT / "tools/demo/make_overdue.py", "--now",
-                        str(now or int(time.time())), overdue], check=True, capture_output=True)
+        self.write_loans(overdue, now or int(time.time()))
         with open(self.config, "a", encoding="utf-8") as config:
             config.write(f"suits: {overdue}/suit-facts.json\n")
         self.chain.start_all()

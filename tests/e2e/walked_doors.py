@@ -37,6 +37,7 @@ SAID: dict[str, Any] = {
     "POST /api/filings/file": {"references": ["$suit"]},
     "POST /api/filings/site": {"references": ["$suit"]},
     "POST /api/filings/withdraw": "?reference=$suit",
+    "POST /api/filings/amend": "?reference=$suit",
     "POST /api/filings/done": {"filing": "$suit", "task": "none"},
     "POST /api/restored/take": {"reference": "none", "contract_no": "$contract"},
     "POST /api/recognitions/check": {"id": "$scan"},

@@ -24,6 +24,22 @@ static int64_t add_overdue(struct bank_fixture *f, const struct robot_office *of
     return o.matter_id;
 }
 
+/* Robots go by themselves only where somebody was reminded. */
+static void add_notices(struct bank_fixture *f)
+{
+    fixture_close(f);
+    fixture_write(f, "kinds/loan.notice.yaml",
+                  "kind: loan.notice\nlabel: 通知\nlegal_ground: 合同\nlate_after: 3600\n"
+                  "basis: contract\nconsent: none\nretention_days: 3650\nfields:\n"
+                  "  - {name: contract_no, label: 合同编号, type: text, max: 40, class: C2, "
+                  "mask: last6, required: true}\n");
+    fixture_write(f, "mappings/notice.yaml",
+                  "kind: loan.notice\nfile: notice\nsource: test\ncharset: utf-8\n"
+                  "event_number: event\nmatter: contract_no\ncolumns:\n  contract: contract_no\n");
+    fixture_open(f);
+    fixture_write(f, "batch/notice_1.txt", "event|contract\nN1|L1\nN2|L2\nN3|L3\n");
+}
+
 static int64_t round_of(struct bank_fixture *f, int64_t matter_id)
 {
     DEFER(robot_collection_fini) struct robot_collection c = {0};
@@ -48,6 +64,7 @@ static void what_comes_into_default_is_collected_once(void **state)
     struct fixture_result                      r;
     (void)state;
     fixture_init(&f);
+    add_notices(&f);
     fixture_write(
         &f, "batch/contract_1.txt",
         "event|contract|name|amount|file\nE1|L1|甲|1.00|\nE2|L2|乙|1.00|\nE3|L3|丙|1.00|\n");

@@ -165,10 +165,23 @@ static void the_next_date_is_the_banks(void **state)
     assert_int_equal(c.n[13][DEADLINE_FEE], 2);
 }
 
+static void a_change_is_the_drafter_s_until_its_last_day(void **state)
+{
+    (void)state;
+    const struct day_case cases[] = {
+        SUIT("A", APPROVED, TOLD(CHANGED), .change_due = day_of(0), .is_own = true),
+        SUIT("B", APPROVED, TOLD(CHANGED), .change_due = day_of(-1)),
+        SUIT("C", APPROVED, TOLD(CHANGED), .change_due = day_of(2), .has_reason = true)};
+    check_day(cases, COUNT_OF(cases), DAY_OFFICER, "due changed 1 2026-12-21 1000.00 A\n");
+    check_day(cases, COUNT_OF(cases), DAY_REVIEWER,
+              "due changed 1 2026-12-20 1000.00 B\nweek confirm 1 2026-12-23 1000.00 C\n");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(what_follows_decides_the_order),
+        cmocka_unit_test(a_change_is_the_drafter_s_until_its_last_day),
         cmocka_unit_test(each_sees_what_he_can_do),
         cmocka_unit_test(nothing_waits),
         cmocka_unit_test(the_court_says_how_far_a_case_is),

@@ -226,6 +226,19 @@ static void it_is_noted_before_it_is_done(void **state)
           "8 读取 [\"号\"]\n14 点击 \"新建\"\n5 只做一次 \"提交\"\n16 读取 [\"号\"]\n（做完）\n");
 }
 
+static void what_was_not_admitted_was_not_begun(void **state)
+{
+    (void)state;
+    DEFER(end) struct play               p = begin(once, "{}", NULL);
+    DEFER(flow_act_fini) struct flow_act act = {.verb = VERB_ONCE, .argument = json_string("提交")};
+    assert_ok(go_on(&p, "[{},null]"));
+    DEFER(json_unref) json_t *before = flow_run_saved(p.run);
+    assert_int_equal(json_object_size(json_object_get(before, "begun")), 1);
+    flow_run_take_back(p.run, &act);
+    DEFER(json_unref) json_t *after = flow_run_saved(p.run);
+    assert_int_equal(json_object_size(json_object_get(after, "begun")), 0);
+}
+
 /* The site may show late what an earlier run has begun: six looks, ten seconds apart. */
 static void what_was_begun_is_looked_for_with_patience(void **state)
 {
@@ -376,6 +389,7 @@ int main(void)
         cmocka_unit_test(a_run_that_goes_on_has_its_own_parameters),
         cmocka_unit_test(what_is_done_already_is_not_done_again),
         cmocka_unit_test(it_is_noted_before_it_is_done),
+        cmocka_unit_test(what_was_not_admitted_was_not_begun),
         cmocka_unit_test(what_was_begun_is_looked_for_with_patience),
         cmocka_unit_test(what_came_to_nothing_is_not_begun_any_more),
         cmocka_unit_test(what_left_no_proof_is_no_success),

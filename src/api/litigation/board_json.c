@@ -7,6 +7,7 @@
 #include "app/docket_words.h"
 #include "app/litigation/board/board_value.h"
 #include "app/litigation/board/case_row.h"
+#include "app/litigation/filing/change_task.h"
 #include "app/litigation/filing/filing_store.h"
 #include "app/litigation/filing/party_stage.h"
 #include "app/loan/loan_reach.h"
@@ -70,6 +71,7 @@ static json_t *place_json(const json_t *rules, const char *pointer)
 
 struct case_detail {
     const struct litigation *l;
+    const struct account    *who;
     const json_t            *rules;
     const char              *filing; /* the one that is looked at */
     const char              *kind;   /* what it is, unless the suit itself; "" */
@@ -117,7 +119,12 @@ static enum gz_err add_task(void *ctx, const struct filing_todo *t)
                              filing_task_name(t->task), "words", words_of(t, detail), "told_on",
                              board_date_json(board_day(t->told_ms / 1000)), "can_finish",
                              !filing_task_is_passing(t->task) || is_fee_on_site(d->l->db, t));
-    return json_array_append_new(d->tasks, task) == 0 ? GZ_OK : GZ_MEMORY;
+    if (json_array_append_new(d->tasks, task) != 0) return GZ_MEMORY;
+    if (t->task != FILING_TASK_CHANGED) return GZ_OK;
+    const struct change_task change = change_task_of(t);
+    json_object_set_new(task, "can_confirm",
+                        json_boolean(change_task_may_confirm(&change, d->who)));
+    return change_task_set(&change, task);
 }
 
 static enum gz_err put_paper(struct case_detail *d, size_t number, const char *name,
@@ -205,10 +212,10 @@ static bool takes_kind(const json_t *rules, const char *kind)
     return false;
 }
 
-static bool can_withdraw(const json_t *rules, const struct suit_standing *s)
+static bool can_ask(const json_t *rules, const struct suit_standing *s, const char *kind)
 {
-    return takes_kind(rules, "withdrawal") && s->is_filed && s->status != NULL &&
-           !s->is_withdrawing && s->stage < CASE_CONCLUDED && s->stage != CASE_STOPPED;
+    return takes_kind(rules, kind) && s->is_filed && s->status != NULL && !s->is_withdrawing &&
+           s->stage < CASE_CONCLUDED && s->stage != CASE_STOPPED;
 }
 
 /* Each act is one that the server would take now from this person. */
@@ -225,8 +232,11 @@ static json_t *acts_json(const json_t *rules, const struct board_case *c, const 
     if (may_file && can_file && !is_lost)
         json_array_append_new(
             acts, json_string(s->stage == CASE_SUPPLEMENT && s->is_filed ? "supplement" : "file"));
-    if (account_may(who, ACT_SUIT_WITHDRAW) && can_withdraw(rules, s))
+    if (account_may(who, ACT_SUIT_WITHDRAW) && can_ask(rules, s, "withdrawal"))
         json_array_append_new(acts, json_string("withdraw"));
+    if (account_may(who, ACT_SUIT_WITHDRAW) && can_ask(rules, s, "amendment") &&
+        (s->told & 1u << FILING_TASK_CHANGED) != 0)
+        json_array_append_new(acts, json_string("amend"));
     return acts;
 }
 
@@ -248,6 +258,8 @@ static const char *guide_of(const struct board_case *c, const struct account *wh
         if (c->suit->state == SUIT_DRAFTED) return "改好的材料在等另一人复核，复核以后再交回。";
         return "打开事项，把材料改好，另一人复核以后回到这里交回。";
     }
+    if ((s->told & 1u << FILING_TASK_CHANGED) != 0)
+        return may_file ? "申请书签章以后，由复核人交给法院。" : "";
     if (s->stage == CASE_UNKNOWN) return "正在向法院查询，不会重复提交。有了结果会显示在这里。";
     if (s->stage == CASE_SENDING) return "正在送往法院，收件以后会有回执。";
     if (s->stage == CASE_REVIEW) return "等法院决定，现在不用做什么。";
@@ -264,7 +276,8 @@ static enum gz_err detail_json(const struct litigation *l, const struct account 
     DEFER(json_unref) json_t *defects = json_array();
     DEFER(json_unref) json_t *tasks = json_array();
     DEFER(json_unref) json_t *papers = json_array();
-    struct case_detail        d = {.l = l, .defects = defects, .tasks = tasks, .papers = papers};
+    struct case_detail        d = {
+               .l = l, .who = who, .defects = defects, .tasks = tasks, .papers = papers};
     const json_t             *status = c->standing.status;
     json_t                   *fee = json_object_get(status, "fee");
     TRY(case_rules_read(l->db, &rules));

@@ -164,12 +164,11 @@ static enum gz_err post_done(void *ctx, struct page_call *call, json_t **answer)
 {
     struct suits_page                        *p = ctx;
     DEFER(litigation_give) struct litigation *l = NULL;
-    DEFER(buf_fini) struct buf                why = {0};
     TRY(litigation_take(p->site->pool, &l, &call->why));
     const struct board_view v = {l, p->board, &call->who, &call->permit};
     TRY(board_admit_filing(&v, request_text(call->body, "filing"), &call->why));
-    const enum gz_err e = filing_finish_task(l->db, request_text(call->body, "filing"),
-                                             request_text(call->body, "task"), &why);
+    const enum gz_err e = filing_finish_task(l->db, &call->who, request_text(call->body, "filing"),
+                                             call->body, &call->why);
     if (e == GZ_MISSING) (void)buf_add_str(&call->why, "这件事已经办完了：请刷新页面");
     TRY(e);
     return board_case_json(&v, request_text(call->body, "reference"), answer, &call->why);
@@ -185,10 +184,11 @@ const struct page_route board_routes[] = {
 };
 const size_t board_routes_n = COUNT_OF(board_routes);
 
-/* --- withdrawing ------------------------------------------------------------------------------ */
+/* --- withdrawing and amending ----------------------------------------------------------------- */
 
 /* A signed request while it comes. */
-struct withdrawal {
+struct signed_request {
+    enum suit_request  what;
     struct suits_page *page;
     struct account     who;
     struct permit      permit;
@@ -202,10 +202,10 @@ static enum gz_err open_withdrawal(void *ctx, struct page_call *call, void **sta
     const char        *reference = http_query(call->request, "reference");
     TRY(check_court(p->site, &call->why));
     if (reference == NULL || strlen(reference) > SUIT_REFERENCE_MAX) {
-        (void)buf_add_str(&call->why, "没有写明撤回哪一件：请从列表里重新打开");
+        (void)buf_add_str(&call->why, "没有写明是哪一件：请从列表里重新打开");
         return GZ_MALFORMED;
     }
-    struct withdrawal *w = calloc(1, sizeof *w);
+    struct signed_request *w = calloc(1, sizeof *w);
     if (w == NULL) return GZ_MEMORY;
     *state = w;
     w->page = p;
@@ -215,33 +215,41 @@ static enum gz_err open_withdrawal(void *ctx, struct page_call *call, void **sta
     return GZ_OK;
 }
 
-static enum gz_err take_withdrawal(void *state, struct bytes piece, struct buf *why)
+static enum gz_err open_amendment(void *ctx, struct page_call *call, void **state)
 {
-    struct withdrawal *w = state;
+    TRY(open_withdrawal(ctx, call, state));
+    ((struct signed_request *)*state)->what = SUIT_AMENDMENT;
+    return GZ_OK;
+}
+
+static enum gz_err take_request(void *state, struct bytes piece, struct buf *why)
+{
+    struct signed_request *w = state;
     (void)why;
     return buf_add(&w->request, piece);
 }
 
-static enum gz_err end_withdrawal(void *state, json_t **answer, struct buf *why)
+static enum gz_err end_request(void *state, json_t **answer, struct buf *why)
 {
-    struct withdrawal                        *w = state;
+    struct signed_request                    *w = state;
     DEFER(litigation_give) struct litigation *l = NULL;
     const struct bytes                        request = buf_bytes(&w->request);
     if (!bytes_starts(request, BYTES_LIT("%PDF-"))) {
-        (void)buf_add_str(why, "这不是 PDF：请选签章后的撤诉申请书，扫描件存成 PDF");
+        (void)buf_add_str(why, "这不是 PDF：请选签章后的申请书，扫描件存成 PDF");
         return GZ_MALFORMED;
     }
     TRY(litigation_take(w->page->site->pool, &l, why));
     const struct board_view v = {l, w->page->board, &w->who, &w->permit};
     TRY(board_admit(&v, bytes_str(w->reference), why));
-    TRY(suit_withdraw(l, &w->who, bytes_str(w->reference), request, why));
+    TRY(suit_ask_court(l, &w->who, bytes_str(w->reference),
+                       (struct suit_paper_request){w->what, request}, why));
     w->page->site->filed(w->page->site->ctx);
     return board_case_json(&v, bytes_str(w->reference), answer, why);
 }
 
-static void close_withdrawal(void *state)
+static void close_request(void *state)
 {
-    struct withdrawal *w = state;
+    struct signed_request *w = state;
     buf_fini(&w->request);
     free(w);
 }
@@ -250,6 +258,13 @@ const struct page_upload withdrawal_upload = {.path = "/api/filings/withdraw",
                                               .body_max = WITHDRAWAL_PAPER_MAX,
                                               .too_large = WITHDRAWAL_PAPER_TOO_LARGE,
                                               .open = open_withdrawal,
-                                              .take = take_withdrawal,
-                                              .end = end_withdrawal,
-                                              .close = close_withdrawal};
+                                              .take = take_request,
+                                              .end = end_request,
+                                              .close = close_request};
+const struct page_upload amendment_upload = {.path = "/api/filings/amend",
+                                             .body_max = WITHDRAWAL_PAPER_MAX,
+                                             .too_large = WITHDRAWAL_PAPER_TOO_LARGE,
+                                             .open = open_amendment,
+                                             .take = take_request,
+                                             .end = end_request,
+                                             .close = close_request};

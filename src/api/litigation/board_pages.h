@@ -10,4 +10,4 @@ enum { BOARD_TOGETHER_MAX = 1000 /* suits handed in by one call */ };
 extern const struct page_route  board_routes[];
 extern const size_t             board_routes_n;
 /* The signed request to withdraw the suit `reference` of the query. */
-extern const struct page_upload withdrawal_upload;
+extern const struct page_upload withdrawal_upload, amendment_upload;

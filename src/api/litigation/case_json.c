@@ -4,19 +4,16 @@
 #include <string.h>
 
 #include "api/litigation/filing_json.h"
+#include "app/litigation/board/look_at_loans.h"
 #include "app/litigation/board/suit_overview.h"
 #include "app/litigation/filing/draft_group.h"
 #include "app/litigation/suit/judge_suit.h"
 #include "app/litigation/suit/suit_changes.h"
 #include "app/litigation/suit/suit_papers.h"
 #include "app/litigation/suit/suit_text.h"
-#include "base/beijing.h"
 #include "core/base64.h"
-#include "host/host.h"
 #include "host/json_ref.h"
 #include "store/evidence/matter.h"
-
-enum { LOANS_MAX = 10000 };
 
 /* --- one suit --------------------------------------------------------------------------------- */
 
@@ -113,7 +110,7 @@ enum gz_err case_show_json(const struct litigation *l, struct bytes reference, b
 
 struct listing {
     const struct litigation *l;
-    json_t                  *suits;
+    json_t                  *rows;
 };
 
 static enum gz_err add_suit(void *ctx, const struct suit *s)
@@ -124,65 +121,36 @@ static enum gz_err add_suit(void *ctx, const struct suit *s)
     enum gz_err               e = open_suit_json(x->l, s, &suit);
     if (e == GZ_OK) suit_set_summary(row, suit);
     if (e == GZ_OK) e = set_changes(x->l, s, row);
-    json_array_append_new(x->suits, row);
+    json_array_append_new(x->rows, row);
     return e == GZ_ERASED || e == GZ_CORRUPT ? GZ_OK : e;
 }
 
-/* Loans of which a notice was recorded, and no suit is there yet. */
-struct overdue {
-    size_t  n;
-    int64_t matters[LOANS_MAX];
-};
-
-static enum gz_err add_overdue(void *ctx, int64_t matter_id)
+static enum gz_err add_loan(void *ctx, const struct overview *o)
 {
-    struct overdue *o = ctx;
-    if (o->n < LOANS_MAX) o->matters[o->n++] = matter_id;
-    return GZ_OK;
+    static const char *const members[] = {"contract_no", "borrower", "total", "court"};
+    const struct listing    *x = ctx;
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(x->l->bank->gate);
+    json_t                                *opened = NULL, *more = NULL;
+    const enum gz_err e = overview_open(x->l->bank, x->l->db, o, &opened, &more);
+    if (e != GZ_OK) return e == GZ_ERASED || e == GZ_CORRUPT ? GZ_OK : e;
+    DEFER(json_unref) json_t *brief = opened, *detail = more;
+    json_t                   *findings = json_object_get(detail, "findings");
+    json_int_t                stops = 0;
+    for (size_t i = 0; i < json_array_size(findings); i++)
+        stops += finding_level_of(json_array_get(findings, i)) == FINDING_STOP;
+    json_t *row = json_pack("{s:I}", "stops", stops);
+    for (size_t i = 0; i < COUNT_OF(members); i++)
+        json_object_set(row, members[i], json_object_get(brief, members[i]));
+    json_object_set(row, "findings", findings);
+    return json_array_append_new(x->rows, row) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-static enum gz_err add_loan(const struct litigation *l, int64_t matter_id, struct time now,
-                            json_t *loans)
+enum gz_err case_list_json(const struct litigation *l, json_t **out)
 {
-    DEFER(screened_loan_fini) struct screened_loan s = {0};
-    DEFER(buf_fini) struct buf                     why = {0};
-    struct matter                                  m;
-    TRY(matter_get_id(l->db, matter_id, &m));
-    const enum gz_err e =
-        loan_screen(l, false, bytes_str(m.handle), NULL, date_in_beijing(now), &s, &why);
-    if (e == GZ_ERASED || e == GZ_MISSING || e == GZ_CORRUPT || e == GZ_LIMIT) return GZ_OK;
-    TRY(e);
-    if (!screened_loan_is_in_default(&s)) return GZ_OK; /* it was paid after all */
-    if (s.suit != NULL) TRY(suit_judge(s.suit, true, &s.findings));
-    json_t *row = json_pack("{s:I}", "stops", (json_int_t)s.findings.stops);
-    suit_set_summary(row, s.suit);
-    screened_loan_name(&s, row);
-    json_object_set(row, "findings", s.findings.list);
-    return json_array_append_new(loans, row) == 0 ? GZ_OK : GZ_MEMORY;
-}
-
-static enum gz_err overdue_loans(const struct litigation *l, struct overdue **out)
-{
-    struct overdue *o = calloc(1, sizeof *o);
-    if (o == NULL) return GZ_MEMORY;
-    const enum gz_err e = suit_list_candidates(l->db, add_overdue, o);
-    if (e == GZ_OK) *out = o;
-    else free(o);
-    return e;
-}
-
-enum gz_err case_list_json(const struct litigation *l, struct time now, json_t **out)
-{
-    struct overdue           *o = NULL;
     DEFER(json_unref) json_t *suits = json_array();
     DEFER(json_unref) json_t *loans = json_array();
-    struct listing            x = {l, suits};
-    TRY(suit_list(l->db, add_suit, &x));
-    TRY(overdue_loans(l, &o));
-    enum gz_err e = GZ_OK;
-    for (size_t i = 0; e == GZ_OK && i < o->n; i++) e = add_loan(l, o->matters[i], now, loans);
-    free(o);
-    TRY(e);
+    TRY(loans_in_default_each(l, add_loan, &(struct listing){l, loans}));
+    TRY(suit_list(l->db, add_suit, &(struct listing){l, suits}));
     json_t *found = NULL;
     TRY(found_filings_json(l->db, &found));
     *out = json_pack("{s:O, s:O, s:o}", "suits", suits, "loans", loans, "found", found);
@@ -248,17 +216,21 @@ static enum gz_err begin_draft(struct drafting *x, struct bytes loan, struct buf
     return ++x->n == DRAFT_GROUP ? end_drafts(x, why) : GZ_OK;
 }
 
+static enum gz_err note_overdue(void *ids, const struct overview *o)
+{
+    return json_array_append_new(ids, json_integer(o->matter_id)) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
 static enum gz_err draft_all(struct drafting *x, struct buf *why)
 {
-    struct overdue *o = NULL;
-    enum gz_err     e = overdue_loans(x->l, &o);
-    for (size_t i = 0; e == GZ_OK && i < o->n; i++) {
+    DEFER(json_unref) json_t *ids = json_array();
+    TRY(loans_in_default_each(x->l, note_overdue, ids));
+    for (size_t i = 0; i < json_array_size(ids); i++) {
         struct matter m;
-        e = matter_get_id(x->l->db, o->matters[i], &m);
-        if (e == GZ_OK) e = begin_draft(x, bytes_str(m.handle), why);
+        TRY(matter_get_id(x->l->db, json_integer_value(json_array_get(ids, i)), &m));
+        TRY(begin_draft(x, bytes_str(m.handle), why));
     }
-    free(o);
-    return e;
+    return GZ_OK;
 }
 
 static enum gz_err draft_chosen(struct drafting *x, const json_t *loans, struct buf *why)

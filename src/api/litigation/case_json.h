@@ -7,7 +7,7 @@
 /* Who is sued, on which contract, for how much: {"contract_no","borrower","total","court"}.
  * GZ_ERASED: the loan was destroyed by order. */
 enum gz_err case_brief_json(const struct litigation *l, const struct suit *s, json_t **out);
-enum gz_err case_list_json(const struct litigation *l, struct time now, json_t **out);
+enum gz_err case_list_json(const struct litigation *l, json_t **out);
 enum gz_err case_show_json(const struct litigation *l, struct bytes reference, bool with_papers,
                            json_t **out, struct buf *why);
 /* As POST /control/cases; or "loans", a list of matters' handles, each of which is told of. */

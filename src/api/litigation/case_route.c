@@ -26,7 +26,7 @@ static enum gz_err act_list(const struct case_call *c, const struct account *who
                             const json_t *request, json_t **answer, struct buf *why)
 {
     (void)who, (void)request, (void)why;
-    return case_list_json(c->l, clock_now(), answer);
+    return case_list_json(c->l, answer);
 }
 
 static enum gz_err act_show(const struct case_call *c, const struct account *who,
@@ -90,8 +90,8 @@ static enum gz_err act_file(const struct case_call *c, const struct account *who
     return answers == NULL || json_object_set(*answer, "answers", answers) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-static enum gz_err act_withdraw(const struct case_call *c, const struct account *who,
-                                const json_t *request, json_t **answer, struct buf *why)
+static enum gz_err act_request(const struct case_call *c, const struct account *who,
+                               const json_t *request, json_t **answer, struct buf *why)
 {
     DEFER(buf_fini) struct buf pdf = {0};
     const struct bytes         text = request_text(request, "request");
@@ -103,7 +103,10 @@ static enum gz_err act_withdraw(const struct case_call *c, const struct account 
         (void)buf_add_str(why, WITHDRAWAL_PAPER_TOO_LARGE);
         return GZ_LIMIT;
     }
-    TRY(suit_withdraw(c->l, who, request_text(request, "reference"), buf_bytes(&pdf), why));
+    const bool amends = bytes_eq(request_text(request, "act"), BYTES_LIT("amend"));
+    const struct suit_paper_request r = {amends ? SUIT_AMENDMENT : SUIT_WITHDRAWAL,
+                                         buf_bytes(&pdf)};
+    TRY(suit_ask_court(c->l, who, request_text(request, "reference"), r, why));
     c->site->filed(c->site->ctx);
     return act_status(c, who, request, answer, why);
 }
@@ -113,9 +116,12 @@ static enum gz_err act_done(const struct case_call *c, const struct account *who
 {
     const struct bytes reference = request_text(request, "reference");
     const struct bytes task = request_text(request, "task");
-    TRY(found_state_is_open(found_state_named(task))
-            ? found_filing_settle(c->l->db, who, reference, why)
-            : filing_finish_task(c->l->db, reference, task, why));
+    const enum gz_err  e = found_state_is_open(found_state_named(task))
+                               ? found_filing_settle(c->l->db, who, reference, why)
+                               : filing_finish_task(c->l->db, who, reference, request, why);
+    if (e == GZ_MISSING && why->n == 0)
+        (void)buf_add_str(why, "没有这项待办：见 guzheng case status");
+    TRY(e);
     return filings_json(c->l->db, (struct bytes){0}, answer, why);
 }
 
@@ -143,14 +149,15 @@ static const struct {
             {"POST /control/cases:check", act_check, true},
             {"POST /control/cases:file", act_file, true},
             {"POST /control/cases:status", act_status, false},
-            {"POST /control/cases:withdraw", act_withdraw, true},
+            {"POST /control/cases:withdraw", act_request, true},
+            {"POST /control/cases:amend", act_request, true},
             {"POST /control/cases:done", act_done, false},
             {"POST /control/cases:take", act_take, true}};
 
 static enum gz_err refuse_unknown(struct buf *why)
 {
     (void)buf_add_str(why, "act: list, show, draft, approve, return, drop, check, file, status, "
-                           "withdraw, done or take");
+                           "withdraw, amend, done or take");
     return GZ_MALFORMED;
 }
 

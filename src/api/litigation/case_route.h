@@ -12,8 +12,8 @@
  * {"reference"}, or nothing → {"suits":[{"reference","filings":[…]}]}, filing_json.h; of all also
  * "found":[{"reference","task","words","found_ms","status"}]: filings that only the court knows
  *              with "papers": true also what the courts have issued, as show
- *     withdraw {"reference","request": PDF in Base64} → as status
- *     done     {"reference": of the filing, "task"} → as status
+ *     withdraw, amend {"reference","request": PDF in Base64} → as status
+ *     done     {"reference": of the filing, "task", "reason"} → as status
  *     take     {"reference","contract_no"}: a filing that only the court knows belongs to this loan
  *              → as status */
 #pragma once

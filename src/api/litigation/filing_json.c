@@ -6,6 +6,7 @@
 #include "app/litigation/filing/site_news.h"
 #include "core/base64.h"
 #include "host/host.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/court_state.h"
 #include "store/litigation/filing.h"
@@ -29,7 +30,10 @@ static enum gz_err add_task(void *ctx, const struct filing_todo *t)
     json_t *task = json_pack("{s:s, s:s, s:I, s:o}", "task", filing_task_name(t->task), "words",
                              filing_task_sentence(t->task), "told_ms", (json_int_t)t->told_ms,
                              "detail", json_of_text(t->detail));
-    return json_array_append_new(ctx, task) == 0 ? GZ_OK : GZ_MEMORY;
+    if (json_array_append_new(ctx, task) != 0) return GZ_MEMORY;
+    if (t->task != FILING_TASK_CHANGED) return GZ_OK;
+    const struct change_task change = change_task_of(t);
+    return change_task_set(&change, task);
 }
 
 static enum gz_err add_filing(void *ctx, const struct filing *f)
@@ -201,12 +205,18 @@ static enum gz_err remove_task(struct db *db, struct bytes reference, struct byt
     return e != GZ_MISSING ? e : filing_todo_done(db, f.id, named);
 }
 
-enum gz_err filing_finish_task(struct db *db, struct bytes reference, struct bytes task,
-                               struct buf *why)
+static enum gz_err finish_task(struct db *db, struct bytes reference, struct bytes task)
 {
     DB_BEGIN(db);
-    const enum gz_err e = remove_task(db, reference, task);
-    if (e == GZ_MISSING) (void)buf_add_str(why, "没有这项待办：见 guzheng case status");
-    TRY(e);
+    TRY(remove_task(db, reference, task));
     return db_commit(db);
+}
+
+enum gz_err filing_finish_task(struct db *db, const struct account *by, struct bytes reference,
+                               const json_t *request, struct buf *why)
+{
+    const struct bytes task = json_member_bytes(request, "task");
+    return filing_task_named(task) == FILING_TASK_CHANGED
+               ? changed_filing_go_on(db, by, reference, json_member_bytes(request, "reason"), why)
+               : finish_task(db, reference, task);
 }

@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "app/litigation/litigation.h"
+#include "store/people/account.h"
 #include "store/db/db.h"
 
 /* Of one suit, or of all that were filed where reference is empty; then also "found", as below. New
@@ -17,8 +18,9 @@ enum gz_err found_filings_json(struct db *db, json_t **out);
 /* Adds "papers":[{"name","pdf": Base64}]: what the courts have issued on the answer's filings, and
  * their receipts. */
 enum gz_err filings_add_papers(const struct bank *bank, struct db *db, json_t *answer);
-/* A person has done what a task asked for. GZ_MISSING: it is not there. */
-enum gz_err filing_finish_task(struct db *db, struct bytes reference, struct bytes task,
-                               struct buf *why);
+/* request: {"task","reason"}; the reason is for "changed" (changed_filing_go_on). GZ_MISSING: the
+ * filing has no such task; of other errors *why says what to do. */
+enum gz_err filing_finish_task(struct db *db, const struct account *by, struct bytes reference,
+                               const json_t *request, struct buf *why);
 /* To an answer of filings_json: what each task `changed` is about (suit_changes_set). */
 enum gz_err filings_add_changes(const struct litigation *l, json_t *answer);

@@ -10,6 +10,7 @@
 #include "app/litigation/brought/collected_facts.h"
 #include "app/litigation/brought/loan_collected.h"
 #include "app/litigation/filing/asked_supplement.h"
+#include "app/litigation/filing/changed_filing.h"
 #include "app/litigation/filing/review_suit.h"
 #include "app/litigation/suit/corrected_suit.h"
 #include "app/litigation/suit/judge_suit.h"
@@ -143,13 +144,16 @@ struct act_listing {
 
 static const char *words_of_act(struct bytes action)
 {
-    static const char *const words[][2] = {{"suit_drafted", "起草"},
-                                           {"suit_approved", "复核通过"},
-                                           {"suit_returned", "退回起草人"},
-                                           {"suit_dropped", "放弃起诉"},
-                                           {"suit_filed", "提交法院"},
-                                           {"suit_filed_again", "照原样再次提交法院"},
-                                           {"suit_taken_over", "由法院的清单接管"}};
+    static const char *const words[][2] = {
+        {"suit_drafted", "起草"},
+        {"suit_approved", "复核通过"},
+        {"suit_returned", "退回起草人"},
+        {"suit_dropped", "放弃起诉"},
+        {"suit_filed", "提交法院"},
+        {"suit_filed_again", "照原样再次提交法院"},
+        {"suit_taken_over", "由法院的清单接管"},
+        {"suit_change_reasoned", "记录有变，说明照原样继续的理由"},
+        {"suit_change_confirmed", "确认照原样继续"}};
     for (size_t i = 0; i < COUNT_OF(words); i++)
         if (bytes_eq(action, bytes_str(words[i][0]))) return words[i][1];
     return NULL;
@@ -277,6 +281,19 @@ static enum gz_err set_acts(const struct litigation *l, const struct account *wh
     return GZ_OK;
 }
 
+/* The page may be quicker than the thread that tells. */
+static enum gz_err set_change_task(const struct litigation *l, const struct suit_view *v,
+                                   json_t *page)
+{
+    struct change_task t;
+    if (!is_outdated(v)) return GZ_OK;
+    TRY(changed_filing_tell(l, &v->s));
+    TRY(changed_filing_task(l->db, &v->s, &t));
+    if (t.from == 0) return GZ_OK;
+    json_object_set_new(page, "change_task", json_object());
+    return change_task_set(&t, json_object_get(page, "change_task"));
+}
+
 enum gz_err suit_view_json(const struct litigation *l, const struct account *who,
                            const struct suit_view *v, json_t **out)
 {
@@ -289,6 +306,7 @@ enum gz_err suit_view_json(const struct litigation *l, const struct account *who
     json_object_set_new(page, "evidence", evidence);
     TRY(suit_balances(&v->facts, suit, &balances));
     json_object_set_new(page, "balances", balances);
+    TRY(set_change_task(l, v, page));
     if (v->s.id != 0) TRY(suit_set_filed(l->db, v->s.id, page));
     TRY(set_sums(v, page));
     if (suit != NULL && claim_daily(suit, &daily) == GZ_OK)

@@ -24,6 +24,7 @@ struct today {
     size_t                stages[CASE_STAGES_N];
     size_t                news[CASE_NEWS_N], approved, handed_in;
     struct record_figures records;
+    size_t                unseen; /* loans that are still to be looked at */
 };
 static void today_fini(struct today *t)
 {
@@ -184,6 +185,9 @@ static json_t *jobs_json(const struct today *t)
         add_job(jobs, "固定业务记录",
                 json_sprintf("其余 %llu 条等法院共签", (unsigned long long)waiting), all - waiting,
                 all);
+    if (t->unseen > 0)
+        add_job(jobs, "筛查贷款", json_sprintf("还有 %zu 笔，逾期贷款的清单还不全", t->unseen), 0,
+                0);
     if (sending > 0)
         add_job(jobs, "向法院提交", json_sprintf("%zu 件在路上，法院收件以后会有回执", sending), 0,
                 0);
@@ -259,7 +263,8 @@ enum gz_err today_json(struct suits_page *p, struct db *db, const struct page_ca
     DEFER(today_fini)
     struct today t = {.account = call->who.id,
                       .person = reviews ? DAY_REVIEWER : DAY_OFFICER,
-                      .day = date_in_beijing(call->now)};
+                      .day = date_in_beijing(call->now),
+                      .unseen = suit_board_left(p->board)};
     t.since_s = beijing_midnight(t.day).s - DAY_S;
     calendar_init(&t.calendar, t.day);
     TRY(suit_board_each(p->board, &call->permit, &(struct board_look){0}, add_case, &t));

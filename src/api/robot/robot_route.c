@@ -254,8 +254,10 @@ static enum gz_err run_act(struct robot_site *site, const struct route *route, c
     TRY(request_admit(db, route, r, &who, why));
     for (size_t i = 0; i < COUNT_OF(acts); i++) {
         if (!route_is(route, acts[i].route)) continue;
-        return acts[i].own != NULL ? acts[i].own(&office, r, answer, why)
-                                   : acts[i].staff(&office, &who, r, answer, why);
+        TRY(acts[i].own != NULL ? acts[i].own(&office, r, answer, why)
+                                : acts[i].staff(&office, &who, r, answer, why));
+        const bool submits = acts[i].own == act_beat && json_is_true(json_object_get(r, "submits"));
+        return submits ? site_door_admit(&site->door, db, number_of(r, "task"), *answer) : GZ_OK;
     }
     return GZ_MISSING;
 }

@@ -3,7 +3,8 @@
  *   POST /control/robots {"act", …}
  * of robots, which say their name ("robot") and mostly a task:
  *     lease  {"browser","version"} → {"task":{"id","flow","parameters","saved"},"account","papers"}
- *     beat   {"task","steps"} → {"goes_on"}
+ *     beat   {"task","steps"} → {"goes_on"}; with "submits": true, right before what must not be
+ *            done twice, also "refusal" where it may not be done
  *     save   {"task","saved"} → {}
  *     file   {"task","kind": "picture" | "download","name","content": Base64} → {"number"}
  *     ask    {"task","text","picture": Base64} → {"question"}

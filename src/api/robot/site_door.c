@@ -1,6 +1,7 @@
 #include "api/robot/site_door.h"
 
 #include "api/person_request.h"
+#include "app/litigation/filing/changed_filing.h"
 #include "app/litigation/filing/file_suit.h"
 #include "app/loan/loan_reach.h"
 #include "app/robot/robot_accounts.h"
@@ -8,6 +9,7 @@
 #include "host/error_text.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "store/litigation/site_filing.h"
 #include "store/litigation/suit.h"
 
 /* The flows that know courts' sites. */
@@ -88,6 +90,20 @@ enum gz_err site_door_file(const struct site_door *d, const struct route *route,
                  &has_interface, why));
     *answer = json_pack("{s:s}", "way", has_interface ? "interface" : "site");
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+enum gz_err site_door_admit(const struct site_door *d, struct db *db, int64_t task, json_t *answer)
+{
+    DEFER(litigation_give) struct litigation *l = NULL;
+    DEFER(buf_fini) struct buf                why = {0};
+    struct site_filing                        s;
+    enum gz_err                               e = site_filing_of_task(db, task, &s);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    TRY(litigation_take(d->suits, &l, &why));
+    e = changed_filing_check_sending(l, s.filing_id, &why);
+    if (e != GZ_CONFLICT) return e;
+    json_t *refusal = json_stringn((const char *)why.p, why.n);
+    return json_object_set_new(answer, "refusal", refusal) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 /* --- pages ------------------------------------------------------------------------------------ */

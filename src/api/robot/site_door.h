@@ -19,6 +19,10 @@ struct site_door {
 enum gz_err site_door_file(const struct site_door *d, const struct route *route,
                            const json_t *request, json_t **answer, struct buf *why);
 
+/* A robot is about to press the button in this task. Where its papers are out of date, sets
+ * "refusal" of answer: a sentence. */
+enum gz_err site_door_admit(const struct site_door *d, struct db *db, int64_t task, json_t *answer);
+
 /* POST filings/site {"references","batch"} → {"filed":[…],"refused":[{"reference","why"}]}; ctx =
  * struct site_door *. */
 extern const struct page_route site_door_routes[];

@@ -29,8 +29,8 @@ static const char usage[] =
     "       guzheng case check REFERENCE… --user NAME\n"
     "       guzheng case file REFERENCE… --user NAME [--batch NAME] [--site]\n"
     "       guzheng case status [REFERENCE] --user NAME [--files FOLDER]\n"
-    "       guzheng case withdraw REFERENCE --user NAME --request PDF\n"
-    "       guzheng case done REFERENCE --user NAME --task CODE\n"
+    "       guzheng case withdraw|amend REFERENCE --user NAME --request PDF\n"
+    "       guzheng case done REFERENCE --user NAME --task CODE [--reason TEXT]\n"
     "       guzheng case take REFERENCE --user NAME --contract NO\n"
     "  逾期贷款的诉讼：经办起草，另一人复核，再向法院提交。密码从标准输入读取。\n"
     "  check      请法院平台试算：一次列出全部缺陷，什么也不提交\n"
@@ -39,6 +39,8 @@ static const char usage[] =
     "  --batch    批次名称：法院据此成批审查\n"
     "  status     法院收件、立案、缴费的情况，以及等人办理的事项；done 办完一项\n"
     "  withdraw   撤诉：附签章的撤诉申请书（PDF，10 MB 以内）\n"
+    "  amend      变更诉讼请求或当事人：附签章的申请书，同上\n"
+    "  --reason   记录有变（changed）而照原样继续：经办写明理由，复核人再用 done 确认\n"
     "  take       法院清单里有而本行不知道的诉讼：指明它所诉的贷款，由本行接管\n"
     "  --answers  本案须由经办填写的事实 (JSON，见 docs/litigation.md)\n"
     "  --decide   筛查停止而仍须起草的理由，如 balance=已与核心系统对账\n"
@@ -100,6 +102,7 @@ static const struct case_verb {
     {"approve", 1, 1, NOTHING},     {"return", 1, 1, REASON},      {"drop", 1, 1, REASON},
     {"check", 1, INT_MAX, NOTHING}, {"file", 1, INT_MAX, NOTHING}, {"status", 0, 1, NOTHING},
     {"withdraw", 1, 1, REQUEST},    {"done", 1, 1, TASK},          {"take", 1, 1, CONTRACT},
+    {"amend", 1, 1, REQUEST},
 };
 
 static bool is_case_order(const struct case_options *o)
@@ -108,7 +111,7 @@ static bool is_case_order(const struct case_options *o)
     for (size_t i = 0; i < COUNT_OF(verbs); i++) {
         const struct case_verb *v = &verbs[i];
         if (strcmp(o->verb, v->name) != 0) continue;
-        if ((o->reason != NULL) != (v->needs == REASON) ||
+        if ((v->needs != TASK && (o->reason != NULL) != (v->needs == REASON)) ||
             (o->request != NULL) != (v->needs == REQUEST) ||
             (o->task != NULL) != (v->needs == TASK) ||
             (o->contract != NULL) != (v->needs == CONTRACT))

@@ -37,6 +37,12 @@ static void print_changes(const json_t *of)
         printf("    起草以后有变  %s：%s → %s\n", json_member_str(c, "what"),
                json_member_str(c, "before"), json_member_str(c, "after"));
     }
+    list = json_object_get(of, "new_records");
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        const json_t *r = json_array_get(list, i);
+        printf("    新的记录  %s  %s  %s\n", json_member_str(r, "record"), json_member_str(r, "on"),
+               json_member_str(r, "event"));
+    }
 }
 
 static void print_suit(const json_t *s)
@@ -134,7 +140,11 @@ static void print_filing(const json_t *f)
         const json_t *t = json_array_get(tasks, i);
         printf("    待办 %s：%s\n", json_member_str(t, "task"), json_member_str(t, "words"));
         print_defects(json_object_get(t, "detail"));
+        if (json_object_get(t, "due_on") != NULL)
+            printf("    最晚 %s\n", json_member_str(t, "due_on"));
         print_changes(t);
+        if (json_object_get(t, "reason") != NULL)
+            printf("    照原样继续的理由，等复核人确认：%s\n", json_member_str(t, "reason"));
     }
     print_defects(json_object_get(json_object_get(status, "supplement"), "reasons"));
     const char *words = asked_supplement_words(status);

@@ -741,12 +741,32 @@ static const char version_26[] =
                 " WHEN length(NEW.wrapped_key) = 1", "NEW.id WHERE true");
 // clang-format on
 
+/* When each loan is looked at next (loan_look.h). All matters are due once; the first look tells
+ * which of them are loans. */
+static const char version_29[] =
+    "CREATE TABLE loan_look ("
+    " loan_id INTEGER PRIMARY KEY REFERENCES matter (id),"
+    " due_ms INTEGER NOT NULL,"
+    " turn INTEGER NOT NULL"
+    ") STRICT;"
+    "INSERT INTO loan_look SELECT id, 1, 1 FROM matter;"
+    "CREATE INDEX loan_look_due ON loan_look (due_ms);"
+    "CREATE TABLE look_feed ("
+    " id INTEGER PRIMARY KEY CHECK (id = 1),"
+    " after_record INTEGER NOT NULL,"
+    " after_change INTEGER NOT NULL,"
+    " terms INTEGER NOT NULL,"
+    " settings INTEGER NOT NULL,"
+    " day INTEGER NOT NULL"
+    ") STRICT;"
+    "INSERT INTO look_feed SELECT 1, coalesce(max(id), 0), 0, 0, 0, 0 FROM record;";
+
 static const char *const bank_steps[] = {
     version_1,  version_2,  version_3,  version_4,  version_5,  version_6,  version_7,
     version_8,  version_9,  version_10, version_11, version_12, version_13, version_14,
     version_15, version_16, version_17, version_18, version_19, version_20, version_21,
     version_22, version_23, version_24, version_25, version_26, schema_one_loan,
-    schema_strays};
+    schema_strays, version_29};
 
 /* The courts' platform has records as a bank does, and filings beside them. */
 static const char *const court_steps[] = {

@@ -35,23 +35,3 @@ enum gz_err loan_records_last(struct db *db, int64_t *id)
 {
     return read_last(db, "SELECT max(id) FROM record", id);
 }
-
-enum gz_err loan_records_after(struct db *db, int64_t *id, matter_visitor visit, void *ctx)
-{
-    static const char sql[] =
-        "SELECT matter_id FROM record r WHERE id > ? AND id <= ? AND kind <> 'case.exhibit' AND"
-        " (EXISTS (SELECT 1 FROM record n INDEXED BY record_notice"
-        "   WHERE n.kind = 'loan.notice' AND n.matter_id = r.matter_id)"
-        "  OR EXISTS (SELECT 1 FROM suit s WHERE s.matter_id = r.matter_id))";
-    DEFER(statement_end) struct statement q = {0};
-    int64_t                               last = 0;
-    enum gz_err                           e;
-    TRY(loan_records_last(db, &last));
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, *id);
-    bind_i64(&q, last);
-    while ((e = statement_row(&q)) == GZ_OK) TRY(visit(ctx, column_i64(&q, 0)));
-    if (e != GZ_MISSING) return e;
-    *id = last;
-    return GZ_OK;
-}

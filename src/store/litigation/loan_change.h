@@ -1,14 +1,14 @@
 /* At which loans something has happened that lists of suits show, for whoever keeps such a list.
  * He notes how far he has looked, and pays for what came since alone. */
 #pragma once
-#include "store/litigation/suit.h"
+#include "store/db/db.h"
+
+typedef enum gz_err (*matter_visitor)(void *ctx, int64_t matter_id);
 
 /* Loans whose suit, filings or tasks were written, whose screening was forgotten, or that were
  * destroyed, behind this place; each once. *place moves on with each that visit has taken. */
 enum gz_err loan_changes_after(struct db *db, int64_t *place, matter_visitor visit, void *ctx);
 enum gz_err loan_changes_last(struct db *db, int64_t *place);
 
-/* Loans with a notice or a suit that have got a record behind this one, once for each record. A
- * draft's own exhibits do not count. *id moves on once all were visited. */
-enum gz_err loan_records_after(struct db *db, int64_t *id, matter_visitor visit, void *ctx);
+/* The id of the newest record; 0: there is none. */
 enum gz_err loan_records_last(struct db *db, int64_t *id);

@@ -1,6 +1,7 @@
 #include "store/litigation/loan_news.h"
 
 #include "store/db/statement.h"
+#include "store/loan_matters.h"
 
 #define NEWEST(condition)                                                                          \
     "SELECT seq, received_ms FROM record r WHERE matter_id = ? AND " condition                     \
@@ -15,7 +16,7 @@ static enum gz_err read_news(struct db *db, const char *sql, int64_t matter_id, 
     bind_i64(&q, bound);
     const enum gz_err e = statement_row(&q);
     if (e != GZ_OK && e != GZ_MISSING) return e;
-    *out = e == GZ_OK ? (struct loan_news){column_u64(&q, 0), column_i64(&q, 1)}
+    *out = e == GZ_OK ? (struct loan_news){column_u64(&q, 0), column_i64(&q, 1), false}
                       : (struct loan_news){0};
     return GZ_OK;
 }
@@ -31,5 +32,12 @@ enum gz_err loan_news_behind(struct db *db, int64_t matter_id, uint64_t seq, str
 {
     static const char sql[] = NEWEST("seq > ? AND (kind GLOB 'loan.*' OR EXISTS"
                                      " (SELECT 1 FROM correction c WHERE c.record_id = r.id))");
-    return read_news(db, sql, matter_id, (int64_t)seq, out);
+    // clang-format off
+    static const char joined[] =
+        "SELECT n.size, 0 FROM (SELECT " LOAN_SIZE(LOAN_OF("?1")) " AS size) n"
+        " WHERE n.size > ?2 AND n.size > (SELECT last_seq FROM matter WHERE id = ?1)";
+    // clang-format on
+    TRY(read_news(db, joined, matter_id, (int64_t)seq, out));
+    out->is_joined = out->seq != 0;
+    return out->is_joined ? GZ_OK : read_news(db, sql, matter_id, (int64_t)seq, out);
 }

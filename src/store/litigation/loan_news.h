@@ -4,11 +4,13 @@
 #include "store/db/db.h"
 
 struct loan_news {
-    uint64_t seq; /* in the matter; 0: there is no such record */
+    uint64_t seq; /* its place in the loan; 0: there is no such record */
     int64_t  received_ms;
+    bool     is_joined; /* the loan has several matters; then its time is not told */
 };
 /* The newest record that was received until then. */
 enum gz_err loan_news_until(struct db *db, int64_t matter_id, int64_t until_ms,
                             struct loan_news *out);
-/* The newest one behind this seq that can change a suit: of a kind loan.…, or one that corrects. */
+/* The newest one behind this seq that can change a suit: of a kind loan.…, or one that corrects;
+ * in a loan of several matters any. */
 enum gz_err loan_news_behind(struct db *db, int64_t matter_id, uint64_t seq, struct loan_news *out);

@@ -2,6 +2,7 @@
 
 #include "litigation/suit_state.h"
 #include "store/db/row_sum.h"
+#include "store/loan_matters.h"
 
 void overview_fini(struct overview *o)
 {
@@ -125,13 +126,26 @@ enum gz_err overview_changes(struct db *db, uint64_t after, overview_visitor vis
     return visit_rows(&q, visit, ctx);
 }
 
+/* The parameters: the two states in which a suit does not stand. */
+#define UNSUED                                                                                     \
+    "SELECT " COLUMNS " FROM overview o WHERE suit_id = 0 AND length(sealed) > 0 AND NOT EXISTS"   \
+    " (SELECT 1 FROM suit s WHERE s.matter_id = o.matter_id AND s.state NOT IN (?, ?))"
+
+enum gz_err overview_unsued(struct db *db, overview_visitor visit, void *ctx)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, UNSUED " ORDER BY matter_id", &q));
+    bind_i64(&q, SUIT_DROPPED);
+    bind_i64(&q, SUIT_DRAFTING);
+    return visit_rows(&q, visit, ctx);
+}
+
 enum gz_err overview_uncollected(struct db *db, size_t max, overview_visitor visit, void *ctx)
 {
     static const char sql[] =
-        "SELECT " COLUMNS " FROM overview o WHERE suit_id = 0 AND length(sealed) > 0"
-        " AND NOT EXISTS (SELECT 1 FROM robot_collection c WHERE c.matter_id = o.matter_id)"
-        " AND NOT EXISTS (SELECT 1 FROM suit s WHERE s.matter_id = o.matter_id"
-        "  AND s.state NOT IN (?, ?)) ORDER BY place LIMIT ?";
+        UNSUED " AND NOT EXISTS (SELECT 1 FROM robot_collection c WHERE c.matter_id = o.matter_id)"
+               " AND EXISTS (SELECT 1 FROM record r WHERE r.kind = 'loan.notice'"
+               "  AND r.matter_id IN " MATTERS_OF("o.matter_id") ") ORDER BY place LIMIT ?";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_i64(&q, SUIT_DROPPED);
@@ -160,46 +174,27 @@ static enum gz_err visit_stale(struct statement *q, overview_visitor visit, void
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-/* A wrapped key of one byte is that of a loan that was destroyed. The parameters of both: the round
- * or the form, what `which` and `end` ask for, and the two states in which a suit does not stand.
- */
-#define STALE_LOANS(which, end)                                                                    \
-    "SELECT m.id, 0, m.last_seq, ?1, count(*) OVER (), coalesce(o.place, 0)"                       \
-    " FROM matter m LEFT JOIN overview o ON o.matter_id = m.id AND o.suit_id = 0"                  \
-    " WHERE m.id IN (SELECT matter_id FROM record WHERE kind = 'loan.notice'" which ")"            \
-    " AND CASE WHEN length(m.wrapped_key) = 1 THEN coalesce(length(o.sealed), 0) > 0"              \
-    "  ELSE o.basis IS NOT m.last_seq OR o.round IS NOT ?1 END"                                    \
-    " AND (length(m.wrapped_key) = 1 OR NOT EXISTS"                                                \
-    "  (SELECT 1 FROM suit s WHERE s.matter_id = m.id AND s.state NOT IN (?3, ?4)))" end
+/* A wrapped key of one byte is that of a loan that was destroyed. The parameters: the form, what
+ * `which` and `end` ask for, and the state of a first draft that is under way. */
+// clang-format off
 #define STALE_SUITS(which, end)                                                                    \
-    "SELECT s.matter_id, s.id, s.drafted_ms + m.last_seq, s.filed, count(*) OVER (),"              \
-    " coalesce(o.place, 0) FROM"                                                                   \
-    " (SELECT id, matter_id, drafted_ms,"                                                          \
+    "SELECT s.matter_id, s.id, s.basis, s.filed, count(*) OVER (), coalesce(o.place, 0) FROM"      \
+    " (SELECT id, matter_id, drafted_ms + " LOAN_SIZE(LOAN_OF("suit.matter_id")) " AS basis,"      \
     "   (SELECT ?1 + coalesce(sum(f.version * 16 + f.state), 0) FROM filing f"                     \
-    "    WHERE f.suit_id = suit.id) AS filed FROM suit WHERE state <> ?4" which ") s"              \
+    "    WHERE f.suit_id = suit.id) AS filed FROM suit WHERE state <> ?3" which ") s"              \
     " JOIN matter m ON m.id = s.matter_id"                                                         \
     " LEFT JOIN overview o ON o.matter_id = s.matter_id AND o.suit_id = s.id"                      \
     " WHERE CASE WHEN length(m.wrapped_key) = 1 THEN coalesce(length(o.sealed), 0) > 0"            \
-    "  ELSE o.basis IS NOT s.drafted_ms + m.last_seq OR o.round IS NOT s.filed END" end
+    "  ELSE o.basis IS NOT s.basis OR o.round IS NOT s.filed END" end
+// clang-format on
 
-static enum gz_err ask_stale(struct db *db, const char *sql, uint64_t round, uint64_t asked,
-                             struct statement *q)
+static enum gz_err ask_stale(struct db *db, const char *sql, uint64_t asked, struct statement *q)
 {
     TRY(statement_read(db, sql, q));
-    bind_u64(q, round);
+    bind_u64(q, OVERVIEW_FORM * form_step);
     bind_u64(q, asked);
-    bind_i64(q, SUIT_DROPPED);
     bind_i64(q, SUIT_DRAFTING);
     return GZ_OK;
-}
-
-enum gz_err overview_stale_loans(struct db *db, uint64_t round, size_t max, overview_visitor visit,
-                                 void *ctx, size_t *all)
-{
-    static const char sql[] = STALE_LOANS("", " ORDER BY coalesce(o.place, 0), m.id LIMIT ?2");
-    DEFER(statement_end) struct statement q = {0};
-    TRY(ask_stale(db, sql, round, max, &q));
-    return visit_stale(&q, visit, ctx, all);
 }
 
 enum gz_err overview_stale_suits(struct db *db, size_t max, overview_visitor visit, void *ctx,
@@ -207,19 +202,15 @@ enum gz_err overview_stale_suits(struct db *db, size_t max, overview_visitor vis
 {
     static const char sql[] = STALE_SUITS("", " ORDER BY coalesce(o.place, 0), s.id LIMIT ?2");
     DEFER(statement_end) struct statement q = {0};
-    TRY(ask_stale(db, sql, OVERVIEW_FORM * form_step, max, &q));
+    TRY(ask_stale(db, sql, max, &q));
     return visit_stale(&q, visit, ctx, all);
 }
 
-enum gz_err overview_stale_of(struct db *db, int64_t matter_id, uint64_t round,
-                              overview_visitor visit, void *ctx)
+enum gz_err overview_stale_of(struct db *db, int64_t loan_id, overview_visitor visit, void *ctx)
 {
-    static const char                     suits[] = STALE_SUITS(" AND matter_id = ?2", "");
-    static const char                     loan[] = STALE_LOANS(" AND matter_id = ?2", "");
-    DEFER(statement_end) struct statement of_suits = {0}, of_loan = {0};
+    static const char sql[] = STALE_SUITS(" AND matter_id IN " MATTERS_OF("?2"), "");
+    DEFER(statement_end) struct statement q = {0};
     size_t                                all;
-    TRY(ask_stale(db, suits, OVERVIEW_FORM * form_step, (uint64_t)matter_id, &of_suits));
-    TRY(visit_stale(&of_suits, visit, ctx, &all));
-    TRY(ask_stale(db, loan, round, (uint64_t)matter_id, &of_loan));
-    return visit_stale(&of_loan, visit, ctx, &all);
+    TRY(ask_stale(db, sql, (uint64_t)loan_id, &q));
+    return visit_stale(&q, visit, ctx, &all);
 }

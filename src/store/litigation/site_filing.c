@@ -47,6 +47,14 @@ enum gz_err site_filing_get(struct db *db, int64_t filing_id, struct site_filing
     return read_site_filing(&q, out);
 }
 
+enum gz_err site_filing_of_task(struct db *db, int64_t task_id, struct site_filing *out)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, "SELECT " COLUMNS " WHERE s.task_id = ?", &q));
+    bind_i64(&q, task_id);
+    return read_site_filing(&q, out);
+}
+
 enum gz_err site_filing_moved(struct db *db, struct site_filing *out)
 {
     static const char sql[] = "SELECT " COLUMNS " JOIN robot_task t ON t.id = s.task_id"

@@ -19,6 +19,8 @@ struct site_filing {
 enum gz_err site_filing_put(struct db *db, const struct site_filing *s);
 /* GZ_MISSING: it goes another way. */
 enum gz_err site_filing_get(struct db *db, int64_t filing_id, struct site_filing *out);
+/* The one for which this task works. GZ_MISSING. */
+enum gz_err site_filing_of_task(struct db *db, int64_t task_id, struct site_filing *out);
 /* The first whose task has come further than was taken account of. GZ_MISSING. */
 enum gz_err site_filing_moved(struct db *db, struct site_filing *out);
 /* Who asks about the others on a site: a task for a filing, and the account that has to do it. */

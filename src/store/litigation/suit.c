@@ -210,18 +210,3 @@ enum gz_err suit_list_matter_heads(struct db *db, int64_t matter_id, suit_head_v
     bind_i64(&q, matter_id);
     return visit_heads(&q, visit, ctx);
 }
-
-enum gz_err suit_list_candidates(struct db *db, matter_visitor visit, void *ctx)
-{
-    static const char sql[] =
-        "SELECT DISTINCT matter_id FROM record WHERE kind = 'loan.notice' AND NOT EXISTS"
-        " (SELECT 1 FROM suit s WHERE s.matter_id = record.matter_id AND s.state NOT IN (?, ?))"
-        " ORDER BY matter_id";
-    DEFER(statement_end) struct statement q = {0};
-    enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, SUIT_DROPPED);
-    bind_i64(&q, SUIT_DRAFTING);
-    while ((e = statement_row(&q)) == GZ_OK) TRY(visit(ctx, column_i64(&q, 0)));
-    return e == GZ_MISSING ? GZ_OK : e;
-}

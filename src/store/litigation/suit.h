@@ -54,8 +54,3 @@ typedef enum gz_err (*suit_head_visitor)(void *ctx, const struct suit_head *s);
 enum gz_err suit_list_heads(struct db *db, suit_head_visitor visit, void *ctx);
 enum gz_err suit_list_matter_heads(struct db *db, int64_t matter_id, suit_head_visitor visit,
                                    void *ctx);
-
-/* Matters of which a notice (催收) was recorded, and that have no suit but dropped ones, or one
- * whose first draft never came to its end. */
-typedef enum gz_err (*matter_visitor)(void *ctx, int64_t matter_id);
-enum gz_err suit_list_candidates(struct db *db, matter_visitor visit, void *ctx);

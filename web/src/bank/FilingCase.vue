@@ -5,7 +5,8 @@ import { isHeld, sentTimes } from '../common/acts'
 import { taken } from '../common/client'
 import { dayOf, left, monthDay, yuan } from '../common/format'
 import { useLoad } from '../common/load'
-import FilingWithdraw from './FilingWithdraw.vue'
+import FilingChanged from './FilingChanged.vue'
+import FilingRequest from './FilingRequest.vue'
 import { bank } from './client'
 import { holdHandIn } from './held'
 import Changes from './suit/Changes.vue'
@@ -27,6 +28,9 @@ const page = computed(() => `/filings?case=${props.reference}`)
 const one = computed(() => data.value?.case)
 const can = (act: Schemas['CaseDetail']['acts'][number]) =>
   !isHeld(page.value) && data.value?.acts.includes(act)
+const tasks = computed(() => data.value?.tasks ?? [])
+const changed = computed(() => tasks.value.find((task) => task.task === 'changed'))
+const others = computed(() => tasks.value.filter((t) => t.can_finish && t !== changed.value))
 const isBusy = ref(false)
 const refusal = ref('')
 
@@ -39,11 +43,11 @@ const handIn = () =>
       before: { url: `/api/filings/${props.reference}`, says: { acts: data.value!.acts } },
     },
   )
-const finish = async (task: Schemas['CaseDetail']['tasks'][number]) => {
+const finish = async (task: Schemas['CaseDetail']['tasks'][number], reason?: string) => {
   isBusy.value = true
   refusal.value = ''
   try {
-    const body = { reference: props.reference, filing: task.filing, task: task.task }
+    const body = { reference: props.reference, filing: task.filing, task: task.task, reason }
     await taken(bank.POST('/api/filings/done', { body }))
     await reload()
     emit('changed')
@@ -53,7 +57,7 @@ const finish = async (task: Schemas['CaseDetail']['tasks'][number]) => {
     isBusy.value = false
   }
 }
-const withdrawn = async () => {
+const asked = async () => {
   await reload()
   emit('changed')
 }
@@ -100,8 +104,15 @@ const href = (paper: Schemas['CaseDetail']['papers'][number]) =>
 
       <template v-if="data.changes">
         <h3 class="part">起草以后记录有变</h3>
-        <Changes :changes="data.changes" />
+        <Changes :changes="data.changes" :records="data.new_records" />
       </template>
+      <FilingChanged
+        v-if="changed"
+        :task="changed"
+        :today="today"
+        :is-busy="isBusy"
+        @reason="finish(changed, $event)"
+      />
 
       <dl v-if="data.payment" class="pair">
         <dt>诉讼费</dt>
@@ -118,8 +129,8 @@ const href = (paper: Schemas['CaseDetail']['papers'][number]) =>
         </template>
       </dl>
 
-      <ul v-if="data.tasks.some((task) => task.can_finish)" class="tasks">
-        <li v-for="task in data.tasks.filter((t) => t.can_finish)" :key="task.filing + task.task">
+      <ul v-if="others.length" class="tasks">
+        <li v-for="task in others" :key="task.filing + task.task">
           <p>{{ task.words }}</p>
           <el-button size="small" :disabled="isBusy" @click="finish(task)">已经办了</el-button>
         </li>
@@ -131,11 +142,13 @@ const href = (paper: Schemas['CaseDetail']['papers'][number]) =>
         <el-button v-if="can('supplement')" type="primary" @click="handIn">交回补正材料</el-button>
         <el-button v-if="can('resend')" type="primary" @click="handIn">照原样再次提交</el-button>
         <el-button v-if="can('file')" type="primary" @click="handIn">提交这一件</el-button>
-        <FilingWithdraw
-          v-if="can('withdraw')"
+        <FilingRequest
+          v-for="act in (['amend', 'withdraw'] as const).filter(can)"
+          :key="act"
+          :act="act"
           :reference="reference"
           :borrower="one.borrower"
-          @done="withdrawn"
+          @done="asked"
         />
       </div>
 
@@ -237,6 +250,7 @@ h2 {
 }
 .do {
   display: flex;
+  gap: 8px;
   padding-top: 10px;
 }
 .part {

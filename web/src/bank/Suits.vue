@@ -160,7 +160,7 @@ const title = computed(() =>
       v-if="data?.left"
       kind="partial"
       :title="`还有 ${data.left} 笔正在筛查`"
-      says="它们显示的是上一次的结果，或者稍后出现在这里。"
+      says="清单还不全：已经列出的是上一次的结果，新逾期的稍后出现在这里。"
     >
       <el-button size="small" @click="reload">刷新</el-button>
     </Blank>

@@ -113,6 +113,8 @@ static struct kept_case case_of(const struct kept_suit *s, const struct case_row
                               .fee_due = board_date(json_object_get(at->status, "fee"), "due_by"),
                               .supplement_due =
                                   board_date(json_object_get(at->status, "supplement"), "due_by"),
+                              .has_reason = at->has_reason,
+                              .change_due = at->change_due,
                               .total = row->total,
                               .fee = at->fee};
     memcpy(c.batch, at->batch, sizeof c.batch);

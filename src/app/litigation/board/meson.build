@@ -2,6 +2,7 @@ app_sources += files(
   'board_value.c',
   'case_row.c',
   'kept_suit.c',
+  'look_at_loans.c',
   'record_figures.c',
   'suit_board.c',
   'suit_overview.c',

@@ -103,6 +103,11 @@ void suit_board_set_left(struct suit_board *b, size_t left)
     atomic_store(&b->left, left);
 }
 
+size_t suit_board_left(const struct suit_board *b)
+{
+    return atomic_load(&b->left);
+}
+
 static void unlock_board(pthread_mutex_t **lock)
 {
     pthread_mutex_unlock(*lock);
@@ -421,7 +426,7 @@ enum gz_err suit_board_list(struct suit_board *b, const struct permit *who, stru
                     "\"left\":%zu}",
                     counts[RESULT_READY] + counts[RESULT_ATTENTION] + counts[RESULT_STOP],
                     counts[RESULT_READY], counts[RESULT_ATTENTION], counts[RESULT_STOP],
-                    atomic_load(&b->left));
+                    suit_board_left(b));
 }
 
 enum gz_err suit_board_ready(struct suit_board *b, const struct permit *who, struct day_loans *out)

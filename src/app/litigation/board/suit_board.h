@@ -12,8 +12,9 @@ struct suit_board;
 /* bank: the caller's, with a pool. */
 enum gz_err suit_board_new(const struct bank *bank, struct suit_board **out);
 void        suit_board_free(struct suit_board **b); /* for DEFER: wipes */
-/* How many loans have not been screened today. From any thread. */
+/* How many loans are still to be looked at. From any thread. */
 void        suit_board_set_left(struct suit_board *b, size_t left);
+size_t      suit_board_left(const struct suit_board *b);
 /* Takes over what has changed, so that whoever looks next need not. From any thread. */
 enum gz_err suit_board_refresh(struct suit_board *b);
 

@@ -12,7 +12,6 @@
 #include "app/litigation/suit/suit_text.h"
 #include "app/litigation/suit/taken_suit.h"
 #include "app/record/loan_text.h"
-#include "base/beijing.h"
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -135,7 +134,7 @@ static void set_result(json_t *row, const struct suit_findings *f)
     }
 }
 
-static enum gz_err seal_screening(const struct litigation *l, struct date today,
+enum gz_err overview_of_screening(const struct litigation *l, struct date today,
                                   struct screened_loan *s, struct overview *o)
 {
     DEFER(json_unref) json_t *row = json_object();
@@ -158,20 +157,6 @@ static enum gz_err seal_screening(const struct litigation *l, struct date today,
         row, "rules_unchecked",
         json_integer((json_int_t)json_array_size(json_object_get(detail, "unchecked"))));
     return overview_seal(l->bank, l->db, row, detail, o);
-}
-
-/* Of one that cannot be read any more, or that was paid after all, there is nothing to list. */
-static enum gz_err make_loan(const struct litigation *l, struct date today, struct overview *o)
-{
-    DEFER(screened_loan_fini) struct screened_loan s = {0};
-    DEFER(buf_fini) struct buf                     why = {0};
-    struct matter                                  m;
-    TRY(matter_get_id(l->db, o->matter_id, &m));
-    const enum gz_err e = loan_screen(l, false, bytes_str(m.handle), NULL, today, &s, &why);
-    if (e == GZ_ERASED || e == GZ_MISSING || e == GZ_CORRUPT) return GZ_OK;
-    TRY(e);
-    if (s.facts.rows.unpublished > 0) o->round = 0;
-    return screened_loan_is_in_default(&s) ? seal_screening(l, today, &s, o) : GZ_OK;
 }
 
 /* --- a suit ----------------------------------------------------------------------------------- */
@@ -295,7 +280,7 @@ static enum gz_err make_suit(const struct litigation *l, struct overview *o)
 /* --- rounds ----------------------------------------------------------------------------------- */
 
 struct stale_list {
-    size_t          n, max, left; /* left: those for which it had no room */
+    size_t          n, max;
     struct overview list[];
 };
 
@@ -303,7 +288,6 @@ static enum gz_err add_stale(void *ctx, const struct overview *o)
 {
     struct stale_list *s = ctx;
     if (s->n < s->max) s->list[s->n++] = *o;
-    else s->left++;
     return GZ_OK;
 }
 
@@ -320,9 +304,9 @@ static enum gz_err store_made(struct db *db, struct stale_list *s)
 }
 
 /* What is wrong with one must not keep the others from the list. */
-static enum gz_err make_one(const struct litigation *l, struct date today, struct overview *o)
+static enum gz_err make_one(const struct litigation *l, struct overview *o)
 {
-    const enum gz_err e = o->suit_id > 0 ? make_suit(l, o) : make_loan(l, today, o);
+    const enum gz_err e = make_suit(l, o);
     if (e == GZ_OK || e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
     log_line(LOG_WARNING, "screening", "not listed: %s matter=%lld suit=%lld", err_name(e),
              (long long)o->matter_id, (long long)o->suit_id);
@@ -330,17 +314,10 @@ static enum gz_err make_one(const struct litigation *l, struct date today, struc
     return GZ_OK;
 }
 
-static enum gz_err make_listed(const struct litigation *l, struct stale_list *s, struct date today,
-                               struct overview_round *out)
+static enum gz_err make_listed(const struct litigation *l, struct stale_list *s)
 {
-    for (size_t i = 0; i < s->n; i++) {
-        const uint64_t round = s->list[i].round;
-        TRY(make_one(l, today, &s->list[i]));
-        out->waiting += s->list[i].round != round;
-    }
-    TRY(store_made(l->db, s));
-    out->made += s->n;
-    return GZ_OK;
+    for (size_t i = 0; i < s->n; i++) TRY(make_one(l, &s->list[i]));
+    return store_made(l->db, s);
 }
 
 static void free_stale(struct stale_list **s)
@@ -356,55 +333,21 @@ static struct stale_list *stale_list_new(size_t max)
     return s;
 }
 
-uint64_t overview_settings_mark(const json_t *settings)
-{
-    char             *text = json_dumps(settings, JSON_COMPACT | JSON_SORT_KEYS);
-    const struct hash h = hash_of(SUITE_GM, bytes_str(text == NULL ? "" : text));
-    free(text);
-    return read_be64(h.b);
-}
-
-uint64_t overview_round_of(uint64_t settings_mark, struct time now)
-{
-    const uint64_t day = (uint64_t)date_to_days(date_in_beijing(now));
-    /* Never 0, which marks what waits for the courts. */
-    return ((settings_mark + (uint64_t)OVERVIEW_FORM * 1000003 + 2 * day) & INT64_MAX) | 1;
-}
-
 enum gz_err overviews_make_suits(const struct litigation *l, size_t max, struct overview_round *out)
 {
     DEFER(free_stale) struct stale_list *s = stale_list_new(max);
     size_t                               all = 0;
     if (s == NULL) return GZ_MEMORY;
     TRY(overview_stale_suits(l->db, max, add_stale, s, &all));
-    const enum gz_err e = make_listed(l, s, (struct date){0}, out);
-    out->left += all - s->n;
-    return e;
+    out->left = all - s->n;
+    return make_listed(l, s);
 }
 
-enum gz_err overviews_make_of(const struct litigation *l, uint64_t settings_mark, struct time now,
-                              const int64_t *matter_ids, size_t n, struct overview_round *out)
+enum gz_err overviews_make_of(const struct litigation *l, int64_t loan_id)
 {
-    DEFER(free_stale) struct stale_list *s = stale_list_new(2 * n); /* mostly a suit or the loan */
-    const uint64_t                       round = overview_round_of(settings_mark, now);
+    enum { SUITS_MAX = 16 }; /* further ones are found with those of all loans */
+    DEFER(free_stale) struct stale_list *s = stale_list_new(SUITS_MAX);
     if (s == NULL) return GZ_MEMORY;
-    for (size_t i = 0; i < n; i++)
-        TRY(overview_stale_of(l->db, matter_ids[i], round, add_stale, s));
-    *out = (struct overview_round){.left = s->left};
-    return make_listed(l, s, date_in_beijing(now), out);
-}
-
-enum gz_err overviews_make(const struct litigation *l, uint64_t settings_mark, struct time now,
-                           size_t max, struct overview_round *out)
-{
-    DEFER(free_stale) struct stale_list *s = stale_list_new(max);
-    size_t                               all = 0;
-    *out = (struct overview_round){0};
-    if (s == NULL) return GZ_MEMORY;
-    TRY(overviews_make_suits(l, max, out));
-    TRY(overview_stale_loans(l->db, overview_round_of(settings_mark, now), max, add_stale, s,
-                             &all));
-    const enum gz_err e = make_listed(l, s, date_in_beijing(now), out);
-    out->left += all - s->n;
-    return e;
+    TRY(overview_stale_of(l->db, loan_id, add_stale, s));
+    return make_listed(l, s);
 }

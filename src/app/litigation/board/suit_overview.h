@@ -1,32 +1,27 @@
 /* What a list shows of a loan in default and of a suit (store/litigation/overview.h): made of the
  * records by a screening or of the suit's text, sealed, and opened again. */
 #pragma once
-#include "app/litigation/litigation.h"
-#include "base/time.h"
+#include "app/litigation/suit/screen_loan.h"
 #include "store/litigation/overview.h"
 
 /* How it stands at the court, or on its way there: "filed":{"state","label","stage","case_number"},
  * stage as on the board of filings. Nothing where it was never filed. */
 enum gz_err suit_set_filed(struct db *db, int64_t suit_id, json_t *to);
 
-struct overview_round {
-    size_t made;
-    size_t waiting; /* of those: they wait for the courts' cosignatures, and are made again */
-    size_t left;    /* stale ones that a further call makes */
-};
-/* From this on nothing is as it was: the day, and what staff have set. */
-uint64_t overview_round_of(uint64_t settings_mark, struct time now);
-uint64_t overview_settings_mark(const json_t *settings);
+/* Seals into o->sealed what a list shows of this loan, to whose findings it adds those of papers.
+ */
+enum gz_err overview_of_screening(const struct litigation *l, struct date today,
+                                  struct screened_loan *s, struct overview *o);
 
-/* Makes at most max of the stale ones, suits first. */
-enum gz_err overviews_make(const struct litigation *l, uint64_t settings_mark, struct time now,
-                           size_t max, struct overview_round *out);
-/* Those that are stale of these n loans and their suits, without a look at any other. */
-enum gz_err overviews_make_of(const struct litigation *l, uint64_t settings_mark, struct time now,
-                              const int64_t *matter_ids, size_t n, struct overview_round *out);
-/* Only those of suits, which is quick: after a draft, so that the list has it at once. */
+struct overview_round {
+    size_t left; /* stale ones that a further call makes */
+};
+/* Makes at most max of the suits' that are stale, such as after a draft: the list has it at once.
+ */
 enum gz_err overviews_make_suits(const struct litigation *l, size_t max,
                                  struct overview_round *out);
+/* Those of one loan's suits, without a look at any other. */
+enum gz_err overviews_make_of(const struct litigation *l, int64_t loan_id);
 
 /* Seals what overview_open gives into o->sealed; o->matter_id and o->suit_id are set. detail may be
  * NULL. GZ_ERASED: the loan was destroyed by order. */

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "app/litigation/filing/change_task.h"
 #include "app/litigation/filing/filing_news.h"
 #include "base/time.h"
 #include "store/litigation/filing_todo.h"
@@ -24,6 +25,10 @@ static enum gz_err note_task(void *ctx, const struct filing_todo *t)
     struct suit_standing *s = ctx;
     s->told |= 1u << t->task;
     if (s->told_ms == 0 || t->told_ms < s->told_ms) s->told_ms = t->told_ms;
+    if (t->task != FILING_TASK_CHANGED) return GZ_OK;
+    const struct change_task change = change_task_of(t);
+    s->change_due = change.due;
+    s->has_reason = change.reason_by != 0;
     return GZ_OK;
 }
 
@@ -39,6 +44,7 @@ static enum gz_err note_filing(void *ctx, const struct filing *f)
     struct standing_reader *r = ctx;
     const bool              is_suit = strcmp(f->kind, "first_instance") == 0;
     TRY(filing_todo_list(r->db, f->id, note_task, r->out));
+    if (strcmp(f->kind, "amendment") == 0) return GZ_OK;
     if (strcmp(f->kind, "withdrawal") == 0) {
         r->out->is_withdrawing =
             f->context.state != FILING_DROPPED && !filing_court_says(f, BYTES_LIT("refused"));

@@ -3,6 +3,7 @@
 #pragma once
 #include <jansson.h>
 
+#include "base/date.h"
 #include "base/money.h"
 #include "litigation/case_stage.h"
 #include "store/litigation/filing.h"
@@ -19,6 +20,8 @@ struct suit_standing {
     struct money    fee;            /* of it, what is not paid */
     uint32_t        told;           /* 1 << enum filing_task: what waits for a person */
     int64_t         told_ms;        /* since when; 0: nothing does */
+    struct date     change_due;     /* of FILING_TASK_CHANGED, as the next */
+    bool            has_reason;     /* one waits for the reviewer */
 };
 void        suit_standing_fini(struct suit_standing *s); /* for DEFER */
 enum gz_err suit_standing_get(struct db *db, int64_t suit_id, struct suit_standing *out);

@@ -4,31 +4,39 @@
 #include <string.h>
 
 #include "app/litigation/filing/filing_news.h"
+#include "app/litigation/filing/party_stage.h"
 #include "app/litigation/filing/site_news.h"
+#include "base/beijing.h"
 #include "base/text.h"
 #include "host/host.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "litigation/loan/loan_field.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
-#include "store/litigation/filing_todo.h"
+#include "store/litigation/loan_news.h"
 
-#define TOLD_ACTION BYTES_LIT("suit_change_told")
+#define TOLD_ACTION "suit_change_told"
+/* Without any value, since it becomes a task. */
+#define NOT_SENT "起草以后记录有变，没有发出：请重新起草，复核以后再提交"
 
 struct changed_filing {
-    struct filing filing; /* the suit's own; id 0: it was never handed in */
-    uint64_t      from;   /* of its task; 0: it has none */
+    struct filing      filing; /* the suit's own; id 0: it was never handed in */
+    struct change_task task;
+    bool               is_withdrawn, is_amended; /* the court has that request; the task's own */
 };
 static void changed_filing_fini(struct changed_filing *c)
 {
     filing_fini(&c->filing);
 }
 
-static enum gz_err note_task(void *ctx, const struct filing_todo *t)
+static enum gz_err note_request(void *ctx, const struct filing *f)
 {
     struct changed_filing *c = ctx;
-    if (t->task != FILING_TASK_CHANGED) return GZ_OK;
-    DEFER(json_unref) json_t *detail = json_loadb((const char *)t->detail.p, t->detail.n, 0, NULL);
-    c->from = (uint64_t)json_integer_value(json_object_get(detail, "from"));
+    if (f->id == c->filing.id || f->context.state != FILING_FILED) return GZ_OK;
+    c->is_amended |= f->id == c->task.amendment;
+    c->is_withdrawn |=
+        strcmp(f->kind, "withdrawal") == 0 && !filing_court_says(f, BYTES_LIT("refused"));
     return GZ_OK;
 }
 
@@ -36,24 +44,40 @@ static enum gz_err read_filing(struct db *db, const struct suit *s, struct chang
 {
     const enum gz_err e = filing_get(db, bytes_str(s->reference), &out->filing);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    return filing_todo_list(db, out->filing.id, note_task, out);
+    out->is_withdrawn = out->is_amended = false;
+    TRY(change_task_get(db, out->filing.id, &out->task));
+    return filing_of_suit(db, s->id, note_request, out);
 }
 
 /* One that the court has refused for certain is handed in anew, and is checked then. */
-static bool is_out_of_hand(const struct filing *f)
+static bool is_out_of_hand(const struct changed_filing *c)
 {
+    const struct filing    *f = &c->filing;
     const enum filing_state state = f->context.state;
-    if (f->id == 0 || state == FILING_DROPPED) return false;
+    if (f->id == 0 || state == FILING_DROPPED || c->is_withdrawn) return false;
     if (state == FILING_HELD) return f->context.fence_s != 0;
     return !filing_court_says(f,
                               BYTES_LIT("returned refused withdrawn deemed_withdrawn concluded"));
+}
+
+/* Year 0: none is set. */
+static struct date hearing_day(const struct filing *f)
+{
+    DEFER(json_unref)
+    json_t *status =
+        f->status.n == 0 ? NULL : json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
+    struct date day = {0};
+    return loan_day(json_member_bytes(docket_hearing(status), "when"), &day) == GZ_OK
+               ? day
+               : (struct date){0};
 }
 
 /* --- what has not left yet -------------------------------------------------------------------- */
 
 static enum gz_err note_newest_papers(void *ctx, const struct filing *f)
 {
-    if (strcmp(f->kind, "withdrawal") != 0) *(int64_t *)ctx = f->id;
+    if (strcmp(f->kind, "first_instance") == 0 || strcmp(f->kind, "supplement") == 0)
+        *(int64_t *)ctx = f->id;
     return GZ_OK;
 }
 
@@ -64,9 +88,8 @@ static enum gz_err hold_unsent_papers(struct db *db, const struct suit *s)
 {
     DEFER(filing_fini) struct filing f = {0};
     DEFER(json_unref)
-    json_t *defects =
-        json_pack("[{s:s, s:s, s:s, s:s}]", "code", "changed", "pointer", "", "detail",
-                  "起草以后记录有变，没有发出：请重新起草，复核以后再提交", "hinders", "receipt");
+    json_t *defects = json_pack("[{s:s, s:s, s:s, s:s}]", "code", "changed", "pointer", "",
+                                "detail", NOT_SENT, "hinders", "receipt");
     const struct filing_papers papers = {.detail = defects};
     enum filing_act_kind       act;
     int64_t                    id = 0;
@@ -82,6 +105,22 @@ static enum gz_err hold_unsent_papers(struct db *db, const struct suit *s)
                          NULL);
 }
 
+enum gz_err changed_filing_check_sending(const struct litigation *l, int64_t filing_id,
+                                         struct buf *why)
+{
+    DEFER(filing_fini) struct filing             f = {0};
+    DEFER(suit_fini) struct suit                 s = {0};
+    DEFER(suit_changes_fini) struct suit_changes c = {0};
+    TRY(filing_get_id(l->db, filing_id, &f));
+    TRY(suit_get_id(l->db, f.suit_id, &s));
+    const bool is_redrafted = !hash_eq(f.approved, s.content);
+    if (!is_redrafted) TRY(suit_changes_find(l, &s, &c));
+    if (!is_redrafted && c.rows == NULL) return GZ_OK;
+    TRY(buf_add_str(why, is_redrafted ? "这件诉讼已经重新起草，旧的材料没有提交：请复核以后再提交"
+                                      : NOT_SENT));
+    return GZ_CONFLICT;
+}
+
 /* --- what was told ---------------------------------------------------------------------------- */
 
 /* The audit trail remembers it when the task is done: "S20261221-0001 17", up to this record. */
@@ -90,35 +129,81 @@ static enum gz_err note_told(void *ctx, int64_t id, const struct audit *a)
     uint64_t    *until = ctx, seq;
     const size_t blank = bytes_find(a->detail, ' ');
     (void)id;
-    if (bytes_eq(a->action, TOLD_ACTION) && blank < a->detail.n &&
+    if (bytes_eq(a->action, BYTES_LIT(TOLD_ACTION)) && blank < a->detail.n &&
         text_to_u64(bytes_slice(a->detail, blank + 1, a->detail.n), UINT64_MAX, &seq) == GZ_OK)
         *until = seq;
     return GZ_OK;
 }
 
-static enum gz_err put_task(struct db *db, const struct changed_filing *c, const struct matter *m,
-                            uint64_t until)
+static enum gz_err find_told(struct db *db, const struct suit *s, uint64_t *out)
 {
-    char          from[48], told[SUIT_REFERENCE_MAX + 32];
-    const int64_t now_ms = time_to_ms(clock_now());
-    (void)snprintf(from, sizeof from, "{\"from\":%llu}", (unsigned long long)c->from);
-    (void)snprintf(told, sizeof told, "%s %llu", c->filing.reference, (unsigned long long)until);
-    const struct filing_todo task = {c->filing.id, FILING_TASK_CHANGED, now_ms, bytes_str(from)};
-    const struct audit       a = {.at_ms = now_ms,
-                                  .action = TOLD_ACTION,
-                                  .matter = bytes_str(m->handle),
-                                  .who = BYTES_LIT("guzheng"),
-                                  .detail = bytes_str(told)};
-    log_line(LOG_WARNING, "filing", "a person is needed reference=%s task=%s", c->filing.reference,
-             filing_task_name(FILING_TASK_CHANGED));
-    TRY(filing_todo_put(db, &task));
+    struct matter m;
+    TRY(matter_get_id(db, s->matter_id, &m));
+    return audit_list_matter(db, bytes_str(m.handle), note_told, out);
+}
+
+static enum gz_err note_act(struct db *db, const struct filing *f, const char *who,
+                            const char *action, const char *said)
+{
+    struct matter m;
+    char          detail[FILING_REFERENCE_MAX + DECISION_MAX + 2];
+    TRY(matter_get_id(db, f->matter_id, &m));
+    (void)snprintf(detail, sizeof detail, "%s %s", f->reference, said);
+    const struct audit a = {.at_ms = time_to_ms(clock_now()),
+                            .action = bytes_str(action),
+                            .matter = bytes_str(m.handle),
+                            .who = bytes_str(who),
+                            .detail = bytes_str(detail)};
     return audit_add(db, &a);
 }
 
-enum gz_err changed_filing_settle(struct db *db, int64_t filing_id)
+/* More news never put off a last day, and need a reason of their own. */
+static enum gz_err put_task(struct db *db, const struct changed_filing *c, uint64_t from,
+                            const struct suit_changes *changes)
 {
-    const enum gz_err e = filing_todo_done(db, filing_id, FILING_TASK_CHANGED);
-    return e == GZ_MISSING ? GZ_OK : e;
+    struct change_task t = c->task;
+    const struct time  now = clock_now();
+    const struct date  due =
+        change_last_day(changes->reasons, date_in_beijing(now), hearing_day(&c->filing));
+    char until[TEXT_U64_SIZE];
+    if (t.from == from && t.until >= changes->seq) return GZ_OK;
+    if (t.from != from || date_to_days(due) < date_to_days(t.due)) t.due = due;
+    if (c->is_amended) t.amendment = 0;
+    t.from = from;
+    t.until = changes->seq;
+    t.reasons = changes->reasons;
+    t.told_ms = time_to_ms(now);
+    t.reason_by = 0;
+    t.reason[0] = 0;
+    log_line(LOG_WARNING, "filing", "a person is needed reference=%s task=%s", c->filing.reference,
+             filing_task_name(FILING_TASK_CHANGED));
+    TRY(change_task_put(db, &t));
+    (void)snprintf(until, sizeof until, "%llu", (unsigned long long)t.until);
+    return note_act(db, &c->filing, "guzheng", TOLD_ACTION, until);
+}
+
+/* Behind this record lies what the court does not know, and nobody has seen to. */
+static enum gz_err find_untold(const struct litigation *l, const struct suit *s,
+                               const struct changed_filing *c, uint64_t *from)
+{
+    struct loan_news news;
+    uint64_t         told = 0;
+    *from = c->is_amended && c->task.amended > c->task.from ? c->task.amended : c->task.from;
+    if (*from != 0) return GZ_OK;
+    TRY(suit_seen_seq(l, s, from));
+    TRY(loan_news_behind(l->db, s->matter_id, *from, &news));
+    if (news.seq != 0) TRY(find_told(l->db, s, &told));
+    if (told > *from) *from = told;
+    return GZ_OK;
+}
+
+/* What is paid after the hearing counts in the enforcement. */
+static bool is_for_the_court(const struct changed_filing *c, const struct suit_changes *changes)
+{
+    const struct date hearing = hearing_day(&c->filing);
+    return changes->rows != NULL && is_out_of_hand(c) &&
+           (changes->reasons != CHANGE_PAID || hearing.year == 0 ||
+            date_to_days(changes->first_paid_on) <= date_to_days(hearing));
 }
 
 enum gz_err changed_filing_tell(const struct litigation *l, const struct suit *s)
@@ -126,32 +211,100 @@ enum gz_err changed_filing_tell(const struct litigation *l, const struct suit *s
     DEFER(changed_filing_fini) struct changed_filing c = {0};
     DEFER(suit_changes_fini) struct suit_changes     changes = {0};
     DEFER(suit_fini) struct suit                     now = {0};
-    struct matter                                    m;
-    uint64_t                                         seen = 0, told = 0;
+    uint64_t                                         from = 0;
     TRY(read_filing(l->db, s, &c));
-    if (s->state == SUIT_DROPPED || !is_out_of_hand(&c.filing)) return GZ_OK;
-    TRY(matter_get_id(l->db, s->matter_id, &m));
-    TRY(suit_seen_seq(l, s, &seen));
-    TRY(audit_list_matter(l->db, bytes_str(m.handle), note_told, &told));
-    const bool has_task = c.from != 0;
-    if (!has_task) c.from = seen > told ? seen : told;
-    TRY(suit_changes_since(l, s, c.from, &changes));
-    if (changes.rows == NULL && !has_task) return GZ_OK;
+    const struct change_task before = c.task;
+    if (s->state != SUIT_DROPPED && is_out_of_hand(&c)) {
+        TRY(find_untold(l, s, &c, &from));
+        TRY(suit_changes_since(l, s, from, &changes));
+    }
+    if (changes.rows == NULL && before.from == 0) return GZ_OK;
     DB_BEGIN(l->db);
     TRY(suit_get_id(l->db, s->id, &now));
     if (!hash_eq(now.content, s->content)) return GZ_OK; /* the new draft is looked at by itself */
     if (changes.rows != NULL) TRY(hold_unsent_papers(l->db, s));
-    TRY(filing_get_id(l->db, c.filing.id, &c.filing));
-    if (changes.rows == NULL || !is_out_of_hand(&c.filing))
-        TRY(changed_filing_settle(l->db, c.filing.id));
-    else if (changes.seq > told) TRY(put_task(l->db, &c, &m, changes.seq));
+    TRY(read_filing(l->db, s, &c));
+    /* Somebody has ended the task, or told later news, while the loan was read. */
+    const bool is_late = (before.from != 0 && c.task.from == 0) ||
+                         (c.task.until != before.until && c.task.until > changes.seq);
+    if (!is_late && is_for_the_court(&c, &changes)) TRY(put_task(l->db, &c, from, &changes));
+    else if (!is_late) TRY(change_task_end(l->db, c.filing.id));
     return db_commit(l->db);
+}
+
+enum gz_err changed_filing_task(struct db *db, const struct suit *s, struct change_task *out)
+{
+    DEFER(changed_filing_fini) struct changed_filing c = {0};
+    TRY(read_filing(db, s, &c));
+    *out = c.task;
+    return GZ_OK;
 }
 
 enum gz_err changed_filing_changes(const struct litigation *l, const struct suit *s,
                                    struct suit_changes *out)
 {
+    struct change_task t;
+    TRY(changed_filing_task(l->db, s, &t));
+    return t.from == 0 ? GZ_OK : suit_changes_since(l, s, t.from, out);
+}
+
+/* --- what staff do about it ------------------------------------------------------------------- */
+
+enum gz_err changed_filing_amend(struct db *db, int64_t first_id, int64_t amendment_id)
+{
+    struct change_task t;
+    TRY(change_task_get(db, first_id, &t));
+    t.amendment = amendment_id;
+    t.amended = t.until;
+    return t.from == 0 ? GZ_OK : change_task_put(db, &t);
+}
+
+static bool says_something(struct bytes reason)
+{
+    for (size_t at = 0; at < reason.n;) {
+        const uint32_t rune = text_next_rune(reason, &at);
+        if (rune > ' ' && rune != 0x00a0 && rune != 0x3000 && !text_is_hidden_rune(rune))
+            return true;
+    }
+    return false;
+}
+
+static enum gz_err give_reason(struct db *db, const struct account *by, struct changed_filing *c,
+                               struct bytes reason, struct buf *why)
+{
+    if (!says_something(reason) || reason.n > DECISION_MAX) {
+        TRY(buf_add_str(why, "照原样继续，须写明理由（至多133个汉字），再由另一位复核人确认；"
+                             "或者向法院申请变更、撤诉"));
+        return GZ_MALFORMED;
+    }
+    c->task.reason_by = by->id;
+    (void)snprintf(c->task.reason, sizeof c->task.reason, "%.*s", (int)reason.n,
+                   (const char *)reason.p);
+    TRY(change_task_put(db, &c->task));
+    return note_act(db, &c->filing, by->name, "suit_change_reasoned", c->task.reason);
+}
+
+static enum gz_err confirm_reason(struct db *db, const struct account *by,
+                                  const struct changed_filing *c, struct bytes reason,
+                                  struct buf *why)
+{
+    if (reason.n > 0 && !bytes_eq(reason, bytes_str(c->task.reason))) {
+        TRY(buf_add_str(why, "等您确认的是另一条理由：请先看现在的理由"));
+        return GZ_CONFLICT;
+    }
+    TRY(change_task_end(db, c->filing.id));
+    return note_act(db, &c->filing, by->name, "suit_change_confirmed", c->task.reason);
+}
+
+enum gz_err changed_filing_go_on(struct db *db, const struct account *by, struct bytes reference,
+                                 struct bytes reason, struct buf *why)
+{
     DEFER(changed_filing_fini) struct changed_filing c = {0};
-    TRY(read_filing(l->db, s, &c));
-    return c.from == 0 ? GZ_OK : suit_changes_since(l, s, c.from, out);
+    DB_BEGIN(db);
+    TRY(filing_get(db, reference, &c.filing));
+    TRY(change_task_get(db, c.filing.id, &c.task));
+    if (c.task.from == 0) return GZ_MISSING;
+    TRY(change_task_may_confirm(&c.task, by) ? confirm_reason(db, by, &c, reason, why)
+                                             : give_reason(db, by, &c, reason, why));
+    return db_commit(db);
 }

@@ -1,16 +1,27 @@
 /* A loan's records change after its suit was handed in. Papers that have not left yet are held.
- * What a court has, or may have, is not called back: a person gets the task FILING_TASK_CHANGED.
- * Tasks rest unsealed, so it holds no value, only the record behind which the changes begin:
- * {"from": 17}.
- */
+ * What a court has, or may have, is not called back: a person gets a task (change_task.h). It ends
+ * once the court has a supplement, an amendment or the withdrawal, or has ended the case; where the
+ * change is undone; or by a reason that a reviewer confirms. */
 #pragma once
+#include "app/litigation/filing/change_task.h"
 #include "app/litigation/suit/suit_changes.h"
+#include "store/litigation/filing.h"
 
-/* Holds, tells what nobody was told yet, and takes back a task whose changes were undone. Outside
- * of a transaction. */
+/* Holds, tells what nobody was told yet, and ends a task that is over. Outside of a transaction. */
 enum gz_err changed_filing_tell(const struct litigation *l, const struct suit *s);
-/* What the suit's task is about; nothing where it has none. */
+/* The suit's task, and what it is about; nothing where it has none. */
+enum gz_err changed_filing_task(struct db *db, const struct suit *s, struct change_task *out);
 enum gz_err changed_filing_changes(const struct litigation *l, const struct suit *s,
                                    struct suit_changes *out);
-/* In a transaction: newer papers go to the court, which settles the task. */
-enum gz_err changed_filing_settle(struct db *db, int64_t filing_id);
+/* In the transaction that stores an amendment: it is about all that the task has now. */
+enum gz_err changed_filing_amend(struct db *db, int64_t first_id, int64_t amendment_id);
+
+/* The suit goes on as it is. One person gives the reason; another, who may review, confirms it,
+ * and may name it to be sure that it is the one that he has read. GZ_MISSING: there is no such
+ * task; GZ_MALFORMED, GZ_CONFLICT: *why. */
+enum gz_err changed_filing_go_on(struct db *db, const struct account *by, struct bytes reference,
+                                 struct bytes reason, struct buf *why);
+
+/* Right before a robot submits this filing. GZ_CONFLICT: its papers are out of date; *why. */
+enum gz_err changed_filing_check_sending(const struct litigation *l, int64_t filing_id,
+                                         struct buf *why);

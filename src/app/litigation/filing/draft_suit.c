@@ -219,7 +219,10 @@ enum gz_err suit_draft_end(const struct litigation *l, const struct account *by,
 {
     DEFER(json_unref) json_t *decided = decided_of(&d->loan.findings);
     const struct voucher     *seen = &d->loan.facts.rows;
-    const struct suit_text text = {d->loan.suit, decided, seen->records[seen->records_n - 1].seq};
+    DEFER(json_unref) json_t *counted = loan_claim_kept(&d->loan.claim);
+    if (counted == NULL) return GZ_MEMORY;
+    const struct suit_text text = {d->loan.suit, decided, seen->records[seen->records_n - 1].seq,
+                                   counted};
     TRY(suit_text_seal(l->bank, l->db, &text, &d->suit));
     DB_BEGIN(l->db);
     d->suit.drafted_by = by->id;

@@ -10,6 +10,7 @@
 #include "app/litigation/filing/filing_store.h"
 #include "app/litigation/filing/found_filings.h"
 #include "app/litigation/filing/hand_in_again.h"
+#include "app/litigation/filing/review_suit.h"
 #include "app/litigation/filing/site_news.h"
 #include "app/litigation/filing/upload_files.h"
 #include "app/litigation/suit/suit_text.h"
@@ -42,7 +43,7 @@ struct suit_filings {
     json_t                  *file;       /* members and papers that the court has of all of them */
     struct filing            first;      /* the suit itself; id 0: none */
     struct filing            newest;     /* the suit or its last supplement */
-    struct filing            withdrawal; /* the last one; id 0: none */
+    struct filing            withdrawal, amendment; /* the last of each; id 0: none */
 };
 static void suit_filings_fini(struct suit_filings *f)
 {
@@ -50,6 +51,7 @@ static void suit_filings_fini(struct suit_filings *f)
     filing_fini(&f->first);
     filing_fini(&f->newest);
     filing_fini(&f->withdrawal);
+    filing_fini(&f->amendment);
 }
 
 static enum gz_err note_filing(void *ctx, const struct filing *f)
@@ -58,6 +60,7 @@ static enum gz_err note_filing(void *ctx, const struct filing *f)
     const bool           is_suit = strcmp(f->kind, "first_instance") == 0;
     x->n++;
     if (strcmp(f->kind, "withdrawal") == 0) return filing_get_id(x->l->db, f->id, &x->withdrawal);
+    if (strcmp(f->kind, "amendment") == 0) return filing_get_id(x->l->db, f->id, &x->amendment);
     if (!is_suit && strcmp(f->kind, "supplement") != 0) return GZ_OK;
     if (is_suit) TRY(filing_get_id(x->l->db, f->id, &x->first));
     return filing_get_id(x->l->db, f->id, &x->newest);
@@ -346,25 +349,26 @@ static enum gz_err check_approved(const struct litigation *l, const struct suit 
 
 /* The suit whose papers are handed in, as it was found before they were made. */
 struct approved_papers {
-    const struct suit *suit;
-    uint64_t           seq;      /* of suit_check_unchanged */
+    const struct suit *suit;     /* NULL: the papers are a request about it */
+    uint64_t           seq;      /* of suit_check_fresh */
     int64_t            first_id; /* of the suit's own filing; 0: this is it */
 };
 
-/* approved NULL: the papers are no suit's. */
 static enum gz_err store_filing(const struct litigation *l, const struct account *by,
                                 const struct approved_papers *approved, struct filing *f,
                                 struct filing_parcel *p, struct site_sending *site, struct buf *why)
 {
     enum filing_task told = FILING_TASK_NONE;
     DB_BEGIN(l->db);
-    if (approved != NULL) {
+    if (approved->suit != NULL) {
         TRY(check_approved(l, approved->suit, why));
         TRY(suit_check_no_news(l->db, approved->suit, approved->seq, why));
     }
     TRY(f->id == 0 ? add_filing(l, by, f, p) : mend_filing(l, by, f, p, &told));
-    if (approved != NULL && told == FILING_TASK_NONE)
-        TRY(changed_filing_settle(l->db, approved->first_id));
+    if (approved->suit != NULL && told == FILING_TASK_NONE)
+        TRY(change_task_end(l->db, approved->first_id));
+    if (strcmp(f->kind, "amendment") == 0 && told == FILING_TASK_NONE)
+        TRY(changed_filing_amend(l->db, approved->first_id, f->id));
     if (site != NULL && told == FILING_TASK_NONE) TRY(order_on_site(l, f->reference, site));
     TRY(db_commit(l->db));
     if (told == FILING_TASK_NONE) return GZ_OK;
@@ -447,7 +451,7 @@ static enum gz_err file_suit(const struct litigation *l, const struct account *b
     if (is_on_its_way(&has, &s)) return GZ_OK;
     TRY(choose_filing(&has, &s, &f, why));
     struct approved_papers approved = {.suit = &s, .first_id = has.first.id};
-    TRY(suit_check_unchanged(l, &s, &approved.seq, why));
+    TRY(suit_check_fresh(l, by, &s, &approved.seq, why));
     f.approved = s.content;
     TRY(site == NULL ? make_parcel(l, &s, &p, why) : make_site_parcel(l, &s, site, &p, why));
     if (strcmp(f.kind, "supplement") == 0) TRY(make_supplement(&has, &s, &f, &p, why));
@@ -499,42 +503,68 @@ enum gz_err suit_has_interface(const struct litigation *l, struct bytes referenc
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-enum gz_err suit_withdraw(const struct litigation *l, const struct account *by,
-                          struct bytes reference, struct bytes request, struct buf *why)
+/* --- what is asked of a court that has the suit ----------------------------------------------- */
+
+static const struct request_row {
+    const char *kind, *mark, *slot, *name;
+    const char *no_paper, *on_site, *not_there;
+} requests[] = {
+    [SUIT_WITHDRAWAL] = {"withdrawal", "C", "withdrawal_request", "01_撤诉申请书.pdf",
+                         "请用 --request 附上签章的撤诉申请书 (PDF)",
+                         "在法院网站上立的案，请向立案窗口递交撤诉申请书；"
+                         "法院裁定以后，用 guzheng case done --task withdrawn 登记",
+                         "法院尚未收件：不须撤诉，用 guzheng case drop 放弃"},
+    [SUIT_AMENDMENT] = {"amendment", "G", "amendment_request", "01_变更诉讼请求申请书.pdf",
+                        "请用 --request 附上签章的变更诉讼请求申请书 (PDF)",
+                        "在法院网站上立的案，请向立案窗口递交申请书；"
+                        "递交以后，用 guzheng case done --task changed --reason 登记",
+                        "法院尚未收件：不须申请变更，请重新起草"},
+};
+
+/* A new filing, or the last one of its kind where the court has not taken that. */
+static enum gz_err choose_request(const struct suit_filings *has, const struct suit *s,
+                                  enum suit_request what, struct filing *f, struct buf *why)
 {
-    struct site_filing                             on_site;
+    const struct request_row *r = &requests[what];
+    const struct filing      *last = what == SUIT_WITHDRAWAL ? &has->withdrawal : &has->amendment;
+    struct site_filing        on_site;
+    if (site_filing_get(has->l->db, has->first.id, &on_site) == GZ_OK)
+        return refuse_filing(why, GZ_CONFLICT, r->on_site);
+    if (has->first.context.state != FILING_FILED)
+        return refuse_filing(why, GZ_CONFLICT, r->not_there);
+    const bool is_there = last->context.state == FILING_FILED;
+    if (what == SUIT_WITHDRAWAL && is_there && !filing_court_says(last, BYTES_LIT("refused")))
+        return refuse_filing(why, GZ_CONFLICT, "撤诉申请已提交：请等法院办理");
+    TRY(name_filing(f, s, r->kind, r->mark, has->n));
+    if (last->id == 0 || is_there || last->context.state == FILING_DROPPED) return GZ_OK;
+    f->id = last->id;
+    (void)snprintf(f->reference, sizeof f->reference, "%s", last->reference);
+    return GZ_OK;
+}
+
+enum gz_err suit_ask_court(const struct litigation *l, const struct account *by,
+                           struct bytes reference, struct suit_paper_request request,
+                           struct buf *why)
+{
+    const struct request_row                      *r = &requests[request.what];
     DEFER(suit_fini) struct suit                   s = {0};
     DEFER(suit_filings_fini) struct suit_filings   has = {0};
     DEFER(filing_fini) struct filing               f = {0};
     DEFER(filing_parcel_fini) struct filing_parcel p = {0};
-    if (!bytes_starts(request, BYTES_LIT("%PDF-")))
-        return refuse_filing(why, GZ_MALFORMED, "请用 --request 附上签章的撤诉申请书 (PDF)");
+    if (!bytes_starts(request.pdf, BYTES_LIT("%PDF-")))
+        return refuse_filing(why, GZ_MALFORMED, r->no_paper);
     TRY(find_suit(l, reference, &s, why));
     TRY(filings_wait_known(l, why));
     TRY(read_filings(l, s.id, &has));
-    if (site_filing_get(l->db, has.first.id, &on_site) == GZ_OK)
-        return refuse_filing(why, GZ_CONFLICT,
-                             "在法院网站上立的案，请向立案窗口递交撤诉申请书；"
-                             "法院裁定以后，用 guzheng case done --task withdrawn 登记");
-    if (has.first.context.state != FILING_FILED)
-        return refuse_filing(why, GZ_CONFLICT, "法院尚未收件：不须撤诉，用 guzheng case drop 放弃");
-    const enum filing_state earlier = has.withdrawal.context.state;
-    const bool              is_over =
-        earlier == FILING_DROPPED || filing_court_says(&has.withdrawal, BYTES_LIT("refused"));
-    if (earlier == FILING_FILED && !is_over)
-        return refuse_filing(why, GZ_CONFLICT, "撤诉申请已提交：请等法院办理");
-    TRY(name_filing(&f, &s, "withdrawal", "C", has.n));
-    if (has.withdrawal.id != 0 && !is_over) { /* the court has not taken it */
-        f.id = has.withdrawal.id;
-        (void)snprintf(f.reference, sizeof f.reference, "%s", has.withdrawal.reference);
-    }
+    TRY(choose_request(&has, &s, request.what, &f, why));
     p.filing = json_pack("{s:s, s:s, s:O, s:s}", "reference", f.reference, "kind", f.kind, "court",
                          json_object_get(has.file, "court"), "about", s.reference);
     if (p.filing == NULL) return GZ_MEMORY;
-    f.approved = hash_of(SUITE_GM, request);
-    TRY(filing_parcel_add_paper(&p, "withdrawal_request", "01_撤诉申请书.pdf", request));
+    f.approved = hash_of(SUITE_GM, request.pdf);
+    TRY(filing_parcel_add_paper(&p, r->slot, r->name, request.pdf));
     TRY(filing_seal(l->bank, l->db, &f, &p));
-    return store_filing(l, by, NULL, &f, &p, NULL, why);
+    return store_filing(l, by, &(struct approved_papers){.first_id = has.first.id}, &f, &p, NULL,
+                        why);
 }
 
 enum gz_err suit_give_up_filing(struct db *db, const struct suit *s, bool *is_free, struct buf *why)
@@ -630,9 +660,10 @@ enum gz_err suit_check_filing(const struct litigation *l, const struct court *co
     DEFER(filing_parcel_fini) struct filing_parcel p = {0};
     DEFER(court_client_close) struct court_client  c = {0};
     DEFER(json_unref) json_t                      *found = NULL;
-    uint64_t                                       seq;
+    DEFER(suit_changes_fini) struct suit_changes   changes = {0};
     TRY(find_suit(l, reference, &s, why));
-    TRY(suit_check_unchanged(l, &s, &seq, why));
+    TRY(suit_changes_find(l, &s, &changes));
+    TRY(suit_changes_refuse(&changes, why));
     TRY(make_parcel(l, &s, &p, why));
     TRY(court_client_open(court, &c));
     TRY(ask_for_check(&c, &p, &found, why));

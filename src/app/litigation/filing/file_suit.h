@@ -1,5 +1,5 @@
 /* What staff do with a suit at the court: hand in what was approved, look beforehand what the court
- * would say, withdraw. The papers go out by themselves afterwards (send_filings.h). */
+ * would say, amend, withdraw. The papers go out by themselves afterwards (send_filings.h). */
 #pragma once
 #include "app/litigation/filing/court_client.h"
 #include "app/litigation/filing/site_parcel.h"
@@ -51,9 +51,16 @@ enum gz_err suit_check_filing(const struct litigation *l, const struct court *co
 enum gz_err suit_supplement_answers(const struct litigation *l, struct bytes reference,
                                     json_t **answers);
 
-/* The signed request to withdraw the suit, as PDF. Errors as of suit_file. */
-enum gz_err suit_withdraw(const struct litigation *l, const struct account *by,
-                          struct bytes reference, struct bytes request, struct buf *why);
+/* A signed request about a suit that the court has: to withdraw it, or to change what it claims or
+ * of whom (变更诉讼请求). Errors as of suit_file. */
+enum suit_request { SUIT_WITHDRAWAL, SUIT_AMENDMENT };
+struct suit_paper_request {
+    enum suit_request what;
+    struct bytes      pdf;
+};
+enum gz_err suit_ask_court(const struct litigation *l, const struct account *by,
+                           struct bytes reference, struct suit_paper_request request,
+                           struct buf *why);
 /* In a transaction: the suit is given up before the court has it, or after it is through with it.
  * False in *is_free: it may be on its way, or is there; *why says so. */
 enum gz_err suit_give_up_filing(struct db *db, const struct suit *s, bool *is_free,

@@ -1,5 +1,6 @@
 app_sources += files(
   'asked_supplement.c',
+  'change_task.c',
   'changed_filing.c',
   'court_client.c',
   'court_rules.c',

@@ -7,6 +7,8 @@
 #include "app/litigation/suit/suit_changes.h"
 #include "app/litigation/suit/suit_papers.h"
 #include "app/litigation/suit/suit_text.h"
+#include "app/loan/join_matters.h"
+#include "host/host.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
 
@@ -92,6 +94,38 @@ static enum gz_err store_review(const struct litigation *l, const struct account
     return audit_add(l->db, &a);
 }
 
+/* GZ_CONFLICT: it stays, since it is no longer what was looked at, or may be at a court. */
+static enum gz_err drop_settled(const struct litigation *l, const struct account *by,
+                                const struct suit *seen, uint64_t seq)
+{
+    DEFER(suit_fini) struct suit s = {0};
+    DEFER(buf_fini) struct buf   why = {0};
+    const struct suit_review r = {.act = SUIT_DROP, .reason = bytes_str("已经没有逾期未还的款项")};
+    bool                     is_free = false;
+    DB_BEGIN(l->db);
+    TRY(suit_get_id(l->db, seen->id, &s));
+    if (!hash_eq(s.content, seen->content)) return GZ_CONFLICT;
+    TRY(suit_check_no_news(l->db, &s, seq, &why));
+    TRY(suit_step(&s.state, SUIT_DROP));
+    TRY(suit_give_up_filing(l->db, &s, &is_free, &why));
+    if (!is_free) return GZ_CONFLICT;
+    TRY(store_review(l, by, &r, time_to_ms(clock_now()), &s));
+    return db_commit(l->db);
+}
+
+enum gz_err suit_check_fresh(const struct litigation *l, const struct account *by,
+                             const struct suit *s, uint64_t *seq, struct buf *why)
+{
+    DEFER(suit_changes_fini) struct suit_changes c = {0};
+    TRY(join_matters_all(l->bank, l->db));
+    TRY(suit_changes_find(l, s, &c));
+    *seq = c.seq;
+    if (!c.is_settled || drop_settled(l, by, s, c.seq) != GZ_OK)
+        return suit_changes_refuse(&c, why);
+    TRY(suit_changes_say(&c, why));
+    return refuse_review(why, GZ_CONFLICT, "。已经没有逾期未还的款项，这一件已放弃起诉");
+}
+
 /* Before the transaction, since it may read the whole loan. What else is wrong is told there. */
 static enum gz_err check_records(const struct litigation *l, const struct account *by,
                                  const struct suit_review *r, uint64_t *seq, struct buf *why)
@@ -101,7 +135,7 @@ static enum gz_err check_records(const struct litigation *l, const struct accoun
     if (e == GZ_MISSING) return GZ_OK;
     TRY(e);
     TRY(check_reviewer(by, r->act, &s, why));
-    return suit_check_unchanged(l, &s, seq, why);
+    return suit_check_fresh(l, by, &s, seq, why);
 }
 
 enum gz_err suit_review(const struct litigation *l, const struct account *by,

@@ -22,3 +22,8 @@ enum gz_err suit_may_review(const struct account *by, enum suit_act act, const s
  * something stops it. *why says what. */
 enum gz_err suit_review(const struct litigation *l, const struct account *by,
                         const struct suit_review *r, struct time now, struct buf *why);
+/* Before a suit is approved or handed in, outside of the transaction. GZ_CONFLICT: its loan's
+ * records have changed; *why says how, and what to do. One on which nothing is overdue any more is
+ * dropped in his name, unless a court may have it. *seq is for suit_check_no_news. */
+enum gz_err suit_check_fresh(const struct litigation *l, const struct account *by,
+                             const struct suit *s, uint64_t *seq, struct buf *why);

@@ -1,21 +1,29 @@
 #include "app/litigation/suit/suit_changes.h"
 
+#include <stdlib.h>
+
 #include "app/litigation/brought/loan_collected.h"
 #include "app/litigation/suit/compose_suit.h"
 #include "app/litigation/suit/suit_difference.h"
 #include "app/litigation/suit/suit_settings.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/litigation/suit/taken_suit.h"
-#include "app/loan/join_matters.h"
+#include "base/beijing.h"
 #include "base/wiped_buf.h"
+#include "host/host.h"
+#include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
 #include "store/evidence/matter.h"
+#include "store/litigation/filing.h"
 #include "store/litigation/loan_news.h"
+
+enum { RECORDS_NAMED_MAX = 12 };
 
 void suit_changes_fini(struct suit_changes *c)
 {
     json_decref(c->rows);
+    json_decref(c->records);
     json_decref(c->borrower);
     *c = (struct suit_changes){0};
 }
@@ -26,93 +34,258 @@ void suit_changes_fini(struct suit_changes *c)
 struct recounting {
     const struct litigation *l;
     struct matter            matter;
-    struct date              cutoff; /* the draft's, as the next */
-    json_t                  *costs;
+    struct date              cutoff, today;
+    json_t                  *draft, *kept; /* its JSON; its answer, where that is asked, or NULL */
+    bool                     is_since_draft;
+    bool                     is_doubted; /* see is_doubted_draft */
 };
+static void recounting_fini(struct recounting *x)
+{
+    json_decref(x->draft);
+    json_decref(x->kept);
+}
 
 static bool is_about_the_loan(enum gz_err e)
 {
     return e == GZ_MISSING || e == GZ_MALFORMED || e == GZ_LIMIT;
 }
 
-static struct date day_after_repayments(const struct loan_facts *f, struct date least)
+static bool is_repaid_by(const struct loan_entry *e)
 {
-    for (size_t i = 0; i < f->rows.records_n; i++) {
-        const struct voucher_record *r = &f->rows.records[i];
-        struct date                  day;
-        if (record_holds(f, r, "loan.repayment") &&
-            loan_day(loan_fact(f, r, "occurred_at"), &day) == GZ_OK &&
-            date_to_days(day) >= date_to_days(least))
-            least = date_of_days(date_to_days(day) + 1);
-    }
-    return least;
+    return e->kind == LOAN_KIND_REPAYMENT &&
+           (e->use == LOAN_USE_COUNTS || e->use == LOAN_USE_NOT_YET);
 }
 
 /* No claim ends before a repayment: then it is counted until the day after. */
-static enum gz_err recount_claim(const struct recounting *x, struct loan_state *s,
-                                 struct loan_claim *out)
+static struct date day_after_repayments(const struct loan_answer *a, struct date least)
 {
-    const enum gz_err e =
-        loan_claim_make(&s->facts, suit_settings_terms(x->l->settings, &s->facts),
-                        day_after_repayments(&s->facts, x->cutoff), x->costs, out, &s->why_not);
-    s->result = json_incref(out->answer);
-    s->is_settled = out->counted.standing == LOAN_IN_ORDER;
+    int64_t day = date_to_days(least);
+    for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++)
+        if (is_repaid_by(e) && e->day >= day) day = e->day + 1;
+    return date_of_days(day);
+}
+
+/* Parties and contract are composed also where there is no claim. GZ_LIMIT: it is too large. */
+static enum gz_err read_state(const struct recounting *x, uint64_t seq, struct loan_state *out)
+{
+    const struct litigation  *l = x->l;
+    DEFER(json_unref) json_t *collected = NULL;
+    TRY(loan_facts_read_until(l->bank, l->db, bytes_str(x->matter.handle), seq, &out->facts));
+    const json_t *terms = suit_settings_terms(l->settings, &out->facts);
+    TRY(loan_claim_count(&out->facts, terms, x->today, &out->today));
+    enum gz_err e =
+        loan_claim_make(&out->facts, terms, day_after_repayments(&out->today.counted, x->cutoff),
+                        json_path_get(x->draft, "claim/costs"), &out->claim, &out->why_not);
+    out->result = json_incref(out->claim.answer);
+    if (e == GZ_OK) e = loan_collected(l, &out->facts, &collected);
+    if (e == GZ_OK)
+        e = suit_compose(&out->facts, &out->claim, l->settings, collected, NULL, x->cutoff,
+                         &out->suit, &out->why_not);
     return is_about_the_loan(e) ? GZ_OK : e;
 }
 
-/* Parties and contract are composed also where there is no claim. */
-static enum gz_err read_state(const struct recounting *x, uint64_t seq, struct loan_state *out)
+/* --- why it has changed ----------------------------------------------------------------------- */
+
+static void free_truths(bool **list)
 {
-    const struct litigation                 *l = x->l;
-    DEFER(loan_claim_fini) struct loan_claim claim = {0};
-    DEFER(json_unref) json_t                *collected = NULL;
-    const enum gz_err                        read =
-        loan_facts_read_until(l->bank, l->db, bytes_str(x->matter.handle), seq, &out->facts);
-    if (read == GZ_LIMIT) return buf_add_str(&out->why_not, "记录或借据过多，不能再核对");
-    TRY(read);
-    TRY(recount_claim(x, out, &claim));
-    TRY(loan_collected(l, &out->facts, &collected));
-    const enum gz_err e = suit_compose(&out->facts, &claim, l->settings, collected, NULL, x->cutoff,
-                                       &out->suit, &out->why_not);
-    return is_about_the_loan(e) ? GZ_OK : e;
+    free(*list);
+}
+
+static enum gz_err add_stop(const struct loan_finding *f, struct suit_changes *out)
+{
+    DEFER(wiped_buf_fini) struct buf says = {0};
+    out->reasons |= CHANGE_STOPPED;
+    if (f->code == FINDING_LOAN_PARTY_GONE) out->reasons |= CHANGE_GONE;
+    if (f->code == FINDING_LOAN_BANKRUPTCY || f->code == FINDING_LOAN_PARTY_BANKRUPT)
+        out->reasons |= CHANGE_BANKRUPT;
+    TRY(finding_say(f->code, f->fill, &says));
+    return suit_difference_add_stop(finding_row(f->code)->title, buf_bytes(&says), out->rows);
+}
+
+/* Stops of today that this answer does not have. */
+static enum gz_err find_stops(const struct loan_claim *now, const json_t *known,
+                              struct suit_changes *out)
+{
+    DEFER(free_truths) bool *is_new = calloc(now->counted.findings_n + 1, sizeof *is_new);
+    struct loan_since        since;
+    if (is_new == NULL) return GZ_MEMORY;
+    TRY(loan_claim_since(now, known, &since, is_new));
+    for (size_t i = 0; !since.is_same && i < now->counted.findings_n; i++)
+        if (is_new[i]) TRY(add_stop(&now->counted.findings[i], out));
+    return GZ_OK;
+}
+
+static unsigned reasons_of(unsigned since)
+{
+    static const unsigned same[][2] = {{SINCE_SETTLED, CHANGE_SETTLED},
+                                       {SINCE_PARTY, CHANGE_PARTY},
+                                       {SINCE_RECOUNT, CHANGE_RECOUNT},
+                                       {SINCE_PAID, CHANGE_PAID}};
+    unsigned              reasons = 0;
+    for (size_t i = 0; i < COUNT_OF(same); i++)
+        if ((since & same[i][0]) != 0) reasons |= same[i][1];
+    return reasons;
+}
+
+static enum gz_err ask_kept(const json_t *kept, const struct loan_state *now,
+                            struct suit_changes *out)
+{
+    struct loan_since since;
+    TRY(loan_claim_since(&now->today, kept, &since, NULL));
+    out->reasons |= reasons_of(since.reasons);
+    return (since.reasons & SINCE_STOPPED) == 0 ? GZ_OK : find_stops(&now->today, kept, out);
+}
+
+/* Where no answer is kept for the earlier records, it is made of them. What holds of them too is no
+ * news: somebody has seen to it. */
+static enum gz_err ask_earlier(const struct recounting *x, const struct loan_state *then,
+                               const struct loan_state *now, struct suit_changes *out)
+{
+    DEFER(loan_claim_fini) struct loan_claim first = {0};
+    struct loan_since                        before, since;
+    TRY(loan_claim_count(&then->facts, suit_settings_terms(x->l->settings, &then->facts), x->cutoff,
+                         &first));
+    DEFER(json_unref)
+    json_t *kept = loan_claim_kept(&first), *known = loan_claim_kept(&then->today);
+    if (kept == NULL || known == NULL) return GZ_MEMORY;
+    TRY(loan_claim_since(&then->today, kept, &before, NULL));
+    TRY(loan_claim_since(&now->today, kept, &since, NULL));
+    unsigned news = since.reasons & ~(unsigned)SINCE_PAID;
+    if (since.paid != before.paid) news |= SINCE_PAID;
+    if (then->today.counted.standing == LOAN_IN_ORDER) news &= ~(unsigned)SINCE_SETTLED;
+    if (first.notes_n == 0 && !since.has_recount) news &= ~(unsigned)SINCE_RECOUNT;
+    out->reasons |= reasons_of(news);
+    return find_stops(&now->today, known, out);
+}
+
+static bool claims_too_much(const json_t *papers, const json_t *result)
+{
+    struct money claimed = {0}, owed = {0};
+    (void)(money_decode(json_member_bytes(papers, "total"), &claimed) == GZ_OK);
+    (void)(money_decode(json_member_bytes(result, "total"), &owed) == GZ_OK);
+    return money_fen(claimed) - money_fen(owed) > LOAN_LITTLE_FEN;
 }
 
 /* --- what has changed ------------------------------------------------------------------------- */
+
+static json_t *json_of_name(struct bytes text)
+{
+    return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
+}
+
+static enum gz_err name_records(const struct loan_state *then, const struct loan_state *now,
+                                struct suit_changes *out)
+{
+    const struct loan_answer *a = &now->today.counted;
+    for (size_t i = then->facts.rows.records_n; i < a->entries_n; i++) {
+        const struct loan_entry     *e = &a->entries[i];
+        const struct voucher_record *r = loan_claim_record(&now->today, e);
+        struct date                  day;
+        if ((!bytes_starts(r->kind, BYTES_LIT("loan.")) && r->corrects.n == 0) ||
+            loan_day(loan_fact(&now->facts, r, "occurred_at"), &day) != GZ_OK)
+            continue;
+        if (is_repaid_by(e) &&
+            (out->first_paid_on.year == 0 || e->day < date_to_days(out->first_paid_on)))
+            out->first_paid_on = day;
+        if (json_array_size(out->records) == RECORDS_NAMED_MAX) json_array_remove(out->records, 0);
+        json_t *row = json_pack("{s:o, s:o, s:o, s:o}", "id", json_of_name(r->id), "event",
+                                json_of_name(r->event), "record", json_of_name(r->kind_label), "on",
+                                json_day(day));
+        if (json_array_append_new(out->records, row) != 0) return GZ_MEMORY;
+    }
+    return GZ_OK;
+}
+
+/* A correction of a sum is told by what it comes to, and is no reason of its own then. */
+static enum gz_err add_rows(const struct loan_state *then, const struct loan_state *now,
+                            struct suit_changes *out)
+{
+    const size_t before = json_array_size(out->rows);
+    TRY(suit_difference_of_papers(then, now, out->rows));
+    const bool has_rows = json_array_size(out->rows) > before;
+    if (has_rows && (out->reasons & (CHANGE_SETTLED | CHANGE_PARTY | CHANGE_RECOUNT)) == 0)
+        out->reasons |= CHANGE_PAPERS;
+    if (!has_rows && (out->reasons & CHANGE_PARTY) != 0)
+        TRY(suit_difference_of_parties(then, now, out->rows));
+    if (now->why_not.n > 0 && !bytes_eq(buf_bytes(&now->why_not), buf_bytes(&then->why_not))) {
+        out->reasons |= CHANGE_STOPPED;
+        TRY(suit_difference_add_stop("不能起草", buf_bytes(&now->why_not), out->rows));
+    }
+    if ((out->reasons & (CHANGE_SETTLED | CHANGE_RECOUNT | CHANGE_PAID)) == 0) return GZ_OK;
+    return suit_difference_of_sums(then, now, out->rows);
+}
 
 static enum gz_err compare_states(const struct recounting *x, uint64_t seq,
                                   struct suit_changes *out)
 {
     DEFER(loan_state_fini) struct loan_state then = {0}, now = {0};
-    DEFER(json_unref) json_t                *rows = json_array();
     DEFER(json_unref) json_t                *summary = json_object();
     TRY(read_state(x, seq, &then));
     TRY(read_state(x, out->seq, &now));
-    TRY(suit_difference_find(&then, &now, rows));
-    if (json_array_size(rows) == 0) return GZ_OK;
+    if (x->is_since_draft) {
+        json_decref(then.result);
+        then.result = json_incref(json_object_get(x->draft, "result"));
+    }
+    TRY(x->kept != NULL ? ask_kept(x->kept, &now, out) : ask_earlier(x, &then, &now, out));
+    if (x->is_doubted && claims_too_much(then.result, now.result)) out->reasons |= CHANGE_RECOUNT;
+    /* What is paid off today counts from tomorrow, and nobody need wait for that. */
+    if (out->reasons != 0 && now.claim.counted.standing == LOAN_IN_ORDER &&
+        (x->is_since_draft || then.claim.counted.standing != LOAN_IN_ORDER))
+        out->reasons |= CHANGE_SETTLED;
+    TRY(add_rows(&then, &now, out));
     suit_set_summary(summary, now.suit);
-    out->rows = json_incref(rows);
     out->borrower = json_incref(json_object_get(summary, "borrower"));
-    out->is_settled = now.is_settled;
-    return GZ_OK;
+    out->is_settled = (out->reasons & CHANGE_SETTLED) != 0;
+    return name_records(&then, &now, out);
 }
 
-enum gz_err suit_changes_since(const struct litigation *l, const struct suit *s, uint64_t seq,
-                               struct suit_changes *out)
+/* An earlier version may have overlooked records that it had. So its drafts are held against the
+ * whole loan before they go to a court, and where matters were joined to theirs. */
+static enum gz_err is_doubted_draft(struct db *db, const struct suit *s,
+                                    const struct loan_news *news, bool *is)
+{
+    DEFER(filing_fini) struct filing f = {0};
+    const enum gz_err                e = filing_get(db, bytes_str(s->reference), &f);
+    *is = s->state != SUIT_DROPPED && (e == GZ_MISSING || news->is_joined);
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+static enum gz_err open_draft(const struct suit *s, struct recounting *x)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
-    struct recounting                x = {.l = l};
-    struct loan_news                 news;
+    TRY(suit_text_open(x->l->bank, x->l->db, s, &text));
+    x->draft = json_loadb((const char *)text.p, text.n, 0, NULL);
+    const char *cutoff = json_string_value(json_path_get(x->draft, "claim/cutoff"));
+    if (cutoff == NULL || suit_is_taken_over(x->draft)) return GZ_MISSING;
+    TRY(date_decode(bytes_str(cutoff), &x->cutoff));
+    x->today = date_in_beijing(clock_now());
+    if (date_to_days(x->today) < date_to_days(x->cutoff)) x->today = x->cutoff;
+    return matter_get_id(x->l->db, s->matter_id, &x->matter);
+}
+
+static enum gz_err find_changes(const struct litigation *l, const struct suit *s, uint64_t seq,
+                                bool is_since_draft, struct suit_changes *out)
+{
+    DEFER(recounting_fini) struct recounting     x = {.l = l, .is_since_draft = is_since_draft};
+    DEFER(suit_changes_fini) struct suit_changes c = {0};
+    struct loan_news                             news;
     TRY(loan_news_behind(l->db, s->matter_id, seq, &news));
     *out = (struct suit_changes){.seq = news.seq == 0 ? seq : news.seq};
-    if (news.seq == 0 || seq == 0) return GZ_OK;
-    TRY(suit_text_open(l->bank, l->db, s, &text));
-    DEFER(json_unref) json_t *draft = json_loadb((const char *)text.p, text.n, 0, NULL);
-    const char               *cutoff = json_string_value(json_path_get(draft, "claim/cutoff"));
-    if (cutoff == NULL || suit_is_taken_over(draft)) return GZ_OK;
-    TRY(date_decode(bytes_str(cutoff), &x.cutoff));
-    x.costs = json_path_get(draft, "claim/costs");
-    TRY(matter_get_id(l->db, s->matter_id, &x.matter));
-    return compare_states(&x, seq, out);
+    if (is_since_draft) TRY(suit_counted_open(l->bank, l->db, s, &x.kept));
+    if (is_since_draft && x.kept == NULL) TRY(is_doubted_draft(l->db, s, &news, &x.is_doubted));
+    if (seq == 0 || (news.seq == 0 && !x.is_doubted)) return GZ_OK;
+    enum gz_err e = open_draft(s, &x);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    c = (struct suit_changes){.rows = json_array(), .records = json_array(), .seq = out->seq};
+    e = compare_states(&x, seq, &c);
+    if (e == GZ_LIMIT) {
+        c.reasons = CHANGE_STOPPED;
+        e = suit_difference_add_stop("不能起草", bytes_str("记录或借据过多，不能再核对"), c.rows);
+    }
+    if (e != GZ_OK || json_array_size(c.rows) == 0) return e;
+    *out = c;
+    c = (struct suit_changes){0};
+    return GZ_OK;
 }
 
 enum gz_err suit_seen_seq(const struct litigation *l, const struct suit *s, uint64_t *out)
@@ -130,32 +303,51 @@ enum gz_err suit_changes_find(const struct litigation *l, const struct suit *s,
 {
     uint64_t seen = 0;
     TRY(suit_seen_seq(l, s, &seen));
-    return suit_changes_since(l, s, seen, out);
+    return find_changes(l, s, seen, true, out);
+}
+
+enum gz_err suit_changes_since(const struct litigation *l, const struct suit *s, uint64_t seq,
+                               struct suit_changes *out)
+{
+    uint64_t seen = 0;
+    TRY(suit_seen_seq(l, s, &seen));
+    return find_changes(l, s, seq, seq == seen, out);
+}
+
+/* --- telling it ------------------------------------------------------------------------------- */
+
+json_t *suit_change_names(unsigned reasons)
+{
+    json_t *names = json_array();
+    for (size_t place = 0; place < CHANGE_REASONS_N; place++)
+        if ((reasons & 1U << place) != 0)
+            json_array_append_new(names, json_string(change_reason_name(place)));
+    return names;
 }
 
 enum gz_err suit_changes_set(const struct suit_changes *c, json_t *to)
 {
     if (c->rows == NULL) return GZ_OK;
-    return json_object_set(to, "changes", c->rows) == 0 &&
-                   json_object_set_new(to, "is_settled", json_boolean(c->is_settled)) == 0
-               ? GZ_OK
-               : GZ_MEMORY;
+    DEFER(json_unref)
+    json_t *members = json_pack("{s:O, s:o, s:O, s:b}", "changes", c->rows, "since",
+                                suit_change_names(c->reasons), "new_records", c->records,
+                                "is_settled", c->is_settled);
+    return json_object_update(to, members) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-/* --- before an act ---------------------------------------------------------------------------- */
-
-enum gz_err suit_check_unchanged(const struct litigation *l, const struct suit *s, uint64_t *seq,
-                                 struct buf *why)
+enum gz_err suit_changes_say(const struct suit_changes *c, struct buf *out)
 {
-    DEFER(suit_changes_fini) struct suit_changes c = {0};
-    TRY(join_matters_all(l->bank, l->db));
-    TRY(suit_changes_find(l, s, &c));
-    *seq = c.seq;
-    if (c.rows == NULL) return GZ_OK;
-    TRY(buf_add_str(why, "起草以后记录有变："));
-    TRY(suit_difference_say(c.rows, why));
-    TRY(buf_add_str(why, c.is_settled ? "。已经没有逾期未还的款项：请放弃起诉，法院已收的请撤诉"
-                                      : "。请重新起草，再由另一人复核"));
+    TRY(buf_add_str(out,
+                    json_array_size(c->records) > 0 ? "起草以后记录有变：" : "这一稿与记录不符："));
+    return suit_difference_say(c->rows, out);
+}
+
+enum gz_err suit_changes_refuse(const struct suit_changes *c, struct buf *why)
+{
+    if (c->rows == NULL) return GZ_OK;
+    TRY(suit_changes_say(c, why));
+    TRY(buf_add_str(why, c->is_settled ? "。已经没有逾期未还的款项：请放弃起诉，法院已收的请撤诉"
+                                       : "。请重新起草，再由另一人复核"));
     return GZ_CONFLICT;
 }
 

@@ -10,6 +10,8 @@ enum { ROWS_SAID_MAX = 8 };
 
 void loan_state_fini(struct loan_state *s)
 {
+    loan_claim_fini(&s->today);
+    loan_claim_fini(&s->claim);
     loan_facts_fini(&s->facts);
     json_decref(s->suit);
     json_decref(s->result);
@@ -64,6 +66,11 @@ static enum gz_err add_row(json_t *rows, json_t *what, json_t *before, json_t *a
             return GZ_OK;
     }
     return json_array_append(rows, row) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err suit_difference_add_stop(const char *title, struct bytes says, json_t *rows)
+{
+    return add_row(rows, json_string(title), shown_member(NULL), shown_text(says));
 }
 
 enum gz_err suit_difference_say(const json_t *rows, struct buf *out)
@@ -170,43 +177,71 @@ static enum gz_err compare_suits(const json_t *then, const json_t *now, json_t *
     return GZ_OK;
 }
 
+/* Those of one answer that the other does not have. */
+static json_t *shown_parties(const struct loan_answer *own, const struct loan_answer *other)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    for (const struct loan_party *p = own->parties; p < own->parties + own->parties_n; p++) {
+        bool is_shared = false;
+        for (size_t i = 0; i < other->parties_n; i++)
+            is_shared |= bytes_eq(p->role, other->parties[i].role) &&
+                         bytes_eq(p->name, other->parties[i].name) &&
+                         bytes_eq(p->number, other->parties[i].number);
+        if (!is_shared &&
+            buf_addf(&text, "%s%.*s%.*s %.*s", text.n == 0 ? "" : "、", (int)p->role.n,
+                     (const char *)p->role.p, (int)p->name.n, (const char *)p->name.p,
+                     (int)p->number.n, (const char *)p->number.p) != GZ_OK)
+            return NULL;
+    }
+    return shown_text(buf_bytes(&text));
+}
+
+enum gz_err suit_difference_of_parties(const struct loan_state *then, const struct loan_state *now,
+                                       json_t *rows)
+{
+    const struct loan_answer *a = &then->today.counted, *b = &now->today.counted;
+    return add_row(rows, json_string("当事人"), shown_parties(a, b), shown_parties(b, a));
+}
+
 /* --- sums ------------------------------------------------------------------------------------- */
 
-/* Of a loan that is settled it is zero. */
-static struct money sum_of_result(const json_t *result, const char *part)
+static json_t *shown_sum(const json_t *result, const char *part)
 {
     struct money sum = {0};
     (void)(money_decode(bytes_str(text_at(result, part)), &sum) == GZ_OK);
-    return sum;
+    return shown_money(sum);
 }
 
-/* An amount that cannot be read is left out here; the claim refuses it. */
-static struct money sum_of_repayments(const struct loan_facts *f)
+static json_t *shown_repayments(const struct loan_answer *a)
 {
-    static const char *const parts[] = {"principal", "interest", "penalty", "compound"};
-    struct money             sum = {0}, part;
-    for (size_t i = 0; i < f->rows.records_n; i++) {
-        const struct voucher_record *r = &f->rows.records[i];
-        for (size_t k = 0; k < COUNT_OF(parts) && record_holds(f, r, "loan.repayment"); k++)
-            (void)(voucher_amount(&f->rows, r, parts[k], &part) == GZ_OK &&
-                   money_add(sum, part, &sum) == GZ_OK);
-    }
-    return sum;
+    int64_t fen = 0;
+    for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++)
+        if (e->kind == LOAN_KIND_REPAYMENT && e->use == LOAN_USE_COUNTS)
+            fen += loan_sums_total(loan_sums_of(e));
+    return shown_money(money_of_fen(fen));
 }
 
-static enum gz_err compare_sums(const struct loan_state *then, const struct loan_state *now,
-                                json_t *rows)
+static json_t *shown_last_day(const struct loan_answer *a)
 {
-    static const struct compared_member sums[] = {{"total", "欠款合计"}, {"principal", "尚欠本金"}};
-    const size_t                        told = json_array_size(rows);
-    if (then->result == NULL || (now->result == NULL && !now->is_settled)) return GZ_OK;
-    for (size_t i = 0; i < COUNT_OF(sums); i++)
-        TRY(add_row(rows, json_string(sums[i].label),
-                    shown_money(sum_of_result(then->result, sums[i].path)),
-                    shown_money(sum_of_result(now->result, sums[i].path))));
-    if (json_array_size(rows) == told) return GZ_OK; /* it was repaid on a note that is not sued */
-    return add_row(rows, json_string("累计还款"), shown_money(sum_of_repayments(&then->facts)),
-                   shown_money(sum_of_repayments(&now->facts)));
+    return json_day(date_of_days(date_to_days(a->day) - 1));
+}
+
+enum gz_err suit_difference_of_sums(const struct loan_state *then, const struct loan_state *now,
+                                    json_t *rows)
+{
+    static const struct compared_member parts[] = {
+        {"principal", "尚欠本金"}, {"interest", "利息"}, {"penalty", "罚息"}, {"compound", "复利"}};
+    const struct loan_answer *a = &then->claim.counted, *b = &now->claim.counted;
+    const size_t              told = json_array_size(rows);
+    TRY(add_row(rows, json_string("欠款合计"), shown_sum(then->result, "total"),
+                shown_sum(now->result, "total")));
+    const size_t parts_n = json_array_size(rows) == told ? COUNT_OF(parts) : 1;
+    TRY(add_row(rows, json_string("累计还款"), shown_repayments(a), shown_repayments(b)));
+    for (size_t i = 0; i < parts_n; i++)
+        TRY(add_row(rows, json_string(parts[i].label), shown_sum(then->result, parts[i].path),
+                    shown_sum(now->result, parts[i].path)));
+    if (now->result == NULL) return GZ_OK;
+    return add_row(rows, json_string("利息算到"), shown_last_day(a), shown_last_day(b));
 }
 
 /* --- corrections ------------------------------------------------------------------------------ */
@@ -242,15 +277,11 @@ static enum gz_err compare_corrected(const struct loan_facts *then, const struct
                    shown_text(loan_fact(now, find_shown_record(now, c->corrects), field)));
 }
 
-enum gz_err suit_difference_find(const struct loan_state *then, const struct loan_state *now,
-                                 json_t *rows)
+enum gz_err suit_difference_of_papers(const struct loan_state *then, const struct loan_state *now,
+                                      json_t *rows)
 {
     if (then->suit != NULL && now->suit != NULL) TRY(compare_suits(then->suit, now->suit, rows));
-    TRY(compare_sums(then, now, rows));
     for (size_t i = then->facts.rows.records_n; i < now->facts.rows.records_n; i++)
         TRY(compare_corrected(&then->facts, &now->facts, &now->facts.rows.records[i], rows));
-    if (now->why_not.n == 0 || bytes_eq(buf_bytes(&now->why_not), buf_bytes(&then->why_not)))
-        return GZ_OK;
-    return add_row(rows, json_string("筛查结果"), json_string("可以起草"),
-                   shown_text(buf_bytes(&now->why_not)));
+    return GZ_OK;
 }

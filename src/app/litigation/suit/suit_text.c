@@ -10,7 +10,7 @@
 #include "host/json_ref.h"
 
 /* In this order, with a zero byte between: JSON text has none. Older drafts end earlier. */
-enum text_part { PART_SUIT, PART_DECIDED, PART_SEEN };
+enum text_part { PART_SUIT, PART_DECIDED, PART_SEEN, PART_COUNTED };
 
 static enum gz_err add_json(const json_t *value, struct buf *out)
 {
@@ -31,6 +31,8 @@ enum gz_err suit_text_seal(const struct bank *bank, struct db *db, const struct 
     if (t->decided != NULL) TRY(add_json(t->decided, &text));
     TRY(buf_add_byte(&text, 0));
     TRY(buf_addf(&text, "%llu", (unsigned long long)t->seen_seq));
+    TRY(buf_add_byte(&text, 0));
+    if (t->counted != NULL) TRY(add_json(t->counted, &text));
     s->sealed.n = 0;
     TRY(loan_text_seal(bank, db, s->matter_id, bytes_str(s->reference), buf_bytes(&text),
                        &s->sealed));
@@ -85,6 +87,16 @@ enum gz_err suit_seen_open(const struct bank *bank, struct db *db, const struct 
     const struct bytes part = part_of_text(&all, PART_SEEN);
     *seen_seq = 0;
     return part.n == 0 || text_to_u64(part, INT64_MAX, seen_seq) == GZ_OK ? GZ_OK : GZ_CORRUPT;
+}
+
+enum gz_err suit_counted_open(const struct bank *bank, struct db *db, const struct suit *s,
+                              json_t **counted)
+{
+    DEFER(wiped_buf_fini) struct buf all = {0};
+    TRY(open_all(bank, db, s, &all));
+    const struct bytes part = part_of_text(&all, PART_COUNTED);
+    *counted = part.n == 0 ? NULL : json_loadb((const char *)part.p, part.n, 0, NULL);
+    return part.n > 0 && *counted == NULL ? GZ_CORRUPT : GZ_OK;
 }
 
 void suit_set_summary(json_t *to, const json_t *suit)

@@ -11,6 +11,7 @@ struct suit_text {
     const json_t *suit;
     const json_t *decided;  /* the findings of its screening, none of which stops; or NULL */
     uint64_t      seen_seq; /* of the loan's newest record when it was drafted; 0: not known */
+    const json_t *counted;  /* what its records gave then (loan_claim_kept), or NULL */
 };
 /* Seals all that into s->sealed and sets s->content, so that it is all part of what is approved;
  * s->reference and s->matter_id are set. GZ_ERASED: the loan was destroyed by order. */
@@ -25,6 +26,9 @@ enum gz_err suit_decided_open(const struct bank *bank, struct db *db, const stru
 /* 0: the draft does not say. */
 enum gz_err suit_seen_open(const struct bank *bank, struct db *db, const struct suit *s,
                            uint64_t *seen_seq);
+/* A new reference; NULL: it was drafted by an earlier version. */
+enum gz_err suit_counted_open(const struct bank *bank, struct db *db, const struct suit *s,
+                              json_t **counted);
 
 /* Who is sued, on which contract, for how much, in which court: members contract_no, borrower,
  * total and court, as far as the suit has them. */

@@ -1,8 +1,12 @@
 <script setup lang="ts">
 import type { components } from '../../api/bank'
+import { monthDay } from '../../common/format'
 
 /** What the loan's records say otherwise than the papers: each value as it was, and as it is. */
-defineProps<{ changes: components['schemas']['SuitChange'][] }>()
+defineProps<{
+  changes: components['schemas']['SuitChange'][]
+  records?: components['schemas']['NewRecord'][]
+}>()
 </script>
 
 <template>
@@ -12,6 +16,14 @@ defineProps<{ changes: components['schemas']['SuitChange'][] }>()
       <dd>
         <span class="before">原来 {{ change.before }}</span>
         <b>现在 {{ change.after }}</b>
+      </dd>
+    </div>
+    <div v-if="records?.length">
+      <dt>新的记录</dt>
+      <dd class="soft">
+        <span v-for="r in records" :key="r.id"
+          >{{ monthDay(r.on) }}{{ r.record }} {{ r.event }}</span
+        >
       </dd>
     </div>
   </dl>

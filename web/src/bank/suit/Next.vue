@@ -4,7 +4,7 @@ import Blank from '../../common/Blank.vue'
 import Mark, { type Tone } from '../../common/Mark.vue'
 import { hold, isHeld } from '../../common/acts'
 import { taken } from '../../common/client'
-import { yuan } from '../../common/format'
+import { monthDay, yuan } from '../../common/format'
 import { isOver } from '../../common/states'
 import { bank } from '../client'
 import Changes from './Changes.vue'
@@ -78,10 +78,11 @@ const title = computed(() => {
 const says = computed(() => {
   const { state, note, refused } = props.page
   if (state === 'returned' || state === 'dropped') return note
+  const task = props.page.change_task
+  if (task && isAtCourt.value) return `${task.words}。最晚 ${monthDay(task.due_on)}。`
+  if (changes.value && isAtCourt.value) return '起诉状里还是原来的。现在没有要办的事。'
   if (isSettled.value)
     return props.page.filed ? '不能再起诉：请复核人撤诉。' : '不能再起诉：请放弃起诉。'
-  if (changes.value && isAtCourt.value)
-    return '交给法院的还是原来的：请告知法院，补正、变更诉讼请求或者撤诉。'
   if (changes.value) return '重新起草以前，不能复核，也不能提交。'
   if (state === 'drafted') return isReviewer.value ? '请先看文书、证据和欠款。' : refused.approve
   if (state === 'approved') return refused.file
@@ -228,7 +229,7 @@ const verdictOf = ({ result, errors = [] }: Checked): { tone: Tone; word: string
         >
       </div>
     </div>
-    <Changes v-if="changes" :changes="changes" />
+    <Changes v-if="changes" :changes="changes" :records="page.new_records" />
     <Blank v-if="error" kind="error" title="没有办成" :says="error" />
     <p v-if="busy === 'draft'" class="soft" role="status">正在整理证据、等法院共签，通常要几秒。</p>
 

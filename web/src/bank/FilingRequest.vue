@@ -1,12 +1,29 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import { taken } from '../common/client'
 import { bank } from './client'
 
-/** A suit that a court has is withdrawn with a request that the bank has signed. */
-const props = defineProps<{ reference: string; borrower: string }>()
+/** A suit that a court has is withdrawn or amended with a request that the bank has signed. */
+const props = defineProps<{ act: 'withdraw' | 'amend'; reference: string; borrower: string }>()
 const emit = defineEmits<{ done: [] }>()
 
+const says = computed(
+  () =>
+    ({
+      withdraw: {
+        name: '撤诉',
+        title: `撤回对${props.borrower}的诉讼`,
+        effect: '撤诉以后，诉讼时效和每位保证人的期间要重新计算。',
+        not: '不撤诉',
+      },
+      amend: {
+        name: '变更诉讼请求',
+        title: `变更对${props.borrower}的诉讼请求`,
+        effect: '申请书要写明现在的当事人和金额。法院收到以后，这项待办就办完了。',
+        not: '先不交',
+      },
+    })[props.act],
+)
 const FILE_MAX = 10 * 1024 * 1024
 const dialog = ref<HTMLDialogElement>()
 const file = ref<File>()
@@ -18,11 +35,11 @@ const choose = (event: Event) => {
   error.value =
     file.value && file.value.size > FILE_MAX ? '文件超过 10 MB：请用较低的分辨率重新扫描。' : ''
 }
-const withdraw = async () => {
+const handIn = async () => {
   isBusy.value = true
   error.value = ''
   try {
-    const answer = bank.POST('/api/filings/withdraw', {
+    const answer = bank.POST(`/api/filings/${props.act}`, {
       params: { query: { reference: props.reference } },
       headers: { 'Content-Type': 'application/octet-stream' },
       body: file.value as unknown as string, // the types know no binary body
@@ -40,22 +57,22 @@ const withdraw = async () => {
 </script>
 
 <template>
-  <el-button @click="dialog?.showModal()">撤诉</el-button>
-  <dialog ref="dialog" aria-labelledby="withdraw-title">
-    <form @submit.prevent="withdraw">
-      <h2 id="withdraw-title">撤回对{{ borrower }}的诉讼</h2>
-      <p>撤诉以后，诉讼时效和每位保证人的期间要重新计算。交给法院以后不能收回。</p>
-      <label for="request">签章后的撤诉申请书（PDF，10 MB 以内）</label>
-      <input id="request" type="file" accept="application/pdf" @change="choose" />
+  <el-button @click="dialog?.showModal()">{{ says.name }}</el-button>
+  <dialog ref="dialog" :aria-labelledby="`${act}-title`">
+    <form @submit.prevent="handIn">
+      <h2 :id="`${act}-title`">{{ says.title }}</h2>
+      <p>{{ says.effect }}交给法院以后不能收回。</p>
+      <label :for="`${act}-request`">签章后的{{ says.name }}申请书（PDF，10 MB 以内）</label>
+      <input :id="`${act}-request`" type="file" accept="application/pdf" @change="choose" />
       <p v-if="error" class="refusal" role="alert">{{ error }}</p>
       <div class="do">
-        <el-button @click="dialog?.close()">不撤诉</el-button>
+        <el-button @click="dialog?.close()">{{ says.not }}</el-button>
         <el-button
-          type="danger"
+          :type="act === 'withdraw' ? 'danger' : 'primary'"
           native-type="submit"
           :loading="isBusy"
           :disabled="!file || file.size > FILE_MAX"
-          >把撤诉申请交给法院</el-button
+          >把{{ says.name }}申请交给法院</el-button
         >
       </div>
     </form>

@@ -1,0 +1,235 @@
+#include "app/litigation/board/look_at_loans.h"
+
+#include <stdlib.h>
+
+#include "app/litigation/board/suit_overview.h"
+#include "app/litigation/suit/screen_loan.h"
+#include "app/litigation/suit/suit_settings.h"
+#include "app/loan/join_matters.h"
+#include "base/beijing.h"
+#include "host/host.h"
+#include "store/evidence/matter.h"
+#include "store/litigation/loan_change.h"
+#include "store/litigation/loan_look.h"
+#include "store/litigation/loan_news.h"
+
+enum {
+    LOT_LOANS = 100,
+    LOT_MS = 100, /* so that a new record does not wait behind a night's thousands */
+    LOT_RECORDS = 5000,
+    WAIT_LEAST_MS = 200, /* for the courts' cosignatures, which mostly take less */
+    WAIT_MOST_MS = 30 * 1000,
+    /* The repayments of a due day come with the files of the night. Before them every borrower
+     * who has paid on that day would be in default. */
+    NIGHT_OVER_MS = 5 * 3600 * 1000,
+    UNSEEN_DAYS_MAX = 31, /* a new year's calendar may move a due day forward */
+};
+
+/* --- what makes loans due --------------------------------------------------------------------- */
+
+static uint64_t mark_of(const json_t *value)
+{
+    char             *text = json_dumps(value, JSON_COMPACT | JSON_SORT_KEYS);
+    const struct hash h = hash_of(SUITE_GM, bytes_str(text == NULL ? "" : text));
+    free(text);
+    return (read_be64(h.b) >> 2) + OVERVIEW_FORM;
+}
+
+struct look_marks look_marks_of(const json_t *settings)
+{
+    return (struct look_marks){mark_of(json_object_get(settings, "branches")), mark_of(settings)};
+}
+
+static enum gz_err plan_feed(struct db *db, struct look_marks marks, struct look_feed *from,
+                             struct look_feed *to, struct look_round *out)
+{
+    *to = (struct look_feed){.terms = marks.terms,
+                             .settings = marks.settings,
+                             .day = date_to_days(date_in_beijing(clock_now()))};
+    TRY(look_feed_get(db, from));
+    TRY(loan_records_last(db, &to->after_record));
+    TRY(loan_changes_last(db, &to->after_change));
+    out->has_more = to->after_record - from->after_record > LOT_RECORDS;
+    if (out->has_more) to->after_record = from->after_record + LOT_RECORDS;
+    out->records = (size_t)llabs(to->after_record - from->after_record);
+    return GZ_OK;
+}
+
+/* Mostly nothing has happened, and then nothing is written. */
+static enum gz_err follow_news(struct db *db, struct look_marks marks, struct look_round *out)
+{
+    DEFER(db_rollback) struct db *open = NULL;
+    struct look_feed              from, to;
+    TRY(plan_feed(db, marks, &from, &to, out));
+    if (out->records == 0 && to.after_change == from.after_change && to.day == from.day &&
+        to.terms == from.terms && to.settings == from.settings)
+        return GZ_OK;
+    TRY(db_begin_early(db));
+    open = db;
+    TRY(plan_feed(db, marks, &from, &to, out));
+    TRY(look_feed_move(db, &from, &to));
+    open = NULL;
+    return db_commit(db);
+}
+
+/* --- one loan --------------------------------------------------------------------------------- */
+
+struct looked_loan {
+    struct overview overview;
+    bool            is_put; /* it takes the place of the one that is stored, or is the first */
+    int64_t         next_ms;
+};
+
+static int64_t midnight_ms(int64_t day)
+{
+    return time_to_ms(beijing_midnight(date_of_days(day)));
+}
+
+static int64_t next_look_in_order(const struct loan_answer *a)
+{
+    if (a->standing != LOAN_IN_ORDER || a->look_again.year == 0) return LOOK_NEVER;
+    const int64_t today = date_to_days(a->day), day = date_to_days(a->look_again);
+    const int64_t days = day <= today ? 1 : day - today;
+    return midnight_ms(today + (days < UNSEEN_DAYS_MAX ? days : UNSEEN_DAYS_MAX)) + NIGHT_OVER_MS;
+}
+
+/* The claim alone, which is all that most loans ever cost. Where the records do not tell whether
+ * it is in default, a notice does. */
+static enum gz_err glance_at_loan(const struct litigation *l, struct bytes handle,
+                                  const struct loan_signs *signs, bool *is_wanted, int64_t *next_ms)
+{
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    DEFER(loan_claim_fini) struct loan_claim c = {0};
+    const char                              *why;
+    enum gz_err e = loan_facts_read_all(l->bank, l->db, false, handle, &f, &why);
+    if (e == GZ_OK)
+        e = loan_claim_count(&f, suit_settings_terms(l->settings, &f), date_in_beijing(clock_now()),
+                             &c);
+    if (e != GZ_OK && e != GZ_LIMIT) return e;
+    const enum loan_standing standing = e == GZ_OK ? c.counted.standing : LOAN_UNKNOWN;
+    *is_wanted = standing == LOAN_IN_DEFAULT || (standing == LOAN_UNKNOWN && signs->is_noticed);
+    *next_ms = e == GZ_OK ? next_look_in_order(&c.counted) : LOOK_NEVER;
+    return GZ_OK;
+}
+
+/* The longer the courts have been away, the less often. */
+static enum gz_err wait_for_courts(struct db *db, int64_t loan_id, int64_t *next_ms)
+{
+    struct loan_news newest;
+    const int64_t    now_ms = time_to_ms(clock_now());
+    TRY(loan_news_until(db, loan_id, INT64_MAX, &newest));
+    const int64_t ms = (now_ms - newest.received_ms) / 4;
+    *next_ms = now_ms + (ms < WAIT_LEAST_MS  ? WAIT_LEAST_MS
+                         : ms > WAIT_MOST_MS ? WAIT_MOST_MS
+                                             : ms);
+    return GZ_OK;
+}
+
+static enum gz_err screen_for_list(const struct litigation *l, const struct loan_signs *signs,
+                                   struct looked_loan *x)
+{
+    DEFER(screened_loan_fini) struct screened_loan s = {0};
+    DEFER(buf_fini) struct buf                     why = {0};
+    const struct date                              today = date_in_beijing(clock_now());
+    struct matter                                  m;
+    bool                                           is_wanted = signs->is_listed;
+    TRY(matter_get_id(l->db, x->overview.matter_id, &m));
+    if (!is_wanted) TRY(glance_at_loan(l, bytes_str(m.handle), signs, &is_wanted, &x->next_ms));
+    if (!is_wanted) return GZ_OK;
+    TRY(loan_screen(l, false, bytes_str(m.handle), NULL, today, &s, &why));
+    x->next_ms = next_look_in_order(&s.claim.counted);
+    if (screened_loan_is_in_default(&s)) {
+        TRY(overview_of_screening(l, today, &s, &x->overview));
+        x->is_put = true;
+        x->next_ms = midnight_ms(date_to_days(today) + 1);
+    }
+    return s.facts.rows.unpublished == 0 ? GZ_OK : wait_for_courts(l->db, m.id, &x->next_ms);
+}
+
+/* What is wrong with one must not keep the others from the list: it is tried again tomorrow. */
+static enum gz_err look_at_loan(const struct litigation *l, int64_t loan_id, struct looked_loan *x)
+{
+    struct loan_signs signs;
+    TRY(loan_signs_get(l->db, loan_id, &signs));
+    if (signs.has_suits) TRY(overviews_make_of(l, loan_id));
+    *x = (struct looked_loan){.overview = {.matter_id = loan_id, .basis = 1},
+                              .is_put = signs.is_listed && !(signs.is_drawn && signs.is_sued),
+                              .next_ms = signs.has_suits ? LOOK_NEVER : LOOK_GONE};
+    if (!signs.is_drawn || signs.is_sued) return GZ_OK;
+    const enum gz_err e = screen_for_list(l, &signs, x);
+    if (e == GZ_OK || e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
+    if (e != GZ_ERASED)
+        log_line(LOG_WARNING, "screening", "not listed: %s matter=%lld", err_name(e),
+                 (long long)loan_id);
+    x->overview.sealed.n = 0;
+    x->next_ms = midnight_ms(date_to_days(date_in_beijing(clock_now())) + 1);
+    return GZ_OK;
+}
+
+/* --- a lot ------------------------------------------------------------------------------------ */
+
+struct look_lot {
+    size_t             n, done;
+    struct loan_look   looks[LOT_LOANS];
+    struct looked_loan results[LOT_LOANS];
+};
+
+static void look_lot_fini(struct look_lot *lot)
+{
+    for (size_t i = 0; i < LOT_LOANS; i++) overview_fini(&lot->results[i].overview);
+}
+
+/* Together, so that the others who write wait once. */
+static enum gz_err store_lot(struct db *db, struct look_lot *lot)
+{
+    DEFER(db_rollback) struct db *open = NULL;
+    if (lot->done == 0) return GZ_OK;
+    TRY(db_begin_early(db));
+    open = db;
+    for (size_t i = 0; i < lot->done; i++) {
+        struct looked_loan *x = &lot->results[i];
+        bool                is_overtaken = false;
+        TRY(loan_look_end(db, &lot->looks[i], x->next_ms, &is_overtaken));
+        if (x->is_put && !is_overtaken) TRY(overview_put(db, &x->overview));
+    }
+    open = NULL;
+    return db_commit(db);
+}
+
+/* Those for which there is no time stay due. */
+static enum gz_err look_at_lot(const struct litigation *l, struct look_lot *lot)
+{
+    const int64_t until_ms = clock_monotonic_ms() + LOT_MS;
+    for (; lot->done < lot->n && (lot->done == 0 || clock_monotonic_ms() < until_ms); lot->done++)
+        TRY(look_at_loan(l, lot->looks[lot->done].loan_id, &lot->results[lot->done]));
+    return store_lot(l->db, lot);
+}
+
+enum gz_err loans_look_next(const struct litigation *l, struct look_marks marks,
+                            struct look_round *out)
+{
+    DEFER(look_lot_fini) struct look_lot lot = {0};
+    *out = (struct look_round){0};
+    TRY(follow_news(l->db, marks, out));
+    const int64_t now_ms = time_to_ms(clock_now());
+    TRY(loan_looks_due(l->db, now_ms, lot.looks, LOT_LOANS, &lot.n));
+    TRY(look_at_lot(l, &lot));
+    if (lot.done == lot.n && lot.n < LOT_LOANS) return GZ_OK;
+    return loan_looks_count(l->db, now_ms, &out->left);
+}
+
+enum gz_err loans_in_default_each(const struct litigation *l, overview_visitor visit, void *ctx)
+{
+    const struct look_marks marks = look_marks_of(l->settings);
+    const int64_t until_ms = midnight_ms(date_to_days(date_in_beijing(clock_now())) + 1) - 1;
+    TRY(join_matters_all(l->bank, l->db));
+    for (struct look_round r = {.has_more = true}; r.has_more;) TRY(follow_news(l->db, marks, &r));
+    for (int64_t behind = 0;;) {
+        DEFER(look_lot_fini) struct look_lot lot = {.looks[0].loan_id = behind};
+        TRY(loan_looks_behind(l->db, until_ms, lot.looks, LOT_LOANS, &lot.n));
+        if (lot.n == 0) return overview_unsued(l->db, visit, ctx);
+        TRY(look_at_lot(l, &lot));
+        behind = lot.looks[lot.done - 1].loan_id;
+        litigation_pause(l, 0);
+    }
+}

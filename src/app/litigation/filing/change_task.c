@@ -1,0 +1,98 @@
+#include "app/litigation/filing/change_task.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/litigation/suit/suit_changes.h"
+#include "app/loan/loan_claim.h"
+#include "base/beijing.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+static int64_t number_in(const json_t *detail, const char *member)
+{
+    return json_integer_value(json_object_get(detail, member));
+}
+
+static unsigned reasons_named(const json_t *names)
+{
+    unsigned reasons = 0;
+    for (size_t i = 0; i < json_array_size(names); i++)
+        for (size_t place = 0; place < CHANGE_REASONS_N; place++) {
+            const char *name = json_string_value(json_array_get(names, i));
+            if (name != NULL && strcmp(name, change_reason_name(place)) == 0)
+                reasons |= 1U << place;
+        }
+    return reasons;
+}
+
+/* One that an earlier version has stored has "from" alone. */
+struct change_task change_task_of(const struct filing_todo *t)
+{
+    DEFER(json_unref) json_t *detail = json_loadb((const char *)t->detail.p, t->detail.n, 0, NULL);
+    struct change_task        c = {.filing_id = t->filing_id,
+                                   .told_ms = t->told_ms,
+                                   .from = (uint64_t)number_in(detail, "from"),
+                                   .until = (uint64_t)number_in(detail, "until"),
+                                   .reasons = reasons_named(json_object_get(detail, "since")),
+                                   .amendment = number_in(detail, "amendment"),
+                                   .amended = (uint64_t)number_in(detail, "amended"),
+                                   .reason_by = number_in(detail, "reason_by")};
+    (void)snprintf(c.reason, sizeof c.reason, "%s", json_member_str(detail, "reason"));
+    if (date_decode(json_member_bytes(detail, "due"), &c.due) != GZ_OK)
+        c.due = change_last_day(c.reasons, date_in_beijing((struct time){t->told_ms / 1000, 0}),
+                                (struct date){0});
+    return c;
+}
+
+static enum gz_err note_change_task(void *out, const struct filing_todo *t)
+{
+    if (t->task == FILING_TASK_CHANGED) *(struct change_task *)out = change_task_of(t);
+    return GZ_OK;
+}
+
+enum gz_err change_task_get(struct db *db, int64_t filing_id, struct change_task *out)
+{
+    *out = (struct change_task){.filing_id = filing_id};
+    return filing_todo_list(db, filing_id, note_change_task, out);
+}
+
+enum gz_err change_task_put(struct db *db, const struct change_task *t)
+{
+    DEFER(json_unref)
+    json_t *detail = json_pack("{s:I, s:I, s:o, s:o, s:I, s:I, s:I, s:s}", "from",
+                               (json_int_t)t->from, "until", (json_int_t)t->until, "since",
+                               suit_change_names(t->reasons), "due", json_day(t->due), "amendment",
+                               (json_int_t)t->amendment, "amended", (json_int_t)t->amended,
+                               "reason_by", (json_int_t)t->reason_by, "reason", t->reason);
+    char   *text = json_dumps(detail, JSON_COMPACT);
+    if (text == NULL) return GZ_MEMORY;
+    const struct filing_todo task = {t->filing_id, FILING_TASK_CHANGED, t->told_ms,
+                                     bytes_str(text)};
+    const enum gz_err        e = filing_todo_put(db, &task);
+    free(text);
+    return e;
+}
+
+enum gz_err change_task_end(struct db *db, int64_t filing_id)
+{
+    const enum gz_err e = filing_todo_done(db, filing_id, FILING_TASK_CHANGED);
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+bool change_task_may_confirm(const struct change_task *t, const struct account *who)
+{
+    const struct permit review = account_permit(who, ACT_SUIT_REVIEW);
+    return t->reason_by != 0 && account_may(who, ACT_SUIT_REVIEW) &&
+           !permit_is_same_person(&review, &(struct thing){.did = t->reason_by});
+}
+
+enum gz_err change_task_set(const struct change_task *t, json_t *to)
+{
+    DEFER(json_unref)
+    json_t *members = json_pack("{s:s, s:o, s:o, s:s*}", "words", change_remedy(t->reasons),
+                                "due_on", json_day(t->due), "since", suit_change_names(t->reasons),
+                                "reason", t->reason_by == 0 ? NULL : t->reason);
+    return json_object_update(to, members) == 0 ? GZ_OK : GZ_MEMORY;
+}

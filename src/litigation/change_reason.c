@@ -1,0 +1,47 @@
+#include "litigation/change_reason.h"
+
+#include "litigation/working_day.h"
+
+/* LAW 民事诉讼法#148: a suit is withdrawn before the judgment, and the court decides. */
+static const struct reason_row {
+    const char *name;
+    int         working_days;
+    const char *remedy;
+} rows[CHANGE_REASONS_N] = {
+    {"settled", 1, "已经没有逾期未还的款项：请撤回起诉"},
+    {"gone", 1, "有被告已经死亡或注销：请查明由谁承担债务，申请变更被告"},
+    {"bankrupt", 1, "有被告已进入破产程序：请告知法院，向管理人申报债权"},
+    {"stopped", 1, "新的记录使这笔贷款不能照原样起诉：请核对记录；展期、转让的，请律师决定怎么办"},
+    {"party", 2, "当事人的名称或号码有变：请向法院申请变更"},
+    {"recount", 3, "按现在的记录算出的欠款不同：请按新的计算申请变更诉讼请求"},
+    {"paid", 3, "起诉以后有还款：请申请变更诉讼请求，扣除已经还的钱"},
+    {"papers", 3, "文书里的内容已经更正：请告知法院，需要的申请变更"},
+};
+
+const char *change_reason_name(size_t place)
+{
+    assert(place < CHANGE_REASONS_N);
+    return rows[place].name;
+}
+
+static const struct reason_row *weightiest_of(unsigned reasons)
+{
+    size_t place = 0;
+    while (place + 1 < CHANGE_REASONS_N && (reasons & 1U << place) == 0) place++;
+    return &rows[place];
+}
+
+const char *change_remedy(unsigned reasons)
+{
+    return weightiest_of(reasons)->remedy;
+}
+
+struct date change_last_day(unsigned reasons, struct date told_on, struct date hearing)
+{
+    struct date last = told_on;
+    for (int i = 0; i < weightiest_of(reasons)->working_days; i++)
+        last = working_day_after(last, 1).date;
+    const bool is_sooner = hearing.year != 0 && date_to_days(hearing) >= date_to_days(told_on) &&
+                           date_to_days(hearing) < date_to_days(last);
+    return is_sooner ? hearing : last;
+}

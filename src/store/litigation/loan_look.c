@@ -1,0 +1,170 @@
+#include "store/litigation/loan_look.h"
+
+#include "litigation/suit_state.h"
+#include "store/db/statement.h"
+#include "store/loan_matters.h"
+
+/* due_ms is a time, or less than any: 1 where all are looked at anew, 0 for those of them that are
+ * listed, and for news the newest record's id with a minus, less WATCHED where somebody is watching
+ * the loan. */
+#define WATCHED "1125899906842624"
+#define IS_LISTED(loan)                                                                            \
+    "EXISTS (SELECT 1 FROM overview o WHERE o.matter_id = " loan                                   \
+    " AND o.suit_id = 0 AND length(o.sealed) > 0)"
+#define HAS_SUITS(loan) "EXISTS (SELECT 1 FROM suit s WHERE s.matter_id IN " MATTERS_OF(loan) ")"
+#define HAS_KIND(loan, kind)                                                                       \
+    "EXISTS (SELECT 1 FROM record r WHERE r.matter_id IN " MATTERS_OF(loan) " AND r.kind = " kind  \
+                                                                            ")"
+#define OR_AGAIN " ON CONFLICT (loan_id) DO UPDATE SET due_ms = excluded.due_ms, turn = turn + 1"
+
+/* --- what makes loans due --------------------------------------------------------------------- */
+
+enum gz_err look_feed_get(struct db *db, struct look_feed *out)
+{
+    static const char sql[] =
+        "SELECT after_record, after_change, terms, settings, day FROM look_feed";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    TRY(statement_row(&q));
+    *out = (struct look_feed){column_i64(&q, 0), column_i64(&q, 1), column_u64(&q, 2),
+                              column_u64(&q, 3), column_i64(&q, 4)};
+    return GZ_OK;
+}
+
+static enum gz_err run_between(struct db *db, const char *sql, int64_t after, int64_t last)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, after);
+    bind_i64(&q, last);
+    return statement_run(&q, NULL);
+}
+
+static enum gz_err store_feed(struct db *db, const struct look_feed *f)
+{
+    static const char sql[] = "UPDATE look_feed SET after_record = ?, after_change = ?, terms = ?,"
+                              " settings = ?, day = ?";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, f->after_record);
+    bind_i64(&q, f->after_change);
+    bind_u64(&q, f->terms);
+    bind_u64(&q, f->settings);
+    bind_i64(&q, f->day);
+    return statement_run(&q, NULL);
+}
+
+/* A draft's own exhibits are no news. A clock that was set back has named days that are too late.
+ */
+enum gz_err look_feed_move(struct db *db, const struct look_feed *from, const struct look_feed *to)
+{
+    // clang-format off
+    static const char records[] =
+        "INSERT INTO loan_look (loan_id, due_ms, turn) SELECT n.id,"
+        " -n.last - (" IS_LISTED("n.id") " OR " HAS_SUITS("n.id") ") * " WATCHED ", 1 FROM"
+        " (SELECT " LOAN_OF("r.matter_id") " AS id, max(r.id) AS last,"
+        "  max(r.kind = 'loan.drawdown') AS is_drawn FROM record r"
+        "  WHERE r.id > ? AND r.id <= ? AND r.kind <> 'case.exhibit' GROUP BY 1) n"
+        " WHERE n.is_drawn OR EXISTS (SELECT 1 FROM loan_look k WHERE k.loan_id = n.id)" OR_AGAIN;
+    static const char changes[] =
+        "INSERT INTO loan_look (loan_id, due_ms, turn) SELECT c.matter_id, -" WATCHED ", 1"
+        " FROM loan_change c WHERE c.place > ? AND c.place <= ?" OR_AGAIN;
+    static const char all[] = "UPDATE loan_look SET due_ms = ?1, turn = turn + 1 WHERE due_ms > ?2";
+    static const char listed[] =
+        "UPDATE loan_look SET due_ms = ?1, turn = turn + 1 WHERE due_ms > ?2 AND loan_id IN"
+        " (SELECT matter_id FROM overview WHERE suit_id = 0 AND length(sealed) > 0)";
+    // clang-format on
+    const bool is_all = to->terms != from->terms || to->day < from->day;
+    if (is_all) TRY(run_between(db, all, 1, 1));
+    if (is_all || to->settings != from->settings) TRY(run_between(db, listed, 0, 0));
+    TRY(run_between(db, changes, from->after_change, to->after_change));
+    TRY(run_between(db, records, from->after_record, to->after_record));
+    return store_feed(db, to);
+}
+
+/* --- those that are due ----------------------------------------------------------------------- */
+
+static enum gz_err read_looks(struct statement *q, struct loan_look *list, size_t max, size_t *n)
+{
+    enum gz_err e = GZ_MISSING;
+    *n = 0;
+    while (*n < max && (e = statement_row(q)) == GZ_OK)
+        list[(*n)++] = (struct loan_look){column_i64(q, 0), column_u64(q, 1)};
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err loan_looks_due(struct db *db, int64_t until_ms, struct loan_look *list, size_t max,
+                           size_t *n)
+{
+    static const char sql[] =
+        "SELECT loan_id, turn FROM loan_look WHERE due_ms <= ? ORDER BY due_ms, loan_id";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, until_ms);
+    return read_looks(&q, list, max, n);
+}
+
+enum gz_err loan_looks_behind(struct db *db, int64_t until_ms, struct loan_look *list, size_t max,
+                              size_t *n)
+{
+    static const char sql[] = "SELECT loan_id, turn FROM loan_look WHERE +due_ms <= ?"
+                              " AND loan_id > ? ORDER BY loan_id";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, until_ms);
+    bind_i64(&q, list[0].loan_id);
+    return read_looks(&q, list, max, n);
+}
+
+enum gz_err loan_looks_count(struct db *db, int64_t until_ms, size_t *n)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, "SELECT count(*) FROM loan_look WHERE due_ms <= ?", &q));
+    bind_i64(&q, until_ms);
+    TRY(statement_row(&q));
+    *n = (size_t)column_u64(&q, 0);
+    return GZ_OK;
+}
+
+/* --- one look --------------------------------------------------------------------------------- */
+
+/* A wrapped key of one byte is that of a loan that was destroyed. */
+enum gz_err loan_signs_get(struct db *db, int64_t loan_id, struct loan_signs *out)
+{
+    // clang-format off
+    static const char sql[] =
+        "SELECT length(m.wrapped_key) > 1 AND NOT " IS_JOINED("m.id")
+        " AND " HAS_KIND("?1", "'loan.drawdown'") ", " HAS_KIND("?1", "'loan.notice'")
+        ", " IS_LISTED("?1") ", " HAS_SUITS("?1") ", EXISTS (SELECT 1 FROM suit s"
+        " WHERE s.matter_id IN " MATTERS_OF("?1") " AND s.state NOT IN (?2, ?3))"
+        " FROM matter m WHERE m.id = ?1";
+    // clang-format on
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, loan_id);
+    bind_i64(&q, SUIT_DROPPED);
+    bind_i64(&q, SUIT_DRAFTING);
+    TRY(statement_row(&q));
+    *out =
+        (struct loan_signs){column_i64(&q, 0) != 0, column_i64(&q, 1) != 0, column_i64(&q, 2) != 0,
+                            column_i64(&q, 3) != 0, column_i64(&q, 4) != 0};
+    return GZ_OK;
+}
+
+enum gz_err loan_look_end(struct db *db, const struct loan_look *look, int64_t next_ms,
+                          bool *is_overtaken)
+{
+    static const char newer[] = "SELECT turn, due_ms FROM loan_look WHERE loan_id = ?";
+    static const char gone[] = "DELETE FROM loan_look WHERE loan_id = ?1 AND ?2 < 0";
+    static const char next[] = "UPDATE loan_look SET due_ms = ?2 WHERE loan_id = ?1";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, newer, &q));
+    bind_i64(&q, look->loan_id);
+    const enum gz_err e = statement_row(&q);
+    if (e != GZ_OK && e != GZ_MISSING) return e;
+    const bool is_own = e == GZ_OK && column_u64(&q, 0) == look->turn;
+    *is_overtaken = e == GZ_MISSING || (!is_own && column_i64(&q, 1) > 1);
+    statement_end(&q);
+    if (!is_own) return GZ_OK;
+    return run_between(db, next_ms == LOOK_GONE ? gone : next, look->loan_id, next_ms);
+}

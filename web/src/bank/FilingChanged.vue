@@ -1,0 +1,65 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { left, monthDay } from '../common/format'
+import type { Schemas } from './today'
+
+/** Records have overtaken what the court has: what to do and by when, or why nothing is done. */
+defineProps<{ task: Schemas['CaseDetail']['tasks'][number]; today: string; isBusy: boolean }>()
+const emit = defineEmits<{ reason: [text: string] }>()
+
+const text = ref('')
+const isAsking = ref(false)
+const send = () => {
+  emit('reason', text.value.trim())
+  isAsking.value = false
+}
+</script>
+
+<template>
+  <div class="changed">
+    <p>
+      <b>{{ task.words }}。</b
+      ><template v-if="task.due_on"
+        >最晚 {{ monthDay(task.due_on) }}，{{ left(today, task.due_on) }}。</template
+      >
+    </p>
+    <p v-if="task.reason">
+      照原样继续的理由：{{ task.reason
+      }}<span v-if="!task.can_confirm" class="note">&emsp;等复核人确认</span>
+    </p>
+    <el-button
+      v-if="task.reason && task.can_confirm"
+      size="small"
+      :disabled="isBusy"
+      @click="emit('reason', task.reason)"
+      >确认照原样继续</el-button
+    >
+    <form v-else-if="isAsking" @submit.prevent="send">
+      <label for="goes-on">为什么不用告知法院，或者已经怎样告知？不要写姓名和号码。</label>
+      <el-input id="goes-on" v-model="text" type="textarea" :rows="2" maxlength="130" />
+      <el-button native-type="submit" size="small" :disabled="isBusy || !text.trim()"
+        >交复核人确认</el-button
+      >
+    </form>
+    <el-button v-else size="small" @click="isAsking = true">{{
+      task.reason ? '改写理由' : '照原样继续，说明理由'
+    }}</el-button>
+  </div>
+</template>
+
+<style scoped>
+.changed,
+form {
+  display: grid;
+  gap: 8px;
+  justify-items: start;
+}
+.changed {
+  padding-top: 8px;
+  border-top: 1px solid var(--line);
+  overflow-wrap: anywhere;
+}
+form {
+  width: 100%;
+}
+</style>
