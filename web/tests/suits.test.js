@@ -63,6 +63,7 @@ const repay = (contract, balance) => {
   cells[0] = `R${Date.now()}`
   cells[3] = `${yesterday.slice(0, 10)} 09:00:00`
   cells.splice(4, 5, '0.00', '0.01', '0.00', balance, '0.00')
+  cells[11] = `HX${Date.now()}`
   const folder = mkdtempSync(join(tmpdir(), 'repay-'))
   const name = `repayment_${yesterday.slice(0, 10).replaceAll('-', '')}_${Date.now() % 1e6}.txt`
   writeFileSync(join(folder, name), `${rows[0]}\n${cells.join('|')}\n`, 'latin1')
@@ -179,7 +180,7 @@ test('a new record changes the screening, over which a person goes on with a rea
   drop(await result.getByRole('link').innerText())
   await screened(page, loan.id, 'stop', reason)
   const why = (await ask(page, `/api/loans/${loan.id}`)).said.findings[0].reason
-  repay(loan.contract_no, why.match(/尚欠本金([\d.]+)元/)[1])
+  repay(loan.contract_no, why.match(/计算是([\d,.]+)元/)[1].replaceAll(',', ''))
   await screened(page, loan.id, 'ready')
 })
 

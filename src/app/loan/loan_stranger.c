@@ -2,25 +2,6 @@
 
 #include <strings.h>
 
-#include "base/date.h"
-
-static struct bytes day_signed(const struct loan_facts *f, const struct voucher_record *r)
-{
-    const struct bytes at = voucher_value(&f->rows, r, "occurred_at").text;
-    return bytes_slice(at, 0, at.n < DATE_TEXT_SIZE ? at.n : DATE_TEXT_SIZE - 1);
-}
-
-static const struct voucher_record *first_contract(const struct loan_facts *f)
-{
-    const struct voucher_record *first = NULL;
-    for (size_t i = 0; i < f->rows.records_n; i++) {
-        const struct voucher_record *r = &f->rows.records[i];
-        if (!record_holds(f, r, "loan.contract")) continue;
-        if (first == NULL || bytes_cmp(day_signed(f, r), day_signed(f, first)) < 0) first = r;
-    }
-    return first;
-}
-
 enum number_match { MATCH_UNKNOWN, MATCH_SAME, MATCH_OTHER };
 
 static enum number_match match_numbers(struct bytes a, struct bytes b)
@@ -44,7 +25,7 @@ bool loan_stranger_is(const struct loan_facts *f, const struct voucher_record *r
     const bool is_contract = record_holds(f, r, "loan.contract");
     if (!is_contract && !(record_holds(f, r, "loan.party") && is_called_borrower(f, r)))
         return false;
-    const struct voucher_record *first = first_contract(f);
+    const struct voucher_record *first = loan_first_contract(f);
     if (first == NULL || first == r) return false;
     const enum number_match person =
         match_numbers(loan_fact(f, first, "borrower.id_number"),

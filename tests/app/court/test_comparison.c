@@ -125,6 +125,35 @@ static void a_repayment_and_a_correction_count(void **state)
     assert_rows("differs", "本金 期内利息 罚息 复利 ");
 }
 
+/* By hand: after two days of grace 183 days at 4 %, then 28 days at 6 % of 99,000. */
+static void the_court_counts_by_the_banks_rules(void **state)
+{
+    static const char *const more[] = {
+        "{'id':'s','seq':4,'kind':'loan.contract','fields':{'contract_no':'ht 1','rate':'4',"
+        "'amount':'120000.00','term.start':'2026-01-01','term.end':'2026-07-01',"
+        "'occurred_at':'2026-01-01T09:00:00+08:00'}}",
+        "{'id':'z','seq':5,'kind':'evidence.correction','corrects':'d','fields':{"
+        "'contract_no':'HT-1','field':'rate','value':'4'}}",
+        "{'id':'r','seq':6,'kind':'loan.repayment','fields':{'contract_no':'HT-1','note_no':'JJ01',"
+        "'principal':'1000.00','interest':'2033.33','penalty':'0.00',"
+        "'occurred_at':'2026-07-03T10:00:00+08:00'}}",
+        "{'id':'t','seq':7,'kind':'case.exhibit','fields':{'contract_no':'HT-1',"
+        "'title':'利息计算表','terms':'rest_days=不顺延 grace_days=2'}}"};
+    static const char *const filed[][2] = {
+        {"agreed_amount", "120000.00"}, {"annual_rate", "4"},      {"penalty_rate", "6"},
+        {"principal", "99000.00"},      {"term_interest", "0.00"}, {"penalty_interest", "462.00"},
+        {"compound_interest", "0.00"}};
+    (void)state;
+    json_object_set_new(line, "subject", read_quoted("['JJ-1']"));
+    for (size_t i = 0; i < COUNT_OF(more); i++)
+        json_array_append_new(cited_records(), read_quoted(more[i]));
+    for (size_t i = 0; i < COUNT_OF(filed); i++) set_element(filed[i][0], filed[i][1]);
+    assert_rows("differs", "");
+    assert_rows("unchecked", "名称、号码（被告二） 还款记全了没有 ");
+    json_array_remove(cited_records(), json_array_size(cited_records()) - 1);
+    assert_rows("differs", "本金 罚息 ");
+}
+
 static void what_is_not_disclosed_is_unchecked(void **state)
 {
     (void)state;
@@ -148,6 +177,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(another_shop_differs, read_suit, free_suit),
         cmocka_unit_test_setup_teardown(forged_terms_and_sums_differ, read_suit, free_suit),
         cmocka_unit_test_setup_teardown(a_repayment_and_a_correction_count, read_suit, free_suit),
+        cmocka_unit_test_setup_teardown(the_court_counts_by_the_banks_rules, read_suit, free_suit),
         cmocka_unit_test_setup_teardown(what_is_not_disclosed_is_unchecked, read_suit, free_suit),
     };
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;

@@ -1,0 +1,53 @@
+/* Loans as JSON: each gets an answer or its refusals, in JSON; a claim is one that the calculation
+ * takes, with the same total; one in order names the day on which to look again. */
+#include "base/text.h"
+#include "fuzz.h"
+#include "litigation/claim_form.h"
+#include "litigation/claim_json.h"
+#include "litigation/loan/loan_json.h"
+#include "litigation/question.h"
+
+static void check_claim(const struct loan_answer *a)
+{
+    DEFER(buf_fini) struct buf question = {0}, memory = {0};
+    struct refusals            refusals;
+    struct claim_result        result;
+    require((a->claim.notes_n > 0) <= (a->standing == LOAN_IN_DEFAULT));
+    if (a->claim.notes_n == 0) return;
+    require(claim_input_encode(&a->claim, &question) == GZ_OK);
+    require(claim_answer(buf_bytes(&question), &memory, &refusals, &result) == GZ_OK);
+    require(result.total == loan_sums_total(a->claimed));
+}
+
+/* Where nothing is recorded, a loan that is in order stays so until the day that its answer names.
+ */
+static void check_next_look(struct loan_question q, const struct loan_answer *a)
+{
+    DEFER(buf_fini) struct buf memory = {0};
+    struct loan_answer         later;
+    const char                *why = NULL;
+    if (a->standing != LOAN_IN_ORDER) return;
+    const bool is_never = a->look_again.year == 0;
+    require(is_never || date_to_days(a->look_again) > date_to_days(a->day));
+    q.day = date_of_days(is_never ? date_to_days(a->day) + 400 : date_to_days(a->look_again) - 1);
+    require(loan_count(&q, &memory, &later, &why) == GZ_OK && later.standing == LOAN_IN_ORDER);
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+    static struct loan_memory  memory; /* kept, as who asks often does */
+    DEFER(buf_fini) struct buf out = {0};
+    const struct bytes         text = {data, size};
+    struct refusals            refusals;
+    struct loan_input          in;
+    struct loan_answer         answer;
+    const char                *why = NULL;
+    const enum gz_err          e = loan_answer_text(text, &memory, &out);
+    require((e == GZ_OK || e == GZ_MALFORMED) && text_is_utf8(buf_bytes(&out)));
+    if (e != GZ_OK) return 0;
+    require(question_answer(loan_input_decode, text, &memory.question, &refusals, &in) == GZ_OK);
+    require(loan_count(&in.question, &memory.answer, &answer, &why) == GZ_OK);
+    check_claim(&answer);
+    check_next_look(in.question, &answer);
+    return 0;
+}
