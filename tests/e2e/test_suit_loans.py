@@ -74,11 +74,16 @@ def take_name_away(party):
 
 def make_habits(days):
     """Its contract is silent on rest days. One repayment came twice under another spelling of the
-    note's number, one was taken back, the rate fell, the guarantor is bankrupt."""
+    note's number, one was taken back, the rate fell, the guarantor is bankrupt. An agreement has
+    made the surcharge 40 %."""
     life = Loan(overdue.STORIES[0], 8, days)
     life.pay(days[1])
     paid = life.diary.events[-1].values
-    next(e for e in life.diary.events if e.kind == "loan.contract").values["rest_days"] = ""
+    contract = next(e for e in life.diary.events if e.kind == "loan.contract").values
+    contract["rest_days"] = ""
+    life.diary.add("loan.contract", life.morning(days[1]), {
+        name: value for name, value in contract.items() if name != "occurred_at"}
+        | {"penalty_rate": "5.39"})
     paid["note_no"] = "jj-0" + life.note_number[2:]
     life.diary.add("loan.repayment", life.morning(days[1]), {**paid})
     life.diary.add("loan.repayment", life.morning(days[2]), {**paid, "transaction_no": "HX-1"})
@@ -202,7 +207,7 @@ def check_habits(desk, check, life, days):
     drafted, _ = draft(desk, life)
     check("what several systems have sent is put right, and a bankrupt guarantor stops the suit",
           [f["code"] for f in drafted["findings"]]
-          == ["party_bankrupt", "number", "reversed", "same_payment"], drafted)
+          == ["party_bankrupt", "number", "supplement", "reversed", "same_payment"], drafted)
     answers = desk.chain.folder / "without.json"
     answers.write_text(json.dumps({"defendants": [
         {"id_number": life.loan.guarantor.id_number, "sued": False}]}), encoding="utf-8")
@@ -212,6 +217,10 @@ def check_habits(desk, check, life, days):
     check("without him it is drafted, with the one repayment that counts",
           len(suit["defendants"]) == 1 and not [f for f in shown["findings"] if f["level"] == "停止"]
           and suit["notes"][0]["paid"]["interest"] == paid.values["interest"], (drafted, shown))
+    check("the agreement is evidence beside the contract, which the complaint names",
+          [e.get("about") for e in suit["evidence"] if e["kind"] == "contract"] == [None, "补充协议"]
+          and (suit["contract"]["signed_on"], asked["penalty_surcharge"]) == (str(days[0]), "40"),
+          suit)
     check("at the rates that were recorded, and by the lender's terms",
           asked["rate_steps"] == [{"from": str(days[3]), "annual_rate": "3.5"}]
           and suit["overdue_since"] == str(days[2])

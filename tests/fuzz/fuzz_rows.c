@@ -26,11 +26,11 @@
 
 static const struct code_pair codes[] = {{LIT("01"), LIT("企业")}, {LIT("2"), LIT("个人")}};
 static const struct mapping_column columns[] = {
-    {LIT("a"), 0, {.trim = true, .half_width = true}},
-    {LIT("b"), 1, {.thousands = true, .fen = true}},
-    {LIT("c/d"), 2, {.date = LIT("YYYYMMDD")}},
-    {LIT("c/@e"), 3, {.codes = codes, .codes_n = 2}},
-    {LIT("f"), 4, {.digits = 4}},
+    {LIT("a"), 0, {.trim = true, .half_width = true}, false},
+    {LIT("b"), 1, {.thousands = true, .fen = true}, false},
+    {LIT("c/d"), 2, {.date = LIT("YYYYMMDD")}, false},
+    {LIT("c/@e"), 3, {.codes = codes, .codes_n = 2}, false},
+    {LIT("f"), 4, {.digits = 4}, false},
 };
 
 static const struct bytes ignored[] = {LIT("g"), LIT("/r/head")};

@@ -32,7 +32,7 @@ static bool make_all(struct bytes json, struct arena *arena, struct buf *out)
     const bool is_whole = defects.n == 0;
     if (suit_check(&suit, &defects) != GZ_OK) return false;
     require(suit_defects_add_lines(&defects, out) == GZ_OK);
-    check_text(buf_bytes(out).n == 0 ? (struct bytes){0} : defects.first->words);
+    check_text(buf_bytes(out).n == 0 ? (struct bytes){0} : defects.first->says);
     for (int kind = PAPER_COMPLAINT; is_whole && kind <= PAPER_LETTER; kind++) {
         struct paper_fault fault = {0};
         struct paper_form  form;

@@ -103,9 +103,31 @@ static void who_is_no_more_is_not_sued_beside_his_successor(void **state)
                         "甲公司");
 }
 
+static void a_guarantors_record_says_what_he_has_promised(void **state)
+{
+    struct voucher_field        promised[] = {FIELD("role", "保证人"),
+                                              FIELD("name", "张三"),
+                                              FIELD("id_type", "居民身份证"),
+                                              FIELD("id_number", "1"),
+                                              FIELD("guarantee.mode", "一般保证"),
+                                              FIELD("guarantee.months", "0"),
+                                              FIELD("guarantee.max", "9.00"),
+                                              FIELD("guarantee.signed_on", "2026-01-05")};
+    const struct voucher_record records[] = {PARTY(promised), PARTY(named)};
+    const struct loan_facts     f = {.rows = {.records_n = COUNT_OF(records), .records = records}};
+    DEFER(json_unref) json_t   *list = suit_defendants(&f);
+    DEFER(json_unref)
+    json_t *wanted =
+        json_quoted("{'mode':'general','months':null,'max':'9.00','signed_on':'2026-01-05'}");
+    (void)state;
+    assert_true(json_equal(json_object_get(json_array_get(list, 0), "guarantee"), wanted));
+    assert_null(json_object_get(json_array_get(list, 1), "guarantee"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_guarantors_record_says_what_he_has_promised),
         cmocka_unit_test(a_guarantor_is_what_he_is_himself),
         cmocka_unit_test(a_row_that_says_little_is_read_beside_the_others),
         cmocka_unit_test(who_keeps_a_shop_without_a_name_stands_there_once),

@@ -28,18 +28,24 @@ static const struct voucher_record records[] = {
 static const struct loan_facts facts = {
     .rows = {.records_n = COUNT_OF(records), .records = records}};
 
-static json_t *settings_of(const char *text)
+static enum gz_err read_settings(const char *text, json_t **out, struct buf *why)
 {
     char                       path[] = "/tmp/suits-XXXXXX";
     const int                  fd = mkstemp(path);
-    json_t                    *settings = NULL;
-    DEFER(buf_fini) struct buf why = {0};
     assert_true(fd >= 0);
     assert_int_equal(write(fd, text, strlen(text)), (ssize_t)strlen(text));
     (void)close(fd);
-    const enum gz_err e = suit_settings_read(path, &settings, &why);
+    const enum gz_err e = suit_settings_read(path, out, why);
     (void)unlink(path);
-    if (e != GZ_OK) fail_msg("%.*s", (int)why.n, (const char *)why.p);
+    return e;
+}
+
+static json_t *settings_of(const char *text)
+{
+    json_t                    *settings = NULL;
+    DEFER(buf_fini) struct buf why = {0};
+    if (read_settings(text, &settings, &why) != GZ_OK)
+        fail_msg("%.*s", (int)why.n, (const char *)why.p);
     return settings;
 }
 
@@ -104,10 +110,24 @@ static void a_code_in_small_letters_is_no_other_defendant(void **state)
     assert_string_equal(json_string_value(json_object_get(first, "phone")), "15410000001");
 }
 
+static void a_slip_in_the_lenders_terms_is_no_default(void **state)
+{
+    static const char *const wrong[] = {"{\"rest_day\": \"不顺延\"}", "{\"rest_days\": \"不顺\"}",
+                                        "{\"grace_days\": 3}", "{\"penalty_rate\": \"9\"}", "[]"};
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(wrong); i++) {
+        DEFER(buf_fini) struct buf text = {0}, why = {0};
+        json_t                    *settings = NULL;
+        assert_ok(buf_addf(&text, "{\"branches\": [{\"terms\": %s}]}%c", wrong[i], 0));
+        assert_int_equal(read_settings((const char *)text.p, &settings, &why), GZ_MALFORMED);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_loan_is_found_by_what_people_type),
+        cmocka_unit_test(a_slip_in_the_lenders_terms_is_no_default),
         cmocka_unit_test(the_very_number_comes_first),
         cmocka_unit_test(a_branch_is_found_and_a_text_stays_as_it_was_signed),
         cmocka_unit_test(a_code_in_small_letters_is_no_other_defendant),
