@@ -215,10 +215,11 @@ def check_habits(desk, check, life, days):
     suit, paid = shown["suit"], next(e for e in life.diary.events if e.kind == "loan.repayment")
     asked = suit["claim"]["notes"][0]
     check("without him it is drafted, with the one repayment that counts",
-          len(suit["defendants"]) == 1 and not [f for f in shown["findings"] if f["level"] == "停止"]
+          len(suit["defendants"]) == 1 and "停止" not in [f["level"] for f in shown["findings"]]
           and suit["notes"][0]["paid"]["interest"] == paid.values["interest"], (drafted, shown))
     check("the agreement is evidence beside the contract, which the complaint names",
-          [e.get("about") for e in suit["evidence"] if e["kind"] == "contract"] == [None, "补充协议"]
+          [e.get("about") for e in suit["evidence"] if e["kind"] == "contract"]
+          == [None, "补充协议"]
           and (suit["contract"]["signed_on"], asked["penalty_surcharge"]) == (str(days[0]), "40"),
           suit)
     check("at the rates that were recorded, and by the lender's terms",

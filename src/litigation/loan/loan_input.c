@@ -60,6 +60,7 @@ static enum gz_err expect_kind(const struct given *g, enum json_kind kind)
 static enum gz_err expect_object(const struct given *g, const char *const *names)
 {
     TRY(expect_kind(g, JSON_OBJECT));
+    assert(g->node != NULL);
     for (const struct json_node *n = g->node->first; n != NULL; n = n->next) {
         const struct given member = child_of(g, n, 0);
         const char *const *name = names;
@@ -75,6 +76,7 @@ static enum gz_err expect_object(const struct given *g, const char *const *names
 static enum gz_err read_text(const struct given *g, void *out)
 {
     TRY(expect_kind(g, JSON_STRING));
+    assert(g->node != NULL);
     *(struct bytes *)out = g->node->text;
     return GZ_OK;
 }
@@ -88,8 +90,9 @@ static enum gz_err read_text_member(const struct given *g, const char *name, str
 static enum gz_err read_day(const struct given *object, struct date *out)
 {
     const struct given g = member_of(object, "day");
-    TRY(expect_kind(&g, JSON_STRING));
-    return input_date_decode(g.node->text, out) ? GZ_OK : refuse_given(&g, REFUSAL_DATE, NULL);
+    struct bytes       text = {0};
+    TRY(read_text(&g, &text));
+    return input_date_decode(text, out) ? GZ_OK : refuse_given(&g, REFUSAL_DATE, NULL);
 }
 
 struct list_form {
@@ -116,6 +119,7 @@ static enum gz_err read_list(const struct given *object, const char *name, struc
 {
     const struct given g = member_of(object, name);
     enum gz_err        e = expect_kind(&g, JSON_ARRAY);
+    assert(e != GZ_OK || g.node != NULL);
     if (e == GZ_OK && g.node->count > LOAN_RECORDS_MAX)
         e = refuse_and_end(&g, REFUSAL_LENGTH, "最多 20000 条：这样大的贷款请改由人工办理");
     return e == GZ_OK ? read_children(&g, form, first, n) : go_on(e);
@@ -153,8 +157,9 @@ static enum gz_err read_sum(const struct given *result, const char *name, int64_
 {
     const struct given g = member_of(result, name);
     struct money       m = {0};
-    TRY(expect_kind(&g, JSON_STRING));
-    if (!input_money_decode(g.node->text, &m) && money_decode(g.node->text, &m) != GZ_OK)
+    struct bytes       text = {0};
+    TRY(read_text(&g, &text));
+    if (!input_money_decode(text, &m) && money_decode(text, &m) != GZ_OK)
         return refuse_given(&g, REFUSAL_MONEY, NULL);
     *out = money_fen(m);
     return GZ_OK;
@@ -182,8 +187,9 @@ static enum gz_err read_earlier(const struct given *g, struct loan_earlier *out)
     TRY(read_list(g, "parties", (struct list_form){sizeof *out->parties, read_party},
                   (void *)&out->parties, &out->parties_n));
     const struct given facts = member_of(g, "facts");
-    TRY(expect_kind(&facts, JSON_STRING));
-    if (text_from_hex(facts.node->text, out->facts.b, HASH_SIZE) == GZ_OK) return GZ_OK;
+    struct bytes       hex = {0};
+    TRY(read_text(&facts, &hex));
+    if (text_from_hex(hex, out->facts.b, HASH_SIZE) == GZ_OK) return GZ_OK;
     return refuse_given(&facts, REFUSAL_LENGTH, "请照先前的回答写 64 位小写十六进制数");
 }
 
@@ -208,6 +214,7 @@ static enum gz_err read_record(const struct given *g, void *out)
     const struct given   fields = member_of(g, "fields");
     const enum loan_kind kind = loan_kind_named(r->kind);
     TRY(expect_object(&fields, NULL));
+    assert(fields.node != NULL);
     for (const struct json_node *n = fields.node->first; n != NULL; n = n->next) {
         const struct given field = child_of(&fields, n, 0);
         if (n->kind != JSON_STRING && n->kind != JSON_NULL &&
