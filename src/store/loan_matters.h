@@ -16,7 +16,3 @@
     "(SELECT sum(lm.last_seq) FROM matter lm WHERE lm.id IN " MATTERS_OF(loan) ")"
 /* Is it a further matter, and so no loan by itself? */
 #define IS_JOINED(matter) "EXISTS (SELECT 1 FROM joined_matter lj WHERE lj.matter_id = " matter ")"
-/* The id of its first contract record; NULL: it has none. */
-#define CONTRACT_OF(loan)                                                                          \
-    "(SELECT min(lc.id) FROM record lc INDEXED BY record_loan_contract"                            \
-    " WHERE lc.kind = 'loan.contract' AND lc.matter_id IN " MATTERS_OF(loan) ")"

@@ -3,6 +3,8 @@
 #include "store/db/row_sum.h"
 #include "store/loan_matters.h"
 
+#define JOINED "SELECT matter_id, loan_id, joined_size, row_sum FROM joined_matter WHERE "
+
 static struct row_sum joined_sum(int64_t matter_id, struct joined_loan loan)
 {
     struct row_sum sum;
@@ -16,8 +18,8 @@ static struct row_sum joined_sum(int64_t matter_id, struct joined_loan loan)
 /* Any row of a loan says the same of it. */
 enum gz_err joined_matter_get(struct db *db, int64_t matter_id, struct joined_loan *out)
 {
-    static const char sql[] = "SELECT matter_id, loan_id, joined_size, row_sum FROM joined_matter"
-                              " WHERE matter_id = ?1 OR loan_id = ?1 LIMIT 1";
+    static const char sql[] = JOINED "matter_id = ?1 UNION ALL " JOINED "loan_id = ?1 LIMIT 1";
+
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_i64(&q, matter_id);

@@ -53,9 +53,9 @@ enum gz_err loan_name_alike(struct db *db, const struct loan_name *name, int64_t
 {
     // clang-format off
     static const char sql[] =
-        "SELECT a.loan FROM (SELECT " LOAN_OF("n.matter_id") " AS loan FROM loan_name n"
-        "  WHERE n.parts = ? AND n.folded <> ?) a"
-        " WHERE " CONTRACT_OF("a.loan") " IS NOT NULL ORDER BY a.loan LIMIT 1";
+        "SELECT r.matter_id FROM loan_name n CROSS JOIN record r INDEXED BY record_loan_contract"
+        " ON r.kind = 'loan.contract' AND r.matter_id = " LOAN_OF("n.matter_id")
+        " WHERE n.parts = ? AND n.folded <> ? LIMIT 1";
     // clang-format on
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));

@@ -14,7 +14,7 @@ struct loan_name {
 enum gz_err loan_name_get(struct db *db, const uint8_t folded[HASH_SIZE], struct loan_name *out);
 /* In a transaction. GZ_CONFLICT: it is taken. */
 enum gz_err loan_name_add(struct db *db, const struct loan_name *name);
-/* The oldest loan with a contract whose number is alike to this, and not the same. GZ_MISSING. */
+/* A loan with a contract whose number is alike to this, and not the same. GZ_MISSING. */
 enum gz_err loan_name_alike(struct db *db, const struct loan_name *name, int64_t *loan_id);
 
 /* Matters of earlier versions that have no name yet: those behind after_id up to last_id. */

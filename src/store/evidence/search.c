@@ -109,11 +109,12 @@ enum gz_err search_by_loan(struct db *db, int64_t loan_id, int64_t after, record
 
 enum gz_err search_contract(struct db *db, int64_t loan_id, int64_t *record_id)
 {
+    static const char sql[] = "SELECT id FROM record INDEXED BY record_loan_contract"
+                              " WHERE kind = 'loan.contract' AND matter_id = ? ORDER BY id LIMIT 1";
     DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " CONTRACT_OF("?1"), &q));
+    TRY(statement_read(db, sql, &q));
     bind_i64(&q, loan_id);
     TRY(statement_row(&q));
-    if (column_is_null(&q, 0)) return GZ_MISSING;
     *record_id = column_i64(&q, 0);
     return GZ_OK;
 }

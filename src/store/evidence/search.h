@@ -42,7 +42,7 @@ struct record_origin {
 enum gz_err search_origin(struct db *db, const struct record *r, struct record_origin *out);
 /* A matter by its handle. GZ_MISSING. */
 enum gz_err search_matter(struct db *db, struct bytes handle, int64_t *matter_id);
-/* The first contract of a loan. GZ_MISSING: it has none. */
+/* The first contract in a loan's head, which has one if any of its matters has. GZ_MISSING. */
 enum gz_err search_contract(struct db *db, int64_t loan_id, int64_t *record_id);
 /* Who has sent its contract, or else its first record. */
 enum gz_err search_loan_source(struct db *db, int64_t loan_id, char source[EVENT_SOURCE_MAX + 1]);
