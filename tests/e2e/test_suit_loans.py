@@ -10,6 +10,7 @@ import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
 from datetime import date, timedelta
+from decimal import Decimal
 
 from consortium import PROGRAM, ROOT, Checks, Consortium, count, run
 from test_suits import Desk
@@ -261,6 +262,33 @@ def check_costs(desk, check, life):
     check("what is reckoned cannot be answered", drafted["outcome"] == "stopped", drafted)
 
 
+def add_counter(chain):
+    """A second system that sends repayments, under a source of its own."""
+    mappings = chain.chain / "bank/mappings"
+    text = (mappings / "demo-repayment.yaml").read_text(encoding="utf-8")
+    text = text.replace("file: repayment", "file: counter").replace("source: demo", "source: desk")
+    (mappings / "counter.yaml").write_text(text, encoding="utf-8")
+
+
+def check_other_source(desk, check, life):
+    """A hundred yuan were repaid at the counter, whose system types the number otherwise."""
+    def total():
+        drafted, shown = draft(desk, life)
+        assert shown, drafted
+        return Decimal(shown["suit"]["result"]["total"])
+
+    before, path = total(), desk.chain.folder / "counter_1.txt"
+    path.write_text(
+        "事件编号|合同编号|借据编号|还款时间|还本金额|还息金额|罚息金额|余额|复利金额|还款渠道|付款账号|"
+        f"核心交易流水号\nG1|{life.loan.number.lower()}|{life.note_number}|"
+        f"{date.today() - timedelta(days=1)} 10:00:00|0.00|100.00|0.00|||柜面||\n",
+        encoding="gb18030")
+    accepted = count(desk.chain.submit(path), "accepted")
+    less = before - total()
+    check("what another source has sent is not claimed again",
+          accepted == 1 and 100 <= less < 101, less)
+
+
 def check_too_large(desk, check, life):
     status, listed = desk.ask("yu", "list")
     stopped = [row for row in listed["loans"] if row["stops"]
@@ -299,6 +327,7 @@ def main():
         for branch in facts["branches"]:
             branch["terms"] = {"rest_days": "不顺延"}
         (chain.folder / "overdue/suit-facts.json").write_text(json.dumps(facts), encoding="utf-8")
+        add_counter(chain)
         chain.stop("bank")
         chain.start_all()
         signer = Signer(chain.folder / "signer")
@@ -312,6 +341,7 @@ def main():
         check_decision(desk, check, loans["wrong"])
         check_habits(desk, check, loans["habits"], days)
         check_costs(desk, check, loans["shop"])
+        check_other_source(desk, check, loans["shop"])
         check_signature(desk, check, loans["changed"])
         check_too_large(desk, check, loans["large"])
     check.finish()
