@@ -165,10 +165,7 @@ const verdict = computed(() => {
         <summary>不想只靠银行的页面？</summary>
         <p class="small">
           这一页由银行提供。把<a :href="file" download>{{ fileWord }}</a
-          >和<a
-            :href="certificate"
-            :download="`证据${number}.gzcert`"
-            >证书</a
+          >和<a :href="certificate" :download="`证据${number}.gzcert`">证书</a
           >存下来，在法院网站的“核验”页再核对一次。那里显示的策略指纹应当也是
           <span class="print">{{ proof?.fingerprint }}</span>
         </p>

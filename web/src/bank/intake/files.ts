@@ -7,7 +7,7 @@ export interface Chosen {
 }
 
 const MIB = 1024 * 1024
-const        ROWS_MAX = 256 * MIB
+const ROWS_MAX = 256 * MIB
 const ORIGINAL_MAX = 2048 * MIB
 export const LIMITS = '批量文件每个至多 256 MiB，原件每个至多 2 GiB。'
 
