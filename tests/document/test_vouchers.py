@@ -62,7 +62,8 @@ def adjusted(folder):
     first = "".join(pages(out)).split("JJ2")[0]
     check("a waiver and a reversal are told as such", "银行减免，不是实际付款" in first
           and "冲正流水号HX1的还款" in first, first)
-    check("the reversal is taken off", "还本合计200.00元" in first and "还息合计10.15元" in first, first)
+    check("the reversal is taken off", "还本合计200.00元" in first
+          and "还息合计10.15元" in first, first)
     check("no balance is none of zero", "最后一次登记的余额300.00元" in first, first)
     run(MAKER, out, "note-adjusted", 0)
     first, second = "".join(pages(out)).split("JJ2")

@@ -19,6 +19,7 @@ NO_SUM = ("batch", "submission_answer", "migration", "file_digest", "fingerprint
 NO_SUM += ("loan_branch", "branch_feed")
 # No evidence: how far jobs have come, and what was told of a file, which is sealed and goes soon.
 NO_SUM += ("person_feed", "matter_feed", "delivery", "delivery_report", "stray", "stray_feed")
+NO_SUM += ("loan_look", "look_feed")
 # No evidence either, and checked by its sum whenever a loan is found by it.
 NO_SUM += ("loan_name",)
 
@@ -27,8 +28,10 @@ def content(path):
     """What the tables hold, or None where SQLite itself says that it is broken."""
     try:
         with sqlite3.connect(f"file:{path}?mode=ro", uri=True) as db:
+            # A bit may make a name of the schema a blob, which SQLite reads as the same text.
             tables = [name for (name,) in db.execute(
-                "SELECT name FROM sqlite_schema WHERE type = 'table' ORDER BY name").fetchall()]
+                "SELECT CAST(name AS TEXT) FROM sqlite_schema WHERE CAST(type AS TEXT) = 'table'"
+                " ORDER BY 1").fetchall()]
             return {name: rows_of(db, name) for name in tables if name not in NO_SUM}
     except sqlite3.DatabaseError:
         return None
