@@ -85,7 +85,7 @@ def schema(rows: list[Row]) -> str:
         "decision": text("the reason of whoever went on over it"),
         "lacks": text("of missing: what is to be filled in"),
         "note": {"type": ["string", "null"], "description": "number of the note that it is about"},
-        "records": {"type": "array", "items": text("event number of a record that it is about")},
+        "records": {"type": "array", "items": text("evidence number of a record it is about")},
     }
     finding = {"type": "object", "required": list(always), "properties": always | sometimes}
     info = {"title": "Findings: made by tools/list_findings.py", "version": "1"}

@@ -20,7 +20,8 @@ from suit_facts import suit_facts
 Item = dict[str, Any]
 NAME = "林晓蓝"
 CONTRACT = {
-    "borrower.kind": "小微企业主", "borrower.id_type": "居民身份证", "borrower.phone": "15430000000",
+    "borrower.kind": "小微企业主", "borrower.id_type": "居民身份证",
+    "borrower.phone": "15430000000",
     "repayment_method": "按月付息到期还本", "lender": "鲁商示范银行股份有限公司云汀分行",
     "sub_branch": "青棠支行", "template_id": "XWDK-QYZ", "template_version": "2026.1",
     "channel": "手机银行", "method": "数字证书签名", "clause.acceleration": "第六条",

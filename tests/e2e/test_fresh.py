@@ -193,7 +193,8 @@ def check_tasks(desk, check, sent, late):
         both = {"what": "欠款合计", "before": yuan(loan.answer["result"]["total"]),
                 "after": yuan(answer["result"]["total"])}
         if both not in task["changes"] or loan.records[-1]["event"] not in [
-                r["event"] for r in task["new_records"]] or task["due_on"] <= day():
+                r["event"] for r in task["new_records"]] or task["due_on"] <= day() \
+                or task["case"]["due_on"] != task["due_on"]:
             untold.append((loan.no, both, task))
     check(f"each of {len(overtaken)} later repayments is a task with its record and both figures",
           overtaken and not untold, untold[:2])
@@ -209,10 +210,11 @@ def check_reason(desk, check, loan):
     for user, reason in (("yu", ["--reason", "\u3000"]), ("feng", [])):
         status, said = done(user, *reason)
         check(f"{user} does not end it by saying so", status == 1 and "理由" in said, said)
-    assert done("yu", "--reason", "开庭时当庭变更")[0] == done("xue", "--reason", "当庭变更")[0] == 0
+    for user, reason in (("yu", "以后再说"), ("xue", "当庭变更")):
+        assert done(user, "--reason", reason)[0] == 0
     check("a reason waits for the reviewer", desk.task(loan)["reason"] == "当庭变更"
           and desk.day_tasks("feng")["confirm"] == 1)
-    check("who confirms the one that he has read", done("feng", "--reason", "开庭时当庭变更")[0] == 1
+    check("who confirms the one that he has read", done("feng", "--reason", "以后再说")[0] == 1
           and done("feng")[0] == 0 and not desk.task(loan))
     loan.add("loan.status", {"status": "死亡", "occurred_at": f"{day(1)}T00:00:00+08:00"})
     desk.push(loan)

@@ -78,6 +78,7 @@ static json_t *says_of(const json_t *rules, const struct suit_standing *s)
     case CASE_UNKNOWN: return json_string("正在向法院查询，不会重复提交");
     case CASE_SENDING: return json_string("正在送往法院");
     case CASE_REVIEW:
+        if (s->change_due.year != 0) return json_string("记录有变，点开看怎么办");
         return json_string(has_entry(s->status, "approved") ? "已同意立案，等案号" : "等法院决定");
     case CASE_STOPPED:
     case CASE_WITHDRAWN:
@@ -95,7 +96,8 @@ static json_t *says_of(const json_t *rules, const struct suit_standing *s)
 static struct date own_deadline(const struct suit_standing *s)
 {
     if (s->stage == CASE_FEE) return board_date(json_object_get(s->status, "fee"), "due_by");
-    return board_date(json_object_get(s->status, "supplement"), "due_by");
+    const struct date asked = board_date(json_object_get(s->status, "supplement"), "due_by");
+    return asked.year != 0 || s->stage == CASE_UNSENT ? asked : s->change_due;
 }
 
 json_t *case_row_json(const json_t *rules, const struct case_row *c)

@@ -32,7 +32,7 @@ const asksReason = (finding: Finding) =>
             >&emsp;{{ finding.effect }}</span
           >
         </p>
-        <p v-if="finding.records?.length" class="note">记录 {{ finding.records.join('、') }}</p>
+        <p v-if="finding.records?.length" class="note">存证编号 {{ finding.records.join('、') }}</p>
         <p v-if="finding.decision">起草人的理由：{{ finding.decision }}</p>
         <p v-else-if="finding.remedy" class="soft">{{ finding.remedy }}</p>
         <el-input
@@ -58,8 +58,12 @@ const asksReason = (finding: Finding) =>
 li {
   display: grid;
   grid-template-columns: 62px minmax(0, 1fr);
-  align-items: start;
+  place-items: start;
+  column-gap: 6px;
   font-size: 13px;
+}
+li > div {
+  width: 100%;
 }
 b {
   font-weight: 600;
