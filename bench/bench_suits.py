@@ -80,7 +80,7 @@ def main() -> None:
             typed("case", "show", reference, "--files", chain.folder / reference, *ask)
         shown = time.monotonic()
         print(f"{len(listed['loans'])} loans in default, {len(references)} suits", file=sys.stderr)
-        row("loans screened a second", len(listed["loans"]) / (screened - begin), 0, "100")
+        row("loans listed a second by `case list`", len(listed["loans"]) / (screened - begin))
         row("suits drafted a second, of all in default",
             f"{len(references) / (drafted - screened):.1f}", 0, "10")
         chosen = [d["id"] for d in drafts if d["outcome"] == "drafted"]
