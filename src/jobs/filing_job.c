@@ -16,7 +16,7 @@ struct filing_job {
     struct filing_job_options o;
     struct filing_sender      sender;
     struct worker            *worker;
-    int64_t                   read_at_ms; /* clock_monotonic_ms */
+    int64_t                   read_at_ms;  /* clock_monotonic_ms */
     _Atomic unsigned          asked, done; /* readings of the whole list for which somebody waits */
 };
 
@@ -55,7 +55,8 @@ enum gz_err filing_job_open(const struct filing_job_options *o, struct filing_jo
     struct court_feed                          none = {0};
     if (j == NULL) return GZ_MEMORY;
     j->o = *o;
-    j->sender = (struct filing_sender){.bank = o->bank, .limits = court_limits_of(&none)};
+    j->sender = (struct filing_sender){
+        .bank = o->bank, .suits = o->suits, .limits = court_limits_of(&none)};
     TRY(db_session_open(o->bank->pool, &j->sender.db));
     TRY(court_client_open(o->court, &j->sender.client));
     TRY(filings_recover(j->sender.db));

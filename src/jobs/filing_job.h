@@ -2,12 +2,14 @@
 #pragma once
 #include "app/bank.h"
 #include "app/litigation/filing/court_client.h"
+#include "app/litigation/litigation_pool.h"
 
 struct filing_job;
 struct filing_job_options {
-    const struct bank  *bank;
-    const struct court *court;
-    int64_t             read_every_ms; /* the court's list */
+    const struct bank      *bank;
+    const struct court     *court;
+    struct litigation_pool *suits;         /* NULL: they are not set up */
+    int64_t                 read_every_ms; /* the court's list */
 };
 /* What was under way when the last process ended has no answer from here on. */
 enum gz_err filing_job_open(const struct filing_job_options *o, struct filing_job **out);

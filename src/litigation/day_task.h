@@ -71,7 +71,7 @@ struct day_case {
     bool            is_filed;    /* something of it went, or goes, to a court */
     bool            is_unknown;  /* no certain answer came */
     uint32_t        told;        /* 1 << enum filing_task: what waits for a person */
-    bool            has_reason;  /* somebody says why it goes on although records have changed */
+    bool            has_reason;  /* another says why it goes on although records have changed */
     struct date     drafted_on, approved_on, told_on;
     struct date     fee_due, supplement_due, change_due;
     struct money    total, fee; /* claimed; of the fee, what is not paid */

@@ -79,7 +79,8 @@ static enum gz_err open_calls(const struct config *config, struct db_pool *pool,
 /* --- the whole -------------------------------------------------------------------------------- */
 
 enum gz_err bank_court_open(const struct config *config, const struct bank *bank,
-                            const struct genesis *genesis, struct bank_court *out, struct buf *why)
+                            const struct genesis *genesis, struct litigation_pool *suits,
+                            struct bank_court *out, struct buf *why)
 {
     const char *url = config_text(config, "court_url"), *base = config_text(config, "court_base");
     if (url[0] == 0) return GZ_OK;
@@ -89,6 +90,7 @@ enum gz_err bank_court_open(const struct config *config, const struct bank *bank
     TRY(open_calls(config, bank->pool, out, why));
     const struct filing_job_options o = {.bank = bank,
                                          .court = &out->court,
+                                         .suits = suits,
                                          .read_every_ms =
                                              config_integer(config, "court_read_every")};
     TRY(filing_job_open(&o, &out->job));

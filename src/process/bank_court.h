@@ -16,5 +16,6 @@ struct bank_court {
 
 /* Nothing happens without court_url. *why: which entry of the configuration is wrong, and how. */
 enum gz_err bank_court_open(const struct config *config, const struct bank *bank,
-                            const struct genesis *genesis, struct bank_court *out, struct buf *why);
+                            const struct genesis *genesis, struct litigation_pool *suits,
+                            struct bank_court *out, struct buf *why);
 void        bank_court_close(struct bank_court *c);

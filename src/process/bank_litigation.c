@@ -38,6 +38,7 @@ enum gz_err bank_litigation_open(const struct config *config, const struct bank 
                                  .settings = out->settings,
                                  .terms = out->flows == NULL ? NULL : flow_shelf_terms(out->flows),
                                  .has_court = config_text(config, "court_url")[0] != 0,
+                                 .files_in_minute = out->files_in_minute,
                                  .ctx = ctx,
                                  .recorded = recorded};
     TRY(litigation_pool_new(&l, &out->site.pool, why));

@@ -13,6 +13,7 @@ struct bank_litigation {
     struct recognition_job *reader; /* likewise: nobody could confirm what it reads */
     json_t                 *settings;
     struct flow_shelf      *flows; /* for its tables; NULL: it has defects, as robots are told */
+    int                     files_in_minute; /* set before it is opened */
 };
 
 /* Without settings the site only says so. *why: what is wrong with them, or that a font is

@@ -69,7 +69,7 @@ class Loan:
     """items: those that wait to be pushed; records: what the bank has taken, for `calc loan`."""
 
     def __init__(self, n: int, records: list[Item]) -> None:
-        self.no, self.count = f"HB-{n}", 0
+        self.no, self.count, self.habit = f"HB-{n}", 0, records
         self.items: list[Item] = []
         self.records: list[Item] = []
         self.who = id_number("379999", f"19{60 + n // 999 % 40}0412", n % 999 + 1)

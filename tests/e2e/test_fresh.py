@@ -4,11 +4,13 @@ paper has a figure that the records do not give on its day, and what comes too l
 task. GUZHENG_SOAK=1: 2,000 loans; or their number as an argument."""
 import json
 import os
+import re
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime, timedelta
 from decimal import Decimal
+from pathlib import Path
 
 from consortium import ROOT, Checks, Consortium
 from habits import NAME, EmptyBranch, Loan, count, pdf, push, vectors
@@ -252,6 +254,43 @@ def check_requests(desk, check, amended, repaid):
     check("which ends that task", wait_for(lambda: not desk.task(repaid)))
 
 
+def check_undone(desk, check, loan):
+    desk.repay(loan, transaction_no="UNDONE")
+    assert desk.task(loan, ["recount"])
+    desk.repay(loan, transaction_no="UNDOING", reverses="UNDONE")
+    check("a reversal ends the task", wait_for(lambda: not desk.task(loan)))
+    loan.add("loan.status", {"status": "死亡", "occurred_at": f"{day(1)}T00:00:00+08:00"})
+    desk.push(loan)
+    task = desk.task(loan, ["gone"])
+    check("and is no part of the next", task["since"] == ["gone", "stopped"], task)
+
+
+def check_terms(desk, check, model):
+    """No record tells of them, so only who approves, files and sends can notice."""
+    loans = [Loan(LOANS + n, model.habit) for n in range(2)]
+    desk.push(*loans)
+    for loan in loans:
+        decide = [word for code in DECIDABLE for word in ("--decide", f"{code}=已核对")]
+        loan.reference = desk.ask("yu", "draft", loan.no, *decide)[1]["drafts"][0]["reference"]
+        loan.version = 1
+        assert desk.approve(loan)[0] < 300
+    desk.court.manners = ["busy"] * 100
+    assert desk.file(loans[0])[0] < 300
+    desk.wait(loans[0].reference, lambda f: f["state"] == "ready" and f["sent_s"])
+    desk.chain.stop("bank")
+    path = Path(re.findall(r"(?m)^suits: *(.*)", desk.config.read_text("utf-8"))[0])
+    settings = json.loads(path.read_text("utf-8"))
+    for branch in settings["branches"]:
+        branch["terms"] = {"grace_days": "15"}
+    path.write_text(json.dumps(settings), "utf-8")
+    desk.court.manners = []
+    desk.chain.start_all()
+    status, said = desk.ask("yu", "file", loans[1].reference)
+    check("other terms of the lender stop a draft", status == 1 and "欠款合计" in said, said)
+    check("and hold what has not left", desk.wait_state(loans[0].reference, "held")
+          and loans[0].reference not in desk.court.lines)
+
+
 def main():
     check = Checks()
     with Consortium() as chain:
@@ -264,6 +303,8 @@ def main():
         check_reason(desk, check, by_moment["filed"][0])
         check_requests(desk, check, by_moment["filed"][1],
                        next(x for x in by_moment["never"] if len(x.answer["notes"]) == 1))
+        check_undone(desk, check, by_moment["never"][-1])
+        check_terms(desk, check, by_moment["never"][0])
         desk.court.close()
     check.finish()
 

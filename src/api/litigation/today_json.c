@@ -48,6 +48,7 @@ static enum gz_err add_case(void *ctx, const struct kept_suit *s)
     struct day_case         state = c->day;
     if (!c->is_counted) return GZ_OK;
     state.is_own = s->head.drafted_by == t->account;
+    state.has_reason = c->reason_by != 0 && c->reason_by != t->account;
     day_add_case(&state, t->person, t->day, &t->tasks);
     t->approved += s->head.approved_ms / 1000 >= t->since_s;
     if (!c->day.is_filed) return GZ_OK;

@@ -18,7 +18,8 @@ struct litigation {
     const json_t            *settings;  /* suit_settings.h */
     const struct suit_terms *terms;     /* of what stands on papers; NULL: it fills no suit */
     bool                     has_court; /* suits are filed on line */
-    pthread_mutex_t         *turn;      /* held by a caller who goes one at a time; else NULL */
+    int                      files_in_minute; /* of the day: by then the night's files have come */
+    pthread_mutex_t         *turn; /* held by a caller who goes one at a time; else NULL */
     void                    *ctx;
     void (*recorded)(void *ctx); /* there are new records to publish */
 };

@@ -13,18 +13,6 @@ static void keep_name(struct bytes name, char out[LOAN_BRANCH_MAX + 1])
     out[name.n] = 0;
 }
 
-/* Another source may send the contract without it, which does not open the loan to all. */
-static struct bytes newest_name(const struct loan_facts *f, const char *field)
-{
-    for (size_t i = f->rows.records_n; i-- > 0;) {
-        const struct voucher_record *r = &f->rows.records[i];
-        if (record_holds(f, r, "loan.contract") && loan_fact(f, r, field).n > 0 &&
-            !loan_stranger_is(f, r))
-            return loan_fact(f, r, field);
-    }
-    return (struct bytes){0};
-}
-
 /* What is wrong with a loan is told where all of it is read. */
 static enum gz_err read_branch(const struct bank *bank, struct db *db, int64_t matter_id,
                                struct loan_branch *out)
@@ -35,8 +23,8 @@ static enum gz_err read_branch(const struct bank *bank, struct db *db, int64_t m
     if (e == GZ_OK && matter_is_erased(&m)) e = GZ_ERASED;
     if (e == GZ_OK) e = loan_facts_read_contract(bank, db, false, bytes_str(m.handle), &f);
     if (e != GZ_OK) return e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY ? e : GZ_MISSING;
-    keep_name(newest_name(&f, "lender"), out->lender);
-    keep_name(newest_name(&f, "sub_branch"), out->sub_branch);
+    keep_name(loan_lent_by(&f, "lender"), out->lender);
+    keep_name(loan_lent_by(&f, "sub_branch"), out->sub_branch);
     return GZ_OK;
 }
 

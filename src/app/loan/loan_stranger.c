@@ -43,3 +43,14 @@ bool loan_stranger_is_among(const struct loan_facts *f)
         if (loan_stranger_is(f, &f->rows.records[i])) return true;
     return false;
 }
+
+struct bytes loan_lent_by(const struct loan_facts *f, const char *field)
+{
+    for (size_t i = f->rows.records_n; i-- > 0;) {
+        const struct voucher_record *r = &f->rows.records[i];
+        if (record_holds(f, r, "loan.contract") && loan_fact(f, r, field).n > 0 &&
+            !loan_stranger_is(f, r))
+            return loan_fact(f, r, field);
+    }
+    return (struct bytes){0};
+}

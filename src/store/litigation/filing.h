@@ -23,7 +23,12 @@ struct filing {
     struct buf            status;   /* the newest, JSON as it came; empty: none */
     struct buf            receipt;  /* of the first status; never changes */
 };
-void filing_fini(struct filing *f); /* for DEFER */
+void               filing_fini(struct filing *f); /* for DEFER */
+/* No court has it or had it, and no sending of it can take effect. */
+static inline bool filing_is_unsent(const struct filing *f)
+{
+    return f->context.state != FILING_FILED && f->context.fence_s == 0 && f->receipt.n == 0;
+}
 
 /* In a transaction; id is filled. GZ_CONFLICT: the reference is taken. */
 enum gz_err filing_add(struct db *db, struct filing *f);

@@ -84,24 +84,37 @@ enum gz_err look_feed_move(struct db *db, const struct look_feed *from, const st
 
 /* --- those that are due ----------------------------------------------------------------------- */
 
+/* Adds to the *n that the list has. */
 static enum gz_err read_looks(struct statement *q, struct loan_look *list, size_t max, size_t *n)
 {
     enum gz_err e = GZ_MISSING;
-    *n = 0;
     while (*n < max && (e = statement_row(q)) == GZ_OK)
         list[(*n)++] = (struct loan_look){column_i64(q, 0), column_u64(q, 1)};
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
+#define DUE_BETWEEN                                                                                \
+    "SELECT loan_id, turn FROM loan_look WHERE due_ms BETWEEN ? AND ? ORDER BY due_ms"
+
 enum gz_err loan_looks_due(struct db *db, int64_t until_ms, struct loan_look *list, size_t max,
                            size_t *n)
 {
-    static const char sql[] =
-        "SELECT loan_id, turn FROM loan_look WHERE due_ms <= ? ORDER BY due_ms, loan_id";
-    DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
-    bind_i64(&q, until_ms);
-    return read_looks(&q, list, max, n);
+    const int64_t just_ms = until_ms - LOOK_JUST_DUE_MS;
+    const struct {
+        const char *sql;
+        int64_t     from, to;
+    } turns[] = {{DUE_BETWEEN ", loan_id", INT64_MIN, -1},
+                 {DUE_BETWEEN " DESC", just_ms + 1, until_ms},
+                 {DUE_BETWEEN ", loan_id", 0, just_ms}};
+    *n = 0;
+    for (size_t i = 0; i < COUNT_OF(turns); i++) {
+        DEFER(statement_end) struct statement q = {0};
+        TRY(statement_read(db, turns[i].sql, &q));
+        bind_i64(&q, turns[i].from);
+        bind_i64(&q, turns[i].to);
+        TRY(read_looks(&q, list, max, n));
+    }
+    return GZ_OK;
 }
 
 enum gz_err loan_looks_behind(struct db *db, int64_t until_ms, struct loan_look *list, size_t max,
@@ -113,6 +126,7 @@ enum gz_err loan_looks_behind(struct db *db, int64_t until_ms, struct loan_look 
     TRY(statement_read(db, sql, &q));
     bind_i64(&q, until_ms);
     bind_i64(&q, list[0].loan_id);
+    *n = 0;
     return read_looks(&q, list, max, n);
 }
 

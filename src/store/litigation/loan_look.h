@@ -7,6 +7,8 @@
 #define LOOK_NEVER INT64_MAX /* unless something happens */
 #define LOOK_GONE  INT64_MIN /* it is no loan: the row goes */
 
+enum { LOOK_JUST_DUE_MS = 10 * 1000 };
+
 struct loan_look {
     int64_t  loan_id;
     uint64_t turn; /* grows whenever something makes it due */
@@ -23,7 +25,8 @@ enum gz_err look_feed_get(struct db *db, struct look_feed *out);
 enum gz_err look_feed_move(struct db *db, const struct look_feed *from, const struct look_feed *to);
 
 /* At most max that are due until then, the most urgent first: news of loans that are listed or
- * sued, other news, the newest first; then by their time. */
+ * sued, other news, the newest first; those that have just come due, as one does that waits for the
+ * courts; then by their time. */
 enum gz_err loan_looks_due(struct db *db, int64_t until_ms, struct loan_look *list, size_t max,
                            size_t *n);
 /* The same by their ids, behind list[0].loan_id: a way that ends however many come due. */

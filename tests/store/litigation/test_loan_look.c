@@ -5,7 +5,7 @@
 #include "store/litigation/overview.h"
 #include "store/store_fixture.h"
 
-enum { NOW_MS = 1000, LATER_MS = 2000, MAX = 4 };
+enum { NOW_MS = 100000, LATER_MS = 200000, MAX = 4 };
 
 struct due {
     size_t           n;
@@ -104,6 +104,19 @@ static void what_comes_during_a_look_gets_another(void **state)
     assert_ok(db_commit(db));
 }
 
+static void one_that_waits_for_the_courts_goes_before_a_night_s_work(void **state)
+{
+    struct matter m[3];
+    (void)state;
+    add_loans(m);
+    const struct due all = due_with((struct look_feed){.terms = 1});
+    assert_true(all.n == 3 && all.list[2].loan_id == m[2].id);
+    assert_false(is_overtaken(&all.list[2], NOW_MS - 1));
+    const struct due d = due_with((struct look_feed){.terms = 1});
+    assert_true(d.n == 3 && d.list[0].loan_id == m[2].id && d.list[1].loan_id == m[0].id);
+    assert_ok(db_commit(db));
+}
+
 static void other_answers_are_about_listed_loans_and_other_terms_about_all(void **state)
 {
     struct matter m[3];
@@ -144,6 +157,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         STORE_TEST(news_come_first_for_loans_that_are_listed_then_the_newest),
         STORE_TEST(what_comes_during_a_look_gets_another),
+        STORE_TEST(one_that_waits_for_the_courts_goes_before_a_night_s_work),
         STORE_TEST(other_answers_are_about_listed_loans_and_other_terms_about_all),
         STORE_TEST(a_destroyed_loan_is_looked_at_once_more)};
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;

@@ -96,6 +96,7 @@ static struct kept_case case_of(const struct kept_suit *s, const struct case_row
     const struct suit_standing *at = row->standing;
     const json_t               *docket = json_object_get(at->status, "docket");
     struct kept_case            c = {.is_counted = s->head.state != SUIT_DROPPED || at->is_filed,
+                                     .reason_by = at->reason_by,
                                      .stage = at->stage,
                                      .handed_in_s = at->handed_in_s,
                                      .review_by = board_date(at->status, "accept_by"),
@@ -113,7 +114,6 @@ static struct kept_case case_of(const struct kept_suit *s, const struct case_row
                               .fee_due = board_date(json_object_get(at->status, "fee"), "due_by"),
                               .supplement_due =
                                   board_date(json_object_get(at->status, "supplement"), "due_by"),
-                              .has_reason = at->has_reason,
                               .change_due = at->change_due,
                               .total = row->total,
                               .fee = at->fee};

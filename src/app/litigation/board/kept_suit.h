@@ -29,7 +29,8 @@ enum case_news {
 /* What follows from all three. */
 struct kept_case {
     bool            is_counted; /* false: given up before a court had it, or it cannot be read */
-    struct day_case day;        /* but for is_own; of one that is filed also the following */
+    struct day_case day;        /* but for is_own and has_reason */
+    int64_t         reason_by;  /* as of its standing; this and the following where it is filed */
     enum case_stage stage;
     int64_t         handed_in_s;
     struct date     review_by, hearing_on;

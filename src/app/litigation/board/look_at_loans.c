@@ -19,9 +19,6 @@ enum {
     LOT_RECORDS = 5000,
     WAIT_LEAST_MS = 200, /* for the courts' cosignatures, which mostly take less */
     WAIT_MOST_MS = 30 * 1000,
-    /* The repayments of a due day come with the files of the night. Before them every borrower
-     * who has paid on that day would be in default. */
-    NIGHT_OVER_MS = 5 * 3600 * 1000,
     UNSEEN_DAYS_MAX = 31, /* a new year's calendar may move a due day forward */
 };
 
@@ -85,16 +82,19 @@ static int64_t midnight_ms(int64_t day)
     return time_to_ms(beijing_midnight(date_of_days(day)));
 }
 
-static int64_t next_look_in_order(const struct loan_answer *a)
+/* The repayments of a due day come with the files of the night. Before them every borrower who has
+ * paid on that day would be in default. */
+static int64_t next_look_in_order(const struct litigation *l, const struct loan_answer *a)
 {
     if (a->standing != LOAN_IN_ORDER || a->look_again.year == 0) return LOOK_NEVER;
     const int64_t today = date_to_days(a->day), day = date_to_days(a->look_again);
     const int64_t days = day <= today ? 1 : day - today;
-    return midnight_ms(today + (days < UNSEEN_DAYS_MAX ? days : UNSEEN_DAYS_MAX)) + NIGHT_OVER_MS;
+    return midnight_ms(today + (days < UNSEEN_DAYS_MAX ? days : UNSEEN_DAYS_MAX)) +
+           l->files_in_minute * INT64_C(60000);
 }
 
 /* The claim alone, which is all that most loans ever cost. Where the records do not tell whether
- * it is in default, a notice does. */
+ * it is in default, a notice does; one that is too large to tell is listed with that reason. */
 static enum gz_err glance_at_loan(const struct litigation *l, struct bytes handle,
                                   const struct loan_signs *signs, bool *is_wanted, int64_t *next_ms)
 {
@@ -107,8 +107,9 @@ static enum gz_err glance_at_loan(const struct litigation *l, struct bytes handl
                              &c);
     if (e != GZ_OK && e != GZ_LIMIT) return e;
     const enum loan_standing standing = e == GZ_OK ? c.counted.standing : LOAN_UNKNOWN;
-    *is_wanted = standing == LOAN_IN_DEFAULT || (standing == LOAN_UNKNOWN && signs->is_noticed);
-    *next_ms = e == GZ_OK ? next_look_in_order(&c.counted) : LOOK_NEVER;
+    *is_wanted = e == GZ_LIMIT || standing == LOAN_IN_DEFAULT ||
+                 (standing == LOAN_UNKNOWN && signs->is_noticed);
+    *next_ms = e == GZ_OK ? next_look_in_order(l, &c.counted) : LOOK_NEVER;
     return GZ_OK;
 }
 
@@ -137,7 +138,7 @@ static enum gz_err screen_for_list(const struct litigation *l, const struct loan
     if (!is_wanted) TRY(glance_at_loan(l, bytes_str(m.handle), signs, &is_wanted, &x->next_ms));
     if (!is_wanted) return GZ_OK;
     TRY(loan_screen(l, false, bytes_str(m.handle), NULL, today, &s, &why));
-    x->next_ms = next_look_in_order(&s.claim.counted);
+    x->next_ms = next_look_in_order(l, &s.claim.counted);
     if (screened_loan_is_in_default(&s)) {
         TRY(overview_of_screening(l, today, &s, &x->overview));
         x->is_put = true;
@@ -221,7 +222,7 @@ enum gz_err loans_look_next(const struct litigation *l, struct look_marks marks,
 enum gz_err loans_in_default_each(const struct litigation *l, overview_visitor visit, void *ctx)
 {
     const struct look_marks marks = look_marks_of(l->settings);
-    const int64_t until_ms = midnight_ms(date_to_days(date_in_beijing(clock_now())) + 1) - 1;
+    const int64_t           until_ms = time_to_ms(clock_now()) + WAIT_MOST_MS;
     TRY(join_matters_all(l->bank, l->db));
     for (struct look_round r = {.has_more = true}; r.has_more;) TRY(follow_news(l->db, marks, &r));
     for (int64_t behind = 0;;) {

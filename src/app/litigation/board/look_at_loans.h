@@ -21,6 +21,6 @@ struct look_round {
 enum gz_err loans_look_next(const struct litigation *l, struct look_marks marks,
                             struct look_round *out);
 
-/* For an answer that is complete: looks at all that are due today, beside whoever else does, and
+/* For an answer that is complete: looks at all that are due, beside whoever else does, and
  * then visits the overviews of the loans in default that have no suit, by their ids. */
 enum gz_err loans_in_default_each(const struct litigation *l, overview_visitor visit, void *ctx);

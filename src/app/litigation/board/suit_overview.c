@@ -11,6 +11,7 @@
 #include "app/litigation/suit/suit_papers.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/litigation/suit/taken_suit.h"
+#include "app/loan/loan_stranger.h"
 #include "app/record/loan_text.h"
 #include "host/host.h"
 #include "host/json_member.h"
@@ -81,8 +82,7 @@ enum gz_err overview_open(const struct bank *bank, struct db *db, const struct o
 
 static void set_branch(json_t *row, const struct loan_facts *f)
 {
-    const struct voucher_record *contract = loan_fact_record(f, "loan.contract", 0);
-    json_object_set_new(row, "sub_branch", json_of(loan_fact(f, contract, "sub_branch")));
+    json_object_set_new(row, "sub_branch", json_of(loan_lent_by(f, "sub_branch")));
 }
 
 static enum gz_err read_expiry(struct opened_suit *opened, json_t *row)
@@ -90,7 +90,7 @@ static enum gz_err read_expiry(struct opened_suit *opened, json_t *row)
     const struct suit_facts *s = suit_facts_of(opened);
     if (s->derived == NULL) return GZ_OK;
     const struct suit_expiry e = suit_first_expiry(s);
-    json_t *expiry = json_pack("{s:o}", "on", json_day(e.on));
+    json_t                  *expiry = json_pack("{s:o}", "on", json_day(e.on));
     if (e.guarantor != NULL) json_object_set_new(expiry, "guarantor", json_of(e.guarantor->name));
     return json_object_set_new(row, "expiry", expiry) == 0 ? GZ_OK : GZ_MEMORY;
 }

@@ -28,7 +28,7 @@ static enum gz_err note_task(void *ctx, const struct filing_todo *t)
     if (t->task != FILING_TASK_CHANGED) return GZ_OK;
     const struct change_task change = change_task_of(t);
     s->change_due = change.due;
-    s->has_reason = change.reason_by != 0;
+    s->reason_by = change.reason_by;
     return GZ_OK;
 }
 

@@ -21,7 +21,7 @@ struct suit_standing {
     uint32_t        told;           /* 1 << enum filing_task: what waits for a person */
     int64_t         told_ms;        /* since when; 0: nothing does */
     struct date     change_due;     /* of FILING_TASK_CHANGED, as the next */
-    bool            has_reason;     /* one waits for the reviewer */
+    int64_t         reason_by;      /* whose reason waits for a reviewer; 0: none does */
 };
 void        suit_standing_fini(struct suit_standing *s); /* for DEFER */
 enum gz_err suit_standing_get(struct db *db, int64_t suit_id, struct suit_standing *out);

@@ -74,17 +74,21 @@ static struct date hearing_day(const struct filing *f)
 
 /* --- what has not left yet -------------------------------------------------------------------- */
 
+static bool has_suit_papers(const struct filing *f)
+{
+    return strcmp(f->kind, "first_instance") == 0 || strcmp(f->kind, "supplement") == 0;
+}
+
 static enum gz_err note_newest_papers(void *ctx, const struct filing *f)
 {
-    if (strcmp(f->kind, "first_instance") == 0 || strcmp(f->kind, "supplement") == 0)
-        *(int64_t *)ctx = f->id;
+    if (has_suit_papers(f)) *(int64_t *)ctx = f->id;
     return GZ_OK;
 }
 
 /* Papers that wait for their turn, for a busy court or for a robot's hours, and of which no sending
  * can take effect, end as if they were refused for this defect: a person hands in newer ones. What
  * a court has lost goes again as it was. In the transaction. */
-static enum gz_err hold_unsent_papers(struct db *db, const struct suit *s)
+static enum gz_err hold_papers(struct db *db, int64_t filing_id)
 {
     DEFER(filing_fini) struct filing f = {0};
     DEFER(json_unref)
@@ -92,10 +96,8 @@ static enum gz_err hold_unsent_papers(struct db *db, const struct suit *s)
                                 "detail", NOT_SENT, "hinders", "receipt");
     const struct filing_papers papers = {.detail = defects};
     enum filing_act_kind       act;
-    int64_t                    id = 0;
-    TRY(filing_of_suit(db, s->id, note_newest_papers, &id));
-    TRY(filing_get_id(db, id, &f));
-    if (f.context.fence_s != 0 || f.receipt.n > 0) return GZ_OK;
+    TRY(filing_get_id(db, filing_id, &f));
+    if (!filing_is_unsent(&f)) return GZ_OK;
     TRY(site_task_take_back(db, &f, clock_now()));
     if (f.context.state != FILING_READY) return GZ_OK;
     const int64_t sent_s = f.context.sent_s;
@@ -103,6 +105,29 @@ static enum gz_err hold_unsent_papers(struct db *db, const struct suit *s)
     f.context.sent_s = sent_s;
     return filing_happen(db, &f, (struct filing_event){.kind = FILING_DEFECTS}, &papers, &act,
                          NULL);
+}
+
+static enum gz_err hold_unsent_papers(struct db *db, const struct suit *s)
+{
+    int64_t id = 0;
+    TRY(filing_of_suit(db, s->id, note_newest_papers, &id));
+    return hold_papers(db, id);
+}
+
+enum gz_err changed_filing_let_go(const struct litigation *l, const struct filing *f, uint64_t *seq)
+{
+    DEFER(suit_fini) struct suit                 s = {0};
+    DEFER(suit_changes_fini) struct suit_changes c = {0};
+    *seq = 0;
+    if (!has_suit_papers(f) || !filing_is_unsent(f)) return GZ_OK;
+    TRY(suit_get_id(l->db, f->suit_id, &s));
+    TRY(suit_changes_find(l, &s, &c));
+    *seq = c.seq;
+    if (c.rows == NULL) return GZ_OK;
+    DB_BEGIN(l->db);
+    TRY(hold_papers(l->db, f->id));
+    TRY(db_commit(l->db));
+    return GZ_BUSY;
 }
 
 enum gz_err changed_filing_check_sending(const struct litigation *l, int64_t filing_id,
@@ -157,6 +182,21 @@ static enum gz_err note_act(struct db *db, const struct filing *f, const char *w
     return audit_add(db, &a);
 }
 
+static enum gz_err note_seen_to(struct db *db, const struct filing *f, uint64_t seq)
+{
+    char until[TEXT_U64_SIZE];
+    (void)snprintf(until, sizeof until, "%llu", (unsigned long long)seq);
+    return note_act(db, f, "guzheng", TOLD_ACTION, until);
+}
+
+/* What has undone a change is no news later either. */
+static enum gz_err end_task(struct db *db, const struct filing *f,
+                            const struct suit_changes *changes)
+{
+    TRY(change_task_end(db, f->id));
+    return changes->rows != NULL || changes->seq == 0 ? GZ_OK : note_seen_to(db, f, changes->seq);
+}
+
 /* More news never put off a last day, and need a reason of their own. */
 static enum gz_err put_task(struct db *db, const struct changed_filing *c, uint64_t from,
                             const struct suit_changes *changes)
@@ -165,7 +205,6 @@ static enum gz_err put_task(struct db *db, const struct changed_filing *c, uint6
     const struct time  now = clock_now();
     const struct date  due =
         change_last_day(changes->reasons, date_in_beijing(now), hearing_day(&c->filing));
-    char until[TEXT_U64_SIZE];
     if (t.from == from && t.until >= changes->seq) return GZ_OK;
     if (t.from != from || date_to_days(due) < date_to_days(t.due)) t.due = due;
     if (c->is_amended) t.amendment = 0;
@@ -178,8 +217,7 @@ static enum gz_err put_task(struct db *db, const struct changed_filing *c, uint6
     log_line(LOG_WARNING, "filing", "a person is needed reference=%s task=%s", c->filing.reference,
              filing_task_name(FILING_TASK_CHANGED));
     TRY(change_task_put(db, &t));
-    (void)snprintf(until, sizeof until, "%llu", (unsigned long long)t.until);
-    return note_act(db, &c->filing, "guzheng", TOLD_ACTION, until);
+    return note_seen_to(db, &c->filing, t.until);
 }
 
 /* Behind this record lies what the court does not know, and nobody has seen to. */
@@ -228,7 +266,7 @@ enum gz_err changed_filing_tell(const struct litigation *l, const struct suit *s
     const bool is_late = (before.from != 0 && c.task.from == 0) ||
                          (c.task.until != before.until && c.task.until > changes.seq);
     if (!is_late && is_for_the_court(&c, &changes)) TRY(put_task(l->db, &c, from, &changes));
-    else if (!is_late) TRY(change_task_end(l->db, c.filing.id));
+    else if (!is_late) TRY(end_task(l->db, &c.filing, &changes));
     return db_commit(l->db);
 }
 

@@ -11,6 +11,7 @@
 #include "app/litigation/suit/contract_signature.h"
 #include "app/litigation/suit/judge_suit.h"
 #include "app/litigation/suit/loan_findings.h"
+#include "app/litigation/suit/suit_settings.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/loan/join_matters.h"
 #include "app/record/publish_stop.h"
@@ -221,6 +222,7 @@ enum gz_err suit_draft_end(const struct litigation *l, const struct account *by,
     const struct voucher     *seen = &d->loan.facts.rows;
     DEFER(json_unref) json_t *counted = loan_claim_kept(&d->loan.claim);
     if (counted == NULL) return GZ_MEMORY;
+    TRY(suit_settings_keep_terms(l->settings, counted));
     const struct suit_text text = {d->loan.suit, decided, seen->records[seen->records_n - 1].seq,
                                    counted};
     TRY(suit_text_seal(l->bank, l->db, &text, &d->suit));

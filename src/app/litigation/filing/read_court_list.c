@@ -50,7 +50,7 @@ enum gz_err court_rules_read(struct filing_sender *s, json_int_t newest)
     DEFER(court_answer_fini) struct court_answer a = {0};
     DEFER(court_feed_fini) struct court_feed     feed = {0};
     TRY(court_feed_get(s->db, &feed));
-    if (!has_rules(&feed, newest)) {
+    if (!s->has_rules || !has_rules(&feed, newest)) {
         TRY(court_call(&s->client, "/v1/policy", NULL, (struct bytes){0}, &a));
         filing_sender_note(s, &a);
         if (a.outcome != COURT_DONE) return GZ_BUSY;
@@ -61,6 +61,7 @@ enum gz_err court_rules_read(struct filing_sender *s, json_int_t newest)
         free(text);
         TRY(e);
         TRY(store_feed(s->db, &feed));
+        s->has_rules = true;
     }
     s->limits = court_limits_of(&feed);
     return GZ_OK;

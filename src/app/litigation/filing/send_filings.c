@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/filing/changed_filing.h"
 #include "app/litigation/filing/filing_news.h"
 #include "app/litigation/filing/filing_store.h"
 #include "app/litigation/filing/hand_in_again.h"
@@ -11,6 +12,7 @@
 #include "base/wiped_buf.h"
 #include "host/host.h"
 #include "store/litigation/filing_todo.h"
+#include "store/litigation/loan_news.h"
 #include "store/litigation/site_filing.h"
 
 enum {
@@ -97,6 +99,7 @@ struct batch {
         struct hash line;
         size_t      from, to;  /* in text, with its LF */
         bool        has_files; /* the court has had all of them */
+        uint64_t    seq;       /* of changed_filing_let_go */
     } lines[SEND_TOGETHER_MAX];
     struct buf text, body;
 };
@@ -110,11 +113,23 @@ static void free_batch(struct batch **b)
     *b = NULL;
 }
 
-/* GZ_BUSY: the court cannot take its files now; the filing stays due. */
+/* Whoever keeps the lists up may be minutes behind the records. */
+static enum gz_err check_papers(const struct filing_sender *s, const struct filing *f,
+                                uint64_t *seq)
+{
+    DEFER(litigation_give) struct litigation *l = NULL;
+    DEFER(buf_fini) struct buf                why = {0};
+    if (s->suits == NULL) return GZ_OK;
+    TRY(litigation_take(s->suits, &l, &why));
+    return changed_filing_let_go(l, f, seq);
+}
+
+/* GZ_BUSY: the court cannot take its files now, and the filing stays due; or it is held. */
 static enum gz_err add_to_batch(struct filing_sender *s, const struct filing *f, struct batch *b)
 {
     DEFER(court_answer_fini) struct court_answer answer = {0};
-    struct batch_line                            line = {f->id, f->line, b->text.n, 0, false};
+    struct batch_line                            line = {f->id, f->line, b->text.n, 0, false, 0};
+    TRY(check_papers(s, f, &line.seq));
     TRY(upload_filing(&s->client, s->bank, s->db, f, s->limits.piece, &answer, &line.has_files));
     if (line.has_files)
         TRY(upload_kept_status(&s->client, s->bank, s->db, f, s->limits.piece, &answer,
@@ -130,8 +145,8 @@ static enum gz_err add_to_batch(struct filing_sender *s, const struct filing *f,
     return GZ_OK;
 }
 
-/* DUE for each that is still as it was when its line was read; the others are left out. All of them
- * are stored as sent just before they are: the fence counts from here. */
+/* DUE for each that is still as it was when its line was read, and whose loan has no news; the
+ * others are left out. All are stored as sent just before they are: the fence counts from here. */
 static enum gz_err begin_batch(struct filing_sender *s, struct batch *b)
 {
     size_t n = 0;
@@ -140,8 +155,11 @@ static enum gz_err begin_batch(struct filing_sender *s, struct batch *b)
         DEFER(filing_fini) struct filing f = {0};
         const struct batch_line          line = b->lines[i];
         enum filing_act_kind             act;
+        struct loan_news                 news = {0};
         TRY(filing_get_id(s->db, line.id, &f));
-        if (f.context.state != FILING_READY || !hash_eq(f.line, line.line)) continue;
+        if (line.seq != 0) TRY(loan_news_behind(s->db, f.matter_id, line.seq, &news));
+        if (f.context.state != FILING_READY || !hash_eq(f.line, line.line) || news.seq != 0)
+            continue;
         TRY(filing_happen(s->db, &f, (struct filing_event){.kind = FILING_DUE}, NULL, &act, NULL));
         assert(act == FILING_SEND);
         TRY(buf_add(&b->body, bytes_slice(buf_bytes(&b->text), line.from, line.to)));

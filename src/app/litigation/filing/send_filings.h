@@ -5,15 +5,18 @@
 #include "app/bank.h"
 #include "app/litigation/filing/court_client.h"
 #include "app/litigation/filing/court_rules.h"
+#include "app/litigation/litigation_pool.h"
 
 enum { SEND_TOGETHER_MAX = 1000 };
 
 struct filing_sender {
-    const struct bank  *bank;
-    struct db          *db;
-    struct court_client client;
-    struct court_limits limits;
-    int64_t             paused_until_ms; /* clock_monotonic_ms; the court cannot or will not now */
+    const struct bank      *bank;
+    struct db              *db;
+    struct litigation_pool *suits; /* to hold papers against new records; NULL: there is none */
+    struct court_client     client;
+    struct court_limits     limits;
+    bool                    has_rules; /* it has read them: a court may add to a version */
+    int64_t paused_until_ms;           /* clock_monotonic_ms; the court cannot or will not now */
 };
 
 /* Once, before the first round: what was under way when the process ended has no answer. */

@@ -33,11 +33,12 @@ void suit_changes_fini(struct suit_changes *c)
 /* What both compositions share. */
 struct recounting {
     const struct litigation *l;
+    const struct suit       *suit;
     struct matter            matter;
     struct date              cutoff, today;
     json_t                  *draft, *kept; /* its JSON; its answer, where that is asked, or NULL */
     bool                     is_since_draft;
-    bool                     is_doubted; /* see is_doubted_draft */
+    bool                     is_doubted; /* see doubt_draft */
 };
 static void recounting_fini(struct recounting *x)
 {
@@ -158,6 +159,23 @@ static enum gz_err ask_earlier(const struct recounting *x, const struct loan_sta
     return find_stops(&now->today, known, out);
 }
 
+static bool is_decided(const struct suit_findings *findings, enum finding code)
+{
+    return json_object_get(suit_findings_find(findings, code), "decision") != NULL;
+}
+
+/* Of a draft that has not seen today's rules: what would stop a new one. */
+static enum gz_err find_undecided(const struct recounting *x, const struct loan_answer *a,
+                                  struct suit_changes *out)
+{
+    DEFER(suit_findings_fini) struct suit_findings decided = {0};
+    TRY(suit_decided_open(x->l->bank, x->l->db, x->suit, &decided));
+    for (const struct loan_finding *f = a->findings; f < a->findings + a->findings_n; f++)
+        if (loan_finding_is_new(f, &(struct loan_earlier){0}) && !is_decided(&decided, f->code))
+            TRY(add_stop(f, out));
+    return GZ_OK;
+}
+
 static bool claims_too_much(const json_t *papers, const json_t *result)
 {
     struct money claimed = {0}, owed = {0};
@@ -228,6 +246,7 @@ static enum gz_err compare_states(const struct recounting *x, uint64_t seq,
     }
     TRY(x->kept != NULL ? ask_kept(x->kept, &now, out) : ask_earlier(x, &then, &now, out));
     if (x->is_doubted && claims_too_much(then.result, now.result)) out->reasons |= CHANGE_RECOUNT;
+    if (x->is_doubted) TRY(find_undecided(x, &now.today.counted, out));
     /* What is paid off today counts from tomorrow, and nobody need wait for that. */
     if (out->reasons != 0 && now.claim.counted.standing == LOAN_IN_ORDER &&
         (x->is_since_draft || then.claim.counted.standing != LOAN_IN_ORDER))
@@ -239,14 +258,17 @@ static enum gz_err compare_states(const struct recounting *x, uint64_t seq,
     return name_records(&then, &now, out);
 }
 
-/* An earlier version may have overlooked records that it had. So its drafts are held against the
- * whole loan before they go to a court, and where matters were joined to theirs. */
-static enum gz_err is_doubted_draft(struct db *db, const struct suit *s,
-                                    const struct loan_news *news, bool *is)
+/* An earlier version may have overlooked records that it had, and other terms of the lender make
+ * another claim of the same records. Such drafts are held against the whole loan until they have
+ * left for a court; those of an earlier version also where matters were joined to theirs. */
+static enum gz_err doubt_draft(struct recounting *x, const struct loan_news *news)
 {
     DEFER(filing_fini) struct filing f = {0};
-    const enum gz_err                e = filing_get(db, bytes_str(s->reference), &f);
-    *is = s->state != SUIT_DROPPED && (e == GZ_MISSING || news->is_joined);
+    const bool                       has_same_terms =
+        x->kept != NULL && suit_settings_take_terms(x->l->settings, x->kept);
+    if (has_same_terms || x->suit->state == SUIT_DROPPED) return GZ_OK;
+    const enum gz_err e = filing_get(x->l->db, bytes_str(x->suit->reference), &f);
+    x->is_doubted = filing_is_unsent(&f) || (x->kept == NULL && news->is_joined);
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
@@ -266,13 +288,14 @@ static enum gz_err open_draft(const struct suit *s, struct recounting *x)
 static enum gz_err find_changes(const struct litigation *l, const struct suit *s, uint64_t seq,
                                 bool is_since_draft, struct suit_changes *out)
 {
-    DEFER(recounting_fini) struct recounting     x = {.l = l, .is_since_draft = is_since_draft};
+    DEFER(recounting_fini)
+    struct recounting x = {.l = l, .suit = s, .is_since_draft = is_since_draft};
     DEFER(suit_changes_fini) struct suit_changes c = {0};
     struct loan_news                             news;
     TRY(loan_news_behind(l->db, s->matter_id, seq, &news));
     *out = (struct suit_changes){.seq = news.seq == 0 ? seq : news.seq};
     if (is_since_draft) TRY(suit_counted_open(l->bank, l->db, s, &x.kept));
-    if (is_since_draft && x.kept == NULL) TRY(is_doubted_draft(l->db, s, &news, &x.is_doubted));
+    if (is_since_draft) TRY(doubt_draft(&x, &news));
     if (seq == 0 || (news.seq == 0 && !x.is_doubted)) return GZ_OK;
     enum gz_err e = open_draft(s, &x);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;

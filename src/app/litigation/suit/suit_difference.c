@@ -113,6 +113,9 @@ static const struct compared_member defendant_members[] = {
     {"operator/address", "经营者住址"},
     {"guarantee/mode", "保证方式"},
     {"guarantee/months", "保证期间（月）"},
+    {"guarantee/max", "最高债权额"},
+    {"guarantee/title", "保证合同名称"},
+    {"guarantee/signed_on", "保证合同签订日"},
 };
 static const struct compared_member suit_members[] = {
     {"court", "受诉法院"},

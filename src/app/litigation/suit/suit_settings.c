@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/loan/loan_stranger.h"
 #include "app/record/loan_number.h"
 #include "base/folded_number.h"
 #include "base/text.h"
@@ -113,17 +114,13 @@ static bool row_says(const json_t *row, const char *member, struct bytes text)
     return wanted == NULL || texts_compare(text, bytes_str(wanted)) == TEXTS_SAME;
 }
 
-/* The first row of a list whose two members are those of the loan's contract. */
-static json_t *row_of_contract(const json_t *settings, const char *list,
-                               const char *const members[2], const struct loan_facts *f)
+/* The first row of a list whose two members say these two things. */
+static json_t *row_saying(const json_t *rows, const char *const members[2],
+                          const struct bytes said[2])
 {
-    const struct voucher_record *contract = loan_first_contract(f);
-    const json_t                *rows = json_object_get(settings, list);
     for (size_t i = 0; i < json_array_size(rows); i++) {
         json_t *row = json_array_get(rows, i);
-        if (row_says(row, members[0], loan_fact(f, contract, members[0])) &&
-            row_says(row, members[1], loan_fact(f, contract, members[1])))
-            return row;
+        if (row_says(row, members[0], said[0]) && row_says(row, members[1], said[1])) return row;
     }
     return NULL;
 }
@@ -131,7 +128,8 @@ static json_t *row_of_contract(const json_t *settings, const char *list,
 json_t *suit_settings_branch(const json_t *settings, const struct loan_facts *f)
 {
     static const char *const members[] = {"lender", "sub_branch"};
-    return row_of_contract(settings, "branches", members, f);
+    const struct bytes       said[] = {loan_lent_by(f, members[0]), loan_lent_by(f, members[1])};
+    return row_saying(json_object_get(settings, "branches"), members, said);
 }
 
 json_t *suit_settings_terms(const json_t *settings, const struct loan_facts *f)
@@ -139,10 +137,40 @@ json_t *suit_settings_terms(const json_t *settings, const struct loan_facts *f)
     return json_object_get(suit_settings_branch(settings, f), "terms");
 }
 
+static json_t *all_terms(const json_t *settings)
+{
+    json_t       *list = json_array();
+    const json_t *row;
+    size_t        i;
+    json_array_foreach(json_object_get(settings, "branches"), i, row) {
+        if (json_object_get(row, "terms") == NULL) continue;
+        json_array_append_new(list, json_pack("[O?, O?, O]", json_object_get(row, "lender"),
+                                              json_object_get(row, "sub_branch"),
+                                              json_object_get(row, "terms")));
+    }
+    return list;
+}
+
+enum gz_err suit_settings_keep_terms(const json_t *settings, json_t *kept)
+{
+    return json_object_set_new(kept, "terms", all_terms(settings)) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+bool suit_settings_take_terms(const json_t *settings, json_t *kept)
+{
+    DEFER(json_unref) json_t *now = all_terms(settings);
+    const bool                is_same = json_equal(json_object_get(kept, "terms"), now);
+    (void)json_object_del(kept, "terms");
+    return is_same;
+}
+
 json_t *suit_settings_contract(const json_t *settings, const struct loan_facts *f)
 {
-    static const char *const members[] = {"template_id", "template_version"};
-    return json_object_get(row_of_contract(settings, "texts", members, f), "contract");
+    static const char *const     members[] = {"template_id", "template_version"};
+    const struct voucher_record *first = loan_first_contract(f);
+    const struct bytes said[] = {loan_fact(f, first, members[0]), loan_fact(f, first, members[1])};
+    return json_object_get(row_saying(json_object_get(settings, "texts"), members, said),
+                           "contract");
 }
 
 static enum gz_err is_same_loan(struct bytes folded, struct bytes typed, bool *is)
@@ -158,8 +186,8 @@ static enum gz_err is_same_loan(struct bytes folded, struct bytes typed, bool *i
 json_t *suit_settings_matter(const json_t *settings, const struct loan_facts *f)
 {
     const struct bytes         no = loan_fact(f, loan_first_contract(f), "contract_no");
-    const json_t      *rows = json_object_get(settings, "matters");
-    json_t            *found = NULL;
+    const json_t              *rows = json_object_get(settings, "matters");
+    json_t                    *found = NULL;
     DEFER(buf_fini) struct buf folded = {0};
     if (folded_number_add(no, &folded) != GZ_OK) return NULL;
     for (size_t i = 0; i < json_array_size(rows); i++) {

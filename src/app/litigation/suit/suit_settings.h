@@ -14,6 +14,10 @@ enum gz_err suit_settings_read(const char *path, json_t **out, struct buf *why);
 json_t     *suit_settings_branch(const json_t *settings, const struct loan_facts *f);
 /* Of that row, what holds where the contract's record is silent. NULL: nothing. */
 json_t     *suit_settings_terms(const json_t *settings, const struct loan_facts *f);
+/* Notes the terms of all rows in the answer that a draft keeps; and takes them out of it again:
+ * are they those of these settings? */
+enum gz_err suit_settings_keep_terms(const json_t *settings, json_t *kept);
+bool        suit_settings_take_terms(const json_t *settings, json_t *kept);
 /* The title and clauses of the text that was signed. NULL: none. */
 json_t     *suit_settings_contract(const json_t *settings, const struct loan_facts *f);
 /* What was answered about this loan. NULL: nothing. */
