@@ -78,7 +78,8 @@ def search_follows(check: Check, desk: Desk, clerk: Pages) -> None:
     check("a suit is found by a part of a name, of its reference and of its number",
           found("恒润五") == found("W1") == found(number[1:]) == [("W1", ["云汀恒润五金店"])]
           and not found("商店云汀"), found("恒润五"))
-    desk.act("clerk", "correct", "W1", "--set", "/participants/1/name=云汀恒瑞五金店", "--text", "录错")
+    desk.act("clerk", "correct", "W1", "--set", "/participants/1/name=云汀恒瑞五金店",
+             "--text", "录错")
     check("at once by its corrected name, and not by the old one",
           found("恒瑞") == [("W1", ["云汀恒瑞五金店"])] and not found("恒润"), found("恒瑞"))
     stored = [p.read_bytes() for p in (desk.chain.place / "platform").rglob("*") if p.is_file()]
