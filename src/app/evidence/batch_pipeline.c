@@ -13,6 +13,7 @@
 enum {
     GROUPS = PIPELINE_AHEAD + 1, /* and that of the caller */
     SHORT_GROUPS = 3,            /* each half of the next */
+    LEAST_ROWS = PIPELINE_GROUP_ROWS >> SHORT_GROUPS,
 };
 
 struct batch_pipeline {
@@ -20,6 +21,7 @@ struct batch_pipeline {
     struct batch_file    *file;
     pthread_t             thread;
     bool                  has_thread;
+    _Atomic size_t        paced_rows; /* of a group; 0: not told */
     pthread_mutex_t       lock; /* over the numbers below; a group belongs to one side at a time */
     pthread_cond_t        news;
     uint64_t              read, taken, given_back; /* groups so far */
@@ -96,14 +98,17 @@ static bool is_ending(struct batch_pipeline *p)
 }
 
 /* The first ones are short: the caller waits for them. */
-static size_t rows_of(uint64_t group)
+static size_t rows_of(const struct batch_pipeline *p)
 {
-    return PIPELINE_GROUP_ROWS >> (group < SHORT_GROUPS ? SHORT_GROUPS - group : 0);
+    const size_t halved = p->read < SHORT_GROUPS ? SHORT_GROUPS - p->read : 0;
+    const size_t most = PIPELINE_GROUP_ROWS >> halved;
+    const size_t paced = p->paced_rows;
+    return paced != 0 && paced < most ? paced : most;
 }
 
 static void read_group(struct batch_pipeline *p, struct pipeline_group *g)
 {
-    const size_t rows = rows_of(p->read);
+    const size_t rows = rows_of(p);
     uint64_t     size = 0;
     forget(g); /* that of the caller, who has done with it */
     g->end = GZ_OK;
@@ -153,6 +158,12 @@ enum gz_err batch_pipeline_open(const struct bank *bank, struct batch_file *file
     if (p->has_thread) return GZ_OK;
     batch_pipeline_close(out);
     return GZ_MEMORY;
+}
+
+void batch_pipeline_pace(struct batch_pipeline *p, size_t rows, int64_t ms)
+{
+    const size_t fitting = rows * PIPELINE_GROUP_MS / (size_t)(ms < 1 ? 1 : ms);
+    p->paced_rows = fitting < LEAST_ROWS ? LEAST_ROWS : fitting;
 }
 
 void batch_pipeline_release(struct batch_pipeline *p)

@@ -7,6 +7,7 @@
 enum {
     PIPELINE_GROUP_ROWS = 2000,            /* at most */
     PIPELINE_GROUP_SIZE = 8 * 1024 * 1024, /* bytes of items, behind which a group ends */
+    PIPELINE_GROUP_MS = 150,               /* for which others who write should wait at most */
     PIPELINE_AHEAD = 2,                    /* groups that wait, besides the caller's */
 };
 
@@ -31,6 +32,8 @@ enum gz_err            batch_pipeline_open(const struct bank *bank, struct batch
 /* The next group, once the one before is released (asserted); none follows one whose end is no
  * GZ_OK. */
 struct pipeline_group *batch_pipeline_next(struct batch_pipeline *p);
+/* The caller took so long to record so many rows: later groups are as large as fits the time. */
+void                   batch_pipeline_pace(struct batch_pipeline *p, size_t rows, int64_t ms);
 /* Its rows are not needed any more: the thread reads on in their place. */
 void                   batch_pipeline_release(struct batch_pipeline *p);
 void                   batch_pipeline_close(

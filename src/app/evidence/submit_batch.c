@@ -142,10 +142,12 @@ static enum gz_err take_group(struct job *j, bool *more)
     DEFER(db_rollback) struct db                       *open = NULL;
     TRY(db_begin(j->db));
     open = j->db;
+    const int64_t begun_ms = clock_monotonic_ms();
     for (size_t i = 0; i < group->n; i++) TRY(take_row(j, &group->rows[i]));
     if (group->end != GZ_OK && group->end != GZ_MISSING) return group->end;
     TRY(record_pipeline_end(lots));
     *more = group->end == GZ_OK;
+    batch_pipeline_pace(j->rows, group->n, clock_monotonic_ms() - begun_ms);
     batch_pipeline_release(j->rows);
     TRY(batch_count(j->db, &j->counts)); /* who looks on sees it grow */
     open = NULL;
@@ -207,10 +209,10 @@ static enum gz_err begin_batch(struct job *j, struct bytes content, struct bytes
                                bool *was_read)
 {
     DEFER(file_turns_give) struct file_turns *turn = file_turns_take(j->door->turns);
-    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(j->bank->gate);
-    DEFER(db_rollback) struct db          *open = NULL;
-    struct batch                           before;
-    const struct time                      now = clock_now();
+    DEFER(key_gate_leave) struct key_gate    *gate = key_gate_enter(j->bank->gate);
+    DEFER(db_rollback) struct db             *open = NULL;
+    struct batch                              before;
+    const struct time                         now = clock_now();
     vault_keyed_hash(j->bank->identity, "batch", content, j->counts.content);
     const enum gz_err e = batch_find(j->db, j->counts.content, &before);
     if (e != GZ_OK && e != GZ_MISSING) return e;
@@ -230,8 +232,8 @@ static enum gz_err begin_batch(struct job *j, struct bytes content, struct bytes
 static enum gz_err finish_batch(struct job *j, struct bytes rows, bool was_read)
 {
     DEFER(file_turns_give) struct file_turns *turn = file_turns_take(j->door->turns);
-    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(j->bank->gate);
-    DEFER(db_rollback) struct db          *open = NULL;
+    DEFER(key_gate_leave) struct key_gate    *gate = key_gate_enter(j->bank->gate);
+    DEFER(db_rollback) struct db             *open = NULL;
     j->counts.finished = true;
     j->delivery.state = was_read ? DELIVERY_READ_AGAIN : DELIVERY_READ;
     j->delivery.ended_ms = time_to_ms(clock_now());

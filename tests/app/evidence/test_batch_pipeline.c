@@ -128,6 +128,24 @@ static void salts_are_fresh(void **state)
     batch_pipeline_close(&p);
 }
 
+static void a_slow_caller_gets_short_groups(void **state)
+{
+    (void)state;
+    DEFER(buf_fini) struct buf content = {0};
+    const struct bank          bank = {.suite = SUITE_GM};
+    size_t                     rows = 0;
+    add_rows(&content, 3 * PIPELINE_GROUP_ROWS);
+    DEFER(batch_file_close) struct batch_file         *f = open_file(buf_bytes(&content));
+    DEFER(batch_pipeline_close) struct batch_pipeline *p = NULL;
+    assert_ok(batch_pipeline_open(&bank, f, &p));
+    for (size_t i = 0; i <= PIPELINE_AHEAD + 1; i++) {
+        rows = batch_pipeline_next(p)->n;
+        batch_pipeline_pace(p, 600, 2 * PIPELINE_GROUP_MS);
+        batch_pipeline_release(p);
+    }
+    assert_int_equal(rows, 300);
+}
+
 /* --- how it ends ------------------------------------------------------------------------------ */
 
 static void it_ends_wherever_it_is(void **state)
@@ -213,6 +231,7 @@ int main(int argc, char **argv)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(all_rows_come_in_their_order),
         cmocka_unit_test(salts_are_fresh),
+        cmocka_unit_test(a_slow_caller_gets_short_groups),
         cmocka_unit_test(it_ends_wherever_it_is),
         cmocka_unit_test(a_file_without_rows),
         cmocka_unit_test(a_copy_needs_nothing_of_what_it_was_made_of),
