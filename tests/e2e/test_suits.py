@@ -3,6 +3,7 @@
 papers agree with the calculation and with the rules that guzheng papers and calc apply by
 themselves; who may not, cannot; evidence that was altered stops a suit."""
 import json
+import os
 import sqlite3
 import subprocess
 import sys
@@ -18,11 +19,12 @@ PASSWORDS = {"yu": "officer's long password", "xue": "another officer's one",
              "feng": "reviewer's long password"}
 PAPERS = {"complaint.pdf", "elements.pdf", "evidence-list.pdf", "interest.pdf",
           "service-address.pdf", "head.pdf", "authority.pdf", "matter.json", "claim.json"}
+ANSWER_S = 3600 if os.environ.get("GUZHENG_SOAK") else 120
 
 
 def typed(text, *arguments):
     return subprocess.run([PROGRAM, *map(str, arguments)], input=text + "\n", text=True,
-                          capture_output=True, timeout=120, check=False)
+                          capture_output=True, timeout=ANSWER_S, check=False)
 
 
 class Desk:
