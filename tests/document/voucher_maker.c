@@ -86,7 +86,7 @@ static void post_late(struct voucher *v)
 }
 
 /* A waiver, the reversal of a repayment and a new rate: none of them states a balance. */
-static void adjust(struct voucher *v)
+static void add_adjustments(struct voucher *v)
 {
     struct voucher_record *r = add(v, "loan.repayment", 1);
     set(r, "occurred_at", "还款时间", "2026-03-01T09:00:00.000+08:00");
@@ -119,7 +119,7 @@ int main(int argc, char **argv)
     fill(&v, n);
     if (strcmp(argv[2], "empty") == 0) v.records_n = 1;
     if (strcmp(argv[2], "late") == 0) post_late(&v);
-    if (bytes_ends(bytes_str(argv[2]), BYTES_LIT("adjusted"))) adjust(&v);
+    if (bytes_ends(bytes_str(argv[2]), BYTES_LIT("adjusted"))) add_adjustments(&v);
     const enum gz_err e = voucher_pdf(fonts, &v, &pdf);
     if (e != GZ_OK) printf("%s\n", err_name(e));
     return e == GZ_OK && file_replace(argv[1], buf_bytes(&pdf), 0644) == GZ_OK ? 0 : 1;

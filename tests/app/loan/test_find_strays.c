@@ -20,7 +20,7 @@ static struct permit officer_of(const char *unit)
     return p;
 }
 
-static void look(struct installed_bank *b)
+static void look_for_strays(struct installed_bank *b)
 {
     for (bool did = true; did;) assert_ok(strays_find_next(&b->f.bank, b->f.db, INT64_MAX, &did));
 }
@@ -31,7 +31,7 @@ static void expect_seen(struct installed_bank *b, const char *unit, const char *
     DEFER(buf_fini) struct buf text = {0};
     const struct permit        who = officer_of(unit);
     struct stray_query         q = {.until_ms = INT64_MAX};
-    look(b);
+    look_for_strays(b);
     for (struct stray s; stray_next(b->f.db, &q, &s) == GZ_OK; q.after = s.record_id) {
         DEFER(stray_numbers_fini) struct stray_numbers n = {0};
         if (stray_numbers_read(&b->f.bank, b->f.db, &who, &s, &n) != GZ_OK)
@@ -44,7 +44,7 @@ static void expect_seen(struct installed_bank *b, const char *unit, const char *
     assert_string_equal((const char *)text.p, wanted);
 }
 
-static void expect(struct installed_bank *b, const char *wanted)
+static void expect_strays(struct installed_bank *b, const char *wanted)
 {
     expect_seen(b, "青棠支行", wanted);
 }
@@ -53,20 +53,20 @@ static void a_repayment_waits_for_its_contract_and_drawdown(void **state)
 {
     struct installed_bank *b = *state;
     ACCEPTED(send_repayment(b, OF("HT-1", "R1"), "JJ-1"));
-    expect(b, "R1:no_contract: ");
+    expect_strays(b, "R1:no_contract: ");
     ACCEPTED(send_contract(b, OF("HT-1", "C1"), LIN, "青棠支行"));
-    expect(b, "R1:no_drawdown: ");
+    expect_strays(b, "R1:no_drawdown: ");
     ACCEPTED(send_drawdown(b, OF("HT-1", "D1"), "JJ-1"));
     ACCEPTED(send_repayment(b, OF("HT-1", "R2"), "jj 1"));
     ACCEPTED(send_repayment(b, OF("HT-1", "R3"), "JJ01"));
-    expect(b, "");
+    expect_strays(b, "");
     ACCEPTED(send_correction(b, OF("HT-1", "K1"), "D1", "note_no", "JJ-2"));
-    expect(b, "R1:no_drawdown:JJ-2 R2:no_drawdown:JJ-2 R3:no_drawdown:JJ-2 ");
+    expect_strays(b, "R1:no_drawdown:JJ-2 R2:no_drawdown:JJ-2 R3:no_drawdown:JJ-2 ");
 }
 
 /* entry: JSON with ' for ". */
-static enum gz_err enter(struct installed_bank *b, const char *unit, const char *entry,
-                         const char *about)
+static enum gz_err enter_by_hand(struct installed_bank *b, const char *unit, const char *entry,
+                                 const char *about)
 {
     const struct account         who = {.name = "yu"};
     const struct permit          permit = officer_of(unit);
@@ -97,13 +97,13 @@ static void staff_see_the_likely_number_and_mend_it(void **state)
     const struct intake_record alike = b->answer.record;
     ACCEPTED(send_repayment(b, OF("HT-1", "R2"), "JJ-7"));
     const struct intake_record mistyped = b->answer.record;
-    expect(b, "R1:no_contract:HT-1 R2:no_drawdown:JJ-1 ");
+    expect_strays(b, "R1:no_contract:HT-1 R2:no_drawdown:JJ-1 ");
     expect_seen(b, "澜屿支行", "R1:no_contract: R2:no_drawdown:hidden ");
-    assert_err(enter(b, "澜屿支行", mend, mistyped.uuid), GZ_MISSING);
-    assert_ok(enter(b, "青棠支行", mend, mistyped.uuid));
-    expect(b, "R1:no_contract:HT-1 ");
-    assert_ok(enter(b, "青棠支行", note, alike.uuid));
-    expect(b, "");
+    assert_err(enter_by_hand(b, "澜屿支行", mend, mistyped.uuid), GZ_MISSING);
+    assert_ok(enter_by_hand(b, "青棠支行", mend, mistyped.uuid));
+    expect_strays(b, "R1:no_contract:HT-1 ");
+    assert_ok(enter_by_hand(b, "青棠支行", note, alike.uuid));
+    expect_strays(b, "");
 }
 
 static void a_rate_is_entered_once_and_begins_no_loan(void **state)
@@ -113,12 +113,12 @@ static void a_rate_is_entered_once_and_begins_no_loan(void **state)
     "'fields':{'rate':'" rate "','from':'2026-02-01'}"
     struct installed_bank *b = *state;
     ACCEPTED(send_contract(b, OF("HT-1", "C1"), LIN, "青棠支行"));
-    assert_err(enter(b, "青棠支行", RATE("HT-2", "3.75"), ""), GZ_MISSING);
-    assert_err(enter(b, "澜屿支行", RATE("HT-1", "3.75"), ""), GZ_MISSING);
-    assert_err(enter(b, "青棠支行", RATE("HT-1", "0.0375"), ""), GZ_MALFORMED);
-    assert_ok(enter(b, "青棠支行", RATE("HT-1", "3.75"), ""));
-    assert_err(enter(b, "青棠支行", RATE("HT-1", "3.75"), ""), GZ_CONFLICT);
-    expect(b, "");
+    assert_err(enter_by_hand(b, "青棠支行", RATE("HT-2", "3.75"), ""), GZ_MISSING);
+    assert_err(enter_by_hand(b, "澜屿支行", RATE("HT-1", "3.75"), ""), GZ_MISSING);
+    assert_err(enter_by_hand(b, "青棠支行", RATE("HT-1", "0.0375"), ""), GZ_MALFORMED);
+    assert_ok(enter_by_hand(b, "青棠支行", RATE("HT-1", "3.75"), ""));
+    assert_err(enter_by_hand(b, "青棠支行", RATE("HT-1", "3.75"), ""), GZ_CONFLICT);
+    expect_strays(b, "");
 }
 
 static int64_t told_until(struct installed_bank *b, struct time now)
@@ -151,7 +151,7 @@ static void the_senders_file_comes_and_goes(void **state)
                   "\xef\xbb\xbf事件编号|合同编号|年利率|生效日|调整时间\n"
                   "E1|HT-1|3.75|2026-02-01|2026-01-30 10:00:00\n");
     assert_ok(fixture_submit(&b->f, "batch/rate_1.txt", &r));
-    look(b);
+    look_for_strays(b);
     assert_ok(stray_file_write(b->f.db, b->f.folder, 1));
     assert_err(file_read(fixture_path(&b->f, "strays.csv"), 4096, &text), GZ_MISSING);
     assert_ok(stray_file_write(b->f.db, b->f.folder, INT64_MAX));
@@ -159,7 +159,7 @@ static void the_senders_file_comes_and_goes(void **state)
     assert_ok(buf_add_byte(&text, 0));
     assert_non_null(strstr((const char *)text.p, "\"demo\",\"rate_1.txt\",\"E1\",\"no_contract\""));
     ACCEPTED(send_contract(b, OF("HT-1", "C1"), LIN, "青棠支行"));
-    look(b);
+    look_for_strays(b);
     assert_ok(stray_file_write(b->f.db, b->f.folder, INT64_MAX));
     assert_err(file_read(fixture_path(&b->f, "strays.csv"), 4096, &text), GZ_MISSING);
 }

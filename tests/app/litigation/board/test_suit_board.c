@@ -197,7 +197,7 @@ static enum gz_err note_change(void *ctx, const struct kept_suit *s)
     return GZ_OK;
 }
 
-static const char *follow(struct board_fixture *x, struct follower *f)
+static const char *follow_board(struct board_fixture *x, struct follower *f)
 {
     const struct permit who = {.act = ACT_SUIT_LIST, .unit = "青棠支行"};
     *f = (struct follower){.look = {.since = f->look.stamp}};
@@ -213,20 +213,19 @@ static void who_follows_is_told_what_has_changed_and_no_more(void **state)
     board_set_up(&x);
     assert_ok(db_begin(x.f.db));
     DEFER(suit_fini)
-    struct suit one = add_suit(&x, 1, "青棠支行"),
-                two = add_suit(&x, 2, "青棠支行");
+    struct suit one = add_suit(&x, 1, "青棠支行"), two = add_suit(&x, 2, "青棠支行");
     DEFER(suit_fini) struct suit far = add_suit(&x, 3, "澜屿支行");
     assert_ok(db_commit(x.f.db));
-    assert_string_equal(follow(&x, &f), "");
+    assert_string_equal(follow_board(&x, &f), "");
     assert_loans(&x, "云汀分行", ""); /* they are sued */
     set_state(&x, &one, SUIT_APPROVED);
     set_state(&x, &two, SUIT_APPROVED);
     set_state(&x, &far, SUIT_APPROVED);
-    assert_string_equal(follow(&x, &f), "S2+S1+");
+    assert_string_equal(follow_board(&x, &f), "S2+S1+");
     set_state(&x, &one, SUIT_APPROVED);
-    assert_string_equal(follow(&x, &f), "");
+    assert_string_equal(follow_board(&x, &f), "");
     set_state(&x, &two, SUIT_DROPPED);
-    assert_string_equal(follow(&x, &f), "S2-");
+    assert_string_equal(follow_board(&x, &f), "S2-");
     assert_loans(&x, "云汀分行", "loan-2 ");
 
     DEFER(filing_fini)
@@ -245,7 +244,7 @@ static void who_follows_is_told_what_has_changed_and_no_more(void **state)
         for (int twice = 0; i == 1 && twice < 2; twice++) assert_ok(filing_todo_put(x.f.db, &task));
         if (i == 2) assert_ok(filing_todo_done(x.f.db, filing.id, FILING_TASK_STUCK));
         assert_ok(db_commit(x.f.db));
-        assert_string_equal(follow(&x, &f), told[i]);
+        assert_string_equal(follow_board(&x, &f), told[i]);
         assert_true(f.look.since != 0);
     }
     board_tear_down(&x);
@@ -259,20 +258,19 @@ static void who_cannot_be_told_gets_all(void **state)
     board_set_up(&x);
     assert_ok(db_begin(x.f.db));
     DEFER(suit_fini)
-    struct suit one = add_suit(&x, 1, "青棠支行"),
-                two = add_suit(&x, 2, "青棠支行");
+    struct suit one = add_suit(&x, 1, "青棠支行"), two = add_suit(&x, 2, "青棠支行");
     assert_ok(db_commit(x.f.db));
     set_state(&x, &one, SUIT_APPROVED);
     set_state(&x, &two, SUIT_APPROVED);
-    assert_string_equal(follow(&x, &f), "S2+S1+");
+    assert_string_equal(follow_board(&x, &f), "S2+S1+");
     suit_board_free(&x.board); /* another run */
     assert_ok(suit_board_new(&x.f.bank, &x.board));
-    assert_string_equal(follow(&x, &f), "S2+S1+");
+    assert_string_equal(follow_board(&x, &f), "S2+S1+");
 
     assert_ok(db_begin(x.f.db));
     put_loan(&x, two.matter_id, 2, "ready", "2027-03-01", "澜屿支行");
     assert_ok(db_commit(x.f.db));
-    assert_string_equal(follow(&x, &f), "S1+");
+    assert_string_equal(follow_board(&x, &f), "S1+");
     assert_true(f.look.since == 0);
     board_tear_down(&x);
 }
@@ -291,9 +289,9 @@ static void ten_thousand_rows_are_no_trouble(void **state)
     for (int i = 0; i < MANY; i++)
         put_loan(&x, add_matter(&x, i), i, i % 3 == 0 ? "stop" : "ready", "2027-03-01", "青棠支行");
     assert_ok(db_commit(x.f.db));
-    const struct permit  who = {.act = ACT_SUIT_LIST, .unit = "青棠支行"};
-    double               took[2];
-    size_t               size = 0;
+    const struct permit who = {.act = ACT_SUIT_LIST, .unit = "青棠支行"};
+    double              took[2];
+    size_t              size = 0;
     for (size_t i = 0; i < COUNT_OF(took); i++) {
         DEFER(buf_fini) struct buf out = {0};
         const double               begin = cpu_ms();
