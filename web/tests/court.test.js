@@ -9,6 +9,8 @@ import {
   COURT,
   FOLDER,
   checkPage,
+  closeBrowser,
+  closePages,
   openBrowser,
   openPage,
   passwordOf,
@@ -82,8 +84,8 @@ before(async () => {
   await fileOne(suit('fine'))
   await fileOne(poor)
 })
-afterEach(() => Promise.all(browser.contexts().map((context) => context.close())))
-after(() => browser.close())
+afterEach(() => closePages(browser))
+after(() => closeBrowser(browser))
 
 test('the inbox has what waits for this court, and J, K and Enter open it', async () => {
   const page = await openPage(browser, `${COURT}/`)

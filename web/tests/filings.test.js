@@ -3,11 +3,11 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { after, before, test } from 'node:test'
 import { approveAnew, approvedSuit, clerkOf } from './cases.js'
-import { BANK, checkPage, openBrowser, openPage, sendNow, signIn } from './world.js'
+import { BANK, checkPage, closeBrowser, openBrowser, openPage, sendNow, signIn } from './world.js'
 
 let browser
 before(async () => (browser = await openBrowser()))
-after(() => browser.close())
+after(() => closeBrowser(browser))
 
 const open = async (name, path, width, answer) => {
   const page = await openPage(browser, `${BANK}/session`, width)

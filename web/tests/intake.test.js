@@ -6,11 +6,20 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { request } from 'node:http'
 import { tmpdir } from 'node:os'
 import { after, before, test } from 'node:test'
-import { BANK, FOLDER, checkPage, openBrowser, openPage, passwordOf, signIn } from './world.js'
+import {
+  BANK,
+  FOLDER,
+  checkPage,
+  closeBrowser,
+  openBrowser,
+  openPage,
+  passwordOf,
+  signIn,
+} from './world.js'
 
 let browser
 before(async () => (browser = await openBrowser()))
-after(() => browser.close())
+after(() => closeBrowser(browser))
 
 // --- files ---------------------------------------------------------------------------------------
 

@@ -14,6 +14,7 @@ import {
   COURT,
   FOLDER,
   checkPage,
+  closeBrowser,
   openBrowser,
   openPage,
   passwordOf,
@@ -58,7 +59,7 @@ before(async () => {
   model = atDesk(clerk, passwordOf(clerk), 'show', filed.reference).line
 })
 after(async () => {
-  await browser.close()
+  await closeBrowser(browser)
   rmSync(folder, { recursive: true })
 })
 

@@ -16,7 +16,7 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { after, before, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
-import { BANK, COURT, FOLDER, checkPage, openBrowser, openPage } from './world.js'
+import { BANK, COURT, FOLDER, checkPage, closeBrowser, openBrowser, openPage } from './world.js'
 
 const { GUZHENG } = process.env
 const VECTORS = fileURLToPath(new URL('../../tests/vectors/', import.meta.url))
@@ -29,7 +29,7 @@ before(async () => {
   folder = mkdtempSync(join(tmpdir(), 'open-'))
 })
 after(async () => {
-  await browser.close()
+  await closeBrowser(browser)
   rmSync(folder, { recursive: true })
 })
 

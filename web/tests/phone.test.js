@@ -4,7 +4,16 @@ import { execFileSync } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import http from 'node:http'
 import { after, before, test } from 'node:test'
-import { BANK, FOLDER, checkPage, openBrowser, openPage, passwordOf, signIn } from './world.js'
+import {
+  BANK,
+  FOLDER,
+  checkPage,
+  closeBrowser,
+  openBrowser,
+  openPage,
+  passwordOf,
+  signIn,
+} from './world.js'
 
 const FIRST_SCREEN_MAX = 120 * 1024
 const SERVED_MS = 150000 // the case system serves some steps after the case number
@@ -13,7 +22,7 @@ const [sued, notSued] = numbers
 
 let browser
 before(async () => (browser = await openBrowser()))
-after(() => browser.close())
+after(() => closeBrowser(browser))
 
 const signInPhone = async (page, number, password = passwordOf(number)) => {
   await page.fill('input[name=id_number]', number)

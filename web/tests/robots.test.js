@@ -8,6 +8,8 @@ import {
   BANK,
   FOLDER,
   checkPage,
+  closeBrowser,
+  closePages,
   openBrowser,
   openPage,
   sendNow,
@@ -19,8 +21,8 @@ import {
 const PATIENCE_MS = 240_000
 let browser
 before(async () => (browser = await openBrowser()))
-afterEach(() => Promise.all(browser.contexts().map((context) => context.close())))
-after(() => browser.close())
+afterEach(() => closePages(browser))
+after(() => closeBrowser(browser))
 
 const open = async (path, width, who = ['yu']) => {
   const page = await openPage(browser, `${BANK}${path}`, width)

@@ -1,11 +1,11 @@
 // One suit: what is owed, what proves it, its papers; drafting, another person's word, and filing.
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
-import { BANK, checkPage, openBrowser, openPage, sendNow, signIn } from './world.js'
+import { BANK, checkPage, closeBrowser, openBrowser, openPage, sendNow, signIn } from './world.js'
 
 let browser
 before(async () => (browser = await openBrowser()))
-after(() => browser.close())
+after(() => closeBrowser(browser))
 
 const openAt = async (path, name = 'yu', width = 1440) => {
   const page = await openPage(browser, `${BANK}${path}`, width)

@@ -5,11 +5,20 @@ import { mkdtempSync, readFileSync, readdirSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, test } from 'node:test'
-import { BANK, FOLDER, checkPage, openBrowser, openPage, passwordOf, signIn } from './world.js'
+import {
+  BANK,
+  FOLDER,
+  checkPage,
+  closeBrowser,
+  openBrowser,
+  openPage,
+  passwordOf,
+  signIn,
+} from './world.js'
 
 let browser
 before(async () => (browser = await openBrowser()))
-after(() => browser.close())
+after(() => closeBrowser(browser))
 
 /** Everybody signs in once, which is slow on purpose. */
 const desks = {}

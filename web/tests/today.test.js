@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import { approveAnew, bankCase } from './cases.js'
-import { BANK, checkPage, openBrowser, openPage, signIn } from './world.js'
+import { BANK, checkPage, closeBrowser, openBrowser, openPage, signIn } from './world.js'
 
 let browser
 before(async () => (browser = await openBrowser()))
-after(() => browser.close())
+after(() => closeBrowser(browser))
 
 const open = async (name, width, answer) => {
   const page = await openPage(browser, `${BANK}/session`, width)

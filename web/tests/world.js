@@ -50,6 +50,15 @@ export const openPage = async (browser, url, width = 1440) => {
   return page
 }
 
+/** Answers that a test still alters are given up first: they would fail in the closed page. */
+export const closePages = async (browser) => {
+  for (const context of browser.contexts()) {
+    for (const page of context.pages()) await page.unrouteAll({ behavior: 'ignoreErrors' })
+    await context.close()
+  }
+}
+export const closeBrowser = (browser) => closePages(browser).then(() => browser.close())
+
 /** At the desk of the bank or of a court, as one of FOLDER/accounts. */
 export const signIn = async (page, name, password = passwordOf(name)) => {
   await page.fill('input[name=user]', name)
