@@ -163,12 +163,17 @@ static enum gz_err admit_role(const struct page_site *s, const struct route *rou
     return GZ_DENIED;
 }
 
-enum gz_err page_site_admit(struct page_site *s, struct page_call *call)
+enum gz_err page_site_know_caller(const struct page_site *s, struct page_call *call)
 {
     struct page_session session;
-    struct routed       found;
     TRY(page_add_fields(call->reply, "no-store"));
-    TRY(admit_caller(s, call->request, call->now, &call->who, &session, call->reply));
+    return admit_caller(s, call->request, call->now, &call->who, &session, call->reply);
+}
+
+enum gz_err page_site_admit(struct page_site *s, struct page_call *call)
+{
+    struct routed found;
+    TRY(page_site_know_caller(s, call));
     TRY(route_find(s->door, call->request, NULL, &found));
     return admit_role(s, found.route, call);
 }
@@ -202,11 +207,11 @@ static enum gz_err run_handler(const struct page_site *s, const struct route *ro
 }
 
 static enum gz_err run_call(const struct page_site *s, const struct http_request *r,
-                            struct http_reply *reply)
+                            struct multipart *files, struct http_reply *reply)
 {
     struct routed    found;
     struct page_call call = {
-        .request = r, .now = clock_now(), .names = found.names, .reply = reply};
+        .request = r, .now = clock_now(), .names = found.names, .files = files, .reply = reply};
     struct page_session session;
     TRY(admit_caller(s, r, call.now, &call.who, &session, reply));
     DEFER(json_unref) json_t *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
@@ -223,6 +228,13 @@ static enum gz_err run_call(const struct page_site *s, const struct http_request
     return e;
 }
 
+enum gz_err page_site_run(const struct page_site *s, const struct http_request *r,
+                          struct multipart *files, struct http_reply *reply)
+{
+    const enum gz_err e = run_call(s, r, files, reply);
+    return e == GZ_DENIED && reply->status != 0 ? GZ_OK : e;
+}
+
 enum gz_err page_site_handle(void *ctx, const struct http_request *r, struct http_reply *reply)
 {
     const struct page_site *s = ctx;
@@ -233,6 +245,5 @@ enum gz_err page_site_handle(void *ctx, const struct http_request *r, struct htt
         return refuse_call(reply, 403, "origin", "不接受其他网页发来的请求");
     if (is_post && bytes_eq(path, BYTES_LIT("session"))) return sign_in(s, r, reply);
     if (is_post && bytes_eq(path, BYTES_LIT("session/end"))) return sign_out(s, r, reply);
-    const enum gz_err e = run_call(s, r, reply);
-    return e == GZ_DENIED && reply->status != 0 ? GZ_OK : e;
+    return page_site_run(s, r, NULL, reply);
 }

@@ -10,6 +10,7 @@
 #pragma once
 #include <jansson.h>
 
+#include "api/multipart.h"
 #include "api/page_session.h"
 #include "api/route.h"
 #include "host/http_server.h"
@@ -23,9 +24,10 @@ struct page_call {
     struct time                now;
     const struct bytes        *names; /* what stands in the path for the braces of its template */
     const json_t              *body;  /* of a POST with JSON: the object; else NULL */
+    struct multipart          *files; /* that came with it (page_form.h); else NULL */
     struct buf                 why;   /* of a refusal, for people */
-    struct http_reply *reply; /* for who answers with something else than JSON, and then
-                                 sets its status */
+    struct http_reply         *reply; /* for who answers with something else than JSON, and then
+                                         sets its status */
 };
 /* *answer: the JSON of a 200; may stay NULL: {}. */
 typedef enum gz_err (*page_handler)(void *ctx, struct page_call *call, json_t **answer);
@@ -55,7 +57,7 @@ struct page_house {
     struct bytes (*name)(void *ctx, struct bytes unit);
 };
 
-enum { PAGE_PARTS_MAX = 16, PAGE_BODY_MAX = 1024 * 1024 };
+enum { PAGE_PARTS_MAX = 24, PAGE_BODY_MAX = 1024 * 1024 };
 struct page_site {
     enum route_door       door;
     const char           *prefix;   /* "/api/" */
@@ -69,6 +71,11 @@ struct page_site {
 };
 /* http_handler for GET and POST of the prefix, ctx = struct page_site *. */
 enum gz_err page_site_handle(void *ctx, const struct http_request *r, struct http_reply *reply);
+/* The same for an operation of somebody who has signed in. files may be NULL. */
+enum gz_err page_site_run(const struct page_site *s, const struct http_request *r,
+                          struct multipart *files, struct http_reply *reply);
+/* Fills call->who. GZ_DENIED: the reply is written. */
+enum gz_err page_site_know_caller(const struct page_site *s, struct page_call *call);
 /* Who asks, for an http_upload: its body is taken before the handler runs. Fills call->who and
  * call->permit. GZ_DENIED: the reply is written. */
 enum gz_err page_site_admit(struct page_site *s, struct page_call *call);

@@ -3,6 +3,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "api/page_form.h"
 #include "api/problem.h"
 #include "host/host.h"
 #include "process/process.h"
@@ -32,6 +33,17 @@ static enum gz_err end_upload(void *ctx, const struct http_request *r, struct ht
     return page_upload_end(r, reply);
 }
 
+static enum gz_err open_form(void *ctx, const struct http_request *r, struct http_reply *reply,
+                             void **state)
+{
+    return page_form_open(&((struct pages *)ctx)->staff, r, reply, state);
+}
+
+static enum gz_err end_form(void *ctx, const struct http_request *r, struct http_reply *reply)
+{
+    return page_form_end(&((struct pages *)ctx)->staff, r, reply);
+}
+
 static enum gz_err handle_staff(void *ctx, const struct http_request *r, struct http_reply *reply)
 {
     return page_site_handle(&((struct pages *)ctx)->staff, r, reply);
@@ -55,10 +67,13 @@ static enum gz_err handle_files(void *ctx, const struct http_request *r, struct 
 
 static void list_routes(struct pages *p)
 {
-    const struct http_route own[PAGES_ROUTES] = {
-        {"GET", "/api/", handle_staff, 0},       {"POST", "/api/", handle_staff, PAGE_BODY_MAX},
-        {"GET", "/phone/api/", handle_phone, 0}, {"POST", "/phone/api/", handle_phone, 0},
-        {"GET", "/open/api/", handle_public, 0}, {"GET", "/", handle_files, 0}};
+    const struct http_route own[PAGES_ROUTES] = {{"GET", "/api/", handle_staff, 0},
+                                                 {"POST", "/api/", handle_staff, PAGE_BODY_MAX},
+                                                 {"GET", "/phone/api/", handle_phone, 0},
+                                                 {"POST", "/phone/api/", handle_phone, 0},
+                                                 {"GET", "/open/api/", handle_public, 0},
+                                                 {"GET", "/", handle_files, 0},
+                                                 {"POST", PAGE_FORM_PREFIX, end_form, SIZE_MAX}};
     memcpy(p->routes, own, sizeof own);
     p->uploads.site = &p->staff;
     for (size_t i = 0; i < p->uploads.n; i++) {
@@ -70,6 +85,10 @@ static void list_routes(struct pages *p)
                                               .take = page_upload_take,
                                               .close = page_upload_close};
     }
+    p->received[p->uploads.n] = (struct http_upload){.prefix = PAGE_FORM_PREFIX,
+                                                     .open = open_form,
+                                                     .take = page_form_take,
+                                                     .close = page_form_close};
 }
 
 /* --- each operation has its row, and each row its handler ------------------------------------- */
@@ -141,7 +160,7 @@ enum gz_err pages_open(struct pages *p, const struct pages_owner *owner,
                                    .routes = p->routes,
                                    .routes_n = PAGES_ROUTES + p->uploads.n,
                                    .uploads = p->received,
-                                   .uploads_n = p->uploads.n,
+                                   .uploads_n = p->uploads.n + 1,
                                    .write_refusal = problem_write_refusal};
     const enum gz_err         e = http_server_open(&o, &p->server);
     if (e != GZ_OK) process_say_not_listening(owner->process, &o, e);

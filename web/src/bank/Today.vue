@@ -56,14 +56,14 @@ const toneOf = (group: string): Tone =>
     </div>
     <Blank
       v-if="error"
-      class="panel wide"
+      class="panel across"
       kind="error"
       title="没有取到今天的事"
       :says="error + (today ? ' 下面是刚才的情况。' : '')"
     >
       <el-button @click="reload">再取一次</el-button>
     </Blank>
-    <section v-if="!today && !error" class="panel wide"><Blank kind="loading" /></section>
+    <section v-if="!today && !error" class="panel across"><Blank kind="loading" /></section>
 
     <template v-if="today">
       <div class="tasks">
@@ -114,7 +114,7 @@ const toneOf = (group: string): Tone =>
   align-items: start;
 }
 .head,
-.wide {
+.across {
   grid-column: 1 / -1;
 }
 .head {

@@ -34,7 +34,7 @@ const part = (job: Schemas['Job']) => (job.of ? (job.done / job.of) * 100 : 0)
           }}</b>
         </li>
       </ol>
-      <dl v-if="busy.length" class="soon">
+      <dl v-if="busy.length" class="ahead">
         <template v-for="day in busy" :key="day.date">
           <dt class="num">{{ monthDay(day.date) }}</dt>
           <dd>{{ says(day.items) }}</dd>
@@ -126,7 +126,7 @@ h2 {
 .fortnight .now b {
   color: var(--bad);
 }
-.soon {
+.ahead {
   display: grid;
   grid-template-columns: auto 1fr;
   gap: 3px 12px;
@@ -134,7 +134,7 @@ h2 {
   border-top: 1px solid var(--line);
   font-size: var(--t-table);
 }
-.soon dt {
+.ahead dt {
   color: var(--ink-3);
 }
 .since {

@@ -1,6 +1,7 @@
 import { createApp } from 'vue'
 import { createRouter, createWebHistory } from 'vue-router'
 import '../common/tokens.css'
+import './parts/parts.css'
 import { signedIn, type Session } from '../common/session'
 import App from './App.vue'
 import { bank } from './client'

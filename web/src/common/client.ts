@@ -27,16 +27,22 @@ const fetchSignedIn = async (request: Request): Promise<Response> => {
 export const makeClient = <Paths extends object>(): Client<Paths> =>
   createClient<Paths>({ baseUrl: location.origin, fetch: fetchSignedIn })
 
-const postAnyway = async (url: string, body: object) => {
-  const headers = { 'Content-Type': 'application/json' }
-  const init = { method: 'POST', keepalive: true, headers, body: JSON.stringify(body) }
-  const response = await fetchSignedIn(new Request(url, init))
+/** Characters: browsers refuse to finish a body of more than 64 KiB by themselves. */
+const KEPT_ALIVE_MOST = 20_000
+const post = async (url: string, init: RequestInit) => {
+  const response = await fetchSignedIn(new Request(url, { method: 'POST', ...init }))
   const said: unknown = await response.json().catch(() => undefined)
   return { response, data: said, error: said }
 }
 /** A call that the browser finishes after the page is gone. Throws a Refusal. */
-export const postJson = (url: string, body: object): Promise<unknown> =>
-  taken(postAnyway(url, body))
+export const postJson = (url: string, body: object): Promise<unknown> => {
+  const headers = { 'Content-Type': 'application/json' }
+  const text = JSON.stringify(body)
+  return taken(post(url, { keepalive: text.length <= KEPT_ALIVE_MOST, headers, body: text }))
+}
+/** One with files, for which the page has to stay. */
+export const postForm = (url: string, body: FormData): Promise<unknown> =>
+  taken(post(url, { body }))
 
 /** The data of an answer, or a Refusal: `const suits = await taken(bank.GET('/api/suits'))`. */
 export const taken = async <T>(

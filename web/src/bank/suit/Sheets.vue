@@ -59,7 +59,7 @@ const nameOf = (number: number) =>
         ><template v-else>还没有起草，这是预览。证据在起草时列入。</template>
       </p>
     </nav>
-    <div class="panel sheet">
+    <div class="panel shown">
       <div class="tools no-print">
         <a :href="pdf(paper.name)" target="_blank" rel="noopener"
           >打开 PDF<span class="sr">：{{ titleOf(paper.paper) }}（新窗口）</span></a
@@ -149,7 +149,7 @@ const nameOf = (number: number) =>
   border-top: 1px solid var(--line);
   margin-top: 6px;
 }
-.sheet {
+.shown {
   overflow: hidden;
 }
 .tools {

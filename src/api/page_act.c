@@ -1,0 +1,27 @@
+#include "api/page_act.h"
+
+static json_t *true_or_none(bool is)
+{
+    return is ? json_true() : NULL;
+}
+
+json_t *act_field_json(const struct act_field *f)
+{
+    json_t *choices = f->choices == NULL ? NULL : json_array();
+    for (size_t i = 0; f->choices != NULL && f->choices[i] != NULL; i++)
+        json_array_append_new(choices, json_string(f->choices[i]));
+    return json_pack("{s:s, s:s, s:s*, s:o*, s:s*, s:s*, s:o*}", "key", f->key, "label", f->label,
+                     "kind", f->kind, "choices", choices, "known", f->known, "hint", f->hint,
+                     "optional", true_or_none(f->is_optional));
+}
+
+json_t *page_act_json(const struct page_act *a)
+{
+    json_t *fields = a->fields_n == 0 ? NULL : json_array();
+    for (size_t i = 0; i < a->fields_n; i++)
+        json_array_append_new(fields, act_field_json(&a->fields[i]));
+    return json_pack("{s:s, s:s*, s:o*, s:s, s:s*, s:s*, s:s*, s:s*, s:o*, s:o*}", "key", a->key,
+                     "event", a->event, "with", a->with, "name", a->name, "says", a->says, "done",
+                     a->done, "to", a->to, "not", a->not_yet, "main", true_or_none(a->is_main),
+                     "fields", fields);
+}

@@ -1,0 +1,85 @@
+#include "api/page_form.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "api/multipart.h"
+#include "host/host.h"
+
+#define TOO_LARGE "一次上传的文件合计不能超过 200 MB：请分几次上传，或者用低一些的分辨率扫描"
+
+struct form {
+    struct buf       body;
+    struct multipart parts;
+};
+
+static enum gz_err refuse_form(struct http_reply *reply, enum gz_err e, const char *words)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    TRY(buf_add_str(&why, words));
+    return page_write_error(reply, e, &why);
+}
+
+enum gz_err page_form_open(struct page_site *s, const struct http_request *r,
+                           struct http_reply *reply, void **state)
+{
+    struct page_call  call = {.request = r, .now = clock_now(), .reply = reply};
+    const enum gz_err e = page_site_know_caller(s, &call);
+    if (e != GZ_OK) return e == GZ_DENIED && reply->status != 0 ? GZ_OK : e;
+    if (r->declared > PAGE_FORM_MAX) return refuse_form(reply, GZ_LIMIT, TOO_LARGE);
+    *state = calloc(1, sizeof(struct form));
+    return *state == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+enum gz_err page_form_take(void *state, struct bytes piece, struct http_reply *reply)
+{
+    struct form *f = state;
+    if (piece.n > PAGE_FORM_MAX - f->body.n) return refuse_form(reply, GZ_LIMIT, TOO_LARGE);
+    return buf_add(&f->body, piece);
+}
+
+void page_form_close(void *state)
+{
+    struct form *f = state;
+    buf_fini(&f->body);
+    free(f);
+}
+
+static enum gz_err read_parts(const struct http_request *r, struct form *f, struct bytes *event)
+{
+    const char *type = http_header(r, "Content-Type");
+    char        boundary[MULTIPART_BOUNDARY_MAX + 1];
+    TRY(multipart_boundary(type == NULL ? "" : type, boundary));
+    TRY(multipart_read(buf_bytes(&f->body), boundary, &f->parts));
+    const struct multipart_part *part = multipart_find(&f->parts, BYTES_LIT("event"));
+    if (part == NULL || part->content.n > PAGE_BODY_MAX) return GZ_MALFORMED;
+    *event = part->content;
+    return GZ_OK;
+}
+
+enum gz_err page_form_end(struct page_site *s, const struct http_request *r,
+                          struct http_reply *reply)
+{
+    struct form               *f = r->upload;
+    struct http_request        operation = *r;
+    DEFER(buf_fini) struct buf path = {0};
+    const enum gz_err          e = read_parts(r, f, &operation.body);
+    if (e == GZ_LIMIT) return refuse_form(reply, e, "一次至多上传 255 个文件：请分几次上传");
+    if (e != GZ_OK) return refuse_form(reply, e, "上传的内容不完整：请刷新页面，再传一次");
+    TRY(buf_add_str(&path, s->prefix));
+    TRY(buf_add(&path, bytes_slice(r->path, strlen(PAGE_FORM_PREFIX), r->path.n)));
+    operation.path = buf_bytes(&path);
+    return page_site_run(s, &operation, &f->parts, reply);
+}
+
+bool page_call_file(const struct page_call *call, const char *field, size_t number,
+                    struct bytes *content)
+{
+    char name[MULTIPART_NAME_MAX + 1];
+    (void)snprintf(name, sizeof name, "%s/%zu", field, number);
+    const struct multipart_part *part =
+        call->files == NULL ? NULL : multipart_find(call->files, bytes_str(name));
+    if (part != NULL) *content = part->content;
+    return part != NULL;
+}

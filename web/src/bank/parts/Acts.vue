@@ -1,0 +1,162 @@
+<script setup lang="ts">
+import { computed, nextTick, reactive, ref, useId } from 'vue'
+import Mark from '../../common/Mark.vue'
+import FieldRow from './Field.vue'
+import type { Act, Files, Values } from './types'
+
+/**
+ * What a person may do now: buttons, of which one opens its form in place. The form says first what
+ * follows, and its button has the name of the act. Nothing is ever confirmed with 确定.
+ */
+const props = defineProps<{
+  acts: Act[]
+  small?: boolean
+  quiet?: boolean
+  /** Does it, and may say what happened. A refusal is shown in the form, where all that was typed
+   * stays. */
+  run?: (act: Act, values: Values, files: Files) => Promise<string | void>
+}>()
+const emit = defineEmits<{ done: [act: Act, values: Values] }>()
+
+const id = useId()
+/** By its key: acts come anew with each look at the server, and the form stays open. So who shows
+ * one thing after another gives this component the `:key` of the thing. */
+const chosen = ref('')
+const open = computed(() => props.acts.find((act) => act.key === chosen.value))
+const values = reactive<Values>({})
+let files: Files = {}
+const said = ref('')
+const refusal = ref('')
+const isBusy = ref(false)
+const form = ref<HTMLFormElement>()
+const fields = computed(() => open.value?.fields ?? [])
+const isFull = computed(() => fields.value.every((f) => f.optional || values[f.key]?.trim()))
+
+/** Quiet ones are many, one a row, and look like links. */
+const looks = (act: Act) => ({
+  type: props.quiet || act.main ? ('primary' as const) : undefined,
+  size: props.small ? ('small' as const) : undefined,
+  link: props.quiet,
+})
+const close = () => (chosen.value = refusal.value = '')
+const finish = async (act: Act) => {
+  if (isBusy.value) return
+  refusal.value = ''
+  isBusy.value = true
+  try {
+    const word = await props.run?.(act, { ...values }, { ...files })
+    close()
+    said.value = word ?? act.done ?? ''
+    emit('done', act, { ...values })
+  } catch (refused) {
+    refusal.value = (refused as Error).message
+  }
+  isBusy.value = false
+}
+const start = async (act: Act) => {
+  said.value = refusal.value = ''
+  for (const key of Object.keys(values)) delete values[key]
+  files = {}
+  if (!act.fields && !act.says) return finish(act)
+  chosen.value = chosen.value === act.key ? '' : act.key
+  for (const field of fields.value) values[field.key] = field.known ?? ''
+  await nextTick()
+  // A date that gets the focus opens its calendar, which nobody asked for yet.
+  const inputs = [...(form.value?.querySelectorAll<HTMLElement>('input, textarea, button') ?? [])]
+  inputs.find((input) => !input.closest('.el-date-editor'))?.focus()
+}
+defineExpose({ start })
+</script>
+
+<template>
+  <div class="acts no-print" :class="{ quiet }" @keydown.esc.stop="close">
+    <form v-if="open" ref="form" :aria-label="open.name" @submit.prevent="finish(open)">
+      <p v-if="open.says" class="then">{{ open.says }}</p>
+      <FieldRow
+        v-for="field in fields"
+        :id="`${id}${field.key}`"
+        :key="field.key"
+        v-model="values[field.key]!"
+        :field="field"
+        @files="(list) => (files[field.key] = list)"
+      />
+      <p v-if="refusal" class="refusal" role="alert">{{ refusal }}</p>
+      <div class="row" :class="{ foot: fields.length }">
+        <el-button native-type="submit" type="primary" :disabled="!isFull" :loading="isBusy">{{
+          open.name
+        }}</el-button>
+        <el-button text @click="close">先不办</el-button>
+      </div>
+    </form>
+    <div v-else-if="acts.length || $slots.default" class="row">
+      <template v-for="act in acts" :key="act.key">
+        <RouterLink v-if="act.to" v-slot="{ href, navigate }" :to="act.to" custom>
+          <el-button tag="a" :href="href" v-bind="looks(act)" @click="navigate">{{
+            act.name
+          }}</el-button>
+        </RouterLink>
+        <el-button v-else v-bind="looks(act)" :disabled="!!act.not" @click="start(act)">{{
+          act.name
+        }}</el-button>
+      </template>
+      <slot />
+      <span v-for="act in acts.filter((one) => one.not)" :key="act.key" class="note">{{
+        act.not
+      }}</span>
+    </div>
+    <p v-if="refusal && !open" class="refusal" role="alert">{{ refusal }}</p>
+    <p v-if="said" role="status">
+      <Mark tone="ok" plain class="said">{{ said }}</Mark>
+    </p>
+  </div>
+</template>
+
+<style scoped>
+.acts {
+  display: grid;
+  gap: 10px;
+}
+.row {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 8px;
+  align-items: center;
+}
+.row :deep(.el-button) {
+  margin: 0;
+}
+form {
+  container-type: inline-size;
+  min-width: 250px;
+  display: grid;
+  gap: 10px;
+  padding: 14px 16px;
+  background: var(--sunk);
+  border: 1px solid var(--line);
+  border-left: 3px solid var(--brand);
+  border-radius: var(--radius);
+}
+.then {
+  max-width: 62em;
+}
+.foot {
+  padding-left: 116px;
+}
+.refusal {
+  color: var(--bad);
+}
+.quiet :deep(.el-button.is-link) {
+  padding: 0;
+  font-size: var(--t-table);
+}
+.said {
+  white-space: normal;
+  align-items: baseline;
+  line-height: 1.6;
+}
+@container (max-width: 440px) {
+  .foot {
+    padding-left: 0;
+  }
+}
+</style>

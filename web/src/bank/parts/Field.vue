@@ -1,0 +1,169 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import type { Field } from './types'
+
+/** One thing to fill in. A choice of up to four is seen at once. */
+const props = defineProps<{ field: Field; id: string }>()
+const value = defineModel<string>({ required: true })
+/** The files themselves; the value has their names. */
+const emit = defineEmits<{ files: [list: File[]] }>()
+const FEW = 4
+const isFew = computed(
+  () => props.field.kind === 'choice' && (props.field.choices?.length ?? 0) <= FEW,
+)
+/** Element's calendar is a dialogue without a name. */
+const nameCalendar = () =>
+  requestAnimationFrame(() => {
+    for (const box of document.querySelectorAll('.el-picker__popper'))
+      box.setAttribute('aria-label', '日历')
+  })
+const isOver = ref(false)
+const take = (files?: FileList | null) => {
+  isOver.value = false
+  if (!files?.length) return
+  value.value = [...files].map((file) => file.name).join('、')
+  emit('files', [...files])
+}
+</script>
+
+<template>
+  <div
+    class="field"
+    :role="isFew ? 'radiogroup' : undefined"
+    :aria-labelledby="isFew ? `${id}-label` : undefined"
+  >
+    <component :is="isFew ? 'span' : 'label'" :id="`${id}-label`" :for="isFew ? undefined : id"
+      >{{ field.label }}<span v-if="field.optional" class="note">&ensp;可不填</span></component
+    >
+    <div class="in">
+      <span v-if="isFew" class="few">
+        <label v-for="choice in field.choices" :key="choice"
+          ><input v-model="value" type="radio" :name="id" :value="choice" />{{ choice }}</label
+        >
+      </span>
+      <el-select
+        v-else-if="field.kind === 'choice'"
+        :id="id"
+        v-model="value"
+        filterable
+        placeholder="选一项"
+        :aria-label="field.label"
+      >
+        <el-option v-for="choice in field.choices" :key="choice" :value="choice" />
+      </el-select>
+      <label
+        v-else-if="field.kind === 'file'"
+        class="drop"
+        :class="{ over: isOver, has: value }"
+        @dragover.prevent="isOver = true"
+        @dragleave="isOver = false"
+        @drop.prevent="take($event.dataTransfer?.files)"
+      >
+        <input
+          :id="id"
+          type="file"
+          multiple
+          accept=".pdf,.jpg,.jpeg,.png"
+          @change="take(($event.target as HTMLInputElement).files)"
+        />
+        <span>{{ value || '拖到这里，或者选文件' }}</span>
+      </label>
+      <el-date-picker
+        v-else-if="field.kind === 'date'"
+        :id="id"
+        v-model="value"
+        value-format="YYYY-MM-DD"
+        :aria-label="field.label"
+        @visible-change="nameCalendar"
+      />
+      <input
+        v-else-if="field.kind === 'money'"
+        :id="id"
+        v-model="value"
+        class="plain num"
+        inputmode="decimal"
+      />
+      <el-input
+        v-else
+        :id="id"
+        v-model="value"
+        :type="field.kind === 'long' ? 'textarea' : 'text'"
+        :autosize="{ minRows: 2, maxRows: 12 }"
+      />
+      <p v-if="field.hint" class="note">{{ field.hint }}</p>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.field {
+  display: grid;
+  grid-template-columns: 104px minmax(0, 1fr);
+  gap: 2px 12px;
+  font-size: var(--t-table);
+}
+.field > :first-child {
+  padding-top: 6px;
+  color: var(--ink-2);
+}
+.in {
+  max-width: 560px;
+}
+.few {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 4px 18px;
+  padding-top: 6px;
+}
+.few input {
+  width: 15px;
+  height: 15px;
+  margin: 0 6px 0 0;
+  accent-color: var(--brand);
+  vertical-align: -2px;
+}
+.plain {
+  height: 32px;
+  width: 180px;
+  padding: 0 11px;
+  border: 1px solid var(--line-strong);
+  border-radius: var(--radius);
+  background: var(--paper);
+  color: var(--ink);
+  font: inherit;
+  font-variant-numeric: tabular-nums;
+}
+.drop {
+  display: flex;
+  align-items: center;
+  min-height: 44px;
+  padding: 6px 14px;
+  border: 1px dashed var(--line-strong);
+  border-radius: var(--radius);
+  background: var(--paper);
+  color: var(--brand);
+  cursor: pointer;
+}
+.drop:hover,
+.over {
+  background: var(--brand-soft);
+}
+.has {
+  border-style: solid;
+  color: var(--ink);
+}
+.drop:focus-within {
+  outline: 3px solid #e0a100;
+}
+.drop input {
+  position: absolute;
+  width: 1px;
+  height: 1px;
+  opacity: 0;
+}
+@container (max-width: 440px) {
+  .field {
+    grid-template-columns: minmax(0, 1fr);
+  }
+}
+</style>
