@@ -1,5 +1,7 @@
 #include "app/evidence/enter_record.h"
 
+#include <assert.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "app/loan/loan_reach.h"
@@ -8,12 +10,32 @@
 #include "app/record/make_record.h"
 #include "app/record/record_value.h"
 #include "base/beijing.h"
+#include "base/content_type.h"
 #include "base/wiped_buf.h"
+#include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "intake/json_item.h"
 #include "intake/kind_file.h"
+#include "intake/typed_cell.h"
 #include "store/evidence/search.h"
+
+/* A record on its way: as JSON of the push API (intake/json_item.h), then as it was read. */
+struct entered_item {
+    json_t                  *json;
+    const struct kind       *kind;
+    struct bytes             files[ENTERED_FILES_MAX];
+    struct buf               text;
+    struct json_item_reader *reader;
+    struct intake_item       item;
+};
+
+static void entered_item_fini(struct entered_item *it)
+{
+    json_item_close(&it->reader);
+    wiped_buf_fini(&it->text);
+    json_decref(it->json);
+}
 
 static enum gz_err refuse_entry(struct buf *why, enum gz_err e, const char *words)
 {
@@ -27,90 +49,148 @@ static enum gz_err set_text(json_t *object, const char *name, struct bytes text)
     return json_object_set_new(object, name, value) == 0 ? GZ_OK : GZ_MALFORMED;
 }
 
-static enum gz_err set_loan(json_t *item, struct bytes source, struct bytes contract_no)
+static enum gz_err set_field(const struct entered_item *it, const char *name, struct bytes text)
 {
-    TRY(set_text(item, "source", source));
-    TRY(set_text(item, "matter", contract_no));
-    return set_text(json_object_get(item, "fields"), "contract_no", contract_no);
+    return set_text(json_object_get(it->json, "fields"), name, text);
+}
+
+/* key NULL: nobody will ask for it again. fields may be NULL. */
+static enum gz_err begin_item(const struct record_entering *x, const char *key, const char *kind,
+                              const json_t *fields, struct entered_item *out)
+{
+    char own[ENTRY_ID_SIZE + 1];
+    if (key == NULL) uuid_v7(x->now, own);
+    out->kind = catalog_kind(x->bank->catalog, bytes_str(kind));
+    out->json = json_pack("{s:s+, s:s, s:o, s:[]}", "event_number", "PAGE-",
+                          key == NULL ? own : key, "kind", kind, "fields",
+                          fields == NULL ? json_object() : json_deep_copy(fields), "files");
+    assert(out->kind != NULL); /* callers name kinds of the program's own */
+    return out->json == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+/* --- whose it is ------------------------------------------------------------------------------ */
+
+static enum gz_err set_loan(const struct entered_item *it, struct bytes source,
+                            struct bytes contract_no)
+{
+    TRY(set_text(it->json, "source", source));
+    TRY(set_text(it->json, "matter", contract_no));
+    return set_field(it, "contract_no", contract_no);
+}
+
+/* With the contract number as that record has it, by which intake finds the loan. */
+static enum gz_err place_beside(const struct record_entering *x, int64_t record_id,
+                                struct bytes source, const struct entered_item *it)
+{
+    DEFER(wiped_buf_fini) struct buf       contract_no = {0};
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(x->bank->gate);
+    TRY(record_value_read(x->bank, x->db, record_id, "contract_no", &contract_no));
+    return set_loan(it, source, buf_bytes(&contract_no));
 }
 
 /* A hand that mistypes the number must begin no loan. */
-static enum gz_err place_in_loan(const struct record_entering *x, struct bytes contract_no,
-                                 json_t *item)
+static enum gz_err place_in_loan(const struct record_entering *x, int64_t loan_id,
+                                 const struct entered_item *it)
 {
-    int64_t loan_id = 0, contract = 0;
-    TRY(loan_number_search(x->bank, x->db, (struct bytes){0}, contract_no, &loan_id));
+    int64_t contract = 0;
     TRY(search_contract(x->db, loan_id, &contract));
     TRY(loan_admit(x->bank, x->db, x->permit, loan_id));
-    return set_loan(item, BYTES_LIT("page"), contract_no);
+    return place_beside(x, contract, BYTES_LIT("page"), it);
 }
 
 /* Event numbers are each source's own, so it goes under the source of the record that it is of. */
 static enum gz_err place_at_record(const struct record_entering *x, struct bytes about,
-                                   const char *field, json_t *item)
+                                   const char *field, const struct entered_item *it)
 {
     DEFER(record_fini) struct record target = {0};
-    DEFER(wiped_buf_fini) struct buf contract_no = {0};
     struct record_origin             origin;
     TRY(record_get(x->db, about, &target));
     TRY(loan_admit(x->bank, x->db, x->permit, target.matter_id));
     TRY(search_origin(x->db, &target, &origin));
-    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(x->bank->gate);
-    TRY(record_value_read(x->bank, x->db, target.id, "contract_no", &contract_no));
-    TRY(set_text(json_object_get(item, "fields"), field, bytes_str(origin.number)));
-    return set_loan(item, bytes_str(origin.source), buf_bytes(&contract_no));
+    TRY(set_field(it, field, bytes_str(origin.number)));
+    return place_beside(x, target.id, bytes_str(origin.source), it);
 }
 
-static enum gz_err place_item(const struct record_entering *x, const json_t *entry, json_t *item,
-                              struct buf *why)
+static enum gz_err explain_place(enum gz_err e, struct buf *why)
 {
-    const char        *kind = json_member_str(entry, "kind");
-    const struct bytes about = json_member_bytes(entry, "about");
-    enum gz_err        e;
-    if (strcmp(kind, CORRECTION_KIND) == 0) e = place_at_record(x, about, "corrects", item);
-    else if (strcmp(kind, ANNOTATION_KIND) == 0)
-        e = place_at_record(x, about, ANNOTATION_FIELD, item);
-    else if (strcmp(kind, "loan.rate") == 0 || strcmp(kind, "loan.status") == 0 ||
-             strcmp(kind, "loan.repayment") == 0)
-        e = place_in_loan(x, json_member_bytes(entry, "contract_no"), item);
-    else return refuse_entry(why, GZ_MALFORMED, "这一类记录不能在网页上补记：请用批量文件");
     if (e != GZ_MISSING) return e;
     return refuse_entry(why, e, "没有这份合同或这条记录，或者它属于别的支行：请核对编号");
 }
 
-/* That a person made it, and who, is the program's to say. */
-static enum gz_err mark_entered(const struct record_entering *x, json_t *item)
+/* --- what it says ----------------------------------------------------------------------------- */
+
+/* What cannot be read stays as it was typed: the check says why. */
+static enum gz_err read_typed(const struct kind_field *f, json_t *value)
 {
-    json_t            *fields = json_object_get(item, "fields");
-    const struct kind *kind = catalog_kind(x->bank->catalog, json_member_bytes(item, "kind"));
-    const char *const  facts[][2] = {{"source_system", "固证网页补记"},
-                                     {"gen_mechanism", "人工"},
-                                     {"collected_by", x->who->name}};
-    char               now[TIME_TEXT_SIZE];
-    for (size_t i = 0; kind != NULL && i < COUNT_OF(facts); i++)
-        if (kind_find(kind, bytes_str(facts[i][0])) < kind->fields_n)
-            TRY(set_text(fields, facts[i][0], bytes_str(facts[i][1])));
-    if (json_object_get(fields, "occurred_at") != NULL) return GZ_OK;
-    return set_text(fields, "occurred_at", bytes_str(time_encode(x->now, BEIJING_MINUTES, now)));
+    DEFER(wiped_buf_fini) struct buf room = {0}, moment = {0};
+    struct conversion                conversion = {.trim = true};
+    struct bytes     text = {(const uint8_t *)json_string_value(value), json_string_length(value)};
+    enum cell_defect what;
+    struct date      day;
+    if (text.n == 0) return GZ_OK;
+    if (f->type == FIELD_TIME && date_decode(text, &day) == GZ_OK) {
+        TRY(buf_addf(&moment, "%s 00:00:00", json_string_value(value)));
+        text = buf_bytes(&moment);
+    }
+    TRY(buf_reserve(&room, 4 * text.n + CONVERSION_ROOM));
+    struct arena arena = {.p = room.p, .cap = room.cap};
+    typed_cell_expect(f, &conversion);
+    TRY(conversion_apply(&conversion, text, &arena, &text, &what));
+    if (what != CELL_NONE) return GZ_OK;
+    const int failed = json_string_setn(value, text.n == 0 ? "" : (const char *)text.p, text.n);
+    return failed == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-static enum gz_err write_item(const struct record_entering *x, const json_t *entry,
-                              struct buf *text, struct buf *why)
+static enum gz_err read_all_typed(const struct entered_item *it)
 {
-    const char   *key = json_member_str(entry, "key");
-    const json_t *fields = json_object_get(entry, "fields");
-    if (key[0] == 0 || !json_is_object(fields))
-        return refuse_entry(why, GZ_MALFORMED, "须有 key、kind 和 fields");
-    DEFER(json_unref)
-    json_t *item = json_pack("{s:s+, s:s, s:o}", "event_number", "PAGE-", key, "kind",
-                             json_member_str(entry, "kind"), "fields", json_deep_copy(fields));
-    if (item == NULL) return GZ_MEMORY;
-    TRY(place_item(x, entry, item, why));
-    TRY(mark_entered(x, item));
-    const size_t n = json_dumpb(item, NULL, 0, JSON_COMPACT);
-    TRY(buf_reserve(text, n));
-    text->n = json_dumpb(item, (char *)text->p, n, JSON_COMPACT);
+    const char *name;
+    json_t     *value;
+    json_object_foreach(json_object_get(it->json, "fields"), name, value) {
+        const size_t at = kind_find(it->kind, bytes_str(name));
+        if (at < it->kind->fields_n) TRY(read_typed(&it->kind->fields[at], value));
+    }
     return GZ_OK;
+}
+
+/* The file is called as its field is: a name from somebody's disk may say whose it is. */
+static enum gz_err attach_file(struct entered_item *it, size_t i, struct bytes content,
+                               struct buf *why)
+{
+    const char *type = content_type_of(content);
+    char        field[sizeof "file/1"];
+    if (content.n == 0) return GZ_OK;
+    (void)snprintf(field, sizeof field, "file/%c", (char)('1' + i));
+    const size_t at = kind_find(it->kind, bytes_str(field));
+    if (at == it->kind->fields_n) return refuse_entry(why, GZ_MALFORMED, "这一类记录不带文件");
+    if (type[0] == 0)
+        return refuse_entry(why, GZ_MALFORMED, "文件须为 PDF、JPG 或 PNG：请另存或扫描后再传");
+    const struct bytes label = it->kind->fields[at].label;
+    json_t *file = json_pack("{s:s, s:s%++, s:s}", "field", field, "name", label.p, label.n, ".",
+                             strchr(type, '/') + 1, "part", field);
+    it->files[i] = content;
+    return json_array_append_new(json_object_get(it->json, "files"), file) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static bool find_attached(void *ctx, struct bytes field, struct json_item_part *out)
+{
+    const struct entered_item *it = ctx;
+    const struct bytes         content = it->files[field.p[field.n - 1] - '1'];
+    *out = (struct json_item_part){.content = content, .size = content.n};
+    return true;
+}
+
+/* That a person made it, and who, is the program's to say. */
+static enum gz_err mark_entered(const struct record_entering *x, const struct entered_item *it)
+{
+    const char *const facts[][2] = {{"source_system", "固证网页补记"},
+                                    {"gen_mechanism", "人工"},
+                                    {"collected_by", x->who->name}};
+    char              now[TIME_TEXT_SIZE];
+    for (size_t i = 0; i < COUNT_OF(facts); i++)
+        if (kind_find(it->kind, bytes_str(facts[i][0])) < it->kind->fields_n)
+            TRY(set_field(it, facts[i][0], bytes_str(facts[i][1])));
+    if (json_object_get(json_object_get(it->json, "fields"), "occurred_at") != NULL) return GZ_OK;
+    return set_field(it, "occurred_at", bytes_str(time_encode(x->now, BEIJING_MINUTES, now)));
 }
 
 /* "生效日：…；年利率：…" */
@@ -118,9 +198,9 @@ static enum gz_err add_defects(const struct kind *kind, const struct intake_defe
                                struct buf *out)
 {
     for (size_t i = 0; i < n; i++) {
-        const size_t at = kind == NULL ? 0 : kind_find(kind, list[i].field);
+        const size_t at = kind_find(kind, list[i].field);
         if (i > 0) TRY(buf_add_str(out, "；"));
-        if (kind != NULL && at < kind->fields_n) {
+        if (at < kind->fields_n) {
             TRY(buf_add(out, kind->fields[at].label));
             TRY(buf_add_str(out, "："));
         }
@@ -129,34 +209,129 @@ static enum gz_err add_defects(const struct kind *kind, const struct intake_defe
     return GZ_OK;
 }
 
-static enum gz_err record_entry(const struct record_entering *x, const struct intake_item *item,
-                                struct intake_answer *out)
+static enum gz_err read_item(const struct record_entering *x, struct entered_item *it,
+                             struct buf *why)
 {
+    const struct json_item_parts parts = {it, find_attached, NULL};
+    TRY(mark_entered(x, it));
+    const size_t n = json_dumpb(it->json, NULL, 0, JSON_COMPACT);
+    TRY(buf_reserve(&it->text, n));
+    it->text.n = json_dumpb(it->json, (char *)it->text.p, n, JSON_COMPACT);
+    TRY(json_item_open(x->bank->catalog, &it->reader));
+    TRY(json_item_read(it->reader, buf_bytes(&it->text), 0, x->now, &parts, &it->item));
+    it->item.is_typed = true;
+    TRY(add_defects(it->kind, it->item.defects, it->item.defects_n, why));
+    return it->item.defects_n > 0 ? GZ_MALFORMED : GZ_OK;
+}
+
+/* --- recording -------------------------------------------------------------------------------- */
+
+static enum gz_err record_item(const struct record_entering *x, const struct entered_item *it,
+                               struct intake_answer *out, struct buf *why)
+{
+    TRY(record_make(x->bank, x->db, &it->item, 0, x->now, out));
+    if (out->result == INTAKE_ACCEPTED) return GZ_OK;
+    return refuse_entry(why, GZ_CONFLICT,
+                        out->result == INTAKE_REFUSED ? out->hint
+                                                      : "这一条刚才已经登记了，不用再交");
+}
+
+/* note: about the item; NULL: none. Afterwards *why has the item's notices. */
+static enum gz_err enter_item(const struct record_entering *x, struct entered_item *it,
+                              struct entered_item *note, char id[ENTRY_ID_SIZE + 1],
+                              struct buf *why)
+{
+    struct intake_answer answer, noted;
+    if (!witness_clock_is_trusted(x->bank->clock))
+        return refuse_entry(why, GZ_BUSY, "本机的时钟还没有核对过，现在不能登记：请稍后再试");
+    TRY(read_item(x, it, why));
+    if (note != NULL) TRY(read_item(x, note, why));
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(x->bank->gate);
     DB_BEGIN(x->db);
-    TRY(record_make(x->bank, x->db, item, 0, x->now, out));
-    return db_commit(x->db);
+    TRY(record_item(x, it, &answer, why));
+    if (note != NULL) TRY(record_item(x, note, &noted, why));
+    TRY(db_commit(x->db));
+    memcpy(id, answer.record.uuid, ENTRY_ID_SIZE + 1);
+    return add_defects(it->kind, it->item.notices, it->item.notices_n, why);
+}
+
+static enum gz_err write_proof(const struct record_entering *x, const struct entered_correction *c,
+                               const json_t *correction, struct entered_item *out, struct buf *why)
+{
+    TRY(begin_item(x, NULL, ANNOTATION_KIND, NULL, out));
+    TRY(set_loan(out, json_member_bytes(correction, "source"),
+                 json_member_bytes(correction, "matter")));
+    TRY(set_field(out, ANNOTATION_FIELD, json_member_bytes(correction, "event_number")));
+    TRY(set_field(out, "reason", BYTES_LIT("来源说明")));
+    TRY(set_field(out, "note", c->reason));
+    return attach_file(out, 0, c->proof, why);
+}
+
+enum gz_err enter_correction(const struct record_entering *x, const struct entered_correction *c,
+                             char id[ENTRY_ID_SIZE + 1], struct buf *why)
+{
+    DEFER(entered_item_fini) struct entered_item it = {0}, proof = {0};
+    TRY(begin_item(x, NULL, CORRECTION_KIND, NULL, &it));
+    TRY(set_field(&it, "field", c->field));
+    TRY(set_field(&it, "value", c->value));
+    TRY(set_field(&it, "reason", c->reason));
+    TRY(read_all_typed(&it));
+    TRY(explain_place(place_at_record(x, c->record, "corrects", &it), why));
+    if (c->proof.n > 0) TRY(write_proof(x, c, it.json, &proof, why));
+    return enter_item(x, &it, c->proof.n > 0 ? &proof : NULL, id, why);
+}
+
+enum gz_err enter_addition(const struct record_entering *x, const struct entered_addition *a,
+                           char id[ENTRY_ID_SIZE + 1], struct buf *why)
+{
+    DEFER(entered_item_fini) struct entered_item it = {0};
+    TRY(begin_item(x, NULL, a->kind, a->fields, &it));
+    TRY(read_all_typed(&it));
+    TRY(explain_place(place_in_loan(x, a->loan_id, &it), why));
+    for (size_t i = 0; i < ENTERED_FILES_MAX; i++) TRY(attach_file(&it, i, a->files[i], why));
+    return enter_item(x, &it, NULL, id, why);
+}
+
+static enum gz_err place_entry(const struct record_entering *x, const json_t *entry,
+                               const struct entered_item *it)
+{
+    const char        *kind = json_member_str(entry, "kind");
+    const struct bytes about = json_member_bytes(entry, "about");
+    int64_t            loan_id = 0;
+    if (strcmp(kind, CORRECTION_KIND) == 0) return place_at_record(x, about, "corrects", it);
+    if (strcmp(kind, ANNOTATION_KIND) == 0) return place_at_record(x, about, ANNOTATION_FIELD, it);
+    TRY(loan_number_search(x->bank, x->db, (struct bytes){0},
+                           json_member_bytes(entry, "contract_no"), &loan_id));
+    return place_in_loan(x, loan_id, it);
+}
+
+static bool is_entered_alone(const char *kind)
+{
+    static const char *const kinds[] = {CORRECTION_KIND, ANNOTATION_KIND, "loan.rate",
+                                        "loan.status", "loan.repayment"};
+    for (size_t i = 0; i < COUNT_OF(kinds); i++)
+        if (strcmp(kind, kinds[i]) == 0) return true;
+    return false;
 }
 
 enum gz_err enter_record(const struct record_entering *x, const json_t *entry, json_t **out,
                          struct buf *why)
 {
-    DEFER(json_item_close) struct json_item_reader *reader = NULL;
-    DEFER(wiped_buf_fini) struct buf                text = {0}, notices = {0};
-    struct intake_item                              item;
-    struct intake_answer                            answer;
-    if (!witness_clock_is_trusted(x->bank->clock))
-        return refuse_entry(why, GZ_BUSY, "本机的时钟还没有核对过，现在不能登记：请稍后再试");
-    TRY(write_item(x, entry, &text, why));
-    TRY(json_item_open(x->bank->catalog, &reader));
-    TRY(json_item_read(reader, buf_bytes(&text), 0, x->now, NULL, &item));
-    TRY(add_defects(item.kind, item.defects, item.defects_n, why));
-    if (item.defects_n > 0) return GZ_MALFORMED;
-    TRY(record_entry(x, &item, &answer));
-    if (answer.result == INTAKE_REFUSED) return refuse_entry(why, GZ_CONFLICT, answer.hint);
-    if (answer.result != INTAKE_ACCEPTED)
-        return refuse_entry(why, GZ_CONFLICT, "这一条刚才已经登记了，不用再交");
-    TRY(add_defects(item.kind, item.notices, item.notices_n, &notices));
-    *out = json_pack("{s:s}", "id", answer.record.uuid);
-    return *out == NULL ? GZ_MEMORY : set_text(*out, "notices", buf_bytes(&notices));
+    DEFER(entered_item_fini) struct entered_item it = {0};
+    const char   *key = json_member_str(entry, "key"), *kind = json_member_str(entry, "kind");
+    const json_t *fields = json_object_get(entry, "fields");
+    char          id[ENTRY_ID_SIZE + 1];
+    if (key[0] == 0 || !json_is_object(fields))
+        return refuse_entry(why, GZ_MALFORMED, "须有 key、kind 和 fields");
+    if (!is_entered_alone(kind))
+        return refuse_entry(why, GZ_MALFORMED,
+                            "这一类记录不能在这里登记：请在“贷款与证据”里打开这笔贷款，按“补记”");
+    TRY(begin_item(x, key, kind, fields, &it));
+    TRY(read_all_typed(&it));
+    TRY(explain_place(place_entry(x, entry, &it), why));
+    TRY(enter_item(x, &it, NULL, id, why));
+    *out = json_pack("{s:s}", "id", id);
+    TRY(*out == NULL ? GZ_MEMORY : set_text(*out, "notices", buf_bytes(why)));
+    why->n = 0;
+    return GZ_OK;
 }

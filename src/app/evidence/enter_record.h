@@ -1,9 +1,17 @@
-/* Staff enter one record by hand: what no system sends, or what mends a stray. */
+/* Staff enter a record by hand: what no system sends, or what corrects another record. Values are
+ * read as people type them (intake/typed_cell.h). The caller is outside of a transaction and of the
+ * key gate, and has the new record published.
+ *
+ * Refusals have a sentence in *why. GZ_MALFORMED: a value or file; GZ_MISSING: no such loan or
+ * record, or he does not reach it; GZ_CONFLICT: not recorded as things stand; GZ_BUSY: the clock
+ * cannot be trusted. */
 #pragma once
 #include <jansson.h>
 
 #include "app/bank.h"
 #include "store/people/account.h"
+
+enum { ENTERED_FILES_MAX = 2 };
 
 struct record_entering {
     const struct bank    *bank;
@@ -12,9 +20,32 @@ struct record_entering {
     const struct permit  *permit; /* by which he reaches loans */
     struct time           now;
 };
-/* entry: {"key", "kind", "contract_no" or "about", "fields"}. key: the same where he asks again;
- * about: the evidence number that a correction or a note is of. *out: {"id", "notices"}.
- * With a sentence in *why: GZ_MALFORMED; GZ_MISSING: no such loan or record, or he does not reach
- * it; GZ_CONFLICT: not recorded as things stand; GZ_BUSY: the clock cannot be trusted. */
+
+struct entered_correction {
+    struct bytes record; /* its evidence number */
+    struct bytes field;  /* name or label; it may have no value yet */
+    struct bytes value;
+    struct bytes reason; /* from where the new value is known */
+    struct bytes proof;  /* a PDF, JPEG or PNG; empty: none */
+};
+/* An evidence.correction in the name of the record's source, and with it or not at all the proof
+ * as an evidence.note about the correction. id: the correction's evidence number. */
+enum gz_err enter_correction(const struct record_entering *x, const struct entered_correction *c,
+                             char id[ENTRY_ID_SIZE + 1], struct buf *why);
+
+struct entered_addition {
+    int64_t       loan_id;
+    const char   *kind;
+    const json_t *fields; /* texts by name, but contract_no; occurred_at is now where it lacks */
+    struct bytes  files[ENTERED_FILES_MAX]; /* file/1, file/2; as the proof above */
+};
+/* A record of the source "page". A day in place of a time is its first second. *why: after GZ_OK
+ * what he should look at, if anything. */
+enum gz_err enter_addition(const struct record_entering *x, const struct entered_addition *a,
+                           char id[ENTRY_ID_SIZE + 1], struct buf *why);
+
+/* Either of them, or a note, without files. entry: {"key", "kind", "contract_no" or "about",
+ * "fields"}. key: the same where he asks again; about: the evidence number that a correction or a
+ * note is of. *out: {"id", "notices"}. */
 enum gz_err enter_record(const struct record_entering *x, const json_t *entry, json_t **out,
                          struct buf *why);

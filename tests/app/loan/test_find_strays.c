@@ -128,6 +128,32 @@ static int64_t told_until(struct installed_bank *b, struct time now)
     return until_ms;
 }
 
+static void a_correction_comes_with_its_proof_or_not_at_all(void **state)
+{
+    struct installed_bank                   *b = *state;
+    const struct account                     who = {.name = "yu"};
+    const struct permit                      permit = officer_of("青棠支行");
+    DEFER(buf_fini) struct buf               why = {0};
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    char                                     id[ENTRY_ID_SIZE + 1];
+    const char                              *said;
+    ACCEPTED(send_contract(b, OF("HT-1", "C1"), LIN, "青棠支行"));
+    const struct intake_record   contract = b->answer.record;
+    const struct record_entering x = {&b->f.bank, b->f.db, &who, &permit, clock_now()};
+    struct entered_correction    c = {bytes_str(contract.uuid), BYTES_LIT("borrower.phone"),
+                                      BYTES_LIT("154-0213-8884"), BYTES_LIT("借款人来电"),
+                                      BYTES_LIT("no picture")};
+    for (int i = 0; i < 1000 && !witness_clock_is_trusted(b->f.clock); i++) (void)usleep(10000);
+    assert_err(enter_correction(&x, &c, id, &why), GZ_MALFORMED);
+    c.proof = BYTES_LIT("%PDF-1.4\n%%EOF\n");
+    assert_ok(enter_correction(&x, &c, id, &why));
+    assert_ok(loan_facts_read_all(&b->f.bank, b->f.db, true, BYTES_LIT("HT-1"), &f, &said));
+    assert_int_equal(f.rows.records_n, 3);
+    assert_true(bytes_eq(loan_fact(&f, loan_first_contract(&f), "borrower.phone"),
+                         BYTES_LIT("15402138884")));
+    assert_true(bytes_eq(f.rows.records[2].kind, BYTES_LIT("evidence.note")));
+}
+
 static void nobody_is_told_before_the_night_is_over(void **state)
 {
     struct installed_bank *b = *state;
@@ -170,6 +196,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_repayment_waits_for_its_contract_and_drawdown),
         INSTALLED_TEST(staff_see_the_likely_number_and_mend_it),
         INSTALLED_TEST(a_rate_is_entered_once_and_begins_no_loan),
+        INSTALLED_TEST(a_correction_comes_with_its_proof_or_not_at_all),
         INSTALLED_TEST(nobody_is_told_before_the_night_is_over),
         INSTALLED_TEST(the_senders_file_comes_and_goes),
     };
