@@ -1,6 +1,6 @@
 #!/bin/bash
-# Install what is missing on Debian 12, and say so. `install-deps.sh [run|test|fuzz|wide]`:
-# what `make run` needs (default), what `make test` needs besides, what `make fuzz` needs besides,
+# Install what is missing on Debian 12, and say so. `install-deps.sh [run|test|soak|fuzz|wide]`:
+# what `make run` needs (default), what `make test`, `make soak` and `make fuzz` need besides,
 # and an arm64 machine for the tests that are skipped without.
 # Where nothing is missing it asks dpkg only, and is done in a fraction of a second.
 set -euo pipefail
@@ -15,22 +15,22 @@ run="make gcc libc6-dev dpkg-dev meson ninja-build pkgconf git ca-certificates o
      libharfbuzz-bin fontconfig fonts-noto-cjk fonts-dejavu-core fonts-babelstone-han
      python3-reportlab python3-pil python3-yaml libfaketime
      clang lld python3-venv chromium chromium-driver chromium-headless-shell"
-test="g++ curl poppler-utils qpdf zbar-tools softhsm2 openssh-client nodejs valgrind
-     clang lld python3-venv"
 test="g++ curl qpdf zbar-tools softhsm2 openssh-client nodejs valgrind
       iproute2 nftables vde-switch vde-wirefilter
       clang-tidy-14 shellcheck ccache"
 # Go, for the tests with software of others, is not here: Debian 12 has 1.19, they need 1.24. Where
 # a newer one is on the PATH they run, else they are counted as skipped.
+soak="firefox-esr"
 fuzz="libclang-rt-14-dev"
 wide="gcc-aarch64-linux-gnu libc6-dev-arm64-cross qemu-user"
 
 case "${1:-run}" in
     run) wanted=$run ;;
     test) wanted="$run $test" ;;
+    soak) wanted="$run $test $soak" ;;
     fuzz) wanted="$run $test $fuzz" ;;
     wide) wanted="$run $test $wide" ;;
-    *) echo "usage: $0 [run|test|fuzz|wide]" >&2; exit 2 ;;
+    *) echo "usage: $0 [run|test|soak|fuzz|wide]" >&2; exit 2 ;;
 esac
 
 if ! command -v dpkg-query >/dev/null; then

@@ -36,7 +36,7 @@ export default defineConfig({
   build: {
     outDir: process.env.DIST ?? 'dist',
     emptyOutDir: true,
-    target: 'es2020',
+    target: ['chrome78', 'safari13.1', 'firefox115'],
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     rollupOptions: {

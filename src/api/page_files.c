@@ -3,22 +3,37 @@
 #include <string.h>
 #include <zlib.h>
 
+#include "api/page_browser.h"
+
 enum { GZIP_WINDOW = 15 + 16 }; /* zlib: the largest, in gzip's frame */
 
 /* Nothing from elsewhere, no inline script or style, in nobody's frame. */
+static const char scripts[] =
+    "Content-Security-Policy: default-src 'none'; script-src 'self' 'wasm-unsafe-eval'";
 static const char fields[] =
-    "Content-Security-Policy: default-src 'none'; script-src 'self' 'wasm-unsafe-eval';"
-    " style-src 'self'; img-src 'self' data: blob:; connect-src 'self'; font-src 'none';"
+    "; style-src 'self'; img-src 'self' data: blob:; connect-src 'self'; font-src 'none';"
     " base-uri 'none'; form-action 'self'; frame-ancestors 'none'\r\n"
     "Referrer-Policy: no-referrer\r\n"
     "Cross-Origin-Opener-Policy: same-origin\r\n"
     "Cross-Origin-Resource-Policy: same-origin\r\n"
     "X-Frame-Options: DENY\r\n";
 
+static enum gz_err add_fields(struct http_reply *reply, const char *more_scripts,
+                              const char *cache_control)
+{
+    return buf_add_all(&reply->fields, scripts, more_scripts, fields,
+                       "Cache-Control: ", cache_control, "\r\n");
+}
+
 enum gz_err page_add_fields(struct http_reply *reply, const char *cache_control)
 {
-    TRY(buf_add_str(&reply->fields, fields));
-    return buf_add_all(&reply->fields, "Cache-Control: ", cache_control, "\r\n");
+    return add_fields(reply, "", cache_control);
+}
+
+/* The pages that check evidence do it in WebAssembly; the desks never get the weaker policy. */
+static bool is_checking_page(const struct page_file *f)
+{
+    return strcmp(f->path, "/phone.html") == 0 || strcmp(f->path, "/open.html") == 0;
 }
 
 static const struct page_file *find_file(struct bytes path)
@@ -83,7 +98,10 @@ enum gz_err page_files_handle(void *ctx, const struct http_request *r, struct ht
     if (f == NULL) return GZ_MISSING;
     reply->status = 200;
     reply->content_type = f->type;
-    TRY(buf_add_str(&reply->fields, "Vary: Accept-Encoding\r\n"));
-    TRY(page_add_fields(reply, is_asset ? "public, max-age=31536000, immutable" : "no-cache"));
+    const bool checks = is_checking_page(f);
+    const bool is_older = checks && browser_lacks_wasm_policy(http_header(r, "User-Agent"));
+    TRY(buf_add_all(&reply->fields, "Vary: Accept-Encoding", checks ? ", User-Agent" : "", "\r\n"));
+    TRY(add_fields(reply, is_older ? " 'unsafe-eval'" : "",
+                   is_asset ? "public, max-age=31536000, immutable" : "no-cache"));
     return write_body(r, f->gzip, reply);
 }

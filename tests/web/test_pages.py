@@ -2,7 +2,8 @@
 """The pages in a real Chromium, over the demonstration as `make run` starts it: each script of
 web/tests, one after the other.
 
-`test_pages.py [NAME…]` runs only those; PAGES_FOLDER=F takes the demonstration that runs in F."""
+`test_pages.py [NAME…]` runs only those; PAGES_FOLDER=F takes the demonstration that runs in F.
+`engines`, which fetches older browsers, runs where it is named, and in `make soak`."""
 import os
 import re
 import signal
@@ -34,14 +35,23 @@ def start(folder):
     return demo
 
 
+def is_wanted(name, names):
+    return name in names if names else name != "engines" or "GUZHENG_SOAK" in os.environ
+
+
 def run_scripts(check, demo, names):
     port = int((demo / "base-port").read_text(encoding="utf-8"))
     world = {**os.environ, "FOLDER": str(demo), "BANK": f"http://127.0.0.1:{port + 7}",
              "COURT": f"http://127.0.0.1:{port + 8}", "GUZHENG": PROGRAM}
     node = subprocess.run([ROOT / "tools/node.sh"], capture_output=True, text=True, check=True)
     for script in sorted((ROOT / "web/tests").glob("*.test.js")):
-        if names and script.name.split(".")[0] not in names:
+        name = script.name.split(".")[0]
+        if not is_wanted(name, names):
             continue
+        if name == "engines":
+            world["OLD_BROWSERS"] = str(Path(PROGRAM).parent / "old-browsers")
+            subprocess.run([ROOT / "tools/install-old-browsers.sh", world["OLD_BROWSERS"]],
+                           check=True)
         done = subprocess.run([node.stdout.strip() + "/node", "--test", "--test-reporter=spec",
                                script], env=world, text=True, capture_output=True, check=False,
                               timeout=SCRIPT_S)

@@ -63,3 +63,14 @@ export const approveAnew = (reference) => {
   bankCase('yu', 'draft', contract_no)
   bankCase('feng', 'approve', reference, '--confirm')
 }
+
+/** The certificate of the first contract in default, as PDF and in a package with its original. */
+export const contractPapers = () => {
+  const ask = (...words) => run([...words, '--socket', `${FOLDER}/bank/bank.sock`], '')
+  const { matters } = JSON.parse(readFileSync(`${FOLDER}/overdue/suit-facts.json`, 'utf8'))
+  const lines = ask('find', '--json', '--contract', matters[0].contract_no).split('\n')
+  const { id } = JSON.parse(lines.find((line) => line.includes('"loan.contract"')))
+  const name = `${FOLDER}/contract-${randomBytes(4).toString('hex')}`
+  ask('certificate', '--all', '--pdf', '--package', '-o', `${name}.gzcert`, id)
+  return { pdf: `${name}.gzcert.pdf`, zip: `${name}.gzcert.zip` }
+}

@@ -6,9 +6,10 @@ const PART = 65536; // of a file, hashed at a time
 const FILE = 72; // size, SM3, SHA-256
 const REQUEST = 40; // struct web_request of module.h: ten words
 const OK = 0, MALFORMED = 1;
-const TIME_MAX = 253402300799n; // 9999-12-31T23:59:59Z
-const TIME_MIN = -62135596800n; // 0001-01-01T00:00:00Z
-const BEIJING_S = 8n * 3600n;
+const TIME_MAX = 253402300799; // 9999-12-31T23:59:59Z
+const TIME_MIN = -62135596800; // 0001-01-01T00:00:00Z
+const BEIJING_S = 8 * 3600;
+const WORD = 2 ** 32; // sizes are two of them: Safari 13 has no BigInt
 
 const RESULTS = { 0: "valid", 1: "invalid", 3: "incomplete" };
 const CHECKS = ["form", "disclosures", "files", "inclusion", "checkpoint", "times", "timestamps",
@@ -53,15 +54,14 @@ function partsOf(content) {
 }
 
 /** In Beijing; of a year that four digits do not hold, "@" and the Unix seconds. */
-function timeText(seconds, ns) {
-  const s = BigInt(seconds);
+function timeText(s, ns) {
   if (s + BEIJING_S > TIME_MAX || s + BEIJING_S < TIME_MIN) return `@${s}`;
-  const local = new Date(Number(s + BEIJING_S) * 1000 + Math.floor(ns / 1000000));
+  const local = new Date((s + BEIJING_S) * 1000 + Math.floor(ns / 1000000));
   return local.toISOString().slice(-24).replace("Z", "+08:00");
 }
 
 function timesOf(raw) {
-  const known = raw.quorum_time !== 0 && BigInt(raw.quorum_time) <= TIME_MAX;
+  const known = raw.quorum_time !== 0 && raw.quorum_time <= TIME_MAX;
   return {
     recorded_at: raw.entry?.recorded_at ?? null,
     occurred_at: "occurred_s" in raw ? timeText(raw.occurred_s, raw.occurred_ns) : null,
@@ -159,17 +159,19 @@ export class Verifier {
     }
     this.#bytes(at, state.length).set(state);
     this.#c.web_hashing_end(at, out);
-    const size = new DataView(this.#c.memory.buffer).getBigUint64(out, true);
+    const [low, high] = new Uint32Array(this.#c.memory.buffer, out, 2);
     return {
       path,
-      size: Number(size),
+      size: low + high * WORD,
       sm3: toHex(this.#bytes(out + 8, 32)),
       sha256: toHex(this.#bytes(out + 40, 32)),
     };
   }
 
   #putOriginal(at, original) {
-    new DataView(this.#c.memory.buffer).setBigUint64(at, BigInt(original.size), true);
+    const size = Number(original.size);
+    if (!Number.isInteger(size)) throw new TypeError("a size is a whole number");
+    new Uint32Array(this.#c.memory.buffer, at, 2).set([size % WORD, Math.floor(size / WORD)]);
     this.#bytes(at + 8, 32).set(fromHex(original.sm3, 32));
     this.#bytes(at + 40, 32).set(fromHex(original.sha256, 32));
   }

@@ -1,3 +1,4 @@
+import '../common/older'
 import { createApp } from 'vue'
 import { createRouter, createWebHistory } from 'vue-router'
 import '../common/tokens.css'
@@ -14,4 +15,5 @@ const router = createRouter({
 })
 // Whoever is not signed in meets the sign-in here: the call waits for it.
 void bank.GET('/api/session').then(({ data }) => data && signedIn(data as Session))
-createApp(App).use(router).mount('#app')
+// A browser without dialogues could not sign in: it keeps the page's sentence about browsers.
+if ('HTMLDialogElement' in window) createApp(App).use(router).mount('#app')

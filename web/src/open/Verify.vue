@@ -65,7 +65,10 @@ const run = async (files: Dropped[], isCurrent: () => boolean): Promise<Answer> 
 
 const problemOf = (e: Error): Answer => {
   if (e instanceof PolicyError) return { kind: 'policyBad', why: e.message }
-  const isTooOld = typeof WebAssembly !== 'object' || e instanceof WebAssembly.CompileError
+  const isTooOld =
+    typeof WebAssembly !== 'object' ||
+    e instanceof WebAssembly.CompileError ||
+    e instanceof EvalError
   return { kind: isTooOld ? 'oldBrowser' : 'failed' }
 }
 

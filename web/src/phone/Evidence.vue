@@ -12,7 +12,7 @@ import Since from '../common/Since.vue'
 import { noteResult } from './checked'
 import { phone } from './client'
 import State from './State.vue'
-import { loadProof } from './verify'
+import { CANNOT_CHECK, loadProof } from './verify'
 import { aimOf, nameOf } from './words'
 
 const route = useRoute()
@@ -55,7 +55,7 @@ const check = async () => {
         fixed: fixed.value,
       })
   } catch {
-    why.value = '这部手机的浏览器不能核对。请换一部手机，或者请法院核对。'
+    why.value = CANNOT_CHECK
   }
   isBusy.value = false
 }

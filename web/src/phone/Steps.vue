@@ -15,7 +15,10 @@ const { data, error, reload } = useLoad(() =>
   taken(phone.GET('/phone/api/suits/{reference}/steps', { params })),
 )
 const sheet = ref<HTMLDialogElement>()
-onMounted(() => sheet.value?.showModal())
+/** Safari below 15.4 has no dialogues: there it is a plain element above the page. */
+const isPlain = !('HTMLDialogElement' in window)
+onMounted(() => (isPlain ? sheet.value?.focus() : sheet.value?.showModal()))
+const close = () => (isPlain ? emit('close') : sheet.value?.close())
 
 const NAMES: [kind: string, name: string][] = [
   ['principal', '没还的本金'],
@@ -39,10 +42,15 @@ const dayWords = (s: { from: string | null; until: string | null }): string =>
 </script>
 
 <template>
-  <dialog ref="sheet" aria-labelledby="steps" @close="emit('close')">
+  <dialog
+    ref="sheet"
+    v-bind="isPlain ? { open: true, role: 'dialog', tabindex: -1, class: 'plain' } : {}"
+    aria-labelledby="steps"
+    @close="emit('close')"
+  >
     <div class="bar">
       <h2 id="steps">每一步算式</h2>
-      <button type="button" @click="sheet?.close()">关闭</button>
+      <button type="button" @click="close">关闭</button>
     </div>
     <State v-if="!data" :error="error" @again="reload" />
     <section v-for="g in groups" :key="g.name">
@@ -73,6 +81,17 @@ dialog {
 }
 dialog::backdrop {
   background: rgb(23 33 43 / 0.6);
+}
+.plain {
+  display: block;
+  position: fixed;
+  right: 0;
+  bottom: 0;
+  left: 0;
+  z-index: 10;
+  overflow-y: auto;
+  background: var(--paper);
+  box-shadow: 0 0 0 100vh rgb(23 33 43 / 0.6);
 }
 .bar {
   position: sticky;

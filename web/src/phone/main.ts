@@ -1,3 +1,4 @@
+import '../common/older'
 import { createApp } from 'vue'
 import { createRouter, createWebHistory } from 'vue-router'
 import '../common/tokens.css'

@@ -9,10 +9,13 @@ export interface Proof {
   check: () => Promise<Report>
 }
 
+export const CANNOT_CHECK = '这部手机的浏览器不能核对。请换一部手机，或者请法院核对。'
+const OFFLINE = '连不上银行。请看看手机有没有网络，再试一次。'
+
 const fetchFile = async (path: string): Promise<Blob> => {
   for (;;) {
     const answer = await fetch(path).catch(() => {
-      throw new Error('连不上银行。请看看手机有没有网络，再试一次。')
+      throw new Error(OFFLINE)
     })
     if (answer.ok) return answer.blob()
     if (answer.status !== 401) throw new Error((await answer.json()).detail)
@@ -20,13 +23,19 @@ const fetchFile = async (path: string): Promise<Blob> => {
   }
 }
 
+const loadVerifier = (): Promise<Verifier> =>
+  Verifier.load().catch((e: unknown) => {
+    const cannot = typeof WebAssembly !== 'object' || e instanceof WebAssembly.CompileError
+    throw new Error(cannot || e instanceof EvalError ? CANNOT_CHECK : OFFLINE)
+  })
+
 export const loadProof = async (reference: string, number: number): Promise<Proof> => {
   const item = `/phone/api/suits/${encodeURIComponent(reference)}/evidence/${number}`
   const [original, certificate, policy, verifier] = await Promise.all([
     fetchFile(`${item}/original`),
     fetchFile(`${item}/certificate`),
     fetchFile('/open/api/policy'),
-    Verifier.load(),
+    loadVerifier(),
   ])
   const [certificateBytes, policyBytes] = await Promise.all([
     certificate.arrayBuffer(),

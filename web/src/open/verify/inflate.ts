@@ -1,12 +1,24 @@
-/** Unpacks with the browser's own inflater. */
+/** Unpacks with the browser's own inflater, where it has one for both formats. */
 
-export const canInflate = typeof DecompressionStream === 'function'
+const hasInflater = ((): boolean => {
+  try {
+    return !!new DecompressionStream('deflate-raw')
+  } catch {
+    return false
+  }
+})()
+const substitute = () => import('./inflate_older')
+
+/** False: the browser has none, and the substitute cannot be fetched. */
+export const canInflate = async (): Promise<boolean> =>
+  hasInflater || substitute().then(Boolean, () => false)
 
 /** Parts as they come; throws where the data is damaged. */
 export async function* inflateParts(
   packed: Blob,
   format: 'deflate' | 'deflate-raw',
 ): AsyncGenerator<Uint8Array> {
+  if (!hasInflater) return yield* (await substitute()).inflateParts(packed, format)
   const stream = packed.stream().pipeThrough(new DecompressionStream(format))
   const reader = stream.getReader()
   try {

@@ -64,7 +64,7 @@ const openForm = async (
   }
   if (!isCertificate && !(await mentionsCertificate(dropped.file))) return undefined
   try {
-    if (!canInflate) throw new Unreadable(TOO_OLD)
+    if (!(await canInflate())) throw new Unreadable(TOO_OLD)
     const opened = await (form === 'pdf' ? openPdf(dropped) : readPackage(dropped.file, verifier))
     return { ...dropped, form, ...opened }
   } catch (e) {

@@ -79,7 +79,7 @@ const widen = (extra: DataView, member: Member): void => {
     for (const key of ['size', 'packed', 'at'] as const) {
       if (member[key] !== WIDE) continue
       if (from + 8 > extra.byteLength) refuse()
-      member[key] = Number(extra.getBigUint64(from, true))
+      member[key] = extra.getUint32(from, true) + extra.getUint32(from + 4, true) * 2 ** 32
       from += 8
     }
   }

@@ -1,0 +1,127 @@
+// The main ways in Chromium 78 and 83 and in Firefox ESR themselves. `make soak` plays it, with the
+// folder of tools/install-old-browsers.sh as OLD_BROWSERS.
+import assert from 'node:assert/strict'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { basename } from 'node:path'
+import { test } from 'node:test'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { contractPapers } from './cases.js'
+import { openFirefox, openOldChromium } from './engines.js'
+import { BANK, COURT, FOLDER, passwordOf } from './world.js'
+
+const { OLD_BROWSERS, SHOTS } = process.env
+const PATIENCE_MS = 120_000
+const ENGINES = {
+  'chromium-78': (width) => openOldChromium(`${OLD_BROWSERS}/chromium-78`, width),
+  'chromium-83': (width) => openOldChromium(`${OLD_BROWSERS}/chromium-83`, width),
+  firefox: (width) => openFirefox('/usr/bin/firefox-esr', width),
+}
+
+/** What a person does. The functions that run in the page keep to what Chromium 78 can read. */
+class Visit {
+  constructor(name, browser) {
+    Object.assign(this, { name, browser })
+  }
+  async until(what, code, ...values) {
+    for (const end = Date.now() + PATIENCE_MS; Date.now() < end; await sleep(250)) {
+      const found = await this.browser.run(code, ...values).catch(() => undefined)
+      if (found) return found
+    }
+    assert.fail(`${what}: ${await this.browser.run(() => document.body.innerText)}`)
+  }
+  read(words) {
+    const find = (pattern) => (new RegExp(pattern).exec(document.body.innerText) || [])[0]
+    return this.until(words, find, words)
+  }
+  press(words, among = 'a, button') {
+    const click = (pattern, selector) => {
+      const fits = (at) => !at.disabled && new RegExp(pattern).test(at.innerText.trim())
+      const found = [...document.querySelectorAll(selector)].find(fits)
+      return found && !found.click()
+    }
+    return this.until(words, click, words, among)
+  }
+  async signIn(address, field, name) {
+    await this.browser.go(address)
+    const type = (selector, text) => {
+      const input = document.querySelector(selector)
+      input.value = text
+      return input.dispatchEvent(new Event('input'))
+    }
+    await this.until(field, type, `input[name=${field}]`, name)
+    await this.until('password', type, 'input[name=password]', passwordOf(name))
+    await this.press('', 'form button[type=submit]')
+    await this.until(
+      'signed in',
+      () => ![...document.querySelectorAll('input[name=password]')].some((at) => at.offsetWidth),
+    )
+  }
+  give(paths) {
+    const choose = (files) => {
+      const chosen = new DataTransfer()
+      for (const [name, bytes] of files) chosen.items.add(new File([new Uint8Array(bytes)], name))
+      const input = document.querySelector('input[name=files]')
+      input.files = chosen.files
+      return input.dispatchEvent(new Event('change'))
+    }
+    return this.until(
+      'files',
+      choose,
+      paths.map((path) => [basename(path), [...readFileSync(path)]]),
+    )
+  }
+  /** The page has its heading, and fits its window. */
+  async look(name) {
+    await this.until(name, () => !!document.querySelector('h1').innerText)
+    await this.until(`${name} fits`, () => document.documentElement.scrollWidth <= innerWidth)
+    if (!SHOTS) return
+    await sleep(1000)
+    writeFileSync(`${SHOTS}/${this.name}-${name}.png`, await this.browser.picture())
+  }
+}
+
+const visit = (title, names, width, play) => {
+  for (const name of names)
+    test(`${title} in ${name}`, async () => {
+      const browser = await ENGINES[name](width)
+      await play(new Visit(name, browser)).finally(browser.close)
+    })
+}
+
+visit('a borrower checks evidence', ['chromium-78', 'firefox'], 500, async (he) => {
+  const [number] = readFileSync(`${FOLDER}/accounts`, 'utf8').match(/^\d{17}[\dX]/gm)
+  await he.signIn(`${BANK}/phone`, 'id_number', number)
+  await he.look('phone')
+  await he.press('看看怎么回事')
+  await he.press('看每一步算式')
+  await he.read('没还的本金')
+  await he.press('^关闭$')
+  await he.look('phone-suit')
+  await he.press('借款合同', 'a.link')
+  await he.press('核对这份文件')
+  await he.read('签好以后没有改过')
+  await he.look('phone-evidence')
+})
+
+visit('anybody checks a package', Object.keys(ENGINES), 1024, async (he) => {
+  const { zip } = contractPapers()
+  await he.browser.go(`${BANK}/verify`)
+  await he.give([zip])
+  await he.read('以后，这份文件没有改动|has not changed')
+  await he.look('verify')
+  await he.browser.go(`${BANK}/chain`)
+  await he.look('chain')
+})
+
+visit('the desks open', ['chromium-83', 'firefox'], 1440, async (he) => {
+  await he.signIn(`${BANK}/`, 'user', 'yu')
+  for (const path of ['', 'intake', 'filings', 'robots', 'suits']) {
+    await he.browser.go(`${BANK}/${path}`)
+    await he.look(path || 'today')
+  }
+  await he.press('.', 'tbody a')
+  await he.read('欠款计算')
+  await he.look('suit')
+  await he.signIn(`${COURT}/`, 'user', 'clerk-9922')
+  await he.look('court')
+})
