@@ -16,7 +16,7 @@ from pathlib import Path
 
 from PIL import Image
 
-from consortium import PROGRAM, ROOT, SKIPPED, Checks, Consortium, free_ports, run
+from consortium import PROGRAM, ROOT, SKIPPED, Checks, Consortium, free_ports, run, write_overdue
 
 sys.path.insert(0, str(ROOT / "tools/demo"))
 sys.path.insert(0, str(ROOT / "tests/api"))
@@ -132,8 +132,7 @@ def set_up(chain, port):
 def overdue_loans(chain):
     """Loans in default with their files: {contract number: {name: path}}."""
     folder = chain.folder / "overdue"
-    subprocess.run([ROOT / "tools/demo/make_overdue.py", "--now", str(int(time.time())), folder],
-                   check=True, capture_output=True)
+    write_overdue(folder)
     loans = {}
     for day in sorted(p for p in folder.iterdir() if p.is_dir()):
         chain.submit(day)

@@ -11,7 +11,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 
-from consortium import COURTS, PROGRAM, ROOT, Checks, Consortium, count, free_ports, run
+from consortium import COURTS, PROGRAM, Checks, Consortium, count, free_ports, run, write_overdue
 from test_scans import Pages
 
 OVERDUE = 9  # loans that make_overdue.py tells of
@@ -35,8 +35,7 @@ class Desk:
         self.config = chain.chain / "bank/config.yaml"
 
     def write_loans(self, folder, now):
-        subprocess.run([ROOT / "tools/demo/make_overdue.py", "--now", str(now), folder], check=True,
-                       capture_output=True)
+        write_overdue(folder, now)
 
     def set_up(self, now=None):
         """Accounts, the branches' settings, loans in default."""

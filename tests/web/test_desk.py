@@ -10,12 +10,11 @@ import re
 import signal
 import subprocess
 import sys
-import time
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tests/e2e"))
-from consortium import PROGRAM, Consortium, count, free_ports  # noqa: E402
+from consortium import PROGRAM, Consortium, count, free_ports, write_overdue  # noqa: E402
 from test_suits import typed  # noqa: E402
 
 SCRIPT_S = 600
@@ -36,8 +35,7 @@ class World:
         self.told = {"FOLDER": str(self.folder), "GUZHENG": PROGRAM,
                      "BANK": f"http://127.0.0.1:{port}", "COURT": f"http://127.0.0.1:{port + 1}",
                      "PUSH": f"http://127.0.0.1:{chain.api_port}"}
-        subprocess.run([ROOT / "tools/demo/make_overdue.py", "--now", str(int(time.time())),
-                        self.loans], check=True, capture_output=True)
+        write_overdue(self.loans)
         keys = {name: (self.platform.parent / f"{name}.vkey").read_text("utf-8").strip()
                 for name in ("http", "receipt")}
         self.configure(self.platform, f"pages_port: {port + 1}")

@@ -75,6 +75,10 @@ const seriousFaults = async () => {
   return violations.map(({ id, nodes: [at] }) => `${id} ${at.target} ${at.any[0]?.message ?? ''}`)
 }
 
+/** axe-core takes seconds, and has seen the same page in its full width. */
+const isNarrowedDesk = (page) =>
+  page.viewportSize().width < 1200 && !/^\/(phone|verify|chain)/.test(new URL(page.url()).pathname)
+
 /** No complaint in the console, nothing wider than the window, nothing serious for axe-core. The
  * picture is for people. */
 export const checkPage = async (page, name) => {
@@ -84,9 +88,10 @@ export const checkPage = async (page, name) => {
   await page.waitForFunction(fits, null, { timeout: SETTLE_MS }).catch(() => undefined)
   const over = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)
   assert.ok(over <= 0, `${name} is ${over} px wider than its window`)
+  assert.deepEqual(page.said, [], `${name}: console`)
+  if (isNarrowedDesk(page) && !process.env.GUZHENG_SOAK) return
   if (await page.evaluate(() => !window.axe))
     await page.evaluate(`(() => { const module = undefined, exports = undefined; ${axe} })()`)
   const found = await page.evaluate(seriousFaults)
   assert.deepEqual(found, [], `${name}: axe-core`)
-  assert.deepEqual(page.said, [], `${name}: console`)
 }
