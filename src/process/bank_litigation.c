@@ -14,6 +14,7 @@ static enum gz_err open_jobs(const struct config *config, const struct litigatio
                                           config_text(config, "recognition_rules")};
     const bool                       has_pages = config_integer(config, "pages_port") != 0;
     if (has_pages) TRY(suit_board_new(l->bank, &x->page.board));
+    if (has_pages) TRY(review_queue_new(x->page.board, &x->page.reviews));
     TRY(screening_job_open(l, x->page.board, &x->job));
     return has_pages ? recognition_job_open(l, &o, &x->page.halt, &x->reader) : GZ_OK;
 }
@@ -63,6 +64,7 @@ void bank_litigation_close(struct bank_litigation *l)
     litigation_pool_free(&l->site.pool);
     recognition_job_close(&l->reader);
     screening_job_close(&l->job);
+    review_queue_free(&l->page.reviews);
     suit_board_free(&l->page.board);
     flow_shelf_close(&l->flows);
     json_decref(l->settings);

@@ -34,6 +34,7 @@ PLAIN = {"organisation": "ccb.sd", "name": "complaint.pdf", "number": "1", "page
 # What else names a thing: the query, or the body. $suit stands for that thing.
 SAID: dict[str, Any] = {
     "POST /api/drafts": {"loans": ["$loan"]},
+    "POST /api/reviews": {"suits": [{"reference": "$suit", "version": NEVER}]},
     "POST /api/filings/file": {"references": ["$suit"]},
     "POST /api/filings/site": {"references": ["$suit"]},
     "POST /api/filings/withdraw": "?reference=$suit",
@@ -62,7 +63,8 @@ LISTS = {"GET /api/intake/batches", "GET /api/today", "GET /api/suits", "GET /ap
 # Lists that are empty for everybody here, and what a filer hands in anew.
 WITHOUT_THING = {"GET /api/transfers", "GET /api/chain", "POST /control/court:chain",
                  "POST /api/import", "POST /v1/check", "POST /v1/filings", "GET /v1/filings",
-                 "PUT /v1/files/{sm3*}", "GET /v1/files/{sm3*}", "GET /api/intake/strays"}
+                 "PUT /v1/files/{sm3*}", "GET /v1/files/{sm3*}", "GET /api/intake/strays",
+                 "GET /api/reviews"}
 GHOSTS = {"batch": NEVER, "loan": "A" * 22, "suit": "NO-SUIT", "contract": "NO-CONTRACT",
           "scan": NEVER, "stopped": NEVER, "running": NEVER, "picture": NEVER, "question": NEVER}
 

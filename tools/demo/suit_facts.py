@@ -21,7 +21,7 @@ PLAINTIFF = {
     "agents": [
         {"name": "于雅静", "employer": LENDER, "post": "法务经办", "phone": "15410000012",
          "id_number": "379999198809260421", "special": True},
-        {"name": "薛丽华", "employer": "山东同舟律师事务所", "post": "律师", "phone": "15410000101",
+        {"name": "纪明慧", "employer": "山东同舟律师事务所", "post": "律师", "phone": "15410000101",
          "id_number": "379999198504110641", "special": True}]}
 
 

@@ -11,7 +11,7 @@ after(() => closeBrowser(browser))
 const open = async (name, width, answer) => {
   const page = await openPage(browser, `${BANK}/session`, width)
   if (answer) await page.route('**/api/today', answer)
-  await page.goto(`${BANK}/`)
+  await page.goto(`${BANK}/today`)
   await signIn(page, name)
   return page
 }
@@ -26,8 +26,6 @@ test('each sees what waits for him, and a button leads to where it is done', asy
   const reviewer = await open('feng')
   const task = (page, text) => page.getByRole('listitem').filter({ hasText: text })
   await task(reviewer, '件起诉材料等您复核').getByText('复核以后才能向法院提交。').waitFor()
-  const suits = reviewer.getByRole('navigation').getByRole('link', { name: /^诉讼事项/ })
-  assert.match(await suits.textContent(), /\d/, 'the menu counts')
   await checkPage(reviewer, 'today-reviewer')
 
   bankCase('feng', 'return', reference, '--reason', '利息重算')

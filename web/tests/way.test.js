@@ -26,10 +26,12 @@ test('an overdue loan gets a case number', async () => {
   await drafted.getByText('已生成 1 件').waitFor(later)
   const reference = await drafted.getByRole('link').innerText()
 
-  const reviewer = await at(`${BANK}/suits`, 'feng')
-  await reviewer.locator('tr', { hasText: reference }).getByRole('link').click()
-  await sendNow(reviewer, () => press(reviewer, /^批准第 1 稿$/))
-  await reviewer.getByText('复核已通过').waitFor(later)
+  const reviewer = await at(`${BANK}/`, 'feng')
+  await reviewer.getByRole('navigation', { name: '等复核' }).getByText(borrower).first().click()
+  await reviewer.locator(`a[href$="${reference}"]`).waitFor()
+  const approved = reviewer.waitForResponse((answer) => answer.request().method() === 'POST')
+  await sendNow(reviewer, () => press(reviewer, /批准 A$/))
+  assert.ok((await approved).ok())
 
   await drafted.getByRole('link').click()
   await sendNow(officer, () => press(officer, '提交法院'))

@@ -41,19 +41,24 @@ static enum gz_err answer_marked(struct http_reply *reply, const char *mark)
     return buf_add_all(&reply->fields, "X-Mark: ", mark, "\r\n");
 }
 
-/* The answer is small, and made of many things: its mark is its digest. */
-static enum gz_err get_today(void *ctx, struct page_call *call, json_t **answer)
+enum gz_err board_answer_if_new(const struct page_call *call)
 {
-    struct suits_page *p = ctx;
-    char               mark[2 * HASH_SIZE + 1];
-    TRY(suits_page_check(p, call));
-    DB_SESSION(db, p->bank->pool);
-    TRY(today_json(p, db, call, answer));
-    TRY(page_write_json(call->reply, 200, *answer));
+    char              mark[2 * HASH_SIZE + 1];
     const struct hash digest = hash_of(SUITE_GM, buf_bytes(&call->reply->body));
     text_to_hex(BYTES_OF(digest.b), mark);
     if (strcmp(mark, mark_asked(call)) == 0) call->reply->body.n = 0;
     return answer_marked(call->reply, mark);
+}
+
+/* The answer is small, and made of many things: its mark is its digest. */
+static enum gz_err get_today(void *ctx, struct page_call *call, json_t **answer)
+{
+    struct suits_page *p = ctx;
+    TRY(suits_page_check(p, call));
+    DB_SESSION(db, p->bank->pool);
+    TRY(today_json(p, db, call, answer));
+    TRY(page_write_json(call->reply, 200, *answer));
+    return board_answer_if_new(call);
 }
 
 /* The mark: account, year (which the name of a new batch has), and the board's stamp. Any other

@@ -6,6 +6,10 @@
 
 enum { BOARD_TOGETHER_MAX = 1000 /* suits handed in by one call */ };
 
+/* Of a page that asks by itself: the reply's body, which is JSON, goes with its digest as mark,
+ * or not at all where the query's `since` is that mark. */
+enum gz_err board_answer_if_new(const struct page_call *call);
+
 /* ctx of all = struct suits_page *. */
 extern const struct page_route  board_routes[];
 extern const size_t             board_routes_n;

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "api/person_request.h"
+#include "app/litigation/board/listed_name.h"
 #include "app/litigation/brought/confirm_scan.h"
 #include "app/litigation/brought/record_scan.h"
 #include "app/litigation/brought/scan_faults.h"
@@ -79,7 +80,9 @@ static enum gz_err list_paper(void *ctx, const struct scanned_paper *p)
     if (e == GZ_OK) e = open_scan(v->l, p, &about);
     if (e == GZ_ERASED) return GZ_OK; /* by order; so is the paper */
     TRY(e);
-    return json_array_append_new(v->list, scan_json(p, about)) == 0 ? GZ_OK : GZ_MEMORY;
+    json_t *row = scan_json(p, about);
+    overview_name_borrower(v->l->bank, v->l->db, p->matter_id, row);
+    return json_array_append_new(v->list, row) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 /* A new reference. Lines of rules that are quoted in it may be cut. */

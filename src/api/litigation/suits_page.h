@@ -7,6 +7,7 @@
 #include "api/litigation/case_route.h"
 #include "api/page_site.h"
 #include "app/litigation/board/record_figures.h"
+#include "app/litigation/board/review_queue.h"
 #include "app/litigation/board/suit_board.h"
 #include "app/litigation/brought/scan_halt.h"
 
@@ -17,6 +18,7 @@ struct suits_page {
     const struct bank    *bank;
     struct case_site     *site;
     struct suit_board    *board;
+    struct review_queue  *reviews; /* with the board */
     struct shared_figures figures;
     struct scan_halt      halt;
 };

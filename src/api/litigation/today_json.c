@@ -63,8 +63,7 @@ static enum gz_err add_case(void *ctx, const struct kept_suit *s)
 
 static bool is_about_papers(enum day_task_kind k)
 {
-    return k == DAY_APPROVE || k == DAY_REDRAFT || k == DAY_REVISE || k == DAY_COMPLETE ||
-           k == DAY_SUE;
+    return k == DAY_REDRAFT || k == DAY_REVISE || k == DAY_COMPLETE || k == DAY_SUE;
 }
 
 /* Where it is done. One case is opened at once; many are listed. */
@@ -76,9 +75,9 @@ static json_t *task_link(const struct day_task *t)
     } lists[] = {
         {DAY_FEE, "/filings?stage=fee"},        {DAY_SUPPLEMENT, "/filings?stage=supplement"},
         {DAY_UNTAKEN, "/filings?stage=unsent"}, {DAY_UNKNOWN, "/filings?stage=unknown"},
-        {DAY_HAND_IN, "/filings?stage=ready"},  {DAY_APPROVE, "/suits?view=suit"},
-        {DAY_REVISE, "/suits?view=suit"},       {DAY_COMPLETE, "/suits?view=suit"},
-        {DAY_REDRAFT, "/suits?view=suit"}};
+        {DAY_HAND_IN, "/filings?stage=ready"},  {DAY_REVISE, "/suits?view=suit"},
+        {DAY_COMPLETE, "/suits?view=suit"},     {DAY_REDRAFT, "/suits?view=suit"}};
+    if (t->kind == DAY_APPROVE) return json_string("/review");
     if (t->kind == DAY_ROBOT_ASKS) return json_string("/robots?answer=1");
     if (t->kind == DAY_ROBOT_STOPPED) return json_string("/robots?state=stopped");
     if (t->kind == DAY_SCANS) return json_string("/robots/recognitions");
@@ -129,17 +128,19 @@ static size_t count_due(const struct day_list *l)
 /* For the menu: how many cases wait at each of its pages. Hot: a right or money is at stake. */
 static json_t *counts_json(const struct day_list *l)
 {
-    json_int_t papers = 0, filings = 0;
+    json_int_t papers = 0, filings = 0, reviews = 0;
     bool       is_hot = false;
     for (size_t i = 0; i < l->n; i++) {
         const struct day_task *t = &l->tasks[i];
+        if (t->kind == DAY_APPROVE) reviews += (json_int_t)t->n;
         if (t->kind == DAY_ROBOT_ASKS || t->kind == DAY_ROBOT_STOPPED || t->kind == DAY_SCANS ||
-            t->kind == DAY_SET_BACK || t->kind == DAY_FOUND)
+            t->kind == DAY_SET_BACK || t->kind == DAY_FOUND || t->kind == DAY_APPROVE)
             continue; /* has a count or a page of its own */
         *(is_about_papers(t->kind) ? &papers : &filings) += (json_int_t)t->n;
         is_hot = is_hot || t->kind < DAY_APPROVE;
     }
-    return json_pack("{s:I, s:I, s:b}", "suits", papers, "filings", filings, "is_hot", is_hot);
+    return json_pack("{s:I, s:I, s:I, s:b}", "suits", papers, "filings", filings, "reviews",
+                     reviews, "is_hot", is_hot);
 }
 
 /* --- beside them ------------------------------------------------------------------------------ */
@@ -198,12 +199,14 @@ static json_t *jobs_json(const struct today *t)
     return jobs;
 }
 
-static void add_news(json_t *list, const char *what, uint64_t n, const char *unit)
+/* code: as the news of a case have it; NULL: records are counted. */
+static void add_news(json_t *list, const char *what, uint64_t n, const char *code)
 {
-    if (n > 0)
-        json_array_append_new(list,
-                              json_pack("{s:s, s:o}", "what", what, "says",
-                                        json_sprintf("%llu %s", (unsigned long long)n, unit)));
+    if (n == 0) return;
+    json_t *says = json_sprintf("%llu %s", (unsigned long long)n, code == NULL ? "条" : "件");
+    json_t *link = code == NULL ? json_string("/intake") : json_sprintf("/filings?news=%s", code);
+    json_array_append_new(list,
+                          json_pack("{s:s, s:o, s:o}", "what", what, "says", says, "link", link));
 }
 
 static json_t *since_json(const struct today *t)
@@ -214,10 +217,11 @@ static json_t *since_json(const struct today *t)
 #undef CASE_NEWS_WORDS
     };
     json_t *list = json_array();
-    for (size_t i = 0; i < CASE_NEWS_N; i++) add_news(list, news[i], t->news[i], "件");
-    add_news(list, "交给法院", t->handed_in, "件");
-    add_news(list, "复核通过", t->approved, "件");
-    add_news(list, "收到业务记录", t->records.received, "条");
+    for (size_t i = 0; i < CASE_NEWS_N; i++)
+        add_news(list, news[i], t->news[i], case_news_codes[i]);
+    add_news(list, "交给法院", t->handed_in, "handed_in");
+    add_news(list, "复核通过", t->approved, "approved");
+    add_news(list, "收到业务记录", t->records.received, NULL);
     return list;
 }
 

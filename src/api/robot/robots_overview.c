@@ -4,6 +4,7 @@
 
 #include "api/robot/robot_json.h"
 #include "api/robot/robots_run.h"
+#include "app/litigation/board/listed_name.h"
 #include "app/robot/robot_accounts.h"
 #include "base/beijing.h"
 #include "host/json_ref.h"
@@ -75,6 +76,16 @@ static const struct robot_office *office_of(const struct overview *x)
     return &x->view->office;
 }
 
+/* People know a loan by its borrower. */
+static enum gz_err named_task_json(const struct overview *x, const struct robot_task *t,
+                                   json_t **out)
+{
+    const struct robot_office *o = office_of(x);
+    TRY(robot_task_json(o, t, out));
+    overview_name_borrower(o->bank, o->db, t->matter_id, *out);
+    return GZ_OK;
+}
+
 static void overview_init(struct robots_view *v, struct overview *x)
 {
     const int64_t now = time_to_ms(v->call->now);
@@ -98,7 +109,7 @@ static enum gz_err add_question(void *ctx, const struct robot_question *q)
     DEFER(json_unref) json_t                *task = NULL;
     const enum gz_err                        e = robots_view_task(x->view, q->task_id, &t);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    TRY(robot_task_json(office_of(x), &t, &task));
+    TRY(named_task_json(x, &t, &task));
     json_t *row =
         json_pack("{s:I, s:s%, s:b, s:o, s:o, s:O}", "id", (json_int_t)q->id, "text", q->text.p,
                   q->text.n, "has_picture", q->picture.n > 0, "asked", robot_time_json(q->at_ms),
@@ -196,7 +207,7 @@ static enum gz_err add_screen(const struct overview *x, const struct robot_task 
 {
     json_t *task = NULL, *doing = NULL;
     int64_t picture = 0;
-    TRY(robot_task_json(office_of(x), t, &task));
+    TRY(named_task_json(x, t, &task));
     if (json_array_append_new(tasks, task) != 0) return GZ_MEMORY;
     TRY(robots_doing_json(office_of(x), t, &doing));
     json_object_set_new(task, "doing", doing);
@@ -224,7 +235,7 @@ static enum gz_err add_stopped(struct overview *x, json_t *list, int64_t id)
     DEFER(robot_task_fini) struct robot_task t = {0};
     json_t                                  *task = NULL;
     TRY(robot_task_get(office_of(x)->db, id, &t));
-    TRY(robot_task_json(office_of(x), &t, &task));
+    TRY(named_task_json(x, &t, &task));
     return json_array_append_new(list, task) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -344,7 +355,7 @@ static enum gz_err round_json(const struct overview *x, int64_t round, json_t **
         DEFER(robot_task_fini) struct robot_task t = {0};
         json_t                                  *task = NULL;
         TRY(robot_task_get(office_of(x)->db, json_integer_value(id), &t));
-        TRY(robot_task_json(office_of(x), &t, &task));
+        TRY(named_task_json(x, &t, &task));
         if (is_asked(x, t.id)) json_object_set(task, "asks", json_true());
         json_array_append_new(tasks, task);
     }

@@ -41,3 +41,12 @@ const char schema_strays[] = "CREATE TABLE stray ("
                              " after_record INTEGER NOT NULL CHECK (after_record >= 0)"
                              ") STRICT;"
                              "INSERT INTO stray_feed VALUES (1, 0);";
+
+/* suit.h: the version that a reviewer has seen last, of a suit that was drafted anew. */
+const char schema_former_suits[] = "CREATE TABLE suit_former ("
+                                   " suit_id INTEGER PRIMARY KEY REFERENCES suit (id),"
+                                   " state INTEGER NOT NULL,"
+                                   " version INTEGER NOT NULL,"
+                                   " content BLOB NOT NULL CHECK (length(content) = 32),"
+                                   " sealed BLOB NOT NULL"
+                                   ") STRICT;";

@@ -1,5 +1,7 @@
 #include "store/litigation/suit.h"
 
+#include <string.h>
+
 #include "store/db/row_sum.h"
 #include "store/loan_matters.h"
 
@@ -133,6 +135,39 @@ enum gz_err suit_of_matter(struct db *db, int64_t matter_id, struct suit *out)
     bind_i64(&q, SUIT_DROPPED);
     TRY(statement_row(&q));
     return read_suit(&q, out);
+}
+
+enum gz_err suit_keep_former(struct db *db, int64_t id)
+{
+    static const char sql[] =
+        "INSERT OR REPLACE INTO suit_former (suit_id, state, version, content, sealed)"
+        " SELECT id, state, version, content, sealed FROM suit WHERE id = ? AND state IN (?, ?)";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, id);
+    bind_i64(&q, SUIT_APPROVED);
+    bind_i64(&q, SUIT_RETURNED);
+    return statement_run(&q, NULL);
+}
+
+enum gz_err suit_get_former(struct db *db, const struct suit *s, struct suit *out)
+{
+    static const char sql[] =
+        "SELECT state, version, content, sealed FROM suit_former WHERE suit_id = ?";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, s->id);
+    TRY(statement_row(&q));
+    struct suit former = {.id = s->id,
+                          .matter_id = s->matter_id,
+                          .state = (enum suit_state)column_i64(&q, 0),
+                          .version = column_u64(&q, 1)};
+    memcpy(former.reference, s->reference, sizeof former.reference);
+    TRY(column_hash(&q, 2, former.content.b));
+    TRY(buf_add(&former.sealed, column_bytes(&q, 3)));
+    suit_fini(out);
+    *out = former;
+    return GZ_OK;
 }
 
 enum gz_err suit_count(struct db *db, struct bytes front, uint64_t *out)

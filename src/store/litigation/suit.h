@@ -32,6 +32,13 @@ enum gz_err suit_get(struct db *db, struct bytes reference, struct suit *out);
 enum gz_err suit_get_id(struct db *db, int64_t id, struct suit *out);
 /* The newest one of a matter's loan that was not dropped, the head's first. GZ_MISSING. */
 enum gz_err suit_of_matter(struct db *db, int64_t matter_id, struct suit *out);
+/* In the transaction that drafts it anew, before suit_set: keeps the version that a reviewer has
+ * approved or given back, in the place of an earlier one. One that nobody has decided on is not
+ * kept. */
+enum gz_err suit_keep_former(struct db *db, int64_t id);
+/* That version of s: state, version, content and what is sealed, which opens as that of s does.
+ * GZ_MISSING. */
+enum gz_err suit_get_former(struct db *db, const struct suit *s, struct suit *out);
 /* How many references begin so. */
 enum gz_err suit_count(struct db *db, struct bytes front, uint64_t *out);
 /* Newest first, without what is sealed. */

@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import Desk, { type NavItem } from '../common/Desk.vue'
 import HeldActs from '../common/HeldActs.vue'
 import PublishStop from './PublishStop.vue'
+import { menu, type EntryName } from './menu'
 import { useRobotsWaiting } from './robots/waiting'
 import { provideToday } from './today'
 
@@ -10,19 +11,22 @@ const { data: today } = provideToday()
 const waiting = useRobotsWaiting()
 const nav = computed<NavItem[]>(() => {
   const counts = today.value?.counts
-  return [
-    { to: '/', name: '今天' },
-    { to: '/intake', name: '数据接入', gap: true },
-    { to: '/suits', name: '诉讼事项', gap: true, count: counts?.suits },
-    { to: '/filings', name: '批量立案', count: counts?.filings, hot: counts?.is_hot },
-    { to: '/robots', name: '机器人', count: waiting.value, hot: waiting.value > 0 },
-  ]
+  const due = today.value?.groups.find((group) => group.name === 'due')?.tasks ?? []
+  const counted: { [key in EntryName]?: Pick<NavItem, 'count' | 'hot'> } = {
+    review: { count: counts?.reviews, hot: due.some((task) => task.kind === 'approve') },
+    today: { count: due.length, hot: true },
+    suits: { count: counts?.suits },
+    filings: { count: counts?.filings, hot: counts?.is_hot },
+    robots: { count: waiting.value, hot: true },
+  }
+  return menu().map((entry) => ({ ...entry, ...counted[entry.key] }))
 })
 const KEYS: [string, string][] = [
   ['J K', '下一行，上一行'],
   ['Enter', '打开'],
   ['空格', '展开这一行'],
   ['X', '选中'],
+  ['A S', '复核时：批准，退回'],
   ['Z', '撤回最近的决定，每个决定有 10 秒；正在输入时按 Alt Z'],
 ]
 /** Of a suit, a case on the board, or a scanned paper. */

@@ -262,7 +262,7 @@ h2 {
 .papers li {
   padding: 2px 0;
 }
-@media (max-width: 1200px) {
+@media (max-width: 900px) {
   aside {
     position: static;
     max-height: none;

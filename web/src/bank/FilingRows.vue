@@ -180,20 +180,52 @@ tr.on td:first-child {
 .soon {
   color: var(--warn);
 }
-@media (max-width: 1200px) {
+@media screen and (max-width: 1200px) {
   .rows {
     overflow-x: auto;
   }
   th {
     position: static;
   }
-}
-@media (max-width: 900px) {
   .extra {
     display: none;
   }
+}
+@media screen and (max-width: 900px) {
   .next {
     max-width: none;
+  }
+}
+@media print {
+  table {
+    font-size: 8pt;
+  }
+  th {
+    position: static;
+  }
+  th,
+  td,
+  th:first-child,
+  td:first-child,
+  th:last-child,
+  td:last-child {
+    height: auto;
+    padding: 3px 4px;
+  }
+  .tick {
+    display: none;
+  }
+  .who,
+  .next {
+    width: 24%;
+    max-width: none;
+    white-space: normal;
+  }
+  .who button {
+    text-align: left;
+  }
+  tr.on td:first-child {
+    box-shadow: none;
   }
 }
 </style>

@@ -4,7 +4,7 @@ import { useRoute, useRouter } from 'vue-router'
 import Blank from '../common/Blank.vue'
 import Units from '../common/Units.vue'
 import { sentTimes } from '../common/acts'
-import { yuan } from '../common/format'
+import { daysBetween, monthDay, yuan } from '../common/format'
 import { useKeys } from '../common/keys'
 import { may, session } from '../common/session'
 import { CASE_STATES } from '../common/states'
@@ -14,6 +14,8 @@ import HandIn from './HandIn.vue'
 import { bank } from './client'
 import { useFollowed } from './followed'
 import { useToday, type Schemas } from './today'
+
+type Case = Schemas['FiledCase']
 
 const board = useFollowed(
   '/api/filings',
@@ -41,13 +43,24 @@ const cases = computed(() => board.data.value?.cases ?? [])
 const inBatch = computed(() =>
   batch.value === undefined ? cases.value : cases.value.filter((c) => c.batch === batch.value),
 )
+/** 今天 leads to the cases of a day of its calendar, or of a line of what happened since yesterday. */
+const asked = computed(() => {
+  const [on, news] = [text('on'), text('news')]
+  if (on) return { says: `期限在 ${monthDay(on)}`, fits: (c: Case) => c.deadlines?.includes(on) }
+  if (!news) return undefined
+  const what = counts.data.value?.since.find((line) => line.link.endsWith(`=${news}`))?.what
+  const fits = (c: Case) => !!c.news?.[news] && daysBetween(c.news[news], today.value) <= 1
+  return { says: `昨天以来${what ?? '有消息'}`, fits }
+})
 const units = computed(() =>
   STAGES.map((s) => [s, inBatch.value.filter((c) => c.stage === s).length] as [string, number]),
 )
 /** What waits for the bank, then the court, then what is over; within each by the nearest date. */
 const rows = computed(() =>
   inBatch.value
-    .filter((c) => !stage.value || c.stage === stage.value)
+    .filter(
+      (c) => (!stage.value || c.stage === stage.value) && (!asked.value || asked.value.fits(c)),
+    )
     .sort(
       (a, b) =>
         STAGES.indexOf(a.stage) - STAGES.indexOf(b.stage) ||
@@ -55,6 +68,11 @@ const rows = computed(() =>
         a.reference.localeCompare(b.reference),
     ),
 )
+// Once the last case of the chosen state has moved on, he sees where they are now.
+watch(cases, (now, before) => {
+  const has = (list: Case[]) => list.some((c) => c.stage === stage.value)
+  if (has(before) && !has(now)) void show({ stage: undefined })
+})
 const ready = computed(() => rows.value.filter((c) => c.stage === 'ready' && !c.is_changed))
 const waiting = computed(
   () =>
@@ -82,7 +100,7 @@ const sumOf = (amounts: string[]): string => {
 }
 
 const at = computed(() => rows.value.find((c) => c.reference === text('case')) ?? rows.value[0])
-const open = (one: Schemas['FiledCase'] | undefined) => one && show({ case: one.reference })
+const open = (one: Case | undefined) => one && show({ case: one.reference })
 const move = (n: number) => {
   const i = rows.value.findIndex((c) => c === at.value)
   void open(rows.value[Math.min(rows.value.length - 1, Math.max(0, i + n))])
@@ -157,6 +175,11 @@ const print = () => window.print()
         <dd class="num">{{ yuan(fees) }}</dd>
       </dl>
     </section>
+    <p v-if="asked" class="asked">
+      只看{{ asked.says }}的 {{ rows.length }} 件。<RouterLink :to="{ query: {} }" class="no-print"
+        >看全部</RouterLink
+      >
+    </p>
     <HandIn
       v-if="may('suit.file') && ready.length"
       :ready="ready.filter((c) => !omitted.has(c.reference)).map((c) => c.reference)"
@@ -208,6 +231,9 @@ const print = () => window.print()
   margin-bottom: var(--s4);
   flex-wrap: wrap;
 }
+.asked {
+  margin-bottom: var(--s3);
+}
 .batches {
   display: flex;
   gap: var(--s2);
@@ -258,7 +284,7 @@ dd {
   gap: var(--s4);
   align-items: start;
 }
-@media (max-width: 1200px) {
+@media (max-width: 900px) {
   .cols {
     grid-template-columns: minmax(0, 1fr);
   }

@@ -17,6 +17,7 @@ import Next from './suit/Next.vue'
 import Sheets from './suit/Sheets.vue'
 import Taken from './suit/Taken.vue'
 import { STATES } from './suit/types'
+import { listAddress } from './suits/address'
 
 /** One suit: what is owed, what proves it, what the court gets, and what comes next. A loan without
  * a suit is shown as it could be drafted today. */
@@ -80,7 +81,7 @@ const by = computed(() => page.value?.history.filter((event) => event.what === '
   <template v-if="page">
     <div class="top">
       <p class="crumb no-print">
-        <RouterLink to="/suits">诉讼事项</RouterLink> / {{ page.reference || '还没有起草' }}
+        <RouterLink :to="listAddress">诉讼事项</RouterLink> / {{ page.reference || '还没有起草' }}
       </p>
       <div class="line">
         <h1>{{ page.borrower ?? '这笔贷款' }}</h1>

@@ -1,12 +1,13 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { useRoute, useRouter } from 'vue-router'
+import { useRouter } from 'vue-router'
 import Blank from '../common/Blank.vue'
 import Mark from '../common/Mark.vue'
 import { taken } from '../common/client'
 import { dayOf, daysBetween, left, yuan } from '../common/format'
 import { useKeys } from '../common/keys'
 import { useLoad } from '../common/load'
+import { isPrinting } from '../common/print'
 import { may, session } from '../common/session'
 import { useWindow } from '../common/window'
 import { bank } from './client'
@@ -14,16 +15,9 @@ import { useCollecting } from './robots/collecting'
 import Bulk from './suits/Bulk.vue'
 import Filters from './suits/Filters.vue'
 import Screening from './suits/Screening.vue'
+import { useFilter } from './suits/address'
 import { draft, drafting } from './suits/drafting'
-import {
-  VIEWS,
-  matches,
-  rowOfLoan,
-  rowOfSuit,
-  type Filter,
-  type Loan,
-  type Row,
-} from './suits/rows'
+import { matches, rowOfLoan, rowOfSuit, type Loan, type Row } from './suits/rows'
 import { useColumns } from './suits/columns'
 import { useCursor } from './suits/cursor'
 
@@ -34,32 +28,19 @@ const HEIGHT = 38,
 /** A right that ends so soon is red. */
 const SOON_DAYS = 7
 
-const route = useRoute()
 const router = useRouter()
 const today = computed(() => session.value!.today)
 const mayDraft = computed(() => may('suit.draft'))
+const hasTicks = computed(() => mayDraft.value && !isPrinting.value)
 const { data, error, reload } = useLoad(() => taken(bank.GET('/api/suits')), 300)
 
-const filter = ref<Filter>({ view: 'all', text: '', branch: '', within: 0 })
-watch(
-  () => [route.query.q, route.query.view],
-  ([q, at]) =>
-    (filter.value = {
-      ...filter.value,
-      text: typeof q === 'string' ? q : '',
-      view: VIEWS.find((view) => view.key === at)?.key ?? 'all',
-    }),
-  { immediate: true },
-)
+const filter = useFilter()
 const all = computed(() => [
   ...(data.value?.loans.map(rowOfLoan) ?? []),
   ...(data.value?.suits.map(rowOfSuit) ?? []),
 ])
 const found = computed(() => all.value.filter((row) => matches(row, filter.value, today.value)))
-const clear = () => {
-  filter.value = { view: 'all', text: '', branch: '', within: 0 }
-  if (route.query.q || route.query.view) void router.replace({ query: {} })
-}
+const clear = () => (filter.value = { view: 'all', text: '', branch: '', within: 0 })
 
 const has = useColumns()
 const body = ref<HTMLElement>()
@@ -145,7 +126,7 @@ const title = computed(() =>
     <p class="soft">逾期贷款每天自动筛查，最先到期的排在前面。</p>
     <el-button
       v-if="may('robot.collect') && lacking.length"
-      class="collect"
+      class="collect no-print"
       :loading="robots.isSending.value"
       @click="collect(lacking)"
       >让机器人采集缺少内容的 {{ lacking.length }} 件</el-button
@@ -167,7 +148,7 @@ const title = computed(() =>
     <Blank v-if="!data && !error" kind="loading" />
     <table v-if="found.length" :aria-rowcount="found.length + 1">
       <colgroup>
-        <col v-if="mayDraft" class="c-tick" />
+        <col v-if="hasTicks" class="c-tick" />
         <col class="c-name" />
         <col v-if="has.no" class="c-no" />
         <col class="c-sum" />
@@ -178,7 +159,7 @@ const title = computed(() =>
       </colgroup>
       <thead>
         <tr aria-rowindex="1">
-          <th v-if="mayDraft" class="tick">
+          <th v-if="hasTicks" class="tick">
             <input
               type="checkbox"
               :checked="hasAllReady"
@@ -204,7 +185,7 @@ const title = computed(() =>
             :aria-rowindex="first + i + 2"
             @click="cursor = first + i"
           >
-            <td v-if="mayDraft" class="tick">
+            <td v-if="hasTicks" class="tick">
               <input
                 v-if="row.loan"
                 type="checkbox"
@@ -257,7 +238,7 @@ const title = computed(() =>
             <td v-if="has.branch" class="soft" :title="row.branch">{{ row.branch }}</td>
           </tr>
           <tr v-if="row.loan && open === row.key" class="detail">
-            <td v-if="mayDraft" />
+            <td v-if="hasTicks" />
             <td :colspan="has.columns">
               <Screening :id="row.loan.id" @draft="(why) => start([row.loan!], why)" />
             </td>

@@ -29,15 +29,22 @@ const part = (job: Schemas['Job']) => (job.of ? (job.done / job.of) * 100 : 0)
           }"
           :title="says(day.items) || (day.is_rest ? '休息日' : undefined)"
         >
-          <span class="num">{{ +day.date.slice(8) }}</span><b v-if="day.items.length" class="num">{{
-            sum(day.items)
-          }}</b>
+          <RouterLink
+            v-if="day.items.length"
+            :to="`/filings?on=${day.date}`"
+            :aria-label="`${monthDay(day.date)}：${says(day.items)}`"
+            ><span class="num">{{ +day.date.slice(8) }}</span
+            ><b class="num">{{ sum(day.items) }}</b></RouterLink
+          >
+          <span v-else class="num">{{ +day.date.slice(8) }}</span>
         </li>
       </ol>
       <dl v-if="busy.length" class="ahead">
         <template v-for="day in busy" :key="day.date">
           <dt class="num">{{ monthDay(day.date) }}</dt>
-          <dd>{{ says(day.items) }}</dd>
+          <dd>
+            <RouterLink :to="`/filings?on=${day.date}`">{{ says(day.items) }}</RouterLink>
+          </dd>
         </template>
       </dl>
       <p v-else class="none">没有收到这两周的缴费、补正或开庭日期。</p>
@@ -65,7 +72,9 @@ const part = (job: Schemas['Job']) => (job.of ? (job.done / job.of) * 100 : 0)
       <h2>昨天以来</h2>
       <dl v-if="today.since.length" class="since">
         <template v-for="item in today.since" :key="item.what">
-          <dt>{{ item.what }}</dt>
+          <dt>
+            <RouterLink :to="item.link">{{ item.what }}</RouterLink>
+          </dt>
           <dd class="num">{{ item.says }}</dd>
         </template>
       </dl>
@@ -105,6 +114,15 @@ h2 {
   height: 22px;
   font-size: 12px;
   color: var(--ink-3);
+}
+.fortnight a {
+  display: block;
+  height: 100%;
+  color: inherit;
+  text-decoration: none;
+}
+.fortnight a:hover {
+  text-decoration: underline;
 }
 .fortnight b {
   display: block;

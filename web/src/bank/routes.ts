@@ -1,7 +1,9 @@
 import type { RouteRecordRaw } from 'vue-router'
 
 export const routes: RouteRecordRaw[] = [
-  { path: '/', component: () => import('./Today.vue') },
+  { path: '/', component: () => import('./Home.vue') },
+  { path: '/today', component: () => import('./Today.vue') },
+  { path: '/review', component: () => import('./Review.vue') },
   { path: '/suits', component: () => import('./Suits.vue') },
   { path: '/suits/:reference', component: () => import('./Suit.vue') },
   { path: '/filings', component: () => import('./Filings.vue') },

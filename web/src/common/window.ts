@@ -1,17 +1,19 @@
 import { computed, onMounted, onUnmounted, ref, type Ref } from 'vue'
+import { isPrinting } from './print'
 
-/** Rows that are worth drawing of a long table: fixed row height, two spacers, the page itself scrolls. */
+/** Rows that are worth drawing of a long table: fixed row height, two spacers, the page itself scrolls.
+ * Paper gets all of them. */
 export function useWindow<T>(
   rows: Ref<T[]>,
   height: number,
   body: Ref<HTMLElement | undefined>,
   spare = 12,
 ) {
-  const first = ref(0),
+  const start = ref(0),
     fits = ref(40)
   const look = () => {
     const top = body.value?.getBoundingClientRect().top ?? 0
-    first.value = Math.max(0, Math.floor(-top / height) - spare)
+    start.value = Math.max(0, Math.floor(-top / height) - spare)
     fits.value = Math.ceil(innerHeight / height) + 2 * spare
   }
   onMounted(() => {
@@ -23,7 +25,10 @@ export function useWindow<T>(
     removeEventListener('scroll', look)
     removeEventListener('resize', look)
   })
-  const last = computed(() => Math.min(rows.value.length, first.value + fits.value))
+  const first = computed(() => (isPrinting.value ? 0 : start.value))
+  const last = computed(() =>
+    isPrinting.value ? rows.value.length : Math.min(rows.value.length, start.value + fits.value),
+  )
   return {
     first,
     shown: computed(() => rows.value.slice(first.value, last.value)),

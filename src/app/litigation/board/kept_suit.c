@@ -62,7 +62,13 @@ enum gz_err kept_suit_set_brief(struct kept_suit *s, json_t *overview)
 {
     s->is_changed = json_is_true(json_object_get(overview, "is_changed"));
     s->lacks_facts = json_is_true(json_object_get(overview, "lacks_facts"));
+    const json_t *review = json_object_get(overview, "review");
+    s->review =
+        (struct kept_review){(uint64_t)json_integer_value(json_object_get(review, "version")),
+                             (unsigned)json_integer_value(json_object_get(review, "marks")),
+                             board_date(json_object_get(overview, "expiry"), "on")};
     json_object_del(overview, "lacks_facts");
+    json_object_del(overview, "review");
     json_decref(s->court);
     s->court = json_incref(json_object_get(overview, "court"));
     return replace_members(&s->brief, overview);
@@ -77,17 +83,18 @@ json_t *kept_suit_brief(const struct kept_suit *s)
 
 /* --- what follows from them ------------------------------------------------------------------- */
 
+const char *const case_news_codes[CASE_NEWS_N] = {
+#define CASE_NEWS_CODE(constant, code, words) code,
+    CASE_NEWS(CASE_NEWS_CODE)
+#undef CASE_NEWS_CODE
+};
+
 static void note_news(const json_t *entry, int64_t news_s[CASE_NEWS_N])
 {
-    static const char *const codes[] = {
-#define CASE_NEWS_CODE(constant, code, words) code,
-        CASE_NEWS(CASE_NEWS_CODE)
-#undef CASE_NEWS_CODE
-    };
     struct time at;
     if (time_decode(json_member_bytes(entry, "at"), &at) != GZ_OK) return;
     for (size_t i = 0; i < CASE_NEWS_N; i++)
-        if (strcmp(json_member_str(entry, "code"), codes[i]) == 0 && at.s > news_s[i])
+        if (strcmp(json_member_str(entry, "code"), case_news_codes[i]) == 0 && at.s > news_s[i])
             news_s[i] = at.s;
 }
 
@@ -123,6 +130,26 @@ static struct kept_case case_of(const struct kept_suit *s, const struct case_row
     return c;
 }
 
+static void set_news(json_t *news, const char *code, int64_t at_s)
+{
+    if (at_s > 0) json_object_set_new(news, code, board_date_json(board_day(at_s)));
+}
+
+/* What the page of today counts of it, so that its figures lead to their cases. */
+static void set_days(const struct kept_suit *s, const struct kept_case *c, json_t *row)
+{
+    const struct date ahead[] = {c->stage == CASE_FEE ? c->day.fee_due : (struct date){0},
+                                 c->day.supplement_due, c->review_by, c->hearing_on};
+    json_t *deadlines = json_array(), *news = json_object();
+    for (size_t i = 0; i < COUNT_OF(ahead); i++)
+        if (ahead[i].year != 0) json_array_append_new(deadlines, board_date_json(ahead[i]));
+    for (size_t i = 0; i < CASE_NEWS_N; i++) set_news(news, case_news_codes[i], c->news_s[i]);
+    set_news(news, "handed_in", c->handed_in_s);
+    set_news(news, "approved", s->head.approved_ms / 1000);
+    json_object_set_new(row, "deadlines", deadlines);
+    json_object_set_new(row, "news", news);
+}
+
 /* One whose filings are damaged is not counted, and holds up no other. */
 static enum gz_err read_case(const struct kept_suit *s, struct db *db, const json_t *rules,
                              struct kept_case *out, char **text)
@@ -139,7 +166,9 @@ static enum gz_err read_case(const struct kept_suit *s, struct db *db, const jso
     *out = case_of(s, &row);
     if (!at.is_filed && s->head.state != SUIT_APPROVED) return GZ_OK;
     DEFER(json_unref) json_t *made = case_row_json(rules, &row);
-    return made == NULL ? GZ_MEMORY : replace_members(text, made);
+    if (made == NULL) return GZ_MEMORY;
+    set_days(s, out, made);
+    return replace_members(text, made);
 }
 
 enum gz_err kept_suit_renew(struct kept_suit *s, struct db *db, const json_t *rules, bool *differs)

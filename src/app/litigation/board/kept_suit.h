@@ -25,6 +25,7 @@ enum case_news {
 #undef CASE_NEWS_ENUM
         CASE_NEWS_N
 };
+extern const char *const case_news_codes[CASE_NEWS_N];
 
 /* What follows from all three. */
 struct kept_case {
@@ -38,6 +39,13 @@ struct kept_case {
     char            batch[FILING_BATCH_MAX + 1];
 };
 
+/* Of a draft, as its overview has it. */
+struct kept_review {
+    uint64_t    version; /* 0: the overview is not that of a draft */
+    unsigned    marks;   /* enum review_mark */
+    struct date ends;    /* the first of its rights; year 0: not known */
+};
+
 /* Texts are JSON, the caller's to read and ours to wipe. {0}: nothing is known yet. */
 struct kept_suit {
     struct suit_head head;                     /* without drafter */
@@ -46,6 +54,7 @@ struct kept_suit {
     char   *brief; /* and those of its overview; NULL: there is nothing to list */
     bool    is_changed, lacks_facts;
     json_t *court; /* its name; NULL: none */
+    struct kept_review review;
     struct kept_case now;
     char            *row;   /* members as of case_row.h; NULL: it is neither filed nor approved */
     uint64_t         stamp; /* of the board, when row or batch changed last */

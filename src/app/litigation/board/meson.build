@@ -4,6 +4,7 @@ app_sources += files(
   'kept_suit.c',
   'look_at_loans.c',
   'record_figures.c',
+  'review_queue.c',
   'suit_board.c',
   'suit_overview.c',
   'suit_standing.c',

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/board/listed_name.h"
+#include "app/litigation/board/review_queue.h"
 #include "app/litigation/board/suit_standing.h"
 #include "app/litigation/filing/changed_filing.h"
 #include "app/litigation/suit/judge_suit.h"
@@ -76,6 +78,17 @@ enum gz_err overview_open(const struct bank *bank, struct db *db, const struct o
     if (*row != NULL && (detail == NULL || *detail != NULL)) return GZ_OK;
     json_decref(*row);
     return GZ_CORRUPT;
+}
+
+void overview_name_borrower(const struct bank *bank, struct db *db, int64_t loan_id, json_t *to)
+{
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
+    DEFER(overview_fini) struct overview   o = {0};
+    json_t                                *row = NULL;
+    if (overview_get(db, loan_id, 0, &o) != GZ_OK || o.sealed.n == 0) return;
+    if (overview_open(bank, db, &o, &row, NULL) != GZ_OK) return;
+    (void)json_object_set(to, "borrower", json_object_get(row, "borrower"));
+    json_decref(row);
 }
 
 /* --- what both have --------------------------------------------------------------------------- */
@@ -231,13 +244,18 @@ static enum gz_err set_changed(const struct litigation *l, const struct suit *s,
 }
 
 /* Only a new draft waits for approval, so no other is judged. */
-static enum gz_err set_lacks(const struct suit *s, const json_t *suit, json_t *row)
+static enum gz_err set_judged(const struct litigation *l, const struct suit *s, const json_t *suit,
+                              json_t *row)
 {
     DEFER(suit_findings_fini) struct suit_findings f = {0};
+    unsigned                                       marks = 0;
     if (s->state != SUIT_DRAFTED) return GZ_OK;
+    TRY(suit_decided_open(l->bank, l->db, s, &f));
     TRY(suit_judge(suit, false, &f));
     if (f.stops > 0) json_object_set_new(row, "lacks_facts", json_true());
-    return GZ_OK;
+    TRY(review_marks_of(l, s, &f, &marks));
+    json_t *review = json_pack("{s:I, s:i}", "version", (json_int_t)s->version, "marks", marks);
+    return json_object_set_new(row, "review", review) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 static enum gz_err open_suit(const struct litigation *l, const struct suit *s, json_t **out)
@@ -260,7 +278,7 @@ static enum gz_err seal_suit(const struct litigation *l, const struct matter *m,
     suit_set_summary(row, suit);
     json_object_set(row, "overdue_since", json_object_get(suit, "overdue_since"));
     TRY(set_facts(l, m, row));
-    TRY(set_lacks(s, suit, row));
+    TRY(set_judged(l, s, suit, row));
     TRY(set_changed(l, s, row));
     TRY(suit_set_filed(l->db, s->id, row));
     if (!is_at_court(row) && !suit_is_taken_over(suit)) TRY(set_expiry(row, suit, &is_whole));

@@ -29,8 +29,8 @@ enum gz_err overview_seal(const struct bank *bank, struct db *db, const json_t *
                           const json_t *detail, struct overview *o);
 /* *row: {"contract_no","borrower","total","sub_branch","expiry":{"on","guarantor"},…}, of
  * a loan with "id" (the matter's handle), "overdue_since","result","reason", of a suit with
- * "court", "filed", "is_changed", and "lacks_facts" where a rule stops a draft. *detail, or NULL:
- * of a loan {"on","findings","passed","unchecked"}. New references. GZ_ERASED: the loan was
- * destroyed by order; GZ_CORRUPT. */
+ * "court", "filed", "is_changed", of a draft also "review" (struct kept_review), and "lacks_facts"
+ * where a rule stops it. *detail, or NULL: of a loan {"on","findings","passed","unchecked"}. New
+ * references. GZ_ERASED: the loan was destroyed by order; GZ_CORRUPT. */
 enum gz_err overview_open(const struct bank *bank, struct db *db, const struct overview *o,
                           json_t **row, json_t **detail);

@@ -234,6 +234,7 @@ enum gz_err suit_draft_end(const struct litigation *l, const struct account *by,
     TRY(check_unchanged(l, by, d, why));
     if (d->suit.state != SUIT_DRAFTING) d->suit.version++;
     d->suit.state = SUIT_DRAFTED;
+    TRY(suit_keep_former(l->db, d->suit.id));
     TRY(suit_set(l->db, &d->suit));
     return db_commit(l->db);
 }

@@ -1,12 +1,15 @@
 /* The list that staff see: what was made anew is in the next answer, nobody sees another
- * sub-branch's loans, and ten thousand rows take a fraction of a second. */
+ * sub-branch's loans, and ten thousand rows take a fraction of a second. The queue of
+ * reviews, which is made of it, draws by chance and once. */
 #include "app/litigation/board/suit_board.h"
 
 #include <time.h>
 
 #include "app/bank_fixture.h"
+#include "app/litigation/board/review_queue.h"
 #include "app/litigation/board/suit_overview.h"
 #include "app/record/matter_keys.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/suit.h"
@@ -305,6 +308,157 @@ static void ten_thousand_rows_are_no_trouble(void **state)
     board_tear_down(&x);
 }
 
+/* --- the queue of reviews --------------------------------------------------------------------- */
+
+static const struct account feng = {.id = 1000000, .role = ROLE_REVIEWER};
+static const struct permit  of_house = {.act = ACT_SUIT_LIST, .unit = "云汀分行"};
+
+/* In a transaction: the sum of the suit n is n yuan. */
+static void put_draft(struct board_fixture *x, const struct suit *s, int n, unsigned marks)
+{
+    DEFER(json_unref)
+    json_t *row = json_pack("{s:o, s:s, s:s, s:s, s:{s:I, s:i}}", "total", json_sprintf("%d.00", n),
+                            "borrower", "云汀市青棠区绿源水果店", "contract_no",
+                            "LS2023032509000134", "court", "云汀市青棠区人民法院", "review",
+                            "version", (json_int_t)s->version, "marks", marks);
+    DEFER(overview_fini)
+    struct overview o = {.matter_id = s->matter_id, .suit_id = s->id, .basis = 1};
+    assert_ok(overview_seal(&x->f.bank, x->f.db, row, NULL, &o));
+    assert_ok(overview_put(x->f.db, &o));
+}
+
+static void add_drafts(struct board_fixture *x, int from, int to)
+{
+    assert_ok(db_begin(x->f.db));
+    for (int n = from; n <= to; n++) {
+        DEFER(suit_fini) struct suit s = add_suit(x, n, "青棠支行");
+        put_draft(x, &s, n, n == 1 ? REVIEW_OWN_TEXT : 0);
+    }
+    assert_ok(db_commit(x->f.db));
+}
+
+static json_t *queue_of(const struct reviewer *r)
+{
+    DEFER(buf_fini) struct buf out = {0};
+    assert_ok(review_queue_list(r, (struct date){2026, 12, 22}, &out));
+    json_t *queue = json_loadb((const char *)out.p, out.n, 0, NULL);
+    assert_non_null(queue);
+    return queue;
+}
+
+static json_t *rows_of(const json_t *queue, const char *group)
+{
+    return json_object_get(json_object_get(queue, group), "rows");
+}
+
+static const char *reference_at(const json_t *queue, const char *group, size_t i)
+{
+    return json_member_str(json_array_get(rows_of(queue, group), i), "reference");
+}
+
+static enum gz_err may_approve(const struct reviewer *r, const char *reference, uint64_t version,
+                               enum review_way way)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    return review_queue_check(r, bytes_str(reference), version, way, &why);
+}
+
+static void approve_draft(struct board_fixture *x, const char *reference)
+{
+    DEFER(suit_fini) struct suit s = {0};
+    assert_ok(suit_get(x->f.db, bytes_str(reference), &s));
+    set_state(x, &s, SUIT_APPROVED);
+}
+
+static void the_usual_ones_wait_for_those_that_were_drawn(void **state)
+{
+    struct board_fixture x;
+    struct reviewer      r = {.who = &feng, .permit = &of_house};
+    (void)state;
+    board_set_up(&x);
+    assert_ok(review_queue_new(x.board, &r.queue));
+    add_drafts(&x, 1, 23); /* one with own text, the greatest, and three of 21 */
+    DEFER(json_unref) json_t *first = queue_of(&r), *again = queue_of(&r);
+    assert_true(json_equal(first, again));
+    assert_int_equal(json_array_size(rows_of(first, "close")), 5);
+    assert_string_equal(reference_at(first, "close", 0), "S1");
+    assert_string_equal(reference_at(first, "close", 4), "S23");
+    const char *usual = reference_at(first, "usual", 0);
+    for (size_t i = 0; i < 5; i++) {
+        assert_err(may_approve(&r, usual, 1, REVIEW_TOGETHER), GZ_CONFLICT);
+        assert_err(may_approve(&r, reference_at(first, "close", i), 1, REVIEW_TOGETHER),
+                   GZ_CONFLICT);
+        approve_draft(&x, reference_at(first, "close", i));
+    }
+    assert_ok(may_approve(&r, usual, 1, REVIEW_TOGETHER));
+    assert_err(may_approve(&r, usual, 2, REVIEW_TOGETHER), GZ_CONFLICT);
+
+    add_drafts(&x, 24, 26); /* a new lot holds up no earlier one */
+    DEFER(json_unref) json_t *later = queue_of(&r);
+    assert_int_equal(json_array_size(rows_of(later, "close")), 2);
+    assert_ok(may_approve(&r, usual, 1, REVIEW_TOGETHER));
+    assert_err(may_approve(&r, reference_at(later, "usual", 18), 1, REVIEW_TOGETHER), GZ_CONFLICT);
+    review_queue_free(&r.queue);
+    board_tear_down(&x);
+}
+
+static void open_papers_count_for_one_person_and_one_version(void **state)
+{
+    struct board_fixture         x;
+    struct reviewer              r = {.who = &feng, .permit = &of_house};
+    DEFER(suit_fini) struct suit s = {0};
+    DEFER(buf_fini) struct buf   why = {0};
+    (void)state;
+    board_set_up(&x);
+    assert_ok(review_queue_new(x.board, &r.queue));
+    add_drafts(&x, 1, 2);
+    assert_ok(suit_get(x.f.db, BYTES_LIT("S2"), &s));
+    assert_err(may_approve(&r, "S2", 1, REVIEW_SINGLY), GZ_CONFLICT);
+    assert_ok(review_queue_open(&r, &s, &why));
+    assert_ok(may_approve(&r, "S2", 1, REVIEW_SINGLY));
+    assert_err(may_approve(&r, "S1", 1, REVIEW_SINGLY), GZ_CONFLICT);
+
+    struct account        colleague = {.id = feng.id + 1, .role = ROLE_REVIEWER};
+    const struct reviewer other = {r.queue, &colleague, &of_house};
+    assert_err(may_approve(&other, "S2", 1, REVIEW_SINGLY), GZ_CONFLICT);
+    const struct permit far = {.act = ACT_SUIT_LIST, .unit = "澜屿支行"};
+    assert_err(review_queue_open(&(struct reviewer){r.queue, &colleague, &far}, &s, &why),
+               GZ_CONFLICT);
+    colleague.id = s.drafted_by;
+    assert_err(review_queue_open(&other, &s, &why), GZ_CONFLICT);
+
+    s.version = 2;
+    assert_ok(db_begin(x.f.db));
+    put_draft(&x, &s, 2, 0);
+    assert_ok(db_commit(x.f.db));
+    assert_err(may_approve(&r, "S2", 2, REVIEW_SINGLY), GZ_CONFLICT);
+    review_queue_free(&r.queue);
+    board_tear_down(&x);
+}
+
+static void five_thousand_drafts_are_drawn_by_chance_and_at_once(void **state)
+{
+    struct board_fixture x;
+    struct account       who = feng;
+    struct reviewer      r = {.who = &who, .permit = &of_house};
+    (void)state;
+    board_set_up(&x);
+    assert_ok(review_queue_new(x.board, &r.queue));
+    add_drafts(&x, 1, MANY / 2);
+    DEFER(json_unref) json_t *his = queue_of(&r);
+    who.id++;
+    const double              begin = cpu_ms();
+    DEFER(json_unref) json_t *hers = queue_of(&r);
+    const double              took = cpu_ms() - begin;
+    print_message("%d drafts: drawn and listed in %.1f ms\n", MANY / 2, took);
+    assert_true(took < 300);
+    assert_false(json_equal(his, hers));
+    assert_int_equal(json_integer_value(json_object_get(json_object_get(his, "close"), "n")), 502);
+    assert_int_equal(json_array_size(rows_of(his, "usual")), REVIEW_LISTED_MAX);
+    review_queue_free(&r.queue);
+    board_tear_down(&x);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -312,6 +466,9 @@ int main(void)
         cmocka_unit_test(what_is_made_anew_takes_the_old_one_s_place),
         cmocka_unit_test(who_follows_is_told_what_has_changed_and_no_more),
         cmocka_unit_test(who_cannot_be_told_gets_all),
-        cmocka_unit_test(ten_thousand_rows_are_no_trouble)};
+        cmocka_unit_test(ten_thousand_rows_are_no_trouble),
+        cmocka_unit_test(the_usual_ones_wait_for_those_that_were_drawn),
+        cmocka_unit_test(open_papers_count_for_one_person_and_one_version),
+        cmocka_unit_test(five_thousand_drafts_are_drawn_by_chance_and_at_once)};
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;
 }

@@ -32,4 +32,6 @@ export interface Group<T extends Item = Item> {
   name: string
   items: T[]
   isFolded?: boolean
+  /** How many there are, where not all are listed. */
+  n?: number
 }

@@ -79,7 +79,8 @@ const stop = async (task: number) => {
           <div v-else class="no-picture note">还没有截图</div>
           <div class="about">
             <RouterLink :to="`/robots/tasks/${task.id}`"
-              ><b>{{ task.name }}</b> <span class="num">{{ task.contract_no }}</span></RouterLink
+              ><b>{{ task.name }}</b>
+              <span class="num">{{ task.borrower ?? task.contract_no }}</span></RouterLink
             >
             <p class="doing" :title="task.doing?.says">
               {{ doing(task) }}

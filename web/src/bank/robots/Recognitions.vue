@@ -103,7 +103,7 @@ useKeys({ j: () => move(1), k: () => move(-1), Enter: () => open(papers.value[cu
       <thead>
         <tr>
           <th>材料</th>
-          <th class="extra">合同编号</th>
+          <th class="extra">贷款</th>
           <th class="extra">来自</th>
           <th>结果</th>
         </tr>
@@ -114,7 +114,10 @@ useKeys({ j: () => move(1), k: () => move(-1), Enter: () => open(papers.value[cu
             <RouterLink :to="pageOf(paper)">{{ paper.label }}</RouterLink>
             <span class="note">{{ paper.name }}</span>
           </td>
-          <td class="num extra">{{ paper.contract_no }}</td>
+          <td class="extra">
+            {{ paper.borrower }}
+            <span class="num" :class="{ note: paper.borrower }">{{ paper.contract_no }}</span>
+          </td>
           <td class="soft extra">{{ paper.source }}</td>
           <td>
             <Mark v-if="isHeld(pageOf(paper))" tone="info">即将发出</Mark>

@@ -93,7 +93,7 @@ const why = (round: Schemas['RobotRound']) =>
       <table v-if="rounds.length">
         <thead>
           <tr>
-            <th>合同编号</th>
+            <th>贷款</th>
             <th>各系统</th>
             <th class="why">说明</th>
             <th class="right">时间</th>
@@ -101,7 +101,12 @@ const why = (round: Schemas['RobotRound']) =>
         </thead>
         <tbody>
           <tr v-for="(round, i) in rounds" :key="round.round" :class="{ cursor: i === cursor }">
-            <td class="num">{{ round.contract_no ?? '已依法销毁' }}</td>
+            <td>
+              <p>{{ round.tasks[0]?.borrower }}</p>
+              <p class="num" :class="{ note: round.tasks[0]?.borrower }">
+                {{ round.contract_no ?? '已依法销毁' }}
+              </p>
+            </td>
             <td class="parts">
               <RouterLink
                 v-for="task in round.tasks"

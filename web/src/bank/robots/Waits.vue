@@ -80,10 +80,8 @@ const SHOWN = 3
               :key="task.id"
               class="num"
               :to="`/robots/tasks/${task.id}`"
-              >{{ task.contract_no ?? `任务 ${task.id}` }}</RouterLink><span
-              v-if="group.tasks.length > SHOWN"
-              >等 {{ group.tasks.length }} 件</span
-            >
+              >{{ task.borrower }} {{ task.contract_no ?? `任务 ${task.id}` }}</RouterLink
+            ><span v-if="group.tasks.length > SHOWN">等 {{ group.tasks.length }} 件</span>
           </p>
         </div>
         <span class="acts">

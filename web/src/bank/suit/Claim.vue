@@ -2,27 +2,15 @@
 import { computed, ref } from 'vue'
 import Mark from '../../common/Mark.vue'
 import { longDate, monthDay, yuan } from '../../common/format'
+import { booksOf, lastCounted } from './books'
 import type { Page, Step } from './types'
 
 /** What is owed, whether the bank's own books say the same, and each step to it. */
 const props = defineProps<{ page: Page }>()
 
-const dayInBeijing = (at: string): string =>
-  at.length <= 10 ? at : new Date(Date.parse(at) + 8 * 3600000).toISOString().slice(0, 10)
-
 const result = computed(() => props.page.suit?.result)
-/** The first day that is not counted; people are told the last one that is. */
 const cutoff = computed(() => props.page.suit?.claim?.cutoff ?? '')
-const last = computed(() => {
-  const day = new Date(`${cutoff.value}T00:00:00Z`)
-  return new Date(day.getTime() - 86400000).toISOString().slice(0, 10)
-})
-const differing = computed(() => props.page.balances.filter((b) => b.own !== b.ours))
-/** Notes of which the bank's books say nothing. */
-const unbooked = computed(() => (props.page.suit?.notes?.length ?? 0) - props.page.balances.length)
-/** A balance of an earlier day does not know of a repayment that was never recorded. */
-const oldest = computed(() => props.page.balances.map((b) => dayInBeijing(b.at)).sort()[0] ?? '')
-const decision = computed(() => props.page.findings.find((f) => f.code === 'balance')?.decision)
+const books = computed(() => booksOf(props.page))
 
 const parts = computed(() => {
   const r = result.value
@@ -91,35 +79,12 @@ const base = computed(() => props.page.suit?.claim?.notes?.[0]?.day_base ?? 360)
     <template v-if="result">
       <div class="total">
         <div>
-          <p class="soft">暂计至 {{ longDate(last) }}，一共要还</p>
+          <p class="soft">暂计至 {{ longDate(lastCounted(page)) }}，一共要还</p>
           <p class="figure num">{{ yuan(result.total) }}<small> 元</small></p>
         </div>
         <div class="agree">
-          <template v-if="differing.length">
-            <Mark tone="warn">本金与核心系统不一致</Mark>
-            <p v-for="b in differing" :key="b.note" class="note">
-              借据 {{ b.note }}：核心系统 {{ yuan(b.own) }}，按合同计算 {{ yuan(b.ours) }}
-            </p>
-            <p v-if="decision" class="note">选定按合同计算：{{ decision }}</p>
-          </template>
-          <template v-else-if="page.balances.length && unbooked > 0">
-            <Mark tone="wait">{{ unbooked }} 笔借据没有核心系统余额可以对照</Mark>
-            <span class="note">其余的本金与最后记录的余额相同；利息、罚息、复利没有对照</span>
-          </template>
-          <template v-else-if="page.balances.length && oldest < last">
-            <Mark tone="wait">本金只对照到 {{ longDate(oldest) }}</Mark>
-            <span class="note"
-              >与那天的核心系统余额相同；以后的余额，以及利息、罚息、复利没有对照</span
-            >
-          </template>
-          <template v-else-if="page.balances.length">
-            <Mark tone="ok">本金与核心系统余额一致</Mark>
-            <span class="note">利息、罚息、复利由固证按合同计算，没有对照</span>
-          </template>
-          <template v-else>
-            <Mark tone="wait">没有核心系统余额可以对照</Mark>
-            <span class="note">没有写着余额的还款记录</span>
-          </template>
+          <Mark :tone="books.tone">{{ books.word }}</Mark>
+          <p v-for="line in books.notes" :key="line" class="note">{{ line }}</p>
         </div>
       </div>
       <dl class="sums">
@@ -167,12 +132,21 @@ const base = computed(() => props.page.suit?.claim?.notes?.[0]?.day_base ?? 360)
                   <td class="right num">{{ part.rate ? `${part.rate}%` : '' }}</td>
                   <td class="soft">
                     <span v-if="part.base" class="num"
-                      >{{ yuan(part.base) }} × {{ part.rate }}% ÷ {{ base }} × {{ part.days }}</span
+                      >{{ k ? '+ ' : '' }}{{ yuan(part.base) }} × {{ part.rate }}% ÷ {{ base }} ×
+                      {{ part.days }}</span
                     >
                     <template v-else>{{ says(step) || note(step) }}</template>
                   </td>
-                  <td class="right num">
-                    {{ k === rowsOf(step).length - 1 ? yuan(step.amount) : '' }}
+                  <td
+                    v-if="!k"
+                    class="right num"
+                    :class="{ joined: rowsOf(step).length > 1 }"
+                    :rowspan="rowsOf(step).length"
+                  >
+                    {{ yuan(step.amount) }}
+                    <p v-if="rowsOf(step).length > 1" class="note">
+                      {{ rowsOf(step).length }} 行相加
+                    </p>
                   </td>
                 </tr>
               </template>
@@ -181,7 +155,7 @@ const base = computed(() => props.page.suit?.claim?.notes?.[0]?.day_base ?? 360)
         </table>
       </div>
       <p class="foot note">
-        算头不算尾，每段四舍五入到分。<template v-if="result.effective_rate"
+        算头不算尾；几行相加的，加完再四舍五入到分。<template v-if="result.effective_rate"
           >全部息费折合年利率 {{ result.effective_rate }}%{{
             result.limit_24?.cut === '0.00' ? '，没有超过 24%' : ''
           }}。</template
@@ -296,6 +270,9 @@ thead th {
 .more td {
   padding-top: 0;
 }
+.joined {
+  border-left: 1px solid var(--line-strong);
+}
 .foot {
   padding: 12px 20px 14px;
   border-top: 1px solid var(--line);
@@ -304,5 +281,24 @@ thead th {
 .none {
   padding: 40px 20px;
   text-align: center;
+}
+@media print {
+  .wide {
+    overflow: visible;
+  }
+  table {
+    font-size: 8.5pt;
+  }
+  th,
+  td,
+  th:first-child,
+  td:first-child,
+  th:last-child,
+  td:last-child {
+    padding: 3px 5px;
+  }
+  td.soft .num {
+    white-space: normal;
+  }
 }
 </style>

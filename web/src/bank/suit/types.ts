@@ -23,10 +23,13 @@ export const STATES: Record<Page['state'], Tone> = {
   dropped: 'wait',
 }
 
-/** Letters have their title in their only row, the complaint in its first. */
+/** Letters have their title in their only row, the complaint in its first. Each agent has an
+ * authority of his own, which is told by his name. */
 export const titleOf = (paper: CourtPaper): string => {
   const first = paper.rows[0]?.cells ?? []
-  return paper.title || (first[0] === 'T1' ? first[2] : first[0]) || ''
+  const title = paper.title || (first[0] === 'T1' ? first[2] : first[0]) || ''
+  const agent = title === '授权委托书' && /受委托人：([^，]+)/.exec(first[1] ?? '')?.[1]
+  return agent ? `${title}（${agent}）` : title
 }
 
 export const nameOf = (d: Defendant): string => d.name ?? d.operator?.name ?? ''

@@ -1,0 +1,294 @@
+#include "app/litigation/board/review_queue.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/wiped_buf.h"
+#include "host/host.h"
+
+enum { DRAWN = REVIEW_GREATEST | REVIEW_CHANCE };
+
+/* A draft that waits for one reviewer. */
+struct waiting_draft {
+    int64_t      id, ends;  /* ends: day since 1970; INT64_MAX: not known */
+    const char  *reference; /* the board's */
+    uint64_t     version, lot;
+    unsigned     marks;
+    bool         is_opened;
+    struct money total;
+    size_t       text_at, text_n; /* its members, in the text of the look that has listed it */
+};
+struct reviewer_drafts {
+    struct reviewer_drafts *next;
+    int64_t                 account;
+    uint64_t                lots;
+    size_t                  n;
+    struct waiting_draft   *list; /* newest first */
+};
+struct review_queue {
+    struct suit_board      *board;
+    pthread_mutex_t         lock; /* taken before the board's */
+    struct reviewer_drafts *first;
+};
+
+enum gz_err review_marks_of(const struct litigation *l, const struct suit *s,
+                            const struct suit_findings *findings, unsigned *out)
+{
+    DEFER(suit_fini) struct suit former = {0};
+    const enum gz_err            e = suit_get_former(l->db, s, &former);
+    if (e != GZ_MISSING) TRY(e);
+    unsigned marks = e == GZ_OK ? REVIEW_AGAIN : 0;
+    for (size_t i = 0; i < json_array_size(findings->list); i++) {
+        const json_t *finding = json_array_get(findings->list, i);
+        if (finding_level_of(finding) != FINDING_NOTICE) continue;
+        marks |= json_object_get(finding, "decision") != NULL ? REVIEW_REASON : REVIEW_NOTICE;
+    }
+    *out = marks;
+    return GZ_OK;
+}
+
+enum gz_err review_queue_new(struct suit_board *board, struct review_queue **out)
+{
+    struct review_queue *q = calloc(1, sizeof *q);
+    if (q == NULL) return GZ_MEMORY;
+    q->board = board;
+    (void)pthread_mutex_init(&q->lock, NULL);
+    *out = q;
+    return GZ_OK;
+}
+
+void review_queue_free(struct review_queue **queue)
+{
+    struct review_queue *q = *queue;
+    if (q == NULL) return;
+    while (q->first != NULL) {
+        struct reviewer_drafts *his = q->first;
+        q->first = his->next;
+        free(his->list);
+        free(his);
+    }
+    (void)pthread_mutex_destroy(&q->lock);
+    free(q);
+    *queue = NULL;
+}
+
+/* --- drawing ---------------------------------------------------------------------------------- */
+
+static size_t random_below(size_t n)
+{
+    uint8_t drawn[8];
+    random_nonce(drawn, sizeof drawn);
+    return read_be64(drawn) % n;
+}
+
+/* Of those that have no lot yet. One in ten is rounded up, so that no draft of a small lot is sure
+ * to pass unseen. Each is as likely as any other (Knuth, TAOCP 3.4.2, algorithm S). */
+static void draw_lot(struct reviewer_drafts *his)
+{
+    struct waiting_draft *const end = his->list + his->n;
+    struct waiting_draft       *greatest = NULL;
+    size_t                      usual = 0;
+    for (struct waiting_draft *d = his->list; d < end; d++) {
+        if (d->lot != 0) continue;
+        usual += d->marks == 0;
+        if (greatest == NULL || money_fen(d->total) > money_fen(greatest->total)) greatest = d;
+    }
+    if (greatest == NULL) return;
+    usual -= greatest->marks == 0;
+    greatest->marks |= REVIEW_GREATEST;
+    his->lots++;
+    size_t wanted = (usual + REVIEW_ONE_IN - 1) / REVIEW_ONE_IN;
+    for (struct waiting_draft *d = his->list; d < end; d++) {
+        if (d->lot != 0) continue;
+        d->lot = his->lots;
+        if (d->marks != 0 || usual == 0 || random_below(usual--) >= wanted) continue;
+        d->marks = REVIEW_CHANCE;
+        wanted--;
+    }
+}
+
+/* --- a look ----------------------------------------------------------------------------------- */
+
+/* It holds the queue's lock. */
+struct review_look {
+    const struct reviewer  *by;
+    struct buf             *text; /* NULL: nothing is listed */
+    struct reviewer_drafts *his;
+    size_t                  passed; /* of what his last look has found */
+    struct buf              found;  /* struct waiting_draft */
+};
+
+static void review_look_fini(struct review_look *x)
+{
+    buf_fini(&x->found);
+    pthread_mutex_unlock(&x->by->queue->lock);
+}
+
+static struct review_look review_look_begin(const struct reviewer *r, struct buf *text)
+{
+    pthread_mutex_lock(&r->queue->lock);
+    return (struct review_look){.by = r, .text = text};
+}
+
+static void recall_draft(struct review_look *x, struct waiting_draft *d)
+{
+    while (x->passed < x->his->n && x->his->list[x->passed].id > d->id) x->passed++;
+    if (x->passed == x->his->n) return;
+    const struct waiting_draft *known = &x->his->list[x->passed];
+    if (known->id != d->id || known->version != d->version) return;
+    d->lot = known->lot;
+    d->marks |= known->marks & DRAWN;
+    d->is_opened = known->is_opened;
+}
+
+static enum gz_err take_draft(void *ctx, const struct kept_suit *s)
+{
+    struct review_look    *x = ctx;
+    const struct day_case *c = &s->now.day;
+    if (!s->now.is_counted || c->suit != SUIT_DRAFTED || c->is_changed || c->lacks_facts ||
+        s->review.version == 0 || s->head.drafted_by == x->by->who->id)
+        return GZ_OK;
+    const struct date    ends = c->supplement_due.year != 0 ? c->supplement_due : s->review.ends;
+    struct waiting_draft d = {.id = s->head.id,
+                              .ends = ends.year == 0 ? INT64_MAX : date_to_days(ends),
+                              .reference = s->reference,
+                              .version = s->review.version,
+                              .marks = s->review.marks,
+                              .total = c->total};
+    recall_draft(x, &d);
+    if (x->text != NULL) {
+        d.text_at = x->text->n;
+        TRY(buf_add_all(x->text, s->state, ",", s->brief));
+        d.text_n = x->text->n - d.text_at;
+    }
+    return buf_add(&x->found, (struct bytes){(const uint8_t *)&d, sizeof d});
+}
+
+/* Afterwards x->his has what waits for him now. */
+static enum gz_err look_at_drafts(struct review_look *x)
+{
+    struct review_queue     *q = x->by->queue;
+    struct reviewer_drafts **at = &q->first;
+    while (*at != NULL && (*at)->account != x->by->who->id) at = &(*at)->next;
+    if (*at == NULL) *at = calloc(1, sizeof **at);
+    if (*at == NULL) return GZ_MEMORY;
+    x->his = *at;
+    x->his->account = x->by->who->id;
+    if (account_may(x->by->who, ACT_SUIT_REVIEW))
+        TRY(suit_board_each(q->board, x->by->permit, &(struct board_look){0}, take_draft, x));
+    struct waiting_draft *list = realloc(x->his->list, x->found.n + sizeof *list);
+    if (list == NULL) return GZ_MEMORY;
+    if (x->found.n > 0) memcpy(list, x->found.p, x->found.n);
+    x->his->list = list;
+    x->his->n = x->found.n / sizeof *list;
+    draw_lot(x->his);
+    return GZ_OK;
+}
+
+/* --- the list --------------------------------------------------------------------------------- */
+
+static int by_last_day(const void *a, const void *b)
+{
+    const struct waiting_draft *x = a, *y = b;
+    if (x->ends != y->ends) return x->ends < y->ends ? -1 : 1;
+    return x->id < y->id ? -1 : x->id > y->id;
+}
+
+static enum gz_err write_draft(const struct waiting_draft *d, struct bytes text, struct buf *out)
+{
+    static const char *const names[] = {
+#define REVIEW_MARK_NAME(bit, constant, name) [bit] = (name),
+        REVIEW_MARKS(REVIEW_MARK_NAME)
+#undef REVIEW_MARK_NAME
+    };
+    char day[DATE_TEXT_SIZE];
+    TRY(buf_add_str(out, out->p[out->n - 1] == '[' ? "{" : ",{"));
+    TRY(buf_add(out, bytes_slice(text, d->text_at, d->text_at + d->text_n)));
+    if (d->ends != INT64_MAX)
+        TRY(buf_add_all(out, ",\"due\":\"", date_encode(date_of_days(d->ends), day), "\""));
+    TRY(buf_addf(out, ",\"version\":%llu,\"marks\":[", (unsigned long long)d->version));
+    for (size_t i = 0; i < COUNT_OF(names); i++)
+        if ((d->marks & 1u << i) != 0)
+            TRY(buf_add_all(out, out->p[out->n - 1] == '[' ? "\"" : ",\"", names[i], "\""));
+    return buf_add_str(out, "]}");
+}
+
+enum review_group { GROUP_CLOSE, GROUP_USUAL };
+
+/* One that he has opened from elsewhere is listed however far behind it stands. */
+static enum gz_err write_group(const struct review_look *x, const struct waiting_draft *sorted,
+                               enum review_group group, struct buf *out)
+{
+    size_t n = 0;
+    TRY(buf_add_str(out, group == GROUP_CLOSE ? "\"close\":{\"rows\":[" : "\"usual\":{\"rows\":["));
+    for (const struct waiting_draft *d = sorted; d < sorted + x->his->n; d++) {
+        if ((d->marks == 0) != (group == GROUP_USUAL)) continue;
+        if (n++ < REVIEW_LISTED_MAX || d->is_opened) TRY(write_draft(d, buf_bytes(x->text), out));
+    }
+    return buf_addf(out, "],\"n\":%zu},", n);
+}
+
+enum gz_err review_queue_list(const struct reviewer *r, struct date today, struct buf *out)
+{
+    DEFER(wiped_buf_fini) struct buf           text = {0};
+    DEFER(review_look_fini) struct review_look x = review_look_begin(r, &text);
+    size_t                                     due = 0;
+    TRY(look_at_drafts(&x));
+    struct waiting_draft *sorted = calloc(x.his->n + 1, sizeof *sorted);
+    if (sorted == NULL) return GZ_MEMORY;
+    memcpy(sorted, x.his->list, x.his->n * sizeof *sorted);
+    qsort(sorted, x.his->n, sizeof *sorted, by_last_day);
+    while (due < x.his->n && sorted[due].ends <= date_to_days(today)) due++;
+    enum gz_err e = buf_add_byte(out, '{');
+    if (e == GZ_OK) e = write_group(&x, sorted, GROUP_CLOSE, out);
+    if (e == GZ_OK) e = write_group(&x, sorted, GROUP_USUAL, out);
+    free(sorted);
+    TRY(e);
+    return buf_addf(out, "\"due\":%zu}", due);
+}
+
+/* --- one of them ------------------------------------------------------------------------------ */
+
+static enum gz_err refuse_waiting(struct buf *why, const char *sentence)
+{
+    (void)buf_add_str(why, sentence);
+    return GZ_CONFLICT;
+}
+
+static enum gz_err find_waiting(struct review_look *x, struct bytes reference, uint64_t version,
+                                struct waiting_draft **out, struct buf *why)
+{
+    TRY(look_at_drafts(x));
+    for (struct waiting_draft *d = x->his->list; d < x->his->list + x->his->n; d++) {
+        if (!bytes_eq(bytes_str(d->reference), reference)) continue;
+        *out = d;
+        return d->version == version ? GZ_OK
+                                     : refuse_waiting(why, "这件诉讼已重新起草：请先看新稿");
+    }
+    return refuse_waiting(why, "这一件不在等您复核：已经有人办了，或者要先由经办人处理");
+}
+
+enum gz_err review_queue_open(const struct reviewer *r, const struct suit *s, struct buf *why)
+{
+    DEFER(review_look_fini) struct review_look x = review_look_begin(r, NULL);
+    struct waiting_draft                      *d;
+    TRY(find_waiting(&x, bytes_str(s->reference), s->version, &d, why));
+    d->is_opened = true;
+    return GZ_OK;
+}
+
+enum gz_err review_queue_check(const struct reviewer *r, struct bytes reference, uint64_t version,
+                               enum review_way way, struct buf *why)
+{
+    DEFER(review_look_fini) struct review_look x = review_look_begin(r, NULL);
+    struct waiting_draft                      *d;
+    TRY(find_waiting(&x, reference, version, &d, why));
+    if (way == REVIEW_SINGLY)
+        return d->is_opened ? GZ_OK
+                            : refuse_waiting(why, "您还没有打开过这一稿的文书：请打开看过再批准");
+    if (d->marks != 0) return refuse_waiting(why, "这一件要细看：请打开它，单独批准");
+    for (size_t i = 0; i < x.his->n; i++)
+        if (x.his->list[i].marks != 0 && x.his->list[i].lot <= d->lot)
+            return refuse_waiting(why, "“要细看”的还没有办完：办完以后才能一起批准");
+    return GZ_OK;
+}

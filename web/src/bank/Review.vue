@@ -1,0 +1,186 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
+import Blank from '../common/Blank.vue'
+import { isHeld, sentTimes } from '../common/acts'
+import { taken } from '../common/client'
+import { daysBetween, yuan } from '../common/format'
+import { may, session } from '../common/session'
+import { bank } from './client'
+import { useFollowed } from './followed'
+import Acts from './parts/Acts.vue'
+import Head from './parts/Head.vue'
+import Worklist from './parts/Worklist.vue'
+import type { Act } from './parts/types'
+import Decision from './review/Decision.vue'
+import { TOGETHER, approveTogether, isDecided, keyOf } from './review/decisions'
+import { kindOf, marksOf, type Waiting } from './review/marks'
+import { sumOf } from './suits/rows'
+import { useToday, type Schemas } from './today'
+
+/** The drafts that need a second person, one after the other without going back to a list. The
+ * usual ones can be approved together, once those that the server has marked are decided. */
+const route = useRoute()
+const router = useRouter()
+const today = useToday()
+const queue = useFollowed('/api/reviews', () => bank.GET('/api/reviews'))
+watch(sentTimes, () => Promise.all([queue.reload(), today.reload()]))
+
+/** A last day that is further off says less than the sum. */
+const NEAR_DAYS = 30
+const itemOf = (draft: Waiting) => ({
+  key: draft.reference,
+  title: draft.borrower ?? draft.reference,
+  due:
+    draft.due && daysBetween(session.value!.today, draft.due) <= NEAR_DAYS ? draft.due : undefined,
+  when: `${yuan(draft.total ?? '0')} 元`,
+  state: draft.marks.length ? kindOf(draft) : undefined,
+  says: marksOf(draft),
+  draft,
+})
+const groupOf = (name: string, { rows, n }: Schemas['ReviewGroup'] = { rows: [], n: 0 }) => {
+  const items = rows.filter((draft) => !isDecided(draft)).map(itemOf)
+  return { name, items, n: n - rows.length + items.length }
+}
+const close = computed(() => groupOf('要细看', queue.data.value?.close))
+const usual = computed(() => groupOf('和模板一致', queue.data.value?.usual))
+const items = computed(() => [...close.value.items, ...usual.value.items])
+const waiting = computed(() => close.value.n + usual.value.n)
+
+/* --- which one is shown: it stands in the address, to which taking an act back leads ----------- */
+
+const at = ref<string>()
+const isSeeking = ref(false)
+const notThere = ref('')
+/** The list has the first few hundred, and whichever he has opened. */
+const seek = async (reference: unknown) => {
+  if (typeof reference !== 'string' || reference === at.value) return
+  notThere.value = ''
+  if (!items.value.some((item) => item.key === reference)) {
+    isSeeking.value = true
+    await taken(bank.GET('/api/reviews/{reference}', { params: { path: { reference } } })).then(
+      queue.reload,
+      (refused: Error) => (notThere.value = `${reference}：${refused.message}`),
+    )
+    isSeeking.value = false
+  }
+  at.value = reference
+}
+watch(() => route.query.suit, seek, { immediate: true })
+watch(at, (suit) => route.path === '/review' && router.replace({ query: { suit } }))
+
+/** The one behind it, as the server lists them; at the end the one before. */
+const goOn = (from: Waiting) => {
+  const { close, usual } = queue.data.value!
+  const all = [...close.rows, ...usual.rows]
+  const i = all.findIndex((draft) => draft.reference === from.reference)
+  const order = [...all.slice(i + 1), ...all.slice(0, i).reverse()]
+  at.value = order.find((draft) => !isDecided(draft))?.reference
+  notThere.value = ''
+}
+
+/* --- together --------------------------------------------------------------------------------- */
+
+const TOGETHER_MAX = 200
+const batch = computed(() => usual.value.items.slice(0, TOGETHER_MAX).map((item) => item.draft))
+const notYet = computed(() => {
+  if (close.value.n) return `先办完要细看的 ${close.value.n} 件`
+  return queue.data.value?.close.n || isHeld(TOGETHER) ? '刚才的决定发出以后就可以' : undefined
+})
+/** Its key names its drafts: one that comes while the form is open closes the form. */
+const together = computed<Act>(() => ({
+  key: batch.value.map(keyOf).join(),
+  name: `批准${usual.value.n > batch.value.length ? '前' : '这'} ${batch.value.length} 件`,
+  says: `合计 ${yuan(sumOf(batch.value.map((draft) => draft.total ?? '0.00')))} 元。没有自己写的内容，没有更正，也没有要确认的提醒。每一件都记下由您批准。`,
+  main: !notYet.value,
+  not: notYet.value,
+}))
+const passAll = () => {
+  if (notYet.value) return Promise.reject(new Error(`${notYet.value}。`))
+  approveTogether(batch.value)
+  at.value = undefined
+  return Promise.resolve()
+}
+
+const title = computed(() => {
+  if (!queue.data.value || !may('suit.review')) return '复核'
+  return waiting.value ? `${waiting.value} 件等您复核` : '没有要复核的起诉材料'
+})
+/** These are decided at their case, beside what has changed. */
+const confirming = computed(() =>
+  today.data.value?.groups.flatMap((group) => group.tasks).filter((t) => t.kind === 'confirm'),
+)
+</script>
+
+<template>
+  <Head :title="title">
+    <template v-if="waiting && queue.data.value?.due"
+      >其中 {{ queue.data.value.due }} 件最晚今天 24:00 前要交到法院。</template
+    >
+    <template v-for="task in confirming" :key="task.link"
+      >另有 <RouterLink :to="task.link">{{ task.title }}</RouterLink>。</template
+    >
+  </Head>
+  <Blank
+    v-if="notThere"
+    class="panel above"
+    kind="partial"
+    title="要找的那一件没有打开"
+    :says="notThere"
+  />
+  <Blank
+    v-if="queue.error.value"
+    class="panel above"
+    kind="error"
+    title="清单没有取到"
+    :says="queue.error.value"
+  >
+    <el-button size="small" @click="queue.reload">重新取</el-button>
+  </Blank>
+  <section v-if="isSeeking || (!queue.data.value && !queue.error.value)" class="panel">
+    <Blank kind="loading" />
+  </section>
+  <Worklist v-else-if="items.length" v-model="at" :groups="[close, usual]" label="等复核">
+    <template #below>
+      <div v-if="batch.length" class="together">
+        <Acts :acts="[together]" small :run="passAll" />
+      </div>
+    </template>
+    <template #default="{ item }">
+      <Decision :key="keyOf(item.draft)" :draft="item.draft" @decided="goOn(item.draft)" />
+    </template>
+  </Worklist>
+  <section v-else-if="queue.data.value" class="panel">
+    <Blank
+      v-if="!may('suit.review')"
+      kind="empty"
+      title="复核由复核人办理"
+      says="您起草的诉讼走到哪一步，在诉讼事项里看。"
+    />
+    <Blank
+      v-else-if="waiting"
+      kind="empty"
+      title="这些都办了"
+      says="决定发出以后，后面的会接着列出来。"
+    />
+    <Blank
+      v-else
+      kind="empty"
+      title="都看完了"
+      says="经办人起草或改好一件诉讼，它就会出现在这里。"
+    />
+  </section>
+</template>
+
+<style scoped>
+.above {
+  margin-bottom: var(--s4);
+}
+.together {
+  position: sticky;
+  bottom: 0;
+  padding: 12px 14px;
+  border-top: 1px solid var(--line);
+  background: var(--paper);
+}
+</style>

@@ -1,0 +1,27 @@
+import { may } from '../common/session'
+
+/** `act`: who may not do it has no such entry. */
+const ENTRIES = {
+  review: { to: '/review', name: '复核', act: 'suit.review' },
+  today: { to: '/today', name: '今天', act: 'suit.list' },
+  intake: { to: '/intake', name: '数据接入', act: 'evidence.add' },
+  suits: { to: '/suits', name: '诉讼事项', act: 'suit.list' },
+  filings: { to: '/filings', name: '批量立案', act: 'suit.list' },
+  robots: { to: '/robots', name: '机器人', act: 'robot.read' },
+}
+export type EntryName = keyof typeof ENTRIES
+
+/** At most seven entries, in groups: what is mine, loans, suits, the house. What else he may open,
+ * such as a robot's question for a reviewer, he reaches from 今天. */
+const OFFICER: EntryName[][] = [['today'], ['intake'], ['suits', 'filings'], ['robots']]
+const REVIEWER: EntryName[][] = [
+  ['review', 'today'],
+  ['suits', 'filings'],
+]
+
+export const menu = () =>
+  (may('suit.review') ? REVIEWER : OFFICER).flatMap((group, place) =>
+    group
+      .filter((key) => may(ENTRIES[key].act))
+      .map((key, i) => ({ key, ...ENTRIES[key], gap: place > 0 && i === 0 })),
+  )

@@ -1,0 +1,170 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import Blank from '../../common/Blank.vue'
+import Paper from '../../common/Paper.vue'
+import { taken } from '../../common/client'
+import { yuan } from '../../common/format'
+import { useKeys } from '../../common/keys'
+import { useLoad } from '../../common/load'
+import { bank } from '../client'
+import Acts from '../parts/Acts.vue'
+import Due from '../parts/Due.vue'
+import type { Act, Values } from '../parts/types'
+import { titleOf, type Papers } from '../suit/types'
+import Differences from './Differences.vue'
+import { changesOf } from './changes'
+import { approve, giveBack, typedBefore } from './decisions'
+import { kindOf, marksOf, type Waiting } from './marks'
+
+/** One draft before its reviewer. Nothing can be approved until its papers stand here. */
+const props = defineProps<{ draft: Waiting }>()
+const emit = defineEmits<{ decided: [] }>()
+
+const path = { reference: props.draft.reference }
+const {
+  data: review,
+  error,
+  reload,
+} = useLoad(() => taken(bank.GET('/api/reviews/{reference}', { params: { path } })))
+/** A newer version than the list's is not decided here: the list soon has it, with its own marks. */
+const shown = computed(() =>
+  review.value?.page.version === props.draft.version ? review.value : undefined,
+)
+const papers = computed(() => (shown.value?.papers ?? []) as Papers['papers'])
+const since = computed(() => {
+  const former = shown.value?.former?.papers as Papers['papers'] | undefined
+  return former && changesOf(former, papers.value)
+})
+const notices = computed(() => shown.value?.page.findings.filter((f) => f.grade === 'notice') ?? [])
+const marked = computed(() => [
+  ...(since.value?.changes ?? []).map((one) => one.row ?? ''),
+  ...notices.value.map((finding) => finding.place ?? ''),
+])
+
+const chosen = ref(0)
+/** Where a figure comes from is asked on the suit's own page, so here none looks like a button. */
+const paper = computed(() => {
+  const one = papers.value[chosen.value]?.paper
+  return one && { ...one, rows: one.rows.map((row) => ({ ...row, marks: [] })) }
+})
+
+const RETURN: Act = {
+  key: 'return',
+  name: '退回',
+  fields: [
+    {
+      key: 'reason',
+      label: '要改什么',
+      kind: 'long',
+      known: typedBefore(props.draft),
+      hint: '一行一处，起草人会逐条看到。写完按 Ctrl Enter。',
+    },
+  ],
+}
+const acts = ref<InstanceType<typeof Acts>>()
+const sendBack = (_: Act, values: Values) => {
+  giveBack(props.draft, values.reason!)
+  emit('decided')
+  return Promise.resolve()
+}
+const sendForm = (event: KeyboardEvent) =>
+  (event.target as HTMLTextAreaElement).form?.querySelector<HTMLElement>('[type=submit]')?.click()
+const pass = () => {
+  if (!paper.value) return
+  approve(props.draft)
+  emit('decided')
+}
+useKeys({ a: pass, s: () => void acts.value?.start(RETURN) })
+</script>
+
+<template>
+  <div class="stack">
+    <section class="panel part" aria-label="决定">
+      <div class="name">
+        <div>
+          <h2>{{ draft.borrower }}</h2>
+          <p class="soft facts">
+            <span>{{ kindOf(draft) }}，{{ yuan(draft.total ?? '0') }} 元</span>
+            <span>{{ draft.court }}</span>
+            <span>{{ draft.drafted_by }}起草，第 {{ draft.version }} 稿</span>
+            <RouterLink :to="`/suits/${draft.reference}`" class="no-print">看欠款和证据</RouterLink>
+          </p>
+        </div>
+        <p v-if="draft.due"><span class="note">最晚&ensp;</span><Due :on="draft.due" /></p>
+      </div>
+      <Acts ref="acts" :acts="[RETURN]" :run="sendBack" @keydown.ctrl.enter.prevent="sendForm">
+        <el-button type="primary" :disabled="!paper" @click="pass"
+          >{{ notices.length ? `确认 ${notices.length} 项提醒，批准` : '批准' }}
+          <kbd>A</kbd></el-button
+        >
+        <span class="note">批准后由经办人交法院。退回按 S，下一件按 J。</span>
+      </Acts>
+    </section>
+    <Blank v-if="error" class="panel" kind="error" title="文书没有取到" :says="error">
+      <el-button size="small" @click="reload">重新取</el-button>
+    </Blank>
+    <template v-else-if="shown && paper">
+      <Differences :review="shown" :since="since" :notices="notices" :marks="marksOf(draft)" />
+      <section class="panel papers" aria-label="文书">
+        <div class="bar no-print">
+          <button
+            v-for="(one, i) in papers"
+            :key="one.name"
+            type="button"
+            :aria-pressed="i === chosen"
+            @click="chosen = i"
+          >
+            {{ titleOf(one.paper) }}
+          </button>
+        </div>
+        <Paper :paper="paper" :marked="chosen ? [] : marked" />
+      </section>
+    </template>
+    <section v-else class="panel"><Blank kind="loading" /></section>
+  </div>
+</template>
+
+<style scoped>
+.stack {
+  grid-template-columns: minmax(0, 1fr);
+}
+.part {
+  display: grid;
+  gap: 12px;
+  padding: 14px 18px;
+}
+.name {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) auto;
+  gap: 16px;
+  align-items: start;
+}
+.facts > * {
+  display: inline-block;
+  margin-right: 1em;
+}
+.papers {
+  overflow: hidden;
+}
+.bar button {
+  border: 0;
+  border-bottom: 2px solid transparent;
+  background: none;
+  padding: 0 2px;
+  color: var(--ink-2);
+  font-size: var(--t-table);
+  cursor: pointer;
+}
+.bar [aria-pressed='true'] {
+  border-color: var(--brand);
+  color: var(--brand-dark);
+  font-weight: 600;
+}
+kbd {
+  font: 11px/16px var(--sans);
+  padding: 0 4px;
+  margin-left: 6px;
+  border: 1px solid currentColor;
+  border-radius: 3px;
+}
+</style>

@@ -1,0 +1,101 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import Mark from '../../common/Mark.vue'
+import Changed from '../parts/Changed.vue'
+import { booksOf } from '../suit/books'
+import type { Finding } from '../suit/types'
+import type { Schemas } from '../today'
+import type { Change } from './changes'
+
+/** What a reviewer reads first: what is not as usual, or not as in the version that was reviewed
+ * last. What the program has checked takes one line. */
+const props = defineProps<{
+  review: Schemas['Review']
+  since?: { changes: Change[]; lists: string[] }
+  notices: Finding[]
+  marks: string
+}>()
+
+const title = computed(() => {
+  const { former } = props.review
+  if (!former || !props.since) return '和模板一样'
+  const other = `${former.was_returned ? '退回' : '批准过'}的第 ${former.version} 稿`
+  const n = props.since.changes.length
+  return n ? `和${other}相比，改了 ${n} 处` : `起诉状和${other}一样`
+})
+const books = computed(() => booksOf(props.review.page))
+const evidence = computed(() => props.review.page.evidence)
+const doubtful = computed(() => evidence.value.filter((item) => item.check !== '一致').length)
+</script>
+
+<template>
+  <section class="panel differences" aria-label="不同之处">
+    <h2>
+      {{ title }}<template v-if="notices.length">，{{ notices.length }} 项提醒要您确认</template>
+      <span v-if="marks" class="note">{{ marks }}</span>
+    </h2>
+    <dl v-if="notices.length">
+      <template v-for="(notice, i) in notices" :key="i">
+        <dt>
+          <Mark tone="warn" plain>{{ notice.title }}</Mark>
+        </dt>
+        <dd>
+          <p>{{ notice.reason }}</p>
+          <p v-if="notice.decision">
+            <b>起草人的理由：{{ notice.decision }}</b>
+          </p>
+          <p v-if="notice.effect" class="note">{{ notice.effect }}</p>
+        </dd>
+      </template>
+    </dl>
+    <dl v-if="since?.changes.length">
+      <template v-for="(one, i) in since.changes" :key="i">
+        <dt>{{ one.name }}</dt>
+        <dd><Changed :before="one.before" :after="one.after" /></dd>
+      </template>
+    </dl>
+    <p v-if="since?.lists.length" class="note">
+      {{ since.lists.join('、') }}也重新生成过，内容有不同。
+    </p>
+    <p class="fine">
+      <Mark :tone="books.tone" plain>{{ books.word }}</Mark>
+      <Mark v-if="doubtful" tone="warn" plain>{{ doubtful }} 项证据没有核验通过</Mark>
+      <Mark v-else tone="ok" plain>{{ evidence.length }} 项证据一致</Mark>
+      <span class="note">证据在起草时核验；利息没有和核心系统对照</span>
+    </p>
+  </section>
+</template>
+
+<style scoped>
+.differences {
+  display: grid;
+  gap: 12px;
+  padding: 14px 18px;
+}
+h2 .note {
+  margin-left: 10px;
+  font-weight: 400;
+}
+dl {
+  display: grid;
+  grid-template-columns: 130px minmax(0, 1fr);
+  gap: 10px 16px;
+  font-size: var(--t-table);
+  overflow-wrap: anywhere;
+}
+dt {
+  color: var(--ink-3);
+}
+dt > * {
+  white-space: normal;
+}
+dd {
+  white-space: pre-line;
+}
+.fine {
+  font-size: var(--t-table);
+}
+.fine > * {
+  margin-right: 20px;
+}
+</style>

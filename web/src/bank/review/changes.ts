@@ -1,0 +1,60 @@
+import type { CourtPaper } from '../../common/paper'
+import { titleOf, type Papers } from '../suit/types'
+
+type Named = Papers['papers']
+export interface Change {
+  /** Of the complaint: A4. */
+  row?: string
+  name: string
+  before: string
+  after: string
+}
+interface Part extends Pick<Change, 'row' | 'name'> {
+  lines: string[]
+}
+
+const EVIDENCE = 'evidence-list.pdf'
+const textOf = (paper?: CourtPaper) => JSON.stringify(paper?.rows.map((row) => row.cells))
+
+/** What is compared line by line: each row of the complaint, the evidence, each letter. The other
+ * lists only repeat these. Rows of one key, such as two defendants, are one part. */
+const partsOf = (papers: Named): Map<string, Part> => {
+  const parts = new Map<string, Part>()
+  const add = (key: string, about: Omit<Part, 'lines'>, text = '') => {
+    if (!parts.has(key)) parts.set(key, { ...about, lines: [] })
+    parts.get(key)!.lines.push(...text.split('\n'))
+  }
+  for (const { name, paper } of papers)
+    for (const [first = '', second, third] of paper.rows.map((row) => row.cells))
+      if (name === 'complaint.pdf') add(first, { row: first, name: second || '起诉状' }, third)
+      else if (name === EVIDENCE) add(name, { name: '证据清单' }, second)
+      else if (!paper.columns.length) add(name, { name: titleOf(paper) }, second)
+  return parts
+}
+
+/** The lines that the other has not, or not as often. */
+const beyond = (lines: string[] = [], others: string[] = []): string => {
+  const left = [...others]
+  const isPaired = (line: string) => left.includes(line) && left.splice(left.indexOf(line), 1)
+  return lines.filter((line) => !isPaired(line)).join('\n')
+}
+
+/** What two versions say differently. `lists`: the titles of those lists that differ, and whose
+ * difference is not spelled out. */
+export const changesOf = (former: Named, now: Named): { changes: Change[]; lists: string[] } => {
+  const [was, is] = [partsOf(former), partsOf(now)]
+  const changes = [...new Map([...was, ...is])]
+    .map(([key, { row, name }]) => {
+      const [old, own] = [was.get(key)?.lines, is.get(key)?.lines]
+      return { row, name, before: beyond(old, own), after: beyond(own, old) }
+    })
+    .filter((change) => change.before || change.after)
+  const lists = now
+    .filter(({ name, paper }) => {
+      const old = former.find((one) => one.name === name)?.paper
+      return paper.columns.length && textOf(paper) !== textOf(old)
+    })
+    .map(({ paper }) => titleOf(paper))
+    .filter((title) => !changes.some((change) => change.name === title))
+  return { changes, lists }
+}

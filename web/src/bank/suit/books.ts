@@ -1,0 +1,48 @@
+import type { Tone } from '../../common/Mark.vue'
+import { longDate, yuan } from '../../common/format'
+import type { Page } from './types'
+
+const dayInBeijing = (at: string): string =>
+  at.length <= 10 ? at : new Date(Date.parse(at) + 8 * 3600000).toISOString().slice(0, 10)
+
+/** The claim names the first day that is not counted; people are told the last one that is. */
+export const lastCounted = (page: Page): string =>
+  new Date(Date.parse(`${page.suit?.claim?.cutoff}T00:00:00Z`) - 86400000)
+    .toISOString()
+    .slice(0, 10)
+
+/** Whether the bank's own books say the same as the claim, and how far that was compared. */
+export const booksOf = (page: Page): { tone: Tone; word: string; notes: string[] } => {
+  const { balances } = page
+  const differing = balances.filter((b) => b.own !== b.ours)
+  if (differing.length) {
+    const decision = page.findings.find((f) => f.code === 'balance')?.decision
+    const notes = differing.map(
+      (b) => `借据 ${b.note}：核心系统 ${yuan(b.own)}，按合同计算 ${yuan(b.ours)}`,
+    )
+    if (decision) notes.push(`选定按合同计算：${decision}`)
+    return { tone: 'warn', word: '本金与核心系统不一致', notes }
+  }
+  if (!balances.length)
+    return { tone: 'wait', word: '没有核心系统余额可以对照', notes: ['没有写着余额的还款记录'] }
+  const unbooked = (page.suit?.notes?.length ?? 0) - balances.length
+  if (unbooked > 0)
+    return {
+      tone: 'wait',
+      word: `${unbooked} 笔借据没有核心系统余额可以对照`,
+      notes: ['其余的本金与最后记录的余额相同；利息、罚息、复利没有对照'],
+    }
+  // A balance of an earlier day does not know of a repayment that was never recorded.
+  const oldest = balances.map((b) => dayInBeijing(b.at)).sort()[0]!
+  if (oldest < lastCounted(page))
+    return {
+      tone: 'wait',
+      word: `本金只对照到 ${longDate(oldest)}`,
+      notes: ['与那天的核心系统余额相同；以后的余额，以及利息、罚息、复利没有对照'],
+    }
+  return {
+    tone: 'ok',
+    word: '本金与核心系统余额一致',
+    notes: ['利息、罚息、复利由固证按合同计算，没有对照'],
+  }
+}

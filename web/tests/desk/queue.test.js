@@ -1,0 +1,262 @@
+// The reviewer's queue, and the lists around it on screen and on paper.
+import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
+import { writeFileSync } from 'node:fs'
+import { after, before, test } from 'node:test'
+import { bankCase } from '../cases.js'
+import {
+  BANK,
+  checkPage,
+  closeBrowser,
+  heldActs,
+  openBrowser,
+  openPage,
+  sendNow,
+  signIn,
+} from '../world.js'
+
+let browser, feng, yu, returned
+
+const enter = async (name, path) => {
+  const page = await openPage(browser, BANK + path)
+  await signIn(page, name)
+  await page.getByRole('main').getByRole('heading', { level: 1 }).waitFor()
+  return page
+}
+const ask = (page, path, body) =>
+  page.evaluate(
+    async ([path, body]) => {
+      const { csrf } = await (await fetch('/api/session')).json()
+      const post = { method: 'POST', headers: { 'X-Csrf-Token': csrf }, body: JSON.stringify(body) }
+      const answer = await fetch(`/api/${path}`, body ? post : {})
+      return { status: answer.status, ...(await answer.json()) }
+    },
+    [path, body],
+  )
+const suitOf = (reference) => ask(feng, `suits/${reference}`)
+const heading = (page, name) => page.getByRole('heading', { name }).waitFor()
+const menuOf = async (page) =>
+  (await page.getByRole('navigation', { name: '主菜单' }).getByRole('link').allInnerTexts()).map(
+    (text) => text.replace(/\s/g, ''),
+  )
+/** Until this draft stands there with its complaint. */
+const shown = async ({ reference }) => {
+  await feng.locator(`[aria-label=决定] a[href$="${reference}"]`).waitFor()
+  await heading(feng, '民事起诉状')
+}
+const printed = async (page, name) => {
+  const pdf = await page.pdf({ preferCSSPageSize: true })
+  if (process.env.SHOTS) writeFileSync(`${process.env.SHOTS}/${name}.pdf`, pdf)
+  return execFileSync('pdftotext', ['-raw', '-', '-'], { input: pdf, encoding: 'utf8' })
+    .normalize('NFKC')
+    .replace(/\s/g, '')
+}
+
+before(async () => {
+  browser = await openBrowser()
+  bankCase('yu', 'draft', '--all')
+  yu = await enter('yu', '/')
+  // The first look draws of what is listed, so all are listed before it.
+  while ((await ask(yu, 'suits')).suits.length < 9);
+  feng = await enter('feng', '/')
+})
+after(() => closeBrowser(browser))
+
+test('a reviewer lands on the queue, whose draw a reload does not change', async () => {
+  await heading(feng, '9 件等您复核')
+  assert.deepEqual((await menuOf(feng)).slice(0, 2), ['复核9', '今天'])
+  assert.equal((await menuOf(yu))[0], '今天')
+  assert.equal((await ask(yu, 'reviews')).close.n, 0)
+  const queue = await ask(feng, 'reviews')
+  const marked = (mark) => queue.close.rows.filter((row) => row.marks.includes(mark))
+  const greatest = Math.max(...[...queue.close.rows, ...queue.usual.rows].map((row) => +row.total))
+  assert.deepEqual(
+    marked('greatest').map((row) => +row.total),
+    [greatest],
+  )
+  assert.equal(marked('chance').length, 1)
+  await feng.getByRole('link', { name: '今天', exact: true }).click()
+  await feng.getByRole('link', { name: /^复核：9 件/ }).click()
+  await feng.reload()
+  await shown(queue.close.rows[0])
+  assert.deepEqual(await ask(feng, 'reviews'), queue)
+  await checkPage(feng, 'queue')
+})
+
+test('nothing is approved unseen: not by the server, and not by a key', async () => {
+  const { close, usual } = await ask(feng, 'reviews')
+  const [drawn, { reference }] = [close.rows[1], usual.rows.at(-1)]
+  const singly = await ask(feng, `reviews/${reference}`, { act: 'approve', version: 1 })
+  assert.match(singly.detail, /还没有打开过/)
+  const suits = [drawn.reference, reference].map((reference) => ({ reference, version: 1 }))
+  const { refused } = await ask(feng, 'reviews', { suits })
+  assert.match(refused.map((one) => one.why).join(), /单独批准.*还没有办完/)
+  assert.ok(await feng.getByRole('button', { name: `批准这 ${usual.n} 件` }).isDisabled())
+
+  let letPass
+  const slow = new Promise((done) => (letPass = done))
+  await feng.route('**/api/reviews/*', (route) => slow.then(() => route.continue()), { times: 1 })
+  await feng.keyboard.press('j')
+  await feng.waitForURL(`**=${drawn.reference}`)
+  await feng.keyboard.press('a')
+  letPass()
+  await shown(drawn)
+  assert.equal(await heldActs(feng).innerText(), '')
+  await feng.keyboard.press('k')
+  await shown(close.rows[0])
+})
+
+test('A approves and goes on, Z takes it back, S gives back a demand a line', async () => {
+  const [first, second] = (await ask(feng, 'reviews')).close.rows
+  await (feng.ownClock = feng.clock.install())
+  await feng.keyboard.press('a')
+  await heading(feng, '8 件等您复核')
+  await shown(second)
+  await feng.keyboard.press('z')
+  await shown(first)
+  await feng.clock.fastForward(20_000)
+  assert.equal((await suitOf(first.reference)).state, 'drafted')
+
+  await feng.keyboard.press('s')
+  const demands = feng.getByLabel('要改什么')
+  await demands.fill('长'.repeat(170))
+  await feng.keyboard.press('Control+Enter')
+  await feng.getByText('请再删去 4 个').waitFor()
+  await demands.fill('被告电话是空号\n\n  请核对住所地 ')
+  const sent = feng.waitForResponse(`**/api/reviews/${first.reference}`)
+  await sendNow(feng, () => feng.keyboard.press('Control+Enter'))
+  await sent
+  assert.equal((await suitOf(first.reference)).note, '被告电话是空号\n请核对住所地')
+  returned = first
+  await feng.goto(`${BANK}/review?suit=${first.reference}`)
+  await feng.getByText('这一件不在等您复核').waitFor()
+})
+
+test('of a draft that comes back he sees what has changed', async () => {
+  const { suit } = await suitOf(returned.reference)
+  const { id_number, credit_code } = suit.defendants[0]
+  const answers = { defendants: [{ id_number, credit_code, address: '云汀市青棠区望海街22号' }] }
+  const drafted = await ask(yu, `suits/${returned.reference}/draft`, { answers })
+  assert.equal(drafted.outcome, 'drafted', JSON.stringify(drafted))
+  await feng.setViewportSize({ width: 1024, height: 768 })
+  await feng.goto(`${BANK}/review?suit=${returned.reference}`)
+  await heading(feng, /和退回的第 1 稿相比/)
+  const differences = feng.getByRole('region', { name: '不同之处' })
+  assert.match((await differences.locator('ins').allInnerTexts()).join(), /22/)
+  assert.doesNotMatch(await differences.innerText(), /统一社会信用代码/)
+  assert.ok((await feng.locator('tr.marked').count()) > 0)
+  await checkPage(feng, 'queue-again-1024')
+})
+
+test('a reason for going on stands first, and has to be confirmed', async () => {
+  const { reference, contract_no } = (await ask(feng, 'reviews')).usual.rows[0]
+  const note_no = (await suitOf(reference)).suit.notes[0].no
+  const occurred_at = new Date(Date.now() - 3 * 86400e3).toISOString()
+  const sums = { principal: '100.00', interest: '0.00', penalty: '0.00', balance: '9000.00' }
+  const fields = { contract_no, note_no, occurred_at, ...sums }
+  const item = {
+    event_number: 'HK-1',
+    source: 'core',
+    kind: 'loan.repayment',
+    matter: contract_no,
+    fields,
+  }
+  const headers = { 'Content-Type': 'application/json' }
+  const pushed = await fetch(`${process.env.PUSH}/v1/evidence`, {
+    method: 'POST',
+    headers,
+    body: JSON.stringify(item),
+  })
+  assert.ok(pushed.ok, await pushed.text())
+  bankCase('yu', 'draft', contract_no, '--decide', 'balance=核心系统记错了，已请科技部更正')
+  await feng.goto(`${BANK}/review?suit=${reference}`)
+  await feng.getByText('起草人的理由：核心系统记错了').waitFor()
+  await feng.getByRole('button', { name: /^确认 \d 项提醒，批准/ }).waitFor()
+  await feng.getByRole('button', { name: /有继续的理由/ }).waitFor()
+  // never says 「本金与核心系统余额一致」: the reviewer is told that the books differ
+  assert.equal(await feng.getByText('本金与核心系统余额一致').count(), 0)
+  if (process.env.SHOTS) await checkPage(feng, 'queue-reason-1024')
+})
+
+test('the usual ones go together once the others are decided', async () => {
+  const { close, usual } = await ask(feng, 'reviews')
+  await feng.goto(`${BANK}/review`)
+  for (const draft of close.rows) {
+    await shown(draft)
+    await feng.keyboard.press('a')
+  }
+  await feng.clock.fastForward(10_000)
+  const together = feng.getByRole('button', { name: `批准这 ${usual.n} 件` })
+  await together.click()
+  await feng.getByText('每一件都记下由您批准').waitFor()
+  if (process.env.SHOTS) await checkPage(feng, 'queue-together-1024')
+  const sent = feng.waitForResponse((answer) => answer.request().method() === 'POST')
+  await sendNow(feng, () => together.click())
+  assert.deepEqual(await (await sent).json(), { refused: [] })
+  await heading(feng, '没有要复核的起诉材料')
+  const { suits } = bankCase('feng', 'list')
+  assert.deepEqual([...new Set(suits.map((s) => `${s.state} ${s.approved_by}`))], ['approved feng'])
+})
+
+test('the way back from a suit keeps the filter; its claim prints whole', async () => {
+  await yu.goto(`${BANK}/suits`)
+  await yu.getByRole('button', { name: /^已起草/ }).click()
+  await yu.getByLabel('借款人或合同号').fill(returned.contract_no)
+  await yu.getByRole('link', { name: returned.borrower }).click()
+  const amounts = yu.getByRole('region', { name: '逐段计算' }).locator('td.right:last-child')
+  await amounts.first().waitFor()
+  const paper = await printed(yu, 'claim')
+  for (const amount of await amounts.allInnerTexts())
+    assert.ok(paper.includes(amount.split('\n')[0]), amount)
+  await yu.getByRole('main').getByRole('link', { name: '诉讼事项' }).click()
+  await yu.getByRole('button', { name: /^已起草/, pressed: true }).waitFor()
+  assert.equal(await yu.locator('td.name').count(), 1)
+})
+
+test('a long list prints each row, with its name', async () => {
+  const names = Array.from({ length: 210 }, (_, i) => `云汀市青棠区第${i}号水果店`)
+  for (const [path, member] of [
+    ['suits', 'suits'],
+    ['filings', 'cases'],
+  ]) {
+    const json = await ask(yu, path)
+    json[member] = names.map((borrower, i) => ({
+      ...json[member][0],
+      borrower,
+      reference: `S${i}`,
+    }))
+    await yu.route(`**/api/${path}`, (route) => route.fulfill({ json }))
+    await yu.goto(`${BANK}/${path}`)
+    await yu.getByText(names[0]).first().waitFor()
+    const paper = await printed(yu, path)
+    assert.deepEqual(
+      names.filter((name) => !paper.includes(name)),
+      [],
+    )
+    assert.ok(paper.split('待提交').length > names.length, 'each with its state')
+    assert.ok((await yu.locator('tbody tr').count()) < names.length, 'the screen draws few again')
+    await yu.unroute(`**/api/${path}`)
+  }
+})
+
+test('what happened since yesterday leads to its cases, which stay in sight when handed in', async () => {
+  await yu.setViewportSize({ width: 1024, height: 768 })
+  await yu.goto(`${BANK}/today`)
+  await yu.getByRole('link', { name: '复核通过' }).click()
+  await yu.getByText('只看昨天以来复核通过的 9 件').waitFor()
+  await yu.goto(`${BANK}/filings?news=handed_in`)
+  await yu.getByText('这个条件下没有案件').waitFor()
+
+  const json = await ask(yu, 'filings')
+  await yu.route(/api\/filings(\?|$)/, (route) =>
+    route.fulfill({ json, headers: { 'X-Mark': '1' } }),
+  )
+  await yu.clock.install()
+  await yu.goto(`${BANK}/filings?stage=ready`)
+  const one = yu.getByRole('complementary', { name: '这一件' })
+  const [table, beside] = [await yu.locator('table').boundingBox(), await one.boundingBox()]
+  assert.ok(beside.x > table.x + table.width, 'the case stands beside the table')
+  for (const filed of json.cases) filed.stage = 'sending'
+  await yu.clock.fastForward(5000)
+  await yu.waitForURL(`${BANK}/filings`)
+})
