@@ -84,6 +84,9 @@ def schema(rows: list[Row]) -> str:
     sometimes = {
         "decision": text("the reason of whoever went on over it"),
         "lacks": text("of missing: what is to be filled in"),
+        "evidence_kind": text("of proof and check: the kind of evidence"),
+        "evidence_about": text("of proof: whom it is about"),
+        "evidence_id": text("of check: the item that does not verify"),
         "note": {"type": ["string", "null"], "description": "number of the note that it is about"},
         "records": {"type": "array", "items": text("evidence number of a record it is about")},
     }

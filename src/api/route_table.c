@@ -47,6 +47,8 @@ const struct route route_table[] = {
     {BANK, "GET /api/suits/{id}/papers", ACT_SUIT_READ, ASKS_ROLE},
     {BANK, "GET /api/suits/{id}/papers/{name}", ACT_SUIT_READ, ASKS_ROLE},
     {BANK, "GET /api/suits/{id}/evidence/{record}", ACT_SUIT_READ, ASKS_ROLE},
+    {BANK, "GET /api/suits/{id}/facts", ACT_SUIT_READ, ASKS_ROLE},
+    {BANK, "POST /api/suits/{id}/events", ACT_SUIT_MEND, ASKS_ROLE_WORDS},
     {BANK, "POST /api/suits/{id}/verify", ACT_SUIT_READ, ASKS_ROLE},
     {BANK, "POST /api/suits/{id}/draft", ACT_SUIT_DRAFT, ASKS_ROLE_WORDS},
     {BANK, "POST /api/suits/{id}/review:drop", ACT_SUIT_DROP, ASKS_ROLE_WORDS},

@@ -127,15 +127,18 @@ static enum gz_err check_claim(const struct suit_facts *s, struct suit_defects *
 }
 
 /* LAW 诉讼费用交纳办法#6: what the court takes is no cost of enforcement. */
+bool suit_cost_is_courts(struct bytes name)
+{
+    return text_contains(name, "诉讼费") || text_contains(name, "受理费") ||
+           text_contains(name, "保全费");
+}
+
 static enum gz_err check_costs(const struct suit_facts *s, struct suit_defects *d)
 {
-    static const char *const courts[] = {"诉讼费", "受理费", "保全费"};
-    const struct suit_step  *costs = s->derived->costs.first;
+    const struct suit_step *costs = s->derived->costs.first;
     const bool is_proved = s->contract->clauses->costs.n > 0 && has_exhibit(s, "cost");
     bool       is_fee = false;
-    for (size_t i = 0; i < s->derived->costs.n; i++)
-        for (size_t k = 0; k < COUNT_OF(courts); k++)
-            is_fee |= text_contains(costs[i].name, courts[k]);
+    for (size_t i = 0; i < s->derived->costs.n; i++) is_fee |= suit_cost_is_courts(costs[i].name);
     TRY(report_broken(d, is_fee, FINDING_PAPER_COURT_FEE));
     return report_broken(d, s->derived->costs.n > 0 && !is_proved, FINDING_PAPER_COSTS);
 }

@@ -59,9 +59,9 @@ enum gz_err suit_check_numbers(const struct suit_facts *s, struct suit_defects *
     for (size_t i = 0; i < s->defendants.n; i++) {
         const struct suit_party  *p = &parties[i];
         const struct suit_person *who = p->keeper != NULL ? p->keeper : p->head;
-        TRY(check_code(d, p->at, p->credit_code));
-        TRY(who != NULL ? check_id(s, d, who->at, who->id_number)
-                        : check_id(s, d, p->at, p->id_number));
+        const struct bytes        id = who != NULL ? who->id_number : p->id_number;
+        if (!is_same(p->as_printed, p->credit_code)) TRY(check_code(d, p->at, p->credit_code));
+        if (!is_same(p->as_printed, id)) TRY(check_id(s, d, who != NULL ? who->at : p->at, id));
     }
     return has_party_twice(s)
                ? suit_defect_add(d, FINDING_PAPER_SAME_PARTY, (struct bytes){0}, NULL)

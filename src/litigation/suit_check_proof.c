@@ -26,7 +26,10 @@ static enum gz_err need_exhibit(const struct suit_facts *s, struct suit_defects 
         TRY(buf_add_str(&words, "）"));
     }
     const struct bytes fill = buf_bytes(&words);
-    return suit_defect_add(d, FINDING_PAPER_PROOF, (struct bytes){0}, &fill);
+    TRY(suit_defect_add(d, FINDING_PAPER_PROOF, (struct bytes){0}, &fill));
+    d->last->kind = bytes_str(kind);
+    d->last->about = about;
+    return GZ_OK;
 }
 
 static struct bytes succession_paper(struct bytes why)
@@ -54,8 +57,11 @@ static enum gz_err check_exhibit(const struct suit_facts *s, const struct suit_e
     const bool                 is_late = date_to_days(e->on) > date_to_days(s->date);
     TRY(buf_addf(&number, "%llu", (unsigned long long)e->number));
     const struct bytes fill = buf_bytes(&number), none = {0};
-    if (!bytes_eq(e->check, BYTES_LIT("一致")))
+    if (!bytes_eq(e->check, BYTES_LIT("一致"))) {
         TRY(suit_defect_add(d, FINDING_PAPER_CHECK, none, &fill));
+        d->last->kind = e->kind;
+        d->last->id = e->id;
+    }
     return is_late ? suit_defect_add(d, FINDING_PAPER_LATE, none, &fill) : GZ_OK;
 }
 

@@ -1,6 +1,7 @@
 /* The members of a suit, group by group, each inner one before the one that has it. */
 #include "litigation/suit_claim.h"
 #include "litigation/suit_fact.h"
+#include "litigation/suit_read.h"
 
 #define NAMED(T, type_, name_, field, ...)                                                         \
     {                                                                                              \
@@ -130,6 +131,7 @@ static const struct fact party_facts[] = {
     FACT(party, TEXT, type, .label = "被告类型", .needed = "firm"),
     FACT(party, TEXT, ownership, .label = "被告所有制性质", .needed = "firm"),
     OPTIONAL(party, TEXT, service_address, "约定的送达地址"),
+    OPTIONAL(party, TEXT, as_printed, "照证件原样填写的号码"),
     FACT(party, GROUP, head, .label = "被告法定代表人", .needed = "firm",
          .group = &firm_head_group),
     NAMED(party, GROUP, operator, keeper, .label = "经营者", .needed = "trader",
@@ -275,6 +277,8 @@ static const struct fact       note_facts[] = {
 static const struct fact exhibit_facts[] = {
     NEEDED(exhibit, TEXT, kind, "证据种类", .choices = SUIT_EXHIBIT_KINDS),
     OPTIONAL(exhibit, TEXT, about, "证据所涉当事人"),
+    OPTIONAL(exhibit, TEXT, called, "证据名称"),
+    OPTIONAL(exhibit, TEXT, proves, "证明目的"),
     NEEDED(exhibit, TEXT, source, "证据来源"),
     NEEDED(exhibit, NUMBER, pages, "证据页数", .flags = FACT_ABOVE_ZERO),
     NEEDED(exhibit, TEXT, id, "存证编号"),
@@ -306,6 +310,9 @@ static const struct fact       preserve_facts[] = {
 };
 static const struct fact_group preserve_group = GROUP(preserve, preserve_facts);
 
+static const struct fact own_line_facts[] = {NEEDED(word, TEXT, text, "自己写的内容", .from = ".")};
+static const struct fact_group own_group = GROUP(word, own_line_facts, .max = SUIT_OWN_LINES_MAX);
+
 static const struct fact books_facts[] = {
     NEEDED(books, TEXT, no, "借据编号"),
     NEEDED(books, DATE, as_of, "核心系统余额的日期"),
@@ -335,6 +342,9 @@ static const struct fact suit_facts_facts[] = {
     NEEDED(facts, TEXT, mediation, "是否考虑先行调解", .choices = "是 否 暂不确定"),
     OPTIONAL(facts, GROUP, preserved, "诉前保全", .group = &preserved_group),
     OPTIONAL(facts, GROUP, preserve, "申请财产保全", .group = &preserve_group),
+    OPTIONAL(facts, LIST, own_facts, "自己写的事实与理由", .group = &own_group),
+    OPTIONAL(facts, LIST, own_claims, "自己写的其他请求", .group = &own_group),
+    OPTIONAL(facts, LIST, own_remarks, "自己写的其他说明", .group = &own_group),
 };
 const struct fact_group suit_group = GROUP(facts, suit_facts_facts);
 

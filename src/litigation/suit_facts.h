@@ -31,7 +31,8 @@ struct suit_guarantee {
 };
 struct suit_party {
     struct bytes at, role, kind, name, address, phone, id_number, people, employer, post, residence,
-        credit_code, registered, type, ownership, service_address;
+        credit_code, registered, type, ownership, service_address,
+        as_printed; /* a number whose check digit fails on the document itself */
     const struct suit_person    *head, *keeper; /* `operator` in JSON: who runs a shop */
     const struct suit_guarantee *guarantee;
     const struct suit_predecessor {
@@ -74,9 +75,9 @@ struct suit_note {
 /* In this order they stand in the evidence list. */
 #define SUIT_EXHIBIT_KINDS                                                                         \
     "identity check contract guarantee security drawdown repayment reminder acceleration "         \
-    "succession cost calculation"
+    "succession cost calculation other"
 struct suit_exhibit {
-    struct bytes             at, kind, about, source, id, check;
+    struct bytes             at, kind, about, source, id, check, called, proves;
     struct bytes             timing; /* how soon it was fixed, in the short words of fixing.h */
     struct date              on, happened_on, fixed_on;
     bool                     is_made; /* for the suit, from records */
@@ -101,6 +102,7 @@ struct suit_facts {
     struct suit_list             defendants /* suit_party */, collateral /* suit_thing */,
         notes /* suit_note */, evidence /* suit_exhibit, in the order of the evidence list */;
     struct suit_list books; /* suit_books */
+    struct suit_list own_facts, own_claims, own_remarks; /* suit_word: what people have added */
     const struct suit_preserved {
         struct bytes at, court, case_no;
         struct date  on;

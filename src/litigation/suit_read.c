@@ -31,7 +31,7 @@ static enum gz_err refuse_member(struct suit_defects *d, enum finding rule, stru
 
 /* Characters that steer, that part cells and lines of a paper, or that only somebody's own fonts
  * have: old systems keep rare names so. */
-static bool is_printable(struct bytes text)
+bool suit_text_is_printable(struct bytes text)
 {
     for (size_t at = 0; at < text.n;) {
         const uint32_t r = text_next_rune(text, &at);
@@ -155,7 +155,8 @@ static enum gz_err read_entry(struct suit_defects *d, const struct fact_group *g
     if (node->kind == JSON_OBJECT && !is_text) return read_group(d, group, node, at, out);
     if (node->kind != JSON_STRING || !is_text)
         return suit_defect_add(d, FINDING_PAPER_FORM, at, &wrong);
-    if (!is_printable(node->text)) return suit_defect_add(d, FINDING_PAPER_TEXT, at, NULL);
+    if (!suit_text_is_printable(node->text))
+        return suit_defect_add(d, FINDING_PAPER_TEXT, at, NULL);
     if (is_blank(node->text)) return suit_defect_add(d, FINDING_PAPER_MISSING, at, &label);
     *(struct bytes *)out = at;
     *(struct bytes *)(void *)(out + only->offset) = node->text;
@@ -201,7 +202,7 @@ static enum gz_err read_member(struct suit_defects *d, const struct fact *f,
         return read_list(d, f, node, place, field);
     }
     if (node->kind != JSON_STRING) wrong = read_plain(f, node, field);
-    else if (!is_printable(node->text))
+    else if (!suit_text_is_printable(node->text))
         return refuse_member(d, FINDING_PAPER_TEXT, at, f->name, "");
     else wrong = read_string(f, node->text, field);
     if (wrong == NULL) return GZ_OK;

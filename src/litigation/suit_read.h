@@ -6,7 +6,11 @@
 enum {
     SUIT_JSON_MAX = 8 * 1024 * 1024,
     SUIT_TEXT_MAX = 64 * 1024, /* bytes of one text: a formula of many parts is long */
+    SUIT_OWN_LINES_MAX = 20,   /* of each part that people write themselves */
 };
+
+/* May a text of a suit have all these characters? */
+bool suit_text_is_printable(struct bytes text);
 
 /* Memory that suffices for a suit of n bytes and its papers, of which only what is used is touched.
  * A suit that repeats very long texts very often needs more, and is refused with GZ_MEMORY. */

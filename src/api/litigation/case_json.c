@@ -193,7 +193,12 @@ static enum gz_err tell_draft(struct drafting *x, const struct group_loan *g, st
         (void)buf_add(why, buf_bytes(&g->why));
         return GZ_MISSING;
     }
-    if (is_told) json_array_append_new(x->rows, draft_row(&g->draft, outcome, &g->why));
+    if (!is_told) return GZ_OK;
+    json_t *row = draft_row(&g->draft, outcome, &g->why);
+    /* Nobody has anything to mend: whoever asks again later gets on. */
+    if (g->is_begun ? g->error == GZ_BUSY : loan->facts.rows.unpublished > 0)
+        json_object_set_new(row, "waits", json_true());
+    json_array_append_new(x->rows, row);
     return GZ_OK;
 }
 

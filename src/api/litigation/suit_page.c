@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "api/litigation/case_json.h"
+#include "api/litigation/mending_page.h"
 #include "api/litigation/suit_view.h"
 #include "api/person_request.h"
 #include "app/litigation/board/suit_overview.h"
@@ -24,6 +25,11 @@ struct suit_call {
 static enum gz_err show_suit(struct suit_call *c, json_t **answer)
 {
     return suit_view_json(c->l, &c->page->who, &c->view, answer);
+}
+
+static enum gz_err show_facts(struct suit_call *c, json_t **answer)
+{
+    return mending_page_json(c->l, c->page, &c->view, answer);
 }
 
 static enum gz_err show_papers(struct suit_call *c, json_t **answer)
@@ -99,6 +105,11 @@ static enum gz_err verify_suit(struct suit_call *c, json_t **answer)
 }
 
 /* --- acts ------------------------------------------------------------------------------------- */
+
+static enum gz_err take_event(struct suit_call *c, json_t **answer)
+{
+    return mending_page_take(c->l, c->page, &c->view, answer);
+}
 
 /* The answer says it of this loan alone: {"outcome","reference","why","findings"}. */
 static enum gz_err draft_suit(struct suit_call *c, json_t **answer)
@@ -191,6 +202,16 @@ static enum gz_err get_suit(void *ctx, struct page_call *call, json_t **answer)
     return run_on_suit(ctx, call, show_suit, LOAN_WILL_DO, answer);
 }
 
+static enum gz_err get_facts(void *ctx, struct page_call *call, json_t **answer)
+{
+    return run_on_suit(ctx, call, show_facts, LOAN_WILL_DO, answer);
+}
+
+static enum gz_err post_event(void *ctx, struct page_call *call, json_t **answer)
+{
+    return run_on_suit(ctx, call, take_event, LOAN_WILL_DO, answer);
+}
+
 static enum gz_err get_papers(void *ctx, struct page_call *call, json_t **answer)
 {
     return run_on_suit(ctx, call, show_papers, LOAN_WILL_DO, answer);
@@ -236,6 +257,8 @@ const struct page_route suit_page_routes[] = {
     {"GET /api/suits/{id}/papers", get_papers},
     {"GET /api/suits/{id}/papers/{name}", get_pdf},
     {"GET /api/suits/{id}/evidence/{record}", get_original},
+    {"GET /api/suits/{id}/facts", get_facts},
+    {"POST /api/suits/{id}/events", post_event},
     {"POST /api/suits/{id}/verify", post_verify},
     {"POST /api/suits/{id}/draft", post_draft},
     {"POST /api/suits/{id}/review", post_review},

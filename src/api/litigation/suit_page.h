@@ -5,6 +5,8 @@
  *   GET  suits/ID/papers          all papers as rows (litigation/paper.h), and whence their figures
  *   GET  suits/ID/papers/NAME     one as PDF
  *   GET  suits/ID/evidence/RECORD an original of the loan
+ *   GET  suits/ID/facts           what can be mended about it, and POST suits/ID/events to do so
+ *                                 (mending_page.h)
  *   POST suits/ID/verify          its evidence once more, now
  *   POST suits/ID/draft           {"answers","decisions"}: anew, with what staff have answered
  *   POST suits/ID/review          {"act","version","confirm","reason"}

@@ -8,6 +8,15 @@ bool kind_is_made_for_suit(struct bytes kind)
     return bytes_eq(kind, BYTES_LIT("case.exhibit"));
 }
 
+/* Such an exhibit is a paper that staff have added as it was: it has a day of its own. */
+static bool rests_on_no_records(const struct verify_report *r)
+{
+    for (size_t i = 0; i < r->disclosures_n; i++)
+        if (bytes_eq(r->disclosures[i].name, BYTES_LIT("records_n")))
+            return bytes_eq(r->disclosures[i].value, BYTES_LIT("\"0\""));
+    return false;
+}
+
 struct fixing report_fixing(const struct verify_report *r)
 {
     /* A witness may sign any number; a day is of the years 1 to 9999. */
@@ -15,7 +24,7 @@ struct fixing report_fixing(const struct verify_report *r)
     struct fixing         f = {0};
     if (!r->has_entry || r->proven_time == 0 || r->proven_time > year_9999_s) return f;
     f.fixed = date_in_beijing((struct time){(int64_t)verify_time_shown(r, r->proven_time), 0});
-    f.is_made = kind_is_made_for_suit(r->entry.kind);
+    f.is_made = kind_is_made_for_suit(r->entry.kind) && !rests_on_no_records(r);
     if (r->has_occurred_at && !f.is_made && r->occurred_at.s < (int64_t)year_9999_s)
         f.happened = date_in_beijing(r->occurred_at);
     return f;

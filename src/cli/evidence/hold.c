@@ -228,6 +228,7 @@ static const char *action_text(struct bytes action)
                  {"matter_joined", "并入同一合同编号的贷款"},
                  {"old_is_off", "确认没有另一份在运行"},
                  {"suit_drafted", "起草诉讼"},
+                 {"suit_mended", "修改起诉的内容"},
                  {"suit_approved", "批准诉讼"},
                  {"suit_returned", "退回诉讼"},
                  {"suit_dropped", "放弃诉讼"},

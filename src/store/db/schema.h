@@ -25,6 +25,7 @@ extern const char schema_compared_suits[];
 /* Of both, in schema_loan.c: one loan for one number, whatever the source. */
 extern const char schema_one_loan[];
 extern const char schema_strays[], schema_former_suits[]; /* of a bank, likewise */
+extern const char schema_mendings[];
 
 /* In both of a bank: the generation of the master key that wraps the keys of this database. */
 #define CREATE_VAULT_STATE                                                                         \

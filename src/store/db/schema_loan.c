@@ -50,3 +50,19 @@ const char schema_former_suits[] = "CREATE TABLE suit_former ("
                                    " content BLOB NOT NULL CHECK (length(content) = 32),"
                                    " sealed BLOB NOT NULL"
                                    ") STRICT;";
+
+/* loan_mending.h. The trigger is one more of those that note a change (loan_change.h). */
+const char schema_mendings[] =
+    "CREATE TABLE loan_mending ("
+    " id INTEGER PRIMARY KEY,"
+    " matter_id INTEGER NOT NULL REFERENCES matter (id),"
+    " mended_by INTEGER NOT NULL REFERENCES account (id),"
+    " mended_ms INTEGER NOT NULL,"
+    " sealed BLOB NOT NULL,"
+    " row_sum BLOB NOT NULL CHECK (length(row_sum) = 32)"
+    ") STRICT;"
+    "CREATE INDEX loan_mending_matter ON loan_mending (matter_id);"
+    "CREATE TRIGGER loan_mended AFTER INSERT ON loan_mending BEGIN"
+    " INSERT INTO loan_change (place, matter_id)"
+    " SELECT (SELECT coalesce(max(place), 0) + 1 FROM loan_change), NEW.matter_id WHERE true"
+    " ON CONFLICT (matter_id) DO UPDATE SET place = excluded.place; END;";

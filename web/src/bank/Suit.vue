@@ -9,13 +9,19 @@ import { useKeys } from '../common/keys'
 import { useLoad } from '../common/load'
 import { stateOf } from '../common/states'
 import { bank } from './client'
+import { sendAct } from './parts/send'
+import type { Act, Files, Values } from './parts/types'
 import Beside from './suit/Beside.vue'
 import Claim from './suit/Claim.vue'
 import Collected from './suit/Collected.vue'
+import Entries from './suit/Entries.vue'
 import Items from './suit/Items.vue'
 import Next from './suit/Next.vue'
+import Own from './suit/Own.vue'
 import Sheets from './suit/Sheets.vue'
 import Taken from './suit/Taken.vue'
+import { defendantLabel } from './suit/mending'
+import { isWaiting } from './suit/signed'
 import { STATES } from './suit/types'
 import { listAddress } from './suits/address'
 
@@ -28,13 +34,25 @@ const {
   data: page,
   error,
   reload,
+  follow,
 } = useLoad(() => taken(bank.GET('/api/suits/{id}', { params: params.value })))
 const {
   data: papers,
   error: noPapers,
   reload: reloadPapers,
 } = useLoad(() => taken(bank.GET('/api/suits/{id}/papers', { params: params.value })))
-const reloadAll = () => Promise.all([reload(), reloadPapers()])
+const {
+  data: facts,
+  error: noFacts,
+  reload: reloadFacts,
+} = useLoad(() => taken(bank.GET('/api/suits/{id}/facts', { params: params.value })))
+const reloadAll = async () => {
+  await Promise.all([reload(), reloadPapers(), reloadFacts()])
+}
+const isUnsigned = computed(() => !!page.value?.findings.some((f) => f.code === 'unpublished'))
+const isDrafting = computed(() => !!page.value && isWaiting(page.value.id))
+follow(1, () => isUnsigned.value, reloadAll)
+watch(isDrafting, (now) => now || reloadAll())
 watch(params, (now, before) => now.path.id !== before.path.id && reloadAll())
 watch(sentTimes, reloadAll)
 
@@ -44,10 +62,21 @@ const done = (reference?: string) =>
     ? router.replace({ path: `/suits/${reference}`, query: route.query })
     : reloadAll()
 
+const mend = async (act: Act, values: Values, files: Files) => {
+  const { says } = await sendAct(`/api/suits/${params.value.path.id}/events`, act, values, files)
+  await reloadAll()
+  return says
+}
+/** What the court has stays as it is, unless it asks for more. */
+const isAtCourt = computed(
+  () => !!page.value?.filed && !/^(unsent|supplement)$/.test(page.value.filed.stage),
+)
+
 const views = computed(() => [
   { key: 'claim', name: '欠款计算' },
-  { key: 'evidence', name: `证据 ${page.value?.evidence.length || ''}` },
+  { key: 'evidence', name: `证据 ${(page.value?.reference && page.value.evidence.length) || ''}` },
   { key: 'papers', name: `文书 ${papers.value?.papers.length || ''}` },
+  { key: 'parties', name: '当事人' },
   { key: 'collected', name: '机器人采集' },
 ])
 const view = computed(
@@ -58,7 +87,8 @@ useKeys({
   1: () => go('claim'),
   2: () => go('evidence'),
   3: () => go('papers'),
-  4: () => go('collected'),
+  4: () => go('parties'),
+  5: () => go('collected'),
 })
 
 const state = computed(
@@ -96,6 +126,10 @@ const by = computed(() => page.value?.history.filter((event) => event.what === '
       </p>
     </div>
     <Next :page="page" @done="done" />
+    <p v-if="isDrafting" class="panel waits no-print" role="status">
+      <Mark tone="wait">在等法院共签</Mark>
+      新的记录还没有取得法院共签。签好以后自动接着起草，不用再按；可以去别的页面，请不要关掉这个窗口。
+    </p>
     <div class="tabs no-print" role="tablist" aria-label="这件诉讼">
       <button
         v-for="(v, i) in views"
@@ -115,8 +149,13 @@ const by = computed(() => page.value?.history.filter((event) => event.what === '
       <Blank v-if="noPapers" kind="error" title="文书没有取到" :says="noPapers">
         <el-button size="small" @click="reloadPapers">重新取</el-button>
       </Blank>
+      <Blank v-if="noFacts" kind="error" title="可以改的内容没有取到" :says="noFacts">
+        <el-button size="small" @click="reloadFacts">重新取</el-button>
+      </Blank>
       <template v-if="view === 'papers'">
-        <Sheets v-if="papers" :page="page" :papers="papers" />
+        <Sheets v-if="papers" :page="page" :papers="papers" :story="facts?.story">
+          <Own v-if="facts?.own.length" :parts="facts.own" :papers="papers" :run="mend" />
+        </Sheets>
         <Blank v-else-if="!noPapers" kind="loading" />
       </template>
       <Collected
@@ -125,10 +164,33 @@ const by = computed(() => page.value?.history.filter((event) => event.what === '
         :contract="page.contract_no"
       />
       <div v-else class="cols">
-        <Taken v-if="view === 'claim' && page.taken_over" :page="page" />
-        <Claim v-else-if="view === 'claim'" :page="page" />
-        <Items v-else :page="page" :papers="papers" />
-        <Beside :page="page" />
+        <div v-if="view === 'claim'" :key="`claim ${page.id}`" class="stack">
+          <Taken v-if="page.taken_over" :page="page" />
+          <Claim v-else :page="page" />
+          <Entries v-if="facts?.costs" class="no-print" :sheet="facts.costs" :run="mend" />
+        </div>
+        <div v-else-if="view === 'evidence'" :key="`evidence ${page.id}`" class="stack">
+          <Items :page="page" :papers="papers" :mendable="facts?.items" :run="mend" />
+          <Entries v-if="facts?.evidence" class="no-print" :sheet="facts.evidence" :run="mend" />
+        </div>
+        <div v-else :key="`parties ${page.id}`" class="stack">
+          <Blank v-if="!facts && !noFacts" kind="loading" />
+          <section v-else-if="facts && !facts.others.length" class="panel">
+            <Blank kind="empty" title="还列不出当事人" says="原因和办法见上面。" />
+          </section>
+          <p v-else-if="isAtCourt" class="note">
+            这里是下一稿的内容。法院已经收到的材料不会跟着变。
+          </p>
+          <Entries
+            v-for="(sheet, i) in facts?.defendants"
+            :key="i"
+            :role="defendantLabel(i, facts!.defendants.length)"
+            :sheet="sheet"
+            :run="mend"
+          />
+          <Entries v-for="sheet in facts?.others" :key="sheet.title" :sheet="sheet" :run="mend" />
+        </div>
+        <Beside :page="page" :story="facts?.story" :has-parties="view !== 'parties'" />
       </div>
     </div>
   </template>
@@ -156,6 +218,13 @@ h1 {
   display: flex;
   flex-wrap: wrap;
   gap: 0 16px;
+}
+.waits {
+  padding: 12px 20px;
+  margin-bottom: var(--s4);
+}
+.stack {
+  grid-template-columns: minmax(0, 1fr);
 }
 .tabs {
   display: flex;

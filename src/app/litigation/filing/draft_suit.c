@@ -11,6 +11,8 @@
 #include "app/litigation/suit/contract_signature.h"
 #include "app/litigation/suit/judge_suit.h"
 #include "app/litigation/suit/loan_findings.h"
+#include "app/litigation/suit/mending_story.h"
+#include "app/litigation/suit/mendings.h"
 #include "app/litigation/suit/suit_settings.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/loan/join_matters.h"
@@ -223,8 +225,14 @@ enum gz_err suit_draft_end(const struct litigation *l, const struct account *by,
     DEFER(json_unref) json_t *counted = loan_claim_kept(&d->loan.claim);
     if (counted == NULL) return GZ_MEMORY;
     TRY(suit_settings_keep_terms(l->settings, counted));
+    json_t *story = NULL;
+    TRY(mending_story(l->db, &d->loan.facts, d->loan.mendings, 0, &story));
+    DEFER(json_unref)
+    json_t *mended =
+        json_pack("{s:I, s:o}", "last", (json_int_t)mendings_last(d->loan.mendings), "rows", story);
+    if (mended == NULL) return GZ_MEMORY;
     const struct suit_text text = {d->loan.suit, decided, seen->records[seen->records_n - 1].seq,
-                                   counted};
+                                   counted, mended};
     TRY(suit_text_seal(l->bank, l->db, &text, &d->suit));
     DB_BEGIN(l->db);
     d->suit.drafted_by = by->id;

@@ -5,8 +5,11 @@
 
 #include "app/litigation/brought/collected_facts.h"
 #include "app/litigation/suit/corrected_suit.h"
+#include "app/litigation/suit/mendings.h"
 #include "app/litigation/suit/suit_parties.h"
 #include "app/litigation/suit/suit_settings.h"
+#include "host/json_member.h"
+#include "host/json_path.h"
 #include "host/json_ref.h"
 #include "litigation/same_text.h"
 
@@ -172,6 +175,27 @@ static void leave_out_unsued(json_t *defendants)
     }
 }
 
+/* Lists name a suit by its first defendant, so an heir of the borrower goes there. That a number
+ * was printed so says nothing once it has been corrected. */
+static void settle_mended(json_t *defendants)
+{
+    static const char *const numbers[] = {"credit_code", "id_number", "operator/id_number",
+                                          "head/id_number"};
+    bool                     has_borrower = false;
+    json_t                  *d;
+    size_t                   i;
+    json_array_foreach(defendants, i, d) {
+        bool is_current = false;
+        for (size_t k = 0; k < COUNT_OF(numbers); k++)
+            is_current |=
+                json_equal(json_object_get(d, "as_printed"), json_path_get(d, numbers[k]));
+        if (!is_current) (void)json_object_del(d, "as_printed");
+        if (has_borrower || strcmp(json_member_str(d, "role"), "borrower") != 0) continue;
+        has_borrower = true;
+        if (json_array_insert(defendants, 0, d) == 0) json_array_remove(defendants, i + 1);
+    }
+}
+
 /* --- the suit --------------------------------------------------------------------------------- */
 
 /* Clauses of the text that was signed, and behind them those that the record names. */
@@ -204,10 +228,12 @@ static enum gz_err set_branch(json_t *suit, const struct loan_facts *f, const js
 }
 
 enum gz_err suit_compose(const struct loan_facts *f, const struct loan_claim *claim,
-                         const json_t *settings, const json_t *collected, const json_t *answers,
-                         struct date today, json_t **out, struct buf *why)
+                         const json_t *settings, const json_t *collected,
+                         const struct suit_answers *answers, struct date today, json_t **out,
+                         struct buf *why)
 {
-    DEFER(json_unref) json_t *suit = json_object();
+    DEFER(json_unref) json_t *suit = json_object(), *mended = json_object();
+    const struct suit_answers said = answers != NULL ? *answers : (struct suit_answers){0};
     if (suit == NULL) return GZ_MEMORY;
     TRY(set_branch(suit, f, settings, why));
     json_object_set_new(suit, "date", json_day(today));
@@ -224,10 +250,12 @@ enum gz_err suit_compose(const struct loan_facts *f, const struct loan_claim *cl
     json_object_set_new(suit, "evidence", json_array());
     TRY(collected_fill(collected, suit, NULL));
     TRY(answer_suit(f, suit, suit_settings_matter(settings, f), why));
-    if (answers != NULL) TRY(answer_suit(f, suit, answers, why));
-    TRY(corrected_suit_restore(f, recorded, collected, suit));
+    TRY(answer_suit(f, suit, said.given, why));
+    TRY(mendings_apply(f, said.mendings, suit, mended));
+    TRY(corrected_suit_restore(f, recorded, collected, mended, suit));
     leave_out_unsued(json_object_get(suit, "defendants"));
     suit_defendants_succeed(json_object_get(suit, "defendants"));
+    if (json_array_size(said.mendings) > 0) settle_mended(json_object_get(suit, "defendants"));
     *out = suit;
     suit = NULL;
     return GZ_OK;

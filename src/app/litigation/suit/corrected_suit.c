@@ -30,16 +30,29 @@ static bool is_record_of(const struct loan_facts *f, const struct voucher_record
            has_number(defendant, "id_number", number);
 }
 
+/* Was this place of the suit, or the group that has it, mended behind the correction of this seq?
+ */
+static bool is_mended_later(const json_t *mended, const char *at, uint64_t seq)
+{
+    const json_t *own = json_object_get(mended, at);
+    const json_t *group = json_object_getn(mended, at, (size_t)(strrchr(at, '/') - at));
+    return (own != NULL && (uint64_t)json_integer_value(own) >= seq) ||
+           (group != NULL && (uint64_t)json_integer_value(group) >= seq);
+}
+
 /* --- of records ------------------------------------------------------------------------------- */
 
 static enum gz_err restore_contract(const struct loan_facts *f, const json_t *recorded,
-                                    json_t *contract)
+                                    const json_t *mended, json_t *contract)
 {
     const struct voucher_record *r = loan_first_contract(f);
     for (size_t i = 0; i < CONTRACT_ORIGINS; i++) {
         const struct origin *o = &contract_origins[i];
         json_t              *value = json_path_get(recorded, o->member);
-        if (value != NULL && loan_value(f, r, o->field).by != NULL)
+        const struct voucher_record *by = value == NULL ? NULL : loan_value(f, r, o->field).by;
+        char                         at[64];
+        (void)snprintf(at, sizeof at, "/contract/%s", o->member);
+        if (by != NULL && !is_mended_later(mended, at, by->seq))
             TRY(json_path_set(contract, o->member, json_incref(value)));
     }
     return GZ_OK;
@@ -65,7 +78,7 @@ static struct voucher_text last_word(const struct loan_facts *f, const json_t *d
 
 /* The record of a shop has the shop's address, which says nothing of where its operator lives. */
 static enum gz_err restore_defendant(const struct loan_facts *f, const json_t *recorded,
-                                     json_t *defendant)
+                                     const json_t *mended, size_t place, json_t *defendant)
 {
     for (size_t i = 0; i < PARTY_ORIGINS; i++) {
         const struct origin *o = &party_origins[i];
@@ -73,7 +86,10 @@ static enum gz_err restore_defendant(const struct loan_facts *f, const json_t *r
             strcmp(o->member, "operator/address") == 0)
             continue;
         const struct voucher_text value = last_word(f, recorded, o->field);
-        if (value.by != NULL) TRY(json_path_set(defendant, o->member, json_of_text(value.text)));
+        char                      at[64];
+        (void)snprintf(at, sizeof at, "/defendants/%zu/%s", place, o->member);
+        if (value.by != NULL && !is_mended_later(mended, at, value.by->seq))
+            TRY(json_path_set(defendant, o->member, json_of_text(value.text)));
     }
     return GZ_OK;
 }
@@ -128,16 +144,16 @@ static enum gz_err add_source(const struct loan_facts *f, const struct voucher_r
         if (!is_subject(f, json_array_get(defendants, i), read.of)) continue;
         (void)snprintf(at, sizeof at, "/defendants/%zu/%s", i, read.member);
         json_t *source = json_pack(
-            "{s:s, s:o, s:O, s:o, s:o, s:o, s:o}", "label", read.label, "value", json_of_text(text),
-            "member", read.value, "record", json_of_text(c->kind_label), "system",
-            json_of_text(loan_fact(f, c, "source_system")), "at",
-            json_of_text(loan_fact(f, c, "occurred_at")), "id", json_of_text(c->id));
+            "{s:s, s:o, s:O, s:I, s:o, s:o, s:o, s:o}", "label", read.label, "value",
+            json_of_text(text), "member", read.value, "seq", (json_int_t)c->seq, "record",
+            json_of_text(c->kind_label), "system", json_of_text(loan_fact(f, c, "source_system")),
+            "at", json_of_text(loan_fact(f, c, "occurred_at")), "id", json_of_text(c->id));
         return json_object_set_new(sources, at, source) == 0 ? GZ_OK : GZ_MEMORY;
     }
     return GZ_OK;
 }
 
-/* Each with "member": its value as the suit writes it. */
+/* Each with "member", its value as the suit writes it, and the "seq" of its correction. */
 static enum gz_err add_sources(const struct loan_facts *f, const json_t *collected,
                                const json_t *suit, json_t *sources)
 {
@@ -159,6 +175,7 @@ enum gz_err corrected_suit_sources(const struct loan_facts *f, const json_t *col
         const bool is_said =
             json_equal(json_path_get(suit, at + 1), json_object_get(source, "member"));
         json_object_del(source, "member");
+        json_object_del(source, "seq");
         if (is_said && json_object_set(sources, at, source) != 0) return GZ_MEMORY;
     }
     return GZ_OK;
@@ -167,19 +184,22 @@ enum gz_err corrected_suit_sources(const struct loan_facts *f, const json_t *col
 /* --- all -------------------------------------------------------------------------------------- */
 
 enum gz_err corrected_suit_restore(const struct loan_facts *f, const json_t *recorded,
-                                   const json_t *collected, json_t *suit)
+                                   const json_t *collected, const json_t *mended, json_t *suit)
 {
     DEFER(json_unref) json_t *brought = json_object();
     const json_t             *defendants = json_object_get(recorded, "defendants");
     const char               *at;
     json_t                   *source;
-    TRY(restore_contract(f, json_object_get(recorded, "contract"),
+    TRY(restore_contract(f, json_object_get(recorded, "contract"), mended,
                          json_object_get(suit, "contract")));
     for (size_t i = 0; i < json_array_size(defendants); i++)
-        TRY(restore_defendant(f, json_array_get(defendants, i),
+        TRY(restore_defendant(f, json_array_get(defendants, i), mended, i,
                               json_array_get(json_object_get(suit, "defendants"), i)));
     TRY(add_sources(f, collected, recorded, brought));
-    json_object_foreach(brought, at, source)
-        TRY(json_path_set(suit, at + 1, json_incref(json_object_get(source, "member"))));
+    json_object_foreach(brought, at, source) {
+        const uint64_t seq = (uint64_t)json_integer_value(json_object_get(source, "seq"));
+        if (!is_mended_later(mended, at, seq))
+            TRY(json_path_set(suit, at + 1, json_incref(json_object_get(source, "member"))));
+    }
     return GZ_OK;
 }

@@ -28,7 +28,9 @@ enum gz_err evidence_fixing(const struct bank *bank, const struct loan_facts *f,
     DEFER(cited_records_fini) struct cited_records cited = {0};
     TRY(cited_records_find(f, r, &cited));
     *out = days_of_record(bank, f, r);
-    if (!kind_is_made_for_suit(r->kind)) return GZ_OK;
+    if (!kind_is_made_for_suit(r->kind) ||
+        bytes_eq(voucher_recorded(r, BYTES_LIT("records_n")), BYTES_LIT("0")))
+        return GZ_OK;
     *out =
         (struct fixing){.fixed = out->fixed, .is_made = true, .basis.is_checked = cited.is_whole};
     for (size_t i = 0; i < cited.n; i++) {

@@ -38,6 +38,9 @@ static enum gz_err judge_text(struct bytes text, bool without_proof, struct suit
         TRY(suit_findings_add_said(f, d->rule, d->says, NULL));
         TRY(set_text(suit_findings_last(f), "place", d->place));
         TRY(set_text(suit_findings_last(f), "lacks", d->lacks));
+        TRY(set_text(suit_findings_last(f), "evidence_kind", d->kind));
+        TRY(set_text(suit_findings_last(f), "evidence_about", d->about));
+        TRY(set_text(suit_findings_last(f), "evidence_id", d->id));
     }
     return GZ_OK;
 }

@@ -8,6 +8,7 @@
 #include "app/litigation/suit/cited_records.h"
 #include "app/litigation/suit/evidence_fixing.h"
 #include "app/litigation/suit/judge_suit.h"
+#include "app/litigation/suit/mendings.h"
 #include "app/litigation/suit/record_sheet.h"
 #include "app/litigation/suit/smaller_copy.h"
 #include "app/litigation/suit/suit_papers.h"
@@ -17,6 +18,7 @@
 #include "document/voucher.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "litigation/suit_fact.h"
 #include "store/evidence/record.h"
 
 struct linking {
@@ -46,8 +48,22 @@ static void free_rows(const struct voucher_record ***rows)
 
 /* --- links ------------------------------------------------------------------------------------ */
 
+static bool is_kept_out(const struct linking *x, const struct evidence_link *link)
+{
+    const json_t *mark;
+    size_t        i;
+    json_array_foreach(json_object_get(x->suit, "evidence"), i, mark)
+        if (json_is_true(json_object_get(mark, "is_unused")) &&
+            strcmp(json_member_str(mark, "kind"), link->kind) == 0 &&
+            bytes_eq(json_member_bytes(mark, "about"), link->about) &&
+            bytes_eq(json_member_bytes(mark, "id"), link->id))
+            return true;
+    return false;
+}
+
 static enum gz_err add_link(struct linking *x, struct evidence_link link)
 {
+    if (is_kept_out(x, &link)) return GZ_OK;
     if (x->out->n == EVIDENCE_LINKS_MAX) return GZ_LIMIT;
     x->out->list[x->out->n++] = link;
     return GZ_OK;
@@ -275,21 +291,39 @@ static enum gz_err link_notices(struct linking *x)
     return GZ_OK;
 }
 
-/* What no record tells by its kind, such as an invoice: staff name the record that has the paper.
- * One that is not of this loan proves nothing, and its rule says what is missing. */
+/* Who somebody is, what he promised and for whom he answers is of no use once he is not sued. */
+static bool is_about_stranger(const struct linking *x, const json_t *item)
+{
+    const json_t *defendants = json_object_get(x->suit, "defendants");
+    return fact_has_word(BYTES_LIT("identity guarantee succession"),
+                         json_member_bytes(item, "kind")) &&
+           defendant_find(x->f, defendants, json_member_str(item, "about")) ==
+               json_array_size(defendants);
+}
+
+/* What no record tells by its kind, such as an invoice: staff name the record that has the paper,
+ * or have added it. One that is not of this loan proves nothing, and its rule says what is missing.
+ */
 static enum gz_err link_named(struct linking *x)
 {
-    static const char *const kinds[] = {"cost", "security", "succession", "guarantee"};
-    const json_t            *named = json_object_get(x->suit, "evidence");
-    for (size_t i = 0; i < json_array_size(named); i++) {
-        const json_t      *item = json_array_get(named, i);
-        const struct bytes id = json_member_bytes(item, "id"),
-                           kind = json_member_bytes(item, "kind");
-        for (size_t k = 0; k < COUNT_OF(kinds); k++)
-            for (size_t r = 0; r < x->f->rows.records_n && bytes_eq(kind, bytes_str(kinds[k])); r++)
-                if (bytes_eq(x->f->rows.records[r].id, id))
-                    TRY(link_record(x, kinds[k], json_member_bytes(item, "about"),
-                                    &x->f->rows.records[r]));
+    const json_t *item;
+    size_t        i;
+    json_array_foreach(json_object_get(x->suit, "evidence"), i, item) {
+        const struct voucher_record *r = cited_record_of(x->f, json_member_bytes(item, "id"));
+        const bool                   is_added = json_is_true(json_object_get(item, "is_added"));
+        if (r == NULL || json_object_get(item, "is_unused") != NULL ||
+            (is_added ? is_about_stranger(x, item)
+                      : !fact_has_word(BYTES_LIT("cost security succession guarantee"),
+                                       json_member_bytes(item, "kind"))))
+            continue;
+        TRY(add_link(x, (struct evidence_link){.kind = json_member_str(item, "kind"),
+                                               .about = json_member_bytes(item, "about"),
+                                               .source = is_added
+                                                             ? BYTES_LIT("原告提供")
+                                                             : loan_fact(x->f, r, "source_system"),
+                                               .called = json_member_bytes(item, "called"),
+                                               .proves = json_member_bytes(item, "proves"),
+                                               .id = r->id}));
     }
     return GZ_OK;
 }
@@ -433,6 +467,11 @@ static enum gz_err add_timing(const struct bank *bank, const struct loan_facts *
                : GZ_MEMORY;
 }
 
+static void set_said(json_t *item, const char *member, struct bytes text)
+{
+    if (text.n > 0) json_object_set_new(item, member, json_stringn((const char *)text.p, text.n));
+}
+
 static enum gz_err list_item(const struct bank *bank, struct db *db, const struct loan_facts *f,
                              const struct evidence_link *l, json_t *list)
 {
@@ -445,8 +484,9 @@ static enum gz_err list_item(const struct bank *bank, struct db *db, const struc
         json_pack("{s:s, s:s%, s:s%, s:I, s:o, s:s}", "kind", l->kind, "id", id.p, id.n, "source",
                   l->source.n == 0 ? "" : (const char *)l->source.p, l->source.n, "pages",
                   (json_int_t)v.pages, "on", json_day(v.on), "check", v.check);
-    if (l->about.n > 0)
-        json_object_set_new(item, "about", json_stringn((const char *)l->about.p, l->about.n));
+    set_said(item, "about", l->about);
+    set_said(item, "called", l->called);
+    set_said(item, "proves", l->proves);
     if (l->is_copy) json_object_set_new(item, "is_copy", json_true());
     if (json_array_append_new(list, item) != 0) return GZ_MEMORY;
     return add_timing(bank, f, id, item);

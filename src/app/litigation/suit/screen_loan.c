@@ -8,6 +8,7 @@
 #include "app/litigation/brought/scan_subject.h"
 #include "app/litigation/suit/contract_signature.h"
 #include "app/litigation/suit/loan_findings.h"
+#include "app/litigation/suit/mendings.h"
 #include "app/litigation/suit/suit_settings.h"
 #include "base/text.h"
 #include "host/json_ref.h"
@@ -18,6 +19,7 @@ void screened_loan_fini(struct screened_loan *s)
 {
     suit_findings_fini(&s->findings);
     json_decref(s->suit);
+    json_decref(s->mendings);
     loan_claim_fini(&s->claim);
     loan_facts_fini(&s->facts);
     *s = (struct screened_loan){0};
@@ -113,9 +115,11 @@ static enum gz_err screen_too_large(const struct litigation *l, bool by_contract
 static enum gz_err screen_claim(const struct litigation *l, const json_t *answers,
                                 struct date today, struct screened_loan *s, struct buf *why)
 {
-    json_t *costs = json_object_get(answers, "costs");
-    if (costs == NULL)
-        costs = json_object_get(suit_settings_matter(l->settings, &s->facts), "costs");
+    const json_t *answered = json_object_get(answers, "costs");
+    if (answered == NULL)
+        answered = json_object_get(suit_settings_matter(l->settings, &s->facts), "costs");
+    DEFER(json_unref) json_t *costs = mendings_costs(s->mendings, answered);
+    if (costs == NULL) return GZ_MEMORY;
     const enum gz_err e = loan_claim_make(&s->facts, suit_settings_terms(l->settings, &s->facts),
                                           today, costs, &s->claim, why);
     s->is_too_large = e == GZ_LIMIT;
@@ -133,11 +137,13 @@ enum gz_err loan_screen(const struct litigation *l, bool by_contract, struct byt
     if (e != GZ_OK) (void)buf_add_str(why, sentence);
     TRY(e);
     TRY(add_counted(&s, FINDING_SCREEN_UNPUBLISHED, s.facts.rows.unpublished));
+    TRY(mendings_read(l->bank, l->db, s.facts.matter_id, &s.mendings));
     TRY(screen_claim(l, answers, today, &s, why));
     DEFER(json_unref) json_t *collected = NULL;
     TRY(loan_collected(l, &s.facts, &collected));
     if (s.claim.notes_n > 0) {
-        e = suit_compose(&s.facts, &s.claim, l->settings, collected, answers, today, &s.suit, why);
+        e = suit_compose(&s.facts, &s.claim, l->settings, collected,
+                         &(struct suit_answers){answers, s.mendings}, today, &s.suit, why);
         if (e != GZ_OK && !is_about_the_loan(e)) return e;
         if (e != GZ_OK) TRY(note_refusal(&s, FINDING_SCREEN_SETTINGS, why));
     }

@@ -9,12 +9,13 @@ struct screened_loan {
     struct loan_facts    facts;
     struct loan_claim    claim;
     json_t              *suit; /* without evidence; NULL: there is none to make */
+    json_t              *mendings; /* that it has taken in (mendings.h) */
     struct suit_findings findings;
     bool is_too_large; /* for one suit; of its facts there may be the contract alone */
 };
 void screened_loan_fini(struct screened_loan *s); /* for DEFER */
 
-/* answers as of suit_compose. A loan on which nothing is overdue, that is too large, or whose
+/* answers: as suit_answers.given. A loan on which nothing is overdue, that is too large, or whose
  * records contradict one another, has a finding that stops it and no suit. GZ_MISSING: no such
  * loan, *why. */
 enum gz_err loan_screen(const struct litigation *l, bool by_contract, struct bytes value,

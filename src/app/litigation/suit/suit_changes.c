@@ -4,6 +4,8 @@
 
 #include "app/litigation/brought/loan_collected.h"
 #include "app/litigation/suit/compose_suit.h"
+#include "app/litigation/suit/mending_story.h"
+#include "app/litigation/suit/mendings.h"
 #include "app/litigation/suit/suit_difference.h"
 #include "app/litigation/suit/suit_settings.h"
 #include "app/litigation/suit/suit_text.h"
@@ -16,6 +18,7 @@
 #include "host/json_ref.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/filing.h"
+#include "store/litigation/loan_mending.h"
 #include "store/litigation/loan_news.h"
 
 enum { RECORDS_NAMED_MAX = 12 };
@@ -37,6 +40,7 @@ struct recounting {
     struct matter            matter;
     struct date              cutoff, today;
     json_t                  *draft, *kept; /* its JSON; its answer, where that is asked, or NULL */
+    json_t                  *mendings;
     bool                     is_since_draft;
     bool                     is_doubted; /* see doubt_draft */
 };
@@ -44,6 +48,7 @@ static void recounting_fini(struct recounting *x)
 {
     json_decref(x->draft);
     json_decref(x->kept);
+    json_decref(x->mendings);
 }
 
 static bool is_about_the_loan(enum gz_err e)
@@ -80,8 +85,9 @@ static enum gz_err read_state(const struct recounting *x, uint64_t seq, struct l
     out->result = json_incref(out->claim.answer);
     if (e == GZ_OK) e = loan_collected(l, &out->facts, &collected);
     if (e == GZ_OK)
-        e = suit_compose(&out->facts, &out->claim, l->settings, collected, NULL, x->cutoff,
-                         &out->suit, &out->why_not);
+        e = suit_compose(&out->facts, &out->claim, l->settings, collected,
+                         &(struct suit_answers){.mendings = x->mendings}, x->cutoff, &out->suit,
+                         &out->why_not);
     return is_about_the_loan(e) ? GZ_OK : e;
 }
 
@@ -282,6 +288,7 @@ static enum gz_err open_draft(const struct suit *s, struct recounting *x)
     TRY(date_decode(bytes_str(cutoff), &x->cutoff));
     x->today = date_in_beijing(clock_now());
     if (date_to_days(x->today) < date_to_days(x->cutoff)) x->today = x->cutoff;
+    TRY(mendings_read(x->l->bank, x->l->db, s->matter_id, &x->mendings));
     return matter_get_id(x->l->db, s->matter_id, &x->matter);
 }
 
@@ -311,6 +318,49 @@ static enum gz_err find_changes(const struct litigation *l, const struct suit *s
     return GZ_OK;
 }
 
+/* The story of those that the draft has not taken in. One that does not say which it has, has none
+ * of those that came after it. */
+static enum gz_err read_mended_since(const struct litigation *l, const struct suit *s,
+                                     json_t **rows)
+{
+    DEFER(json_unref) json_t *kept = NULL, *mendings = NULL;
+    int64_t                   last = 0;
+    TRY(loan_mending_last(l->db, s->matter_id, &last));
+    if (last != 0) TRY(suit_mended_open(l->bank, l->db, s, &kept));
+    const int64_t seen = json_integer_value(json_object_get(kept, "last"));
+    if (last <= seen) return GZ_OK;
+    TRY(mendings_read(l->bank, l->db, s->matter_id, &mendings));
+    while (json_integer_value(json_path_get(mendings, "0/id")) <= seen)
+        if (json_array_remove(mendings, 0) != 0) break;
+    return mending_story(l->db, NULL, mendings, kept == NULL ? s->drafted_ms : 0, rows);
+}
+
+static json_t *shown_or_none(const json_t *row, const char *member)
+{
+    const char *text = json_member_str(row, member);
+    return json_string(text[0] == 0 ? "（没有）" : text);
+}
+
+static enum gz_err add_mended(const struct litigation *l, const struct suit *s,
+                              struct suit_changes *out)
+{
+    DEFER(json_unref) json_t *story = NULL;
+    const json_t             *told;
+    size_t                    i;
+    TRY(read_mended_since(l, s, &story));
+    json_array_foreach(story, i, told) {
+        if (out->rows == NULL) out->rows = json_array();
+        if (out->records == NULL) out->records = json_array();
+        json_t *row =
+            json_pack("{s:O, s:o, s:o}", "what", json_object_get(told, "name"), "before",
+                      shown_or_none(told, "before"), "after", shown_or_none(told, "after"));
+        if (json_array_append_new(out->rows, row) != 0) return GZ_MEMORY;
+        out->reasons |= CHANGE_PAPERS;
+        out->is_mended = true;
+    }
+    return GZ_OK;
+}
+
 enum gz_err suit_seen_seq(const struct litigation *l, const struct suit *s, uint64_t *out)
 {
     struct loan_news then;
@@ -326,7 +376,8 @@ enum gz_err suit_changes_find(const struct litigation *l, const struct suit *s,
 {
     uint64_t seen = 0;
     TRY(suit_seen_seq(l, s, &seen));
-    return find_changes(l, s, seen, true, out);
+    TRY(find_changes(l, s, seen, true, out));
+    return add_mended(l, s, out);
 }
 
 enum gz_err suit_changes_since(const struct litigation *l, const struct suit *s, uint64_t seq,
@@ -360,8 +411,9 @@ enum gz_err suit_changes_set(const struct suit_changes *c, json_t *to)
 
 enum gz_err suit_changes_say(const struct suit_changes *c, struct buf *out)
 {
-    TRY(buf_add_str(out,
-                    json_array_size(c->records) > 0 ? "起草以后记录有变：" : "这一稿与记录不符："));
+    TRY(buf_add_str(out, json_array_size(c->records) > 0 ? "起草以后记录有变："
+                         : c->is_mended                  ? "起草以后有人改过："
+                                                         : "这一稿与记录不符："));
     return suit_difference_say(c->rows, out);
 }
 

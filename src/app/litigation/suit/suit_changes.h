@@ -13,6 +13,7 @@ struct suit_changes {
     json_t     *records;       /* that came: [{"id","event","record","on"}], the newest ones */
     json_t     *borrower;      /* his name now, where there are rows; may be NULL */
     bool        is_settled;    /* nothing is overdue any more */
+    bool        is_mended;     /* some rows are of what people have mended (mendings.h) */
     struct date first_paid_on; /* of the repayments among them; year 0: there is none */
     uint64_t    seq;           /* of the newest record that was looked at */
 };
@@ -21,8 +22,9 @@ void suit_changes_fini(struct suit_changes *c); /* for DEFER */
 /* The newest record of its loan that the draft has seen. Of one from before drafts kept that, the
  * newest that had been received when it was stored. */
 enum gz_err suit_seen_seq(const struct litigation *l, const struct suit *s, uint64_t *out);
-/* Since the draft, or since the record of this seq. Nothing of a suit that was taken over from the
- * court's list. Outside of a transaction. */
+/* Since the draft, with what people have mended since; or of the records alone since that of this
+ * seq. No record counts against a suit that was taken over from the court's list. Outside of a
+ * transaction. */
 enum gz_err suit_changes_find(const struct litigation *l, const struct suit *s,
                               struct suit_changes *out);
 enum gz_err suit_changes_since(const struct litigation *l, const struct suit *s, uint64_t seq,

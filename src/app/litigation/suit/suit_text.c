@@ -10,7 +10,7 @@
 #include "host/json_ref.h"
 
 /* In this order, with a zero byte between: JSON text has none. Older drafts end earlier. */
-enum text_part { PART_SUIT, PART_DECIDED, PART_SEEN, PART_COUNTED };
+enum text_part { PART_SUIT, PART_DECIDED, PART_SEEN, PART_COUNTED, PART_MENDED };
 
 static enum gz_err add_json(const json_t *value, struct buf *out)
 {
@@ -33,6 +33,10 @@ enum gz_err suit_text_seal(const struct bank *bank, struct db *db, const struct 
     TRY(buf_addf(&text, "%llu", (unsigned long long)t->seen_seq));
     TRY(buf_add_byte(&text, 0));
     if (t->counted != NULL) TRY(add_json(t->counted, &text));
+    if (t->mended != NULL) {
+        TRY(buf_add_byte(&text, 0));
+        TRY(add_json(t->mended, &text));
+    }
     s->sealed.n = 0;
     TRY(loan_text_seal(bank, db, s->matter_id, bytes_str(s->reference), buf_bytes(&text),
                        &s->sealed));
@@ -89,14 +93,36 @@ enum gz_err suit_seen_open(const struct bank *bank, struct db *db, const struct 
     return part.n == 0 || text_to_u64(part, INT64_MAX, seen_seq) == GZ_OK ? GZ_OK : GZ_CORRUPT;
 }
 
-enum gz_err suit_counted_open(const struct bank *bank, struct db *db, const struct suit *s,
-                              json_t **counted)
+/* *out NULL: the text has no such part. */
+static enum gz_err open_part(const struct bank *bank, struct db *db, const struct suit *s,
+                             enum text_part which, json_t **out)
 {
     DEFER(wiped_buf_fini) struct buf all = {0};
     TRY(open_all(bank, db, s, &all));
-    const struct bytes part = part_of_text(&all, PART_COUNTED);
-    *counted = part.n == 0 ? NULL : json_loadb((const char *)part.p, part.n, 0, NULL);
-    return part.n > 0 && *counted == NULL ? GZ_CORRUPT : GZ_OK;
+    const struct bytes part = part_of_text(&all, which);
+    *out = part.n == 0 ? NULL : json_loadb((const char *)part.p, part.n, 0, NULL);
+    return part.n > 0 && *out == NULL ? GZ_CORRUPT : GZ_OK;
+}
+
+enum gz_err suit_counted_open(const struct bank *bank, struct db *db, const struct suit *s,
+                              json_t **counted)
+{
+    return open_part(bank, db, s, PART_COUNTED, counted);
+}
+
+enum gz_err suit_mended_open(const struct bank *bank, struct db *db, const struct suit *s,
+                             json_t **mended)
+{
+    return open_part(bank, db, s, PART_MENDED, mended);
+}
+
+enum gz_err suit_differences_open(const struct bank *bank, struct db *db, const struct suit *s,
+                                  json_t **rows)
+{
+    DEFER(json_unref) json_t *mended = NULL;
+    TRY(suit_mended_open(bank, db, s, &mended));
+    *rows = mended == NULL ? json_array() : json_incref(json_object_get(mended, "rows"));
+    return *rows == NULL ? GZ_CORRUPT : GZ_OK;
 }
 
 void suit_set_summary(json_t *to, const json_t *suit)

@@ -12,6 +12,8 @@ struct suit_text {
     const json_t *decided;  /* the findings of its screening, none of which stops; or NULL */
     uint64_t      seen_seq; /* of the loan's newest record when it was drafted; 0: not known */
     const json_t *counted;  /* what its records gave then (loan_claim_kept), or NULL */
+    const json_t
+        *mended; /* {"last": id of the newest mending in it, "rows": their story}, or NULL */
 };
 /* Seals all that into s->sealed and sets s->content, so that it is all part of what is approved;
  * s->reference and s->matter_id are set. GZ_ERASED: the loan was destroyed by order. */
@@ -29,6 +31,13 @@ enum gz_err suit_seen_open(const struct bank *bank, struct db *db, const struct 
 /* A new reference; NULL: it was drafted by an earlier version. */
 enum gz_err suit_counted_open(const struct bank *bank, struct db *db, const struct suit *s,
                               json_t **counted);
+/* Likewise. */
+enum gz_err suit_mended_open(const struct bank *bank, struct db *db, const struct suit *s,
+                             json_t **mended);
+/* In what it differs from the usual: the rows of mending_story.h for all that people had mended or
+ * corrected when it was drafted. A new array. */
+enum gz_err suit_differences_open(const struct bank *bank, struct db *db, const struct suit *s,
+                                  json_t **rows);
 
 /* Who is sued, on which contract, for how much, in which court: members contract_no, borrower,
  * total and court, as far as the suit has them. */

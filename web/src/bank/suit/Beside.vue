@@ -1,16 +1,15 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { longDate } from '../../common/format'
-import { nameOf, type Defendant, type Page } from './types'
+import { defendantLabel } from './mending'
+import { nameOf, type Defendant, type Mended, type Page } from './types'
 
 /** Parties, and how it came to this: the loan, the bank's own steps, the court's. */
-const props = defineProps<{ page: Page }>()
+const props = defineProps<{ page: Page; story?: Mended[]; hasParties: boolean }>()
 
 const ROLES = { borrower: '借款人', guarantor: '保证人', owner: '担保物所有人' }
 const KINDS = { person: '自然人', firm: '企业', trader: '个体工商户' }
-const numerals = '一二三四五六七八九十'
-const labelOf = (i: number) =>
-  (props.page.suit?.defendants?.length ?? 0) > 1 ? `被告${numerals[i] ?? i + 1}` : '被告'
+const labelOf = (i: number) => defendantLabel(i, props.page.suit?.defendants?.length ?? 0)
 const headOf = (d: Defendant) => {
   const head = d.head?.name ?? (d.name ? d.operator?.name : undefined)
   return head ? `\u3000${d.kind === 'trader' ? '经营者' : '负责人'} ${head}` : ''
@@ -18,15 +17,20 @@ const headOf = (d: Defendant) => {
 const phoneOf = (d: Defendant) => d.phone ?? d.head?.phone ?? d.operator?.phone
 const roleOf = (d: Defendant) => (d.guarantee?.mode === 'joint' ? '连带责任保证人' : ROLES[d.role])
 
+const mendings = computed(() =>
+  (props.story ?? []).map(({ at, name, by }) => ({ at, what: `改了${name}`, by, tone: '' })),
+)
 /** Newest first; days stand before the times of the same day. */
 const events = computed(() =>
-  [...props.page.history].sort((a, b) => (a.at < b.at ? 1 : a.at > b.at ? -1 : 0)),
+  [...props.page.history, ...mendings.value].sort((a, b) =>
+    a.at < b.at ? 1 : a.at > b.at ? -1 : 0,
+  ),
 )
 </script>
 
 <template>
   <aside>
-    <section class="panel side">
+    <section v-if="hasParties" class="panel side">
       <h2>当事人</h2>
       <div v-if="page.suit?.plaintiff" class="party">
         <span class="role">原告</span>

@@ -8,11 +8,13 @@ import { axisOf, fixedSentence, fixedWords, isLate } from '../../common/fixed'
 import { longDate, monthDay } from '../../common/format'
 import { session } from '../../common/session'
 import { bank } from '../client'
-import type { Page, Papers } from './types'
+import Acts from '../parts/Acts.vue'
+import type { Mend } from './mending'
+import type { Facts, Page, Papers } from './types'
 
 /** What each item of evidence proves, when it happened, how soon it was fixed, and whether it is
  * still what was fixed then. */
-const props = defineProps<{ page: Page; papers?: Papers }>()
+const props = defineProps<{ page: Page; papers?: Papers; mendable?: Facts['items']; run: Mend }>()
 
 /** For which part of the claim. */
 const USES: Record<string, string> = {
@@ -35,8 +37,9 @@ const list = computed(
 )
 const again = ref<Record<string, string>>()
 const items = computed(() =>
-  props.page.evidence.map((item, i) => ({
+  (props.page.reference ? props.page.evidence : []).map((item, i) => ({
     ...item,
+    ...props.mendable?.[i],
     words: item.fixing && fixedWords(item.fixing),
     number: i + 1,
     name: list.value[i]?.cells[1] ?? item.kind,
@@ -91,7 +94,7 @@ const original = (id: string) => `/api/suits/${props.page.reference}/evidence/${
           <template v-if="wrong.length"
             >第
             {{ wrong.map((item) => item.number).join('、') }}
-            项不能用，请从原系统重新取得。</template
+            项不能用：请从原系统重新取得，再按“换一份”。</template
           >{{ again ? '刚才重新核验。' : `起草时核验，${monthDay(page.suit?.date ?? '')}。`
           }}{{ late ? '固定得晚，法院和被告都会看到。' : '' }}
         </span>
@@ -113,8 +116,8 @@ const original = (id: string) => `/api/suits/${props.page.reference}/evidence/${
               <th>核验</th>
             </tr>
           </thead>
-          <tbody>
-            <tr v-for="item in items" :key="item.number">
+          <tbody v-for="item in items" :key="item.number">
+            <tr>
               <td class="right num">{{ item.number }}</td>
               <td>
                 <a :href="original(item.id)" target="_blank" rel="noopener">{{
@@ -146,6 +149,13 @@ const original = (id: string) => `/api/suits/${props.page.reference}/evidence/${
                 <Mark v-if="item.check !== '一致'" tone="bad" plain>{{ item.check }}</Mark>
                 <Mark v-else-if="item.words?.tone === 'ok'" tone="ok" plain>一致</Mark>
                 <span v-else class="soft">固定以后一致</span>
+              </td>
+            </tr>
+            <tr v-if="item.is_left_out || item.acts?.length" class="do no-print">
+              <td />
+              <td colspan="6">
+                <Mark v-if="item.is_left_out" tone="wait" plain>下一稿不用它</Mark>
+                <Acts v-else :acts="item.acts ?? []" :run="run" quiet />
               </td>
             </tr>
           </tbody>
@@ -199,6 +209,10 @@ td:first-child {
 th:last-child,
 td:last-child {
   padding-right: 20px;
+}
+.do td {
+  border-top: 0;
+  padding-block: 0 6px;
 }
 td a {
   color: var(--ink);

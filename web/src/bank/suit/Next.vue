@@ -11,6 +11,7 @@ import Changes from './Changes.vue'
 import Facts from './Facts.vue'
 import Findings from './Findings.vue'
 import { answersOf, asksOf, isAsked } from './facts'
+import { whenSigned } from './signed'
 import type { Finding, Page } from './types'
 
 /** What comes next with this suit, and who does it: draft, review, file. */
@@ -110,7 +111,10 @@ const ask = async () => {
   const answers = answersOf(given.value, props.page.suit) as Record<string, never>
   const said = Object.entries(decisions.value).filter(([, reason]) => reason.trim())
   const body = { answers, decisions: Object.fromEntries(said) }
-  return taken(bank.POST('/api/suits/{id}/draft', { params: { path: path.value }, body }))
+  const params = { path: path.value }
+  return whenSigned(props.page.id, () =>
+    taken(bank.POST('/api/suits/{id}/draft', { params, body })),
+  )
 }
 const draft = () =>
   act('draft', async () => {

@@ -6,11 +6,11 @@ import Paper from '../../common/Paper.vue'
 import { yuan } from '../../common/format'
 import type { Figure } from '../../common/paper'
 import { originOf } from './figures'
-import { titleOf, type Page, type Papers } from './types'
+import { titleOf, type Mended, type Page, type Papers } from './types'
 
 const LIST = 'evidence-list.pdf'
 /** The papers of the suit, and where the figure that was pressed came from. */
-const props = defineProps<{ page: Page; papers?: Papers }>()
+const props = defineProps<{ page: Page; papers?: Papers; story?: Mended[] }>()
 
 const chosen = ref('complaint.pdf')
 /** Evidence is listed once a suit is drafted. */
@@ -23,8 +23,11 @@ watch(chosen, () => (figure.value = undefined))
 const origin = computed(
   () => figure.value && originOf(figure.value, props.page, props.papers?.sources ?? {}),
 )
-/** Rows that a finding is about: B8. */
-const marked = computed(() => props.page.findings.map((finding) => finding.place))
+/** Rows that a finding is about, or that somebody has changed: B8. */
+const marked = computed(() => [
+  ...props.page.findings.map((finding) => finding.place),
+  ...(props.story ?? []).flatMap((mended) => mended.row || []),
+])
 const id = computed(() => props.page.reference || props.page.id)
 const amountOr = (text: string) => (/^\d+\.\d\d$/.test(text) ? yuan(text) : text)
 const pdf = (name: string) => `/api/suits/${id.value}/papers/${name}`
@@ -72,46 +75,49 @@ const nameOf = (number: number) =>
         @pick="figure = $event"
       />
     </div>
-    <aside class="panel lineage no-print" aria-live="polite">
-      <template v-if="figure && origin">
-        <p class="note">这个内容从哪里来</p>
-        <h2>{{ origin.name }}</h2>
-        <p class="figure num" :class="{ words: figure.text.length > 14 }">{{ figure.text }}</p>
-        <template v-if="origin.formula.length">
-          <h3>算法</h3>
-          <p v-for="line in origin.formula" :key="line" class="how">{{ line }}</p>
-        </template>
-        <h3>来源</h3>
-        <ol>
-          <li v-for="source in origin.sources" :key="source.id + source.label">
-            <p>
-              <b>{{ source.record }}</b><span class="num">{{ amountOr(source.value) }}</span>
-            </p>
-            <p class="note">
-              {{ source.system }}，{{ source.label }}，{{
-                source.at.slice(0, 16).replace('T', ' ')
-              }}
-            </p>
-          </li>
-          <li v-if="origin.says">{{ origin.says }}</li>
-        </ol>
-        <template v-if="figure.evidence.length">
-          <h3>证据</h3>
+    <aside class="panel lineage no-print">
+      <div aria-live="polite">
+        <template v-if="figure && origin">
+          <p class="note">这个内容从哪里来</p>
+          <h2>{{ origin.name }}</h2>
+          <p class="figure num" :class="{ words: figure.text.length > 14 }">{{ figure.text }}</p>
+          <template v-if="origin.formula.length">
+            <h3>算法</h3>
+            <p v-for="line in origin.formula" :key="line" class="how">{{ line }}</p>
+          </template>
+          <h3>来源</h3>
           <ol>
-            <li v-for="number in figure.evidence" :key="number" class="proof">
-              <a :href="original(itemOf(number)?.id ?? '')" target="_blank" rel="noopener"
-                >证据 {{ number }}&emsp;{{ nameOf(number) }}</a
-              ><Mark :tone="itemOf(number)?.check === '一致' ? 'ok' : 'bad'" plain>{{
-                itemOf(number)?.check
-              }}</Mark>
+            <li v-for="source in origin.sources" :key="source.id + source.label">
+              <p>
+                <b>{{ source.record }}</b><span class="num">{{ amountOr(source.value) }}</span>
+              </p>
+              <p class="note">
+                {{ source.system }}，{{ source.label }}，{{
+                  source.at.slice(0, 16).replace('T', ' ')
+                }}
+              </p>
             </li>
+            <li v-if="origin.says">{{ origin.says }}</li>
           </ol>
+          <template v-if="figure.evidence.length">
+            <h3>证据</h3>
+            <ol>
+              <li v-for="number in figure.evidence" :key="number" class="proof">
+                <a :href="original(itemOf(number)?.id ?? '')" target="_blank" rel="noopener"
+                  >证据 {{ number }}&emsp;{{ nameOf(number) }}</a
+                ><Mark :tone="itemOf(number)?.check === '一致' ? 'ok' : 'bad'" plain>{{
+                  itemOf(number)?.check
+                }}</Mark>
+              </li>
+            </ol>
+          </template>
         </template>
-      </template>
-      <template v-else>
-        <h2>这些内容从哪里来</h2>
-        <p class="soft tip">点击文书中带虚线的内容，这里会说明它的来源、算法和证据。</p>
-      </template>
+        <template v-else>
+          <h2>这些内容从哪里来</h2>
+          <p class="soft tip">点击文书中带虚线的内容，这里会说明它的来源、算法和证据。</p>
+        </template>
+      </div>
+      <slot />
     </aside>
   </div>
 </template>

@@ -34,6 +34,7 @@ const NAMES: [RegExp, string][] = [
   [/^\/contract\/clauses/, '合同条款'],
   [/^\/contract/, '借款合同'],
   [/^\/collateral/, '担保物'],
+  [/^\/own_/, '自己写的内容'],
   [/^\/evidence/, '证据清单'],
   [/^\/court/, '受诉法院'],
   [/^\/date/, '落款日期'],
@@ -62,6 +63,7 @@ const formulaOf = (pointers: string, page: Page): string[] => {
 
 const saysOf = (pointers: string): string => {
   if (/^\/(plaintiff|court|mediation)/.test(pointers)) return '本行的诉讼设置'
+  if (/^\/own_/.test(pointers)) return '经办人员自己写的，没有与记录核对'
   if (/^\/date/.test(pointers)) return '起草的日子'
   if (/^\/(result|claim|notes|overdue_since|reminded_on)/.test(pointers))
     return '由这笔贷款的存证记录算出，逐段算式见“欠款计算”'

@@ -29,6 +29,7 @@ const close = () => (drafting.results = [])
         件</span
       >
       <progress :value="drafting.results.length" :max="drafting.of" aria-label="已完成的件数" />
+      <p v-if="drafting.isWaiting" class="soft">新的记录在等法院共签，签好以后自动接着生成。</p>
       <span class="note">可以去看其他页面，不要关闭浏览器</span>
     </template>
     <template v-else>

@@ -2,6 +2,7 @@ import { reactive } from 'vue'
 import type { components } from '../../api/bank'
 import { taken } from '../../common/client'
 import { bank } from '../client'
+import { whenSigned } from '../suit/signed'
 import type { Loan } from './rows'
 
 export interface Drafted {
@@ -15,6 +16,8 @@ export interface Drafted {
  * looks at another one. */
 export const drafting = reactive({
   isRunning: false,
+  /** For records that the courts have yet to sign; it goes on by itself. */
+  isWaiting: false,
   of: 0,
   results: [] as Drafted[],
 })
@@ -29,6 +32,20 @@ const say = (loan: Loan, row?: components['schemas']['DraftResult']): Drafted =>
   return { loan, outcome: row.outcome, why, reference: row.reference }
 }
 
+/** Those that wait for the courts alone are asked for again, until none is left. */
+const draftWhenSigned = async (ids: string[], decisions?: Record<string, string>) => {
+  const done: components['schemas']['DraftResult'][] = []
+  let loans = ids
+  await whenSigned(ids.join(' '), async () => {
+    const { drafts } = await taken(bank.POST('/api/drafts', { body: { loans, decisions } }))
+    done.push(...drafts.filter((row) => !row.waits))
+    loans = drafts.filter((row) => row.waits).map((row) => row.id)
+    drafting.isWaiting = loans.length > 0
+    return { waits: drafting.isWaiting }
+  }).finally(() => (drafting.isWaiting = false))
+  return done
+}
+
 /** decisions: why one goes on over a finding that stops, by its code. */
 export const draft = async (
   loans: Loan[],
@@ -39,9 +56,9 @@ export const draft = async (
   drafting.results = []
   for (let at = 0; at < loans.length; at += GROUP) {
     const group = loans.slice(at, at + GROUP)
-    const body = { loans: group.map((loan) => loan.id), decisions }
+    const ids = group.map((loan) => loan.id)
     try {
-      const { drafts } = await taken(bank.POST('/api/drafts', { body }))
+      const drafts = await draftWhenSigned(ids, decisions)
       for (const loan of group)
         drafting.results.push(
           say(

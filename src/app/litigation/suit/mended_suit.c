@@ -1,0 +1,73 @@
+#include "app/litigation/suit/mended_suit.h"
+
+#include <string.h>
+
+#include "app/litigation/brought/loan_collected.h"
+#include "app/litigation/suit/compose_suit.h"
+#include "app/litigation/suit/mendings.h"
+#include "app/litigation/suit/suit_settings.h"
+#include "app/loan/party_kind.h"
+#include "host/json_member.h"
+
+void mended_suit_fini(struct mended_suit *m)
+{
+    json_decref(m->suit);
+    json_decref(m->costs);
+    json_decref(m->collected);
+    json_decref(m->mendings);
+    loan_facts_fini(&m->facts);
+    *m = (struct mended_suit){0};
+}
+
+static enum gz_err compose_mended(const struct litigation *l, const char *handle,
+                                  struct mended_suit *m)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    const char                *sentence;
+    TRY(loan_facts_read_all(l->bank, l->db, false, bytes_str(handle), &m->facts, &sentence));
+    TRY(mendings_read(l->bank, l->db, m->facts.matter_id, &m->mendings));
+    TRY(loan_collected(l, &m->facts, &m->collected));
+    m->costs = mendings_costs(
+        m->mendings, json_object_get(suit_settings_matter(l->settings, &m->facts), "costs"));
+    return suit_compose(&m->facts, &(struct loan_claim){0}, l->settings, m->collected,
+                        &(struct suit_answers){.mendings = m->mendings}, m->today, &m->suit, &why);
+}
+
+enum gz_err mended_suit_open(const struct litigation *l, const char *handle, struct date today,
+                             struct mended_suit *out)
+{
+    DEFER(mended_suit_fini) struct mended_suit m = {.today = today};
+    const enum gz_err                          e = compose_mended(l, handle, &m);
+    if (e != GZ_MISSING && e != GZ_MALFORMED && e != GZ_LIMIT) TRY(e);
+    *out = m;
+    m = (struct mended_suit){0};
+    return GZ_OK;
+}
+
+json_t *mended_suit_party(const struct mended_suit *m, const char *key)
+{
+    const json_t *defendants = json_object_get(m->suit, "defendants");
+    return key[0] == 0 ? NULL
+                       : json_array_get(defendants, defendant_find(&m->facts, defendants, key));
+}
+
+/* Of several the last in his role, as suit_defendants takes it. */
+const struct voucher_record *mended_suit_record(const struct mended_suit *m,
+                                                const json_t             *defendant)
+{
+    const struct loan_facts     *f = &m->facts;
+    const struct voucher_record *found = NULL;
+    bool                         has_role = false;
+    for (size_t i = 0; i < f->rows.records_n; i++) {
+        const struct voucher_record *r = &f->rows.records[i];
+        if (!record_holds(f, r, "loan.party")) continue;
+        const struct party_kind k = party_kind_of(f, r);
+        if (k.role == NULL || strcmp(k.kind, json_member_str(defendant, "kind")) != 0 ||
+            !bytes_eq(party_number(f, r), bytes_str(defendant_key(defendant))))
+            continue;
+        const bool is_role = strcmp(k.role, json_member_str(defendant, "role")) == 0;
+        if (is_role || !has_role) found = r;
+        has_role |= is_role;
+    }
+    return found;
+}

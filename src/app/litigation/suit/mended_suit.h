@@ -1,0 +1,22 @@
+/* A loan as its next draft would have it, without the claim: what people look at when they mend it.
+ * Records that the courts have yet to sign count here, so it is never for a paper. */
+#pragma once
+#include "app/litigation/litigation.h"
+#include "app/loan/loan_facts.h"
+
+struct mended_suit {
+    struct loan_facts facts;
+    struct date       today;
+    json_t           *mendings, *collected /* may be NULL */, *costs;
+    json_t           *suit; /* NULL: records or settings make none. Its evidence: what staff name */
+};
+void        mended_suit_fini(struct mended_suit *m); /* for DEFER: wipes */
+/* handle: the loan's. One that is too large for a suit has neither records nor a suit. */
+enum gz_err mended_suit_open(const struct litigation *l, const char *handle, struct date today,
+                             struct mended_suit *out);
+
+/* Borrowed; NULL: nobody. By his key (mendings.h), or by his name. */
+json_t                      *mended_suit_party(const struct mended_suit *m, const char *key);
+/* The record that the suit has him from. NULL: he has none. */
+const struct voucher_record *mended_suit_record(const struct mended_suit *m,
+                                                const json_t             *defendant);

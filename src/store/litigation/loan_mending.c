@@ -1,0 +1,65 @@
+#include "store/litigation/loan_mending.h"
+
+#include "store/db/row_sum.h"
+#include "store/loan_matters.h"
+
+#define OF_LOAN " FROM loan_mending WHERE matter_id IN " MATTERS_OF(LOAN_OF("?1"))
+
+static struct row_sum mending_sum(const struct loan_mending *m)
+{
+    struct row_sum sum;
+    row_sum_init(&sum, "loan_mending");
+    row_sum_u64(&sum, (uint64_t)m->matter_id);
+    row_sum_u64(&sum, (uint64_t)m->by);
+    row_sum_u64(&sum, (uint64_t)m->at_ms);
+    row_sum_bytes(&sum, m->sealed);
+    return sum;
+}
+
+enum gz_err loan_mending_add(struct db *db, const struct loan_mending *m)
+{
+    static const char sql[] = "INSERT INTO loan_mending (matter_id, mended_by, mended_ms, sealed,"
+                              " row_sum) VALUES (?, ?, ?, ?, ?)";
+    DEFER(statement_end) struct statement q = {0};
+    const struct row_sum                  sum = mending_sum(m);
+    const struct hash                     end = row_sum_end(&sum);
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, m->matter_id);
+    bind_i64(&q, m->by);
+    bind_i64(&q, m->at_ms);
+    bind_blob(&q, m->sealed);
+    bind_blob(&q, BYTES_OF(end.b));
+    return statement_run(&q, NULL);
+}
+
+enum gz_err loan_mending_list(struct db *db, int64_t matter_id, loan_mending_visitor visit,
+                              void *ctx)
+{
+    static const char sql[] =
+        "SELECT id, matter_id, mended_by, mended_ms, sealed, row_sum" OF_LOAN " ORDER BY id";
+    DEFER(statement_end) struct statement q = {0};
+    enum gz_err                           e;
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, matter_id);
+    while ((e = statement_row(&q)) == GZ_OK) {
+        const struct loan_mending m = {.id = column_i64(&q, 0),
+                                       .matter_id = column_i64(&q, 1),
+                                       .by = column_i64(&q, 2),
+                                       .at_ms = column_i64(&q, 3),
+                                       .sealed = column_bytes(&q, 4)};
+        const struct row_sum      sum = mending_sum(&m);
+        TRY(row_sum_check(&sum, &q, 5));
+        TRY(visit(ctx, &m));
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err loan_mending_last(struct db *db, int64_t matter_id, int64_t *id)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, "SELECT coalesce(max(id), 0)" OF_LOAN, &q));
+    bind_i64(&q, matter_id);
+    TRY(statement_row(&q));
+    *id = column_i64(&q, 0);
+    return GZ_OK;
+}

@@ -1,0 +1,30 @@
+import { day } from '../parts/day'
+import type { Act, Files, Values } from '../parts/types'
+import type { Mended, Papers } from './types'
+
+/** Sends an act that mends the suit, and shows the suit anew. It says what happened. */
+export type Mend = (act: Act, values: Values, files: Files) => Promise<string | void>
+
+export const defendantLabel = (i: number, of: number): string =>
+  of > 1 ? `被告${'一二三四五六七八九十'[i] ?? i + 1}` : '被告'
+
+/** 于雅静，12月22日 10:12 */
+export const whoAndWhen = ({ by, at }: Mended): string => `${by}，${day(at)} ${at.slice(11, 16)}`
+
+const AMOUNT = /(\d[\d,]*(?:\.\d+)?)\s*(万?)元/g
+const fenOf = (figures: string, unit = ''): number =>
+  Math.round(Number(figures.replace(/,/g, '')) * (unit ? 1e6 : 100))
+
+/** Amounts in the text that stand nowhere in what the program has written from the records. */
+export const strangeAmounts = (text: string, papers: Papers): string[] => {
+  const known = new Set<number>()
+  for (const { paper } of papers.papers)
+    for (const row of paper.rows)
+      for (const { cell, from, to, sources } of row.marks ?? []) {
+        const said = [...row.cells[cell]!].slice(from, to).join('')
+        if (/^[\d,]+\.\d\d$/.test(said) && !sources.startsWith('/own_')) known.add(fenOf(said))
+      }
+  return [...text.matchAll(AMOUNT)]
+    .filter(([, figures, unit]) => !known.has(fenOf(figures!, unit)))
+    .map(([whole]) => whole)
+}
