@@ -62,6 +62,7 @@ const struct route route_table[] = {
     {BANK, "GET /api/filings", ACT_SUIT_LIST, ASKS_ROLE},
     {BANK, "GET /api/filings/{reference}", ACT_SUIT_READ, ASKS_ROLE},
     {BANK, "GET /api/filings/papers/{filing}/{number}", ACT_SUIT_READ, ASKS_ROLE},
+    {BANK, "GET /api/filings/{reference}/withdrawal", ACT_SUIT_READ, ASKS_ROLE},
     {BANK, "POST /api/filings/file", ACT_SUIT_FILE, ASKS_ROLE},
     {BANK, "POST /api/filings/site", ACT_SUIT_FILE, ASKS_ROLE},
     {BANK, "POST /api/filings/withdraw", ACT_SUIT_WITHDRAW, ASKS_ROLE},

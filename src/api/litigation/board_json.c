@@ -10,9 +10,14 @@
 #include "app/litigation/filing/change_task.h"
 #include "app/litigation/filing/filing_store.h"
 #include "app/litigation/filing/party_stage.h"
+#include "app/litigation/suit/suit_papers.h"
+#include "app/litigation/suit/suit_text.h"
 #include "app/loan/loan_reach.h"
 #include "base/beijing.h"
 #include "base/text.h"
+#include "base/wiped_buf.h"
+#include "host/host.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/court_correction.h"
 #include "litigation/court_state.h"
@@ -340,4 +345,30 @@ enum gz_err board_paper(const struct board_view *v, struct bytes filing, uint64_
     }
     TRY(court_paper_list(v->l->db, f.id, look_at_paper, &s));
     return s.left == 0 ? GZ_OK : GZ_MISSING;
+}
+
+enum gz_err board_withdrawal(const struct board_view *v, struct bytes reference,
+                             struct bytes reason, struct buf *content, struct buf *why)
+{
+    DEFER(suit_fini) struct suit                   s = {0};
+    DEFER(suit_standing_fini) struct suit_standing at = {0};
+    DEFER(wiped_buf_fini) struct buf               text = {0};
+    DEFER(suit_close) struct opened_suit          *opened = NULL;
+    TRY(board_admit(v, reference, why));
+    if (!fact_has_word(BYTES_LIT("paid settled other"), reason)) {
+        (void)buf_add_str(why, "没有选撤诉的理由：请选一项再打印");
+        return GZ_MALFORMED;
+    }
+    TRY(suit_get(v->l->db, reference, &s));
+    TRY(suit_standing_get(v->l->db, s.id, &at));
+    TRY(suit_text_open(v->l->bank, v->l->db, &s, &text));
+    TRY(suit_open(buf_bytes(&text), &opened));
+    const struct withdrawal_facts w = {.reason = reason,
+                                       .case_number = json_member_bytes(at.status, "case_number"),
+                                       .asked_on = date_in_beijing(clock_now())};
+    const enum gz_err             e = suit_withdrawal_pdf(opened, &w, v->l->fonts, content);
+    if (e == GZ_MALFORMED)
+        (void)buf_add_str(why,
+                          "本行没有这一件完整的起诉材料，写不出申请书：请自己写好，盖章后上传");
+    return e;
 }

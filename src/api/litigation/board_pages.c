@@ -124,6 +124,21 @@ static enum gz_err get_paper(void *ctx, struct page_call *call, json_t **answer)
     return GZ_OK;
 }
 
+static enum gz_err get_withdrawal(void *ctx, struct page_call *call, json_t **answer)
+{
+    struct suits_page                        *p = ctx;
+    const char                               *reason = http_query(call->request, "reason");
+    DEFER(litigation_give) struct litigation *l = NULL;
+    (void)answer;
+    TRY(litigation_take(p->site->pool, &l, &call->why));
+    const struct board_view v = {l, p->board, &call->who, &call->permit};
+    TRY(board_withdrawal(&v, call->names[0], bytes_str(reason == NULL ? "" : reason),
+                         &call->reply->body, &call->why));
+    call->reply->content_type = "application/pdf";
+    call->reply->status = 200;
+    return GZ_OK;
+}
+
 /* --- acts ------------------------------------------------------------------------------------- */
 
 /* One that is refused holds up no other. */
@@ -184,6 +199,7 @@ const struct page_route board_routes[] = {
     {"GET /api/filings", get_board},
     {"GET /api/filings/{reference}", get_case},
     {"GET /api/filings/papers/{filing}/{number}", get_paper},
+    {"GET /api/filings/{reference}/withdrawal", get_withdrawal},
     {"POST /api/filings/file", post_file},
     {"POST /api/filings/done", post_done},
 };

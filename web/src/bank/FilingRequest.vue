@@ -24,6 +24,7 @@ const says = computed(
       },
     })[props.act],
 )
+const REASONS = { paid: '已经还清', settled: '已经和解', other: '别的，手写' }
 const FILE_MAX = 10 * 1024 * 1024
 const dialog = ref<HTMLDialogElement>()
 const file = ref<File>()
@@ -62,8 +63,21 @@ const handIn = async () => {
     <form @submit.prevent="handIn">
       <h2 :id="`${act}-title`">{{ says.title }}</h2>
       <p>{{ says.effect }}交给法院以后不能收回。</p>
+      <p v-if="act === 'withdraw'" class="written">
+        按理由打印写好的申请书：<a
+          v-for="(words, reason) in REASONS"
+          :key="reason"
+          :href="`/api/filings/${reference}/withdrawal?reason=${reason}`"
+          target="_blank"
+          rel="noopener"
+          >{{ words }}</a
+        >
+      </p>
       <label :for="`${act}-request`">签章后的{{ says.name }}申请书（PDF，10 MB 以内）</label>
       <input :id="`${act}-request`" type="file" accept="application/pdf" @change="choose" />
+      <p v-if="file && !error" class="note">
+        程序不读这份文件的内容：请确认“{{ file.name }}”就是{{ says.name }}申请书。
+      </p>
       <p v-if="error" class="refusal" role="alert">{{ error }}</p>
       <div class="do">
         <el-button @click="dialog?.close()">{{ says.not }}</el-button>
@@ -100,6 +114,10 @@ label {
   display: block;
   margin-bottom: 6px;
   font-weight: 500;
+}
+.written a {
+  display: inline-block;
+  margin-right: 12px;
 }
 .refusal {
   padding: 6px 10px;

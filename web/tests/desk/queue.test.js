@@ -40,17 +40,18 @@ const menuOf = async (page) =>
     (text) => text.replace(/\s/g, ''),
   )
 /** Until this draft stands there with its complaint. */
-const shown = async ({ reference }) => {
-  await feng.locator(`[aria-label=决定] a[href$="${reference}"]`).waitFor()
-  await heading(feng, '民事起诉状')
+const shown = async ({ reference }, page = feng) => {
+  await page.locator(`[aria-label=决定] a[href$="${reference}"]`).waitFor()
+  await heading(page, '民事起诉状')
 }
-const printed = async (page, name) => {
-  const pdf = await page.pdf({ preferCSSPageSize: true })
+const textOf = (pdf, name) => {
   if (process.env.SHOTS) writeFileSync(`${process.env.SHOTS}/${name}.pdf`, pdf)
   return execFileSync('pdftotext', ['-raw', '-', '-'], { input: pdf, encoding: 'utf8' })
     .normalize('NFKC')
     .replace(/\s/g, '')
 }
+
+const printed = async (page, name) => textOf(await page.pdf({ preferCSSPageSize: true }), name)
 
 before(async () => {
   browser = await openBrowser()
@@ -117,18 +118,20 @@ test('A approves and goes on, Z takes it back, S gives back a demand a line', as
   await feng.clock.fastForward(20_000)
   assert.equal((await suitOf(first.reference)).state, 'drafted')
 
+  returned = [first, second].find((draft) => draft.marks.includes('greatest'))
+  if (returned === second) await feng.keyboard.press('j')
+  await shown(returned)
   await feng.keyboard.press('s')
   const demands = feng.getByLabel('要改什么')
   await demands.fill('长'.repeat(170))
   await feng.keyboard.press('Control+Enter')
   await feng.getByText('请再删去 4 个').waitFor()
   await demands.fill('被告电话是空号\n\n  请核对住所地 ')
-  const sent = feng.waitForResponse(`**/api/reviews/${first.reference}`)
+  const sent = feng.waitForResponse(`**/api/reviews/${returned.reference}`)
   await sendNow(feng, () => feng.keyboard.press('Control+Enter'))
   await sent
-  assert.equal((await suitOf(first.reference)).note, '被告电话是空号\n请核对住所地')
-  returned = first
-  await feng.goto(`${BANK}/review?suit=${first.reference}`)
+  assert.equal((await suitOf(returned.reference)).note, '被告电话是空号\n请核对住所地')
+  await feng.goto(`${BANK}/review?suit=${returned.reference}`)
   await feng.getByText('这一件不在等您复核').waitFor()
 })
 
@@ -149,7 +152,9 @@ test('of a draft that comes back he sees what has changed', async () => {
 })
 
 test('a reason for going on stands first, and has to be confirmed', async () => {
-  const { reference, contract_no } = (await ask(feng, 'reviews')).usual.rows[0]
+  const { reference, contract_no } = bankCase('yu', 'list').suits.find((suit) =>
+    suit.contract_no.endsWith('001'),
+  )
   const note_no = (await suitOf(reference)).suit.notes[0].no
   const occurred_at = new Date(Date.now() - 3 * 86400e3).toISOString()
   const sums = { principal: '100.00', interest: '0.00', penalty: '0.00', balance: '9000.00' }
@@ -260,3 +265,48 @@ test('what happened since yesterday leads to its cases, which stay in sight when
   await yu.clock.fastForward(5000)
   await yu.waitForURL(`${BANK}/filings`)
 })
+
+test('a request to withdraw is written for its reason', async () => {
+  const get = (reason) =>
+    feng.request.get(`${BANK}/api/filings/${returned.reference}/withdrawal?reason=${reason}`)
+  const text = textOf(await (await get('paid')).body(), 'withdrawal')
+  assert.match(
+    text,
+    /^撤诉申请书申请人:.*纠纷一案,因被告已经还清欠款,依照.*此致.*法院申请人\(盖章\)/,
+  )
+  assert.ok(text.includes(returned.borrower.normalize('NFKC')))
+  assert.doesNotMatch(
+    textOf(await (await get('other')).body(), 'withdrawal-other'),
+    /还清|和解|不详/,
+  )
+  assert.equal((await get('')).status(), 400)
+})
+
+// The nine are drafted anew until fifty were approved, so each is also compared with its last version.
+if (process.env.GUZHENG_SOAK)
+  test('fifty are approved by the keyboard in five minutes', async () => {
+    const { suits } = bankCase('yu', 'list')
+    const page = await enter('feng', '/today')
+    const waits = []
+    while (waits.length < 50) {
+      for (const { contract_no } of suits)
+        bankCase('yu', 'draft', contract_no, '--decide', 'balance=核对过')
+      while ((await ask(page, 'reviews')).close.n < suits.length);
+      await page.goto(`${BANK}/review`)
+      for (const draft of (await ask(page, 'reviews')).close.rows) {
+        const begin = performance.now()
+        await shown(draft, page)
+        await page.keyboard.press('a')
+        waits.push(performance.now() - begin)
+      }
+      await page.goto(`${BANK}/today`) // which sends what is held
+      while ((await ask(page, 'reviews')).close.n);
+    }
+    const all = waits.reduce((sum, ms) => sum + ms)
+    const median = waits.sort((a, b) => a - b)[waits.length >> 1]
+    console.log(
+      `${waits.length} approved in ${all.toFixed()} ms, the median ${median.toFixed()} ms`,
+    )
+    assert.ok(all < 300_000)
+    assert.ok(bankCase('yu', 'list').suits.every((suit) => suit.state === 'approved'))
+  })

@@ -22,6 +22,9 @@ enum gz_err suit_paper_rows(struct opened_suit *s, enum paper_kind kind, struct 
  * complaint is unknown. */
 enum gz_err suit_paper_pdf(struct opened_suit *s, enum paper_kind kind, struct fonts *fonts,
                            struct buf *out);
+/* The request to withdraw it, to be printed and sealed. Errors as above. */
+enum gz_err suit_withdrawal_pdf(struct opened_suit *s, const struct withdrawal_facts *w,
+                                struct fonts *fonts, struct buf *out);
 /* The rows of all of them: name is that of a file, "complaint.pdf". */
 typedef enum gz_err (*suit_rows_visitor)(void *ctx, const char *name, const struct paper *p);
 enum gz_err suit_rows_each(struct opened_suit *s, suit_rows_visitor visit, void *ctx);
