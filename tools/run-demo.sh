@@ -112,6 +112,17 @@ set_clock() { # what `date -d` understands
         FAKETIME_FORCE_MONOTONIC_FIX=0 "FAKETIME=-$(($(date +%s) - $(date -d "$1" +%s)))")
 }
 
+# The bank's electronic seal is one more of the other makers' systems (start_case_system).
+prepare_seal() {
+    "$home/sandbox/seal.py" --state "$folder/case-system" >/dev/null || fail "不能建立演示印章"
+    (umask 077 && echo qz-token-2026 >"$folder/bank/seal.token") # sandbox/README.md
+    cat >>"$folder/bank/config.yaml" <<-END
+	seal_url: http://127.0.0.1:$((base_port + 6))/qz/seal  # 电子签章服务
+	seal_roots: ../case-system/seal/root.pem
+	seal_token_file: seal.token
+	END
+}
+
 prepare() {
     if [ ! -f "$folder/policy" ]; then
         say "一、建立演示联盟：银行一家，高级、中级、基层法院各一（密码套件 $suite)"
@@ -121,6 +132,7 @@ prepare() {
         "${clock[@]}" "$program" init-demo --suite "$suite" --folder "$folder" \
             --base-port "$base_port" || fail "不能建立演示联盟"
         cp "$folder/signer/root.pem" "$folder/bank/roots/" || fail "不能建立演示签章"
+        prepare_seal
         echo "$base_port" >"$folder/base-port"
     else
         say "一、演示联盟已在 $folder，继续使用"
@@ -338,7 +350,7 @@ sue() {
 }
 
 file_suits() {
-    say "五、向法院提交：受理平台逐项核验证据、签发回执，立案窗口受理，办案系统给出案号"
+    say "五、盖电子印章，向法院提交：受理平台逐项核验证据、签发回执，立案窗口受理，办案系统给出案号"
     if [ ! -f "$folder/court-high/platform.yaml" ]; then
         echo "$folder 建立时还没有法院受理平台；要试这一步：先删去该目录，再执行 $again"
         return

@@ -10,3 +10,9 @@ struct jpeg_head {
 };
 /* GZ_MALFORMED: it has no frame. */
 enum gz_err jpeg_head_read(struct bytes jpeg, struct jpeg_head *out);
+/* Clockwise turns that make its dots upright; a mirror is not undone. */
+static inline unsigned jpeg_head_quarters(const struct jpeg_head *h)
+{
+    static const unsigned quarters[] = {[3] = 2, [4] = 2, [5] = 1, [6] = 1, [7] = 3, [8] = 3};
+    return quarters[h->orientation];
+}

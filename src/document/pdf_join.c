@@ -158,6 +158,29 @@ enum gz_err pdf_of_picture(struct bytes picture, struct buf *out)
     return e == GZ_OK && head.is_inverted ? invert_inks(buf_bytes(&drawn), out) : e;
 }
 
+enum gz_err pdf_of_sheet(struct bytes jpeg, struct buf *out)
+{
+    cairo_surface_t *dots = NULL;
+    struct jpeg_head head;
+    enum gz_err      e = open_jpeg(jpeg, &head, &dots);
+    if (e == GZ_OK) {
+        const bool       is_across = head.width > head.height;
+        const int        width = is_across ? A4_HEIGHT : A4_WIDTH;
+        const int        height = is_across ? A4_WIDTH : A4_HEIGHT;
+        const bool       is_wide = head.width * height > head.height * width;
+        const int        to = is_wide ? width : height, from = is_wide ? head.width : head.height;
+        cairo_surface_t *page = pdf_surface_new(out, width, height);
+        cairo_t         *c = cairo_create(page);
+        cairo_scale(c, 1.0 * to / from, 1.0 * to / from);
+        cairo_set_source_surface(c, dots, 0, 0);
+        cairo_paint(c);
+        cairo_destroy(c);
+        e = pdf_surface_end(page, GZ_OK);
+    }
+    if (dots != NULL) cairo_surface_destroy(dots);
+    return e;
+}
+
 enum gz_err pdf_join(const struct bytes *pdfs, size_t n, struct buf *out)
 {
     DEFER(cleanup_pdf) qpdf_data target = open_pdf((struct bytes){0});
@@ -171,6 +194,33 @@ enum gz_err pdf_join(const struct bytes *pdfs, size_t n, struct buf *out)
     if (e == GZ_OK) e = write_pdf(target, out);
     for (size_t i = 0; sources != NULL && i < n; i++) cleanup_pdf(&sources[i]);
     free(sources);
+    return e;
+}
+
+void pdf_stack_fini(struct pdf_stack *s)
+{
+    for (size_t i = 0; i < s->n; i++) buf_fini(&s->pdfs[i]);
+    free(s->pdfs);
+}
+
+enum gz_err pdf_stack_add(struct pdf_stack *s, struct buf **pdf)
+{
+    struct buf *pdfs = reallocarray(s->pdfs, s->n + 1, sizeof *pdfs);
+    if (pdfs == NULL) return GZ_MEMORY;
+    s->pdfs = pdfs;
+    pdfs[s->n] = (struct buf){0};
+    *pdf = &pdfs[s->n++];
+    return GZ_OK;
+}
+
+enum gz_err pdf_stack_join(const struct pdf_stack *s, struct buf *out)
+{
+    if (s->n == 1) return buf_add(out, buf_bytes(&s->pdfs[0]));
+    struct bytes *pdfs = calloc(s->n + 1, sizeof *pdfs);
+    if (pdfs == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < s->n; i++) pdfs[i] = buf_bytes(&s->pdfs[i]);
+    const enum gz_err e = pdf_join(pdfs, s->n, out);
+    free(pdfs);
     return e;
 }
 

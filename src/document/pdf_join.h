@@ -9,9 +9,23 @@ enum { PICTURE_SIDE_MAX = 20000 }; /* pixels */
  * neither; GZ_LIMIT: larger than PICTURE_SIDE_MAX. */
 enum gz_err pdf_of_picture(struct bytes picture, struct buf *out);
 
+/* The JPEG of a whole sheet as a PDF of one A4 page, upright or across, which it fills. */
+enum gz_err pdf_of_sheet(struct bytes jpeg, struct buf *out);
+
 /* Appends one PDF with the pages of all. GZ_MALFORMED: one cannot be read, or only with a password.
  */
 enum gz_err pdf_join(const struct bytes *pdfs, size_t n, struct buf *out);
+
+/* Files that are to be joined. */
+struct pdf_stack {
+    size_t      n;
+    struct buf *pdfs;
+};
+void        pdf_stack_fini(struct pdf_stack *s); /* for DEFER */
+/* One more, empty, to be written before the next is added. */
+enum gz_err pdf_stack_add(struct pdf_stack *s, struct buf **pdf);
+/* As pdf_join; one alone keeps its bytes, and with them its signature. */
+enum gz_err pdf_stack_join(const struct pdf_stack *s, struct buf *out);
 
 typedef enum gz_err (*pdf_part_visitor)(void *ctx, struct bytes pdf);
 /* In parts of at most max bytes, in the order of the pages. GZ_LIMIT: one page alone is larger. */

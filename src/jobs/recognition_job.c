@@ -62,6 +62,21 @@ static void say_halt(struct recognition_job *j, enum gz_err e, struct buf *why)
     scan_halt_set(j->halt, buf_bytes(why));
 }
 
+/* Where the engine does not open, people look at each sheet themselves. */
+static int64_t read_pile(struct recognition_job *j)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    (void)!open_engine(j, &why);
+    seal_piles_step(j->o.piles, j->engine);
+    j->used_ms = clock_monotonic_ms();
+    return 0;
+}
+
+static void wake_reader(void *ctx)
+{
+    worker_wake(((struct recognition_job *)ctx)->worker);
+}
+
 static int64_t read_next(void *ctx)
 {
     struct recognition_job    *j = ctx;
@@ -70,6 +85,7 @@ static int64_t read_next(void *ctx)
     if (!j->is_nice) /* Linux has a priority for each thread */
         (void)setpriority(PRIO_PROCESS, (id_t)syscall(SYS_gettid), NICE);
     j->is_nice = true;
+    if (seal_piles_wait(j->o.piles)) return read_pile(j);
     enum gz_err e = scan_is_waiting(j->l.db, &waits);
     if (e == GZ_OK && waits) e = open_engine(j, &why);
     if (e == GZ_OK && waits) e = scan_read_next(&j->l, j->engine, clock_now(), &waits, &why);
@@ -95,6 +111,7 @@ enum gz_err recognition_job_open(const struct litigation *l, const struct recogn
     j->halt = halt;
     TRY(db_session_open(l->bank->pool, &j->l.db));
     TRY(worker_start(read_next, j, &j->worker));
+    seal_piles_set_reader(o->piles, wake_reader, j);
     *out = j;
     j = NULL;
     return GZ_OK;

@@ -3,11 +3,13 @@
  * some minutes. */
 #pragma once
 #include "app/litigation/brought/scan_halt.h"
+#include "app/litigation/filing/seal_pile.h"
 #include "app/litigation/litigation.h"
 
 struct recognition_options {
-    const char *engine; /* as recognition_open */
-    const char *rules;  /* a file in place of data/recognition/papers.yaml; "" none */
+    const char        *engine; /* as recognition_open */
+    const char        *rules;  /* a file in place of data/recognition/papers.yaml; "" none */
+    struct seal_piles *piles;  /* of stamped papers, which go first: a person waits for them */
 };
 struct recognition_job;
 /* l: without db. The texts of o are the caller's until close. halt: says why papers wait, while it

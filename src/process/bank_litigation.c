@@ -3,15 +3,48 @@
 #include <string.h>
 
 #include "app/litigation/suit/suit_settings.h"
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "host/file.h"
+#include "process/process_config.h"
 #include "robot/flow_shelf.h"
+
+static enum gz_err read_seal_token(const char *path, struct buf *out, struct buf *why)
+{
+    if (path[0] == 0) return GZ_OK;
+    const enum gz_err e = file_read(path, SEAL_TOKEN_MAX, out);
+    while (out->n > 0 && out->p[out->n - 1] <= ' ') out->n--;
+    if (e == GZ_OK && out->n > 0 && text_is_plain(buf_bytes(out))) return GZ_OK;
+    (void)buf_add_str(why, "seal_token_file 读不了：文件里须是签章服务给的令牌，只有一行");
+    return e == GZ_OK ? GZ_MALFORMED : e;
+}
+
+static enum gz_err open_sealing(const struct config *config, struct sealing *s, struct buf *why)
+{
+    const char *url = config_text(config, "seal_url"), *roots = config_text(config, "seal_roots");
+    s->is_required = url[0] != 0 || process_is_set(config, "seal_required");
+    if (url[0] == 0) return GZ_OK;
+    if (roots[0] == 0 || !bytes_starts(bytes_str(url), BYTES_LIT("http://"))) {
+        (void)buf_add_str(why, "seal_url 须以 http:// 开头（经本机网关），"
+                               "并在 seal_roots 写明印章证书的根证书");
+        return GZ_MALFORMED;
+    }
+    s->url = url;
+    s->within_ms = (unsigned)config_integer(config, "seal_within");
+    TRY(read_seal_token(config_text(config, "seal_token_file"), &s->token, why));
+    const enum gz_err e = signature_roots_open(roots, &s->roots, why);
+    if (e != GZ_OK) (void)buf_add_str(why, "：seal_roots 须是印章证书的根证书（文件或目录）");
+    return e;
+}
 
 /* Loans and suits are always looked at. Only for pages lists are held in memory, and scanned papers
  * are read. */
 static enum gz_err open_jobs(const struct config *config, const struct litigation *l,
                              struct bank_litigation *x)
 {
+    TRY(seal_piles_new(x->site.pool, &x->seals.piles));
     const struct recognition_options o = {config_text(config, "recognition"),
-                                          config_text(config, "recognition_rules")};
+                                          config_text(config, "recognition_rules"), x->seals.piles};
     const bool                       has_pages = config_integer(config, "pages_port") != 0;
     if (has_pages) TRY(suit_board_new(l->bank, &x->page.board));
     if (has_pages) TRY(review_queue_new(x->page.board, &x->page.reviews));
@@ -29,7 +62,9 @@ enum gz_err bank_litigation_open(const struct config *config, const struct bank 
     out->page.site = &out->site;
     shared_figures_init(&out->page.figures);
     scan_halt_init(&out->page.halt);
+    seal_page_init(&out->seals, &out->page);
     if (path[0] == 0) return GZ_OK;
+    TRY(open_sealing(config, &out->sealing, why));
     TRY(suit_settings_read(path, &out->settings, why));
     DB_SESSION(db, bank->pool);
     TRY(suit_settings_tell(out->settings, bank, db));
@@ -38,6 +73,7 @@ enum gz_err bank_litigation_open(const struct config *config, const struct bank 
     const struct litigation l = {.bank = bank,
                                  .settings = out->settings,
                                  .terms = out->flows == NULL ? NULL : flow_shelf_terms(out->flows),
+                                 .sealing = &out->sealing,
                                  .has_court = config_text(config, "court_url")[0] != 0,
                                  .files_in_minute = out->files_in_minute,
                                  .ctx = ctx,
@@ -61,8 +97,11 @@ struct bytes bank_litigation_house(void *l, struct bytes unit)
 
 void bank_litigation_close(struct bank_litigation *l)
 {
-    litigation_pool_free(&l->site.pool);
     recognition_job_close(&l->reader);
+    seal_page_fini(&l->seals);
+    litigation_pool_free(&l->site.pool);
+    signature_roots_close(&l->sealing.roots);
+    wiped_buf_fini(&l->sealing.token);
     screening_job_close(&l->job);
     review_queue_free(&l->page.reviews);
     suit_board_free(&l->page.board);

@@ -1,6 +1,8 @@
 /* The bank's process drafts suits, where its configuration names settings for them. */
 #pragma once
+#include "api/litigation/seal_page.h"
 #include "api/litigation/suits_page.h"
+#include "app/litigation/filing/seal_service.h"
 #include "host/config.h"
 #include "jobs/recognition_job.h"
 #include "jobs/screening_job.h"
@@ -9,6 +11,8 @@
 struct bank_litigation {
     struct case_site        site;
     struct suits_page       page;
+    struct sealing          sealing;
+    struct seal_page        seals;
     struct screening_job   *job;    /* NULL: suits are not set up */
     struct recognition_job *reader; /* likewise: nobody could confirm what it reads */
     json_t                 *settings;

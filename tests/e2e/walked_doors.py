@@ -40,6 +40,8 @@ SAID: dict[str, Any] = {
     "POST /api/filings/withdraw": "?reference=$suit",
     "POST /api/filings/amend": "?reference=$suit",
     "POST /api/filings/done": {"filing": "$suit", "task": "none"},
+    "POST /api/seals": {"references": ["$suit"], "act": "vouch"},
+    "GET /api/seal-prints": "?references=$suit",
     "POST /api/restored/take": {"reference": "none", "contract_no": "$contract"},
     "POST /api/recognitions/check": {"id": "$scan"},
     "POST /api/recognitions/confirm": {"id": "$scan"},
@@ -64,7 +66,7 @@ LISTS = {"GET /api/intake/batches", "GET /api/today", "GET /api/suits", "GET /ap
 WITHOUT_THING = {"GET /api/transfers", "GET /api/chain", "POST /control/court:chain",
                  "POST /api/import", "POST /v1/check", "POST /v1/filings", "GET /v1/filings",
                  "PUT /v1/files/{sm3*}", "GET /v1/files/{sm3*}", "GET /api/intake/strays",
-                 "GET /api/reviews"}
+                 "GET /api/reviews", "GET /api/seals"}
 GHOSTS = {"batch": NEVER, "loan": "A" * 22, "suit": "NO-SUIT", "contract": "NO-CONTRACT",
           "scan": NEVER, "stopped": NEVER, "running": NEVER, "picture": NEVER, "question": NEVER}
 

@@ -66,7 +66,8 @@ static enum gz_err set_asked(const struct litigation *l, const struct board_case
     json_t                     *answers = NULL;
     if (s->stage != CASE_SUPPLEMENT || !s->is_filed) return GZ_OK;
     if (words[0] != 0) json_object_set_new(to, "clerk_says", json_string(words));
-    if (hash_eq(c->suit->content, s->papers) || c->changes.rows != NULL) return GZ_OK;
+    if ((hash_eq(c->suit->content, s->papers) && !s->has_new_seal) || c->changes.rows != NULL)
+        return GZ_OK;
     TRY(suit_supplement_answers(l, bytes_str(c->suit->reference), &answers));
     return answers == NULL || json_object_set_new(to, "answers", answers) == 0 ? GZ_OK : GZ_MEMORY;
 }

@@ -5,11 +5,14 @@
 
 #include "api/litigation/case_json.h"
 #include "api/litigation/filing_json.h"
+#include "api/litigation/seal_json.h"
 #include "api/paper_limit.h"
 #include "api/person_request.h"
 #include "app/litigation/filing/file_suit.h"
 #include "app/litigation/filing/found_filings.h"
 #include "app/litigation/filing/review_suit.h"
+#include "app/litigation/filing/seal_service.h"
+#include "app/litigation/filing/seal_sheets.h"
 #include "core/base64.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -90,15 +93,40 @@ static enum gz_err act_file(const struct case_call *c, const struct account *who
     return answers == NULL || json_object_set(*answer, "answers", answers) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
+static enum gz_err read_brought_file(const json_t *request, struct buf *out, struct buf *why)
+{
+    const struct bytes text = request_text(request, "request");
+    TRY(buf_reserve(out, base64_decoded_max(text.n)));
+    const enum gz_err e = base64_decode(BASE64_STD_PADDED, text, out->p, out->cap, &out->n);
+    if (e != GZ_OK) (void)buf_add_str(why, "request: Base64");
+    return e;
+}
+
+static enum gz_err act_seal(const struct case_call *c, const struct account *who,
+                            const json_t *request, json_t **answer, struct buf *why)
+{
+    DEFER(suit_fini) struct suit s = {0};
+    DEFER(buf_fini) struct buf   scan = {0};
+    const enum gz_err            e = suit_get(c->l->db, request_text(request, "reference"), &s);
+    if (e == GZ_MISSING) (void)buf_add_str(why, "没有这个编号的诉讼");
+    TRY(e);
+    TRY(read_brought_file(request, &scan, why));
+    const struct sheets_word word = {request_text(request, "paper"), .scan = buf_bytes(&scan)};
+    const bool               is_again = json_is_true(json_object_get(request, "again"));
+    if (word.paper.n > 0) TRY(paper_sheets_vouch(c->l, who, &s, &word, why));
+    else if (seals_have_service(c->l))
+        TRY(suit_seal(c->l, who, &s, is_again ? SEAL_AGAIN : SEAL_OPEN_PAPERS, why));
+    const struct seal_view v = {.l = c->l, .who = who};
+    TRY(seal_suit_json(&v, &s, answer));
+    const bool wants_papers = json_is_true(json_object_get(request, "papers"));
+    return wants_papers ? seal_json_add_files(c->l, &s, *answer) : GZ_OK;
+}
+
 static enum gz_err act_request(const struct case_call *c, const struct account *who,
                                const json_t *request, json_t **answer, struct buf *why)
 {
     DEFER(buf_fini) struct buf pdf = {0};
-    const struct bytes         text = request_text(request, "request");
-    TRY(buf_reserve(&pdf, base64_decoded_max(text.n)));
-    const enum gz_err e = base64_decode(BASE64_STD_PADDED, text, pdf.p, pdf.cap, &pdf.n);
-    if (e != GZ_OK) (void)buf_add_str(why, "request: Base64");
-    TRY(e);
+    TRY(read_brought_file(request, &pdf, why));
     if (pdf.n > WITHDRAWAL_PAPER_MAX) {
         (void)buf_add_str(why, WITHDRAWAL_PAPER_TOO_LARGE);
         return GZ_LIMIT;
@@ -147,6 +175,7 @@ static const struct {
             {"POST /control/cases:return", act_review, false},
             {"POST /control/cases:drop", act_review, false},
             {"POST /control/cases:check", act_check, true},
+            {"POST /control/cases:seal", act_seal, false},
             {"POST /control/cases:file", act_file, true},
             {"POST /control/cases:status", act_status, false},
             {"POST /control/cases:withdraw", act_request, true},
@@ -156,8 +185,8 @@ static const struct {
 
 static enum gz_err refuse_unknown(struct buf *why)
 {
-    (void)buf_add_str(why, "act: list, show, draft, approve, return, drop, check, file, status, "
-                           "withdraw, amend, done or take");
+    (void)buf_add_str(why, "act: list, show, draft, approve, return, drop, check, seal, file, "
+                           "status, withdraw, amend, done or take");
     return GZ_MALFORMED;
 }
 

@@ -13,9 +13,10 @@
  * "found":[{"reference","task","words","found_ms","status"}]: filings that only the court knows
  *              with "papers": true also what the courts have issued, as show
  *     withdraw, amend {"reference","request": PDF in Base64} → as status
- *     done     {"reference": of the filing, "task", "reason"} → as status
- *     take     {"reference","contract_no"}: a filing that only the court knows belongs to this loan
- *              → as status */
+ *     seal     {"reference","again"}, or with "paper" and its stamped scan as "request" →
+ * SealedSuit of data/api/pages/bank/seals.json; with "papers": true each has its "pdf" done
+ * {"reference": of the filing, "task", "reason"} → as status take     {"reference","contract_no"}:
+ * a filing that only the court knows belongs to this loan → as status */
 #pragma once
 #include <pthread.h>
 

@@ -10,6 +10,7 @@
 #include "store/db/db.h"
 
 struct litigation_pool;
+struct sealing;
 struct litigation {
     const struct bank       *bank;
     struct db               *db;
@@ -17,6 +18,7 @@ struct litigation {
     struct litigation_pool  *pool;      /* has more of these, for further threads; may be NULL */
     const json_t            *settings;  /* suit_settings.h */
     const struct suit_terms *terms;     /* of what stands on papers; NULL: it fills no suit */
+    struct sealing          *sealing;   /* filing/seal_service.h; NULL: no seal is asked for */
     bool                     has_court; /* suits are filed on line */
     int                      files_in_minute; /* of the day: by then the night's files have come */
     pthread_mutex_t         *turn; /* held by a caller who goes one at a time; else NULL */

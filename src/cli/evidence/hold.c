@@ -232,6 +232,8 @@ static const char *action_text(struct bytes action)
                  {"suit_approved", "批准诉讼"},
                  {"suit_returned", "退回诉讼"},
                  {"suit_dropped", "放弃诉讼"},
+                 {"suit_sealed", "盖电子印章"},
+                 {"paper_stamped", "收下盖章件"},
                  {"suit_filed", "提交法院"},
                  {"suit_filed_again", "再次提交法院"},
                  {"suit_change_told", "告知起诉以后记录有变"},

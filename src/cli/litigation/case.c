@@ -27,6 +27,8 @@ static const char usage[] =
     "       guzheng case approve REFERENCE --user NAME [--version N] [--confirm]\n"
     "       guzheng case return|drop REFERENCE --user NAME --reason TEXT\n"
     "       guzheng case check REFERENCE… --user NAME\n"
+    "       guzheng case seal REFERENCE… --user NAME [--again] [--files FOLDER]\n"
+    "       guzheng case seal REFERENCE --user NAME --paper NAME --scan FILE\n"
     "       guzheng case file REFERENCE… --user NAME [--batch NAME] [--site]\n"
     "       guzheng case status [REFERENCE] --user NAME [--files FOLDER]\n"
     "       guzheng case withdraw|amend REFERENCE --user NAME --request PDF\n"
@@ -34,6 +36,8 @@ static const char usage[] =
     "       guzheng case take REFERENCE --user NAME --contract NO\n"
     "  逾期贷款的诉讼：经办起草，另一人复核，再向法院提交。密码从标准输入读取。\n"
     "  check      请法院平台试算：一次列出全部缺陷，什么也不提交\n"
+    "  seal       给已复核的诉讼盖电子印章，列出各份文书盖章没有；--again 已盖的也重盖\n"
+    "  --scan     一份文书（--paper 起诉状）盖章后的扫描件，10 MB 以内；程序只数页，章和文字由您看\n"
     "  file       提交已复核的诉讼；法院要求补正时，提交重新复核后新增、改动的部分\n"
     "  --site     法院只有网站：由机器人在网站上提交；法院有接口的仍走接口\n"
     "  --batch    批次名称：法院据此成批审查\n"
@@ -51,9 +55,10 @@ static const char usage[] =
 
 struct case_options {
     const char *verb, *socket, *user, *answers, *reason, *files, *request, *task, *batch, *contract;
+    const char *paper, *scan;
     json_t     *decisions;
     uint64_t    version;
-    bool        all, confirm, json, help, site;
+    bool        all, confirm, json, help, site, again;
     int         names_n;
     char      **names; /* contracts, or one reference */
 };
@@ -83,6 +88,9 @@ static bool take_case_option(struct case_options *o, int c)
     case 'b': o->batch = optarg; return true;
     case 'n': o->contract = optarg; return true;
     case 'v': return text_to_u64(bytes_str(optarg), INT64_MAX, &o->version) == GZ_OK;
+    case 'p': o->paper = optarg; return true;
+    case 'k': o->scan = optarg; return true;
+    case 'g': o->again = true; return true;
     case 'l': o->all = true; return true;
     case 'c': o->confirm = true; return true;
     case 'w': o->site = true; return true;
@@ -102,12 +110,15 @@ static const struct case_verb {
     {"approve", 1, 1, NOTHING},     {"return", 1, 1, REASON},      {"drop", 1, 1, REASON},
     {"check", 1, INT_MAX, NOTHING}, {"file", 1, INT_MAX, NOTHING}, {"status", 0, 1, NOTHING},
     {"withdraw", 1, 1, REQUEST},    {"done", 1, 1, TASK},          {"take", 1, 1, CONTRACT},
-    {"amend", 1, 1, REQUEST},
+    {"amend", 1, 1, REQUEST},       {"seal", 1, INT_MAX, NOTHING},
 };
 
 static bool is_case_order(const struct case_options *o)
 {
     if (o->user == NULL || (o->site && strcmp(o->verb, "file") != 0)) return false;
+    if ((o->again || o->scan != NULL) && strcmp(o->verb, "seal") != 0) return false;
+    if ((o->paper == NULL) != (o->scan == NULL) || (o->scan != NULL && o->names_n != 1))
+        return false;
     for (size_t i = 0; i < COUNT_OF(verbs); i++) {
         const struct case_verb *v = &verbs[i];
         if (strcmp(o->verb, v->name) != 0) continue;
@@ -124,23 +135,17 @@ static bool is_case_order(const struct case_options *o)
 
 static bool parse_case_options(int argc, char **argv, struct case_options *o)
 {
-    static const struct option longs[] = {{"socket", required_argument, NULL, 's'},
-                                          {"user", required_argument, NULL, 'u'},
-                                          {"answers", required_argument, NULL, 'a'},
-                                          {"decide", required_argument, NULL, 'd'},
-                                          {"reason", required_argument, NULL, 'r'},
-                                          {"files", required_argument, NULL, 'f'},
-                                          {"request", required_argument, NULL, 'q'},
-                                          {"task", required_argument, NULL, 't'},
-                                          {"batch", required_argument, NULL, 'b'},
-                                          {"version", required_argument, NULL, 'v'},
-                                          {"all", no_argument, NULL, 'l'},
-                                          {"confirm", no_argument, NULL, 'c'},
-                                          {"json", no_argument, NULL, 'j'},
-                                          {"site", no_argument, NULL, 'w'},
-                                          {"help", no_argument, NULL, 'h'},
-                                          {"contract", required_argument, NULL, 'n'},
-                                          {NULL, 0, NULL, 0}};
+    static const struct option longs[] = {
+        {"socket", required_argument, NULL, 's'},  {"user", required_argument, NULL, 'u'},
+        {"answers", required_argument, NULL, 'a'}, {"decide", required_argument, NULL, 'd'},
+        {"reason", required_argument, NULL, 'r'},  {"files", required_argument, NULL, 'f'},
+        {"request", required_argument, NULL, 'q'}, {"task", required_argument, NULL, 't'},
+        {"batch", required_argument, NULL, 'b'},   {"version", required_argument, NULL, 'v'},
+        {"all", no_argument, NULL, 'l'},           {"confirm", no_argument, NULL, 'c'},
+        {"json", no_argument, NULL, 'j'},          {"site", no_argument, NULL, 'w'},
+        {"help", no_argument, NULL, 'h'},          {"contract", required_argument, NULL, 'n'},
+        {"paper", required_argument, NULL, 'p'},   {"scan", required_argument, NULL, 'k'},
+        {"again", no_argument, NULL, 'g'},         {NULL, 0, NULL, 0}};
     for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;)
         if (!take_case_option(o, c)) return false;
     o->verb = optind < argc ? argv[optind] : "";
@@ -191,6 +196,8 @@ static json_t *case_request(const struct case_options *o, struct bytes password,
     if (o->batch != NULL) json_object_set_new(r, "batch", json_string(o->batch));
     if (o->task != NULL) json_object_set_new(r, "task", json_string(o->task));
     if (o->contract != NULL) json_object_set_new(r, "contract_no", json_string(o->contract));
+    if (o->paper != NULL) json_object_set_new(r, "paper", json_string(o->paper));
+    if (o->again) json_object_set_new(r, "again", json_true());
     json_object_set_new(r, "confirm", json_boolean(o->confirm));
     json_object_set_new(r, "papers", json_boolean(o->files != NULL));
     return r;
@@ -210,7 +217,7 @@ static enum gz_err ask_all(const struct case_options *o, struct bank_client *ban
 {
     DEFER(json_unref) json_t *paper = NULL;
     const char               *member = strcmp(o->verb, "draft") == 0 ? "contract_no" : "reference";
-    TRY(read_paper(o->request, &paper));
+    TRY(read_paper(o->scan == NULL ? o->request : o->scan, &paper));
     for (int i = 0; i < o->names_n || (i == 0 && o->names_n == 0); i++) {
         DEFER(json_unref) json_t *request = case_request(o, password, answers);
         DEFER(json_unref) json_t *answer = NULL;

@@ -12,6 +12,7 @@ bool case_is_stopped(const json_t *answer)
     for (size_t i = 0; i < json_array_size(drafts); i++)
         if (strcmp(json_member_str(json_array_get(drafts, i), "outcome"), "drafted") != 0)
             return true;
+    if (json_integer_value(json_object_get(answer, "unsealed")) > 0) return true;
     return strcmp(json_member_str(answer, "result"), "defects") == 0 ||
            strcmp(json_member_str(answer, "result"), "conflict") == 0;
 }
@@ -167,11 +168,25 @@ static void print_filings(const json_t *answer)
                json_member_str(json_array_get(answers, i), "says"));
 }
 
+static void print_seals(const json_t *suit)
+{
+    const json_t *papers = json_object_get(suit, "papers");
+    printf("  %s  %s\n", json_member_str(suit, "reference"), json_member_str(suit, "borrower"));
+    for (size_t i = 0; i < json_array_size(papers); i++) {
+        const json_t *p = json_array_get(papers, i);
+        printf("    %s  %s  %s\n", json_member_str(p, "word"), json_member_str(p, "title"),
+               json_member_str(p, "how"));
+    }
+    if (json_integer_value(json_object_get(suit, "unsealed")) > 0)
+        puts("    没有盖章的：批准以后用 --files 写出，打印盖章，再用 --paper 和 --scan 交来");
+}
+
 enum gz_err case_text_print(const char *verb, const json_t *answer, bool *stopped)
 {
     *stopped = case_is_stopped(answer);
     if (strcmp(verb, "list") == 0) print_list(answer);
     else if (strcmp(verb, "draft") == 0) print_drafts(answer);
+    else if (strcmp(verb, "seal") == 0) print_seals(answer);
     else if (strcmp(verb, "check") == 0) print_check(answer);
     else if (json_object_get(answer, "suits") != NULL) print_filings(answer);
     else print_suit(answer);

@@ -22,7 +22,7 @@ enum {
     WAIT_SECONDS_MAX = 600, /* it may have a small share of a core for long */
     CHILD_MEMORY_MAX = 1024 * 1024 * 1024,
     NOT_FOUND = 127,
-    PICTURE_BYTES_MAX = 3 * PDF_LONG_SIDE * (PDF_LONG_SIDE + 1) + 64,
+    PICTURE_HEAD_MAX = 64,
     TEXT_BYTES_MAX = 16 * 1024 * 1024,
     INFO_BYTES_MAX = 64 * 1024,
     PIECE = 64 * 1024
@@ -121,17 +121,29 @@ enum gz_err pdf_tool_count_pages(struct bytes file, unsigned *n)
 
 enum gz_err pdf_tool_draw(struct bytes file, unsigned page, struct picture *out)
 {
+    return pdf_tool_draw_at(file, page, PDF_LONG_SIDE, out);
+}
+
+enum gz_err pdf_tool_draw_at(struct bytes file, unsigned page, unsigned side, struct picture *out)
+{
     DEFER(buf_fini) struct buf ppm = {0};
-    char                       number[16], side[16];
+    char                       number[16], pixels[16];
     (void)snprintf(number, sizeof number, "%u", page + 1);
-    (void)snprintf(side, sizeof side, "%d", PDF_LONG_SIDE);
+    (void)snprintf(pixels, sizeof pixels, "%u", side);
     TRY(tool_run(file,
-                 (const char *const[]){"pdftoppm", "-f", number, "-l", number, "-scale-to", side,
+                 (const char *const[]){"pdftoppm", "-f", number, "-l", number, "-scale-to", pixels,
                                        "/dev/fd/3", NULL},
-                 PICTURE_BYTES_MAX, &ppm));
+                 (size_t)3 * side * (side + 1) + PICTURE_HEAD_MAX, &ppm));
     errno = 0;
     PIX *pix = pixReadMemPnm(ppm.p, ppm.n);
     return pix == NULL && errno == ENOMEM ? GZ_MEMORY : picture_take(out, pix);
+}
+
+enum gz_err pdf_tool_plain_text(struct bytes file, struct buf *out)
+{
+    return tool_run(
+        file, (const char *const[]){"pdftotext", "-raw", "-enc", "UTF-8", "/dev/fd/3", "-", NULL},
+        TEXT_BYTES_MAX, out);
 }
 
 enum gz_err pdf_tool_text(struct bytes file, unsigned page, const struct picture *p,

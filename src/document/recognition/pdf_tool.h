@@ -10,6 +10,10 @@ enum { PDF_LONG_SIDE = 1754 }; /* pixels of a page's picture: A4 at 150 dots an 
  * not run, as while poppler-utils are renewed. */
 enum gz_err pdf_tool_count_pages(struct bytes file, unsigned *n);
 enum gz_err pdf_tool_draw(struct bytes file, unsigned page, struct picture *out); /* from 0 */
+/* The same with so many pixels along its longer side. */
+enum gz_err pdf_tool_draw_at(struct bytes file, unsigned page, unsigned side, struct picture *out);
+/* Appends the text of all pages as lines, with a form feed behind each page. */
+enum gz_err pdf_tool_plain_text(struct bytes file, struct buf *out);
 /* The text that the file brings itself, its places in pixels of what pdf_tool_draw makes, unordered
  * and with no turn; nothing where it has none. */
 enum gz_err pdf_tool_text(struct bytes file, unsigned page, const struct picture *p,

@@ -90,6 +90,11 @@ enum gz_err recognition_take_rules(struct recognition *r, struct bytes yaml, str
     return GZ_OK;
 }
 
+const struct page_reader *recognition_reader(const struct recognition *r)
+{
+    return &r->reader;
+}
+
 static struct date today_in_china(void)
 {
     return date_in_beijing(clock_now());

@@ -66,5 +66,7 @@ enum gz_err recognition_read(struct recognition *r, struct bytes file, enum reco
  * a loan contract, as a guarantee's clauses are. */
 enum gz_err recognition_read_contract(struct recognition *r, struct bytes file, json_t **found,
                                       json_t **contract, struct buf *why);
+/* Its networks (page_read.h), for whoever wants lines and no fields. */
+const struct page_reader *recognition_reader(const struct recognition *r);
 /* One page of the file, upright, as JPEG: what boxes are drawn on. page: from 1. turn: as above. */
 enum gz_err recognition_picture(struct bytes file, unsigned page, unsigned turn, struct buf *jpeg);

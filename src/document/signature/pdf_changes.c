@@ -223,9 +223,15 @@ bool pdf_changes_possible(struct bytes added)
 enum gz_err pdf_changes_find(struct pdf_file *f, const struct pdf_signature_list *all,
                              unsigned which, struct pdf_changes *out)
 {
+    return pdf_changes_since(f, all, &all->list[which], out);
+}
+
+enum gz_err pdf_changes_since(struct pdf_file *f, const struct pdf_signature_list *all,
+                              const struct pdf_signature_place *since, struct pdf_changes *out)
+{
     DEFER(pdf_revision_close) struct pdf_revision old = {0}, now = {0};
     DEFER(comparison_close)
-    struct pdf_comparison c = {.signature = &all->list[which], .all = all, .out = out};
+    struct pdf_comparison c = {.signature = since, .all = all, .out = out};
     const size_t          signed_size = c.signature->end;
     const struct bytes    added = bytes_slice(f->bytes, signed_size, f->bytes.n);
     *out = (struct pdf_changes){0};

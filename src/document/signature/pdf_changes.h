@@ -52,6 +52,9 @@ bool        pdf_changes_possible(struct bytes added);
  * change. GZ_MALFORMED, GZ_LIMIT: it cannot be told. GZ_MEMORY. */
 enum gz_err pdf_changes_find(struct pdf_file *f, const struct pdf_signature_list *all,
                              unsigned which, struct pdf_changes *out);
+/* The same since any earlier revision: since->end is its size. */
+enum gz_err pdf_changes_since(struct pdf_file *f, const struct pdf_signature_list *all,
+                              const struct pdf_signature_place *since, struct pdf_changes *out);
 /* page counts from 1; of a change of the whole file it is 0. */
 void        pdf_changes_note(struct pdf_changes *c, enum pdf_change_kind kind, uint32_t page);
 enum pdf_change_level pdf_changes_level(const struct pdf_changes *c);

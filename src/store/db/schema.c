@@ -767,7 +767,8 @@ static const char *const bank_steps[] = {
     version_13, version_14, version_15,      version_16,    version_17, version_18,
     version_19, version_20, version_21,      version_22,    version_23, version_24,
     version_25, version_26, schema_one_loan, schema_strays, version_29, schema_former_suits,
-    schema_mendings};
+    schema_mendings,
+    schema_seals};
 
 /* The courts' platform has records as a bank does, and filings beside them. */
 static const char *const court_steps[] = {

@@ -2,6 +2,7 @@
 import { ref, watch } from 'vue'
 import { isHeld } from '../common/acts'
 import { holdHandIn } from './held'
+import Unsealed from './seals/Unsealed.vue'
 
 /** Approved suits go to their courts together, under a name. */
 const props = defineProps<{ ready: string[]; name: string }>()
@@ -31,6 +32,7 @@ const handIn = () => {
     <label for="batch-name">批次名称</label>
     <el-input id="batch-name" v-model="name" maxlength="20" />
     <span class="soft">材料复核过，提交以后法院会给回执。</span>
+    <Unsealed :references="ready" />
     <el-button type="primary" native-type="submit" :disabled="!ready.length || isHeld(PAGE)"
       >提交 {{ ready.length }} 件给法院</el-button
     >

@@ -7,6 +7,7 @@ export const routes: RouteRecordRaw[] = [
   { path: '/suits', component: () => import('./Suits.vue') },
   { path: '/suits/:reference', component: () => import('./Suit.vue') },
   { path: '/filings', component: () => import('./Filings.vue') },
+  { path: '/seals', component: () => import('./Seals.vue') },
   { path: '/intake', component: () => import('./Intake.vue') },
   { path: '/intake/:id', component: () => import('./intake/Batch.vue') },
   { path: '/restored', component: () => import('./Restored.vue') },

@@ -7,6 +7,7 @@
 #include "app/litigation/filing/filing_news.h"
 #include "base/time.h"
 #include "store/litigation/filing_todo.h"
+#include "store/litigation/sealed_part.h"
 
 void suit_standing_fini(struct suit_standing *s)
 {
@@ -89,6 +90,7 @@ enum gz_err suit_standing_get(struct db *db, int64_t suit_id, struct suit_standi
     r.progress.is_fee_open = money_fen(s.fee) > 0;
     r.progress.is_dismissed = filing_is_dismissed(s.status);
     s.stage = case_stage_of(&r.progress);
+    if (suit_wants_new_papers(&s)) TRY(sealed_parts_have_new(db, suit_id, &s.has_new_seal));
     *out = s;
     s.status = NULL;
     return GZ_OK;
@@ -101,7 +103,7 @@ bool suit_wants_new_papers(const struct suit_standing *s)
 
 bool suit_has_new_papers(const struct suit *s, const struct suit_standing *at)
 {
-    return s->state == SUIT_APPROVED && !hash_eq(s->content, at->papers);
+    return s->state == SUIT_APPROVED && (!hash_eq(s->content, at->papers) || at->has_new_seal);
 }
 
 bool suit_has_papers_in_hand(const struct suit *s, const struct suit_standing *at)

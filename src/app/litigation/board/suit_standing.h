@@ -15,6 +15,7 @@ struct suit_standing {
     int64_t         handed_in_s; /* when the suit was last sent; 0: not yet */
     char            batch[FILING_BATCH_MAX + 1];
     struct hash     papers;         /* SM3 of the suit whose papers went there last */
+    bool            has_new_seal;   /* it wants new papers, and one was sealed since */
     bool            is_withdrawing; /* a request to withdraw it is under way or there */
     json_t         *status;         /* the court's newest on the suit; NULL: none */
     struct money    fee;            /* of it, what is not paid */
@@ -27,7 +28,7 @@ void        suit_standing_fini(struct suit_standing *s); /* for DEFER */
 enum gz_err suit_standing_get(struct db *db, int64_t suit_id, struct suit_standing *out);
 /* Does the court wait for mended papers? */
 bool        suit_wants_new_papers(const struct suit_standing *s);
-/* What was approved is not what the court was given. */
+/* What was approved, with its seals, is not what the court was given. */
 bool        suit_has_new_papers(const struct suit *s, const struct suit_standing *at);
 /* Its papers may still be approved, or handed in. */
 bool        suit_has_papers_in_hand(const struct suit *s, const struct suit_standing *at);

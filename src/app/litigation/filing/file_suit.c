@@ -11,6 +11,7 @@
 #include "app/litigation/filing/found_filings.h"
 #include "app/litigation/filing/hand_in_again.h"
 #include "app/litigation/filing/review_suit.h"
+#include "app/litigation/filing/seal_service.h"
 #include "app/litigation/filing/site_news.h"
 #include "app/litigation/filing/upload_files.h"
 #include "app/litigation/suit/suit_text.h"
@@ -114,7 +115,7 @@ static enum gz_err make_parcel(const struct litigation *l, const struct suit *s,
     enum gz_err e = suit_open(buf_bytes(&text), &suit);
     if (e == GZ_OK) {
         TRY(find_court(l, suit_facts_of(suit)->court, code, why));
-        e = filing_parcel_of_suit(l, suit, s->reference, code, out);
+        e = filing_parcel_of_suit(l, suit, s, code, out);
     }
     if (e == GZ_MALFORMED) /* such as one that was taken over from the court's list */
         return refuse_filing(why, GZ_CONFLICT, "原稿不全，做不出文书：请先重新起草，由另一人复核");
@@ -222,7 +223,7 @@ static enum gz_err make_site_parcel(const struct litigation *l, const struct sui
     struct site_parcel                   *p = &site->parcel;
     TRY(suit_text_open(l->bank, l->db, s, &text));
     TRY(suit_open(buf_bytes(&text), &suit));
-    TRY(site_parcel_make(l, suit, p, why));
+    TRY(site_parcel_make(l, suit, s, p, why));
     const struct bytes court = suit_facts_of(suit)->court;
     out->filing =
         json_pack("{s:s, s:s, s:s%, s:O}", "reference", s->reference, "kind", "first_instance",
@@ -365,8 +366,10 @@ static enum gz_err store_filing(const struct litigation *l, const struct account
         TRY(suit_check_no_news(l->db, approved->suit, approved->seq, why));
     }
     TRY(f->id == 0 ? add_filing(l, by, f, p) : mend_filing(l, by, f, p, &told));
-    if (approved->suit != NULL && told == FILING_TASK_NONE)
+    if (approved->suit != NULL && told == FILING_TASK_NONE) {
         TRY(change_task_end(l->db, approved->first_id));
+        TRY(sealed_parts_note_filed(l->db, f->suit_id));
+    }
     if (strcmp(f->kind, "amendment") == 0 && told == FILING_TASK_NONE)
         TRY(changed_filing_amend(l->db, approved->first_id, f->id));
     if (site != NULL && told == FILING_TASK_NONE) TRY(order_on_site(l, f->reference, site));
@@ -452,6 +455,7 @@ static enum gz_err file_suit(const struct litigation *l, const struct account *b
     TRY(choose_filing(&has, &s, &f, why));
     struct approved_papers approved = {.suit = &s, .first_id = has.first.id};
     TRY(suit_check_fresh(l, by, &s, &approved.seq, why));
+    TRY(suit_seal_for_filing(l, by, &s, why));
     f.approved = s.content;
     TRY(site == NULL ? make_parcel(l, &s, &p, why) : make_site_parcel(l, &s, site, &p, why));
     if (strcmp(f.kind, "supplement") == 0) TRY(make_supplement(&has, &s, &f, &p, why));

@@ -18,6 +18,7 @@ struct site_order {
 /* batch: a name under which the court's clerks review many together; empty: none. The approved
  * papers of the suit: its first filing; other bytes for one that the court has not
  * taken; or, where the court asks for a supplement, what is new in them or was asked for.
+ * They are sealed first, as suit_seal_for_filing says, whose errors are these too.
  * GZ_MISSING: no such suit, or its court takes nothing on line;
  * GZ_CONFLICT: it is not approved, its loan's records have changed (suit_changes.h), or the court
  * has it already; GZ_BUSY: an earlier sending may still take effect, or the court's rules are not

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/filing/paper_seals.h"
 #include "app/litigation/suit/cited_records.h"
 #include "app/loan/verify_evidence.h"
 #include "base/text.h"
@@ -224,15 +225,15 @@ static enum gz_err add_all_evidence(const struct litigation *l, struct opened_su
 }
 
 enum gz_err filing_parcel_of_suit(const struct litigation *l, struct opened_suit *s,
-                                  const char *reference, const char *court_code,
+                                  const struct suit *stored, const char *court_code,
                                   struct filing_parcel *out)
 {
     DEFER(filing_parcel_fini) struct filing_parcel p = {0};
-    p.filing = json_pack("{s:s, s:s, s:s}", "reference", reference, "kind", "first_instance",
-                         "court", court_code);
+    p.filing = json_pack("{s:s, s:s, s:s}", "reference", stored->reference, "kind",
+                         "first_instance", "court", court_code);
     if (p.filing == NULL) return GZ_MEMORY;
     TRY(filing_add_members(s, p.filing));
-    TRY(suit_papers_each(s, l->fonts, add_suit_paper, &p));
+    TRY(sealed_papers_each(l, stored, add_suit_paper, &p));
     TRY(add_all_evidence(l, s, &p));
     *out = p;
     p = (struct filing_parcel){0};

@@ -4,6 +4,7 @@
 #include "app/litigation/filing/filing_line.h"
 #include "app/litigation/litigation.h"
 #include "store/litigation/filing_file.h"
+#include "store/litigation/suit.h"
 
 enum { FILING_FILES_MAX = 4000 };
 
@@ -14,10 +15,11 @@ struct filing_parcel {
 };
 void filing_parcel_fini(struct filing_parcel *p); /* for DEFER */
 
-/* The approved papers and evidence of a suit. court_code: of the court that the suit names. An item
- * of evidence that cannot be certified now goes without a certificate, as the court allows. */
+/* The approved papers, sealed where they are, and the evidence of a suit. court_code: of the court
+ * that it names. An item of evidence that cannot be certified now goes without a certificate, as
+ * the court allows. */
 enum gz_err filing_parcel_of_suit(const struct litigation *l, struct opened_suit *s,
-                                  const char *reference, const char *court_code,
+                                  const struct suit *stored, const char *court_code,
                                   struct filing_parcel *out);
 /* A file that the filing names already. record: whose original it is; empty: it is kept itself. */
 enum gz_err filing_parcel_add_file(struct filing_parcel *p, struct bytes record,

@@ -4,8 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/filing/paper_seals.h"
 #include "app/loan/verify_evidence.h"
 #include "document/pdf_join.h"
+#include "document/signature/pdf_signature_find.h"
 
 enum { MB = 1024 * 1024 };
 
@@ -42,42 +44,35 @@ void site_parcel_fini(struct site_parcel *p)
 
 /* --- what goes into each slot ----------------------------------------------------------------- */
 
-struct stack {
-    size_t      n;
-    struct buf *pdfs;
-};
 struct stacks {
-    struct stack of[SLOTS], exhibits;
+    struct pdf_stack of[SLOTS], exhibits;
+    struct pdf_stack sealed[SLOTS]; /* each goes by itself: joined, it would lose its signature */
 };
-
-static void stack_fini(struct stack *s)
-{
-    for (size_t i = 0; i < s->n; i++) buf_fini(&s->pdfs[i]);
-    free(s->pdfs);
-}
 
 static void stacks_fini(struct stacks *s)
 {
-    for (size_t i = 0; i < SLOTS; i++) stack_fini(&s->of[i]);
-    stack_fini(&s->exhibits);
+    for (size_t i = 0; i < SLOTS; i++) pdf_stack_fini(&s->of[i]);
+    for (size_t i = 0; i < SLOTS; i++) pdf_stack_fini(&s->sealed[i]);
+    pdf_stack_fini(&s->exhibits);
 }
 
-static enum gz_err stack_add(struct stack *s, struct bytes pdf)
+static enum gz_err stack_add(struct pdf_stack *s, struct bytes pdf)
 {
-    struct buf *pdfs = reallocarray(s->pdfs, s->n + 1, sizeof *pdfs);
-    if (pdfs == NULL) return GZ_MEMORY;
-    s->pdfs = pdfs;
-    pdfs[s->n] = (struct buf){0};
-    return buf_add(&pdfs[s->n++], pdf);
+    struct buf *place;
+    TRY(pdf_stack_add(s, &place));
+    return buf_add(place, pdf);
 }
 
 static enum gz_err add_suit_paper(void *ctx, const char *file, struct bytes pdf)
 {
-    struct stacks *all = ctx;
+    struct stacks              *all = ctx;
+    struct pdf_signature_search search = {.pdf = pdf};
+    struct pdf_signature_place  place;
+    struct pdf_stack *to = pdf_signature_next(&search, &place) == GZ_OK ? all->sealed : all->of;
     for (size_t i = 0; i < COUNT_OF(papers); i++) {
         const size_t n = strlen(papers[i].file);
         if (strncmp(file, papers[i].file, n) == 0 && strchr(".-", file[n]) != NULL)
-            return stack_add(&all->of[papers[i].slot], pdf);
+            return stack_add(&to[papers[i].slot], pdf);
     }
     assert(!"each paper has its slot");
     return GZ_MALFORMED;
@@ -125,20 +120,15 @@ static enum gz_err add_file(void *ctx, struct bytes pdf)
     return GZ_OK;
 }
 
-static enum gz_err put_stack(struct site_parcel *p, const struct stack *s, enum slot slot,
-                             const char *name, struct buf *why)
+static enum gz_err put_stack(struct site_parcel *p, const struct pdf_stack *sealed,
+                             const struct pdf_stack *s, enum slot slot, const char *name,
+                             struct buf *why)
 {
     DEFER(buf_fini) struct buf whole = {0};
     struct filling             f = {.p = p, .slot = slots[slot].name, .name = name};
-    struct bytes              *pdfs = calloc(s->n + 1, sizeof *pdfs);
-    if (s->n == 0 || pdfs == NULL) {
-        free(pdfs);
-        return s->n == 0 ? GZ_OK : GZ_MEMORY;
-    }
-    for (size_t i = 0; i < s->n; i++) pdfs[i] = buf_bytes(&s->pdfs[i]);
-    /* One alone keeps its bytes, and with them its signature. */
-    enum gz_err e = s->n == 1 ? buf_add(&whole, pdfs[0]) : pdf_join(pdfs, s->n, &whole);
-    free(pdfs);
+    for (size_t i = 0; i < sealed->n; i++) TRY(add_file(&f, buf_bytes(&sealed->pdfs[i])));
+    if (s->n == 0) return GZ_OK;
+    enum gz_err e = pdf_stack_join(s, &whole);
     if (e == GZ_OK) e = pdf_split(buf_bytes(&whole), slots[slot].size, add_file, &f);
     if (e != GZ_MALFORMED && e != GZ_LIMIT && f.part <= slots[slot].files) return e;
     TRY(buf_addf(why, "%s过大，或者有加密的 PDF，网站不收：请到立案窗口提交", name));
@@ -160,18 +150,19 @@ static enum gz_err name_files(struct site_parcel *p)
 }
 
 enum gz_err site_parcel_make(const struct litigation *l, struct opened_suit *s,
-                             struct site_parcel *out, struct buf *why)
+                             const struct suit *stored, struct site_parcel *out, struct buf *why)
 {
     DEFER(site_parcel_fini) struct site_parcel p = {0};
     DEFER(stacks_fini) struct stacks           all = {0};
     const struct suit_facts                   *f = suit_facts_of(s);
     const struct suit_exhibit                 *e = f->evidence.first;
     TRY(site_application_make(s, &p.application, why));
-    TRY(suit_papers_each(s, l->fonts, add_suit_paper, &all));
+    TRY(sealed_papers_each(l, stored, add_suit_paper, &all));
     for (size_t i = 0; i < f->evidence.n; i++) TRY(add_exhibit(l, &e[i], &all, why));
     for (enum slot i = 0; i < SLOTS; i++)
-        TRY(put_stack(&p, &all.of[i], i, i == EVIDENCE ? "证据清单" : slots[i].name, why));
-    TRY(put_stack(&p, &all.exhibits, EVIDENCE, "证据材料", why));
+        TRY(put_stack(&p, &all.sealed[i], &all.of[i], i, i == EVIDENCE ? "证据清单" : slots[i].name,
+                      why));
+    TRY(put_stack(&p, &(struct pdf_stack){0}, &all.exhibits, EVIDENCE, "证据材料", why));
     TRY(name_files(&p));
     TRY(buf_add(&p.contract_no, f->contract->no));
     *out = p;

@@ -3,6 +3,7 @@
 #pragma once
 #include "app/litigation/filing/site_application.h"
 #include "app/litigation/litigation.h"
+#include "store/litigation/suit.h"
 
 struct site_paper {
     const char *slot; /* 起诉状: where it goes, as flows/words.yaml calls it */
@@ -18,4 +19,4 @@ struct site_parcel {
 void        site_parcel_fini(struct site_parcel *p); /* for DEFER */
 /* GZ_CONFLICT: a site would not take it as it is; *why says what is missing. */
 enum gz_err site_parcel_make(const struct litigation *l, struct opened_suit *s,
-                             struct site_parcel *out, struct buf *why);
+                             const struct suit *stored, struct site_parcel *out, struct buf *why);

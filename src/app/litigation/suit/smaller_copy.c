@@ -57,14 +57,12 @@ static enum gz_err draw_cover(struct fonts *fonts, const struct copied_original 
 static enum gz_err read_page(struct bytes content, const struct image_header *h, unsigned page,
                              struct picture *out)
 {
-    /* Clockwise, by the orientation of Exif, which the new JPEG lacks. */
-    static const unsigned quarters[] = {[3] = 2, [4] = 2, [5] = 1, [6] = 1, [7] = 3, [8] = 3};
-    struct jpeg_head      head = {.orientation = 1};
+    struct jpeg_head head = {.orientation = 1};
     if (h->format == IMAGE_PDF) return pdf_tool_draw(content, page, out);
     if (h->format == IMAGE_JPEG) TRY(jpeg_head_read(content, &head));
     TRY(picture_decode(content, h, page, out));
     TRY(picture_fit(out, PDF_LONG_SIDE));
-    return picture_turn(out, quarters[head.orientation]);
+    return picture_turn(out, jpeg_head_quarters(&head)); /* the new JPEG has no Exif */
 }
 
 static enum gz_err copy_page(struct bytes content, const struct image_header *h, unsigned page,

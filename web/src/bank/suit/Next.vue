@@ -7,6 +7,7 @@ import { taken } from '../../common/client'
 import { monthDay, yuan } from '../../common/format'
 import { isOver } from '../../common/states'
 import { bank } from '../client'
+import SuitSeal from '../seals/SuitSeal.vue'
 import Changes from './Changes.vue'
 import Facts from './Facts.vue'
 import Findings from './Findings.vue'
@@ -233,6 +234,12 @@ const verdictOf = ({ result, errors = [] }: Checked): { tone: Tone; word: string
         >
       </div>
     </div>
+    <SuitSeal
+      v-if="page.reference && page.state === 'approved' && !changes"
+      :key="page.version"
+      :reference="page.reference"
+      @done="emit('done')"
+    />
     <Changes v-if="changes" :changes="changes" :records="page.new_records" />
     <Blank v-if="error" kind="error" title="没有办成" :says="error" />
     <p v-if="busy === 'draft'" class="soft" role="status">正在整理证据、等法院共签，通常要几秒。</p>

@@ -5,6 +5,8 @@ import Mark from '../../common/Mark.vue'
 import Paper from '../../common/Paper.vue'
 import { yuan } from '../../common/format'
 import type { Figure } from '../../common/paper'
+import SealMark from '../seals/SealMark.vue'
+import { sealedUrl, useSuitSeals } from '../seals/seals'
 import { originOf } from './figures'
 import { titleOf, type Mended, type Page, type Papers } from './types'
 
@@ -19,6 +21,8 @@ const list = computed(
 )
 const paper = computed(() => list.value.find((p) => p.name === chosen.value) ?? list.value[0])
 const figure = ref<Figure>()
+const sealOf = useSuitSeals(() => props.page)
+const seal = computed(() => paper.value && sealOf(paper.value.name))
 watch(chosen, () => (figure.value = undefined))
 const origin = computed(
   () => figure.value && originOf(figure.value, props.page, props.papers?.sources ?? {}),
@@ -56,6 +60,7 @@ const nameOf = (number: number) =>
         @click="chosen = p.name"
       >
         {{ titleOf(p.paper) }}
+        <SealMark class="word" :paper="sealOf(p.name)" />
       </button>
       <p class="note">
         <template v-if="page.reference">第 {{ page.version }} 稿</template
@@ -64,6 +69,11 @@ const nameOf = (number: number) =>
     </nav>
     <div class="panel shown">
       <div class="tools no-print">
+        <span v-if="seal?.how" class="sealed note"
+          ><a :href="sealedUrl(page.reference!, seal)" target="_blank" rel="noopener"
+            >看盖章件<span class="sr">（新窗口）</span></a
+          >&ensp;{{ seal.how }}</span
+        >
         <a :href="pdf(paper.name)" target="_blank" rel="noopener"
           >打开 PDF<span class="sr">：{{ titleOf(paper.paper) }}（新窗口）</span></a
         >
@@ -154,6 +164,14 @@ const nameOf = (number: number) =>
   padding: 12px 14px 6px;
   border-top: 1px solid var(--line);
   margin-top: 6px;
+}
+.list .word {
+  display: flex;
+  font-size: 12px;
+  font-weight: 400;
+}
+.sealed {
+  margin-right: auto;
 }
 .shown {
   overflow: hidden;

@@ -1,0 +1,211 @@
+#include "api/litigation/seal_json.h"
+
+#include <stdio.h>
+
+#include "api/page_act.h"
+#include "app/litigation/board/case_row.h"
+#include "app/litigation/filing/seal_service.h"
+#include "app/litigation/filing/seal_sheets.h"
+#include "base/beijing.h"
+#include "core/base64.h"
+#include "document/paper_page.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+#define SCAN_HINT "彩色扫描，200 至 300 dpi；PDF，单页的也可以是 JPEG 或 PNG。"
+
+/* One suit while it is written. */
+struct seal_row {
+    const struct seal_view *v;
+    struct suit_seals       seals;
+    struct suit_standing    standing;
+    bool                    is_in_hand; /* approved, and a court may still be given it */
+    bool                    may_seal;
+    bool                    is_begun; /* some of its papers came as scans */
+};
+static void seal_row_fini(struct seal_row *r)
+{
+    suit_seals_fini(&r->seals);
+    suit_standing_fini(&r->standing);
+}
+
+static json_t *about_paper(const struct seal_row *r, const struct paper_seal *p)
+{
+    return json_pack("{s:[s], s:s, s:b}", "references", r->seals.suit->reference, "paper", p->name,
+                     "again", true);
+}
+
+/* --- a paper ---------------------------------------------------------------------------------- */
+
+static enum gz_err set_how(const struct seal_row *r, const struct sealed_part *kept, json_t *to)
+{
+    static const char *const ways[] = {[SEAL_SIGNED] = "电子印章，签名已核验",
+                                       [SEAL_STAMPED] = "扫描件，程序对过文字，看到了红章",
+                                       [SEAL_VOUCHED] = "扫描件，由本人看过"};
+    struct account           by;
+    const struct date        on = date_in_beijing((struct time){kept->made_ms / 1000, 0});
+    if (kept->state > SEAL_VOUCHED) return GZ_CORRUPT;
+    TRY(account_get_id(r->v->l->db, kept->made_by, &by));
+    json_object_set_new(
+        to, "how", json_sprintf("%s %d月%d日：%s", by.person, on.month, on.day, ways[kept->state]));
+    if (kept->sheet > 0) json_object_set_new(to, "sheet", json_integer(kept->sheet));
+    return GZ_OK;
+}
+
+static json_t *doubt_acts(const struct seal_row *r, const struct paper_seal *p,
+                          const struct paper_sheets *sheets)
+{
+    static const struct act_field file = {"file", "扫描件", "file", .hint = SCAN_HINT};
+    json_t                       *acts = json_array();
+    if (!r->may_seal) return acts;
+    if (sheets->n > 0 && sheets->n == sheets->pages) {
+        const struct page_act vouch = {
+            .key = "vouch",
+            .with = about_paper(r, p),
+            .name = "有章，我看过了",
+            .says = "请先点“看扫描件”：章盖在落款处，文字与批准的文书一样。会记下是您看过的。"};
+        json_object_set_new(vouch.with, "seen", json_integer(sheets->newest_ms));
+        json_array_append_new(acts, page_act_json(&vouch));
+    }
+    const struct page_act scan = {.key = "scan",
+                                  .with = about_paper(r, p),
+                                  .name = "补扫这几页",
+                                  .fields = &file,
+                                  .fields_n = 1};
+    json_array_append_new(acts, page_act_json(&scan));
+    return acts;
+}
+
+static enum gz_err set_doubt(const struct seal_row *r, const struct paper_seal *p, json_t *to)
+{
+    DEFER(buf_fini) struct buf says = {0};
+    struct paper_sheets        sheets;
+    TRY(paper_sheets_read(r->v->l->db, r->seals.suit->id, p->text, &sheets));
+    if (sheets.n == 0) TRY(buf_add_all(&says, "少了", p->title));
+    else TRY(paper_sheets_tell(r->v->l, r->seals.suit, p, &sheets, &says));
+    if (sheets.n > 0) json_object_set_new(to, "sheet", json_integer(sheets.first));
+    json_t *doubt = json_pack("{s:s%, s:b, s:o}", "says", says.p, says.n, "has_scan", sheets.n > 0,
+                              "acts", doubt_acts(r, p, &sheets));
+    return json_object_set_new(to, "doubt", doubt) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum shown_seal { NONE, SEALED, OPEN, LATER, WITHOUT };
+
+static enum shown_seal shown_seal_of(const struct seal_row *r, const struct paper_seal *p)
+{
+    const enum suit_state suit = r->seals.suit->state;
+    if (!p->is_needed) return NONE;
+    if (p->kept.state != SEAL_NONE) return SEALED;
+    if (r->is_in_hand) return OPEN;
+    return suit == SUIT_APPROVED || suit == SUIT_DROPPED ? WITHOUT : LATER;
+}
+
+static enum gz_err add_paper(const struct seal_row *r, const struct paper_seal *p, json_t *list)
+{
+    static const char *const states[][2] = {[NONE] = {"none", "不用盖"},
+                                            [SEALED] = {"sealed", "已盖章"},
+                                            [OPEN] = {"open", "待盖章"},
+                                            [LATER] = {"later", "批准后盖章"},
+                                            [WITHOUT] = {"without", "没有盖章"}};
+    const enum shown_seal    state = shown_seal_of(r, p);
+    const bool               is_counted = state == OPEN && r->v->pages_of != NULL;
+    const unsigned pages = is_counted ? r->v->pages_of(r->v->ctx, r->v->l, p) : p->kept.pages;
+    json_t *one = json_pack("{s:s, s:s, s:s, s:s, s:i}", "name", p->name, "title", p->title,
+                            "state", states[state][0], "word", states[state][1], "pages", pages);
+    if (json_array_append_new(list, one) != 0) return GZ_MEMORY;
+    if (state == SEALED) TRY(set_how(r, &p->kept, one));
+    const bool is_doubtful = p->has_sheets || (state == OPEN && r->is_begun);
+    return r->is_in_hand && is_doubtful ? set_doubt(r, p, one) : GZ_OK;
+}
+
+/* --- the suit --------------------------------------------------------------------------------- */
+
+static bool is_seal_asked(const struct suit_standing *s)
+{
+    const json_t *reasons = case_reasons_of(s->status);
+    for (size_t i = 0; s->stage == CASE_SUPPLEMENT && i < json_array_size(reasons); i++)
+        if (strcmp(json_member_str(json_array_get(reasons, i), "code"), "signature_missing") == 0)
+            return true;
+    return false;
+}
+
+/* Where all have a seal, only a court that waits for better papers gets new ones. */
+static json_t *suit_acts(const struct seal_row *r)
+{
+    const char *titles[SUIT_PAPERS_MAX + 2] = {"全部"};
+    size_t      n = 1;
+    json_t     *acts = json_array();
+    const bool  is_again = r->seals.open_n == 0;
+    if (!r->may_seal || (is_again && (!r->standing.is_filed || r->standing.has_new_seal)))
+        return acts;
+    for (const struct paper_seal *p = r->seals.papers; p < r->seals.papers + r->seals.n; p++)
+        if (is_again ? p->is_needed : paper_seal_is_open(p)) titles[n++] = p->title;
+    const struct act_field fields[] = {{"paper", "哪一份", "choice", titles, .known = titles[0]},
+                                       {"file", "扫描件", "file", .hint = SCAN_HINT}};
+    struct page_act        offered[] = {
+               {.key = "seal",
+                .name = "用电子印章",
+                .says = "每份文书在落款处盖一个原告的电子印章。用印会登记。",
+                .done = "盖好了。"},
+               {.key = "scan", .name = "上传盖章件", .fields = fields, .fields_n = COUNT_OF(fields)}};
+    for (size_t i = seals_have_service(r->v->l) ? 0 : 1; i < COUNT_OF(offered); i++) {
+        offered[i].with =
+            json_pack("{s:[s], s:b}", "references", r->seals.suit->reference, "again", is_again);
+        json_array_append_new(acts, page_act_json(&offered[i]));
+    }
+    return acts;
+}
+
+static enum gz_err read_row(const struct suit *s, struct seal_row *r)
+{
+    const struct litigation *l = r->v->l;
+    const enum gz_err        e = suit_seals_read(l, s, &r->seals);
+    if (e == GZ_MALFORMED) r->seals.n = r->seals.open_n = 0;
+    else TRY(e);
+    TRY(suit_standing_get(l->db, s->id, &r->standing));
+    r->is_in_hand =
+        r->seals.n > 0 && s->state == SUIT_APPROVED && suit_has_papers_in_hand(s, &r->standing);
+    r->may_seal = r->is_in_hand && account_may(r->v->who, ACT_SUIT_SEAL);
+    for (const struct paper_seal *p = r->seals.papers; p < r->seals.papers + r->seals.n; p++)
+        r->is_begun |= p->has_sheets || (p->kept.sheet > 0 && p->kept.made_ms > s->approved_ms);
+    return GZ_OK;
+}
+
+static json_t *borrower_of(const struct suit_seals *s)
+{
+    const struct suit_party *first = s->n == 0 ? NULL : suit_facts_of(s->opened)->defendants.first;
+    return first == NULL || first->name.n == 0
+               ? json_string("")
+               : json_stringn((const char *)first->name.p, first->name.n);
+}
+
+enum gz_err seal_suit_json(const struct seal_view *v, const struct suit *s, json_t **out)
+{
+    DEFER(seal_row_fini) struct seal_row r = {.v = v};
+    DEFER(json_unref) json_t            *papers = json_array();
+    TRY(read_row(s, &r));
+    for (size_t i = 0; i < r.seals.n; i++) TRY(add_paper(&r, &r.seals.papers[i], papers));
+    const bool waits = r.is_in_hand && (!r.standing.is_filed || is_seal_asked(&r.standing) ||
+                                        suit_has_new_papers(s, &r.standing));
+    *out = json_pack("{s:s, s:o, s:b, s:b, s:i, s:O, s:o}", "reference", s->reference, "borrower",
+                     borrower_of(&r.seals), "waits", waits, "is_filed", r.standing.is_filed,
+                     "unsealed", (int)r.seals.open_n, "papers", papers, "acts", suit_acts(&r));
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+enum gz_err seal_json_add_files(const struct litigation *l, const struct suit *s, json_t *to)
+{
+    DEFER(suit_seals_fini) struct suit_seals seals = {0};
+    const json_t                            *papers = json_object_get(to, "papers");
+    if (json_array_size(papers) > 0) TRY(suit_seals_read(l, s, &seals));
+    for (size_t i = 0; i < seals.n; i++) {
+        DEFER(buf_fini) struct buf pdf = {0}, text = {0};
+        struct paper_seal         *p = &seals.papers[i];
+        TRY(p->kept.state == SEAL_NONE ? paper_pdf(l->fonts, &p->paper, &pdf)
+                                       : sealed_part_open(l, s, &p->kept, &pdf));
+        TRY(base64_add(BASE64_STD_PADDED, buf_bytes(&pdf), &text));
+        json_t *said = json_stringn((const char *)text.p, text.n);
+        if (json_object_set_new(json_array_get(papers, i), "pdf", said) != 0) return GZ_MEMORY;
+    }
+    return GZ_OK;
+}

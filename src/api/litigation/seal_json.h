@@ -1,0 +1,16 @@
+/* The papers of one suit with their seals, and what a person may do about them: SealedSuit of
+ * data/api/pages/bank/seals.json. */
+#pragma once
+#include "app/litigation/filing/paper_seals.h"
+
+struct seal_view {
+    const struct litigation *l;
+    const struct account    *who;
+    void                    *ctx;
+    /* Of a paper that has not been sealed; 0: not known now. May be NULL. */
+    unsigned (*pages_of)(void *ctx, const struct litigation *l, const struct paper_seal *p);
+};
+/* A new reference. It has no papers where the suit lacks too much for any. */
+enum gz_err seal_suit_json(const struct seal_view *v, const struct suit *s, json_t **out);
+/* Gives each of its papers "pdf", in Base64: the sealed file, or the one to print. */
+enum gz_err seal_json_add_files(const struct litigation *l, const struct suit *s, json_t *to);

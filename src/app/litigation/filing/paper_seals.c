@@ -1,0 +1,193 @@
+#include "app/litigation/filing/paper_seals.h"
+
+#include <stdio.h>
+
+#include "app/litigation/filing/review_suit.h"
+#include "app/litigation/filing/seal_service.h"
+#include "app/litigation/suit/suit_text.h"
+#include "app/record/loan_text.h"
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "document/paper_page.h"
+#include "host/host.h"
+#include "store/evidence/audit.h"
+#include "store/evidence/matter.h"
+
+enum { ABOUT_MAX = 176 };
+
+/* --- how they stand --------------------------------------------------------------------------- */
+
+void suit_seals_fini(struct suit_seals *s)
+{
+    suit_close(&s->opened);
+    wiped_buf_fini(&s->text);
+}
+
+static bool has_seal_mark(struct bytes text)
+{
+    return text.n > 0 && memmem(text.p, text.n, SEAL_MARK, strlen(SEAL_MARK)) != NULL;
+}
+
+/* The rows of a list may quote anything: it asks for its seal below them. */
+static enum gz_err read_text(struct paper_seal *p)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    const struct paper              *of = &p->paper;
+    const struct bytes               parts[] = {of->title, of->head, of->foot};
+    const bool is_list = of->kind != PAPER_COMPLAINT && of->kind != PAPER_LETTER;
+    TRY(paper_add_lines(of, &text));
+    p->is_needed = has_seal_mark(is_list ? of->foot : buf_bytes(&text));
+    TRY(paper_add_lines(&(struct paper){.rows_n = 1, .rows = &of->columns}, &text));
+    for (size_t i = 0; i < COUNT_OF(parts); i++) {
+        TRY(buf_add_byte(&text, 0));
+        TRY(buf_add(&text, parts[i]));
+    }
+    p->text = hash_of(SUITE_GM, buf_bytes(&text));
+    return GZ_OK;
+}
+
+static void set_title(const struct suit_seals *s, struct paper_seal *p)
+{
+    const struct paper *of = &p->paper;
+    const struct bytes  title = of->kind == PAPER_COMPLAINT ? BYTES_LIT("起诉状")
+                                : of->kind == PAPER_LETTER  ? of->rows[0].cells[0]
+                                                            : of->title;
+    unsigned            number = 1;
+    for (size_t i = 0; i < s->n; i++) number += bytes_starts(bytes_str(s->papers[i].title), title);
+    const int n = snprintf(p->title, sizeof p->title, "%.*s", (int)title.n, (const char *)title.p);
+    if (number > 1 && n < (int)sizeof p->title)
+        (void)snprintf(p->title + n, sizeof p->title - (size_t)n, "（第 %u 份）", number);
+}
+
+static enum gz_err add_paper(void *ctx, const char *name, const struct paper *paper)
+{
+    struct suit_seals *s = ctx;
+    if (s->n == SUIT_PAPERS_MAX) return GZ_MALFORMED;
+    struct paper_seal *p = &s->papers[s->n];
+    *p = (struct paper_seal){.paper = *paper};
+    (void)snprintf(p->name, sizeof p->name, "%s", name);
+    set_title(s, p);
+    s->n++;
+    return read_text(p);
+}
+
+static enum gz_err note_part(void *ctx, const struct sealed_part *part)
+{
+    struct paper_seal *p = ctx;
+    if (part->page == 0) p->kept = *part;
+    else p->has_sheets = true;
+    return GZ_OK;
+}
+
+enum gz_err suit_seals_read(const struct litigation *l, const struct suit *s,
+                            struct suit_seals *out)
+{
+    out->suit = s;
+    TRY(suit_text_open(l->bank, l->db, s, &out->text));
+    TRY(suit_open(buf_bytes(&out->text), &out->opened));
+    TRY(suit_rows_each(out->opened, add_paper, out));
+    for (struct paper_seal *p = out->papers; p < out->papers + out->n; p++) {
+        if (p->is_needed) TRY(sealed_part_list(l->db, s->id, p->text, note_part, p));
+        out->open_n += paper_seal_is_open(p);
+    }
+    return GZ_OK;
+}
+
+const struct paper_seal *suit_seals_find(const struct suit_seals *s, struct bytes name)
+{
+    for (const struct paper_seal *p = s->papers; p < s->papers + s->n; p++)
+        if (p->is_needed &&
+            (bytes_eq(name, bytes_str(p->name)) || bytes_eq(name, bytes_str(p->title))))
+            return p;
+    return NULL;
+}
+
+/* --- at rest ---------------------------------------------------------------------------------- */
+
+/* What it is, so that none takes another's place. */
+static struct bytes about_part(const struct suit *s, const struct sealed_part *p,
+                               char about[ABOUT_MAX])
+{
+    char hex[2 * HASH_SIZE + 1];
+    text_to_hex(BYTES_OF(p->text.b), hex);
+    (void)snprintf(about, ABOUT_MAX, "sealed paper %s %s %u", s->reference, hex, p->page);
+    return bytes_str(about);
+}
+
+enum gz_err sealed_part_close(const struct litigation *l, const struct suit *s,
+                              struct bytes content, struct sealed_part *p)
+{
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
+    char                                   about[ABOUT_MAX];
+    return loan_text_seal(l->bank, l->db, s->matter_id, about_part(s, p, about), content,
+                          &p->sealed);
+}
+
+enum gz_err sealed_part_open(const struct litigation *l, const struct suit *s,
+                             struct sealed_part *p, struct buf *content)
+{
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
+    char                                   about[ABOUT_MAX];
+    enum gz_err                            e = sealed_part_get(l->db, p);
+    if (e == GZ_OK)
+        e = loan_text_open(l->bank, l->db, s->matter_id, about_part(s, p, about),
+                           buf_bytes(&p->sealed), content);
+    sealed_part_fini(p);
+    return e;
+}
+
+enum gz_err sealed_papers_keep(const struct litigation *l, const struct account *by,
+                               const struct suit *s, struct sealed_part *papers, size_t n)
+{
+    struct matter m;
+    const int64_t now_ms = time_to_ms(clock_now());
+    DB_BEGIN(l->db);
+    for (size_t i = 0; i < n; i++) {
+        papers[i].made_by = by->id;
+        papers[i].made_ms = now_ms;
+        TRY(sealed_part_put(l->db, &papers[i]));
+    }
+    TRY(matter_get_id(l->db, s->matter_id, &m));
+    const struct audit a = {
+        .at_ms = now_ms,
+        .action = bytes_str(papers[0].state == SEAL_SIGNED ? "suit_sealed" : "paper_stamped"),
+        .matter = bytes_str(m.handle),
+        .who = bytes_str(by->name),
+        .detail = bytes_str(s->reference)};
+    TRY(audit_add(l->db, &a));
+    return db_commit(l->db);
+}
+
+enum gz_err suit_check_sealable(const struct litigation *l, const struct account *by,
+                                const struct suit *s, struct buf *why)
+{
+    uint64_t seq;
+    if (s->state == SUIT_APPROVED) return suit_check_fresh(l, by, s, &seq, why);
+    (void)buf_add_str(why, "批准以后才能盖章：请先由另一人复核");
+    return GZ_CONFLICT;
+}
+
+/* --- what goes to a court --------------------------------------------------------------------- */
+
+static enum gz_err print_stand_in(struct fonts *fonts, const struct paper_seal *p, struct buf *out)
+{
+    const struct paper_row row = {
+        .cells_n = 2,
+        .cells = {bytes_str(p->title), BYTES_LIT("此页只供试算。这份文书盖章以后再提交。")}};
+    return paper_pdf(fonts, &(struct paper){.kind = PAPER_LETTER, .rows_n = 1, .rows = &row}, out);
+}
+
+enum gz_err sealed_papers_each(const struct litigation *l, const struct suit *s,
+                               suit_paper_visitor visit, void *ctx)
+{
+    DEFER(suit_seals_fini) struct suit_seals seals = {0};
+    TRY(suit_seals_read(l, s, &seals));
+    for (struct paper_seal *p = seals.papers; p < seals.papers + seals.n; p++) {
+        DEFER(buf_fini) struct buf pdf = {0};
+        if (p->kept.state != SEAL_NONE) TRY(sealed_part_open(l, s, &p->kept, &pdf));
+        else if (p->is_needed && seals_are_required(l)) TRY(print_stand_in(l->fonts, p, &pdf));
+        else TRY(paper_pdf(l->fonts, &p->paper, &pdf));
+        TRY(visit(ctx, p->name, buf_bytes(&pdf)));
+    }
+    return GZ_OK;
+}

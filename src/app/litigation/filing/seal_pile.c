@@ -1,0 +1,433 @@
+#include "app/litigation/filing/seal_pile.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "base/wiped_buf.h"
+#include "document/paper_page.h"
+#include "document/recognition/pdf_tool.h"
+#include "document/recognition/stamped_sheet.h"
+#include "document/sheet_text.h"
+#include "host/error_text.h"
+#include "host/host.h"
+#include "host/turn.h"
+
+enum {
+    OTHER_SUIT = 1000000, /* farther than any two sheets of a pile lie apart */
+    UNPLACED_MAX = 32,
+};
+
+struct printed_page {
+    struct sealed_part part; /* state: of the best sheet that it has so far */
+    bool               bears_seal;
+    struct sheet_text  text;
+};
+struct pile_sheet {
+    unsigned             number; /* from 1 */
+    struct stamped_sheet read;
+    struct sheet_text    text;
+    unsigned             likeness; /* to the pages that it is most like */
+};
+/* A sheet that only one page is like. */
+struct pile_anchor {
+    unsigned number; /* 0: none */
+    size_t   page;
+};
+struct pile_file {
+    struct buf content;
+    unsigned   sheets;
+};
+
+struct pile {
+    struct pile      *next;
+    struct account    by;
+    char              paper[PAPER_TITLE_SIZE];
+    bool              is_again;
+    size_t            suits_n, files_n, size;
+    int64_t           suits[PILE_SUITS_MAX];
+    struct pile_file *files;
+    unsigned          sheets;
+
+    /* The reader's alone. */
+    size_t               listed_n, pages_n; /* suits whose pages are known; these */
+    struct printed_page *pages;
+    struct pile_anchor   anchor;
+    size_t               unplaced_n; /* what several suits have alike waits for the next anchor */
+    struct pile_sheet    unplaced[UNPLACED_MAX];
+
+    /* Under the lock. */
+    unsigned   read;
+    int64_t    done_ms; /* 0: it is not */
+    json_t    *strangers;
+    struct buf why;
+};
+
+struct seal_piles {
+    struct litigation_pool *pool;
+    void (*wake)(void *ctx);
+    void           *ctx;
+    pthread_mutex_t lock;
+    struct pile    *first;
+};
+
+/* One step of the reader. */
+struct pile_work {
+    struct seal_piles       *all;
+    struct pile             *pile;
+    const struct litigation *l;
+    struct recognition      *r;
+};
+
+static void pile_sheet_fini(struct pile_sheet *s)
+{
+    stamped_sheet_fini(&s->read);
+    sheet_text_fini(&s->text);
+}
+
+/* All that says anything of anybody. */
+static void pile_empty(struct pile *p)
+{
+    while (p->files_n > 0) wiped_buf_fini(&p->files[--p->files_n].content);
+    while (p->pages_n > 0) sheet_text_fini(&p->pages[--p->pages_n].text);
+    while (p->unplaced_n > 0) pile_sheet_fini(&p->unplaced[--p->unplaced_n]);
+    free(p->files);
+    free(p->pages);
+    p->files = NULL;
+    p->pages = NULL;
+}
+
+static void pile_free(struct pile **p)
+{
+    if (*p == NULL) return;
+    pile_empty(*p);
+    json_decref((*p)->strangers);
+    buf_fini(&(*p)->why);
+    free(*p);
+    *p = NULL;
+}
+
+/* --- the pages that were printed -------------------------------------------------------------- */
+
+static enum gz_err add_printed_page(struct pile *pile, struct sealed_part part, struct bytes text)
+{
+    struct printed_page *more = reallocarray(pile->pages, pile->pages_n + 1, sizeof *more);
+    if (more == NULL) return GZ_MEMORY;
+    pile->pages = more;
+    more[pile->pages_n] = (struct printed_page){.part = part};
+    return sheet_text_read(text, &more[pile->pages_n++].text);
+}
+
+/* Pages that need no further sheet are listed too, or theirs would be taken for another suit's. */
+static enum gz_err list_paper(const struct pile_work *w, int64_t suit_id,
+                              const struct paper_seal *p)
+{
+    DEFER(wiped_buf_fini) struct buf pdf = {0}, text = {0};
+    struct sealed_part               part = {.suit_id = suit_id, .text = p->text};
+    struct paper_sheets              had;
+    const bool                       is_sealed = p->kept.state != SEAL_NONE && !w->pile->is_again;
+    if (is_sealed && w->r == NULL) return GZ_OK;
+    TRY(paper_sheets_read(w->l->db, suit_id, p->text, &had));
+    TRY(paper_pdf(w->l->fonts, &p->paper, &pdf));
+    TRY(pdf_tool_plain_text(buf_bytes(&pdf), &text));
+    for (size_t i = 0; i < text.n; i++) part.pages += text.p[i] == '\f';
+    if (part.pages > PAPER_SHEETS_MAX) return GZ_LIMIT;
+    if (part.pages == 0) return GZ_IO;
+    struct bytes rest = buf_bytes(&text);
+    unsigned     sealed_page = part.pages; /* unless annexes follow the line that asks for it */
+    for (part.page = 1; part.page <= part.pages; part.page++) {
+        const size_t n = bytes_find(rest, '\f');
+        part.state = is_sealed || had.states[part.page] == SHEET_GOOD ? SHEET_GOOD : SEAL_NONE;
+        TRY(add_printed_page(w->pile, part, bytes_slice(rest, 0, n)));
+        if (memmem(rest.p, n, SHEET_SEAL_WORD, strlen(SHEET_SEAL_WORD)) != NULL)
+            sealed_page = part.page;
+        rest = bytes_slice(rest, n + 1, rest.n);
+    }
+    w->pile->pages[w->pile->pages_n - part.pages + sealed_page - 1].bears_seal = true;
+    return GZ_OK;
+}
+
+static enum gz_err list_next_suit(const struct pile_work *w)
+{
+    DEFER(suit_fini) struct suit             s = {0};
+    DEFER(suit_seals_fini) struct suit_seals seals = {0};
+    struct pile                             *pile = w->pile;
+    TRY(suit_get_id(w->l->db, pile->suits[pile->listed_n++], &s));
+    if (s.state != SUIT_APPROVED) return GZ_OK; /* not any more */
+    TRY(suit_seals_read(w->l, &s, &seals));
+    const struct paper_seal *only = suit_seals_find(&seals, bytes_str(pile->paper));
+    for (const struct paper_seal *p = seals.papers; p < seals.papers + seals.n; p++)
+        if (pile->paper[0] == 0 ? p->is_needed : p == only) TRY(list_paper(w, s.id, p));
+    return GZ_OK;
+}
+
+/* --- one sheet -------------------------------------------------------------------------------- */
+
+static enum gz_err note_stranger(const struct pile_work *w, unsigned number)
+{
+    TURN_TAKE(w->all->lock);
+    return json_array_append_new(w->pile->strangers, json_integer(number)) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* The quick reading errs more often than a scan is wrong, so the better one has the last word. */
+static enum gz_err compare_sheet(const struct pile_work *w, const struct printed_page *page,
+                                 struct pile_sheet *s, struct buf *difference)
+{
+    DEFER(sheet_text_fini) struct sheet_text closely = {0};
+    const enum gz_err e = sheet_text_compare(&page->text, &s->text, difference);
+    if (e != GZ_MISMATCH) return e;
+    difference->n = 0;
+    TRY(stamped_sheet_read_closely(w->r, &s->read));
+    TRY(sheet_text_read(buf_bytes(&s->read.text), &closely));
+    return sheet_text_compare(&page->text, &closely, difference);
+}
+
+/* A page keeps the best of the sheets that are like it. */
+static enum gz_err keep_sheet(const struct pile_work *w, struct printed_page *page,
+                              struct pile_sheet *s)
+{
+    DEFER(wiped_buf_fini) struct buf difference = {0};
+    const enum gz_err e = w->r == NULL ? GZ_OK : compare_sheet(w, page, s, &difference);
+    if (e != GZ_OK && e != GZ_MISMATCH) return e;
+    const enum seal_state state = w->r == NULL                            ? SHEET_UNREAD
+                                  : e == GZ_MISMATCH                      ? SHEET_DIFFERS
+                                  : page->bears_seal && !s->read.has_seal ? SHEET_NO_SEAL
+                                                                          : SHEET_GOOD;
+    if (w->r != NULL && page->part.state != SEAL_NONE && page->part.state <= state)
+        return state == SHEET_DIFFERS ? note_stranger(w, s->number) : GZ_OK;
+    page->part.state = state;
+    page->part.sheet = s->number;
+    const struct scanned_sheet kept = {page->part, buf_bytes(&difference),
+                                       buf_bytes(&s->read.jpeg)};
+    return scanned_sheet_keep(w->l, &w->pile->by, &kept);
+}
+
+/* How far a page lies from where the sheet would belong if the pile were in order at the anchor. */
+static int64_t distance_from(const struct pile *p, struct pile_anchor a, size_t page,
+                             unsigned number)
+{
+    if (a.number == 0) return 2 * (int64_t)OTHER_SUIT;
+    const int64_t off = ((int64_t)page - (int64_t)a.page) - ((int64_t)number - a.number);
+    return llabs(off) +
+           (p->pages[page].part.suit_id == p->pages[a.page].part.suit_id ? 0 : OTHER_SUIT);
+}
+
+/* Of pages with the same text, one that still lacks its sheet, beside the sheet's neighbours. */
+static size_t choose_page(const struct pile *p, const struct pile_sheet *s, struct pile_anchor next)
+{
+    size_t  best = 0;
+    int64_t least = INT64_MAX;
+    for (size_t i = 0; i < p->pages_n; i++) {
+        if (sheet_text_likeness(&p->pages[i].text, &s->text) != s->likeness) continue;
+        const int64_t before = distance_from(p, p->anchor, i, s->number);
+        const int64_t after = distance_from(p, next, i, s->number);
+        const int64_t distance = (before < after ? before : after) +
+                                 (p->pages[i].part.state == SEAL_NONE ? 0 : 3 * OTHER_SUIT);
+        if (distance < least) best = i;
+        if (distance < least) least = distance;
+    }
+    return best;
+}
+
+static enum gz_err place_unplaced(const struct pile_work *w, struct pile_anchor next)
+{
+    struct pile *p = w->pile;
+    for (size_t i = 0; i < p->unplaced_n; i++)
+        TRY(keep_sheet(w, &p->pages[choose_page(p, &p->unplaced[i], next)], &p->unplaced[i]));
+    while (p->unplaced_n > 0) pile_sheet_fini(&p->unplaced[--p->unplaced_n]);
+    return GZ_OK;
+}
+
+/* Title and page number are part of the text, and so are the names and sums of its suit. */
+static enum gz_err place_sheet(const struct pile_work *w, struct pile_sheet *s)
+{
+    struct pile       *p = w->pile;
+    struct pile_anchor found = {.number = s->number};
+    size_t             alike_n = 0;
+    TRY(sheet_text_read(buf_bytes(&s->read.text), &s->text));
+    if (sheet_text_is_blank(&s->text)) return GZ_OK; /* the back of another */
+    for (size_t i = 0; i < p->pages_n; i++) {
+        const unsigned likeness = sheet_text_likeness(&p->pages[i].text, &s->text);
+        if (likeness < s->likeness) continue;
+        alike_n = likeness == s->likeness ? alike_n + 1 : 1;
+        s->likeness = likeness;
+        found.page = i;
+    }
+    if (s->likeness < SHEET_ALIKE) return note_stranger(w, s->number);
+    if (alike_n > 1) {
+        p->unplaced[p->unplaced_n++] = *s;
+        *s = (struct pile_sheet){0};
+        return p->unplaced_n < UNPLACED_MAX ? GZ_OK : place_unplaced(w, (struct pile_anchor){0});
+    }
+    TRY(place_unplaced(w, found));
+    p->anchor = found;
+    return keep_sheet(w, &p->pages[found.page], s);
+}
+
+static enum gz_err read_next_sheet(const struct pile_work *w, struct buf *why)
+{
+    struct pile                             *p = w->pile;
+    DEFER(pile_sheet_fini) struct pile_sheet s = {.number = p->read + 1};
+    const struct pile_file                  *file = p->files;
+    unsigned                                 page = p->read;
+    if (w->r == NULL && p->sheets != p->pages_n) {
+        (void)buf_addf(why,
+                       "要盖章的有 %zu 页，扫描件有 %u 页。本机没有图像识别，只能按打印的顺序对："
+                       "请照顺序单面重扫，或者每份文书单独上传",
+                       p->pages_n, p->sheets);
+        return GZ_CONFLICT;
+    }
+    for (; page >= file->sheets; file++) page -= file->sheets;
+    const enum gz_err e = stamped_sheet_read(w->r, buf_bytes(&file->content), page, &s.read);
+    if (e == GZ_MALFORMED || e == GZ_LIMIT) return note_stranger(w, s.number);
+    TRY(e);
+    return w->r == NULL ? keep_sheet(w, &p->pages[p->read], &s) : place_sheet(w, &s);
+}
+
+/* --- the reader ------------------------------------------------------------------------------- */
+
+static struct pile *next_pile(struct seal_piles *all)
+{
+    TURN_TAKE(all->lock);
+    struct pile *p = all->first;
+    while (p != NULL && p->done_ms != 0) p = p->next;
+    return p;
+}
+
+bool seal_piles_wait(struct seal_piles *p)
+{
+    return next_pile(p) != NULL;
+}
+
+void seal_piles_step(struct seal_piles *p, struct recognition *r)
+{
+    DEFER(litigation_give) struct litigation *l = NULL;
+    DEFER(buf_fini) struct buf                why = {0};
+    struct pile                              *pile = next_pile(p);
+    if (pile == NULL) return;
+    const bool             is_listed = pile->listed_n == pile->suits_n;
+    const bool             is_last = is_listed && pile->read + 1 == pile->sheets;
+    enum gz_err            e = litigation_take(p->pool, &l, &why);
+    const struct pile_work w = {p, pile, l, r};
+    if (e == GZ_OK) e = is_listed ? read_next_sheet(&w, &why) : list_next_suit(&w);
+    if (e == GZ_OK && is_last) e = place_unplaced(&w, (struct pile_anchor){0});
+    if (e != GZ_OK && why.n == 0) {
+        log_line(LOG_ERROR, "seal", "a scanned pile is not read to its end error=%s", err_name(e));
+        (void)buf_addf(&why, "扫描件没有读完（%s）：请再传一次", error_text(e));
+    }
+    TURN_TAKE(p->lock);
+    pile->read += is_listed && e == GZ_OK;
+    if (e == GZ_OK && !is_last) return;
+    pile_empty(pile);
+    (void)buf_add(&pile->why, buf_bytes(&why));
+    pile->done_ms = clock_monotonic_ms();
+}
+
+/* --- whoever brings them ---------------------------------------------------------------------- */
+
+enum gz_err seal_piles_new(struct litigation_pool *pool, struct seal_piles **out)
+{
+    *out = calloc(1, sizeof **out);
+    if (*out == NULL) return GZ_MEMORY;
+    (*out)->pool = pool;
+    (void)pthread_mutex_init(&(*out)->lock, NULL);
+    return GZ_OK;
+}
+
+void seal_piles_free(struct seal_piles **p)
+{
+    if (*p == NULL) return;
+    for (struct pile *one; (one = (*p)->first) != NULL; pile_free(&one)) (*p)->first = one->next;
+    (void)pthread_mutex_destroy(&(*p)->lock);
+    free(*p);
+    *p = NULL;
+}
+
+void seal_piles_set_reader(struct seal_piles *p, void (*wake)(void *ctx), void *ctx)
+{
+    p->wake = wake;
+    p->ctx = ctx;
+}
+
+static enum gz_err copy_order(const struct pile_order *o, struct pile *p, struct buf *why)
+{
+    assert(o->suits_n > 0 && o->suits_n <= PILE_SUITS_MAX && o->files_n > 0);
+    p->by = *o->by;
+    p->is_again = o->is_again;
+    p->suits_n = o->suits_n;
+    memcpy(p->suits, o->suits, o->suits_n * sizeof *o->suits);
+    if (o->paper.n > 0)
+        (void)snprintf(p->paper, sizeof p->paper, "%.*s", (int)o->paper.n, o->paper.p);
+    p->strangers = json_array();
+    p->files = calloc(o->files_n, sizeof *p->files);
+    if (p->files == NULL || p->strangers == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < o->files_n; i++) {
+        struct pile_file *f = &p->files[p->files_n++];
+        TRY(scan_count_sheets(o->files[i], &f->sheets, why));
+        if (f->sheets > PILE_SHEETS_MAX - p->sheets) {
+            (void)buf_addf(why, "一次至多上传 %d 页：请分几次上传", PILE_SHEETS_MAX);
+            return GZ_LIMIT;
+        }
+        TRY(buf_add(&f->content, o->files[i]));
+        p->sheets += f->sheets;
+        p->size += f->content.n;
+    }
+    return GZ_OK;
+}
+
+/* What became of his earlier piles is of no more use to him. */
+static enum gz_err queue_pile(struct seal_piles *all, struct pile **pile)
+{
+    TURN_TAKE(all->lock);
+    struct pile **at = &all->first;
+    size_t        size = (*pile)->size;
+    while (*at != NULL) {
+        struct pile *one = *at;
+        const bool   is_old =
+            one->by.id == (*pile)->by.id || clock_monotonic_ms() - one->done_ms > PILE_TOLD_MS;
+        size += one->done_ms == 0 ? one->size : 0;
+        if (one->done_ms == 0 || !is_old) {
+            at = &one->next;
+            continue;
+        }
+        *at = one->next;
+        pile_free(&one);
+    }
+    if (size > PILES_BYTES_MAX) return GZ_BUSY;
+    *at = *pile;
+    *pile = NULL;
+    return GZ_OK;
+}
+
+enum gz_err seal_piles_add(struct seal_piles *p, const struct pile_order *o, struct buf *why)
+{
+    DEFER(pile_free) struct pile *pile = calloc(1, sizeof *pile);
+    if (pile == NULL) return GZ_MEMORY;
+    TRY(copy_order(o, pile, why));
+    const enum gz_err e = queue_pile(p, &pile);
+    if (e == GZ_BUSY) (void)buf_add_str(why, "等着读的扫描件太多：请过几分钟再传");
+    if (e == GZ_OK) p->wake(p->ctx);
+    return e;
+}
+
+static bool pile_has_suit(const struct pile *p, int64_t suit_id)
+{
+    for (size_t i = 0; i < p->suits_n; i++)
+        if (p->suits[i] == suit_id) return true;
+    return suit_id == 0;
+}
+
+json_t *seal_piles_json(struct seal_piles *p, int64_t account, int64_t suit_id)
+{
+    json_t *list = json_array();
+    TURN_TAKE(p->lock);
+    for (const struct pile *one = p->first; one != NULL; one = one->next) {
+        if (one->by.id != account || !pile_has_suit(one, suit_id)) continue;
+        if (one->done_ms != 0 && clock_monotonic_ms() - one->done_ms > PILE_TOLD_MS) continue;
+        json_array_append_new(
+            list, json_pack("{s:i, s:i, s:b, s:o, s:s%}", "sheets", (int)one->sheets, "read",
+                            (int)one->read, "is_done", one->done_ms != 0, "strangers",
+                            json_deep_copy(one->strangers), "why",
+                            one->why.n == 0 ? "" : (const char *)one->why.p, one->why.n));
+    }
+    return list;
+}

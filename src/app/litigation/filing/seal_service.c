@@ -1,0 +1,151 @@
+#include "app/litigation/filing/seal_service.h"
+
+#include "base/wiped_buf.h"
+#include "core/base64.h"
+#include "document/paper_page.h"
+#include "document/pdf_pages.h"
+#include "document/signature/pdf_seal.h"
+#include "host/host.h"
+#include "host/http_client.h"
+#include "host/json_ref.h"
+#include "host/json_text.h"
+
+#define ON_PAPER "，或者在“盖章”页打印盖章、上传扫描件"
+
+/* One suit at the service. */
+struct seal_order {
+    const struct litigation *l;
+    const struct account    *by;
+    struct suit_seals        seals;
+    struct http_client      *client;
+    size_t                   n;
+    struct sealed_part       sealed[SUIT_PAPERS_MAX];
+};
+static void seal_order_fini(struct seal_order *o)
+{
+    for (size_t i = 0; i < o->n; i++) sealed_part_fini(&o->sealed[i]);
+    http_client_free(&o->client);
+    suit_seals_fini(&o->seals);
+}
+
+static struct bytes plaintiff_of(const struct seal_order *o)
+{
+    return suit_facts_of(o->seals.opened)->plaintiff->name;
+}
+
+static enum gz_err write_request(const struct seal_order *o, const struct paper_seal *p,
+                                 struct bytes pdf, struct buf *out)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    const struct bytes               owner = plaintiff_of(o);
+    TRY(base64_add(BASE64_STD_PADDED, pdf, &text));
+    DEFER(json_unref)
+    json_t *request = json_pack("{s:s%, s:s, s:s, s:s, s:s, s:s%}", "seal", owner.p, owner.n,
+                                "keyword", SEAL_MARK, "reference", o->seals.suit->reference,
+                                "title", p->title, "by", o->by->name, "pdf", text.p, text.n);
+    return request == NULL ? GZ_MEMORY : json_add_text(request, out);
+}
+
+static enum gz_err refuse_silence(struct buf *why)
+{
+    (void)buf_add_str(why, "签章服务没有及时答复，这一件没有盖章：请稍后再试" ON_PAPER);
+    return GZ_BUSY;
+}
+
+static enum gz_err ask_service(const struct seal_order *o, struct bytes body,
+                               struct http_answer *out, struct buf *why)
+{
+    struct sealing                  *s = o->l->sealing;
+    DEFER(wiped_buf_fini) struct buf headers = {0};
+    const int64_t                    begun_ms = clock_monotonic_ms();
+    if (begun_ms < s->silent_until_ms) return refuse_silence(why);
+    TRY(buf_add_str(&headers, "Content-Type: application/json\r\n"));
+    if (s->token.n > 0)
+        TRY(buf_addf(&headers, "Authorization: Bearer %.*s\r\n", (int)s->token.n, s->token.p));
+    const struct http_client_request r = {.method = "POST",
+                                          .url = s->url,
+                                          .headers = buf_bytes(&headers),
+                                          .body = body,
+                                          .timeout_ms = s->within_ms,
+                                          .body_max = body.n + SEAL_ADDED_MAX};
+    const enum gz_err                e = http_client_send(o->client, &r, out);
+    if (e == GZ_MEMORY || (e == GZ_OK && out->status == 200)) return e;
+    log_line(LOG_WARNING, "seal", "the signing service has not sealed error=%s status=%d",
+             err_name(e), out->status);
+    if (e == GZ_IO && clock_monotonic_ms() - begun_ms >= s->within_ms / 2) {
+        s->silent_until_ms = clock_monotonic_ms() + SEAL_SILENCE_MS;
+        return refuse_silence(why);
+    }
+    if (e == GZ_OK) (void)buf_addf(why, "签章服务不肯盖章（答复 %d）", out->status);
+    else (void)buf_add_str(why, e == GZ_LIMIT ? "签章服务的答复太长" : "连不上签章服务");
+    (void)buf_add_str(why, "，这一件没有盖章：请告诉管理员，稍后再试" ON_PAPER);
+    return GZ_BUSY;
+}
+
+static enum gz_err seal_paper(struct seal_order *o, const struct paper_seal *p, struct buf *why)
+{
+    DEFER(wiped_buf_fini) struct buf           pdf = {0}, request = {0};
+    DEFER(http_answer_fini) struct http_answer answer = {0};
+    const char                                *fault = "";
+    size_t                                     pages = 0;
+    TRY(paper_pdf(o->l->fonts, &p->paper, &pdf));
+    TRY(pdf_count_pages(buf_bytes(&pdf), &pages));
+    TRY(write_request(o, p, buf_bytes(&pdf), &request));
+    TRY(ask_service(o, buf_bytes(&request), &answer, why));
+    const struct pdf_seal_question q = {buf_bytes(&pdf), buf_bytes(&answer.body), plaintiff_of(o),
+                                        o->l->sealing->roots, clock_now()};
+    const enum gz_err              e = pdf_seal_check(&q, &fault);
+    if (e == GZ_MISMATCH) {
+        log_line(LOG_ERROR, "seal", "the signing service's answer is refused: %s", fault);
+        (void)buf_addf(why, "签章服务交回的%s不能用（%s），这一件没有盖章：请告诉管理员" ON_PAPER,
+                       p->title, fault);
+        return GZ_CONFLICT;
+    }
+    TRY(e);
+    struct sealed_part *part = &o->sealed[o->n++];
+    *part = (struct sealed_part){.suit_id = o->seals.suit->id,
+                                 .text = p->text,
+                                 .pages = (unsigned)pages,
+                                 .state = SEAL_SIGNED};
+    return sealed_part_close(o->l, o->seals.suit, q.answer, part);
+}
+
+static enum gz_err seal_papers(struct seal_order *o, enum seal_scope scope, struct buf *why)
+{
+    TRY(http_client_new(&o->client));
+    for (const struct paper_seal *p = o->seals.papers; p < o->seals.papers + o->seals.n; p++)
+        if (scope == SEAL_AGAIN ? p->is_needed : paper_seal_is_open(p)) TRY(seal_paper(o, p, why));
+    return o->n == 0 ? GZ_OK : sealed_papers_keep(o->l, o->by, o->seals.suit, o->sealed, o->n);
+}
+
+enum gz_err suit_seal(const struct litigation *l, const struct account *by, const struct suit *s,
+                      enum seal_scope scope, struct buf *why)
+{
+    DEFER(seal_order_fini) struct seal_order o = {.l = l, .by = by};
+    if (!seals_have_service(l)) {
+        (void)buf_add_str(why, "本行没有接通电子印章：请打印盖章，再上传扫描件");
+        return GZ_MISSING;
+    }
+    TRY(suit_check_sealable(l, by, s, why));
+    TRY(suit_seals_read(l, s, &o.seals));
+    return seal_papers(&o, scope, why);
+}
+
+enum gz_err suit_seal_for_filing(const struct litigation *l, const struct account *by,
+                                 const struct suit *s, struct buf *why)
+{
+    DEFER(seal_order_fini) struct seal_order o = {.l = l, .by = by};
+    const char                              *between = "";
+    if (!seals_are_required(l)) return GZ_OK;
+    const enum gz_err e = suit_seals_read(l, s, &o.seals);
+    if (e == GZ_MALFORMED) return GZ_OK; /* no paper can be made: whoever packs them says so */
+    if (e != GZ_OK || o.seals.open_n == 0) return e;
+    if (seals_have_service(l)) return seal_papers(&o, SEAL_OPEN_PAPERS, why);
+    for (const struct paper_seal *p = o.seals.papers; p < o.seals.papers + o.seals.n; p++) {
+        if (!paper_seal_is_open(p)) continue;
+        TRY(buf_add_all(why, between, p->title));
+        between = "、";
+    }
+    TRY(buf_add_str(why, "还没有盖章：请打印盖章，用“上传盖章件”传上来，再提交"));
+    return GZ_CONFLICT;
+}

@@ -1,0 +1,222 @@
+#include "app/litigation/filing/seal_sheets.h"
+
+#include "base/wiped_buf.h"
+#include "document/paper_page.h"
+#include "document/pdf_join.h"
+#include "document/pdf_pages.h"
+#include "document/recognition/stamped_sheet.h"
+#include "host/host.h"
+
+static enum gz_err refuse_sheets(struct buf *why, enum gz_err e, const char *sentence)
+{
+    (void)buf_add_str(why, sentence);
+    return e;
+}
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+static enum gz_err note_sheet(void *ctx, const struct sealed_part *p)
+{
+    struct paper_sheets *s = ctx;
+    if (p->page == 0) return GZ_OK;
+    if (p->pages > PAPER_SHEETS_MAX || p->page > p->pages) return GZ_CORRUPT;
+    s->pages = p->pages;
+    s->states[p->page] = p->state;
+    if (s->n++ == 0 || p->sheet < s->first) s->first = p->sheet;
+    if (p->made_ms > s->newest_ms) s->newest_ms = p->made_ms;
+    return GZ_OK;
+}
+
+enum gz_err paper_sheets_read(struct db *db, int64_t suit_id, struct hash text,
+                              struct paper_sheets *out)
+{
+    *out = (struct paper_sheets){0};
+    return sealed_part_list(db, suit_id, text, note_sheet, out);
+}
+
+/* A sheet rests as one line, which says how it differs, and its picture. */
+struct opened_sheet {
+    struct buf   content;
+    struct bytes difference, jpeg;
+};
+static void opened_sheet_fini(struct opened_sheet *s)
+{
+    wiped_buf_fini(&s->content);
+}
+
+static enum gz_err open_sheet(const struct litigation *l, const struct suit *s, struct hash text,
+                              unsigned page, struct opened_sheet *out)
+{
+    struct sealed_part part = {.suit_id = s->id, .text = text, .page = page};
+    TRY(sealed_part_open(l, s, &part, &out->content));
+    out->jpeg = buf_bytes(&out->content);
+    return bytes_take_line(&out->jpeg, &out->difference) ? GZ_OK : GZ_CORRUPT;
+}
+
+/* 第 2、3 页 and the words; nothing where no page is so. */
+static enum gz_err tell_pages(const struct paper_sheets *s, enum seal_state state,
+                              const char *words, size_t begin, struct buf *out)
+{
+    const char *before = "第 ";
+    unsigned    n = 0;
+    for (unsigned page = 1; page <= s->pages; page++) n += s->states[page] == state;
+    if (n == 0) return GZ_OK;
+    if (n == s->pages) return buf_add_str(out, words);
+    if (out->n > begin) TRY(buf_add_str(out, "，"));
+    for (unsigned page = 1; page <= s->pages; page++) {
+        if (s->states[page] != state) continue;
+        TRY(buf_addf(out, "%s%u", before, page));
+        before = "、";
+    }
+    return buf_add_all(out, " 页", words);
+}
+
+enum gz_err paper_sheets_tell(const struct litigation *l, const struct suit *s,
+                              const struct paper_seal *p, const struct paper_sheets *sheets,
+                              struct buf *out)
+{
+    DEFER(opened_sheet_fini) struct opened_sheet differing = {0};
+    TRY(buf_add_str(out, p->title));
+    const size_t begin = out->n;
+    TRY(tell_pages(sheets, SEAL_NONE, "不在扫描件里", begin, out));
+    TRY(tell_pages(sheets, SHEET_NO_SEAL, "没有看到章", begin, out));
+    TRY(tell_pages(sheets, SHEET_UNREAD, "没有经程序核对，请您看", begin, out));
+    TRY(tell_pages(sheets, SHEET_DIFFERS, "的文字与批准的不一样", begin, out));
+    for (unsigned page = 1; page <= sheets->pages; page++) {
+        if (sheets->states[page] != SHEET_DIFFERS) continue;
+        TRY(open_sheet(l, s, p->text, page, &differing));
+        TRY(buf_add_str(out, "："));
+        return buf_add(out, differing.difference);
+    }
+    return GZ_OK;
+}
+
+/* --- one file of them ------------------------------------------------------------------------- */
+
+static enum gz_err join_sheets(const struct litigation *l, const struct suit *s, struct hash text,
+                               const struct paper_sheets *sheets, struct buf *out)
+{
+    DEFER(pdf_stack_fini) struct pdf_stack pages = {0};
+    for (unsigned page = 1; page <= sheets->pages; page++) {
+        DEFER(opened_sheet_fini) struct opened_sheet sheet = {0};
+        struct buf                                  *pdf;
+        if (sheets->states[page] == SEAL_NONE) continue;
+        TRY(open_sheet(l, s, text, page, &sheet));
+        TRY(pdf_stack_add(&pages, &pdf));
+        TRY(pdf_of_sheet(sheet.jpeg, pdf));
+    }
+    return pages.n == 0 ? GZ_MISSING : pdf_stack_join(&pages, out);
+}
+
+enum gz_err paper_sheets_pdf(const struct litigation *l, const struct suit *s, struct hash text,
+                             struct buf *out)
+{
+    struct paper_sheets sheets;
+    TRY(paper_sheets_read(l->db, s->id, text, &sheets));
+    return join_sheets(l, s, text, &sheets, out);
+}
+
+/* whole: with its text and state. */
+static enum gz_err complete_paper(const struct litigation *l, const struct account *by,
+                                  const struct suit *s, const struct paper_sheets *sheets,
+                                  struct sealed_part whole)
+{
+    DEFER(wiped_buf_fini) struct buf           pdf = {0};
+    DEFER(sealed_part_fini) struct sealed_part p = whole;
+    p.suit_id = s->id;
+    p.pages = sheets->pages;
+    p.sheet = sheets->first;
+    TRY(join_sheets(l, s, p.text, sheets, &pdf));
+    TRY(sealed_part_close(l, s, buf_bytes(&pdf), &p));
+    return sealed_papers_keep(l, by, s, &p, 1);
+}
+
+/* --- acts ------------------------------------------------------------------------------------- */
+
+static enum gz_err put_sheet(const struct litigation *l, const struct account *by,
+                             const struct suit *s, const struct scanned_sheet *sheet)
+{
+    DEFER(wiped_buf_fini) struct buf           content = {0};
+    DEFER(sealed_part_fini) struct sealed_part p = sheet->part;
+    if (p.pages > PAPER_SHEETS_MAX) return GZ_LIMIT;
+    p.made_by = by->id;
+    p.made_ms = time_to_ms(clock_now());
+    TRY(buf_add(&content, sheet->difference));
+    TRY(buf_add_byte(&content, '\n'));
+    TRY(buf_add(&content, sheet->jpeg));
+    TRY(sealed_part_close(l, s, buf_bytes(&content), &p));
+    DB_BEGIN(l->db);
+    TRY(sealed_part_put(l->db, &p));
+    return db_commit(l->db);
+}
+
+enum gz_err scanned_sheet_keep(const struct litigation *l, const struct account *by,
+                               const struct scanned_sheet *sheet)
+{
+    DEFER(suit_fini) struct suit s = {0};
+    struct paper_sheets          sheets;
+    TRY(suit_get_id(l->db, sheet->part.suit_id, &s));
+    TRY(put_sheet(l, by, &s, sheet));
+    TRY(paper_sheets_read(l->db, s.id, sheet->part.text, &sheets));
+    for (unsigned page = 1; page <= sheet->part.pages; page++)
+        if (sheets.states[page] != SHEET_GOOD) return GZ_OK;
+    return complete_paper(l, by, &s, &sheets,
+                          (struct sealed_part){.text = sheet->part.text, .state = SEAL_STAMPED});
+}
+
+enum gz_err scan_count_sheets(struct bytes file, unsigned *n, struct buf *why)
+{
+    const enum gz_err e = stamped_sheets_count(file, n);
+    if (e == GZ_MALFORMED)
+        return refuse_sheets(why, e, "这不是扫描件，或者已经损坏、加了密码：请用 PDF、JPEG 或 PNG");
+    if (e == GZ_LIMIT) return refuse_sheets(why, e, "扫描件太大：请用 200 至 300 dpi 重新扫描");
+    if (e == GZ_IO || e == GZ_BUSY) return refuse_sheets(why, e, "现在读不了 PDF：请稍后再传一次");
+    return e;
+}
+
+static enum gz_err put_whole_scan(const struct litigation *l, const struct account *by,
+                                  const struct suit_seals *seals, const struct sheets_word *word,
+                                  struct buf *why)
+{
+    const struct paper_seal         *p = suit_seals_find(seals, word->paper);
+    DEFER(wiped_buf_fini) struct buf pdf = {0};
+    size_t                           pages = 0;
+    unsigned                         n = 0;
+    TRY(scan_count_sheets(word->scan, &n, why));
+    TRY(paper_pdf(l->fonts, &p->paper, &pdf));
+    TRY(pdf_count_pages(buf_bytes(&pdf), &pages));
+    if (n != pages) {
+        (void)buf_addf(why, "%s有 %zu 页，扫描件有 %u 页：请只扫这一份，不缺页", p->title, pages,
+                       n);
+        return GZ_CONFLICT;
+    }
+    for (unsigned i = 0; i < n; i++) {
+        DEFER(stamped_sheet_fini) struct stamped_sheet read = {0};
+        TRY(stamped_sheet_read(NULL, word->scan, i, &read));
+        const struct scanned_sheet sheet = {
+            .part = {seals->suit->id, p->text, i + 1, n, SHEET_UNREAD, .sheet = i + 1},
+            .jpeg = buf_bytes(&read.jpeg)};
+        TRY(put_sheet(l, by, seals->suit, &sheet));
+    }
+    return GZ_OK;
+}
+
+enum gz_err paper_sheets_vouch(const struct litigation *l, const struct account *by,
+                               const struct suit *s, const struct sheets_word *word,
+                               struct buf *why)
+{
+    DEFER(suit_seals_fini) struct suit_seals seals = {0};
+    struct paper_sheets                      sheets;
+    TRY(suit_check_sealable(l, by, s, why));
+    TRY(suit_seals_read(l, s, &seals));
+    const struct paper_seal *p = suit_seals_find(&seals, word->paper);
+    if (p == NULL) return refuse_sheets(why, GZ_MISSING, "这件诉讼要盖章的文书里没有这一份");
+    if (word->scan.n > 0) TRY(put_whole_scan(l, by, &seals, word, why));
+    TRY(paper_sheets_read(l->db, s->id, p->text, &sheets));
+    if (word->scan.n == 0 && (sheets.n == 0 || sheets.newest_ms != word->seen_ms))
+        return refuse_sheets(why, GZ_CONFLICT, "这份扫描件已经换过或者办完了：请刷新页面再看");
+    if (sheets.n < sheets.pages)
+        return refuse_sheets(why, GZ_CONFLICT, "这份文书还缺页：请先补扫这几页");
+    return complete_paper(l, by, s, &sheets,
+                          (struct sealed_part){.text = p->text, .state = SEAL_VOUCHED});
+}

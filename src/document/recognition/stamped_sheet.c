@@ -1,0 +1,144 @@
+#include "document/recognition/stamped_sheet.h"
+
+#include <leptonica/allheaders.h>
+
+#include "base/wiped_buf.h"
+#include "document/jpeg_head.h"
+#include "document/recognition/pdf_tool.h"
+
+/* The sheet is cut into cells of 5 mm. A seal of 40 mm reddens some fifty of them, and the part of
+ * one across the edges of the pages lies in the outer 15 mm (骑缝章). */
+enum {
+    CELLS_LONG = 60,
+    EDGE_CELLS = 3,
+    SEAL_CELLS = 9, /* of its side */
+    RED_CELLS_MIN = 26,
+    RED_PERCENT_MIN = 3, /* of a cell's pixels */
+    NEAR_CELLS = 7,      /* from the line that asks for the seal to the seal's middle */
+    REDDER_MIN = 45,     /* than green and blue, of 255 */
+};
+
+void stamped_sheet_fini(struct stamped_sheet *s)
+{
+    wiped_buf_fini(&s->jpeg);
+    wiped_buf_fini(&s->text);
+}
+
+enum gz_err stamped_sheets_count(struct bytes file, unsigned *n)
+{
+    struct image_header h;
+    TRY(image_header_read(file, &h));
+    if (h.format == IMAGE_PDF) return pdf_tool_count_pages(file, n);
+    *n = 1;
+    return h.format == IMAGE_JPEG || h.format == IMAGE_PNG ? GZ_OK : GZ_MALFORMED;
+}
+
+static enum gz_err draw_sheet(struct bytes file, unsigned page, struct picture *out)
+{
+    struct image_header h;
+    struct jpeg_head    head = {.orientation = 1};
+    TRY(image_header_read(file, &h));
+    if (h.format == IMAGE_PDF) return pdf_tool_draw_at(file, page, SHEET_LONG_SIDE, out);
+    if (h.format == IMAGE_JPEG) TRY(jpeg_head_read(file, &head));
+    TRY(picture_decode(file, &h, 0, out));
+    TRY(picture_fit(out, SHEET_LONG_SIDE));
+    return picture_turn(out, jpeg_head_quarters(&head));
+}
+
+/* --- the seal --------------------------------------------------------------------------------- */
+
+static bool is_red_pixel(uint32_t pixel)
+{
+    const uint32_t red = pixel >> 24, green = pixel >> 16 & 0xff, blue = pixel >> 8 & 0xff;
+    return red > green + REDDER_MIN && red > blue + REDDER_MIN;
+}
+
+struct red_cells {
+    int side; /* pixels */
+    int red[CELLS_LONG][CELLS_LONG];
+};
+
+static void count_red(const struct picture *p, struct red_cells *c)
+{
+    const int edge = EDGE_CELLS * c->side;
+    for (int y = 0; y < p->height; y++)
+        for (int x = edge; x < p->width - edge; x++)
+            c->red[y / c->side][x / c->side] +=
+                is_red_pixel(p->pixels[(size_t)y * (size_t)p->width + (size_t)x]);
+}
+
+static bool is_seal_at(const struct red_cells *c, int top, int left)
+{
+    int n = 0;
+    for (int i = 0; i < SEAL_CELLS * SEAL_CELLS; i++)
+        n += 100 * c->red[top + i / SEAL_CELLS][left + i % SEAL_CELLS] >=
+             RED_PERCENT_MIN * c->side * c->side;
+    return n >= RED_CELLS_MIN;
+}
+
+/* near: the pixel row at which it is wanted; below 0 anywhere. */
+static bool has_red_seal(const struct picture *p, int near)
+{
+    struct red_cells c = {.side = (p->width > p->height ? p->width : p->height) / CELLS_LONG + 1};
+    count_red(p, &c);
+    for (int top = 0; top + SEAL_CELLS <= CELLS_LONG; top++) {
+        if (near >= 0 && abs(top + SEAL_CELLS / 2 - near / c.side) > NEAR_CELLS) continue;
+        for (int left = 0; left + SEAL_CELLS <= CELLS_LONG; left++)
+            if (is_seal_at(&c, top, left)) return true;
+    }
+    return false;
+}
+
+/* --- the text --------------------------------------------------------------------------------- */
+
+/* In red light the seal is as bright as the paper, and the print beneath it can be read. */
+static enum gz_err read_without_red(const struct page_reader *r, const struct picture *p,
+                                    struct page_text *out)
+{
+    DEFER(picture_fini) struct picture grey = {0};
+    PIX                               *red = pixGetRGBComponent(p->pix, COLOR_RED);
+    PIX                               *colours = red == NULL ? NULL : pixConvertTo32(red);
+    pixDestroy(&red);
+    TRY(colours == NULL ? GZ_MEMORY : picture_take(&grey, colours));
+    return page_read(r, &grey, out);
+}
+
+/* *mark: the pixel row of the last line that asks for a seal; stays where there is none. */
+static enum gz_err write_lines(const struct page_text *t, struct buf *text, int *mark)
+{
+    static const char word[] = SHEET_SEAL_WORD;
+    text->n = 0;
+    for (size_t i = 0; i < t->n; i++) {
+        const struct bytes line = buf_bytes(&t->lines[i].text);
+        if (memmem(line.p, line.n, word, strlen(word)) != NULL) *mark = (int)t->lines[i].place.y;
+        TRY(buf_add(text, line));
+        TRY(buf_add_byte(text, '\n'));
+    }
+    return GZ_OK;
+}
+
+enum gz_err stamped_sheet_read(struct recognition *r, struct bytes file, unsigned page,
+                               struct stamped_sheet *out)
+{
+    DEFER(picture_fini) struct picture     p = {0};
+    DEFER(page_text_fini) struct page_text t = {0};
+    int                                    mark = -1;
+    TRY(draw_sheet(file, page, &p));
+    if (r != NULL) TRY(read_without_red(recognition_reader(r), &p, &t));
+    TRY(picture_turn(&p, t.turn / 90));
+    TRY(write_lines(&t, &out->text, &mark));
+    out->has_seal = has_red_seal(&p, mark);
+    return picture_jpeg_near(&p, SHEET_JPEG_SIZE, &out->jpeg);
+}
+
+enum gz_err stamped_sheet_read_closely(struct recognition *r, struct stamped_sheet *s)
+{
+    DEFER(picture_fini) struct picture     p = {0};
+    DEFER(page_text_fini) struct page_text t = {0};
+    struct page_reader                     reader = *recognition_reader(r);
+    int                                    mark = -1;
+    reader.skimmer = NULL;
+    TRY(draw_sheet(buf_bytes(&s->jpeg), 0, &p));
+    TRY(read_without_red(&reader, &p, &t));
+    return write_lines(&t, &s->text, &mark);
+}

@@ -1,0 +1,183 @@
+#include "document/sheet_text.h"
+
+#include <stdlib.h>
+
+#include "base/text.h"
+#include "base/wiped_buf.h"
+
+enum { LINE_END, GAP };        /* marks among the code points */
+enum { SHOWN_MAX = 24 };       /* characters of a difference that are quoted */
+enum { ADDED_DIGITS_MIN = 4 }; /* specks and edges of seals are read as shorter figures */
+enum { WIDE_TO_ASCII = 0xfee0 };
+
+struct runes {
+    const uint32_t *p;
+    size_t          n;
+};
+
+static struct runes runes_of(const struct buf *b)
+{
+    return (struct runes){(const uint32_t *)(const void *)b->p, b->n / sizeof(uint32_t)};
+}
+
+static bool is_digit_rune(uint32_t rune)
+{
+    return rune >= '0' && rune <= '9';
+}
+
+static bool is_letter_rune(uint32_t rune)
+{
+    return rune >= 'a' && rune <= 'z';
+}
+
+static bool is_han_rune(uint32_t rune)
+{
+    return (rune >= 0x3400 && rune <= 0x9fff) || rune >= 0x20000;
+}
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+void sheet_text_fini(struct sheet_text *t)
+{
+    wiped_buf_fini(&t->marked);
+    wiped_buf_fini(&t->flat);
+    wiped_buf_fini(&t->pairs);
+}
+
+/* What looks alike becomes the same. */
+static uint32_t fold_rune(uint32_t rune)
+{
+    if (rune == '\n') return LINE_END;
+    if (rune > 0xff00 && rune < 0xff5f) rune -= WIDE_TO_ASCII;
+    if (rune >= 'A' && rune <= 'Z') rune += 'a' - 'A';
+    if (rune == 'o') return '0';
+    if (rune == 'i' || rune == 'l') return '1';
+    return is_digit_rune(rune) || is_letter_rune(rune) || is_han_rune(rune) ? rune : GAP;
+}
+
+static enum gz_err add_rune(struct buf *to, uint32_t rune)
+{
+    return buf_add(to, (struct bytes){(const uint8_t *)&rune, sizeof rune});
+}
+
+static int compare_pairs(const void *a, const void *b)
+{
+    return memcmp(a, b, 2 * sizeof(uint32_t));
+}
+
+enum gz_err sheet_text_read(struct bytes lines, struct sheet_text *out)
+{
+    DEFER(sheet_text_fini) struct sheet_text t = {0};
+    uint32_t                                 before = LINE_END;
+    if (!text_is_utf8(lines)) return GZ_MALFORMED;
+    for (size_t at = 0; at < lines.n;) {
+        const uint32_t given = text_next_rune(lines, &at), rune = fold_rune(given);
+        const bool     is_in_figure = (given == ',' || given == '.') && is_digit_rune(before) &&
+                                  at < lines.n && is_digit_rune(lines.p[at]);
+        if (!is_in_figure) TRY(add_rune(&t.marked, rune));
+        if (rune == GAP) continue;
+        if (rune != LINE_END) TRY(add_rune(&t.flat, rune));
+        if (rune != LINE_END && before != LINE_END) {
+            TRY(add_rune(&t.pairs, before));
+            TRY(add_rune(&t.pairs, rune));
+        }
+        before = rune;
+    }
+    TRY(add_rune(&t.marked, LINE_END));
+    const size_t size = 2 * sizeof(uint32_t);
+    if (t.pairs.n > 0) qsort(t.pairs.p, t.pairs.n / size, size, compare_pairs);
+    *out = t;
+    t = (struct sheet_text){0};
+    return GZ_OK;
+}
+
+bool sheet_text_is_blank(const struct sheet_text *t)
+{
+    return runes_of(&t->flat).n < SHEET_WRITTEN_MIN;
+}
+
+/* --- comparing -------------------------------------------------------------------------------- */
+
+unsigned sheet_text_likeness(const struct sheet_text *a, const struct sheet_text *b)
+{
+    const struct runes x = runes_of(&a->pairs), y = runes_of(&b->pairs);
+    uint64_t           both = 0;
+    for (size_t i = 0, k = 0; i < x.n && k < y.n;) {
+        const int order = compare_pairs(x.p + i, y.p + k);
+        both += order == 0 ? 4 : 0;
+        i += order <= 0 ? 2 : 0;
+        k += order >= 0 ? 2 : 0;
+    }
+    return both == 0 ? 0 : (unsigned)(both * SHEET_SAME / (x.n + y.n));
+}
+
+static bool has_runes(const struct sheet_text *t, const uint32_t *p, size_t n)
+{
+    return t->flat.n > 0 && memmem(t->flat.p, t->flat.n, p, n * sizeof *p) != NULL;
+}
+
+/* The first figure of at least so many digits that the other lacks, with the unit behind it: 6日 is
+ * not 7日. Digits before a letter belong to a fingerprint, and are compared as words are. */
+static struct runes find_lost_figure(const struct sheet_text *t, const struct sheet_text *other,
+                                     size_t digits_min)
+{
+    const struct runes r = runes_of(&t->marked);
+    for (size_t from = 0, to = 0; from < r.n; from = to + 1) {
+        bool has_letter = false;
+        for (to = from; is_digit_rune(r.p[to]) || is_letter_rune(r.p[to]); to++)
+            has_letter |= is_letter_rune(r.p[to]) && to > from + 1;
+        if (has_letter || to - from < digits_min) continue;
+        const size_t n = to - from + (to - from < ADDED_DIGITS_MIN && is_han_rune(r.p[to]));
+        if (n > 1 && !has_runes(other, r.p + from, n)) return (struct runes){r.p + from, n};
+    }
+    return (struct runes){0};
+}
+
+/* Does the other have the character at this place together with one of its neighbours? */
+static bool is_seen(struct runes r, size_t at, const struct sheet_text *other)
+{
+    size_t left = at, right = at + 1;
+    while (left > 0 && r.p[left - 1] == GAP) left--;
+    while (r.p[right] == GAP) right++;
+    const uint32_t three[] = {left == 0 ? LINE_END : r.p[left - 1], r.p[at], r.p[right]};
+    if (three[0] == LINE_END && three[2] == LINE_END) return true;
+    return has_runes(other, three, 2) || has_runes(other, three + 1, 2);
+}
+
+/* The first so many characters in a row that the other lacks, and all that follow likewise. */
+static struct runes find_lost_words(const struct sheet_text *t, const struct sheet_text *other,
+                                    size_t lost_min)
+{
+    const struct runes r = runes_of(&t->marked);
+    size_t             from = 0, lost = 0;
+    for (size_t at = 0; at < r.n; at++) {
+        if (r.p[at] == GAP) continue;
+        const bool is_lost = r.p[at] != LINE_END && !is_seen(r, at, other);
+        if (!is_lost && lost >= lost_min) return (struct runes){r.p + from, at - from};
+        if (lost == 0) from = at;
+        lost = is_lost ? lost + 1 : 0;
+    }
+    return (struct runes){0};
+}
+
+static enum gz_err tell_difference(const char *what, struct runes r, struct buf *words)
+{
+    TRY(buf_add_all(words, what, "“"));
+    for (size_t i = 0; i < r.n && i < SHOWN_MAX; i++) {
+        uint8_t utf8[4];
+        if (r.p[i] != GAP) TRY(buf_add(words, (struct bytes){utf8, text_put_rune(r.p[i], utf8)}));
+    }
+    TRY(buf_add_str(words, "”"));
+    return GZ_MISMATCH;
+}
+
+enum gz_err sheet_text_compare(const struct sheet_text *printed, const struct sheet_text *scanned,
+                               struct buf *words)
+{
+    struct runes r = find_lost_figure(printed, scanned, 1);
+    if (r.n == 0) r = find_lost_words(printed, scanned, SHEET_LOST_MIN);
+    if (r.n > 0) return tell_difference("没有读到", r, words);
+    r = find_lost_figure(scanned, printed, ADDED_DIGITS_MIN);
+    if (r.n == 0) r = find_lost_words(scanned, printed, SHEET_ADDED_MIN);
+    return r.n == 0 ? GZ_OK : tell_difference("多了", r, words);
+}

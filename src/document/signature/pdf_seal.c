@@ -1,0 +1,110 @@
+#include "document/signature/pdf_seal.h"
+
+#include <stdlib.h>
+
+#include "document/signature/pdf_changes.h"
+#include "document/signature/pdf_page_list.h"
+#include "document/signature/pdf_signature.h"
+
+enum { FLAGS_UNSEEN = 1 | 2 | 32 }; /* invisible, hidden, not on screens (ISO 32000-1, table 165) */
+
+static const char other_paper[] = "交回的文件与送去的文书不一样";
+
+static enum gz_err refuse_seal(const char **why, const char *sentence)
+{
+    *why = sentence;
+    return GZ_MISMATCH;
+}
+
+static enum gz_err check_signer(const struct pdf_seal_question *q, const char **why)
+{
+    struct pdf_signatures found;
+    TRY(pdf_signatures_check(q->answer, q->roots, q->now, &found));
+    if (found.state == PDF_SIGNATURE_NONE) return refuse_seal(why, "交回的文件里没有电子签名");
+    if (found.state == PDF_SIGNATURE_UNTRUSTED)
+        return refuse_seal(why, "签名的证书不是本行信任的机构发的，或者已经过期");
+    if (found.state != PDF_SIGNATURE_VALID || found.n != 1 || found.behind > 0)
+        return refuse_seal(why, "电子签名核验不通过");
+    const char *signer = found.shown.signer;
+    if (q->owner.n == 0 || memmem(signer, strlen(signer), q->owner.p, q->owner.n) == NULL)
+        return refuse_seal(why, "签名的证书不是原告的");
+    return GZ_OK;
+}
+
+/* A signature covers whatever was changed before it was made. */
+static enum gz_err check_unchanged(struct pdf_file *f, size_t paper_size)
+{
+    DEFER(pdf_signature_list_fini) struct pdf_signature_list all = {0};
+    const struct pdf_signature_place as_sent = {.gap = paper_size - 1, .end = paper_size};
+    struct pdf_changes               changes;
+    TRY(pdf_signature_list_read(f, &all));
+    TRY(pdf_changes_since(f, &all, &as_sent, &changes));
+    return pdf_changes_level(&changes) == PDF_LEVEL_NONE ? GZ_OK : GZ_MISMATCH;
+}
+
+/* GZ_MISMATCH: it is larger than a seal. */
+static enum gz_err count_seal(struct pdf_revision *r, struct bytes annotation, unsigned *seals)
+{
+    struct pdf_object rectangle, look, flags;
+    struct pdf_value  corner;
+    int64_t           at[4];
+    uint32_t          set = 0;
+    size_t            next = 0;
+    TRY(pdf_revision_member(r, annotation, "Rect", &rectangle));
+    for (size_t i = 0; i < COUNT_OF(at); i++) {
+        TRY(pdf_value_next(rectangle.value.text, &next, &corner));
+        if (!pdf_value_thousandths(&corner, &at[i])) return GZ_MALFORMED;
+    }
+    const int64_t width = llabs(at[2] / 1000 - at[0] / 1000);
+    const int64_t height = llabs(at[3] / 1000 - at[1] / 1000);
+    if (width > PDF_SEAL_SIDE_MAX || height > PDF_SEAL_SIDE_MAX) return GZ_MISMATCH;
+    if (width == 0 || height == 0) return GZ_OK; /* such as that of a time stamp */
+    TRY(pdf_revision_member(r, annotation, "AP", &look));
+    TRY(pdf_revision_member(r, annotation, "F", &flags));
+    (void)pdf_value_number(&flags.value, &set);
+    ++*seals;
+    return width >= PDF_SEAL_SIDE_MIN && height >= PDF_SEAL_SIDE_MIN &&
+                   look.value.type == PDF_DICTIONARY && (set & FLAGS_UNSEEN) == 0
+               ? GZ_OK
+               : GZ_MISMATCH;
+}
+
+static enum gz_err count_page_seals(struct pdf_revision *r, uint32_t number, unsigned *seals)
+{
+    struct pdf_object page, list, one;
+    struct pdf_value  item;
+    enum gz_err       e;
+    TRY(pdf_revision_object(r, number, &page));
+    TRY(pdf_revision_member(r, page.value.text, "Annots", &list));
+    for (size_t at = 0; (e = pdf_value_next(list.value.text, &at, &item)) == GZ_OK;) {
+        TRY(pdf_revision_follow(r, &item, &one));
+        TRY(count_seal(r, one.value.text, seals));
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+static enum gz_err check_one_seal(struct pdf_file *f)
+{
+    DEFER(pdf_revision_close) struct pdf_revision  r = {0};
+    DEFER(pdf_page_list_fini) struct pdf_page_list pages = {0};
+    struct pdf_object                              root;
+    unsigned                                       seals = 0;
+    TRY(pdf_revision_open(f, f->bytes.n, &r));
+    TRY(pdf_revision_member(&r, r.trailer, "Root", &root));
+    TRY(pdf_page_list_read(&r, root.value.text, &pages));
+    for (uint32_t i = 0; i < pages.n; i++) TRY(count_page_seals(&r, pages.list[i].number, &seals));
+    return seals == 1 ? GZ_OK : GZ_MISMATCH;
+}
+
+enum gz_err pdf_seal_check(const struct pdf_seal_question *q, const char **why)
+{
+    DEFER(pdf_file_fini) struct pdf_file f = {.bytes = q->answer};
+    assert(q->paper.n > 0);
+    if (!bytes_starts(q->answer, q->paper)) return refuse_seal(why, other_paper);
+    TRY(check_signer(q, why));
+    enum gz_err e = check_unchanged(&f, q->paper.n);
+    if (e != GZ_OK) return e == GZ_MEMORY ? e : refuse_seal(why, other_paper);
+    e = check_one_seal(&f);
+    if (e == GZ_OK || e == GZ_MEMORY) return e;
+    return refuse_seal(why, "页面上看不到章，或者章大得会遮住正文");
+}

@@ -1,0 +1,122 @@
+#include "store/litigation/sealed_part.h"
+
+#include "store/db/row_sum.h"
+
+#define COLUMNS  "page, pages, state, sheet, made_by, made_ms"
+#define OF_PAPER " FROM sealed_part WHERE suit_id = ? AND text = ?"
+enum { SUM = 6, SEALED };
+
+void sealed_part_fini(struct sealed_part *p)
+{
+    buf_fini(&p->sealed);
+}
+
+static struct row_sum part_sum(const struct sealed_part *p)
+{
+    struct row_sum sum;
+    row_sum_init(&sum, "sealed_part");
+    row_sum_u64(&sum, (uint64_t)p->suit_id);
+    row_sum_bytes(&sum, BYTES_OF(p->text.b));
+    row_sum_u64(&sum, (uint64_t)p->page << 32 | p->pages);
+    row_sum_u64(&sum, (uint64_t)p->state << 32 | p->sheet);
+    row_sum_u64(&sum, (uint64_t)p->made_by);
+    row_sum_u64(&sum, (uint64_t)p->made_ms);
+    row_sum_bytes(&sum, buf_bytes(&p->sealed));
+    return sum;
+}
+
+static enum gz_err run_on_suit(struct db *db, const char *sql, int64_t suit_id)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, suit_id);
+    return statement_run(&q, NULL);
+}
+
+static enum gz_err make_room_for_paper(struct db *db, const struct sealed_part *p)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, "DELETE" OF_PAPER, &q));
+    bind_i64(&q, p->suit_id);
+    bind_blob(&q, BYTES_OF(p->text.b));
+    TRY(statement_run(&q, NULL));
+    return run_on_suit(db, "INSERT OR IGNORE INTO unfiled_seal VALUES (?)", p->suit_id);
+}
+
+enum gz_err sealed_part_put(struct db *db, const struct sealed_part *p)
+{
+    static const char sql[] = "INSERT OR REPLACE INTO sealed_part (suit_id, text, " COLUMNS
+                              ", row_sum, sealed) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
+    DEFER(statement_end) struct statement q = {0};
+    const struct row_sum                  sum = part_sum(p);
+    const struct hash                     end = row_sum_end(&sum);
+    if (p->page == 0) TRY(make_room_for_paper(db, p));
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, p->suit_id);
+    bind_blob(&q, BYTES_OF(p->text.b));
+    bind_u64(&q, p->page);
+    bind_u64(&q, p->pages);
+    bind_i64(&q, p->state);
+    bind_u64(&q, p->sheet);
+    bind_i64(&q, p->made_by);
+    bind_i64(&q, p->made_ms);
+    bind_blob(&q, BYTES_OF(end.b));
+    bind_blob(&q, buf_bytes(&p->sealed));
+    return statement_run(&q, NULL);
+}
+
+static void read_part_head(const struct statement *q, struct sealed_part *p)
+{
+    p->page = (unsigned)column_u64(q, 0);
+    p->pages = (unsigned)column_u64(q, 1);
+    p->state = (enum seal_state)column_i64(q, 2);
+    p->sheet = (unsigned)column_u64(q, 3);
+    p->made_by = column_i64(q, 4);
+    p->made_ms = column_i64(q, 5);
+}
+
+enum gz_err sealed_part_get(struct db *db, struct sealed_part *p)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, "SELECT " COLUMNS ", row_sum, sealed" OF_PAPER " AND page = ?", &q));
+    bind_i64(&q, p->suit_id);
+    bind_blob(&q, BYTES_OF(p->text.b));
+    bind_u64(&q, p->page);
+    TRY(statement_row(&q));
+    read_part_head(&q, p);
+    p->sealed.n = 0;
+    TRY(buf_add(&p->sealed, column_bytes(&q, SEALED)));
+    const struct row_sum sum = part_sum(p);
+    return row_sum_check(&sum, &q, SUM);
+}
+
+enum gz_err sealed_part_list(struct db *db, int64_t suit_id, struct hash text,
+                             sealed_part_visitor visit, void *ctx)
+{
+    DEFER(statement_end) struct statement q = {0};
+    struct sealed_part                    p = {.suit_id = suit_id, .text = text};
+    enum gz_err                           e;
+    TRY(statement_read(db, "SELECT " COLUMNS OF_PAPER " ORDER BY page", &q));
+    bind_i64(&q, suit_id);
+    bind_blob(&q, BYTES_OF(text.b));
+    while ((e = statement_row(&q)) == GZ_OK) {
+        read_part_head(&q, &p);
+        TRY(visit(ctx, &p));
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err sealed_parts_note_filed(struct db *db, int64_t suit_id)
+{
+    return run_on_suit(db, "DELETE FROM unfiled_seal WHERE suit_id = ?", suit_id);
+}
+
+enum gz_err sealed_parts_have_new(struct db *db, int64_t suit_id, bool *out)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, "SELECT 1 FROM unfiled_seal WHERE suit_id = ?", &q));
+    bind_i64(&q, suit_id);
+    const enum gz_err e = statement_row(&q);
+    *out = e == GZ_OK;
+    return e == GZ_MISSING ? GZ_OK : e;
+}

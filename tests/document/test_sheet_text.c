@@ -1,0 +1,62 @@
+/* A scanned sheet is the printed page in spite of what readers commonly mistake, and is not where a
+ * figure, a name or a sentence is another. */
+#include "document/sheet_text.h"
+
+#include "check.h"
+
+#define NAME  "被告：高文博，住青棠区同心路211号\n"
+#define CLAIM "截至2026年9月6日尚欠153,545.26元\n"
+#define TAIL  "具状人（签字、盖章）：\n第6页，共6页\n"
+
+static const char printed[] = NAME CLAIM TAIL;
+
+static void assert_compared(const char *scanned, const char *difference)
+{
+    DEFER(sheet_text_fini) struct sheet_text a = {0}, b = {0};
+    DEFER(buf_fini) struct buf               words = {0};
+    assert_ok(sheet_text_read(bytes_str(printed), &a));
+    assert_ok(sheet_text_read(bytes_str(scanned), &b));
+    assert_err(sheet_text_compare(&a, &b, &words), difference[0] == 0 ? GZ_OK : GZ_MISMATCH);
+    assert_ok(buf_add_byte(&words, 0));
+    assert_string_equal((const char *)words.p, difference);
+    assert_true(sheet_text_likeness(&a, &b) >= SHEET_ALIKE);
+}
+
+static void mistakes_of_reading_pass(void **state)
+{
+    (void)state;
+    assert_compared(CLAIM TAIL NAME, "");
+    assert_compared("被告:高文博,住青常区同心路2l1号\n截至2O26年9月6日尚欠153545.26元\n" TAIL, "");
+    assert_compared(NAME CLAIM TAIL "冯志强\n", "");
+}
+
+static void another_text_is_told(void **state)
+{
+    (void)state;
+    assert_compared(NAME "截至2026年9月6日尚欠153,545.28元\n" TAIL, "没有读到“15354526”");
+    assert_compared(NAME "截至2026年9月7日尚欠153,545.26元\n" TAIL, "没有读到“6日”");
+    assert_compared(NAME "截至2026年9月6日尚欠1,153,545.26元\n" TAIL, "多了“115354526”");
+    assert_compared("被告：何丽华，住青棠区同心路211号\n" CLAIM TAIL, "没有读到“高文博”");
+    assert_compared(NAME CLAIM "原告放弃其余全部请求\n" TAIL, "多了“原告放弃其余全部请求”");
+}
+
+static void another_paper_is_not_alike(void **state)
+{
+    DEFER(sheet_text_fini) struct sheet_text a = {0}, b = {0}, blank = {0};
+    (void)state;
+    assert_ok(sheet_text_read(bytes_str(printed), &a));
+    assert_ok(sheet_text_read(BYTES_LIT("营业执照\n统一社会信用代码\n第1页，共1页"), &b));
+    assert_ok(sheet_text_read(BYTES_LIT(" ·\n1"), &blank));
+    assert_int_equal(sheet_text_likeness(&a, &a), SHEET_SAME);
+    assert_true(sheet_text_likeness(&a, &b) < SHEET_ALIKE);
+    assert_true(sheet_text_is_blank(&blank) && !sheet_text_is_blank(&b));
+    assert_err(sheet_text_read(BYTES_LIT("\xe8\xa2"), &blank), GZ_MALFORMED);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {cmocka_unit_test(mistakes_of_reading_pass),
+                                       cmocka_unit_test(another_text_is_told),
+                                       cmocka_unit_test(another_paper_is_not_alike)};
+    RUN_TESTS(tests);
+}

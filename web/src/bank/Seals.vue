@@ -1,0 +1,294 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { useRoute } from 'vue-router'
+import Blank from '../common/Blank.vue'
+import Mark from '../common/Mark.vue'
+import { isHeld } from '../common/acts'
+import { taken } from '../common/client'
+import { may } from '../common/session'
+import { bank } from './client'
+import { holdHandIn } from './held'
+import Acts from './parts/Acts.vue'
+import Field from './parts/Field.vue'
+import Head from './parts/Head.vue'
+import Views from './parts/Views.vue'
+import type { Act } from './parts/types'
+import Doubts from './seals/Doubts.vue'
+import Piles from './seals/Piles.vue'
+import {
+  doubtsOf,
+  isReading,
+  openPapers,
+  printUrl,
+  sendSeal,
+  useSeals,
+  type SealedSuit,
+} from './seals/seals'
+
+/** Many papers at once. By the electronic seal in one act; or on paper: print all, stamp, scan the
+ * pile as one file. The program finds out which sheet is which, and asks only where it is not sure. */
+const PAGE = '/seals'
+const route = useRoute()
+const { data, error, suits: all, reload } = useSeals(() => route.query.suit as string | undefined)
+
+const suits = computed(() => all.value.filter((suit) => suit.waits))
+const reading = computed(() => isReading(data.value))
+const isGood = (suit: SealedSuit) => !suit.unsealed && !doubtsOf(suit).length
+const open = computed(() => suits.value.filter((suit) => suit.unsealed))
+const good = computed(() => suits.value.filter(isGood))
+const doubtful = computed(() => suits.value.filter((suit) => doubtsOf(suit).length))
+const title = computed(() => {
+  if (!data.value) return '盖章'
+  if (!suits.value.length) return '没有等盖章的材料'
+  const waiting =
+    suits.value.length - good.value.length - (reading.value ? 0 : doubtful.value.length)
+  if (waiting === suits.value.length) return `${waiting} 件材料等盖章`
+  if (good.value.length === suits.value.length) return '都盖好了'
+  const parts = [
+    good.value.length && `${good.value.length} 件盖好了`,
+    !reading.value && doubtful.value.length && `${doubtful.value.length} 件要看`,
+    waiting && `${waiting} 件等盖章`,
+  ]
+  return parts.filter(Boolean).join('，')
+})
+
+const needed = (suit: SealedSuit) => suit.papers.filter((paper) => paper.state !== 'none')
+/** Nothing while one of them is not counted. */
+const pagesOf = (papers: SealedSuit['papers']) =>
+  papers.every((p) => p.pages) ? papers.reduce((n, p) => n + p.pages, 0) : undefined
+const toPrint = computed(() => pagesOf(open.value.flatMap(openPapers)))
+const sheetsOf = (suit: SealedSuit) => {
+  const found = suit.papers.filter((p) => p.sheet)
+  return found.length ? `第 ${Math.min(...found.map((p) => p.sheet!))} 张起` : ''
+}
+
+/* --- the two ways ----------------------------------------------------------------------------- */
+
+const WAYS = [
+  { key: 'paper', name: '打印盖章' },
+  { key: 'electronic', name: '电子印章' },
+]
+const chosen = ref('')
+const way = computed({
+  get: () =>
+    chosen.value ||
+    (data.value?.has_service && !data.value.piles.length && !doubtful.value.length
+      ? 'electronic'
+      : 'paper'),
+  set: (key) => (chosen.value = key),
+})
+
+const scan = ref('')
+const uploads = ref(0)
+const refusal = ref('')
+const upload = async (file: File[]) => {
+  refusal.value = ''
+  const references = suits.value.map((suit) => suit.reference)
+  await sendSeal({ key: 'scan', name: '', with: { references } }, {}, { file }).catch(
+    (refused: Error) => (refusal.value = refused.message),
+  )
+  await reload()
+  scan.value = ''
+  uploads.value++
+}
+
+/** What a court has asked for goes back from the suit, with the other answers. */
+const firstOf = (list: SealedSuit[]) => list.filter((suit) => !suit.is_filed)
+const handIn = async (list: SealedSuit[]) => {
+  const references = firstOf(list).map((suit) => suit.reference)
+  const batch = (await taken(bank.GET('/api/filings'))).new_batch
+  holdHandIn(
+    { references, batch },
+    {
+      name: `${batch} ${references.length} 件`,
+      page: PAGE,
+      before: { url: `/api/suits/${references[0]}`, says: { filed: null } },
+    },
+  )
+}
+const fileActs = computed<Act[]>(() => {
+  const n = firstOf(good.value).length
+  const isOffered = n > 0 && may('suit.file') && !isHeld(PAGE)
+  return isOffered ? [{ key: 'file', name: `把盖好的 ${n} 件交法院`, main: true }] : []
+})
+
+const SAYS = '每份文书在落款处盖一个原告的电子印章。盖章以后内容不能再改；用印会登记。'
+const sealActs = computed<Act[]>(() => [
+  ...(firstOf(open.value).length
+    ? [{ key: 'file', name: `给 ${open.value.length} 件盖章，交法院`, main: true, says: SAYS }]
+    : []),
+  { key: 'seal', name: '只盖章，先不交', says: SAYS },
+])
+const progress = ref('')
+/** Suit by suit, so that no call takes long. One that is refused holds up no other. */
+const sealAll = async (act: Act) => {
+  const waiting = open.value
+  const whys: string[] = []
+  for (const [i, { reference, borrower }] of waiting.entries()) {
+    progress.value = `正在盖第 ${i + 1} 件，共 ${waiting.length} 件`
+    await sendSeal({ key: 'seal', name: '', with: { references: [reference] } }).catch(
+      (refused: Error) => whys.push(`${borrower}：${refused.message}`),
+    )
+  }
+  progress.value = ''
+  await reload()
+  if (act.key === 'file' && firstOf(good.value).length) await handIn(good.value)
+  if (whys.length) throw new Error(`${whys.length} 件没有盖成。${whys[0]}`)
+}
+</script>
+
+<template>
+  <Head :title="title">
+    <template #before
+      ><p class="crumb no-print">
+        <RouterLink to="/filings">批量立案</RouterLink> / 盖章
+      </p></template
+    >
+    <template v-if="suits.length"
+      >都复核过了，盖好就能交法院。<template v-if="data?.more"
+        >另有 {{ data.more }} 件，这些交了以后再办。</template
+      ></template
+    >
+    <template #do><Acts :acts="fileActs" :run="() => handIn(good)" /></template>
+  </Head>
+
+  <Blank v-if="error" class="panel" kind="error" title="没有取到材料" :says="error">
+    <el-button @click="reload">再取一次</el-button>
+  </Blank>
+  <section v-else-if="!data" class="panel"><Blank kind="loading" /></section>
+  <section v-else-if="!suits.length" class="panel">
+    <Blank
+      kind="empty"
+      title="这里现在没有材料"
+      says="起诉材料复核通过以后出现在这里；交了法院的在“批量立案”。"
+    />
+  </section>
+
+  <template v-if="data && suits.length">
+    <template v-if="open.length && may('suit.seal')">
+      <Views v-model="way" :views="WAYS" label="怎样盖章" />
+      <section class="panel steps no-print">
+        <template v-if="way === 'electronic'">
+          <Acts v-if="data.has_service" :acts="sealActs" :run="sealAll" />
+          <p v-else class="soft">本行还没有接通电子印章，请打印盖章。接通须由管理员办理。</p>
+          <p role="status" class="soft">{{ progress }}</p>
+        </template>
+        <ol v-else>
+          <li>
+            <b>打印</b>
+            <span class="soft">{{ toPrint ? `${toPrint} 页，` : '' }}单面，按下面的顺序</span>
+            <el-button tag="a" size="small" :href="printUrl(open)" target="_blank" rel="noopener"
+              >打印全部</el-button
+            >
+          </li>
+          <li>
+            <b>盖章</b>
+            <span class="soft">每份文书的落款处；起诉状加骑缝章</span>
+            <span class="soft">授权委托书请负责人签字</span>
+          </li>
+          <li class="scan">
+            <b>扫描</b>
+            <Field
+              id="scan"
+              :key="uploads"
+              v-model="scan"
+              :field="{
+                key: 'scan',
+                label: '整叠扫成一个文件',
+                kind: 'file',
+                hint: '彩色，200 至 300 dpi。也可以一次选几个文件；会按标题、页码和内容认。',
+              }"
+              @files="upload"
+            />
+            <p v-if="scan" class="soft" role="status">正在上传，请不要离开这一页。</p>
+            <p v-if="refusal" class="urgent" role="alert">{{ refusal }}</p>
+          </li>
+        </ol>
+        <Piles :piles="data.piles" />
+      </section>
+    </template>
+    <section class="panel wide" tabindex="0" aria-label="材料">
+      <table class="sheet">
+        <thead>
+          <tr>
+            <th>被告</th>
+            <th>要盖的文书</th>
+            <th class="right">页数</th>
+            <th>扫描件里</th>
+            <th class="result">结果</th>
+          </tr>
+        </thead>
+        <tbody>
+          <tr v-for="suit in suits" :key="suit.reference">
+            <th scope="row" class="nowrap">
+              <RouterLink :to="`/suits/${suit.reference}`">{{ suit.borrower }}</RouterLink>
+            </th>
+            <td class="soft">
+              {{
+                needed(suit)
+                  .map((p) => p.title)
+                  .join('、')
+              }}
+            </td>
+            <td class="right num">{{ pagesOf(needed(suit)) }}</td>
+            <td class="num">{{ sheetsOf(suit) }}</td>
+            <td>
+              <template v-if="isGood(suit)">
+                <Mark tone="ok" plain>{{ needed(suit).length }} 份已盖章</Mark>
+                <template v-if="suit.is_filed"
+                  >&ensp;<RouterLink :to="`/suits/${suit.reference}`">去交回</RouterLink></template
+                >
+              </template>
+              <Doubts v-else-if="doubtsOf(suit).length && !reading" :suit="suit" @done="reload" />
+              <Mark v-else tone="wait" plain>等盖章</Mark>
+            </td>
+          </tr>
+        </tbody>
+      </table>
+    </section>
+  </template>
+</template>
+
+<style scoped>
+.crumb {
+  font-size: var(--t-table);
+  color: var(--ink-3);
+}
+.steps {
+  padding: 14px 18px;
+  margin-bottom: var(--s4);
+}
+ol {
+  display: grid;
+  grid-template-columns: auto auto minmax(0, 1fr);
+  gap: 8px 40px;
+  counter-reset: step;
+}
+li {
+  counter-increment: step;
+  display: grid;
+  justify-items: start;
+  align-content: start;
+  gap: 4px;
+  font-size: var(--t-table);
+}
+li b::before {
+  content: counter(step) ' ';
+  color: var(--ink-3);
+}
+.scan :deep(.field) {
+  width: 100%;
+  grid-template-columns: minmax(0, 1fr);
+}
+.scan :deep(.field) > :first-child {
+  padding: 0;
+}
+.result {
+  width: 36%;
+}
+@media (max-width: 760px) {
+  ol {
+    grid-template-columns: minmax(0, 1fr);
+  }
+}
+</style>

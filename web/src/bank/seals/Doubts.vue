@@ -1,0 +1,59 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import Mark from '../../common/Mark.vue'
+import Acts from '../parts/Acts.vue'
+import { doubtsOf, sealedUrl, sendSeal, type SealedSuit } from './seals'
+
+/** The papers of one suit whose scans a person has to look at, or to make again. `scanned`: the page
+ * itself says which have none. */
+const props = defineProps<{ suit: SealedSuit; scanned?: boolean }>()
+defineEmits<{ done: [] }>()
+
+const doubts = computed(() => doubtsOf(props.suit).filter((paper) => paper.doubt!.has_scan))
+const missing = computed(() => doubtsOf(props.suit).filter((paper) => !paper.doubt!.has_scan))
+/** Several that are missing come in one scan. */
+const missingActs = computed(() =>
+  (missing.value[0]?.doubt!.acts ?? []).map((act) =>
+    missing.value.length > 1 ? { ...act, with: { references: [props.suit.reference] } } : act,
+  ),
+)
+</script>
+
+<template>
+  <ul>
+    <li v-for="paper in doubts" :key="paper.name">
+      <Mark tone="warn" plain class="says">{{ paper.doubt!.says }}</Mark>
+      <Acts quiet :acts="paper.doubt!.acts" :run="sendSeal" @done="$emit('done')" />
+      <a :href="`${sealedUrl(suit.reference, paper)}?scan=1`" target="_blank" rel="noopener"
+        >看扫描件<span class="sr">：{{ paper.title }}（新窗口）</span></a
+      >
+    </li>
+    <li v-if="missing.length && !scanned">
+      <Mark tone="warn" plain class="says">少了{{ missing.map((p) => p.title).join('、') }}</Mark>
+      <Acts quiet :acts="missingActs" :run="sendSeal" @done="$emit('done')" />
+    </li>
+  </ul>
+</template>
+
+<style scoped>
+li {
+  display: grid;
+  grid-template-columns: auto minmax(0, 1fr);
+  align-items: baseline;
+}
+li + li {
+  margin-top: 8px;
+}
+li .says {
+  grid-column: 1 / 3;
+  white-space: normal;
+  font-size: inherit;
+}
+a {
+  grid-area: 2 / 1;
+  margin-right: 10px;
+}
+.acts {
+  grid-area: 2 / 2;
+}
+</style>

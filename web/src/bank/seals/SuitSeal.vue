@@ -1,0 +1,64 @@
+<script setup lang="ts">
+import { computed, watch } from 'vue'
+import Mark from '../../common/Mark.vue'
+import Acts from '../parts/Acts.vue'
+import Doubts from './Doubts.vue'
+import Piles from './Piles.vue'
+import { isReading, openPapers, printUrl, sendSeal, useSeals } from './seals'
+
+/** How the papers of one suit stand with their seals, and both ways to get them. */
+const props = defineProps<{ reference: string }>()
+const emit = defineEmits<{ done: [] }>()
+
+const { data, error, suits, reload } = useSeals(() => props.reference)
+const suit = computed(() => suits.value[0])
+const open = computed(() => (suit.value ? openPapers(suit.value) : []))
+const follows = computed(() =>
+  data.value?.has_service
+    ? '提交时会盖电子印章。'
+    : data.value?.is_required
+      ? '盖了章才能交法院。'
+      : '不盖章也能提交，但法院多半会要求补正。',
+)
+const done = async () => {
+  await reload()
+  emit('done')
+}
+watch(
+  () => isReading(data.value),
+  (is) => is || emit('done'),
+)
+</script>
+
+<template>
+  <div class="seal no-print" role="group" aria-label="盖章">
+    <p v-if="error" class="urgent">{{ error }}</p>
+    <template v-if="data && suit?.papers.length">
+      <p v-if="open.length">
+        <Mark :tone="data.has_service ? 'wait' : 'warn'" plain
+          >{{ open.length }} 份文书没有盖章</Mark
+        >
+        <span class="soft">&emsp;{{ open.map((p) => p.title).join('、') }}。{{ follows }}</span>
+      </p>
+      <p v-else-if="suit.unsealed" class="soft">批准以后盖章。</p>
+      <p v-else><Mark tone="ok" plain>已盖章</Mark></p>
+      <Acts v-if="suit.acts.length" small :acts="suit.acts" :run="sendSeal" @done="done">
+        <a :href="printUrl([suit])" target="_blank" rel="noopener"
+          >打印要盖章的文书<span class="sr">（新窗口）</span></a
+        >
+      </Acts>
+      <Piles :piles="data.piles" />
+      <Doubts v-if="!isReading(data)" :suit="suit" scanned @done="done" />
+    </template>
+  </div>
+</template>
+
+<style scoped>
+.seal {
+  font-size: var(--t-table);
+}
+.acts,
+ul :deep(li) {
+  margin-top: 8px;
+}
+</style>

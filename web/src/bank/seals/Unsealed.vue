@@ -1,0 +1,27 @@
+<script setup lang="ts">
+import { computed, watch } from 'vue'
+import Mark from '../../common/Mark.vue'
+import { useSeals } from './seals'
+
+/** Before suits are handed in together: which of them have no seal, and what follows. */
+const props = defineProps<{ references: string[] }>()
+
+const { data, suits, reload } = useSeals(() => undefined, 'once')
+const n = computed(
+  () => suits.value.filter((s) => s.unsealed && props.references.includes(s.reference)).length,
+)
+watch(
+  () => props.references.some((r) => !suits.value.some((s) => s.reference === r)),
+  (isNew) => isNew && reload(),
+)
+</script>
+
+<template>
+  <span v-if="n && data">
+    <span v-if="data.has_service" class="soft">提交时给 {{ n }} 件盖电子印章。</span>
+    <Mark v-else tone="warn" plain
+      >{{ n }} 件没有盖章{{ data.is_required ? '，还不能提交' : '' }}</Mark
+    >
+    &ensp;<RouterLink to="/seals">去盖章</RouterLink>
+  </span>
+</template>

@@ -1,0 +1,64 @@
+import { computed, watch, type ComputedRef } from 'vue'
+import { sentTimes } from '../../common/acts'
+import { taken } from '../../common/client'
+import { useLoad, type Loaded } from '../../common/load'
+import { bank } from '../client'
+import { sendAct } from '../parts/send'
+import type { Act, Files, Values } from '../parts/types'
+import type { Schemas } from '../today'
+
+export type Seals = Schemas['Seals']
+export type SealedSuit = Schemas['SealedSuit']
+export type SealedPaper = Schemas['SealedPaper']
+type Refused = { refused: { reference: string; why: string }[] }
+
+const FOLLOW_S = 2
+
+export const isReading = (seals?: Seals): boolean => !!seals?.piles.some((pile) => !pile.is_done)
+export const openPapers = (suit: SealedSuit): SealedPaper[] =>
+  suit.papers.filter((paper) => paper.state === 'open')
+export const doubtsOf = (suit: SealedSuit): SealedPaper[] => suit.papers.filter((p) => p.doubt)
+export const sealedUrl = (reference: string, paper: SealedPaper): string =>
+  `/api/seals/${reference}/${paper.name}`
+export const printUrl = (suits: SealedSuit[]): string =>
+  `/api/seal-prints?references=${suits.map((suit) => suit.reference).join(',')}`
+
+const askSeals = (reference?: string) =>
+  taken(
+    reference
+      ? bank.GET('/api/seals/{reference}', { params: { path: { reference } } })
+      : bank.GET('/api/seals'),
+  )
+
+/** Of one suit, or without a reference of all that wait. It keeps up while the server reads scans
+ * or counts pages. */
+export const useSeals = (
+  reference: () => string | undefined,
+  asks: 'follows' | 'once' = 'follows',
+): Loaded<Seals> & { suits: ComputedRef<SealedSuit[]> } => {
+  const loaded = useLoad(() => askSeals(reference()))
+  const suits = computed(() => loaded.data.value?.suits ?? [])
+  const isCounting = () => suits.value.some((suit) => openPapers(suit).some((p) => !p.pages))
+  if (asks === 'follows')
+    loaded.follow(FOLLOW_S, () => isReading(loaded.data.value) || isCounting())
+  watch([reference, sentTimes], loaded.reload)
+  return { ...loaded, suits }
+}
+
+/** Throws the first refusal. */
+export const sendSeal = async (act: Act, values: Values = {}, files: Files = {}): Promise<void> => {
+  const { refused } = await sendAct<Refused>('/api/seals', act, values, files)
+  if (refused[0]) throw new Error(refused[0].why)
+}
+
+/** The seal of each paper of a suit's page, by its file's name; none before the first draft. */
+export const useSuitSeals = (
+  page: () => { reference?: string },
+): ((name: string) => SealedPaper | undefined) => {
+  const { data, reload } = useLoad(async () => {
+    const { reference } = page()
+    return reference ? (await askSeals(reference)).suits[0]?.papers : undefined
+  })
+  watch(page, reload)
+  return (name) => data.value?.find((paper) => paper.name === name)
+}
