@@ -413,6 +413,20 @@ def own_form():
         check("no such file", status == 1 and "none.txt" in err, err)
 
 
+def own_sentences():
+    own = {"own_facts": ["甲。", "乙{date}。"], "own_claims": ["丙", "丁"], "own_remarks": ["戊"]}
+    suit = example("firm-accelerated") | own
+    new, old = (rows(suit | {"form": form}) for form in ("2025-07", "2024-03"))
+    check("own sentences end their rows, and stay text",
+          new["D0"][0].endswith("元。甲。乙{date}。") and new["B7"] == ["1. 丙；⏎2. 丁"]
+          and re.search(r"负担；⏎\d\. 丙；⏎\d\. 丁。$", new["B0"][0])
+          and new["D18"][0].endswith(". 戊。"), [new[key] for key in ("D0", "B7", "B0", "D18")])
+    check("the form of 2024 loses none of them", old["B6"][0].endswith("负担；丙；丁")
+          and re.fullmatch("甲。乙{date}。⏎.*戊。", old["D17"][0]), (old["B6"], old["D17"]))
+    check("the court's elements have them", rows(suit, "filing")["elements.other_claims"]
+          == ["text|丙；丁"])
+
+
 def described():
     """docs/litigation.md names every member that a suit can have and a form can use."""
     table = (ROOT / "src/litigation/suit_fact_table.c").read_text(encoding="utf-8")
@@ -426,7 +440,7 @@ def described():
 
 def main():
     for part in (examples, sources, described, rules, several_at_once, heirs, foreigners,
-                 securities, many_notes, plain_text, bankruptcy, refusals, own_form):
+                 securities, many_notes, plain_text, bankruptcy, refusals, own_form, own_sentences):
         part()
     return 1 if FAILED else 0
 

@@ -95,8 +95,9 @@ void mending_offer_fact(const struct mended_suit *m, const json_t *defendant,
                         const struct party_fact *fact, const char *name, json_t *acts)
 {
     json_t *value = json_path_get(defendant != NULL ? defendant : m->suit, fact->member);
-    DEFER(json_unref) json_t *known = json_pack("{s:O*}", "value", value);
-    json_t                   *with =
+    DEFER(json_unref)
+    json_t *known = json_pack("{s:O*}", "value", mended_suit_known(m, defendant, fact->member));
+    json_t *with =
         json_pack("{s:s*, s:s}", "party", defendant == NULL ? NULL : defendant_key(defendant),
                   "member", fact->member);
     if (name == NULL) name = value != NULL ? "更正" : "填写";
@@ -122,9 +123,10 @@ void mending_offer_party(const struct mended_suit *m, const json_t *defendant, c
                          const char *name, json_t *acts)
 {
     DEFER(json_unref)
-    json_t *known = strcmp(form, "successor") == 0   ? known_of_successor(defendant)
-                    : strcmp(form, "guarantee") == 0 ? json_incref(json_object_get(defendant, form))
-                                                     : NULL;
+    json_t *known = strcmp(form, "successor") == 0 ? known_of_successor(defendant)
+                    : strcmp(form, "guarantee") == 0
+                        ? json_incref(mended_suit_known(m, defendant, form))
+                        : NULL;
     json_t *with = json_pack("{s:s}", "party", defendant_key(defendant));
     mending_offer(m, (struct mending_offer){form, name, with, known, NULL}, acts);
 }
@@ -133,7 +135,8 @@ void mending_offer_item(const struct mended_suit *m, const json_t *item, json_t 
 {
     static const char *const forms[] = {"exchange", "unused"};
     const char              *kind = json_member_str(item, "kind");
-    for (size_t i = 0; i < COUNT_OF(forms) && strcmp(kind, "calculation") != 0; i++) {
+    if (strcmp(kind, "calculation") == 0 || json_object_get(item, "id") == NULL) return;
+    for (size_t i = 0; i < COUNT_OF(forms); i++) {
         json_t *with = json_pack("{s:s, s:s, s:s}", "record", json_member_str(item, "id"), "kind",
                                  kind, "about", json_member_str(item, "about"));
         mending_offer(m, (struct mending_offer){.form = forms[i], .with = with}, acts);

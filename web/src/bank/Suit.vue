@@ -170,8 +170,8 @@ const by = computed(() => page.value?.history.filter((event) => event.what === '
           <Entries v-if="facts?.costs" class="no-print" :sheet="facts.costs" :run="mend" />
         </div>
         <div v-else-if="view === 'evidence'" :key="`evidence ${page.id}`" class="stack">
-          <Items :page="page" :papers="papers" :mendable="facts?.items" :run="mend" />
           <Entries v-if="facts?.evidence" class="no-print" :sheet="facts.evidence" :run="mend" />
+          <Items :page="page" :papers="papers" :mendable="facts?.items" :run="mend" />
         </div>
         <div v-else :key="`parties ${page.id}`" class="stack">
           <Blank v-if="!facts && !noFacts" kind="loading" />

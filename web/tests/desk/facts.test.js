@@ -62,7 +62,8 @@ before(async () => {
     return list.loans.filter((row) => row.result !== 'stop').length === 8 && list
   })
   loan = loans.find((row) => row.contract_no === UNANSWERED).id
-  other = loans.find((row) => /店|部|馆|行$/.test(row.borrower) && row.id !== loan).id
+  for (const { id } of loans)
+    if (!other && /个体工商户/.test((await factsOf(id)).defendants[0].says)) other = id
   scan = await yu(`suits/${other}/papers/head.pdf`)
   page = await openPage(browser, `${BANK}/suits/${loan}?view=parties`)
   await signIn(page, 'yu')
@@ -198,7 +199,12 @@ test('who corrects and drafts at once gets the new value, and a later mending ma
 
 test('evidence and costs are added and taken out', async () => {
   await page.getByRole('tab', { name: '欠款计算' }).click()
-  const cost = { 什么费用: '律师费', 金额: '8,000', 付款日: '2026-01-05', 凭证: scan }
+  const cost = {
+    费用名称: '律师费',
+    金额: '8,000',
+    付款日: (await yu('session')).today,
+    凭证: scan,
+  }
   await mend(sheet('实现债权的费用'), '加一笔费用', cost)
   await page.getByRole('tab', { name: '证据' }).click()
   await mend(sheet('补充的和不用的证据'), '补充证据', {
@@ -206,7 +212,7 @@ test('evidence and costs are added and taken out', async () => {
     这是什么: '其他材料',
     名称: '上门照片',
     证明什么: '借款人仍在经营',
-    发生在哪天: '2026-01-06',
+    发生在哪天: '2025-01-06',
   })
   await mend(page.locator('tbody', { hasText: '签约身份核验记录' }), '不用这一份', { 理由: '重复' })
   await page.getByText('下一稿不用它').waitFor()
@@ -214,12 +220,12 @@ test('evidence and costs are added and taken out', async () => {
 
   let facts = await factsOf(loan)
   await done(loan, facts.own[1].acts[0], { text: `${CLAIM}。`, why: '合同约定' })
-  await done(loan, facts.costs.acts[0], { name: '评估费', amount: '7', date: '2026-01-05' }, scan)
+  await done(loan, facts.costs.acts[0], { name: '评估费', amount: '7', date: '2025-01-05' }, scan)
   facts = await factsOf(loan)
   await done(loan, entryOf(facts.costs, '评估费').acts[0], { why: '记错了' })
   const { evidence } = await yu(`suits/${reference}`)
   const at = evidence.findIndex((item) => item.kind === 'reminder')
-  await done(loan, named(facts.items[at].acts, '换一份'), { on: '2026-01-07', why: '不清楚' }, scan)
+  await done(loan, named(facts.items[at].acts, '换一份'), { on: '2025-01-07', why: '不清楚' }, scan)
 
   const second = await drafted(loan)
   const kinds = (kind) => second.evidence.filter((item) => item.kind === kind)
@@ -232,7 +238,7 @@ test('evidence and costs are added and taken out', async () => {
   assert.notEqual(kinds('reminder')[0].id, evidence[at].id)
   assert.deepEqual(
     [kinds('other')[0].happened_on, kinds('other')[0].is_made],
-    ['2026-01-06', undefined],
+    ['2025-01-06', undefined],
   )
   await page.goto(`${BANK}/suits/${reference}?view=papers`)
   await page.getByText(CLAIM).first().waitFor()
@@ -264,6 +270,8 @@ test('the court has all of it, also what is mended when it asks for a supplement
   for (const words of [PHONE, `元。${SENTENCE}。`, '律师费8,000.00元', '职务：经理'])
     assert.ok(complaint.includes(words), words)
   assert.equal(complaint.split(CLAIM).length - 1, 2, 'in 其他请求, and at the end of all claims')
+  const added = (await atCourt(reference)).evidence.find((item) => item.name === '上门照片')
+  assert.deepEqual([added.result, added.fixing.happened], ['late', '2025-01-06'])
 
   clerkOf(COUNTY, 'supplement', reference, '--reason', 'identity_unclear')
   await until(async () => (await yu(`suits/${reference}`)).filed.stage === 'supplement')
@@ -277,12 +285,12 @@ test('who is sued, and upon what, is kept for a new suit of the loan', async () 
   const source = '工商登记查询'
   let facts = await factsOf(other)
   const gone = facts.defendants[0].title
-  const closed = { ...HEIR, cause: '个体工商户注销', on: '2026-01-05', source }
+  const closed = { ...HEIR, cause: '个体工商户注销', on: '2025-01-05', source }
   await done(other, named(facts.defendants[0].acts, '改告别人'), closed)
   const owner = { ...HEIR, role: '抵押人或出质人', name: '宋大海', number: MISPRINTED, source }
   const as_printed = '照原样，证件上就是这样'
   await done(other, facts.others[0].acts[0], { ...owner, why: '抵押人', as_printed })
-  const thing = { kind: '抵押', object: '望海街3号房屋', signed_on: '2026-01-05', source }
+  const thing = { kind: '抵押', object: '望海街3号房屋', signed_on: '2025-01-05', source }
   await done(
     other,
     facts.others[1].acts[0],
@@ -309,7 +317,7 @@ test('who is sued, and upon what, is kept for a new suit of the loan', async () 
     await done(
       other,
       facts.evidence.acts[0],
-      { kind, about, proves: '是谁', on: '2026-01-05' },
+      { kind, about, proves: '是谁', on: '2025-01-05' },
       scan,
     )
   const second = await drafted(other)

@@ -69,11 +69,13 @@ static enum gz_err correct_party(const struct mend *x, const struct voucher_reco
     return GZ_OK;
 }
 
-/* A record takes mobile telephones only. */
-static bool fits_record(const struct mend *x)
+/* A record takes mobile telephones only, and needs no correction where it says so already. */
+static bool fits_record(const struct mend *x, const struct voucher_record *record)
 {
-    return x->fact->field != NULL &&
-           (x->fact->type != TYPED_PHONE || mend_typed(x, "value")[0] == '1');
+    const char *value = mend_typed(x, "value");
+    return record != NULL && x->fact->field != NULL &&
+           (x->fact->type != TYPED_PHONE || value[0] == '1') &&
+           !bytes_eq(loan_fact(&x->m.facts, record, x->fact->field), bytes_str(value));
 }
 
 static enum gz_err keep_fact(struct mend *x, const json_t *before, bool is_as_printed)
@@ -112,7 +114,7 @@ static enum gz_err mend_fact(struct mend *x)
         return mend_refuse_same(x);
     const struct voucher_record *record =
         x->party == NULL ? NULL : mended_suit_record(&x->m, x->party);
-    if (record != NULL && fits_record(x) && !is_as_printed) return correct_party(x, record);
+    if (fits_record(x, record) && !is_as_printed) return correct_party(x, record);
     return keep_fact(x, before, is_as_printed);
 }
 
@@ -480,21 +482,25 @@ static enum gz_err exchange_evidence(struct mend *x)
 
 static enum gz_err add_cost(struct mend *x)
 {
-    DEFER(json_unref) json_t *cost = TYPED_MEMBERS(x, "name", "amount", "date");
-    const char               *name = mend_typed(x, "name");
-    const json_t             *other;
-    size_t                    i;
+    DEFER(json_unref) json_t  *cost = TYPED_MEMBERS(x, "name", "amount", "date");
+    DEFER(buf_fini) struct buf proves = {0};
+    struct money               amount;
+    const char                *name = mend_typed(x, "name");
+    const json_t              *other;
+    size_t                     i;
     TRY(mend_check_room(x, x->m.costs));
     if (suit_cost_is_courts(bytes_str(name)))
         return mend_refuse(x, GZ_MALFORMED, "法院收取的费用不计入标的额：起诉状已经请求由被告负担");
     json_array_foreach(x->m.costs, i, other)
         if (json_equal(other, cost))
             return mend_refuse(x, GZ_MALFORMED, "这笔费用已经有了：同日同额的两笔，请合写成一笔");
-    TRY(mend_attach_files(x,
-                          json_pack("{s:s, s:s+, s:o}", "kind", "cost", "called", name, "凭证",
-                                    "proves",
-                                    json_sprintf("原告支出%s%s元", name, mend_typed(x, "amount"))),
-                          mend_typed(x, "date")));
+    TRY(money_decode(bytes_str(mend_typed(x, "amount")), &amount));
+    TRY(buf_add_all(&proves, "原告支出", name));
+    TRY(money_add_grouped(amount, &proves));
+    TRY(buf_add_str(&proves, "元"));
+    json_t *voucher = json_pack("{s:s, s:s+, s:s%}", "kind", "cost", "called", name, "凭证",
+                                "proves", proves.p, proves.n);
+    TRY(mend_attach_files(x, voucher, mend_typed(x, "date")));
     TRY(mend_list(x, "costs", "add", cost));
     return mend_tell(x, (struct mending_told){"cost", "B5", json_string("费用"), json_string(""),
                                               mending_form_shown("cost", cost), NULL});

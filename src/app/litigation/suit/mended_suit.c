@@ -6,17 +6,32 @@
 #include "app/litigation/suit/compose_suit.h"
 #include "app/litigation/suit/mendings.h"
 #include "app/litigation/suit/suit_settings.h"
+#include "app/litigation/suit/suit_text.h"
 #include "app/loan/party_kind.h"
+#include "base/wiped_buf.h"
 #include "host/json_member.h"
+#include "host/json_path.h"
 
 void mended_suit_fini(struct mended_suit *m)
 {
     json_decref(m->suit);
+    json_decref(m->draft);
     json_decref(m->costs);
     json_decref(m->collected);
     json_decref(m->mendings);
     loan_facts_fini(&m->facts);
     *m = (struct mended_suit){0};
+}
+
+static enum gz_err open_last_draft(const struct litigation *l, struct mended_suit *m)
+{
+    DEFER(suit_fini) struct suit     s = {0};
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    const enum gz_err                e = suit_of_matter(l->db, m->facts.matter_id, &s);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    TRY(suit_text_open(l->bank, l->db, &s, &text));
+    m->draft = json_loadb((const char *)text.p, text.n, 0, NULL);
+    return GZ_OK;
 }
 
 static enum gz_err compose_mended(const struct litigation *l, const char *handle,
@@ -27,6 +42,7 @@ static enum gz_err compose_mended(const struct litigation *l, const char *handle
     TRY(loan_facts_read_all(l->bank, l->db, false, bytes_str(handle), &m->facts, &sentence));
     TRY(mendings_read(l->bank, l->db, m->facts.matter_id, &m->mendings));
     TRY(loan_collected(l, &m->facts, &m->collected));
+    TRY(open_last_draft(l, m));
     m->costs = mendings_costs(
         m->mendings, json_object_get(suit_settings_matter(l->settings, &m->facts), "costs"));
     return suit_compose(&m->facts, &(struct loan_claim){0}, l->settings, m->collected,
@@ -49,6 +65,16 @@ json_t *mended_suit_party(const struct mended_suit *m, const char *key)
     const json_t *defendants = json_object_get(m->suit, "defendants");
     return key[0] == 0 ? NULL
                        : json_array_get(defendants, defendant_find(&m->facts, defendants, key));
+}
+
+json_t *mended_suit_known(const struct mended_suit *m, const json_t *defendant, const char *member)
+{
+    const json_t *drafted = json_object_get(m->draft, "defendants");
+    json_t       *own = json_path_get(defendant != NULL ? defendant : m->suit, member);
+    if (own != NULL) return own;
+    if (defendant == NULL) return json_path_get(m->draft, member);
+    const size_t at = defendant_find(&m->facts, drafted, defendant_key(defendant));
+    return json_path_get(json_array_get(drafted, at), member);
 }
 
 /* Of several the last in his role, as suit_defendants takes it. */

@@ -9,6 +9,7 @@ struct mended_suit {
     struct date       today;
     json_t           *mendings, *collected /* may be NULL */, *costs;
     json_t           *suit; /* NULL: records or settings make none. Its evidence: what staff name */
+    json_t           *draft; /* the suit as it was drafted last; NULL: it has none */
 };
 void        mended_suit_fini(struct mended_suit *m); /* for DEFER: wipes */
 /* handle: the loan's. One that is too large for a suit has neither records nor a suit. */
@@ -16,7 +17,10 @@ enum gz_err mended_suit_open(const struct litigation *l, const char *handle, str
                              struct mended_suit *out);
 
 /* Borrowed; NULL: nobody. By his key (mendings.h), or by his name. */
-json_t                      *mended_suit_party(const struct mended_suit *m, const char *key);
+json_t *mended_suit_party(const struct mended_suit *m, const char *key);
+/* What he has as this member; else what the draft has, to which it was answered for that once.
+ * defendant NULL: of the suit. Borrowed; NULL: nothing. */
+json_t *mended_suit_known(const struct mended_suit *m, const json_t *defendant, const char *member);
 /* The record that the suit has him from. NULL: he has none. */
 const struct voucher_record *mended_suit_record(const struct mended_suit *m,
                                                 const json_t             *defendant);

@@ -160,7 +160,7 @@ static const struct mending_form forms[] = {
     {"unused", "waive", "不用这一份", "它仍在存证里，下一稿不再列它。", {REASON}},
     {"used", "correct", "还是用它", NULL, {{0}}},
     {"cost", "attach", "加一笔费用", "有凭证的才能要求被告承担。诉讼费、保全费由法院另行判定。", {
-        FIELD("name", "什么费用", TEXT, .hint = "如律师费、评估费、公证费。"),
+        FIELD("name", "费用名称", TEXT, .hint = "如律师费、评估费、公证费。"),
         FIELD("amount", "金额（元）", MONEY), FIELD("date", "付款日", DAY),
         FIELD("file", "凭证", FILE, .hint = "合同、发票和付款凭证，列为证据。")}},
     {"no_cost", "waive", "删去", "这笔费用和它的凭证都不再写进起诉状。", {REASON}},
