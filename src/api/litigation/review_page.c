@@ -43,14 +43,17 @@ static enum gz_err add_shown_paper(void *list, const char *name, const struct pa
     return json_array_append_new(list, one) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
+/* With what people had mended when it was drafted. */
 static enum gz_err set_shown_papers(const struct litigation *l, const struct suit *s, json_t *to)
 {
     DEFER(wiped_buf_fini) struct buf      text = {0};
     DEFER(suit_close) struct opened_suit *opened = NULL;
-    DEFER(json_unref) json_t             *list = json_array();
+    DEFER(json_unref) json_t             *list = json_array(), *mended = NULL;
     TRY(suit_text_open(l->bank, l->db, s, &text));
     TRY(suit_open(buf_bytes(&text), &opened));
     TRY(suit_rows_each(opened, add_shown_paper, list));
+    TRY(suit_differences_open(l->bank, l->db, s, &mended));
+    if (json_object_set(to, "differences", mended) != 0) return GZ_MEMORY;
     return json_object_set(to, "papers", list) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

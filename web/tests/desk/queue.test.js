@@ -34,6 +34,19 @@ const ask = (page, path, body) =>
     [path, body],
   )
 const suitOf = (reference) => ask(feng, `suits/${reference}`)
+const mend = async ({ reference }, act, values) => {
+  const answer = await ask(yu, `suits/${reference}/events`, {
+    ...values,
+    ...act.with,
+    act: act.event,
+  })
+  assert.equal(answer.status, 200, answer.detail)
+}
+const draftAnew = async ({ reference }, decisions) => {
+  let answer = { waits: true }
+  while (answer.waits) answer = await ask(yu, `suits/${reference}/draft`, { decisions })
+  assert.equal(answer.outcome, 'drafted', JSON.stringify(answer))
+}
 const heading = (page, name) => page.getByRole('heading', { name }).waitFor()
 const menuOf = async (page) =>
   (await page.getByRole('navigation', { name: '主菜单' }).getByRole('link').allInnerTexts()).map(
@@ -136,22 +149,22 @@ test('A approves and goes on, Z takes it back, S gives back a demand a line', as
 })
 
 test('of a draft that comes back he sees what has changed', async () => {
-  const { suit } = await suitOf(returned.reference)
-  const { id_number, credit_code } = suit.defendants[0]
-  const answers = { defendants: [{ id_number, credit_code, address: '云汀市青棠区望海街22号' }] }
-  const drafted = await ask(yu, `suits/${returned.reference}/draft`, { answers })
-  assert.equal(drafted.outcome, 'drafted', JSON.stringify(drafted))
+  const { defendants } = await ask(yu, `suits/${returned.reference}/facts`)
+  const [correct] = defendants[0].entries.find((entry) => entry.label === '住所地').acts
+  await mend(returned, correct, { value: '云汀市青棠区望海街22号', source: '本人确认' })
+  await draftAnew(returned)
   await feng.setViewportSize({ width: 1024, height: 768 })
   await feng.goto(`${BANK}/review?suit=${returned.reference}`)
   await heading(feng, /和退回的第 1 稿相比/)
   const differences = feng.getByRole('region', { name: '不同之处' })
   assert.match((await differences.locator('ins').allInnerTexts()).join(), /22/)
+  assert.match(await differences.innerText(), /于雅静.*本人确认/)
   assert.doesNotMatch(await differences.innerText(), /统一社会信用代码/)
   assert.ok((await feng.locator('tr.marked').count()) > 0)
   await checkPage(feng, 'queue-again-1024')
 })
 
-test('a reason for going on stands first, and has to be confirmed', async () => {
+test('own text and a reason for going on stand first, and are marked in the paper', async () => {
   const { reference, contract_no } = bankCase('yu', 'list').suits.find((suit) =>
     suit.contract_no.endsWith('001'),
   )
@@ -173,11 +186,16 @@ test('a reason for going on stands first, and has to be confirmed', async () => 
     body: JSON.stringify(item),
   })
   assert.ok(pushed.ok, await pushed.text())
-  bankCase('yu', 'draft', contract_no, '--decide', 'balance=核心系统记错了，已请科技部更正')
+  const [write] = (await ask(yu, `suits/${reference}/facts`)).own[2].acts
+  await mend({ reference }, write, { text: '借款人的门店仍在经营。', why: '上门时看到' })
+  await draftAnew({ reference }, { balance: '核心系统记错了，已请科技部更正' })
   await feng.goto(`${BANK}/review?suit=${reference}`)
   await feng.getByText('起草人的理由：核心系统记错了').waitFor()
   await feng.getByRole('button', { name: /^确认 \d 项提醒，批准/ }).waitFor()
-  await feng.getByRole('button', { name: /有继续的理由/ }).waitFor()
+  await feng.getByRole('button', { name: /有自己写的内容，有继续的理由/ }).waitFor()
+  await heading(feng, /^1 处和模板不同/)
+  await feng.locator('ins').getByText('门店仍在经营').waitFor()
+  await feng.locator('tr.marked').getByText('门店仍在经营').waitFor()
   // never says 「本金与核心系统余额一致」: the reviewer is told that the books differ
   assert.equal(await feng.getByText('本金与核心系统余额一致').count(), 0)
   if (process.env.SHOTS) await checkPage(feng, 'queue-reason-1024')

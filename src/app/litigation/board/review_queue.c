@@ -3,8 +3,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/suit/suit_text.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
 
 enum { DRAWN = REVIEW_GREATEST | REVIEW_CHANCE };
 
@@ -35,9 +38,15 @@ enum gz_err review_marks_of(const struct litigation *l, const struct suit *s,
                             const struct suit_findings *findings, unsigned *out)
 {
     DEFER(suit_fini) struct suit former = {0};
+    DEFER(json_unref) json_t    *mended = NULL;
     const enum gz_err            e = suit_get_former(l->db, s, &former);
     if (e != GZ_MISSING) TRY(e);
     unsigned marks = e == GZ_OK ? REVIEW_AGAIN : 0;
+    TRY(suit_differences_open(l->bank, l->db, s, &mended));
+    for (size_t i = 0; i < json_array_size(mended); i++) {
+        const char *topic = json_member_str(json_array_get(mended, i), "topic");
+        marks |= strcmp(topic, "own") == 0 ? REVIEW_OWN_TEXT : REVIEW_MENDED;
+    }
     for (size_t i = 0; i < json_array_size(findings->list); i++) {
         const json_t *finding = json_array_get(findings->list, i);
         if (finding_level_of(finding) != FINDING_NOTICE) continue;

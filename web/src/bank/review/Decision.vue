@@ -12,7 +12,7 @@ import Due from '../parts/Due.vue'
 import type { Act, Values } from '../parts/types'
 import { titleOf, type Papers } from '../suit/types'
 import Differences from './Differences.vue'
-import { changesOf } from './changes'
+import { unusualOf } from './changes'
 import { approve, giveBack, typedBefore } from './decisions'
 import { kindOf, marksOf, type Waiting } from './marks'
 
@@ -31,13 +31,10 @@ const shown = computed(() =>
   review.value?.page.version === props.draft.version ? review.value : undefined,
 )
 const papers = computed(() => (shown.value?.papers ?? []) as Papers['papers'])
-const since = computed(() => {
-  const former = shown.value?.former?.papers as Papers['papers'] | undefined
-  return former && changesOf(former, papers.value)
-})
+const unusual = computed(() => shown.value && unusualOf(shown.value))
 const notices = computed(() => shown.value?.page.findings.filter((f) => f.grade === 'notice') ?? [])
 const marked = computed(() => [
-  ...(since.value?.changes ?? []).map((one) => one.row ?? ''),
+  ...(unusual.value?.changes ?? []).map((one) => one.row ?? ''),
   ...notices.value.map((finding) => finding.place ?? ''),
 ])
 
@@ -104,7 +101,7 @@ useKeys({ a: pass, s: () => void acts.value?.start(RETURN) })
       <el-button size="small" @click="reload">重新取</el-button>
     </Blank>
     <template v-else-if="shown && paper">
-      <Differences :review="shown" :since="since" :notices="notices" :marks="marksOf(draft)" />
+      <Differences :review="shown" :unusual="unusual!" :notices="notices" :marks="marksOf(draft)" />
       <section class="panel papers" aria-label="文书">
         <div class="bar no-print">
           <button

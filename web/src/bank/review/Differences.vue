@@ -5,22 +5,22 @@ import Changed from '../parts/Changed.vue'
 import { booksOf } from '../suit/books'
 import type { Finding } from '../suit/types'
 import type { Schemas } from '../today'
-import type { Change } from './changes'
+import type { Unusual } from './changes'
 
 /** What a reviewer reads first: what is not as usual, or not as in the version that was reviewed
  * last. What the program has checked takes one line. */
 const props = defineProps<{
   review: Schemas['Review']
-  since?: { changes: Change[]; lists: string[] }
+  unusual: Unusual
   notices: Finding[]
   marks: string
 }>()
 
 const title = computed(() => {
   const { former } = props.review
-  if (!former || !props.since) return '和模板一样'
+  const n = props.unusual.changes.length
+  if (!former) return n ? `${n} 处和模板不同` : '和模板一样'
   const other = `${former.was_returned ? '退回' : '批准过'}的第 ${former.version} 稿`
-  const n = props.since.changes.length
   return n ? `和${other}相比，改了 ${n} 处` : `起诉状和${other}一样`
 })
 const books = computed(() => booksOf(props.review.page))
@@ -48,15 +48,24 @@ const doubtful = computed(() => evidence.value.filter((item) => item.check !== '
         </dd>
       </template>
     </dl>
-    <dl v-if="since?.changes.length">
-      <template v-for="(one, i) in since.changes" :key="i">
+    <dl v-if="unusual.changes.length">
+      <template v-for="(one, i) in unusual.changes" :key="i">
         <dt>{{ one.name }}</dt>
-        <dd><Changed :before="one.before" :after="one.after" /></dd>
+        <dd><Changed :before="one.before" :after="one.after" :by="one.by" :why="one.why" /></dd>
       </template>
     </dl>
-    <p v-if="since?.lists.length" class="note">
-      {{ since.lists.join('、') }}也重新生成过，内容有不同。
+    <p v-if="unusual.lists.length" class="note">
+      {{ unusual.lists.join('、') }}也重新生成过，内容有不同。
     </p>
+    <details v-if="unusual.earlier.length">
+      <summary>上一稿就和模板不同的 {{ unusual.earlier.length }} 处</summary>
+      <dl>
+        <template v-for="(one, i) in unusual.earlier" :key="i">
+          <dt>{{ one.name }}</dt>
+          <dd><Changed :before="one.before" :after="one.after" :by="one.by" :why="one.why" /></dd>
+        </template>
+      </dl>
+    </details>
     <p class="fine">
       <Mark :tone="books.tone" plain>{{ books.word }}</Mark>
       <Mark v-if="doubtful" tone="warn" plain>{{ doubtful }} 项证据没有核验通过</Mark>
@@ -91,6 +100,14 @@ dt > * {
 }
 dd {
   white-space: pre-line;
+}
+summary {
+  color: var(--ink-2);
+  font-size: var(--t-table);
+  cursor: pointer;
+}
+details dl {
+  margin-top: 10px;
 }
 .fine {
   font-size: var(--t-table);

@@ -1,5 +1,7 @@
 import type { CourtPaper } from '../../common/paper'
+import { whoAndWhen } from '../suit/mending'
 import { titleOf, type Papers } from '../suit/types'
+import type { Schemas } from '../today'
 
 type Named = Papers['papers']
 export interface Change {
@@ -8,6 +10,16 @@ export interface Change {
   name: string
   before: string
   after: string
+  by?: string
+  why?: string
+}
+/** What a reviewer has to read of a draft. */
+export interface Unusual {
+  changes: Change[]
+  /** What people had mended already in the version that was reviewed last. */
+  earlier: Change[]
+  /** Titles of the lists that differ from that version's in a way that is not spelled out. */
+  lists: string[]
 }
 interface Part extends Pick<Change, 'row' | 'name'> {
   lines: string[]
@@ -39,9 +51,7 @@ const beyond = (lines: string[] = [], others: string[] = []): string => {
   return lines.filter((line) => !isPaired(line)).join('\n')
 }
 
-/** What two versions say differently. `lists`: the titles of those lists that differ, and whose
- * difference is not spelled out. */
-export const changesOf = (former: Named, now: Named): { changes: Change[]; lists: string[] } => {
+const comparePapers = (former: Named, now: Named): Omit<Unusual, 'earlier'> => {
   const [was, is] = [partsOf(former), partsOf(now)]
   const changes = [...new Map([...was, ...is])]
     .map(([key, { row, name }]) => {
@@ -57,4 +67,28 @@ export const changesOf = (former: Named, now: Named): { changes: Change[]; lists
     .map(({ paper }) => titleOf(paper))
     .filter((title) => !changes.some((change) => change.name === title))
   return { changes, lists }
+}
+
+const told = (one: Schemas['Mended']): Change => ({ ...one, by: whoAndWhen(one) })
+const joined = (words: (string | undefined)[]) => [...new Set(words)].filter(Boolean).join('；')
+
+/** Of a first draft, what people have mended. Of one that comes back, what its papers say
+ * differently, whatever the cause; a mending that stands in such a row only tells who and why. */
+export const unusualOf = ({ differences, papers, former }: Schemas['Review']): Unusual => {
+  if (!former) return { changes: differences.map(told), earlier: [], lists: [] }
+  const known = new Set(former.differences.map((one) => JSON.stringify(one)))
+  const isKnown = (one: Schemas['Mended']) => known.has(JSON.stringify(one))
+  const fresh = differences.filter((one) => !isKnown(one)).map(told)
+  const { changes, lists } = comparePapers(former.papers as Named, papers as Named)
+  for (const change of changes) {
+    const causes = fresh.filter((one) => one.row === change.row)
+    change.by = joined(causes.map((one) => one.by))
+    change.why = joined(causes.map((one) => one.why))
+  }
+  const elsewhere = fresh.filter((one) => !changes.some((change) => change.row === one.row))
+  return {
+    changes: [...elsewhere, ...changes],
+    earlier: differences.filter(isKnown).map(told),
+    lists,
+  }
 }
