@@ -71,7 +71,7 @@ def start_anew(desk: EmptyBranch) -> None:
     path = desk.chain.folder / "overdue/suit-facts.json"
     settings = json.loads(path.read_text("utf-8"))
     for branch in settings["branches"]:
-        branch["grace_days"] = "0"
+        branch["terms"] = {"grace_days": "0"}
     desk.chain.stop("bank")
     path.write_text(json.dumps(settings), "utf-8")
     desk.chain.start("bank")

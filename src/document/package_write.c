@@ -50,6 +50,7 @@ static enum gz_err add_original(zip_t *zip, const struct package_original *o)
         strchr(o->name, ':') != NULL || strcmp(o->name, ".") == 0 || strcmp(o->name, "..") == 0)
         return GZ_MALFORMED;
     TRY(buf_addf(&name, "files/%s%c", o->name, 0));
+    if (o->path == NULL) return add_bytes(zip, (const char *)name.p, o->content);
     return add(zip, (const char *)name.p, zip_source_file(zip, o->path, 0, -1));
 }
 
@@ -113,4 +114,56 @@ enum gz_err package_write(const char *path, const struct package_content *conten
     if (e == GZ_OK) e = file_rename((const char *)part.p, path);
     if (e != GZ_OK) unlink((const char *)part.p);
     return e;
+}
+
+/* --- in memory -------------------------------------------------------------------------------- */
+
+struct memory_zip {
+    zip_source_t *memory;
+    zip_t        *zip;
+};
+
+static void memory_zip_fini(struct memory_zip *m)
+{
+    discard(&m->zip);
+    zip_source_free(m->memory);
+}
+
+static enum gz_err open_in_memory(struct memory_zip *m)
+{
+    m->memory = zip_source_buffer_create(NULL, 0, 0, NULL);
+    m->zip = m->memory == NULL ? NULL : zip_open_from_source(m->memory, ZIP_TRUNCATE, NULL);
+    if (m->zip == NULL) return GZ_MEMORY;
+    zip_source_keep(m->memory); /* the archive lets go of it when it is closed */
+    return GZ_OK;
+}
+
+static enum gz_err close_into(struct memory_zip *m, struct buf *out)
+{
+    enum { PIECE = 1024 * 1024 };
+    zip_int64_t n = 0;
+    if (zip_close(m->zip) != 0) return GZ_MEMORY;
+    m->zip = NULL;
+    if (zip_source_open(m->memory) != 0) return GZ_MEMORY;
+    do {
+        out->n += (size_t)n;
+        TRY(buf_reserve(out, PIECE));
+    } while ((n = zip_source_read(m->memory, out->p + out->n, PIECE)) > 0);
+    return n == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err package_encode(const struct package_content *content, struct buf *out)
+{
+    DEFER(memory_zip_fini) struct memory_zip m = {0};
+    TRY(open_in_memory(&m));
+    TRY(add_all(m.zip, content));
+    return close_into(&m, out);
+}
+
+enum gz_err package_bundle(const struct package_original *packages, size_t n, struct buf *out)
+{
+    DEFER(memory_zip_fini) struct memory_zip m = {0};
+    TRY(open_in_memory(&m));
+    for (size_t i = 0; i < n; i++) TRY(add_bytes(m.zip, packages[i].name, packages[i].content));
+    return close_into(&m, out);
 }

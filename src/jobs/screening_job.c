@@ -4,6 +4,7 @@
 
 #include "app/litigation/board/look_at_loans.h"
 #include "app/litigation/board/suit_overview.h"
+#include "app/litigation/settings_shelf.h"
 #include "host/host.h"
 #include "host/worker.h"
 
@@ -38,6 +39,9 @@ static enum gz_err screen_once(struct screening_job *j, int64_t *wait_ms)
 {
     struct look_round r;
     size_t            suits = 0;
+    const json_t     *settings = settings_shelf_now(j->l.shelf);
+    if (settings != j->l.settings) j->marks = look_marks_of(settings);
+    j->l.settings = settings;
     TRY(loans_look_next(&j->l, j->marks, &r));
     TRY(sweep_if_due(j, &suits));
     *wait_ms = r.has_more || (r.left + suits > 0 && r.records < STREAM_RECORDS) ? 0 : LOOK_MS;
@@ -62,9 +66,8 @@ enum gz_err screening_job_open(const struct litigation *l, struct suit_board *bo
     DEFER(screening_job_close) struct screening_job *j = calloc(1, sizeof *j);
     if (j == NULL) return GZ_MEMORY;
     j->l = *l;
-    assert(l->db == NULL);
+    assert(l->db == NULL && l->settings == NULL);
     j->board = board;
-    j->marks = look_marks_of(l->settings);
     TRY(db_session_open(l->bank->pool, &j->l.db));
     TRY(worker_start(run_round, j, &j->worker));
     *out = j;

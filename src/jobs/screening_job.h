@@ -5,7 +5,7 @@
 #include "app/litigation/litigation.h"
 
 struct screening_job;
-/* l: without db. board: is kept up, and told how many are left; may be NULL. */
+/* l: without db and settings. board: is kept up, and told how many are left; may be NULL. */
 enum gz_err screening_job_open(const struct litigation *l, struct suit_board *board,
                                struct screening_job **out);
 void        screening_job_close(struct screening_job **j); /* for DEFER; ends the thread */

@@ -6,6 +6,9 @@
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/file.h"
+#include "host/host.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
 #include "process/process_config.h"
 #include "robot/flow_shelf.h"
 
@@ -49,7 +52,20 @@ static enum gz_err open_jobs(const struct config *config, const struct litigatio
     if (has_pages) TRY(suit_board_new(l->bank, &x->page.board));
     if (has_pages) TRY(review_queue_new(x->page.board, &x->page.reviews));
     TRY(screening_job_open(l, x->page.board, &x->job));
+    if (has_pages) TRY(loan_index_job_open(l->bank, &x->index));
     return has_pages ? recognition_job_open(l, &o, &x->page.halt, &x->reader) : GZ_OK;
+}
+
+static enum gz_err open_settings(const char *path, const struct bank *bank,
+                                 struct settings_shelf **out, struct buf *why)
+{
+    DEFER(json_unref) json_t *file = NULL;
+    if (path[0] != 0) TRY(suit_settings_read(path, &file, why));
+    DB_SESSION(db, bank->pool);
+    TRY(suit_settings_tell(file, bank, db));
+    const enum gz_err e = settings_shelf_open(bank, db, file, out);
+    if (e == GZ_CORRUPT) (void)buf_add_str(why, "网页上保存的设置打不开：请从备份恢复数据库\n");
+    return e;
 }
 
 enum gz_err bank_litigation_open(const struct config *config, const struct bank *bank, void *ctx,
@@ -63,40 +79,45 @@ enum gz_err bank_litigation_open(const struct config *config, const struct bank 
     shared_figures_init(&out->page.figures);
     scan_halt_init(&out->page.halt);
     seal_page_init(&out->seals, &out->page);
-    if (path[0] == 0) return GZ_OK;
+    TRY(open_settings(path, bank, &out->shelf, why));
+    const bool has_settings = path[0] != 0 || settings_number(settings_shelf_now(out->shelf)) > 0;
+    if (!has_settings && config_integer(config, "pages_port") == 0) return GZ_OK;
     TRY(open_sealing(config, &out->sealing, why));
-    TRY(suit_settings_read(path, &out->settings, why));
-    DB_SESSION(db, bank->pool);
-    TRY(suit_settings_tell(out->settings, bank, db));
     DEFER(buf_fini) struct buf defects = {0};
     (void)!flow_shelf_open(config_text(config, "flows"), &out->flows, &defects);
     const struct litigation l = {.bank = bank,
-                                 .settings = out->settings,
+                                 .shelf = out->shelf,
                                  .terms = out->flows == NULL ? NULL : flow_shelf_terms(out->flows),
                                  .sealing = &out->sealing,
                                  .has_court = config_text(config, "court_url")[0] != 0,
                                  .files_in_minute = out->files_in_minute,
                                  .ctx = ctx,
                                  .recorded = recorded};
-    TRY(litigation_pool_new(&l, &out->site.pool, why));
-    return open_jobs(config, &l, out);
+    const enum gz_err       e = litigation_pool_new(&l, &out->site.pool, why);
+    if (e == GZ_OK) return open_jobs(config, &l, out);
+    if (has_settings || e != GZ_MISSING) return e;
+    /* A bank that only keeps evidence needs no fonts. */
+    log_line(LOG_WARNING, "suits", "no suits on the pages: %.*s", (int)why->n, (char *)why->p);
+    return GZ_OK;
 }
 
 struct bytes bank_litigation_house(void *l, struct bytes unit)
 {
-    const struct bank_litigation *x = l;
-    const json_t *branches = json_object_get(x->settings, "branches"), *row, *found = NULL;
+    const json_t *settings = settings_shelf_now(((const struct bank_litigation *)l)->shelf), *row;
+    struct bytes  found = {0};
     size_t        i;
-    json_array_foreach(branches, i, row) {
-        const char *own = json_string_value(json_object_get(row, "sub_branch"));
-        if (found == NULL || (own != NULL && bytes_eq(bytes_str(own), unit))) found = row;
+    json_array_foreach(json_object_get(settings, "branches"), i, row) {
+        const struct bytes lender = json_member_bytes(row, "lender");
+        const bool         is_his = unit.n > 0 && (bytes_ends(lender, unit) ||
+                                           bytes_eq(json_member_bytes(row, "sub_branch"), unit));
+        if (lender.n > 0 && (found.n == 0 || is_his)) found = lender;
     }
-    const char *name = json_string_value(json_object_get(found, "lender"));
-    return bytes_str(name == NULL ? "银行工作台" : name);
+    return found.n == 0 ? BYTES_LIT("银行工作台") : found;
 }
 
 void bank_litigation_close(struct bank_litigation *l)
 {
+    loan_index_job_close(&l->index);
     recognition_job_close(&l->reader);
     seal_page_fini(&l->seals);
     litigation_pool_free(&l->site.pool);
@@ -106,7 +127,7 @@ void bank_litigation_close(struct bank_litigation *l)
     review_queue_free(&l->page.reviews);
     suit_board_free(&l->page.board);
     flow_shelf_close(&l->flows);
-    json_decref(l->settings);
+    settings_shelf_close(&l->shelf);
     shared_figures_fini(&l->page.figures);
     scan_halt_fini(&l->page.halt);
     *l = (struct bank_litigation){0};

@@ -1,9 +1,11 @@
-/* The bank's process drafts suits, where its configuration names settings for them. */
+/* The bank's process drafts suits, where it has settings for them, or pages to enter some. */
 #pragma once
 #include "api/litigation/seal_page.h"
 #include "api/litigation/suits_page.h"
 #include "app/litigation/filing/seal_service.h"
+#include "app/litigation/settings_shelf.h"
 #include "host/config.h"
+#include "jobs/loan_index_job.h"
 #include "jobs/recognition_job.h"
 #include "jobs/screening_job.h"
 #include "store/people/account.h"
@@ -15,12 +17,13 @@ struct bank_litigation {
     struct seal_page        seals;
     struct screening_job   *job;    /* NULL: suits are not set up */
     struct recognition_job *reader; /* likewise: nobody could confirm what it reads */
-    json_t                 *settings;
+    struct loan_index_job  *index;  /* likewise: only pages search */
+    struct settings_shelf  *shelf;
     struct flow_shelf      *flows; /* for its tables; NULL: it has defects, as robots are told */
     int                     files_in_minute; /* set before it is opened */
 };
 
-/* Without settings the site only says so. *why: what is wrong with them, or that a font is
+/* Without either the site only says so. *why: what is wrong with the settings, or that a font is
  * missing. */
 enum gz_err  bank_litigation_open(const struct config *config, const struct bank *bank, void *ctx,
                                   void (*recorded)(void *ctx), struct bank_litigation *out,

@@ -140,7 +140,7 @@ const struct config_row bank_config[] = {
      .max = PROCESS_PATH_MAX,
      .preset = "",
      .sentence =
-         "诉讼设置 (JSON)：各支行的原告、代理人与受诉法院，合同文本的条款；留空则不起草诉讼"},
+         "诉讼设置 (JSON)：各支行的原告、代理人与受诉法院，合同文本的条款；网页“设置”里的优先"},
     {.name = "court_url",
      .type = CONFIG_STRING,
      .max = PROCESS_URL_MAX - 1,

@@ -28,6 +28,7 @@ NEVER = 999999  # a version that nobody has seen, so that no act is carried out
 # The thing that a name in a template stands for, by the segment before it.
 NAMED = {"batches": "batch", "loans": "loan", "suits": "suit", "filings": "suit", "papers": "suit",
          "recognitions": "scan", "tasks": "stopped", "pictures": "picture", "questions": "question",
+         "records": "record",
          "evidence": "record", "receipts": "record", "originals": "record", "flows": "flow"}
 PLAIN = {"organisation": "ccb.sd", "name": "complaint.pdf", "number": "1", "page": "1",
          "sm3": "0" * 64}
@@ -35,6 +36,7 @@ PLAIN = {"organisation": "ccb.sd", "name": "complaint.pdf", "number": "1", "page
 SAID: dict[str, Any] = {
     "POST /api/drafts": {"loans": ["$loan"]},
     "POST /api/reviews": {"suits": [{"reference": "$suit", "version": NEVER}]},
+    "POST /api/loans/find": {"text": "$contract"},
     "POST /api/filings/file": {"references": ["$suit"]},
     "POST /api/filings/site": {"references": ["$suit"]},
     "POST /api/filings/withdraw": "?reference=$suit",
@@ -66,7 +68,7 @@ LISTS = {"GET /api/intake/batches", "GET /api/today", "GET /api/suits", "GET /ap
 WITHOUT_THING = {"GET /api/transfers", "GET /api/chain", "POST /control/court:chain",
                  "POST /api/import", "POST /v1/check", "POST /v1/filings", "GET /v1/filings",
                  "PUT /v1/files/{sm3*}", "GET /v1/files/{sm3*}", "GET /api/intake/strays",
-                 "GET /api/reviews", "GET /api/seals"}
+                 "GET /api/reviews", "GET /api/seals", "POST /api/settings"}
 GHOSTS = {"batch": NEVER, "loan": "A" * 22, "suit": "NO-SUIT", "contract": "NO-CONTRACT",
           "scan": NEVER, "stopped": NEVER, "running": NEVER, "picture": NEVER, "question": NEVER}
 
@@ -268,7 +270,7 @@ def reaches(route: Route, who: Person) -> bool:
 
 def is_barred(route: Route, who: Person) -> bool:
     """His role is admitted, and he is refused all the same."""
-    if route.door == "court" and route.act.reach == "house":
+    if route.door in ("court", "bank") and route.act.reach == "house":
         return not reaches(route, who)
     # An officer drops his own draft alone, and the suit is another's.
     return (route.door, route.act.act, who.role, who.place) == (

@@ -91,7 +91,7 @@ const openCalls = async () => {
 
 // --- the way of a file ---------------------------------------------------------------------------
 
-test('a repayment that finds no drawdown is shown and mended; a waiver is entered', async () => {
+test('a repayment that finds no drawdown is shown and mended', async () => {
   const [, contract, note] = sample[1].split('|')
   const stray = row('stray', { 1: contract, 2: `${note}X`, 4: '0.00', 5: '0.00', 6: '0.00', 7: '' })
   const page = await openDesk()
@@ -115,18 +115,6 @@ test('a repayment that finds no drawdown is shown and mended; a waiver is entere
   await page.getByLabel('更正原因').fill('多写了一位')
   await page.getByRole('button', { name: '登记', exact: true }).click()
   await strays.getByText('已经登记').waitFor()
-
-  await page.goto(`${BANK}/intake`)
-  await page.getByRole('button', { name: '减免' }).click()
-  await page.getByLabel('合同编号').fill('没有的合同')
-  await page.getByLabel('借据编号').fill(note)
-  await page.getByLabel('减免日').fill('2026-01-05')
-  await page.getByRole('button', { name: '登记', exact: true }).click()
-  await page.getByRole('alert').getByText('没有这份合同').waitFor()
-  await checkPage(page, 'intake-entry')
-  await page.getByLabel('合同编号').fill(contract)
-  await page.getByRole('button', { name: '登记', exact: true }).click()
-  await page.getByText('已经登记，证据编号').waitFor()
 })
 
 test('refused rows are shown, downloaded, mended and taken', async () => {
@@ -288,8 +276,9 @@ test('originals come along, and a refused file says its reason alone', async () 
 
   await page.goto(`${BANK}/intake`)
   await choose(page, [['还款.txt', fileOf(rows(1))]])
+  await page.getByLabel('还款.txt').selectOption('drawdown')
+  await page.getByRole('button', { name: '照这样读' }).click()
   await heading(page, '这个文件没有读，一行都没有收下')
-  await page.getByText('文件名须以下列之一开头').waitFor()
   assert.equal(await page.locator('table').count(), 0)
   await checkPage(page, 'intake-unreadable')
 

@@ -122,13 +122,10 @@ test('rows are chosen by keys; the bar tells their sum, and which a filter hides
   assert.equal(await bar.count(), 0)
 })
 
-test('what the header searches for is listed, and nothing found says so', async () => {
+test('a name that is asked for is listed, and nothing found says so', async () => {
   const page = await openList()
   const name = (await page.locator('td.name').first().innerText()).trim()
-  await page.keyboard.press('/')
-  await page.keyboard.type(name)
-  await page.keyboard.press('Enter')
-  await page.waitForURL(/\/suits\?q=/)
+  await page.getByLabel('借款人或合同号').fill(name)
   // Also a suit that was given up, of the same borrower.
   await page.waitForFunction(
     (wanted) => [...document.querySelectorAll('td.name')].every((td) => td.innerText === wanted),

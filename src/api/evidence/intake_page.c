@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "app/evidence/batch_report.h"
+#include "app/evidence/recognise_names.h"
 #include "base/beijing.h"
 #include "base/text.h"
 #include "host/json_ref.h"
@@ -120,6 +121,23 @@ static enum gz_err list_names(void *ctx, struct page_call *call, json_t **answer
                                               "kind", m->kind->label.p, m->kind->label.n));
     }
     *answer = json_pack("{s:o}", "names", list);
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+static enum gz_err post_names(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct intake_page *p = ctx;
+    const json_t             *names = json_object_get(call->body, "names");
+    json_t                   *files = NULL;
+    char                      own[HAND_IN_OWN_SIZE];
+    DB_SESSION(db, p->bank->pool);
+    const enum gz_err e =
+        json_array_size(names) == 0 || json_array_size(names) > HAND_IN_BATCHES_MAX
+            ? GZ_MALFORMED
+            : names_recognise(p->bank, db, names, visible_to(call, own), &files);
+    if (e == GZ_MALFORMED) return refuse_intake(&call->why, e, "一次交 1 至 1000 个批量文件");
+    TRY(e);
+    *answer = json_pack("{s:o}", "files", files);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 
@@ -371,6 +389,7 @@ static enum gz_err read_batch(const json_t *one, const struct page_call *call, i
         return refuse_intake(why, GZ_MALFORMED, "文件名太长：请改短后再传");
     const enum batch_name what = batch_name_of(name);
     if (what != BATCH_NAME_ROWS) return refuse_intake(why, GZ_MALFORMED, batch_name_hint(what));
+    if (mends == 0) mends = json_integer_value(json_object_get(one, "mends"));
     *out = (struct delivery){.file = (uint64_t)number, .mends = mends};
     (void)snprintf(out->name, sizeof out->name, "%s", name);
     (void)snprintf(out->person, sizeof out->person, "%s", call->who.person);
@@ -436,6 +455,7 @@ static enum gz_err post_batches(void *ctx, struct page_call *call, json_t **answ
 
 const struct page_route intake_page_routes[] = {
     {"GET /api/intake/names", list_names},
+    {"POST /api/intake/names", post_names},
     {"GET /api/intake/batches", list_batches},
     {"GET /api/intake/batches/{id}", show_batch},
     {"GET /api/intake/batches/{id}/rows", show_rows},

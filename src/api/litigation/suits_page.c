@@ -11,7 +11,7 @@
 enum gz_err suits_page_check(const struct suits_page *p, struct page_call *call)
 {
     if (p->board != NULL) return GZ_OK;
-    (void)buf_add_str(&call->why, "没有诉讼设置：请在银行配置的 suits 一项写明设置文件");
+    (void)buf_add_str(&call->why, "本机缺少文书用的字体，办不了诉讼：请通知运维，日志里写着缺什么");
     return GZ_MISSING;
 }
 

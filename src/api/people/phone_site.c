@@ -112,7 +112,8 @@ static enum gz_err get_home(void *ctx, struct page_call *call, json_t **answer)
 {
     struct phone_site *s = ctx;
     DB_SESSION(db, s->bank->pool);
-    return phone_get_home(&(struct phone_view){s->bank, db, s->suit_settings}, call, answer);
+    return phone_get_home(&(struct phone_view){s->bank, db, settings_shelf_now(s->shelf)}, call,
+                          answer);
 }
 
 enum suit_part { PART_SUIT, PART_STEPS, PART_ORIGINAL, PART_CERTIFICATE };
@@ -121,7 +122,7 @@ static enum gz_err get_part(const struct phone_site *s, struct page_call *call, 
                             json_t **answer)
 {
     DB_SESSION(db, s->bank->pool);
-    const struct phone_view                  v = {s->bank, db, s->suit_settings};
+    const struct phone_view                  v = {s->bank, db, settings_shelf_now(s->shelf)};
     DEFER(phone_suit_fini) struct phone_suit p = {0};
     uint64_t                                 n = 0;
     TRY(find_suit(&v, call, call->names[0], &p));

@@ -12,11 +12,11 @@
 #include <pthread.h>
 
 #include "api/page_site.h"
-#include "app/bank.h"
+#include "app/litigation/settings_shelf.h"
 
 struct phone_site {
     const struct bank *bank;
-    const json_t      *suit_settings; /* for the lender's terms; may be NULL */
+    struct settings_shelf *shelf; /* for the lender's terms; may be NULL */
     pthread_mutex_t    turn; /* to sign in: a wrong password is counted before the next is tried */
 };
 void                           phone_site_init(struct phone_site *s, const struct bank *bank);

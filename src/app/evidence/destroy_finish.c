@@ -9,7 +9,9 @@
 #include "store/evidence/identity.h"
 #include "store/evidence/record.h"
 #include "store/evidence/stray.h"
+#include "store/litigation/setting_change.h"
 #include "store/people/loan_branch.h"
+#include "store/people/loan_index.h"
 #include "store/people/person_loan.h"
 #include "store/robot/robot_access.h"
 
@@ -43,9 +45,22 @@ static enum gz_err rewrap_matter(const struct change *c, struct matter *m)
     return matter_set_key(c->db, m);
 }
 
+static enum gz_err rewrap_settings(const struct change *c)
+{
+    DEFER(setting_change_fini) struct setting_change s = {0};
+    enum gz_err                                      e;
+    while ((e = setting_change_next(c->db, &s)) == GZ_OK) {
+        if (s.key_n != VAULT_WRAPPED_SIZE) return GZ_CORRUPT;
+        TRY(vault_rewrap(c->vaults[SIDE_BUSINESS], BYTES_LIT(SETTING_KEY_ABOUT), s.key));
+        TRY(setting_change_set_key(c->db, &s));
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
 static enum gz_err rewrap_business(const struct change *c)
 {
     struct matter m = {0};
+    TRY(rewrap_settings(c));
     for (;;) {
         const enum gz_err e = matter_next(c->db, m.id, &m);
         if (e == GZ_MISSING) return GZ_OK;
@@ -119,6 +134,7 @@ static enum gz_err change_both(struct change *c)
     }
     TRY(person_loan_remove(c->db, c->erased));
     TRY(loan_branch_remove(c->db, c->erased));
+    TRY(loan_index_remove(c->db, c->erased));
     TRY(stray_remove_loan(c->db, c->erased));
     open = NULL;
     c->is_committing = true;

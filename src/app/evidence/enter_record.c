@@ -88,14 +88,23 @@ static enum gz_err place_beside(const struct record_entering *x, int64_t record_
     return set_loan(it, source, buf_bytes(&contract_no));
 }
 
-/* A hand that mistypes the number must begin no loan. */
+static enum gz_err note_first_record(void *first_id, const struct record *r)
+{
+    if (*(int64_t *)first_id == 0) *(int64_t *)first_id = r->id;
+    return GZ_OK;
+}
+
+/* A hand that mistypes the number must begin no loan, nor add to records that find no contract. */
 static enum gz_err place_in_loan(const struct record_entering *x, int64_t loan_id,
                                  const struct entered_item *it)
 {
-    int64_t contract = 0;
-    TRY(search_contract(x->db, loan_id, &contract));
+    int64_t     beside = 0;
+    enum gz_err e = search_contract(x->db, loan_id, &beside);
+    if (e == GZ_MISSING && bytes_eq(it->kind->name, BYTES_LIT("loan.contract")))
+        e = search_by_loan(x->db, loan_id, 0, note_first_record, &beside);
+    TRY(e);
     TRY(loan_admit(x->bank, x->db, x->permit, loan_id));
-    return place_beside(x, contract, BYTES_LIT("page"), it);
+    return place_beside(x, beside, BYTES_LIT("page"), it);
 }
 
 /* Event numbers are each source's own, so it goes under the source of the record that it is of. */

@@ -11,12 +11,14 @@
 
 struct litigation_pool;
 struct sealing;
+struct settings_shelf;
 struct litigation {
     const struct bank       *bank;
     struct db               *db;
     struct fonts            *fonts;
     struct litigation_pool  *pool;      /* has more of these, for further threads; may be NULL */
-    const json_t            *settings;  /* suit_settings.h */
+    struct settings_shelf   *shelf;     /* has all versions of the next */
+    const json_t            *settings;  /* suit_settings.h: those in force when the work began */
     const struct suit_terms *terms;     /* of what stands on papers; NULL: it fills no suit */
     struct sealing          *sealing;   /* filing/seal_service.h; NULL: no seal is asked for */
     bool                     has_court; /* suits are filed on line */

@@ -2,6 +2,8 @@
 
 #include <stdlib.h>
 
+#include "app/litigation/settings_shelf.h"
+
 struct place {
     struct litigation l; /* first, so that litigation_give finds the rest */
     struct place     *next;
@@ -69,11 +71,13 @@ void litigation_pool_free(struct litigation_pool **p)
 enum gz_err litigation_take(struct litigation_pool *p, struct litigation **out, struct buf *why)
 {
     if (p == NULL) {
-        (void)buf_add_str(why, "没有诉讼设置：请在银行配置的 suits 一项写明设置文件");
+        (void)buf_add_str(
+            why, "没有诉讼设置：请在网页的“设置”里填写，或在银行配置的 suits 一项写明设置文件");
         return GZ_MISSING;
     }
     struct place *place = take_place(p);
     if (place == NULL) TRY(open_place(p, &place, why));
+    place->l.settings = settings_shelf_now(place->l.shelf);
     *out = &place->l;
     return GZ_OK;
 }

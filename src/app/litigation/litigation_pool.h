@@ -6,11 +6,11 @@
  *     return case_list_json(l, call->now, answer);
  *
  * and has a session of the database and fonts to himself until then. Where all are in use, more are
- * opened, and kept. */
+ * opened, and kept. His settings are those in force when he takes it. */
 #pragma once
 #include "app/litigation/litigation.h"
 
-/* common: all but db, fonts, pool and turn. GZ_MISSING with *why: a font is not there. */
+/* common: all but db, fonts, pool, settings and turn. GZ_MISSING with *why: a font is not there. */
 enum gz_err litigation_pool_new(const struct litigation *common, struct litigation_pool **out,
                                 struct buf *why);
 void        litigation_pool_free(struct litigation_pool **p); /* once all were given back */

@@ -163,6 +163,17 @@ enum gz_err loan_facts_read_contract(const struct bank *bank, struct db *db, boo
     return read_facts(bank, db, &q, out, &why);
 }
 
+enum gz_err loan_facts_read_named(const struct bank *bank, struct db *db, struct bytes handle,
+                                  struct loan_facts *out)
+{
+    static const char *const   kinds[] = {"loan.contract", "loan.party", "loan.drawdown",
+                                          CORRECTION_KIND, NULL};
+    const struct voucher_query q = {
+        .value = handle, .every_kind = true, .until_seq = UINT64_MAX, .kinds = kinds};
+    const char *why;
+    return read_facts(bank, db, &q, out, &why);
+}
+
 enum gz_err loan_facts_read_people(const struct bank *bank, struct db *db, struct bytes handle,
                                    struct loan_facts *out)
 {

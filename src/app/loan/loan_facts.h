@@ -31,6 +31,9 @@ enum gz_err loan_facts_read_until(const struct bank *bank, struct db *db, struct
 /* Its contract and all corrections alone, likewise, as they are now. */
 enum gz_err loan_facts_read_contract(const struct bank *bank, struct db *db, bool by_contract,
                                      struct bytes value, struct loan_facts *out);
+/* The same with its parties and drawdowns: all that has a name or number of the loan. */
+enum gz_err loan_facts_read_named(const struct bank *bank, struct db *db, struct bytes handle,
+                                  struct loan_facts *out);
 /* Its parties alone, with what may correct them: the contract, and all corrections. */
 enum gz_err loan_facts_read_people(const struct bank *bank, struct db *db, struct bytes handle,
                                    struct loan_facts *out);

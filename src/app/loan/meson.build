@@ -2,6 +2,7 @@ app_sources += files(
   'collected_card.c',
   'court_disclosure.c',
   'disclosed_claim.c',
+  'find_loans.c',
   'find_strays.c',
   'issue_voucher.c',
   'join_matters.c',

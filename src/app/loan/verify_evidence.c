@@ -12,11 +12,17 @@ enum { ORIGINAL_SIZE_MAX = 256 * 1024 * 1024 };
 enum gz_err evidence_original(const struct bank *bank, struct db *db, struct bytes id,
                               struct buf *out)
 {
+    return evidence_file(bank, db, id, 1, out);
+}
+
+enum gz_err evidence_file(const struct bank *bank, struct db *db, struct bytes id, unsigned n,
+                          struct buf *out)
+{
     DEFER(blob_reader_close) struct blob_reader *reader = NULL;
     uint64_t                                     size = 0;
     struct bytes                                 piece;
     enum gz_err                                  e;
-    TRY(issue_original(bank, db, id, 1, &reader, &size));
+    TRY(issue_original(bank, db, id, n, &reader, &size));
     while ((e = blob_reader_next(reader, &piece)) == GZ_OK) {
         e = out->n + piece.n > ORIGINAL_SIZE_MAX ? GZ_LIMIT : buf_add(out, piece);
         if (e != GZ_OK) break;

@@ -8,6 +8,9 @@
 /* Append the original file/1 of a record. GZ_MISSING: it has none. */
 enum gz_err evidence_original(const struct bank *bank, struct db *db, struct bytes id,
                               struct buf *out);
+/* The same of file/<n>. */
+enum gz_err evidence_file(const struct bank *bank, struct db *db, struct bytes id, unsigned n,
+                          struct buf *out);
 /* Append the certificate for a court: file/1, and what court_disclosure.h names. It is issued only
  * if it is valid with this original. GZ_BUSY: the record is not published yet. */
 enum gz_err evidence_certificate(const struct bank *bank, struct db *db, struct bytes id,

@@ -50,6 +50,11 @@ static const char *why_fixed(const struct kind *kind, const struct kind_field *f
     return NULL;
 }
 
+bool corrected_field_is_open(const struct kind *kind, const struct kind_field *f)
+{
+    return why_fixed(kind, f) == NULL;
+}
+
 /* --- what to do ------------------------------------------------------------------------------- */
 
 static void append_hint(char hint[INTAKE_HINT_SIZE], struct bytes text)

@@ -19,6 +19,8 @@ struct correcting {
     const struct intake_item *item;
     int64_t                   record_id;
 };
+/* Could a correction of this field count? */
+bool        corrected_field_is_open(const struct kind *kind, const struct kind_field *f);
 /* now bounds times. hint: unless it fits, what to do. */
 enum gz_err corrected_field_check(const struct correcting *c, struct time now,
                                   enum corrected_field *out, char hint[INTAKE_HINT_SIZE]);

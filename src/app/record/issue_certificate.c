@@ -354,6 +354,7 @@ enum gz_err issue_certificate(const struct bank *bank, struct db *db, struct byt
     TRY(choose_opened(&parts, choice, &s, out, why));
     TRY(find_correction(db, &r, out));
     TRY(encode(bank, &r, &s, &proof, &out->gzcert));
+    out->policy = proof.policy;
     return check(proof.policy, buf_bytes(&out->gzcert), choice);
 }
 

@@ -35,6 +35,7 @@ struct issued_certificate {
     size_t                  files_n;
     struct certificate_file files[CERTIFICATE_FILES_MAX];
     char corrected_by[ENTRY_ID_SIZE + 1]; /* the newest correction of the record; "": none */
+    const struct policy *policy;          /* under which it was checked; the log's */
 };
 void issued_certificate_fini(struct issued_certificate *c); /* for DEFER */
 

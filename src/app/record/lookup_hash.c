@@ -26,6 +26,13 @@ void lookup_hash_file(const struct bank *bank, struct hash sm3, uint8_t out[HASH
     vault_keyed_hash(bank->identity, "file", BYTES_OF(sm3.b), out);
 }
 
+int64_t lookup_hash_sought(const struct bank *bank, struct bytes text)
+{
+    uint8_t whole[HASH_SIZE];
+    vault_keyed_hash(bank->identity, "sought", text, whole);
+    return (int64_t)(read_be64(whole) >> 1);
+}
+
 void lookup_hash_person(const struct bank *bank, struct bytes id_number,
                         uint8_t out[PERSON_HASH_SIZE])
 {

@@ -73,7 +73,7 @@ static enum gz_err list_originals(const char *folder, struct originals *o)
         if (o->n == ORIGINALS_MAX) return GZ_LIMIT;
         snprintf(o->names[o->n], sizeof o->names[0], "%s", e->d_name);
         TRY(path_join(folder, e->d_name, o->paths[o->n], CERTIFICATE_PATH));
-        o->list[o->n] = (struct package_original){o->names[o->n], o->paths[o->n]};
+        o->list[o->n] = (struct package_original){.name = o->names[o->n], .path = o->paths[o->n]};
         o->n++;
     }
     qsort(o->list, o->n, sizeof o->list[0], by_name);

@@ -768,7 +768,8 @@ static const char *const bank_steps[] = {
     version_19, version_20, version_21,      version_22,    version_23, version_24,
     version_25, version_26, schema_one_loan, schema_strays, version_29, schema_former_suits,
     schema_mendings,
-    schema_seals};
+    schema_seals,
+    schema_loan_index, schema_setting_changes};
 
 /* The courts' platform has records as a bank does, and filings beside them. */
 static const char *const court_steps[] = {

@@ -66,3 +66,36 @@ const char schema_mendings[] =
     " INSERT INTO loan_change (place, matter_id)"
     " SELECT (SELECT coalesce(max(place), 0) + 1 FROM loan_change), NEW.matter_id WHERE true"
     " ON CONFLICT (matter_id) DO UPDATE SET place = excluded.place; END;";
+
+/* loan_index.h. The job that fills it begins with the oldest record. */
+const char schema_loan_index[] =
+    "CREATE TABLE loan_key ("
+    " part INTEGER NOT NULL,"
+    " key INTEGER NOT NULL,"
+    " loan_id INTEGER NOT NULL,"
+    " PRIMARY KEY (part, key, loan_id)"
+    ") STRICT, WITHOUT ROWID;"
+    "CREATE TABLE loan_label ("
+    " loan_id INTEGER PRIMARY KEY REFERENCES matter (id),"
+    " as_of INTEGER NOT NULL,"
+    " has_contract INTEGER NOT NULL,"
+    " lender TEXT NOT NULL,"
+    " sub_branch TEXT NOT NULL,"
+    " template_id TEXT NOT NULL,"
+    " template_version TEXT NOT NULL"
+    ") STRICT;"
+    "CREATE INDEX loan_label_named ON loan_label"
+    " (lender, sub_branch, template_id, template_version) WHERE has_contract;"
+    "CREATE TABLE label_feed ("
+    " id INTEGER PRIMARY KEY CHECK (id = 1),"
+    " after_record INTEGER NOT NULL CHECK (after_record >= 0)"
+    ") STRICT;"
+    "INSERT INTO label_feed VALUES (1, 0);";
+
+/* setting_change.h */
+const char schema_setting_changes[] =
+    "CREATE TABLE setting_change ("
+    " number INTEGER PRIMARY KEY CHECK (number > 0),"
+    " wrapped_key BLOB NOT NULL CHECK (length(wrapped_key) BETWEEN 1 AND 128),"
+    " sealed BLOB NOT NULL"
+    ") STRICT;";

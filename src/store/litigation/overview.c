@@ -1,5 +1,6 @@
 #include "store/litigation/overview.h"
 
+#include "litigation/filing_step.h"
 #include "litigation/suit_state.h"
 #include "store/db/row_sum.h"
 #include "store/loan_matters.h"
@@ -65,13 +66,36 @@ enum gz_err overview_put_listed(struct db *db, struct overview *o)
 
 /* It stays, with a new place: who follows places would miss what takes one that was given before.
  */
-enum gz_err overview_forget_loan(struct db *db, int64_t matter_id)
+static enum gz_err forget_overview(struct db *db, int64_t matter_id, int64_t suit_id)
 {
     DEFER(overview_fini) struct overview o = {0};
-    const enum gz_err                    e = overview_get(db, matter_id, 0, &o);
+    const enum gz_err                    e = overview_get(db, matter_id, suit_id, &o);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     o.basis = 0; /* no record has this number */
     return overview_put(db, &o);
+}
+
+enum gz_err overview_forget_loan(struct db *db, int64_t matter_id)
+{
+    return forget_overview(db, matter_id, 0);
+}
+
+enum gz_err overview_forget_open_suits(struct db *db)
+{
+    static const char sql[] =
+        "SELECT matter_id, id FROM suit s WHERE state <> ? AND (NOT EXISTS"
+        " (SELECT 1 FROM filing f WHERE f.suit_id = s.id AND f.state = ?) OR EXISTS"
+        " (SELECT 1 FROM filing f JOIN filing_task t ON t.filing_id = f.id"
+        "  WHERE f.suit_id = s.id AND t.code = ?))";
+    DEFER(statement_end) struct statement q = {0};
+    enum gz_err                           e;
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, SUIT_DROPPED);
+    bind_i64(&q, FILING_FILED);
+    bind_i64(&q, FILING_TASK_SUPPLEMENT_DUE);
+    while ((e = statement_row(&q)) == GZ_OK)
+        TRY(forget_overview(db, column_i64(&q, 0), column_i64(&q, 1)));
+    return e == GZ_MISSING ? GZ_OK : e;
 }
 
 #define COLUMNS "matter_id, suit_id, place, basis, round, sealed, row_sum"

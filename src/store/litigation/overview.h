@@ -23,6 +23,9 @@ enum gz_err overview_put_listed(struct db *db, struct overview *o);
 /* In a transaction: something that no record tells has changed, so that the loan is screened anew.
  */
 enum gz_err overview_forget_loan(struct db *db, int64_t matter_id);
+/* In a transaction: likewise of all suits that no court has, or for which one wants a supplement.
+ */
+enum gz_err overview_forget_open_suits(struct db *db);
 enum gz_err overview_get(struct db *db, int64_t matter_id, int64_t suit_id,
                          struct overview *out); /* GZ_MISSING */
 /* Those that were put behind this place, in their order; 0: all. */

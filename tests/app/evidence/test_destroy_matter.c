@@ -9,12 +9,15 @@
 
 #include "app/evidence/check_store.h"
 #include "app/evidence/destroy_matter.h"
+#include "app/litigation/settings_shelf.h"
 #include "app/record/record_parts.h"
+#include "host/json_ref.h"
 #include "store/db/statement.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/erasure.h"
 #include "store/evidence/hold.h"
 #include "store/people/loan_branch.h"
+#include "store/people/loan_index.h"
 #include "store/people/person_loan.h"
 
 #define HEADER "event|contract|name|amount|file\n"
@@ -239,6 +242,33 @@ static void what_is_destroyed_is_erased_and_the_rest_is_whole(void **state)
     assert_int_equal(r.counts.repeated, 1);
     assert_int_equal(r.counts.accepted, 2);
     expect(f, "1:erased 3:erased ");
+}
+
+static void searches_forget_the_loan_and_settings_still_open(void **state)
+{
+    struct bank_fixture                               *f = *state;
+    const int64_t                                      key = 7;
+    DEFER(settings_shelf_close) struct settings_shelf *shelf = NULL;
+    DEFER(json_unref)
+    json_t *change =
+        json_pack("{s:s, s:{}, s:{s:s}}", "list", "branches", "for", "patch", "court", "甲法院");
+    const struct audit a = {.action = BYTES_LIT("settings_changed"), .who = BYTES_LIT("feng")};
+    int64_t            found[2];
+    size_t             n = 0;
+    assert_ok(settings_shelf_open(&f->bank, f->db, NULL, &shelf));
+    assert_ok(settings_shelf_add(shelf, f->db, settings_shelf_now(shelf), change, &a));
+    settings_shelf_close(&shelf);
+    assert_ok(db_begin(f->db));
+    for (int64_t id = 1; id <= 2; id++)
+        assert_ok(loan_index_put(
+            f->db, &(struct indexed_loan){.id = id, .as_of = 1, .keys = &key, .keys_n = 1}));
+    assert_ok(db_commit(f->db));
+    assert_ok(destroy(f, &good, 4000));
+    reopen(f);
+    assert_ok(loan_index_find(f->db, key, found, COUNT_OF(found), &n));
+    assert_true(n == 1 && found[0] == 2);
+    assert_ok(settings_shelf_open(&f->bank, f->db, NULL, &shelf));
+    assert_true(json_equal(settings_last_change(settings_shelf_now(shelf)), change));
 }
 
 /* As a release left it: what came under another typing is a matter of its own, which no job has
@@ -533,6 +563,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         DESTROY_TEST(what_is_destroyed_is_erased_and_the_rest_is_whole),
+        DESTROY_TEST(searches_forget_the_loan_and_settings_still_open),
         DESTROY_TEST(a_backup_of_before_opens_nothing_with_the_keys_of_now),
         DESTROY_TEST(an_order_needs_two_listed_people_and_every_condition),
         DESTROY_TEST(an_altered_order_is_nobodys),

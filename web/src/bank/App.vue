@@ -39,8 +39,9 @@ const nameIn = (thing: { borrower?: string; case?: { borrower: string }; contrac
     side="bank"
     house="银行工作台"
     :nav="nav"
-    find-at="/suits"
-    find-hint="案号、合同号、姓名"
+    find-at="/loans"
+    is-find-private
+    find-hint="姓名、合同号、电话、案号"
     :keys="KEYS"
   >
     <PublishStop />

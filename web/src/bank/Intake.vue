@@ -6,8 +6,6 @@ import { useLoad } from '../common/load'
 import { bank } from './client'
 import Batches from './intake/Batches.vue'
 import Drop from './intake/Drop.vue'
-import { loanForms } from './intake/entries'
-import Entry from './intake/Entry.vue'
 import Strays from './intake/Strays.vue'
 import { count, isUnderWay, notTaken, type Batch } from './intake/words'
 
@@ -44,9 +42,6 @@ const heading = computed(() => {
   return all.value.length > 0 ? '交来的行都已经收下' : '数据接入'
 })
 
-const entry = ref<InstanceType<typeof Entry>>()
-const entered = ref('')
-
 // Quickly while something is read, slowly for what comes by other ways.
 let timer = 0
 const lookAgain = () => {
@@ -60,15 +55,11 @@ onUnmounted(() => clearTimeout(timer))
 <template>
   <h1 aria-live="polite">{{ heading }}</h1>
   <p class="soft context">核心系统导出的文件，逐行核对后封存、上链。好的行不受坏行影响。</p>
-  <Drop @handed="reload" />
-  <p class="by-hand no-print">
-    <span class="soft">系统没有送来的，补记一条：</span>
-    <el-button v-for="f in loanForms" :key="f.title" @click="entry?.open(f)">{{
-      f.title
-    }}</el-button>
-    <span v-if="entered" role="status">{{ entered }}</span>
+  <Drop :kinds="known?.names ?? []" @handed="reload" />
+  <p class="by-hand soft no-print">
+    系统没有送来的还款、利率调整、通知，在<RouterLink to="/loans">贷款与证据</RouterLink
+    >里打开那笔贷款补记。
   </p>
-  <Entry ref="entry" @done="entered = $event" />
   <Strays />
   <section class="panel" aria-labelledby="recent">
     <h2 id="recent">最近交来的文件</h2>
@@ -91,7 +82,7 @@ onUnmounted(() => clearTimeout(timer))
     <summary>文件名怎样写</summary>
     <p class="soft">
       文件按名称的开头认出，后面加下划线和日期、序号，例如
-      {{ known.names[0]?.begins }}_20261221_1.txt。
+      {{ known.names[0]?.begins }}_20261221_1.txt。别的名称会问您这是什么，以后就记住了。
     </p>
     <dl>
       <div v-for="n in known.names" :key="n.begins">
@@ -107,14 +98,7 @@ onUnmounted(() => clearTimeout(timer))
   margin: 4px 0 var(--s4);
 }
 .by-hand {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 8px;
-  align-items: center;
   margin-bottom: var(--s4);
-}
-.by-hand .el-button {
-  margin: 0;
 }
 h2 {
   padding: 14px 20px 12px;

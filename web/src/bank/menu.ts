@@ -4,20 +4,24 @@ import { may } from '../common/session'
 const ENTRIES = {
   review: { to: '/review', name: '复核', act: 'suit.review' },
   today: { to: '/today', name: '今天', act: 'suit.list' },
+  loans: { to: '/loans', name: '贷款与证据', act: 'loan.find' },
   intake: { to: '/intake', name: '数据接入', act: 'evidence.add' },
   suits: { to: '/suits', name: '诉讼事项', act: 'suit.list' },
   filings: { to: '/filings', name: '批量立案', act: 'suit.list' },
   robots: { to: '/robots', name: '机器人', act: 'robot.read' },
+  settings: { to: '/settings', name: '设置', act: 'setting.read' },
 }
 export type EntryName = keyof typeof ENTRIES
 
 /** At most seven entries, in groups: what is mine, loans, suits, the house. What else he may open,
  * such as a robot's question for a reviewer, he reaches from 今天. */
-const OFFICER: EntryName[][] = [['today'], ['intake'], ['suits', 'filings'], ['robots']]
-const REVIEWER: EntryName[][] = [
-  ['review', 'today'],
+const OFFICER: EntryName[][] = [
+  ['today'],
+  ['loans', 'intake'],
   ['suits', 'filings'],
+  ['robots', 'settings'],
 ]
+const REVIEWER: EntryName[][] = [['review', 'today'], ['loans'], ['suits', 'filings'], ['settings']]
 
 export const menu = () =>
   (may('suit.review') ? REVIEWER : OFFICER).flatMap((group, place) =>

@@ -24,6 +24,8 @@ const props = defineProps<{
   nav: NavItem[]
   /** Where what is searched for is listed, by its query `q`. */
   findAt: string
+  /** It goes by `sought` of the history's state instead: addresses are logged. */
+  isFindPrivate?: boolean
   findHint: string
   /** What single keys do on these pages. */
   keys: [string, string][]
@@ -44,8 +46,12 @@ useSinglePresses()
 useKeys({ '/': () => find.value?.focus(), '?': () => help.value?.showModal() })
 
 const isOn = (to: string) => (to === '/' ? route.path === '/' : route.path.startsWith(to))
-const search = () =>
-  router.push({ path: props.findAt, query: { q: text.value.trim() || undefined } })
+const search = () => {
+  const sought = text.value.trim()
+  return props.isFindPrivate
+    ? router.push({ path: props.findAt, state: { sought }, force: true })
+    : router.push({ path: props.findAt, query: { q: sought || undefined } })
+}
 const signOut = async () => {
   if (!(await sendAll())) return
   await fetch('/api/session/end', { method: 'POST' })

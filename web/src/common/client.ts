@@ -44,6 +44,21 @@ export const postJson = (url: string, body: object): Promise<unknown> => {
 export const postForm = (url: string, body: FormData): Promise<unknown> =>
   taken(post(url, { body }))
 
+/** Has the browser save what a call answers, under this name. Throws a Refusal. */
+export const saveAnswer = async (url: string, body: object, name: string): Promise<void> => {
+  const ask = async () => {
+    const init = { method: 'POST', body: JSON.stringify(body) }
+    const response = await fetchSignedIn(new Request(url, init))
+    if (response.ok) return { response, data: await response.blob() }
+    return { response, error: (await response.json().catch(() => undefined)) as unknown }
+  }
+  const link = document.createElement('a')
+  link.href = URL.createObjectURL(await taken(ask()))
+  link.download = name
+  link.click()
+  setTimeout(() => URL.revokeObjectURL(link.href), 60_000)
+}
+
 /** The data of an answer, or a Refusal: `const suits = await taken(bank.GET('/api/suits'))`. */
 export const taken = async <T>(
   call: Promise<{ data?: T; error?: unknown; response: Response }>,

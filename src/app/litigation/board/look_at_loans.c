@@ -8,6 +8,7 @@
 #include "app/loan/join_matters.h"
 #include "base/beijing.h"
 #include "host/host.h"
+#include "host/json_ref.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/loan_change.h"
 #include "store/litigation/loan_look.h"
@@ -32,9 +33,11 @@ static uint64_t mark_of(const json_t *value)
     return (read_be64(h.b) >> 2) + OVERVIEW_FORM;
 }
 
+/* Only terms decide whether a loan is in default: another agent has no healthy loan looked at. */
 struct look_marks look_marks_of(const json_t *settings)
 {
-    return (struct look_marks){mark_of(json_object_get(settings, "branches")), mark_of(settings)};
+    DEFER(json_unref) json_t *terms = suit_settings_whose_terms(settings);
+    return (struct look_marks){mark_of(terms), mark_of(settings)};
 }
 
 static enum gz_err plan_feed(struct db *db, struct look_marks marks, struct look_feed *from,

@@ -217,7 +217,7 @@ static enum gz_err set_branch(json_t *suit, const struct loan_facts *f, const js
     static const char *const members[] = {"form", "court", "mediation", "plaintiff"};
     const json_t            *branch = suit_settings_branch(settings, f);
     if (branch == NULL) {
-        (void)buf_add_str(why, "诉讼设置里没有这份合同的贷款人或支行：请在 branches 中补上");
+        (void)buf_add_str(why, "这家支行的原告和受诉法院还没有设置：请分行的复核人在“设置”里补填");
         return GZ_MISSING;
     }
     for (size_t i = 0; i < COUNT_OF(members); i++) {

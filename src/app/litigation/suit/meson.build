@@ -1,4 +1,5 @@
 app_sources += files(
+  'change_settings.c',
   'cited_records.c',
   'compose_suit.c',
   'contract_signature.c',
@@ -17,6 +18,7 @@ app_sources += files(
   'record_sheet.c',
   'screen_loan.c',
   'screened_rules.c',
+  'setting_form.c',
   'smaller_copy.c',
   'suit_changes.c',
   'suit_difference.c',

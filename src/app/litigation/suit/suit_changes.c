@@ -1,8 +1,10 @@
 #include "app/litigation/suit/suit_changes.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "app/litigation/brought/loan_collected.h"
+#include "app/litigation/settings_shelf.h"
 #include "app/litigation/suit/compose_suit.h"
 #include "app/litigation/suit/mending_story.h"
 #include "app/litigation/suit/mendings.h"
@@ -42,7 +44,8 @@ struct recounting {
     json_t                  *draft, *kept; /* its JSON; its answer, where that is asked, or NULL */
     json_t                  *mendings;
     bool                     is_since_draft;
-    bool                     is_doubted; /* see doubt_draft */
+    bool                     is_doubted;     /* see doubt_draft */
+    const json_t            *older_settings; /* see find_older_settings; NULL: none */
 };
 static void recounting_fini(struct recounting *x)
 {
@@ -72,7 +75,8 @@ static struct date day_after_repayments(const struct loan_answer *a, struct date
 }
 
 /* Parties and contract are composed also where there is no claim. GZ_LIMIT: it is too large. */
-static enum gz_err read_state(const struct recounting *x, uint64_t seq, struct loan_state *out)
+static enum gz_err read_state(const struct recounting *x, uint64_t seq, const json_t *settings,
+                              struct loan_state *out)
 {
     const struct litigation  *l = x->l;
     DEFER(json_unref) json_t *collected = NULL;
@@ -85,7 +89,7 @@ static enum gz_err read_state(const struct recounting *x, uint64_t seq, struct l
     out->result = json_incref(out->claim.answer);
     if (e == GZ_OK) e = loan_collected(l, &out->facts, &collected);
     if (e == GZ_OK)
-        e = suit_compose(&out->facts, &out->claim, l->settings, collected,
+        e = suit_compose(&out->facts, &out->claim, settings, collected,
                          &(struct suit_answers){.mendings = x->mendings}, x->cutoff, &out->suit,
                          &out->why_not);
     return is_about_the_loan(e) ? GZ_OK : e;
@@ -244,8 +248,8 @@ static enum gz_err compare_states(const struct recounting *x, uint64_t seq,
 {
     DEFER(loan_state_fini) struct loan_state then = {0}, now = {0};
     DEFER(json_unref) json_t                *summary = json_object();
-    TRY(read_state(x, seq, &then));
-    TRY(read_state(x, out->seq, &now));
+    TRY(read_state(x, seq, x->older_settings != NULL ? x->older_settings : x->l->settings, &then));
+    TRY(read_state(x, out->seq, x->l->settings, &now));
     if (x->is_since_draft) {
         json_decref(then.result);
         then.result = json_incref(json_object_get(x->draft, "result"));
@@ -278,6 +282,21 @@ static enum gz_err doubt_draft(struct recounting *x, const struct loan_news *new
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
+/* Those under which it was drafted, where the page has changed them since. What a court has is
+ * overtaken by no new agent or address, unless it waits for mended papers. */
+static enum gz_err find_older_settings(struct recounting *x)
+{
+    DEFER(filing_fini) struct filing f = {0};
+    const size_t                     number = suit_settings_take_number(x->kept);
+    if (number >= settings_number(x->l->settings) || x->suit->state == SUIT_DROPPED) return GZ_OK;
+    const enum gz_err e = filing_get(x->l->db, bytes_str(x->suit->reference), &f);
+    DEFER(json_unref)
+    json_t *status = f.status.n == 0 ? NULL : json_loadb((char *)f.status.p, f.status.n, 0, NULL);
+    if (filing_is_unsent(&f) || strcmp(json_member_str(status, "state"), "supplement_due") == 0)
+        x->older_settings = settings_shelf_at(x->l->shelf, number);
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
 static enum gz_err open_draft(const struct suit *s, struct recounting *x)
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
@@ -303,7 +322,8 @@ static enum gz_err find_changes(const struct litigation *l, const struct suit *s
     *out = (struct suit_changes){.seq = news.seq == 0 ? seq : news.seq};
     if (is_since_draft) TRY(suit_counted_open(l->bank, l->db, s, &x.kept));
     if (is_since_draft) TRY(doubt_draft(&x, &news));
-    if (seq == 0 || (news.seq == 0 && !x.is_doubted)) return GZ_OK;
+    if (is_since_draft) TRY(find_older_settings(&x));
+    if (seq == 0 || (news.seq == 0 && !x.is_doubted && x.older_settings == NULL)) return GZ_OK;
     enum gz_err e = open_draft(s, &x);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     c = (struct suit_changes){.rows = json_array(), .records = json_array(), .seq = out->seq};

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/litigation/suit/setting_form.h"
 #include "base/wiped_buf.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
@@ -118,16 +119,10 @@ static const struct compared_member defendant_members[] = {
     {"guarantee/signed_on", "保证合同签订日"},
 };
 static const struct compared_member suit_members[] = {
-    {"court", "受诉法院"},
-    {"plaintiff/name", "原告"},
-    {"contract/no", "合同编号"},
-    {"contract/signed_on", "合同签订日"},
-    {"contract/place", "合同签订地"},
-    {"contract/amount", "合同金额"},
-    {"contract/from", "借款起始日"},
-    {"contract/to", "借款到期日"},
-    {"contract/method", "还款方式"},
-    {"contract/bp", "加点（基点）"},
+    {"contract/no", "合同编号"},      {"contract/signed_on", "合同签订日"},
+    {"contract/place", "合同签订地"}, {"contract/amount", "合同金额"},
+    {"contract/from", "借款起始日"},  {"contract/to", "借款到期日"},
+    {"contract/method", "还款方式"},  {"contract/bp", "加点（基点）"},
 };
 
 static const char *name_of_defendant(const json_t *d)
@@ -177,6 +172,9 @@ static enum gz_err compare_suits(const json_t *then, const json_t *now, json_t *
         TRY(add_row(rows, json_string(suit_members[i].label),
                     shown_member(json_path_get(then, suit_members[i].path)),
                     shown_member(json_path_get(now, suit_members[i].path))));
+    for (const struct setting_field *f = setting_fields; f < setting_fields + setting_fields_n; f++)
+        TRY(add_row(rows, json_string(f->label), shown_text(bytes_str(setting_text(f, then))),
+                    shown_text(bytes_str(setting_text(f, now)))));
     return GZ_OK;
 }
 

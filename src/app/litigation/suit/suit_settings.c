@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/litigation/settings_shelf.h"
 #include "app/loan/loan_stranger.h"
 #include "app/record/loan_number.h"
 #include "base/folded_number.h"
@@ -151,9 +152,33 @@ static json_t *all_terms(const json_t *settings)
     return list;
 }
 
+/* A row without terms counts where it stands before one that has some. */
+json_t *suit_settings_whose_terms(const json_t *settings)
+{
+    const json_t *rows = json_object_get(settings, "branches");
+    json_t       *list = json_array();
+    for (size_t i = json_array_size(rows); i-- > 0;) {
+        const json_t *row = json_array_get(rows, i);
+        if (json_array_size(list) == 0 && json_object_get(row, "terms") == NULL) continue;
+        json_array_append_new(list, json_pack("[O?, O?, O?]", json_object_get(row, "lender"),
+                                              json_object_get(row, "sub_branch"),
+                                              json_object_get(row, "terms")));
+    }
+    return list;
+}
+
 enum gz_err suit_settings_keep_terms(const json_t *settings, json_t *kept)
 {
-    return json_object_set_new(kept, "terms", all_terms(settings)) == 0 ? GZ_OK : GZ_MEMORY;
+    json_t *notes = json_pack("{s:o, s:I}", "terms", all_terms(settings), "settings",
+                              (json_int_t)settings_number(settings));
+    return json_object_update_new(kept, notes) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+size_t suit_settings_take_number(json_t *kept)
+{
+    const json_int_t number = json_integer_value(json_object_get(kept, "settings"));
+    (void)json_object_del(kept, "settings");
+    return (size_t)number;
 }
 
 bool suit_settings_take_terms(const json_t *settings, json_t *kept)

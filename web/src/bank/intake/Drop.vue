@@ -7,6 +7,7 @@ import { answerLooks, isSending, send, sending, stopSending } from './sending'
 import { count } from './words'
 
 /** Where batch files are dropped or chosen, and how far they are on their way. */
+defineProps<{ kinds: { begins: string; kind: string }[] }>()
 const emit = defineEmits<{ handed: [] }>()
 const input = ref<HTMLInputElement>()
 const isOver = ref(false)
@@ -50,7 +51,34 @@ onUnmounted(() => {
 
 <template>
   <section class="panel drop" :class="{ over: isOver }" aria-label="上传批量文件">
-    <div v-if="sending.looks.length > 0" class="looks" role="alertdialog" aria-label="核对后登记">
+    <form
+      v-if="sending.unknown.length > 0"
+      class="looks"
+      aria-label="这是什么"
+      @submit.prevent="answerLooks(true)"
+    >
+      <h2>这是什么？</h2>
+      <p class="soft">从文件名看不出来。选过一次，只差数字的文件名以后就不再问。</p>
+      <label v-for="file in sending.unknown" :key="file.name" class="what">
+        <span class="mono">{{ file.name }}</span>
+        <select v-model="file.begins" required>
+          <option value="" disabled>选一项</option>
+          <option v-for="one in kinds" :key="one.begins" :value="one.begins">
+            {{ one.kind }}（{{ one.begins }}）
+          </option>
+        </select>
+      </label>
+      <p class="acts">
+        <el-button type="primary" native-type="submit">照这样读</el-button>
+        <el-button @click="answerLooks(false)">不登记</el-button>
+      </p>
+    </form>
+    <div
+      v-else-if="sending.looks.length > 0"
+      class="looks"
+      role="alertdialog"
+      aria-label="核对后登记"
+    >
       <h2>文件会这样读，还没有登记</h2>
       <div v-for="l in sending.looks" :key="l.name">
         <p>
@@ -87,6 +115,17 @@ onUnmounted(() => {
 </template>
 
 <style scoped>
+.what {
+  display: block;
+}
+.what select {
+  height: 32px;
+  margin-left: 12px;
+  padding: 0 8px;
+  border: 1px solid var(--line-strong);
+  border-radius: var(--radius);
+  font: inherit;
+}
 .drop {
   display: flex;
   flex-wrap: wrap;

@@ -2,25 +2,24 @@
 import { ref, shallowRef } from 'vue'
 import { taken } from '../../common/client'
 import { bank } from '../client'
-import { fieldsOf, type EntryForm, type Stray } from './entries'
+import type { EntryForm, Stray } from './entries'
 
-/** The dialog in which one record is entered by hand: of a loan, or about a stray. */
+/** The dialog in which a stray gets a correction or a note. */
 const emit = defineEmits<{ done: [said: string] }>()
 const dialog = ref<HTMLDialogElement>()
 const form = shallowRef<EntryForm>()
 const about = shallowRef<Stray>()
-const contractNo = ref('')
 const typed = ref<Record<string, string>>({})
 const error = ref('')
 const isBusy = ref(false)
 /** One for each opening, so that a second press records nothing twice. */
 let key = ''
 
-const open = (what: EntryForm, stray?: Stray) => {
+const open = (what: EntryForm, stray: Stray) => {
   form.value = what
   about.value = stray
-  contractNo.value = error.value = ''
-  typed.value = { value: stray?.likely ?? '' }
+  error.value = ''
+  typed.value = { value: stray.likely ?? '' }
   key = Array.from(crypto.getRandomValues(new Uint32Array(3)), (n) => n.toString(36)).join('')
   dialog.value?.showModal()
 }
@@ -28,8 +27,9 @@ defineExpose({ open })
 
 const enter = async () => {
   const what = form.value!
-  const place = about.value ? { about: about.value.id } : { contract_no: contractNo.value.trim() }
-  const body = { key, kind: what.kind, fields: fieldsOf(what, typed.value), ...place }
+  const fields = { ...what.fixed }
+  for (const { name } of what.fields) fields[name] = typed.value[name] ?? ''
+  const body = { key, kind: what.kind, fields, about: about.value!.id }
   isBusy.value = true
   try {
     const { id, notices } = await taken(bank.POST('/api/intake/records', { body }))
@@ -51,19 +51,8 @@ const enter = async () => {
       <p v-if="about" class="soft">
         合同 {{ about.contract_no }} 的{{ about.kind }}，事件 {{ about.event_number }}
       </p>
-      <label v-else>合同编号<input v-model="contractNo" required /></label>
       <label v-for="f in form.fields" :key="f.name">
-        {{ f.label }}
-        <select v-if="f.choices" v-model="typed[f.name]" required>
-          <option v-for="choice in f.choices" :key="choice">{{ choice }}</option>
-        </select>
-        <input
-          v-else
-          v-model="typed[f.name]"
-          :type="f.type === 'day' || f.type === 'moment' ? 'date' : 'text'"
-          :placeholder="f.type === 'money' ? '0.00' : undefined"
-          :required="!f.isOptional && f.type !== 'money'"
-        />
+        {{ f.label }}<input v-model="typed[f.name]" required />
       </label>
       <p v-if="error" class="refusal" role="alert">{{ error }}</p>
       <div class="do">
@@ -98,8 +87,7 @@ label {
   margin-bottom: 10px;
   font-weight: 500;
 }
-input,
-select {
+input {
   height: 32px;
   padding: 0 8px;
   border: 1px solid var(--line-strong);

@@ -9,7 +9,8 @@ type Look = components['schemas']['BatchLook']
 export type Named = { name: string; look: Look }
 
 /** One for the whole desk: whoever leaves the page finds it again. looks: what the files would be
- *  taken to mean, while somebody is asked whether that is what they meant. */
+ *  taken to mean, while somebody is asked whether that is what they meant. unknown: files whose
+ *  names do not say what they are, while somebody is asked that. */
 export const sending = reactive({
   name: '',
   sent: 0,
@@ -17,6 +18,7 @@ export const sending = reactive({
   why: '',
   left: '',
   looks: [] as Named[],
+  unknown: [] as { name: string; begins: string }[],
 })
 let request: XMLHttpRequest | undefined
 let isStopped = false
@@ -69,7 +71,7 @@ const isInterpreted = ({ read_as }: Look): boolean =>
     read_as.sums.some((s) => s.unit !== null))
 
 let answer: (isMeant: boolean) => void = () => undefined
-/** Of whoever looks at `sending.looks`. */
+/** Of whoever looks at `sending.looks` or `sending.unknown`. */
 export const answerLooks = (isMeant: boolean): void => answer(isMeant)
 
 /** What is recorded stands for ever, so nothing is before somebody has seen how it is read. */
@@ -84,7 +86,19 @@ const askWhetherMeant = async (upload: string, batches: { number: number; name: 
   if (!isMeant) throw new Refusal(0, 'stopped', '没有登记，什么都没有收下。请改好文件再交。')
 }
 
+/** Under a name that says what each is, and with the batch whose rows it mends. */
+const askWhatTheyAre = async (names: string[]) => {
+  const { files } = await taken(bank.POST('/api/intake/names', { body: { names } }))
+  sending.unknown = names.filter((_, i) => !files[i]?.name).map((name) => ({ name, begins: '' }))
+  if (sending.unknown.length > 0 && !(await new Promise<boolean>((done) => (answer = done))))
+    throw new Refusal(0, 'stopped', '没有登记，什么都没有收下。')
+  const told = sending.unknown.splice(0).map(({ name, begins }) => `${begins}_${name}`)
+  return files.map((file) => ({ ...file, name: file.name ?? told.shift() ?? '' }))
+}
+
 const sendAll = async ({ batches, originals }: Chosen, mends?: number): Promise<number[]> => {
+  const own = batches.map(({ file }) => nameOf(file))
+  const known = mends ? own.map((name) => ({ name })) : await askWhatTheyAre(own)
   const { upload } = await taken(bank.POST('/api/intake/uploads'))
   for (const [i, { file, control }] of batches.entries()) {
     const number = `${i + 1}`
@@ -93,7 +107,7 @@ const sendAll = async ({ batches, originals }: Chosen, mends?: number): Promise<
   }
   for (const file of originals)
     await sendFile(file, { upload, part: 'original', name: nameOf(file) })
-  const names = batches.map(({ file }, i) => ({ number: i + 1, name: nameOf(file) }))
+  const names = known.map((file, i) => ({ ...file, number: i + 1 }))
   if (!mends) await askWhetherMeant(upload, names)
   const body = { upload, batches: names, ...(mends ? { mends } : {}) }
   return (await taken(bank.POST('/api/intake/batches', { body }))).batches
@@ -119,6 +133,7 @@ export const send = async (files: File[], mends?: number): Promise<number[]> => 
   } finally {
     sending.name = ''
     sending.looks = []
+    sending.unknown = []
     removeEventListener('beforeunload', stay)
   }
 }

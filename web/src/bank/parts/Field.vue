@@ -33,7 +33,8 @@ const take = (files?: FileList | null) => {
     :aria-labelledby="isFew ? `${id}-label` : undefined"
   >
     <component :is="isFew ? 'span' : 'label'" :id="`${id}-label`" :for="isFew ? undefined : id"
-      >{{ field.label }}<span v-if="field.optional" class="note">&ensp;可不填</span></component
+      >{{ field.label
+      }}<span v-if="field.optional" class="note nowrap">&ensp;可不填</span></component
     >
     <div class="in">
       <span v-if="isFew" class="few">

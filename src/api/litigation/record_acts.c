@@ -1,0 +1,299 @@
+#include "api/litigation/record_acts.h"
+
+#include <string.h>
+
+#include "api/page_act.h"
+#include "api/page_form.h"
+#include "app/litigation/suit/cited_records.h"
+#include "app/record/corrected_field.h"
+#include "base/beijing.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "intake/masked_text.h"
+
+/* One thing that staff can add. Its fields are names of the kind's, apart by blanks. Behind a name:
+ * `!` it is needed here, though the kind does without; `0` an amount that is left out is zero;
+ * `=` its label here. */
+static const struct addition {
+    const char *key, *kind, *name, *says, *fields;
+    const char *channel; /* what the record says besides; NULL: nothing */
+} additions[] = {
+    {"loan.repayment", "loan.repayment", "还款", "核心系统没有送来的一笔还款。",
+     "note_no occurred_at=还款日 principal0 interest0 penalty0 compound0 balance=还款后本金余额"
+     " transaction_no",
+     NULL},
+    {"waiver", "loan.repayment", "减免", "本行放弃的金额，和还款一样从欠款里扣除。",
+     "note_no occurred_at=减免日 principal0=本金 interest0=利息 penalty0=罚息 compound0=复利",
+     "减免"},
+    {"reversal", "loan.repayment", "冲正", "四项金额照原来那笔还款填写，两笔都不再计入。",
+     "note_no reverses! occurred_at=冲正日 principal0 interest0 penalty0 compound0", NULL},
+    {"loan.rate", "loan.rate", "利率调整", "从生效日起按这个利率计息；不选借据，就是各笔借据。",
+     "note_no rate=年利率（%） from", NULL},
+    {"loan.repayment_plan", "loan.repayment_plan", "还款计划", "计划里的一期。",
+     "note_no plan_version instalment due_date principal0 interest0", NULL},
+    {"loan.notice", "loan.notice", "通知", "已经发出的催收或提前到期通知，和它的回执。",
+     "notice_kind notice_no channel party.name note_no amount deadline occurred_at=发出日 delivery"
+     " delivered_at=送达日 file/1 file/2",
+     NULL},
+    {"loan.drawdown", "loan.drawdown", "放款", "核心系统没有送来的一笔借据。",
+     "note_no amount occurred_at=放款日 payee.account rate=年利率（%） term.end repayment_method"
+     " transaction_no file/1",
+     NULL},
+    {"loan.party", "loan.party", "当事人", "借款人、共同借款人或担保人。",
+     "role name id_type id_number credit_code person.name phone address service_address"
+     " guarantee.mode guarantee.months guarantee.signed_on file/1",
+     NULL},
+    {"loan.status", "loan.status", "贷款状态", "破产受理、死亡、注销不是借款人的，请写明是谁。",
+     "status occurred_at=发生日 party.name file/1", NULL},
+    {"loan.contract", "loan.contract", "借款合同", "这个合同号下还没有合同的记录。",
+     "borrower.kind borrower.name borrower.id_type borrower.id_number borrower.credit_code"
+     " borrower.phone amount rate=年利率（%） penalty_rate=罚息年利率（%） term.start term.end"
+     " repayment_method occurred_at=签订日 lender! sub_branch! template_id template_version file/1",
+     NULL},
+};
+
+/* --- fields ----------------------------------------------------------------------------------- */
+
+static json_t *json_of_bytes(struct bytes text)
+{
+    return json_stringn(text.n == 0 ? "" : (const char *)text.p, text.n);
+}
+
+json_t *record_text_json(const struct kind_field *field, struct bytes text)
+{
+    char        moment[TIME_TEXT_SIZE];
+    struct time t;
+    if (field->type != FIELD_TIME || time_decode(text, &t) != GZ_OK) return json_of_bytes(text);
+    (void)time_encode((struct time){.s = t.s}, BEIJING_MINUTES, moment);
+    return json_sprintf("%.10s %.8s", moment, moment + sizeof "2026-01-05");
+}
+
+/* As an ActField. */
+static json_t *input_json(const struct kind_field *f, struct bytes key, struct bytes label)
+{
+    static const char *const kinds[] = {[FIELD_ENUM] = "choice",
+                                        [FIELD_MONEY] = "money",
+                                        [FIELD_DATE] = "date",
+                                        [FIELD_FILE] = "file"};
+    json_t                  *choices = f->type == FIELD_ENUM ? json_array() : NULL;
+    for (size_t i = 0; choices != NULL && i < f->choices_n; i++)
+        json_array_append_new(choices, json_of_bytes(f->choices[i]));
+    return json_pack("{s:o, s:o, s:s*, s:o*}", "key", json_of_bytes(key), "label",
+                     json_of_bytes(label), "kind", kinds[f->type], "choices", choices);
+}
+
+/* --- 更正 --------------------------------------------------------------------------------------
+ */
+
+/* What the program or a court has made is made anew, and a scan is corrected beside its picture. */
+static bool is_corrected_on_page(const struct kind *kind, const struct kind_field *field,
+                                 const struct loan_facts *f, const struct voucher_record *r)
+{
+    static const char *const fronts[] = {"loan.", "identity.", "credit."};
+    bool                     is_the_banks = false;
+    for (size_t i = 0; i < COUNT_OF(fronts); i++)
+        is_the_banks |= bytes_starts(r->kind, bytes_str(fronts[i]));
+    return is_the_banks && corrected_field_is_open(kind, field) &&
+           !voucher_is_replaced(&f->rows, r);
+}
+
+json_t *correction_act_json(const struct kind *kind, const struct kind_field *field,
+                            const struct loan_facts *f, const struct voucher_record *r)
+{
+    static const struct act_field rest[] = {
+        {.key = "reason", .label = "从哪里知道的", .hint = "例如：对照合同原件；借款人来电。"},
+        {.key = "proof", .label = "凭据", .kind = "file", .is_optional = true}};
+    if (!is_corrected_on_page(kind, field, f, r)) return NULL;
+    DEFER(json_unref) json_t *name = json_of_bytes(field->name);
+    const struct bytes        now = loan_fact(f, r, json_string_value(name));
+    json_t                   *value = input_json(field, BYTES_LIT("value"), field->label);
+    json_object_set_new(value, "known", record_text_json(field, now));
+    if (field->type == FIELD_TIME)
+        json_object_set_new(value, "hint", json_string("写成 2026-01-05 09:30:00。"));
+    json_t *act = page_act_json(&(struct page_act){
+        .key = "correct",
+        .with = json_pack("{s:o, s:O}", "record", json_of_bytes(r->id), "field", name),
+        .name = now.n == 0 ? "补上" : "更正",
+        .says = "原记录不变，另记一条更正，不能删除。欠款和以后的文书都按新的算。",
+        .fields = rest,
+        .fields_n = COUNT_OF(rest)});
+    json_array_insert_new(json_object_get(act, "fields"), 0, value);
+    return act;
+}
+
+static enum gz_err refuse_act(struct page_call *call, enum gz_err e, const char *words)
+{
+    TRY(buf_add_str(&call->why, words));
+    return e;
+}
+
+/* A record holds one file in each of its places. */
+static enum gz_err take_file(struct page_call *call, const char *key, struct bytes *out)
+{
+    if (page_call_file(call, key, 2, out))
+        return refuse_act(call, GZ_MALFORMED, "每一栏只收一个文件：几页请扫描成一个 PDF");
+    *out = (struct bytes){0};
+    if (!page_call_file(call, key, 1, out) || out->n > 0) return GZ_OK;
+    return refuse_act(call, GZ_MALFORMED, "选的文件是空的：请重新扫描或导出");
+}
+
+static enum gz_err run_correction(const struct record_entering *x, const struct loan_facts *f,
+                                  struct page_call *call, char id[ENTRY_ID_SIZE + 1])
+{
+    struct entered_correction    c = {.record = json_member_bytes(call->body, "record"),
+                                      .field = json_member_bytes(call->body, "field"),
+                                      .value = json_member_bytes(call->body, "value"),
+                                      .reason = json_member_bytes(call->body, "reason")};
+    const struct voucher_record *r = cited_record_of(f, c.record);
+    const struct kind           *kind = r == NULL ? NULL : catalog_kind(x->bank->catalog, r->kind);
+    const struct kind_field     *field = kind_field_named(kind, c.field);
+    if (field == NULL || !is_corrected_on_page(kind, field, f, r))
+        return refuse_act(call, GZ_MALFORMED, "这笔贷款没有这一项可以更正：请刷新页面再试");
+    DEFER(json_unref)
+    json_t *now = record_text_json(field, loan_fact(f, r, json_member_str(call->body, "field")));
+    if (json_equal(now, json_object_get(call->body, "value")))
+        return refuse_act(call, GZ_CONFLICT, "和现在的一样，不用更正");
+    TRY(take_file(call, "proof", &c.proof));
+    return enter_correction(x, &c, id, &call->why);
+}
+
+/* --- 补记 --------------------------------------------------------------------------------------
+ */
+
+struct added_field {
+    const struct kind_field *field;
+    struct bytes             label;
+    bool                     is_needed, is_zero;
+};
+
+/* False: there is no further one. Names that the bank's own kind lacks are passed over. */
+static bool next_added_field(const struct kind *kind, struct bytes *rest, struct added_field *out)
+{
+    while (rest->n > 0) {
+        const struct bytes word = bytes_slice(*rest, 0, bytes_find(*rest, ' '));
+        struct bytes       name = bytes_slice(word, 0, bytes_find(word, '='));
+        const struct bytes label = bytes_slice(word, name.n + (name.n < word.n), word.n);
+        const bool         is_needed = bytes_ends(name, BYTES_LIT("!"));
+        const bool         is_zero = bytes_ends(name, BYTES_LIT("0"));
+        *rest = bytes_slice(*rest, word.n + (word.n < rest->n), rest->n);
+        name.n -= is_needed || is_zero;
+        const struct kind_field *f = kind_field_named(kind, name);
+        if (f == NULL) continue;
+        *out = (struct added_field){f, label.n > 0 ? label : f->label,
+                                    !is_zero && (is_needed || f->required), is_zero};
+        return true;
+    }
+    return false;
+}
+
+static json_t *note_numbers(const struct loan_facts *f)
+{
+    json_t *list = json_array();
+    for (size_t i = 0; i < f->rows.records_n; i++)
+        if (record_holds(f, &f->rows.records[i], "loan.drawdown"))
+            json_array_append_new(list,
+                                  json_of_bytes(loan_fact(f, &f->rows.records[i], "note_no")));
+    return list;
+}
+
+/* People know the day, seldom the second. A note is chosen, so that none is mistyped. */
+static json_t *added_input_json(const struct addition *a, const struct added_field *x,
+                                const struct loan_facts *f)
+{
+    json_t                   *input = input_json(x->field, x->field->name, x->label);
+    const bool                is_note = bytes_eq(x->field->name, BYTES_LIT("note_no"));
+    DEFER(json_unref) json_t *notes = is_note ? note_numbers(f) : NULL;
+    if (x->field->type == FIELD_TIME) json_object_set_new(input, "kind", json_string("date"));
+    if (!x->is_needed) json_object_set_new(input, "optional", json_true());
+    if (json_array_size(notes) == 0 || strcmp(a->kind, "loan.drawdown") == 0) return input;
+    json_object_set_new(input, "kind", json_string("choice"));
+    json_object_set(input, "choices", notes);
+    if (x->is_needed && json_array_size(notes) == 1)
+        json_object_set(input, "known", json_array_get(notes, 0));
+    return input;
+}
+
+/* A loan without a contract gets that first. */
+static bool is_offered(const struct addition *a, const struct loan_facts *f)
+{
+    return (strcmp(a->kind, "loan.contract") == 0) == (loan_first_contract(f) == NULL);
+}
+
+json_t *addition_acts_json(const struct catalog *catalog, const struct loan_facts *f)
+{
+    json_t *acts = json_array();
+    for (const struct addition *a = additions; a < additions + COUNT_OF(additions); a++) {
+        if (!is_offered(a, f)) continue;
+        const struct kind        *kind = catalog_kind(catalog, bytes_str(a->kind));
+        DEFER(json_unref) json_t *name = json_sprintf("补记%s", a->name);
+        DEFER(json_unref) json_t *says = json_sprintf("%s登记以后上链，不能删除。", a->says);
+        json_t                   *fields = json_array();
+        struct added_field        x;
+        for (struct bytes rest = bytes_str(a->fields); next_added_field(kind, &rest, &x);)
+            json_array_append_new(fields, added_input_json(a, &x, f));
+        json_t *act = page_act_json(&(struct page_act){.key = a->key,
+                                                       .event = "add",
+                                                       .with = json_pack("{s:s}", "what", a->key),
+                                                       .name = json_string_value(name),
+                                                       .says = json_string_value(says)});
+        json_object_set_new(act, "fields", fields);
+        json_array_append_new(acts, act);
+    }
+    return acts;
+}
+
+/* Nobody means a repayment of nothing. */
+static enum gz_err take_values(const struct kind *kind, const struct addition *a,
+                               struct page_call *call, json_t *fields)
+{
+    size_t             amounts = 0, filled = 0;
+    struct added_field x;
+    for (struct bytes rest = bytes_str(a->fields); next_added_field(kind, &rest, &x);) {
+        DEFER(json_unref) json_t *name = json_of_bytes(x.field->name);
+        const char               *text = json_member_str(call->body, json_string_value(name));
+        if (x.field->type == FIELD_FILE) continue;
+        if (x.is_needed && text[0] == 0) {
+            TRY(buf_add(&call->why, x.label));
+            return refuse_act(call, GZ_MALFORMED, "：请填写");
+        }
+        amounts += x.is_zero;
+        filled += x.is_zero && strspn(text, "0. ") < strlen(text);
+        json_object_set_new(fields, json_string_value(name),
+                            json_string(x.is_zero && text[0] == 0 ? "0.00" : text));
+    }
+    if (a->channel != NULL) json_object_set_new(fields, "channel", json_string(a->channel));
+    return amounts == 0 || filled > 0 ? GZ_OK
+                                      : refuse_act(call, GZ_MALFORMED, "请至少填写一项金额");
+}
+
+static enum gz_err run_addition(const struct record_entering *x, const struct loan_facts *f,
+                                struct page_call *call, char id[ENTRY_ID_SIZE + 1])
+{
+    const struct addition    *a = additions;
+    DEFER(json_unref) json_t *fields = json_object();
+    while (a < additions + COUNT_OF(additions) &&
+           strcmp(a->key, json_member_str(call->body, "what")) != 0)
+        a++;
+    if (a == additions + COUNT_OF(additions) || !is_offered(a, f))
+        return refuse_act(call, GZ_MALFORMED, "这里不能补记这一类：请刷新页面再试");
+    struct entered_addition added = {.loan_id = f->matter_id, .kind = a->kind, .fields = fields};
+    TRY(take_values(catalog_kind(x->bank->catalog, bytes_str(a->kind)), a, call, fields));
+    TRY(take_file(call, "file/1", &added.files[0]));
+    TRY(take_file(call, "file/2", &added.files[1]));
+    return enter_addition(x, &added, id, &call->why);
+}
+
+enum gz_err record_act_run(const struct record_entering *x, const struct loan_facts *f,
+                           struct page_call *call, json_t **answer)
+{
+    const bool is_correction = strcmp(json_member_str(call->body, "act"), "correct") == 0;
+    char       id[ENTRY_ID_SIZE + 1];
+    if (!is_correction && strcmp(json_member_str(call->body, "act"), "add") != 0)
+        return refuse_act(call, GZ_MALFORMED, "请写明 act：correct 或 add");
+    TRY((is_correction ? run_correction : run_addition)(x, f, call, id));
+    const struct bytes notices = buf_bytes(&call->why);
+    *answer = json_pack("{s:s++%, s:s}", "says", is_correction ? "更正了。" : "补记了。",
+                        notices.n > 0 ? "请核对：" : "",
+                        notices.n > 0 ? (const char *)notices.p : "", notices.n, "record", id);
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}

@@ -1,0 +1,21 @@
+/* What staff do with the records of a loan, as acts (api/page_act.h): 更正 of one field, and 补记
+ * of what no system has sent. */
+#pragma once
+#include "api/page_site.h"
+#include "app/evidence/enter_record.h"
+#include "app/loan/loan_facts.h"
+
+/* What a record says in a field as people read and type it: a time without its zone. A new
+ * reference. */
+json_t *record_text_json(const struct kind_field *field, struct bytes text);
+
+/* A new act; NULL where this field of this record cannot be corrected on a page. */
+json_t *correction_act_json(const struct kind *kind, const struct kind_field *field,
+                            const struct loan_facts *f, const struct voucher_record *r);
+/* A new list. */
+json_t *addition_acts_json(const struct catalog *catalog, const struct loan_facts *f);
+
+/* Carries out the call, which is either of them. *answer: {"says", "record"}. Refusals as of
+ * enter_record.h. */
+enum gz_err record_act_run(const struct record_entering *x, const struct loan_facts *f,
+                           struct page_call *call, json_t **answer);

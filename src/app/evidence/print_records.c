@@ -1,0 +1,244 @@
+#include "app/evidence/print_records.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "app/loan/court_disclosure.h"
+#include "app/loan/verify_evidence.h"
+#include "app/record/issue_certificate.h"
+#include "app/verify/render.h"
+#include "base/wiped_buf.h"
+#include "document/package_write.h"
+#include "document/pdf_join.h"
+#include "document/pdf_read.h"
+
+enum {
+    ORIGINALS_MAX = 16, /* of a record */
+    PARTS_MAX = 4 * PRINT_RECORDS_MAX,
+    PART_NAME_SIZE = 320,
+};
+
+static enum gz_err refuse_print(struct buf *why, enum gz_err e, const char *words)
+{
+    TRY(buf_add_str(why, words));
+    return e;
+}
+
+/* --- one record ------------------------------------------------------------------------------- */
+
+struct proved_record {
+    struct issued_certificate certificate;
+    struct buf                pdf, originals[ORIGINALS_MAX];
+};
+
+static void proved_record_free(struct proved_record **r)
+{
+    if (*r == NULL) return;
+    issued_certificate_fini(&(*r)->certificate);
+    wiped_buf_fini(&(*r)->pdf);
+    for (size_t i = 0; i < ORIGINALS_MAX; i++) wiped_buf_fini(&(*r)->originals[i]);
+    free(*r);
+    *r = NULL;
+}
+
+static bool is_handed_out(struct bytes kind, struct bytes field)
+{
+    return bytes_starts(field, BYTES_LIT("file/")) || court_sees_field(kind, field);
+}
+
+/* Only where it is valid with the originals as they lie in the vault now. */
+static enum gz_err draw_certificate(struct fonts *fonts, struct proved_record *r)
+{
+    const struct issued_certificate *c = &r->certificate;
+    const struct policy_version      version = {.version = 1, .policy = c->policy};
+    const struct policy_history      history = {.n = 1, .versions = &version};
+    const size_t                     room = verify_arena_size(c->gzcert.n);
+    DEFER(wiped_buf_fini) struct buf memory = {0};
+    struct verify_file               files[ORIGINALS_MAX];
+    struct verify_report             report;
+    for (size_t i = 0; i < c->files_n; i++) {
+        const struct bytes original = buf_bytes(&r->originals[i]);
+        files[i] = (struct verify_file){.size = original.n,
+                                        .sm3 = hash_of(SUITE_GM, original),
+                                        .sha256 = hash_of(SUITE_INTL, original)};
+    }
+    TRY(buf_reserve(&memory, room));
+    struct arena arena = {.p = memory.p, .cap = room};
+    TRY(verify_certificate(buf_bytes(&c->gzcert), &history, files, c->files_n, &arena, &report));
+    if (report.result != VERIFY_VALID) return GZ_CORRUPT;
+    return render_certificate(fonts, &report, buf_bytes(&c->gzcert), NULL,
+                              bytes_str(c->corrected_by), &r->pdf);
+}
+
+static enum gz_err prove_record(const struct record_printing *p, struct bytes id,
+                                struct proved_record **out, struct buf *why)
+{
+    const struct certificate_choice choice = {.shows = is_handed_out};
+    struct proved_record           *r = *out = calloc(1, sizeof *r);
+    const char                     *said;
+    if (r == NULL) return GZ_MEMORY;
+    enum gz_err e = issue_certificate(p->bank, p->db, id, &choice, &r->certificate, &said);
+    if (r->certificate.files_n > ORIGINALS_MAX) return GZ_LIMIT;
+    for (size_t i = 0; e == GZ_OK && i < r->certificate.files_n; i++)
+        e = evidence_file(p->bank, p->db, id, r->certificate.files[i].n, &r->originals[i]);
+    if (e == GZ_OK) e = draw_certificate(p->fonts, r);
+    if (e != GZ_CORRUPT) return e;
+    return refuse_print(why, e, "有一条记录或它的原件与固定时不一致，不能出具：请通知运维核查");
+}
+
+/* --- what is chosen --------------------------------------------------------------------------- */
+
+/* The PDFs of a print, or the packages of a ZIP. */
+struct gathered_parts {
+    const struct record_printing *of;
+    struct buf                   *why;
+    bool                          has_notes;
+    size_t                        n, size, records_n;
+    struct buf                    parts[PARTS_MAX];
+    const struct voucher_record  *records[PRINT_RECORDS_MAX];
+};
+
+static void gathered_parts_fini(struct gathered_parts *g)
+{
+    for (size_t i = 0; i < g->n; i++) wiped_buf_fini(&g->parts[i]);
+}
+
+static enum gz_err refuse_too_much(const struct gathered_parts *g)
+{
+    return refuse_print(g->why, GZ_LIMIT, "一次至多 100 条记录、256 MiB：请少选一些，分几次办");
+}
+
+/* The content is taken over. */
+static enum gz_err add_part(struct gathered_parts *g, struct buf *content)
+{
+    g->size += content->n;
+    if (g->n == PARTS_MAX || g->size > PRINT_SIZE_MAX) return refuse_too_much(g);
+    g->parts[g->n++] = *content;
+    *content = (struct buf){0};
+    return GZ_OK;
+}
+
+static bool is_chosen_by(struct bytes word, const struct voucher_record *r)
+{
+    return bytes_eq(word, r->id) || (bytes_eq(word, BYTES_LIT(PRINT_REPAYMENTS)) &&
+                                     bytes_eq(r->kind, BYTES_LIT("loan.repayment")));
+}
+
+static struct bytes take_word(struct bytes *rest)
+{
+    const size_t       end = bytes_find(*rest, ',');
+    const struct bytes word = bytes_slice(*rest, 0, end);
+    *rest = bytes_slice(*rest, end + (end < rest->n), rest->n);
+    return word;
+}
+
+/* Adds those of a word that are not among the records yet. */
+static enum gz_err choose_records(struct gathered_parts *g, struct bytes word)
+{
+    const struct voucher *rows = &g->of->facts->rows;
+    bool                  is_known = false;
+    for (const struct voucher_record *r = rows->records; r < rows->records + rows->records_n; r++) {
+        size_t at = 0;
+        if (!is_chosen_by(word, r)) continue;
+        is_known = true;
+        while (at < g->records_n && g->records[at] != r) at++;
+        if (at == PRINT_RECORDS_MAX) return refuse_too_much(g);
+        if (at == g->records_n) g->records[g->records_n++] = r;
+    }
+    if (is_known) return GZ_OK;
+    return refuse_print(g->why, GZ_MISSING,
+                        "有一条记录法院还没有共签，或者不是这笔贷款的：请稍后再办");
+}
+
+/* --- on paper --------------------------------------------------------------------------------- */
+
+static enum gz_err print_voucher(struct gathered_parts *g, enum voucher_form form)
+{
+    DEFER(wiped_buf_fini) struct buf pdf = {0};
+    struct voucher                   v = g->of->facts->rows;
+    v.form = form;
+    v.matter = bytes_str(g->of->facts->matter);
+    const enum gz_err e = voucher_pdf(g->of->fonts, &v, &pdf);
+    if (e == GZ_MISSING)
+        return refuse_print(g->why, e, "借据和还款明细要有合同和放款的记录：请先补记");
+    TRY(e);
+    return add_part(g, &pdf);
+}
+
+static enum gz_err print_record(struct gathered_parts *g, const struct voucher_record *record)
+{
+    DEFER(proved_record_free) struct proved_record *r = NULL;
+    TRY(prove_record(g->of, record->id, &r, g->why));
+    if (r->certificate.files_n == 0 && !g->has_notes &&
+        bytes_eq(record->kind, BYTES_LIT("loan.drawdown"))) {
+        g->has_notes = true;
+        TRY(print_voucher(g, VOUCHER_NOTE));
+    }
+    for (size_t i = 0; i < r->certificate.files_n; i++) {
+        DEFER(wiped_buf_fini) struct buf page = {0};
+        const bool                       is_pdf = pdf_is_one(buf_bytes(&r->originals[i]));
+        if (!is_pdf) TRY(pdf_of_picture(buf_bytes(&r->originals[i]), &page));
+        TRY(add_part(g, is_pdf ? &r->originals[i] : &page));
+    }
+    return add_part(g, &r->pdf);
+}
+
+static enum gz_err print_chosen(struct gathered_parts *g, struct buf *out)
+{
+    struct bytes pdfs[PARTS_MAX];
+    for (struct bytes rest = g->of->chosen; rest.n > 0;) {
+        const struct bytes word = take_word(&rest);
+        const size_t       before = g->records_n;
+        TRY(bytes_eq(word, BYTES_LIT(PRINT_REPAYMENTS)) ? print_voucher(g, VOUCHER_REPAYMENTS)
+                                                        : choose_records(g, word));
+        if (g->records_n > before) TRY(print_record(g, g->records[before]));
+    }
+    for (size_t i = 0; i < g->n; i++) pdfs[i] = buf_bytes(&g->parts[i]);
+    return pdf_join(pdfs, g->n, out);
+}
+
+enum gz_err records_print(const struct record_printing *p, struct buf *out, struct buf *why)
+{
+    DEFER(gathered_parts_fini) struct gathered_parts g = {.of = p, .why = why};
+    if (p->chosen.n == 0) return refuse_print(why, GZ_MALFORMED, "请先勾选要打印的记录");
+    const enum gz_err e = print_chosen(&g, out);
+    if ((e != GZ_MALFORMED && e != GZ_LIMIT) || why->n > 0) return e;
+    return refuse_print(why, e,
+                        "有一份原件是 OFD、TIFF、加了密码或者太大，这里排不了版："
+                        "请按“存成证据包”，再打开里面的原件打印");
+}
+
+/* --- as packages ------------------------------------------------------------------------------ */
+
+static enum gz_err pack_record(struct gathered_parts *g, const struct voucher_record *record)
+{
+    DEFER(proved_record_free) struct proved_record *r = NULL;
+    DEFER(wiped_buf_fini) struct buf                package = {0};
+    struct package_original                         originals[ORIGINALS_MAX];
+    TRY(prove_record(g->of, record->id, &r, g->why));
+    for (size_t i = 0; i < r->certificate.files_n; i++)
+        originals[i] = (struct package_original){.name = r->certificate.files[i].name,
+                                                 .content = buf_bytes(&r->originals[i])};
+    const struct package_content content = {buf_bytes(&r->certificate.gzcert), buf_bytes(&r->pdf),
+                                            r->certificate.files_n, originals};
+    TRY(package_encode(&content, &package));
+    return add_part(g, &package);
+}
+
+enum gz_err records_pack(const struct record_printing *p, struct buf *out, struct buf *why)
+{
+    DEFER(gathered_parts_fini) struct gathered_parts g = {.of = p, .why = why};
+    char                                             names[PRINT_RECORDS_MAX][PART_NAME_SIZE];
+    struct package_original                          packages[PRINT_RECORDS_MAX];
+    if (p->chosen.n == 0) return refuse_print(why, GZ_MALFORMED, "请先勾选要存的记录");
+    for (struct bytes rest = p->chosen; rest.n > 0;) TRY(choose_records(&g, take_word(&rest)));
+    for (size_t i = 0; i < g.records_n; i++) {
+        const struct voucher_record *r = g.records[i];
+        TRY(pack_record(&g, r));
+        (void)snprintf(names[i], sizeof names[i], "%.*s-%.*s.zip", (int)r->kind_label.n,
+                       (const char *)r->kind_label.p, (int)r->id.n, (const char *)r->id.p);
+        packages[i] =
+            (struct package_original){.name = names[i], .content = buf_bytes(&g.parts[i])};
+    }
+    return g.n == 1 ? buf_add(out, buf_bytes(&g.parts[0])) : package_bundle(packages, g.n, out);
+}

@@ -1,0 +1,94 @@
+#include "app/evidence/recognise_names.h"
+
+#include <string.h>
+
+#include "host/json_ref.h"
+#include "store/evidence/delivery.h"
+
+static const char mended_mark[] = "-待改";
+
+/* One name, while the files before are looked through, the newest first. */
+struct name_search {
+    const struct catalog *catalog;
+    const char           *name;
+    struct bytes          mended; /* the name without ending of the file that it mends; or empty */
+    int64_t               last_id;
+    size_t                seen;
+    json_t               *found;
+};
+
+static struct bytes without_ending(const char *name)
+{
+    const char *dot = strrchr(name, '.');
+    return bytes_slice(bytes_str(name), 0, dot == NULL ? strlen(name) : (size_t)(dot - name));
+}
+
+/* Browsers number what they save twice: X-待改 (1).xlsx. */
+static struct bytes mended_name(const char *name)
+{
+    const char *mark = NULL;
+    for (const char *at = name; (at = strstr(at, mended_mark)) != NULL; at++) mark = at;
+    return bytes_slice(bytes_str(name), 0, mark == NULL ? 0 : (size_t)(mark - name));
+}
+
+/* Names of digits alone say nothing. */
+static bool differ_in_digits(const char *a, const char *b)
+{
+    static const char idle[] = "0123456789 ()-_";
+    if (strspn(a, idle) >= without_ending(a).n) return false;
+    for (;; a++, b++) {
+        a += strspn(a, idle);
+        b += strspn(b, idle);
+        if (*a != *b || *a == 0) return *a == *b;
+    }
+}
+
+static enum gz_err look_at_file(void *ctx, const struct delivery *d)
+{
+    struct name_search *s = ctx;
+    s->last_id = d->id;
+    s->seen++;
+    if (s->found != NULL) return GZ_OK;
+    if (s->mended.n > 0) {
+        if (d->batch.id != 0 && bytes_eq(without_ending(d->name), s->mended))
+            s->found = json_pack("{s:s, s:I}", "name", s->name, "mends", (json_int_t)d->id);
+        return GZ_OK;
+    }
+    const struct mapping *m = catalog_mapping(s->catalog, d->name);
+    if (m == NULL || !bytes_starts(bytes_str(d->name), m->file) || d->name[m->file.n] != '_' ||
+        !differ_in_digits(s->name, d->name + m->file.n + 1))
+        return GZ_OK;
+    s->found = d->state == DELIVERY_UNREADABLE
+                   ? json_pack("{s:n}", "name")
+                   : json_pack("{s:s%+}", "name", d->name, m->file.n + 1, s->name);
+    return GZ_OK;
+}
+
+static enum gz_err recognise_name(const struct bank *bank, struct db *db, const char *name,
+                                  struct bytes visible, json_t **out)
+{
+    struct name_search s = {bank->catalog, name, mended_name(name), 0, 0, NULL};
+    const bool         is_known = catalog_mapping(bank->catalog, name) != NULL;
+    enum gz_err        e = GZ_OK;
+    for (size_t asked = 0; (!is_known || s.mended.n > 0) && e == GZ_OK && s.found == NULL &&
+                           s.seen == asked && asked < RECOGNISED_AMONG;
+         asked += DELIVERY_PAGE)
+        e = delivery_list(db, s.mended.n > 0 ? visible : (struct bytes){0}, s.last_id, look_at_file,
+                          &s);
+    *out = s.found != NULL ? s.found : json_pack("{s:s?}", "name", is_known ? name : NULL);
+    return e;
+}
+
+enum gz_err names_recognise(const struct bank *bank, struct db *db, const json_t *names,
+                            struct bytes visible, json_t **out)
+{
+    DEFER(json_unref) json_t *list = json_array();
+    for (size_t i = 0; i < json_array_size(names); i++) {
+        DEFER(json_unref) json_t *one = NULL;
+        const char               *name = json_string_value(json_array_get(names, i));
+        TRY(name == NULL ? GZ_MALFORMED : recognise_name(bank, db, name, visible, &one));
+        if (json_array_append(list, one) != 0) return GZ_MEMORY;
+    }
+    *out = json_incref(list);
+    return GZ_OK;
+}

@@ -1,0 +1,238 @@
+#include "app/litigation/settings_shelf.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "base/wiped_buf.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "host/turn.h"
+#include "litigation/same_text.h"
+#include "store/litigation/setting_change.h"
+
+enum { ABOUT_SIZE = 48 };
+
+struct settings_shelf {
+    const struct bank *bank;
+    pthread_mutex_t    lock;     /* over the list, not over what stands in it */
+    json_t            *versions; /* by number */
+};
+
+/* --- rows ------------------------------------------------------------------------------------- */
+
+/* Does the row hold for any of what these names stand for? */
+static bool row_meets(const json_t *row, const json_t *names)
+{
+    const char *member;
+    json_t     *name;
+    json_object_foreach((json_t *)(uintptr_t)names, member, name) {
+        const struct bytes own = json_member_bytes(row, member);
+        if (own.p != NULL && texts_compare(json_member_bytes(names, member), own) != TEXTS_SAME)
+            return false;
+    }
+    return true;
+}
+
+json_t *settings_row(const json_t *settings, const char *list, const json_t *names)
+{
+    json_t *row;
+    size_t  i;
+    json_array_foreach(json_object_get(settings, list), i, row) {
+        if (row_meets(row, names)) return row;
+    }
+    return NULL;
+}
+
+/* Does a name one of the things that rows are known by, and b not? */
+static bool names_more(const json_t *a, const json_t *b)
+{
+    static const char *const members[] = {"lender", "sub_branch", "template_id",
+                                          "template_version"};
+    for (size_t i = 0; i < COUNT_OF(members); i++)
+        if (json_is_string(json_object_get(a, members[i])) &&
+            !json_is_string(json_object_get(b, members[i])))
+            return true;
+    return false;
+}
+
+static enum gz_err merge_patch(json_t *to, json_t *patch)
+{
+    const char *member;
+    json_t     *value;
+    json_object_foreach(patch, member, value) {
+        json_t *there = json_object_get(to, member);
+        DEFER(json_unref)
+        json_t *merged = !json_is_object(value)  ? json_incref(value)
+                         : json_is_object(there) ? json_copy(there)
+                                                 : json_object();
+        if (merged == NULL) return GZ_MEMORY;
+        if (json_is_object(value)) TRY(merge_patch(merged, value));
+        if (json_is_null(merged) || (json_is_object(merged) && json_object_size(merged) == 0))
+            (void)json_object_del(to, member);
+        else if (json_object_set(to, member, merged) != 0) return GZ_MEMORY;
+    }
+    return GZ_OK;
+}
+
+/* row may be NULL. Rows are shared between versions, so it is copied. */
+static enum gz_err add_patched(json_t *rows, json_t *row, const json_t *change)
+{
+    DEFER(json_unref) json_t *own = json_is_object(row) ? json_copy(row) : json_object();
+    if (json_object_update_missing(own, json_object_get(change, "for")) != 0) return GZ_MEMORY;
+    TRY(merge_patch(own, json_object_get(change, "patch")));
+    return json_array_append(rows, own) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* The first row that fits a loan counts. So one that holds for others too stays, behind a changed
+ * copy that holds for what the change names alone. */
+static enum gz_err patch_rows(const json_t *before, const json_t *change, json_t *rows)
+{
+    const json_t *names = json_object_get(change, "for");
+    bool          is_covered = false;
+    json_t       *row;
+    size_t        i;
+    json_array_foreach(before, i, row) {
+        const bool is_met = !is_covered && row_meets(row, names);
+        if (is_met) TRY(add_patched(rows, row, change));
+        if ((!is_met || names_more(names, row)) && json_array_append(rows, row) != 0)
+            return GZ_MEMORY;
+        is_covered |= is_met && !names_more(row, names);
+    }
+    return is_covered ? GZ_OK : add_patched(rows, NULL, change);
+}
+
+/* --- versions --------------------------------------------------------------------------------- */
+
+size_t settings_number(const json_t *settings)
+{
+    return (size_t)json_integer_value(json_object_get(settings, "page_changes"));
+}
+
+const json_t *settings_last_change(const json_t *settings)
+{
+    return json_object_get(settings, "page_change");
+}
+
+static enum gz_err make_version(const json_t *before, json_t *change, json_t **out)
+{
+    const char               *list = json_member_str(change, "list");
+    DEFER(json_unref) json_t *rows = json_array();
+    TRY(patch_rows(json_object_get(before, list), change, rows));
+    DEFER(json_unref)
+    json_t *version = json_pack("{s:O, s:O, s:I}", list, rows, "page_change", change,
+                                "page_changes", (json_int_t)settings_number(before) + 1);
+    if (json_object_update_missing(version, (json_t *)(uintptr_t)before) != 0) return GZ_MEMORY;
+    *out = json_incref(version);
+    return GZ_OK;
+}
+
+const json_t *settings_shelf_at(struct settings_shelf *s, size_t number)
+{
+    TURN_TAKE(s->lock);
+    return json_array_get(s->versions, number);
+}
+
+const json_t *settings_shelf_now(struct settings_shelf *s)
+{
+    if (s == NULL) return NULL;
+    TURN_TAKE(s->lock);
+    return json_array_get(s->versions, json_array_size(s->versions) - 1);
+}
+
+static enum gz_err put_in_force(struct settings_shelf *s, json_t *version)
+{
+    TURN_TAKE(s->lock);
+    return json_array_append(s->versions, version) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* --- at rest ---------------------------------------------------------------------------------- */
+
+static struct bytes about_change(size_t number, char text[ABOUT_SIZE])
+{
+    (void)snprintf(text, ABOUT_SIZE, "setting %zu", number);
+    return bytes_str(text);
+}
+
+/* A change that is missing before this one shows too, since each is sealed to its number. */
+static enum gz_err take_stored(struct settings_shelf *s, const struct setting_change *c)
+{
+    DEFER(vault_key_fini) struct vault_key key = {0};
+    DEFER(wiped_buf_fini) struct buf       text = {0};
+    DEFER(json_unref) json_t              *version = NULL;
+    const json_t                          *before = settings_shelf_now(s);
+    char                                   about[ABOUT_SIZE];
+    enum gz_err e = vault_key_unwrap(s->bank->vault, BYTES_LIT(SETTING_KEY_ABOUT),
+                                     (struct bytes){c->key, c->key_n}, &key);
+    if (e == GZ_OK)
+        e = vault_unseal(&key, about_change(settings_number(before) + 1, about),
+                         buf_bytes(&c->sealed), &text);
+    if (e != GZ_OK) return e == GZ_MEMORY ? e : GZ_CORRUPT;
+    DEFER(json_unref) json_t *change = json_loadb((const char *)text.p, text.n, 0, NULL);
+    TRY(change == NULL ? GZ_CORRUPT : make_version(before, change, &version));
+    return put_in_force(s, version);
+}
+
+enum gz_err settings_shelf_open(const struct bank *bank, struct db *db, json_t *file,
+                                struct settings_shelf **out)
+{
+    DEFER(settings_shelf_close) struct settings_shelf *s = calloc(1, sizeof *s);
+    DEFER(setting_change_fini) struct setting_change   c = {0};
+    enum gz_err                                        e;
+    if (s == NULL) return GZ_MEMORY;
+    (void)pthread_mutex_init(&s->lock, NULL);
+    s->bank = bank;
+    s->versions =
+        json_pack("[{s:O*, s:O*, s:O*}]", "branches", json_object_get(file, "branches"), "texts",
+                  json_object_get(file, "texts"), "matters", json_object_get(file, "matters"));
+    if (s->versions == NULL) return GZ_MEMORY;
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
+    while ((e = setting_change_next(db, &c)) == GZ_OK) TRY(take_stored(s, &c));
+    if (e != GZ_MISSING) return e;
+    *out = s;
+    s = NULL;
+    return GZ_OK;
+}
+
+void settings_shelf_close(struct settings_shelf **s)
+{
+    if (*s == NULL) return;
+    json_decref((*s)->versions);
+    (void)pthread_mutex_destroy(&(*s)->lock);
+    free(*s);
+    *s = NULL;
+}
+
+static enum gz_err store_change(const struct bank *bank, struct db *db, const json_t *version,
+                                const struct audit *a)
+{
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
+    DEFER(vault_key_fini) struct vault_key key = {0};
+    DEFER(wiped_buf_fini) struct buf       text = {0};
+    DEFER(setting_change_fini)
+    struct setting_change c = {.number = (int64_t)settings_number(version),
+                               .key_n = VAULT_WRAPPED_SIZE};
+    char                  about[ABOUT_SIZE];
+    const size_t          n = json_dumpb(settings_last_change(version), NULL, 0, JSON_COMPACT);
+    TRY(buf_reserve(&text, n));
+    text.n = json_dumpb(settings_last_change(version), (char *)text.p, n, JSON_COMPACT);
+    TRY(vault_key_make(bank->vault, BYTES_LIT(SETTING_KEY_ABOUT), &key, c.key));
+    TRY(vault_seal(&key, about_change(settings_number(version), about), buf_bytes(&text),
+                   &c.sealed));
+    DB_BEGIN(db);
+    TRY(setting_change_add(db, &c));
+    TRY(audit_add(db, a));
+    return db_commit(db);
+}
+
+/* Of two who come behind the same version, the database takes one: the number is its key. */
+enum gz_err settings_shelf_add(struct settings_shelf *s, struct db *db, const json_t *after,
+                               json_t *change, const struct audit *a)
+{
+    const char               *list = json_member_str(change, "list");
+    DEFER(json_unref) json_t *version = NULL;
+    TRY(make_version(after, change, &version));
+    if (json_equal(json_object_get(version, list), json_object_get(after, list)))
+        return GZ_MALFORMED;
+    TRY(store_change(s->bank, db, version, a));
+    return put_in_force(s, version);
+}

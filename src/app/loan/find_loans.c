@@ -1,0 +1,312 @@
+#include "app/loan/find_loans.h"
+
+#include <string.h>
+
+#include "app/loan/loan_reach.h"
+#include "app/loan/loan_stranger.h"
+#include "app/record/loan_number.h"
+#include "app/record/lookup_hash.h"
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "store/evidence/joined_matter.h"
+#include "store/evidence/matter.h"
+
+enum {
+    TAIL_SIZE = 4,   /* of a number */
+    FRONT_LEAST = 2, /* characters with which a name begins */
+    FRONT_MOST = 4,
+    CANDIDATES_MAX = 4000, /* of all sub-branches */
+    OPENED_MAX = 4 * FIND_LOANS_MAX,
+};
+
+/* In the order in which it is told in what a loan was found. */
+static const struct sought_field {
+    const char *kind, *field, *label;
+    enum mask   mask; /* lists show no identity numbers and telephones */
+    bool        is_name;
+} sought_fields[] = {
+    {"loan.contract", "borrower.name", "借款人", MASK_NONE, true},
+    {"loan.contract", "contract_no", "合同号", MASK_NONE, false},
+    {"loan.contract", "borrower.phone", "电话", MASK_PHONE, false},
+    {"loan.contract", "borrower.id_number", "证件号码", MASK_ID, false},
+    {"loan.contract", "borrower.credit_code", "信用代码", MASK_ID, false},
+    {"loan.party", "name", "", MASK_NONE, true},
+    {"loan.party", "person.name", "法定代表人或经营者", MASK_NONE, true},
+    {"loan.party", "enterprise.name", "经营实体", MASK_NONE, true},
+    {"loan.party", "phone", "电话", MASK_PHONE, false},
+    {"loan.party", "id_number", "证件号码", MASK_ID, false},
+    {"loan.party", "credit_code", "信用代码", MASK_ID, false},
+    {"loan.contract", "guarantor.name", "保证人", MASK_NONE, true},
+    {"loan.drawdown", "note_no", "借据号", MASK_NONE, false},
+};
+
+/* --- texts ------------------------------------------------------------------------------------ */
+
+/* 0: it means nothing. */
+static uint32_t folded_rune(uint32_t r)
+{
+    if (r >= 0xff01 && r <= 0xff5e) r -= 0xff01 - '!';
+    if (r >= 'a' && r <= 'z') return r - 'a' + 'A';
+    if (r < 0x80) return (r >= '0' && r <= '9') || (r >= 'A' && r <= 'Z') ? r : 0;
+    return r < 0xc0 || (r >= 0x2000 && r <= 0x303f) || r == 0x30fb || r == 0xfeff ? 0 : r;
+}
+
+enum gz_err loan_search_fold(struct bytes text, struct buf *out)
+{
+    TRY(buf_reserve(out, text.n));
+    for (size_t at = 0; at < text.n;) {
+        uint8_t        own[4];
+        const uint32_t r = folded_rune(text_next_rune(text, &at));
+        if (r != 0) TRY(buf_add(out, (struct bytes){own, text_put_rune(r, own)}));
+    }
+    return GZ_OK;
+}
+
+/* The first n characters; all where it has fewer. */
+static struct bytes front_of(struct bytes text, size_t n)
+{
+    size_t at = 0;
+    for (; n > 0 && at < text.n; n--) (void)text_next_rune(text, &at);
+    return bytes_slice(text, 0, at);
+}
+
+static bool is_longer_than(struct bytes text, size_t n)
+{
+    return front_of(text, n).n < text.n;
+}
+
+/* People leave out the place with which the name of a firm begins: 云汀市青棠区恒润五金店. */
+static struct bytes behind_places(struct bytes name)
+{
+    static const char *const marks[] = {"省", "市", "区", "县"};
+    size_t                   from = 0;
+    for (size_t at = 0; at < name.n;) {
+        (void)text_next_rune(name, &at);
+        const struct bytes before = bytes_slice(name, 0, at), rest = bytes_slice(name, at, name.n);
+        if (!is_longer_than(rest, FRONT_LEAST - 1) || bytes_ends(before, BYTES_LIT("超市"))) break;
+        for (size_t i = 0; i < COUNT_OF(marks) && is_longer_than(before, FRONT_LEAST); i++)
+            if (bytes_ends(before, bytes_str(marks[i]))) from = at;
+    }
+    return bytes_slice(name, from, name.n);
+}
+
+static struct bytes tail_of(struct bytes number)
+{
+    return bytes_slice(number, number.n < TAIL_SIZE ? 0 : number.n - TAIL_SIZE, number.n);
+}
+
+/* --- the index -------------------------------------------------------------------------------- */
+
+static enum gz_err add_key(const struct bank *bank, struct bytes text, struct buf *keys)
+{
+    const int64_t key = lookup_hash_sought(bank, text);
+    return buf_add(keys, (struct bytes){(const uint8_t *)&key, sizeof key});
+}
+
+static enum gz_err add_fronts(const struct bank *bank, struct bytes name, struct buf *keys)
+{
+    for (size_t n = FRONT_LEAST; n <= FRONT_MOST && is_longer_than(name, n - 1); n++)
+        TRY(add_key(bank, front_of(name, n), keys));
+    return GZ_OK;
+}
+
+static enum gz_err add_keys(const struct bank *bank, const struct sought_field *f,
+                            struct bytes value, struct buf *keys)
+{
+    DEFER(wiped_buf_fini) struct buf folded = {0};
+    TRY(loan_search_fold(value, &folded));
+    const struct bytes whole = buf_bytes(&folded), own = behind_places(whole);
+    if (whole.n == 0) return GZ_OK;
+    TRY(add_key(bank, whole, keys));
+    if (!f->is_name) return add_key(bank, tail_of(whole), keys);
+    TRY(add_fronts(bank, own, keys));
+    if (own.n < whole.n || !is_longer_than(own, FRONT_MOST + 1)) return GZ_OK;
+    /* A place that no word marks has nearly always two characters: 云汀安泰食品有限公司. */
+    return add_fronts(bank, bytes_slice(own, front_of(own, 2).n, own.n), keys);
+}
+
+struct loan_label loan_label_of(const struct loan_facts *f)
+{
+    const struct voucher_record *first = loan_first_contract(f);
+    return (struct loan_label){first != NULL, loan_lent_by(f, "lender"),
+                               loan_lent_by(f, "sub_branch"), loan_fact(f, first, "template_id"),
+                               loan_fact(f, first, "template_version")};
+}
+
+/* GZ_MISSING: it was destroyed, or cannot be read, which is told where all of it is read. */
+static enum gz_err read_sought(const struct bank *bank, struct db *db, int64_t loan_id,
+                               struct loan_facts *out)
+{
+    struct matter m;
+    enum gz_err   e = matter_get_id(db, loan_id, &m);
+    if (e == GZ_OK) e = loan_facts_read_named(bank, db, bytes_str(m.handle), out);
+    if (e == GZ_LIMIT) e = loan_facts_read_contract(bank, db, false, bytes_str(m.handle), out);
+    return e == GZ_OK || e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY ? e : GZ_MISSING;
+}
+
+struct read_lot {
+    struct loan_index_lot next;
+    struct loan_facts     facts[LOAN_INDEX_LOT];
+    struct buf            keys[LOAN_INDEX_LOT];
+};
+
+static void read_lot_fini(struct read_lot *lot)
+{
+    for (size_t i = 0; i < LOAN_INDEX_LOT; i++) {
+        loan_facts_fini(&lot->facts[i]);
+        buf_fini(&lot->keys[i]);
+    }
+}
+
+static enum gz_err make_keys(const struct bank *bank, const struct loan_facts *f, struct buf *keys)
+{
+    for (const struct sought_field *s = sought_fields; s < sought_fields + COUNT_OF(sought_fields);
+         s++)
+        for (size_t i = 0; i < f->rows.records_n; i++)
+            if (record_holds(f, &f->rows.records[i], s->kind))
+                TRY(add_keys(bank, s, loan_fact(f, &f->rows.records[i], s->field), keys));
+    return GZ_OK;
+}
+
+/* A loan that was destroyed since its records were read stays out. */
+static enum gz_err store_lot(struct db *db, const struct read_lot *lot)
+{
+    TRY(db_begin_early(db)); /* after a crash it is done again */
+    DEFER(db_rollback) struct db *open = db;
+    for (size_t i = 0; i < lot->next.n; i++) {
+        const struct indexed_loan loan = {
+            lot->next.loans[i], lot->next.newest, loan_label_of(&lot->facts[i]),
+            (const int64_t *)(const void *)lot->keys[i].p, lot->keys[i].n / sizeof(int64_t)};
+        struct matter m;
+        TRY(matter_get_id(db, loan.id, &m));
+        if (!matter_is_erased(&m)) TRY(loan_index_put(db, &loan));
+    }
+    TRY(loan_index_advance(db, lot->next.to));
+    return db_commit(db);
+}
+
+enum gz_err loan_index_catch_up(const struct bank *bank, struct db *db, bool *is_behind)
+{
+    DEFER(read_lot_fini) struct read_lot lot = {0};
+    TRY(loan_index_next(db, &lot.next));
+    *is_behind = lot.next.to < lot.next.newest;
+    if (lot.next.to <= lot.next.from) return GZ_OK;
+    for (size_t i = 0; i < lot.next.n; i++) {
+        const enum gz_err e = read_sought(bank, db, lot.next.loans[i], &lot.facts[i]);
+        if (e == GZ_MISSING) continue;
+        TRY(e);
+        TRY(make_keys(bank, &lot.facts[i], &lot.keys[i]));
+    }
+    return store_lot(db, &lot);
+}
+
+/* --- finding ---------------------------------------------------------------------------------- */
+
+static enum gz_err value_has(const struct sought_field *s, struct bytes value, struct bytes sought,
+                             bool *has)
+{
+    DEFER(wiped_buf_fini) struct buf folded = {0};
+    TRY(loan_search_fold(value, &folded));
+    *has = s->is_name ? memmem(folded.p, folded.n, sought.p, sought.n) != NULL
+                      : bytes_ends(buf_bytes(&folded), sought);
+    return GZ_OK;
+}
+
+/* Whose it is, unless the borrower's; then the value. */
+static enum gz_err say_found(const struct loan_facts *f, const struct voucher_record *r,
+                             const struct sought_field *s, struct buf *out)
+{
+    const struct bytes role = loan_fact(f, r, "role");
+    const bool         is_borrower =
+        bytes_eq(role, loan_fact(f, loan_first_contract(f), "borrower.kind")) || role.n == 0;
+    if (!is_borrower) {
+        TRY(buf_add(out, role));
+        TRY(buf_add(out, loan_fact(f, r, "name")));
+        if (s->label[0] == 0) return GZ_OK;
+    }
+    TRY(buf_add_all(out, is_borrower ? "" : "，", s->label[0] == 0 ? "借款人" : s->label, " "));
+    return mask_add(s->mask, loan_fact(f, r, s->field), out);
+}
+
+/* Nothing is appended where the loan does not have it. */
+static enum gz_err find_in_loan(const struct loan_facts *f, struct bytes sought, struct buf *in)
+{
+    for (const struct sought_field *s = sought_fields; s < sought_fields + COUNT_OF(sought_fields);
+         s++)
+        for (size_t i = 0; i < f->rows.records_n; i++) {
+            const struct voucher_record *r = &f->rows.records[i];
+            bool                         has = false;
+            if (record_holds(f, r, s->kind))
+                TRY(value_has(s, loan_fact(f, r, s->field), sought, &has));
+            if (has) return say_found(f, r, s, in);
+        }
+    return GZ_OK;
+}
+
+struct candidates {
+    size_t  n, opened_n, found_n;
+    int64_t ids[CANDIDATES_MAX], opened[OPENED_MAX];
+};
+
+/* A contract number is found also while the index is behind. */
+static enum gz_err list_candidates(const struct loan_search *s, struct bytes text,
+                                   struct bytes sought, struct candidates *c)
+{
+    const struct bytes parts[] = {sought, front_of(behind_places(sought), FRONT_MOST),
+                                  text_is_plain(sought) ? tail_of(sought) : sought};
+    const enum gz_err  e = loan_number_search(s->bank, s->db, (struct bytes){0}, text, &c->ids[0]);
+    if (e != GZ_OK && e != GZ_MISSING) return e;
+    c->n = e == GZ_OK;
+    for (size_t i = 0; i < COUNT_OF(parts); i++) {
+        /* Who has typed a whole number does not mean others that end alike. */
+        if (i > 0 && (bytes_eq(parts[i], sought) || (c->n > 0 && text_is_plain(sought)))) continue;
+        TRY(loan_index_find(s->db, lookup_hash_sought(s->bank, parts[i]), c->ids, CANDIDATES_MAX,
+                            &c->n));
+    }
+    return GZ_OK;
+}
+
+/* GZ_MISSING: it is not for him, or was opened before. */
+static enum gz_err open_candidate(const struct loan_search *s, int64_t id, struct candidates *c,
+                                  struct loan_facts *out)
+{
+    TRY(joined_matter_loan(s->db, id, &id));
+    for (size_t i = 0; i < c->opened_n; i++)
+        if (c->opened[i] == id) return GZ_MISSING;
+    TRY(loan_admit(s->bank, s->db, s->permit, id));
+    c->opened[c->opened_n++] = id;
+    return read_sought(s->bank, s->db, id, out);
+}
+
+/* As an address book has it: +86 154 0213 8884. */
+static struct bytes without_country(struct bytes text, struct bytes sought)
+{
+    return bytes_starts(text, BYTES_LIT("+86")) ? bytes_slice(sought, 2, sought.n) : sought;
+}
+
+enum gz_err loans_find(const struct loan_search *s, struct bytes text, bool *has_more,
+                       struct buf *why)
+{
+    DEFER(wiped_buf_fini) struct buf folded = {0};
+    struct candidates                c = {0};
+    if (text.n <= FIND_TEXT_MAX) TRY(loan_search_fold(text, &folded));
+    const struct bytes sought = without_country(text, buf_bytes(&folded));
+    if (!is_longer_than(sought, FRONT_LEAST - 1)) {
+        TRY(buf_add_str(why, "请写一个姓名、名称或号码：名称至少两个字，号码至少后四位"));
+        return GZ_MALFORMED;
+    }
+    TRY(list_candidates(s, text, sought, &c));
+    *has_more = true;
+    for (size_t i = 0; i < c.n; i++) {
+        DEFER(loan_facts_fini) struct loan_facts f = {0};
+        DEFER(wiped_buf_fini) struct buf         in = {0};
+        if (c.opened_n == OPENED_MAX) return GZ_OK;
+        const enum gz_err e = open_candidate(s, c.ids[i], &c, &f);
+        if (e != GZ_OK && e != GZ_MISSING) return e;
+        TRY(find_in_loan(&f, sought, &in));
+        if (in.n > 0 && c.found_n++ == FIND_LOANS_MAX) return GZ_OK;
+        if (in.n > 0) TRY(s->found(s->ctx, &f, buf_bytes(&in)));
+    }
+    *has_more = c.n == CANDIDATES_MAX;
+    return GZ_OK;
+}

@@ -1,0 +1,151 @@
+#include "store/people/loan_index.h"
+
+#include "store/db/statement.h"
+#include "store/loan_matters.h"
+
+static_assert(LOAN_INDEX_PART == 256, "as the statements below have it");
+
+static enum gz_err run_with(struct db *db, const char *sql, int64_t value)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, value);
+    return statement_run(&q, NULL);
+}
+
+/* --- a loan ----------------------------------------------------------------------------------- */
+
+/* 0: it has no row. */
+static enum gz_err get_as_of(struct db *db, int64_t loan_id, int64_t *out)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, "SELECT coalesce(max(as_of), 0) FROM loan_label WHERE loan_id = ?", &q));
+    bind_i64(&q, loan_id);
+    TRY(statement_row(&q));
+    *out = column_i64(&q, 0);
+    return GZ_OK;
+}
+
+static enum gz_err put_label(struct db *db, const struct indexed_loan *loan)
+{
+    static const char sql[] =
+        "INSERT OR REPLACE INTO loan_label (loan_id, as_of, has_contract, lender, sub_branch,"
+        " template_id, template_version) VALUES (?, ?, ?, ?, ?, ?, ?)";
+    const struct loan_label *l = &loan->label;
+    const struct bytes texts[] = {l->lender, l->sub_branch, l->template_id, l->template_version};
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, loan->id);
+    bind_i64(&q, loan->as_of);
+    bind_i64(&q, l->has_contract);
+    for (size_t i = 0; i < COUNT_OF(texts); i++)
+        bind_text(&q, texts[i].n == 0 ? BYTES_LIT("") : texts[i]);
+    return statement_run(&q, NULL);
+}
+
+static enum gz_err add_key(struct db *db, int64_t loan_id, int64_t key)
+{
+    static const char sql[] = "INSERT INTO loan_key (part, key, loan_id) VALUES (?1 / 256, ?2, ?1)"
+                              " ON CONFLICT DO NOTHING";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, loan_id);
+    bind_i64(&q, key);
+    return statement_run(&q, NULL);
+}
+
+enum gz_err loan_index_put(struct db *db, const struct indexed_loan *loan)
+{
+    int64_t had = 0;
+    TRY(get_as_of(db, loan->id, &had));
+    if (had >= loan->as_of) return GZ_OK;
+    if (had != 0)
+        TRY(run_with(db, "DELETE FROM loan_key WHERE part = ?1 / 256 AND loan_id = ?1", loan->id));
+    for (size_t i = 0; i < loan->keys_n; i++) TRY(add_key(db, loan->id, loan->keys[i]));
+    return put_label(db, loan);
+}
+
+enum gz_err loan_index_remove(struct db *db, int64_t matter_id)
+{
+    TRY(run_with(db, "DELETE FROM loan_key WHERE loan_id IN " MATTERS_OF(LOAN_OF("?1")),
+                 matter_id));
+    return run_with(db, "DELETE FROM loan_label WHERE loan_id IN " MATTERS_OF(LOAN_OF("?1")),
+                    matter_id);
+}
+
+/* --- asking ----------------------------------------------------------------------------------- */
+
+enum gz_err loan_index_find(struct db *db, int64_t key, int64_t *ids, size_t max, size_t *n)
+{
+    static const char sql[] =
+        "WITH RECURSIVE p (n) AS (SELECT max(loan_id) / 256 FROM loan_label"
+        " UNION ALL SELECT n - 1 FROM p WHERE n > 0)"
+        " SELECT k.loan_id FROM p CROSS JOIN loan_key k ON k.part = p.n AND k.key = ?"
+        " ORDER BY k.loan_id DESC LIMIT ?";
+    DEFER(statement_end) struct statement q = {0};
+    enum gz_err                           e;
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, key);
+    bind_u64(&q, max - *n);
+    while ((e = statement_row(&q)) == GZ_OK) ids[(*n)++] = column_i64(&q, 0);
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err loan_index_labels(struct db *db, loan_label_visitor visit, void *ctx)
+{
+    static const char sql[] = "SELECT lender, sub_branch, template_id, template_version, count(*)"
+                              " FROM loan_label WHERE has_contract GROUP BY 1, 2, 3, 4";
+    DEFER(statement_end) struct statement q = {0};
+    enum gz_err                           e;
+    TRY(statement_read(db, sql, &q));
+    while ((e = statement_row(&q)) == GZ_OK) {
+        const struct loan_label l = {true, column_bytes(&q, 0), column_bytes(&q, 1),
+                                     column_bytes(&q, 2), column_bytes(&q, 3)};
+        TRY(visit(ctx, &l, column_u64(&q, 4)));
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+/* --- the records that it is made of ----------------------------------------------------------- */
+
+static enum gz_err begin_lot(struct db *db, struct loan_index_lot *out)
+{
+    static const char sql[] =
+        "SELECT after_record, (SELECT coalesce(max(id), 0) FROM record) FROM label_feed";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    TRY(statement_row(&q));
+    *out = (struct loan_index_lot){.from = column_i64(&q, 0), .newest = column_i64(&q, 1)};
+    out->to =
+        out->newest - out->from > LOAN_INDEX_RECORDS ? out->from + LOAN_INDEX_RECORDS : out->newest;
+    return GZ_OK;
+}
+
+enum gz_err loan_index_next(struct db *db, struct loan_index_lot *out)
+{
+    // clang-format off
+    static const char sql[] =
+        "SELECT r.id, " LOAN_OF("r.matter_id") " FROM record r WHERE r.id > ? AND r.id <= ?"
+        " AND r.kind IN ('loan.contract', 'loan.party', 'loan.drawdown', 'evidence.correction')"
+        " AND NOT EXISTS (SELECT 1 FROM loan_label l WHERE l.loan_id = " LOAN_OF("r.matter_id")
+        " AND l.as_of >= r.id) ORDER BY r.id";
+    // clang-format on
+    DEFER(statement_end) struct statement q = {0};
+    enum gz_err                           e = GZ_OK;
+    TRY(begin_lot(db, out));
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, out->from);
+    bind_i64(&q, out->to);
+    while (out->n < LOAN_INDEX_LOT && (e = statement_row(&q)) == GZ_OK) {
+        size_t at = 0;
+        while (at < out->n && out->loans[at] != column_i64(&q, 1)) at++;
+        if (at == out->n) out->loans[out->n++] = column_i64(&q, 1);
+        if (out->n == LOAN_INDEX_LOT) out->to = column_i64(&q, 0);
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err loan_index_advance(struct db *db, int64_t record_id)
+{
+    return run_with(db, "UPDATE label_feed SET after_record = max(after_record, ?)", record_id);
+}

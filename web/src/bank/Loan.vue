@@ -1,0 +1,142 @@
+<script setup lang="ts">
+import { computed, nextTick, ref, watch } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
+import Blank from '../common/Blank.vue'
+import Mark from '../common/Mark.vue'
+import { taken } from '../common/client'
+import { longDate, yuan } from '../common/format'
+import { useLoad } from '../common/load'
+import { bank } from './client'
+import Records from './loan/Records.vue'
+import Acts from './parts/Acts.vue'
+import Head from './parts/Head.vue'
+import { useBack } from './parts/back'
+import { sendAct } from './parts/send'
+import type { Act, Files, Values } from './parts/types'
+
+/** One loan. `?record=` with `&field=` opens a record's 更正, `?add=` a form of 补记. */
+const route = useRoute()
+const router = useRouter()
+const back = useBack()
+const asked = (name: string) => route.query[name]?.toString()
+const id = computed(() => String(route.params.id))
+const { data, error, reload, follow } = useLoad(() =>
+  taken(bank.GET('/api/loans/{id}/records', { params: { path: { id: id.value } } })),
+)
+follow(2, () => !!data.value?.records.some(({ fixing }) => !fixing))
+watch(id, () => route.path.startsWith('/loans/') && void reload())
+
+const links = computed((): Act[] => {
+  const { suit, loan } = data.value ?? {}
+  if (back.value) return [{ key: 'back', name: '回到这件诉讼', to: back.value }]
+  if (suit) return [{ key: 'suit', name: '看诉讼', to: `/suits/${suit}` }]
+  return loan?.tone === 'bad'
+    ? [{ key: 'suit', name: '看能不能起诉', to: `/suits/${loan.id}` }]
+    : []
+})
+
+const isAdding = ref(!!asked('add'))
+const adding = ref<InstanceType<typeof Acts>>()
+const stop = watch(data, async (now) => {
+  stop()
+  await nextTick()
+  const act = now?.additions.find(({ key }) => key === asked('add'))
+  if (act) await adding.value?.start(act)
+})
+const mended = () => (back.value ? router.push(back.value) : reload())
+const add = async (act: Act, values: Values, files: Files) => {
+  const { says } = await sendAct(`/api/loans/${id.value}/events`, act, values, files)
+  // What he should look at once more is not taken from before his eyes.
+  await (says?.includes('请核对') ? reload() : mended())
+  return says
+}
+</script>
+
+<template>
+  <Blank v-if="error" kind="error" title="没有取到这笔贷款" :says="error" />
+  <Blank v-else-if="!data" kind="loading" />
+  <template v-if="data">
+    <Head :title="data.loan.borrower || '不知道是谁的贷款'">
+      <template #before
+        ><p class="crumb">
+          <RouterLink to="/loans">贷款与证据</RouterLink> / {{ data.loan.contract_no }}
+        </p></template
+      >
+      <template #mark
+        ><Mark :tone="data.loan.tone">{{ data.loan.state }}</Mark></template
+      >
+      <template v-if="data.loan.left">尚欠本金 {{ yuan(data.loan.left) }} 元&emsp;</template
+      >{{ data.loan.sub_branch }}&emsp;{{ data.ends_on && `${longDate(data.ends_on)}到期` }}
+      <template #do>
+        <Acts :acts="links">
+          <el-button
+            v-if="data.additions.length"
+            :aria-expanded="isAdding"
+            @click="isAdding = !isAdding"
+            >补记一件事</el-button
+          >
+        </Acts>
+      </template>
+    </Head>
+    <section v-if="isAdding" class="panel side adding no-print" aria-label="补记">
+      <p class="soft">
+        {{
+          data.additions.length
+            ? '系统没有送来、又和欠款有关的事。补记以后欠款自动重新算。'
+            : '补记由经办办理。'
+        }}
+      </p>
+      <Acts ref="adding" :key="data.loan.id" :acts="data.additions" :run="add" />
+    </section>
+    <div class="cols">
+      <Records
+        :key="`${data.loan.id} ${asked('record')}`"
+        :loan="data.loan"
+        :records="data.records"
+        :repaid="data.repaid"
+        :asked="asked('record')"
+        :field="asked('field')"
+        @corrected="mended"
+      />
+      <aside v-if="data.people.length" class="panel side">
+        <h2>当事人</h2>
+        <dl class="pairs">
+          <template v-for="one in data.people" :key="one.record">
+            <dt>{{ one.role }}</dt>
+            <dd>
+              <RouterLink
+                :to="{ query: { record: one.record, back: back || undefined } }"
+                replace
+                >{{ one.name }}</RouterLink><br /><span class="num">{{ one.phone }}</span>
+            </dd>
+          </template>
+        </dl>
+      </aside>
+    </div>
+  </template>
+</template>
+
+<style scoped>
+.crumb {
+  font-size: var(--t-table);
+  color: var(--ink-3);
+}
+.side {
+  padding: 12px 16px;
+}
+.side h2 {
+  font-size: var(--t-body);
+  margin-bottom: 6px;
+}
+.adding {
+  margin-bottom: var(--s4);
+}
+.adding > p {
+  margin-bottom: 10px;
+}
+@media (max-width: 1240px) {
+  .cols {
+    grid-template-columns: minmax(0, 1fr);
+  }
+}
+</style>

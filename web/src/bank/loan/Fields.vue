@@ -1,0 +1,114 @@
+<script setup lang="ts">
+import { computed, nextTick, ref, watch } from 'vue'
+import Blank from '../../common/Blank.vue'
+import { taken } from '../../common/client'
+import { useLoad } from '../../common/load'
+import { bank } from '../client'
+import Acts from '../parts/Acts.vue'
+import Changed from '../parts/Changed.vue'
+import { day } from '../parts/day'
+import { sendAct } from '../parts/send'
+import type { Act, Files, Values } from '../parts/types'
+
+/** What a record says, field by field, each with its 更正. `field`: the one whose form is open. */
+const props = defineProps<{ loan: string; record: string; field?: string }>()
+const emit = defineEmits<{ corrected: [] }>()
+const params = { path: { id: props.loan, record: props.record } }
+const { data, error, reload } = useLoad(() =>
+  taken(bank.GET('/api/loans/{id}/records/{record}', { params })),
+)
+const empty = computed(() => data.value?.fields.filter((one) => !one.text).length ?? 0)
+const showsEmpty = ref(false)
+
+const forms = new Map<string, unknown>()
+const stop = watch(data, async (now) => {
+  stop()
+  await nextTick()
+  const act = now?.fields.find((one) => one.name === props.field)?.act
+  if (act) await (forms.get(props.field!) as InstanceType<typeof Acts>).start(act)
+})
+
+const correct = async (act: Act, values: Values, files: Files) => {
+  const { says } = await sendAct(`/api/loans/${props.loan}/events`, act, values, files)
+  await reload()
+  emit('corrected')
+  return says
+}
+</script>
+
+<template>
+  <Blank v-if="error" kind="error" title="没有取到这条记录" :says="error" />
+  <Blank v-else-if="!data" kind="loading" />
+  <div v-else class="fields">
+    <div
+      v-for="one in data.fields"
+      v-show="one.text || showsEmpty || one.name === field"
+      :key="one.name"
+      class="one"
+      role="group"
+      :aria-label="one.label"
+    >
+      <span class="label">{{ one.label }}</span>
+      <Changed
+        v-if="one.corrected"
+        class="value"
+        :before="one.corrected.before"
+        :after="one.text"
+        :by="`${one.corrected.by} ${day(one.corrected.at)}更正`"
+        :why="one.corrected.why"
+      />
+      <span v-else class="value" :class="{ soft: !one.text }">{{ one.text || '没有填' }}</span>
+      <Acts
+        v-if="one.act"
+        :ref="(form) => forms.set(one.name, form)"
+        quiet
+        :acts="[one.act]"
+        :run="correct"
+      />
+    </div>
+    <p class="note">
+      <button
+        v-if="empty"
+        type="button"
+        class="link no-print"
+        :aria-expanded="showsEmpty"
+        @click="showsEmpty = !showsEmpty"
+      >
+        {{ showsEmpty ? '收起' : '看' }}没有填的 {{ empty }} 项
+      </button>
+      来源 {{ data.from }}，事件编号 {{ data.event }}，证据编号 {{ record }}
+    </p>
+  </div>
+</template>
+
+<style scoped>
+.one {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: baseline;
+  padding: 4px 0;
+  border-bottom: 1px solid #e8ecef;
+}
+.label {
+  flex: 0 0 148px;
+  color: var(--ink-3);
+}
+.value {
+  flex: 1 1 200px;
+  min-width: 0;
+  margin-right: 12px;
+  word-break: break-all;
+}
+/* An open form is too wide to stand beside the value, and so takes a line of its own. */
+.one :deep(form) {
+  width: 560px;
+  margin: 6px 0;
+}
+.note {
+  margin-top: 8px;
+  word-break: break-all;
+}
+.note .link {
+  margin-right: 12px;
+}
+</style>

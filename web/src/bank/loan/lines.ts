@@ -1,0 +1,55 @@
+import type { components } from '../../api/bank'
+import { yuan } from '../../common/format'
+
+export type LoanRecord = components['schemas']['LoanRecord']
+/** A row of the loan's table: one record, or all of a kind that has many. */
+export interface Line {
+  key: string
+  at: string
+  what: string
+  says: string
+  fixing: LoanRecord['fixing']
+  /** What printing is asked for; empty: it cannot be ticked. */
+  tick: string
+  record?: LoanRecord
+  members?: Line[]
+}
+
+const MANY: Record<string, (n: number) => string> = {
+  'loan.repayment': (n) => `还款 ${n} 笔`,
+  'loan.repayment_plan': (n) => `还款计划 ${n} 期`,
+  'case.exhibit': (n) => `为起诉做的材料 ${n} 份`,
+}
+
+const lineOf = (record: LoanRecord): Line => {
+  const { id, at, what, says, fixing } = record
+  return { key: id, at, what, says, fixing, tick: fixing ? id : '', record }
+}
+
+/** As late as its latest; not fixed while one is not. */
+const slowest = (members: Line[]): Line['fixing'] => {
+  const all = members.flatMap(({ fixing }) => fixing ?? [])
+  if (all.length < members.length) return undefined
+  const last = all.reduce((a, b) => (a.days < 0 || (b.days >= 0 && b.days <= a.days) ? a : b))
+  return last.days > 0 ? { ...last, says: `最慢 ${last.says}` } : last
+}
+
+/** The newest first. */
+export const linesOf = (
+  records: LoanRecord[],
+  repaid?: { principal: string; interest: string },
+): Line[] => {
+  const all = [...records].reverse().sort((a, b) => b.at.localeCompare(a.at))
+  return all.flatMap((record): Line[] => {
+    const { kind } = record
+    const name = MANY[kind]
+    if (!name) return [lineOf(record)]
+    if (all.find((one) => one.kind === kind) !== record) return []
+    const members = all.filter((one) => one.kind === kind).map(lineOf)
+    const isRepaid = kind === 'loan.repayment'
+    const sums = repaid && `本金 ${yuan(repaid.principal)} 元，利息 ${yuan(repaid.interest)} 元`
+    const [says = '', tick] = isRepaid ? [sums, 'repayments'] : ['', '']
+    const what = name(members.length)
+    return [{ key: kind, at: record.at, what, says, fixing: slowest(members), tick, members }]
+  })
+}
