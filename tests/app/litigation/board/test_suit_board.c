@@ -6,6 +6,7 @@
 #include <time.h>
 
 #include "app/bank_fixture.h"
+#include "app/litigation/board/listed_name.h"
 #include "app/litigation/board/review_queue.h"
 #include "app/litigation/board/suit_overview.h"
 #include "app/record/matter_keys.h"
@@ -146,6 +147,11 @@ static void what_is_made_anew_takes_the_old_one_s_place(void **state)
     put_loan(&x, id, 7, "ready", "2027-03-01", "");
     assert_ok(db_commit(x.f.db));
     assert_loans(&x, "白鹭支行", "loan-7 ");
+    DEFER(json_unref) json_t *task = json_object();
+    overview_name_borrower(&x.f.bank, x.f.db, id + 1, task);
+    assert_int_equal(json_object_size(task), 0);
+    overview_name_borrower(&x.f.bank, x.f.db, id, task);
+    assert_string_equal(json_member_str(task, "borrower"), "借款人7");
     struct overview paid = {.matter_id = id};
     assert_ok(db_begin(x.f.db));
     assert_ok(overview_put(x.f.db, &paid));

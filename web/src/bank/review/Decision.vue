@@ -87,14 +87,16 @@ useKeys({ a: pass, s: () => void acts.value?.start(RETURN) })
             <RouterLink :to="`/suits/${draft.reference}`" class="no-print">看欠款和证据</RouterLink>
           </p>
         </div>
-        <p v-if="draft.due"><span class="note">最晚&ensp;</span><Due :on="draft.due" /></p>
+        <p v-if="draft.due" class="last">
+          <span class="note">最晚&ensp;</span><Due :on="draft.due" />
+        </p>
       </div>
       <Acts ref="acts" :acts="[RETURN]" :run="sendBack" @keydown.ctrl.enter.prevent="sendForm">
         <el-button type="primary" :disabled="!paper" @click="pass"
           >{{ notices.length ? `确认 ${notices.length} 项提醒，批准` : '批准' }}
           <kbd>A</kbd></el-button
         >
-        <span class="note">批准后由经办人交法院。退回按 S，下一件按 J。</span>
+        <span class="note">批准后由经办人盖章、交法院。退回按 S，下一件按 J。</span>
       </Acts>
     </section>
     <Blank v-if="error" class="panel" kind="error" title="文书没有取到" :says="error">
@@ -135,6 +137,10 @@ useKeys({ a: pass, s: () => void acts.value?.start(RETURN) })
   grid-template-columns: minmax(0, 1fr) auto;
   gap: 16px;
   align-items: start;
+}
+.last {
+  display: flex;
+  align-items: center;
 }
 .facts > * {
   display: inline-block;

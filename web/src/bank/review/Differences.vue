@@ -37,10 +37,10 @@ const doubtful = computed(() => evidence.value.filter((item) => item.check !== '
     <dl v-if="notices.length">
       <template v-for="(notice, i) in notices" :key="i">
         <dt>
-          <Mark tone="warn" plain>{{ notice.title }}</Mark>
+          <Mark tone="warn" plain>提醒</Mark>
         </dt>
         <dd>
-          <p>{{ notice.reason }}</p>
+          <p>{{ notice.title }}：{{ notice.reason }}</p>
           <p v-if="notice.decision">
             <b>起草人的理由：{{ notice.decision }}</b>
           </p>
@@ -94,9 +94,6 @@ dl {
 }
 dt {
   color: var(--ink-3);
-}
-dt > * {
-  white-space: normal;
 }
 dd {
   white-space: pre-line;
