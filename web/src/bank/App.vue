@@ -12,14 +12,14 @@ const waiting = useRobotsWaiting()
 const nav = computed<NavItem[]>(() => {
   const counts = today.value?.counts
   const due = today.value?.groups.find((group) => group.name === 'due')?.tasks ?? []
-  const counted: { [key in EntryName]?: Pick<NavItem, 'count' | 'hot'> } = {
+  const beside: { [key in EntryName]?: Partial<NavItem> } = {
     review: { count: counts?.reviews, hot: due.some((task) => task.kind === 'approve') },
     today: { count: due.length, hot: true },
     suits: { count: counts?.suits },
-    filings: { count: counts?.filings, hot: counts?.is_hot },
+    filings: { count: counts?.filings, hot: counts?.is_hot, also: '/seals' },
     robots: { count: waiting.value, hot: true },
   }
-  return menu().map((entry) => ({ ...entry, ...counted[entry.key] }))
+  return menu().map((entry) => ({ ...entry, ...beside[entry.key] }))
 })
 const KEYS: [string, string][] = [
   ['J K', '下一行，上一行'],

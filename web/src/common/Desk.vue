@@ -14,6 +14,8 @@ export interface NavItem {
   count?: number
   /** Something must be done today. */
   hot?: boolean
+  /** A page without an entry of its own that belongs to this one. */
+  also?: string
   /** Begins a new group. */
   gap?: boolean
 }
@@ -45,7 +47,8 @@ const route = useRoute()
 useSinglePresses()
 useKeys({ '/': () => find.value?.focus(), '?': () => help.value?.showModal() })
 
-const isOn = (to: string) => (to === '/' ? route.path === '/' : route.path.startsWith(to))
+const isOn = ({ to, also }: NavItem) =>
+  to === '/' ? route.path === '/' : route.path.startsWith(to) || route.path === also
 const search = () => {
   const sought = text.value.trim()
   return props.isFindPrivate
@@ -92,8 +95,8 @@ const signOut = async () => {
           v-for="item in nav"
           :key="item.to"
           :to="item.to"
-          :class="{ on: isOn(item.to), gap: item.gap }"
-          :aria-current="isOn(item.to) ? 'page' : undefined"
+          :class="{ on: isOn(item), gap: item.gap }"
+          :aria-current="isOn(item) ? 'page' : undefined"
         >
           <span>{{ item.name }}</span><span
             v-if="item.count"

@@ -68,7 +68,7 @@ const printed = async (page, name) => textOf(await page.pdf({ preferCSSPageSize:
 
 before(async () => {
   browser = await openBrowser()
-  bankCase('yu', 'draft', '--all')
+  assert.equal(bankCase('yu', 'draft', '--all').drafts.length, 9)
   yu = await enter('yu', '/')
   // The first look draws of what is listed, so all are listed before it.
   while ((await ask(yu, 'suits')).suits.length < 9);
