@@ -237,11 +237,12 @@ test('the way back from a suit keeps the filter; its claim prints whole', async 
 })
 
 test('a long list prints each row, with its name', async () => {
-  const names = Array.from({ length: 210 }, (_, i) => `云汀市青棠区第${i}号水果店`)
-  for (const [path, member] of [
-    ['suits', 'suits'],
-    ['filings', 'cases'],
+  // A few more than each draws on the screen.
+  for (const [path, member, length] of [
+    ['suits', 'suits', 80],
+    ['filings', 'cases', 201],
   ]) {
+    const names = Array.from({ length }, (_, i) => `云汀市青棠区第${i}号水果店`)
     const json = await ask(yu, path)
     json[member] = names.map((borrower, i) => ({
       ...json[member][0],
