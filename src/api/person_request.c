@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/advice.h"
 #include "app/people/log_in.h"
 #include "host/error_text.h"
 #include "host/host.h"
@@ -65,7 +66,11 @@ static enum gz_err write_problem(enum gz_err e, const struct buf *why, struct ht
 enum gz_err request_answer(enum gz_err e, const json_t *answer, const struct buf *why,
                            struct http_reply *reply)
 {
-    if (e != GZ_OK) return write_problem(e, why, reply);
+    if (e != GZ_OK) {
+        DEFER(buf_fini) struct buf reworded = {0};
+        TRY(advice_for_command(buf_bytes(why), &reworded));
+        return write_problem(e, &reworded, reply);
+    }
     reply->status = 200;
     reply->content_type = "application/json";
     return write_answer(answer, reply);

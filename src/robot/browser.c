@@ -358,7 +358,7 @@ static void say_missing(const json_t *value, struct buf *why)
     if (said != NULL || json_array_size(missing) == 0) return;
     say_list(missing, "页面上没有找到：", why);
     if (json_array_size(there) == 0) return;
-    (void)buf_add_str(why, "。如果它在这里另有叫法，请写进 words.yaml");
+    (void)buf_add_str(why, "。如果它在这里另有叫法，请运维人员写进词典");
     say_list(there, "；页面上有：", why);
 }
 

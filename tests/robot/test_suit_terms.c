@@ -84,7 +84,7 @@ static void what_has_no_counterpart_is_told_with_a_remedy(void **state)
     assert_int_equal(json_array_size(unknown), 2); /* neither form nor owner */
     const json_t *first = json_array_get(unknown, 0);
     assert_string_equal(json_string_value(json_array_get(first, 1)), "某种新形式");
-    assert_non_null(strstr(json_string_value(json_array_get(first, 2)), "suit-terms.yaml"));
+    assert_non_null(strstr(json_string_value(json_array_get(first, 2)), "手工填写"));
 }
 
 static void assert_address(const char *text, const char *wanted, bool has_remedy)

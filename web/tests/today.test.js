@@ -90,13 +90,13 @@ for (const width of [1440, 390])
       cause: 'copy',
       title: '新记录暂不能固证：本行数据由旧副本恢复',
       effect: '受理照常，已收的记录不会丢，恢复后自动固证。',
-      remedy: '请运维人员先关停旧机器，再运行 guzheng restore --old-is-off /var/lib/guzheng/bank',
+      remedy: '请运维人员先关停旧机器，再按部署手册确认',
     }
     await page.route('**/api/publishing', (route) => route.fulfill({ json: { stop } }))
     await page.goto(`${BANK}/suits`)
     await signIn(page, 'yu')
     await page.getByRole('heading', { name: stop.title }).waitFor()
-    await page.getByText('--old-is-off /var/lib/guzheng/bank').waitFor()
+    await page.getByText(stop.remedy).waitFor()
     await checkPage(page, `publishing-${width}`)
     await page.unroute('**/api/publishing')
     const answered = page.waitForResponse('**/api/publishing')

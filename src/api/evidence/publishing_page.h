@@ -12,7 +12,6 @@ enum publishing_stop {
 struct publishing_page {
     void *ctx;
     enum publishing_stop (*stop)(void *ctx);
-    const char *folder; /* of the bank, as commands take it */
 };
 /* ctx = struct publishing_page *. */
 extern const struct page_route publishing_page_routes[];

@@ -10,6 +10,7 @@
 #include "api/litigation/today_json.h"
 #include "api/paper_limit.h"
 #include "api/person_request.h"
+#include "app/advice.h"
 #include "app/litigation/filing/file_suit.h"
 #include "base/beijing.h"
 #include "base/text.h"
@@ -20,7 +21,7 @@
 static enum gz_err check_court(const struct case_site *site, struct buf *why)
 {
     if (site->court != NULL) return GZ_OK;
-    (void)buf_add_str(why, "还没有接通法院平台：请管理员在银行配置中写明 court_url 等各项");
+    (void)buf_add_str(why, advice_on_page(ADVICE_NO_COURT));
     return GZ_MISSING;
 }
 

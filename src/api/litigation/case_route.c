@@ -8,6 +8,7 @@
 #include "api/litigation/seal_json.h"
 #include "api/paper_limit.h"
 #include "api/person_request.h"
+#include "app/advice.h"
 #include "app/litigation/filing/file_suit.h"
 #include "app/litigation/filing/found_filings.h"
 #include "app/litigation/filing/review_suit.h"
@@ -206,7 +207,7 @@ static enum gz_err run_act(struct case_site *site, const struct http_request *r,
         if (!route_is(found.route, acts[i].route)) continue;
         if (!acts[i].needs_court || site->court != NULL)
             return acts[i].run(&c, &who, request, answer, why);
-        (void)buf_add_str(why, "没有设置法院平台：请在银行配置中写明 court_url 等各项");
+        (void)buf_add_str(why, advice_on_page(ADVICE_NO_COURT));
         return GZ_MISSING;
     }
     return refuse_unknown(why);

@@ -6,6 +6,7 @@
 #include "api/litigation/mending_page.h"
 #include "api/litigation/suit_view.h"
 #include "api/person_request.h"
+#include "app/advice.h"
 #include "app/litigation/board/suit_overview.h"
 #include "app/litigation/filing/file_suit.h"
 #include "app/litigation/filing/review_suit.h"
@@ -154,7 +155,7 @@ static enum gz_err review_suit(struct suit_call *c, json_t **answer)
 static enum gz_err check_court(struct suit_call *c)
 {
     if (c->site->court != NULL) return GZ_OK;
-    (void)buf_add_str(&c->page->why, "本行没有接通法院平台：请在银行配置中写明 court_url 等各项");
+    (void)buf_add_str(&c->page->why, advice_on_page(ADVICE_NO_COURT));
     return GZ_MISSING;
 }
 

@@ -1,6 +1,7 @@
 #include "api/robot/site_door.h"
 
 #include "api/person_request.h"
+#include "app/advice.h"
 #include "app/litigation/filing/changed_filing.h"
 #include "app/litigation/filing/file_suit.h"
 #include "app/loan/loan_reach.h"
@@ -69,7 +70,7 @@ static enum gz_err file_one(const struct site_door *d, const struct litigation *
         return GZ_OK;
     }
     if (flow == NULL) {
-        (void)buf_add_str(why, "没有到法院网站立案的流程 (flows/court-filing.yaml)");
+        (void)buf_add_str(why, advice_on_page(ADVICE_NO_SITE_FLOW));
         return GZ_MISSING;
     }
     office.db = l->db; /* one transaction for both */

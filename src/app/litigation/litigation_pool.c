@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "app/advice.h"
 #include "app/litigation/settings_shelf.h"
 
 struct place {
@@ -71,8 +72,7 @@ void litigation_pool_free(struct litigation_pool **p)
 enum gz_err litigation_take(struct litigation_pool *p, struct litigation **out, struct buf *why)
 {
     if (p == NULL) {
-        (void)buf_add_str(
-            why, "没有诉讼设置：请在网页的“设置”里填写，或在银行配置的 suits 一项写明设置文件");
+        (void)buf_add_str(why, advice_on_page(ADVICE_NO_SUITS));
         return GZ_MISSING;
     }
     struct place *place = take_place(p);

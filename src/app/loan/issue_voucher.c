@@ -226,7 +226,7 @@ static enum gz_err take(void *ctx, const struct found_record *f)
     const enum gz_err e = open_row(x, f->record, r);
     if (e == GZ_ERASED) return refuse(x, e, "这笔贷款的内容已依法销毁，不能再生成");
     if (e == GZ_CORRUPT)
-        return refuse(x, e, "一条记录打不开或与其指纹不符：请运行 guzheng reconcile 找出是哪一条");
+        return refuse(x, e, "一条记录打不开或与其指纹不符：请运维人员对账，找出是哪一条");
     TRY(e);
     return x->visit(x->ctx, &r->row);
 }

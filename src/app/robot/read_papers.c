@@ -202,7 +202,7 @@ enum gz_err collected_paper_read(struct paper_reader *reader, const struct cards
     const struct paper_source s = {
         c, json_member_str(file, "system"), place,
         is_new ? "图像识别对这一项没有把握：请在“识别待确认”里对照图片核对"
-               : "图像识别对这一项没有把握：请对照影像核实，需要时在 matters 里填写"};
+               : "图像识别对这一项没有把握：请对照影像核实，再在“当事人”里填写"};
     if (!is_of_use(c->list, file, is_pdf) || !is_open(reader)) return GZ_OK;
     const enum gz_err e =
         is_pdf ? recognition_read_contract(reader->r, content, &read, &contract, &why)

@@ -149,7 +149,7 @@ static enum gz_err add_unknown(const struct cards *c, const char *system, const 
         const char *label = json_member_str(u, "label");
         TRY(card_tell_unknown(c, card, label[0] == 0 ? json_member_str(u, "name") : label,
                               json_object_get(u, "text"),
-                              "在词典 words.yaml 里给这一项添上代码或叫法，然后重新采集"));
+                              "请在“当事人”里手工填写；以后要自动采用，请运维人员添进词典"));
     }
     return GZ_OK;
 }

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/advice.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
 #include "host/json_ref.h"
@@ -114,15 +115,13 @@ static enum gz_err refuse_run(struct buf *why, const char *what)
     return buf_add_str(why, what);
 }
 
-static const char not_permitted[] = "还没有登记法院的书面许可：guzheng robot permission --help";
-
 enum gz_err robot_check_permission(const struct robot_office *o, struct bytes system,
                                    struct buf *why)
 {
     struct robot_permission p;
     const enum gz_err       e = robot_permission_get(o->db, system, &p);
     if (e != GZ_MISSING) return e;
-    TRY(buf_add_str(why, not_permitted));
+    TRY(buf_add_str(why, advice_on_page(ADVICE_NO_SITE_PERMISSION)));
     return GZ_DENIED;
 }
 
@@ -174,7 +173,7 @@ enum gz_err robot_may_run(const struct robot_office *o, const struct flow *f, st
     TRY(check_copies(o->bank, why));
     if (why->n > before) return GZ_OK;
     const enum gz_err e = robot_permission_get(o->db, f->system, &p);
-    if (e == GZ_MISSING) return refuse_run(why, not_permitted);
+    if (e == GZ_MISSING) return refuse_run(why, advice_on_page(ADVICE_NO_SITE_PERMISSION));
     TRY(e);
     const size_t said = why->n;
     TRY(check_hours(&p, now, why));
@@ -202,7 +201,7 @@ enum gz_err robot_waits_for(const struct robot_office *o, const struct flow *f, 
     if (all == 0 && login.n > 0)
         return buf_addf(why, "这件是用账号 %.*s 提交的，别的账号看不到它：请重新登记这个账号",
                         (int)login.n, (const char *)login.p);
-    if (all == 0) return refuse_run(why, "还没有登记这个系统的账号：guzheng robot account --help");
+    if (all == 0) return refuse_run(why, "还没有登记这个系统的账号：请运维人员登记");
     if (work > 0) return GZ_OK;
     return refuse_run(
         why, "账号登录不了，已停用，以免被锁：请核对后重新登记账号，或让停下的任务重新开始");

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "app/advice.h"
 #include "app/litigation/filing/asked_supplement.h"
 #include "app/litigation/filing/changed_filing.h"
 #include "app/litigation/filing/court_rules.h"
@@ -209,7 +210,7 @@ static enum gz_err check_way(const struct litigation *l, const struct suit_filin
     if (site != NULL) site->first = s;
     if ((e == GZ_OK) == (site != NULL)) return GZ_OK;
     return refuse_filing(why, GZ_CONFLICT,
-                         site == NULL ? "这件诉讼在法院网站上办理：请用 guzheng case file --site"
+                         site == NULL ? advice_on_page(ADVICE_FILE_ON_SITE)
                                       : "这件诉讼已通过法院的接口提交，不能再到网站上提交");
 }
 
@@ -511,18 +512,12 @@ enum gz_err suit_has_interface(const struct litigation *l, struct bytes referenc
 
 static const struct request_row {
     const char *kind, *mark, *slot, *name;
-    const char *no_paper, *on_site, *not_there;
+    enum advice no_paper, on_site, not_there;
 } requests[] = {
     [SUIT_WITHDRAWAL] = {"withdrawal", "C", "withdrawal_request", "01_撤诉申请书.pdf",
-                         "请用 --request 附上签章的撤诉申请书 (PDF)",
-                         "在法院网站上立的案，请向立案窗口递交撤诉申请书；"
-                         "法院裁定以后，用 guzheng case done --task withdrawn 登记",
-                         "法院尚未收件：不须撤诉，用 guzheng case drop 放弃"},
+                         ADVICE_WITHDRAWAL_PAPER, ADVICE_WITHDRAW_AT_WINDOW, ADVICE_DROP_INSTEAD},
     [SUIT_AMENDMENT] = {"amendment", "G", "amendment_request", "01_变更诉讼请求申请书.pdf",
-                        "请用 --request 附上签章的变更诉讼请求申请书 (PDF)",
-                        "在法院网站上立的案，请向立案窗口递交申请书；"
-                        "递交以后，用 guzheng case done --task changed --reason 登记",
-                        "法院尚未收件：不须申请变更，请重新起草"},
+                        ADVICE_AMENDMENT_PAPER, ADVICE_AMEND_AT_WINDOW, ADVICE_DRAFT_INSTEAD},
 };
 
 /* A new filing, or the last one of its kind where the court has not taken that. */
@@ -533,9 +528,9 @@ static enum gz_err choose_request(const struct suit_filings *has, const struct s
     const struct filing      *last = what == SUIT_WITHDRAWAL ? &has->withdrawal : &has->amendment;
     struct site_filing        on_site;
     if (site_filing_get(has->l->db, has->first.id, &on_site) == GZ_OK)
-        return refuse_filing(why, GZ_CONFLICT, r->on_site);
+        return refuse_filing(why, GZ_CONFLICT, advice_on_page(r->on_site));
     if (has->first.context.state != FILING_FILED)
-        return refuse_filing(why, GZ_CONFLICT, r->not_there);
+        return refuse_filing(why, GZ_CONFLICT, advice_on_page(r->not_there));
     const bool is_there = last->context.state == FILING_FILED;
     if (what == SUIT_WITHDRAWAL && is_there && !filing_court_says(last, BYTES_LIT("refused")))
         return refuse_filing(why, GZ_CONFLICT, "撤诉申请已提交：请等法院办理");
@@ -556,7 +551,7 @@ enum gz_err suit_ask_court(const struct litigation *l, const struct account *by,
     DEFER(filing_fini) struct filing               f = {0};
     DEFER(filing_parcel_fini) struct filing_parcel p = {0};
     if (!bytes_starts(request.pdf, BYTES_LIT("%PDF-")))
-        return refuse_filing(why, GZ_MALFORMED, r->no_paper);
+        return refuse_filing(why, GZ_MALFORMED, advice_on_page(r->no_paper));
     TRY(find_suit(l, reference, &s, why));
     TRY(filings_wait_known(l, why));
     TRY(read_filings(l, s.id, &has));

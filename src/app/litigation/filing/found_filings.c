@@ -5,6 +5,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "app/advice.h"
 #include "app/litigation/filing/take_over_filing.h"
 #include "app/loan/loan_facts.h"
 #include "app/record/lookup_hash.h"
@@ -182,7 +183,7 @@ static enum gz_err get_open(struct db *db, struct bytes reference, struct found_
 {
     enum gz_err e = found_filing_get(db, reference, f);
     if (e == GZ_OK && !found_state_is_open(f->state)) e = GZ_MISSING;
-    if (e == GZ_MISSING) (void)buf_add_str(why, "没有这件待核实的申请：见 guzheng case status");
+    if (e == GZ_MISSING) (void)buf_add_str(why, advice_on_page(ADVICE_NO_FOUND_FILING));
     return e;
 }
 

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "app/advice.h"
 #include "app/litigation/filing/file_suit.h"
 #include "app/litigation/suit/suit_changes.h"
 #include "app/litigation/suit/suit_papers.h"
@@ -53,10 +54,9 @@ static enum gz_err check_content(const struct litigation *l, const struct suit_r
     TRY(suit_open(buf_bytes(&text), &suit));
     TRY(suit_defects_of(suit, &defects));
     if (defects->stops > 0)
-        return refuse_review(why, GZ_CONFLICT, "有核对项目未通过，不能批准：见 guzheng case show");
+        return refuse_review(why, GZ_CONFLICT, advice_on_page(ADVICE_NOT_PASSED));
     if (defects->n + decided.warnings > 0 && !r->is_confirmed)
-        return refuse_review(why, GZ_CONFLICT,
-                             "有需要确认的提醒：见 guzheng case show；看过后加 --confirm");
+        return refuse_review(why, GZ_CONFLICT, advice_on_page(ADVICE_UNCONFIRMED));
     return GZ_OK;
 }
 

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "app/advice.h"
 #include "app/litigation/filing/filing_line.h"
 #include "base/text.h"
 #include "host/json_member.h"
@@ -223,7 +224,7 @@ static enum gz_err choose_agent(json_t *application, struct buf *why)
         json_object_del(application, "代理人");
         return GZ_OK;
     }
-    return buf_add_str(why, "代理人要有自己的手机号码，不能与负责人的相同（诉讼设置 agents）；");
+    return buf_add_str(why, "代理人要有自己的手机号码，不能与负责人的相同；");
 }
 
 /* --- what a site would refuse ----------------------------------------------------------------- */
@@ -265,8 +266,10 @@ enum gz_err site_application_make(struct opened_suit *s, json_t **out, struct bu
     TRY(list_names(application));
     TRY(choose_agent(application, why));
     TRY(check_application(application, why));
-    if (why->n > before)
-        return buf_add_str(why, "请补齐、复核后再提交") == GZ_OK ? GZ_CONFLICT : GZ_MEMORY;
+    if (why->n > before) {
+        TRY(buf_add_str(why, advice_on_page(ADVICE_MEND_FOR_SITE)));
+        return GZ_CONFLICT;
+    }
     *out = json_incref(application);
     return GZ_OK;
 }

@@ -130,8 +130,9 @@ static enum gz_err is_published(const struct bank *bank, struct db *db, const ch
 
 const char *exhibits_late(const struct litigation *l)
 {
-    const char *why = publish_stop_why(l->bank, l->db);
-    return why != NULL ? why : "证据材料尚未取得法院共签：稍后再起草一次";
+    return publish_stop_why(l->bank, l->db) != NULL
+               ? "本行数据由旧备份恢复，已停止固证：运维人员处理以后再起草"
+               : "证据材料尚未取得法院共签：稍后再起草一次";
 }
 
 enum gz_err exhibits_wait(const struct litigation *l, const struct exhibit *list, size_t n,

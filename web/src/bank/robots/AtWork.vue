@@ -58,7 +58,7 @@ const stop = async (task: number) => {
       v-if="!robots.robots.length"
       kind="empty"
       title="还没有机器人来过"
-      says="管理员用 guzheng robot --config 配置文件 启动机器人，它就会出现在这里。"
+      says="运维人员启动机器人以后，它就会出现在这里。"
     />
     <article v-for="robot in robots.robots" :key="robot.name">
       <header>

@@ -28,7 +28,7 @@ const headsOf = (reading: Schemas['RobotReading']) => {
       </template>
     </dl>
     <p class="note">
-      它们照原样保留，不会自动写进起诉材料。叫法或代码变了，可以补进 flows/words.yaml。
+      它们照原样保留，不会自动写进起诉材料。要用的，在诉讼的“当事人”里手工填写；叫法或代码变了，请运维人员添进词典。
     </p>
   </section>
   <section v-for="(reading, i) in readings" :key="i" class="panel">

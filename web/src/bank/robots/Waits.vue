@@ -67,7 +67,7 @@ const SHOWN = 3
         <Mark tone="bad" plain>没有机器人</Mark>
         <div>
           <h3>排队的工作没有机器人来领</h3>
-          <p>请管理员启动机器人：<code>guzheng robot --config 配置文件</code></p>
+          <p>请运维人员启动机器人。急用的内容，可以在诉讼的“当事人”里手工填写。</p>
         </div>
       </li>
       <li v-for="group in stopped" :key="group.key">
