@@ -28,6 +28,10 @@ sentences, and `words` is reason and remedy in one line. No program should read 
 | `stop` | 停止 | `person` | these, or an officer's reason (`--decide CODE=REASON`): a notice then |
 | `notice` | 提醒 | `reviewer` | the reviewer confirms it |
 | `fixed` | 说明 | `nobody` | nothing: it is shown |
+
+On the suit's page each finding is a demand with the acts of its *ways*
+(`src/api/litigation/demand_acts.h` says what each word offers); one that a person may decide also
+has 不改，说明理由.
 """
 
 
@@ -44,6 +48,7 @@ class Row(NamedTuple):
     joint: str
     remedy: str
     effect: str
+    ways: str
 
 
 def read_table() -> list[Row]:
@@ -56,10 +61,11 @@ def manual(rows: list[Row]) -> str:
     page = HEAD
     for source, heading in SOURCES.items():
         page += f"\n## `{source}`: {heading}\n"
-        page += "| code | grade | who | says | effect | remedy |\n|---|---|---|---|---|---|\n"
+        page += "| code | grade | who | says | effect | remedy | ways |\n" + "|---" * 7 + "|\n"
         for r in (r for r in rows if r.source == source):
             says = (r.title or "the cause") if r.says == "{}" else r.says.replace("{}", "…")
-            page += f"| `{r.code}` | {r.level} | {r.who} | {says} | {r.effect} | {r.remedy} |\n"
+            cells = f"`{r.code}`", r.level, r.who, says, r.effect, r.remedy, r.ways
+            page += "| " + " | ".join(cells) + " |\n"
     return page
 
 

@@ -60,6 +60,7 @@ const struct route route_table[] = {
     {BANK, "POST /api/suits/{id}/events", ACT_SUIT_MEND, ASKS_ROLE_WORDS},
     {BANK, "POST /api/suits/{id}/verify", ACT_SUIT_READ, ASKS_ROLE},
     {BANK, "POST /api/suits/{id}/draft", ACT_SUIT_DRAFT, ASKS_ROLE_WORDS},
+    {BANK, "POST /api/suits/{id}/answers", ACT_SUIT_MEND, ASKS_ROLE_WORDS},
     {BANK, "POST /api/suits/{id}/review:drop", ACT_SUIT_DROP, ASKS_ROLE_WORDS},
     {BANK, "POST /api/suits/{id}/review", ACT_SUIT_REVIEW, ASKS_ROLE_WORDS},
     {BANK, "POST /api/suits/{id}/check", ACT_SUIT_CHECK, ASKS_ROLE},

@@ -57,6 +57,7 @@ struct finding_row {
     enum finding_who    who;
     enum finding_group  group;
     const char         *code, *place, *title, *says, *joint, *remedy, *effect;
+    const char         *ways; /* to mend it on a page */
 };
 const struct finding_row *finding_row(enum finding f);
 /* False: that source has no such code. */

@@ -324,6 +324,9 @@ static const struct fact books_facts[] = {
 };
 static const struct fact_group books_group = GROUP(books, books_facts, .max = 100);
 
+static const struct fact       reply_facts[] = {NEEDED(word, TEXT, text, "补正说明", .from = ".")};
+static const struct fact_group reply_group = GROUP(word, reply_facts, .max = 100);
+
 static const struct fact suit_facts_facts[] = {
     NEEDED(facts, TEXT, form, "起诉状表格的版本"),
     NEEDED(facts, TEXT, court, "受诉法院"),
@@ -339,6 +342,7 @@ static const struct fact suit_facts_facts[] = {
     NEEDED(facts, GROUP, result, "债权计算的结果", .group = &result_group),
     OPTIONAL(facts, LIST, books, "核心系统的记载", .group = &books_group),
     NEEDED(facts, LIST, evidence, "证据", .group = &exhibit_group),
+    OPTIONAL(facts, LIST, supplement, "补正说明", .group = &reply_group),
     NEEDED(facts, TEXT, mediation, "是否考虑先行调解", .choices = "是 否 暂不确定"),
     OPTIONAL(facts, GROUP, preserved, "诉前保全", .group = &preserved_group),
     OPTIONAL(facts, GROUP, preserve, "申请财产保全", .group = &preserve_group),

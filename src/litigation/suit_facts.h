@@ -111,7 +111,8 @@ struct suit_facts {
         struct bytes     at;
         struct suit_list property; /* suit_word */
     } * preserve;
-    const struct suit_derived *derived; /* suit_claim.h */
+    struct suit_list           supplement; /* suit_word: the answers to a court's request */
+    const struct suit_derived *derived;    /* suit_claim.h */
 };
 struct suit_word {
     struct bytes at, text;

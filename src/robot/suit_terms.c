@@ -156,9 +156,9 @@ enum gz_err suit_terms_apply(const struct suit_terms *t, json_t *values, json_t 
         TRY(find_written(term, json_bytes(text), &written, &is_known));
         if (!is_known && term->keeps_others) written = json_bytes(text);
         if (!is_known && !term->keeps_others)
-            json_array_append_new(unknown,
-                                  json_pack("[s, O, s]", from, text,
-                                            "请在“当事人”里手工填写；以后要自动采用，请运维人员添上对照"));
+            json_array_append_new(
+                unknown, json_pack("[s, O, s]", from, text,
+                                   "请在“当事人”里手工填写；以后要自动采用，请运维人员添上对照"));
         if (written.n == 0) continue;
         if (json_object_set_new(values, name, json_stringn((const char *)written.p, written.n)) !=
             0)

@@ -64,6 +64,16 @@ export const stopTask = (task, line, why) => {
   }
   return call('end', { task, outcome: 'stopped', why, line, minutes: 0, steps: [step] })
 }
+export const keepAccount = (system) =>
+  call('account', { system, name: NAME, by: 'test', values: { 用户: NAME } })
+/** Ends a task, if one waits, with what it has read. */
+export const bringIfAsked = async (values) => {
+  const { task } = await call('lease', { browser: `${NAME}/1`, version: 'test' })
+  if (!task) return
+  leases.set(task.id, task.lease)
+  const ended = { outcome: 'done', why: '', line: 0, minutes: 0, steps: [] }
+  await call('end', { task: task.id, ...ended, result: { values } })
+}
 /** Works until a person stops it. */
 export const untilStopped = async (task) => {
   while ((await call('beat', { task, steps: [] })).goes_on) await pause(200)

@@ -1,7 +1,7 @@
-// One suit: what is owed, what proves it, its papers; drafting, another person's word, and filing.
+// One suit: what is owed, what proves it, and its papers.
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
-import { BANK, checkPage, closeBrowser, openBrowser, openPage, sendNow, signIn } from './world.js'
+import { BANK, checkPage, closeBrowser, openBrowser, openPage, signIn } from './world.js'
 
 let browser
 before(async () => (browser = await openBrowser()))
@@ -120,87 +120,4 @@ test('a sub-branch sees no suit of another one', async () => {
   const other = said.suits.find((suit) => suit.sub_branch !== '澜屿支行')
   const own = await openAt('/suits', 'cao')
   assert.equal((await ask(own, `/api/suits/${other.reference}`)).status, 404)
-})
-
-test('drafted by one, given back and approved by another, then filed', async () => {
-  const officer = await openAt('/suits')
-  const { said } = await ask(officer, '/api/suits')
-  const loan = said.loans.find((row) => row.result === 'ready')
-  await officer.goto(`${BANK}/suits/${loan.id}`)
-  await officer.getByText('可以起草，再由另一人复核').waitFor()
-  await checkPage(officer, 'suit-loan')
-  await press(officer, '起草诉讼')
-  await officer.getByText('第 1 稿等另一人复核').waitFor()
-  const reference = officer.url().match(/S\d{8}-\d{4}/)[0]
-  assert.equal(await officer.getByRole('button', { name: /^批准/ }).count(), 0)
-  await checkPage(officer, 'suit-drafted')
-
-  const reviewer = await openAt(`/suits/${reference}`, 'feng')
-  await press(reviewer, '退回起草人')
-  await reviewer.getByLabel('要改什么').fill('请核对送达地址')
-  await checkPage(reviewer, 'suit-return')
-  await sendNow(reviewer, () =>
-    reviewer.locator('form.reason').getByRole('button', { name: '退回起草人' }).click(),
-  )
-  await reviewer.getByText('复核人退回了这一稿').waitFor()
-
-  await officer.reload()
-  await officer.getByText('请核对送达地址').waitFor()
-  await press(officer, '重新起草')
-  await officer.getByText('第 2 稿等另一人复核').waitFor()
-  // The page of the reviewer still shows the version that he gave back.
-  const old = { act: 'approve', version: 1, confirm: true }
-  assert.equal((await ask(reviewer, `/api/suits/${reference}/review`, old)).status, 409)
-  await reviewer.reload()
-  await press(reviewer, '批准第 2 稿')
-  await reviewer.getByText('已经决定，即将发出').waitFor()
-  await reviewer.keyboard.press('z')
-  await reviewer.clock.fastForward(60_000)
-  assert.equal((await ask(reviewer, `/api/suits/${reference}`)).said.state, 'drafted')
-  await sendNow(reviewer, () => press(reviewer, '批准第 2 稿'))
-  await reviewer.getByText('复核已通过').waitFor()
-
-  await officer.reload()
-  await press(officer, '先请法院试算')
-  // A page is read while another one waits for the court.
-  assert.equal((await ask(reviewer, `/api/suits/${reference}`)).status, 200)
-  await officer.getByText('法院可以收件').waitFor()
-  await checkPage(officer, 'suit-checked')
-  await officer.route('**/check', (route) => route.fulfill({ json: { result: 'conflict' } }))
-  await press(officer, '先请法院试算')
-  await officer.getByText('收有另一份').waitFor()
-  // never says 「法院可以收件」: the court holds other bytes under this reference
-  assert.equal(await officer.getByText('法院可以收件').count(), 0)
-  await sendNow(officer, () => press(officer, '提交法院'))
-  await officer.locator('.next').waitFor({ state: 'detached' })
-  await officer.getByText('提交法院').waitFor()
-})
-
-test('facts that no record has are asked, and what was answered stands in the papers', async () => {
-  const page = await openAt('/suits')
-  const { said } = await ask(page, '/api/suits')
-  const loan = said.loans.find((row) => row.result === 'ready')
-  const [path, missing] = [`/api/suits/${loan.id}`, '/defendants/0/phone']
-  // The demonstration's staff have answered all: here the first answer says that one is missing.
-  await page.route(`**${path}`, async (route) => {
-    const answer = await route.fetch()
-    const json = await answer.json()
-    const words = { words: '请补填：被告联系电话', reason: '缺少被告联系电话', remedy: '' }
-    const finding = { level: '停止', code: 'missing', place: missing, effect: '法院会要求补正' }
-    const known = { source: 'paper', grade: 'stop', lacks: '被告联系电话', can_decide: false }
-    json.findings = [{ ...finding, ...words, ...known }]
-    json.suit.defendants[0].phone = undefined
-    await route.fulfill({ json })
-  })
-  await page.goto(`${BANK}/suits/${loan.id}`)
-  await page.getByText('还要您补上 1 项').waitFor()
-  await page.getByLabel('被告联系电话').fill('15400009999')
-  await checkPage(page, 'suit-facts')
-  await press(page, '起草诉讼')
-  await page.getByText('第 1 稿等另一人复核').waitFor()
-  await page.getByText('15400009999').first().waitFor()
-  await press(page, '放弃起诉')
-  await page.getByLabel('为什么放弃').fill('试用')
-  await sendNow(page, () => press(page, '放弃这件诉讼'))
-  await page.getByText('这件诉讼已经放弃').waitFor()
 })

@@ -71,7 +71,8 @@ enum gz_err voucher_route(const struct bank *bank, struct db *db, struct bytes b
     if ((!q.by_contract && !bytes_eq(by, BYTES_LIT("matter"))) || q.value.n == 0)
         return GZ_MALFORMED;
     const enum gz_err e = issue_voucher(bank, db, &q, add, records, &s, why);
-    if (e == GZ_CORRUPT) *why = "一条记录打不开或与其指纹不符：请运行 guzheng reconcile 找出是哪一条";
+    if (e == GZ_CORRUPT)
+        *why = "一条记录打不开或与其指纹不符：请运行 guzheng reconcile 找出是哪一条";
     if (e == GZ_MISSING) *why = "没有这笔贷款，请核对合同编号或事项句柄";
     TRY(e);
     DEFER(json_unref)

@@ -228,7 +228,7 @@ static json_t *acts_json(const json_t *rules, const struct board_case *c, const 
 {
     const struct suit_standing *s = &c->standing;
     json_t                     *acts = json_array();
-    const bool is_mended = suit_wants_new_papers(s) && suit_has_new_papers(c->suit, s);
+    const bool is_mended = suit_wants_new_papers(s) && suit_has_answering_papers(c->suit, s);
     const bool can_file =
         c->changes.rows == NULL && (s->is_filed ? is_mended : c->suit->state == SUIT_APPROVED);
     const bool is_lost = (s->told & 1u << FILING_TASK_VANISHED) != 0;
@@ -245,6 +245,13 @@ static json_t *acts_json(const json_t *rules, const struct board_case *c, const 
     return acts;
 }
 
+/* A site takes no request to withdraw, and does not tell of the ruling. */
+static bool is_withdrawn_by_hand(const struct suit_standing *s, const struct account *who)
+{
+    return json_object_get(s->status, "site") != NULL && s->stage < CASE_CONCLUDED &&
+           s->stage != CASE_STOPPED && account_may(who, ACT_TASK_DONE);
+}
+
 /* What comes next, in a sentence, where no button says it. */
 static const char *guide_of(const struct board_case *c, const struct account *who)
 {
@@ -257,11 +264,11 @@ static const char *guide_of(const struct board_case *c, const struct account *wh
                                      : "打开事项，重新起草，另一人复核以后再交给法院。";
     if (!s->is_filed) return may_file ? "复核已通过，可以提交。" : "复核已通过，等经办人提交。";
     if (suit_wants_new_papers(s)) {
-        if (suit_has_new_papers(c->suit, s))
+        if (suit_has_answering_papers(c->suit, s))
             return may_file ? "改好的材料已经复核，可以交回法院。"
                             : "改好的材料已经复核，等经办人交回。";
         if (c->suit->state == SUIT_DRAFTED) return "改好的材料在等另一人复核，复核以后再交回。";
-        return "打开事项，把材料改好，另一人复核以后回到这里交回。";
+        return "每一项改好，或者说明理由，另一人复核以后再交回。";
     }
     if ((s->told & 1u << FILING_TASK_CHANGED) != 0)
         return may_file ? "申请书签章以后，由复核人交给法院。" : "";
@@ -298,6 +305,8 @@ static enum gz_err detail_json(const struct litigation *l, const struct account 
                                acts_json(rules, c, who), "guide", guide_of(c, who), "payment", fee,
                                "case_number", json_object_get(status, "case_number"));
     if (detail == NULL) return GZ_MEMORY;
+    if (is_withdrawn_by_hand(&c->standing, who))
+        json_object_set_new(detail, "can_enter_withdrawal", json_true());
     TRY(board_case_set_news(l, c, detail));
     *out = json_incref(detail);
     return GZ_OK;

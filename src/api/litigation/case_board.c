@@ -1,9 +1,12 @@
 #include "api/litigation/case_board.h"
 
+#include <string.h>
+
 #include "api/litigation/case_json.h"
 #include "app/litigation/filing/asked_supplement.h"
 #include "app/litigation/filing/changed_filing.h"
 #include "app/litigation/filing/file_suit.h"
+#include "app/litigation/filing/suit_demands.h"
 #include "app/loan/loan_reach.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -58,6 +61,22 @@ static enum gz_err set_changes(const struct litigation *l, const struct board_ca
     return suit_changes_set(&told, to);
 }
 
+/* What staff have answered, in the order of the court's reasons; null where nobody has. */
+static enum gz_err set_replies(const struct litigation *l, const struct suit *s, json_t *to)
+{
+    DEFER(suit_demands_fini) struct suit_demands d = {0};
+    json_t                                      *list = json_array(), *asked;
+    size_t                                       i;
+    json_object_set_new(to, "replies", list);
+    TRY(suit_demands_read(l, s->matter_id, s, &d));
+    json_array_foreach(d.asked, i, asked) {
+        const json_t *answer = json_object_get(asked, "answer");
+        if (strcmp(json_member_str(asked, "from"), "court") != 0) continue;
+        json_array_append_new(list, answer == NULL ? json_null() : demand_answer_for_court(answer));
+    }
+    return GZ_OK;
+}
+
 /* The clerk's own words, and what new papers would bring to each request. */
 static enum gz_err set_asked(const struct litigation *l, const struct board_case *c, json_t *to)
 {
@@ -66,6 +85,7 @@ static enum gz_err set_asked(const struct litigation *l, const struct board_case
     json_t                     *answers = NULL;
     if (s->stage != CASE_SUPPLEMENT || !s->is_filed) return GZ_OK;
     if (words[0] != 0) json_object_set_new(to, "clerk_says", json_string(words));
+    TRY(set_replies(l, c->suit, to));
     if ((hash_eq(c->suit->content, s->papers) && !s->has_new_seal) || c->changes.rows != NULL)
         return GZ_OK;
     TRY(suit_supplement_answers(l, bytes_str(c->suit->reference), &answers));

@@ -4,6 +4,7 @@
 
 #include "api/litigation/board_pages.h"
 #include "api/litigation/case_board.h"
+#include "api/litigation/suit_now.h"
 #include "api/litigation/suit_view.h"
 #include "api/person_request.h"
 #include "app/litigation/board/suit_overview.h"
@@ -87,6 +88,7 @@ static enum gz_err get_review(void *ctx, struct page_call *call, json_t **answer
     TRY(review_queue_open(&r, &v.s, &call->why));
     TRY(suit_view_json(l, &call->who, &v, &page));
     DEFER(json_unref) json_t *shown = json_pack("{s:o}", "page", page);
+    TRY(suit_now_set(l, call, &v, page));
     TRY(set_shown_papers(l, &v.s, shown));
     TRY(set_former(l, &v.s, shown));
     *answer = json_incref(shown);

@@ -4,6 +4,7 @@
 
 #include "api/litigation/case_json.h"
 #include "api/litigation/mending_page.h"
+#include "api/litigation/suit_now.h"
 #include "api/litigation/suit_view.h"
 #include "api/person_request.h"
 #include "app/advice.h"
@@ -25,7 +26,8 @@ struct suit_call {
 
 static enum gz_err show_suit(struct suit_call *c, json_t **answer)
 {
-    return suit_view_json(c->l, &c->page->who, &c->view, answer);
+    TRY(suit_view_json(c->l, &c->page->who, &c->view, answer));
+    return suit_now_set(c->l, c->page, &c->view, *answer);
 }
 
 static enum gz_err show_facts(struct suit_call *c, json_t **answer)
@@ -122,9 +124,16 @@ static enum gz_err draft_suit(struct suit_call *c, json_t **answer)
                                 json_object_get(c->page->body, "decisions"));
     struct overview_round r = {0};
     if (request == NULL) return GZ_MEMORY;
+    TRY(suit_now_check_draft(c->l, c->page, &c->view));
     TRY(case_draft_json(c->l, &c->page->who, request, &drafts, &c->page->why));
     *answer = json_incref(json_array_get(json_object_get(drafts, "drafts"), 0));
     return overviews_make_suits(c->l, 1, &r);
+}
+
+static enum gz_err answer_demand(struct suit_call *c, json_t **answer)
+{
+    (void)answer;
+    return suit_now_answer(c->l, c->page, &c->view);
 }
 
 static enum gz_err review_suit(struct suit_call *c, json_t **answer)
@@ -238,6 +247,11 @@ static enum gz_err post_draft(void *ctx, struct page_call *call, json_t **answer
     return run_on_suit(ctx, call, draft_suit, LOAN_WILL_DO, answer);
 }
 
+static enum gz_err post_answer(void *ctx, struct page_call *call, json_t **answer)
+{
+    return run_on_suit(ctx, call, answer_demand, LOAN_WILL_DO, answer);
+}
+
 static enum gz_err post_review(void *ctx, struct page_call *call, json_t **answer)
 {
     return run_on_suit(ctx, call, review_suit, SUIT_IS_NEEDED, answer);
@@ -262,6 +276,7 @@ const struct page_route suit_page_routes[] = {
     {"POST /api/suits/{id}/events", post_event},
     {"POST /api/suits/{id}/verify", post_verify},
     {"POST /api/suits/{id}/draft", post_draft},
+    {"POST /api/suits/{id}/answers", post_answer},
     {"POST /api/suits/{id}/review", post_review},
     {"POST /api/suits/{id}/check", post_check},
     {"POST /api/suits/{id}/file", post_file},

@@ -9,6 +9,7 @@
  *                                 (mending_page.h)
  *   POST suits/ID/verify          its evidence once more, now
  *   POST suits/ID/draft           {"answers","decisions"}: anew, with what staff have answered
+ *   POST suits/ID/answers         to a demand: now.json
  *   POST suits/ID/review          {"act","version","confirm","reason"}
  *   POST suits/ID/check           what the court would say; nothing is filed
  *   POST suits/ID/file            to the court */

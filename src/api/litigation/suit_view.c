@@ -326,13 +326,11 @@ enum gz_err suit_view_json(const struct litigation *l, const struct account *who
 static enum gz_err open_text(const struct suit_view *v, char **text, struct opened_suit **out)
 {
     json_t *suit = json_object_get(v->row, "suit");
+    if (!json_is_object(suit)) return GZ_MALFORMED;
     DEFER(json_unref)
-    json_t *shown = suit == NULL   ? NULL
-                    : v->s.id != 0 ? json_incref(suit)
-                                   : suit_without_evidence(suit);
+    json_t *shown = v->s.id != 0 ? json_incref(suit) : suit_without_evidence(suit);
     *text = shown == NULL ? NULL : json_dumps(shown, JSON_COMPACT);
-    if (*text == NULL) return suit == NULL ? GZ_MALFORMED : GZ_MEMORY;
-    return suit_open(bytes_str(*text), out);
+    return *text == NULL ? GZ_MEMORY : suit_open(bytes_str(*text), out);
 }
 
 static void wipe_text(char **text)

@@ -769,7 +769,8 @@ static const char *const bank_steps[] = {
     version_25, version_26, schema_one_loan, schema_strays, version_29, schema_former_suits,
     schema_mendings,
     schema_seals,
-    schema_loan_index, schema_setting_changes};
+    schema_loan_index, schema_setting_changes,
+    schema_demand_answers};
 
 /* The courts' platform has records as a bank does, and filings beside them. */
 static const char *const court_steps[] = {

@@ -28,6 +28,7 @@ extern const char schema_strays[], schema_former_suits[]; /* of a bank, likewise
 extern const char schema_mendings[];
 extern const char schema_seals[]; /* of a bank, in schema_seal.c */
 extern const char schema_loan_index[], schema_setting_changes[];
+extern const char schema_demand_answers[];
 
 /* In both of a bank: the generation of the master key that wraps the keys of this database. */
 #define CREATE_VAULT_STATE                                                                         \

@@ -99,3 +99,12 @@ const char schema_setting_changes[] =
     " wrapped_key BLOB NOT NULL CHECK (length(wrapped_key) BETWEEN 1 AND 128),"
     " sealed BLOB NOT NULL"
     ") STRICT;";
+
+/* demand_answer.h. */
+const char schema_demand_answers[] =
+    "CREATE TABLE demand_answer ("
+    " id INTEGER PRIMARY KEY,"
+    " matter_id INTEGER NOT NULL REFERENCES matter (id),"
+    " sealed BLOB NOT NULL"
+    ") STRICT;"
+    "CREATE INDEX demand_answer_matter ON demand_answer (matter_id);";

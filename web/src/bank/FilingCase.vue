@@ -9,6 +9,7 @@ import FilingChanged from './FilingChanged.vue'
 import FilingRequest from './FilingRequest.vue'
 import { bank } from './client'
 import { holdHandIn } from './held'
+import Acts from './parts/Acts.vue'
 import Changes from './suit/Changes.vue'
 import type { Schemas } from './today'
 
@@ -61,6 +62,19 @@ const asked = async () => {
   await reload()
   emit('changed')
 }
+const toSuit = computed(() => [
+  { key: 'suit', name: '逐项答复', main: true, to: `/suits/${props.reference}` },
+])
+const RULING = {
+  key: 'withdrawn',
+  name: '登记撤诉裁定',
+  says: '撤诉申请书要交到立案窗口。法院裁定准许以后才登记，登记了不能收回。',
+}
+const enterRuling = async () => {
+  const body = { reference: props.reference, filing: props.reference, task: RULING.key }
+  await taken(bank.POST('/api/filings/done', { body }))
+  await asked()
+}
 const href = (paper: Schemas['CaseDetail']['papers'][number]) =>
   `/api/filings/papers/${encodeURIComponent(paper.filing)}/${paper.number}`
 </script>
@@ -93,6 +107,7 @@ const href = (paper: Schemas['CaseDetail']['papers'][number]) =>
               <h3>{{ defect.place }}</h3>
               <p v-if="defect.cause">{{ defect.cause }}</p>
               <p class="fix">{{ defect.remedy }}</p>
+              <p v-if="data.replies?.[i]">答复：{{ data.replies[i] }}</p>
               <p v-if="data.answers?.[i]" :class="{ lacks: data.answers[i].answer !== 'new' }">
                 {{ data.answers[i].says }}。
               </p>
@@ -100,6 +115,10 @@ const href = (paper: Schemas['CaseDetail']['papers'][number]) =>
             </div>
           </li>
         </ol>
+        <Acts
+          v-if="!data.acts.some((act) => act === 'supplement' || act === 'file')"
+          :acts="toSuit"
+        />
       </template>
 
       <template v-if="data.changes">
@@ -151,6 +170,8 @@ const href = (paper: Schemas['CaseDetail']['papers'][number]) =>
           @done="asked"
         />
       </div>
+
+      <Acts v-if="data.can_enter_withdrawal" class="do" :acts="[RULING]" :run="enterRuling" />
 
       <template v-if="data.papers.length">
         <h3 class="part">法院给的文件</h3>

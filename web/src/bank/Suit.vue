@@ -16,7 +16,7 @@ import Claim from './suit/Claim.vue'
 import Collected from './suit/Collected.vue'
 import Entries from './suit/Entries.vue'
 import Items from './suit/Items.vue'
-import Next from './suit/Next.vue'
+import Now from './suit/Now.vue'
 import Own from './suit/Own.vue'
 import Sheets from './suit/Sheets.vue'
 import Taken from './suit/Taken.vue'
@@ -49,7 +49,7 @@ const {
 const reloadAll = async () => {
   await Promise.all([reload(), reloadPapers(), reloadFacts()])
 }
-const isUnsigned = computed(() => !!page.value?.findings.some((f) => f.code === 'unpublished'))
+const isUnsigned = computed(() => !!page.value?.now?.is_unsigned)
 const isDrafting = computed(() => !!page.value && isWaiting(page.value.id))
 follow(1, () => isUnsigned.value, reloadAll)
 watch(isDrafting, (now) => now || reloadAll())
@@ -125,7 +125,7 @@ const by = computed(() => page.value?.history.filter((event) => event.what === '
         <span v-if="by">经办 {{ by }}</span>
       </p>
     </div>
-    <Next :page="page" @done="done" />
+    <Now :page="page" @done="done" />
     <p v-if="isDrafting" class="panel waits no-print" role="status">
       <Mark tone="wait">在等法院共签</Mark>
       新的记录还没有取得法院共签。签好以后自动接着起草，不用再按；可以去别的页面，请不要关掉这个窗口。

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "app/litigation/filing/asked_supplement.h"
 #include "app/litigation/filing/change_task.h"
 #include "app/litigation/filing/filing_news.h"
 #include "base/time.h"
@@ -104,6 +105,13 @@ bool suit_wants_new_papers(const struct suit_standing *s)
 bool suit_has_new_papers(const struct suit *s, const struct suit_standing *at)
 {
     return s->state == SUIT_APPROVED && (!hash_eq(s->content, at->papers) || at->has_new_seal);
+}
+
+bool suit_has_answering_papers(const struct suit *s, const struct suit_standing *at)
+{
+    return suit_has_new_papers(s, at) &&
+           (!hash_eq(s->content, at->papers) || at->stage != CASE_SUPPLEMENT ||
+            asked_supplement_is_of_seal(at->status));
 }
 
 bool suit_has_papers_in_hand(const struct suit *s, const struct suit_standing *at)

@@ -30,5 +30,7 @@ enum gz_err suit_standing_get(struct db *db, int64_t suit_id, struct suit_standi
 bool        suit_wants_new_papers(const struct suit_standing *s);
 /* What was approved, with its seals, is not what the court was given. */
 bool        suit_has_new_papers(const struct suit *s, const struct suit_standing *at);
+/* The same, where a seal alone is not all that is new to a court that has asked for more. */
+bool        suit_has_answering_papers(const struct suit *s, const struct suit_standing *at);
 /* Its papers may still be approved, or handed in. */
 bool        suit_has_papers_in_hand(const struct suit *s, const struct suit_standing *at);

@@ -23,6 +23,13 @@ const char *asked_supplement_words(const json_t *status)
     return "";
 }
 
+bool asked_supplement_is_of_seal(const json_t *status)
+{
+    const json_t *reasons = json_path_get(status, "supplement/reasons");
+    return json_array_size(reasons) == 1 &&
+           strcmp(text_at(reasons, "0/code"), "signature_missing") == 0;
+}
+
 /* --- which papers are asked for --------------------------------------------------------------- */
 
 /* "05_送达地址确认书.pdf" → 送达地址确认书: the number changes with the papers before it. */

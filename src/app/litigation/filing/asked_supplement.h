@@ -3,6 +3,7 @@
  * request gets nothing new, since the court will see that too. */
 #pragma once
 #include <jansson.h>
+#include <stdbool.h>
 
 #include "base/err.h"
 
@@ -19,3 +20,5 @@ json_t     *asked_supplement_members(const struct asked_supplement *a);
 json_t     *asked_supplement_answers(const struct asked_supplement *a);
 /* What the clerk has written beside the reasons of the request that is open; "": nothing. */
 const char *asked_supplement_words(const json_t *status);
+/* Does that request ask for nothing but a seal? Then the papers need no new draft. */
+bool        asked_supplement_is_of_seal(const json_t *status);

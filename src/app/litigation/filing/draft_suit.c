@@ -8,6 +8,7 @@
 #include "app/litigation/filing/changed_filing.h"
 #include "app/litigation/filing/court_rules.h"
 #include "app/litigation/filing/found_filings.h"
+#include "app/litigation/filing/suit_demands.h"
 #include "app/litigation/suit/contract_signature.h"
 #include "app/litigation/suit/judge_suit.h"
 #include "app/litigation/suit/loan_findings.h"
@@ -148,6 +149,7 @@ enum gz_err suit_draft_prepare(const struct litigation *l, const struct draft_re
     TRY(screen_when_signed(l, r, now, &d->loan, why));
     TRY(contract_signature_check(l->bank, l->db, &d->loan.facts, now, &d->loan.findings));
     suit_findings_decide(&d->loan.findings, r->decisions);
+    TRY(suit_demands_take_in(l, &d->loan));
     TRY(loan_findings_set_books(&d->loan.claim, &d->loan.findings, d->loan.suit));
     TRY(join_rules(&d->loan));
     if (d->loan.findings.stops > 0) {

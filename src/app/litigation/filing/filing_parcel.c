@@ -90,6 +90,7 @@ static const struct {
     {"authority", "authority", "授权委托书"},
     {"head", "identity", "负责人身份证明书"},
     {"preservation", "preservation_request", "财产保全申请书"},
+    {"supplement", "other", "补正说明"},
 };
 
 /* "authority-2.pdf" is a second one. */

@@ -27,6 +27,7 @@ app_sources += files(
   'site_application.c',
   'site_news.c',
   'site_parcel.c',
+  'suit_demands.c',
   'take_over_filing.c',
   'upload_files.c',
 )

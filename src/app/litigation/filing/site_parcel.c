@@ -30,7 +30,7 @@ static const struct {
 } papers[] = {
     {"complaint", COMPLAINT},     {"elements", EVIDENCE},     {"evidence-list", EVIDENCE},
     {"interest", EVIDENCE},       {"head", IDENTITY},         {"authority", AUTHORITY},
-    {"service-address", ADDRESS}, {"preservation", EVIDENCE},
+    {"service-address", ADDRESS}, {"preservation", EVIDENCE}, {"supplement", EVIDENCE},
 };
 
 void site_parcel_fini(struct site_parcel *p)

@@ -87,7 +87,8 @@ static enum gz_err visit_letters(struct opened_suit *s, suit_rows_visitor visit,
     static const char *const names[][2] = {{"送达地址确认书", "service-address"},
                                            {"授权委托书", "authority"},
                                            {"负责人身份证明书", "head"},
-                                           {"财产保全申请书", "preservation"}};
+                                           {"财产保全申请书", "preservation"},
+                                           {"补正说明", "supplement"}};
     struct paper             all;
     TRY(suit_paper_rows(s, PAPER_LETTER, &all));
     for (size_t i = 0; i < all.rows_n; i++) {

@@ -10,6 +10,7 @@ import { bank } from '../client'
 import Acts from '../parts/Acts.vue'
 import Due from '../parts/Due.vue'
 import type { Act, Values } from '../parts/types'
+import DemandRow from '../suit/Demand.vue'
 import { titleOf, type Papers } from '../suit/types'
 import Differences from './Differences.vue'
 import { unusualOf } from './changes'
@@ -33,6 +34,12 @@ const shown = computed(() =>
 const papers = computed(() => (shown.value?.papers ?? []) as Papers['papers'])
 const unusual = computed(() => shown.value && unusualOf(shown.value))
 const notices = computed(() => shown.value?.page.findings.filter((f) => f.grade === 'notice') ?? [])
+/** What he or the court has asked for, with the drafter's answers. */
+const asked = computed(() =>
+  (shown.value?.page.now?.demands ?? [])
+    .filter((demand) => demand.from !== 'screening')
+    .map((demand) => ({ ...demand, acts: [] })),
+)
 const marked = computed(() => [
   ...(unusual.value?.changes ?? []).map((one) => one.row ?? ''),
   ...notices.value.map((finding) => finding.place ?? ''),
@@ -103,6 +110,12 @@ useKeys({ a: pass, s: () => void acts.value?.start(RETURN) })
       <el-button size="small" @click="reload">重新取</el-button>
     </Blank>
     <template v-else-if="shown && paper">
+      <section v-if="asked.length" class="panel part" aria-label="答复">
+        <h2>{{ asked.length }} 项要求的答复</h2>
+        <ol>
+          <DemandRow v-for="(one, i) in asked" :key="one.key" :demand="one" :number="i + 1" />
+        </ol>
+      </section>
       <Differences :review="shown" :unusual="unusual!" :notices="notices" :marks="marksOf(draft)" />
       <section class="panel papers" aria-label="文书">
         <div class="bar no-print">

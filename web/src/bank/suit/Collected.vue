@@ -74,13 +74,10 @@ const ask = async () => {
         </li>
       </ul>
       <p v-if="data.record" class="note foot">
-        采集的结果已经存证，编号 <span class="num">{{ data.record }}</span>
-        <template v-if="data.event"
-          >。有误的可以登记更正：原事件编号写
-          <span class="num">{{
-            data.event
-          }}</span>，字段写成“姓名的工作单位”这样；电话、住所请更正当事人记录。</template
-        >
+        采集的结果已经存证，编号 <span class="num">{{ data.record }}</span> 。有误的，<RouterLink
+          :to="{ query: { view: 'parties' } }"
+          >到“当事人”里更正</RouterLink
+        >。
       </p>
     </section>
 
@@ -122,6 +119,9 @@ const ask = async () => {
 
     <section v-if="data.unknown.length" class="panel">
       <h2 class="who">{{ data.unknown.length }} 项没有对应的标准写法，没有采用</h2>
+      <p class="foot">
+        <RouterLink :to="{ query: { view: 'parties' } }">到“当事人”里手工填写</RouterLink>
+      </p>
       <table>
         <tbody>
           <tr v-for="(one, i) in data.unknown" :key="i">

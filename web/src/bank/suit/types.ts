@@ -1,10 +1,15 @@
-import type { components } from '../../api/bank'
+import type { components, paths } from '../../api/bank'
 import type { CourtPaper } from '../../common/paper'
 import type { Tone } from '../../common/Mark.vue'
 
 type Schemas = components['schemas']
 export type Page = Schemas['SuitPage']
 export type Finding = Schemas['Finding']
+export type Demand = Schemas['Demand']
+type Answer<Verb extends 'check' | 'draft'> =
+  paths[`/api/suits/{id}/${Verb}`]['post']['responses'][200]['content']['application/json']
+export type Checked = Answer<'check'>
+export type Drafted = Answer<'draft'>
 export type Evidence = Schemas['SuitEvidence']
 export type SuitText = Schemas['SuitText']
 export type Defendant = Schemas['SuitDefendant']

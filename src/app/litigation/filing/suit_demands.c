@@ -1,0 +1,365 @@
+#include "app/litigation/filing/suit_demands.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "app/litigation/filing/filing_news.h"
+#include "app/record/loan_text.h"
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "host/json_member.h"
+#include "host/json_path.h"
+#include "host/json_ref.h"
+#include "store/evidence/audit.h"
+#include "store/evidence/matter.h"
+#include "store/litigation/court_feed.h"
+#include "store/litigation/demand_answer.h"
+#include "store/litigation/filing_todo.h"
+
+static const struct bytes sealed_as = BYTES_LIT("answer to a demand");
+
+void suit_demands_fini(struct suit_demands *d)
+{
+    json_decref(d->asked);
+    json_decref(d->answers);
+    *d = (struct suit_demands){0};
+}
+
+static json_t *json_of_stored(struct bytes text)
+{
+    return text.n == 0 ? NULL : json_loadb((const char *)text.p, text.n, 0, NULL);
+}
+
+static uint32_t printable_rune(uint32_t r)
+{
+    if (text_is_hidden_rune(r) || r == 0x23ce) return ' ';
+    if (r == '|') return 0xff5c;
+    return r == 0xfffd || (r >= 0xe000 && r <= 0xf8ff) || r >= 0xf0000 ? 0x25a1 : r;
+}
+
+json_t *demand_line(struct bytes text)
+{
+    DEFER(wiped_buf_fini) struct buf line = {0};
+    size_t                           end = 0;
+    text.n = text_utf8_front(text);
+    for (size_t at = 0; at < text.n;) {
+        uint8_t        one[4];
+        const uint32_t r = printable_rune(text_next_rune(text, &at));
+        const bool     is_blank = r == ' ' || r == 0x3000 || r == 0xa0;
+        if (is_blank && line.n == 0) continue;
+        if (buf_add(&line, (struct bytes){one, text_put_rune(r, one)}) != GZ_OK) return NULL;
+        if (!is_blank) end = line.n;
+    }
+    return json_stringn(end == 0 ? "" : (const char *)line.p, end);
+}
+
+/* --- answers at rest -------------------------------------------------------------------------- */
+
+struct answer_reading {
+    const struct litigation *l;
+    json_t                  *answers;
+};
+
+static enum gz_err open_answer(void *ctx, const struct demand_answer *a)
+{
+    const struct answer_reading     *x = ctx;
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    TRY(loan_text_open(x->l->bank, x->l->db, a->matter_id, sealed_as, a->sealed, &text));
+    DEFER(json_unref) json_t *answer = json_of_stored(buf_bytes(&text));
+    const char               *key = json_member_str(answer, "key");
+    if (answer == NULL) return GZ_CORRUPT;
+    json_object_del(x->answers, key);
+    if (json_object_get(answer, "words") == NULL) return GZ_OK;
+    return json_object_set(x->answers, key, answer) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err seal_answer(const struct litigation *l, int64_t matter_id, const json_t *answer,
+                               struct buf *sealed)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    const size_t                     n = json_dumpb(answer, NULL, 0, JSON_COMPACT);
+    TRY(buf_reserve(&text, n));
+    text.n = json_dumpb(answer, (char *)text.p, n, JSON_COMPACT);
+    return loan_text_seal(l->bank, l->db, matter_id, sealed_as, buf_bytes(&text), sealed);
+}
+
+enum gz_err demand_answer_give(const struct litigation *l, const struct account *by,
+                               int64_t matter_id, const json_t *answer, struct time now)
+{
+    DEFER(buf_fini) struct buf sealed = {0};
+    DEFER(json_unref)
+    json_t *whole = json_pack("{s:s, s:I}", "by", by->person, "at_ms", (json_int_t)time_to_ms(now));
+    struct matter m;
+    if (json_object_update(whole, (json_t *)(uintptr_t)answer) != 0) return GZ_MEMORY;
+    TRY(seal_answer(l, matter_id, whole, &sealed));
+    DB_BEGIN(l->db);
+    TRY(matter_get_id(l->db, matter_id, &m));
+    TRY(demand_answer_add(l->db, &(struct demand_answer){matter_id, buf_bytes(&sealed)}));
+    const struct audit a = {.at_ms = time_to_ms(now),
+                            .action = BYTES_LIT("suit_demand_answered"),
+                            .matter = bytes_str(m.handle),
+                            .who = bytes_str(by->name),
+                            .detail = json_member_bytes(answer, "key")};
+    TRY(audit_add(l->db, &a));
+    return db_commit(l->db);
+}
+
+/* --- what people have asked ------------------------------------------------------------------- */
+
+struct asking {
+    struct db           *db;
+    const json_t        *labels; /* of the courts' rules of receiving */
+    struct suit_demands *out;
+    const char          *filing; /* whose tasks are looked at */
+};
+
+/* demand is taken over. */
+static enum gz_err add_demand(struct suit_demands *d, json_t *demand)
+{
+    json_t *answer = json_object_get(d->answers, json_member_str(demand, "key"));
+    if (answer != NULL) json_object_set(demand, "answer", answer);
+    return json_array_append_new(d->asked, demand) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* round: tells this list from an earlier one of the same filing. */
+static enum gz_err add_court_items(const struct asking *x, const char *from, int64_t round,
+                                   const json_t *items)
+{
+    for (size_t i = 0; i < json_array_size(items); i++) {
+        const json_t      *item = json_array_get(items, i);
+        const char        *code = json_member_str(item, "code");
+        const struct bytes label = json_member_bytes(x->labels, code);
+        const struct bytes detail = json_member_bytes(item, "detail");
+        const struct bytes words = label.n > 0 ? label : detail.n > 0 ? detail : bytes_str(code);
+        TRY(add_demand(
+            x->out, json_pack("{s:o, s:s, s:s, s:s, s:o, s:o}", "key",
+                              json_sprintf("%s/%s/%lld/%zu", from, x->filing, (long long)round, i),
+                              "from", from, "code", code, "pointer",
+                              json_member_str(item, "pointer"), "words", demand_line(words), "says",
+                              demand_line(label.n > 0 ? detail : (struct bytes){0}))));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err add_defects_of_task(void *ctx, const struct filing_todo *t)
+{
+    if (t->task != FILING_TASK_DEFECTS) return GZ_OK;
+    DEFER(json_unref) json_t *defects = json_of_stored(t->detail);
+    return add_court_items(ctx, "intake", t->told_ms, defects);
+}
+
+static enum gz_err add_demands_of_filing(void *ctx, const struct filing *f)
+{
+    struct asking *x = ctx;
+    x->filing = f->reference;
+    if (strcmp(f->kind, "first_instance") != 0 && strcmp(f->kind, "supplement") != 0) return GZ_OK;
+    if (filing_court_says(f, BYTES_LIT("supplement_due"))) {
+        DEFER(json_unref) json_t *status = json_of_stored(buf_bytes(&f->status));
+        const json_t             *docket = json_object_get(status, "docket");
+        int64_t                   round = 0;
+        for (size_t i = 0; i < json_array_size(docket); i++)
+            round +=
+                strcmp(json_member_str(json_array_get(docket, i), "code"), "supplement_due") == 0;
+        TRY(add_court_items(x, "court", round, json_path_get(status, "supplement/reasons")));
+    }
+    return filing_todo_list(x->db, f->id, add_defects_of_task, x);
+}
+
+static enum gz_err add_court_demands(struct db *db, const struct suit *s, struct suit_demands *out)
+{
+    DEFER(court_feed_fini) struct court_feed feed = {0};
+    TRY(court_feed_get(db, &feed));
+    DEFER(json_unref) json_t *rules = json_of_stored(buf_bytes(&feed.policy));
+    struct asking             x = {db, json_object_get(rules, "labels"), out, NULL};
+    return filing_of_suit(db, s->id, add_demands_of_filing, &x);
+}
+
+static enum gz_err add_reviewers_demand(struct suit_demands *d, json_t *key, json_t *words)
+{
+    return add_demand(d, json_pack("{s:O, s:s, s:s, s:s, s:O, s:s}", "key", key, "from", "reviewer",
+                                   "code", "", "pointer", "", "words", words, "says", ""));
+}
+
+static enum gz_err add_returned_lines(const struct suit *s, struct suit_demands *out)
+{
+    struct bytes rest = bytes_str(s->note);
+    for (size_t i = 0; rest.n > 0; i++) {
+        const size_t              end = bytes_find(rest, '\n');
+        DEFER(json_unref) json_t *words = demand_line(bytes_slice(rest, 0, end));
+        DEFER(json_unref)
+        json_t *key =
+            json_sprintf("reviewer/%s/%llu/%zu", s->reference, (unsigned long long)s->version, i);
+        if (json_string_length(words) > 0) TRY(add_reviewers_demand(out, key, words));
+        rest = bytes_slice(rest, end + (end < rest.n), rest.n);
+    }
+    return GZ_OK;
+}
+
+/* A new draft has no note any more: the lines that it answers stand in their answers. */
+static enum gz_err add_answered_lines(const struct suit *s, struct suit_demands *out)
+{
+    char        front[SUIT_REFERENCE_MAX + 2 * TEXT_U64_SIZE];
+    const char *key;
+    json_t     *answer;
+    (void)snprintf(front, sizeof front, "reviewer/%s/%llu/", s->reference,
+                   (unsigned long long)s->version - 1);
+    json_object_foreach(out->answers, key, answer) {
+        if (!bytes_starts(bytes_str(key), bytes_str(front))) continue;
+        TRY(add_reviewers_demand(out, json_object_get(answer, "key"),
+                                 json_object_get(answer, "words")));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err read_answers(const struct litigation *l, int64_t matter_id,
+                                struct suit_demands *out)
+{
+    *out = (struct suit_demands){json_array(), json_object()};
+    if (out->asked == NULL || out->answers == NULL) return GZ_MEMORY;
+    return demand_answer_list(l->db, matter_id, open_answer,
+                              &(struct answer_reading){l, out->answers});
+}
+
+enum gz_err suit_demands_read(const struct litigation *l, int64_t matter_id, const struct suit *s,
+                              struct suit_demands *out)
+{
+    DEFER(suit_demands_fini) struct suit_demands d = {0};
+    TRY(read_answers(l, matter_id, &d));
+    if (s->id != 0 && s->state != SUIT_DROPPED) TRY(add_court_demands(l->db, s, &d));
+    if (s->state == SUIT_RETURNED) TRY(add_returned_lines(s, &d));
+    if (s->state == SUIT_DRAFTED) TRY(add_answered_lines(s, &d));
+    *out = d;
+    d = (struct suit_demands){0};
+    return GZ_OK;
+}
+
+size_t suit_demands_open(const struct suit_demands *d)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < json_array_size(d->asked); i++)
+        n += json_object_get(json_array_get(d->asked, i), "answer") == NULL;
+    return n;
+}
+
+static bool is_answered_behind(const json_t *demand, const struct suit *s)
+{
+    return json_integer_value(json_path_get(demand, "answer/at_ms")) > s->drafted_ms;
+}
+
+bool suit_demands_are_ahead(const struct suit_demands *d, const struct suit *s)
+{
+    for (size_t i = 0; i < json_array_size(d->asked); i++)
+        if (is_answered_behind(json_array_get(d->asked, i), s)) return true;
+    return false;
+}
+
+static bool tells_of_same(const json_t *rows, const json_t *row)
+{
+    for (size_t i = 0; i < json_array_size(rows); i++)
+        if (json_equal(json_object_get(json_array_get(rows, i), "what"),
+                       json_object_get(row, "what")))
+            return true;
+    return false;
+}
+
+json_t *suit_demands_share(struct suit_demands *d, const struct suit *s, const json_t *changes)
+{
+    json_t *left = json_array(), *demand;
+    size_t  i;
+    json_array_extend(left, (json_t *)(uintptr_t)changes);
+    json_array_foreach(d->asked, i, demand) {
+        const json_t *said = json_path_get(demand, "answer/changes");
+        if (said == NULL || !is_answered_behind(demand, s)) continue;
+        DEFER(json_unref) json_t *own = json_array();
+        for (size_t k = json_array_size(left); k-- > 0;) {
+            if (!tells_of_same(said, json_array_get(left, k))) continue;
+            json_array_insert(own, 0, json_array_get(left, k));
+            json_array_remove(left, k);
+        }
+        if (json_array_size(own) == 0) json_object_del(demand, "answer");
+        else json_object_set(json_object_get(demand, "answer"), "changes", own);
+    }
+    return left;
+}
+
+/* --- findings --------------------------------------------------------------------------------- */
+
+json_t *finding_demand_key(const json_t *finding)
+{
+    return json_sprintf("finding/%s", json_member_str(finding, "code"));
+}
+
+json_t *finding_demand_words(const json_t *findings, const json_t *finding)
+{
+    DEFER(wiped_buf_fini) struct buf words = {0};
+    for (size_t i = 0; i < json_array_size(findings); i++) {
+        const json_t *row = json_array_get(findings, i);
+        if (!finding_is(row, finding_of(finding))) continue;
+        if (buf_add_all(&words, words.n == 0 ? "" : "；", json_member_str(row, "reason")) != GZ_OK)
+            return NULL;
+    }
+    return demand_line(buf_bytes(&words));
+}
+
+const json_t *finding_demand_answer(const struct suit_demands *d, const json_t *findings,
+                                    const json_t *finding)
+{
+    DEFER(json_unref) json_t *key = finding_demand_key(finding);
+    DEFER(json_unref) json_t *words = finding_demand_words(findings, finding);
+    const json_t             *answer = json_object_get(d->answers, json_string_value(key));
+    return json_equal(json_object_get(answer, "words"), words) ? answer : NULL;
+}
+
+void suit_demands_decide(const struct suit_demands *d, struct suit_findings *f)
+{
+    DEFER(json_unref) json_t *reasons = json_object();
+    for (size_t i = 0; i < json_array_size(f->list); i++) {
+        const json_t *row = json_array_get(f->list, i);
+        json_t       *why = json_object_get(finding_demand_answer(d, f->list, row), "why");
+        if (why != NULL) json_object_set(reasons, json_member_str(row, "code"), why);
+    }
+    suit_findings_decide(f, reasons);
+}
+
+/* --- into a draft ----------------------------------------------------------------------------- */
+
+/* Values stand in the papers themselves, and what the bank's systems call them is nothing to a
+ * court. */
+json_t *demand_answer_for_court(const json_t *answer)
+{
+    const char  *why = json_member_str(answer, "why");
+    json_t      *did = json_object_get(answer, "did");
+    const size_t n = strlen(why), stop = strlen("。");
+    if (n == 0) return did != NULL ? json_incref(did) : json_string("已补正，见本次提交的材料。");
+    return json_sprintf("%s%s", why, n >= stop && strcmp(why + n - stop, "。") == 0 ? "" : "。");
+}
+
+static enum gz_err set_supplement(const struct suit_demands *d, json_t *suit)
+{
+    DEFER(json_unref) json_t *items = json_array();
+    for (size_t i = 0; i < json_array_size(d->asked); i++) {
+        const json_t *demand = json_array_get(d->asked, i);
+        const json_t *answer = json_object_get(demand, "answer");
+        if (answer == NULL || strcmp(json_member_str(demand, "from"), "court") != 0) continue;
+        DEFER(json_unref) json_t *said = demand_answer_for_court(answer);
+        if (said == NULL) return GZ_MEMORY;
+        json_t *item =
+            json_sprintf("关于“%s”：%s", json_member_str(demand, "words"), json_string_value(said));
+        if (json_array_append_new(items, item) != 0) return GZ_MEMORY;
+    }
+    if (json_array_size(items) == 0) return GZ_OK;
+    return json_object_set(suit, "supplement", items) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err suit_demands_take_in(const struct litigation *l, struct screened_loan *loan)
+{
+    DEFER(suit_demands_fini) struct suit_demands d = {0};
+    DEFER(suit_fini) struct suit                 s = {0};
+    TRY(read_answers(l, loan->facts.matter_id, &d));
+    if (json_object_size(d.answers) == 0 || loan->suit == NULL) return GZ_OK;
+    suit_demands_decide(&d, &loan->findings);
+    const enum gz_err e = suit_of_matter(l->db, loan->facts.matter_id, &s);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    TRY(add_court_demands(l->db, &s, &d));
+    return set_supplement(&d, loan->suit);
+}

@@ -1,0 +1,95 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import Mark from '../../common/Mark.vue'
+import Acts from '../parts/Acts.vue'
+import { day } from '../parts/day'
+import type { Act, Files, Values } from '../parts/types'
+import type { Demand } from './types'
+
+/** One thing that is wrong, in the words of who said so, with its answer or the acts that give one. */
+const props = defineProps<{
+  demand: Demand
+  number: number
+  run?: (act: Act, values: Values, files: Files) => Promise<string | void>
+}>()
+const answer = computed(() => props.demand.answer)
+const signed = computed(() => {
+  const { by, at } = answer.value ?? {}
+  return at ? `${by}，${day(at.slice(0, 10))} ${at.slice(11, 16)}` : ''
+})
+</script>
+
+<template>
+  <li class="demand" :class="{ open: !answer }">
+    <svg v-if="answer" viewBox="0 0 16 16" role="img" aria-label="已答复">
+      <path d="M3 8.5 6.5 12 13 4.5" />
+    </svg>
+    <span v-else class="n num" :class="demand.grade"
+      ><span class="sr">还没有处理，第</span>{{ number }}</span
+    >
+    <div class="what">
+      <h3>
+        {{ demand.words }}
+        <Mark v-if="demand.grade === 'notice'" tone="warn">提醒</Mark>
+      </h3>
+      <p v-if="demand.says && !answer" class="soft">{{ demand.says }}</p>
+      <div v-if="answer" class="answer">
+        <p v-for="(change, i) in answer.changes" :key="i">
+          {{ change.what }}&ensp;<del><span class="sr">原来</span>{{ change.before }}</del
+          >&ensp;<ins><span class="sr">现在</span>{{ change.after }}</ins>
+        </p>
+        <p v-if="answer.why">不改，理由：{{ answer.why }}</p>
+        <p v-if="answer.did">{{ answer.did }}</p>
+        <p v-if="signed" class="note">{{ signed }}</p>
+      </div>
+      <Acts v-if="demand.acts.length" :acts="demand.acts" :quiet="!!answer" small :run="run" />
+    </div>
+  </li>
+</template>
+
+<style scoped>
+.demand {
+  display: grid;
+  grid-template-columns: 32px minmax(0, 1fr);
+  padding: 10px 0;
+  border-top: 1px solid var(--line);
+  font-size: var(--t-table);
+  overflow-wrap: anywhere;
+}
+h3 .mark {
+  margin-left: 8px;
+}
+.answer {
+  margin-top: 2px;
+  color: var(--ink-2);
+}
+ins {
+  color: var(--ink);
+}
+.open .acts {
+  margin-top: 8px;
+}
+.n {
+  width: 18px;
+  height: 18px;
+  margin-top: 2px;
+  line-height: 18px;
+  text-align: center;
+  font-size: 11px;
+  background: var(--bad);
+  color: #fff;
+  border-radius: 3px;
+}
+.n.notice {
+  background: var(--warn);
+}
+svg {
+  width: 17px;
+  margin-top: 2px;
+  fill: none;
+  stroke: var(--ok);
+  stroke-width: 2.2;
+  stroke-linecap: round;
+  stroke-linejoin: round;
+}
+</style>

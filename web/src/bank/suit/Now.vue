@@ -1,0 +1,164 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import { hold, isHeld } from '../../common/acts'
+import { taken } from '../../common/client'
+import { bank } from '../client'
+import { holdHandIn } from '../held'
+import Acts from '../parts/Acts.vue'
+import Due from '../parts/Due.vue'
+import { sendAct } from '../parts/send'
+import type { Act, Files, Values } from '../parts/types'
+import SuitSeal from '../seals/SuitSeal.vue'
+import Changes from './Changes.vue'
+import DemandRow from './Demand.vue'
+import DryRun from './DryRun.vue'
+import { whenSigned } from './signed'
+import type { Checked, Demand, Drafted, Page } from './types'
+
+/** What stands between this suit and its next step, and all that can be done about it, right here.
+ * The server composes it; this sends each act where it belongs. */
+const props = defineProps<{ page: Page }>()
+const emit = defineEmits<{ done: [reference?: string] }>()
+
+const id = computed(() => props.page.reference || props.page.id)
+const here = computed(() => `/suits/${id.value}`)
+const isDrafting = ref(false)
+const checked = ref<Checked>()
+/** A demand that is met may be gone, and with it its form: so what happened is told here. */
+const said = ref('')
+watch(id, () => (said.value = ''))
+watch(
+  () => props.page.version,
+  () => (checked.value = undefined),
+)
+
+const draft = async (act: Act) => {
+  const url = `/api${here.value}/draft`
+  isDrafting.value = true
+  const result = await whenSigned(props.page.id, () => sendAct<Drafted>(url, act)).finally(
+    () => (isDrafting.value = false),
+  )
+  if (result.outcome !== 'drafted') throw new Error(result.why || '没有起草，原因见上面')
+  return result.reference
+}
+const check = async () => {
+  const params = { path: { id: id.value } }
+  checked.value = await taken(bank.POST('/api/suits/{id}/check', { params, body: {} }))
+}
+
+/** None of these can be undone once the server has it, so each waits its ten seconds. */
+const decide = (act: Act, reason = '') => {
+  const { borrower, state, version, filed } = props.page
+  const about = {
+    name: borrower ?? id.value,
+    page: here.value,
+    before: { url: `/api${here.value}`, says: { state, version, filed: filed ?? null } },
+  }
+  if (act.key === 'file') return holdHandIn({ references: [id.value] }, about)
+  const lines = reason.trim().replace(/\s*\n\s*/g, '\n')
+  if (new Blob([lines]).size > 500) throw new Error('至多 166 个字：请写短一些。')
+  if (isHeld(here.value)) return
+  const body = { act: act.key, version, reason: lines }
+  hold({ ...about, says: act.name, url: `/api${here.value}/review`, body })
+}
+
+const ANSWERS = ['explain', 'mended', 'again', 'end', 'undo']
+const answer = (act: Act, values?: Values) => sendAct(`/api${here.value}/answers`, act, values)
+/** What is mended beside a person's demand answers it. */
+const mend = async (act: Act, values: Values, files: Files, demand?: Demand) => {
+  const { says } = await sendAct(`/api${here.value}/events`, act, values, files)
+  said.value = says ?? ''
+  const mended = demand?.acts.find((one) => one.key === 'mended')
+  if (mended) await answer(mended).catch(() => undefined) // it changed nothing in the papers
+}
+
+const run = async (act: Act, values: Values, files: Files, demand?: Demand) => {
+  const event = act.event ?? act.key
+  let reference: string | undefined
+  said.value = ''
+  if (['file', 'return', 'drop'].includes(event)) return decide(act, values.reason)
+  try {
+    if (event === 'draft') reference = await draft(act)
+    else if (event === 'check') await check()
+    else if (ANSWERS.includes(event)) await answer(act, values)
+    else await mend(act, values, files, demand)
+  } finally {
+    // A refusal too may come from records that are newer than this page.
+    emit('done', reference)
+  }
+  return ''
+}
+</script>
+
+<template>
+  <section v-if="page.now" class="panel now no-print" aria-label="现在要办的">
+    <div class="head">
+      <h2>{{ page.now.title }}</h2>
+      <Due v-if="page.now.due" :on="page.now.due" long />
+      <p v-if="page.now.says" class="soft">{{ page.now.says }}</p>
+      <p v-if="page.clerk_says" class="clerk">法院写道：{{ page.clerk_says }}</p>
+    </div>
+    <ol v-if="page.now.demands.length" class="demands">
+      <DemandRow
+        v-for="(demand, i) in page.now.demands"
+        :key="demand.key"
+        :demand="demand"
+        :number="i + 1"
+        :run="(act, values, files) => run(act, values, files, demand)"
+      />
+    </ol>
+    <Changes
+      v-if="page.now.changes.length"
+      :changes="page.now.changes"
+      :records="page.new_records"
+    />
+    <p v-if="page.now.fixed.length" class="note">不用处理：{{ page.now.fixed.join('；') }}。</p>
+    <SuitSeal
+      v-if="page.now.may_seal"
+      :key="page.version"
+      :reference="page.reference"
+      @done="emit('done')"
+    />
+    <p v-if="said" class="soft" role="status">{{ said }}</p>
+    <p v-if="isHeld(here)" class="soft">已经决定，即将发出。</p>
+    <p v-if="isDrafting" class="soft" role="status">正在整理证据、等法院共签，通常要几秒。</p>
+    <Acts
+      v-if="page.now.acts.length"
+      v-show="!isHeld(here)"
+      :key="id"
+      :acts="page.now.acts"
+      :run="run"
+    />
+    <DryRun v-if="checked && !page.changes" :checked="checked" />
+  </section>
+</template>
+
+<style scoped>
+.now {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: 14px;
+  padding: 16px 20px;
+  margin-bottom: var(--s4);
+}
+.head {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: baseline;
+}
+.head h2 {
+  margin-right: 14px;
+}
+.head p {
+  flex: 1 0 100%;
+  margin-top: 2px;
+  overflow-wrap: anywhere;
+}
+.head .clerk {
+  margin-top: 8px;
+  padding: 6px 12px;
+  background: var(--sunk);
+  border-left: 3px solid var(--line-strong);
+  white-space: pre-line;
+}
+</style>

@@ -1,0 +1,603 @@
+// Whatever the program says when something is wrong or missing, a person does exactly that from
+// there, to its end. A row spoils a loan of its own, names the sentence, and mends it by hand; it
+// ends with a draft that nothing stops and that has the value, or in a way of its own.
+import assert from 'node:assert/strict'
+import { after, before, test } from 'node:test'
+import { bringIfAsked, keepAccount } from '../robot.js'
+import { BANK, checkPage, closeBrowser, openBrowser, openPage, sendNow, signIn } from '../world.js'
+import {
+  Loan,
+  SCAN,
+  act,
+  approve,
+  ask,
+  at,
+  atStage,
+  clerk,
+  day,
+  demand,
+  fill,
+  must,
+  now,
+  paperAtCourt,
+  press,
+  push,
+  until,
+} from './mending.js'
+
+let browser, yu, feng
+
+/** Without loading the pages anew, which would take most of the time. */
+const goTo = async (page, path) => {
+  await page.evaluate((to) => {
+    history.pushState({}, '', to)
+    dispatchEvent(new PopStateEvent('popstate', { state: {} }))
+  }, path)
+}
+const open = async (page, loan) => {
+  await goTo(page, '/robots/flows')
+  await now(page).waitFor({ state: 'detached' })
+  await goTo(page, `/suits/${loan.id}`)
+  await now(page).waitFor()
+}
+const title = (page, name) => now(page).getByRole('heading', { name, level: 2 }).waitFor()
+const draftButton = (page) =>
+  now(page).getByRole('button', { name: /^(起草诉讼|送复核|重新起草)$/ })
+const draft = async (loan, ends = /稿等另一人复核/) => {
+  await draftButton(yu).click()
+  await title(yu, ends)
+  loan.reference = (await must('yu', `suits/${loan.id}`)).reference
+}
+const explain = (here, why = '已经核对，记录无误') => act(here, '不改，说明理由', { 理由: why })
+const file = async (loan) => {
+  loan.reference = (await must('yu', `suits/${loan.id}/draft`, {})).reference
+  await approve(loan.reference)
+  await must('yu', `suits/${loan.reference}/file`, {})
+  await atStage(loan.reference, 'review')
+}
+
+/** The page keeps which way the loan goes, until somebody takes that back. */
+const endsBy = (name, label) => async (here, loan) => {
+  await act(here, name, { [label]: '12月20日，云汀正清事务所' })
+  await open(yu, loan)
+  await title(yu, '这笔贷款不在这里起诉')
+  await now(yu).getByText('云汀正清事务所（于雅静）').waitFor()
+  await press(now(yu), '收回这个决定')
+  await here.waitFor()
+}
+
+const KNOWN = { 从哪里知道: '本人确认' }
+/** An act whose demand then goes, at once or when the courts have signed. */
+const mends = (name, values) => async (here) => {
+  await press(here, name)
+  await fill(here, values)
+  await here.waitFor({ state: 'detached' })
+}
+/** The same on the loan's page, which opens that very form and leads back. */
+const mendsThere = (name, values) => async (here, loan) => {
+  await press(here, name)
+  await yu.waitForURL(/\/loans\//)
+  await fill(yu.locator('main'), values(loan))
+  await now(yu).waitFor()
+  await here.waitFor({ state: 'detached' })
+}
+/** The reviewer changes settings, by the same link. */
+const mendsSettings = (says, values) => async (_, loan) => {
+  await open(feng, loan)
+  await press(demand(feng, says), '到设置里改')
+  await feng.waitForURL(/\/settings/)
+  await fill(feng.locator('main'), { ...values, 为什么改: '对照合同' })
+  await now(feng).waitFor()
+  await open(yu, loan)
+}
+/** Whether evidence lacks shows once it is linked. */
+const drafted = (loan) => draft(loan, /第 1 稿有 \d 处要处理/)
+const attaches =
+  (more = {}) =>
+  async (here) => {
+    await act(here, '补充证据', { 文件: SCAN, 发生在哪天: day(40), ...more })
+    await title(yu, '记录有变')
+  }
+/** A party or a guarantee that was added has to be proved too. */
+const draftProved = async (loan) => {
+  await draft(loan, /稿等另一人复核|稿有 \d 处要处理/)
+  const { findings } = await must('yu', `suits/${loan.id}`)
+  const lacking = findings.filter((finding) => finding.code === 'proof')
+  for (const { reason } of lacking) await attaches()(demand(yu, reason))
+  await (lacking.length ? draft(loan) : title(yu, '稿等另一人复核'))
+}
+/** What robots read in the other systems. */
+const collected = (values) => async (loan) => {
+  for (const system of ['信贷台账', '影像平台', '客户系统']) await keepAccount(system)
+  await must('yu', 'robots/collect', { contracts: [loan.no] })
+  await until(async () => {
+    await bringIfAsked(values(loan))
+    return (await must('yu', `loans/${loan.id}/collected`)).state === 'done'
+  }, 'the robots')
+}
+const inLedger = (values) => collected((loan) => ({ 合同: { 合同编号: loan.no, ...values } }))
+const inCustomers = (file, more) =>
+  collected(() => ({ 客户: [{ 档案: { 客户名称: '林晓蓝', 证件号码: WHO, ...file }, ...more }] }))
+
+const WHO = new Loan('0').item('loan.party').fields.id_number
+const HEIR = {
+  他是: '个人',
+  姓名或名称: '林远',
+  号码: '379999198809260421',
+  住所地: '山东省云汀市青棠区望海街3号',
+  ...KNOWN,
+}
+const asFirm = (kind, credit_code) => (loan) => {
+  const name = '青棠区晓蓝商行'
+  const borrower = { 'borrower.kind': kind, 'borrower.credit_code': credit_code }
+  loan.set('loan.contract', { ...borrower, 'borrower.name': name })
+  loan.set('loan.party', { role: kind, name, credit_code, 'person.name': '林晓蓝' })
+}
+const callIn = (loan) => {
+  const later = { 'term.end': day(-300) }
+  const plan = loan.item('loan.repayment_plan').fields
+  loan.set('loan.contract', { ...later, repayment_method: '等额本金' })
+  loan.set('loan.drawdown', later)
+  loan.set('loan.repayment_plan', { principal: '50000.00' })
+  const last = { instalment: '2', due_date: day(-300), principal: '50000.00', interest: '1800.00' }
+  loan.add('loan.repayment_plan', { ...plan, ...last })
+}
+const GUARANTOR = {
+  role: '保证人',
+  name: '冯远山',
+  id_type: '居民身份证',
+  id_number: '379999197403180179',
+  phone: '15430000002',
+  address: '山东省云汀市青棠区望海街2号',
+  occurred_at: at(330),
+}
+const guaranteed = (loan, more = {}) =>
+  loan.add('loan.party', { ...GUARANTOR, ...more }, loan.item('loan.party').files)
+const GUARANTEE = {
+  'guarantee.mode': '连带责任保证',
+  'guarantee.months': '36',
+  'guarantee.signed_on': day(330),
+}
+
+/** key: of its loan; spoil(loan); says: the demand's heading; then either mend(demand, loan) with
+ * `paper`, what the draft's papers say afterwards, or end(demand, loan). */
+const ROWS = [
+  {
+    key: 'firm',
+    spoil: asFirm('小微企业', '91379999MAR2QRAH6E'),
+    says: '请补填：被告类型',
+    mend: async (here) => {
+      assert.ok(await draftButton(yu).isDisabled())
+      await checkPage(yu, 'now-loan')
+      await mends(/^填写/, { 类型: '有限责任公司', ...KNOWN })(here)
+      await mends(/^填写/, { 所有制性质: '民营', ...KNOWN })(demand(yu, '所有制性质'))
+      await mends(/^填写/, { 法定代表人职务: '总经理', ...KNOWN })(demand(yu, '职务'))
+    },
+    paper: '总经理',
+  },
+  {
+    key: 'shop',
+    isSoak: true,
+    spoil: (loan) => {
+      asFirm('个体工商户', '92379999MARAQ55B2G')(loan)
+      loan.set('loan.party', { address: undefined })
+    },
+    says: '请补填：经营者住址',
+    mend: async (here) => {
+      await mends(/^填写/, { 经营者住址: '山东省云汀市青棠区槐荫巷7号', ...KNOWN })(here)
+      await mends(/^填写/, { 住所地: '山东省云汀市青棠区望海街5号', ...KNOWN })(
+        demand(yu, '住所地'),
+      )
+    },
+    paper: '槐荫巷7号',
+  },
+  {
+    key: 'guarantee',
+    spoil: guaranteed,
+    says: '请补填：保证合同',
+    mend: mends('的保证合同', {
+      保证方式: '连带责任保证',
+      签订日: day(330),
+      保证期间: '36',
+      ...KNOWN,
+    }),
+    paper: '冯远山',
+  },
+  {
+    key: 'over',
+    isSoak: true,
+    spoil: (loan) => guaranteed(loan, { ...GUARANTEE, 'guarantee.months': '1' }),
+    says: '保证期间已于',
+    mend: mends('不列冯远山', { 理由: '期间内没有向他请求过' }),
+  },
+  {
+    key: 'text',
+    isSoak: true,
+    spoil: (loan) => loan.set('loan.party', { address: '山东省云汀市青棠区望|街1号' }),
+    says: '含有不能打印的字符',
+    mend: mends(/^更正/, { 住所地: '山东省云汀市青棠区望淼街1号', ...KNOWN }),
+    paper: '望淼街',
+  },
+  {
+    key: 'number',
+    isSoak: true,
+    says: '号码校验位不对',
+    mend: mends(/^更正/, { 证件号码: '379999197403180179', ...KNOWN }),
+    paper: '379999197403180179',
+  },
+  {
+    key: 'clauses',
+    spoil: (loan) => loan.set('loan.contract', { template_id: 'XIN' }),
+    says: '请补填：合同名称',
+    mend: mendsSettings('请补填：合同名称', {
+      合同名称: '新版借款合同',
+      是循环额度: '否',
+      利率条款: '第三条',
+      罚息条款: '第四条',
+      复利条款: '第四条',
+      '管辖条款(?!原文)': '第十条',
+      管辖条款原文: '由贷款人所在地人民法院管辖',
+    }),
+    paper: '新版借款合同',
+  },
+  {
+    key: 'drawn',
+    isSoak: true,
+    spoil: (loan) => loan.set('loan.contract', { amount: '10000.00' }),
+    says: '发放金额或日期超出合同',
+    mend: mendsThere('对照合同，更正', () => ({ 合同金额: '100000', 从哪里知道的: '合同原件' })),
+  },
+  {
+    key: 'due',
+    spoil: callIn,
+    says: '有本金尚未到期',
+    mend: mendsThere('登记通知的送达', () => ({
+      通知类型: '宣布提前到期',
+      通知编号: 'TZ-1',
+      发送方式: '信函',
+      通知所载金额: '102200',
+      履行期限: day(10),
+      发出日: day(20),
+      送达结果: '已签收',
+      送达日: day(18),
+      通知文件: SCAN,
+      送达回执: SCAN,
+    })),
+    paper: '提前到期',
+  },
+  {
+    key: 'fee',
+    isSoak: true,
+    says: '法院收取的费用不计入标的额',
+    mend: mends('删去案件受理费', { 理由: '由法院另行判定' }),
+  },
+  {
+    key: 'voucher',
+    isSoak: true,
+    opened: drafted,
+    says: '缺少费用承担条款或付款凭证',
+    mend: attaches(),
+    paper: '律师费',
+  },
+  {
+    key: 'proof',
+    spoil: (loan) => {
+      loan.without('image.recognition')
+      delete loan.item('loan.party').files
+    },
+    opened: drafted,
+    says: '缺少证据：居民身份证',
+    mend: attaches(),
+  },
+  {
+    key: 'surcharge',
+    isSoak: true,
+    spoil: (loan) => loan.set('loan.contract', { penalty_rate: '30' }),
+    says: '罚息上浮超过50%',
+    mend: mendsThere('对照合同，更正', () => ({ 罚息年利率: '5.4', 从哪里知道的: '合同原件' })),
+  },
+  {
+    key: 'penalty',
+    spoil: (loan) => loan.set('loan.contract', { penalty_rate: undefined }),
+    says: '合同记录没有罚息年利率',
+    mend: mendsThere('对照合同，更正', () => ({ 罚息年利率: '4.68', 从哪里知道的: '合同原件' })),
+    paper: '4.68%',
+  },
+  {
+    key: 'plan',
+    isSoak: true,
+    spoil: (loan) => loan.without('loan.repayment_plan'),
+    says: '没有还款计划',
+    mend: mendsThere('补记还款计划', () => ({
+      期次: '1',
+      应还日期: day(60),
+      应还本金: '100000',
+      应还利息: '2700',
+    })),
+  },
+  {
+    key: 'stray',
+    isSoak: true,
+    spoil: (loan) => loan.set('loan.repayment', { note_no: 'JJ-7777' }),
+    says: '找不到放款',
+    mend: async (here, loan) => {
+      await press(here, '更正这条记录')
+      const field = yu.getByRole('group', { name: '借据编号' })
+      await press(field, '更正')
+      await fill(field, { 借据编号: loan.note, 从哪里知道的: '还款凭证' })
+      await now(yu).waitFor()
+      await here.waitFor({ state: 'detached' })
+    },
+  },
+  {
+    key: 'gone',
+    isSoak: true,
+    spoil: (loan) => loan.add('loan.status', { status: '死亡', occurred_at: at(10) }),
+    says: '已经死亡',
+    mend: mends('改告别人', { 怎么了: '死亡', 在哪天: day(10), ...HEIR }),
+    paper: '林远',
+  },
+  {
+    key: 'phone',
+    first: inLedger({ 电话: '15430007777' }),
+    says: '电话不一致',
+    mend: mends('的电话', { 电话: '15430007777', ...KNOWN }),
+    paper: '15430007777',
+  },
+  {
+    key: 'amount',
+    isSoak: true,
+    first: inLedger({ 合同金额: '120000.00' }),
+    says: '合同金额不一致',
+    mend: (here) => explain(here, '对照合同，台账记错了'),
+  },
+  {
+    key: 'sued',
+    isSoak: true,
+    first: inLedger({ 贷款状态: '已起诉', 诉讼状态: '已起诉' }),
+    says: '已经起诉过',
+    mend: (here) => explain(here, '前案已经撤诉'),
+  },
+  {
+    key: 'security',
+    isSoak: true,
+    first: inLedger({ 担保方式: '抵押' }),
+    says: '台账上有抵押',
+    mend: mends('加一件担保物', {
+      谁的: '林晓蓝',
+      担保方式: '抵押',
+      担保物: '望海街1号房屋',
+      签订日: day(330),
+      登记: '正式登记',
+      合同和登记证明: SCAN,
+      ...KNOWN,
+    }),
+    paper: '望海街1号房屋',
+  },
+  {
+    key: 'moved',
+    isSoak: true,
+    first: inCustomers(
+      {},
+      { 地址: [{ 详细地址: '山东省云汀市青棠区新民路8号', 更新日期: day(20), 状态: '有效' }] },
+    ),
+    says: '留了新的地址',
+    mend: (here) => act(here, '的送达地址', { 送达地址: '山东省云汀市青棠区新民路8号', ...KNOWN }),
+  },
+  {
+    key: 'closed',
+    isSoak: true,
+    first: inCustomers({ 客户状态: '已死亡' }),
+    says: '已经不能作被告',
+    mend: mends('改告别人', { 怎么了: '死亡', 在哪天: day(10), ...HEIR }),
+    paper: '林远',
+  },
+  {
+    key: 'balance',
+    spoil: (loan) => loan.set('loan.repayment', { balance: '90000.00' }),
+    says: '核心系统尚欠本金',
+    mend: (here) => explain(here, '核心系统把一笔暂收款记成了本金'),
+    paper: '暂收款记成了本金',
+  },
+  {
+    key: 'bankrupt',
+    spoil: (loan) => loan.add('loan.status', { status: '破产受理', occurred_at: at(10) }),
+    says: '法院已受理债务人破产',
+    end: endsBy('登记已申报债权', '哪天'),
+  },
+  {
+    key: 'alone',
+    spoil: (loan) => guaranteed(loan, GUARANTEE),
+    says: '被告中没有借款人',
+    end: endsBy('交给律师办', '交给了谁'),
+  },
+  {
+    key: 'arbitration',
+    isSoak: true,
+    spoil: (loan) => loan.set('loan.contract', { template_id: 'ZC' }),
+    says: '合同约定仲裁',
+    end: endsBy('改为申请仲裁', '向哪个'),
+  },
+  {
+    key: 'notes',
+    isSoak: true,
+    spoil: (loan) => {
+      const drawn = { ...loan.item('loan.drawdown').fields, amount: '100.00' }
+      for (let n = 1; n <= 100; n++) loan.add('loan.drawdown', { ...drawn, note_no: `JJ-${n}` })
+    },
+    says: '100笔借据',
+    end: endsBy('交给律师办', '交给了谁'),
+  },
+].filter((row) => !row.isSoak || process.env.GUZHENG_SOAK)
+
+const loans = Object.fromEntries(
+  ['returned', 'asked', 'paid', 'terms', ...ROWS.map((row) => row.key)].map((key) => [
+    key,
+    new Loan(key),
+  ]),
+)
+
+before(async () => {
+  for (const row of ROWS) row.spoil?.(loans[row.key])
+  await push(Object.values(loans))
+  browser = await openBrowser()
+  ;[yu, feng] = [await openPage(browser, `${BANK}/suits`), await openPage(browser, `${BANK}/suits`)]
+  await signIn(yu, 'yu')
+  await signIn(feng, 'feng')
+  await until(async () => {
+    const listed = (await must('yu', 'suits')).loans
+    for (const loan of Object.values(loans))
+      loan.id = listed.find((row) => row.contract_no === loan.no)?.id
+    return Object.values(loans).every((loan) => loan.id)
+  }, 'all loans in the list')
+  const isSigned = async ({ id }) =>
+    !(await must('yu', `suits/${id}`)).findings.some((f) => f.code === 'unpublished')
+  await until(() => isSigned(Object.values(loans).at(-1)), 'the courts')
+})
+after(() => closeBrowser(browser))
+
+for (const row of ROWS)
+  test(`${row.key}: ${row.says}`, async () => {
+    const loan = loans[row.key]
+    await row.first?.(loan)
+    await open(yu, loan)
+    await row.opened?.(loan)
+    const here = demand(yu, row.says)
+    await here.waitFor().catch(async () => assert.fail(await now(yu).innerText()))
+    assert.doesNotMatch(await now(yu).innerText(), /guzheng|--|\.yaml|matters|branches/)
+    if (row.end) return row.end(here, loan)
+    await row.mend(here, loan)
+    await draftProved(loan)
+    const { papers } = await must('yu', `suits/${loan.id}/papers`)
+    if (row.paper) assert.ok(JSON.stringify(papers).includes(row.paper), row.paper)
+  })
+
+test('what robots read and no table knows is entered by hand', async () => {
+  const loan = loans.terms
+  await inCustomers({ 工作单位: '晓蓝商行', 民族: '99' })(loan)
+  await goTo(yu, `/suits/${loan.id}?view=collected`)
+  await yu.getByText('请运维人员添上对照').first().waitFor()
+  await press(yu, '到“当事人”里手工填写')
+  await yu.getByText('民族', { exact: true }).waitFor()
+})
+
+test('a draft that was given back is answered line by line', async () => {
+  const loan = loans.returned
+  await open(yu, loan)
+  await draft(loan)
+  await open(feng, loan)
+  await press(now(feng), '退回起草人')
+  await sendNow(feng, () => fill(now(feng), { 要改什么: '被告电话是空号\n\n利息请再核一遍' }))
+  await title(feng, '复核人退回了这一稿，要改 2 项')
+  const again = await ask('yu', `suits/${loan.id}/draft`, {})
+  assert.deepEqual([again.http, /还有 2 项没有答复/.test(again.detail)], [409, true])
+  const { key } = (await must('yu', `suits/${loan.id}`)).now.demands[0]
+  const answer = (user, more) => ask(user, `suits/${loan.id}/answers`, { demand: key, ...more })
+  assert.equal((await answer('feng', { act: 'explain', why: '不改' })).http, 403)
+  assert.equal((await answer('cao', { act: 'explain', why: '不改' })).http, 404)
+  assert.equal((await answer('yu', { act: 'explain', why: ' \n' })).http, 400)
+  assert.equal((await answer('yu', { act: 'explain', why: '不改', demand: 'x' })).http, 409)
+
+  await open(yu, loan)
+  const phone = demand(yu, '被告电话是空号')
+  await press(phone, '已经改好了')
+  await phone.getByText('还没有新的改动').waitFor()
+  await act(phone, '的电话', { 电话: '15430008888', ...KNOWN })
+  await phone.locator('ins', { hasText: '15430008888' }).waitFor()
+  assert.ok(await draftButton(yu).isDisabled())
+  await explain(demand(yu, '利息请再核一遍'), '与核心系统对过，一致')
+  await title(yu, '都答复了')
+  await checkPage(yu, 'now-returned')
+  await draft(loan, '第 2 稿等另一人复核')
+  await open(feng, loan)
+  await press(now(feng), '去复核')
+  await feng.getByRole('region', { name: '答复' }).getByText('与核心系统对过').waitFor()
+  await checkPage(feng, 'now-reviewed')
+})
+
+test('a court’s request is answered item by item, and the court has the answers', async () => {
+  const loan = loans.asked
+  await file(loan)
+  const codes = [
+    ...['identity_unclear', 'authority_unclear', 'jurisdiction_unclear', 'claims_unclear'],
+    ...['defendant_unclear', 'signature_missing', 'evidence_unreadable', 'evidence_differs'],
+    ...['evidence_list_missing', 'service_address_missing'],
+  ]
+  const reasons = codes.flatMap((code) => ['--reason', code])
+  clerk('supplement', loan.reference, ...reasons, '--text', '被告电话打不通')
+  await atStage(loan.reference, 'supplement')
+  await goTo(yu, `/filings?case=${loan.reference}`)
+  const panel = yu.getByRole('complementary', { name: '这一件' })
+  await panel.getByText('法院写道：被告电话打不通').waitFor()
+  await press(panel, '逐项答复')
+  await title(yu, '法院要求补正 10 项')
+  await now(yu).getByText('法院写道：被告电话打不通').waitFor()
+  assert.equal((await ask('yu', `suits/${loan.id}/draft`, {})).http, 409)
+
+  await act(demand(yu, '被告身份或住址不明确'), '的电话', { 电话: '15430006666', ...KNOWN })
+  await act(demand(yu, '管辖的依据'), '加几句', {
+    加上的内容: '合同在青棠区履行。',
+    理由: '法院要求',
+  })
+  await explain(demand(yu, '诉讼请求不明确'), '金额见利息计算表第 1 页\n与请求一致')
+  await title(yu, '已答复 3 项')
+  await checkPage(yu, 'now-court')
+  await yu.setViewportSize({ width: 1024, height: 900 })
+  await checkPage(yu, 'now-court-1024')
+  await yu.setViewportSize({ width: 1440, height: 900 })
+  for (const words of ['身份证明', '无法打开', '与存证不符', '缺少证据清单', '送达地址确认书'])
+    await press(demand(yu, words), '再交一份')
+  await press(demand(yu, '授权委托材料'), '批准后盖章再交')
+  await title(yu, '已答复 9 项')
+  assert.ok(await draftButton(yu).isDisabled())
+  await press(demand(yu, '没有签名或盖章'), '批准后盖章再交')
+  await draft(loan, '第 2 稿等另一人复核')
+  await approve(loan.reference)
+  const { replies } = await must('yu', `filings/${loan.reference}`)
+  assert.match(replies[3], /^金额见利息计算表/)
+
+  await open(yu, loan)
+  await sendNow(yu, () => press(now(yu), '交回补正材料'))
+  await now(yu).waitFor({ state: 'detached' })
+  await atStage(loan.reference, 'review')
+  const note = await paperAtCourt(loan.reference, '补正说明')
+  assert.equal(note.slot, 'other')
+  assert.match(note.text, /4\.关于“诉讼请求不明确.*金额见利息计算表第1页与请求一致。.*10\./)
+  const { text } = await paperAtCourt(loan.reference, '起诉状')
+  assert.deepEqual(
+    ['15430006666', '合同在青棠区履行', '15430000000'].map((value) => text.includes(value)),
+    [true, true, false],
+  )
+})
+
+test('after a repayment the figures stand side by side, and a new draft has today’s', async () => {
+  const loan = loans.paid
+  await open(yu, loan)
+  await draft(loan)
+  await approve(loan.reference)
+  await open(yu, loan)
+  await press(now(yu), '先请法院试算')
+  await now(yu).getByText('法院可以收件').waitFor()
+  await yu.route('**/check', (route) => route.fulfill({ json: { result: 'conflict' } }))
+  await press(now(yu), '先请法院试算')
+  await now(yu).getByText('收有另一份').waitFor()
+  // never says 「法院可以收件」: the court holds other bytes under this reference
+  assert.equal(await yu.getByText('法院可以收件').count(), 0)
+
+  const paid = { principal: '0.00', interest: '700.00', penalty: '0.00', occurred_at: at(1) }
+  loan.add('loan.repayment', { note_no: loan.note, ...paid })
+  await push([loan])
+  await open(yu, loan)
+  await title(yu, '记录有变')
+  await now(yu).getByLabel('起草以后的变化').getByText(/^现在/).first().waitFor()
+  await demand(yu, '有了还款').getByRole('link', { name: '更正这条记录' }).waitFor()
+  assert.equal(await now(yu).getByRole('button', { name: '提交法院' }).count(), 0)
+  await checkPage(yu, 'now-changed')
+  await draft(loan, '第 2 稿等另一人复核')
+
+  await press(now(yu), '放弃起诉')
+  await sendNow(yu, () => fill(now(yu), { 为什么放弃: '借款人答应分期' }))
+  await title(yu, '这件诉讼已经放弃')
+  await press(now(yu), '看这笔贷款现在的情况')
+  await title(yu, '可以起草')
+})
