@@ -62,15 +62,16 @@ const done = (reference?: string) =>
     ? router.replace({ path: `/suits/${reference}`, query: route.query })
     : reloadAll()
 
-const mend = async (act: Act, values: Values, files: Files) => {
-  const { says } = await sendAct(`/api/suits/${params.value.path.id}/events`, act, values, files)
-  await reloadAll()
-  return says
-}
 /** What the court has stays as it is, unless it asks for more. */
 const isAtCourt = computed(
   () => !!page.value?.filed && !/^(unsent|supplement)$/.test(page.value.filed.stage),
 )
+const AT_COURT = '法院已经收到的材料不会跟着变；法院要求补正时，随新的一稿交去。'
+const mend = async (act: Act, values: Values, files: Files) => {
+  const { says } = await sendAct(`/api/suits/${params.value.path.id}/events`, act, values, files)
+  await reloadAll()
+  return isAtCourt.value ? `记下了。${AT_COURT}` : says
+}
 
 const views = computed(() => [
   { key: 'claim', name: '欠款计算' },
@@ -178,9 +179,7 @@ const by = computed(() => page.value?.history.filter((event) => event.what === '
           <section v-else-if="facts && !facts.others.length" class="panel">
             <Blank kind="empty" title="还列不出当事人" says="原因和办法见上面。" />
           </section>
-          <p v-else-if="isAtCourt" class="note">
-            这里是下一稿的内容。法院已经收到的材料不会跟着变。
-          </p>
+          <p v-else-if="isAtCourt" class="note">这里是下一稿的内容。{{ AT_COURT }}</p>
           <Entries
             v-for="(sheet, i) in facts?.defendants"
             :key="i"

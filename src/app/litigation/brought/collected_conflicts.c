@@ -7,6 +7,7 @@
 #include "app/litigation/brought/collected_conflict.h"
 #include "app/litigation/brought/collected_facts.h"
 #include "app/loan/party_kind.h"
+#include "host/json_member.h"
 #include "litigation/same_text.h"
 
 struct comparing {
@@ -203,6 +204,20 @@ static bool is_replaced(const struct comparing *x, struct bytes name)
     return false;
 }
 
+/* Staff have left him out: no defendant has his name or his number. */
+static bool is_unsued(const struct comparing *x, const struct voucher_record *party)
+{
+    const json_t      *defendants = json_object_get(x->suit, "defendants"), *d;
+    const struct bytes name = loan_fact(x->f, party, "name"), number = party_number(x->f, party);
+    size_t             i;
+    json_array_foreach(defendants, i, d)
+        if (bytes_eq(json_member_bytes(d, "name"), name) ||
+            bytes_eq(json_member_bytes(d, "id_number"), number) ||
+            bytes_eq(json_member_bytes(d, "credit_code"), number))
+            return false;
+    return json_array_size(defendants) > 0;
+}
+
 static enum gz_err find_closed(const struct comparing *x, const struct voucher_record *party)
 {
     const struct bytes name = loan_fact(x->f, party, "name");
@@ -213,7 +228,8 @@ static enum gz_err find_closed(const struct comparing *x, const struct voucher_r
         const struct bytes state = card_text(card, "主体状态");
         const bool         is_gone =
             bytes_eq(state, BYTES_LIT("已注销")) || bytes_eq(state, BYTES_LIT("已死亡"));
-        if (!is_gone || !is_card_of(x, card, party) || is_replaced(x, name)) continue;
+        if (!is_gone || !is_card_of(x, card, party) || is_replaced(x, name) || is_unsued(x, party))
+            continue;
         TRY(name_party(x, party, &found));
         TRY(buf_add_str(&found.words, "已经不能作被告"));
         TRY(conflict_say(&found, card_text(card, "客户状态"), collected_source(card)));

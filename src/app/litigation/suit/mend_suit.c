@@ -608,7 +608,7 @@ static enum gz_err choose_mender(struct mend *x, const struct mender **out)
 enum gz_err suit_mend(const struct litigation *l, const struct mending_request *r, struct buf *why)
 {
     DEFER(mend_fini) struct mend x = {.l = l, .r = r, .why = why, .steps = json_array()};
-    const struct mender         *mender = NULL;
+    const struct mender         *mender = menders;
     TRY(mended_suit_open(l, r->loan, date_in_beijing(r->now), &x.m));
     TRY(choose_mender(&x, &mender));
     TRY(mending_form_read(&x.form, &(struct typed_form){r->body, l->fonts, x.m.today}, &x.values,

@@ -103,6 +103,15 @@ static void another_document_stops_the_suit(void **state)
     assert_found(GUARANTEED, NONE, both, "停止 conflict_id_type\n");
 }
 
+static void who_is_dead_stops_a_suit_only_while_he_is_sued(void **state)
+{
+    static const char cards[] = LOAN("'保证人':'乙'") "," GUARANTOR("'主体状态':'已死亡'");
+    (void)state;
+    assert_found(GUARANTEED, "{'defendants':[{'id_number':'1'},{'id_number':'2'}]}", cards,
+                 "停止 conflict_closed\n");
+    assert_found(GUARANTEED, "{'defendants':[{'id_number':'1'}]}", cards, "");
+}
+
 /* His telephone was recorded as 3 and corrected to 4. */
 static void a_corrected_value_is_the_last_word(void **state)
 {
@@ -266,6 +275,7 @@ int main(void)
         cmocka_unit_test(a_security_that_only_one_side_has_is_a_notice),
         cmocka_unit_test(a_guarantee_without_a_guarantor_is_a_notice),
         cmocka_unit_test(another_document_stops_the_suit),
+        cmocka_unit_test(who_is_dead_stops_a_suit_only_while_he_is_sued),
         cmocka_unit_test(a_corrected_value_is_the_last_word),
         cmocka_unit_test(a_guarantor_whom_only_the_ledgers_line_names_is_told),
         cmocka_unit_test(terms_that_the_record_leaves_out_are_compared),

@@ -6,6 +6,7 @@
 #include "check.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
+#include "quoted_json.h"
 
 #define FIELD(n, t)                                                                                \
     {                                                                                              \
@@ -37,28 +38,17 @@ static const struct voucher_record records[] = {
 static const struct loan_facts facts = {
     .rows = {.records_n = COUNT_OF(records), .records = records}};
 
-/* Written with single quotes. */
-static json_t *json_of(const char *text)
-{
-    char   own[1024];
-    size_t n = 0;
-    for (; text[n] != 0; n++) own[n] = (char)(text[n] == '\'' ? '"' : text[n]);
-    json_t *value = json_loadb(own, n, JSON_DECODE_ANY, NULL);
-    assert_non_null(value);
-    return value;
-}
-
 /* expected NULL: it has no such member. */
 static void expect_composed(const char *mendings_text, const char *path, const char *expected)
 {
     DEFER(json_unref)
     json_t *settings =
-        json_of("{'branches': [{}], 'matters': [{'contract_no': 'LS-1', 'defendants':"
-                " [{'credit_code': '" CODE "', 'type': '设置', 'ownership': '设置'}],"
-                " 'collateral': [{'owner': '甲公司', 'object': '厂房'}]}]}");
+        json_quoted("{'branches': [{}], 'matters': [{'contract_no': 'LS-1', 'defendants':"
+                    " [{'credit_code': '" CODE "', 'type': '设置', 'ownership': '设置'}],"
+                    " 'collateral': [{'owner': '甲公司', 'object': '厂房'}]}]}");
     DEFER(json_unref)
-    json_t *given = json_of("{'defendants': [{'credit_code': '" CODE "', 'type': '回答'}]}");
-    DEFER(json_unref) json_t  *mendings = json_of(mendings_text), *suit = NULL;
+    json_t *given = json_quoted("{'defendants': [{'credit_code': '" CODE "', 'type': '回答'}]}");
+    DEFER(json_unref) json_t  *mendings = json_quoted(mendings_text), *suit = NULL;
     DEFER(buf_fini) struct buf why = {0};
     assert_ok(suit_compose(&facts, &(struct loan_claim){0}, settings, NULL,
                            &(struct suit_answers){given, mendings}, (struct date){2026, 3, 5},
@@ -100,11 +90,11 @@ static void a_number_is_as_printed_only_while_he_has_it(void **state)
 static void expect_story(int64_t since_ms, const char *expected)
 {
     DEFER(json_unref)
-    json_t *mendings = json_of("[{'slot': 'a', 'at_ms': 1, 'before': '甲', 'after': '乙'},"
-                               " {'slot': 'b', 'at_ms': 2, 'before': '', 'after': '一'},"
-                               " {'slot': 'a', 'at_ms': 3, 'before': '乙', 'after': '丙'},"
-                               " {'slot': 'b', 'at_ms': 4, 'before': '一', 'after': ''}]");
-    DEFER(json_unref) json_t *rows = NULL, *wanted = json_of(expected);
+    json_t *mendings = json_quoted("[{'slot': 'a', 'at_ms': 1, 'before': '甲', 'after': '乙'},"
+                                   " {'slot': 'b', 'at_ms': 2, 'before': '', 'after': '一'},"
+                                   " {'slot': 'a', 'at_ms': 3, 'before': '乙', 'after': '丙'},"
+                                   " {'slot': 'b', 'at_ms': 4, 'before': '一', 'after': ''}]");
+    DEFER(json_unref) json_t *rows = NULL, *wanted = json_quoted(expected);
     json_t                   *row;
     size_t                    i;
     assert_ok(mending_story(NULL, NULL, mendings, since_ms, &rows));
