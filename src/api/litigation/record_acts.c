@@ -147,7 +147,7 @@ static enum gz_err run_correction(const struct record_entering *x, const struct 
     const struct voucher_record *r = cited_record_of(f, c.record);
     const struct kind           *kind = r == NULL ? NULL : catalog_kind(x->bank->catalog, r->kind);
     const struct kind_field     *field = kind_field_named(kind, c.field);
-    if (field == NULL || !is_corrected_on_page(kind, field, f, r))
+    if (r == NULL || field == NULL || !is_corrected_on_page(kind, field, f, r))
         return refuse_act(call, GZ_MALFORMED, "这笔贷款没有这一项可以更正：请刷新页面再试");
     DEFER(json_unref)
     json_t *now = record_text_json(field, loan_fact(f, r, json_member_str(call->body, "field")));

@@ -94,7 +94,7 @@ static enum gz_err note_first_record(void *first_id, const struct record *r)
     return GZ_OK;
 }
 
-/* A hand that mistypes the number must begin no loan, nor add to records that find no contract. */
+/* Records that find no contract may have a mistyped number, so they get nothing but a contract. */
 static enum gz_err place_in_loan(const struct record_entering *x, int64_t loan_id,
                                  const struct entered_item *it)
 {
@@ -301,43 +301,21 @@ enum gz_err enter_addition(const struct record_entering *x, const struct entered
     return enter_item(x, &it, NULL, id, why);
 }
 
-static enum gz_err place_entry(const struct record_entering *x, const json_t *entry,
-                               const struct entered_item *it)
-{
-    const char        *kind = json_member_str(entry, "kind");
-    const struct bytes about = json_member_bytes(entry, "about");
-    int64_t            loan_id = 0;
-    if (strcmp(kind, CORRECTION_KIND) == 0) return place_at_record(x, about, "corrects", it);
-    if (strcmp(kind, ANNOTATION_KIND) == 0) return place_at_record(x, about, ANNOTATION_FIELD, it);
-    TRY(loan_number_search(x->bank, x->db, (struct bytes){0},
-                           json_member_bytes(entry, "contract_no"), &loan_id));
-    return place_in_loan(x, loan_id, it);
-}
-
-static bool is_entered_alone(const char *kind)
-{
-    static const char *const kinds[] = {CORRECTION_KIND, ANNOTATION_KIND, "loan.rate",
-                                        "loan.status", "loan.repayment"};
-    for (size_t i = 0; i < COUNT_OF(kinds); i++)
-        if (strcmp(kind, kinds[i]) == 0) return true;
-    return false;
-}
-
 enum gz_err enter_record(const struct record_entering *x, const json_t *entry, json_t **out,
                          struct buf *why)
 {
     DEFER(entered_item_fini) struct entered_item it = {0};
     const char   *key = json_member_str(entry, "key"), *kind = json_member_str(entry, "kind");
     const json_t *fields = json_object_get(entry, "fields");
+    const bool    is_note = strcmp(kind, ANNOTATION_KIND) == 0;
     char          id[ENTRY_ID_SIZE + 1];
-    if (key[0] == 0 || !json_is_object(fields))
-        return refuse_entry(why, GZ_MALFORMED, "须有 key、kind 和 fields");
-    if (!is_entered_alone(kind))
-        return refuse_entry(why, GZ_MALFORMED,
-                            "这一类记录不能在这里登记：请在“贷款与证据”里打开这笔贷款，按“补记”");
+    if (key[0] == 0 || !json_is_object(fields) || (!is_note && strcmp(kind, CORRECTION_KIND) != 0))
+        return refuse_entry(why, GZ_MALFORMED, "须有 key、fields，以及更正或附注的 kind");
     TRY(begin_item(x, key, kind, fields, &it));
     TRY(read_all_typed(&it));
-    TRY(explain_place(place_entry(x, entry, &it), why));
+    const enum gz_err e = place_at_record(x, json_member_bytes(entry, "about"),
+                                          is_note ? ANNOTATION_FIELD : "corrects", &it);
+    TRY(explain_place(e, why));
     TRY(enter_item(x, &it, NULL, id, why));
     *out = json_pack("{s:s}", "id", id);
     TRY(*out == NULL ? GZ_MEMORY : set_text(*out, "notices", buf_bytes(why)));

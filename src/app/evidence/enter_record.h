@@ -44,8 +44,7 @@ struct entered_addition {
 enum gz_err enter_addition(const struct record_entering *x, const struct entered_addition *a,
                            char id[ENTRY_ID_SIZE + 1], struct buf *why);
 
-/* Either of them, or a note, without files. entry: {"key", "kind", "contract_no" or "about",
- * "fields"}. key: the same where he asks again; about: the evidence number that a correction or a
- * note is of. *out: {"id", "notices"}. */
+/* A correction or a note by its fields. entry: {"key", "kind", "about", "fields"}. key: the same
+ * where he asks again; about: the evidence number that it is of. *out: {"id", "notices"}. */
 enum gz_err enter_record(const struct record_entering *x, const json_t *entry, json_t **out,
                          struct buf *why);

@@ -5,6 +5,7 @@
 #include "app/evidence/enter_record.h"
 #include "app/evidence/stray_file.h"
 #include "app/loan/stray_numbers.h"
+#include "app/record/loan_number.h"
 #include "base/beijing.h"
 #include "host/json_ref.h"
 #include "sources_fixture.h"
@@ -101,31 +102,37 @@ static void staff_see_the_likely_number_and_mend_it(void **state)
     expect_seen(b, "澜屿支行", "R1:no_contract: R2:no_drawdown:hidden ");
     assert_err(enter_by_hand(b, "澜屿支行", mend, mistyped.uuid), GZ_MISSING);
     assert_ok(enter_by_hand(b, "青棠支行", mend, mistyped.uuid));
+    assert_err(enter_by_hand(b, "青棠支行", mend, mistyped.uuid), GZ_CONFLICT);
     expect_strays(b, "R1:no_contract:HT-1 ");
     assert_ok(enter_by_hand(b, "青棠支行", note, alike.uuid));
     expect_strays(b, "");
 }
 
-static void a_rate_is_entered_once_and_begins_no_loan(void **state)
+static enum gz_err add_rate(struct installed_bank *b, const char *unit, const char *number,
+                            const char *rate)
 {
-#define RATE(number, rate)                                                                         \
-    "'key':'1','kind':'loan.rate','contract_no':'" number "',"                                     \
-    "'fields':{'rate':'" rate "','from':'2026-02-01'}"
-    struct installed_bank *b = *state;
-    ACCEPTED(send_contract(b, OF("HT-1", "C1"), LIN, "青棠支行"));
-    assert_err(enter_by_hand(b, "青棠支行", RATE("HT-2", "3.75"), ""), GZ_MISSING);
-    assert_err(enter_by_hand(b, "澜屿支行", RATE("HT-1", "3.75"), ""), GZ_MISSING);
-    assert_err(enter_by_hand(b, "青棠支行", RATE("HT-1", "0.0375"), ""), GZ_MALFORMED);
-    assert_ok(enter_by_hand(b, "青棠支行", RATE("HT-1", "3.75"), ""));
-    assert_err(enter_by_hand(b, "青棠支行", RATE("HT-1", "3.75"), ""), GZ_CONFLICT);
-    expect_strays(b, "");
+    const struct account         who = {.name = "yu"};
+    const struct permit          permit = officer_of(unit);
+    const struct record_entering x = {&b->f.bank, b->f.db, &who, &permit, clock_now()};
+    DEFER(buf_fini) struct buf   why = {0};
+    DEFER(json_unref) json_t    *fields = json_pack("{s:s, s:s}", "rate", rate, "from", "2026/2/1");
+    struct entered_addition      a = {.kind = "loan.rate", .fields = fields};
+    char                         id[ENTRY_ID_SIZE + 1];
+    assert_ok(loan_number_search(x.bank, x.db, (struct bytes){0}, bytes_str(number), &a.loan_id));
+    for (int i = 0; i < 1000 && !witness_clock_is_trusted(b->f.clock); i++) (void)usleep(10000);
+    return enter_addition(&x, &a, id, &why);
 }
 
-static int64_t told_until(struct installed_bank *b, struct time now)
+static void a_rate_is_added_to_a_loan_that_has_its_contract(void **state)
 {
-    int64_t until_ms = 0;
-    assert_ok(strays_told_until(b->f.db, SEVEN, now, &until_ms));
-    return until_ms;
+    struct installed_bank *b = *state;
+    ACCEPTED(send_contract(b, OF("HT-1", "C1"), LIN, "青棠支行"));
+    ACCEPTED(send_repayment(b, OF("HT-2", "R1"), "JJ-1"));
+    assert_err(add_rate(b, "青棠支行", "HT-2", "3.75"), GZ_MISSING);
+    assert_err(add_rate(b, "澜屿支行", "HT-1", "3.75"), GZ_MISSING);
+    assert_err(add_rate(b, "青棠支行", "HT-1", "0.0375"), GZ_MALFORMED);
+    assert_ok(add_rate(b, "青棠支行", "HT-1", "3.75"));
+    expect_strays(b, "R1:no_contract: ");
 }
 
 static void a_correction_comes_with_its_proof_or_not_at_all(void **state)
@@ -152,6 +159,13 @@ static void a_correction_comes_with_its_proof_or_not_at_all(void **state)
     assert_true(bytes_eq(loan_fact(&f, loan_first_contract(&f), "borrower.phone"),
                          BYTES_LIT("15402138884")));
     assert_true(bytes_eq(f.rows.records[2].kind, BYTES_LIT("evidence.note")));
+}
+
+static int64_t told_until(struct installed_bank *b, struct time now)
+{
+    int64_t until_ms = 0;
+    assert_ok(strays_told_until(b->f.db, SEVEN, now, &until_ms));
+    return until_ms;
 }
 
 static void nobody_is_told_before_the_night_is_over(void **state)
@@ -195,7 +209,7 @@ int main(int argc, char **argv)
     const struct CMUnitTest tests[] = {
         INSTALLED_TEST(a_repayment_waits_for_its_contract_and_drawdown),
         INSTALLED_TEST(staff_see_the_likely_number_and_mend_it),
-        INSTALLED_TEST(a_rate_is_entered_once_and_begins_no_loan),
+        INSTALLED_TEST(a_rate_is_added_to_a_loan_that_has_its_contract),
         INSTALLED_TEST(a_correction_comes_with_its_proof_or_not_at_all),
         INSTALLED_TEST(nobody_is_told_before_the_night_is_over),
         INSTALLED_TEST(the_senders_file_comes_and_goes),

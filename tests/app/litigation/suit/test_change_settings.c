@@ -126,12 +126,31 @@ static void nobody_overwrites_what_he_has_not_seen(void **state)
     assert_ok(change(&d, "一支行", "terms", "{'seen':0,'terms/day_base':'360'}"));
 }
 
+/* The house that he has signed in at comes from the file, and may be misspelt there. */
+static void the_house_of_the_loans_changes_whatever_the_file_says(void **state)
+{
+    DEFER(json_unref) json_t *none = json_array();
+    DEFER(json_unref)
+    json_t *places = parsed("[{'for':{'lender':'某行甲分行'}},{'for':{'template_id':'T'}}]");
+    struct permit p = {.role = ROLE_REVIEWER, .unit = "甲分行", .house = BYTES_LIT("某行假分行")};
+    (void)state;
+    assert_true(settings_may_change(&p, places, json_path_get(places, "0/for")));
+    assert_true(settings_may_change(&p, places, json_path_get(places, "1/for")));
+    (void)snprintf(p.unit, sizeof p.unit, "一支行");
+    assert_false(settings_may_change(&p, places, json_path_get(places, "0/for")));
+    assert_false(settings_may_change(&p, places, json_path_get(places, "1/for")));
+    assert_true(settings_may_change(&p, none, NULL));
+    p.role = ROLE_OFFICER;
+    assert_false(settings_may_change(&p, none, NULL));
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         INSTALLED_TEST(a_change_holds_for_what_it_names_also_after_a_start),
         INSTALLED_TEST(wrong_values_are_told_together_and_nothing_is_kept),
         INSTALLED_TEST(nobody_overwrites_what_he_has_not_seen),
+        cmocka_unit_test(the_house_of_the_loans_changes_whatever_the_file_says),
     };
     assert(argc > 1);
     (void)snprintf(installed_data, sizeof installed_data, "%s/../../data", argv[1]);
