@@ -126,7 +126,7 @@ const by = computed(() => page.value?.history.filter((event) => event.what === '
         <span v-if="by">经办 {{ by }}</span>
       </p>
     </div>
-    <Now :page="page" @done="done" />
+    <Now :key="page.id" :page="page" @done="done" />
     <p v-if="isDrafting" class="panel waits no-print" role="status">
       <Mark tone="wait">在等法院共签</Mark>
       新的记录还没有取得法院共签。签好以后自动接着起草，不用再按；可以去别的页面，请不要关掉这个窗口。
