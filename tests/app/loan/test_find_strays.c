@@ -143,7 +143,7 @@ static void a_correction_comes_with_its_proof_or_not_at_all(void **state)
     DEFER(buf_fini) struct buf               why = {0};
     DEFER(loan_facts_fini) struct loan_facts f = {0};
     char                                     id[ENTRY_ID_SIZE + 1];
-    const char                              *said;
+    struct matter                            m;
     ACCEPTED(send_contract(b, OF("HT-1", "C1"), LIN, "青棠支行"));
     const struct intake_record   contract = b->answer.record;
     const struct record_entering x = {&b->f.bank, b->f.db, &who, &permit, clock_now()};
@@ -154,7 +154,8 @@ static void a_correction_comes_with_its_proof_or_not_at_all(void **state)
     assert_err(enter_correction(&x, &c, id, &why), GZ_MALFORMED);
     c.proof = BYTES_LIT("%PDF-1.4\n%%EOF\n");
     assert_ok(enter_correction(&x, &c, id, &why));
-    assert_ok(loan_facts_read_all(&b->f.bank, b->f.db, true, BYTES_LIT("HT-1"), &f, &said));
+    assert_ok(matter_get_id(b->f.db, 1, &m));
+    assert_ok(loan_facts_read_until(&b->f.bank, b->f.db, bytes_str(m.handle), UINT64_MAX, &f));
     assert_int_equal(f.rows.records_n, 3);
     assert_true(bytes_eq(loan_fact(&f, loan_first_contract(&f), "borrower.phone"),
                          BYTES_LIT("15402138884")));
