@@ -116,8 +116,8 @@ static bool has_runes(const struct sheet_text *t, const uint32_t *p, size_t n)
     return t->flat.n > 0 && memmem(t->flat.p, t->flat.n, p, n * sizeof *p) != NULL;
 }
 
-/* The first figure of at least so many digits that the other lacks, with the unit behind it: 6日 is
- * not 7日. Digits before a letter belong to a fingerprint, and are compared as words are. */
+/* The first figure of at least so many digits that the other lacks, a short one with the character
+ * behind or before it: 6日 is not 7日. Digits among letters are a fingerprint, compared as words. */
 static struct runes find_lost_figure(const struct sheet_text *t, const struct sheet_text *other,
                                      size_t digits_min)
 {
@@ -128,7 +128,10 @@ static struct runes find_lost_figure(const struct sheet_text *t, const struct sh
             has_letter |= is_letter_rune(r.p[to]) && to > from + 1;
         if (has_letter || to - from < digits_min) continue;
         const size_t n = to - from + (to - from < ADDED_DIGITS_MIN && is_han_rune(r.p[to]));
-        if (n > 1 && !has_runes(other, r.p + from, n)) return (struct runes){r.p + from, n};
+        if (n == 1 || has_runes(other, r.p + from, n)) continue;
+        const bool has_front = n > to - from && from > 0 && is_han_rune(r.p[from - 1]);
+        if (!has_front || !has_runes(other, r.p + from - 1, n))
+            return (struct runes){r.p + from, n};
     }
     return (struct runes){0};
 }
@@ -171,13 +174,18 @@ static enum gz_err tell_difference(const char *what, struct runes r, struct buf 
     return GZ_MISMATCH;
 }
 
-enum gz_err sheet_text_compare(const struct sheet_text *printed, const struct sheet_text *scanned,
-                               struct buf *words)
+enum gz_err sheet_text_compare(const struct sheet_text *printed, const struct sheet_text *readings,
+                               size_t n, struct buf *words)
 {
-    struct runes r = find_lost_figure(printed, scanned, 1);
-    if (r.n == 0) r = find_lost_words(printed, scanned, SHEET_LOST_MIN);
+    DEFER(sheet_text_fini) struct sheet_text all = {0};
+    for (size_t i = 0; i < n; i++) TRY(buf_add(&all.flat, buf_bytes(&readings[i].flat)));
+    struct runes r = find_lost_figure(printed, &all, 1);
+    if (r.n == 0) r = find_lost_words(printed, &all, SHEET_LOST_MIN);
     if (r.n > 0) return tell_difference("没有读到", r, words);
-    r = find_lost_figure(scanned, printed, ADDED_DIGITS_MIN);
-    if (r.n == 0) r = find_lost_words(scanned, printed, SHEET_ADDED_MIN);
-    return r.n == 0 ? GZ_OK : tell_difference("多了", r, words);
+    for (size_t i = 0; i < n; i++) {
+        r = find_lost_figure(&readings[i], printed, ADDED_DIGITS_MIN);
+        if (r.n == 0) r = find_lost_words(&readings[i], printed, SHEET_ADDED_MIN);
+        if (r.n == 0) return GZ_OK;
+    }
+    return tell_difference("多了", r, words);
 }

@@ -25,6 +25,7 @@ enum gz_err sheet_text_read(struct bytes lines, struct sheet_text *out);
 bool        sheet_text_is_blank(const struct sheet_text *t);
 /* 0 to SHEET_SAME: the share of pairs that both have. */
 unsigned    sheet_text_likeness(const struct sheet_text *a, const struct sheet_text *b);
-/* GZ_MISMATCH: they differ, and the first place is appended to *words in Chinese. */
-enum gz_err sheet_text_compare(const struct sheet_text *printed, const struct sheet_text *scanned,
-                               struct buf *words);
+/* Of n readings of one sheet: something is lost if none has it, and added if each adds something.
+ * GZ_MISMATCH: they differ, and the first place is appended to *words in Chinese. */
+enum gz_err sheet_text_compare(const struct sheet_text *printed, const struct sheet_text *readings,
+                               size_t n, struct buf *words);

@@ -16,7 +16,7 @@ static void assert_compared(const char *scanned, const char *difference)
     DEFER(buf_fini) struct buf               words = {0};
     assert_ok(sheet_text_read(bytes_str(printed), &a));
     assert_ok(sheet_text_read(bytes_str(scanned), &b));
-    assert_err(sheet_text_compare(&a, &b, &words), difference[0] == 0 ? GZ_OK : GZ_MISMATCH);
+    assert_err(sheet_text_compare(&a, &b, 1, &words), difference[0] == 0 ? GZ_OK : GZ_MISMATCH);
     assert_ok(buf_add_byte(&words, 0));
     assert_string_equal((const char *)words.p, difference);
     assert_true(sheet_text_likeness(&a, &b) >= SHEET_ALIKE);
@@ -40,6 +40,18 @@ static void another_text_is_told(void **state)
     assert_compared(NAME CLAIM "原告放弃其余全部请求\n" TAIL, "多了“原告放弃其余全部请求”");
 }
 
+static void a_second_reading_mends_the_first(void **state)
+{
+    DEFER(sheet_text_fini) struct sheet_text a = {0}, b = {0}, c = {0};
+    DEFER(buf_fini) struct buf               words = {0};
+    (void)state;
+    assert_ok(sheet_text_read(bytes_str(printed), &a));
+    assert_ok(sheet_text_read(BYTES_LIT(NAME TAIL "8888\n"), &b));
+    assert_ok(sheet_text_read(BYTES_LIT(CLAIM TAIL), &c));
+    assert_ok(sheet_text_compare(&a, (struct sheet_text[]){b, c}, 2, &words));
+    assert_err(sheet_text_compare(&a, (struct sheet_text[]){c, c}, 2, &words), GZ_MISMATCH);
+}
+
 static void another_paper_is_not_alike(void **state)
 {
     DEFER(sheet_text_fini) struct sheet_text a = {0}, b = {0}, blank = {0};
@@ -57,6 +69,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(mistakes_of_reading_pass),
                                        cmocka_unit_test(another_text_is_told),
+                                       cmocka_unit_test(a_second_reading_mends_the_first),
                                        cmocka_unit_test(another_paper_is_not_alike)};
     RUN_TESTS(tests);
 }

@@ -16,6 +16,7 @@ enum {
     RED_PERCENT_MIN = 3, /* of a cell's pixels */
     NEAR_CELLS = 7,      /* from the line that asks for the seal to the seal's middle */
     REDDER_MIN = 45,     /* than green and blue, of 255 */
+    INK_RED_MIN = 190,   /* a seal's ink with no print beneath it */
 };
 
 void stamped_sheet_fini(struct stamped_sheet *s)
@@ -91,15 +92,21 @@ static bool has_red_seal(const struct picture *p, int near)
 
 /* --- the text --------------------------------------------------------------------------------- */
 
-/* In red light the seal is as bright as the paper, and the print beneath it can be read. */
+/* In red light a seal is nearly as bright as the paper, and the print beneath it can be read. Greys
+ * are darkened, or the hairlines of 宋体 are lost and 日 is read as 1. */
 static enum gz_err read_without_red(const struct page_reader *r, const struct picture *p,
                                     struct page_text *out)
 {
     DEFER(picture_fini) struct picture grey = {0};
-    PIX                               *red = pixGetRGBComponent(p->pix, COLOR_RED);
-    PIX                               *colours = red == NULL ? NULL : pixConvertTo32(red);
-    pixDestroy(&red);
-    TRY(colours == NULL ? GZ_MEMORY : picture_take(&grey, colours));
+    PIX                               *pix = pixCreateTemplate(p->pix);
+    if (pix == NULL) return GZ_MEMORY;
+    TRY(picture_take(&grey, pix));
+    uint32_t *pixels = pixGetData(pix);
+    for (size_t i = 0; i < (size_t)p->width * (size_t)p->height; i++) {
+        const uint32_t red = p->pixels[i] >> 24;
+        const bool     is_ink = red >= INK_RED_MIN && is_red_pixel(p->pixels[i]);
+        pixels[i] = (is_ink ? 0xff : red * red / 0xff) * 0x01010100;
+    }
     return page_read(r, &grey, out);
 }
 

@@ -168,17 +168,18 @@ static enum gz_err note_stranger(const struct pile_work *w, unsigned number)
     return json_array_append_new(w->pile->strangers, json_integer(number)) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-/* The quick reading errs more often than a scan is wrong, so the better one has the last word. */
+/* The quick reading errs more often than a scan is wrong, so the better one is asked too. */
 static enum gz_err compare_sheet(const struct pile_work *w, const struct printed_page *page,
                                  struct pile_sheet *s, struct buf *difference)
 {
     DEFER(sheet_text_fini) struct sheet_text closely = {0};
-    const enum gz_err e = sheet_text_compare(&page->text, &s->text, difference);
+    const enum gz_err e = sheet_text_compare(&page->text, &s->text, 1, difference);
     if (e != GZ_MISMATCH) return e;
     difference->n = 0;
     TRY(stamped_sheet_read_closely(w->r, &s->read));
     TRY(sheet_text_read(buf_bytes(&s->read.text), &closely));
-    return sheet_text_compare(&page->text, &closely, difference);
+    const struct sheet_text both[] = {s->text, closely};
+    return sheet_text_compare(&page->text, both, COUNT_OF(both), difference);
 }
 
 /* A page keeps the best of the sheets that are like it. */
