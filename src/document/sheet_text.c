@@ -117,7 +117,8 @@ static bool has_runes(const struct sheet_text *t, const uint32_t *p, size_t n)
 }
 
 /* The first figure of at least so many digits that the other lacks, a short one with the character
- * behind or before it: 6日 is not 7日. Digits among letters are a fingerprint, compared as words. */
+ * behind or before it: 6日 is not 7日. Digits among letters are a fingerprint, compared as words.
+ */
 static struct runes find_lost_figure(const struct sheet_text *t, const struct sheet_text *other,
                                      size_t digits_min)
 {

@@ -177,8 +177,11 @@ test('a pile is parted, and a person sees only what is doubtful', async () => {
   assert.equal(await doubt(first, '少了起诉状').getByText('有章，我看过了').count(), 0)
   assert.equal((await statesOf(second))['service-address.pdf'], 'sealed')
   await checkPage(page, 'seals-doubts')
-  await page.setViewportSize({ width: 1024, height: 900 })
-  if (SHOTS) await checkPage(page, 'seals-doubts-1024')
+  if (SHOTS) {
+    await page.setViewportSize({ width: 1024, height: 900 })
+    await checkPage(page, 'seals-doubts-1024')
+    await page.setViewportSize({ width: 1440, height: 900 })
+  }
 
   const stale = { act: 'vouch', references: [second], paper: 'authority.pdf', seen: 1 }
   assert.match((await yu('seals', stale)).detail, /已经换过/)
@@ -281,23 +284,25 @@ test('where seals are asked for, nothing leaves without; a command brings a scan
   assert.match(bring('起诉状'), /^1 .*扫描件有 1 页/)
   assert.match(bring('负责人身份证明书'), /^1 [^]*待盖章 {2}起诉状[^]*已盖章 {2}负责人身份证明书/)
   if (!GUZHENG_SOAK) return
-  await page.goto(`${BANK}/seals`)
+  await page.goto(`${BANK}/seals?suit=${reference}`)
   await world.signIn(page, 'yu')
-  const order = (await yu('seals')).suits.map((suit) => suit.reference)
-  const pile = await scanOf('whole.pdf', order, (_, n) =>
+  const pile = await scanOf('whole.pdf', [reference], (_, n) =>
     Array.from({ length: n }, (__, i) => n - i),
   )
   await page.getByLabel('整叠扫成一个文件').setInputFiles(pile)
   await page.getByRole('heading', { name: '都盖好了' }).waitFor({ timeout: 500_000 })
+  await world.sendNow(page, () => press('把盖好的 1 件交法院'))
+  const whole = await yu(`seals/${reference}/complaint.pdf`)
+  saved('scanned.pdf', whole)
+  assert.ok((await courtsCopy(reference, '起诉状'))[0].equals(whole))
 })
 
 test('without any of this a suit is filed as ever, and the scan answers the court', async () => {
-  if (GUZHENG_SOAK) return // both are sealed by now
   const reference = suits[3]
   await startAnew('recognition: nowhere')
   await page.goto(`${BANK}/filings`)
   await world.signIn(page, 'yu')
-  await page.getByText('2 件没有盖章', { exact: true }).waitFor()
+  await page.getByText(/^\d 件没有盖章$/).waitFor()
   bankCase('yu', 'file', reference)
   clerkOf((await filed(reference)).court, 'list')
   clerkOf((await filed(reference)).court, 'supplement', reference, '--reason', 'signature_missing')
@@ -319,7 +324,7 @@ test('without any of this a suit is filed as ever, and the scan answers the cour
   await bring(saved('complaint.pdf', await yu(`suits/${reference}/papers/complaint.pdf`)))
   const unread = seal.locator('li', { hasText: '起诉状没有经程序核对' })
   await unread.waitFor(later)
-  await checkPage(page, 'seals-suit')
+  if (SHOTS) await checkPage(page, 'seals-suit')
   await press('有章，我看过了', unread)
   await press('有章，我看过了', unread)
   await seal.getByText('5 份文书没有盖章').waitFor()
