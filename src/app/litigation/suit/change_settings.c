@@ -128,26 +128,67 @@ static enum gz_err refuse_change(struct buf *why, enum gz_err e, const char *wor
     return e;
 }
 
-/* A new list: what differs between two rows in a form. */
-static json_t *differing_values(const struct setting_form *form, const json_t *before,
-                                const json_t *after)
+/* Appends what differs between two rows in a form. whose: before each label, unless empty. */
+static void add_differing_values(const struct setting_form *form, const char *whose,
+                                 const json_t *before, const json_t *after, json_t *rows)
 {
-    json_t *rows = json_array();
     for (const struct setting_field *f = setting_fields; f < setting_fields + setting_fields_n; f++)
         if (setting_form_has(form, f) &&
             strcmp(setting_text(f, before), setting_text(f, after)) != 0)
-            json_array_append_new(rows, json_pack("{s:s, s:o, s:o}", "what", f->label, "before",
+            json_array_append_new(rows, json_pack("{s:s++, s:o, s:o}", "what", whose,
+                                                  whose[0] == 0 ? "" : "：", f->label, "before",
                                                   setting_shown(f, before), "after",
                                                   setting_shown(f, after)));
+}
+
+static json_t *names_of_unit(const struct settings_changing *c, const char *unit)
+{
+    return json_pack("{s:s, s:s}", "lender", json_member_str(c->names, "lender"), "sub_branch",
+                     unit);
+}
+
+/* A new list with names for each row that the change meets, those that it was made for first. */
+static json_t *reached_names(const struct litigation *l, const struct settings_changing *c)
+{
+    json_t *all = json_pack("[o]", json_copy(c->names)), *row;
+    size_t  i;
+    if (!c->is_for_all || strcmp(c->form->list, "branches") != 0) return all;
+    const json_t *own = settings_row(l->settings, "branches", c->names);
+    json_array_foreach(json_object_get(l->settings, "branches"), i, row) {
+        const char *unit = json_string_value(json_object_get(row, "sub_branch"));
+        if (unit == NULL || row == own) continue;
+        DEFER(json_unref) json_t *names = names_of_unit(c, unit);
+        if (settings_row(l->settings, "branches", names) == row) json_array_append(all, names);
+    }
+    DEFER(json_unref) json_t *others = names_of_unit(c, "其他支行");
+    if (settings_row(l->settings, "branches", others) != own) json_array_append(all, others);
+    return all;
+}
+
+/* A new list: what the patch changes, wherever it does. */
+static json_t *changed_values(const struct litigation *l, const struct settings_changing *c,
+                              const json_t *patch)
+{
+    DEFER(json_unref) json_t *reached = reached_names(l, c);
+    json_t                   *rows = json_array(), *names;
+    size_t                    i;
+    json_array_foreach(reached, i, names) {
+        DEFER(json_unref) json_t *whose = title_of(c->form->list, names);
+        add_differing_values(c->form, i == 0 || whose == NULL ? "" : json_string_value(whose),
+                             settings_row(l->settings, c->form->list, names), patch, rows);
+    }
     return rows;
 }
 
 static bool is_overtaken(const struct litigation *l, const struct settings_changing *c)
 {
-    const json_t *seen = settings_shelf_at(l->shelf, c->seen);
-    DEFER(json_unref)
-    json_t *since = differing_values(c->form, settings_row(seen, c->form->list, c->names),
-                                     settings_row(l->settings, c->form->list, c->names));
+    DEFER(json_unref) json_t *reached = reached_names(l, c), *since = json_array();
+    const json_t             *seen = settings_shelf_at(l->shelf, c->seen), *names;
+    size_t                    i;
+    json_array_foreach(reached, i, names) {
+        add_differing_values(c->form, "", settings_row(seen, c->form->list, names),
+                             settings_row(l->settings, c->form->list, names), since);
+    }
     return seen == NULL || json_array_size(since) > 0;
 }
 
@@ -157,13 +198,12 @@ static json_t *change_json(const struct litigation *l, const struct settings_cha
     DEFER(json_unref) json_t *names = json_copy(c->names);
     DEFER(json_unref)
     json_t *place = c->is_for_all ? json_string("各支行") : title_of(c->form->list, c->names);
-    const json_t *before = settings_row(l->settings, c->form->list, c->names);
-    char          at[TIME_TEXT_SIZE];
+    char    at[TIME_TEXT_SIZE];
     if (c->is_for_all) (void)json_object_del(names, "sub_branch");
     return json_pack("{s:s, s:O, s:O, s:s++, s:o, s:o, s:s, s:s}", "list", c->form->list, "for",
                      names, "patch", patch, "title", json_string_value(place), "：", c->form->name,
-                     "rows", differing_values(c->form, before, patch), "reason",
-                     json_of_name(c->reason), "by", c->who->person, "at",
+                     "rows", changed_values(l, c, patch), "reason", json_of_name(c->reason), "by",
+                     c->who->person, "at",
                      time_encode((struct time){.s = c->now.s}, BEIJING_MINUTES, at));
 }
 

@@ -124,6 +124,13 @@ static void nobody_overwrites_what_he_has_not_seen(void **state)
     assert_err(change(&d, "一支行", "court", "{" COURT("新法院") "}"), GZ_MALFORMED);
     assert_err(change(&d, "一支行", "court", "{'seen':0," COURT("别的法院") "}"), GZ_CONFLICT);
     assert_ok(change(&d, "一支行", "terms", "{'seen':0,'terms/day_base':'360'}"));
+    assert_err(change(&d, "二支行", "court", "{'seen':0,'all':true," COURT("总法院") "}"),
+               GZ_CONFLICT);
+    assert_ok(change(&d, "二支行", "court", "{'all':true," COURT("总法院") "}"));
+    const json_t *rows = json_object_get(settings_last_change(d.l.settings), "rows");
+    const json_t *last = json_array_get(rows, json_array_size(rows) - 1);
+    assert_string_equal(json_member_str(last, "what"), "一支行：受诉法院");
+    assert_string_equal(json_member_str(last, "before"), "新法院");
 }
 
 /* The house that he has signed in at comes from the file, and may be misspelt there. */
