@@ -87,7 +87,7 @@ static enum gz_err find_loans(void *ctx, struct page_call *call, json_t **answer
     DEFER(finding_loans_fini)
     struct finding_loans     x = {l, date_in_beijing(call->now), json_array(), json_array(), {0}};
     const struct loan_search search = {l->bank, l->db, &call->permit, &x, add_found_loan};
-    TRY(loan_index_catch_up(l->bank, l->db, &is_behind));
+    TRY(loan_index_try_catch_up(l->bank, l->db, &is_behind));
     TRY(loans_find(&search, text, &has_more, &call->why));
     TRY(loan_search_fold(text, &x.folded));
     if (has_digit(buf_bytes(&x.folded)))

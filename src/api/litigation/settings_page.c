@@ -166,7 +166,7 @@ static enum gz_err show_settings(void *ctx, struct page_call *call, json_t **ans
     bool                                      is_behind = false;
     TRY(litigation_take(((struct case_site *)ctx)->pool, &l, &call->why));
     if (loan != NULL) TRY(read_asked_loan(l, call, bytes_str(loan), &asked));
-    TRY(loan_index_catch_up(l->bank, l->db, &is_behind));
+    TRY(loan_index_try_catch_up(l->bank, l->db, &is_behind));
     TRY(setting_places_list(l, loan == NULL ? NULL : &asked, &places));
     for (size_t i = 0; i < json_array_size(places); i++) {
         struct shown_place p = {l->settings, json_array_get(places, i), .now = call->now};

@@ -200,6 +200,14 @@ enum gz_err loan_index_catch_up(const struct bank *bank, struct db *db, bool *is
     return store_lot(db, &lot);
 }
 
+enum gz_err loan_index_try_catch_up(const struct bank *bank, struct db *db, bool *is_behind)
+{
+    const enum gz_err e = loan_index_catch_up(bank, db, is_behind);
+    if (e != GZ_BUSY && e != GZ_IO) return e;
+    *is_behind = true;
+    return GZ_OK;
+}
+
 /* --- finding ---------------------------------------------------------------------------------- */
 
 static enum gz_err value_has(const struct sought_field *s, struct bytes value, struct bytes sought,

@@ -32,5 +32,7 @@ enum gz_err loans_find(const struct loan_search *s, struct bytes text, bool *has
 
 /* Brings the next few loans with news into the index. *is_behind: further ones may wait. */
 enum gz_err       loan_index_catch_up(const struct bank *bank, struct db *db, bool *is_behind);
+/* The same for one who only reads: where nothing can be written at the moment, it stays behind. */
+enum gz_err       loan_index_try_catch_up(const struct bank *bank, struct db *db, bool *is_behind);
 /* It points into f. */
 struct loan_label loan_label_of(const struct loan_facts *f);
