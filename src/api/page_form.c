@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "api/multipart.h"
+#include "base/wiped_buf.h"
 #include "host/host.h"
 
 #define TOO_LARGE "一次上传的文件合计不能超过 200 MB：请分几次上传，或者用低一些的分辨率扫描"
@@ -42,7 +43,7 @@ enum gz_err page_form_take(void *state, struct bytes piece, struct http_reply *r
 void page_form_close(void *state)
 {
     struct form *f = state;
-    buf_fini(&f->body);
+    wiped_buf_fini(&f->body);
     free(f);
 }
 

@@ -102,6 +102,11 @@ static bool is_from_elsewhere(const struct http_request *r)
     return site != NULL && strcmp(site, "same-origin") != 0 && strcmp(site, "none") != 0;
 }
 
+static enum gz_err refuse_elsewhere(struct http_reply *reply)
+{
+    return refuse_call(reply, 403, "origin", "不接受其他网页发来的请求");
+}
+
 static enum gz_err sign_in(const struct page_site *s, const struct http_request *r,
                            struct http_reply *reply)
 {
@@ -167,6 +172,10 @@ enum gz_err page_site_know_caller(const struct page_site *s, struct page_call *c
 {
     struct page_session session;
     TRY(page_add_fields(call->reply, "no-store"));
+    if (strcmp(call->request->method, "GET") != 0 && is_from_elsewhere(call->request)) {
+        TRY(refuse_elsewhere(call->reply));
+        return GZ_DENIED;
+    }
     return admit_caller(s, call->request, call->now, &call->who, &session, call->reply);
 }
 
@@ -241,8 +250,7 @@ enum gz_err page_site_handle(void *ctx, const struct http_request *r, struct htt
     const struct bytes      path = bytes_slice(r->path, strlen(s->prefix), r->path.n);
     const bool              is_post = strcmp(r->method, "POST") == 0;
     TRY(page_add_fields(reply, "no-store"));
-    if (is_post && is_from_elsewhere(r))
-        return refuse_call(reply, 403, "origin", "不接受其他网页发来的请求");
+    if (is_post && is_from_elsewhere(r)) return refuse_elsewhere(reply);
     if (is_post && bytes_eq(path, BYTES_LIT("session"))) return sign_in(s, r, reply);
     if (is_post && bytes_eq(path, BYTES_LIT("session/end"))) return sign_out(s, r, reply);
     return page_site_run(s, r, NULL, reply);
