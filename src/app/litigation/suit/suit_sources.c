@@ -228,15 +228,16 @@ static enum gz_err add_event(json_t *list, struct bytes at, const char *tone,
     return json_array_append_new(list, event) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-/* "放款 300,000.00 元" */
+/* "放款 300,000.00 元". words: what happened, and what leads to the figure if there is one. */
 static enum gz_err add_amount_event(const struct loan_facts *f, const struct voucher_record *r,
-                                    const char *verb, const char *field, json_t *list)
+                                    const char *const words[2], const char *field, json_t *list)
 {
     DEFER(buf_fini) struct buf what = {0};
     struct money               amount;
     if (r == NULL) return GZ_OK;
-    TRY(buf_add_str(&what, verb));
+    TRY(buf_add_str(&what, words[0]));
     if (money_decode(loan_fact(f, r, field), &amount) == GZ_OK) {
+        TRY(buf_add_str(&what, words[1]));
         TRY(money_add_grouped(amount, &what));
         TRY(buf_add_str(&what, " 元"));
     }
@@ -265,7 +266,8 @@ static enum gz_err add_drawdowns(const struct loan_facts *f, json_t *list)
     const struct voucher_record **rows = calloc(f->rows.records_n + 1, sizeof(void *));
     if (rows == NULL) return GZ_MEMORY;
     const size_t n = voucher_list(&f->rows, "loan.drawdown", 0, "occurred_at", rows);
-    for (size_t i = 0; i < n; i++) TRY(add_amount_event(f, rows[i], "放款 ", "amount", list));
+    static const char *const drawn[] = {"放款", " "};
+    for (size_t i = 0; i < n; i++) TRY(add_amount_event(f, rows[i], drawn, "amount", list));
     return GZ_OK;
 }
 
@@ -274,10 +276,11 @@ enum gz_err suit_loan_history(const struct loan_facts *f, const json_t *suit, js
     DEFER(json_unref) json_t  *list = json_array();
     DEFER(buf_fini) struct buf missed = {0};
     const struct bytes         since = json_member_bytes(suit, "overdue_since");
-    TRY(add_amount_event(f, loan_first_contract(f), "签订借款合同，", "amount", list));
+    static const char *const   agreed[] = {"签订借款合同", "，"};
+    static const char *const   repaid[] = {"最近一次还款", "，本金还剩 "};
+    TRY(add_amount_event(f, loan_first_contract(f), agreed, "amount", list));
     TRY(add_drawdowns(f, list));
-    TRY(add_amount_event(f, loan_fact_record(f, "loan.repayment", 0), "最近一次还款，本金还剩 ",
-                         "balance", list));
+    TRY(add_amount_event(f, loan_fact_record(f, "loan.repayment", 0), repaid, "balance", list));
     TRY(add_notices(f, list));
     TRY(buf_add_str(&missed, "从这一天起没有按时还款"));
     if (since.n > 0) TRY(add_event(list, since, "warn", &missed));
