@@ -17,7 +17,7 @@ from .web import Drop, Request, Response, as_json
 TOKEN = "qz-token-2026"
 DIGITS = 8000  # room for the signature, in hexadecimal
 SIDE = 119  # points: 42 mm
-WRONG = ("unsigned", "altered", "covering", "broken", "stranger", "untrusted")
+WRONG = ("unsigned", "altered", "covering", "broken", "stranger", "union", "untrusted")
 
 
 def run(*arguments: object, data: bytes = b"") -> bytes:
@@ -139,7 +139,8 @@ class SealService:
         if wrong == "unsigned":
             return pdf
         authority = Authority(self.authority.folder / "other") if wrong == "untrusted" else self.authority
-        certificate, key = authority.certificate("别家公司" if wrong == "stranger" else name)
+        holder = {"stranger": "别家公司", "union": f"{name}工会"}.get(wrong, name)
+        certificate, key = authority.certificate(holder)
         head, tail = open_up(pdf, name, keyword, wrong)
         signature = run("openssl", "cms", "-sign", "-binary", "-nosmimecap", "-md", "sha256", "-signer",
                         certificate, "-inkey", key, "-certfile", authority.root()[0], "-outform", "DER",

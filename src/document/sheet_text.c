@@ -8,6 +8,7 @@
 enum { LINE_END, GAP };        /* marks among the code points */
 enum { SHOWN_MAX = 24 };       /* characters of a difference that are quoted */
 enum { ADDED_DIGITS_MIN = 4 }; /* specks and edges of seals are read as shorter figures */
+enum { ID_DIGITS = 17 };       /* of an identity number; they decide its last character */
 enum { WIDE_TO_ASCII = 0xfee0 };
 
 struct runes {
@@ -42,6 +43,7 @@ void sheet_text_fini(struct sheet_text *t)
     wiped_buf_fini(&t->marked);
     wiped_buf_fini(&t->flat);
     wiped_buf_fini(&t->pairs);
+    wiped_buf_fini(&t->changes);
 }
 
 /* What looks alike becomes the same. */
@@ -117,14 +119,17 @@ static bool has_runes(const struct sheet_text *t, const uint32_t *p, size_t n)
 }
 
 /* The first figure of at least so many digits that the other lacks, a short one with the character
- * behind or before it: 6日 is not 7日. Digits among letters are a fingerprint, compared as words.
- */
+ * behind or before it: 6日 is not 7日. Digits among letters are a fingerprint, compared as words,
+ * but for those of an identity number that ends in X. */
 static struct runes find_lost_figure(const struct sheet_text *t, const struct sheet_text *other,
                                      size_t digits_min)
 {
     const struct runes r = runes_of(&t->marked);
     for (size_t from = 0, to = 0; from < r.n; from = to + 1) {
         bool has_letter = false;
+        for (to = from; is_digit_rune(r.p[to]);) to++;
+        if (to - from == ID_DIGITS && r.p[to] == 'x' && !has_runes(other, r.p + from, ID_DIGITS))
+            return (struct runes){r.p + from, ID_DIGITS};
         for (to = from; is_digit_rune(r.p[to]) || is_letter_rune(r.p[to]); to++)
             has_letter |= is_letter_rune(r.p[to]) && to > from + 1;
         if (has_letter || to - from < digits_min) continue;
@@ -164,6 +169,38 @@ static struct runes find_lost_words(const struct sheet_text *t, const struct she
     return (struct runes){0};
 }
 
+static uint32_t count_pair(const struct sheet_text *t, const uint32_t *pair)
+{
+    const struct runes r = runes_of(&t->flat);
+    uint32_t           n = 0;
+    for (size_t i = 0; i + 1 < r.n; i++) n += r.p[i] == pair[0] && r.p[i + 1] == pair[1];
+    return n;
+}
+
+/* A change is three numbers: a pair, and how often the former version has it. */
+enum gz_err sheet_text_note_former(struct sheet_text *printed, const struct sheet_text *former)
+{
+    const struct runes r = runes_of(&printed->pairs);
+    for (size_t i = 0; i < r.n; i += 2) {
+        const uint32_t change[] = {r.p[i], r.p[i + 1], count_pair(former, r.p + i)};
+        if (count_pair(printed, change) <= change[2]) continue;
+        TRY(buf_add(&printed->changes, (struct bytes){(const uint8_t *)change, sizeof change}));
+    }
+    return GZ_OK;
+}
+
+static struct runes find_lost_change(const struct sheet_text *printed,
+                                     const struct sheet_text *readings, size_t n)
+{
+    const struct runes r = runes_of(&printed->changes);
+    for (size_t at = 0; at < r.n; at += 3) {
+        bool is_read = false;
+        for (size_t i = 0; i < n; i++) is_read |= count_pair(&readings[i], r.p + at) > r.p[at + 2];
+        if (!is_read) return (struct runes){r.p + at, 2};
+    }
+    return (struct runes){0};
+}
+
 static enum gz_err tell_difference(const char *what, struct runes r, struct buf *words)
 {
     TRY(buf_add_all(words, what, "“"));
@@ -183,6 +220,8 @@ enum gz_err sheet_text_compare(const struct sheet_text *printed, const struct sh
     struct runes r = find_lost_figure(printed, &all, 1);
     if (r.n == 0) r = find_lost_words(printed, &all, SHEET_LOST_MIN);
     if (r.n > 0) return tell_difference("没有读到", r, words);
+    r = find_lost_change(printed, readings, n);
+    if (r.n > 0) return tell_difference("可能是上一稿，没有读到改过的", r, words);
     for (size_t i = 0; i < n; i++) {
         r = find_lost_figure(&readings[i], printed, ADDED_DIGITS_MIN);
         if (r.n == 0) r = find_lost_words(&readings[i], printed, SHEET_ADDED_MIN);

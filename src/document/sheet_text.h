@@ -18,11 +18,15 @@ struct sheet_text {
     struct buf marked; /* with marks where lines end and where something was left out */
     struct buf flat;   /* without them */
     struct buf pairs;  /* of neighbours in a line, sorted */
+    struct buf changes; /* of sheet_text_note_former */
 };
 void        sheet_text_fini(struct sheet_text *t); /* for DEFER; wipes */
 /* lines: with \n between them. GZ_MALFORMED: no UTF-8. */
 enum gz_err sheet_text_read(struct bytes lines, struct sheet_text *out);
 bool        sheet_text_is_blank(const struct sheet_text *t);
+/* former: all pages of the paper's version before. What the page has more often than that has to be
+ * read to the character from here on, or a print of that version would pass for it. */
+enum gz_err sheet_text_note_former(struct sheet_text *printed, const struct sheet_text *former);
 /* 0 to SHEET_SAME: the share of pairs that both have. */
 unsigned    sheet_text_likeness(const struct sheet_text *a, const struct sheet_text *b);
 /* Of n readings of one sheet: something is lost if none has it, and added if each adds something.

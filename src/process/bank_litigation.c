@@ -46,6 +46,7 @@ static enum gz_err open_jobs(const struct config *config, const struct litigatio
                              struct bank_litigation *x)
 {
     TRY(seal_piles_new(x->site.pool, &x->seals.piles));
+    x->sealing.piles = x->seals.piles;
     const struct recognition_options o = {config_text(config, "recognition"),
                                           config_text(config, "recognition_rules"), x->seals.piles};
     const bool                       has_pages = config_integer(config, "pages_port") != 0;

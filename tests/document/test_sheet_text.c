@@ -52,6 +52,28 @@ static void a_second_reading_mends_the_first(void **state)
     assert_err(sheet_text_compare(&a, (struct sheet_text[]){c, c}, 2, &words), GZ_MISMATCH);
 }
 
+static enum gz_err compare_draft(const char *now, const char *before, const char *scanned)
+{
+    DEFER(sheet_text_fini) struct sheet_text page = {0}, former = {0}, read = {0};
+    DEFER(buf_fini) struct buf               words = {0};
+    assert_ok(sheet_text_read(bytes_str(now), &page));
+    assert_ok(sheet_text_read(bytes_str(before), &former));
+    assert_ok(sheet_text_read(bytes_str(scanned), &read));
+    assert_ok(sheet_text_note_former(&page, &former));
+    return sheet_text_compare(&page, &read, 1, &words);
+}
+
+static void a_print_of_the_former_draft_is_told(void **state)
+{
+    static const char now[] = "被告：王建华，住青棠区东\n", before[] = "被告：王建国，住青棠区东\n";
+    static const char number[] = "号码37999919850411064X，住青棠区\n";
+    (void)state;
+    assert_err(compare_draft(now, before, before), GZ_MISMATCH);
+    assert_ok(compare_draft(now, before, "被告：王建华，住青常区东\n"));
+    assert_err(compare_draft(number, number, "号码37999919850417064X，住青棠区\n"), GZ_MISMATCH);
+    assert_ok(compare_draft(number, number, "号码37999919850411064×，住青棠区\n"));
+}
+
 static void another_paper_is_not_alike(void **state)
 {
     DEFER(sheet_text_fini) struct sheet_text a = {0}, b = {0}, blank = {0};
@@ -70,6 +92,7 @@ int main(void)
     const struct CMUnitTest tests[] = {cmocka_unit_test(mistakes_of_reading_pass),
                                        cmocka_unit_test(another_text_is_told),
                                        cmocka_unit_test(a_second_reading_mends_the_first),
+                                       cmocka_unit_test(a_print_of_the_former_draft_is_told),
                                        cmocka_unit_test(another_paper_is_not_alike)};
     RUN_TESTS(tests);
 }

@@ -114,9 +114,13 @@ static enum gz_err act_seal(const struct case_call *c, const struct account *who
     TRY(read_brought_file(request, &scan, why));
     const struct sheets_word word = {request_text(request, "paper"), .scan = buf_bytes(&scan)};
     const bool               is_again = json_is_true(json_object_get(request, "again"));
+    const enum gz_err        in_hand = seal_check_in_hand(c->l, &s, why);
+    /* Without a scan or --again, the command only tells how a filed suit's papers stand. */
+    if (in_hand != GZ_CONFLICT || word.paper.n > 0 || is_again) TRY(in_hand);
+    why->n = 0;
     if (word.paper.n > 0) TRY(paper_sheets_vouch(c->l, who, &s, &word, why));
-    else if (seals_have_service(c->l))
-        TRY(suit_seal(c->l, who, &s, is_again ? SEAL_AGAIN : SEAL_OPEN_PAPERS, why));
+    else if (in_hand == GZ_OK && seals_have_service(c->l))
+        TRY(suit_seal(c->l, who, &s, (struct seal_scope){.is_again = is_again}, why));
     const struct seal_view v = {.l = c->l, .who = who};
     TRY(seal_suit_json(&v, &s, answer));
     const bool wants_papers = json_is_true(json_object_get(request, "papers"));

@@ -13,6 +13,10 @@
 #include "host/json_ref.h"
 
 #define SCAN_HINT "彩色扫描，200 至 300 dpi；PDF，单页的也可以是 JPEG 或 PNG。"
+#define SEAL_SAYS "每份文书在落款处盖一个原告的电子印章。用印会登记。"
+#define UNSIGNED_SAYS                                                                              \
+    "授权委托书上“负责人（签字）”仍是空的："                                 \
+    "要签字，请打印、签字、盖章，再用“上传盖章件”换掉这一份。"
 
 /* One suit while it is written. */
 struct seal_row {
@@ -129,28 +133,31 @@ static bool is_seal_asked(const struct suit_standing *s)
     return false;
 }
 
-/* Where all have a seal, only a court that waits for better papers gets new ones. */
+/* Any seal can be replaced: a court may find fault with it, and a scan may be the wrong one. */
 static json_t *suit_acts(const struct seal_row *r)
 {
-    const char *titles[SUIT_PAPERS_MAX + 2] = {"全部"};
-    size_t      n = 1;
+    const char *titles[SUIT_PAPERS_MAX + 3] = {SEAL_OPEN_PAPERS, SEAL_ALL_PAPERS};
+    size_t      n = 2;
     json_t     *acts = json_array();
-    const bool  is_again = r->seals.open_n == 0;
-    if (!r->may_seal || (is_again && (!r->standing.is_filed || r->standing.has_new_seal)))
-        return acts;
+    if (!r->may_seal) return acts;
     for (const struct paper_seal *p = r->seals.papers; p < r->seals.papers + r->seals.n; p++)
-        if (is_again ? p->is_needed : paper_seal_is_open(p)) titles[n++] = p->title;
-    const struct act_field fields[] = {{"paper", "哪一份", "choice", titles, .known = titles[0]},
+        if (p->is_needed) titles[n++] = p->title;
+    const bool   is_partly = r->seals.open_n > 0 && r->seals.open_n < n - 2;
+    const bool   has_authority = suit_seals_find(&r->seals, BYTES_LIT("授权委托书")) != NULL;
+    const char **choices = is_partly ? titles : titles + 1;
+    const struct act_field fields[] = {{"paper", "哪一份", "choice", choices, .known = choices[0]},
                                        {"file", "扫描件", "file", .hint = SCAN_HINT}};
     struct page_act        offered[] = {
                {.key = "seal",
                 .name = "用电子印章",
-                .says = "每份文书在落款处盖一个原告的电子印章。用印会登记。",
+                .says = has_authority ? SEAL_SAYS UNSIGNED_SAYS : SEAL_SAYS,
+                .fields = fields,
+                .fields_n = 1,
                 .done = "盖好了。"},
                {.key = "scan", .name = "上传盖章件", .fields = fields, .fields_n = COUNT_OF(fields)}};
     for (size_t i = seals_have_service(r->v->l) ? 0 : 1; i < COUNT_OF(offered); i++) {
         offered[i].with =
-            json_pack("{s:[s], s:b}", "references", r->seals.suit->reference, "again", is_again);
+            json_pack("{s:[s], s:b}", "references", r->seals.suit->reference, "again", true);
         json_array_append_new(acts, page_act_json(&offered[i]));
     }
     return acts;
@@ -208,4 +215,13 @@ enum gz_err seal_json_add_files(const struct litigation *l, const struct suit *s
         if (json_object_set_new(json_array_get(papers, i), "pdf", said) != 0) return GZ_MEMORY;
     }
     return GZ_OK;
+}
+
+enum gz_err seal_check_in_hand(const struct litigation *l, const struct suit *s, struct buf *why)
+{
+    DEFER(suit_standing_fini) struct suit_standing at = {0};
+    TRY(suit_standing_get(l->db, s->id, &at));
+    if (!at.is_filed || suit_has_papers_in_hand(s, &at)) return GZ_OK;
+    (void)buf_add_str(why, "这些文书已经交给法院：等法院要求补正时再盖章");
+    return GZ_CONFLICT;
 }

@@ -3,6 +3,10 @@
 #pragma once
 #include "app/litigation/filing/paper_seals.h"
 
+/* Choices of an act's field "paper", beside the titles. */
+#define SEAL_ALL_PAPERS  "全部"
+#define SEAL_OPEN_PAPERS "还没有盖章的"
+
 struct seal_view {
     const struct litigation *l;
     const struct account    *who;
@@ -14,3 +18,6 @@ struct seal_view {
 enum gz_err seal_suit_json(const struct seal_view *v, const struct suit *s, json_t **out);
 /* Gives each of its papers "pdf", in Base64: the sealed file, or the one to print. */
 enum gz_err seal_json_add_files(const struct litigation *l, const struct suit *s, json_t *to);
+/* Before a door seals anything. GZ_CONFLICT, with *why: its court has the papers and waits for no
+ * others, so a seal would show on what the court has without. */
+enum gz_err seal_check_in_hand(const struct litigation *l, const struct suit *s, struct buf *why);

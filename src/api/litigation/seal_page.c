@@ -218,9 +218,14 @@ static enum gz_err get_prints(void *ctx, struct page_call *call, json_t **answer
 
 /* --- acts ------------------------------------------------------------------------------------- */
 
-static bool is_again(const struct seal_call *c)
+static struct seal_scope scope_of(const struct seal_call *c)
 {
-    return json_is_true(json_object_get(c->call->body, "again"));
+    const struct bytes paper = request_text(c->call->body, "paper");
+    const bool         is_again = json_is_true(json_object_get(c->call->body, "again"));
+    if (bytes_eq(paper, BYTES_LIT(SEAL_OPEN_PAPERS))) return (struct seal_scope){0};
+    if (bytes_eq(paper, BYTES_LIT(SEAL_ALL_PAPERS)))
+        return (struct seal_scope){.is_again = is_again};
+    return (struct seal_scope){is_again, paper};
 }
 
 /* One that is refused holds up no other. */
@@ -229,25 +234,44 @@ static enum gz_err seal_one(const struct seal_call *c, int64_t id, json_t *refus
     DEFER(suit_fini) struct suit s = {0};
     DEFER(buf_fini) struct buf   why = {0};
     TRY(suit_get_id(c->l->db, id, &s));
-    const enum gz_err e =
-        suit_seal(c->l, &c->call->who, &s, is_again(c) ? SEAL_AGAIN : SEAL_OPEN_PAPERS, &why);
+    enum gz_err e = seal_check_in_hand(c->l, &s, &why);
+    if (e == GZ_OK) e = suit_seal(c->l, &c->call->who, &s, scope_of(c), &why);
     if (e == GZ_OK) return GZ_OK;
     if (why.n == 0) TRY(buf_add_str(&why, error_text(e)));
     json_t *row = json_pack("{s:s, s:s%}", "reference", s.reference, "why", why.p, why.n);
     return json_array_append_new(refused, row) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-static enum gz_err take_scans(const struct seal_call *c)
+/* A page that was open for long may name suits that have been filed since. */
+static enum gz_err keep_suits_in_hand(struct seal_call *c)
 {
+    size_t n = 0;
+    for (size_t i = 0; i < c->n; i++) {
+        DEFER(suit_fini) struct suit s = {0};
+        TRY(suit_get_id(c->l->db, c->suits[i], &s));
+        c->call->why.n = 0;
+        const enum gz_err e = seal_check_in_hand(c->l, &s, &c->call->why);
+        if (e == GZ_CONFLICT) continue;
+        TRY(e);
+        c->suits[n++] = s.id;
+    }
+    if (n == 0) return GZ_CONFLICT;
+    c->call->why.n = 0;
+    c->n = n;
+    return GZ_OK;
+}
+
+static enum gz_err take_scans(struct seal_call *c)
+{
+    TRY(keep_suits_in_hand(c));
     DEFER(suit_fini) struct suit s = {0};
     struct bytes                 files[FILES_MAX];
     struct pile_order            o = {.by = &c->call->who,
                                       .suits_n = c->n,
                                       .suits = c->suits,
                                       .files = files,
-                                      .paper = request_text(c->call->body, "paper"),
-                                      .is_again = is_again(c)};
-    if (bytes_eq(o.paper, BYTES_LIT("全部"))) o.paper.n = 0;
+                                      .paper = scope_of(c).paper,
+                                      .is_again = scope_of(c).is_again};
     while (o.files_n < FILES_MAX &&
            page_call_file(c->call, "file", o.files_n + 1, &files[o.files_n]))
         o.files_n++;
@@ -265,6 +289,7 @@ static enum gz_err vouch_for_scan(const struct seal_call *c)
             .paper = request_text(c->call->body, "paper"),
             .seen_ms = json_integer_value(json_object_get(c->call->body, "seen"))};
     TRY(suit_get_id(c->l->db, c->suits[0], &s));
+    TRY(seal_check_in_hand(c->l, &s, &c->call->why));
     return paper_sheets_vouch(c->l, &c->call->who, &s, &word, &c->call->why);
 }
 

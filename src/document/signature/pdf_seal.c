@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "base/text.h"
 #include "document/signature/pdf_changes.h"
 #include "document/signature/pdf_page_list.h"
 #include "document/signature/pdf_signature.h"
@@ -16,6 +17,26 @@ static enum gz_err refuse_seal(const char **why, const char *sentence)
     return GZ_MISMATCH;
 }
 
+static bool is_chinese_rune(uint32_t rune)
+{
+    return (rune >= 0x3400 && rune <= 0x9fff) || rune >= 0x20000;
+}
+
+/* Authorities put numbers and marks around a name. With a further Chinese character it is another
+ * body's, such as a sub-branch or the trade union. */
+static bool names_owner(struct bytes signer, struct bytes owner)
+{
+    if (owner.n == 0 || !text_is_utf8(signer)) return false;
+    uint32_t before = 0;
+    for (size_t at = 0; at < signer.n; before = text_next_rune(signer, &at)) {
+        if (is_chinese_rune(before) || !bytes_starts(bytes_slice(signer, at, signer.n), owner))
+            continue;
+        size_t end = at + owner.n;
+        if (end == signer.n || !is_chinese_rune(text_next_rune(signer, &end))) return true;
+    }
+    return false;
+}
+
 static enum gz_err check_signer(const struct pdf_seal_question *q, const char **why)
 {
     struct pdf_signatures found;
@@ -25,8 +46,7 @@ static enum gz_err check_signer(const struct pdf_seal_question *q, const char **
         return refuse_seal(why, "签名的证书不是本行信任的机构发的，或者已经过期");
     if (found.state != PDF_SIGNATURE_VALID || found.n != 1 || found.behind > 0)
         return refuse_seal(why, "电子签名核验不通过");
-    const char *signer = found.shown.signer;
-    if (q->owner.n == 0 || memmem(signer, strlen(signer), q->owner.p, q->owner.n) == NULL)
+    if (!names_owner(bytes_str(found.shown.signer), q->owner))
         return refuse_seal(why, "签名的证书不是原告的");
     return GZ_OK;
 }

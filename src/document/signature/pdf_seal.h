@@ -10,7 +10,7 @@ enum { PDF_SEAL_SIDE_MIN = 56, PDF_SEAL_SIDE_MAX = 170 };
 struct pdf_seal_question {
     struct bytes                  paper;  /* as it was sent: without signature or annotation */
     struct bytes                  answer; /* any bytes */
-    struct bytes                  owner;  /* the certificate's common name has to contain it */
+    struct bytes                  owner;  /* in the common name, with no Chinese character beside */
     const struct signature_roots *roots;
     struct time                   now;
 };

@@ -108,16 +108,28 @@ const handIn = async (list: SealedSuit[]) => {
 }
 const fileActs = computed<Act[]>(() => {
   const n = firstOf(good.value).length
-  const isOffered = n > 0 && may('suit.file') && !isHeld(PAGE)
+  const isOffered = n > 0 && may('suit.file') && !isHeld(PAGE) && !reading.value
   return isOffered ? [{ key: 'file', name: `把盖好的 ${n} 件交法院`, main: true }] : []
 })
 
 const SAYS = '每份文书在落款处盖一个原告的电子印章。盖章以后内容不能再改；用印会登记。'
+const UNSIGNED =
+  '授权委托书上“负责人（签字）”仍是空的：要签字，请先不交，到这一件的页面用“上传盖章件”换成签过字的。'
+const says = computed(() =>
+  open.value.flatMap(openPapers).some((p) => p.title === '授权委托书') ? SAYS + UNSIGNED : SAYS,
+)
 const sealActs = computed<Act[]>(() => [
   ...(firstOf(open.value).length
-    ? [{ key: 'file', name: `给 ${open.value.length} 件盖章，交法院`, main: true, says: SAYS }]
+    ? [
+        {
+          key: 'file',
+          name: `给 ${open.value.length} 件盖章，交法院`,
+          main: true,
+          says: says.value,
+        },
+      ]
     : []),
-  { key: 'seal', name: '只盖章，先不交', says: SAYS },
+  { key: 'seal', name: '只盖章，先不交', says: says.value },
 ])
 const progress = ref('')
 /** Suit by suit, so that no call takes long. One that is refused holds up no other. */
@@ -132,7 +144,9 @@ const sealAll = async (act: Act) => {
   }
   progress.value = ''
   await reload()
-  if (act.key === 'file' && firstOf(good.value).length) await handIn(good.value)
+  // One that had its seals before was held back by somebody.
+  const sealed = good.value.filter((suit) => waiting.some((w) => w.reference === suit.reference))
+  if (act.key === 'file' && firstOf(sealed).length) await handIn(sealed)
   if (whys.length) throw new Error(`${whys.length} 件没有盖成。${whys[0]}`)
 }
 </script>

@@ -134,6 +134,7 @@ test('only what is approved is sealed, by an officer, and a wrong answer seals n
     broken: /核验不通过/,
     untrusted: /不是本行信任的/,
     stranger: /不是原告的/,
+    union: /不是原告的/,
     altered: /与送去的文书不一样/,
     covering: /遮住正文/,
   })) {
@@ -169,7 +170,10 @@ test('a pile is parted, and a person sees only what is doubtful', async () => {
     `${at('1 authority.pdf')}-`,
     `${at('0 authority.pdf')}!`,
   ])
+  const taken = page.waitForResponse((answer) => answer.request().method() === 'POST')
   await upload.setInputFiles(pile)
+  await taken
+  assert.match((await file(first)).refused[0].why, /扫描件还在读/)
   await page.getByRole('heading', { name: '2 件要看' }).waitFor(later)
   const doubt = (reference, says) => row(reference).locator('li', { hasText: says })
   await doubt(first, '授权委托书的文字与批准的不一样：多了“58000”').waitFor()
@@ -201,11 +205,17 @@ test('a pile is parted, and a person sees only what is doubtful', async () => {
 test('all that wait get the electronic seal in one act, and the court has these files', async () => {
   const [a, b] = suits
   const stamped = await yu(`seals/${a}/authority.pdf`)
+  approve(onSite) // which is sealed and held back
+  assert.equal(bankCase('yu', 'seal', onSite).unsealed, 0)
+  await page.reload()
   await page.getByRole('button', { name: '电子印章' }).click()
   await press('给 2 件盖章，交法院')
+  const sent = page.waitForResponse('**/api/filings/site', later)
   if (SHOTS) await checkPage(page, 'seals-electronic')
   await world.sendNow(page, () => press('给 2 件盖章，交法院'))
-  await page.getByRole('heading', { name: '没有等盖章的材料' }).waitFor(later)
+  assert.deepEqual((await (await sent).json()).refused, [])
+  assert.equal((await sealsOf(onSite)).is_filed, false)
+  await page.getByRole('heading', { name: '都盖好了' }).waitFor(later)
   for (const [i, title] of ['起诉状', '证据清单', '负责人身份证明书'].entries())
     assertSigned(`court-${i}.pdf`, (await courtsCopy(a, title))[0])
   assert.ok((await courtsCopy(a, '授权委托书')).some((pdf) => pdf.equals(stamped)))
@@ -222,6 +232,15 @@ test('a paper whose text is the same keeps its seal in the next version', async 
   approveAnew(reference)
   const states = await statesOf(reference)
   assert.deepEqual([states['head.pdf'], states['evidence-list.pdf']], ['sealed', 'open'])
+  const address = () => yu(`seals/${reference}/service-address.pdf`)
+  const faulted = await address()
+  const [act] = (await sealsOf(reference)).acts
+  const paper = '送达地址确认书'
+  assert.match(act.says, /负责人（签字）/)
+  assert.ok(JSON.stringify(act.fields[0]).includes(paper))
+  assert.deepEqual((await yu('seals', { act: act.key, ...act.with, paper })).refused, [])
+  assert.ok(!faulted.equals(await address()))
+  assert.equal((await sealsOf(reference)).acts.length, 2)
   assert.deepEqual((await file(reference)).refused, [])
   assert.ok(before.equals(await yu(`seals/${reference}/head.pdf`)))
   const lists = await courtsCopy(reference, '证据清单', 2)
@@ -240,10 +259,8 @@ test('a robot is given each signed paper by itself', async () => {
   robot('account', '法院立案网站', 'r', '--account', `${FOLDER}/login`)
   const paper = ['--document', '函〔2026〕1号', '--every-day']
   robot('permission', '法院立案网站', ...paper, '--hours', '00:00-24:00', '--rate', '5000')
-  approve(onSite)
   const lists = async (who) => (await who('seals')).suits.some((s) => s.reference === onSite)
   assert.deepEqual([await lists(yu), await lists(await callerAt(BANK, 'cao'))], [true, false])
-  assert.equal(bankCase('yu', 'seal', onSite).unsealed, 0)
   assert.deepEqual((await file(onSite)).refused, [])
   const { task, papers } = await ask({ act: 'lease', browser: '1', version: '1' })
   const signed = []
@@ -254,7 +271,7 @@ test('a robot is given each signed paper by itself', async () => {
     assertSigned('site.pdf', pdf)
     signed.push(name.slice(0, -4))
   }
-  const wanted = '起诉状 主体材料 委托材料 委托材料2 证据清单 送达地址确认书'
+  const wanted = '起诉状 负责人身份证明书 授权委托书 授权委托书2 证据清单 送达地址确认书'
   assert.deepEqual(signed, wanted.split(' '))
 })
 
@@ -305,6 +322,8 @@ test('without any of this a suit is filed as ever, and the scan answers the cour
   await page.getByText(/^\d 件没有盖章$/).waitFor()
   bankCase('yu', 'file', reference)
   clerkOf((await filed(reference)).court, 'list')
+  const late = { act: 'vouch', references: [reference], paper: 'head.pdf' }
+  assert.match((await yu('seals', late)).detail, /已经交给法院/)
   clerkOf((await filed(reference)).court, 'supplement', reference, '--reason', 'signature_missing')
   await until(async () => (await sealsOf(reference)).waits)
 

@@ -117,18 +117,38 @@ static enum gz_err add_printed_page(struct pile *pile, struct sealed_part part, 
     return sheet_text_read(text, &more[pile->pages_n++].text);
 }
 
+static enum gz_err print_text(const struct pile_work *w, const struct paper_seal *p,
+                              struct buf *out)
+{
+    DEFER(wiped_buf_fini) struct buf pdf = {0};
+    TRY(paper_pdf(w->l->fonts, &p->paper, &pdf));
+    return pdf_tool_plain_text(buf_bytes(&pdf), out);
+}
+
+/* For the pages from this one on, which are those of one paper. */
+static enum gz_err note_former_paper(const struct pile_work *w, const struct paper_seal *former,
+                                     size_t page)
+{
+    DEFER(wiped_buf_fini) struct buf         lines = {0};
+    DEFER(sheet_text_fini) struct sheet_text text = {0};
+    TRY(print_text(w, former, &lines));
+    TRY(sheet_text_read(buf_bytes(&lines), &text));
+    for (; page < w->pile->pages_n; page++)
+        TRY(sheet_text_note_former(&w->pile->pages[page].text, &text));
+    return GZ_OK;
+}
+
 /* Pages that need no further sheet are listed too, or theirs would be taken for another suit's. */
 static enum gz_err list_paper(const struct pile_work *w, int64_t suit_id,
                               const struct paper_seal *p)
 {
-    DEFER(wiped_buf_fini) struct buf pdf = {0}, text = {0};
+    DEFER(wiped_buf_fini) struct buf text = {0};
     struct sealed_part               part = {.suit_id = suit_id, .text = p->text};
     struct paper_sheets              had;
     const bool                       is_sealed = p->kept.state != SEAL_NONE && !w->pile->is_again;
     if (is_sealed && w->r == NULL) return GZ_OK;
     TRY(paper_sheets_read(w->l->db, suit_id, p->text, &had));
-    TRY(paper_pdf(w->l->fonts, &p->paper, &pdf));
-    TRY(pdf_tool_plain_text(buf_bytes(&pdf), &text));
+    TRY(print_text(w, p, &text));
     for (size_t i = 0; i < text.n; i++) part.pages += text.p[i] == '\f';
     if (part.pages > PAPER_SHEETS_MAX) return GZ_LIMIT;
     if (part.pages == 0) return GZ_IO;
@@ -148,15 +168,23 @@ static enum gz_err list_paper(const struct pile_work *w, int64_t suit_id,
 
 static enum gz_err list_next_suit(const struct pile_work *w)
 {
-    DEFER(suit_fini) struct suit             s = {0};
-    DEFER(suit_seals_fini) struct suit_seals seals = {0};
+    DEFER(suit_fini) struct suit             s = {0}, former = {0};
+    DEFER(suit_seals_fini) struct suit_seals seals = {0}, before = {0};
     struct pile                             *pile = w->pile;
     TRY(suit_get_id(w->l->db, pile->suits[pile->listed_n++], &s));
     if (s.state != SUIT_APPROVED) return GZ_OK; /* not any more */
     TRY(suit_seals_read(w->l, &s, &seals));
     const struct paper_seal *only = suit_seals_find(&seals, bytes_str(pile->paper));
-    for (const struct paper_seal *p = seals.papers; p < seals.papers + seals.n; p++)
-        if (pile->paper[0] == 0 ? p->is_needed : p == only) TRY(list_paper(w, s.id, p));
+    enum gz_err              e = w->r == NULL ? GZ_MISSING : suit_get_former(w->l->db, &s, &former);
+    if (e == GZ_OK) e = suit_seals_read(w->l, &former, &before);
+    if (e != GZ_OK && e != GZ_MISSING && e != GZ_MALFORMED) return e;
+    for (const struct paper_seal *p = seals.papers; p < seals.papers + seals.n; p++) {
+        if (pile->paper[0] == 0 ? !p->is_needed : p != only) continue;
+        const struct paper_seal *old = suit_seals_find(&before, bytes_str(p->name));
+        const size_t             first = pile->pages_n;
+        TRY(list_paper(w, s.id, p));
+        if (old != NULL && !hash_eq(old->text, p->text)) TRY(note_former_paper(w, old, first));
+    }
     return GZ_OK;
 }
 
@@ -415,6 +443,14 @@ static bool pile_has_suit(const struct pile *p, int64_t suit_id)
     for (size_t i = 0; i < p->suits_n; i++)
         if (p->suits[i] == suit_id) return true;
     return suit_id == 0;
+}
+
+bool seal_piles_have_suit(struct seal_piles *p, int64_t suit_id)
+{
+    TURN_TAKE(p->lock);
+    for (const struct pile *one = p->first; one != NULL; one = one->next)
+        if (one->done_ms == 0 && pile_has_suit(one, suit_id)) return true;
+    return false;
 }
 
 json_t *seal_piles_json(struct seal_piles *p, int64_t account, int64_t suit_id)

@@ -31,6 +31,8 @@ struct pile_order {
 /* From any thread. GZ_MALFORMED, GZ_LIMIT: a file is no scan, or too long; GZ_BUSY: too many wait.
  * *why says what to do. */
 enum gz_err seal_piles_add(struct seal_piles *p, const struct pile_order *o, struct buf *why);
+/* Does a pile name it that is not read to its end? From any thread. */
+bool        seal_piles_have_suit(struct seal_piles *p, int64_t suit_id);
 /* His piles, with that suit in them unless it is 0: [{"sheets","read","is_done","strangers","why"}]
  * as data/api/pages/bank/seals.json has them. From any thread. A new reference. */
 json_t     *seal_piles_json(struct seal_piles *p, int64_t account, int64_t suit_id);

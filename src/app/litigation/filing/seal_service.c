@@ -1,5 +1,6 @@
 #include "app/litigation/filing/seal_service.h"
 
+#include "app/litigation/filing/seal_pile.h"
 #include "base/wiped_buf.h"
 #include "core/base64.h"
 #include "document/paper_page.h"
@@ -110,16 +111,23 @@ static enum gz_err seal_paper(struct seal_order *o, const struct paper_seal *p, 
     return sealed_part_close(o->l, o->seals.suit, q.answer, part);
 }
 
-static enum gz_err seal_papers(struct seal_order *o, enum seal_scope scope, struct buf *why)
+static enum gz_err seal_papers(struct seal_order *o, struct seal_scope scope, struct buf *why)
 {
+    const struct paper_seal *only = suit_seals_find(&o->seals, scope.paper);
+    if (scope.paper.n > 0 && only == NULL) {
+        (void)buf_add_str(why, "这件诉讼要盖章的文书里没有这一份");
+        return GZ_MISSING;
+    }
     TRY(http_client_new(&o->client));
-    for (const struct paper_seal *p = o->seals.papers; p < o->seals.papers + o->seals.n; p++)
-        if (scope == SEAL_AGAIN ? p->is_needed : paper_seal_is_open(p)) TRY(seal_paper(o, p, why));
+    for (const struct paper_seal *p = o->seals.papers; p < o->seals.papers + o->seals.n; p++) {
+        if (only != NULL && p != only) continue;
+        if (scope.is_again ? p->is_needed : paper_seal_is_open(p)) TRY(seal_paper(o, p, why));
+    }
     return o->n == 0 ? GZ_OK : sealed_papers_keep(o->l, o->by, o->seals.suit, o->sealed, o->n);
 }
 
 enum gz_err suit_seal(const struct litigation *l, const struct account *by, const struct suit *s,
-                      enum seal_scope scope, struct buf *why)
+                      struct seal_scope scope, struct buf *why)
 {
     DEFER(seal_order_fini) struct seal_order o = {.l = l, .by = by};
     if (!seals_have_service(l)) {
@@ -136,11 +144,16 @@ enum gz_err suit_seal_for_filing(const struct litigation *l, const struct accoun
 {
     DEFER(seal_order_fini) struct seal_order o = {.l = l, .by = by};
     const char                              *between = "";
+    struct seal_piles                       *piles = l->sealing == NULL ? NULL : l->sealing->piles;
+    if (piles != NULL && seal_piles_have_suit(piles, s->id)) {
+        (void)buf_add_str(why, "这一件的盖章扫描件还在读：请等读完再提交");
+        return GZ_CONFLICT;
+    }
     if (!seals_are_required(l)) return GZ_OK;
     const enum gz_err e = suit_seals_read(l, s, &o.seals);
     if (e == GZ_MALFORMED) return GZ_OK; /* no paper can be made: whoever packs them says so */
     if (e != GZ_OK || o.seals.open_n == 0) return e;
-    if (seals_have_service(l)) return seal_papers(&o, SEAL_OPEN_PAPERS, why);
+    if (seals_have_service(l)) return seal_papers(&o, (struct seal_scope){0}, why);
     for (const struct paper_seal *p = o.seals.papers; p < o.seals.papers + o.seals.n; p++) {
         if (!paper_seal_is_open(p)) continue;
         TRY(buf_add_all(why, between, p->title));

@@ -11,6 +11,7 @@ enum {
     SEAL_SILENCE_MS = 2000, /* so long after it was too slow, the next suits do not wait for it */
 };
 
+struct seal_piles;
 /* What the configuration says of seals. Threads share it. */
 struct sealing {
     bool                    is_required; /* nothing goes to a court without */
@@ -19,6 +20,7 @@ struct sealing {
     struct signature_roots *roots;
     unsigned                within_ms; /* for one paper */
     _Atomic int64_t         silent_until_ms;
+    struct seal_piles      *piles; /* borrowed; may be NULL */
 };
 static inline bool seals_are_required(const struct litigation *l)
 {
@@ -29,14 +31,17 @@ static inline bool seals_have_service(const struct litigation *l)
     return l->sealing != NULL && l->sealing->url != NULL;
 }
 
-/* Again: also the papers that have a seal, as when a court has found fault with it. */
-enum seal_scope { SEAL_OPEN_PAPERS, SEAL_AGAIN };
+struct seal_scope {
+    bool is_again;      /* also papers that have a seal, as when a court has found fault with it */
+    struct bytes paper; /* the name or title of the only one; empty: any */
+};
 /* All these papers of the suit get the seal, or none does. Outside of a transaction.
- * GZ_MISSING: there is no service; GZ_BUSY: it does not answer, or refuses; GZ_CONFLICT: its answer
- * is wrong, or as of suit_check_sealable. *why says what to do. */
+ * GZ_MISSING: no service, or no such paper; GZ_BUSY: it does not answer, or refuses; GZ_CONFLICT:
+ * its answer is wrong, or as of suit_check_sealable. *why says what to do. */
 enum gz_err suit_seal(const struct litigation *l, const struct account *by, const struct suit *s,
-                      enum seal_scope scope, struct buf *why);
+                      struct seal_scope scope, struct buf *why);
 /* For whoever has checked that the suit may be filed: the service seals what is open. Errors as
- * above; GZ_CONFLICT also where seals are required, some lack, and there is no service. */
+ * above; GZ_CONFLICT also where seals are required, some lack, and there is no service, and while
+ * scans of the suit are read. */
 enum gz_err suit_seal_for_filing(const struct litigation *l, const struct account *by,
                                  const struct suit *s, struct buf *why);

@@ -27,10 +27,17 @@ static const struct {
 static const struct {
     const char *file;
     enum slot   slot;
+    const char *title;
 } papers[] = {
-    {"complaint", COMPLAINT},     {"elements", EVIDENCE},     {"evidence-list", EVIDENCE},
-    {"interest", EVIDENCE},       {"head", IDENTITY},         {"authority", AUTHORITY},
-    {"service-address", ADDRESS}, {"preservation", EVIDENCE}, {"supplement", EVIDENCE},
+    {"complaint", COMPLAINT, "起诉状"},
+    {"elements", EVIDENCE, "要素表"},
+    {"evidence-list", EVIDENCE, "证据清单"},
+    {"interest", EVIDENCE, "利息计算表"},
+    {"head", IDENTITY, "负责人身份证明书"},
+    {"authority", AUTHORITY, "授权委托书"},
+    {"service-address", ADDRESS, "送达地址确认书"},
+    {"preservation", EVIDENCE, "财产保全申请书"},
+    {"supplement", EVIDENCE, "补正说明"},
 };
 
 void site_parcel_fini(struct site_parcel *p)
@@ -46,13 +53,14 @@ void site_parcel_fini(struct site_parcel *p)
 
 struct stacks {
     struct pdf_stack of[SLOTS], exhibits;
-    struct pdf_stack sealed[SLOTS]; /* each goes by itself: joined, it would lose its signature */
+    /* Each goes by itself: joined, it would lose its signature. */
+    struct pdf_stack sealed[COUNT_OF(papers)];
 };
 
 static void stacks_fini(struct stacks *s)
 {
     for (size_t i = 0; i < SLOTS; i++) pdf_stack_fini(&s->of[i]);
-    for (size_t i = 0; i < SLOTS; i++) pdf_stack_fini(&s->sealed[i]);
+    for (size_t i = 0; i < COUNT_OF(papers); i++) pdf_stack_fini(&s->sealed[i]);
     pdf_stack_fini(&s->exhibits);
 }
 
@@ -68,11 +76,11 @@ static enum gz_err add_suit_paper(void *ctx, const char *file, struct bytes pdf)
     struct stacks              *all = ctx;
     struct pdf_signature_search search = {.pdf = pdf};
     struct pdf_signature_place  place;
-    struct pdf_stack *to = pdf_signature_next(&search, &place) == GZ_OK ? all->sealed : all->of;
+    const bool                  is_signed = pdf_signature_next(&search, &place) == GZ_OK;
     for (size_t i = 0; i < COUNT_OF(papers); i++) {
         const size_t n = strlen(papers[i].file);
         if (strncmp(file, papers[i].file, n) == 0 && strchr(".-", file[n]) != NULL)
-            return stack_add(&to[papers[i].slot], pdf);
+            return stack_add(is_signed ? &all->sealed[i] : &all->of[papers[i].slot], pdf);
     }
     assert(!"each paper has its slot");
     return GZ_MALFORMED;
@@ -120,19 +128,33 @@ static enum gz_err add_file(void *ctx, struct bytes pdf)
     return GZ_OK;
 }
 
-static enum gz_err put_stack(struct site_parcel *p, const struct pdf_stack *sealed,
-                             const struct pdf_stack *s, enum slot slot, const char *name,
-                             struct buf *why)
+static enum gz_err put_stack(struct site_parcel *p, const struct pdf_stack *s, enum slot slot,
+                             const char *name, struct buf *why)
 {
     DEFER(buf_fini) struct buf whole = {0};
     struct filling             f = {.p = p, .slot = slots[slot].name, .name = name};
-    for (size_t i = 0; i < sealed->n; i++) TRY(add_file(&f, buf_bytes(&sealed->pdfs[i])));
-    if (s->n == 0) return GZ_OK;
-    enum gz_err e = pdf_stack_join(s, &whole);
-    if (e == GZ_OK) e = pdf_split(buf_bytes(&whole), slots[slot].size, add_file, &f);
-    if (e != GZ_MALFORMED && e != GZ_LIMIT && f.part <= slots[slot].files) return e;
+    size_t                     files = 0;
+    enum gz_err                e = s->n == 0 ? GZ_OK : pdf_stack_join(s, &whole);
+    if (e == GZ_OK && s->n > 0) e = pdf_split(buf_bytes(&whole), slots[slot].size, add_file, &f);
+    for (size_t i = 0; i < p->n; i++) files += p->papers[i].slot == f.slot;
+    if (e != GZ_MALFORMED && e != GZ_LIMIT && files <= slots[slot].files) return e;
     TRY(buf_addf(why, "%s过大，或者有加密的 PDF，网站不收：请到立案窗口提交", name));
     return GZ_CONFLICT;
+}
+
+/* Signed papers under their titles, then the others as one. */
+static enum gz_err put_slot(struct site_parcel *p, const struct stacks *all, enum slot slot,
+                            struct buf *why)
+{
+    const char *rest = slot == EVIDENCE ? "证据清单" : slots[slot].name;
+    for (size_t i = 0; i < COUNT_OF(papers); i++) {
+        const struct pdf_stack *s = &all->sealed[i];
+        struct filling          f = {.p = p, .slot = slots[slot].name, .name = papers[i].title};
+        if (papers[i].slot != slot || s->n == 0) continue;
+        for (size_t k = 0; k < s->n; k++) TRY(add_file(&f, buf_bytes(&s->pdfs[k])));
+        if (slot == EVIDENCE && strcmp(rest, f.name) == 0) rest = "证据清单附件";
+    }
+    return put_stack(p, &all->of[slot], slot, rest, why);
 }
 
 /* {"起诉状": ["起诉状.pdf"], …} */
@@ -159,10 +181,8 @@ enum gz_err site_parcel_make(const struct litigation *l, struct opened_suit *s,
     TRY(site_application_make(s, &p.application, why));
     TRY(sealed_papers_each(l, stored, add_suit_paper, &all));
     for (size_t i = 0; i < f->evidence.n; i++) TRY(add_exhibit(l, &e[i], &all, why));
-    for (enum slot i = 0; i < SLOTS; i++)
-        TRY(put_stack(&p, &all.sealed[i], &all.of[i], i, i == EVIDENCE ? "证据清单" : slots[i].name,
-                      why));
-    TRY(put_stack(&p, &(struct pdf_stack){0}, &all.exhibits, EVIDENCE, "证据材料", why));
+    for (enum slot i = 0; i < SLOTS; i++) TRY(put_slot(&p, &all, i, why));
+    TRY(put_stack(&p, &all.exhibits, EVIDENCE, "证据材料", why));
     TRY(name_files(&p));
     TRY(buf_add(&p.contract_no, f->contract->no));
     *out = p;

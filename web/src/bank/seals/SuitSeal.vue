@@ -13,6 +13,10 @@ const emit = defineEmits<{ done: [] }>()
 const { data, error, suits, reload } = useSeals(() => props.reference)
 const suit = computed(() => suits.value[0])
 const open = computed(() => (suit.value ? openPapers(suit.value) : []))
+/** The link for printing has only the open ones, as long as there are any. */
+const others = computed(() =>
+  open.value.length ? suit.value!.papers.filter((paper) => paper.state === 'sealed') : [],
+)
 const follows = computed(() =>
   data.value?.has_service
     ? '提交时会盖电子印章。'
@@ -45,6 +49,14 @@ watch(
       <Acts v-if="suit.acts.length" small :acts="suit.acts" :run="sendSeal" @done="done">
         <a :href="printUrl([suit])" target="_blank" rel="noopener"
           >打印要盖章的文书<span class="sr">（新窗口）</span></a
+        >
+        <a
+          v-for="paper in others"
+          :key="paper.name"
+          :href="`/api/suits/${reference}/papers/${paper.name}`"
+          target="_blank"
+          rel="noopener"
+          >重印{{ paper.title }}<span class="sr">（新窗口）</span></a
         >
       </Acts>
       <Piles :piles="data.piles" />
