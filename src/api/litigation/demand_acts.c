@@ -5,6 +5,7 @@
 
 #include "api/litigation/mending_acts.h"
 #include "api/page_act.h"
+#include "app/litigation/suit/demand_answers.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 
@@ -160,6 +161,15 @@ static bool offer_draft(const struct demand_place *p, const char *about, json_t 
     return about[0] == 0;
 }
 
+static bool offer_resuming(const struct demand_place *p, const char *about, json_t *acts)
+{
+    (void)p;
+    add_act(acts, &(struct page_act){.key = "undo",
+                                     .with = json_pack("{s:s}", "demand", DEMAND_END),
+                                     .name = "收回这个决定"});
+    return about[0] == 0;
+}
+
 static bool offer_nothing(const struct demand_place *p, const char *about, json_t *acts)
 {
     (void)p, (void)acts;
@@ -245,10 +255,12 @@ static bool offer_way(const struct demand_place *p, struct bytes way, json_t *ac
     static const struct {
         const char *word;
         bool (*offer)(const struct demand_place *p, const char *about, json_t *acts);
-    } ways[] = {{"mend", offer_mending}, {"party", offer_party},       {"evidence", offer_evidence},
-                {"own", offer_own},      {"record", offer_record},     {"contract", offer_contract},
-                {"add", offer_addition}, {"settings", offer_settings}, {"view", offer_view},
-                {"scans", offer_scans},  {"draft", offer_draft},       {"wait", offer_nothing}};
+    } ways[] = {
+        {"mend", offer_mending},   {"party", offer_party},       {"evidence", offer_evidence},
+        {"own", offer_own},        {"record", offer_record},     {"contract", offer_contract},
+        {"add", offer_addition},   {"settings", offer_settings}, {"view", offer_view},
+        {"scans", offer_scans},    {"draft", offer_draft},       {"wait", offer_nothing},
+        {"resume", offer_resuming}};
     const struct done_way *done = done_way_named(way);
     const size_t           colon = bytes_find(way, ':');
     const struct bytes     rest = bytes_slice(way, colon + (colon < way.n), way.n);

@@ -13,6 +13,7 @@
  *   scans           识别待确认
  *   again, reseal   the paper goes to the court once more; after it was sealed
  *   end:WAY         the program does not sue: bankrupt, arbitration, lawyer or other
+ *   resume          takes that back
  *   draft, wait     a new draft ends it; it ends by itself */
 #pragma once
 #include "app/litigation/suit/mended_suit.h"

@@ -61,7 +61,8 @@ static json_t *offered_field(const struct mended_suit *m, const struct mending_f
     return field;
 }
 
-/* The same for the same act with each look, so that its form stays open. */
+/* The same for the same act with each look, so that its form stays open; but not over a value that
+ * somebody has changed meanwhile. */
 static void write_key(const json_t *with, char out[2 * KEY_DIGEST_SIZE + 1])
 {
     char             *text = json_dumps(with, JSON_COMPACT | JSON_SORT_KEYS);
@@ -78,6 +79,7 @@ void mending_offer(const struct mended_suit *m, struct mending_offer o, json_t *
     char                      key[2 * KEY_DIGEST_SIZE + 1];
     if (m->suit == NULL || !mending_form_get(o.form, o.fact, &form)) return;
     json_object_set_new(with, "form", json_string(o.form));
+    (void)json_object_set(with, "shown", mended_suit_replaced(m, with));
     write_key(with, key);
     for (const struct mending_field *f = form.fields; f->key != NULL; f++)
         if (json_object_get(with, f->key) == NULL)

@@ -104,10 +104,13 @@ static enum gz_err add_suit_row(struct seal_call *c, int64_t id, json_t *rows)
 static enum gz_err answer_seals(const struct seal_call *c, json_t *rows, int64_t only,
                                 json_t **answer)
 {
-    *answer =
-        json_pack("{s:b, s:b, s:O, s:i, s:o}", "has_service", seals_have_service(c->l),
-                  "is_required", seals_are_required(c->l), "suits", rows, "more", (int)c->more,
-                  "piles", seal_piles_json(c->page->piles, c->call->who.id, only));
+    DEFER(suit_fini) struct suit s = {0};
+    bool                         is_required = seals_are_required(c->l);
+    if (only != 0) TRY(suit_get_id(c->l->db, only, &s));
+    if (only != 0) TRY(suit_requires_seals(c->l, &s, &is_required));
+    *answer = json_pack("{s:b, s:b, s:O, s:i, s:o}", "has_service", seals_have_service(c->l),
+                        "is_required", is_required, "suits", rows, "more", (int)c->more, "piles",
+                        seal_piles_json(c->page->piles, c->call->who.id, only));
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 

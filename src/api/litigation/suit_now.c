@@ -10,6 +10,7 @@
 #include "app/litigation/filing/suit_demands.h"
 #include "app/litigation/suit/contract_signature.h"
 #include "app/litigation/suit/judge_suit.h"
+#include "app/litigation/suit/suit_changes.h"
 #include "base/beijing.h"
 #include "host/json_member.h"
 #include "host/json_path.h"
@@ -74,7 +75,10 @@ static void keep_decisions(struct now *n)
     size_t        i;
     json_array_foreach(own_findings(n), i, row) {
         json_t *reason = json_object_get(row, "decision");
-        if (reason == NULL) continue;
+        /* What is answered on the page is the later word, and a draft takes it in by itself. */
+        if (reason == NULL ||
+            finding_demand_answer(&n->demands, n->today.findings.list, row) != NULL)
+            continue;
         DEFER(json_unref) json_t *then = finding_demand_words(own_findings(n), row);
         DEFER(json_unref) json_t *today = finding_demand_words(n->today.findings.list, row);
         if (json_equal(then, today))
@@ -129,7 +133,7 @@ static enum gz_err now_read(struct now *n)
                       count_stops(own_findings(n)) > 0 || suit_demands_are_ahead(&n->demands, s));
     if (n->wants_draft || (is_in_hand(n) && account_may(&n->call->who, ACT_SUIT_DRAFT)))
         TRY(screen_today(n));
-    n->changes = suit_demands_share(&n->demands, s, json_object_get(n->v->row, "changes"));
+    n->changes = suit_demands_unnamed(&n->demands, s, json_object_get(n->v->row, "changes"));
     return GZ_OK;
 }
 
@@ -168,10 +172,10 @@ static json_t *acts_for_him(const struct now *n, json_t *acts)
     return acts;
 }
 
-static void add_undo(const char *key, const char *name, json_t *acts)
+static void add_undo(const char *key, json_t *acts)
 {
     const struct page_act a = {
-        .key = "undo", .with = json_pack("{s:s}", "demand", key), .name = name};
+        .key = "undo", .with = json_pack("{s:s}", "demand", key), .name = "换个答复"};
     json_array_append_new(acts, page_act_json(&a));
 }
 
@@ -188,7 +192,7 @@ static void add_asked(struct now *n, const json_t *asked)
     if (answer == NULL) demand_acts_of_asked(&p, asked, acts);
     if (answer == NULL || (why != NULL && !is_closed))
         demand_acts_explain(key, strcmp(from, "court") == 0 ? "法院" : "复核人", why, acts);
-    if (json_object_get(answer, "by") != NULL && !is_closed) add_undo(key, "换个答复", acts);
+    if (json_object_get(answer, "by") != NULL && !is_closed) add_undo(key, acts);
     n->open_n += answer == NULL;
     json_array_append_new(n->list,
                           json_pack("{s:s, s:s, s:O, s:O, s:O, s:s, s:o, s:o*}", "key", key, "from",
@@ -497,8 +501,9 @@ static json_t *acts_of(const struct now *n, const json_t *page)
 /* A person has said that the loan goes another way. */
 static json_t *ended_json(const struct now *n, const json_t *end)
 {
+    const struct demand_place p = place_of(n, NULL, DEMAND_END);
     json_t *acts = json_array();
-    if (may_mend(n)) add_undo(DEMAND_END, "收回这个决定", acts);
+    if (may_mend(n)) (void)demand_acts_add(&p, finding_row(FINDING_SCREEN_ENDED)->ways, acts);
     return json_pack(
         "{s:o, s:o, s:[], s:[], s:[], s:o}", "title",
         json_sprintf("这笔贷款不在这里起诉：%s", json_member_str(end, "did")), "says",
@@ -512,7 +517,7 @@ enum gz_err suit_now_set(const struct litigation *l, const struct page_call *cal
     DEFER(now_fini) struct now n = {.l = l, .call = call, .v = v};
     TRY(now_read(&n));
     if (n.is_at_court && !n.is_outdated) return GZ_OK;
-    const json_t *end = v->s.id == 0 ? json_object_get(n.demands.answers, DEMAND_END) : NULL;
+    const json_t *end = is_in_hand(&n) ? json_object_get(n.demands.answers, DEMAND_END) : NULL;
     if (end != NULL)
         return json_object_set_new(page, "now", ended_json(&n, end)) == 0 ? GZ_OK : GZ_MEMORY;
     TRY(list_demands(&n));
@@ -574,7 +579,22 @@ static enum gz_err set_done(struct page_call *call, json_t *answer)
     const bool         is_end = strcmp(json_member_str(answer, "key"), DEMAND_END) == 0;
     if (did == NULL || is_end != bytes_starts(way, BYTES_LIT("end:")))
         return refuse_answer(call, GZ_MALFORMED, "没有这种办法：请刷新页面");
+    if (json_object_set(answer, "way", json_object_get(call->body, "way")) != 0) return GZ_MEMORY;
     return json_object_set_new(answer, "did", json_string(did)) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* One change may meet two demands: where all are named already, this answer names them too. */
+static enum gz_err set_amended(const struct now *n, struct page_call *call, json_t *answer)
+{
+    DEFER(suit_changes_fini) struct suit_changes c = {0};
+    TRY(suit_changes_find(n->l, &n->v->s, &c));
+    if (c.amended == NULL)
+        return refuse_answer(call, GZ_CONFLICT,
+                             "这一稿以后还没有新的改动（还款等新来的记录不算）："
+                             "请先改，或者点“不改，说明理由”");
+    DEFER(json_unref) json_t *left = suit_demands_unnamed(&n->demands, &n->v->s, c.amended);
+    json_t                   *named = json_array_size(left) > 0 ? left : c.amended;
+    return json_object_set(answer, "changes", named) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 static enum gz_err answer_asked(const struct now *n, struct page_call *call, const json_t *asked,
@@ -587,10 +607,7 @@ static enum gz_err answer_asked(const struct now *n, struct page_call *call, con
         return set_done(call, answer);
     if (strcmp(act, "mended") != 0)
         return refuse_answer(call, GZ_MALFORMED, "这一项不能这样答复：请刷新页面");
-    if (json_array_size(n->changes) == 0)
-        return refuse_answer(call, GZ_CONFLICT,
-                             "这一稿以后还没有新的改动：请先改，或者点“不改，说明理由”");
-    return json_object_set(answer, "changes", n->changes) == 0 ? GZ_OK : GZ_MEMORY;
+    return set_amended(n, call, answer);
 }
 
 static enum gz_err make_answer(const struct now *n, struct page_call *call, json_t *answer)

@@ -100,11 +100,15 @@ const char schema_setting_changes[] =
     " sealed BLOB NOT NULL"
     ") STRICT;";
 
-/* demand_answer.h. */
+/* demand_answer.h. An answer may stop the screening, so it is a change too (loan_change.h). */
 const char schema_demand_answers[] =
     "CREATE TABLE demand_answer ("
     " id INTEGER PRIMARY KEY,"
     " matter_id INTEGER NOT NULL REFERENCES matter (id),"
     " sealed BLOB NOT NULL"
     ") STRICT;"
-    "CREATE INDEX demand_answer_matter ON demand_answer (matter_id);";
+    "CREATE INDEX demand_answer_matter ON demand_answer (matter_id);"
+    "CREATE TRIGGER demand_answered AFTER INSERT ON demand_answer BEGIN"
+    " INSERT INTO loan_change (place, matter_id)"
+    " SELECT (SELECT coalesce(max(place), 0) + 1 FROM loan_change), NEW.matter_id WHERE true"
+    " ON CONFLICT (matter_id) DO UPDATE SET place = excluded.place; END;";

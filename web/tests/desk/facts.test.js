@@ -331,7 +331,8 @@ test('who is sued, and upon what, is kept for a new suit of the loan', async () 
   const drop = named(facts.others[1].entries[0].acts, '删去')
   const remark = facts.own[2].acts[0]
   await done(other, remark, { text: '一句话', why: '试试' })
-  await done(other, remark, { text: '', why: '不要了' })
+  assert.match((await send(other, remark, { text: '另一句', why: '同时' })).detail, /已经有人改过/)
+  await done(other, (await factsOf(other)).own[2].acts[0], { text: '', why: '不要了' })
   assert.equal((await yu(`suits/${second.reference}`)).changes, undefined)
   await done(other, drop, { why: '已经解除' })
   assert.match((await send(other, drop, { why: '又一次' })).detail, /已经有人改过/)
@@ -342,6 +343,21 @@ test('who is sued, and upon what, is kept for a new suit of the loan', async () 
   )
   await done(other, (await factsOf(other)).others[0].entries[0].acts[0], {})
   assert.equal((await factsOf(other)).defendants.length, 2)
+
+  const { acts } = (await factsOf(other)).defendants[1]
+  const twice = await send(other, named(acts, '改告别人'), { ...closed, cause: '死亡' })
+  assert.match(twice.detail, /已经在承担另一人的债务/)
+})
+
+test('a file stays in the story when its guarantee is set back', async () => {
+  const correct = async (months, file) => {
+    const [act] = entryOf((await factsOf(loan)).defendants[1], '保证合同').acts
+    const known = Object.fromEntries(act.fields.map(({ key, known }) => [key, known]))
+    await done(loan, act, { ...known, months, source: '合同原件' }, file)
+  }
+  await correct('24', scan)
+  await correct('36')
+  assert.match(JSON.stringify((await yu(`suits/${loan}`)).changes), /证据：.*保证.*补充了一个文件/)
 })
 
 test('where the courts take long to sign, the page says so and drafts by itself', async (t) => {

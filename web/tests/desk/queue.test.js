@@ -201,6 +201,17 @@ test('own text and a reason for going on stand first, and are marked in the pape
   if (process.env.SHOTS) await checkPage(feng, 'queue-reason-1024')
 })
 
+test('a draft that was made with answers is not as usual', async () => {
+  const { reference } = (await ask(feng, 'reviews')).usual.rows[0]
+  const answers = { own_claims: ['判令被告赔礼道歉'], contract: { place: '青棠支行营业室' } }
+  assert.equal((await ask(yu, `suits/${reference}/draft`, { answers })).outcome, 'drafted')
+  const { differences } = await ask(feng, `reviews/${reference}`)
+  assert.match(differences.map((one) => one.after).join(), /赔礼道歉.*营业室/s)
+  const { close } = await ask(feng, 'reviews')
+  const { marks } = close.rows.find((row) => row.reference === reference)
+  assert.deepEqual(marks.slice(0, 2), ['own_text', 'mended'])
+})
+
 test('the usual ones go together once the others are decided', async () => {
   const { close, usual } = await ask(feng, 'reviews')
   await feng.goto(`${BANK}/review`)

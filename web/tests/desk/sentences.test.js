@@ -56,12 +56,31 @@ const file = async (loan) => {
   await atStage(loan.reference, 'review')
 }
 
+const demandsOf = async (loan) => (await must('yu', `suits/${loan.id}`)).now.demands
+const answerTo = (loan, { key }, said) =>
+  must('yu', `suits/${loan.id}/answers`, { demand: key, ...said })
+/** As the page's own button sends it. */
+const draftAnew = async (loan) => {
+  const { acts } = (await must('yu', `suits/${loan.id}`)).now
+  const said = acts.find(({ key }) => key === 'draft').with
+  assert.equal((await must('yu', `suits/${loan.id}/draft`, said)).outcome, 'drafted')
+  return (await must('yu', `suits/${loan.id}`)).suit
+}
+const writeRemark = async (loan, text) => {
+  const [own] = (await must('yu', `suits/${loan.id}/facts`)).own[2].acts
+  await must('yu', `suits/${loan.id}/events`, { ...own.with, act: own.event, text, why: '核对' })
+}
+
 /** The page keeps which way the loan goes, until somebody takes that back. */
 const endsBy = (name, label) => async (here, loan) => {
   await act(here, name, { [label]: '12月20日，云汀正清事务所' })
   await open(yu, loan)
   await title(yu, '这笔贷款不在这里起诉')
   await now(yu).getByText('云汀正清事务所（于雅静）').waitFor()
+  const listed = async () => (await must('yu', 'suits')).loans.find(({ id }) => id === loan.id)
+  await until(async () => /不在这里起诉/.test((await listed()).reason), 'the list')
+  const { findings } = await must('yu', `suits/${loan.id}/draft`, {})
+  assert.ok(findings.some(({ code, grade }) => code === 'ended' && grade === 'stop'))
   await press(now(yu), '收回这个决定')
   await here.waitFor()
 }
@@ -431,7 +450,7 @@ const ROWS = [
 ].filter((row) => !row.isSoak || process.env.GUZHENG_SOAK)
 
 const loans = Object.fromEntries(
-  ['returned', 'asked', 'paid', 'terms', ...ROWS.map((row) => row.key)].map((key) => [
+  ['returned', 'asked', 'undone', 'paid', 'terms', ...ROWS.map((row) => row.key)].map((key) => [
     key,
     new Loan(key),
   ]),
@@ -471,6 +490,13 @@ for (const row of ROWS)
     const { papers } = await must('yu', `suits/${loan.id}/papers`)
     if (row.paper) assert.ok(JSON.stringify(papers).includes(row.paper), row.paper)
   })
+
+test('a reason that was rewritten is the one that is printed', async () => {
+  const loan = loans.balance
+  const here = (await demandsOf(loan)).find(({ code }) => code === 'balance')
+  await answerTo(loan, { key: `finding/${here.code}` }, { act: 'explain', why: '是冲正没有入账' })
+  assert.match(JSON.stringify(await draftAnew(loan)), /是冲正没有入账/)
+})
 
 test('what robots read and no table knows is entered by hand', async () => {
   const loan = loans.terms
@@ -553,6 +579,17 @@ test('a court’s request is answered item by item, and the court has the answer
   await press(demand(yu, '没有签名或盖章'), '批准后盖章再交')
   await draft(loan, '第 2 稿等另一人复核')
   await approve(loan.reference)
+  const refusal = async () => (await ask('yu', `suits/${loan.reference}/file`, {})).detail
+  assert.match(await refusal(), /还没有盖章/)
+  assert.ok((await must('yu', `seals/${loan.reference}`)).is_required)
+  for (const one of (await demandsOf(loan)).filter(({ answer }) => /^盖章/.test(answer?.did))) {
+    await answerTo(loan, one, { act: 'undo' })
+    assert.match(await refusal(), /答复有变/)
+    await answerTo(loan, one, { act: 'explain', why: '原件当面提交' })
+  }
+  assert.match(await refusal(), /答复有变/)
+  await draftAnew(loan)
+  await approve(loan.reference)
   const { replies } = await must('yu', `filings/${loan.reference}`)
   assert.match(replies[3], /^金额见利息计算表/)
 
@@ -568,6 +605,36 @@ test('a court’s request is answered item by item, and the court has the answer
     ['15430006666', '合同在青棠区履行', '15430000000'].map((value) => text.includes(value)),
     [true, true, false],
   )
+})
+
+test('one change may answer two requests; a repayment or one taken back answers none', async () => {
+  const loan = loans.undone
+  await file(loan)
+  const reasons = ['jurisdiction_unclear', 'claims_unclear'].flatMap((code) => ['--reason', code])
+  clerk('supplement', loan.reference, ...reasons)
+  await atStage(loan.reference, 'supplement')
+  const paid = { principal: '0.00', interest: '700.00', penalty: '0.00', occurred_at: at(1) }
+  loan.add('loan.repayment', { note_no: loan.note, ...paid })
+  await push([loan])
+  const asked = async () => (await demandsOf(loan)).filter(({ from }) => from === 'court')
+  const both = await asked()
+  const early = await ask('yu', `suits/${loan.id}/answers`, { demand: both[0].key, act: 'mended' })
+  assert.match(early.detail, /还没有新的改动/)
+
+  const answered = async () => (await asked()).filter(({ answer }) => answer).length
+  const mendBoth = async () => {
+    await writeRemark(loan, '合同在青棠区履行')
+    for (const one of both) await answerTo(loan, one, { act: 'mended' })
+    assert.equal(await answered(), 2)
+  }
+  await mendBoth()
+  await writeRemark(loan, '')
+  assert.equal((await draftAnew(loan)).supplement, undefined)
+  assert.equal(await answered(), 0)
+  await mendBoth()
+  assert.equal((await draftAnew(loan)).supplement.length, 2)
+  await writeRemark(loan, '')
+  assert.equal(await answered(), 0)
 })
 
 test('after a repayment the figures stand side by side, and a new draft has today’s', async () => {

@@ -18,6 +18,7 @@ struct waiting_draft {
     uint64_t     version, lot;
     unsigned     marks;
     bool         is_opened;
+    bool         is_accounted; /* a later look has found it waiting still, or opened and decided */
     struct money total;
     size_t       text_at, text_n; /* its members, in the text of the look that has listed it */
 };
@@ -116,6 +117,20 @@ static void draw_lot(struct reviewer_drafts *his)
     }
 }
 
+/* One of the usual ones of its lot takes the place of one that has left without his decision. */
+static void draw_again(uint64_t lot, enum review_mark mark, struct waiting_draft *list, size_t n)
+{
+    struct waiting_draft *drawn = NULL;
+    size_t                usual = 0;
+    for (struct waiting_draft *d = list; d < list + n; d++) {
+        if (d->lot != lot || d->marks != 0) continue;
+        if (mark == REVIEW_CHANCE ? random_below(++usual) == 0
+                                  : drawn == NULL || money_fen(d->total) > money_fen(drawn->total))
+            drawn = d;
+    }
+    if (drawn != NULL) drawn->marks |= mark;
+}
+
 /* --- a look ----------------------------------------------------------------------------------- */
 
 /* It holds the queue's lock. */
@@ -139,12 +154,18 @@ static struct review_look review_look_begin(const struct reviewer *r, struct buf
     return (struct review_look){.by = r, .text = text};
 }
 
-static void recall_draft(struct review_look *x, struct waiting_draft *d)
+/* NULL: his last look has not found this suit. */
+static struct waiting_draft *find_known(struct review_look *x, int64_t id)
 {
-    while (x->passed < x->his->n && x->his->list[x->passed].id > d->id) x->passed++;
-    if (x->passed == x->his->n) return;
-    const struct waiting_draft *known = &x->his->list[x->passed];
-    if (known->id != d->id || known->version != d->version) return;
+    while (x->passed < x->his->n && x->his->list[x->passed].id > id) x->passed++;
+    return x->passed < x->his->n && x->his->list[x->passed].id == id ? &x->his->list[x->passed]
+                                                                     : NULL;
+}
+
+static void recall_draft(struct waiting_draft *known, struct waiting_draft *d)
+{
+    if (known == NULL || known->version != d->version) return;
+    known->is_accounted = true;
     d->lot = known->lot;
     d->marks |= known->marks & DRAWN;
     d->is_opened = known->is_opened;
@@ -154,6 +175,10 @@ static enum gz_err take_draft(void *ctx, const struct kept_suit *s)
 {
     struct review_look    *x = ctx;
     const struct day_case *c = &s->now.day;
+    struct waiting_draft  *known = find_known(x, s->head.id);
+    if (known != NULL)
+        known->is_accounted =
+            known->is_opened && (s->head.state == SUIT_APPROVED || s->head.state == SUIT_RETURNED);
     if (!s->now.is_counted || c->suit != SUIT_DRAFTED || c->is_changed || c->lacks_facts ||
         s->review.version == 0 || s->head.drafted_by == x->by->who->id)
         return GZ_OK;
@@ -164,7 +189,7 @@ static enum gz_err take_draft(void *ctx, const struct kept_suit *s)
                               .version = s->review.version,
                               .marks = s->review.marks,
                               .total = c->total};
-    recall_draft(x, &d);
+    recall_draft(known, &d);
     if (x->text != NULL) {
         d.text_at = x->text->n;
         TRY(buf_add_all(x->text, s->state, ",", s->brief));
@@ -185,11 +210,16 @@ static enum gz_err look_at_drafts(struct review_look *x)
     x->his->account = x->by->who->id;
     if (account_may(x->by->who, ACT_SUIT_REVIEW))
         TRY(suit_board_each(q->board, x->by->permit, &(struct board_look){0}, take_draft, x));
-    struct waiting_draft *list = realloc(x->his->list, x->found.n + sizeof *list);
+    const size_t          n = x->found.n / sizeof(struct waiting_draft);
+    struct waiting_draft *list = calloc(n + 1, sizeof *list);
     if (list == NULL) return GZ_MEMORY;
-    if (x->found.n > 0) memcpy(list, x->found.p, x->found.n);
+    if (n > 0) memcpy(list, x->found.p, x->found.n);
+    for (size_t i = 0; i < x->his->n; i++)
+        if ((x->his->list[i].marks & DRAWN) != 0 && !x->his->list[i].is_accounted)
+            draw_again(x->his->list[i].lot, x->his->list[i].marks & DRAWN, list, n);
+    free(x->his->list);
     x->his->list = list;
-    x->his->n = x->found.n / sizeof *list;
+    x->his->n = n;
     draw_lot(x->his);
     return GZ_OK;
 }

@@ -254,6 +254,7 @@ static enum gz_err set_judged(const struct litigation *l, const struct suit *s, 
     TRY(suit_judge(suit, false, &f));
     if (f.stops > 0) json_object_set_new(row, "lacks_facts", json_true());
     TRY(review_marks_of(l, s, &f, &marks));
+    if (json_object_get(suit, "supplement") != NULL) marks |= REVIEW_OWN_TEXT;
     json_t *review = json_pack("{s:I, s:i}", "version", (json_int_t)s->version, "marks", marks);
     return json_object_set_new(row, "review", review) == 0 ? GZ_OK : GZ_MEMORY;
 }

@@ -39,8 +39,8 @@ json_t      *record_source(const struct loan_facts *f, const struct voucher_reco
 struct bytes card_text(const json_t *card, const char *name);
 
 /* Amounts, terms, guarantors, repayments, files and the state of the loan. */
-enum gz_err collected_compare_loan(const struct loan_facts *f, const json_t *collected,
-                                   struct suit_findings *out);
+enum gz_err collected_compare_loan(const struct loan_facts *f, const json_t *suit,
+                                   const json_t *collected, struct suit_findings *out);
 /* Its notes: amounts, days, and those that one side alone has. */
 enum gz_err collected_compare_notes(const struct loan_facts *f, const json_t *suit,
                                     const json_t *cards, struct suit_findings *out);

@@ -259,7 +259,7 @@ enum gz_err collected_compare(const struct loan_facts *f, const json_t *suit,
     const struct comparing x = {f, suit, json_object_get(collected, "cards"), out};
     if (collected == NULL) return GZ_OK;
     TRY(compare_parties(&x));
-    TRY(collected_compare_loan(f, collected, out));
+    TRY(collected_compare_loan(f, suit, collected, out));
     TRY(collected_compare_notes(f, suit, x.cards, out));
     return collected_compare_securities(f, suit, collected, out);
 }

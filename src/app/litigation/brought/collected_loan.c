@@ -6,6 +6,7 @@
 #include "app/litigation/brought/collected_facts.h"
 #include "app/loan/loan_claim.h"
 #include "base/money.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/input_value.h"
 #include "litigation/repayment_method.h"
@@ -15,7 +16,7 @@ struct loan_comparing {
     const struct loan_facts     *f;
     const struct loan_answer    *counted;
     const struct voucher_record *contract;
-    const json_t                *collected, *cards;
+    const json_t                *suit, *collected, *cards;
     const json_t                *loan; /* its card; NULL: no ledger was read */
     struct suit_findings        *out;
 };
@@ -158,6 +159,18 @@ static bool is_recorded_guarantor(const struct loan_comparing *x, struct bytes n
     return false;
 }
 
+/* One whom the records lack may have been added to the suit by hand. */
+static bool is_known_guarantor(const struct loan_comparing *x, struct bytes name)
+{
+    const json_t *d;
+    size_t        i;
+    json_array_foreach(json_object_get(x->suit, "defendants"), i, d)
+        if (strcmp(json_member_str(d, "role"), "guarantor") == 0 &&
+            texts_compare(json_member_bytes(d, "name"), name) == TEXTS_SAME)
+            return true;
+    return is_recorded_guarantor(x, name);
+}
+
 static enum gz_err tell_guarantor(const struct loan_comparing *x, const json_t *card,
                                   struct bytes name)
 {
@@ -180,7 +193,7 @@ static enum gz_err compare_guarantors(const struct loan_comparing *x)
         const json_t      *card = json_array_get(x->cards, i);
         const struct bytes name = card_text(card, "担保人姓名");
         if (!collected_is(card, CARD_GUARANTOR) || name.n == 0) continue;
-        if (!has_name(line, name) || !is_recorded_guarantor(x, name))
+        if (!has_name(line, name) || !is_known_guarantor(x, name))
             return tell_guarantor(x, card, name);
     }
     for (size_t i = 0; i < x->f->rows.records_n; i++) {
@@ -194,7 +207,7 @@ static enum gz_err compare_guarantors(const struct loan_comparing *x)
     }
     struct bytes name;
     for (size_t at = 0; next_name(line, &at, &name);)
-        if (!says_nobody(name) && !is_recorded_guarantor(x, name))
+        if (!says_nobody(name) && !is_known_guarantor(x, name))
             return tell_guarantor(x, NULL, name);
     return GZ_OK;
 }
@@ -359,8 +372,8 @@ static enum gz_err find_strange_files(const struct loan_comparing *x)
 
 /* --- all -------------------------------------------------------------------------------------- */
 
-enum gz_err collected_compare_loan(const struct loan_facts *f, const json_t *collected,
-                                   struct suit_findings *out)
+enum gz_err collected_compare_loan(const struct loan_facts *f, const json_t *suit,
+                                   const json_t *collected, struct suit_findings *out)
 {
     const json_t               *cards = json_object_get(collected, "cards");
     DEFER(loan_claim_fini) struct loan_claim claim = {0};
@@ -368,6 +381,7 @@ enum gz_err collected_compare_loan(const struct loan_facts *f, const json_t *col
     const struct loan_comparing x = {.f = f,
                                      .contract = loan_fact_record(f, "loan.contract", 0),
                                      .counted = &claim.counted,
+                                     .suit = suit,
                                      .collected = collected,
                                      .cards = cards,
                                      .loan = collected_first(cards, CARD_LOAN),

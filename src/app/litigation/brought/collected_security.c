@@ -2,6 +2,7 @@
 
 #include "app/litigation/brought/collected_conflict.h"
 #include "app/litigation/brought/collected_facts.h"
+#include "host/json_member.h"
 
 /* Ways to secure a loan, as a ledger and a suit call them, and whose record tells of one. */
 static const struct security {
@@ -48,6 +49,16 @@ static enum gz_err tell_security(const struct security *s, struct bytes ours, js
     return conflict_tell(out, &c, remedy);
 }
 
+/* One whom the records lack may have been added by hand. */
+static bool sues_guarantor(const json_t *suit)
+{
+    const json_t *d;
+    size_t        i;
+    json_array_foreach(json_object_get(suit, "defendants"), i, d)
+        if (strcmp(json_member_str(d, "role"), "guarantor") == 0) return true;
+    return false;
+}
+
 enum gz_err collected_compare_securities(const struct loan_facts *f, const json_t *suit,
                                          const json_t *collected, struct suit_findings *out)
 {
@@ -58,6 +69,7 @@ enum gz_err collected_compare_securities(const struct loan_facts *f, const json_
         const struct voucher_record *party = find_party(f, s->role);
         const bool                   is_ours = party != NULL || has_collateral(suit, s->kind);
         if (is_ours == (strstr(theirs, s->kind) != NULL) ||
+            (!is_ours && strcmp(s->kind, "保证") == 0 && sues_guarantor(suit)) ||
             (strcmp(s->kind, "保证") == 0 && suit_findings_find(out, FINDING_CONFLICT_GUARANTOR)))
             continue;
         if (party == NULL) party = loan_fact_record(f, "loan.contract", 0);

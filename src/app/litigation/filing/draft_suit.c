@@ -37,6 +37,9 @@ void suit_draft_fini(struct suit_draft *d)
     screened_loan_fini(&d->loan);
     suit_fini(&d->suit);
     evidence_links_free(&d->links);
+    json_decref(d->given);
+    json_decref(d->mended);
+    d->given = d->mended = NULL;
 }
 
 /* Here, or at a court that has it in our name. */
@@ -149,7 +152,10 @@ enum gz_err suit_draft_prepare(const struct litigation *l, const struct draft_re
     TRY(screen_when_signed(l, r, now, &d->loan, why));
     TRY(contract_signature_check(l->bank, l->db, &d->loan.facts, now, &d->loan.findings));
     suit_findings_decide(&d->loan.findings, r->decisions);
-    TRY(suit_demands_take_in(l, &d->loan));
+    d->mended = json_object();
+    if (json_object_size(r->answers) > 0 && (d->given = json_deep_copy(r->answers)) == NULL)
+        return GZ_MEMORY;
+    TRY(suit_demands_take_in(l, &d->loan, d->mended));
     TRY(loan_findings_set_books(&d->loan.claim, &d->loan.findings, d->loan.suit));
     TRY(join_rules(&d->loan));
     if (d->loan.findings.stops > 0) {
@@ -232,9 +238,10 @@ enum gz_err suit_draft_end(const struct litigation *l, const struct account *by,
     DEFER(json_unref)
     json_t *mended =
         json_pack("{s:I, s:o}", "last", (json_int_t)mendings_last(d->loan.mendings), "rows", story);
-    if (mended == NULL) return GZ_MEMORY;
+    if (json_object_update(d->mended, mended) != 0) return GZ_MEMORY;
+    TRY(mending_story_add_given(d->loan.suit, d->given, by->person, now, story));
     const struct suit_text text = {d->loan.suit, decided, seen->records[seen->records_n - 1].seq,
-                                   counted, mended};
+                                   counted, d->mended};
     TRY(suit_text_seal(l->bank, l->db, &text, &d->suit));
     DB_BEGIN(l->db);
     d->suit.drafted_by = by->id;

@@ -12,6 +12,8 @@ struct suit_draft {
     struct screened_loan   loan;
     struct suit            suit; /* reference and version from the begin on */
     struct evidence_links *links;
+    json_t                *given;  /* the answers of its request; NULL: none */
+    json_t                *mended; /* as of suit_text.h, whole at the end */
 };
 void suit_draft_fini(struct suit_draft *d); /* for DEFER */
 

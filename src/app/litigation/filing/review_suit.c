@@ -5,6 +5,7 @@
 
 #include "app/advice.h"
 #include "app/litigation/filing/file_suit.h"
+#include "app/litigation/filing/suit_demands.h"
 #include "app/litigation/suit/suit_changes.h"
 #include "app/litigation/suit/suit_papers.h"
 #include "app/litigation/suit/suit_text.h"
@@ -113,6 +114,16 @@ static enum gz_err drop_settled(const struct litigation *l, const struct account
     return db_commit(l->db);
 }
 
+static enum gz_err check_replies(const struct litigation *l, const struct suit *s, struct buf *why)
+{
+    DEFER(suit_demands_fini) struct suit_demands d = {0};
+    TRY(suit_demands_read(l, s->matter_id, s, &d));
+    if (!d.has_other_replies) return GZ_OK;
+    return refuse_review(
+        why, GZ_CONFLICT,
+        "起草以后给法院的答复有变，补正说明还是原来的：请重新起草，再由另一人复核");
+}
+
 enum gz_err suit_check_fresh(const struct litigation *l, const struct account *by,
                              const struct suit *s, uint64_t *seq, struct buf *why)
 {
@@ -120,6 +131,7 @@ enum gz_err suit_check_fresh(const struct litigation *l, const struct account *b
     TRY(join_matters_all(l->bank, l->db));
     TRY(suit_changes_find(l, s, &c));
     *seq = c.seq;
+    if (c.rows == NULL) return check_replies(l, s, why);
     if (!c.is_settled || drop_settled(l, by, s, c.seq) != GZ_OK)
         return suit_changes_refuse(&c, why);
     TRY(suit_changes_say(&c, why));

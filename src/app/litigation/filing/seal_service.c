@@ -1,6 +1,7 @@
 #include "app/litigation/filing/seal_service.h"
 
 #include "app/litigation/filing/seal_pile.h"
+#include "app/litigation/suit/suit_text.h"
 #include "base/wiped_buf.h"
 #include "core/base64.h"
 #include "document/paper_page.h"
@@ -139,6 +140,14 @@ enum gz_err suit_seal(const struct litigation *l, const struct account *by, cons
     return seal_papers(&o, scope, why);
 }
 
+enum gz_err suit_requires_seals(const struct litigation *l, const struct suit *s, bool *out)
+{
+    DEFER(json_unref) json_t *kept = NULL;
+    TRY(suit_mended_open(l->bank, l->db, s, &kept));
+    *out = seals_are_required(l) || json_is_true(json_object_get(kept, "promises_seals"));
+    return GZ_OK;
+}
+
 enum gz_err suit_seal_for_filing(const struct litigation *l, const struct account *by,
                                  const struct suit *s, struct buf *why)
 {
@@ -149,7 +158,9 @@ enum gz_err suit_seal_for_filing(const struct litigation *l, const struct accoun
         (void)buf_add_str(why, "这一件的盖章扫描件还在读：请等读完再提交");
         return GZ_CONFLICT;
     }
-    if (!seals_are_required(l)) return GZ_OK;
+    bool is_required = false;
+    TRY(suit_requires_seals(l, s, &is_required));
+    if (!is_required) return GZ_OK;
     const enum gz_err e = suit_seals_read(l, s, &o.seals);
     if (e == GZ_MALFORMED) return GZ_OK; /* no paper can be made: whoever packs them says so */
     if (e != GZ_OK || o.seals.open_n == 0) return e;

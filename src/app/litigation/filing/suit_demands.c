@@ -4,24 +4,21 @@
 #include <string.h>
 
 #include "app/litigation/filing/filing_news.h"
-#include "app/record/loan_text.h"
+#include "app/litigation/suit/suit_changes.h"
+#include "app/litigation/suit/suit_text.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
-#include "store/evidence/audit.h"
-#include "store/evidence/matter.h"
 #include "store/litigation/court_feed.h"
-#include "store/litigation/demand_answer.h"
 #include "store/litigation/filing_todo.h"
-
-static const struct bytes sealed_as = BYTES_LIT("answer to a demand");
 
 void suit_demands_fini(struct suit_demands *d)
 {
     json_decref(d->asked);
     json_decref(d->answers);
+    json_decref(d->replies);
     *d = (struct suit_demands){0};
 }
 
@@ -53,62 +50,12 @@ json_t *demand_line(struct bytes text)
     return json_stringn(end == 0 ? "" : (const char *)line.p, end);
 }
 
-/* --- answers at rest -------------------------------------------------------------------------- */
-
-struct answer_reading {
-    const struct litigation *l;
-    json_t                  *answers;
-};
-
-static enum gz_err open_answer(void *ctx, const struct demand_answer *a)
-{
-    const struct answer_reading     *x = ctx;
-    DEFER(wiped_buf_fini) struct buf text = {0};
-    TRY(loan_text_open(x->l->bank, x->l->db, a->matter_id, sealed_as, a->sealed, &text));
-    DEFER(json_unref) json_t *answer = json_of_stored(buf_bytes(&text));
-    const char               *key = json_member_str(answer, "key");
-    if (answer == NULL) return GZ_CORRUPT;
-    json_object_del(x->answers, key);
-    if (json_object_get(answer, "words") == NULL) return GZ_OK;
-    return json_object_set(x->answers, key, answer) == 0 ? GZ_OK : GZ_MEMORY;
-}
-
-static enum gz_err seal_answer(const struct litigation *l, int64_t matter_id, const json_t *answer,
-                               struct buf *sealed)
-{
-    DEFER(wiped_buf_fini) struct buf text = {0};
-    const size_t                     n = json_dumpb(answer, NULL, 0, JSON_COMPACT);
-    TRY(buf_reserve(&text, n));
-    text.n = json_dumpb(answer, (char *)text.p, n, JSON_COMPACT);
-    return loan_text_seal(l->bank, l->db, matter_id, sealed_as, buf_bytes(&text), sealed);
-}
-
-enum gz_err demand_answer_give(const struct litigation *l, const struct account *by,
-                               int64_t matter_id, const json_t *answer, struct time now)
-{
-    DEFER(buf_fini) struct buf sealed = {0};
-    DEFER(json_unref)
-    json_t *whole = json_pack("{s:s, s:I}", "by", by->person, "at_ms", (json_int_t)time_to_ms(now));
-    struct matter m;
-    if (json_object_update(whole, (json_t *)(uintptr_t)answer) != 0) return GZ_MEMORY;
-    TRY(seal_answer(l, matter_id, whole, &sealed));
-    DB_BEGIN(l->db);
-    TRY(matter_get_id(l->db, matter_id, &m));
-    TRY(demand_answer_add(l->db, &(struct demand_answer){matter_id, buf_bytes(&sealed)}));
-    const struct audit a = {.at_ms = time_to_ms(now),
-                            .action = BYTES_LIT("suit_demand_answered"),
-                            .matter = bytes_str(m.handle),
-                            .who = bytes_str(by->name),
-                            .detail = json_member_bytes(answer, "key")};
-    TRY(audit_add(l->db, &a));
-    return db_commit(l->db);
-}
-
 /* --- what people have asked ------------------------------------------------------------------- */
 
 struct asking {
     struct db           *db;
     const json_t        *labels; /* of the courts' rules of receiving */
+    const struct suit   *suit;
     struct suit_demands *out;
     const char          *filing; /* whose tasks are looked at */
 };
@@ -153,6 +100,8 @@ static enum gz_err add_demands_of_filing(void *ctx, const struct filing *f)
     struct asking *x = ctx;
     x->filing = f->reference;
     if (strcmp(f->kind, "first_instance") != 0 && strcmp(f->kind, "supplement") != 0) return GZ_OK;
+    x->out->is_handed_in |=
+        f->context.state == FILING_FILED && hash_eq(f->approved, x->suit->content);
     if (filing_court_says(f, BYTES_LIT("supplement_due"))) {
         DEFER(json_unref) json_t *status = json_of_stored(buf_bytes(&f->status));
         const json_t             *docket = json_object_get(status, "docket");
@@ -170,7 +119,7 @@ static enum gz_err add_court_demands(struct db *db, const struct suit *s, struct
     DEFER(court_feed_fini) struct court_feed feed = {0};
     TRY(court_feed_get(db, &feed));
     DEFER(json_unref) json_t *rules = json_of_stored(buf_bytes(&feed.policy));
-    struct asking             x = {db, json_object_get(rules, "labels"), out, NULL};
+    struct asking             x = {db, json_object_get(rules, "labels"), s, out, NULL};
     return filing_of_suit(db, s->id, add_demands_of_filing, &x);
 }
 
@@ -211,23 +160,129 @@ static enum gz_err add_answered_lines(const struct suit *s, struct suit_demands 
     return GZ_OK;
 }
 
-static enum gz_err read_answers(const struct litigation *l, int64_t matter_id,
-                                struct suit_demands *out)
+/* --- answers against the draft ---------------------------------------------------------------- */
+
+/* Values stand in the papers themselves, and what the bank's systems call them is nothing to a
+ * court. */
+json_t *demand_answer_for_court(const json_t *answer)
 {
-    *out = (struct suit_demands){json_array(), json_object()};
-    if (out->asked == NULL || out->answers == NULL) return GZ_MEMORY;
-    return demand_answer_list(l->db, matter_id, open_answer,
-                              &(struct answer_reading){l, out->answers});
+    const char  *why = json_member_str(answer, "why");
+    json_t      *did = json_object_get(answer, "did");
+    const size_t n = strlen(why), stop = strlen("。");
+    if (n == 0) return did != NULL ? json_incref(did) : json_string("已补正，见本次提交的材料。");
+    return json_sprintf("%s%s", why, n >= stop && strcmp(why + n - stop, "。") == 0 ? "" : "。");
+}
+
+static bool is_courts(const json_t *demand)
+{
+    return strcmp(json_member_str(demand, "from"), "court") == 0;
+}
+
+/* Its sentence in 补正说明. A new reference. */
+static json_t *reply_to(const json_t *demand)
+{
+    DEFER(json_unref) json_t *said = demand_answer_for_court(json_object_get(demand, "answer"));
+    if (said == NULL) return NULL;
+    return json_sprintf("关于“%s”：%s", json_member_str(demand, "words"), json_string_value(said));
+}
+
+static enum gz_err list_replies(struct suit_demands *d)
+{
+    const json_t *demand;
+    size_t        i;
+    json_array_foreach(d->asked, i, demand)
+        if (is_courts(demand) && json_object_get(demand, "answer") != NULL &&
+            json_array_append_new(d->replies, reply_to(demand)) != 0)
+            return GZ_MEMORY;
+    return GZ_OK;
+}
+
+static bool is_answered_behind(const json_t *demand, const struct suit *s)
+{
+    return json_integer_value(json_path_get(demand, "answer/at_ms")) > s->drafted_ms;
+}
+
+/* NULL: none of the rows is about the same thing. */
+static json_t *find_same_row(const json_t *rows, const json_t *row)
+{
+    for (size_t i = 0; i < json_array_size(rows); i++)
+        if (json_equal(json_object_get(json_array_get(rows, i), "what"),
+                       json_object_get(row, "what")))
+            return json_array_get(rows, i);
+    return NULL;
+}
+
+/* Of an answer that no draft has taken in: what it has named, as that stands now. */
+static bool is_still_amended(const json_t *demand, const json_t *amended)
+{
+    json_t *answer = json_object_get(demand, "answer"), *own = json_array(), *row;
+    size_t  i;
+    json_array_foreach(amended, i, row)
+        if (find_same_row(json_object_get(answer, "changes"), row) != NULL)
+            json_array_append(own, row);
+    return json_object_set_new(answer, "changes", own) == 0 && json_array_size(own) > 0;
+}
+
+/* Of an answer to a court from before the draft. One that the draft does not have was void then. */
+static bool is_still_replied(const json_t *demand, const json_t *drafted, const json_t *amended)
+{
+    DEFER(json_unref) json_t *reply = reply_to(demand);
+    const json_t             *item;
+    size_t                    i;
+    bool                      is_drafted = false, is_kept = false;
+    json_array_foreach(drafted, i, item) is_drafted |= json_equal(item, reply);
+    json_array_foreach(json_path_get(demand, "answer/changes"), i, item)
+        is_kept |= !json_equal(json_object_get(find_same_row(amended, item), "after"),
+                               json_object_get(item, "before"));
+    return is_drafted && is_kept;
+}
+
+/* A value that was changed back answers nothing. drafted: the replies that the draft has. */
+static enum gz_err drop_void_answers(const struct litigation *l, const struct suit *s,
+                                     const json_t *drafted, struct suit_demands *d)
+{
+    DEFER(suit_changes_fini) struct suit_changes c = {0};
+    bool                                         is_read = false;
+    json_t                                      *demand;
+    size_t                                       i;
+    json_array_foreach(d->asked, i, demand) {
+        const bool is_new = is_answered_behind(demand, s);
+        if (json_path_get(demand, "answer/changes") == NULL || (!is_new && !is_courts(demand)))
+            continue;
+        if (!is_read) TRY(suit_changes_find(l, s, &c));
+        is_read = true;
+        if (is_new ? !is_still_amended(demand, c.amended)
+                   : !is_still_replied(demand, drafted, c.amended))
+            json_object_del(demand, "answer");
+    }
+    return GZ_OK;
+}
+
+static enum gz_err hold_against_draft(const struct litigation *l, const struct suit *s,
+                                      struct suit_demands *d)
+{
+    DEFER(json_unref) json_t *kept = NULL;
+    TRY(suit_mended_open(l->bank, l->db, s, &kept));
+    const json_t *drafted = json_object_get(kept, "replies");
+    TRY(drop_void_answers(l, s, drafted, d));
+    TRY(list_replies(d));
+    d->has_other_replies = !d->is_handed_in && is_courts(json_array_get(d->asked, 0)) &&
+                           json_array_size(drafted) + json_array_size(d->replies) > 0 &&
+                           !json_equal(drafted, d->replies);
+    return GZ_OK;
 }
 
 enum gz_err suit_demands_read(const struct litigation *l, int64_t matter_id, const struct suit *s,
                               struct suit_demands *out)
 {
-    DEFER(suit_demands_fini) struct suit_demands d = {0};
-    TRY(read_answers(l, matter_id, &d));
+    DEFER(suit_demands_fini)
+    struct suit_demands d = {.asked = json_array(), .replies = json_array()};
+    if (d.asked == NULL || d.replies == NULL) return GZ_MEMORY;
+    TRY(demand_answers_read(l, matter_id, &d.answers));
     if (s->id != 0 && s->state != SUIT_DROPPED) TRY(add_court_demands(l->db, s, &d));
     if (s->state == SUIT_RETURNED) TRY(add_returned_lines(s, &d));
     if (s->state == SUIT_DRAFTED) TRY(add_answered_lines(s, &d));
+    if (json_array_size(d.asked) > 0) TRY(hold_against_draft(l, s, &d));
     *out = d;
     d = (struct suit_demands){0};
     return GZ_OK;
@@ -241,43 +296,24 @@ size_t suit_demands_open(const struct suit_demands *d)
     return n;
 }
 
-static bool is_answered_behind(const json_t *demand, const struct suit *s)
-{
-    return json_integer_value(json_path_get(demand, "answer/at_ms")) > s->drafted_ms;
-}
-
 bool suit_demands_are_ahead(const struct suit_demands *d, const struct suit *s)
 {
     for (size_t i = 0; i < json_array_size(d->asked); i++)
         if (is_answered_behind(json_array_get(d->asked, i), s)) return true;
-    return false;
+    return d->has_other_replies;
 }
 
-static bool tells_of_same(const json_t *rows, const json_t *row)
+json_t *suit_demands_unnamed(const struct suit_demands *d, const struct suit *s,
+                             const json_t *changes)
 {
-    for (size_t i = 0; i < json_array_size(rows); i++)
-        if (json_equal(json_object_get(json_array_get(rows, i), "what"),
-                       json_object_get(row, "what")))
-            return true;
-    return false;
-}
-
-json_t *suit_demands_share(struct suit_demands *d, const struct suit *s, const json_t *changes)
-{
-    json_t *left = json_array(), *demand;
-    size_t  i;
-    json_array_extend(left, (json_t *)(uintptr_t)changes);
-    json_array_foreach(d->asked, i, demand) {
-        const json_t *said = json_path_get(demand, "answer/changes");
-        if (said == NULL || !is_answered_behind(demand, s)) continue;
-        DEFER(json_unref) json_t *own = json_array();
-        for (size_t k = json_array_size(left); k-- > 0;) {
-            if (!tells_of_same(said, json_array_get(left, k))) continue;
-            json_array_insert(own, 0, json_array_get(left, k));
-            json_array_remove(left, k);
-        }
-        if (json_array_size(own) == 0) json_object_del(demand, "answer");
-        else json_object_set(json_object_get(demand, "answer"), "changes", own);
+    json_t *left = json_array(), *row, *demand;
+    size_t  i, k;
+    json_array_foreach(changes, i, row) {
+        bool is_named = false;
+        json_array_foreach(d->asked, k, demand)
+            is_named |= is_answered_behind(demand, s) &&
+                        find_same_row(json_path_get(demand, "answer/changes"), row) != NULL;
+        if (!is_named) json_array_append(left, row);
     }
     return left;
 }
@@ -323,43 +359,29 @@ void suit_demands_decide(const struct suit_demands *d, struct suit_findings *f)
 
 /* --- into a draft ----------------------------------------------------------------------------- */
 
-/* Values stand in the papers themselves, and what the bank's systems call them is nothing to a
- * court. */
-json_t *demand_answer_for_court(const json_t *answer)
+static bool promises_seals(const struct suit_demands *d)
 {
-    const char  *why = json_member_str(answer, "why");
-    json_t      *did = json_object_get(answer, "did");
-    const size_t n = strlen(why), stop = strlen("。");
-    if (n == 0) return did != NULL ? json_incref(did) : json_string("已补正，见本次提交的材料。");
-    return json_sprintf("%s%s", why, n >= stop && strcmp(why + n - stop, "。") == 0 ? "" : "。");
-}
-
-static enum gz_err set_supplement(const struct suit_demands *d, json_t *suit)
-{
-    DEFER(json_unref) json_t *items = json_array();
     for (size_t i = 0; i < json_array_size(d->asked); i++) {
-        const json_t *demand = json_array_get(d->asked, i);
-        const json_t *answer = json_object_get(demand, "answer");
-        if (answer == NULL || strcmp(json_member_str(demand, "from"), "court") != 0) continue;
-        DEFER(json_unref) json_t *said = demand_answer_for_court(answer);
-        if (said == NULL) return GZ_MEMORY;
-        json_t *item =
-            json_sprintf("关于“%s”：%s", json_member_str(demand, "words"), json_string_value(said));
-        if (json_array_append_new(items, item) != 0) return GZ_MEMORY;
+        const json_t *answer = json_object_get(json_array_get(d->asked, i), "answer");
+        if (strcmp(json_member_str(answer, "way"), "reseal") == 0) return true;
     }
-    if (json_array_size(items) == 0) return GZ_OK;
-    return json_object_set(suit, "supplement", items) == 0 ? GZ_OK : GZ_MEMORY;
+    return false;
 }
 
-enum gz_err suit_demands_take_in(const struct litigation *l, struct screened_loan *loan)
+enum gz_err suit_demands_take_in(const struct litigation *l, struct screened_loan *loan,
+                                 json_t *kept)
 {
     DEFER(suit_demands_fini) struct suit_demands d = {0};
     DEFER(suit_fini) struct suit                 s = {0};
-    TRY(read_answers(l, loan->facts.matter_id, &d));
-    if (json_object_size(d.answers) == 0 || loan->suit == NULL) return GZ_OK;
-    suit_demands_decide(&d, &loan->findings);
+    if (loan->suit == NULL) return GZ_OK;
     const enum gz_err e = suit_of_matter(l->db, loan->facts.matter_id, &s);
-    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    TRY(add_court_demands(l->db, &s, &d));
-    return set_supplement(&d, loan->suit);
+    if (e != GZ_MISSING) TRY(e);
+    TRY(suit_demands_read(l, loan->facts.matter_id, &s, &d));
+    suit_demands_decide(&d, &loan->findings);
+    if (json_array_size(d.replies) == 0) return GZ_OK;
+    DEFER(json_unref)
+    json_t *taken =
+        json_pack("{s:O, s:b}", "replies", d.replies, "promises_seals", promises_seals(&d));
+    if (json_object_update(kept, taken) != 0) return GZ_MEMORY;
+    return json_object_set(loan->suit, "supplement", d.replies) == 0 ? GZ_OK : GZ_MEMORY;
 }

@@ -3,14 +3,11 @@
  * the loan, so that they can be given before any draft, and the next draft takes them in.
  *
  * An answer is {"key","words","by","at_ms"} with one of "why" (a reason to leave things as they
- * are), "changes" (rows as of suit_difference.h) and "did" (a sentence). */
+ * are), "changes" (rows as of suit_difference.h) and "did" (a sentence, with its "way"). */
 #pragma once
+#include "app/litigation/suit/demand_answers.h"
 #include "app/litigation/suit/screen_loan.h"
-#include "base/time.h"
 #include "store/litigation/suit.h"
-#include "store/people/account.h"
-
-#define DEMAND_END "end" /* key of the answer that the loan is not sued upon by this program */
 
 struct suit_demands {
     /* What people have asked and the suit has yet to meet, the court's first:
@@ -18,19 +15,23 @@ struct suit_demands {
      * A draft that waits for review has the reviewer's last demands with their answers. */
     json_t *asked;
     json_t *answers; /* all of the loan, by key */
+    json_t *replies; /* the sentences of 补正说明, as today's answers make them */
+    bool    is_handed_in;      /* the court has this version of the papers */
+    bool    has_other_replies; /* than the draft, which has yet to go to the court that asks */
 };
 void suit_demands_fini(struct suit_demands *d); /* for DEFER */
 
-/* s: the loan's suit; id 0: it has none. */
+/* s: the loan's suit; id 0: it has none. An answer whose changes were all changed back is none.
+ * Outside of a transaction. */
 enum gz_err suit_demands_read(const struct litigation *l, int64_t matter_id, const struct suit *s,
                               struct suit_demands *out);
 /* How many of what was asked have no answer. */
 size_t      suit_demands_open(const struct suit_demands *d);
-/* Has one an answer that the draft has not taken in? */
+/* Has an answer come, or gone, since the draft? */
 bool        suit_demands_are_ahead(const struct suit_demands *d, const struct suit *s);
-/* Holds such answers against what differs from the draft now: a value that was changed back answers
- * nothing. Returns the rows that no answer has, a new reference. */
-json_t     *suit_demands_share(struct suit_demands *d, const struct suit *s, const json_t *changes);
+/* Of these rows, which differ from the draft, those that no answer names. A new reference. */
+json_t     *suit_demands_unnamed(const struct suit_demands *d, const struct suit *s,
+                                 const json_t *changes);
 
 /* A person's reason about a finding holds for all rows of its code, and as long as they say the
  * same. The key of that answer, and these words; both new references. */
@@ -43,14 +44,12 @@ const json_t *finding_demand_answer(const struct suit_demands *d, const json_t *
 void          suit_demands_decide(const struct suit_demands *d, struct suit_findings *f);
 
 /* For a draft: the same, and the suit gets the member "supplement", of which the paper 补正说明 is
- * made, where a court's request has answers. */
-enum gz_err suit_demands_take_in(const struct litigation *l, struct screened_loan *loan);
+ * made, where a court's request has answers. Then kept gets "replies" and "promises_seals"
+ * (suit_text.h). */
+enum gz_err suit_demands_take_in(const struct litigation *l, struct screened_loan *loan,
+                                 json_t *kept);
 /* An answer as that paper has it. A new reference. */
 json_t     *demand_answer_for_court(const json_t *answer);
 
-/* answer: {"key","words"} and what was answered; with the key alone the former one is taken back.
- * The router has asked for his role. */
-enum gz_err demand_answer_give(const struct litigation *l, const struct account *by,
-                               int64_t matter_id, const json_t *answer, struct time now);
 /* A text as one line that papers can print. A new reference. */
 json_t     *demand_line(struct bytes text);

@@ -183,12 +183,18 @@ static enum gz_err add_successor(struct mend *x)
 {
     DEFER(json_unref) json_t *d = NULL;
     const json_t             *known = mended_suit_party(&x->m, mend_typed(x, "number"));
+    const char               *other = json_member_str(json_object_get(known, "stands_for"), "name");
     const json_t             *earlier = json_object_get(x->party, "stands_for");
     const char               *name =
         earlier != NULL ? json_member_str(earlier, "name") : defendant_name(x->party);
     TRY(read_defendant(x, &d));
     if (known == x->party)
         return mend_refuse(x, GZ_MALFORMED, "这是他自己的号码：请填由谁承担他的债务");
+    if (other[0] != 0 && strcmp(other, name) != 0)
+        return mend_refuse(x, GZ_CONFLICT,
+                           "他已经在承担另一人的债务，起诉状里一位被告只能承担一人的："
+                           "请让他承担借款人的，对另一人按“不列他”，再在“文书”里加几句写明；"
+                           "这样写不清的，请由律师起草");
     if (strcmp(json_member_str(known, "role"), "borrower") != 0)
         json_object_set(d, "role", json_object_get(x->party, "role"));
     if (json_object_get(known, "guarantee") == NULL)
@@ -611,6 +617,9 @@ enum gz_err suit_mend(const struct litigation *l, const struct mending_request *
     const struct mender         *mender = menders;
     TRY(mended_suit_open(l, r->loan, date_in_beijing(r->now), &x.m));
     TRY(choose_mender(&x, &mender));
+    const json_t *shown = json_object_get(r->body, "shown");
+    if (shown != NULL && !json_equal(shown, mended_suit_replaced(&x.m, r->body)))
+        return mend_refuse_outdated(&x);
     TRY(mending_form_read(&x.form, &(struct typed_form){r->body, l->fonts, x.m.today}, &x.values,
                           why));
     TRY(mend_check_files(&x));

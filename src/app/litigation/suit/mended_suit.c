@@ -4,6 +4,7 @@
 
 #include "app/litigation/brought/loan_collected.h"
 #include "app/litigation/suit/compose_suit.h"
+#include "app/litigation/suit/mending_form.h"
 #include "app/litigation/suit/mendings.h"
 #include "app/litigation/suit/suit_settings.h"
 #include "app/litigation/suit/suit_text.h"
@@ -96,4 +97,22 @@ const struct voucher_record *mended_suit_record(const struct mended_suit *m,
         has_role |= is_role;
     }
     return found;
+}
+
+json_t *mended_suit_replaced(const struct mended_suit *m, const json_t *act)
+{
+    static const char *const groups[][2] = {{"preserved", "preserved"},
+                                            {"no_preserved", "preserved"},
+                                            {"property", "preserve"},
+                                            {"no_property", "preserve"},
+                                            {"guarantee", "guarantee"}};
+    const char              *form = json_member_str(act, "form");
+    const struct own_part   *part = own_part_find(json_member_str(act, "part"));
+    const json_t            *party = mended_suit_party(m, json_member_str(act, "party"));
+    const char *member = strcmp(form, "own") == 0 && part != NULL ? part->member : NULL;
+    for (size_t i = 0; i < COUNT_OF(groups); i++)
+        if (strcmp(form, groups[i][0]) == 0) member = groups[i][1];
+    if (member == NULL) return NULL;
+    json_t *value = json_object_get(party != NULL ? party : m->suit, member);
+    return value != NULL ? value : json_null();
 }

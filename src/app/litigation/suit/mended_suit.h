@@ -24,3 +24,6 @@ json_t *mended_suit_known(const struct mended_suit *m, const json_t *defendant, 
 /* The record that the suit has him from. NULL: he has none. */
 const struct voucher_record *mended_suit_record(const struct mended_suit *m,
                                                 const json_t             *defendant);
+/* What an act ({"form","part"?,"party"?}) would replace as a whole, so that nobody replaces what he
+ * has not seen. Borrowed; JSON's null: nothing stands there. NULL: it is no such form. */
+json_t                      *mended_suit_replaced(const struct mended_suit *m, const json_t *act);

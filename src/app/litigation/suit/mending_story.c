@@ -6,8 +6,10 @@
 #include "app/litigation/suit/mending_form.h"
 #include "app/loan/party_kind.h"
 #include "base/beijing.h"
+#include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_text.h"
 #include "store/evidence/record.h"
 #include "store/people/account.h"
 
@@ -115,6 +117,45 @@ static enum gz_err fold_told(json_t *list, json_t *told)
     return json_array_insert(list, at, own) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
+static bool is_dropped(const json_t *mendings, const json_t *file)
+{
+    const json_t *mending, *step;
+    size_t        i, k;
+    json_array_foreach(mendings, i, mending)
+        json_array_foreach(json_object_get(mending, "steps"), k, step)
+            if (json_equal(json_object_get(json_object_get(step, "drop"), "id"),
+                           json_object_get(file, "id")))
+                return true;
+    return false;
+}
+
+/* Files that came with a guarantee or a thing stay in evidence when its values are set back, so
+ * each has a row of its own. */
+static enum gz_err tell_files(const json_t *mendings, json_t *mending, json_t *list)
+{
+    const char   *topic = json_member_str(mending, "topic");
+    const json_t *step;
+    size_t        i;
+    if (strcmp(topic, "guarantee") != 0 && strcmp(topic, "security") != 0) return GZ_OK;
+    json_array_foreach(json_object_get(mending, "steps"), i, step) {
+        const json_t *file = json_object_get(step, "add");
+        if (!json_is_true(json_object_get(file, "is_added")) || is_dropped(mendings, file))
+            continue;
+        DEFER(json_unref)
+        json_t *shown =
+            evidence_shown(json_member_str(file, "kind"), json_member_str(file, "about"));
+        if (shown == NULL) return GZ_MEMORY;
+        json_t *told =
+            json_pack("{s:O, s:s, s:s, s:o, s:s, s:s, s:O*, s:O*, s:O*}", "slot",
+                      json_object_get(file, "id"), "topic", "evidence", "row", "", "name",
+                      json_sprintf("证据：%s", json_string_value(shown)), "before", "", "after",
+                      "补充了一个文件", "by", json_object_get(mending, "by"), "why",
+                      json_object_get(mending, "why"), "at_ms", json_object_get(mending, "at_ms"));
+        if (json_array_append_new(list, told) != 0) return GZ_MEMORY;
+    }
+    return GZ_OK;
+}
+
 static json_t *story_row(const json_t *told)
 {
     static const char *const members[] = {"topic", "row", "name",  "before", "after",
@@ -136,8 +177,10 @@ enum gz_err mending_story(struct db *db, const struct loan_facts *f, const json_
     for (i = 0; f != NULL && i < f->rows.records_n; i++)
         if (f->rows.records[i].corrected_name.n > 0)
             TRY(tell_correction(db, f, &f->rows.records[i], all));
-    json_array_foreach(mendings, i, told)
+    json_array_foreach(mendings, i, told) {
         if (json_array_append(all, told) != 0) return GZ_MEMORY;
+        TRY(tell_files(mendings, told, all));
+    }
     json_array_foreach(all, i, told)
         if (time_of_told(told) > since_ms) TRY(fold_told(folded, told));
     json_array_foreach(folded, i, told) {
@@ -146,4 +189,50 @@ enum gz_err mending_story(struct db *db, const struct loan_facts *f, const json_
     }
     *rows = json_incref(list);
     return GZ_OK;
+}
+
+/* --- what came with the draft ----------------------------------------------------------------- */
+
+/* row is taken over. */
+static enum gz_err add_given_row(const json_t *common, json_t *row, json_t *rows)
+{
+    DEFER(json_unref) json_t *told = row;
+    if (json_object_update_missing(told, (json_t *)(uintptr_t)common) != 0) return GZ_MEMORY;
+    return json_array_append_new(rows, story_row(told)) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static bool tells_of_member(const json_t *rows, const char *member)
+{
+    for (size_t i = 0; i < json_array_size(rows); i++)
+        if (strcmp(json_member_str(json_array_get(rows, i), "member"), member) == 0) return true;
+    return false;
+}
+
+enum gz_err mending_story_add_given(const json_t *suit, const json_t *given, const char *by,
+                                    struct time now, json_t *rows)
+{
+    static const struct mending_field lines = {.type = TYPED_LINES};
+    DEFER(wiped_buf_fini) struct buf  text = {0};
+    DEFER(json_unref) json_t         *rest = json_deep_copy(given);
+    DEFER(json_unref)
+    json_t *common =
+        json_pack("{s:s, s:s, s:s, s:I, s:s}", "row", "", "before", "", "by", by, "at_ms",
+                  (json_int_t)time_to_ms(now), "why", "来自起草时的填写或诉讼设置");
+    for (const struct own_part *p = own_parts; p < own_parts + OWN_PARTS; p++) {
+        const json_t *own = json_object_get(suit, p->member);
+        (void)json_object_del(rest, p->member);
+        if (json_array_size(own) == 0 || tells_of_member(rows, p->member)) continue;
+        TRY(add_given_row(common,
+                          json_pack("{s:s, s:s, s:o, s:o}", "topic", "own", "row",
+                                    own_part_row(p, suit), "name",
+                                    json_sprintf("“%s”里自己写的内容", p->name), "after",
+                                    mending_field_shown(&lines, own)),
+                          rows));
+    }
+    if (json_object_size(rest) == 0) return GZ_OK;
+    TRY(json_add_text(rest, &text));
+    return add_given_row(common,
+                         json_pack("{s:s, s:s, s:o}", "topic", "record", "name", "起草时另外填写的",
+                                   "after", json_of_told(buf_bytes(&text))),
+                         rows);
 }

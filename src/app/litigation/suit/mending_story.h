@@ -4,6 +4,7 @@
 #include <jansson.h>
 
 #include "app/loan/loan_facts.h"
+#include "base/time.h"
 
 /* [{"topic","row","name","before","after","by","at","why"}], oldest first, of what was received
  * after since_ms. A thing that was changed several times has one row; one that was changed back has
@@ -12,3 +13,7 @@
  * f NULL: without corrections. A new reference. */
 enum gz_err mending_story(struct db *db, const struct loan_facts *f, const json_t *mendings,
                           int64_t since_ms, json_t **rows);
+/* Appends to these rows what else a draft has that is not as usual: own text that no mending tells
+ * of, and what was given (compose_suit.h; may be NULL) by the person who has drafted it. */
+enum gz_err mending_story_add_given(const json_t *suit, const json_t *given, const char *by,
+                                    struct time now, json_t *rows);

@@ -4,6 +4,7 @@ app_sources += files(
   'compose_suit.c',
   'contract_signature.c',
   'corrected_suit.c',
+  'demand_answers.c',
   'evidence_fixing.c',
   'exhibit.c',
   'judge_suit.c',

@@ -7,10 +7,12 @@
 #include "app/litigation/brought/loan_collected.h"
 #include "app/litigation/brought/scan_subject.h"
 #include "app/litigation/suit/contract_signature.h"
+#include "app/litigation/suit/demand_answers.h"
 #include "app/litigation/suit/loan_findings.h"
 #include "app/litigation/suit/mendings.h"
 #include "app/litigation/suit/suit_settings.h"
 #include "base/text.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "store/robot/robot_collection.h"
 #include "store/robot/scanned_paper.h"
@@ -23,6 +25,15 @@ void screened_loan_fini(struct screened_loan *s)
     loan_claim_fini(&s->claim);
     loan_facts_fini(&s->facts);
     *s = (struct screened_loan){0};
+}
+
+/* A person has said that the loan goes another way. */
+static enum gz_err find_end(const struct litigation *l, struct screened_loan *s)
+{
+    DEFER(json_unref) json_t *answers = NULL;
+    TRY(demand_answers_read(l, s->facts.matter_id, &answers));
+    const struct bytes did = json_member_bytes(json_object_get(answers, DEMAND_END), "did");
+    return did.n == 0 ? GZ_OK : suit_findings_add(&s->findings, FINDING_SCREEN_ENDED, &did);
 }
 
 /* One of before there were suits here, or by another way. */
@@ -136,6 +147,7 @@ enum gz_err loan_screen(const struct litigation *l, bool by_contract, struct byt
     if (e == GZ_LIMIT) return screen_too_large(l, by_contract, value, sentence, out);
     if (e != GZ_OK) (void)buf_add_str(why, sentence);
     TRY(e);
+    TRY(find_end(l, &s));
     TRY(add_counted(&s, FINDING_SCREEN_UNPUBLISHED, s.facts.rows.unpublished));
     TRY(mendings_read(l->bank, l->db, s.facts.matter_id, &s.mendings));
     TRY(screen_claim(l, answers, today, &s, why));

@@ -28,6 +28,7 @@ enum { RECORDS_NAMED_MAX = 12 };
 void suit_changes_fini(struct suit_changes *c)
 {
     json_decref(c->rows);
+    json_decref(c->amended);
     json_decref(c->records);
     json_decref(c->borrower);
     *c = (struct suit_changes){0};
@@ -224,12 +225,20 @@ static enum gz_err name_records(const struct loan_state *then, const struct loan
     return GZ_OK;
 }
 
+static enum gz_err note_amended(struct suit_changes *out, json_t *row)
+{
+    if (out->amended == NULL) out->amended = json_array();
+    return json_array_append(out->amended, row) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
 /* A correction of a sum is told by what it comes to, and is no reason of its own then. */
 static enum gz_err add_rows(const struct loan_state *then, const struct loan_state *now,
                             struct suit_changes *out)
 {
     const size_t before = json_array_size(out->rows);
     TRY(suit_difference_of_papers(then, now, out->rows));
+    for (size_t i = before; i < json_array_size(out->rows); i++)
+        TRY(note_amended(out, json_array_get(out->rows, i)));
     const bool has_rows = json_array_size(out->rows) > before;
     if (has_rows && (out->reasons & (CHANGE_SETTLED | CHANGE_PARTY | CHANGE_RECOUNT)) == 0)
         out->reasons |= CHANGE_PAPERS;
@@ -375,6 +384,7 @@ static enum gz_err add_mended(const struct litigation *l, const struct suit *s,
             json_pack("{s:O, s:o, s:o}", "what", json_object_get(told, "name"), "before",
                       shown_or_none(told, "before"), "after", shown_or_none(told, "after"));
         if (json_array_append_new(out->rows, row) != 0) return GZ_MEMORY;
+        TRY(note_amended(out, row));
         out->reasons |= CHANGE_PAPERS;
         out->is_mended = true;
     }

@@ -9,6 +9,7 @@
 
 struct suit_changes {
     json_t     *rows;          /* as of suit_difference.h; NULL: nothing has changed */
+    json_t     *amended;       /* those of them that change what the papers say, other than sums */
     unsigned    reasons;       /* enum change_reason; some, where there are rows */
     json_t     *records;       /* that came: [{"id","event","record","on"}], the newest ones */
     json_t     *borrower;      /* his name now, where there are rows; may be NULL */

@@ -12,8 +12,10 @@ struct suit_text {
     const json_t *decided;  /* the findings of its screening, none of which stops; or NULL */
     uint64_t      seen_seq; /* of the loan's newest record when it was drafted; 0: not known */
     const json_t *counted;  /* what its records gave then (loan_claim_kept), or NULL */
-    const json_t
-        *mended; /* {"last": id of the newest mending in it, "rows": their story}, or NULL */
+    /* {"last": id of the newest mending in it, "rows": their story, "replies"?: what staff had
+     * answered to a court, "promises_seals"?: one of those says that sealed papers follow}, or NULL
+     */
+    const json_t *mended;
 };
 /* Seals all that into s->sealed and sets s->content, so that it is all part of what is approved;
  * s->reference and s->matter_id are set. GZ_ERASED: the loan was destroyed by order. */

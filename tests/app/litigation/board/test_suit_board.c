@@ -369,11 +369,15 @@ static enum gz_err may_approve(const struct reviewer *r, const char *reference, 
     return review_queue_check(r, bytes_str(reference), version, way, &why);
 }
 
-static void approve_draft(struct board_fixture *x, const char *reference)
+/* by: who has opened it before; NULL: nobody. */
+static void end_draft(struct board_fixture *x, const struct reviewer *by, const char *reference,
+                      enum suit_state state)
 {
     DEFER(suit_fini) struct suit s = {0};
+    DEFER(buf_fini) struct buf   why = {0};
     assert_ok(suit_get(x->f.db, bytes_str(reference), &s));
-    set_state(x, &s, SUIT_APPROVED);
+    if (by != NULL) assert_ok(review_queue_open(by, &s, &why));
+    set_state(x, &s, state);
 }
 
 static void the_usual_ones_wait_for_those_that_were_drawn(void **state)
@@ -394,7 +398,7 @@ static void the_usual_ones_wait_for_those_that_were_drawn(void **state)
         assert_err(may_approve(&r, usual, 1, REVIEW_TOGETHER), GZ_CONFLICT);
         assert_err(may_approve(&r, reference_at(first, "close", i), 1, REVIEW_TOGETHER),
                    GZ_CONFLICT);
-        approve_draft(&x, reference_at(first, "close", i));
+        end_draft(&x, &r, reference_at(first, "close", i), SUIT_APPROVED);
     }
     assert_ok(may_approve(&r, usual, 1, REVIEW_TOGETHER));
     assert_err(may_approve(&r, usual, 2, REVIEW_TOGETHER), GZ_CONFLICT);
@@ -404,6 +408,25 @@ static void the_usual_ones_wait_for_those_that_were_drawn(void **state)
     assert_int_equal(json_array_size(rows_of(later, "close")), 2);
     assert_ok(may_approve(&r, usual, 1, REVIEW_TOGETHER));
     assert_err(may_approve(&r, reference_at(later, "usual", 18), 1, REVIEW_TOGETHER), GZ_CONFLICT);
+    review_queue_free(&r.queue);
+    board_tear_down(&x);
+}
+
+static void a_drawn_one_that_leaves_unseen_is_replaced(void **state)
+{
+    struct board_fixture x;
+    struct reviewer      r = {.who = &feng, .permit = &of_house};
+    (void)state;
+    board_set_up(&x);
+    assert_ok(review_queue_new(x.board, &r.queue));
+    add_drafts(&x, 2, 9);
+    DEFER(json_unref) json_t *first = queue_of(&r);
+    assert_int_equal(json_array_size(rows_of(first, "close")), 2);
+    end_draft(&x, &r, reference_at(first, "close", 1), SUIT_DROPPED);
+    end_draft(&x, NULL, reference_at(first, "close", 0), SUIT_APPROVED); /* by a colleague */
+    DEFER(json_unref) json_t *later = queue_of(&r);
+    assert_int_equal(json_array_size(rows_of(later, "close")), 2);
+    assert_err(may_approve(&r, reference_at(later, "usual", 0), 1, REVIEW_TOGETHER), GZ_CONFLICT);
     review_queue_free(&r.queue);
     board_tear_down(&x);
 }
@@ -474,6 +497,7 @@ int main(void)
         cmocka_unit_test(who_cannot_be_told_gets_all),
         cmocka_unit_test(ten_thousand_rows_are_no_trouble),
         cmocka_unit_test(the_usual_ones_wait_for_those_that_were_drawn),
+        cmocka_unit_test(a_drawn_one_that_leaves_unseen_is_replaced),
         cmocka_unit_test(open_papers_count_for_one_person_and_one_version),
         cmocka_unit_test(five_thousand_drafts_are_drawn_by_chance_and_at_once)};
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;

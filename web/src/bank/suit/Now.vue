@@ -59,7 +59,7 @@ const decide = (act: Act, reason = '') => {
   if (new Blob([lines]).size > 500) throw new Error('至多 166 个字：请写短一些。')
   if (isHeld(here.value)) return
   const body = { act: act.key, version, reason: lines }
-  hold({ ...about, says: act.name, url: `/api${here.value}/review`, body })
+  hold({ ...about, says: act.name, url: `/api${here.value}/review`, body, isPersonal: true })
 }
 
 const ANSWERS = ['explain', 'mended', 'again', 'end', 'undo']

@@ -15,19 +15,22 @@ const refusal = ref('')
 const isBusy = ref(false)
 const strange = computed(() => strangeAmounts(text.value, props.papers))
 const panel = ref<HTMLElement>()
+/** As it was when the form opened: it names the text that this one replaces. */
+let act: OwnPart['acts'][number]
 
 const begin = async (part: OwnPart) => {
+  act = part.acts[0]!
   open.value = part.name
   text.value = part.text
   why.value = refusal.value = ''
   await nextTick()
   panel.value?.querySelector('textarea')?.focus()
 }
-const finish = async (part: OwnPart) => {
+const finish = async () => {
   if (isBusy.value) return
   isBusy.value = true
   try {
-    await props.run(part.acts[0]!, { text: text.value, why: why.value }, {})
+    await props.run(act, { text: text.value, why: why.value }, {})
     open.value = ''
   } catch (refused) {
     refusal.value = (refused as Error).message
@@ -57,7 +60,7 @@ const finish = async (part: OwnPart) => {
       <form
         v-if="open === part.name"
         :aria-label="part.name"
-        @submit.prevent="finish(part)"
+        @submit.prevent="finish"
         @keydown.esc.stop="open = ''"
       >
         <el-input
