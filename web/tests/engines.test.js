@@ -41,20 +41,35 @@ class Visit {
     }
     return this.until(words, click, words, among)
   }
-  async signIn(address, field, name) {
-    await this.browser.go(address)
-    const type = (selector, text) => {
-      const input = document.querySelector(selector)
-      input.value = text
+  type(selector, text) {
+    const fill = (where, value) => {
+      const input = document.querySelector(where)
+      input.value = value
       return input.dispatchEvent(new Event('input'))
     }
-    await this.until(field, type, `input[name=${field}]`, name)
-    await this.until('password', type, 'input[name=password]', passwordOf(name))
+    return this.until(selector, fill, selector, text)
+  }
+  async signIn(address, field, name) {
+    await this.browser.go(address)
+    await this.type(`input[name=${field}]`, name)
+    await this.type('input[name=password]', passwordOf(name))
     await this.press('', 'form button[type=submit]')
-    await this.until(
-      'signed in',
-      () => ![...document.querySelectorAll('input[name=password]')].some((at) => at.offsetWidth),
-    )
+    const isGone = () =>
+      ![...document.querySelectorAll('input[name=password]')].some((at) => at.offsetWidth)
+    await this.until('signed in', isGone)
+  }
+  /** At the bank, in the place of who was there. */
+  async takeOver(name, path) {
+    await this.browser.run(() => !!(window.isLeft = true))
+    await this.press('^退出$')
+    await this.until('signed out', () => !window.isLeft)
+    await this.signIn(BANK + path, 'user', name)
+  }
+  /** An act that waits its ten seconds. */
+  async decide(words) {
+    await this.press(words)
+    await this.read('秒后发出')
+    await this.until('sent', () => !document.body.innerText.includes('秒后发出'))
   }
   give(paths) {
     const choose = (files) => {
@@ -113,15 +128,37 @@ visit('anybody checks a package', Object.keys(ENGINES), 1024, async (he) => {
   await he.look('chain')
 })
 
-visit('the desks open', ['chromium-83', 'firefox'], 1440, async (he) => {
+visit('a loan is mended, approved and filed', ['chromium-83', 'firefox'], 1440, async (he) => {
   await he.signIn(`${BANK}/`, 'user', 'yu')
-  for (const path of ['', 'intake', 'filings', 'robots', 'suits']) {
+  for (const path of ['today', 'intake', 'robots', 'loans', 'settings', 'seals', 'suits']) {
     await he.browser.go(`${BANK}/${path}`)
-    await he.look(path || 'today')
+    await he.look(path)
   }
-  await he.press('.', 'tbody a')
-  await he.read('欠款计算')
-  await he.look('suit')
+  const { id, borrower } = await he.browser.run(async () =>
+    (await (await fetch('/api/suits')).json()).loans.find((loan) => loan.result === 'ready'),
+  )
+  await he.browser.go(`${BANK}/suits/${id}?view=papers`)
+  await he.press('加几句')
+  await he.type('main form textarea', '被告曾口头答应还款。')
+  await he.look('own')
+  await he.press('', 'main form button[type=submit]')
+  await he.press('^起草诉讼$')
+  await he.read('第 1 稿等另一人复核')
+  const reference = await he.read('S\\d{8}-\\d{4}')
+
+  await he.takeOver('feng', '/')
+  await he.press(borrower, 'nav button')
+  await he.read('被告曾口头答应还款[^]*民事起诉状')
+  await he.look('review')
+  await he.decide('批准\\s*A$')
+
+  await he.takeOver('yu', `/suits/${reference}`)
+  await he.decide('^提交法院$')
+  await he.browser.go(`${BANK}/filings?case=${reference}`)
+  await he.read('收件回执')
+  await he.look('filings')
   await he.signIn(`${COURT}/`, 'user', 'clerk-9922')
+  await he.press(borrower, 'tbody a')
+  await he.read('登记立案')
   await he.look('court')
 })
