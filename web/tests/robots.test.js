@@ -446,7 +446,7 @@ test('loans are handed to robots from the list of suits, which says what came of
   const isOpen = ({ state, n }) => n && ['waiting', 'running', 'asks'].includes(state)
   await until(page, 'robots', ({ counts }) => !counts.some(isOpen))
   const row = page.locator('tr', { has: page.locator('input[type=checkbox]:enabled') }).nth(1)
-  const contract = await row.locator('p.num').first().innerText()
+  const contract = await row.locator('td.num').first().innerText()
   const leased = leaseTask()
   const hand = async () => {
     await row.locator('input').check()
