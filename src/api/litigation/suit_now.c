@@ -645,6 +645,7 @@ enum gz_err suit_now_check_draft(const struct litigation *l, struct page_call *c
                                  const struct suit_view *v)
 {
     DEFER(suit_demands_fini) struct suit_demands d = {0};
+    if (strcmp(json_member_str(call->body, "act"), "draft") != 0) return GZ_OK;
     if (v->s.id == 0 || v->s.state == SUIT_DRAFTED || json_object_get(v->row, "changes") != NULL ||
         json_object_size(json_object_get(call->body, "answers")) > 0)
         return GZ_OK;

@@ -11,6 +11,7 @@ enum gz_err suit_now_set(const struct litigation *l, const struct page_call *cal
  * nothing was mended. call->why says which. */
 enum gz_err suit_now_answer(const struct litigation *l, struct page_call *call,
                             const struct suit_view *v);
-/* GZ_CONFLICT: a new draft would be the one that was given back, with a demand unanswered. */
+/* GZ_CONFLICT: a new draft would be the one that was given back, with a demand unanswered.
+ * Only the page's act is asked that: other callers of the route know no demands. */
 enum gz_err suit_now_check_draft(const struct litigation *l, struct page_call *call,
                                  const struct suit_view *v);

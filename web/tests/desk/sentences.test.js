@@ -515,7 +515,7 @@ test('a draft that was given back is answered line by line', async () => {
   await press(now(feng), '退回起草人')
   await sendNow(feng, () => fill(now(feng), { 要改什么: '被告电话是空号\n\n利息请再核一遍' }))
   await title(feng, '复核人退回了这一稿，要改 2 项')
-  const again = await ask('yu', `suits/${loan.id}/draft`, {})
+  const again = await ask('yu', `suits/${loan.id}/draft`, { act: 'draft' })
   assert.deepEqual([again.http, /还有 2 项没有答复/.test(again.detail)], [409, true])
   const { key } = (await must('yu', `suits/${loan.id}`)).now.demands[0]
   const answer = (user, more) => ask(user, `suits/${loan.id}/answers`, { demand: key, ...more })
@@ -558,7 +558,7 @@ test('a court’s request is answered item by item, and the court has the answer
   await press(panel, '逐项答复')
   await title(yu, '法院要求补正 10 项')
   await now(yu).getByText('法院写道：被告电话打不通').waitFor()
-  assert.equal((await ask('yu', `suits/${loan.id}/draft`, {})).http, 409)
+  assert.equal((await ask('yu', `suits/${loan.id}/draft`, { act: 'draft' })).http, 409)
 
   await act(demand(yu, '被告身份或住址不明确'), '的电话', { 电话: '15430006666', ...KNOWN })
   await act(demand(yu, '管辖的依据'), '加几句', {
