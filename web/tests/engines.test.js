@@ -10,7 +10,7 @@ import { openFirefox, openOldChromium } from './engines.js'
 import { BANK, COURT, FOLDER, passwordOf } from './world.js'
 
 const { OLD_BROWSERS, SHOTS } = process.env
-const PATIENCE_MS = 120_000
+const PATIENCE_MS = 60_000
 const ENGINES = {
   'chromium-78': (width) => openOldChromium(`${OLD_BROWSERS}/chromium-78`, width),
   'chromium-83': (width) => openOldChromium(`${OLD_BROWSERS}/chromium-83`, width),
@@ -140,6 +140,7 @@ visit('a loan is mended, approved and filed', ['chromium-83', 'firefox'], 1440, 
   await he.browser.go(`${BANK}/suits/${id}?view=papers`)
   await he.press('加几句')
   await he.type('main form textarea', '被告曾口头答应还款。')
+  await he.type('main form input', '电话里说的')
   await he.look('own')
   await he.press('', 'main form button[type=submit]')
   await he.press('^起草诉讼$')

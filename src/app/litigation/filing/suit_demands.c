@@ -83,7 +83,7 @@ static enum gz_err add_court_items(const struct asking *x, const char *from, int
                               json_sprintf("%s/%s/%lld/%zu", from, x->filing, (long long)round, i),
                               "from", from, "code", code, "pointer",
                               json_member_str(item, "pointer"), "words", demand_line(words), "says",
-                              demand_line(label.n > 0 ? detail : (struct bytes){0}))));
+                              demand_line(label.n > 0 ? detail : BYTES_LIT("")))));
     }
     return GZ_OK;
 }
