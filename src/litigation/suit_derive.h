@@ -11,3 +11,5 @@ enum gz_err suit_derive(struct arena *arena, struct suit_facts *s);
 enum gz_err suit_derive_parties(struct arena *arena, struct suit_facts *s, struct suit_derived *d);
 /* Evidence in the order of its list, with numbers and pages. */
 enum gz_err suit_derive_exhibits(struct arena *arena, struct suit_facts *s, struct suit_derived *d);
+/* The list of evidence has kinds with a smaller one first. */
+size_t      suit_exhibit_order(struct bytes kind);

@@ -1,8 +1,8 @@
 /* The evidence in the order of its list. */
 #include "litigation/suit_derive.h"
 
-/* Its place among the kinds: where it stands in the words. */
-static size_t order_of(struct bytes kind)
+/* Where it stands in the words. */
+size_t suit_exhibit_order(struct bytes kind)
 {
     static const struct bytes kinds = BYTES_LIT(SUIT_EXHIBIT_KINDS);
     for (size_t i = 0; i + kind.n <= kinds.n; i++)
@@ -47,7 +47,8 @@ static void sort_exhibits(const struct suit_exhibit *from, size_t n, struct suit
 {
     for (size_t i = 0; i < n; i++) {
         size_t at = i;
-        for (; at > 0 && order_of(out[at - 1].kind) > order_of(from[i].kind); at--)
+        for (; at > 0 && suit_exhibit_order(out[at - 1].kind) > suit_exhibit_order(from[i].kind);
+             at--)
             out[at] = out[at - 1];
         out[at] = from[i];
     }

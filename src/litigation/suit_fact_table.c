@@ -132,6 +132,7 @@ static const struct fact party_facts[] = {
     FACT(party, TEXT, ownership, .label = "被告所有制性质", .needed = "firm"),
     OPTIONAL(party, TEXT, service_address, "约定的送达地址"),
     OPTIONAL(party, TEXT, as_printed, "照证件原样填写的号码"),
+    OPTIONAL(party, TRUTH, is_contact_corrected, "送达地址或电话是否更正过"),
     FACT(party, GROUP, head, .label = "被告法定代表人", .needed = "firm",
          .group = &firm_head_group),
     NAMED(party, GROUP, operator, keeper, .label = "经营者", .needed = "trader",

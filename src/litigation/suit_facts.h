@@ -32,7 +32,8 @@ struct suit_guarantee {
 struct suit_party {
     struct bytes at, role, kind, name, address, phone, id_number, people, employer, post, residence,
         credit_code, registered, type, ownership, service_address,
-        as_printed; /* a number whose check digit fails on the document itself */
+        as_printed;            /* a number whose check digit fails on the document itself */
+    bool is_contact_corrected; /* telephone or address for service: not as it was recorded */
     const struct suit_person    *head, *keeper; /* `operator` in JSON: who runs a shop */
     const struct suit_guarantee *guarantee;
     const struct suit_predecessor {
@@ -101,7 +102,7 @@ struct suit_facts {
     const struct suit_result    *result;
     struct suit_list             defendants /* suit_party */, collateral /* suit_thing */,
         notes /* suit_note */, evidence /* suit_exhibit, in the order of the evidence list */;
-    struct suit_list books; /* suit_books */
+    struct suit_list books;                              /* suit_books */
     struct suit_list own_facts, own_claims, own_remarks; /* suit_word: what people have added */
     const struct suit_preserved {
         struct bytes at, court, case_no;

@@ -52,6 +52,7 @@ const reloadAll = async () => {
 const isUnsigned = computed(() => !!page.value?.now?.is_unsigned)
 const isDrafting = computed(() => !!page.value && isWaiting(page.value.id))
 follow(1, () => isUnsigned.value, reloadAll)
+follow(2, () => page.value?.filed?.stage === 'sending')
 watch(isDrafting, (now) => now || reloadAll())
 watch(params, (now, before) => now.path.id !== before.path.id && reloadAll())
 watch(sentTimes, reloadAll)

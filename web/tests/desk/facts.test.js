@@ -236,6 +236,13 @@ test('evidence and costs are added and taken out', async () => {
     [0, 1, 1],
   )
   assert.notEqual(kinds('reminder')[0].id, evidence[at].id)
+  const { papers } = await yu(`suits/${reference}/papers`)
+  const { rows } = papers.find(({ name }) => name === 'evidence-list.pdf').paper
+  assert.deepEqual(
+    second.evidence.map(({ id }, i) => rows[i].cells.join().includes(id)),
+    rows.map(() => true),
+    'each item has the place that the printed list gives it',
+  )
   assert.deepEqual(
     [kinds('other')[0].happened_on, kinds('other')[0].is_made],
     ['2025-01-06', undefined],
@@ -269,6 +276,7 @@ test('the court has all of it, also what is mended when it asks for a supplement
   const complaint = textOf(pdf)
   for (const words of [PHONE, `元。${SENTENCE}。`, '律师费8,000.00元', '职务：经理'])
     assert.ok(complaint.includes(words), words)
+  assert.ok(complaint.includes(`${PHONE}（经原告更正`), 'it is not put down to the contract')
   assert.equal(complaint.split(CLAIM).length - 1, 2, 'in 其他请求, and at the end of all claims')
   const added = (await atCourt(reference)).evidence.find((item) => item.name === '上门照片')
   assert.deepEqual([added.result, added.fixing.happened], ['late', '2025-01-06'])

@@ -10,6 +10,7 @@
 #include "app/litigation/suit/judge_suit.h"
 #include "app/litigation/suit/mendings.h"
 #include "app/litigation/suit/record_sheet.h"
+#include "litigation/suit_derive.h"
 #include "app/litigation/suit/smaller_copy.h"
 #include "app/litigation/suit/suit_papers.h"
 #include "app/litigation/suit_findings.h"
@@ -174,8 +175,8 @@ static enum gz_err link_voucher(struct linking *x, const char *kind, const char 
                                 enum voucher_form form)
 {
     const char *const table = form == VOUCHER_NOTE ? "loan.repayment_plan" : "loan.repayment";
-    const char *const            rates = form == VOUCHER_NOTE ? "loan.rate" : NULL;
-    const char *const            kinds[] = {"loan.contract", "loan.drawdown", table, rates, NULL};
+    const char *const rates = form == VOUCHER_NOTE ? "loan.rate" : NULL;
+    const char *const kinds[] = {"loan.contract", "loan.drawdown", table, rates, NULL};
     const struct voucher_record *drawdown = loan_fact_record(x->f, "loan.drawdown", 0);
     const struct voucher_record *row =
         form == VOUCHER_NOTE ? NULL : loan_fact_record(x->f, table, 0);
@@ -245,7 +246,7 @@ static enum gz_err link_contracts(struct linking *x)
     const struct voucher_record *contract = loan_first_contract(x->f);
     const json_t                *defendants = json_object_get(x->suit, "defendants");
     const json_t *title = json_object_get(json_object_get(x->suit, "contract"), "title");
-    const struct loan_finding   *agreed =
+    const struct loan_finding *agreed =
         loan_answer_find(&x->claim->counted, FINDING_LOAN_SUPPLEMENT);
     TRY(link_record(x, "contract", (struct bytes){NULL, 0}, contract));
     for (size_t i = 0; agreed != NULL && i < agreed->records_n; i++)
@@ -360,6 +361,19 @@ static enum gz_err link_calculation(struct linking *x)
     return link_exhibit(x, "calculation", (struct bytes){NULL, 0}, BYTES_LIT("固证"), e);
 }
 
+/* As the printed list has them: pages and the phone know an item by its place. */
+static void sort_links(struct evidence_links *l)
+{
+    for (size_t i = 1; i < l->n; i++) {
+        const struct evidence_link link = l->list[i];
+        const size_t               order = suit_exhibit_order(bytes_str(link.kind));
+        size_t                     at = i;
+        for (; at > 0 && suit_exhibit_order(bytes_str(l->list[at - 1].kind)) > order; at--)
+            l->list[at] = l->list[at - 1];
+        l->list[at] = link;
+    }
+}
+
 enum gz_err evidence_link(const struct litigation *on, const struct loan_facts *f,
                           const struct loan_claim *claim, const json_t *suit,
                           struct evidence_links **out)
@@ -376,6 +390,7 @@ enum gz_err evidence_link(const struct litigation *on, const struct loan_facts *
     TRY(link_notices(&x));
     TRY(link_named(&x));
     TRY(link_calculation(&x));
+    sort_links(l);
     *out = l;
     l = NULL;
     return GZ_OK;

@@ -31,6 +31,13 @@ static json_t *head_of_firm(const struct loan_facts *f, const struct voucher_rec
     return head;
 }
 
+static bool is_corrected(const struct loan_facts *f, const struct voucher_record *r,
+                         const char *field)
+{
+    const struct voucher_text value = loan_value(f, r, field);
+    return value.by != NULL && !bytes_eq(value.text, value.original);
+}
+
 static json_t *defendant_of(const struct loan_facts *f, const struct voucher_record *r,
                             const char *role, const char *kind)
 {
@@ -52,6 +59,9 @@ static json_t *defendant_of(const struct loan_facts *f, const struct voucher_rec
     }
     set_text(d, "phone", loan_fact(f, r, "phone"));
     set_text(d, "service_address", loan_fact(f, r, "service_address"));
+    /* The papers say that the contract has agreed on both, which a correction need not bear out. */
+    if (is_corrected(f, r, "phone") || is_corrected(f, r, "service_address"))
+        json_object_set_new(d, "is_contact_corrected", json_true());
     return d;
 }
 

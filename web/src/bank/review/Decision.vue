@@ -112,6 +112,7 @@ useKeys({ a: pass, s: () => void acts.value?.start(RETURN) })
     <template v-else-if="shown && paper">
       <section v-if="asked.length" class="panel part" aria-label="答复">
         <h2>{{ asked.length }} 项要求的答复</h2>
+        <p v-if="shown.page.clerk_says" class="soft">法院写道：{{ shown.page.clerk_says }}</p>
         <ol>
           <DemandRow v-for="(one, i) in asked" :key="one.key" :demand="one" :number="i + 1" />
         </ol>

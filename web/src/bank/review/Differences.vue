@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import Mark from '../../common/Mark.vue'
+import { isLate } from '../../common/fixed'
 import Changed from '../parts/Changed.vue'
 import { booksOf } from '../suit/books'
 import type { Finding } from '../suit/types'
@@ -25,6 +26,9 @@ const title = computed(() => {
 })
 const books = computed(() => booksOf(props.review.page))
 const evidence = computed(() => props.review.page.evidence)
+const late = computed(
+  () => evidence.value.filter((item) => item.fixing && isLate(item.fixing)).length,
+)
 const doubtful = computed(() => evidence.value.filter((item) => item.check !== '一致').length)
 </script>
 
@@ -69,6 +73,7 @@ const doubtful = computed(() => evidence.value.filter((item) => item.check !== '
     <p class="fine">
       <Mark :tone="books.tone" plain>{{ books.word }}</Mark>
       <Mark v-if="doubtful" tone="warn" plain>{{ doubtful }} 项证据没有核验通过</Mark>
+      <Mark v-else-if="late" tone="warn" plain>{{ late }} 份证据固定得很晚，法院会看到</Mark>
       <Mark v-else tone="ok" plain>{{ evidence.length }} 项证据一致</Mark>
       <span class="note">证据在起草时核验；利息没有和核心系统对照</span>
     </p>

@@ -28,6 +28,9 @@ interface Part extends Pick<Change, 'row' | 'name'> {
 const EVIDENCE = 'evidence-list.pdf'
 const textOf = (paper?: CourtPaper) => JSON.stringify(paper?.rows.map((row) => row.cells))
 
+/** The form labels 事实与理由 with a hint in brackets alone. */
+const nameOfRow = (key: string, label = '') => (key === 'D0' ? '事实与理由' : label || '起诉状')
+
 /** What is compared line by line: each row of the complaint, the evidence, each letter. The other
  * lists only repeat these. Rows of one key, such as two defendants, are one part. */
 const partsOf = (papers: Named): Map<string, Part> => {
@@ -38,7 +41,8 @@ const partsOf = (papers: Named): Map<string, Part> => {
   }
   for (const { name, paper } of papers)
     for (const [first = '', second, third] of paper.rows.map((row) => row.cells))
-      if (name === 'complaint.pdf') add(first, { row: first, name: second || '起诉状' }, third)
+      if (name === 'complaint.pdf')
+        add(first, { row: first, name: nameOfRow(first, second) }, third)
       else if (name === EVIDENCE) add(name, { name: '证据清单' }, second)
       else if (!paper.columns.length) add(name, { name: titleOf(paper) }, second)
   return parts
