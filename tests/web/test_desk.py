@@ -14,10 +14,11 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tests/e2e"))
-from consortium import PROGRAM, Consortium, count, free_ports, write_overdue  # noqa: E402
+from consortium import PROGRAM, SKIPPED, Consortium, count, free_ports, write_overdue  # noqa: E402
 from test_suits import typed  # noqa: E402
 
-SCRIPT_S = 600
+SCRIPT_S = 1800 if os.environ.get("GUZHENG_SOAK") else 600
+SOAK_ONLY = ["rare_sentences"]
 PASSWORD = "a long password of staff"
 STAFF = [("yu", "officer", "于雅静", "云汀分行"), ("feng", "reviewer", "冯志强", "云汀分行"),
          ("cao", "officer", "曹文博", "澜屿支行")]
@@ -74,6 +75,9 @@ def play(world, name, options):
 
 def main():
     name, *options = sys.argv[1:]
+    if name in SOAK_ONLY and not os.environ.get("GUZHENG_SOAK"):
+        print("needs GUZHENG_SOAK=1")
+        sys.exit(SKIPPED)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     with Consortium() as chain:
         world = World(chain)

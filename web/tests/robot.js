@@ -66,13 +66,20 @@ export const stopTask = (task, line, why) => {
 }
 export const keepAccount = (system) =>
   call('account', { system, name: NAME, by: 'test', values: { 用户: NAME } })
-/** Ends a task, if one waits, with what it has read. */
-export const bringIfAsked = async (values) => {
+export const keepDownload = (task, name, bytes) =>
+  call('file', { task, kind: 'download', name, content: bytes.toString('base64') })
+/** Ends a task, if one waits, with the result that `resultOf(task)` has for it. */
+export const bringIfAsked = async (resultOf) => {
   const { task } = await call('lease', { browser: `${NAME}/1`, version: 'test' })
   if (!task) return
   leases.set(task.id, task.lease)
   const ended = { outcome: 'done', why: '', line: 0, minutes: 0, steps: [] }
-  await call('end', { task: task.id, ...ended, result: { values } })
+  await call('end', { task: task.id, ...ended, result: await resultOf(task) })
+}
+/** Stops after it has pressed the button that hands a suit in. */
+export const stopUnsure = async (task, why) => {
+  await call('save', { task, saved: { begun: { 提交: {} } } })
+  return stopTask(task, 1, why)
 }
 /** Works until a person stops it. */
 export const untilStopped = async (task) => {

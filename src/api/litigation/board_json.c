@@ -252,6 +252,22 @@ static bool is_withdrawn_by_hand(const struct suit_standing *s, const struct acc
            s->stage != CASE_STOPPED && account_may(who, ACT_TASK_DONE);
 }
 
+/* Tasks that no button ends, and of which the stage says nothing, go before the stage. */
+static const char *guide_of_stage(const struct suit_standing *s)
+{
+    static const enum filing_task tasks[] = {FILING_TASK_ROBOT, FILING_TASK_STUCK,
+                                             FILING_TASK_UNKNOWN_STATE};
+    for (size_t i = 0; i < COUNT_OF(tasks); i++)
+        if ((s->told & 1u << tasks[i]) != 0) return filing_task_sentence(tasks[i]);
+    if (s->stage == CASE_UNKNOWN) return "正在向法院查询，不会重复提交。有了结果会显示在这里。";
+    if (s->stage == CASE_SENDING) return "正在送往法院，收件以后会有回执。";
+    if (s->stage == CASE_REVIEW && s->told == 0) return "等法院决定，现在不用做什么。";
+    if (s->stage == CASE_FEE && json_object_get(s->status, "site") != NULL)
+        return "用缴款码在银行柜面或网银缴费。法院网站不通知到账：缴了以后，把待办办完。";
+    if (s->stage == CASE_FEE) return "用缴款码在银行柜面或网银缴费，到账以后法院会通知系统。";
+    return "";
+}
+
 /* What comes next, in a sentence, where no button says it. */
 static const char *guide_of(const struct board_case *c, const struct account *who)
 {
@@ -272,13 +288,7 @@ static const char *guide_of(const struct board_case *c, const struct account *wh
     }
     if ((s->told & 1u << FILING_TASK_CHANGED) != 0)
         return may_file ? "申请书签章以后，由复核人交给法院。" : "";
-    if (s->stage == CASE_UNKNOWN) return "正在向法院查询，不会重复提交。有了结果会显示在这里。";
-    if (s->stage == CASE_SENDING) return "正在送往法院，收件以后会有回执。";
-    if (s->stage == CASE_REVIEW) return "等法院决定，现在不用做什么。";
-    if (s->stage == CASE_FEE && json_object_get(s->status, "site") != NULL)
-        return "用缴款码在银行柜面或网银缴费。法院网站不通知到账：缴了以后，把待办办完。";
-    if (s->stage == CASE_FEE) return "用缴款码在银行柜面或网银缴费，到账以后法院会通知系统。";
-    return "";
+    return guide_of_stage(s);
 }
 
 static enum gz_err detail_json(const struct litigation *l, const struct account *who,

@@ -2,11 +2,9 @@
 // there, to its end. A row spoils a loan of its own, names the sentence, and mends it by hand; it
 // ends with a draft that nothing stops and that has the value, or in a way of its own.
 import assert from 'node:assert/strict'
-import { after, before, test } from 'node:test'
-import { bringIfAsked, keepAccount } from '../robot.js'
-import { BANK, checkPage, closeBrowser, openBrowser, openPage, sendNow, signIn } from '../world.js'
+import { test } from 'node:test'
+import { checkPage, sendNow } from '../world.js'
 import {
-  Loan,
   SCAN,
   act,
   approve,
@@ -24,31 +22,10 @@ import {
   push,
   until,
 } from './mending.js'
+import { GUARANTEE, KNOWN, attaches, callIn, draft, draftButton, drafted } from './rows.js'
+import { explain, feng, goTo, guaranteed, inCustomers, inLedger, mends } from './rows.js'
+import { mendsSettings, mendsThere, open, playRows, title, yu } from './rows.js'
 
-let browser, yu, feng
-
-/** Without loading the pages anew, which would take most of the time. */
-const goTo = async (page, path) => {
-  await page.evaluate((to) => {
-    history.pushState({}, '', to)
-    dispatchEvent(new PopStateEvent('popstate', { state: {} }))
-  }, path)
-}
-const open = async (page, loan) => {
-  await goTo(page, '/robots/flows')
-  await now(page).waitFor({ state: 'detached' })
-  await goTo(page, `/suits/${loan.id}`)
-  await now(page).waitFor()
-}
-const title = (page, name) => now(page).getByRole('heading', { name, level: 2 }).waitFor()
-const draftButton = (page) =>
-  now(page).getByRole('button', { name: /^(起草诉讼|送复核|重新起草)$/ })
-const draft = async (loan, ends = /稿等另一人复核/) => {
-  await draftButton(yu).click()
-  await title(yu, ends)
-  loan.reference = (await must('yu', `suits/${loan.id}`)).reference
-}
-const explain = (here, why = '已经核对，记录无误') => act(here, '不改，说明理由', { 理由: why })
 const file = async (loan) => {
   loan.reference = (await must('yu', `suits/${loan.id}/draft`, {})).reference
   await approve(loan.reference)
@@ -85,60 +62,6 @@ const endsBy = (name, label) => async (here, loan) => {
   await here.waitFor()
 }
 
-const KNOWN = { 从哪里知道: '本人确认' }
-/** An act whose demand then goes, at once or when the courts have signed. */
-const mends = (name, values) => async (here) => {
-  await press(here, name)
-  await fill(here, values)
-  await here.waitFor({ state: 'detached' })
-}
-/** The same on the loan's page, which opens that very form and leads back. */
-const mendsThere = (name, values) => async (here, loan) => {
-  await press(here, name)
-  await yu.waitForURL(/\/loans\//)
-  await fill(yu.locator('main'), values(loan))
-  await now(yu).waitFor()
-  await here.waitFor({ state: 'detached' })
-}
-/** The reviewer changes settings, by the same link. */
-const mendsSettings = (says, values) => async (_, loan) => {
-  await open(feng, loan)
-  await press(demand(feng, says), '到设置里改')
-  await feng.waitForURL(/\/settings/)
-  await fill(feng.locator('main'), { ...values, 为什么改: '对照合同' })
-  await now(feng).waitFor()
-  await open(yu, loan)
-}
-/** Whether evidence lacks shows once it is linked. */
-const drafted = (loan) => draft(loan, /第 1 稿有 \d 处要处理/)
-const attaches =
-  (more = {}) =>
-  async (here) => {
-    await act(here, '补充证据', { 文件: SCAN, 发生在哪天: day(40), ...more })
-    await title(yu, '记录有变')
-  }
-/** A party or a guarantee that was added has to be proved too. */
-const draftProved = async (loan) => {
-  await draft(loan, /稿等另一人复核|稿有 \d 处要处理/)
-  const { findings } = await must('yu', `suits/${loan.id}`)
-  const lacking = findings.filter((finding) => finding.code === 'proof')
-  for (const { reason } of lacking) await attaches()(demand(yu, reason))
-  await (lacking.length ? draft(loan) : title(yu, '稿等另一人复核'))
-}
-/** What robots read in the other systems. */
-const collected = (values) => async (loan) => {
-  for (const system of ['信贷台账', '影像平台', '客户系统']) await keepAccount(system)
-  await must('yu', 'robots/collect', { contracts: [loan.no] })
-  await until(async () => {
-    await bringIfAsked(values(loan))
-    return (await must('yu', `loans/${loan.id}/collected`)).state === 'done'
-  }, 'the robots')
-}
-const inLedger = (values) => collected((loan) => ({ 合同: { 合同编号: loan.no, ...values } }))
-const inCustomers = (file, more) =>
-  collected(() => ({ 客户: [{ 档案: { 客户名称: '林晓蓝', 证件号码: WHO, ...file }, ...more }] }))
-
-const WHO = new Loan('0').item('loan.party').fields.id_number
 const HEIR = {
   他是: '个人',
   姓名或名称: '林远',
@@ -152,34 +75,6 @@ const asFirm = (kind, credit_code) => (loan) => {
   loan.set('loan.contract', { ...borrower, 'borrower.name': name })
   loan.set('loan.party', { role: kind, name, credit_code, 'person.name': '林晓蓝' })
 }
-const callIn = (loan) => {
-  const later = { 'term.end': day(-300) }
-  const plan = loan.item('loan.repayment_plan').fields
-  loan.set('loan.contract', { ...later, repayment_method: '等额本金' })
-  loan.set('loan.drawdown', later)
-  loan.set('loan.repayment_plan', { principal: '50000.00' })
-  const last = { instalment: '2', due_date: day(-300), principal: '50000.00', interest: '1800.00' }
-  loan.add('loan.repayment_plan', { ...plan, ...last })
-}
-const GUARANTOR = {
-  role: '保证人',
-  name: '冯远山',
-  id_type: '居民身份证',
-  id_number: '379999197403180179',
-  phone: '15430000002',
-  address: '山东省云汀市青棠区望海街2号',
-  occurred_at: at(330),
-}
-const guaranteed = (loan, more = {}) =>
-  loan.add('loan.party', { ...GUARANTOR, ...more }, loan.item('loan.party').files)
-const GUARANTEE = {
-  'guarantee.mode': '连带责任保证',
-  'guarantee.months': '36',
-  'guarantee.signed_on': day(330),
-}
-
-/** key: of its loan; spoil(loan); says: the demand's heading; then either mend(demand, loan) with
- * `paper`, what the draft's papers say afterwards, or end(demand, loan). */
 const ROWS = [
   {
     key: 'firm',
@@ -449,47 +344,7 @@ const ROWS = [
   },
 ].filter((row) => !row.isSoak || process.env.GUZHENG_SOAK)
 
-const loans = Object.fromEntries(
-  ['returned', 'asked', 'undone', 'paid', 'terms', ...ROWS.map((row) => row.key)].map((key) => [
-    key,
-    new Loan(key),
-  ]),
-)
-
-before(async () => {
-  for (const row of ROWS) row.spoil?.(loans[row.key])
-  await push(Object.values(loans))
-  browser = await openBrowser()
-  ;[yu, feng] = [await openPage(browser, `${BANK}/suits`), await openPage(browser, `${BANK}/suits`)]
-  await signIn(yu, 'yu')
-  await signIn(feng, 'feng')
-  await until(async () => {
-    const listed = (await must('yu', 'suits')).loans
-    for (const loan of Object.values(loans))
-      loan.id = listed.find((row) => row.contract_no === loan.no)?.id
-    return Object.values(loans).every((loan) => loan.id)
-  }, 'all loans in the list')
-  const isSigned = async ({ id }) =>
-    !(await must('yu', `suits/${id}`)).findings.some((f) => f.code === 'unpublished')
-  await until(() => isSigned(Object.values(loans).at(-1)), 'the courts')
-})
-after(() => closeBrowser(browser))
-
-for (const row of ROWS)
-  test(`${row.key}: ${row.says}`, async () => {
-    const loan = loans[row.key]
-    await row.first?.(loan)
-    await open(yu, loan)
-    await row.opened?.(loan)
-    const here = demand(yu, row.says)
-    await here.waitFor().catch(async () => assert.fail(await now(yu).innerText()))
-    assert.doesNotMatch(await now(yu).innerText(), /guzheng|--|\.yaml|matters|branches/)
-    if (row.end) return row.end(here, loan)
-    await row.mend(here, loan)
-    await draftProved(loan)
-    const { papers } = await must('yu', `suits/${loan.id}/papers`)
-    if (row.paper) assert.ok(JSON.stringify(papers).includes(row.paper), row.paper)
-  })
+const loans = playRows(ROWS, ['returned', 'asked', 'undone', 'paid', 'terms'])
 
 test('a reason that was rewritten is the one that is printed', async () => {
   const loan = loans.balance
