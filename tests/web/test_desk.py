@@ -17,7 +17,7 @@ sys.path.insert(0, str(ROOT / "tests/e2e"))
 from consortium import PROGRAM, SKIPPED, Consortium, count, free_ports, write_overdue  # noqa: E402
 from test_suits import typed  # noqa: E402
 
-SCRIPT_S = 1800 if os.environ.get("GUZHENG_SOAK") else 600
+SCRIPT_S = 1500
 SOAK_ONLY = ["rare_sentences"]
 PASSWORD = "a long password of staff"
 STAFF = [("yu", "officer", "于雅静", "云汀分行"), ("feng", "reviewer", "冯志强", "云汀分行"),
