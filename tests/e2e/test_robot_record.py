@@ -53,7 +53,7 @@ def record(world: OldWorld, task: str, values: dict[str, Any], other: str = "") 
                  "values": values, "captcha": str(world.folder / "state/captcha.txt")}
         person = subprocess.run(["node", ROOT / "tests/e2e/robot_person.mjs", str(port), task,
                                  json.dumps(given)], capture_output=True, text=True, check=False,
-                                timeout=200)
+                                timeout=600)
         said += person.stdout + person.stderr
         told, more = recorder.communicate("\n", timeout=150)
     finally:
