@@ -172,4 +172,18 @@ const save = async (how: string, name: string) => {
   padding: 0 16px 12px 52px;
   border: 0;
 }
+@media screen and (max-width: 640px) {
+  .when,
+  .what,
+  .soon-fixed {
+    width: auto;
+  }
+  .sheet th,
+  .sheet .mark {
+    white-space: normal;
+  }
+  .sheet .opened > td {
+    padding-left: 16px;
+  }
+}
 </style>
