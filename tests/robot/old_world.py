@@ -11,6 +11,8 @@ import urllib.request
 from argparse import Namespace
 from pathlib import Path
 
+from mapped_browser import make_mapped_browser
+
 ROOT = Path(__file__).resolve().parents[2]
 PROGRAM = os.environ.get("GUZHENG", str(ROOT / "build/guzheng"))
 sys.path.insert(0, str(ROOT / "sandbox"))
@@ -56,11 +58,15 @@ def make_data(folder, loans):
 
 
 class OldWorld:
-    """Sandbox in a process of its own; self.app is a copy in here, whose loans are the truth."""
+    """Sandbox in a process of its own; self.app is a copy in here, whose loans are the truth.
+    habits: {name: value} of sandbox/oldsystems/habits.py. host: by which the robot reaches it; any
+    name in .test leads there, but `robot run` hands in suits only at 127.0.0.1."""
 
-    def __init__(self, data, layout, port, behaviour=None):
+    def __init__(self, data, layout, port, behaviour=None, habits=None, host="127.0.0.1"):
         self.folder = Path(tempfile.mkdtemp(prefix="guzheng-robot-"))
         self.layout, self.port, self.runs = str(layout), port, 0
+        self.habits, self.host = habits or {}, host
+        self.browser = make_mapped_browser(self.folder)
         self.behaviour = self.folder / "behaviour.json"
         self.behave(*(behaviour or []))
         self.app = App(
@@ -111,9 +117,9 @@ class OldWorld:
 
     def behave(self, *faults, **settings):
         """From now on; the systems read it at their next answer."""
+        settings = QUICK | {"habits": self.habits} | settings
         self.behaviour.write_text(
-            json.dumps({"settings": QUICK | settings, "faults": list(faults)}, ensure_ascii=False),
-            "utf-8",
+            json.dumps({"settings": settings, "faults": list(faults)}, ensure_ascii=False), "utf-8"
         )
 
     def truth(self):
@@ -129,8 +135,10 @@ class OldWorld:
         path, account = ACCOUNTS[flow]
         file = self.folder / f"{flow}.account"
         file.touch(0o600)
+        site = f"{self.host}:{self.port}"
+        in_portal = [f"地址: http://portal.{site}/{path}/", f"其他地址: http://{site}"]
         lines = [
-            f"地址: http://127.0.0.1:{self.port}/{path}/",
+            *(in_portal if self.habits.get("portal") else [f"地址: http://{site}/{path}/"]),
             *(f"{k}: '{v}'" for k, v in account.items()),
         ]
         file.write_text("\n".join(lines) + "\n", "utf-8")
@@ -154,6 +162,7 @@ class OldWorld:
                 ROOT / "flows/words.yaml",
                 "--folder",
                 self.folder / f"run{self.runs}",
+                *([] if self.host == "127.0.0.1" else ["--browser", self.browser]),
                 *more,
             ],
         )
