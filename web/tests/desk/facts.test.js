@@ -148,6 +148,8 @@ test('a bad value is refused at its form, and nothing is written', async () => {
   const place = row(/^被告二/, '电话')
   const form = await fill(place, '更正', { 电话: '154', 从哪里知道: '本人确认' })
   await form.getByRole('alert').getByText('“电话”请写 11 位手机号').waitFor()
+  assert.equal(await form.getByLabel('电话').getAttribute('aria-invalid'), 'true')
+  assert.equal(await form.locator('.refused').count(), 1)
   await checkPage(page, 'facts-parties')
   await form.getByRole('button', { name: '先不办' }).click()
 

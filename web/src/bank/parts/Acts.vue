@@ -78,6 +78,7 @@ defineExpose({ start })
         :key="field.key"
         v-model="values[field.key]!"
         :field="field"
+        :is-refused="refusal.includes(`“${field.label}”`)"
         @files="(list) => (files[field.key] = list)"
       />
       <p v-if="refusal" class="refusal" role="alert">{{ refusal }}</p>

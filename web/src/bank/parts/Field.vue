@@ -2,8 +2,9 @@
 import { computed, ref } from 'vue'
 import type { Field } from './types'
 
-/** One thing to fill in. A choice of up to four is seen at once. */
-const props = defineProps<{ field: Field; id: string }>()
+/** One thing to fill in. A choice of up to four is seen at once. isRefused: the form's refusal names
+ * it. */
+const props = defineProps<{ field: Field; id: string; isRefused?: boolean }>()
 const value = defineModel<string>({ required: true })
 /** The files themselves; the value has their names. */
 const emit = defineEmits<{ files: [list: File[]] }>()
@@ -29,6 +30,7 @@ const take = (files?: FileList | null) => {
 <template>
   <div
     class="field"
+    :class="{ refused: isRefused }"
     :role="isFew ? 'radiogroup' : undefined"
     :aria-labelledby="isFew ? `${id}-label` : undefined"
   >
@@ -83,6 +85,7 @@ const take = (files?: FileList | null) => {
         v-model="value"
         class="plain num"
         inputmode="decimal"
+        :aria-invalid="isRefused"
       />
       <el-input
         v-else
@@ -90,6 +93,7 @@ const take = (files?: FileList | null) => {
         v-model="value"
         :type="field.kind === 'long' ? 'textarea' : 'text'"
         :autosize="{ minRows: 2, maxRows: 12 }"
+        :aria-invalid="isRefused"
       />
       <p v-if="field.hint" class="note">{{ field.hint }}</p>
     </div>
@@ -106,6 +110,13 @@ const take = (files?: FileList | null) => {
 .field > :first-child {
   padding-top: 6px;
   color: var(--ink-2);
+}
+.refused {
+  --el-border-color: var(--bad);
+  --line-strong: var(--bad);
+}
+.refused > :first-child {
+  color: var(--bad);
 }
 .in {
   max-width: 560px;
