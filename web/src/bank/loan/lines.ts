@@ -31,7 +31,8 @@ const slowest = (members: Line[]): Line['fixing'] => {
   const all = members.flatMap(({ fixing }) => fixing ?? [])
   if (all.length < members.length) return undefined
   const last = all.reduce((a, b) => (a.days < 0 || (b.days >= 0 && b.days <= a.days) ? a : b))
-  return last.days > 0 ? { ...last, says: `最慢 ${last.says}` } : last
+  const countsDays = last.days > 0 && last.says.startsWith(String(last.days))
+  return countsDays ? { ...last, says: `最慢 ${last.says}` } : last
 }
 
 /** The newest first. */
