@@ -494,6 +494,7 @@ static enum gz_err part_add_fields(struct part *p, struct date today, json_t *fi
         if (v->text.n == 0) part_use_all(p);
         json_t *field = value_json(v);
         if (p->is_other) field_set_apart(p, v, json_array_size(fields) == before, field);
+        json_object_set_new(field, "confidence", json_integer(recognition_field_percent(field)));
         if (json_array_append_new(fields, field) != 0) return GZ_MEMORY;
     }
     return GZ_OK;

@@ -62,6 +62,11 @@ enum gz_err recognition_take_rules(struct recognition *r, struct bytes yaml, str
  * page as it then lies (of a PDF at 150 dots an inch). */
 enum gz_err recognition_read(struct recognition *r, struct bytes file, enum recognition_kind kind,
                              json_t **out, struct buf *why);
+/* A field bears a mark exactly where its confidence is below RECOGNITION_SURE_PERCENT. Results of
+ * earlier versions may say two things: there the mark counts, and the percent follows it. */
+bool        recognition_field_is_sure(const json_t *field);
+unsigned    recognition_field_percent(const json_t *field);
+void        recognition_field_settle(json_t *field); /* a person or a record vouches for it */
 /* One reading with two results: what the file is found to be, and what it says when it is taken for
  * a loan contract, as a guarantee's clauses are. */
 enum gz_err recognition_read_contract(struct recognition *r, struct bytes file, json_t **found,

@@ -75,6 +75,8 @@ static void expect(const json_t *paper, const char *name, const char *text, cons
     const char *said = json_string_value(json_object_get(f, "check"));
     if (check == NULL) assert_string_equal(said, "");
     else assert_non_null(strstr(said, check));
+    const json_int_t percent = json_integer_value(json_object_get(f, "confidence"));
+    assert_int_equal(percent >= RECOGNITION_SURE_PERCENT, check == NULL);
 }
 
 #define CARD(number, number_percent)                                                               \

@@ -1,0 +1,22 @@
+/* The one measure of doubt: a field's mark. It needs no engine. */
+#include "document/recognition/recognition.h"
+
+bool recognition_field_is_sure(const json_t *field)
+{
+    return json_string_length(json_object_get(field, "check")) == 0;
+}
+
+unsigned recognition_field_percent(const json_t *field)
+{
+    const json_int_t percent = json_integer_value(json_object_get(field, "confidence"));
+    if (recognition_field_is_sure(field))
+        return percent < RECOGNITION_SURE_PERCENT ? RECOGNITION_SURE_PERCENT : (unsigned)percent;
+    return percent < RECOGNITION_SURE_PERCENT ? (unsigned)percent : RECOGNITION_SURE_PERCENT - 1;
+}
+
+void recognition_field_settle(json_t *field)
+{
+    (void)json_object_set_new(field, "check", json_string(""));
+    (void)json_object_del(field, "settled_by_name");
+    (void)json_object_set_new(field, "confidence", json_integer(recognition_field_percent(field)));
+}
