@@ -6,10 +6,11 @@ named in WITHIN, and the system asks `self.faults.habit(NAME)`.
 import functools
 import time
 from collections.abc import Callable
+from pathlib import Path
 from typing import Any
 
 from .faults import Faults
-from .web import Drop, Request, Response, fill, page
+from .web import PAGES, Drop, Request, Response, fill, page
 
 Answer = Callable[[Request], Response]
 NEVER_S = 600
@@ -83,10 +84,19 @@ def languages(_: Any, request: Request, answer: Answer) -> Response:
     return response if is_chinese else rewrite(response, translate)
 
 
+def own_scripts(library: Any, request: Request, answer: Answer) -> Response:
+    """Each page replaces parts of the language, as Prototype.js does; or runs the file named."""
+    path = PAGES / "own_scripts.js" if library is True else Path(library)
+    script = path.read_text("utf-8").replace("</script", "<\\/script")
+    return rewrite(answer(request),
+                   lambda text: text.replace("</title>", f"</title><script>{script}</script>", 1))
+
+
 # The first lies nearest to the system. Each gets its value, which is True where none was given.
 AROUND: dict[str, Callable[[Any, Request, Answer], Response]] = {
     "stored_token": stored_token,
     "languages": languages,
+    "own_scripts": own_scripts,
     "slow_export": slow_export,
     "portal": portal,
     "hanging": hanging,

@@ -13,7 +13,7 @@
 #include "robot/browser_files.h"
 #include "robot/driver_process.h"
 #include "robot/loopback.h"
-#include "robot/page_scripts.h"
+#include "robot/page_world.h"
 #include "robot/screenshot.h"
 #include "robot/single_sending.h"
 #include "robot/webdriver.h"
@@ -38,7 +38,7 @@ struct browser {
     struct webdriver      *web;
     char                   downloads[BROWSER_PATH_MAX];
     char                   first[HANDLE_SIZE], front[HANDLE_SIZE];
-    json_t                *script; /* of all files in web/robot */
+    json_t                *witnessed; /* windows, as a set */
     json_t                *where;
 };
 
@@ -95,21 +95,13 @@ static json_t *capabilities_of(const struct browser *b, const char *profile)
     if (!b->o.is_visible) json_array_append_new(arguments, json_string("--headless"));
     /* Chromium refuses its own sandbox to root. */
     if (browser_is_root()) json_array_append_new(arguments, json_string("--no-sandbox"));
-    return json_pack(
-        "{s:s, s:s, s:s, s:{s:i}, s:{s:s, s:o, s:{s:s, s:b, s:b, s:b}}}", "browserName",
-        is_shell ? "chrome-headless-shell" : "chrome", "unhandledPromptBehavior", "ignore",
-        "pageLoadStrategy", "normal", "timeouts", "pageLoad", PAGE_MS_MAX, "goog:chromeOptions",
-        "binary", is_shell ? shell : b->o.program, "args", arguments, "prefs",
-        "download.default_directory", b->downloads, "download.prompt_for_download", 0,
-        "plugins.always_open_pdf_externally", 1, "credentials_enable_service", 0);
-}
-
-static enum gz_err read_script(struct browser *b)
-{
-    DEFER(buf_fini) struct buf text = {0};
-    for (size_t i = 0; i < page_scripts_n; i++) TRY(buf_add(&text, page_scripts[i].content));
-    b->script = json_stringn((const char *)text.p, text.n);
-    return b->script == NULL ? GZ_MEMORY : GZ_OK;
+    return json_pack("{s:s, s:s, s:s, s:{s:i}, s:{s:s, s:o, s:{s:s, s:b, s:b, s:b}}}",
+                     "browserName", is_shell ? "chrome-headless-shell" : "chrome",
+                     "unhandledPromptBehavior", "ignore", "pageLoadStrategy", "normal", "timeouts",
+                     "pageLoad", PAGE_MS_MAX, "goog:chromeOptions", "binary",
+                     is_shell ? shell : b->o.program, "args", arguments, "prefs",
+                     "download.default_directory", b->downloads, "download.prompt_for_download", 0,
+                     "plugins.always_open_pdf_externally", 1, "credentials_enable_service", 0);
 }
 
 static enum gz_err read_front(struct browser *b)
@@ -141,7 +133,7 @@ enum gz_err browser_open(const struct browser_options *o, struct browser **out, 
     if (b == NULL) return GZ_MEMORY;
     b->o = *o;
     TRY(browser_check_program(o, why));
-    TRY(read_script(b));
+    b->witnessed = json_object();
     TRY(browser_folders_make(o->folder, profile, b->downloads));
     if (!browser_has_room(o->folder, why)) return GZ_IO;
     TRY(driver_process_start(o->driver, &b->driver, why));
@@ -166,7 +158,7 @@ void browser_close(struct browser **b)
     webdriver_close(&(*b)->web);
     driver_process_end(&(*b)->driver);
     browser_folders_remove((*b)->o.folder);
-    json_decref((*b)->script);
+    json_decref((*b)->witnessed);
     json_decref((*b)->where);
     free(*b);
     *b = NULL;
@@ -243,30 +235,15 @@ enum gz_err browser_begin_anew(struct browser *b)
 
 /* --- scripts ---------------------------------------------------------------------------------- */
 
-static enum gz_err run_script(struct browser *b, const char *text, json_t *arguments,
-                              json_t **value)
-{
-    DEFER(json_unref) json_t *body = json_pack("{s:s, s:O}", "script", text, "args", arguments);
-    return webdriver_call(b->web, "/execute/sync", body, value);
-}
-
-/* A function of web/robot/run.js. A page that is new gets the scripts first. */
+/* A function of web/robot, in the window in front. */
 static enum gz_err call_page(struct browser *b, const char *function, json_t *arguments,
                              json_t **value)
 {
-    DEFER(buf_fini) struct buf text = {0};
-    DEFER(json_unref) json_t  *first = NULL;
-    TRY(buf_addf(&text, "return window.__robot?.%s ? __robot.%s(...arguments) : 0%c", function,
-                 function, 0));
-    TRY(run_script(b, (const char *)text.p, arguments, &first));
-    if (!json_is_integer(first)) {
-        *value = json_incref(first);
-        return GZ_OK;
+    if (json_object_get(b->witnessed, b->front) == NULL) {
+        TRY(page_world_witness(b->web));
+        if (json_object_set_new(b->witnessed, b->front, json_true()) != 0) return GZ_MEMORY;
     }
-    text.n = 0;
-    TRY(buf_addf(&text, "%s\nreturn __robot.%s(...arguments)%c", json_string_value(b->script),
-                 function, 0));
-    return run_script(b, (const char *)text.p, arguments, value);
+    return page_world_call(b->web, b->front, function, arguments, value);
 }
 
 static enum gz_err ask_page(struct browser *b, const char *act, const json_t *options,
@@ -470,33 +447,14 @@ enum gz_err browser_download(struct browser *b, const json_t *options, unsigned 
     }
     TRY(receive_file(b, wait_ms, path, name, why));
     DEFER(json_unref) json_t *none = json_array();
-    (void)!run_script(b, "window.__robot?.stays?.()", none, NULL);
+    DEFER(json_unref) json_t *nothing = NULL;
+    (void)!call_page(b, "stays", none, &nothing);
     return follow_windows(b);
 }
 
-/* {"element-6066-…": "id"} → /element/id/what */
-static enum gz_err element_path(const json_t *element, const char *what, char *out, size_t size)
+enum gz_err browser_attach(struct browser *b, const json_t *paths, struct buf *why)
 {
-    const char *id = NULL;
-    const char *key;
-    json_t     *value;
-    json_object_foreach((json_t *)(uintptr_t)element, key, value) id = json_string_value(value);
-    if (id == NULL) return GZ_MISSING;
-    (void)snprintf(out, size, "/element/%s/%s", id, what);
-    return GZ_OK;
-}
-
-enum gz_err browser_attach(struct browser *b, const json_t *element, const json_t *paths,
-                           struct buf *why)
-{
-    DEFER(buf_fini) struct buf text = {0};
-    char                       path[2 * HANDLE_SIZE];
-    for (size_t i = 0; i < json_array_size(paths); i++)
-        TRY(buf_addf(&text, "%s%s", i == 0 ? "" : "\n",
-                     json_string_value(json_array_get(paths, i))));
-    TRY(element_path(element, "value", path, sizeof path));
-    DEFER(json_unref) json_t *body = json_pack("{s:s%}", "text", (const char *)text.p, text.n);
-    const enum gz_err         e = webdriver_call(b->web, path, body, NULL);
+    const enum gz_err e = page_world_attach(b->web, b->front, paths);
     if (e == GZ_MALFORMED) (void)buf_add(why, webdriver_why(b->web));
     return e;
 }
@@ -525,13 +483,11 @@ enum gz_err browser_picture(struct browser *b, const json_t *names, struct buf *
     return screenshot_shrink(png);
 }
 
-enum gz_err browser_element(struct browser *b, const json_t *element, struct buf *png)
+enum gz_err browser_element(struct browser *b, struct buf *png)
 {
     DEFER(json_unref) json_t *value = NULL;
-    char                      path[2 * HANDLE_SIZE];
-    TRY(element_path(element, "screenshot", path, sizeof path));
-    TRY(webdriver_call(b->web, path, NULL, &value));
-    return decode_picture(value, png);
+    TRY(page_world_picture(b->web, b->front, &value));
+    return decode_picture(json_object_get(value, "data"), png);
 }
 
 /* message: of the performance log. Pages of the browser itself have no server. */

@@ -11,8 +11,8 @@ struct browser_options {
     const char *program; /* chromium */
     const char *folder;  /* for its profile and what it downloads; emptied first */
     bool        is_visible;
-    bool        sends_once; /* no request leaves twice, which costs time: single_sending.h */
-    bool        notes_servers; /* for browser_is_local */
+    bool        sends_once;     /* no request leaves twice, which costs time: single_sending.h */
+    bool        notes_servers;  /* for browser_is_local */
     bool (*goes_on)(void *ctx); /* asked while it waits; NULL: always */
     void *ctx;
 };
@@ -41,16 +41,15 @@ const json_t *browser_where(const struct browser *b);
  * long without more of it. GZ_IO: also where the disk is full. */
 enum gz_err   browser_download(struct browser *b, const json_t *options, unsigned wait_ms,
                                struct buf *path, struct buf *name, struct buf *why);
-/* Files into the field of an answer of `slot`. paths: texts. */
-enum gz_err   browser_attach(struct browser *b, const json_t *element, const json_t *paths,
-                             struct buf *why);
+/* Files into the field that `slot` has just found. paths: texts. */
+enum gz_err   browser_attach(struct browser *b, const json_t *paths, struct buf *why);
 /* Did all pages that it has shown since the last question come from this very machine? By the
  * addresses that it was connected with, and by their names, since a proxy may stand between. */
 enum gz_err   browser_is_local(struct browser *b, bool *is_local);
 /* PNG of the window in few greys, with what names people covered; names: further texts to cover. */
 enum gz_err   browser_picture(struct browser *b, const json_t *names, struct buf *png);
-/* PNG of one element, such as a captcha. */
-enum gz_err   browser_element(struct browser *b, const json_t *element, struct buf *png);
+/* PNG of the element that `picture` has just found, such as a captcha. */
+enum gz_err   browser_element(struct browser *b, struct buf *png);
 /* As if it had just been opened: nobody is signed in anywhere, one empty window. */
 enum gz_err   browser_begin_anew(struct browser *b);
 /* Closes all windows but the first. */

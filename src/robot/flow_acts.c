@@ -245,10 +245,9 @@ static enum gz_err attach_one(struct player *p, const char *slot, const json_t *
 {
     DEFER(json_unref) json_t *words = words_all(p->play->words, bytes_str(slot));
     DEFER(json_unref) json_t *options = json_pack("{s:O}", "words", words);
-    DEFER(json_unref) json_t *found = NULL;
     DEFER(json_unref) json_t *names = json_array();
-    TRY(player_ask(p, "slot", options, FLOW_WAIT_MS, &found, why));
-    TRY(browser_attach(p->play->browser, json_object_get(found, "element"), files, why));
+    TRY(player_ask(p, "slot", options, FLOW_WAIT_MS, NULL, why));
+    TRY(browser_attach(p->play->browser, files, why));
     for (size_t i = 0; i < json_array_size(files); i++) {
         const char *path = json_string_value(json_array_get(files, i));
         const char *slash = path == NULL ? NULL : strrchr(path, '/');
@@ -397,13 +396,12 @@ static enum gz_err act_ask(struct player *p, const struct flow_act *a, json_t **
                            struct buf *why)
 {
     DEFER(buf_fini) struct buf png = {0}, said = {0};
-    DEFER(json_unref) json_t  *found = NULL;
     const json_t              *beside = json_object_get(a->options, "图");
     const struct flow_host    *host = p->play->host;
     if (beside != NULL) {
         DEFER(json_unref) json_t *options = json_pack("{s:o}", "words", words_for(p, beside));
-        TRY(player_ask(p, "picture", options, FLOW_WAIT_MS, &found, why));
-        TRY(browser_element(p->play->browser, json_object_get(found, "element"), &png));
+        TRY(player_ask(p, "picture", options, FLOW_WAIT_MS, NULL, why));
+        TRY(browser_element(p->play->browser, &png));
     }
     if (host->ask == NULL) {
         TRY(buf_add_str(why, "这一步要问人，而现在没有人可问"));

@@ -1,11 +1,15 @@
 # The scripts that run in the pages that a robot opens, in the order of their needs.
 scripts = []
 foreach name : ['text', 'place', 'stale', 'click', 'hint', 'typed', 'form', 'sign_in', 'unit',
-                'read', 'column', 'table', 'cover', 'run']
+                'read', 'column', 'table', 'cover', 'carry', 'run']
   scripts += files('../../web/robot/' + name + '.js')
 endforeach
 page_scripts = custom_target('page_scripts', output: 'page_scripts.c', input: scripts,
   command: [find_program('../../tools/embed.py'), 'robot/page_scripts.h', 'page_scripts',
+    '@OUTPUT@', '@INPUT@'])
+witness_script = custom_target('witness_script', output: 'witness_script.c',
+  input: files('../../web/robot/witness.js'),
+  command: [find_program('../../tools/embed.py'), 'robot/page_scripts.h', 'witness_script',
     '@OUTPUT@', '@INPUT@'])
 recorder_scripts = custom_target('recorder_scripts', output: 'recorder_scripts.c',
   input: files('../../web/robot/names.js', '../../web/robot/view.js', '../../web/robot/record.js'),
@@ -46,6 +50,7 @@ robot_lib = static_library('robot',
     'flow_verb.c',
     'flow_writer.c',
     'loopback.c',
+    'page_world.c',
     'recorder.c',
     'recorder_browser.c',
     'recorder_flow.c',
@@ -58,6 +63,6 @@ robot_lib = static_library('robot',
     'web_socket.c',
     'webdriver.c',
     'words.c',
-  ) + [built_in_flows, page_scripts, recorder_scripts],
+  ) + [built_in_flows, page_scripts, recorder_scripts, witness_script],
   include_directories: inc, implicit_include_directories: false, dependencies: robot_deps)
 robot = declare_dependency(link_with: robot_lib, dependencies: robot_deps)

@@ -11,6 +11,7 @@
 #include "robot/browser_files.h"
 #include "robot/driver_process.h"
 #include "robot/page_scripts.h"
+#include "robot/page_world.h"
 #include "robot/single_sending.h"
 #include "robot/webdriver.h"
 
@@ -136,16 +137,12 @@ static enum gz_err add_script(const struct recorder_browser *b, bool is_first, s
 /* One that a page has opened is heard from now on. Where a question stands in it, later. */
 static enum gz_err hear_window(struct recorder_browser *b, const char *handle)
 {
-    static const char          path[] = "/goog/cdp/execute";
     DEFER(buf_fini) struct buf script = {0};
     DEFER(json_unref) json_t  *window = json_pack("{s:s}", "handle", handle);
     TRY(add_script(b, strcmp(handle, b->first) == 0, &script));
-    DEFER(json_unref)
-    json_t *body =
-        json_pack("{s:s, s:{s:s%, s:b}}", "cmd", "Page.addScriptToEvaluateOnNewDocument", "params",
-                  "source", (const char *)script.p, script.n, "runImmediately", 1);
     TRY(webdriver_call(b->web, "/window", window, NULL));
-    TRY(webdriver_call(b->web, path, body, NULL));
+    TRY(page_world_witness(b->web));
+    TRY(page_world_keep_script(b->web, buf_bytes(&script)));
     return json_object_set_new(b->heard, handle, json_true()) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -235,15 +232,14 @@ enum gz_err recorder_browser_listen(struct recorder_browser *b, json_t *acts)
 /* Is the step in reach on the page at this address? */
 static bool can_begin(struct recorder_browser *b, const char *url, const json_t *first)
 {
-    static const char         ask[] = "return window.__robot?.canBegin?.(arguments[0])";
     DEFER(json_unref) json_t *page = json_pack("{s:s}", "url", url);
-    DEFER(json_unref) json_t *body = json_pack("{s:s, s:[O]}", "script", ask, "args", first);
+    DEFER(json_unref) json_t *given = json_pack("[O]", first);
     const int64_t             until = clock_monotonic_ms() + HOME_MS_MAX;
     if (webdriver_call(b->web, "/url", page, NULL) != GZ_OK) return false;
     while (clock_monotonic_ms() < until) {
         DEFER(json_unref) json_t *can = NULL;
         const struct timespec     pause = {0, HOME_LOOK_MS * 1000000};
-        if (webdriver_call(b->web, "/execute/sync", body, &can) == GZ_IO) return false;
+        if (page_world_call(b->web, b->first, "canBegin", given, &can) == GZ_IO) return false;
         if (json_is_boolean(can)) return json_is_true(can);
         (void)nanosleep(&pause, NULL);
     }

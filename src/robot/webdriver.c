@@ -242,6 +242,12 @@ enum gz_err webdriver_tell_all(struct webdriver *w, const char *method, const js
     return type != NULL && strcmp(type, "success") == 0 ? GZ_OK : GZ_MALFORMED;
 }
 
+enum gz_err webdriver_refuse(struct webdriver *w, const char *why)
+{
+    TRY(take_why(why == NULL ? "no reason" : why, &w->why));
+    return GZ_MALFORMED;
+}
+
 struct bytes webdriver_why(const struct webdriver *w)
 {
     return buf_bytes(&w->why);

@@ -26,6 +26,9 @@ enum gz_err  webdriver_call(struct webdriver *w, const char *path, const json_t 
                             json_t **value);
 /* DELETE: closes a window. */
 enum gz_err  webdriver_delete(struct webdriver *w, const char *path, json_t **value);
+/* For who finds a refusal within an answer: GZ_MALFORMED, and webdriver_why tells its first line.
+ */
+enum gz_err  webdriver_refuse(struct webdriver *w, const char *why);
 struct bytes webdriver_why(const struct webdriver *w);
 /* Texts of dialogues, in their order. The caller empties the list. */
 json_t      *webdriver_said(struct webdriver *w);

@@ -16,7 +16,23 @@ context.setDefaultTimeout(15_000)
 const page = context.pages()[0]
 
 /** The recorder listens in this window, and knows what she looks at. */
-const isHeard = (view) => view.waitForFunction(() => window.__robot?.hasLooked?.())
+const isHeard = async (view) => {
+  const session = await context.newCDPSession(view)
+  const worlds = new Set()
+  session.on('Runtime.executionContextCreated', ({ context: { id, name } }) => {
+    if (name === 'guzheng') worlds.add(id)
+  })
+  await session.send('Runtime.enable')
+  for (const until = Date.now() + 15_000; Date.now() < until; await view.waitForTimeout(50)) {
+    for (const contextId of worlds) {
+      const asked = { expression: 'window.__robot?.hasLooked?.()', contextId }
+      const answer = await session.send('Runtime.evaluate', asked).catch(() => {})
+      if (!answer) worlds.delete(contextId)
+      if (answer?.result.value) return session.detach()
+    }
+  }
+  throw new Error('the recorder does not listen')
+}
 const exact = (text) => new RegExp(`^\\s*${text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}\\s*$`)
 const press = async (where, text) => {
   const ways = [

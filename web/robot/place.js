@@ -35,19 +35,24 @@
   robot.isShown = (el) =>
     el.getClientRects().length > 0 && windowOf(el).getComputedStyle(el).visibility !== 'hidden'
 
-  /** The point of the window at which a person would click on it; null: something lies over it. */
-  robot.pointOf = (el) => {
-    el.scrollIntoView({ block: 'center', inline: 'center', behavior: 'instant' })
-    const box = [...el.getClientRects()].find((b) => b.width > 0 && b.height > 0)
-    if (!box) return null
-    let [x, y] = [box.left + box.width / 2, box.top + box.height / 2]
-    const there = el.ownerDocument.elementFromPoint(x, y)
-    if (!there || !(el.contains(there) || there.contains(el))) return null
+  /** A point of the element's own frame, as the whole window has it. */
+  robot.inWindow = (el, x, y) => {
     for (let win = windowOf(el); win !== window; win = win.parent) {
       const frame = win.frameElement.getBoundingClientRect()
       x += frame.left + win.frameElement.clientLeft
       y += frame.top + win.frameElement.clientTop
     }
+    return [x, y]
+  }
+  /** The point of the window at which a person would click on it; null: something lies over it. */
+  robot.pointOf = (el) => {
+    el.scrollIntoView({ block: 'center', inline: 'center', behavior: 'instant' })
+    const box = [...el.getClientRects()].find((b) => b.width > 0 && b.height > 0)
+    if (!box) return null
+    const middle = [box.left + box.width / 2, box.top + box.height / 2]
+    const there = el.ownerDocument.elementFromPoint(...middle)
+    if (!there || !(el.contains(there) || there.contains(el))) return null
+    const [x, y] = robot.inWindow(el, ...middle)
     return { x: Math.round(x), y: Math.round(y) }
   }
 
@@ -62,46 +67,51 @@
   let cause = { until: 0, deep: 0 }
   const goOnWith = (deep) => (cause = { until: performance.now() + CAUSE_MS, deep })
   const isCaused = () => performance.now() < cause.until
-  /** Short answers of the server are kept while somebody listens (sign_in.js). */
-  const hear = (text) =>
-    typeof text === 'string' && text.length < ANSWER_MAX && robot.answers.push(text)
+  /** What witness.js tells of the page's own scripts. A handler that returns true asks for more. */
+  const overhear = (win, kind, handler) =>
+    win.performance.addEventListener(`guzheng:${kind}`, (event) => {
+      if (handler(event.detail) === true) event.preventDefault()
+    })
+  robot.overhear = overhear
   /** Notes the timers that a click has set: a page may ask its server only when one is up. */
   const watchTimers = (win) => {
-    const { setTimeout: set, clearTimeout: clear } = win
     const onPress = ({ type }) => {
       if (type === 'pointerdown') for (const one of every()) one.__awaited?.clear()
       goOnWith(0)
     }
     for (const type of ['pointerdown', 'click']) win.addEventListener(type, onPress, true)
-    win.setTimeout = (then, ms, ...more) => {
+    overhear(win, 'timer', ({ id, ms }) => {
       const { deep } = cause
-      if (!isCaused() || deep >= TIMERS_DEEP || ms > TIMER_MS_MAX) return set(then, ms, ...more)
-      set(() => win.__awaited.delete(id) && goOnWith(deep + 1), ms)
-      const id = set(then, ms, ...more)
-      win.__awaited.add(id)
-      return id
-    }
-    win.clearTimeout = (id) => {
+      if (isCaused() && deep < TIMERS_DEEP && ms <= TIMER_MS_MAX) win.__awaited.set(id, deep)
+    })
+    overhear(win, 'due', (id) => {
+      if (win.__awaited.has(id)) goOnWith(win.__awaited.get(id) + 1)
       win.__awaited.delete(id)
-      clear(id)
-    }
+    })
+    overhear(win, 'cleared', (id) => win.__awaited.delete(id))
   }
-  /** A request begins; what is returned ends it. */
-  const beginAsking = (win) => {
-    const request = {}
-    win.__asking++
-    if (isCaused()) win.__awaited.add(request)
-    return () => {
-      win.__asking--
-      if (win.__awaited.delete(request) && cause.deep < TIMERS_DEEP) goOnWith(cause.deep + 1)
-    }
+  /** Short answers of the server are kept while somebody listens (sign_in.js). */
+  const watchRequests = (win) => {
+    const open = new Set()
+    overhear(win, 'asking', (id) => {
+      win.__asking = open.add(id).size
+      if (isCaused()) win.__awaited.set(id, cause.deep)
+      return Boolean(robot.answers)
+    })
+    overhear(win, 'asked', (id) => {
+      open.delete(id)
+      win.__asking = open.size
+      if (win.__awaited.delete(id) && cause.deep < TIMERS_DEEP) goOnWith(cause.deep + 1)
+    })
+    overhear(win, 'answer', (text) => text.length < ANSWER_MAX && robot.answers?.push(text))
   }
   /** Counts what each window asks its server for, and notes that it is about to go elsewhere. */
   const watch = (win) => {
     if (win.__asking !== undefined) return
     win.__asking = 0
-    win.__awaited = new Set()
+    win.__awaited = new Map()
     watchTimers(win)
+    watchRequests(win)
     // Nobody looks at what moves, and drawing it takes most of the processor's time.
     const still = win.document.createElement('style')
     still.textContent = '* { animation: none !important; transition: none !important }'
@@ -110,25 +120,6 @@
       const goes = !event.hashChange && event.downloadRequest === null && !event.canIntercept
       if (goes || !event.destination.sameDocument) win.__leaving = win.performance.now()
     })
-    const { send } = win.XMLHttpRequest.prototype
-    win.XMLHttpRequest.prototype.send = function (...body) {
-      this.addEventListener('loadend', beginAsking(win))
-      if (robot.answers)
-        this.addEventListener('load', () =>
-          hear(this.responseType === 'json' ? JSON.stringify(this.response) : this.response),
-        )
-      return send.apply(this, body)
-    }
-    const { fetch } = win
-    win.fetch = (...request) => {
-      const end = beginAsking(win)
-      const listen = (answer) => {
-        if (robot.answers && /json|plain/.test(answer.headers.get('content-type')))
-          answer.clone().text().then(hear, String)
-        return answer
-      }
-      return fetch.apply(win, request).then(listen).finally(end)
-    }
   }
   const every = (win = window) => {
     const found = [win]

@@ -2,6 +2,7 @@
 // in every document; those in frames leave the work to the one around them. No password leaves it.
 ;((robot) => {
   const MARK = 'guzheng:record'
+  const NEW_FRAME = 'guzheng:frame'
   const LOOK_MS = 300
   const say = console.debug.bind(console)
   const outermost = () => {
@@ -66,13 +67,10 @@
 
   const isRefusal = (text) =>
     (robot.isComplaint(text) || /权限|繁忙|异常|不存在/.test(text)) && !/成功|注意/.test(text)
-  const hearAlerts = (win) => {
-    const { alert } = win
-    win.alert = (text) => {
-      home.__robot.guard(() => !typed.size && !isSigningIn() && isRefusal(text) && tell('undone'))
-      return alert.call(win, text)
-    }
-  }
+  const hearAlerts = (win) =>
+    robot.overhear(win, 'alert', (text) =>
+      robot.guard(() => !typed.size && !isSigningIn() && isRefusal(text) && tell('undone')),
+    )
   /** What stood there in red before the last click; null: a page came since. Red words of a page that
    * came back in place of the next one are news. */
   let red = null
@@ -320,18 +318,12 @@
   const MARK_OF_PAGE = '__robot_goes_back'
   const hearBack = (win) => {
     if (win.origin === 'null') return // it may keep nothing
-    const { history, performance, sessionStorage } = win
+    const { performance, sessionStorage } = win
     const wasPage = sessionStorage.getItem(MARK_OF_PAGE) !== null
     sessionStorage.removeItem(MARK_OF_PAGE)
     const isBack = (one) => one.getEntriesByType('navigation')[0]?.type === 'back_forward'
     if (!wasPage && isBack(performance) && (win === home || !isBack(home.performance))) tell('back')
-    for (const name of ['back', 'go']) {
-      const way = history[name]
-      history[name] = (...steps) => {
-        sessionStorage.setItem(MARK_OF_PAGE, '')
-        way.apply(history, steps)
-      }
-    }
+    robot.overhear(win, 'steps', () => sessionStorage.setItem(MARK_OF_PAGE, ''))
     win.navigation?.addEventListener('navigate', (event) => {
       const { navigationType, userInitiated, destination } = event
       const isWithin = navigationType === 'traverse' && destination.sameDocument
@@ -346,9 +338,11 @@
     hearBack(win)
     for (const [name, handler] of Object.entries(handlers))
       win.addEventListener(name, (event) => home.__robot.guard(() => handler(event)), true)
+    win.addEventListener(NEW_FRAME, ({ target }) => listen(target.contentWindow), true)
   }
   if (window !== home) {
-    home.__robot?.listen?.(window)
+    // Each frame has an isolated world of its own, which sees nothing of the others but events.
+    frameElement.dispatchEvent(new Event(NEW_FRAME))
     return
   }
   /** A fault of ours is no matter of the page's. */
@@ -375,7 +369,6 @@
     const sign = robot.roots().map((root) => root.innerText?.length)
     return look.isTold && String(sign) === String(look.last)
   }
-  robot.listen = listen
   listen(window)
   setInterval(() => document.readyState === 'complete' && robot.guard(look), LOOK_MS)
 })((window.__robot ??= {}))

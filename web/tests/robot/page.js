@@ -5,17 +5,18 @@ import { readFileSync } from 'node:fs'
 export { openBrowser } from '../browser.js'
 
 const scriptOf = (name) => readFileSync(new URL(`../../robot/${name}.js`, import.meta.url), 'utf8')
-const SCRIPTS = 'text place stale click hint typed form sign_in unit read column table cover run'
-  .split(' ')
-  .map(scriptOf)
-  .join('')
+const SCRIPTS =
+  'text place stale click hint typed form sign_in unit read column table cover carry run'
+    .split(' ')
+    .map(scriptOf)
+    .join('')
 const HEARS = ['names', 'view'].map(scriptOf).join('')
 const HOME = 'http://old.test'
 
 /** pages: {path: body}, or a text, which stands at every path. */
 const openPages = async (browser, pages, scripts) => {
   const context = await browser.newContext()
-  await context.addInitScript({ content: scripts })
+  await context.addInitScript({ content: scripts + scriptOf('witness') })
   await context.route('**', (route) => {
     const { pathname } = new URL(route.request().url())
     const body = typeof pages === 'string' ? pages : pages[pathname]

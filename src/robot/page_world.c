@@ -1,0 +1,116 @@
+#include "robot/page_world.h"
+
+#include <unistd.h>
+
+#include "host/json_ref.h"
+#include "robot/page_scripts.h"
+
+static const char world_name[] = "guzheng";
+
+/* A command of the DevTools protocol. params is taken over. */
+static enum gz_err send_to_devtools(struct webdriver *w, const char *method, json_t *params,
+                                    json_t **result)
+{
+    DEFER(json_unref) json_t *body = json_pack("{s:s, s:o}", "cmd", method, "params", params);
+    return body == NULL ? GZ_MEMORY : webdriver_call(w, "/goog/cdp/execute", body, result);
+}
+
+static enum gz_err keep_in_world(struct webdriver *w, struct bytes script, const char *world)
+{
+    json_t *params = json_pack("{s:s%, s:b, s:s*}", "source", (const char *)script.p, script.n,
+                               "runImmediately", 1, "worldName", world);
+    return send_to_devtools(w, "Page.addScriptToEvaluateOnNewDocument", params, NULL);
+}
+
+enum gz_err page_world_witness(struct webdriver *w)
+{
+    return keep_in_world(w, witness_script[0].content, NULL);
+}
+
+enum gz_err page_world_keep_script(struct webdriver *w, struct bytes script)
+{
+    return keep_in_world(w, script, world_name);
+}
+
+/* Asked before each call: the number of an earlier page's world may be another world's by now. */
+static enum gz_err find_world(struct webdriver *w, const char *window, json_int_t *world)
+{
+    DEFER(json_unref) json_t *found = NULL;
+    json_t *params = json_pack("{s:s, s:s}", "frameId", window, "worldName", world_name);
+    TRY(send_to_devtools(w, "Page.createIsolatedWorld", params, &found));
+    *world = json_integer_value(json_object_get(found, "executionContextId"));
+    return *world == 0 ? GZ_BUSY : GZ_OK;
+}
+
+/* *result: of Runtime.callFunctionOn. It has the text of what was thrown. */
+static enum gz_err call_in_world(struct webdriver *w, json_int_t world, struct bytes function,
+                                 json_t *given, json_t **result)
+{
+    DEFER(json_unref) json_t *answer = NULL;
+    json_t *params = json_pack("{s:I, s:s%, s:O, s:b, s:b}", "executionContextId", world,
+                               "functionDeclaration", (const char *)function.p, function.n,
+                               "arguments", given, "awaitPromise", 1, "returnByValue", 1);
+    TRY(send_to_devtools(w, "Runtime.callFunctionOn", params, &answer));
+    const json_t *fault = json_object_get(json_object_get(answer, "exceptionDetails"), "exception");
+    if (fault != NULL)
+        return webdriver_refuse(w, json_string_value(json_object_get(fault, "description")));
+    json_t *value = json_object_get(json_object_get(answer, "result"), "value");
+    *result = value == NULL ? json_null() : json_incref(value);
+    return GZ_OK;
+}
+
+enum gz_err page_world_call(struct webdriver *w, const char *window, const char *function,
+                            const json_t *arguments, json_t **value)
+{
+    static const char          ask[] = "(...all) => window.__robot?.carry?.(...all) ?? 0";
+    DEFER(buf_fini) struct buf text = {0};
+    DEFER(json_unref) json_t  *first = NULL;
+    DEFER(json_unref)
+    json_t    *given = json_pack("[{s:s}, {s:O}]", "value", function, "value", arguments);
+    json_int_t world = 0;
+    TRY(find_world(w, window, &world));
+    TRY(call_in_world(w, world, bytes_str(ask), given, &first));
+    if (!json_is_integer(first)) {
+        *value = json_incref(first);
+        return GZ_OK;
+    }
+    TRY(buf_add_str(&text, "(...all) => {\n"));
+    for (size_t i = 0; i < page_scripts_n; i++) TRY(buf_add(&text, page_scripts[i].content));
+    TRY(buf_add_str(&text, "\nreturn __robot.carry(...all) }"));
+    return call_in_world(w, world, buf_bytes(&text), given, value);
+}
+
+enum gz_err page_world_attach(struct webdriver *w, const char *window, const json_t *paths)
+{
+    DEFER(json_unref) json_t *given = json_pack("[O]", paths);
+    DEFER(json_unref) json_t *all = NULL;
+    DEFER(json_unref) json_t *field = NULL;
+    json_int_t                world = 0;
+    /* The browser takes a file that is not there for an empty one. */
+    for (size_t i = 0; i < json_array_size(paths); i++) {
+        const char *path = json_string_value(json_array_get(paths, i));
+        if (path == NULL || path[0] != '/' || access(path, R_OK) != 0)
+            return webdriver_refuse(w, "要上传的文件读不到：请写出它的完整路径");
+    }
+    TRY(page_world_call(w, window, "keptFiles", given, &all));
+    if (json_is_false(all)) return webdriver_refuse(w, "网站的这一栏只收一个文件");
+    TRY(find_world(w, window, &world));
+    TRY(send_to_devtools(
+        w, "Runtime.evaluate",
+        json_pack("{s:s, s:I}", "expression", "window.__robot?.kept()", "contextId", world),
+        &field));
+    json_t *id = json_object_get(json_object_get(field, "result"), "objectId");
+    if (!json_is_array(all) || id == NULL) return GZ_MISSING;
+    return send_to_devtools(w, "DOM.setFileInputFiles",
+                            json_pack("{s:O, s:O}", "files", all, "objectId", id), NULL);
+}
+
+enum gz_err page_world_picture(struct webdriver *w, const char *window, json_t **picture)
+{
+    DEFER(json_unref) json_t *none = json_array();
+    DEFER(json_unref) json_t *box = NULL;
+    TRY(page_world_call(w, window, "keptBox", none, &box));
+    if (!json_is_object(box)) return GZ_MISSING;
+    return send_to_devtools(w, "Page.captureScreenshot",
+                            json_pack("{s:s, s:O}", "format", "png", "clip", box), picture);
+}
