@@ -132,3 +132,25 @@ bool flow_acts_once(const struct flow *f)
     }
     return false;
 }
+
+enum gz_err flow_visit(const struct yaml_node *steps, flow_visitor visit, void *ctx)
+{
+    for (const struct yaml_node *step = steps == NULL ? NULL : steps->first; step != NULL;
+         step = step->next) {
+        enum flow_verb verb;
+        if (!flow_verb_of(step, &verb)) continue;
+        TRY(visit(ctx, step, verb));
+        for (const struct yaml_node *m = step->first->next; m != NULL; m = m->next)
+            if (flow_word_is_in(flow_verb_row(verb)->lists, (const char *)m->key.p))
+                TRY(flow_visit(m, visit, ctx));
+    }
+    return GZ_OK;
+}
+
+bool flow_click_searches(const char *name)
+{
+    static const char *const words[] = {"查询", "检索", "搜索", "查找"};
+    for (size_t i = 0; i < COUNT_OF(words); i++)
+        if (strstr(name, words[i]) != NULL) return true;
+    return false;
+}

@@ -39,3 +39,9 @@ const char *flow_purpose_name(enum flow_purpose purpose);
 /* All defects of the steps: unknown ones, options and variables that nobody sets, steps that are
  * never reached, what may be done once and is not guarded. GZ_MALFORMED: there are any. */
 enum gz_err flow_check(const struct flow *f, struct buf *why);
+
+typedef enum gz_err (*flow_visitor)(void *ctx, const struct yaml_node *step, enum flow_verb verb);
+/* Each step of a list, which may be NULL, and each within them, in the order of the file. */
+enum gz_err flow_visit(const struct yaml_node *steps, flow_visitor visit, void *ctx);
+/* Does a button of this name only search, rather than hand something in? */
+bool        flow_click_searches(const char *name);

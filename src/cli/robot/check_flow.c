@@ -6,9 +6,11 @@
 #include "cli/commands.h"
 #include "cli/robot/flow_files.h"
 #include "cli/robot/robot_commands.h"
+#include "robot/flow_advice.h"
 
 static const char usage[] = "usage: guzheng robot check FLOW…\n"
                             "  核对流程文件、词典和对照表，每处缺陷一行：文件:行号: 说明。\n"
+                            "  “请看一看”不是缺陷：流程少了一道保险，或者交不出银行要的结果。\n"
                             "  --steps  列出流程里可以写的步骤\n"
                             "退出码：0 都没有缺陷，1 有缺陷，2 用法不对\n";
 
@@ -22,39 +24,15 @@ static int list_steps(void)
     return STATUS_OK;
 }
 
-/* The first of its parameters that the step types into a field of the same name; NULL: none. */
-static const struct yaml_node *find_searched(const struct flow *f, const struct yaml_node *step)
+static enum gz_err tell_flow(const char *path, const struct flow *f)
 {
-    const struct yaml_node *typed = yaml_get(step, "填写");
-    if (typed == NULL || f->parameters == NULL) return NULL;
-    for (const struct yaml_node *m = f->parameters->first; m != NULL; m = m->next)
-        if (yaml_get(typed, (const char *)m->text.p) != NULL) return m;
-    return NULL;
-}
-
-/* No defect: some pages do not repeat the number, and the robot then goes by what has changed. */
-static void tell_uncompared(const char *path, const struct flow *f)
-{
-    const struct yaml_node *searched = NULL;
-    for (const struct yaml_node *step = f->steps->first; step != NULL; step = step->next) {
-        if (searched == NULL) searched = find_searched(f, step);
-        if (searched == NULL || yaml_get(step, "读取") == NULL) continue;
-        const char *name = (const char *)searched->text.p;
-        if (yaml_get(step, "核对") == NULL)
-            fprintf(stderr,
-                    "%s:%u: 请看一看：查询以后的这一步没有“核对”。页面上写着%s的，请一并读取，"
-                    "并加上 核对: {%s: '${%s}'}\n",
-                    path, step->line, name, name, name);
-        searched = NULL;
-    }
-}
-
-static void tell_flow(const char *path, const struct flow *f)
-{
-    tell_uncompared(path, f);
+    DEFER(buf_fini) struct buf advice = {0};
+    TRY(flow_advise(f, &advice));
+    if (advice.n > 0) (void)fwrite(advice.p, 1, advice.n, stderr);
     printf("%s：%.*s（%s，%.*s），%zu 步，没有缺陷\n", path, (int)f->name.n,
            (const char *)f->name.p, flow_purpose_name(f->purpose), (int)f->system.n,
            (const char *)f->system.p, f->steps->count);
+    return GZ_OK;
 }
 
 /* A folder of flows has two files of another sort. */
@@ -80,7 +58,7 @@ static enum gz_err check_file(const char *path)
     } else {
         TRY(flow_file_read(path, &f));
         TRY(flow_file_typing(path));
-        tell_flow(path, f);
+        TRY(tell_flow(path, f));
     }
     return GZ_OK;
 }

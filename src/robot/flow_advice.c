@@ -1,0 +1,336 @@
+#include "robot/flow_advice.h"
+
+#include <string.h>
+
+#include "base/text.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "robot/flow_model.h"
+
+/* What going through the steps in their order has met so far. */
+struct adviser {
+    const struct flow      *f;
+    struct buf             *out;
+    const struct yaml_node *searched;  /* the parameter that the page is about by now */
+    const struct yaml_node *field;     /* into which it was typed */
+    bool                    is_filled; /* a form waits to be sent */
+    const struct yaml_node *password;  /* the step of the log-in that types it */
+    const struct yaml_node *button;    /* the click behind that */
+    const struct yaml_node *sign;      /* what shows that somebody is signed in */
+};
+
+static enum gz_err begin_advice(const struct adviser *a, unsigned line)
+{
+    return buf_addf(a->out, "%s:%u: 请看一看：", a->f->path, line);
+}
+
+static bool node_says(const struct yaml_node *node, const char *part)
+{
+    if (node == NULL) return false;
+    if (node->kind == YAML_SCALAR) return strstr((const char *)node->text.p, part) != NULL;
+    for (const struct yaml_node *m = node->first; m != NULL; m = m->next)
+        if (node_says(m, part)) return true;
+    return false;
+}
+
+static bool list_has(const struct yaml_node *list, struct bytes name)
+{
+    for (const struct yaml_node *m = list->first; m != NULL; m = m->next)
+        if (bytes_eq(m->text, name)) return true;
+    return false;
+}
+
+/* --- signing in ------------------------------------------------------------------------------- */
+
+static enum gz_err note_log_in(void *ctx, const struct yaml_node *step, enum flow_verb verb)
+{
+    struct adviser *a = ctx;
+    if (verb == VERB_FILL && node_says(step->first, "${账号.密码}")) a->password = step;
+    if (verb == VERB_CLICK && a->password != NULL && a->button == NULL) a->button = step;
+    if (a->sign != NULL) return GZ_OK;
+    if (verb == VERB_REPEAT) a->sign = yaml_get(yaml_get(step, "直到"), "看到");
+    if (verb == VERB_REPEAT && a->sign == NULL) a->sign = yaml_get(yaml_get(step, "直到"), "能点");
+    if (verb == VERB_WAIT && a->password != NULL && yaml_get(step, "可没有") == NULL)
+        a->sign = step->first;
+    return GZ_OK;
+}
+
+/* The first thing that the steps click on or fill in is there for who is signed in. */
+static enum gz_err find_first_name(void *ctx, const struct yaml_node *step, enum flow_verb verb)
+{
+    const char **name = ctx;
+    if (*name == NULL && verb == VERB_FILL) *name = (const char *)step->first->first->key.p;
+    if (*name == NULL && verb == VERB_CLICK && !node_says(step->first, "${"))
+        *name = (const char *)step->first->text.p;
+    return GZ_OK;
+}
+
+/* NULL: nothing speaks against it. */
+static const char *doubt_sign(const struct adviser *a)
+{
+    if (a->sign == NULL) return "登录以后没有看一看是不是进去了，密码不对也会往下做";
+    const char *text = (const char *)a->sign->text.p;
+    if (yaml_get(a->password->first, text) != NULL ||
+        (a->button != NULL && bytes_eq(a->button->first->text, a->sign->text)))
+        return "等的字登录页上也有，看不出是不是进去了";
+    const bool is_day = strstr(text, "20") != NULL && strstr(text, "css=") == NULL;
+    return is_day ? "等的字里有日期或编号，换一天、换一个账号就等不到" : NULL;
+}
+
+static enum gz_err advise_log_in(struct adviser *a)
+{
+    static const char *const usual[] = {FLOW_USUAL_LOST};
+    const char              *first = NULL;
+    TRY(flow_visit(a->f->login, note_log_in, a));
+    if (a->password == NULL) return GZ_OK;
+    if (a->f->lost == NULL) {
+        TRY(begin_advice(a, a->f->login->line));
+        TRY(buf_add_str(a->out, "没有“会话失效”：系统不回到登录页的，机器人看不出已被退出。"
+                                "请照系统的说法，在这一行前面添上 会话失效: ["));
+        for (size_t i = 0; i < COUNT_OF(usual); i++)
+            TRY(buf_add_all(a->out, i == 0 ? "" : ", ", usual[i]));
+        TRY(buf_add_str(a->out, "]\n"));
+    }
+    if (doubt_sign(a) == NULL) return GZ_OK;
+    TRY(flow_visit(a->f->steps, find_first_name, &first));
+    const struct yaml_node *at = a->sign != NULL ? a->sign : a->button;
+    TRY(begin_advice(a, (at == NULL ? a->password : at)->line));
+    return buf_addf(a->out, "%s。请%s登录后第一页才有的字，如 %s%s\n", doubt_sign(a),
+                    a->sign == NULL ? "在这一步后面等" : "换成", a->sign == NULL ? "- 等待: " : "",
+                    first == NULL ? "签退" : first);
+}
+
+/* --- the right page --------------------------------------------------------------------------- */
+
+static bool is_parameter_value(const struct yaml_node *value, const struct yaml_node *parameter)
+{
+    const struct bytes text = value->text;
+    return text.n == parameter->text.n + 3 && bytes_starts(text, BYTES_LIT("${")) &&
+           bytes_eq(bytes_slice(text, 2, text.n - 1), parameter->text);
+}
+
+static void note_searched(struct adviser *a, const struct yaml_node *fields)
+{
+    if (a->searched != NULL || a->f->parameters == NULL) return;
+    for (const struct yaml_node *p = a->f->parameters->first; p != NULL; p = p->next)
+        for (const struct yaml_node *m = fields->first; m != NULL; m = m->next)
+            if (is_parameter_value(m, p)) {
+                a->searched = p;
+                a->field = m;
+                return;
+            }
+}
+
+/* A click into a row of the flow's own choice, such as each customer of the loan. */
+static bool leaves_searched(const struct adviser *a, const struct yaml_node *step)
+{
+    return node_says(step, "${") && !node_says(step, (const char *)a->field->text.p);
+}
+
+/* Some pages do not repeat the number, and the robot then goes by what has changed. */
+static enum gz_err advise_comparing(void *ctx, const struct yaml_node *step, enum flow_verb verb)
+{
+    struct adviser *a = ctx;
+    if (verb == VERB_FILL) note_searched(a, step->first);
+    if (a->searched == NULL) return GZ_OK;
+    const char *given = (const char *)a->searched->text.p;
+    if (verb == VERB_READ || verb == VERB_UPLOAD || verb == VERB_FORM ||
+        (verb == VERB_CLICK && leaves_searched(a, step)))
+        a->searched = NULL;
+    if (verb != VERB_READ || yaml_get(step, "核对") != NULL) return GZ_OK;
+    const char *name = list_has(step->first, a->field->key) ? (const char *)a->field->key.p : given;
+    TRY(begin_advice(a, step->line));
+    TRY(buf_add_str(a->out, "查询以后的这一步没有“核对”，页面没有换就会读到上一笔的。"));
+    if (!list_has(step->first, bytes_str(name)))
+        TRY(buf_addf(a->out, "页面上写着%s的，请一并读取；", name));
+    return buf_addf(a->out, "请在这一步添一行 核对: {%s: '${%s}'}\n", name, given);
+}
+
+/* --- forms ------------------------------------------------------------------------------------ */
+
+static bool is_followed_by_faults(const struct yaml_node *step)
+{
+    for (const struct yaml_node *m = step->next; m != NULL; m = m->next) {
+        enum flow_verb verb;
+        if (!flow_verb_of(m, &verb)) return false;
+        if (verb != VERB_WAIT && verb != VERB_PAUSE && verb != VERB_PICTURE)
+            return verb == VERB_FAULTS;
+    }
+    return false;
+}
+
+static enum gz_err advise_faults(void *ctx, const struct yaml_node *step, enum flow_verb verb)
+{
+    struct adviser *a = ctx;
+    const bool      was_filled = a->is_filled;
+    if (verb == VERB_FILL || verb == VERB_FORM || verb == VERB_UPLOAD) a->is_filled = true;
+    if (verb != VERB_CLICK && verb != VERB_AGREE) return GZ_OK;
+    a->is_filled = false;
+    if (!was_filled || verb == VERB_AGREE || is_followed_by_faults(step) ||
+        flow_click_searches((const char *)step->first->text.p))
+        return GZ_OK;
+    TRY(begin_advice(a, step->line));
+    return buf_add_str(a->out,
+                       "交出表单以后没有“检查报错”，网站不收也会往下做。"
+                       "网站平时就有提示框或红字的除外，请在这一步后面添上 - 检查报错: 网站指出\n");
+}
+
+/* --- what is handed back ---------------------------------------------------------------------- */
+
+static unsigned line_of_reading(const json_t *reading)
+{
+    return (unsigned)json_integer_value(json_object_get(reading, "line"));
+}
+
+/* Of `names`, those that `among` has (or has not). A new reference. */
+static json_t *filter_names(const json_t *names, const json_t *among, bool is_among)
+{
+    json_t *some = json_array(), *name;
+    size_t  i;
+    json_array_foreach(names, i, name) {
+        if (flow_names_have(among, json_string_value(name)) == is_among)
+            json_array_append(some, name);
+    }
+    return some;
+}
+
+/* The names of the reading that the bank's own flows never go without; else its first. */
+static json_t *suggest_must(const json_t *models, const json_t *reading)
+{
+    DEFER(json_unref) json_t *needed = json_array();
+    const json_t             *names = json_object_get(reading, "names"), *model, *other;
+    size_t                    i, k;
+    json_array_foreach(models, i, model) {
+        json_array_foreach(json_object_get(model, "readings"), k, other) {
+            if (json_equal(json_object_get(other, "verb"), json_object_get(reading, "verb")))
+                json_array_extend(needed, json_object_get(other, "must"));
+        }
+    }
+    json_t *must = filter_names(names, needed, true);
+    if (json_array_size(must) == 0) json_array_append(must, json_array_get(names, 0));
+    return must;
+}
+
+/* A reading is content with half of its names, so one of two or more may be missing unnoticed. */
+static enum gz_err advise_must(const struct adviser *a, const json_t *models, const json_t *reading)
+{
+    if (*json_member_str(reading, "result") == 0 ||
+        json_array_size(json_object_get(reading, "names")) < 2 ||
+        json_array_size(json_object_get(reading, "must")) > 0)
+        return GZ_OK;
+    DEFER(json_unref) json_t *must = suggest_must(models, reading);
+    TRY(begin_advice(a, line_of_reading(reading)));
+    TRY(buf_add_str(a->out,
+                    "这一步没有“必有”，少了要紧的一项也照样交回。请在这一步添一行 必有: ["));
+    TRY(flow_names_add(must, ", ", a->out));
+    return buf_add_str(a->out, "]\n");
+}
+
+/* --- in place of a flow of the bank ----------------------------------------------------------- */
+
+/* The reading that hands back what `wanted` does. The bank takes files under any name. */
+static const json_t *find_counterpart(const json_t *readings, const json_t *wanted)
+{
+    const bool    is_file = strcmp(json_member_str(wanted, "verb"), "下载") == 0;
+    const json_t *one;
+    size_t        i;
+    json_array_foreach(readings, i, one) {
+        if (!json_equal(json_object_get(one, "verb"), json_object_get(wanted, "verb"))) continue;
+        if (is_file && *json_member_str(one, "result") != 0) return one;
+        if (json_equal(json_object_get(one, "result"), json_object_get(wanted, "result")) &&
+            json_equal(json_object_get(one, "part"), json_object_get(wanted, "part")))
+            return one;
+    }
+    return NULL;
+}
+
+/* By its file's name, its own, that of its system, or by a result that the bank takes. */
+static bool replaces_model(const struct flow *f, const json_t *model)
+{
+    const char   *slash = strrchr(f->path, '/');
+    const json_t *wanted;
+    size_t        i;
+    if (strcmp(slash == NULL ? f->path : slash + 1, json_member_str(model, "file")) == 0 ||
+        bytes_eq(f->name, json_member_bytes(model, "name")) ||
+        bytes_eq(f->system, json_member_bytes(model, "system")))
+        return true;
+    json_array_foreach(json_object_get(model, "readings"), i, wanted) {
+        if (f->results != NULL && list_has(f->results, json_member_bytes(wanted, "result")))
+            return true;
+    }
+    return false;
+}
+
+static enum gz_err advise_result(const struct adviser *a, const json_t *wanted)
+{
+    const char *result = json_member_str(wanted, "result"), *part = json_member_str(wanted, "part");
+    const char *as = json_member_str(wanted, "as");
+    TRY(begin_advice(a, (a->f->results == NULL ? a->f->steps : a->f->results)->line));
+    TRY(buf_addf(a->out, "银行要“%s%s%s”，这个流程交不出。请把 %s 写进“结果”，并添一步 - {%s: ",
+                 result, *part == 0 ? "" : "的", part, result, json_member_str(wanted, "verb")));
+    if (json_array_size(json_object_get(wanted, "names")) == 0) TRY(buf_add_str(a->out, "下载"));
+    else {
+        TRY(buf_add_byte(a->out, '['));
+        TRY(flow_names_add(json_object_get(wanted, "names"), ", ", a->out));
+        TRY(buf_add_byte(a->out, ']'));
+    }
+    TRY(buf_addf(a->out, ", 存为: %s}", as));
+    if (*part != 0)
+        TRY(buf_addf(a->out, "，每读完一位再 - 记入: {%s: {%s: '${%s}'}}", result, part, as));
+    return buf_add_byte(a->out, '\n');
+}
+
+static enum gz_err advise_names(const struct adviser *a, const json_t *wanted, const json_t *own)
+{
+    const json_t             *needed = json_object_get(wanted, "must");
+    const json_t             *must = json_object_get(own, "must");
+    DEFER(json_unref) json_t *unread = filter_names(needed, json_object_get(own, "names"), false);
+    DEFER(json_unref) json_t *unsure = filter_names(needed, must, false);
+    const bool                is_read = json_array_size(unread) == 0;
+    if (is_read && (json_array_size(must) == 0 || json_array_size(unsure) == 0)) return GZ_OK;
+    TRY(begin_advice(a, line_of_reading(own)));
+    TRY(buf_addf(a->out, "银行要“%s”里的 ", json_member_str(wanted, "as")));
+    TRY(flow_names_add(is_read ? unsure : unread, "、", a->out));
+    TRY(buf_add_str(a->out, is_read ? "，这一步少了它们也不停。请写成 必有: ["
+                                    : "，这一步没有读。请添进要读的名称，并写成 必有: ["));
+    DEFER(json_unref) json_t *all = json_copy((json_t *)(uintptr_t)must);
+    json_array_extend(all, unsure);
+    TRY(flow_names_add(all, ", ", a->out));
+    return buf_add_str(a->out, "]\n");
+}
+
+static enum gz_err advise_for_bank(const struct adviser *a, const json_t *model,
+                                   const json_t *readings)
+{
+    const json_t *wanted;
+    size_t        i;
+    json_array_foreach(json_object_get(model, "readings"), i, wanted) {
+        if (*json_member_str(wanted, "result") == 0) continue;
+        const json_t *own = find_counterpart(readings, wanted);
+        TRY(own == NULL ? advise_result(a, wanted) : advise_names(a, wanted, own));
+    }
+    const struct yaml_node *given = a->f->parameters;
+    if (given != NULL && given->count == 1 && list_has(given, BYTES_LIT("合同编号"))) return GZ_OK;
+    TRY(begin_advice(a, (given == NULL ? a->f->steps : given)->line));
+    return buf_add_str(a->out, "银行交办采集时只给合同编号。请写成 参数: [合同编号]\n");
+}
+
+enum gz_err flow_advise(const struct flow *f, struct buf *out)
+{
+    DEFER(json_unref) json_t *models = flow_models();
+    DEFER(json_unref) json_t *readings = flow_readings(f);
+    struct adviser            a = {.f = f, .out = out};
+    const json_t             *one;
+    size_t                    i;
+    if (models == NULL || readings == NULL) return GZ_MEMORY;
+    TRY(advise_log_in(&a));
+    TRY(flow_visit(f->steps, advise_comparing, &a));
+    /* Where a flow only reads, red words are data: 未结清. */
+    if (f->purpose == FLOW_FILE) TRY(flow_visit(f->steps, advise_faults, &a));
+    json_array_foreach(readings, i, one) TRY(advise_must(&a, models, one));
+    json_array_foreach(models, i, one) {
+        if (f->purpose == FLOW_COLLECT && replaces_model(f, one))
+            TRY(advise_for_bank(&a, one, readings));
+    }
+    return GZ_OK;
+}

@@ -1,0 +1,124 @@
+#include "robot/flow_model.h"
+
+#include <string.h>
+
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "robot/built_in_flows.h"
+
+bool flow_names_have(const json_t *names, const char *name)
+{
+    for (size_t i = 0; i < json_array_size(names); i++) {
+        const char *one = json_string_value(json_array_get(names, i));
+        if (one != NULL && strcmp(one, name) == 0) return true;
+    }
+    return false;
+}
+
+enum gz_err flow_names_add(const json_t *names, const char *between, struct buf *out)
+{
+    for (size_t i = 0; i < json_array_size(names); i++)
+        TRY(buf_add_all(out, i == 0 ? "" : between, json_string_value(json_array_get(names, i))));
+    return GZ_OK;
+}
+
+/* --- of any flow ------------------------------------------------------------------------------ */
+
+struct reading_walk {
+    const struct flow *f;
+    json_t            *results, *readings;
+    const char        *clicked;
+    bool               is_login;
+};
+
+static json_t *list_texts(const struct yaml_node *list)
+{
+    json_t *texts = json_array();
+    for (const struct yaml_node *m = list == NULL ? NULL : list->first; m != NULL; m = m->next)
+        if (m->kind == YAML_SCALAR)
+            json_array_append_new(texts, json_string((const char *)m->text.p));
+    return texts;
+}
+
+static enum gz_err add_reading_step(struct reading_walk *w, const struct yaml_node *step)
+{
+    const char *as = (const char *)yaml_get(step, "存为")->text.p;
+    json_t     *reading =
+        json_pack("{s:s, s:s, s:i, s:s, s:o, s:o, s:o, s:s, s:b, s:s, s:s}", "flow", w->f->name.p,
+                  "verb", step->first->key.p, "line", (int)step->line, "as", as, "names",
+                  list_texts(step->first), "must", list_texts(yaml_get(step, "必有")), "optional",
+                  list_texts(yaml_get(step, "可缺")), "via", w->clicked, "isLogin", w->is_login,
+                  "result", flow_names_have(w->results, as) ? as : "", "part", "");
+    return json_array_append_new(w->readings, reading) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* `value` goes into a result: where it is "${档案}", so does the reading of that name. */
+static void hand_back_reading(struct reading_walk *w, const struct yaml_node *value,
+                              const char *result, const char *part)
+{
+    json_t *reading;
+    size_t  i;
+    if (value->kind != YAML_SCALAR || !flow_names_have(w->results, result)) return;
+    json_array_foreach(w->readings, i, reading) {
+        DEFER(json_unref) json_t *variable = json_sprintf("${%s}", json_member_str(reading, "as"));
+        if (variable != NULL && bytes_eq(value->text, bytes_str(json_string_value(variable))))
+            json_object_update_new(reading,
+                                   json_pack("{s:s, s:s}", "result", result, "part", part));
+    }
+}
+
+static enum gz_err note_reading_step(void *ctx, const struct yaml_node *step, enum flow_verb verb)
+{
+    struct reading_walk *w = ctx;
+    if (verb == VERB_CLICK) w->clicked = (const char *)step->first->text.p;
+    if (verb == VERB_READ || verb == VERB_TABLE || verb == VERB_DOWNLOAD)
+        return add_reading_step(w, step);
+    if (verb != VERB_ADD && verb != VERB_NOTE) return GZ_OK;
+    for (const struct yaml_node *to = step->first->first; to != NULL; to = to->next) {
+        hand_back_reading(w, to, (const char *)to->key.p, "");
+        for (const struct yaml_node *m = to->first; m != NULL && to->kind == YAML_MAP; m = m->next)
+            hand_back_reading(w, m, (const char *)to->key.p, (const char *)m->key.p);
+    }
+    return GZ_OK;
+}
+
+json_t *flow_readings(const struct flow *f)
+{
+    DEFER(json_unref) json_t *results = list_texts(f->results);
+    DEFER(json_unref) json_t *readings = json_array();
+    struct reading_walk       w = {f, results, readings, "", true};
+    if (flow_visit(f->login, note_reading_step, &w) != GZ_OK) return NULL;
+    w.is_login = false;
+    return flow_visit(f->steps, note_reading_step, &w) == GZ_OK ? json_incref(readings) : NULL;
+}
+
+/* --- of the program's own --------------------------------------------------------------------- */
+
+json_t *flow_models(void)
+{
+    json_t *models = json_array();
+    for (size_t i = 0; i < built_in_flows_n; i++) {
+        DEFER(flow_free) struct flow *f = NULL;
+        DEFER(buf_fini) struct buf    why = {0};
+        const char                   *path = built_in_flows[i].name;
+        /* The dictionary and the table of terms lie among them, and are no flows. */
+        if (flow_new(path, built_in_flows[i].content, &f, &why) != GZ_OK) continue;
+        if (f->purpose != FLOW_COLLECT) continue;
+        json_array_append_new(models, json_pack("{s:s, s:s, s:s, s:o}", "file",
+                                                strrchr(path, '/') + 1, "name", f->name.p, "system",
+                                                f->system.p, "readings", flow_readings(f)));
+    }
+    return models;
+}
+
+const json_t *flow_model_reading(const json_t *models, const char *as)
+{
+    const json_t *model, *reading;
+    size_t        i, k;
+    json_array_foreach(models, i, model) {
+        json_array_foreach(json_object_get(model, "readings"), k, reading) {
+            if (strcmp(json_member_str(reading, "as"), as) == 0) return reading;
+        }
+    }
+    return NULL;
+}

@@ -1,0 +1,134 @@
+/* A flow that lacks a safeguard runs, and who checks it is told which line to add. */
+#include "robot/flow_advice.h"
+
+#include "flow_fixture.h"
+#include "robot/built_in_flows.h"
+
+static void assert_advice(const char *text, const char *wanted)
+{
+    DEFER(flow_free) struct flow *f = flow_of(text);
+    DEFER(buf_fini) struct buf    out = {0};
+    assert_ok(flow_advise(f, &out));
+    assert_ok(buf_add_byte(&out, 0));
+    assert_string_equal((const char *)out.p, wanted);
+}
+
+static void the_shipped_flows_need_none(void **state)
+{
+    (void)state;
+    for (size_t i = 0; i < built_in_flows_n; i++) {
+        DEFER(flow_free) struct flow *f = NULL;
+        DEFER(buf_fini) struct buf    out = {0};
+        const char                   *path = built_in_flows[i].name;
+        if (strstr(path, "words") != NULL || strstr(path, "terms") != NULL) continue;
+        assert_ok(flow_new(path, built_in_flows[i].content, &f, &out));
+        assert_ok(flow_advise(f, &out));
+        if (out.n > 0) fail_msg("%.*s", (int)out.n, (const char *)out.p);
+    }
+}
+
+#define LOST   "会话失效: [已下线]\n"
+#define LOG_IN "登录:\n- 填写: {用户名: a, 密码: '${账号.密码}'}\n- 点击: 登录\n"
+#define WORK   "步骤:\n- 打开: 首页\n- 点击: 贷款查询\n"
+
+static void a_log_in_needs_its_signs(void **state)
+{
+    (void)state;
+    assert_advice(FLOW_HEAD LOG_IN WORK,
+                  "t.yaml:3: 请看一看：没有“会话失效”：系统不回到登录页的，机器人看不出已被退出。"
+                  "请照系统的说法，在这一行前面添上 "
+                  "会话失效: [会话已超时, 会话失效, 登录超时, 登录已失效, 登录已过期]\n"
+                  "t.yaml:5: 请看一看：登录以后没有看一看是不是进去了，密码不对也会往下做。"
+                  "请在这一步后面等登录后第一页才有的字，如 - 等待: 贷款查询\n");
+    assert_advice(FLOW_HEAD LOST LOG_IN "- 等待: 用户名\n" WORK,
+                  "t.yaml:7: 请看一看：等的字登录页上也有，看不出是不是进去了。"
+                  "请换成登录后第一页才有的字，如 贷款查询\n");
+    assert_advice(FLOW_HEAD LOST LOG_IN "- 等待: 营业日期2026-03-01\n" WORK,
+                  "t.yaml:7: 请看一看：等的字里有日期或编号，换一天、换一个账号就等不到。"
+                  "请换成登录后第一页才有的字，如 贷款查询\n");
+    assert_advice(FLOW_HEAD LOST LOG_IN "- 等待: 签退\n" WORK, "");
+    assert_advice(FLOW_HEAD "登录:\n- 打开: 首页\n" WORK, ""); /* nobody signs in */
+}
+
+#define SEARCH "参数: [号]\n步骤:\n- 填写: {合同编号: '${号}'}\n- 点击: 查询\n"
+
+static void what_was_searched_for_is_compared(void **state)
+{
+    (void)state;
+    assert_advice(FLOW_HEAD SEARCH "- 如果: {看到: 有}\n  那么:\n"
+                                   "  - 读取: [合同编号, 借款人]\n    存为: 得\n",
+                  "t.yaml:9: 请看一看：查询以后的这一步没有“核对”，页面没有换就会读到上一笔的。"
+                  "请在这一步添一行 核对: {合同编号: '${号}'}\n");
+    assert_advice(FLOW_HEAD SEARCH "- 读取: [借款人]\n  存为: 得\n- 读取: [电话]\n  存为: 又\n",
+                  "t.yaml:7: 请看一看：查询以后的这一步没有“核对”，页面没有换就会读到上一笔的。"
+                  "页面上写着号的，请一并读取；请在这一步添一行 核对: {号: '${号}'}\n");
+    assert_advice(FLOW_HEAD SEARCH "- 读取: [合同编号]\n  核对: {合同编号: '${号}'}\n  存为: 得\n",
+                  "");
+    assert_advice(FLOW_HEAD SEARCH "- 读表: [姓名]\n  存为: 名单\n- 逐个: ${名单}\n  叫: 人\n"
+                                   "  步骤:\n  - 点击: 查看\n    在: ${人.姓名}\n"
+                                   "  - 读取: [电话]\n    存为: 得\n",
+                  "");
+}
+
+static void what_is_handed_back_needs_its_names(void **state)
+{
+    (void)state;
+    assert_advice(FLOW_HEAD "结果: [得, 都]\n步骤:\n"
+                            "- 读取: [保证人, 借款人, 贷款余额]\n  存为: 得\n"
+                            "- 读表: [押品, 估价]\n  存为: 押\n- 记入: {都: {押: '${押}'}}\n"
+                            "- 读表: [甲, 乙]\n  存为: 只看看\n",
+                  "t.yaml:5: 请看一看：这一步没有“必有”，少了要紧的一项也照样交回。"
+                  "请在这一步添一行 必有: [借款人, 贷款余额]\n"
+                  "t.yaml:7: 请看一看：这一步没有“必有”，少了要紧的一项也照样交回。"
+                  "请在这一步添一行 必有: [押品]\n");
+}
+
+#define ONCE                                                                                       \
+    "用途: 立案\n参数: [申请]\n步骤:\n- 只做一次: 交\n  凭: 号\n  先查: []\n"   \
+    "  步骤:\n  - 停止: 没有写\n  准备:\n"
+
+static void a_form_that_was_sent_is_looked_at(void **state)
+{
+    (void)state;
+    assert_advice(FLOW_HEAD ONCE "  - 填表: ${申请}\n  - 点击: 下一步\n  - 点击: 再下一步\n",
+                  "t.yaml:13: 请看一看：交出表单以后没有“检查报错”，网站不收也会往下做。"
+                  "网站平时就有提示框或红字的除外，请在这一步后面添上 - 检查报错: 网站指出\n");
+    assert_advice(FLOW_HEAD ONCE "  - 填写: {被告: 甲}\n  - 点击: 查询\n  - 填表: ${申请}\n"
+                                 "  - 点击: 下一步\n  - 停顿: 1\n  - 检查报错: 网站指出\n",
+                  "");
+    assert_advice(FLOW_HEAD "步骤:\n- 填写: {用途: 诉讼}\n- 点击: 确定\n", "");
+}
+
+static void a_flow_in_place_of_one_of_the_bank_brings_the_same(void **state)
+{
+    (void)state;
+    assert_advice(
+        "流程: 试\n系统: 客户系统\n参数: [姓名]\n结果: [客户]\n步骤:\n"
+        "- 读取: [客户名称, 电话]\n  必有: [客户名称]\n  存为: 人\n"
+        "- 记入: {客户: {档案: '${人}'}}\n",
+        "t.yaml:6: 请看一看：银行要“档案”里的 证件号码，这一步没有读。"
+        "请添进要读的名称，并写成 必有: [客户名称, 证件号码]\n"
+        "t.yaml:4: 请看一看：银行要“客户的地址”，这个流程交不出。请把 客户 写进“结果”，"
+        "并添一步 - {读表: [地址类型, 详细地址, 地址来源, 更新日期, 地址状态], 存为: 地址}"
+        "，每读完一位再 - 记入: {客户: {地址: '${地址}'}}\n"
+        "t.yaml:3: 请看一看：银行交办采集时只给合同编号。请写成 参数: [合同编号]\n");
+    assert_advice("流程: 影像调阅\n系统: 新平台\n参数: [合同编号]\n步骤:\n- 点击: 查询\n",
+                  "t.yaml:4: 请看一看：银行要“影像”，这个流程交不出。请把 影像 写进“结果”，"
+                  "并添一步 - {下载: 下载, 存为: 影像}\n");
+    assert_advice("流程: 影像调阅\n系统: 新平台\n参数: [合同编号]\n结果: [文件]\n步骤:\n"
+                  "- {下载: 下载, 存为: 文件}\n",
+                  "");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_shipped_flows_need_none),
+        cmocka_unit_test(a_log_in_needs_its_signs),
+        cmocka_unit_test(what_was_searched_for_is_compared),
+        cmocka_unit_test(what_is_handed_back_needs_its_names),
+        cmocka_unit_test(a_form_that_was_sent_is_looked_at),
+        cmocka_unit_test(a_flow_in_place_of_one_of_the_bank_brings_the_same),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL) != 0;
+}
