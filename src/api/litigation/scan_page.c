@@ -48,7 +48,7 @@ static size_t count_doubts(const json_t *fields)
 {
     const json_t *f;
     size_t        i, n = 0;
-    json_array_foreach(fields, i, f) n += *json_member_str(f, "check") != 0;
+    json_array_foreach(fields, i, f) n += !recognition_field_is_sure(f);
     return n;
 }
 
@@ -193,6 +193,16 @@ static json_t *list_or_empty(const json_t *object, const char *name)
     return list == NULL ? json_array() : json_incref(list);
 }
 
+/* Earlier versions have stored a low confidence with fields that bear no mark. */
+static json_t *shown_fields(const json_t *result)
+{
+    json_t *fields = list_or_empty(result, "fields"), *f;
+    size_t  i;
+    json_array_foreach(fields, i, f)
+        json_object_set_new(f, "confidence", json_integer(recognition_field_percent(f)));
+    return fields;
+}
+
 static enum gz_err add_details(const struct scan_view *v, const struct scanned_paper *p,
                                const json_t *about, json_t *answer)
 {
@@ -200,7 +210,8 @@ static enum gz_err add_details(const struct scan_view *v, const struct scanned_p
     json_t       *faults = NULL;
     TRY(scan_faults(result, date_in_beijing(v->call->now), &faults));
     json_t *details = json_pack(
-        "{s:o, s:o, s:o, s:o, s:o, s:o}", "fields", list_or_empty(result, "fields"), "pages",
+        "{s:o, s:o, s:o, s:o, s:o, s:o, s:o}", "fields", shown_fields(result), "remarks",
+        list_or_empty(result, "remarks"), "pages",
         pages_json(p->id, p->state == SCANNED_OPEN ? result : NULL), "recorded_pages",
         pages_json(p->id, p->state == SCANNED_RECORDED ? result : NULL), "faults", faults, "as_is",
         list_or_empty(about, "as_is"), "corrections", list_or_empty(about, "corrections"));

@@ -3,8 +3,10 @@
 #include "host/json_ref.h"
 
 const struct card_paper card_papers[CARD_PAPERS] = {
-    {RECOGNITION_ID_FRONT, CARD_IDENTITY, "证件号码"},
-    {RECOGNITION_LICENCE, CARD_LICENCE, "信用代码"}};
+    [CARD_PAPER_IDENTITY] = {RECOGNITION_ID_FRONT, CARD_IDENTITY, "证件号码", "姓名", "id_number",
+                             "person.name"},
+    [CARD_PAPER_LICENCE] = {RECOGNITION_LICENCE, CARD_LICENCE, "信用代码", "名称", "credit_code",
+                            "enterprise.name"}};
 
 enum gz_err card_tell_unknown(const struct cards *c, const json_t *card, const char *label,
                               const json_t *value, const char *remedy)

@@ -4,12 +4,13 @@
 #include "document/recognition/recognition.h"
 #include "robot/suit_terms.h"
 
-enum { CARD_PAPERS = 2 };
-/* Papers of which a suit can use something, and the field that says whose they are. */
+enum { CARD_PAPER_IDENTITY, CARD_PAPER_LICENCE, CARD_PAPERS };
+/* Papers of which a suit can use something, and the fields that say whose they are. */
 extern const struct card_paper {
     enum recognition_kind kind;
     enum collected_card   about;
-    const char           *number;
+    const char           *number, *name;
+    const char           *party_number, *party_name; /* the same in a party's record */
 } card_papers[CARD_PAPERS];
 
 /* Where cards go. */

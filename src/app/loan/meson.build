@@ -15,6 +15,8 @@ app_sources += files(
   'my_loan.c',
   'party_kind.c',
   'scan.c',
+  'scan_settle.c',
+  'scan_sheet.c',
   'stray_numbers.c',
   'verify_evidence.c',
 )

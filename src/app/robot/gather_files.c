@@ -91,20 +91,23 @@ static enum gz_err add_number(void *ctx, int64_t number)
 }
 
 /* What stands in a paper counts as what stands on a page. */
-static enum gz_err read_file(const struct gathering *g, const json_t *file, struct bytes content,
-                             json_t *collected, json_t *readings)
+static enum gz_err read_file(const struct gathering *g, const struct gathered_round *r,
+                             const json_t *file, struct bytes content, json_t *readings)
 {
-    const struct cards c = {flow_shelf_terms(g->office.flows), json_object_get(collected, "cards"),
-                            json_object_get(collected, "unknown")};
-    return collected_paper_read(g->reader, &c, file, content, readings);
+    const struct cards        c = {flow_shelf_terms(g->office.flows),
+                                   json_object_get(r->collected, "cards"),
+                                   json_object_get(r->collected, "unknown")};
+    const struct round_papers papers = {g->reader, &g->office, r->contract_no, &c, readings};
+    return collected_paper_read(&papers, file, content);
 }
 
 /* run: the task that has brought it. */
-static enum gz_err take_file(const struct gathering *g, int64_t matter_id, const json_t *run,
-                             int64_t number, json_t *collected, struct gathered_files *out)
+static enum gz_err take_file(const struct gathering *g, const struct gathered_round *r,
+                             const json_t *run, int64_t number, struct gathered_files *out)
 {
+    const json_t                    *collected = r->collected;
     DEFER(wiped_buf_fini) struct buf name = {0}, content = {0};
-    struct finding_original          x = {.matter_id = matter_id};
+    struct finding_original          x = {.matter_id = r->matter_id};
     uint8_t                          digest[HASH_SIZE];
     char                             sm3[2 * HASH_SIZE + 1];
     TRY(robot_file_open(&g->office, number, &name, &content));
@@ -118,14 +121,14 @@ static enum gz_err take_file(const struct gathering *g, int64_t matter_id, const
                             json_object_get(run, "system"), "page", name.p, name.n, "at",
                             json_object_get(collected, "at"), "picture", 0);
     if (json_array_append_new(json_object_get(collected, "files"), row) != 0) return GZ_MEMORY;
-    TRY(read_file(g, row, buf_bytes(&content), collected, out->readings));
+    TRY(read_file(g, r, row, buf_bytes(&content), out->readings));
     return x.own[0] != 0 ? GZ_OK : keep_file(out, 0, &name, &content);
 }
 
-enum gz_err files_gather(const struct gathering *g, int64_t matter_id, json_t *collected,
+enum gz_err files_gather(const struct gathering *g, const struct gathered_round *r,
                          struct gathered_files *out)
 {
-    const json_t *runs = json_object_get(collected, "runs");
+    const json_t *runs = json_object_get(r->collected, "runs");
     out->readings = json_object();
     if (out->readings == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < json_array_size(runs); i++) {
@@ -134,8 +137,7 @@ enum gz_err files_gather(const struct gathering *g, int64_t matter_id, json_t *c
         const int64_t             task = json_integer_value(json_object_get(run, "task"));
         TRY(robot_file_list(g->office.db, task, ROBOT_DOWNLOAD, add_number, numbers));
         for (size_t k = 0; k < json_array_size(numbers); k++)
-            TRY(take_file(g, matter_id, run, json_integer_value(json_array_get(numbers, k)),
-                          collected, out));
+            TRY(take_file(g, r, run, json_integer_value(json_array_get(numbers, k)), out));
     }
-    return keep_pictures(g, json_object_get(collected, "cards"), out);
+    return keep_pictures(g, json_object_get(r->collected, "cards"), out);
 }

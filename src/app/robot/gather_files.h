@@ -2,7 +2,7 @@
  * those that say who somebody is. */
 #pragma once
 #include "app/robot/collection_paper.h"
-#include "app/robot/gather_round.h"
+#include "app/robot/hand_over_scans.h"
 
 struct gathered_files {
     size_t                 n, room, size;
@@ -11,6 +11,6 @@ struct gathered_files {
 };
 void gathered_files_fini(struct gathered_files *f); /* for DEFER */
 
-/* Adds to collected its files and the cards that were read from them. */
-enum gz_err files_gather(const struct gathering *g, int64_t matter_id, json_t *collected,
+/* Adds to r->collected its files and the cards that were read from them. */
+enum gz_err files_gather(const struct gathering *g, const struct gathered_round *r,
                          struct gathered_files *out);

@@ -95,12 +95,12 @@ static enum gz_err gather_results(const struct gathering *g, struct robot_collec
     DEFER(buf_fini) struct buf                       paper = {0};
     struct reading_tasks                             x = {.g = g, .collected = collected};
     if (collected == NULL) return GZ_MEMORY;
-    enum gz_err e = robot_task_list_round(g->office.db, c->round, take_task, &x);
-    if (e == GZ_OK) e = files_gather(g, c->matter_id, collected, &files);
+    enum gz_err           e = robot_task_list_round(g->office.db, c->round, take_task, &x);
+    struct gathered_round r = {c->matter_id, buf_bytes(&x.contract_no), collected, NULL};
+    if (e == GZ_OK) e = files_gather(g, &r, &files);
     if (e == GZ_OK && json_array_size(task_member(collected, "cards")) == 0) e = leave_round(g, c);
     else if (e == GZ_OK) {
-        const struct gathered_round r = {c->matter_id, buf_bytes(&x.contract_no), collected,
-                                         files.readings};
+        r.readings = files.readings;
         e = collection_paper(g->fonts, collected, files.list, files.n, now, &paper);
         if (e == GZ_OK) e = store_round(g, &r, &paper, c, now);
     }

@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "app/loan/scan_settle.h"
+#include "app/loan/scan_sheet.h"
 #include "app/record/collected.h"
 #include "base/content_type.h"
 #include "host/file.h"
@@ -15,6 +17,7 @@ struct paper_source {
     const char         *system;
     json_t             *place;  /* {"page","at","picture"} */
     const char         *remedy; /* for what is in doubt */
+    bool                is_new; /* no record has it */
 };
 
 /* --- fields ----------------------------------------------------------------------------------- */
@@ -27,36 +30,58 @@ static enum gz_err tell_unsure(const struct paper_source *s, const char *name, c
     return json_array_append_new(s->cards->unknown, row) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-static bool is_sure_field(const json_t *field)
+static enum gz_err tell_if_unsure(const struct paper_source *s, const json_t *field)
 {
-    return json_member_str(field, "check")[0] == 0 &&
-           json_integer_value(json_object_get(field, "confidence")) >= RECOGNITION_SURE_PERCENT;
+    const json_t *text = json_object_get(field, "text");
+    if (json_string_length(text) == 0 || recognition_field_is_sure(field)) return GZ_OK;
+    return tell_unsure(s, json_member_str(field, "name"), text);
 }
 
-/* Values that the engine is sure of; the others are for a person, who finds them in the report. */
-static enum gz_err take_fields(const struct paper_source *s, const json_t *fields, json_t *values)
+/* paper: {name: field}. A new reference to {name: text}. */
+static json_t *sure_values(json_t *paper)
 {
-    for (size_t i = 0; i < json_array_size(fields); i++) {
-        const json_t *field = json_array_get(fields, i);
-        const char   *name = json_member_str(field, "name");
-        json_t       *text = json_object_get(field, "text");
-        if (json_string_length(text) == 0) continue;
-        if (is_sure_field(field)) json_object_set(values, name, text);
-        else TRY(tell_unsure(s, name, text));
-    }
-    return GZ_OK;
+    json_t       *values = json_object();
+    const char   *name;
+    const json_t *field;
+    json_object_foreach(paper, name, field)
+        if (*json_member_str(field, "text") != 0 && recognition_field_is_sure(field))
+            json_object_set(values, name, json_object_get(field, "text"));
+    return values;
 }
 
-static enum gz_err take_paper(const struct paper_source *s, const json_t *read)
+/* Nobody confirms a paper that was fixed with the loan, so one misread character of its number must
+ * not cost all else that it says. A new paper waits for the person who confirms it. */
+static enum gz_err take_card(const struct paper_source *s, const struct loan_facts *f,
+                             const struct card_paper *kind, json_t *paper)
 {
-    for (size_t i = 0; i < CARD_PAPERS; i++) {
-        if (strcmp(json_member_str(read, "kind"), recognition_kind_word(card_papers[i].kind)) != 0)
-            continue;
-        DEFER(json_unref) json_t *values = json_object();
-        TRY(take_fields(s, json_object_get(read, "fields"), values));
-        return card_add(s->cards, collected_card_word(card_papers[i].about),
-                        json_member_str(values, card_papers[i].number), s->system, s->place,
-                        json_incref(values));
+    DEFER(json_unref) json_t  *values = sure_values(paper);
+    DEFER(buf_fini) struct buf of = {0};
+    struct bytes               number = json_member_bytes(values, kind->number);
+    if (number.n == 0 && !s->is_new)
+        number = scan_number_meant(f, kind, json_member_bytes(values, kind->name),
+                                   json_member_bytes(json_object_get(paper, kind->number), "text"));
+    TRY(buf_add(&of, number));
+    TRY(buf_add_byte(&of, 0));
+    return card_add(s->cards, collected_card_word(kind->about), (const char *)of.p, s->system,
+                    s->place, json_incref(values));
+}
+
+/* Each card and licence in the file is its own holder's. What is in doubt is for a person, who
+ * finds it in the report. */
+static enum gz_err take_papers(const struct paper_source *s, const struct loan_facts *f,
+                               json_t *read)
+{
+    const enum recognition_kind of_file = recognition_kind_named(json_member_bytes(read, "kind"));
+    DEFER(json_unref) json_t   *sheet = scan_sheet_of_fields(json_object_get(read, "fields"));
+    const char                 *place, *name;
+    json_t                     *paper, *field;
+    if (sheet == NULL) return GZ_MEMORY;
+    scan_settle(f, read);
+    json_object_foreach(sheet, place, paper) {
+        const struct card_paper *kind = scan_sheet_card(of_file, place, paper);
+        if (kind == NULL && *place == 0) continue;
+        json_object_foreach(paper, name, field) TRY(tell_if_unsure(s, field));
+        if (kind != NULL) TRY(take_card(s, f, kind, paper));
     }
     return GZ_OK;
 }
@@ -98,8 +123,8 @@ static enum gz_err check_guarantee(const struct paper_source *s, const json_t *f
     for (size_t i = 0; i < json_array_size(fields); i++) {
         const json_t *field = json_array_get(fields, i);
         const char   *name = json_member_str(field, "name");
-        if ((strcmp(name, about[0]) != 0 && strcmp(name, about[1]) != 0) || is_sure_field(field) ||
-            json_member_str(field, "text")[0] == 0)
+        if ((strcmp(name, about[0]) != 0 && strcmp(name, about[1]) != 0) ||
+            recognition_field_is_sure(field) || json_member_str(field, "text")[0] == 0)
             continue;
         *is_sure = false;
         TRY(tell_unsure(s, name, json_object_get(field, "text")));
@@ -187,9 +212,22 @@ void paper_reader_close(struct paper_reader *r)
     if (r->r != NULL) recognition_close(&r->r);
 }
 
-enum gz_err collected_paper_read(struct paper_reader *reader, const struct cards *c,
-                                 const json_t *file, struct bytes content, json_t *readings)
+/* Of a loan that cannot be read now the papers count as they stand. */
+static enum gz_err take_with_loan(const struct round_papers *r, const struct paper_source *s,
+                                  json_t *read)
 {
+    DEFER(key_gate_leave) struct key_gate   *gate = key_gate_enter(r->office->bank->gate);
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    const char                              *said = NULL;
+    const enum gz_err                        e =
+        loan_facts_read(r->office->bank, r->office->db, true, r->contract_no, &f, &said);
+    return e == GZ_MEMORY || e == GZ_IO ? e : take_papers(s, &f, read);
+}
+
+enum gz_err collected_paper_read(const struct round_papers *r, const json_t *file,
+                                 struct bytes content)
+{
+    struct paper_reader       *reader = r->reader;
     DEFER(json_unref) json_t  *read = NULL, *contract = NULL;
     DEFER(buf_fini) struct buf why = {0};
     DEFER(json_unref)
@@ -200,17 +238,19 @@ enum gz_err collected_paper_read(struct paper_reader *reader, const struct cards
     const bool                is_new = *json_member_str(file, "known") == 0;
     /* One that no record has goes to a person beside this. */
     const struct paper_source s = {
-        c, json_member_str(file, "system"), place,
+        r->cards, json_member_str(file, "system"), place,
         is_new ? "图像识别对这一项没有把握：请在“识别待确认”里对照图片核对"
-               : "图像识别对这一项没有把握：请对照影像核实，再在“当事人”里填写"};
-    if (!is_of_use(c->list, file, is_pdf) || !is_open(reader)) return GZ_OK;
+               : "图像识别对这一项没有把握：请对照影像核实，再在“当事人”里填写",
+        is_new};
+    if (!is_of_use(r->cards->list, file, is_pdf) || !is_open(reader)) return GZ_OK;
     const enum gz_err e =
         is_pdf ? recognition_read_contract(reader->r, content, &read, &contract, &why)
                : recognition_read(reader->r, content, RECOGNITION_UNKNOWN, &read, &why);
-    if (e == GZ_OK && is_new && json_object_set(readings, json_member_str(file, "sm3"), read) != 0)
+    if (e == GZ_OK && is_new &&
+        json_object_set(r->readings, json_member_str(file, "sm3"), read) != 0)
         return GZ_MEMORY;
     if (e == GZ_MEMORY || e == GZ_BUSY) return e; /* the round is gathered later */
-    if (e == GZ_OK) return is_pdf ? take_contract(&s, contract) : take_paper(&s, read);
+    if (e == GZ_OK) return is_pdf ? take_contract(&s, contract) : take_with_loan(r, &s, read);
     log_line(LOG_WARNING, "robot", "a paper of the archive cannot be read: %s", err_name(e));
     return GZ_OK;
 }

@@ -2,6 +2,7 @@
  * in them becomes cards like what stood on pages. */
 #pragma once
 #include "app/robot/result_cards.h"
+#include "app/robot/robot_office.h"
 #include "base/bytes.h"
 #include "document/recognition/recognition.h"
 
@@ -13,8 +14,16 @@ struct paper_reader {
 };
 void paper_reader_close(struct paper_reader *r); /* also while there is nothing to read */
 
-/* file: its row in collected.h; page is the name by which the archive calls it. Papers of other
- * kinds give nothing, and neither does one that cannot be read, or whose content a suit does not
- * need. What was read of a file that no record has goes into readings, {sm3: recognition.h}. */
-enum gz_err collected_paper_read(struct paper_reader *reader, const struct cards *c,
-                                 const json_t *file, struct bytes content, json_t *readings);
+/* The round whose papers are read. Borrowed. */
+struct round_papers {
+    struct paper_reader       *reader;
+    const struct robot_office *office;
+    struct bytes               contract_no;
+    const struct cards        *cards;
+    json_t                    *readings; /* {sm3: recognition.h} of files that no record has */
+};
+/* Outside of the key gate. file: its row in collected.h; page is the name by which the archive
+ * calls it. Papers of other kinds give nothing, and neither does one that cannot be read, or whose
+ * content a suit does not need. */
+enum gz_err collected_paper_read(const struct round_papers *r, const json_t *file,
+                                 struct bytes content);

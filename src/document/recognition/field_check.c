@@ -221,7 +221,7 @@ static enum gz_err check_sight(struct paper_value *v)
     if (v->spot.percent == SHOWN_OTHERWISE)
         return doubt_field(v, "文件自带的文字和图片上的不一致，请对照图片");
     return v->spot.percent < (has_digit ? CHECKED_PERCENT : RECOGNITION_SURE_PERCENT)
-               ? doubt_field(v, "图片上看不清，请核对")
+               ? doubt_field(v, RECOGNITION_UNCLEAR)
                : GZ_OK;
 }
 

@@ -73,17 +73,16 @@ static enum gz_err correct_field(json_t *fields, const char *name, const json_t 
 static enum gz_err correct_fields(json_t *read, const json_t *corrections, bool *changed,
                                   struct buf *why)
 {
-    json_t       *fields = json_object_get(read, "fields");
+    json_t       *fields = json_object_get(read, "fields"), *f;
     const char   *name;
-    const json_t *value, *f;
+    const json_t *value;
     size_t        i;
     if (strcmp(json_string_value(json_object_get(read, "kind")), "unknown") == 0)
         return refuse_answer(why, GZ_MALFORMED,
                              "还不知道这是什么材料：请先选材料类型，让程序重新识别");
     json_object_foreach((json_t *)(uintptr_t)corrections, name, value)
         TRY(correct_field(fields, name, value, changed, why));
-    json_array_foreach(fields, i, f)
-        json_object_set_new((json_t *)(uintptr_t)f, "check", json_string(""));
+    json_array_foreach(fields, i, f) recognition_field_settle(f);
     return GZ_OK;
 }
 

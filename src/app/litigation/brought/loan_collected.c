@@ -2,7 +2,7 @@
 
 #include "app/litigation/brought/record_scan.h"
 #include "app/litigation/brought/scan_subject.h"
-#include "app/loan/collected_card.h"
+#include "app/loan/scan_sheet.h"
 #include "document/read_fields.h"
 #include "document/recognition/recognition.h"
 #include "host/json_ref.h"
@@ -38,28 +38,38 @@ static bool is_read_for_suit(const struct loan_facts *f, const struct voucher_re
            bytes_eq(loan_fact(f, r, "algorithm"), BYTES_LIT(SCAN_ALGORITHM));
 }
 
-/* A paper of somebody else was confirmed as what it is, and says nothing of this loan. */
+static enum gz_err add_scanned_card(const struct cards *c, const struct loan_facts *f,
+                                    const struct voucher_record *r, const struct card_paper *kind,
+                                    json_t *values)
+{
+    DEFER(json_unref) json_t *system = text_json(loan_fact(f, r, "source_system"));
+    DEFER(json_unref) json_t *number = json_incref(json_object_get(values, kind->number));
+    DEFER(json_unref)
+    json_t *where = json_pack("{s:s, s:o, s:i, s:o}", "page", recognition_kind_label(kind->kind),
+                              "at", text_json(loan_fact(f, r, "occurred_at")), "picture", 0,
+                              "record", text_json(r->id));
+    if (number == NULL) return GZ_OK;
+    return card_add(c, collected_card_word(kind->about), json_string_value(number),
+                    json_string_value(system), where, json_incref(values));
+}
+
+/* A paper of somebody else was confirmed as what it is, and says nothing of this loan. The record's
+ * result is that of the first paper; each further one is compared with the parties here. */
 static enum gz_err add_scan(const struct cards *c, const struct loan_facts *f,
                             const struct voucher_record *r)
 {
-    const struct bytes kind = loan_fact(f, r, "image_kind");
-    for (size_t i = 0; i < CARD_PAPERS; i++) {
-        if (!is_read_for_suit(f, r) ||
-            !bytes_eq(kind, bytes_str(recognition_kind_label(card_papers[i].kind))) ||
-            !bytes_eq(loan_fact(f, r, "result"), BYTES_LIT("通过")))
-            continue;
-        DEFER(json_unref) json_t *values = scan_values(f, r, card_papers[i].kind);
-        DEFER(json_unref) json_t *system = text_json(loan_fact(f, r, "source_system"));
-        DEFER(json_unref)
-        json_t *number = json_incref(json_object_get(values, card_papers[i].number));
-        DEFER(json_unref)
-        json_t *where = json_pack("{s:o, s:o, s:i, s:o}", "page", text_json(kind), "at",
-                                  text_json(loan_fact(f, r, "occurred_at")), "picture", 0, "record",
-                                  text_json(r->id));
-        return number == NULL ? GZ_OK
-                              : card_add(c, collected_card_word(card_papers[i].about),
-                                         json_string_value(number), json_string_value(system),
-                                         where, json_incref(values));
+    if (!is_read_for_suit(f, r)) return GZ_OK;
+    const enum recognition_kind of_file = recognition_kind_named(loan_fact(f, r, "image_kind"));
+    const bool                  agrees = bytes_eq(loan_fact(f, r, "result"), BYTES_LIT("通过"));
+    DEFER(json_unref) json_t   *texts = scan_values(f, r, of_file);
+    DEFER(json_unref) json_t   *sheet = scan_sheet_of_texts(texts);
+    const char                 *place;
+    json_t                     *paper;
+    if (sheet == NULL) return GZ_MEMORY;
+    json_object_foreach(sheet, place, paper) {
+        const struct card_paper *kind = scan_sheet_card(of_file, place, paper);
+        if (kind != NULL && (*place == 0 ? agrees : scan_holder(f, kind, paper) != NULL))
+            TRY(add_scanned_card(c, f, r, kind, paper));
     }
     return GZ_OK;
 }

@@ -3,8 +3,11 @@
 #include <string.h>
 
 #include "app/litigation/brought/record_scan.h"
+#include "app/litigation/brought/scan_subject.h"
+#include "app/loan/scan_settle.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "store/litigation/overview.h"
 
@@ -16,20 +19,14 @@ enum gz_err scan_is_waiting(struct db *db, bool *out)
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-/* Of all fields that were found; 0: a field is missing, or the program does not know the paper. A
- * name that the loan may settle is no doubt yet. */
-static unsigned worst_percent(const json_t *result, size_t *doubts)
+/* Of all its fields; 0: one is missing, or the program does not know the paper. */
+static unsigned worst_percent(const json_t *result)
 {
     const json_t *fields = json_object_get(result, "fields"), *f;
     unsigned      worst = 100;
     size_t        i;
-    *doubts = 0;
-    json_array_foreach(fields, i, f) {
-        const unsigned percent = (unsigned)json_integer_value(json_object_get(f, "confidence"));
-        if (percent < worst) worst = percent;
-        *doubts += json_string_length(json_object_get(f, "check")) > 0 &&
-                   !json_is_true(json_object_get(f, "settled_by_name"));
-    }
+    json_array_foreach(fields, i, f)
+        if (recognition_field_percent(f) < worst) worst = recognition_field_percent(f);
     return json_array_size(fields) == 0 ? 0 : worst;
 }
 
@@ -58,19 +55,35 @@ static bool is_for_later(enum gz_err e)
     return e == GZ_BUSY || e == GZ_MEMORY || e == GZ_IO;
 }
 
+/* Takes away the marks that the loan's records settle. GZ_DENIED: the file holds further papers,
+ * which *why names for the person who confirms it. */
+static enum gz_err compare_with_loan(const struct litigation *l, const json_t *about,
+                                     json_t *result, struct buf *why)
+{
+    DEFER(key_gate_leave) struct key_gate   *gate = key_gate_enter(l->bank->gate);
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    const char                              *said = NULL;
+    const enum gz_err                        e =
+        loan_facts_read(l->bank, l->db, true, json_member_bytes(about, "contract_no"), &f, &said);
+    if (said != NULL) (void)buf_add_str(why, said);
+    TRY(e);
+    scan_settle(&f, result);
+    TRY(scan_tell_further(&f, result, why));
+    return why->n == 0 ? GZ_OK : GZ_DENIED;
+}
+
 /* What was read goes to a person, or becomes a record where nothing is in doubt. */
 static enum gz_err keep_result(const struct litigation *l, struct scanned_paper *p, json_t *about,
                                json_t *result, struct time now)
 {
     DEFER(buf_fini) struct buf why = {0};
-    size_t                     doubts;
-    enum gz_err                e = GZ_DENIED;
-    p->percent = worst_percent(result, &doubts);
+    enum gz_err                e = compare_with_loan(l, about, result, &why);
+    p->percent = worst_percent(result);
     json_object_set_new(about, "percent", json_integer(p->percent));
     json_object_set(about, "result", result);
-    const bool is_known =
-        strcmp(json_string_value(json_object_get(result, "kind")), "unknown") != 0;
-    if (doubts == 0 && is_known) e = scan_record(l, p, about, NULL, false, now, &why);
+    const bool is_sure = p->percent >= RECOGNITION_SURE_PERCENT &&
+                         strcmp(json_member_str(result, "kind"), "unknown") != 0;
+    if (e == GZ_OK) e = is_sure ? scan_record(l, p, about, NULL, false, now, &why) : GZ_DENIED;
     if (e == GZ_OK || is_for_later(e)) return e;
     json_object_set_new(about, "why", json_stringn(why.n == 0 ? "" : (const char *)why.p, why.n));
     p->state = SCANNED_OPEN;

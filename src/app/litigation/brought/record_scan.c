@@ -216,11 +216,9 @@ enum gz_err scan_record(const struct litigation *l, struct scanned_paper *p, jso
     const enum gz_err e = loan_facts_read(l->bank, l->db, true, bytes_str(number), &f, &said);
     if (said != NULL) (void)buf_add_str(why, said);
     TRY(e);
-    json_t                   *read = json_object_get(about, "result");
-    const bool                are_known = by != NULL || scan_settle_names(&f, read);
-    const struct scan_subject s = scan_subject_of(&f, read);
-    if (by == NULL && (s.doubt != NULL || !are_known)) {
-        (void)buf_add_str(why, s.doubt != NULL ? s.doubt : "姓名或名称与登记的当事人不同，请核对");
+    const struct scan_subject s = scan_subject_of(&f, json_object_get(about, "result"));
+    if (by == NULL && s.doubt != NULL) {
+        (void)buf_add_str(why, s.doubt);
         return GZ_DENIED;
     }
     struct scan_item x = {.about = about,

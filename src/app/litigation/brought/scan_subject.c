@@ -2,6 +2,11 @@
 
 #include <string.h>
 
+#include "app/loan/scan_settle.h"
+#include "app/loan/scan_sheet.h"
+#include "document/read_fields.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
 #include "litigation/same_text.h"
 
 #define AGREES       "通过"
@@ -19,43 +24,6 @@ const char *scan_value(const json_t *read, const char *name)
     return "";
 }
 
-/* --- names --------------------------------------------------------------------------------------
- */
-
-/* The party's name as it was registered, if it is this one but for characters that the networks do
- * not know; empty: it is nobody's. */
-static struct bytes registered_name(const struct loan_facts *f, struct bytes name)
-{
-    static const char *const fields[] = {"name", "person.name", "enterprise.name"};
-    for (size_t i = 0; i < f->rows.records_n; i++) {
-        const struct voucher_record *r = &f->rows.records[i];
-        if (!record_holds(f, r, "loan.party")) continue;
-        for (size_t k = 0; k < COUNT_OF(fields); k++) {
-            const struct bytes its = loan_fact(f, r, fields[k]);
-            if (its.n > 0 && texts_compare(its, name) != TEXTS_DIFFER) return its;
-        }
-    }
-    return (struct bytes){0};
-}
-
-bool scan_settle_names(const struct loan_facts *f, json_t *read)
-{
-    json_t *fields = json_object_get(read, "fields"), *field;
-    bool    is_settled = true;
-    size_t  i;
-    json_array_foreach(fields, i, field) {
-        if (!json_is_true(json_object_get(field, "settled_by_name"))) continue;
-        const char        *text = json_string_value(json_object_get(field, "text"));
-        const struct bytes name = registered_name(f, bytes_str(text));
-        is_settled &= name.n > 0;
-        if (name.n == 0) continue;
-        json_object_set_new(field, "text", json_stringn((const char *)name.p, name.n));
-        json_object_set_new(field, "check", json_string(""));
-        json_object_del(field, "settled_by_name");
-    }
-    return is_settled;
-}
-
 /* Brackets, blanks and middle dots differ from one printer to the next. */
 static bool is_same(struct bytes recorded, struct bytes read)
 {
@@ -68,8 +36,8 @@ static bool is_same(struct bytes recorded, struct bytes read)
 /* Its holder is the party with this number, under the name that the paper has; a name that differs
  * tells a character that was taken for another, or a registration that is wrong. */
 struct holder_query {
-    const char  *number_field, *own_name; /* of a party; own_name goes before name */
-    struct bytes number, name;
+    const struct card_paper *paper;
+    struct bytes             number, name;
 };
 
 static const struct voucher_record *find_holder(const struct loan_facts   *f,
@@ -80,26 +48,34 @@ static const struct voucher_record *find_holder(const struct loan_facts   *f,
     for (size_t i = 0; i < f->rows.records_n && q->number.n > 0; i++) {
         const struct voucher_record *r = &f->rows.records[i];
         if (!record_holds(f, r, "loan.party") ||
-            !bytes_eq(loan_fact(f, r, q->number_field), q->number))
+            !bytes_eq(loan_fact(f, r, q->paper->party_number), q->number))
             continue;
-        const struct bytes own = loan_fact(f, r, q->own_name);
         if (found == NULL) found = r;
-        if (!is_same(own.n > 0 ? own : loan_fact(f, r, "name"), q->name)) continue;
+        if (!is_same(scan_party_name(f, r, q->paper), q->name)) continue;
         *result = AGREES;
         return r;
     }
     return found;
 }
 
+const struct voucher_record *scan_holder(const struct loan_facts *f, const struct card_paper *c,
+                                         const json_t *texts)
+{
+    const struct holder_query    q = {c, json_member_bytes(texts, c->number),
+                                      json_member_bytes(texts, c->name)};
+    const char                  *result;
+    const struct voucher_record *holder = find_holder(f, &q, &result);
+    return strcmp(result, AGREES) == 0 ? holder : NULL;
+}
+
 static void take_card(const struct loan_facts *f, const json_t *read, struct scan_subject *s)
 {
-    const struct holder_query    q = {"id_number", "person.name",
+    const struct holder_query    q = {&card_papers[CARD_PAPER_IDENTITY],
                                       bytes_str(scan_value(read, "证件号码")),
                                       bytes_str(scan_value(read, "姓名"))};
     const struct voucher_record *holder = find_holder(f, &q, &s->result);
     if (holder == NULL) return;
-    const struct bytes person = loan_fact(f, holder, "person.name");
-    s->name = person.n > 0 ? person : loan_fact(f, holder, "name");
+    s->name = scan_party_name(f, holder, q.paper);
     s->id_number = loan_fact(f, holder, "id_number");
     s->credit_code = (struct bytes){0};
 }
@@ -107,7 +83,7 @@ static void take_card(const struct loan_facts *f, const json_t *read, struct sca
 /* A firm of which no person was recorded leaves the borrower's beside its code. */
 static void take_licence(const struct loan_facts *f, const json_t *read, struct scan_subject *s)
 {
-    const struct holder_query    q = {"credit_code", "enterprise.name",
+    const struct holder_query    q = {&card_papers[CARD_PAPER_LICENCE],
                                       bytes_str(scan_value(read, "信用代码")),
                                       bytes_str(scan_value(read, "名称"))};
     const struct voucher_record *holder = find_holder(f, &q, &s->result);
@@ -139,10 +115,68 @@ static bool names_party(const struct loan_facts *f, const json_t *read, struct b
     static const char *const fields[] = {"付款人", "收款人", "受送达人"};
     for (size_t i = 0; i < COUNT_OF(fields); i++) {
         const struct bytes name = bytes_str(scan_value(read, fields[i]));
-        if (name.n > 0 && (is_same(borrower, name) || registered_name(f, name).n > 0)) return true;
+        if (name.n > 0 && (is_same(borrower, name) || scan_registered_name(f, name).n > 0))
+            return true;
     }
     return false;
 }
+
+/* --- further papers of the file ----------------------------------------------------------------
+ */
+
+/* As scan_sheet_of_texts. */
+static json_t *sheet_of_reading(const json_t *read)
+{
+    DEFER(json_unref) json_t *texts = json_object();
+    const json_t             *field;
+    size_t                    i;
+    json_array_foreach(json_object_get(read, "fields"), i, field)
+        json_object_set(texts, json_member_str(field, "name"), json_object_get(field, "text"));
+    return scan_sheet_of_texts(texts);
+}
+
+static enum gz_err tell_further_paper(const struct loan_facts *f, const char *place,
+                                      const json_t *paper, struct buf *out)
+{
+    const struct card_paper *c = scan_sheet_card(RECOGNITION_UNKNOWN, place, paper);
+    if (c == NULL) return buf_add_all(out, place, "另有内容，请对照图片。");
+    const char                  *label = recognition_kind_label(c->kind);
+    const struct voucher_record *holder = scan_holder(f, c, paper);
+    if (holder == NULL)
+        return buf_add_all(out, place, "的", label, "与登记的当事人对不上，不会写进起诉状。");
+    TRY(buf_add_all(out, place, "是"));
+    TRY(buf_add(out, loan_fact(f, holder, "role")));
+    /* The card of a firm's head is not the borrower's own. */
+    if (!is_same(loan_fact(f, holder, "name"), scan_party_name(f, holder, c)))
+        TRY(buf_add_str(out, "一方"));
+    TRY(buf_add(out, scan_party_name(f, holder, c)));
+    return buf_add_all(out, "的", label, "。");
+}
+
+enum gz_err scan_tell_further(const struct loan_facts *f, const json_t *read, struct buf *out)
+{
+    DEFER(json_unref) json_t *sheet = sheet_of_reading(read);
+    const char               *place;
+    const json_t             *paper;
+    if (sheet == NULL) return GZ_MEMORY;
+    json_object_foreach(sheet, place, paper)
+        if (*place != 0) TRY(tell_further_paper(f, place, paper, out));
+    return GZ_OK;
+}
+
+static bool has_further_stranger(const struct loan_facts *f, const json_t *read)
+{
+    DEFER(json_unref) json_t *sheet = sheet_of_reading(read);
+    const char               *place;
+    const json_t             *paper;
+    json_object_foreach(sheet, place, paper) {
+        const struct card_paper *c = scan_sheet_card(RECOGNITION_UNKNOWN, place, paper);
+        if (c != NULL && scan_holder(f, c, paper) == NULL) return true;
+    }
+    return false;
+}
+
+/* --- the file as a whole ---------------------------------------------------------------------- */
 
 struct scan_subject scan_subject_of(const struct loan_facts *f, const json_t *read)
 {
@@ -167,6 +201,7 @@ struct scan_subject scan_subject_of(const struct loan_facts *f, const json_t *re
     }
     if (names_somebody && !names_party(f, read, s.name))
         s.doubt = "上面没有这笔贷款的当事人：是这笔贷款的才存证";
+    if (has_further_stranger(f, read)) s.doubt = "文件里另一份证件与登记的当事人对不上，请核对";
     if (strcmp(s.result, DIFFERS) == 0) s.doubt = "与这笔贷款登记的当事人或编号不一致，请核对";
     return s;
 }
@@ -175,10 +210,13 @@ struct scan_subject scan_subject_of(const struct loan_facts *f, const json_t *re
  */
 
 static const struct identity_paper {
-    const char *image, *subject, *read;
+    const char              *image, *subject, *read;
+    const struct card_paper *card;
 } identity_papers[] = {
-    [IMAGE_OF_PERSON] = {"身份证正面", "subject.id_number", "read.id_number"},
-    [IMAGE_OF_FIRM] = {"营业执照", "subject.credit_code", "read.credit_code"},
+    [IMAGE_OF_PERSON] = {"身份证正面", "subject.id_number", "read.id_number",
+                         &card_papers[CARD_PAPER_IDENTITY]},
+    [IMAGE_OF_FIRM] = {"营业执照", "subject.credit_code", "read.credit_code",
+                       &card_papers[CARD_PAPER_LICENCE]},
 };
 
 /* Who has no identity card shows a passport or permit. */
@@ -198,6 +236,22 @@ static bool is_of_number(const struct loan_facts *f, const struct voucher_record
             !bytes_eq(loan_fact(f, r, "result"), BYTES_LIT(DIFFERS)));
 }
 
+/* A guarantor's card may lie below the borrower's, or behind a licence. */
+static bool has_further_paper(const struct loan_facts *f, const struct voucher_record *r,
+                              const struct card_paper *c, struct bytes number)
+{
+    const struct bytes said = loan_fact(f, r, READ_FIELDS);
+    if (said.n == 0) return false;
+    DEFER(json_unref) json_t *texts = read_fields_values(said), *sheet = scan_sheet_of_texts(texts);
+    const char               *place;
+    const json_t             *paper;
+    json_object_foreach(sheet, place, paper)
+        if (*place != 0 && scan_sheet_card(RECOGNITION_UNKNOWN, place, paper) == c &&
+            bytes_eq(json_member_bytes(paper, c->number), number))
+            return true;
+    return false;
+}
+
 /* The record that corrects it is of the other kind where the consent has ended in between. */
 bool scan_holds(const struct loan_facts *f, const struct voucher_record *r, const char *kind)
 {
@@ -212,6 +266,13 @@ bool scan_holds(const struct loan_facts *f, const struct voucher_record *r, cons
 
 static const char *const scan_kinds[] = {"image.recognition", "case.scan"};
 
+static bool shows_identity(const struct loan_facts *f, const struct voucher_record *r,
+                           const struct identity_paper *p, struct bytes number)
+{
+    return (is_image(loan_fact(f, r, "image_kind"), p->image) && is_of_number(f, r, p, number)) ||
+           has_further_paper(f, r, p->card, number);
+}
+
 const struct voucher_record *identity_image(const struct loan_facts *f, enum image_owner owner,
                                             struct bytes number)
 {
@@ -219,9 +280,7 @@ const struct voucher_record *identity_image(const struct loan_facts *f, enum ima
     for (size_t k = 0; k < COUNT_OF(scan_kinds) && number.n > 0; k++) {
         for (size_t i = f->rows.records_n; i > 0; i--) {
             const struct voucher_record *r = &f->rows.records[i - 1];
-            if (scan_holds(f, r, scan_kinds[k]) &&
-                is_image(loan_fact(f, r, "image_kind"), p->image) && is_of_number(f, r, p, number))
-                return r;
+            if (scan_holds(f, r, scan_kinds[k]) && shows_identity(f, r, p, number)) return r;
         }
     }
     return NULL;

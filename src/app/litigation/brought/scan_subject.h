@@ -2,6 +2,7 @@
 #pragma once
 #include <jansson.h>
 
+#include "app/loan/collected_card.h"
 #include "app/loan/loan_facts.h"
 
 /* Texts live with the facts. Where the loan has nobody of that paper, the subject is the borrower
@@ -15,10 +16,12 @@ struct scan_subject {
 struct scan_subject scan_subject_of(const struct loan_facts *f, const json_t *read);
 
 /* What was read under this name; "": nothing. */
-const char *scan_value(const json_t *read, const char *name);
-/* Names in which a rare character may have been misread become those of the loan's parties, and
- * need no check then. False: there is one that no party has. */
-bool        scan_settle_names(const struct loan_facts *f, json_t *read);
+const char                  *scan_value(const json_t *read, const char *name);
+/* The party whose number and name a card or licence has; texts: {name: text}. NULL: nobody. */
+const struct voucher_record *scan_holder(const struct loan_facts *f, const struct card_paper *c,
+                                         const json_t *texts);
+/* Appends a sentence for each paper of the file but the first: where it lies and whose it is. */
+enum gz_err scan_tell_further(const struct loan_facts *f, const json_t *read, struct buf *out);
 
 /* The newest picture of the identity card of a person, or of the licence of a firm, with this
  * number; one that was fixed with the loan before one that was found for the suit. NULL: none. */

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "app/loan/scan_settle.h"
 #include "check.h"
 #include "host/json_ref.h"
 #include "quoted_json.h"
@@ -23,9 +24,12 @@ static struct voucher_field contract[] = {
 static struct voucher_field misspelt[] = {FIELD("name", "申厂"), FIELD("person.name", "申"),
                                           FIELD("id_number", "9"), FIELD("credit_code", "A")};
 static struct voucher_field borrower[] = {FIELD("name", "甲厂"), FIELD("person.name", "甲"),
-                                          FIELD("id_number", "1"), FIELD("credit_code", "A")};
-static struct voucher_field guarantor[] = {FIELD("name", "乙"), FIELD("id_number", "2")};
-static struct voucher_field surety[] = {FIELD("name", "乙厂"), FIELD("credit_code", "B")};
+                                          FIELD("id_number", "1"), FIELD("credit_code", "A"),
+                                          FIELD("role", "借款人")};
+static struct voucher_field guarantor[] = {FIELD("name", "乙"), FIELD("id_number", "2"),
+                                           FIELD("role", "保证人")};
+static struct voucher_field surety[] = {FIELD("name", "乙厂"), FIELD("credit_code", "B"),
+                                        FIELD("role", "保证人")};
 static const struct voucher_record parties[] = {
     RECORD("1", "loan.contract", contract, "", ""), RECORD("2", "loan.party", misspelt, "3", ""),
     RECORD("3", "loan.party", borrower, "", "2"), RECORD("4", "loan.party", guarantor, "", ""),
@@ -126,7 +130,39 @@ static void a_record_that_was_replaced_is_nobody(void **state)
     DEFER(json_unref)
     json_t *old =
         json_quoted("{'fields':[{'name':'姓名','text':'申','check':'?','settled_by_name':true}]}");
-    assert_false(scan_settle_names(&f, old));
+    scan_settle(&f, old);
+    assert_false(recognition_field_is_sure(json_array_get(json_object_get(old, "fields"), 0)));
+}
+
+/* --- further papers of a file ----------------------------------------------------------------- */
+
+#define SECOND(number, name)                                                                       \
+    SAYS("姓名（第1页第2份）", name) "," SAYS("证件号码（第1页第2份）", number)
+#define BELOW_OWN(second) PAPER("id_front", SAYS("证件号码", "1") "," SAYS("姓名", "甲") "," second)
+
+static void assert_further(const char *paper, const char *said)
+{
+    const struct loan_facts    f = {.rows = {.records_n = ALL, .records = parties}};
+    DEFER(json_unref) json_t  *read = json_quoted(paper);
+    DEFER(buf_fini) struct buf told = {0};
+    assert_int_equal(scan_tell_further(&f, read, &told), GZ_OK);
+    assert_int_equal(buf_add_byte(&told, 0), GZ_OK);
+    assert_string_equal((const char *)told.p, said);
+}
+
+static void a_further_paper_is_named_with_place_and_holder(void **state)
+{
+    (void)state;
+    assert_further(CARD("1", "甲"), "");
+    assert_further(BELOW_OWN(SECOND("2", "乙")), "第1页第2份是保证人乙的身份证正面。");
+    assert_further(BELOW_OWN(SECOND("1", "甲")), "第1页第2份是借款人一方甲的身份证正面。");
+    assert_further(BELOW_OWN(SECOND("2", "甲")),
+                   "第1页第2份的身份证正面与登记的当事人对不上，不会写进起诉状。");
+    assert_further(BELOW_OWN(SAYS("信用代码（第2页）", "B") "," SAYS(
+                       "名称（第2页）", "乙厂") "," SAYS("证件号码（第3页）", "2")),
+                   "第2页是保证人乙厂的营业执照。第3页另有内容，请对照图片。");
+    assert_subject(ALL, BELOW_OWN(SECOND("2", "乙")), "甲 1  通过");
+    assert_subject(ALL, BELOW_OWN(SECOND("3", "丙")), "甲 1  通过?");
 }
 
 /* --- pictures -----------------------------------------------------------------------------------
@@ -167,6 +203,18 @@ static void a_strange_licence_shows_nobody(void **state)
     assert_picture(records, 4, "", NULL);
 }
 
+static void a_further_paper_shows_its_holder(void **state)
+{
+    (void)state;
+    static struct voucher_field sheet[] = {
+        FIELD("image_kind", "身份证正面"), FIELD("result", "通过"),
+        FIELD("read.fields", "{\"名称（第2页）\":\"乙厂\",\"信用代码（第2页）\":\"B\","
+                             "\"借款人（第3页）\":\"甲厂\",\"信用代码（第3页）\":\"A\"}")};
+    const struct voucher_record records[] = {RECORD("1", "case.scan", sheet, "", "")};
+    assert_picture(records, 1, "B", "1");
+    assert_picture(records, 1, "A", NULL); /* a contract names it, and is no licence */
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -176,7 +224,9 @@ int main(void)
         cmocka_unit_test(a_slip_names_a_party),
         cmocka_unit_test(brackets_and_dots_make_no_difference),
         cmocka_unit_test(a_record_that_was_replaced_is_nobody),
+        cmocka_unit_test(a_further_paper_is_named_with_place_and_holder),
         cmocka_unit_test(a_strange_licence_shows_nobody),
+        cmocka_unit_test(a_further_paper_shows_its_holder),
     };
     RUN_TESTS(tests);
 }

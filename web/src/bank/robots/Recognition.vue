@@ -38,6 +38,13 @@ const texts = ref<Record<string, string>>({})
 const at = ref(0)
 const inputs = ref<HTMLTextAreaElement[]>([])
 const fields = computed(() => paper.value?.fields ?? [])
+/** Fields of a further paper in the file have its place behind their names: 地址（第1页第2份）. */
+const partsOf = (i: number) => {
+  const name = fields.value[i]?.name ?? ''
+  const [, label = name, place = ''] = /^(.+)（(第.+)）$/.exec(name) ?? []
+  return { label, place }
+}
+const beginsPaper = (i: number) => i > 0 && partsOf(i).place !== partsOf(i - 1).place
 /** By their places. */
 const visited = ref(new Set<number>())
 const unseen = computed(() =>
@@ -236,12 +243,14 @@ const heading = computed(() => {
       <form class="panel" @submit.prevent>
         <ol>
           <li v-for="(field, i) in fields" :key="field.name" :class="{ on: i === at }">
-            <label :for="`field${i}`">{{ field.name }}</label>
+            <h2 v-if="beginsPaper(i)">{{ partsOf(i).place || paper.label }}</h2>
+            <label :for="`field${i}`">{{ partsOf(i).label }}</label>
             <textarea
               :id="`field${i}`"
               ref="inputs"
               v-model="texts[field.name]"
               rows="1"
+              :aria-label="field.name"
               :readonly="!canType"
               :class="{ doubt: noteOf(field), wrong: faultOf(field) }"
               :aria-invalid="!!faultOf(field)"
@@ -269,6 +278,9 @@ const heading = computed(() => {
         </ol>
         <p v-if="!fields.length" class="note none">
           没有读出内容。<template v-if="isOpen">请选对材料的种类，或者不用这一份。</template>
+        </p>
+        <p v-for="(remark, i) in paper.remarks" :key="i" class="note none">
+          第 {{ remark.page }} 页上另写着“{{ remark.text }}”，没有算进任何一项。
         </p>
         <p v-if="failed" class="failed" role="alert">{{ failed }}</p>
         <div v-if="canType" class="acts">
@@ -337,6 +349,13 @@ li {
 li.on {
   border-color: var(--brand);
   background: var(--brand-soft);
+}
+h2 {
+  grid-column: 1 / -1;
+  margin: 4px 0;
+  padding-top: 8px;
+  border-top: 1px solid var(--line-strong);
+  font-size: var(--t-table);
 }
 label {
   color: var(--ink-2);
