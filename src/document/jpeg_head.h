@@ -9,10 +9,15 @@ struct jpeg_head {
     bool is_inverted;   /* CMYK as Adobe's programs and scanners write it: 0 is full ink */
 };
 /* GZ_MALFORMED: it has no frame. */
-enum gz_err jpeg_head_read(struct bytes jpeg, struct jpeg_head *out);
-/* Clockwise turns that make its dots upright; a mirror is not undone. */
+enum gz_err        jpeg_head_read(struct bytes jpeg, struct jpeg_head *out);
+/* Its dots are upright once left and right are exchanged, where it is mirrored, and they are then
+ * turned clockwise by so many quarters. */
+static inline bool jpeg_head_is_mirrored(const struct jpeg_head *h)
+{
+    return h->orientation == 2 || h->orientation == 4 || h->orientation == 5 || h->orientation == 7;
+}
 static inline unsigned jpeg_head_quarters(const struct jpeg_head *h)
 {
-    static const unsigned quarters[] = {[3] = 2, [4] = 2, [5] = 1, [6] = 1, [7] = 3, [8] = 3};
+    static const unsigned quarters[] = {[3] = 2, [4] = 2, [5] = 3, [6] = 1, [7] = 1, [8] = 3};
     return quarters[h->orientation];
 }

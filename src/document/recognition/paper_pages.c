@@ -103,7 +103,14 @@ static enum gz_err read_one_page(struct paper_work *w, unsigned page)
     TRY(paper_draw(w->file, w->header, page, &p));
     if (w->header->format == IMAGE_PDF)
         TRY(read_brought_text(w->reader, w->file, page, &p, &w->paper->pages[page], &is_good));
-    return is_good ? GZ_OK : page_read(w->reader, &p, &w->paper->pages[page]);
+    if (is_good) return GZ_OK;
+    /* A camera that looked straight down may err, so the lines of text have the last word. */
+    const unsigned    quarters = picture_quarters(w->file, w->header);
+    struct page_text *text = &w->paper->pages[page];
+    TRY(picture_turn(&p, quarters));
+    TRY(page_read(w->reader, &p, text));
+    text->turn = (text->turn + 90 * quarters) % 360;
+    return GZ_OK;
 }
 
 static enum gz_err read_one_used(struct paper_work *w, unsigned page)
@@ -146,7 +153,8 @@ static enum gz_err explain_pdf(enum gz_err e, struct buf *why)
         (void)buf_add_str(why, "这份 PDF 太复杂，一分钟内处理不完：请把它另存为图片");
     if (e == GZ_BUSY) (void)buf_add_str(why, "机器太忙，PDF 没有处理完：稍后会再试");
     if (e == GZ_IO)
-        (void)buf_add_str(why, "处理 PDF 的程序运行不了：请检查 Debian 软件包 poppler-utils");
+        (void)buf_add_str(why, "处理 PDF 的程序运行不了，或缺少它显示中文所需的数据："
+                               "请检查是否装了 Debian 软件包 poppler-utils 和 poppler-data");
     return e;
 }
 

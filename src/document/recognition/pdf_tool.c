@@ -25,13 +25,14 @@ enum {
     PICTURE_HEAD_MAX = 64,
     TEXT_BYTES_MAX = 16 * 1024 * 1024,
     INFO_BYTES_MAX = 64 * 1024,
+    COMPLAINTS_MAX = 64 * 1024, /* what a pipe holds */
     PIECE = 64 * 1024
 };
 
 /* --- the child -------------------------------------------------------------------------------- */
 
 /* In the child, where only this may be called. */
-static void become_tool(char *const *arguments, int file, int out, pid_t parent)
+static void become_tool(char *const *arguments, int file, int out, int complaints, pid_t parent)
 {
     const struct rlimit seconds = {CHILD_SECONDS_MAX, CHILD_SECONDS_MAX + 1}; /* then SIGXCPU */
     const struct rlimit memory = {CHILD_MEMORY_MAX, CHILD_MEMORY_MAX};
@@ -48,7 +49,7 @@ static void become_tool(char *const *arguments, int file, int out, pid_t parent)
     (void)setrlimit(RLIMIT_CORE, &nothing);
     (void)dup2(none, STDIN_FILENO);
     (void)dup2(out, STDOUT_FILENO);
-    (void)dup2(none, STDERR_FILENO);
+    (void)dup2(complaints, STDERR_FILENO);
     if (file == FILE_FD) (void)fcntl(file, F_SETFD, 0); /* or it would be closed */
     else (void)dup2(file, FILE_FD);
     execvp(arguments[0], arguments);
@@ -88,20 +89,45 @@ static enum gz_err tool_end(pid_t pid, enum gz_err e)
     return WIFEXITED(status) && WEXITSTATUS(status) == 0 ? GZ_OK : GZ_MALFORMED;
 }
 
+/* Without the tables of poppler-data the tool leaves out all Chinese text of a font that the file
+ * only names, says so, and ends well. A file cannot make it write such a line: the tool escapes
+ * line breaks in what it quotes. */
+static enum gz_err check_complaints(int from)
+{
+    static const char *const   collections[] = {"GB1", "CNS1", "Japan1", "Korea1"};
+    DEFER(buf_fini) struct buf said = {0};
+    TRY(buf_add_byte(&said, '\n'));
+    TRY(buf_reserve(&said, COMPLAINTS_MAX));
+    const ssize_t n = read(from, said.p + said.n, COMPLAINTS_MAX);
+    for (size_t i = 0; n > 0 && i < COUNT_OF(collections); i++) {
+        char line[80];
+        (void)snprintf(line, sizeof line,
+                       "\nSyntax Error: Missing language pack for 'Adobe-%s' mapping\n",
+                       collections[i]);
+        if (memmem(said.p, said.n + (size_t)n, line, strlen(line)) != NULL) return GZ_IO;
+    }
+    return GZ_OK;
+}
+
 static enum gz_err tool_run(struct bytes file, const char *const *arguments, size_t max,
                             struct buf *out)
 {
     DEFER(file_close) int from = -1, to = -1, content = memfd_create("paper", MFD_CLOEXEC);
+    DEFER(file_close) int heard = -1, complaints = -1;
     int                   ends[2];
     const pid_t           parent = getpid();
     if (content < 0 || pipe2(ends, O_CLOEXEC) != 0) return GZ_IO;
     from = ends[0], to = ends[1];
+    /* Read only at the end: what does not fit is lost, and never holds the tool up. */
+    if (pipe2(ends, O_CLOEXEC | O_NONBLOCK) != 0) return GZ_IO;
+    heard = ends[0], complaints = ends[1];
     TRY(file_write_all(content, file.p, file.n, 0));
     const pid_t pid = fork();
-    if (pid == 0) become_tool((char *const *)(uintptr_t)arguments, content, to, parent);
+    if (pid == 0) become_tool((char *const *)(uintptr_t)arguments, content, to, complaints, parent);
     if (pid < 0) return errno == ENOMEM ? GZ_MEMORY : GZ_IO;
     file_close(&to);
-    return tool_end(pid, take_output(from, max, out));
+    TRY(tool_end(pid, take_output(from, max, out)));
+    return check_complaints(heard);
 }
 
 /* --- what it is asked ------------------------------------------------------------------------- */

@@ -7,7 +7,8 @@ enum { PDF_LONG_SIDE = 1754 }; /* pixels of a page's picture: A4 at 150 dots an 
 
 /* GZ_MALFORMED: damaged or locked by a password; GZ_LIMIT: it takes more than a minute of a core,
  * or too much memory. Those pass: GZ_BUSY, the machine had no time for it; GZ_IO, the programs do
- * not run, as while poppler-utils are renewed. */
+ * not run, as while poppler-utils are renewed, or the file only names its Chinese font and
+ * poppler-data is not installed. */
 enum gz_err pdf_tool_count_pages(struct bytes file, unsigned *n);
 enum gz_err pdf_tool_draw(struct bytes file, unsigned page, struct picture *out); /* from 0 */
 /* The same with so many pixels along its longer side. */

@@ -5,6 +5,8 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "document/jpeg_head.h"
+
 enum { CHANNELS = 3, JPEG_QUALITY = 82, SAMPLES_MAX = 4 };
 
 void picture_fini(struct picture *p)
@@ -40,6 +42,20 @@ static void lay_on_white(PIX *pix)
     (void)pixSetSpp(pix, CHANNELS);
 }
 
+/* The library follows the orientation of a TIFF file by itself, and not that of a JPEG. */
+static struct jpeg_head head_of_file(struct bytes file, const struct image_header *h)
+{
+    struct jpeg_head head;
+    const bool       has_one = h->format == IMAGE_JPEG && jpeg_head_read(file, &head) == GZ_OK;
+    return has_one ? head : (struct jpeg_head){.orientation = 1};
+}
+
+unsigned picture_quarters(struct bytes file, const struct image_header *h)
+{
+    const struct jpeg_head head = head_of_file(file, h);
+    return jpeg_head_quarters(&head);
+}
+
 enum gz_err picture_decode(struct bytes file, const struct image_header *h, unsigned page,
                            struct picture *out)
 {
@@ -50,6 +66,8 @@ enum gz_err picture_decode(struct bytes file, const struct image_header *h, unsi
                                        : pixReadMem(file.p, file.n);
     if (pix == NULL) return errno == ENOMEM ? GZ_MEMORY : GZ_MALFORMED;
     if (pixGetDepth(pix) == 32 && pixGetSpp(pix) == 4) lay_on_white(pix);
+    const struct jpeg_head head = head_of_file(file, h);
+    if (jpeg_head_is_mirrored(&head)) (void)pixFlipLR(pix, pix);
     PIX *colours = pixGetDepth(pix) == 32 ? pixClone(pix) : pixConvertTo32(pix); /* else a copy */
     pixDestroy(&pix);
     return colours == NULL ? GZ_MEMORY : picture_take(out, colours);

@@ -19,9 +19,12 @@ struct slanted_box {
     float x, y, ux, uy, width, height;
 };
 
-/* h: as read from file; page from 0. No PDF. GZ_MALFORMED: damaged; GZ_MEMORY. */
+/* h: as read from file; page from 0. No PDF. A photograph that was stored mirrored is so no more,
+ * but still lies as it was stored. GZ_MALFORMED: damaged; GZ_MEMORY. */
 enum gz_err picture_decode(struct bytes file, const struct image_header *h, unsigned page,
                            struct picture *out);
+/* By how many clockwise quarters the camera says that it is to be turned then. */
+unsigned    picture_quarters(struct bytes file, const struct image_header *h);
 enum gz_err picture_turn(struct picture *p, unsigned quarters); /* clockwise */
 /* No side is longer than this afterwards; it is never enlarged. */
 enum gz_err picture_fit(struct picture *p, int side);

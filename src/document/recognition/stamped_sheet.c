@@ -3,7 +3,6 @@
 #include <leptonica/allheaders.h>
 
 #include "base/wiped_buf.h"
-#include "document/jpeg_head.h"
 #include "document/recognition/pdf_tool.h"
 
 /* The sheet is cut into cells of 5 mm. A seal of 40 mm reddens some fifty of them, and the part of
@@ -37,13 +36,11 @@ enum gz_err stamped_sheets_count(struct bytes file, unsigned *n)
 static enum gz_err draw_sheet(struct bytes file, unsigned page, struct picture *out)
 {
     struct image_header h;
-    struct jpeg_head    head = {.orientation = 1};
     TRY(image_header_read(file, &h));
     if (h.format == IMAGE_PDF) return pdf_tool_draw_at(file, page, SHEET_LONG_SIDE, out);
-    if (h.format == IMAGE_JPEG) TRY(jpeg_head_read(file, &head));
     TRY(picture_decode(file, &h, 0, out));
     TRY(picture_fit(out, SHEET_LONG_SIDE));
-    return picture_turn(out, jpeg_head_quarters(&head));
+    return picture_turn(out, picture_quarters(file, &h));
 }
 
 /* --- the seal --------------------------------------------------------------------------------- */

@@ -22,6 +22,7 @@ from PIL import Image, ImageDraw, ImageFont
 sys.path.insert(0, str(Path(__file__).parent))
 import scanned_pages
 from pdf_pages import FONT, load_font
+from reportlab.pdfbase import cidfonts, pdfmetrics
 from reportlab.pdfgen.canvas import Canvas
 
 GUZHENG = Path(os.environ["GUZHENG"]).resolve()
@@ -147,6 +148,46 @@ def copied_font(folder):
                             env=os.environ | {"FONTCONFIG_FILE": str(folder / "fonts.conf")},
                             capture_output=True, text=True)
     check("a new font damages no PDF", "LS2026112401000001" in answer.stdout, answer.stderr)
+
+
+def named_font(folder):
+    """Banks' printers name a Chinese font and leave it out of the file."""
+    pdfmetrics.registerFont(cidfonts.UnicodeCIDFont("STSong-Light"))
+    canvas = Canvas(str(folder / "song.pdf"))
+    canvas.setFont("STSong-Light", 16)
+    canvas.drawString(50, 700, "借款人应当按期归还借款本息")
+    canvas.save()
+    check("a font that is only named is read",
+          "按期归还" in recognise("--text", folder / "song.pdf").stdout)
+    lacking = "echo \"Syntax Error: Missing language pack for 'Adobe-GB1' mapping\" >&2"
+    for name, script, says in (("bare", lacking, "poppler-data"),
+                               ("noisy", "yes Syntax Error | head -c 300000 >&2", "1 页")):
+        said = with_pdfinfo(folder, name, f'{script}\nexec /usr/bin/pdfinfo "$@"',
+                            folder / "song.pdf").communicate()[0]
+        check(f"{name}: what Poppler lacks is told, and other complaints stop nothing",
+              says in said, said)
+
+
+def held_any_way(folder):
+    """A telephone stores the dots as it was held, and says in Exif how they are to be shown."""
+    upright = Image.new("RGB", (420, 200), "white")
+    ImageDraw.Draw(upright).text((20, 20), "借款人按期归还", font=ImageFont.truetype(FONT, 34),
+                                 fill="black")
+    way = Image.Transpose
+    stored = [upright] + [upright.transpose(how) for how in (
+        way.FLIP_LEFT_RIGHT, way.ROTATE_180, way.FLIP_TOP_BOTTOM, way.TRANSPOSE, way.ROTATE_90,
+        way.TRANSVERSE, way.ROTATE_270)]
+    pictures = [(picture, n + 1) for n, picture in enumerate(stored)]
+    pictures += [(upright, 6), (upright.convert("CMYK"), 1)]  # a camera that errs; a scanner
+    paths = [folder / f"held-{n}.jpg" for n in range(len(pictures))]
+    for path, (picture, orientation) in zip(paths, pictures, strict=True):
+        exif = Image.Exif()
+        exif[0x112] = orientation
+        picture.save(path, exif=exif)
+    rows = [json.loads(line) for line in recognise("--json", *paths).stdout.splitlines()]
+    check("each is read, and turned upright",
+          [(row["text"].strip(), row["pages"][0]["turn"]) for row in rows] ==
+          [("借款人按期归还", turn) for turn in (0, 0, 180, 180, 270, 90, 90, 270, 0, 0)], rows)
 
 
 # --- what it refuses ------------------------------------------------------------------------------
@@ -339,6 +380,8 @@ def main():
         hostile(folder, pages)
         shown_text_counts(folder)
         copied_font(folder)
+        named_font(folder)
+        held_any_way(folder)
         passing_faults(folder, slow)
         engine(folder)
         models(folder, pages[0][0])

@@ -4,7 +4,6 @@
 
 #include "base/text.h"
 #include "core/crypto/hash.h"
-#include "document/jpeg_head.h"
 #include "document/paper_page.h"
 #include "document/pdf_join.h"
 #include "document/recognition/pdf_tool.h"
@@ -57,12 +56,10 @@ static enum gz_err draw_cover(struct fonts *fonts, const struct copied_original 
 static enum gz_err read_page(struct bytes content, const struct image_header *h, unsigned page,
                              struct picture *out)
 {
-    struct jpeg_head head = {.orientation = 1};
     if (h->format == IMAGE_PDF) return pdf_tool_draw(content, page, out);
-    if (h->format == IMAGE_JPEG) TRY(jpeg_head_read(content, &head));
     TRY(picture_decode(content, h, page, out));
     TRY(picture_fit(out, PDF_LONG_SIDE));
-    return picture_turn(out, jpeg_head_quarters(&head)); /* the new JPEG has no Exif */
+    return picture_turn(out, picture_quarters(content, h)); /* the new JPEG has no Exif */
 }
 
 static enum gz_err copy_page(struct bytes content, const struct image_header *h, unsigned page,
