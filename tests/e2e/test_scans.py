@@ -14,7 +14,7 @@ import sys
 import time
 from pathlib import Path
 
-from PIL import Image
+from PIL import Image, ImageDraw
 
 from consortium import PROGRAM, ROOT, SKIPPED, Checks, Consortium, free_ports, run, write_overdue
 
@@ -26,6 +26,7 @@ from evidence_client import Api
 PASSWORD = "a long password of yu"
 SYSTEMS = {"loan-ledger": "信贷台账", "image-archive": "影像平台", "customer": "客户系统"}
 READ_S = 200
+STRUCK = "guarantor-id-back.jpg"  # the file in whose place a loan gets a damaged licence
 RELEASES = ["f311646", "48cc470"]
 
 
@@ -129,10 +130,20 @@ def set_up(chain, port):
         assert made.returncode == 0, made.stderr
 
 
+def strike_licence(path):
+    """A pen has slipped over the credit code."""
+    licence = Image.open(str(path).replace(STRUCK, "licence.jpg"))
+    for left in (560, 680):
+        ImageDraw.Draw(licence).line([(left, 276), (left + 34, 238)], fill=(44, 60, 120), width=4)
+    licence.save(path)
+
+
 def overdue_loans(chain):
     """Loans in default with their files: {contract number: {name: path}}."""
     folder = chain.folder / "overdue"
     write_overdue(folder)
+    for path in folder.glob(f"*/files/*-{STRUCK}"):
+        strike_licence(path)
     loans = {}
     for day in sorted(p for p in folder.iterdir() if p.is_dir()):
         chain.submit(day)
@@ -362,6 +373,31 @@ def check_rows_on_paper(chain, check, record):
           and any(line.split()[:1] == ["地址"] for line in text.splitlines()), text)
 
 
+def collected_after(pages, number, is_ready):
+    """What was collected for the suit of this loan, once it passes the test."""
+    loans = pages.ask("GET", "suits")[1]["loans"]
+    path = f"loans/{next(one['id'] for one in loans if one['contract_no'] == number)}/collected"
+    end = time.monotonic() + READ_S
+    while time.monotonic() < end:
+        status, collected = pages.ask("GET", path)
+        if status == 200 and is_ready(collected):
+            return collected
+        time.sleep(0.5)
+    sys.exit(f"the suit does not get what was collected: {collected}")
+
+
+def check_struck_code(chain, pages, check, number, files):
+    def has_type(collected):
+        return any(f["at"] == "/defendants/0/type" for f in collected["facts"])
+    Robot(chain.socket).bring(number, {"划痕.jpg": again(files[STRUCK], quality=95)})
+    first = collected_after(pages, number, lambda c: "信用代码" in str(c["unknown"]))
+    check("a new paper with a misread number waits for a person", not has_type(first), first)
+    Robot(chain.socket).bring(number, {"划痕.jpg": files[STRUCK].read_bytes()})
+    later = collected_after(pages, number, lambda c: c["record"] not in ("", first["record"]))
+    check("one that was fixed with the loan gives its other fields, and the number is told",
+          has_type(later) and "信用代码" in str(later["unknown"]), later)
+
+
 def pages_once_open(port):
     end = time.monotonic() + READ_S
     while time.monotonic() < end:
@@ -442,6 +478,8 @@ def main():
         check("the record is of its kind",
               "case.scan" in found or "image.recognition" in found, found)
         check("papers that no round has read are read later", readings(chain) > 0)
+        number = max(n for n, files in loans.items() if STRUCK in files)
+        check_struck_code(chain, pages, check, number, loans[number])
         check_releases(chain, port, check, loans)
     return check.finish()
 

@@ -396,6 +396,27 @@ test('a held Enter or a double click decides one paper, which can be taken back'
   )
 })
 
+test('a second paper on the sheet has a heading and fields of its own', async () => {
+  const page = await open('/robots')
+  const sent = await playPapers(page)
+  const paper = {
+    ...paperOf(1),
+    why: '第1页第2份是保证人乙厂的营业执照。',
+    remarks: [{ text: '仅用于<b>贷款', page: 1 }],
+  }
+  paper.fields.push({ ...FIELD, name: '名称（第1页第2份）', text: '乙厂' })
+  await page.route(/\/api\/recognitions\/1$/, (route) => route.fulfill({ json: paper }))
+  await page.goto(`${BANK}/robots/recognitions/1`)
+  await page.getByText(paper.why).waitFor()
+  assert.deepEqual(await page.locator('form h2').allInnerTexts(), ['第1页第2份'])
+  await page.getByText('第 1 页上另写着“仅用于<b>贷款”').waitFor()
+  await page.getByRole('textbox', { name: '名称（第1页第2份）' }).fill('丙厂')
+  await checkPage(page, 'recognition-second')
+  await sendNow(page, () => page.getByRole('button', { name: '都对，存证' }).click())
+  await until(page, 'session', () => sent.length === 1)
+  assert.deepEqual(sent, [{ id: 1, fields: { '名称（第1页第2份）': '丙厂' } }])
+})
+
 test('Enter confirms once every doubt was looked at; another kind of paper is read anew', async () => {
   const page = await open('/robots')
   const sent = []

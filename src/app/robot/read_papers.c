@@ -194,14 +194,15 @@ static enum gz_err open_engine(struct paper_reader *r, struct buf *why)
     return recognition_take_rules(r->r, buf_bytes(&rules), why);
 }
 
-/* Without it papers are kept all the same, and staff are asked what stands in them. */
+/* Without it papers are kept all the same, and staff are asked what stands in them. It is
+ * tried anew each time, since it may be installed while the bank runs. */
 static bool is_open(struct paper_reader *r)
 {
     DEFER(buf_fini) struct buf why = {0};
-    if (r->r != NULL || r->is_missing) return r->r != NULL;
-    if (open_engine(r, &why) == GZ_OK) return true;
-    log_line(LOG_WARNING, "robot", "papers of the archive are not read: %.*s", (int)why.n,
-             why.n == 0 ? "" : (const char *)why.p);
+    if (r->r != NULL || open_engine(r, &why) == GZ_OK) return true;
+    if (!r->is_missing)
+        log_line(LOG_WARNING, "robot", "papers of the archive are not read: %.*s", (int)why.n,
+                 why.n == 0 ? "" : (const char *)why.p);
     paper_reader_close(r);
     r->is_missing = true;
     return false;

@@ -10,7 +10,7 @@
 struct paper_reader {
     const char         *engine, *rules; /* as the configuration names them; "": the program's own */
     struct recognition *r;              /* NULL: not open */
-    bool                is_missing;     /* it does not open, which the log says once */
+    bool                is_missing;     /* it did not open, which the log says once */
 };
 void paper_reader_close(struct paper_reader *r); /* also while there is nothing to read */
 

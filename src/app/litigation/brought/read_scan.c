@@ -55,8 +55,8 @@ static bool is_for_later(enum gz_err e)
     return e == GZ_BUSY || e == GZ_MEMORY || e == GZ_IO;
 }
 
-/* Takes away the marks that the loan's records settle. GZ_DENIED: the file holds further papers,
- * which *why names for the person who confirms it. */
+/* Takes away the marks that the loan's records settle. GZ_DENIED: the paper may not be this
+ * loan's, or the file holds further ones; *why says so to the person who confirms it. */
 static enum gz_err compare_with_loan(const struct litigation *l, const json_t *about,
                                      json_t *result, struct buf *why)
 {
@@ -69,6 +69,8 @@ static enum gz_err compare_with_loan(const struct litigation *l, const json_t *a
     TRY(e);
     scan_settle(&f, result);
     TRY(scan_tell_further(&f, result, why));
+    const char *doubt = scan_subject_of(&f, result).doubt;
+    if (doubt != NULL) TRY(buf_add_str(why, doubt));
     return why->n == 0 ? GZ_OK : GZ_DENIED;
 }
 
