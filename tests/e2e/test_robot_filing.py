@@ -45,6 +45,16 @@ FAULTS = [{"do": "supplement", "system": "filing", "at": "clerk", "skip": 1, "ti
           {"do": "slow", "system": "filing", "at": "/my", "seconds": 6, "skip": 4, "times": 2}]
 
 
+class SigningDesk(Desk):
+    """Its contracts bear electronic signatures."""
+
+    def write_loans(self, folder, now):
+        signer = self.chain.folder / "signer"
+        subprocess.run([ROOT / "tools/demo/make_overdue.py", "--now", str(now), "--signer", signer,
+                        folder], check=True, capture_output=True)
+        shutil.copy(signer / "root.pem", self.chain.chain / "bank/roots")
+
+
 class Site:
     """The court's site, and what is true of it."""
 
@@ -260,6 +270,17 @@ def check_after(desk, check, site, references):
           (said, ruled))
 
 
+def check_signed(desk, check, site, references):
+    received = {path.read_bytes() for path in (site.state / "uploads").iterdir()}
+    numbers = [desk.ask("yu", "show", reference)[1]["contract_no"] for reference in references]
+    signed = [path for number in numbers
+              for path in (desk.chain.folder / "overdue").glob(f"*/files/{number}*.pdf")
+              if b"/ByteRange" in path.read_bytes()]
+    changed = [path.name for path in signed if path.read_bytes() not in received]
+    check(f"{len(signed)} signed contracts have arrived byte for byte", signed and not changed,
+          changed)
+
+
 def draft_all(desk):
     """References of approved suits."""
     _, answer = desk.ask("yu", "draft", "--all")  # some are not due yet
@@ -295,7 +316,7 @@ def main():
     check = Checks()
     print(f"     GUZHENG_SEED={SEED}", flush=True)
     with Consortium() as chain:
-        desk, data = Desk(chain), chain.folder / "portfolio"
+        desk, data = SigningDesk(chain), chain.folder / "portfolio"
         with open(desk.config, "a", encoding="utf-8") as config:
             config.write("site_read_every: 5s\n")
         desk.set_up()
@@ -315,6 +336,7 @@ def main():
         print(f"     {SUITS} suits in {time.monotonic() - begun:.0f} s, faults: "
               f"{[f['do'] for f in site.truth()['struck']]}", flush=True)
         check_after(desk, check, site, references)
+        check_signed(desk, check, site, references)
     check.finish()
 
 

@@ -25,6 +25,7 @@ app_sources += files(
   'send_filings.c',
   'served_suit.c',
   'site_application.c',
+  'site_exhibits.c',
   'site_news.c',
   'site_parcel.c',
   'suit_demands.c',

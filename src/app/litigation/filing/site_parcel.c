@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "app/litigation/filing/paper_seals.h"
+#include "app/litigation/filing/site_exhibits.h"
 #include "app/loan/verify_evidence.h"
 #include "document/pdf_join.h"
 #include "document/signature/pdf_signature_find.h"
@@ -112,7 +113,7 @@ struct filling {
     size_t              part;
 };
 
-static enum gz_err add_file(void *ctx, struct bytes pdf)
+static enum gz_err add_noted_file(void *ctx, const char *note, struct bytes pdf)
 {
     struct filling     *f = ctx;
     struct site_parcel *p = f->p;
@@ -121,11 +122,23 @@ static enum gz_err add_file(void *ctx, struct bytes pdf)
     p->papers = more;
     struct site_paper *one = &more[p->n];
     *one = (struct site_paper){.slot = f->slot};
-    if (f->part++ == 0) (void)snprintf(one->name, sizeof one->name, "%s.pdf", f->name);
-    else (void)snprintf(one->name, sizeof one->name, "%s%zu.pdf", f->name, f->part);
+    if (f->part++ == 0) (void)snprintf(one->name, sizeof one->name, "%s%s.pdf", f->name, note);
+    else (void)snprintf(one->name, sizeof one->name, "%s%zu%s.pdf", f->name, f->part, note);
     TRY(buf_add(&one->pdf, pdf));
     p->n++;
     return GZ_OK;
+}
+
+static enum gz_err add_file(void *ctx, struct bytes pdf)
+{
+    return add_noted_file(ctx, "", pdf);
+}
+
+static size_t count_files(const struct site_parcel *p, enum slot slot)
+{
+    size_t files = 0;
+    for (size_t i = 0; i < p->n; i++) files += p->papers[i].slot == slots[slot].name;
+    return files;
 }
 
 static enum gz_err put_stack(struct site_parcel *p, const struct pdf_stack *s, enum slot slot,
@@ -133,11 +146,9 @@ static enum gz_err put_stack(struct site_parcel *p, const struct pdf_stack *s, e
 {
     DEFER(buf_fini) struct buf whole = {0};
     struct filling             f = {.p = p, .slot = slots[slot].name, .name = name};
-    size_t                     files = 0;
     enum gz_err                e = s->n == 0 ? GZ_OK : pdf_stack_join(s, &whole);
     if (e == GZ_OK && s->n > 0) e = pdf_split(buf_bytes(&whole), slots[slot].size, add_file, &f);
-    for (size_t i = 0; i < p->n; i++) files += p->papers[i].slot == f.slot;
-    if (e != GZ_MALFORMED && e != GZ_LIMIT && files <= slots[slot].files) return e;
+    if (e != GZ_MALFORMED && e != GZ_LIMIT && count_files(p, slot) <= slots[slot].files) return e;
     TRY(buf_addf(why, "%s过大，或者有加密的 PDF，网站不收：请到立案窗口提交", name));
     return GZ_CONFLICT;
 }
@@ -155,6 +166,16 @@ static enum gz_err put_slot(struct site_parcel *p, const struct stacks *all, enu
         if (slot == EVIDENCE && strcmp(rest, f.name) == 0) rest = "证据清单附件";
     }
     return put_stack(p, &all->of[slot], slot, rest, why);
+}
+
+/* Behind the lists, in the room that those have left. */
+static enum gz_err put_exhibits(struct site_parcel *p, const struct pdf_stack *exhibits,
+                                struct buf *why)
+{
+    struct filling         f = {.p = p, .slot = slots[EVIDENCE].name, .name = slots[EVIDENCE].name};
+    const struct site_room room = {slots[EVIDENCE].files - count_files(p, EVIDENCE),
+                                   slots[EVIDENCE].size};
+    return site_exhibits_pack(exhibits, room, add_noted_file, &f, why);
 }
 
 /* {"起诉状": ["起诉状.pdf"], …} */
@@ -182,7 +203,7 @@ enum gz_err site_parcel_make(const struct litigation *l, struct opened_suit *s,
     TRY(sealed_papers_each(l, stored, add_suit_paper, &all));
     for (size_t i = 0; i < f->evidence.n; i++) TRY(add_exhibit(l, &e[i], &all, why));
     for (enum slot i = 0; i < SLOTS; i++) TRY(put_slot(&p, &all, i, why));
-    TRY(put_stack(&p, &all.exhibits, EVIDENCE, "证据材料", why));
+    TRY(put_exhibits(&p, &all.exhibits, why));
     TRY(name_files(&p));
     TRY(buf_add(&p.contract_no, f->contract->no));
     *out = p;

@@ -1,0 +1,135 @@
+#include "robot/flow_draft.h"
+
+#include "host/json_ref.h"
+
+enum { BOX_PAGES_MAX = 50, STEPS_MAX = 20, LINES_MAX = 200, LOAD_MS = 30000 };
+
+static json_t *words_of_name(const struct player *p, const char *name)
+{
+    return words_all(p->play->words, bytes_str(name));
+}
+
+static enum gz_err click_if_there(struct player *p, const char *name, bool *was_there,
+                                  struct buf *why)
+{
+    DEFER(json_unref) json_t *options = json_pack("{s:o}", "words", words_of_name(p, name));
+    DEFER(json_unref) json_t *found = NULL;
+    TRY(player_ask(p, "clickIfThere", options, FLOW_WAIT_MS, &found, why));
+    *was_there = json_object_get(found, "point") != NULL;
+    return GZ_OK;
+}
+
+/* --- noting it -------------------------------------------------------------------------------- */
+
+/* Some sites number a draft only when its first step is saved. */
+enum gz_err flow_draft_note(struct player *p, const struct flow_act *a, json_t **answer,
+                            struct buf *why)
+{
+    DEFER(json_unref) json_t *before = json_deep_copy(p->draft);
+    DEFER(json_unref) json_t *open = NULL;
+    const char               *name;
+    json_t                   *value;
+    TRY(player_ask(p, "draft", NULL, FLOW_WAIT_MS, &open, why));
+    if (json_object_size(p->draft) == 0) {
+        json_object_set(p->draft, "labels", json_object_get(open, "labels"));
+        json_object_set_new(p->draft, "names", json_object());
+    }
+    if (json_array_size(json_object_get(p->draft, "marks")) == 0)
+        json_object_set(p->draft, "marks", json_object_get(open, "marks"));
+    json_object_foreach(a->argument, name, value) {
+        if (json_is_string(value))
+            json_object_set_new(json_object_get(p->draft, "names"), name, json_true());
+    }
+    p->drafted = a->said;
+    *answer = json_boolean(!json_equal(before, p->draft));
+    return GZ_OK;
+}
+
+enum gz_err flow_draft_add_gone(const struct player *p, const struct flow_act *a, json_t *fields)
+{
+    const char *name;
+    json_t     *value;
+    if (p->drafted.n == 0 || !bytes_eq(p->drafted, a->said)) return GZ_OK;
+    json_object_foreach(json_object_get(p->draft, "names"), name, value) {
+        if (json_object_get(a->argument, name) != NULL) continue;
+        json_t *field = player_field(p, name, NULL);
+        json_object_set_new(field, "isGone", json_true());
+        if (json_array_append_new(fields, field) != 0) return GZ_MEMORY;
+    }
+    return GZ_OK;
+}
+
+/* --- finding it ------------------------------------------------------------------------------- */
+
+/* On this page, else in the 草稿箱, page after page. */
+static enum gz_err open_own_draft(struct player *p, const struct flow_act *a, bool *is_open,
+                                  struct buf *why)
+{
+    DEFER(json_unref) json_t *before = NULL;
+    DEFER(json_unref)
+    json_t *options = json_pack("{s:o, s:O}", "words", words_of_name(p, json_string_value(a->argument)),
+                                "marks", json_object_get(p->draft, "marks"));
+    bool    has_moved = true;
+    for (int page = 0; page < BOX_PAGES_MAX && has_moved; page++) {
+        DEFER(json_unref) json_t *found = NULL;
+        TRY(player_ask(p, "ownDraft", options, LOAD_MS, &found, why));
+        *is_open = json_is_true(json_object_get(found, "isFound"));
+        if (*is_open || (page > 1 && json_equal(before, json_object_get(found, "sign")))) break;
+        json_decref(before);
+        before = json_incref(json_object_get(found, "sign"));
+        if (page == 0) TRY(click_if_there(p, "草稿箱", &has_moved, why));
+        if (page > 0 || !has_moved) TRY(click_if_there(p, "下一页", &has_moved, why));
+    }
+    return GZ_OK;
+}
+
+/* Each step is filled in again, since the suit may have been drafted anew. */
+static enum gz_err return_to_first_step(struct player *p, struct buf *why)
+{
+    DEFER(json_unref)
+    json_t *options = json_pack("{s:O}", "labels", json_object_get(p->draft, "labels"));
+    bool    has_moved = true;
+    for (int step = 0; step < STEPS_MAX && has_moved; step++) {
+        DEFER(json_unref) json_t *found = NULL;
+        TRY(player_ask(p, "isFirstStep", options, LOAD_MS, &found, why));
+        if (json_is_true(json_object_get(found, "isIt"))) return GZ_OK;
+        TRY(click_if_there(p, "上一步", &has_moved, why));
+    }
+    TRY(buf_add_str(why, "机器人上次留下的草稿回不到第一步，里面可能有过时的内容："
+                         "请登录网站删去这份草稿，再重新开始"));
+    return GZ_CONFLICT;
+}
+
+enum gz_err flow_draft_find(struct player *p, const struct flow_act *a, json_t **answer,
+                            struct buf *why)
+{
+    bool is_open = false;
+    if (json_array_size(json_object_get(p->draft, "marks")) > 0)
+        TRY(open_own_draft(p, a, &is_open, why));
+    if (is_open) TRY(return_to_first_step(p, why));
+    else json_object_clear(p->draft);
+    *answer = json_boolean(is_open);
+    return GZ_OK;
+}
+
+/* --- emptying its lists ----------------------------------------------------------------------- */
+
+enum gz_err flow_draft_empty(struct player *p, const struct flow_act *a, json_t **answer,
+                             struct buf *why)
+{
+    DEFER(json_unref)
+    json_t *options = json_pack("{s:o, s:o, s:[O*]}", "words", words_of_name(p, json_string_value(a->argument)),
+                                "yes", words_of_name(p, "确定"), "keep", json_object_get(a->options, "留下"));
+    (void)answer;
+    for (json_int_t before = LINES_MAX;;) {
+        DEFER(json_unref) json_t *found = NULL;
+        TRY(player_ask(p, "emptying", options, LOAD_MS, &found, why));
+        const json_t *left = json_object_get(found, "left");
+        if (!json_is_integer(left)) break;
+        if (json_integer_value(left) == 0) return GZ_OK;
+        if (json_integer_value(left) >= before) break;
+        before = json_integer_value(left);
+    }
+    TRY(buf_add_str(why, "草稿里原有的被告或材料删不掉，再添就会重复：请登录网站删去这份草稿，再重新开始"));
+    return GZ_CONFLICT;
+}
