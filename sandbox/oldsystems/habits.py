@@ -8,6 +8,7 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
+from urllib.parse import parse_qsl, urlencode
 
 from .faults import Faults
 from .web import PAGES, Drop, Request, Response, fill, page
@@ -92,16 +93,32 @@ def own_scripts(library: Any, request: Request, answer: Answer) -> Response:
                    lambda text: text.replace("</title>", f"</title><script>{script}</script>", 1))
 
 
+def gbk(_: Any, request: Request, answer: Answer) -> Response:
+    """The court's pages are in GBK, and so is what their forms send. Scripts send UTF-8."""
+    if not request.path.startswith("/wsla"):
+        return answer(request)
+    if request.path.endswith("/my"):
+        request.query = dict(parse_qsl(request.raw_query, True, encoding="gbk"))
+    if "urlencoded" in request.headers.get("content-type", ""):
+        request.body = urlencode(parse_qsl(request.body.decode(), True, encoding="gbk")).encode()
+    response = answer(request)
+    if response.kind == "text/html; charset=utf-8":
+        response.body = response.body.decode().encode("gbk", "xmlcharrefreplace")
+        response.kind = "text/html; charset=gbk"
+    return response
+
+
 # The first lies nearest to the system. Each gets its value, which is True where none was given.
 AROUND: dict[str, Callable[[Any, Request, Answer], Response]] = {
     "stored_token": stored_token,
     "languages": languages,
     "own_scripts": own_scripts,
+    "gbk": gbk,
     "slow_export": slow_export,
     "portal": portal,
     "hanging": hanging,
 }
-WITHIN: list[str] = []
+WITHIN: list[str] = ["court_lists", "drafts", "few_files"]
 
 
 def read_switches(switches: list[str]) -> dict[str, Any]:

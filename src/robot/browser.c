@@ -454,7 +454,7 @@ enum gz_err browser_download(struct browser *b, const json_t *options, unsigned 
 
 enum gz_err browser_attach(struct browser *b, const json_t *paths, struct buf *why)
 {
-    const enum gz_err e = page_world_attach(b->web, b->front, paths);
+    const enum gz_err e = page_world_attach(b->web, b->front, paths, why);
     if (e == GZ_MALFORMED) (void)buf_add(why, webdriver_why(b->web));
     return e;
 }

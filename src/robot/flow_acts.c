@@ -7,8 +7,10 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "robot/download.h"
+#include "robot/flow_draft.h"
 #include "robot/flow_player_inside.h"
 #include "robot/flow_reading.h"
+#include "robot/flow_upload.h"
 #include "robot/flow_value.h"
 
 enum {
@@ -16,7 +18,6 @@ enum {
     SAME_PAGE_MS = 6000,
     AGAIN_MS = 4000,
     REVEAL_MS = 30000,
-    UPLOAD_MS = 60000
 };
 
 typedef enum gz_err (*act_handler)(struct player *p, const struct flow_act *a, json_t **answer,
@@ -212,6 +213,7 @@ static enum gz_err fill_fields(struct player *p, const struct flow_act *a, bool 
     DEFER(json_unref) json_t *filled = NULL;
     DEFER(json_unref)
     json_t *options = json_pack("{s:o, s:b}", "fields", fields_of(p, a->argument), "all", all);
+    if (!all) TRY(flow_draft_add_gone(p, a, json_object_get(options, "fields")));
     TRY(player_ask(p, "fill", options, player_wait_ms(a), &filled, why));
     player_note_password(p, json_object_get(filled, "hints"));
     const json_t *unknown = json_object_get(filled, "unknown");
@@ -238,40 +240,6 @@ static enum gz_err act_form(struct player *p, const struct flow_act *a, json_t *
 {
     (void)answer;
     return fill_fields(p, a, false, why);
-}
-
-static enum gz_err attach_one(struct player *p, const char *slot, const json_t *files,
-                              unsigned wait_ms, struct buf *why)
-{
-    DEFER(json_unref) json_t *words = words_all(p->play->words, bytes_str(slot));
-    DEFER(json_unref) json_t *options = json_pack("{s:O}", "words", words);
-    DEFER(json_unref) json_t *names = json_array();
-    TRY(player_ask(p, "slot", options, FLOW_WAIT_MS, NULL, why));
-    TRY(browser_attach(p->play->browser, files, why));
-    for (size_t i = 0; i < json_array_size(files); i++) {
-        const char *path = json_string_value(json_array_get(files, i));
-        const char *slash = path == NULL ? NULL : strrchr(path, '/');
-        json_array_append_new(names, json_string(slash == NULL ? "" : slash + 1));
-    }
-    json_object_set(options, "names", names);
-    return player_ask(p, "sent", options, wait_ms, NULL, why);
-}
-
-static enum gz_err act_upload(struct player *p, const struct flow_act *a, json_t **answer,
-                              struct buf *why)
-{
-    const bool     is_said = json_object_get(a->options, "最多") != NULL;
-    const unsigned wait_ms = is_said ? player_wait_ms(a) : UPLOAD_MS;
-    const char    *slot;
-    json_t        *value;
-    (void)answer;
-    json_object_foreach(a->argument, slot, value) {
-        DEFER(json_unref) json_t *files = as_list(value);
-        TRY(buf_addf(why, "（%s）", slot));
-        TRY(attach_one(p, slot, files, wait_ms, why));
-        why->n = 0;
-    }
-    return GZ_OK;
 }
 
 /* Dialogues since the last step, and what stands there in red. */
@@ -435,7 +403,10 @@ static const act_handler handlers[FLOW_VERBS_N] = {
     [VERB_READ] = act_read,
     [VERB_TABLE] = act_table,
     [VERB_DOWNLOAD] = act_download,
-    [VERB_UPLOAD] = act_upload,
+    [VERB_UPLOAD] = flow_upload,
+    [VERB_NOTE_DRAFT] = flow_draft_note,
+    [VERB_FIND_DRAFT] = flow_draft_find,
+    [VERB_EMPTY] = flow_draft_empty,
     [VERB_FAULTS] = act_faults,
     [VERB_PICTURE] = act_picture,
     [VERB_BACK] = act_back,

@@ -30,6 +30,8 @@ enum gz_err flow_draft_note(struct player *p, const struct flow_act *a, json_t *
     const char               *name;
     json_t                   *value;
     TRY(player_ask(p, "draft", NULL, FLOW_WAIT_MS, &open, why));
+    if (p->is_draft_new) json_object_clear(p->draft);
+    p->is_draft_new = false;
     if (json_object_size(p->draft) == 0) {
         json_object_set(p->draft, "labels", json_object_get(open, "labels"));
         json_object_set_new(p->draft, "names", json_object());
@@ -67,9 +69,10 @@ static enum gz_err open_own_draft(struct player *p, const struct flow_act *a, bo
 {
     DEFER(json_unref) json_t *before = NULL;
     DEFER(json_unref)
-    json_t *options = json_pack("{s:o, s:O}", "words", words_of_name(p, json_string_value(a->argument)),
-                                "marks", json_object_get(p->draft, "marks"));
-    bool    has_moved = true;
+    json_t *options =
+        json_pack("{s:o, s:O}", "words", words_of_name(p, json_string_value(a->argument)), "marks",
+                  json_object_get(p->draft, "marks"));
+    bool has_moved = true;
     for (int page = 0; page < BOX_PAGES_MAX && has_moved; page++) {
         DEFER(json_unref) json_t *found = NULL;
         TRY(player_ask(p, "ownDraft", options, LOAD_MS, &found, why));
@@ -107,7 +110,7 @@ enum gz_err flow_draft_find(struct player *p, const struct flow_act *a, json_t *
     if (json_array_size(json_object_get(p->draft, "marks")) > 0)
         TRY(open_own_draft(p, a, &is_open, why));
     if (is_open) TRY(return_to_first_step(p, why));
-    else json_object_clear(p->draft);
+    p->is_draft_new = !is_open;
     *answer = json_boolean(is_open);
     return GZ_OK;
 }
@@ -118,8 +121,9 @@ enum gz_err flow_draft_empty(struct player *p, const struct flow_act *a, json_t 
                              struct buf *why)
 {
     DEFER(json_unref)
-    json_t *options = json_pack("{s:o, s:o, s:[O*]}", "words", words_of_name(p, json_string_value(a->argument)),
-                                "yes", words_of_name(p, "确定"), "keep", json_object_get(a->options, "留下"));
+    json_t *options =
+        json_pack("{s:o, s:o, s:[O*]}", "words", words_of_name(p, json_string_value(a->argument)),
+                  "yes", words_of_name(p, "确定"), "keep", json_object_get(a->options, "留下"));
     (void)answer;
     for (json_int_t before = LINES_MAX;;) {
         DEFER(json_unref) json_t *found = NULL;
@@ -130,6 +134,7 @@ enum gz_err flow_draft_empty(struct player *p, const struct flow_act *a, json_t 
         if (json_integer_value(left) >= before) break;
         before = json_integer_value(left);
     }
-    TRY(buf_add_str(why, "草稿里原有的被告或材料删不掉，再添就会重复：请登录网站删去这份草稿，再重新开始"));
+    TRY(buf_add_str(
+        why, "草稿里原有的被告或材料删不掉，再添就会重复：请登录网站删去这份草稿，再重新开始"));
     return GZ_CONFLICT;
 }

@@ -14,5 +14,6 @@ enum gz_err flow_draft_find(struct player *p, const struct flow_act *a, json_t *
 /* Takes all lines out of the lists of the page, such as defendants and files. */
 enum gz_err flow_draft_empty(struct player *p, const struct flow_act *a, json_t **answer,
                              struct buf *why);
-/* Appends empty fields for what the draft was once given, and the values of this 填表 have no more. */
+/* Appends empty fields for what the draft was once given, and the values of this 填表 have no more.
+ */
 enum gz_err flow_draft_add_gone(const struct player *p, const struct flow_act *a, json_t *fields);

@@ -282,6 +282,7 @@ static enum gz_err do_act(struct player *p, struct flow_run *run, const struct f
     }
     e = a->verb == VERB_SAFE || a->verb == VERB_ONCE ? keep_state(p, run, a, why)
                                                      : player_act(p, a, answer, why);
+    if (a->verb == VERB_NOTE_DRAFT && json_is_true(*answer)) e = keep_state(p, run, a, why);
     tell_missing(p, a, e, why);
     if (json_object_get(p->vars, "提示") == NULL)
         json_object_set_new(p->vars, "提示", json_string(""));
@@ -453,6 +454,7 @@ enum gz_err flow_play(const struct flow_play *play, struct flow_result *out, str
     struct player p = {.play = play, .out = out, .vars = vars, .names = names};
     reading_note_people(&p, BYTES_LIT(""), play->parameters);
     TRY(flow_run_new(play->flow, play->flow->steps, vars, play->saved, &run));
+    p.draft = flow_run_draft(run);
     enum gz_err e = play_to_end(&p, run, why);
     if (e != GZ_OK && browser_is_gone(play->browser)) {
         e = GZ_IO;

@@ -1,4 +1,4 @@
-/* Shared by flow_player.c and flow_acts.c alone. */
+/* Shared by flow_player.c and the files of its acts alone. */
 #pragma once
 #include "robot/flow_player.h"
 
@@ -19,6 +19,9 @@ struct player {
                                         NULL: none was typed, or the system has let us in since */
     json_t                 *refusal; /* what it has said of the password since; NULL: nothing */
     unsigned                sign_ins; /* after which nothing could be read */
+    json_t                 *draft;    /* flow_draft.h; the run owns it */
+    struct bytes            drafted;  /* the variable whose values go into the draft */
+    bool                    is_draft_new; /* the one that is noted was not found */
 };
 enum { FLOW_WAIT_MS = 15000 };
 

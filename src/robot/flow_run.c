@@ -27,6 +27,7 @@ struct flow_run {
     /* By the name of what is done once: true; with its proof what flow_run_once tells, "value" and
      * "is_over". */
     json_t                 *begun;
+    json_t                 *draft;
     char                   *safe_name;
     struct place            places[DEPTH_MAX];
     size_t                  depth, looks;
@@ -114,6 +115,9 @@ enum gz_err flow_run_new(const struct flow *f, const struct yaml_node *steps, js
     r->steps = steps;
     r->vars = json_incref(vars);
     r->begun = begun == NULL ? json_object() : json_deep_copy(begun);
+    r->draft = json_object();
+    DEFER(json_unref) json_t *draft = json_deep_copy(json_object_get(saved, "draft"));
+    json_object_update(r->draft, draft);
     /* What was given this time counts: it names the files of this robot. */
     json_object_update_missing(r->vars, json_object_get(saved, "variables"));
     keep_safe(r, find_safe(steps, name), name == NULL ? "" : name);
@@ -129,6 +133,7 @@ void flow_run_free(struct flow_run **r)
     json_decref((*r)->vars);
     json_decref((*r)->safe_vars);
     json_decref((*r)->begun);
+    json_decref((*r)->draft);
     free((*r)->safe_name);
     free(*r);
     *r = NULL;
@@ -156,8 +161,13 @@ void flow_run_take_back(struct flow_run *r, const struct flow_act *once)
 
 json_t *flow_run_saved(const struct flow_run *r)
 {
-    return json_pack("{s:s, s:O, s:O}", "safe_point", r->safe_name, "variables", r->safe_vars,
-                     "begun", r->begun);
+    return json_pack("{s:s, s:O, s:O, s:O*}", "safe_point", r->safe_name, "variables", r->safe_vars,
+                     "begun", r->begun, "draft", json_object_size(r->draft) == 0 ? NULL : r->draft);
+}
+
+json_t *flow_run_draft(struct flow_run *r)
+{
+    return r->draft;
 }
 
 /* What proves that something was done is known also while the steps look for another one. */
@@ -400,6 +410,7 @@ static enum gz_err take_other(struct flow_run *r, struct place *p, json_t *once)
 static enum gz_err go_on_proven(struct flow_run *r, struct place *p, struct flow_act *act)
 {
     json_t *once = json_object_get(r->begun, (const char *)p->loop->first->text.p);
+    json_object_clear(r->draft); /* a site may give its number to another one now */
     if (!json_is_object(once)) {
         if (tells_apart(yaml_get(p->loop, "先查"))) return note_proof(r, p->loop, act);
         pop_place(r);

@@ -37,6 +37,8 @@ enum gz_err flow_run_step(struct flow_run *r, json_t *answer, struct flow_act *a
 void        flow_run_restart(struct flow_run *r);
 /* All that a later run needs to go on from the last safe point. A new reference. */
 json_t     *flow_run_saved(const struct flow_run *r);
+/* An object that is saved with the run and outlives its restarts, for flow_draft.h. Borrowed. */
+json_t     *flow_run_draft(struct flow_run *r);
 /* The values named by `结果`. A new reference. */
 json_t     *flow_run_result(const struct flow_run *r);
 /* What was done once and has left its proof: [{"proof":"收件编号","number","others":[number, …]}].

@@ -30,6 +30,11 @@ enum { FLOW_WAIT_S_MAX = 600, FLOW_LATER_MINUTES_MAX = 7 * 24 * 60 };
     X(VERB_TABLE, "读表", FLOW_LIST, "存为 必有 至少 单位 最多 可没有", "", "读表格，翻完各页")    \
     X(VERB_DOWNLOAD, "下载", FLOW_TEXT, "存为 在 最多 可没有", "", "点击并收下文件")               \
     X(VERB_UPLOAD, "上传", FLOW_VALUE, "最多", "", "按材料名称上传文件")                           \
+    X(VERB_NOTE_DRAFT, "记住草稿", FLOW_VALUE, "", "", "记住正在填这份内容的是哪一份草稿")         \
+    X(VERB_FIND_DRAFT, "找草稿", FLOW_TEXT, "存为", "",                                            \
+      "在草稿箱里找上次记住的那一份，点这个按钮，回到第一步")                                      \
+    X(VERB_EMPTY, "清空", FLOW_TEXT, "留下", "",                                                   \
+      "点这个按钮，删去草稿里已有的各行；留下 为不删的行")                                         \
     X(VERB_FAULTS, "检查报错", FLOW_TEXT, "", "", "网站若指出错误，就停下并说明")                  \
     X(VERB_PICTURE, "截图", FLOW_TEXT, "", "", "留一张遮去个人信息的截图")                         \
     X(VERB_BACK, "后退", FLOW_NOTHING, "", "", "回到前一页，同浏览器的后退按钮")                   \

@@ -1,7 +1,7 @@
 # The scripts that run in the pages that a robot opens, in the order of their needs.
 scripts = []
-foreach name : ['text', 'place', 'stale', 'click', 'hint', 'typed', 'form', 'sign_in', 'unit',
-                'read', 'column', 'table', 'cover', 'carry', 'run']
+foreach name : ['text', 'place', 'stale', 'click', 'hint', 'typed', 'form', 'lists', 'draft',
+                'sign_in', 'unit', 'read', 'column', 'table', 'cover', 'carry', 'run']
   scripts += files('../../web/robot/' + name + '.js')
 endforeach
 page_scripts = custom_target('page_scripts', output: 'page_scripts.c', input: scripts,
@@ -41,6 +41,7 @@ robot_lib = static_library('robot',
     'flow_advice.c',
     'flow_check.c',
     'flow_model.c',
+    'flow_draft.c',
     'flow_once.c',
     'flow_player.c',
     'flow_reading.c',
@@ -48,6 +49,7 @@ robot_lib = static_library('robot',
     'flow_shelf.c',
     'flow_sought.c',
     'flow_typing.c',
+    'flow_upload.c',
     'flow_value.c',
     'flow_verb.c',
     'flow_writer.c',

@@ -80,7 +80,14 @@ enum gz_err page_world_call(struct webdriver *w, const char *window, const char 
     return call_in_world(w, world, buf_bytes(&text), given, value);
 }
 
-enum gz_err page_world_attach(struct webdriver *w, const char *window, const json_t *paths)
+static enum gz_err refuse_files(struct buf *why, const char *reason)
+{
+    TRY(buf_add_str(why, reason));
+    return GZ_CONFLICT;
+}
+
+enum gz_err page_world_attach(struct webdriver *w, const char *window, const json_t *paths,
+                              struct buf *why)
 {
     DEFER(json_unref) json_t *given = json_pack("[O]", paths);
     DEFER(json_unref) json_t *all = NULL;
@@ -90,10 +97,12 @@ enum gz_err page_world_attach(struct webdriver *w, const char *window, const jso
     for (size_t i = 0; i < json_array_size(paths); i++) {
         const char *path = json_string_value(json_array_get(paths, i));
         if (path == NULL || path[0] != '/' || access(path, R_OK) != 0)
-            return webdriver_refuse(w, "要上传的文件读不到：请写出它的完整路径");
+            return refuse_files(why, "要上传的文件读不到：请写出它的完整路径");
     }
     TRY(page_world_call(w, window, "keptFiles", given, &all));
-    if (json_is_false(all)) return webdriver_refuse(w, "网站的这一栏只收一个文件");
+    if (json_is_false(all))
+        return refuse_files(
+            why, "网站的这一栏只收一个文件，其余的交不上去。还没有提交：请到立案窗口提交");
     TRY(find_world(w, window, &world));
     TRY(send_to_devtools(
         w, "Runtime.evaluate",

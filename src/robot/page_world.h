@@ -15,7 +15,9 @@ enum gz_err page_world_keep_script(struct webdriver *w, struct bytes script);
  * the two that follow. */
 enum gz_err page_world_call(struct webdriver *w, const char *window, const char *function,
                             const json_t *arguments, json_t **value);
-/* Files into the kept field. paths: texts. GZ_MISSING: the field is gone. */
-enum gz_err page_world_attach(struct webdriver *w, const char *window, const json_t *paths);
+/* Files into the kept field. paths: texts. GZ_MISSING: the field is gone. GZ_CONFLICT: it
+ * cannot take them; *why. */
+enum gz_err page_world_attach(struct webdriver *w, const char *window, const json_t *paths,
+                              struct buf *why);
 /* {"data": PNG in Base64} of the kept element. GZ_MISSING: it is gone. */
 enum gz_err page_world_picture(struct webdriver *w, const char *window, json_t **picture);

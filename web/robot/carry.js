@@ -26,7 +26,7 @@
   robot.keptFiles = (paths) => {
     if (!robot.kept()) return null
     const waiting = kept.files.length && !kept.__sent ? (kept.__paths ?? []) : []
-    const all = kept.multiple ? [...waiting, ...paths] : paths
+    const all = [...waiting, ...paths]
     delete kept.__sent
     return kept.multiple || all.length < 2 ? (kept.__paths = all) : false
   }

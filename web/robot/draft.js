@@ -21,7 +21,9 @@
   /** What a page asks for, by which it is known again. */
   const labelsOf = () => {
     const files = robot.roots().flatMap((root) => [...root.querySelectorAll('input[type=file]')])
-    return [...robot.groups().map(({ label }) => label), ...files.map(robot.labelOf)].map(robot.plain)
+    return [...robot.groups().map(({ label }) => label), ...files.map(robot.labelOf)].map(
+      robot.plain,
+    )
   }
   /** {marks, labels} of the form that is open. No marks: its address does not number it. */
   robot.draft = () => {
@@ -47,7 +49,10 @@
   }
   /** Lists of drafts and of files often come after their page. */
   const isComplete = (about) => {
-    const text = robot.documents().map((root) => root.innerText).join()
+    const text = robot
+      .documents()
+      .map((root) => root.innerText)
+      .join()
     return robot.standsFor(about, text) >= (robot.hasRequests() ? LOAD_MS_MAX : CALM_MS)
   }
   const WAIT = { again: true, missing: [] }
@@ -83,8 +88,9 @@
     const [top] = robot.roots()
     const asks = top !== document.documentElement && !fieldsIn(top) && saying(yes)[0]
     if (asks) return { point: robot.pointOf(asks), again: true }
-    if (!isComplete('emptying')) return WAIT
-    const stays = (line) => keep.some((text) => robot.plain(line.textContent).includes(robot.plain(text)))
+    if (robot.isAwaiting() || !isComplete('emptying')) return WAIT
+    const stays = (line) =>
+      keep.some((text) => robot.plain(line.textContent).includes(robot.plain(text)))
     const buttons = saying(words).filter((el) => lineOf(el) && !stays(lineOf(el)))
     return { left: buttons.length, ...(buttons.length && { point: robot.pointOf(buttons.at(-1)) }) }
   }

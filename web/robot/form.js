@@ -5,12 +5,17 @@
 
   const isMark = (control) => control.type === 'radio' || control.type === 'checkbox'
 
+  /** A list of courts may be switched off until their city is chosen. */
+  const isOff = (control) =>
+    control.disabled &&
+    (control.tagName !== 'SELECT' || control.length > 1 || !/法院/.test(robot.labelOf(control)))
+
   /** The controls that can be seen, those of one label together. */
   const groups = () => {
     const found = []
     for (const root of robot.roots()) {
       for (const control of root.querySelectorAll(FIELDS)) {
-        if (!robot.isShown(control) || control.disabled || control.type === 'file') continue
+        if (!robot.isShown(control) || isOff(control) || control.type === 'file') continue
         const own = isMark(control) ? [] : [...(control.labels ?? [])].map((l) => l.textContent)
         const label = own[0] ?? labelBefore(control)
         const last = found.at(-1)
@@ -53,7 +58,7 @@
       found.set(field, group)
       taken.add(group)
     }
-    return { found, rest: all.filter((group) => !taken.has(group)) }
+    return { found, all, rest: all.filter((group) => !taken.has(group)) }
   }
 
   // --- filling ----------------------------------------------------------------------------------
@@ -80,37 +85,29 @@
     select.selectedIndex = option.index
     tell(select, 'input', 'change')
   }
-  /** A court that is listed without its city belongs to the one that the list before shows. */
-  const isBelow = (first, option, values) => {
-    const [city, court] = [first.selectedOptions[0]?.text, option.text].map(robot.plain)
-    return values.map(robot.plain).some((value) => {
-      const before = value.slice(0, Math.max(0, value.indexOf(court)))
-      return !before || !city || before.includes(city) || city.includes(before)
-    })
+  /** One list, or several of which each fills the next (lists.js). */
+  const choose = (field, group, { all, rest, hints }) => {
+    const values = field.value.split('|')
+    const lists = robot.listsOf(group, all, rest, values)
+    const end = robot.isChain(lists, values)
+      ? robot.chooseBelow(lists, { values, hints })
+      : chooseIn(lists[0], { values, hints })
+    if (typeof end === 'string') return end
+    robot.noteTyped(field.name, end, end.value)
+    return 'done'
   }
-  /** How much of the beginning both share; all of a city whose name the value contains. */
-  const nearness = (option, value) => {
-    if (value.includes(option.text)) return option.text.length
-    return [...option.text].findIndex((c, i) => c !== value[i])
+  const chooseIn = (list, sought) => {
+    const option = robot.wantedIn(list, sought, [])
+    if (option) setOption(list, option)
+    return option ? list : 'none'
   }
-  /** One list, or several of which each fills the next (city, court): then one after the other. */
-  const choose = (selects, values) => {
-    const last = selects.at(-1)
-    if (selects.length > 1 && robot.windowOf(last).__asking > 0) return 'again'
-    const option = optionOf(last, values)
-    if (option && (selects.length === 1 || isBelow(selects[0], option, values))) {
-      setOption(last, option)
-      return 'done'
-    }
-    if (selects.length === 1) return 'none'
-    const first = selects[0]
-    const tried = (first.__tried ??= new Set())
-    const rest = [...first.options].filter((o) => o.value && !tried.has(o.value))
-    if (!rest.length) return 'none'
-    const [next] = rest.sort((a, b) => nearness(b, values[0]) - nearness(a, values[0]))
-    tried.add(next.value)
-    setOption(first, next)
-    return 'again'
+  /** What a draft was once given, and is wanted no more. */
+  const clear = ([control]) => {
+    if (control.type === 'checkbox') return mark([control], [''])
+    if (!control.value || control.readOnly || isMark(control)) return 'done'
+    if (control.tagName === 'SELECT') setOption(control, control.options[0])
+    else put(control, '')
+    return 'done'
   }
   const mark = (controls, values) => {
     if (controls[0].type === 'checkbox') {
@@ -196,14 +193,12 @@
     }
     return { point }
   }
-  const fillOne = (field, { controls }) => {
+  const fillOne = (field, group, form) => {
+    const { controls } = group
     const [control] = controls
     const values = field.value.split('|')
-    if (control.tagName === 'SELECT') {
-      const end = choose(controls, values)
-      if (end === 'done') robot.noteTyped(field.name, controls.at(-1), controls.at(-1).value)
-      return end
-    }
+    if (field.isGone) return clear(controls)
+    if (control.tagName === 'SELECT') return choose(field, group, form)
     if (isMark(control)) return mark(controls, values)
     if (isShut(control, field.value)) return pick(control, values)
     const { text, isLong, most } = written(field, control)
@@ -224,15 +219,19 @@
    * that this page asks for are filled, and what it also wants is told as unknown. */
   robot.fill = ({ fields, all }) => {
     for (let known = -1; ;) {
-      const { found, rest } = match(fields)
+      const { found, rest, all: groups } = match(fields)
+      const form = { all: groups, rest, hints: fields.map(({ value }) => value) }
       const missing = fields.filter((field) => !found.has(field)).map((field) => field.name)
       if (all && missing.length) {
-        fillAll([...found].filter(([, group]) => isChoice(group)))
+        fillAll(
+          [...found].filter(([, group]) => isChoice(group)),
+          form,
+        )
         return { again: true, missing }
       }
-      let end = fillAll(found)
+      let end = fillAll(found, form)
       // What is chosen may empty a field that was filled before it.
-      if (!end.again && robot.changedTyped().length) end = fillAll(found)
+      if (!end.again && robot.changedTyped().length) end = fillAll(found, form)
       if (end.again) return end
       end.faults.push(...robot.changedTyped())
       if (!all && found.size > known && !end.faults.length) {
@@ -251,11 +250,11 @@
   /** What is chosen may bring further fields. */
   const isChoice = ({ controls: [el] }) =>
     el.tagName === 'SELECT' || el.type === 'radio' || isShut(el, '')
-  const fillAll = (found) => {
+  const fillAll = (found, form) => {
     const faults = []
     const isLast = ([, group]) => isSearch(group.controls[0]) || group.controls.length > 1
     for (const [field, group] of [...found].sort((a, b) => isLast(a) - isLast(b))) {
-      const end = fillOne(field, group)
+      const end = fillOne(field, group, form)
       if (end === 'again') return { again: true, missing: [field.name] }
       if (end.point !== undefined) return { again: true, point: end.point }
       if (end === 'none') faults.push(`${field.name}：没有“${field.value}”这一项`)
@@ -267,7 +266,7 @@
     /[*＊]/.test(aroundOf(el)) && !isMark(el) && !el.value && robot.plain(label)
 
   /** For who records what a person fills in. */
-  Object.assign(robot, { groups, match, optionOf, isSearch, isMark })
+  Object.assign(robot, { groups, match, optionOf, setOption, isSearch, isMark })
 
   // --- files ------------------------------------------------------------------------------------
 
@@ -290,7 +289,7 @@
     const best = slotOf(words)
     const count = robot.roots().flatMap((r) => [...r.querySelectorAll('input[type=file]')]).length
     if (!best || (best.score < LEAST && count > 1)) return { again: true, missing: true }
-    return { element: best.input }
+    return { element: best.input, takesMany: best.input.multiple }
   }
   /** {words, names}: sends what was chosen, and waits until the site has all of it. */
   robot.sent = ({ words, names }) => {
@@ -298,6 +297,7 @@
     if (!row) return {}
     const text = row.textContent
     const isThere = names.every((name) => text.includes(name))
+    if (isThere && !input.multiple) input.__sent = true // it is free for the next one
     if (isThere && !/检测中|上传中|扫描中|处理中/.test(text)) return {}
     const send = [...row.querySelectorAll('button, input[type=button], a')].find((el) =>
       /上传|发送/.test(robot.wordsOf(el)),
@@ -307,7 +307,8 @@
       return { again: true, point: robot.pointOf(send) }
     }
     // A form that is sent as a whole shows nothing beside it.
-    return { again: Boolean(send) || isThere || robot.windowOf(input).__asking > 0, missing: true }
+    const isListed = names.some((name) => text.includes(name))
+    return { again: Boolean(send) || isListed || robot.windowOf(input).__asking > 0, missing: true }
   }
 
   /** The picture beside a field: what a person has to read. */

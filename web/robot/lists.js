@@ -8,16 +8,20 @@
   const LOAD_MS_MAX = 20000
   const KEPT_MS = 60000
   const TRIES_MAX = 6
-  const PLACE = /^(请?选择)?(所在|所属|管辖)?(省份?|省市|地?市|城市|地区|区域|辖区|[高中]级(人民)?法院|[高中]院)$/
+  const PLACE =
+    /^(请?选择)?(所在|所属|管辖)?(省份?|省市|地?市|城市|地区|区域|辖区|[高中]级(人民)?法院|[高中]院)$/
 
   // --- which court ------------------------------------------------------------------------------
 
   const isCourt = (text) => /法[院庭]/.test(text)
-  const isOffer = (option) => option.value !== '' && !/请选择|加载|^\W*$/u.test(plain(option.text).replace(/\p{L}/u, (c) => `a${c}`))
+  const isOffer = (option) => option.value !== '' && !/请选择|加载|^$/.test(plain(option.text))
   const offersOf = (list) => [...list.options].filter(isOffer)
   /** Without its code, and without the word that lists often leave out. */
   const courtName = (text) =>
-    plain(text.normalize('NFKC').replace(/\(\D?\d+\)|\[\D?\d+\]|^\s*\D?\d{2,}\W/g, '')).replace('人民法', '法')
+    plain(text.normalize('NFKC').replace(/\(\D?\d+\)|\[\D?\d+\]|^\s*\D?\d{2,}\W/g, '')).replace(
+      '人民法',
+      '法',
+    )
   /** 云汀 of 云汀市 and of 山东省云汀市中级人民法院. */
   const placeName = (text) =>
     courtName(text)
@@ -44,7 +48,11 @@
       const [long, short] = name.length > wanted.length ? [name, wanted] : [wanted, name]
       const place = long.slice(0, long.length - short.length)
       // A district that is wanted without its city is in the one that the addresses name.
-      const isKnown = long === wanted || !/区法院$/.test(wanted) || /市/.test(wanted) || hints.some((hint) => hint.includes(place))
+      const isKnown =
+        long === wanted ||
+        !/区法院$/.test(wanted) ||
+        /市/.test(wanted) ||
+        hints.some((hint) => hint.includes(place))
       return long.endsWith(short) && short.length > 2 && isKnown && isMeant(place, above, hints)
     })
     const found = same.length ? same : shorter
@@ -53,7 +61,9 @@
   /** What is listed without what stands before it belongs to what the lists before it show. */
   const isBelow = (option, value, above) => {
     const before = plain(value).slice(0, Math.max(0, plain(value).indexOf(plain(option.text))))
-    return !before || above.map(plain).some((name) => before.includes(name) || name.includes(before))
+    return (
+      !before || above.map(plain).some((name) => before.includes(name) || name.includes(before))
+    )
   }
   /** above: what is chosen in the lists before this one. */
   const wantedIn = (list, { values, hints }, above) => {
@@ -112,8 +122,13 @@
   // --- choosing ---------------------------------------------------------------------------------
 
   const pathOf = (lists) => {
-    const chosen = lists.map(({ selectedOptions: [option] }) => option && isOffer(option) && option.text)
-    return chosen.slice(0, [...chosen, false].findIndex((text) => !text))
+    const chosen = lists.map(
+      ({ selectedOptions: [option] }) => option && isOffer(option) && option.text,
+    )
+    return chosen.slice(
+      0,
+      [...chosen, false].findIndex((text) => !text),
+    )
   }
   /** A list may still show what belongs to the choice before. */
   const isLoading = (lists, path, chosenAt) => {
@@ -144,7 +159,8 @@
     const path = pathOf(lists)
     if (isLoading(lists, path, search.chosenAt)) return 'again'
     noteWays(search.ways, lists, path, sought)
-    const { list, option } = findWanted(lists, path, sought) ?? nextChoice(search.ways, lists, path) ?? {}
+    const { list, option } =
+      findWanted(lists, path, sought) ?? nextChoice(search.ways, lists, path) ?? {}
     if (!option || option.selected) {
       sessionStorage.removeItem(KEY)
       return list ?? 'none'
@@ -161,13 +177,15 @@
     const lists = [...group.controls]
     for (let i = all.indexOf(group) - 1; i >= 0 && isCourt(values[0]); i--) {
       const { controls, label } = all[i]
-      if (controls[0].tagName !== 'SELECT' || !free.includes(all[i]) || !PLACE.test(plain(label))) break
+      if (controls[0].tagName !== 'SELECT' || !free.includes(all[i]) || !PLACE.test(plain(label)))
+        break
       lists.unshift(...controls)
     }
     return lists
   }
   /** One list that stands alone may be a list of places, behind which the next one appears. */
   robot.isChain = (lists, values) =>
-    lists.length > 1 || (isCourt(values[0]) && !offersOf(lists[0]).some(({ text }) => isCourt(text)))
+    lists.length > 1 ||
+    (isCourt(values[0]) && !offersOf(lists[0]).some(({ text }) => isCourt(text)))
   robot.wantedIn = wantedIn
 })((window.__robot ??= {}))

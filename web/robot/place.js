@@ -141,6 +141,13 @@
         !(win.performance.now() - win.__leaving < 10000) &&
         !(win.__asking > 0),
     )
+  /** Is a request on its way, also one that the page began before anybody watched? */
+  robot.hasRequests = () =>
+    every().some(
+      (win) => !win.performance.dispatchEvent(new Event('guzheng:idle', { cancelable: true })),
+    )
+  /** What begins now is awaited as if a click had brought it about. */
+  robot.willCause = () => goOnWith(0)
   /** Something that the last click has begun is not over. */
   robot.isAwaiting = () => every().some((win) => win.__awaited?.size > 0)
   /** A file came in place of a page. */

@@ -31,6 +31,9 @@
   robot.forgetTyped = () => (typed = [])
 
   const repertoires = {}
+  // A browser takes these from GB 18030, but the GBK of a server has other characters there, or none: 䶮, €.
+  const LATER =
+    /[\u01f9\u1e3f\u20ac\u2e80-\u2fff\u303e\u3400-\u4dbf\u9fa6-\u9fff\ue000-\uf8ff\ufe10-\ufe19]/g
   /** All characters of one or two bytes. */
   const repertoireOf = (charset) => {
     const bytes = []
@@ -38,7 +41,9 @@
       bytes.push(first, 0x20)
       for (let second = 0x40; second < 0xff; second++) bytes.push(first, second, 0x20)
     }
-    return new TextDecoder(charset).decode(new Uint8Array(bytes))
+    const decoder = new TextDecoder(charset)
+    const all = decoder.decode(new Uint8Array(bytes)).replaceAll('\ufffd', '')
+    return decoder.encoding === 'gbk' ? all.replace(LATER, '') : all
   }
   /** Why its form cannot send this text, or null. A browser sends &#134071; for what the form's
    * encoding lacks, and old systems take that for the name. */

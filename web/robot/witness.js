@@ -24,6 +24,12 @@
   }
 
   let requests = 0
+  let answers = 0
+  const tellAsked = (id) => {
+    answers++
+    tell('asked', id)
+  }
+  line.addEventListener('guzheng:idle', (event) => answers < requests && event.preventDefault())
   const { stringify } = window.JSON ?? {}
   const { prototype: request } = XMLHttpRequest
   const { send } = request
@@ -34,7 +40,7 @@
         const text = this.responseType === 'json' ? stringify(this.response) : this.response
         if (typeof text === 'string') tell('answer', text)
       })
-    this.addEventListener('loadend', () => tell('asked', id))
+    this.addEventListener('loadend', () => tellAsked(id))
     return apply(send, this, arguments)
   }
   window.fetch = function () {
@@ -46,11 +52,11 @@
           .clone()
           .text()
           .then((text) => tell('answer', text), String)
-      tell('asked', id)
+      tellAsked(id)
       return answer
     }
     return apply(fetch, window, arguments).then(passOn, (error) => {
-      tell('asked', id)
+      tellAsked(id)
       throw error
     })
   }

@@ -5,6 +5,7 @@
 #include "app/litigation/filing/changed_filing.h"
 #include "app/litigation/filing/file_suit.h"
 #include "app/loan/loan_reach.h"
+#include "app/robot/left_draft.h"
 #include "app/robot/robot_accounts.h"
 #include "app/robot/robot_traces.h"
 #include "host/error_text.h"
@@ -45,6 +46,8 @@ static enum gz_err order_robot(void *ctx, const struct site_order *order, int64_
     asked.parameters = parameters;
     TRY(robot_order_add(o, &asked, now, task));
     TRY(robot_task_get(o->db, *task, &t));
+    if (flow == file_flow)
+        TRY(left_draft_hand_over(o, flow_shelf_find(o->flows, flow)->system, &t));
     for (size_t i = 0; i < order->parcel->n; i++) {
         const struct site_paper *p = &order->parcel->papers[i];
         TRY(robot_file_keep(o, &t, ROBOT_PAPER, bytes_str(p->name), buf_bytes(&p->pdf), now,

@@ -10,5 +10,6 @@ app_sources += files(
   'robot_desk.c',
   'robot_office.c',
   'robot_traces.c',
+  'left_draft.c',
   'same_suits.c',
 )

@@ -1,2 +1,3 @@
 cli_sources += files('check_flow.c', 'flow_files.c', 'record_flow.c', 'robot.c', 'robot_order.c', 'run_flow.c')
 cli_deps += robot
+cli_sources += files('tried_draft.c')

@@ -9,6 +9,7 @@
 #include "cli/commands.h"
 #include "cli/robot/flow_files.h"
 #include "cli/robot/robot_commands.h"
+#include "cli/robot/tried_draft.h"
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -37,6 +38,7 @@ struct run_options {
     bool        is_dry, is_visible, help;
     int64_t     pictures; /* taken so far */
     struct browser *opened;
+    struct tried_draft draft;
 };
 
 static bool take_run_option(struct run_options *o, int c)
@@ -113,6 +115,12 @@ static enum gz_err ask_on_terminal(void *ctx, const char *question, struct bytes
     return buf_add(answer, (struct bytes){(uint8_t *)text, strcspn(text, "\r\n")});
 }
 
+static enum gz_err keep_draft(void *ctx, const json_t *saved)
+{
+    const struct run_options *o = ctx;
+    return tried_draft_keep(&o->draft, saved);
+}
+
 /* Nobody has approved what stands in a file. On a site of this machine it is only tried. */
 static enum gz_err admit_once(void *ctx, struct buf *why)
 {
@@ -186,7 +194,12 @@ static int play_flow(struct run_options *o, const struct flow_play *given)
     for (uint64_t i = 0; i < o->repeat && status == STATUS_OK; i++) {
         DEFER(flow_result_fini) struct flow_result result = {0};
         DEFER(buf_fini) struct buf                 why = {0};
-        const enum gz_err                          e = flow_play(&play, &result, &why);
+        DEFER(json_unref) json_t                  *saved = NULL;
+        if (tried_draft_find(&o->draft, o->folder, play.account, o->values, &saved) != GZ_OK)
+            return STATUS_FAILED;
+        play.saved = saved;
+        const enum gz_err e = flow_play(&play, &result, &why);
+        if (result.saved != NULL) (void)!keep_draft(o, result.saved);
         status = tell_result(o, &play, &result, e, &why);
     }
     return status;
@@ -230,6 +243,7 @@ static int run_flow(struct run_options *o)
         return STATUS_FAILED;
     o->opened = browser;
     const struct flow_host host = {.ctx = o,
+                                   .save = keep_draft,
                                    .admit = admit_once,
                                    .ask = ask_on_terminal,
                                    .note = tell_note,

@@ -6,7 +6,7 @@ export { openBrowser } from '../browser.js'
 
 const scriptOf = (name) => readFileSync(new URL(`../../robot/${name}.js`, import.meta.url), 'utf8')
 const SCRIPTS =
-  'text place stale click hint typed form sign_in unit read column table cover carry run'
+  'text place stale click hint typed form lists draft sign_in unit read column table cover carry run'
     .split(' ')
     .map(scriptOf)
     .join('')

@@ -6,7 +6,7 @@
 #include "document/pdf_archive.h"
 #include "document/signature/pdf_signature_find.h"
 
-enum { NAME_SIZE = 32, MB = 1024 * 1024 };
+enum { NAME_SIZE = 40, MB = 1024 * 1024 };
 
 enum file_kind { FILE_JOINED, FILE_SIGNED, FILE_WITH_ORIGINALS };
 static const char *const notes[] = {

@@ -1,0 +1,83 @@
+#include "robot/flow_upload.h"
+
+#include <string.h>
+
+#include "host/host.h"
+#include "host/json_ref.h"
+
+enum { UPLOAD_MS = 60000, LISTEN_MS = 2000 };
+
+/* What a site says that no second try changes, unlike 网络异常. */
+static const char *find_refusal(const struct player *p)
+{
+    static const char *const words[] = {"最多", "超过", "只能", "仅支持", "格式", "请先删除"};
+    const char              *said = json_string_value(json_object_get(p->vars, "提示"));
+    if (said == NULL || strstr(said, "成功") != NULL) return NULL;
+    for (size_t i = 0; i < COUNT_OF(words); i++)
+        if (strstr(said, words[i]) != NULL) return said;
+    return NULL;
+}
+
+static enum gz_err await_files(struct player *p, const json_t *options, unsigned wait_ms,
+                               struct buf *why)
+{
+    const int64_t until = clock_monotonic_ms() + wait_ms;
+    const size_t  said = why->n;
+    for (;;) {
+        DEFER(json_unref) json_t *seen = NULL;
+        const enum gz_err         e = player_ask(p, "sent", options, LISTEN_MS, &seen, why);
+        if (e != GZ_MISSING) TRY(e);
+        if (json_is_object(seen) && json_object_get(seen, "missing") == NULL) return GZ_OK;
+        if (find_refusal(p) != NULL) break;
+        if (json_is_object(seen)) return GZ_OK; /* they go with the whole form */
+        if (clock_monotonic_ms() >= until) return GZ_MISSING;
+        why->n = said;
+    }
+    why->n = said;
+    TRY(buf_add_all(why, "网站没有收下全部文件（网站说：", find_refusal(p),
+                    "）。还没有提交：请到立案窗口提交"));
+    return GZ_CONFLICT;
+}
+
+/* All at once, or one after the other where the field takes one at a time. */
+static enum gz_err upload_into(struct player *p, const char *slot, const json_t *files,
+                               unsigned wait_ms, struct buf *why)
+{
+    DEFER(json_unref)
+    json_t *options =
+        json_pack("{s:o, s:[]}", "words", words_all(p->play->words, bytes_str(slot)), "names");
+    for (size_t i = 0; i < json_array_size(files);) {
+        DEFER(json_unref) json_t *found = NULL;
+        DEFER(json_unref) json_t *some = json_array();
+        TRY(player_ask(p, "slot", options, FLOW_WAIT_MS, &found, why));
+        const bool takes_many = json_is_true(json_object_get(found, "takesMany"));
+        for (const size_t end = takes_many ? json_array_size(files) : i + 1; i < end; i++) {
+            const char *path = json_string_value(json_array_get(files, i));
+            const char *slash = path == NULL ? NULL : strrchr(path, '/');
+            json_array_append(some, json_array_get(files, i));
+            json_array_append_new(json_object_get(options, "names"),
+                                  json_string(slash == NULL ? "" : slash + 1));
+        }
+        TRY(browser_attach(p->play->browser, some, why));
+        TRY(await_files(p, options, wait_ms, why));
+    }
+    return GZ_OK;
+}
+
+enum gz_err flow_upload(struct player *p, const struct flow_act *a, json_t **answer,
+                        struct buf *why)
+{
+    const bool     is_said = json_object_get(a->options, "最多") != NULL;
+    const unsigned wait_ms = is_said ? player_wait_ms(a) : UPLOAD_MS;
+    const char    *slot;
+    json_t        *value;
+    (void)answer;
+    json_object_foreach(a->argument, slot, value) {
+        DEFER(json_unref)
+        json_t *files = json_is_array(value) ? json_incref(value) : json_pack("[O]", value);
+        TRY(buf_addf(why, "（%s）", slot));
+        TRY(upload_into(p, slot, files, wait_ms, why));
+        why->n = 0;
+    }
+    return GZ_OK;
+}
