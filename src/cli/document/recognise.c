@@ -92,6 +92,11 @@ static void tell_paper(const char *path, const json_t *paper)
         if (*check != 0) printf("  ← %s", check), doubts++;
         (void)putchar('\n');
     }
+    json_array_foreach(json_object_get(paper, "remarks"), i, field) {
+        printf("  第 %lld 页上另写着：%s\n",
+               (long long)json_integer_value(json_object_get(field, "page")),
+               text_of(field, "text"));
+    }
     const json_int_t more = json_integer_value(json_object_get(paper, "more"));
     if (more > 0) printf("  后面还有 %lld 页没有读\n", (long long)more);
     if (doubts > 0) printf("  要核对 %zu 处\n", doubts);

@@ -3,6 +3,7 @@
 #include <math.h>
 
 #include "base/text.h"
+#include "document/recognition/page_draft.h"
 
 void excerpt_fini(struct excerpt *e)
 {
@@ -20,18 +21,15 @@ enum gz_err excerpt_add(struct excerpt *e, unsigned page, size_t line, size_t fr
     return buf_add(&e->sure, bytes_slice(buf_bytes(&l->sure), from, to));
 }
 
-/* How far along the line a place in its text lies, if Chinese characters are twice as wide. */
-static float line_share(const struct text_line *l, size_t to)
+size_t excerpt_count(const struct excerpt *e)
 {
-    const struct bytes text = buf_bytes(&l->text);
-    float              before = 0, all = 0;
-    for (size_t at = 0; at < text.n;) {
-        const bool  is_before = at < to;
-        const float width = text_is_wide(text_next_rune(text, &at)) ? 2 : 1;
-        all += width;
-        if (is_before) before += width;
-    }
-    return all == 0 ? 0 : before / all;
+    return e->pieces.n / sizeof(struct piece);
+}
+
+size_t excerpt_begin(const struct excerpt *e, size_t piece)
+{
+    const struct piece *pieces = (const struct piece *)(const void *)e->pieces.p;
+    return piece < excerpt_count(e) ? pieces[piece].begin : e->text.n;
 }
 
 struct corners {
@@ -52,6 +50,14 @@ static void corners_take(struct corners *c, const struct slanted_box *b, float f
 static int pixel_of(float v, int max)
 {
     return (int)fminf(fmaxf(roundf(v), 0), (float)max);
+}
+
+static struct spot spot_on(const struct page_text *t, struct corners c, unsigned percent)
+{
+    const int x = pixel_of(c.left, t->width), y = pixel_of(c.top, t->height);
+    return (struct spot){t->sheet + 1,
+                         {x, y, pixel_of(c.right, t->width) - x, pixel_of(c.bottom, t->height) - y},
+                         percent};
 }
 
 /* A bracket that looked like another one is no reason to look at a field. */
@@ -80,14 +86,17 @@ struct spot excerpt_spot(const struct excerpt *e, size_t from, size_t to)
         const size_t            a = from > p->begin ? from - p->begin : 0;
         const size_t            b = (to < end ? to : end) - p->begin;
         s.page = p->page + 1;
-        corners_take(&c, &l->place, line_share(l, p->from + a), line_share(l, p->from + b));
+        corners_take(&c, &l->place, line_share_at(l, p->from + a), line_share_at(l, p->from + b));
     }
     if (s.page == 0) return (struct spot){0};
-    const struct page_text *t = &e->paper->pages[s.page - 1];
-    s.box[0] = pixel_of(c.left, t->width), s.box[1] = pixel_of(c.top, t->height);
-    s.box[2] = pixel_of(c.right, t->width) - s.box[0];
-    s.box[3] = pixel_of(c.bottom, t->height) - s.box[1];
-    return s;
+    return spot_on(&e->paper->pages[s.page - 1], c, s.percent);
+}
+
+struct spot lines_spot(const struct page_text *t, size_t from, size_t to)
+{
+    struct corners c = {1e9f, 1e9f, -1e9f, -1e9f};
+    for (size_t i = from; i < to; i++) corners_take(&c, &t->lines[i].place, 0, 1);
+    return from == to ? (struct spot){.page = t->sheet + 1} : spot_on(t, c, 0);
 }
 
 void excerpt_use(const struct excerpt *e, size_t from, size_t to)

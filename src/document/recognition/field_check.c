@@ -29,7 +29,7 @@ static struct paper_value *value_named(const struct paper_values *p, const char 
     return NULL;
 }
 
-static enum gz_err doubt_field(struct paper_value *v, const char *why)
+enum gz_err paper_value_doubt(struct paper_value *v, const char *why)
 {
     return v->check.n > 0 ? GZ_OK : buf_add_str(&v->check, why);
 }
@@ -51,22 +51,43 @@ static enum gz_err check_id_number(const struct paper_values *p, struct paper_va
     switch (id_number_check(number, p->today)) {
     case CHECK_DIGIT_OK:
     case CHECK_DIGIT_OLD: break;
-    case CHECK_DIGIT_BIRTH: return doubt_field(v, "号码里的出生日期不存在，请对照图片");
-    default: return doubt_field(v, "校验码不对，可能认错了一位，请对照图片");
+    case CHECK_DIGIT_BIRTH: return paper_value_doubt(v, "号码里的出生日期不存在，请对照图片");
+    default: return paper_value_doubt(v, "校验码不对，可能认错了一位，请对照图片");
     }
     if (birth != NULL) {
         char day[DATE_TEXT_SIZE] = "";
         (void)snprintf(day, sizeof day, "%.4s-%.2s-%.2s", (const char *)number.p + 6,
                        (const char *)number.p + 10, (const char *)number.p + 12);
         if (!bytes_eq(buf_bytes(&birth->text), bytes_str(day))) {
-            TRY(doubt_field(birth, "与证件号码里的出生日期不一致"));
-            return doubt_field(v, "与出生日期不一致");
+            TRY(paper_value_doubt(birth, "与证件号码里的出生日期不一致"));
+            return paper_value_doubt(v, "与出生日期不一致");
         }
         vouch_for(birth);
     }
     const bool is_man = (number.p[16] - '0') % 2 == 1;
     if (sex != NULL && bytes_eq(buf_bytes(&sex->text), bytes_str("男")) != is_man)
-        return doubt_field(sex, "与证件号码不一致");
+        return paper_value_doubt(sex, "与证件号码不一致");
+    if (sex != NULL) vouch_for(sex);
+    return GZ_OK;
+}
+
+/* The 年, 月 and 日 of a card are as pale as its labels, and its number says the same. */
+static enum gz_err fill_from_number(const struct paper_values *p)
+{
+    const struct paper_value *v = value_named(p, "证件号码");
+    if (v == NULL || !check_digit_passes(id_number_check(buf_bytes(&v->text), p->today)))
+        return GZ_OK;
+    const char *number = (const char *)v->text.p;
+    for (struct paper_value *b = p->list; b < p->list + p->n; b++) {
+        const bool is_birth = bytes_eq(b->name, bytes_str("出生日期"));
+        if (!(is_birth || bytes_eq(b->name, bytes_str("性别"))) ||
+            (b->text.n > 0 && !b->is_strange))
+            continue;
+        if (b->text.n == 0) b->spot = v->spot;
+        b->text.n = 0, b->is_strange = false;
+        TRY(is_birth ? buf_addf(&b->text, "%.4s-%.2s-%.2s", number + 6, number + 10, number + 12)
+                     : buf_add_str(&b->text, (number[16] - '0') % 2 == 1 ? "男" : "女"));
+    }
     return GZ_OK;
 }
 
@@ -74,7 +95,7 @@ static enum gz_err check_credit_code(struct paper_value *v)
 {
     return check_digit_passes(credit_code_check(buf_bytes(&v->text)))
                ? GZ_OK
-               : doubt_field(v, "校验码不对，可能认错了一位，请对照图片");
+               : paper_value_doubt(v, "校验码不对，可能认错了一位，请对照图片");
 }
 
 /* --- amounts, rates, days -----------------------------------------------------------------------
@@ -84,7 +105,7 @@ static enum gz_err check_capitals(const struct paper_values *p, struct paper_val
 {
     int64_t fen;
     if (value_capitals_fen(buf_bytes(&v->text), &fen) != GZ_OK)
-        return doubt_field(v, "不是完整的大写金额，请对照图片");
+        return paper_value_doubt(v, "不是完整的大写金额，请对照图片");
     for (size_t i = 0; i < p->n; i++) {
         struct paper_value *figures = &p->list[i];
         struct money        m;
@@ -94,8 +115,8 @@ static enum gz_err check_capitals(const struct paper_values *p, struct paper_val
             vouch_for(figures);
             return GZ_OK;
         }
-        TRY(doubt_field(figures, "与大写金额不一致"));
-        return doubt_field(v, "与小写金额不一致");
+        TRY(paper_value_doubt(figures, "与大写金额不一致"));
+        return paper_value_doubt(v, "与小写金额不一致");
     }
     return GZ_OK;
 }
@@ -107,7 +128,7 @@ static enum gz_err check_order(const struct paper_values *p, const char *first, 
     if (a == NULL || b == NULL || date_decode(buf_bytes(&a->text), &from) != GZ_OK ||
         date_decode(buf_bytes(&b->text), &to) != GZ_OK || date_to_days(from) < date_to_days(to))
         return GZ_OK;
-    return doubt_field(b, "不在起始日期之后，请对照图片");
+    return paper_value_doubt(b, "不在起始日期之后，请对照图片");
 }
 
 /* 居民身份证法#5: five, ten or twenty years, or without end. */
@@ -120,7 +141,7 @@ static enum gz_err check_card_term(const struct paper_values *p)
         return GZ_OK;
     const int years = to.year - from.year;
     if (years == 5 || years == 10 || years == 20) return GZ_OK;
-    return doubt_field(b, "有效期不是 5 年、10 年或 20 年，请对照图片");
+    return paper_value_doubt(b, "有效期不是 5 年、10 年或 20 年，请对照图片");
 }
 
 static enum gz_err check_expiry(const struct paper_values *p)
@@ -128,7 +149,8 @@ static enum gz_err check_expiry(const struct paper_values *p)
     struct paper_value *b = value_named(p, "有效期止");
     struct date         to;
     if (b == NULL || date_decode(buf_bytes(&b->text), &to) != GZ_OK) return GZ_OK;
-    return date_to_days(to) < date_to_days(p->today) ? doubt_field(b, "证件已过有效期") : GZ_OK;
+    return date_to_days(to) < date_to_days(p->today) ? paper_value_doubt(b, "证件已过有效期")
+                                                     : GZ_OK;
 }
 
 /* Rates as whole parts of a million, without floating point: 3.45 → 34500. -1: no rate. */
@@ -153,8 +175,8 @@ static enum gz_err check_rates(const struct paper_values *p)
     const int64_t agreed = rate_ppm(buf_bytes(&rate->text));
     const int64_t late = rate_ppm(buf_bytes(&penalty->text));
     if (agreed >= 0 && late * 10 >= agreed * 13 && late * 10 <= agreed * 15) return GZ_OK;
-    TRY(doubt_field(rate, "罚息利率不是它的 1.3 至 1.5 倍，请对照图片"));
-    return doubt_field(penalty, "不是年利率的 1.3 至 1.5 倍，请对照图片");
+    TRY(paper_value_doubt(rate, "罚息利率不是它的 1.3 至 1.5 倍，请对照图片"));
+    return paper_value_doubt(penalty, "不是年利率的 1.3 至 1.5 倍，请对照图片");
 }
 
 /* ------------------------------------------------------------------------------------------------
@@ -168,7 +190,7 @@ static enum gz_err check_end(struct paper_value *v)
     const struct bytes       text = buf_bytes(&v->text);
     bool                     is_cut = false;
     for (size_t i = 0; i < COUNT_OF(cut); i++) is_cut |= bytes_ends(text, bytes_str(cut[i]));
-    return is_cut ? doubt_field(v, "末尾可能缺了字，请对照图片") : GZ_OK;
+    return is_cut ? paper_value_doubt(v, "末尾可能缺了字，请对照图片") : GZ_OK;
 }
 
 /* What people write or stamp across a copy is read as a part of the line that it crosses. */
@@ -179,7 +201,7 @@ static enum gz_err check_overprint(struct paper_value *v)
         "贷款专用", "办理贷款", "复印件", "复印无效", "与原件", "他用", "核对一致", "核对无误"};
     for (size_t i = 0; i < COUNT_OF(words); i++)
         if (memmem(v->text.p, v->text.n, words[i], strlen(words[i])) != NULL)
-            return doubt_field(v, "可能混进了写在复印件上的字，请对照图片");
+            return paper_value_doubt(v, "可能混进了写在复印件上的字，请对照图片");
     return GZ_OK;
 }
 
@@ -189,7 +211,7 @@ static enum gz_err check_day(struct paper_value *v)
     struct date        day;
     if (date_decode(text, &day) == GZ_OK) return GZ_OK;
     if (v->form == VALUE_LAST_DAY && bytes_eq(text, BYTES_LIT("长期"))) return GZ_OK;
-    return doubt_field(v, "没有这一天，请对照图片");
+    return paper_value_doubt(v, "没有这一天，请对照图片");
 }
 
 static enum gz_err check_form(const struct paper_values *p, struct paper_value *v)
@@ -211,17 +233,18 @@ static enum gz_err check_words(struct paper_value *v)
         TRY(check_overprint(v));
     if (v->form == VALUE_TEXT || v->form == VALUE_LONG_TEXT) return check_end(v);
     if (v->form != VALUE_ADDRESS || district_end(buf_bytes(&v->text)) > 0) return GZ_OK;
-    return doubt_field(v, "看不出省、市、区县，请对照图片");
+    return paper_value_doubt(v, "看不出省、市、区县，请对照图片");
 }
 
 static enum gz_err check_sight(struct paper_value *v)
 {
     const bool has_digit = v->form == VALUE_ID_NUMBER || v->form == VALUE_CREDIT_CODE;
-    if (v->text.n == 0) return v->is_needed ? doubt_field(v, "没有找到，请对照图片填写") : GZ_OK;
+    if (v->text.n == 0)
+        return v->is_needed ? paper_value_doubt(v, "没有找到，请对照图片填写") : GZ_OK;
     if (v->spot.percent == SHOWN_OTHERWISE)
-        return doubt_field(v, "文件自带的文字和图片上的不一致，请对照图片");
+        return paper_value_doubt(v, "文件自带的文字和图片上的不一致，请对照图片");
     return v->spot.percent < (has_digit ? CHECKED_PERCENT : RECOGNITION_SURE_PERCENT)
-               ? doubt_field(v, RECOGNITION_UNCLEAR)
+               ? paper_value_doubt(v, RECOGNITION_UNCLEAR)
                : GZ_OK;
 }
 
@@ -237,7 +260,7 @@ static enum gz_err check_names(const struct paper_values *p)
         if (v == NULL) continue;
         const uint8_t *at = memmem(v->text.p, v->text.n, common, strlen(common));
         if (at != NULL && memmem(v->text.p, v->text.n, province, strlen(province)) != at)
-            TRY(doubt_field(v, "“吉”也可能是“𠮷”，识别分不清这两个字：请对照图片"));
+            TRY(paper_value_doubt(v, "“吉”也可能是“𠮷”，识别分不清这两个字：请对照图片"));
         v->settled_by_name = v->check.n > 0;
     }
     return GZ_OK;
@@ -256,6 +279,9 @@ enum gz_err paper_values_refute(struct paper_value *values, size_t n, struct dat
 enum gz_err paper_values_check(struct paper_value *values, size_t n, struct date today)
 {
     const struct paper_values p = {values, n, today};
+    TRY(fill_from_number(&p));
+    for (size_t i = 0; i < n; i++)
+        if (values[i].is_strange) TRY(paper_value_doubt(&values[i], "没有读懂，请对照图片填写"));
     TRY(paper_values_refute(values, n, today));
     for (size_t i = 0; i < n; i++)
         if (values[i].text.n > 0) TRY(check_words(&values[i]));

@@ -11,10 +11,14 @@ struct paper_value {
     bool            is_needed;
     struct buf      text; /* empty: not found */
     struct spot     spot;
-    struct buf      check;           /* why to look at it, a sentence; empty: nothing is wrong */
+    enum cell_end   end;
+    bool            is_strange; /* text is what stands beside the label, and has not the form */
+    struct buf      check;      /* why to look at it, a sentence; empty: nothing is wrong */
     bool            settled_by_name; /* who knows the name from elsewhere needs no check */
 };
 void        paper_value_fini(struct paper_value *v);
+/* The first reason counts. */
+enum gz_err paper_value_doubt(struct paper_value *v, const char *why);
 /* Fills check of those alone that cannot be as they stand, whoever has read or typed them. What is
  * merely unusual or hard to see is none of these. */
 enum gz_err paper_values_refute(struct paper_value *values, size_t n, struct date today);

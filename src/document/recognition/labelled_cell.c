@@ -4,6 +4,8 @@
 #include <stdlib.h>
 
 #include "base/text.h"
+#include "document/recognition/page_draft.h"
+#include "document/recognition/variant_character.h"
 
 void page_labels_fini(struct page_labels *l)
 {
@@ -25,34 +27,10 @@ static size_t label_end(struct bytes text, struct bytes label, enum label_match 
     size_t a = 0, b = 0, wrong = 0, n = 0;
     while (b < label.n) {
         if (a >= text.n) return 0;
-        wrong += text_next_rune(text, &a) != text_next_rune(label, &b);
+        wrong += !variant_characters_match(text_next_rune(text, &a), text_next_rune(label, &b));
         n++;
     }
     return wrong == 0 || (match == LABEL_LIKELY && wrong == 1 && n >= 4) ? a : 0;
-}
-
-/* "借款人（甲方）：" → behind the colon. 0: no colon follows the label. */
-static size_t colon_end(struct bytes text, size_t at)
-{
-    enum { REMARK_MAX = 36 }; /* bytes, in brackets */
-    const struct bytes rest = bytes_slice(text, at, text.n);
-    if (bytes_starts(rest, bytes_str("（")) || bytes_starts(rest, BYTES_LIT("("))) {
-        for (size_t i = at; i < text.n && i < at + REMARK_MAX; i++) {
-            const struct bytes tail = bytes_slice(text, i, text.n);
-            if (bytes_starts(tail, bytes_str("：")) || tail.p[0] == ':') return colon_end(text, i);
-        }
-        return 0;
-    }
-    if (bytes_starts(rest, bytes_str("："))) return at + 3;
-    return rest.n > 0 && rest.p[0] == ':' ? at + 1 : 0;
-}
-
-/* Can this be the field's value? 民族路26号 is the end of an address. */
-static bool is_value(const struct paper_field *field, struct bytes text)
-{
-    const struct yaml_node *n = field->choices == NULL ? NULL : field->choices->first;
-    while (n != NULL && !bytes_starts(text, n->text)) n = n->next;
-    return field->choices == NULL || n != NULL;
 }
 
 /* Where the value begins in a line that begins with a label of the field; 0: it does not. Sentences
@@ -65,9 +43,12 @@ static size_t label_in_line(struct bytes text, const struct paper_field *field, 
          n = n->next) {
         const size_t end = label_end(text, n->text, match);
         if (end == 0) continue;
-        const size_t colon = colon_end(text, end);
+        const size_t colon = paper_colon_end(text, end);
         const size_t from = colon > 0 ? colon : end;
-        const bool   is_beside = is_tight && is_value(field, bytes_slice(text, end, text.n));
+        /* 民族路26号 is the end of an address. */
+        const bool   is_beside =
+            is_tight && (field->choices == NULL ||
+                         paper_choice_begins(field->choices, bytes_slice(text, end, text.n)));
         if ((colon > 0 || end == text.n || is_beside) && from > best) best = from;
     }
     return best;
@@ -115,14 +96,25 @@ static enum gz_err page_labels_init(struct page_labels *l, const struct page_tex
     return GZ_OK;
 }
 
+/* 柜员号：0417 has a label, though the rules do not know it. */
+static bool has_label_form(struct bytes text)
+{
+    enum { LABEL_MIN = 6, LABEL_MAX = 21 }; /* bytes */
+    size_t at = 0;
+    while (at < text.n && at < LABEL_MAX && text.p[at] >= 0xe4 && text.p[at] <= 0xe9) at += 3;
+    return at >= LABEL_MIN && at < text.n && paper_colon_end(text, at) > 0;
+}
+
 enum gz_err page_labels_find(const struct paper *p, unsigned page, const struct paper_kind *kind,
                              struct page_labels *out)
 {
     const struct page_text *t = &p->pages[page];
-    out->page = page;
+    out->page = page, out->is_form = paper_is_form(kind);
     TRY(page_labels_init(out, t));
     for (size_t i = 0; i < t->n; i++) {
         const struct bytes text = buf_bytes(&t->lines[i].text);
+        if (paper_label_named(kind, text) != NULL || (kind->heads != NULL && has_label_form(text)))
+            out->ends[i] = text.n;
         for (const struct yaml_node *n = kind->fields->first; n != NULL; n = n->next) {
             const struct paper_field f = paper_field_of(n);
             const size_t             end = label_in_line(text, &f, kind->is_tight, LABEL_LIKELY);
@@ -148,26 +140,12 @@ static size_t label_at(const struct page_labels *l, const struct page_text *t, s
 /* --- cells -------------------------------------------------------------------------------------
  */
 
-static float middle_y(const struct straight_place *p)
-{
-    return (p->top + p->bottom) / 2;
-}
-
-static float height_of(const struct straight_place *p)
-{
-    return p->bottom - p->top;
-}
-
-static bool in_one_row(const struct straight_place *a, const struct straight_place *b)
-{
-    return fabsf(middle_y(a) - middle_y(b)) < 0.5f * fmaxf(height_of(a), height_of(b));
-}
-
 /* Does the line begin with a label of another field, letter by letter? 收款人名称 is no 付款人名称
  * of which a character was misread. */
 static bool is_of_other_field(struct bytes line, const struct paper_kind *kind,
                               const struct paper_field *ours)
 {
+    if (paper_label_named(kind, line) != NULL) return true;
     for (const struct yaml_node *n = kind->fields->first; n != NULL; n = n->next) {
         const struct paper_field other = paper_field_of(n);
         if (!bytes_eq(other.name, ours->name) &&
@@ -177,17 +155,31 @@ static bool is_of_other_field(struct bytes line, const struct paper_kind *kind,
     return false;
 }
 
+/* A label between two drawn lines has its value between them too. */
+static bool is_ruled(const struct page_text *t, size_t label)
+{
+    return t->lines[label].rules.above > 0 && t->lines[label].rules.below > 0;
+}
+
+static bool is_beyond_rules(const struct page_text *t, size_t label, size_t line)
+{
+    const struct drawn_rules *r = &t->lines[label].rules;
+    const float lower = place_middle(&t->places[line]) - place_middle(&t->places[label]);
+    return is_ruled(t, label) && (lower < -r->above || lower > r->below);
+}
+
 /* Does another label stand in the line's row? One that our rules do not know stands where ours
  * does. */
 static bool has_other_label(const struct page_text *t, const struct page_labels *l, size_t label,
                             size_t line)
 {
     const struct straight_place *ours = &l->places[label], *it = &l->places[line];
-    const float                  h = height_of(ours);
-    if (l->ends[line] > 0) return true;
+    const float                  h = place_height(ours);
+    if (l->ends[line] > 0 || is_beyond_rules(t, label, line)) return true;
     for (size_t i = 0; i < t->n; i++) {
         const struct straight_place *p = &l->places[i];
-        if (i == label || i == line || i == l->below[label] || !in_one_row(p, it)) continue;
+        if (i == label || i == line || i == l->below[label] || !places_share_row(p, it)) continue;
+        if (p->left < ours->left && places_share_row(p, ours)) continue; /* 女 before 民族 */
         const bool is_known = l->ends[i] > 0 && p->left > ours->left - h && p->left < it->left;
         const bool is_in_column = fabsf(p->left - ours->left) < 1.2f * h && p->right < it->left + h;
         if (is_known || is_in_column) return true;
@@ -204,8 +196,8 @@ static size_t value_line(const struct page_text *t, const struct page_labels *l,
     float                        best_worth = 1e9f;
     for (size_t i = 0; i < t->n; i++) {
         const struct straight_place *p = &l->places[i];
-        const float                  h = fmaxf(height_of(ours), height_of(p));
-        const float                  off = fabsf(middle_y(p) - middle_y(ours));
+        const float                  h = fmaxf(place_height(ours), place_height(p));
+        const float                  off = fabsf(place_middle(p) - place_middle(ours));
         if (i == label || i == l->below[label] || p->left < ours->right - 0.6f * h ||
             off > 1.15f * h)
             continue;
@@ -216,7 +208,7 @@ static size_t value_line(const struct page_text *t, const struct page_labels *l,
     return best;
 }
 
-enum { CELL_LINES_MAX = 12 };
+enum { CELL_LINES_MAX = 32 };
 struct cell {
     size_t lines[CELL_LINES_MAX], n; /* from top to bottom */
 };
@@ -231,8 +223,8 @@ static bool belongs_to_next(const struct page_text *t, const struct page_labels 
         if (i == label || i == line || i == l->below[label] || p->right > it->left + reach)
             continue;
         const bool is_label = l->ends[i] > 0 || fabsf(p->left - ours->left) < reach;
-        if (is_label && p->left > ours->left - reach && middle_y(p) > middle_y(it) &&
-            middle_y(p) - middle_y(it) < 0.8f * reach)
+        if (is_label && p->left > ours->left - reach && place_middle(p) > place_middle(it) &&
+            place_middle(p) - place_middle(it) < 0.8f * reach)
             return true;
     }
     return false;
@@ -243,13 +235,13 @@ static size_t next_line(const struct page_text *t, const struct page_labels *l, 
                         size_t line, float left, int step)
 {
     const struct straight_place *it = &l->places[line];
-    const float                  h = height_of(it);
+    const float                  h = place_height(it);
     size_t                       best = t->n;
     float                        best_gap = step > 0 ? 0.85f * h : 0.5f * h;
     for (size_t i = 0; i < t->n; i++) {
         const struct straight_place *p = &l->places[i];
         const float                  gap = step > 0 ? p->top - it->bottom : it->top - p->bottom;
-        if (i == line || i == label || in_one_row(p, it) || gap < -0.5f * h || gap > best_gap)
+        if (i == line || i == label || places_share_row(p, it) || gap < -0.5f * h || gap > best_gap)
             continue;
         if (fabsf(p->left - left) > 1.2f * h || has_other_label(t, l, label, i)) continue;
         if (step > 0 && belongs_to_next(t, l, label, i, h)) continue;
@@ -262,12 +254,13 @@ static size_t next_line(const struct page_text *t, const struct page_labels *l, 
 static bool is_nearest_label(const struct page_text *t, const struct page_labels *l, size_t label,
                              size_t line)
 {
-    const float ours = fabsf(middle_y(&l->places[label]) - middle_y(&l->places[line]));
+    const float ours = fabsf(place_middle(&l->places[label]) - place_middle(&l->places[line]));
     for (size_t i = 0; i < t->n; i++) {
         if (l->ends[i] == 0 || i == label) continue;
         if (l->places[i].left > l->places[line].left) continue;
-        if (l->places[i].left < l->places[label].left - height_of(&l->places[label])) continue;
-        if (fabsf(middle_y(&l->places[i]) - middle_y(&l->places[line])) < ours) return false;
+        if (l->places[i].left < l->places[label].left - place_height(&l->places[label])) continue;
+        if (fabsf(place_middle(&l->places[i]) - place_middle(&l->places[line])) < ours)
+            return false;
     }
     return true;
 }
@@ -288,6 +281,66 @@ static void cell_grow(const struct page_text *t, const struct page_labels *l, si
     }
 }
 
+/* Is it the only label of its column between its two rules? */
+static bool has_own_rules(const struct page_text *t, const struct page_labels *l, size_t label)
+{
+    const struct straight_place *ours = &l->places[label];
+    for (size_t i = 0; i < t->n; i++)
+        if (i != label && i != l->below[label] && !is_beyond_rules(t, label, i) &&
+            l->places[i].left < ours->right - place_height(ours) && l->places[i].right > ours->left)
+            return false;
+    return is_ruled(t, label) && t->lines[label].rules.is_before;
+}
+
+/* In a drawn cell the rows of a value may be centred, or far apart. */
+static void cell_fill_rules(const struct page_text *t, const struct page_labels *l, size_t label,
+                            struct cell *c)
+{
+    const size_t first = c->lines[0];
+    c->n = 0;
+    for (size_t i = 0; i < t->n && c->n < CELL_LINES_MAX; i++) {
+        const struct straight_place *p = &l->places[i], *it = &l->places[first];
+        const bool is_new_row = c->n == 0 || !places_share_row(p, &l->places[c->lines[c->n - 1]]);
+        if (i == first ||
+            (p->left < it->right && p->right > it->left && p->left > l->places[label].left &&
+             is_new_row && !places_share_row(p, it) && !has_other_label(t, l, label, i)))
+            c->lines[c->n++] = i;
+    }
+}
+
+static enum cell_end cell_end_of(const struct page_text *t, const struct page_labels *l,
+                                 size_t label, const struct cell *c)
+{
+    const struct straight_place *last = &l->places[c->lines[c->n - 1]];
+    const float                  h = place_height(last);
+    enum cell_end                end = CELL_ROW_FULL;
+    float                        lowest = 1e9f, highest = 0;
+    for (size_t i = 0; i < t->n; i++) {
+        const struct straight_place *p = &l->places[i];
+        if (place_middle(p) > last->bottom && p->top < last->bottom + h &&
+            place_height(p) > 0.6f * h && fabsf(p->left - last->left) < 2.5f * h &&
+            !has_other_label(t, l, label, i) && !belongs_to_next(t, l, label, i, h))
+            return CELL_LINE_LEFT;
+    }
+    for (size_t i = 0; i < c->n; i++) {
+        const struct straight_place *p = &l->places[c->lines[i]];
+        if (p->right > last->right + 0.7f * h) end = CELL_ENDS;
+        if (p->right - p->left > 3 * place_height(p))
+            lowest = fminf(lowest, place_height(p)), highest = fmaxf(highest, place_height(p));
+    }
+    return highest > 1.5f * lowest ? CELL_SWOLLEN : end;
+}
+
+/* A number goes on in figures alone. */
+static void cell_keep_figures(const struct page_text *t, struct cell *c, size_t first)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < c->n; i++)
+        if (c->lines[i] == first || text_is_plain(line_text_at(t, c->lines[i])))
+            c->lines[n++] = c->lines[i];
+    c->n = n;
+}
+
 /* Pieces of one row that stand close together, as where a blank parted them. */
 static enum gz_err row_add(const struct page_text *t, const struct page_labels *l, size_t line,
                            size_t from, struct excerpt *out)
@@ -299,9 +352,9 @@ static enum gz_err row_add(const struct page_text *t, const struct page_labels *
         size_t                       next = t->n;
         for (size_t i = 0; i < t->n && next == t->n; i++) {
             const float gap = l->places[i].left - it->right;
-            if (i != line && l->ends[i] == 0 && in_one_row(it, &l->places[i]) &&
-                gap > -0.6f * height_of(it) && gap < 1.3f * height_of(it) &&
-                l->places[i].left > it->left)
+            if (i != line && l->ends[i] == 0 && !t->lines[i].rules.is_before &&
+                places_share_row(it, &l->places[i]) && gap > -0.6f * place_height(it) &&
+                gap < 1.3f * place_height(it) && l->places[i].left > it->left)
                 next = i;
         }
         if (next == t->n) break;
@@ -312,8 +365,9 @@ static enum gz_err row_add(const struct page_text *t, const struct page_labels *
 }
 
 static enum gz_err cell_take(const struct page_text *t, const struct page_labels *l, size_t label,
-                             size_t begins, bool goes_on, struct excerpt *out)
+                             size_t begins, enum value_form form, struct excerpt *out)
 {
+    const bool  goes_on = value_form_goes_on(form);
     struct cell c = {.n = 1};
     const bool  is_beside = begins < t->lines[label].text.n; /* in the same piece */
     c.lines[0] = is_beside ? label : value_line(t, l, label);
@@ -332,7 +386,12 @@ static enum gz_err cell_take(const struct page_text *t, const struct page_labels
         }
         return GZ_OK;
     }
-    if (goes_on) cell_grow(t, l, label, l->places[c.lines[0]].left, &c);
+    const size_t first = c.lines[0];
+    if (goes_on && has_own_rules(t, l, label)) cell_fill_rules(t, l, label, &c);
+    else if (goes_on) cell_grow(t, l, label, l->places[first].left, &c);
+    if (form == VALUE_NUMBER && l->is_form) cell_keep_figures(t, &c, first);
+    if (goes_on && form != VALUE_NUMBER && form != VALUE_CHOICE && form != VALUE_CAPITALS)
+        out->end = cell_end_of(t, l, label, &c);
     for (size_t i = 0; i < c.n; i++) TRY(row_add(t, l, c.lines[i], 0, out));
     return GZ_OK;
 }
@@ -358,13 +417,20 @@ enum gz_err labelled_cell_find(const struct page_labels *l, const struct paper_k
 {
     const struct page_text *t = &out->paper->pages[l->page];
     if (field->labels == NULL) return GZ_OK;
+    for (const struct yaml_node *n = field->labels->first; n != NULL && l->is_form; n = n->next) {
+        for (size_t i = 0; i < t->n && out->text.n == 0; i++) {
+            const struct paper_label *label = paper_label_named(kind, line_text_at(t, i));
+            if (label != NULL && bytes_eq(label->text, n->text))
+                TRY(cell_take(t, l, i, t->lines[i].text.n, field->form, out));
+        }
+    }
     for (enum label_match match = LABEL_EXACT; match <= LABEL_LIKELY; match++) {
         for (size_t i = 0; i < t->n && out->text.n == 0; i++) {
             if (match == LABEL_LIKELY &&
                 is_of_other_field(buf_bytes(&t->lines[i].text), kind, field))
                 continue;
             const size_t begins = label_at(l, t, i, field, kind->is_tight, match);
-            if (begins > 0) TRY(cell_take(t, l, i, begins, value_form_goes_on(field->form), out));
+            if (begins > 0) TRY(cell_take(t, l, i, begins, field->form, out));
         }
     }
     if (out->text.n == 0 && kind->is_tight) return inner_take(t, l->page, field, out);

@@ -7,6 +7,7 @@
 /* Which lines of a page begin with a label of this kind of paper, and where the label ends. */
 struct page_labels {
     unsigned               page;
+    bool                   is_form;
     size_t                *ends;   /* one for each line; 0: no label */
     size_t                *below;  /* the line in which a label ends that is too long for its cell;
                                       else the line itself */
@@ -16,7 +17,7 @@ void        page_labels_fini(struct page_labels *l); /* for DEFER */
 enum gz_err page_labels_find(const struct paper *p, unsigned page, const struct paper_kind *kind,
                              struct page_labels *out);
 
-/* What stands beside the first line that begins with one of these labels. Nothing is added where
- * there is none. */
+/* What stands beside the first line that begins with one of these labels; on a form, beside
+ * the first of the labels that it has. Nothing is added where there is none. */
 enum gz_err labelled_cell_find(const struct page_labels *l, const struct paper_kind *kind,
                                const struct paper_field *field, struct excerpt *out);

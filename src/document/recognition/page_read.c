@@ -3,11 +3,14 @@
 #include <stdlib.h>
 
 #include "base/text.h"
+#include "document/recognition/overprint.h"
+#include "document/recognition/red_seal.h"
+#include "document/recognition/upright_box.h"
 
 enum {
-    VOTERS = 3,           /* lines that tell whether a page stands on its head */
-    DOUBT_PERCENT = 50,   /* of figures that were read in two ways */
-    UPRIGHT_PERCENT = 95, /* so sure is the network of what it reads the right way up */
+    VOTERS = 3,              /* lines that tell whether a page stands on its head */
+    OVERPRINTS_READ_MAX = 4, /* more of them repeat themselves */
+    UPRIGHT_PERCENT = 95,    /* so sure is the network of what it reads the right way up */
 };
 
 void page_text_fini(struct page_text *t)
@@ -44,19 +47,16 @@ static int compare_widths(const void *a, const void *b)
     return (x->width < y->width) - (x->width > y->width);
 }
 
-/* The longest first. */
 static enum gz_err find_lines(const struct page_reader *r, struct picture *p,
                               struct text_boxes *boxes, unsigned *turn)
 {
+    TRY(red_seals_fade(p));
     TRY(text_find(r->finder, p, boxes));
-    if (is_on_its_side(boxes)) {
-        text_boxes_fini(boxes);
-        TRY(picture_turn(p, 1));
-        TRY(text_find(r->finder, p, boxes));
-        *turn = 90;
-    }
-    qsort(boxes->list, boxes->n, sizeof *boxes->list, compare_widths);
-    return GZ_OK;
+    if (!is_on_its_side(boxes)) return GZ_OK;
+    text_boxes_fini(boxes);
+    TRY(picture_turn(p, 1));
+    *turn = 90;
+    return text_find(r->finder, p, boxes);
 }
 
 enum gz_err line_skim(const struct page_reader *r, const struct picture *p, struct text_line *l)
@@ -129,6 +129,7 @@ static enum gz_err read_again(const struct text_reader *r, struct text_line *l)
         l->text = other.text, l->sure = other.sure;
         other.text = seen.text, other.sure = seen.sure;
         memset(l->sure.p, 100, l->sure.n);
+        l->middles.n = 0;
     }
     l->is_read = true;
     return compare_readings(l, buf_bytes(&other.text));
@@ -197,25 +198,96 @@ static void drop_lines(struct page_text *t)
     while (t->n > 0) text_line_fini(&t->lines[--t->n]);
 }
 
+/* Whether the page stands on its head shows in its longest lines. */
+static enum gz_err turn_upright(const struct page_reader *r, struct picture *p,
+                                struct text_boxes *boxes, struct page_text *t, size_t *read_n)
+{
+    bool is_down = false;
+    qsort(boxes->list, boxes->n, sizeof *boxes->list, compare_widths);
+    *read_n = boxes->n < VOTERS ? boxes->n : VOTERS;
+    TRY(read_lines(r, p, boxes, 0, *read_n, t));
+    if (lines_sure(t) < UPRIGHT_PERCENT) TRY(is_on_its_head(r, p, boxes, t, &is_down));
+    if (!is_down) return GZ_OK;
+    TRY(picture_turn(p, 2));
+    boxes_turn_over(boxes, p);
+    t->turn += 180;
+    drop_lines(t);
+    *read_n = 0;
+    return GZ_OK;
+}
+
+/* Words that are written aslant across the page. Their strips are cut before their ink is faded,
+ * and so before it is known which way is up: from both ends. */
+struct overprints {
+    struct text_boxes boxes;
+    struct text_strip strips[2][OVERPRINTS_READ_MAX];
+    bool              is_faded;
+};
+static void overprints_fini(struct overprints *o)
+{
+    text_boxes_fini(&o->boxes);
+    for (size_t i = 0; i < 2 * OVERPRINTS_READ_MAX; i++) text_strip_fini(&o->strips[i % 2][i / 2]);
+}
+
+/* Where words across the page could be faded, the lines that they had hidden are looked for. */
+static enum gz_err uncover_lines(const struct page_reader *r, struct picture *p,
+                                 struct text_boxes *boxes, struct overprints *over)
+{
+    DEFER(text_boxes_fini) struct text_boxes left = {0};
+    TRY(overprints_take(boxes, &over->boxes));
+    if (over->boxes.n == 0) return GZ_OK;
+    for (size_t i = 0; i < over->boxes.n && i < OVERPRINTS_READ_MAX; i++) {
+        struct slanted_box turned = over->boxes.list[i];
+        TRY(text_strip_cut(p, &turned, &over->strips[0][i]));
+        turned.ux = -turned.ux, turned.uy = -turned.uy;
+        TRY(text_strip_cut(p, &turned, &over->strips[1][i]));
+    }
+    over->is_faded = overprints_fade(p, boxes, &over->boxes);
+    if (!over->is_faded) return GZ_OK;
+    text_boxes_fini(boxes);
+    TRY(text_find(r->finder, p, boxes));
+    TRY(overprints_take(boxes, &left));
+    over->is_faded = left.n == 0;
+    return GZ_OK;
+}
+
+static enum gz_err add_overprints(const struct page_reader *r, const struct picture *p,
+                                  struct overprints *over, struct page_text *t)
+{
+    const bool is_down = t->turn >= 180;
+    if (is_down) boxes_turn_over(&over->boxes, p);
+    for (size_t i = 0; i < t->n && !over->is_faded; i++)
+        for (size_t k = 0; k < over->boxes.n; k++)
+            t->lines[i].is_crossed |= overprint_crosses(&over->boxes.list[k], &t->lines[i].place);
+    for (size_t i = 0; i < over->boxes.n && i < OVERPRINTS_READ_MAX; i++) {
+        struct text_line *l = &t->lines[t->n++];
+        *l = (struct text_line){.place = over->boxes.list[i],
+                                .strip = over->strips[is_down][i],
+                                .is_read = true,
+                                .is_overprint = true};
+        over->strips[is_down][i] = (struct text_strip){0};
+        TRY(text_read(r->skimmer != NULL ? r->skimmer : r->reader, l));
+        if (l->text.n == 0) text_line_fini(&t->lines[--t->n]);
+    }
+    return GZ_OK;
+}
+
 enum gz_err page_read(const struct page_reader *r, struct picture *p, struct page_text *out)
 {
     DEFER(text_boxes_fini) struct text_boxes boxes = {0};
+    DEFER(overprints_fini) struct overprints over = {.is_faded = false};
     DEFER(page_text_fini) struct page_text   t = {0};
-    bool                                     is_down = false;
+    size_t                                   read_n;
     TRY(find_lines(r, p, &boxes, &t.turn));
-    size_t n = boxes.n < VOTERS ? boxes.n : VOTERS;
-    t.lines = calloc(boxes.n + 1, sizeof *t.lines);
+    TRY(uncover_lines(r, p, &boxes, &over));
+    upright_boxes_part(p, &boxes);
+    drawn_rules_part(p, &boxes);
+    t.lines = calloc(boxes.n + OVERPRINTS_READ_MAX, sizeof *t.lines);
     if (t.lines == NULL) return GZ_MEMORY;
-    TRY(read_lines(r, p, &boxes, 0, n, &t));
-    if (lines_sure(&t) < UPRIGHT_PERCENT) TRY(is_on_its_head(r, p, &boxes, &t, &is_down));
-    if (is_down) {
-        TRY(picture_turn(p, 2));
-        boxes_turn_over(&boxes, p);
-        t.turn += 180;
-        drop_lines(&t);
-        n = 0;
-    }
-    TRY(read_lines(r, p, &boxes, n, boxes.n, &t));
+    TRY(turn_upright(r, p, &boxes, &t, &read_n));
+    TRY(read_lines(r, p, &boxes, read_n, boxes.n, &t));
+    for (size_t i = 0; i < t.n; i++) t.lines[i].rules = drawn_rules_find(p, &t.lines[i].place);
+    TRY(add_overprints(r, p, &over, &t));
     t.width = p->width, t.height = p->height;
     TRY(page_text_order(&t));
     *out = t;

@@ -12,6 +12,7 @@ struct straight_place {
 struct page_text {
     int                    width, height; /* upright */
     unsigned               turn;          /* degrees clockwise that made it so */
+    unsigned               sheet;         /* which page of its file, from 0 */
     size_t                 n;
     struct text_line      *lines; /* in reading order */
     struct straight_place *places;
@@ -25,7 +26,7 @@ struct page_reader {
     struct text_reader *skimmer; /* NULL: all lines are read at once */
     struct text_reader *reader;
 };
-/* Leaves p upright. */
+/* Leaves p upright, and its red seals faded. */
 enum gz_err page_read(const struct page_reader *r, struct picture *p, struct page_text *out);
 /* Reads the line at l->place, by the small network where there is one, and keeps its strip. */
 enum gz_err line_skim(const struct page_reader *r, const struct picture *p, struct text_line *l);

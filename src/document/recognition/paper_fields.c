@@ -3,178 +3,31 @@
 #include <stdlib.h>
 
 #include "base/check_digit.h"
-#include "base/text.h"
 #include "document/recognition/field_check.h"
 #include "document/recognition/labelled_cell.h"
+#include "document/recognition/page_kind.h"
+#include "document/recognition/paper_drafts.h"
+#include "document/recognition/value_doubt.h"
+#include "document/recognition/variant_character.h"
 #include "host/json_ref.h"
 
 enum { VALUES_MAX = 64, TAIL_MAX = 360 }; /* bytes behind a word in which its value stands */
 
 /* Pages from..to are one paper. */
 struct part {
-    struct paper     *paper;
-    struct paper_kind rules;
-    unsigned          from, to;
-    bool              is_other; /* not the one that the file is taken for */
-    const char       *beside;   /* another paper on its first page, by its label; NULL: none */
-    bool              has_back; /* that is only the back of this card */
-    struct excerpt    all;      /* its whole text */
+    struct paper      *file, *paper; /* as it was read, and its drafts */
+    struct paper_kind  rules;
+    unsigned           from, to;
+    unsigned           number;       /* among the papers of the file, from 1 */
+    unsigned           on_sheet;     /* among those of its sheet; 0: it lies there alone */
+    bool               is_other;     /* not the one that the file is taken for */
+    bool               is_of_anyone; /* the back of a card, on a sheet with several fronts */
+    struct page_beside beside;
+    struct excerpt     all; /* its whole text */
 };
 static void part_fini(struct part *p)
 {
     excerpt_fini(&p->all);
-}
-
-/* --- what it is ---------------------------------------------------------------------------------
- */
-
-static unsigned count_words(struct bytes text, const struct yaml_node *words, unsigned *of)
-{
-    unsigned found = 0;
-    *of = 0;
-    for (const struct yaml_node *n = words == NULL ? NULL : words->first; n != NULL; n = n->next) {
-        found += text.n > 0 && memmem(text.p, text.n, n->text.p, n->text.n) != NULL;
-        (*of)++;
-    }
-    return found;
-}
-
-struct title {
-    uint8_t text[72]; /* longer ones are none */
-    size_t  n;
-};
-
-/* 个人借款（抵押）合同（2026年版） → 个人借款合同. Lines from..to; false: it is long, or a
- * sentence. */
-static bool title_take(const struct page_text *t, size_t from, size_t to, struct title *out)
-{
-    bool is_remark = false;
-    out->n = 0;
-    for (size_t i = from; i < to; i++) {
-        const struct bytes line = buf_bytes(&t->lines[i].text);
-        for (size_t at = 0, next = 0; at < line.n; at = next) {
-            const uint32_t rune = text_next_rune(line, &next);
-            const bool     ends = rune == ')' || rune == 0xff09;
-            is_remark = rune == '(' || rune == 0xff08 || (is_remark && !ends);
-            if (is_remark || ends || rune == ' ' || rune == '/') continue; /* 借款/担保合同 */
-            if (text_is_punctuation(rune) || out->n + next - at > sizeof out->text) return false;
-            memcpy(out->text + out->n, line.p + at, next - at);
-            out->n += next - at;
-        }
-    }
-    return true;
-}
-
-/* TITLE_OTHER: it ends as these do, in 合同, and is none of them. */
-enum title_match { TITLE_NONE, TITLE_OTHER, TITLE_OURS };
-
-static enum title_match title_compare(const struct page_text *t, size_t from, size_t to,
-                                      const struct yaml_node *titles)
-{
-    enum { ENDING = 6 }; /* two characters */
-    struct title     title;
-    enum title_match match = TITLE_NONE;
-    if (!title_take(t, from, to, &title)) return TITLE_NONE;
-    const struct bytes text = {title.text, title.n};
-    for (const struct yaml_node *n = titles->first; n != NULL; n = n->next) {
-        const size_t ending = n->text.n < ENDING ? 0 : n->text.n - ENDING;
-        if (bytes_ends(text, n->text)) return TITLE_OURS;
-        if (bytes_ends(text, bytes_slice(n->text, ending, n->text.n))) match = TITLE_OTHER;
-    }
-    return match;
-}
-
-/* The first row, or line in it, that ends as titles do is the title: a page of 保证合同 names
- * 借款合同 further down. */
-static bool has_title(const struct page_text *t, const struct yaml_node *titles)
-{
-    for (size_t i = 0, end = 0; i < t->n; i++) {
-        while (end < t->n && t->places[end].row == t->places[i].row) end++;
-        const enum title_match row = title_compare(t, i, end, titles);
-        const enum title_match line = title_compare(t, i, i + 1, titles);
-        if (row == TITLE_OURS || line == TITLE_OURS) return true;
-        if (row == TITLE_OTHER || line == TITLE_OTHER) return false;
-    }
-    return false;
-}
-
-/* Each line by itself: joined, two that stand beside one another may make such a word. */
-static bool has_strange(const struct page_text *t, const struct yaml_node *words)
-{
-    unsigned of;
-    for (size_t i = 0; i < t->n; i++)
-        if (count_words(buf_bytes(&t->lines[i].text), words, &of) > 0) return true;
-    return false;
-}
-
-/* How many of 100 signs it has; 0: it is another kind. Forms and certificates of many kinds have
- * the same labels. A cover has the title, and little else. */
-static unsigned percent_of_signs(const struct page_text *t, struct bytes text,
-                                 const struct paper_kind *k)
-{
-    enum { COVER_SIGNS = 2, HALF = 50 };
-    unsigned       of, all;
-    const unsigned found = count_words(text, k->signs, &all);
-    if (found == 0 || count_words(text, k->needed, &of) < of || has_strange(t, k->strange))
-        return 0;
-    const unsigned percent = 100 * found / all;
-    if (k->titles == NULL) return percent;
-    if (!has_title(t, k->titles)) return 0;
-    return percent < HALF && found >= COVER_SIGNS ? HALF : percent;
-}
-
-static enum gz_err page_kind_find(const struct paper_rules *rules, const struct page_text *t,
-                                  enum recognition_kind *best)
-{
-    DEFER(buf_fini) struct buf text = {0};
-    unsigned                   best_percent = 49;
-    *best = RECOGNITION_UNKNOWN;
-    /* Large letters of one word are often found as several lines: 居民身份 and 证. */
-    for (size_t i = 0; i < t->n; i++) TRY(buf_add(&text, buf_bytes(&t->lines[i].text)));
-    for (enum recognition_kind k = RECOGNITION_UNKNOWN + 1; k < RECOGNITION_KINDS_N; k++) {
-        const struct paper_kind its = paper_kind_of(rules, k);
-        const unsigned          percent = percent_of_signs(t, buf_bytes(&text), &its);
-        if (percent > best_percent) *best = k, best_percent = percent;
-    }
-    return GZ_OK;
-}
-
-/* The pale labels of a card are the first to be lost on a copy; its number stays. */
-static enum gz_err count_id_numbers(const struct page_text *t, struct date today, unsigned *n)
-{
-    for (size_t i = 0; i < t->n; i++) {
-        DEFER(value_fini) struct value found = {0};
-        const enum gz_err e = value_find(VALUE_ID_NUMBER, buf_bytes(&t->lines[i].text), &found);
-        if (e != GZ_MISSING) TRY(e);
-        *n += e == GZ_OK && check_digit_passes(id_number_check(buf_bytes(&found.text), today));
-    }
-    return GZ_OK;
-}
-
-/* Certificates are often copied together on one sheet: a licence and a card, both sides, the cards
- * of husband and wife. */
-static enum gz_err part_find_beside(const struct paper_rules *rules, enum recognition_kind own,
-                                    struct date today, struct part *p)
-{
-    enum { HALF = 50 };
-    DEFER(buf_fini) struct buf text = {0};
-    const struct page_text    *t = &p->paper->pages[p->from];
-    unsigned                   cards = 0;
-    if (!p->rules.is_tight) return GZ_OK;
-    for (size_t i = 0; i < t->n; i++) TRY(buf_add(&text, buf_bytes(&t->lines[i].text)));
-    for (enum recognition_kind k = RECOGNITION_UNKNOWN + 1; k < RECOGNITION_KINDS_N; k++) {
-        struct paper_kind its = paper_kind_of(rules, k);
-        its.needed = NULL; /* small beside another paper, a word of it is easily misread */
-        if (!its.is_tight || k == own) continue;
-        if (percent_of_signs(t, buf_bytes(&text), &its) < HALF) continue;
-        p->has_back = p->beside == NULL && own == RECOGNITION_ID_FRONT && k == RECOGNITION_ID_BACK;
-        p->beside = recognition_kind_label(k);
-    }
-    TRY(count_id_numbers(t, today, &cards));
-    if (cards <= (own == RECOGNITION_ID_FRONT ? 1 : 0)) return GZ_OK;
-    p->beside = recognition_kind_label(RECOGNITION_ID_FRONT);
-    p->has_back = false;
-    return GZ_OK;
 }
 
 /* --- its text -----------------------------------------------------------------------------------
@@ -283,26 +136,41 @@ static enum gz_err value_take(struct paper_value *v, const struct excerpt *e, si
     return GZ_OK;
 }
 
+/* Names and numbers of papers keep the characters that they are printed in. */
+static bool is_word_for_word(enum value_form form)
+{
+    return form == VALUE_TEXT || form == VALUE_LONG_TEXT || form == VALUE_NAME ||
+           form == VALUE_NUMBER || form == VALUE_PHRASE;
+}
+
 static enum gz_err find_in(const struct paper_field *f, const struct excerpt *e, size_t from,
                            size_t to, struct paper_value *v)
 {
     DEFER(value_fini) struct value found = {0};
-    const struct bytes             text = bytes_slice(buf_bytes(&e->text), from, to);
+    DEFER(buf_fini) struct buf     copy = {0};
+    TRY(buf_reserve(&copy, to - from));
+    TRY(buf_add(&copy, bytes_slice(buf_bytes(&e->text), from, to)));
+    if (!is_word_for_word(f->form)) variant_characters_replace(copy.p, copy.n);
+    const struct bytes text = buf_bytes(&copy);
     TRY(f->form == VALUE_CHOICE ? find_choice(f->choices, text, &found)
                                 : value_find(f->form, text, &found));
     return value_take(v, e, from, &found);
 }
 
-/* Beside a label, on the first page that has it. */
+/* Beside a label, on the first page that has it. *strange: the first text beside one that has not
+ * the form of the field. */
 static enum gz_err find_labelled(const struct part *p, const struct page_labels *labels,
-                                 const struct paper_field *f, struct paper_value *v)
+                                 const struct paper_field *f, struct paper_value *v,
+                                 struct excerpt *strange)
 {
     for (unsigned page = p->from; page < p->to; page++) {
         DEFER(excerpt_fini) struct excerpt cell = {.paper = p->paper};
         TRY(labelled_cell_find(&labels[page - p->from], &p->rules, f, &cell));
         if (cell.text.n == 0) continue;
         const enum gz_err e = find_in(f, &cell, 0, cell.text.n, v);
+        if (e == GZ_OK) v->end = cell.end;
         if (e != GZ_MISSING) return e;
+        if (strange->text.n == 0) *strange = cell, cell = (struct excerpt){0};
     }
     return GZ_MISSING;
 }
@@ -333,16 +201,31 @@ static enum gz_err find_written(const struct part *p, const struct paper_field *
     return GZ_MISSING;
 }
 
+/* What stands beside a label and is not understood is shown as it stands. In a contract that may
+ * be 无 or 见附件, which only matters where the field is needed. */
+static enum gz_err take_strange(const struct part *p, const struct excerpt *cell,
+                                struct paper_value *v)
+{
+    if (cell->text.n == 0 || !(v->is_needed || paper_is_form(&p->rules))) return GZ_OK;
+    v->spot = spot_take(cell, 0, cell->text.n, false);
+    v->is_strange = true;
+    return buf_add(&v->text, buf_bytes(&cell->text));
+}
+
 /* Some values are known by their form alone, wherever they stand. */
 static enum gz_err find_value(const struct part *p, const struct page_labels *labels,
                               const struct paper_field *f, struct paper_value *v)
 {
-    const bool  is_known_by_form = f->form == VALUE_ID_NUMBER || f->form == VALUE_CREDIT_CODE;
-    enum gz_err e = find_labelled(p, labels, f, v);
+    DEFER(excerpt_fini) struct excerpt strange = {0};
+    const bool has_check = f->form == VALUE_ID_NUMBER || f->form == VALUE_CREDIT_CODE;
+    const bool is_known_by_form =
+        (has_check && f->is_needed) || (f->form == VALUE_CAPITALS && paper_is_form(&p->rules));
+    enum gz_err e = find_labelled(p, labels, f, v, &strange);
     if (e == GZ_MISSING) e = find_written(p, f, v);
-    if (e == GZ_MISSING && is_known_by_form && f->is_needed)
-        e = find_in(f, &p->all, 0, p->all.text.n, v);
-    return e == GZ_MISSING ? GZ_OK : e;
+    for (size_t i = 0; e == GZ_MISSING && is_known_by_form && i < excerpt_count(&p->all); i++)
+        e = find_in(f, &p->all, excerpt_begin(&p->all, i), excerpt_begin(&p->all, i + 1), v);
+    if (e == GZ_MISSING && is_known_by_form) e = find_in(f, &p->all, 0, p->all.text.n, v);
+    return e == GZ_MISSING ? take_strange(p, &strange, v) : e;
 }
 
 /* --- clauses ------------------------------------------------------------------------------------
@@ -442,36 +325,76 @@ static enum gz_err part_find_values(const struct part *p, struct values *values)
 static void part_use_all(struct part *p)
 {
     for (unsigned page = p->from; page < p->to; page++) {
-        struct page_text *t = &p->paper->pages[page];
+        struct page_text *t = &p->file->pages[p->paper->pages[page].sheet];
         for (size_t i = 0; i < t->n; i++)
             if (!t->lines[i].is_brought) t->lines[i].is_used = true;
     }
 }
 
-/* Fields of another paper have the page on which it begins in their names, so that they are not
- * taken for those of the first. The first of them tells people of it. */
+/* 地址（第2页）, 地址（第1页第2份） */
+static json_t *name_with_place(const struct part *p, struct bytes name)
+{
+    const unsigned page = p->paper->pages[p->from].sheet + 1;
+    const char    *text = (const char *)name.p;
+    if (p->on_sheet == 0) return json_sprintf("%.*s（第%u页）", (int)name.n, text, page);
+    return json_sprintf("%.*s（第%u页第%u份）", (int)name.n, text, page, p->on_sheet);
+}
+
+/* Fields of another paper have its place in their names, so that they are not taken for those of
+ * the first. The first of them tells people of it. */
 static void field_set_apart(const struct part *p, const struct paper_value *v, bool is_first,
                             json_t *field)
 {
     static const char why[] = "文件里不止一份材料，只采用第一份：要用这一份，请分开归档";
-    json_object_set_new(
-        field, "name",
-        json_sprintf("%.*s（第%u页）", (int)v->name.n, (const char *)v->name.p, p->from + 1));
+    json_object_set_new(field, "name", name_with_place(p, v->name));
     json_object_del(field, "settled_by_name");
     if (is_first) json_object_set_new(field, "check", json_string(why));
+}
+
+static enum gz_err part_add_field(const struct part *p, json_t *field, json_t *fields)
+{
+    json_object_set_new(field, "confidence", json_integer(recognition_field_percent(field)));
+    json_object_set_new(field, "paper", json_integer(p->number));
+    return json_array_append_new(fields, field) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 /* Any value may be the other paper's. The back of a card has none of the front's labels, but an
  * address may run on into it. */
 static enum gz_err part_doubt_values(const struct part *p, struct values *all)
 {
-    for (size_t i = 0; p->beside != NULL && i < all->n; i++) {
+    for (size_t i = 0; i < all->n; i++) {
         struct paper_value *v = &all->list[i];
-        if (p->has_back && v->form != VALUE_ADDRESS) continue;
+        if (p->is_of_anyone && !p->is_other)
+            TRY(paper_value_doubt(v, "同一页上有几个人的身份证，请核对这个背面是谁的"));
+        if (p->beside.label == NULL || (p->beside.is_back && v->form != VALUE_ADDRESS)) continue;
         v->settled_by_name = false;
         if (v->check.n > 0) continue;
         TRY(buf_addf(&v->check, "同一页上还有另一份材料（%s），没有读它：请对照图片，或分开扫描",
-                     p->beside));
+                     p->beside.label));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err part_add_strays(const struct part *p, const struct values *all,
+                                   struct date today, json_t *fields)
+{
+    for (size_t i = 0, n = 0; i < excerpt_count(&p->all); i++) {
+        DEFER(paper_value_fini) struct paper_value v = {.name = bytes_str("其他号码")};
+        DEFER(value_fini) struct value             found = {0};
+        char                                       name[48] = "其他号码";
+        const size_t                               from = excerpt_begin(&p->all, i);
+        const struct bytes                         line =
+            bytes_slice(buf_bytes(&p->all.text), from, excerpt_begin(&p->all, i + 1));
+        const enum gz_err e = stray_number_find(
+            &(struct taken_values){all->list, all->n, &p->rules}, line, today, &found);
+        if (e == GZ_MISSING) continue;
+        TRY(e);
+        TRY(value_take(&v, &p->all, from, &found));
+        TRY(paper_value_doubt(&v, "没有看出这个号码是哪一栏或哪一份材料的，请对照图片"));
+        if (++n > 1) (void)snprintf(name, sizeof name, "其他号码%zu", n);
+        json_t *field = value_json(&v);
+        json_object_set_new(field, "name", name_with_place(p, bytes_str(name)));
+        TRY(part_add_field(p, field, fields));
     }
     return GZ_OK;
 }
@@ -487,6 +410,7 @@ static enum gz_err part_add_fields(struct part *p, struct date today, json_t *fi
     TRY(part_read(p));
     TRY(part_find_values(p, &all));
     TRY(paper_values_check(all.list, all.n, today));
+    TRY(paper_values_doubt_setting(all.list, all.n, &p->rules));
     TRY(part_doubt_values(p, &all));
     for (size_t i = 0; i < all.n; i++) {
         const struct paper_value *v = &all.list[i];
@@ -494,43 +418,12 @@ static enum gz_err part_add_fields(struct part *p, struct date today, json_t *fi
         if (v->text.n == 0) part_use_all(p);
         json_t *field = value_json(v);
         if (p->is_other) field_set_apart(p, v, json_array_size(fields) == before, field);
-        json_object_set_new(field, "confidence", json_integer(recognition_field_percent(field)));
-        if (json_array_append_new(fields, field) != 0) return GZ_MEMORY;
+        TRY(part_add_field(p, field, fields));
     }
-    return GZ_OK;
+    return part_add_strays(p, &all, today, fields);
 }
 
-/* --- which pages belong together ----------------------------------------------------------------
- */
-
-struct page_role {
-    enum recognition_kind kind;
-    bool                  begins; /* a paper */
-};
-
-/* A page with signs of its own begins a paper; only one with clauses has them on every page. Those
- * without go with the pages before them, but for what lies behind a certificate: that has one page.
- * kind: of all pages, as a person has said; RECOGNITION_UNKNOWN: nobody has. */
-static enum gz_err page_roles_find(const struct paper *p, const struct paper_rules *rules,
-                                   enum recognition_kind kind, struct page_role *pages)
-{
-    bool has_signs = false; /* the paper so far */
-    for (unsigned i = 0; i < p->pages_n; i++) {
-        enum recognition_kind       own;
-        const enum recognition_kind before = i == 0 ? RECOGNITION_UNKNOWN : pages[i - 1].kind;
-        const struct paper_kind     its = paper_kind_of(rules, before);
-        struct page_role           *page = &pages[i];
-        TRY(page_kind_find(rules, &p->pages[i], &own));
-        page->kind = kind != RECOGNITION_UNKNOWN ? kind : own;
-        const bool is_signed = own != RECOGNITION_UNKNOWN && own == page->kind;
-        if (!is_signed && has_signs && its.is_tight) page->kind = RECOGNITION_UNKNOWN;
-        else if (page->kind == RECOGNITION_UNKNOWN) page->kind = before;
-        page->begins =
-            i == 0 || page->kind != before || (is_signed && has_signs && its.clauses == NULL);
-        has_signs = is_signed || (has_signs && !page->begins);
-    }
-    return GZ_OK;
-}
+/* --- the file --------------------------------------------------------------------------------- */
 
 /* What a file is taken for: its first paper. The sides of one card are one paper, in any order. */
 struct file_kind {
@@ -554,16 +447,34 @@ static bool file_kind_take(struct file_kind *f, enum recognition_kind kind)
     return is_its;
 }
 
-static json_t *pages_json(const struct paper *p, const struct page_role *roles)
+/* A sheet has the kind of its first paper. */
+static json_t *pages_json(const struct paper_drafts *d)
 {
     json_t *pages = json_array();
-    for (unsigned i = 0; i < p->pages_n; i++) {
-        const struct page_text *t = &p->pages[i];
-        (void)json_array_append_new(pages, json_pack("{s:i, s:i, s:i, s:s}", "width", t->width,
-                                                     "height", t->height, "turn", (int)t->turn,
-                                                     "kind", recognition_kind_word(roles[i].kind)));
+    for (unsigned i = 0; i < d->paper.pages_n; i++) {
+        const struct page_text *t = &d->paper.pages[i];
+        if (d->roles[i].number > 1) continue;
+        (void)json_array_append_new(
+            pages, json_pack("{s:i, s:i, s:i, s:s}", "width", t->width, "height", t->height, "turn",
+                             (int)t->turn, "kind", recognition_kind_word(d->roles[i].kind)));
     }
     return pages;
+}
+
+static json_t *paper_json(const struct page_text *first, enum recognition_kind kind)
+{
+    const struct spot s = lines_spot(first, 0, first->n);
+    return json_pack("{s:s, s:s, s:i, s:[i,i,i,i]}", "kind", recognition_kind_word(kind), "label",
+                     recognition_kind_label(kind), "page", (int)s.page, "box", s.box[0], s.box[1],
+                     s.box[2], s.box[3]);
+}
+
+static unsigned count_fronts_on(const struct paper_drafts *d, unsigned sheet)
+{
+    unsigned n = 0;
+    for (unsigned i = 0; i < d->paper.pages_n; i++)
+        n += d->paper.pages[i].sheet == sheet && d->roles[i].kind == RECOGNITION_ID_FRONT;
+    return n;
 }
 
 /* Lines in reading order, a row each. */
@@ -583,24 +494,31 @@ static enum gz_err text_write(const struct paper *p, struct buf *out)
 enum gz_err paper_fields_json(struct paper *p, const struct paper_rules *rules,
                               enum recognition_kind kind, struct date today, json_t **out)
 {
-    DEFER(json_unref) json_t  *fields = json_array();
-    DEFER(buf_fini) struct buf text = {0};
-    struct page_role           roles[IMAGE_PAGES_MAX] = {0};
-    struct file_kind           file = {0};
-    TRY(page_roles_find(p, rules, kind, roles));
-    for (unsigned from = 0, to; from < p->pages_n; from = to) {
-        DEFER(part_fini) struct part part = {.paper = p, .from = from};
-        for (to = from + 1; to < p->pages_n && !roles[to].begins;) to++;
-        part.to = to;
-        part.rules = paper_kind_of(rules, roles[from].kind);
-        part.is_other = !file_kind_take(&file, roles[from].kind);
-        TRY(part_find_beside(rules, roles[from].kind, today, &part));
+    DEFER(json_unref) json_t                    *fields = json_array(), *papers = json_array();
+    DEFER(buf_fini) struct buf                   text = {0};
+    DEFER(paper_drafts_fini) struct paper_drafts d = {.remarks = NULL};
+    struct file_kind                             file = {0};
+    TRY(paper_drafts_make(p, rules, kind, &d));
+    for (unsigned from = 0, to; from < d.paper.pages_n; from = to) {
+        DEFER(part_fini) struct part part = {.file = p, .paper = &d.paper, .from = from};
+        const struct page_text      *first = &d.paper.pages[from];
+        const enum recognition_kind  own = d.roles[from].kind;
+        for (to = from + 1; to < d.paper.pages_n && !d.roles[to].begins;) to++;
+        if (json_array_append_new(papers, paper_json(first, own)) != 0) return GZ_MEMORY;
+        part.to = to, part.number = (unsigned)json_array_size(papers);
+        part.on_sheet = d.roles[from].number;
+        part.rules = paper_kind_of(rules, own);
+        part.is_other = !file_kind_take(&file, own);
+        part.is_of_anyone = own == RECOGNITION_ID_BACK && count_fronts_on(&d, first->sheet) > 1;
+        TRY(page_beside_find(rules, first, own, today, &part.beside));
         TRY(part_add_fields(&part, today, fields));
     }
+    for (unsigned i = 0; i < d.paper.pages_n; i++) page_draft_pass_use(&d.paper.pages[i]);
     TRY(text_write(p, &text));
-    *out = json_pack("{s:s, s:s, s:O, s:o, s:i, s:s%}", "kind", recognition_kind_word(file.kind),
-                     "label", recognition_kind_label(file.kind), "fields", fields, "pages",
-                     pages_json(p, roles), "more", (int)p->more, "text",
-                     text.n == 0 ? "" : (const char *)text.p, text.n);
+    *out = json_pack("{s:s, s:s, s:O, s:o, s:i, s:s%, s:O, s:O}", "kind",
+                     recognition_kind_word(file.kind), "label", recognition_kind_label(file.kind),
+                     "fields", fields, "pages", pages_json(&d), "more", (int)p->more, "text",
+                     text.n == 0 ? "" : (const char *)text.p, text.n, "papers", papers, "remarks",
+                     d.remarks);
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }

@@ -76,6 +76,7 @@ static enum gz_err read_brought_text(const struct page_reader *r, struct bytes f
     TRY(is_shown(r, p, &t, is_good));
     if (!*is_good) return GZ_OK;
     for (size_t i = 0; i < t.n; i++) TRY(text_strip_cut(p, &t.lines[i].place, &t.lines[i].strip));
+    for (size_t i = 0; i < t.n; i++) t.lines[i].rules = drawn_rules_find(p, &t.lines[i].place);
     TRY(page_text_order(&t));
     *out = t;
     t = (struct page_text){0};

@@ -7,6 +7,7 @@
 struct paper_rules {
     struct yaml_tree       *tree;
     const struct yaml_node *kinds[RECOGNITION_KINDS_N];
+    struct paper_labels     labels[RECOGNITION_KINDS_N];
 };
 
 static bool is_yes(const struct yaml_node *n)
@@ -24,6 +25,10 @@ struct paper_kind paper_kind_of(const struct paper_rules *r, enum recognition_ki
                                .strange = yaml_get(k, "不印"),
                                .fields = yaml_get(k, "字段"),
                                .clauses = yaml_get(k, "条款"),
+                               .heads = yaml_get(k, "分栏"),
+                               .labels =
+                                   (const struct paper_label *)(const void *)r->labels[kind].list.p,
+                               .labels_n = r->labels[kind].list.n / sizeof(struct paper_label),
                                .is_tight = is_yes(yaml_get(k, "紧连"))};
 }
 
@@ -41,6 +46,31 @@ struct paper_field paper_field_of(const struct yaml_node *field)
     return f;
 }
 
+bool paper_is_form(const struct paper_kind *kind)
+{
+    return kind->is_tight || kind->heads != NULL;
+}
+
+const struct paper_label *paper_label_named(const struct paper_kind *kind, struct bytes line)
+{
+    for (size_t i = 0; i < kind->labels_n; i++) {
+        const struct bytes text = kind->labels[i].text;
+        if (bytes_starts(line, text) &&
+            (line.n == text.n || paper_colon_end(line, text.n) == line.n))
+            return &kind->labels[i];
+    }
+    return NULL;
+}
+
+bool paper_head_has(const struct paper_kind *kind, struct bytes piece)
+{
+    for (size_t i = 0; i < kind->labels_n && piece.n > 0; i++) {
+        const struct paper_label *l = &kind->labels[i];
+        if (l->is_head && memmem(l->text.p, l->text.n, piece.p, piece.n) != NULL) return true;
+    }
+    return false;
+}
+
 /* --- checks ------------------------------------------------------------------------------------
  */
 
@@ -48,6 +78,14 @@ static enum gz_err tell_defect(const struct yaml_node *n, const char *what, stru
 {
     return buf_addf(why, "第 %u 行：“%.*s”%s\n", n->line, (int)n->key.n, (const char *)n->key.p,
                     what);
+}
+
+static enum gz_err check_texts(const struct yaml_node *list, struct buf *why)
+{
+    for (const struct yaml_node *t = list->first; t != NULL; t = t->next)
+        if (t->kind != YAML_SCALAR || t->text.n == 0)
+            TRY(tell_defect(list, "下面应当是一列文字", why));
+    return GZ_OK;
 }
 
 /* Of a map: each key is one of these, and what is a list has texts alone. */
@@ -60,9 +98,7 @@ static enum gz_err check_members(const struct yaml_node *map, const char *const 
         if (i == n) TRY(tell_defect(m, "不是这里能写的", why));
         if (m->kind != YAML_SEQUENCE) continue;
         if (m->first == NULL) TRY(tell_defect(m, "下面没有内容", why));
-        for (const struct yaml_node *t = m->first; t != NULL; t = t->next)
-            if (t->kind != YAML_SCALAR || t->text.n == 0)
-                TRY(tell_defect(m, "下面应当是一列文字", why));
+        TRY(check_texts(m, why));
     }
     return GZ_OK;
 }
@@ -85,25 +121,35 @@ static enum gz_err check_field(const struct yaml_node *node, struct buf *why)
     return GZ_OK;
 }
 
+/* A map of lists of texts, or none. */
+static enum gz_err check_named_lists(const struct yaml_node *map, struct buf *why)
+{
+    if (map == NULL) return GZ_OK;
+    if (map->kind != YAML_MAP) return tell_defect(map, "应当写成 {名称: […]}", why);
+    for (const struct yaml_node *c = map->first; c != NULL; c = c->next)
+        TRY(c->kind == YAML_SEQUENCE ? check_texts(c, why) : tell_defect(c, "应当写成 […]", why));
+    return GZ_OK;
+}
+
 static enum gz_err check_kind(const struct yaml_node *node, struct buf *why)
 {
-    static const char *const names[] = {"凭据", "题名", "必印", "不印", "字段", "条款", "紧连"};
+    enum { LISTS_N = 6 }; /* of the names, the first are lists */
+    static const char *const names[] = {"凭据",     "题名", "必印", "不印", "栏内标签",
+                                        "其他标签", "字段", "条款", "分栏", "紧连"};
     if (node->kind != YAML_MAP) return tell_defect(node, "下面没有规则", why);
     TRY(check_members(node, names, COUNT_OF(names), why));
     const struct yaml_node *signs = yaml_get(node, "凭据"), *fields = yaml_get(node, "字段");
     if (signs == NULL || signs->kind != YAML_SEQUENCE || fields == NULL || fields->kind != YAML_MAP)
         return tell_defect(node, "下面要有凭据 […] 和字段 {…}", why);
-    for (size_t i = 1; i <= 3; i++)
+    for (size_t i = 1; i < LISTS_N; i++)
         if (!is_list(yaml_get(node, names[i])))
             TRY(tell_defect(yaml_get(node, names[i]), "应当写成 […]", why));
     for (const struct yaml_node *f = fields->first; f != NULL; f = f->next)
         TRY(check_field(f, why));
-    const struct yaml_node *clauses = yaml_get(node, "条款");
-    if (clauses == NULL) return GZ_OK;
-    if (clauses->kind != YAML_MAP) return tell_defect(clauses, "应当写成 {名称: […]}", why);
-    for (const struct yaml_node *c = clauses->first; c != NULL; c = c->next)
-        if (c->kind != YAML_SEQUENCE) TRY(tell_defect(c, "应当写成 […]", why));
-    return GZ_OK;
+    const struct yaml_node *heads = yaml_get(node, "分栏");
+    if (heads != NULL && heads->count == 0) TRY(tell_defect(heads, "下面没有内容", why));
+    TRY(check_named_lists(heads, why));
+    return check_named_lists(yaml_get(node, "条款"), why);
 }
 
 enum gz_err paper_rules_new(struct bytes text, struct paper_rules **out, struct buf *why)
@@ -128,6 +174,8 @@ enum gz_err paper_rules_new(struct bytes text, struct paper_rules **out, struct 
         r->kinds[kind] = k;
     }
     if (why->n > before) return GZ_MALFORMED;
+    for (enum recognition_kind k = 0; k < RECOGNITION_KINDS_N; k++)
+        TRY(paper_labels_make(r->kinds[k], &r->labels[k]));
     *out = r;
     r = NULL;
     return GZ_OK;
@@ -135,7 +183,9 @@ enum gz_err paper_rules_new(struct bytes text, struct paper_rules **out, struct 
 
 void paper_rules_free(struct paper_rules **r)
 {
-    if (*r != NULL) yaml_tree_free(&(*r)->tree);
+    if (*r == NULL) return;
+    for (size_t i = 0; i < COUNT_OF((*r)->labels); i++) paper_labels_fini(&(*r)->labels[i]);
+    yaml_tree_free(&(*r)->tree);
     free(*r);
     *r = NULL;
 }

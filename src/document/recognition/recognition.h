@@ -53,13 +53,17 @@ enum gz_err recognition_take_rules(struct recognition *r, struct bytes yaml, str
  *
  * *out: {"kind": "id_front", "label": "身份证正面", "text": all lines in reading order,
  *   "fields": [{"name": "姓名", "text": "张三", "confidence": 99, "page": 1, "box": [x, y, w, h],
- *               "check": ""}],
+ *               "check": "", "paper": 1}],
+ *   "papers": [{"kind", "label", "page", "box"}], "remarks": [{"text", "page", "box"}],
  *   "pages": [{"width", "height", "turn", "kind"}], "more": pages that were not read}
- * name: as flows/words.yaml calls it; no two are the same. A file is taken for its first paper:
- * fields of another one have its page behind them, 地址（第2页）, and go to a person. confidence:
- * percent. check: why a person has to look at the field, else "". "settled_by_name": true where
- * that is a name with a character that may be a rare one: who has the name from elsewhere can
- * settle it. A field that was looked for and not found has "text": "" and "page": 0.
+ * name: as flows/words.yaml calls it; no two are the same. A file is taken for its first paper, or
+ * both sides of its first card: fields of another one have its place behind them, 地址（第2页） or
+ * 地址（第1页第2份）, and go to a person, as does a number that no field took, 其他号码（第1页）.
+ * paper: which of "papers", from 1. confidence: percent. check: why a person has to look at the
+ * field, else "". "settled_by_name": true where that is a name with a character that may be a rare
+ * one: who has the name from elsewhere can settle it. A field that was looked for and not found
+ * has "text": "" and "page": 0; one that was not understood has the text as it stands.
+ * remarks: what was written over a copy, 仅用于…, and is in no field.
  * turn: degrees clockwise that made the page upright; width, height and boxes are pixels of the
  * page as it then lies (of a PDF at 150 dots an inch). */
 enum gz_err recognition_read(struct recognition *r, struct bytes file, enum recognition_kind kind,

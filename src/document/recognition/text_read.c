@@ -116,6 +116,14 @@ static struct bytes as_beside_wide(struct bytes character)
     return character;
 }
 
+/* Blanks, figures and letters of full width. */
+static uint32_t as_narrow(uint32_t rune)
+{
+    const uint32_t narrow = rune - 0xfee0;
+    if (rune == 0x3000) return ' ';
+    return narrow - '0' < 10 || (narrow | 0x20) - 'a' < 26 ? narrow : rune;
+}
+
 enum gz_err text_line_tidy(struct text_line *l)
 {
     DEFER(text_line_fini) struct text_line old = {.text = l->text, .sure = l->sure};
@@ -126,7 +134,7 @@ enum gz_err text_line_tidy(struct text_line *l)
         const uint32_t read = text_next_rune(text, &next);
         size_t         behind = next;
         const uint32_t after = next < text.n ? text_next_rune(text, &behind) : 0x3000;
-        const uint32_t rune = twin_character_usual(before, read, after);
+        const uint32_t rune = twin_character_usual(before, as_narrow(read), after);
         const bool     is_by_wide = text_is_wide(before) || text_is_wide(after);
         if (rune == 0 || (rune == ' ' && (is_by_wide || after == ' '))) continue;
         uint8_t            usual[4];
@@ -157,6 +165,9 @@ enum gz_err text_decode(const float *likely, size_t steps, size_t n, const struc
         const float *column = likely + s * n;
         const size_t top = likeliest_of(column, n);
         if (top != before && before != 0) TRY(line_add(l, characters[before], percent_of(best)));
+        if (top != before && top != 0 && l->middles.n < LINE_MIDDLES_MAX && characters[top].n > 0 &&
+            as_narrow(text_next_rune(characters[top], &(size_t){0})) != ' ')
+            l->middles.list[l->middles.n++] = (float)s + 0.5f;
         best = top == before ? fmaxf(best, column[top]) : column[top];
         before = top;
     }
@@ -281,9 +292,12 @@ enum gz_err text_read(const struct text_reader *r, struct text_line *l)
     DEFER(columns_fini) struct columns     whole = {.n = 0}, wide = {.n = 0};
     DEFER(text_line_fini) struct text_line piece = {.text = {0}};
     size_t                                 from = 0, to = 0;
-    l->text.n = l->sure.n = 0;
+    l->text.n = l->sure.n = l->middles.n = 0;
     TRY(read_columns(r, &l->strip, 0, end, 1, &whole));
     TRY(text_decode(whole.likely.values, whole.n, r->n, r->characters, l));
+    for (size_t i = 0; i < l->middles.n; i++)
+        l->middles.list[i] =
+            text_strip_along(&l->strip, &l->place, l->middles.list[i] * whole.width);
     find_numbers(r, &whole, &from, &to);
     if (to == 0) return GZ_OK;
     TRY(read_columns(r, &l->strip, fmaxf((float)from * whole.width - STRIP_HEIGHT, 0),

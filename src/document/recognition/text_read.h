@@ -1,20 +1,36 @@
 /* What stands in a line of text: a network gives the likelihood of each character for each narrow
  * column of it (PP-OCR's recognition), which is decoded here (CTC, Graves et al.). */
 #pragma once
+#include "document/recognition/drawn_rule.h"
 #include "document/recognition/onnx.h"
 #include "document/recognition/text_strip.h"
 
-enum { SHOWN_OTHERWISE = 0 }; /* so sure is what a file says and its page does not show */
+enum {
+    SHOWN_OTHERWISE = 0, /* so sure is what a file says and its page does not show */
+    DOUBT_PERCENT = 50,  /* and what was read in two ways */
+};
+/* Where the first characters of a line stand that are no blanks, in pixels from its left end:
+ * labels are spread, and stand apart from their values. */
+enum { LINE_MIDDLES_MAX = 48 };
+struct line_middles {
+    float  list[LINE_MIDDLES_MAX];
+    size_t n;
+};
 /* A line as it was read. Blanks beside Chinese characters are left out, since writers stretch
  * words by them. */
 struct text_line {
-    struct slanted_box place;
-    struct buf         text;       /* UTF-8 */
-    struct buf         sure;       /* as long as text: percent, of each byte's character */
-    struct text_strip  strip;      /* what it is read from */
-    bool               is_brought; /* the file itself has the text */
-    bool               is_read;    /* from the strip; else it was skimmed, or brought */
-    bool               is_used;    /* a field rests on it */
+    struct slanted_box  place;
+    struct drawn_rules  rules;
+    struct line_middles middles;
+    struct text_line   *origin;       /* of a line of a draft (page_draft.h), or NULL */
+    struct buf          text;         /* UTF-8 */
+    struct buf          sure;         /* as long as text: percent, of each byte's character */
+    struct text_strip   strip;        /* what it is read from */
+    bool                is_brought;   /* the file itself has the text */
+    bool                is_read;      /* from the strip; else it was skimmed, or brought */
+    bool                is_used;      /* a field rests on it */
+    bool                is_overprint; /* written aslant across the page */
+    bool                is_crossed;   /* by such a line */
 };
 void text_line_fini(struct text_line *l); /* for DEFER */
 
@@ -28,7 +44,8 @@ void        text_reader_close(struct text_reader **r); /* for DEFER */
 enum gz_err text_read(const struct text_reader *r, struct text_line *l);
 
 /* Of `steps` columns with the likelihoods of n characters each: the likeliest of each column, one
- * that goes on over several once, 0 none. characters: n texts. Appends to *l. */
+ * that goes on over several once, 0 none. characters: n texts. Appends to *l, whose middles
+ * are then in columns. */
 enum gz_err text_decode(const float *likely, size_t steps, size_t n, const struct bytes *characters,
                         struct text_line *l);
 /* Chinese, and the punctuation of Chinese texts. */

@@ -32,6 +32,11 @@ enum gz_err text_strip_cut(const struct picture *p, const struct slanted_box *pl
     return GZ_OK;
 }
 
+float text_strip_along(const struct text_strip *s, const struct slanted_box *place, float column)
+{
+    return (column / (float)s->width - 0.5f) * with_ends(*place).width + place->width / 2;
+}
+
 static float as_networks_take_it(float value)
 {
     return value / 127.5f - 1;

@@ -80,8 +80,38 @@ static bool take_date(struct bytes text, size_t *at, struct date *d)
     if ((n = any_at(text, *at, parts, COUNT_OF(parts))) == 0) return false;
     *at += n;
     if (take_number(text, at, 2, &d->day) == 0) return false;
-    if (any_at(text, *at, (const char *const[]){"日"}, 1) > 0) *at += bytes_str("日").n;
+    *at += any_at(text, *at, (const char *const[]){"日", "号"}, 2);
     return date_is_real(*d);
+}
+
+/* 二〇二一 or 二十七, with the unit behind it; 0: there is none. */
+static int take_numerals(struct bytes text, size_t *at, const char *const *units, size_t units_n)
+{
+    static const char *const figures[] = {"〇", "一", "二", "三", "四", "五", "六", "七",
+                                          "八", "九", "十", "零", "○",  "O",  "0"};
+    enum { TEN = 10, NUMBER_MAX = 9999 };
+    int  number = 0;
+    bool has_ten = false;
+    for (size_t i = 0, n; i < COUNT_OF(figures) && number <= NUMBER_MAX; i++) {
+        if ((n = any_at(text, *at, figures + i, 1)) == 0) continue;
+        const int figure = i > TEN ? 0 : (int)i;
+        if (figure == TEN) number = TEN * (number == 0 ? 1 : number), has_ten = true;
+        else number = has_ten ? number + figure : TEN * number + figure;
+        *at += n, i = (size_t)-1;
+    }
+    const size_t unit = any_at(text, *at, units, units_n);
+    *at += unit;
+    return unit == 0 ? 0 : number;
+}
+
+static bool take_written_date(struct bytes text, size_t *at, struct date *d)
+{
+    enum { YEAR_MIN = 1900 };
+    static const char *const units[] = {"年", "月", "日", "号"};
+    d->year = take_numerals(text, at, units, 1);
+    d->month = d->year < YEAR_MIN ? 0 : take_numerals(text, at, units + 1, 1);
+    d->day = d->month == 0 ? 0 : take_numerals(text, at, units + 2, 2);
+    return d->day > 0 && date_is_real(*d);
 }
 
 /* The date of this number, from 0; from and to say where. */
@@ -91,8 +121,8 @@ static enum gz_err find_date(struct bytes text, unsigned number, struct value *v
         size_t      at = i;
         struct date d;
         char        digits[DATE_TEXT_SIZE];
-        if (!is_digit(text.p[i]) || (i > 0 && is_digit(text.p[i - 1]))) continue;
-        if (!take_date(text, &at, &d)) continue;
+        if (is_digit(text.p[i]) && i > 0 && is_digit(text.p[i - 1])) continue;
+        if (!(is_digit(text.p[i]) ? take_date : take_written_date)(text, &at, &d)) continue;
         if (number-- == 0) {
             v->from = i, v->to = at;
             return buf_add_str(&v->text, date_encode(d, digits));
@@ -147,7 +177,12 @@ static bool is_code_character(uint8_t c)
     return is_digit(c) || (c >= 'A' && c <= 'Z');
 }
 
-/* 18 characters side by side, blanks between them left out. */
+static bool is_gap(uint8_t c)
+{
+    return c == ' ' || c == '.';
+}
+
+/* 18 characters side by side, blanks and specks between them left out. */
 static enum gz_err find_18(struct bytes  text, uint8_t (*as)(uint8_t), bool (*is)(uint8_t),
                            struct value *v)
 {
@@ -155,9 +190,9 @@ static enum gz_err find_18(struct bytes  text, uint8_t (*as)(uint8_t), bool (*is
     for (size_t i = 0; i < text.n; i++) {
         uint8_t found[SIZE];
         size_t  n = 0, at = i;
-        if (text.p[i] == ' ' || (i > 0 && is(as(text.p[i - 1])))) continue;
-        for (; at < text.n && n < SIZE && (text.p[at] == ' ' || is(as(text.p[at]))); at++)
-            if (text.p[at] != ' ') found[n++] = as(text.p[at]);
+        if (is_gap(text.p[i]) || (i > 0 && is(as(text.p[i - 1])))) continue;
+        for (; at < text.n && n < SIZE && (is_gap(text.p[at]) || is(as(text.p[at]))); at++)
+            if (!is_gap(text.p[at])) found[n++] = as(text.p[at]);
         if (n < SIZE || (at < text.n && is(as(text.p[at])))) continue;
         v->from = i, v->to = at;
         return buf_add(&v->text, BYTES_OF(found));
@@ -181,19 +216,32 @@ static enum gz_err find_phone(struct bytes text, struct value *v)
     return GZ_MISSING;
 }
 
+/* 6222 0212 3456 789: behind the groups from at on; at itself where there are none. */
+static size_t groups_end(struct bytes text, size_t at)
+{
+    enum { GROUP = 4 };
+    for (size_t end = at, n;; end++) {
+        for (n = 0; end < text.n && (is_digit(text.p[end]) || text.p[end] == '*'); end++) n++;
+        if (n == 0) return end == at ? at : end - 1;
+        if (n % GROUP != 0 || end == text.n || text.p[end] != ' ') return end;
+    }
+}
+
 /* Numbers of contracts have letters, digits, and at times the year and a word in brackets. */
 static enum gz_err find_number(struct bytes text, struct value *v)
 {
     static const char *const ends[] = {" ", "，", "。", "；", "、", "）的", ")的", ",", ";", "》"};
     size_t                   from = 0;
     while (from < text.n && any_at(text, from, ends, COUNT_OF(ends)) > 0) from++;
-    size_t to = from;
+    size_t to = groups_end(text, from);
     while (to < text.n && any_at(text, to, ends, COUNT_OF(ends)) == 0) to++;
     bool has_digit = false;
     for (size_t i = from; i < to; i++) has_digit |= is_digit(text.p[i]);
     if (!has_digit) return GZ_MISSING;
     v->from = from, v->to = to;
-    return buf_add(&v->text, bytes_slice(text, from, to));
+    for (size_t i = from; i < to; i++)
+        if (text.p[i] != ' ') TRY(buf_add_byte(&v->text, text.p[i]));
+    return GZ_OK;
 }
 
 /* --- amounts and rates ------------------------------------------------------------------------ */
@@ -255,7 +303,10 @@ static enum gz_err find_money(struct bytes text, struct value *v)
         const size_t         wan = any_at(text, f.end, units, 2);
         const size_t         yuan = any_at(text, f.end, units + 2, 2);
         const bool           is_rate = any_at(text, f.end, units + 4, 2) > 0;
-        if (!is_rate && (wan > 0 || yuan > 0 || f.places == 2 || has_yuan_sign(text, i))) {
+        const bool           is_day = f.end + 1 < text.n && text.p[f.end] == '.' &&
+                            is_digit(text.p[f.end + 1]); /* 2026.11.15 */
+        if (!is_rate && !is_day &&
+            (wan > 0 || yuan > 0 || f.places == 2 || has_yuan_sign(text, i))) {
             v->from = i, v->to = f.end + wan + yuan;
             return write_yuan(wan > 0 ? f.fen * 10000 : f.fen, &v->text);
         }
@@ -359,9 +410,10 @@ static enum gz_err find_rate(struct bytes text, struct value *v)
 
 /* --- words ------------------------------------------------------------------------------------ */
 
+/* The networks read a wide gap before a value as a box. */
 static enum gz_err find_until(struct bytes text, const char *const *ends, size_t n, struct value *v)
 {
-    static const char *const before[] = {":", "：", " ", "，", "。"};
+    static const char *const before[] = {":", "：", " ", "，", "。", "☑", "□"};
     size_t                   from = 0, skip;
     while ((skip = any_at(text, from, before, COUNT_OF(before))) > 0) from += skip;
     size_t to = from;

@@ -1,92 +1,8 @@
 /* Fields from lines and where they stand, without any network: what the check digits and the other
- * fields say of them. Lines are written as "x y width text", 20 high. */
+ * fields say of them. */
 #include "check.h"
 
-#include <stdlib.h>
-
-#include "base/text.h"
-#include "document/recognition/paper_fields.h"
-#include "host/json_ref.h"
-
-enum { HEIGHT = 20 };
-static const struct date today = {2026, 12, 21};
-
-struct line {
-    float       x, y, width;
-    const char *text;
-    uint8_t     percent; /* 0: 100 */
-};
-
-struct page {
-    const struct line *lines;
-    size_t             n;
-};
-
-static void write_page(const struct page *page, struct page_text *t)
-{
-    *t = (struct page_text){.width = 1000, .height = 700};
-    t->lines = calloc(page->n + 1, sizeof *t->lines);
-    for (size_t i = 0; i < page->n; i++) {
-        const struct line *from = &page->lines[i];
-        struct text_line  *l = &t->lines[t->n++];
-        l->place =
-            (struct slanted_box){from->x + from->width / 2, from->y, 1, 0, from->width, HEIGHT};
-        assert_ok(buf_add_str(&l->text, from->text));
-        for (size_t k = 0; k < l->text.n; k++)
-            assert_ok(buf_add_byte(&l->sure, from->percent == 0 ? 100 : from->percent));
-    }
-    assert_ok(page_text_order(t));
-}
-
-static json_t *read_pages(const struct page *pages, unsigned n, enum recognition_kind kind)
-{
-    DEFER(paper_rules_free) struct paper_rules *rules = NULL;
-    DEFER(paper_fini) struct paper              p = {.pages_n = n};
-    DEFER(buf_fini) struct buf                  why = {0};
-    json_t                                     *out = NULL;
-    assert_ok(paper_rules_new((struct bytes){0}, &rules, &why));
-    p.pages = calloc(n, sizeof *p.pages);
-    for (unsigned i = 0; i < n; i++) write_page(&pages[i], &p.pages[i]);
-    assert_ok(paper_fields_json(&p, rules, kind, today, &out));
-    return out;
-}
-
-static json_t *read_lines(const struct line *lines, size_t n, enum recognition_kind kind)
-{
-    const struct page page = {lines, n};
-    return read_pages(&page, 1, kind);
-}
-
-static const json_t *field_of(const json_t *paper, const char *name)
-{
-    const json_t *f;
-    size_t        i;
-    json_array_foreach(json_object_get(paper, "fields"), i, f) {
-        if (strcmp(json_string_value(json_object_get(f, "name")), name) == 0) return f;
-    }
-    return NULL;
-}
-
-static void expect(const json_t *paper, const char *name, const char *text, const char *check)
-{
-    const json_t *f = field_of(paper, name);
-    assert_non_null(f);
-    assert_string_equal(json_string_value(json_object_get(f, "text")), text);
-    const char *said = json_string_value(json_object_get(f, "check"));
-    if (check == NULL) assert_string_equal(said, "");
-    else assert_non_null(strstr(said, check));
-    const json_int_t percent = json_integer_value(json_object_get(f, "confidence"));
-    assert_int_equal(percent >= RECOGNITION_SURE_PERCENT, check == NULL);
-}
-
-#define CARD(number, number_percent)                                                               \
-    {                                                                                              \
-        {50, 60, 60, "姓名", 0}, {120, 60, 90, "王思远", 0}, {50, 110, 80, "性别男", 0},           \
-            {160, 110, 90, "民族汉", 0}, {50, 160, 60, "出生", 0},                                 \
-            {120, 160, 200, "1968年10月12日", 0}, {50, 210, 60, "住址", 0},                        \
-            {120, 210, 300, "山东省云汀市云汀开发区建设路", 0}, {120, 238, 60, "283号", 0},        \
-            {50, 400, 500, "公民身份号码" number, number_percent},                                 \
-    }
+#include "written_page.h"
 
 static void a_card_is_read(void **state)
 {
@@ -128,7 +44,8 @@ static void words_across_a_copy_are_told(void **state)
     expect(p, "姓名", "王思远", NULL);
 }
 
-static void another_paper_on_the_sheet_is_told(void **state)
+/* Its lines lie among those of the card, so that no white band parts them. */
+static void another_paper_that_overlaps_is_told(void **state)
 {
     static const char *const others[][4] = {
         {"营业执照", "统一社会信用代码", "经营范围", "（营业执照）"},
@@ -141,10 +58,11 @@ static void another_paper_on_the_sheet_is_told(void **state)
         memcpy(lines, card, sizeof card);
         for (size_t k = 0; k < 3; k++)
             lines[COUNT_OF(card) + k] =
-                (struct line){50, (float)(500 + 50 * k), 400, others[i][k], 0};
-        DEFER(json_unref) json_t *p = read_lines(lines, COUNT_OF(lines), RECOGNITION_UNKNOWN);
+                (struct line){500, (float)(135 + 100 * k), 400, others[i][k], 0};
+        DEFER(json_unref) json_t *p = read_lines(lines, COUNT_OF(lines), RECOGNITION_ID_FRONT);
         expect(p, "地址", "山东省云汀市云汀开发区建设路283号", others[i][3]);
         expect(p, "姓名", "王思远", i == 2 ? NULL : others[i][3]);
+        if (i == 1) expect(p, "其他号码（第1页）", "379999198712225806", "哪一份材料");
     }
 }
 
@@ -445,6 +363,8 @@ static void rules_name_their_defects(void **state)
         {"营业执照:\n  凭据: [营业执照]\n  字段:\n    名称: {标签: [名称], 类型: 数学}\n",
          "第 4 行"},
         {"营业执照:\n  凭据: [营业执照]\n  字段:\n    名称: {类型: 文字}\n", "标签"},
+        {"银行回单:\n  凭据: [回单]\n  分栏: [付款人]\n  字段:\n    金额: {标签: [金额]}\n",
+         "第 3 行"},
         {"营业执照:\n  凭据: 营业执照\n  字段:\n    名称: {标签: [名称]}\n", "凭据"},
         {"营业执照:\n  凭据: [营业执照]\n  字段:\n    名称: 文字\n", "第 4 行"},
         {"营业执照:\n  凭据: [营业执照]\n  必印: 营业执照\n  字段:\n    名称: {标签: [名称]}\n",
@@ -465,7 +385,7 @@ int main(void)
         cmocka_unit_test(a_card_is_read),
         cmocka_unit_test(an_address_goes_on_with_a_word_of_a_label),
         cmocka_unit_test(words_across_a_copy_are_told),
-        cmocka_unit_test(another_paper_on_the_sheet_is_told),
+        cmocka_unit_test(another_paper_that_overlaps_is_told),
         cmocka_unit_test(a_name_in_radicals_is_read_in_characters),
         cmocka_unit_test(a_wrong_digit_is_told),
         cmocka_unit_test(birth_and_number_disagree),

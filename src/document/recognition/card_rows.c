@@ -1,0 +1,187 @@
+#include "document/recognition/card_rows.h"
+
+#include <math.h>
+
+#include "base/text.h"
+#include "document/recognition/value_form.h"
+
+enum { WIDE = 3, YEAR_AT = 6, YEAR_SIZE = 4 }; /* bytes */
+
+enum card_row { CARD_NAME, CARD_SEX, CARD_BIRTH, CARD_ADDRESS, CARD_ROWS_N };
+static const char *const row_labels[CARD_ROWS_N] = {"姓名", "性别", "出生", "住址"};
+
+struct card {
+    float  column, width;      /* where values begin; of the number */
+    size_t lines[CARD_ROWS_N]; /* in which they begin; t->n: the row is gone */
+};
+
+static float x_within(const struct page_text *t, size_t line, size_t at)
+{
+    const struct straight_place *p = &t->places[line];
+    return p->left + line_share_at(&t->lines[line], at) * (p->right - p->left);
+}
+
+static const uint8_t *find_text(struct bytes text, const void *word, size_t n)
+{
+    return text.n == 0 ? NULL : memmem(text.p, text.n, word, n);
+}
+
+/* The nearest line above (-1) or below (1) a height that reaches into the column of values, and is
+ * no further than one row of the card. */
+static size_t find_row(const struct page_text *t, const struct card *c, float y, float way)
+{
+    size_t best = t->n;
+    float  nearest = 0.27f * c->width;
+    for (size_t i = 0; i < t->n; i++) {
+        const struct straight_place *p = &t->places[i];
+        const float                  far = way * (place_middle(p) - y);
+        if (far < 0.07f * c->width || far >= nearest || p->right < c->column + 0.05f * c->width ||
+            p->left > c->column + 0.06f * c->width || place_height(p) < 0.04f * c->width)
+            continue;
+        best = i, nearest = far;
+    }
+    return best;
+}
+
+static bool is_sex_row(struct bytes text)
+{
+    return text.n <= 10 * WIDE &&
+           (find_text(text, "男", WIDE) != NULL || find_text(text, "女", WIDE) != NULL);
+}
+
+/* The distances are in widths of the number, with room for cards of other years and for slant. */
+static bool card_take_birth(const struct page_text *t, size_t line, const struct value *number,
+                            size_t birth, struct card *c)
+{
+    const struct bytes text = line_text_at(t, birth);
+    const uint8_t     *year = find_text(text, number->text.p + YEAR_AT, YEAR_SIZE);
+    const float        left = x_within(t, line, number->from);
+    if (year == NULL || year - text.p > 2 * WIDE + 1) return false;
+    c->width = x_within(t, line, number->to) - left;
+    c->column = x_within(t, birth, (size_t)(year - text.p));
+    const float y = place_middle(&t->places[birth]);
+    const float above = (place_middle(&t->places[line]) - y) / c->width;
+    const float before = (left - c->column) / c->width;
+    if (above < 0.35f || above > 1 || before < 0.1f || before > 0.65f) return false;
+    c->lines[CARD_BIRTH] = birth;
+    c->lines[CARD_ADDRESS] = find_row(t, c, y, 1);
+    const size_t sex = find_row(t, c, y, -1);
+    if (sex < t->n && !is_sex_row(line_text_at(t, sex))) return false;
+    c->lines[CARD_SEX] = sex;
+    c->lines[CARD_NAME] =
+        find_row(t, c, sex < t->n ? place_middle(&t->places[sex]) : y - 0.15f * c->width, -1);
+    return (sex < t->n) + (c->lines[CARD_NAME] < t->n) + (c->lines[CARD_ADDRESS] < t->n) >= 2;
+}
+
+/* Forms have such rows too, but label the number in other words. */
+static bool is_labelled_otherwise(const struct page_text *t, size_t line)
+{
+    static const char *const words[] = {"证号", "证件", "身份证"};
+    for (size_t i = 0; i < t->n; i++)
+        for (size_t k = 0; k < COUNT_OF(words); k++)
+            if (places_share_row(&t->places[i], &t->places[line]) &&
+                find_text(line_text_at(t, i), words[k], strlen(words[k])) != NULL)
+                return true;
+    return false;
+}
+
+static bool card_find(const struct page_text *t, struct card *c)
+{
+    for (size_t line = 0; line < t->n; line++) {
+        DEFER(value_fini) struct value number = {0};
+        if (value_find(VALUE_ID_NUMBER, line_text_at(t, line), &number) != GZ_OK ||
+            is_labelled_otherwise(t, line))
+            continue;
+        for (size_t birth = 0; birth < line; birth++)
+            if (card_take_birth(t, line, &number, birth, c)) return true;
+    }
+    return false;
+}
+
+bool card_rows_stand(const struct page_text *t)
+{
+    struct card c;
+    return card_find(t, &c);
+}
+
+/* Bytes at the front of a line that stand before the column of values, and so are of its label. */
+static size_t count_label_bytes(const struct page_text *t, size_t line, const struct card *c,
+                                struct bytes label)
+{
+    const struct bytes text = line_text_at(t, line);
+    const float        before = (c->column - t->places[line].left) / c->width;
+    size_t             end = 0;
+    if (bytes_starts(text, label)) return label.n;
+    if (before < 0.05f) return 0;
+    (void)text_next_rune(text, &end);
+    if (before < 0.1f || end == text.n || bytes_starts(text, bytes_slice(label, WIDE, label.n)))
+        return end;
+    if (text.p[end] >= 0x80) (void)text_next_rune(text, &end);
+    return end;
+}
+
+/* What is left of the label before a line is left empty. */
+static void clear_row_before(struct page_text *d, size_t line, const struct card *c)
+{
+    for (size_t i = 0; i < d->n; i++)
+        if (i != line && places_share_row(&d->places[i], &d->places[line]) &&
+            d->places[i].right < c->column + 0.05f * c->width)
+            d->lines[i].text.n = 0;
+}
+
+static enum gz_err label_card_row(struct page_text *d, const struct card *c, enum card_row row)
+{
+    const struct bytes    label = bytes_str(row_labels[row]);
+    const size_t          line = c->lines[row], end = count_label_bytes(d, line, c, label);
+    struct straight_place place = d->places[line];
+    clear_row_before(d, line, c);
+    if (end == 0 || end == d->lines[line].text.n) {
+        place.right = place.left, place.left = c->column - 0.17f * c->width;
+        return page_draft_put(d, line, label, place);
+    }
+    const struct bytes left = bytes_slice(line_text_at(d, line), 0, end);
+    const bool         is_known =
+        find_text(left, label.p, WIDE) != NULL || find_text(left, label.p + WIDE, WIDE) != NULL;
+    TRY(page_draft_part(d, line, end));
+    if (!is_known) line_doubt_all(&d->lines[line + 1]); /* where it begins is a guess */
+    d->places[line].left = c->column - 0.17f * c->width;
+    return page_draft_reword(d, line, label);
+}
+
+/* The people stands last in the row of the sex: 女民选汉 has it behind what is left of 民族. */
+static enum gz_err label_card_people(struct page_text *d, size_t sex)
+{
+    const struct bytes label = bytes_str("民族");
+    size_t             line = sex, from = 0;
+    for (size_t i = sex; i < d->n; i = line_next_in_row(d, i)) {
+        if (find_text(line_text_at(d, i), label.p, label.n) != NULL) return GZ_OK;
+        if (d->places[i].left < d->places[sex].left + 9 * place_height(&d->places[sex])) line = i;
+    }
+    if (line == sex) {
+        const struct bytes text = line_text_at(d, sex);
+        const uint8_t     *man = find_text(text, "男", WIDE);
+        from = (size_t)((man != NULL ? man : find_text(text, "女", WIDE)) - text.p) + WIDE;
+        if (from == text.n) return GZ_OK;
+        TRY(page_draft_part(d, line++, from));
+    }
+    for (size_t i; (i = line_next_in_row(d, sex)) < line && d->lines[i].text.n > 0; sex = i)
+        d->lines[i].text.n = 0;
+    struct straight_place place = d->places[line];
+    place.right = place.left, place.left -= 0.2f * place_height(&place);
+    return page_draft_put(d, line, label, place);
+}
+
+enum gz_err card_rows_label(struct page_text *draft)
+{
+    struct card  c;
+    const size_t none = draft->n;
+    if (!card_find(draft, &c)) return GZ_OK;
+    for (enum card_row row = CARD_ROWS_N; row-- > 0;) { /* from below, so that lines keep numbers */
+        if (c.lines[row] == none) continue;
+        if (row == CARD_SEX) TRY(label_card_people(draft, c.lines[row]));
+        TRY(label_card_row(draft, &c, row));
+    }
+    for (size_t i = draft->n; i-- > 0;)
+        if (draft->lines[i].text.n == 0) page_draft_drop(draft, i);
+    return GZ_OK;
+}

@@ -1,0 +1,86 @@
+#include "document/recognition/drawn_rule.h"
+
+#include <math.h>
+
+enum {
+    DARKER_MIN = 24, /* than the paper on both sides, of 255 */
+    SAMPLES = 32,
+    MISSES_MAX = 3, /* a copy has gaps, and other rules cross */
+};
+
+int box_brightness_at(const struct picture *p, const struct slanted_box *b, float u, float v)
+{
+    const int x = (int)(b->x + u * b->ux - v * b->uy), y = (int)(b->y + u * b->uy + v * b->ux);
+    if (x < 0 || y < 0 || x >= p->width || y >= p->height) return 255;
+    const uint32_t pixel = p->pixels[(size_t)y * (size_t)p->width + (size_t)x];
+    return (int)((pixel >> 24) + 2 * (pixel >> 16 & 0xff) + (pixel >> 8 & 0xff)) / 4;
+}
+
+/* Does a thin dark line with paper on both sides run along the box, from u = from to u = to, at v?
+ * size: the height of the text beside it. */
+static bool is_rule_along(const struct picture *p, const struct slanted_box *b, float v,
+                          const float span[2], float size)
+{
+    const float play = fmaxf(1, 0.04f * size), side = fmaxf(3, 0.15f * size);
+    int         misses = 0;
+    for (int i = 0; i < SAMPLES && misses <= MISSES_MAX; i++) {
+        const float u = span[0] + (span[1] - span[0]) * (float)i / (SAMPLES - 1);
+        int         line = 255;
+        for (int k = -1; k <= 1; k++) {
+            const int here = box_brightness_at(p, b, u, v + (float)k * play);
+            if (here < line) line = here;
+        }
+        misses += line + DARKER_MIN > box_brightness_at(p, b, u, v - side) ||
+                  line + DARKER_MIN > box_brightness_at(p, b, u, v + side);
+    }
+    return misses <= MISSES_MAX;
+}
+
+/* An upright rule is longer than a stroke of a character: it goes on above the line, or below. */
+static bool is_rule_across(const struct picture *p, const struct slanted_box *b, float u)
+{
+    const struct slanted_box turned = {b->x, b->y, b->uy, -b->ux, b->height, b->width};
+    const float              h = b->height;
+    return is_rule_along(p, &turned, u, (float[]){-0.45f * h, 0.75f * h}, h) ||
+           is_rule_along(p, &turned, u, (float[]){-0.75f * h, 0.45f * h}, h);
+}
+
+static float find_level_rule(const struct picture *p, const struct slanted_box *b, float way)
+{
+    static const float reach = 3; /* heights of the line */
+    const float        h = b->height, half = fminf(fmaxf(b->width, 1.8f * h), 4 * h) / 2;
+    for (int v = (int)(0.35f * h) + 1; (float)v < reach * h; v++)
+        if (is_rule_along(p, b, way * (float)v, (float[]){-half, half}, h)) return (float)v;
+    return 0;
+}
+
+struct drawn_rules drawn_rules_find(const struct picture *p, const struct slanted_box *line)
+{
+    struct drawn_rules r = {find_level_rule(p, line, -1), find_level_rule(p, line, 1), false};
+    for (int back = 0; (float)back < 1.6f * line->height && !r.is_before; back++)
+        r.is_before = is_rule_across(p, line, 0.3f * line->height - line->width / 2 - (float)back);
+    return r;
+}
+
+static struct slanted_box box_between(struct slanted_box b, float from, float to)
+{
+    b.x += (from + to) / 2 * b.ux, b.y += (from + to) / 2 * b.uy;
+    b.width = to - from;
+    return b;
+}
+
+void drawn_rules_part(const struct picture *p, struct text_boxes *boxes)
+{
+    for (size_t i = 0; i < boxes->n && boxes->n < TEXT_BOXES_MAX; i++) {
+        const struct slanted_box b = boxes->list[i];
+        /* Strips are cut a little wider than their boxes, and a rule in one is read as 1. */
+        const float              half = b.width / 2, clear = 0.25f * b.height;
+        for (int step = 0; (float)step < b.width - 1.6f * b.height; step++) {
+            const float u = 0.8f * b.height - half + (float)step;
+            if (!is_rule_across(p, &b, u)) continue;
+            boxes->list[i] = box_between(b, -half, u - clear);
+            boxes->list[boxes->n++] = box_between(b, u + clear, half);
+            break;
+        }
+    }
+}

@@ -1,0 +1,142 @@
+#include "document/recognition/overprint.h"
+
+#include <leptonica/allheaders.h>
+#include <math.h>
+#include <stdlib.h>
+
+static const float aslant_min = 0.14f; /* sine of the angle; photographs bend lines by less */
+
+static bool is_long_box(const struct slanted_box *b)
+{
+    return b->width > 3 * b->height;
+}
+
+/* The slant that most long lines have. */
+static float find_usual_slant(const struct text_boxes *boxes)
+{
+    float  usual = 0;
+    size_t most = 0;
+    for (size_t i = 0; i < boxes->n; i++) {
+        const struct slanted_box *b = &boxes->list[i];
+        size_t                    alike = 0;
+        if (!is_long_box(b) || fabsf(b->uy) > 0.25f) continue;
+        for (size_t k = 0; k < boxes->n; k++)
+            alike += is_long_box(&boxes->list[k]) && fabsf(boxes->list[k].uy - b->uy) < 0.03f;
+        if (alike > most) most = alike, usual = b->uy;
+    }
+    return usual;
+}
+
+enum gz_err overprints_take(struct text_boxes *boxes, struct text_boxes *out)
+{
+    const float usual = find_usual_slant(boxes);
+    size_t      kept = 0;
+    out->list = calloc(boxes->n + 1, sizeof *out->list);
+    if (out->list == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < boxes->n; i++) {
+        struct slanted_box b = boxes->list[i];
+        const bool         is_aslant = fabsf(b.uy - usual) > aslant_min;
+        if (is_aslant && b.height > 3 * b.width) /* steeper than the diagonal */
+            b = (struct slanted_box){b.x,      b.y,    fabsf(b.uy), b.uy > 0 ? -b.ux : b.ux,
+                                     b.height, b.width};
+        if (is_aslant && is_long_box(&b)) out->list[out->n++] = b;
+        else boxes->list[kept++] = b;
+    }
+    boxes->n = kept;
+    return GZ_OK;
+}
+
+static float across_of(const struct slanted_box *b, float x, float y)
+{
+    return (y - b->y) * b->ux - (x - b->x) * b->uy;
+}
+
+bool overprint_crosses(const struct slanted_box *overprint, const struct slanted_box *b)
+{
+    const float dx = b->ux * b->width / 2, dy = b->uy * b->width / 2;
+    const float first = across_of(overprint, b->x - dx, b->y - dy);
+    const float last = across_of(overprint, b->x + dx, b->y + dy);
+    const float reach = 0.3f * (overprint->height + b->height);
+    const float far = hypotf(b->x - overprint->x, b->y - overprint->y);
+    return fminf(first, last) < reach && fmaxf(first, last) > -reach &&
+           far < 1.5f * overprint->width + b->width / 2;
+}
+
+/* --- tones ------------------------------------------------------------------------------------ */
+
+/* In the light of its own colour ink is pale. */
+static int tone_of(uint32_t pixel)
+{
+    const int red = (int)(pixel >> 24), green = (uint8_t)(pixel >> 16),
+              blue = (uint8_t)(pixel >> 8);
+    return L_MAX(red, L_MAX(green, blue));
+}
+
+struct tones {
+    size_t ink[256], paper[256], n; /* of each cut across a box its darkest and brightest tone */
+};
+
+static void tones_add(struct tones *t, const struct picture *p, const struct slanted_box *b)
+{
+    for (int step = 0; (float)step < b->width; step++) {
+        const float u = (float)step - b->width / 2;
+        int         dark = 255, bright = 0;
+        for (int v = -(int)(b->height / 3); (float)v < b->height / 3; v++) {
+            const int x = (int)(b->x + u * b->ux - (float)v * b->uy);
+            const int y = (int)(b->y + u * b->uy + (float)v * b->ux);
+            if (x < 0 || y < 0 || x >= p->width || y >= p->height) continue;
+            const int tone = tone_of(p->pixels[(size_t)y * (size_t)p->width + (size_t)x]);
+            dark = L_MIN(dark, tone), bright = L_MAX(bright, tone);
+        }
+        t->ink[dark]++, t->paper[bright]++, t->n++;
+    }
+}
+
+static int tone_at_percent(const size_t counts[256], size_t n, size_t percent)
+{
+    int tone = 0;
+    for (size_t seen = counts[0]; tone < 255 && 100 * seen < percent * n;) seen += counts[++tone];
+    return tone;
+}
+
+/* What is as pale as the words becomes paper, and what is darker keeps its order. */
+static void fade_band(struct picture *p, const struct slanted_box *b, int print, int words,
+                      int paper)
+{
+    uint32_t *pixels = pixGetData(p->pix);
+    for (int y = 0; y < p->height; y++) {
+        for (int x = 0; x < p->width; x++) {
+            if (fabsf(across_of(b, (float)x, (float)y)) > 0.6f * b->height) continue;
+            uint32_t *pixel = &pixels[(size_t)y * (size_t)p->width + (size_t)x];
+            const int tone = tone_of(*pixel);
+            const int faded = print + (tone - print) * (paper - print) / (words - print);
+            *pixel = (uint32_t)L_MAX(0, L_MIN(faded, L_MAX(paper, tone))) * 0x01010100;
+        }
+    }
+}
+
+bool overprints_fade(struct picture *p, const struct text_boxes *lines,
+                     const struct text_boxes *overprints)
+{
+    enum { BANDS_MAX = 24 };
+    struct tones              printed = {.n = 0}, written = {.n = 0};
+    const struct slanted_box *bands[BANDS_MAX];
+    size_t                    n = 0;
+    for (size_t i = 0; i < lines->n; i++)
+        if (is_long_box(&lines->list[i])) tones_add(&printed, p, &lines->list[i]);
+    for (size_t i = 0; i < overprints->n; i++) tones_add(&written, p, &overprints->list[i]);
+    const int print = tone_at_percent(printed.ink, printed.n, 25);
+    const int words = tone_at_percent(written.ink, written.n, 35);
+    const int paper = tone_at_percent(written.paper, written.n, 50);
+    if (printed.n == 0 || paper <= print || 3 * (words - print) < paper - print) return false;
+    for (size_t i = 0; i < overprints->n && n < BANDS_MAX; i++) {
+        const struct slanted_box *b = &overprints->list[i];
+        bool                      is_done = false; /* another piece of the same words */
+        for (size_t k = 0; k < n; k++)
+            is_done |= fabsf(across_of(bands[k], b->x, b->y)) < bands[k]->height / 2;
+        if (is_done) continue;
+        fade_band(p, b, print, words, paper);
+        bands[n++] = b;
+    }
+    return true;
+}

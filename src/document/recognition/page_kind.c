@@ -1,0 +1,195 @@
+#include "document/recognition/page_kind.h"
+
+#include "base/check_digit.h"
+#include "base/text.h"
+#include "document/recognition/card_rows.h"
+#include "document/recognition/party_head.h"
+#include "document/recognition/variant_character.h"
+
+enum { HALF = 50 }; /* percent of its signs make a page one of a kind */
+
+static unsigned count_words(struct bytes text, const struct yaml_node *words, unsigned *of)
+{
+    unsigned found = 0;
+    *of = 0;
+    for (const struct yaml_node *n = words == NULL ? NULL : words->first; n != NULL; n = n->next) {
+        found += text.n > 0 && memmem(text.p, text.n, n->text.p, n->text.n) != NULL;
+        (*of)++;
+    }
+    return found;
+}
+
+struct title {
+    uint8_t text[72]; /* longer ones are none */
+    size_t  n;
+};
+
+/* 个人借款（抵押）合同（2026年版） → 个人借款合同. Lines from..to; false: it is long, or a
+ * sentence. */
+static bool title_take(const struct page_text *t, size_t from, size_t to, struct title *out)
+{
+    bool is_remark = false;
+    out->n = 0;
+    for (size_t i = from; i < to; i++) {
+        const struct bytes line = buf_bytes(&t->lines[i].text);
+        for (size_t at = 0, next = 0; at < line.n; at = next) {
+            const uint32_t rune = text_next_rune(line, &next);
+            const bool     ends = rune == ')' || rune == 0xff09;
+            is_remark = rune == '(' || rune == 0xff08 || (is_remark && !ends);
+            if (is_remark || ends || rune == ' ' || rune == '/') continue; /* 借款/担保合同 */
+            if (text_is_punctuation(rune) || out->n + next - at > sizeof out->text) return false;
+            memcpy(out->text + out->n, line.p + at, next - at);
+            out->n += next - at;
+        }
+    }
+    return true;
+}
+
+/* TITLE_OTHER: it ends as these do, in 合同, and is none of them. */
+enum title_match { TITLE_NONE, TITLE_OTHER, TITLE_OURS };
+
+static enum title_match title_compare(const struct page_text *t, size_t from, size_t to,
+                                      const struct yaml_node *titles)
+{
+    enum { ENDING = 6 }; /* two characters */
+    struct title     title;
+    enum title_match match = TITLE_NONE;
+    if (!title_take(t, from, to, &title)) return TITLE_NONE;
+    const struct bytes text = {title.text, title.n};
+    for (const struct yaml_node *n = titles->first; n != NULL; n = n->next) {
+        const size_t ending = n->text.n < ENDING ? 0 : n->text.n - ENDING;
+        if (bytes_ends(text, n->text)) return TITLE_OURS;
+        if (bytes_ends(text, bytes_slice(n->text, ending, n->text.n))) match = TITLE_OTHER;
+    }
+    return match;
+}
+
+/* The first row, or line in it, that ends as titles do is the title: a page of 保证合同 names
+ * 借款合同 further down. */
+static bool has_title(const struct page_text *t, const struct yaml_node *titles)
+{
+    for (size_t i = 0, end = 0; i < t->n; i++) {
+        while (end < t->n && t->places[end].row == t->places[i].row) end++;
+        const enum title_match row = title_compare(t, i, end, titles);
+        const enum title_match line = title_compare(t, i, i + 1, titles);
+        if (row == TITLE_OURS || line == TITLE_OURS) return true;
+        if (row == TITLE_OTHER || line == TITLE_OTHER) return false;
+    }
+    return false;
+}
+
+/* Each line by itself: joined, two that stand beside one another may make such a word. */
+static bool has_strange(const struct page_text *t, const struct yaml_node *words)
+{
+    unsigned of;
+    for (size_t i = 0; i < t->n; i++)
+        if (count_words(buf_bytes(&t->lines[i].text), words, &of) > 0) return true;
+    return false;
+}
+
+/* How many of 100 signs it has; 0: it is another kind. Forms and certificates of many kinds have
+ * the same labels. A cover has the title, and little else. */
+static unsigned percent_of_signs(const struct page_text *t, struct bytes text,
+                                 const struct paper_kind *k)
+{
+    enum { COVER_SIGNS = 2 };
+    unsigned       of, all;
+    const unsigned found = count_words(text, k->signs, &all);
+    if (found == 0 || count_words(text, k->needed, &of) < of || has_strange(t, k->strange))
+        return 0;
+    const unsigned percent = 100 * found / all;
+    if (k->titles == NULL) return percent;
+    if (!has_title(t, k->titles)) return 0;
+    return percent < HALF && found >= COVER_SIGNS ? HALF : percent;
+}
+
+/* Large letters of one word are often found as several lines: 居民身份 and 证. */
+static enum gz_err join_lines(const struct page_text *t, struct buf *text)
+{
+    for (size_t i = 0; i < t->n; i++) TRY(buf_add(text, line_text_at(t, i)));
+    variant_characters_replace(text->p, text->n);
+    return GZ_OK;
+}
+
+/* A party counts as printed however its head is written, and upright too. */
+static enum gz_err add_parties(const struct page_text *t, const struct paper_kind *k,
+                               struct buf *text, bool *has_all)
+{
+    *has_all = true;
+    for (const struct yaml_node *p = k->heads == NULL ? NULL : k->heads->first; p != NULL;
+         p = p->next) {
+        bool is_there = false;
+        for (size_t i = 0; i < t->n && !is_there; i++)
+            is_there = party_is_named(k, p, line_text_at(t, i));
+        if (is_there) TRY(buf_add(text, p->key));
+        *has_all &= is_there;
+    }
+    return GZ_OK;
+}
+
+/* The back of a card whose title lies under a stamp has its few other lines. */
+static bool is_issued_by_police(const struct page_text *t, struct bytes text)
+{
+    enum { LINES_MAX = 12 };
+    static const char police[] = "公安";
+    return t->n <= LINES_MAX && text.n > 0 &&
+           memmem(text.p, text.n, police, strlen(police)) != NULL;
+}
+
+enum gz_err page_kind_find(const struct paper_rules *rules, const struct page_text *t,
+                           struct page_kind *out)
+{
+    enum { ROWS_PERCENT = 80 }; /* so much is a card that has lost its labels */
+    DEFER(buf_fini) struct buf text = {0};
+    *out = (struct page_kind){RECOGNITION_UNKNOWN, HALF - 1, false};
+    TRY(join_lines(t, &text));
+    const size_t printed = text.n;
+    for (enum recognition_kind k = RECOGNITION_UNKNOWN + 1; k < RECOGNITION_KINDS_N; k++) {
+        struct paper_kind its = paper_kind_of(rules, k);
+        struct page_kind  found = {.kind = k};
+        text.n = printed;
+        TRY(add_parties(t, &its, &text, &found.has_all_heads));
+        if (k == RECOGNITION_ID_BACK && is_issued_by_police(t, buf_bytes(&text))) its.needed = NULL;
+        found.percent = percent_of_signs(t, buf_bytes(&text), &its);
+        if (k == RECOGNITION_ID_FRONT && its.fields != NULL && found.percent < ROWS_PERCENT &&
+            !has_strange(t, its.strange) && card_rows_stand(t))
+            found.percent = ROWS_PERCENT;
+        if (found.percent > out->percent) *out = found;
+    }
+    return GZ_OK;
+}
+
+/* The pale labels of a card are the first to be lost on a copy; its number stays. */
+static enum gz_err count_id_numbers(const struct page_text *t, struct date today, unsigned *n)
+{
+    for (size_t i = 0; i < t->n; i++) {
+        DEFER(value_fini) struct value found = {0};
+        const enum gz_err e = value_find(VALUE_ID_NUMBER, buf_bytes(&t->lines[i].text), &found);
+        if (e != GZ_MISSING) TRY(e);
+        *n += e == GZ_OK && check_digit_passes(id_number_check(buf_bytes(&found.text), today));
+    }
+    return GZ_OK;
+}
+
+enum gz_err page_beside_find(const struct paper_rules *rules, const struct page_text *t,
+                             enum recognition_kind own, struct date today, struct page_beside *out)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    unsigned                   cards = 0;
+    *out = (struct page_beside){0};
+    if (!paper_kind_of(rules, own).is_tight) return GZ_OK;
+    TRY(join_lines(t, &text));
+    for (enum recognition_kind k = RECOGNITION_UNKNOWN + 1; k < RECOGNITION_KINDS_N; k++) {
+        struct paper_kind its = paper_kind_of(rules, k);
+        its.needed = NULL; /* small beside another paper, a word of it is easily misread */
+        if (!its.is_tight || k == own) continue;
+        if (percent_of_signs(t, buf_bytes(&text), &its) < HALF) continue;
+        out->is_back =
+            out->label == NULL && own == RECOGNITION_ID_FRONT && k == RECOGNITION_ID_BACK;
+        out->label = recognition_kind_label(k);
+    }
+    TRY(count_id_numbers(t, today, &cards));
+    if (cards > (own == RECOGNITION_ID_FRONT ? 1 : 0))
+        *out = (struct page_beside){recognition_kind_label(RECOGNITION_ID_FRONT), false};
+    return GZ_OK;
+}

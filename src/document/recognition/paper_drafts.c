@@ -1,0 +1,144 @@
+#include "document/recognition/paper_drafts.h"
+
+#include <stdlib.h>
+
+#include "document/recognition/card_rows.h"
+#include "document/recognition/excerpt.h"
+#include "document/recognition/label_setting.h"
+#include "document/recognition/page_kind.h"
+#include "document/recognition/party_head.h"
+
+void paper_drafts_fini(struct paper_drafts *d)
+{
+    paper_fini(&d->paper);
+    json_decref(d->remarks);
+}
+
+/* --- what people write over a copy ------------------------------------------------------------ */
+
+/* A licence may say 仅限分支机构经营 itself. Where such words have run into a line of the paper,
+ * that line stays, and its field is marked. */
+static bool is_remark_line(struct bytes text)
+{
+    enum { BEFORE_MAX = 9 }; /* bytes: 此件, 本证件 */
+    static const char *const words[] = {"仅用于",   "仅用作",   "仅供",     "仅作",     "仅限于办",
+                                        "仅限办理", "只用于",   "只限办理", "用于办理", "复印件",
+                                        "再次复印", "复印无效", "他用无效", "与原件",   "核对一致"};
+    for (size_t i = 0; i < COUNT_OF(words); i++) {
+        const uint8_t *at = memmem(text.p, text.n, words[i], strlen(words[i]));
+        if (at == text.p) return true;
+        if (at != NULL && at - text.p <= BEFORE_MAX &&
+            (bytes_starts(text, bytes_str("此")) || bytes_starts(text, bytes_str("本"))))
+            return true;
+    }
+    return false;
+}
+
+static enum gz_err remark_add(json_t *remarks, const struct page_text *t, size_t line)
+{
+    const struct text_line *l = &t->lines[line];
+    const struct spot       s = lines_spot(t, line, line + 1);
+    json_t *remark = json_pack("{s:s%, s:i, s:[i,i,i,i]}", "text", l->text.p, l->text.n, "page",
+                               (int)s.page, "box", s.box[0], s.box[1], s.box[2], s.box[3]);
+    return json_array_append_new(remarks, remark) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* The sheet without them. Contracts and slips say such things themselves. */
+static enum gz_err draft_sheet(struct page_text *sheet, bool is_certificate, json_t *remarks,
+                               struct page_text *out)
+{
+    *out = page_draft_of(sheet);
+    for (size_t i = 0; i < sheet->n; i++) {
+        const struct text_line *l = &sheet->lines[i];
+        if (l->is_overprint || (is_certificate && is_remark_line(line_text_at(sheet, i)))) {
+            TRY(remark_add(remarks, sheet, i));
+            continue;
+        }
+        TRY(page_draft_add(out, sheet, i));
+        if (l->is_crossed) line_doubt_all(&out->lines[out->n - 1]);
+    }
+    return GZ_OK;
+}
+
+/* --- which pages belong together -------------------------------------------------------------- */
+
+/* The papers of a sheet go behind those that are there, with the kinds that their own signs tell.
+ * That of the wanted kind goes first: nobody copies a licence to show the card beneath it. */
+static enum gz_err drafts_take_sheet(struct paper_drafts *d, struct sheet_papers *s,
+                                     const struct paper_rules *rules, enum recognition_kind wanted)
+{
+    struct page_text *pages = d->paper.pages + d->paper.pages_n;
+    struct page_role *roles = d->roles + d->paper.pages_n;
+    struct page_kind  kinds[SHEET_PAPERS_MAX];
+    size_t            first = 0;
+    for (size_t i = s->n; i-- > 0;) {
+        TRY(page_kind_find(rules, &s->list[i], &kinds[i]));
+        if (kinds[i].kind == wanted) first = i;
+    }
+    for (size_t i = 0; i < s->n; i++) {
+        const size_t from = i == 0 ? first : i - (i <= first);
+        pages[i] = s->list[from];
+        roles[i] = (struct page_role){kinds[from].kind, true, s->n > 1 ? (unsigned)i + 1 : 0};
+    }
+    d->paper.pages_n += (unsigned)s->n;
+    s->n = 0;
+    return GZ_OK;
+}
+
+static enum gz_err drafts_add_sheet(struct paper_drafts *d, struct page_text *sheet,
+                                    const struct paper_rules *rules, enum recognition_kind kind)
+{
+    DEFER(sheet_papers_fini) struct sheet_papers papers = {.n = 1};
+    DEFER(page_text_fini) struct page_text       draft = {0};
+    struct page_kind                             whole = {.kind = kind};
+    if (kind == RECOGNITION_UNKNOWN) TRY(page_kind_find(rules, sheet, &whole));
+    const struct paper_kind its = paper_kind_of(rules, whole.kind);
+    const bool              is_cut = its.clauses == NULL;
+    TRY(draft_sheet(sheet, its.is_tight, d->remarks, is_cut ? &draft : &papers.list[0]));
+    if (is_cut) TRY(sheet_cut(&draft, rules, &papers));
+    return drafts_take_sheet(d, &papers, rules,
+                             kind == RECOGNITION_UNKNOWN ? RECOGNITION_LICENCE : kind);
+}
+
+/* A page with signs of its own begins a paper; only one with clauses has them on every page. Those
+ * without go with the pages before them, but for what lies behind a certificate: that has one page.
+ */
+static void drafts_find_roles(struct paper_drafts *d, const struct paper_rules *rules,
+                              enum recognition_kind kind)
+{
+    bool has_signs = false; /* the paper so far */
+    for (unsigned i = 0; i < d->paper.pages_n; i++) {
+        struct page_role           *page = &d->roles[i];
+        const enum recognition_kind own = page->kind;
+        const enum recognition_kind before = i == 0 ? RECOGNITION_UNKNOWN : page[-1].kind;
+        const struct paper_kind     its = paper_kind_of(rules, before);
+        if (kind != RECOGNITION_UNKNOWN && page->number <= 1) page->kind = kind;
+        const bool is_signed = own != RECOGNITION_UNKNOWN && own == page->kind;
+        if (!is_signed && has_signs && its.is_tight) page->kind = RECOGNITION_UNKNOWN;
+        else if (page->kind == RECOGNITION_UNKNOWN) page->kind = before;
+        page->begins =
+            i == 0 || page->kind != before || (is_signed && has_signs && its.clauses == NULL);
+        has_signs = is_signed || (has_signs && !page->begins);
+    }
+}
+
+enum gz_err paper_drafts_make(struct paper *file, const struct paper_rules *rules,
+                              enum recognition_kind kind, struct paper_drafts *out)
+{
+    out->paper.pages = calloc((size_t)file->pages_n * SHEET_PAPERS_MAX + 1, sizeof *file->pages);
+    out->remarks = json_array();
+    if (out->paper.pages == NULL || out->remarks == NULL) return GZ_MEMORY;
+    for (unsigned i = 0; i < file->pages_n; i++) {
+        file->pages[i].sheet = i;
+        TRY(drafts_add_sheet(out, &file->pages[i], rules, kind));
+    }
+    drafts_find_roles(out, rules, kind);
+    for (unsigned i = 0; i < out->paper.pages_n; i++) {
+        const struct paper_kind its = paper_kind_of(rules, out->roles[i].kind);
+        struct page_text       *draft = &out->paper.pages[i];
+        if (out->roles[i].kind == RECOGNITION_ID_FRONT) TRY(card_rows_label(draft));
+        TRY(labels_set_apart(draft, &its));
+        TRY(party_heads_apply(draft, &its));
+    }
+    return GZ_OK;
+}

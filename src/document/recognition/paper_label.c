@@ -1,0 +1,88 @@
+#include "document/recognition/paper_label.h"
+
+void paper_labels_fini(struct paper_labels *l)
+{
+    buf_fini(&l->list);
+    buf_fini(&l->texts);
+}
+
+static const struct yaml_node *first_in(const struct yaml_node *map, const char *key)
+{
+    const struct yaml_node *list = yaml_get(map, key);
+    return list == NULL ? NULL : list->first;
+}
+
+/* A text is in the list once, with all that is said of it. */
+static enum gz_err paper_labels_add(struct paper_labels *l, struct paper_label label)
+{
+    struct paper_label *list = (struct paper_label *)(void *)l->list.p;
+    for (size_t i = 0; i < l->list.n / sizeof *list; i++) {
+        if (!bytes_eq(list[i].text, label.text)) continue;
+        if (list[i].field == NULL) list[i].field = label.field, list[i].choices = label.choices;
+        return GZ_OK;
+    }
+    return buf_add(&l->list, (struct bytes){(const uint8_t *)&label, sizeof label});
+}
+
+/* Each way to write the head, alone and before each label that stands under heads. */
+static enum gz_err paper_labels_add_party(struct paper_labels *l, const struct yaml_node *party,
+                                          const struct yaml_node *under)
+{
+    for (const struct yaml_node *head = party->first; head != NULL; head = head->next) {
+        TRY(paper_labels_add(l, (struct paper_label){head->text, .party = party, .is_head = true}));
+        for (const struct yaml_node *own = under; own != NULL; own = own->next) {
+            const struct bytes text = {l->texts.p + l->texts.n, head->text.n + own->text.n};
+            TRY(buf_add(&l->texts, head->text));
+            TRY(buf_add(&l->texts, own->text));
+            TRY(paper_labels_add(l, (struct paper_label){text, .party = party, .own = own->text,
+                                                         .is_headed = true}));
+        }
+    }
+    return GZ_OK;
+}
+
+enum gz_err paper_labels_make(const struct yaml_node *kind, struct paper_labels *out)
+{
+    const struct yaml_node *parties = first_in(kind, "分栏"), *under = first_in(kind, "栏内标签");
+    size_t                  size = 0; /* of all texts, which must not move */
+    for (const struct yaml_node *party = parties; party != NULL; party = party->next)
+        for (const struct yaml_node *head = party->first; head != NULL; head = head->next)
+            for (const struct yaml_node *own = under; own != NULL; own = own->next)
+                size += head->text.n + own->text.n;
+    TRY(buf_reserve(&out->texts, size));
+    for (const struct yaml_node *party = parties; party != NULL; party = party->next)
+        TRY(paper_labels_add_party(out, party, under));
+    for (const struct yaml_node *n = under; n != NULL; n = n->next)
+        TRY(paper_labels_add(out,
+                             (struct paper_label){n->text, .own = n->text, .is_under_head = true}));
+    for (const struct yaml_node *f = first_in(kind, "字段"); f != NULL; f = f->next)
+        for (const struct yaml_node *n = first_in(f, "标签"); n != NULL; n = n->next)
+            TRY(paper_labels_add(
+                out, (struct paper_label){n->text, .field = f, .choices = yaml_get(f, "选项")}));
+    for (const struct yaml_node *n = first_in(kind, "其他标签"); n != NULL; n = n->next)
+        TRY(paper_labels_add(out, (struct paper_label){.text = n->text}));
+    return GZ_OK;
+}
+
+size_t paper_colon_end(struct bytes text, size_t at)
+{
+    enum { REMARK_MAX = 36 }; /* bytes, in brackets */
+    const struct bytes rest = bytes_slice(text, at, text.n);
+    if (bytes_starts(rest, bytes_str("（")) || bytes_starts(rest, BYTES_LIT("("))) {
+        for (size_t i = at; i < text.n && i < at + REMARK_MAX; i++) {
+            const struct bytes tail = bytes_slice(text, i, text.n);
+            if (bytes_starts(tail, bytes_str("：")) || tail.p[0] == ':')
+                return paper_colon_end(text, i);
+        }
+        return 0;
+    }
+    if (bytes_starts(rest, bytes_str("："))) return at + 3;
+    return rest.n > 0 && rest.p[0] == ':' ? at + 1 : 0;
+}
+
+bool paper_choice_begins(const struct yaml_node *choices, struct bytes text)
+{
+    const struct yaml_node *n = choices->first;
+    while (n != NULL && !bytes_starts(text, n->text)) n = n->next;
+    return n != NULL;
+}

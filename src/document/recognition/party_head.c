@@ -1,0 +1,180 @@
+#include "document/recognition/party_head.h"
+
+#include <math.h>
+
+#include "document/recognition/variant_character.h"
+
+enum { BLOCKS_MAX = 16, BLOCK_ROWS_MAX = 8 };
+
+/* The party whose head the line is, or begins as 付 does; NULL: none, or that of two. */
+static const struct yaml_node *party_head_of(const struct paper_kind *kind, struct bytes line)
+{
+    const struct paper_label *label = paper_label_named(kind, line);
+    if (label != NULL) return label->is_head ? label->party : NULL;
+    const struct yaml_node *party = NULL;
+    for (label = kind->labels; label < kind->labels + kind->labels_n && line.n > 0; label++) {
+        if (!label->is_head || variant_word_end(label->text, 0, line) == 0) continue;
+        if (party != NULL && party != label->party) return NULL;
+        party = label->party;
+    }
+    return party;
+}
+
+bool party_is_named(const struct paper_kind *kind, const struct yaml_node *party, struct bytes line)
+{
+    for (size_t i = 0; i < kind->labels_n; i++) {
+        const struct paper_label *l = &kind->labels[i];
+        const size_t              end = l->party == party ? variant_word_end(line, 0, l->text) : 0;
+        if (end > 0 && (l->is_headed || paper_colon_end(line, end) > 0)) return true;
+    }
+    return party_head_of(kind, line) == party ||
+           memmem(line.p, line.n, party->key.p, party->key.n) != NULL;
+}
+
+/* The labels of one party, one below the other. */
+struct block {
+    size_t                  lines[BLOCK_ROWS_MAX], n;
+    struct straight_place   place;
+    const struct yaml_node *party; /* NULL: not known */
+};
+struct blocks {
+    struct block list[BLOCKS_MAX];
+    size_t       n;
+};
+
+/* A label that a block has already begins the next party's. */
+static bool block_takes(const struct block *b, const struct page_text *t, size_t line,
+                        const struct paper_kind *kind)
+{
+    const struct paper_label    *label = paper_label_named(kind, line_text_at(t, line));
+    const struct straight_place *p = &t->places[line];
+    if (b->n == BLOCK_ROWS_MAX || p->left > b->place.right || p->right < b->place.left ||
+        p->top - b->place.bottom > 3 * place_height(p))
+        return false;
+    if (label->party != NULL && b->party != NULL && label->party != b->party) return false;
+    for (size_t i = 0; i < b->n; i++)
+        if (bytes_eq(paper_label_named(kind, line_text_at(t, b->lines[i]))->own, label->own))
+            return false;
+    for (size_t i = b->lines[b->n - 1] + 1; i < line; i++) /* a head between them */
+        if (t->places[i].right > b->place.left + place_height(p) && t->places[i].left < p->right &&
+            party_head_of(kind, line_text_at(t, i)) != NULL)
+            return false;
+    return true;
+}
+
+static void blocks_add(struct blocks *all, const struct page_text *t, size_t line,
+                       const struct paper_kind *kind)
+{
+    const struct paper_label    *label = paper_label_named(kind, line_text_at(t, line));
+    const struct straight_place *p = &t->places[line];
+    struct block                *b = NULL;
+    if (label == NULL || !(label->is_under_head || label->is_headed)) return;
+    for (size_t i = 0; i < all->n; i++) /* of a column only the lowest block goes on */
+        if (p->left <= all->list[i].place.right && p->right >= all->list[i].place.left)
+            b = &all->list[i];
+    if (b == NULL || !block_takes(b, t, line, kind)) {
+        if (all->n == BLOCKS_MAX) return;
+        b = &all->list[all->n++];
+        *b = (struct block){.place = *p};
+    }
+    b->lines[b->n++] = line;
+    b->place.left = fminf(b->place.left, p->left), b->place.right = fmaxf(b->place.right, p->right);
+    b->place.bottom = p->bottom;
+    if (label->party != NULL) b->party = label->party;
+}
+
+static bool is_beside_block(const struct block *b, const struct straight_place *p)
+{
+    return place_middle(p) > b->place.top - 0.3f * place_height(p) &&
+           place_middle(p) < b->place.bottom + 0.3f * place_height(p);
+}
+
+/* How far a head stands from a block that it may be the head of; below 0: it cannot be. */
+static float head_distance(const struct blocks *all, const struct block *b,
+                           const struct straight_place *head)
+{
+    const float h = place_height(head), middle = (head->left + head->right) / 2;
+    const bool  is_before = is_beside_block(b, head) && middle < b->place.left;
+    const bool  is_above = place_middle(head) < b->place.top &&
+                          b->place.top - head->bottom < 3 * h && head->right > b->place.left;
+    for (const struct block *o = all->list; o < all->list + all->n; o++) {
+        const bool is_level = o->place.top < b->place.bottom && o->place.bottom > b->place.top;
+        if (o == b) continue;
+        if (is_before && is_level && o->place.left > head->left && o->place.left < b->place.left)
+            return -1;
+        if (is_above && is_level && o->place.left > b->place.left && head->right > o->place.left)
+            return -1;
+        if (is_above && is_beside_block(o, head) && middle < o->place.left &&
+            o->place.left - head->right < 3 * h)
+            return -1;
+    }
+    if (is_before) return fmaxf(b->place.left - head->right, 0);
+    return is_above ? 2 * h + fabsf(head->left - b->place.left) + b->place.top - head->top : -1;
+}
+
+static void block_find_head(const struct blocks *all, struct block *b, const struct page_text *t,
+                            const struct paper_kind *kind)
+{
+    float nearest = b->party != NULL ? 0 : 1e9f;
+    for (size_t i = 0; i < t->n; i++) {
+        const struct yaml_node *party = party_head_of(kind, line_text_at(t, i));
+        const float             far = party == NULL ? -1 : head_distance(all, b, &t->places[i]);
+        if (far >= 0 && far < nearest) nearest = far, b->party = party;
+    }
+}
+
+/* Of two blocks and two parties, the head that was read tells the one that was not. */
+static void blocks_complete(struct blocks *all, const struct paper_kind *kind)
+{
+    const struct yaml_node *first = kind->heads->first, *second = first->next;
+    struct block           *b[BLOCKS_MAX];
+    size_t                  n = 0;
+    for (size_t i = 0; i < all->n; i++)
+        if (all->list[i].n > 1) b[n++] = &all->list[i];
+    if (n != 2 || second == NULL || second->next != NULL) return;
+    for (int i = 0; i < 2; i++)
+        if (b[i]->party == NULL && b[1 - i]->party != NULL)
+            b[i]->party = b[1 - i]->party == first ? second : first;
+}
+
+static enum gz_err block_reword(const struct block *b, struct page_text *d,
+                                const struct paper_kind *kind)
+{
+    for (size_t i = 0; b->party != NULL && i < b->n; i++) {
+        DEFER(buf_fini) struct buf text = {0};
+        TRY(buf_add(&text, b->party->key));
+        TRY(buf_add(&text, paper_label_named(kind, line_text_at(d, b->lines[i]))->own));
+        TRY(page_draft_reword(d, b->lines[i], buf_bytes(&text)));
+    }
+    return GZ_OK;
+}
+
+/* A head, or a piece of one, directly before a block: it labels no value, and is none. */
+static bool is_head_piece(const struct blocks *all, const struct page_text *t, size_t line,
+                          const struct paper_kind *kind)
+{
+    const struct straight_place *p = &t->places[line];
+    const struct bytes           text = line_text_at(t, line);
+    if (!paper_head_has(kind, text) && party_head_of(kind, text) == NULL) return false;
+    const size_t next = line_next_in_row(t, line);
+    for (const struct block *b = all->list; b < all->list + all->n; b++) {
+        if (next < t->n && t->places[next].right < b->place.left + place_height(p) / 2) continue;
+        const float gap = b->place.left - p->right;
+        if (is_beside_block(b, p) && p->left < b->place.left && gap < 2.5f * place_height(p))
+            return true;
+    }
+    return false;
+}
+
+enum gz_err party_heads_apply(struct page_text *draft, const struct paper_kind *kind)
+{
+    struct blocks all = {.n = 0};
+    if (kind->heads == NULL) return GZ_OK;
+    for (size_t i = 0; i < draft->n; i++) blocks_add(&all, draft, i, kind);
+    for (size_t i = 0; i < all.n; i++) block_find_head(&all, &all.list[i], draft, kind);
+    blocks_complete(&all, kind);
+    for (size_t i = 0; i < all.n; i++) TRY(block_reword(&all.list[i], draft, kind));
+    for (size_t i = draft->n; i-- > 0;)
+        if (is_head_piece(&all, draft, i, kind)) page_draft_drop(draft, i);
+    return GZ_OK;
+}

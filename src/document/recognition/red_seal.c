@@ -1,0 +1,129 @@
+#include "document/recognition/red_seal.h"
+
+#include <leptonica/allheaders.h>
+#include <math.h>
+
+enum {
+    CELLS_LONG = 400,    /* of the map of red, along the page */
+    SEAL_CELLS_MIN = 16, /* of a seal's shorter side */
+    REDDER_MIN = 30,     /* than green and blue, of 255 */
+    RING_POINTS = 32,
+    RING_POINTS_MIN = 24,
+};
+
+static int red_of(uint32_t pixel)
+{
+    return (int)(pixel >> 24);
+}
+
+static int redness_of(uint32_t pixel)
+{
+    const int green = (uint8_t)(pixel >> 16), blue = (uint8_t)(pixel >> 8);
+    return red_of(pixel) - (green > blue ? green : blue);
+}
+
+/* A pixel for each cell of the page: is there red in it, or beside it? */
+static PIX *red_map_new(const struct picture *p, int cell)
+{
+    PIX      *map = pixCreate(p->width / cell + 1, p->height / cell + 1, 1);
+    const int step = cell / 3 + 1;
+    for (int y = 0; map != NULL && y < p->height; y += step)
+        for (int x = 0; x < p->width; x += step)
+            if (redness_of(p->pixels[(size_t)y * (size_t)p->width + (size_t)x]) > REDDER_MIN)
+                (void)pixSetPixel(map, x / cell, y / cell, 1);
+    return map == NULL ? NULL : pixDilateBrick(map, map, 3, 3);
+}
+
+/* Of one seal, or two that touch. A form that is printed in red is larger, and its words are lower.
+ */
+static bool has_seal_size(const BOX *b)
+{
+    const int shorter = L_MIN(b->w, b->h), longer = L_MAX(b->w, b->h);
+    return shorter >= SEAL_CELLS_MIN && longer <= CELLS_LONG / 2 && longer <= 3 * shorter;
+}
+
+/* A ring fills its box to the sides, and leaves the corners empty. */
+static bool is_seal_ring(PIX *map, const BOX *b)
+{
+    int on_ring = 0, in_corners = 0;
+    for (int i = 0; i < RING_POINTS; i++) {
+        const float angle = 2 * (float)M_PI * (float)i / RING_POINTS;
+        const float x = (float)b->w / 2 + ((float)b->w / 2 - 2) * cosf(angle);
+        const float y = (float)b->h / 2 + ((float)b->h / 2 - 2) * sinf(angle);
+        l_uint32    is_red = 0;
+        (void)pixGetPixel(map, b->x + (int)x, b->y + (int)y, &is_red);
+        on_ring += (int)is_red;
+    }
+    for (int i = 0; i < 4; i++) {
+        l_uint32 is_red = 0;
+        (void)pixGetPixel(map, b->x + (i & 1 ? b->w - 2 : 1), b->y + (i & 2 ? b->h - 2 : 1),
+                          &is_red);
+        in_corners += (int)is_red;
+    }
+    return on_ring >= RING_POINTS_MIN && in_corners < 2;
+}
+
+/* The median red of the seal's ink, or else of its paper. */
+static int find_usual_red(const struct picture *p, const BOX *b, bool is_ink)
+{
+    size_t counts[256] = {0}, n = 0;
+    for (int y = b->y; y < b->y + b->h; y++) {
+        for (int x = b->x; x < b->x + b->w; x++) {
+            const uint32_t pixel = p->pixels[(size_t)y * (size_t)p->width + (size_t)x];
+            if ((redness_of(pixel) > 2 * REDDER_MIN) == is_ink) counts[red_of(pixel)]++, n++;
+        }
+    }
+    int red = 255;
+    for (size_t seen = counts[red]; red > 1 && seen < n / 2;) seen += counts[--red];
+    return red;
+}
+
+static bool covers_print(const struct picture *p, const BOX *b)
+{
+    enum { PRINT_PER_MILLE = 2 };
+    const int paper = find_usual_red(p, b, false);
+    size_t    dark = 0;
+    for (int y = b->y; y < b->y + b->h; y++) {
+        for (int x = b->x; x < b->x + b->w; x++) {
+            const uint32_t pixel = p->pixels[(size_t)y * (size_t)p->width + (size_t)x];
+            dark += 3 * red_of(pixel) < 2 * paper && redness_of(pixel) < REDDER_MIN / 2;
+        }
+    }
+    return 1000 * dark > PRINT_PER_MILLE * (size_t)b->w * (size_t)b->h;
+}
+
+/* Ink darkens red light a little too: where a pixel has ink, that is made up for. */
+static void fade_seal(struct picture *p, const BOX *b)
+{
+    const float paper = (float)find_usual_red(p, b, false);
+    const float ink = fminf((float)find_usual_red(p, b, true), paper);
+    uint32_t   *pixels = pixGetData(p->pix);
+    for (int y = b->y; y < b->y + b->h; y++) {
+        for (int x = b->x; x < b->x + b->w; x++) {
+            uint32_t   *pixel = &pixels[(size_t)y * (size_t)p->width + (size_t)x];
+            const float inked = fminf(fmaxf((float)redness_of(*pixel) / (2 * REDDER_MIN), 0), 1);
+            const float red = (float)red_of(*pixel) * (1 + inked * (paper / ink - 1));
+            *pixel = (uint32_t)fminf(red, paper) * 0x01010100;
+        }
+    }
+}
+
+enum gz_err red_seals_fade(struct picture *p)
+{
+    const int cell = (p->width > p->height ? p->width : p->height) / CELLS_LONG + 1;
+    PIX      *map = red_map_new(p, cell);
+    BOXA     *patches = map == NULL ? NULL : pixConnCompBB(map, 8);
+    const int n = patches == NULL ? -1 : boxaGetCount(patches);
+    for (int i = 0; i < n; i++) {
+        BOX b = {0};
+        (void)boxaGetBoxGeometry(patches, i, &b.x, &b.y, &b.w, &b.h);
+        if (!has_seal_size(&b)) continue;
+        const bool is_ring = is_seal_ring(map, &b);
+        b.x *= cell, b.y *= cell;
+        b.w = L_MIN(b.w * cell, p->width - b.x), b.h = L_MIN(b.h * cell, p->height - b.y);
+        if (is_ring || covers_print(p, &b)) fade_seal(p, &b);
+    }
+    boxaDestroy(&patches);
+    pixDestroy(&map);
+    return n < 0 ? GZ_MEMORY : GZ_OK;
+}

@@ -1,0 +1,104 @@
+#include "document/recognition/sheet_cut.h"
+
+#include <math.h>
+
+#include "document/recognition/page_kind.h"
+
+enum { BANDS_MAX = 64 }; /* that are tried on one piece of a sheet */
+
+void sheet_papers_fini(struct sheet_papers *s)
+{
+    for (size_t i = 0; i < s->n; i++) page_text_fini(&s->list[i]);
+    s->n = 0;
+}
+
+/* A white band runs across the sheet, or down it. */
+struct band {
+    bool  is_upright;
+    float from, width;
+};
+
+static float begin_of(const struct straight_place *p, bool is_upright)
+{
+    return is_upright ? p->left : p->top;
+}
+
+static float end_of(const struct straight_place *p, bool is_upright)
+{
+    return is_upright ? p->right : p->bottom;
+}
+
+/* The band that begins where this line ends; of no width if another line runs through there. */
+static struct band band_behind(const struct page_text *t, size_t line, bool is_upright)
+{
+    struct band b = {is_upright, end_of(&t->places[line], is_upright), 1e9f};
+    for (size_t i = 0; i < t->n && b.width > 0; i++)
+        if (end_of(&t->places[i], is_upright) > b.from)
+            b.width = fminf(b.width, begin_of(&t->places[i], is_upright) - b.from);
+    if (b.width == 1e9f) b.width = 0;
+    return b;
+}
+
+static enum gz_err cut_along(struct page_text *t, struct band b, struct page_text *first,
+                             struct page_text *second)
+{
+    *first = *second = page_draft_of(t);
+    for (size_t i = 0; i < t->n; i++)
+        TRY(page_draft_add(end_of(&t->places[i], b.is_upright) > b.from ? second : first, t, i));
+    return GZ_OK;
+}
+
+/* The signs of both sides together; 0: it parts no two papers. Each half of a slip has most signs
+ * of one, so slips must be whole. */
+static enum gz_err band_weigh(struct page_text *t, struct band b, const struct paper_rules *rules,
+                              unsigned *worth)
+{
+    enum { WHOLE_PERCENT = 80 };
+    DEFER(page_text_fini) struct page_text first = {0}, second = {0};
+    struct page_kind                       kinds[2];
+    TRY(cut_along(t, b, &first, &second));
+    TRY(page_kind_find(rules, &first, &kinds[0]));
+    TRY(page_kind_find(rules, &second, &kinds[1]));
+    *worth = kinds[0].percent + kinds[1].percent;
+    for (int i = 0; i < 2; i++) {
+        const struct paper_kind its = paper_kind_of(rules, kinds[i].kind);
+        const bool is_whole = kinds[i].percent >= WHOLE_PERCENT && kinds[i].has_all_heads;
+        if (!its.is_tight && !(its.heads != NULL && is_whole)) *worth = 0;
+    }
+    return GZ_OK;
+}
+
+/* Of bands that leave both papers as whole the widest; of no width: there is none. */
+static enum gz_err find_best_band(struct page_text *t, const struct paper_rules *rules,
+                                  struct band *best)
+{
+    unsigned most = 1, tried = 0;
+    for (size_t i = 0; i < 2 * t->n && tried < BANDS_MAX; i++) {
+        const struct band b = band_behind(t, i / 2, i % 2 == 1);
+        unsigned          worth;
+        if (b.width < 0.8f * place_height(&t->places[i / 2])) continue;
+        TRY(band_weigh(t, b, rules, &worth));
+        tried++;
+        if (worth > most || (worth == most && b.width > best->width)) most = worth, *best = b;
+    }
+    return GZ_OK;
+}
+
+enum gz_err sheet_cut(struct page_text *draft, const struct paper_rules *rules,
+                      struct sheet_papers *out)
+{
+    out->list[0] = *draft, out->n = 1;
+    *draft = (struct page_text){0};
+    for (size_t i = 0; i < out->n && out->n < SHEET_PAPERS_MAX;) {
+        struct band best = {0};
+        TRY(find_best_band(&out->list[i], rules, &best));
+        if (best.width == 0) {
+            i++;
+            continue;
+        }
+        DEFER(page_text_fini) struct page_text whole = out->list[i];
+        memmove(out->list + i + 1, out->list + i, (out->n++ - i) * sizeof out->list[0]);
+        TRY(cut_along(&whole, best, &out->list[i], &out->list[i + 1]));
+    }
+    return GZ_OK;
+}

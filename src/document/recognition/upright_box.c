@@ -1,0 +1,93 @@
+#include "document/recognition/upright_box.h"
+
+#include <math.h>
+
+#include "document/recognition/drawn_rule.h"
+
+enum {
+    ACROSS = 24,        /* samples over the width of a box, and as many for that length of it */
+    CHARACTERS_MAX = 7, /* a taller box is a line of a paper that lies on its side */
+    ROWS_MAX = ACROSS * CHARACTERS_MAX,
+    CONTRAST_MIN = 40, /* of 255 */
+};
+
+static void take_slant_of_neighbour(const struct text_boxes *boxes, struct slanted_box *b)
+{
+    float nearest = 1e9f;
+    for (size_t i = 0; i < boxes->n; i++) {
+        const struct slanted_box *o = &boxes->list[i];
+        const float               far = hypotf(o->x - b->x, o->y - b->y);
+        if (o->width < 4 * o->height || fabsf(o->uy) > 0.2f || far >= nearest ||
+            b->height > 2.5f * o->height)
+            continue;
+        nearest = far, b->ux = o->ux, b->uy = o->uy;
+    }
+}
+
+/* Of each row of a box, how many samples are ink. */
+struct ink_rows {
+    int ink[ROWS_MAX], n;
+    int size; /* of a character, in rows: as wide as the ink is */
+};
+
+static struct ink_rows ink_rows_of(const struct picture *p, const struct slanted_box *b)
+{
+    const float     step = b->width / ACROSS;
+    struct ink_rows r = {.n = (int)fminf(b->height / step, ROWS_MAX)};
+    uint8_t         seen[ROWS_MAX][ACROSS] = {0};
+    int             dark = 255, bright = 0, left = ACROSS, right = 0;
+    for (int i = 0; i < r.n * ACROSS; i++) {
+        const int row = i / ACROSS, column = i % ACROSS;
+        const int here = box_brightness_at(p, b, (float)column * step - b->width / 2,
+                                           (float)row * step - b->height / 2);
+        seen[row][column] = (uint8_t)here;
+        dark = here < dark ? here : dark, bright = here > bright ? here : bright;
+    }
+    for (int column = 0; column < ACROSS && bright - dark >= CONTRAST_MIN; column++) {
+        const int limit = (2 * dark + 3 * bright) / 5;
+        int       inked = 0;
+        for (int row = 0; row < r.n; row++) inked += seen[row][column] < limit;
+        if (inked < 2 || 10 * inked > 9 * r.n) continue; /* a speck, or a rule of the table */
+        for (int row = 0; row < r.n; row++) r.ink[row] += seen[row][column] < limit;
+        left = column < left ? column : left, right = column;
+    }
+    r.size = right - left + 1;
+    return r;
+}
+
+/* Behind the character that begins at this row: where there is least ink, about its size on. */
+static int find_character_end(const struct ink_rows *r, int from)
+{
+    int end = from + 4 * r->size / 5;
+    if (end >= r->n) return r->n;
+    for (int row = end; row < r->n && row <= from + 5 * r->size / 4; row++)
+        if (r->ink[row] < r->ink[end]) end = row;
+    return end;
+}
+
+static void part_upright_box(const struct picture *p, struct text_boxes *boxes, size_t at)
+{
+    const struct slanted_box b = boxes->list[at];
+    const struct ink_rows    r = ink_rows_of(p, &b);
+    const float              step = b.width / ACROSS;
+    bool                     is_first = true;
+    for (int row = 0; r.size >= ACROSS / 3 && row + r.size / 2 < r.n; row++) {
+        if (r.ink[row] == 0 || boxes->n == TEXT_BOXES_MAX) continue;
+        const int   end = find_character_end(&r, row);
+        const float v = (float)(row + end) / 2 * step - b.height / 2;
+        boxes->list[is_first ? at : boxes->n++] = (struct slanted_box){
+            b.x - v * b.uy, b.y + v * b.ux, b.ux, b.uy, b.width, 1.3f * (float)r.size * step};
+        is_first = false, row = end;
+    }
+}
+
+void upright_boxes_part(const struct picture *p, struct text_boxes *boxes)
+{
+    for (size_t i = 0, n = boxes->n; i < n; i++) {
+        struct slanted_box *b = &boxes->list[i];
+        if (b->height < 1.6f * b->width && b->width < 2.5f * b->height)
+            take_slant_of_neighbour(boxes, b);
+        else if (b->height > b->width && b->height < CHARACTERS_MAX * b->width)
+            part_upright_box(p, boxes, i);
+    }
+}

@@ -1,0 +1,170 @@
+#include "document/recognition/value_doubt.h"
+
+#include "base/check_digit.h"
+#include "base/text.h"
+
+enum { WIDE = 3 }; /* bytes of a Chinese character */
+
+static bool is_one_of(struct bytes text, const char *const *words)
+{
+    while (*words != NULL && !bytes_eq(text, bytes_str(*words))) words++;
+    return *words != NULL;
+}
+
+static bool has_one_of(struct bytes text, const char *const *words)
+{
+    while (*words != NULL && memmem(text.p, text.n, *words, strlen(*words)) == NULL) words++;
+    return *words != NULL;
+}
+
+static bool ends_in_one_of(struct bytes text, const char *const *words)
+{
+    while (*words != NULL && !bytes_ends(text, bytes_str(*words))) words++;
+    return *words != NULL;
+}
+
+#define WORDS(...) ((const char *const[]){__VA_ARGS__, NULL})
+
+struct text_counts {
+    size_t chinese, others, digits_in_row; /* others: neither those nor punctuation */
+    int    open;                           /* brackets */
+};
+
+static struct text_counts text_counts_of(struct bytes text)
+{
+    struct text_counts c = {0};
+    for (size_t at = 0, digits = 0; at < text.n;) {
+        const uint32_t rune = text_next_rune(text, &at);
+        const bool     is_mark = text_is_punctuation(rune) || rune == U'·';
+        c.chinese += !is_mark && text_is_wide(rune), c.others += !is_mark && !text_is_wide(rune);
+        c.open += (rune == '(' || rune == U'（') - (rune == ')' || rune == U'）');
+        digits = rune >= '0' && rune <= '9' ? digits + 1 : 0;
+        if (digits > c.digits_in_row) c.digits_in_row = digits;
+    }
+    return c;
+}
+
+/* Names have the words of short labels too (云汀银行, 民族路), but do not begin with them. */
+static bool has_label_word(struct bytes text, const struct paper_kind *kind, bool is_name)
+{
+    for (size_t i = 0; i < kind->labels_n; i++) {
+        const struct paper_label *l = &kind->labels[i];
+        if (is_name && l->choices == NULL && bytes_starts(text, l->text)) return true;
+        if (l->text.n >= 4 * WIDE && memmem(text.p, text.n, l->text.p, l->text.n) != NULL)
+            return true;
+    }
+    return is_name && has_one_of(text, WORDS("：", ":"));
+}
+
+static const char *doubt_of_name(const struct paper_value *v, const struct paper_kind *kind)
+{
+    enum { PERSON_MAX = 4, NUMBER_MIN = 6 }; /* characters */
+    const struct bytes       text = buf_bytes(&v->text);
+    const struct text_counts c = text_counts_of(text);
+    const bool               is_person = is_one_of(v->name, WORDS("姓名", "法定代表人")) &&
+                           !has_one_of(text, WORDS("·", "公司", "企业", "委派"));
+    if (has_label_word(text, kind, true)) return "可能混进了旁边的标签，请对照图片";
+    if (c.chinese + c.others < 2 || c.digits_in_row >= NUMBER_MIN ||
+        c.digits_in_row == c.chinese + c.others ||
+        (is_person && (c.others > 0 || c.chinese > PERSON_MAX || c.chinese * WIDE < text.n)))
+        return "不像是名称，请对照图片";
+    if (c.open > 0 || (c.chinese > PERSON_MAX &&
+                       ends_in_one_of(text, WORDS("有", "股", "股份", "分", "支", "银", "营业"))))
+        return "末尾可能缺了字，请对照图片";
+    return NULL;
+}
+
+/* A last row of one character is easily lost: 1617室 then ends in a figure. */
+static const char *doubt_of_address(const struct paper_value *v, const struct paper_kind *kind)
+{
+    enum { NUMBER_MIN = 8 }; /* digits: no house has so many */
+    const struct bytes       text = buf_bytes(&v->text);
+    const struct text_counts c = text_counts_of(text);
+    const bool ends_in_figure = text.p[text.n - 1] < 0x80 && text.p[text.n - 1] != ')';
+    if (c.digits_in_row >= NUMBER_MIN || has_label_word(text, kind, false))
+        return "可能混进了旁边的字，请对照图片";
+    if (c.open > 0 || ends_in_one_of(text, WORDS("省", "市", "县", "镇", "乡", "街道", "单")))
+        return "末尾可能缺了字，请对照图片";
+    const bool is_whole =
+        ends_in_one_of(text, WORDS("号", "室", "户", "组", "村", "房", "铺", "层", "）", ")"));
+    if (v->end == CELL_ROW_FULL &&
+        (ends_in_figure ||
+         (!is_whole && kind->is_tight &&
+          ends_in_one_of(text, WORDS("路", "街", "区", "道", "单元", "楼", "栋", "幢")))))
+        return "末尾可能缺了字，请对照图片";
+    return NULL;
+}
+
+static const char *doubt_of_value(const struct paper_value *v, const struct paper_kind *kind)
+{
+    enum { ACCOUNT_MIN = 8 }; /* characters */
+    const struct bytes text = buf_bytes(&v->text);
+    if (v->end == CELL_LINE_LEFT) return "下面还有一行字，可能也是它的：请对照图片";
+    if (v->end == CELL_SWOLLEN) return "可能混进了写在复印件上的字，请对照图片";
+    if (v->form == VALUE_ADDRESS) return doubt_of_address(v, kind);
+    if (is_one_of(v->name,
+                  WORDS("姓名", "名称", "法定代表人", "付款人", "收款人", "签发机关", "企业类型")))
+        return doubt_of_name(v, kind);
+    if (v->form == VALUE_NUMBER &&
+        (text_counts_of(text).chinese > 0 ||
+         (bytes_ends(v->name, bytes_str("账号")) && text.n < ACCOUNT_MIN)))
+        return "不像是完整的号码，请对照图片";
+    return NULL;
+}
+
+/* The payer is seldom the payee; a trader without a trade name has his own as that of the firm. */
+static bool is_had_twice(const struct paper_value *values, size_t n, const struct paper_value *v)
+{
+    for (const struct paper_value *o = values; o < values + n; o++)
+        if (o != v && o->form == v->form && bytes_eq(buf_bytes(&o->text), buf_bytes(&v->text)))
+            return v->form == VALUE_NUMBER || v->form == VALUE_LONG_TEXT;
+    return false;
+}
+
+enum gz_err paper_values_doubt_setting(struct paper_value *values, size_t n,
+                                       const struct paper_kind *kind)
+{
+    for (struct paper_value *v = values; v < values + n && paper_is_form(kind); v++) {
+        if (v->text.n == 0) continue;
+        const char *why = is_had_twice(values, n, v)
+                              ? "和另一个字段相同，可能取错了位置：请对照图片"
+                              : doubt_of_value(v, kind);
+        if (why != NULL) TRY(paper_value_doubt(v, why));
+    }
+    return GZ_OK;
+}
+
+static bool lacks_account(const struct taken_values *taken)
+{
+    for (const struct paper_value *v = taken->list; v < taken->list + taken->n; v++)
+        if (v->text.n == 0 && bytes_ends(v->name, bytes_str("账号"))) return true;
+    return false;
+}
+
+static bool is_stray_number(const struct taken_values *taken, enum value_form form,
+                            struct bytes number, struct date today)
+{
+    enum { ACCOUNT_MIN = 12 }; /* digits */
+    for (const struct paper_value *v = taken->list; v < taken->list + taken->n; v++)
+        if (v->text.n > 0 && memmem(v->text.p, v->text.n, number.p, number.n) != NULL) return false;
+    if (form == VALUE_NUMBER)
+        return taken->kind->heads != NULL && lacks_account(taken) &&
+               text_counts_of(number).digits_in_row >= ACCOUNT_MIN;
+    return taken->kind->is_tight &&
+           check_digit_passes(form == VALUE_ID_NUMBER ? id_number_check(number, today)
+                                                      : credit_code_check(number));
+}
+
+enum gz_err stray_number_find(const struct taken_values *taken, struct bytes line,
+                              struct date today, struct value *out)
+{
+    static const enum value_form forms[] = {VALUE_ID_NUMBER, VALUE_CREDIT_CODE, VALUE_NUMBER};
+    for (size_t i = 0; i < COUNT_OF(forms) && paper_is_form(taken->kind); i++) {
+        out->text.n = 0;
+        const enum gz_err e = value_find(forms[i], line, out);
+        if (e == GZ_MISSING) continue;
+        TRY(e);
+        if (is_stray_number(taken, forms[i], buf_bytes(&out->text), today)) return GZ_OK;
+    }
+    return GZ_MISSING;
+}
