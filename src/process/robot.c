@@ -48,7 +48,7 @@ struct lane {
     char                name[NAME_SIZE], folder[PATH_MAX], files[PATH_MAX];
     struct robot_link  *link;
     struct robot_host   host;
-    struct browser     *browser; /* NULL: none is open */
+    struct browser     *browser;    /* NULL: none is open */
     bool                sends_once; /* it does */
     struct flow_session session;
     json_t             *account; /* who is signed in */
@@ -163,14 +163,14 @@ static const char *outcome_of(enum gz_err e, const struct flow_result *r)
 static enum gz_err tell_end(struct lane *l, enum gz_err e, const struct flow_result *r,
                             const struct buf *why)
 {
-    json_t *result = json_pack("{s:O, s:O, s:O, s:O?, s:s}", "values", r->values, "readings",
-                               r->readings, "unknown", r->unknown, "once", r->once, "browser",
-                               browser_name(l->browser));
-    json_t *end = json_pack("{s:I, s:s, s:s%, s:i, s:i, s:O?, s:O, s:o}", "task",
-                            (json_int_t)l->host.task, "outcome", outcome_of(e, r), "why",
-                            why->n == 0 ? "" : (const char *)why->p, why->n, "line", (int)r->line,
-                            "minutes", (int)r->minutes, "saved", r->saved, "steps", l->host.steps,
-                            "result", result);
+    json_t *result = json_pack("{s:O, s:O, s:O, s:O*, s:O?, s:s}", "values", r->values, "readings",
+                               r->readings, "unknown", r->unknown, "lacking", r->lacking, "once",
+                               r->once, "browser", browser_name(l->browser));
+    json_t *end =
+        json_pack("{s:I, s:s, s:s%, s:i, s:i, s:O?, s:O, s:o}", "task", (json_int_t)l->host.task,
+                  "outcome", outcome_of(e, r), "why", why->n == 0 ? "" : (const char *)why->p,
+                  why->n, "line", (int)r->line, "minutes", (int)r->minutes, "saved", r->saved,
+                  "steps", l->host.steps, "result", result);
     return end == NULL ? GZ_MALFORMED : robot_link_call(l->link, "end", end, NULL);
 }
 

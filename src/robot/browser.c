@@ -325,18 +325,14 @@ static void say_list(const json_t *list, const char *before, struct buf *why)
                        json_string_value(json_array_get(list, i)));
 }
 
-/* What was looked for, and what stands there in its place: it may go by another name. */
+/* What was looked for. What stands there in its place is added by flow_lacking.h. */
 static void say_missing(const json_t *value, struct buf *why)
 {
     const json_t *missing = json_object_get(value, "missing");
-    const json_t *there = json_object_get(value, "there");
     const char   *said = json_string_value(json_object_get(value, "why"));
     if (said != NULL) (void)buf_add_str(why, said);
     if (said != NULL || json_array_size(missing) == 0) return;
     say_list(missing, "页面上没有找到：", why);
-    if (json_array_size(there) == 0) return;
-    (void)buf_add_str(why, "。如果它在这里另有叫法，请运维人员写进词典");
-    say_list(there, "；页面上有：", why);
 }
 
 /* The page has found what no waiting mends. */

@@ -8,6 +8,8 @@
 #include "host/json_ref.h"
 #include "robot/download.h"
 #include "robot/flow_draft.h"
+#include "robot/flow_lacking.h"
+#include "robot/flow_learning.h"
 #include "robot/flow_player_inside.h"
 #include "robot/flow_reading.h"
 #include "robot/flow_upload.h"
@@ -218,9 +220,11 @@ static enum gz_err fill_fields(struct player *p, const struct flow_act *a, bool 
     player_note_password(p, json_object_get(filled, "hints"));
     const json_t *unknown = json_object_get(filled, "unknown");
     for (size_t i = 0; i < json_array_size(unknown); i++)
-        json_array_append_new(
-            p->out->unknown,
-            json_pack("{s:O, s:i}", "label", json_array_get(unknown, i), "line", (int)a->line));
+        json_array_append_new(p->out->unknown,
+                              json_pack("{s:O, s:i, s:O*}", "label", json_array_get(unknown, i),
+                                        "line", (int)a->line, "page",
+                                        json_object_get(filled, "title")));
+    if (json_array_size(unknown) > 0) TRY(flow_lacking_note(p, a));
     const json_t *faults = json_object_get(filled, "faults");
     for (size_t i = 0; i < json_array_size(faults); i++)
         TRY(buf_addf(why, "%s%s", i == 0 ? "" : "；",
@@ -306,6 +310,8 @@ static enum gz_err act_read(struct player *p, const struct flow_act *a, json_t *
         json_object_set_new(options, "reveal", words_for(p, reason));
         TRY(player_ask(p, "fields", options, REVEAL_MS, &found, why));
     }
+    if (json_array_size(json_object_get(found, "fields")) < json_array_size(a->argument))
+        TRY(flow_lacking_note(p, a));
     return reading_fields(p, a, found, answer, why);
 }
 
@@ -342,6 +348,8 @@ static enum gz_err act_table(struct player *p, const struct flow_act *a, json_t 
         TRY(player_ask(p, "at", there, FLOW_WAIT_MS, NULL, why));
     }
     why->n = 0;
+    const json_t *heads = json_object_get(json_array_get(pages, 0), "heads");
+    if (json_object_size(heads) < json_array_size(a->argument)) TRY(flow_lacking_note(p, a));
     return reading_rows(p, a, pages, answer, why);
 }
 
@@ -415,8 +423,29 @@ static const act_handler handlers[FLOW_VERBS_N] = {
     [VERB_IF] = act_see,
 };
 
+/* A person is asked before the step, and again where it fails: the page may have come late. */
+static enum gz_err act_taught(struct player *p, const struct flow_act *a, json_t **answer,
+                              struct buf *why)
+{
+    bool is_taught;
+    TRY(flow_learning_ask(p, a, SURVEY_BEFORE, &is_taught));
+    for (;;) {
+        const enum gz_err e = handlers[a->verb](p, a, answer, why);
+        if (e != GZ_MISSING || json_object_get(a->options, "可没有") != NULL) return e;
+        TRY(flow_learning_ask(p, a, SURVEY_FAILED, &is_taught));
+        if (!is_taught) return e;
+        why->n = 0;
+    }
+}
+
 enum gz_err player_act(struct player *p, const struct flow_act *a, json_t **answer, struct buf *why)
 {
     assert(handlers[a->verb] != NULL);
-    return handlers[a->verb](p, a, answer, why);
+    flow_lacking_forget(p);
+    const enum gz_err e = p->play->host->teacher != NULL ? act_taught(p, a, answer, why)
+                                                         : handlers[a->verb](p, a, answer, why);
+    if (e != GZ_MISSING) return e;
+    if (json_object_get(a->options, "可没有") == NULL) TRY(flow_lacking_stop(p, a, why));
+    else if (a->verb == VERB_READ || a->verb == VERB_TABLE) TRY(flow_lacking_note(p, a));
+    return e;
 }

@@ -132,7 +132,8 @@ static const char *wrong_option(const struct yaml_node *first, const struct yaml
         return bytes_eq(m->text, BYTES_LIT("是")) ? NULL : "只可写“是”；不要的话删去这一行";
     if (strcmp(key, "单位") == 0)
         return sheet_unit_read(m->text).says == UNIT_YUAN ? NULL : "须是金额的单位，如 元、万元";
-    if (strcmp(key, "必有") == 0) return m->kind == YAML_SEQUENCE ? NULL : "须是列表：[甲, 乙]";
+    if (flow_word_is_in("必有 可缺", key))
+        return m->kind == YAML_SEQUENCE ? NULL : "须是列表：[甲, 乙]";
     if (strcmp(key, "核对") == 0) return m->kind == YAML_MAP ? NULL : "须写“名称: 值”";
     if (flow_word_is_in("存为 叫 凭", key))
         return m->kind == YAML_SCALAR && m->text.n > 0 ? NULL : "须写变量名";
@@ -213,7 +214,7 @@ static enum gz_err check_member(struct checker *c, const struct yaml_node *step,
     const char *wrong = wrong_option(step->first, m);
     if (wrong != NULL) return say_wrong(c, m->line, m->key, wrong);
     TRY(check_texts(c, m));
-    if (flow_word_is_in("必有 核对", key)) return check_named(c, step->first, m);
+    if (flow_word_is_in("必有 可缺 核对", key)) return check_named(c, step->first, m);
     if (strcmp(key, "存为") == 0 || strcmp(key, "叫") == 0) return set_name(c, m->line, m->text);
     if (strcmp(key, "直到") == 0) return check_conditions(c, m);
     return GZ_OK;

@@ -29,6 +29,7 @@ void flow_result_fini(struct flow_result *r)
     json_decref(r->values);
     json_decref(r->readings);
     json_decref(r->unknown);
+    json_decref(r->lacking);
     json_decref(r->saved);
     json_decref(r->once);
     *r = (struct flow_result){0};
@@ -449,8 +450,10 @@ enum gz_err flow_play(const struct flow_play *play, struct flow_result *out, str
     DEFER(json_unref) json_t             *vars = vars_of(play);
     DEFER(json_unref) json_t             *names = json_array();
     DEFER(flow_run_free) struct flow_run *run = NULL;
-    *out = (struct flow_result){
-        .readings = json_array(), .unknown = json_array(), .values = json_object()};
+    *out = (struct flow_result){.readings = json_array(),
+                                .unknown = json_array(),
+                                .lacking = json_array(),
+                                .values = json_object()};
     struct player p = {.play = play, .out = out, .vars = vars, .names = names};
     reading_note_people(&p, BYTES_LIT(""), play->parameters);
     TRY(flow_run_new(play->flow, play->flow->steps, vars, play->saved, &run));

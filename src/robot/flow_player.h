@@ -17,6 +17,18 @@ struct flow_note {
     int64_t      ms;
 };
 
+enum flow_lesson {
+    LESSON_NONE,   /* none of the choices is it */
+    LESSON_TAUGHT, /* the dictionary of the run has a word more */
+    LESSON_AGAIN   /* the page is to be looked at once more */
+};
+/* A person who says what a page calls things. lack: one of flow_survey.h. GZ_BUSY: nobody answers.
+ */
+struct flow_teacher {
+    void *ctx;
+    enum gz_err (*choose)(void *ctx, unsigned line, const json_t *lack, enum flow_lesson *out);
+};
+
 /* Who started the run. Members may be NULL but for ask where the flow asks people. */
 struct flow_host {
     void *ctx;
@@ -30,8 +42,9 @@ struct flow_host {
     void (*note)(void *ctx, const struct flow_note *note);
     /* A covered picture; its number stands in the readings. */
     enum gz_err (*picture)(void *ctx, const char *what, struct bytes png, int64_t *number);
-    const char *folder; /* for files that it downloads */
-    bool        is_dry; /* everything up to what would count, and no further */
+    const struct flow_teacher *teacher;
+    const char                *folder; /* for files that it downloads */
+    bool                       is_dry; /* everything up to what would count, and no further */
 };
 
 /* What lasts from run to run: who is signed in where. Begins as {0}. */
@@ -49,10 +62,14 @@ struct flow_result {
     json_t        *readings; /* [{"at","page","address","line","picture","fields":[{"name","label",
                                 "text","value"}]}], of tables {"rows","heads"} in place of fields */
     json_t        *unknown;  /* what could not be brought into its standard form */
-    json_t        *saved;    /* to go on from in another run */
-    json_t        *once;     /* what was done once, and what stands beside it: flow_run_once */
+    json_t *lacking; /* names that a page did not have: [{"name","sort","line","page","stops",
+                        "words","likely","change":{"file","line","text","is_new"}}] */
+    json_t *saved;   /* to go on from in another run */
+    json_t *once;    /* what was done once, and what stands beside it: flow_run_once */
 };
-void flow_result_fini(struct flow_result *r); /* for DEFER */
+void        flow_result_fini(struct flow_result *r); /* for DEFER */
+/* One of `lacking` as a sentence: what stands there instead, and which line to change. */
+enum gz_err flow_lacking_advice(const json_t *one, struct buf *out);
 
 struct flow_play {
     const struct flow      *flow;

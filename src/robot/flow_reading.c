@@ -3,6 +3,7 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "robot/flow_value.h"
+#include "robot/simplified.h"
 #include "robot/standard.h"
 
 static struct bytes text_of(const json_t *value)
@@ -48,8 +49,11 @@ static struct sheet_unit unit_around(const struct flow_act *a, const json_t *aro
     const json_t *said = json_object_get(a->options, "单位");
     if (said != NULL) return sheet_unit_read(text_of(said));
     for (size_t i = 0; i < json_array_size(around); i++) {
-        const json_t           *one = json_array_get(around, i);
-        const struct sheet_unit unit = sheet_unit_stated(text_of(json_object_get(one, "text")));
+        const json_t              *one = json_array_get(around, i);
+        DEFER(buf_fini) struct buf text = {0};
+        if (simplified_add(text_of(json_object_get(one, "text")), &text) != GZ_OK)
+            return (struct sheet_unit){UNIT_UNCLEAR, 0};
+        const struct sheet_unit unit = sheet_unit_stated(buf_bytes(&text));
         const bool              is_plain = unit.says == UNIT_YUAN && unit.power == 0;
         if (unit.says == UNIT_UNSAID) continue;
         if (is_plain || json_is_true(json_object_get(one, "isSure"))) return unit;
@@ -58,23 +62,35 @@ static struct sheet_unit unit_around(const struct flow_act *a, const json_t *aro
     return (struct sheet_unit){0};
 }
 
-static void tell_unread(struct player *p, const struct flow_act *a, const char *name,
+/* One reading of a page. */
+struct reading {
+    struct player         *p;
+    const struct flow_act *a;
+    struct buf            *why;
+    size_t                 row; /* of a table, from 1 over all its pages; 0: beside a label */
+};
+
+static void tell_unread(const struct reading *r, const char *name,
                         const struct standard_source *from)
 {
-    json_array_append_new(p->out->unknown,
-                          json_pack("{s:s, s:o, s:o, s:i}", "name", name, "label",
-                                    flow_json_text(from->label), "text", flow_json_text(from->text),
-                                    "line", (int)a->line));
+    json_t *one =
+        json_pack("{s:s, s:o, s:o, s:i}", "name", name, "label", flow_json_text(from->label),
+                  "text", flow_json_text(from->text), "line", (int)r->a->line);
+    if (r->row > 0) json_object_set_new(one, "row", json_integer((json_int_t)r->row));
+    json_array_append_new(r->p->out->unknown, one);
 }
 
 /* What stands under a name that the flow reads, and cannot be a value of its sort. */
-static void tell_unfit(struct player *p, const struct flow_act *a, const json_t *unfit)
+static void tell_unfit(struct reading r, const json_t *unfit)
 {
+    const size_t before = r.row;
     for (size_t i = 0; i < json_array_size(unfit); i++) {
         const json_t                *one = json_array_get(unfit, i);
         const struct standard_source from = {.label = text_of(json_object_get(one, "label")),
                                              .text = text_of(json_object_get(one, "text"))};
-        tell_unread(p, a, json_string_value(json_object_get(one, "name")), &from);
+        const size_t                 row = (size_t)json_integer_value(json_object_get(one, "row"));
+        r.row = row == 0 ? 0 : before + row;
+        tell_unread(&r, json_string_value(json_object_get(one, "name")), &from);
     }
 }
 
@@ -91,13 +107,6 @@ static enum gz_err refuse_value(const char *name, struct bytes text, enum standa
     return GZ_CONFLICT;
 }
 
-/* One reading of a page. */
-struct reading {
-    struct player         *p;
-    const struct flow_act *a;
-    struct buf            *why;
-};
-
 /* One value in its standard form. One that has none is told in the report; one that would pass for
  * what it is not stops the flow. */
 static enum gz_err make_value(const struct reading *r, const char *name,
@@ -109,11 +118,26 @@ static enum gz_err make_value(const struct reading *r, const char *name,
     const json_t              *codes = flow_variable(r->p->vars, BYTES_LIT("会话.代码表"));
     TRY(standard_value(words_get(r->p->play->words, named), from, codes, &said, &end));
     if (end > STANDARD_UNKNOWN) return refuse_value(name, from->text, end, r->why);
-    if (end == STANDARD_UNKNOWN) tell_unread(r->p, r->a, name, from);
+    if (end == STANDARD_UNKNOWN) tell_unread(r, name, from);
     *out = flow_json_text(buf_bytes(&said));
     if (*out == NULL) return GZ_MEMORY;
     note_person(r->p, named, *out);
     return GZ_OK;
+}
+
+/* What was told of this reading gets its place. */
+static void place_remarks(const json_t *remarks, const json_t *reading)
+{
+    json_t *one;
+    size_t  i;
+    json_array_foreach(remarks, i, one) {
+        if (json_object_get(one, "at") != NULL ||
+            !json_equal(json_object_get(one, "line"), json_object_get(reading, "line")))
+            continue;
+        json_object_set(one, "page", json_object_get(reading, "title"));
+        json_object_set(one, "at", json_object_get(reading, "at"));
+        json_object_set(one, "picture", json_object_get(reading, "picture"));
+    }
 }
 
 /* Page, time and picture of what was just read; `what` is taken over. */
@@ -126,6 +150,8 @@ static enum gz_err add_reading(struct player *p, const struct flow_act *a, json_
     json_object_set_new(what, "at", json_integer(time_to_ms(clock_now())));
     json_object_set_new(what, "line", json_integer(a->line));
     json_object_set_new(what, "picture", json_integer(picture));
+    place_remarks(p->out->unknown, what);
+    place_remarks(p->out->lacking, what);
     return json_array_append_new(p->out->readings, what) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -135,7 +161,7 @@ enum gz_err reading_fields(struct player *p, const struct flow_act *a, const jso
     DEFER(json_unref) json_t *all = json_object();
     DEFER(json_unref) json_t *kept = json_array();
     const json_t             *fields = json_object_get(found, "fields");
-    const struct reading      r = {p, a, why};
+    const struct reading      r = {p, a, why, 0};
     for (size_t i = 0; i < json_array_size(fields); i++) {
         DEFER(json_unref) json_t    *field = json_copy(json_array_get(fields, i));
         const char                  *name = json_string_value(json_object_get(field, "name"));
@@ -150,20 +176,22 @@ enum gz_err reading_fields(struct player *p, const struct flow_act *a, const jso
         json_object_set_new(field, "value", value);
         json_array_append(kept, field);
     }
-    tell_unfit(p, a, json_object_get(found, "unfit"));
+    tell_unfit(r, json_object_get(found, "unfit"));
     TRY(add_reading(p, a, json_pack("{s:O}", "fields", kept)));
     *values = json_incref(all);
     return GZ_OK;
 }
 
-static enum gz_err add_page_rows(const struct reading *r, const json_t *page, json_t *all)
+static enum gz_err add_page_rows(struct reading *r, const json_t *page, json_t *all)
 {
     const json_t           *rows = json_object_get(page, "rows");
     const struct sheet_unit unit = unit_around(r->a, json_object_get(page, "around"));
     const char             *name;
     json_t                 *text;
+    tell_unfit(*r, json_object_get(page, "unfit"));
     for (size_t i = 0; i < json_array_size(rows); i++) {
         DEFER(json_unref) json_t *row = json_object();
+        r->row++;
         json_object_foreach(json_array_get(rows, i), name, text) {
             json_t                      *value = NULL;
             const struct standard_source from = {
@@ -176,7 +204,6 @@ static enum gz_err add_page_rows(const struct reading *r, const json_t *page, js
         }
         json_array_append(all, row);
     }
-    tell_unfit(r->p, r->a, json_object_get(page, "unfit"));
     return GZ_OK;
 }
 
@@ -185,7 +212,7 @@ enum gz_err reading_rows(struct player *p, const struct flow_act *a, const json_
 {
     DEFER(json_unref) json_t *all = json_array();
     json_t                   *heads = json_object_get(json_array_get(pages, 0), "heads");
-    const struct reading      r = {p, a, why};
+    struct reading            r = {p, a, why, 0};
     for (size_t i = 0; i < json_array_size(pages); i++)
         TRY(add_page_rows(&r, json_array_get(pages, i), all));
     TRY(add_reading(p, a, json_pack("{s:O, s:O}", "rows", all, "heads", heads)));

@@ -25,9 +25,10 @@ enum { FLOW_WAIT_S_MAX = 600, FLOW_LATER_MINUTES_MAX = 7 * 24 * 60 };
     X(VERB_AGREE, "读完", FLOW_TEXT, "最多", "", "把须知读到底，勾选承诺，再点按钮")               \
     X(VERB_WAIT, "等待", FLOW_TEXT, "最多 可没有", "", "等到看见文字")                             \
     X(VERB_PAUSE, "停顿", FLOW_NUMBER, "", "", "停几秒")                                           \
-    X(VERB_READ, "读取", FLOW_LIST, "存为 必有 核对 至少 看明文 单位 最多 可没有", "",             \
-      "读标签旁边的值；必有 为缺了就停下的名称，核对 为须相符的值")                                \
-    X(VERB_TABLE, "读表", FLOW_LIST, "存为 必有 至少 单位 最多 可没有", "", "读表格，翻完各页")    \
+    X(VERB_READ, "读取", FLOW_LIST, "存为 必有 可缺 核对 至少 看明文 单位 最多 可没有", "",        \
+      "读标签旁边的值；必有 缺了就停下，可缺 缺了不必报告，核对 为须相符的值")                     \
+    X(VERB_TABLE, "读表", FLOW_LIST, "存为 必有 可缺 至少 单位 最多 可没有", "",                   \
+      "读表格，翻完各页")                                                                          \
     X(VERB_DOWNLOAD, "下载", FLOW_TEXT, "存为 在 最多 可没有", "", "点击并收下文件")               \
     X(VERB_UPLOAD, "上传", FLOW_VALUE, "最多", "", "按材料名称上传文件")                           \
     X(VERB_NOTE_DRAFT, "记住草稿", FLOW_VALUE, "", "", "记住正在填这份内容的是哪一份草稿")         \

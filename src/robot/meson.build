@@ -1,7 +1,8 @@
 # The scripts that run in the pages that a robot opens, in the order of their needs.
 scripts = []
-foreach name : ['text', 'place', 'stale', 'click', 'hint', 'typed', 'form', 'lists', 'draft',
-                'sign_in', 'unit', 'read', 'column', 'table', 'cover', 'carry', 'run']
+foreach name : ['traditional', 'text', 'place', 'stale', 'click', 'hint', 'typed', 'form', 'lists',
+                'draft', 'sign_in', 'unit', 'read', 'column', 'table', 'likely', 'survey', 'cover',
+                'carry', 'run']
   scripts += files('../../web/robot/' + name + '.js')
 endforeach
 page_scripts = custom_target('page_scripts', output: 'page_scripts.c', input: scripts,
@@ -42,12 +43,15 @@ robot_lib = static_library('robot',
     'flow_check.c',
     'flow_model.c',
     'flow_draft.c',
+    'flow_lacking.c',
+    'flow_learning.c',
     'flow_once.c',
     'flow_player.c',
     'flow_reading.c',
     'flow_run.c',
     'flow_shelf.c',
     'flow_sought.c',
+    'flow_survey.c',
     'flow_typing.c',
     'flow_upload.c',
     'flow_value.c',
@@ -60,6 +64,7 @@ robot_lib = static_library('robot',
     'recorder_flow.c',
     'recorder_forms.c',
     'screenshot.c',
+    'simplified.c',
     'single_sending.c',
     'standard.c',
     'standard_number.c',
@@ -67,6 +72,7 @@ robot_lib = static_library('robot',
     'web_socket.c',
     'webdriver.c',
     'words.c',
+    'words_edit.c',
   ) + [built_in_flows, page_scripts, recorder_scripts, witness_script],
   include_directories: inc, implicit_include_directories: false, dependencies: robot_deps)
 robot = declare_dependency(link_with: robot_lib, dependencies: robot_deps)

@@ -6,6 +6,7 @@
 #include "base/date.h"
 #include "base/twin_character.h"
 #include "host/json_member.h"
+#include "robot/simplified.h"
 #include "robot/standard_number.h"
 
 enum { DAY_MINUTES = 24 * 60 };
@@ -110,7 +111,7 @@ static struct bytes listed_meaning(const struct word *word, struct bytes label, 
         const json_t      *row = json_array_get(codes, i);
         const struct bytes sort = json_member_bytes(row, "参数类别"),
                            meaning = json_member_bytes(row, "含义");
-        const bool         is_own = bytes_eq(sort, label) || is_name_of(word, sort);
+        const bool is_own = bytes_eq(sort, label) || is_name_of(word, sort);
         if (is_own && bytes_eq(meaning, text)) return meaning;
         if (!bytes_eq(json_member_bytes(row, "代码"), text)) continue;
         if (is_own) return meaning;
@@ -150,6 +151,41 @@ static enum gz_err add_usual_text(struct bytes text, struct buf *out)
     return buf_add(out, text);
 }
 
+/* （２０２６）鲁9902民初１號 is the number that a court writes with 号. */
+static enum gz_err add_usual_number(struct bytes text, struct buf *out)
+{
+    DEFER(buf_fini) struct buf simple = {0};
+    TRY(simplified_add(text, &simple));
+    return add_usual_text(buf_bytes(&simple), out);
+}
+
+/* An amount, a rate or a day, read in the characters that its rules are written in. */
+static enum gz_err add_measure(enum word_sort sort, const struct standard_source *from,
+                               struct buf *out, enum standard_end *end)
+{
+    DEFER(buf_fini) struct buf text = {0}, label = {0}, above = {0};
+    TRY(simplified_add(from->text, &text));
+    TRY(simplified_add(from->label, &label));
+    TRY(simplified_add(from->above, &above));
+    const struct standard_source simple = {buf_bytes(&text), buf_bytes(&label), buf_bytes(&above),
+                                           from->unit};
+    if (sort == WORD_MONEY) return standard_number_money(&simple, out, end);
+    if (sort == WORD_RATE) return standard_number_rate(&simple, out, end);
+    return add_day(simple.text, out, end);
+}
+
+/* Nothing is added where the code is unknown. */
+static enum gz_err add_meaning(const struct word *word, const struct standard_source *from,
+                               const json_t *codes, struct buf *out)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    const struct bytes         meaning = meaning_of(word, from->label, from->text, codes);
+    if (meaning.n > 0 && known_meaning(word, meaning).n > 0) return buf_add(out, meaning);
+    if (meaning.n > 0) return simplified_add(meaning, out);
+    TRY(simplified_add(from->text, &text));
+    return buf_add(out, meaning_of(word, from->label, buf_bytes(&text), codes));
+}
+
 enum gz_err standard_value(const struct word *word, const struct standard_source *from,
                            const json_t *codes, struct buf *out, enum standard_end *end)
 {
@@ -159,14 +195,12 @@ enum gz_err standard_value(const struct word *word, const struct standard_source
     if (text.n == 0) return GZ_OK;
     /* A line may be a code, in the list of codes and where it is used: - for 冲正. */
     if (word != NULL && bytes_eq(word->name, BYTES_LIT("代码"))) return buf_add(out, text);
-    const struct bytes meaning =
-        sort == WORD_CODE ? meaning_of(word, from->label, text, codes) : (struct bytes){0};
-    if (meaning.n > 0) return buf_add(out, meaning);
-    if (is_sign_for_none(text)) return GZ_OK;
-    if (sort == WORD_TEXT || sort == WORD_NUMBER) return add_usual_text(text, out);
+    const size_t before = out->n;
+    if (sort == WORD_CODE) TRY(add_meaning(word, from, codes, out));
+    if (out->n > before || is_sign_for_none(text)) return GZ_OK;
+    if (sort == WORD_TEXT) return add_usual_text(text, out);
+    if (sort == WORD_NUMBER) return add_usual_number(text, out);
     *end = STANDARD_UNKNOWN;
-    if (sort == WORD_MONEY) TRY(standard_number_money(from, out, end));
-    if (sort == WORD_RATE) TRY(standard_number_rate(from, out, end));
-    if (sort == WORD_DATE) TRY(add_day(text, out, end));
+    if (sort != WORD_CODE) TRY(add_measure(sort, from, out, end));
     return *end == STANDARD_DONE ? GZ_OK : buf_add(out, text);
 }

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "robot/simplified.h"
+
 struct term {
     struct bytes            name, from;
     const struct yaml_node *written, *nothing; /* NULL: none */
@@ -100,6 +102,14 @@ static enum gz_err add_plain(struct bytes text, struct buf *out)
     return GZ_OK;
 }
 
+/* What a system shows may be in traditional characters too. */
+static enum gz_err add_plain_value(struct bytes text, struct buf *out)
+{
+    DEFER(buf_fini) struct buf simple = {0};
+    TRY(simplified_add(text, &simple));
+    return add_plain(buf_bytes(&simple), out);
+}
+
 /* `*` stands for any text. */
 static bool term_fits(struct bytes pattern, struct bytes text)
 {
@@ -118,7 +128,7 @@ static enum gz_err fits_one(const struct yaml_node *list, struct bytes plain, bo
     for (const struct yaml_node *m = list == NULL ? NULL : list->first; m != NULL && !*does;
          m = m->next) {
         DEFER(buf_fini) struct buf pattern = {0};
-        TRY(add_plain(m->text, &pattern));
+        TRY(add_plain_value(m->text, &pattern));
         *does = term_fits(buf_bytes(&pattern), plain);
     }
     return GZ_OK;
@@ -129,7 +139,7 @@ static enum gz_err find_written(const struct term *t, struct bytes text, struct 
                                 bool *is_known)
 {
     DEFER(buf_fini) struct buf plain = {0};
-    TRY(add_plain(text, &plain));
+    TRY(add_plain_value(text, &plain));
     *out = (struct bytes){0};
     *is_known = plain.n == 0;
     if (!*is_known) TRY(fits_one(t->nothing, buf_bytes(&plain), is_known));
@@ -176,11 +186,17 @@ static bool begins_with_one(const struct yaml_node *list, struct bytes text)
     return false;
 }
 
-static bool is_one(const struct yaml_node *list, struct bytes text)
+/* From 0; SIZE_MAX: the list does not have it. */
+static size_t place_in(const struct yaml_node *list, struct bytes text)
 {
-    for (const struct yaml_node *m = list == NULL ? NULL : list->first; m != NULL; m = m->next)
-        if (bytes_eq(text, m->text)) return true;
-    return false;
+    DEFER(buf_fini) struct buf simple = {0};
+    size_t                     place = 0;
+    if (simplified_add(text, &simple) != GZ_OK) return SIZE_MAX;
+    for (const struct yaml_node *m = list == NULL ? NULL : list->first; m != NULL; m = m->next) {
+        if (bytes_eq(text, m->text) || bytes_eq(buf_bytes(&simple), m->text)) return place;
+        place++;
+    }
+    return SIZE_MAX;
 }
 
 static bool holds_one(const struct yaml_node *list, struct bytes text)
@@ -195,7 +211,7 @@ enum gz_err suit_terms_address(const struct suit_terms *t, struct bytes text, st
 {
     DEFER(buf_fini) struct buf plain = {0};
     *remedy = NULL;
-    TRY(add_plain(text, &plain));
+    TRY(add_plain_value(text, &plain));
     const struct bytes      said = buf_bytes(&plain);
     const struct yaml_node *provinces = yaml_get(t->addresses, "补省份");
     const bool              is_whole = begins_with_one(yaml_get(t->addresses, "省份"), said);
@@ -216,19 +232,13 @@ enum gz_err suit_terms_address(const struct suit_terms *t, struct bytes text, st
 bool suit_terms_holds(const struct suit_terms *t, const json_t *row)
 {
     const struct bytes state = json_bytes(json_object_get(row, "地址状态"));
-    return state.n == 0 || is_one(yaml_get(t->addresses, "有效"), state);
+    return state.n == 0 || place_in(yaml_get(t->addresses, "有效"), state) != SIZE_MAX;
 }
 
 /* Its place in the list of sorts; a large number: it is of no use here. */
 static size_t rank_of(const struct yaml_node *sorts, const json_t *row)
 {
-    size_t             rank = 0;
-    const struct bytes sort = json_bytes(json_object_get(row, "地址类型"));
-    for (const struct yaml_node *m = sorts == NULL ? NULL : sorts->first; m != NULL; m = m->next) {
-        if (bytes_eq(m->text, sort)) return rank;
-        rank++;
-    }
-    return SIZE_MAX;
+    return place_in(sorts, json_bytes(json_object_get(row, "地址类型")));
 }
 
 static int order_of_days(const json_t *a, const json_t *b)

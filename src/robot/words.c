@@ -8,7 +8,9 @@
 struct words {
     struct yaml_tree *tree;
     size_t            n;
-    struct word       list[];
+    struct word      *list;
+    char             *path;
+    struct buf        text;
 };
 
 static const char *const sorts[] = {
@@ -58,7 +60,7 @@ static enum gz_err read_parts(const char *path, const struct yaml_node *node, st
 static enum gz_err read_word(const char *path, const struct yaml_node *node, struct word *out,
                              struct buf *why)
 {
-    *out = (struct word){.name = node->key};
+    *out = (struct word){.name = node->key, .node = node};
     if (node->kind == YAML_SEQUENCE) out->also = node;
     if (node->kind == YAML_MAP) return read_parts(path, node, out, why);
     if (node->kind == YAML_SCALAR && node->text.n > 0 && !find_sort(node->text, &out->sort)) {
@@ -76,8 +78,12 @@ enum gz_err words_new(const char *path, struct bytes text, struct words **out, s
     TRY(yaml_tell(path, buf_bytes(&said), why));
     TRY(e);
     const struct yaml_node         *root = yaml_tree_root(tree);
-    DEFER(words_free) struct words *w = calloc(1, sizeof *w + root->count * sizeof *w->list);
+    DEFER(words_free) struct words *w = calloc(1, sizeof *w);
     if (w == NULL) return GZ_MEMORY;
+    w->list = calloc(root->count + 1, sizeof *w->list);
+    w->path = strdup(path);
+    if (w->list == NULL || w->path == NULL) return GZ_MEMORY;
+    TRY(buf_add(&w->text, text));
     if (root->kind != YAML_MAP) return say_defect(path, root, "须是一张对照表", why);
     for (const struct yaml_node *m = root->first; m != NULL; m = m->next) {
         const enum gz_err one = read_word(path, m, &w->list[w->n++], why);
@@ -95,8 +101,32 @@ void words_free(struct words **w)
 {
     if (*w == NULL) return;
     yaml_tree_free(&(*w)->tree);
+    buf_fini(&(*w)->text);
+    free((*w)->path);
+    free((*w)->list);
     free(*w);
     *w = NULL;
+}
+
+enum gz_err words_replace(struct words *w, struct bytes text)
+{
+    DEFER(words_free) struct words *other = NULL;
+    DEFER(buf_fini) struct buf      why = {0};
+    TRY(words_new(w->path, text, &other, &why));
+    const struct words old = *w;
+    *w = *other;
+    *other = old;
+    return GZ_OK;
+}
+
+const char *words_path(const struct words *w)
+{
+    return w->path;
+}
+
+struct bytes words_text(const struct words *w)
+{
+    return buf_bytes(&w->text);
 }
 
 size_t words_count(const struct words *w)

@@ -25,6 +25,7 @@ const char *word_sort_name(enum word_sort sort);
 struct word {
     struct bytes            name;
     enum word_sort          sort;
+    const struct yaml_node *node; /* its entry in the file */
     const struct yaml_node *also; /* a list of other names; NULL: none */
     const struct yaml_node
         *codes; /* what they may mean, a list, or a map of codes to it; NULL: none */
@@ -32,9 +33,13 @@ struct word {
 
 struct words;
 /* GZ_MALFORMED: every defect stands in *why, "path:line: …". */
-enum gz_err words_new(const char *path, struct bytes text, struct words **out, struct buf *why);
-void        words_free(struct words **w); /* for DEFER */
-size_t      words_count(const struct words *w);
+enum gz_err  words_new(const char *path, struct bytes text, struct words **out, struct buf *why);
+void         words_free(struct words **w); /* for DEFER */
+/* The same dictionary now says this. What it gave before is gone; on error it is unchanged. */
+enum gz_err  words_replace(struct words *w, struct bytes text);
+const char  *words_path(const struct words *w);
+struct bytes words_text(const struct words *w); /* as its file has it */
+size_t       words_count(const struct words *w);
 const struct word *words_at(const struct words *w, size_t i);
 /* NULL: it is not in the dictionary, and known by its own name alone. Lives as long as w. */
 const struct word *words_get(const struct words *w, struct bytes name);

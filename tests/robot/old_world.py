@@ -62,6 +62,8 @@ class OldWorld:
     habits: {name: value} of sandbox/oldsystems/habits.py. host: by which the robot reaches it; any
     name in .test leads there, but `robot run` hands in suits only at 127.0.0.1."""
 
+    clerk = None  # who answers `robot learn`: clerk.py
+
     def __init__(self, data, layout, port, behaviour=None, habits=None, host="127.0.0.1"):
         self.folder = Path(tempfile.mkdtemp(prefix="guzheng-robot-"))
         self.layout, self.port, self.runs = str(layout), port, 0
@@ -194,6 +196,9 @@ class Robot:
     def listen(self):
         for line in self.process.stderr:
             self.told.append(line)
+            if self.world.clerk and (answer := self.world.clerk.hear(line)):
+                self.process.stdin.write(answer)
+                self.process.stdin.flush()
             if line.startswith("问："):
                 code = (self.world.folder / "state/captcha.txt").read_text("utf-8")
                 self.process.stdin.write(code)

@@ -7,6 +7,7 @@
   const LEAST = 50
   // Nothing of these is ever clicked because it resembles something else.
   const HARMS = /删|撤|作废|注销|核销|冲正|清空|转账|付款|支付/
+  const harms = (text) => HARMS.test(robot.simple(text))
   const LONGEST = 80
 
   const hasOwnText = (el) =>
@@ -20,7 +21,7 @@
     const selectors = robot.selectors(words)
     const wanted = near.map(robot.plain)
     const read = reader()
-    const isMeant = (text) => !HARMS.test(text) || words.some((word) => HARMS.test(word))
+    const isMeant = (text) => !harms(text) || words.some(harms)
     for (const root of robot.roots()) {
       for (const el of root.querySelectorAll('*')) {
         if (el.matches(NEVER)) continue
@@ -158,7 +159,7 @@
       const point = unfold(el)
       if (point) return { point, again: true }
     }
-    return { again: true, missing: words.slice(0, 1), there: offered() }
+    return { again: true, missing: words.slice(0, 1) }
   }
   /** A notice that lies over the page asks for nothing and has one button: there. */
   robot.noticeButton = () => {
@@ -166,18 +167,7 @@
     if (root === document.documentElement || root.querySelector('input, select, textarea'))
       return null
     const buttons = [...root.querySelectorAll(ACTS)].filter(robot.isShown)
-    return buttons.length === 1 && !HARMS.test(root.textContent) ? robot.pointOf(buttons[0]) : null
-  }
-  /** What else could be clicked on, what is folded last. Rows with numbers may name people. */
-  const offered = () => {
-    const all = robot
-      .roots()
-      .flatMap((root) => [...root.querySelectorAll(ACTS)])
-      .filter((el) => !/\d/.test(el.closest('tr')?.textContent))
-    const texts = [...all.filter(robot.isShown), ...all]
-      .map((el) => wordsOf(el).replace(/\s+/g, ''))
-      .filter((text) => /^\D{2,12}$/.test(text))
-    return [...new Set(texts)].slice(0, 40)
+    return buttons.length === 1 && !harms(root.textContent) ? robot.pointOf(buttons[0]) : null
   }
 
   /** The one that a click would be made on now; for who records what a person does. */

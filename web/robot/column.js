@@ -2,7 +2,7 @@
 ;((robot) => {
   const { valueIn, fits } = robot
   const BRACKETS = /[(（【[](.*?)[)）】\]]/g
-  const IS_UNIT = /[元万%％‰]/
+  const IS_UNIT = /[元万萬%％‰]/
   const PLANNED = /^(应还|应收|应付|计划)/
   const [BY_BOTH_HEADS, BY_HEAD_ABOVE, HIDDEN] = [20, 10, 60]
 
@@ -64,7 +64,12 @@
       found: new Map(chosen.map(({ name, at }) => [name, at])),
       unfit: all
         .filter((t) => t.odd !== undefined && isFree(t))
-        .map(({ name, label, odd }) => ({ name: name.name, label, text: odd })),
+        .map(({ name, label, odd, at }) => ({
+          name: name.name,
+          label,
+          text: odd,
+          row: texts(at).indexOf(odd) + 1,
+        })),
       twice: chosen.find((t) => tries.some((o) => isTwin(t, o))),
       over: Object.fromEntries(chosen.map(({ name, above }) => [name.name, above])),
     }

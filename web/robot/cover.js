@@ -9,7 +9,7 @@
     /类型|类别|性质|种类|状态|方式|编号|原告|产品|系统|材料|文件|菜单|参数|代码|法院/
   /** An address; what is longer has values of its own. */
   const LONGEST = 100
-  const isAbout = (label) => ABOUT.test(label) && !NOT_ABOUT.test(label)
+  const isAbout = (label) => ABOUT.test(robot.simple(label)) && !NOT_ABOUT.test(robot.simple(label))
 
   const coverOf = (doc, box) => {
     const over = doc.createElement('div')

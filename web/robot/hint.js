@@ -47,12 +47,12 @@
   /** 单位：万元; else a unit in brackets or at the end of what names the field; else what stands directly
    * behind it. Sums that a hint gives as examples are no units. */
   const isInTenThousands = (control, around) => {
-    const said = /单位\s*(?:[:：为是]\s*(?:人民币)?\s*(万元|元)|万元)/.exec(around)
+    const said = /单位\s*(?:[:：为是]\s*(?:人民币)?\s*(万元|元)|万元)/.exec(robot.simple(around))
     if (said) return said[1] !== '元'
     const names = [labelBefore(control), control.placeholder, control.title]
     names.push(...[...(control.labels ?? [])].map((label) => label.textContent))
-    if (names.some((name) => UNIT.test(name ?? '') || IN_UNIT.test(name ?? ''))) return true
-    const [behind = ''] = textsBeside(ownBox(control), control, BEHIND)
+    if (names.map(robot.simple).some((name) => UNIT.test(name) || IN_UNIT.test(name))) return true
+    const behind = robot.simple(textsBeside(ownBox(control), control, BEHIND)[0])
     return /^[(（]?(人民币)?万元(?![\p{L}\p{N}])/u.test(behind) || IN_UNIT.test(behind)
   }
 

@@ -59,9 +59,9 @@
   /** Could a value of this sort be written so? What cannot is beside another label of that name. */
   const fits = (type, text) => {
     if (!text || /^[-—/]+$/.test(text)) return true
-    if (type === '金额') return AMOUNT.test(text.normalize('NFKC'))
-    if (type === '利率') return RATE.test(text.normalize('NFKC'))
-    if (type === '日期') return (text.match(/\d/g) ?? []).length >= 6
+    if (type === '金额') return AMOUNT.test(robot.simple(text))
+    if (type === '利率') return RATE.test(robot.simple(text))
+    if (type === '日期') return (robot.simple(text).match(/\d/g) ?? []).length >= 6
     return type !== '代码' || !/^\d[\d,]*\.\d\d$/.test(text)
   }
 
@@ -84,22 +84,15 @@
     return found
   }
 
-  /** What is not there although it must be: names that have to be found, or too few of all. The
-   * labels that stand there unused tell staff which of them it may be. */
-  const lacking = (names, found, least, { labels, unfit }) => {
+  /** What is not there although it must be: names that have to be found, or too few of all. */
+  const lacking = (names, found, least, unfit) => {
     const missing = names.filter((name) => !found.has(name))
     const isShort = found.size < least || missing.some((name) => name.must)
     if (!isShort) return null
     const told = missing.filter((name) => name.must || found.size < least)
     const odd = unfit.find((one) => told.some(({ name }) => name === one.name))
     const why = odd && `没有读懂${odd.name}：页面上写的是“${odd.text.slice(0, 40)}”`
-    const free = labels.map((l) => l.replace(/[：:\s]+/g, '')).filter((l) => /^\D{2,16}$/.test(l))
-    return {
-      again: true,
-      missing: told.map((n) => n.name),
-      there: [...new Set(free)].slice(0, 40),
-      why,
-    }
+    return { again: true, missing: told.map((n) => n.name), why }
   }
 
   /** What stands beside the label of a name that was not found, since it cannot be of its sort. */
@@ -156,7 +149,7 @@
     const used = new Set(found.values())
     const free = every.filter((pair) => !used.has(pair))
     const unfit = unfitAmong(free, names, found)
-    const lack = lacking(names, found, least, { labels: free.map((pair) => pair.label), unfit })
+    const lack = lacking(names, found, least, unfit)
     if (lack) return lack
     const cells = [...used].map(({ value }) => value)
     const stale = !reveal && robot.stale(cells, sought, { pairs: every })
@@ -171,7 +164,7 @@
     const around = robot.unitsAround()
     const fields = [...found].map(([{ name, type }, pair]) => {
       const field = { name, label: pair.label, text: shown.texts[pair.label] ?? valueOf(pair) }
-      if (type !== '金额' || !/\d$/.test(field.text)) return field
+      if (type !== '金额' || !/\p{Nd}$/u.test(field.text)) return field
       return {
         ...field,
         text: field.text + robot.unitBehind(pair.value),

@@ -1,6 +1,6 @@
 // Tables: rows by the words of their columns, page after page.
 ;((robot) => {
-  const { valueIn, textIn, lacking, matchColumns } = robot
+  const { textIn, lacking, matchColumns } = robot
 
   // --- rows -------------------------------------------------------------------------------------
 
@@ -68,6 +68,20 @@
     })
     return [first, ...apart]
   }
+  const DAY_OR_SUM = /(19|20)\d\d\D?\d\d?\D?\d\d?(?!\d)|\d\.\d\d/
+  /** Rows with a day or a sum whose cells do not stand under the heads, such as a reversal across
+   * several columns: [{name, label, text, row}], where row is that of the data which comes next. */
+  const oddRows = (all, data) => {
+    const [odd, read] = [[], new Set(data)]
+    let row = 1
+    for (const cells of all) {
+      const own = [...new Set(cells)].filter(Boolean)
+      if (read.has(cells)) row++
+      else if (own.length > 1 && !isSum(own) && DAY_OR_SUM.test(said(own)))
+        odd.push({ name: '一整行', label: '', text: said(own), row })
+    }
+    return odd
+  }
   const gridsOf = (table, next) => {
     const parts = partsOf(spread([...table.rows]))
     if (!parts.length || !robot.isShown(table)) return []
@@ -78,7 +92,8 @@
       : joinParts(parts)
     const isData = (cells, heads) => isRow(cells) && isRecord(cells, heads)
     return all.map((part) => {
-      return { ...part, el, from: el, rows: part.rows.filter((cells) => isData(cells, part.heads)) }
+      const rows = part.rows.filter((cells) => isData(cells, part.heads))
+      return { ...part, el, from: el, rows, odd: oddRows(part.rows, rows) }
     })
   }
   /** Boxes that stand like a table. */
@@ -110,7 +125,7 @@
    * begins anew when rows or words have stood there. */
   const isFilled = ({ el, heads, rows }) => {
     const boxes = [el, el.parentElement, el.parentElement?.parentElement]
-    const isSaid = rows.length > 0 || boxes.some((box) => EMPTY.test(box?.innerText))
+    const isSaid = rows.length > 0 || boxes.some((box) => EMPTY.test(robot.simple(box?.innerText)))
     return robot.standsFor('rows', `${isSaid}|${said(heads)}`) >= EMPTY_MS || isSaid
   }
 
@@ -185,7 +200,7 @@
   const pagerOf = (grid, others, next, { page, count }) => {
     let [more, isNear] = [undefined, true]
     for (const [far, nodes] of around(grid, others).entries()) {
-      const text = nodes.map((node) => node.innerText ?? node.data).join(' ')
+      const text = robot.simple(nodes.map((node) => node.innerText ?? node.data).join(' '))
       const buttons = buttonsIn(nodes, next)
       more ??= saysMorePages(text, page)
       if (isNear || buttons.length || hasPager(nodes)) more ??= saysMoreRows(text, count)
@@ -231,19 +246,23 @@
       .filter(({ heads }) => said(heads) !== said(best.heads))
       .map(({ el }) => el)
   /** The rows by their names, and a sign by which this page is known again. */
-  const readRows = ({ el, heads, rows, found, over, unfit }) => {
+  const readRows = ({ el, heads, rows, found, over, unfit, odd = [] }) => {
     const textOf = (cells, at, type) => {
       const text = textIn(cells[at])
-      return type === '金额' && /\d$/.test(text) ? text + robot.unitOfRow(heads, cells) : text
+      return type === '金额' && /\p{Nd}$/u.test(text) ? text + robot.unitOfRow(heads, cells) : text
     }
     const texts = (cells) =>
       Object.fromEntries([...found].map(([{ name, type }, at]) => [name, textOf(cells, at, type)]))
     const [, amount] = [...found].find(([{ type }]) => type === '金额') ?? []
     const around = rows[0]?.[amount] ? robot.unitsAround(heads)(rows[0][amount]) : []
     const all = rows.map(texts)
-    const pager = el.parentElement.innerText.match(/第\s*\d+\s*.{0,6}页/g)?.join() ?? ''
+    const pager =
+      robot
+        .simple(el.parentElement.innerText)
+        .match(/第\s*\d+\s*.{0,6}页/g)
+        ?.join() ?? ''
     const sign = JSON.stringify([pager, all[0], all.at(-1), all.length])
-    return { rows: all, heads: texts(heads), above: over, around, unfit, sign }
+    return { rows: all, heads: texts(heads), above: over, around, unfit: [...unfit, ...odd], sign }
   }
 
   /** {names, least, next, seen, page, before}: the rows of this page and where the next one is. seen:
@@ -252,12 +271,7 @@
   robot.table = ({ names, least, next, seen, page = 1, before = 0, sought }) => {
     const all = robot.roots().flatMap(grids)
     const best = bestOf(all, names)
-    const used = new Set(best?.found.values())
-    const free = (best?.heads ?? []).filter((_, at) => !used.has(at)).map((head) => valueIn(head))
-    const lack = lacking(names, best?.found ?? new Map(), least, {
-      labels: free,
-      unfit: best?.unfit ?? [],
-    })
+    const lack = lacking(names, best?.found ?? new Map(), least, best?.unfit ?? [])
     if (lack) return lack
     const stale = page === 1 && staleOf(best, sought)
     if (stale) return stale

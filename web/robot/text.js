@@ -1,14 +1,20 @@
 // Words on a screen beside those that a flow names. Runs in the pages that a robot opens, as all
 // files of this folder do, in the order that src/robot/meson.build gives.
 ;((robot) => {
-  const plain = (text) =>
+  const SIMPLE = new Map(robot.TRADITIONAL.match(/\S\S/g).map((pair) => [...pair]))
+  const IS_TRADITIONAL = new RegExp(`[${[...SIMPLE.keys()].join('')}]`, 'g')
+  /** In the characters that rules are written in: 號 is 号, and １ is 1. */
+  const simple = (text) =>
     String(text ?? '')
       .normalize('NFKC')
+      .replace(IS_TRADITIONAL, (one) => SIMPLE.get(one))
+  const plain = (text) =>
+    simple(text)
       .toLowerCase()
       .replace(/[^\p{L}\p{N}%‰]+/gu, '')
   /** As it stands, and without units: 贷款余额(元), 月利率‰. */
   const forms = (text) => {
-    const whole = String(text ?? '').normalize('NFKC')
+    const whole = simple(text)
     return [
       plain(whole),
       plain(
@@ -88,7 +94,7 @@
     })
     return Math.max(0, ...scores)
   }
-  robot.plain = plain
+  Object.assign(robot, { plain, simple })
   /** A name in a flow may be a selector: css=#code. */
   robot.selectors = (words) =>
     words.filter((w) => w.startsWith('css=')).map((w) => w.slice(4).trim())

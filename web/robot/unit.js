@@ -1,13 +1,13 @@
 // Which words on a page may state the unit of an amount: 单位：万元 above its table, in the caption, in a
 // note below. What they mean is the program's to say (intake/sheet_unit.h).
 ;((robot) => {
-  const MAY_STATE = /[单單]\s*位|币|[万萬千仟百佰亿億美港欧日][元圆圓]|英镑/
-  const STATES = /^[(（【[*\s]*((备?注|说明)[:：]\s*)?((金额|货币)?[单單]\s*位|币\s*种)/
-  const ONLY_LABEL = /^((金额|货币)?[单單]\s*位|币\s*种|货币)[:：\s]*$/
+  const MAY_STATE = /[单單]\s*位|[币幣]|[万萬千仟百佰亿億美港欧日][元圆圓]|英镑/
+  const STATES = /^[(（【[*\s]*((备?注|说明)[:：]\s*)?((金[额額]|货币)?[单單]\s*位|[币幣]\s*[种種])/
+  const ONLY_LABEL = /^((金[额額]|货币)?[单單]\s*位|[币幣]\s*[种種]|货币)[:：\s]*$/
   const FIGURE = /^(人民币)?[-−(（￥¥\s]*\d[\d,，]*(\.\d+)?\s*[^\d\s]{0,3}$/
   const AMOUNTS = /(人民币)?\s*\d[\d,.]*\s*[百千万亿]*[美港欧日]?[元圆](人民币)?/g
   /** Such as stands behind one number. */
-  const LONE_UNIT = /^[^\d\s:：(（]{0,4}[元圆万亿镑]$|^港币$|^(?!CNY|RMB)[A-Z]{3}$/
+  const LONE_UNIT = /^[^\d\s:：(（]{0,4}[元圆圓万萬亿億镑]$|^港[币幣]$|^(?!CNY|RMB)[A-Z]{3}$/
   const TITLES = 'caption, legend, h1, h2, h3, h4, h5, h6, [class*=title], [colspan]'
   const INLINE = 'b, i, u, em, strong, font, small, sup, sub'
   const NO_PROSE = 'script, style, select, textarea, a, button'

@@ -7,6 +7,7 @@
 #include "base/time.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "robot/flow_player.h"
 
 /* Results of flows by their names (结果), and what each row of them is about. */
 static const struct {
@@ -32,21 +33,26 @@ static bool is_reading_of(const json_t *reading, const json_t *value)
     return true;
 }
 
-/* {"page","at","picture"} of the reading that gave this value. */
+/* {"page","at","picture"} of a reading, or of a remark about one. */
+static json_t *place_json(const char *page, const json_t *seen)
+{
+    const int64_t     ms = json_integer_value(json_object_get(seen, "at"));
+    const struct time then = {ms / 1000, (int32_t)(ms % 1000) * 1000000};
+    char              at[TIME_TEXT_SIZE];
+    return json_pack("{s:s, s:s, s:I}", "page", page, "at",
+                     ms == 0 ? "" : time_encode(then, BEIJING_MINUTES, at), "picture",
+                     json_integer_value(json_object_get(seen, "picture")));
+}
+
+/* Of the reading that gave this value. */
 static json_t *place_of(const json_t *result, const json_t *value)
 {
     const json_t *readings = json_object_get(result, "readings");
     for (size_t i = 0; i < json_array_size(readings); i++) {
         const json_t *r = json_array_get(readings, i);
-        char          at[TIME_TEXT_SIZE];
-        if (!is_reading_of(r, value)) continue;
-        const int64_t     ms = json_integer_value(json_object_get(r, "at"));
-        const struct time then = {ms / 1000, (int32_t)(ms % 1000) * 1000000};
-        return json_pack("{s:s, s:s, s:I}", "page", json_member_str(r, "title"), "at",
-                         time_encode(then, BEIJING_MINUTES, at), "picture",
-                         json_integer_value(json_object_get(r, "picture")));
+        if (is_reading_of(r, value)) return place_json(json_member_str(r, "title"), r);
     }
-    return json_pack("{s:s, s:s, s:i}", "page", "", "at", "", "picture", 0);
+    return place_json("", NULL);
 }
 
 /* --- cards ---------------------------------------------------------------------------------- */
@@ -62,11 +68,31 @@ static enum gz_err add_rows(const struct cards *c, const char *about, const char
 
 /* --- customers -------------------------------------------------------------------------------- */
 
+/* None of a customer's addresses serves: its sort or its state may be a word that is not known. */
+static enum gz_err tell_unchosen(const struct cards *c, const char *system, const json_t *where,
+                                 const json_t *rows)
+{
+    DEFER(json_unref) json_t *card = json_copy((json_t *)(uintptr_t)where);
+    json_object_set_new(card, "system", json_string(system));
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        DEFER(json_unref)
+        json_t *text =
+            json_sprintf("%s（%s，%s）", json_member_str(row, "详细地址"),
+                         json_member_str(row, "地址类型"), json_member_str(row, "地址状态"));
+        TRY(card_tell_unknown(c, card, "详细地址", text,
+                              "这位客户的地址没有一个可用：已经失效，或者类型、状态没有对照。"
+                              "请在“当事人”里手工填写，或请运维人员添进 suit-terms.yaml"));
+    }
+    return GZ_OK;
+}
+
 /* Of the addresses of several days, those that a suit names. */
 static enum gz_err choose_addresses(const struct cards *c, const char *of, const char *system,
                                     const json_t *where, const json_t *rows)
 {
     static const char *const uses[] = {"经常居住地", "登记地址", "户籍所在地"};
+    const size_t             cards_before = json_array_size(c->list);
     for (size_t i = 0; i < COUNT_OF(uses); i++) {
         DEFER(buf_fini) struct buf whole = {0};
         const json_t              *row = suit_terms_choose(c->terms, uses[i], rows);
@@ -77,7 +103,7 @@ static enum gz_err choose_addresses(const struct cards *c, const char *of, const
         json_t *values = json_pack("{s:s%}", uses[i], whole.p, whole.n);
         TRY(card_add(c, collected_card_word(CARD_CUSTOMER), of, system, where, values));
     }
-    return GZ_OK;
+    return json_array_size(c->list) > cards_before ? GZ_OK : tell_unchosen(c, system, where, rows);
 }
 
 static enum gz_err add_addresses(const struct cards *c, const char *of, const char *system,
@@ -137,19 +163,37 @@ static enum gz_err add_result(const struct cards *c, enum collected_card about, 
     return card_add(c, word, "", system, where, json_copy((json_t *)(uintptr_t)value));
 }
 
-/* What the robot could not read as its sort wants it, such as a code that no list has. */
-static enum gz_err add_unknown(const struct cards *c, const char *system, const json_t *result)
+static enum gz_err tell_remark(const struct cards *c, const char *system, const json_t *remark,
+                               const json_t *text, const char *remedy)
 {
-    const json_t *list = json_object_get(result, "unknown");
-    for (size_t i = 0; i < json_array_size(list); i++) {
-        const json_t *u = json_array_get(list, i);
-        DEFER(json_unref)
-        json_t *card =
-            json_pack("{s:s, s:s, s:s, s:i}", "system", system, "page", "", "at", "", "picture", 0);
-        const char *label = json_member_str(u, "label");
-        TRY(card_tell_unknown(c, card, label[0] == 0 ? json_member_str(u, "name") : label,
-                              json_object_get(u, "text"),
-                              "请在“当事人”里手工填写；以后要自动采用，请运维人员添进词典"));
+    DEFER(json_unref) json_t  *card = place_json(json_member_str(remark, "page"), remark);
+    DEFER(buf_fini) struct buf label = {0};
+    const char                *own = json_member_str(remark, "label");
+    const int                  row = (int)json_integer_value(json_object_get(remark, "row"));
+    json_object_set_new(card, "system", json_string(system));
+    TRY(buf_add_str(&label, own[0] == 0 ? json_member_str(remark, "name") : own));
+    if (row > 0) TRY(buf_addf(&label, "（第 %d 行）", row));
+    TRY(buf_add_byte(&label, 0));
+    return card_tell_unknown(c, card, (const char *)label.p, text, remedy);
+}
+
+/* What the robot could not read as its sort wants it, such as a code that no list has, and what the
+ * flow asked for and the page did not have. */
+static enum gz_err add_remarks(const struct cards *c, const char *system, const json_t *result)
+{
+    DEFER(json_unref) json_t *nothing = json_string("");
+    const json_t             *one;
+    size_t                    i;
+    json_array_foreach(json_object_get(result, "unknown"), i, one) {
+        const json_t *text = json_object_get(one, "text");
+        TRY(tell_remark(c, system, one, text == NULL ? nothing : text,
+                        "请在“当事人”里手工填写；以后要自动采用，请运维人员添进词典"));
+    }
+    json_array_foreach(json_object_get(result, "lacking"), i, one) {
+        DEFER(buf_fini) struct buf advice = {0};
+        TRY(flow_lacking_advice(one, &advice));
+        TRY(buf_add_byte(&advice, 0));
+        TRY(tell_remark(c, system, one, nothing, (const char *)advice.p));
     }
     return GZ_OK;
 }
@@ -160,5 +204,5 @@ enum gz_err result_cards_add(const struct cards *c, const char *system, const js
     for (size_t i = 0; i < COUNT_OF(results); i++)
         TRY(add_result(c, results[i].about, system, result,
                        json_object_get(values, results[i].name)));
-    return add_unknown(c, system, result);
+    return add_remarks(c, system, result);
 }

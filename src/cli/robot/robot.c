@@ -13,6 +13,7 @@ static const struct robot_command {
     {"check", "核对流程文件：一次列出全部缺陷", robot_check},
     {"run", "照流程做一遍，读到的内容按 JSON 输出", robot_run},
     {"dry-run", "同上，但在提交之前停下", robot_run},
+    {"learn", "同 dry-run；页面上叫法不同的，请您选一个，写进词典", robot_run},
     {"record", "您在浏览器里办一遍，录成流程", robot_record},
     {"collect", "让机器人采集这些合同的立案信息", robot_order},
     {"tasks", "机器人的任务", robot_order},

@@ -8,8 +8,10 @@
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/robot/flow_files.h"
+#include "cli/robot/learn_words.h"
 #include "cli/robot/robot_commands.h"
 #include "cli/robot/tried_draft.h"
+#include "cli/robot/run_remarks.h"
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -19,9 +21,10 @@
 enum { STATUS_STOPPED = 1, STATUS_FAILED = 4, ANSWER_SIZE = 256, FILE_MODE = 0600 };
 
 static const char usage[] =
-    "usage: guzheng robot run|dry-run FLOW [--account FILE] [--set NAME=VALUE]…\n"
+    "usage: guzheng robot run|dry-run|learn FLOW [--account FILE] [--set NAME=VALUE]…\n"
     "  照流程在浏览器里做一遍；每一步写在标准错误，读到的内容按 JSON 写在标准输出。\n"
     "  dry-run          在“只做一次”的步骤（如提交立案）之前停下；run 只在本机的网站上做这一步\n"
+    "  learn            同 dry-run；找不到的名称，列出页面上的字请您选，选定的立即写进词典\n"
     "  --account FILE   该系统的地址和账号 (YAML，权限 0600)，流程中用 ${账号.…} 取用\n"
     "  --set NAME=VALUE 流程的参数；--values FILE 从 JSON 文件取\n"
     "  --words FILE     词典，缺省为流程旁边的 words.yaml\n"
@@ -32,12 +35,12 @@ static const char usage[] =
     "退出码：0 做完，1 停下（原因在标准错误），2 用法不对，4 浏览器不能用\n";
 
 struct run_options {
-    const char *flow, *account, *words, *folder, *browser, *driver;
-    json_t     *values;
-    uint64_t    repeat;
-    bool        is_dry, is_visible, help;
-    int64_t     pictures; /* taken so far */
-    struct browser *opened;
+    const char        *flow, *account, *words, *folder, *browser, *driver;
+    json_t            *values;
+    uint64_t           repeat;
+    bool               is_dry, is_taught, is_visible, help;
+    int64_t            pictures; /* taken so far */
+    struct browser    *opened;
     struct tried_draft draft;
 };
 
@@ -71,7 +74,8 @@ static bool parse_run_options(int argc, char **argv, struct run_options *o)
                                           {"driver", required_argument, NULL, 'd'},
                                           {"help", no_argument, NULL, 'h'},
                                           {NULL, 0, NULL, 0}};
-    o->is_dry = strcmp(argv[0], "dry-run") == 0;
+    o->is_taught = strcmp(argv[0], "learn") == 0;
+    o->is_dry = o->is_taught || strcmp(argv[0], "dry-run") == 0;
     for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;)
         if (!take_run_option(o, c)) return false;
     if (optind + 1 == argc) o->flow = argv[optind];
@@ -151,28 +155,17 @@ static enum gz_err open_run_browser(const struct run_options *o, const struct fl
     return e;
 }
 
-/* Who only looks at the values must hear that one of them was not understood. */
-static void tell_unknown(const struct run_options *o, const json_t *unknown)
-{
-    for (size_t i = 0; i < json_array_size(unknown); i++) {
-        const json_t *one = json_array_get(unknown, i);
-        const char   *name = json_string_value(json_object_get(one, "name"));
-        if (name != NULL)
-            fprintf(stderr, "%s:%d: 请看一看：没有读懂“%s”，原文在 unknown 里\n", o->flow,
-                    (int)json_integer_value(json_object_get(one, "line")), name);
-    }
-}
-
 static int tell_result(const struct run_options *o, const struct flow_play *play,
                        const struct flow_result *r, enum gz_err e, const struct buf *why)
 {
     const bool                 is_done = e == GZ_OK && r->move == FLOW_ENDS;
     DEFER(buf_fini) struct buf doubt = {0};
     enum flow_once             once = FLOW_ONCE_ALONE;
-    json_t *all = json_pack("{s:O, s:O, s:O, s:O?, s:s}", "values", r->values, "readings",
-                            r->readings, "unknown", r->unknown, "once", r->once, "browser",
-                            browser_name(play->browser));
-    tell_unknown(o, r->unknown);
+    json_t *all = json_pack("{s:O, s:O, s:O, s:O, s:O?, s:s}", "values", r->values, "readings",
+                            r->readings, "unknown", r->unknown, "lacking", r->lacking, "once",
+                            r->once, "browser", browser_name(play->browser));
+    run_remarks_tell(o->flow, r);
+    if (o->is_taught) learning_tell(play->host->teacher->ctx);
     if (why->n > 0 || !is_done)
         fprintf(stderr, "%s:%u: %s%.*s\n", o->flow, r->line, is_done ? "" : "停下：", (int)why->n,
                 (const char *)why->p);
@@ -242,20 +235,23 @@ static int run_flow(struct run_options *o)
         folder_make(pictures, 0700) != GZ_OK || open_run_browser(o, flow, &browser) != GZ_OK)
         return STATUS_FAILED;
     o->opened = browser;
-    const struct flow_host host = {.ctx = o,
-                                   .save = keep_draft,
-                                   .admit = admit_once,
-                                   .ask = ask_on_terminal,
-                                   .note = tell_note,
-                                   .picture = keep_picture,
-                                   .folder = files,
-                                   .is_dry = o->is_dry};
-    const struct flow_play play = {.flow = flow,
-                                   .words = words,
-                                   .browser = browser,
-                                   .host = &host,
-                                   .account = account,
-                                   .parameters = o->values};
+    DEFER(learning_fini) struct learning learning = {.words = words};
+    const struct flow_teacher            teacher = {&learning, learning_choose};
+    const struct flow_host               host = {.ctx = o,
+                                                 .teacher = o->is_taught ? &teacher : NULL,
+                                                 .save = keep_draft,
+                                                 .admit = admit_once,
+                                                 .ask = ask_on_terminal,
+                                                 .note = tell_note,
+                                                 .picture = keep_picture,
+                                                 .folder = files,
+                                                 .is_dry = o->is_dry};
+    const struct flow_play               play = {.flow = flow,
+                                                 .words = words,
+                                                 .browser = browser,
+                                                 .host = &host,
+                                                 .account = account,
+                                                 .parameters = o->values};
     return play_flow(o, &play);
 }
 

@@ -1,0 +1,167 @@
+#include "cli/robot/learn_words.h"
+
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+
+#include "base/text.h"
+#include "host/error_text.h"
+#include "host/file.h"
+#include "host/json_member.h"
+#include "robot/words_edit.h"
+
+enum { CHOICES_SHOWN = 9, NEW_FILE_MODE = 0644 };
+
+void learning_fini(struct learning *l)
+{
+    json_decref(l->declined);
+}
+
+/* --- the file --------------------------------------------------------------------------------- */
+
+/* The file is read anew, since it may be open in an editor too. Where there is none yet, it begins
+ * as the dictionary of the run. */
+static enum gz_err write_word(struct learning *l, const char *name, const char *word)
+{
+    DEFER(buf_fini) struct buf               file = {0};
+    DEFER(words_edit_fini) struct words_edit edit = {0};
+    char                                     real[PATH_MAX];
+    struct stat                              s = {.st_mode = NEW_FILE_MODE};
+    const char                              *path = words_path(l->words);
+    if (realpath(path, real) != NULL && stat(real, &s) == 0) {
+        path = real;
+        TRY(file_read(path, YAML_SIZE_MAX, &file));
+    } else TRY(buf_add(&file, words_text(l->words)));
+    TRY(words_edit(buf_bytes(&file), bytes_str(name), bytes_str(word), &edit));
+    TRY(file_replace(path, buf_bytes(&edit.text), s.st_mode & 0777));
+    TRY(words_replace(l->words, buf_bytes(&edit.text)));
+    fprintf(stderr, "已写入 %s:%u: %.*s\n", words_path(l->words), edit.line, (int)edit.reads.n,
+            (const char *)edit.reads.p);
+    l->taught++;
+    return GZ_OK;
+}
+
+static bool teach_word(struct learning *l, const char *name, const char *word)
+{
+    const enum gz_err e = write_word(l, name, word);
+    const char       *cause = e == GZ_CONFLICT ? "已经有这个叫法了"
+                              : e == GZ_MALFORMED
+                                  ? "这个叫法写不进去，或者词典有缺陷：请用 guzheng robot check 核对"
+                                  : error_text(e);
+    if (e != GZ_OK) fprintf(stderr, "没有写入 %s：%s\n", words_path(l->words), cause);
+    return e == GZ_OK;
+}
+
+/* --- the question ----------------------------------------------------------------------------- */
+
+/* A name is asked about with the page's words to choose from; a box of a form the other way. */
+static const char *subject_key(const json_t *lack)
+{
+    return json_object_get(lack, "name") != NULL ? "name" : "word";
+}
+
+static const char *choice_text(const json_t *lack, size_t i)
+{
+    const json_t *choice = json_array_get(json_object_get(lack, "choices"), i);
+    return json_member_str(choice, json_object_get(lack, "name") != NULL ? "word" : "name");
+}
+
+/* A page's text must not steer the terminal. */
+static void put_page_text(const char *text)
+{
+    const struct bytes all = bytes_str(text);
+    for (size_t at = 0, next = 0; at < all.n; at = next)
+        if (!text_is_hidden_rune(text_next_rune(all, &next)))
+            (void)fwrite(all.p + at, 1, next - at, stderr);
+}
+
+static void put_question(unsigned line, const json_t *lack, size_t shown)
+{
+    const json_t *choices = json_object_get(lack, "choices");
+    const bool    is_of_name = json_object_get(lack, "name") != NULL;
+    fprintf(stderr, "\n第 %u 行：%s%s“", line, is_of_name ? "" : "页面上的",
+            json_member_str(lack, "sort"));
+    put_page_text(json_member_str(lack, subject_key(lack)));
+    fputs(is_of_name ? "”在这一页叫什么？\n" : "”该填哪一项？\n", stderr);
+    for (size_t i = 0; i < json_array_size(choices) && i < shown; i++) {
+        const json_t *choice = json_array_get(choices, i);
+        fprintf(stderr, "%4zu  ", i + 1);
+        put_page_text(choice_text(lack, i));
+        if (json_member_str(choice, "sample")[0] != 0) fputs("\t", stderr);
+        put_page_text(json_member_str(choice, "sample"));
+        const bool is_likely = i == 0 && json_is_true(json_object_get(choice, "isLikely"));
+        fputs(is_likely ? "\t← 最像\n" : "\n", stderr);
+    }
+    fprintf(stderr, "选：序号；0 都不是；%sr 再看一遍页面%s\n",
+            json_array_size(choices) > shown ? "m 列出全部；" : "",
+            is_of_name ? "；=叫法 自己写" : "");
+}
+
+/* False: the person has already turned down all that there is to choose from. */
+static bool has_new_choice(const struct learning *l, const json_t *lack)
+{
+    const json_t *declined = json_object_get(l->declined, json_member_str(lack, subject_key(lack)));
+    for (size_t i = 0; i < json_array_size(json_object_get(lack, "choices")); i++)
+        if (json_object_get(declined, choice_text(lack, i)) == NULL) return true;
+    return false;
+}
+
+static enum gz_err decline_choices(struct learning *l, const json_t *lack)
+{
+    const char *subject = json_member_str(lack, subject_key(lack));
+    if (l->declined == NULL) l->declined = json_object();
+    if (json_object_get(l->declined, subject) == NULL)
+        json_object_set_new(l->declined, subject, json_object());
+    json_t *declined = json_object_get(l->declined, subject);
+    for (size_t i = 0; i < json_array_size(json_object_get(lack, "choices")); i++)
+        if (json_object_set_new(declined, choice_text(lack, i), json_true()) != 0) return GZ_MEMORY;
+    return GZ_OK;
+}
+
+/* False: nobody is there any more. A line that is too long is no answer. */
+static bool read_answer(char answer[WORDS_EDIT_WORD_MAX])
+{
+    if (fgets(answer, WORDS_EDIT_WORD_MAX, stdin) == NULL) return false;
+    if (strchr(answer, '\n') == NULL && !feof(stdin)) {
+        for (int c = 0; c != '\n' && c != EOF;) c = getchar();
+        answer[0] = 0;
+    }
+    answer[strcspn(answer, "\r\n")] = 0;
+    return true;
+}
+
+static bool take_choice(struct learning *l, const json_t *lack, const char *answer)
+{
+    const json_t *choices = json_object_get(lack, "choices");
+    uint64_t      number;
+    if (answer[0] == '=' && json_object_get(lack, "name") != NULL)
+        return teach_word(l, json_member_str(lack, "name"), answer + 1);
+    if (text_to_u64(bytes_str(answer), json_array_size(choices), &number) != GZ_OK) return false;
+    const json_t *choice = json_array_get(choices, number - 1);
+    return teach_word(l, json_member_str(choice, "name"), json_member_str(choice, "word"));
+}
+
+enum gz_err learning_choose(void *ctx, unsigned line, const json_t *lack, enum flow_lesson *out)
+{
+    struct learning *l = ctx;
+    char             answer[WORDS_EDIT_WORD_MAX];
+    *out = LESSON_NONE;
+    if (!has_new_choice(l, lack)) return GZ_OK;
+    /* An empty line asks again: the likeliest is never taken unseen. */
+    for (size_t shown = CHOICES_SHOWN; *out == LESSON_NONE;) {
+        put_question(line, lack, shown);
+        if (!read_answer(answer)) return GZ_BUSY;
+        if (strcmp(answer, "0") == 0) return decline_choices(l, lack);
+        if (strcmp(answer, "m") == 0) shown = SIZE_MAX;
+        else if (strcmp(answer, "r") == 0) *out = LESSON_AGAIN;
+        else if (take_choice(l, lack, answer)) *out = LESSON_TAUGHT;
+    }
+    return GZ_OK;
+}
+
+void learning_tell(const struct learning *l)
+{
+    fprintf(stderr, "词典 %s 添了 %u 个叫法%s\n", words_path(l->words), l->taught,
+            l->taught > 0 ? "。请对照屏幕核对读到的内容；选错了的，从写入的那一行删去" : "");
+}

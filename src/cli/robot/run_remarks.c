@@ -1,0 +1,41 @@
+#include "cli/robot/run_remarks.h"
+
+#include <stdio.h>
+
+#include "host/json_member.h"
+
+static void begin_remark(const char *flow, const json_t *one)
+{
+    const char *page = json_member_str(one, "page");
+    fprintf(stderr, "%s:%d: 请看一看：", flow,
+            (int)json_integer_value(json_object_get(one, "line")));
+    if (page[0] != 0) fprintf(stderr, "《%s》", page);
+}
+
+/* The text itself may be about a person, so that it stays on standard output. */
+static void tell_unknown(const char *flow, const json_t *one)
+{
+    const char *name = json_member_str(one, "name"), *label = json_member_str(one, "label");
+    const int   row = (int)json_integer_value(json_object_get(one, "row"));
+    begin_remark(flow, one);
+    if (name[0] == 0) {
+        fprintf(stderr, "页面要填“%s”，流程没有这一项\n", label);
+        return;
+    }
+    if (row > 0) fprintf(stderr, "表格第 %d 行", row);
+    if (label[0] != 0) fprintf(stderr, "“%s”处", label);
+    fprintf(stderr, "没有读懂“%s”，原文在 unknown 里\n", name);
+}
+
+void run_remarks_tell(const char *flow, const struct flow_result *r)
+{
+    const json_t *one;
+    size_t        i;
+    json_array_foreach(r->unknown, i, one) tell_unknown(flow, one);
+    json_array_foreach(r->lacking, i, one) {
+        DEFER(buf_fini) struct buf advice = {0};
+        if (flow_lacking_advice(one, &advice) != GZ_OK) return;
+        begin_remark(flow, one);
+        fprintf(stderr, "%.*s\n", (int)advice.n, (const char *)advice.p);
+    }
+}

@@ -1,0 +1,168 @@
+#include "robot/flow_lacking.h"
+
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "robot/flow_survey.h"
+#include "robot/flow_value.h"
+#include "robot/words_edit.h"
+
+enum { WORDS_TOLD_MAX = 12, LIKELY_TOLD_MAX = 3 };
+#define NOT_FOUND "页面上没有找到："
+
+/* --- the list --------------------------------------------------------------------------------- */
+
+/* {"file","line","text","is_new"}; NULL: this dictionary takes no word. */
+static json_t *change_json(const struct words *w, struct bytes name, struct bytes word)
+{
+    DEFER(words_edit_fini) struct words_edit e = {0};
+    if (w == NULL || words_edit(words_text(w), name, word, &e) != GZ_OK) return NULL;
+    return json_pack("{s:s, s:i, s:o, s:b}", "file", words_path(w), "line", (int)e.line, "text",
+                     flow_json_text(e.reads), "is_new", e.is_new);
+}
+
+static json_t *public_words(const json_t *choices)
+{
+    json_t *words = json_array(), *choice;
+    size_t  i;
+    json_array_foreach(choices, i, choice) {
+        if (json_array_size(words) == WORDS_TOLD_MAX) break;
+        if (!json_is_true(json_object_get(choice, "isPrivate")))
+            json_array_append(words, json_object_get(choice, "word"));
+    }
+    return words;
+}
+
+static const json_t *likely_choice(const json_t *lack)
+{
+    const json_t *first = json_array_get(json_object_get(lack, "choices"), 0);
+    const bool    is_told = json_is_true(json_object_get(first, "isLikely")) &&
+                         !json_is_true(json_object_get(first, "isPrivate"));
+    return is_told ? first : NULL;
+}
+
+static json_t *lacking_json(const struct player *p, const struct flow_act *a, const json_t *lack)
+{
+    const json_t *likely = likely_choice(lack);
+    const bool    is_of_form = json_object_get(lack, "name") == NULL;
+    const char   *name = json_member_str(is_of_form ? likely : lack, "name");
+    const char   *word = json_member_str(likely, "word");
+    json_t       *words =
+        is_of_form ? json_pack("[s]", word) : public_words(json_object_get(lack, "choices"));
+    return json_pack(
+        "{s:s, s:s, s:i, s:s, s:o, s:s, s:o*}", "name", name, "sort", json_member_str(lack, "sort"),
+        "line", (int)a->line, "page", json_member_str(browser_where(p->play->browser), "title"),
+        "words", words, "likely", word, "change",
+        change_json(p->play->words, bytes_str(name), bytes_str(likely == NULL ? "新叫法" : word)));
+}
+
+static bool may_lack(const struct flow_act *a, const json_t *lack)
+{
+    const json_t *names = json_object_get(a->options, "可缺");
+    for (size_t i = 0; i < json_array_size(names); i++)
+        if (json_equal(json_array_get(names, i), json_object_get(lack, "name"))) return true;
+    return json_object_get(lack, "name") == NULL; /* a form has boxes that are not ours */
+}
+
+/* A step in a loop lacks the same each time. */
+static bool is_listed(const json_t *list, const struct flow_act *a, const json_t *name)
+{
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        const json_t *one = json_array_get(list, i);
+        if (json_integer_value(json_object_get(one, "line")) == a->line &&
+            json_equal(json_object_get(one, "name"), name))
+            return true;
+    }
+    return false;
+}
+
+static enum gz_err list_lacks(struct player *p, const struct flow_act *a, enum survey_time when)
+{
+    DEFER(json_unref) json_t *found = NULL;
+    const json_t             *lack;
+    size_t                    i;
+    TRY(flow_survey(p, a, when, &found));
+    json_array_foreach(json_object_get(found, "lacks"), i, lack) {
+        if (may_lack(a, lack) && likely_choice(lack) == NULL) continue;
+        DEFER(json_unref) json_t *one = lacking_json(p, a, lack);
+        if (one == NULL) return GZ_MEMORY;
+        if (is_listed(p->out->lacking, a, json_object_get(one, "name"))) continue;
+        json_object_set_new(one, "stops", json_boolean(when == SURVEY_FAILED));
+        json_array_append(p->out->lacking, one);
+    }
+    return GZ_OK;
+}
+
+enum gz_err flow_lacking_note(struct player *p, const struct flow_act *a)
+{
+    return list_lacks(p, a, SURVEY_NOW);
+}
+
+void flow_lacking_forget(struct player *p)
+{
+    for (size_t i = json_array_size(p->out->lacking); i-- > 0;)
+        if (json_is_true(json_object_get(json_array_get(p->out->lacking, i), "stops")))
+            json_array_remove(p->out->lacking, i);
+}
+
+/* --- in words --------------------------------------------------------------------------------- */
+
+static enum gz_err add_page_words(const json_t *one, struct buf *out)
+{
+    const json_t *words = json_object_get(one, "words");
+    if (json_array_size(words) > 0)
+        TRY(buf_addf(out, "。页面上的%s有：", json_member_str(one, "sort")));
+    for (size_t i = 0; i < json_array_size(words); i++)
+        TRY(buf_add_all(out, i == 0 ? "" : "、", json_string_value(json_array_get(words, i))));
+    return GZ_OK;
+}
+
+static int change_line(const json_t *one)
+{
+    return (int)json_integer_value(json_object_get(json_object_get(one, "change"), "line"));
+}
+
+enum gz_err flow_lacking_advice(const json_t *one, struct buf *out)
+{
+    const json_t *change = json_object_get(one, "change");
+    const char   *likely = json_member_str(one, "likely");
+    TRY(buf_addf(out, "页面上没有%s“%s”", json_member_str(one, "sort"),
+                 json_member_str(one, "name")));
+    TRY(add_page_words(one, out));
+    if (likely[0] != 0) TRY(buf_addf(out, "。最像的是“%s”", likely));
+    if (change == NULL) return GZ_OK;
+    return buf_addf(out, "。%s，请把 %s 第 %d 行%s：%s",
+                    likely[0] != 0 ? "核对无误的" : "它另有叫法的", json_member_str(change, "file"),
+                    change_line(one),
+                    json_is_true(json_object_get(change, "is_new")) ? "添上" : "改成",
+                    json_member_str(change, "text"));
+}
+
+/* In one line, for lists of tasks and steps. */
+static enum gz_err add_summary(const json_t *lacking, size_t from, struct buf *why)
+{
+    const json_t *first = json_array_get(lacking, from);
+    size_t        told = 0;
+    if (why->n == 0) TRY(buf_add_all(why, NOT_FOUND, json_member_str(first, "name")));
+    TRY(add_page_words(first, why));
+    for (size_t i = from; i < json_array_size(lacking) && told < LIKELY_TOLD_MAX; i++) {
+        const json_t *one = json_array_get(lacking, i);
+        if (json_member_str(one, "likely")[0] == 0) continue;
+        TRY(buf_addf(why, "%s“%s”可能叫“%s”", told++ == 0 ? "。" : "，",
+                     json_member_str(one, "name"), json_member_str(one, "likely")));
+        if (change_line(one) > 0) TRY(buf_addf(why, "（词典第 %d 行）", change_line(one)));
+    }
+    if (told > 0 || change_line(first) == 0) return GZ_OK;
+    return buf_addf(why, "。它另有叫法的，请写进词典第 %d 行", change_line(first));
+}
+
+enum gz_err flow_lacking_stop(struct player *p, const struct flow_act *a, struct buf *why)
+{
+    const size_t from = json_array_size(p->out->lacking);
+    const bool   is_of_name =
+        why->n == 0 || a->verb == VERB_UPLOAD || bytes_starts(buf_bytes(why), BYTES_LIT(NOT_FOUND));
+    if (!is_of_name) return GZ_OK;
+    TRY(list_lacks(p, a, SURVEY_FAILED));
+    if (json_array_size(p->out->lacking) == from) return GZ_OK;
+    if (a->verb == VERB_UPLOAD) why->n = 0;
+    return add_summary(p->out->lacking, from, why);
+}

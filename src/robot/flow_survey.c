@@ -1,0 +1,119 @@
+#include "robot/flow_survey.h"
+
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "robot/flow_value.h"
+
+/* What a step looks for, as messages call it. */
+static const char *const sorts[FLOW_VERBS_N] = {
+    [VERB_CLICK] = "按钮", [VERB_AGREE] = "按钮",  [VERB_DOWNLOAD] = "按钮", [VERB_IF] = "按钮",
+    [VERB_WAIT] = "文字",  [VERB_FILL] = "输入框", [VERB_ASK] = "输入框",    [VERB_FORM] = "表单",
+    [VERB_READ] = "标签",  [VERB_TABLE] = "栏目",  [VERB_UPLOAD] = "材料"};
+
+/* As player_field, with "expected": values that would show which word of the page it is. */
+static json_t *surveyed_name(const struct player *p, const char *name, const json_t *value)
+{
+    const struct word *word = words_get(p->play->words, bytes_str(name));
+    json_t            *one = player_field(p, name, value), *expected = json_array();
+    if (json_is_string(value)) json_array_append(expected, (json_t *)(uintptr_t)value);
+    for (const struct yaml_node *m = word == NULL || word->codes == NULL ? NULL
+                                                                         : word->codes->first;
+         m != NULL; m = m->next)
+        json_array_append_new(expected, flow_json_text(m->key.n > 0 ? m->key : m->text));
+    json_object_set_new(one, "expected", expected);
+    return one;
+}
+
+/* Of "甲|乙" each, or only the first: what else is waited for is how a site says no. A value or a
+ * selector has no other names. */
+static void add_alternatives(const struct player *p, struct bytes said, size_t most, json_t *names)
+{
+    for (size_t at = 0, n = 0; at < said.n && n < most; n++) {
+        const struct bytes        rest = bytes_slice(said, at, said.n);
+        const struct bytes        one = bytes_slice(rest, 0, bytes_find(rest, '|'));
+        DEFER(json_unref) json_t *text = flow_json_text(one);
+        const char               *name = json_string_value(text);
+        if (name != NULL && strstr(name, "${") == NULL && !bytes_starts(one, BYTES_LIT("css=")))
+            json_array_append_new(names, surveyed_name(p, name, NULL));
+        at += one.n + 1;
+    }
+}
+
+static json_t *surveyed_names(const struct player *p, const struct flow_act *a)
+{
+    json_t     *names = json_array(), *value;
+    const char *name;
+    size_t      i;
+    if (a->verb == VERB_IF)
+        add_alternatives(p, json_member_bytes(a->argument, "能点"), SIZE_MAX, names);
+    else if (a->verb == VERB_ASK)
+        add_alternatives(p, json_member_bytes(a->options, "图"), 1, names);
+    else if (json_is_string(a->argument))
+        add_alternatives(p, a->said, a->verb == VERB_WAIT ? 1 : SIZE_MAX, names);
+    else if (json_is_array(a->argument)) {
+        json_array_foreach(a->argument, i, value) {
+            name = json_string_value(value);
+            const json_t *is = json_object_get(json_object_get(a->options, "核对"), name);
+            if (name != NULL) json_array_append_new(names, surveyed_name(p, name, is));
+        }
+    } else {
+        json_object_foreach(a->argument, name, value) {
+            /* What is typed to sign in is no clue, and stays out of questions. */
+            const json_t *clue = a->verb == VERB_FORM && !p->is_signing_in ? value : NULL;
+            if (a->verb == VERB_UPLOAD || !(json_is_array(value) || json_is_object(value)))
+                json_array_append_new(names, surveyed_name(p, name, clue));
+        }
+    }
+    return names;
+}
+
+static json_t *known_words(const struct words *w)
+{
+    json_t *all = json_array();
+    for (size_t i = 0; w != NULL && i < words_count(w); i++) {
+        DEFER(json_unref) json_t *names = words_all(w, words_at(w, i)->name);
+        json_array_extend(all, names);
+    }
+    return all;
+}
+
+static json_t *survey_options(const struct player *p, const struct flow_act *a,
+                              enum survey_time when)
+{
+    json_t    *near = json_object_get(a->options, "在");
+    json_t    *codes = flow_variable(p->vars, BYTES_LIT("会话.代码表"));
+    /* A button that hands the suit in must not be taken for one that only goes on. */
+    const bool may_not_submit =
+        flow_acts_once(p->play->flow) && !p->has_begun_once && !p->is_signing_in;
+    json_t *options = json_pack(
+        "{s:s, s:o, s:O, s:O*, s:O*, s:b, s:b, s:b}", "sort", sorts[a->verb], "names",
+        surveyed_names(p, a), "people", p->names, "codes", json_is_array(codes) ? codes : NULL,
+        "home", json_object_get(p->play->account, "地址"), "isPatient", when == SURVEY_BEFORE,
+        "hasFailed", when == SURVEY_FAILED, "mayNotSubmit", may_not_submit);
+    if (near != NULL)
+        json_object_set_new(options, "near",
+                            json_is_array(near) ? json_incref(near) : json_pack("[O]", near));
+    if (a->verb == VERB_TABLE && (when == SURVEY_FAILED || p->play->host->teacher != NULL))
+        json_object_set_new(options, "next", surveyed_name(p, "下一页", NULL));
+    if (!json_is_string(a->argument) && a->verb != VERB_IF) return options;
+    json_object_set_new(options, "known", known_words(p->play->words));
+    if (a->verb == VERB_WAIT)
+        json_object_set_new(options, "any",
+                            words_all(p->play->words, bytes_str(json_string_value(a->argument))));
+    return options;
+}
+
+enum gz_err flow_survey(struct player *p, const struct flow_act *a, enum survey_time when,
+                        json_t **found)
+{
+    DEFER(buf_fini) struct buf none = {0};
+    *found = NULL;
+    if (sorts[a->verb] == NULL) return GZ_OK;
+    DEFER(json_unref) json_t *options = survey_options(p, a, when);
+    if (json_array_size(json_object_get(options, "names")) == 0) return GZ_OK;
+    const unsigned    wait_ms = when == SURVEY_BEFORE ? player_wait_ms(a) : 0;
+    const enum gz_err e = browser_ask(p->play->browser, "survey", options, wait_ms, found, &none);
+    if (e == GZ_MISSING && when == SURVEY_BEFORE) return flow_survey(p, a, SURVEY_NOW, found);
+    /* The step itself will meet what is wrong with the page, and say so. */
+    return e == GZ_MISSING || e == GZ_MALFORMED ? GZ_OK : e;
+}

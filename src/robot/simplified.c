@@ -1,0 +1,41 @@
+#include "robot/simplified.h"
+
+#include "base/text.h"
+#include "robot/page_scripts.h"
+
+enum { WIDE_OFFSET = 0xff01 - '!', CHINESE_SIZE = 3 };
+
+/* The table that pages are read by: a blank, a traditional character, its simplified form. */
+static struct bytes simplified_table(void)
+{
+    size_t i = 0;
+    while (i < page_scripts_n && strstr(page_scripts[i].name, "traditional") == NULL) i++;
+    assert(i < page_scripts_n);
+    return page_scripts[i].content;
+}
+
+static struct bytes simplified_form(struct bytes table, struct bytes character)
+{
+    if (character.n != CHINESE_SIZE) return character;
+    const uint8_t  key[] = {' ', character.p[0], character.p[1], character.p[2]};
+    const uint8_t *pair = memmem(table.p, table.n, key, sizeof key);
+    /* The file's comment has characters too, which no other one follows. */
+    const bool     is_pair = pair != NULL && pair[sizeof key] >= 0x80;
+    return is_pair ? (struct bytes){pair + sizeof key, CHINESE_SIZE} : character;
+}
+
+static bool is_wide_in_number(uint32_t r)
+{
+    return (r >= U'－' && r <= U'９') || (r >= U'Ａ' && r <= U'Ｚ') || (r >= U'ａ' && r <= U'ｚ');
+}
+
+enum gz_err simplified_add(struct bytes text, struct buf *out)
+{
+    const struct bytes table = simplified_table();
+    for (size_t at = 0, next = 0; at < text.n; at = next) {
+        const uint32_t r = text_next_rune(text, &next);
+        if (is_wide_in_number(r)) TRY(buf_add_byte(out, (uint8_t)(r - WIDE_OFFSET)));
+        else TRY(buf_add(out, simplified_form(table, bytes_slice(text, at, next))));
+    }
+    return GZ_OK;
+}
