@@ -14,7 +14,7 @@ run="make gcc libc6-dev dpkg-dev meson ninja-build pkgconf git ca-certificates o
      protobuf-c-compiler libprotobuf-c-dev
      libharfbuzz-bin fontconfig fonts-noto-cjk fonts-dejavu-core fonts-babelstone-han
      python3-reportlab python3-pil python3-yaml libfaketime
-     clang lld python3-venv chromium chromium-driver chromium-headless-shell"
+     clang lld python3-venv chromium chromium-driver chromium-headless-shell libnss3-tools"
 test="g++ curl qpdf zbar-tools softhsm2 openssh-client nodejs valgrind
       iproute2 nftables vde-switch vde-wirefilter
       clang-tidy-14 shellcheck ccache

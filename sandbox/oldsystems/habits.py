@@ -28,13 +28,15 @@ def rewrite(response: Response, change: Callable[[str], str]) -> Response:
 
 
 def hanging(what: Any, request: Request, answer: Answer) -> Response:
-    """Each page names things that never come: `picture` (if nothing is said), `style`, `script`."""
+    """Each page names things that never come: a `picture` of its own (if nothing is said); a
+    `style` sheet and a counter's `script` of another address."""
     if request.path.startswith("/_never/"):
         time.sleep(NEVER_S)
         raise Drop
+    elsewhere = f"//localhost:{request.headers.get('host', '').rpartition(':')[2]}/_never"
     tags = {"picture": ("</body>", '<img src="/_never/logo.gif" width="1" height="1">'),
-            "style": ("</head>", '<link rel="stylesheet" href="/_never/skin.css">'),
-            "script": ("</body>", '<script src="/_never/count.js"></script>')}
+            "style": ("</head>", f'<link rel="stylesheet" href="{elsewhere}/skin.css">'),
+            "script": ("</body>", f'<script src="{elsewhere}/count.js?{time.time()}"></script>')}
 
     def add_tags(text: str) -> str:
         for name in ["picture"] if what is True else what.split(","):

@@ -301,6 +301,11 @@ const struct config_row robot_config[] = {
     PATH_ROW("folder", "robot", "浏览器的临时目录，每次启动时清空"),
     PATH_ROW("browser", "/usr/bin/chromium", "浏览器 (Chromium)"),
     PATH_ROW("driver", "/usr/bin/chromedriver", "浏览器驱动 (ChromeDriver)，版本须与浏览器相同"),
+    {.name = "site_roots",
+     .type = CONFIG_PATH,
+     .max = PROCESS_PATH_MAX,
+     .preset = "",
+     .sentence = "本行证书机构的证书 (PEM 或 DER)，用于 https 的系统；须装有 libnss3-tools"},
     CHOICE_ROW("visible", "false|true", "false", "显示浏览器窗口"),
 };
 const size_t robot_config_n = COUNT_OF(robot_config);

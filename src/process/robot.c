@@ -18,6 +18,7 @@
 #include "process/robot_host.h"
 #include "robot/flow_once.h"
 #include "robot/flow_shelf.h"
+#include "robot/site_roots.h"
 
 enum {
     IDLE_S = 2,
@@ -65,6 +66,7 @@ static enum gz_err open_lane_browser(struct lane *l, const struct flow *f, struc
     const struct browser_options o = {.driver = config_text(c, "driver"),
                                       .program = config_text(c, "browser"),
                                       .folder = l->folder,
+                                      .site_roots = config_text(c, "site_roots"),
                                       .is_visible = process_is_set(c, "visible"),
                                       .sends_once = sends_once,
                                       .goes_on = robot_host_goes_on,
@@ -308,6 +310,8 @@ static void close_lane(struct lane *l)
 static enum gz_err open_robot(struct robot *r)
 {
     DEFER(buf_fini) struct buf why = {0};
+    TRY(process_say("robot", "根证书不可用 (site_roots)",
+                    site_roots_check(config_text(r->config, "site_roots"), &why), &why));
     return process_say("robot", "流程不可用 (flows)",
                        flow_shelf_open(config_text(r->config, "flows"), &r->flows, &why), &why);
 }

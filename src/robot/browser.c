@@ -11,8 +11,10 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "robot/browser_files.h"
-#include "robot/driver_process.h"
+#include "robot/browser_launch.h"
 #include "robot/loopback.h"
+#include "robot/page_frames.h"
+#include "robot/page_loading.h"
 #include "robot/page_world.h"
 #include "robot/screenshot.h"
 #include "robot/single_sending.h"
@@ -20,10 +22,14 @@
 
 enum {
     POLL_MS = 50,
+    FRAMES_POLL_MS = 100,
     LOOK_MS =
         400, /* the page itself looks for so long before it answers that something is missing */
     SETTLE_MS_MAX = 20 * 1000, /* slow systems answer after ten seconds */
     PAGE_MS_MAX = 40 * 1000,   /* a site that has not answered by then will not */
+    GO_TRIES_MAX = 3,
+    EXPORT_MS_MAX = 3 * 60 * 1000, /* until its first byte, unless the flow allows more */
+    EXPORT_LOOK_MS = 5000,
     FILE_MS_MAX = 15 * 60 * 1000,
     BROKEN_MS = 3000,   /* a download that broke off begins again sooner */
     DIALOGUES_MAX = 20, /* one behind the other */
@@ -40,6 +46,11 @@ struct browser {
     char                   first[HANDLE_SIZE], front[HANDLE_SIZE];
     json_t                *witnessed; /* windows, as a set */
     json_t                *where;
+    struct page_loading    loading;
+    struct page_frames     frames;
+    bool                   is_still; /* nothing has happened since an answer: no page is awaited */
+    bool                   has_failed; /* the browser's own page stood there when it settled last */
+    bool                   has_been_out, has_distrusted;
 };
 
 static void pause_ms(long ms)
@@ -56,13 +67,8 @@ static bool goes_on(const struct browser *b)
 /* What the driver says of a site is for people too. */
 static void say_refusal(const struct browser *b, struct buf *why)
 {
-    const struct bytes said = webdriver_why(b->web);
-    const uint8_t     *net = memmem(said.p, said.n, "net::", 5);
-    if (bytes_starts(said, BYTES_LIT("timeout"))) (void)buf_add_str(why, "网站没有回答");
-    else if (net != NULL) {
-        const struct bytes code = bytes_slice(said, (size_t)(net - said.p), said.n);
-        (void)buf_addf(why, "网页打不开（%.*s）", (int)code.n, (const char *)code.p);
-    } else (void)buf_add(why, said);
+    if (webdriver_is_late(b->web)) (void)buf_add_str(why, "网站没有回答");
+    else (void)buf_add(why, webdriver_why(b->web));
 }
 
 /* The driver refuses a command while a dialogue is open, such as one that the page has opened by
@@ -95,11 +101,11 @@ static json_t *capabilities_of(const struct browser *b, const char *profile)
     if (!b->o.is_visible) json_array_append_new(arguments, json_string("--headless"));
     /* Chromium refuses its own sandbox to root. */
     if (browser_is_root()) json_array_append_new(arguments, json_string("--no-sandbox"));
-    return json_pack("{s:s, s:s, s:s, s:{s:i}, s:{s:s, s:o, s:{s:s, s:b, s:b, s:b}}}",
+    return json_pack("{s:s, s:s, s:s, s:{s:i, s:i}, s:{s:s, s:o, s:{s:s, s:b, s:b, s:b}}}",
                      "browserName", is_shell ? "chrome-headless-shell" : "chrome",
-                     "unhandledPromptBehavior", "ignore", "pageLoadStrategy", "normal", "timeouts",
-                     "pageLoad", PAGE_MS_MAX, "goog:chromeOptions", "binary",
-                     is_shell ? shell : b->o.program, "args", arguments, "prefs",
+                     "unhandledPromptBehavior", "ignore", "pageLoadStrategy", "none", "timeouts",
+                     "pageLoad", PAGE_MS_MAX, "script", PAGE_LOADING_LOOK_MS, "goog:chromeOptions",
+                     "binary", is_shell ? shell : b->o.program, "args", arguments, "prefs",
                      "download.default_directory", b->downloads, "download.prompt_for_download", 0,
                      "plugins.always_open_pdf_externally", 1, "credentials_enable_service", 0);
 }
@@ -136,9 +142,10 @@ enum gz_err browser_open(const struct browser_options *o, struct browser **out, 
     b->witnessed = json_object();
     TRY(browser_folders_make(o->folder, profile, b->downloads));
     if (!browser_has_room(o->folder, why)) return GZ_IO;
-    TRY(driver_process_start(o->driver, &b->driver, why));
+    TRY(browser_launch_driver(o, profile, &b->driver, why));
     DEFER(json_unref) json_t *wanted = capabilities_of(b, profile);
     if (wanted == NULL) return GZ_MALFORMED;
+    TRY(browser_launch_add(wanted));
     if (o->sends_once) TRY(single_sending_add(wanted));
     if (o->notes_servers)
         json_object_set_new(wanted, "goog:loggingPrefs", json_pack("{s:s}", "performance", "ALL"));
@@ -160,6 +167,8 @@ void browser_close(struct browser **b)
     browser_folders_remove((*b)->o.folder);
     json_decref((*b)->witnessed);
     json_decref((*b)->where);
+    page_loading_fini(&(*b)->loading);
+    page_frames_fini(&(*b)->frames);
     free(*b);
     *b = NULL;
 }
@@ -174,13 +183,41 @@ bool browser_is_gone(const struct browser *b)
     return webdriver_is_gone(b->web);
 }
 
+void browser_begin_run(struct browser *b, json_t *origins)
+{
+    page_frames_fini(&b->frames);
+    b->frames.origins = json_incref(origins);
+    b->loading.is_patient = b->has_distrusted = b->is_still = false;
+}
+
+bool browser_be_patient(struct browser *b)
+{
+    return page_loading_be_patient(&b->loading);
+}
+
+bool browser_has_distrusted(const struct browser *b)
+{
+    return b->has_distrusted;
+}
+
 /* --- windows ---------------------------------------------------------------------------------- */
 
 static enum gz_err take_front(struct browser *b, const char *handle)
 {
     DEFER(json_unref) json_t *body = json_pack("{s:s}", "handle", handle);
     (void)snprintf(b->front, sizeof b->front, "%s", handle);
+    b->is_still = false;
+    b->loading.has_news = true;
+    page_frames_forget(&b->frames);
     return webdriver_call(b->web, "/window", body, NULL);
+}
+
+static bool has_new_window(struct browser *b)
+{
+    DEFER(json_unref) json_t *handles = NULL;
+    (void)!webdriver_call(b->web, "/window/handles", NULL, &handles);
+    const char *last = json_string_value(json_array_get(handles, json_array_size(handles) - 1));
+    return last != NULL && strcmp(last, b->front) != 0;
 }
 
 /* A window that has opened comes to the front; once it is closed, the one before. */
@@ -217,60 +254,140 @@ enum gz_err browser_close_others(struct browser *b)
     return take_front(b, b->first);
 }
 
-/* A new tab, which no page of before has left anything in, and no cookies. */
+/* A new tab, no cookies, and nothing in the storage of any site: tokens are kept there too. That is
+ * emptied when no page is left that could write into it. */
 enum gz_err browser_begin_anew(struct browser *b)
 {
-    DEFER(json_unref)
-    json_t *wipe = json_pack("{s:s, s:{}}", "cmd", "Network.clearBrowserCookies", "params");
+    static const char kept[] = "cookies,local_storage,indexeddb,cache_storage,service_workers";
     DEFER(json_unref) json_t *tab = json_pack("{s:s}", "type", "tab");
     DEFER(json_unref) json_t *opened = NULL;
-    TRY(call_past_dialogues(b, "/goog/cdp/execute", wipe, NULL));
     TRY(call_past_dialogues(b, "/window/new", tab, &opened));
     const char *handle = json_string_value(json_object_get(opened, "handle"));
     if (handle == NULL || strlen(handle) >= HANDLE_SIZE) return GZ_IO;
     (void)snprintf(b->first, sizeof b->first, "%s", handle);
     TRY(browser_close_others(b));
+    TRY(webdriver_devtools(b->web, "Network.clearBrowserCookies", json_object(), NULL));
+    b->is_still = true;
+    if (b->has_been_out)
+        TRY(webdriver_devtools(b->web, "Storage.clearDataForOrigin",
+                               json_pack("{s:s, s:s}", "origin", "*", "storageTypes", kept), NULL));
     return json_array_clear(webdriver_said(b->web)) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 /* --- scripts ---------------------------------------------------------------------------------- */
 
-/* A function of web/robot, in the window in front. */
-static enum gz_err call_page(struct browser *b, const char *function, json_t *arguments,
-                             json_t **value)
+/* Until the page that the window has asked for begins to come. */
+static enum gz_err await_page(struct browser *b)
 {
-    if (json_object_get(b->witnessed, b->front) == NULL) {
-        TRY(page_world_witness(b->web));
-        if (json_object_set_new(b->witnessed, b->front, json_true()) != 0) return GZ_MEMORY;
+    const int64_t until = clock_monotonic_ms() + PAGE_MS_MAX;
+    while (!b->is_still && page_loading_is_awaited(b->web)) {
+        if (!goes_on(b)) return GZ_BUSY;
+        if (clock_monotonic_ms() >= until) return page_loading_give_up(b->web);
     }
-    return page_world_call(b->web, b->front, function, arguments, value);
+    b->is_still = false;
+    return GZ_OK;
+}
+
+/* Before each question to the window in front. */
+static enum gz_err prepare_page(struct browser *b)
+{
+    TRY(await_page(b));
+    TRY(page_loading_block(&b->loading, b->web));
+    if (json_object_get(b->witnessed, b->front) != NULL) return GZ_OK;
+    TRY(page_world_witness(b->web));
+    return json_object_set_new(b->witnessed, b->front, json_true()) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static bool is_unanswered(const struct browser *b, enum gz_err e)
+{
+    return e == GZ_MALFORMED && webdriver_is_late(b->web);
+}
+
+static bool has_flag(const json_t *answer, const char *name)
+{
+    return json_is_true(json_object_get(answer, name));
+}
+
+/* Of the frame that has answered last. */
+static const char *answering_frame(const struct browser *b)
+{
+    return b->frames.at == 0 ? b->front : page_frames_id(&b->frames, b->frames.at);
+}
+
+/* robot.arrive in the window, and once that is settled in its frames of other addresses. *answer:
+ * of the first that is not. */
+static enum gz_err look_at_page(struct browser *b, json_t **answer)
+{
+    DEFER(json_unref)
+    json_t *arguments = json_pack("[i,o]", LOOK_MS, page_loading_known(&b->loading));
+    TRY(prepare_page(b));
+    TRY(page_world_call(b->web, b->front, "arrive", arguments, answer));
+    TRY(page_loading_note(&b->loading, *answer));
+    if (!has_flag(*answer, "hasFrames")) page_frames_forget(&b->frames);
+    else if (has_flag(*answer, "isSettled")) TRY(page_frames_find(&b->frames, b->web, b->front));
+    for (size_t i = 1; i < page_frames_count(&b->frames) && has_flag(*answer, "isSettled"); i++) {
+        json_decref(*answer);
+        *answer = NULL;
+        TRY(page_world_call(b->web, page_frames_id(&b->frames, i), "arrive", arguments, answer));
+        TRY(page_loading_note(&b->loading, *answer));
+    }
+    return GZ_OK;
+}
+
+/* Until nothing changes any more, or SETTLE_MS_MAX: what comes next waits for what it needs. A page
+ * that has not come whole is waited for as long as one that has not come at all. */
+static enum gz_err settle_page(struct browser *b)
+{
+    for (const int64_t begun = clock_monotonic_ms();;) {
+        DEFER(json_unref) json_t *answer = NULL;
+        const enum gz_err         e = look_at_page(b, &answer);
+        if (e == GZ_IO || is_unanswered(b, e)) return e;
+        if (e == GZ_MISSING) TRY(follow_windows(b));
+        b->is_still = e == GZ_OK && has_flag(answer, "isSettled");
+        b->has_failed = has_flag(answer, "hasFailed");
+        if (b->is_still) return GZ_OK;
+        if (!goes_on(b)) return GZ_BUSY;
+        const int64_t waited = clock_monotonic_ms() - begun;
+        if (!has_flag(answer, "isLoading") && waited >= SETTLE_MS_MAX) return GZ_OK;
+        if (waited >= PAGE_MS_MAX + SETTLE_MS_MAX) return page_loading_give_up(b->web);
+        if (e != GZ_OK) pause_ms(POLL_MS); /* the page is just being replaced */
+    }
+}
+
+/* The window alone, as long as it has no frames of other addresses. */
+static enum gz_err ask_frames(struct browser *b, const char *act, const json_t *options,
+                              unsigned wait_ms, json_t **value)
+{
+    TRY(prepare_page(b));
+    if (page_frames_count(&b->frames) == 0) {
+        DEFER(json_unref) json_t *arguments = json_pack("[s,O?,i]", act, options, (int)wait_ms);
+        TRY(page_world_call(b->web, b->front, "run", arguments, value));
+        if (!has_flag(*value, "hasFrames")) return GZ_OK;
+        json_decref(*value);
+        *value = NULL;
+    }
+    if (!page_frames_goes_on(&b->frames, act, options))
+        TRY(page_frames_find(&b->frames, b->web, b->front));
+    TRY(page_frames_ask(&b->frames, b->web, act, options, value));
+    if (wait_ms > 0 && has_flag(*value, "again") && json_object_get(*value, "point") == NULL)
+        pause_ms(FRAMES_POLL_MS);
+    return GZ_OK;
 }
 
 static enum gz_err ask_page(struct browser *b, const char *act, const json_t *options,
                             unsigned wait_ms, json_t **value)
 {
-    DEFER(json_unref) json_t *arguments = json_pack("[s,O?,i]", act, options, (int)wait_ms);
-    TRY(call_page(b, "run", arguments, value));
+    TRY(ask_frames(b, act, options, wait_ms, value));
+    if (has_flag(*value, "isLoading")) {
+        json_decref(*value);
+        *value = NULL;
+        TRY(settle_page(b));
+        TRY(ask_frames(b, act, options, wait_ms, value));
+    }
+    b->is_still = json_is_object(*value) && !has_flag(*value, "again");
     json_decref(b->where);
     b->where = json_pack("{s:O?, s:O?}", "title", json_object_get(*value, "title"), "address",
                          json_object_get(*value, "address"));
-    return GZ_OK;
-}
-
-/* Until nothing changes any more, or SETTLE_MS_MAX: what comes next waits for what it needs. */
-static enum gz_err settle_page(struct browser *b)
-{
-    DEFER(json_unref) json_t *arguments = json_pack("[i]", LOOK_MS);
-    const int64_t             until = clock_monotonic_ms() + SETTLE_MS_MAX;
-    while (clock_monotonic_ms() < until) {
-        DEFER(json_unref) json_t *is_settled = NULL;
-        const enum gz_err         e = call_page(b, "settle", arguments, &is_settled);
-        if (e == GZ_IO) return e;
-        if (e == GZ_MISSING) TRY(follow_windows(b));
-        if (e == GZ_OK && json_is_true(is_settled)) return GZ_OK;
-        if (!goes_on(b)) return GZ_BUSY;
-        if (e != GZ_OK) pause_ms(POLL_MS); /* the page is just being replaced */
-    }
     return GZ_OK;
 }
 
@@ -295,8 +412,19 @@ static enum gz_err click_at(struct browser *b, const json_t *point)
                   json_object_get(point, "x"), "y", json_object_get(point, "y"), "origin",
                   "viewport", "type", "pointerDown", "button", 0, "type", "pointerUp", "button", 0);
     const enum gz_err e = webdriver_call(b->web, "/actions", body, NULL);
+    b->is_still = false;
     /* The click was made, whatever dialogue or closing window came of it. */
     return e == GZ_BUSY || e == GZ_MISSING ? GZ_OK : e;
+}
+
+/* The point of a frame becomes one of the window, or null where the page around lies over it. */
+static enum gz_err lift_point(struct browser *b, json_t *answer)
+{
+    DEFER(json_unref) json_t *point = json_incref(json_object_get(answer, "point"));
+    if (!json_is_object(point)) return GZ_OK;
+    const enum gz_err e = page_frames_lift(&b->frames, b->web, &point);
+    json_object_set(answer, "point", e == GZ_OK ? point : json_null());
+    return e == GZ_IO ? e : GZ_OK;
 }
 
 /* One question; *is_over: the answer stands. A page that is being replaced answers nothing. */
@@ -304,10 +432,11 @@ static enum gz_err ask_once(struct browser *b, const char *act, const json_t *op
                             unsigned wait_ms, json_t **value, bool *is_over, int *errors)
 {
     const enum gz_err e = ask_page(b, act, options, wait_ms, value);
-    if (e == GZ_IO || e == GZ_MEMORY) return e;
+    if (e == GZ_IO || e == GZ_MEMORY || is_unanswered(b, e)) return e;
     if (e == GZ_MISSING) return follow_windows(b);
     if (e == GZ_MALFORMED && ++*errors > SCRIPT_ERRORS_MAX) return e;
     if (e != GZ_OK) return GZ_OK;
+    TRY(lift_point(b, *value));
     const json_t *point = json_object_get(*value, "point");
     const bool    again = json_is_true(json_object_get(*value, "again")) || json_is_null(point);
     if (json_is_object(point)) {
@@ -333,6 +462,16 @@ static void say_missing(const json_t *value, struct buf *why)
     if (said != NULL) (void)buf_add_str(why, said);
     if (said != NULL || json_array_size(missing) == 0) return;
     say_list(missing, "页面上没有找到：", why);
+}
+
+static void say_withheld(const struct browser *b, struct buf *why)
+{
+    const char *origin = json_string_value(b->frames.withheld);
+    if (origin == NULL) return;
+    (void)buf_addf(why,
+                   "。页面里有另一个地址的框架，机器人不在那里填写。它若属于本系统，"
+                   "请在账号文件里写上“其他地址: %s”（几个之间空一格），再重新登记",
+                   origin);
 }
 
 /* The page has found what no waiting mends. */
@@ -362,6 +501,7 @@ enum gz_err browser_ask(struct browser *b, const char *act, const json_t *option
         if (!goes_on(b)) return GZ_BUSY;
         if (clock_monotonic_ms() >= until) {
             say_missing(value, why);
+            say_withheld(b, why);
             return GZ_MISSING;
         }
         if (json_is_object(json_object_get(value, "point"))) continue;
@@ -373,25 +513,55 @@ enum gz_err browser_ask(struct browser *b, const char *act, const json_t *option
     return GZ_OK;
 }
 
+/* A page that has waited for a script in vain comes whole without it. */
 enum gz_err browser_go(struct browser *b, const char *url, struct buf *why)
 {
     DEFER(json_unref) json_t *body = json_pack("{s:s}", "url", url);
-    const enum gz_err         e = call_past_dialogues(b, "/url", body, NULL);
+    enum gz_err               e = GZ_OK;
+    b->has_been_out = true;
+    for (int tries = 0; e == GZ_OK && tries < GO_TRIES_MAX; tries++) {
+        (void)!page_loading_block(&b->loading, b->web);
+        const size_t given_up = json_array_size(b->loading.files);
+        b->is_still = false;
+        e = call_past_dialogues(b, "/url", body, NULL);
+        if (e == GZ_OK) e = settle_page(b);
+        if (json_array_size(b->loading.files) == given_up) break;
+    }
     if (e == GZ_MALFORMED) say_refusal(b, why);
     TRY(e);
-    return settle_page(b);
+    return b->has_failed ? browser_check_page(b, why) : GZ_OK;
+}
+
+enum gz_err browser_check_page(struct browser *b, struct buf *why)
+{
+    enum gz_err e = await_page(b);
+    if (e == GZ_MALFORMED) say_refusal(b, why);
+    TRY(e);
+    e = page_loading_check(b->web, b->frames.origins, why);
+    b->has_distrusted |= e == GZ_DENIED;
+    return e == GZ_DENIED ? GZ_MALFORMED : e;
 }
 
 enum gz_err browser_back(struct browser *b, struct buf *why)
 {
     DEFER(json_unref) json_t *none = json_object();
-    const enum gz_err         e = call_past_dialogues(b, "/back", none, NULL);
-    if (e == GZ_MALFORMED) (void)buf_add(why, webdriver_why(b->web));
-    TRY(e);
-    return settle_page(b);
+    b->is_still = false;
+    enum gz_err e = call_past_dialogues(b, "/back", none, NULL);
+    if (e == GZ_OK) e = settle_page(b);
+    if (e == GZ_MALFORMED) say_refusal(b, why);
+    return e;
 }
 
 /* --- files and pictures ----------------------------------------------------------------------- */
+
+/* Nothing has come yet, but the server may be making it: a window that has opened for it, or the
+ * one in front, awaits an answer, or the page does. */
+static bool is_file_awaited(struct browser *b)
+{
+    DEFER(json_unref) json_t *answer = NULL;
+    if (has_new_window(b) || page_loading_is_awaited(b->web)) return true;
+    return ask_page(b, "awaitsFile", NULL, 0, &answer) == GZ_OK && has_flag(answer, "isAwaited");
+}
 
 /* Waits longer while more of it comes: a branch's line is slow, and a file may be large. Where a
  * line breaks the browser tries again by itself, and removes what it has given up. */
@@ -408,8 +578,12 @@ static enum gz_err receive_file(struct browser *b, unsigned wait_ms, struct buf 
         has_begun |= size > 0;
         if (size > before) until = now + wait_ms;
         if (size < before) until = now + BROKEN_MS;
+        if (now >= until && !has_begun && now < begun + EXPORT_MS_MAX && is_file_awaited(b))
+            until = now + EXPORT_LOOK_MS;
         if (now >= until || now >= begun + FILE_MS_MAX) {
             (void)buf_add_str(why, has_begun ? "文件下载到一半就断了" : "文件没有下载下来");
+            if (page_loading_is_awaited(b->web) && page_loading_give_up(b->web) == GZ_IO)
+                return GZ_IO;
             return GZ_MISSING;
         }
         if (!browser_has_room(b->o.folder, why)) return GZ_IO;
@@ -429,6 +603,7 @@ enum gz_err browser_download(struct browser *b, const json_t *options, unsigned 
         const enum gz_err e = ask_page(b, "click", options, LOOK_MS, &answer);
         if (e == GZ_IO || (e == GZ_MALFORMED && ++errors > SCRIPT_ERRORS_MAX)) return e;
         if (e == GZ_OK) TRY(heed_stop(answer, why));
+        if (e == GZ_OK) TRY(lift_point(b, answer));
         if (e == GZ_OK && json_is_object(json_object_get(answer, "point"))) {
             const enum gz_err clicked = click_at(b, json_object_get(answer, "point"));
             if (clicked == GZ_MALFORMED) say_refusal(b, why);
@@ -444,13 +619,14 @@ enum gz_err browser_download(struct browser *b, const json_t *options, unsigned 
     TRY(receive_file(b, wait_ms, path, name, why));
     DEFER(json_unref) json_t *none = json_array();
     DEFER(json_unref) json_t *nothing = NULL;
-    (void)!call_page(b, "stays", none, &nothing);
+    if (prepare_page(b) == GZ_OK)
+        (void)!page_world_call(b->web, answering_frame(b), "stays", none, &nothing);
     return follow_windows(b);
 }
 
 enum gz_err browser_attach(struct browser *b, const json_t *paths, struct buf *why)
 {
-    const enum gz_err e = page_world_attach(b->web, b->front, paths, why);
+    const enum gz_err e = page_world_attach(b->web, answering_frame(b), paths, why);
     if (e == GZ_MALFORMED) (void)buf_add(why, webdriver_why(b->web));
     return e;
 }
@@ -481,8 +657,12 @@ enum gz_err browser_picture(struct browser *b, const json_t *names, struct buf *
 
 enum gz_err browser_element(struct browser *b, struct buf *png)
 {
+    DEFER(json_unref) json_t *box = NULL;
     DEFER(json_unref) json_t *value = NULL;
-    TRY(page_world_picture(b->web, b->front, &value));
+    TRY(page_world_box(b->web, answering_frame(b), &box));
+    TRY(page_frames_lift(&b->frames, b->web, &box));
+    TRY(webdriver_devtools(b->web, "Page.captureScreenshot",
+                           json_pack("{s:s, s:O}", "format", "png", "clip", box), &value));
     return decode_picture(json_object_get(value, "data"), png);
 }
 

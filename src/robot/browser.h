@@ -7,9 +7,10 @@
 
 struct browser;
 struct browser_options {
-    const char *driver;  /* chromedriver */
-    const char *program; /* chromium */
-    const char *folder;  /* for its profile and what it downloads; emptied first */
+    const char *driver;     /* chromedriver */
+    const char *program;    /* chromium */
+    const char *folder;     /* for its profile and what it downloads; emptied first */
+    const char *site_roots; /* file of the bank's own authority (site_roots.h); NULL, "": none */
     bool        is_visible;
     bool        sends_once;     /* no request leaves twice, which costs time: single_sending.h */
     bool        notes_servers;  /* for browser_is_local */
@@ -25,11 +26,22 @@ const char *browser_name(const struct browser *b); /* with its version */
 /* It has ended, or does not answer any more: close it. */
 bool        browser_is_gone(const struct browser *b);
 
+/* Before a run. origins (site_address.h): those of its system, for frames of another address. */
+void browser_begin_run(struct browser *b, json_t *origins);
+/* Scripts and style sheets that did not come were done without. They get another chance, and more
+ * time. false: there are none, or they have had it in this run. */
+bool browser_be_patient(struct browser *b);
+/* In this run a site's certificate was refused, which no second try changes. */
+bool browser_has_distrusted(const struct browser *b);
+
 /* Errors of all that follow. GZ_MISSING: it did not find in time what *why names. GZ_BUSY: goes_on
  * said no. GZ_IO: the browser is gone. */
 
 enum gz_err browser_go(struct browser *b, const char *url, struct buf *why);
 enum gz_err browser_back(struct browser *b, struct buf *why); /* to the page before */
+/* GZ_MALFORMED with *why: the browser shows its own page in place of one that did not come, in the
+ * window or in a frame. To find out why, the window may leave it. */
+enum gz_err   browser_check_page(struct browser *b, struct buf *why);
 /* Asks the page (web/robot/run.js) until it has what it needs, and clicks where it says. answer may
  * be NULL, else gets a new reference. GZ_CONFLICT: the page says why a person has to see to it. */
 enum gz_err browser_ask(struct browser *b, const char *act, const json_t *options, unsigned wait_ms,
@@ -38,7 +50,8 @@ enum gz_err browser_ask(struct browser *b, const char *act, const json_t *option
  * person, and is not there. Lives until the next question; NULL: none has answered. */
 const json_t *browser_where(const struct browser *b);
 /* Clicks for a file; *path (owned text) is where it lies, *name what the site calls it. wait_ms: so
- * long without more of it. GZ_IO: also where the disk is full. */
+ * long without more of it; some minutes while the server still makes it. GZ_IO: also where the disk
+ * is full. */
 enum gz_err   browser_download(struct browser *b, const json_t *options, unsigned wait_ms,
                                struct buf *path, struct buf *name, struct buf *why);
 /* Files into the field that `slot` has just found. paths: texts. */

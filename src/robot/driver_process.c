@@ -15,15 +15,31 @@
 
 enum { START_MS_MAX = 30000, GREETING_MAX = 4096, NOT_FOUND = 127 };
 
-/* Our own, but for the zone: pages make their days of numbers, and must come to those that staff
- * see, whatever the machine is set to. An array of pointers, NULL at its end. */
-static enum gz_err make_driver_environment(struct buf *out)
+/* Texts with a NUL behind each. Pages make their days of numbers, and must come to those that staff
+ * see, whatever the machine is set to. With another home, a window still needs the key to the
+ * desktop that lies in ours. */
+static enum gz_err add_own_variables(const char *home, struct buf *out)
 {
-    static const char *const own[] = {"TZ=Asia/Shanghai", NULL};
-    for (char **one = environ; *one != NULL; one++)
-        if (strncmp(*one, "TZ=", 3) != 0)
-            TRY(buf_add(out, (struct bytes){(const uint8_t *)one, sizeof *one}));
-    return buf_add(out, (struct bytes){(const uint8_t *)own, sizeof own});
+    TRY(buf_addf(out, "TZ=Asia/Shanghai%c", 0));
+    if (home == NULL) return GZ_OK;
+    if (getenv("XAUTHORITY") == NULL && getenv("HOME") != NULL)
+        TRY(buf_addf(out, "XAUTHORITY=%s/.Xauthority%c", getenv("HOME"), 0));
+    return buf_addf(out, "HOME=%s%c", home, 0);
+}
+
+/* Ours, with those of own in their place. An array of pointers, NULL at its end. */
+static enum gz_err make_driver_environment(struct bytes own, struct buf *out)
+{
+    const char *const begin = (const char *)own.p, *const end = begin + own.n, *const none = NULL;
+    for (const char *mine = begin; mine < end; mine += strlen(mine) + 1)
+        TRY(buf_add(out, (struct bytes){(const uint8_t *)&mine, sizeof mine}));
+    for (char **one = environ; *one != NULL; one++) {
+        const char *mine = begin;
+        while (mine < end && strncmp(mine, *one, strcspn(mine, "=") + 1) != 0)
+            mine += strlen(mine) + 1;
+        if (mine == end) TRY(buf_add(out, (struct bytes){(const uint8_t *)one, sizeof *one}));
+    }
+    return buf_add(out, (struct bytes){(const uint8_t *)&none, sizeof none});
 }
 
 /* In the child, where only this may be called. */
@@ -88,12 +104,14 @@ static enum gz_err say_no_driver(const char *program, int status, struct buf *wh
     return GZ_IO;
 }
 
-enum gz_err driver_process_start(const char *program, struct driver_process *out, struct buf *why)
+enum gz_err driver_process_start(const char *program, const char *home, struct driver_process *out,
+                                 struct buf *why)
 {
-    DEFER(buf_fini) struct buf environment = {0};
+    DEFER(buf_fini) struct buf own = {0}, environment = {0};
     int                        ends[2];
     const pid_t                parent = getpid();
-    TRY(make_driver_environment(&environment));
+    TRY(add_own_variables(home, &own));
+    TRY(make_driver_environment(buf_bytes(&own), &environment));
     if (pipe2(ends, O_CLOEXEC) != 0) return GZ_IO;
     const pid_t pid = fork();
     if (pid == 0) become_driver(program, (char *const *)environment.p, ends[1], parent);

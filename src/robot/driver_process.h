@@ -10,6 +10,8 @@ struct driver_process {
     unsigned port;
 };
 /* On a free port of the loopback address. Call it from a thread that lives as long as the driver.
- * GZ_MISSING: no such program; GZ_IO: it did not start; *why says more. */
-enum gz_err driver_process_start(const char *program, struct driver_process *out, struct buf *why);
+ * home: its HOME; NULL: ours. GZ_MISSING: no such program; GZ_IO: it did not start; *why says more.
+ */
+enum gz_err driver_process_start(const char *program, const char *home, struct driver_process *out,
+                                 struct buf *why);
 void        driver_process_end(struct driver_process *p); /* for DEFER */

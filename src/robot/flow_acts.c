@@ -14,6 +14,7 @@
 #include "robot/flow_reading.h"
 #include "robot/flow_upload.h"
 #include "robot/flow_value.h"
+#include "robot/site_address.h"
 
 enum {
     PAGES_MAX = 500,
@@ -39,23 +40,13 @@ static json_t *words_for(const struct player *p, const json_t *names)
 
 /* --- moving ----------------------------------------------------------------------------------- */
 
-/* http://host:port of the system's address. */
-static struct bytes origin_of(struct bytes address)
-{
-    const uint8_t *host = memmem(address.p, address.n, "://", 3);
-    if (host == NULL) return address;
-    const size_t from = (size_t)(host - address.p) + 3;
-    const size_t path = bytes_find(bytes_slice(address, from, address.n), '/');
-    return bytes_slice(address, 0, from + path);
-}
-
 /* A flow goes nowhere but into its own system. */
 static enum gz_err act_open(struct player *p, const struct flow_act *a, json_t **answer,
                             struct buf *why)
 {
     DEFER(buf_fini) struct buf url = {0};
     const struct bytes         home = text_of(json_object_get(p->play->account, "地址"));
-    const struct bytes         wanted = text_of(a->argument), origin = origin_of(home);
+    const struct bytes         wanted = text_of(a->argument), origin = site_address_origin(home);
     (void)answer;
     if (bytes_eq(wanted, BYTES_LIT("首页"))) TRY(buf_add(&url, home));
     else if (bytes_starts(wanted, BYTES_LIT("/"))) {

@@ -9,6 +9,7 @@
 #include "robot/flow_reading.h"
 #include "robot/flow_sought.h"
 #include "robot/flow_value.h"
+#include "robot/site_address.h"
 
 enum {
     LOOK_MS = 1500,   /* so long something may be missing before it is asked why */
@@ -163,6 +164,7 @@ static enum gz_err find_trouble(struct player *p, struct buf *why)
         json_array_append_new(broken, json_string(failures[i]));
     TRY(hear_refusal(p));
     if (!p->is_signing_in && has_said(p, lost)) return tell_lost(why);
+    TRY(browser_check_page(p->play->browser, why));
     TRY(browser_ask(p->play->browser, "trouble", options, 0, &found, &none));
     if (!p->is_signing_in && json_is_true(json_object_get(found, "lost"))) return tell_lost(why);
     if (json_is_true(json_object_get(found, "broken"))) return tell_broken(p, why);
@@ -173,6 +175,7 @@ json_t *player_at_home(const struct player *p, const json_t *options)
 {
     json_t *all = options == NULL ? json_object() : json_copy((json_t *)(uintptr_t)options);
     json_object_set(all, "home", json_object_get(p->play->account, "地址"));
+    json_object_set_new(all, "others", site_address_origins(p->play->account));
     if (p->sought != NULL) json_object_set(all, p->is_seeking ? "seeks" : "sought", p->sought);
     return all;
 }
@@ -380,8 +383,10 @@ static enum gz_err stop_shut_out(struct player *p, struct buf *why)
 static enum gz_err recover_run(struct player *p, enum gz_err e, int restarts, struct buf *why)
 {
     const bool may_help = e == GZ_MISSING || e == GZ_DENIED || e == GZ_MALFORMED;
-    const bool is_again = e == GZ_MISSING && p->failed_line == p->out->line;
-    int64_t    number;
+    const bool is_again =
+        e == GZ_MISSING && p->failed_line == p->out->line && !browser_be_patient(p->play->browser);
+    int64_t number;
+    p->is_closed |= browser_has_distrusted(p->play->browser);
     if (is_shut_out(p, e)) return stop_shut_out(p, why);
     if (!may_help || is_again || p->is_closed || restarts >= RESTARTS_MAX) {
         if (e != GZ_BUSY && e != GZ_IO) (void)!player_picture(p, "停在这里", &number);
@@ -455,6 +460,8 @@ enum gz_err flow_play(const struct flow_play *play, struct flow_result *out, str
                                 .lacking = json_array(),
                                 .values = json_object()};
     struct player p = {.play = play, .out = out, .vars = vars, .names = names};
+    DEFER(json_unref) json_t *origins = site_address_origins(play->account);
+    browser_begin_run(play->browser, origins);
     reading_note_people(&p, BYTES_LIT(""), play->parameters);
     TRY(flow_run_new(play->flow, play->flow->steps, vars, play->saved, &run));
     p.draft = flow_run_draft(run);

@@ -7,19 +7,11 @@
 
 static const char world_name[] = "guzheng";
 
-/* A command of the DevTools protocol. params is taken over. */
-static enum gz_err send_to_devtools(struct webdriver *w, const char *method, json_t *params,
-                                    json_t **result)
-{
-    DEFER(json_unref) json_t *body = json_pack("{s:s, s:o}", "cmd", method, "params", params);
-    return body == NULL ? GZ_MEMORY : webdriver_call(w, "/goog/cdp/execute", body, result);
-}
-
 static enum gz_err keep_in_world(struct webdriver *w, struct bytes script, const char *world)
 {
     json_t *params = json_pack("{s:s%, s:b, s:s*}", "source", (const char *)script.p, script.n,
                                "runImmediately", 1, "worldName", world);
-    return send_to_devtools(w, "Page.addScriptToEvaluateOnNewDocument", params, NULL);
+    return webdriver_devtools(w, "Page.addScriptToEvaluateOnNewDocument", params, NULL);
 }
 
 enum gz_err page_world_witness(struct webdriver *w)
@@ -37,7 +29,7 @@ static enum gz_err find_world(struct webdriver *w, const char *window, json_int_
 {
     DEFER(json_unref) json_t *found = NULL;
     json_t *params = json_pack("{s:s, s:s}", "frameId", window, "worldName", world_name);
-    TRY(send_to_devtools(w, "Page.createIsolatedWorld", params, &found));
+    TRY(webdriver_devtools(w, "Page.createIsolatedWorld", params, &found));
     *world = json_integer_value(json_object_get(found, "executionContextId"));
     return *world == 0 ? GZ_BUSY : GZ_OK;
 }
@@ -50,7 +42,7 @@ static enum gz_err call_in_world(struct webdriver *w, json_int_t world, struct b
     json_t *params = json_pack("{s:I, s:s%, s:O, s:b, s:b}", "executionContextId", world,
                                "functionDeclaration", (const char *)function.p, function.n,
                                "arguments", given, "awaitPromise", 1, "returnByValue", 1);
-    TRY(send_to_devtools(w, "Runtime.callFunctionOn", params, &answer));
+    TRY(webdriver_devtools(w, "Runtime.callFunctionOn", params, &answer));
     const json_t *fault = json_object_get(json_object_get(answer, "exceptionDetails"), "exception");
     if (fault != NULL)
         return webdriver_refuse(w, json_string_value(json_object_get(fault, "description")));
@@ -104,22 +96,19 @@ enum gz_err page_world_attach(struct webdriver *w, const char *window, const jso
         return refuse_files(
             why, "网站的这一栏只收一个文件，其余的交不上去。还没有提交：请到立案窗口提交");
     TRY(find_world(w, window, &world));
-    TRY(send_to_devtools(
+    TRY(webdriver_devtools(
         w, "Runtime.evaluate",
         json_pack("{s:s, s:I}", "expression", "window.__robot?.kept()", "contextId", world),
         &field));
     json_t *id = json_object_get(json_object_get(field, "result"), "objectId");
     if (!json_is_array(all) || id == NULL) return GZ_MISSING;
-    return send_to_devtools(w, "DOM.setFileInputFiles",
-                            json_pack("{s:O, s:O}", "files", all, "objectId", id), NULL);
+    return webdriver_devtools(w, "DOM.setFileInputFiles",
+                              json_pack("{s:O, s:O}", "files", all, "objectId", id), NULL);
 }
 
-enum gz_err page_world_picture(struct webdriver *w, const char *window, json_t **picture)
+enum gz_err page_world_box(struct webdriver *w, const char *window, json_t **box)
 {
     DEFER(json_unref) json_t *none = json_array();
-    DEFER(json_unref) json_t *box = NULL;
-    TRY(page_world_call(w, window, "keptBox", none, &box));
-    if (!json_is_object(box)) return GZ_MISSING;
-    return send_to_devtools(w, "Page.captureScreenshot",
-                            json_pack("{s:s, s:O}", "format", "png", "clip", box), picture);
+    TRY(page_world_call(w, window, "keptBox", none, box));
+    return json_is_object(*box) ? GZ_OK : GZ_MISSING;
 }

@@ -1,7 +1,7 @@
 /* The scripts of web/robot in an isolated world: they share a page's document, but not its
  * JavaScript. Old pages replace Array.from, JSON or Map, which breaks whatever runs among them, the
- * driver's own scripts too. window: the handle of the one in front, which is its top frame's id.
- * Errors are those of webdriver_call. */
+ * driver's own scripts too. window: the handle of the one in front, which is its top frame's id;
+ * or the id of a frame in it. Errors are those of webdriver_call. */
 #pragma once
 #include "robot/webdriver.h"
 
@@ -19,5 +19,5 @@ enum gz_err page_world_call(struct webdriver *w, const char *window, const char 
  * cannot take them; *why. */
 enum gz_err page_world_attach(struct webdriver *w, const char *window, const json_t *paths,
                               struct buf *why);
-/* {"data": PNG in Base64} of the kept element. GZ_MISSING: it is gone. */
-enum gz_err page_world_picture(struct webdriver *w, const char *window, json_t **picture);
+/* Where the kept element stands, as a clip of Page.captureScreenshot. GZ_MISSING: it is gone. */
+enum gz_err page_world_box(struct webdriver *w, const char *window, json_t **box);

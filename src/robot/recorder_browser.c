@@ -9,7 +9,8 @@
 #include "host/json_ref.h"
 #include "robot/browser.h"
 #include "robot/browser_files.h"
-#include "robot/driver_process.h"
+#include "robot/browser_launch.h"
+#include "robot/page_loading.h"
 #include "robot/page_scripts.h"
 #include "robot/page_world.h"
 #include "robot/single_sending.h"
@@ -73,11 +74,15 @@ enum gz_err recorder_browser_open(const struct recorder_browser_options *o,
     if (b == NULL) return GZ_MEMORY;
     b->o = *o;
     b->heard = json_object();
-    const struct browser_options needed = {.program = o->program, .is_visible = o->port == 0};
+    const struct browser_options needed = {.driver = o->driver,
+                                           .program = o->program,
+                                           .site_roots = o->site_roots,
+                                           .is_visible = o->port == 0};
     TRY(browser_check_program(&needed, why));
     TRY(browser_folders_make(o->folder, profile, b->downloads));
-    TRY(driver_process_start(o->driver, &b->driver, why));
+    TRY(browser_launch_driver(&needed, profile, &b->driver, why));
     DEFER(json_unref) json_t *wanted = wanted_of(b, profile);
+    TRY(browser_launch_add(wanted));
     TRY(single_sending_add(wanted)); /* the person may hand something in */
     TRY(webdriver_open(b->driver.port, wanted, &b->web, why));
     TRY(single_sending_begin(b->web, why));
@@ -85,8 +90,13 @@ enum gz_err recorder_browser_open(const struct recorder_browser_options *o,
     (void)snprintf(b->first, sizeof b->first, "%s", json_string_value(json_array_get(handles, 0)));
     DEFER(json_unref) json_t *none = json_array();
     TRY(recorder_browser_listen(b, none)); /* the script comes before the first page */
-    DEFER(json_unref) json_t *body = json_pack("{s:s}", "url", o->url);
-    const enum gz_err         e = webdriver_call(b->web, "/url", body, NULL);
+    DEFER(json_unref) json_t  *body = json_pack("{s:s}", "url", o->url);
+    const enum gz_err          e = webdriver_call(b->web, "/url", body, NULL);
+    DEFER(buf_fini) struct buf refused = {0};
+    if (e == GZ_OK && page_loading_check(b->web, NULL, &refused) == GZ_DENIED) {
+        TRY(buf_add(why, buf_bytes(&refused)));
+        return GZ_MALFORMED;
+    }
     if (e == GZ_MALFORMED)
         (void)buf_addf(why, "打不开 %s：%.*s", o->url, (int)webdriver_why(b->web).n,
                        (const char *)webdriver_why(b->web).p);

@@ -6,7 +6,7 @@
 
 struct recorder_browser;
 struct recorder_browser_options {
-    const char   *driver, *program, *folder; /* as those of browser.h */
+    const char   *driver, *program, *folder, *site_roots; /* as those of browser.h */
     const char   *url;
     /* {"dictionary": [[name, other name, …]], "values": [{"name","value","type"}]} */
     const json_t *known;

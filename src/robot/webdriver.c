@@ -16,6 +16,8 @@ enum {
     ID_SIZE = 128,
 };
 
+static const char timed_out[] = "timeout: Timed out";
+
 struct webdriver {
     struct http_client *http;
     unsigned            port;
@@ -133,7 +135,7 @@ static enum gz_err send_command(struct webdriver *w, const char *method, const c
 {
     if (w->is_gone) return GZ_IO;
     const enum gz_err e = exchange_command(w, method, path, body, CALL_MS_MAX, value);
-    const bool        is_late = bytes_starts(buf_bytes(&w->why), BYTES_LIT("timeout"));
+    const bool        is_late = webdriver_is_late(w);
     if (e == GZ_BUSY && w->accepts) accept_dialogue(w);
     w->is_gone = e == GZ_IO || (e == GZ_MALFORMED && is_late && has_hung(w));
     return w->is_gone ? GZ_IO : e;
@@ -214,6 +216,13 @@ enum gz_err webdriver_call(struct webdriver *w, const char *path, const json_t *
     return send_command(w, body == NULL ? "GET" : "POST", path, body, value);
 }
 
+enum gz_err webdriver_devtools(struct webdriver *w, const char *method, json_t *params,
+                               json_t **result)
+{
+    DEFER(json_unref) json_t *body = json_pack("{s:s, s:o}", "cmd", method, "params", params);
+    return body == NULL ? GZ_MEMORY : webdriver_call(w, "/goog/cdp/execute", body, result);
+}
+
 enum gz_err webdriver_delete(struct webdriver *w, const char *path, json_t **value)
 {
     return send_command(w, "DELETE", path, NULL, value);
@@ -246,6 +255,18 @@ enum gz_err webdriver_refuse(struct webdriver *w, const char *why)
 {
     TRY(take_why(why == NULL ? "no reason" : why, &w->why));
     return GZ_MALFORMED;
+}
+
+enum gz_err webdriver_refuse_late(struct webdriver *w)
+{
+    w->is_gone = w->is_gone || has_hung(w);
+    return w->is_gone ? GZ_IO : webdriver_refuse(w, timed_out);
+}
+
+/* The driver also calls it a timeout when a page was replaced under a command. */
+bool webdriver_is_late(const struct webdriver *w)
+{
+    return bytes_starts(buf_bytes(&w->why), bytes_str(timed_out));
 }
 
 struct bytes webdriver_why(const struct webdriver *w)

@@ -24,11 +24,20 @@ enum gz_err webdriver_tell_all(struct webdriver *w, const char *method, const js
  * element is gone; GZ_MALFORMED: another refusal, which webdriver_why tells. */
 enum gz_err  webdriver_call(struct webdriver *w, const char *path, const json_t *body,
                             json_t **value);
+/* A command of the DevTools protocol, for the window in front. params is taken over. */
+enum gz_err  webdriver_devtools(struct webdriver *w, const char *method, json_t *params,
+                                json_t **result);
 /* DELETE: closes a window. */
 enum gz_err  webdriver_delete(struct webdriver *w, const char *path, json_t **value);
 /* For who finds a refusal within an answer: GZ_MALFORMED, and webdriver_why tells its first line.
  */
 enum gz_err  webdriver_refuse(struct webdriver *w, const char *why);
+/* For who has waited too long for a site: GZ_MALFORMED, or GZ_IO where it is the browser that
+ * hangs.
+ */
+enum gz_err  webdriver_refuse_late(struct webdriver *w);
+/* The last refusal was for that reason. */
+bool         webdriver_is_late(const struct webdriver *w);
 struct bytes webdriver_why(const struct webdriver *w);
 /* Texts of dialogues, in their order. The caller empties the list. */
 json_t      *webdriver_said(struct webdriver *w);

@@ -18,7 +18,9 @@
     if (!robot.kept()) return null
     kept.scrollIntoView({ block: 'center', inline: 'center', behavior: 'instant' })
     const { left, top, width, height } = kept.getBoundingClientRect()
-    const [x, y] = robot.inWindow(kept, left + scrollX, top + scrollY)
+    // Around a frame of another address the scrolling is added by robot.outOfFrame.
+    const [right, down] = window === window.top ? [scrollX, scrollY] : [0, 0]
+    const [x, y] = robot.inWindow(kept, left + right, top + down)
     return { x, y, width, height, scale: 1 }
   }
   /** All that the kept field is to hold: these files behind those that it has not sent yet. null: it is

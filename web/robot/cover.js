@@ -59,8 +59,9 @@
     (el.value && isAbout(`${robot.labelOf(el)} ${el.placeholder}`))
 
   /** {names}: of people, their addresses. Pictures are covered whole: they may be of a document. */
-  robot.cover = ({ names }) => {
+  robot.cover = ({ names, covered }) => {
     robot.isCovered = true
+    robot.hideFrames(covered)
     for (const root of robot.documents()) {
       const doc = root.ownerDocument
       if (doc.body.tagName === 'FRAMESET') continue
@@ -78,6 +79,7 @@
   robot.uncover = () => {
     if (!robot.isCovered) return {}
     robot.isCovered = false
+    robot.showFrames()
     for (const root of robot.documents())
       root.ownerDocument.querySelectorAll(`.${CLASS}`).forEach((el) => el.remove())
     return {}

@@ -316,6 +316,7 @@
     const { found } = match([{ name: '', words }])
     const [group] = found.values()
     for (let box = group?.controls[0].parentElement; box; box = box.parentElement) {
+      box.querySelectorAll('img').forEach(robot.wantPicture)
       const picture = [...box.querySelectorAll('img, canvas, svg')].find(robot.isShown)
       if (picture && (picture.naturalWidth ?? 1) > 0) return { element: picture }
     }

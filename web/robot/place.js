@@ -137,7 +137,7 @@
   robot.isSettled = () =>
     every().every(
       (win) =>
-        win.document.readyState === 'complete' &&
+        robot.isLoaded(win) &&
         !(win.performance.now() - win.__leaving < 10000) &&
         !(win.__asking > 0),
     )

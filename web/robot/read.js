@@ -205,13 +205,6 @@
       .filter(({ el, text }) => COMPLAINT.test(text) && text.length < 200 && red(el))
     return { faults: [...new Set(texts.map(({ text }) => text))] }
   }
-  const isBroken = (win) => {
-    try {
-      return win.location.protocol === 'chrome-error:' || !win.document
-    } catch {
-      return true // the browser's own page, in place of a frame that did not come
-    }
-  }
   const ASKED_MS = 3000
   /** For how many milliseconds this text has stood there while nothing was on its way, as far as
    * somebody asked about it. */
@@ -237,11 +230,10 @@
     const asksPassword = robot
       .roots()
       .some((r) => [...r.querySelectorAll('input[type=password]')].some(robot.isShown))
-    const frames = Array.from({ length: window.length }, (_, i) => window[i])
     return {
       calm: calmFor(),
       lost: asksPassword || robot.see({ any: [lost] }).seen >= 0,
-      broken: isBroken(window) || frames.some(isBroken) || robot.see({ any: [broken] }).seen >= 0,
+      broken: robot.see({ any: [broken] }).seen >= 0,
     }
   }
 })((window.__robot ??= {}))

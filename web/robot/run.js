@@ -26,16 +26,20 @@
   const isOver = (answer) => answer.point || !(answer.again || answer.point === null)
 
   /** A link, a pop-up or a redirection may lead out of the system whose work this is. */
-  const isAbroad = (home) =>
-    home && location.protocol.startsWith('http') && location.origin !== new URL(home).origin
+  const isAbroad = ({ home, others = [] }) =>
+    home &&
+    location.protocol.startsWith('http') &&
+    ![new URL(home).origin, ...others].includes(location.origin)
   /** Acts for which a person first puts away a notice that lies over the page. */
   const BEHIND = ['click', 'fill', 'fields', 'table']
   /** Acts that may send what was typed. */
   const SENDS = ['click', 'agree']
 
   const answerTo = (act, options) => {
-    if (isAbroad(options.home))
+    if (isAbroad(options))
       return { again: true, missing: [`本系统的网页（现在的是 ${location.origin}）`] }
+    // Half a table must not be read. A picture may show what has come.
+    if (act !== 'cover' && !robot.isLoaded(window)) return { again: true, isLoading: true }
     const changed = SENDS.includes(act) ? robot.changedTyped() : []
     if (changed.length) return { stop: changed.join('；') }
     const answer = robot[act](options)
@@ -47,15 +51,17 @@
   }
 
   /** Looks again for so many ms before it answers that something is not there: who asks through the
-   * driver each time wakes four processes. What covered the last picture goes first. */
-  robot.run = async (act, options, ms = 0) => {
+   * driver each time wakes four processes. What covered the last picture goes first. Where there are
+   * frames of other addresses, it answers only who asks in those too (isAmongFrames). */
+  robot.run = async (act, options, ms = 0, isAmongFrames = false) => {
     const until = performance.now() + ms
     if (act !== 'cover') robot.uncover()
     if (options?.seeks) robot.willSeek()
     for (let still = STILL_MS; ; still = Math.min(still * 1.5, STILL_MS_MAX)) {
       robot.watch()
+      if (!isAmongFrames && robot.hasForeignFrames()) return { again: true, hasFrames: true }
       const answer = answerTo(act, options ?? {})
-      if (isOver(answer) || performance.now() + WAIT_MS > until)
+      if (isOver(answer) || answer.isLoading || performance.now() + WAIT_MS > until)
         return { ...answer, title: document.title, address: location.pathname }
       await change(still)
     }

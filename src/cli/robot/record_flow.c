@@ -31,12 +31,13 @@ static const char usage[] =
     "  --purpose WORD    采集 (缺省：看过的内容和表格也要读)、立案 或 查询\n"
     "  --words FILE      词典，缺省为流程旁边的 words.yaml，没有则用程序自带的\n"
     "  --folder FOLDER   浏览器的目录，缺省 var/recorder\n"
+    "  --site-roots FILE 本行证书机构的证书 (PEM 或 DER)，用于 https 的系统\n"
     "  --browser PROGRAM、--driver PROGRAM  浏览器和它的驱动，缺省 /usr/bin/chromium、chromedriver\n"
     "  --port PORT       不显示窗口，由别的程序经这个调试端口操作 (自动测试)\n"
     "退出码：0 已写成，1 没有录到什么或不能写，2 用法不对，4 浏览器不能用\n";
 
 struct record_options {
-    const char       *url, *out, *system, *words, *folder, *browser, *driver;
+    const char       *url, *out, *system, *words, *folder, *browser, *driver, *site_roots;
     json_t           *values;
     enum flow_purpose purpose;
     uint64_t          port;
@@ -67,6 +68,7 @@ static bool take_record_option(struct record_options *o, int c)
     case 'b': o->browser = optarg; return true;
     case 'd': o->driver = optarg; return true;
     case 'P': return text_to_u64(bytes_str(optarg), UINT16_MAX, &o->port) == GZ_OK;
+    case 'R': o->site_roots = optarg; return true;
     case 'h': o->help = true; return true;
     default: return false;
     }
@@ -74,19 +76,14 @@ static bool take_record_option(struct record_options *o, int c)
 
 static bool parse_record_options(int argc, char **argv, struct record_options *o)
 {
-    static const struct option longs[] = {{"url", required_argument, NULL, 'u'},
-                                          {"output", required_argument, NULL, 'o'},
-                                          {"set", required_argument, NULL, 's'},
-                                          {"values", required_argument, NULL, 'v'},
-                                          {"system", required_argument, NULL, 'y'},
-                                          {"purpose", required_argument, NULL, 'p'},
-                                          {"words", required_argument, NULL, 'w'},
-                                          {"folder", required_argument, NULL, 'f'},
-                                          {"browser", required_argument, NULL, 'b'},
-                                          {"driver", required_argument, NULL, 'd'},
-                                          {"port", required_argument, NULL, 'P'},
-                                          {"help", no_argument, NULL, 'h'},
-                                          {NULL, 0, NULL, 0}};
+    static const struct option longs[] = {
+        {"url", required_argument, NULL, 'u'},     {"output", required_argument, NULL, 'o'},
+        {"set", required_argument, NULL, 's'},     {"values", required_argument, NULL, 'v'},
+        {"system", required_argument, NULL, 'y'},  {"purpose", required_argument, NULL, 'p'},
+        {"words", required_argument, NULL, 'w'},   {"folder", required_argument, NULL, 'f'},
+        {"browser", required_argument, NULL, 'b'}, {"driver", required_argument, NULL, 'd'},
+        {"port", required_argument, NULL, 'P'},    {"site-roots", required_argument, NULL, 'R'},
+        {"help", no_argument, NULL, 'h'},          {NULL, 0, NULL, 0}};
     for (int c; (c = getopt_long(argc, argv, "o:", longs, NULL)) != -1;)
         if (!take_record_option(o, c)) return false;
     return o->help || (optind == argc && o->url != NULL && o->out != NULL);
@@ -266,6 +263,7 @@ static int record_flow(const struct record_options *o)
     DEFER(json_unref) json_t             *known = known_of(o, words);
     const struct recorder_browser_options options = {.driver = o->driver,
                                                      .program = o->browser,
+                                                     .site_roots = o->site_roots,
                                                      .folder = o->folder,
                                                      .url = o->url,
                                                      .known = known,

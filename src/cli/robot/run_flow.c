@@ -31,11 +31,12 @@ static const char usage[] =
     "  --folder FOLDER  浏览器的目录，截图和下载的文件也在其中，缺省 var/robot\n"
     "  --repeat N       同一个浏览器做 N 遍\n"
     "  --visible        显示浏览器窗口\n"
+    "  --site-roots FILE 本行证书机构的证书 (PEM 或 DER)，用于 https 的系统\n"
     "  --browser PROGRAM、--driver PROGRAM  浏览器和它的驱动，缺省 /usr/bin/chromium、chromedriver\n"
     "退出码：0 做完，1 停下（原因在标准错误），2 用法不对，4 浏览器不能用\n";
 
 struct run_options {
-    const char        *flow, *account, *words, *folder, *browser, *driver;
+    const char        *flow, *account, *words, *folder, *browser, *driver, *site_roots;
     json_t            *values;
     uint64_t           repeat;
     bool               is_dry, is_taught, is_visible, help;
@@ -56,6 +57,7 @@ static bool take_run_option(struct run_options *o, int c)
     case 'o': o->is_visible = true; return true;
     case 'b': o->browser = optarg; return true;
     case 'd': o->driver = optarg; return true;
+    case 'R': o->site_roots = optarg; return true;
     case 'h': o->help = true; return true;
     default: return false;
     }
@@ -63,17 +65,13 @@ static bool take_run_option(struct run_options *o, int c)
 
 static bool parse_run_options(int argc, char **argv, struct run_options *o)
 {
-    static const struct option longs[] = {{"account", required_argument, NULL, 'a'},
-                                          {"set", required_argument, NULL, 's'},
-                                          {"values", required_argument, NULL, 'v'},
-                                          {"words", required_argument, NULL, 'w'},
-                                          {"folder", required_argument, NULL, 'f'},
-                                          {"repeat", required_argument, NULL, 'r'},
-                                          {"visible", no_argument, NULL, 'o'},
-                                          {"browser", required_argument, NULL, 'b'},
-                                          {"driver", required_argument, NULL, 'd'},
-                                          {"help", no_argument, NULL, 'h'},
-                                          {NULL, 0, NULL, 0}};
+    static const struct option longs[] = {
+        {"account", required_argument, NULL, 'a'}, {"set", required_argument, NULL, 's'},
+        {"values", required_argument, NULL, 'v'},  {"words", required_argument, NULL, 'w'},
+        {"folder", required_argument, NULL, 'f'},  {"repeat", required_argument, NULL, 'r'},
+        {"visible", no_argument, NULL, 'o'},       {"browser", required_argument, NULL, 'b'},
+        {"driver", required_argument, NULL, 'd'},  {"site-roots", required_argument, NULL, 'R'},
+        {"help", no_argument, NULL, 'h'},          {NULL, 0, NULL, 0}};
     o->is_taught = strcmp(argv[0], "learn") == 0;
     o->is_dry = o->is_taught || strcmp(argv[0], "dry-run") == 0;
     for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;)
@@ -146,6 +144,7 @@ static enum gz_err open_run_browser(const struct run_options *o, const struct fl
     DEFER(buf_fini) struct buf   why = {0};
     const struct browser_options b = {.driver = o->driver,
                                       .program = o->browser,
+                                      .site_roots = o->site_roots,
                                       .folder = o->folder,
                                       .is_visible = o->is_visible,
                                       .sends_once = !o->is_dry && flow_acts_once(f),

@@ -1,0 +1,236 @@
+#include "robot/page_frames.h"
+
+#include <string.h>
+
+#include "host/json_ref.h"
+#include "robot/page_world.h"
+#include "robot/site_address.h"
+
+void page_frames_forget(struct page_frames *f)
+{
+    json_decref(f->places);
+    json_decref(f->withheld);
+    *f = (struct page_frames){.origins = f->origins};
+}
+
+void page_frames_fini(struct page_frames *f)
+{
+    page_frames_forget(f);
+    json_decref(f->origins);
+    f->origins = NULL;
+}
+
+size_t page_frames_count(const struct page_frames *f)
+{
+    return json_array_size(f->places);
+}
+
+static json_t *of_place(const struct page_frames *f, size_t place, const char *key)
+{
+    return json_object_get(json_array_get(f->places, place), key);
+}
+
+const char *page_frames_id(const struct page_frames *f, size_t place)
+{
+    return json_string_value(of_place(f, place, "id"));
+}
+
+/* --- finding ---------------------------------------------------------------------------------- */
+
+/* The answer of robot.frames, with the frame's id. */
+static enum gz_err describe_frame(struct webdriver *w, const char *id, json_t *frames)
+{
+    DEFER(json_unref) json_t *none = json_array();
+    DEFER(json_unref) json_t *frame = NULL;
+    TRY(page_world_call(w, id, "frames", none, &frame));
+    if (json_object_set_new(frame, "id", json_string(id)) != 0) return GZ_BUSY;
+    return json_array_append(frames, frame) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* All below this one whose address is another than their parent's. One that goes meanwhile is not
+ * there. */
+static enum gz_err describe_frames_below(struct webdriver *w, const json_t *tree, json_t *frames)
+{
+    const json_t *own = json_object_get(json_object_get(tree, "frame"), "securityOrigin");
+    const json_t *below;
+    size_t        i;
+    json_array_foreach(json_object_get(tree, "childFrames"), i, below) {
+        const json_t *frame = json_object_get(below, "frame");
+        const json_t *origin = json_object_get(frame, "securityOrigin");
+        const char   *id = json_string_value(json_object_get(frame, "id"));
+        const bool    is_foreign = json_is_string(origin) && !json_equal(origin, own) &&
+                                strncmp(json_string_value(origin), "http", 4) == 0;
+        if (is_foreign && describe_frame(w, id, frames) == GZ_IO) return GZ_IO;
+        TRY(describe_frames_below(w, below, frames));
+    }
+    return GZ_OK;
+}
+
+/* inner: as its parent tells of it. NULL: it is none of the system's. */
+static json_t *admit_frame(const struct page_frames *f, const json_t *inner, const json_t *frames)
+{
+    json_t *frame;
+    size_t  i;
+    json_array_foreach(frames, i, frame) {
+        const json_t *origin = json_object_get(frame, "origin");
+        if (json_equal(json_object_get(frame, "path"), json_object_get(inner, "path")) &&
+            (site_address_is_among(origin, f->origins) ||
+             json_equal(origin, json_object_get(inner, "named"))))
+            return frame;
+    }
+    return NULL;
+}
+
+enum gz_err page_frames_find(struct page_frames *f, struct webdriver *w, const char *window)
+{
+    DEFER(json_unref) json_t *tree = NULL;
+    DEFER(json_unref) json_t *frames = json_array();
+    page_frames_forget(f);
+    f->places = json_array();
+    TRY(describe_frame(w, window, f->places));
+    if (!site_address_is_among(of_place(f, 0, "origin"), f->origins)) return GZ_OK;
+    TRY(webdriver_devtools(w, "Page.getFrameTree", json_object(), &tree));
+    TRY(describe_frames_below(w, json_object_get(tree, "frameTree"), frames));
+    for (size_t place = 0; place < page_frames_count(f); place++) {
+        const json_t *inner = of_place(f, place, "inner");
+        for (size_t i = 0; i < json_array_size(inner); i++) {
+            json_t *frame = admit_frame(f, json_array_get(inner, i), frames);
+            if (frame == NULL || page_frames_count(f) == PAGE_FRAMES_MAX) continue;
+            json_object_set_new(frame, "parent", json_integer((json_int_t)place));
+            json_array_append(f->places, frame);
+        }
+    }
+    return GZ_OK;
+}
+
+/* --- asking ----------------------------------------------------------------------------------- */
+
+static bool is_act_among(const char *act, const char *const *acts)
+{
+    while (*acts != NULL && strcmp(act, *acts) != 0) acts++;
+    return *acts != NULL;
+}
+
+/* A frame is told its own address as the system's: it may have gone elsewhere since it was found.
+ */
+static enum gz_err ask_place(const struct page_frames *f, struct webdriver *w, size_t place,
+                             const json_t *question, json_t **answer)
+{
+    DEFER(json_unref) json_t *arguments = json_deep_copy(question);
+    if (place > 0)
+        json_object_set(json_array_get(arguments, 1), "home", of_place(f, place, "origin"));
+    return page_world_call(w, page_frames_id(f, place), "run", arguments, answer);
+}
+
+/* What either has seen counts; the page is as calm as its least calm part. */
+static void merge_answer(json_t *all, json_t *more)
+{
+    const char *key;
+    json_t     *value;
+    json_object_foreach(more, key, value) {
+        json_t          *had = json_object_get(all, key);
+        const json_int_t more_by = json_integer_value(value) - json_integer_value(had);
+        if (json_is_array(had)) json_array_extend(had, value);
+        else if (had == NULL || json_is_null(had) || json_is_true(value) ||
+                 (strcmp(key, "calm") == 0 ? more_by < 0 : more_by > 0) ||
+                 (json_is_string(value) && json_string_length(had) == 0))
+            json_object_set(all, key, value);
+    }
+}
+
+/* The frames come first: one that has not answered is not shown in a picture. */
+static enum gz_err gather_answers(struct page_frames *f, struct webdriver *w, json_t *question,
+                                  json_t **answer)
+{
+    DEFER(json_unref) json_t *all = json_object();
+    DEFER(json_unref) json_t *covered = json_array();
+    json_object_set(json_array_get(question, 1), "covered", covered);
+    for (size_t place = page_frames_count(f); place-- > 0;) {
+        DEFER(json_unref) json_t *one = NULL;
+        TRY(ask_place(f, w, place, question, &one));
+        if (!json_is_object(one)) return GZ_BUSY; /* a dialogue came between */
+        if (json_object_get(one, "again") == NULL)
+            json_array_append(covered, of_place(f, place, "path"));
+        merge_answer(all, one);
+    }
+    *answer = json_incref(all);
+    return GZ_OK;
+}
+
+/* 填表 is content with any page, also with one that has none of its fields. */
+static bool has_filled_nothing(const json_t *answer)
+{
+    const json_t *filled = json_object_get(answer, "filled");
+    return filled != NULL && json_array_size(filled) == 0;
+}
+
+static bool has_found(const json_t *answer)
+{
+    const json_t *point = json_object_get(answer, "point");
+    return json_is_object(point) || json_is_true(json_object_get(answer, "isLoading")) ||
+           !(json_is_null(point) || json_is_true(json_object_get(answer, "again")) ||
+             has_filled_nothing(answer));
+}
+
+/* Where none has it, the answer is that of the first. */
+static enum gz_err seek_answer(struct page_frames *f, struct webdriver *w, const json_t *question,
+                               json_t **answer)
+{
+    static const char *const  giving[] = {"fill", "slot", NULL};
+    DEFER(json_unref) json_t *best = NULL;
+    const bool   gives = is_act_among(json_string_value(json_array_get(question, 0)), giving);
+    const size_t n = page_frames_count(f);
+    for (size_t i = 1; i <= n && (best == NULL || !has_found(best)); i++) {
+        DEFER(json_unref) json_t *one = NULL;
+        json_t                   *origin = of_place(f, i % n, "origin");
+        if (gives && i < n && !site_address_is_among(origin, f->origins)) {
+            if (f->withheld == NULL) f->withheld = json_incref(origin);
+            continue;
+        }
+        TRY(ask_place(f, w, i % n, question, &one));
+        if (best != NULL && !has_found(one)) continue;
+        json_decref(best);
+        best = json_incref(one);
+        f->at = i % n;
+    }
+    if (f->withheld != NULL && has_filled_nothing(best))
+        json_object_set_new(best, "again", json_true());
+    *answer = json_incref(best);
+    return GZ_OK;
+}
+
+bool page_frames_goes_on(const struct page_frames *f, const char *act, const json_t *options)
+{
+    static const char *const following[] = {"at", "sent", NULL};
+    return f->at > 0 && (is_act_among(act, following) ||
+                         json_integer_value(json_object_get(options, "page")) > 1);
+}
+
+enum gz_err page_frames_ask(struct page_frames *f, struct webdriver *w, const char *act,
+                            const json_t *options, json_t **answer)
+{
+    static const char *const telling[] = {"see",     "has",   "faults",     "trouble",
+                                          "refusal", "cover", "awaitsFile", NULL};
+    DEFER(json_unref)
+    json_t *question = json_pack("[s,o,i,b]", act,
+                                 options == NULL ? json_object() : json_deep_copy(options), 0, 1);
+    if (question == NULL) return GZ_MEMORY;
+    if (page_frames_goes_on(f, act, options)) return ask_place(f, w, f->at, question, answer);
+    return is_act_among(act, telling) ? gather_answers(f, w, question, answer)
+                                      : seek_answer(f, w, question, answer);
+}
+
+enum gz_err page_frames_lift(const struct page_frames *f, struct webdriver *w, json_t **point)
+{
+    for (size_t place = f->at; place > 0;) {
+        DEFER(json_unref)
+        json_t *arguments = json_pack("[O,O]", of_place(f, place, "path"), *point);
+        json_t *lifted = NULL;
+        place = (size_t)json_integer_value(of_place(f, place, "parent"));
+        TRY(page_world_call(w, page_frames_id(f, place), "outOfFrame", arguments, &lifted));
+        json_decref(*point);
+        *point = lifted;
+        if (!json_is_object(lifted)) return GZ_MISSING;
+    }
+    return GZ_OK;
+}

@@ -1,0 +1,115 @@
+#include "robot/page_loading.h"
+
+#include "host/json_ref.h"
+#include "robot/site_address.h"
+#include "robot/site_roots.h"
+
+void page_loading_fini(struct page_loading *l)
+{
+    json_decref(l->pictures);
+    json_decref(l->files);
+    *l = (struct page_loading){0};
+}
+
+/* A script of WebDriver has a limit. That a page breaks it is a sign of life as well. */
+bool page_loading_is_awaited(struct webdriver *w)
+{
+    DEFER(json_unref) json_t *nothing = json_pack("{s:s, s:[]}", "script", "", "args");
+    const enum gz_err         e = webdriver_call(w, "/execute/sync", nothing, NULL);
+    return e == GZ_BUSY ||
+           (e == GZ_MALFORMED && bytes_starts(webdriver_why(w), BYTES_LIT("script timeout")));
+}
+
+enum gz_err page_loading_give_up(struct webdriver *w)
+{
+    TRY(webdriver_devtools(w, "Page.stopLoading", json_object(), NULL));
+    return webdriver_refuse_late(w);
+}
+
+/* --- what never comes ------------------------------------------------------------------------- */
+
+json_t *page_loading_known(const struct page_loading *l)
+{
+    return json_pack("{s:O*, s:O*, s:b}", "pictures", l->pictures, "files", l->files, "isPatient",
+                     l->is_patient);
+}
+
+/* The oldest make room. */
+static enum gz_err add_addresses(json_t **known, json_t *more)
+{
+    if (json_array_size(more) == 0) return GZ_OK;
+    if (*known == NULL) *known = json_array();
+    if (json_array_extend(*known, more) != 0) return GZ_MEMORY;
+    while (json_array_size(*known) > PAGE_LOADING_GIVEN_UP_MAX) json_array_remove(*known, 0);
+    return GZ_OK;
+}
+
+enum gz_err page_loading_note(struct page_loading *l, const json_t *answer)
+{
+    json_t *files = json_object_get(answer, "files");
+    l->has_news |= json_array_size(files) > 0;
+    TRY(add_addresses(&l->files, files));
+    return add_addresses(&l->pictures, json_object_get(answer, "pictures"));
+}
+
+enum gz_err page_loading_block(struct page_loading *l, struct webdriver *w)
+{
+    if (l->has_news && l->files != NULL) {
+        if (page_loading_is_awaited(w)) return GZ_OK; /* the next time */
+        TRY(webdriver_devtools(w, "Network.enable", json_object(), NULL));
+        TRY(webdriver_devtools(w, "Network.setBlockedURLs", json_pack("{s:O}", "urls", l->files),
+                               NULL));
+    }
+    l->has_news = false;
+    return GZ_OK;
+}
+
+bool page_loading_be_patient(struct page_loading *l)
+{
+    if (l->is_patient || json_array_size(l->files) == 0) return false;
+    json_array_clear(l->files);
+    l->is_patient = l->has_news = true;
+    return true;
+}
+
+/* --- what has failed -------------------------------------------------------------------------- */
+
+/* The origin of a frame that did not come; a new reference. Those of others do not count: the
+ * weather in a portal without the internet. The top one always does. */
+static json_t *failed_origin(const json_t *tree, const json_t *origins, int depth)
+{
+    const json_t *frames = json_object_get(tree, "childFrames");
+    const char   *address =
+        json_string_value(json_object_get(json_object_get(tree, "frame"), "unreachableUrl"));
+    json_t *found = NULL;
+    if (address != NULL) {
+        const struct bytes        origin = site_address_origin(bytes_str(address));
+        DEFER(json_unref) json_t *text = json_stringn((const char *)origin.p, origin.n);
+        return depth == 0 || site_address_is_among(text, origins) ? json_incref(text) : NULL;
+    }
+    for (size_t i = 0; found == NULL && i < json_array_size(frames); i++)
+        found = failed_origin(json_array_get(frames, i), origins, depth + 1);
+    return found;
+}
+
+/* Only a navigation that the driver asks for tells its error. It goes to the site's root: the page
+ * itself may have been a form, which must not be sent again. */
+enum gz_err page_loading_check(struct webdriver *w, const json_t *origins, struct buf *why)
+{
+    DEFER(json_unref) json_t *frames = NULL;
+    DEFER(json_unref) json_t *answer = NULL;
+    if (webdriver_devtools(w, "Page.getFrameTree", json_object(), &frames) == GZ_IO) return GZ_IO;
+    DEFER(json_unref)
+    json_t *origin = failed_origin(json_object_get(frames, "frameTree"), origins, 0);
+    if (origin == NULL) return GZ_OK;
+    if (webdriver_devtools(w, "Page.navigate", json_pack("{s:O}", "url", origin), &answer) == GZ_IO)
+        return GZ_IO;
+    const char *error = json_string_value(json_object_get(answer, "errorText"));
+    const char *advice = error == NULL ? NULL : site_roots_advice(error);
+    why->n = 0;
+    if (error == NULL) TRY(buf_add_str(why, "网站出错，或者没有回答"));
+    else TRY(buf_addf(why, "网页打不开（%s，%s）", json_string_value(origin), error));
+    if (advice == NULL) return GZ_MALFORMED;
+    TRY(buf_addf(why, "：%s", advice));
+    return GZ_DENIED;
+}

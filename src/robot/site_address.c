@@ -1,0 +1,52 @@
+#include "robot/site_address.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+
+enum { ORIGIN_SIZE = 300 };
+
+struct bytes site_address_origin(struct bytes address)
+{
+    const uint8_t *host = memmem(address.p, address.n, "://", 3);
+    if (host == NULL) return address;
+    size_t end = (size_t)(host - address.p) + 3;
+    while (end < address.n && strchr("/?#", address.p[end]) == NULL) end++;
+    return bytes_slice(address, 0, end);
+}
+
+static void add_origin(json_t *origins, struct bytes address)
+{
+    char               text[ORIGIN_SIZE];
+    const struct bytes origin = site_address_origin(address);
+    (void)snprintf(text, sizeof text, "%.*s", (int)origin.n, (const char *)origin.p);
+    for (char *c = text; *c != 0; c++) *c = (char)tolower((unsigned char)*c);
+    const bool is_secure = strncmp(text, "https://", strlen("https://")) == 0;
+    if (!is_secure && strncmp(text, "http://", strlen("http://")) != 0) return;
+    const char *user = strrchr(text, '@');
+    const char *host = user != NULL ? user + 1 : strstr(text, "//") + 2;
+    char       *port = strrchr(text, ':');
+    if (strcmp(port, is_secure ? ":443" : ":80") == 0) *port = 0;
+    json_array_append_new(origins, json_sprintf("%s://%s", is_secure ? "https" : "http", host));
+}
+
+json_t *site_address_origins(const json_t *account)
+{
+    static const char between[] = " ,\n";
+    const char       *home = json_string_value(json_object_get(account, "地址"));
+    const char       *others = json_string_value(json_object_get(account, "其他地址"));
+    json_t           *origins = json_array();
+    if (home != NULL) add_origin(origins, bytes_str(home));
+    for (size_t n; others != NULL && *others != 0; others += n + strspn(others + n, between)) {
+        n = strcspn(others, between);
+        add_origin(origins, (struct bytes){(const uint8_t *)others, n});
+    }
+    return origins;
+}
+
+bool site_address_is_among(const json_t *origin, const json_t *origins)
+{
+    for (size_t i = 0; i < json_array_size(origins); i++)
+        if (json_equal(origin, json_array_get(origins, i))) return true;
+    return false;
+}

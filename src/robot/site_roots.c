@@ -1,0 +1,150 @@
+#include "robot/site_roots.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <openssl/err.h>
+#include <openssl/pem.h>
+#include <openssl/x509v3.h>
+#include <spawn.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "host/file.h"
+
+enum { FOLDER_MODE = 0700, FILE_MODE = 0600, NAME_SIZE = 32 };
+
+struct site_roots {
+    X509  *all[SITE_ROOTS_MAX + 1];
+    size_t n;
+};
+
+static void site_roots_fini(struct site_roots *r)
+{
+    for (size_t i = 0; i < r->n; i++) X509_free(r->all[i]);
+}
+
+/* Windows exports a .cer in DER. */
+static void decode_roots(struct bytes text, struct site_roots *out)
+{
+    BIO *in = BIO_new_mem_buf(text.p, (int)text.n);
+    while (in != NULL && out->n < COUNT_OF(out->all) &&
+           (out->all[out->n] = PEM_read_bio_X509(in, NULL, NULL, NULL)) != NULL)
+        out->n++;
+    BIO_free(in);
+    if (out->n == 0 && (out->all[0] = d2i_X509(NULL, &text.p, (long)text.n)) != NULL) out->n = 1;
+    ERR_clear_error();
+}
+
+static bool is_authority(X509 *certificate)
+{
+    return X509_check_ca(certificate) != 0;
+}
+
+/* NULL: all of them can be trusted. A site that has signed its own certificate is its own root. */
+static const char *defect_of_roots(const struct site_roots *r)
+{
+    if (r->n == 0) return "里没有证书：须是 PEM 或 DER 格式的 X.509 证书 (.pem、.crt、.cer)";
+    if (r->n > SITE_ROOTS_MAX) return "里的证书太多：只放本行证书机构的";
+    for (size_t i = 0; i < r->n; i++)
+        if (!is_authority(r->all[i]) && X509_self_signed(r->all[i], 0) != 1)
+            return "里有网站自己的证书：只放签发它的证书机构的，可向科技部门索取";
+    return NULL;
+}
+
+static enum gz_err read_roots(const char *file, struct site_roots *out, struct buf *why)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    const enum gz_err          e = file_read(file, SITE_ROOTS_BYTES_MAX, &text);
+    if (e == GZ_OK) decode_roots(buf_bytes(&text), out);
+    const char *defect =
+        e == GZ_OK || e == GZ_LIMIT ? defect_of_roots(out) : "读不到：请看路径和权限";
+    if (defect == NULL) return GZ_OK;
+    TRY(buf_addf(why, "根证书文件 %s %s", file, defect));
+    return GZ_MISSING;
+}
+
+enum gz_err site_roots_check(const char *file, struct buf *why)
+{
+    DEFER(site_roots_fini) struct site_roots roots = {0};
+    return file == NULL || *file == 0 ? GZ_OK : read_roots(file, &roots, why);
+}
+
+/* arguments: NULL at their end. What it prints would stand among the results. */
+static enum gz_err run_certutil(const char *const *arguments, struct buf *why)
+{
+    posix_spawn_file_actions_t quiet;
+    pid_t                      pid;
+    int                        status = -1;
+    if (posix_spawn_file_actions_init(&quiet) != 0) return GZ_MEMORY;
+    (void)posix_spawn_file_actions_addopen(&quiet, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
+    (void)posix_spawn_file_actions_addopen(&quiet, STDOUT_FILENO, "/dev/null", O_WRONLY, 0);
+    const int failed = posix_spawnp(&pid, arguments[0], &quiet, NULL,
+                                    (char *const *)(uintptr_t)arguments, environ);
+    (void)posix_spawn_file_actions_destroy(&quiet);
+    while (failed == 0 && waitpid(pid, &status, 0) < 0 && errno == EINTR) {
+    }
+    if (status == 0) return GZ_OK;
+    TRY(buf_add_str(
+        why, failed != 0
+                 ? "没有 certutil，不能把根证书交给浏览器：请安装 Debian 软件包 libnss3-tools"
+                 : "certutil 没有收下根证书：原因见它在标准错误上说的"));
+    return GZ_MISSING;
+}
+
+static enum gz_err write_root(X509 *root, const char *path)
+{
+    uint8_t          *der = NULL;
+    const int         n = i2d_X509(root, &der);
+    const enum gz_err e =
+        n <= 0 ? GZ_MEMORY : file_replace(path, (struct bytes){der, (size_t)n}, FILE_MODE);
+    OPENSSL_free(der);
+    return e;
+}
+
+/* Chromium on Linux takes further roots from the user's NSS database alone; its policies are the
+ * whole machine's, and the browser without a window reads none. */
+enum gz_err site_roots_install(const char *file, const char *home, struct buf *why)
+{
+    DEFER(site_roots_fini) struct site_roots roots = {0};
+    char                                     base[PATH_MAX], path[PATH_MAX], name[NAME_SIZE];
+    TRY(read_roots(file, &roots, why));
+    TRY(path_join(home, ".pki/nssdb", base, sizeof base));
+    TRY(path_join(home, "root.der", path, sizeof path));
+    TRY(folder_make(base, FOLDER_MODE));
+    TRY(run_certutil((const char *[]){"certutil", "-N", "--empty-password", "-d", base, NULL},
+                     why));
+    for (size_t i = 0; i < roots.n; i++) {
+        const char *trust = is_authority(roots.all[i]) ? "CP,," : "P,,";
+        (void)snprintf(name, sizeof name, "root %zu", i + 1);
+        TRY(write_root(roots.all[i], path));
+        TRY(run_certutil((const char *[]){"certutil", "-A", "-d", base, "-n", name, "-t", trust,
+                                          "-i", path, NULL},
+                         why));
+    }
+    return GZ_OK;
+}
+
+const char *site_roots_advice(const char *error)
+{
+    static const struct {
+        const char *part, *advice;
+    } known[] = {
+        {"ERR_CERT_AUTHORITY_INVALID",
+         "网站的证书不是可信的机构签发的。是本行自己的证书机构，请把它的证书文件写在机器人配置的 "
+         "site_roots（命令行用 --site-roots）；已经写了的，请核对是不是这一家，中间证书也要在内"},
+        {"ERR_CERT_DATE_INVALID",
+         "网站的证书已经过期，或者还没有生效。请网站的管理员换证书；也请看本机的日期对不对"},
+        {"ERR_CERT_COMMON_NAME_INVALID",
+         "网站的证书不是发给这个地址的。请把账号里的地址改成证书上的名称，"
+         "或者请网站的管理员把这个地址写进证书的“使用者可选名称” (SAN)"},
+        {"ERR_CERT_", "浏览器不接受网站的证书。请网站的管理员换证书"},
+        {"ERR_SSL_VERSION_OR_CIPHER_MISMATCH",
+         "网站只有浏览器不支持的加密方式（TLS 1.0、1.1 或国密）。请网站的管理员开启 TLS 1.2"},
+    };
+    for (size_t i = 0; i < COUNT_OF(known); i++)
+        if (strstr(error, known[i].part) != NULL) return known[i].advice;
+    return NULL;
+}

@@ -1,0 +1,50 @@
+#!/usr/bin/python3
+"""The flows that are shipped, before old systems with the habits of real sites, all at once: in a
+portal's frame, by a name that is not localhost, with a picture that never comes, in two languages,
+with slow exports and a token that is kept. `make soak` adds style sheets and counters that never
+come, the export's real minute, the browser with a window's engine, and a suit."""
+
+import os
+import sys
+import tempfile
+from pathlib import Path
+
+from consortium import ROOT, free_ports
+
+sys.path.insert(0, str(ROOT / "tests/robot"))
+from mapped_browser import make_mapped_browser
+from old_world import OldWorld, make_data
+from test_robot_layouts import LOANS, check, collect, file_suit
+
+SOAK = bool(os.environ.get("GUZHENG_SOAK"))
+HABITS = {"portal": True, "languages": True, "hanging": "picture", "stored_token": "localStorage"}
+WORSE = {"hanging": "picture,style,script", "stored_token": "indexedDB", "slow_export": 70}
+
+
+def overdue(world):
+    loans = [x for x in world.ledger.loans.values() if x["days"] and x["parties"]]
+    return min(loans, key=lambda x: (len(x["parties"]), x["no"]))
+
+
+def collect_with(data, layout, habits, is_whole=False):
+    with OldWorld(data, layout, free_ports(1), habits=habits, host="oldbank.test") as world:
+        world.browser = make_mapped_browser(world.folder, is_whole)
+        collect(world, f"layout {layout}", overdue(world))
+        packed = world.truth()["acts"].get("archive.pack")
+        check("the export was asked for once", packed == 1, packed)
+
+
+def main():
+    with tempfile.TemporaryDirectory(prefix="guzheng-old-") as folder:
+        data = make_data(Path(folder) / "data", LOANS)
+        collect_with(data, 1, HABITS | {"slow_export": 1})
+        if SOAK:
+            collect_with(data, 2, HABITS | WORSE, is_whole=True)
+            # Only on this machine does `robot run` hand in a suit.
+            with OldWorld(data, 1, free_ports(1), habits=HABITS, host="court.localhost") as world:
+                file_suit(world, "in a portal", overdue(world))
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
