@@ -6,7 +6,10 @@ no network has in its list are left out, and counted.
 
 Peers get the same pictures, and are asked only whether a value stands whole in the page's text,
 since they know no fields: RapidOCR (from PyPI, with the models that we use) and Tesseract (from
-Debian). Each is left out where it cannot be had. PAGES=N: sets of papers, 18 pages each."""
+Debian). Each is left out where it cannot be had. PAGES=N: sets of papers, 18 pages each.
+
+Then papers as they are really set (drawn_pages.py): every layout of both families in every look,
+with the wrong fields that bear no mark. SEED=S draws other values."""
 import json
 import os
 import resource
@@ -23,11 +26,14 @@ from table import head, row
 ROOT = Path(__file__).resolve().parent.parent
 GUZHENG = Path(os.environ["GUZHENG"]).resolve()
 SETS = int(os.environ.get("PAGES", "1"))
+SEED = os.environ.get("SEED", "bench")
 VENV = GUZHENG.parent / "rapidocr-3.10"
 RAPIDOCR = ["rapidocr==3.10.0", "onnxruntime==1.26.0"]
 WRITTEN_OTHERWISE = {"出生日期", "成立日期", "交易日期"}  # 1968 年 10 月 12 日 is 1968-10-12
 
 sys.path.insert(0, str(ROOT / "tests/document/recognition"))
+import drawn_pages  # noqa: E402
+import field_score  # noqa: E402
 import scanned_pages  # noqa: E402
 
 Paper = tuple[Path, str, str, dict[str, str]]  # file, kind, look, values by field
@@ -127,6 +133,19 @@ def tesseract(pictures: list[list[Path]]) -> tuple[list[str], float] | None:
     return texts, (spent() - begin) / sum(map(len, pictures))
 
 
+def real_layouts(folder: Path) -> None:
+    for family, layouts in drawn_pages.FAMILIES.items():
+        pages = drawn_pages.make_pages(folder, SEED, layouts, drawn_pages.LOOKS)
+        begin = spent()
+        score = field_score.Score(pages, field_score.read_pages(GUZHENG, pages))
+        head(f"{family} family of layouts, {len(pages)} pages")
+        row(f"right of {score.fields} fields, %", f"{score.percent:.1f}", bar="97")
+        row("wrong without a mark", score.counts[field_score.UNMARKED], bar="0")
+        row("missing without a word", score.counts[field_score.DROPPED])
+        row("right, and marked all the same", score.counts[field_score.ASKED])
+        row("ms of a core for a page", 1000 * (spent() - begin) / len(pages), bar="1200")
+
+
 def main() -> None:
     if not (GUZHENG.parent / "recognition/.packages").exists():
         print("bench_recognition is left out: there are no models (tools/install-recognition.sh)")
@@ -149,6 +168,7 @@ def main() -> None:
                 row(look, 100 * whole[look][0] / b, 100 * a / b)
             row("ms of a core for a page", 1000 * seconds, 1000 * answer[1], "1200")
         print(f"{unknown} values have a character that no network knows, and are not counted")
+        real_layouts(folder)
 
 
 if __name__ == "__main__":
