@@ -386,6 +386,27 @@ def collected_after(pages, number, is_ready):
     sys.exit(f"the suit does not get what was collected: {collected}")
 
 
+def check_guarantor_below(chain, pages, check, number, files):
+    """The card of the firm's head, and the guarantor's below it on the same sheet."""
+    sheet = Image.new("RGB", (1300, 1700), "white")
+    for top, name in ((100, "id-front.jpg"), (900, "guarantor-id-front.jpg")):
+        sheet.paste(Image.open(files[name]), (180, top))
+    Robot(chain.socket).bring(number, {"两人.jpg": saved(sheet, "JPEG")})
+    paper = pages.read_all("两人.jpg")["两人.jpg"]
+    fields = pages.ask("GET", f"recognitions/{paper['id']}")[1]["fields"]
+    name = next(f["text"] for f in fields if f["name"] == "姓名（第1页第2份）")
+    check("a second card on a sheet is named with its place and its holder",
+          paper["state"] == "open" and f"第1页第2份是保证人{name}的身份证" in paper["why"], paper)
+    collected_after(pages, number, lambda c: "另一份材料" in str(c["unknown"]))
+    typed = {"地址": "山东省云汀市青棠区上街1号", "地址（第1页第2份）": "山东省云汀市青棠区下街2号"}
+    pages.ask("POST", "recognitions/confirm", {"id": paper["id"], "fields": typed})
+    collected = collected_after(pages, number, lambda c: "下街" in str(c["facts"]))
+    check("it speaks for him alone, and the first card not for him",
+          [(f["who"], f["value"]) for f in collected["facts"] if f["value"] in typed.values()]
+          == [(name, typed["地址（第1页第2份）"])], collected)
+    check("and is asked about no more", "另一份材料" not in str(collected["unknown"]), collected)
+
+
 def check_struck_code(chain, pages, check, number, files):
     def has_type(collected):
         return any(f["at"] == "/defendants/0/type" for f in collected["facts"])
@@ -480,6 +501,7 @@ def main():
         check("papers that no round has read are read later", readings(chain) > 0)
         number = max(n for n, files in loans.items() if STRUCK in files)
         check_struck_code(chain, pages, check, number, loans[number])
+        check_guarantor_below(chain, pages, check, number, loans[number])
         check_releases(chain, port, check, loans)
     return check.finish()
 

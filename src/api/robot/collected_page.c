@@ -78,6 +78,16 @@ static void set_conflicts(const struct suit_findings *findings, json_t *answer)
         }
 }
 
+/* Of a further paper in a file, 姓名（第1页第2份）, it takes the same value: else the first paper's
+ * card would do. */
+static bool has_label(const json_t *card, const char *label, const json_t *value)
+{
+    const char *place = strstr(label, "（第");
+    if (place == NULL) return collected_value(card, label)[0] != 0;
+    return json_equal(
+        json_object_getn(json_object_get(card, "values"), label, (size_t)(place - label)), value);
+}
+
 /* A person has confirmed since what stands on the paper. */
 static bool is_confirmed(const json_t *cards, const json_t *unknown)
 {
@@ -85,7 +95,8 @@ static bool is_confirmed(const json_t *cards, const json_t *unknown)
     const json_t *card;
     size_t        i;
     json_array_foreach(cards, i, card) {
-        if (json_object_get(card, "record") != NULL && collected_value(card, label)[0] != 0 &&
+        if (json_object_get(card, "record") != NULL &&
+            has_label(card, label, json_object_get(unknown, "value")) &&
             json_equal(json_object_get(card, "system"), json_object_get(unknown, "system")))
             return true;
     }

@@ -75,12 +75,16 @@ static enum gz_err take_papers(const struct paper_source *s, const struct loan_f
     DEFER(json_unref) json_t   *sheet = scan_sheet_of_fields(json_object_get(read, "fields"));
     const char                 *place, *name;
     json_t                     *paper, *field;
+    struct paper_source         further = *s;
     if (sheet == NULL) return GZ_MEMORY;
+    further.remedy = s->is_new ? "文件里还有另一份材料：请在“识别待确认”里对照图片核对"
+                               : "文件里还有另一份材料：请对照影像核实它是谁的";
     scan_settle(f, read);
     json_object_foreach(sheet, place, paper) {
         const struct card_paper *kind = scan_sheet_card(of_file, place, paper);
         if (kind == NULL && *place == 0) continue;
-        json_object_foreach(paper, name, field) TRY(tell_if_unsure(s, field));
+        json_object_foreach(paper, name, field)
+            TRY(tell_if_unsure(*place == 0 ? s : &further, field));
         if (kind != NULL) TRY(take_card(s, f, kind, paper));
     }
     return GZ_OK;
