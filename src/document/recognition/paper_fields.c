@@ -345,7 +345,7 @@ static json_t *name_with_place(const struct part *p, struct bytes name)
 static void field_set_apart(const struct part *p, const struct paper_value *v, bool is_first,
                             json_t *field)
 {
-    static const char why[] = "文件里不止一份材料，只采用第一份：要用这一份，请分开归档";
+    static const char why[] = "文件里不止一份材料：请核对这一份是什么、是谁的";
     json_object_set_new(field, "name", name_with_place(p, v->name));
     json_object_del(field, "settled_by_name");
     if (is_first) json_object_set_new(field, "check", json_string(why));

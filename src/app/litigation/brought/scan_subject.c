@@ -62,7 +62,7 @@ const struct voucher_record *scan_holder(const struct loan_facts *f, const struc
                                          const json_t *texts)
 {
     const struct holder_query    q = {c, json_member_bytes(texts, c->number),
-                                      json_member_bytes(texts, c->name)};
+                                      scan_registered_name(f, json_member_bytes(texts, c->name))};
     const char                  *result;
     const struct voucher_record *holder = find_holder(f, &q, &result);
     return strcmp(result, AGREES) == 0 ? holder : NULL;
@@ -139,7 +139,7 @@ static enum gz_err tell_further_paper(const struct loan_facts *f, const char *pl
                                       const json_t *paper, struct buf *out)
 {
     const struct card_paper *c = scan_sheet_card(RECOGNITION_UNKNOWN, place, paper);
-    if (c == NULL) return buf_add_all(out, place, "另有内容，请对照图片。");
+    if (c == NULL) return buf_add_all(out, place, "另有内容，随文件存证，不会写进起诉状。");
     const char                  *label = recognition_kind_label(c->kind);
     const struct voucher_record *holder = scan_holder(f, c, paper);
     if (holder == NULL)

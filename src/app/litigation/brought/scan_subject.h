@@ -17,7 +17,8 @@ struct scan_subject scan_subject_of(const struct loan_facts *f, const json_t *re
 
 /* What was read under this name; "": nothing. */
 const char                  *scan_value(const json_t *read, const char *name);
-/* The party whose number and name a card or licence has; texts: {name: text}. NULL: nobody. */
+/* The party whose number and name a card or licence has, but for rare characters; texts:
+ * {name: text}. NULL: nobody. */
 const struct voucher_record *scan_holder(const struct loan_facts *f, const struct card_paper *c,
                                          const json_t *texts);
 /* Appends a sentence for each paper of the file but the first: where it lies and whose it is. */

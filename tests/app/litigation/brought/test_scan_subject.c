@@ -160,7 +160,7 @@ static void a_further_paper_is_named_with_place_and_holder(void **state)
                    "第1页第2份的身份证正面与登记的当事人对不上，不会写进起诉状。");
     assert_further(BELOW_OWN(SAYS("信用代码（第2页）", "B") "," SAYS(
                        "名称（第2页）", "乙厂") "," SAYS("证件号码（第3页）", "2")),
-                   "第2页是保证人乙厂的营业执照。第3页另有内容，请对照图片。");
+                   "第2页是保证人乙厂的营业执照。第3页另有内容，随文件存证，不会写进起诉状。");
     assert_subject(ALL, BELOW_OWN(SECOND("2", "乙")), "甲 1  通过");
     assert_subject(ALL, BELOW_OWN(SECOND("3", "丙")), "甲 1  通过?");
 }
@@ -203,6 +203,18 @@ static void a_strange_licence_shows_nobody(void **state)
     assert_picture(records, 4, "", NULL);
 }
 
+static void a_rare_character_leaves_the_holder(void **state)
+{
+    (void)state;
+    static struct voucher_field party[] = {FIELD("name", "王𠮷"), FIELD("id_number", "2")};
+    const struct voucher_record record = RECORD("1", "loan.party", party, "", "");
+    const struct loan_facts     f = {.rows = {.records_n = 1, .records = &record}};
+    DEFER(json_unref) json_t   *read = json_quoted("{'姓名':'王吉','证件号码':'2'}");
+    DEFER(json_unref) json_t   *other = json_quoted("{'姓名':'王古','证件号码':'2'}");
+    assert_ptr_equal(scan_holder(&f, &card_papers[CARD_PAPER_IDENTITY], read), &record);
+    assert_null(scan_holder(&f, &card_papers[CARD_PAPER_IDENTITY], other));
+}
+
 static void a_further_paper_shows_its_holder(void **state)
 {
     (void)state;
@@ -226,6 +238,7 @@ int main(void)
         cmocka_unit_test(a_record_that_was_replaced_is_nobody),
         cmocka_unit_test(a_further_paper_is_named_with_place_and_holder),
         cmocka_unit_test(a_strange_licence_shows_nobody),
+        cmocka_unit_test(a_rare_character_leaves_the_holder),
         cmocka_unit_test(a_further_paper_shows_its_holder),
     };
     RUN_TESTS(tests);
