@@ -20,7 +20,7 @@ FEW = [(drawn_papers.cards_of_two_below, "copied"), (drawn_papers.card_purpose_b
 def verdicts_of(*fields):
     """Of an answer with these (name, text, mark), to a sheet with the cards of two people."""
     says = [("id_front", {"姓名": "甲", "金额": "1.50"}), ("id_front", {"姓名": "乙"})]
-    answer = {"fields": [{"name": name, "text": text, "check": mark} for name, text, mark in fields]}
+    answer = {"fields": [dict(zip(("name", "text", "check"), one, strict=True)) for one in fields]}
     return [verdict for verdict, *_ in judge_page(says, answer)]
 
 

@@ -210,7 +210,7 @@ static void a_rare_character_leaves_the_holder(void **state)
     const struct voucher_record record = RECORD("1", "loan.party", party, "", "");
     const struct loan_facts     f = {.rows = {.records_n = 1, .records = &record}};
     DEFER(json_unref) json_t   *read = json_quoted("{'姓名':'王吉','证件号码':'2'}");
-    DEFER(json_unref) json_t   *other = json_quoted("{'姓名':'王古','证件号码':'2'}");
+    DEFER(json_unref) json_t   *other = json_quoted("{'姓名':'李吉','证件号码':'2'}");
     assert_ptr_equal(scan_holder(&f, &card_papers[CARD_PAPER_IDENTITY], read), &record);
     assert_null(scan_holder(&f, &card_papers[CARD_PAPER_IDENTITY], other));
 }
