@@ -111,7 +111,8 @@ static size_t count_label_bytes(const struct page_text *t, size_t line, const st
     const struct bytes text = line_text_at(t, line);
     const float        before = (c->column - t->places[line].left) / c->width;
     size_t             end = 0;
-    if (bytes_starts(text, label)) return label.n;
+    const uint8_t     *whole = find_text(text, label.p, label.n);
+    if (whole != NULL && whole - text.p <= WIDE) return (size_t)(whole - text.p) + label.n;
     if (before < 0.05f) return 0;
     (void)text_next_rune(text, &end);
     if (before < 0.1f || end == text.n || bytes_starts(text, bytes_slice(label, WIDE, label.n)))

@@ -84,3 +84,35 @@ void drawn_rules_part(const struct picture *p, struct text_boxes *boxes)
         }
     }
 }
+
+static bool is_in_a_box(const struct text_boxes *boxes, const struct slanted_box *b, float u)
+{
+    for (const struct slanted_box *o = boxes->list; o < boxes->list + boxes->n; o++) {
+        const float dx = b->x + u * b->ux - o->x, dy = b->y + u * b->uy - o->y;
+        if (fabsf(dx * o->ux + dy * o->uy) < o->width / 2 &&
+            fabsf(dy * o->ux - dx * o->uy) < o->height / 2)
+            return true;
+    }
+    return false;
+}
+
+/* way: -1 before the box, 1 behind it. The stroke is one character long, and at half height. */
+static bool has_lone_stroke(const struct picture *p, const struct slanted_box *b, float way)
+{
+    const float h = b->height, end = way * b->width / 2, step = way * h;
+    for (int v = -(int)(0.12f * h); (float)v <= 0.12f * h; v++)
+        if (is_rule_along(p, b, (float)v, (float[]){end, end + 0.4f * step}, 2 * h))
+            return !is_rule_along(p, b, (float)v, (float[]){end + step, end + 1.4f * step}, h);
+    return false;
+}
+
+void drawn_rules_take_strokes(const struct picture *p, struct text_boxes *boxes)
+{
+    for (size_t i = 0; i < 2 * boxes->n; i++) {
+        struct slanted_box *b = &boxes->list[i / 2];
+        const float         way = i % 2 == 0 ? -1 : 1, half = b->width / 2, more = 0.8f * b->height;
+        if (has_lone_stroke(p, b, way) && !is_in_a_box(boxes, b, way * (half + 0.3f * b->height)))
+            *b =
+                way < 0 ? box_between(*b, -half - more, half) : box_between(*b, -half, half + more);
+    }
+}

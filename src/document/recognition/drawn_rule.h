@@ -11,6 +11,8 @@ struct drawn_rules {
 struct drawn_rules drawn_rules_find(const struct picture *p, const struct slanted_box *line);
 /* A box that runs across an upright rule becomes two, while the list has room. */
 void               drawn_rules_part(const struct picture *p, struct text_boxes *boxes);
+/* 一 at an end of a line is taken for a rule when lines are found: its box grows over it. */
+void               drawn_rules_take_strokes(const struct picture *p, struct text_boxes *boxes);
 
 /* How bright the page is, 0 to 255, u along a box and v across it from its centre. */
 int box_brightness_at(const struct picture *p, const struct slanted_box *b, float u, float v);

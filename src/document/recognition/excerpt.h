@@ -8,18 +8,20 @@ struct piece {
     size_t   line, from; /* in the line */
     size_t   begin;      /* in the excerpt */
 };
-/* How the value of a label ends. */
-enum cell_end {
-    CELL_ENDS,
+/* What the place of a label's value says about it. */
+enum cell_look {
+    CELL_WHOLE,
     CELL_ROW_FULL,  /* its last row is as long as any: a further one may be lost */
     CELL_LINE_LEFT, /* close below it stands a line that no label has */
     CELL_SWOLLEN,   /* a row is much higher than another: other words have run into it */
+    CELL_ROW_LOST,  /* two of its rows have room for another one between them */
+    CELL_TWICE,     /* the label stands there again, with another value */
 };
 struct excerpt {
-    struct paper *paper;
-    struct buf    text, sure; /* as of struct text_line */
-    struct buf    pieces;     /* of struct piece */
-    enum cell_end end;
+    struct paper  *paper;
+    struct buf     text, sure; /* as of struct text_line */
+    struct buf     pieces;     /* of struct piece */
+    enum cell_look look;
 };
 void        excerpt_fini(struct excerpt *e); /* for DEFER */
 /* Bytes from..to of a line go behind what is there. */

@@ -109,7 +109,7 @@ static enum gz_err check_capitals(const struct paper_values *p, struct paper_val
     for (size_t i = 0; i < p->n; i++) {
         struct paper_value *figures = &p->list[i];
         struct money        m;
-        if (figures->form != VALUE_MONEY || figures->text.n == 0) continue;
+        if (figures->form != VALUE_MONEY || figures->text.n == 0 || figures->is_strange) continue;
         if (money_decode(buf_bytes(&figures->text), &m) == GZ_OK && money_fen(m) == fen) {
             vouch_for(v);
             vouch_for(figures);
@@ -117,6 +117,24 @@ static enum gz_err check_capitals(const struct paper_values *p, struct paper_val
         }
         TRY(paper_value_doubt(figures, "与大写金额不一致"));
         return paper_value_doubt(v, "与小写金额不一致");
+    }
+    return GZ_OK;
+}
+
+/* Vouchers have a box for each figure of the amount, and the capitals say the same. */
+static enum gz_err fill_from_capitals(const struct paper_values *p)
+{
+    const struct paper_value *capitals = value_named(p, "大写金额");
+    int64_t                   fen;
+    char                      digits[MONEY_TEXT_SIZE];
+    if (capitals == NULL || value_capitals_fen(buf_bytes(&capitals->text), &fen) != GZ_OK)
+        return GZ_OK;
+    for (struct paper_value *v = p->list; v < p->list + p->n; v++) {
+        if (!bytes_eq(v->name, bytes_str("金额")) || (v->text.n > 0 && !v->is_strange)) continue;
+        v->text.n = 0, v->is_strange = false, v->spot = capitals->spot;
+        TRY(buf_add_str(&v->text, money_encode(money_of_fen(fen), digits)));
+        v->check.n = 0;
+        TRY(paper_value_doubt(v, "没有读出小写金额，这是按大写金额填的：请对照图片"));
     }
     return GZ_OK;
 }
@@ -283,6 +301,7 @@ enum gz_err paper_values_check(struct paper_value *values, size_t n, struct date
     for (size_t i = 0; i < n; i++)
         if (values[i].is_strange) TRY(paper_value_doubt(&values[i], "没有读懂，请对照图片填写"));
     TRY(paper_values_refute(values, n, today));
+    TRY(fill_from_capitals(&p));
     for (size_t i = 0; i < n; i++)
         if (values[i].text.n > 0) TRY(check_words(&values[i]));
     TRY(check_expiry(&p));

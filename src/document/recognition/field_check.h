@@ -11,7 +11,7 @@ struct paper_value {
     bool            is_needed;
     struct buf      text; /* empty: not found */
     struct spot     spot;
-    enum cell_end   end;
+    enum cell_look  look;
     bool            is_strange; /* text is what stands beside the label, and has not the form */
     struct buf      check;      /* why to look at it, a sentence; empty: nothing is wrong */
     bool            settled_by_name; /* who knows the name from elsewhere needs no check */

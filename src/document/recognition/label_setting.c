@@ -12,6 +12,11 @@ static bool has_text(struct bytes text, const char *word)
     return text.n > 0 && memmem(text.p, text.n, word, strlen(word)) != NULL;
 }
 
+static bool is_label_line(const struct page_text *t, size_t line, const struct paper_kind *kind)
+{
+    return paper_label_named(kind, line_text_at(t, line)) != NULL;
+}
+
 /* --- whole labels ----------------------------------------------------------------------------- */
 
 /* A label that begins at the front of a line, and ends in that or in a later one of its row. */
@@ -27,6 +32,7 @@ static struct label_run label_run_at(const struct page_text *t, size_t line,
     static const float gap_max = 5; /* heights: 名 and 称 span the longest label of their column */
     struct label_run   run = {.label = label, .lines = {line}, .n = 1};
     for (size_t at = 0; at < label->text.n;) {
+        if (at > 0) run.end = line_specks_end(line_text_at(t, line), run.end);
         if (run.end == t->lines[line].text.n) {
             const struct straight_place *p = &t->places[line];
             const bool is_behind_head = run.n == 1 && at + label->own.n == label->text.n;
@@ -93,7 +99,9 @@ static enum gz_err label_run_join(struct page_text *d, struct label_run run)
     if (end < d->lines[last].text.n) {
         TRY(page_draft_part(d, last, end));
         for (size_t i = 0; i < run.n; i++) run.lines[i] += run.lines[i] > last;
-        if (is_read_twice(d, last + 1)) d->lines[last + 1].text.n = 0;
+        const struct bytes rest = line_text_at(d, last + 1);
+        if (is_read_twice(d, last + 1) || line_specks_end(rest, 0) == rest.n)
+            d->lines[last + 1].text.n = 0;
     }
     d->places[run.lines[0]].right = d->places[last].right;
     for (size_t i = 1; i < run.n; i++) d->lines[run.lines[i]].text.n = 0;
@@ -110,39 +118,40 @@ static void drop_empty_lines(struct page_text *d)
 
 /* 打印日期 is no 日期, so a short label needs more than its words. */
 static bool is_inner_label(const struct paper_kind *kind, const struct paper_label *label,
-                           struct bytes text, size_t at)
+                           const struct page_text *t, size_t line, size_t at)
 {
-    const size_t end = variant_word_end(text, at, label->text);
+    const struct bytes text = line_text_at(t, line);
+    const size_t       end = variant_word_end(text, at, label->text);
     if (end == 0) return false;
     const struct bytes rest = bytes_slice(text, end, text.n);
     const bool         is_behind_figure = text.p[at - 1] < 0x80;
+    const bool         is_value = line > 0 && t->lines[line - 1].origin == t->lines[line].origin &&
+                          is_label_line(t, line - 1, kind);
     if (label->choices != NULL && kind->is_tight)
         return at <= 3 * WIDE && rest.n <= 5 * WIDE &&
                (rest.n == 0 ? at == WIDE : paper_choice_begins(label->choices, rest));
     if (at == WIDE && label->is_under_head) return paper_head_has(kind, bytes_slice(text, 0, at));
     if (paper_colon_end(rest, 0) > 0 || (rest.n == 0 && kind->heads != NULL))
-        return is_behind_figure || (label->text.n >= 3 * WIDE && at >= 2 * WIDE && rest.n > 0);
+        return is_behind_figure ||
+               (rest.n > 0 && (is_value || (at >= 2 * WIDE && label->text.n >= 3 * WIDE)));
     return kind->is_tight && label->text.n >= 4 * WIDE && label->field != NULL &&
            (rest.n == 0 || !text_is_wide(text_next_rune(rest, &(size_t){0})) ||
             bytes_ends(bytes_slice(text, 0, at), bytes_str("公司")));
 }
 
 /* Where the next label begins within a line; 0: none does. */
-static size_t find_inner_label(const struct paper_kind *kind, struct bytes text)
+static size_t find_inner_label(const struct paper_kind *kind, const struct page_text *t,
+                               size_t line)
 {
-    size_t at = 0;
+    const struct bytes text = line_text_at(t, line);
+    size_t             at = 0;
     for ((void)text_next_rune(text, &at); at < text.n; (void)text_next_rune(text, &at))
         for (size_t i = 0; i < kind->labels_n; i++)
-            if (is_inner_label(kind, &kind->labels[i], text, at)) return at;
+            if (is_inner_label(kind, &kind->labels[i], t, line, at)) return at;
     return 0;
 }
 
 /* --- labels that are half lost ---------------------------------------------------------------- */
-
-static bool is_label_line(const struct page_text *t, size_t line, const struct paper_kind *kind)
-{
-    return paper_label_named(kind, line_text_at(t, line)) != NULL;
-}
 
 /* The nearest whole label above or below whose column the line begins in; t->n: none. */
 static size_t find_column_label(const struct page_text *t, size_t line,
@@ -270,7 +279,7 @@ enum gz_err labels_set_apart(struct page_text *draft, const struct paper_kind *k
         if (run.label != NULL && (is_form || run.n > 1)) TRY(label_run_join(draft, run));
         if (run.label != NULL) drop_empty_lines(draft);
         if (run.label != NULL || !is_form) continue;
-        const size_t inner = find_inner_label(kind, line_text_at(draft, i));
+        const size_t inner = find_inner_label(kind, draft, i);
         if (inner > 0) TRY(page_draft_part(draft, i, inner));
     }
     for (size_t i = 0; is_form && i < draft->n; i++) TRY(mend_lost_label(draft, i, kind));

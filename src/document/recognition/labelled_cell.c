@@ -308,12 +308,12 @@ static void cell_fill_rules(const struct page_text *t, const struct page_labels 
     }
 }
 
-static enum cell_end cell_end_of(const struct page_text *t, const struct page_labels *l,
-                                 size_t label, const struct cell *c)
+static enum cell_look cell_look_of(const struct page_text *t, const struct page_labels *l,
+                                   size_t label, const struct cell *c)
 {
     const struct straight_place *last = &l->places[c->lines[c->n - 1]];
     const float                  h = place_height(last);
-    enum cell_end                end = CELL_ROW_FULL;
+    enum cell_look               end = CELL_ROW_FULL;
     float                        lowest = 1e9f, highest = 0;
     for (size_t i = 0; i < t->n; i++) {
         const struct straight_place *p = &l->places[i];
@@ -324,7 +324,10 @@ static enum cell_end cell_end_of(const struct page_text *t, const struct page_la
     }
     for (size_t i = 0; i < c->n; i++) {
         const struct straight_place *p = &l->places[c->lines[i]];
-        if (p->right > last->right + 0.7f * h) end = CELL_ENDS;
+        const struct straight_place *above = &l->places[c->lines[i - (i > 0)]];
+        if (place_middle(p) - place_middle(above) > 0.85f * (place_height(p) + place_height(above)))
+            return CELL_ROW_LOST;
+        if (p->right > last->right + 0.7f * h) end = CELL_WHOLE;
         if (p->right - p->left > 3 * place_height(p))
             lowest = fminf(lowest, place_height(p)), highest = fmaxf(highest, place_height(p));
     }
@@ -353,13 +356,47 @@ static enum gz_err row_add(const struct page_text *t, const struct page_labels *
         for (size_t i = 0; i < t->n && next == t->n; i++) {
             const float gap = l->places[i].left - it->right;
             if (i != line && l->ends[i] == 0 && !t->lines[i].rules.is_before &&
-                places_share_row(it, &l->places[i]) && gap > -0.6f * place_height(it) &&
-                gap < 1.3f * place_height(it) && l->places[i].left > it->left)
+                fabsf(place_middle(it) - place_middle(&l->places[i])) <
+                    0.6f * fminf(place_height(it), place_height(&l->places[i])) &&
+                gap > -0.6f * place_height(it) && gap < 1.3f * place_height(it) &&
+                l->places[i].left > it->left)
                 next = i;
         }
         if (next == t->n) break;
         line = next;
         TRY(excerpt_add(out, l->page, line, 0, t->lines[line].text.n));
+    }
+    return GZ_OK;
+}
+
+/* Do labels alone stand in the row of this line, or none? */
+static bool is_row_of(const struct page_text *t, const struct page_labels *l, size_t line,
+                      bool of_labels)
+{
+    for (size_t i = 0; i < t->n; i++)
+        if (places_share_row(&l->places[i], &l->places[line]) && (l->ends[i] > 0) != of_labels)
+            return false;
+    return true;
+}
+
+/* A row of labels may be the head of a table, with the values below it. */
+static enum gz_err column_take(const struct page_text *t, const struct page_labels *l, size_t label,
+                               struct excerpt *out)
+{
+    const struct straight_place *head = &l->places[label];
+    size_t                       last = label, in_row = 0;
+    for (size_t i = 0; i < t->n; i++) in_row += places_share_row(&l->places[i], head);
+    if (in_row < 2 || !is_row_of(t, l, label, true)) return GZ_OK;
+    for (size_t i = label + 1; i < t->n; i++) {
+        const struct straight_place *p = &l->places[i];
+        const float                  reach = (last == label ? 1.5f : 0.3f) * place_height(head);
+        if (p->right < head->left || p->left > head->right || places_share_row(p, &l->places[last]))
+            continue;
+        if (p->top - l->places[last].bottom > reach || !is_row_of(t, l, i, false) ||
+            (last != label && is_beyond_rules(t, last, i)))
+            break;
+        TRY(row_add(t, l, i, 0, out));
+        last = i;
     }
     return GZ_OK;
 }
@@ -371,7 +408,7 @@ static enum gz_err cell_take(const struct page_text *t, const struct page_labels
     struct cell c = {.n = 1};
     const bool  is_beside = begins < t->lines[label].text.n; /* in the same piece */
     c.lines[0] = is_beside ? label : value_line(t, l, label);
-    if (c.lines[0] == t->n) return GZ_OK;
+    if (c.lines[0] == t->n) return l->is_form ? column_take(t, l, label, out) : GZ_OK;
     if (is_beside) {
         const struct straight_place *p = &l->places[label];
         const struct text_line      *line = &t->lines[label];
@@ -391,7 +428,7 @@ static enum gz_err cell_take(const struct page_text *t, const struct page_labels
     else if (goes_on) cell_grow(t, l, label, l->places[first].left, &c);
     if (form == VALUE_NUMBER && l->is_form) cell_keep_figures(t, &c, first);
     if (goes_on && form != VALUE_NUMBER && form != VALUE_CHOICE && form != VALUE_CAPITALS)
-        out->end = cell_end_of(t, l, label, &c);
+        out->look = cell_look_of(t, l, label, &c);
     for (size_t i = 0; i < c.n; i++) TRY(row_add(t, l, c.lines[i], 0, out));
     return GZ_OK;
 }
@@ -412,18 +449,32 @@ static enum gz_err inner_take(const struct page_text *t, unsigned page,
     return GZ_OK;
 }
 
+static enum gz_err form_cell_find(const struct page_labels *l, const struct paper_kind *kind,
+                                  const struct paper_field *field, struct excerpt *out)
+{
+    const struct page_text *t = &out->paper->pages[l->page];
+    for (const struct yaml_node *n = field->labels->first; n != NULL && out->text.n == 0;
+         n = n->next) {
+        for (size_t i = 0; i < t->n; i++) {
+            DEFER(excerpt_fini) struct excerpt other = {.paper = out->paper};
+            if (l->ends[i] == 0) continue;
+            const struct paper_label *label = paper_label_named(kind, line_text_at(t, i));
+            if (label == NULL || !bytes_eq(label->text, n->text)) continue;
+            TRY(cell_take(t, l, i, t->lines[i].text.n, field->form,
+                          out->text.n == 0 ? out : &other));
+            if (other.text.n > 0 && !bytes_eq(buf_bytes(&other.text), buf_bytes(&out->text)))
+                out->look = CELL_TWICE;
+        }
+    }
+    return GZ_OK;
+}
+
 enum gz_err labelled_cell_find(const struct page_labels *l, const struct paper_kind *kind,
                                const struct paper_field *field, struct excerpt *out)
 {
     const struct page_text *t = &out->paper->pages[l->page];
     if (field->labels == NULL) return GZ_OK;
-    for (const struct yaml_node *n = field->labels->first; n != NULL && l->is_form; n = n->next) {
-        for (size_t i = 0; i < t->n && out->text.n == 0; i++) {
-            const struct paper_label *label = paper_label_named(kind, line_text_at(t, i));
-            if (label != NULL && bytes_eq(label->text, n->text))
-                TRY(cell_take(t, l, i, t->lines[i].text.n, field->form, out));
-        }
-    }
+    if (l->is_form) TRY(form_cell_find(l, kind, field, out));
     for (enum label_match match = LABEL_EXACT; match <= LABEL_LIKELY; match++) {
         for (size_t i = 0; i < t->n && out->text.n == 0; i++) {
             if (match == LABEL_LIKELY &&

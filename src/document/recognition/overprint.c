@@ -36,10 +36,10 @@ enum gz_err overprints_take(struct text_boxes *boxes, struct text_boxes *out)
     for (size_t i = 0; i < boxes->n; i++) {
         struct slanted_box b = boxes->list[i];
         const bool         is_aslant = fabsf(b.uy - usual) > aslant_min;
-        if (is_aslant && b.height > 3 * b.width) /* steeper than the diagonal */
+        if (is_aslant && b.height > 2.5f * b.width) /* steeper than the diagonal */
             b = (struct slanted_box){b.x,      b.y,    fabsf(b.uy), b.uy > 0 ? -b.ux : b.ux,
                                      b.height, b.width};
-        if (is_aslant && is_long_box(&b)) out->list[out->n++] = b;
+        if (is_aslant && b.width > 2.5f * b.height) out->list[out->n++] = b;
         else boxes->list[kept++] = b;
     }
     boxes->n = kept;
@@ -99,44 +99,48 @@ static int tone_at_percent(const size_t counts[256], size_t n, size_t percent)
     return tone;
 }
 
-/* What is as pale as the words becomes paper, and what is darker keeps its order. */
-static void fade_band(struct picture *p, const struct slanted_box *b, int print, int words,
-                      int paper)
+static bool is_within_band(const struct text_boxes *overprints, float x, float y)
 {
-    uint32_t *pixels = pixGetData(p->pix);
+    for (const struct slanted_box *b = overprints->list; b < overprints->list + overprints->n; b++)
+        if (fabsf(across_of(b, x, y)) < 0.6f * b->height) return true;
+    return false;
+}
+
+/* What is as pale as the words becomes paper, and what is darker keeps its order. */
+static void fade_bands(struct picture *p, const struct text_boxes *overprints, int print, int words,
+                       int paper)
+{
+    uint32_t *pixel = pixGetData(p->pix);
     for (int y = 0; y < p->height; y++) {
-        for (int x = 0; x < p->width; x++) {
-            if (fabsf(across_of(b, (float)x, (float)y)) > 0.6f * b->height) continue;
-            uint32_t *pixel = &pixels[(size_t)y * (size_t)p->width + (size_t)x];
-            const int tone = tone_of(*pixel);
-            const int faded = print + (tone - print) * (paper - print) / (words - print);
-            *pixel = (uint32_t)L_MAX(0, L_MIN(faded, L_MAX(paper, tone))) * 0x01010100;
+        for (int x = 0; x < p->width; x++, pixel++) {
+            if (!is_within_band(overprints, (float)x, (float)y)) continue;
+            const int faded = print + (tone_of(*pixel) - print) * (paper - print) / (words - print);
+            *pixel = (uint32_t)L_MAX(0, L_MIN(faded, paper)) * 0x01010100;
         }
     }
 }
 
-bool overprints_fade(struct picture *p, const struct text_boxes *lines,
-                     const struct text_boxes *overprints)
+enum gz_err overprints_fade(struct picture *p, const struct text_boxes *lines,
+                            const struct text_boxes *overprints, bool *is_faded)
 {
-    enum { BANDS_MAX = 24 };
-    struct tones              printed = {.n = 0}, written = {.n = 0};
-    const struct slanted_box *bands[BANDS_MAX];
-    size_t                    n = 0;
+    enum { BANDS_MAX = 64, INK_BELOW = 60, PAPER = 230 };
+    DEFER(picture_fini) struct picture even = {0};
+    struct tones                       printed = {.n = 0}, written = {.n = 0};
+    const int                          tile = L_MAX(16, (int)overprints->list[0].height / 2);
+    PIX                               *pix =
+        pixBackgroundNorm(p->pix, NULL, NULL, tile, tile, INK_BELOW, tile * tile / 3, PAPER, 1, 1);
+    *is_faded = false;
+    if (pix == NULL) return GZ_OK; /* too small or too dark to find its paper */
+    TRY(picture_take(&even, pix));
     for (size_t i = 0; i < lines->n; i++)
-        if (is_long_box(&lines->list[i])) tones_add(&printed, p, &lines->list[i]);
-    for (size_t i = 0; i < overprints->n; i++) tones_add(&written, p, &overprints->list[i]);
+        if (is_long_box(&lines->list[i])) tones_add(&printed, &even, &lines->list[i]);
+    for (size_t i = 0; i < overprints->n; i++) tones_add(&written, &even, &overprints->list[i]);
     const int print = tone_at_percent(printed.ink, printed.n, 25);
     const int words = tone_at_percent(written.ink, written.n, 35);
     const int paper = tone_at_percent(written.paper, written.n, 50);
-    if (printed.n == 0 || paper <= print || 3 * (words - print) < paper - print) return false;
-    for (size_t i = 0; i < overprints->n && n < BANDS_MAX; i++) {
-        const struct slanted_box *b = &overprints->list[i];
-        bool                      is_done = false; /* another piece of the same words */
-        for (size_t k = 0; k < n; k++)
-            is_done |= fabsf(across_of(bands[k], b->x, b->y)) < bands[k]->height / 2;
-        if (is_done) continue;
-        fade_band(p, b, print, words, paper);
-        bands[n++] = b;
-    }
-    return true;
+    if (printed.n == 0 || paper <= print || 3 * (words - print) < paper - print) return GZ_OK;
+    fade_bands(&even, &(struct text_boxes){overprints->list, L_MIN(overprints->n, BANDS_MAX)},
+               print, words, paper);
+    *is_faded = true;
+    return picture_take(p, pixClone(even.pix));
 }

@@ -5,9 +5,9 @@
 
 /* The boxes that lie aslant to the lines of the page move from boxes to *out. GZ_MEMORY. */
 enum gz_err overprints_take(struct text_boxes *boxes, struct text_boxes *out);
-/* Takes their ink out of the picture if it is paler than the print, or of a colour. False: it is
- * as dark as the print, and nothing has changed. */
-bool        overprints_fade(struct picture *p, const struct text_boxes *lines,
-                            const struct text_boxes *overprints);
+/* Takes their ink out of the picture if it is paler than the print, or of a colour; the paper is
+ * then evenly lit. Else nothing changes. GZ_MEMORY. */
+enum gz_err overprints_fade(struct picture *p, const struct text_boxes *lines,
+                            const struct text_boxes *overprints, bool *is_faded);
 /* Do such words run through the box? They may go on beyond the ends that were found. */
 bool        overprint_crosses(const struct slanted_box *overprint, const struct slanted_box *b);

@@ -144,6 +144,18 @@ void page_draft_drop(struct page_text *d, size_t line)
     memmove(d->places + line, d->places + line + 1, (d->n - line) * sizeof *d->places);
 }
 
+size_t line_specks_end(struct bytes text, size_t at)
+{
+    static const uint32_t specks[] = U" .,'`·．☑□";
+    for (size_t next = at; at < text.n; at = next) {
+        const uint32_t rune = text_next_rune(text, &next);
+        size_t         i = 0;
+        while (specks[i] != 0 && specks[i] != rune) i++;
+        if (specks[i] == 0) break;
+    }
+    return at;
+}
+
 void page_draft_pass_use(const struct page_text *d)
 {
     for (size_t i = 0; i < d->n; i++)

@@ -15,6 +15,8 @@ enum gz_err      page_draft_put(struct page_text *d, size_t at, struct bytes tex
 enum gz_err      page_draft_part(struct page_text *d, size_t line, size_t at);
 enum gz_err      page_draft_reword(struct page_text *d, size_t line, struct bytes text);
 void             page_draft_drop(struct page_text *d, size_t line);
+/* Behind the specks of a copy from this place on, which are read as points and boxes. */
+size_t           line_specks_end(struct bytes text, size_t at);
 /* What fields rest on in the draft, they rest on in the page. */
 void             page_draft_pass_use(const struct page_text *d);
 

@@ -72,7 +72,8 @@ static float slant_worth(const struct slant_search *s, struct slant slant)
     memset(s->bins, 0, s->bins_n * sizeof *s->bins);
     for (size_t i = 0; i < s->t->n; i++) {
         const struct slanted_box *b = &s->t->lines[i].place;
-        const float               dx = b->ux * b->width / 2, dy = b->uy * b->width / 2;
+        if (s->t->lines[i].is_overprint) continue;
+        const float dx = b->ux * b->width / 2, dy = b->uy * b->width / 2;
         slant_count(s, straight_y(s->t, slant, b->x - dx, b->y - dy));
         slant_count(s, straight_y(s->t, slant, b->x + dx, b->y + dy));
     }
@@ -90,7 +91,7 @@ static enum gz_err slant_find(const struct page_text *t, struct slant *out)
     TRY(slant_search_init(&s, t));
     for (size_t i = 0; i < t->n; i++) {
         const struct slanted_box *b = &t->lines[i].place;
-        if (b->width > 5 * b->height) s.values[n++] = b->uy / b->ux;
+        if (b->width > 5 * b->height && !t->lines[i].is_overprint) s.values[n++] = b->uy / b->ux;
     }
     const float rough = median_of(s.values, n);
     float       best = -1;

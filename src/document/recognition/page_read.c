@@ -1,10 +1,12 @@
 #include "document/recognition/page_read.h"
 
+#include <math.h>
 #include <stdlib.h>
 
 #include "base/text.h"
 #include "document/recognition/overprint.h"
 #include "document/recognition/red_seal.h"
+#include "document/recognition/turned_lines.h"
 #include "document/recognition/upright_box.h"
 
 enum {
@@ -146,20 +148,26 @@ enum gz_err page_read_used(const struct page_reader *r, struct page_text *t, siz
     return GZ_OK;
 }
 
-/* Adds the lines of boxes from..to, but for those in which nothing stands. */
-static enum gz_err read_lines(const struct page_reader *r, const struct picture *p,
-                              const struct text_boxes *boxes, size_t from, size_t to,
-                              struct page_text *t)
+enum gz_err page_skim_boxes(const struct page_reader *r, const struct picture *p,
+                            const struct text_boxes *boxes, size_t from, size_t to,
+                            struct page_text *t)
 {
     for (size_t i = from; i < to; i++) {
         struct text_line *l = &t->lines[t->n++];
         l->place = boxes->list[i];
         TRY(line_skim(r, p, l));
-        if (l->text.n > 0) continue;
-        text_line_fini(l);
-        t->n--;
     }
     return GZ_OK;
+}
+
+void page_drop_empty(struct page_text *t)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < t->n; i++) {
+        if (t->lines[i].text.n > 0) t->lines[kept++] = t->lines[i];
+        else text_line_fini(&t->lines[i]);
+    }
+    t->n = kept;
 }
 
 /* Percent, over all characters. */
@@ -188,7 +196,7 @@ static enum gz_err is_on_its_head(const struct page_reader *r, const struct pict
         turned[i].ux = -turned[i].ux, turned[i].uy = -turned[i].uy;
         voters.n++;
     }
-    TRY(read_lines(r, p, &voters, 0, voters.n, &t));
+    TRY(page_skim_boxes(r, p, &voters, 0, voters.n, &t));
     *out = lines_sure(&t) > lines_sure(first);
     return GZ_OK;
 }
@@ -205,7 +213,7 @@ static enum gz_err turn_upright(const struct page_reader *r, struct picture *p,
     bool is_down = false;
     qsort(boxes->list, boxes->n, sizeof *boxes->list, compare_widths);
     *read_n = boxes->n < VOTERS ? boxes->n : VOTERS;
-    TRY(read_lines(r, p, boxes, 0, *read_n, t));
+    TRY(page_skim_boxes(r, p, boxes, 0, *read_n, t));
     if (lines_sure(t) < UPRIGHT_PERCENT) TRY(is_on_its_head(r, p, boxes, t, &is_down));
     if (!is_down) return GZ_OK;
     TRY(picture_turn(p, 2));
@@ -242,7 +250,7 @@ static enum gz_err uncover_lines(const struct page_reader *r, struct picture *p,
         turned.ux = -turned.ux, turned.uy = -turned.uy;
         TRY(text_strip_cut(p, &turned, &over->strips[1][i]));
     }
-    over->is_faded = overprints_fade(p, boxes, &over->boxes);
+    TRY(overprints_fade(p, boxes, &over->boxes, &over->is_faded));
     if (!over->is_faded) return GZ_OK;
     text_boxes_fini(boxes);
     TRY(text_find(r->finder, p, boxes));
@@ -267,29 +275,61 @@ static enum gz_err add_overprints(const struct page_reader *r, const struct pict
                                 .is_overprint = true};
         over->strips[is_down][i] = (struct text_strip){0};
         TRY(text_read(r->skimmer != NULL ? r->skimmer : r->reader, l));
-        if (l->text.n == 0) text_line_fini(&t->lines[--t->n]);
     }
     return GZ_OK;
 }
 
+/* Where several rows have become one patch that cannot be read, those at its edge are not whole.
+ * Seals and codes are such patches too, but square. */
+static void cross_lines_under_blots(struct page_text *t)
+{
+    enum { READ_PERCENT = 70 };
+    for (struct text_line *blot = t->lines; blot < t->lines + t->n; blot++) {
+        const struct slanted_box *b = &blot->place;
+        if (b->width < 1.3f * b->height ||
+            lines_sure(&(struct page_text){.n = 1, .lines = blot}) >= READ_PERCENT)
+            continue;
+        for (struct text_line *l = t->lines; l < t->lines + t->n; l++)
+            l->is_crossed |= b->height > 2 * l->place.height &&
+                             fabsf(l->place.y - b->y) < b->height / 2 &&
+                             fabsf(l->place.x - b->x) < (b->width + l->place.width) / 2;
+    }
+}
+
+/* Boxes that were set aside before the page was turned over go with it. */
+static void boxes_follow_over(struct text_boxes *b, const struct picture *p)
+{
+    boxes_turn_over(b, p);
+    for (size_t i = 0; i < b->n; i++)
+        b->list[i].ux = -b->list[i].ux, b->list[i].uy = -b->list[i].uy;
+}
+
 enum gz_err page_read(const struct page_reader *r, struct picture *p, struct page_text *out)
 {
-    DEFER(text_boxes_fini) struct text_boxes boxes = {0};
+    DEFER(text_boxes_fini) struct text_boxes boxes = {0}, sideways = {0}, down = {0};
     DEFER(overprints_fini) struct overprints over = {.is_faded = false};
     DEFER(page_text_fini) struct page_text   t = {0};
     size_t                                   read_n;
     TRY(find_lines(r, p, &boxes, &t.turn));
     TRY(uncover_lines(r, p, &boxes, &over));
+    TRY(turned_boxes_take_sideways(r, p, &boxes, &sideways));
     upright_boxes_part(p, &boxes);
     drawn_rules_part(p, &boxes);
+    drawn_rules_take_strokes(p, &boxes);
     t.lines = calloc(boxes.n + OVERPRINTS_READ_MAX, sizeof *t.lines);
     if (t.lines == NULL) return GZ_MEMORY;
     TRY(turn_upright(r, p, &boxes, &t, &read_n));
-    TRY(read_lines(r, p, &boxes, read_n, boxes.n, &t));
+    if (t.turn >= 180) boxes_follow_over(&sideways, p);
+    TRY(page_skim_boxes(r, p, &boxes, read_n, boxes.n, &t));
+    TRY(turned_boxes_take_down(r, p, &t, &down));
     for (size_t i = 0; i < t.n; i++) t.lines[i].rules = drawn_rules_find(p, &t.lines[i].place);
+    cross_lines_under_blots(&t);
     TRY(add_overprints(r, p, &over, &t));
+    page_drop_empty(&t);
     t.width = p->width, t.height = p->height;
     TRY(page_text_order(&t));
+    TRY(turned_boxes_read(r, p, &sideways, &t));
+    TRY(turned_boxes_read(r, p, &down, &t));
     *out = t;
     t = (struct page_text){0};
     return GZ_OK;

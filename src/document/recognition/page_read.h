@@ -30,6 +30,11 @@ struct page_reader {
 enum gz_err page_read(const struct page_reader *r, struct picture *p, struct page_text *out);
 /* Reads the line at l->place, by the small network where there is one, and keeps its strip. */
 enum gz_err line_skim(const struct page_reader *r, const struct picture *p, struct text_line *l);
+/* Adds the lines of boxes from..to; t has room for them. */
+enum gz_err page_skim_boxes(const struct page_reader *r, const struct picture *p,
+                            const struct text_boxes *boxes, size_t from, size_t to,
+                            struct page_text *t);
+void        page_drop_empty(struct page_text *t); /* lines without text, before they are ordered */
 /* Reads the lines that are used and were only skimmed; *n grows by how many there were. Text that a
  * file brought stays, and is sure where the page shows the same. */
 enum gz_err page_read_used(const struct page_reader *r, struct page_text *t, size_t *n);

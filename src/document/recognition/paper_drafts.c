@@ -60,6 +60,19 @@ static enum gz_err draft_sheet(struct page_text *sheet, bool is_certificate, jso
     return GZ_OK;
 }
 
+static enum gz_err drop_specks(struct page_text *d)
+{
+    for (size_t i = d->n; i-- > 0;) {
+        const size_t end = line_specks_end(line_text_at(d, i), 0);
+        if (end == 0) continue;
+        const uint8_t *behind = d->lines[i].text.p + end;
+        if (end < d->lines[i].text.n && *behind >= '0' && *behind <= '9') continue; /* 12 .50 */
+        if (end < d->lines[i].text.n) TRY(page_draft_part(d, i, end));
+        page_draft_drop(d, i);
+    }
+    return GZ_OK;
+}
+
 /* --- which pages belong together -------------------------------------------------------------- */
 
 /* The papers of a sheet go behind those that are there, with the kinds that their own signs tell.
@@ -95,6 +108,7 @@ static enum gz_err drafts_add_sheet(struct paper_drafts *d, struct page_text *sh
     const struct paper_kind its = paper_kind_of(rules, whole.kind);
     const bool              is_cut = its.clauses == NULL;
     TRY(draft_sheet(sheet, its.is_tight, d->remarks, is_cut ? &draft : &papers.list[0]));
+    if (is_cut && (paper_is_form(&its) || its.fields == NULL)) TRY(drop_specks(&draft));
     if (is_cut) TRY(sheet_cut(&draft, rules, &papers));
     return drafts_take_sheet(d, &papers, rules,
                              kind == RECOGNITION_UNKNOWN ? RECOGNITION_LICENCE : kind);

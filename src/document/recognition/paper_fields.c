@@ -168,7 +168,7 @@ static enum gz_err find_labelled(const struct part *p, const struct page_labels 
         TRY(labelled_cell_find(&labels[page - p->from], &p->rules, f, &cell));
         if (cell.text.n == 0) continue;
         const enum gz_err e = find_in(f, &cell, 0, cell.text.n, v);
-        if (e == GZ_OK) v->end = cell.end;
+        if (e == GZ_OK) v->look = cell.look;
         if (e != GZ_MISSING) return e;
         if (strange->text.n == 0) *strange = cell, cell = (struct excerpt){0};
     }
@@ -399,6 +399,28 @@ static enum gz_err part_add_strays(const struct part *p, const struct values *al
     return GZ_OK;
 }
 
+/* What else lies on the sheet of a certificate is named by its first lines. */
+static enum gz_err part_add_rest(const struct part *p, json_t *fields)
+{
+    enum { SHOWN_MAX = 60 }; /* bytes, and the line that goes beyond them */
+    DEFER(page_text_fini) struct page_text     rest = {0};
+    DEFER(paper_value_fini) struct paper_value v = {.name = bytes_str("其他内容")};
+    if (!p->rules.is_tight || p->beside.label != NULL) return GZ_OK;
+    TRY(sheet_find_rest(&p->paper->pages[p->from], &p->rules, &rest));
+    if (rest.n == 0) return GZ_OK;
+    for (size_t i = 0; i < rest.n; i++) /* read well, it may yet be known */
+        if (rest.lines[i].origin != NULL) rest.lines[i].origin->is_used = true;
+    for (size_t i = 0; i < rest.n && v.text.n < SHOWN_MAX; i++) {
+        if (i > 0) TRY(buf_add_byte(&v.text, ' '));
+        TRY(buf_add(&v.text, line_text_at(&rest, i)));
+    }
+    v.spot = lines_spot(&rest, 0, rest.n);
+    TRY(paper_value_doubt(&v, "同一页上还有没认出来的材料：请对照图片，或分开扫描"));
+    json_t *field = value_json(&v);
+    json_object_set_new(field, "name", name_with_place(p, v.name));
+    return part_add_field(p, field, fields);
+}
+
 static enum gz_err part_add_fields(struct part *p, struct date today, json_t *fields)
 {
     const size_t                     before = json_array_size(fields);
@@ -420,7 +442,8 @@ static enum gz_err part_add_fields(struct part *p, struct date today, json_t *fi
         if (p->is_other) field_set_apart(p, v, json_array_size(fields) == before, field);
         TRY(part_add_field(p, field, fields));
     }
-    return part_add_strays(p, &all, today, fields);
+    TRY(part_add_strays(p, &all, today, fields));
+    return part_add_rest(p, fields);
 }
 
 /* --- the file --------------------------------------------------------------------------------- */

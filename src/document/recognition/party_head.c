@@ -166,11 +166,75 @@ static bool is_head_piece(const struct blocks *all, const struct page_text *t, s
     return false;
 }
 
+/* --- one column of labels for both parties ---------------------------------------------------- */
+
+static float place_centre(const struct straight_place *p)
+{
+    return (p->left + p->right) / 2;
+}
+
+/* Two heads side by side above the values of the only block. */
+static bool find_column_heads(const struct blocks *all, const struct page_text *t,
+                              const struct paper_kind *kind, size_t heads[2])
+{
+    const struct block *b = all->list;
+    for (size_t i = 0; all->n == 1 && b->n > 1 && i < b->lines[0]; i++) {
+        const struct straight_place *p = &t->places[i];
+        const struct yaml_node      *party = party_head_of(kind, line_text_at(t, i));
+        heads[0] = i, heads[1] = line_next_in_row(t, i);
+        if (party == NULL || heads[1] == t->n || p->left < b->place.right ||
+            b->place.top - p->bottom > 3 * place_height(p))
+            continue;
+        const struct yaml_node *other = party_head_of(kind, line_text_at(t, heads[1]));
+        if (other != NULL && other != party) return true;
+    }
+    return false;
+}
+
+/* Where the value begins that stands in the row of a label below the second head; below 0: nowhere.
+ */
+static float find_second_value(const struct page_text *t, size_t label, const size_t heads[2])
+{
+    const struct straight_place *row = &t->places[label], *second = &t->places[heads[1]];
+    const float between = (place_centre(&t->places[heads[0]]) + place_centre(second)) / 2;
+    float       left = -1;
+    for (const struct straight_place *p = t->places; p < t->places + t->n; p++)
+        if (fabsf(place_middle(p) - place_middle(row)) < 0.8f * place_height(row) &&
+            (p->left > between || p->right > second->left) && (left < 0 || p->left < left))
+            left = p->left;
+    return left;
+}
+
+/* The values of the second party get labels of their own. */
+static enum gz_err label_second_column(struct page_text *d, const struct block *b,
+                                       const size_t heads[2], const struct paper_kind *kind)
+{
+    for (size_t i = b->n; i-- > 0;) { /* from below, so that lines keep their numbers */
+        DEFER(buf_fini) struct buf text = {0};
+        const size_t               line = b->lines[i];
+        struct straight_place      place = d->places[line];
+        const float                left = find_second_value(d, line, heads);
+        if (left < 0) continue;
+        TRY(buf_add(&text, party_head_of(kind, line_text_at(d, heads[1]))->key));
+        TRY(buf_add(&text, paper_label_named(kind, line_text_at(d, line))->own));
+        place.right = left, place.left = left - 0.2f * place_height(&place);
+        TRY(page_draft_put(d, line + 1, buf_bytes(&text), place));
+        d->lines[line + 1].rules = d->lines[line].rules;
+    }
+    return GZ_OK;
+}
+
 enum gz_err party_heads_apply(struct page_text *draft, const struct paper_kind *kind)
 {
     struct blocks all = {.n = 0};
+    size_t        heads[2];
     if (kind->heads == NULL) return GZ_OK;
     for (size_t i = 0; i < draft->n; i++) blocks_add(&all, draft, i, kind);
+    if (find_column_heads(&all, draft, kind, heads)) {
+        all.list[0].party = party_head_of(kind, line_text_at(draft, heads[0]));
+        TRY(block_reword(all.list, draft, kind));
+        return label_second_column(draft, all.list, heads, kind);
+    }
     for (size_t i = 0; i < all.n; i++) block_find_head(&all, &all.list[i], draft, kind);
     blocks_complete(&all, kind);
     for (size_t i = 0; i < all.n; i++) TRY(block_reword(&all.list[i], draft, kind));

@@ -5,7 +5,7 @@
 
 enum {
     CELLS_LONG = 400,    /* of the map of red, along the page */
-    SEAL_CELLS_MIN = 16, /* of a seal's shorter side */
+    SEAL_CELLS_MIN = 12, /* of a seal's shorter side */
     REDDER_MIN = 30,     /* than green and blue, of 255 */
     RING_POINTS = 32,
     RING_POINTS_MIN = 24,
@@ -34,12 +34,13 @@ static PIX *red_map_new(const struct picture *p, int cell)
     return map == NULL ? NULL : pixDilateBrick(map, map, 3, 3);
 }
 
-/* Of one seal, or two that touch. A form that is printed in red is larger, and its words are lower.
- */
+/* Of one seal, of two that touch, or of a stamp with a line of words. A form that is printed in red
+ * is larger. */
 static bool has_seal_size(const BOX *b)
 {
     const int shorter = L_MIN(b->w, b->h), longer = L_MAX(b->w, b->h);
-    return shorter >= SEAL_CELLS_MIN && longer <= CELLS_LONG / 2 && longer <= 3 * shorter;
+    return shorter >= SEAL_CELLS_MIN &&
+           longer <= (shorter < CELLS_LONG / 8 ? 3 : 2) * CELLS_LONG / 4;
 }
 
 /* A ring fills its box to the sides, and leaves the corners empty. */
@@ -60,7 +61,7 @@ static bool is_seal_ring(PIX *map, const BOX *b)
                           &is_red);
         in_corners += (int)is_red;
     }
-    return on_ring >= RING_POINTS_MIN && in_corners < 2;
+    return b->w <= 2 * b->h && b->h <= 2 * b->w && on_ring >= RING_POINTS_MIN && in_corners < 2;
 }
 
 /* The median red of the seal's ink, or else of its paper. */

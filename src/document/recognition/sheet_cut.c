@@ -39,6 +39,14 @@ static struct band band_behind(const struct page_text *t, size_t line, bool is_u
     return b;
 }
 
+/* Of its lines, by their geometric mean, which seals and specks move little. */
+static float find_usual_height(const struct page_text *t)
+{
+    float sum = 0;
+    for (size_t i = 0; i < t->n; i++) sum += logf(fmaxf(place_height(&t->places[i]), 1));
+    return t->n == 0 ? 1 : expf(sum / (float)t->n);
+}
+
 static enum gz_err cut_along(struct page_text *t, struct band b, struct page_text *first,
                              struct page_text *second)
 {
@@ -72,11 +80,12 @@ static enum gz_err band_weigh(struct page_text *t, struct band b, const struct p
 static enum gz_err find_best_band(struct page_text *t, const struct paper_rules *rules,
                                   struct band *best)
 {
-    unsigned most = 1, tried = 0;
+    const float height = find_usual_height(t);
+    unsigned    most = 1, tried = 0;
     for (size_t i = 0; i < 2 * t->n && tried < BANDS_MAX; i++) {
         const struct band b = band_behind(t, i / 2, i % 2 == 1);
         unsigned          worth;
-        if (b.width < 0.8f * place_height(&t->places[i / 2])) continue;
+        if (b.width < 0.8f * height) continue;
         TRY(band_weigh(t, b, rules, &worth));
         tried++;
         if (worth > most || (worth == most && b.width > best->width)) most = worth, *best = b;
@@ -99,6 +108,54 @@ enum gz_err sheet_cut(struct page_text *draft, const struct paper_rules *rules,
         DEFER(page_text_fini) struct page_text whole = out->list[i];
         memmove(out->list + i + 1, out->list + i, (out->n++ - i) * sizeof out->list[0]);
         TRY(cut_along(&whole, best, &out->list[i], &out->list[i + 1]));
+    }
+    return GZ_OK;
+}
+
+/* --- what is no paper that we know ------------------------------------------------------------ */
+
+static bool has_word(struct bytes text, const char *word)
+{
+    return memmem(text.p, text.n, word, strlen(word)) != NULL;
+}
+
+/* A signature with its day is less; and the small print of a licence is its own. */
+static bool is_paper_of_its_own(const struct page_text *side, const struct page_text *whole,
+                                const struct paper_kind *kind)
+{
+    enum { LINES_MIN = 5, LINE_MIN = 4 }; /* bytes */
+    size_t lines = 0;
+    bool   has_figure = false;
+    for (size_t i = 0; i < side->n; i++) {
+        const struct bytes text = line_text_at(side, i);
+        for (size_t k = 0; k < whole->n; k++)
+            if (whole->lines[k].is_used && whole->lines[k].origin == side->lines[i].origin)
+                return false;
+        for (const struct yaml_node *sign = kind->signs->first; sign != NULL; sign = sign->next)
+            if (has_word(text, (const char *)sign->text.p)) return false;
+        if (text.n < LINE_MIN || has_word(text, "公示") || has_word(text, "监")) continue;
+        for (size_t at = 0; at < text.n; at++) has_figure |= text.p[at] >= '0' && text.p[at] <= '9';
+        lines++;
+    }
+    return lines >= LINES_MIN && has_figure;
+}
+
+enum gz_err sheet_find_rest(struct page_text *draft, const struct paper_kind *kind,
+                            struct page_text *out)
+{
+    const float height = find_usual_height(draft);
+    for (size_t i = 0, tried = 0; i < 2 * draft->n && tried < BANDS_MAX; i++) {
+        DEFER(page_text_fini) struct page_text first = {0}, second = {0};
+        const struct band                      b = band_behind(draft, i / 2, i % 2 == 1);
+        if (b.width < 2.5f * height) continue;
+        TRY(cut_along(draft, b, &first, &second));
+        tried++;
+        for (int k = 0; k < 2; k++) {
+            struct page_text *side = k == 0 ? &first : &second;
+            if (side->n <= out->n || !is_paper_of_its_own(side, draft, kind)) continue;
+            page_text_fini(out);
+            *out = *side, *side = (struct page_text){0};
+        }
     }
     return GZ_OK;
 }

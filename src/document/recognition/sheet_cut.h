@@ -15,3 +15,7 @@ void        sheet_papers_fini(struct sheet_papers *s); /* for DEFER */
  * from the top, and from the left. Without any it is the one paper. */
 enum gz_err sheet_cut(struct page_text *draft, const struct paper_rules *rules,
                       struct sheet_papers *out);
+/* Lines beyond a wide band of a certificate's draft on which none of its fields rests, and that are
+ * enough for a paper of their own. *out is {0} before, and has no lines where there are none. */
+enum gz_err sheet_find_rest(struct page_text *draft, const struct paper_kind *kind,
+                            struct page_text *out);

@@ -87,7 +87,7 @@ static const char *doubt_of_address(const struct paper_value *v, const struct pa
         return "末尾可能缺了字，请对照图片";
     const bool is_whole =
         ends_in_one_of(text, WORDS("号", "室", "户", "组", "村", "房", "铺", "层", "）", ")"));
-    if (v->end == CELL_ROW_FULL &&
+    if (v->look == CELL_ROW_FULL &&
         (ends_in_figure ||
          (!is_whole && kind->is_tight &&
           ends_in_one_of(text, WORDS("路", "街", "区", "道", "单元", "楼", "栋", "幢")))))
@@ -99,12 +99,16 @@ static const char *doubt_of_value(const struct paper_value *v, const struct pape
 {
     enum { ACCOUNT_MIN = 8 }; /* characters */
     const struct bytes text = buf_bytes(&v->text);
-    if (v->end == CELL_LINE_LEFT) return "下面还有一行字，可能也是它的：请对照图片";
-    if (v->end == CELL_SWOLLEN) return "可能混进了写在复印件上的字，请对照图片";
+    if (v->look == CELL_LINE_LEFT) return "下面还有一行字，可能也是它的：请对照图片";
+    if (v->look == CELL_SWOLLEN) return "可能混进了写在复印件上的字，请对照图片";
+    if (v->look == CELL_ROW_LOST) return "中间可能缺了一行，请对照图片";
+    if (v->look == CELL_TWICE) return "这一栏在页上不止一处，内容不同：请对照图片";
     if (v->form == VALUE_ADDRESS) return doubt_of_address(v, kind);
     if (is_one_of(v->name,
                   WORDS("姓名", "名称", "法定代表人", "付款人", "收款人", "签发机关", "企业类型")))
         return doubt_of_name(v, kind);
+    if (kind->heads != NULL && v->form == VALUE_LONG_TEXT && has_one_of(text, WORDS("：")))
+        return "可能混进了旁边的标签，请对照图片";
     if (v->form == VALUE_NUMBER &&
         (text_counts_of(text).chinese > 0 ||
          (bytes_ends(v->name, bytes_str("账号")) && text.n < ACCOUNT_MIN)))

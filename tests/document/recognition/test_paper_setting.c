@@ -176,6 +176,31 @@ static void a_party_has_the_rows_below_its_name(void **state)
     expect(twice, "收款人", "王思远", "另一个字段");
 }
 
+static void parties_may_be_columns_of_a_table(void **state)
+{
+    (void)state;
+    const struct line lines[] = {{300, 20, 200, "银行电子回单", 0},
+                                 {220, 60, 60, "收款方", 0},
+                                 {620, 60, 60, "付款方", 0},
+                                 {20, 100, 40, "户名", 0},
+                                 {220, 100, 60, "王思远", 0},
+                                 {600, 100, 100, "云汀水果店", 0},
+                                 {20, 140, 40, "账号", 0},
+                                 {150, 140, 200, "6270700127802370204", 0},
+                                 {550, 140, 200, "6289290130278447509", 0},
+                                 {150, 200, 80, "大写金额", 0},
+                                 {600, 200, 40, "摘要", 0},
+                                 {130, 235, 120, "壹佰貳拾圓整", 0},
+                                 {580, 235, 80, "归还贷款", 0}};
+    READ(p, lines);
+    expect(p, "收款人", "王思远", NULL);
+    expect(p, "付款人", "云汀水果店", NULL);
+    expect(p, "收款账号", "6270700127802370204", NULL);
+    expect(p, "付款账号", "6289290130278447509", NULL);
+    expect(p, "摘要", "归还贷款", NULL);
+    expect(p, "金额", "120.00", "按大写金额");
+}
+
 /* --- cards ------------------------------------------------------------------------------------ */
 
 static const struct line faint[] = {
@@ -272,6 +297,28 @@ static void a_licence_goes_before_a_card_unless_that_is_wanted(void **state)
     expect(wanted, "名称（第1页第2份）", "云汀市宏图商贸有限公司", NULL);
 }
 
+static void what_else_lies_on_the_sheet_is_named(void **state)
+{
+    (void)state;
+    const struct line bank_card[] = {{0, 0, 60, "王思远", 0},
+                                     {0, 30, 100, "2026.1.5", 0},
+                                     {0, 60, 80, "云汀银行", 0},
+                                     {0, 90, 60, "借记卡", 0},
+                                     {0, 120, 240, "6270 7001 2780 2370", 0}};
+    for (size_t lines = 2; lines <= COUNT_OF(bank_card); lines += 3) {
+        struct line sheet[16];
+        size_t      n = 0;
+        lay_down(sheet, &n, PAGE(faint), 0, 0);
+        lay_down(sheet, &n, (struct page){bank_card, lines}, 60, 400);
+        DEFER(json_unref) json_t *p = read_lines(sheet, n, RECOGNITION_UNKNOWN);
+        expect(p, "姓名", "李宁", NULL);
+        if (lines == 2) assert_null(field_of(p, "其他内容（第1页）")); /* a signature */
+        else
+            expect(p, "其他内容（第1页）", "王思远 2026.1.5 云汀银行 借记卡 6270 7001 2780 2370",
+                   "没认出来");
+    }
+}
+
 /* As results of earlier versions have them. */
 static void a_mark_decides_where_the_confidence_differs(void **state)
 {
@@ -300,6 +347,8 @@ int main(void)
         cmocka_unit_test(a_back_goes_with_the_only_front),
         cmocka_unit_test(a_licence_goes_before_a_card_unless_that_is_wanted),
         cmocka_unit_test(a_mark_decides_where_the_confidence_differs),
+        cmocka_unit_test(parties_may_be_columns_of_a_table),
+        cmocka_unit_test(what_else_lies_on_the_sheet_is_named),
     };
     RUN_TESTS(tests);
 }

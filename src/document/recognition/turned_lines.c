@@ -1,0 +1,203 @@
+#include "document/recognition/turned_lines.h"
+
+#include <math.h>
+#include <stdlib.h>
+
+#include "base/text.h"
+
+enum {
+    WITNESSES_MIN = 2, /* long lines that show a paper to be turned */
+    TRIES_MAX = 6,     /* lines that are read to find those */
+    WELL_PERCENT = 90,
+};
+
+static struct slanted_box box_reversed(struct slanted_box b)
+{
+    b.ux = -b.ux, b.uy = -b.uy;
+    return b;
+}
+
+/* The same rectangle, read downwards. */
+static struct slanted_box box_downwards(struct slanted_box b)
+{
+    return (struct slanted_box){b.x, b.y, -b.uy, b.ux, b.height, b.width};
+}
+
+/* Percent, over its characters; 0 where it has fewer than a line of that length would. */
+static unsigned line_mean_sure(const struct text_line *l)
+{
+    size_t sum = 0;
+    for (size_t i = 0; i < l->sure.n; i++) sum += l->sure.p[i];
+    const bool is_filled = (float)l->sure.n * l->place.height > l->place.width;
+    return l->sure.n > 0 && is_filled ? (unsigned)(sum / l->sure.n) : 0;
+}
+
+static enum gz_err skim_box(const struct page_reader *r, const struct picture *p,
+                            struct slanted_box b, unsigned *percent)
+{
+    DEFER(text_line_fini) struct text_line l = {.place = b};
+    TRY(line_skim(r, p, &l));
+    *percent = line_mean_sure(&l);
+    return GZ_OK;
+}
+
+/* From the middle of a box to the nearest point of a line that runs along its width. */
+static float distance_to_line(const struct slanted_box *b, const struct slanted_box *line)
+{
+    const float dx = b->x - line->x, dy = b->y - line->y;
+    const float along = fabsf(dx * line->ux + dy * line->uy) - line->width / 2;
+    return hypotf(fmaxf(along, 0), dy * line->ux - dx * line->uy);
+}
+
+static float distance_to_lines(const struct slanted_box *b, const struct text_boxes *lines)
+{
+    float nearest = 1e9f;
+    for (size_t i = 0; i < lines->n; i++)
+        nearest = fminf(nearest, distance_to_line(b, &lines->list[i]));
+    return nearest;
+}
+
+/* The lines that are known to run as the page does, and those that are known to be turned. */
+struct witnesses {
+    struct text_boxes upright, turned;
+};
+static void witnesses_fini(struct witnesses *w)
+{
+    text_boxes_fini(&w->upright);
+    text_boxes_fini(&w->turned);
+}
+
+static enum gz_err witnesses_init(struct witnesses *w, size_t n)
+{
+    *w = (struct witnesses){{calloc(n + 1, sizeof *w->upright.list), 0},
+                            {calloc(n + 1, sizeof *w->turned.list), 0}};
+    return w->upright.list == NULL || w->turned.list == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+static bool is_among_turned(const struct witnesses *w, const struct slanted_box *b)
+{
+    return distance_to_lines(b, &w->turned) < distance_to_lines(b, &w->upright);
+}
+
+/* Characters that stand one below the other read well in neither direction. *way: 1 down, -1 up, 0
+ * neither. */
+static enum gz_err find_way(const struct page_reader *r, const struct picture *p,
+                            const struct text_boxes *tall, int *way)
+{
+    size_t down = 0, up = 0;
+    for (size_t i = 0, tries = 0; i < tall->n && tries < TRIES_MAX; i++) {
+        unsigned forth, back;
+        if (tall->list[i].width < 4 * tall->list[i].height) continue;
+        TRY(skim_box(r, p, tall->list[i], &forth));
+        TRY(skim_box(r, p, box_reversed(tall->list[i]), &back));
+        down += forth >= WELL_PERCENT && forth > back, up += back >= WELL_PERCENT && back > forth;
+        tries++;
+    }
+    *way = down >= WITNESSES_MIN && down > up ? 1 : up >= WITNESSES_MIN ? -1 : 0;
+    return GZ_OK;
+}
+
+enum gz_err turned_boxes_take_sideways(const struct page_reader *r, const struct picture *p,
+                                       struct text_boxes *boxes, struct text_boxes *out)
+{
+    DEFER(witnesses_fini) struct witnesses w;
+    size_t                                 kept = 0;
+    int                                    way;
+    TRY(witnesses_init(&w, boxes->n));
+    for (const struct slanted_box *b = boxes->list; b < boxes->list + boxes->n; b++) {
+        if (b->width > 2 * b->height) w.upright.list[w.upright.n++] = *b;
+        if (b->height > 2 * b->width) w.turned.list[w.turned.n++] = box_downwards(*b);
+    }
+    TRY(find_way(r, p, &w.turned, &way));
+    if (way == 0) return GZ_OK;
+    if ((out->list = calloc(TEXT_BOXES_MAX, sizeof *out->list)) == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < boxes->n; i++) {
+        const struct slanted_box b = boxes->list[i], down = box_downwards(b);
+        if (is_among_turned(&w, &b)) out->list[out->n++] = way > 0 ? down : box_reversed(down);
+        else boxes->list[kept++] = b;
+    }
+    boxes->n = kept;
+    return GZ_OK;
+}
+
+enum gz_err turned_boxes_take_down(const struct page_reader *r, const struct picture *p,
+                                   struct page_text *t, struct text_boxes *out)
+{
+    DEFER(witnesses_fini) struct witnesses w;
+    size_t                                 kept = 0, misses = 0;
+    TRY(witnesses_init(&w, t->n));
+    for (const struct text_line *l = t->lines; l < t->lines + t->n; l++) {
+        const unsigned percent = line_mean_sure(l);
+        unsigned       back = 0;
+        if (l->place.width < 2.5f * l->place.height) continue;
+        if (percent >= WELL_PERCENT) { /* figures read well on their heads too */
+            if (!text_is_plain(buf_bytes(&l->text))) w.upright.list[w.upright.n++] = l->place;
+            continue;
+        }
+        if (misses < TRIES_MAX / 2 + w.turned.n) TRY(skim_box(r, p, box_reversed(l->place), &back));
+        if (back >= WELL_PERCENT) w.turned.list[w.turned.n++] = l->place;
+        else misses++;
+    }
+    if (w.turned.n < WITNESSES_MIN) return GZ_OK;
+    if ((out->list = calloc(TEXT_BOXES_MAX, sizeof *out->list)) == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < t->n; i++) {
+        struct text_line l = t->lines[i];
+        if (!is_among_turned(&w, &l.place)) {
+            t->lines[kept++] = l;
+            continue;
+        }
+        out->list[out->n++] = box_reversed(l.place);
+        text_line_fini(&l);
+    }
+    t->n = kept;
+    return GZ_OK;
+}
+
+/* By quarters, clockwise, within a square of this side. */
+static void lines_turn(struct page_text *t, int quarters, float side)
+{
+    for (size_t i = 0; i < t->n; i++) {
+        struct slanted_box *b = &t->lines[i].place;
+        for (int k = 0; k < quarters; k++)
+            *b = (struct slanted_box){side - b->y, b->x, -b->uy, b->ux, b->width, b->height};
+    }
+}
+
+static enum gz_err lines_append(struct page_text *t, struct page_text *more)
+{
+    struct text_line *lines = realloc(t->lines, (t->n + more->n + 1) * sizeof *lines);
+    if (lines == NULL) return GZ_MEMORY;
+    t->lines = lines;
+    struct straight_place *places = realloc(t->places, (t->n + more->n + 1) * sizeof *places);
+    if (places == NULL) return GZ_MEMORY;
+    t->places = places;
+    const float    below = t->n == 0 ? 0 : places[t->n - 1].bottom + (float)more->height;
+    const unsigned rows = t->n == 0 ? 0 : places[t->n - 1].row + 1;
+    for (size_t i = 0; i < more->n; i++, t->n++) {
+        lines[t->n] = more->lines[i], places[t->n] = more->places[i];
+        places[t->n].top += below, places[t->n].bottom += below, places[t->n].row += rows;
+    }
+    more->n = 0;
+    return GZ_OK;
+}
+
+enum gz_err turned_boxes_read(const struct page_reader *r, const struct picture *p,
+                              const struct text_boxes *boxes, struct page_text *t)
+{
+    const int                              side = p->width > p->height ? p->width : p->height;
+    DEFER(page_text_fini) struct page_text more = {.width = side, .height = side};
+    float                                  along = 0, down = 0;
+    if (boxes->n == 0) return GZ_OK;
+    if ((more.lines = calloc(boxes->n, sizeof *more.lines)) == NULL) return GZ_MEMORY;
+    TRY(page_skim_boxes(r, p, boxes, 0, boxes->n, &more));
+    page_drop_empty(&more);
+    for (size_t i = 0; i < more.n; i++) {
+        more.lines[i].rules = drawn_rules_find(p, &more.lines[i].place);
+        along += more.lines[i].place.ux, down += more.lines[i].place.uy;
+    }
+    const int quarters = fabsf(along) > fabsf(down) ? 2 : down > 0 ? 3 : 1;
+    lines_turn(&more, quarters, (float)side);
+    TRY(page_text_order(&more));
+    lines_turn(&more, 4 - quarters, (float)side);
+    return lines_append(t, &more);
+}
