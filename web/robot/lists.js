@@ -14,6 +14,8 @@
   // --- which court ------------------------------------------------------------------------------
 
   const isCourt = (text) => /法[院庭]/.test(text)
+  /** 法院专递 is a way of sending. */
+  const wantsCourt = ([value]) => /法[院庭]$/.test(value)
   const isOffer = (option) => option.value !== '' && !/请选择|加载|^$/.test(plain(option.text))
   const offersOf = (list) => [...list.options].filter(isOffer)
   /** Without its code, and without the word that lists often leave out. */
@@ -67,7 +69,7 @@
   }
   /** above: what is chosen in the lists before this one. */
   const wantedIn = (list, { values, hints }, above) => {
-    if (isCourt(values[0]))
+    if (wantsCourt(values))
       return values.map((value) => courtIn(list, value, above, hints)).find(Boolean)
     const option = robot.optionOf(list, values)
     const fits = option && (!above.length || values.some((value) => isBelow(option, value, above)))
@@ -92,7 +94,7 @@
     let rank = 0
     for (const [depth, list] of lists.slice(0, path.length + 1).entries()) {
       const offers = offersOf(list).map(({ text }) => text)
-      const isEnd = !isCourt(sought.values[0]) || offers.some(isCourt)
+      const isEnd = !wantsCourt(sought.values) || offers.some(isCourt)
       if (list === lists.at(-1) && isEnd) break
       const inherited = rank / 10
       for (const text of offers) {
@@ -145,7 +147,7 @@
   const findWanted = (lists, path, sought) => {
     for (let depth = Math.min(path.length, lists.length - 1); depth >= 0; depth--) {
       const [list, below] = lists.slice(depth)
-      if (below && !isCourt(sought.values[0])) continue
+      if (below && !wantsCourt(sought.values)) continue
       const option = wantedIn(list, sought, path.slice(0, depth))
       if (!option) continue
       if (!option.selected || path.length === depth + 1) return { list, option }
@@ -175,7 +177,7 @@
    * free: the groups that no field is for. */
   robot.listsOf = (group, all, free, values) => {
     const lists = [...group.controls]
-    for (let i = all.indexOf(group) - 1; i >= 0 && isCourt(values[0]); i--) {
+    for (let i = all.indexOf(group) - 1; i >= 0 && wantsCourt(values); i--) {
       const { controls, label } = all[i]
       if (controls[0].tagName !== 'SELECT' || !free.includes(all[i]) || !PLACE.test(plain(label)))
         break
@@ -186,6 +188,6 @@
   /** One list that stands alone may be a list of places, behind which the next one appears. */
   robot.isChain = (lists, values) =>
     lists.length > 1 ||
-    (isCourt(values[0]) && !offersOf(lists[0]).some(({ text }) => isCourt(text)))
+    (wantsCourt(values) && !offersOf(lists[0]).some(({ text }) => isCourt(text)))
   robot.wantedIn = wantedIn
 })((window.__robot ??= {}))

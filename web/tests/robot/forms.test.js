@@ -74,6 +74,21 @@ test('one list gives the very court, however it is written, and no other', async
   }
 })
 
+test('an intermediate court stands before the list of those below it', async () => {
+  const { page, ask } = await openRobot(
+    browser,
+    `受理法院 <select><option>南京市中级人民法院<option>徐州市中级人民法院</select>
+    <select><option>请选择<option selected>鼓楼区人民法院</select>
+    <p>送达方式 <select><option>自取<option>法院专递(邮寄)</select>`,
+  )
+  const fields = [field('受理法院', '徐州市中级人民法院'), field('送达方式', '法院专递')]
+  assert.deepEqual((await ask('fill', { fields, all: true }, 10000)).faults, [])
+  assert.deepEqual(
+    await page.locator('select').evaluateAll((all) => all.map(({ value }) => value)),
+    ['徐州市中级人民法院', '请选择', '法院专递(邮寄)'],
+  )
+})
+
 test('a form in GBK takes what a server reads as the same character, and nothing else', async () => {
   const { ask } = await openRobot(browser, '<form accept-charset="gb2312">姓名 <input></form>')
   const faultsOf = async (name) =>
