@@ -3,6 +3,8 @@
 #include "host/json_ref.h"
 
 enum { BOX_PAGES_MAX = 50, STEPS_MAX = 20, LINES_MAX = 200, LOAD_MS = 30000 };
+/* Some sites number a draft only when its first step is saved. Later pages number other things. */
+enum { NUMBERED_PAGES = 2 };
 
 static json_t *words_of_name(const struct player *p, const char *name)
 {
@@ -21,23 +23,30 @@ static enum gz_err click_if_there(struct player *p, const char *name, bool *was_
 
 /* --- noting it -------------------------------------------------------------------------------- */
 
-/* Some sites number a draft only when its first step is saved. */
+static enum gz_err note_marks(struct player *p, struct buf *why)
+{
+    const bool                is_first = p->draft_pages_due == NUMBERED_PAGES;
+    DEFER(json_unref) json_t *open = NULL;
+    DEFER(json_unref)
+    json_t *options =
+        json_pack("{s:O*}", "known", is_first ? NULL : json_object_get(p->draft, "marks"));
+    TRY(player_ask(p, "draft", options, FLOW_WAIT_MS, &open, why));
+    if (is_first) {
+        json_object_set(p->draft, "labels", json_object_get(open, "labels"));
+        json_object_set_new(p->draft, "names", json_object());
+    }
+    json_object_set(p->draft, "marks", json_object_get(open, "marks"));
+    p->draft_pages_due--;
+    return GZ_OK;
+}
+
 enum gz_err flow_draft_note(struct player *p, const struct flow_act *a, json_t **answer,
                             struct buf *why)
 {
     DEFER(json_unref) json_t *before = json_deep_copy(p->draft);
-    DEFER(json_unref) json_t *open = NULL;
     const char               *name;
     json_t                   *value;
-    TRY(player_ask(p, "draft", NULL, FLOW_WAIT_MS, &open, why));
-    if (p->is_draft_new) json_object_clear(p->draft);
-    p->is_draft_new = false;
-    if (json_object_size(p->draft) == 0) {
-        json_object_set(p->draft, "labels", json_object_get(open, "labels"));
-        json_object_set_new(p->draft, "names", json_object());
-    }
-    if (json_array_size(json_object_get(p->draft, "marks")) == 0)
-        json_object_set(p->draft, "marks", json_object_get(open, "marks"));
+    if (p->draft_pages_due > 0) TRY(note_marks(p, why));
     json_object_foreach(a->argument, name, value) {
         if (json_is_string(value))
             json_object_set_new(json_object_get(p->draft, "names"), name, json_true());
@@ -110,7 +119,7 @@ enum gz_err flow_draft_find(struct player *p, const struct flow_act *a, json_t *
     if (json_array_size(json_object_get(p->draft, "marks")) > 0)
         TRY(open_own_draft(p, a, &is_open, why));
     if (is_open) TRY(return_to_first_step(p, why));
-    p->is_draft_new = !is_open;
+    p->draft_pages_due = is_open ? 0 : NUMBERED_PAGES;
     *answer = json_boolean(is_open);
     return GZ_OK;
 }

@@ -5,7 +5,7 @@
 #pragma once
 #include "robot/flow_player_inside.h"
 
-/* *answer: true where more is known than before, which has to be saved. */
+/* Behind 找草稿. *answer: true where more is known than before, which has to be saved. */
 enum gz_err flow_draft_note(struct player *p, const struct flow_act *a, json_t **answer,
                             struct buf *why);
 /* *answer: true: the draft is open at its first step; false: the site has none of this run's. */

@@ -21,7 +21,7 @@ struct player {
     unsigned                sign_ins; /* after which nothing could be read */
     json_t                 *draft;    /* flow_draft.h; the run owns it */
     struct bytes            drafted;  /* the variable whose values go into the draft */
-    bool                    is_draft_new; /* the one that is noted was not found */
+    unsigned draft_pages_due;         /* on so many pages a new draft's number is looked for */
 };
 enum { FLOW_WAIT_MS = 15000 };
 

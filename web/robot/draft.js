@@ -2,11 +2,12 @@
 // defendants and amounts may as well be those of another suit, or of a draft that a person has begun.
 ;((robot) => {
   const STEP = /^(\w*(step|page|tab)\w*|p|t|_|r|rnd|random|ts|time(stamp)?|token|jsessionid)$/i
+  const OF_DRAFT = /^(.*(draft|apply|case|sq|cg|aj).*)?(id|no|bh|xh)$/i
   const NUMBER_DIGITS_MIN = 3
   const CALM_MS = 500
   const LOAD_MS_MAX = 15000
 
-  /** What may number a draft in an address or in a call such as edit('2031'), in a fixed order. A last
+  /** What may number a draft in an address or in a call such as edit('2031'). A last
    * part of one or two digits behind such a number counts the steps. */
   const marksIn = (text) => {
     const parts = [...text.matchAll(/(?:([\w-]+)=)?([\w-]*\d[\w-]*)(?![\w=-])/g)]
@@ -14,7 +15,7 @@
       .map(([, name, mark]) => ({ name, mark }))
     const last = parts.at(-1)
     if (parts.length > 1 && !last.name && /^\d\d?$/.test(last.mark)) parts.pop()
-    return [...new Set(parts.map(({ mark }) => mark))].sort()
+    return parts.map(({ mark }) => mark)
   }
   const ownPart = ({ pathname, search, hash }) => pathname + search + hash
   const fieldsIn = (root) => root.querySelectorAll(robot.FIELDS).length
@@ -25,12 +26,14 @@
       robot.plain,
     )
   }
-  /** {marks, labels} of the form that is open. No marks: its address does not number it. */
-  robot.draft = () => {
+  /** {known}: the `labels` of the form that is open, and its `marks` behind those that are known. */
+  robot.draft = ({ known = [] }) => {
     const [root] = robot.documents().sort((a, b) => fieldsIn(b) - fieldsIn(a))
-    const marks = marksIn(ownPart(root.ownerDocument.location))
-    const isNumber = (mark) => mark.replace(/\D/g, '').length >= NUMBER_DIGITS_MIN
-    return { marks: marks.some(isNumber) ? marks : [], labels: labelsOf() }
+    const hidden = [...root.querySelectorAll('input[type=hidden]')]
+      .filter(({ name, id }) => OF_DRAFT.test(name || id))
+      .flatMap(({ value }) => marksIn(value))
+    const marks = [...known, ...marksIn(ownPart(root.ownerDocument.location)), ...hidden]
+    return { marks: [...new Set(marks)], labels: labelsOf() }
   }
 
   const ACTS = 'a, button, input[type=button], [onclick], [role=button]'
@@ -59,7 +62,10 @@
 
   /** {words, marks}: where to click to go on with this draft; else the `sign` of a page without it. */
   robot.ownDraft = ({ words, marks }) => {
-    const own = saying(words).filter((el) => String(marksIn(leadsTo(el))) === String(marks))
+    // A link has to tell its draft from the others, so that one of its marks is the draft's number.
+    const isNumber = (mark) => mark.replace(/\D/g, '').length >= NUMBER_DIGITS_MIN
+    const isOwn = (its) => its.some(isNumber) && its.every((mark) => marks.includes(mark))
+    const own = saying(words).filter((el) => isOwn(marksIn(leadsTo(el))))
     if (own.length === 1) return { point: robot.pointOf(own[0]), isFound: true }
     return isComplete('drafts') ? { sign: saying(words).map(leadsTo).join() } : WAIT
   }

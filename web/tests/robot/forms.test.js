@@ -102,8 +102,9 @@ test('a robot goes on with the draft of its number, and with no other', async ()
   const links = ['href="/edit.do?fy=3701&id=77&step=2"', 'href="/edit.do?fy=3701&id=7&step=3"']
   links.push(`href="javascript:void(0)" onclick="edit('A2031')"`)
   const { page, ask } = await openRobot(browser, `<table>${links.map(row).join('')}</table>`)
-  const rowFor = async (address) => {
+  const rowFor = async (address, hidden = '') => {
     await page.goto(`http://old.test${address}`)
+    await page.evaluate((html) => document.body.insertAdjacentHTML('beforeend', html), hidden)
     const { marks } = await ask('draft')
     const { point } = await ask('ownDraft', { words: ['继续填写'], marks }, 5000)
     const rowAt = ({ x, y }) => document.elementFromPoint(x, y).closest('tr').rowIndex
@@ -111,7 +112,8 @@ test('a robot goes on with the draft of its number, and with no other', async ()
   }
   assert.equal(await rowFor('/apply.do?id=7&fy=3701&step=0'), 1)
   assert.equal(await rowFor('/apply/A2031/0'), 2)
-  assert.equal(await rowFor('/apply.do?fy=3701'), null)
+  assert.equal(await rowFor('/apply.do', '<input type=hidden name=sqbh value=A2031>'), 2)
+  assert.equal(await rowFor('/apply.do?fy=3701', '<input type=hidden name=dsrid value=77>'), null)
 })
 
 test('emptying takes out defendants and files, not the plaintiff or the draft', async () => {
