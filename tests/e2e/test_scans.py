@@ -139,7 +139,8 @@ def strike_licence(path):
 
 
 def overdue_loans(chain):
-    """Loans in default with their files: {contract number: {name: path}}."""
+    """Loans in default with their files: {contract number: {name: path}}. A person's comes first,
+    then a firm's, in whatever order a folder lists them."""
     folder = chain.folder / "overdue"
     write_overdue(folder)
     for path in folder.glob(f"*/files/*-{STRUCK}"):
@@ -152,7 +153,8 @@ def overdue_loans(chain):
                 number = card.name.removesuffix("-id-front.jpg")
                 loans[number] = {p.name.removeprefix(number + "-"): p
                                  for p in card.parent.glob(number + "-*.jpg")}
-    return loans
+    first = [loan_with(folder, name)[0] for name in ("曹嘉懿", "恒润建材")]
+    return {number: loans[number] for number in first + sorted(loans)}
 
 
 def loan_with(folder, text):
