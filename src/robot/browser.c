@@ -411,6 +411,9 @@ static enum gz_err click_at(struct browser *b, const json_t *point)
                   "mouse", "actions", "type", "pointerMove", "duration", 0, "x",
                   json_object_get(point, "x"), "y", json_object_get(point, "y"), "origin",
                   "viewport", "type", "pointerDown", "button", 0, "type", "pointerUp", "button", 0);
+    json_t *moves = json_object_get(json_array_get(json_object_get(body, "actions"), 0), "actions");
+    while (json_is_true(json_object_get(point, "isHover")) && json_array_size(moves) > 1)
+        json_array_remove(moves, 1); /* the pointer only rests there */
     const enum gz_err e = webdriver_call(b->web, "/actions", body, NULL);
     b->is_still = false;
     /* The click was made, whatever dialogue or closing window came of it. */

@@ -71,8 +71,21 @@ static json_t *as_list(json_t *value)
 
 static json_t *click_options(const struct player *p, const struct flow_act *a)
 {
-    return json_pack("{s:o, s:o}", "words", words_for(p, a->argument), "near",
-                     as_list(json_object_get(a->options, "在")));
+    return json_pack("{s:o, s:o, s:O*}", "words", words_for(p, a->argument), "near",
+                     as_list(json_object_get(a->options, "在")), "over",
+                     json_object_get(a->options, "悬停"));
+}
+
+/* Menus that open under the pointer, one after the other. */
+static enum gz_err open_menus(struct player *p, const struct flow_act *a, struct buf *why)
+{
+    const json_t *head;
+    size_t        i;
+    json_array_foreach(json_object_get(a->options, "悬停"), i, head) {
+        DEFER(json_unref) json_t *options = json_pack("{s:o}", "words", words_for(p, head));
+        TRY(player_ask(p, "hover", options, player_wait_ms(a), NULL, why));
+    }
+    return GZ_OK;
 }
 
 void player_forget_click(struct player *p)
@@ -86,6 +99,7 @@ static enum gz_err act_click(struct player *p, const struct flow_act *a, json_t 
 {
     DEFER(json_unref) json_t *options = click_options(p, a);
     (void)answer;
+    TRY(open_menus(p, a, why));
     TRY(player_ask(p, "click", options, player_wait_ms(a), NULL, why));
     player_forget_click(p);
     if (!p->has_begun_once) p->last_click = json_incref(options);
@@ -350,6 +364,7 @@ static enum gz_err act_download(struct player *p, const struct flow_act *a, json
     DEFER(json_unref) json_t  *wanted = click_options(p, a);
     DEFER(json_unref) json_t  *options = player_at_home(p, wanted);
     DEFER(buf_fini) struct buf path = {0}, name = {0};
+    TRY(open_menus(p, a, why));
     TRY(browser_download(p->play->browser, options, player_wait_ms(a), &path, &name, why));
     player_note_inside(p);
     const enum gz_err e = download_take((const char *)path.p, (const char *)name.p,

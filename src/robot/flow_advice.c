@@ -182,18 +182,6 @@ static unsigned line_of_reading(const json_t *reading)
     return (unsigned)json_integer_value(json_object_get(reading, "line"));
 }
 
-/* Of `names`, those that `among` has (or has not). A new reference. */
-static json_t *filter_names(const json_t *names, const json_t *among, bool is_among)
-{
-    json_t *some = json_array(), *name;
-    size_t  i;
-    json_array_foreach(names, i, name) {
-        if (flow_names_have(among, json_string_value(name)) == is_among)
-            json_array_append(some, name);
-    }
-    return some;
-}
-
 /* The names of the reading that the bank's own flows never go without; else its first. */
 static json_t *suggest_must(const json_t *models, const json_t *reading)
 {
@@ -206,7 +194,7 @@ static json_t *suggest_must(const json_t *models, const json_t *reading)
                 json_array_extend(needed, json_object_get(other, "must"));
         }
     }
-    json_t *must = filter_names(names, needed, true);
+    json_t *must = flow_names_among(names, needed);
     if (json_array_size(must) == 0) json_array_append(must, json_array_get(names, 0));
     return must;
 }
@@ -284,8 +272,8 @@ static enum gz_err advise_names(const struct adviser *a, const json_t *wanted, c
 {
     const json_t             *needed = json_object_get(wanted, "must");
     const json_t             *must = json_object_get(own, "must");
-    DEFER(json_unref) json_t *unread = filter_names(needed, json_object_get(own, "names"), false);
-    DEFER(json_unref) json_t *unsure = filter_names(needed, must, false);
+    DEFER(json_unref) json_t *unread = flow_names_without(needed, json_object_get(own, "names"));
+    DEFER(json_unref) json_t *unsure = flow_names_without(needed, must);
     const bool                is_read = json_array_size(unread) == 0;
     if (is_read && (json_array_size(must) == 0 || json_array_size(unsure) == 0)) return GZ_OK;
     TRY(begin_advice(a, line_of_reading(own)));

@@ -132,7 +132,7 @@ static const char *wrong_option(const struct yaml_node *first, const struct yaml
         return bytes_eq(m->text, BYTES_LIT("是")) ? NULL : "只可写“是”；不要的话删去这一行";
     if (strcmp(key, "单位") == 0)
         return sheet_unit_read(m->text).says == UNIT_YUAN ? NULL : "须是金额的单位，如 元、万元";
-    if (flow_word_is_in("必有 可缺", key))
+    if (flow_word_is_in("必有 可缺 悬停", key))
         return m->kind == YAML_SEQUENCE ? NULL : "须是列表：[甲, 乙]";
     if (strcmp(key, "核对") == 0) return m->kind == YAML_MAP ? NULL : "须写“名称: 值”";
     if (flow_word_is_in("存为 叫 凭", key))

@@ -15,6 +15,22 @@ bool flow_names_have(const json_t *names, const char *name)
     return false;
 }
 
+json_t *flow_names_without(const json_t *names, const json_t *others)
+{
+    json_t *some = json_array(), *name;
+    size_t  i;
+    json_array_foreach(names, i, name) {
+        if (!flow_names_have(others, json_string_value(name))) json_array_append(some, name);
+    }
+    return some;
+}
+
+json_t *flow_names_among(const json_t *names, const json_t *others)
+{
+    DEFER(json_unref) json_t *rest = flow_names_without(names, others);
+    return flow_names_without(names, rest);
+}
+
 enum gz_err flow_names_add(const json_t *names, const char *between, struct buf *out)
 {
     for (size_t i = 0; i < json_array_size(names); i++)

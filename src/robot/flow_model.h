@@ -17,5 +17,8 @@ json_t       *flow_models(void);
 const json_t *flow_model_reading(const json_t *models, const char *as);
 /* Is the text one of the list's? */
 bool          flow_names_have(const json_t *names, const char *name);
+/* Those of names that the other list has, and those that it has not. New references. */
+json_t       *flow_names_among(const json_t *names, const json_t *others);
+json_t       *flow_names_without(const json_t *names, const json_t *others);
 /* The texts of a list with `between` between them. */
 enum gz_err   flow_names_add(const json_t *names, const char *between, struct buf *out);

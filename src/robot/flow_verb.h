@@ -17,8 +17,8 @@ enum { FLOW_WAIT_S_MAX = 600, FLOW_LATER_MINUTES_MAX = 7 * 24 * 60 };
 /* X(verb, word, argument, options apart by blanks, lists of steps, what it does) */
 #define FLOW_VERBS(X)                                                                              \
     X(VERB_OPEN, "打开", FLOW_TEXT, "", "", "打开网址；首页 为该系统的地址")                       \
-    X(VERB_CLICK, "点击", FLOW_TEXT, "在 最多 可没有", "",                                         \
-      "点按钮、链接或文字；在 为同一行的文字")                                                     \
+    X(VERB_CLICK, "点击", FLOW_TEXT, "在 悬停 最多 可没有", "",                                    \
+      "点按钮、链接或文字；在 为同一行的文字，悬停 为先要指着的菜单")                              \
     X(VERB_FILL, "填写", FLOW_MAP, "最多 可没有", "", "按标签填写或选择")                          \
     X(VERB_FORM, "填表", FLOW_VALUE, "最多", "", "这一页问到什么就填什么")                         \
     X(VERB_TICK, "选中", FLOW_TEXT, "最多 可没有", "", "选中有这段文字的一行")                     \
@@ -29,7 +29,7 @@ enum { FLOW_WAIT_S_MAX = 600, FLOW_LATER_MINUTES_MAX = 7 * 24 * 60 };
       "读标签旁边的值；必有 缺了就停下，可缺 缺了不必报告，核对 为须相符的值")                     \
     X(VERB_TABLE, "读表", FLOW_LIST, "存为 必有 可缺 至少 单位 最多 可没有", "",                   \
       "读表格，翻完各页")                                                                          \
-    X(VERB_DOWNLOAD, "下载", FLOW_TEXT, "存为 在 最多 可没有", "", "点击并收下文件")               \
+    X(VERB_DOWNLOAD, "下载", FLOW_TEXT, "存为 在 悬停 最多 可没有", "", "点击并收下文件")          \
     X(VERB_UPLOAD, "上传", FLOW_VALUE, "最多", "", "按材料名称上传文件")                           \
     X(VERB_NOTE_DRAFT, "记住草稿", FLOW_VALUE, "", "", "记住正在填这份内容的是哪一份草稿")         \
     X(VERB_FIND_DRAFT, "找草稿", FLOW_TEXT, "存为", "",                                            \

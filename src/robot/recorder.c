@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "robot/flow_model.h"
 #include "robot/recorder_inside.h"
 
 enum gz_err recorder_new(const json_t *values, enum flow_purpose purpose, struct recorder **out)
@@ -14,6 +15,11 @@ enum gz_err recorder_new(const json_t *values, enum flow_purpose purpose, struct
     r->purpose = purpose;
     r->login = json_array();
     r->steps = json_array();
+    r->once = json_array();
+    r->models = flow_models();
+    r->heard = json_object();
+    r->ordinary = json_object();
+    r->lost = json_object();
     *out = r;
     return GZ_OK;
 }
@@ -21,122 +27,22 @@ enum gz_err recorder_new(const json_t *values, enum flow_purpose purpose, struct
 void recorder_free(struct recorder **r)
 {
     if (*r == NULL) return;
-    json_t *const held[] = {(json_t *)(uintptr_t)(*r)->values, (*r)->login, (*r)->steps, (*r)->view,
-                            (*r)->papers};
+    json_t *const held[] = {(json_t *)(uintptr_t)(*r)->values,
+                            (*r)->login,
+                            (*r)->steps,
+                            (*r)->view,
+                            (*r)->papers,
+                            (*r)->once,
+                            (*r)->models,
+                            (*r)->outside,
+                            (*r)->signs,
+                            (*r)->heard,
+                            (*r)->ordinary,
+                            (*r)->lost};
     for (size_t i = 0; i < COUNT_OF(held); i++) json_decref(held[i]);
-    free((*r)->after);
     free((*r)->reason);
     free(*r);
     *r = NULL;
-}
-
-static bool is_true(const json_t *act, const char *name)
-{
-    return json_is_true(json_object_get(act, name));
-}
-
-static json_t *last_of(const json_t *steps)
-{
-    return json_array_get(steps, json_array_size(steps) - 1);
-}
-
-static bool is_click(const json_t *step)
-{
-    return json_object_get(step, "点击") != NULL || json_object_get(step, "读完") != NULL;
-}
-
-static enum gz_err add_step(json_t *steps, json_t *step)
-{
-    if (step == NULL) return GZ_MEMORY;
-    return json_array_append_new(steps, step) == 0 ? GZ_OK : GZ_MEMORY;
-}
-
-static void cut_steps(json_t *steps, size_t n)
-{
-    while (json_array_size(steps) > n) json_array_remove(steps, n);
-}
-
-/* --- reading ---------------------------------------------------------------------------------- */
-
-static bool is_result(const struct recorder *r, const char *name)
-{
-    for (size_t i = 0; i < json_array_size(r->steps); i++)
-        if (strcmp(json_member_str(json_array_get(r->steps, i), "存为"), name) == 0) return true;
-    return false;
-}
-
-/* Of what was clicked to get there, where that makes a name; else 资料, 资料2, … A new reference.
- */
-static json_t *name_result(const struct recorder *r, const char *base)
-{
-    DEFER(buf_fini) struct buf name = {0};
-    for (int i = 1; i < 1000; i++) {
-        name.n = 0;
-        if (buf_add_str(&name, base) != GZ_OK || (i > 1 && buf_addf(&name, "%d", i) != GZ_OK) ||
-            buf_add_byte(&name, 0) != GZ_OK)
-            return NULL;
-        if (!is_result(r, (const char *)name.p)) break;
-    }
-    return json_string((const char *)name.p);
-}
-
-/* The step that reads just this; NULL: none does yet. */
-static json_t *find_reading(const struct recorder *r, const json_t *reading)
-{
-    const char   *verb = json_member_str(reading, "verb");
-    const json_t *names = json_object_get(reading, "names");
-    json_t       *step;
-    size_t        i;
-    json_array_foreach(r->steps, i, step) {
-        if (json_equal(json_object_get(step, verb), names)) return step;
-    }
-    return NULL;
-}
-
-/* With what had been masked. */
-static void show_masked(struct recorder *r, json_t *step)
-{
-    if (r->reason == NULL || json_object_get(step, "读取") == NULL) return;
-    json_object_set_new(step, "看明文", json_string(r->reason));
-    free(r->reason);
-    r->reason = NULL;
-}
-
-/* What the flow is given and the page repeats shows that it is the right page. */
-static void compare_given(const json_t *reading, json_t *step)
-{
-    DEFER(json_unref) json_t *same = json_object();
-    const json_t             *name;
-    size_t                    i;
-    json_array_foreach(json_object_get(reading, "same"), i, name) {
-        const char *text = json_string_value(name);
-        if (text != NULL) json_object_set_new(same, text, json_sprintf("${%s}", text));
-    }
-    if (json_object_size(same) > 0) json_object_set(step, "核对", same);
-}
-
-/* What was looked at until now, once each. */
-static enum gz_err keep_view(struct recorder *r)
-{
-    const json_t             *reading;
-    size_t                    i;
-    DEFER(json_unref) json_t *view = r->view;
-    const bool                is_passed = r->is_searching || r->purpose == FLOW_FILE;
-    r->view = NULL;
-    r->is_searching = false;
-    if (is_passed || json_array_size(r->steps) == 0) return GZ_OK;
-    json_array_foreach(view, i, reading) {
-        if (find_reading(r, reading) == NULL) {
-            const char *clicked = json_member_str(last_of(r->steps), "点击");
-            const bool  names_it = *clicked != 0 && strpbrk(clicked, "$=. ?}") == NULL;
-            TRY(add_step(r->steps, json_pack("{s:O, s:o}", json_member_str(reading, "verb"),
-                                             json_object_get(reading, "names"), "存为",
-                                             name_result(r, names_it ? clicked : "资料"))));
-            compare_given(reading, find_reading(r, reading));
-        }
-        show_masked(r, find_reading(r, reading));
-    }
-    return GZ_OK;
 }
 
 /* The first window may change behind another one; nobody looks at it then. */
@@ -150,14 +56,6 @@ static enum gz_err take_view(struct recorder *r, const json_t *act)
 }
 
 /* --- what was in vain ------------------------------------------------------------------------- */
-
-static bool is_gain(const json_t *step)
-{
-    static const char *const gains[] = {"读取", "读表", "下载", "上传"};
-    for (size_t i = 0; i < COUNT_OF(gains); i++)
-        if (json_object_get(step, gains[i]) != NULL) return true;
-    return false;
-}
 
 static bool has_gained(const struct recorder *r, size_t from)
 {
@@ -226,14 +124,6 @@ static void forget_click(struct recorder *r, const json_t *click)
     }
 }
 
-static bool is_return(const json_t *step)
-{
-    static const char *const words[] = {"返回", "关闭", "收起"};
-    for (size_t i = 0; i < COUNT_OF(words); i++)
-        if (strcmp(json_member_str(step, "点击"), words[i]) == 0) return true;
-    return json_object_get(step, "关闭窗口") != NULL || json_object_get(step, "后退") != NULL;
-}
-
 /* What this click had opened was read and left, and is wanted again, by the same way: it stays
  * open. */
 static bool is_opened_again(struct recorder *r, const json_t *click)
@@ -267,6 +157,17 @@ static void forget_return(struct recorder *r, const json_t *act)
 
 /* --- log-in ----------------------------------------------------------------------------------- */
 
+/* The session ended under the person's hands, who begins anew: what led to nothing since the last
+ * reading is forgotten. */
+static void forget_lost_way(struct recorder *r)
+{
+    while (json_array_size(r->steps) > 0 && !is_gain(last_of(r->steps)))
+        cut_steps(r->steps, json_array_size(r->steps) - 1);
+    if (json_array_size(r->steps) == 0) return;
+    json_array_append_new(r->steps, json_pack("{s:s}", "关闭窗口", ""));
+    json_array_append_new(r->steps, json_pack("{s:b}", "@begin", 1));
+}
+
 /* What came before belongs to it. One more attempt goes on where the one before failed: a page may
  * ask again only for what was wrong. */
 static void begin_log_in(struct recorder *r)
@@ -277,10 +178,9 @@ static void begin_log_in(struct recorder *r)
         r->login = r->steps;
         r->steps = before;
         r->attempt = json_array_size(r->login);
-        free(r->after);
-        r->after = NULL;
     } else if (json_array_size(r->login) > r->attempt && is_click(last_of(r->login)))
         cut_steps(r->login, json_array_size(r->login) - 1);
+    if (r->purpose != FLOW_FILE) forget_lost_way(r);
     r->is_attempting = true;
 }
 
@@ -313,6 +213,7 @@ static enum gz_err take_fill(struct recorder *r, const json_t *act)
 {
     const bool  is_login = is_true(act, "login");
     const char *name = json_member_str(act, "name");
+    recorder_note_session(r, act);
     if (is_login) begin_log_in(r);
     else if (r->purpose != FLOW_FILE) forget_search(r, act);
     json_t *steps = is_login ? r->login : r->steps;
@@ -344,20 +245,25 @@ static enum gz_err take_captcha(struct recorder *r, const json_t *act)
 
 static json_t *click_step(const json_t *act)
 {
+    static const char *const known[][2] = {{"page", "@page"},     {"kind", "@kind"},
+                                           {"beside", "@beside"}, {"known", "@known"},
+                                           {"heads", "@heads"},   {"list", "@list"}};
     const char *name = json_member_str(act, "name"), *near = json_member_str(act, "near");
+    json_t     *over = json_object_get(act, "over");
     json_t *step = is_true(act, "agrees") ? json_pack("{s:s, s:s}", "读完", name, "最多", "60")
                                           : json_pack("{s:s}", "点击", name);
     if (*near != 0 && !is_true(act, "agrees")) json_object_set_new(step, "在", json_string(near));
-    if (is_true(act, "isNotice") && !is_true(act, "agrees"))
+    if (json_array_size(over) > 0 && !is_true(act, "agrees")) json_object_set(step, "悬停", over);
+    if (is_true(act, "isNotice"))
         json_object_update_new(step, json_pack("{s:s, s:s}", "最多", "1", "可没有", "是"));
-    json_object_update_new(
-        step, json_pack("{s:O*, s:O*, s:O*}", "@page", json_object_get(act, "page"), "@kind",
-                        json_object_get(act, "kind"), "@beside", json_object_get(act, "beside")));
+    for (size_t i = 0; i < COUNT_OF(known); i++)
+        json_object_set(step, known[i][1], json_object_get(act, known[i][0]));
     return step;
 }
 
 static enum gz_err take_click(struct recorder *r, const json_t *act)
 {
+    recorder_note_session(r, act);
     if (is_true(act, "login")) {
         begin_log_in(r);
         r->is_attempting = false;
@@ -368,12 +274,9 @@ static enum gz_err take_click(struct recorder *r, const json_t *act)
         r->reason = strdup(json_member_str(act, "name"));
         return GZ_OK;
     }
-    const char *name = json_member_str(act, "name");
-    if (r->after == NULL && !is_true(act, "isNotice") && strpbrk(name, "$=") == NULL)
-        r->after = strdup(name);
     const size_t n = json_array_size(r->steps);
     const bool   was_seen = json_array_size(r->view) > 0;
-    TRY(keep_view(r));
+    TRY(recorder_keep_view(r));
     DEFER(json_unref) json_t *step = click_step(act);
     if (r->purpose != FLOW_FILE) {
         if (was_seen && json_array_size(r->steps) == n) forget_return(r, act);
@@ -388,7 +291,8 @@ static enum gz_err take_tick(struct recorder *r, const json_t *act)
     r->is_searching = true;
     if (is_true(act, "isOnly") && json_object_get(last_of(r->steps), "选中") != NULL)
         cut_steps(r->steps, json_array_size(r->steps) - 1);
-    return add_step(r->steps, json_pack("{s:s}", "选中", json_member_str(act, "near")));
+    return add_step(r->steps, json_pack("{s:s, s:O*}", "选中", json_member_str(act, "near"),
+                                        "@heads", json_object_get(act, "heads")));
 }
 
 /* The click before did not count: it opened a menu, was called off, or the site refused it. What a
@@ -412,7 +316,7 @@ static enum gz_err take_picked(struct recorder *r, const json_t *act)
 /* By the browser's own button. Where nothing was done or read, the click before was a wrong one. */
 static enum gz_err take_back(struct recorder *r, const json_t *act)
 {
-    TRY(keep_view(r));
+    TRY(recorder_keep_view(r));
     if (is_click(last_of(r->steps))) return take_undone(r, act);
     return json_array_size(r->steps) == 0 ? GZ_OK
                                           : add_step(r->steps, json_pack("{s:s}", "后退", ""));
@@ -434,9 +338,11 @@ static enum gz_err take_download(struct recorder *r, const json_t *act)
     if (json_object_get(click, "点击") == NULL) return GZ_OK;
     json_t *step = json_pack("{s:O}", "下载", json_object_get(click, "点击"));
     if (near != NULL) json_object_set(step, "在", near);
+    json_object_set(step, "悬停", json_object_get(click, "悬停"));
+    json_object_set(step, "@page", json_object_get(click, "@page"));
     json_object_set_new(step, "最多", json_string("60"));
     cut_steps(r->steps, json_array_size(r->steps) - 1);
-    json_object_set_new(step, "存为", name_result(r, "文件"));
+    json_object_set_new(step, "存为", recorder_name_result(r, "文件"));
     return add_step(r->steps, step);
 }
 
@@ -476,11 +382,32 @@ static enum gz_err take_upload(struct recorder *r, const json_t *act)
     return json_equal(last_of(r->steps), step) ? GZ_OK : add_step(r->steps, json_incref(step));
 }
 
+static enum gz_err take_remark(struct recorder *r, const json_t *act)
+{
+    (void)act;
+    if (is_click(last_of(r->steps))) json_object_set_new(last_of(r->steps), "@remark", json_true());
+    return GZ_OK;
+}
+
+/* Behind each click that hands in a form. Where the site remarks on a good one too, the robot would
+ * take that for a refusal. */
+static void add_fault_checks(struct recorder *r)
+{
+    for (size_t i = 1; i < json_array_size(r->steps); i++) {
+        const json_t *before = json_array_get(r->steps, i - 1), *step = json_array_get(r->steps, i);
+        if (step_has(step, "点击") && (step_has(before, "填写") || step_has(before, "上传")) &&
+            !step_has(step, "@remark") && !flow_click_searches(json_member_str(step, "点击")))
+            json_array_insert_new(r->steps, i + 1, json_pack("{s:s}", "检查报错", "网站指出"));
+    }
+}
+
 /* Where something was read, what was clicked on behind it led to nothing but out of the system. */
 static enum gz_err take_end(struct recorder *r, const json_t *act)
 {
     (void)act;
-    TRY(keep_view(r));
+    TRY(recorder_keep_view(r));
+    recorder_set_apart_once(r);
+    if (r->purpose == FLOW_FILE) add_fault_checks(r);
     while (r->purpose != FLOW_FILE && has_gained(r, 0) &&
            (is_click(last_of(r->steps)) || json_object_get(last_of(r->steps), "后退") != NULL))
         cut_steps(r->steps, json_array_size(r->steps) - 1);
@@ -490,10 +417,14 @@ static enum gz_err take_end(struct recorder *r, const json_t *act)
 static const struct {
     const char *name;
     enum gz_err (*take)(struct recorder *r, const json_t *act);
-} acts[] = {{"click", take_click},   {"fill", take_fill},     {"captcha", take_captcha},
-            {"tick", take_tick},     {"upload", take_upload}, {"view", take_view},
-            {"undone", take_undone}, {"reveal", take_reveal}, {"download", take_download},
-            {"picked", take_picked}, {"back", take_back},     {"end", take_end}};
+} acts[] = {{"click", take_click},       {"fill", take_fill},
+            {"captcha", take_captcha},   {"tick", take_tick},
+            {"upload", take_upload},     {"view", take_view},
+            {"undone", take_undone},     {"reveal", take_reveal},
+            {"download", take_download}, {"picked", take_picked},
+            {"back", take_back},         {"end", take_end},
+            {"remark", take_remark},     {"signs", recorder_take_signs},
+            {"lost", recorder_take_lost}};
 
 /* Back in the first window: the others have done their service. */
 static enum gz_err follow_window(struct recorder *r, const json_t *act)
@@ -502,7 +433,7 @@ static enum gz_err follow_window(struct recorder *r, const json_t *act)
     if (!json_is_boolean(first) || r->is_elsewhere == json_is_false(first)) return GZ_OK;
     r->is_elsewhere = json_is_false(first);
     if (r->is_elsewhere) return GZ_OK;
-    TRY(keep_view(r));
+    TRY(recorder_keep_view(r));
     return add_step(r->steps, json_pack("{s:s}", "关闭窗口", ""));
 }
 
@@ -511,7 +442,7 @@ enum gz_err recorder_take(struct recorder *r, const json_t *act)
     const char *name = json_member_str(act, "act");
     for (size_t i = 0; i < COUNT_OF(acts); i++)
         if (strcmp(acts[i].name, name) == 0) {
-            if (acts[i].take != take_view) TRY(follow_window(r, act));
+            if (!flow_word_is_in("view signs lost remark", name)) TRY(follow_window(r, act));
             return acts[i].take(r, act);
         }
     return GZ_OK;

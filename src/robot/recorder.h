@@ -13,18 +13,21 @@ enum gz_err recorder_new(const json_t *values, enum flow_purpose purpose, struct
 void        recorder_free(struct recorder **r); /* for DEFER */
 
 /* One act {"act", "first", …}; first: in the window that was there first.
- *   click  {"name","near","login","agrees","isNotice","isReason"}   tick {"near","isOnly"}
- *   fill   {"name","value","login"}; from: other values that would have filled in the same
- *   captcha {"name"}   upload {"slot","files"}   view {"reads":[{"verb","names","same"}]}
- *   reveal: a masked value was shown           end: no more comes
- *   download: the click before brought a file
- *   undone: it only opened a part of a menu, was answered no, or was refused by the site; isRed:
- * which it says in red picked {"clicks"}: so many before only chose what stands in a field now
- *   back: by the browser's own button
- * Of clicks and fields also what tells them from others of the same name: page, its path;
- * kind, which is the same in each row of a table; says and beside, the words on a tab and on those
- * beside it.
- */
+ *   click    {"name","near","over","login","text","agrees","isNotice","isReason","known","heads",
+ *             "list"}. over: heads of the menus that the pointer opened on the way; text: of the
+ *             sign-in page; known: names of the dictionary for its words; heads: of the table in
+ *             whose row it is; list: {"as","isOnName"} where that is a list of customers
+ *   fill     {"name","value","login"}; from: other values that would have filled in the same
+ *   tick     {"near","isOnly","heads"}     captcha {"name"}     upload {"slot","files"}
+ *   view     {"reads":[{"verb","names","must","same","isMasked","heads","model"}]}:
+ * web/robot/view.js signs    {"signs":[{"name","words"}]}: what would show that somebody is signed
+ * in lost     {"words","login"}: the page speaks of a session's end reveal   a masked value was
+ * shown download the click before brought a file remark   the click before was answered with a
+ * dialogue or in red undone   it only opened a part of a menu, was answered no, or was refused by
+ * the site; isRed: which it says in red picked   {"clicks"}: so many before only chose what stands
+ * in a field now back     by the browser's own button end      no more comes Of clicks and fields
+ * also what tells them from others of the same name: page, its path; kind, which is the same in
+ * each row of a table; says and beside, the words on a tab and on those beside it. */
 enum gz_err recorder_take(struct recorder *r, const json_t *act);
 
 /* The first step that needs no log-in: {"name","isField","page"}, a new reference; NULL: none. */
@@ -44,3 +47,9 @@ struct recorder_head {
 };
 enum gz_err recorder_write(const struct recorder *r, const struct recorder_head *h,
                            struct buf *out);
+/* For the person: what was written as f, and what is left to look at. Whole lines. */
+enum gz_err recorder_report(const struct recorder *r, const struct flow *f, struct buf *out);
+/* Did pages have words that the dictionary lacks and that are like names which the bank needs? */
+bool        recorder_has_guesses(const struct recorder *r);
+/* What the log-in takes from an account: 用户, 密码, … A new reference. */
+json_t     *recorder_account_names(const struct recorder *r);

@@ -191,10 +191,9 @@ static json_t *read_happened(const char *message)
     const json_t             *params = json_object_get(said, "params");
     if (method == NULL) return NULL;
     if (strcmp(method, "Page.downloadWillBegin") == 0) return json_pack("{s:s}", "act", "download");
-    if (strcmp(method, "Page.javascriptDialogClosed") == 0 &&
-        json_is_false(json_object_get(params, "result")))
-        return json_pack("{s:s}", "act", "undone");
-    return NULL;
+    if (strcmp(method, "Page.javascriptDialogClosed") != 0) return NULL;
+    return json_pack("{s:s}", "act",
+                     json_is_false(json_object_get(params, "result")) ? "undone" : "remark");
 }
 
 /* In the order of time: both logs are in it, each by itself. */

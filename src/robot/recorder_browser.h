@@ -8,7 +8,8 @@ struct recorder_browser;
 struct recorder_browser_options {
     const char   *driver, *program, *folder, *site_roots; /* as those of browser.h */
     const char   *url;
-    /* {"dictionary": [[name, other name, …]], "values": [{"name","value","type"}]} */
+    /* {"dictionary": [[name, other name, …]], "values": [{"name","value","type"}],
+     * "models": as web/robot/model.js has them} */
     const json_t *known;
     /* Without a window, for another program that plays the person by this debugging port; 0: with
      * one. */

@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "host/json_ref.h"
+#include "robot/flow_model.h"
 #include "robot/flow_writer.h"
 #include "robot/recorder_forms.h"
 #include "robot/recorder_inside.h"
@@ -22,8 +23,10 @@ static const char *clicked_by(const json_t *step)
 json_t *recorder_first(const struct recorder *r)
 {
     const json_t *step = json_array_get(r->steps, 0);
-    const char   *click = clicked_by(step);
-    const char   *field = json_object_iter_key(json_object_iter(json_object_get(step, "填写")));
+    const char   *click = json_string_value(json_array_get(json_object_get(step, "悬停"), 0));
+    if (click == NULL) click = clicked_by(step);
+    if (click == NULL) click = json_string_value(json_object_get(step, "下载"));
+    const char *field = json_object_iter_key(json_object_iter(json_object_get(step, "填写")));
     if (click == NULL && field == NULL) return NULL;
     return json_pack("{s:s, s:b, s:O?}", "name", click == NULL ? field : click, "isField",
                      click == NULL, "page", json_object_get(step, "@page"));
@@ -31,7 +34,7 @@ json_t *recorder_first(const struct recorder *r)
 
 size_t recorder_count(const struct recorder *r)
 {
-    return json_array_size(r->login) + json_array_size(r->steps);
+    return json_array_size(r->login) + json_array_size(r->once) + json_array_size(r->steps);
 }
 
 json_t *recorder_literals(const struct recorder *r)
@@ -80,34 +83,15 @@ static json_t *parameters_of(const struct recorder *r)
 
 /* --- the flow --------------------------------------------------------------------------------- */
 
-static json_t *write_steps(const json_t *steps, size_t from, size_t to)
+json_t *recorder_written_steps(const json_t *steps, size_t from, size_t to, const char *begin)
 {
     DEFER(json_unref) json_t *some = json_array();
-    for (size_t i = from; i < to && i < json_array_size(steps); i++)
-        json_array_append(some, json_array_get(steps, i));
+    for (size_t i = from; i < to && i < json_array_size(steps); i++) {
+        json_t *step = json_array_get(steps, i);
+        if (!step_has(step, "@begin")) json_array_append(some, step);
+        else if (begin != NULL) json_array_append_new(some, json_pack("{s:s}", "打开", begin));
+    }
     return recorder_forms(some);
-}
-
-/* A captcha may be misread, so that log-in is tried some times. */
-static json_t *log_in_steps(const struct recorder *r)
-{
-    const bool asks = json_object_get(json_array_get(r->login, r->attempt), "问人") != NULL;
-    json_t    *all = json_pack("[{s:s}]", "打开", "首页");
-    json_t    *before = write_steps(r->login, 0, r->attempt);
-    json_t    *attempt = write_steps(r->login, r->attempt, SIZE_MAX);
-    if (!asks && r->after != NULL) /* the log-in before may still hold */
-        json_array_append_new(
-            all, json_pack("{s:{s:s}, s:[{s:s}]}", "如果", "能点", r->after, "那么", "完成", ""));
-    json_array_extend(all, before);
-    if (asks && r->after != NULL)
-        json_array_append_new(all, json_pack("{s:s, s:{s:s}, s:O, s:[{s:s}]}", "重复", "5", "直到",
-                                             "看到", r->after, "步骤", attempt, "不成", "稍后",
-                                             "验证码一再没有输对"));
-    else json_array_extend(all, attempt);
-    if (!asks && r->after != NULL) json_array_append_new(all, json_pack("{s:s}", "等待", r->after));
-    json_decref(before);
-    json_decref(attempt);
-    return all;
 }
 
 /* How many steps lead up to filing for good: all, where it was not done. */
@@ -131,7 +115,8 @@ static bool is_submitted(const struct recorder *r)
 static json_t *once_steps(const struct recorder *r)
 {
     const size_t prepared = count_prepared(r);
-    json_t      *look = json_array(), *submit = write_steps(r->steps, prepared, SIZE_MAX);
+    json_t      *look = json_array(),
+           *submit = recorder_written_steps(r->steps, prepared, SIZE_MAX, NULL);
     if (!is_submitted(r))
         json_array_append_new(
             submit, json_pack("{s:s}", "停止", "提交这一步还没有写：先写好“先查”，再写在这里"));
@@ -144,7 +129,8 @@ static json_t *once_steps(const struct recorder *r)
                               json_pack("{s:{s:s}}", "记下", "收件编号", "${回执.收件编号}"));
     }
     return json_pack("[{s:s, s:s, s:o, s:o, s:o}]", "只做一次", LAST_STEP, "凭", "收件编号", "先查",
-                     look, "准备", write_steps(r->steps, 0, prepared), "步骤", submit);
+                     look, "准备", recorder_written_steps(r->steps, 0, prepared, NULL), "步骤",
+                     submit);
 }
 
 static json_t *work_steps(const struct recorder *r, const char *begin)
@@ -152,46 +138,56 @@ static json_t *work_steps(const struct recorder *r, const char *begin)
     json_t *all = json_array(), *steps;
     if (begin == NULL && json_array_size(r->login) == 0) begin = "首页";
     if (begin != NULL) json_array_append_new(all, json_pack("{s:s}", "打开", begin));
-    steps = r->purpose == FLOW_FILE ? once_steps(r) : write_steps(r->steps, 0, SIZE_MAX);
+    steps = r->purpose == FLOW_FILE ? once_steps(r) : recorder_reading_steps(r, begin);
     json_array_extend(all, steps);
     json_decref(steps);
     return all;
 }
 
-/* All that the steps read. */
 static json_t *results_of(const struct recorder *r)
 {
-    json_t *names = json_array();
+    json_t *names = recorder_results(r);
     if (r->purpose == FLOW_FILE && is_submitted(r))
-        json_array_append_new(names, json_string("收件编号"));
-    for (size_t i = 0; i < json_array_size(r->steps); i++)
-        json_array_append(names, json_object_get(json_array_get(r->steps, i), "存为"));
+        json_array_insert_new(names, 0, json_string("收件编号"));
     return names;
+}
+
+/* What it does, in a sentence. */
+static enum gz_err describe_flow(const struct recorder *r, const char *system,
+                                 const json_t *results, struct buf *out)
+{
+    if (r->purpose == FLOW_FILE) return buf_addf(out, "在%s填写立案申请", system);
+    if (json_array_size(results) == 0) return buf_addf(out, "在%s照录下的步骤办一遍", system);
+    TRY(buf_addf(out, "从%s取", system));
+    return flow_names_add(results, "、", out);
 }
 
 static enum gz_err write_head(const struct recorder *r, const struct recorder_head *h,
                               struct buf *out)
 {
-    DEFER(json_unref) json_t *parameters = parameters_of(r);
-    DEFER(json_unref) json_t *results = results_of(r);
-    char                      minutes[16];
+    DEFER(json_unref) json_t  *parameters = parameters_of(r);
+    DEFER(json_unref) json_t  *results = results_of(r);
+    DEFER(buf_fini) struct buf about = {0};
+    char                       minutes[16];
+    TRY(describe_flow(r, h->system, results, &about));
     (void)snprintf(minutes, sizeof minutes, "%u", h->minutes);
     DEFER(json_unref)
-    json_t *map = json_pack("{s:s, s:s, s:s, s:s, s:s}", "流程", h->name, "说明",
-                            "请改：用一句话说明它做什么", "系统", h->system, "用途",
-                            flow_purpose_name(r->purpose), "人工分钟", minutes);
+    json_t *map =
+        json_pack("{s:s, s:s%, s:s, s:s, s:s}", "流程", h->name, "说明", about.p, about.n, "系统",
+                  h->system, "用途", flow_purpose_name(r->purpose), "人工分钟", minutes);
     if (map == NULL) return GZ_MALFORMED;
     if (json_array_size(parameters) > 0) json_object_set(map, "参数", parameters);
     if (json_array_size(results) > 0) json_object_set(map, "结果", results);
+    if (json_array_size(r->login) > 0) json_object_set_new(map, "会话失效", recorder_lost_words(r));
     return flow_write_map(map, out);
 }
 
 enum gz_err recorder_write(const struct recorder *r, const struct recorder_head *h, struct buf *out)
 {
-    DEFER(json_unref) json_t *login = log_in_steps(r);
+    DEFER(json_unref) json_t *login = recorder_log_in_steps(r);
     DEFER(json_unref) json_t *steps = work_steps(r, h->begin);
     TRY(write_head(r, h, out));
-    if (json_array_size(r->login) > 0) {
+    if (json_array_size(r->login) + json_array_size(r->once) > 0) {
         TRY(buf_add_str(out, "\n登录:\n"));
         TRY(flow_write_steps(login, 2, out));
     }

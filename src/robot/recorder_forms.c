@@ -153,7 +153,8 @@ static struct turns find_turns(const json_t *steps, size_t first, struct element
             t.last = i;
             one.at = next.at;
         } else if (json_object_get(step, "点击") == NULL && json_object_get(step, "填写") == NULL &&
-                   json_object_get(step, "上传") == NULL)
+                   json_object_get(step, "上传") == NULL &&
+                   json_object_get(step, "检查报错") == NULL)
             break;
     }
     return t;
@@ -169,13 +170,15 @@ static bool clicks_on(const json_t *step, const char *const *words)
 }
 
 /* How many steps behind a turn belong to it: those that follow each. Of a single one only a click
- * that saves what was filled in. */
+ * that saves what was filled in, and the look for errors behind it. */
 static size_t count_closing(const json_t *steps, const struct turns *t)
 {
     static const char *const saves[] = {"保存", "添加", "新增", "增加",
                                         "加入", "确定", "确认", NULL};
     size_t                   n = 0;
-    if (t->way_n == SIZE_MAX) return clicks_on(json_array_get(steps, t->last + 1), saves) ? 1 : 0;
+    if (t->way_n == SIZE_MAX && !clicks_on(json_array_get(steps, t->last + 1), saves)) return 0;
+    if (t->way_n == SIZE_MAX)
+        return json_object_get(json_array_get(steps, t->last + 2), "检查报错") == NULL ? 1 : 2;
     while (n < t->way_n &&
            json_equal(json_array_get(steps, t->way + n), json_array_get(steps, t->last + 1 + n)))
         n++;

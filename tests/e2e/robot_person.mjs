@@ -6,7 +6,7 @@ import { chromium } from '../../web/node_modules/playwright-core/index.mjs'
 
 const [port, task, given] = process.argv.slice(2)
 const { lay, contract, other, account, values, captcha } = JSON.parse(given)
-const words = lay.labels
+const words = lay?.labels
 const browser = await chromium.connectOverCDP(`http://127.0.0.1:${port}`)
 const [context] = browser.contexts()
 const accept = (page) => page.on('dialog', (dialog) => dialog.accept())
@@ -132,6 +132,31 @@ const ledger = async () => {
     await isHeard(view === main ? page : view)
   }
   if (view !== main) await view.close()
+  const [shelf, lists] = lay.menu.find(([, all]) => all.some(([, to]) => to === lay.paths.codes))
+  await menu.getByText(shelf).click()
+  await menu.getByText(lists.find(([, to]) => to === lay.paths.codes)[0], { exact: true }).click()
+  await main.waitForURL(`**${lay.paths.codes}`)
+  await isHeard(page)
+}
+
+// --- the pledges of tests/robot/menu_site.py ----------------------------------------------------------
+
+const pledges = async () => {
+  for (const end of ['登录信息已过期', '权证号']) {
+    await put(page, '用户名', account.用户)
+    await put(page, '密码', account.密码)
+    await page.keyboard.press('Enter')
+    await page.getByText('贷后管理').hover()
+    await isHeard(page)
+    await page.getByText('押品台账').click()
+    await type(page.locator('#no'), contract)
+    await page.keyboard.press('Enter')
+    await page.getByText(end).waitFor()
+    await isHeard(page)
+  }
+  await press(page, '3')
+  await page.getByText('Q114').waitFor()
+  await isHeard(page)
 }
 
 // --- the image archive ------------------------------------------------------------------------------
@@ -382,5 +407,5 @@ const court = async () => {
   }
 }
 
-await { ledger, archive, customer, court }[task]()
+await { ledger, pledges, archive, customer, court }[task]()
 await browser.close()

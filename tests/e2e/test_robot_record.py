@@ -1,8 +1,10 @@
 #!/usr/bin/python3
-"""What a person does once in an old system becomes a flow that a robot follows for another loan:
-the query of the ledger, masked values of the customer system, the download of the archive, a suit
-with several defendants up to its last step. One layout each; `all`: each in both; `court 1`: that
-alone. robot_person.mjs is the person, who makes mistakes as people do."""
+"""What a person does once in an old system becomes a flow that a robot follows, unedited, for
+another loan, and that brings what the bank's own flow does: the ledger with its codes, each
+customer with masked values, the download of the archive, a suit with several defendants up to its
+last step, and a small system with other habits. Some of them in one layout each; `all` or
+GUZHENG_SOAK: each in both and in that of a drawn vendor; `court 1`: that alone. robot_person.mjs
+is the person, who makes mistakes as people do."""
 import json
 import os
 import socket
@@ -14,15 +16,20 @@ from pathlib import Path
 from typing import Any
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "robot"))
-from old_world import PROGRAM, ROOT, OldWorld, application, is_rare, make_data
+import menu_site
+import other_vendors
+from old_world import (PROGRAM, ROOT, OldWorld, application, compare, expected_customers,
+                       expected_ledger, is_rare, make_data)
 from consortium import SKIPPED, Checks
 
 WORK = {  # task: system in the layouts, flow whose account it needs, who signs in by hand
     "ledger": ("ledger", "loan-ledger", {"机构": "3701", "用户": "370115", "密码": "Yt2008"}),
     "customer": ("customer", "customer", {"用户": "zhangyt", "密码": "Kh@2021x"}),
+    "pledges": ("", "", {"用户": "luxq01", "密码": "Yp@2026"}),
     "archive": ("archive", "image-archive", {"用户": "yx3702", "密码": "Yx123456"}),
     "court": ("filing", "court-filing", {"用户": "91370000YT002", "密码": "Lian@2026"})}
-LOANS, LINES_MAX = 40, 60
+IS_SOAK = "GUZHENG_SOAK" in os.environ or sys.argv[1:] == ["all"]
+LOANS, LINES_MAX, DRAWN_VENDOR = 40, 70, 3
 
 
 def free_port() -> int:
@@ -31,14 +38,14 @@ def free_port() -> int:
         return int(s.getsockname()[1])
 
 
-def record(world: OldWorld, task: str, values: dict[str, Any], other: str = "") -> tuple[
-        Path, str, int]:
+def record(world: OldWorld, task: str, values: dict[str, Any], other: str,
+           address: str) -> tuple[Path, str, int]:
     """The flow's file, and what the recorder said."""
     system, flow, account = WORK[task]
     port, out = free_port(), world.folder / f"{task}.yaml"
-    address = world.account(flow).read_text("utf-8").split()[1]
-    layouts = ROOT / "sandbox/oldsystems/layouts"
-    lay = json.loads((layouts / world.layout / f"{system}.json").read_text("utf-8"))
+    address = address or world.account(flow).read_text("utf-8").split()[1]
+    layout = ROOT / "sandbox/oldsystems/layouts" / world.layout / f"{system}.json"
+    lay = json.loads(layout.read_text("utf-8")) if system else None
     command = [PROGRAM, "robot", "record", "--url", address, "-o", out, "--values",
                world.write(values), "--words", ROOT / "flows/words.yaml", "--folder",
                world.folder / f"recorder-{task}", "--port", str(port)]
@@ -62,15 +69,16 @@ def record(world: OldWorld, task: str, values: dict[str, Any], other: str = "") 
 
 
 def read_flow(check: Checks, world: OldWorld, what: str, task: str, values: dict[str, Any],
-              other: str = "") -> tuple[Path, str]:
+              other: str = "", address: str = "") -> tuple[Path, str]:
     """Of what was recorded, the file and its text: sound, short, and about nobody."""
-    flow, said, status = record(world, task, values, other)
+    flow, said, status = record(world, task, values, other, address)
     text = flow.read_text("utf-8") if status == 0 else ""
     if "SHOW_FLOWS" in os.environ:
         print(f"--- {what}\n{said}\n{text}", flush=True)
     sound = subprocess.run([PROGRAM, "robot", "check", flow], capture_output=True, text=True,
                            check=False)
     check(f"{what} is recorded", status == 0 and sound.returncode == 0, said + sound.stdout)
+    check(f"{what}: no safeguard is missing", sound.stderr == "", sound.stderr + text)
     check(f"{what}: a clerk can read it", "css=" not in text and "没有录到" not in said
           and text.count("\n") < LINES_MAX, said + text)
     account = WORK[task][2]
@@ -85,24 +93,43 @@ def try_ledger(check: Checks, world: OldWorld, what: str) -> None:
     check(f"{what}: the loan is a parameter, another is forgotten",
           first not in text and other not in text, text)
     run = world.run("loan-ledger", {"合同编号": second}, file=flow)
-    shown = json.dumps(run.values, ensure_ascii=False)
-    loan = world.ledger.loans[second]
-    check(f"{what} is followed for another loan", run.status == 0 and second in shown
-          and first not in shown and loan["name"] in shown, text + "".join(run.told))
-    tables = [v for v in run.values.values() if isinstance(v, list)]
-    check(f"{what}: all that was looked at is read", len(run.values) == 5 and len(tables) == 4,
-          text)
+    wrong = compare(run.values, expected_ledger(world.ledger, second))
+    check(f"{what} brings of another loan all that the bank needs", run.status == 0 and not wrong,
+          f"{wrong}\n{text}" + "".join(run.told))
+    check(f"{what}: nothing else is read", len(run.values) == 5, text)
 
 
 def try_customer(check: Checks, world: OldWorld, what: str) -> None:
-    first, second = list(world.ledger.loans)[:2]
+    """Recorded with one customer of a loan, followed for all of the loan that has most."""
+    first, *others = world.ledger.loans
+    second = max(others, key=lambda number: len(world.ledger.loans[number]["parties"]))
     flow, text = read_flow(check, world, what, "customer", {"合同编号": first})
     run = world.run("customer", {"合同编号": second}, file=flow)
-    shown = json.dumps(run.values, ensure_ascii=False)
-    people = [p["id_no"] for p in world.ledger.loans[second]["parties"]]
-    check(f"{what} is followed for another loan, masked values too", run.status == 0
-          and "看明文" in text and any(number in shown for number in people),
-          text + shown + "".join(run.told))
+    found = {one["档案"]["客户名称"]: one["档案"] | {
+        "地址": sorted((a["详细地址"], a["更新日期"], a["地址状态"]) for a in one["地址"])}
+        for one in run.values.get("客户", [])}
+    wrong = compare(found, expected_customers(world.customer, second))
+    check(f"{what} brings each customer of another loan, masked values too",
+          run.status == 0 and len(found) > 1 and not wrong, f"{wrong}\n{text}" + "".join(run.told))
+
+
+def try_pledges(check: Checks, world: OldWorld, what: str) -> None:
+    first, second = menu_site.PLEDGES
+    site = menu_site.serve()
+    address = f"http://127.0.0.1:{site.server_port}/"
+    account = world.folder / "pledges.account"
+    account.touch(0o600)
+    account.write_text(f"地址: {address}\n用户: a\n密码: b\n", "utf-8")
+    flow, text = read_flow(check, world, what, "pledges", {"合同编号": first}, address=address)
+    run = world.run("customer", {"合同编号": second}, "--account", account, file=flow)
+    site.shutdown()
+    check(f"{what}: the signs are the system's own, and nobody's name",
+          "会话失效: [登录信息已过期," in text and "等待: 贷后管理" in text and "陆小青" not in text
+          and "核对: {合同编号: '${合同编号}'}" in text, text)
+    card, papers = run.values.get("资料", {}), run.values.get("资料2", [])
+    check(f"{what} is followed through the menu and all pages", run.status == 0
+          and "秦若兰" in card.values() and [row["权证号"] for row in papers] == [
+              "Q120", "Q121", "Q122"], f"{run.values}\n{text}" + "".join(run.told))
 
 
 def try_archive(check: Checks, world: OldWorld, what: str) -> None:
@@ -115,7 +142,7 @@ def try_archive(check: Checks, world: OldWorld, what: str) -> None:
 
 
 def try_court(check: Checks, world: OldWorld, what: str) -> None:
-    """Recorded with two defendants, followed with one and with three."""
+    """Recorded with two defendants, followed with three, and in a soak with one."""
     people = [p for loan in world.ledger.loans.values() for p in loan["parties"]
               if not is_rare(p["name"])]
     loan = next(loan for loan in world.ledger.loans.values() if loan["days"])
@@ -125,7 +152,8 @@ def try_court(check: Checks, world: OldWorld, what: str) -> None:
 
     flow, text = read_flow(check, world, what, "court", make_suit(people[:2]))
     check(f"{what}: nobody is named", not any(p["name"] in text for p in people), text)
-    for some in (people[2:3], people[3:6]):
+    check(f"{what}: what the site refuses stops it", text.count("检查报错") > 2, text)
+    for some in (people[3:6], people[2:3])[:2 if IS_SOAK else 1]:
         before = len(world.truth()["act_list"])
         dry = world.run("court-filing", make_suit(some), file=flow, command="dry-run")
         added = [act["detail"] for act in world.truth()["act_list"][before:]
@@ -143,24 +171,23 @@ def main() -> None:
         sys.exit(SKIPPED)
     ways = {"ledger": try_ledger, "archive": try_archive, "customer": try_customer,
             "court": try_court}
-    chosen = [("ledger", "1"), ("archive", "1"), ("court", "2")]
-    if sys.argv[1:] == ["all"]:
-        chosen = [(task, layout) for task in ways for layout in "12"]
-    elif sys.argv[1:]:
+    chosen = [("ledger", "1"), ("customer", "1"), ("court", "2"), ("pledges", "2")]
+    if sys.argv[2:]:
         chosen = [(sys.argv[1], sys.argv[2])]
+    elif IS_SOAK:
+        chosen = [(task, layout) for task in ways for layout in ("1", "2", "drawn")] + chosen[-1:]
+    ways["pledges"] = try_pledges
     check = Checks()
     with tempfile.TemporaryDirectory() as name, ThreadPoolExecutor(2) as threads:
         data = make_data(Path(name) / "data", LOANS)
 
         def try_layout(layout: str) -> None:
-            tasks = [task for task, wanted in chosen if wanted == layout]
-            if not tasks:
-                return
-            with OldWorld(data, layout, free_port()) as world:
-                for task in tasks:
+            drawn = layout == "drawn" and other_vendors.make(Path(name) / layout, DRAWN_VENDOR)
+            with OldWorld(data, drawn or layout, free_port()) as world:
+                for task in (task for task, wanted in chosen if wanted == layout):
                     ways[task](check, world, f"{task} in layout {layout}")
 
-        list(threads.map(try_layout, "12"))
+        list(threads.map(try_layout, dict.fromkeys(layout for _, layout in chosen)))
     check.finish()
 
 

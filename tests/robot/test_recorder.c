@@ -1,35 +1,6 @@
 /* What a person does becomes a flow: the acts of a page in, the flow as its file has it out. Each
  * is read back and checked as a flow is. */
-#include "robot/recorder.h"
-
-#include "check.h"
-#include "host/json_ref.h"
-
-/* Acts as JSON, a line each → the flow without its head. */
-static void assert_flow(enum flow_purpose purpose, const char *values, const char *acts,
-                        const char *expected)
-{
-    DEFER(json_unref) json_t             *given = json_loads(values, 0, NULL);
-    DEFER(json_unref) json_t             *all = json_loads(acts, 0, NULL);
-    DEFER(json_unref) json_t             *end = json_pack("{s:s}", "act", "end");
-    DEFER(recorder_free) struct recorder *r = NULL;
-    DEFER(flow_free) struct flow         *flow = NULL;
-    DEFER(buf_fini) struct buf            text = {0}, why = {0};
-    const struct recorder_head head = {.name = "新流程", .system = "信贷台账", .minutes = 3};
-    const json_t              *act;
-    size_t                     i;
-    assert_non_null(all);
-    assert_ok(recorder_new(given, purpose, &r));
-    json_array_foreach(all, i, act) assert_ok(recorder_take(r, act));
-    assert_ok(recorder_take(r, end));
-    assert_ok(recorder_write(r, &head, &text));
-    if (flow_new("flow", buf_bytes(&text), &flow, &why) != GZ_OK)
-        fail_msg("%.*s\n%.*s", (int)why.n, (const char *)why.p, (int)text.n, (const char *)text.p);
-    assert_ok(buf_add_byte(&text, 0));
-    const char *body = strstr((const char *)text.p, "\n\n");
-    assert_non_null(body);
-    assert_string_equal(body + 2, expected);
-}
+#include "recorder_fixture.h"
 
 #define LOG_IN                                                                                     \
     "{\"act\":\"fill\",\"name\":\"用户名\",\"value\":\"${账号.用户}\",\"login\":true},"     \
@@ -42,12 +13,8 @@ static void a_log_in_is_apart_and_its_attempts_are_one(void **state)
     assert_flow(FLOW_COLLECT, "{}", "[" LOG_IN LOG_IN "{\"act\":\"click\",\"name\":\"查询\"}]",
                 "登录:\n"
                 "  - 打开: 首页\n"
-                "  - 如果: {能点: 查询}\n"
-                "    那么:\n"
-                "      - 完成:\n"
                 "  - 填写: {用户名: '${账号.用户}', 密码: '${账号.密码}'}\n"
                 "  - 点击: 登录\n"
-                "  - 等待: 查询\n"
                 "\n步骤:\n"
                 "  - 点击: 查询\n");
 }
@@ -64,13 +31,16 @@ static void a_captcha_is_asked_for_until_somebody_is_signed_in(void **state)
         "  - 打开: 首页\n"
         "  - 点击: 我要立案\n"
         "  - 重复: 5\n"
-        "    直到: {看到: 我的立案申请}\n"
+        "    直到: {没看到: 'css=input[type=password]'}\n"
         "    步骤:\n"
         "      - 问人: 请输入图中的验证码\n"
         "        图: 验证码\n"
         "        存为: 验证码\n"
         "      - 填写: {验证码: '${验证码}', 用户名: '${账号.用户}', 密码: '${账号.密码}'}\n"
         "      - 点击: 登录\n"
+        "      - 如果: {看到: 密码错误|密码不正确|密码不对|密码有误}\n"
+        "        那么:\n"
+        "          - 停止: 系统不接受这个账号或密码\n"
         "    不成:\n"
         "      - 稍后: 验证码一再没有输对\n"
         "\n步骤:\n"
@@ -125,13 +95,13 @@ static void masked_values_are_shown_for_a_reason(void **state)
                 "[{\"act\":\"click\",\"name\":\"全景\"},{\"act\":\"reveal\"},"
                 "{\"act\":\"click\",\"name\":\"司法诉讼\",\"isReason\":true},"
                 "{\"act\":\"view\",\"reads\":[{\"verb\":\"读取\",\"names\":[\"电话\"],"
-                "\"same\":[\"电话\"]}]}]",
+                "\"same\":{\"电话\":\"${电话}\"}}]}]",
                 "步骤:\n"
                 "  - 打开: 首页\n"
                 "  - 点击: 全景\n"
                 "  - 读取: [电话]\n"
-                "    存为: 全景\n"
                 "    核对: {电话: '${电话}'}\n"
+                "    存为: 全景\n"
                 "    看明文: 司法诉讼\n");
 }
 
@@ -171,6 +141,7 @@ static void a_suit_is_filed_only_behind_a_look(void **state)
                 "    先查:\n"
                 "      - 停止: 请在这里写明怎样看出这一件已经提交过，再删去这一步\n" PREPARED
                 "      - 点击: 提交立案申请\n"
+                "      - 检查报错: 网站指出\n"
                 "      - 读取: [收件编号]\n"
                 "        存为: 回执\n"
                 "        最多: 60\n"
@@ -193,6 +164,7 @@ static const char suit_of_two[] = "{\"申请\":{\"标的额\":\"1\",\"被告\":[
     "步骤:\n  - 打开: 首页\n  - 只做一次: 提交立案申请\n"                          \
     "    凭: 收件编号\n    先查: []\n    准备:\n"
 #define NOT_WRITTEN "    步骤:\n      - 停止: 提交这一步还没有写：先写好“先查”，再写在这里\n"
+#define FAULTS      "      - 检查报错: 网站指出\n"
 #define EACH        "      - 逐个: ${申请.被告}\n        叫: 一项\n        步骤:\n"
 
 /* Several of a list are a loop over it, and so is the only one, as the next suit may have more. */
@@ -203,12 +175,13 @@ static void what_is_added_one_after_another_is_a_loop(void **state)
                 "[" CLICK("下一步") DEFENDANT("0") CLICK("保存被告") DEFENDANT("1")
                     CLICK("保存被告") "{\"act\":\"click\",\"name\":\"下一步\"}]",
                 ONCE "      - 点击: 下一步\n" EACH "          - 填表: ${一项}\n"
-                     "          - 点击: 保存被告\n      - 点击: 下一步\n" NOT_WRITTEN);
+                     "          - 点击: 保存被告\n    " FAULTS
+                     "      - 点击: 下一步\n" NOT_WRITTEN);
     assert_flow(FLOW_FILE, suit_of_two,
                 "[" CLICK("下一步") CLICK("添加被告") DEFENDANT("0")
                     CLICK("保存被告") "{\"act\":\"click\",\"name\":\"下一步\"}]",
                 ONCE "      - 点击: 下一步\n" EACH "          - 点击: 添加被告\n"
-                     "          - 填表: ${一项}\n          - 点击: 保存被告\n"
+                     "          - 填表: ${一项}\n          - 点击: 保存被告\n    " FAULTS
                      "      - 点击: 下一步\n" NOT_WRITTEN);
 }
 
@@ -221,21 +194,22 @@ static void what_opens_a_form_belongs_to_the_loop(void **state)
                     CLICK("保存") "{\"act\":\"click\",\"name\":\"下一步\"}]",
                 ONCE EACH "          - 点击: 再来一个\n            最多: 1\n"
                           "            可没有: 是\n          - 填表: ${一项}\n"
-                          "          - 点击: 保存\n      - 点击: 下一步\n" NOT_WRITTEN);
+                          "          - 点击: 保存\n    " FAULTS
+                          "      - 点击: 下一步\n" NOT_WRITTEN);
     assert_flow(FLOW_FILE, suit_of_two, /* nothing says that one could add another */
                 "[" DEFENDANT("0") "{\"act\":\"click\",\"name\":\"下一步\"}]",
-                ONCE "      - 填表: ${申请.被告.0}\n      - 点击: 下一步\n" NOT_WRITTEN);
+                ONCE "      - 填表: ${申请.被告.0}\n      - 点击: 下一步\n" FAULTS NOT_WRITTEN);
 }
 
 /* What the site refused is filled in rightly by the flow, so that the second click has no page. */
 static void a_refused_click_is_not_made_again(void **state)
 {
     (void)state;
-    assert_flow(FLOW_FILE, suit_of_two,
-                "[" FILL("标的额", "l") CLICK("下一步") "{\"act\":\"undone\",\"isRed\":true}," FILL(
-                    "标的额", "${申请.标的额}") "{\"act\":\"click\",\"name\":\"下一步\"}]",
-                ONCE
-                "      - 填写: {标的额: '${申请.标的额}'}\n      - 点击: 下一步\n" NOT_WRITTEN);
+    assert_flow(
+        FLOW_FILE, suit_of_two,
+        "[" FILL("标的额", "l") CLICK("下一步") "{\"act\":\"undone\",\"isRed\":true}," FILL(
+            "标的额", "${申请.标的额}") "{\"act\":\"click\",\"name\":\"下一步\"}]",
+        ONCE "      - 填写: {标的额: '${申请.标的额}'}\n      - 点击: 下一步\n" FAULTS NOT_WRITTEN);
 }
 
 #define SEARCH(text) FILL("合同编号", text) CLICK("查询")
@@ -275,27 +249,27 @@ static void a_click_is_made_once_all_is_filled_in(void **state)
 
 #define TAB(name)                                                                                  \
     "{\"act\":\"click\",\"name\":\"" name "\",\"says\":\"" name "\",\"kind\":\"tab\","             \
-    "\"beside\":[\"还款\",\"担保\",\"催收\"]},"
+    "\"beside\":[\"缴费\",\"押品\",\"走访\"]},"
 
 /* A tab that was looked at again, and a window that was closed too early. */
 static void what_is_opened_twice_is_opened_once(void **state)
 {
     (void)state;
     assert_flow(FLOW_COLLECT, "{}",
-                "[" TAB("还款") VIEW("\"甲\"") TAB("担保") VIEW("\"乙\"") TAB("还款") VIEW("\"甲\"")
-                    TAB("催收") VIEW("\"丙\"") "{}]",
-                "步骤:\n  - 打开: 首页\n  - 点击: 还款\n  - 读取: [甲]\n    存为: 还款\n"
-                "  - 点击: 担保\n  - 读取: [乙]\n    存为: 担保\n"
-                "  - 点击: 催收\n  - 读取: [丙]\n    存为: 催收\n");
+                "[" TAB("缴费") VIEW("\"甲\"") TAB("押品") VIEW("\"乙\"") TAB("缴费") VIEW("\"甲\"")
+                    TAB("走访") VIEW("\"丙\"") "{}]",
+                "步骤:\n  - 打开: 首页\n  - 点击: 缴费\n  - 读取: [甲]\n    存为: 缴费\n"
+                "  - 点击: 押品\n  - 读取: [乙]\n    存为: 押品\n"
+                "  - 点击: 走访\n  - 读取: [丙]\n    存为: 走访\n");
     assert_flow(
         FLOW_COLLECT, "{}",
         "[{\"act\":\"click\",\"name\":\"明细\",\"first\":true},"
         "{\"act\":\"view\",\"first\":false,\"reads\":[{\"verb\":\"读取\",\"names\":[\"甲\"]}]},"
         "{\"act\":\"click\",\"name\":\"明细\",\"first\":true},"
-        "{\"act\":\"click\",\"name\":\"还款\",\"first\":false},"
+        "{\"act\":\"click\",\"name\":\"缴费\",\"first\":false},"
         "{\"act\":\"view\",\"first\":false,\"reads\":[{\"verb\":\"读取\",\"names\":[\"乙\"]}]}]",
         "步骤:\n  - 打开: 首页\n  - 点击: 明细\n  - 读取: [甲]\n    存为: 明细\n"
-        "  - 点击: 还款\n  - 读取: [乙]\n    存为: 还款\n  - 关闭窗口:\n");
+        "  - 点击: 缴费\n  - 读取: [乙]\n    存为: 缴费\n  - 关闭窗口:\n");
 }
 
 static void a_day_picked_from_a_calendar_is_filled_in(void **state)
@@ -313,9 +287,9 @@ static void the_way_back_is_a_step(void **state)
     (void)state;
     assert_flow(FLOW_COLLECT, "{}",
                 "[" CLICK("台账") VIEW("\"甲\"") "{\"act\":\"back\"},"
-                                                 "" CLICK("影像") VIEW("\"乙\"") "{}]",
+                                                 "" CLICK("图片") VIEW("\"乙\"") "{}]",
                 "步骤:\n  - 打开: 首页\n  - 点击: 台账\n  - 读取: [甲]\n    存为: 台账\n"
-                "  - 后退:\n  - 点击: 影像\n  - 读取: [乙]\n    存为: 影像\n");
+                "  - 后退:\n  - 点击: 图片\n  - 读取: [乙]\n    存为: 图片\n");
 }
 
 static void what_a_person_has_to_mend_is_told(void **state)

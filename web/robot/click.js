@@ -145,7 +145,7 @@
 
   /** {words, near, isButton, isAgain}: where to click; isButton: on no label of a box to tick; isAgain:
    * the same click brought nothing. */
-  robot.click = ({ words, near, isButton, isAgain }) => {
+  robot.click = ({ words, near, isButton, isAgain, over }) => {
     const key = JSON.stringify([words, near])
     const found = candidates({ words, near, isButton })
     if (found.length && !isSure(found[0], key)) return { again: true, missing: true }
@@ -155,11 +155,23 @@
       delete window.__waited
       return isOpenTab(el) && !isAgain ? {} : { point }
     }
-    for (const { el } of found.filter((f) => f.score >= 84 && !robot.isShown(f.el)).slice(0, 3)) {
+    // The head of a menu that the pointer opens may be a link to elsewhere.
+    const folded = over ? [] : found.filter((f) => f.score >= 84 && !robot.isShown(f.el))
+    for (const { el } of folded.slice(0, 3)) {
       const point = unfold(el)
       if (point) return { point, again: true }
     }
     return { again: true, missing: words.slice(0, 1) }
+  }
+  /** The head of a menu need not look as if it could be clicked on. */
+  robot.headNamed = (words) => bearers(words).find((f) => f.score >= 95 && robot.isShown(f.el))?.el
+  /** {words}: where the pointer has to rest for a menu to open. */
+  robot.hover = ({ words }) => {
+    const head = robot.headNamed(words)
+    const point = head && robot.pointOf(head)
+    return point
+      ? { point: { ...point, isHover: true } }
+      : { again: true, missing: words.slice(0, 1) }
   }
   /** A notice that lies over the page asks for nothing and has one button: there. */
   robot.noticeButton = () => {

@@ -5,11 +5,12 @@
   const SAME = 95
   const LONGEST = 30
   let [values, places] = [[], new Map()]
-  /** dictionary: [[name, other name, …]]; values: [{name, value, type}] that a flow is given; isFirst:
-   * this is the window that was there first. */
+  /** dictionary: [[name, other name, …]]; values: [{name, value, type}] that a flow is given; models:
+   * model.js; isFirst: this is the window that was there first. */
   robot.learn = ({ isFirst, ...what }) => {
     robot.isFirst = isFirst
     values = what.values
+    robot.models = what.models ?? []
     places = new Map()
     for (const [line, words] of what.dictionary.entries())
       for (const [at, word] of words.entries()) {
@@ -51,9 +52,21 @@
       .map((name) => ({ name, words: [name] }))
   }
 
-  /** Of these names, those of a value that the flow is given and that stands among the texts. */
-  robot.givenAmong = (names, texts) =>
-    names.filter((one) => values.some(({ name, value }) => name === one && texts.includes(value)))
+  const isGiven = (text) => values.find(({ value }) => value.length > 3 && value === text)
+  /** read: [[name, text]]. {name: variable} of those that repeat a value that the flow is given. */
+  robot.givenAmong = (read) => {
+    const givenAs = (name, text) =>
+      values.find((one) => one.name === name && one.value === text) ?? isGiven(text)
+    const same = read.filter(([name, text]) => givenAs(name, text)).slice(0, 1)
+    return Object.fromEntries(
+      same.map(([name, text]) => [name, variable(givenAs(name, text).name)]),
+    )
+  }
+  robot.isGiven = (text) => Boolean(isGiven(text.trim()))
+  /** Entries of the dictionary that know the text: [{name, words}]. */
+  robot.entriesFor = (text) => inDictionary([text])
+  /** All that a robot looks for under a name. */
+  robot.wordsFor = (name) => inDictionary([name]).find((one) => one.name === name)?.words ?? [name]
 
   /** All that a flow could call what says this text. */
   robot.namesFor = (text) => [...inDictionary([text]), ...onScreen([text])]
@@ -63,7 +76,9 @@
     const said = texts.filter((text) => robot.plain(text))
     const known = inDictionary(said)
     const sure = known.filter(({ at }) => at === 0 || known.length === 1)
-    const all = [...given(said), ...sure, ...onScreen(said), ...known, ...selectorsOf(el)]
+    // What stands before a field may be the page's heading, and its own name within it.
+    const shown = onScreen([...said.filter((text) => inDictionary([text]).length), ...said])
+    const all = [...given(said), ...sure, ...shown, ...known, ...selectorsOf(el)]
     return all.find(({ words }) => finds(words))?.name ?? null
   }
 

@@ -61,20 +61,30 @@
     return known?.[1] ?? texts[0]
   }
   const isCaptcha = (texts) => texts.some((text) => /验证码|校验码|计算结果/.test(text))
+  const tellSigns = () => !isSigningIn() && tell('signs', { signs: robot.signs() })
   const PROMISE = /阅读|同意|承诺|知悉|保证|确认/
 
   // --- clicks that did not count ----------------------------------------------------------------
 
   const isRefusal = (text) =>
     (robot.isComplaint(text) || /权限|繁忙|异常|不存在/.test(text)) && !/成功|注意/.test(text)
+  const tellLost = (text) => {
+    const words = robot.lostIn(text)
+    if (words) tell('lost', { words, login: isSigningIn() })
+  }
   const hearAlerts = (win) =>
     robot.overhear(win, 'alert', (text) =>
-      robot.guard(() => !typed.size && !isSigningIn() && isRefusal(text) && tell('undone')),
+      robot.guard(() => {
+        if (!typed.size && !isSigningIn() && isRefusal(text)) tell('undone')
+        tellLost(text)
+      }),
     )
   /** What stood there in red before the last click; null: a page came since. Red words of a page that
    * came back in place of the next one are news. */
   let red = null
   let isAnswer = true
+  /** Red words of this page at the last click, which may stand until the next page comes. */
+  let stood = []
   const cameBack = ({ document: { referrer }, location: { pathname } }) =>
     URL.canParse(referrer) && new URL(referrer).pathname === pathname
   const hearFaults = () => {
@@ -82,6 +92,7 @@
     const { faults } = robot.faults()
     red ??= cameBack(home) ? [] : faults
     if (faults.some((text) => !red.includes(text))) tell('undone', { isRed: true })
+    else if (faults.length) tell('remark')
     red = faults
   }
 
@@ -98,7 +109,10 @@
       const texts = [name, ...group.texts]
       if (isCaptcha(texts)) tell('captcha', { name })
       else tell('fill', { name, value: `\${账号.${accountName(control, texts)}}`, login: true })
-    } else tell('fill', { ...robot.nameFilled(group, text.trim()), ...placeOf(control) })
+    } else {
+      tellSigns()
+      tell('fill', { ...robot.nameFilled(group, text.trim()), ...placeOf(control) })
+    }
   }
   const tellTyped = () => {
     for (const control of typed) tellField(control, control.value)
@@ -107,7 +121,8 @@
   const tellMark = (control) => {
     const label = control.labels?.[0]?.textContent ?? ''
     const isRow = control.closest('tr, [role=row]')?.cells?.length > 2 && !robot.plain(label)
-    if (isRow) tell('tick', { near: robot.nameRow(control), isOnly: control.type === 'radio' })
+    const isOnly = control.type === 'radio'
+    if (isRow) tell('tick', { near: robot.nameRow(control), isOnly, ...robot.rowAround(control) })
     else if (control.type === 'radio')
       tellField(control, (label || control.nextSibling?.textContent || '').trim())
     else if (PROMISE.test(label)) promised = control.checked
@@ -141,8 +156,11 @@
     typed.add(target)
   }
   const onChange = ({ target }) => {
-    hearFaults()
-    isAnswer = false
+    // A field that was typed in tells of it only when it is left, which a click on the button does.
+    if (!TYPED.test(target.type)) {
+      hearFaults()
+      isAnswer = false
+    }
     tellTyped()
     if (target.type === 'file') tellFiles(target)
     else if (target.tagName === 'SELECT') tellField(target, target.selectedOptions[0]?.text ?? '')
@@ -152,7 +170,6 @@
   // --- clicks -----------------------------------------------------------------------------------
 
   const FIELDS = 'select, option, textarea, input:not([type=button], [type=submit], [type=image])'
-  const PAGES = ['下一页', '后一页', '下页', '上一页', '首页', '末页']
   let folded = null
   /** Since a masked value was to be shown: a dialog that is new may ask why. */
   let revealed = null
@@ -177,10 +194,16 @@
       .roots()
       .flatMap(robot.pairs)
       .find(({ value }) => robot.isHidden(value.textContent) && robot.eyeOf(value)?.contains(el))
+  const TURNS = /^([上下前后]一?页|[首末尾]页|跳转|go|\d{1,3}|[<>‹›«»]{0,2})$/i
+  const PAGER = /第\s*\d+|共\s*\d+\s*[页条笔]|[下后]一?页/
   /** A robot that reads a table turns its pages by itself. */
-  const turnsPage = (el) =>
-    PAGES.includes(robot.plain(el.innerText || el.value)) &&
-    /第\s*\d+/.test(el.closest('table, div, p, ul')?.innerText)
+  const turnsPage = (el) => {
+    const text = (el.innerText || el.value || '').trim()
+    if (!TURNS.test(robot.plain(text) || text)) return false
+    if (el.closest('[class*=pager], [class*=pagin], [id*=pager], [id*=pagin]')) return true
+    const box = el.parentElement.closest('table, div, p, ul')
+    return text !== '' && !robot.rowAround(el).heads && PAGER.test(box?.innerText)
+  }
   const isUpload = (el) =>
     /上传|选择文件|浏览/.test(el.innerText || el.value) &&
     el.closest('tr, li, p, div')?.querySelector('input[type=file]')
@@ -230,11 +253,17 @@
     if (!how) return
     hearFaults()
     isAnswer = true
+    stood = robot.faults().faults
     if (pressed) pressed.clicks++
     tell('view', { reads: robot.view(actor) })
+    tellSigns()
     if (folded?.contains(actor)) tell('undone')
     tell('click', {
       ...how,
+      ...robot.rowAround(actor),
+      over: robot.headsBefore(actor),
+      known: robot.entriesFor(robot.wordsOf(actor)).map(({ name }) => name),
+      text: isSigningIn() ? robot.shownText() : undefined,
       ...placeOf(actor),
       ...besideOf(actor),
       login: isSigningIn(),
@@ -253,7 +282,9 @@
     if (!event.isTrusted || event.button !== 0 || event.detail > 1) return
     if (!el.closest?.(FIELDS)) tellClick(el)
     else if (TYPED.test(el.type)) pressed = { field: el, before: el.value, clicks: 0 }
+    robot.forgetPointer()
   }
+  const onOver = (event) => robot.movePointer(event.composedPath()[0])
   /** By the keyboard: no mouse was pressed before. */
   const onClick = (event) => {
     const [el] = event.composedPath()
@@ -309,7 +340,13 @@
       tell('page', { title: (look.title = document.title) })
     const sign = robot.roots().map((root) => root.innerText?.length)
     const isNew = String(sign) !== String(look.last)
-    if (!isNew && !look.isTold) tell('view', { reads: robot.view() })
+    if (isNew) tellLost(robot.documents().map(robot.textOf).join('\n'))
+    else if (!look.isTold) {
+      tell('view', { reads: robot.view() })
+      tellSigns()
+      robot.restPointer()
+      if (isAnswer && robot.faults().faults.some((text) => !stood.includes(text))) tell('remark')
+    }
     look.isTold = !isNew
     look.last = sign
   }
@@ -333,7 +370,8 @@
   }
   const listen = (win) => {
     const handlers = { input: onInput, change: onChange, focusout: tellTyped, mousedown: onDown }
-    Object.assign(handlers, { click: onClick, keydown: onKey })
+    Object.assign(handlers, { click: onClick, keydown: onKey, mouseover: onOver })
+    win.addEventListener('load', () => robot.guard(robot.restPointer))
     hearAlerts(win)
     hearBack(win)
     for (const [name, handler] of Object.entries(handlers))
@@ -362,7 +400,8 @@
       return (group && robot.nameField(group) === name) || null
     }
     const el = robot.wouldClick({ words })
-    return (el && robot.nameClick(el)?.name === name) || null
+    if (el) return robot.nameClick(el)?.name === name || null
+    return Boolean(robot.headNamed(words) ?? robot.click({ words }).point) || null // or folded away
   }
   /** What stands there now was looked at and told. */
   robot.hasLooked = () => {

@@ -31,7 +31,7 @@
     location.protocol.startsWith('http') &&
     ![new URL(home).origin, ...others].includes(location.origin)
   /** Acts for which a person first puts away a notice that lies over the page. */
-  const BEHIND = ['click', 'fill', 'fields', 'table']
+  const BEHIND = ['click', 'hover', 'fill', 'fields', 'table']
   /** Acts that may send what was typed. */
   const SENDS = ['click', 'agree']
 

@@ -2,16 +2,31 @@
 ;((robot) => {
   const LEAST_FIELDS = 4
   const LEAST_COLUMNS = 3
+  const ROWS_SEEN = 5
 
+  const bare = (label) => label.replace(/[：:\s]+/g, '')
+  const mapFound = (found, to) => new Map([...found].map(([name, at]) => [name, to(at)]))
+
+  const isAsked = (el) =>
+    robot.isShown(el) &&
+    !el.readOnly &&
+    !el.disabled &&
+    !['button', 'submit', 'image', 'reset', 'radio', 'hidden'].includes(el.type)
+  const fieldsIn = (el, sorts) =>
+    [el, ...el.querySelectorAll(sorts)].filter((e) => e.matches(sorts))
+  const isTyped = (el) => fieldsIn(el, 'input, select, textarea').some(isAsked)
+  const isButton = (el) => el.matches('button, input') || el.querySelector('button, input') !== null
+  /** Some systems show values in fields that cannot be changed; a masked value has its eye. */
   const isActive = (el) =>
     robot.actorOf(el) === el ||
-    el.querySelector('a, button, input, select, textarea, [onclick]') !== null
-  const isButton = (el) => el.matches('button, input') || el.querySelector('button, input') !== null
-  /** A page that asks for something is there to be filled in. */
-  const asks = (root) =>
-    [...root.querySelectorAll('input, textarea')].some(
-      (el) => robot.isShown(el) && !['button', 'submit', 'radio', 'hidden'].includes(el.type),
-    )
+    isTyped(el) ||
+    (!robot.isHidden(el.textContent) &&
+      el.querySelector('a, button, input:not([readonly], [disabled]), [onclick]') !== null)
+  /** A page that asks for something is there to be filled in, unless it shows what was searched for. */
+  const asks = (root) => {
+    const fields = fieldsIn(root, 'input, textarea').filter(isAsked)
+    return fields.length > 0 && !fields.some(({ value }) => robot.isGiven(value))
+  }
 
   const FAR = 25
   /** Several entries of the dictionary may know a label: the one that is called so, else one near the
@@ -32,8 +47,9 @@
     return tries.map((names) => names.sort(order))
   }
 
-  /** Names that together lead to all of these labels. One that would take another's place gives way to
-   * the next; a label without any is left out. assign: names → at which label each would arrive. */
+  /** [[name, at which label]]: names that together lead to all of these labels. One that would take
+   * another's place gives way to the next; a label without any is left out. assign: names → at which
+   * label each would arrive. */
   const nameAll = (labels, assign) => {
     const tries = preferNear(labels.map(robot.namesFor))
     for (let left = 4; ; left--) {
@@ -45,51 +61,101 @@
       const at = tries.flatMap((names, i) => (names.length ? [i] : []))
       const found = assign(at.map((i) => tries[i][0]))
       const wrong = at.filter((i, nth) => found[nth] !== i)
-      if (!wrong.length) return at.map((i) => tries[i][0].name)
+      if (!wrong.length) return at.map((i) => [tries[i][0].name, i])
       for (const i of wrong) tries[i].splice(0, left > 0 ? 1 : Infinity)
     }
   }
 
-  const fieldsOf = (root) => {
-    if (asks(root)) return null
+  const ownFields = (shown) => {
     const boxOf = ({ value }) => value.closest('table') ?? value.parentElement?.parentElement
-    const every = robot.pairs(root).filter(({ value }) => !isActive(value))
+    const every = shown.filter(({ value }) => !isActive(value))
     const all = every.filter(
       (one) => every.filter((other) => boxOf(other) === boxOf(one)).length > 1,
     )
-    const labels = all.map(({ label }) => label)
-    const assign = (names) => {
+    const pairsOf = (names) => {
       const found = robot.matchPairs(names, all)
-      return names.map((name) => all.indexOf(found.get(name)))
+      return names.map((name) => found.get(name))
     }
-    const names = all.length < LEAST_FIELDS ? [] : nameAll(labels, assign)
-    if (names.length < LEAST_FIELDS) return null
-    const same = robot.givenAmong(names, all.map(robot.valueOf))
-    return { verb: '读取', names, ...(same.length && { same }) }
+    const labels = all.map(({ label }) => label)
+    const assign = (names) => pairsOf(names).map((pair) => all.indexOf(pair))
+    const named = all.length < LEAST_FIELDS ? [] : nameAll(labels, assign)
+    if (named.length < LEAST_FIELDS) return {}
+    const read = named.map(([name, at]) => [name, robot.valueOf(all[at])])
+    const filled = read.filter(([, text]) => robot.plain(text)).map(([name]) => name)
+    const names = named.map(([name]) => name)
+    return { names, must: robot.mustAmong(filled), same: robot.givenAmong(read) }
   }
-  const tableOf = (root, used) => {
-    const isUsed = (grid) =>
-      grid.el.contains(used) || grid.rows.flat().some((cell) => cell.querySelector(':checked'))
-    const [grid] = robot
-      .grids(root)
-      .filter(({ heads }) => heads.length >= LEAST_COLUMNS && !heads.some(isButton))
-      .filter(({ el, rows }) => el.tagName === 'TABLE' || rows.length > 0) // else it may be a menu
-      .sort((a, b) => b.heads.length - a.heads.length)
-    if (!grid || isUsed(grid)) return null
+  const fieldsOf = (root) => {
+    const shown = robot.pairs(root).filter(({ value }) => !isTyped(value))
+    const offers = shown.map((pair) => ({
+      word: bare(pair.label),
+      values: [robot.valueOf(pair)],
+      isMenu: isActive(pair.value),
+    }))
+    const match = (names) =>
+      mapFound(robot.matchPairs(names, shown), (p) => offers[shown.indexOf(p)])
+    const isMasked = offers.some(({ values }) => robot.isHidden(values[0]))
+    const model = robot.modelOf('读取', offers, match)
+    return { verb: '读取', ...(!asks(root) && ownFields(shown)), model, isMasked }
+  }
+
+  const ownColumns = (grid) => {
     const labels = grid.heads.map((el) => el.textContent)
     const assign = (names) => {
       const found = robot.columnsOf(names, grid)
       return names.map((name) => found.get(name))
     }
-    const names = nameAll(labels, assign)
-    return names.length < LEAST_COLUMNS ? null : { verb: '读表', names }
+    const names = nameAll(labels, assign).map(([name]) => name)
+    return names.length < LEAST_COLUMNS ? {} : { names, must: names } // any loan's table has them
+  }
+  const tableModel = (grid) => {
+    const offers = grid.heads.map((head, at) => ({
+      word: bare(head.textContent),
+      values: grid.rows.slice(0, ROWS_SEEN).map((cells) => robot.textIn(cells[at])),
+    }))
+    const match = (names) => mapFound(robot.columnsOf(names, grid), (at) => offers[at])
+    const model = robot.modelOf('读表', offers, match)
+    return model && { ...model, same: {} } // a robot compares the rows of a table by itself
+  }
+  const headsOf = ({ heads }) => heads.map((head) => bare(head.textContent)).join('|')
+  /** The widest first. */
+  const gridsIn = (root) =>
+    robot
+      .grids(root)
+      .filter(({ heads }) => heads.length >= LEAST_COLUMNS && !heads.some(isButton))
+      .filter(({ el, rows }) => el.tagName === 'TABLE' || rows.length > 0) // else it may be a menu
+      .sort((a, b) => b.heads.length - a.heads.length)
+  /** The widest table, and every one that the bank reads. */
+  const tablesOf = (root, used) => {
+    const isUsed = (grid) =>
+      grid.el.contains(used) || grid.rows.flat().some((cell) => cell.querySelector(':checked'))
+    return gridsIn(root).map((grid, at) => ({
+      verb: '读表',
+      ...(at === 0 && !isUsed(grid) && ownColumns(grid)),
+      heads: headsOf(grid),
+      model: tableModel(grid),
+    }))
   }
 
-  /** What can be read now, less the table in which `used` was clicked: [{verb, names, same}]. same:
-   * names whose value is one that the flow is given. */
+  /** What can be read now: [{verb, names, must, same, isMasked, heads, model}]. names, must and same: for a
+   * step that reads all of it, which is not the table in which `used` was clicked; same: {name:
+   * variable} where a value is one that the flow is given. model: as robot.modelOf has it. */
   robot.view = (used = null) =>
     robot
       .roots()
-      .flatMap((root) => [fieldsOf(root), tableOf(root, used)])
-      .filter(Boolean)
+      .flatMap((root) => [fieldsOf(root), ...tablesOf(root, used)])
+      .filter(({ names, model }) => names || model)
+      .map((reading) => ({ ...reading, model: reading.model ?? undefined }))
+
+  /** {heads, list} of the table in whose row el stands; {}: it is in none. list: where the table is one
+   * of customers, {as, isOnName}. */
+  robot.rowAround = (el) => {
+    const cellsOf = ({ rows }) => rows.find((cells) => cells.some((cell) => cell.contains(el)))
+    const grid = gridsIn(el.ownerDocument.documentElement).find(cellsOf)
+    if (!grid) return {}
+    const { as, names = [] } = robot.models.find(({ as }) => as === '名单') ?? {}
+    const found = robot.columnsOf(names, grid)
+    const named = 2 * found.size >= names.length && cellsOf(grid)[found.get(names[0])]
+    return { heads: headsOf(grid), list: named ? { as, isOnName: named.contains(el) } : undefined }
+  }
 })((window.__robot ??= {}))

@@ -15,7 +15,9 @@
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/host.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "robot/flow_model.h"
 #include "robot/recorder.h"
 #include "robot/recorder_browser.h"
 
@@ -114,13 +116,45 @@ static void add_values(const struct words *words, const char *path, json_t *valu
     }
 }
 
+/* One of the bank's readings, with what the dictionary knows of its names. */
+static json_t *describe_model(const struct words *words, const json_t *reading)
+{
+    json_t       *model = json_copy((json_t *)(uintptr_t)reading), *names = json_array();
+    const json_t *name;
+    size_t        i;
+    json_array_foreach(json_object_get(reading, "names"), i, name) {
+        const struct bytes text = bytes_str(json_string_value(name));
+        const struct word *word = words_get(words, text);
+        json_array_append_new(
+            names, json_pack("{s:O, s:o, s:s}", "name", name, "words", words_all(words, text),
+                             "type", word_sort_name(word == NULL ? WORD_TEXT : word->sort)));
+    }
+    json_object_set_new(model, "names", names);
+    json_object_set_new(model, "via", words_all(words, json_member_bytes(reading, "via")));
+    return model;
+}
+
+static json_t *describe_models(const struct words *words)
+{
+    DEFER(json_unref) json_t *models = flow_models();
+    json_t                   *all = json_array();
+    const json_t             *model, *reading;
+    size_t                    i, k;
+    json_array_foreach(models, i, model) {
+        json_array_foreach(json_object_get(model, "readings"), k, reading)
+            json_array_append_new(all, describe_model(words, reading));
+    }
+    return all;
+}
+
 static json_t *known_of(const struct record_options *o, const struct words *words)
 {
     json_t *dictionary = json_array(), *values = json_array();
     for (size_t i = 0; i < words_count(words); i++)
         json_array_append_new(dictionary, words_all(words, words_at(words, i)->name));
     add_values(words, "", o->values, values);
-    return json_pack("{s:o, s:o}", "dictionary", dictionary, "values", values);
+    return json_pack("{s:o, s:o, s:o}", "dictionary", dictionary, "values", values, "models",
+                     describe_models(words));
 }
 
 /* --- listening -------------------------------------------------------------------------------- */
@@ -183,37 +217,41 @@ static void name_flow(const char *path, char out[NAME_SIZE])
                    name);
 }
 
-static void tell_names(const char *what, const json_t *names)
+/* One that is typed as it stands, but for the values. */
+static void tell_command(const struct record_options *o, const struct recorder *r, const char *verb)
 {
-    const json_t *name;
-    size_t        i;
-    if (json_array_size(names) == 0) return;
-    fputs(what, stdout);
-    json_array_foreach(names, i, name) printf("%s%s", i == 0 ? "" : "、", json_string_value(name));
-    putchar('\n');
+    const char *name;
+    json_t     *value;
+    bool        needs_file = recorder_papers(r) != NULL;
+    printf("  guzheng robot %s %s --account my.yaml", verb, o->out);
+    if (o->words != NULL) printf(" --words %s", o->words);
+    json_object_foreach(o->values, name, value) {
+        if (!recorder_uses(r, name)) continue;
+        if (json_is_string(value)) printf(" --set %s=…", name);
+        else needs_file = true;
+    }
+    puts(needs_file ? " --values 另一件.json" : "");
 }
 
 static void tell_next(const struct record_options *o, const struct recorder *r)
 {
-    DEFER(json_unref) json_t *literals = recorder_literals(r);
-    const char               *name;
-    json_t                   *value;
-    printf(
-        "请打开它改三处：说明，结果（只留要用的），多余的步骤。改完核对：guzheng robot check %s\n",
-        o->out);
-    tell_names("每次都会照样填写的：", literals);
-    json_object_foreach(o->values, name, value)
-        if (!recorder_uses(r, name)) printf("%s 没有用到：录制时没有输入过这个值\n", name);
+    DEFER(json_unref) json_t *account = recorder_account_names(r);
+    const json_t             *name;
+    size_t                    i;
     if (recorder_papers(r) != NULL) {
         char *text = json_dumps(recorder_papers(r), 0);
         printf("要上传的文件写在 JSON 文件里，用 --values 给出，写明路径：{\"材料\": %s}\n",
                text == NULL ? "" : text);
         free(text);
     }
-    printf("换一笔试做：guzheng robot dry-run %s --account 账号.yaml", o->out);
-    json_object_foreach(o->values, name, value)
-        if (json_is_string(value) && recorder_uses(r, name)) printf(" --set %s=…", name);
-    printf("\n账号.yaml（先 chmod 600）写 地址: %s，并按“登录”各步所用写 用户、密码 等\n", o->url);
+    printf("把账号写进 my.yaml，再 chmod 600 my.yaml：\n  地址: %s\n", o->url);
+    json_array_foreach(account, i, name) printf("  %s: '…'\n", json_string_value(name));
+    if (recorder_has_guesses(r)) {
+        puts("确认词典不认识的字：");
+        tell_command(o, r, "learn");
+    }
+    puts("换一笔试做：");
+    tell_command(o, r, "dry-run");
 }
 
 static int write_flow(const struct record_options *o, const struct recorder *r,
@@ -230,6 +268,7 @@ static int write_flow(const struct record_options *o, const struct recorder *r,
     e = flow_new(o->out, buf_bytes(&text), &flow, &why);
     printf("写成 %s：%zu 步，%s\n", o->out, recorder_count(r),
            e == GZ_OK ? "没有缺陷" : "还有要改的地方：");
+    if (e == GZ_OK && recorder_report(r, flow, &why) != GZ_OK) return STATUS_FAILED;
     (void)fwrite(why.p, 1, why.n, stdout);
     tell_next(o, r);
     return STATUS_OK;
@@ -286,9 +325,9 @@ static int record_flow(const struct record_options *o)
     json_object_set_new(
         first, "words",
         words_all(words, bytes_str(json_string_value(json_object_get(first, "name")))));
+    const char *title = *recorder_browser_title(b) == 0 ? name : recorder_browser_title(b);
     const struct recorder_head head = {.name = name,
-                                       .system = o->system != NULL ? o->system
-                                                                   : recorder_browser_title(b),
+                                       .system = o->system != NULL ? o->system : title,
                                        .minutes = (unsigned)minutes,
                                        .begin = is_there ? recorder_browser_begin(b, first) : NULL};
     return write_flow(o, r, &head);

@@ -10,7 +10,7 @@ const SCRIPTS =
     .split(' ')
     .map(scriptOf)
     .join('')
-const HEARS = ['names', 'view'].map(scriptOf).join('')
+const HEARS = ['names', 'model', 'view', 'session', 'menu'].map(scriptOf).join('')
 const HOME = 'http://old.test'
 
 /** pages: {path: body}, or a text, which stands at every path. */
@@ -37,7 +37,7 @@ export const openRobot = async (browser, pages) => {
 }
 
 /** A page before a person. `acts()`: what the recorder has heard since, without where it was. known:
- * {dictionary, values} as the program gives them. */
+ * {dictionary, values, models} as the program gives them. */
 export const openRecorder = async (browser, pages, known = {}) => {
   const told = []
   const learnt = JSON.stringify({ dictionary: [], values: [], isFirst: true, ...known })
@@ -51,10 +51,15 @@ export const openRecorder = async (browser, pages, known = {}) => {
   await page.goto(`${HOME}/`)
   const acts = async () => {
     await page.waitForTimeout(100) // what a click has brought about is told a moment later
-    const since = told.splice(0).filter(({ act }) => !['view', 'page'].includes(act))
+    const since = told.splice(0).filter(({ act }) => !['view', 'page', 'signs'].includes(act))
     return since.map(({ act, name, value, near, clicks }) =>
       [act, name, value ?? near ?? clicks].filter((part) => part !== undefined).join(' '),
     )
   }
-  return { page, acts }
+  /** The last act of this name that was told, whole. */
+  const last = async (name) => {
+    await page.waitForTimeout(100)
+    return told.findLast(({ act }) => act === name)
+  }
+  return { page, acts, last }
 }

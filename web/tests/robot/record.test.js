@@ -102,7 +102,7 @@ test('red words of a form that comes back are about the last click, those of a n
     await page.locator('input').pressSequentially('1')
     return (await acts()).filter((act) => !act.startsWith('fill'))
   }
-  assert.deepEqual(await next(), ['click 下一步'])
+  assert.deepEqual(await next(), ['click 下一步', 'remark'])
   assert.deepEqual(await next(), ['click 下一步', 'undone'])
 })
 
@@ -184,4 +184,87 @@ test('a flow begins where its first step goes by its own name', async () => {
   assert.equal(await canBegin('<a href="/login">我要立案</a>'), null)
   assert.equal(await canBegin('<a href="/new">申请立案</a>'), true)
   assert.equal(await canBegin('<a href="/new">申请立案</a><input type="password">'), false)
+})
+
+const HOVERS = {
+  style: `<style>li { position: relative; width: 6em } li ul { position: absolute; display: none; left: 3em }
+    li:hover > ul { display: block }</style>
+    <ul><li><a href="/2">贷后</a><ul><li><span>押品</span><ul><li><a href="#">台账</a></ul></ul></ul>`,
+  script: `<span onmouseenter="setTimeout(() => document.body.insertAdjacentHTML('beforeend',
+    '<div style=\\'position: fixed; top: 30px\\'><a href=#>台账</a></div>'), 50)">贷后</span>`,
+  always: '<span>贷后</span><div style="position: fixed; top: 30px"><a href="#">台账</a></div>',
+}
+test('heads of menus that the pointer has opened are told with the click', async () => {
+  const wanted = { style: ['贷后', '押品'], script: ['贷后'], always: [] }
+  for (const [way, body] of Object.entries(HOVERS)) {
+    const { page, last } = await openRecorder(browser, body)
+    await page.mouse.move(600, 400)
+    for (const head of way === 'style' ? wanted.style : ['贷后']) await page.getByText(head).hover()
+    await page.getByText('台账').click()
+    assert.deepEqual((await last('click')).over, wanted[way], way)
+  }
+})
+
+test('turning the pages of a table is no step; a number in a row is', async () => {
+  const link = (text) => `<a href="#">${text}</a> `
+  const { page, acts } = await openRecorder(
+    browser,
+    `<p>${link('首页')}</p><div><table><tr><th>期次<th>本金<th>利息<tr><td>${link('7')}<td>1<td>1</table>
+    <p>共 30 条 ${['2', '&gt;', '末页'].map(link).join('')}</p></div>`,
+  )
+  for (const name of ['2', '>', '末页', '7', '首页'])
+    await page.getByRole('link', { name, exact: true }).click()
+  assert.deepEqual(await acts(), ['click 7', 'click 首页'])
+})
+
+test('a sign of being signed in is a word of the system, not a name, a day or a row', async () => {
+  const { page } = await openRecorder(
+    browser,
+    `<a href="#">陆小青</a> <a href="#">2026-03-02</a> <a href="#">陆小青的工作台</a>
+    <a href="#">台账查询</a> <a href="#">确定</a> <a href="#">安全退出</a>
+    <table><tr><td>LS2025<td><a href="#">催收</a></table>`,
+    { dictionary: [['贷款台账', '台账查询'], ['签退', '安全退出'], ['确定'], ['催收']] },
+  )
+  const signs = await page.evaluate(() => window.__robot.signs().map(({ name }) => name))
+  assert.deepEqual(signs, ['签退', '安全退出', '贷款台账', '台账查询', '工作台', '退出'])
+})
+
+test('the end of a session is told without the words around it', async () => {
+  const { page, last } = await openRecorder(
+    browser,
+    `<button onclick="alert('陆小青，您的会话已过期')">查询</button>`,
+  )
+  await page.getByRole('button').click()
+  assert.equal((await last('lost')).words, '会话已过期')
+})
+
+test('a field is not named by the heading before it', async () => {
+  const dictionary = [
+    ['用户名', '账号'],
+    ['柜员号', '账号'],
+  ]
+  const body =
+    '<h1>资料平台</h1><input placeholder="账号"><input type="password" placeholder="口令">'
+  const { page, acts } = await openRecorder(browser, body, { dictionary })
+  await page.locator('input').first().pressSequentially('yu')
+  await page.keyboard.press('Tab')
+  assert.deepEqual(await acts(), ['fill 账号 ${账号.用户}'])
+})
+
+test('red words that stood there before a click are no answer to it, new ones are', async () => {
+  const form = (was, comes) =>
+    `标的额 <input><b id="out" style="color: #d00">${was}</b>
+    <button onclick="out.textContent = '${comes}'">下一步</button>`
+  for (const [body, wanted] of [
+    [form('格式不对', ''), ['click 下一步']],
+    [form('', '格式不对'), ['click 下一步', 'undone']],
+  ]) {
+    const { page, acts } = await openRecorder(browser, body)
+    await page.locator('input').pressSequentially('1')
+    await acts()
+    await page.getByRole('button').click()
+    await page.locator('input').pressSequentially('2')
+    const heard = (await acts()).filter((act) => !act.startsWith('fill'))
+    assert.deepEqual(heard, wanted)
+  }
 })

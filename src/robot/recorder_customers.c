@@ -1,0 +1,110 @@
+/* A person shows how one customer's file is read. A loan has several, borrower and guarantors, so
+ * the flow reads that of each in the list, and hands them back as the bank takes them. */
+#include "host/json_ref.h"
+#include "robot/flow_model.h"
+#include "robot/recorder_inside.h"
+
+#define CUSTOMERS "客户"
+
+/* Steps from..to are about one customer; there are none where from == to. */
+struct customer_turn {
+    size_t        from, to;
+    const json_t *list; /* @list of the first of them, which opens a row; NULL: none does */
+};
+
+static bool reads_customer(const struct recorder *r, const json_t *step)
+{
+    return strcmp(json_member_str(recorder_model_of(r, step), "result"), CUSTOMERS) == 0;
+}
+
+static struct customer_turn find_turn(const struct recorder *r)
+{
+    struct customer_turn t = {0};
+    bool                 is_left = false;
+    for (size_t i = 0; i < json_array_size(r->steps); i++) {
+        const json_t *step = json_array_get(r->steps, i);
+        const json_t *list = json_object_get(step, "@list");
+        if (t.to == 0 && (list != NULL || (t.list == NULL && reads_customer(r, step)))) {
+            t.from = i;
+            t.list = list;
+        }
+        is_left = t.to > 0 && (is_left || is_return(step) || step_has(step, "填写"));
+        if (reads_customer(r, step) || (t.to > 0 && !is_left && is_gain(step))) t.to = i + 1;
+    }
+    return t.to == 0 ? (struct customer_turn){0} : t;
+}
+
+json_t *recorder_results(const struct recorder *r)
+{
+    const struct customer_turn t = find_turn(r);
+    json_t                    *names = json_array();
+    for (size_t i = 0; i < json_array_size(r->steps); i++) {
+        if (i < t.from || i >= t.to)
+            json_array_append(names, json_object_get(json_array_get(r->steps, i), "存为"));
+        else if (i == t.from) json_array_append_new(names, json_string(CUSTOMERS));
+    }
+    return names;
+}
+
+static void add_written(json_t *all, json_t *steps)
+{
+    json_array_extend(all, steps);
+    json_decref(steps);
+}
+
+/* All that was read of one. */
+static json_t *note_customer(const struct recorder *r, const struct customer_turn *t)
+{
+    json_t *entry = json_object();
+    for (size_t i = t->from; i < t->to; i++) {
+        const char *name = json_member_str(json_array_get(r->steps, i), "存为");
+        if (*name != 0) json_object_set_new(entry, name, json_sprintf("${%s}", name));
+    }
+    if (t->list != NULL) json_object_set_new(entry, "状态", json_string("${一位.客户状态?}"));
+    return json_pack("{s:{s:o}}", "记入", CUSTOMERS, entry);
+}
+
+/* The way that led to the list leads there again, whatever a system's 返回 forgets. */
+static json_t *return_to_list(const struct recorder *r, const struct customer_turn *t,
+                              const char *begin)
+{
+    DEFER(json_unref) json_t *way = json_pack("[{s:s}, {s:b}]", "关闭窗口", "", "@begin", 1);
+    for (size_t i = 0; i < t->from; i++)
+        if (!is_gain(json_array_get(r->steps, i)))
+            json_array_append(way, json_array_get(r->steps, i));
+    return json_pack("{s:{s:s}, s:o}", "如果", "有", "${" CUSTOMERS "?}", "那么",
+                     recorder_written_steps(way, 0, SIZE_MAX, begin));
+}
+
+static void add_customer_loop(const struct recorder *r, const struct customer_turn *t,
+                              const char *begin, json_t *all)
+{
+    const json_t *model = flow_model_reading(r->models, json_member_str(t->list, "as"));
+    json_t       *body = recorder_written_steps(r->steps, t->from, t->to, begin);
+    json_t       *open = json_array_get(body, 0);
+    if (is_true(t->list, "isOnName"))
+        json_object_set_new(open, "点击", json_string("${一位.客户名称}"));
+    json_object_set_new(open, "在", json_pack("[s, s]", "${一位.客户名称}", "${一位.证件号码?}"));
+    json_array_insert_new(body, 0, return_to_list(r, t, begin));
+    json_array_append_new(body, note_customer(r, t));
+    add_written(all,
+                json_pack("[{s:O, s:O, s:s}, {s:{s:s}, s:[{s:s}]}, {s:s, s:s, s:o}]", "读表",
+                          json_object_get(model, "names"), "必有", json_object_get(model, "must"),
+                          "存为", "名单", "如果", "没有", "${名单}", "那么", "停止",
+                          "系统里没有查到客户", "逐个", "${名单}", "叫", "一位", "步骤", body));
+}
+
+json_t *recorder_reading_steps(const struct recorder *r, const char *begin)
+{
+    const struct customer_turn t = find_turn(r);
+    size_t                     end = json_array_size(r->steps);
+    if (t.to == 0) return recorder_written_steps(r->steps, 0, end, begin);
+    json_t *all = recorder_written_steps(r->steps, 0, t.list == NULL ? t.to : t.from, begin);
+    if (t.list == NULL) json_array_append_new(all, note_customer(r, &t));
+    else add_customer_loop(r, &t, begin, all);
+    /* What was done behind it only led to the other customers, unless something else was read. */
+    while (end > t.to && !is_gain(json_array_get(r->steps, end - 1))) end--;
+    add_written(all, recorder_written_steps(r->steps, t.to, end, begin));
+    if (step_has(last_of(r->steps), "关闭窗口")) json_array_append(all, last_of(r->steps));
+    return all;
+}

@@ -1,0 +1,191 @@
+/* What a person looks at becomes steps that read it: under the bank's names where it is what one of
+ * the bank's flows reads, and with what keeps a wrong or incomplete page from being believed. */
+#include <stdlib.h>
+
+#include "host/json_ref.h"
+#include "robot/flow_model.h"
+#include "robot/recorder_inside.h"
+
+enum { NAMESAKES_MAX = 1000 };
+
+static json_t *find_result(const struct recorder *r, const char *name)
+{
+    json_t *step;
+    size_t  i;
+    json_array_foreach(r->steps, i, step) {
+        if (strcmp(json_member_str(step, "存为"), name) == 0) return step;
+    }
+    return NULL;
+}
+
+/* The bank would believe what stands under one of its names. */
+static bool is_name_taken(const struct recorder *r, const char *name)
+{
+    return find_result(r, name) != NULL || flow_model_reading(r->models, name) != NULL ||
+           json_object_get(r->values, name) != NULL || strcmp(name, "客户") == 0;
+}
+
+json_t *recorder_name_result(const struct recorder *r, const char *base)
+{
+    for (int i = 1; i < NAMESAKES_MAX; i++) {
+        json_t *name = i == 1 ? json_string(base) : json_sprintf("%s%d", base, i);
+        if (name == NULL || !is_name_taken(r, json_string_value(name))) return name;
+        json_decref(name);
+    }
+    return NULL;
+}
+
+const json_t *recorder_model_of(const struct recorder *r, const json_t *step)
+{
+    return step_has(step, "@model") ? flow_model_reading(r->models, json_member_str(step, "存为"))
+                                    : NULL;
+}
+
+/* The click that led to what is looked at now; NULL: none did. */
+static const json_t *find_last_click(const struct recorder *r)
+{
+    size_t n = json_array_size(r->steps);
+    while (n > 0 && is_gain(json_array_get(r->steps, n - 1))) n--;
+    return json_array_get(r->steps, n - 1);
+}
+
+/* --- which step reads it ---------------------------------------------------------------------- */
+
+/* Columns that many tables have make it the bank's only behind the right tab: a list of customers
+ * is none of guarantors. A plan has the columns of what was paid. NULL: it is something else. */
+static const json_t *accept_model(const struct recorder *r, const json_t *reading)
+{
+    const json_t *seen = json_object_get(reading, "model"), *click = find_last_click(r);
+    const json_t *model = flow_model_reading(r->models, json_member_str(seen, "as"));
+    if (model == NULL || strstr(json_member_str(click, "点击"), "计划") != NULL) return NULL;
+    if (*json_member_str(model, "result") == 0 && !is_true(model, "isLogin")) return NULL;
+    const bool is_behind_tab =
+        flow_names_have(json_object_get(click, "@known"), json_member_str(model, "via"));
+    return is_true(seen, "isSure") || is_behind_tab ? model : NULL;
+}
+
+/* The step that reads just this; NULL: none does yet. A firm's file has other labels than that of a
+ * person, and the same step reads both. */
+static json_t *find_reading(const struct recorder *r, const json_t *reading)
+{
+    const json_t *seen = json_object_get(reading, "model");
+    json_t       *step = seen == NULL ? NULL : find_result(r, json_member_str(seen, "as"));
+    size_t        i;
+    if (step != NULL && (*json_member_str(recorder_model_of(r, step), "part") != 0 ||
+                         json_equal(json_object_get(json_object_get(step, "@model"), "found"),
+                                    json_object_get(seen, "found"))))
+        return step;
+    json_array_foreach(r->steps, i, step) {
+        if (json_equal(json_object_get(step, json_member_str(reading, "verb")),
+                       json_object_get(reading, "names")))
+            return step;
+    }
+    return NULL;
+}
+
+/* A list in which a row was chosen only leads somewhere, also when one comes back to it. */
+static bool is_passed_list(const struct recorder *r, const json_t *reading)
+{
+    for (size_t i = 0; i < json_array_size(r->steps); i++)
+        if (json_equal(json_object_get(json_array_get(r->steps, i), "@heads"),
+                       json_object_get(reading, "heads")))
+            return true;
+    return false;
+}
+
+/* --- new steps -------------------------------------------------------------------------------- */
+
+static void set_option(json_t *step, const char *name, json_t *value)
+{
+    if (json_array_size(value) + json_object_size(value) > 0) json_object_set(step, name, value);
+}
+
+/* All of the bank's names, since the next page may have what this one lacks. Only what was seen is
+ * demanded, so that the flow plays as it is. */
+static json_t *make_model_step(const json_t *model, json_t *seen)
+{
+    json_t                   *found = json_object_get(seen, "found");
+    json_t                   *names = json_object_get(model, "names");
+    DEFER(json_unref) json_t *must = flow_names_among(json_object_get(model, "must"), found);
+    json_t                   *step = json_pack("{s:O}", json_member_str(model, "verb"), names);
+    if (json_array_size(must) == 0) json_array_extend(must, found);
+    set_option(step, "必有", must);
+    set_option(step, "可缺", json_object_get(model, "optional"));
+    if (2 * json_array_size(found) < json_array_size(names))
+        json_object_set_new(step, "至少", json_sprintf("%zu", json_array_size(found)));
+    set_option(step, "核对", json_object_get(seen, "same"));
+    json_object_update_new(
+        step, json_pack("{s:O, s:O}", "存为", json_object_get(model, "as"), "@model", seen));
+    return step;
+}
+
+/* Called by what was clicked to get there, where that says what it is. */
+static json_t *make_own_step(const struct recorder *r, const json_t *reading)
+{
+    const char *clicked = json_member_str(find_last_click(r), "点击");
+    const bool  names_it =
+        *clicked != 0 && strpbrk(clicked, "$=. ?}") == NULL && !flow_click_searches(clicked);
+    json_t *step =
+        json_pack("{s:O}", json_member_str(reading, "verb"), json_object_get(reading, "names"));
+    set_option(step, "必有", json_object_get(reading, "must"));
+    set_option(step, "核对", json_object_get(reading, "same"));
+    json_object_set_new(step, "存为", recorder_name_result(r, names_it ? clicked : "资料"));
+    return step;
+}
+
+static enum gz_err keep_reading(struct recorder *r, const json_t *reading)
+{
+    json_t       *step = find_reading(r, reading);
+    const json_t *model = accept_model(r, reading);
+    if (model != NULL && find_result(r, json_member_str(model, "as")) != NULL) model = NULL;
+    if (step == NULL && model == NULL &&
+        (!step_has(reading, "names") || is_passed_list(r, reading)))
+        return GZ_OK;
+    if (step == NULL) {
+        step = model == NULL ? make_own_step(r, reading)
+                             : make_model_step(model, json_object_get(reading, "model"));
+        TRY(add_step(r->steps, step));
+    }
+    if (is_true(reading, "isMasked")) json_object_set_new(step, "@masked", json_true());
+    if (r->reason == NULL || !step_has(step, "读取")) return GZ_OK;
+    json_object_set_new(step, "看明文", json_string(r->reason));
+    free(r->reason);
+    r->reason = NULL;
+    return GZ_OK;
+}
+
+enum gz_err recorder_keep_view(struct recorder *r)
+{
+    const json_t             *reading;
+    size_t                    i;
+    DEFER(json_unref) json_t *view = r->view;
+    const bool                is_passed = r->is_searching || r->purpose == FLOW_FILE;
+    r->view = NULL;
+    r->is_searching = false;
+    if (is_passed || json_array_size(r->steps) == 0) return GZ_OK;
+    json_array_foreach(view, i, reading) TRY(keep_reading(r, reading));
+    return GZ_OK;
+}
+
+/* --- once for a session ----------------------------------------------------------------------- */
+
+/* The clicks before the last one may lead to what follows too, so they stay where they are. */
+void recorder_set_apart_once(struct recorder *r)
+{
+    size_t at = 0, from;
+    while (at < json_array_size(r->steps) &&
+           !is_true(recorder_model_of(r, json_array_get(r->steps, at)), "isLogin"))
+        at++;
+    for (from = at; from > 0; from--) {
+        const json_t *step = json_array_get(r->steps, from - 1);
+        if (!is_click(step) || is_return(step)) break;
+    }
+    if (at == json_array_size(r->steps) || from == at) return;
+    for (size_t i = from; i <= at; i++) json_array_append(r->once, json_array_get(r->steps, i));
+    if (is_return(json_array_get(r->steps, at + 1))) {
+        json_array_append(r->once, json_array_get(r->steps, at + 1));
+        json_array_remove(r->steps, at + 1);
+    }
+    json_array_remove(r->steps, at);
+    json_array_remove(r->steps, at - 1);
+}

@@ -1,0 +1,172 @@
+/* What the recorder says at its end: what it wrote, and what is left to a person. */
+#include "host/json_ref.h"
+#include "robot/flow_advice.h"
+#include "robot/flow_model.h"
+#include "robot/recorder_inside.h"
+
+static enum gz_err add_listed(const char *before, const json_t *names, const char *behind,
+                              struct buf *out)
+{
+    if (json_array_size(names) == 0) return GZ_OK;
+    TRY(buf_add_str(out, before));
+    TRY(flow_names_add(names, "、", out));
+    return buf_add_str(out, behind);
+}
+
+static const json_t *find_recorded(const struct recorder *r, const char *as)
+{
+    const json_t *const lists[] = {r->once, r->steps};
+    const json_t       *step;
+    size_t              i;
+    for (size_t k = 0; k < COUNT_OF(lists); k++)
+        json_array_foreach(lists[k], i, step) {
+            if (strcmp(json_member_str(step, "存为"), as) == 0) return step;
+        }
+    return NULL;
+}
+
+/* --- what it wrote ---------------------------------------------------------------------------- */
+
+static enum gz_err tell_session(const struct recorder *r, struct buf *out)
+{
+    DEFER(json_unref) json_t *lost = recorder_lost_words(r);
+    const char               *first = json_string_value(json_array_get(lost, 0));
+    if (json_array_size(r->login) == 0) return GZ_OK;
+    if (recorder_sign(r) != NULL)
+        TRY(buf_addf(out, "  登录以后看到“%s”，才算进去了\n", recorder_sign(r)));
+    if (first != NULL && step_has(r->lost, first))
+        return buf_addf(out, "  看到“%s”，就重新登录\n", first);
+    return buf_add_str(out, "  被退出就重新登录；录制时没有遇到，“会话失效”写的是常见的说法\n");
+}
+
+static enum gz_err tell_reading(const struct recorder *r, const json_t *reading, struct buf *out)
+{
+    const char   *as = json_member_str(reading, "as");
+    const json_t *step = find_recorded(r, as);
+    const size_t  n = json_array_size(json_object_get(reading, "names"));
+    TRY(buf_addf(out, "  第 %d 行：", (int)json_integer_value(json_object_get(reading, "line"))));
+    if (n == 0) return buf_addf(out, "下载文件，存为“%s”\n", as);
+    TRY(buf_addf(out, "%s读“%s”的 %zu 项", *json_member_str(reading, "part") ? "对每一位" : "", as,
+                 n));
+    TRY(add_listed("，必有 ", json_object_get(reading, "must"), "", out));
+    const char *same = json_object_iter_key(json_object_iter(json_object_get(step, "核对")));
+    if (same != NULL) TRY(buf_addf(out, "；核对%s", same));
+    return buf_add_str(out, step_has(step, "看明文") ? "；遮住的点开看\n" : "\n");
+}
+
+/* --- what is left ----------------------------------------------------------------------------- */
+
+/* A likeness is for a person to confirm: 应还本金 is much like 实还本金. */
+static enum gz_err tell_guesses(const json_t *seen, const char *where, struct buf *out)
+{
+    const char *name;
+    json_t     *label;
+    json_object_foreach(json_object_get(seen, "guesses"), name, label)
+        TRY(buf_addf(out, "%s词典不认识“%s”，它像是 %s：还没有读，请用下面的 learn 确认\n", where,
+                     json_string_value(label), name));
+    return GZ_OK;
+}
+
+static enum gz_err tell_reading_doubts(const struct recorder *r, const json_t *reading,
+                                       struct buf *out)
+{
+    const char               *as = json_member_str(reading, "as");
+    const json_t             *step = find_recorded(r, as), *seen = json_object_get(step, "@model");
+    const int                 line = (int)json_integer_value(json_object_get(reading, "line"));
+    DEFER(json_unref) json_t *place = json_sprintf("  第 %d 行（%s）：", line, as);
+    const char               *where = json_string_value(place);
+    if (where == NULL) return GZ_MEMORY;
+    TRY(tell_guesses(seen, where, out));
+    TRY(add_listed(where, json_object_get(seen, "absent"), " 在这一页上没有见到\n", out));
+    TRY(add_listed(where, json_object_get(seen, "unused"), " 没有读；要读的请添进这一步\n", out));
+    if (json_array_size(r->once) == 0)
+        TRY(add_listed(where, json_object_get(seen, "codes"),
+                       " 写的是代码：请重录一遍，登录后先点开系统的代码表\n", out));
+    if (is_true(step, "@masked") && !step_has(step, "看明文"))
+        TRY(buf_addf(out, "%s有的值是遮住的；要读明文，请在这一步添一行 看明文: 诉讼\n", where));
+    return GZ_OK;
+}
+
+static enum gz_err tell_click_doubts(const struct recorder *r, const json_t *readings,
+                                     struct buf *out)
+{
+    bool          is_each = false;
+    const json_t *one;
+    size_t        i;
+    json_array_foreach(readings, i, one) is_each |= *json_member_str(one, "part") != 0;
+    json_array_foreach(r->steps, i, one) {
+        const char *name = json_member_str(one, "点击"), *near = json_member_str(one, "在");
+        if (step_has(one, "@heads") && *name != 0 && *name != '$' && *near != '$' &&
+            !(is_each && step_has(one, "@list")))
+            TRY(buf_addf(out, "  “%s”每次点的都是列表里%s的一行：换一笔不一定是它，请核对\n", name,
+                         *near == 0 ? "最前面" : "写着同样的字"));
+        if (r->purpose == FLOW_FILE && is_true(one, "@remark") &&
+            step_has(json_array_get(r->steps, i - 1), "填写"))
+            TRY(buf_addf(out, "  点“%s”以后网站平时就有提示框或红字，所以没有写“检查报错”\n",
+                         name));
+    }
+    if (r->purpose != FLOW_FILE) return GZ_OK;
+    return buf_add_str(out, "  “先查”和提交这一步要由人写：见流程里的“停止”\n");
+}
+
+static enum gz_err tell_value_doubts(const struct recorder *r, struct buf *out)
+{
+    DEFER(json_unref) json_t *literals = recorder_literals(r);
+    const char               *name;
+    json_t                   *value;
+    TRY(add_listed("  每次都会照样填写的：", literals, "\n", out));
+    json_object_foreach((json_t *)(uintptr_t)r->values, name, value) {
+        if (!recorder_uses(r, name))
+            TRY(buf_addf(out, "  %s 没有用到：录制时没有输入过这个值\n", name));
+    }
+    return GZ_OK;
+}
+
+enum gz_err recorder_report(const struct recorder *r, const struct flow *f, struct buf *out)
+{
+    DEFER(json_unref) json_t  *readings = flow_readings(f);
+    DEFER(buf_fini) struct buf done = {0}, left = {0};
+    const json_t              *reading;
+    size_t                     i;
+    TRY(tell_session(r, &done));
+    json_array_foreach(readings, i, reading) {
+        TRY(tell_reading(r, reading, &done));
+        TRY(tell_reading_doubts(r, reading, &left));
+    }
+    TRY(tell_click_doubts(r, readings, &left));
+    TRY(tell_value_doubts(r, &left));
+    TRY(flow_advise(f, &left));
+    if (done.n > 0) TRY(buf_add_str(out, "写进去的：\n"));
+    TRY(buf_add(out, buf_bytes(&done)));
+    TRY(buf_add_str(out, left.n > 0 ? "请您看一看的：\n" : "没有要您改的。\n"));
+    return buf_add(out, buf_bytes(&left));
+}
+
+bool recorder_has_guesses(const struct recorder *r)
+{
+    const json_t *const lists[] = {r->once, r->steps};
+    const json_t       *step;
+    size_t              i, n = 0;
+    for (size_t k = 0; k < COUNT_OF(lists); k++)
+        json_array_foreach(lists[k], i, step)
+            n += json_object_size(json_object_get(json_object_get(step, "@model"), "guesses"));
+    return n > 0;
+}
+
+json_t *recorder_account_names(const struct recorder *r)
+{
+    static const char mark[] = "${账号.";
+    json_t           *names = json_array(), *value;
+    const json_t     *step;
+    const char       *field;
+    size_t            i;
+    json_array_foreach(r->login, i, step) {
+        json_object_foreach(json_object_get(step, "填写"), field, value) {
+            const char *text = json_string_value(value);
+            if (text == NULL || strncmp(text, mark, strlen(mark)) != 0) continue;
+            text += strlen(mark);
+            json_array_append_new(names, json_stringn(text, strcspn(text, "}")));
+        }
+    }
+    return names;
+}

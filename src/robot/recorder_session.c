@@ -1,0 +1,116 @@
+/* How a recorded flow signs in, by what it knows that it is in, and by what that it is out again.
+ */
+#include "base/text.h"
+#include "host/json_ref.h"
+#include "robot/flow_advice.h"
+#include "robot/flow_model.h"
+#include "robot/recorder_inside.h"
+
+/* --- what was seen ---------------------------------------------------------------------------- */
+
+/* The first page builds itself piece by piece: what it has in the end counts. */
+enum gz_err recorder_take_signs(struct recorder *r, const json_t *act)
+{
+    if (r->has_worked || r->is_attempting || json_array_size(r->login) == 0) return GZ_OK;
+    json_decref(r->signs);
+    r->signs = json_incref(json_object_get(act, "signs"));
+    return GZ_OK;
+}
+
+enum gz_err recorder_take_lost(struct recorder *r, const json_t *act)
+{
+    json_t *set = is_true(act, "login") ? r->lost : r->heard;
+    return json_object_set_new(set, json_member_str(act, "words"), json_true()) == 0 ? GZ_OK
+                                                                                     : GZ_MEMORY;
+}
+
+/* 会话超时 means that it is over only where a sign-in followed; elsewhere it names a setting. */
+void recorder_note_session(struct recorder *r, const json_t *act)
+{
+    const bool is_login = is_true(act, "login");
+    if (is_login && r->outside == NULL) r->outside = json_incref(json_object_get(act, "text"));
+    if (!is_login && (is_true(act, "isNotice") || strstr(json_member_str(act, "name"), "登录")))
+        return;
+    r->has_worked |= !is_login && json_array_size(r->login) > 0;
+    json_object_update(is_login ? r->lost : r->ordinary, r->heard);
+    json_object_clear(r->heard);
+}
+
+static bool is_outside(const struct recorder *r, const char *word)
+{
+    return json_is_string(r->outside) && strstr(json_string_value(r->outside), word) != NULL;
+}
+
+/* A robot looks for a name under all of its words, so the sign-in page must have none of them. */
+const char *recorder_sign(const struct recorder *r)
+{
+    const json_t *sign, *word;
+    size_t        i, k;
+    json_array_foreach(r->signs, i, sign) {
+        bool is_both = false;
+        json_array_foreach(json_object_get(sign, "words"), k, word)
+            is_both |= !json_is_string(word) || is_outside(r, json_string_value(word));
+        if (!is_both) return json_member_str(sign, "name");
+    }
+    return NULL;
+}
+
+/* --- as the flow has it ----------------------------------------------------------------------- */
+
+json_t *recorder_lost_words(const struct recorder *r)
+{
+    static const char *const  usual[] = {FLOW_USUAL_LOST};
+    DEFER(json_unref) json_t *all = json_copy(r->lost);
+    json_t                   *words = json_array(), *value;
+    const char               *word;
+    for (size_t i = 0; i < COUNT_OF(usual); i++) json_object_set_new(all, usual[i], json_true());
+    json_object_foreach(all, word, value) {
+        if (!step_has(r->ordinary, word)) json_array_append_new(words, json_string(word));
+    }
+    return words;
+}
+
+/* A wrong password is not tried again with each captcha: that would lock the account. A page that
+ * warns of it beforehand has not refused it. */
+static json_t *stop_at_wrong_password(const struct recorder *r, const char *sign)
+{
+    static const char *const wrong[] = {"密码错误", "密码不正确", "密码不对", "密码有误"};
+    DEFER(json_unref) json_t  *words = json_array();
+    DEFER(buf_fini) struct buf any = {0};
+    for (size_t i = 0; i < COUNT_OF(wrong); i++)
+        if (!is_outside(r, wrong[i])) json_array_append_new(words, json_string(wrong[i]));
+    if (flow_names_add(words, "|", &any) != GZ_OK || any.n == 0) return NULL;
+    return json_pack("{s:{s:s*, s:s%}, s:[{s:s}]}", "如果", "没看到", sign, "看到", any.p, any.n,
+                     "那么", "停止", "系统不接受这个账号或密码");
+}
+
+/* A captcha may be misread, so that log-in is tried some times. */
+static json_t *repeat_attempt(const struct recorder *r, json_t *attempt, const char *sign)
+{
+    if (sign != NULL)
+        json_array_append_new(attempt, json_pack("{s:s, s:s}", "等待", sign, "可没有", "是"));
+    json_array_append_new(attempt, stop_at_wrong_password(r, sign));
+    return json_pack("{s:s, s:{s:s}, s:O, s:[{s:s}]}", "重复", "5", "直到",
+                     sign == NULL ? "没看到" : "看到",
+                     sign == NULL ? "css=input[type=password]" : sign, "步骤", attempt, "不成",
+                     "稍后", "验证码一再没有输对");
+}
+
+json_t *recorder_log_in_steps(const struct recorder *r)
+{
+    const char               *sign = recorder_sign(r);
+    json_t                   *all = json_pack("[{s:s}]", "打开", "首页");
+    DEFER(json_unref) json_t *before = recorder_written_steps(r->login, 0, r->attempt, NULL);
+    DEFER(json_unref)
+    json_t *attempt = recorder_written_steps(r->login, r->attempt, SIZE_MAX, NULL);
+    DEFER(json_unref) json_t *once = recorder_written_steps(r->once, 0, SIZE_MAX, NULL);
+    json_array_extend(all, before);
+    if (step_has(json_array_get(attempt, 0), "问人"))
+        json_array_append_new(all, repeat_attempt(r, attempt, sign));
+    else {
+        json_array_extend(all, attempt);
+        if (sign != NULL) json_array_append_new(all, json_pack("{s:s}", "等待", sign));
+    }
+    json_array_extend(all, once);
+    return all;
+}

@@ -1,0 +1,233 @@
+/* A recorded flow has what makes it safe, bears the bank's names, and the recorder says what is
+ * left to a person. */
+#include "recorder_fixture.h"
+
+struct recording {
+    struct buf text, report;
+};
+
+static void recording_fini(struct recording *r)
+{
+    buf_fini(&r->text);
+    buf_fini(&r->report);
+}
+
+static struct recording record_loan(const char *acts)
+{
+    struct recording r = {0};
+    record_acts(FLOW_COLLECT, "{`合同编号`:`LS01`}", acts, &r.text, &r.report);
+    return r;
+}
+
+static void assert_has(const struct buf *text, const char *part)
+{
+    if (strstr((const char *)text->p, part) == NULL) fail_msg("no %s in\n%s", part, text->p);
+}
+
+static void assert_lacks(const struct buf *text, const char *part)
+{
+    if (strstr((const char *)text->p, part) != NULL) fail_msg("%s in\n%s", part, text->p);
+}
+
+#define CLICK(name)      "{`act`:`click`,`name`:`" name "`,`kind`:`" name "`,`known`:[`" name "`]},"
+#define SEARCH           "{`act`:`fill`,`name`:`合同编号`,`value`:`${合同编号}`}," CLICK("查询")
+#define PASSWORD         "{`act`:`fill`,`name`:`密码`,`value`:`${账号.密码}`,`login`:true},"
+#define ENTER(text)      "{`act`:`click`,`name`:`登录`,`login`:true,`text`:`" text "`},"
+#define LOG_IN           PASSWORD ENTER("贷款检索系统密码登录")
+#define SIGNS(all)       "{`act`:`signs`,`signs`:[" all "]},"
+#define SEEK             "{`name`:`查询`,`words`:[`查询`,`检索`]}"
+#define LEAVE            "{`name`:`签退`,`words`:[`签退`,`退出`]}"
+#define LOST(words)      "{`act`:`lost`,`words`:`" words "`},"
+#define VIEW(verb, more) "{`act`:`view`,`reads`:[{`verb`:`" verb "`," more "}]},"
+#define OWN(name)        VIEW("读取", "`names`:[`" name "`]")
+
+/* --- the session ------------------------------------------------------------------------------ */
+
+static void the_sign_is_of_the_first_page_and_not_of_the_sign_in_page(void **state)
+{
+    (void)state;
+    DEFER(recording_fini)
+    struct recording r = record_loan("[" SIGNS("{`name`:`门户`,`words`:[`门户`]}") LOG_IN SIGNS(
+        SEEK) SIGNS(SEEK "," LEAVE) CLICK("台账") SIGNS("{`name`:`后来`,`words`:[`后来`]}") "{}]");
+    assert_has(&r.text, "  - 点击: 登录\n  - 等待: 签退\n");
+    DEFER(recording_fini)
+    struct recording none = record_loan("[" LOG_IN SIGNS(SEEK) CLICK("台账") "{}]");
+    assert_lacks(&none.text, "等待");
+    assert_has(&none.report, "登录以后没有看一看是不是进去了");
+}
+
+static void a_wrong_password_is_not_tried_with_each_captcha(void **state)
+{
+    (void)state;
+    DEFER(recording_fini)
+    struct recording r = record_loan("[{`act`:`captcha`,`name`:`验证码`}," PASSWORD ENTER(
+        "密码错误五次将被锁定") SIGNS(LEAVE) CLICK("台账") "{}]");
+    assert_has(&r.text, "    直到: {看到: 签退}\n");
+    assert_has(&r.text, "      - 等待: 签退\n        可没有: 是\n"
+                        "      - 如果: {没看到: 签退, 看到: 密码不正确|密码不对|密码有误}\n"
+                        "        那么:\n          - 停止: 系统不接受这个账号或密码\n");
+}
+
+/* 登录超时 stands on a page on which work goes on. What was done in vain before the session ended
+ * is forgotten, what was read is not. */
+static void what_a_sign_in_followed_shows_a_lost_session(void **state)
+{
+    (void)state;
+    DEFER(recording_fini)
+    struct recording r = record_loan("[" LOG_IN LOST("登录超时") CLICK("台账") OWN("甲") CLICK(
+        "白点") LOST("被迫下线") CLICK("重新登录") LOG_IN CLICK("押品") OWN("乙") "{}]");
+    assert_has(&r.text, "会话失效: [被迫下线, 会话已超时, 会话失效, 登录已失效, 登录已过期]\n");
+    assert_has(&r.text, "    存为: 台账\n  - 关闭窗口:\n  - 点击: 押品\n");
+    assert_has(&r.report, "看到“被迫下线”，就重新登录");
+}
+
+/* --- the bank's names ------------------------------------------------------------------------- */
+
+#define MODEL(as, sure, found, more)                                                               \
+    "`model`:{`as`:`" as "`,`isSure`:" sure ",`found`:[" found "]" more "}"
+#define GUARANTORS                                                                                 \
+    VIEW("读表",                                                                                   \
+         "`names`:[`姓名`,`电话`]," MODEL("担保", "false", "`担保人姓名`,`电话`,`地址`", ""))
+
+static void what_the_bank_reads_bears_its_names(void **state)
+{
+    (void)state;
+    DEFER(recording_fini)
+    struct recording r = record_loan("[" SEARCH CLICK("担保信息") GUARANTORS "{}]");
+    assert_has(&r.text, "结果: [担保]\n");
+    assert_has(&r.text, "  - 读表: [担保人姓名, 证件类型, 证件号码, 电话, 地址]\n"
+                        "    必有: [担保人姓名]\n");
+    assert_has(&r.report, "银行要“担保”里的 证件号码");
+    assert_has(&r.report, "银行要“还款”，这个流程交不出");
+}
+
+#define PLAN CLICK("还款计划") VIEW("读表", "`names`:[`本金`]," MODEL("还款", "true", "`还本`", ""))
+
+static void what_only_resembles_it_does_not(void **state)
+{
+    static const char *const ways[] = {"[" SEARCH CLICK("联系人") GUARANTORS "{}]",
+                                       "[" SEARCH CLICK("担保") OWN("甲") "{}]",
+                                       "[" SEARCH PLAN "{}]"};
+    static const char *const results[] = {"结果: [联系人]", "结果: [担保2]", "结果: [还款计划]"};
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(ways); i++) {
+        DEFER(recording_fini) struct recording r = record_loan(ways[i]);
+        assert_has(&r.text, results[i]);
+        assert_lacks(&r.report, "银行要");
+    }
+}
+
+#define DOUBTS   ",`codes`:[`产品`],`guesses`:{`贷款余额`:`在贷本金`},`unused`:[`分类`]"
+#define SAME     ",`same`:{`合同编号`:`${合同编号}`}"
+#define FOUND    "`合同编号`,`借款人`,`产品`"
+#define CONTRACT VIEW("读取", "`isMasked`:true," MODEL("合同", "true", FOUND, SAME DOUBTS))
+#define CODES    VIEW("读表", MODEL("代码表", "true", "`参数类别`,`代码`,`含义`", ""))
+
+static void what_is_left_to_a_person_is_told_with_its_line(void **state)
+{
+    (void)state;
+    DEFER(recording_fini)
+    struct recording r =
+        record_loan("[" SEARCH "{`act`:`click`,`name`:`详情`,`heads`:`甲|乙`}," CONTRACT "{}]");
+    assert_has(&r.text, "    至少: 3\n    核对: {合同编号: '${合同编号}'}\n    存为: 合同\n");
+    assert_has(&r.report,
+               "  第 14 行：读“合同”的 28 项，必有 借款人；核对合同编号\n请您看一看的：\n"
+               "  第 14 行（合同）：词典不认识“在贷本金”，它像是 贷款余额");
+    assert_has(&r.report, "分类 没有读");
+    assert_has(&r.report, "产品 写的是代码");
+    assert_has(&r.report, "看明文: 诉讼");
+    assert_has(&r.report, "“详情”每次点的都是列表里最前面的一行");
+}
+
+static void the_list_of_codes_is_read_once_for_a_session(void **state)
+{
+    static const char *const ways[] = {
+        "[" LOG_IN SIGNS(LEAVE) CLICK("字典") CODES CLICK("台账") SEARCH CONTRACT "{}]",
+        "[" LOG_IN SIGNS(LEAVE) CLICK("台账") SEARCH CONTRACT CLICK("字典") CODES "{}]"};
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(ways); i++) {
+        DEFER(recording_fini) struct recording r = record_loan(ways[i]);
+        assert_has(&r.text, "  - 等待: 签退\n  - 点击: 字典\n  - 读表: [参数类别, 代码, 含义]\n");
+        assert_has(&r.text, "    存为: 代码表\n\n步骤:\n  - 点击: 台账\n");
+        assert_has(&r.text, "结果: [合同]\n");
+        assert_lacks(&r.report, "写的是代码");
+    }
+}
+
+static void a_list_that_was_passed_is_not_read_on_the_way_back(void **state)
+{
+    (void)state;
+    DEFER(recording_fini)
+    struct recording r = record_loan(
+        "[" SEARCH "{`act`:`tick`,`near`:`${合同编号}`,`heads`:`甲|乙`}," CLICK("详情") OWN("丙")
+            CLICK("返回") VIEW("读表", "`names`:[`甲`],`heads`:`甲|乙`") "{}]");
+    assert_has(&r.text, "结果: [详情]\n");
+}
+
+#define PERSON(name)                                                                               \
+    "{`act`:`click`,`name`:`" name "`,`heads`:`名`,`list`:{`as`:`名单`,`isOnName`:true}},"
+#define FILE_OF(more) VIEW("读取", MODEL("档案", "true", "`客户名称`,`证件号码`," more, ""))
+
+/* The second one whom the person opens is a firm. */
+static void one_customer_stands_for_each(void **state)
+{
+    (void)state;
+    DEFER(recording_fini)
+    struct recording r = record_loan("[" SEARCH PERSON("韩立冬") FILE_OF("`性别`") CLICK(
+        "押品") OWN("甲") CLICK("返回") SEARCH PERSON("立冬商行") FILE_OF("`信用代码`") "{}]");
+    assert_has(&r.text, "结果: [客户]\n");
+    assert_has(&r.text, "  - 逐个: ${名单}\n    叫: 一位\n    步骤:\n"
+                        "      - 如果: {有: '${客户?}'}\n        那么:\n          - 关闭窗口:\n");
+    assert_has(&r.text, "          - 打开: 首页\n          - 填写: {合同编号: '${合同编号}'}\n"
+                        "          - 点击: 查询\n      - 点击: ${一位.客户名称}\n");
+    assert_has(&r.text, "      - 记入: {客户: {档案: '${档案}', 押品: '${押品}', ");
+    assert_lacks(&r.text, "立冬");
+    DEFER(recording_fini) struct recording one = record_loan("[" SEARCH FILE_OF("`性别`") "{}]");
+    assert_has(&one.text, "    存为: 档案\n  - 记入: {客户: {档案: '${档案}'}}\n");
+}
+
+/* --- menus and forms -------------------------------------------------------------------------- */
+
+static void a_menu_is_opened_by_the_pointer(void **state)
+{
+    (void)state;
+    assert_flow(FLOW_COLLECT, "{}",
+                "[{`act`:`click`,`name`:`台账`,`over`:[`贷后`,`押品`]},"
+                "{`act`:`click`,`name`:`表格`,`over`:[`导出`]},{`act`:`download`}]",
+                "步骤:\n  - 打开: 首页\n  - 点击: 台账\n    悬停: [贷后, 押品]\n"
+                "  - 下载: 表格\n    悬停: [导出]\n    最多: 60\n    存为: 文件\n");
+}
+
+static void errors_are_looked_for_where_a_good_form_gets_no_remark(void **state)
+{
+    DEFER(recording_fini) struct recording r = {0};
+    (void)state;
+    record_acts(
+        FLOW_FILE, "{`合同编号`:`LS01`}",
+        "[" SEARCH "{`act`:`fill`,`name`:`甲`,`value`:`1`}," CLICK(
+            "保存") "{`act`:`remark`},{`act`:`fill`,`name`:`乙`,`value`:`2`}," CLICK("下一步")
+            CLICK("预览") "{}]",
+        &r.text, &r.report);
+    assert_has(&r.text, "      - 点击: 查询\n      - 填写: {甲: 1}\n      - 点击: 保存\n"
+                        "      - 填写: {乙: 2}\n      - 点击: 下一步\n      - 检查报错: 网站指出\n"
+                        "      - 点击: 预览\n    步骤:\n");
+    assert_has(&r.report, "点“保存”以后网站平时就有提示框或红字");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_sign_is_of_the_first_page_and_not_of_the_sign_in_page),
+        cmocka_unit_test(a_wrong_password_is_not_tried_with_each_captcha),
+        cmocka_unit_test(what_a_sign_in_followed_shows_a_lost_session),
+        cmocka_unit_test(what_the_bank_reads_bears_its_names),
+        cmocka_unit_test(what_only_resembles_it_does_not),
+        cmocka_unit_test(what_is_left_to_a_person_is_told_with_its_line),
+        cmocka_unit_test(the_list_of_codes_is_read_once_for_a_session),
+        cmocka_unit_test(a_list_that_was_passed_is_not_read_on_the_way_back),
+        cmocka_unit_test(one_customer_stands_for_each),
+        cmocka_unit_test(a_menu_is_opened_by_the_pointer),
+        cmocka_unit_test(errors_are_looked_for_where_a_good_form_gets_no_remark),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL) != 0;
+}
