@@ -6,6 +6,7 @@
 #include "host/json_ref.h"
 #include "host/yaml.h"
 #include "robot/flow_value.h"
+#include "robot/site_address.h"
 
 static const char quote_advice[] =
     "值里有 # : { [ & * ! % @ 等符号时，整个值须加英文单引号，如 '…'；值里的 ' 写两遍";
@@ -31,6 +32,9 @@ static bool is_aligned(const struct yaml_node *map, const struct yaml_node *m)
 static const char *value_defect(const struct yaml_node *map, const struct yaml_node *m)
 {
     const bool has_comment = m->behind == YAML_COMMENT_BEHIND || m->behind == YAML_HASH_BEHIND;
+    if (bytes_eq(m->key, BYTES_LIT(SITE_ADDRESS_OTHERS)) &&
+        (m->kind != YAML_SCALAR || !site_address_is_list((const char *)m->text.p)))
+        return "每个都须以 http:// 或 https:// 开头；几个写在一行里，中间空一格";
     if (m->kind != YAML_SCALAR)
         return m->first != NULL && m->first->bracketed
                    ? "以 { 或 [ 开头的值，须整个加英文单引号，如 '…'"

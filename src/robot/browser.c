@@ -25,9 +25,9 @@ enum {
     FRAMES_POLL_MS = 100,
     LOOK_MS =
         400, /* the page itself looks for so long before it answers that something is missing */
-    SETTLE_MS_MAX = 20 * 1000, /* slow systems answer after ten seconds */
-    PAGE_MS_MAX = 40 * 1000,   /* a site that has not answered by then will not */
-    GO_TRIES_MAX = 3,
+    SETTLE_MS_MAX = 20 * 1000,     /* slow systems answer after ten seconds */
+    PAGE_MS_MAX = 40 * 1000,       /* a site that has not answered by then will not */
+    TRIES_MAX = 3,                 /* to open a page, or to cover it */
     EXPORT_MS_MAX = 3 * 60 * 1000, /* until its first byte, unless the flow allows more */
     EXPORT_LOOK_MS = 5000,
     FILE_MS_MAX = 15 * 60 * 1000,
@@ -522,7 +522,7 @@ enum gz_err browser_go(struct browser *b, const char *url, struct buf *why)
     DEFER(json_unref) json_t *body = json_pack("{s:s}", "url", url);
     enum gz_err               e = GZ_OK;
     b->has_been_out = true;
-    for (int tries = 0; e == GZ_OK && tries < GO_TRIES_MAX; tries++) {
+    for (int tries = 0; e == GZ_OK && tries < TRIES_MAX; tries++) {
         (void)!page_loading_block(&b->loading, b->web);
         const size_t given_up = json_array_size(b->loading.files);
         b->is_still = false;
@@ -643,16 +643,27 @@ static enum gz_err decode_picture(const json_t *value, struct buf *png)
     return base64_decode(BASE64_STD_PADDED, text, png->p, png->cap, &png->n);
 }
 
-enum gz_err browser_picture(struct browser *b, const json_t *names, struct buf *png)
+/* What cannot be covered is not shown. A dialogue or a new page may come between. */
+static enum gz_err cover_page(struct browser *b, const json_t *names)
 {
     DEFER(json_unref) json_t *options = json_pack("{s:O}", "names", names);
-    DEFER(json_unref) json_t *covered = NULL;
+    for (int tries = 0; tries < TRIES_MAX; tries++) {
+        DEFER(json_unref) json_t *covered = NULL;
+        const enum gz_err         e = ask_page(b, "cover", options, 0, &covered);
+        if (e == GZ_IO || is_unanswered(b, e)) return e;
+        if (e == GZ_OK && json_is_object(covered) && !has_flag(covered, "again")) return GZ_OK;
+    }
+    return GZ_MISSING;
+}
+
+enum gz_err browser_picture(struct browser *b, const json_t *names, struct buf *png)
+{
     DEFER(json_unref) json_t *value = NULL;
     /* The driver's own command packs each picture as small as it can, which is done here again. */
     DEFER(json_unref)
     json_t *wanted = json_pack("{s:s, s:{s:s, s:b}}", "cmd", "Page.captureScreenshot", "params",
                                "format", "png", "optimizeForSpeed", 1);
-    TRY(ask_page(b, "cover", options, 0, &covered)); /* what cannot be covered is not shown */
+    TRY(cover_page(b, names));
     TRY(webdriver_call(b->web, "/goog/cdp/execute", wanted, &value));
     TRY(decode_picture(json_object_get(value, "data"), png));
     return screenshot_shrink(png);

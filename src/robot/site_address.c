@@ -4,6 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/err.h"
+#include "host/json_ref.h"
+
 enum { ORIGIN_SIZE = 300 };
 
 struct bytes site_address_origin(struct bytes address)
@@ -15,32 +18,47 @@ struct bytes site_address_origin(struct bytes address)
     return bytes_slice(address, 0, end);
 }
 
-static void add_origin(json_t *origins, struct bytes address)
+static bool add_origin(json_t *origins, struct bytes address)
 {
     char               text[ORIGIN_SIZE];
     const struct bytes origin = site_address_origin(address);
     (void)snprintf(text, sizeof text, "%.*s", (int)origin.n, (const char *)origin.p);
     for (char *c = text; *c != 0; c++) *c = (char)tolower((unsigned char)*c);
     const bool is_secure = strncmp(text, "https://", strlen("https://")) == 0;
-    if (!is_secure && strncmp(text, "http://", strlen("http://")) != 0) return;
+    if (!is_secure && strncmp(text, "http://", strlen("http://")) != 0) return false;
     const char *user = strrchr(text, '@');
     const char *host = user != NULL ? user + 1 : strstr(text, "//") + 2;
     char       *port = strrchr(text, ':');
     if (strcmp(port, is_secure ? ":443" : ":80") == 0) *port = 0;
-    json_array_append_new(origins, json_sprintf("%s://%s", is_secure ? "https" : "http", host));
+    json_t *origin_text = json_sprintf("%s://%s", is_secure ? "https" : "http", host);
+    return json_array_append_new(origins, origin_text) == 0;
+}
+
+/* false: one of them is no address. */
+static bool add_origins(json_t *origins, const char *list)
+{
+    static const char between[] = " ,\n";
+    bool              are_all = true;
+    for (size_t n; *(list += strspn(list, between)) != 0; list += n) {
+        n = strcspn(list, between);
+        are_all &= add_origin(origins, (struct bytes){(const uint8_t *)list, n});
+    }
+    return are_all;
+}
+
+bool site_address_is_list(const char *text)
+{
+    DEFER(json_unref) json_t *origins = json_array();
+    return strstr(text, "，") == NULL && add_origins(origins, text);
 }
 
 json_t *site_address_origins(const json_t *account)
 {
-    static const char between[] = " ,\n";
-    const char       *home = json_string_value(json_object_get(account, "地址"));
-    const char       *others = json_string_value(json_object_get(account, "其他地址"));
-    json_t           *origins = json_array();
-    if (home != NULL) add_origin(origins, bytes_str(home));
-    for (size_t n; others != NULL && *others != 0; others += n + strspn(others + n, between)) {
-        n = strcspn(others, between);
-        add_origin(origins, (struct bytes){(const uint8_t *)others, n});
-    }
+    const char *home = json_string_value(json_object_get(account, "地址"));
+    const char *others = json_string_value(json_object_get(account, SITE_ADDRESS_OTHERS));
+    json_t     *origins = json_array();
+    if (home != NULL) (void)add_origin(origins, bytes_str(home));
+    if (others != NULL) (void)add_origins(origins, others);
     return origins;
 }
 

@@ -5,6 +5,10 @@
 
 #include "base/bytes.h"
 
+#define SITE_ADDRESS_OTHERS "其他地址"
+
+/* Can it stand under that name? */
+bool         site_address_is_list(const char *text);
 /* http://host:port of an address, as it is written there. */
 struct bytes site_address_origin(struct bytes address);
 /* The origins of the account as a browser writes them: small letters, no user, no port that goes

@@ -1,7 +1,8 @@
 #!/usr/bin/python3
 """Robots before small sites that are not localhost: frames of other addresses and what must not get
-into them, certificates of the bank's own authority, kept tokens, files by plain HTTP, and what
-never comes. `make soak` adds the cases that take a real site's time."""
+into them, certificates of the bank's own authority, and pages that change under a question.
+`make soak` adds kept tokens, slow files by plain HTTP and what never comes; test_robot_habits.py
+has the like of them each time."""
 
 import os
 import subprocess
@@ -198,6 +199,14 @@ def send_late_script(handler):
     handler.answer(f"document.write('{loan('HT-5')}')".encode(), "text/javascript; charset=utf-8")
 
 
+def send_slow_table(handler):
+    row = "<tr><td>JJ-{0}</td><td>{0}00.00</td></tr>".format
+    head = "<meta charset=utf-8><table><tr><th>借据编号</th><th>借据金额</th></tr>"
+    handler.wfile.write(f"HTTP/1.0 200 OK\r\n\r\n<html>{head}{row(1)}<!--{' ' * 2000}-->".encode())
+    time.sleep(1.5)
+    handler.wfile.write(f"{row(2)}</table>".encode())
+
+
 # Who has left a token is let in without a password. The first visit ends as a lost session does.
 KEEPS = """<body><script>
 const opened = indexedDB.open('app')
@@ -223,6 +232,8 @@ PAGES = {
     # It leaves a moment after the click, while it is asked whether it has settled.
     "/turns": "<button onclick='setTimeout(() => location.search = Math.random(), "
     f"Math.random() * 60)'>查询</button>{loan('HT-6')}",
+    "/leads": "<script>setTimeout(() => location = '/table', 700)</script>",
+    "/table": send_slow_table,
     "/late": "<body><script src=//cdn.test:PORT/late.js></script>",
     "/late.js": send_late_script,
 }
@@ -235,7 +246,7 @@ def kept_tokens(folder, site):
 
 
 def slow_files(folder, site):
-    names = {"甲表": "a", "乙表": "b", "丙表": "c"} if SOAK else {"甲表": "a"}
+    names = {"甲表": "a", "乙表": "b", "丙表": "c"}
     lines = [f"下载: {name}\n    最多: 1\n    存为: 详情" for name in names]
     home = {"地址": f"http://xd.test:{site.port}/files"}
     robot = play(folder, steps("打开: 首页", *lines, read=""), home, is_whole=True)
@@ -253,9 +264,8 @@ def what_never_comes(folder, site):
     has_read("a page whose picture, style sheet and counter never come", robot, "HT-4")
     waited = site.asked.count("count.test/never?1")
     check("the counter is waited for once", waited == 1, site.asked)
-    if SOAK:
-        robot = play(folder, steps("打开: /late"), home)
-        has_read("a script that is needed and only slow gets its time", robot, "HT-5")
+    robot = play(folder, steps("打开: /late"), home)
+    has_read("a script that is needed and only slow gets its time", robot, "HT-5")
 
 
 def pages_replaced(folder, site):
@@ -263,21 +273,20 @@ def pages_replaced(folder, site):
     robot = play(folder, flow, {"地址": f"http://xd.test:{site.port}/turns"})
     is_smooth = robot.status == 0 and "×" not in robot.told
     check("a page that is replaced under a question is no failure", is_smooth, robot.told)
+    flow = steps("打开: /leads", read="  - 读表: [借据编号, 借据金额]\n    存为: 详情\n")
+    robot = play(folder, flow, {"地址": f"http://xd.test:{site.port}/"})
+    check("a table that comes piece by piece is read whole", len(robot.read or []) == 2, robot.told)
 
 
 def main():
+    cases = [frames_of_a_portal, filing_in_frames, pages_replaced]
+    if SOAK:
+        cases += [kept_tokens, slow_files, what_never_comes]
     with tempfile.TemporaryDirectory(prefix="guzheng-addresses-") as name:
         folder = Path(name)
         own_authority(folder)
         with SmallSite(FRAMES | PAGES) as site:
-            for case in [
-                frames_of_a_portal,
-                filing_in_frames,
-                kept_tokens,
-                slow_files,
-                what_never_comes,
-                pages_replaced,
-            ]:
+            for case in cases:
                 case(folder, site)
     check.finish()
 

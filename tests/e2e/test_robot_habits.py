@@ -1,8 +1,8 @@
 #!/usr/bin/python3
 """The flows that are shipped, before old systems with the habits of real sites, all at once: in a
 portal's frame, by a name that is not localhost, with a picture that never comes, in two languages,
-with slow exports and a token that is kept. `make soak` adds style sheets and counters that never
-come, the export's real minute, the browser with a window's engine, and a suit."""
+with scripts of their own, slow exports and a token that is kept. `make soak` adds style sheets and
+counters that never come, the export's real minute, the whole Chromium, and a suit."""
 
 import os
 import sys
@@ -17,8 +17,11 @@ from old_world import OldWorld, make_data
 from test_robot_layouts import LOANS, check, collect, file_suit
 
 SOAK = bool(os.environ.get("GUZHENG_SOAK"))
-HABITS = {"portal": True, "languages": True, "hanging": "picture", "stored_token": "localStorage"}
+HABITS = dict.fromkeys(["portal", "languages", "hanging", "stored_token", "own_scripts"], True)
+OF_COURT = dict.fromkeys(["gbk", "court_lists"], True)
 WORSE = {"hanging": "picture,style,script", "stored_token": "indexedDB", "slow_export": 70}
+# The page behind the log-in fails, so that the robot signs in again while its token is still good.
+FAILS_ONCE = [{"do": "error", "system": "customer", "at": "GET /kh/$", "skip": 1, "times": 1}]
 
 
 def overdue(world):
@@ -27,11 +30,12 @@ def overdue(world):
 
 
 def collect_with(data, layout, habits, is_whole=False):
-    with OldWorld(data, layout, free_ports(1), habits=habits, host="oldbank.test") as world:
+    with OldWorld(data, layout, free_ports(1), FAILS_ONCE, habits, "oldbank.test") as world:
         world.browser = make_mapped_browser(world.folder, is_whole)
-        collect(world, f"layout {layout}", overdue(world))
-        packed = world.truth()["acts"].get("archive.pack")
-        check("the export was asked for once", packed == 1, packed)
+        collect(world, world.run, f"layout {layout}", overdue(world))
+        acts = world.truth()["acts"]
+        check("the export was asked for once", acts.get("archive.pack") == 1, acts)
+        check("the kept token did not keep it from signing in", acts["customer.login"] == 2, acts)
 
 
 def main():
@@ -41,8 +45,9 @@ def main():
         if SOAK:
             collect_with(data, 2, HABITS | WORSE, is_whole=True)
             # Only on this machine does `robot run` hand in a suit.
-            with OldWorld(data, 1, free_ports(1), habits=HABITS, host="court.localhost") as world:
-                file_suit(world, "in a portal", overdue(world))
+            habits = HABITS | OF_COURT
+            with OldWorld(data, 1, free_ports(1), habits=habits, host="court.localhost") as world:
+                file_suit(world, world.run, "in a portal", overdue(world))
     check.finish()
 
 

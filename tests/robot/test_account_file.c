@@ -80,12 +80,28 @@ static void values_may_stand_one_below_the_other(void **state)
     assert_string_equal(json_string_value(json_object_get(values, "地址")), "http://a/");
 }
 
+static void other_addresses_must_be_addresses(void **state)
+{
+    static const char *const wrong[] = {"其他地址: 10.1.2.4\n", "其他地址: http://a，http://b\n",
+                                        "其他地址:\n  - http://a\n"};
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(wrong); i++) {
+        DEFER(buf_fini) struct buf why = {0};
+        assert_null(account_of(wrong[i], &why));
+        assert_non_null(strstr((const char *)why.p, "http://"));
+    }
+    DEFER(buf_fini) struct buf why = {0};
+    DEFER(json_unref) json_t *values = account_of("其他地址: http://a:8080 https://b/x\n", &why);
+    assert_non_null(values);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_password_is_taken_as_typed),
         cmocka_unit_test(what_yaml_would_change_is_refused),
         cmocka_unit_test(values_may_stand_one_below_the_other),
+        cmocka_unit_test(other_addresses_must_be_addresses),
     };
     RUN_TESTS(tests);
 }

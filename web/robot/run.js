@@ -38,8 +38,8 @@
   const answerTo = (act, options) => {
     if (isAbroad(options))
       return { again: true, missing: [`本系统的网页（现在的是 ${location.origin}）`] }
-    // Half a table must not be read. A picture may show what has come.
-    if (act !== 'cover' && !robot.isLoaded(window)) return { again: true, isLoading: true }
+    // Half a table must not be read, and what comes behind a cover is not covered.
+    if (!robot.isLoaded(window)) return { again: true, isLoading: true }
     const changed = SENDS.includes(act) ? robot.changedTyped() : []
     if (changed.length) return { stop: changed.join('；') }
     const answer = robot[act](options)

@@ -38,13 +38,15 @@
     if (known.isPatient) return PATIENT_MS
     return isOwn(el) ? NEEDED_MS : TRIFLE_MS
   }
-  /** For how long nothing has come; -1: the document itself is not whole yet. */
+  /** For how long nothing has come that the document began with: a clock or a slide show asks for ever.
+   * -1: the document itself is not whole yet. */
   const stillFor = ({ performance: times }) => {
     const [page] = times.getEntriesByType('navigation')
     if (page?.responseEnd === 0) return -1
     const files = times
       .getEntriesByType('resource')
       .filter(({ initiatorType }) => !REQUESTS.includes(initiatorType))
+      .filter(({ startTime }) => startTime < (page?.domContentLoadedEventEnd || Infinity))
     return times.now() - Math.max(page?.responseEnd ?? 0, ...files.map((one) => one.responseEnd))
   }
   /** Without its picture a page gets its `load`, and without its style sheet it is drawn. A script that
@@ -58,22 +60,28 @@
     el.removeAttribute('src')
   }
 
+  const lastOf = (el) => (el?.lastElementChild ? lastOf(el.lastElementChild) : el)
+  /** For what has no element: an @import, a background. A document that is still being read is whole
+   * only where the reading stands at a script that was given up. */
+  const patienceForRest = (doc) => {
+    if (doc.readyState === 'loading') return lastOf(doc).__isGivenUp ? 0 : NEEDED_MS
+    return doc.__givenUpAt ? 0 : TRIFLE_MS
+  }
+
   /** Has the window's document all that it will get? */
   robot.isLoaded = (win) => {
     const doc = win.document
     if (doc.readyState === 'complete' || doc.__isLoaded) return true
+    // What waited behind those that were given up goes on now, and may ask for more.
+    if (performance.now() < doc.__givenUpAt + GO_ON_MS) return false
     const awaited = awaitedBy(win).filter((el) => !el.__isGivenUp)
-    const unseen = doc.readyState === 'loading' ? NEEDED_MS : TRIFLE_MS // an @import; a background
-    const patience = awaited.length
-      ? Math.max(...awaited.map(patienceFor))
-      : (doc.__grace ?? unseen)
-    if (stillFor(win) < patience || performance.now() < doc.__goesOnUntil) return false
-    const given = awaited.filter((el) => !isFrame(el))
-    given.forEach(giveUp)
-    if (!given.length) return (doc.__isLoaded = true)
-    // What waited behind them goes on now, and may ask for more.
-    Object.assign(doc, { __grace: 0, __goesOnUntil: performance.now() + GO_ON_MS })
-    return false
+    const files = awaited.filter((el) => !isFrame(el))
+    const patience = Math.max(files.length ? 0 : patienceForRest(doc), ...awaited.map(patienceFor))
+    if (stillFor(win) < patience) return false
+    files.forEach(giveUp)
+    if (files.length) doc.__givenUpAt = performance.now()
+    else doc.__isLoaded = doc.readyState !== 'loading'
+    return !files.length
   }
   /** A picture that somebody has to see is asked for again. */
   robot.wantPicture = (el) => {
