@@ -88,7 +88,10 @@ def languages(_: Any, request: Request, answer: Answer) -> Response:
 
 
 def own_scripts(library: Any, request: Request, answer: Answer) -> Response:
-    """Each page replaces parts of the language, as Prototype.js does; or runs the file named."""
+    """Each page replaces parts of the language, as Prototype.js does; or runs the file named.
+    The customer system is left alone: its own page needs those parts."""
+    if request.path.startswith("/kh"):
+        return answer(request)
     path = PAGES / "own_scripts.js" if library is True else Path(library)
     script = path.read_text("utf-8").replace("</script", "<\\/script")
     return rewrite(answer(request),

@@ -401,23 +401,22 @@ static enum gz_err follow_click(struct browser *b)
     return strcmp(before, b->front) == 0 ? GZ_OK : settle_page(b);
 }
 
+/* The driver's own click first runs a script among the page's, which old libraries break. With
+ * isHover the pointer only rests there. */
 static enum gz_err click_at(struct browser *b, const json_t *point)
 {
-    static const char form[] =
-        "{s:[{s:s, s:s, s:{s:s}, s:[{s:s, s:i, s:O, s:O, s:s}, {s:s, s:i}, {s:s, s:i}]}]}";
-    DEFER(json_unref)
-    json_t *body =
-        json_pack(form, "actions", "type", "pointer", "id", "mouse", "parameters", "pointerType",
-                  "mouse", "actions", "type", "pointerMove", "duration", 0, "x",
-                  json_object_get(point, "x"), "y", json_object_get(point, "y"), "origin",
-                  "viewport", "type", "pointerDown", "button", 0, "type", "pointerUp", "button", 0);
-    json_t *moves = json_object_get(json_array_get(json_object_get(body, "actions"), 0), "actions");
-    while (json_is_true(json_object_get(point, "isHover")) && json_array_size(moves) > 1)
-        json_array_remove(moves, 1); /* the pointer only rests there */
-    const enum gz_err e = webdriver_call(b->web, "/actions", body, NULL);
+    static const char *const events[] = {"mouseMoved", "mousePressed", "mouseReleased"};
     b->is_still = false;
-    /* The click was made, whatever dialogue or closing window came of it. */
-    return e == GZ_BUSY || e == GZ_MISSING ? GZ_OK : e;
+    for (size_t i = 0; i < (has_flag(point, "isHover") ? 1 : COUNT_OF(events)); i++) {
+        json_t *event = json_pack("{s:s, s:O, s:O, s:s, s:i}", "type", events[i], "x",
+                                  json_object_get(point, "x"), "y", json_object_get(point, "y"),
+                                  "button", i == 0 ? "none" : "left", "clickCount", i > 0);
+
+        const enum gz_err e = webdriver_devtools(b->web, "Input.dispatchMouseEvent", event, NULL);
+        /* The click was made, whatever dialogue or closing window came of it. */
+        if (e != GZ_BUSY && e != GZ_MISSING) TRY(e);
+    }
+    return GZ_OK;
 }
 
 /* The point of a frame becomes one of the window, or null where the page around lies over it. */
