@@ -102,7 +102,7 @@ static bool has_lone_stroke(const struct picture *p, const struct slanted_box *b
     const float h = b->height, end = way * b->width / 2, step = way * h;
     for (int v = -(int)(0.12f * h); (float)v <= 0.12f * h; v++)
         if (is_rule_along(p, b, (float)v, (float[]){end, end + 0.4f * step}, 2 * h))
-            return !is_rule_along(p, b, (float)v, (float[]){end + step, end + 1.4f * step}, h);
+            return !is_rule_along(p, b, (float)v, (float[]){end + step, end + 1.4f * step}, 2 * h);
     return false;
 }
 

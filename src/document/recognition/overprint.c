@@ -39,7 +39,10 @@ enum gz_err overprints_take(struct text_boxes *boxes, struct text_boxes *out)
         if (is_aslant && b.height > 2.5f * b.width) /* steeper than the diagonal */
             b = (struct slanted_box){b.x,      b.y,    fabsf(b.uy), b.uy > 0 ? -b.ux : b.ux,
                                      b.height, b.width};
-        if (is_aslant && b.width > 2.5f * b.height) out->list[out->n++] = b;
+        /* The slant of a short box is less sure. */
+        if (is_aslant &&
+            b.width > (fabsf(b.uy - usual) > 1.5f * aslant_min ? 1.8f : 2.5f) * b.height)
+            out->list[out->n++] = b;
         else boxes->list[kept++] = b;
     }
     boxes->n = kept;
@@ -64,12 +67,14 @@ bool overprint_crosses(const struct slanted_box *overprint, const struct slanted
 
 /* --- tones ------------------------------------------------------------------------------------ */
 
-/* In the light of its own colour ink is pale. */
+/* Print is black: the more colour an ink has, the paler it counts. */
 static int tone_of(uint32_t pixel)
 {
+    enum { TINT = 16 }; /* so much colour has print in a photograph */
     const int red = (int)(pixel >> 24), green = (uint8_t)(pixel >> 16),
               blue = (uint8_t)(pixel >> 8);
-    return L_MAX(red, L_MAX(green, blue));
+    const int most = L_MAX(red, L_MAX(green, blue)), least = L_MIN(red, L_MIN(green, blue));
+    return L_MIN(255, most + L_MAX(0, most - least - TINT));
 }
 
 struct tones {

@@ -146,7 +146,7 @@ void page_draft_drop(struct page_text *d, size_t line)
 
 size_t line_specks_end(struct bytes text, size_t at)
 {
-    static const uint32_t specks[] = U" .,'`·．☑□";
+    static const uint32_t specks[] = U" _.,'`·．☑□";
     for (size_t next = at; at < text.n; at = next) {
         const uint32_t rune = text_next_rune(text, &next);
         size_t         i = 0;

@@ -9,6 +9,7 @@
 #include "document/recognition/paper_drafts.h"
 #include "document/recognition/value_doubt.h"
 #include "document/recognition/variant_character.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 
 enum { VALUES_MAX = 64, TAIL_MAX = 360 }; /* bytes behind a word in which its value stands */
@@ -348,7 +349,10 @@ static void field_set_apart(const struct part *p, const struct paper_value *v, b
     static const char why[] = "文件里不止一份材料：请核对这一份是什么、是谁的";
     json_object_set_new(field, "name", name_with_place(p, v->name));
     json_object_del(field, "settled_by_name");
-    if (is_first) json_object_set_new(field, "check", json_string(why));
+    if (!is_first) return;
+    json_object_set_new(
+        field, "check",
+        json_sprintf("%s%s%s", why, v->check.n > 0 ? "；" : "", json_member_str(field, "check")));
 }
 
 static enum gz_err part_add_field(const struct part *p, json_t *field, json_t *fields)

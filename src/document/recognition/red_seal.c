@@ -4,9 +4,8 @@
 #include <math.h>
 
 enum {
-    CELLS_LONG = 400,    /* of the map of red, along the page */
-    SEAL_CELLS_MIN = 12, /* of a seal's shorter side */
-    REDDER_MIN = 30,     /* than green and blue, of 255 */
+    CELLS_LONG = 400, /* of the map of red, along the page */
+    REDDER_MIN = 30,  /* than green and blue, of 255 */
     RING_POINTS = 32,
     RING_POINTS_MIN = 24,
 };
@@ -36,11 +35,10 @@ static PIX *red_map_new(const struct picture *p, int cell)
 
 /* Of one seal, of two that touch, or of a stamp with a line of words. A form that is printed in red
  * is larger. */
-static bool has_seal_size(const BOX *b)
+static bool has_seal_size(const BOX *b, int page)
 {
     const int shorter = L_MIN(b->w, b->h), longer = L_MAX(b->w, b->h);
-    return shorter >= SEAL_CELLS_MIN &&
-           longer <= (shorter < CELLS_LONG / 8 ? 3 : 2) * CELLS_LONG / 4;
+    return 32 * shorter >= page && 4 * longer <= (8 * shorter < page ? 3 : 2) * page;
 }
 
 /* A ring fills its box to the sides, and leaves the corners empty. */
@@ -118,7 +116,7 @@ enum gz_err red_seals_fade(struct picture *p)
     for (int i = 0; i < n; i++) {
         BOX b = {0};
         (void)boxaGetBoxGeometry(patches, i, &b.x, &b.y, &b.w, &b.h);
-        if (!has_seal_size(&b)) continue;
+        if (!has_seal_size(&b, L_MAX(p->width, p->height) / cell)) continue;
         const bool is_ring = is_seal_ring(map, &b);
         b.x *= cell, b.y *= cell;
         b.w = L_MIN(b.w * cell, p->width - b.x), b.h = L_MIN(b.h * cell, p->height - b.y);

@@ -139,7 +139,7 @@ enum gz_err text_line_tidy(struct text_line *l)
         if (rune == 0 || (rune == ' ' && (is_by_wide || after == ' '))) continue;
         uint8_t            usual[4];
         const struct bytes character = {usual, text_put_rune(rune, usual)};
-        const bool         is_within = at > 0 && next < text.n;
+        const bool         is_within = at > 0 && (next < text.n || rune == ')');
         TRY(line_add(l, is_within && text_is_wide(before) ? as_beside_wide(character) : character,
                      old.sure.p[at]));
         before = rune;
