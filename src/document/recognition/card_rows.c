@@ -115,9 +115,11 @@ static size_t count_label_bytes(const struct page_text *t, size_t line, const st
     if (whole != NULL && whole - text.p <= WIDE) return (size_t)(whole - text.p) + label.n;
     if (before < 0.05f) return 0;
     (void)text_next_rune(text, &end);
-    if (before < 0.1f || end == text.n || bytes_starts(text, bytes_slice(label, WIDE, label.n)))
-        return end;
-    if (text.p[end] >= 0x80) (void)text_next_rune(text, &end);
+    end = line_specks_end(text, end);
+    const struct bytes last = bytes_slice(label, WIDE, label.n);
+    if (bytes_starts(bytes_slice(text, end, text.n), last)) return end + last.n;
+    if (before >= 0.1f && end < text.n && text.p[end] >= 0x80 && !bytes_starts(text, last))
+        (void)text_next_rune(text, &end);
     return end;
 }
 
