@@ -145,6 +145,22 @@ static void codes_mean_what_their_system_says(void **state)
     becomes("号", "号", "0012", NULL, "0012", STANDARD_DONE);
 }
 
+static void traditional_and_wide_characters_are_read(void **state)
+{
+    (void)state;
+    DEFER(json_unref)
+    json_t *codes = json_pack("[{s:s,s:s,s:s}]", "参数类别", "狀態", "代码", "8", "含义", "核銷");
+    becomes("日期", "日", "２０２６年３月５號", NULL, "2026-03-05", STANDARD_DONE);
+    becomes("日期", "日", "二〇二六年三月五日", NULL, "二〇二六年三月五日", STANDARD_UNKNOWN);
+    becomes("金额", "餘額", "人民幣１２．５萬圓", NULL, "125000.00", STANDARD_DONE);
+    becomes("利率", "日利率（萬分之）", "1.5", NULL, "5.4", STANDARD_DONE);
+    becomes("号", "案號", "（２０２６）魯9902民初１號", NULL, "（2026）鲁9902民初1号",
+            STANDARD_DONE);
+    becomes("状态", "狀態", "２", NULL, "逾期", STANDARD_DONE);
+    becomes("状态", "狀態", "8", codes, "核销", STANDARD_DONE);
+    becomes("姓名", "姓名", "張國樑", NULL, "張國樑", STANDARD_DONE);
+}
+
 static void a_line_may_be_a_code(void **state)
 {
     (void)state;
@@ -167,6 +183,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(money_has_two_places_and_its_unit),
         cmocka_unit_test(rates_are_of_a_year),
+        cmocka_unit_test(traditional_and_wide_characters_are_read),
         cmocka_unit_test(a_line_may_be_a_code),
         cmocka_unit_test(a_name_is_brought_in_its_characters),
         cmocka_unit_test(days_are_written_one_way),

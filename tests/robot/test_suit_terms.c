@@ -103,6 +103,7 @@ static void addresses_go_from_province_to_door(void **state)
     (void)state;
     assert_address("云汀市青棠区同心路 1号", "山东省云汀市青棠区同心路1号", false);
     assert_address("山东省云汀市青棠区同心路1号", "山东省云汀市青棠区同心路1号", false);
+    assert_address("雲汀市青棠區同心路１２號", "山东省云汀市青棠区同心路12号", false);
     assert_address("某地同心路1号", "某地同心路1号", true);
     assert_address("山东省云汀市旧货市场院内", "山东省云汀市旧货市场院内", true);
 }
@@ -119,7 +120,7 @@ static void the_newest_address_in_force_holds(void **state)
     DEFER(suit_terms_free) struct suit_terms *t = own_terms();
     DEFER(json_unref)
     json_t *rows = json_pack("[o, o, o, o]", address_row("通讯地址", "甲", "2024-01-01", "有效"),
-                             address_row("通讯地址", "乙", "2025-06-01", "有效"),
+                             address_row("通訊地址", "乙", "2025-06-01", "有效"),
                              address_row("通讯地址", "丙", "2026-01-01", "历史"),
                              address_row("户籍地址", "丁", "2026-02-01", "有效"));
     const json_t *lives = suit_terms_choose(t, "经常居住地", rows);

@@ -52,7 +52,7 @@ export const askPeople = async (task, text, png) => {
   }
 }
 /** Stops in this line of the flow, where something was not to be found. */
-export const stopTask = (task, line, why) => {
+export const stopTask = (task, line, why, result) => {
   const step = {
     at: Date.now(),
     line,
@@ -62,7 +62,7 @@ export const stopTask = (task, line, why) => {
     why,
     ms: 9000,
   }
-  return call('end', { task, outcome: 'stopped', why, line, minutes: 0, steps: [step] })
+  return call('end', { task, outcome: 'stopped', why, line, minutes: 0, steps: [step], result })
 }
 export const keepAccount = (system) =>
   call('account', { system, name: NAME, by: 'test', values: { 用户: NAME } })

@@ -123,11 +123,16 @@ test('a captcha is answered from the page of today; what stops is told with its 
   await page.keyboard.press('Escape')
 
   await keepPicture(task.id, png)
-  await stopTask(task.id, 2, '页面上没有“查询”')
+  const change = { file: 'words.yaml', line: 8, text: '查询: [检索, 筛选]', is_new: false }
+  const lack = { name: '查询', sort: '按钮', line: 2, page: '信贷系统', stops: true, change }
+  const lacking = [{ ...lack, words: ['筛选', '另存表格'], likely: '筛选' }]
+  await stopTask(task.id, 2, '页面上没有“查询”', { lacking })
   const stopped = page.getByRole('listitem').filter({ hasText: '停下：页面上没有“查询”' })
   await stopped.getByRole('link').first().click()
   await page.getByRole('heading', { name: /停下了，要您处理/ }).waitFor()
   await page.getByText('系统改了叫法').waitFor()
+  const names = page.getByRole('region', { name: '1 个名称在页面上没有找到' })
+  assert.match(await names.innerText(), /最像的是“筛选”.*第 8 行改成\s*查询: \[检索, 筛选\]/s)
   await checkPage(page, 'robot-stopped')
   const place = page.getByRole('link', { name: /yaml 第 2 行$/ })
   await place.click()

@@ -58,8 +58,8 @@ static enum gz_err add_plain(struct bytes text, struct buf *out)
  */
 static json_t *says_json(const struct flow *f, const json_t *step)
 {
-    const char *what = json_member_str(step, "what"), *verb = json_member_str(step, "verb");
-    const struct bytes         own = argument_of(f, step);
+    const char        *what = json_member_str(step, "what"), *verb = json_member_str(step, "verb");
+    const struct bytes own = argument_of(f, step);
     DEFER(buf_fini) struct buf plain = {0};
     const bool                 is_bare = what[0] == 0 || strcmp(verb, "如果") == 0;
     const bool                 is_technical = memmem(own.p, own.n, "css=", 4) != NULL;
@@ -164,10 +164,10 @@ static json_t *readings_json(const json_t *result)
     return list;
 }
 
-static json_t *unknown_json(const json_t *result)
+static json_t *remarks_json(const json_t *result, const char *name)
 {
-    json_t *unknown = json_object_get(result, "unknown");
-    return unknown == NULL ? json_array() : json_incref(unknown);
+    json_t *remarks = json_object_get(result, name);
+    return remarks == NULL ? json_array() : json_incref(remarks);
 }
 
 /* --- together --------------------------------------------------------------------------------- */
@@ -210,9 +210,10 @@ enum gz_err robots_run_json(struct robots_view *v, int64_t task, json_t **out)
     TRY(parts_json(o, t.round, &parts));
     const struct flow *f = flow_shelf_find(o->flows, t.flow);
     const json_t      *result = json_object_get(text, "result");
-    *out = json_pack("{s:O, s:O, s:o, s:O, s:o, s:o, s:i}", "task", head, "steps", steps, "place",
-                     place_json(f, json_object_get(text, "line")), "parts", parts, "readings",
-                     readings_json(result), "unknown", unknown_json(result), "minutes",
-                     f == NULL ? 0 : (int)f->minutes);
+    *out =
+        json_pack("{s:O, s:O, s:o, s:O, s:o, s:o, s:o, s:i}", "task", head, "steps", steps, "place",
+                  place_json(f, json_object_get(text, "line")), "parts", parts, "readings",
+                  readings_json(result), "unknown", remarks_json(result, "unknown"), "lacking",
+                  remarks_json(result, "lacking"), "minutes", f == NULL ? 0 : (int)f->minutes);
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }

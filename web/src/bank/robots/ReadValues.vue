@@ -8,6 +8,8 @@ import { seconds, type Schemas } from './words'
 const props = defineProps<{ run: Schemas['RobotRun'] }>()
 const readings = computed(() => props.run.readings.filter((r) => r.fields?.length || r.rows))
 const open = ref<number>()
+const placeOf = ({ page, label, row }: Schemas['UnmappedValue']) =>
+  [page, label, row && `第 ${row} 行`].filter(Boolean).join(' · ')
 /** Columns in the order in which the flow names them. */
 const headsOf = (reading: Schemas['RobotReading']) => {
   const says = props.run.steps.find((step) => step.line === reading.line)?.says ?? ''
@@ -23,8 +25,10 @@ const headsOf = (reading: Schemas['RobotReading']) => {
     </h2>
     <dl>
       <template v-for="(one, i) in run.unknown" :key="i">
-        <dt>{{ one.name }}</dt>
-        <dd>{{ one.text }}</dd>
+        <dt>{{ one.name ?? one.label }}</dt>
+        <dd>
+          {{ one.text ?? '页面要填，流程没有这一项' }}<span class="note">{{ placeOf(one) }}</span>
+        </dd>
       </template>
     </dl>
     <p class="note">

@@ -7,6 +7,7 @@ import { taken } from '../../common/client'
 import { useKeys } from '../../common/keys'
 import { useLoad } from '../../common/load'
 import { bank } from '../client'
+import LackingNames from './LackingNames.vue'
 import Picture from './Picture.vue'
 import ReadValues from './ReadValues.vue'
 import { adviceOf } from './advice'
@@ -41,6 +42,11 @@ const heading = computed(() => {
   if (state === 'done') return `${name}办完了，用了 ${total.value}`
   if (state === 'stopped') return `${name}停下了，要您处理`
   return `${name}：${task.value.label}`
+})
+/** Its first sentence, where what the page has instead stands in a list of its own. The step has all. */
+const reason = computed(() => {
+  const why = task.value?.why ?? ''
+  return run.value?.lacking.some(({ stops }) => stops) ? why.split('。')[0] : why
 })
 
 /** Without a choice the last step is followed, or the one that failed. */
@@ -111,7 +117,7 @@ const act = async (how: (tasks: number[]) => Promise<unknown>) => {
       class="panel stop"
       :class="{ bad: isStopped || task.state === 'done' }"
     >
-      <h2>{{ task.why }}</h2>
+      <h2>{{ reason }}</h2>
       <p v-if="isStopped">{{ adviceOf(run) }}</p>
       <p v-if="run.place && task.state !== 'done'" class="place">
         <RouterLink :to="{ path: `/robots/flows/${task.flow}`, query: { line: run.place.line } }"
@@ -119,6 +125,8 @@ const act = async (how: (tasks: number[]) => Promise<unknown>) => {
         ><code>{{ run.place.text.trim() }}</code>
       </p>
     </section>
+
+    <LackingNames v-if="run.lacking.length" :lacking="run.lacking" />
 
     <div class="cols">
       <section class="panel steps" aria-labelledby="steps">

@@ -118,7 +118,7 @@ const ask = async () => {
     </section>
 
     <section v-if="data.unknown.length" class="panel">
-      <h2 class="who">{{ data.unknown.length }} 项没有对应的标准写法，没有采用</h2>
+      <h2 class="who">{{ data.unknown.length }} 项没有读到或没有对应的标准写法，没有采用</h2>
       <p class="foot">
         <RouterLink :to="{ query: { view: 'parties' } }">到“当事人”里手工填写</RouterLink>
       </p>
