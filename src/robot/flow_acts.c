@@ -225,10 +225,9 @@ static enum gz_err fill_fields(struct player *p, const struct flow_act *a, bool 
     player_note_password(p, json_object_get(filled, "hints"));
     const json_t *unknown = json_object_get(filled, "unknown");
     for (size_t i = 0; i < json_array_size(unknown); i++)
-        json_array_append_new(p->out->unknown,
-                              json_pack("{s:O, s:i, s:O*}", "label", json_array_get(unknown, i),
-                                        "line", (int)a->line, "page",
-                                        json_object_get(filled, "title")));
+        json_array_append_new(
+            p->out->unknown,
+            json_pack("{s:O, s:i}", "label", json_array_get(unknown, i), "line", (int)a->line));
     if (json_array_size(unknown) > 0) TRY(flow_lacking_note(p, a));
     const json_t *faults = json_object_get(filled, "faults");
     for (size_t i = 0; i < json_array_size(faults); i++)

@@ -40,7 +40,8 @@ static const json_t *likely_choice(const json_t *lack)
     return is_told ? first : NULL;
 }
 
-static json_t *lacking_json(const struct player *p, const struct flow_act *a, const json_t *lack)
+static json_t *lacking_json(const struct player *p, const struct flow_act *a, const char *page,
+                            const json_t *lack)
 {
     const json_t *likely = likely_choice(lack);
     const bool    is_of_form = json_object_get(lack, "name") == NULL;
@@ -50,8 +51,7 @@ static json_t *lacking_json(const struct player *p, const struct flow_act *a, co
         is_of_form ? json_pack("[s]", word) : public_words(json_object_get(lack, "choices"));
     return json_pack(
         "{s:s, s:s, s:i, s:s, s:o, s:s, s:o*}", "name", name, "sort", json_member_str(lack, "sort"),
-        "line", (int)a->line, "page", json_member_str(browser_where(p->play->browser), "title"),
-        "words", words, "likely", word, "change",
+        "line", (int)a->line, "page", page, "words", words, "likely", word, "change",
         change_json(p->play->words, bytes_str(name), bytes_str(likely == NULL ? "新叫法" : word)));
 }
 
@@ -83,7 +83,7 @@ static enum gz_err list_lacks(struct player *p, const struct flow_act *a, enum s
     TRY(flow_survey(p, a, when, &found));
     json_array_foreach(json_object_get(found, "lacks"), i, lack) {
         if (may_lack(a, lack) && likely_choice(lack) == NULL) continue;
-        DEFER(json_unref) json_t *one = lacking_json(p, a, lack);
+        DEFER(json_unref) json_t *one = lacking_json(p, a, json_member_str(found, "page"), lack);
         if (one == NULL) return GZ_MEMORY;
         if (is_listed(p->out->lacking, a, json_object_get(one, "name"))) continue;
         json_object_set_new(one, "stops", json_boolean(when == SURVEY_FAILED));

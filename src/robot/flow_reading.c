@@ -1,6 +1,7 @@
 #include "robot/flow_reading.h"
 
 #include "host/host.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "robot/flow_value.h"
 #include "robot/simplified.h"
@@ -67,7 +68,8 @@ struct reading {
     struct player         *p;
     const struct flow_act *a;
     struct buf            *why;
-    size_t                 row; /* of a table, from 1 over all its pages; 0: beside a label */
+    const char            *page; /* its name, which says nothing of people */
+    size_t                 row;  /* of a table, from 1 over all its pages; 0: beside a label */
 };
 
 static void tell_unread(const struct reading *r, const char *name,
@@ -76,6 +78,7 @@ static void tell_unread(const struct reading *r, const char *name,
     json_t *one =
         json_pack("{s:s, s:o, s:o, s:i}", "name", name, "label", flow_json_text(from->label),
                   "text", flow_json_text(from->text), "line", (int)r->a->line);
+    json_object_set_new(one, "page", json_string(r->page));
     if (r->row > 0) json_object_set_new(one, "row", json_integer((json_int_t)r->row));
     json_array_append_new(r->p->out->unknown, one);
 }
@@ -125,7 +128,7 @@ static enum gz_err make_value(const struct reading *r, const char *name,
     return GZ_OK;
 }
 
-/* What was told of this reading gets its place. */
+/* What was told of this reading gets its time and picture. */
 static void place_remarks(const json_t *remarks, const json_t *reading)
 {
     json_t *one;
@@ -134,7 +137,6 @@ static void place_remarks(const json_t *remarks, const json_t *reading)
         if (json_object_get(one, "at") != NULL ||
             !json_equal(json_object_get(one, "line"), json_object_get(reading, "line")))
             continue;
-        json_object_set(one, "page", json_object_get(reading, "title"));
         json_object_set(one, "at", json_object_get(reading, "at"));
         json_object_set(one, "picture", json_object_get(reading, "picture"));
     }
@@ -161,7 +163,7 @@ enum gz_err reading_fields(struct player *p, const struct flow_act *a, const jso
     DEFER(json_unref) json_t *all = json_object();
     DEFER(json_unref) json_t *kept = json_array();
     const json_t             *fields = json_object_get(found, "fields");
-    const struct reading      r = {p, a, why, 0};
+    const struct reading      r = {p, a, why, json_member_str(found, "page"), 0};
     for (size_t i = 0; i < json_array_size(fields); i++) {
         DEFER(json_unref) json_t    *field = json_copy(json_array_get(fields, i));
         const char                  *name = json_string_value(json_object_get(field, "name"));
@@ -212,7 +214,7 @@ enum gz_err reading_rows(struct player *p, const struct flow_act *a, const json_
 {
     DEFER(json_unref) json_t *all = json_array();
     json_t                   *heads = json_object_get(json_array_get(pages, 0), "heads");
-    struct reading            r = {p, a, why, 0};
+    struct reading            r = {p, a, why, json_member_str(json_array_get(pages, 0), "page"), 0};
     for (size_t i = 0; i < json_array_size(pages); i++)
         TRY(add_page_rows(&r, json_array_get(pages, i), all));
     TRY(add_reading(p, a, json_pack("{s:O, s:O}", "rows", all, "heads", heads)));

@@ -9,6 +9,6 @@ enum survey_time {
     SURVEY_FAILED  /* and the step has not found what it needs */
 };
 /* *found: {"lacks":[{"name" or "word","sort","choices":[{"name","word","isLikely","isPrivate",
- * "sample"}]}],"sure"}; NULL where the step names nothing, or the page gives no answer. */
+ * "sample"}]}],"sure","page"}; NULL where the step names nothing, or the page gives no answer. */
 enum gz_err flow_survey(struct player *p, const struct flow_act *a, enum survey_time when,
                         json_t **found);

@@ -29,11 +29,24 @@
   const lexiconOf = () => {
     const meaning = new Map(linesOf(PARTS).flatMap((line) => line.map((part) => [part, line[0]])))
     const longest = [...meaning.keys()].sort((a, b) => b.length - a.length)
-    return { meaning, parts: new RegExp(`${longest.join('|')}|.`, 'gu'), rivals: linesOf(RIVALS) }
+    return {
+      meaning,
+      parts: new RegExp(`(?=(${longest.join('|')}|.))`, 'gu'),
+      rivals: linesOf(RIVALS),
+    }
   }
   const bare = (word) =>
     robot.plain(robot.simple(word).replace(/\(.*?\)|\[.*?\]|【.*?】|[%‰]/g, ''))
-  const piecesOf = (word) => bare(word).match((lexicon ??= lexiconOf()).parts) ?? []
+  /** Known parts, and each other character by itself. Parts may overlap, as in 任职位. */
+  const piecesOf = (word) => {
+    const pieces = []
+    let end = 0
+    for (const { index, 1: piece } of bare(word).matchAll((lexicon ??= lexiconOf()).parts)) {
+      if (index + piece.length > end) pieces.push(piece)
+      end = Math.max(end, index + piece.length)
+    }
+    return pieces
+  }
   const partsOf = (word) => new Set(piecesOf(word).map((part) => lexicon.meaning.get(part) ?? part))
   const overlap = (a, b) => (2 * [...a].filter((one) => b.has(one)).length) / (a.size + b.size || 1)
 
@@ -108,6 +121,11 @@
     )
   }
 
-  /** Does the word have a part of two characters or more that screens use? Names of people have none. */
-  robot.isScreenWord = (word) => piecesOf(word).some((part) => part.length > 1)
+  /** What is left of a word between the parts of two characters or more that screens use: of 客户张三
+   * it is ['', '张三']. One piece: it has no such part, as names of people have none. */
+  robot.strangeParts = (word) =>
+    piecesOf(word)
+      .map((piece) => ([...piece].length > 1 ? '|' : piece))
+      .join('')
+      .split('|')
 })((window.__robot ??= {}))

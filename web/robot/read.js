@@ -171,7 +171,7 @@
         around: around(pair.value),
       }
     })
-    return { fields, unfit }
+    return { fields, unfit, page: robot.pageName() }
   }
 
   /** For tables, and for who records what a person looks at. */

@@ -68,6 +68,11 @@
         isLabel: head.tagName === 'TH',
       }
     })
+  const cardOf = ({ value }) => value.closest('table, dl') ?? value.parentElement.parentElement
+  /** Two tabs side by side look like a label and its value. */
+  const isMenu = (pair) =>
+    !/\d/.test(robot.valueOf(pair)) &&
+    Boolean(robot.actorOf(pair.value.querySelector('a') ?? pair.value))
   const slots = () =>
     everywhere('input[type=file]').map((el) => ({ word: robot.labelBefore(el), isLabel: true }))
 
@@ -113,7 +118,14 @@
       const pairs = robot.roots().flatMap(robot.pairs)
       const found = robot.matchPairs(names, pairs)
       const free = pairs.filter((pair) => ![...found.values()].includes(pair))
-      const offers = free.map((pair) => ({ word: pair.label, values: [robot.valueOf(pair)] }))
+      const cards = new Set([...found.values()].map(cardOf))
+      const offers = free
+        .filter((pair) => !isMenu(pair))
+        .map((pair) => ({
+          word: pair.label,
+          values: [robot.valueOf(pair)],
+          isLabel: cards.has(cardOf(pair)),
+        }))
       return unread(names, found, offers)
     },
     栏目: ({ names }) => {
@@ -136,12 +148,20 @@
   const SURNAMES =
     /^[王李张刘陈杨黄赵吴周徐孙马朱胡郭何林高罗郑梁谢宋唐许邓韩冯曹彭曾肖田董潘袁蔡蒋余于杜叶程魏苏吕丁任卢姚沈钟姜崔谭陆范汪廖石金韦贾夏付方邹熊白孟秦邱侯江尹薛闫段雷龙黎史陶贺毛郝顾龚邵万覃武钱戴严莫孔向常汤欧]/
   /** May it say who somebody is? What a screen calls things is known by its parts; any other word is
-   * trusted only where it is built as a label and does not begin as names do. */
+   * trusted only where it is built as a label. The rest of either must not begin as names do. */
   const isPrivate = ({ word, isLabel }, people) => {
     const text = robot.simple(word)
     if (OF_SOMEBODY.test(text) || people.some((one) => word.includes(one))) return true
-    return !robot.isScreenWord(text) && (!isLabel || SURNAMES.test(text))
+    const strange = robot.strangeParts(text)
+    if (strange.some((part) => part.length > 1 && SURNAMES.test(part))) return true
+    return strange.length === 1 && !isLabel
   }
+  /** The title, without those of its parts that may name somebody or have a number. */
+  robot.pageName = () =>
+    document.title
+      .split(/[-–—_|:：/\s]+/)
+      .filter((word) => word && !/\p{Nd}/u.test(word) && !isPrivate({ word }, []))
+      .join(' ')
   /** As a person would write it into the dictionary: without star, colon, unit or count. */
   const tidy = (word) =>
     word
@@ -224,6 +244,6 @@
     if (asked.next) found.lacks.push(...nextPageOf(asked))
     if (asked.isPatient && found.lacks.length && !isStill()) return { again: true }
     found.lacks.sort((a, b) => (b.choices[0]?.score ?? 0) - (a.choices[0]?.score ?? 0))
-    return found
+    return { ...found, page: robot.pageName() }
   }
 })((window.__robot ??= {}))

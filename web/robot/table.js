@@ -287,7 +287,7 @@
     // Rows that the page speaks of and nobody has seen are missing.
     const isCut = more && !isLast && (isOld || !point)
     if (isOld || isCut) return { again: true, missing: isCut ? next.slice(0, 1) : [] }
-    return { ...read, next: point }
+    return { ...read, next: point, page: robot.pageName() }
   }
 
   /** For who records what a person looks at. */

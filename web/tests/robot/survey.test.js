@@ -77,12 +77,36 @@ test('no button is offered that does harm, or that hands a suit in before its ti
 })
 
 test('words that may say who somebody is are marked, and numbers are none', async () => {
-  const links = ['周晓梅', '亓官澜', '云汀信息科技有限公司', 'LS2026001', '孙记账务', '筛选条件']
+  const links = [
+    '周晓梅',
+    '亓官澜',
+    '云汀信息科技有限公司',
+    'LS2026001',
+    '孙记账务',
+    '客户张三',
+    '筛选条件',
+  ]
   const body = `${links.map((w) => `<a href="#">${w}</a> `).join('')}<button>李宁</button>`
   const [{ choices }] = await survey(body, '按钮', [named('查询')], { people: ['孙记账务'] })
   const told = choices.filter(({ isPrivate }) => !isPrivate).map(({ word }) => word)
   assert.deepEqual(told, ['筛选条件'])
   assert.ok(!choices.some(({ word }) => /\d/.test(word)))
+})
+
+test('a strange label among known ones is told; tabs and the person in the title are not', async () => {
+  const tabs = '<table><tr><td><a href=#>合同要素</a><td><a href=#>还款记录</a></table>'
+  await show(tabs + card(['贷款余额', '1.00'], ['资金投向', '周转']) + card(['亓官澜', '在职']))
+  await page.evaluate(() => (document.title = '周晓梅 - 贷款详情 - LS2026001'))
+  const names = [named('贷款余额', '金额'), named('用途', '文字')]
+  const found = await ask('survey', { sort: '标签', names })
+  assert.equal(found.page, '贷款详情')
+  assert.deepEqual(
+    found.lacks[0].choices.map(({ word, isPrivate }) => [word, isPrivate]),
+    [
+      ['资金投向', false],
+      ['亓官澜', true],
+    ],
+  )
 })
 
 test('a box of a form that has no name is offered those that are left', async () => {
