@@ -77,12 +77,17 @@ def file_suit(world, run, about, loan):
             "defendants": suit["被告名单"],
         }
     ]
-    passes(f"{about}: filing", robot, compare(filings, wanted))
+    wrong = compare(filings, wanted)
+    if run == world.run:
+        passes(f"{about}: filing", robot, wrong)
+    else:  # a list without filings has no button to open one, so that nobody could teach it
+        is_told = robot.status == 1 and "“查看”可能叫“看进展”" in robot.why
+        check(f"{about}: filing, which says what it still lacks", is_told and not wrong, robot.why)
     end = time.monotonic() + NUMBER_S
-    while robot.status == 0 and time.monotonic() < end and not filings[0]["number"]:
+    while not wrong and time.monotonic() < end and not filings[0]["number"]:
         time.sleep(0.2)
         filings = world.truth()["filings"]
-    if robot.status == 0:
+    if not wrong:
         robot = run("court-status", {"收件编号": filings[0]["receipt"]})
         passes(
             f"{about}: status",
