@@ -34,7 +34,8 @@ check = Checks()
 
 
 def passes(about, robot, wrong):
-    check(about, robot.status == 0 and not wrong, (robot.why, wrong[:5]))
+    lacking = robot.result.get("lacking")
+    check(about, robot.status == 0 and not wrong and not lacking, (robot.why, wrong[:5], lacking))
 
 
 def collect(world, run, about, loan):

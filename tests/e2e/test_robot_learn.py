@@ -91,10 +91,10 @@ def main():
         words = Path(folder) / "words.yaml"
         words.write_bytes(as_notepad_saves((ROOT / "flows/words.yaml").read_text("utf-8")))
         with OldWorld(make_data(Path(folder) / "data", LOANS), LAYOUT, free_ports(1)) as world:
-            numbers = sorted(x["no"] for x in world.ledger.loans.values() if x["days"])
+            loans = sorted(world.ledger.loans.values(), key=lambda x: (-x["days"], x["no"]))
             stop_untaught(world, words)
-            teach_ledger(world, words, numbers[0])
-            read_taught(world, words, numbers[-1])
+            teach_ledger(world, words, loans[0]["no"])
+            read_taught(world, words, loans[1]["no"])
     check.finish()
 
 

@@ -74,7 +74,9 @@
     if (!shown.length) return 0
     if (shown.some((text) => expected.includes(text))) return 1
     const shape = SHAPES.find(([, form]) => shown.every((text) => form.test(text)))?.[0]
-    if (shape) return words.some((one) => one === shape || partsOf(one).has(shape)) ? 0.8 : -0.6
+    const isOf = (part) => words.some((one) => one === part || partsOf(one).has(part))
+    if (shape) return isOf(shape) ? 0.8 : -0.6
+    if (type === '编号' && SHAPES.some(([part]) => isOf(part))) return -0.6
     const sort = sortOf(word, shown[0])
     if (['金额', '日期', '利率'].includes(type)) return sort === type ? 0.5 : -1
     return sort && (sort === type ? 0.4 : -0.7)

@@ -36,12 +36,14 @@ test('a label is suggested by its parts and by the value beside it, and is not r
     named('起始日', '日期'),
     named('电话', '编号'),
     named('民族', '文字'),
+    named('信用代码', '编号', '注册号', '执照号码'),
   ]
   const body = card(
     ['借款终止时间：', '2027-01-05'],
     ['借款生效时间：', '2026-01-05'],
     ['余额变动日', '2026-03-05'],
     ['借款结余（元）', '1,200.00'],
+    ['客户号', '3044510203'],
     ['找他打', '15400000001'],
   )
   assert.deepEqual(likely(await survey(body, '标签', names)), {
@@ -50,6 +52,7 @@ test('a label is suggested by its parts and by the value beside it, and is not r
     起始日: '借款生效时间',
     电话: '找他打',
     民族: null,
+    信用代码: null,
   })
   assert.equal((await ask('fields', { names, least: 1 })).fields, undefined)
 })
