@@ -57,7 +57,8 @@ static const json_t *accept_model(const struct recorder *r, const json_t *readin
 {
     const json_t *seen = json_object_get(reading, "model"), *click = find_last_click(r);
     const json_t *model = flow_model_reading(r->models, json_member_str(seen, "as"));
-    if (model == NULL || strstr(json_member_str(click, "点击"), "计划") != NULL) return NULL;
+    if (model == NULL || r->purpose != FLOW_COLLECT) return NULL;
+    if (strstr(json_member_str(click, "点击"), "计划") != NULL) return NULL;
     if (*json_member_str(model, "result") == 0 && !is_true(model, "isLogin")) return NULL;
     const bool is_behind_tab =
         flow_names_have(json_object_get(click, "@known"), json_member_str(model, "via"));
@@ -100,19 +101,20 @@ static void set_option(json_t *step, const char *name, json_t *value)
     if (json_array_size(value) + json_object_size(value) > 0) json_object_set(step, name, value);
 }
 
-/* All of the bank's names, since the next page may have what this one lacks. Only what was seen is
- * demanded, so that the flow plays as it is. */
+/* All of the bank's names, since the next page may have what this one lacks. Only what stands on
+ * this one is demanded, also under a word that a person has yet to confirm. */
 static json_t *make_model_step(const json_t *model, json_t *seen)
 {
-    json_t                   *found = json_object_get(seen, "found");
-    json_t                   *names = json_object_get(model, "names");
-    DEFER(json_unref) json_t *must = flow_names_among(json_object_get(model, "must"), found);
-    json_t                   *step = json_pack("{s:O}", json_member_str(model, "verb"), names);
-    if (json_array_size(must) == 0) json_array_extend(must, found);
-    set_option(step, "必有", must);
+    DEFER(json_unref) json_t *there = json_copy(json_object_get(seen, "found"));
+    json_t                   *needed = json_object_get(model, "must"), *label;
+    const char               *name;
+    json_object_foreach(json_object_get(seen, "guesses"), name, label)
+        json_array_append_new(there, json_string(name));
+    DEFER(json_unref) json_t *must = flow_names_among(needed, there);
+    json_t                   *step =
+        json_pack("{s:O}", json_member_str(model, "verb"), json_object_get(model, "names"));
+    set_option(step, "必有", json_array_size(must) > 0 ? must : there);
     set_option(step, "可缺", json_object_get(model, "optional"));
-    if (2 * json_array_size(found) < json_array_size(names))
-        json_object_set_new(step, "至少", json_sprintf("%zu", json_array_size(found)));
     set_option(step, "核对", json_object_get(seen, "same"));
     json_object_update_new(
         step, json_pack("{s:O, s:O}", "存为", json_object_get(model, "as"), "@model", seen));

@@ -13,16 +13,19 @@ static enum gz_err add_listed(const char *before, const json_t *names, const cha
     return buf_add_str(out, behind);
 }
 
+/* Those of a session, then the others; NULL: there are no more. */
+static const json_t *recorded_step_at(const struct recorder *r, size_t i)
+{
+    const size_t once = json_array_size(r->once);
+    return i < once ? json_array_get(r->once, i) : json_array_get(r->steps, i - once);
+}
+
 static const json_t *find_recorded(const struct recorder *r, const char *as)
 {
-    const json_t *const lists[] = {r->once, r->steps};
-    const json_t       *step;
-    size_t              i;
-    for (size_t k = 0; k < COUNT_OF(lists); k++)
-        json_array_foreach(lists[k], i, step) {
-            if (strcmp(json_member_str(step, "存为"), as) == 0) return step;
-        }
-    return NULL;
+    const json_t *step;
+    for (size_t i = 0; (step = recorded_step_at(r, i)) != NULL; i++)
+        if (strcmp(json_member_str(step, "存为"), as) == 0) break;
+    return step;
 }
 
 /* --- what it wrote ---------------------------------------------------------------------------- */
@@ -59,12 +62,15 @@ static enum gz_err tell_reading(const struct recorder *r, const json_t *reading,
 /* A likeness is for a person to confirm: 应还本金 is much like 实还本金. */
 static enum gz_err tell_guesses(const json_t *seen, const char *where, struct buf *out)
 {
-    const char *name;
-    json_t     *label;
-    json_object_foreach(json_object_get(seen, "guesses"), name, label)
-        TRY(buf_addf(out, "%s词典不认识“%s”，它像是 %s：还没有读，请用下面的 learn 确认\n", where,
-                     json_string_value(label), name));
-    return GZ_OK;
+    json_t     *guesses = json_object_get(seen, "guesses"), *label;
+    const char *name, *between = "";
+    if (json_object_size(guesses) == 0) return GZ_OK;
+    TRY(buf_add_all(out, where, "词典不认识这些字，须先用下面的 learn 确认："));
+    json_object_foreach(guesses, name, label) {
+        TRY(buf_addf(out, "%s“%s”像是%s", between, json_string_value(label), name));
+        between = "，";
+    }
+    return buf_add_byte(out, '\n');
 }
 
 static enum gz_err tell_reading_doubts(const struct recorder *r, const json_t *reading,
@@ -77,8 +83,12 @@ static enum gz_err tell_reading_doubts(const struct recorder *r, const json_t *r
     const char               *where = json_string_value(place);
     if (where == NULL) return GZ_MEMORY;
     TRY(tell_guesses(seen, where, out));
-    TRY(add_listed(where, json_object_get(seen, "absent"), " 在这一页上没有见到\n", out));
-    TRY(add_listed(where, json_object_get(seen, "unused"), " 没有读；要读的请添进这一步\n", out));
+    DEFER(json_unref)
+    json_t *absent =
+        flow_names_without(json_object_get(seen, "absent"), json_object_get(reading, "optional"));
+    TRY(add_listed(where, absent, " 在这一页上没有认出\n", out));
+    TRY(add_listed(where, json_object_get(seen, "unused"), " 银行用不到或者没有认出，没有读\n",
+                   out));
     if (json_array_size(r->once) == 0)
         TRY(add_listed(where, json_object_get(seen, "codes"),
                        " 写的是代码：请重录一遍，登录后先点开系统的代码表\n", out));
@@ -144,13 +154,11 @@ enum gz_err recorder_report(const struct recorder *r, const struct flow *f, stru
 
 bool recorder_has_guesses(const struct recorder *r)
 {
-    const json_t *const lists[] = {r->once, r->steps};
-    const json_t       *step;
-    size_t              i, n = 0;
-    for (size_t k = 0; k < COUNT_OF(lists); k++)
-        json_array_foreach(lists[k], i, step)
-            n += json_object_size(json_object_get(json_object_get(step, "@model"), "guesses"));
-    return n > 0;
+    const json_t *step;
+    for (size_t i = 0; (step = recorded_step_at(r, i)) != NULL; i++)
+        if (json_object_size(json_object_get(json_object_get(step, "@model"), "guesses")) > 0)
+            return true;
+    return false;
 }
 
 json_t *recorder_account_names(const struct recorder *r)

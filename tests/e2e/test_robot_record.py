@@ -3,10 +3,11 @@
 another loan, and that brings what the bank's own flow does: the ledger with its codes, each
 customer with masked values, the download of the archive, a suit with several defendants up to its
 last step, and a small system with other habits. Some of them in one layout each; `all` or
-GUZHENG_SOAK: each in both and in that of a drawn vendor; `court 1`: that alone. robot_person.mjs
-is the person, who makes mistakes as people do."""
+GUZHENG_SOAK: each in both, in that of a drawn vendor, and in layout 3, whose words a clerk has to
+confirm; `court 1`: that alone. robot_person.mjs is the person, who makes mistakes as people do."""
 import json
 import os
+import shutil
 import socket
 import subprocess
 import sys
@@ -17,8 +18,9 @@ from typing import Any
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "robot"))
 import menu_site
+from clerk import Clerk
 import other_vendors
-from old_world import (PROGRAM, ROOT, OldWorld, application, compare, expected_customers,
+from old_world import (PROGRAM, ROOT, OldWorld, Robot, application, compare, expected_customers,
                        expected_ledger, is_rare, make_data)
 from consortium import SKIPPED, Checks
 
@@ -29,7 +31,8 @@ WORK = {  # task: system in the layouts, flow whose account it needs, who signs 
     "archive": ("archive", "image-archive", {"用户": "yx3702", "密码": "Yx123456"}),
     "court": ("filing", "court-filing", {"用户": "91370000YT002", "密码": "Lian@2026"})}
 IS_SOAK = "GUZHENG_SOAK" in os.environ or sys.argv[1:] == ["all"]
-LOANS, LINES_MAX, DRAWN_VENDOR = 40, 70, 3
+LAYOUTS = ROOT / "sandbox/oldsystems/layouts"
+LOANS, LINES_MAX, DRAWN_VENDOR, UNKNOWN_VENDOR = 40, 70, 3, "3"
 
 
 def free_port() -> int:
@@ -44,7 +47,7 @@ def record(world: OldWorld, task: str, values: dict[str, Any], other: str,
     system, flow, account = WORK[task]
     port, out = free_port(), world.folder / f"{task}.yaml"
     address = address or world.account(flow).read_text("utf-8").split()[1]
-    layout = ROOT / "sandbox/oldsystems/layouts" / world.layout / f"{system}.json"
+    layout = LAYOUTS / world.layout / f"{system}.json"
     lay = json.loads(layout.read_text("utf-8")) if system else None
     command = [PROGRAM, "robot", "record", "--url", address, "-o", out, "--values",
                world.write(values), "--words", ROOT / "flows/words.yaml", "--folder",
@@ -78,7 +81,10 @@ def read_flow(check: Checks, world: OldWorld, what: str, task: str, values: dict
     sound = subprocess.run([PROGRAM, "robot", "check", flow], capture_output=True, text=True,
                            check=False)
     check(f"{what} is recorded", status == 0 and sound.returncode == 0, said + sound.stdout)
-    check(f"{what}: no safeguard is missing", sound.stderr == "", sound.stderr + text)
+    # What no word of an unknown vendor is like cannot be demanded before a clerk has named it.
+    advice = [line for line in sound.stderr.splitlines()
+              if world.layout != UNKNOWN_VENDOR or "少了它们也不停" not in line]
+    check(f"{what}: no safeguard is missing", not advice, sound.stderr + text)
     check(f"{what}: a clerk can read it", "css=" not in text and "没有录到" not in said
           and text.count("\n") < LINES_MAX, said + text)
     account = WORK[task][2]
@@ -87,12 +93,24 @@ def read_flow(check: Checks, world: OldWorld, what: str, task: str, values: dict
     return flow, text
 
 
+def follow(world: OldWorld, task: str, number: str, flow: Path) -> Robot:
+    """Where the dictionary lacks the system's words, a clerk first confirms them by number."""
+    system, account, _ = WORK[task]
+    words = shutil.copy(ROOT / "flows/words.yaml", world.folder)
+    if world.layout == UNKNOWN_VENDOR:
+        world.clerk = Clerk(LAYOUTS / world.layout, system)
+        world.run(account, {"合同编号": number}, "--words", words, file=flow, command="learn")
+    return world.run(account, {"合同编号": number}, "--words", words, file=flow)
+
+
 def try_ledger(check: Checks, world: OldWorld, what: str) -> None:
-    first, second, other = list(world.ledger.loans)[:3]
+    # Unknown heads over an empty table say too little, so the manual asks for a guarantor.
+    first, second, other = [number for number, loan in world.ledger.loans.items()
+                            if loan["guarantor"] or world.layout != UNKNOWN_VENDOR][:3]
     flow, text = read_flow(check, world, what, "ledger", {"合同编号": first}, other)
     check(f"{what}: the loan is a parameter, another is forgotten",
           first not in text and other not in text, text)
-    run = world.run("loan-ledger", {"合同编号": second}, file=flow)
+    run = follow(world, "ledger", second, flow)
     wrong = compare(run.values, expected_ledger(world.ledger, second))
     check(f"{what} brings of another loan all that the bank needs", run.status == 0 and not wrong,
           f"{wrong}\n{text}" + "".join(run.told))
@@ -104,7 +122,7 @@ def try_customer(check: Checks, world: OldWorld, what: str) -> None:
     first, *others = world.ledger.loans
     second = max(others, key=lambda number: len(world.ledger.loans[number]["parties"]))
     flow, text = read_flow(check, world, what, "customer", {"合同编号": first})
-    run = world.run("customer", {"合同编号": second}, file=flow)
+    run = follow(world, "customer", second, flow)
     found = {one["档案"]["客户名称"]: one["档案"] | {
         "地址": sorted((a["详细地址"], a["更新日期"], a["地址状态"]) for a in one["地址"])}
         for one in run.values.get("客户", [])}
@@ -175,7 +193,8 @@ def main() -> None:
     if sys.argv[2:]:
         chosen = [(sys.argv[1], sys.argv[2])]
     elif IS_SOAK:
-        chosen = [(task, layout) for task in ways for layout in ("1", "2", "drawn")] + chosen[-1:]
+        chosen = [(task, layout) for task in ways for layout in ("1", "2", "drawn")]
+        chosen += [("pledges", "2"), *((task, UNKNOWN_VENDOR) for task in ways if task != "court")]
     ways["pledges"] = try_pledges
     check = Checks()
     with tempfile.TemporaryDirectory() as name, ThreadPoolExecutor(2) as threads:

@@ -129,11 +129,14 @@ static void what_is_left_to_a_person_is_told_with_its_line(void **state)
     DEFER(recording_fini)
     struct recording r =
         record_loan("[" SEARCH "{`act`:`click`,`name`:`详情`,`heads`:`甲|乙`}," CONTRACT "{}]");
-    assert_has(&r.text, "    至少: 3\n    核对: {合同编号: '${合同编号}'}\n    存为: 合同\n");
+    assert_has(
+        &r.text,
+        "    必有: [借款人, 贷款余额]\n    核对: {合同编号: '${合同编号}'}\n    存为: 合同\n");
     assert_has(&r.report,
-               "  第 14 行：读“合同”的 28 项，必有 借款人；核对合同编号\n请您看一看的：\n"
-               "  第 14 行（合同）：词典不认识“在贷本金”，它像是 贷款余额");
-    assert_has(&r.report, "分类 没有读");
+               "  第 14 行：读“合同”的 28 项，必有 借款人、贷款余额；核对合同编号\n请您看一看的：\n"
+               "  第 14 行（合同）：词典不认识这些字，须先用下面的 learn 确认："
+               "“在贷本金”像是贷款余额\n");
+    assert_has(&r.report, "分类 银行用不到或者没有认出");
     assert_has(&r.report, "产品 写的是代码");
     assert_has(&r.report, "看明文: 诉讼");
     assert_has(&r.report, "“详情”每次点的都是列表里最前面的一行");

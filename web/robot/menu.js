@@ -36,6 +36,7 @@
       .map((node) => (node.nodeType === Node.TEXT_NODE ? node.data : ''))
       .join('')
       .trim()
+  robot.ownText = ownText
   /** The one thing in the box that has words, the menu apart. */
   const headIn = (box, menu) => {
     const all = [box, ...box.querySelectorAll('*')].filter(

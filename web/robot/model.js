@@ -2,55 +2,76 @@
 // customer's file? robot.models has those readings: {verb, as, names: [{name, words, type}], must, via},
 // where via are the words of the tab behind which the bank's flow finds it.
 ;((robot) => {
-  const LEAST_FOUND = 2
+  const LEAST_NAMES = 3
   const LEAST_OWN = 2
+  /** So many words, or such a share of all, are not like the bank's names by chance. */
+  const [MANY, MOST] = [7, 0.8]
   const CODE = /^(?!36[05]$)[A-Z\d]{1,6}$/i
 
   const knows = (model, word) => model.names.some(({ words }) => robot.same(word, words) > 0)
   /** 电话 and 地址 stand in many tables; 催收日期 in one. */
-  const isSure = (model, labels) => {
+  const isSure = ({ model, found, guesses }) => {
+    const labels = [...found.values()].map(({ word }) => word)
     const isOwn = (word) => !robot.models.some((other) => other !== model && knows(other, word))
     const saysTab = (word) => model.via.some((tab) => robot.plain(word).includes(robot.plain(tab)))
-    return labels.filter(isOwn).length >= LEAST_OWN || labels.some(saysTab)
+    const count = found.size + guesses.size
+    const isAlike = guesses.size > found.size && count >= Math.min(MANY, MOST * model.names.length)
+    return isAlike || labels.filter(isOwn).length >= LEAST_OWN || labels.some(saysTab)
   }
-  /** name → the word that is most like it, each word once. */
+  /** name → the offer that is most like it, each offer once. */
   const guess = (lacking, free) => {
-    const ranked = lacking.length && free.length ? robot.likeliest(lacking, free) : []
-    const best = ranked.map(([offer], at) => ({ ...offer, name: lacking[at].name }))
+    const names = lacking.map((name) => ({ ...name, expected: robot.givenAs(name.name) }))
+    const ranked = names.length && free.length ? robot.likeliest(names, free) : []
+    const all = ranked.flatMap((offers, at) => offers.map((offer) => [lacking[at], offer]))
     const guesses = new Map()
-    for (const { name, word, score } of best.sort((a, b) => b.score - a.score))
-      if (score >= robot.LIKELY && ![...guesses.values()].includes(word)) guesses.set(name, word)
+    for (const [name, offer] of all.sort(([, a], [, b]) => b.score - a.score)) {
+      const isTaken = guesses.has(name) || [...guesses.values()].some((o) => o.word === offer.word)
+      if (offer.score >= robot.LIKELY && !isTaken) guesses.set(name, offer)
+    }
     return guesses
   }
 
   /** found: name → its offer. */
   const fitOf = (model, offers, found) => {
-    if (found.size < LEAST_FOUND) return null
+    const least = Math.max(LEAST_NAMES, model.names.length / 2)
+    if (offers.length < least) return null
     const lacking = model.names.filter((name) => !found.has(name))
     const free = offers.filter((offer) => !offer.isMenu && ![...found.values()].includes(offer))
     const guesses = guess(lacking, free)
-    if (2 * (found.size + guesses.size) < model.names.length) return null
-    return { model, found, lacking, free, guesses }
+    const isEnough = found.size >= model.names.length / 2 || found.size + guesses.size >= least
+    return isEnough ? { model, found, free, guesses } : null
   }
   const weightOf = ({ model, found, guesses }) =>
-    (found.size + guesses.size / 2) ** 2 / model.names.length
+    [...guesses.values()].reduce((sum, { score }) => sum + score / 100, found.size) ** 2 /
+    model.names.length
 
-  const describe = ({ model, found, lacking, free, guesses }) => {
-    const names = model.names.filter((name) => found.has(name))
-    const guessed = [...guesses.values()]
+  const describe = (fit) => {
+    const { model, found, free, guesses } = fit
+    const offerOf = (name) => found.get(name) ?? guesses.get(name)
+    const namesOf = (some) => model.names.filter(some).map(({ name }) => name)
+    const guessed = [...guesses.values()].map(({ word }) => word)
     const isCoded = (name) =>
-      name.type === '代码' && found.get(name).values.some((v) => CODE.test(v))
-    const labels = [...found.values()].map(({ word }) => word)
+      name.type === '代码' && offerOf(name)?.values.some((v) => CODE.test(v))
     return {
       as: model.as,
-      isSure: isSure(model, [...labels, ...guessed]),
-      found: names.map(({ name }) => name),
-      same: robot.givenAmong(names.map((name) => [name.name, found.get(name).values[0]])),
-      codes: names.filter(isCoded).map(({ name }) => name),
-      guesses: Object.fromEntries(guesses),
-      absent: lacking.map(({ name }) => name).filter((name) => !guesses.has(name)),
+      isSure: isSure(fit),
+      found: namesOf((name) => found.has(name)),
+      same: robot.givenAmong(model.names.map((name) => [name.name, offerOf(name)?.values[0]])),
+      codes: namesOf(isCoded),
+      guesses: Object.fromEntries([...guesses].map(([{ name }, { word }]) => [name, word])),
+      absent: namesOf((name) => !offerOf(name)),
       unused: free.map(({ word }) => word).filter((w) => /^\D+$/.test(w) && !guessed.includes(w)),
     }
+  }
+
+  /** Of the tabs behind which the bank's flows read, the one that these words are most like: its name,
+   * in a list that may be empty. */
+  robot.tabsLike = (word) => {
+    const [best, next] = robot.models
+      .map(({ via }) => ({ name: via[0], score: robot.likeness(word, { words: via }) }))
+      .sort((a, b) => b.score - a.score)
+    const standsOut = best?.score >= robot.LIKELY / 2 && best.score > 2 * next?.score
+    return best?.score >= robot.LIKELY || standsOut ? [best.name] : []
   }
 
   /** The bank's reading that fits best; null: none does. offers: [{word, values, isMenu}], labels or heads;

@@ -55,13 +55,14 @@
   const isGiven = (text) => values.find(({ value }) => value.length > 3 && value === text)
   /** read: [[name, text]]. {name: variable} of those that repeat a value that the flow is given. */
   robot.givenAmong = (read) => {
-    const givenAs = (name, text) =>
+    const valueFor = (name, text) =>
       values.find((one) => one.name === name && one.value === text) ?? isGiven(text)
-    const same = read.filter(([name, text]) => givenAs(name, text)).slice(0, 1)
+    const same = read.filter(([name, text]) => valueFor(name, text)).slice(0, 1)
     return Object.fromEntries(
-      same.map(([name, text]) => [name, variable(givenAs(name, text).name)]),
+      same.map(([name, text]) => [name, variable(valueFor(name, text).name)]),
     )
   }
+  robot.givenAs = (name) => values.filter((one) => one.name === name).map(({ value }) => value)
   robot.isGiven = (text) => Boolean(isGiven(text.trim()))
   /** Entries of the dictionary that know the text: [{name, words}]. */
   robot.entriesFor = (text) => inDictionary([text])
@@ -130,7 +131,11 @@
       const field = { name: '', words }
       return robot.match([field]).found.get(field)?.controls[0] === group.controls[0]
     }
-    return robot.nameOf(group.controls[0], group.texts, finds)
+    // Without a label of its own, the text before it may be anything, such as who is signed in.
+    const [control] = group.controls
+    const isApart = !control.labels?.length && !/[:：]\s*$/.test(group.label)
+    const inside = isApart && /^\D+$/.test(control.placeholder ?? '') ? [control.placeholder] : []
+    return robot.nameOf(control, [...inside, ...group.texts], finds)
   }
   /** However a person writes it: 100,000 or 100000.00, 2026/3/1 or 2026-03-01. */
   const isAlike = (type, a, b) => {

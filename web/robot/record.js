@@ -58,7 +58,10 @@
   const accountName = (control, texts) => {
     if (isSecret(control)) return '密码'
     const known = ACCOUNT.find(([words]) => texts.some((text) => words.test(text)))
-    return known?.[1] ?? texts[0]
+    if (known) return known[1]
+    // Where the page has words of its own: who it is comes last before the password, the branch before.
+    const all = robot.groups().map(({ controls }) => controls[0])
+    return ['用户', '机构'][all.findIndex(isSecret) - all.indexOf(control) - 1] ?? texts[0]
   }
   const isCaptcha = (texts) => texts.some((text) => /验证码|校验码|计算结果/.test(text))
   const tellSigns = () => !isSigningIn() && tell('signs', { signs: robot.signs() })
@@ -231,6 +234,11 @@
     return {}
   }
 
+  const knownAs = (words) => {
+    const names = robot.entriesFor(words).map(({ name }) => name)
+    return names.length ? names : robot.tabsLike(words)
+  }
+
   const tellClick = (el) => {
     const actor = robot.actorOf(el)
     if (!actor || actor.control || turnsPage(actor) || isUpload(actor)) return
@@ -262,7 +270,7 @@
       ...how,
       ...robot.rowAround(actor),
       over: robot.headsBefore(actor),
-      known: robot.entriesFor(robot.wordsOf(actor)).map(({ name }) => name),
+      known: knownAs(robot.wordsOf(actor)),
       text: isSigningIn() ? robot.shownText() : undefined,
       ...placeOf(actor),
       ...besideOf(actor),

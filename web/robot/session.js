@@ -4,9 +4,7 @@
   const LONGEST = 12
   /** These come and go with what a page happens to show. */
   const PASSING = /^(登录|确定|返回|下一页|下一步|查看|我知道了|贷款明细|调阅|下载)$/
-  /** The end of a menu's entry, which is all that is taken of it: what stands before may be a name. */
-  const OF_MENU =
-    /(退出|注销|工作台|个人中心|修改密码|(贷款|贷后|合同|客户|影像|信息|综合|业务|系统)(查询|管理))$/
+  const OF_MENU = /工作台|个人中心|管理|设置|配置|待办/
   const LOST =
     /(会话|登录|登陆)(状态|信息)?(已经?)?(超时|过期|失效)|被迫下线|自动退出|在(其他终端|其他地方|别处)登录/
 
@@ -16,10 +14,21 @@
   const isLasting = (el) => !/\d{4}/.test(el.closest('tr, [role=row]')?.innerText?.slice(0, 40))
   const wordsOn = (root) =>
     [...root.querySelectorAll('body *')]
-      .filter((el) => !el.children.length && robot.wordsOf(el).trim().length <= LONGEST)
-      .filter((el) => (el.matches('label') || robot.actorOf(el)) && robot.isShown(el))
-      .filter((el) => !robot.headsBefore(el).length) // else it is gone when the pointer is
-      .map((el) => ({ text: robot.plain(robot.wordsOf(el)), isLasting: isLasting(el) }))
+      .map((el) => ({ el, text: robot.plain(el.matches('input') ? el.value : robot.ownText(el)) }))
+      .filter(({ el, text }) => text && text.length <= LONGEST && !el.matches(robot.FIELDS))
+      .filter(({ el }) => (el.matches('label') || robot.actorOf(el)) && robot.isShown(el))
+      .filter(({ el }) => !robot.headsBefore(el).length) // else it is gone when the pointer is
+      .map(({ el, text }) => ({ text, isLasting: isLasting(el) }))
+
+  /** Of an entry of a menu only the words that screens use are taken: the rest may be a name. */
+  const screenWordsIn = (text) => {
+    for (let from = 0; from < text.length; from++) {
+      let to = from
+      while (to + 2 <= text.length && robot.isScreenWord(text.slice(to, to + 2))) to += 2
+      if (to > from) return text.slice(from, to)
+    }
+    return ''
+  }
 
   /** [{name, words}], the best first: what a flow could wait for to know that it is signed in, with all
    * that a robot would take for it. Only words of the dictionary and of menus, so no name of a person
@@ -33,7 +42,10 @@
       return entries.length ? [[entries.length === 1 ? entries[0].name : text, text]] : []
     })
     const first = known.filter(([name]) => name === '签退')
-    const ofMenus = all.flatMap(({ text }) => OF_MENU.exec(text)?.[0] ?? [])
+    const ofMenus = all
+      .map(({ text, isLasting }) => isLasting && (OF_MENU.exec(text)?.[0] ?? screenWordsIn(text)))
+      .filter((text) => text && !robot.entriesFor(text).some(({ name }) => PASSING.test(name)))
+      .sort((a, b) => b.length - a.length)
     return [...new Set([...first.flat(), ...known.flat(), ...ofMenus])]
       .map((name) => ({ name, words: robot.wordsFor(name).map(robot.plain) }))
       .filter(({ words }) => words.some((word) => word && seen.includes(word)))

@@ -108,11 +108,14 @@
     const names = nameAll(labels, assign).map(([name]) => name)
     return names.length < LEAST_COLUMNS ? {} : { names, must: names } // any loan's table has them
   }
-  const tableModel = (grid) => {
-    const offers = grid.heads.map((head, at) => ({
+  const columnsIn = (grid) =>
+    grid.heads.map((head, at) => ({
       word: bare(head.textContent),
       values: grid.rows.slice(0, ROWS_SEEN).map((cells) => robot.textIn(cells[at])),
+      at,
     }))
+  const tableModel = (grid) => {
+    const offers = columnsIn(grid)
     const match = (names) => mapFound(robot.columnsOf(names, grid), (at) => offers[at])
     const model = robot.modelOf('读表', offers, match)
     return model && { ...model, same: {} } // a robot compares the rows of a table by itself
@@ -125,13 +128,17 @@
       .filter(({ heads }) => heads.length >= LEAST_COLUMNS && !heads.some(isButton))
       .filter(({ el, rows }) => el.tagName === 'TABLE' || rows.length > 0) // else it may be a menu
       .sort((a, b) => b.heads.length - a.heads.length)
+  const isMenu = ({ el, heads }) =>
+    el.tagName !== 'TABLE' && 2 * heads.filter(isActive).length > heads.length
   /** The widest table, and every one that the bank reads. */
   const tablesOf = (root, used) => {
     const isUsed = (grid) =>
       grid.el.contains(used) || grid.rows.flat().some((cell) => cell.querySelector(':checked'))
-    return gridsIn(root).map((grid, at) => ({
+    const all = gridsIn(root)
+    const widest = all.find((grid) => !isMenu(grid))
+    return all.map((grid) => ({
       verb: '读表',
-      ...(at === 0 && !isUsed(grid) && ownColumns(grid)),
+      ...(grid === widest && !isUsed(grid) && ownColumns(grid)),
       heads: headsOf(grid),
       model: tableModel(grid),
     }))
@@ -154,8 +161,10 @@
     const grid = gridsIn(el.ownerDocument.documentElement).find(cellsOf)
     if (!grid) return {}
     const { as, names = [] } = robot.models.find(({ as }) => as === '名单') ?? {}
-    const found = robot.columnsOf(names, grid)
-    const named = 2 * found.size >= names.length && cellsOf(grid)[found.get(names[0])]
+    const [like] = names.length ? robot.likeliest([names[0]], columnsIn(grid))[0] : []
+    const at =
+      robot.columnsOf(names, grid).get(names[0]) ?? (like?.score >= robot.LIKELY && like.at)
+    const named = cellsOf(grid)[at]
     return { heads: headsOf(grid), list: named ? { as, isOnName: named.contains(el) } : undefined }
   }
 })((window.__robot ??= {}))

@@ -268,3 +268,16 @@ test('red words that stood there before a click are no answer to it, new ones ar
     assert.deepEqual(heard, wanted)
   }
 })
+
+test('on a page with words of its own, the fields before the password are branch and user', async () => {
+  const body = `<p>陆小青 已登录</p><input placeholder="经办行"><input placeholder="作业人">
+    <input type="password" placeholder="通行字">`
+  const { page, acts } = await openRecorder(browser, body)
+  for (const field of await page.locator('input').all()) await field.pressSequentially('1')
+  await page.keyboard.press('Tab')
+  assert.deepEqual(await acts(), [
+    'fill 经办行 ${账号.机构}',
+    'fill 作业人 ${账号.用户}',
+    'fill 通行字 ${账号.密码}',
+  ])
+})

@@ -139,3 +139,16 @@ test('a click in a list of customers is told as one', async () => {
     assert.deepEqual((await last('click')).list, list)
   }
 })
+
+test('a page of words that the dictionary lacks is known by most of them being alike', async () => {
+  const page = {
+    协议编码: 'LS2025',
+    借款人名: '韩立冬',
+    信贷品种: 'A01',
+    结余本金: '8,000.00',
+    积欠利息: '3.00',
+  }
+  const [{ model }] = await viewOf(fieldsOf({ ...page, 预留手机: '15400000001' }))
+  assert.deepEqual([model.as, model.isSure, model.same], ['合同', true, { 合同编号: '${号}' }])
+  assert.equal(model.guesses.电话, '预留手机')
+})
