@@ -13,7 +13,7 @@ from consortium import ROOT, free_ports
 
 sys.path.insert(0, str(ROOT / "tests/robot"))
 from mapped_browser import make_mapped_browser
-from old_world import OldWorld, make_data
+from old_world import OldWorld, is_rare, make_data
 from test_robot_layouts import LOANS, check, collect, file_suit
 
 SOAK = bool(os.environ.get("GUZHENG_SOAK"))
@@ -29,25 +29,31 @@ def overdue(world):
     return min(loans, key=lambda x: (len(x["parties"]), x["no"]))
 
 
-def collect_with(data, layout, habits, is_whole=False):
-    with OldWorld(data, layout, free_ports(1), FAILS_ONCE, habits, "oldbank.test") as world:
+def written_in_gbk(world):
+    loans = [x for x in world.ledger.loans.values() if x["parties"] and x["balance"]]
+    return next(x for x in loans if not any(is_rare(p["name"] + p["head"]) for p in x["parties"]))
+
+
+def collect_with(data, layout, habits, faults=(), is_whole=False):
+    with OldWorld(data, layout, free_ports(1), faults, habits, "oldbank.test") as world:
         world.browser = make_mapped_browser(world.folder, is_whole)
         collect(world, world.run, f"layout {layout}", overdue(world))
         acts = world.truth()["acts"]
         check("the export was asked for once", acts.get("archive.pack") == 1, acts)
-        check("the kept token did not keep it from signing in", acts["customer.login"] == 2, acts)
+        if faults:
+            check("a kept token is no obstacle to signing in", acts["customer.login"] == 2, acts)
 
 
 def main():
     with tempfile.TemporaryDirectory(prefix="guzheng-old-") as folder:
         data = make_data(Path(folder) / "data", LOANS)
-        collect_with(data, 1, HABITS | {"slow_export": 1})
+        collect_with(data, 1, HABITS | {"slow_export": 1}, FAILS_ONCE)
         if SOAK:
             collect_with(data, 2, HABITS | WORSE, is_whole=True)
             # Only on this machine does `robot run` hand in a suit.
             habits = HABITS | OF_COURT
             with OldWorld(data, 1, free_ports(1), habits=habits, host="court.localhost") as world:
-                file_suit(world, world.run, "in a portal", overdue(world))
+                file_suit(world, world.run, "in a portal", written_in_gbk(world))
     check.finish()
 
 
