@@ -85,6 +85,7 @@ enum gz_err page_frames_find(struct page_frames *f, struct webdriver *w, const c
 {
     DEFER(json_unref) json_t *tree = NULL;
     DEFER(json_unref) json_t *frames = json_array();
+    DEFER(json_unref) json_t *answered = json_incref(of_place(f, f->at, "id"));
     page_frames_forget(f);
     f->places = json_array();
     TRY(describe_frame(w, window, f->places));
@@ -97,6 +98,7 @@ enum gz_err page_frames_find(struct page_frames *f, struct webdriver *w, const c
             json_t *frame = admit_frame(f, json_array_get(inner, i), frames);
             if (frame == NULL || page_frames_count(f) == PAGE_FRAMES_MAX) continue;
             json_object_set_new(frame, "parent", json_integer((json_int_t)place));
+            if (json_equal(json_object_get(frame, "id"), answered)) f->at = page_frames_count(f);
             json_array_append(f->places, frame);
         }
     }
@@ -202,8 +204,8 @@ static enum gz_err seek_answer(struct page_frames *f, struct webdriver *w, const
 bool page_frames_goes_on(const struct page_frames *f, const char *act, const json_t *options)
 {
     static const char *const following[] = {"at", "sent", NULL};
-    return f->at > 0 && (is_act_among(act, following) ||
-                         json_integer_value(json_object_get(options, "page")) > 1);
+    return page_frames_count(f) > 0 && (is_act_among(act, following) ||
+                                        json_integer_value(json_object_get(options, "page")) > 1);
 }
 
 enum gz_err page_frames_ask(struct page_frames *f, struct webdriver *w, const char *act,

@@ -17,7 +17,8 @@ struct page_frames {
 };
 void page_frames_fini(struct page_frames *f);
 
-/* Finds the places anew. window: the handle of the one in front. */
+/* Finds the places anew; the one that has answered last stays so. window: the handle of the one in
+ * front. */
 enum gz_err page_frames_find(struct page_frames *f, struct webdriver *w, const char *window);
 /* The top one is alone, as far as anybody knows. */
 void        page_frames_forget(struct page_frames *f);
