@@ -10,10 +10,11 @@ from pathlib import Path
 from random import Random
 
 import drawn_papers
+import other_papers
 from drawn_sheet import LOOKS
 from field_score import Score, read_pages
 
-FAMILIES = {"first": drawn_papers.LAYOUTS}
+FAMILIES = {"first": drawn_papers.LAYOUTS, "second": other_papers.LAYOUTS}
 Page = namedtuple("Page", "path look says")  # says: [(kind, {field: value})], in reading order
 
 
