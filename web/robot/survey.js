@@ -5,7 +5,7 @@
   const OFFERS_MAX = 80
   const SAMPLES = 3
   const STILL_MS = 1200
-  const [BESIDE, OTHERS] = [1.3, 0.6] // weights: in the row that is meant; known as something else
+  const [BESIDE, OTHERS] = [1.3, 0.6] // weights: in the row that is meant; known as, or part of, another thing
 
   const everywhere = (css) => robot.roots().flatMap((root) => [...root.querySelectorAll(css)])
   const says = (text, { words }) => robot.score(text, words) >= SURE
@@ -119,12 +119,14 @@
       const found = robot.matchPairs(names, pairs)
       const free = pairs.filter((pair) => ![...found.values()].includes(pair))
       const cards = new Set([...found.values()].map(cardOf))
+      const isKnown = 2 * found.size > names.length
       const offers = free
         .filter((pair) => !isMenu(pair))
         .map((pair) => ({
           word: pair.label,
           values: [robot.valueOf(pair)],
           isLabel: cards.has(cardOf(pair)),
+          weight: isKnown && !cards.has(cardOf(pair)) ? OTHERS : 1,
         }))
       return unread(names, found, offers)
     },
