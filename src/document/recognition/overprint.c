@@ -111,14 +111,37 @@ static bool is_within_band(const struct text_boxes *overprints, float x, float y
     return false;
 }
 
+/* A watermark is repeated all over the page, also where it has run into lines and was not found. */
+static bool is_repeated(const struct text_boxes *overprints)
+{
+    const struct slanted_box *first = overprints->list;
+    for (const struct slanted_box *b = first; b < first + overprints->n; b++)
+        if (fabsf(across_of(first, b->x, b->y)) > 1.5f * fmaxf(first->height, b->height))
+            return true;
+    return false;
+}
+
+/* The usual tone of the words' ink. A piece that lies on a portrait is darker, and counts once. */
+static int find_words_tone(const struct picture *p, const struct text_boxes *overprints)
+{
+    size_t counts[256] = {0};
+    for (size_t i = 0; i < overprints->n; i++) {
+        struct tones own = {.n = 0};
+        tones_add(&own, p, &overprints->list[i]);
+        counts[tone_at_percent(own.ink, own.n, 35)]++;
+    }
+    return tone_at_percent(counts, overprints->n, 51);
+}
+
 /* What is as pale as the words becomes paper, and what is darker keeps its order. */
 static void fade_bands(struct picture *p, const struct text_boxes *overprints, int print, int words,
                        int paper)
 {
-    uint32_t *pixel = pixGetData(p->pix);
+    const bool is_all = is_repeated(overprints);
+    uint32_t  *pixel = pixGetData(p->pix);
     for (int y = 0; y < p->height; y++) {
         for (int x = 0; x < p->width; x++, pixel++) {
-            if (!is_within_band(overprints, (float)x, (float)y)) continue;
+            if (!is_all && !is_within_band(overprints, (float)x, (float)y)) continue;
             const int faded = print + (tone_of(*pixel) - print) * (paper - print) / (words - print);
             *pixel = (uint32_t)L_MAX(0, L_MIN(faded, paper)) * 0x01010100;
         }
@@ -141,7 +164,7 @@ enum gz_err overprints_fade(struct picture *p, const struct text_boxes *lines,
         if (is_long_box(&lines->list[i])) tones_add(&printed, &even, &lines->list[i]);
     for (size_t i = 0; i < overprints->n; i++) tones_add(&written, &even, &overprints->list[i]);
     const int print = tone_at_percent(printed.ink, printed.n, 25);
-    const int words = tone_at_percent(written.ink, written.n, 35);
+    const int words = find_words_tone(&even, overprints);
     const int paper = tone_at_percent(written.paper, written.n, 50);
     if (printed.n == 0 || paper <= print || 3 * (words - print) < paper - print) return GZ_OK;
     fade_bands(&even, &(struct text_boxes){overprints->list, L_MIN(overprints->n, BANDS_MAX)},

@@ -50,6 +50,7 @@ static enum gz_err draft_sheet(struct page_text *sheet, bool is_certificate, jso
     *out = page_draft_of(sheet);
     for (size_t i = 0; i < sheet->n; i++) {
         const struct text_line *l = &sheet->lines[i];
+        if (l->text.n == 0) continue; /* the better network saw nothing where the small one did */
         if (l->is_overprint || (is_certificate && is_remark_line(line_text_at(sheet, i)))) {
             TRY(remark_add(remarks, sheet, i));
             continue;

@@ -22,6 +22,7 @@ static const struct yaml_node *party_head_of(const struct paper_kind *kind, stru
 
 bool party_is_named(const struct paper_kind *kind, const struct yaml_node *party, struct bytes line)
 {
+    if (line.n == 0) return false;
     for (size_t i = 0; i < kind->labels_n; i++) {
         const struct paper_label *l = &kind->labels[i];
         const size_t              end = l->party == party ? variant_word_end(line, 0, l->text) : 0;

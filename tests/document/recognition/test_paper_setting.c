@@ -78,6 +78,14 @@ static void a_half_lost_label_is_known_by_its_column(void **state)
     expect(q, "地址", "山东省云汀市云汀开发区学府路1号院内东侧二层办公楼203室", NULL);
 }
 
+static void a_line_that_was_read_again_as_nothing_is_none(void **state)
+{
+    (void)state;
+    DEFER(json_unref) json_t *p = read_licence_with(PERSON, (struct line){160, 200, 60, "", 0});
+    expect(p, "法定代表人", "", "没有找到");
+    assert_int_equal(json_array_size(json_object_get(p, "remarks")), 0);
+}
+
 static void what_may_be_wrong_bears_a_mark(void **state)
 {
     static const char cut[] = "山东省云汀市云汀开发区学府路1号院内东侧二层办公楼2";
@@ -349,6 +357,7 @@ int main(void)
         cmocka_unit_test(a_mark_decides_where_the_confidence_differs),
         cmocka_unit_test(parties_may_be_columns_of_a_table),
         cmocka_unit_test(what_else_lies_on_the_sheet_is_named),
+        cmocka_unit_test(a_line_that_was_read_again_as_nothing_is_none),
     };
     RUN_TESTS(tests);
 }
