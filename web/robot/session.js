@@ -20,11 +20,12 @@
       .filter(({ el }) => !robot.headsBefore(el).length) // else it is gone when the pointer is
       .map(({ el, text }) => ({ text, isLasting: isLasting(el) }))
 
+  const isScreenWord = (word) => robot.strangeParts(word).join('') === ''
   /** Of an entry of a menu only the words that screens use are taken: the rest may be a name. */
   const screenWordsIn = (text) => {
     for (let from = 0; from < text.length; from++) {
       let to = from
-      while (to + 2 <= text.length && robot.isScreenWord(text.slice(to, to + 2))) to += 2
+      while (to + 2 <= text.length && isScreenWord(text.slice(to, to + 2))) to += 2
       if (to > from) return text.slice(from, to)
     }
     return ''
