@@ -40,7 +40,8 @@ def main():
         return 77
     with tempfile.TemporaryDirectory() as folder:
         if os.environ.get("GUZHENG_SOAK") == "1":
-            pages = drawn_pages.make_pages(folder, "test", drawn_papers.LAYOUTS, drawn_pages.LOOKS)
+            layouts = [layout for family in drawn_pages.FAMILIES.values() for layout in family]
+            pages = drawn_pages.make_pages(folder, "final", layouts, drawn_pages.LOOKS)
         else:
             pages = [drawn_pages.make_page(folder, "test", *one) for one in FEW]
         score = Score(pages, read_pages(GUZHENG, pages))
