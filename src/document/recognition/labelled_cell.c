@@ -187,6 +187,21 @@ static bool has_other_label(const struct page_text *t, const struct page_labels 
     return false;
 }
 
+/* Where a value is lost, a further row of one in the next column is nearest to its label. */
+static bool is_in_next_column(const struct page_text *t, const struct page_labels *l, size_t label,
+                              size_t line)
+{
+    const struct straight_place *ours = &l->places[label], *it = &l->places[line];
+    const float                  h = place_height(it);
+    for (size_t i = 0; i < t->n && it->left - ours->right > 8 * h; i++) {
+        const struct straight_place *p = &l->places[i];
+        if (l->ends[i] > 0 && p->left > ours->right + 4 * h && fabsf(it->left - p->right) < 2 * h &&
+            p->top < it->top && it->top - p->bottom < 3 * h)
+            return true;
+    }
+    return false;
+}
+
 /* The line where a value begins that stands apart from its label: in the same row, or where the
  * label stands beside the middle of several lines, next to it. t->n: none. */
 static size_t value_line(const struct page_text *t, const struct page_labels *l, size_t label)
@@ -201,7 +216,8 @@ static size_t value_line(const struct page_text *t, const struct page_labels *l,
         if (i == label || i == l->below[label] || p->left < ours->right - 0.6f * h ||
             off > 1.15f * h)
             continue;
-        if (has_other_label(t, l, label, i)) continue;
+        if (has_other_label(t, l, label, i) || (l->is_form && is_in_next_column(t, l, label, i)))
+            continue;
         const float worth = p->left - ours->right + (off < 0.5f * h ? 0 : 4 * h);
         if (worth < best_worth) best_worth = worth, best = i;
     }
