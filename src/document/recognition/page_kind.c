@@ -159,14 +159,18 @@ enum gz_err page_kind_find(const struct paper_rules *rules, const struct page_te
     return GZ_OK;
 }
 
-/* The pale labels of a card are the first to be lost on a copy; its number stays. */
-static enum gz_err count_id_numbers(const struct page_text *t, struct date today, unsigned *n)
+/* Labels and titles are the first to be lost on a copy; a number with a check digit stays. */
+static enum gz_err count_numbers(const struct page_text *t, enum value_form form, struct date today,
+                                 unsigned *n)
 {
     for (size_t i = 0; i < t->n; i++) {
         DEFER(value_fini) struct value found = {0};
-        const enum gz_err e = value_find(VALUE_ID_NUMBER, buf_bytes(&t->lines[i].text), &found);
-        if (e != GZ_MISSING) TRY(e);
-        *n += e == GZ_OK && check_digit_passes(id_number_check(buf_bytes(&found.text), today));
+        const enum gz_err              e = value_find(form, line_text_at(t, i), &found);
+        if (e == GZ_MISSING) continue;
+        TRY(e);
+        const struct bytes number = buf_bytes(&found.text);
+        *n += check_digit_passes(form == VALUE_ID_NUMBER ? id_number_check(number, today)
+                                                         : credit_code_check(number));
     }
     return GZ_OK;
 }
@@ -175,7 +179,7 @@ enum gz_err page_beside_find(const struct paper_rules *rules, const struct page_
                              enum recognition_kind own, struct date today, struct page_beside *out)
 {
     DEFER(buf_fini) struct buf text = {0};
-    unsigned                   cards = 0;
+    unsigned                   cards = 0, licences = 0;
     *out = (struct page_beside){0};
     if (!paper_kind_of(rules, own).is_tight) return GZ_OK;
     TRY(join_lines(t, &text));
@@ -188,7 +192,10 @@ enum gz_err page_beside_find(const struct paper_rules *rules, const struct page_
             out->label == NULL && own == RECOGNITION_ID_FRONT && k == RECOGNITION_ID_BACK;
         out->label = recognition_kind_label(k);
     }
-    TRY(count_id_numbers(t, today, &cards));
+    TRY(count_numbers(t, VALUE_CREDIT_CODE, today, &licences));
+    if (own == RECOGNITION_LICENCE && licences > 1)
+        *out = (struct page_beside){recognition_kind_label(own), false};
+    TRY(count_numbers(t, VALUE_ID_NUMBER, today, &cards));
     if (cards > (own == RECOGNITION_ID_FRONT ? 1 : 0))
         *out = (struct page_beside){recognition_kind_label(RECOGNITION_ID_FRONT), false};
     return GZ_OK;
