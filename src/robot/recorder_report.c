@@ -143,6 +143,8 @@ enum gz_err recorder_report(const struct recorder *r, const struct flow *f, stru
         TRY(tell_reading(r, reading, &done));
         TRY(tell_reading_doubts(r, reading, &left));
     }
+    if (r->purpose == FLOW_COLLECT && json_array_size(readings) == 0)
+        TRY(buf_add_str(&left, "  没有录到要读的内容：请重录一遍，在要读的页面上停一秒\n"));
     TRY(tell_click_doubts(r, readings, &left));
     TRY(tell_value_doubts(r, &left));
     TRY(flow_advise(f, &left));

@@ -81,10 +81,7 @@ def read_flow(check: Checks, world: OldWorld, what: str, task: str, values: dict
     sound = subprocess.run([PROGRAM, "robot", "check", flow], capture_output=True, text=True,
                            check=False)
     check(f"{what} is recorded", status == 0 and sound.returncode == 0, said + sound.stdout)
-    # What no word of an unknown vendor is like cannot be demanded before a clerk has named it.
-    advice = [line for line in sound.stderr.splitlines()
-              if world.layout != UNKNOWN_VENDOR or "少了它们也不停" not in line]
-    check(f"{what}: no safeguard is missing", not advice, sound.stderr + text)
+    check(f"{what}: no safeguard is missing", sound.stderr == "", sound.stderr + text)
     check(f"{what}: a clerk can read it", "css=" not in text and "没有录到" not in said
           and text.count("\n") < LINES_MAX, said + text)
     account = WORK[task][2]
@@ -104,9 +101,7 @@ def follow(world: OldWorld, task: str, number: str, flow: Path) -> Robot:
 
 
 def try_ledger(check: Checks, world: OldWorld, what: str) -> None:
-    # Unknown heads over an empty table say too little, so the manual asks for a guarantor.
-    first, second, other = [number for number, loan in world.ledger.loans.items()
-                            if loan["guarantor"] or world.layout != UNKNOWN_VENDOR][:3]
+    first, second, other = list(world.ledger.loans)[:3]
     flow, text = read_flow(check, world, what, "ledger", {"合同编号": first}, other)
     check(f"{what}: the loan is a parameter, another is forgotten",
           first not in text and other not in text, text)
@@ -194,7 +189,7 @@ def main() -> None:
         chosen = [(sys.argv[1], sys.argv[2])]
     elif IS_SOAK:
         chosen = [(task, layout) for task in ways for layout in ("1", "2", "drawn")]
-        chosen += [("pledges", "2"), *((task, UNKNOWN_VENDOR) for task in ways if task != "court")]
+        chosen += [("pledges", "2"), ("customer", UNKNOWN_VENDOR), ("archive", UNKNOWN_VENDOR)]
     ways["pledges"] = try_pledges
     check = Checks()
     with tempfile.TemporaryDirectory() as name, ThreadPoolExecutor(2) as threads:

@@ -114,6 +114,7 @@
       else tell('fill', { name, value: `\${账号.${accountName(control, texts)}}`, login: true })
     } else {
       tellSigns()
+      look.isTold = false // the answer to a search may be what stood there before
       tell('fill', { ...robot.nameFilled(group, text.trim()), ...placeOf(control) })
     }
   }

@@ -4,7 +4,7 @@
   const LONGEST = 12
   /** These come and go with what a page happens to show. */
   const PASSING = /^(登录|确定|返回|下一页|下一步|查看|我知道了|贷款明细|调阅|下载)$/
-  const OF_MENU = /工作台|个人中心|管理|设置|配置|待办/
+  const OF_MENU = /工作台|个人中心|(贷后|贷款|合同|客户|系统)?管理|设置|配置|待办/
   const LOST =
     /(会话|登录|登陆)(状态|信息)?(已经?)?(超时|过期|失效)|被迫下线|自动退出|在(其他终端|其他地方|别处)登录/
 
