@@ -120,7 +120,8 @@ const fill = async (place, button, values) => {
   await form.getByRole('button', { name: button }).click()
   return form
 }
-const mend = async (...what) => (await fill(...what)).waitFor({ state: 'detached' })
+/** The server itself waits up to 15 s for the courts before it answers. */
+const mend = async (...what) => (await fill(...what)).waitFor({ state: 'detached', timeout: 60e3 })
 
 test('what a loan lacks is filled in before any draft, and its screening sees it', async () => {
   assert.equal((await listed(loan)).result, 'stop')
