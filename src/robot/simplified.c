@@ -5,13 +5,15 @@
 
 enum { WIDE_OFFSET = 0xff01 - '!', CHINESE_SIZE = 3 };
 
-/* The table that pages are read by: a blank, a traditional character, its simplified form. */
+/* The table that pages are read by, from the quote that opens it: a blank, a traditional character,
+ * its simplified form. */
 static struct bytes simplified_table(void)
 {
     size_t i = 0;
     while (i < page_scripts_n && strstr(page_scripts[i].name, "traditional") == NULL) i++;
     assert(i < page_scripts_n);
-    return page_scripts[i].content;
+    const struct bytes script = page_scripts[i].content;
+    return bytes_slice(script, bytes_find(script, '`'), script.n);
 }
 
 static struct bytes simplified_form(struct bytes table, struct bytes character)
@@ -19,9 +21,7 @@ static struct bytes simplified_form(struct bytes table, struct bytes character)
     if (character.n != CHINESE_SIZE) return character;
     const uint8_t  key[] = {' ', character.p[0], character.p[1], character.p[2]};
     const uint8_t *pair = memmem(table.p, table.n, key, sizeof key);
-    /* The file's comment has characters too, which no other one follows. */
-    const bool     is_pair = pair != NULL && pair[sizeof key] >= 0x80;
-    return is_pair ? (struct bytes){pair + sizeof key, CHINESE_SIZE} : character;
+    return pair == NULL ? character : (struct bytes){pair + sizeof key, CHINESE_SIZE};
 }
 
 static bool is_wide_in_number(uint32_t r)
