@@ -2,6 +2,7 @@
 
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "robot/flow_model.h"
 #include "robot/flow_survey.h"
 #include "robot/flow_value.h"
 #include "robot/words_edit.h"
@@ -55,12 +56,21 @@ static json_t *lacking_json(const struct player *p, const struct flow_act *a, co
         change_json(p->play->words, bytes_str(name), bytes_str(likely == NULL ? "新叫法" : word)));
 }
 
-static bool may_lack(const struct flow_act *a, const json_t *lack)
+/* 可缺, as a new reference. Flows that were copied before there was such a word go by the program's
+ * own step with the same 存为. */
+static json_t *optional_names(const struct flow_act *a)
 {
-    const json_t *names = json_object_get(a->options, "可缺");
-    for (size_t i = 0; i < json_array_size(names); i++)
-        if (json_equal(json_array_get(names, i), json_object_get(lack, "name"))) return true;
-    return json_object_get(lack, "name") == NULL; /* a form has boxes that are not ours */
+    json_t *names = json_object_get(a->options, "可缺");
+    if (names != NULL) return json_incref(names);
+    DEFER(json_unref) json_t *models = flow_models();
+    const json_t *model = flow_model_reading(models, json_member_str(a->options, "存为"));
+    return json_incref(json_object_get(model, "optional"));
+}
+
+static bool may_lack(const json_t *optional, const json_t *lack)
+{
+    const char *name = json_string_value(json_object_get(lack, "name"));
+    return name == NULL || flow_names_have(optional, name); /* a form has boxes that are not ours */
 }
 
 /* A step in a loop lacks the same each time. */
@@ -81,8 +91,9 @@ static enum gz_err list_lacks(struct player *p, const struct flow_act *a, enum s
     const json_t             *lack;
     size_t                    i;
     TRY(flow_survey(p, a, when, &found));
+    DEFER(json_unref) json_t *optional = optional_names(a);
     json_array_foreach(json_object_get(found, "lacks"), i, lack) {
-        if (may_lack(a, lack) && likely_choice(lack) == NULL) continue;
+        if (may_lack(optional, lack) && likely_choice(lack) == NULL) continue;
         DEFER(json_unref) json_t *one = lacking_json(p, a, json_member_str(found, "page"), lack);
         if (one == NULL) return GZ_MEMORY;
         if (is_listed(p->out->lacking, a, json_object_get(one, "name"))) continue;
