@@ -84,7 +84,7 @@ static json_t *survey_options(const struct player *p, const struct flow_act *a,
     json_t    *codes = flow_variable(p->vars, BYTES_LIT("会话.代码表"));
     /* A button that hands the suit in must not be taken for one that only goes on. */
     const bool may_not_submit =
-        flow_acts_once(p->play->flow) && !p->has_begun_once && !p->is_signing_in;
+        p->play->flow->purpose != FLOW_COLLECT && !p->has_begun_once && !p->is_signing_in;
     json_t *options = json_pack(
         "{s:s, s:o, s:O, s:O*, s:O*, s:b, s:b, s:b}", "sort", sorts[a->verb], "names",
         surveyed_names(p, a), "people", p->names, "codes", json_is_array(codes) ? codes : NULL,

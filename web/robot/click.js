@@ -7,7 +7,8 @@
   const LEAST = 50
   // Nothing of these is ever clicked because it resembles something else.
   const HARMS = /删|撤|作废|注销|核销|冲正|清空|转账|付款|支付/
-  const harms = (text) => HARMS.test(robot.simple(text))
+  const harms = (text) => HARMS.test(robot.plain(text)) // also 作 废
+  robot.harms = harms
   const LONGEST = 80
 
   const hasOwnText = (el) =>

@@ -13,8 +13,11 @@
 
   // --- what stands there: {word, values, weight, isLabel} -----------------------------------------
 
-  const NEVER = /删|撤|作废|注销|核销|冲正|清空|转账|付款|支付/
-  const SUBMITS = /提交|递交|报送|呈送|送审/
+  /** A button that a person chooses is clicked on at once, and 发送催收函 is much like 催收记录. */
+  const CHANGES = /发送|冻结|止付|扣划|扣收|销户|(提前|立即|确认|办理)(还款|放款|扣款|结清|缴费)/
+  const SUBMITS = /[提递呈送]交|[报呈]送|送审|上报|(确认|确定|正式)(立案|起诉)/
+  robot.submits = (word) => SUBMITS.test(robot.plain(word))
+  robot.changes = (word) => robot.harms(word) || CHANGES.test(robot.plain(word))
   const buttons = (near = []) => {
     const actors = everywhere('body *').filter(
       (el) =>
@@ -99,9 +102,8 @@
         isSelected(name) ||
         all.some(({ word, isShown }) => says(word, name) && (isShown || !hasFailed)) ||
         says(robot.wouldClick({ words: name.words, near })?.textContent, name)
-      const shunsSubmit = mayNotSubmit && !SUBMITS.test(names[0].name)
-      const isHarmless = ({ word }) =>
-        !NEVER.test(robot.simple(word)) && !(shunsSubmit && SUBMITS.test(robot.simple(word)))
+      const shunsSubmit = mayNotSubmit && !robot.submits(names[0].name)
+      const isHarmless = ({ word }) => !robot.changes(word) && !(shunsSubmit && robot.submits(word))
       return { lacking: names.some(isThere) ? [] : names, offers: all.filter(isHarmless) }
     },
     文字: ({ names, any }) => ({
@@ -146,7 +148,8 @@
 
   // --- what may be written down -------------------------------------------------------------------
 
-  const OF_SOMEBODY = /·|公司|[商车]行|[店厂社部馆场]$|[省市区县].*[路街村镇]|先生|女士|您好|欢迎/
+  const OF_SOMEBODY =
+    /·|公司|[商车]行|[店厂社部馆场]$|[省市区县].*[路街村镇]|先生|女士|[您你]好|欢迎|:\s*\p{L}/u
   const SURNAMES =
     /^[王李张刘陈杨黄赵吴周徐孙马朱胡郭何林高罗郑梁谢宋唐许邓韩冯曹彭曾肖田董潘袁蔡蒋余于杜叶程魏苏吕丁任卢姚沈钟姜崔谭陆范汪廖石金韦贾夏付方邹熊白孟秦邱侯江尹薛闫段雷龙黎史陶贺毛郝顾龚邵万覃武钱戴严莫孔向常汤欧]/
   /** May it say who somebody is? What a screen calls things is known by its parts; any other word is
@@ -155,7 +158,8 @@
     const text = robot.simple(word)
     if (OF_SOMEBODY.test(text) || people.some((one) => word.includes(one))) return true
     const strange = robot.strangeParts(text)
-    if (strange.some((part) => part.length > 1 && SURNAMES.test(part))) return true
+    const isName = (part) => (part.length > 1 && SURNAMES.test(part)) || /..的$/.test(part)
+    if (strange.some(isName)) return true
     return strange.length === 1 && !isLabel
   }
   /** The title, without those of its parts that may name somebody or have a number. */

@@ -71,7 +71,9 @@ test('nothing is lacking where the page has the name, or a value that is not und
 })
 
 test('no button is offered that does harm, or that hands a suit in before its time', async () => {
-  const body = ['删除', '作廢', '确认提交', '往下走'].map((w) => `<button>${w}</button>`).join('')
+  const body = ['删除', '作 廢', '发送催收函', '提 交', '确认立案', '往下走']
+    .map((w) => `<button>${w}</button>`)
+    .join('')
   const [{ choices }] = await survey(body, '按钮', [named('下一步')], { mayNotSubmit: true })
   assert.deepEqual(
     choices.map(({ word }) => word),
@@ -87,6 +89,8 @@ test('words that may say who somebody is are marked, and numbers are none', asyn
     'LS2026001',
     '孙记账务',
     '客户张三',
+    '操作员：亓官澜',
+    '亓官澜的贷款',
     '筛选条件',
   ]
   const body = `${links.map((w) => `<a href="#">${w}</a> `).join('')}<button>李宁</button>`
