@@ -256,6 +256,8 @@ static json_t *click_step(const json_t *act)
     if (json_array_size(over) > 0 && !is_true(act, "agrees")) json_object_set(step, "悬停", over);
     if (is_true(act, "isNotice"))
         json_object_update_new(step, json_pack("{s:s, s:s}", "最多", "1", "可没有", "是"));
+    if (is_true(act, "submits")) json_object_set_new(step, "@submits", json_true());
+    if (is_true(act, "changes")) json_object_set_new(step, "@changes", json_true());
     for (size_t i = 0; i < COUNT_OF(known); i++)
         json_object_set(step, known[i][1], json_object_get(act, known[i][0]));
     return step;

@@ -19,15 +19,21 @@ void        recorder_free(struct recorder **r); /* for DEFER */
  *             whose row it is; list: {"as","isOnName"} where that is a list of customers
  *   fill     {"name","value","login"}; from: other values that would have filled in the same
  *   tick     {"near","isOnly","heads"}     captcha {"name"}     upload {"slot","files"}
- *   view     {"reads":[{"verb","names","must","same","isMasked","heads","model"}]}:
- * web/robot/view.js signs    {"signs":[{"name","words"}]}: what would show that somebody is signed
- * in lost     {"words","login"}: the page speaks of a session's end reveal   a masked value was
- * shown download the click before brought a file remark   the click before was answered with a
- * dialogue or in red undone   it only opened a part of a menu, was answered no, or was refused by
- * the site; isRed: which it says in red picked   {"clicks"}: so many before only chose what stands
- * in a field now back     by the browser's own button end      no more comes Of clicks and fields
- * also what tells them from others of the same name: page, its path; kind, which is the same in
- * each row of a table; says and beside, the words on a tab and on those beside it. */
+ *   view     {"reads":[{"verb","names","must","same","isMasked","heads","model"}]}: see view.js
+ *   signs    {"signs":[{"name","words"}]}: what would show that somebody is signed in
+ *   lost     {"words","login"}: the page speaks of a session's end
+ *   reveal   a masked value was shown
+ *   download the click before brought a file
+ *   remark   the click before was answered with a dialogue or in red
+ *   undone   it only opened a part of a menu, was answered no, or was refused by the site;
+ *            isRed: which it says in red
+ *   picked   {"clicks"}: so many before only chose what stands in a field now
+ *   back     by the browser's own button
+ *   end      no more comes
+ * Of clicks also submits and changes: their words sound like handing in, or like changing data.
+ * Of clicks and fields also what tells them from others of the same name: page, its path; kind,
+ * which is the same in each row of a table; says and beside, the words on a tab and on those
+ * beside it. */
 enum gz_err recorder_take(struct recorder *r, const json_t *act);
 
 /* The first step that needs no log-in: {"name","isField","page"}, a new reference; NULL: none. */

@@ -94,15 +94,22 @@ json_t *recorder_written_steps(const json_t *steps, size_t from, size_t to, cons
     return recorder_forms(some);
 }
 
-/* How many steps lead up to filing for good: all, where it was not done. */
+/* How many steps lead up to filing for good: all, where it was not done. A dry run does them, so a
+ * button that only sounds like it counts too, unless a further form was handed in behind it. */
 static size_t count_prepared(const struct recorder *r)
 {
-    size_t n = 0;
-    for (; n < json_array_size(r->steps); n++) {
-        const char *name = clicked_by(json_array_get(r->steps, n));
-        if (name != NULL && strcmp(name, LAST_STEP) == 0) break;
+    size_t prepared = json_array_size(r->steps);
+    bool   is_new_form = true;
+    for (size_t i = 0; i < json_array_size(r->steps); i++) {
+        const json_t *step = json_array_get(r->steps, i);
+        const char   *name = clicked_by(step);
+        if (name != NULL && strcmp(name, LAST_STEP) == 0) return i;
+        is_new_form |= step_has(step, "填写") || step_has(step, "上传");
+        if (!is_new_form || !step_has(step, "@submits")) continue;
+        prepared = i;
+        is_new_form = false;
     }
-    return n;
+    return prepared;
 }
 
 static bool is_submitted(const struct recorder *r)

@@ -55,10 +55,12 @@ static const json_t *find_last_click(const struct recorder *r)
  * is none of guarantors. A plan has the columns of what was paid. NULL: it is something else. */
 static const json_t *accept_model(const struct recorder *r, const json_t *reading)
 {
-    const json_t *seen = json_object_get(reading, "model"), *click = find_last_click(r);
-    const json_t *model = flow_model_reading(r->models, json_member_str(seen, "as"));
+    static const char *const plans[] = {"计划", "安排", "试算", "应还", "待还"};
+    const json_t            *seen = json_object_get(reading, "model"), *click = find_last_click(r);
+    const json_t            *model = flow_model_reading(r->models, json_member_str(seen, "as"));
     if (model == NULL || r->purpose != FLOW_COLLECT) return NULL;
-    if (strstr(json_member_str(click, "点击"), "计划") != NULL) return NULL;
+    for (size_t i = 0; i < COUNT_OF(plans); i++)
+        if (strstr(json_member_str(click, "点击"), plans[i]) != NULL) return NULL;
     if (*json_member_str(model, "result") == 0 && !is_true(model, "isLogin")) return NULL;
     const bool is_behind_tab =
         flow_names_have(json_object_get(click, "@known"), json_member_str(model, "via"));
@@ -102,7 +104,9 @@ static void set_option(json_t *step, const char *name, json_t *value)
 }
 
 /* All of the bank's names, since the next page may have what this one lacks. Only what stands on
- * this one is demanded, also under a word that a person has yet to confirm. */
+ * this one is demanded, also under a word that a person has yet to confirm. On a page of such words
+ * any that is left over may be what the bank needs: without 交易类型 a reversal passes for a
+ * payment. */
 static json_t *make_model_step(const json_t *model, json_t *seen)
 {
     DEFER(json_unref) json_t *there = json_copy(json_object_get(seen, "found"));
@@ -110,7 +114,10 @@ static json_t *make_model_step(const json_t *model, json_t *seen)
     const char               *name;
     json_object_foreach(json_object_get(seen, "guesses"), name, label)
         json_array_append_new(there, json_string(name));
-    DEFER(json_unref) json_t *must = flow_names_among(needed, there);
+    const bool is_strange = json_object_size(json_object_get(seen, "guesses")) >
+                                json_array_size(json_object_get(seen, "found")) &&
+                            json_array_size(json_object_get(seen, "unused")) > 0;
+    DEFER(json_unref) json_t *must = flow_names_among(needed, is_strange ? needed : there);
     json_t                   *step =
         json_pack("{s:O}", json_member_str(model, "verb"), json_object_get(model, "names"));
     set_option(step, "必有", json_array_size(must) > 0 ? must : there);

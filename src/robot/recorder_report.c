@@ -86,7 +86,7 @@ static enum gz_err tell_reading_doubts(const struct recorder *r, const json_t *r
     DEFER(json_unref)
     json_t *absent =
         flow_names_without(json_object_get(seen, "absent"), json_object_get(reading, "optional"));
-    TRY(add_listed(where, absent, " 在这一页上没有认出\n", out));
+    TRY(add_listed(where, absent, " 在这一页上没有认出：另有叫法的，用 learn 选定\n", out));
     TRY(add_listed(where, json_object_get(seen, "unused"), " 银行用不到或者没有认出，没有读\n",
                    out));
     if (json_array_size(r->once) == 0)
@@ -110,6 +110,14 @@ static enum gz_err tell_click_doubts(const struct recorder *r, const json_t *rea
             !(is_each && step_has(one, "@list")))
             TRY(buf_addf(out, "  “%s”每次点的都是列表里%s的一行：换一笔不一定是它，请核对\n", name,
                          *near == 0 ? "最前面" : "写着同样的字"));
+        /* What hands a suit in stands behind 先查, and a search may be sent by 提交. */
+        const bool is_search =
+            step_has(json_array_get(r->steps, i - 1), "填写") && json_array_size(readings) > 0;
+        if (is_true(one, "@changes") ||
+            (is_true(one, "@submits") && r->purpose != FLOW_FILE && !is_search))
+            TRY(buf_addf(out,
+                         "  “%s”像是会改动系统里的数据，而试做也会点它：误点的，请删去这一步\n",
+                         *name != 0 ? name : json_member_str(one, "读完")));
         if (r->purpose == FLOW_FILE && is_true(one, "@remark") &&
             step_has(json_array_get(r->steps, i - 1), "填写"))
             TRY(buf_addf(out, "  点“%s”以后网站平时就有提示框或红字，所以没有写“检查报错”\n",

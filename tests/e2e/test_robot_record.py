@@ -101,7 +101,10 @@ def follow(world: OldWorld, task: str, number: str, flow: Path) -> Robot:
 
 
 def try_ledger(check: Checks, world: OldWorld, what: str) -> None:
-    first, second, other = list(world.ledger.loans)[:3]
+    loans = world.ledger.loans
+    # Strange heads are known by the values below them, so the manual asks for a guarantor.
+    first, second, other, *_ = (number for number in loans
+                                if loans[number]["guarantor"] or world.layout != UNKNOWN_VENDOR)
     flow, text = read_flow(check, world, what, "ledger", {"合同编号": first}, other)
     check(f"{what}: the loan is a parameter, another is forgotten",
           first not in text and other not in text, text)
@@ -189,7 +192,7 @@ def main() -> None:
         chosen = [(sys.argv[1], sys.argv[2])]
     elif IS_SOAK:
         chosen = [(task, layout) for task in ways for layout in ("1", "2", "drawn")]
-        chosen += [("pledges", "2"), ("customer", UNKNOWN_VENDOR), ("archive", UNKNOWN_VENDOR)]
+        chosen += [("pledges", "2"), *((task, UNKNOWN_VENDOR) for task in ways if task != "court")]
     ways["pledges"] = try_pledges
     check = Checks()
     with tempfile.TemporaryDirectory() as name, ThreadPoolExecutor(2) as threads:

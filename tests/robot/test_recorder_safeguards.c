@@ -129,9 +129,8 @@ static void what_is_left_to_a_person_is_told_with_its_line(void **state)
     DEFER(recording_fini)
     struct recording r =
         record_loan("[" SEARCH "{`act`:`click`,`name`:`详情`,`heads`:`甲|乙`}," CONTRACT "{}]");
-    assert_has(
-        &r.text,
-        "    必有: [借款人, 贷款余额]\n    核对: {合同编号: '${合同编号}'}\n    存为: 合同\n");
+    assert_has(&r.text, "    必有: [借款人, 贷款余额]\n    可缺: [信用代码, 法定代表人, 保证人]\n"
+                        "    核对: {合同编号: '${合同编号}'}\n    存为: 合同\n");
     assert_has(&r.report,
                "  第 14 行：读“合同”的 28 项，必有 借款人、贷款余额；核对合同编号\n请您看一看的：\n"
                "  第 14 行（合同）：词典不认识这些字，须先用下面的 learn 确认："
@@ -217,6 +216,43 @@ static void errors_are_looked_for_where_a_good_form_gets_no_remark(void **state)
     assert_has(&r.report, "点“保存”以后网站平时就有提示框或红字");
 }
 
+#define SUBMIT(name) "{`act`:`click`,`name`:`" name "`,`kind`:`" name "`,`submits`:true},"
+#define TYPE(name)   "{`act`:`fill`,`name`:`" name "`,`value`:`1`},"
+
+static void a_submission_of_another_name_is_no_preparation(void **state)
+{
+    DEFER(recording_fini) struct recording r = {0};
+    (void)state;
+    record_acts(FLOW_FILE, "{}",
+                "[" TYPE("甲") SUBMIT("提交本页") TYPE("乙") SUBMIT("递交法院")
+                    SUBMIT("确认递交") "{}]",
+                &r.text, &r.report);
+    assert_has(&r.text, "    先查:\n      - 停止: ");
+    assert_has(&r.text, "      - 填写: {乙: 1}\n    步骤:\n      - 点击: 递交法院\n");
+}
+
+#define SEND "{`act`:`click`,`name`:`发送催收函`,`changes`:true},"
+
+static void a_click_that_changes_data_is_told(void **state)
+{
+    (void)state;
+    DEFER(recording_fini)
+    struct recording r = record_loan("[" TYPE("甲") SUBMIT("提交") SEND OWN("乙") "{}]");
+    assert_has(&r.report, "“发送催收函”像是会改动");
+    assert_lacks(&r.report, "“提交”像是");
+}
+
+#define STRANGE ",`guesses`:{`还本`:`实收本金`},`unused`:[`账务动作`]"
+
+static void on_a_strange_page_all_that_the_bank_needs_is_demanded(void **state)
+{
+    (void)state;
+    DEFER(recording_fini)
+    struct recording r = record_loan("[" SEARCH CLICK("清偿流水")
+                                         VIEW("读表", MODEL("还款", "true", "", STRANGE)) "{}]");
+    assert_has(&r.text, "必有: [还款日期, 交易类型, 还本, ");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -231,6 +267,9 @@ int main(void)
         cmocka_unit_test(one_customer_stands_for_each),
         cmocka_unit_test(a_menu_is_opened_by_the_pointer),
         cmocka_unit_test(errors_are_looked_for_where_a_good_form_gets_no_remark),
+        cmocka_unit_test(a_submission_of_another_name_is_no_preparation),
+        cmocka_unit_test(a_click_that_changes_data_is_told),
+        cmocka_unit_test(on_a_strange_page_all_that_the_bank_needs_is_demanded),
     };
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;
 }

@@ -64,15 +64,22 @@
     }
   }
 
-  /** Of the tabs behind which the bank's flows read, the one that these words are most like: its name,
-   * in a list that may be empty. */
-  robot.tabsLike = (word) => {
-    const [best, next] = robot.models
+  const tabLike = (word, models) => {
+    const [best, next] = models
       .map(({ via }) => ({ name: via[0], score: robot.likeness(word, { words: via }) }))
       .sort((a, b) => b.score - a.score)
     const standsOut = best?.score >= robot.LIKELY / 2 && best.score > 2 * next?.score
     return best?.score >= robot.LIKELY || standsOut ? [best.name] : []
   }
+  /** Of the tabs behind which the bank's flows read, the names of those that these words are most like.
+   * What the page then shows is a table or it is not, so that the two sorts do not compete. */
+  robot.tabsLike = (word) =>
+    ['读取', '读表'].flatMap((sort) =>
+      tabLike(
+        word,
+        robot.models.filter(({ verb }) => verb === sort),
+      ),
+    )
 
   /** The bank's reading that fits best; null: none does. offers: [{word, values, isMenu}], labels or heads;
    * match: names → Map(name → its offer), as a robot would find them. found are the names that a robot

@@ -235,6 +235,9 @@
     return {}
   }
 
+  const isHandingIn = (words) =>
+    robot.submits(words) && !/被告|被申请人|当事人|查询|我|[待未已]/.test(words)
+
   const knownAs = (words) => {
     const names = robot.entriesFor(words).map(({ name }) => name)
     return names.length ? names : robot.tabsLike(words)
@@ -277,6 +280,8 @@
       ...besideOf(actor),
       login: isSigningIn(),
       agrees: promised || /同意|已阅读/.test(how.name),
+      submits: isHandingIn(robot.wordsOf(actor)),
+      changes: robot.changes(robot.wordsOf(actor)),
       isNotice: isNotice(actor),
       isReason: revealed !== null && dialogOf(actor) !== revealed.dialog,
     })

@@ -281,3 +281,19 @@ test('on a page with words of its own, the fields before the password are branch
     'fill 通行字 ${账号.密码}',
   ])
 })
+
+test('a button that sounds like handing in, or like changing data, is told as one', async () => {
+  const words = ['递 交', '提交被告', '发送催收函', '催收记录']
+  const body = words.map((word) => `<p><button>${word}</button>`).join('')
+  const { page, last } = await openRecorder(browser, body)
+  const told = []
+  for (const word of words) {
+    await page.getByText(word).click()
+    const { submits, changes } = await last('click')
+    if (submits || changes) told.push([word, submits])
+  }
+  assert.deepEqual(told, [
+    ['递 交', true],
+    ['发送催收函', false],
+  ])
+})
