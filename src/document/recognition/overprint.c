@@ -65,6 +65,20 @@ bool overprint_crosses(const struct slanted_box *overprint, const struct slanted
            far < 1.5f * overprint->width + b->width / 2;
 }
 
+void overprints_surround(const struct text_boxes *overprints, const struct picture *p, int out[4])
+{
+    float left = (float)p->width, top = (float)p->height, right = 0, bottom = 0;
+    for (const struct slanted_box *b = overprints->list; b < overprints->list + overprints->n;
+         b++) {
+        const float dx = (fabsf(b->ux) * b->width + fabsf(b->uy) * b->height) / 2;
+        const float dy = (fabsf(b->uy) * b->width + fabsf(b->ux) * b->height) / 2;
+        left = fminf(left, b->x - dx), right = fmaxf(right, b->x + dx);
+        top = fminf(top, b->y - dy), bottom = fmaxf(bottom, b->y + dy);
+    }
+    out[0] = L_MAX((int)left, 0), out[2] = L_MIN((int)right, p->width) - out[0];
+    out[1] = L_MAX((int)top, 0), out[3] = L_MIN((int)bottom, p->height) - out[1];
+}
+
 /* --- tones ------------------------------------------------------------------------------------ */
 
 /* Print is black: the more colour an ink has, the paler it counts. */

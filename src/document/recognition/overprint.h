@@ -9,5 +9,7 @@ enum gz_err overprints_take(struct text_boxes *boxes, struct text_boxes *out);
  * then evenly lit. Else nothing changes. GZ_MEMORY. */
 enum gz_err overprints_fade(struct picture *p, const struct text_boxes *lines,
                             const struct text_boxes *overprints, bool *is_faded);
+/* The part of the page in which they all lie: x, y, width, height. */
+void overprints_surround(const struct text_boxes *overprints, const struct picture *p, int out[4]);
 /* Do such words run through the box? They may go on beyond the ends that were found. */
-bool        overprint_crosses(const struct slanted_box *overprint, const struct slanted_box *b);
+bool overprint_crosses(const struct slanted_box *overprint, const struct slanted_box *b);

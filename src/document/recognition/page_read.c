@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "document/recognition/overprint.h"
+#include "document/recognition/recognition.h"
 #include "document/recognition/red_seal.h"
 #include "document/recognition/turned_lines.h"
 #include "document/recognition/upright_box.h"
@@ -12,6 +13,7 @@
 enum {
     VOTERS = 3,              /* lines that tell whether a page stands on its head */
     OVERPRINTS_READ_MAX = 4, /* more of them repeat themselves */
+    OVERPRINTS_MANY = 3,     /* a purpose is written in one line, or two */
     UPRIGHT_PERCENT = 95,    /* so sure is the network of what it reads the right way up */
 };
 
@@ -52,7 +54,6 @@ static int compare_widths(const void *a, const void *b)
 static enum gz_err find_lines(const struct page_reader *r, struct picture *p,
                               struct text_boxes *boxes, unsigned *turn)
 {
-    TRY(red_seals_fade(p));
     TRY(text_find(r->finder, p, boxes));
     if (!is_on_its_side(boxes)) return GZ_OK;
     text_boxes_fini(boxes);
@@ -121,11 +122,28 @@ static enum gz_err compare_readings(struct text_line *l, struct bytes other)
     return GZ_OK;
 }
 
+/* Thick ink takes the strokes beneath it along when it fades. Where the line says the same with
+ * its seal, each character is as sure as in the better of both readings. */
+static enum gz_err read_with_seal(const struct text_reader *r, struct text_line *l)
+{
+    DEFER(text_line_fini) struct text_line sealed = {.place = l->place, .strip = l->unfaded};
+    bool                                   is_sure = true;
+    l->unfaded = (struct text_strip){0};
+    for (size_t i = 0; i < l->sure.n; i++) is_sure &= l->sure.p[i] >= RECOGNITION_SURE_PERCENT;
+    if (is_sure || sealed.strip.width == 0) return GZ_OK;
+    TRY(text_read(r, &sealed));
+    if (!bytes_eq(buf_bytes(&sealed.text), buf_bytes(&l->text))) return GZ_OK;
+    for (size_t i = 0; i < l->sure.n; i++)
+        if (sealed.sure.p[i] > l->sure.p[i]) l->sure.p[i] = sealed.sure.p[i];
+    return GZ_OK;
+}
+
 static enum gz_err read_again(const struct text_reader *r, struct text_line *l)
 {
     DEFER(text_line_fini) struct text_line other = {.text = l->text, .sure = l->sure};
     l->text = l->sure = (struct buf){0};
     TRY(text_read(r, l));
+    TRY(read_with_seal(r, l));
     if (l->is_brought) {
         const struct text_line seen = {.text = l->text, .sure = l->sure};
         l->text = other.text, l->sure = other.sure;
@@ -230,6 +248,7 @@ struct overprints {
     struct text_boxes boxes;
     struct text_strip strips[2][OVERPRINTS_READ_MAX];
     bool              is_faded;
+    size_t            left_n; /* that are still to be seen */
 };
 static void overprints_fini(struct overprints *o)
 {
@@ -251,11 +270,12 @@ static enum gz_err uncover_lines(const struct page_reader *r, struct picture *p,
         TRY(text_strip_cut(p, &turned, &over->strips[1][i]));
     }
     TRY(overprints_fade(p, boxes, &over->boxes, &over->is_faded));
+    over->left_n = over->boxes.n;
     if (!over->is_faded) return GZ_OK;
     text_boxes_fini(boxes);
     TRY(text_find(r->finder, p, boxes));
     TRY(overprints_take(boxes, &left));
-    over->is_faded = left.n == 0;
+    over->is_faded = left.n == 0, over->left_n = left.n;
     return GZ_OK;
 }
 
@@ -264,6 +284,7 @@ static enum gz_err add_overprints(const struct page_reader *r, const struct pict
 {
     const bool is_down = t->turn >= 180;
     if (is_down) boxes_turn_over(&over->boxes, p);
+    if (over->left_n >= OVERPRINTS_MANY) overprints_surround(&over->boxes, p, t->unread);
     for (size_t i = 0; i < t->n && !over->is_faded; i++)
         for (size_t k = 0; k < over->boxes.n; k++)
             t->lines[i].is_crossed |= overprint_crosses(&over->boxes.list[k], &t->lines[i].place);
@@ -304,12 +325,26 @@ static void boxes_follow_over(struct text_boxes *b, const struct picture *p)
         b->list[i].ux = -b->list[i].ux, b->list[i].uy = -b->list[i].uy;
 }
 
+static enum gz_err keep_unfaded_strips(struct picture *unfaded, struct page_text *t)
+{
+    if (unfaded->pix == NULL) return GZ_OK;
+    TRY(picture_turn(unfaded, t->turn / 90));
+    for (struct text_line *l = t->lines; l < t->lines + t->n; l++) {
+        TRY(text_strip_cut(unfaded, &l->place, &l->unfaded));
+        if (bytes_eq(buf_bytes(&l->unfaded.pixels), buf_bytes(&l->strip.pixels)))
+            text_strip_fini(&l->unfaded);
+    }
+    return GZ_OK;
+}
+
 enum gz_err page_read(const struct page_reader *r, struct picture *p, struct page_text *out)
 {
     DEFER(text_boxes_fini) struct text_boxes boxes = {0}, sideways = {0}, down = {0};
     DEFER(overprints_fini) struct overprints over = {.is_faded = false};
     DEFER(page_text_fini) struct page_text   t = {0};
+    DEFER(picture_fini) struct picture       unfaded = {0};
     size_t                                   read_n;
+    TRY(red_seals_fade(p, &unfaded));
     TRY(find_lines(r, p, &boxes, &t.turn));
     TRY(uncover_lines(r, p, &boxes, &over));
     TRY(turned_boxes_take_sideways(r, p, &boxes, &sideways));
@@ -330,6 +365,7 @@ enum gz_err page_read(const struct page_reader *r, struct picture *p, struct pag
     TRY(page_text_order(&t));
     TRY(turned_boxes_read(r, p, &sideways, &t));
     TRY(turned_boxes_read(r, p, &down, &t));
+    TRY(keep_unfaded_strips(&unfaded, &t));
     *out = t;
     t = (struct page_text){0};
     return GZ_OK;

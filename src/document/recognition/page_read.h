@@ -16,6 +16,9 @@ struct page_text {
     size_t                 n;
     struct text_line      *lines; /* in reading order */
     struct straight_place *places;
+    /* Where a watermark could not be faded, and may hide a paper, or a paper lies too askew to be
+     * read. x, y, width, height; of no width: nowhere. */
+    int                    unread[4];
 };
 void page_text_fini(struct page_text *t); /* for DEFER */
 

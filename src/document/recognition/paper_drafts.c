@@ -61,6 +61,22 @@ static enum gz_err draft_sheet(struct page_text *sheet, bool is_certificate, jso
     return GZ_OK;
 }
 
+/* A watermark that runs level cannot be faded, and is known by its words, which come again. */
+static void sheet_find_level_watermark(struct page_text *sheet)
+{
+    enum { TIMES_MIN = 3 };
+    for (size_t i = 0; i < sheet->n && sheet->unread[2] == 0; i++) {
+        const struct bytes text = line_text_at(sheet, i);
+        size_t             times = 0, last = i;
+        if (text.n == 0 || !is_remark_line(text)) continue;
+        for (size_t k = i; k < sheet->n; k++)
+            if (!sheet->lines[k].is_overprint && bytes_eq(line_text_at(sheet, k), text))
+                times++, last = k;
+        if (times >= TIMES_MIN)
+            memcpy(sheet->unread, lines_spot(sheet, i, last + 1).box, sizeof sheet->unread);
+    }
+}
+
 static enum gz_err drop_specks(struct page_text *d)
 {
     for (size_t i = d->n; i-- > 0;) {
@@ -108,6 +124,7 @@ static enum gz_err drafts_add_sheet(struct paper_drafts *d, struct page_text *sh
     if (kind == RECOGNITION_UNKNOWN) TRY(page_kind_find(rules, sheet, &whole));
     const struct paper_kind its = paper_kind_of(rules, whole.kind);
     const bool              is_cut = its.clauses == NULL;
+    if (its.is_tight) sheet_find_level_watermark(sheet);
     TRY(draft_sheet(sheet, its.is_tight, d->remarks, is_cut ? &draft : &papers.list[0]));
     if (is_cut && (paper_is_form(&its) || its.fields == NULL)) TRY(drop_specks(&draft));
     if (is_cut) TRY(sheet_cut(&draft, rules, &papers));

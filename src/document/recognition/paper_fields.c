@@ -22,7 +22,8 @@ struct part {
     unsigned           number;       /* among the papers of the file, from 1 */
     unsigned           on_sheet;     /* among those of its sheet; 0: it lies there alone */
     bool               is_other;     /* not the one that the file is taken for */
-    bool               is_of_anyone; /* the back of a card, on a sheet with several fronts */
+    bool               is_of_anyone; /* the back of a card, beside or behind several fronts */
+    bool               is_with_certificate; /* in one file */
     struct page_beside beside;
     struct excerpt     all; /* its whole text */
 };
@@ -369,7 +370,7 @@ static enum gz_err part_doubt_values(const struct part *p, struct values *all)
     for (size_t i = 0; i < all->n; i++) {
         struct paper_value *v = &all->list[i];
         if (p->is_of_anyone && !p->is_other)
-            TRY(paper_value_doubt(v, "同一页上有几个人的身份证，请核对这个背面是谁的"));
+            TRY(paper_value_doubt(v, "文件里有几个人的身份证，请核对这个背面是谁的"));
         if (p->beside.label == NULL || (p->beside.is_back && v->form != VALUE_ADDRESS)) continue;
         v->settled_by_name = false;
         if (v->check.n > 0) continue;
@@ -403,10 +404,24 @@ static enum gz_err part_add_strays(const struct part *p, const struct values *al
     return GZ_OK;
 }
 
-/* What else lies on the sheet of a certificate is named by its first lines. */
-static enum gz_err part_add_rest(const struct part *p, json_t *fields)
+/* What was not understood is named by its first lines, and by its place. */
+static enum gz_err part_add_unknown(const struct part *p, const struct page_text *lines,
+                                    struct paper_value *v, json_t *fields)
 {
     enum { SHOWN_MAX = 60 }; /* bytes, and the line that goes beyond them */
+    for (size_t i = 0; i < lines->n && v->text.n < SHOWN_MAX; i++) {
+        if (v->text.n > 0) TRY(buf_add_byte(&v->text, ' '));
+        TRY(buf_add(&v->text, line_text_at(lines, i)));
+    }
+    if (v->text.n == 0) TRY(buf_add_str(&v->text, "（看不清）"));
+    json_t *field = value_json(v);
+    json_object_set_new(field, "name", name_with_place(p, v->name));
+    return part_add_field(p, field, fields);
+}
+
+/* What else lies on the sheet of a certificate. */
+static enum gz_err part_add_rest(const struct part *p, json_t *fields)
+{
     DEFER(page_text_fini) struct page_text     rest = {0};
     DEFER(paper_value_fini) struct paper_value v = {.name = bytes_str("其他内容")};
     if (!p->rules.is_tight || p->beside.label != NULL) return GZ_OK;
@@ -414,15 +429,43 @@ static enum gz_err part_add_rest(const struct part *p, json_t *fields)
     if (rest.n == 0) return GZ_OK;
     for (size_t i = 0; i < rest.n; i++) /* read well, it may yet be known */
         if (rest.lines[i].origin != NULL) rest.lines[i].origin->is_used = true;
-    for (size_t i = 0; i < rest.n && v.text.n < SHOWN_MAX; i++) {
-        if (i > 0) TRY(buf_add_byte(&v.text, ' '));
-        TRY(buf_add(&v.text, line_text_at(&rest, i)));
-    }
     v.spot = lines_spot(&rest, 0, rest.n);
     TRY(paper_value_doubt(&v, "同一页上还有没认出来的材料：请对照图片，或分开扫描"));
-    json_t *field = value_json(&v);
-    json_object_set_new(field, "name", name_with_place(p, v.name));
-    return part_add_field(p, field, fields);
+    return part_add_unknown(p, &rest, &v, fields);
+}
+
+/* Whatever lies there, nobody has read it. Sheets of a contract hold nothing but their text. */
+static enum gz_err part_add_unread(const struct part *p, json_t *fields)
+{
+    struct page_text                      *sheet = &p->file->pages[p->paper->pages[p->from].sheet];
+    DEFER(page_text_fini) struct page_text aslant = page_draft_of(sheet);
+    DEFER(paper_value_fini) struct paper_value v = {.name = bytes_str("未读出的内容")};
+    if (sheet->unread[2] == 0 || p->on_sheet > 1 || !paper_is_form(&p->rules)) return GZ_OK;
+    for (size_t i = 0; i < sheet->n; i++)
+        if (sheet->lines[i].is_overprint) TRY(page_draft_add(&aslant, sheet, i));
+    v.spot.page = sheet->sheet + 1;
+    memcpy(v.spot.box, sheet->unread, sizeof v.spot.box);
+    TRY(paper_value_doubt(&v, "这里有去不掉的水印或放歪了的材料，可能有材料没有读出来："
+                              "请对照图片，或摆正、分开扫描"));
+    return part_add_unknown(p, &aslant, &v, fields);
+}
+
+/* Pages of no known kind in the file of a certificate, such as a card that is too poor to be told.
+ * The back of a sheet has specks at most. */
+static enum gz_err part_add_pages(const struct part *p, json_t *fields)
+{
+    enum { LINES_MIN = 3 };
+    for (unsigned page = p->from; page < p->to; page++) {
+        DEFER(paper_value_fini) struct paper_value v = {.name = bytes_str("其他内容")};
+        const struct page_text *t = &p->paper->pages[page], *sheet = &p->file->pages[t->sheet];
+        struct part             own = *p;
+        if (t->n < LINES_MIN && sheet->unread[2] == 0) continue;
+        own.from = page;
+        v.spot = lines_spot(sheet, 0, sheet->n);
+        TRY(paper_value_doubt(&v, "没有认出这一页是什么材料：请对照图片"));
+        return part_add_unknown(&own, t, &v, fields);
+    }
+    return GZ_OK;
 }
 
 static enum gz_err part_add_fields(struct part *p, struct date today, json_t *fields)
@@ -431,7 +474,7 @@ static enum gz_err part_add_fields(struct part *p, struct date today, json_t *fi
     DEFER(values_fini) struct values all = {.n = 0};
     if (p->rules.fields == NULL) {
         part_use_all(p);
-        return GZ_OK;
+        return p->is_with_certificate ? part_add_pages(p, fields) : GZ_OK;
     }
     TRY(part_read(p));
     TRY(part_find_values(p, &all));
@@ -447,6 +490,7 @@ static enum gz_err part_add_fields(struct part *p, struct date today, json_t *fi
         TRY(part_add_field(p, field, fields));
     }
     TRY(part_add_strays(p, &all, today, fields));
+    TRY(part_add_unread(p, fields));
     return part_add_rest(p, fields);
 }
 
@@ -496,12 +540,19 @@ static json_t *paper_json(const struct page_text *first, enum recognition_kind k
                      s.box[2], s.box[3]);
 }
 
-static unsigned count_fronts_on(const struct paper_drafts *d, unsigned sheet)
+static unsigned count_fronts_up_to(const struct paper_drafts *d, unsigned sheet)
 {
     unsigned n = 0;
     for (unsigned i = 0; i < d->paper.pages_n; i++)
-        n += d->paper.pages[i].sheet == sheet && d->roles[i].kind == RECOGNITION_ID_FRONT;
+        n += d->paper.pages[i].sheet <= sheet && d->roles[i].kind == RECOGNITION_ID_FRONT;
     return n;
+}
+
+static bool has_certificate(const struct paper_drafts *d, const struct paper_rules *rules)
+{
+    for (unsigned i = 0; i < d->paper.pages_n; i++)
+        if (paper_kind_of(rules, d->roles[i].kind).is_tight) return true;
+    return false;
 }
 
 /* Lines in reading order, a row each. */
@@ -536,7 +587,8 @@ enum gz_err paper_fields_json(struct paper *p, const struct paper_rules *rules,
         part.on_sheet = d.roles[from].number;
         part.rules = paper_kind_of(rules, own);
         part.is_other = !file_kind_take(&file, own);
-        part.is_of_anyone = own == RECOGNITION_ID_BACK && count_fronts_on(&d, first->sheet) > 1;
+        part.is_of_anyone = own == RECOGNITION_ID_BACK && count_fronts_up_to(&d, first->sheet) > 1;
+        part.is_with_certificate = has_certificate(&d, rules);
         TRY(page_beside_find(rules, first, own, today, &part.beside));
         TRY(part_add_fields(&part, today, fields));
     }

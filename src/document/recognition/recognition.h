@@ -59,7 +59,8 @@ enum gz_err recognition_take_rules(struct recognition *r, struct bytes yaml, str
  * name: as flows/words.yaml calls it; no two are the same. A file is taken for its first paper, or
  * both sides of its first card: fields of another one have its place behind them, 地址（第2页） or
  * 地址（第1页第2份）, and go to a person, as do a number that no field took, 其他号码（第1页）,
- * and a paper beside a certificate that is not known, 其他内容（第1页）.
+ * a paper beside or behind a certificate that is not known, 其他内容（第1页）, and what lies
+ * askew or under a watermark that stays, 未读出的内容（第1页）.
  * paper: which of "papers", from 1. confidence: percent. check: why a person has to look at the
  * field, else "". "settled_by_name": true where that is a name with a character that may be a rare
  * one: who has the name from elsewhere can settle it. A field that was looked for and not found

@@ -107,20 +107,24 @@ static void fade_seal(struct picture *p, const BOX *b)
     }
 }
 
-enum gz_err red_seals_fade(struct picture *p)
+enum gz_err red_seals_fade(struct picture *p, struct picture *unfaded)
 {
     const int cell = (p->width > p->height ? p->width : p->height) / CELLS_LONG + 1;
     PIX      *map = red_map_new(p, cell);
     BOXA     *patches = map == NULL ? NULL : pixConnCompBB(map, 8);
     const int n = patches == NULL ? -1 : boxaGetCount(patches);
-    for (int i = 0; i < n; i++) {
+    for (int i = 0, seen = 0; i < n && seen < SEALS_MAX; i++) {
         BOX b = {0};
         (void)boxaGetBoxGeometry(patches, i, &b.x, &b.y, &b.w, &b.h);
         if (!has_seal_size(&b, L_MAX(p->width, p->height) / cell)) continue;
         const bool is_ring = is_seal_ring(map, &b);
         b.x *= cell, b.y *= cell;
         b.w = L_MIN(b.w * cell, p->width - b.x), b.h = L_MIN(b.h * cell, p->height - b.y);
-        if (is_ring || covers_print(p, &b)) fade_seal(p, &b);
+        seen++;
+        if (!is_ring && !covers_print(p, &b)) continue;
+        if (unfaded->pix == NULL && p->width * p->height <= SEAL_COPY_PIXELS_MAX)
+            (void)picture_take(unfaded, pixCopy(NULL, p->pix)); /* reading goes on without it */
+        fade_seal(p, &b);
     }
     boxaDestroy(&patches);
     pixDestroy(&map);

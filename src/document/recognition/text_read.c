@@ -24,6 +24,7 @@ void text_line_fini(struct text_line *l)
     buf_fini(&l->text);
     buf_fini(&l->sure);
     text_strip_fini(&l->strip);
+    text_strip_fini(&l->unfaded);
 }
 
 bool text_is_wide(uint32_t rune)

@@ -26,6 +26,7 @@ struct text_line {
     struct buf          text;         /* UTF-8 */
     struct buf          sure;         /* as long as text: percent, of each byte's character */
     struct text_strip   strip;        /* what it is read from */
+    struct text_strip   unfaded;      /* the same before a seal was faded; empty: there was none */
     bool                is_brought;   /* the file itself has the text */
     bool                is_read;      /* from the strip; else it was skimmed, or brought */
     bool                is_used;      /* a field rests on it */

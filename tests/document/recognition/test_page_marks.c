@@ -84,7 +84,7 @@ static void upright_characters_get_a_box_each(void **state)
 static void a_seal_fades_and_a_red_form_stays(void **state)
 {
     (void)state;
-    DEFER(picture_fini) struct picture p = white_page();
+    DEFER(picture_fini) struct picture p = white_page(), unfaded = {0};
     for (int i = 0; i < 36; i++) {
         const float ux = cosf((float)i / 18 * (float)M_PI), uy = sinf((float)i / 18 * (float)M_PI);
         paint(&p, (struct slanted_box){200 + 60 * ux, 200 + 60 * uy, ux, uy, 4, 12}, red);
@@ -93,7 +93,8 @@ static void a_seal_fades_and_a_red_form_stays(void **state)
     paint(&p, level_box(400, 500, 700, 3), red);
     paint(&p, level_box(60, 450, 3, 100), red);
     paint(&p, level_box(400, 450, 200, 20), black);
-    assert_ok(red_seals_fade(&p));
+    assert_ok(red_seals_fade(&p, &unfaded));
+    assert_true(brightness_at(&unfaded, 260, 200) < 150);
     assert_true(brightness_at(&p, 260, 200) > 245 && brightness_at(&p, 200, 200) < 30);
     assert_true(brightness_at(&p, 400, 500) < 150);
 }

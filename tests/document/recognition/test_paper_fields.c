@@ -310,6 +310,20 @@ static void two_cards_are_two_papers(void **state)
     expect(p, "姓名", "", "没有找到"); /* nor from a page that nobody can tell */
 }
 
+static void an_unknown_page_behind_a_card_is_named(void **state)
+{
+    (void)state;
+    const struct line poor[] = {
+        {50, 60, 60, "李宁", 0}, {50, 110, 90, "新华街", 0}, {50, 400, 200, "3799991987", 0}};
+    const struct page         pages[] = {PAGE(card_page), {poor, 1}, PAGE(poor)};
+    DEFER(json_unref) json_t *p = read_pages(pages, 3, RECOGNITION_UNKNOWN);
+    expect(p, "姓名", "王思远", NULL);
+    expect(p, "其他内容（第3页）", "李宁 新华街 3799991987", "没有认出");
+    assert_null(field_of(p, "其他内容（第2页）"));
+    DEFER(json_unref) json_t *alone = read_pages(pages + 2, 1, RECOGNITION_UNKNOWN);
+    assert_int_equal(json_array_size(json_object_get(alone, "fields")), 0);
+}
+
 /* Its title is in large letters that stand apart. */
 static void a_title_in_pieces_is_known(void **state)
 {
@@ -399,6 +413,7 @@ int main(void)
         cmocka_unit_test(what_only_looks_like_it_is_unknown),
         cmocka_unit_test(another_paper_in_the_file_is_set_apart),
         cmocka_unit_test(two_cards_are_two_papers),
+        cmocka_unit_test(an_unknown_page_behind_a_card_is_named),
         cmocka_unit_test(a_title_in_pieces_is_known),
         cmocka_unit_test(both_sides_of_a_card_are_one_paper),
         cmocka_unit_test(a_contract_goes_on_overleaf),

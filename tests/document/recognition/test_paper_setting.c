@@ -249,6 +249,22 @@ static void a_purpose_is_no_part_of_the_address(void **state)
     assert_string_equal(json_string_value(json_object_get(remark, "text")), purpose[0].text);
 }
 
+static void a_level_watermark_may_hide_a_paper(void **state)
+{
+    (void)state;
+    const struct line words[] = {{60, 0, 280, "仅供贷款审批使用", 0}};
+    struct line       sheet[16];
+    size_t            n = 0;
+    lay_down(sheet, &n, PAGE(faint), 0, 0);
+    for (int times = 1; times <= 3; times++) {
+        lay_down(sheet, &n, PAGE(words), 0, 400 + 40 * (float)times);
+        DEFER(json_unref) json_t *p = read_lines(sheet, n, RECOGNITION_UNKNOWN);
+        expect(p, "姓名", "李宁", NULL);
+        if (times < 3) assert_null(field_of(p, "未读出的内容（第1页）"));
+        else expect(p, "未读出的内容（第1页）", "（看不清）", "水印");
+    }
+}
+
 /* --- several on a sheet ----------------------------------------------------------------------- */
 
 static const struct line card[] = CARD("379999196810120099", 0);
@@ -289,6 +305,11 @@ static void a_back_goes_with_the_only_front(void **state)
     lay_down(sheet, &n, PAGE(card), 450, 200);
     DEFER(json_unref) json_t *two = read_lines(sheet, n, RECOGNITION_UNKNOWN);
     expect(two, "签发机关", "云汀市公安局", "是谁的");
+    const struct page         pages[] = {PAGE(card), PAGE(faint), PAGE(back), PAGE(card)};
+    DEFER(json_unref) json_t *behind_two = read_pages(pages, 3, RECOGNITION_UNKNOWN);
+    expect(behind_two, "有效期止", "2040-01-02", "是谁的");
+    DEFER(json_unref) json_t *between = read_pages(pages + 1, 3, RECOGNITION_UNKNOWN);
+    expect(between, "有效期止", "2040-01-02", NULL);
 }
 
 static void a_licence_goes_before_a_card_unless_that_is_wanted(void **state)
@@ -352,6 +373,7 @@ int main(void)
         cmocka_unit_test(a_party_has_the_rows_below_its_name),
         cmocka_unit_test(a_card_without_labels_is_read_by_its_number),
         cmocka_unit_test(a_purpose_is_no_part_of_the_address),
+        cmocka_unit_test(a_level_watermark_may_hide_a_paper),
         cmocka_unit_test(two_cards_on_a_sheet_are_both_read),
         cmocka_unit_test(a_back_goes_with_the_only_front),
         cmocka_unit_test(a_licence_goes_before_a_card_unless_that_is_wanted),

@@ -15,7 +15,9 @@ import threading
 import time
 import unicodedata
 import zlib
+from datetime import date
 from pathlib import Path
+from types import SimpleNamespace
 
 from PIL import Image, ImageDraw, ImageFont
 
@@ -76,6 +78,19 @@ def papers(folder):
     check(f"{right} of {wanted} fields are right", 100 * right >= READ_PERCENT * wanted)
     check("few wrong ones pass unseen", 100 * silent <= wanted, silent)
     return pages
+
+
+def touched_by_seal(folder):
+    """The seal of the demonstration's licence is opaque, and touches the end of this scope."""
+    firm = SimpleNamespace(kind=scanned_pages.TRADER, name="云汀开发区绿源水果店",
+                           credit_code="92379999MARAQ55B2G", founded=date(2012, 3, 15),
+                           address="山东省云汀市云汀开发区泉韵街211号", scope="新鲜水果零售",
+                           capital="个人经营")
+    path = folder / "sealed.jpg"
+    scanned_pages.cards.draw_licence(path, SimpleNamespace(name="王玉珍"), firm)
+    Image.open(path).save(path, quality=85)
+    fields = json.loads(recognise("--json", path).stdout)["fields"]
+    check("a clean paper needs nobody", fields and not any(f["check"] for f in fields), fields)
 
 
 def picture_of(text):
@@ -377,6 +392,7 @@ def main():
         slow = with_pdfinfo(folder, "slow", 'sleep 65\nexec /usr/bin/pdfinfo "$@"',
                             folder / "copier.pdf")
         pages = papers(folder)
+        touched_by_seal(folder)
         hostile(folder, pages)
         shown_text_counts(folder)
         copied_font(folder)
