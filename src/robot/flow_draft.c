@@ -116,7 +116,10 @@ enum gz_err flow_draft_find(struct player *p, const struct flow_act *a, json_t *
                             struct buf *why)
 {
     bool is_open = false;
-    if (json_array_size(json_object_get(p->draft, "marks")) > 0)
+    /* A first step that asks for nothing cannot be told from the last, which only shows what is
+     * there. */
+    if (json_array_size(json_object_get(p->draft, "marks")) > 0 &&
+        json_array_size(json_object_get(p->draft, "labels")) > 0)
         TRY(open_own_draft(p, a, &is_open, why));
     if (is_open) TRY(return_to_first_step(p, why));
     p->draft_pages_due = is_open ? 0 : NUMBERED_PAGES;
@@ -130,9 +133,10 @@ enum gz_err flow_draft_empty(struct player *p, const struct flow_act *a, json_t 
                              struct buf *why)
 {
     DEFER(json_unref)
-    json_t *options =
-        json_pack("{s:o, s:o, s:[O*]}", "words", words_of_name(p, json_string_value(a->argument)),
-                  "yes", words_of_name(p, "确定"), "keep", json_object_get(a->options, "留下"));
+    json_t *options = json_pack(
+        "{s:o, s:o, s:[O*], s:O*}", "words", words_of_name(p, json_string_value(a->argument)),
+        "yes", words_of_name(p, "确定"), "keep", json_object_get(a->options, "留下"), "gone",
+        json_object_get(a->options, "不剩"));
     (void)answer;
     for (json_int_t before = LINES_MAX;;) {
         DEFER(json_unref) json_t *found = NULL;

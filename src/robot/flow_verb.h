@@ -34,8 +34,8 @@ enum { FLOW_WAIT_S_MAX = 600, FLOW_LATER_MINUTES_MAX = 7 * 24 * 60 };
     X(VERB_NOTE_DRAFT, "记住草稿", FLOW_VALUE, "", "", "记住正在填这份内容的是哪一份草稿")         \
     X(VERB_FIND_DRAFT, "找草稿", FLOW_TEXT, "存为", "",                                            \
       "在草稿箱里找上次记住的那一份，点这个按钮，回到第一步")                                      \
-    X(VERB_EMPTY, "清空", FLOW_TEXT, "留下", "",                                                   \
-      "点这个按钮，删去草稿里已有的各行；留下 为不删的行")                                         \
+    X(VERB_EMPTY, "清空", FLOW_TEXT, "留下 不剩", "",                                              \
+      "点这个按钮，删去草稿里已有的各行；留下 为不删的行，不剩 为删完不应再有的字")                \
     X(VERB_FAULTS, "检查报错", FLOW_TEXT, "", "", "网站若指出错误，就停下并说明")                  \
     X(VERB_PICTURE, "截图", FLOW_TEXT, "", "", "留一张遮去个人信息的截图")                         \
     X(VERB_BACK, "后退", FLOW_NOTHING, "", "", "回到前一页，同浏览器的后退按钮")                   \

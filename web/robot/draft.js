@@ -22,9 +22,8 @@
   /** What a page asks for, by which it is known again. */
   const labelsOf = () => {
     const files = robot.roots().flatMap((root) => [...root.querySelectorAll('input[type=file]')])
-    return [...robot.groups().map(({ label }) => label), ...files.map(robot.labelOf)].map(
-      robot.plain,
-    )
+    const labels = [...robot.groups().map(({ label }) => label), ...files.map(robot.labelOf)]
+    return labels.map(robot.plain).filter(Boolean)
   }
   /** {known}: the `labels` of the form that is open, and its `marks` behind those that are known. */
   robot.draft = ({ known = [] }) => {
@@ -77,7 +76,7 @@
   /** {labels}: is this the page that asked for them? What was chosen may have brought more. */
   robot.isFirstStep = ({ labels }) => {
     const shown = labelsOf()
-    const isIt = labels.length ? labels.every((label) => shown.includes(label)) : !shown.length
+    const isIt = labels.every((label) => shown.includes(label))
     return isIt || isComplete('step') ? { isIt } : WAIT
   }
 
@@ -88,9 +87,10 @@
     if (isFile) return button.parentElement
     return row && robot.plain(row.textContent) !== robot.plain(robot.wordsOf(button)) ? row : null
   }
-  /** {words, yes, keep}: where to click to take one more line out of the page's lists, and how many are
-   * `left` before that. keep: texts of lines that stay; yes: of a dialog that asks whether one is sure. */
-  robot.emptying = ({ words, yes, keep }) => {
+  /** {words, yes, keep, gone}: where to click to take one more line out of the page's lists, and how many are
+   * `left` before that. keep: texts of lines that stay; yes: of a dialog that asks whether one is sure.
+   * gone: a text of an old line; where it stands although no button is found, `left` is not known. */
+  robot.emptying = ({ words, yes, keep, gone }) => {
     const [top] = robot.roots()
     const asks = top !== document.documentElement && !fieldsIn(top) && saying(yes)[0]
     if (asks) return { point: robot.pointOf(asks), again: true }
@@ -98,6 +98,8 @@
     const stays = (line) =>
       keep.some((text) => robot.plain(line.textContent).includes(robot.plain(text)))
     const buttons = saying(words).filter((el) => lineOf(el) && !stays(lineOf(el)))
+    const shows = (root) => root.innerText.includes(gone)
+    if (!buttons.length && gone && robot.roots().some(shows)) return {}
     return { left: buttons.length, ...(buttons.length && { point: robot.pointOf(buttons.at(-1)) }) }
   }
 })((window.__robot ??= {}))
