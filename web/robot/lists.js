@@ -45,16 +45,17 @@
   const courtIn = (list, value, above, hints) => {
     const wanted = courtName(value)
     const names = offersOf(list).map((option) => ({ option, name: courtName(option.text) }))
+    // A district that is wanted without its city is in the one that the addresses name. Two characters
+    // tell the city also in 北京市第一中级人民法院.
+    const isBare = /区法院$/.test(wanted) && !/市|州|盟|地区/.test(wanted)
+    const city = above.findLast((text) => /市|中级|中院/.test(text) && text !== '市辖区')
+    const isNamed = (place) => hints.some((hint) => hint.includes(place))
+    if (isBare && city && !isNamed(placeName(city).slice(0, 2))) return null
     const same = names.filter(({ name }) => name === wanted)
     const shorter = names.filter(({ name }) => {
       const [long, short] = name.length > wanted.length ? [name, wanted] : [wanted, name]
       const place = long.slice(0, long.length - short.length)
-      // A district that is wanted without its city is in the one that the addresses name.
-      const isKnown =
-        long === wanted ||
-        !/区法院$/.test(wanted) ||
-        /市/.test(wanted) ||
-        hints.some((hint) => hint.includes(place))
+      const isKnown = long === wanted || !isBare || isNamed(place)
       return long.endsWith(short) && short.length > 2 && isKnown && isMeant(place, above, hints)
     })
     const found = same.length ? same : shorter

@@ -43,11 +43,12 @@ const chooseCourt = async (court, address) => {
 }
 
 test('the lists before a court are inferred, or tried', async () => {
-  const [named, near, far, branch] = await Promise.all([
+  const [named, near, far, branch, bare] = await Promise.all([
     chooseCourt('徐州市鼓楼区人民法院', ''),
     chooseCourt('丰县人民法院', '江苏省徐州市某路1号'),
     chooseCourt('丰县人民法院', '河南省开封市某路1号'),
     chooseCourt('南京市玄武区人民法院', ''),
+    chooseCourt('鼓楼区人民法院', '江苏省苏州市某路1号'),
   ])
   assert.deepEqual(named, {
     shown: '江苏省 徐州市 鼓楼区人民法院',
@@ -56,6 +57,7 @@ test('the lists before a court are inferred, or tried', async () => {
   assert.deepEqual(near.tried, ['江苏省', '徐州市'])
   assert.equal(far.shown, '江苏省 徐州市 丰县人民法院')
   assert.equal(branch.shown, '受理法院：没有“南京市玄武区人民法院”这一项')
+  assert.equal(bare.shown, '受理法院：没有“鼓楼区人民法院”这一项')
 })
 
 test('one list gives the very court, however it is written, and no other', async () => {
@@ -130,4 +132,8 @@ test('emptying takes out defendants and files, not the plaintiff or the draft', 
     if (left) await page.mouse.click(answer.point.x, answer.point.y)
   }
   assert.equal((await page.innerText('body')).replace(/\s/g, ''), '示范银行删除删除删除草稿')
+  const leftWith = async (gone) => (await ask('emptying', { ...options, gone }, 5000)).left
+  assert.equal(await leftWith('起诉状.pdf'), 0)
+  await page.evaluate(() => document.body.append('起诉状.pdf ×'))
+  assert.equal(await leftWith('起诉状.pdf'), undefined)
 })
