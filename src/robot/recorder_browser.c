@@ -10,10 +10,12 @@
 #include "robot/browser.h"
 #include "robot/browser_files.h"
 #include "robot/browser_launch.h"
+#include "robot/page_frames.h"
 #include "robot/page_loading.h"
 #include "robot/page_scripts.h"
 #include "robot/page_world.h"
 #include "robot/single_sending.h"
+#include "robot/site_address.h"
 #include "robot/webdriver.h"
 
 enum {
@@ -238,6 +240,20 @@ enum gz_err recorder_browser_listen(struct recorder_browser *b, json_t *acts)
 
 /* --- the end ---------------------------------------------------------------------------------- */
 
+/* A portal has the step in a frame of another address, which no script of its own sees into. */
+static bool can_begin_in_frame(struct recorder_browser *b, const json_t *given)
+{
+    DEFER(json_unref) json_t                  *account = json_pack("{s:s}", "地址", b->o.url);
+    DEFER(page_frames_fini) struct page_frames frames = {.origins = site_address_origins(account)};
+    if (page_frames_find(&frames, b->web, b->first) != GZ_OK) return false;
+    for (size_t place = 1; place < page_frames_count(&frames); place++) {
+        DEFER(json_unref) json_t *can = NULL;
+        (void)!page_world_call(b->web, page_frames_id(&frames, place), "canBegin", given, &can);
+        if (json_is_true(can)) return true;
+    }
+    return false;
+}
+
 /* Is the step in reach on the page at this address? */
 static bool can_begin(struct recorder_browser *b, const char *url, const json_t *first)
 {
@@ -250,6 +266,7 @@ static bool can_begin(struct recorder_browser *b, const char *url, const json_t 
         const struct timespec     pause = {0, HOME_LOOK_MS * 1000000};
         if (page_world_call(b->web, b->first, "canBegin", given, &can) == GZ_IO) return false;
         if (json_is_boolean(can)) return json_is_true(can);
+        if (can_begin_in_frame(b, given)) return true;
         (void)nanosleep(&pause, NULL);
     }
     return false;

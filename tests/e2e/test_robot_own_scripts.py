@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Pages whose own scripts have replaced Map, JSON or Array.from: what a person does there in a
-frame is recorded, and a robot follows it. An argument names another library, such as
-Prototype.js."""
+frame is recorded, and a robot follows it. The system stands in a portal of another address.
+An argument names another library, such as Prototype.js."""
 
 import http.server
 import json
@@ -16,7 +16,8 @@ from consortium import PROGRAM, ROOT, Checks, free_ports
 LIBRARY = Path(sys.argv[1] if sys.argv[1:] else ROOT / "sandbox/oldsystems/pages/own_scripts.js")
 HEAD = "<!DOCTYPE html><title>旧系统</title><script src=/library.js></script><body style=margin:0>"
 PAGES = {
-    "/": "<iframe src=/search width=600 height=400 frameborder=0></iframe>",
+    "/": "<iframe src=//localhost:PORT/system width=600 height=400 frameborder=0></iframe>",
+    "/system": "<iframe src=/search width=500 height=300 frameborder=0></iframe>",
     "/search": """<label>合同编号 <input id=n style="position:fixed;left:100px;top:0"></label>
         <button style="position:fixed;left:0;top:50px" onclick="seek()">查询</button>
         <script>function seek() {
@@ -36,6 +37,7 @@ class OldSystem(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
         number = self.path.removeprefix("/loan/")
         body, kind = HEAD + PAGES.get(self.path, ""), "text/html"
+        body = body.replace("PORT", str(self.server.server_port))
         if self.path == "/library.js":
             body, kind = LIBRARY.read_text("utf-8"), "text/javascript"
         if number in LOANS:
@@ -75,8 +77,10 @@ def main():
         options = ["--words", ROOT / "flows/words.yaml", "--folder", Path(name) / "robot"]
         said = record_search(address, flow, options)
         check("the search is recorded", flow.exists() and "没有录到" not in said, said)
+        check("it begins at the portal", "打开: 首页" in flow.read_text("utf-8"), said)
         account.touch(0o600)
-        account.write_text(f"地址: {address}\n", "utf-8")
+        other = address.replace("127.0.0.1", "localhost")
+        account.write_text(f"地址: {address}\n其他地址: {other}\n", "utf-8")
         command = [PROGRAM, "robot", "run", flow, "--account", account, *options]
         robot = subprocess.run(
             [*command, "--set", "合同编号=HT20250002"], capture_output=True, text=True, check=False
