@@ -50,7 +50,7 @@ struct browser {
     struct page_frames     frames;
     bool                   is_still; /* nothing has happened since an answer: no page is awaited */
     bool                   has_failed; /* the browser's own page stood there when it settled last */
-    bool                   has_been_out, has_distrusted;
+    bool                   has_been_out, has_distrusted, is_handing_in;
 };
 
 static void pause_ms(long ms)
@@ -187,7 +187,12 @@ void browser_begin_run(struct browser *b, json_t *origins)
 {
     page_frames_fini(&b->frames);
     b->frames.origins = json_incref(origins);
-    b->loading.is_patient = b->has_distrusted = b->is_still = false;
+    b->loading.is_patient = b->has_distrusted = b->is_still = b->is_handing_in = false;
+}
+
+void browser_begin_handing_in(struct browser *b)
+{
+    b->is_handing_in = true;
 }
 
 bool browser_be_patient(struct browser *b)
@@ -461,6 +466,8 @@ static void say_missing(const json_t *value, struct buf *why)
 {
     const json_t *missing = json_object_get(value, "missing");
     const char   *said = json_string_value(json_object_get(value, "why"));
+    /* No answer must not pass for the last page of a table. */
+    if (!json_is_object(value)) said = "网页正在更换，没有回答";
     if (said != NULL) (void)buf_add_str(why, said);
     if (said != NULL || json_array_size(missing) == 0) return;
     say_list(missing, "页面上没有找到：", why);
@@ -527,7 +534,7 @@ enum gz_err browser_go(struct browser *b, const char *url, struct buf *why)
         b->is_still = false;
         e = call_past_dialogues(b, "/url", body, NULL);
         if (e == GZ_OK) e = settle_page(b);
-        if (json_array_size(b->loading.files) == given_up) break;
+        if (b->is_handing_in || json_array_size(b->loading.files) == given_up) break;
     }
     if (e == GZ_MALFORMED) say_refusal(b, why);
     TRY(e);
@@ -539,7 +546,8 @@ enum gz_err browser_check_page(struct browser *b, struct buf *why)
     enum gz_err e = await_page(b);
     if (e == GZ_MALFORMED) say_refusal(b, why);
     TRY(e);
-    e = page_loading_check(b->web, b->frames.origins, why);
+    /* Old systems work on with a dead banner or a dead hidden frame. */
+    e = page_loading_check(b->web, b->frames.has_gap ? b->frames.origins : NULL, why);
     b->has_distrusted |= e == GZ_DENIED;
     return e == GZ_DENIED ? GZ_MALFORMED : e;
 }
@@ -704,7 +712,7 @@ enum gz_err browser_is_local(struct browser *b, bool *is_local)
     const json_t             *entry;
     size_t                    i;
     TRY(webdriver_call(b->web, "/se/log", wanted, &entries));
-    *is_local = true;
+    *is_local = page_frames_are_local(&b->frames);
     json_array_foreach(entries, i, entry) {
         if (is_from_elsewhere(json_string_value(json_object_get(entry, "message"))))
             *is_local = false;

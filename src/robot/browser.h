@@ -28,6 +28,8 @@ bool        browser_is_gone(const struct browser *b);
 
 /* Before a run. origins (site_address.h): those of its system, for frames of another address. */
 void browser_begin_run(struct browser *b, json_t *origins);
+/* Until the run ends, browser_go asks for no address twice: it may be the one that hands in. */
+void browser_begin_handing_in(struct browser *b);
 /* Scripts and style sheets that did not come were done without. They get another chance, and more
  * time. false: there are none, or they have had it in this run. */
 bool browser_be_patient(struct browser *b);
@@ -41,7 +43,7 @@ enum gz_err browser_go(struct browser *b, const char *url, struct buf *why);
 enum gz_err browser_back(struct browser *b, struct buf *why); /* to the page before */
 /* GZ_MALFORMED with *why: the browser shows its own page in place of one that did not come, in the
  * window or in a frame. To find out why, the window may leave it. */
-enum gz_err   browser_check_page(struct browser *b, struct buf *why);
+enum gz_err browser_check_page(struct browser *b, struct buf *why);
 /* Asks the page (web/robot/run.js) until it has what it needs, and clicks where it says. answer may
  * be NULL, else gets a new reference. GZ_CONFLICT: the page says why a person has to see to it. */
 enum gz_err browser_ask(struct browser *b, const char *act, const json_t *options, unsigned wait_ms,
@@ -57,7 +59,8 @@ enum gz_err   browser_download(struct browser *b, const json_t *options, unsigne
 /* Files into the field that `slot` has just found. paths: texts. */
 enum gz_err   browser_attach(struct browser *b, const json_t *paths, struct buf *why);
 /* Did all pages that it has shown since the last question come from this very machine? By the
- * addresses that it was connected with, and by their names, since a proxy may stand between. */
+ * addresses that it was connected with, and by their names, since a proxy may stand between.
+ * No other address of the run (browser_begin_run) may lead elsewhere either. */
 enum gz_err   browser_is_local(struct browser *b, bool *is_local);
 /* PNG of the window in few greys, with what names people covered; names: further texts to cover. */
 enum gz_err   browser_picture(struct browser *b, const json_t *names, struct buf *png);

@@ -282,6 +282,7 @@ static enum gz_err do_act(struct player *p, struct flow_run *run, const struct f
     if (a->verb == VERB_ONCE) {
         player_forget_click(p);
         p->has_begun_once = true;
+        browser_begin_handing_in(p->play->browser);
         (void)!player_picture(p, "提交之前", &number);
     }
     e = a->verb == VERB_SAFE || a->verb == VERB_ONCE ? keep_state(p, run, a, why)

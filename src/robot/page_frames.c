@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "host/json_ref.h"
+#include "robot/loopback.h"
 #include "robot/page_world.h"
 #include "robot/site_address.h"
 
@@ -33,6 +34,20 @@ static json_t *of_place(const struct page_frames *f, size_t place, const char *k
 const char *page_frames_id(const struct page_frames *f, size_t place)
 {
     return json_string_value(of_place(f, place, "id"));
+}
+
+static bool is_local_origin(const json_t *origin)
+{
+    return json_is_string(origin) && loopback_has_url(bytes_str(json_string_value(origin)));
+}
+
+bool page_frames_are_local(const struct page_frames *f)
+{
+    for (size_t i = 0; i < json_array_size(f->origins); i++)
+        if (!is_local_origin(json_array_get(f->origins, i))) return false;
+    for (size_t place = 1; place < page_frames_count(f); place++)
+        if (!is_local_origin(of_place(f, place, "origin"))) return false;
+    return true;
 }
 
 /* --- finding ---------------------------------------------------------------------------------- */
@@ -96,6 +111,8 @@ enum gz_err page_frames_find(struct page_frames *f, struct webdriver *w, const c
         const json_t *inner = of_place(f, place, "inner");
         for (size_t i = 0; i < json_array_size(inner); i++) {
             json_t *frame = admit_frame(f, json_array_get(inner, i), frames);
+            f->has_gap |=
+                frame == NULL && json_is_true(json_object_get(json_array_get(inner, i), "isLarge"));
             if (frame == NULL || page_frames_count(f) == PAGE_FRAMES_MAX) continue;
             json_object_set_new(frame, "parent", json_integer((json_int_t)place));
             if (json_equal(json_object_get(frame, "id"), answered)) f->at = page_frames_count(f);

@@ -14,6 +14,7 @@ struct page_frames {
         *places; /* [{"id","path","origin","parent"}]: the top one first, each behind its parent */
     size_t  at;  /* the one that has answered last */
     json_t *withheld; /* origin of a frame that the last question was kept from; NULL: none */
+    bool    has_gap;  /* a large frame is none of the places: its page may have failed to come */
 };
 void page_frames_fini(struct page_frames *f);
 
@@ -25,6 +26,9 @@ void        page_frames_forget(struct page_frames *f);
 size_t      page_frames_count(const struct page_frames *f); /* 0 after page_frames_forget */
 /* For page_world_call. */
 const char *page_frames_id(const struct page_frames *f, size_t place);
+/* Each address of the account is one of this machine, visited yet or not, and so is each frame
+ * that is worked in. */
+bool        page_frames_are_local(const struct page_frames *f);
 
 /* The question continues the one before, in its frame: the places must not be found anew. */
 bool page_frames_goes_on(const struct page_frames *f, const char *act, const json_t *options);

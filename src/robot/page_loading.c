@@ -30,8 +30,8 @@ enum gz_err page_loading_give_up(struct webdriver *w)
 
 json_t *page_loading_known(const struct page_loading *l)
 {
-    return json_pack("{s:O*, s:O*, s:b}", "pictures", l->pictures, "files", l->files, "isPatient",
-                     l->is_patient);
+    return json_pack("{s:O*, s:O*, s:b, s:b}", "pictures", l->pictures, "files", l->files,
+                     "isPatient", l->is_patient, "isWaitedOut", l->is_waited_out);
 }
 
 /* The oldest make room. */
@@ -47,7 +47,10 @@ static enum gz_err add_addresses(json_t **known, json_t *more)
 enum gz_err page_loading_note(struct page_loading *l, const json_t *answer)
 {
     json_t *files = json_object_get(answer, "files");
-    l->has_news |= json_array_size(files) > 0;
+    if (json_array_size(files) > 0) {
+        l->has_news = true;
+        l->is_waited_out = l->is_patient;
+    }
     TRY(add_addresses(&l->files, files));
     return add_addresses(&l->pictures, json_object_get(answer, "pictures"));
 }

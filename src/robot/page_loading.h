@@ -12,7 +12,8 @@ enum {
 struct page_loading {
     json_t *pictures, *files; /* addresses; one that ends in * stands for all that begin so */
     bool    is_patient;
-    bool    has_news; /* the window in front does not know files as it is now */
+    bool    is_waited_out; /* each of files was given up with patience */
+    bool    has_news;      /* the window in front does not know files as it is now */
 };
 void page_loading_fini(struct page_loading *l);
 

@@ -20,6 +20,7 @@ from old_world import PROGRAM
 from small_site import HEAD, SmallSite, never, play
 
 SOAK = bool(os.environ.get("GUZHENG_SOAK"))
+READS_TABLE = "  - 读表: [借据编号, 借据金额]\n    存为: 详情\n"
 check = Checks()
 
 
@@ -54,6 +55,7 @@ FRAMES = {
     "/link": "<a href=//other.test:PORT/in>查询</a>",
     "/far": portal(f"//{FAR_ADDRESS}:PORT/form"),
     "/near": portal("//localhost:PORT/form"),
+    "/away": f"<a href=//{FAR_ADDRESS}:PORT/form>办理</a>",
     "/form": "<form action=/taken><button>提交</button></form>",
     "/taken": loan("HT-9"),
 }
@@ -105,6 +107,15 @@ def filing_in_frames(folder, site):
     robot = play(folder, HANDS_IN, {"地址": f"http://127.0.0.1:{site.port}/far"}, head=head)
     check(
         "nothing is handed in through a frame of another machine",
+        "没有经过复核" in robot.why and "/taken" not in str(site.asked),
+        robot.told,
+    )
+    home = {"地址": f"http://127.0.0.1:{site.port}/away"}
+    home["其他地址"] = f"http://{FAR_ADDRESS}:{site.port}"
+    flow = HANDS_IN.replace("- 点击: 提交", "- 点击: 办理\n      - 点击: 提交")
+    robot = play(folder, flow, home, head=head)
+    check(
+        "nor at another address of the account, which is first visited for that",
         "没有经过复核" in robot.why and "/taken" not in str(site.asked),
         robot.told,
     )
@@ -199,6 +210,12 @@ def send_late_script(handler):
     handler.answer(f"document.write('{loan('HT-5')}')".encode(), "text/javascript; charset=utf-8")
 
 
+def send_late_rows(handler):
+    time.sleep(5)
+    script = "rows.insertRow().innerHTML = '<td>JJ-1<td>100.00'"
+    handler.answer(script.encode(), "text/javascript")
+
+
 def send_slow_table(handler):
     row = "<tr><td>JJ-{0}</td><td>{0}00.00</td></tr>".format
     head = "<meta charset=utf-8><table><tr><th>借据编号</th><th>借据金额</th></tr>"
@@ -236,6 +253,15 @@ PAGES = {
     "/table": send_slow_table,
     "/late": "<body><script src=//cdn.test:PORT/late.js></script>",
     "/late.js": send_late_script,
+    "/bare": "<table id=rows><tr><th>借据编号<th>借据金额</table>"
+    "<script src=//cdn.test:PORT/rows.js></script>",
+    "/rows.js": send_late_rows,
+    "/framed": "<iframe name=f></iframe>"
+    "<script>setTimeout(() => f.location = '/table', 700)</script>",
+    "/counted": loan("HT-9") + "<script src=//count.test:PORT/never?2></script>",
+    "/dead": lambda handler: None,
+    "/banner": "<iframe src=/dead width=200 height=30></iframe>" + loan("HT-7"),
+    "/gap": portal("/dead"),
 }
 
 
@@ -266,6 +292,26 @@ def what_never_comes(folder, site):
     check("the counter is waited for once", waited == 1, site.asked)
     robot = play(folder, steps("打开: /late"), home)
     has_read("a script that is needed and only slow gets its time", robot, "HT-5")
+    robot = play(folder, steps("打开: /bare", read=READS_TABLE), home)
+    check("so does one that brings a table's rows", len(robot.read or []) == 1, robot.told)
+    robot = play(folder, steps("打开: /framed", read=READS_TABLE), home)
+    check("a table that comes slowly in a frame is whole", len(robot.read or []) == 2, robot.told)
+
+
+def filing_by_address(folder, site):
+    flow = HANDS_IN.replace("点击: 提交", "打开: /counted")
+    home = {"地址": f"http://127.0.0.1:{site.port}/form"}
+    robot = play(folder, flow, home, head=HEAD.replace("采集", "立案"))
+    asked = site.asked.count("127.0.0.1/counted")
+    check("an address that hands in is not asked for again", asked == 1, (asked, robot.told))
+
+
+def dead_frames(folder, site):
+    home = {"地址": f"http://xd.test:{site.port}/"}
+    robot = play(folder, steps("打开: /banner", "点击: 关闭\n    最多: 1\n    可没有: 是"), home)
+    has_read("a small frame that has failed is no failure of the site", robot, "HT-7")
+    robot = play(folder, steps("打开: /gap"), home)
+    check("a large one is", robot.status == 1 and "网站出错" in robot.why, robot.told)
 
 
 def pages_replaced(folder, site):
@@ -273,7 +319,7 @@ def pages_replaced(folder, site):
     robot = play(folder, flow, {"地址": f"http://xd.test:{site.port}/turns"})
     is_smooth = robot.status == 0 and "×" not in robot.told
     check("a page that is replaced under a question is no failure", is_smooth, robot.told)
-    flow = steps("打开: /leads", read="  - 读表: [借据编号, 借据金额]\n    存为: 详情\n")
+    flow = steps("打开: /leads", read=READS_TABLE)
     robot = play(folder, flow, {"地址": f"http://xd.test:{site.port}/"})
     check("a table that comes piece by piece is read whole", len(robot.read or []) == 2, robot.told)
 
@@ -281,7 +327,7 @@ def pages_replaced(folder, site):
 def main():
     cases = [frames_of_a_portal, filing_in_frames, pages_replaced]
     if SOAK:
-        cases += [kept_tokens, slow_files, what_never_comes]
+        cases += [kept_tokens, slow_files, what_never_comes, filing_by_address, dead_frames]
     with tempfile.TemporaryDirectory(prefix="guzheng-addresses-") as name:
         folder = Path(name)
         own_authority(folder)

@@ -27,6 +27,7 @@
       .sort((a, b) => areaOf(b) - areaOf(a))
       .map((el) => ({
         path: pathOf(el.contentWindow),
+        isLarge: robot.isLargeFrame(el),
         named: robot.isLargeFrame(el) ? URL.parse(el.src)?.origin : null,
       }))
     return { path: pathOf(window), origin: location.origin, inner }

@@ -39,7 +39,7 @@
     if (isAbroad(options))
       return { again: true, missing: [`本系统的网页（现在的是 ${location.origin}）`] }
     // Half a table must not be read, and what comes behind a cover is not covered.
-    if (!robot.isLoaded(window)) return { again: true, isLoading: true }
+    if (!robot.isLoaded(window)) return { again: true, isLoading: true, why: '网页没有载入完' }
     const changed = SENDS.includes(act) ? robot.changedTyped() : []
     if (changed.length) return { stop: changed.join('；') }
     const answer = robot[act](options)

@@ -83,6 +83,17 @@
     else doc.__isLoaded = doc.readyState !== 'loading'
     return !files.length
   }
+  /** Why a table of this window is not to be believed yet, or null. A script that was given up may be the
+   * one that brings its rows or turns its pages; once it has had all its time, one of another address is
+   * taken for a counter. isBare: the table has no rows, and the page does not say that there are none. */
+  robot.unfinished = (win, isBare) => {
+    if (!robot.isLoaded(win)) return '表格所在的网页一直没有载入完'
+    const lacking = [...win.document.querySelectorAll('script[src]')].filter(isKnown)
+    const counts = (el) => (known.isWaitedOut ? isBare && isOwn(el) : isBare || isOwn(el))
+    return lacking.some(counts)
+      ? '网页的一个脚本一直没有来，表格可能不全：请网站的管理员查看'
+      : null
+  }
   /** A picture that somebody has to see is asked for again. */
   robot.wantPicture = (el) => {
     if (el.__source && !el.src) el.src = el.__source
@@ -100,7 +111,8 @@
       }),
   })
 
-  /** As robot.settle, for the program. given: {pictures, files, isPatient} of the pages before. */
+  /** As robot.settle, for the program. given: {pictures, files, isPatient, isWaitedOut} of the pages
+   * before. */
   robot.arrive = async (ms, given) => {
     known = { pictures: [], files: [], ...given }
     const isSettled = await robot.settle(ms)

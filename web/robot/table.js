@@ -121,13 +121,16 @@
   const EMPTY =
     /暂无|查无|没有.{0,8}(数据|记录|结果|信息)|无(符合|匹配|相关|任何)?.{0,4}(数据|记录)|未(查询?|检索|搜索?|找)到|共\s*0\s*[条笔项页]/
   const EMPTY_MS = 1200
-  /** It has rows, or the page says that there are none, or none have come for a while. That while
-   * begins anew when rows or words have stood there. */
-  const isFilled = ({ el, heads, rows }) => {
-    const boxes = [el, el.parentElement, el.parentElement?.parentElement]
-    const isSaid = rows.length > 0 || boxes.some((box) => EMPTY.test(robot.simple(box?.innerText)))
-    return robot.standsFor('rows', `${isSaid}|${said(heads)}`) >= EMPTY_MS || isSaid
-  }
+  /** It has no rows, and the page does not say that there are none. */
+  const isBare = ({ el, rows }) =>
+    !rows.length &&
+    ![el, el.parentElement, el.parentElement?.parentElement].some((box) =>
+      EMPTY.test(robot.simple(box?.innerText)),
+    )
+  /** A bare one is believed when no rows have come for a while. That while begins anew when rows or
+   * words have stood there. */
+  const isFilled = (grid) =>
+    robot.standsFor('rows', `${isBare(grid)}|${said(grid.heads)}`) >= EMPTY_MS || !isBare(grid)
 
   // --- pages ------------------------------------------------------------------------------------
 
@@ -276,6 +279,8 @@
     const stale = page === 1 && staleOf(best, sought)
     if (stale) return stale
     if (doubtOf(best)) return { stop: doubtOf(best) }
+    const why = robot.unfinished(robot.windowOf(best.el), isBare(best))
+    if (why) return { again: true, missing: [], why }
     if (!isFilled(best)) return { again: true, missing: [] }
     const read = readRows(best)
     const isOld = read.sign === seen
