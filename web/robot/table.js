@@ -131,6 +131,15 @@
    * words have stood there. */
   const isFilled = (grid) =>
     robot.standsFor('rows', `${isBare(grid)}|${said(grid.heads)}`) >= EMPTY_MS || !isBare(grid)
+  const FIRST_ANSWER_MS = 15000 // some pages always keep a request open, to be told news
+  /** Many tables say 暂无数据 until the request is answered that their page began with, and are
+   * drawn a moment later. */
+  const awaitsRows = ({ el, rows }) => {
+    const win = robot.windowOf(el)
+    const age = win.performance.now()
+    if (age < FIRST_ANSWER_MS && robot.hasRequests()) win.__askingAt = age
+    return !rows.length && age < win.__askingAt + EMPTY_MS
+  }
 
   // --- pages ------------------------------------------------------------------------------------
 
@@ -281,7 +290,7 @@
     if (doubtOf(best)) return { stop: doubtOf(best) }
     const why = robot.unfinished(robot.windowOf(best.el), isBare(best))
     if (why) return { again: true, missing: [], why }
-    if (!isFilled(best)) return { again: true, missing: [] }
+    if (!isFilled(best) || awaitsRows(best)) return { again: true, missing: [] }
     const read = readRows(best)
     const isOld = read.sign === seen
     const so = isOld

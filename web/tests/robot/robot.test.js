@@ -309,6 +309,22 @@ test('an empty table is believed once it says so or has stood still', async () =
   assert.deepEqual((await look(3000)).rows, [])
 })
 
+test('an empty table is not believed while a request is on its way that the page began with', async () => {
+  const { page, ask } = await openRobot(browser, '')
+  const asked = new Promise((heard) => page.route('**/rows', heard))
+  const body = `<table><tr><th>日期</th><th>金额</th></tr><tr><td colspan="2">暂无数据</td></tr></table>
+    <script>fetch('/rows').then((answer) => answer.text())
+      .then((row) => (document.querySelector('table').rows[1].innerHTML = row))</script>`
+  await page.route('**/list', (route) =>
+    route.fulfill({ contentType: 'text/html; charset=utf-8', body }),
+  )
+  await page.goto(new URL('/list', page.url()).href)
+  const look = (ms) => ask('table', { names: columns('日期', '金额'), least: 2, next: [] }, ms)
+  assert.ok((await look(0)).again)
+  await (await asked).fulfill({ body: '<td>3月</td><td>1</td>' })
+  assert.equal((await look(9000)).rows.length, 1)
+})
+
 test('the next page is found by a sign or an icon; where it must be there, it is missing', async () => {
   const names = columns('日期', '金额')
   const table = '<table><tr><th>日期</th><th>金额</th></tr><tr><td>3月</td><td>1</td></tr></table>'
