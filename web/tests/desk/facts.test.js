@@ -120,8 +120,10 @@ const fill = async (place, button, values) => {
   await form.getByRole('button', { name: button }).click()
   return form
 }
-/** The server itself waits up to 15 s for the courts before it answers. */
-const mend = async (...what) => (await fill(...what)).waitFor({ state: 'detached', timeout: 60e3 })
+const mend = async (...what) => {
+  const form = await fill(...what)
+  await form.waitFor({ state: 'detached' }).catch(async () => assert.fail(await form.innerText()))
+}
 
 test('what a loan lacks is filled in before any draft, and its screening sees it', async () => {
   assert.equal((await listed(loan)).result, 'stop')
@@ -373,7 +375,9 @@ test('a file stays in the story when its guarantee is set back', async () => {
 
 test('where the courts take long to sign, the page says so and drafts by itself', async (t) => {
   const { id } = (await yu('suits')).loans.find((row) => row.result !== 'stop' && row.id !== other)
-  const signal = (name) => WITNESSES.split(' ').forEach((pid) => process.kill(+pid, name))
+  // One court is no quorum. It stays, since a bank that can compare its clock with none records nothing.
+  const [, ...others] = WITNESSES.split(' ')
+  const signal = (name) => others.forEach((pid) => process.kill(+pid, name))
   t.after(() => signal('SIGCONT'))
   await page.goto(`${BANK}/suits/${id}?view=parties`)
   signal('SIGSTOP')
