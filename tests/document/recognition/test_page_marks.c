@@ -20,7 +20,7 @@ static struct picture white_page(void)
     return p;
 }
 
-static void paint(struct picture *p, struct slanted_box b, uint32_t colour)
+static void paint_box(struct picture *p, struct slanted_box b, uint32_t colour)
 {
     for (int i = 0; i < p->width * p->height; i++) {
         const int   x = i % p->width, y = i / p->width;
@@ -48,9 +48,9 @@ static void rules_part_boxes_and_strokes_do_not(void **state)
     DEFER(picture_fini) struct picture p = white_page();
     struct slanted_box                 list[4] = {level_box(300, 200, 400, 40)};
     struct text_boxes                  boxes = {list, 1};
-    paint(&p, level_box(400, 200, 2, 28), black); /* a figure 1 */
-    paint(&p, level_box(250, 200, 2, 70), black);
-    paint(&p, level_box(300, 235, 500, 2), black);
+    paint_box(&p, level_box(400, 200, 2, 28), black); /* a figure 1 */
+    paint_box(&p, level_box(250, 200, 2, 70), black);
+    paint_box(&p, level_box(300, 235, 500, 2), black);
     drawn_rules_part(&p, &boxes);
     assert_int_equal(boxes.n, 2);
     assert_true(list[0].x + list[0].width / 2 < 250 && list[1].x - list[1].width / 2 > 250);
@@ -63,8 +63,8 @@ static void a_box_grows_over_a_lone_stroke_and_over_no_rule(void **state)
     (void)state;
     DEFER(picture_fini) struct picture p = white_page();
     struct slanted_box                 line = level_box(300, 200, 200, 40);
-    paint(&p, level_box(188, 200, 28, 2), black);
-    paint(&p, level_box(500, 200, 204, 2), black);
+    paint_box(&p, level_box(188, 200, 28, 2), black);
+    paint_box(&p, level_box(500, 200, 204, 2), black);
     drawn_rules_take_strokes(&p, &(struct text_boxes){&line, 1});
     assert_true(line.x - line.width / 2 < 174 && fabsf(line.x + line.width / 2 - 400) < 1);
 }
@@ -75,7 +75,7 @@ static void upright_characters_get_a_box_each(void **state)
     DEFER(picture_fini) struct picture p = white_page();
     struct slanted_box                 list[8] = {level_box(100, 200, 40, 150)};
     struct text_boxes                  boxes = {list, 1};
-    for (int i = -1; i <= 1; i++) paint(&p, level_box(100, 200 + 55 * (float)i, 26, 26), black);
+    for (int i = -1; i <= 1; i++) paint_box(&p, level_box(100, 200 + 55 * (float)i, 26, 26), black);
     upright_boxes_part(&p, &boxes);
     assert_int_equal(boxes.n, 3);
     for (int i = 0; i < 3; i++) assert_true(fabsf(list[i].y - (145 + 55 * (float)i)) < 4);
@@ -87,12 +87,12 @@ static void a_seal_fades_and_a_red_form_stays(void **state)
     DEFER(picture_fini) struct picture p = white_page(), unfaded = {0};
     for (int i = 0; i < 36; i++) {
         const float ux = cosf((float)i / 18 * (float)M_PI), uy = sinf((float)i / 18 * (float)M_PI);
-        paint(&p, (struct slanted_box){200 + 60 * ux, 200 + 60 * uy, ux, uy, 4, 12}, red);
+        paint_box(&p, (struct slanted_box){200 + 60 * ux, 200 + 60 * uy, ux, uy, 4, 12}, red);
     }
-    paint(&p, level_box(200, 200, 30, 10), black);
-    paint(&p, level_box(400, 500, 700, 3), red);
-    paint(&p, level_box(60, 450, 3, 100), red);
-    paint(&p, level_box(400, 450, 200, 20), black);
+    paint_box(&p, level_box(200, 200, 30, 10), black);
+    paint_box(&p, level_box(400, 500, 700, 3), red);
+    paint_box(&p, level_box(60, 450, 3, 100), red);
+    paint_box(&p, level_box(400, 450, 200, 20), black);
     assert_ok(red_seals_fade(&p, &unfaded));
     assert_true(brightness_at(&unfaded, 260, 200) < 150);
     assert_true(brightness_at(&p, 260, 200) > 245 && brightness_at(&p, 200, 200) < 30);
@@ -113,7 +113,7 @@ static void only_pale_words_across_a_page_fade(void **state)
         for (size_t i = COUNT_OF(list); i-- > 0;) {
             struct slanted_box stroke = list[i];
             stroke.height = 4;
-            paint(&p, stroke, i == 2 && is_pale ? pale : black);
+            paint_box(&p, stroke, i == 2 && is_pale ? pale : black);
         }
         assert_ok(overprints_take(&boxes, &over));
         assert_true(boxes.n == 2 && over.n == 1);
