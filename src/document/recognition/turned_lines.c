@@ -6,8 +6,8 @@
 #include "base/text.h"
 
 enum {
-    WITNESSES_MIN = 2, /* long lines that show a paper to be turned */
-    TRIES_MAX = 6,     /* lines that are read to find those */
+    TURNED_LINES_MIN = 2, /* long lines that show a paper to be turned */
+    TRIES_MAX = 6,        /* lines that are read to find those */
     WELL_PERCENT = 90,
 };
 
@@ -58,23 +58,23 @@ static float distance_to_lines(const struct slanted_box *b, const struct text_bo
 }
 
 /* The lines that are known to run as the page does, and those that are known to be turned. */
-struct witnesses {
+struct known_lines {
     struct text_boxes upright, turned;
 };
-static void witnesses_fini(struct witnesses *w)
+static void known_lines_fini(struct known_lines *w)
 {
     text_boxes_fini(&w->upright);
     text_boxes_fini(&w->turned);
 }
 
-static enum gz_err witnesses_init(struct witnesses *w, size_t n)
+static enum gz_err known_lines_init(struct known_lines *w, size_t n)
 {
-    *w = (struct witnesses){{calloc(n + 1, sizeof *w->upright.list), 0},
-                            {calloc(n + 1, sizeof *w->turned.list), 0}};
+    *w = (struct known_lines){{calloc(n + 1, sizeof *w->upright.list), 0},
+                              {calloc(n + 1, sizeof *w->turned.list), 0}};
     return w->upright.list == NULL || w->turned.list == NULL ? GZ_MEMORY : GZ_OK;
 }
 
-static bool is_among_turned(const struct witnesses *w, const struct slanted_box *b)
+static bool is_among_turned(const struct known_lines *w, const struct slanted_box *b)
 {
     return distance_to_lines(b, &w->turned) < distance_to_lines(b, &w->upright);
 }
@@ -93,17 +93,17 @@ static enum gz_err find_way(const struct page_reader *r, const struct picture *p
         down += forth >= WELL_PERCENT && forth > back, up += back >= WELL_PERCENT && back > forth;
         tries++;
     }
-    *way = down >= WITNESSES_MIN && down > up ? 1 : up >= WITNESSES_MIN ? -1 : 0;
+    *way = down >= TURNED_LINES_MIN && down > up ? 1 : up >= TURNED_LINES_MIN ? -1 : 0;
     return GZ_OK;
 }
 
 enum gz_err turned_boxes_take_sideways(const struct page_reader *r, const struct picture *p,
                                        struct text_boxes *boxes, struct text_boxes *out)
 {
-    DEFER(witnesses_fini) struct witnesses w;
-    size_t                                 kept = 0;
-    int                                    way;
-    TRY(witnesses_init(&w, boxes->n));
+    DEFER(known_lines_fini) struct known_lines w;
+    size_t                                     kept = 0;
+    int                                        way;
+    TRY(known_lines_init(&w, boxes->n));
     for (const struct slanted_box *b = boxes->list; b < boxes->list + boxes->n; b++) {
         if (b->width > 2 * b->height) w.upright.list[w.upright.n++] = *b;
         if (b->height > 2 * b->width) w.turned.list[w.turned.n++] = box_downwards(*b);
@@ -123,9 +123,9 @@ enum gz_err turned_boxes_take_sideways(const struct page_reader *r, const struct
 enum gz_err turned_boxes_take_down(const struct page_reader *r, const struct picture *p,
                                    struct page_text *t, struct text_boxes *out)
 {
-    DEFER(witnesses_fini) struct witnesses w;
-    size_t                                 kept = 0, misses = 0;
-    TRY(witnesses_init(&w, t->n));
+    DEFER(known_lines_fini) struct known_lines w;
+    size_t                                     kept = 0, misses = 0;
+    TRY(known_lines_init(&w, t->n));
     for (const struct text_line *l = t->lines; l < t->lines + t->n; l++) {
         const unsigned percent = line_mean_sure(l);
         unsigned       back = 0;
@@ -138,7 +138,7 @@ enum gz_err turned_boxes_take_down(const struct page_reader *r, const struct pic
         if (back >= WELL_PERCENT) w.turned.list[w.turned.n++] = l->place;
         else misses++;
     }
-    if (w.turned.n < WITNESSES_MIN) return GZ_OK;
+    if (w.turned.n < TURNED_LINES_MIN) return GZ_OK;
     if ((out->list = calloc(TEXT_BOXES_MAX, sizeof *out->list)) == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < t->n; i++) {
         struct text_line l = t->lines[i];
