@@ -119,7 +119,7 @@ static enum gz_err decline_choices(struct learning *l, const json_t *lack)
     return GZ_OK;
 }
 
-/* False: nobody is there any more. A line that is too long is no answer. */
+/* False: the terminal's input has ended. A line that is too long is no answer. */
 static bool read_answer(char answer[WORDS_EDIT_WORD_MAX])
 {
     if (fgets(answer, WORDS_EDIT_WORD_MAX, stdin) == NULL) return false;

@@ -151,7 +151,7 @@ static enum gz_err label_card_row(struct page_text *d, const struct card *c, enu
     return page_draft_reword(d, line, label);
 }
 
-/* The people stands last in the row of the sex: 女民选汉 has it behind what is left of 民族. */
+/* The ethnic group ends the row of the sex: in 女民选汉 it follows what is left of 民族. */
 static enum gz_err label_card_people(struct page_text *d, size_t sex)
 {
     const struct bytes label = bytes_str("民族");

@@ -17,7 +17,7 @@ struct paper_value {
     bool            settled_by_name; /* who knows the name from elsewhere needs no check */
 };
 void        paper_value_fini(struct paper_value *v);
-/* The first reason counts. */
+/* A field that bears a mark already keeps that one. */
 enum gz_err paper_value_doubt(struct paper_value *v, const char *why);
 /* Fills check of those alone that cannot be as they stand, whoever has read or typed them. What is
  * merely unusual or hard to see is none of these. */

@@ -79,7 +79,7 @@ static enum gz_err add_joined(struct packing *p, size_t from, size_t until)
     return pdf_split(buf_bytes(&joined), p->size_max, add_part, p);
 }
 
-/* The first `alone` signed ones go by themselves. */
+/* The first `alone` signed exhibits each go as a file of their own. */
 static enum gz_err pack_exhibits(struct packing *p, size_t alone)
 {
     size_t from = 0;
