@@ -1,0 +1,25 @@
+/* The last days of all loans in default and of all suits, held in memory for the page of today and
+ * for messages. Before each answer it takes over what has changed, and counts anew on a new day. */
+#pragma once
+#include <jansson.h>
+
+#include "app/bank.h"
+#include "base/date.h"
+#include "compliance/permission.h"
+
+struct days_board;
+/* bank: the caller's, with a pool. */
+enum gz_err days_board_new(const struct bank *bank, struct days_board **out);
+void        days_board_free(struct days_board **b); /* for DEFER: wipes */
+
+/* Borrowed while the visit lasts. */
+struct listed_days {
+    int64_t       loan_id;
+    const json_t *life; /* loan_life.h; its events may be left out */
+    const json_t *rows; /* last_days.h: those with a level, and the court's that are not running */
+};
+typedef enum gz_err (*listed_days_visitor)(void *ctx, const struct listed_days *loan);
+/* From any thread; others wait while visit runs. Each loan that has such rows and that he reaches;
+ * who NULL: all. */
+enum gz_err days_board_each(struct days_board *b, const struct permit *who, struct date today,
+                            listed_days_visitor visit, void *ctx);

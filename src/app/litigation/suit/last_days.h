@@ -1,0 +1,16 @@
+/* The last days of a loan (docs/deadlines.md), with the words in which pages say them. Every page,
+ * check and message takes them from here. */
+#pragma once
+#include <jansson.h>
+
+#include "base/date.h"
+#include "base/err.h"
+
+/* life: loan_life.h. more: further events to count as if they had happened, or NULL. *out: a new
+ * array of the rows of `guzheng calc deadlines`, each also with
+ *
+ *   kind                    what ends: "诉讼时效"
+ *   todo loss law           what to do, what is lost otherwise, and the articles
+ *   party_name thing_name   null where the row has no party or thing
+ *   says                    "借据JJ-1的诉讼时效：按2026年12月1日办理（也有意见认为到…）" */
+enum gz_err last_days_of(const json_t *life, struct date day, const json_t *more, json_t **out);

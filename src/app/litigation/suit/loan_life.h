@@ -1,0 +1,23 @@
+/* What has happened to a loan, as the list of last days asks it (docs/deadlines.md): taken from its
+ * records, from what people have entered, and from the dockets of its suits. It is JSON:
+ *
+ *   id contract_no borrower   the loan's handle, and what lists call it
+ *   total                     what is owed; absent: not known
+ *   events                    as `guzheng calc deadlines` reads them
+ *   parties                   [{"key", "name", "is_guarantor"}]; key is an event's `party`
+ *   things                    [{"key", "name"}]; key is an event's `thing`
+ *   suits                     {reference: {"court"?, "case_number"?, "fee"?, "room"?, "judge"?}} */
+#pragma once
+#include "app/litigation/litigation.h"
+#include "app/loan/loan_claim.h"
+
+/* Both outside of a transaction and of the key gate; *out is a new reference. Records count whether
+ * or not the courts have signed them. GZ_ERASED: the loan was destroyed by order. */
+enum gz_err loan_life_read(const struct litigation *l, int64_t loan_id, struct date today,
+                           json_t **out);
+/* For who has read and counted the loan already. */
+enum gz_err loan_life_of(const struct litigation *l, const struct loan_facts *f,
+                         const struct loan_claim *c, json_t **out);
+
+/* The key of the party who has, or had, this name or number. NULL: nobody. Borrowed. */
+const char *loan_life_party(const json_t *life, struct bytes name_or_number);
