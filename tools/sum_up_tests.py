@@ -6,7 +6,8 @@ import re
 import sys
 from collections import Counter
 
-LINES, WIDTH = 12, 300
+LINES, WIDTH = 24, 300
+REASON_LINES = 6  # that follow the name of a test which Node has failed
 SORTS = {"OK": "passed", "EXPECTEDFAIL": "passed", "SKIP": "skipped", "IGNORED": "skipped"}
 FAILED = re.compile(r"FAIL|\[  FAILED|×|✘|✖")  # of ours, cmocka, Vitest, Node
 
@@ -14,7 +15,8 @@ FAILED = re.compile(r"FAIL|\[  FAILED|×|✘|✖")  # of ours, cmocka, Vitest, N
 def tell(test: dict[str, str]) -> None:
     lines = [line.strip() for key in ("stdout", "stderr") for line in test.get(key, "").split("\n")]
     lines = [line for line in lines if line]
-    wrong = [line for line in lines if FAILED.match(line)]
+    wrong = [told for i, line in enumerate(lines) if FAILED.match(line)
+             for told in lines[i:i + 1 + (REASON_LINES if line.startswith("✖") else 0)]]
     print(f"{test['name']}: {test['result']}")
     for line in (wrong or lines[-LINES:])[:LINES]:
         print("   ", line[:WIDTH])

@@ -50,10 +50,14 @@ export const openPage = async (browser, url, width = 1440) => {
   return page
 }
 
-/** Answers that a test still alters are given up first: they would fail in the closed page. */
+/** Answers that a test still alters are given up first: they would fail in the closed page. One that
+ * the test has closed itself may go at any moment. */
 export const closePages = async (browser) => {
   for (const context of browser.contexts()) {
-    for (const page of context.pages()) await page.unrouteAll({ behavior: 'ignoreErrors' })
+    for (const page of context.pages())
+      await page.unrouteAll({ behavior: 'ignoreErrors' }).catch((error) => {
+        if (!/has been closed/.test(error.message)) throw error
+      })
     await context.close()
   }
 }

@@ -294,6 +294,7 @@ test('what happened since yesterday leads to its cases, which stay in sight when
   for (const filed of json.cases) filed.stage = 'sending'
   await yu.clock.fastForward(5000)
   await yu.waitForURL(`${BANK}/filings`)
+  await yu.unrouteAll({ behavior: 'ignoreErrors' })
 })
 
 test('a request to withdraw is written for its reason', async () => {
