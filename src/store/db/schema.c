@@ -770,7 +770,8 @@ static const char *const bank_steps[] = {
     schema_mendings,
     schema_seals,
     schema_loan_index, schema_setting_changes,
-    schema_demand_answers};
+    schema_demand_answers,
+    schema_duties};
 
 /* The courts' platform has records as a bank does, and filings beside them. */
 static const char *const court_steps[] = {

@@ -1,0 +1,65 @@
+#include "app/litigation/board/duty_holder.h"
+
+#include <string.h>
+
+#include "app/litigation/board/board_value.h"
+#include "app/loan/loan_reach.h"
+#include "host/json_member.h"
+#include "store/litigation/suit.h"
+
+/* Going to court, asking it, and entering what it has said is open to reviewers too. */
+static enum act act_of_duty(const char *code)
+{
+    static const char *const of_all_staff[] = {"hearing",  "accept",       "service", "trial",
+                                               "judgment", "appeal_trial", "refund",  "slow"};
+    for (size_t i = 0; i < COUNT_OF(of_all_staff); i++)
+        if (strcmp(code, of_all_staff[i]) == 0) return ACT_SUIT_ENTER;
+    return ACT_SUIT_DRAFT;
+}
+
+bool duty_suits_account(const char *code, const struct loan_branch *lent_by,
+                        const struct account *a, struct bytes house)
+{
+    struct permit permit = account_permit(a, act_of_duty(code));
+    permit.house = house;
+    return !a->is_disabled && account_may(a, permit.act) && loan_is_reached(&permit, lent_by);
+}
+
+enum duty_urgency duty_urgency_of(const json_t *row)
+{
+    const char *level = json_member_str(row, "level");
+    if (strcmp(level, "red") == 0) return DUTY_RED;
+    if (strcmp(level, "orange") == 0) return DUTY_ORANGE;
+    if (strcmp(level, "yellow") != 0) return DUTY_CALM;
+    return strcmp(json_member_str(row, "state"), "over") == 0 ? DUTY_OVER : DUTY_YELLOW;
+}
+
+/* Of the row's own suit, else of the loan's newest. */
+static enum gz_err find_drafter(struct db *db, int64_t loan_id, const json_t *row, int64_t *out)
+{
+    DEFER(suit_fini) struct suit s = {0};
+    const struct bytes           reference = json_member_bytes(row, "suit");
+    enum gz_err                  e = reference.n == 0 ? GZ_MISSING : suit_get(db, reference, &s);
+    if (e == GZ_MISSING) e = suit_of_matter(db, loan_id, &s);
+    *out = e == GZ_OK ? s.drafted_by : 0;
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err duty_holder_get(const struct duty_place *at, int64_t loan_id, const json_t *row,
+                            struct duty_holder *out)
+{
+    struct db         *db = at->db;
+    struct duty_look   look = {loan_id, json_member_str(row, "code"), board_date(row, "last"),
+                               duty_urgency_of(row), 0};
+    struct loan_branch lent_by;
+    struct account     a;
+    TRY(loan_branch_of(at->bank, db, loan_id, &lent_by));
+    const enum gz_err e = duty_handover_get(db, loan_id, look.code, &look.account);
+    TRY(e == GZ_MISSING ? find_drafter(db, loan_id, row, &look.account) : e);
+    if (look.account != 0) {
+        TRY(account_get_id(db, look.account, &a));
+        if (!duty_suits_account(look.code, &lent_by, &a, at->house)) look.account = 0;
+    }
+    out->account = look.account;
+    return duty_look_find(db, &look, &out->has_looked);
+}

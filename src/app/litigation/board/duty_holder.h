@@ -1,0 +1,32 @@
+/* Who has a duty: the one to whom it was handed, else whoever has drafted the loan's suit. Nobody
+ * has it if that person is disabled, may not do it, or no longer reaches the loan. */
+#pragma once
+#include <jansson.h>
+
+#include "app/bank.h"
+#include "store/litigation/duty.h"
+#include "store/people/account.h"
+#include "store/people/loan_branch.h"
+
+/* house: the bank's name as its pages have it, for loans whose contract names no lender. */
+struct duty_place {
+    const struct bank *bank;
+    struct db         *db;
+    struct bytes       house;
+};
+struct duty_holder {
+    int64_t account; /* 0: nobody has it */
+    /* The page of today has shown it to him at its present level, while he was there. Of a duty
+     * that nobody has: to anybody. */
+    bool    has_looked;
+};
+/* row: of last_days.h. It reads the database, outside of the key gate, and so is better called
+ * behind a visit of the board than within. GZ_MISSING: the loan was destroyed. */
+enum gz_err duty_holder_get(const struct duty_place *at, int64_t loan_id, const json_t *row,
+                            struct duty_holder *out);
+
+/* Could he be given the duty of this code? */
+bool              duty_suits_account(const char *code, const struct loan_branch *lent_by,
+                                     const struct account *a, struct bytes house);
+/* Its level; a row that is over needs a new look although it is yellow once more. */
+enum duty_urgency duty_urgency_of(const json_t *row);

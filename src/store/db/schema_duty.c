@@ -1,0 +1,17 @@
+#include "store/db/schema.h"
+
+/* duty.h */
+const char schema_duties[] = "CREATE TABLE duty_handover ("
+                             " loan_id INTEGER NOT NULL REFERENCES matter (id),"
+                             " code TEXT NOT NULL,"
+                             " account_id INTEGER REFERENCES account (id),"
+                             " PRIMARY KEY (loan_id, code)"
+                             ") STRICT, WITHOUT ROWID;"
+                             "CREATE TABLE duty_look ("
+                             " loan_id INTEGER NOT NULL REFERENCES matter (id),"
+                             " code TEXT NOT NULL,"
+                             " last_day INTEGER NOT NULL,"
+                             " urgency INTEGER NOT NULL,"
+                             " account_id INTEGER NOT NULL REFERENCES account (id),"
+                             " PRIMARY KEY (loan_id, code, last_day, urgency, account_id)"
+                             ") STRICT, WITHOUT ROWID;";

@@ -1,0 +1,76 @@
+#include "store/litigation/duty.h"
+
+#include "store/db/statement.h"
+
+enum gz_err duty_handover_put(struct db *db, const struct duty_handover *h)
+{
+    static const char sql[] = "INSERT OR REPLACE INTO duty_handover (loan_id, code, account_id)"
+                              " VALUES (?, ?, nullif(?, 0))";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, h->loan_id);
+    bind_text(&q, bytes_str(h->code));
+    bind_i64(&q, h->account);
+    return statement_run(&q, NULL);
+}
+
+enum gz_err duty_handover_get(struct db *db, int64_t loan_id, const char *code, int64_t *account)
+{
+    static const char sql[] =
+        "SELECT coalesce(account_id, 0) FROM duty_handover WHERE loan_id = ? AND code = ?";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, loan_id);
+    bind_text(&q, bytes_str(code));
+    TRY(statement_row(&q));
+    *account = column_i64(&q, 0);
+    return GZ_OK;
+}
+
+enum gz_err duty_handover_list(struct db *db, struct buf *out)
+{
+    static const char sql[] =
+        "SELECT loan_id, code, coalesce(account_id, 0) FROM duty_handover ORDER BY loan_id, code";
+    DEFER(statement_end) struct statement q = {0};
+    enum gz_err                           e;
+    TRY(statement_read(db, sql, &q));
+    while ((e = statement_row(&q)) == GZ_OK) {
+        struct duty_handover h = {.loan_id = column_i64(&q, 0), .account = column_i64(&q, 2)};
+        TRY(column_text(&q, 1, h.code, sizeof h.code));
+        TRY(buf_add(out, (struct bytes){(const uint8_t *)&h, sizeof h}));
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+static void bind_look(struct statement *q, const struct duty_look *l)
+{
+    bind_i64(q, l->loan_id);
+    bind_text(q, bytes_str(l->code));
+    bind_i64(q, date_to_days(l->last));
+    bind_i64(q, l->urgency);
+    bind_i64(q, l->account);
+}
+
+enum gz_err duty_look_add(struct db *db, const struct duty_look *l)
+{
+    static const char                     sql[] = "INSERT OR IGNORE INTO duty_look"
+                                                  " (loan_id, code, last_day, urgency, account_id)"
+                                                  " VALUES (?, ?, ?, ?, ?)";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_look(&q, l);
+    return statement_run(&q, NULL);
+}
+
+enum gz_err duty_look_find(struct db *db, const struct duty_look *l, bool *is_there)
+{
+    static const char sql[] = "SELECT EXISTS (SELECT 1 FROM duty_look WHERE loan_id = ?1"
+                              " AND code = ?2 AND last_day = ?3 AND urgency = ?4"
+                              " AND ?5 IN (0, account_id))";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_look(&q, l);
+    TRY(statement_row(&q));
+    *is_there = column_i64(&q, 0) != 0;
+    return GZ_OK;
+}
