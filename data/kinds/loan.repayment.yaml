@@ -19,6 +19,7 @@ fields:
   - {name: channel, label: 还款渠道, type: enum, choices: [手机银行, 网上银行, 柜面, 自动扣款, 代偿, 减免], class: C1, mask: none, required: false}
   - {name: transaction_no, label: 核心交易流水号, type: text, max: 40, class: C2, mask: last6, store: business, required: false}
   - {name: reverses, label: 所冲正的流水号, type: text, max: 40, class: C2, mask: last6, store: business, required: false}
+  - {name: party.name, label: 还款人, type: text, max: 96, class: C2, mask: name, required: false}   # 不是借款人还的才写
   - {name: payer.account, label: 付款账号, type: account, class: C2, mask: card, required: false}
   - {name: balance.interest, label: 欠息余额, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: balance.penalty, label: 罚息余额, type: money, class: C2, mask: hidden, store: business, required: false}

@@ -22,6 +22,7 @@ columns:
   付款账号: payer.account
   核心交易流水号: transaction_no
   所冲正的流水号: {field: reverses, optional: true}
+  还款人: {field: party.name, optional: true}
   欠息余额: {field: balance.interest, optional: true}
   罚息余额: {field: balance.penalty, optional: true}
   复利余额: {field: balance.compound, optional: true}

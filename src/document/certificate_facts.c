@@ -27,13 +27,10 @@ static const struct fact_part loan_parts[] = {{"amount", "", " 元", PART_YUAN},
                                               {"term.end", "", "到期", PART_DAY},
                                               {NULL, NULL, NULL, PART_TEXT}};
 static const struct fact_part repayment_parts[] = {
-    {"reverses", "冲正流水号 ", " 的还款", PART_TEXT},
-    {"principal", "本金 ", " 元", PART_YUAN},
-    {"interest", "利息 ", " 元", PART_YUAN},
-    {"penalty", "罚息 ", " 元", PART_YUAN},
-    {"compound", "复利 ", " 元", PART_YUAN},
-    {"channel", "渠道是", "", PART_TEXT},
-    {NULL, NULL, NULL, PART_TEXT}};
+    {"reverses", "冲正流水号 ", " 的还款", PART_TEXT}, {"principal", "本金 ", " 元", PART_YUAN},
+    {"interest", "利息 ", " 元", PART_YUAN},           {"penalty", "罚息 ", " 元", PART_YUAN},
+    {"compound", "复利 ", " 元", PART_YUAN},           {"channel", "渠道是", "", PART_TEXT},
+    {"party.name", "还款人是 ", "", PART_TEXT},        {NULL, NULL, NULL, PART_TEXT}};
 static const struct fact_part rate_parts[] = {{"from", "自", "起", PART_DAY},
                                               {"rate", "年利率 ", "%", PART_TEXT},
                                               {NULL, NULL, NULL, PART_TEXT}};

@@ -20,7 +20,7 @@ static const struct addition {
 } additions[] = {
     {"loan.repayment", "loan.repayment", "还款", "核心系统没有送来的一笔还款。",
      "note_no occurred_at=还款日 principal0 interest0 penalty0 compound0 balance=还款后本金余额"
-     " transaction_no",
+     " transaction_no party.name=还款人（不是借款人的才填）",
      NULL},
     {"waiver", "loan.repayment", "减免", "本行放弃的金额，和还款一样从欠款里扣除。",
      "note_no occurred_at=减免日 principal0=本金 interest0=利息 penalty0=罚息 compound0=复利",

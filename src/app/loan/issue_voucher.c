@@ -76,7 +76,8 @@ static enum gz_err note_number(struct issuing *x, struct bytes plain, uint64_t *
     const struct hash h = hash_of(SUITE_GM, buf_bytes(&folded));
     size_t            i = 0;
     while (i < x->notes_n && !hash_eq(x->notes[i], h)) i++;
-    if (i == VOUCHER_NOTES_MAX) return refuse(x, GZ_LIMIT, too_many_notes);
+    if (i == VOUCHER_NOTES_MAX)
+        return x->q->is_unlimited ? GZ_OK : refuse(x, GZ_LIMIT, too_many_notes);
     if (i == x->notes_n) x->notes[x->notes_n++] = h;
     *out = i + 1;
     return GZ_OK;
@@ -213,7 +214,8 @@ static enum gz_err take(void *ctx, const struct found_record *f)
     x->has_source |= bytes_eq(x->q->source, bytes_str(f->origin.source));
     if (!x->q->every_kind && !is_wanted(x->q, f->record->kind)) return GZ_OK;
     if (x->q->until_seq != 0 && x->seq > x->q->until_seq) return GZ_OK;
-    if (x->rows++ == VOUCHER_RECORDS_MAX) return refuse(x, GZ_LIMIT, too_many_records);
+    if (x->rows++ == VOUCHER_RECORDS_MAX && !x->q->is_unlimited)
+        return refuse(x, GZ_LIMIT, too_many_records);
     const bool is_unpublished =
         x->q->until_seq == 0 && (!f->record->has_index || f->record->index >= x->out->log_size);
     x->out->unpublished += is_unpublished;
@@ -253,8 +255,8 @@ enum gz_err issue_voucher(const struct bank *bank, struct db *db, const struct v
                           const char **why)
 {
     struct log_status log = {0};
-    struct issuing x = {
-        .bank = bank, .db = db, .q = q, .visit = visit, .ctx = ctx, .out = out, .why = why};
+    struct issuing    x = {
+           .bank = bank, .db = db, .q = q, .visit = visit, .ctx = ctx, .out = out, .why = why};
 
     DEFER(key_gate_leave) struct key_gate     *gate = key_gate_enter(bank->gate);
     DEFER(matter_keys_fini) struct matter_keys keys = {0}; /* wiped before the gate is left */

@@ -9,15 +9,17 @@ enum { VOUCHER_RECORDS_MAX = 20000, VOUCHER_NOTES_MAX = 200, VOUCHER_FIELDS_MAX 
 struct voucher_query {
     bool         by_contract; /* value is the bank's number of the loan, else a matter's handle */
     struct bytes value;
-    struct bytes source;     /* of by_contract: it must have sent a record; empty: any */
-    bool         masked;     /* each value as its kind shows it to those who may not see it */
-    bool         every_kind; /* all that is known of the loan, not only what vouchers show */
+    struct bytes source;           /* of by_contract: it must have sent a record; empty: any */
+    bool         masked;           /* each value as its kind shows it to those who may not see it */
+    bool         every_kind;       /* all that is known of the loan, not only what vouchers show */
     bool         with_unpublished; /* those are visited too, and counted all the same */
     /* Not 0: the loan as it stood with the record of this seq, published or not; the log is not
      * asked. */
     uint64_t     until_seq;
+    /* Beyond the limits of a voucher. Rows of the notes that are too many have the note 0. */
+    bool         is_unlimited;
     bool         is_contract_alone; /* with corrections */
-    const char *const *kinds; /* of every_kind, as in struct find_query */
+    const char *const *kinds;       /* of every_kind, as in struct find_query */
 };
 struct issued_value {
     struct bytes name, label, text;

@@ -143,6 +143,15 @@ enum gz_err loan_facts_read_all(const struct bank *bank, struct db *db, bool by_
     return read_facts(bank, db, &q, out, why);
 }
 
+enum gz_err loan_facts_read_unlimited(const struct bank *bank, struct db *db, struct bytes handle,
+                                      struct loan_facts *out)
+{
+    const struct voucher_query q = {
+        .value = handle, .every_kind = true, .until_seq = UINT64_MAX, .is_unlimited = true};
+    const char *why;
+    return read_facts(bank, db, &q, out, &why);
+}
+
 enum gz_err loan_facts_read_until(const struct bank *bank, struct db *db, struct bytes handle,
                                   uint64_t seq, struct loan_facts *out)
 {

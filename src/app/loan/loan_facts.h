@@ -24,6 +24,9 @@ enum gz_err loan_facts_read(const struct bank *bank, struct db *db, bool by_cont
 /* The same with those among the rows too, each with is_unpublished. */
 enum gz_err loan_facts_read_all(const struct bank *bank, struct db *db, bool by_contract,
                                 struct bytes value, struct loan_facts *out, const char **why);
+/* All that it has now, however many records and notes those are: never for a paper. */
+enum gz_err loan_facts_read_unlimited(const struct bank *bank, struct db *db, struct bytes handle,
+                                      struct loan_facts *out);
 /* The loan as it stood with the record of this seq, whether courts have signed or not: to see what
  * has changed, never for a paper. */
 enum gz_err loan_facts_read_until(const struct bank *bank, struct db *db, struct bytes handle,

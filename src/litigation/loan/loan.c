@@ -16,8 +16,9 @@ static int compare_by_day(const void *a, const void *b)
     return (x > y) - (x < y);
 }
 
-static enum gz_err sort_entries(struct loan_count *c)
+enum gz_err loan_read_entries(struct loan_count *c)
 {
+    TRY(loan_entries_read(c->question->records, c->question->records_n, c->arena, &c->entries));
     struct loan_entry *const end = c->entries + c->question->records_n;
     struct loan_entry      **next = arena_array(c->arena, c->question->records_n, sizeof(void *));
     if (next == NULL) return GZ_MEMORY;
@@ -127,48 +128,55 @@ static enum gz_err count_notes(struct loan_count *c, struct loan_answer *out)
 
 /* --- the whole -------------------------------------------------------------------------------- */
 
-static enum gz_err count_loan(struct loan_count *c, struct loan_answer *out)
+static enum gz_err count_loan(struct loan_count *c, void *answer)
 {
+    struct loan_answer         *out = answer;
     const struct loan_question *q = c->question;
     struct loan_entry          *contract = arena_alloc(c->arena, sizeof *contract);
     if (contract == NULL) return GZ_MEMORY;
-    TRY(loan_entries_read(q->records, q->records_n, c->arena, &c->entries));
+    TRY(loan_read_entries(c));
     *out = (struct loan_answer){.day = q->day, .entries_n = q->records_n, .entries = c->entries};
     TRY(loan_entries_digest(c->entries, q->records_n, c->arena, &out->facts));
-    TRY(sort_entries(c));
     TRY(list_parties(c, out));
     TRY(loan_read_contract(c));
-    TRY(loan_find_notes(c));
+    TRY(loan_find_notes(c, LOAN_NOTES_MAX));
     *contract = c->contract;
     if (contract->record != NULL) out->contract = contract;
     if (contract->record != NULL && c->notes_n > 0) TRY(count_notes(c, out));
     return loan_list_findings(c, out);
 }
 
-enum gz_err loan_count(const struct loan_question *q, struct buf *memory, struct loan_answer *out,
-                       const char **why)
+enum gz_err loan_count_run(const struct loan_question *q, struct buf *memory,
+                           loan_count_steps steps, void *out, const char **why)
 {
     DEFER(buf_fini) struct buf scratch = {0};
-    *why = "这笔贷款的记录超过20000条，不能合并计算：请改由人工办理";
-    if (q->records_n > LOAN_RECORDS_MAX) return GZ_LIMIT;
     for (size_t size = MEMORY_FIRST + MEMORY_A_RECORD * q->records_n;; size = 2 * memory->cap) {
         if (memory->cap < size) buf_fini(memory); /* nothing in it need be copied */
         memory->n = 0;
         TRY(buf_reserve(memory, size));
-        struct arena       arena = {memory->p, 0, memory->cap};
-        struct loan_answer answer;
-        struct loan_count  c = {.question = q,
-                                .day = (int32_t)date_to_days(q->day),
-                                .arena = &arena,
-                                .scratch = &scratch,
-                                .bankruptcy_on = LOAN_NEVER};
-        const enum gz_err  e = count_loan(&c, &answer);
+        struct arena      arena = {memory->p, 0, memory->cap};
+        struct loan_count c = {.question = q,
+                               .day = (int32_t)date_to_days(q->day),
+                               .arena = &arena,
+                               .scratch = &scratch,
+                               .bankruptcy_on = LOAN_NEVER};
+        const enum gz_err e = steps(&c, out);
         if (e == GZ_MEMORY || c.is_full) continue;
         memory->n = arena.n;
         *why = c.too_large;
-        if (e == GZ_OK) *out = answer;
         return e;
     }
+}
+
+enum gz_err loan_count(const struct loan_question *q, struct buf *memory, struct loan_answer *out,
+                       const char **why)
+{
+    struct loan_answer answer;
+    *why = "这笔贷款的记录超过20000条，不能合并计算：请改由人工办理";
+    if (q->records_n > LOAN_RECORDS_MAX) return GZ_LIMIT;
+    TRY(loan_count_run(q, memory, count_loan, &answer, why));
+    *out = answer;
+    return GZ_OK;
 }
 
 const struct loan_entry *loan_answer_reminder(const struct loan_answer *a)

@@ -31,7 +31,7 @@ static bool is_drawn_already(const struct loan_count *c, const struct loan_note 
     return false;
 }
 
-static enum gz_err take_drawdown(struct loan_count *c, struct loan_entry *e)
+static enum gz_err take_drawdown(struct loan_count *c, struct loan_entry *e, size_t max)
 {
     const struct bytes     no = loan_entry_text(e, LOAN_NOTE_NO);
     const struct loan_note n = {.drawdown = e,
@@ -49,7 +49,7 @@ static enum gz_err take_drawdown(struct loan_count *c, struct loan_entry *e)
     } else if (find_same_note(c, n.folded) != NULL) {
         e->use = LOAN_USE_CONTRADICTS;
         LOAN_TELL(c, DRAWDOWN, .record = e, .fill = {no});
-    } else if (c->notes_n < LOAN_NOTES_MAX) {
+    } else if (c->notes_n < max) {
         e->note = &c->notes[c->notes_n];
         c->notes[c->notes_n++] = n;
     } else {
@@ -59,13 +59,14 @@ static enum gz_err take_drawdown(struct loan_count *c, struct loan_entry *e)
     return GZ_OK;
 }
 
-enum gz_err loan_find_notes(struct loan_count *c)
+enum gz_err loan_find_notes(struct loan_count *c, size_t max)
 {
     const size_t n = c->of[LOAN_KIND_DRAWDOWN].n;
-    c->notes = arena_array(c->arena, n < LOAN_NOTES_MAX ? n : LOAN_NOTES_MAX, sizeof *c->notes);
+    c->notes = arena_array(c->arena, n < max ? n : max, sizeof *c->notes);
     if (c->notes == NULL) return GZ_MEMORY;
     for (struct loan_entry *e = c->entries; e < c->entries + c->question->records_n; e++)
-        if (e->kind == LOAN_KIND_DRAWDOWN && e->use == LOAN_USE_COUNTS) TRY(take_drawdown(c, e));
+        if (e->kind == LOAN_KIND_DRAWDOWN && e->use == LOAN_USE_COUNTS)
+            TRY(take_drawdown(c, e, max));
     if (n == 0) LOAN_TELL(c, NO_DRAWDOWN, 0);
     return GZ_OK;
 }

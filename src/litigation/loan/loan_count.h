@@ -54,10 +54,15 @@ struct bytes loan_yuan_words(struct loan_count *c, int64_t amount);
 struct bytes loan_day_words(struct loan_count *c, int32_t day);
 
 /* --- the whole loan --------------------------------------------------------------------------- */
+/* Runs steps upon a new count, and again with more memory as long as that is too little. */
+typedef enum gz_err (*loan_count_steps)(struct loan_count *c, void *out);
+enum gz_err loan_count_run(const struct loan_question *q, struct buf *memory,
+                           loan_count_steps steps, void *out, const char **why);
+enum gz_err loan_read_entries(struct loan_count *c);
 enum gz_err loan_read_contract(struct loan_count *c);
 /* Does the notice or status name the borrower, or nobody? */
 bool        loan_names_borrower(struct loan_count *c, const struct loan_entry *e);
-enum gz_err loan_find_notes(struct loan_count *c);
+enum gz_err loan_find_notes(struct loan_count *c, size_t max); /* GZ_LIMIT: there are more */
 void        loan_join_records(struct loan_count *c);
 /* Does it count, for this note or for all? */
 bool        loan_entry_is_about(const struct loan_entry *e, const struct loan_note *n);

@@ -260,3 +260,20 @@ enum gz_err suit_compose(const struct loan_facts *f, const struct loan_claim *cl
     suit = NULL;
     return GZ_OK;
 }
+
+enum gz_err suit_compose_liable(const struct loan_facts *f, const json_t *settings,
+                                const json_t *collected, const json_t *mendings, json_t **out)
+{
+    DEFER(json_unref) json_t  *suit = json_pack("{s:o}", "defendants", suit_defendants(f));
+    DEFER(json_unref) json_t  *mended = json_object();
+    DEFER(buf_fini) struct buf why = {0};
+    if (suit == NULL || mended == NULL) return GZ_MEMORY;
+    DEFER(json_unref) json_t *recorded = json_deep_copy(suit);
+    TRY(collected_fill(collected, suit, NULL));
+    enum gz_err e = answer_suit(f, suit, suit_settings_matter(settings, f), &why);
+    if (e != GZ_MEMORY) e = mendings_apply(f, mendings, suit, mended);
+    if (e != GZ_MEMORY) e = corrected_suit_restore(f, recorded, collected, mended, suit);
+    if (e == GZ_MEMORY) return e;
+    *out = json_incref(suit);
+    return GZ_OK;
+}

@@ -17,3 +17,7 @@ enum gz_err suit_compose(const struct loan_facts *f, const struct loan_claim *cl
                          const json_t *settings, const json_t *collected,
                          const struct suit_answers *answers, struct date today, json_t **out,
                          struct buf *why);
+/* Its "defendants" and "collateral" alone, with those whom staff leave out of it, and as far as
+ * they can be told where no suit could be made. */
+enum gz_err suit_compose_liable(const struct loan_facts *f, const json_t *settings,
+                                const json_t *collected, const json_t *mendings, json_t **out);

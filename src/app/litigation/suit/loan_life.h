@@ -4,7 +4,9 @@
  *   id contract_no borrower   the loan's handle, and what lists call it
  *   total                     what is owed; absent: not known
  *   events                    as `guzheng calc deadlines` reads them
- *   parties                   [{"key", "name", "is_guarantor"}]; key is an event's `party`
+ *   parties                   [{"key", "name", "is_guarantor", "known_as"}]; key is an event's
+ *                             `party`, known_as has his other and earlier names and numbers
+ *   look_again                the next day on which the same records may give other events
  *   things                    [{"key", "name"}]; key is an event's `thing`
  *   suits                     {reference: {"court"?, "case_number"?, "fee"?, "room"?, "judge"?}} */
 #pragma once
@@ -15,9 +17,13 @@
  * or not the courts have signed them. GZ_ERASED: the loan was destroyed by order. */
 enum gz_err loan_life_read(const struct litigation *l, int64_t loan_id, struct date today,
                            json_t **out);
-/* For who has read and counted the loan already. */
+/* For who has read and counted the loan already; it is as of the day of c. Where f lacks records,
+ * since they are unsigned or too many, they are read anew. */
 enum gz_err loan_life_of(const struct litigation *l, const struct loan_facts *f,
                          const struct loan_claim *c, json_t **out);
 
 /* The key of the party who has, or had, this name or number. NULL: nobody. Borrowed. */
 const char *loan_life_party(const json_t *life, struct bytes name_or_number);
+/* What an event calls a note, a thing (by its "object" in a suit) or a party without a number: the
+ * text, cut where it is too long for one. A new reference; NULL: it is empty. */
+json_t     *loan_life_key(struct bytes text);

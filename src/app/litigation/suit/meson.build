@@ -10,6 +10,8 @@ app_sources += files(
   'judge_suit.c',
   'link_evidence.c',
   'loan_findings.c',
+  'loan_life.c',
+  'loan_life_people.c',
   'mend.c',
   'mend_suit.c',
   'mended_suit.c',

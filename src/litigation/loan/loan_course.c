@@ -1,0 +1,309 @@
+#include "litigation/loan/loan_course.h"
+
+#include "litigation/loan/loan_count.h"
+#include "litigation/repayment_method.h"
+
+const char *const loan_turn_names[LOAN_TURN_KINDS] = {
+#define LOAN_TURN_NAME(constant, name) name,
+    LOAN_TURNS(LOAN_TURN_NAME)
+#undef LOAN_TURN_NAME
+};
+
+struct course_making {
+    struct loan_count *c; /* counts until tomorrow, so that today's records are in it */
+    int32_t            today;
+    struct bytes       contract_no;
+    size_t             cap;
+    struct loan_course course;
+};
+
+static void add_turn(struct course_making *x, struct loan_turn turn)
+{
+    struct loan_course *course = &x->course;
+    if (course->n == x->cap) {
+        const size_t      cap = 2 * x->cap + 16;
+        struct loan_turn *turns = arena_array(x->c->arena, cap, sizeof *turns);
+        x->c->is_full |= turns == NULL;
+        if (turns == NULL) return;
+        if (course->n > 0) memcpy(turns, course->turns, course->n * sizeof *turns);
+        course->turns = turns;
+        x->cap = cap;
+    }
+    course->turns[course->n++] = turn;
+}
+#define ADD_TURN(x, constant, n, ...)                                                              \
+    add_turn((x), (struct loan_turn){.kind = LOAN_TURN_##constant, .note = (n)->no, __VA_ARGS__})
+
+static void look_again_on(struct course_making *x, int32_t day)
+{
+    if (day > x->today && day < x->course.look_again) x->course.look_again = day;
+}
+
+static bool has_arrived(const struct loan_entry *notice)
+{
+    return loan_entry_says(notice, LOAN_DELIVERY, "已送达") ||
+           loan_entry_says(notice, LOAN_DELIVERY, "已签收");
+}
+
+/* Of a note without a drawdown that counts, the number alone tells. */
+static bool speaks_of_note(struct loan_count *c, const struct loan_entry *e,
+                           const struct loan_note *n)
+{
+    if (loan_entry_is_about(e, n)) return true;
+    return e->use == LOAN_USE_STRAY &&
+           bytes_eq(loan_fold(c, loan_entry_text(e, LOAN_NOTE_NO)), n->folded);
+}
+
+/* --- when it is due --------------------------------------------------------------------------- */
+
+/* What a plan lacks of the sum drawn is due at the end of the drawdown's term. */
+static int32_t maturity_by_plan(const struct loan_note *n, size_t at)
+{
+    const struct loan_plan *plan = &n->plans[at];
+    const int32_t           last = plan->rows[plan->n - 1].due;
+    const int32_t           end = loan_entry_day(n->drawdown, LOAN_TERM_END);
+    int64_t                 rest = n->drawn;
+    if (at + 1 == n->plans_n) return n->maturity;
+    for (size_t i = 0; i < plan->n; i++) rest -= plan->rows[i].principal;
+    return at == 0 && rest > LOAN_LITTLE_FEN && end > last ? end : last;
+}
+
+/* Those of from…to, without the last day. One puts off a note that is due with the contract. */
+static void add_agreements(struct course_making *x, const struct loan_note *n, int32_t from,
+                           int32_t to, int32_t *maturity)
+{
+    const struct loan_entries *all = &x->c->of[LOAN_KIND_CONTRACT];
+    int32_t                    end = 0;
+    for (size_t i = 0; i < all->n && all->list[i]->day < to; i++) {
+        const struct loan_entry *e = all->list[i];
+        const int32_t            agreed = loan_entry_day(e, LOAN_TERM_END);
+        if (e->use != LOAN_USE_COUNTS) continue;
+        if (end > 0 && e->day >= from && end == *maturity && agreed > end) {
+            ADD_TURN(x, EXTENDED, n, .on = e->day, .until = agreed);
+            *maturity = agreed;
+        }
+        end = agreed;
+    }
+}
+
+/* A plan that brings the maturity forward is told as well, or limitation would be counted from too
+ * late a day. Returns the last maturity. */
+static int32_t add_maturities(struct course_making *x, const struct loan_note *n)
+{
+    int32_t maturity = n->plans_n > 0 ? maturity_by_plan(n, 0) : n->maturity, from = n->drawn_on;
+    ADD_TURN(x, LENT, n, .on = n->drawn_on, .until = maturity);
+    for (size_t i = 1; i < n->plans_n; i++) {
+        const int32_t day = n->plans[i].day > from ? n->plans[i].day : from;
+        const int32_t planned = maturity_by_plan(n, i);
+        add_agreements(x, n, from, day, &maturity);
+        if (planned != maturity) ADD_TURN(x, EXTENDED, n, .on = day, .until = planned);
+        maturity = planned;
+        from = day;
+    }
+    add_agreements(x, n, from, LOAN_NEVER, &maturity);
+    return maturity;
+}
+
+/* For a note whose maturity the claim does not know. The list takes the one that counts. */
+static void add_all_calls(struct course_making *x, const struct loan_note *n)
+{
+    const struct loan_entries *notices = &x->c->of[LOAN_KIND_NOTICE];
+    for (size_t i = 0; i < notices->n; i++) {
+        const struct loan_entry *e = notices->list[i];
+        if (loan_entry_is_call(e) && has_arrived(e) && speaks_of_note(x->c, e, n) &&
+            loan_names_borrower(x->c, e))
+            ADD_TURN(x, CALLED, n, .on = loan_entry_day(e, LOAN_DELIVERED_AT));
+    }
+}
+
+/* --- default and its end ---------------------------------------------------------------------- */
+
+static int32_t find_recorded_default(struct loan_count *c, const struct loan_note *n)
+{
+    int32_t first = LOAN_NEVER;
+    for (const struct loan_entry *e = c->entries; e < c->entries + c->question->records_n; e++) {
+        if (!loan_entry_has(e, LOAN_OVERDUE_SINCE) || !speaks_of_note(c, e, n)) continue;
+        const int32_t day = loan_entry_day(e, LOAN_OVERDUE_SINCE);
+        if (day < first && (e->note == n || day >= n->drawn_on)) first = day;
+    }
+    return first;
+}
+
+/* A status without a number says nothing of a note that was drawn after it. */
+static int32_t find_recorded_settling(struct loan_count *c, const struct loan_note *n)
+{
+    const struct loan_entries *all = &c->of[LOAN_KIND_STATUS];
+    for (size_t i = 0; i < all->n; i++) {
+        const struct loan_entry *e = all->list[i];
+        if (loan_entry_says(e, LOAN_STATUS, "结清") && e->day >= n->drawn_on &&
+            speaks_of_note(c, e, n))
+            return e->day;
+    }
+    return LOAN_NEVER;
+}
+
+/* What falls due today may still be paid today. */
+static void add_standing(struct course_making *x, const struct loan_note *n, int32_t missed_on,
+                         int32_t repaid_on)
+{
+    const int32_t recorded = find_recorded_settling(x->c, n);
+    const int32_t settled_on = recorded < repaid_on ? recorded : repaid_on;
+    if (missed_on < x->today && missed_on <= settled_on) ADD_TURN(x, MISSED, n, .on = missed_on);
+    if (missed_on != LOAN_NEVER) look_again_on(x, missed_on + 1);
+    if (settled_on != LOAN_NEVER) ADD_TURN(x, SETTLED, n, .on = settled_on);
+}
+
+/* A rest of a few fen is no default. One that cannot be calculated is. */
+static enum gz_err find_default(struct loan_count *c, struct loan_note *n, int32_t *out)
+{
+    TRY(note_count_interest(c, n));
+    note_find_default(c, n);
+    c->is_undecided = false;
+    c->too_large = NULL;
+    const enum gz_err e = note_make_claim(c, n);
+    if (e == GZ_MEMORY) return e;
+    *out = e != GZ_OK || c->is_undecided || n->is_sued ? n->overdue_since : LOAN_NEVER;
+    return GZ_OK;
+}
+
+static int32_t find_repaid_day(const struct loan_note *n)
+{
+    if (n->payments_n == 0) return LOAN_NEVER;
+    const struct loan_entry *last = n->payments[n->payments_n - 1];
+    const bool is_left = n->drawn - history_on(&n->repaid, last->day) > LOAN_LITTLE_FEN;
+    const bool is_mere_rest = n->overdue_since != LOAN_NEVER &&
+                              loan_entry_has(last, LOAN_BALANCE) &&
+                              loan_entry_number(last, LOAN_BALANCE) == 0;
+    return !is_left || is_mere_rest ? last->day : LOAN_NEVER;
+}
+
+static bool lacks_plan(const struct loan_count *c, const struct loan_note *n)
+{
+    return n->plans_n == 0 && !bytes_eq(repayment_method_of(note_recorded_method(c, n)).form,
+                                        BYTES_LIT(REPAID_AT_ONCE));
+}
+
+static enum gz_err add_note(struct course_making *x, struct loan_note *n)
+{
+    int32_t missed_on = LOAN_NEVER;
+    TRY(note_read_payments(x->c, n));
+    TRY(note_read_plans(x->c, n));
+    TRY(find_default(x->c, n, &missed_on));
+    if (add_maturities(x, n) > n->maturity) add_all_calls(x, n);
+    else if (n->call != NULL) ADD_TURN(x, CALLED, n, .on = n->called_on);
+    const int32_t repaid_on = missed_on == LOAN_NEVER ? find_repaid_day(n) : LOAN_NEVER;
+    if (repaid_on == LOAN_NEVER && lacks_plan(x->c, n)) {
+        const int32_t recorded = find_recorded_default(x->c, n);
+        if (recorded < missed_on) missed_on = recorded;
+    }
+    if (missed_on == LOAN_NEVER) look_again_on(x, note_next_look(x->c, n));
+    add_standing(x, n, missed_on, repaid_on);
+    return GZ_OK;
+}
+
+/* --- notes that cannot be counted ------------------------------------------------------------- */
+
+/* e: its drawdown, which cannot be read, or the contract of a loan without any. */
+static void add_uncounted_note(struct course_making *x, const struct loan_entry *e, struct bytes no)
+{
+    const int32_t          end = (int32_t)loan_entry_number(e, LOAN_TERM_END);
+    const struct loan_note n = {.no = no,
+                                .folded = loan_fold(x->c, no),
+                                .drawn_on = e->day > 0 ? e->day : end,
+                                .maturity = end};
+    if (no.n == 0 || n.drawn_on == 0) return;
+    const int32_t maturity = add_maturities(x, &n), recorded = find_recorded_default(x->c, &n);
+    add_all_calls(x, &n);
+    add_standing(x, &n, recorded == LOAN_NEVER && maturity > 0 ? maturity : recorded, LOAN_NEVER);
+}
+
+static bool is_lent_already(const struct course_making *x, struct bytes no)
+{
+    const struct bytes folded = loan_fold(x->c, no);
+    for (const struct loan_turn *t = x->course.turns; t < x->course.turns + x->course.n; t++)
+        if (t->kind == LOAN_TURN_LENT && bytes_eq(loan_fold(x->c, t->note), folded)) return true;
+    return false;
+}
+
+static void add_uncounted_notes(struct course_making *x)
+{
+    const struct loan_entries *contracts = &x->c->of[LOAN_KIND_CONTRACT];
+    const struct loan_entry   *contract = contracts->n > 0 ? contracts->list[0] : NULL;
+    for (size_t i = 0; i < x->c->question->records_n; i++) {
+        const struct loan_entry *e = &x->c->entries[i];
+        const struct bytes       no = loan_entry_text(e, LOAN_NOTE_NO);
+        if (e->use != LOAN_USE_UNREADABLE) continue;
+        if (e->kind == LOAN_KIND_CONTRACT && contract == NULL) contract = e;
+        if (e->kind == LOAN_KIND_DRAWDOWN && !is_lent_already(x, no)) add_uncounted_note(x, e, no);
+    }
+    if (x->course.n == 0 && contract != NULL) add_uncounted_note(x, contract, x->contract_no);
+}
+
+/* --- what was asked and paid ------------------------------------------------------------------ */
+
+/* A letter about a note that the loan does not have may have been meant for any. */
+static void add_demand(struct course_making *x, const struct loan_entry *e)
+{
+    const int32_t day = loan_entry_day(e, LOAN_DELIVERED_AT);
+    if (loan_entry_says(e, LOAN_DELIVERY, "无人接听")) return;
+    if (loan_entry_is_call(e)) look_again_on(x, day);
+    add_turn(x, (struct loan_turn){.kind = LOAN_TURN_DEMAND,
+                                   .on = day,
+                                   .note = e->note != NULL ? e->note->no : (struct bytes){0},
+                                   .is_sure = has_arrived(e) && e->use == LOAN_USE_COUNTS,
+                                   .entry = e});
+}
+
+/* What the bank waives is nothing that a debtor has done, and renews no right. */
+static void add_repayment(struct course_making *x, const struct loan_entry *e)
+{
+    if (e->use == LOAN_USE_NOT_YET) look_again_on(x, e->day);
+    if (e->use != LOAN_USE_COUNTS || loan_entry_has(e, LOAN_REVERSES) ||
+        loan_entry_says(e, LOAN_CHANNEL, "减免") || loan_sums_total(loan_sums_of(e)) == 0)
+        return;
+    add_turn(x, (struct loan_turn){.kind = LOAN_TURN_PAID,
+                                   .on = e->day,
+                                   .note = e->note != NULL ? e->note->no : (struct bytes){0},
+                                   .entry = e});
+}
+
+static void add_acts(struct course_making *x)
+{
+    for (size_t i = 0; i < x->c->question->records_n; i++) {
+        const struct loan_entry *e = &x->c->entries[i];
+        if (e->use == LOAN_USE_UNREADABLE) continue;
+        if (e->kind == LOAN_KIND_NOTICE) add_demand(x, e);
+        if (e->kind == LOAN_KIND_REPAYMENT) add_repayment(x, e);
+        if (loan_entry_says(e, LOAN_STATUS, "破产受理"))
+            add_turn(x, (struct loan_turn){.kind = LOAN_TURN_BANKRUPTCY, .on = e->day, .entry = e});
+    }
+}
+
+/* --- the whole -------------------------------------------------------------------------------- */
+
+static enum gz_err make_course(struct loan_count *c, void *making)
+{
+    struct course_making *x = making;
+    *x = (struct course_making){
+        .c = c, .today = c->day++, .contract_no = x->contract_no, .course.look_again = LOAN_NEVER};
+    TRY(loan_read_entries(c));
+    TRY(loan_read_contract(c));
+    if (c->contract.record == NULL) c->contract.kind = LOAN_KINDS; /* which has no fields */
+    TRY(loan_find_notes(c, SIZE_MAX));
+    if (c->notes_n > 0) loan_join_records(c);
+    loan_read_statuses(c);
+    for (size_t i = 0; i < c->notes_n; i++) TRY(add_note(x, &c->notes[i]));
+    add_uncounted_notes(x);
+    add_acts(x);
+    return GZ_OK;
+}
+
+enum gz_err loan_course_find(const struct loan_question *q, struct bytes contract_no,
+                             struct buf *memory, struct loan_course *out)
+{
+    struct course_making x = {.contract_no = contract_no};
+    const char          *why;
+    TRY(loan_count_run(q, memory, make_course, &x, &why));
+    *out = x.course;
+    return GZ_OK;
+}
