@@ -138,6 +138,7 @@ static enum gz_err read_member(const struct reading *r, void *whole)
     case FORM_ORDER: return read_order(r);
     case FORM_TEXT: return read_text(r);
     case FORM_LIST: return read_list(r, whole);
+    case FORM_NODE: *(const struct json_node **)r->out = r->value; return GZ_OK;
     default: return read_string(r);
     }
 }

@@ -17,6 +17,7 @@ enum form_type {
     FORM_ORDER,  /* an array of that enum: a list that has each of the choices once */
     FORM_TEXT,   /* struct bytes: 1 to INPUT_TEXT_MAX characters */
     FORM_LIST,   /* const T *, and size_t at count_at: entries of the form of */
+    FORM_NODE,   /* const struct json_node *: any value, for the caller to read; never written */
 };
 
 struct json_form;
@@ -25,8 +26,8 @@ struct json_member {
     enum form_type type;
     bool           required;
     bool           is_always_written; /* also where it is the default */
-    size_t         at;   /* offset in the struct */
-    const char    *hint; /* of NUMBER, CHOICE, ORDER: what is allowed, as a sentence */
+    size_t         at;                /* offset in the struct */
+    const char    *hint;              /* of NUMBER, CHOICE, ORDER: what is allowed, as a sentence */
     bool (*fits)(int64_t);
     const char *const      *choices; /* ends with NULL */
     const struct json_form *of;

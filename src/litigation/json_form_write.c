@@ -48,6 +48,7 @@ static enum gz_err write_value(const struct json_member *m, const uint8_t *whole
     char        room[FEN_TEXT_SIZE];
     const char *text = NULL;
     switch (m->type) {
+    case FORM_NODE: return GZ_MALFORMED;
     case FORM_LIST: return write_list(m, whole, out);
     case FORM_ORDER: return write_order(m, value, out);
     case FORM_TEXT: return json_add_string(*(const struct bytes *)value, out);

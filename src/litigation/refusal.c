@@ -18,6 +18,7 @@ static const struct refusal_text {
     [REFUSAL_RATE] = {"rate", "请写成 0 至 100 的年利率百分数，小数最多四位，不带百分号和多余的零，"
                               "例如 \"4.35\""},
     [REFUSAL_DATE] = {"date", "请写成 1990 年至 2099 年间确有的日期，例如 \"2024-03-21\""},
+    [REFUSAL_TIME] = {"time", "请写成两位的时和分，例如 \"09:00\""},
     [REFUSAL_POSITIVE] = {"positive", "金额必须大于零：请改正，或者删去这一笔"},
     [REFUSAL_ENUM] = {"enum", "不在可选的值之中"},
     [REFUSAL_ORDER] = {"order", "日期的先后不对"},

@@ -14,6 +14,7 @@ enum refusal_code {
     REFUSAL_MONEY,
     REFUSAL_RATE,
     REFUSAL_DATE,
+    REFUSAL_TIME,
     REFUSAL_POSITIVE,
     REFUSAL_ENUM,
     REFUSAL_ORDER, /* this and what follows: values that do not go together */

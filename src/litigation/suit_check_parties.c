@@ -1,6 +1,7 @@
 /* Rules on people: their numbers, and how long they answer. */
 #include "base/identity_document.h"
 #include "litigation/suit_check.h"
+#include "litigation/working_day.h"
 #include "litigation/suit_claim.h"
 #include "litigation/suit_fact.h"
 
@@ -70,16 +71,6 @@ enum gz_err suit_check_numbers(const struct suit_facts *s, struct suit_defects *
 
 /* --- periods ---------------------------------------------------------------------------------- */
 
-/* LAW 民法典#202: the same day of the month in which it ends, or that month's last. */
-static struct date months_later(struct date d, uint64_t months)
-{
-    const uint64_t month = (uint64_t)d.month - 1 + months;
-    d.year += (int)(month / 12);
-    d.month = (int)(month % 12) + 1;
-    while (!date_is_real(d) && d.day > 28) d.day--;
-    return d;
-}
-
 static struct date later_of(struct date a, struct date b)
 {
     return b.year > 0 && date_to_days(b) > date_to_days(a) ? b : a;
@@ -100,7 +91,7 @@ static struct date first_due(const struct suit_facts *s)
 
 static struct date guarantee_end(const struct suit_facts *s, const struct suit_guarantee *g)
 {
-    return months_later(first_due(s), g->months > 0 ? g->months : GUARANTEE_MONTHS);
+    return period_months_later(first_due(s), g->months > 0 ? g->months : GUARANTEE_MONTHS);
 }
 
 /* LAW 民法典#694: a joint guarantor who was asked in time stays bound. */
@@ -112,7 +103,7 @@ static bool was_asked_in_time(const struct suit_guarantee *g, struct date end)
 
 static struct date limitation_end(const struct suit_facts *s)
 {
-    return months_later(later_of(first_due(s), s->reminded_on), LIMITATION_MONTHS);
+    return period_months_later(later_of(first_due(s), s->reminded_on), LIMITATION_MONTHS);
 }
 
 struct suit_expiry suit_first_expiry(const struct suit_facts *s)

@@ -32,21 +32,26 @@ bool working_year_is_known(int year)
     return false;
 }
 
-static bool is_worked(struct date d)
+bool working_day_is_weekend(struct date d)
 {
-    char          text[DATE_TEXT_SIZE];
     const int64_t weekday = ((date_to_days(d) + THURSDAY) % WEEK + WEEK) % WEEK;
+    return weekday == 0 || weekday == SATURDAY;
+}
+
+bool working_day_is_worked(struct date d)
+{
+    char text[DATE_TEXT_SIZE];
     (void)date_encode(d, text);
     for (size_t i = 0; i < COUNT_OF(exceptions); i++)
         if (strcmp(exceptions[i].first, text) <= 0 && strcmp(text, exceptions[i].last) <= 0)
             return exceptions[i].is_worked;
-    return weekday != 0 && weekday != SATURDAY;
+    return !working_day_is_weekend(d);
 }
 
 struct working_day working_day_from(struct date d)
 {
     bool is_provisional = !working_year_is_known(d.year);
-    while (!is_worked(d)) {
+    while (!working_day_is_worked(d)) {
         d = date_of_days(date_to_days(d) + 1);
         is_provisional = is_provisional || !working_year_is_known(d.year);
     }
@@ -57,4 +62,13 @@ struct working_day working_day_after(struct date d, int days)
 {
     assert(days >= 1 && days <= PERIOD_DAYS_MAX);
     return working_day_from(date_of_days(date_to_days(d) + days));
+}
+
+struct date period_months_later(struct date d, uint64_t months)
+{
+    const uint64_t month = (uint64_t)d.month - 1 + months;
+    d.year += (int)(month / 12);
+    d.month = (int)(month % 12) + 1;
+    while (!date_is_real(d) && d.day > 28) d.day--;
+    return d;
 }

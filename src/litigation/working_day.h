@@ -15,6 +15,8 @@ struct working_day {
 };
 /* Are the rest days of this year in the data? */
 bool               working_year_is_known(int year);
+bool               working_day_is_worked(struct date d);
+bool               working_day_is_weekend(struct date d); /* Saturday or Sunday, worked or not */
 /* d itself, or the first working day after it. */
 struct working_day working_day_from(struct date d);
 /* LAW 民事诉讼法#85
@@ -22,3 +24,6 @@ struct working_day working_day_from(struct date d);
  * counted, and where the last is no working day, the next working day is the last. With days = 1:
  * the next working day. d is before the year 9990. */
 struct working_day working_day_after(struct date d, int days);
+/* LAW 民法典#202
+ * The same day so many months later, or the last of a shorter month. It is not moved. */
+struct date        period_months_later(struct date d, uint64_t months);

@@ -6,6 +6,7 @@
 #include "host/error_text.h"
 #include "litigation/claim_json.h"
 #include "litigation/court_fee.h"
+#include "litigation/deadline/deadline_json.h"
 #include "litigation/json_form.h"
 #include "litigation/loan/loan_json.h"
 
@@ -15,6 +16,7 @@ static const char usage[] =
     "usage: guzheng calc claim --json < INPUT\n"
     "       guzheng calc fee --json < INPUT\n"
     "       guzheng calc loan --json < LINES\n"
+    "       guzheng calc deadlines --json < LINES\n"
     "  从标准输入读一个 JSON 对象，在标准输出写一个 JSON 对象；不联网，不读写文件。\n"
     "  claim  逾期贷款债权：本金、利息、罚息、复利、费用，精确到分，附逐步算式\n"
     "         {\"principal\":\"500000.00\",\"annual_rate\":\"4.35\",\n"
@@ -24,7 +26,8 @@ static const char usage[] =
     "         依据%s，自 %s 起施行\n"
     "  loan   由存证记录到欠款：每行一笔贷款 {\"day\",\"records\"}，每行一个回答，\n"
     "         写明从哪天起逾期、起诉多少、什么使它不能起诉\n"
-    "  全部成员见 docs/litigation.md 和 docs/loan.md。\n"
+    "  deadlines  各项权利和诉讼事务的最后一天：每行一笔贷款 {\"day\",\"events\"}，每行一个回答\n"
+    "  全部成员见 docs/litigation.md、docs/loan.md 和 docs/deadlines.md。\n"
     "退出码：0 已算出，1 拒绝（{\"errors\":[…]} 写明要改什么），2 用法不对，4 读写失败\n";
 
 static int say_usage(FILE *out, int status)
@@ -76,11 +79,18 @@ static enum gz_err calculate_fee(struct bytes question, struct buf *memory,
     return court_fee_encode(&fee, out);
 }
 
+static enum gz_err calculate_deadlines(struct bytes line, struct loan_memory *memory,
+                                       struct buf *out)
+{
+    return deadline_answer_text(line, &memory->question, out);
+}
+
 struct calculation {
     const char *name;
     enum gz_err (*answer)(const struct calculation *c, bool *is_refused);
     enum gz_err (*run)(struct bytes question, struct buf *memory, struct refusals *refusals,
                        struct buf *out); /* of answer_question */
+    enum gz_err (*run_line)(struct bytes line, struct loan_memory *memory, struct buf *out);
 };
 
 static enum gz_err answer_question(const struct calculation *c, bool *is_refused)
@@ -111,11 +121,10 @@ static enum gz_err answer_loans(const struct calculation *c, bool *is_refused)
 {
     DEFER(buf_fini) struct buf                 line = {0}, out = {0};
     DEFER(loan_memory_fini) struct loan_memory memory = {0};
-    (void)c;
     for (bool is_last = false; !is_last;) {
         TRY(read_line(&line, &is_last));
         if (line.n == 0 || bytes_eq(buf_bytes(&line), BYTES_LIT("\r"))) continue;
-        const enum gz_err e = loan_answer_text(buf_bytes(&line), &memory, &out);
+        const enum gz_err e = c->run_line(buf_bytes(&line), &memory, &out);
         if (e != GZ_MALFORMED) TRY(e);
         *is_refused |= e == GZ_MALFORMED;
         TRY(buf_add_byte(&out, '\n'));
@@ -126,9 +135,10 @@ static enum gz_err answer_loans(const struct calculation *c, bool *is_refused)
 }
 
 static const struct calculation calculations[] = {
-    {"claim", answer_question, calculate_claim},
-    {"fee", answer_question, calculate_fee},
-    {"loan", answer_loans, NULL},
+    {"claim", answer_question, .run = calculate_claim},
+    {"fee", answer_question, .run = calculate_fee},
+    {"loan", answer_loans, .run_line = loan_answer_text},
+    {"deadlines", answer_loans, .run_line = calculate_deadlines},
 };
 
 /* NULL: it is no such command line. */

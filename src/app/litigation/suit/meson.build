@@ -8,6 +8,7 @@ app_sources += files(
   'evidence_fixing.c',
   'exhibit.c',
   'judge_suit.c',
+  'last_days.c',
   'link_evidence.c',
   'loan_findings.c',
   'loan_life.c',

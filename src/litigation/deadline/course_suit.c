@@ -1,0 +1,78 @@
+/* Whom a suit names, and from when its judgment is in force. */
+#include "litigation/deadline/course.h"
+#include "litigation/deadline/deadline_rule.h"
+
+struct suit_naming course_suit_naming(const struct course_suit *s, uint32_t party)
+{
+    struct suit_naming naming = {.since = NO_DAY};
+    for (const struct past_event *e = s->first; e != NULL; e = e->next_of_suit) {
+        if (e->kind == EVENT_DROPPED && e->party == party) naming.is_named = false;
+        if (e->kind == EVENT_FILED ? name_set_has(e->parties, party)
+                                   : e->kind == EVENT_JOINED && e->party == party)
+            naming = (struct suit_naming){earlier_day(naming.since, e->on), true};
+    }
+    return naming;
+}
+
+/* Who was served more than once counts with the last day. NO_DAY: he was not. */
+static int32_t day_of_service(const struct course_suit *s, enum event_kind kind, uint32_t party)
+{
+    int32_t day = NO_DAY;
+    for (const struct past_event *e = s->first; e != NULL; e = e->next_of_suit)
+        if (e->kind == kind && e->party == party) day = e->on;
+    return day;
+}
+
+/* When the last of the bank and the defendants was served. NO_DAY: one of them was not. */
+static int32_t day_all_were_served(const struct course *c, const struct course_suit *s,
+                                   enum event_kind kind)
+{
+    int32_t day = day_of_service(s, kind, c->bank);
+    for (const struct past_event *e = s->first; e != NULL && day != NO_DAY; e = e->next_of_suit) {
+        const uint32_t *parties = e->kind == EVENT_JOINED ? &e->party : e->parties.names;
+        const size_t    n = e->kind == EVENT_JOINED ? 1 : e->parties.n;
+        for (size_t i = 0; i < n; i++)
+            if (course_suit_naming(s, parties[i]).is_named)
+                day = later_day(day, day_of_service(s, kind, parties[i]));
+    }
+    return day;
+}
+
+static bool was_appealed(const struct course_suit *s)
+{
+    bool is_served = false;
+    for (const struct past_event *e = s->first; e != NULL; e = e->next_of_suit) {
+        if (e->kind == EVENT_APPEALED && is_served) return true;
+        is_served |= e->kind == EVENT_DECISION_SERVED;
+    }
+    return false;
+}
+
+/* LAW 民事诉讼法#165
+ * LAW 民事诉讼法#182
+ * Where the court has not told the day, it follows from the services. */
+static int32_t count_day_in_force(const struct course *c, const struct course_suit *s)
+{
+    const int32_t final = day_all_were_served(c, s, EVENT_FINAL_SERVED);
+    if (final != NO_DAY) return final;
+    const int32_t served = day_all_were_served(c, s, EVENT_DECISION_SERVED);
+    if (served == NO_DAY || s->way == WAY_SMALL) return served;
+    if (was_appealed(s)) return NO_DAY;
+    return period_move_on(&c->calendar, served + deadline_rules[LAST_DAY_APPEAL].days) + 1;
+}
+
+struct past_event course_suit_in_force(const struct course *c, const struct course_suit *s)
+{
+    const struct past_event *told = NULL;
+    int                      days_to_pay = 0;
+    for (const struct past_event *e = s->first; e != NULL; e = e->next_of_suit) {
+        if (e->kind == EVENT_EFFECTIVE && told == NULL) told = e;
+        if (e->kind == EVENT_DECIDED) days_to_pay = e->number;
+    }
+    const int32_t on = told != NULL ? told->on : count_day_in_force(c, s);
+    int32_t       until = on;
+    if (on != NO_DAY && days_to_pay > 0) until = period_move_on(&c->calendar, on + days_to_pay);
+    if (told != NULL && told->until != NO_DAY) until = told->until;
+    return (struct past_event){
+        .kind = EVENT_IN_FORCE, .on = on, .until = until, .suit = s->filed->suit};
+}

@@ -1,0 +1,157 @@
+#include "litigation/deadline/deadline.h"
+
+#include <stdlib.h>
+
+#include "litigation/deadline/course.h"
+
+enum { RED_DAYS = 2, ORANGE_DAYS = 7, YELLOW_DAYS = 30 };
+
+const char *deadline_who_name(enum deadline_who who)
+{
+    static const char *const names[] = {"bank", "court", "party"};
+    return names[who];
+}
+
+const char *deadline_state_name(enum deadline_state state)
+{
+    static const char *const names[] = {"running", "held", "doubtful", "over"};
+    return names[state];
+}
+
+const char *deadline_level_name(enum deadline_level level)
+{
+    static const char *const names[] = {NULL, "yellow", "orange", "red"};
+    return names[level];
+}
+
+/* --- which rows, in which order --------------------------------------------------------------- */
+
+/* A waiver from before the row's own beginning does not reach it: what is renewed comes back. */
+static bool waives_row(const struct past_event *e, const struct counted_row *row)
+{
+    return e->on >= row->from && event_covers(e, row->note) &&
+           (e->party == 0 || e->party == row->party) && (e->suit == 0 || e->suit == row->suit) &&
+           (e->thing == 0 || e->thing == row->thing);
+}
+
+static void drop_waived_rows(struct course *c)
+{
+    for (const struct past_event *e = c->events; e < c->events + c->events_n; e++) {
+        enum deadline_code code;
+        if (e->kind != EVENT_WAIVED || !deadline_code_find(e->text, &code)) continue;
+        for (size_t i = c->rows_n; i-- > 0;)
+            if (c->rows[i].code == code && waives_row(e, &c->rows[i]))
+                c->rows[i] = c->rows[--c->rows_n];
+    }
+}
+
+static int compare_rows(const void *a, const void *b)
+{
+    const struct counted_row *x = a, *y = b;
+    if (x->last != y->last) return x->last < y->last ? -1 : 1;
+    if (x->latest != y->latest) return x->latest < y->latest ? -1 : 1;
+    if (x->code != y->code)
+        return strcmp(deadline_wording(x->code)->code, deadline_wording(y->code)->code);
+    if (x->note != y->note) return x->note < y->note ? -1 : 1;
+    if (x->party != y->party) return x->party < y->party ? -1 : 1;
+    if (x->suit != y->suit) return x->suit < y->suit ? -1 : 1;
+    return (x->thing > y->thing) - (x->thing < y->thing);
+}
+
+/* --- how a row stands today ------------------------------------------------------------------- */
+
+static enum deadline_state state_of_row(const struct counted_row *row, int32_t day)
+{
+    if (row->is_held) return DEADLINE_HELD;
+    if (day <= row->last) return DEADLINE_RUNNING;
+    return day <= row->latest ? DEADLINE_DOUBTFUL : DEADLINE_OVER;
+}
+
+static enum deadline_level level_of_row(const struct counted_row *row, int32_t day)
+{
+    if (row->who != DEADLINE_OF_BANK || row->last == NO_DAY) return DEADLINE_QUIET;
+    if (row->code == LAST_DAY_KEEP || row->code == LAST_DAY_RETRIAL) return DEADLINE_QUIET;
+    const int32_t left = row->last - day;
+    if (left > YELLOW_DAYS) return DEADLINE_QUIET;
+    /* A letter in time makes a held right independent of its suit. */
+    if (row->is_held) return left >= 0 ? DEADLINE_YELLOW : DEADLINE_QUIET;
+    if (day > row->latest && deadline_wording(row->code)->is_right) return DEADLINE_YELLOW;
+    if (left <= RED_DAYS) return DEADLINE_RED;
+    return left <= ORANGE_DAYS ? DEADLINE_ORANGE : DEADLINE_YELLOW;
+}
+
+static struct date date_of_end(int32_t day)
+{
+    return day == NO_DAY ? (struct date){0} : date_of_days(day);
+}
+
+static struct deadline_row tell_row(const struct course *c, const struct bytes *names,
+                                    const struct counted_row *row)
+{
+    return (struct deadline_row){.code = row->code,
+                                 .who = row->who,
+                                 .note = names[row->note],
+                                 .party = names[row->party],
+                                 .suit = names[row->suit],
+                                 .thing = names[row->thing],
+                                 .from = date_of_days(row->from),
+                                 .last = date_of_end(row->last),
+                                 .latest = date_of_end(row->latest),
+                                 .state = state_of_row(row, c->day),
+                                 .level = level_of_row(row, c->day),
+                                 .time = row->time,
+                                 .is_provisional =
+                                     period_is_provisional(&c->calendar, row->last) ||
+                                     period_is_provisional(&c->calendar, row->latest)};
+}
+
+static enum gz_err tell_rows(const struct course *c, const struct bytes *names,
+                             struct deadline_list *out)
+{
+    struct deadline_row      *rows = arena_array(c->arena, c->rows_n, sizeof *rows);
+    size_t                   *held = arena_array(c->arena, c->names_n, sizeof *held); /* by suit */
+    const struct counted_row *earlier = c->rows;
+    if (rows == NULL || held == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < c->rows_n; i++) {
+        const struct counted_row *row = &c->rows[i];
+        for (; earlier->last < row->last; earlier++) held[earlier->suit] += earlier->is_held;
+        rows[i] = tell_row(c, names, row);
+        if (row->who == DEADLINE_OF_BANK && row->last != NO_DAY && !row->is_held)
+            rows[i].at_stake = held[row->suit];
+    }
+    *out = (struct deadline_list){rows, c->rows_n};
+    return GZ_OK;
+}
+
+static enum gz_err count_list(struct bytes question, enum deadline_source source,
+                              struct refusals *refusals, struct deadline_list *out)
+{
+    struct deadline_input in;
+    struct course         course;
+    TRY(deadline_input_read(question, source, refusals, &in));
+    const enum gz_err e = course_init(&course, &in, refusals->arena);
+    if (e == GZ_LIMIT) {
+        TRY(refusals_add(refusals, &(struct place){.name = BYTES_LIT("events")}, REFUSAL_LENGTH,
+                         "逾期的借据、保证人和担保物太多：请按借据分成几次来问"));
+        return GZ_MALFORMED;
+    }
+    TRY(e);
+    duty_rows_add(&course);
+    TRY(right_rows_add(&course));
+    TRY(guarantor_rows_add(&course));
+    drop_waived_rows(&course);
+    qsort(course.rows, course.rows_n, sizeof *course.rows, compare_rows);
+    return tell_rows(&course, in.names, out);
+}
+
+enum gz_err deadline_list_asked(struct bytes question, struct refusals *refusals,
+                                void *deadline_list)
+{
+    return count_list(question, DEADLINE_ASKED, refusals, deadline_list);
+}
+
+enum gz_err deadline_list_recorded(struct bytes question, struct refusals *refusals,
+                                   void *deadline_list)
+{
+    return count_list(question, DEADLINE_RECORDED, refusals, deadline_list);
+}

@@ -1,0 +1,48 @@
+#include "litigation/deadline/deadline_code.h"
+
+#include "litigation/deadline/deadline_rule.h"
+#include "litigation/deadline/past_event.h"
+
+#define DAYS(n)     .period = DUTY_FIXED, .days = (n)
+#define MONTHS(n)   .period = DUTY_FIXED, .months = {(n)}
+#define BY_WAY(...) .period = DUTY_AT_LEAST, .months = {__VA_ARGS__}
+#define AT_LEAST(n) BY_WAY(n, n, n)
+#define GIVEN(n, m) .period = DUTY_GIVEN, .days = (n), .months = {(m)}
+#define ON_THE_DAY  .period = DUTY_ON_THE_DAY
+#define FROZEN(...) .period = DUTY_FROZEN, .months = {__VA_ARGS__}
+#define DUTY(name, code, whose, by, first, only_if, length, last, then, ...)                       \
+    {.words = {code, __VA_ARGS__, false},                                                          \
+     .holder = DUTY_OF_##whose,                                                                    \
+     .key = DUTY_BY_##by,                                                                          \
+     .begins = (first),                                                                            \
+     .ends = (last),                                                                               \
+     .condition = DUTY_IF_##only_if,                                                               \
+     .once_over = DUTY_##then,                                                                     \
+     length},
+#define RIGHT(name, code, length, ...) {.words = {code, __VA_ARGS__, true}, .months = {(length)}},
+
+const struct deadline_rule deadline_rules[LAST_DAY_CODES] = {
+#include "../../../data/legal/deadlines.tbl"
+};
+
+const struct deadline_wording *deadline_wording(enum deadline_code code)
+{
+    assert(code < LAST_DAY_CODES);
+    return &deadline_rules[code].words;
+}
+
+bool deadline_code_find(struct bytes text, enum deadline_code *out)
+{
+    for (enum deadline_code code = 0; code < LAST_DAY_CODES; code++) {
+        if (!bytes_eq(text, bytes_str(deadline_rules[code].words.code))) continue;
+        *out = code;
+        return true;
+    }
+    return false;
+}
+
+struct working_day deadline_day_after(enum deadline_code duty, struct date on)
+{
+    assert(duty < LAST_DAY_CODES && deadline_rules[duty].months[0] == 0);
+    return working_day_after(on, deadline_rules[duty].days);
+}

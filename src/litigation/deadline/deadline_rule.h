@@ -1,0 +1,28 @@
+/* How each entry of data/legal/deadlines.tbl is counted. For this folder alone. Pure. */
+#pragma once
+#include "litigation/deadline/deadline_code.h"
+
+enum duty_holder { DUTY_OF_BANK, DUTY_OF_COURT, DUTY_OF_PARTY, DUTY_OF_SERVED };
+enum duty_key {
+    DUTY_BY_SUIT = 1,
+    DUTY_BY_PARTY = 2,
+    DUTY_BY_SUIT_PARTY = DUTY_BY_SUIT | DUTY_BY_PARTY,
+    DUTY_BY_THING = 4,
+};
+enum duty_condition { DUTY_IF_ALWAYS, DUTY_IF_APPEALABLE, DUTY_IF_FEE_PAID, DUTY_IF_NO_SUIT };
+enum duty_period { DUTY_FIXED, DUTY_AT_LEAST, DUTY_GIVEN, DUTY_ON_THE_DAY, DUTY_FROZEN };
+enum duty_once_over { DUTY_STAYS, DUTY_GOES };
+
+/* A right has its words and months[0] alone. */
+struct deadline_rule {
+    struct deadline_wording words;
+    enum duty_holder        holder;
+    enum duty_key           key;
+    uint64_t                begins, ends; /* sets of enum event_kind */
+    enum duty_condition     condition;
+    enum duty_period        period;
+    int                     days;
+    int                     months[3]; /* by the suit's way, or by what is frozen */
+    enum duty_once_over     once_over;
+};
+extern const struct deadline_rule deadline_rules[LAST_DAY_CODES];

@@ -1,0 +1,94 @@
+/* The rows that one event begins and another ends: the duties of data/legal/deadlines.tbl. */
+#include "litigation/deadline/course.h"
+#include "litigation/deadline/deadline_rule.h"
+
+enum { RENEW_DAYS_AHEAD = 7 /* LAW 保全规定#18 */ };
+
+static bool begins_duty(const struct course *c, const struct deadline_rule *rule,
+                        const struct past_event *e)
+{
+    if (!event_is(e, rule->begins)) return false;
+    const struct course_suit *suit = course_suit(c, e->suit);
+    switch (rule->condition) {
+    /* A refusal comes before there is any way of trial. */
+    case DUTY_IF_APPEALABLE: return suit->way != WAY_SMALL || e->kind == EVENT_REFUSED;
+    case DUTY_IF_FEE_PAID: return suit->fee_paid <= e->on;
+    case DUTY_IF_NO_SUIT: return e->suit == 0;
+    default: return true;
+    }
+}
+
+static bool has_same_key(enum duty_key key, const struct past_event *a, const struct past_event *b)
+{
+    return (!(key & DUTY_BY_SUIT) || a->suit == b->suit) &&
+           (!(key & DUTY_BY_PARTY) || a->party == b->party) &&
+           (!(key & DUTY_BY_THING) || a->thing == b->thing);
+}
+
+static bool names_agree(uint32_t a, uint32_t b)
+{
+    return a == 0 || b == 0 || a == b;
+}
+
+/* Nothing after the event has ended the duty, or begun it anew. */
+static bool is_duty_open(const struct course *c, const struct deadline_rule *rule,
+                         const struct past_event *first)
+{
+    const uint64_t ends = rule->ends | (rule->key & DUTY_BY_SUIT ? ON_END_OF_SUIT : 0) |
+                          (rule->key == DUTY_BY_SUIT_PARTY ? ON(DROPPED) : 0);
+    for (const struct past_event *e = first + 1; e < c->events + c->events_n; e++) {
+        if (event_is(e, ends) && names_agree(e->suit, first->suit) &&
+            names_agree(e->party, first->party) && names_agree(e->thing, first->thing))
+            return false;
+        if (has_same_key(rule->key, e, first) && begins_duty(c, rule, e)) return false;
+    }
+    return true;
+}
+
+static void count_duty_days(const struct course *c, const struct deadline_rule *rule,
+                            const struct past_event *e, struct counted_row *row)
+{
+    const struct period_calendar *calendar = &c->calendar;
+    row->last = row->latest = e->until;
+    if (rule->period == DUTY_ON_THE_DAY) return;
+    if (rule->period == DUTY_AT_LEAST) {
+        row->last = period_end(calendar, e->on, rule->months[course_suit(c, e->suit)->way]);
+        row->latest = NO_DAY;
+    } else if (rule->period == DUTY_FROZEN) {
+        if (e->until == NO_DAY) row->latest = period_add_months(e->on, rule->months[e->choice]);
+        row->last = period_move_back(calendar, row->latest - RENEW_DAYS_AHEAD);
+    } else if (rule->period == DUTY_GIVEN && e->until != NO_DAY) {
+        row->latest = period_move_on(calendar, e->until);
+    } else if (rule->months[0] == 0) {
+        row->last = row->latest = period_move_on(calendar, e->on + rule->days);
+    } else {
+        row->latest = period_end(calendar, e->on, rule->months[0]);
+        row->last = rule->days > 0 ? e->on + rule->days : row->latest;
+    }
+}
+
+static enum deadline_who whose_duty(const struct course *c, enum duty_holder holder, uint32_t party)
+{
+    if (holder == DUTY_OF_COURT) return DEADLINE_OF_COURT;
+    if (holder == DUTY_OF_SERVED && party == c->bank) return DEADLINE_OF_BANK;
+    return holder == DUTY_OF_BANK ? DEADLINE_OF_BANK : DEADLINE_OF_PARTY;
+}
+
+void duty_rows_add(struct course *c)
+{
+    for (const struct past_event *e = c->events; e < c->events + c->events_n; e++) {
+        for (enum deadline_code code = 0; code < LAST_DAY_CODES; code++) {
+            const struct deadline_rule *rule = &deadline_rules[code];
+            if (!begins_duty(c, rule, e) || !is_duty_open(c, rule, e)) continue;
+            struct counted_row row = {.code = code,
+                                      .who = whose_duty(c, rule->holder, e->party),
+                                      .party = rule->key & DUTY_BY_PARTY ? e->party : 0,
+                                      .suit = rule->key & DUTY_BY_SUIT ? e->suit : 0,
+                                      .thing = rule->key & DUTY_BY_THING ? e->thing : 0,
+                                      .from = e->on,
+                                      .time = e->text};
+            count_duty_days(c, rule, e, &row);
+            if (rule->once_over == DUTY_STAYS || c->day <= row.latest) course_add_row(c, row);
+        }
+    }
+}

@@ -1,0 +1,187 @@
+/* The bank's rights against guarantors: for each of them and each note in default the period of the
+ * guarantee, or, once that is surely kept, the limitation that follows it. */
+#include "litigation/deadline/deadline_rule.h"
+#include "litigation/deadline/right_run.h"
+
+enum { MONTHS_OF_VAIN_ENFORCEMENT = 12 /* LAW 担保解释#28 */ };
+
+struct guarantor {
+    const struct past_event *terms;
+    int32_t                 *maturity; /* by the name of a note: as far as it binds him */
+    int32_t                  last_maturity;
+    struct suit_naming      *naming; /* by the name of a suit */
+};
+
+/* One guarantor and one note. */
+struct surety {
+    const struct course    *course;
+    const struct guarantor *guarantor;
+    uint32_t                party, note;
+    int32_t                 start, careful, generous;
+};
+
+/* What the suits that cover the note, and were filed up to the generous end, do for it. */
+struct surety_suits {
+    const struct course_suit *judged;          /* the last */
+    bool                      is_judged_early; /* one that was filed up to the careful end */
+    uint32_t                  alive, alive_against_him; /* the last of each */
+};
+
+/* LAW 民法典#695: an extension to which he did not agree does not move his period. */
+static void follow_guarantor(const struct course *c, struct guarantor *g)
+{
+    const uint32_t party = g->terms->party;
+    for (size_t i = 0; i < c->notes.n; i++) g->maturity[c->notes.names[i]] = NO_DAY;
+    for (const struct past_event *e = c->events; e < c->events + c->events_n; e++)
+        if (e->kind == EVENT_LENT || (e->kind == EVENT_EXTENDED && name_set_has(e->parties, party)))
+            g->maturity[e->note] = e->until;
+    g->last_maturity = 0;
+    for (size_t i = 0; i < c->notes.n; i++)
+        g->last_maturity = later_day(g->last_maturity, g->maturity[c->notes.names[i]]);
+    for (size_t i = 0; i < c->suits.n; i++)
+        g->naming[c->suits.names[i]] = course_suit_naming(course_suit(c, c->suits.names[i]), party);
+}
+
+/* LAW 民法典#692
+ * LAW 担保解释#30 */
+static struct surety count_period(const struct course *c, const struct guarantor *g,
+                                  const struct course_note *n)
+{
+    const struct past_event *terms = g->terms;
+    const int                months =
+        terms->number > 0 ? terms->number : deadline_rules[LAST_DAY_GUARANTEE].months[0];
+    const int32_t due = terms->is_max ? g->last_maturity : g->maturity[n->name];
+    struct surety s = {.course = c, .guarantor = g, .party = terms->party, .note = n->name};
+    s.start = earlier_day(n->called, g->maturity[n->name]);
+    if (terms->is_each || s.start == NO_DAY) s.start = earlier_day(s.start, n->missed);
+    s.careful = period_add_months(s.start, months);
+    s.generous = terms->number == NO_NUMBER
+                     ? NO_DAY
+                     : period_end(&c->calendar, period_move_on(&c->calendar, due), months);
+    return s;
+}
+
+static bool suit_counts(const struct surety *s, uint32_t suit)
+{
+    const struct course_suit *filed = course_suit(s->course, suit);
+    return course_suit_covers(filed, s->note) && filed->filed->on <= s->generous;
+}
+
+static bool is_his_suit(const struct surety *s, uint32_t suit)
+{
+    if (!suit_counts(s, suit)) return false;
+    const int32_t since = s->guarantor->naming[suit].since;
+    return since != NO_DAY && since <= s->generous;
+}
+
+/* False: he is judged himself, and nothing is left to keep. */
+static bool survey_suits(const struct surety *s, struct surety_suits *out)
+{
+    *out = (struct surety_suits){0};
+    for (size_t i = 0; i < s->course->suits.n; i++) {
+        const uint32_t            name = s->course->suits.names[i];
+        const struct course_suit *suit = course_suit(s->course, name);
+        const bool                is_named = s->guarantor->naming[name].is_named;
+        if (suit->standing == SUIT_IS_JUDGED && course_suit_covers(suit, s->note)) {
+            if (is_named) return false;
+            if (suit_counts(s, name)) out->judged = suit;
+            out->is_judged_early |= suit->filed->on <= s->careful;
+        } else if (suit->standing == SUIT_IS_ALIVE && suit_counts(s, name)) {
+            out->alive = name;
+            if (is_named && is_his_suit(s, name)) out->alive_against_him = name;
+        }
+    }
+    return true;
+}
+
+/* LAW 民法典#693
+ * LAW 担保解释#31
+ * The first day on which he was surely asked in time, or NO_DAY. */
+static int32_t find_asking(const struct surety *s, bool *is_perhaps_asked)
+{
+    const struct course *c = s->course;
+    for (const struct past_event *e = c->events; e < c->events + c->events_n; e++) {
+        if (e->party != s->party || !event_covers(e, s->note)) continue;
+        const bool is_served = e->kind == EVENT_SERVED && is_his_suit(s, e->suit);
+        const bool is_sure = is_served || (e->kind == EVENT_DEMAND && e->is_sure);
+        if (is_sure && e->on >= s->start && e->on <= s->careful) {
+            *is_perhaps_asked = true;
+            return e->on;
+        }
+        *is_perhaps_asked |= is_served || (event_is(e, ON(DEMAND) | ON(PAID) | ON(PROMISED)) &&
+                                           e->on >= s->start && e->on <= s->generous);
+    }
+    return NO_DAY;
+}
+
+/* LAW 担保解释#28: from when a general guarantor can no longer send the bank to the borrower. */
+static int32_t find_vain_enforcement(const struct course *c, const struct course_suit *judged)
+{
+    int32_t day = NO_DAY;
+    for (const struct past_event *e = c->events; e < c->events + c->events_n; e++) {
+        if (e->kind == EVENT_BANKRUPTCY && course_is_borrower(c, e->party))
+            day = earlier_day(day, e->on);
+        if (judged == NULL || e->suit != judged->filed->suit) continue;
+        if (e->kind == EVENT_ENFORCEMENT_ENDED && e->choice == HOW_NONE)
+            day = earlier_day(day, e->on);
+        if (e->kind == EVENT_ENFORCEMENT)
+            day = earlier_day(day, period_add_months(e->on, MONTHS_OF_VAIN_ENFORCEMENT));
+    }
+    return day;
+}
+
+static void add_his_limitation(struct course *c, const struct surety *s, int32_t from)
+{
+    if (from > c->day) return;
+    struct counted_row row =
+        right_run_count(c, (struct run_start){.code = LAST_DAY_GUARANTOR_LIMITATION,
+                                              .careful = from,
+                                              .generous = from,
+                                              .note = s->note,
+                                              .guarantor = s->party});
+    row.is_held = row.is_held && s->guarantor->naming[row.suit].is_named;
+    if (!row.is_held) row.suit = 0;
+    course_add_row(c, row);
+}
+
+/* Where the kind of guarantee is not on record, nothing secures it surely and all does perhaps. */
+static void add_surety(struct course *c, const struct surety *s)
+{
+    const int           mode = s->guarantor->terms->choice;
+    struct surety_suits suits;
+    bool                is_perhaps_kept = false;
+    if (!survey_suits(s, &suits)) return;
+    const int32_t asked = mode == MODE_GENERAL ? NO_DAY : find_asking(s, &is_perhaps_kept);
+    if (mode == MODE_JOINT ? asked != NO_DAY : mode == MODE_GENERAL && suits.is_judged_early) {
+        add_his_limitation(c, s,
+                           mode == MODE_JOINT ? asked : find_vain_enforcement(c, suits.judged));
+        return;
+    }
+    const uint32_t holder = mode == MODE_GENERAL ? suits.alive : suits.alive_against_him;
+    if (mode != MODE_JOINT) is_perhaps_kept |= suits.judged != NULL || suits.alive != 0;
+    course_add_row(
+        c, (struct counted_row){.code = LAST_DAY_GUARANTEE,
+                                .note = s->note,
+                                .party = s->party,
+                                .suit = holder,
+                                .from = s->start,
+                                .last = s->careful,
+                                .latest = is_perhaps_kept || holder != 0 ? NO_DAY : s->generous,
+                                .is_held = holder != 0});
+}
+
+enum gz_err guarantor_rows_add(struct course *c)
+{
+    struct guarantor g = {.maturity = arena_array(c->arena, c->names_n, sizeof *g.maturity),
+                          .naming = arena_array(c->arena, c->names_n, sizeof *g.naming)};
+    if (g.maturity == NULL || g.naming == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < c->guarantors.n && c->defaulted.n > 0; i++) {
+        g.terms = c->named[c->guarantors.names[i]].guarantee;
+        follow_guarantor(c, &g);
+        for (size_t k = 0; k < c->defaulted.n; k++) {
+            const struct surety s = count_period(c, &g, &c->named[c->defaulted.names[k]].note);
+            add_surety(c, &s);
+        }
+    }
+    return GZ_OK;
+}

@@ -1,0 +1,64 @@
+#include "litigation/deadline/period.h"
+
+#include "litigation/working_day.h"
+
+enum { KNOWN_FOR_AN_EVENT = 8, KNOWN_SPREAD = 7919 /* a prime, to keep lengths apart */ };
+
+struct known_period {
+    int32_t from, end;
+    int     months; /* 0: the place is free */
+};
+
+enum gz_err period_calendar_init(struct period_calendar *c, const struct used_years *years,
+                                 size_t events_n, struct arena *arena)
+{
+    *c = (struct period_calendar){.years = *years, .known_n = 1};
+    while (c->known_n < KNOWN_FOR_AN_EVENT * events_n) c->known_n *= 2;
+    c->known = arena_array(arena, c->known_n, sizeof *c->known);
+    return c->known == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+static bool is_year_used(const struct period_calendar *c, int year)
+{
+    return working_year_is_known(year) && c->years.is_used[year - INPUT_YEAR_FIRST];
+}
+
+bool period_is_provisional(const struct period_calendar *c, int32_t day)
+{
+    return day != NO_DAY && !is_year_used(c, date_of_days(day).year);
+}
+
+static bool is_rest_day(const struct period_calendar *c, int32_t day)
+{
+    const struct date d = date_of_days(day);
+    return is_year_used(c, d.year) ? !working_day_is_worked(d) : working_day_is_weekend(d);
+}
+
+int32_t period_move_on(const struct period_calendar *c, int32_t day)
+{
+    while (day != NO_DAY && is_rest_day(c, day)) day++;
+    return day;
+}
+
+int32_t period_move_back(const struct period_calendar *c, int32_t day)
+{
+    while (day != NO_DAY && is_rest_day(c, day)) day--;
+    return day;
+}
+
+int32_t period_add_months(int32_t day, int months)
+{
+    if (day == NO_DAY) return NO_DAY;
+    return (int32_t)date_to_days(period_months_later(date_of_days(day), (uint64_t)months));
+}
+
+int32_t period_end(const struct period_calendar *c, int32_t from, int months)
+{
+    assert(months > 0);
+    const size_t         place = (size_t)from + (size_t)months * KNOWN_SPREAD;
+    struct known_period *known = &c->known[place & (c->known_n - 1)];
+    if (known->from != from || known->months != months)
+        *known =
+            (struct known_period){from, period_move_on(c, period_add_months(from, months)), months};
+    return known->end;
+}
