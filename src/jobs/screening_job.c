@@ -5,6 +5,7 @@
 #include "app/litigation/board/look_at_loans.h"
 #include "app/litigation/board/suit_overview.h"
 #include "app/litigation/settings_shelf.h"
+#include "base/beijing.h"
 #include "host/host.h"
 #include "host/worker.h"
 
@@ -12,6 +13,7 @@ enum {
     LOOK_MS = 200,        /* for news, which costs next to nothing where there are none */
     SWEEP_MS = 30 * 1000, /* through all suits, for what no news has told */
     SWEEP_SUITS = 10,
+    COUNT_MS = 20,        /* of last days at a time, while pages wait for them */
     STREAM_RECORDS = 200, /* in a round: a file is coming in, which needs the processors more */
     BUSY_MS = 2000,
     TROUBLE_MS = 30 * 1000,
@@ -20,6 +22,7 @@ enum {
 struct screening_job {
     struct litigation  l;
     struct suit_board *board;
+    struct days_board *days;
     struct look_marks  marks;
     int64_t            sweep_ms; /* when the next is due, by the monotonic clock */
     struct worker     *worker;
@@ -39,12 +42,15 @@ static enum gz_err screen_once(struct screening_job *j, int64_t *wait_ms)
 {
     struct look_round r;
     size_t            suits = 0;
+    bool              has_days = false;
     const json_t     *settings = settings_shelf_now(j->l.shelf);
     if (settings != j->l.settings) j->marks = look_marks_of(settings);
     j->l.settings = settings;
     TRY(loans_look_next(&j->l, j->marks, &r));
     TRY(sweep_if_due(j, &suits));
-    *wait_ms = r.has_more || (r.left + suits > 0 && r.records < STREAM_RECORDS) ? 0 : LOOK_MS;
+    TRY(days_board_refresh(j->days, date_in_beijing(clock_now()), COUNT_MS, &has_days));
+    const bool has_work = r.left + suits > 0 || has_days;
+    *wait_ms = r.has_more || (has_work && r.records < STREAM_RECORDS) ? 0 : LOOK_MS;
     if (j->board == NULL) return GZ_OK;
     suit_board_set_left(j->board, r.left > suits ? r.left : suits);
     return suit_board_refresh(j->board);
@@ -61,13 +67,14 @@ static int64_t run_round(void *ctx)
 }
 
 enum gz_err screening_job_open(const struct litigation *l, struct suit_board *board,
-                               struct screening_job **out)
+                               struct days_board *days, struct screening_job **out)
 {
     DEFER(screening_job_close) struct screening_job *j = calloc(1, sizeof *j);
     if (j == NULL) return GZ_MEMORY;
     j->l = *l;
     assert(l->db == NULL && l->settings == NULL);
     j->board = board;
+    j->days = days;
     TRY(db_session_open(l->bank->pool, &j->l.db));
     TRY(worker_start(run_round, j, &j->worker));
     *out = j;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "app/litigation/suit/suit_settings.h"
+#include "base/beijing.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "host/file.h"
@@ -40,8 +41,17 @@ static enum gz_err open_sealing(const struct config *config, struct sealing *s, 
     return e;
 }
 
-/* Loans and suits are always looked at. Only for pages lists are held in memory, and scanned papers
- * are read. */
+/* They are counted before the first page asks; of very many the rest follows while it runs. */
+static enum gz_err open_days(const struct bank *bank, struct days_board **out)
+{
+    enum { COUNT_MS = 5000 };
+    bool has_more;
+    TRY(days_board_new(bank, out));
+    return days_board_refresh(*out, date_in_beijing(clock_now()), COUNT_MS, &has_more);
+}
+
+/* Loans and suits are always looked at, and their last days counted. Only for pages their lists are
+ * held in memory, and scanned papers are read. */
 static enum gz_err open_jobs(const struct config *config, const struct litigation *l,
                              struct bank_litigation *x)
 {
@@ -52,7 +62,8 @@ static enum gz_err open_jobs(const struct config *config, const struct litigatio
     const bool                       has_pages = config_integer(config, "pages_port") != 0;
     if (has_pages) TRY(suit_board_new(l->bank, &x->page.board));
     if (has_pages) TRY(review_queue_new(x->page.board, &x->page.reviews));
-    TRY(screening_job_open(l, x->page.board, &x->job));
+    TRY(open_days(l->bank, &x->page.days));
+    TRY(screening_job_open(l, x->page.board, x->page.days, &x->job));
     if (has_pages) TRY(loan_index_job_open(l->bank, &x->index));
     return has_pages ? recognition_job_open(l, &o, &x->page.halt, &x->reader) : GZ_OK;
 }
@@ -127,6 +138,7 @@ void bank_litigation_close(struct bank_litigation *l)
     screening_job_close(&l->job);
     review_queue_free(&l->page.reviews);
     suit_board_free(&l->page.board);
+    days_board_free(&l->page.days);
     flow_shelf_close(&l->flows);
     settings_shelf_close(&l->shelf);
     shared_figures_fini(&l->page.figures);

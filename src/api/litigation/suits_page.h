@@ -6,6 +6,7 @@
 #pragma once
 #include "api/litigation/case_route.h"
 #include "api/page_site.h"
+#include "app/litigation/board/days_board.h"
 #include "app/litigation/board/record_figures.h"
 #include "app/litigation/board/review_queue.h"
 #include "app/litigation/board/suit_board.h"
@@ -19,6 +20,7 @@ struct suits_page {
     struct case_site     *site;
     struct suit_board    *board;
     struct review_queue  *reviews; /* with the board */
+    struct days_board    *days;    /* likewise, and also without pages */
     struct shared_figures figures;
     struct scan_halt      halt;
 };

@@ -30,6 +30,7 @@ extern const char schema_seals[]; /* of a bank, in schema_seal.c */
 extern const char schema_loan_index[], schema_setting_changes[];
 extern const char schema_demand_answers[];
 extern const char schema_duties[]; /* of a bank, in schema_duty.c */
+extern const char schema_kept_lives[];
 
 /* In both of a bank: the generation of the master key that wraps the keys of this database. */
 #define CREATE_VAULT_STATE                                                                         \

@@ -15,6 +15,9 @@
 #define HAS_KIND(loan, kind)                                                                       \
     "EXISTS (SELECT 1 FROM record r WHERE r.matter_id IN " MATTERS_OF(loan) " AND r.kind = " kind  \
                                                                             ")"
+#define HAS_LIFE(loan)                                                                             \
+    "EXISTS (SELECT 1 FROM kept_life k WHERE k.loan_id = " loan                                    \
+    " AND (k.has_failed OR length(k.sealed) > 0))"
 #define OR_AGAIN " ON CONFLICT (loan_id) DO UPDATE SET due_ms = excluded.due_ms, turn = turn + 1"
 
 /* --- what makes loans due --------------------------------------------------------------------- */
@@ -63,16 +66,21 @@ enum gz_err look_feed_move(struct db *db, const struct look_feed *from, const st
         "INSERT INTO loan_look (loan_id, due_ms, turn) SELECT n.id,"
         " -n.last - (" IS_LISTED("n.id") " OR " HAS_SUITS("n.id") ") * " WATCHED ", 1 FROM"
         " (SELECT " LOAN_OF("r.matter_id") " AS id, max(r.id) AS last,"
-        "  max(r.kind = 'loan.drawdown') AS is_drawn FROM record r"
+        "  max(r.kind IN ('loan.drawdown', 'loan.notice', 'loan.status', 'case.event'))"
+        "  AS is_telling FROM record r"
         "  WHERE r.id > ? AND r.id <= ? AND r.kind <> 'case.exhibit' GROUP BY 1) n"
-        " WHERE n.is_drawn OR EXISTS (SELECT 1 FROM loan_look k WHERE k.loan_id = n.id)" OR_AGAIN;
+        " WHERE n.is_telling OR EXISTS (SELECT 1 FROM loan_look k WHERE k.loan_id = n.id)" OR_AGAIN;
     static const char changes[] =
-        "INSERT INTO loan_look (loan_id, due_ms, turn) SELECT c.matter_id, -" WATCHED ", 1"
-        " FROM loan_change c WHERE c.place > ? AND c.place <= ?" OR_AGAIN;
+        "INSERT INTO loan_look (loan_id, due_ms, turn) SELECT id, -" WATCHED ", 1 FROM"
+        " (SELECT c.matter_id AS id FROM loan_change c WHERE c.place > ?1 AND c.place <= ?2 UNION"
+        "  SELECT " LOAN_OF("c.matter_id") " FROM loan_change c"
+        "  WHERE c.place > ?1 AND c.place <= ?2) WHERE true" OR_AGAIN;
     static const char all[] = "UPDATE loan_look SET due_ms = ?1, turn = turn + 1 WHERE due_ms > ?2";
     static const char listed[] =
         "UPDATE loan_look SET due_ms = ?1, turn = turn + 1 WHERE due_ms > ?2 AND loan_id IN"
-        " (SELECT matter_id FROM overview WHERE suit_id = 0 AND length(sealed) > 0)";
+        " (SELECT matter_id FROM overview WHERE suit_id = 0 AND length(sealed) > 0"
+        "  UNION ALL SELECT loan_id FROM kept_life WHERE length(sealed) > 0"
+        "  UNION ALL SELECT matter_id FROM suit)";
     // clang-format on
     const bool is_all = to->terms != from->terms || to->day < from->day;
     if (is_all) TRY(run_between(db, all, 1, 1));
@@ -148,9 +156,10 @@ enum gz_err loan_signs_get(struct db *db, int64_t loan_id, struct loan_signs *ou
     // clang-format off
     static const char sql[] =
         "SELECT length(m.wrapped_key) > 1 AND NOT " IS_JOINED("m.id")
-        " AND " HAS_KIND("?1", "'loan.drawdown'") ", " HAS_KIND("?1", "'loan.notice'")
+        ", " HAS_KIND("?1", "'loan.drawdown'") ", " HAS_KIND("?1", "'loan.notice'")
         ", " IS_LISTED("?1") ", " HAS_SUITS("?1") ", EXISTS (SELECT 1 FROM suit s"
-        " WHERE s.matter_id IN " MATTERS_OF("?1") " AND s.state NOT IN (?2, ?3))"
+        " WHERE s.matter_id IN " MATTERS_OF("?1") " AND s.state NOT IN (?2, ?3)), "
+        HAS_KIND("?1", "'loan.status'") ", " HAS_KIND("?1", "'case.event'") ", " HAS_LIFE("?1")
         " FROM matter m WHERE m.id = ?1";
     // clang-format on
     DEFER(statement_end) struct statement q = {0};
@@ -159,9 +168,16 @@ enum gz_err loan_signs_get(struct db *db, int64_t loan_id, struct loan_signs *ou
     bind_i64(&q, SUIT_DROPPED);
     bind_i64(&q, SUIT_DRAFTING);
     TRY(statement_row(&q));
-    *out =
-        (struct loan_signs){column_i64(&q, 0) != 0, column_i64(&q, 1) != 0, column_i64(&q, 2) != 0,
-                            column_i64(&q, 3) != 0, column_i64(&q, 4) != 0};
+    const bool is_loan = column_i64(&q, 0) != 0;
+    *out = (struct loan_signs){.is_loan = is_loan,
+                               .is_drawn = is_loan && column_i64(&q, 1) != 0,
+                               .is_noticed = column_i64(&q, 2) != 0,
+                               .is_listed = column_i64(&q, 3) != 0,
+                               .has_suits = column_i64(&q, 4) != 0,
+                               .is_sued = column_i64(&q, 5) != 0,
+                               .has_status = column_i64(&q, 6) != 0,
+                               .has_entries = column_i64(&q, 7) != 0,
+                               .has_life = column_i64(&q, 8) != 0};
     return GZ_OK;
 }
 

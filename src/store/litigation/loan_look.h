@@ -1,6 +1,7 @@
 /* When each loan is to be looked at next, so that a bank's hundreds of thousands cost a row each
- * and no memory. A loan with a drawdown or a suit has one. It comes due with a new record, with a
- * change that lists show (loan_change.h), and at the time that its last look has named. */
+ * and no memory. A loan with a drawdown, a suit or last days has one. It comes due with a new
+ * record, with a change that lists show (loan_change.h), and at the time that its last look has
+ * named. */
 #pragma once
 #include "store/db/db.h"
 
@@ -36,10 +37,13 @@ enum gz_err loan_looks_count(struct db *db, int64_t until_ms, size_t *n);
 
 /* What can be told of a loan without opening anything. */
 struct loan_signs {
-    bool is_drawn;   /* it has a drawdown, was not destroyed, and is no part of another loan */
-    bool is_noticed; /* somebody was reminded */
-    bool is_listed;  /* its overview has something to show */
-    bool has_suits, is_sued; /* any; one that stands */
+    bool is_loan;                 /* it was not destroyed, and is no part of another loan */
+    bool is_drawn;                /* it is, and has a drawdown */
+    bool is_noticed;              /* somebody was reminded */
+    bool is_listed;               /* its overview has something to show */
+    bool has_suits, is_sued;      /* any; one that stands */
+    bool has_status, has_entries; /* a record of loan.status; of case.event */
+    bool has_life;                /* one is kept (kept_life.h) */
 };
 enum gz_err loan_signs_get(struct db *db, int64_t loan_id, struct loan_signs *out);
 

@@ -5,14 +5,14 @@
 #include "base/buf.h"
 #include "store/db/db.h"
 
-enum { OVERVIEW_FORM = 7 }; /* raised where another program shall make all anew */
+enum { OVERVIEW_FORM = 8 }; /* raised where another program shall make all anew */
 
 struct overview {
     int64_t    matter_id, suit_id; /* suit_id 0: of the loan itself */
     uint64_t   place;              /* in the order of last changes, from 1; put fills it */
     uint64_t   basis;              /* of a suit: its loan's size and its drafted_ms; 0: forgotten */
     uint64_t   round;              /* of a suit: how far its filings are */
-    struct buf sealed; /* empty: there is nothing to list */
+    struct buf sealed;             /* empty: there is nothing to list */
 };
 void overview_fini(struct overview *o); /* for DEFER */
 

@@ -1,12 +1,11 @@
-/* The outbox into a real log, whose only witness answers "nothing cosigned yet" and cosigns
- * nothing. */
+/* The outbox into a real log. */
 #include <errno.h>
 
-#include "app/bank_fixture.h"
 #include "app/evidence/confirm_old_off.h"
 #include "app/evidence/import_submissions.h"
 #include "app/evidence/reconcile.h"
 #include "app/evidence/restore_submitted.h"
+#include "app/log_fixture.h"
 #include "app/record/publish_outbox.h"
 #include "app/record/restored_backup.h"
 #include "core/submission.h"
@@ -16,64 +15,16 @@
 
 struct with_log {
     struct bank_fixture f;
-    struct signer      *log_signer, *court_signer;
-    struct buf          genesis;
-    struct log_service *log;
-    char                folder[FIXTURE_PATH];
+    struct fixture_log  l;
     uint64_t            marked;
     bool                waits; /* for a person, at the last start */
 };
-
-static void vkey(const struct key *k, struct buf *out)
-{
-    assert_ok(key_encode(k, out));
-}
-
-static void make_genesis(struct with_log *w)
-{
-    DEFER(buf_fini) struct buf log = {0}, witness = {0}, bank = {0}, court = {0};
-    struct key                 log_key, witness_key, court_key;
-    assert_ok(signer_create(fixture_path(&w->f, "log.pem"), SUITE_GM, KEY_LOG,
-                            BYTES_LIT("guzheng/test"), &log_key));
-    assert_ok(signer_create(fixture_path(&w->f, "witness.pem"), SUITE_GM, KEY_WITNESS,
-                            BYTES_LIT("court.sd"), &witness_key));
-    assert_ok(signer_open(fixture_path(&w->f, "log.pem"), SUITE_GM, KEY_LOG,
-                          BYTES_LIT("guzheng/test"), &w->log_signer));
-    assert_ok(signer_create(fixture_path(&w->f, "court.pem"), SUITE_GM, KEY_SUBMISSION,
-                            BYTES_LIT("court.sd"), &court_key));
-    assert_ok(signer_open(fixture_path(&w->f, "court.pem"), SUITE_GM, KEY_SUBMISSION,
-                          BYTES_LIT("court.sd"), &w->court_signer));
-    vkey(&court_key, &court);
-    vkey(&log_key, &log);
-    vkey(&witness_key, &witness);
-    vkey(signer_key(w->f.signer), &bank);
-    assert_ok(buf_addf(&w->genesis,
-                       "{\"type\":\"guzheng/genesis/v1\",\"origin\":\"guzheng/test\","
-                       "\"suite\":\"gm\",\"created_at\":\"2026-01-01T00:00:00Z\","
-                       "\"organisations\":[{\"name\":\"ccb.sd\",\"role\":\"bank\","
-                       "\"submission\":\"%.*s\",\"receipt\":null,\"from_index\":0,"
-                       "\"until_index\":null},{\"name\":\"court.sd\",\"role\":\"court\","
-                       "\"submission\":\"%.*s\",\"receipt\":null,\"from_index\":0,"
-                       "\"until_index\":null}],\"policy\":\"log %.*s\\nwitness w %.*s %s\\n"
-                       "quorum w\\n\",\"continues\":null}",
-                       (int)bank.n, (char *)bank.p, (int)court.n, (char *)court.p, (int)log.n,
-                       (char *)log.p, (int)witness.n, (char *)witness.p, w->f.peer_url));
-}
-
-static void open_log(struct with_log *w)
-{
-    DEFER(buf_fini) struct buf why = {0};
-    const struct log_options   o = {
-          .folder = w->folder, .genesis = buf_bytes(&w->genesis), .signer = w->log_signer};
-    assert_ok(log_service_open(&o, &w->log, &why));
-    w->f.bank.log = w->log;
-}
 
 static void wait_running(struct with_log *w)
 {
     struct log_status s = {0};
     for (int i = 0; i < 1000 && s.state != LOG_RUNNING; i++) {
-        log_service_status(w->log, &s);
+        log_service_status(w->l.log, &s);
         usleep(10000);
     }
     assert_int_equal(s.state, LOG_RUNNING);
@@ -83,10 +34,7 @@ static int set_up(void **state)
 {
     struct with_log *w = calloc(1, sizeof *w);
     fixture_init(&w->f);
-    make_genesis(w);
-    snprintf(w->folder, sizeof w->folder, "%s", fixture_path(&w->f, "log"));
-    assert_ok(folder_make(w->folder, 0700));
-    open_log(w);
+    fixture_log_init(&w->f, &w->l);
     wait_running(w);
     *state = w;
     return 0;
@@ -96,10 +44,7 @@ static int tear_down(void **state)
 {
     struct with_log *w = *state;
     file_fault_set(FILE_FAULT_NONE, 0, 0);
-    log_service_close(&w->log);
-    signer_free(&w->court_signer);
-    signer_free(&w->log_signer);
-    buf_fini(&w->genesis);
+    fixture_log_fini(&w->l);
     fixture_fini(&w->f);
     free(w);
     return 0;
@@ -148,13 +93,13 @@ static void what_waits_goes_out_once_and_gets_its_index(void **state)
     assert_int_equal(publish(w), PUBLISH_IDLE);
     submit_rows(w, 6, 2);
     assert_int_equal(publish(w), PUBLISH_SENT);
-    assert_int_equal(chain_size(log_service_chain(w->log)), 7);
+    assert_int_equal(chain_size(log_service_chain(w->l.log)), 7);
     for (int64_t id = 1; id <= 7; id++) {
         DEFER(record_fini) struct record r = {0};
         struct chain_entry               e;
         assert_ok(record_get_id(w->f.db, id, &r));
         assert_true(r.has_index && r.sequenced_ms >= r.received_ms);
-        assert_ok(chain_entry(log_service_chain(w->log), r.index, &e));
+        assert_ok(chain_entry(log_service_chain(w->l.log), r.index, &e));
         assert_true(hash_eq(e.fingerprint, r.fingerprint));
     }
     assert_int_equal(submitted_lines(w), 2);
@@ -167,10 +112,10 @@ static void behind_a_full_submission_the_next_is_ready(void **state)
     assert_int_equal(publish(w), PUBLISH_MORE);
     submit_rows(w, SUBMISSION_ITEMS_MAX + 6, 2); /* too late for it */
     assert_int_equal(publish(w), PUBLISH_SENT);
-    assert_int_equal(chain_size(log_service_chain(w->log)), SUBMISSION_ITEMS_MAX + 5);
+    assert_int_equal(chain_size(log_service_chain(w->l.log)), SUBMISSION_ITEMS_MAX + 5);
     assert_int_equal(publish(w), PUBLISH_SENT);
     assert_int_equal(publish(w), PUBLISH_IDLE);
-    assert_int_equal(chain_size(log_service_chain(w->log)), SUBMISSION_ITEMS_MAX + 7);
+    assert_int_equal(chain_size(log_service_chain(w->l.log)), SUBMISSION_ITEMS_MAX + 7);
     assert_int_equal(submitted_lines(w), 3);
 }
 
@@ -192,8 +137,8 @@ static void a_log_that_does_not_accept_gets_the_same_bytes_later(void **state)
     struct with_log                                       *w = *state;
     DEFER(outbox_submission_fini) struct outbox_submission before = {0}, after = {0};
     http_server_close(&w->f.peer);
-    log_service_close(&w->log);
-    open_log(w);
+    log_service_close(&w->l.log);
+    open_log(&w->f, &w->l);
     submit_rows(w, 1, 2);
     assert_int_equal(publish(w), PUBLISH_LATER);
     assert_ok(outbox_unanswered(w->f.db, &before));
@@ -211,16 +156,16 @@ static void a_repeat_gets_the_index_first_given(void **state)
     DEFER(outbox_submission_fini) struct outbox_submission s = {0};
     struct log_answer                                      a;
     http_server_close(&w->f.peer);
-    log_service_close(&w->log);
-    open_log(w);
+    log_service_close(&w->l.log);
+    open_log(&w->f, &w->l);
     submit_rows(w, 1, 3);
     assert_int_equal(publish(w), PUBLISH_LATER);
     assert_ok(outbox_unanswered(w->f.db, &s));
     wait_for_peer(w);
-    assert_ok(log_service_submit(w->log, buf_bytes(&s.wire), &a));
+    assert_ok(log_service_submit(w->l.log, buf_bytes(&s.wire), &a));
     assert_int_equal(a.result, LEDGER_EXECUTED);
     assert_int_equal(publish(w), PUBLISH_SENT);
-    assert_int_equal(chain_size(log_service_chain(w->log)), 3);
+    assert_int_equal(chain_size(log_service_chain(w->l.log)), 3);
 }
 
 static void copy_file(const char *from, const char *to)
@@ -234,7 +179,7 @@ static void reopen(struct with_log *w)
 {
     fixture_close(&w->f);
     fixture_open(&w->f);
-    w->f.bank.log = w->log;
+    w->f.bank.log = w->l.log;
 }
 
 static void back_up(struct with_log *w)
@@ -249,7 +194,7 @@ static void restore(struct with_log *w)
     fixture_close(&w->f);
     copy_file(fixture_path(&w->f, "backup"), fixture_path(&w->f, "bank.sqlite"));
     fixture_open(&w->f);
-    w->f.bank.log = w->log;
+    w->f.bank.log = w->l.log;
 }
 
 static enum publish_outcome start(struct with_log *w)
@@ -272,7 +217,7 @@ static void a_store_restored_from_a_backup_stops(void **state)
     assert_int_equal(start(w), PUBLISH_BEHIND);
     submit_rows(w, 5, 1); /* intake goes on: nothing of it is lost */
     assert_int_equal(publish(w), PUBLISH_BEHIND);
-    assert_int_equal(chain_size(log_service_chain(w->log)), 4);
+    assert_int_equal(chain_size(log_service_chain(w->l.log)), 4);
 }
 
 /* A full submission of the court's platform. */
@@ -285,19 +230,19 @@ static void court_appends(struct with_log *w, uint64_t seq)
     struct submission             s = {.org = BYTES_LIT("court.sd"), .seq = seq};
     s.items = items;
     s.items_n = COUNT_OF(items);
-    memcpy(s.key_id, signer_key(w->court_signer)->id, KEY_ID_SIZE);
+    memcpy(s.key_id, signer_key(w->l.court_signer)->id, KEY_ID_SIZE);
     assert_ok(submission_encode_body(&s, &body));
     assert_ok(submission_message(BYTES_LIT("guzheng/test"), buf_bytes(&body), &message));
-    assert_ok(signer_sign(w->court_signer, buf_bytes(&message), signature));
+    assert_ok(signer_sign(w->l.court_signer, buf_bytes(&message), signature));
     assert_ok(submission_encode(buf_bytes(&body), signature, &wire));
-    assert_ok(log_service_submit(w->log, buf_bytes(&wire), &a));
+    assert_ok(log_service_submit(w->l.log, buf_bytes(&wire), &a));
     assert_int_equal(a.result, LEDGER_EXECUTED);
 }
 
 static bool is_behind(struct with_log *w)
 {
     bool is = false;
-    assert_ok(store_is_behind(log_service_chain(w->log), w->f.bank.organisation, w->f.db, &is));
+    assert_ok(store_is_behind(log_service_chain(w->l.log), w->f.bank.organisation, w->f.db, &is));
     return is;
 }
 
@@ -330,23 +275,23 @@ static struct import_result import(struct with_log *w, const char *by, bool unno
 static void a_copy_waits_for_a_person_and_a_crash_for_nobody(void **state)
 {
     struct with_log *w = *state;
-    w->f.bank.folder = w->folder;
+    w->f.bank.folder = w->l.folder;
     submit_rows(w, 1, 2);
     assert_int_equal(publish(w), PUBLISH_SENT);
     back_up(w);
-    w->f.bank.folder = w->folder;
+    w->f.bank.folder = w->l.folder;
     submit_rows(w, 3, 2);
     assert_int_equal(publish(w), PUBLISH_SENT);
     assert_int_equal(start(w), PUBLISH_IDLE);
     assert_false(w->waits);
     restore(w);
-    w->f.bank.folder = w->folder;
+    w->f.bank.folder = w->l.folder;
     assert_int_equal(start(w), PUBLISH_BEHIND);
     assert_true(w->waits);
     assert_true(import(w, "op.zhang", false).is_done);
     assert_int_equal(start(w), PUBLISH_COPY);
     assert_true(w->waits);
-    assert_ok(confirm_old_off(w->folder, w->f.db, BYTES_LIT("op.zhang"), clock_now()));
+    assert_ok(confirm_old_off(w->l.folder, w->f.db, BYTES_LIT("op.zhang"), clock_now()));
     assert_int_equal(start(w), PUBLISH_IDLE);
     assert_false(w->waits);
 }
@@ -357,7 +302,7 @@ static uint64_t index_of(struct with_log *w, int64_t id)
     struct chain_entry               e;
     assert_ok(record_get_id(w->f.db, id, &r));
     assert_true(r.has_index);
-    assert_ok(chain_entry(log_service_chain(w->log), r.index, &e));
+    assert_ok(chain_entry(log_service_chain(w->l.log), r.index, &e));
     assert_true(hash_eq(e.fingerprint, r.fingerprint));
     return r.index;
 }
@@ -367,8 +312,8 @@ static uint64_t index_of(struct with_log *w, int64_t id)
 static void restore_with_waiting(struct with_log *w)
 {
     http_server_close(&w->f.peer);
-    log_service_close(&w->log);
-    open_log(w);
+    log_service_close(&w->l.log);
+    open_log(&w->f, &w->l);
     submit_rows(w, 1, 2);
     assert_int_equal(publish(w), PUBLISH_LATER);
     submit_rows(w, 3, 1);
@@ -377,7 +322,7 @@ static void restore_with_waiting(struct with_log *w)
     submit_rows(w, 4, 2);
     assert_int_equal(publish(w), PUBLISH_SENT);
     assert_int_equal(publish(w), PUBLISH_SENT);
-    assert_int_equal(chain_size(log_service_chain(w->log)), 5);
+    assert_int_equal(chain_size(log_service_chain(w->l.log)), 5);
     restore(w);
 }
 
@@ -465,7 +410,7 @@ static void without_its_submitted_line_nothing_is_sent(void **state)
     for (size_t i = 0; i < COUNT_OF(calls); i++) {
         file_fault_set_once(FILE_FAULT_ANY, calls[i], ENOSPC);
         assert_err(publish_outbox(&w->f.bank, w->f.db, &w->marked, &did), GZ_IO);
-        assert_int_equal(chain_size(log_service_chain(w->log)), 0);
+        assert_int_equal(chain_size(log_service_chain(w->l.log)), 0);
     }
     file_fault_set(FILE_FAULT_NONE, 0, 0);
     assert_int_equal(publish(w), PUBLISH_SENT);

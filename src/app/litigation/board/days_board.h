@@ -6,20 +6,29 @@
 #include "app/bank.h"
 #include "base/date.h"
 #include "compliance/permission.h"
+#include "store/people/loan_branch.h"
+
+/* Of the one red row, due today, that a loan has whose days cannot be counted. */
+#define DAYS_UNKNOWN_CODE "unknown"
 
 struct days_board;
 /* bank: the caller's, with a pool. */
 enum gz_err days_board_new(const struct bank *bank, struct days_board **out);
 void        days_board_free(struct days_board **b); /* for DEFER: wipes */
 
+/* Takes over what has changed and counts tomorrow ahead, for about so long, so that whoever looks
+ * next need not. From any thread. */
+enum gz_err days_board_refresh(struct days_board *b, struct date today, int ms, bool *has_more);
+
 /* Borrowed while the visit lasts. */
 struct listed_days {
     int64_t       loan_id;
     const json_t *life; /* loan_life.h; its events may be left out */
     const json_t *rows; /* last_days.h: those with a level, and the court's that are not running */
+    const struct loan_branch *lent_by;
 };
 typedef enum gz_err (*listed_days_visitor)(void *ctx, const struct listed_days *loan);
-/* From any thread; others wait while visit runs. Each loan that has such rows and that he reaches;
- * who NULL: all. */
+/* From any thread; others wait while visit runs. Each loan that he reaches, and that has such rows
+ * or a suit whose end is unknown; who NULL: all. */
 enum gz_err days_board_each(struct days_board *b, const struct permit *who, struct date today,
                             listed_days_visitor visit, void *ctx);

@@ -1,15 +1,23 @@
 #include "app/litigation/board/look_at_loans.h"
 
 #include <stdlib.h>
+#include <string.h>
 
+#include "app/litigation/board/board_value.h"
 #include "app/litigation/board/suit_overview.h"
+#include "app/litigation/suit/loan_life.h"
 #include "app/litigation/suit/screen_loan.h"
 #include "app/litigation/suit/suit_settings.h"
 #include "app/loan/join_matters.h"
+#include "app/record/loan_text.h"
 #include "base/beijing.h"
+#include "base/wiped_buf.h"
 #include "host/host.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_text.h"
 #include "store/evidence/matter.h"
+#include "store/litigation/kept_life.h"
 #include "store/litigation/loan_change.h"
 #include "store/litigation/loan_look.h"
 #include "store/litigation/loan_news.h"
@@ -78,28 +86,56 @@ struct looked_loan {
     struct overview overview;
     bool            is_put; /* it takes the place of the one that is stored, or is the first */
     int64_t         next_ms;
+
+    bool       may_have_days; /* so that its life has to be made */
+    json_t    *life;
+    struct buf sealed_life; /* empty: none is kept */
+    bool       is_life_put, has_life_failed;
 };
+
+static void looked_loan_fini(struct looked_loan *x)
+{
+    overview_fini(&x->overview);
+    json_decref(x->life);
+    buf_fini(&x->sealed_life);
+}
+
+static bool is_about_one_loan(enum gz_err e)
+{
+    return e != GZ_OK && e != GZ_MEMORY && e != GZ_IO && e != GZ_BUSY;
+}
 
 static int64_t midnight_ms(int64_t day)
 {
     return time_to_ms(beijing_midnight(date_of_days(day)));
 }
 
+static int64_t next_midnight_ms(void)
+{
+    return midnight_ms(date_to_days(date_in_beijing(clock_now())) + 1);
+}
+
 /* The repayments of a due day come with the files of the night. Before them every borrower who has
  * paid on that day would be in default. */
-static int64_t next_look_in_order(const struct litigation *l, const struct loan_answer *a)
+static int64_t next_look_on(const struct litigation *l, struct date now, struct date again)
 {
-    if (a->standing != LOAN_IN_ORDER || a->look_again.year == 0) return LOOK_NEVER;
-    const int64_t today = date_to_days(a->day), day = date_to_days(a->look_again);
+    if (again.year == 0) return LOOK_NEVER;
+    const int64_t today = date_to_days(now), day = date_to_days(again);
     const int64_t days = day <= today ? 1 : day - today;
     return midnight_ms(today + (days < UNSEEN_DAYS_MAX ? days : UNSEEN_DAYS_MAX)) +
            l->files_in_minute * INT64_C(60000);
 }
 
+static int64_t next_look_in_order(const struct litigation *l, const struct loan_answer *a)
+{
+    return a->standing == LOAN_IN_ORDER ? next_look_on(l, a->day, a->look_again) : LOOK_NEVER;
+}
+
 /* The claim alone, which is all that most loans ever cost. Where the records do not tell whether
  * it is in default, a notice does; one that is too large to tell is listed with that reason. */
 static enum gz_err glance_at_loan(const struct litigation *l, struct bytes handle,
-                                  const struct loan_signs *signs, bool *is_wanted, int64_t *next_ms)
+                                  const struct loan_signs *signs, bool *is_wanted,
+                                  struct looked_loan *x)
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
     DEFER(loan_claim_fini) struct loan_claim c = {0};
@@ -112,8 +148,11 @@ static enum gz_err glance_at_loan(const struct litigation *l, struct bytes handl
     const enum loan_standing standing = e == GZ_OK ? c.counted.standing : LOAN_UNKNOWN;
     *is_wanted = e == GZ_LIMIT || standing == LOAN_IN_DEFAULT ||
                  (standing == LOAN_UNKNOWN && signs->is_noticed);
-    *next_ms = e == GZ_OK ? next_look_in_order(l, &c.counted) : LOOK_NEVER;
-    return GZ_OK;
+    x->next_ms = e == GZ_OK ? next_look_in_order(l, &c.counted) : LOOK_NEVER;
+    x->may_have_days |= standing != LOAN_IN_ORDER ||
+                        loan_answer_find(&c.counted, FINDING_LOAN_NO_PLAN) != NULL ||
+                        loan_answer_find(&c.counted, FINDING_LOAN_RECORD) != NULL;
+    return x->may_have_days && !*is_wanted ? loan_life_of(l, &f, &c, &x->life) : GZ_OK;
 }
 
 /* The longer the courts have been away, the less often. */
@@ -138,19 +177,79 @@ static enum gz_err screen_for_list(const struct litigation *l, const struct loan
     struct matter                                  m;
     bool                                           is_wanted = signs->is_listed;
     TRY(matter_get_id(l->db, x->overview.matter_id, &m));
-    if (!is_wanted) TRY(glance_at_loan(l, bytes_str(m.handle), signs, &is_wanted, &x->next_ms));
+    if (!is_wanted) TRY(glance_at_loan(l, bytes_str(m.handle), signs, &is_wanted, x));
     if (!is_wanted) return GZ_OK;
+    x->may_have_days = true;
     TRY(loan_screen(l, false, bytes_str(m.handle), NULL, today, &s, &why));
     x->next_ms = next_look_in_order(l, &s.claim.counted);
+    TRY(loan_life_of(l, &s.facts, &s.claim, &x->life));
     if (screened_loan_is_in_default(&s)) {
         TRY(overview_of_screening(l, today, &s, &x->overview));
         x->is_put = true;
-        x->next_ms = midnight_ms(date_to_days(today) + 1);
+        x->next_ms = next_midnight_ms();
     }
     return s.facts.rows.unpublished == 0 ? GZ_OK : wait_for_courts(l->db, m.id, &x->next_ms);
 }
 
 /* What is wrong with one must not keep the others from the list: it is tried again tomorrow. */
+static enum gz_err look_for_list(const struct litigation *l, const struct loan_signs *signs,
+                                 struct looked_loan *x)
+{
+    const enum gz_err e = screen_for_list(l, signs, x);
+    if (!is_about_one_loan(e)) return e;
+    if (e != GZ_ERASED)
+        log_line(LOG_WARNING, "screening", "not listed: %s matter=%lld", err_name(e),
+                 (long long)x->overview.matter_id);
+    x->overview.sealed.n = 0;
+    x->next_ms = next_midnight_ms();
+    x->may_have_days = true;
+    return GZ_OK;
+}
+
+/* Without one of these, a suit or an entry, the list has no row that anybody is told of. */
+static bool has_cause_of_days(const json_t *life)
+{
+    const json_t *event;
+    size_t        i;
+    json_array_foreach(json_object_get(life, "events"), i, event) {
+        const char *name = json_member_str(event, "event");
+        if (strcmp(name, "missed") == 0 || strcmp(name, "bankruptcy") == 0) return true;
+    }
+    return false;
+}
+
+static enum gz_err seal_life(const struct litigation *l, const struct loan_signs *signs,
+                             struct looked_loan *x)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    const struct date                today = date_in_beijing(clock_now());
+    if (x->life == NULL) TRY(loan_life_read(l, x->overview.matter_id, today, &x->life));
+    const int64_t next_ms = json_object_get(x->life, "total") != NULL /* which grows each day */
+                                ? next_midnight_ms()
+                                : next_look_on(l, today, board_date(x->life, "look_again"));
+    if (x->next_ms == LOOK_GONE || next_ms < x->next_ms) x->next_ms = next_ms;
+    if (!signs->has_suits && !signs->has_entries && !has_cause_of_days(x->life)) return GZ_OK;
+    TRY(json_add_text(x->life, &text));
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
+    return loan_text_seal(l->bank, l->db, x->overview.matter_id, KEPT_LIFE_ABOUT, buf_bytes(&text),
+                          &x->sealed_life);
+}
+
+/* A loan whose life cannot be made is kept as such, so that people are told of it. */
+static enum gz_err look_for_days(const struct litigation *l, const struct loan_signs *signs,
+                                 struct looked_loan *x)
+{
+    const enum gz_err e = signs->is_loan && x->may_have_days ? seal_life(l, signs, x) : GZ_OK;
+    if (!is_about_one_loan(e)) TRY(e);
+    x->has_life_failed = e != GZ_OK && e != GZ_ERASED;
+    x->is_life_put = signs->has_life || x->has_life_failed || x->sealed_life.n > 0;
+    if (!x->has_life_failed) return GZ_OK;
+    log_line(LOG_ALARM, "screening", "no last days: %s matter=%lld", err_name(e),
+             (long long)x->overview.matter_id);
+    x->next_ms = next_midnight_ms();
+    return GZ_OK;
+}
+
 static enum gz_err look_at_loan(const struct litigation *l, int64_t loan_id, struct looked_loan *x)
 {
     struct loan_signs signs;
@@ -158,16 +257,12 @@ static enum gz_err look_at_loan(const struct litigation *l, int64_t loan_id, str
     if (signs.has_suits) TRY(overviews_make_of(l, loan_id));
     *x = (struct looked_loan){.overview = {.matter_id = loan_id, .basis = 1},
                               .is_put = signs.is_listed && !(signs.is_drawn && signs.is_sued),
-                              .next_ms = signs.has_suits ? LOOK_NEVER : LOOK_GONE};
-    if (!signs.is_drawn || signs.is_sued) return GZ_OK;
-    const enum gz_err e = screen_for_list(l, &signs, x);
-    if (e == GZ_OK || e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
-    if (e != GZ_ERASED)
-        log_line(LOG_WARNING, "screening", "not listed: %s matter=%lld", err_name(e),
-                 (long long)loan_id);
-    x->overview.sealed.n = 0;
-    x->next_ms = midnight_ms(date_to_days(date_in_beijing(clock_now())) + 1);
-    return GZ_OK;
+                              .next_ms = signs.has_suits ? LOOK_NEVER : LOOK_GONE,
+                              .may_have_days = signs.has_suits || signs.has_entries ||
+                                               signs.has_status || signs.has_life ||
+                                               (signs.is_noticed && !signs.is_drawn)};
+    if (signs.is_drawn && !signs.is_sued) TRY(look_for_list(l, &signs, x));
+    return look_for_days(l, &signs, x);
 }
 
 /* --- a lot ------------------------------------------------------------------------------------ */
@@ -180,7 +275,7 @@ struct look_lot {
 
 static void look_lot_fini(struct look_lot *lot)
 {
-    for (size_t i = 0; i < LOT_LOANS; i++) overview_fini(&lot->results[i].overview);
+    for (size_t i = 0; i < LOT_LOANS; i++) looked_loan_fini(&lot->results[i]);
 }
 
 /* Together, so that the others who write wait once. */
@@ -195,6 +290,10 @@ static enum gz_err store_lot(struct db *db, struct look_lot *lot)
         bool                is_overtaken = false;
         TRY(loan_look_end(db, &lot->looks[i], x->next_ms, &is_overtaken));
         if (x->is_put && !is_overtaken) TRY(overview_put(db, &x->overview));
+        if (x->is_life_put && !is_overtaken)
+            TRY(kept_life_put(db, &(struct kept_life){.loan_id = lot->looks[i].loan_id,
+                                                      .has_failed = x->has_life_failed,
+                                                      .sealed = buf_bytes(&x->sealed_life)}));
     }
     open = NULL;
     return db_commit(db);

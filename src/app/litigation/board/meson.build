@@ -1,6 +1,7 @@
 app_sources += files(
   'board_value.c',
   'case_row.c',
+  'days_board.c',
   'duty_holder.c',
   'kept_suit.c',
   'look_at_loans.c',

@@ -1,0 +1,355 @@
+#include "app/litigation/board/days_board.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/litigation/suit/last_days.h"
+#include "app/loan/loan_claim.h"
+#include "app/loan/loan_reach.h"
+#include "app/record/loan_text.h"
+#include "base/wiped_buf.h"
+#include "host/host.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "store/evidence/matter.h"
+#include "store/litigation/kept_life.h"
+#include "store/litigation/loan_change.h"
+
+enum {
+    LOT_LIVES = 50,
+    /* Today's and tomorrow's, so that midnight keeps nobody waiting. */
+    DAYS_HELD = 2,
+};
+
+struct counted_day {
+    int64_t day;  /* since 1970 */
+    json_t *rows; /* those that are listed; NULL: not counted */
+};
+struct held_loan {
+    int64_t            id;
+    struct buf         text; /* its life, which takes a tenth of the memory of its tree */
+    json_t            *life; /* without events */
+    bool               has_failed, has_unknown_end;
+    bool               is_stale; /* it may have been destroyed, or have moved to another branch */
+    struct loan_branch lent_by;
+    struct counted_day days[DAYS_HELD]; /* each at the rest of its day */
+};
+
+struct days_board {
+    const struct bank *bank;
+    pthread_mutex_t    lock; /* over all below */
+    struct db         *db;
+
+    /* How far it has followed the database. */
+    int64_t place, change, branch_record;
+
+    size_t             n, cap;
+    struct held_loan **loans; /* by id */
+};
+
+static void held_loan_free(struct held_loan **loan)
+{
+    struct held_loan *h = *loan;
+    if (h == NULL) return;
+    for (size_t i = 0; i < DAYS_HELD; i++) json_decref(h->days[i].rows);
+    json_decref(h->life);
+    wiped_buf_fini(&h->text);
+    free(h);
+    *loan = NULL;
+}
+
+enum gz_err days_board_new(const struct bank *bank, struct days_board **out)
+{
+    DEFER(days_board_free) struct days_board *b = calloc(1, sizeof *b);
+    if (b == NULL) return GZ_MEMORY;
+    b->bank = bank;
+    (void)pthread_mutex_init(&b->lock, NULL);
+    TRY(db_session_open(bank->pool, &b->db));
+    TRY(loan_changes_last(b->db, &b->change));
+    TRY(branch_records_last(b->db, &b->branch_record));
+    *out = b;
+    b = NULL;
+    return GZ_OK;
+}
+
+void days_board_free(struct days_board **board)
+{
+    struct days_board *b = *board;
+    if (b == NULL) return;
+    for (size_t i = 0; i < b->n; i++) held_loan_free(&b->loans[i]);
+    (void)pthread_mutex_destroy(&b->lock);
+    db_close(&b->db);
+    free((void *)b->loans);
+    free(b);
+    *board = NULL;
+}
+
+static void unlock_days(pthread_mutex_t **lock)
+{
+    pthread_mutex_unlock(*lock);
+}
+
+/* --- the loans that it holds ------------------------------------------------------------------ */
+
+/* Where the loan stands, or would stand. */
+static size_t place_of_loan(const struct days_board *b, int64_t id)
+{
+    size_t at = 0;
+    for (size_t end = b->n; at < end;) {
+        const size_t middle = at + (end - at) / 2;
+        if (b->loans[middle]->id < id) at = middle + 1;
+        else end = middle;
+    }
+    return at;
+}
+
+static void drop_loan(struct days_board *b, int64_t id)
+{
+    const size_t at = place_of_loan(b, id);
+    if (at == b->n || b->loans[at]->id != id) return;
+    held_loan_free(&b->loans[at]);
+    memmove((void *)&b->loans[at], (void *)&b->loans[at + 1], (--b->n - at) * sizeof(void *));
+}
+
+/* Takes *loan over, in the place of the one of its id. */
+static enum gz_err hold_loan(struct days_board *b, struct held_loan **loan)
+{
+    drop_loan(b, (*loan)->id);
+    if (b->n == b->cap) {
+        const size_t       cap = b->cap == 0 ? 1024 : 2 * b->cap;
+        struct held_loan **loans = reallocarray((void *)b->loans, cap, sizeof(void *));
+        if (loans == NULL) return GZ_MEMORY;
+        b->loans = loans;
+        b->cap = cap;
+    }
+    const size_t at = place_of_loan(b, (*loan)->id);
+    memmove((void *)&b->loans[at + 1], (void *)&b->loans[at], (b->n++ - at) * sizeof(void *));
+    b->loans[at] = *loan;
+    *loan = NULL;
+    return GZ_OK;
+}
+
+/* --- counting --------------------------------------------------------------------------------- */
+
+static bool is_listed_row(const json_t *row)
+{
+    if (json_is_string(json_object_get(row, "level"))) return true;
+    return strcmp(json_member_str(row, "who"), "court") == 0 &&
+           strcmp(json_member_str(row, "state"), "running") != 0;
+}
+
+/* Any day may be the last of a loan whose days cannot be counted. */
+static json_t *row_of_failure(struct date day)
+{
+    return json_pack(
+        "{s:s, s:s, s:n, s:n, s:n, s:n, s:o, s:o, s:n, s:s, s:i, s:s, s:n, s:b, s:s, s:s, s:s, s:s,"
+        " s:n, s:n, s:s}",
+        "code", DAYS_UNKNOWN_CODE, "who", "bank", "note", "party", "suit", "thing", "from",
+        json_day(day), "last", json_day(day), "latest", "state", "doubtful", "at_stake", 0, "level",
+        "red", "time", "provisional", false, "kind", "期限算不出来", "todo",
+        "请运维人员对账，找出打不开的记录；这笔贷款的期限先由人工核对", "loss",
+        "可能错过诉讼时效和保证期间", "law", "", "party_name", "thing_name", "says",
+        "这笔贷款的记录读不出来，期限没有算全");
+}
+
+static enum gz_err list_rows(const struct held_loan *h, const json_t *life, struct date day,
+                             json_t *listed)
+{
+    DEFER(json_unref) json_t *all = NULL;
+    const enum gz_err         e = life == NULL ? GZ_CORRUPT : last_days_of(life, day, NULL, &all);
+    json_t                   *row;
+    size_t                    i;
+    if (e == GZ_MEMORY) return e;
+    if (e != GZ_OK && !h->has_failed)
+        log_line(LOG_WARNING, "screening", "no last days: %s matter=%lld", err_name(e),
+                 (long long)h->id);
+    if ((e != GZ_OK || h->has_failed) && json_array_append_new(listed, row_of_failure(day)) != 0)
+        return GZ_MEMORY;
+    json_array_foreach(all, i, row)
+        if (is_listed_row(row) && json_array_append(listed, row) != 0) return GZ_MEMORY;
+    return GZ_OK;
+}
+
+static json_t *load_life(const struct held_loan *h)
+{
+    return h->text.n == 0 ? NULL : json_loadb((const char *)h->text.p, h->text.n, 0, NULL);
+}
+
+static bool is_counted(const struct held_loan *h, int64_t day)
+{
+    return h->days[day % DAYS_HELD].rows != NULL && h->days[day % DAYS_HELD].day == day;
+}
+
+/* On most days nothing changes, and then both days share their rows. */
+static enum gz_err count_day(struct held_loan *h, const json_t *life, int64_t day)
+{
+    DEFER(json_unref) json_t *rows = json_array();
+    struct counted_day       *own = &h->days[day % DAYS_HELD];
+    json_t                   *other = h->days[(day + 1) % DAYS_HELD].rows;
+    if (rows == NULL) return GZ_MEMORY;
+    TRY(list_rows(h, life, date_of_days(day), rows));
+    json_decref(own->rows);
+    *own = (struct counted_day){day, json_incref(json_equal(rows, other) ? other : rows)};
+    return GZ_OK;
+}
+
+/* Those of the n days from the first on that are not counted yet. */
+static enum gz_err count_days(struct held_loan *h, int64_t first, int n)
+{
+    DEFER(json_unref) json_t *life = NULL;
+    for (int64_t day = first; day < first + n; day++) {
+        if (is_counted(h, day)) continue;
+        if (life == NULL) life = load_life(h);
+        TRY(count_day(h, life, day));
+    }
+    return GZ_OK;
+}
+
+/* --- following the database ------------------------------------------------------------------- */
+
+struct life_taking {
+    struct days_board *b;
+    int64_t            today;
+    size_t             n;
+};
+
+static bool has_unknown_end(const json_t *life)
+{
+    const char *reference;
+    json_t     *suit;
+    json_object_foreach(json_object_get(life, "suits"), reference, suit)
+        if (json_is_true(json_object_get(suit, "is_end_unknown"))) return true;
+    return false;
+}
+
+/* Of a loan whose life cannot be read only the handle is known. */
+static enum gz_err name_unread_loan(struct db *db, struct held_loan *h)
+{
+    struct matter m;
+    TRY(matter_get_id(db, h->id, &m));
+    h->life = json_pack("{s:s, s:s, s:s, s:[], s:[], s:{}}", "id", m.handle, "contract_no", "",
+                        "borrower", "", "parties", "things", "suits");
+    return h->life == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+static enum gz_err open_life(const struct life_taking *x, const struct kept_life *kept)
+{
+    DEFER(held_loan_free) struct held_loan *h = calloc(1, sizeof *h);
+    if (h == NULL) return GZ_MEMORY;
+    *h = (struct held_loan){.id = kept->loan_id, .has_failed = kept->has_failed, .is_stale = true};
+    const enum gz_err e =
+        kept->sealed.n == 0
+            ? GZ_OK
+            : loan_text_open(x->b->bank, x->b->db, h->id, KEPT_LIFE_ABOUT, kept->sealed, &h->text);
+    if (e != GZ_OK && e != GZ_CORRUPT) return e;
+    h->life = e == GZ_OK ? load_life(h) : NULL;
+    for (int i = 0; i < DAYS_HELD; i++) TRY(count_day(h, h->life, x->today + i));
+    if (h->life == NULL) TRY(name_unread_loan(x->b->db, h));
+    (void)json_object_del(h->life, "events");
+    h->has_unknown_end = has_unknown_end(h->life);
+    return hold_loan(x->b, &h);
+}
+
+static enum gz_err take_life(void *ctx, const struct kept_life *kept)
+{
+    struct life_taking *x = ctx;
+    const enum gz_err e = kept->sealed.n == 0 && !kept->has_failed ? GZ_ERASED : open_life(x, kept);
+    if (e == GZ_ERASED) drop_loan(x->b, kept->loan_id);
+    else TRY(e);
+    x->b->place = kept->place;
+    x->n++;
+    return GZ_OK;
+}
+
+/* *has_more: the time was over before the last of them. */
+static enum gz_err take_lives(struct days_board *b, int64_t today, int64_t until_ms, bool *has_more)
+{
+    do {
+        DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(b->bank->gate);
+        struct life_taking                     x = {b, today, 0};
+        TRY(kept_life_changes(b->db, b->place, LOT_LIVES, take_life, &x));
+        *has_more = x.n == LOT_LIVES;
+    } while (*has_more && clock_monotonic_ms() < until_ms);
+    return GZ_OK;
+}
+
+static enum gz_err mark_stale(void *ctx, int64_t id)
+{
+    const struct days_board *b = ctx;
+    const size_t             at = place_of_loan(b, id);
+    if (at < b->n && b->loans[at]->id == id) b->loans[at]->is_stale = true;
+    return GZ_OK;
+}
+
+/* A destruction, or a record that moves a loan, counts before the loan is looked at again. */
+static enum gz_err take_news(struct days_board *b)
+{
+    struct branch_record news[LOAN_BRANCH_LOT];
+    TRY(loan_changes_after(b->db, &b->change, mark_stale, b));
+    for (size_t n = LOAN_BRANCH_LOT; n == LOAN_BRANCH_LOT;) {
+        TRY(branch_records_after(b->db, b->branch_record, news, &n));
+        for (size_t i = 0; i < n; i++) {
+            TRY(mark_stale(b, news[i].matter_id));
+            b->branch_record = news[i].id;
+        }
+    }
+    return GZ_OK;
+}
+
+/* GZ_ERASED: it was destroyed. One whose contract cannot be read stays with whom it was; where it
+ * never could, it is everybody's, as is one that names no branch. */
+static enum gz_err find_lender(const struct days_board *b, struct held_loan *h)
+{
+    struct matter m;
+    TRY(matter_get_id(b->db, h->id, &m));
+    if (matter_is_erased(&m)) return GZ_ERASED;
+    const enum gz_err e = loan_branch_of(b->bank, b->db, h->id, &h->lent_by);
+    if (e != GZ_MISSING) TRY(e);
+    h->is_stale = false;
+    return GZ_OK;
+}
+
+/* Counts so many days from today on. After an error the next call goes on where this one has ended.
+ */
+static enum gz_err catch_up_until(struct days_board *b, int64_t today, int days, int64_t until_ms,
+                                  bool *has_more)
+{
+    TRY(take_lives(b, today, until_ms, has_more));
+    TRY(take_news(b));
+    for (size_t i = b->n; i-- > 0;) {
+        struct held_loan *h = b->loans[i];
+        if (!h->is_stale && is_counted(h, today) && is_counted(h, today + days - 1)) continue;
+        const enum gz_err e = h->is_stale ? find_lender(b, h) : GZ_OK;
+        if (e == GZ_ERASED) drop_loan(b, h->id);
+        else TRY(e == GZ_OK ? count_days(h, today, days) : e);
+        if (clock_monotonic_ms() < until_ms) continue;
+        *has_more = true;
+        break;
+    }
+    return GZ_OK;
+}
+
+enum gz_err days_board_refresh(struct days_board *b, struct date today, int ms, bool *has_more)
+{
+    DEFER(unlock_days) pthread_mutex_t *held = &b->lock;
+    pthread_mutex_lock(held);
+    return catch_up_until(b, date_to_days(today), DAYS_HELD, clock_monotonic_ms() + ms, has_more);
+}
+
+enum gz_err days_board_each(struct days_board *b, const struct permit *who, struct date today,
+                            listed_days_visitor visit, void *ctx)
+{
+    DEFER(unlock_days) pthread_mutex_t *held = &b->lock;
+    const int64_t                       day = date_to_days(today);
+    bool                                has_more;
+    pthread_mutex_lock(held);
+    TRY(catch_up_until(b, day, 1, INT64_MAX, &has_more));
+    for (size_t i = 0; i < b->n; i++) {
+        const struct held_loan *h = b->loans[i];
+        const json_t           *rows = h->days[day % DAYS_HELD].rows;
+        if (json_array_size(rows) == 0 && !h->has_unknown_end) continue;
+        if (who == NULL || loan_is_reached(who, &h->lent_by))
+            TRY(visit(ctx, &(struct listed_days){h->id, h->life, rows, &h->lent_by}));
+    }
+    return GZ_OK;
+}

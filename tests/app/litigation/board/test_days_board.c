@@ -1,0 +1,192 @@
+/* From records, over the look at loans, to the last days of all loans: who is on the board, who
+ * leaves it, and that nobody vanishes from it. */
+#include "app/litigation/board/days_board.h"
+
+#include <sqlite3.h>
+
+#include "app/litigation/board/look_at_loans.h"
+#include "app/litigation/life_fixture.h"
+#include "app/log_fixture.h"
+#include "base/beijing.h"
+#include "store/evidence/matter.h"
+
+struct desk {
+    struct installed_bank *b;
+    struct days_board     *board;
+    json_t                *settings;
+    struct fixture_log     log;
+};
+
+static void set_today(const char *day)
+{
+    clock_shift_s(0);
+    clock_shift_s(beijing_midnight(day_of_text(day)).s + 12 * 3600 - clock_now().s);
+}
+
+static struct desk open_desk(void **state)
+{
+    struct desk d = {.b = *state, .settings = json_object()};
+    fixture_log_init(&d.b->f, &d.log);
+    fixture_open_pool(&d.b->f);
+    assert_ok(days_board_new(&d.b->f.bank, &d.board));
+    return d;
+}
+
+static void desk_fini(struct desk *d)
+{
+    days_board_free(&d->board);
+    json_decref(d->settings);
+    fixture_log_fini(&d->log);
+    clock_shift_s(0);
+}
+
+static void look_at_all(const struct desk *d)
+{
+    const struct litigation l = {.bank = &d->b->f.bank, .db = d->b->f.db, .settings = d->settings};
+    struct look_round       r;
+    do assert_ok(loans_look_next(&l, look_marks_of(d->settings), &r));
+    while (r.has_more || r.left > 0);
+}
+
+static void run_sql(const struct desk *d, const char *sql)
+{
+    sqlite3 *c = NULL;
+    assert_int_equal(sqlite3_open(fixture_path(&d->b->f, "bank.sqlite"), &c), SQLITE_OK);
+    assert_int_equal(sqlite3_exec(c, sql, NULL, NULL, NULL), SQLITE_OK);
+    assert_int_equal(sqlite3_close(c), SQLITE_OK);
+}
+
+static enum gz_err tell_loan(void *said, const struct listed_days *loan)
+{
+    const json_t *row;
+    size_t        i;
+    json_array_foreach(loan->rows, i, row)
+        TRY(buf_addf(said, "%s %s %s %s;", json_member_str(loan->life, "contract_no"),
+                     json_member_str(row, "code"), json_member_str(row, "last"),
+                     json_member_str(row, "level")));
+    return GZ_OK;
+}
+
+/* unit NULL: of all. */
+static void assert_board(const struct desk *d, const char *unit, const char *day,
+                         const char *expected)
+{
+    DEFER(buf_fini) struct buf said = {0};
+    struct permit              who = {.act = ACT_SUIT_LIST};
+    (void)snprintf(who.unit, sizeof who.unit, "%s", unit == NULL ? "" : unit);
+    assert_ok(
+        days_board_each(d->board, unit == NULL ? NULL : &who, day_of_text(day), tell_loan, &said));
+    assert_ok(buf_add_byte(&said, 0));
+    assert_string_equal((const char *)said.p, expected);
+}
+
+/* Its guarantor answers until 2024-12-03. */
+static struct test_loan lend_guaranteed(const struct desk *d, const char *no, const char *unit)
+{
+    const struct test_loan x = {d->b, no};
+    record_contract(x, "2024-03-01", "2024-06-03", unit);
+    record_drawdown(x, "2024-03-01", "JJ-1", "2024-06-03");
+    record_guarantor(x, "2024-03-01", ",'guarantee.mode':'连带责任保证','guarantee.months':'6'");
+    return x;
+}
+
+static void rows_come_with_the_days_and_go_with_events(void **state)
+{
+    DEFER(desk_fini) struct desk d = open_desk(state);
+    bool                         has_more = true;
+    set_today("2024-11-02");
+    const struct test_loan asked = lend_guaranteed(&d, "HT-1", "一支行");
+    const struct test_loan repaid = lend_guaranteed(&d, "HT-2", "二支行");
+    look_at_all(&d);
+    assert_ok(days_board_refresh(d.board, day_of_text("2024-11-02"), 60000, &has_more));
+    assert_false(has_more);
+    assert_board(&d, NULL, "2024-11-02", "");
+    assert_board(&d, "一支行", "2024-11-03", "HT-1 guarantee 2024-12-03 yellow;");
+    assert_board(&d, "二支行", "2024-12-01", "HT-2 guarantee 2024-12-03 red;");
+    assert_board(&d, "三支行", "2024-12-01", "");
+    record_notice(asked, "2024-11-01", "催收函", "已签收", ",'party.name':'周建'");
+    look_at_all(&d);
+    assert_board(&d, NULL, "2024-12-01", "HT-2 guarantee 2024-12-03 red;");
+    record_repayment(repaid, "2024-11-01", "100000.00", "940.00", "");
+    look_at_all(&d);
+    assert_board(&d, NULL, "2024-12-01", "");
+    assert_board(&d, NULL, "2027-10-30",
+                 "HT-1 limitation 2027-06-03 red;HT-1 guarantor_limitation 2027-11-01 red;");
+}
+
+static void a_loan_gets_there_without_a_new_record_and_follows_the_settings(void **state)
+{
+    DEFER(desk_fini) struct desk d = open_desk(state);
+    set_today("2024-06-03");
+    (void)lend_guaranteed(&d, "HT-1", "一支行");
+    look_at_all(&d);
+    assert_board(&d, NULL, "2024-12-01", "");
+    set_today("2024-06-04");
+    look_at_all(&d);
+    assert_board(&d, NULL, "2024-12-01", "HT-1 guarantee 2024-12-03 red;");
+    json_object_set_new(d.settings, "matters",
+                        json_of_quoted("[{'contract_no':'HT-1','defendants':[{'id_number':'" ZHOU
+                                       "','guarantee':{'months':7}}]}]"));
+    look_at_all(&d);
+    assert_board(&d, NULL, "2024-12-10", "HT-1 guarantee 2025-01-03 yellow;");
+}
+
+static void a_contract_without_a_drawdown_counts_once_somebody_is_reminded(void **state)
+{
+    DEFER(desk_fini) struct desk d = open_desk(state);
+    const struct test_loan       x = {d.b, "HT-1"};
+    set_today("2024-11-02");
+    record_contract(x, "2024-03-01", "2024-06-03", "一支行");
+    look_at_all(&d);
+    assert_board(&d, NULL, "2027-06-01", "");
+    record_notice(x, "2024-06-10", "催收函", "未送达", "");
+    look_at_all(&d);
+    assert_board(&d, NULL, "2027-06-01", "HT-1 limitation 2027-06-03 red;");
+}
+
+static void a_loan_that_cannot_be_read_stays_and_says_so(void **state)
+{
+    DEFER(desk_fini) struct desk d = open_desk(state);
+    set_today("2024-11-02");
+    const struct test_loan x = lend_guaranteed(&d, "HT-1", "一支行");
+    look_at_all(&d);
+    record_notice(x, "2024-06-10", "催收函", "未送达", "");
+    run_sql(&d, "UPDATE record SET received_ms = 1 WHERE kind = 'loan.notice'");
+    look_at_all(&d);
+    assert_board(&d, NULL, "2024-11-10",
+                 "HT-1 unknown 2024-11-10 red;HT-1 guarantee 2024-12-03 yellow;");
+    run_sql(&d, "UPDATE kept_life SET sealed = x'00', has_failed = 0, place = place + 1");
+    assert_board(&d, NULL, "2024-11-10", " unknown 2024-11-10 red;");
+}
+
+static void a_destroyed_loan_goes_at_once(void **state)
+{
+    DEFER(desk_fini) struct desk d = open_desk(state);
+    set_today("2024-11-02");
+    (void)lend_guaranteed(&d, "HT-1", "一支行");
+    look_at_all(&d);
+    assert_board(&d, NULL, "2024-12-01", "HT-1 guarantee 2024-12-03 red;");
+    struct matter m;
+    assert_ok(matter_get_id(d.b->f.db, id_of_loan((struct test_loan){d.b, "HT-1"}), &m));
+    assert_ok(db_begin(d.b->f.db));
+    m.wrapped_key_n = MATTER_ERASED_SIZE;
+    assert_ok(matter_set_key(d.b->f.db, &m));
+    assert_ok(db_commit(d.b->f.db));
+    assert_board(&d, NULL, "2024-12-01", "");
+    look_at_all(&d);
+    assert_board(&d, NULL, "2024-12-01", "");
+}
+
+int main(int argc, char **argv)
+{
+    const struct CMUnitTest tests[] = {
+        INSTALLED_TEST(rows_come_with_the_days_and_go_with_events),
+        INSTALLED_TEST(a_loan_gets_there_without_a_new_record_and_follows_the_settings),
+        INSTALLED_TEST(a_contract_without_a_drawdown_counts_once_somebody_is_reminded),
+        INSTALLED_TEST(a_loan_that_cannot_be_read_stays_and_says_so),
+        INSTALLED_TEST(a_destroyed_loan_goes_at_once),
+    };
+    assert(argc > 1);
+    (void)snprintf(installed_data, sizeof installed_data, "%s/../../data", argv[1]);
+    RUN_TESTS(tests);
+}
