@@ -190,6 +190,8 @@ def case_number(desk, filer, cases):
           and last["hearing"]["judge"] == last["assigned"]["judge"]
           and (last["decision"]["result"], last["decision"]["days"]) == ("judgment", 10)
           and last["effective"]["until"] > last["effective"]["when"][:10], last)
+    check("the way of the trial, and an entry for the move to concluded",
+          last["accepted"]["result"] == "simple" and codes.count("concluded") == 1, last)
     check("the case is there once, although its answer was lost",
           len([c for c in cases.truth() if c["ref"]]) == 1, cases.truth())
 

@@ -96,7 +96,7 @@ def check_service(desk: Any, courts: Any, check: Any) -> tuple[Phone, dict[str, 
     def go_on(*codes: str) -> None:
         """The case system takes these steps, and the bank has heard of them."""
         before = len(status()["docket"])
-        for _ in codes:
+        for _ in range(len(codes) - codes.count("concluded")):  # it comes with `effective`
             urllib.request.urlopen(f"http://127.0.0.1:{courts.case_port}/ajgl/tj",
                                    f"id={case}&fate=judged".encode(), timeout=60).close()
         told = until(lambda: (entries := status()["docket"][before:])[len(codes) - 1:] and entries)
@@ -118,11 +118,11 @@ def check_service(desk: Any, courts: Any, check: Any) -> tuple[Phone, dict[str, 
     shown, hearing_at = newest_step(desk, courts, reference), status()["docket"][-1]["when"]
     check("staff see it under its own day", (shown["on"], shown["hour"]) ==
           (hearing_at[:10], hearing_at[11:16]) and "法庭" in shown["room"], shown)
-    go_on("decision", "decision_served")
+    go_on("decision", "decision_served", "decision_served")  # on the bank, then on him
     check("the days to appeal run for who has the judgment",
           first.standing()["appeal_by"] and not first.standing()["may_answer"]
           and second.standing()["stage"] == "judged", (first.standing(), second.standing()))
-    go_on("decision_served", "effective", "enforcement")
+    go_on("decision_served", "concluded", "effective", "enforcement")
     check("a concluded suit is enforced", first.standing()["stage"] == "enforced")
     return first, {"reference": reference, "court": status()["court"], "number": numbers[0]}
 

@@ -3,45 +3,91 @@
 #include <string.h>
 
 #include "base/date.h"
+#include "base/text.h"
+#include "host/json_member.h"
+#include "litigation/same_text.h"
+#include "litigation/suit_fact.h"
 
-enum { MEMBER_TEXT_MAX = 64 /* bytes, as told_entries.c takes them back */, DAYS_MAX = 1200 };
+enum { DAYS_MAX = 1200, THING_MAX = 9999 };
+
+static bool has_name(const json_t *participant, const char *member, const char *name)
+{
+    const struct bytes own = json_member_bytes(participant, member);
+    return own.n > 0 && texts_compare(own, bytes_str(name)) == TEXTS_SAME;
+}
 
 /* An agent may have the name of a party; the case system knows only the roles that it is sent. */
-static json_t *member_party(const json_t *mapping, const json_t *name, const json_t *participants)
+static json_t *member_party(const json_t *mapping, const char *name, const json_t *participants)
 {
     const json_t *roles = json_object_get(mapping, "roles"), *p;
     size_t        i, place = 0;
     json_array_foreach(participants, i, p) {
-        const char *role = json_string_value(json_object_get(p, "role"));
-        if (role == NULL || json_object_get(roles, role) == NULL) continue;
-        if (!json_equal(json_object_get(p, "name"), name)) continue;
+        if (json_object_get(roles, json_member_str(p, "role")) == NULL) continue;
+        if (!has_name(p, "name", name) && !has_name(p, "filed_name", name)) continue;
         if (place != 0) return NULL;
         place = i + 1;
     }
     return place == 0 ? NULL : json_integer((json_int_t)place);
 }
 
-static json_t *member_days(const json_t *value)
+/* Some systems write every number as a text. */
+static bool read_number(const json_t *value, uint64_t max, uint64_t *out)
 {
-    const json_int_t days = json_integer_value(value);
-    return json_is_integer(value) && days >= 0 && days <= DAYS_MAX ? json_integer(days) : NULL;
+    if (json_is_string(value))
+        return text_to_u64(bytes_str(json_string_value(value)), max, out) == GZ_OK;
+    *out = (uint64_t)json_integer_value(value);
+    return json_is_integer(value) && *out <= max;
+}
+
+/* A result of another code would be misread, such as a judgment for the way of a trial. */
+static json_t *member_result(const json_t *mapping, const json_t *rule, const char *word)
+{
+    static const char *const results[][2] = {{"accepted", "ordinary simple small"},
+                                             {"decision", "judgment ruling mediation"},
+                                             {"enforcement_ended", "paid none withdrawn"},
+                                             {"preserved", "deposit movable other"}};
+    const char              *result = json_member_str(json_object_get(mapping, "results"), word);
+    for (size_t i = 0; i < COUNT_OF(results); i++)
+        if (strcmp(results[i][0], json_member_str(rule, "code")) == 0 &&
+            !fact_has_word(bytes_str(results[i][1]), bytes_str(result)))
+            return NULL;
+    return result[0] == 0 ? NULL : json_string(result);
 }
 
 /* NULL: it is of no use. */
-static json_t *member_value(const json_t *mapping, const char *member, const json_t *value,
-                            const json_t *participants)
+static json_t *member_value(const json_t *mapping, const json_t *rule, const char *member,
+                            const json_t *value, const json_t *participants)
 {
     const char *text = json_string_value(value);
     struct date day;
-    if (strcmp(member, "days") == 0) return member_days(value);
-    if (text == NULL || text[0] == 0) return NULL;
-    if (strcmp(member, "party") == 0) return member_party(mapping, value, participants);
-    if (strcmp(member, "result") == 0)
-        return json_copy(json_object_get(json_object_get(mapping, "results"), text));
+    uint64_t    n = 0;
+    if (strcmp(member, "days") == 0)
+        return read_number(value, DAYS_MAX, &n) ? json_integer((json_int_t)n) : NULL;
+    if (strcmp(member, "thing") == 0)
+        return read_number(value, THING_MAX, &n) && n > 0 ? json_sprintf("%u", (unsigned)n) : NULL;
+    if (text == NULL) return NULL;
+    if (strcmp(member, "party") == 0) return member_party(mapping, text, participants);
+    if (strcmp(member, "result") == 0) return member_result(mapping, rule, text);
     if (strcmp(member, "until") == 0)
         return date_decode(bytes_str(text), &day) == GZ_OK ? json_string(text) : NULL;
-    const bool is_text = strcmp(member, "judge") == 0 || strcmp(member, "room") == 0;
-    return is_text && strlen(text) <= MEMBER_TEXT_MAX ? json_string(text) : NULL;
+    const size_t max = strcmp(member, "judge") == 0  ? CASE_JUDGE_MAX
+                       : strcmp(member, "room") == 0 ? CASE_ROOM_MAX
+                                                     : 0;
+    return strlen(text) <= max ? json_string(text) : NULL;
+}
+
+enum gz_err case_member_set_aside(json_t *members, const char *member)
+{
+    if (json_object_get(members, "set_aside") == NULL)
+        (void)json_object_set_new(members, "set_aside", json_array());
+    json_t *list = json_object_get(members, "set_aside");
+    return json_array_append_new(list, json_string(member)) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static bool is_unsaid(const json_t *value)
+{
+    return value == NULL || json_is_null(value) ||
+           (json_is_string(value) && json_string_length(value) == 0);
 }
 
 json_t *case_members_of(const json_t *mapping, const json_t *rule, const json_t *says,
@@ -52,8 +98,13 @@ json_t *case_members_of(const json_t *mapping, const json_t *rule, const json_t 
     json_object_foreach(json_object_get(rule, "members"), member, theirs) {
         if (!json_is_string(theirs)) continue;
         const json_t *said = json_object_get(says, json_string_value(theirs));
-        json_t       *value = member_value(mapping, member, said, participants);
-        if (value != NULL) (void)json_object_set_new(members, member, value);
+        if (is_unsaid(said)) continue;
+        json_t *value = member_value(mapping, rule, member, said, participants);
+        if (value != NULL ? json_object_set_new(members, member, value) == 0
+                          : case_member_set_aside(members, member) == GZ_OK)
+            continue;
+        json_decref(members);
+        return NULL;
     }
     return members;
 }

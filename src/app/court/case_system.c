@@ -6,6 +6,7 @@
 #include "app/court/case_members.h"
 #include "app/court/court_files.h"
 #include "app/court/filing_status.h"
+#include "app/court/registration.h"
 #include "app/court/suit_request.h"
 #include "app/court/unfiled_cases.h"
 #include "base/text.h"
@@ -13,6 +14,7 @@
 #include "core/base64.h"
 #include "host/file.h"
 #include "host/host.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "host/typed_json.h"
 #include "store/court/call_back.h"
@@ -247,12 +249,15 @@ enum gz_err case_system_send(const struct court *c, const struct case_system *s,
 
 /* --- its events ------------------------------------------------------------------------------- */
 
-/* "2026-12-24 09:30:00" or "… 09:30", a day and time of the court's, as an RFC 3339 time. */
-static const char *time_text(const char *text, char out[TIME_TEXT_SIZE])
+/* "2026-12-24 09:30:00" or "… 09:30", a day and time of the court's, as an RFC 3339 time. NULL: it
+ * is none. */
+static const char *time_text(const json_t *said, char out[TIME_TEXT_SIZE])
 {
+    const char *text = json_string_value(said);
+    struct time t;
     if (text == NULL || strlen(text) < 16) return NULL;
     (void)snprintf(out, TIME_TEXT_SIZE, "%.10sT%.5s:00.000+08:00", text, text + 11);
-    return out;
+    return time_decode(bytes_str(out), &t) == GZ_OK ? out : NULL;
 }
 
 static const json_t *event_says(const struct case_system *s, const json_t *event, const char *name)
@@ -267,6 +272,8 @@ static enum gz_err set_fee(const struct case_system *s, const json_t *event, con
 {
     const char *amount = json_string_value(event_says(s, event, "fee"));
     json_t     *fee = json_object_get(status, "fee");
+    if (amount == NULL && strcmp(code, "fee_paid") == 0) /* then it is all that was due */
+        amount = json_string_value(json_object_get(fee, "amount"));
     if (amount == NULL) return GZ_OK;
     if (strcmp(code, "fee_paid") == 0)
         return fee == NULL || json_object_set_new(fee, "paid", json_string(amount)) == 0
@@ -319,44 +326,102 @@ static enum gz_err enter_paper(const struct case_news *n, const struct filing_ro
     return court_paper_give(n->court, n->db, f, buf_bytes(&n->paper), slot, accepted_name, files);
 }
 
-/* The suit is opened only for an event that names a party. */
-static enum gz_err read_members(const struct case_news *n, const struct filing_row *f,
-                                const json_t *says, json_t **out)
+/* The case system may know a party by the name that was filed, or by what a clerk has made of it.
+ */
+static enum gz_err read_registered(const struct case_news *n, const struct filing_row *f,
+                                   json_t *filed, json_t **out)
 {
-    DEFER(json_unref) json_t *line = json_object();
-    if (json_object_get(json_object_get(n->rule, "members"), "party") != NULL)
-        TRY(read_whole_suit(n->court, n->db, f, line));
-    *out =
-        case_members_of(n->system->mapping, n->rule, says, json_object_get(line, "participants"));
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
+    const struct court_desk desk = {.court = n->court, .db = n->db};
+    json_t                 *p;
+    size_t                  i;
+    TRY(read_whole_suit(n->court, n->db, f, filed));
+    *out = json_deep_copy(filed);
+    json_array_foreach(json_object_get(*out, "participants"), i, p)
+        json_object_set(p, "filed_name", json_object_get(p, "name"));
+    return *out == NULL ? GZ_MEMORY : registration_lay_over(&desk, f, *out);
+}
+
+/* What an event says, as a status may have it. */
+struct entry_parts {
+    json_t    *members;
+    struct buf text; /* with its NUL; empty: none */
+    char       when[TIME_TEXT_SIZE];
+};
+static void entry_parts_fini(struct entry_parts *p)
+{
+    json_decref(p->members);
+    wiped_buf_fini(&p->text);
+}
+
+/* A hearing's time is its own: the time at which it was set must not be taken for it. */
+static enum gz_err read_when(const struct case_news *n, struct entry_parts *p,
+                             struct docket_entry *e)
+{
+    const bool    is_hearing = strcmp(e->code, "hearing") == 0;
+    const json_t *said = is_hearing
+                             ? event_says(n->system, n->event, "hearing")
+                             : json_object_get(n->event, mapped_word(n->system, "fields", "at"));
+    e->when = time_text(said, p->when);
+    if (e->when != NULL || (said == NULL && !is_hearing)) return GZ_OK;
+    return case_member_set_aside(p->members, "when");
+}
+
+/* A rule's "text" says where the entry's text stands; else it is the event's result. */
+static enum gz_err read_parts(const struct case_news *n, const struct filing_row *f,
+                              struct entry_parts *p, struct docket_entry *e)
+{
+    DEFER(json_unref) json_t *filed = json_object(), *registered = NULL;
+    const json_t *says = json_object_get(n->event, mapped_word(n->system, "fields", "says"));
+    const char   *place = json_string_value(json_object_get(n->rule, "text"));
+    TRY(read_registered(n, f, filed, &registered));
+    e->more = p->members = case_members_of(n->system->mapping, n->rule, says,
+                                           json_object_get(registered, "participants"));
+    if (p->members == NULL) return GZ_MEMORY;
+    TRY(read_when(n, p, e));
+    if (json_object_get(p->members, "set_aside") != NULL)
+        log_line(LOG_WARNING, "court", "members of an event are set aside reference=%s code=%s",
+                 f->reference, e->code);
+    TRY(buf_add_str(&p->text, json_member_str(says, place != NULL ? place : "result")));
+    if (p->text.n == 0) return GZ_OK;
+    TRY(registration_mask(registered, &p->text));
+    TRY(registration_mask(filed, &p->text));
+    TRY(buf_add_byte(&p->text, 0));
+    e->text = (const char *)p->text.p;
+    return GZ_OK;
+}
+
+/* Each move has an entry with the new state as its code, also where the event has another. */
+static enum gz_err enter_move(const struct case_news *n, const struct docket_entry *e,
+                              json_t *status, struct filing_row *f)
+{
+    const char      *state = rule_word(n->system, n->rule, n->event, "states", "state");
+    enum court_state to;
+    if (state == NULL || court_state_of(state, &to) != GZ_OK) return GZ_OK;
+    if (court_state_move(&f->state, e->by, to) != GZ_OK || strcmp(state, e->code) == 0)
+        return GZ_OK;
+    return filing_status_change(
+        f, status,
+        &(struct docket_entry){.by = e->by, .code = state, .at = e->at, .when = e->when});
 }
 
 static enum gz_err enter_event(const struct case_news *n, struct filing_row *f)
 {
-    const struct case_system *s = n->system;
-    DEFER(json_unref) json_t *status = filing_status_load(f), *members = NULL;
-    const char               *code = rule_word(s, n->rule, n->event, "codes", "code");
-    const char               *by = json_string_value(json_object_get(n->rule, "by"));
-    const char               *hearing = json_string_value(event_says(s, n->event, "hearing"));
-    char                      when[TIME_TEXT_SIZE];
-    enum court_state          to;
-    const json_t             *says = json_object_get(n->event, mapped_word(s, "fields", "says"));
-    const json_t             *at = json_object_get(n->event, mapped_word(s, "fields", "at"));
+    const struct case_system                  *s = n->system;
+    DEFER(json_unref) json_t                  *status = filing_status_load(f);
+    DEFER(entry_parts_fini) struct entry_parts parts = {0};
+    const char *code = rule_word(s, n->rule, n->event, "codes", "code");
+    const char *by = json_string_value(json_object_get(n->rule, "by"));
     if (status == NULL || code == NULL || by == NULL) return GZ_CORRUPT;
     struct docket_entry e = {.by = strcmp(by, "judge") == 0 ? BY_JUDGE : BY_CASE_SYSTEM,
                              .code = code,
-                             .at = clock_now(),
-                             .when =
-                                 time_text(hearing != NULL ? hearing : json_string_value(at), when),
-                             .text = json_string_value(json_object_get(says, "result"))};
-    const char         *state = rule_word(s, n->rule, n->event, "states", "state");
-    if (state != NULL && court_state_of(state, &to) == GZ_OK)
-        (void)!court_state_move(&f->state, e.by, to);
+                             .at = clock_now()};
+    TRY(read_parts(n, f, &parts, &e));
+    TRY(enter_move(n, &e, status, f));
     TRY(enter_number(n, json_string_value(event_says(s, n->event, "number")), status, f));
     TRY(set_fee(s, n->event, code, status));
-    if (f->state == COURT_WITHDRAWN) TRY(suit_withdrawal_grant(n->db, f, &e));
-    TRY(read_members(n, f, says, &members));
-    e.more = members;
+    if (f->state == COURT_WITHDRAWN)
+        TRY(suit_withdrawal_grant(
+            n->db, f, &(struct docket_entry){.at = e.at, .when = e.when, .text = e.text}));
     TRY(enter_paper(n, f, &e.files));
     TRY(filing_status_change(f, status, &e));
     TRY(filing_row_set(n->db, f));
@@ -507,8 +572,7 @@ static const json_t *acceptance_rule(const struct case_system *s)
     const char *sort;
     json_t     *rule;
     json_object_foreach(json_object_get(s->mapping, "events"), sort, rule) {
-        const char *code = json_string_value(json_object_get(rule, "code"));
-        if (code != NULL && strcmp(code, "accepted") == 0) return rule;
+        if (strcmp(json_member_str(rule, "code"), "accepted") == 0) return rule;
     }
     return NULL;
 }

@@ -102,11 +102,13 @@ struct doing {
     json_t                  *status;
     struct docket_entry      entry;
     struct buf              *why;
-    struct buf               reason; /* what entry.text points to, of a correction */
+    struct buf               remark; /* what entry.text points to */
+    struct buf               reason; /* likewise, of a correction */
     json_t                  *more;   /* likewise entry.more */
 };
 static void doing_fini(struct doing *d)
 {
+    buf_fini(&d->remark);
     buf_fini(&d->reason);
     json_decref(d->more);
 }
@@ -175,6 +177,7 @@ static enum gz_err act_supplement(struct doing *d, enum court_state to)
     TRY(move_filing(d, to));
     const struct date due = working_day_after(date_in_beijing(d->desk->now), days).date;
     json_t *asked = json_pack("{s:s, s:O}", "due_by", date_encode(due, day), "reasons", reasons);
+    d->entry.more = d->more = json_pack("{s:s}", "until", day);
     return json_object_set_new(d->status, "supplement", asked) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -376,6 +379,19 @@ bool desk_may(const struct court_desk *d, const char *name)
     return false;
 }
 
+/* A status names nobody. */
+static enum gz_err mask_remark(struct doing *d)
+{
+    DEFER(json_unref) json_t *line = NULL;
+    if (d->entry.text == NULL) return GZ_OK;
+    TRY(supplemented_line(d->desk, d->f, &line));
+    TRY(buf_add_str(&d->remark, d->entry.text));
+    TRY(registration_mask(line, &d->remark));
+    TRY(buf_add_byte(&d->remark, 0));
+    d->entry.text = (const char *)d->remark.p;
+    return GZ_OK;
+}
+
 /* The router has asked too, but the upload of a ruling names its act in the query. */
 static enum gz_err run_act(struct doing *d)
 {
@@ -388,6 +404,7 @@ static enum gz_err run_act(struct doing *d)
                               d->f->about_id == 0 ? "准许的是对已立案件的申请：请写该申请的编号"
                                                   : "这是对另一案的申请：请对原案办理这一步");
         d->entry.by = acts[i].act == ACT_DESK_RULE ? BY_JUDGE : BY_CLERK;
+        TRY(mask_remark(d));
         return acts[i].run(d, acts[i].to);
     }
     return refuse_act(d->why, GZ_MALFORMED, "没有这种操作");

@@ -191,6 +191,8 @@ static json_t *docket_json(const struct looking *l)
         const char   *words =
             is_again ? docket_words(labels, "supplemented") : docket_entry_words(labels, entry);
         (void)json_object_set_new(copy, "label", json_string(words[0] == 0 ? code : words));
+        (void)json_object_set_new(
+            copy, "text", docket_entry_details(entry, json_object_get(l->line, "participants")));
         (void)json_array_append_new(list, copy);
     }
     return list;

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "app/court/case_members.h"
 #include "app/court/filing_status.h"
 #include "base/beijing.h"
 #include "base/text.h"
@@ -52,6 +53,11 @@ static bool is_word(const json_t *value)
     return is_text(value, WORD_MAX);
 }
 
+static bool is_room(const json_t *value)
+{
+    return is_text(value, CASE_ROOM_MAX);
+}
+
 static bool is_number(const json_t *value)
 {
     return json_is_integer(value) && json_integer_value(value) >= 0;
@@ -71,11 +77,12 @@ static bool fits_docket(const char *name, const json_t *value)
         bool (*fits)(const json_t *);
         bool is_list;
     } members[] = {
-        {"at", is_moment, false},   {"by", is_word, false},      {"code", is_word, false},
-        {"when", is_moment, false}, {"party", is_number, false}, {"until", is_day, false},
-        {"result", is_word, false}, {"judge", is_word, false},   {"room", is_word, false},
-        {"days", is_number, false}, {"thing", is_word, false},   {"rows", is_word, true},
-        {"items", is_number, true}, {"files", is_paper, true},   {"reasons", is_word, true}};
+        {"at", is_moment, false},    {"by", is_word, false},      {"code", is_word, false},
+        {"when", is_moment, false},  {"party", is_number, false}, {"until", is_day, false},
+        {"result", is_word, false},  {"judge", is_word, false},   {"room", is_room, false},
+        {"days", is_number, false},  {"thing", is_word, false},   {"rows", is_word, true},
+        {"items", is_number, true},  {"files", is_paper, true},   {"reasons", is_word, true},
+        {"set_aside", is_word, true}};
     if (strcmp(name, "text") == 0) return is_text(value, TEXT_MAX);
     for (size_t i = 0; i < COUNT_OF(members); i++)
         if (strcmp(members[i].name, name) == 0)
@@ -128,6 +135,7 @@ static bool is_same_entry(const json_t *a, const json_t *b)
     const json_t *party = json_object_get(a, "party"), *other = json_object_get(b, "party");
     return strcmp(json_member_str(a, "code"), json_member_str(b, "code")) == 0 &&
            json_integer_value(party) == json_integer_value(other) &&
+           strcmp(json_member_str(a, "thing"), json_member_str(b, "thing")) == 0 &&
            (strcmp(json_member_str(a, "at"), json_member_str(b, "at")) == 0 ||
             strcmp(time_of_entry(a), time_of_entry(b)) == 0);
 }
