@@ -9,6 +9,7 @@
 #include "app/litigation/board/case_row.h"
 #include "app/litigation/filing/change_task.h"
 #include "app/litigation/filing/filing_store.h"
+#include "app/litigation/filing/held_suit.h"
 #include "app/litigation/filing/party_stage.h"
 #include "app/litigation/suit/suit_papers.h"
 #include "app/litigation/suit/suit_text.h"
@@ -184,18 +185,19 @@ static void set_hearing(const json_t *entry, json_t *row)
         json_object_set(row, "room", json_object_get(entry, "room"));
 }
 
-static json_t *docket_json(const json_t *rules, const json_t *status)
+/* held: filing/held_suit.h, or NULL. */
+static json_t *docket_json(const json_t *rules, const json_t *status, const json_t *held)
 {
     const json_t *docket = json_object_get(status, "docket");
     json_t       *list = json_array();
     for (size_t i = json_array_size(docket); i-- > 0;) {
         const json_t *entry = json_array_get(docket, i);
-        const char   *text = json_string_value(json_object_get(entry, "text"));
+        const json_t *parties = json_object_get(held_suit_roll(held, entry), "participants");
         const char   *code = json_string_value(json_object_get(entry, "code"));
         const char   *words = docket_entry_words(json_object_get(rules, "labels"), entry);
         struct date   day;
-        json_t *row = json_pack("{s:o, s:s, s:s}", "on", board_date_json(board_date(entry, "at")),
-                                "what", words, "says", text == NULL ? "" : text);
+        json_t *row = json_pack("{s:o, s:s, s:o}", "on", board_date_json(board_date(entry, "at")),
+                                "what", words, "says", docket_entry_details(entry, parties));
         if (docket_day(entry, &day) == GZ_OK)
             json_object_set_new(row, "happened_on", board_date_json(day));
         if (code != NULL && strcmp(code, "hearing") == 0) set_hearing(entry, row);
@@ -294,15 +296,16 @@ static const char *guide_of(const struct board_case *c, const struct account *wh
 static enum gz_err detail_json(const struct litigation *l, const struct account *who,
                                const struct board_case *c, json_t **out)
 {
-    DEFER(json_unref) json_t *rules = NULL;
+    DEFER(json_unref) json_t *rules = NULL, *held = NULL;
     DEFER(json_unref) json_t *defects = json_array();
     DEFER(json_unref) json_t *tasks = json_array();
     DEFER(json_unref) json_t *papers = json_array();
     struct case_detail        d = {
                .l = l, .who = who, .defects = defects, .tasks = tasks, .papers = papers};
-    const json_t             *status = c->standing.status;
-    json_t                   *fee = json_object_get(status, "fee");
+    const json_t *status = c->standing.status;
+    json_t       *fee = json_object_get(status, "fee");
     TRY(case_rules_read(l->db, &rules));
+    if (status != NULL) TRY(held_suit_read(l->bank, l->db, c->suit, &held));
     d.rules = rules;
     add_defects(&d, case_reasons_of(status));
     TRY(filing_of_suit(l->db, c->suit->id, add_filing, &d));
@@ -311,7 +314,7 @@ static enum gz_err detail_json(const struct litigation *l, const struct account 
     DEFER(json_unref)
     json_t *detail = json_pack("{s:o, s:O, s:O, s:O, s:o, s:o, s:s, s:O?, s:O?}", "case",
                                case_row_json(rules, &row), "defects", defects, "tasks", tasks,
-                               "papers", papers, "docket", docket_json(rules, status), "acts",
+                               "papers", papers, "docket", docket_json(rules, status, held), "acts",
                                acts_json(rules, c, who), "guide", guide_of(c, who), "payment", fee,
                                "case_number", json_object_get(status, "case_number"));
     if (detail == NULL) return GZ_MEMORY;

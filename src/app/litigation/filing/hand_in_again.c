@@ -6,6 +6,7 @@
 #include "app/litigation/filing/filing_news.h"
 #include "app/litigation/filing/filing_store.h"
 #include "host/host.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
@@ -22,13 +23,14 @@ static bool is_same_entry(const json_t *a, const json_t *b)
     if (json_integer_value(json_object_get(a, "party")) !=
         json_integer_value(json_object_get(b, "party")))
         return false; /* each is served by himself, also on one day */
+    if (strcmp(json_member_str(a, "thing"), json_member_str(b, "thing")) != 0) return false;
     for (size_t i = 0; i < COUNT_OF(times); i++)
         for (size_t k = 0; k < COUNT_OF(times); k++)
             if (json_equal(json_object_get(a, times[i]), json_object_get(b, times[k]))) return true;
     return false;
 }
 
-static bool docket_has(const json_t *docket, const json_t *entry)
+bool docket_has_entry(const json_t *docket, const json_t *entry)
 {
     for (size_t i = 0; i < json_array_size(docket); i++)
         if (is_same_entry(entry, json_array_get(docket, i))) return true;
@@ -40,7 +42,7 @@ bool docket_has_lost(const json_t *held, const json_t *newer)
     const json_t *ours = json_object_get(held, "docket"),
                  *theirs = json_object_get(newer, "docket");
     for (size_t i = 0; i < json_array_size(ours); i++)
-        if (!docket_has(theirs, json_array_get(ours, i))) return true;
+        if (!docket_has_entry(theirs, json_array_get(ours, i))) return true;
     return false;
 }
 
@@ -58,7 +60,8 @@ static enum gz_err write_joined(const json_t *kept, const json_t *newer, struct 
     const json_t             *later = json_object_get(newer, "docket");
     for (size_t i = 0; i < json_array_size(later); i++) {
         json_t *entry = json_array_get(later, i);
-        if (!docket_has(docket, entry) && json_array_append(docket, entry) != 0) return GZ_MEMORY;
+        if (!docket_has_entry(docket, entry) && json_array_append(docket, entry) != 0)
+            return GZ_MEMORY;
     }
     char *text = all == NULL ? NULL : json_dumps(all, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;

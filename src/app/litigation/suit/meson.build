@@ -25,6 +25,7 @@ app_sources += files(
   'setting_form.c',
   'smaller_copy.c',
   'suit_changes.c',
+  'suit_course.c',
   'suit_difference.c',
   'suit_origin.c',
   'suit_papers.c',

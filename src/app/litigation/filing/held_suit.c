@@ -1,0 +1,213 @@
+#include "app/litigation/filing/held_suit.h"
+
+#include <string.h>
+
+#include "app/litigation/filing/filing_store.h"
+#include "app/litigation/filing/hand_in_again.h"
+#include "app/litigation/suit/suit_text.h"
+#include "base/beijing.h"
+#include "base/wiped_buf.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "litigation/filing_receipt.h"
+#include "store/litigation/kept_status.h"
+
+struct holding {
+    const struct bank *bank;
+    struct db         *db;
+    const struct suit *suit;
+    json_t            *held;
+};
+
+static json_t *load_json(const struct buf *text)
+{
+    return text->n == 0 ? NULL : json_loadb((const char *)text->p, text->n, 0, NULL);
+}
+
+/* --- the docket ------------------------------------------------------------------------------- */
+
+static int64_t entry_ms(const json_t *entry)
+{
+    struct time t;
+    return time_decode(json_member_bytes(entry, "at"), &t) == GZ_OK ? time_to_ms(t) : INT64_MIN;
+}
+
+/* Behind all that the court has entered until then. */
+static enum gz_err insert_entry(json_t *docket, json_t *entry)
+{
+    size_t place = 0;
+    while (place < json_array_size(docket) &&
+           entry_ms(json_array_get(docket, place)) <= entry_ms(entry))
+        place++;
+    return json_array_insert(docket, place, entry) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* A day that a court has set runs on while its platform has forgotten it. */
+static enum gz_err join_kept_status(struct db *db, int64_t filing_id, json_t *status)
+{
+    DEFER(kept_status_fini) struct kept_status k = {0};
+    const enum gz_err                          e = kept_status_get(db, filing_id, &k);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    DEFER(json_unref) json_t *kept = load_json(&k.status);
+    json_t                   *docket = json_object_get(status, "docket"), *entry;
+    size_t                    i;
+    json_array_foreach(json_object_get(kept, "docket"), i, entry)
+        if (!docket_has_entry(docket, entry)) TRY(insert_entry(docket, entry));
+    return kept == NULL || json_object_update_missing(status, kept) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* A court that had lost the filing may have given another receipt: the first proves the day. */
+static json_t *first_received_at(const struct filing *f, const json_t *status)
+{
+    struct filing_receipt r;
+    struct note           note;
+    const char           *why;
+    char                  text[TIME_TEXT_SIZE];
+    if (f->receipt.n > 0 && filing_receipt_decode(buf_bytes(&f->receipt), &note, &r, &why) == GZ_OK)
+        return json_string(time_encode(r.received_at, BEIJING_MINUTES, text));
+    return json_string(json_member_str(status, "received_at"));
+}
+
+static enum gz_err hold_first_status(const struct holding *h, const struct filing *f,
+                                     json_t *status)
+{
+    if (!json_is_array(json_object_get(status, "docket")) &&
+        json_object_set_new(status, "docket", json_array()) != 0)
+        return GZ_MEMORY;
+    TRY(join_kept_status(h->db, f->id, status));
+    json_t *members =
+        json_pack("{s:s, s:o, s:O, s:[]}", "reference", h->suit->reference, "received_at",
+                  first_received_at(f, status), "status", status, "rolls");
+    return json_object_update_new(h->held, members) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* A site gives a supplement a receipt, and enters nothing for its suit. */
+static enum gz_err hold_supplement(const struct holding *h, const json_t *status)
+{
+    if (json_object_get(status, "site") == NULL) return GZ_OK;
+    DEFER(json_unref)
+    json_t *entry =
+        json_pack("{s:s, s:s}", "code", "received", "at", json_member_str(status, "received_at"));
+    return insert_entry(json_object_get(json_object_get(h->held, "status"), "docket"), entry);
+}
+
+/* --- against whom, and for what --------------------------------------------------------------- */
+
+static json_t *site_participants(const json_t *application)
+{
+    json_t       *list = json_array();
+    const json_t *d;
+    size_t        i;
+    json_array_foreach(json_object_get(application, "被告"), i, d) {
+        const char *code = json_member_str(d, "被告信用代码");
+        json_array_append_new(list,
+                              json_pack("{s:s, s:s, s:s}", "role", "defendant", "name",
+                                        json_member_str(d, "被告名称"), "id_number",
+                                        code[0] != 0 ? code : json_member_str(d, "被告证件号码")));
+    }
+    return list;
+}
+
+static json_t *members_of_items(const json_t *items, const char *member)
+{
+    json_t       *list = json_array();
+    const json_t *item;
+    size_t        i;
+    json_array_foreach(items, i, item) json_array_append(list, json_object_get(item, member));
+    return list;
+}
+
+/* A site's form has neither notes nor things: they stand in the papers that were uploaded. */
+static enum gz_err hold_site_claims(const struct holding *h, const struct filing *f)
+{
+    DEFER(suit_fini) struct suit     former = {0};
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    const struct suit               *sent = h->suit;
+    if (!hash_eq(sent->content, f->approved)) {
+        const enum gz_err e = suit_get_former(h->db, h->suit, &former);
+        if (e != GZ_OK && e != GZ_MISSING) return e;
+        if (e == GZ_OK) sent = &former;
+    }
+    TRY(suit_text_open(h->bank, h->db, sent, &text));
+    DEFER(json_unref) json_t *suit = load_json(&text);
+    json_t                   *claims =
+        json_pack("{s:o, s:o}", "notes", members_of_items(json_object_get(suit, "notes"), "no"),
+                  "things", members_of_items(json_object_get(suit, "collateral"), "object"));
+    return json_object_update_new(h->held, claims) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* The elements "collateral", "collateral.2" and so on. */
+static json_t *claimed_things(json_t *elements)
+{
+    json_t     *list = json_array(), *value;
+    const char *name;
+    json_object_foreach(elements, name, value)
+        if (strcmp(name, "collateral") == 0 ||
+            bytes_starts(bytes_str(name), BYTES_LIT("collateral.")))
+            json_array_append(list, value);
+    return list;
+}
+
+/* Whatever a line gives replaces what the court had. */
+static enum gz_err hold_line(const struct holding *h, const struct filing *f, const json_t *status)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    TRY(filing_open_line(h->bank, h->db, f, &text));
+    DEFER(json_unref) json_t *line = load_json(&text);
+    const json_t             *application = json_object_get(line, "application");
+    json_t                   *subject = json_object_get(line, "subject"),
+           *elements = json_object_get(line, "elements");
+    json_t *participants = application != NULL ? site_participants(application)
+                                               : json_incref(json_object_get(line, "participants"));
+    int     failed = 0;
+    if (participants != NULL)
+        failed |= json_array_append_new(json_object_get(h->held, "rolls"),
+                                        json_pack("{s:s, s:o}", "at",
+                                                  json_member_str(status, "received_at"),
+                                                  "participants", participants));
+    if (json_object_get(h->held, "court") == NULL) {
+        const char *now = json_member_str(status, "court"); /* after a transfer another */
+        failed |= json_object_set_new(
+            h->held, "court", json_string(now[0] != 0 ? now : json_member_str(line, "court")));
+    }
+    if (subject != NULL) failed |= json_object_set(h->held, "notes", subject);
+    if (elements != NULL)
+        failed |= json_object_set_new(h->held, "things", claimed_things(elements));
+    if (failed != 0) return GZ_MEMORY;
+    return application == NULL ? GZ_OK : hold_site_claims(h, f);
+}
+
+/* --- its filings ------------------------------------------------------------------------------ */
+
+static enum gz_err hold_filing(void *ctx, const struct filing *f)
+{
+    const struct holding *h = ctx;
+    const bool            is_suit = strcmp(f->kind, "first_instance") == 0;
+    const bool is_added = strcmp(f->kind, "supplement") == 0 && json_object_size(h->held) > 0;
+    DEFER(json_unref) json_t *status = is_suit || is_added ? load_json(&f->status) : NULL;
+    if (!json_is_object(status)) return GZ_OK;
+    TRY(is_suit ? hold_first_status(h, f, status) : hold_supplement(h, status));
+    return hold_line(h, f, status);
+}
+
+enum gz_err held_suit_read(const struct bank *bank, struct db *db, const struct suit *s,
+                           json_t **out)
+{
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
+    DEFER(json_unref) json_t              *held = json_object();
+    struct holding                         h = {bank, db, s, held};
+    if (held == NULL) return GZ_MEMORY;
+    TRY(filing_of_suit(db, s->id, hold_filing, &h));
+    if (json_object_size(held) == 0) return GZ_MISSING;
+    *out = json_incref(held);
+    return GZ_OK;
+}
+
+const json_t *held_suit_roll(const json_t *held, const json_t *entry)
+{
+    const json_t *rolls = json_object_get(held, "rolls");
+    size_t        last = 0;
+    for (size_t i = 1; i < json_array_size(rolls); i++)
+        if (entry_ms(json_array_get(rolls, i)) <= entry_ms(entry)) last = i;
+    return json_array_get(rolls, last);
+}
