@@ -9,8 +9,8 @@
 #include "app/litigation/board/case_row.h"
 #include "app/litigation/filing/change_task.h"
 #include "app/litigation/filing/filing_store.h"
-#include "app/litigation/filing/held_suit.h"
 #include "app/litigation/filing/party_stage.h"
+#include "app/litigation/suit/held_suit.h"
 #include "app/litigation/suit/suit_papers.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/loan/loan_reach.h"
@@ -185,7 +185,7 @@ static void set_hearing(const json_t *entry, json_t *row)
         json_object_set(row, "room", json_object_get(entry, "room"));
 }
 
-/* held: filing/held_suit.h, or NULL. */
+/* held: held_suit.h, or NULL. */
 static json_t *docket_json(const json_t *rules, const json_t *status, const json_t *held)
 {
     const json_t *docket = json_object_get(status, "docket");

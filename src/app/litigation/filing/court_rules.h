@@ -2,9 +2,10 @@
 #pragma once
 #include <jansson.h>
 
+#include "app/litigation/suit/court_name.h"
 #include "store/litigation/court_feed.h"
 
-enum { COURT_CODE_MAX = 16, COURT_NAME_MAX = 192 };
+enum { COURT_CODE_MAX = 16 };
 
 /* How much a court takes at once; careful values where the rules are not known yet. */
 struct court_limits {
@@ -15,8 +16,6 @@ struct court_limits court_limits_of(const struct court_feed *f);
  * rules were not read yet. */
 enum gz_err         court_code_of(const struct court_feed *f, struct bytes name,
                                   char code[COURT_CODE_MAX + 1]);
-/* And back; the code itself where the rules do not know it. */
-void court_name_of(const struct court_feed *f, struct bytes code, char name[COURT_NAME_MAX + 1]);
 /* Bytes of the largest file that the court takes whose member, "name" or "code", is this value.
  * UINT64_MAX: it takes nothing on line, or names no bound. Until the rules are read, what courts
  * commonly take. */

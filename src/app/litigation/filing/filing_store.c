@@ -9,14 +9,6 @@
 enum { ABOUT_MAX = 160 };
 
 /* What a sealed text is, so that none takes another's place. */
-static struct bytes about_line(const struct filing *f, char about[ABOUT_MAX])
-{
-    char hex[2 * HASH_SIZE + 1];
-    text_to_hex(BYTES_OF(f->line.b), hex);
-    (void)snprintf(about, ABOUT_MAX, "filing %s %s", f->reference, hex);
-    return bytes_str(about);
-}
-
 static struct bytes about_file(const struct filing *f, struct hash content, char about[ABOUT_MAX])
 {
     char hex[2 * HASH_SIZE + 1];
@@ -38,9 +30,7 @@ enum gz_err filing_seal_line(const struct bank *bank, struct db *db, struct fili
 {
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
     char                                   about[ABOUT_MAX];
-    f->line = hash_of(SUITE_GM, line);
-    f->sealed.n = 0;
-    TRY(loan_text_seal(bank, db, f->matter_id, about_line(f, about), line, &f->sealed));
+    TRY(filed_line_seal(bank, db, f, line));
     for (size_t i = 0; i < p->files_n; i++) {
         struct filing_file *file = &p->files[i];
         struct buf          sealed = {0};
@@ -74,13 +64,6 @@ static enum gz_err open_sealed(const struct bank *bank, struct db *db, const str
     TRY(loan_text_open(bank, db, f->matter_id, about, sealed, out));
     const struct bytes said = bytes_slice(buf_bytes(out), before, out->n);
     return hash_eq(hash_of(SUITE_GM, said), wanted) ? GZ_OK : GZ_CORRUPT;
-}
-
-enum gz_err filing_open_line(const struct bank *bank, struct db *db, const struct filing *f,
-                             struct buf *line)
-{
-    char about[ABOUT_MAX];
-    return open_sealed(bank, db, f, about_line(f, about), buf_bytes(&f->sealed), f->line, line);
 }
 
 enum gz_err filing_file_open(const struct bank *bank, struct db *db, const struct filing *f,

@@ -3,6 +3,7 @@
  * for inside of a transaction. */
 #pragma once
 #include "app/litigation/filing/filing_parcel.h"
+#include "app/litigation/suit/filed_line.h"
 #include "store/litigation/court_paper.h"
 #include "store/litigation/filing.h"
 
@@ -15,9 +16,6 @@ enum gz_err filing_seal_line(const struct bank *bank, struct db *db, struct fili
                              struct bytes line, struct filing_parcel *p);
 /* In a transaction: f is stored already, and the files are those of its new line. */
 enum gz_err filing_put_files(struct db *db, const struct filing *f, struct filing_parcel *p);
-/* Append. GZ_CORRUPT: not what was sealed. */
-enum gz_err filing_open_line(const struct bank *bank, struct db *db, const struct filing *f,
-                             struct buf *line);
 /* A paper that the court has issued: into p->sealed, and back. */
 enum gz_err court_paper_seal(const struct bank *bank, struct db *db, const struct filing *f,
                              struct bytes content, struct court_paper *p);

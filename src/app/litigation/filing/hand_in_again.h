@@ -6,8 +6,6 @@
 #include "app/litigation/litigation.h"
 #include "store/people/account.h"
 
-/* Also where a clerk has entered it again. */
-bool        docket_has_entry(const json_t *docket, const json_t *entry);
 /* Is there an entry in the docket of `held` that `newer` has no more? */
 bool        docket_has_lost(const json_t *held, const json_t *newer);
 /* In a transaction: what the court has said of f so far is kept, and a person is told. */

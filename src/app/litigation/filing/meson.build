@@ -15,7 +15,6 @@ app_sources += files(
   'filing_store.c',
   'found_filings.c',
   'hand_in_again.c',
-  'held_suit.c',
   'paper_seals.c',
   'party_stage.c',
   'read_court_list.c',

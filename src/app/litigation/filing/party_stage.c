@@ -34,15 +34,6 @@ static bool is_day_before(struct date a, struct date b)
     return date_to_days(a) < date_to_days(b);
 }
 
-enum gz_err docket_day(const json_t *entry, struct date *out)
-{
-    struct date told, happened;
-    TRY(loan_day(bytes_str(json_member_str(entry, "at")), &told));
-    if (loan_day(bytes_str(json_member_str(entry, "when")), &happened) != GZ_OK) happened = told;
-    *out = is_day_before(happened, told) ? happened : told;
-    return GZ_OK;
-}
-
 bool docket_has_service(const json_t *status)
 {
     const json_t *entry;

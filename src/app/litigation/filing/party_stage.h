@@ -4,6 +4,7 @@
 #pragma once
 #include <jansson.h>
 
+#include "app/litigation/suit/docket.h"
 #include "litigation/working_day.h"
 
 enum {
@@ -63,8 +64,5 @@ enum gz_err party_standing_read(const json_t *status, struct party_places places
 
 /* Has the court served anybody? */
 bool          docket_has_service(const json_t *status);
-/* The Beijing day on which the docket's entry happened. The court's calendar may run ahead of the
- * clock; nothing has happened later than it was told. */
-enum gz_err   docket_day(const json_t *entry, struct date *out);
 /* The hearing that is set and not overtaken by a later one or by a judgment; NULL: none. */
 const json_t *docket_hearing(const json_t *status);

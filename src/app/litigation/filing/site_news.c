@@ -154,6 +154,10 @@ static enum gz_err put_progress(json_t *status, const json_t *result, struct tim
     while (i < COUNT_OF(words) && strcmp(words[i].word, word) != 0) i++;
     if (i == COUNT_OF(words)) return GZ_MISSING;
     DEFER(json_unref) json_t *before = json_deep_copy(status);
+    /* Else a second request in the same words would pass for the first. */
+    if (strcmp(json_member_str(status, "state"), "supplement_due") == 0 &&
+        strcmp(words[i].state, "received") == 0)
+        TRY(add_to_docket(status, "platform", "received", "", now));
     json_object_set_new(status, "state", json_string(words[i].state));
     json_object_del(status, "supplement");
     if (strcmp(words[i].state, "supplement_due") == 0) TRY(put_supplement(status, remark));
@@ -211,16 +215,16 @@ static enum gz_err tell_double(struct db *db, const struct site_news *news, cons
     TRY(flow_once_tell(once, &is, &why));
     if (is == FLOW_ONCE_ALONE) return GZ_OK;
     DEFER(json_unref)
-    json_t *detail = json_pack("[{s:s, s:s, s:s%}]", "code", "site", "pointer", "", "detail", why.p,
-                               why.n);
+    json_t *detail =
+        json_pack("[{s:s, s:s, s:s%}]", "code", "site", "pointer", "", "detail", why.p, why.n);
     char *text = detail == NULL ? NULL : json_dumps(detail, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
-    const struct filing_todo told = {
-        .filing_id = f->id,
-        .task = is == FLOW_ONCE_DOUBLE ? FILING_TASK_DOUBLE : FILING_TASK_UNCHECKED,
-        .told_ms = time_to_ms(news->now),
-        .detail = bytes_str(text)};
-    const enum gz_err e = filing_todo_put(db, &told);
+    const struct filing_todo told = {.filing_id = f->id,
+                                     .task = is == FLOW_ONCE_DOUBLE ? FILING_TASK_DOUBLE
+                                                                    : FILING_TASK_UNCHECKED,
+                                     .told_ms = time_to_ms(news->now),
+                                     .detail = bytes_str(text)};
+    const enum gz_err        e = filing_todo_put(db, &told);
     free(text);
     return e;
 }

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/litigation/suit/docket_events.h"
 #include "app/litigation/suit/loan_life_people.h"
 #include "app/litigation/suit/suit_settings.h"
 #include "app/loan/loan_records.h"
@@ -133,6 +134,8 @@ static enum gz_err make_life(const struct litigation *l, const struct loan_facts
         "events", "parties", "things", "suits");
     if (life == NULL) return GZ_MEMORY;
     TRY(add_recorded_events(l, f, q, life));
+    TRY(docket_events_add(l, f->matter_id, life));
+    docket_mark_unknown_ends(life);
     thin_out_events(json_object_get(life, "events"));
     *out = json_incref(life);
     return GZ_OK;

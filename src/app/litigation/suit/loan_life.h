@@ -8,7 +8,7 @@
  *                             `party`, known_as has his other and earlier names and numbers
  *   look_again                the next day on which the same records may give other events
  *   things                    [{"key", "name"}]; key is an event's `thing`
- *   suits                     {reference: {"court"?, "case_number"?, "fee"?, "room"?, "judge"?}} */
+ *   suits                     {reference: what docket_events.h says of it} */
 #pragma once
 #include "app/litigation/litigation.h"
 #include "app/loan/loan_claim.h"

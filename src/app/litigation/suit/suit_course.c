@@ -3,16 +3,17 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/litigation/filing/filing_news.h"
-#include "app/litigation/filing/held_suit.h"
-#include "app/litigation/filing/party_stage.h"
+#include "app/litigation/suit/docket.h"
+#include "app/litigation/suit/held_suit.h"
 #include "app/loan/loan_claim.h"
 #include "base/beijing.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "litigation/input_value.h"
 #include "litigation/suit_fact.h"
+#include "litigation/working_day.h"
 
-enum { YEAR_MIN = 1990, YEAR_MAX = 2199, DAYS_MAX = 1200, KEY_MAX = 64 };
+enum { DAYS_MAX = 1200, KEY_MAX = 64 };
 
 #define BANK_KEY  "bank"
 #define SUIT_ENDS "returned refused withdrawn deemed_withdrawn dismissed"
@@ -36,17 +37,12 @@ static bool member_is(const json_t *object, const char *member, const char *word
     return word.n > 0 && fact_has_word(bytes_str(words), word);
 }
 
-static bool is_likely_day(struct date d)
-{
-    return d.year >= YEAR_MIN && d.year <= YEAR_MAX;
-}
-
 /* A new reference; NULL: it is no day. */
 static json_t *member_day(const json_t *object, const char *member)
 {
     struct date d;
     const bool  is_day = loan_day(json_member_bytes(object, member), &d) == GZ_OK;
-    return is_day && is_likely_day(d) ? json_day(d) : NULL;
+    return is_day && input_date_fits(d) ? json_day(d) : NULL;
 }
 
 /* Takes members over. Returns the event, borrowed. */
@@ -220,18 +216,24 @@ static bool read_receipt(struct course *c, const char *event)
     return true;
 }
 
+/* In fen; below 0: the status does not say. */
+static int64_t fee_member(const struct course *c, const char *member)
+{
+    const struct bytes text = json_member_bytes(json_object_get(c->status, "fee"), member);
+    struct money       sum;
+    return money_decode(text, &sum) == GZ_OK ? money_fen(sum) : -1;
+}
+
 /* A change of the way goes into the first event: a second one of that day would ask anew for a
  * service that has come since. */
 static bool read_acceptance(struct course *c, const char *event)
 {
     const json_t *fee = json_object_get(c->status, "fee");
-    struct money  amount;
     if (c->has_ended && !member_is(c->status, "state", "accepted concluded")) return true;
     if (c->accepted == NULL) {
         c->accepted = add_event(c, event, NULL);
         c->floor = c->on;
-        if (!c->has_fee_paid && money_decode(json_member_bytes(fee, "amount"), &amount) == GZ_OK &&
-            money_fen(amount) > 0)
+        if (!c->has_fee_paid && fee_member(c, "amount") > 0)
             (void)add_event(c, "fee_due", json_pack("{s:o*}", "until", member_day(fee, "due_by")));
     }
     if (member_is(c->entry, "result", "ordinary simple small"))
@@ -240,15 +242,11 @@ static bool read_acceptance(struct course *c, const char *event)
     return true;
 }
 
-static bool is_fee_known(const struct course *c)
-{
-    return json_object_get(json_object_get(c->status, "fee"), "paid") != NULL;
-}
-
 /* A part of the fee does not keep the suit. */
 static bool read_payment(struct course *c, const char *event)
 {
-    if (is_fee_known(c) && money_fen(filing_open_fee(c->status)) > 0) return true;
+    const int64_t paid = fee_member(c, "paid");
+    if (paid >= 0 && paid < fee_member(c, "amount")) return true;
     c->has_fee_paid = true;
     return read_plain(c, event);
 }
@@ -409,10 +407,10 @@ static bool find_entry_day(struct course *c)
         GZ_OK)
         return false;
     if (date_to_days(d) < date_to_days(c->floor) &&
-        (!is_likely_day(d) || !member_is(c->entry, "code", "preserved released")))
+        (!input_date_fits(d) || !member_is(c->entry, "code", "preserved released")))
         d = c->floor;
-    if (is_likely_day(d)) c->on = d;
-    return is_likely_day(d);
+    if (input_date_fits(d)) c->on = d;
+    return input_date_fits(d);
 }
 
 static const struct reading *reading_of(const json_t *object, const char *member)
@@ -468,7 +466,7 @@ static void add_untold_steps(struct course *c)
     if (!c->has_ended && c->accepted == NULL && member_is(c->status, "state", "accepted concluded"))
         (void)read_acceptance(c, "accepted");
     if (!c->was_asked && member_is(c->status, "state", "supplement_due")) (void)run_reading(c, r);
-    if (c->accepted != NULL && !c->has_fee_paid && is_fee_known(c))
+    if (c->accepted != NULL && !c->has_fee_paid && fee_member(c, "paid") > 0)
         (void)read_payment(c, "fee_paid");
     if (member_is(c->status, "state", "concluded") &&
         json_object_get(c->facts, "concluded_on") == NULL)
@@ -508,7 +506,7 @@ enum gz_err suit_course_of(const json_t *held, enum course_reader reader, json_t
     const char               *key;
     json_t                   *thing;
     if (loan_day(json_member_bytes(held, "received_at"), &c.floor) == GZ_OK &&
-        is_likely_day(c.floor))
+        input_date_fits(c.floor))
         walk_docket(&c);
     else c.unread++;
     note_fact(&c, "state", c.status, "state");

@@ -6,6 +6,7 @@
 #include "check.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "quoted_json.h"
 
 /* JSON is written with ' for ". The bank and its agent have the places 1 and 2. */
 #define ENTRY(code, day, more) "{'code':'" code "','at':'2026-" day "T10:00:00.000+08:00'" more "},"
@@ -26,9 +27,7 @@ static json_t *course_of(const char *rolls, const char *status, const char *entr
                    "{'reference':'S','received_at':'2026-03-01T16:30:00Z','rolls':[%s],"
                    "'status':{%s,'docket':[%s{'code':'notice'}]}}",
                    rolls, status, entries);
-    for (char *c = strchr(text, '\''); c != NULL; c = strchr(c, '\'')) *c = '"';
-    DEFER(json_unref) json_t *held = json_loads(text, 0, NULL);
-    assert_non_null(held);
+    DEFER(json_unref) json_t *held = json_quoted(text);
     assert_ok(suit_course_of(held, reader, &course));
     return course;
 }

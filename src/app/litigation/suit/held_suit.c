@@ -1,9 +1,9 @@
-#include "app/litigation/filing/held_suit.h"
+#include "app/litigation/suit/held_suit.h"
 
 #include <string.h>
 
-#include "app/litigation/filing/filing_store.h"
-#include "app/litigation/filing/hand_in_again.h"
+#include "app/litigation/suit/docket.h"
+#include "app/litigation/suit/filed_line.h"
 #include "app/litigation/suit/suit_text.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"

@@ -1,0 +1,11 @@
+/* Entries of a court's docket, as they stand in a status. */
+#pragma once
+#include <jansson.h>
+
+#include "base/date.h"
+
+/* The Beijing day on which the entry happened. The court's calendar may run ahead of the clock;
+ * nothing has happened later than it was told. */
+enum gz_err docket_day(const json_t *entry, struct date *out);
+/* Also where a clerk has entered it again. */
+bool        docket_has_entry(const json_t *docket, const json_t *entry);

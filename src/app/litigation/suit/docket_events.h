@@ -1,0 +1,16 @@
+/* The courts' part of a loan's life (loan_life.h): the events of all its suits that a court has
+ * received. A draft, an approval or a filing on its way gives none. `suits` gets for each
+ *
+ *   court state                 the court's name, and its word for how the suit stands
+ *   case_number fee room judge  where they are known
+ *   is_end_unknown              it is concluded (on `concluded_on`), and nobody has said how
+ *   is_supplement_day_assumed   the court asks for a supplement and has named no day
+ *   unread                      how many entries of its docket were not understood */
+#pragma once
+#include "app/litigation/litigation.h"
+
+/* life has its parties and things already; a defendant whom the records do not know, and what a
+ * court has preserved, are added to them. */
+enum gz_err docket_events_add(const struct litigation *l, int64_t matter_id, json_t *life);
+/* Sets is_end_unknown, once life has all events, also those that staff have entered. */
+void        docket_mark_unknown_ends(json_t *life);

@@ -1,0 +1,38 @@
+#include "app/litigation/suit/filed_line.h"
+
+#include <stdio.h>
+
+#include "app/record/loan_text.h"
+#include "base/text.h"
+
+enum { ABOUT_MAX = 160 };
+
+/* What a sealed text is, so that none takes another's place. */
+static struct bytes about_line(const struct filing *f, char about[ABOUT_MAX])
+{
+    char hex[2 * HASH_SIZE + 1];
+    text_to_hex(BYTES_OF(f->line.b), hex);
+    (void)snprintf(about, ABOUT_MAX, "filing %s %s", f->reference, hex);
+    return bytes_str(about);
+}
+
+enum gz_err filed_line_seal(const struct bank *bank, struct db *db, struct filing *f,
+                            struct bytes line)
+{
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
+    char                                   about[ABOUT_MAX];
+    f->line = hash_of(SUITE_GM, line);
+    f->sealed.n = 0;
+    return loan_text_seal(bank, db, f->matter_id, about_line(f, about), line, &f->sealed);
+}
+
+enum gz_err filing_open_line(const struct bank *bank, struct db *db, const struct filing *f,
+                             struct buf *line)
+{
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
+    char                                   about[ABOUT_MAX];
+    const size_t                           before = line->n;
+    TRY(loan_text_open(bank, db, f->matter_id, about_line(f, about), buf_bytes(&f->sealed), line));
+    const struct bytes said = bytes_slice(buf_bytes(line), before, line->n);
+    return hash_eq(hash_of(SUITE_GM, said), f->line) ? GZ_OK : GZ_CORRUPT;
+}

@@ -1,0 +1,225 @@
+/* From what the bank has stored of its filings to the courts' part of a loan's life. */
+#include "app/litigation/suit/docket_events.h"
+
+#include <stdlib.h>
+
+#include "app/litigation/filing/filing_store.h"
+#include "app/litigation/filing/hand_in_again.h"
+#include "app/litigation/life_fixture.h"
+#include "app/litigation/suit/loan_life.h"
+#include "app/litigation/suit/suit_text.h"
+#include "store/people/account.h"
+
+#define AT(day)                "'2025-" day "T10:00:00+08:00'"
+#define ENTRY(code, day, more) "{'code':'" code "','at':" AT(day) more "}"
+#define STATUS(state, day, entries)                                                                \
+    "{'state':'" state "','received_at':" AT(day) ",'docket':[" entries "]}"
+#define PERSON(name, number) "{'role':'defendant','name':'" name "','id_number':'" number "'}"
+#define AGAINST(people)      "'participants':[{'role':'plaintiff'}," people "]"
+#define BOTH                 AGAINST(PERSON("林晓岚", LIN) "," PERSON("周建", ZHOU))
+#define FILED_BOTH           "filed 2025-03-03 S [" LIN "," ZHOU "] [JJ-1] "
+
+struct sued {
+    struct test_loan loan;
+    struct suit      suit;
+};
+static void sued_fini(struct sued *x)
+{
+    suit_fini(&x->suit);
+}
+
+static struct sued draft_suit(void **state)
+{
+    struct sued    x = {{*state, "HT-1"}, {.reference = "S", .state = SUIT_APPROVED, .version = 1}};
+    struct db     *db = x.loan.b->f.db;
+    struct account a = {
+        .name = "a", .role = ROLE_OFFICER, .person = "x", .branch = "x", .password = "x"};
+    DEFER(json_unref)
+    json_t *text = json_of_quoted(
+        "{'notes':[{'no':'JJ-1'}],'collateral':[{'kind':'抵押','object':'一号楼 101 室'}]}");
+    record_contract(x.loan, "2024-03-01", "2024-06-03", "一支行");
+    record_drawdown(x.loan, "2024-03-01", "JJ-1", "2024-06-03");
+    record_guarantor(x.loan, "2024-03-01", "");
+    x.suit.matter_id = id_of_loan(x.loan);
+    assert_ok(suit_text_seal(&x.loan.b->f.bank, db, &(struct suit_text){.suit = text}, &x.suit));
+    assert_ok(db_begin(db));
+    assert_ok(account_add(db, &a));
+    x.suit.drafted_by = a.id;
+    assert_ok(suit_add(db, &x.suit));
+    assert_ok(db_commit(db));
+    return x;
+}
+
+static void set_quoted(struct buf *to, const char *quoted)
+{
+    to->n = 0;
+    for (const char *c = quoted; *c != 0; c++)
+        assert_ok(buf_add_byte(to, *c == '\'' ? '"' : (uint8_t)*c));
+}
+
+/* status "": it is on its way. */
+static void add_filing(const struct sued *x, const char *reference, const char *line,
+                       const char *status)
+{
+    struct db                 *db = x->loan.b->f.db;
+    DEFER(buf_fini) struct buf text = {0};
+    DEFER(filing_fini)
+    struct filing f = {.matter_id = x->suit.matter_id,
+                       .suit_id = x->suit.id,
+                       .filed_by = x->suit.drafted_by,
+                       .approved = x->suit.content,
+                       .context.state = status[0] == 0 ? FILING_SENT : FILING_FILED};
+    (void)snprintf(f.reference, sizeof f.reference, "%s", reference);
+    (void)snprintf(f.kind, sizeof f.kind, reference[1] == 0 ? "first_instance" : "supplement");
+    set_quoted(&text, line);
+    set_quoted(&f.status, status);
+    assert_ok(
+        filing_seal_line(&x->loan.b->f.bank, db, &f, buf_bytes(&text), &(struct filing_parcel){0}));
+    assert_ok(db_begin(db));
+    assert_ok(filing_add(db, &f));
+    assert_ok(db_commit(db));
+}
+
+enum court_memory { COURT_KNOWS_ALL, COURT_HAS_LOST };
+static void set_status(const struct sued *x, enum court_memory memory, const char *status)
+{
+    struct db                       *db = x->loan.b->f.db;
+    DEFER(filing_fini) struct filing f = {0};
+    assert_ok(db_begin(db));
+    assert_ok(filing_get(db, BYTES_LIT("S"), &f));
+    if (memory == COURT_HAS_LOST) assert_ok(filing_note_lost(db, &f));
+    set_quoted(&f.status, status);
+    assert_ok(filing_set(db, &f));
+    assert_ok(db_commit(db));
+}
+
+static json_t *read_life(const struct sued *x)
+{
+    DEFER(json_unref) json_t *settings = json_object();
+    const struct litigation   l = {
+          .bank = &x->loan.b->f.bank, .db = x->loan.b->f.db, .settings = settings};
+    json_t *life = NULL;
+    assert_ok(loan_life_read(&l, x->suit.matter_id, day_of_text("2025-12-01"), &life));
+    return life;
+}
+
+/* Those that name a suit, each as its values. */
+static void assert_events(const struct sued *x, const char *expected)
+{
+    DEFER(json_unref) json_t  *life = read_life(x);
+    DEFER(buf_fini) struct buf said = {0};
+    json_t                    *event, *value;
+    const char                *name;
+    size_t                     i;
+    json_array_foreach(json_object_get(life, "events"), i, event) {
+        if (json_object_get(event, "suit") == NULL) continue;
+        json_object_foreach(event, name, value) {
+            char *text = json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY);
+            for (const char *c = text; *c != 0; c++)
+                if (*c != '"') assert_ok(buf_add_byte(&said, (uint8_t)*c));
+            free(text);
+            assert_ok(buf_add_byte(&said, ' '));
+        }
+        said.p[said.n - 1] = ';';
+    }
+    assert_ok(buf_add_byte(&said, 0));
+    assert_string_equal((const char *)said.p, expected);
+}
+
+static bool is_end_unknown(const struct sued *x)
+{
+    DEFER(json_unref) json_t *life = read_life(x);
+    const json_t             *facts = json_object_get(json_object_get(life, "suits"), "S");
+    return json_is_true(json_object_get(facts, "is_end_unknown"));
+}
+
+static void nothing_counts_before_the_court_has_it(void **state)
+{
+    DEFER(sued_fini) struct sued x = draft_suit(state);
+    assert_events(&x, "");
+    add_filing(&x, "S", "{" BOTH ",'subject':['JJ-1'],'elements':{}}", "");
+    assert_events(&x, "");
+    /* The draft has a mortgage, and the line that the court has does not claim it. */
+    set_status(&x, COURT_KNOWS_ALL, STATUS("received", "03-03", ""));
+    assert_events(&x, FILED_BOTH "[];");
+    add_filing(&x, "S-B1", "{" AGAINST(PERSON("林晓岚", LIN)) "}", "");
+    assert_events(&x, FILED_BOTH "[];");
+}
+
+static void a_supplement_brings_an_heir_and_a_thing(void **state)
+{
+    DEFER(sued_fini) struct sued x = draft_suit(state);
+    add_filing(&x, "S", "{" BOTH ",'subject':['JJ-1']}",
+               STATUS("received", "03-03", ENTRY("served", "03-12", ",'party':2")));
+    /* The guarantor's number was mended for the suit alone. */
+    add_filing(
+        &x, "S-B1",
+        "{" AGAINST(PERSON("林小满", "X1") "," PERSON(
+            "周建",
+            "X2")) ",'elements':{'collateral.2':'一号楼101室','collateral_provider':'周建'}}",
+        STATUS("accepted", "03-10", ""));
+    assert_events(&x, FILED_BOTH "[一号楼 101 室];joined 2025-03-10 S X1;dropped 2025-03-10 S " LIN
+                                 ";served 2025-03-12 S X1;");
+    DEFER(json_unref) json_t *life = read_life(&x);
+    assert_string_equal(loan_life_party(life, BYTES_LIT("林小满")), "X1");
+}
+
+static void a_suit_on_a_site_counts_like_any_other(void **state)
+{
+    DEFER(sued_fini) struct sued x = draft_suit(state);
+    add_filing(&x, "S",
+               "{'court':'云汀区人民法院','application':{'被告':[{'被告证件号码':'" LIN
+               "'},{'被告名称':'周建'}]}}",
+               "{'state':'supplement_due','received_at':" AT(
+                   "03-03") ",'supplement':{'due_by':"
+                            "'2025-03-11'},'docket':[" ENTRY("supplement_due", "03-04", "") "]}");
+    add_filing(&x, "S-B1", "{}", "{'site':{},'received_at':" AT("03-06") "}");
+    assert_events(&x, FILED_BOTH "[一号楼 101 室];supplement_due 2025-03-04 S 2025-03-11;"
+                                 "supplemented 2025-03-06 S;");
+    DEFER(json_unref) json_t *life = read_life(&x);
+    assert_string_equal(
+        json_member_str(json_object_get(json_object_get(life, "suits"), "S"), "court"),
+        "云汀区人民法院");
+}
+
+static void what_a_court_has_lost_runs_on_and_counts_once(void **state)
+{
+#define ACCEPTED ENTRY("accepted", "03-04", "")
+#define PROOF    "accepted 2025-03-04 S;proof_due 2025-03-20 S 2025-04-10;"
+    DEFER(sued_fini) struct sued x = draft_suit(state);
+    add_filing(&x, "S", "{" BOTH ",'subject':['JJ-1']}",
+               STATUS("accepted", "03-03",
+                      ACCEPTED "," ENTRY("proof_due", "03-20", ",'until':'2025-04-10'")));
+    set_status(&x, COURT_HAS_LOST, STATUS("received", "03-03", ""));
+    assert_events(&x, FILED_BOTH "[];" PROOF);
+    set_status(&x, COURT_KNOWS_ALL,
+               STATUS("accepted", "03-03",
+                      ACCEPTED "," ENTRY("proof_due", "04-01",
+                                         ",'until':'2025-04-10','when':" AT("03-20"))));
+    assert_events(&x, FILED_BOTH "[];" PROOF);
+}
+
+static void staff_are_asked_how_a_concluded_suit_ended(void **state)
+{
+    DEFER(sued_fini) struct sued x = draft_suit(state);
+    add_filing(&x, "S", "{" BOTH "}", STATUS("accepted", "03-03", ""));
+    assert_false(is_end_unknown(&x));
+    set_status(&x, COURT_KNOWS_ALL,
+               STATUS("concluded", "03-03", ENTRY("decision", "05-06", ",'result':'mediation'")));
+    assert_true(is_end_unknown(&x));
+    set_status(&x, COURT_KNOWS_ALL, STATUS("concluded", "03-03", ENTRY("effective", "05-06", "")));
+    assert_false(is_end_unknown(&x));
+}
+
+int main(int argc, char **argv)
+{
+    const struct CMUnitTest tests[] = {
+        INSTALLED_TEST(nothing_counts_before_the_court_has_it),
+        INSTALLED_TEST(a_supplement_brings_an_heir_and_a_thing),
+        INSTALLED_TEST(a_suit_on_a_site_counts_like_any_other),
+        INSTALLED_TEST(what_a_court_has_lost_runs_on_and_counts_once),
+        INSTALLED_TEST(staff_are_asked_how_a_concluded_suit_ended)};
+    assert(argc > 1);
+    (void)snprintf(installed_data, sizeof installed_data, "%s/../../data", argv[1]);
+    RUN_TESTS(tests);
+}
