@@ -39,6 +39,15 @@ static enum gz_err take_fraction(struct bytes *rest, int32_t *ns)
     return digits == 0 ? GZ_MALFORMED : GZ_OK;
 }
 
+enum gz_err time_minute_decode(struct bytes text, int *out)
+{
+    const int hour = take_digits(&text, 2);
+    const int minute = take_byte(&text, ':') ? take_digits(&text, 2) : -1;
+    if (hour < 0 || hour > 23 || minute < 0 || minute > 59 || text.n > 0) return GZ_MALFORMED;
+    *out = hour * 60 + minute;
+    return GZ_OK;
+}
+
 static enum gz_err take_offset(struct bytes *rest, int *seconds)
 {
     *seconds = 0;

@@ -16,6 +16,8 @@ enum gz_err           time_decode(struct bytes text, struct time *out);
 /* "2026-03-05T09:30:00.000+08:00": milliseconds, in the given offset. A moment that is before the
  * year 1 or after 9999 there is "@" and its Unix seconds, which no decoder takes. */
 const char           *time_encode(struct time t, int offset_minutes, char out[TIME_TEXT_SIZE]);
+/* "02:30" as the minute of the day, 150. GZ_MALFORMED: anything but 00:00 to 23:59. */
+enum gz_err           time_minute_decode(struct bytes text, int *out);
 /* <0, 0, >0. */
 int                   time_cmp(struct time a, struct time b);
 /* a + seconds. */
