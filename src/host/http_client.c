@@ -99,12 +99,17 @@ static size_t take_header(char *data, size_t size, size_t n, void *ctx)
     return size * n;
 }
 
-enum gz_err http_client_new(struct http_client **out)
+CURL *http_curl_new(void)
 {
     (void)pthread_once(&begun, begin);
+    return curl_easy_init();
+}
+
+enum gz_err http_client_new(struct http_client **out)
+{
     struct http_client *c = calloc(1, sizeof *c);
     if (c == NULL) return GZ_MEMORY;
-    c->curl = curl_easy_init();
+    c->curl = http_curl_new();
     if (c->curl == NULL) {
         free(c);
         return GZ_MEMORY;

@@ -4,6 +4,9 @@
 
 #include "host/http_client.h"
 
+/* A handle, after libcurl was set up once for the process. NULL: no memory. */
+CURL *http_curl_new(void);
+
 /* One exchange under way. It must not move until it is over. */
 struct http_exchange {
     struct http_answer answer;

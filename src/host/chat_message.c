@@ -1,0 +1,108 @@
+#include "host/chat_message.h"
+
+#include <openssl/hmac.h>
+#include <stdio.h>
+
+#include "base/wiped_buf.h"
+#include "core/base64.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+
+enum { CHAT_ANSWER_MAX = 64 * 1024, SIGN_BYTES = 32, SIGN_TEXT_SIZE = 45, STAMP_SIZE = 24 };
+
+struct chat_sign {
+    char stamp[STAMP_SIZE], text[SIGN_TEXT_SIZE];
+};
+
+/* Both take HMAC-SHA256 and "stamp\nsecret": 钉钉 as the message under the secret, with
+ * milliseconds; 飞书 as the key over nothing, with seconds. */
+static enum gz_err sign_chat(const struct chat_hook *h, struct chat_sign *out)
+{
+    DEFER(wiped_buf_fini) struct buf both = {0};
+    const struct time                now = clock_now();
+    const bool                       is_feishu = h->kind == CHAT_FEISHU;
+    uint8_t                          mac[SIGN_BYTES];
+    (void)snprintf(out->stamp, STAMP_SIZE, "%lld",
+                   (long long)(is_feishu ? now.s : time_to_ms(now)));
+    TRY(buf_add_all(&both, out->stamp, "\n", h->secret));
+    const struct bytes key = is_feishu ? buf_bytes(&both) : bytes_str(h->secret);
+    if (HMAC(EVP_sha256(), key.p, (int)key.n, both.p, is_feishu ? 0 : both.n, mac, NULL) == NULL)
+        return GZ_MEMORY;
+    base64_encode(BASE64_STD_PADDED, BYTES_OF(mac), out->text);
+    out->text[SIGN_TEXT_SIZE - 1] = 0;
+    return GZ_OK;
+}
+
+static enum gz_err write_signed_url(const char *url, const struct chat_sign *sign, struct buf *out)
+{
+    TRY(buf_add_all(out, url, strchr(url, '?') == NULL ? "?" : "&", "timestamp=", sign->stamp,
+                    "&sign="));
+    for (const char *c = sign->text; *c != 0; c++)
+        TRY(strchr("+/=", *c) != NULL ? buf_addf(out, "%%%02X", (unsigned)*c)
+                                      : buf_add_byte(out, (uint8_t)*c));
+    return buf_add_byte(out, 0);
+}
+
+/* sign: NULL without a secret. */
+static json_t *chat_body(enum chat_kind kind, struct bytes text, const struct chat_sign *sign)
+{
+    if (kind != CHAT_FEISHU)
+        return json_pack("{s:s, s:{s:s%}}", "msgtype", "text", "text", "content", text.p, text.n);
+    return json_pack("{s:s, s:{s:s%}, s:s*, s:s*}", "msg_type", "text", "content", "text", text.p,
+                     text.n, "timestamp", sign == NULL ? NULL : sign->stamp, "sign",
+                     sign == NULL ? NULL : sign->text);
+}
+
+static size_t take_chat_answer(char *data, size_t size, size_t n, void *ctx)
+{
+    struct buf        *answer = ctx;
+    const struct bytes some = {(const uint8_t *)data, size * n};
+    return answer->n + some.n <= CHAT_ANSWER_MAX && buf_add(answer, some) == GZ_OK ? some.n : 0;
+}
+
+/* Its own words are not repeated: they may quote the address. */
+static enum gz_err check_chat_answer(enum chat_kind kind, long status, struct bytes answer,
+                                     struct buf *why)
+{
+    DEFER(json_unref) json_t *said = json_loadb((const char *)answer.p, answer.n, 0, NULL);
+    const json_t *code = json_object_get(said, kind == CHAT_FEISHU ? "code" : "errcode");
+    if (code == NULL && kind == CHAT_FEISHU) code = json_object_get(said, "StatusCode");
+    if (status == 200 && json_is_integer(code) && json_integer_value(code) == 0) return GZ_OK;
+    if (json_integer_value(code) != 0)
+        TRY(buf_addf(why, "群机器人不收，错误码 %lld：请核对它的地址、加签密钥和关键词",
+                     json_integer_value(code)));
+    else TRY(buf_addf(why, "答复 (HTTP %ld) 不是这种群机器人的：请核对地址和 chat_kind", status));
+    return GZ_DENIED;
+}
+
+enum gz_err chat_send(const struct chat_hook *h, struct bytes text, struct buf *why)
+{
+    DEFER(wiped_buf_fini) struct buf url = {0};
+    DEFER(buf_fini) struct buf       answer = {0};
+    struct message_link              link = h->link;
+    struct chat_sign                 sign;
+    const bool                       is_signed = h->secret[0] != 0;
+    if (is_signed) TRY(sign_chat(h, &sign));
+    if (is_signed && h->kind == CHAT_DINGTALK) {
+        TRY(write_signed_url(link.url, &sign, &url));
+        link.url = (const char *)url.p;
+    }
+    DEFER(json_unref) json_t *body = chat_body(h->kind, text, is_signed ? &sign : NULL);
+    DEFER(message_list_free)
+    struct curl_slist *headers =
+        curl_slist_append(NULL, "Content-Type: application/json; charset=utf-8");
+    DEFER(message_link_close) CURL *curl = NULL;
+    TRY(message_link_open(&link, "http,https", &curl));
+    char *wire = headers == NULL ? NULL : json_dumps(body, JSON_COMPACT);
+    if (wire == NULL) return GZ_MEMORY;
+    curl_easy_setopt(curl, CURLOPT_HTTPHEADER, headers);
+    curl_easy_setopt(curl, CURLOPT_POSTFIELDS, wire);
+    curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, take_chat_answer);
+    curl_easy_setopt(curl, CURLOPT_WRITEDATA, &answer);
+    const CURLcode code = curl_easy_perform(curl);
+    long           status = 0;
+    free(wire);
+    TRY(message_link_say(code, why));
+    curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &status);
+    return check_chat_answer(h->kind, status, buf_bytes(&answer), why);
+}

@@ -1,0 +1,98 @@
+#include "host/message_link.h"
+
+#include <arpa/inet.h>
+
+#include "host/http_client_inside.h"
+
+enum { MESSAGE_CONNECT_MS = 10 * 1000, LOOPBACK_NET = 127 };
+
+static bool url_has_part(CURLU *url, CURLUPart which, const char *wanted)
+{
+    char      *part = NULL;
+    const bool has = curl_url_get(url, which, &part, 0) == CURLUE_OK &&
+                     (wanted == NULL || strcmp(part, wanted) == 0);
+    curl_free(part);
+    return has;
+}
+
+static bool url_is_local(CURLU *url)
+{
+    char      *host = NULL;
+    uint8_t    v4[4];
+    const bool is_local = curl_url_get(url, CURLUPART_HOST, &host, 0) == CURLUE_OK &&
+                          inet_pton(AF_INET, host, v4) == 1 && v4[0] == LOOPBACK_NET;
+    curl_free(host);
+    return is_local || url_has_part(url, CURLUPART_HOST, "localhost") ||
+           url_has_part(url, CURLUPART_HOST, "[::1]");
+}
+
+enum message_host message_link_host(const char *url, const char *scheme)
+{
+    CURLU            *parts = curl_url();
+    enum message_host host = MESSAGE_HOST_NONE;
+    if (parts != NULL && curl_url_set(parts, CURLUPART_URL, url, 0) == CURLUE_OK &&
+        url_has_part(parts, CURLUPART_SCHEME, scheme) && !url_has_part(parts, CURLUPART_USER, NULL))
+        host = url_is_local(parts) ? MESSAGE_HOST_LOCAL : MESSAGE_HOST_OTHER;
+    curl_url_cleanup(parts);
+    return host;
+}
+
+static int ask_whether_ending(void *ctx, curl_off_t down_total, curl_off_t down,
+                              curl_off_t up_total, curl_off_t up)
+{
+    const struct message_link *l = ctx;
+    (void)down_total, (void)down, (void)up_total, (void)up;
+    return l->is_ending != NULL && *l->is_ending;
+}
+
+enum gz_err message_link_open(const struct message_link *l, const char *protocols, CURL **out)
+{
+    CURL *curl = http_curl_new();
+    if (curl == NULL) return GZ_MEMORY;
+    curl_easy_setopt(curl, CURLOPT_URL, l->url);
+    curl_easy_setopt(curl, CURLOPT_PROTOCOLS_STR, protocols);
+    curl_easy_setopt(curl, CURLOPT_PROXY, "");
+    curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
+    curl_easy_setopt(curl, CURLOPT_SSLVERSION, (long)CURL_SSLVERSION_TLSv1_2);
+    curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS, (long)MESSAGE_WITHIN_MS);
+    curl_easy_setopt(curl, CURLOPT_CONNECTTIMEOUT_MS, (long)MESSAGE_CONNECT_MS);
+    curl_easy_setopt(curl, CURLOPT_NOPROGRESS, 0L);
+    curl_easy_setopt(curl, CURLOPT_XFERINFOFUNCTION, ask_whether_ending);
+    curl_easy_setopt(curl, CURLOPT_XFERINFODATA, l);
+    if (l->roots[0] != 0) curl_easy_setopt(curl, CURLOPT_CAINFO, l->roots);
+    *out = curl;
+    return GZ_OK;
+}
+
+void message_link_close(CURL **curl)
+{
+    curl_easy_cleanup(*curl);
+    *curl = NULL;
+}
+
+void message_list_free(struct curl_slist **list)
+{
+    curl_slist_free_all(*list);
+    *list = NULL;
+}
+
+static const char *link_advice(CURLcode code)
+{
+    switch (code) {
+    case CURLE_PEER_FAILED_VERIFICATION:
+    case CURLE_SSL_CACERT_BADFILE:
+        return "服务器的证书不可信：请核对地址，把它的根证书 (PEM) 写在 message_roots";
+    case CURLE_USE_SSL_FAILED: return "服务器不提供 STARTTLS：请改用它的加密端口 (smtps://)";
+    case CURLE_SSL_CONNECT_ERROR: return "加密链路没有建立：请核对端口是否用 TLS";
+    case CURLE_LOGIN_DENIED: return "登录被拒绝：请核对 mail_user 和 mail_password_file";
+    default: return "服务器没有正常应答：请核对地址、端口和网络";
+    }
+}
+
+enum gz_err message_link_say(CURLcode code, struct buf *why)
+{
+    if (code == CURLE_OK) return GZ_OK;
+    if (code == CURLE_ABORTED_BY_CALLBACK) return GZ_BUSY;
+    TRY(buf_addf(why, "%s (%s)", link_advice(code), curl_easy_strerror(code)));
+    return GZ_IO;
+}
