@@ -29,6 +29,7 @@ static const struct command {
     {"case", "逾期贷款的诉讼：起草、复核 (suits: draft, approve)", command_case},
     {"robot", "机器人：照流程操作没有接口的系统 (robots for old systems)", command_robot},
     {"account", "行员账号与角色 (accounts of staff)", command_account},
+    {"try-message", "试发期限提醒的邮件和群消息 (send a trial message)", command_try_message},
     {"hold", "保全与留存要求 (legal holds)", command_hold},
     {"sign-order", "经办人为销毁指令签名 (sign an order to destroy)", command_sign_order},
     {"destroy-matter", "依法销毁一笔贷款的密钥 (destroy a matter's keys)", command_destroy_matter},

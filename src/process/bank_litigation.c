@@ -11,6 +11,7 @@
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "process/process_config.h"
+#include "process/reminder_ways.h"
 #include "robot/flow_shelf.h"
 
 static enum gz_err read_seal_token(const char *path, struct buf *out, struct buf *why)
@@ -113,6 +114,21 @@ enum gz_err bank_litigation_open(const struct config *config, const struct bank 
     return GZ_OK;
 }
 
+enum gz_err bank_litigation_remind(const struct config *config, struct bank_litigation *l,
+                                   struct buf *why)
+{
+    TRY(reminder_ways_read(config, &l->ways, why));
+    if (!reminder_ways_exist(&l->ways)) return GZ_OK;
+    if (l->page.days == NULL) {
+        TRY(buf_add_str(why, "这里不能办诉讼，也就没有期限可以提醒：原因见上一行日志"));
+        return GZ_MISSING;
+    }
+    l->page.has_reminders = true;
+    const struct reminding r = {l->page.bank, l->page.days, &l->ways, l,
+                                .house = bank_litigation_house};
+    return reminder_job_open(&r, &l->reminders);
+}
+
 struct bytes bank_litigation_house(void *l, struct bytes unit)
 {
     const json_t *settings = settings_shelf_now(((const struct bank_litigation *)l)->shelf), *row;
@@ -129,6 +145,8 @@ struct bytes bank_litigation_house(void *l, struct bytes unit)
 
 void bank_litigation_close(struct bank_litigation *l)
 {
+    reminder_job_close(&l->reminders);
+    reminder_ways_fini(&l->ways);
     loan_index_job_close(&l->index);
     recognition_job_close(&l->reader);
     seal_page_fini(&l->seals);

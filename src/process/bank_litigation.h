@@ -7,6 +7,7 @@
 #include "host/config.h"
 #include "jobs/loan_index_job.h"
 #include "jobs/recognition_job.h"
+#include "jobs/reminder_job.h"
 #include "jobs/screening_job.h"
 #include "store/people/account.h"
 
@@ -18,6 +19,8 @@ struct bank_litigation {
     struct screening_job   *job;    /* NULL: suits are not set up */
     struct recognition_job *reader; /* likewise: nobody could confirm what it reads */
     struct loan_index_job  *index;  /* likewise: only pages search */
+    struct reminder_ways    ways;
+    struct reminder_job    *reminders; /* NULL: there is no way */
     struct settings_shelf  *shelf;
     struct flow_shelf      *flows; /* for its tables; NULL: it has defects, as robots are told */
     int                     files_in_minute; /* set before it is opened */
@@ -28,6 +31,9 @@ struct bank_litigation {
 enum gz_err  bank_litigation_open(const struct config *config, const struct bank *bank, void *ctx,
                                   void (*recorded)(void *ctx), struct bank_litigation *out,
                                   struct buf *why);
+/* Behind that; only where mail or a chat is configured. */
+enum gz_err  bank_litigation_remind(const struct config *config, struct bank_litigation *l,
+                                    struct buf *why);
 /* Who sues for this sub-branch. */
 struct bytes bank_litigation_house(void *l, struct bytes unit);
 void         bank_litigation_close(struct bank_litigation *l);

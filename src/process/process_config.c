@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "app/evidence/destroy_order.h"
+#include "app/litigation/board/send_reminders.h"
 #include "app/litigation/filing/court_client.h"
 #include "consortium/outside_witnesses.h"
 #include "core/submission.h"
@@ -58,6 +59,25 @@ enum { PORT_MAX = 65535, ADDRESS_MAX = 45 };
 #define OTHER_ADDRESS_ROW                                                                          \
     CHOICE_ROW("test_allow_other_address", "false|true", "false",                                  \
                "仅供测试：允许回环以外的监听地址，且只应在没有外部路由的网络中使用")
+
+#define OPTIONAL_ROW(row, kind, longest, says)                                                     \
+    {                                                                                              \
+        .name = row, .type = kind, .max = longest, .preset = "", .sentence = says                  \
+    }
+#define MINUTE_ROW(row, default_time, says)                                                        \
+    {                                                                                              \
+        .name = row, .type = CONFIG_STRING, .min = 5, .max = 5, .preset = default_time,            \
+        .sentence = says                                                                           \
+    }
+
+static const struct config_row mailbox_fields[] = {
+    {.name = "account", .type = CONFIG_STRING, .min = 1, .max = 32, .sentence = "行员的登录名"},
+    {.name = "address",
+     .type = CONFIG_STRING,
+     .min = 3,
+     .max = MAIL_ADDRESS_MAX,
+     .sentence = "他的邮件地址"},
+};
 
 const struct config_row bank_config[] = {
     ORGANISATION_ROW,
@@ -209,6 +229,36 @@ const struct config_row bank_config[] = {
      .preset = "20s",
      .sentence = "每份文书等签章服务多久"},
     PAGES_ROWS,
+    OPTIONAL_ROW("mail_url", CONFIG_STRING, PROCESS_URL_MAX,
+                 "期限提醒的邮件服务器：smtps://主机:465，或 smtp://主机:587 (STARTTLS)；"
+                 "留空则不发邮件"),
+    OPTIONAL_ROW("mail_from", CONFIG_STRING, MAIL_ADDRESS_MAX, "发件地址"),
+    OPTIONAL_ROW("mail_user", CONFIG_STRING, MAIL_ADDRESS_MAX,
+                 "登录邮件服务器的用户名；留空则不登录"),
+    OPTIONAL_ROW("mail_password_file", CONFIG_PATH, PROCESS_PATH_MAX,
+                 "它的密码所在的文件，权限 0600"),
+    {.name = "mail_to",
+     .type = CONFIG_MAPS,
+     .max = MAILBOXES_MAX,
+     .preset = "",
+     .sentence = "收提醒的行员，每人一项",
+     .fields = mailbox_fields,
+     .fields_n = COUNT_OF(mailbox_fields)},
+    OPTIONAL_ROW("chat_url_file", CONFIG_PATH, PROCESS_PATH_MAX,
+                 "工作群机器人的 Webhook 地址所在的文件，权限 0600；留空则不发群消息"),
+    CHOICE_ROW("chat_kind", "wecom|dingtalk|feishu", "wecom", "企业微信、钉钉或飞书"),
+    OPTIONAL_ROW("chat_secret_file", CONFIG_PATH, PROCESS_PATH_MAX,
+                 "钉钉、飞书的加签密钥所在的文件，权限 0600；留空则不加签"),
+    OPTIONAL_ROW("message_roots", CONFIG_PATH, PROCESS_PATH_MAX,
+                 "邮件服务器和工作群的根证书 (PEM 文件)；留空则用系统的"),
+    MINUTE_ROW("remind_from", "09:00", "每天从几点起发提醒（北京时间 HH:MM）"),
+    MINUTE_ROW("remind_last_call", "14:00", "当天到期还没办的，几点再提醒一次，不论有没有人看过"),
+    {.name = "remind_every",
+     .type = CONFIG_DURATION,
+     .min = 100,
+     .max = 15 * 60 * 1000,
+     .preset = "1m",
+     .sentence = "每隔多久查一次有没有要提醒的"},
     {.name = "tsa_url",
      .type = CONFIG_STRING,
      .max = PROCESS_URL_MAX - 1,

@@ -23,6 +23,7 @@ struct suits_page {
     struct days_board    *days;    /* likewise, and also without pages */
     struct shared_figures figures;
     struct scan_halt      halt;
+    bool                  has_reminders; /* messages tell of what nobody has looked at */
 };
 /* GZ_MISSING, with call->why: there is no board. */
 enum gz_err                    suits_page_check(const struct suits_page *p, struct page_call *call);

@@ -7,6 +7,7 @@ app_sources += files(
   'look_at_loans.c',
   'record_figures.c',
   'review_queue.c',
+  'send_reminders.c',
   'suit_board.c',
   'suit_overview.c',
   'suit_standing.c',

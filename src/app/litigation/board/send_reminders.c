@@ -1,0 +1,325 @@
+#include "app/litigation/board/send_reminders.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "app/litigation/board/duty_holder.h"
+#include "app/loan/loan_reach.h"
+#include "base/beijing.h"
+#include "host/host.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "litigation/reminder_text.h"
+#include "store/litigation/reminder_mark.h"
+
+#define CHAT_READER "#chat" /* no account can have this name */
+
+enum {
+    MAIL_TEXT_MAX = 32 * 1024,
+    RETRY_MS_MAX = 15 * 60 * 1000,
+    UNSEEN_KEPT_S = 60 * 24 * 3600, /* longer than a level lasts before the last day */
+};
+
+/* Rows of a loan that a message would say in the same words have one name. */
+struct due_duty {
+    int64_t              loan_id;
+    const json_t        *row; /* as copy_due_rows has made it */
+    char                 name[REMINDER_DUTY_SIZE];
+    struct loan_branch   lent_by;
+    struct reminder_duty duty;
+    bool                 is_in_digest; /* of the reader at hand */
+};
+
+struct reminder_round {
+    struct reminding     *r;
+    struct db            *db;
+    struct reminder_clock clock;
+    json_t               *rows; /* keeps those of the duties */
+    size_t                duties_n;
+    struct due_duty      *duties;
+    struct reminder_line *lines;        /* room for as many */
+    struct account       *staff;        /* of each mailbox; id 0: he gets no mail */
+    bool                  is_mail_away; /* the server has not answered in this round */
+};
+
+static void reminder_round_fini(struct reminder_round *x)
+{
+    json_decref(x->rows);
+    free(x->duties);
+    free(x->lines);
+    free(x->staff);
+}
+
+/* --- what is due ------------------------------------------------------------------------------ */
+
+/* As if nobody had it, or had looked. False: the row has no level. */
+static bool read_row_duty(const json_t *row, struct reminder_duty *out)
+{
+    const char *level = json_member_str(row, "level");
+    *out = (struct reminder_duty){.level = strcmp(level, "red") == 0      ? REMINDER_RED
+                                           : strcmp(level, "orange") == 0 ? REMINDER_ORANGE
+                                                                          : REMINDER_YELLOW,
+                                  .is_held = strcmp(json_member_str(row, "state"), "held") == 0};
+    if (time_minute_decode(json_member_bytes(row, "time"), &out->minute) != GZ_OK) out->minute = 0;
+    return level[0] != 0 && date_decode(json_member_bytes(row, "last"), &out->last) == GZ_OK;
+}
+
+/* A suit that staff have entered, such as one from the counter, stands on its loan's page. */
+static bool has_suit_page(const json_t *life, const json_t *row)
+{
+    const json_t *suit =
+        json_object_get(json_object_get(life, "suits"), json_member_str(row, "suit"));
+    return suit != NULL && !json_is_true(json_object_get(suit, "is_entered"));
+}
+
+/* A held right names the suit that holds it, but is saved on the loan's page. Only these members
+ * leave the board: none of them is personal. */
+static enum gz_err copy_due_rows(void *ctx, const struct listed_days *loan)
+{
+    static const char *const members[] = {"code", "kind", "last", "level", "state", "suit", "time"};
+    struct reminder_round   *x = ctx;
+    const json_t            *row;
+    size_t                   i;
+    json_array_foreach(loan->rows, i, row) {
+        struct reminder_duty d;
+        if (!read_row_duty(row, &d) || reminder_reason_of(&d, x->clock) == REMINDER_NONE) continue;
+        json_t *copy = json_pack("{s:I, s:s, s:b}", "loan_id", (json_int_t)loan->loan_id, "loan",
+                                 json_member_str(loan->life, "id"), "is_at_suit",
+                                 !d.is_held && has_suit_page(loan->life, row));
+        if (json_array_append_new(x->rows, copy) != 0) return GZ_MEMORY;
+        for (size_t k = 0; k < COUNT_OF(members); k++) {
+            const char *text = json_string_value(json_object_get(row, members[k]));
+            if (text != NULL && json_object_set_new(copy, members[k], json_string(text)) != 0)
+                return GZ_MEMORY;
+        }
+    }
+    return GZ_OK;
+}
+
+static bool has_mailbox(const struct reminder_round *x, int64_t account)
+{
+    for (size_t i = 0; i < x->r->ways->mailboxes_n; i++)
+        if (x->staff[i].id == account) return true;
+    return false;
+}
+
+/* GZ_MISSING: its loan was destroyed meanwhile. */
+static enum gz_err read_due_duty(const struct reminder_round *x, const json_t *row,
+                                 struct due_duty *d)
+{
+    const struct duty_place at = {x->r->bank, x->db, x->r->house(x->r->ctx, BYTES_LIT(""))};
+    struct duty_holder      holder;
+    *d = (struct due_duty){json_integer_value(json_object_get(row, "loan_id")), .row = row};
+    (void)read_row_duty(row, &d->duty);
+    (void)snprintf(d->name, sizeof d->name, "%lld %s %s %s %s", (long long)d->loan_id,
+                   json_member_str(row, "code"), json_member_str(row, "last"),
+                   json_member_str(row, "level"), json_member_str(row, "suit"));
+    TRY(duty_holder_get(&at, d->loan_id, row, &holder));
+    d->duty.has_looked = holder.has_looked;
+    d->duty.owner = has_mailbox(x, holder.account) ? holder.account : 0;
+    return loan_branch_of(x->r->bank, x->db, d->loan_id, &d->lent_by);
+}
+
+static enum gz_err read_due_duties(struct reminder_round *x)
+{
+    const json_t *row;
+    size_t        i;
+    x->duties = calloc(json_array_size(x->rows), sizeof *x->duties);
+    x->lines = calloc(json_array_size(x->rows), sizeof *x->lines);
+    if (x->duties == NULL || x->lines == NULL) return GZ_MEMORY;
+    json_array_foreach(x->rows, i, row) {
+        const enum gz_err e = read_due_duty(x, row, &x->duties[x->duties_n]);
+        if (e != GZ_OK && e != GZ_MISSING) return e;
+        x->duties_n += e == GZ_OK;
+    }
+    return GZ_OK;
+}
+
+static enum gz_err read_staff(struct reminder_round *x)
+{
+    const struct reminder_ways *w = x->r->ways;
+    x->staff = calloc(w->mailboxes_n + 1, sizeof *x->staff);
+    if (x->staff == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < w->mailboxes_n; i++) {
+        const enum gz_err e = account_get(x->db, bytes_str(w->mailboxes[i].account), &x->staff[i]);
+        if (e != GZ_OK && e != GZ_MISSING) return e;
+        if (x->staff[i].is_disabled) x->staff[i].id = 0;
+    }
+    return GZ_OK;
+}
+
+/* --- marks ------------------------------------------------------------------------------------ */
+
+struct reader_marks {
+    json_t *by_duty;
+    int64_t newest_s;
+};
+
+static void reader_marks_fini(struct reader_marks *m)
+{
+    json_decref(m->by_duty);
+}
+
+static enum gz_err keep_mark(void *ctx, const struct reminder_mark *m)
+{
+    struct reader_marks *marks = ctx;
+    if (m->at_s > marks->newest_s) marks->newest_s = m->at_s;
+    return json_object_set_new(marks->by_duty, m->duty, json_integer(m->at_s)) == 0 ? GZ_OK
+                                                                                    : GZ_MEMORY;
+}
+
+static enum gz_err read_marks(struct db *db, const char *reader, struct reader_marks *out)
+{
+    out->by_duty = json_object();
+    return reminder_marks_list(db, reader, keep_mark, out);
+}
+
+static int64_t mark_of(const struct reader_marks *m, const struct due_duty *d)
+{
+    return json_integer_value(json_object_get(m->by_duty, d->name));
+}
+
+static enum gz_err mark_unseen(struct reminder_round *x)
+{
+    DEFER(reader_marks_fini) struct reader_marks marks = {0};
+    bool                                         has_changed = false;
+    TRY(read_marks(x->db, REMINDER_UNSEEN_MARK, &marks));
+    for (struct due_duty *d = x->duties; d < x->duties + x->duties_n; d++) {
+        d->duty.unseen_s = mark_of(&marks, d);
+        d->duty.unseen_s = reminder_unseen_since(&d->duty, x->clock);
+        has_changed = has_changed || d->duty.unseen_s != mark_of(&marks, d);
+    }
+    if (!has_changed) return GZ_OK;
+    DB_BEGIN(x->db);
+    for (const struct due_duty *d = x->duties; d < x->duties + x->duties_n; d++) {
+        const struct reminder_mark m = {REMINDER_UNSEEN_MARK, d->name, d->duty.unseen_s};
+        if (m.at_s != mark_of(&marks, d)) TRY(reminder_mark_put(x->db, &m));
+    }
+    TRY(reminder_marks_forget(x->db, REMINDER_UNSEEN_MARK, x->clock.now_s - UNSEEN_KEPT_S));
+    return db_commit(x->db);
+}
+
+static enum gz_err mark_told(const struct reminder_round *x, const char *reader)
+{
+    const struct time now = {x->clock.now_s, 0};
+    DB_BEGIN(x->db);
+    TRY(reminder_marks_forget(x->db, reader, beijing_midnight(date_in_beijing(now)).s));
+    for (const struct due_duty *d = x->duties; d < x->duties + x->duties_n; d++)
+        if (d->is_in_digest)
+            TRY(reminder_mark_put(x->db, &(struct reminder_mark){reader, d->name, now.s}));
+    return db_commit(x->db);
+}
+
+/* --- one reader ------------------------------------------------------------------------------- */
+
+static struct reminder_line line_of_duty(const struct due_duty *d, struct reminder_clock clock)
+{
+    const bool is_at_suit = json_is_true(json_object_get(d->row, "is_at_suit"));
+    return (struct reminder_line){.loan = json_member_str(d->row, "loan"),
+                                  .suit = is_at_suit ? json_member_str(d->row, "suit") : "",
+                                  .code = json_member_str(d->row, "code"),
+                                  .kind = json_member_str(d->row, "kind"),
+                                  .last = d->duty.last,
+                                  .reason = reminder_reason_of(&d->duty, clock)};
+}
+
+/* who NULL: the chat. Returns how many lines his digest has; 0: it is not his turn. The rows of a
+ * loan come by their days and codes, so those of one name mostly follow one another. */
+static size_t choose_lines(struct reminder_round *x, const struct account *who,
+                           const struct reader_marks *marks)
+{
+    struct reminder_reader reader = {.message_s = marks->newest_s};
+    struct permit          permit = {0};
+    const char            *before = "";
+    size_t                 n = 0;
+    bool                   is_turn = false;
+    if (who != NULL) {
+        permit = account_permit(who, ACT_SUIT_LIST);
+        permit.house = x->r->house(x->r->ctx, permit_unit(&permit));
+        reader.account = who->id;
+        reader.drafts = account_may(who, ACT_SUIT_DRAFT);
+        reader.reviews = account_may(who, ACT_SUIT_REVIEW);
+    }
+    for (struct due_duty *d = x->duties; d < x->duties + x->duties_n; d++) {
+        reader.told_s = mark_of(marks, d);
+        const enum reminder_turn turn = who == NULL || loan_is_reached(&permit, &d->lent_by)
+                                            ? reminder_turn_of(&d->duty, &reader, x->clock)
+                                            : REMINDER_SILENT;
+        is_turn = is_turn || turn == REMINDER_NOW;
+        d->is_in_digest = turn != REMINDER_SILENT && strcmp(d->name, before) != 0;
+        if (!d->is_in_digest) continue;
+        before = d->name;
+        x->lines[n++] = line_of_duty(d, x->clock);
+    }
+    return is_turn ? n : 0;
+}
+
+/* box NULL: to the chat. */
+static enum gz_err send_digest(const struct reminder_round *x, const struct mailbox *box, size_t n,
+                               struct buf *why)
+{
+    DEFER(buf_fini) struct buf   subject = {0}, text = {0};
+    const struct reminder_ways  *w = x->r->ways;
+    const struct reminder_digest digest = {(const char *)w->pages_url.p,
+                                           date_in_beijing((struct time){x->clock.now_s, 0}),
+                                           x->lines, n, box ? MAIL_TEXT_MAX : CHAT_TEXT_MAX};
+    TRY(reminder_digest_write(&digest, &subject, &text));
+    if (box == NULL) return chat_send(&w->chat, buf_bytes(&text), why);
+    const struct mail_message m = {box->address, buf_bytes(&subject), buf_bytes(&text)};
+    return mail_send(&w->mail, &m, why);
+}
+
+static void put_retry_off(struct reminder_retry *retry, int64_t every_ms)
+{
+    retry->wait_ms = retry->wait_ms == 0 ? every_ms : 2 * retry->wait_ms;
+    if (retry->wait_ms > RETRY_MS_MAX) retry->wait_ms = RETRY_MS_MAX;
+    retry->at_ms = clock_monotonic_ms() + retry->wait_ms;
+}
+
+/* i: of a mailbox; behind them, the chat. */
+static enum gz_err remind_reader(struct reminder_round *x, size_t i)
+{
+    DEFER(reader_marks_fini) struct reader_marks marks = {0};
+    DEFER(buf_fini) struct buf                   why = {0};
+    const struct reminder_ways                  *w = x->r->ways;
+    const struct mailbox                        *box = i < w->mailboxes_n ? &w->mailboxes[i] : NULL;
+    const char                                  *reader = box != NULL ? box->account : CHAT_READER;
+    struct reminder_retry                       *retry = &x->r->retries[i];
+    if (clock_monotonic_ms() < retry->at_ms) return GZ_OK;
+    TRY(read_marks(x->db, reader, &marks));
+    const size_t n = choose_lines(x, box != NULL ? &x->staff[i] : NULL, &marks);
+    if (n == 0) return GZ_OK;
+    const enum gz_err e = send_digest(x, box, n, &why);
+    if (e != GZ_OK && e != GZ_IO && e != GZ_DENIED) return e;
+    /* Also after a success, until it is marked: a full disk must not bring a message a round. */
+    put_retry_off(retry, w->every_ms);
+    if (e != GZ_OK) {
+        x->is_mail_away = box != NULL && e == GZ_IO;
+        log_line(LOG_ALARM, "reminders", "not sent, tried again later to=%s why=%.*s", reader,
+                 (int)why.n, (const char *)why.p);
+        return GZ_OK;
+    }
+    TRY(mark_told(x, reader));
+    *retry = (struct reminder_retry){0};
+    log_line(LOG_INFO, "reminders", "sent to=%s duties=%zu", reader, n);
+    return GZ_OK;
+}
+
+enum gz_err reminders_send(struct reminding *r, struct time now)
+{
+    const struct reminder_ways *w = r->ways;
+    DB_SESSION(db, r->bank->pool);
+    DEFER(reminder_round_fini)
+    struct reminder_round x = {
+        r, db, {now.s, w->first_minute, w->last_call_minute}, .rows = json_array()};
+    TRY(days_board_each(r->board, NULL, date_in_beijing(now), copy_due_rows, &x));
+    if (json_array_size(x.rows) == 0) return GZ_OK;
+    TRY(read_staff(&x));
+    TRY(read_due_duties(&x));
+    /* Where the disk takes nothing, last days are told all the same. */
+    const enum gz_err marked = mark_unseen(&x);
+    if (w->chat.link.url[0] != 0) TRY(remind_reader(&x, w->mailboxes_n));
+    for (size_t i = 0; i < w->mailboxes_n && !x.is_mail_away; i++)
+        if (x.staff[i].id != 0) TRY(remind_reader(&x, i));
+    return marked;
+}

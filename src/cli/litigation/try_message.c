@@ -1,0 +1,77 @@
+/* guzheng try-message: does the configuration of mail and chat work? */
+#include <stdio.h>
+
+#include "cli/commands.h"
+#include "host/error_text.h"
+#include "process/process.h"
+#include "process/process_config.h"
+#include "process/process_store.h"
+#include "process/reminder_ways.h"
+#include "store/people/account.h"
+
+#define TRIAL_SUBJECT "固证：试发的消息"
+
+static const char usage[] =
+    "usage: guzheng try-message --config FILE\n"
+    "  照银行进程的配置，给 mail_to 里的每个人和工作群各发一条试发的消息，逐一写明结果。\n"
+    "退出码：0 都已发出，1 有没发出的或配置不对，2 用法不对\n";
+
+/* Counts the failure, and empties *why. */
+static void say_trial(const char *whom, enum gz_err e, struct buf *why, size_t *failed)
+{
+    if (e == GZ_OK) printf("%s：已发出\n", whom);
+    else if (why->n == 0) printf("%s：没有发出。%s\n", whom, error_text(e));
+    else printf("%s：没有发出。%.*s\n", whom, (int)why->n, (const char *)why->p);
+    *failed += e != GZ_OK;
+    why->n = 0;
+}
+
+static enum gz_err try_mailbox(struct db *db, const struct reminder_ways *w,
+                               const struct mailbox *m, struct bytes text, struct buf *why)
+{
+    struct account    a;
+    const enum gz_err e = account_get(db, bytes_str(m->account), &a);
+    if (e != GZ_OK && e != GZ_MISSING) return e;
+    if (e == GZ_MISSING || a.is_disabled) {
+        TRY(buf_add_str(why, "没有这个登录名，或已停用：请改正 mail_to"));
+        return GZ_MISSING;
+    }
+    const struct mail_message trial = {m->address, BYTES_LIT(TRIAL_SUBJECT), text};
+    return mail_send(&w->mail, &trial, why);
+}
+
+static enum gz_err try_ways(const struct config *config, size_t *failed, struct buf *why)
+{
+    DEFER(reminder_ways_fini) struct reminder_ways w = {0};
+    DEFER(db_close) struct db                     *db = NULL;
+    DEFER(buf_fini) struct buf                     text = {0};
+    TRY(reminder_ways_read(config, &w, why));
+    if (!reminder_ways_exist(&w)) {
+        TRY(buf_add_str(why, "没有设置消息提醒：请在配置里填写 mail_url 或 chat_url_file\n"));
+        return GZ_MISSING;
+    }
+    TRY(buf_add_all(&text, TRIAL_SUBJECT "\n期限将到而没有人查看时，提醒会发到这里。\n",
+                    "请试一下链接：", (const char *)w.pages_url.p, "/today\n"));
+    if (w.mailboxes_n > 0) TRY(process_open_database(config, &db, why));
+    for (const struct mailbox *m = w.mailboxes; m < w.mailboxes + w.mailboxes_n; m++)
+        say_trial(m->account, try_mailbox(db, &w, m, buf_bytes(&text), why), why, failed);
+    if (w.chat.link.url[0] != 0)
+        say_trial("工作群", chat_send(&w.chat, buf_bytes(&text), why), why, failed);
+    return GZ_OK;
+}
+
+int command_try_message(int argc, char **argv)
+{
+    DEFER(config_free) struct config *config = NULL;
+    DEFER(buf_fini) struct buf        why = {0};
+    size_t                            failed = 0;
+    if (argc == 2 && strcmp(argv[1], "--help") == 0) return fputs(usage, stdout) < 0;
+    if (argc != 3 || strcmp(argv[1], "--config") != 0) {
+        fputs(usage, stderr);
+        return STATUS_USAGE;
+    }
+    enum gz_err e = config_read(argv[2], bank_config, bank_config_n, &config, &why);
+    if (e == GZ_OK) e = try_ways(config, &failed, &why);
+    e = process_say("try-message", "没有试发", e, &why);
+    return e == GZ_OK && failed == 0 ? STATUS_OK : PROCESS_FAILED;
+}

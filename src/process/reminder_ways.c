@@ -1,0 +1,137 @@
+#include "process/reminder_ways.h"
+
+#include <stdio.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "host/file.h"
+
+enum { SECRET_MAX = 2048, OTHERS_MODE = 077 };
+
+static enum gz_err note_defect(bool is_wrong, const char *sentence, struct buf *why)
+{
+    return is_wrong ? buf_add_all(why, sentence, "\n") : GZ_OK;
+}
+
+/* *out is "" where no file is named, or it has a defect. */
+static enum gz_err read_secret(const struct config *config, const char *row, struct buf *kept,
+                               const char **out, struct buf *why)
+{
+    const char *path = config_text(config, row);
+    struct stat s;
+    *out = "";
+    if (path[0] == 0) return GZ_OK;
+    if (stat(path, &s) == 0 && S_ISREG(s.st_mode) && (s.st_mode & OTHERS_MODE) != 0)
+        return buf_addf(why, "%s 别人也能读：请执行 chmod 600 %s\n", row, path);
+    const enum gz_err e = file_read(path, SECRET_MAX, kept);
+    while (kept->n > 0 && kept->p[kept->n - 1] <= ' ') kept->n--;
+    if (e != GZ_OK || kept->n == 0 || !text_is_plain(buf_bytes(kept)))
+        return buf_addf(why, "%s 读不了：%s 须存在，只有一行，只用英文字母、数字和符号\n", row,
+                        path);
+    TRY(buf_add_byte(kept, 0));
+    *out = (const char *)kept->p;
+    return GZ_OK;
+}
+
+static enum gz_err read_mailboxes(const struct config *config, struct reminder_ways *w,
+                                  struct buf *why)
+{
+    w->mailboxes_n = config_count(config, "mail_to");
+    for (size_t i = 0; i < w->mailboxes_n; i++) {
+        const struct config *row = config_map_at(config, "mail_to", i);
+        struct mailbox      *m = &w->mailboxes[i];
+        *m = (struct mailbox){config_text(row, "account"), config_text(row, "address")};
+        if (!mail_is_address(m->address))
+            TRY(buf_addf(why, "mail_to 第 %zu 项的 address 须是一个邮件地址\n", i + 1));
+        for (size_t k = 0; k < i; k++)
+            if (strcmp(w->mailboxes[k].account, m->account) == 0)
+                TRY(buf_addf(why, "mail_to 里 %s 写了两次：每人一个地址\n", m->account));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err read_mail_way(const struct config *config, struct reminder_ways *w,
+                                 struct buf *why)
+{
+    struct mail_server *s = &w->mail;
+    const char         *url = s->link.url = config_text(config, "mail_url");
+    s->from = config_text(config, "mail_from");
+    s->user = config_text(config, "mail_user");
+    TRY(read_mailboxes(config, w, why));
+    if (url[0] == 0) return note_defect(w->mailboxes_n > 0, "有 mail_to 须同时填写 mail_url", why);
+    TRY(note_defect(message_link_host(url, "smtp") == MESSAGE_HOST_NONE &&
+                        message_link_host(url, "smtps") == MESSAGE_HOST_NONE,
+                    "mail_url 须写成 smtps://主机:465 或 smtp://主机:587，不带用户名和密码", why));
+    TRY(note_defect(!mail_is_address(s->from), "mail_from 须是一个邮件地址", why));
+    TRY(note_defect(w->mailboxes_n == 0, "mail_to 里须至少有一个人", why));
+    TRY(note_defect((s->user[0] == 0) != (config_text(config, "mail_password_file")[0] == 0),
+                    "mail_user 和 mail_password_file 须都填写，或都不填", why));
+    return read_secret(config, "mail_password_file", &w->password, &s->password, why);
+}
+
+static enum gz_err read_chat_way(const struct config *config, struct reminder_ways *w,
+                                 struct buf *why)
+{
+    struct chat_hook *h = &w->chat;
+    const char       *kind = config_text(config, "chat_kind");
+    h->kind = strcmp(kind, "feishu") == 0     ? CHAT_FEISHU
+              : strcmp(kind, "dingtalk") == 0 ? CHAT_DINGTALK
+                                              : CHAT_WECOM;
+    TRY(read_secret(config, "chat_url_file", &w->chat_url, &h->link.url, why));
+    TRY(read_secret(config, "chat_secret_file", &w->chat_secret, &h->secret, why));
+    TRY(note_defect(h->kind == CHAT_WECOM && h->secret[0] != 0,
+                    "企业微信不加签：请删去 chat_secret_file，或改正 chat_kind", why));
+    return note_defect(h->link.url[0] != 0 &&
+                           message_link_host(h->link.url, "https") == MESSAGE_HOST_NONE &&
+                           message_link_host(h->link.url, "http") != MESSAGE_HOST_LOCAL,
+                       "chat_url_file 里的地址须以 https:// 开头；http:// 只限本机的网关", why);
+}
+
+static enum gz_err read_minute(const struct config *config, const char *row, int *out,
+                               struct buf *why)
+{
+    if (time_minute_decode(bytes_str(config_text(config, row)), out) == GZ_OK) return GZ_OK;
+    return buf_addf(why, "%s 须为 HH:MM，如 09:00\n", row);
+}
+
+static enum gz_err read_pages_url(const struct config *config, struct reminder_ways *w,
+                                  struct buf *why)
+{
+    struct bytes url = bytes_str(config_text(config, "pages_url"));
+    while (bytes_ends(url, BYTES_LIT("/"))) url.n--;
+    TRY(buf_add(&w->pages_url, url));
+    TRY(buf_add_byte(&w->pages_url, 0));
+    const bool is_url =
+        bytes_starts(url, BYTES_LIT("https://")) || bytes_starts(url, BYTES_LIT("http://"));
+    return note_defect(!is_url || config_integer(config, "pages_port") == 0,
+                       "消息里的链接指向网页：须填写 pages_port 和 pages_url (https://…)", why);
+}
+
+enum gz_err reminder_ways_read(const struct config *config, struct reminder_ways *out,
+                               struct buf *why)
+{
+    const size_t before = why->n;
+    const char  *roots = config_text(config, "message_roots");
+    out->mail.link.roots = out->chat.link.roots = roots;
+    out->every_ms = config_integer(config, "remind_every");
+    TRY(note_defect(roots[0] != 0 && access(roots, R_OK) != 0,
+                    "message_roots 读不了：须是根证书 (PEM) 的文件", why));
+    TRY(read_mail_way(config, out, why));
+    TRY(read_chat_way(config, out, why));
+    TRY(read_minute(config, "remind_from", &out->first_minute, why));
+    TRY(read_minute(config, "remind_last_call", &out->last_call_minute, why));
+    TRY(note_defect(why->n == before && out->last_call_minute <= out->first_minute,
+                    "remind_last_call 须晚于 remind_from", why));
+    if (reminder_ways_exist(out)) TRY(read_pages_url(config, out, why));
+    return why->n == before ? GZ_OK : GZ_MALFORMED;
+}
+
+void reminder_ways_fini(struct reminder_ways *w)
+{
+    wiped_buf_fini(&w->password);
+    wiped_buf_fini(&w->chat_url);
+    wiped_buf_fini(&w->chat_secret);
+    buf_fini(&w->pages_url);
+}

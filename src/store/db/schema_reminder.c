@@ -1,0 +1,9 @@
+#include "store/db/schema.h"
+
+/* reminder_mark.h */
+const char schema_reminders[] = "CREATE TABLE reminder_mark ("
+                                " reader TEXT NOT NULL,"
+                                " duty TEXT NOT NULL,"
+                                " at_s INTEGER NOT NULL,"
+                                " PRIMARY KEY (reader, duty)"
+                                ") STRICT, WITHOUT ROWID;";
