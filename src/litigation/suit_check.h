@@ -13,11 +13,3 @@ enum gz_err suit_check_parties(const struct suit_facts *s, struct suit_defects *
 enum gz_err suit_check_proof(const struct suit_facts *s, struct suit_defects *d);
 /* Is a cost of this name one that the court itself takes? */
 bool        suit_cost_is_courts(struct bytes name);
-
-/* The first day on which a right ends: the period in which a guarantor answers, or the limitation
- * of the suit (诉讼时效; guarantor NULL). s->derived is there. */
-struct suit_expiry {
-    struct date              on; /* the last day on which there is time */
-    const struct suit_party *guarantor;
-};
-struct suit_expiry suit_first_expiry(const struct suit_facts *s);

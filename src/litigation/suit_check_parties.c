@@ -106,19 +106,6 @@ static struct date limitation_end(const struct suit_facts *s)
     return period_months_later(later_of(first_due(s), s->reminded_on), LIMITATION_MONTHS);
 }
 
-struct suit_expiry suit_first_expiry(const struct suit_facts *s)
-{
-    const struct suit_party *guarantors = s->derived->guarantors.first;
-    struct suit_expiry       first = {.on = limitation_end(s)};
-    for (size_t i = 0; i < s->derived->guarantors.n; i++) {
-        const struct date end = guarantee_end(s, guarantors[i].guarantee);
-        if (was_asked_in_time(guarantors[i].guarantee, end)) continue;
-        if (date_to_days(end) < date_to_days(first.on))
-            first = (struct suit_expiry){end, &guarantors[i]};
-    }
-    return first;
-}
-
 static enum gz_err check_guarantor(const struct suit_facts *s, const struct suit_party *p,
                                    struct suit_defects *d)
 {

@@ -184,7 +184,7 @@ static enum gz_err screen_for_list(const struct litigation *l, const struct loan
     x->next_ms = next_look_in_order(l, &s.claim.counted);
     TRY(loan_life_of(l, &s.facts, &s.claim, &x->life));
     if (screened_loan_is_in_default(&s)) {
-        TRY(overview_of_screening(l, today, &s, &x->overview));
+        TRY(overview_of_screening(l, today, &s, x->life, &x->overview));
         x->is_put = true;
         x->next_ms = next_midnight_ms();
     }

@@ -9,17 +9,20 @@
 #include "app/litigation/board/suit_standing.h"
 #include "app/litigation/filing/changed_filing.h"
 #include "app/litigation/suit/judge_suit.h"
+#include "app/litigation/suit/last_days.h"
+#include "app/litigation/suit/loan_life.h"
 #include "app/litigation/suit/screened_rules.h"
 #include "app/litigation/suit/suit_papers.h"
 #include "app/litigation/suit/suit_text.h"
-#include "app/litigation/suit/taken_suit.h"
 #include "app/loan/loan_stranger.h"
 #include "app/record/loan_text.h"
+#include "base/beijing.h"
+#include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/json_text.h"
 #include "litigation/court_state.h"
-#include "litigation/suit_check.h"
 #include "litigation/suit_claim.h"
 #include "litigation/working_day.h"
 #include "store/evidence/matter.h"
@@ -98,30 +101,33 @@ static void set_branch(json_t *row, const struct loan_facts *f)
     json_object_set_new(row, "sub_branch", json_of(loan_lent_by(f, "sub_branch")));
 }
 
-static enum gz_err read_expiry(struct opened_suit *opened, json_t *row)
+static bool is_expiring_right(const json_t *day)
 {
-    const struct suit_facts *s = suit_facts_of(opened);
-    if (s->derived == NULL) return GZ_OK;
-    const struct suit_expiry e = suit_first_expiry(s);
-    json_t                  *expiry = json_pack("{s:o}", "on", json_day(e.on));
-    if (e.guarantor != NULL) json_object_set_new(expiry, "guarantor", json_of(e.guarantor->name));
-    return json_object_set_new(row, "expiry", expiry) == 0 ? GZ_OK : GZ_MEMORY;
+    static const char *const codes[] = {"limitation", "guarantee", "guarantor_limitation"};
+    if (!json_is_string(json_object_get(day, "last")) ||
+        strcmp(json_member_str(day, "state"), "held") == 0)
+        return false;
+    for (size_t i = 0; i < COUNT_OF(codes); i++)
+        if (strcmp(json_member_str(day, "code"), codes[i]) == 0) return true;
+    return false;
 }
 
-/* *is_whole: what follows from the suit could be told, so that all rules have run. */
-static enum gz_err set_expiry(json_t *row, const json_t *suit, bool *is_whole)
+/* The list is in the order of its last days. Where it cannot be counted, the board of days says so.
+ */
+static enum gz_err set_expiry(json_t *row, const json_t *life, struct date today)
 {
-    DEFER(suit_close) struct opened_suit *opened = NULL;
-    DEFER(json_unref) json_t             *bare = suit_without_evidence(suit);
-    char                                 *text = json_dumps(bare, JSON_COMPACT);
-    if (text == NULL) return GZ_MEMORY;
-    enum gz_err e = suit_open(bytes_str(text), &opened);
-    if (e == GZ_OK) e = read_expiry(opened, row);
-    *is_whole = json_object_get(row, "expiry") != NULL;
-    suit_close(&opened);
-    explicit_bzero(text, strlen(text));
-    free(text);
-    return e == GZ_MALFORMED ? GZ_OK : e;
+    DEFER(json_unref) json_t *days = NULL;
+    const json_t             *day;
+    size_t                    i;
+    if (last_days_of(life, today, NULL, &days) == GZ_MEMORY) return GZ_MEMORY;
+    json_array_foreach(days, i, day) {
+        if (!is_expiring_right(day)) continue;
+        const bool is_period = strcmp(json_member_str(day, "code"), "guarantee") == 0;
+        json_t *expiry = json_pack("{s:O, s:O*}", "on", json_object_get(day, "last"), "guarantor",
+                                   is_period ? json_object_get(day, "party_name") : NULL);
+        return json_object_set_new(row, "expiry", expiry) == 0 ? GZ_OK : GZ_MEMORY;
+    }
+    return GZ_OK;
 }
 
 /* --- a loan ----------------------------------------------------------------------------------- */
@@ -147,18 +153,31 @@ static void set_result(json_t *row, const struct suit_findings *f)
     }
 }
 
+/* *is_whole: what follows from the suit could be told, so that all rules have run. */
+static enum gz_err find_whole(const json_t *suit, bool *is_whole)
+{
+    DEFER(wiped_buf_fini) struct buf      text = {0};
+    DEFER(suit_close) struct opened_suit *opened = NULL;
+    DEFER(json_unref) json_t             *bare = suit_without_evidence(suit);
+    TRY(json_add_text(bare, &text));
+    const enum gz_err e = suit_open(buf_bytes(&text), &opened);
+    *is_whole = e == GZ_OK && suit_facts_of(opened)->derived != NULL;
+    return e == GZ_MALFORMED ? GZ_OK : e;
+}
+
 enum gz_err overview_of_screening(const struct litigation *l, struct date today,
-                                  struct screened_loan *s, struct overview *o)
+                                  struct screened_loan *s, const json_t *life, struct overview *o)
 {
     DEFER(json_unref) json_t *row = json_object();
     DEFER(json_unref) json_t *detail = json_pack("{s:o}", "on", json_day(today));
     bool                      is_whole = false;
     if (s->suit != NULL) {
         TRY(suit_judge(s->suit, true, &s->findings));
-        TRY(set_expiry(row, s->suit, &is_whole));
+        TRY(find_whole(s->suit, &is_whole));
         suit_set_summary(row, s->suit);
         json_object_set(row, "overdue_since", json_object_get(s->suit, "overdue_since"));
     }
+    TRY(set_expiry(row, life, today));
     json_object_set_new(row, "id", json_string(s->facts.matter));
     screened_loan_name(s, row);
     set_branch(row, &s->facts);
@@ -225,6 +244,15 @@ static bool is_at_court(const json_t *row)
     return false;
 }
 
+static enum gz_err set_suit_expiry(const struct litigation *l, const struct suit *s, json_t *row)
+{
+    DEFER(json_unref) json_t *life = NULL;
+    const struct date         today = date_in_beijing(clock_now());
+    const enum gz_err         e = loan_life_read(l, s->matter_id, today, &life);
+    if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
+    return set_expiry(row, life, today);
+}
+
 static enum gz_err set_facts(const struct litigation *l, const struct matter *m, json_t *row)
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
@@ -274,7 +302,6 @@ static enum gz_err seal_suit(const struct litigation *l, const struct matter *m,
 {
     DEFER(json_unref) json_t *row = json_object();
     DEFER(json_unref) json_t *suit = NULL;
-    bool                      is_whole;
     TRY(open_suit(l, s, &suit));
     suit_set_summary(row, suit);
     json_object_set(row, "overdue_since", json_object_get(suit, "overdue_since"));
@@ -282,7 +309,7 @@ static enum gz_err seal_suit(const struct litigation *l, const struct matter *m,
     TRY(set_judged(l, s, suit, row));
     TRY(set_changed(l, s, row));
     TRY(suit_set_filed(l->db, s->id, row));
-    if (!is_at_court(row) && !suit_is_taken_over(suit)) TRY(set_expiry(row, suit, &is_whole));
+    if (!is_at_court(row)) TRY(set_suit_expiry(l, s, row));
     return overview_seal(l->bank, l->db, row, NULL, o);
 }
 

@@ -9,9 +9,9 @@
 enum gz_err suit_set_filed(struct db *db, int64_t suit_id, json_t *to);
 
 /* Seals into o->sealed what a list shows of this loan, to whose findings it adds those of papers.
- */
+ * life: loan_life.h, by which the right that ends first is told. */
 enum gz_err overview_of_screening(const struct litigation *l, struct date today,
-                                  struct screened_loan *s, struct overview *o);
+                                  struct screened_loan *s, const json_t *life, struct overview *o);
 
 struct overview_round {
     size_t left; /* stale ones that a further call makes */

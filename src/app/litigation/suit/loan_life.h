@@ -4,8 +4,8 @@
  *   id contract_no borrower   the loan's handle, and what lists call it
  *   total                     what is owed; absent: not known
  *   events                    as `guzheng calc deadlines` reads them
- *   parties                   [{"key", "name", "is_guarantor", "known_as"}]; key is an event's
- *                             `party`, known_as has his other and earlier names and numbers
+ *   parties                   [{"key", "name", "is_guarantor", "mode"?, "known_as"}]; key is an
+ *                             event's `party`, known_as has his other and earlier names and numbers
  *   look_again                the next day on which the same records may give other events
  *   things                    [{"key", "name"}]; key is an event's `thing`
  *   suits                     {reference: what docket_events.h says of it} */

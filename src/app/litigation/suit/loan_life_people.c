@@ -204,8 +204,9 @@ static json_t *months_of_guarantee(const struct loan_facts *f, const json_t *d)
 }
 
 /* A day on which staff say that he was asked has no receipt, so it is no sure demand. */
-static enum gz_err add_guarantee(const struct people_making *x, const json_t *d, json_t *key)
+static enum gz_err add_guarantee(const struct people_making *x, const json_t *d, json_t *party)
 {
+    json_t       *key = json_object_get(party, "key");
     const json_t *terms = json_object_get(d, "guarantee");
     const char   *mode = json_member_str(terms, "mode");
     const bool    has_mode = strcmp(mode, "joint") == 0 || strcmp(mode, "general") == 0;
@@ -218,6 +219,7 @@ static enum gz_err add_guarantee(const struct people_making *x, const json_t *d,
                               months_of_guarantee(x->f, d), "each", is_each ? json_true() : NULL,
                               "max", has_max ? json_true() : NULL);
     if (json_array_append_new(list_of_life(x, "events"), event) != 0) return GZ_MEMORY;
+    if (has_mode) json_object_set_new(party, "mode", json_string(mode));
     if (!input_date_decode(json_member_bytes(terms, "demanded_on"), &asked)) return GZ_OK;
     event = json_pack("{s:s, s:o, s:O, s:b}", "event", "demand", "on", json_day(asked), "party",
                       key, "sure", false);
@@ -231,7 +233,7 @@ static enum gz_err add_party(const struct people_making *x, const json_t *d)
     if (party == NULL || find_by_key(parties, json_member_bytes(party, "key")) != NULL)
         return GZ_OK;
     if (json_array_append(parties, party) != 0) return GZ_MEMORY;
-    return has_role(d, "guarantor") ? add_guarantee(x, d, json_object_get(party, "key")) : GZ_OK;
+    return has_role(d, "guarantor") ? add_guarantee(x, d, party) : GZ_OK;
 }
 
 /* --- things ----------------------------------------------------------------------------------- */
