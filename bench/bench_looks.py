@@ -23,7 +23,7 @@ from small_court import CHINA  # noqa: E402
 
 from table import head, row  # noqa: E402
 
-IN_DEFAULT, IN_ORDER = [*map(int, sys.argv[1:]), *(2000, 10000)[len(sys.argv) - 1:]]
+SIZES = [2000, 10000]
 TODAY = datetime.now(CHINA).date()
 
 
@@ -97,26 +97,27 @@ def slowest_news(desk: EmptyBranch, loans: list[Loan]) -> float:
 
 
 def main() -> None:
+    in_default, in_order = [*map(int, sys.argv[1:]), *SIZES[len(sys.argv) - 1:]]
     head("loans looked at", "")
     with Consortium() as chain:
         desk = EmptyBranch(chain)
         late, sound = life(420, 11), life(190, 6)
-        for at in range(0, IN_DEFAULT + IN_ORDER, 1000):
-            push(chain.api_port, [Loan(n, late if n < IN_DEFAULT else sound)
-                                  for n in range(at, min(at + 1000, IN_DEFAULT + IN_ORDER))])
+        for at in range(0, in_default + in_order, 1000):
+            push(chain.api_port, [Loan(n, late if n < in_default else sound)
+                                  for n in range(at, min(at + 1000, in_default + in_order))])
         time.sleep(1)
         wait_until(chain, 0)
         start_anew(desk)
         begin, (before_s, _) = time.monotonic(), used(chain)
-        wait_until(chain, IN_ORDER)
+        wait_until(chain, in_order)
         between, (between_s, between_mb) = time.monotonic(), used(chain)
         news_s = slowest_news(desk, [Loan(n, late) for n in range(5)])
         wait_until(chain, 0)
         end, (end_s, end_mb) = time.monotonic(), used(chain)
-        row(f"{IN_DEFAULT} in default anew, a second", IN_DEFAULT / (between - begin), 0, "100")
-        row("  and a second of processor", IN_DEFAULT / (between_s - before_s))
-        row(f"{IN_ORDER} in order anew, a second", IN_ORDER / (end - between), 0, "111")
-        row("  and a second of processor", IN_ORDER / (end_s - between_s))
+        row(f"{in_default} in default anew, a second", in_default / (between - begin), 0, "100")
+        row("  and a second of processor", in_default / (between_s - before_s))
+        row(f"{in_order} in order anew, a second", in_order / (end - between), 0, "111")
+        row("  and a second of processor", in_order / (end_s - between_s))
         row("  MB that the bank grows by", end_mb - between_mb)
         row("ms until a record is in the list, worst of 5", news_s * 1000, 0, "at most 1000")
         desk.court.close()

@@ -81,7 +81,7 @@ def push_contracts(chain: Any, n: int, paper: bytes) -> None:
         sys.exit(refused[0])
 
 
-def add_copies(desk: Any, suits: int) -> None:
+def add_copies(desk: Any, suits: int, days: int = 0) -> None:
     """The court knows nothing of them, so the bank goes on without it."""
     build = Path(PROGRAM).parent
     subprocess.run(["ninja", "-C", build, "bench/copy_suits"], check=True, capture_output=True)
@@ -92,7 +92,7 @@ def add_copies(desk: Any, suits: int) -> None:
     desk.court.close()
     desk.config.write_text(re.sub(r"(?m)^court_(url|key|http|receipt|read|call).*\n", "",
                                   desk.config.read_text(encoding="utf-8")), encoding="utf-8")
-    subprocess.run([build / "bench/copy_suits", desk.config], check=True)
+    subprocess.run([build / "bench/copy_suits", desk.config, str(days)], check=True)
     desk.chain.start_all()
     desk.sign_in()
     wait_until(lambda: len(desk.page("suits")["suits"]) == suits, 2)

@@ -1,9 +1,12 @@
-/* `copy_suits CONFIG`, on a bank that stands still: each loan that has one record alone gets a copy
- * of one of the bank's suits, with its filing and tasks, sealed under that loan's own key. To draft
- * and file thousands would take half an hour. The copies serve lists and cannot be sent. */
+/* `copy_suits CONFIG [DAYS]`, on a bank that stands still: each loan that has one record alone gets
+ * a copy of one of the bank's suits, with its filing and tasks, sealed under that loan's own key.
+ * To draft and file thousands would take half an hour. The copies serve lists and cannot be sent.
+ * With DAYS their dockets are spread over so many days of the past. */
 #include <stdio.h>
 
+#include "app/litigation/suit/filed_line.h"
 #include "app/record/loan_text.h"
+#include "base/text.h"
 #include "process/process_store.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/filing.h"
@@ -16,6 +19,8 @@ struct copying {
     struct config *config;
     struct db     *db;
     struct vault  *vaults[SIDES];
+    struct bank    bank;
+    uint64_t       days;
     int64_t        filing_id; /* of the copy that is being made */
 };
 static void copying_fini(struct copying *x)
@@ -33,17 +38,35 @@ static enum gz_err copy_task(void *ctx, const struct filing_todo *t)
     return filing_todo_put(x->db, &copy);
 }
 
+static void move_dates_back(struct buf *text, int64_t days)
+{
+    enum { SIZE = DATE_TEXT_SIZE - 1 };
+    char        moved[DATE_TEXT_SIZE];
+    struct date d;
+    for (size_t at = 0; at + SIZE <= text->n; at++)
+        if (date_decode((struct bytes){text->p + at, SIZE}, &d) == GZ_OK)
+            memcpy(text->p + at, date_encode(date_of_days(date_to_days(d) - days), moved), SIZE);
+}
+
 static enum gz_err copy_filing(struct copying *x, struct bytes reference, const struct suit *to)
 {
     DEFER(filing_fini) struct filing f = {0};
     const enum gz_err                e = filing_get(x->db, reference, &f);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    const int64_t original = f.id;
+    const int64_t              original = f.id;
+    DEFER(buf_fini) struct buf line = {0};
+    TRY(filing_open_line(&x->bank, x->db, &f, &line));
     f.matter_id = to->matter_id;
     f.suit_id = to->id;
     f.due_s = 0;
     (void)snprintf(f.reference, sizeof f.reference, "%s", to->reference);
     (void)snprintf(f.batch, sizeof f.batch, "第 %lld 批", (long long)to->id / OF_A_BATCH + 1);
+    f.sealed.n = 0;
+    TRY(filed_line_seal(&x->bank, x->db, &f, buf_bytes(&line)));
+    if (x->days > 0) {
+        move_dates_back(&f.status, to->id % (int64_t)x->days);
+        move_dates_back(&f.receipt, to->id % (int64_t)x->days);
+    }
     TRY(filing_add(x->db, &f));
     x->filing_id = f.id;
     return filing_todo_list(x->db, original, copy_task, x);
@@ -51,33 +74,33 @@ static enum gz_err copy_filing(struct copying *x, struct bytes reference, const 
 
 static enum gz_err copy_suit(struct copying *x, int64_t suit_id, int64_t matter_id)
 {
-    const struct bank            bank = {.vault = x->vaults[SIDE_BUSINESS],
-                                         .identity = x->vaults[SIDE_IDENTITY]};
     DEFER(suit_fini) struct suit original = {0}, s = {0};
     DEFER(buf_fini) struct buf   text = {0};
     TRY(suit_get_id(x->db, suit_id, &original));
     const struct bytes reference = bytes_str(original.reference);
-    TRY(loan_text_open(&bank, x->db, original.matter_id, reference, buf_bytes(&original.sealed),
+    TRY(loan_text_open(&x->bank, x->db, original.matter_id, reference, buf_bytes(&original.sealed),
                        &text));
     s = original;
     s.sealed = (struct buf){0};
     s.matter_id = matter_id;
     (void)snprintf(s.reference, sizeof s.reference, "COPY-%09lld", (long long)matter_id);
-    TRY(loan_text_seal(&bank, x->db, matter_id, bytes_str(s.reference), buf_bytes(&text),
+    TRY(loan_text_seal(&x->bank, x->db, matter_id, bytes_str(s.reference), buf_bytes(&text),
                        &s.sealed));
     TRY(suit_add(x->db, &s));
     return copy_filing(x, reference, &s);
 }
 
-static enum gz_err copy_all(const char *config, struct buf *why)
+static enum gz_err copy_all(const char *config, const char *days, struct buf *why)
 {
     DEFER(copying_fini) struct copying x = {0};
     struct matter                      m;
     uint64_t                           originals = 0;
     enum gz_err                        e;
+    TRY(text_to_u64(bytes_str(days), UINT16_MAX, &x.days));
     TRY(config_read(config, bank_config, bank_config_n, &x.config, why));
     TRY(process_open_database(x.config, &x.db, why));
     TRY(process_open_vaults(x.config, x.db, x.vaults, why));
+    x.bank = (struct bank){.vault = x.vaults[SIDE_BUSINESS], .identity = x.vaults[SIDE_IDENTITY]};
     TRY(suit_count(x.db, BYTES_LIT("S"), &originals));
     if (originals == 0) return GZ_MISSING;
     DB_BEGIN(x.db);
@@ -89,9 +112,10 @@ static enum gz_err copy_all(const char *config, struct buf *why)
 int main(int argc, char **argv)
 {
     DEFER(buf_fini) struct buf why = {0};
-    const enum gz_err          e = argc == 2 ? copy_all(argv[1], &why) : GZ_MALFORMED;
+    const enum gz_err          e =
+        argc == 2 || argc == 3 ? copy_all(argv[1], argc == 3 ? argv[2] : "0", &why) : GZ_MALFORMED;
     if (e != GZ_OK)
-        (void)fprintf(stderr, "copy_suits CONFIG: %s %.*s\n", err_name(e), (int)why.n,
+        (void)fprintf(stderr, "copy_suits CONFIG [DAYS]: %s %.*s\n", err_name(e), (int)why.n,
                       why.n == 0 ? "" : (const char *)why.p);
     return e != GZ_OK;
 }
