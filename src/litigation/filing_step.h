@@ -44,9 +44,9 @@ enum filing_state {
     X(9, SUPPLEMENT_DUE, "supplement_due", PASSES, "法院要求补正：请在期限内一次补齐")             \
     X(10, RETURNED, "returned", STAYS, "法院已退回：请核对时效与保证期间，决定是否重新起诉")       \
     X(11, REFUSED, "refused", STAYS, "裁定不予受理：请核对上诉期限")                               \
-    X(12, WITHDRAWN, "withdrawn", STAYS, "已撤回：请重新计算诉讼时效与每位保证人的期间")           \
+    X(12, WITHDRAWN, "withdrawn", STAYS, "已撤回：请按重新算过的期限，决定是否重新起诉")           \
     X(13, DEEMED_WITHDRAWN, "deemed_withdrawn", STAYS,                                             \
-      "裁定按撤诉处理：请重新计算诉讼时效与每位保证人的期间")                                      \
+      "裁定按撤诉处理：请按重新算过的期限，决定是否重新起诉")                                      \
     X(14, UNKNOWN_STATE, "unknown_state", PASSES, "法院给出了程序不认识的状态：请向法院查明")      \
     X(15, FEE, "fee", PASSES, "诉讼费未缴清：逾期可能按撤诉处理，危及保证期间")                    \
     X(16, RECEIPT, "receipt", STAYS, "法院的回执核验不符：不算已收件，请与法院核对")               \

@@ -75,6 +75,7 @@ static const struct record_brief {
     {"identity.check", {"subject.name", "method", "result"}},
     {"image.recognition", {"image_kind", "subject.name"}},
     {"case.scan", {"image_kind", "subject.name"}},
+    {"case.event", {"title", "party.name"}},
     {"case.exhibit", {"title"}},
     {"case.collection", {"systems"}},
     {"consent.grant", {"agreement", "subject.name"}},

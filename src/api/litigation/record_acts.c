@@ -127,8 +127,7 @@ static enum gz_err refuse_act(struct page_call *call, enum gz_err e, const char 
     return e;
 }
 
-/* A record holds one file in each of its places. */
-static enum gz_err take_file(struct page_call *call, const char *key, struct bytes *out)
+enum gz_err record_act_file(struct page_call *call, const char *key, struct bytes *out)
 {
     if (page_call_file(call, key, 2, out))
         return refuse_act(call, GZ_MALFORMED, "每一栏只收一个文件：几页请扫描成一个 PDF");
@@ -153,7 +152,7 @@ static enum gz_err run_correction(const struct record_entering *x, const struct 
     json_t *now = record_text_json(field, loan_fact(f, r, json_member_str(call->body, "field")));
     if (json_equal(now, json_object_get(call->body, "value")))
         return refuse_act(call, GZ_CONFLICT, "和现在的一样，不用更正");
-    TRY(take_file(call, "proof", &c.proof));
+    TRY(record_act_file(call, "proof", &c.proof));
     return enter_correction(x, &c, id, &call->why);
 }
 
@@ -278,8 +277,8 @@ static enum gz_err run_addition(const struct record_entering *x, const struct lo
         return refuse_act(call, GZ_MALFORMED, "这里不能补记这一类：请刷新页面再试");
     struct entered_addition added = {.loan_id = f->matter_id, .kind = a->kind, .fields = fields};
     TRY(take_values(catalog_kind(x->bank->catalog, bytes_str(a->kind)), a, call, fields));
-    TRY(take_file(call, "file/1", &added.files[0]));
-    TRY(take_file(call, "file/2", &added.files[1]));
+    TRY(record_act_file(call, "file/1", &added.files[0]));
+    TRY(record_act_file(call, "file/2", &added.files[1]));
     return enter_addition(x, &added, id, &call->why);
 }
 

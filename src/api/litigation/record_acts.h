@@ -15,6 +15,9 @@ json_t *correction_act_json(const struct kind *kind, const struct kind_field *fi
 /* A new list. */
 json_t *addition_acts_json(const struct catalog *catalog, const struct loan_facts *f);
 
+/* The file of a field; empty: none. GZ_MALFORMED: there are several, or it is empty. */
+enum gz_err record_act_file(struct page_call *call, const char *key, struct bytes *out);
+
 /* Carries out the call, which is either of them. *answer: {"says", "record"}. Refusals as of
  * enter_record.h. */
 enum gz_err record_act_run(const struct record_entering *x, const struct loan_facts *f,

@@ -11,6 +11,7 @@
 #include "app/litigation/suit/contract_signature.h"
 #include "app/litigation/suit/judge_suit.h"
 #include "app/litigation/suit/suit_changes.h"
+#include "app/litigation/suit/suit_progress.h"
 #include "base/beijing.h"
 #include "host/json_member.h"
 #include "host/json_path.h"
@@ -511,12 +512,20 @@ static json_t *ended_json(const struct now *n, const json_t *end)
         "demands", "changes", "fixed", "acts", acts);
 }
 
+/* The section of last days follows such a suit from there on. */
+static bool is_handed_in_at_counter(const struct now *n)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    return n->v->s.state == SUIT_APPROVED && !n->at.is_filed && !n->wants_draft &&
+           suit_progress_check_unfiled(n->l, &n->v->s, &why) == GZ_CONFLICT;
+}
+
 enum gz_err suit_now_set(const struct litigation *l, const struct page_call *call,
                          const struct suit_view *v, json_t *page)
 {
     DEFER(now_fini) struct now n = {.l = l, .call = call, .v = v};
     TRY(now_read(&n));
-    if (n.is_at_court && !n.is_outdated) return GZ_OK;
+    if ((n.is_at_court && !n.is_outdated) || is_handed_in_at_counter(&n)) return GZ_OK;
     const json_t *end = is_in_hand(&n) ? json_object_get(n.demands.answers, DEMAND_END) : NULL;
     if (end != NULL)
         return json_object_set_new(page, "now", ended_json(&n, end)) == 0 ? GZ_OK : GZ_MEMORY;

@@ -22,12 +22,13 @@
 
 /* A record on its way: as JSON of the push API (intake/json_item.h), then as it was read. */
 struct entered_item {
-    json_t                  *json;
-    const struct kind       *kind;
-    struct bytes             files[ENTERED_FILES_MAX];
-    struct buf               text;
-    struct json_item_reader *reader;
-    struct intake_item       item;
+    json_t                        *json;
+    const struct kind             *kind;
+    struct bytes                   files[ENTERED_FILES_MAX];
+    struct buf                     text;
+    struct json_item_reader       *reader;
+    struct intake_item             item;
+    const struct entered_addition *addition; /* NULL: it is none */
 };
 
 static void entered_item_fini(struct entered_item *it)
@@ -259,6 +260,8 @@ static enum gz_err enter_item(const struct record_entering *x, struct entered_it
     DB_BEGIN(x->db);
     TRY(record_item(x, it, &answer, why));
     if (note != NULL) TRY(record_item(x, note, &noted, why));
+    if (it->addition != NULL && it->addition->along != NULL)
+        TRY(it->addition->along(it->addition->ctx, answer.record.uuid));
     TRY(db_commit(x->db));
     memcpy(id, answer.record.uuid, ENTRY_ID_SIZE + 1);
     return add_defects(it->kind, it->item.notices, it->item.notices_n, why);
@@ -293,7 +296,7 @@ enum gz_err enter_correction(const struct record_entering *x, const struct enter
 enum gz_err enter_addition(const struct record_entering *x, const struct entered_addition *a,
                            char id[ENTRY_ID_SIZE + 1], struct buf *why)
 {
-    DEFER(entered_item_fini) struct entered_item it = {0};
+    DEFER(entered_item_fini) struct entered_item it = {.addition = a};
     TRY(begin_item(x, NULL, a->kind, a->fields, &it));
     TRY(read_all_typed(&it));
     TRY(explain_place(place_in_loan(x, a->loan_id, &it), why));

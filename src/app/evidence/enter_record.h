@@ -38,6 +38,9 @@ struct entered_addition {
     const char   *kind;
     const json_t *fields; /* texts by name, but contract_no; occurred_at is now where it lacks */
     struct bytes  files[ENTERED_FILES_MAX]; /* file/1, file/2; as the proof above */
+    /* What is stored in the record's transaction, with its evidence number; may be NULL. */
+    enum gz_err (*along)(void *ctx, const char *id);
+    void *ctx;
 };
 /* A record of the source "page". A day in place of a time is its first second. *why: after GZ_OK
  * what he should look at, if anything. */

@@ -772,7 +772,8 @@ static const char *const bank_steps[] = {
     schema_loan_index, schema_setting_changes,
     schema_demand_answers,
     schema_duties, schema_kept_lives,
-    schema_reminders};
+    schema_reminders,
+    schema_waivers};
 
 /* The courts' platform has records as a bank does, and filings beside them. */
 static const char *const court_steps[] = {

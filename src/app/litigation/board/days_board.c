@@ -135,6 +135,7 @@ static bool is_listed_row(const json_t *row)
 {
     if (json_is_string(json_object_get(row, "level"))) return true;
     return strcmp(json_member_str(row, "who"), "court") == 0 &&
+           json_object_get(row, "rests_until") == NULL &&
            strcmp(json_member_str(row, "state"), "running") != 0;
 }
 

@@ -15,6 +15,7 @@
 #include "app/litigation/filing/seal_service.h"
 #include "app/litigation/filing/site_news.h"
 #include "app/litigation/filing/upload_files.h"
+#include "app/litigation/suit/suit_progress.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/loan/verify_evidence.h"
 #include "base/text.h"
@@ -451,6 +452,7 @@ static enum gz_err file_suit(const struct litigation *l, const struct account *b
     if (is_again) return GZ_OK;
     TRY(check_approved(l, &s, why));
     TRY(read_filings(l, s.id, &has));
+    if (has.first.id == 0) TRY(suit_progress_check_unfiled(l, &s, why));
     TRY(check_way(l, &has, site, why));
     if (is_on_its_way(&has, &s)) return GZ_OK;
     TRY(choose_filing(&has, &s, &f, why));
@@ -556,6 +558,7 @@ enum gz_err suit_ask_court(const struct litigation *l, const struct account *by,
     TRY(filings_wait_known(l, why));
     TRY(read_filings(l, s.id, &has));
     TRY(choose_request(&has, &s, request.what, &f, why));
+    if (request.what == SUIT_WITHDRAWAL) TRY(suit_progress_check_withdrawal(l, &s, why));
     p.filing = json_pack("{s:s, s:s, s:O, s:s}", "reference", f.reference, "kind", f.kind, "court",
                          json_object_get(has.file, "court"), "about", s.reference);
     if (p.filing == NULL) return GZ_MEMORY;

@@ -1,5 +1,6 @@
 #include "app/litigation/suit/last_days.h"
 
+#include "app/litigation/suit/entered_events.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -159,6 +160,7 @@ enum gz_err last_days_of(const json_t *life, struct date day, const json_t *more
         TRY(say_days(row, &says));
         TRY(append_row(&w, buf_bytes(&says), rows));
     }
+    entered_events_remark(life, day, rows);
     *out = json_incref(rows);
     return GZ_OK;
 }

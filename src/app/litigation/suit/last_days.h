@@ -13,6 +13,7 @@
  *   todo loss law           what to do, what is lost otherwise, and the articles
  *   party_name thing_name   null where the row has no party or thing
  *   says                    "借据JJ-1的诉讼时效：按2026年12月1日办理（也有意见认为到…）"
+ *   rests_until? waits_for_review?   what people have said about it (entered_events.h)
  *
  * GZ_MALFORMED: an event is none that `guzheng calc deadlines` takes, whose limits of size do not
  * hold here. */

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "app/litigation/suit/docket_events.h"
+#include "app/litigation/suit/entered_events.h"
 #include "app/litigation/suit/loan_life_people.h"
 #include "app/litigation/suit/suit_settings.h"
 #include "app/loan/loan_records.h"
@@ -135,6 +136,7 @@ static enum gz_err make_life(const struct litigation *l, const struct loan_facts
     if (life == NULL) return GZ_MEMORY;
     TRY(add_recorded_events(l, f, q, life));
     TRY(docket_events_add(l, f->matter_id, life));
+    TRY(entered_events_add(l->db, f, life));
     docket_mark_unknown_ends(life);
     thin_out_events(json_object_get(life, "events"));
     *out = json_incref(life);

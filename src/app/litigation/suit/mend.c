@@ -163,7 +163,8 @@ enum gz_err mend_fix_file(const struct mend *x, const char *kind, const char *da
     json_t *fields = json_pack(
         "{s:s, s:o, s:s, s:s*}", "claim_no", reference[0] != 0 ? reference : "尚未起草", "title",
         evidence_shown(kind, ""), "records_n", "0", "occurred_at", day[0] != 0 ? day : NULL);
-    const struct entered_addition exhibit = {x->m.facts.matter_id, "case.exhibit", fields, {file}};
+    const struct entered_addition exhibit = {
+        .loan_id = x->m.facts.matter_id, .kind = "case.exhibit", .fields = fields, .files = {file}};
     if (fields == NULL) return GZ_MEMORY;
     TRY(enter_addition(&entering, &exhibit, id, x->why));
     x->why->n = 0; /* that it is fixed late, the evidence list says */

@@ -1,0 +1,36 @@
+# 存证类别：期限事项。没有接口告知、由人登记的事：窗口立案、法院寄来的文书、债务人的承诺，以及放弃一项权利和它的复核。
+# 登记错了另记一条，用 about 指明原来那一条；原记录不变。
+kind: case.event
+label: 期限事项
+basis: contract
+legal_ground: 个人信息保护法第十三条第一款第二项 (履行合同所必需：依约主张债权)
+consent: none
+late_after: 604800
+retention_days: 10950
+common: true
+fields:
+  - {name: contract_no, label: 合同编号, type: text, max: 40, class: C2, mask: last6, store: business, required: true}
+  - {name: event, label: 事项代码, type: text, max: 32, class: C1, mask: none, required: true}
+  - {name: title, label: 事项, type: text, max: 64, class: C1, mask: none, required: true}
+  - {name: suit, label: 诉讼编号, type: text, max: 64, class: C1, mask: none, required: false}
+  - {name: court, label: 法院, type: text, max: 64, class: C1, mask: none, required: false}
+  - {name: case_no, label: 案号, type: text, max: 64, class: C2, mask: none, store: business, required: false}
+  - {name: party, label: 当事人的证件号码或代码, type: text, max: 64, class: C2, mask: hidden, required: false}
+  - {name: party.name, label: 当事人, type: text, max: 96, class: C2, mask: name, required: false}
+  - {name: parties, label: 各被告的证件号码或代码, type: text, max: 4000, class: C2, mask: hidden, required: false}
+  - {name: note_no, label: 借据编号, type: text, max: 64, class: C2, mask: last6, store: business, required: false}
+  - {name: notes, label: 起诉的借据, type: text, max: 4000, class: C2, mask: hidden, store: business, required: false}
+  - {name: thing, label: 财产, type: text, max: 64, class: C2, mask: hidden, required: false}
+  - {name: things, label: 一并主张的担保物, type: text, max: 4000, class: C2, mask: hidden, required: false}
+  - {name: thing_kind, label: 财产种类, type: enum, choices: [存款, 动产, 不动产或其他], class: C1, mask: none, required: false}
+  - {name: until, label: 到哪一天, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}
+  - {name: hour, label: 开庭时刻, type: text, max: 5, class: C1, mask: none, required: false}
+  - {name: way, label: 适用程序, type: enum, choices: [普通程序, 简易程序, 小额诉讼], class: C1, mask: none, required: false}
+  - {name: days, label: 履行天数, type: text, max: 4, class: C1, mask: none, required: false}
+  - {name: how, label: 执行结果, type: enum, choices: [执行完毕, 没有财产而终结, 撤回申请], class: C2, mask: none, store: business, required: false}
+  - {name: right, label: 期限代码, type: text, max: 32, class: C1, mask: none, required: false}
+  - {name: about, label: 所更正、撤销或复核的证据编号, type: text, max: 64, class: C1, mask: none, required: false}
+  - {name: reason, label: 说明或理由, type: text, max: 500, class: C2, mask: hidden, required: false}
+  - {name: proof, label: 有无凭据, type: enum, choices: [有], class: C1, mask: none, required: false}
+  - {name: occurred_at, label: 发生日, type: time, class: C2, mask: none, store: business, required: true}
+  - {name: file/1, label: 凭据, type: file, class: C2, mask: hidden, required: false}

@@ -1,0 +1,11 @@
+/* A loan's last days as pages show them: data/api/pages/bank/days.json. No number of a party stands
+ * in them. Each gives a new reference; NULL: no memory. */
+#pragma once
+#include "api/litigation/days_acts.h"
+
+/* LoanDays. */
+json_t     *days_view_json(struct db *db, const struct days_offer *o);
+/* Waiver: one of the loan's entries that waits for a reviewer. */
+json_t     *days_waiver_json(struct db *db, const struct days_offer *o, const json_t *entry);
+/* Afterwards: the bank's rights if the suit were withdrawn today. */
+enum gz_err days_withdrawn_json(const struct loan_days *loan, const char *suit, json_t **out);
