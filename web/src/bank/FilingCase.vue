@@ -8,6 +8,7 @@ import { useLoad } from '../common/load'
 import FilingChanged from './FilingChanged.vue'
 import FilingRequest from './FilingRequest.vue'
 import { bank } from './client'
+import DaysAfter from './days/DaysAfter.vue'
 import { holdHandIn } from './held'
 import Acts from './parts/Acts.vue'
 import Changes from './suit/Changes.vue'
@@ -154,6 +155,12 @@ const href = (paper: Schemas['CaseDetail']['papers'][number]) =>
           <el-button size="small" :disabled="isBusy" @click="finish(task)">已经办了</el-button>
         </li>
       </ul>
+
+      <DaysAfter
+        v-if="one.stage === 'withdrawn' || one.stage === 'stopped'"
+        :key="reference"
+        :reference="reference"
+      />
 
       <p v-if="data.guide" class="guide">{{ data.guide }}</p>
       <p v-if="refusal" class="refusal" role="alert">{{ refusal }}</p>

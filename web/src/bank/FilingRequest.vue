@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import { taken } from '../common/client'
 import { bank } from './client'
+import { keyOfRow, type DayRow } from './days/types'
 
 /** A suit that a court has is withdrawn or amended with a request that the bank has signed. */
 const props = defineProps<{ act: 'withdraw' | 'amend'; reference: string; borrower: string }>()
@@ -13,7 +14,7 @@ const says = computed(
       withdraw: {
         name: '撤诉',
         title: `撤回对${props.borrower}的诉讼`,
-        effect: '撤诉以后，诉讼时效和每位保证人的期间要重新计算。',
+        effect: '撤诉以后，这件诉讼不再保住诉讼时效和保证期间。',
         not: '不撤诉',
       },
       amend: {
@@ -31,6 +32,21 @@ const file = ref<File>()
 const error = ref('')
 const isBusy = ref(false)
 
+/** The bank's last days as they would be: nobody withdraws without having seen them. */
+const after = ref<{ rows: DayRow[]; stop?: string; says?: string }>()
+const isOpen = computed(() => props.act === 'amend' || (!!after.value && !after.value.stop))
+const show = async () => {
+  after.value = undefined
+  error.value = ''
+  dialog.value?.showModal()
+  if (props.act === 'amend') return
+  const params = { path: { id: props.reference } }
+  try {
+    after.value = await taken(bank.GET('/api/suits/{id}/days/withdrawn', { params }))
+  } catch (e) {
+    error.value = (e as Error).message
+  }
+}
 const choose = (event: Event) => {
   file.value = (event.target as HTMLInputElement).files?.[0]
   error.value =
@@ -58,12 +74,24 @@ const handIn = async () => {
 </script>
 
 <template>
-  <el-button @click="dialog?.showModal()">{{ says.name }}</el-button>
+  <el-button @click="show">{{ says.name }}</el-button>
   <dialog ref="dialog" :aria-labelledby="`${act}-title`">
     <form @submit.prevent="handIn">
       <h2 :id="`${act}-title`">{{ says.title }}</h2>
       <p>{{ says.effect }}交给法院以后不能收回。</p>
-      <p v-if="act === 'withdraw'" class="written">
+      <p v-if="after?.stop" class="refusal" role="alert">{{ after.stop }}</p>
+      <section v-else-if="after?.rows.length" class="after" aria-label="撤诉以后的期限">
+        <h3>假如今天撤诉</h3>
+        <p
+          v-for="row in after.rows"
+          :key="keyOfRow(row)"
+          :class="{ urgent: row.state !== 'running' || row.level === 'red' }"
+        >
+          {{ row.says }}{{ row.state === 'running' ? '' : `。这一天已经过了：${row.loss}` }}
+        </p>
+        <p v-if="after.says" class="urgent">{{ after.says }}</p>
+      </section>
+      <p v-if="act === 'withdraw' && !after?.stop" class="written">
         按理由打印写好的申请书：<a
           v-for="(words, reason) in REASONS"
           :key="reason"
@@ -85,7 +113,7 @@ const handIn = async () => {
           :type="act === 'withdraw' ? 'danger' : 'primary'"
           native-type="submit"
           :loading="isBusy"
-          :disabled="!file || file.size > FILE_MAX"
+          :disabled="!isOpen || !file || file.size > FILE_MAX"
           >把{{ says.name }}申请交给法院</el-button
         >
       </div>
@@ -114,6 +142,12 @@ label {
   display: block;
   margin-bottom: 6px;
   font-weight: 500;
+}
+.after {
+  margin-top: 10px;
+  padding: 8px 12px;
+  background: var(--sunk);
+  font-size: var(--t-table);
 }
 .written a {
   display: inline-block;

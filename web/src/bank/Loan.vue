@@ -7,6 +7,7 @@ import { taken } from '../common/client'
 import { longDate, yuan } from '../common/format'
 import { useLoad } from '../common/load'
 import { bank } from './client'
+import Days from './days/Days.vue'
 import Records from './loan/Records.vue'
 import Acts from './parts/Acts.vue'
 import Head from './parts/Head.vue'
@@ -88,6 +89,7 @@ const add = async (act: Act, values: Values, files: Files) => {
       </p>
       <Acts ref="adding" :key="data.loan.id" :acts="data.additions" :run="add" />
     </section>
+    <Days :key="data.loan.id" :loan="data.loan.id" :seen="data.records.length" @changed="reload" />
     <div class="cols">
       <Records
         :key="`${data.loan.id} ${asked('record')}`"

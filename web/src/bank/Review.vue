@@ -5,14 +5,17 @@ import Blank from '../common/Blank.vue'
 import { isHeld, sentTimes } from '../common/acts'
 import { taken } from '../common/client'
 import { daysBetween, yuan } from '../common/format'
+import { useLoad } from '../common/load'
 import { may, session } from '../common/session'
 import { bank } from './client'
+import type { Waiver } from './days/types'
 import { useFollowed } from './followed'
 import Acts from './parts/Acts.vue'
 import Head from './parts/Head.vue'
 import Worklist from './parts/Worklist.vue'
-import type { Act } from './parts/types'
+import type { Act, Group, Item } from './parts/types'
 import Decision from './review/Decision.vue'
+import WaiverDecision from './review/WaiverDecision.vue'
 import { TOGETHER, approveTogether, isDecided, keyOf } from './review/decisions'
 import { kindOf, marksOf, type Waiting } from './review/marks'
 import { sumOf } from './suits/rows'
@@ -44,8 +47,23 @@ const groupOf = (name: string, { rows, n }: Schemas['ReviewGroup'] = { rows: [],
 }
 const close = computed(() => groupOf('要细看', queue.data.value?.close))
 const usual = computed(() => groupOf('和模板一致', queue.data.value?.usual))
-const items = computed(() => [...close.value.items, ...usual.value.items])
-const waiting = computed(() => close.value.n + usual.value.n)
+const asked = useLoad(() => taken(bank.GET('/api/waivers')), 60)
+const waivers = computed(() =>
+  (may('suit.confirm') ? (asked.data.value?.waivers ?? []) : []).map((waiver) => ({
+    key: waiver.entry.record,
+    title: waiver.borrower,
+    due: waiver.row?.last,
+    state: waiver.entry.title,
+    waiver,
+  })),
+)
+const groups = computed((): Group<Item & { draft?: Waiting; waiver?: Waiver }>[] => [
+  close.value,
+  { name: '决定不办', items: waivers.value },
+  usual.value,
+])
+const items = computed(() => groups.value.flatMap((group) => group.items))
+const waiting = computed(() => close.value.n + usual.value.n + waivers.value.length)
 
 /* --- which one is shown: it stands in the address, to which taking an act back leads ----------- */
 
@@ -67,7 +85,10 @@ const seek = async (reference: unknown) => {
   at.value = reference
 }
 watch(() => route.query.suit, seek, { immediate: true })
-watch(at, (suit) => route.path === '/review' && router.replace({ query: { suit } }))
+watch(at, (key) => {
+  const suit = waivers.value.some((item) => item.key === key) ? undefined : key
+  if (route.path === '/review') void router.replace({ query: { suit } })
+})
 
 /** The one behind it, as the server lists them; at the end the one before. */
 const goOn = (from: Waiting) => {
@@ -137,17 +158,35 @@ const confirming = computed(() =>
   >
     <el-button size="small" @click="queue.reload">重新取</el-button>
   </Blank>
+  <Blank
+    v-if="asked.error.value"
+    class="panel above"
+    kind="error"
+    title="“决定不办”没有取到"
+    :says="asked.error.value"
+  />
   <section v-if="isSeeking || (!queue.data.value && !queue.error.value)" class="panel">
     <Blank kind="loading" />
   </section>
-  <Worklist v-else-if="items.length" v-model="at" :groups="[close, usual]" label="等复核">
+  <Worklist v-else-if="items.length" v-model="at" :groups="groups" label="等复核">
     <template #below>
       <div v-if="batch.length" class="together">
         <Acts :acts="[together]" small :run="passAll" />
       </div>
     </template>
     <template #default="{ item }">
-      <Decision :key="keyOf(item.draft)" :draft="item.draft" @decided="goOn(item.draft)" />
+      <Decision
+        v-if="item.draft"
+        :key="keyOf(item.draft)"
+        :draft="item.draft"
+        @decided="goOn(item.draft)"
+      />
+      <WaiverDecision
+        v-else-if="item.waiver"
+        :key="item.key"
+        :waiver="item.waiver"
+        @decided="asked.reload"
+      />
     </template>
   </Worklist>
   <section v-else-if="queue.data.value" class="panel">

@@ -9,6 +9,8 @@ import { useKeys } from '../common/keys'
 import { useLoad } from '../common/load'
 import { stateOf } from '../common/states'
 import { bank } from './client'
+import Days from './days/Days.vue'
+import SueAgain from './days/SueAgain.vue'
 import { sendAct } from './parts/send'
 import type { Act, Files, Values } from './parts/types'
 import Beside from './suit/Beside.vue'
@@ -132,6 +134,16 @@ const by = computed(() => page.value?.history.filter((event) => event.what === '
       <Mark tone="wait">在等法院共签</Mark>
       新的记录还没有取得法院共签。签好以后自动接着起草，不用再按；可以去别的页面，请不要关掉这个窗口。
     </p>
+    <Days
+      :key="`days ${page.id}`"
+      class="no-print"
+      :loan="page.id"
+      :suit="page.reference"
+      :seen="page"
+      @changed="reloadAll"
+    >
+      <template #ended><SueAgain :page="page" /></template>
+    </Days>
     <div class="tabs no-print" role="tablist" aria-label="这件诉讼">
       <button
         v-for="(v, i) in views"

@@ -539,7 +539,11 @@ test('site: phone and province are mended; the ruling on a withdrawal is entered
   const panel = await openCase(loan)
   await act(panel, '登记撤诉裁定', {})
   await atStage(loan.reference, 'withdrawn')
-  await toldOf(loan, 'withdrawn', '请重新计算诉讼时效')
-  await press(panel.getByRole('listitem').filter({ hasText: '请重新计算' }), '已经办了')
+  await toldOf(loan, 'withdrawn', '请按重新算过的期限')
+  await panel
+    .getByRole('region', { name: '期限' })
+    .getByText(/诉讼时效：按/)
+    .waitFor()
+  await press(panel.getByRole('listitem').filter({ hasText: '请按重新算过' }), '已经办了')
   await until(async () => !(await tasksOf(loan)).includes('withdrawn'), 'the end of its task')
 })

@@ -1,0 +1,109 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import Mark from '../../common/Mark.vue'
+import { daysBetween, longDate } from '../../common/format'
+import { session } from '../../common/session'
+import Acts from '../parts/Acts.vue'
+import Due from '../parts/Due.vue'
+import { day } from '../parts/day'
+import type { DayRow, Run } from './types'
+
+/** One last day: which right, by when, what is lost otherwise, and what ends or renews it. */
+const props = defineProps<{ row: DayRow; run?: Run; isMarked?: boolean }>()
+
+const NEAR_DAYS = 30
+const about = computed(() => {
+  const { note, party, thing, suit_name } = props.row
+  return [party, thing, note && `借据 ${note}`].filter(Boolean).join('，') || suit_name
+})
+const isNear = computed(() => {
+  const { who, state, last } = props.row
+  const isOwn = who === 'bank' && state === 'running'
+  return isOwn && !!last && daysBetween(session.value!.today, last) <= NEAR_DAYS
+})
+const state = computed(() => {
+  const { who, state, code } = props.row
+  if (state === 'running') return undefined
+  if (state === 'held')
+    return { tone: 'ok', word: code === 'enforce' ? '执行中' : '诉讼中' } as const
+  if (who === 'court') return { tone: 'warn', word: '该问法院了' } as const
+  return { tone: 'bad', word: state === 'over' ? '已经届满' : '可能已经届满' } as const
+})
+const other = computed(() => {
+  const { who, state, last, latest } = props.row
+  if (state === 'held') return last && '这件诉讼一旦失去，仍按这一天算'
+  if (latest === last || who !== 'bank') return ''
+  return latest ? `也有意见认为到${longDate(latest)}` : '也可能更晚，按这一天办理'
+})
+</script>
+
+<template>
+  <li class="day" :class="{ marked: isMarked }" :aria-current="isMarked || undefined">
+    <div>
+      <h3>{{ row.kind }}</h3>
+      <p class="note">{{ about }}</p>
+    </div>
+    <div>
+      <p class="when">
+        <Due v-if="isNear" :on="row.last!" :hour="row.time" long />
+        <span v-else class="num">{{ row.last ? longDate(row.last) : '没有期限' }}</span>
+        <Mark v-if="state && !row.rests_until" :tone="state.tone">{{ state.word }}</Mark>
+      </p>
+      <p v-if="other" class="note">{{ other }}</p>
+      <p v-if="row.provisional" class="note">那一年的节假日还没有公布</p>
+    </div>
+    <div>
+      <p v-if="row.state !== 'held'">{{ row.who === 'party' ? '对方：' : '' }}{{ row.todo }}</p>
+      <p class="note">过了以后：{{ row.loss }}（{{ row.law }}）</p>
+      <p v-if="row.at_stake" class="urgent">这件诉讼一旦失去，{{ row.at_stake }}项权利已经届满。</p>
+      <p v-if="row.waits_for_review" class="soon">已经提出不办，等复核；同意以前照常提醒。</p>
+      <p v-if="row.rests_until" class="soft">问过了，{{ day(row.rests_until) }}再问。</p>
+    </div>
+    <Acts v-if="run && row.acts?.length" :acts="row.acts" quiet :run="run" />
+  </li>
+</template>
+
+<style scoped>
+.day {
+  display: grid;
+  grid-template-columns: 190px 230px minmax(0, 1fr) 170px;
+  gap: 8px 16px;
+  align-items: start;
+  padding: 9px 20px;
+  border-top: 1px solid #e8ecef;
+  font-size: var(--t-table);
+  overflow-wrap: anywhere;
+  scroll-margin: 80px;
+}
+.marked {
+  background: var(--brand-soft);
+  box-shadow: inset 3px 0 var(--brand);
+}
+.marked .note {
+  color: var(--ink-2);
+}
+h3 {
+  font-size: var(--t-table);
+}
+.when {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 0 8px;
+}
+.acts :deep(.row) {
+  gap: 4px 14px;
+}
+.acts:has(form) {
+  grid-column: 1 / -1;
+}
+@media (max-width: 1240px) {
+  .day {
+    grid-template-columns: 150px 210px minmax(0, 1fr);
+    row-gap: 4px;
+  }
+  .acts {
+    grid-column: 3;
+  }
+}
+</style>

@@ -1,0 +1,68 @@
+<script setup lang="ts">
+import Mark from '../../common/Mark.vue'
+import Acts from '../parts/Acts.vue'
+import { day } from '../parts/day'
+import type { Entered, Run } from './types'
+
+/** What somebody has entered, with its proof. What was corrected or taken back stays, struck. */
+defineProps<{ entry: Entered; loan: string; run: Run }>()
+const GONE: Partial<Record<Entered['state'], string>> = {
+  replaced: '已更正',
+  taken_back: '已撤销',
+  sent_back: '复核退回',
+}
+</script>
+
+<template>
+  <li class="entered">
+    <time class="num soft" :datetime="entry.on">{{ day(entry.on) }}</time>
+    <div>
+      <p class="line">
+        <component :is="GONE[entry.state] ? 's' : 'span'"
+          >{{ entry.title }}{{ entry.says && `（${entry.says}）` }}</component
+        >
+        <Mark v-if="GONE[entry.state]" tone="wait">{{ GONE[entry.state] }}</Mark>
+        <Mark v-else-if="entry.state === 'waits'" tone="warn">等复核</Mark>
+        <a
+          v-if="entry.scan"
+          :href="`/api/suits/${loan}/evidence/${entry.scan}`"
+          target="_blank"
+          rel="noopener"
+          >凭据</a
+        >
+      </p>
+      <p class="note">{{ entry.by }}{{ entry.reason && `：${entry.reason}` }}</p>
+      <p v-if="entry.answer" class="note">
+        {{ entry.answer.by }}：{{ entry.answer.reason || '同意' }}
+      </p>
+      <p v-if="entry.misfit && !GONE[entry.state]" class="urgent">
+        这一条没有计入期限。{{ entry.misfit }}。
+      </p>
+    </div>
+    <Acts :acts="entry.acts" quiet :run="run" />
+  </li>
+</template>
+
+<style scoped>
+.entered {
+  display: grid;
+  grid-template-columns: 110px minmax(0, 1fr) 170px;
+  gap: 8px 16px;
+  align-items: start;
+  padding: 7px 20px;
+  border-top: 1px solid #e8ecef;
+  font-size: var(--t-table);
+  overflow-wrap: anywhere;
+}
+.line {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 10px;
+}
+.acts :deep(.row) {
+  gap: 4px 14px;
+}
+.acts:has(form) {
+  grid-column: 1 / -1;
+}
+</style>

@@ -1,0 +1,33 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useRouter } from 'vue-router'
+import Acts from '../parts/Acts.vue'
+import { sendAct } from '../parts/send'
+import type { Act } from '../parts/types'
+import type { Page } from '../suit/types'
+
+/** A loan has one suit in hand at a time, so the one that has ended is put away first. */
+const props = defineProps<{ page: Page }>()
+const router = useRouter()
+const anew = computed(() => `/suits/${props.page.id}`)
+const act = computed((): Act => {
+  const { state, refused, version } = props.page
+  if (state === 'dropped') return { key: 'again', name: '重新起诉', to: anew.value }
+  return {
+    key: 'drop',
+    name: '重新起诉',
+    main: true,
+    says: '这一件就此结束，新的一件编号另起。补充的证据、更正和自己写的内容都带过去，欠款按今天重新算，再送复核。',
+    with: { version, reason: '在法院已经了结，重新起诉' },
+    not: refused.drop ? '由这一件的起草人或复核人办理。' : undefined,
+  }
+})
+const run = async (drop: Act) => {
+  await sendAct(`/api/suits/${props.page.reference}/review`, drop)
+  await router.push(anew.value)
+}
+</script>
+
+<template>
+  <Acts :acts="[act]" :run="run" />
+</template>

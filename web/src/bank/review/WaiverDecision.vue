@@ -1,0 +1,64 @@
+<script setup lang="ts">
+import { yuan } from '../../common/format'
+import DayRow from '../days/DayRow.vue'
+import type { Run, Waiver } from '../days/types'
+import Acts from '../parts/Acts.vue'
+import { day } from '../parts/day'
+import { sendAct } from '../parts/send'
+
+/** A right that somebody wants to give up, before its reviewer: why, and what would be lost. */
+const props = defineProps<{ waiver: Waiver }>()
+const emit = defineEmits<{ decided: [] }>()
+const run: Run = async (act, values) => {
+  await sendAct(`/api/suits/${props.waiver.loan}/days`, act, values)
+  emit('decided')
+}
+</script>
+
+<template>
+  <section class="panel" aria-label="决定">
+    <div class="part">
+      <div>
+        <h2>{{ waiver.borrower }}</h2>
+        <p class="soft facts">
+          <span>{{ waiver.entry.title }}</span>
+          <span v-if="waiver.total">欠款 {{ yuan(waiver.total) }} 元</span>
+          <span>{{ waiver.entry.by }} {{ day(waiver.entry.on) }}提出</span>
+          <RouterLink :to="{ path: `/loans/${waiver.loan}`, query: { right: waiver.row?.code } }"
+            >看这笔贷款</RouterLink
+          >
+        </p>
+      </div>
+      <p class="reason">{{ waiver.entry.reason }}</p>
+      <p v-if="!waiver.row" class="soft">
+        这项期限已经结束，或者在提出以后重新起算了：同意也不会停止新的提醒。
+      </p>
+      <Acts :acts="waiver.entry.acts" :run="run" />
+    </div>
+    <ul v-if="waiver.row">
+      <DayRow :row="{ ...waiver.row, waits_for_review: false }" />
+    </ul>
+  </section>
+</template>
+
+<style scoped>
+.part {
+  display: grid;
+  gap: 12px;
+  padding: 14px 20px;
+}
+.facts > * {
+  display: inline-block;
+  margin-right: 1em;
+}
+.reason {
+  padding: 6px 12px;
+  background: var(--sunk);
+  border-left: 3px solid var(--line-strong);
+  white-space: pre-line;
+  overflow-wrap: anywhere;
+}
+ul > .day {
+  grid-template-columns: 150px minmax(0, 1fr) minmax(0, 2fr);
+}
+</style>
