@@ -141,20 +141,26 @@ test('the first screen follows the stage', async () => {
   await openSuit(page)
   const judgment = '支持原告全部诉讼请求'
   const hearing = { at: '2031-01-20T14:30:00.000+08:00', room: '第三法庭', judge: '钟衡' }
+  const due = (code, last) => ({ last_days: [{ code, last, is_provisional: true }] })
   for (const [standing, wanted] of [
     [{ stage: 'waiting' }, /答复的期限过了/],
     [{ stage: 'hearing', hearing }, /请到庭\s+(2031年)?1月20日 14:30[^]*第三法庭/],
     [{ stage: 'judged', judgment: '驳回对保证人的请求' }, /请看判决书[^]*15 天以内上诉/],
-    [{ stage: 'may_appeal', judgment, appeal_by: '2031-03-24' }, /以前上诉\s+(2031年)?3月24日/],
+    [
+      { stage: 'may_appeal', judgment, ...due('appeal', '2031-03-24') },
+      /以前上诉\s+(2031年)?3月24日/,
+    ],
     [{ stage: 'appealed' }, /还没有生效/],
-    [{ stage: 'in_force', judgment, until: '2031-04-07' }, /以前还\s+(2031年)?4月7日/],
+    [{ stage: 'in_force', judgment, ...due('perform', '2031-04-07') }, /以前还\s+(2031年)?4月7日/],
     [{ stage: 'enforced' }, /法院正在强制执行/],
     [{ stage: 'enforcement_ended', result: 'none' }, /欠的钱还要还/],
     [{ stage: 'withdrawn', since: '2031-03-02' }, /银行撤诉了\s+法院 3月2日准许/],
     [{ stage: 'mediated' }, /调解书/],
   ]) {
     const words = await homeWith(page, ({ suits: [suit] }) => ({
-      suits: [{ ...suit, standing: { ...suit.standing, may_answer: false, ...standing } }],
+      suits: [
+        { ...suit, standing: { ...suit.standing, may_answer: false, last_days: [], ...standing } },
+      ],
     }))
     assert.match(words, wanted)
     // never says 「法院判您不用还」: the court's status does not say whom a judgment frees

@@ -174,8 +174,9 @@ json_t *phone_standing_json(const struct served_suit *s)
     const bool    is_ended = at->stage == PARTY_WITHDRAWN || at->stage == PARTY_DEEMED_WITHDRAWN;
     const json_t *entry =
         is_ended ? json_array_get(docket, json_array_size(docket) - 1) : at->entry;
-    return json_pack("{s:s, s:o, s:o, s:b, s:o, s:o, s:o, s:o, s:o}", "stage",
-                     party_stage_name(at->stage), "since", entry_day_json(entry), "served_on",
+    return json_pack("{s:O, s:s, s:o, s:o, s:b, s:o, s:o, s:o, s:o, s:o}", "last_days",
+                     s->last_days, "stage", party_stage_name(at->stage), "since",
+                     entry_day_json(entry), "served_on",
                      at->has_one_day ? json_day(at->served_on) : json_null(), "may_answer",
                      at->may_answer, "hearing", hearing_json(at), "appeal_by",
                      at->appeal_by.year == 0 ? json_null() : json_day(at->appeal_by), "until",

@@ -12,12 +12,12 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "litigation/court_fee.h"
-#include "litigation/working_day.h"
+#include "litigation/deadline/deadline_code.h"
 #include "store/court/call_back.h"
 #include "store/court/held_status.h"
 #include "store/court/regained.h"
 
-enum { REVIEW_DAYS = 7, LINE_RESULT = 32 };
+enum { LINE_RESULT = 32 };
 
 /* A line on its way. */
 struct taking {
@@ -145,7 +145,7 @@ static enum gz_err compare_known(struct taking *t)
 /* LAW 民事诉讼法#126: seven days to review, anew after a supplement. */
 static int64_t review_until(struct time from)
 {
-    return date_to_days(working_day_after(date_in_beijing(from), REVIEW_DAYS).date);
+    return date_to_days(deadline_day_after(LAST_DAY_ACCEPT, date_in_beijing(from)).date);
 }
 
 /* After a restore its suit may not have its number yet, and what waited for the judge must not pass

@@ -37,8 +37,26 @@ const ENDS: Record<string, [answer: string, says: string]> = {
   withdrawn: ['银行撤回了执行申请', '没有还的钱，银行还可以再申请执行。'],
 }
 
+type LastDay = Standing['last_days'][number]
+const DUTIES: Record<LastDay['code'], string> = {
+  answer: '请在这天以前答复法院',
+  jurisdiction: '认为不该由这家法院审，请在这天以前提出',
+  jurisdiction_appeal: '对由哪家法院审的裁定不服，请在这天以前上诉',
+  appeal: '不服，请在这天以前上诉',
+  appeal_answer: '有人上诉了，您有话要说，请在这天以前答复法院',
+  perform: '判决要您还的，请在这天以前还',
+}
+
+/** An older court does not say whom it has served. Then the list has no row of his, and the day
+ * holds for all. */
+const lastDaysOf = (f: Facts): Pick<LastDay, 'code' | 'last'>[] => {
+  const { last_days, may_answer } = f.standing
+  const isUnlisted = may_answer && f.has_one_day && !last_days.some((d) => d.code === 'answer')
+  return isUnlisted ? [{ code: 'answer', last: f.answer_by }, ...last_days] : last_days
+}
+
 const mustsOf = (f: Facts, today: string): Must[] => {
-  const { hearing, may_answer, appeal_by, stage, until } = f.standing
+  const { hearing, stage } = f.standing
   const by = (what: string, day: string): Must => ({
     what,
     on: dayOf(today, day),
@@ -50,9 +68,17 @@ const mustsOf = (f: Facts, today: string): Must[] => {
     const where = `${hearing.room ?? '地点请看传票'}，带身份证`
     musts.push({ ...must, on: `${must.on} ${hearing.at.slice(11, 16)}`, where })
   }
-  if (may_answer && f.has_one_day) musts.push(by('请在这天以前答复法院', f.answer_by))
-  if (appeal_by) musts.push(by('不服，请在这天以前上诉', appeal_by))
-  if (stage === 'in_force' && until) musts.push(by('判决要您还的，请在这天以前还', until))
+  // Answer and objection mostly end on one day, and one box for both is easier to read.
+  const days = lastDaysOf(f)
+  const dayOfCode = (code: LastDay['code']) => days.find((d) => d.code === code)?.last
+  const isOneDay = dayOfCode('answer') === dayOfCode('jurisdiction')
+  for (const { code, last } of days) {
+    if (code === 'jurisdiction' && isOneDay) continue
+    const isAgreed = code === 'perform' && stage === 'mediated'
+    const must = by(isAgreed ? '调解书要您还的，请在这天以前还' : DUTIES[code], last)
+    if (code === 'answer' && isOneDay) must.where = '认为不该由这家法院审，也在这天以前提出'
+    musts.push(must)
+  }
   return musts
 }
 

@@ -16,6 +16,7 @@ app_sources += files(
   'found_filings.c',
   'hand_in_again.c',
   'paper_seals.c',
+  'party_days.c',
   'party_stage.c',
   'read_court_list.c',
   'review_suit.c',

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "litigation/deadline/deadline_code.h"
 #include "litigation/loan/loan_field.h"
 #include "host/json_member.h"
 
@@ -92,7 +93,7 @@ static void add_service_day(struct service_days *s, struct date day)
 static enum gz_err read_service(const json_t *status, struct party_places places, struct date today,
                                 struct party_standing *out)
 {
-    struct service_days own = {0}, nameless = {0};
+    struct service_days own = {0}, nameless = {0}, of_place[PARTY_PLACE_MAX + 1] = {0};
     uint64_t            named = 0;
     const json_t       *entry;
     size_t              i;
@@ -101,16 +102,20 @@ static enum gz_err read_service(const json_t *status, struct party_places places
         if (!entry_says(entry, "code", "served")) continue;
         TRY(docket_day(entry, &day));
         named |= entry_party(entry);
-        if ((entry_party(entry) & places.his) != 0) add_service_day(&own, day);
+        if ((entry_party(entry) & places.his) != 0)
+            add_service_day(&of_place[__builtin_ctzll(entry_party(entry))], day);
         if (json_object_get(entry, "party") == NULL) add_service_day(&nameless, day);
     }
+    /* Who was served again counts from then on; of his two places the earlier one counts. */
+    for (i = 0; i < COUNT_OF(of_place); i++)
+        if (of_place[i].n > 0) add_service_day(&own, of_place[i].last);
     const size_t all = nameless.n + (size_t)__builtin_popcountll(named);
     if (own.n == 0 && (nameless.n == 0 || all < places.defendants)) return GZ_MISSING;
     const struct date latest = own.n > 0 ? own.first : nameless.last;
     out->served_on = own.n > 0 ? own.first : nameless.first;
-    out->answer_by = working_day_after(out->served_on, DEFENCE_DAYS);
+    out->answer_by = deadline_day_after(LAST_DAY_ANSWER, out->served_on);
     out->has_one_day = !is_day_before(out->served_on, latest);
-    out->may_answer = !is_day_before(working_day_after(latest, DEFENCE_DAYS).date, today);
+    out->may_answer = !is_day_before(deadline_day_after(LAST_DAY_ANSWER, latest).date, today);
     return GZ_OK;
 }
 
@@ -119,7 +124,8 @@ static enum gz_err read_service(const json_t *status, struct party_places places
 /* While the docket is gone through. */
 struct party_walk {
     struct party_standing at;
-    uint64_t              his, dropped;
+    uint64_t              his, answered, dropped;
+    uint64_t              handed;   /* the first of his places that has the judgment */
     bool                  is_small; /* LAW 民事诉讼法#165: a small claim has one instance */
     bool                  has_appealed, is_decided;
 };
@@ -147,13 +153,16 @@ static enum gz_err walk_his_entry(struct party_walk *w, const json_t *entry)
 {
     struct date day;
     if (entry_says(entry, "code", "appeal")) w->has_appealed = true;
+    if (entry_says(entry, "code", "defence")) w->answered |= entry_party(entry);
     if (entry_says(entry, "code", "dropped")) w->dropped |= entry_party(entry);
     if (entry_says(entry, "code", "dropped") && w->dropped == w->his)
         walk_to(w, PARTY_DROPPED, entry);
     if (!entry_says(entry, "code", "decision_served")) return GZ_OK;
-    if (w->at.judgment == NULL || w->at.appeal_by.year != 0) return GZ_OK;
+    if (w->at.judgment == NULL || (w->at.appeal_by.year != 0 && w->handed != entry_party(entry)))
+        return GZ_OK;
+    w->handed = entry_party(entry);
     TRY(docket_day(entry, &day));
-    w->at.appeal_by = working_day_after(day, APPEAL_DAYS).date;
+    w->at.appeal_by = deadline_day_after(LAST_DAY_APPEAL, day).date;
     return GZ_OK;
 }
 
@@ -216,6 +225,7 @@ enum gz_err party_standing_read(const json_t *status, struct party_places places
     json_array_foreach(json_object_get(status, "docket"), i, entry) TRY(walk_entry(&w, entry));
     *out = w.at;
     out->stage = stage_today(&w, status, today);
+    out->may_answer &= w.answered == 0 || w.answered != w.his;
     out->may_answer &= !w.is_decided && out->stage <= PARTY_HEARING;
     if (out->stage != PARTY_MAY_APPEAL) out->appeal_by = (struct date){0};
     return GZ_OK;

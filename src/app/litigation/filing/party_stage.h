@@ -7,11 +7,7 @@
 #include "app/litigation/suit/docket.h"
 #include "litigation/working_day.h"
 
-enum {
-    DEFENCE_DAYS = 15, /* LAW 民事诉讼法#128 */
-    APPEAL_DAYS = 15,  /* LAW 民事诉讼法#171 */
-    PARTY_PLACE_MAX = 63,
-};
+enum { PARTY_PLACE_MAX = 63 };
 
 #define PARTY_STAGES(X)                                                                            \
     X(SERVED, "served")   /* his days to answer run */                                             \
@@ -52,7 +48,7 @@ struct party_standing {
     struct date        served_on;   /* without has_one_day the first of all: his is not earlier */
     struct working_day answer_by;   /* counted from served_on */
     bool               has_one_day; /* served_on is known to be his */
-    bool               may_answer;  /* his days for it may still run, and nothing is decided */
+    bool               may_answer;  /* he has not, his days may still run, and nothing is decided */
     struct date        appeal_by;   /* of PARTY_MAY_APPEAL */
     const json_t      *entry;       /* that has brought the stage about; NULL: none since service */
     const json_t      *judgment;    /* the newest of either instance; NULL: none */

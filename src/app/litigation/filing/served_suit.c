@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "app/litigation/filing/filing_news.h"
-#include "app/litigation/filing/filing_store.h"
+#include "app/litigation/filing/party_days.h"
+#include "app/litigation/suit/held_suit.h"
 #include "app/litigation/suit/suit_text.h"
-#include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "store/litigation/court_feed.h"
@@ -19,6 +19,7 @@ void served_suit_fini(struct served_suit *s)
 {
     json_decref(s->suit);
     json_decref(s->status);
+    json_decref(s->last_days);
     *s = (struct served_suit){0};
 }
 
@@ -65,12 +66,12 @@ struct search {
 /* Of the suit that is looked at. */
 struct suit_at_court {
     const struct search *search;
-    json_t              *status, *participants; /* owned */
+    json_t              *status, *held; /* owned */
 };
 static void suit_at_court_fini(struct suit_at_court *s)
 {
     json_decref(s->status);
-    json_decref(s->participants);
+    json_decref(s->held);
 }
 
 static enum gz_err note_status(void *ctx, const struct filing *f)
@@ -82,21 +83,6 @@ static enum gz_err note_status(void *ctx, const struct filing *f)
     return json_is_array(json_object_get(s->status, "docket")) ? GZ_OK : GZ_CORRUPT;
 }
 
-/* Places are those of what the court has taken, which a later draft does not change. */
-static enum gz_err note_participants(void *ctx, const struct filing *f)
-{
-    struct suit_at_court            *s = ctx;
-    DEFER(wiped_buf_fini) struct buf text = {0};
-    if (f->status.n == 0) return GZ_OK;
-    TRY(filing_open_line(s->search->bank, s->search->db, f, &text));
-    DEFER(json_unref) json_t *line = json_loadb((const char *)text.p, text.n, 0, NULL);
-    json_t                   *participants = json_object_get(line, "participants");
-    if (participants == NULL) return GZ_OK;
-    json_decref(s->participants);
-    s->participants = json_incref(participants);
-    return GZ_OK;
-}
-
 static enum gz_err read_suit_text(const struct search *x, const struct suit *s, json_t **out)
 {
     DEFER(buf_fini) struct buf text = {0};
@@ -106,18 +92,21 @@ static enum gz_err read_suit_text(const struct search *x, const struct suit *s, 
     return e == GZ_OK && *out == NULL ? GZ_CORRUPT : e;
 }
 
-/* false: the suit is not against him. */
+/* false: the suit is not against him. Places are those of what the court has taken, which a later
+ * draft does not change. */
 static bool find_places(const struct suit_at_court *at, const json_t *suit,
                         struct party_places *out)
 {
     const json_t *defendants = json_object_get(suit, "defendants"), *defendant;
+    const json_t *rolls = json_object_get(at->held, "rolls");
+    const json_t *roll = json_array_get(rolls, json_array_size(rolls) - 1);
     size_t        i;
     bool          is_against = false;
     *out = (struct party_places){.defendants = json_array_size(defendants)};
     json_array_foreach(defendants, i, defendant) {
         if (!served_person_is(at->search->who, defendant)) continue;
         is_against = true;
-        out->his |= places_of_defendant(at->participants, defendant);
+        out->his |= places_of_defendant(json_object_get(roll, "participants"), defendant);
     }
     return is_against;
 }
@@ -133,15 +122,16 @@ static enum gz_err look_at_suit(void *ctx, const struct suit *s)
     if (x->out->suit != NULL) return GZ_OK;
     TRY(filing_of_suit(x->db, s->id, note_status, &at));
     if (!docket_has_service(at.status)) return GZ_OK;
-    TRY(filing_of_suit(x->db, s->id, note_participants, &at));
+    TRY(held_suit_read(x->bank, x->db, s, &at.held));
+    json_t *status = json_object_get(at.held, "status");
     TRY(read_suit_text(x, s, &suit));
     if (!find_places(&at, suit, &places)) return GZ_OK;
-    const enum gz_err e = party_standing_read(at.status, places, x->who->today, &standing);
+    const enum gz_err e = party_standing_read(status, places, x->who->today, &standing);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : GZ_CORRUPT;
     *x->out = (struct served_suit){
-        .suit = json_incref(suit), .status = json_incref(at.status), .standing = standing};
+        .suit = json_incref(suit), .status = json_incref(status), .standing = standing};
     memcpy(x->out->reference, s->reference, sizeof s->reference);
-    return GZ_OK;
+    return party_days_of(at.held, places.his, standing.stage, x->who->today, &x->out->last_days);
 }
 
 enum gz_err served_suit_find(const struct bank *bank, struct db *db, int64_t matter_id,

@@ -19,6 +19,7 @@ struct served_suit {
     char                  reference[SUIT_REFERENCE_MAX + 1];
     json_t               *suit, *status; /* what it says, and the court's newest word; owned */
     struct party_standing standing;
+    json_t               *last_days; /* party_days.h; owned */
 };
 void served_suit_fini(struct served_suit *s); /* for DEFER */
 

@@ -1,0 +1,73 @@
+#include "app/litigation/filing/party_days.h"
+
+#include <string.h>
+
+#include "app/litigation/suit/last_days.h"
+#include "app/litigation/suit/suit_course.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+#define HIS_KEY "his/"
+
+static bool has_code(const json_t *days, const char *code)
+{
+    for (size_t i = 0; i < json_array_size(days); i++)
+        if (strcmp(json_member_str(json_array_get(days, i), "code"), code) == 0) return true;
+    return false;
+}
+
+/* His places are those of the last roll; a number is his in the earlier ones too. */
+static bool is_his_number(const json_t *rolls, uint64_t his, const json_t *participant)
+{
+    const json_t *last = json_array_get(rolls, json_array_size(rolls) - 1), *p;
+    size_t        i;
+    json_array_foreach(json_object_get(last, "participants"), i, p)
+        if (i < PARTY_PLACE_MAX && (his >> (i + 1) & 1) != 0 &&
+            json_equal(json_object_get(p, "id_number"), json_object_get(participant, "id_number")))
+            return true;
+    return false;
+}
+
+static enum gz_err give_keys(const json_t *rolls, uint64_t his)
+{
+    json_t *roll, *p;
+    size_t  i, k;
+    int     failed = 0;
+    json_array_foreach(rolls, i, roll)
+        json_array_foreach(json_object_get(roll, "participants"), k, p)
+            if (strcmp(json_member_str(p, "role"), "defendant") == 0)
+                failed |= json_object_set_new(
+                    p, "key",
+                    json_sprintf("%s%s", is_his_number(rolls, his, p) ? HIS_KEY : "other/",
+                                 json_member_str(p, "id_number")));
+    return failed == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* Once something is decided there is no complaint to answer any more, whatever days are left. */
+static bool is_for_him(const json_t *row, enum party_stage stage)
+{
+    const char *code = json_member_str(row, "code");
+    if (strcmp(code, "perform") == 0) return stage != PARTY_DROPPED;
+    if (!bytes_starts(json_member_bytes(row, "party"), BYTES_LIT(HIS_KEY))) return false;
+    return stage <= PARTY_HEARD || bytes_starts(bytes_str(code), BYTES_LIT("appeal"));
+}
+
+enum gz_err party_days_of(json_t *held, uint64_t his, enum party_stage stage, struct date today,
+                          json_t **out)
+{
+    DEFER(json_unref) json_t *course = NULL, *rows = NULL, *days = json_array();
+    const json_t             *row;
+    size_t                    i;
+    TRY(give_keys(json_object_get(held, "rolls"), his));
+    TRY(suit_course_of(held, COURSE_FOR_PARTY, &course));
+    TRY(last_days_of(course, today, NULL, &rows));
+    json_array_foreach(rows, i, row) {
+        if (!is_for_him(row, stage) || has_code(days, json_member_str(row, "code"))) continue;
+        json_t *day = json_pack("{s:O, s:O, s:O}", "code", json_object_get(row, "code"), "last",
+                                json_object_get(row, "last"), "is_provisional",
+                                json_object_get(row, "provisional"));
+        if (json_array_append_new(days, day) != 0) return GZ_MEMORY;
+    }
+    *out = json_incref(days);
+    return days == NULL ? GZ_MEMORY : GZ_OK;
+}
