@@ -418,6 +418,18 @@ def check_harmless_record(check, suit):
           shown)
 
 
+def check_expiry(desk, check, suit):
+    def expiry():
+        return next(s["expiry"] for s in desk.page("suits")["suits"]
+                    if s["reference"] == suit.reference)
+    guarantor, before = suit.text["defendants"][1]["name"], expiry()
+    suit.push("loan.notice", {"notice_no": "1", "notice_kind": "催收函", "channel": "信函",
+                              "delivery": "已签收", "party.name": guarantor})
+    check("the right that ends first is the guarantor's period, until a letter has reached him",
+          before.get("guarantor") == guarantor and wait_for(lambda: "guarantor" not in expiry())
+          and expiry()["on"] >= before["on"], (before, expiry()))
+
+
 def main():
     check = Checks()
     with Consortium() as chain:
@@ -436,6 +448,7 @@ def main():
         check_at_court(desk, check, owner)
         check_supplement(desk, check, owner)
         check_task_ends(desk, check, owner)
+        check_expiry(desk, check, firm)
         check_phone(desk, check, firm)
         check_repayment(desk, check, paying)
         check_held(desk, check, waiting)

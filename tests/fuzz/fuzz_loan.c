@@ -1,9 +1,12 @@
 /* Loans as JSON: each gets an answer or its refusals, in JSON; a claim is one that the calculation
- * takes, with the same total; one in order names the day on which to look again. */
+ * takes, with the same total; one in order names the day on which to look again; each has a course.
+ */
 #include "base/text.h"
 #include "fuzz.h"
 #include "litigation/claim_form.h"
 #include "litigation/claim_json.h"
+#include "litigation/input_value.h"
+#include "litigation/loan/loan_course.h"
 #include "litigation/loan/loan_json.h"
 #include "litigation/question.h"
 
@@ -33,6 +36,15 @@ static void check_next_look(struct loan_question q, const struct loan_answer *a)
     require(loan_count(&q, &memory, &later, &why) == GZ_OK && later.standing == LOAN_IN_ORDER);
 }
 
+static void check_course(const struct loan_question *q)
+{
+    DEFER(buf_fini) struct buf memory = {0};
+    struct loan_course         course;
+    require(loan_course_find(q, BYTES_LIT("HT"), &memory, &course) == GZ_OK);
+    for (const struct loan_turn *t = course.turns; t < course.turns + course.n; t++)
+        require(t->until == 0 || input_date_fits(date_of_days(t->until)));
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     static struct loan_memory  memory; /* kept, as who asks often does */
@@ -48,6 +60,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     require(question_answer(loan_input_decode, text, &memory.question, &refusals, &in) == GZ_OK);
     require(loan_count(&in.question, &memory.answer, &answer, &why) == GZ_OK);
     check_claim(&answer);
+    check_course(&in.question);
     check_next_look(in.question, &answer);
     return 0;
 }

@@ -131,6 +131,14 @@ static int64_t next_look_in_order(const struct litigation *l, const struct loan_
     return a->standing == LOAN_IN_ORDER ? next_look_on(l, a->day, a->look_again) : LOOK_NEVER;
 }
 
+/* What is wrong with its life keeps no loan from the list; look_for_days meets it again. */
+static enum gz_err take_life(const struct litigation *l, const struct loan_facts *f,
+                             const struct loan_claim *c, struct looked_loan *x)
+{
+    const enum gz_err e = loan_life_of(l, f, c, &x->life);
+    return is_about_one_loan(e) ? GZ_OK : e;
+}
+
 /* The claim alone, which is all that most loans ever cost. Where the records do not tell whether
  * it is in default, a notice does; one that is too large to tell is listed with that reason. */
 static enum gz_err glance_at_loan(const struct litigation *l, struct bytes handle,
@@ -152,7 +160,7 @@ static enum gz_err glance_at_loan(const struct litigation *l, struct bytes handl
     x->may_have_days |= standing != LOAN_IN_ORDER ||
                         loan_answer_find(&c.counted, FINDING_LOAN_NO_PLAN) != NULL ||
                         loan_answer_find(&c.counted, FINDING_LOAN_RECORD) != NULL;
-    return x->may_have_days && !*is_wanted ? loan_life_of(l, &f, &c, &x->life) : GZ_OK;
+    return x->may_have_days && !*is_wanted ? take_life(l, &f, &c, x) : GZ_OK;
 }
 
 /* The longer the courts have been away, the less often. */
@@ -182,7 +190,7 @@ static enum gz_err screen_for_list(const struct litigation *l, const struct loan
     x->may_have_days = true;
     TRY(loan_screen(l, false, bytes_str(m.handle), NULL, today, &s, &why));
     x->next_ms = next_look_in_order(l, &s.claim.counted);
-    TRY(loan_life_of(l, &s.facts, &s.claim, &x->life));
+    TRY(take_life(l, &s.facts, &s.claim, x));
     if (screened_loan_is_in_default(&s)) {
         TRY(overview_of_screening(l, today, &s, x->life, &x->overview));
         x->is_put = true;

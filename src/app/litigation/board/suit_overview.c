@@ -119,7 +119,7 @@ static enum gz_err set_expiry(json_t *row, const json_t *life, struct date today
     DEFER(json_unref) json_t *days = NULL;
     const json_t             *day;
     size_t                    i;
-    if (last_days_of(life, today, NULL, &days) == GZ_MEMORY) return GZ_MEMORY;
+    if (life != NULL && last_days_of(life, today, NULL, &days) == GZ_MEMORY) return GZ_MEMORY;
     json_array_foreach(days, i, day) {
         if (!is_expiring_right(day)) continue;
         const bool is_period = strcmp(json_member_str(day, "code"), "guarantee") == 0;

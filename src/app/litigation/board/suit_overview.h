@@ -9,7 +9,7 @@
 enum gz_err suit_set_filed(struct db *db, int64_t suit_id, json_t *to);
 
 /* Seals into o->sealed what a list shows of this loan, to whose findings it adds those of papers.
- * life: loan_life.h, by which the right that ends first is told. */
+ * life: loan_life.h, by which the right that ends first is told; may be NULL. */
 enum gz_err overview_of_screening(const struct litigation *l, struct date today,
                                   struct screened_loan *s, const json_t *life, struct overview *o);
 

@@ -8,6 +8,7 @@
 #include "app/litigation/life_fixture.h"
 #include "app/log_fixture.h"
 #include "base/beijing.h"
+#include "store/db/schema.h"
 #include "store/evidence/matter.h"
 
 struct desk {
@@ -144,6 +145,25 @@ static void a_contract_without_a_drawdown_counts_once_somebody_is_reminded(void 
     assert_board(&d, NULL, "2027-06-01", "HT-1 limitation 2027-06-03 red;");
 }
 
+static void loans_of_an_earlier_version_get_their_days(void **state)
+{
+    DEFER(desk_fini) struct desk d = open_desk(state);
+    const struct test_loan       undrawn = {d.b, "HT-2"};
+    set_today("2024-11-02");
+    (void)lend_guaranteed(&d, "HT-1", "一支行");
+    record_contract(undrawn, "2024-03-01", "2024-06-03", "一支行");
+    record_notice(undrawn, "2024-06-10", "催收函", "未送达", "");
+    look_at_all(&d);
+    run_sql(&d, "DROP TABLE kept_life; DELETE FROM loan_look WHERE loan_id = 2;"
+                "UPDATE look_feed SET terms = terms - 1"); /* the overviews' form of before */
+    run_sql(&d, schema_kept_lives);
+    assert_board(&d, NULL, "2027-06-01", "");
+    look_at_all(&d);
+    assert_board(&d, NULL, "2027-06-01",
+                 "HT-1 guarantee 2024-12-03 yellow;HT-1 limitation 2027-06-03 red;"
+                 "HT-2 limitation 2027-06-03 red;");
+}
+
 static void a_loan_that_cannot_be_read_stays_and_says_so(void **state)
 {
     DEFER(desk_fini) struct desk d = open_desk(state);
@@ -183,6 +203,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(rows_come_with_the_days_and_go_with_events),
         INSTALLED_TEST(a_loan_gets_there_without_a_new_record_and_follows_the_settings),
         INSTALLED_TEST(a_contract_without_a_drawdown_counts_once_somebody_is_reminded),
+        INSTALLED_TEST(loans_of_an_earlier_version_get_their_days),
         INSTALLED_TEST(a_loan_that_cannot_be_read_stays_and_says_so),
         INSTALLED_TEST(a_destroyed_loan_goes_at_once),
     };

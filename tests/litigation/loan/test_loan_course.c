@@ -1,0 +1,102 @@
+/* The course of each loan of the vectors, beside its claim. */
+#include "litigation/loan/loan_course.h"
+
+#include <jansson.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "check.h"
+#include "litigation/loan/loan_json.h"
+#include "litigation/question.h"
+
+static const char *vectors;
+
+static int32_t day_of_turn(const struct loan_course *course, enum loan_turn_kind kind,
+                           struct bytes note)
+{
+    for (const struct loan_turn *t = course->turns; t < course->turns + course->n; t++)
+        if (t->kind == kind && bytes_eq(t->note, note)) return t->on;
+    return LOAN_NEVER;
+}
+
+/* The course takes today's repayments, a status and a recorded default at their word. Returns how
+ * many defaults were compared. */
+static size_t compare_with_claim(const struct loan_course *course, const struct loan_answer *a)
+{
+    const bool is_comparable = loan_answer_find(a, FINDING_LOAN_PAID_TODAY) == NULL &&
+                               loan_answer_find(a, FINDING_LOAN_SETTLED_ELSEWHERE) == NULL &&
+                               loan_answer_find(a, FINDING_LOAN_NO_PLAN) == NULL;
+    size_t compared = 0;
+    for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++) {
+        const int32_t missed_on = day_of_turn(course, LOAN_TURN_MISSED, n->no);
+        assert_int_equal(day_of_turn(course, LOAN_TURN_LENT, n->no), n->drawn_on);
+        if (!is_comparable) continue;
+        if (n->overdue_since == LOAN_NEVER) assert_int_equal(missed_on, LOAN_NEVER);
+        if (!n->is_sued) continue;
+        assert_int_equal(missed_on, n->overdue_since);
+        assert_int_equal(day_of_turn(course, LOAN_TURN_SETTLED, n->no), LOAN_NEVER);
+        if (n->call != NULL)
+            assert_true(day_of_turn(course, LOAN_TURN_CALLED, n->no) <= n->called_on);
+        compared++;
+    }
+    return compared;
+}
+
+static void assert_same_until_next_look(struct loan_question q, const struct loan_course *course)
+{
+    DEFER(buf_fini) struct buf memory = {0};
+    struct loan_course         later;
+    const int64_t              today = date_to_days(q.day);
+    assert_true(course->look_again > today);
+    q.day = date_of_days(course->look_again == LOAN_NEVER ? today + 400 : course->look_again - 1);
+    assert_ok(loan_course_find(&q, BYTES_LIT("HT"), &memory, &later));
+    assert_int_equal(later.n, course->n);
+    for (size_t i = 0; i < later.n; i++)
+        assert_true(later.turns[i].kind == course->turns[i].kind &&
+                    later.turns[i].on == course->turns[i].on);
+}
+
+static size_t check_vector(const json_t *vector)
+{
+    DEFER(buf_fini) struct buf read = {0}, counted = {0}, memory = {0};
+    char                      *text = json_dumps(json_object_get(vector, "input"), JSON_COMPACT);
+    struct refusals            refusals;
+    struct loan_input          in;
+    struct loan_answer         answer;
+    struct loan_course         course;
+    const char                *why;
+    assert_ok(question_answer(loan_input_decode, bytes_str(text), &read, &refusals, &in));
+    assert_ok(loan_count(&in.question, &counted, &answer, &why));
+    assert_ok(loan_course_find(&in.question, BYTES_LIT("HT"), &memory, &course));
+    assert_same_until_next_look(in.question, &course);
+    const size_t compared = compare_with_claim(&course, &answer);
+    free(text);
+    return compared;
+}
+
+static void each_note_is_missed_on_the_day_that_its_claim_names(void **state)
+{
+    char    path[4096];
+    size_t  compared = 0;
+    json_t *vector;
+    (void)state;
+    (void)snprintf(path, sizeof path, "%s/loan.jsonl", vectors);
+    FILE *file = fopen(path, "r");
+    assert_non_null(file);
+    while ((vector = json_loadf(file, JSON_DISABLE_EOF_CHECK, NULL)) != NULL) {
+        compared += check_vector(vector);
+        json_decref(vector);
+    }
+    assert_true(feof(file) && compared > 50);
+    assert_int_equal(fclose(file), 0);
+}
+
+int main(int argc, char **argv)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(each_note_is_missed_on_the_day_that_its_claim_names),
+    };
+    assert(argc > 1);
+    vectors = argv[1];
+    RUN_TESTS(tests);
+}
