@@ -1,7 +1,5 @@
 #include "app/litigation/suit/loan_life.h"
 
-#include <string.h>
-
 #include "app/litigation/suit/docket_events.h"
 #include "app/litigation/suit/entered_events.h"
 #include "app/litigation/suit/loan_life_people.h"
@@ -21,7 +19,6 @@
 enum {
     KEY_RUNES_MAX = 64,
     KEY_MARK_BYTES = 4, /* of its digest, which end a key that was cut */
-    EVENTS_KEPT = 9900, /* of the 10,000 that the list takes; a page may ask with a few more */
 };
 
 /* --- names ------------------------------------------------------------------------------------ */
@@ -99,18 +96,6 @@ static enum gz_err add_recorded_events(const struct litigation *l, const struct 
     return GZ_OK;
 }
 
-/* Of too many events the first ones of a kind go, as they were recorded. Without a payment or a
- * demand a right ends earlier, never later. */
-static void thin_out_events(json_t *events)
-{
-    static const char *const kinds[] = {"paid", "demand"};
-    for (size_t k = 0; k < COUNT_OF(kinds); k++)
-        for (size_t i = 0; json_array_size(events) > EVENTS_KEPT && i < json_array_size(events);) {
-            if (strcmp(json_member_str(json_array_get(events, i), "event"), kinds[k]) != 0) i++;
-            else (void)json_array_remove(events, i);
-        }
-}
-
 /* --- the life --------------------------------------------------------------------------------- */
 
 static json_t *text_of_loan(const struct loan_facts *f, const char *field)
@@ -138,7 +123,6 @@ static enum gz_err make_life(const struct litigation *l, const struct loan_facts
     TRY(docket_events_add(l, f->matter_id, life));
     TRY(entered_events_add(l->db, f, life));
     docket_mark_unknown_ends(life);
-    thin_out_events(json_object_get(life, "events"));
     *out = json_incref(life);
     return GZ_OK;
 }
