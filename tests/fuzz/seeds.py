@@ -284,6 +284,8 @@ def from_claims():
         put("claim", row.get("raw") or json.dumps(row["input"], ensure_ascii=False))
     for line in (VECTORS / "loan.jsonl").read_text(encoding="utf-8").splitlines()[::3]:
         put("loan", json.dumps(json.loads(line)["input"], ensure_ascii=False))
+    for line in (VECTORS / "deadlines.jsonl").read_text(encoding="utf-8").splitlines():
+        put("deadline", json.dumps(json.loads(line)["input"], ensure_ascii=False))
 
 
 def from_suits():

@@ -57,7 +57,7 @@ class Vectors(unittest.TestCase):
 
 class Refusals(unittest.TestCase):
     def test_a_line_that_is_no_question(self):
-        status, answers = ask_lines("{", "[]", '{"day":"%s","events":[],"events":[]}' % DAY,
+        status, answers = ask_lines("{", "[]", '{"day":"2026-12-22","events":[],"events":[]}',
                                     {"day": DAY, "events": {}, "years": [2026, "2027"]},
                                     {"day": DAY, "events": []})
         self.assertEqual((status, answers.pop()), (1, {"rows": []}))

@@ -1,0 +1,31 @@
+/* Questions for last days: each gets an answer or its refusals, in JSON; rows stand in their order,
+ * and the bank's own records are counted as any other question. */
+#include "base/text.h"
+#include "fuzz.h"
+#include "litigation/deadline/deadline_json.h"
+#include "litigation/question.h"
+
+static int64_t day_of_end(struct date d)
+{
+    return d.year == 0 ? INT64_MAX : date_to_days(d);
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+    static struct buf          memory; /* kept, as who asks often does */
+    DEFER(buf_fini) struct buf out = {0};
+    const struct bytes         text = {data, size};
+    struct refusals            refusals;
+    struct deadline_list       list;
+    const enum gz_err          e = deadline_answer_text(text, &memory, &out);
+    require((e == GZ_OK || e == GZ_MALFORMED) && text_is_utf8(buf_bytes(&out)));
+    if (e != GZ_OK) return 0;
+    require(question_answer(deadline_list_recorded, text, &memory, &refusals, &list) == GZ_OK);
+    for (const struct deadline_row *row = list.rows; row < list.rows + list.n; row++) {
+        require(date_is_real(row->from) && day_of_end(row->last) <= day_of_end(row->latest));
+        require(row == list.rows || day_of_end(row[-1].last) <= day_of_end(row->last));
+        require(row->state != DEADLINE_HELD || (row->suit.p != NULL && row->latest.year == 0));
+        require(row->level == DEADLINE_QUIET || row->who == DEADLINE_OF_BANK);
+    }
+    return 0;
+}
