@@ -27,6 +27,7 @@ sentences, and `words` is reason and remedy in one line. No program should read 
 | `stop` | 停止 | `records` | better records, settings or answers |
 | `stop` | 停止 | `person` | these, or an officer's reason (`--decide CODE=REASON`): a notice then |
 | `notice` | 提醒 | `reviewer` | the reviewer confirms it |
+| `notice` | 提醒 | `person` | the same; an officer may give his reason with it, as for a stop |
 | `fixed` | 说明 | `nobody` | nothing: it is shown |
 
 On the suit's page each finding is a demand with the acts of its *ways*

@@ -7,6 +7,8 @@ static const struct {
                            "有核对项目未通过，不能批准：见 guzheng case show"},
     [ADVICE_UNCONFIRMED] = {"有需要确认的提醒：请在“复核”里打开这一件，看过再批准",
                             "有需要确认的提醒：见 guzheng case show；看过后加 --confirm"},
+    [ADVICE_RIGHT_OVER] = {"仍要起诉的，请经办人在这一件的页面说明理由，重新起草，再由另一人复核",
+                           "仍要起诉的，请用 guzheng case draft --decide 说明理由，再由另一人复核"},
     [ADVICE_FILE_ON_SITE] = {"这件诉讼在法院网站上办理：请在“批量立案”里打开它再提交",
                              "这件诉讼在法院网站上办理：请用 guzheng case file --site"},
     [ADVICE_MEND_FOR_SITE] = {"被告在“当事人”里更正，代理人在“设置”里改，复核后再提交",

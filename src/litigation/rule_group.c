@@ -7,7 +7,7 @@ static const struct suit_rule_group groups[] = {
     {"到期", "起诉的本金都已到期", GROUP_DUE, BASIS_RECORDS, false},
     {"重复起诉", "本行的存证记录里没有这笔贷款的诉讼；不含法院的记录", GROUP_EARLIER, BASIS_RECORDS,
      false},
-    {"诉讼时效", "从到期日和最近送达的通知中较晚的一天算起，没有届满", GROUP_LIMITATION,
+    {"诉讼时效", "起诉的每笔借据分别计算，计入催收、还款和诉讼，没有届满", GROUP_LIMITATION,
      BASIS_RECORDS | BASIS_NOTICE, false},
     {"保证期间", "起诉的每位保证人分别计算，30 天内不会届满", GROUP_GUARANTEE, BASIS_RECORDS, true},
     {"罚息", "合同记录写明了罚息利率", GROUP_PENALTY, 0, false},

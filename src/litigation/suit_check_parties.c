@@ -1,9 +1,9 @@
 /* Rules on people: their numbers, and how long they answer. */
 #include "base/identity_document.h"
 #include "litigation/suit_check.h"
-#include "litigation/working_day.h"
 #include "litigation/suit_claim.h"
 #include "litigation/suit_fact.h"
+#include "litigation/working_day.h"
 
 enum {
     GUARANTEE_MONTHS = 6,       /* LAW 民法典#692: where no period was agreed */

@@ -24,6 +24,7 @@ PARTS = {"principal": "principal", "interest": "term_interest", "penalty": "pena
 MOMENTS = ("never", "drafted", "approved", "meanwhile", "filed", "today")
 DECIDABLE = [line.split('"')[1] for line in (ROOT / "data/findings.tbl").read_text("utf-8")
              .splitlines() if line.startswith("FINDING(LOAN") and " PERSON," in line]
+DECIDABLE.append("limitation_over")  # the loans have fixed dates, and today moves on
 
 
 def day(ago=0):

@@ -11,20 +11,24 @@ static void each_says_what_it_means_and_who_ends_it(void **state)
         enum finding              named = FINDINGS_N;
         if (r->says[0] == 0 || r->effect[0] == 0) fail_msg("no sentence: %s", r->code);
         assert_true(r->remedy[0] != 0 || r->level == FINDING_FIXED || f == FINDING_PAPER_MISSING);
-        assert_int_equal(r->level == FINDING_NOTICE, r->who == FINDING_BY_REVIEWER);
+        if (r->who != FINDING_BY_PERSON)
+            assert_int_equal(r->level == FINDING_NOTICE, r->who == FINDING_BY_REVIEWER);
         assert_int_equal(r->level == FINDING_FIXED, r->who == FINDING_BY_NOBODY);
         assert_true(finding_named(r->source, bytes_str(r->code), &named));
         assert_int_equal(named, f == FINDING_PAPER_CHOICE ? FINDING_PAPER_FORM : f);
     }
 }
 
-/* A decision names the code alone. */
+/* A decision names the code alone. The papers' rules on periods are told of a file alone, where
+ * nobody decides. */
 static void no_reason_is_taken_for_two(void **state)
 {
     (void)state;
     for (enum finding a = 0; a < FINDINGS_N; a++)
         for (enum finding b = 0; b < FINDINGS_N && finding_row(a)->who == FINDING_BY_PERSON; b++)
-            assert_true(a == b || strcmp(finding_row(a)->code, finding_row(b)->code) != 0);
+            assert_true(a == b || b == FINDING_PAPER_GUARANTEE_OVER ||
+                        b == FINDING_PAPER_LIMITATION ||
+                        strcmp(finding_row(a)->code, finding_row(b)->code) != 0);
 }
 
 static void those_of_a_loan_stand_in_the_order_of_an_answer(void **state)

@@ -8,10 +8,13 @@
 #include "app/litigation/board/suit_overview.h"
 #include "app/litigation/filing/draft_group.h"
 #include "app/litigation/suit/judge_suit.h"
+#include "app/litigation/suit/right_findings.h"
 #include "app/litigation/suit/suit_changes.h"
 #include "app/litigation/suit/suit_papers.h"
 #include "app/litigation/suit/suit_text.h"
+#include "base/beijing.h"
 #include "core/base64.h"
+#include "host/host.h"
 #include "host/json_ref.h"
 #include "store/evidence/matter.h"
 
@@ -94,7 +97,7 @@ enum gz_err case_show_json(const struct litigation *l, struct bytes reference, b
     if (e == GZ_MISSING) (void)buf_add_str(why, "没有这个编号的诉讼");
     TRY(e);
     TRY(open_suit_json(l, &s, &suit));
-    TRY(suit_decided_open(l->bank, l->db, &s, &f));
+    TRY(right_findings_renew(l, &s, date_in_beijing(clock_now()), &f));
     TRY(suit_judge(suit, false, &f));
     DEFER(json_unref) json_t *answer = status_json(l, &s);
     suit_set_summary(answer, suit);

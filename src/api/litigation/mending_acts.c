@@ -366,10 +366,15 @@ static void offer_unverified(const struct mended_suit *m, const json_t *suit, co
 static void offer_for_parties(const struct mended_suit *m, const json_t *finding, json_t *acts)
 {
     switch (finding_of(finding)) {
-    case FINDING_PAPER_GUARANTEE_OVER:
+    case FINDING_SCREEN_GUARANTEE_OVER:
+    case FINDING_SCREEN_GUARANTEE_DOUBTFUL:
         OFFER_FOR_NAMED(m, finding, acts, "guarantee", "unsued");
         break;
-    case FINDING_PAPER_GUARANTEE_SOON: OFFER_FOR_NAMED(m, finding, acts, "guarantee"); break;
+    case FINDING_SCREEN_GUARANTEE_SOON: OFFER_FOR_NAMED(m, finding, acts, "guarantee"); break;
+    case FINDING_SCREEN_LIMITATION_OVER:
+        if (json_object_get(finding, "guarantor") != NULL)
+            OFFER_FOR_NAMED(m, finding, acts, "unsued");
+        break;
     case FINDING_LOAN_PARTY_GONE:
     case FINDING_CONFLICT_CLOSED: OFFER_FOR_NAMED(m, finding, acts, "successor", "unsued"); break;
     case FINDING_CONFLICT_GUARANTOR: offer_plain(m, "defendant", acts); [[fallthrough]];

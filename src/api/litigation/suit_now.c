@@ -250,8 +250,7 @@ static void add_finding(struct now *n, const json_t *suit, const json_t *finding
     json_t       *decision = json_object_get(f, "decision");
     const bool    is_todays = findings == n->today.findings.list;
     const bool    is_stop = finding_level_of(f) == FINDING_STOP;
-    const bool    has_reason =
-        decision != NULL || (is_stop && json_is_true(json_object_get(f, "can_decide")));
+    const bool    has_reason = decision != NULL || json_is_true(json_object_get(f, "can_decide"));
     if (has_reason && !is_first_of_its_code(findings, at)) return;
     DEFER(json_unref) json_t *key = has_reason ? finding_demand_key(f) : key_of_row(f, is_todays);
     DEFER(json_unref) json_t *bare = decision == NULL ? NULL : json_pack("{s:O}", "why", decision);
@@ -269,8 +268,9 @@ static void add_finding(struct now *n, const json_t *suit, const json_t *finding
         json_pack("{s:O, s:s, s:O, s:o, s:o, s:s, s:o, s:o*}", "key", key, "from", "screening",
                   "code", json_object_get(f, "code"), "words",
                   has_reason ? finding_demand_words(findings, f) : words_of_finding(suit, f),
-                  "says", says_of_finding(f), "grade", is_stop || has_reason ? "stop" : "notice",
-                  "acts", acts_for_him(n, acts), "answer", answer_json(given)));
+                  "says", says_of_finding(f), "grade",
+                  is_stop || decision != NULL ? "stop" : "notice", "acts", acts_for_him(n, acts),
+                  "answer", answer_json(given)));
 }
 
 static bool is_of_evidence(const json_t *finding)
@@ -503,7 +503,7 @@ static json_t *acts_of(const struct now *n, const json_t *page)
 static json_t *ended_json(const struct now *n, const json_t *end)
 {
     const struct demand_place p = place_of(n, NULL, DEMAND_END);
-    json_t *acts = json_array();
+    json_t                   *acts = json_array();
     if (may_mend(n)) (void)demand_acts_add(&p, finding_row(FINDING_SCREEN_ENDED)->ways, acts);
     return json_pack(
         "{s:o, s:o, s:[], s:[], s:[], s:o}", "title",

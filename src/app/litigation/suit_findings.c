@@ -140,7 +140,7 @@ void suit_findings_decide(struct suit_findings *f, const json_t *reasons)
         json_t                   *row = json_array_get(f->list, i);
         const struct finding_row *r = finding_row(finding_of(row));
         const char               *reason = json_member_str(reasons, r->code);
-        if (r->who != FINDING_BY_PERSON || finding_level_of(row) != FINDING_STOP ||
+        if (r->who != FINDING_BY_PERSON || json_object_get(row, "decision") != NULL ||
             reason[0] == 0 || strlen(reason) > DECISION_MAX)
             continue;
         suit_findings_soften(f, row);

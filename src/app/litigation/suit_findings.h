@@ -29,8 +29,8 @@ json_t *suit_findings_find(const struct suit_findings *f, enum finding id);
 
 /* This row of the list, if it is a stop, becomes a notice. */
 void suit_findings_soften(struct suit_findings *f, json_t *row);
-/* reasons: {"balance": "…"}, or NULL. Each stop about which a person may decide, and has, becomes a
- * notice with the member "decision". */
+/* reasons: {"balance": "…"}, or NULL. Each finding about which a person may decide, and has, is a
+ * notice with the member "decision" afterwards. */
 void suit_findings_decide(struct suit_findings *f, const json_t *reasons);
 
 /* Of a row that was made here. */

@@ -125,6 +125,17 @@ const ROWS = [
     mend: mends('不列冯远山', { 理由: '期间内没有向他请求过' }),
   },
   {
+    key: 'anyway',
+    spoil: (loan) => guaranteed(loan, { ...GUARANTEE, 'guarantee.months': '1' }),
+    says: '冯远山的保证期间已于',
+    mend: async (here) => {
+      await here.getByRole('button', { name: '不列冯远山' }).waitFor()
+      await checkPage(yu, 'now-guarantee-over')
+      await explain(here, '期间内当面请求过，证人可以出庭')
+    },
+    paper: '冯远山',
+  },
+  {
     key: 'text',
     isSoak: true,
     spoil: (loan) => loan.set('loan.party', { address: '山东省云汀市青棠区望|街1号' }),

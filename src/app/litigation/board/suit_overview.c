@@ -11,6 +11,7 @@
 #include "app/litigation/suit/judge_suit.h"
 #include "app/litigation/suit/last_days.h"
 #include "app/litigation/suit/loan_life.h"
+#include "app/litigation/suit/right_findings.h"
 #include "app/litigation/suit/screened_rules.h"
 #include "app/litigation/suit/suit_papers.h"
 #include "app/litigation/suit/suit_text.h"
@@ -278,7 +279,7 @@ static enum gz_err set_judged(const struct litigation *l, const struct suit *s, 
     DEFER(suit_findings_fini) struct suit_findings f = {0};
     unsigned                                       marks = 0;
     if (s->state != SUIT_DRAFTED) return GZ_OK;
-    TRY(suit_decided_open(l->bank, l->db, s, &f));
+    TRY(right_findings_renew(l, s, date_in_beijing(clock_now()), &f));
     TRY(suit_judge(suit, false, &f));
     if (f.stops > 0) json_object_set_new(row, "lacks_facts", json_true());
     TRY(review_marks_of(l, s, &f, &marks));

@@ -15,9 +15,11 @@
 #include "app/litigation/filing/seal_service.h"
 #include "app/litigation/filing/site_news.h"
 #include "app/litigation/filing/upload_files.h"
+#include "app/litigation/suit/right_findings.h"
 #include "app/litigation/suit/suit_progress.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/loan/verify_evidence.h"
+#include "base/beijing.h"
 #include "base/text.h"
 #include "host/host.h"
 #include "host/json_member.h"
@@ -43,9 +45,9 @@ static enum gz_err refuse_filing(struct buf *why, enum gz_err e, const char *sen
 struct suit_filings {
     const struct litigation *l;
     size_t                   n;
-    json_t                  *file;       /* members and papers that the court has of all of them */
-    struct filing            first;      /* the suit itself; id 0: none */
-    struct filing            newest;     /* the suit or its last supplement */
+    json_t                  *file;   /* members and papers that the court has of all of them */
+    struct filing            first;  /* the suit itself; id 0: none */
+    struct filing            newest; /* the suit or its last supplement */
     struct filing            withdrawal, amendment; /* the last of each; id 0: none */
 };
 static void suit_filings_fini(struct suit_filings *f)
@@ -437,6 +439,15 @@ static enum gz_err choose_filing(const struct suit_filings *has, const struct su
     return name_filing(f, s, "supplement", "B", has->n);
 }
 
+/* A right may have ended since the approval. One that has only become doubtful holds nothing up,
+ * since every day counts then. */
+static enum gz_err check_rights(const struct litigation *l, const struct suit *s, struct buf *why)
+{
+    DEFER(suit_findings_fini) struct suit_findings f = {0};
+    TRY(right_findings_renew(l, s, date_in_beijing(clock_now()), &f));
+    return right_findings_refuse(&f, why);
+}
+
 static enum gz_err file_suit(const struct litigation *l, const struct account *by,
                              struct bytes reference, struct bytes batch, struct site_sending *site,
                              struct buf *why)
@@ -458,6 +469,7 @@ static enum gz_err file_suit(const struct litigation *l, const struct account *b
     TRY(choose_filing(&has, &s, &f, why));
     struct approved_papers approved = {.suit = &s, .first_id = has.first.id};
     TRY(suit_check_fresh(l, by, &s, &approved.seq, why));
+    TRY(check_rights(l, &s, why));
     TRY(suit_seal_for_filing(l, by, &s, why));
     f.approved = s.content;
     TRY(site == NULL ? make_parcel(l, &s, &p, why) : make_site_parcel(l, &s, site, &p, why));

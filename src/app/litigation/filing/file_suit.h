@@ -20,9 +20,9 @@ struct site_order {
  * taken; or, where the court asks for a supplement, what is new in them or was asked for.
  * They are sealed first, as suit_seal_for_filing says, whose errors are these too.
  * GZ_MISSING: no such suit, or its court takes nothing on line;
- * GZ_CONFLICT: it is not approved, its loan's records have changed (suit_changes.h), or the court
- * has it already; GZ_BUSY: an earlier sending may still take effect, or the court's rules are not
- * known yet. *why says what to do. */
+ * GZ_CONFLICT: it is not approved, its loan's records have changed (suit_changes.h), a right is
+ * over (right_findings.h), or the court has it already; GZ_BUSY: an earlier sending may still take
+ * effect, or the court's rules are not known yet. *why says what to do. */
 enum gz_err suit_file(const struct litigation *l, const struct account *by, struct bytes reference,
                       struct bytes batch, struct buf *why);
 /* The same on the court's site, which only has pages. Robots get it in the transaction that stores

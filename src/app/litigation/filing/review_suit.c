@@ -6,15 +6,18 @@
 #include "app/advice.h"
 #include "app/litigation/filing/file_suit.h"
 #include "app/litigation/filing/suit_demands.h"
+#include "app/litigation/suit/right_findings.h"
 #include "app/litigation/suit/suit_changes.h"
 #include "app/litigation/suit/suit_papers.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/loan/join_matters.h"
+#include "base/beijing.h"
 #include "host/host.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
 
 static const char wrong_state[] = "这件诉讼现在的状态不能这样办理";
+static const char drafted_anew[] = "这件诉讼已重新起草：请先看新稿";
 
 static enum gz_err refuse_review(struct buf *why, enum gz_err e, const char *sentence)
 {
@@ -42,33 +45,49 @@ enum gz_err suit_may_review(const struct account *by, enum suit_act act, const s
     return suit_step(&state, act) == GZ_OK ? GZ_OK : refuse_review(why, GZ_CONFLICT, wrong_state);
 }
 
+/* What was read for an approval before its transaction. */
+struct review_basis {
+    uint64_t             seq; /* of suit_check_fresh */
+    struct hash          content;
+    struct suit_findings findings; /* of the screening, with the rights as they stand today */
+};
+static void review_basis_fini(struct review_basis *b)
+{
+    suit_findings_fini(&b->findings);
+}
+
 /* The papers as they would go out are looked at once more. */
 static enum gz_err check_content(const struct litigation *l, const struct suit_review *r,
-                                 const struct suit *s, struct buf *why)
+                                 const struct suit *s, const struct review_basis *basis,
+                                 struct buf *why)
 {
     DEFER(buf_fini) struct buf            text = {0};
     DEFER(suit_close) struct opened_suit *suit = NULL;
-    DEFER(suit_findings_fini) struct suit_findings decided = {0};
     const struct suit_defects            *defects;
+    bool                                  has_notices = basis->findings.warnings > 0;
+    if (!hash_eq(basis->content, s->content)) return refuse_review(why, GZ_CONFLICT, drafted_anew);
+    TRY(right_findings_refuse(&basis->findings, why));
     TRY(suit_text_open(l->bank, l->db, s, &text));
-    TRY(suit_decided_open(l->bank, l->db, s, &decided));
     TRY(suit_open(buf_bytes(&text), &suit));
     TRY(suit_defects_of(suit, &defects));
-    if (defects->stops > 0)
-        return refuse_review(why, GZ_CONFLICT, advice_on_page(ADVICE_NOT_PASSED));
-    if (defects->n + decided.warnings > 0 && !r->is_confirmed)
+    for (const struct suit_defect *d = defects->first; d != NULL; d = d->next) {
+        if (right_findings_replace(d->rule)) continue;
+        if (finding_row(d->rule)->level == FINDING_STOP)
+            return refuse_review(why, GZ_CONFLICT, advice_on_page(ADVICE_NOT_PASSED));
+        has_notices = true;
+    }
+    if (has_notices && !r->is_confirmed)
         return refuse_review(why, GZ_CONFLICT, advice_on_page(ADVICE_UNCONFIRMED));
     return GZ_OK;
 }
 
-static enum gz_err check_review(const struct litigation *l, const struct account *by,
-                                const struct suit_review *r, const struct suit *s, struct buf *why)
+static enum gz_err check_review(const struct account *by, const struct suit_review *r,
+                                const struct suit *s, struct buf *why)
 {
     TRY(check_reviewer(by, r->act, s, why));
     if (r->version != 0 && r->version != s->version)
-        return refuse_review(why, GZ_CONFLICT, "这件诉讼已重新起草：请先看新稿");
-    if (r->act == SUIT_APPROVE) return check_content(l, r, s, why);
-    if (r->reason.n == 0 || r->reason.n > SUIT_NOTE_MAX)
+        return refuse_review(why, GZ_CONFLICT, drafted_anew);
+    if (r->act != SUIT_APPROVE && (r->reason.n == 0 || r->reason.n > SUIT_NOTE_MAX))
         return refuse_review(why, GZ_MALFORMED, "请说明理由，至多166个汉字");
     return GZ_OK;
 }
@@ -140,29 +159,35 @@ enum gz_err suit_check_fresh(const struct litigation *l, const struct account *b
 
 /* Before the transaction, since it may read the whole loan. What else is wrong is told there. */
 static enum gz_err check_records(const struct litigation *l, const struct account *by,
-                                 const struct suit_review *r, uint64_t *seq, struct buf *why)
+                                 const struct suit_review *r, struct time now,
+                                 struct review_basis *basis, struct buf *why)
 {
     DEFER(suit_fini) struct suit s = {0};
     const enum gz_err            e = suit_get(l->db, r->reference, &s);
     if (e == GZ_MISSING) return GZ_OK;
     TRY(e);
     TRY(check_reviewer(by, r->act, &s, why));
-    return suit_check_fresh(l, by, &s, seq, why);
+    TRY(suit_check_fresh(l, by, &s, &basis->seq, why));
+    basis->content = s.content;
+    return right_findings_renew(l, &s, date_in_beijing(now), &basis->findings);
 }
 
 enum gz_err suit_review(const struct litigation *l, const struct account *by,
                         const struct suit_review *r, struct time now, struct buf *why)
 {
-    DEFER(suit_fini) struct suit s = {0};
-    uint64_t                     seq = 0;
+    DEFER(suit_fini) struct suit                 s = {0};
+    DEFER(review_basis_fini) struct review_basis basis = {0};
     assert(r->act != SUIT_DRAFT);
-    if (r->act == SUIT_APPROVE) TRY(check_records(l, by, r, &seq, why));
+    if (r->act == SUIT_APPROVE) TRY(check_records(l, by, r, now, &basis, why));
     DB_BEGIN(l->db);
     enum gz_err e = suit_get(l->db, r->reference, &s);
     if (e == GZ_MISSING) return refuse_review(why, e, "没有这个编号的诉讼");
     TRY(e);
-    TRY(check_review(l, by, r, &s, why));
-    if (r->act == SUIT_APPROVE) TRY(suit_check_no_news(l->db, &s, seq, why));
+    TRY(check_review(by, r, &s, why));
+    if (r->act == SUIT_APPROVE) {
+        TRY(check_content(l, r, &s, &basis, why));
+        TRY(suit_check_no_news(l->db, &s, basis.seq, why));
+    }
     bool is_free = true;
     if (r->act == SUIT_DROP) TRY(suit_give_up_filing(l->db, &s, &is_free, why));
     if (!is_free) { /* what became of the filing is kept */

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "app/litigation/suit/right_findings.h"
 #include "app/litigation/suit/suit_papers.h"
 #include "app/litigation/suit/taken_suit.h"
 #include "host/json_ref.h"
@@ -34,7 +35,9 @@ static enum gz_err judge_text(struct bytes text, bool without_proof, struct suit
     TRY(suit_open(text, &suit));
     TRY(suit_defects_of(suit, &defects));
     for (const struct suit_defect *d = defects->first; d != NULL; d = d->next) {
-        if ((without_proof && is_about_proof(d)) || is_told(d, f)) continue;
+        if ((without_proof && is_about_proof(d)) || is_told(d, f) ||
+            right_findings_replace(d->rule))
+            continue;
         TRY(suit_findings_add_said(f, d->rule, d->says, NULL));
         TRY(set_text(suit_findings_last(f), "place", d->place));
         TRY(set_text(suit_findings_last(f), "lacks", d->lacks));

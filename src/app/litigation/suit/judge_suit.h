@@ -1,4 +1,5 @@
-/* The rules of papers (litigation/suit_defect.h) on a suit. */
+/* The rules of papers (litigation/suit_defect.h) on a suit, but for those on periods
+ * (right_findings.h). */
 #pragma once
 #include "app/litigation/suit_findings.h"
 

@@ -30,6 +30,7 @@ app_sources += files(
   'mending_story.c',
   'mendings.c',
   'record_sheet.c',
+  'right_findings.c',
   'screen_loan.c',
   'screened_rules.c',
   'setting_form.c',

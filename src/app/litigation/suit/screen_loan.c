@@ -9,7 +9,9 @@
 #include "app/litigation/suit/contract_signature.h"
 #include "app/litigation/suit/demand_answers.h"
 #include "app/litigation/suit/loan_findings.h"
+#include "app/litigation/suit/loan_life.h"
 #include "app/litigation/suit/mendings.h"
+#include "app/litigation/suit/right_findings.h"
 #include "app/litigation/suit/suit_settings.h"
 #include "base/text.h"
 #include "host/json_member.h"
@@ -22,6 +24,7 @@ void screened_loan_fini(struct screened_loan *s)
     suit_findings_fini(&s->findings);
     json_decref(s->suit);
     json_decref(s->mendings);
+    json_decref(s->life);
     loan_claim_fini(&s->claim);
     loan_facts_fini(&s->facts);
     *s = (struct screened_loan){0};
@@ -137,6 +140,13 @@ static enum gz_err screen_claim(const struct litigation *l, const json_t *answer
     return is_about_the_loan(e) ? note_refusal(s, FINDING_SCREEN_RECORDS, why) : e;
 }
 
+static enum gz_err screen_rights(const struct litigation *l, struct date today,
+                                 struct screened_loan *s)
+{
+    TRY(loan_life_of(l, &s->facts, &s->claim, &s->life));
+    return right_findings_add(s->life, s->suit, today, &s->findings);
+}
+
 enum gz_err loan_screen(const struct litigation *l, bool by_contract, struct bytes value,
                         const json_t *answers, struct date today, struct screened_loan *out,
                         struct buf *why)
@@ -162,6 +172,7 @@ enum gz_err loan_screen(const struct litigation *l, bool by_contract, struct byt
     TRY(loan_findings_add(&s.claim, s.suit, &s.findings));
     if (s.suit != NULL) {
         TRY(find_earlier_suit(&s));
+        TRY(screen_rights(l, today, &s));
         TRY(contract_signature_screen(&s.facts, &s.findings));
         TRY(collected_compare(&s.facts, s.suit, collected, &s.findings));
         TRY(find_collecting(&s, l->db));
