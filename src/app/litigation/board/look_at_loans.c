@@ -190,7 +190,8 @@ static enum gz_err screen_for_list(const struct litigation *l, const struct loan
     x->may_have_days = true;
     TRY(loan_screen(l, false, bytes_str(m.handle), NULL, today, &s, &why));
     x->next_ms = next_look_in_order(l, &s.claim.counted);
-    TRY(take_life(l, &s.facts, &s.claim, x));
+    x->life = json_incref(s.life);
+    if (x->life == NULL) TRY(take_life(l, &s.facts, &s.claim, x));
     if (screened_loan_is_in_default(&s)) {
         TRY(overview_of_screening(l, today, &s, x->life, &x->overview));
         x->is_put = true;
