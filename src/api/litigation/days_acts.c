@@ -277,12 +277,12 @@ static bool is_general_guarantee(const json_t *life, const json_t *row)
            strcmp(json_member_str(last, "mode"), "general") == 0;
 }
 
-/* A right that a suit holds waits for no other suit, and one with a draft waits for that. */
+/* A right that a suit holds is renewed by service, and one with a draft waits for its filing. */
 static const char *events_of_row(const struct days_offer *o, const struct row_way *way,
                                  const json_t *row)
 {
     if (strcmp(json_member_str(row, "state"), "held") == 0)
-        return way->letter == NULL ? "enforcement_ended" : "promised";
+        return way->letter == NULL ? "enforcement_ended" : "served";
     return way->letter != NULL && o->unfiled != NULL ? "filed" : way->events;
 }
 
@@ -294,6 +294,7 @@ json_t *days_acts_of_row(const struct days_offer *o, const json_t *row)
         way++;
     if (way == row_ways + COUNT_OF(row_ways)) return json_array();
     const bool                is_courts = strcmp(json_member_str(row, "who"), "court") == 0;
+    const bool                is_held = strcmp(json_member_str(row, "state"), "held") == 0;
     const bool                is_late = strcmp(json_member_str(row, "state"), "running") != 0;
     DEFER(json_unref) json_t *known = entered_row_members(row);
     json_t                   *acts = days_acts_named(o, events_of_row(o, way, row), known);
@@ -303,7 +304,10 @@ json_t *days_acts_of_row(const struct days_offer *o, const json_t *row)
     if (is_courts && is_late && json_object_get(row, "rests_until") == NULL &&
         account_may(o->who, ACT_SUIT_ENTER))
         add_asking(o, row, acts);
-    if (way->giving_up != NULL && (is_late || !is_courts) && account_may(o->who, ACT_SUIT_WAIVE) &&
+    /* What is not anybody's work yet offers nothing to give up. */
+    const bool is_quiet =
+        is_courts ? !is_late : is_held && !json_is_string(json_object_get(row, "level"));
+    if (way->giving_up != NULL && !is_quiet && account_may(o->who, ACT_SUIT_WAIVE) &&
         waive_right_obstacle(row, o->loan->today) == NULL)
         add_waiving(o, row, way->giving_up, acts);
     return acts;

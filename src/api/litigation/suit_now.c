@@ -516,7 +516,7 @@ static json_t *ended_json(const struct now *n, const json_t *end)
 static bool is_handed_in_at_counter(const struct now *n)
 {
     DEFER(buf_fini) struct buf why = {0};
-    return n->v->s.state == SUIT_APPROVED && !n->at.is_filed && !n->wants_draft &&
+    return n->v->s.state == SUIT_APPROVED && !n->is_at_court &&
            suit_progress_check_unfiled(n->l, &n->v->s, &why) == GZ_CONFLICT;
 }
 
@@ -525,7 +525,9 @@ enum gz_err suit_now_set(const struct litigation *l, const struct page_call *cal
 {
     DEFER(now_fini) struct now n = {.l = l, .call = call, .v = v};
     TRY(now_read(&n));
-    if ((n.is_at_court && !n.is_outdated) || is_handed_in_at_counter(&n)) return GZ_OK;
+    const bool is_at_counter = is_handed_in_at_counter(&n);
+    if (is_at_counter) json_object_set_new(page, "is_at_counter", json_true());
+    if ((n.is_at_court || is_at_counter) && !n.is_outdated) return GZ_OK;
     const json_t *end = is_in_hand(&n) ? json_object_get(n.demands.answers, DEMAND_END) : NULL;
     if (end != NULL)
         return json_object_set_new(page, "now", ended_json(&n, end)) == 0 ? GZ_OK : GZ_MEMORY;

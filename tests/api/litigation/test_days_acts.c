@@ -1,6 +1,7 @@
 /* Every row offers an act that ends or renews it, and the form of that act is enough to do so. */
 #include "api/litigation/days_view.h"
 #include "app/litigation/entering_fixture.h"
+#include "app/litigation/suit/suit_progress.h"
 
 static json_t *page_of(const struct desk *d, const struct account *who)
 {
@@ -116,6 +117,7 @@ static void each_is_offered_what_he_may_do(void **state)
     assert_acts(&d, &d.officer, "limitation", "letter promised waive ");
     assert_acts(&d, &d.reviewer, "limitation", "promised ");
     desk_enter(&d, "filed", "2026-01-05", "");
+    assert_acts(&d, &d.officer, "guarantee", "letter served ");
     assert_acts(&d, &d.officer, "accept", "accepted supplement_due ");
     d.today = "2026-01-20";
     assert_acts(&d, &d.officer, "accept", "accepted supplement_due asked ");
@@ -136,6 +138,32 @@ static json_t *after_withdrawal(const struct desk *d)
     return after;
 }
 
+static enum gz_err check_withdrawal(const struct desk *d)
+{
+    DEFER(json_unref) json_t  *settings = json_object();
+    DEFER(buf_fini) struct buf why = {0};
+    const struct litigation    l = {
+           .bank = &d->loan.b->f.bank, .db = d->loan.b->f.db, .settings = settings};
+    struct suit s = {.matter_id = id_of_loan(d->loan)};
+    (void)snprintf(s.reference, sizeof s.reference, "%s", d->suit);
+    return suit_progress_check_withdrawal(&l, &s, &why);
+}
+
+static void a_suit_whose_end_is_unknown_asks_for_it(void **state)
+{
+    struct desk d = desk_open(state, "2026-07-01");
+    desk_enter(&d, "filed", "2026-01-05", "");
+    DEFER(loan_days_fini) struct loan_days days = desk_read(&d);
+    json_object_set_new(json_object_get(json_object_get(days.life, "suits"), d.suit),
+                        "is_end_unknown", json_true());
+    DEFER(json_unref)
+    json_t *page = days_view_json(d.loan.b->f.db, &(struct days_offer){&days, &d.officer, NULL});
+    const json_t *acts = json_object_get(json_array_get(json_object_get(page, "asks"), 0), "acts");
+    send_form(&d, find_with(acts, "key", "effective"));
+    DEFER(json_unref) json_t *row = desk_row(&d, "enforce");
+    assert_string_equal(json_member_str(row, "from"), "2026-07-01");
+}
+
 static void a_withdrawal_is_seen_beforehand(void **state)
 {
     struct desk d = desk_open(state, "2026-07-01");
@@ -147,6 +175,7 @@ static void a_withdrawal_is_seen_beforehand(void **state)
     const json_t *guarantee = find_with(json_object_get(after, "rows"), "code", "guarantee");
     assert_string_equal(json_member_str(guarantee, "state"), "over");
     assert_null(json_object_get(after, "stop"));
+    assert_ok(check_withdrawal(&d));
     assert_non_null(strstr(json_member_str(after, "says"), "解除"));
     assert_false(is_asked(&d, "解除"));
     desk_enter(&d, "withdrawn", "2026-07-01", "");
@@ -166,6 +195,7 @@ static void a_judgment_leaves_no_silence(void **state)
     desk_enter(&d, "appealed", "2026-05-11", ",'party':'周建'");
     DEFER(json_unref) json_t *after = after_withdrawal(&d);
     assert_non_null(strstr(json_member_str(after, "stop"), "第336条"));
+    assert_err(check_withdrawal(&d), GZ_CONFLICT);
     desk_enter(&d, "effective", "2026-06-30", "");
     assert_false(is_asked(&d, "生效"));
 }
@@ -176,6 +206,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(each_duty_of_a_suit_is_ended_by_its_act),
         INSTALLED_TEST(a_guarantee_is_held_by_the_suit_that_is_entered),
         INSTALLED_TEST(each_is_offered_what_he_may_do),
+        INSTALLED_TEST(a_suit_whose_end_is_unknown_asks_for_it),
         INSTALLED_TEST(a_withdrawal_is_seen_beforehand),
         INSTALLED_TEST(a_judgment_leaves_no_silence),
     };

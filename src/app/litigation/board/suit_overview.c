@@ -14,6 +14,7 @@
 #include "app/litigation/suit/right_findings.h"
 #include "app/litigation/suit/screened_rules.h"
 #include "app/litigation/suit/suit_papers.h"
+#include "app/litigation/suit/suit_progress.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/loan/loan_stranger.h"
 #include "app/record/loan_text.h"
@@ -251,6 +252,8 @@ static enum gz_err set_suit_expiry(const struct litigation *l, const struct suit
     const struct date         today = date_in_beijing(clock_now());
     const enum gz_err         e = loan_life_read(l, s->matter_id, today, &life);
     if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
+    if (s->state == SUIT_APPROVED && suit_progress_is_at_counter(life, s->reference))
+        json_object_set_new(row, "is_at_counter", json_true());
     return set_expiry(row, life, today);
 }
 

@@ -9,6 +9,7 @@
 #include "app/litigation/suit/right_findings.h"
 #include "app/litigation/suit/suit_changes.h"
 #include "app/litigation/suit/suit_papers.h"
+#include "app/litigation/suit/suit_progress.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/loan/join_matters.h"
 #include "base/beijing.h"
@@ -179,6 +180,7 @@ enum gz_err suit_review(const struct litigation *l, const struct account *by,
     DEFER(review_basis_fini) struct review_basis basis = {0};
     assert(r->act != SUIT_DRAFT);
     if (r->act == SUIT_APPROVE) TRY(check_records(l, by, r, now, &basis, why));
+    const bool may_be_pending = r->act == SUIT_DROP && !suit_progress_has_ended(l, r->reference);
     DB_BEGIN(l->db);
     enum gz_err e = suit_get(l->db, r->reference, &s);
     if (e == GZ_MISSING) return refuse_review(why, e, "没有这个编号的诉讼");
@@ -189,7 +191,7 @@ enum gz_err suit_review(const struct litigation *l, const struct account *by,
         TRY(suit_check_no_news(l->db, &s, basis.seq, why));
     }
     bool is_free = true;
-    if (r->act == SUIT_DROP) TRY(suit_give_up_filing(l->db, &s, &is_free, why));
+    if (may_be_pending) TRY(suit_give_up_filing(l->db, &s, &is_free, why));
     if (!is_free) { /* what became of the filing is kept */
         TRY(db_commit(l->db));
         return GZ_CONFLICT;

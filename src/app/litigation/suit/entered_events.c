@@ -133,6 +133,8 @@ static void note_suit(const json_t *entry, json_t *life)
                             strncmp(reference, ENTERED_SUIT_FRONT, strlen(ENTERED_SUIT_FRONT)) == 0
                                 ? json_pack("{s:b}", "is_entered", true)
                                 : json_object());
+    if (member_is(entry, "event", "filed"))
+        json_object_set_new(json_object_get(suits, reference), "is_at_counter", json_true());
     for (size_t i = 0; i < COUNT_OF(told); i++)
         if (json_object_get(entry, told[i][0]) != NULL)
             json_object_set(json_object_get(suits, reference), told[i][1],

@@ -19,9 +19,10 @@
  *   state          counts, replaced, taken_back; of a waiver also waits, sent_back
  *   answer?        {"by", "reason"?} of who has taken back, confirmed or sent back */
 enum gz_err entered_events_read(struct db *db, const struct loan_facts *f, json_t **out);
-/* Adds their events to life, and what they say of its suits: a suit that only they know has
- * "is_entered". Sets "remarks", where there are some. An entry that no longer fits the loan, as one
- * of a party who has left it, adds nothing. */
+/* Adds their events to life, and what they say of its suits: one whose filing was entered has
+ * "is_at_counter", and one that was never drafted here also "is_entered". Sets "remarks", where
+ * there are some. An entry that no longer fits the loan, as one of a party who has left it, adds
+ * nothing. */
 enum gz_err entered_events_join(const json_t *entries, json_t *life);
 /* Both. */
 enum gz_err entered_events_add(struct db *db, const struct loan_facts *f, json_t *life);

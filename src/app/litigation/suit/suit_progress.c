@@ -51,12 +51,32 @@ bool suit_progress_is_appealed(const json_t *life, const char *suit)
     return strcmp(json_member_str(appeal, "on"), json_member_str(judgment, "on")) >= 0;
 }
 
+static const json_t *facts_of_suit(const json_t *life, const char *suit)
+{
+    return json_object_get(json_object_get(life, "suits"), suit);
+}
+
+bool suit_progress_is_at_counter(const json_t *life, const char *suit)
+{
+    return json_is_true(json_object_get(facts_of_suit(life, suit), "is_at_counter"));
+}
+
+bool suit_progress_has_ended(const struct litigation *l, struct bytes reference)
+{
+    DEFER(suit_fini) struct suit s = {0};
+    DEFER(json_unref) json_t    *life = NULL;
+    return suit_get(l->db, reference, &s) == GZ_OK &&
+           loan_life_read(l, s.matter_id, date_in_beijing(clock_now()), &life) == GZ_OK &&
+           json_object_get(facts_of_suit(life, s.reference), "state") != NULL &&
+           suit_progress_end(life, s.reference) != NULL;
+}
+
 enum gz_err suit_progress_check_unfiled(const struct litigation *l, const struct suit *s,
                                         struct buf *why)
 {
     DEFER(json_unref) json_t *life = NULL;
     TRY(loan_life_read(l, s->matter_id, date_in_beijing(clock_now()), &life));
-    if (suit_progress_last(life, s->reference, "filed") == NULL) return GZ_OK;
+    if (!suit_progress_is_at_counter(life, s->reference)) return GZ_OK;
     TRY(buf_add_str(why, "这一件已经在窗口交给法院，再交就重复了：登记错了的，请先在“期限”里撤销"));
     return GZ_CONFLICT;
 }

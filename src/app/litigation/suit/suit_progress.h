@@ -17,9 +17,13 @@ const json_t *suit_progress_last(const json_t *life, const char *suit, const cha
 const json_t *suit_progress_end(const json_t *life, const char *suit);
 /* Was its judgment appealed against? An appeal against a ruling does not count. */
 bool          suit_progress_is_appealed(const json_t *life, const char *suit);
+/* Has a person entered that it was handed in there? */
+bool          suit_progress_is_at_counter(const json_t *life, const char *suit);
 
-/* Both read the loan, outside of a transaction. GZ_CONFLICT, with *why: a person has entered that
- * this suit, of which nothing was sent from here, was handed in at the counter. */
+/* These read the loan, outside of a transaction. Has a suit that was filed from here such an end,
+ * whatever state the court gives it? False too where that cannot be read. */
+bool        suit_progress_has_ended(const struct litigation *l, struct bytes reference);
+/* GZ_CONFLICT, with *why: it was handed in at the counter. */
 enum gz_err suit_progress_check_unfiled(const struct litigation *l, const struct suit *s,
                                         struct buf *why);
 /* Likewise: it is in the second instance. */

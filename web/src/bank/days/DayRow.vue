@@ -25,7 +25,7 @@ const state = computed(() => {
   const { who, state, code } = props.row
   if (state === 'running') return undefined
   if (state === 'held')
-    return { tone: 'ok', word: code === 'enforce' ? '执行中' : '诉讼中' } as const
+    return { tone: 'info', word: code === 'enforce' ? '执行中' : '诉讼中' } as const
   if (who === 'court') return { tone: 'warn', word: '该问法院了' } as const
   return { tone: 'bad', word: state === 'over' ? '已经届满' : '可能已经届满' } as const
 })

@@ -1,0 +1,2 @@
+"""For days.test.js: the plain loan of sentences.test.js."""
+from desk_sentences import prepare  # noqa: F401

@@ -1,0 +1,143 @@
+// What no interface tells is entered beside the last day that it ends; a right is given up by two
+// persons; a suit that has ended shows what is left of the rights, and is brought again.
+import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
+import { writeFileSync } from 'node:fs'
+import { test } from 'node:test'
+import { BANK, FOLDER, checkPage, passwordOf } from '../world.js'
+import { SCAN, act, approve, ask, atStage, day, fill, must, now, press, until } from './mending.js'
+import { GUARANTEE, feng, goTo, guaranteed, playRows, title, yu } from './rows.js'
+
+const loans = playRows([], ['waive', 'counter', 'again'], ({ waive, counter }) => {
+  for (const loan of [waive, counter]) guaranteed(loan, { ...GUARANTEE, 'guarantee.months': '3' })
+})
+
+const days = (page) => page.getByRole('region', { name: '期限' })
+const row = (page, name) => days(page).locator('.day', { has: page.getByRole('heading', { name }) })
+const entry = (page, hasText) => days(page).locator('.entered', { hasText }).first()
+const enter = async (name, values) => {
+  await press(days(yu), '登记')
+  await days(yu).locator('.el-select').first().click()
+  await yu.getByRole('option', { name, exact: true }).click()
+  await fill(days(yu), values)
+}
+const look = async (page, name) => {
+  await checkPage(page, name)
+  await page.setViewportSize({ width: 1024, height: 900 })
+  await checkPage(page, `${name}-1024`)
+  await page.setViewportSize({ width: 1440, height: 900 })
+}
+const approved = async (loan) => {
+  const { reference } = await must('yu', `suits/${loan.id}/draft`, {})
+  await approve(reference)
+  return reference
+}
+
+const refuseAsJudge = (reference) => {
+  const court = `${FOLDER}/court-high`
+  const run = (...rest) =>
+    execFileSync(process.env.GUZHENG, ['court', ...rest], { input: `${passwordOf('yu')}\n` })
+  const who = ['--name', 'judge', '--person', '法官', '--branch', '鲁9902', '--role', 'judge']
+  run('account', 'add', '--config', `${court}/platform.yaml`, ...who, '--by', 'test')
+  writeFileSync(`${FOLDER}/ruling.pdf`, SCAN.buffer)
+  const how = ['--ruling', `${FOLDER}/ruling.pdf`, '--socket', `${court}/court.sock`]
+  run('refuse', reference, ...how, '--user', 'judge')
+}
+
+test('a right is given up once a second person has agreed', async () => {
+  const { id } = loans.waive
+  await goTo(yu, `/loans/${id}?right=guarantee`)
+  const marked = days(yu).locator('[aria-current=true]')
+  await marked.getByText('冯远山').waitFor()
+  const letter = await marked.getByRole('link', { name: '写给保证人的通知' }).getAttribute('href')
+  assert.ok(letter.startsWith(`/notices?loans=${id}&kind=guarantor`))
+  await act(marked, '放弃', { 理由: '保证人已经去世，没有遗产' })
+  await marked.getByText('等复核').waitFor()
+  await look(yu, 'days-loan')
+
+  const [{ entry: waiver }] = (await must('feng', 'waivers')).waivers
+  const own = await ask('yu', `suits/${id}/days`, { act: 'confirm', record: waiver.record })
+  assert.equal(own.http, 403)
+  assert.deepEqual((await must('cao', 'waivers')).waivers, [])
+  await goTo(feng, '/review')
+  const decision = feng.getByRole('region', { name: '决定' })
+  await decision.getByText('保证人已经去世').waitFor()
+  await checkPage(feng, 'days-review')
+  await act(decision, '同意', {})
+  await feng.getByText('都看完了').waitFor()
+  const { rows } = await must('yu', `suits/${id}/days`)
+  assert.deepEqual(
+    rows.map(({ code }) => code),
+    ['limitation'],
+  )
+})
+
+test('a suit that was handed in at the counter is followed on paper', async () => {
+  await goTo(yu, `/loans/${loans.counter.id}`)
+  await yu.getByText(loans.counter.note).first().waitFor()
+  await enter('在窗口交了起诉状', { 法院收件日: day(-2), 凭据: SCAN })
+  await days(yu).getByRole('alert').getByText('还没有到').waitFor()
+  yu.said.length = 0
+  await checkPage(yu, 'days-form')
+  await fill(days(yu), { 法院收件日: day(40) })
+  await row(yu, '诉讼时效').getByText('诉讼中').waitFor()
+
+  const late = days(yu).locator('.day', { hasText: '问立案庭' })
+  await act(late, '问过了', { 法院怎么说: '下周立案' })
+  await late.getByText('再问').waitFor()
+  await act(late, '法院立案', { 立案日: day(30), 案号: '（2026）鲁9902民初77号', 凭据: SCAN })
+  await late.waitFor({ state: 'detached' })
+
+  await enter('收到判决书', { 收到日: day(3), 谁收到: '本行', 凭据: SCAN })
+  const appeal = days(yu).locator('.day', { hasText: '决定是否上诉' })
+  const before = await appeal.locator('.when').innerText()
+  await act(entry(yu, '收到判决书'), '更正', { 收到日: day(14), 理由: '看错了签收日' })
+  await days(yu).getByText('已更正').waitFor()
+  assert.notEqual(await appeal.locator('.when').innerText(), before)
+  await look(yu, 'days-paper')
+  const scan = await entry(yu, '收到判决书')
+    .getByRole('link', { name: '凭据' })
+    .getAttribute('href')
+  const kept = await yu.evaluate(async (url) => (await fetch(url)).text(), BANK + scan)
+  assert.ok(kept.startsWith('%PDF'))
+})
+
+test('a suit that came back is brought again, at the counter', async () => {
+  const reference = await approved(loans.again)
+  await must('yu', `suits/${reference}/file`, {})
+  await atStage(reference, 'review')
+  await goTo(feng, `/filings?case=${reference}`)
+  await feng.getByRole('button', { name: '撤诉', exact: true }).click()
+  const after = feng.getByRole('region', { name: '撤诉以后的期限' })
+  await after.getByText(/诉讼时效：按.*也有意见认为/).waitFor()
+  await checkPage(feng, 'days-withdraw')
+
+  const dropped = { act: 'drop', version: 1, reason: '重新起诉' }
+  assert.equal((await ask('yu', `suits/${reference}/review`, dropped)).http, 409)
+  await goTo(yu, `/suits/${reference}`)
+  await yu.getByText('法院审查中').waitFor()
+  await enter('裁定不予受理', { 收到裁定日: day(0), 凭据: SCAN })
+  await days(yu).getByText('按较早的一天办理').waitFor()
+  await look(yu, 'days-again')
+  await act(days(yu), '重新起诉', {})
+  await title(yu, '可以起草')
+
+  refuseAsJudge(reference)
+  await atStage(reference, 'stopped')
+  await goTo(yu, `/filings?case=${reference}`)
+  await days(yu)
+    .getByText(/诉讼时效：按/)
+    .waitFor()
+  await checkPage(yu, 'days-filing')
+
+  const second = await approved(loans.again)
+  await goTo(yu, `/suits/${second}`)
+  await title(yu, '可以提交法院')
+  const isListed = async () => JSON.stringify(await must('yu', 'filings')).includes(second)
+  await until(isListed, 'its place among the suits to hand in')
+  await act(row(yu, '诉讼时效'), '在窗口交了', { 法院收件日: day(0), 凭据: SCAN })
+  await now(yu).waitFor({ state: 'detached' })
+  assert.match((await ask('yu', `suits/${second}/file`, {})).detail, /已经在窗口交给法院/)
+  await yu.getByText('已在窗口提交').waitFor()
+  await until(async () => !(await isListed()), 'its leaving the suits to hand in')
+})
