@@ -133,16 +133,29 @@ def check_doubtful(desk, check, drafted, approved):
     check("and holds up no filing", desk.file(approved)[0] == 0)
 
 
+def check_doubtful_page(desk, check, loan):
+    handle = next(r["id"] for r in desk.page("suits")["loans"] if r["contract_no"] == loan.no)
+    now = desk.page(f"suits/{handle}")["now"]
+    (demand,) = [d for d in now["demands"] if d["code"] == "limitation"]
+    check("the page offers a reason for it, and asks for none",
+          demand["grade"] == "notice" and "explain" in [a["key"] for a in demand["acts"]]
+          and now["title"].startswith("可以起草"), now)
+    desk.pages["yu"].ask("POST", f"suits/{handle}/answers",
+                         {"act": "explain", "demand": demand["key"], "why": REASON})
+    row = desk.draft(loan)
+    check("which the draft takes in", rights_of(row) == [("limitation", "notice", REASON)], row)
+
+
 def main():
     check = Checks()
     with Consortium() as chain:
         desk = Office(chain)
         fresh, drafted, approved, filed = (make_loan(n) for n in range(4))
-        refused = [make_loan(n, "拒收") for n in (4, 5)]
+        refused = [make_loan(n, "拒收") for n in (4, 5, 7)]
         renewed = make_loan(6, "已签收")
         push(chain.api_port, [fresh, drafted, approved, filed, *refused, renewed])
         assert wait_for(lambda: (r := chain.status()["records"])["published"] == r["total"])
-        rows = [desk.draft(loan) for loan in (drafted, approved, filed, *refused, renewed)]
+        rows = [desk.draft(loan) for loan in (drafted, approved, filed, *refused[:2], renewed)]
         check("while a right runs, nothing is said of it",
               all(row["outcome"] == "drafted" and not rights_of(row) for row in rows), rows)
         for loan in (approved, filed, refused[1]):
@@ -152,7 +165,8 @@ def main():
         check_drafting(desk, check, fresh)
         check_approving(desk, check, drafted)
         check_filing(desk, check, approved)
-        check_doubtful(desk, check, *refused)
+        check_doubtful(desk, check, *refused[:2])
+        check_doubtful_page(desk, check, refused[2])
         check("a demand that arrived has renewed it",
               not rights_of(desk.show(renewed)) and desk.approve(renewed)[0] == 0
               and desk.file(renewed)[0] == 0, desk.show(renewed)["findings"])
