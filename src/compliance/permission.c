@@ -57,6 +57,7 @@ static const struct permission permissions[ACTS] = {
     [ACT_SUIT_WITHDRAW] = {ROW("suit.withdraw", REVIEWER, UNIT),
                            .refusal = "撤诉、变更诉讼请求影响时效与保证期间，由复核人办理"},
     [ACT_TASK_DONE] = {ROW("task.done", STAFF, UNIT)},
+    [ACT_NOTICE_WRITE] = {ROW("notice.write", OFFICER, UNIT), .refusal = "通知由经办办理"},
     [ACT_SCAN_READ] = {ROW("scan.read", STAFF, UNIT)},
     [ACT_SCAN_SETTLE] = {ROW("scan.settle", STAFF, UNIT)},
     [ACT_ROBOT_READ] = {ROW("robot.read", STAFF, UNIT)},

@@ -123,17 +123,20 @@ static enum end_part part_of(struct bytes line)
     return bytes_starts(line, BYTES_LIT("附：")) ? END_BELOW : END_ABOVE;
 }
 
-/* Text is indented, all lines of one with fields; not the court after 此致, and no small type. */
+/* Text is indented, all lines of one with fields; no small type, and not who is addressed: after
+ * 此致, or after a letter's number, which stands at the right. */
 static enum gz_err write_line(struct grid *g, struct bytes line, enum line_style style,
                               bool *is_address)
 {
     const bool             has_fields = paper_find(line, "　") < line.n;
+    const bool             is_number = bytes_starts(line, BYTES_LIT("编号："));
     const int              indent = *is_address || style == LINE_SMALL ? 0 : 2 * PAPER_EM;
     const struct paragraph p = {.text = line,
                                 .style = style,
                                 .indent = has_fields ? indent : 0,
-                                .first = has_fields ? 0 : indent};
-    *is_address = bytes_eq(line, BYTES_LIT("此致"));
+                                .first = has_fields ? 0 : indent,
+                                .align = is_number ? LINE_RIGHT : LINE_LEFT};
+    *is_address = is_number || bytes_eq(line, BYTES_LIT("此致"));
     return grid_add_text(g, &p);
 }
 

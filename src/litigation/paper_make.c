@@ -32,6 +32,11 @@ static const struct embedded_file *find_file(const char *front, struct bytes ver
     return NULL;
 }
 
+struct bytes paper_form_file(const char *name)
+{
+    return find_file(name, (struct bytes){0})->content;
+}
+
 bool paper_form_has_version(struct bytes version)
 {
     return find_file(complaints, version) != NULL;
@@ -268,7 +273,7 @@ enum gz_err paper_make_withdrawal(const struct suit_facts *s, const struct withd
     const struct scope suit = {NULL, &suit_group, (const uint8_t *)s, 0};
     const struct scope derived = {&suit, &derived_group, (const uint8_t *)s->derived, 0};
     const struct scope asked = {&derived, &group, (const uint8_t *)w, 0};
-    const struct bytes none = {0}, text = find_file("forms/withdrawal", none)->content;
+    const struct bytes none = {0}, text = paper_form_file("forms/withdrawal");
     struct paper_form  form;
     struct paper_fault fault = {0};
     struct paper       paper = {.kind = PAPER_LETTER};

@@ -16,6 +16,8 @@ enum gz_err paper_form_versions(struct buf *out);
 enum gz_err paper_form_check(const struct paper_form *form, struct arena *arena,
                              struct paper_fault *fault);
 
+/* The text of a built-in form, which is there: "forms/withdrawal". */
+struct bytes paper_form_file(const char *name);
 /* The version of complaints that came last. */
 struct bytes paper_form_newest(void);
 

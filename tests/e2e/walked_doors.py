@@ -28,7 +28,7 @@ NEVER = 999999  # a version that nobody has seen, so that no act is carried out
 # The thing that a name in a template stands for, by the segment before it.
 NAMED = {"batches": "batch", "loans": "loan", "suits": "suit", "filings": "suit", "papers": "suit",
          "recognitions": "scan", "tasks": "stopped", "pictures": "picture", "questions": "question",
-         "records": "record",
+         "records": "record", "notices": "letter",
          "evidence": "record", "receipts": "record", "originals": "record", "flows": "flow"}
 PLAIN = {"organisation": "ccb.sd", "name": "complaint.pdf", "number": "1", "page": "1",
          "sm3": "0" * 64}
@@ -37,6 +37,8 @@ SAID: dict[str, Any] = {
     "POST /api/drafts": {"loans": ["$loan"]},
     "POST /api/reviews": {"suits": [{"reference": "$suit", "version": NEVER}]},
     "POST /api/loans/find": {"text": "$contract"},
+    "POST /api/notices/write": {"loans": ["$loan"], "kind": "demand"},
+    "POST /api/notices/print": {"numbers": ["$letter"]},
     "POST /api/filings/file": {"references": ["$suit"]},
     "POST /api/filings/site": {"references": ["$suit"]},
     "POST /api/filings/withdraw": "?reference=$suit",
@@ -63,14 +65,15 @@ SAID: dict[str, Any] = {
 LISTS = {"GET /api/intake/batches", "GET /api/today", "GET /api/suits", "GET /api/filings",
          "GET /api/recognitions", "GET /api/robots", "GET /api/robots/waiting",
          "GET /api/robots/rounds", "GET /api/robots/flows", "GET /api/robots/flows/{id}",
-         "GET /api/counts", "GET /api/inbox", "POST /control/court:list"}
+         "GET /api/notices", "GET /api/counts", "GET /api/inbox", "POST /control/court:list"}
 # Lists that are empty for everybody here, and what a filer hands in anew.
 WITHOUT_THING = {"GET /api/transfers", "GET /api/chain", "POST /control/court:chain",
                  "POST /api/import", "POST /v1/check", "POST /v1/filings", "GET /v1/filings",
                  "PUT /v1/files/{sm3*}", "GET /v1/files/{sm3*}", "GET /api/intake/strays",
                  "GET /api/reviews", "GET /api/waivers", "GET /api/seals", "POST /api/settings"}
 GHOSTS = {"batch": NEVER, "loan": "A" * 22, "suit": "NO-SUIT", "contract": "NO-CONTRACT",
-          "scan": NEVER, "stopped": NEVER, "running": NEVER, "picture": NEVER, "question": NEVER}
+          "scan": NEVER, "stopped": NEVER, "running": NEVER, "picture": NEVER, "question": NEVER,
+          "letter": "NO-LETTER"}
 
 
 @dataclass
@@ -346,6 +349,8 @@ def check_doors(doors: Doors, pages_port: int, served: dict[str, str], check: An
     people = doors.gather_people(row["sub_branch"], served["court"], served["number"])
     officer = next(p for p in people["bank"] if (p.role, p.place) == ("officer", "near"))
     doors.make_batch(officer)
+    doors.things["letter"] = doors.page(officer, "notices/write", {
+        "loans": [suit["id"]], "kind": "demand"})["letters"][0]["number"]
     doors.let_robots_work(officer)
     shown = [doors.ask(route, far, doors.things)[0] for route in ROUTES for far in
              people["bank socket"][2:] if route.name == "POST /control/cases:show"]

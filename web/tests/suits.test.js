@@ -171,7 +171,10 @@ test('a new record changes the screening, over which a person goes on with a rea
   await page.reload()
   await view(page, '停止').click()
   const row = page.locator('tr', { hasText: loan.contract_no })
-  assert.ok(await row.locator('input[type=checkbox]').isDisabled())
+  // It is chosen for a letter, never for a draft without a reason.
+  await row.locator('input[type=checkbox]').check()
+  assert.ok(await page.getByRole('button', { name: '生成起诉材料', exact: true }).isDisabled())
+  await row.locator('input[type=checkbox]').uncheck()
   await row.getByText(reason).click()
   await page.waitForSelector('.findings li')
   // What follows from it, and what to do.

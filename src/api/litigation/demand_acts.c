@@ -95,6 +95,19 @@ static bool offer_addition(const struct demand_place *p, const char *kind, json_
     return name != NULL;
 }
 
+static bool offer_notice(const struct demand_place *p, const char *kind, json_t *acts)
+{
+    static const struct way_name names[] = {
+        {"call", "写提前到期通知"}, {"demand", "写催收函"}, {"guarantor", "写保证人催告"}, {0}};
+    const char *name = name_among(names, kind);
+    if (name != NULL)
+        add_link(name,
+                 json_sprintf("/notices?loans=%s&kind=%s&back=/suits/%s", p->facts->matter, kind,
+                              page_of(p)),
+                 acts);
+    return name != NULL;
+}
+
 static bool offer_settings(const struct demand_place *p, const char *form, json_t *acts)
 {
     static const struct way_name names[] = {{"lender", "改原告"},   {"service", "改原告的送达地址"},
@@ -256,11 +269,11 @@ static bool offer_way(const struct demand_place *p, struct bytes way, json_t *ac
         const char *word;
         bool (*offer)(const struct demand_place *p, const char *about, json_t *acts);
     } ways[] = {
-        {"mend", offer_mending},   {"party", offer_party},       {"evidence", offer_evidence},
-        {"own", offer_own},        {"record", offer_record},     {"contract", offer_contract},
-        {"add", offer_addition},   {"settings", offer_settings}, {"view", offer_view},
-        {"scans", offer_scans},    {"draft", offer_draft},       {"wait", offer_nothing},
-        {"resume", offer_resuming}};
+        {"mend", offer_mending},    {"party", offer_party},       {"evidence", offer_evidence},
+        {"own", offer_own},         {"record", offer_record},     {"contract", offer_contract},
+        {"add", offer_addition},    {"settings", offer_settings}, {"view", offer_view},
+        {"scans", offer_scans},     {"draft", offer_draft},       {"wait", offer_nothing},
+        {"resume", offer_resuming}, {"notice", offer_notice}};
     const struct done_way *done = done_way_named(way);
     const size_t           colon = bytes_find(way, ':');
     const struct bytes     rest = bytes_slice(way, colon + (colon < way.n), way.n);

@@ -8,6 +8,7 @@
  *   record          the records that it names, else all of the loan
  *   contract:FIELD  the contract's record, or this field of it
  *   add:KIND        补记
+ *   notice:KIND     a letter: call, demand or guarantor
  *   settings:FORM   a form of the settings
  *   view:NAME       a view of the suit's page
  *   scans           识别待确认

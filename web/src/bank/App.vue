@@ -15,6 +15,7 @@ const nav = computed<NavItem[]>(() => {
   const beside: { [key in EntryName]?: Partial<NavItem> } = {
     review: { count: counts?.reviews, hot: due.some((task) => task.kind === 'approve') },
     today: { count: due.length, hot: true },
+    loans: { also: '/notices' },
     suits: { count: counts?.suits },
     filings: { count: counts?.filings, hot: counts?.is_hot, also: '/seals' },
     robots: { count: waiting.value, hot: true },

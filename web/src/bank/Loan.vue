@@ -9,6 +9,7 @@ import { useLoad } from '../common/load'
 import { bank } from './client'
 import Days from './days/Days.vue'
 import Records from './loan/Records.vue'
+import WriteNotice from './notices/WriteNotice.vue'
 import Acts from './parts/Acts.vue'
 import Head from './parts/Head.vue'
 import { useBack } from './parts/back'
@@ -70,6 +71,7 @@ const add = async (act: Act, values: Values, files: Files) => {
       >{{ data.loan.sub_branch }}&emsp;{{ data.ends_on && `${longDate(data.ends_on)}到期` }}
       <template #do>
         <Acts :acts="links">
+          <WriteNotice v-if="data.loan.tone !== 'ok'" :loans="[data.loan.id]" />
           <el-button
             v-if="data.additions.length"
             :aria-expanded="isAdding"

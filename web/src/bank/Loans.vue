@@ -58,7 +58,10 @@ useKeys({
 </script>
 
 <template>
-  <Head :title="title">您所在机构能看到的贷款都在这里，还清的也在。</Head>
+  <Head :title="title">
+    您所在机构能看到的贷款都在这里，还清的也在。
+    <template #do><RouterLink to="/notices">看写过的通知</RouterLink></template>
+  </Head>
   <form class="panel find no-print" role="search" aria-label="查贷款" @submit.prevent="find">
     <el-input
       v-model="text"

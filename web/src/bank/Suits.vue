@@ -63,9 +63,11 @@ const choose = (next: Map<string, Loan>) => {
   drafting.results = []
   robots.close()
 }
-const canChoose = (row?: Row) => mayDraft.value && !!row?.loan && row.view !== 'stop'
+const draftable = computed(() =>
+  [...chosen.value.values()].filter((loan) => rowOfLoan(loan).view !== 'stop'),
+)
 const toggle = (row?: Row) => {
-  if (!row?.loan || !canChoose(row)) return
+  if (!row?.loan || !mayDraft.value) return
   const next = new Map(chosen.value)
   if (!next.delete(row.key)) next.set(row.key, row.loan)
   choose(next)
@@ -190,7 +192,6 @@ const title = computed(() =>
                 v-if="row.loan"
                 type="checkbox"
                 :checked="chosen.has(row.key)"
-                :disabled="!canChoose(row)"
                 :aria-label="`选中${row.borrower}`"
                 @change="toggle(row)"
               />
@@ -260,9 +261,10 @@ const title = computed(() =>
   <Bulk
     :chosen="[...chosen.values()]"
     :hidden="hidden"
+    :stopped="chosen.size - draftable.length"
     :robots="robots"
     @collect="collect([...chosen.values()].map(rowOfLoan))"
-    @draft="start([...chosen.values()])"
+    @draft="start(draftable)"
     @clear="chosen = new Map()"
   />
 </template>

@@ -8,6 +8,7 @@ export const routes: RouteRecordRaw[] = [
   { path: '/suits/:reference', component: () => import('./Suit.vue') },
   { path: '/loans', component: () => import('./Loans.vue') },
   { path: '/loans/:id', component: () => import('./Loan.vue') },
+  { path: '/notices', component: () => import('./Notices.vue') },
   { path: '/settings', component: () => import('./Settings.vue') },
   { path: '/filings', component: () => import('./Filings.vue') },
   { path: '/seals', component: () => import('./Seals.vue') },

@@ -6,55 +6,19 @@ import { mkdtempSync, readFileSync, readdirSync, writeFileSync } from 'node:fs'
 import { after, before, test } from 'node:test'
 import { bankCase } from '../cases.js'
 import { BANK, FOLDER, checkPage, closeBrowser, openBrowser, openPage } from '../world.js'
-import { passwordOf, signIn } from '../world.js'
+import { signIn } from '../world.js'
+import { callsOf, dayIn, heading, narrow, press, push, until } from './calls.js'
 
-const { GUZHENG, PUSH } = process.env
+const { GUZHENG } = process.env
 const facts = JSON.parse(readFileSync(`${FOLDER}/overdue/suit-facts.json`, 'utf8'))
 const { lender, plaintiff } = facts.branches[0]
 const saved = mkdtempSync(`${FOLDER}/saved-`)
-const dayIn = (days) => new Date(Date.now() + (8 + 24 * days) * 3600e3).toISOString().slice(0, 10)
-
-const callsOf = async (user) => {
-  const said = JSON.stringify({ user, password: passwordOf(user) })
-  const answer = await fetch(`${BANK}/api/session`, { method: 'POST', body: said })
-  const Cookie = answer.headers.get('Set-Cookie').split(';')[0]
-  const headers = { Cookie, 'X-Csrf-Token': (await answer.json()).csrf }
-  return async (path, body) => {
-    const init = { headers, ...(body && { method: 'POST', body: JSON.stringify(body) }) }
-    const told = await fetch(`${BANK}/api/${path}`, init)
-    return { status: told.status, ...(await told.json()) }
-  }
-}
-const until = async (ask) => {
-  for (let tries = 0; tries < 600; tries++) {
-    const answer = await ask()
-    if (answer) return answer
-    await new Promise((done) => setTimeout(done, 100))
-  }
-  assert.fail(`never: ${ask}`)
-}
-const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor()
-const press = (within, name) => within.getByRole('button', { name, exact: true }).click()
 const fill = async (form, values) => {
   for (const [label, text] of Object.entries(values)) await form.getByLabel(label).fill(text)
-}
-const narrow = async (page, name) => {
-  await page.setViewportSize({ width: 1024, height: 900 })
-  await checkPage(page, `${name}-1024`)
-  await page.setViewportSize({ width: 1440, height: 900 })
 }
 
 // --- two loans that are not in default -----------------------------------------------------------
 
-let events = 0
-const push = async (contract_no, kind, fields, files = []) => {
-  const occurred_at = `${dayIn(-20)} 10:00:00`
-  const item = { event_number: `L${++events}`, source: 'core', kind, matter: contract_no, files }
-  const body = JSON.stringify({ ...item, fields: { contract_no, occurred_at, ...fields } })
-  const headers = { 'Content-Type': 'application/json' }
-  const answer = await fetch(`${PUSH}/v1/evidence`, { method: 'POST', headers, body })
-  assert.ok(answer.ok, await answer.text())
-}
 const inDays = (suffix) =>
   readdirSync(`${FOLDER}/overdue`, { recursive: true })
     .filter((name) => suffix.test(name))

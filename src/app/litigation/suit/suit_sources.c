@@ -244,6 +244,22 @@ static enum gz_err add_amount_event(const struct loan_facts *f, const struct vou
     return add_event(list, loan_fact(f, r, "occurred_at"), "", &what);
 }
 
+/* A letter has one record when it is sent, and another when its fate is known. */
+static bool has_later_report(const struct loan_facts *f, const struct voucher_record *const *rows,
+                             size_t n, size_t at)
+{
+    static const char *const same[] = {"notice_no", "party.name", "notice_kind"};
+    if (!bytes_eq(loan_fact(f, rows[at], "delivery"), BYTES_LIT("待回执"))) return false;
+    for (size_t i = at + 1; i < n; i++) {
+        size_t k = 0;
+        while (k < COUNT_OF(same) &&
+               bytes_eq(loan_fact(f, rows[i], same[k]), loan_fact(f, rows[at], same[k])))
+            k++;
+        if (k == COUNT_OF(same)) return true;
+    }
+    return false;
+}
+
 static enum gz_err add_notices(const struct loan_facts *f, json_t *list)
 {
     DEFER(free_rows)
@@ -252,6 +268,7 @@ static enum gz_err add_notices(const struct loan_facts *f, json_t *list)
     const size_t n = voucher_list(&f->rows, "loan.notice", 0, "occurred_at", rows);
     for (size_t i = 0; i < n; i++) {
         DEFER(buf_fini) struct buf what = {0};
+        if (has_later_report(f, rows, n, i)) continue;
         TRY(buf_add(&what, loan_fact(f, rows[i], "notice_kind")));
         TRY(buf_add_str(&what, "，"));
         TRY(buf_add(&what, loan_fact(f, rows[i], "delivery")));

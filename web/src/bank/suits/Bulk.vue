@@ -2,12 +2,15 @@
 import { computed } from 'vue'
 import Mark from '../../common/Mark.vue'
 import { yuan } from '../../common/format'
+import WriteNotice from '../notices/WriteNotice.vue'
+import { LINK_MOST } from '../notices/letters'
 import type { Collecting } from '../robots/collecting'
 import { drafting } from './drafting'
 import { sumOf, type Loan } from './rows'
 
-/** The chosen loans and what can be done with them; then how it went with each. */
-const props = defineProps<{ chosen: Loan[]; hidden: number; robots: Collecting }>()
+/** The chosen loans and what can be done with them; then how it went with each. Those that are
+ * `stopped` get letters, and no draft. */
+const props = defineProps<{ chosen: Loan[]; hidden: number; stopped: number; robots: Collecting }>()
 defineEmits<{ draft: []; collect: []; clear: [] }>()
 
 const sum = computed(() => yuan(sumOf(props.chosen.map((loan) => loan.total ?? '0.00'))))
@@ -75,9 +78,13 @@ const close = () => (drafting.results = [])
       >已选 <b class="num">{{ chosen.length }}</b> 件，欠款合计 <b class="num">{{ sum }}</b> 元<i
         v-if="hidden"
         >，其中 {{ hidden }} 件不在当前条件内</i
-      ></span
+      ><i v-if="stopped">，{{ stopped }} 件现在不能起诉</i></span
     >
-    <el-button type="primary" @click="$emit('draft')">生成起诉材料</el-button>
+    <el-button type="primary" :disabled="stopped === chosen.length" @click="$emit('draft')"
+      >生成起诉材料</el-button
+    >
+    <WriteNotice v-if="chosen.length <= LINK_MOST" :loans="chosen.map((loan) => loan.id)" />
+    <span v-else class="note">写通知一次至多 {{ LINK_MOST }} 件</span>
     <el-button :loading="robots.isSending.value" @click="$emit('collect')">让机器人采集</el-button>
     <el-button text @click="$emit('clear')">取消选择</el-button>
     <span class="keys"

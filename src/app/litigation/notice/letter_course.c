@@ -1,0 +1,66 @@
+#include "app/litigation/notice/letter_course.h"
+
+#include "app/litigation/notice/letter_text.h"
+#include "litigation/loan/loan_field.h"
+#include "host/json_member.h"
+#include "litigation/same_text.h"
+
+static enum letter_state state_of_delivery(struct bytes delivery)
+{
+    static const struct {
+        const char       *word;
+        enum letter_state state;
+    } states[] = {{"已送达", LETTER_ARRIVED},
+                  {"已签收", LETTER_ARRIVED},
+                  {"拒收", LETTER_REFUSED},
+                  {"未送达", LETTER_RETURNED}};
+    for (size_t i = 0; i < COUNT_OF(states); i++)
+        if (bytes_eq(delivery, bytes_str(states[i].word))) return states[i].state;
+    return LETTER_SENT;
+}
+
+/* A notice that names nobody counts for the borrower. */
+static bool notice_fits_letter(const struct loan_facts *f, const struct voucher_record *r,
+                               const json_t *letter)
+{
+    const struct bytes name = loan_fact(f, r, "party.name");
+    const bool is_call = bytes_eq(loan_fact(f, r, "notice_kind"), BYTES_LIT("宣布提前到期"));
+    if (letter_kind(letter) == NOTICE_CALL && !is_call) return false;
+    if (name.n == 0) return json_is_true(json_object_get(letter, "is_borrower"));
+    return texts_compare(json_member_bytes(letter, "to"), name) == TEXTS_SAME;
+}
+
+struct date notice_record_day(const struct loan_facts *f, const struct voucher_record *r)
+{
+    const struct bytes delivered = loan_fact(f, r, "delivered_at");
+    struct date        day = {0};
+    (void)loan_day(delivered.n > 0 ? delivered : loan_fact(f, r, "occurred_at"), &day);
+    return day;
+}
+
+/* An arrival stands whatever is reported later, and a late 待回执 takes no outcome back. */
+struct letter_course letter_course_of(const struct loan_facts *f, const json_t *letter)
+{
+    struct letter_course c = {.state = LETTER_WRITTEN, .since = letter_day(letter)};
+    for (const struct voucher_record *r = f->rows.records;
+         r < f->rows.records + f->rows.records_n && c.state != LETTER_ARRIVED; r++) {
+        if (!record_holds(f, r, NOTICE_RECORD_KIND) ||
+            !bytes_eq(loan_fact(f, r, "notice_no"), json_member_bytes(letter, "number")))
+            continue;
+        const enum letter_state said = state_of_delivery(loan_fact(f, r, "delivery"));
+        if (c.sending == NULL) c = (struct letter_course){.state = LETTER_SENT, .sending = r};
+        if (said == LETTER_ARRIVED && !notice_fits_letter(f, r, letter)) c.vague_report = r;
+        else if (said != LETTER_SENT) c.state = said, c.outcome = r;
+    }
+    if (c.sending != NULL)
+        c.since = notice_record_day(f, c.outcome != NULL ? c.outcome : c.sending);
+    return c;
+}
+
+bool letter_is_overtaken(const struct loan_facts *f, const json_t *letter)
+{
+    const size_t then = (size_t)json_integer_value(json_object_get(letter, "records"));
+    for (size_t i = then; i < f->rows.records_n; i++)
+        if (bytes_eq(f->rows.records[i].kind, BYTES_LIT("loan.repayment"))) return true;
+    return false;
+}

@@ -1,0 +1,175 @@
+#include "app/litigation/notice/letter_effect.h"
+
+#include <string.h>
+
+#include "app/litigation/notice/letter_text.h"
+#include "app/litigation/suit/last_days.h"
+#include "app/litigation/suit/loan_life.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "litigation/suit_fact.h"
+
+static bool member_is(const json_t *object, const char *member, const char *word)
+{
+    return strcmp(json_member_str(object, member), word) == 0;
+}
+
+static struct date day_of_row(const json_t *row, const char *member)
+{
+    struct date day = {0};
+    (void)date_decode(json_member_bytes(row, member), &day);
+    return day;
+}
+
+/* A day that a row lacks is no end. */
+static int64_t days_until(const json_t *row, const char *member, struct date today)
+{
+    const struct date day = day_of_row(row, member);
+    return day.year == 0 ? INT32_MAX : date_to_days(day) - date_to_days(today);
+}
+
+static bool kind_for_row(const json_t *row, enum notice_kind *out)
+{
+    if (member_is(row, "code", "call")) *out = NOTICE_CALL;
+    else if (member_is(row, "code", "limitation")) *out = NOTICE_DEMAND;
+    else if (member_is(row, "code", "guarantee") || member_is(row, "code", "guarantor_limitation"))
+        *out = NOTICE_GUARANTOR;
+    else return false;
+    return true;
+}
+
+/* Is the row that of a guarantee with this mode? */
+static bool has_guarantee_mode(const json_t *life, const json_t *row, const char *mode)
+{
+    const json_t *parties = json_object_get(life, "parties");
+    for (size_t i = 0; member_is(row, "code", "guarantee") && i < json_array_size(parties); i++)
+        if (member_is(json_array_get(parties, i), "key", json_member_str(row, "party")))
+            return member_is(json_array_get(parties, i), "mode", mode);
+    return false;
+}
+
+bool letter_saves_row(const json_t *life, const json_t *row, struct date today,
+                      enum notice_kind *out)
+{
+    return kind_for_row(row, out) && days_until(row, "from", today) <= 0 &&
+           days_until(row, "last", today) >= 0 && !has_guarantee_mode(life, row, "general");
+}
+
+bool letter_is_about_row(const json_t *letter, const json_t *row)
+{
+    enum notice_kind kind;
+    if (!kind_for_row(row, &kind) || kind != letter_kind(letter)) return false;
+    if (kind == NOTICE_CALL) return json_is_true(json_object_get(letter, "is_borrower"));
+    return kind == NOTICE_DEMAND || member_is(row, "party", json_member_str(letter, "party")) ||
+           member_is(row, "party_name", json_member_str(letter, "to"));
+}
+
+/* Rows come by their last day. Of several notes the first that can still be saved counts. */
+static const json_t *row_of_letter(const json_t *rows, const json_t *letter, struct date today)
+{
+    const json_t *found = NULL;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        if (!letter_is_about_row(letter, row)) continue;
+        if (days_until(row, "last", today) >= 0) return row;
+        found = row;
+    }
+    return found;
+}
+
+static enum gz_err say_with_day(const char *before, const json_t *row, const char *member,
+                                const char *after, struct buf *out)
+{
+    TRY(buf_add_str(out, before));
+    TRY(fact_add_date(day_of_row(row, member), out));
+    return buf_add_str(out, after);
+}
+
+/* --- before it arrives ------------------------------------------------------------------------ */
+
+static enum gz_err say_call(const json_t *letter, struct buf *out)
+{
+    if (json_is_true(json_object_get(letter, "is_borrower")))
+        return buf_add_str(out, "送到那天，全部本金到期，第二天就可以起草诉讼。"
+                                "有保证人的，保证期间也从那天算起。");
+    return buf_add_all(out, "提前到期从", json_member_str(letter, "borrower"),
+                       "收到通知那天算起；这一封是让他也知道。");
+}
+
+/* now, then: the row without the letter, and if it arrived today. */
+static enum gz_err say_limitation(const json_t *now, const json_t *then, struct date today,
+                                  struct buf *out)
+{
+    if (days_until(now, "from", today) > 0)
+        return say_with_day("诉讼时效从", now, "from",
+                            "才开始算。这封信是催收的证据，不会让本金提前到期。", out);
+    if (days_until(now, "last", today) < 0)
+        return say_with_day("诉讼时效可能已经在", now, "last",
+                            "届满，单是送到不一定能重新算：请他书面同意继续履行，"
+                            "再到这笔贷款的页面登记他的承诺。",
+                            out);
+    return say_with_day("送到那天，诉讼时效重新算：今天送到，就到", then, "last", "。", out);
+}
+
+static enum gz_err say_guarantee(const json_t *life, const json_t *now, struct date today,
+                                 struct buf *out)
+{
+    if (has_guarantee_mode(life, now, "general"))
+        return say_with_day("他是一般保证人，这封信保不住他的保证责任：须在", now, "last",
+                            "以前起诉借款人。", out);
+    if (days_until(now, "from", today) > 0)
+        return say_with_day("保证期间从", now, "from",
+                            "才开始，在这以前送到的信保不住他的保证责任："
+                            "请先宣布提前到期，或者到那天再寄。",
+                            out);
+    if (days_until(now, "last", today) < 0)
+        return say_with_day("保证期间可能已经在", now, "last",
+                            "届满：届满以后送到的信，他签收了也不恢复保证责任。", out);
+    if (has_guarantee_mode(life, now, "joint"))
+        return say_with_day("", now, "last", "以前送到，他的保证责任就保住了。", out);
+    return say_with_day("没有记录保证方式，请补上。是连带责任保证的，", now, "last",
+                        "以前送到就保住了；是一般保证的，须在这以前起诉借款人。", out);
+}
+
+static enum gz_err rows_if_arrived(const json_t *life, const json_t *letter, struct date today,
+                                   json_t **out)
+{
+    const char *key = loan_life_party(life, json_member_bytes(letter, "to"));
+    DEFER(json_unref)
+    json_t *more = json_pack("[{s:s, s:o, s:b, s:s*}]", "event", "demand", "on", json_day(today),
+                             "sure", true, "party", key);
+    return more == NULL ? GZ_MEMORY : last_days_of(life, today, more, out);
+}
+
+enum gz_err letter_effect_to_come(const json_t *life, const json_t *letter, struct date today,
+                                  struct date *due, struct buf *out)
+{
+    DEFER(json_unref) json_t *rows = NULL, *later = NULL;
+    enum notice_kind          kind;
+    TRY(last_days_of(life, today, NULL, &rows));
+    TRY(rows_if_arrived(life, letter, today, &later));
+    const json_t *now = row_of_letter(rows, letter, today);
+    const json_t *then = row_of_letter(later, letter, today);
+    *due = letter_saves_row(life, now, today, &kind) ? day_of_row(now, "last") : (struct date){0};
+    if (letter_kind(letter) == NOTICE_CALL) return say_call(letter, out);
+    if (now == NULL) return buf_add_str(out, "现在没有哪个期限靠这封信；它是催收的证据。");
+    if (!member_is(now, "code", "guarantee")) return say_limitation(now, then, today, out);
+    return say_guarantee(life, now, today, out);
+}
+
+/* --- afterwards ------------------------------------------------------------------------------- */
+
+enum gz_err letter_effect_reached(const json_t *life, const json_t *letter, struct date today,
+                                  struct buf *out)
+{
+    DEFER(json_unref) json_t *rows = NULL;
+    if (letter_kind(letter) == NOTICE_CALL) return say_call(letter, out);
+    TRY(last_days_of(life, today, NULL, &rows));
+    const json_t *row = row_of_letter(rows, letter, today);
+    if (row == NULL) return buf_add_str(out, "信和回执已经存证。");
+    if (member_is(row, "code", "guarantee"))
+        TRY(buf_add_str(out, "单凭这封信，还不能说保住了他的保证责任。"));
+    if (member_is(row, "code", "guarantor_limitation"))
+        TRY(buf_add_str(out, "他的保证责任保住了。"));
+    return buf_add_all(out, json_member_str(row, "says"), "。");
+}

@@ -1,0 +1,50 @@
+/* A letter as it is written once and for all, as JSON:
+ *
+ *   number kind on              kind: as notice_kind_name; on: its day
+ *   loan contract_no borrower   the loan's handle, and what lists call it
+ *   to party                    the addressee's name, and his key (mendings.h)
+ *   is_borrower                 he is the one whom the contract's record names
+ *   address phone               "": not known
+ *   amount                      what the letter names: the total, or else the contract's sum
+ *   doubt?                      why it names no figures
+ *   records                     how many the loan had
+ *   rows                        [[title, text]], as enum notice_row orders them */
+#pragma once
+#include "app/litigation/litigation.h"
+#include "app/loan/loan_claim.h"
+#include "litigation/notice_paper.h"
+
+/* A loan as letters of today speak of it. Records count before the courts have signed them. */
+struct letter_loan {
+    struct loan_facts facts;
+    struct date       today;
+    struct loan_claim claim; /* empty where it cannot be counted */
+    json_t           *said; /* of suit_compose_liable: what robots, settings and staff have added */
+    json_t           *parties; /* borrowed: its defendants, also those whom a suit leaves out */
+    const json_t     *settings;
+};
+void        letter_loan_fini(struct letter_loan *loan); /* for DEFER: wipes */
+enum gz_err letter_loan_open(const struct litigation *l, const char *handle, struct date today,
+                             struct letter_loan *out);
+/* Why no letter of this kind is written about it, with the remedy. NULL: it is. */
+const char *letter_loan_obstacle(const struct letter_loan *loan, enum notice_kind kind);
+
+/* Where letters go: the address for service, else where he lives. "": none is known. */
+const char *letter_address_of(const json_t *party);
+
+struct letter_order {
+    enum notice_kind kind;
+    const json_t    *party; /* one of the loan's */
+    const char      *number, *address;
+};
+/* *out: a new reference. */
+enum gz_err letter_compose(const struct letter_loan *loan, const struct letter_order *order,
+                           json_t **out);
+
+enum notice_kind letter_kind(const json_t *letter);
+struct date      letter_day(const json_t *letter);
+struct bytes     letter_row_text(const json_t *letter, enum notice_row row);
+/* Both append a PDF: of one row; of each letter of an array with its 送达回执. */
+enum gz_err      letter_row_pdf(struct fonts *fonts, const json_t *letter, enum notice_row row,
+                                struct buf *out);
+enum gz_err      letters_pdf(struct fonts *fonts, const json_t *letters, struct buf *out);

@@ -1,0 +1,270 @@
+#include "app/litigation/notice/send_letter.h"
+
+#include <ctype.h>
+#include <string.h>
+
+#include "app/evidence/enter_record.h"
+#include "app/litigation/notice/letter_text.h"
+#include "litigation/loan/loan_field.h"
+#include "base/beijing.h"
+#include "base/content_type.h"
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "core/crypto/hash.h"
+#include "document/pdf_join.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "host/turn.h"
+#include "litigation/suit_fact.h"
+
+enum { MOBILE_DIGITS = 11 };
+
+static enum gz_err refuse_sending(struct buf *why, enum gz_err e, const char *words)
+{
+    TRY(buf_add_str(why, words));
+    return e;
+}
+
+/* --- the record ------------------------------------------------------------------------------- */
+
+struct letter_record {
+    json_t    *fields;
+    struct buf paper; /* file/1 */
+};
+
+static void letter_record_fini(struct letter_record *r)
+{
+    json_decref(r->fields);
+    wiped_buf_fini(&r->paper);
+}
+
+static void set_notice_field(json_t *fields, const char *name, struct bytes text)
+{
+    if (text.n > 0) json_object_set_new(fields, name, json_stringn((const char *)text.p, text.n));
+}
+
+/* People know the day alone: today it is now, else its first second; never before the sending.
+ */
+static void set_notice_moment(json_t *fields, const char *name, struct date day, struct time now)
+{
+    struct time moment = beijing_midnight(day), sent;
+    char        text[TIME_TEXT_SIZE];
+    if (date_to_days(day) == date_to_days(date_in_beijing(now))) moment = now;
+    if (time_decode(json_member_bytes(fields, "occurred_at"), &sent) == GZ_OK &&
+        time_cmp(moment, sent) < 0)
+        moment = sent;
+    set_notice_field(fields, name, bytes_str(time_encode(moment, BEIJING_MINUTES, text)));
+}
+
+static bool is_by_message(const json_t *fields)
+{
+    return strcmp(json_member_str(fields, "channel"), "短信") == 0;
+}
+
+static enum notice_row row_that_left(const json_t *fields)
+{
+    return is_by_message(fields) ? NOTICE_ROW_MESSAGE : NOTICE_ROW_LETTER;
+}
+
+/* What follows from the letter and its channel. The claim knows the borrower by the contract's name
+ * alone, and takes a notice without a name for his. */
+static void describe_letter(const json_t *letter, json_t *fields)
+{
+    const struct bytes to = json_member_bytes(letter, "to");
+    const struct hash  digest = hash_of(SUITE_GM, letter_row_text(letter, row_that_left(fields)));
+    const char        *kind = is_by_message(fields) ? "短信催收" : "催收函";
+    char               hex[2 * HASH_SIZE + 1];
+    text_to_hex(BYTES_OF(digest.b), hex);
+    set_notice_field(fields, "content_sm3", bytes_str(hex));
+    set_notice_field(fields, "notice_no", json_member_bytes(letter, "number"));
+    set_notice_field(fields, "notice_kind",
+                     bytes_str(letter_kind(letter) == NOTICE_CALL ? "宣布提前到期" : kind));
+    if (!json_is_true(json_object_get(letter, "is_borrower")) ||
+        bytes_eq(to, json_member_bytes(letter, "borrower")))
+        set_notice_field(fields, "party.name", to);
+    if (letter_kind(letter) == NOTICE_CALL || json_object_get(letter, "doubt") == NULL)
+        set_notice_field(fields, "amount", json_member_bytes(letter, "amount"));
+}
+
+struct audited_notice {
+    const struct letter_desk *desk;
+    const json_t             *letter, *fields;
+};
+
+static enum gz_err audit_notice(void *ctx, const char *id)
+{
+    const struct audited_notice *x = ctx;
+    const bool is_sending = strcmp(json_member_str(x->fields, "delivery"), "待回执") == 0;
+    (void)id;
+    return letter_audit(x->desk, is_sending ? "notice_sent" : "notice_reported", x->letter);
+}
+
+static enum gz_err enter_notice(const struct letter_desk *d, const struct opened_letter *o,
+                                const struct letter_record *r, struct bytes receipt,
+                                struct buf *why)
+{
+    const struct record_entering  x = {d->l->bank, d->l->db, d->who, d->permit, d->now};
+    const struct entered_addition a = {.loan_id = o->facts.matter_id,
+                                       .kind = NOTICE_RECORD_KIND,
+                                       .fields = r->fields,
+                                       .files = {buf_bytes(&r->paper), receipt},
+                                       .along = audit_notice,
+                                       .ctx = &(struct audited_notice){d, o->letter, r->fields}};
+    char                          id[ENTRY_ID_SIZE + 1];
+    return enter_addition(&x, &a, id, why);
+}
+
+static enum gz_err check_letter_day(const struct letter_desk *d, struct date day, struct date first,
+                                    const char *what, struct buf *why)
+{
+    if (date_to_days(day) > date_to_days(date_in_beijing(d->now)))
+        return refuse_sending(why, GZ_MALFORMED, "这一天还没有到：请填今天或者以前的日子");
+    if (date_to_days(day) >= date_to_days(first)) return GZ_OK;
+    TRY(buf_add_str(why, "这封信是"));
+    TRY(fact_add_date(first, why));
+    TRY(buf_add_all(why, what, "的，不会在这以前：请核对日期"));
+    return GZ_MALFORMED;
+}
+
+/* --- how it has fared ------------------------------------------------------------------------- */
+
+static enum gz_err add_receipt_pages(struct bytes receipt, struct buf *out)
+{
+    if (strcmp(content_type_of(receipt), "application/pdf") == 0) return buf_add(out, receipt);
+    return pdf_of_picture(receipt, out);
+}
+
+static enum gz_err draw_with_receipt(const struct letter_desk *d, const json_t *letter,
+                                     struct bytes receipt, struct letter_record *r, struct buf *why)
+{
+    DEFER(pdf_stack_fini) struct pdf_stack stack = {0};
+    struct buf                            *pdf;
+    enum gz_err                            e = GZ_OK;
+    TRY(pdf_stack_add(&stack, &pdf));
+    TRY(letter_row_pdf(d->l->fonts, letter, row_that_left(r->fields), pdf));
+    if (receipt.n > 0) TRY(pdf_stack_add(&stack, &pdf));
+    if (receipt.n > 0) e = add_receipt_pages(receipt, pdf);
+    if (e == GZ_OK) e = pdf_stack_join(&stack, &r->paper);
+    if (e != GZ_MALFORMED && e != GZ_LIMIT) return e;
+    return refuse_sending(why, GZ_MALFORMED,
+                          "“回执”打不开：须为不带密码的 PDF、JPG 或 PNG，请重新扫描或拍照");
+}
+
+/* r->fields say already how it was sent. */
+static enum gz_err describe_outcome(const struct letter_desk *d, const json_t *letter,
+                                    const struct letter_outcome *o, struct letter_record *r,
+                                    struct buf *why)
+{
+    const char *arrived = is_by_message(r->fields) ? "已送达" : "已签收";
+    const char *failed = o->state == LETTER_REFUSED ? "拒收" : "未送达";
+    set_notice_field(r->fields, "delivery",
+                     bytes_str(o->state == LETTER_ARRIVED ? arrived : failed));
+    if (o->state != LETTER_RETURNED) set_notice_moment(r->fields, "delivered_at", o->on, d->now);
+    return draw_with_receipt(d, letter, o->receipt, r, why);
+}
+
+static const char *obstacle_to_report(const struct letter_course *c, enum letter_state said)
+{
+    if (c->state == LETTER_WRITTEN) return "这封信还没有寄出：请先登记邮寄、短信或当面交";
+    if (c->state == LETTER_ARRIVED) return "这封信的送达已经登记了，不用再交";
+    if (c->state != LETTER_SENT && said != LETTER_ARRIVED) return "已经登记没有送到，不用再交";
+    return NULL;
+}
+
+enum gz_err letter_report(const struct letter_desk *d, struct bytes number,
+                          const struct letter_outcome *o, struct buf *why)
+{
+    static const char *const as_sent[] = {"channel", "target", "delivery_source", "occurred_at"};
+    DEFER(opened_letter_fini) struct opened_letter x = {0};
+    DEFER(letter_record_fini) struct letter_record r = {.fields = json_object()};
+    struct date                                    sent_on = {0};
+    TURN_TAKE(letter_turn);
+    TRY(letter_open(d, number, &x, why));
+    const char *obstacle = obstacle_to_report(&x.course, o->state);
+    if (obstacle != NULL) return refuse_sending(why, GZ_CONFLICT, obstacle);
+    if (o->state == LETTER_ARRIVED && o->receipt.n == 0 && x.course.vague_report == NULL)
+        return refuse_sending(why, GZ_MALFORMED, "请附上“回执”：没有它，证明不了送达");
+    for (size_t i = 0; i < COUNT_OF(as_sent); i++)
+        set_notice_field(r.fields, as_sent[i], loan_fact(&x.facts, x.course.sending, as_sent[i]));
+    TRY(loan_day(json_member_bytes(r.fields, "occurred_at"), &sent_on));
+    TRY(check_letter_day(d, o->on, sent_on, "寄出", why));
+    describe_letter(x.letter, r.fields);
+    TRY(describe_outcome(d, x.letter, o, &r, why));
+    return enter_notice(d, &x, &r, o->receipt, why);
+}
+
+/* --- it leaves -------------------------------------------------------------------------------- */
+
+/* Without the blanks and hyphens by which people group them. False: it has other signs. */
+static bool read_grouped_number(struct bytes typed, char out[LETTER_TRACKING_MAX + 1])
+{
+    size_t n = 0;
+    for (size_t i = 0; i < typed.n; i++) {
+        if (typed.p[i] == ' ' || typed.p[i] == '-') continue;
+        if (typed.p[i] >= 0x80 || !isalnum(typed.p[i]) || n == LETTER_TRACKING_MAX) return false;
+        out[n++] = (char)toupper(typed.p[i]);
+    }
+    out[n] = 0;
+    return true;
+}
+
+static enum gz_err describe_post(const json_t *letter, struct bytes tracking, json_t *fields,
+                                 struct buf *why)
+{
+    char number[LETTER_TRACKING_MAX + 1];
+    if (json_member_bytes(letter, "address").n == 0)
+        return refuse_sending(why, GZ_CONFLICT, "没有他的地址：请先填写地址");
+    if (!read_grouped_number(tracking, number) || strlen(number) < LETTER_TRACKING_MIN) {
+        TRY(buf_addf(why, "“快递单号”是 %d 至 %d 位字母和数字：请照面单填写", LETTER_TRACKING_MIN,
+                     LETTER_TRACKING_MAX));
+        return GZ_MALFORMED;
+    }
+    json_object_set_new(fields, "delivery_source", json_sprintf("邮寄单号 %s", number));
+    return GZ_OK;
+}
+
+static enum gz_err describe_message(struct bytes phone, json_t *fields, struct buf *why)
+{
+    char number[LETTER_TRACKING_MAX + 1];
+    if (!read_grouped_number(phone, number) || strlen(number) != MOBILE_DIGITS ||
+        strspn(number, "0123456789") != MOBILE_DIGITS || number[0] != '1')
+        return refuse_sending(why, GZ_MALFORMED, "“手机号”须为 1 开头的 11 位数字");
+    set_notice_field(fields, "target", bytes_str(number));
+    return GZ_OK;
+}
+
+static enum gz_err describe_sending(const json_t *letter, const struct letter_sending *s,
+                                    json_t *fields, struct buf *why)
+{
+    static const char *const channels[] = {
+        [LETTER_BY_POST] = "信函", [LETTER_BY_MESSAGE] = "短信", [LETTER_BY_HAND] = "上门"};
+    set_notice_field(fields, "channel", bytes_str(channels[s->way]));
+    set_notice_field(fields, "delivery", BYTES_LIT("待回执"));
+    describe_letter(letter, fields);
+    if (s->way == LETTER_BY_MESSAGE) return describe_message(s->phone, fields, why);
+    if (s->way == LETTER_BY_HAND)
+        return s->receipt.n > 0 ? GZ_OK
+                                : refuse_sending(why, GZ_MALFORMED, "请附上他签了字的“回执”");
+    set_notice_field(fields, "target", json_member_bytes(letter, "address"));
+    return describe_post(letter, s->tracking, fields, why);
+}
+
+/* One that is handed over has no time on its way, so its only record is that of its arrival. */
+enum gz_err letter_send(const struct letter_desk *d, struct bytes number,
+                        const struct letter_sending *s, struct buf *why)
+{
+    DEFER(opened_letter_fini) struct opened_letter x = {0};
+    DEFER(letter_record_fini) struct letter_record r = {.fields = json_object()};
+    const struct letter_outcome                    handed = {LETTER_ARRIVED, s->on, s->receipt};
+    const bool                                     is_handed = s->way == LETTER_BY_HAND;
+    TURN_TAKE(letter_turn);
+    TRY(letter_open(d, number, &x, why));
+    if (x.course.state != LETTER_WRITTEN)
+        return refuse_sending(why, GZ_CONFLICT, "这封信已经登记寄出了，不用再交");
+    TRY(check_letter_day(d, s->on, letter_day(x.letter), "写", why));
+    TRY(describe_sending(x.letter, s, r.fields, why));
+    set_notice_moment(r.fields, "occurred_at", s->on, d->now);
+    TRY(is_handed ? describe_outcome(d, x.letter, &handed, &r, why)
+                  : letter_row_pdf(d->l->fonts, x.letter, row_that_left(r.fields), &r.paper));
+    return enter_notice(d, &x, &r, is_handed ? s->receipt : (struct bytes){0}, why);
+}

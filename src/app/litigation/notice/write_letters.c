@@ -1,0 +1,272 @@
+#include "app/litigation/notice/write_letters.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "app/litigation/notice/letter_text.h"
+#include "app/litigation/suit/mendings.h"
+#include "app/loan/loan_reach.h"
+#include "base/beijing.h"
+#include "base/text.h"
+#include "host/host.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "host/turn.h"
+#include "store/evidence/search.h"
+
+enum { NUMBER_LETTERS = 8, NUMBER_SIZE = 48, ADDRESS_MIN = 5 };
+
+static enum gz_err refuse_letters(struct buf *why, enum gz_err e, const char *words)
+{
+    TRY(buf_add_str(why, words));
+    return e;
+}
+
+/* "TZ20261222-7K3M9QXA". By chance, since a count would repeat after a restore, when letters with
+ * later numbers are already out. */
+static const char *draw_letter_number(struct date day, char out[NUMBER_SIZE])
+{
+    static const char signs[] = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+    uint8_t           drawn[NUMBER_LETTERS + 1] = {0};
+    random_nonce(drawn, NUMBER_LETTERS);
+    for (size_t i = 0; i < NUMBER_LETTERS; i++)
+        drawn[i] = (uint8_t)signs[drawn[i] % (sizeof signs - 1)];
+    (void)snprintf(out, NUMBER_SIZE, "TZ%04d%02d%02d-%s", day.year, day.month, day.day,
+                   (const char *)drawn);
+    return out;
+}
+
+/* --- a loan's letters ------------------------------------------------------------------------- */
+
+struct lettered_loan {
+    struct letter_loan loan;
+    json_t            *letters; /* that it has */
+};
+
+static void lettered_loan_fini(struct lettered_loan *x)
+{
+    json_decref(x->letters);
+    letter_loan_fini(&x->loan);
+}
+
+static enum gz_err open_lettered_loan(const struct letter_desk *d, const char *handle,
+                                      struct lettered_loan *out)
+{
+    int64_t id = 0;
+    TRY(search_matter(d->l->db, bytes_str(handle), &id));
+    TRY(loan_admit(d->l->bank, d->l->db, d->permit, id));
+    TRY(letter_loan_open(d->l, handle, date_in_beijing(d->now), &out->loan));
+    return letters_of_loan(d->l, out->loan.facts.matter_id, &out->letters);
+}
+
+/* NULL: he is no party any more. */
+static const json_t *addressee_of(const struct lettered_loan *x, const json_t *letter)
+{
+    const json_t *parties = x->loan.parties;
+    return json_array_get(
+        parties, defendant_find(&x->loan.facts, parties, json_member_str(letter, "party")));
+}
+
+/* His newest letter of this kind that is in this state. NULL: none. */
+static const json_t *letter_in_state(const struct lettered_loan *x, const struct letter_order *o,
+                                     enum letter_state state)
+{
+    for (size_t i = json_array_size(x->letters); i-- > 0;) {
+        const json_t *letter = json_array_get(x->letters, i);
+        if (letter_kind(letter) == o->kind && addressee_of(x, letter) == o->party &&
+            letter_course_of(&x->loan.facts, letter).state == state)
+            return letter;
+    }
+    return NULL;
+}
+
+/* Where the records have none, the one that staff have given for an earlier letter. */
+static const char *address_for(const struct lettered_loan *x, const json_t *party)
+{
+    const char *address = letter_address_of(party);
+    for (size_t i = json_array_size(x->letters); address[0] == 0 && i-- > 0;)
+        if (addressee_of(x, json_array_get(x->letters, i)) == party)
+            address = json_member_str(json_array_get(x->letters, i), "address");
+    return address;
+}
+
+/* The claim counts a call from the day after its arrival, so until then the letter itself tells. */
+static const json_t *call_of_today(const struct lettered_loan *x, const struct letter_order *o)
+{
+    const json_t *call = o->kind == NOTICE_CALL ? letter_in_state(x, o, LETTER_ARRIVED) : NULL;
+    if (call == NULL) return NULL;
+    const struct date since = letter_course_of(&x->loan.facts, call).since;
+    return date_to_days(since) == date_to_days(x->loan.today) ? call : NULL;
+}
+
+static enum gz_err keep_new_letter(const struct letter_desk *d, const struct lettered_loan *x,
+                                   struct letter_order order, const json_t *dropped, json_t **out)
+{
+    DEFER(json_unref) json_t *letter = NULL;
+    char                      number[NUMBER_SIZE];
+    order.number = draw_letter_number(x->loan.today, number);
+    TRY(letter_compose(&x->loan, &order, &letter));
+    TRY(letter_replace(d, x->loan.facts.matter_id, dropped, letter));
+    *out = json_incref(letter);
+    return GZ_OK;
+}
+
+/* --- writing ---------------------------------------------------------------------------------- */
+
+static bool is_letter_for(const struct letters_asked *asked, const json_t *party)
+{
+    const char *role = asked->kind == NOTICE_GUARANTOR ? "guarantor" : "borrower";
+    return strcmp(json_member_str(party, "role"), role) == 0 &&
+           (asked->party[0] == 0 || strcmp(asked->party, defendant_key(party)) == 0 ||
+            strcmp(asked->party, defendant_name(party)) == 0 ||
+            strcmp(asked->party, json_member_str(party, "credit_code")) == 0);
+}
+
+static enum gz_err write_to_party(const struct letter_desk *d, const struct lettered_loan *x,
+                                  const struct letter_order *order, json_t *written)
+{
+    DEFER(json_unref) json_t *made = NULL;
+    const json_t             *letter = letter_in_state(x, order, LETTER_WRITTEN);
+    if (letter == NULL) letter = letter_in_state(x, order, LETTER_SENT);
+    if (letter == NULL) letter = call_of_today(x, order);
+    if (letter == NULL) TRY(keep_new_letter(d, x, *order, NULL, &made));
+    if (letter == NULL) letter = made;
+    json_t *row = json_pack("{s:s, s:s, s:s, s:b}", "number", json_member_str(letter, "number"),
+                            "loan", json_member_str(letter, "loan"), "to",
+                            json_member_str(letter, "to"), "is_new", made != NULL);
+    return json_array_append_new(written, row) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err skip_loan(const struct lettered_loan *x, const char *handle, const char *why,
+                             json_t *answer)
+{
+    const struct loan_facts *f = &x->loan.facts;
+    const struct bytes       name =
+        loan_fact(f, loan_fact_record(f, "loan.contract", 0), "borrower.name");
+    json_t *row = json_pack("{s:s, s:s%, s:s}", "loan", handle, "borrower",
+                            name.n == 0 ? "" : (const char *)name.p, name.n, "why", why);
+    return json_array_append_new(json_object_get(answer, "skipped"), row) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err write_for_loan(const struct letter_desk *d, const struct letters_asked *asked,
+                                  const char *handle, json_t *answer)
+{
+    DEFER(lettered_loan_fini) struct lettered_loan x = {0};
+    json_t                                        *written = json_object_get(answer, "letters");
+    const size_t                                   before = json_array_size(written);
+    TURN_TAKE(letter_turn);
+    const enum gz_err e = open_lettered_loan(d, handle, &x);
+    if (e == GZ_MISSING || e == GZ_ERASED)
+        return skip_loan(&x, handle, "没有这笔贷款，或者它属于别的支行", answer);
+    TRY(e);
+    const char *obstacle = letter_loan_obstacle(&x.loan, asked->kind);
+    if (obstacle != NULL) return skip_loan(&x, handle, obstacle, answer);
+    for (size_t i = 0; i < json_array_size(x.loan.parties); i++) {
+        const json_t             *party = json_array_get(x.loan.parties, i);
+        const struct letter_order order = {asked->kind, party, NULL, address_for(&x, party)};
+        if (is_letter_for(asked, party)) TRY(write_to_party(d, &x, &order, written));
+    }
+    if (json_array_size(written) > before) return GZ_OK;
+    return skip_loan(&x, handle,
+                     asked->party[0] != 0 ? "这笔贷款没有这位收件人"
+                                          : "没有保证人的记录：有保证人的，请先补记当事人",
+                     answer);
+}
+
+static bool is_list_of_texts(const json_t *list, size_t max)
+{
+    for (size_t i = 0; i < json_array_size(list); i++)
+        if (json_string_length(json_array_get(list, i)) == 0) return false;
+    return json_array_size(list) > 0 && json_array_size(list) <= max;
+}
+
+enum gz_err letters_write(const struct letter_desk *d, const struct letters_asked *asked,
+                          json_t **out, struct buf *why)
+{
+    DEFER(json_unref) json_t *answer = json_pack("{s:[], s:[]}", "letters", "skipped");
+    if (!is_list_of_texts(asked->loans, LETTER_LOANS_MAX)) {
+        TRY(buf_addf(why, "一次给 1 至 %d 笔贷款写信：多的请分几次", LETTER_LOANS_MAX));
+        return GZ_MALFORMED;
+    }
+    for (size_t i = 0; i < json_array_size(asked->loans); i++)
+        TRY(write_for_loan(d, asked, json_string_value(json_array_get(asked->loans, i)), answer));
+    *out = json_incref(answer);
+    return GZ_OK;
+}
+
+/* --- printing --------------------------------------------------------------------------------- */
+
+enum gz_err letters_print(const struct letter_desk *d, const json_t *numbers, struct buf *out,
+                          struct buf *why)
+{
+    DEFER(json_unref) json_t *letters = json_array();
+    if (!is_list_of_texts(numbers, LETTERS_PRINT_MAX)) {
+        TRY(buf_addf(why, "一次打印 1 至 %d 封信：多的请分几次", LETTERS_PRINT_MAX));
+        return GZ_MALFORMED;
+    }
+    for (size_t i = 0; i < json_array_size(numbers); i++) {
+        json_t *letter = NULL;
+        TRY(letter_read(d, bytes_str(json_string_value(json_array_get(numbers, i))), &letter, why));
+        if (json_array_append_new(letters, letter) != 0) return GZ_MEMORY;
+    }
+    TRY(letters_pdf(d->l->fonts, letters, out));
+    DB_BEGIN(d->l->db);
+    for (size_t i = 0; i < json_array_size(letters); i++)
+        TRY(letter_audit(d, "notice_printed", json_array_get(letters, i)));
+    return db_commit(d->l->db);
+}
+
+/* --- anew, or not at all ---------------------------------------------------------------------- */
+
+static bool is_postal_address(struct bytes text)
+{
+    size_t signs = 0, all = 0;
+    for (size_t at = 0; at < text.n; all++) {
+        const uint32_t rune = text_next_rune(text, &at);
+        if (text_is_hidden_rune(rune)) return false;
+        signs += rune != ' ' && rune != U'　';
+    }
+    return signs >= ADDRESS_MIN && all <= LETTER_ADDRESS_MAX;
+}
+
+static const char *obstacle_to_rewriting(const struct lettered_loan *x,
+                                         const struct letter_order *order, enum letter_state state)
+{
+    if (state == LETTER_ARRIVED) return "这封信已经送达，不用再寄";
+    if (order->party == NULL) return "收件人已经不是这笔贷款的当事人：请重新写通知";
+    if (state != LETTER_WRITTEN && letter_in_state(x, order, LETTER_WRITTEN) != NULL)
+        return "给他的另一封已经写好，在“要寄出”里";
+    return letter_loan_obstacle(&x->loan, order->kind);
+}
+
+enum gz_err letter_rewrite(const struct letter_desk *d, struct bytes number, const char *address,
+                           json_t **out, struct buf *why)
+{
+    DEFER(lettered_loan_fini) struct lettered_loan x = {0};
+    DEFER(json_unref) json_t                      *old = NULL;
+    TURN_TAKE(letter_turn);
+    TRY(letter_read(d, number, &old, why));
+    if (address != NULL && !is_postal_address(bytes_str(address))) {
+        TRY(buf_addf(why, "“地址”请写完整，写成一行，%d 至 %d 个字", ADDRESS_MIN,
+                     LETTER_ADDRESS_MAX));
+        return GZ_MALFORMED;
+    }
+    TRY(open_lettered_loan(d, json_member_str(old, "loan"), &x));
+    const enum letter_state state = letter_course_of(&x.loan.facts, old).state;
+    struct letter_order     order = {letter_kind(old), addressee_of(&x, old), NULL, address};
+    const char             *obstacle = obstacle_to_rewriting(&x, &order, state);
+    if (obstacle != NULL) return refuse_letters(why, GZ_CONFLICT, obstacle);
+    if (address == NULL) order.address = json_member_str(old, "address");
+    if (order.address[0] == 0) order.address = address_for(&x, order.party);
+    return keep_new_letter(d, &x, order, state == LETTER_SENT ? NULL : old, out);
+}
+
+enum gz_err letter_drop(const struct letter_desk *d, struct bytes number, struct buf *why)
+{
+    DEFER(opened_letter_fini) struct opened_letter o = {0};
+    TURN_TAKE(letter_turn);
+    TRY(letter_open(d, number, &o, why));
+    if (o.course.state == LETTER_SENT || o.course.state == LETTER_ARRIVED)
+        return refuse_letters(why, GZ_CONFLICT, "这封信已经寄出：请登记送达，或者登记没有送到");
+    return letter_replace(d, o.facts.matter_id, o.letter, NULL);
+}

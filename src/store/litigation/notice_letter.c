@@ -1,0 +1,87 @@
+#include "store/litigation/notice_letter.h"
+
+#include "store/db/statement.h"
+#include "store/loan_matters.h"
+
+#define LETTERS                                                                                    \
+    "SELECT n.matter_id, " LOAN_OF(                                                                \
+        "n.matter_id") ", n.number, n.sealed, n.state, n.since_day,"                               \
+                       " n.seen, " LOAN_SIZE(                                                      \
+                           LOAN_OF("n.matter_id")) " FROM notice_letter n WHERE "
+
+enum gz_err notice_letter_add(struct db *db, const struct notice_letter *n)
+{
+    static const char sql[] = "INSERT INTO notice_letter (matter_id, number, state, since_day,"
+                              " seen, sealed) VALUES (?, ?, ?, ?, ?, ?)";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, n->matter_id);
+    bind_text(&q, n->number);
+    bind_i64(&q, n->state);
+    bind_i64(&q, n->since_day);
+    bind_i64(&q, n->seen);
+    bind_blob(&q, n->sealed);
+    return statement_run(&q, NULL);
+}
+
+enum gz_err notice_letter_set_state(struct db *db, const struct notice_letter *n)
+{
+    static const char sql[] = "UPDATE notice_letter SET state = ?, since_day = ?, seen = ?"
+                              " WHERE number = ? AND state <> ?";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, sql, &q));
+    bind_i64(&q, n->state);
+    bind_i64(&q, n->since_day);
+    bind_i64(&q, n->seen);
+    bind_text(&q, n->number);
+    bind_i64(&q, LETTER_DROPPED);
+    return statement_run(&q, NULL);
+}
+
+static enum gz_err visit_letters(struct statement *q, notice_letter_visitor visit, void *ctx)
+{
+    enum gz_err e;
+    while ((e = statement_row(q)) == GZ_OK) {
+        const struct notice_letter n = {.matter_id = column_i64(q, 0),
+                                        .loan_id = column_i64(q, 1),
+                                        .number = column_bytes(q, 2),
+                                        .sealed = column_bytes(q, 3),
+                                        .state = (enum letter_state)column_i64(q, 4),
+                                        .since_day = column_i64(q, 5),
+                                        .seen = column_i64(q, 6),
+                                        .records_n = column_i64(q, 7)};
+        if (n.state != LETTER_DROPPED) TRY(visit(ctx, &n));
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+enum gz_err notice_letter_by_number(struct db *db, struct bytes number, notice_letter_visitor visit,
+                                    void *ctx)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, LETTERS "n.number = ?", &q));
+    bind_text(&q, number);
+    return visit_letters(&q, visit, ctx);
+}
+
+enum gz_err notice_letter_of_loan(struct db *db, int64_t loan_id, notice_letter_visitor visit,
+                                  void *ctx)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, LETTERS "n.matter_id IN " MATTERS_OF("?1") " ORDER BY n.id", &q));
+    bind_i64(&q, loan_id);
+    return visit_letters(&q, visit, ctx);
+}
+
+enum gz_err notice_letter_list(struct db *db, int64_t arrived_since, notice_letter_visitor visit,
+                               void *ctx)
+{
+    static const char sql[] =
+        LETTERS "n.id IN (SELECT id FROM notice_letter WHERE state < ?1 UNION ALL"
+                " SELECT id FROM notice_letter WHERE state = ?1 AND since_day >= ?2) ORDER BY n.id";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, LETTER_ARRIVED);
+    bind_i64(&q, arrived_since);
+    return visit_letters(&q, visit, ctx);
+}

@@ -1,0 +1,183 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
+import Blank from '../common/Blank.vue'
+import Mark from '../common/Mark.vue'
+import { taken } from '../common/client'
+import { useLoad } from '../common/load'
+import { may } from '../common/session'
+import { bank } from './client'
+import Letter from './notices/Letter.vue'
+import { KINDS, LINK_MOST, itemOf, printLetters, writingLink } from './notices/letters'
+import type { Kind, Row } from './notices/letters'
+import Acts from './parts/Acts.vue'
+import Head from './parts/Head.vue'
+import Worklist from './parts/Worklist.vue'
+import { useBack } from './parts/back'
+import { day } from './parts/day'
+import type { Act } from './parts/types'
+
+/** Letters whose arrival changes a right. `?loans=&kind=`, with `&party=` for one person, has them
+ * written first. */
+const route = useRoute()
+const router = useRouter()
+const back = useBack()
+const { data, error, reload } = useLoad(() => taken(bank.GET('/api/notices')), 60)
+const at = ref<string>()
+
+const byDue = (a: { due?: string }, b: { due?: string }) =>
+  (a.due ?? '9999').localeCompare(b.due ?? '9999')
+const inState = (...states: Row['state'][]) =>
+  (data.value?.letters ?? []).filter((row) => states.includes(row.state)).sort(byDue)
+const unsent = computed(() => inState('written'))
+const groups = computed(() => {
+  const [sent, arrived] = [inState('sent', 'refused', 'returned'), inState('arrived').reverse()]
+  const isFolded = !arrived.some((row) => row.number === at.value)
+  return [
+    { name: '要寄出', items: unsent.value.map(itemOf) },
+    { name: '寄出了，等送达', items: sent.map(itemOf) },
+    { name: '送达了', items: arrived.map(itemOf), isFolded },
+  ]
+})
+
+const title = computed(() => {
+  const open = inState('written', 'sent', 'refused', 'returned')
+  const first = open[0]?.due
+  if (first) return `${open.filter((row) => row.due === first).length} 封信 ${day(first)}以前要送到`
+  if (unsent.value.length) return `${unsent.value.length} 封信要寄出`
+  return open.length ? `${open.length} 封信还没有送到` : '没有等着送到的信'
+})
+const unwritten = computed(() =>
+  (Object.keys(KINDS) as Kind[]).flatMap((kind) => {
+    const rights = (data.value?.unwritten ?? []).filter((one) => one.kind === kind).sort(byDue)
+    const loans = rights.map((one) => one.loan)
+    const name = `给${loans.length > LINK_MOST ? `最急的 ${LINK_MOST}` : `这 ${loans.length}`} 笔写${KINDS[kind].letter}`
+    const says = `${loans.length} 笔贷款的${KINDS[kind].right}快到了，还没有写信；最早的是`
+    const acts = may('notice.write') ? [{ key: kind, name, to: writingLink(loans, kind) }] : []
+    return rights[0] ? [{ kind, says: `${says} ${day(rights[0].due)}。`, acts }] : []
+  }),
+)
+
+const printed = computed(() => unsent.value.slice(0, data.value?.print_max))
+const acts = computed((): Act[] => {
+  const n = printed.value.length
+  const name = n < unsent.value.length ? `打印最急的 ${n} 封` : `${n} 封都打印`
+  return [
+    ...(back.value ? [{ key: 'back', name: '回到刚才的页面', to: back.value }] : []),
+    ...(n > 1 && may('notice.write') ? [{ key: 'print', name }] : []),
+  ]
+})
+
+/** What came of the last act, where that has replaced the letter; and of writing. */
+const said = ref('')
+const skipped = ref<{ loan: string; borrower: string; why: string }[]>([])
+const refusal = ref('')
+const isWriting = ref(false)
+const changed = async (number: string, words: string) => {
+  await reload()
+  at.value = number
+  said.value = words
+}
+const write = async (loans: string[], kind: Kind, party?: string) => {
+  const { write_max: most } = await taken(bank.GET('/api/notices'))
+  const letters = []
+  for (let i = 0; i < loans.length; i += most) {
+    const body = { loans: loans.slice(i, i + most), kind, party }
+    const answer = await taken(bank.POST('/api/notices/write', { body }))
+    letters.push(...answer.letters)
+    skipped.value.push(...answer.skipped)
+  }
+  const fresh = letters.filter((one) => one.is_new).length
+  const old = letters.length > fresh ? `${letters.length - fresh} 封早已写过，不再写。` : ''
+  await changed(letters[0]?.number ?? '', `${fresh ? `写好了 ${fresh} 封。` : ''}${old}`)
+}
+watch(
+  () => route.query,
+  async ({ loans, kind, party, ...rest }) => {
+    if (route.path !== '/notices' || !loans) return
+    skipped.value = []
+    said.value = refusal.value = ''
+    isWriting.value = true
+    try {
+      await write(String(loans).split(','), kind as Kind, party?.toString())
+      if (route.path === '/notices') await router.replace({ query: rest })
+    } catch (refused) {
+      refusal.value = (refused as Error).message
+      await reload()
+    }
+    isWriting.value = false
+  },
+  { immediate: true },
+)
+</script>
+
+<template>
+  <Head :title="isWriting ? '正在写信' : data ? title : '通知'">
+    <template #before
+      ><p class="crumb no-print">
+        <RouterLink to="/loans">贷款与证据</RouterLink> / 通知
+      </p></template
+    >
+    提前到期、催收和保证人催告，送到才算数。
+    <template #do><Acts :acts="acts" :run="() => printLetters(printed)" /></template>
+  </Head>
+  <Blank v-if="error" kind="error" title="没有取到通知" :says="error" />
+  <Blank v-if="refusal" kind="error" title="信没有写完" :says="refusal" />
+  <Blank v-if="isWriting || (!data && !error)" kind="loading" />
+  <div v-else-if="data" class="stack">
+    <p v-if="said" role="status" class="no-print">
+      <Mark tone="ok" plain>{{ said }}</Mark>
+    </p>
+    <section v-if="skipped.length" class="panel told no-print" aria-label="没有写信的贷款">
+      <h2>{{ skipped.length }} 笔没有写</h2>
+      <ul tabindex="0">
+        <li v-for="one in skipped" :key="one.loan">
+          <template v-if="one.borrower"
+            ><RouterLink :to="`/loans/${one.loan}`">{{ one.borrower }}</RouterLink
+            >：</template
+          >{{ one.why }}
+        </li>
+      </ul>
+    </section>
+    <section v-if="unwritten.length" class="panel told no-print" aria-label="还没有写的信">
+      <div v-for="one in unwritten" :key="one.kind" class="wanted">
+        <span>{{ one.says }}</span>
+        <Acts :acts="one.acts" small />
+      </div>
+    </section>
+    <Worklist v-if="data.letters.length" v-model="at" :groups="groups" label="通知">
+      <template #default="{ item }">
+        <Letter :key="item.key" :number="item.key" @changed="changed" />
+      </template>
+    </Worklist>
+    <Blank
+      v-else
+      kind="empty"
+      title="还没有写过信"
+      says="在一笔贷款的页面按“写通知”，或者在“诉讼事项”里选几笔一起写。"
+    />
+  </div>
+</template>
+
+<style scoped>
+.crumb {
+  font-size: var(--t-table);
+  color: var(--ink-3);
+}
+.told {
+  display: grid;
+  gap: 8px;
+  padding: 12px 18px;
+}
+.told ul {
+  max-height: 160px;
+  overflow-y: auto;
+}
+.wanted {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  justify-content: space-between;
+  gap: 4px 16px;
+}
+</style>

@@ -1,0 +1,158 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import Blank from '../../common/Blank.vue'
+import Mark from '../../common/Mark.vue'
+import { taken } from '../../common/client'
+import { useLoad } from '../../common/load'
+import { may } from '../../common/session'
+import { bank } from '../client'
+import Acts from '../parts/Acts.vue'
+import Due from '../parts/Due.vue'
+import Views from '../parts/Views.vue'
+import { day } from '../parts/day'
+import { sendAct } from '../parts/send'
+import type { Act, Files, Values } from '../parts/types'
+import { markOf, printLetters } from './letters'
+
+/** One letter: what its arrival sets off, what can be done with it, and its text. */
+const props = defineProps<{ number: string }>()
+/** `number`: of the letter that stands there afterwards. */
+const emit = defineEmits<{ changed: [number: string, said: string] }>()
+const { data, error, reload } = useLoad(() =>
+  taken(bank.GET('/api/notices/{id}', { params: { path: { id: props.number } } })),
+)
+
+const acts = computed((): Act[] => {
+  const own = data.value?.acts ?? []
+  if (!may('notice.write')) return own
+  const print = { key: 'print', name: '打印' }
+  return data.value?.state === 'written' ? [print, ...own] : [...own, print]
+})
+const run = async (act: Act, values: Values, files: Files) => {
+  if (act.key === 'print') return printLetters([data.value!])
+  const url = `/api/notices/${props.number}/events`
+  const { number } = await sendAct<{ number: string }>(url, act, values, files)
+  const isSame = number === props.number && act.key !== 'drop'
+  if (isSame) await reload()
+  emit('changed', number, isSame ? '' : (act.done ?? ''))
+}
+
+const view = ref(0)
+const views = computed(() =>
+  ['信', '送达回执', '短信全文'].map((name, i) => ({ key: String(i), name })),
+)
+const title = computed(() => data.value?.rows[view.value]?.[0])
+/** As on paper: the number at the right, the addressee at the margin, the seal at the end. */
+const lines = computed(() =>
+  (data.value?.rows[view.value]?.[1] ?? '').split('\n').flatMap((text, i, all) => {
+    if (/(盖章|签字)）：/.test(text))
+      return text.split('\u3000').map((part) => ({ text: part, look: 'end' }))
+    const look = text.startsWith('编号：') ? 'end' : i === 1 || all.length === 1 ? 'first' : ''
+    return [{ text, look }]
+  }),
+)
+</script>
+
+<template>
+  <Blank v-if="error" kind="error" title="没有取到这封信" :says="error" />
+  <Blank v-else-if="!data" kind="loading" />
+  <div v-else class="stack">
+    <section class="panel about no-print" aria-label="这封信">
+      <div class="name">
+        <h2>{{ data.label }}，{{ data.to }}</h2>
+        <Mark v-if="markOf(data).tone" :tone="markOf(data).tone!">{{ markOf(data).state }}</Mark>
+        <Due v-if="data.due" :on="data.due" long />
+      </div>
+      <p>{{ data.effect }}</p>
+      <p v-if="data.outdated">
+        <Mark tone="warn" plain>{{ data.outdated }}</Mark>
+      </p>
+      <p v-if="data.sent?.is_reported">
+        <Mark tone="warn" plain
+          >数据接入回报已经送达，但是收件人或通知类型和这封信不符，还不算数：核对后请登记送达。</Mark
+        >
+      </p>
+      <dl class="pairs">
+        <dt>贷款</dt>
+        <dd>
+          <RouterLink :to="`/loans/${data.loan}`"
+            >{{ data.borrower }}，{{ data.contract_no }}</RouterLink
+          >
+        </dd>
+        <dt>地址</dt>
+        <dd>{{ data.address || '没有记录' }}</dd>
+        <template v-if="data.doubt">
+          <dt>金额</dt>
+          <dd>{{ data.doubt }}，所以信里不写欠款金额，请求的是全部欠款。</dd>
+        </template>
+        <template v-if="data.sent">
+          <dt>怎样送的</dt>
+          <dd>
+            {{ data.sent.tracking ?? [data.sent.channel, data.sent.target].join(' ') }}&emsp;{{
+              day(data.on)
+            }}{{
+              { arrived: '送达', refused: '拒收' }[data.state as string] ?? '发出'
+            }}&emsp;<RouterLink :to="`/loans/${data.loan}?record=${data.sent.record}`"
+              >看存证记录</RouterLink
+            >
+          </dd>
+        </template>
+      </dl>
+      <Acts :acts="acts" :run="run" />
+    </section>
+    <Views
+      :model-value="String(view)"
+      :views="views"
+      label="信的内容"
+      @update:model-value="(key) => (view = Number(key))"
+    />
+    <article class="panel letter" lang="zh-CN">
+      <h3>{{ title }}</h3>
+      <p v-for="(line, i) in lines" :key="i" :class="line.look">{{ line.text }}</p>
+    </article>
+  </div>
+</template>
+
+<style scoped>
+.about {
+  display: grid;
+  gap: 12px;
+  padding: 14px 18px;
+}
+.name {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 4px 16px;
+}
+.name h2 {
+  margin-right: auto;
+}
+.about p :deep(.mark) {
+  white-space: normal;
+}
+.letter {
+  padding: 40px clamp(24px, 7%, 56px);
+  font: 15px/2 var(--song);
+  color: #111;
+  overflow-wrap: anywhere;
+}
+.letter h3 {
+  margin-bottom: 12px;
+  font: 700 20px/1.6 var(--song);
+  letter-spacing: 4px;
+  text-align: center;
+}
+.letter p {
+  text-indent: 2em;
+}
+.letter .first {
+  text-indent: 0;
+}
+.letter .end {
+  text-align: right;
+}
+.letter p:not(.end) + .end {
+  margin-top: 28px;
+}
+</style>

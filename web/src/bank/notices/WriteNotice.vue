@@ -1,0 +1,17 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { may } from '../../common/session'
+import Acts from '../parts/Acts.vue'
+import { writingActs } from './letters'
+
+/** 写通知 for these loans: the button gives way to the kinds of letters. */
+defineProps<{ loans: string[] }>()
+const isOpen = ref(false)
+const kinds = ref<InstanceType<typeof Acts>>()
+const focusFirst = () => (kinds.value?.$el as HTMLElement).querySelector('a')?.focus()
+</script>
+
+<template>
+  <Acts v-if="isOpen" ref="kinds" :acts="writingActs(loans)" @vue:mounted="focusFirst" />
+  <el-button v-else-if="may('notice.write')" @click="isOpen = true">写通知</el-button>
+</template>

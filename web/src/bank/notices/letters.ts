@@ -1,0 +1,61 @@
+import type { components } from '../../api/bank'
+import { saveAnswer } from '../../common/client'
+import { daysBetween } from '../../common/format'
+import { session } from '../../common/session'
+import { day } from '../parts/day'
+import type { Act, Item } from '../parts/types'
+
+export type Row = components['schemas']['NoticeRow']
+export type Kind = components['schemas']['NoticeKind']
+
+export const KINDS: Record<Kind, { letter: string; right: string }> = {
+  call: { letter: '提前到期通知', right: '宣布提前到期的期限' },
+  demand: { letter: '催收函', right: '诉讼时效' },
+  guarantor: { letter: '保证人催告', right: '保证期间或保证债务的时效' },
+}
+/** Loans that one link writes for: their handles stand in the address. */
+export const LINK_MOST = 200
+
+export const writingLink = (loans: string[], kind: Kind): string =>
+  `/notices?loans=${loans.slice(0, LINK_MOST).join(',')}&kind=${kind}`
+
+/** A link for each kind of letter. */
+export const writingActs = (loans: string[]): Act[] =>
+  (Object.keys(KINDS) as Kind[]).map((kind) => ({
+    key: kind,
+    name: `写${KINDS[kind].letter}`,
+    to: writingLink(loans, kind),
+  }))
+
+export const printLetters = (rows: Row[]): Promise<void> =>
+  saveAnswer(
+    '/api/notices/print',
+    { numbers: rows.map((row) => row.number) },
+    rows.length === 1 ? `${rows[0]!.number}.pdf` : `通知-${session.value!.today}.pdf`,
+  )
+
+const MARKS: Record<Row['state'], Pick<Item, 'state' | 'tone'>> = {
+  written: {},
+  sent: { state: '在路上', tone: 'info' },
+  refused: { state: '拒收', tone: 'bad' },
+  returned: { state: '没有送到', tone: 'bad' },
+  arrived: { state: '送达', tone: 'ok' },
+}
+
+const whenOf = ({ state, on }: Row) => {
+  const days = daysBetween(on, session.value!.today)
+  if (state === 'returned') return `${day(on)}寄出`
+  if (!days) return '今天'
+  if (state === 'written') return `已等 ${days} 天`
+  return state === 'sent' ? `寄出 ${days} 天` : day(on)
+}
+
+export const itemOf = (row: Row): Item => ({
+  key: row.number,
+  title: row.to,
+  due: row.due,
+  when: whenOf(row),
+  ...(row.state === 'written' ? { state: row.label } : { ...MARKS[row.state], says: row.label }),
+})
+
+export const markOf = (row: Row) => MARKS[row.state]
