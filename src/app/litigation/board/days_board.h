@@ -9,7 +9,7 @@
 #include "store/people/loan_branch.h"
 
 /* Of the one red row, due today, that a loan has whose days cannot be counted. */
-#define DAYS_UNKNOWN_CODE "unknown"
+#define DAYS_UNKNOWN_CODE "uncounted"
 
 struct days_board;
 /* bank: the caller's, with a pool. */

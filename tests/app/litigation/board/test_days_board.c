@@ -174,9 +174,9 @@ static void a_loan_that_cannot_be_read_stays_and_says_so(void **state)
     run_sql(&d, "UPDATE record SET received_ms = 1 WHERE kind = 'loan.notice'");
     look_at_all(&d);
     assert_board(&d, NULL, "2024-11-10",
-                 "HT-1 unknown 2024-11-10 red;HT-1 guarantee 2024-12-03 yellow;");
+                 "HT-1 uncounted 2024-11-10 red;HT-1 guarantee 2024-12-03 yellow;");
     run_sql(&d, "UPDATE kept_life SET sealed = x'00', has_failed = 0, place = place + 1");
-    assert_board(&d, NULL, "2024-11-10", " unknown 2024-11-10 red;");
+    assert_board(&d, NULL, "2024-11-10", " uncounted 2024-11-10 red;");
 }
 
 static void a_destroyed_loan_goes_at_once(void **state)
