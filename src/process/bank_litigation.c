@@ -42,13 +42,15 @@ static enum gz_err open_sealing(const struct config *config, struct sealing *s, 
     return e;
 }
 
-/* They are counted before the first page asks; of very many the rest follows while it runs. */
-static enum gz_err open_days(const struct bank *bank, struct days_board **out)
+/* Before the first page asks; of very many loans the rest follows while it runs. What fails here
+ * must not keep the bank from taking evidence: the screening job meets it again, and tells. */
+static void fill_boards(const struct suits_page *page)
 {
     enum { COUNT_MS = 5000 };
     bool has_more;
-    TRY(days_board_new(bank, out));
-    return days_board_refresh(*out, date_in_beijing(clock_now()), COUNT_MS, &has_more);
+    if (page->board == NULL) return;
+    (void)!days_board_refresh(page->days, date_in_beijing(clock_now()), COUNT_MS, &has_more);
+    (void)!suit_board_refresh(page->board);
 }
 
 /* Loans and suits are always looked at, and their last days counted. Only for pages their lists are
@@ -63,7 +65,8 @@ static enum gz_err open_jobs(const struct config *config, const struct litigatio
     const bool                       has_pages = config_integer(config, "pages_port") != 0;
     if (has_pages) TRY(suit_board_new(l->bank, &x->page.board));
     if (has_pages) TRY(review_queue_new(x->page.board, &x->page.reviews));
-    TRY(open_days(l->bank, &x->page.days));
+    TRY(days_board_new(l->bank, &x->page.days));
+    fill_boards(&x->page);
     TRY(screening_job_open(l, x->page.board, x->page.days, &x->job));
     if (has_pages) TRY(loan_index_job_open(l->bank, &x->index));
     return has_pages ? recognition_job_open(l, &o, &x->page.halt, &x->reader) : GZ_OK;

@@ -223,11 +223,19 @@ static bool has_unknown_end(const json_t *life)
     return false;
 }
 
+/* A damaged row leaves *m empty: one loan must not take all others off the page. */
+static enum gz_err read_matter(struct db *db, int64_t id, struct matter *m)
+{
+    const enum gz_err e = matter_get_id(db, id, m);
+    if (e == GZ_CORRUPT) *m = (struct matter){0};
+    return e == GZ_CORRUPT ? GZ_OK : e;
+}
+
 /* Of a loan whose life cannot be read only the handle is known. */
 static enum gz_err name_unread_loan(struct db *db, struct held_loan *h)
 {
     struct matter m;
-    TRY(matter_get_id(db, h->id, &m));
+    TRY(read_matter(db, h->id, &m));
     h->life = json_pack("{s:s, s:s, s:s, s:[], s:[], s:{}}", "id", m.handle, "contract_no", "",
                         "borrower", "", "parties", "things", "suits");
     return h->life == NULL ? GZ_MEMORY : GZ_OK;
@@ -302,10 +310,10 @@ static enum gz_err take_news(struct days_board *b)
 static enum gz_err find_lender(const struct days_board *b, struct held_loan *h)
 {
     struct matter m;
-    TRY(matter_get_id(b->db, h->id, &m));
+    TRY(read_matter(b->db, h->id, &m));
     if (matter_is_erased(&m)) return GZ_ERASED;
     const enum gz_err e = loan_branch_of(b->bank, b->db, h->id, &h->lent_by);
-    if (e != GZ_MISSING) TRY(e);
+    if (e != GZ_MISSING && e != GZ_CORRUPT) TRY(e);
     h->is_stale = false;
     return GZ_OK;
 }

@@ -177,6 +177,8 @@ static void a_loan_that_cannot_be_read_stays_and_says_so(void **state)
                  "HT-1 uncounted 2024-11-10 red;HT-1 guarantee 2024-12-03 yellow;");
     run_sql(&d, "UPDATE kept_life SET sealed = x'00', has_failed = 0, place = place + 1");
     assert_board(&d, NULL, "2024-11-10", " uncounted 2024-11-10 red;");
+    run_sql(&d, "UPDATE matter SET last_seq = 99; UPDATE kept_life SET place = place + 1");
+    assert_board(&d, NULL, "2024-11-10", " uncounted 2024-11-10 red;");
 }
 
 static void a_destroyed_loan_goes_at_once(void **state)
