@@ -35,6 +35,7 @@ const isBusy = ref(false)
 /** The bank's last days as they would be: nobody withdraws without having seen them. */
 const after = ref<{ rows: DayRow[]; stop?: string; says?: string }>()
 const isOpen = computed(() => props.act === 'amend' || (!!after.value && !after.value.stop))
+const isPast = (row: DayRow) => row.state === 'doubtful' || row.state === 'over'
 const show = async () => {
   after.value = undefined
   error.value = ''
@@ -85,9 +86,9 @@ const handIn = async () => {
         <p
           v-for="row in after.rows"
           :key="keyOfRow(row)"
-          :class="{ urgent: row.state !== 'running' || row.level === 'red' }"
+          :class="{ urgent: isPast(row) || row.level === 'red' }"
         >
-          {{ row.says }}{{ row.state === 'running' ? '' : `。这一天已经过了：${row.loss}` }}
+          {{ row.says }}{{ isPast(row) ? `。这一天已经过了：${row.loss}` : '' }}
         </p>
         <p v-if="after.says" class="urgent">{{ after.says }}</p>
       </section>

@@ -106,4 +106,9 @@ h3 {
     grid-column: 3;
   }
 }
+@media (max-width: 720px) {
+  .day {
+    display: block;
+  }
+}
 </style>

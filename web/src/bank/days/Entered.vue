@@ -65,4 +65,9 @@ const GONE: Partial<Record<Entered['state'], string>> = {
 .acts:has(form) {
   grid-column: 1 / -1;
 }
+@media (max-width: 720px) {
+  .entered {
+    display: block;
+  }
+}
 </style>
