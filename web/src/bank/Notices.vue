@@ -44,8 +44,10 @@ const title = computed(() => {
   const open = inState('written', 'sent', 'refused', 'returned')
   const first = open[0]?.due
   if (first) return `${open.filter((row) => row.due === first).length} 封信 ${day(first)}以前要送到`
+  const failed = inState('refused', 'returned').length
+  if (failed) return `${failed} 封信没有送到，要再寄`
   if (unsent.value.length) return `${unsent.value.length} 封信要寄出`
-  return open.length ? `${open.length} 封信还没有送到` : '没有等着送到的信'
+  return open.length ? `${open.length} 封信在路上` : '没有等着送到的信'
 })
 const unwritten = computed(() =>
   (Object.keys(KINDS) as Kind[]).flatMap((kind) => {

@@ -149,6 +149,7 @@ test('a loan that is stopped gets its letter from the list, and another when tha
   await act('邮寄', { 快递单号: 'EA123456789CN' })
   await act('登记未送达')
   await letter().getByText('没有送到', { exact: true }).waitFor()
+  await heading(page, '1 封信没有送到，要再寄')
   await checkPage(page, 'notices-returned')
   await act('换个地址再寄', { 地址: '山东省云汀市澜屿县创业街18号' })
   await letter().getByText('创业街18号').waitFor()
@@ -174,4 +175,25 @@ test('a loan that is stopped gets its letter from the list, and another when tha
   for (const file of readdirSync(`${FOLDER}/bank`).filter((name) => name.includes('.sqlite')))
     for (const text of ['邱若松', '创业街18号', 'EA123456789CN'])
       assert.ok(!readFileSync(`${FOLDER}/bank/${file}`).includes(text), `${text} in ${file}`)
+})
+
+test('a complaint has one reminder, with the letter and the photograph of its receipt', async () => {
+  const { id } = (await yu('suits')).loans.find(({ contract_no }) => contract_no.endsWith('000001'))
+  await page.goto(`${BANK}/notices?loans=${id}&kind=demand`)
+  await page.getByText('写好了 1 封。').waitFor()
+  await act('邮寄', { 快递单号: 'EA123456780CN' })
+  const photograph = { name: '回执.png', mimeType: 'image/png', buffer: await page.screenshot() }
+  await act('登记送达', { 送达日: dayIn(0) }, photograph)
+  await page.getByText('送达登记好了。').waitFor()
+  const { number } = (await yu('notices')).letters.find(({ loan }) => loan === id)
+  const { sent, on } = await yu(`notices/${number}`)
+  const reference = await until(
+    async () => (await yu('drafts', { loans: [id] })).drafts[0].reference,
+  )
+  const { suit } = await yu(`suits/${reference}`)
+  assert.equal(suit.reminded_on, on)
+  assert.deepEqual(
+    suit.evidence.filter(({ kind }) => kind === 'reminder').map(({ id, pages }) => [id, pages]),
+    [[sent.record, 2]],
+  )
 })

@@ -158,6 +158,15 @@ static const char *effect_at_hand(struct office *o)
     return keep_said(o, buf_bytes(&all));
 }
 
+static const char *effect_reached(struct office *o)
+{
+    DEFER(json_unref) json_t  *letter = NULL, *life = life_in(o);
+    DEFER(buf_fini) struct buf words = {0};
+    assert_ok(letter_read(&o->desk, bytes_str(o->number), &letter, &o->why));
+    assert_ok(letter_effect_reached(life, letter, date_in_beijing(o->desk.now), &words));
+    return keep_said(o, buf_bytes(&words));
+}
+
 /* "code last;" of each row. */
 static const char *days_in(struct office *o)
 {
@@ -330,6 +339,7 @@ static void a_joint_guarantee_is_saved_by_arrival_alone(void **state)
     assert_ok(post_on(&o, "2024-11-29", "1098765433"));
     assert_ok(report_on(&o, "2024-11-29", LETTER_ARRIVED));
     assert_string_equal(days_in(&o), "limitation 2027-06-03;guarantor_limitation 2027-11-29;");
+    assert_says(effect_reached(&o), "保证责任保住了");
 }
 
 static void no_letter_promises_what_it_cannot_save(void **state)
@@ -347,6 +357,12 @@ static void no_letter_promises_what_it_cannot_save(void **state)
     assert_ok(rewrite_to(&o, NULL));
     assert_says(text_at_hand(&o, NOTICE_ROW_LETTER), "依法强制执行后仍不能履行的债务");
     assert_says(effect_at_hand(&o), "- 他是一般保证人，这封信保不住他的保证责任：须在2025年9月3日");
+    const struct letter_sending s = {LETTER_BY_HAND, day_of_text("2025-08-25"),
+                                     .receipt = buf_bytes(&o.receipt)};
+    assert_ok(letter_send(&o.desk, bytes_str(o.number), &s, &o.why));
+    /* It never says 「保证责任保住了」: of a general guarantee. */
+    assert_null(strstr(effect_reached(&o), "保证责任保住了"));
+    assert_says(days_in(&o), "guarantee 2025-09-03;");
     work_on(&o, "2024-05-01");
     assert_says(write_kind(&o, NOTICE_DEMAND), "没有逾期未还的款项");
 }
@@ -366,6 +382,7 @@ static void a_gateways_report_counts_if_it_names_the_addressee(void **state)
     assert_ok(letter_send(&o.desk, bytes_str(o.number), &s, &o.why));
     assert_says(text_at_hand(&o, NOTICE_ROW_MESSAGE), o.number);
     work_on(&o, "2024-11-27");
+    /* It never says 「已送达」: by a report about somebody else. */
     record_on(o.loan, "2024-11-26", "loan.notice", report, o.number, "别人");
     assert_string_equal(listed_states(&o), "2");
     record_on(o.loan, "2024-11-26", "loan.notice", report, o.number, "周建");

@@ -39,7 +39,7 @@ const MARKS: Record<Row['state'], Pick<Item, 'state' | 'tone'>> = {
   sent: { state: '在路上', tone: 'info' },
   refused: { state: '拒收', tone: 'bad' },
   returned: { state: '没有送到', tone: 'bad' },
-  arrived: { state: '送达', tone: 'ok' },
+  arrived: { state: '已送达', tone: 'ok' },
 }
 
 const whenOf = ({ state, on }: Row) => {
