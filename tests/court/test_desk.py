@@ -16,6 +16,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 
 from court_client import (COURT, PDF, PROGRAM, ROOT, Checks, Platform, document, party, sm3,
                           suit, time)
+from case_news import tell  # isort: skip (court_client finds tests/e2e)
 
 check = Checks()
 PASSWORD = "correct horse battery\n"
@@ -103,7 +104,9 @@ def supplement(desk, filer):
           and not desk.act("other", "list"))
     check("a judge's act is not a clerk's", desk.act("clerk", "refuse", "S1") == 1)
     asked = desk.act("clerk", "supplement", "S1", "--reason", "identity_unclear", "--reason",
-                     "authority_unclear", "--days", "10")
+                     "authority_unclear", "--days", "10", "--text", "示例商店的执照不清楚")
+    check("its entry has the day, and no name", asked["docket"][-1]["text"] == "原告一的执照不清楚"
+          and asked["docket"][-1]["until"] == asked["supplement"]["due_by"], asked)
     check("all reasons at once", [r["code"] for r in asked["supplement"]["reasons"]] ==
           ["identity_unclear", "authority_unclear"] and asked["state"] == "supplement_due"
           and "accept_by" not in asked, asked)
@@ -196,6 +199,39 @@ def case_number(desk, filer, cases):
           len([c for c in cases.truth() if c["ref"]]) == 1, cases.truth())
 
 
+def further_steps(filer, cases):
+    """What a case system may tell besides, also wrongly."""
+    before = filer.get("/v1/filings/A1")[2]
+    name, day = party("defendant", "")["name"], "2027-03-01"
+    him = {"party": 2}
+    steps = [
+        ("程序转换", {"procedure": "小额诉讼程序"}, {"code": "accepted", "result": "small"}),
+        ("追加被告", {"who": name}, {"code": "joined", **him}),
+        ("答辩", {"who": name}, {"code": "defence", **him}),
+        ("管辖异议", {"who": name}, {"code": "jurisdiction_objection", **him}),
+        ("管辖裁定送达", {"who": "示例银行"}, {"code": "jurisdiction_ruled", "party": 1}),
+        ("举证期限", {"until": day}, {"code": "proof_due", "until": day}),
+        ("保全", {"thing": 2, "kind": "不动产", "until": day},
+         {"code": "preserved", "thing": "2", "result": "other", "until": day}),
+        ("解除保全", {"thing": "2"}, {"code": "released", "thing": "2"}),
+        ("上诉状送达", {"who": "示例银行"}, {"code": "appeal_served", "party": 1}),
+        ("二审立案", {"number": "民终1号"}, {"code": "appeal_accepted", "text": "民终1号"}),
+        ("二审送达", {"who": name}, {"code": "final_served", **him}),
+        ("撤回对被告的起诉", {"who": name, "result": f"准许撤回对{name}的起诉"},
+         {"code": "dropped", "text": "准许撤回对被告一的起诉", **him}),
+        ("送达", {"who": "别人"}, {"code": "served", "party": None, "set_aside": ["party"]}),
+        ("开庭", {"hearing": "2027-02-30 09:00"}, {"when": None, "set_aside": ["when"]}),
+        ("裁判", {"kind": "民事裁定书", "result": "驳回起诉"}, {"code": "dismissed"})]
+    until(lambda: cases.truth()[0]["state"] == "执行结案")
+    for what, says, _ in steps:
+        tell(cases.port, before["case_number"], what, **says)
+    told = until(lambda: (d := filer.get("/v1/filings/A1")[2]["docket"])[-1]["code"] == "dismissed"
+                 and d[-len(steps):])
+    check("every step has its code and members; what is wrong is set aside", told and all(
+        entry.get(member) == value for entry, (_, _, wanted) in zip(told, steps, strict=True)
+        for member, value in wanted.items()), told)
+
+
 def paper_with_number(desk, filer):
     """This version of the case system has 受理案件通知书."""
     entry = next(e for e in filer.get("/v1/filings/A1")[2]["docket"] if e["code"] == "accepted")
@@ -236,6 +272,7 @@ def main():
         case_number(desk, filer, cases)
         if layout == 1:
             paper_with_number(desk, filer)
+        further_steps(filer, cases)
         told = until(lambda: {i.partition(":")[0] for i, _ in SEEN} >= {"J1", "A1"} or None, 10)
         check("the filer is called back, with whole statuses, again after an error", told and all(
             body["type"] == "filing.changed" and f"{body['data']['reference']}:"

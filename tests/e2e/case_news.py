@@ -4,7 +4,7 @@ import urllib.request
 from typing import Any
 
 
-def tell(port: int, number: str, what: str, on: str | None = None, **says: Any) -> None:
+def tell(port: int, number: str, what: str, /, on: str | None = None, **says: Any) -> None:
     """what: a word of `events` in the layout's cases.json, such as 送达; on: its own day or time;
     says: who, until, hearing, room, judge, kind, days, result, thing, procedure, fee."""
     body = json.dumps({"number": number, "what": what, "on": on, "says": says}).encode()

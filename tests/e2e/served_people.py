@@ -73,13 +73,14 @@ def two_people(desk: Any) -> tuple[str, list[str]]:
     return suit["reference"], [row[5] for row in rows if row[1:2] == [contract]]
 
 
-def newest_step(desk: Any, courts: Any, reference: str) -> Any:
-    """As the bank's page of a case lists it."""
+def staff_pages(desk: Any, courts: Any) -> Pages:
+    """An officer who has signed in, and is made when first needed."""
     typed(PASSWORD, "account", "add", "--config", desk.config, "--name", "head", "--person", "head",
           "--branch", "云汀分行", "--role", "officer", "--by", "test")
     staff = Pages(courts.pages_port, "/api")
+    until(staff.is_open)
     staff.ask("session", {"user": "head", "password": PASSWORD})
-    return staff.ask(f"filings/{reference}")["docket"][0]
+    return staff
 
 
 def check_service(desk: Any, courts: Any, check: Any) -> tuple[Phone, dict[str, str]]:
@@ -115,14 +116,20 @@ def check_service(desk: Any, courts: Any, check: Any) -> tuple[Phone, dict[str, 
     check("both see hour and room of the hearing", all(
         "法庭" in (hearing := phone.standing()["hearing"])["room"] and hearing["at"]
         for phone in (first, second)), second.standing())
-    shown, hearing_at = newest_step(desk, courts, reference), status()["docket"][-1]["when"]
+    shown = staff_pages(desk, courts).ask(f"filings/{reference}")["docket"][0]
+    hearing_at = status()["docket"][-1]["when"]
     check("staff see it under its own day", (shown["on"], shown["hour"]) ==
           (hearing_at[:10], hearing_at[11:16]) and "法庭" in shown["room"], shown)
     go_on("decision", "decision_served", "decision_served")  # on the bank, then on him
     check("the days to appeal run for who has the judgment",
           first.standing()["appeal_by"] and not first.standing()["may_answer"]
           and second.standing()["stage"] == "judged", (first.standing(), second.standing()))
+    check("each has his own last days, and not the bank's",
+          [[day["code"] for day in phone.standing()["last_days"]] for phone in (first, second)]
+          == [["appeal"], []], (first.standing(), second.standing()))
     go_on("decision_served", "concluded", "effective", "enforcement")
+    check("and the day for paying", [day["code"] for day in second.standing()["last_days"]]
+          == ["perform"], second.standing())
     check("a concluded suit is enforced", first.standing()["stage"] == "enforced")
     return first, {"reference": reference, "court": status()["court"], "number": numbers[0]}
 

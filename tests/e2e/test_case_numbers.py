@@ -1,7 +1,8 @@
 #!/usr/bin/python3
 """From approved suits to case numbers while bank, the courts' platform and their case system are
 killed at random, and the case system loses answers: nothing lost, nothing double, both sides equal.
-`make soak` files some fifty suits, else the four of the demonstration."""
+`make soak` files some fifty suits, else those of the demonstration. One is kept back, and followed
+through its whole course afterwards."""
 import json
 import os
 import random
@@ -12,7 +13,8 @@ import time
 import urllib.request
 
 from consortium import ROOT, Checks, Consortium, free_ports
-from served_people import check_service, check_silence
+from followed_suit import check_course
+from served_people import check_service, check_silence, two_people
 from test_suits import Desk, typed
 from walked_doors import Doors, check_doors
 
@@ -134,6 +136,8 @@ def main():
             chain.submit(courts.loans)
         references = approved(desk)
         check("suits to file", len(references) >= (50 if SOAK else 4), len(references))
+        followed = next(r for r in references if r != two_people(desk)[0])
+        references.remove(followed)
         threading.Thread(target=kill_at_random, args=(chain, courts, over)).start()
         begin = time.monotonic()
         told = file_all(desk, courts, references)
@@ -149,6 +153,7 @@ def main():
         at_court = {r: json.loads(courts.clerk(s["court"], "show", r)[1])["status"]
                     for r, s in told.items()}
         check("both sides are equal", at_court == filings(desk), (at_court, filings(desk)))
+        check_course(desk, courts, followed, check)
         phone, served = check_service(desk, courts, check)
         check_doors(doors, courts.pages_port, served, check)
         check_silence(chain, phone, check)
