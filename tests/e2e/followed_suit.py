@@ -73,6 +73,13 @@ def check_trial(suit: FollowedSuit) -> None:
     suit.check("the ordinary way has longer; the freeze ends when the court says",
                rows["trial"]["last"] > simple and rows["hearing"]["time"] == hearing["when"][11:16]
                and rows["renew"]["latest"] == suit.entry("preserved")["until"], rows)
+    days = f"suits/{suit.reference}/days"
+    suit.check("nothing is left open", not suit.staff.ask(days)["asks"])
+    tell(suit.courts.case_port, suit.status()["case_number"], "举证期限", until="下月初")
+    asks = until(lambda: suit.staff.ask(days)["asks"])
+    suit.check("staff are told of an entry that cannot be read", "看不懂" in asks[0]["says"]
+               and asks[0]["acts"], asks)
+    suit.has("and it takes no row away", "proof hearing trial renew", proof=rows["proof"]["last"])
     suit.go_to("裁判", "decision")
     suit.has("the judgment ends them, and has to be sent", "judgment renew")
     suit.go_to("上诉状送达", "appeal_served")

@@ -162,6 +162,24 @@ static bool lacks_day_in_force(const struct loan_days *loan, const char *suit)
     return false;
 }
 
+/* What the court has left unsaid, or said so that it cannot be counted from. */
+static void add_docket_doubts(const struct days_offer *o, const char *reference, json_t *known,
+                              json_t *list)
+{
+    const json_t *life = o->loan->life;
+    const json_t *suit = json_object_get(json_object_get(life, "suits"), reference);
+    const json_t *asked = suit_progress_last(life, reference, "supplement_due");
+    if (has_row(o->loan->rows, "supplement", reference) &&
+        json_equal(json_object_get(asked, "until"), json_object_get(suit, "assumed_until")))
+        add_question(list, reference,
+                     "法院没有写明补正期限，这里先按七日算。请向法院问清以后登记。",
+                     days_acts_named(o, "supplement_due", known));
+    if (json_object_get(suit, "unread") != NULL && suit_progress_end(life, reference) == NULL)
+        add_question(list, reference,
+                     "法院传来的经过里有看不懂的，可能少算了期限。请对照法院的文书，缺的登记上。",
+                     days_acts_named(o, "served proof_due hearing decision_served", known));
+}
+
 static json_t *questions_json(const struct days_offer *o)
 {
     const json_t *life = o->loan->life;
@@ -171,6 +189,7 @@ static json_t *questions_json(const struct days_offer *o)
                      !has_row(o->loan->rows, "sue", NULL) && !is_any_suit_going(life);
     json_object_foreach(json_object_get(life, "suits"), reference, suit) {
         DEFER(json_unref) json_t *known = json_pack("{s:s}", "suit", reference);
+        add_docket_doubts(o, reference, known, list);
         if (json_is_true(json_object_get(suit, "is_end_unknown")))
             add_question(
                 list, reference,

@@ -4,7 +4,7 @@
  *   court state                 the court's name, and its word for how the suit stands
  *   case_number fee room judge  where they are known
  *   is_end_unknown              it is concluded (on `concluded_on`), and nobody has said how
- *   is_supplement_day_assumed   the court asks for a supplement and has named no day
+ *   assumed_until               the day taken for a supplement for which the court has named none
  *   unread                      how many entries of its docket were not understood */
 #pragma once
 #include "app/litigation/litigation.h"

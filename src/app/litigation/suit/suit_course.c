@@ -199,10 +199,10 @@ static bool read_request(struct course *c, const char *event)
 {
     json_t *until = member_day(c->entry, "until");
     if (until == NULL) until = member_day(json_object_get(c->status, "supplement"), "due_by");
-    json_object_del(c->facts, "is_supplement_day_assumed");
+    json_object_del(c->facts, "assumed_until");
     if (until == NULL) {
         until = json_day(working_day_after(c->on, COURSE_SUPPLEMENT_DAYS).date);
-        json_object_set_new(c->facts, "is_supplement_day_assumed", json_true());
+        json_object_set(c->facts, "assumed_until", until);
     }
     c->is_asked = c->was_asked = true;
     (void)add_event(c, event, json_pack("{s:o}", "until", until));
@@ -512,7 +512,7 @@ enum gz_err suit_course_of(const json_t *held, enum course_reader reader, json_t
     note_fact(&c, "state", c.status, "state");
     note_fact(&c, "case_number", c.status, "case_number");
     note_fact(&c, "fee", json_object_get(c.status, "fee"), "amount");
-    if (!c.is_asked) json_object_del(facts, "is_supplement_day_assumed");
+    if (!c.is_asked) json_object_del(facts, "assumed_until");
     if (c.unread > 0) json_object_set_new(facts, "unread", json_integer(c.unread));
     json_object_foreach(things, key, thing) json_array_append(listed, thing);
     if (c.is_out_of_memory) return GZ_MEMORY;

@@ -171,8 +171,8 @@ static void a_request_without_a_day_is_marked_while_it_is_open(void **state)
     DEFER(json_unref) json_t *open = course_of(TWO, "'state':'supplement_due'", ASKED, 0);
     DEFER(json_unref)
     json_t *met = course_of(TWO, "'state':'received'", ASKED ENTRY("received", "03-04", ""), 0);
-    assert_non_null(json_object_get(json_object_get(open, "facts"), "is_supplement_day_assumed"));
-    assert_null(json_object_get(json_object_get(met, "facts"), "is_supplement_day_assumed"));
+    assert_non_null(json_object_get(json_object_get(open, "facts"), "assumed_until"));
+    assert_null(json_object_get(json_object_get(met, "facts"), "assumed_until"));
     /* A site goes on saying 待补正 for a while after it has taken the supplement. */
     GIVES("'state':'supplement_due'", ASKED ENTRY("received", "03-04", ""),
           "supplement_due 03-03 03-10; supplemented 03-04");
