@@ -1,5 +1,5 @@
-"""One suit from its filing to the end of its enforcement, through the platform and the sandbox's case
-system, with the bank's last days at each step. test_case_numbers.py runs it."""
+"""One suit from its filing to the end of its enforcement, through the platform and the sandbox's
+case system, with the bank's last days at each step. test_case_numbers.py runs it."""
 import urllib.request
 from typing import Any
 
@@ -97,7 +97,7 @@ def check_enforcement(suit: FollowedSuit) -> None:
                and "limitation" not in rows, rows)
     # Coming into force is the last event of its day, and ends what that day has begun.
     is_later = suit.go_to("执行立案", "enforcement")["at"][:10] > suit.entry("effective")["at"][:10]
-    rows = suit.has("the enforcement has begun", "enforce refund retrial renew" + " slow" * is_later)
+    rows = suit.has("it is being enforced", "enforce refund retrial renew" + " slow" * is_later)
     suit.check("the enforcement holds the right", rows["enforce"]["state"] == "held", rows)
     number, port = suit.status()["case_number"], suit.courts.case_port
     tell(port, number, "执行结案", result="执行完毕")
