@@ -22,7 +22,7 @@ from habits import PARTY, Loan, push  # noqa: E402
 from small_court import CHINA  # noqa: E402
 from test_corrections import Branch  # noqa: E402
 
-from bench_looks import due, life  # noqa: E402
+from bench_looks import due, life, used  # noqa: E402
 from bench_pages import Browser, add_copies, make_originals, wait_until  # noqa: E402
 from table import head, row  # noqa: E402
 
@@ -55,8 +55,7 @@ def loan_in_default(n: int) -> Loan:
 
 
 def processor_ms(chain: Consortium) -> float:
-    tasks = Path(f"/proc/{chain.children['bank'].pid}/task").glob("*/schedstat")
-    return sum(int(task.read_text("ascii").split()[0]) for task in tasks) / 1e6
+    return used(chain)[0] * 1000
 
 
 def call_page(desk: Any) -> tuple[float, float]:
@@ -68,7 +67,7 @@ def call_page(desk: Any) -> tuple[float, float]:
 
 def report(work: str, calls: list[tuple[float, float]]) -> None:
     row(work, statistics.median(wait for wait, _ in calls), 0, BAR)
-    row("  of processor, all threads", statistics.median(used for _, used in calls))
+    row("  of processor, all threads", statistics.median(ms for _, ms in calls))
 
 
 def start_before_midnight(desk: Any) -> float:
@@ -95,7 +94,7 @@ def measure(desk: Any) -> None:
     report("first call after a start", [call_page(desk)])
     time.sleep(5)
     report(f"at rest, median of {CALLS}", [call_page(desk) for _ in range(CALLS)])
-    groups = json.loads(Browser(desk, "yu").get(PAGE)).get("duty_groups", [])
+    groups = json.loads(Browser(desk, "yu").get(PAGE))["duty_groups"]
     row("duties on the page", sum(group["n"] for group in groups))
     status = Path(f"/proc/{chain.children['bank'].pid}/status").read_text(encoding="utf-8")
     row("the bank's memory, MB", int(re.findall(r"RssAnon:\s*(\d+)", status)[0]) / 1024)
