@@ -153,6 +153,18 @@ static void add_standing(struct course_making *x, const struct loan_note *n, int
     if (settled_on != LOAN_NEVER) ADD_TURN(x, SETTLED, n, .on = settled_on);
 }
 
+/* The pay days behind a call still count interest for the days from it until all was repaid. Those
+ * days bore a penalty in its place, so who has paid all that was called owes nothing of it. */
+static bool is_paid_off_after_call(const struct loan_count *c, const struct loan_note *n)
+{
+    if (n->call == NULL || n->overdue_since == LOAN_NEVER ||
+        n->drawn - history_on(&n->repaid, n->overdue_since - 1) > LOAN_LITTLE_FEN)
+        return false;
+    const int64_t lacking = note_arrears_on(n, n->called_on, c->day - 1).interest;
+    return lacking - note_bear(&n->bearing, &n->rates, n->called_on, n->maturity, n->day_base) <=
+           LOAN_LITTLE_FEN;
+}
+
 /* A rest of a few fen is no default. One that cannot be calculated is. */
 static enum gz_err find_default(struct loan_count *c, struct loan_note *n, int32_t *out)
 {
@@ -162,7 +174,8 @@ static enum gz_err find_default(struct loan_count *c, struct loan_note *n, int32
     c->too_large = NULL;
     const enum gz_err e = note_make_claim(c, n);
     if (e == GZ_MEMORY) return e;
-    *out = e != GZ_OK || c->is_undecided || n->is_sued ? n->overdue_since : LOAN_NEVER;
+    const bool is_owed = e != GZ_OK || c->is_undecided || n->is_sued;
+    *out = is_owed && !is_paid_off_after_call(c, n) ? n->overdue_since : LOAN_NEVER;
     return GZ_OK;
 }
 

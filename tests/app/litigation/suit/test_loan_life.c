@@ -85,6 +85,24 @@ static void who_has_caught_up_has_neither_missed_nor_settled(void **state)
     assert_events(x, "2024-04-10", LENT "paid 2024-04-10 JJ-1;");
 }
 
+/* The 68 days up to the call bear 680.00; those behind it bear a penalty, and no interest. */
+static void who_pays_all_after_a_call_stays_settled(void **state)
+{
+    const struct test_loan x = lend_once(state, "HT-1"), y = lend_once(state, "HT-2");
+    record_plan_row(x, "2024-03-01", "2024-06-03", "100000.00", "940.00");
+    record_notice(x, "2024-05-08", "宣布提前到期", "已签收", "");
+    record_repayment(x, "2024-05-13", "100000.00", "680.00", "");
+    assert_events(x, "2024-07-01",
+                  LENT "called 2024-05-08 JJ-1;settled 2024-05-13 JJ-1;"
+                       "demand 2024-05-08 sure=1;paid 2024-05-13 JJ-1;");
+    record_plan_row(y, "2024-03-01", "2024-06-03", "100000.00", "940.00");
+    record_notice(y, "2024-05-08", "宣布提前到期", "已签收", "");
+    record_repayment(y, "2024-05-13", "100000.00", "670.00", "");
+    assert_events(y, "2024-07-01",
+                  LENT "called 2024-05-08 JJ-1;missed 2024-06-03 JJ-1;"
+                       "demand 2024-05-08 sure=1;paid 2024-05-13 JJ-1;");
+}
+
 static void plans_and_agreements_move_the_maturity(void **state)
 {
     const struct test_loan x = lend_once(state, "HT-1"), y = lend_once(state, "HT-2");
@@ -209,6 +227,7 @@ int main(int argc, char **argv)
     const struct CMUnitTest tests[] = {
         INSTALLED_TEST(a_due_day_is_missed_once_it_is_over),
         INSTALLED_TEST(who_has_caught_up_has_neither_missed_nor_settled),
+        INSTALLED_TEST(who_pays_all_after_a_call_stays_settled),
         INSTALLED_TEST(plans_and_agreements_move_the_maturity),
         INSTALLED_TEST(notices_and_repayments_name_their_party),
         INSTALLED_TEST(a_guarantee_has_what_was_said_and_no_more),
