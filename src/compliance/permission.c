@@ -39,6 +39,7 @@ static const struct permission permissions[ACTS] = {
     [ACT_LOAN_FIND] = {ROW("loan.find", STAFF, UNIT)},
     [ACT_SUIT_LIST] = {ROW("suit.list", STAFF, UNIT)},
     [ACT_SUIT_READ] = {ROW("suit.read", STAFF, UNIT)},
+    [ACT_SUIT_ASSIGN] = {ROW("suit.assign", STAFF, UNIT)},
     [ACT_SUIT_DRAFT] = {ROW("suit.draft", OFFICER, UNIT),
                         .refusal = "起草诉讼须用经办 (officer) 账号"},
     [ACT_SUIT_MEND] = {ROW("suit.mend", OFFICER, UNIT), .refusal = "更正、补充由经办办理"},

@@ -26,6 +26,7 @@ enum act {
     ACT_LOAN_FIND,
     ACT_SUIT_LIST,
     ACT_SUIT_READ,
+    ACT_SUIT_ASSIGN,
     ACT_SUIT_DRAFT,
     ACT_SUIT_MEND,
     ACT_SUIT_SEAL,

@@ -113,28 +113,37 @@ static uint32_t kinds_drafted(const struct day_case *c)
     return 0;
 }
 
-static struct day_task task_of(const struct day_case *c, enum day_task_kind kind)
+struct day_task day_task_of(const struct day_case *c, enum day_task_kind kind)
 {
     const bool      is_told = kind < DAY_APPROVE || kind > DAY_COMPLETE;
     struct day_task t = {.kind = kind, .n = 1, .amount = c->total, .first = c->reference};
     if (kind == DAY_FEE) t.due = c->fee_due;
     else if (kind == DAY_CHANGED || kind == DAY_CONFIRM) t.due = c->change_due;
-    /* Papers that are being mended for the court have its time, whoever has them. */
-    else if (!is_told || kind == DAY_SUPPLEMENT) t.due = c->supplement_due;
+    else if (kind == DAY_SUPPLEMENT) t.due = c->supplement_due;
+    /* Papers have the time of the right that they save, whoever has them. */
+    else if (!is_told) t.due = c->papers_due;
     if (kind == DAY_FEE) t.amount = c->fee;
     if (t.due.year == 0)
         t.since = is_told ? c->told_on : kind == DAY_HAND_IN ? c->approved_on : c->drafted_on;
     return t;
 }
 
+uint32_t day_case_needs(const struct day_case *c, enum day_person who, struct date today)
+{
+    uint32_t needed = kinds_told(c->told) | kinds_changed(c, who, today) | kinds_drafted(c) |
+                      (c->is_unknown ? 1u << DAY_UNKNOWN : 0);
+    for (size_t k = 0; needed >> k != 0; k++)
+        if ((kinds[k].whose & who) == 0) needed &= ~(1u << k);
+    return needed;
+}
+
 void day_add_case(const struct day_case *c, enum day_person who, struct date today,
                   struct day_list *out)
 {
-    const uint32_t needed = kinds_told(c->told) | kinds_changed(c, who, today) | kinds_drafted(c) |
-                            (c->is_unknown ? 1u << DAY_UNKNOWN : 0);
-    for (size_t k = 0; k < DAY_TASK_KINDS; k++) {
-        if ((needed & 1u << k) == 0 || (kinds[k].whose & who) == 0) continue;
-        struct day_task t = task_of(c, (enum day_task_kind)k);
+    const uint32_t needed = day_case_needs(c, who, today);
+    for (size_t k = 0; needed >> k != 0; k++) {
+        if ((needed & 1u << k) == 0) continue;
+        struct day_task t = day_task_of(c, (enum day_task_kind)k);
         t.group = group_of(t.due, today);
         put_task(out, &t);
     }

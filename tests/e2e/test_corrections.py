@@ -207,7 +207,7 @@ def check_overtaken_approval(desk, check, suit):
 def check_following(desk, check, suit):
     """The suit is approved, and its name was corrected since."""
     mark, whole = desk.news("filings")
-    listed = {"deadlines": [], "news": {"approved": whole["cases"][0]["news"]["approved"]}}
+    listed = {"news": {"approved": whole["cases"][0]["news"]["approved"]}}
     check("a page that has all is told nothing",
           whole["cases"] == [suit.case()["case"] | listed]
           and "gone" not in whole and desk.news("filings", mark)[1] is None

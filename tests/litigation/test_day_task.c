@@ -4,7 +4,6 @@
 #include <stdio.h>
 
 #include "litigation/case_stage.h"
-#include "litigation/day_calendar.h"
 #include "check.h"
 
 static const struct date today = {2026, 12, 21}; /* a Monday */
@@ -82,7 +81,8 @@ static void each_sees_what_he_can_do(void **state)
         SUIT("D", APPROVED),
         SUIT("E", DROPPED, TOLD(FILED_THOUGH_DROPPED)),
         /* Mended for the court: the reviewer has the court's time. */
-        SUIT("F", DRAFTED, TOLD(SUPPLEMENT_DUE), .supplement_due = day_of(0)),
+        SUIT("F", DRAFTED, TOLD(SUPPLEMENT_DUE), .supplement_due = day_of(0),
+             .papers_due = day_of(0)),
     };
     check_day(cases, COUNT_OF(cases), DAY_REVIEWER,
               "due approve 1 2026-12-21 1000.00 F\n"
@@ -138,33 +138,6 @@ static void the_court_says_how_far_a_case_is(void **state)
     assert_string_equal(stage_suit(FILING_DROPPED, "", false, false), "withdrawn");
 }
 
-/* --- two weeks -------------------------------------------------------------------------------- */
-
-static void the_next_date_is_the_banks(void **state)
-{
-    struct day_calendar c;
-    const struct date   sunday = {2026, 12, 27};
-    (void)state;
-    calendar_init(&c, sunday);
-    assert_int_equal(date_to_days(c.first),
-                     date_to_days(today)); /* of a Sunday: the Monday before */
-    calendar_add(&c, (struct date){0}, DEADLINE_FEE);
-    assert_int_equal(c.next.year, 0);
-    calendar_add(&c, day_of(0), DEADLINE_FEE);    /* over */
-    calendar_add(&c, day_of(7), DEADLINE_REVIEW); /* the court's */
-    calendar_add(&c, day_of(40), DEADLINE_HEARING);
-    assert_int_equal(date_to_days(c.next), date_to_days(day_of(40)));
-    calendar_add(&c, day_of(13), DEADLINE_FEE);
-    calendar_add(&c, day_of(13), DEADLINE_FEE);
-    calendar_add(&c, day_of(14), DEADLINE_SUPPLEMENT); /* beyond the two weeks */
-    assert_int_equal(date_to_days(c.next), date_to_days(day_of(13)));
-    assert_int_equal(c.next_n[DEADLINE_FEE], 2);
-    assert_int_equal(c.next_n[DEADLINE_HEARING], 0);
-    assert_int_equal(c.n[0][DEADLINE_FEE], 1);
-    assert_int_equal(c.n[7][DEADLINE_REVIEW], 1);
-    assert_int_equal(c.n[13][DEADLINE_FEE], 2);
-}
-
 static void a_change_is_the_drafter_s_until_its_last_day(void **state)
 {
     (void)state;
@@ -185,7 +158,6 @@ int main(void)
         cmocka_unit_test(each_sees_what_he_can_do),
         cmocka_unit_test(nothing_waits),
         cmocka_unit_test(the_court_says_how_far_a_case_is),
-        cmocka_unit_test(the_next_date_is_the_banks),
     };
     RUN_TESTS(tests);
 }

@@ -7,7 +7,6 @@
 #include "api/litigation/board_json.h"
 #include "api/litigation/board_list.h"
 #include "api/litigation/filing_json.h"
-#include "api/litigation/today_json.h"
 #include "api/paper_limit.h"
 #include "api/person_request.h"
 #include "app/advice.h"
@@ -49,17 +48,6 @@ enum gz_err board_answer_if_new(const struct page_call *call)
     text_to_hex(BYTES_OF(digest.b), mark);
     if (strcmp(mark, mark_asked(call)) == 0) call->reply->body.n = 0;
     return answer_marked(call->reply, mark);
-}
-
-/* The answer is small, and made of many things: its mark is its digest. */
-static enum gz_err get_today(void *ctx, struct page_call *call, json_t **answer)
-{
-    struct suits_page *p = ctx;
-    TRY(suits_page_check(p, call));
-    DB_SESSION(db, p->bank->pool);
-    TRY(today_json(p, db, call, answer));
-    TRY(page_write_json(call->reply, 200, *answer));
-    return board_answer_if_new(call);
 }
 
 /* The mark: account, year (which the name of a new batch has), and the board's stamp. Any other
@@ -196,7 +184,6 @@ static enum gz_err post_done(void *ctx, struct page_call *call, json_t **answer)
 }
 
 const struct page_route board_routes[] = {
-    {"GET /api/today", get_today},
     {"GET /api/filings", get_board},
     {"GET /api/filings/{reference}", get_case},
     {"GET /api/filings/papers/{filing}/{number}", get_paper},

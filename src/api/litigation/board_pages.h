@@ -1,5 +1,4 @@
-/* What the bank's pages of today and of batches ask: data/api/pages/bank/today.json and
- * filings.json. */
+/* What the bank's page of batches asks: data/api/pages/bank/filings.json. */
 #pragma once
 #include "api/litigation/suits_page.h"
 #include "api/page_upload.h"

@@ -2,24 +2,20 @@
 
 #include "api/litigation/board_batches.h"
 #include "api/litigation/restored_page.h"
+#include "api/litigation/today_calendar.h"
 #include "api/robot_waiting.h"
 #include "app/litigation/board/board_value.h"
 #include "base/beijing.h"
 #include "host/json_ref.h"
-#include "litigation/day_calendar.h"
 #include "litigation/day_task.h"
-#include "litigation/working_day.h"
 
 enum { DAY_S = 24 * 3600 };
 
 /* All that is counted on the way through the suits. */
 struct today {
-    int64_t               account;
-    enum day_person       person;
-    struct date           day;
+    struct duty_list     *duties;
     int64_t               since_s; /* yesterday 0:00 in Beijing */
     struct day_list       tasks;
-    struct day_calendar   calendar;
     struct board_batches  batches;
     size_t                stages[CASE_STAGES_N];
     size_t                news[CASE_NEWS_N], approved, handed_in;
@@ -33,33 +29,20 @@ static void today_fini(struct today *t)
 
 /* --- what one suit adds ----------------------------------------------------------------------- */
 
-static void add_deadlines(struct today *t, const struct kept_case *c)
-{
-    if (c->stage == CASE_FEE) calendar_add(&t->calendar, c->day.fee_due, DEADLINE_FEE);
-    calendar_add(&t->calendar, c->day.supplement_due, DEADLINE_SUPPLEMENT);
-    calendar_add(&t->calendar, c->review_by, DEADLINE_REVIEW);
-    calendar_add(&t->calendar, c->hearing_on, DEADLINE_HEARING);
-}
-
 static enum gz_err add_case(void *ctx, const struct kept_suit *s)
 {
     struct today           *t = ctx;
     const struct kept_case *c = &s->now;
-    struct day_case         state = c->day;
     if (!c->is_counted) return GZ_OK;
-    state.is_own = s->head.drafted_by == t->account;
-    state.has_reason = c->reason_by != 0 && c->reason_by != t->account;
-    day_add_case(&state, t->person, t->day, &t->tasks);
     t->approved += s->head.approved_ms / 1000 >= t->since_s;
     if (!c->day.is_filed) return GZ_OK;
     t->stages[c->stage]++;
     t->handed_in += c->handed_in_s >= t->since_s;
-    add_deadlines(t, c);
     for (size_t i = 0; i < CASE_NEWS_N; i++) t->news[i] += c->news_s[i] >= t->since_s;
     return board_batches_add(&t->batches, s);
 }
 
-/* --- tasks ------------------------------------------------------------------------------------ */
+/* --- tasks: all that waits for his role, counted by kind -------------------------------------- */
 
 static bool is_about_papers(enum day_task_kind k)
 {
@@ -118,13 +101,6 @@ static json_t *groups_json(const struct day_list *l)
     return groups;
 }
 
-static size_t count_due(const struct day_list *l)
-{
-    size_t n = 0;
-    while (n < l->n && l->tasks[n].group == DAY_DUE) n++;
-    return n;
-}
-
 /* For the menu: how many cases wait at each of its pages. Hot: a right or money is at stake. */
 static json_t *counts_json(const struct day_list *l)
 {
@@ -144,32 +120,6 @@ static json_t *counts_json(const struct day_list *l)
 }
 
 /* --- beside them ------------------------------------------------------------------------------ */
-
-static json_t *items_json(const size_t n[DEADLINE_KINDS])
-{
-    json_t *items = json_array();
-    for (size_t k = 0; k < DEADLINE_KINDS; k++)
-        if (n[k] > 0)
-            json_array_append_new(items,
-                                  json_pack("{s:s, s:I}", "what", deadline_words((enum deadline)k),
-                                            "n", (json_int_t)n[k]));
-    return items;
-}
-
-static json_t *day_json(struct date d, const size_t n[DEADLINE_KINDS])
-{
-    const bool is_rest = date_to_days(working_day_from(d).date) != date_to_days(d);
-    return json_pack("{s:o, s:b, s:o}", "date", board_date_json(d), "is_rest", is_rest, "items",
-                     items_json(n));
-}
-
-static json_t *days_json(const struct day_calendar *c)
-{
-    json_t *days = json_array();
-    for (int i = 0; i < CALENDAR_DAYS; i++)
-        json_array_append_new(days, day_json(date_of_days(date_to_days(c->first) + i), c->n[i]));
-    return days;
-}
 
 static void add_job(json_t *jobs, const char *name, json_t *says, uint64_t done, uint64_t of)
 {
@@ -227,20 +177,24 @@ static json_t *since_json(const struct today *t)
 
 /* --- all together ----------------------------------------------------------------------------- */
 
-static json_t *next_json(const struct day_calendar *c)
-{
-    return c->next.year == 0 ? json_null()
-                             : json_pack("{s:o, s:o}", "date", board_date_json(c->next), "items",
-                                         items_json(c->next_n));
-}
-
 static json_t *answer_json(const struct today *t)
 {
-    return json_pack("{s:o, s:I, s:o, s:o, s:o, s:o, s:o, s:o, s:o}", "today",
-                     board_date_json(t->day), "must", (json_int_t)count_due(&t->tasks), "groups",
-                     groups_json(&t->tasks), "next", next_json(&t->calendar), "days",
-                     days_json(&t->calendar), "jobs", jobs_json(t), "since", since_json(t),
-                     "batches", board_batches_json(&t->batches), "counts", counts_json(&t->tasks));
+    const struct date day = t->duties->today;
+    const size_t      must = duty_rows_between(t->duties, SHOW_MINE, INT64_MIN, date_to_days(day));
+    return json_pack("{s:o, s:I, s:o, s:o, s:o, s:o, s:o}", "today", board_date_json(day), "must",
+                     (json_int_t)must, "groups", groups_json(&t->tasks), "jobs", jobs_json(t),
+                     "since", since_json(t), "batches", board_batches_json(&t->batches), "counts",
+                     counts_json(&t->tasks));
+}
+
+static void add_suit_tasks(struct today *t)
+{
+    const struct duty_list *l = t->duties;
+    const bool              reviews = account_may(l->who, ACT_SUIT_REVIEW);
+    struct duty_work       *works;
+    for (size_t i = duty_list_works(l, &works); i-- > 0;)
+        day_add_case(&works[i].state, reviews ? DAY_REVIEWER : DAY_OFFICER, l->today, &t->tasks);
+    if (account_may(l->who, ACT_SUIT_DRAFT)) day_add_loans(&l->ready, l->today, &t->tasks);
 }
 
 /* What belongs to no suit. */
@@ -252,34 +206,37 @@ static enum gz_err add_others(const struct suits_page *p, struct db *db, const s
     struct restored_waiting restored;
     TRY(robot_waiting_count(&loans, &robots));
     TRY(restored_waiting_count(p->site, db, &restored));
-    day_add_others(DAY_ROBOT_ASKS, robots.asks, board_day(robots.asks_ms / 1000), &t->tasks);
-    day_add_others(DAY_SCANS, robots.scans, board_day(robots.scans_ms / 1000), &t->tasks);
-    day_add_others(DAY_ROBOT_STOPPED, robots.stopped, board_day(robots.stopped_ms / 1000),
-                   &t->tasks);
-    day_add_others(DAY_SET_BACK, restored.wants_import, t->day, &t->tasks);
-    day_add_others(DAY_FOUND, restored.found, board_day(restored.found_ms / 1000), &t->tasks);
+    const struct day_task others[] = {
+        {.kind = DAY_ROBOT_ASKS, .n = robots.asks, .since = board_day(robots.asks_ms / 1000)},
+        {.kind = DAY_SCANS, .n = robots.scans, .since = board_day(robots.scans_ms / 1000)},
+        {.kind = DAY_ROBOT_STOPPED,
+         .n = robots.stopped,
+         .since = board_day(robots.stopped_ms / 1000)},
+        {.kind = DAY_SET_BACK, .n = restored.wants_import, .since = t->duties->today},
+        {.kind = DAY_FOUND, .n = restored.found, .since = board_day(restored.found_ms / 1000)}};
+    for (size_t i = 0; i < COUNT_OF(others); i++) {
+        day_add_others(others[i].kind, others[i].n, others[i].since, &t->tasks);
+        TRY(duty_list_add_task(t->duties, &others[i]));
+    }
     return GZ_OK;
 }
 
-enum gz_err today_json(struct suits_page *p, struct db *db, const struct page_call *call,
-                       json_t **out)
+enum gz_err today_json(struct suits_page *p, const struct page_call *call, struct duty_list *l,
+                       const struct duty_view *view, json_t **out)
 {
-    const bool reviews = account_may(&call->who, ACT_SUIT_REVIEW);
+    struct db *db = l->roster.at.db;
     DEFER(today_fini)
-    struct today t = {.account = call->who.id,
-                      .person = reviews ? DAY_REVIEWER : DAY_OFFICER,
-                      .day = date_in_beijing(call->now),
+    struct today t = {.duties = l,
+                      .since_s = beijing_midnight(l->today).s - DAY_S,
                       .unseen = suit_board_left(p->board)};
-    t.since_s = beijing_midnight(t.day).s - DAY_S;
-    calendar_init(&t.calendar, t.day);
     TRY(suit_board_each(p->board, &call->permit, &(struct board_look){0}, add_case, &t));
-    if (account_may(&call->who, ACT_SUIT_DRAFT)) {
-        struct day_loans ready;
-        TRY(suit_board_ready(p->board, &call->permit, &ready));
-        day_add_loans(&ready, t.day, &t.tasks);
-    }
+    add_suit_tasks(&t);
     TRY(add_others(p, db, &call->permit, &t));
     TRY(shared_figures_get(&p->figures, db, t.since_s, call->now, &t.records));
     *out = answer_json(&t);
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
+    if (*out == NULL) return GZ_MEMORY;
+    json_object_set_new(*out, "unseen", json_integer((json_int_t)t.unseen));
+    json_object_set_new(*out, "has_reminders", json_boolean(p->has_reminders));
+    TRY(today_set_calendar(l, view->whose, *out));
+    return today_set_duties(l, view, *out);
 }

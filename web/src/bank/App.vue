@@ -14,8 +14,8 @@ const nav = computed<NavItem[]>(() => {
   const due = today.value?.groups.find((group) => group.name === 'due')?.tasks ?? []
   const beside: { [key in EntryName]?: Partial<NavItem> } = {
     review: { count: counts?.reviews, hot: due.some((task) => task.kind === 'approve') },
-    today: { count: due.length, hot: true },
     loans: { also: '/notices' },
+    today: { count: today.value?.must, hot: true },
     suits: { count: counts?.suits },
     filings: { count: counts?.filings, hot: counts?.is_hot, also: '/seals' },
     robots: { count: waiting.value, hot: true },
@@ -27,6 +27,7 @@ const KEYS: [string, string][] = [
   ['Enter', '打开'],
   ['空格', '展开这一行'],
   ['X', '选中'],
+  ['M', '今天：我的，全部'],
   ['A S', '复核时：批准，退回'],
   ['Z', '撤回最近的决定，每个决定有 10 秒；正在输入时按 Alt Z'],
 ]

@@ -4,7 +4,7 @@ import { useRoute, useRouter } from 'vue-router'
 import Blank from '../common/Blank.vue'
 import Units from '../common/Units.vue'
 import { sentTimes } from '../common/acts'
-import { daysBetween, monthDay, yuan } from '../common/format'
+import { daysBetween, yuan } from '../common/format'
 import { useKeys } from '../common/keys'
 import { may, session } from '../common/session'
 import { CASE_STATES } from '../common/states'
@@ -43,10 +43,9 @@ const cases = computed(() => board.data.value?.cases ?? [])
 const inBatch = computed(() =>
   batch.value === undefined ? cases.value : cases.value.filter((c) => c.batch === batch.value),
 )
-/** 今天 leads to the cases of a day of its calendar, or of a line of what happened since yesterday. */
+/** 今天 leads to the cases of a line of what happened since yesterday. */
 const asked = computed(() => {
-  const [on, news] = [text('on'), text('news')]
-  if (on) return { says: `期限在 ${monthDay(on)}`, fits: (c: Case) => c.deadlines?.includes(on) }
+  const news = text('news')
   if (!news) return undefined
   const what = counts.data.value?.since.find((line) => line.link.endsWith(`=${news}`))?.what
   const fits = (c: Case) => !!c.news?.[news] && daysBetween(c.news[news], today.value) <= 1

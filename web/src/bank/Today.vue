@@ -1,170 +1,298 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, nextTick, ref, watch } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
 import Blank from '../common/Blank.vue'
-import Mark, { type Tone } from '../common/Mark.vue'
-import { dayOf, daysBetween, monthDay, weekday, yuan } from '../common/format'
-import TodayBatches from './TodayBatches.vue'
-import TodaySide from './TodaySide.vue'
-import { useToday, type Schemas } from './today'
+import { dayOf, monthDay, weekday } from '../common/format'
+import { useKeys } from '../common/keys'
+import { bank } from './client'
+import DutyRow from './duties/DutyRow.vue'
+import Fortnight from './duties/Fortnight.vue'
+import HandOver from './duties/HandOver.vue'
+import Meanwhile from './duties/Meanwhile.vue'
+import { useLooks } from './duties/looks'
+import { useFollowed } from './followed'
+import Head from './parts/Head.vue'
+import { useToday, type Duty, type Today } from './today'
 
-const { data: today, error, reload } = useToday()
-const all = computed(() => today.value?.groups.reduce((n, group) => n + group.tasks.length, 0) ?? 0)
-const heading = computed(() =>
-  !today.value
-    ? '今天'
-    : today.value.must
-      ? `今天有 ${today.value.must} 件事必须办完`
-      : '待办里没有今天到期的',
+/** Rights and duties by their last day, whatever state the loan or suit is in. What has changed in
+ * a suit under way stands right behind what ends today, since it must not go on as it is. */
+const MORE = 100
+const route = useRoute()
+const router = useRouter()
+const frame = useToday()
+
+// The address keeps the view for whoever comes back from an act.
+const inAddress = (name: string) => route.query[name]?.toString()
+const show = (change: Record<string, string | undefined>) =>
+  void router.replace({ query: { ...route.query, ...change } })
+const whose = computed(() => (inAddress('duties') === 'all' ? 'all' : 'mine'))
+const day = computed(() => inAddress('on'))
+const opened = computed(() => inAddress('open'))
+const limits = ref<{ rows?: number; loans?: number }>({})
+const query = computed(
+  () => ({ duties: whose.value, on: day.value, open: opened.value, ...limits.value }) as const,
 )
-const next = computed(() => {
-  const { next, must } = today.value!
-  if (must) return ''
-  if (!next) return '没有收到法院定的别的期限。'
-  const what = next.items.map((item) => `${item.what} ${item.n} 件`).join('，')
-  return `法院定的下一个期限是 ${dayOf(today.value!.today, next.date)}：${what}。`
+const loaded = useFollowed<Today>(
+  () => `/api/today?${new URLSearchParams(JSON.parse(JSON.stringify(query.value)) as never)}`,
+  () => bank.GET('/api/today', { params: { query: query.value } }),
+)
+const { data: today, error } = loaded
+const expectLook = useLooks(loaded)
+const reload = () => (expectLook(), loaded.reload())
+watch(query, () => route.path === '/today' && reload())
+
+const groups = computed(() =>
+  (today.value?.duty_groups ?? []).map((group) => {
+    const duties = today.value!.duties!.filter((duty) => duty.group === group.name)
+    return { ...group, duties, unlisted: group.rows - duties.length }
+  }),
+)
+const heading = computed(() => {
+  if (!today.value) return '今天'
+  const { must } = today.value.duty_counts!
+  if (must) return `今天有 ${must} 件事必须办完`
+  if (today.value.unseen) return '期限还没有算完'
+  return whose.value === 'mine' ? '您今天没有到期的事' : '今天没有到期的事'
+})
+const context = computed(() => {
+  const { today: now, duty_counts, next } = today.value!
+  const changed = duty_counts!.changed ? `有 ${duty_counts!.changed} 件案件的记录变了。` : ''
+  const isNextTold = !duty_counts!.must && next && next.date > now
+  const coming = isNextTold ? `下一个期限在 ${dayOf(now, next.date)}。` : ''
+  return `${monthDay(now)}，星期${weekday(now)}。${changed}${coming}`
 })
 
-const when = (task: Schemas['Task']): string => {
-  const now = today.value!.today
-  if (!task.due) {
-    if (!task.since) return '随时可办'
-    const days = daysBetween(task.since, now)
-    return days > 0 ? `已等 ${days} 天` : '今天来的'
-  }
-  const days = daysBetween(now, task.due)
-  if (days < 0) return `已过 ${-days} 天`
-  if (days === 0) return '今天 24:00 前'
-  const isNear = task.due.startsWith(now.slice(0, 4))
-  return dayOf(now, task.due) + (isNear ? ` 周${weekday(task.due)}` : '')
+const handing = ref('')
+const told = ref('')
+const handed = (says: string) => {
+  handing.value = ''
+  told.value = says
+  void Promise.all([reload(), frame.reload()])
 }
-const toneOf = (group: string): Tone =>
-  group === 'due' ? 'bad' : group === 'week' ? 'warn' : 'wait'
+const showWhose = (isAll: boolean) => show({ duties: isAll ? 'all' : undefined })
+const toggle = (duty: Duty) => {
+  limits.value = { rows: limits.value.rows }
+  show({ open: opened.value === duty.key ? undefined : duty.key })
+}
+
+const cursor = ref('')
+const order = computed(() =>
+  groups.value.flatMap((group) => group.duties.flatMap((duty) => [duty, ...(duty.loans ?? [])])),
+)
+const chosen = computed(() => order.value.find((duty) => duty.key === cursor.value))
+const move = async (by: number) => {
+  const at = order.value.findIndex((duty) => duty.key === cursor.value)
+  cursor.value = order.value[Math.max(0, at + by)]?.key ?? cursor.value
+  await nextTick()
+  // With the focus, Enter is this row's, whichever button was pressed last.
+  document.querySelector<HTMLElement>('.duty.cursor')?.focus()
+}
+useKeys({
+  j: () => move(1),
+  k: () => move(-1),
+  m: () => showWhose(whose.value === 'mine'),
+  ' ': () => chosen.value && chosen.value.n > 1 && toggle(chosen.value),
+  Enter: () => {
+    if (chosen.value?.to) void router.push(chosen.value.to)
+    else if (chosen.value) toggle(chosen.value)
+  },
+  Escape: () => {
+    if (handing.value) handing.value = ''
+    else show(opened.value ? { open: undefined } : { on: undefined })
+  },
+})
+const shared = computed(() => ({ whose: whose.value, cursor: cursor.value }) as const)
 </script>
 
 <template>
-  <div class="page">
-    <div class="head">
-      <h1>{{ heading }}</h1>
-      <p v-if="today" class="soft">
-        {{ monthDay(today.today) }}，星期{{ weekday(today.today) }}。<template v-if="all"
-          >一共 {{ all }} 件事等您，按错过的后果排列。</template
-        >{{ next }}
-      </p>
-      <p v-if="today" class="soft">
-        诉讼时效与保证期间在这里不全，请到<RouterLink to="/suits">诉讼事项</RouterLink>逐件看。
-      </p>
-    </div>
-    <Blank
-      v-if="error"
-      class="panel across"
-      kind="error"
-      title="没有取到今天的事"
-      :says="error + (today ? ' 下面是刚才的情况。' : '')"
-    >
-      <el-button @click="reload">再取一次</el-button>
-    </Blank>
-    <section v-if="!today && !error" class="panel across"><Blank kind="loading" /></section>
-
-    <template v-if="today">
-      <div class="tasks">
-        <section v-for="group in today.groups" :key="group.name" class="panel">
-          <h2>{{ group.title }}</h2>
-          <ul>
-            <li v-for="task in group.tasks" :key="task.kind">
-              <span class="when"
-                ><Mark :tone="toneOf(group.name)" plain clock>{{ when(task) }}</Mark></span
-              >
-              <div class="what">
-                <h3>{{ task.title }}</h3>
-                <p>{{ task.consequence }}</p>
-              </div>
-              <span class="sum num">{{ task.amount ? yuan(task.amount) + ' 元' : '' }}</span>
-              <RouterLink v-slot="{ href, navigate }" :to="task.link" custom>
-                <el-button
-                  :type="group.name === 'due' ? 'primary' : 'default'"
-                  tag="a"
-                  :href="href"
-                  :aria-label="`${task.act}：${task.title}`"
-                  @click="navigate"
-                  >{{ task.act }}</el-button
-                >
-              </RouterLink>
-            </li>
-          </ul>
-        </section>
-        <section v-if="!all" class="panel">
-          <Blank
-            kind="empty"
-            title="没有等您的待办"
-            says="要缴费、补正、复核或提交的案件会自动出现在这里。"
-          />
-        </section>
+  <Head :title="heading">
+    <template v-if="today">{{ context }}</template>
+    <template #do>
+      <button
+        v-if="today?.duty_counts?.own"
+        type="button"
+        class="link"
+        :aria-expanded="handing === 'mine'"
+        @click="handing = handing === 'mine' ? '' : 'mine'"
+      >
+        把我的事交给同事
+      </button>
+      <div class="whose" role="group" aria-label="谁的事">
+        <button type="button" :aria-pressed="whose === 'mine'" @click="showWhose(false)">
+          我的</button
+        ><button type="button" :aria-pressed="whose === 'all'" @click="showWhose(true)">
+          全部 <kbd>M</kbd>
+        </button>
       </div>
-      <TodaySide :today="today" />
-      <TodayBatches :batches="today.batches" :today="today.today" />
     </template>
+  </Head>
+  <Blank
+    v-if="error"
+    class="panel above"
+    kind="error"
+    title="没有取到今天的事"
+    :says="error + (today ? ' 下面是刚才的情况。' : '')"
+  >
+    <el-button @click="reload">再取一次</el-button>
+  </Blank>
+  <section v-if="!today && !error" class="panel"><Blank kind="loading" /></section>
+  <Blank
+    v-if="today?.unseen"
+    class="panel above"
+    kind="partial"
+    title="清单还不全"
+    :says="`还有 ${today.unseen} 笔贷款没有算完，算完一笔列一笔。`"
+  />
+  <div v-if="today" class="day">
+    <div class="stack list">
+      <HandOver
+        v-if="handing === 'mine'"
+        class="panel"
+        duty="mine"
+        :whose="whose"
+        @done="handed"
+        @close="handing = ''"
+      />
+      <p v-if="told" class="soft no-print" role="status">{{ told }}</p>
+      <p v-if="day" class="soft">
+        只看 {{ monthDay(day) }}。<button
+          type="button"
+          class="link no-print"
+          @click="show({ on: undefined })"
+        >
+          看全部日子
+        </button>
+      </p>
+      <section v-if="groups.length" class="panel">
+        <template v-for="group in groups" :key="group.name">
+          <h2>{{ group.title }}</h2>
+          <ul :aria-label="group.title">
+            <DutyRow
+              v-for="duty in group.duties"
+              :key="duty.key"
+              v-model:handing="handing"
+              v-bind="shared"
+              :duty="duty"
+              @toggle="toggle(duty)"
+              @more="limits = { ...limits, loans: duty.loans!.length + MORE }"
+              @handed="handed"
+            />
+          </ul>
+          <p v-if="group.unlisted" class="rest">
+            这一组共 {{ group.n }} 件，还有 {{ group.unlisted }} 行没有列出。<button
+              type="button"
+              class="link no-print"
+              @click="limits = { ...limits, rows: group.duties.length + MORE }"
+            >
+              再列 {{ Math.min(MORE, group.unlisted) }} 行
+            </button>
+          </p>
+        </template>
+      </section>
+      <section v-else-if="!today.unseen" class="panel">
+        <h2 class="sr">清单</h2>
+        <Blank
+          kind="empty"
+          :title="day ? '这一天没有到期的事' : '没有要办的事'"
+          says="30 天内到期的时效、保证期间、缴费、补正、开庭、上诉和执行会自动出现在这里。"
+        />
+      </section>
+    </div>
+    <Fortnight class="weeks" :today="today" :chosen="day" @choose="show({ on: $event })" />
+    <aside class="stack beside no-print">
+      <p class="note">
+        {{
+          today.has_reminders
+            ? '到期前没有人查看的，会发消息提醒；当天到期还没办的，下午再提醒一次。'
+            : '没有设置消息提醒：请每个工作日打开本页。'
+        }}
+      </p>
+      <Meanwhile :today="today" />
+    </aside>
   </div>
 </template>
 
 <style scoped>
-.page {
+.day {
   display: grid;
-  grid-template-columns: minmax(0, 1fr) clamp(300px, 21vw, 420px);
+  grid-template: 'list weeks' auto 'list beside' 1fr / minmax(0, 1fr) 320px;
   gap: var(--s4);
   align-items: start;
 }
-.head,
-.across {
-  grid-column: 1 / -1;
+.list {
+  grid-area: list;
+  grid-template-columns: minmax(0, 1fr);
 }
-.head {
-  margin-bottom: var(--s1);
+.weeks {
+  grid-area: weeks;
 }
-.tasks {
-  display: grid;
-  gap: var(--s4);
+.beside {
+  grid-area: beside;
 }
-h2 {
-  padding: 12px var(--s4) 10px;
-  border-bottom: 1px solid var(--line);
-  font-size: var(--t-body);
+.beside .note {
+  padding: 0 4px;
 }
-h3 {
-  font-size: 15px;
+.above {
+  margin-bottom: var(--s4);
 }
-li {
-  display: grid;
-  grid-template-columns: 124px minmax(0, 1fr) 130px 88px;
-  gap: var(--s4);
-  align-items: center;
-  padding: 12px var(--s4);
-}
-li + li {
+.list h2:not(.sr) {
+  padding: 9px var(--s4) 7px;
   border-top: 1px solid var(--line);
+  border-bottom: 1px solid var(--line);
+  font-size: var(--t-table);
+  color: var(--ink-2);
+  background: var(--sunk);
 }
-.what p {
+.list h2:not(.sr):first-child {
+  border-top: 0;
+  border-radius: var(--radius-panel) var(--radius-panel) 0 0;
+}
+.rest {
+  padding: 9px var(--s4);
+  border-top: 1px solid var(--line);
   color: var(--ink-2);
   font-size: var(--t-table);
 }
-.sum {
-  text-align: right;
+.whose {
+  display: flex;
+  margin-left: var(--s2);
 }
-li .el-button {
-  width: 88px;
+.whose button {
+  height: 32px;
+  padding: 0 14px;
+  border: 1px solid var(--line-strong);
+  background: var(--paper);
+  cursor: pointer;
 }
-@media (max-width: 1000px) {
-  .page {
-    grid-template-columns: minmax(0, 1fr);
+.whose button:first-child {
+  border-radius: var(--radius) 0 0 var(--radius);
+}
+.whose button:last-child {
+  border-left: 0;
+  border-radius: 0 var(--radius) var(--radius) 0;
+}
+.whose [aria-pressed='true'] {
+  background: var(--brand-soft);
+  color: var(--brand-dark);
+  font-weight: 600;
+}
+kbd {
+  padding: 0 4px;
+  border: 1px solid var(--line-strong);
+  border-radius: 3px;
+  background: var(--paper);
+  color: var(--ink-3);
+  font: 11px/16px var(--sans);
+}
+@media (max-width: 1100px) {
+  .day {
+    grid-template: 'weeks' 'list' 'beside' / minmax(0, 1fr);
   }
-  li {
-    grid-template-columns: minmax(0, 1fr) auto;
-    row-gap: 2px;
-  }
-  .when {
-    grid-column: 1 / -1;
-  }
-  .sum {
-    display: none;
+}
+@media print {
+  .day,
+  .list {
+    display: block;
   }
 }
 </style>

@@ -7,7 +7,7 @@ const AFTER_ERROR_S = 30
 /** What a page shows and keeps up by itself: it asks for what has changed since the answer that it
  * has, and `join` puts both together. That asking does not count as somebody's being there. */
 export const useFollowed = <T extends object>(
-  path: string,
+  path: string | (() => string),
   ask: () => Promise<{ data?: T; error?: unknown; response: Response }>,
   join: (shown: T, news: T) => T = (_, news) => news,
 ): Loaded<T> => {
@@ -22,7 +22,10 @@ export const useFollowed = <T extends object>(
   })
 
   const askNews = async (shown: T, mark: string) => {
-    const answer = await fetch(`${path}?since=${mark}`, { headers: { 'X-Unattended': '1' } })
+    const url = typeof path === 'string' ? path : path()
+    const answer = await fetch(`${url}${url.includes('?') ? '&' : '?'}since=${mark}`, {
+      headers: { 'X-Unattended': '1' },
+    })
     // Whatever he does next asks for the password, if the session is over.
     if (answer.status === 204 || answer.status === 401) return
     if (!answer.ok) return loaded.reload()

@@ -6,12 +6,16 @@ import { useFollowed } from './followed'
 
 export type Schemas = components['schemas']
 export type Today = Schemas['Today']
+export type Duty = Schemas['Duty']
+export type Whose = 'mine' | 'all'
 
 const key: InjectionKey<Loaded<Today>> = Symbol('today')
 
-/** The frame asks once for its counts and for the first page. */
+/** The frame asks for its counts on every page, and so goes without the rows of duties. */
 export const provideToday = (): Loaded<Today> => {
-  const today = useFollowed<Today>('/api/today', () => bank.GET('/api/today'))
+  const today = useFollowed<Today>('/api/today?duties=none', () =>
+    bank.GET('/api/today', { params: { query: { duties: 'none' } } }),
+  )
   provide(key, today)
   return today
 }

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/board/guarantor_marks.h"
 #include "app/litigation/suit/last_days.h"
 #include "app/loan/loan_claim.h"
 #include "app/loan/loan_reach.h"
@@ -254,6 +255,7 @@ static enum gz_err open_life(const struct life_taking *x, const struct kept_life
     h->life = e == GZ_OK ? load_life(h) : NULL;
     for (int i = 0; i < DAYS_HELD; i++) TRY(count_day(h, h->life, x->today + i));
     if (h->life == NULL) TRY(name_unread_loan(x->b->db, h));
+    life_mark_guarantors(h->life);
     (void)json_object_del(h->life, "events");
     h->has_unknown_end = has_unknown_end(h->life);
     return hold_loan(x->b, &h);

@@ -5,11 +5,11 @@
 
 #include "app/litigation/board/board_value.h"
 #include "app/litigation/board/case_row.h"
-#include "app/litigation/filing/party_stage.h"
 #include "base/time.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "store/evidence/joined_matter.h"
 
 char *json_members_text(const json_t *object)
 {
@@ -39,6 +39,7 @@ void kept_suit_fini(struct kept_suit *s)
     json_members_free(&s->brief);
     json_members_free(&s->row);
     json_decref(s->court);
+    json_decref(s->borrower);
 }
 
 /* --- its parts -------------------------------------------------------------------------------- */
@@ -71,6 +72,8 @@ enum gz_err kept_suit_set_brief(struct kept_suit *s, json_t *overview)
     json_object_del(overview, "review");
     json_decref(s->court);
     s->court = json_incref(json_object_get(overview, "court"));
+    json_decref(s->borrower);
+    s->borrower = json_incref(json_object_get(overview, "borrower"));
     return replace_members(&s->brief, overview);
 }
 
@@ -105,9 +108,7 @@ static struct kept_case case_of(const struct kept_suit *s, const struct case_row
     struct kept_case            c = {.is_counted = s->head.state != SUIT_DROPPED || at->is_filed,
                                      .reason_by = at->reason_by,
                                      .stage = at->stage,
-                                     .handed_in_s = at->handed_in_s,
-                                     .review_by = board_date(at->status, "accept_by"),
-                                     .hearing_on = board_date(docket_hearing(at->status), "when")};
+                                     .handed_in_s = at->handed_in_s};
     c.day = (struct day_case){.reference = bytes_str(s->reference),
                               .suit = s->head.state,
                               .lacks_facts = s->lacks_facts,
@@ -118,9 +119,6 @@ static struct kept_case case_of(const struct kept_suit *s, const struct case_row
                               .drafted_on = board_day(s->head.drafted_ms / 1000),
                               .approved_on = board_day(s->head.approved_ms / 1000),
                               .told_on = board_day(at->told_ms / 1000),
-                              .fee_due = board_date(json_object_get(at->status, "fee"), "due_by"),
-                              .supplement_due =
-                                  board_date(json_object_get(at->status, "supplement"), "due_by"),
                               .change_due = at->change_due,
                               .total = row->total,
                               .fee = at->fee};
@@ -138,15 +136,10 @@ static void set_news(json_t *news, const char *code, int64_t at_s)
 /* What the page of today counts of it, so that its figures lead to their cases. */
 static void set_days(const struct kept_suit *s, const struct kept_case *c, json_t *row)
 {
-    const struct date ahead[] = {c->stage == CASE_FEE ? c->day.fee_due : (struct date){0},
-                                 c->day.supplement_due, c->review_by, c->hearing_on};
-    json_t *deadlines = json_array(), *news = json_object();
-    for (size_t i = 0; i < COUNT_OF(ahead); i++)
-        if (ahead[i].year != 0) json_array_append_new(deadlines, board_date_json(ahead[i]));
+    json_t *news = json_object();
     for (size_t i = 0; i < CASE_NEWS_N; i++) set_news(news, case_news_codes[i], c->news_s[i]);
     set_news(news, "handed_in", c->handed_in_s);
     set_news(news, "approved", s->head.approved_ms / 1000);
-    json_object_set_new(row, "deadlines", deadlines);
     json_object_set_new(row, "news", news);
 }
 
@@ -177,6 +170,7 @@ enum gz_err kept_suit_renew(struct kept_suit *s, struct db *db, const json_t *ru
 {
     struct kept_case now = {0};
     char            *row = NULL;
+    TRY(joined_matter_loan(db, s->head.matter_id, &s->loan_id));
     TRY(read_case(s, db, rules, &now, &row));
     *differs = now.handed_in_s != s->now.handed_in_s ||
                strcmp(row == NULL ? "" : row, s->row == NULL ? "" : s->row) != 0;

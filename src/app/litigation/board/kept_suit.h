@@ -7,6 +7,7 @@
 #include "litigation/day_task.h"
 #include "store/litigation/filing.h"
 #include "store/litigation/suit.h"
+#include "store/people/loan_branch.h"
 
 /* What has happened at a court, by its codes. */
 #define CASE_NEWS(X)                                                                               \
@@ -30,11 +31,10 @@ extern const char *const case_news_codes[CASE_NEWS_N];
 /* What follows from all three. */
 struct kept_case {
     bool            is_counted; /* false: given up before a court had it, or it cannot be read */
-    struct day_case day;        /* but for is_own and has_reason */
+    struct day_case day;        /* but for is_own, has_reason and last days */
     int64_t         reason_by;  /* as of its standing; this and the following where it is filed */
     enum case_stage stage;
     int64_t         handed_in_s;
-    struct date     review_by, hearing_on;
     int64_t         news_s[CASE_NEWS_N]; /* when each happened last; 0: never */
     char            batch[FILING_BATCH_MAX + 1];
 };
@@ -53,11 +53,13 @@ struct kept_suit {
     char   *state; /* the members that its row in the list of suits has of the head */
     char   *brief; /* and those of its overview; NULL: there is nothing to list */
     bool    is_changed, lacks_facts;
-    json_t *court; /* its name; NULL: none */
-    struct kept_review review;
-    struct kept_case now;
-    char            *row;   /* members as of case_row.h; NULL: it is neither filed nor approved */
-    uint64_t         stamp; /* of the board, when row or batch changed last */
+    json_t *court, *borrower; /* their names; NULL: none */
+    int64_t loan_id;
+    const struct loan_branch *lent_by;
+    struct kept_review        review;
+    struct kept_case          now;
+    char    *row;   /* members as of case_row.h; NULL: it is neither filed nor approved */
+    uint64_t stamp; /* of the board, when row or batch changed last */
 };
 void        kept_suit_fini(struct kept_suit *s);
 enum gz_err kept_suit_set_head(struct kept_suit *s, const struct suit_head *head);

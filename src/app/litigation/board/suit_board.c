@@ -321,6 +321,7 @@ static enum gz_err renew_suit(struct suit_board *b, struct listed_suit *s)
     if (differs) s->kept.stamp = ++b->stamp;
     if (was_listed && !is_same_owner(&owner, &s->owner)) b->whole = ++b->stamp;
     s->owner = owner;
+    s->kept.lent_by = &s->owner.lent_by;
     s->is_stale = false;
     return GZ_OK;
 }
@@ -429,17 +430,16 @@ enum gz_err suit_board_list(struct suit_board *b, const struct permit *who, stru
                     suit_board_left(b));
 }
 
-enum gz_err suit_board_ready(struct suit_board *b, const struct permit *who, struct day_loans *out)
+enum gz_err suit_board_unsued(struct suit_board *b, const struct permit *who, struct buf *out)
 {
     DEFER(unlock_board) pthread_mutex_t *held = &b->lock;
     pthread_mutex_lock(held);
-    *out = (struct day_loans){0};
     TRY(bring_up_to_date(b));
-    for (size_t i = 0; i < b->loans_n; i++) {
-        const struct listed_loan *l = b->by_end[i];
-        if (l->result != RESULT_READY || l->is_sued || !is_seen(who, &l->owner)) continue;
-        if (out->n++ == 0 && l->ends != INT64_MAX) out->first_end = date_of_days(l->ends);
-        TRY(money_add(out->total, l->total, &out->total));
+    for (const struct listed_loan *l = b->loans; l < b->loans + b->loans_n; l++) {
+        if (l->is_sued || !is_seen(who, &l->owner)) continue;
+        const struct unsued_loan one = {l->matter_id, l->total, l->result == RESULT_READY,
+                                        l->result == RESULT_STOP};
+        TRY(buf_add(out, (struct bytes){(const uint8_t *)&one, sizeof one}));
     }
     return GZ_OK;
 }

@@ -24,8 +24,13 @@ enum gz_err suit_board_refresh(struct suit_board *b);
  * "total","counts":{"ready","attention","stop"} of the loans,"left"}. A row has the members of
  * overview_open; a suit's also "reference","state","label","drafted_by". */
 enum gz_err suit_board_list(struct suit_board *b, const struct permit *who, struct buf *out);
-/* What of it he could sue for today. */
-enum gz_err suit_board_ready(struct suit_board *b, const struct permit *who, struct day_loans *out);
+/* Appends its loans as this struct, by their ids. */
+struct unsued_loan {
+    int64_t      id;
+    struct money total;
+    bool         is_ready, is_stopped;
+};
+enum gz_err suit_board_unsued(struct suit_board *b, const struct permit *who, struct buf *out);
 /* A loan without a suit by its id: its row, and with it "on","findings" and "passed". A new
  * reference. GZ_MISSING: there is none, or not for him. */
 enum gz_err suit_board_loan(struct suit_board *b, const struct permit *who, struct bytes id,

@@ -115,17 +115,16 @@ static void staff_see_what_their_branch_has_lent(void **state)
     assert_loans(&x, "青棠支行", "loan-2 loan-0 ");
     assert_loans(&x, "白鹭支行", "");
 
-    const struct permit own = {.act = ACT_SUIT_LIST, .unit = "青棠支行"};
-    struct day_loans    ready;
-    assert_ok(suit_board_ready(x.board, &own, &ready));
-    assert_int_equal(ready.n, 2);
-    assert_int_equal(money_fen(ready.total), 2 * 123456789);
-    assert_int_equal(ready.first_end.month, 2);
+    const struct permit        own = {.act = ACT_SUIT_LIST, .unit = "青棠支行"};
+    DEFER(buf_fini) struct buf unsued = {0};
+    assert_ok(suit_board_unsued(x.board, &own, &unsued));
+    const struct unsued_loan *two = (const void *)unsued.p;
+    assert_int_equal(unsued.n, 2 * sizeof *two);
+    assert_true(two[0].id == ids[0] && two[1].id == ids[2] && two[1].is_ready);
+    assert_int_equal(money_fen(two[1].total), 123456789);
 
     const struct permit other = {.act = ACT_SUIT_LIST, .unit = "澜屿支行"};
-    assert_ok(suit_board_ready(x.board, &other, &ready));
-    assert_int_equal(ready.n, 0);
-    json_t *none = NULL;
+    json_t             *none = NULL;
     assert_err(suit_board_loan(x.board, &other, BYTES_LIT("loan-0"), &none), GZ_MISSING);
     DEFER(json_unref) json_t *loan = NULL;
     assert_ok(suit_board_loan(x.board, &other, BYTES_LIT("loan-1"), &loan));

@@ -1,0 +1,53 @@
+/* One thing that somebody has to do: a row of the last days, or a task that only waits. */
+#pragma once
+#include "app/litigation/board/duty_way.h"
+#include "store/litigation/duty.h"
+
+/* In the order of the page. */
+#define DUTY_GROUPS(X)                                                                             \
+    X(DUE, "due", "今天到期")                                                                      \
+    X(CHANGE, "change", "案件有变化，先停下来")                                                    \
+    X(WEEK, "week", "一周内")                                                                      \
+    X(MONTH, "month", "以后 30 天")                                                                \
+    X(COURT, "court", "向法院催问")                                                                \
+    X(OPEN, "open", "没有期限，等您决定")
+
+enum duty_group {
+#define DUTY_GROUP_ENUM(constant, name, title) DUTIES_##constant,
+    DUTY_GROUPS(DUTY_GROUP_ENUM)
+#undef DUTY_GROUP_ENUM
+        DUTY_GROUPS_N
+};
+
+/* Where a text begins among those of its list; 0 is the empty one. */
+struct duty_texts {
+    size_t kind, who, contract_no, loan; /* loan: its handle */
+    size_t suit;                         /* a reference that has a page */
+    size_t todo, loss, hour, where;      /* where: court and room */
+};
+
+/* A date of the year 0 is none. */
+struct duty {
+    int64_t                loan_id; /* 0: it belongs to no loan */
+    char                   code[DUTY_CODE_MAX + 1];
+    const struct duty_way *way;
+    enum duty_group        group;
+    enum duty_urgency      urgency;
+    enum day_task_kind     task;       /* where it is waiting */
+    bool                   is_waiting; /* it is no row of the last days */
+    bool                   is_doubtful, is_held;
+    bool                   is_shared; /* whoever has the role does it; it is handed to nobody */
+    bool                   is_mine;   /* his, his turn, or nobody's */
+    int64_t                owner;     /* 0: nobody */
+    struct date            on, latest, since;
+    size_t                 at_stake;
+    struct money           amount;
+    struct duty_texts      text;
+};
+
+/* Does it count for a day of the calendar, or as due? Nothing can be missed any more of a row that
+ * is over, and the court's days are not the bank's. */
+static inline bool duty_has_day(const struct duty *d)
+{
+    return d->on.year != 0 && d->group < DUTIES_COURT;
+}

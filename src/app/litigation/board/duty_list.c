@@ -1,0 +1,377 @@
+#include "app/litigation/board/duty_list.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/litigation/board/board_value.h"
+#include "app/litigation/board/duty_way_choice.h"
+#include "base/wiped_buf.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+enum {
+    WEEK_DAYS = 7,
+    OF_REVIEWERS = 1u << DAY_APPROVE | 1u << DAY_CONFIRM,
+    OF_CHANGES = 1u << DAY_CHANGED | 1u << DAY_CONFIRM | 1u << DAY_REDRAFT,
+};
+
+enum gz_err duty_list_begin(struct duty_list *l)
+{
+    TRY(buf_add_byte(&l->texts, 0));
+    return duty_roster_read(&l->roster);
+}
+
+void duty_list_fini(struct duty_list *l)
+{
+    duty_roster_fini(&l->roster);
+    buf_fini(&l->duties);
+    buf_fini(&l->works);
+    buf_fini(&l->unsued);
+    wiped_buf_fini(&l->texts);
+}
+
+/* The boards lend their texts only while they are visited. */
+static enum gz_err keep_text(struct duty_list *l, const char *text, size_t *at)
+{
+    if (text == NULL || text[0] == 0) return GZ_OK;
+    *at = l->texts.n;
+    return buf_add(&l->texts, (struct bytes){(const uint8_t *)text, strlen(text) + 1});
+}
+
+static enum gz_err keep_duty(struct duty_list *l, const struct duty *d)
+{
+    return buf_add(&l->duties, (struct bytes){(const uint8_t *)d, sizeof *d});
+}
+
+/* --- what only waits -------------------------------------------------------------------------- */
+
+static struct duty waiting_duty(const struct day_task *t)
+{
+    struct duty d = {.way = duty_way_of_task(t->kind),
+                     .group = (OF_CHANGES >> t->kind & 1) != 0 ? DUTIES_CHANGE : DUTIES_OPEN,
+                     .task = t->kind,
+                     .is_waiting = true,
+                     .on = t->due,
+                     .since = t->since,
+                     .amount = t->amount};
+    (void)snprintf(d.code, sizeof d.code, "%s", day_task_name(t->kind));
+    return d;
+}
+
+static enum gz_err add_suit_task(struct duty_list *l, const struct kept_suit *s,
+                                 const struct duty_work *w, enum day_task_kind kind)
+{
+    const struct day_task t = day_task_of(&w->state, kind);
+    struct duty           d = waiting_duty(&t);
+    d.loan_id = w->loan_id;
+    d.is_shared = (OF_REVIEWERS >> kind & 1) != 0;
+    if (!d.is_shared)
+        TRY(duty_roster_owner(
+            &l->roster, &(struct duty_claim){d.loan_id, d.code, s->lent_by, w->drafter}, &d.owner));
+    d.is_mine = (w->his_tasks >> kind & 1) != 0 ||
+                (!d.is_shared && (d.owner == 0 || d.owner == l->who->id));
+    if (kind == DAY_APPROVE && !d.is_mine) d.way = duty_way_named(WAY_AWAIT_REVIEW);
+    TRY(keep_text(l, json_string_value(s->borrower), &d.text.who));
+    TRY(keep_text(l, s->reference, &d.text.suit));
+    return keep_duty(l, &d);
+}
+
+/* What the drafter has to do, and what a reviewer. A change that waits for the one's confirmation
+ * is not the other's task as well. */
+static uint32_t tasks_of_anybody(const struct kept_case *c, struct date today)
+{
+    struct day_case state = c->day;
+    state.has_reason = c->reason_by != 0;
+    const uint32_t reviews = day_case_needs(&state, DAY_REVIEWER, today) & OF_REVIEWERS;
+    state.is_own = !state.has_reason;
+    return reviews | day_case_needs(&state, DAY_OFFICER, today);
+}
+
+enum gz_err duty_list_add_suit(void *list, const struct kept_suit *s)
+{
+    struct duty_list       *l = list;
+    const struct kept_case *c = &s->now;
+    if (!c->is_counted) return GZ_OK;
+    struct duty_work w = {.loan_id = s->loan_id,
+                          .suit_id = s->head.id,
+                          .drafter = s->head.drafted_by,
+                          .state = c->day,
+                          .stage = c->stage,
+                          .tasks = tasks_of_anybody(c, l->today),
+                          .first_duty = duty_list_size(l)};
+    w.state.is_own = w.drafter == l->who->id;
+    w.state.has_reason = c->reason_by != 0 && c->reason_by != l->who->id;
+    if (account_may(l->who, ACT_SUIT_REVIEW))
+        w.his_tasks = day_case_needs(&w.state, DAY_REVIEWER, l->today);
+    for (enum day_task_kind k = 0; w.tasks >> k != 0; k++)
+        if ((w.tasks >> k & 1) != 0) TRY(add_suit_task(l, s, &w, k));
+    return buf_add(&l->works, (struct bytes){(const uint8_t *)&w, sizeof w});
+}
+
+/* --- the suit of a last day ------------------------------------------------------------------- */
+
+static int by_loan_and_newest(const void *a, const void *b)
+{
+    const struct duty_work *x = a, *y = b;
+    if (x->loan_id != y->loan_id) return x->loan_id < y->loan_id ? -1 : 1;
+    return x->suit_id > y->suit_id ? -1 : x->suit_id < y->suit_id;
+}
+
+static void find_work(const struct duty_list *l, struct day_row *r)
+{
+    const struct bytes reference = json_member_bytes(r->row, "suit");
+    struct duty_work  *all;
+    const size_t       n = duty_list_works(l, &all);
+    size_t             at = 0;
+    for (size_t end = n; at < end;) {
+        const size_t middle = at + (end - at) / 2;
+        if (all[middle].loan_id < r->loan->loan_id) at = middle + 1;
+        else end = middle;
+    }
+    for (; at < n && all[at].loan_id == r->loan->loan_id && !r->has_page; at++) {
+        const bool is_named = bytes_eq(all[at].state.reference, reference);
+        if (!is_named && (r->work != NULL || all[at].state.suit == SUIT_DROPPED)) continue;
+        r->work = &all[at];
+        r->has_page = is_named || reference.n == 0;
+    }
+}
+
+/* --- last days -------------------------------------------------------------------------------- */
+
+static struct duty dated_duty(const struct duty_list *l, const struct day_row *r)
+{
+    const char   *state = json_member_str(r->row, "state");
+    struct duty   d = {.loan_id = r->loan->loan_id,
+                       .urgency = duty_urgency_of(r->row),
+                       .is_doubtful = strcmp(state, "doubtful") == 0,
+                       .is_held = strcmp(state, "held") == 0,
+                       .on = board_date(r->row, "last"),
+                       .latest = board_date(r->row, "latest"),
+                       .at_stake = (size_t)json_integer_value(json_object_get(r->row, "at_stake"))};
+    const int64_t left = date_to_days(d.on) - date_to_days(l->today);
+    d.group = strcmp(json_member_str(r->row, "who"), "court") == 0 ? DUTIES_COURT
+              : d.urgency == DUTY_OVER                             ? DUTIES_OPEN
+              : left <= 0                                          ? DUTIES_DUE
+              : left <= WEEK_DAYS                                  ? DUTIES_WEEK
+                                                                   : DUTIES_MONTH;
+    (void)snprintf(d.code, sizeof d.code, "%s", json_member_str(r->row, "code"));
+    (void)(money_decode(json_member_bytes(r->loan->life, "total"), &d.amount) == GZ_OK);
+    return d;
+}
+
+/* 何丽华，和兴建材的保证人. others: whom the same duty names already. */
+static enum gz_err keep_who(struct duty_list *l, const struct day_row *r, const char *others,
+                            size_t *at)
+{
+    DEFER(wiped_buf_fini) struct buf who = {0};
+    const char                      *borrower = json_member_str(r->loan->life, "borrower");
+    const char                      *party = json_member_str(r->row, "party_name");
+    const char                      *thing = json_member_str(r->row, "thing_name");
+    const bool  is_guarantor = day_row_is(r, "guarantee") || day_row_is(r, "guarantor_limitation");
+    const char *named = is_guarantor ? party : thing;
+    if (others != NULL && strstr(others, named) != NULL) return GZ_OK;
+    if (borrower[0] == 0) borrower = json_member_str(r->loan->life, "contract_no");
+    if (borrower[0] == 0) borrower = json_member_str(r->loan->life, "id");
+    if (named[0] == 0) return keep_text(l, borrower, at);
+    if (others != NULL) TRY(buf_add_all(&who, named, "、", others));
+    else TRY(buf_add_all(&who, named, "，", borrower, is_guarantor ? "的保证人" : "一案"));
+    TRY(buf_add_byte(&who, 0));
+    return keep_text(l, (const char *)who.p, at);
+}
+
+static const char *page_of(const struct day_row *r)
+{
+    return r->has_page ? (const char *)r->work->state.reference.p : "";
+}
+
+static enum gz_err keep_words(struct duty_list *l, struct day_row *r)
+{
+    const json_t *life = r->loan->life;
+    const json_t *suit =
+        json_object_get(json_object_get(life, "suits"), json_member_str(r->row, "suit"));
+    struct duty_texts *t = &r->duty.text;
+    TRY(keep_who(l, r, NULL, &t->who));
+    TRY(keep_text(l, json_member_str(r->row, "kind"), &t->kind));
+    TRY(keep_text(l, json_member_str(r->row, "todo"), &t->todo));
+    TRY(keep_text(l, json_member_str(r->row, "loss"), &t->loss));
+    TRY(keep_text(l, json_member_str(r->row, "time"), &t->hour));
+    TRY(keep_text(l, json_member_str(life, "id"), &t->loan));
+    TRY(keep_text(l, json_member_str(life, "contract_no"), &t->contract_no));
+    TRY(keep_text(l, page_of(r), &t->suit));
+    if (r->duty.group != DUTIES_COURT && !day_row_is(r, "hearing")) return GZ_OK;
+    t->where = l->texts.n;
+    TRY(buf_add_all(&l->texts, json_member_str(suit, "court"),
+                    day_row_is(r, "hearing") ? json_member_str(suit, "room") : ""));
+    return buf_add_byte(&l->texts, 0);
+}
+
+static enum gz_err keep_day_row(struct duty_list *l, struct day_row *r)
+{
+    struct duty            *d = &r->duty;
+    const struct duty_claim claim = {d->loan_id, d->code, r->loan->lent_by,
+                                     r->work == NULL ? 0 : r->work->drafter};
+    TRY(duty_roster_owner(&l->roster, &claim, &d->owner));
+    d->is_mine = d->is_mine || d->owner == 0 || d->owner == l->who->id;
+    TRY(keep_words(l, r));
+    return keep_duty(l, d);
+}
+
+/* Two notes, or two guarantors, that need the same on the same day are one duty. first: where
+ * those of this loan begin. */
+static enum gz_err add_day_row(struct duty_list *l, struct day_row *r, size_t first)
+{
+    struct duty *d = &r->duty;
+    *d = dated_duty(l, r);
+    find_work(l, r);
+    d->way = duty_way_choose(l, r);
+    for (size_t i = first; i < duty_list_size(l); i++) {
+        struct duty *same = duty_list_at(l, i);
+        if (duty_is_alike(same, d) && strcmp(duty_list_text(l, same->text.suit), page_of(r)) == 0)
+            return keep_who(l, r, duty_list_text(l, same->text.who), &same->text.who);
+    }
+    return keep_day_row(l, r);
+}
+
+/* A court that says no more than that a suit is over gives no day to count from. */
+static enum gz_err add_unknown_end(struct duty_list *l, const struct listed_days *loan,
+                                   const char *reference, const json_t *suit)
+{
+    DEFER(json_unref) json_t *row = json_pack("{s:s}", "suit", reference);
+    const struct day_task t = {.kind = DAY_END_UNKNOWN, .since = board_date(suit, "concluded_on")};
+    struct day_row        r = {.loan = loan, .row = row, .duty = waiting_duty(&t)};
+    r.duty.loan_id = loan->loan_id;
+    find_work(l, &r);
+    return keep_day_row(l, &r);
+}
+
+enum gz_err duty_list_add_days(void *list, const struct listed_days *loan)
+{
+    struct duty_list *l = list;
+    struct duty_work *works;
+    const size_t      first = duty_list_size(l), n = duty_list_works(l, &works);
+    if (!l->has_days && n > 0) qsort(works, n, sizeof *works, by_loan_and_newest);
+    l->has_days = true;
+    for (size_t i = 0; i < json_array_size(loan->rows); i++)
+        TRY(add_day_row(l, &(struct day_row){.loan = loan, .row = json_array_get(loan->rows, i)},
+                        first));
+    const char *reference;
+    json_t     *suit;
+    json_object_foreach(json_object_get(loan->life, "suits"), reference, suit)
+        if (json_is_true(json_object_get(suit, "is_end_unknown")))
+            TRY(add_unknown_end(l, loan, reference, suit));
+    return GZ_OK;
+}
+
+/* --- order ------------------------------------------------------------------------------------ */
+
+enum { RANKS = 6 };
+
+/* By group; red first, then by day. What ends today stands before what has ended, of which there
+ * may be more than are listed. */
+static int compare_kinds(const struct duty *a, const struct duty *b, struct date today)
+{
+    const struct duty *const both[] = {a, b};
+    int64_t                  rank[2][RANKS];
+    for (size_t i = 0; i < 2; i++) {
+        const struct duty *d = both[i];
+        const int64_t      day = d->on.year * 10000 + d->on.month * 100 + d->on.day;
+        const bool         is_today = memcmp(&d->on, &today, sizeof today) == 0;
+        const int64_t own[RANKS] = {d->group, !d->is_waiting, d->urgency != DUTY_RED, !is_today,
+                                    day,      d->task};
+        memcpy(rank[i], own, sizeof own);
+    }
+    for (size_t i = 0; i < RANKS; i++)
+        if (rank[0][i] != rank[1][i]) return rank[0][i] < rank[1][i] ? -1 : 1;
+    const int order = strcmp(a->code, b->code);
+    return order != 0 ? order : strcmp(a->way->key, b->way->key);
+}
+
+bool duty_is_alike(const struct duty *a, const struct duty *b)
+{
+    return compare_kinds(a, b, a->on) == 0;
+}
+
+static int compare_duties(const void *x, const void *y, void *list)
+{
+    const struct duty_list *l = list;
+    const struct duty      *a = x, *b = y;
+    int                     order = compare_kinds(a, b, l->today);
+    if (order == 0)
+        order = strcmp(duty_list_text(l, a->text.hour), duty_list_text(l, b->text.hour));
+    return order != 0 ? order : (a->loan_id > b->loan_id) - (a->loan_id < b->loan_id);
+}
+
+void duty_list_keep(struct duty_list *l, bool (*is_kept)(const void *ctx, const struct duty *d),
+                    const void       *ctx)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < duty_list_size(l); i++)
+        if (is_kept(ctx, duty_list_at(l, i))) *duty_list_at(l, kept++) = *duty_list_at(l, i);
+    l->duties.n = kept * sizeof(struct duty);
+}
+
+static bool has_way(const void *ctx, const struct duty *d)
+{
+    (void)ctx;
+    return d->way != NULL;
+}
+
+/* A task that a last day tells loses its way, and with it its place. */
+static void drop_told_tasks(struct duty_list *l)
+{
+    struct duty_work *works;
+    for (size_t i = duty_list_works(l, &works); i-- > 0;)
+        for (int k = 0; works[i].told != 0 && k < __builtin_popcount(works[i].tasks); k++) {
+            struct duty *d = duty_list_at(l, works[i].first_duty + (size_t)k);
+            if ((works[i].told >> d->task & 1) != 0) d->way = NULL;
+        }
+    duty_list_keep(l, has_way, NULL);
+}
+
+enum gz_err duty_list_add_task(struct duty_list *l, const struct day_task *t)
+{
+    struct duty d = waiting_duty(t);
+    size_t      at = duty_list_size(l);
+    if (t->n == 0) return GZ_OK;
+    d.is_shared = d.is_mine = true;
+    d.text.who = l->texts.n;
+    TRY(buf_addf(&l->texts, "%zu %s", t->n, day_task_title(t->kind)));
+    TRY(buf_add_byte(&l->texts, 0));
+    TRY(keep_duty(l, &d));
+    for (; at > 0 && compare_kinds(duty_list_at(l, at - 1), &d, l->today) > 0; at--)
+        *duty_list_at(l, at) = *duty_list_at(l, at - 1);
+    *duty_list_at(l, at) = d;
+    return GZ_OK;
+}
+
+static enum gz_err count_ready(const struct duty_list *l, size_t *n, struct money *total)
+{
+    const struct unsued_loan *loans = (const void *)l->unsued.p;
+    for (size_t i = 0; i < l->unsued.n / sizeof *loans; i++) {
+        *n += loans[i].is_ready;
+        if (loans[i].is_ready) TRY(money_add(*total, loans[i].total, total));
+    }
+    return GZ_OK;
+}
+
+enum gz_err duty_list_end(struct duty_list *l)
+{
+    struct day_task sue = {.kind = DAY_SUE};
+    drop_told_tasks(l);
+    if (l->duties.n > 0)
+        qsort_r(l->duties.p, duty_list_size(l), sizeof(struct duty), compare_duties, l);
+    if (account_may(l->who, ACT_SUIT_DRAFT)) TRY(count_ready(l, &sue.n, &sue.amount));
+    return duty_list_add_task(l, &sue);
+}
+
+enum gz_err duty_list_read(struct duty_list *l, struct suit_board *suits, struct days_board *days,
+                           const struct permit *who)
+{
+    TRY(duty_list_begin(l));
+    TRY(suit_board_unsued(suits, who, &l->unsued));
+    TRY(count_ready(l, &l->ready.n, &l->ready.total));
+    TRY(suit_board_each(suits, who, &(struct board_look){0}, duty_list_add_suit, l));
+    TRY(days_board_each(days, who, l->today, duty_list_add_days, l));
+    return duty_list_end(l);
+}

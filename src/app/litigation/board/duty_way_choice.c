@@ -1,0 +1,142 @@
+#include "app/litigation/board/duty_way_choice.h"
+
+#include <stdlib.h>
+
+#include "host/json_member.h"
+
+enum {
+    /* What keeps papers from the court. */
+    OF_PAPERS = 1u << DAY_APPROVE | 1u << DAY_HAND_IN | 1u << DAY_REDRAFT | 1u << DAY_REVISE |
+                1u << DAY_COMPLETE,
+    OF_SENDING = 1u << DAY_UNTAKEN | 1u << DAY_STUCK | 1u << DAY_UNKNOWN,
+};
+
+static bool is_earlier(struct date a, struct date b)
+{
+    return b.year == 0 || date_to_days(a) < date_to_days(b);
+}
+
+/* The weightiest of these tasks gives the row its way, and the row tells them all from now on. */
+static const struct duty_way *take_tasks(struct day_row *r, uint32_t kinds)
+{
+    const uint32_t found = r->has_page ? r->work->tasks & kinds : 0;
+    if (found == 0) return NULL;
+    const enum day_task_kind kind = (enum day_task_kind)__builtin_ctz(found);
+    r->work->told |= found;
+    r->duty.is_mine = (r->work->his_tasks & found) != 0;
+    return kind == DAY_APPROVE && !r->duty.is_mine ? duty_way_named(WAY_AWAIT_REVIEW)
+                                                   : duty_way_of_task(kind);
+}
+
+static const struct duty_way *take_papers(struct day_row *r)
+{
+    const struct duty_way *way = take_tasks(r, OF_PAPERS);
+    if (way == NULL) way = take_tasks(r, OF_SENDING);
+    if (way != NULL && is_earlier(r->duty.on, r->work->state.papers_due))
+        r->work->state.papers_due = r->duty.on;
+    return way;
+}
+
+static int by_id(const void *a, const void *b)
+{
+    const int64_t *x = a, *y = b;
+    return *x < *y ? -1 : *x > *y;
+}
+
+/* Of a right that a suit saves. */
+static const struct duty_way *way_of_suing(struct duty_list *l, struct day_row *r)
+{
+    const struct duty_way *way = take_papers(r);
+    const size_t           n = l->unsued.n / sizeof(struct unsued_loan);
+    if (way != NULL) return way;
+    if (r->has_page && r->work->state.is_filed && r->work->stage == CASE_SENDING)
+        return duty_way_named(WAY_SENDING);
+    struct unsued_loan *loan =
+        n == 0 ? NULL : bsearch(&r->duty.loan_id, l->unsued.p, n, sizeof *loan, by_id);
+    if (r->duty.urgency == DUTY_OVER) return duty_way_named(WAY_DECIDE);
+    if (loan == NULL) return duty_way_named(WAY_OF_LOAN);
+    if (loan->is_ready && is_earlier(r->duty.on, l->ready.first_end))
+        l->ready.first_end = r->duty.on;
+    loan->is_ready = false;
+    return duty_way_named(loan->is_stopped ? WAY_MEND : WAY_SUE);
+}
+
+static const json_t *party_of_row(const struct day_row *r)
+{
+    const json_t *parties = json_object_get(r->loan->life, "parties");
+    for (size_t i = 0; i < json_array_size(parties); i++) {
+        const json_t *party = json_array_get(parties, i);
+        if (json_equal(json_object_get(party, "key"), json_object_get(r->row, "party")))
+            return party;
+    }
+    return NULL;
+}
+
+/* A letter secures a joint guarantor at once, where a suit does only when it is served. It does
+ * nothing against a general one. */
+static const struct duty_way *way_of_guarantee(struct duty_list *l, struct day_row *r)
+{
+    const json_t *party = party_of_row(r);
+    const char   *mode = json_member_str(party, "mode");
+    const bool    is_unproved =
+        strcmp(json_member_str(party, "unproved_on"), json_member_str(r->row, "from")) >= 0;
+    const bool is_joint = strcmp(mode, "joint") == 0;
+    if (r->duty.is_held) return duty_way_named(is_joint ? WAY_HELD_GUARANTOR : WAY_HELD);
+    if (r->duty.urgency == DUTY_OVER || strcmp(mode, "general") == 0) return way_of_suing(l, r);
+    if (is_joint) return duty_way_named(is_unproved ? WAY_PROVE_DEMAND : WAY_ASK_GUARANTOR);
+    const struct duty_way *papers = take_papers(r);
+    return papers != NULL ? papers : duty_way_named(WAY_UNKNOWN_GUARANTEE);
+}
+
+static const struct duty_way *way_of_supplement(struct day_row *r)
+{
+    if (!r->has_page) return duty_way_named(WAY_OF_SUIT);
+    const struct duty_way *asked = take_tasks(r, 1u << DAY_SUPPLEMENT);
+    const struct duty_way *papers = take_papers(r);
+    r->work->state.supplement_due = r->duty.on;
+    if (papers != NULL) return papers;
+    if (r->work->stage == CASE_SENDING || r->work->stage == CASE_REVIEW)
+        return duty_way_named(WAY_SUPPLEMENTED);
+    return asked != NULL ? asked : duty_way_of_task(DAY_SUPPLEMENT);
+}
+
+static const struct duty_way *way_of_fee(struct day_row *r)
+{
+    const json_t *suits = json_object_get(r->loan->life, "suits");
+    const json_t *suit = json_object_get(suits, json_member_str(r->row, "suit"));
+    r->duty.amount = money_of_fen(0);
+    (void)(money_decode(json_member_bytes(suit, "fee"), &r->duty.amount) == GZ_OK);
+    if (!r->has_page || money_fen(r->work->state.fee) == 0) return duty_way_named(WAY_OF_SUIT);
+    (void)take_tasks(r, 1u << DAY_FEE);
+    r->work->state.fee_due = r->duty.on;
+    r->duty.amount = r->work->state.fee;
+    return duty_way_of_task(DAY_FEE);
+}
+
+const struct duty_way *duty_way_choose(struct duty_list *l, struct day_row *r)
+{
+    const bool is_debt = day_row_is(r, "limitation"),
+               is_surety = day_row_is(r, "guarantor_limitation");
+    const bool has_suit = json_is_string(json_object_get(r->row, "suit"));
+    if (r->duty.group == DUTIES_COURT) return duty_way_named(WAY_ASK_COURT);
+    if (json_is_true(json_object_get(r->row, "waits_for_review"))) {
+        r->duty.is_mine = account_may(l->who, ACT_SUIT_REVIEW);
+        return duty_way_named(r->duty.is_mine ? WAY_CONFIRM_WAIVER : WAY_WAIVED);
+    }
+    if (day_row_is(r, "guarantee")) return way_of_guarantee(l, r);
+    if (r->duty.is_held)
+        return duty_way_named(is_debt     ? WAY_HELD_DEBTOR
+                              : is_surety ? WAY_HELD_GUARANTOR
+                                          : WAY_HELD);
+    if (!has_suit && (is_debt || is_surety || day_row_is(r, "mortgage") || day_row_is(r, "sue")))
+        return way_of_suing(l, r);
+    if (r->duty.urgency == DUTY_OVER) return duty_way_named(WAY_DECIDE);
+    if (day_row_is(r, "call")) return duty_way_named(WAY_CALL);
+    if (day_row_is(r, "supplement")) return way_of_supplement(r);
+    if (day_row_is(r, "fee")) return way_of_fee(r);
+    if (day_row_is(r, "hearing")) return duty_way_named(WAY_HEARING);
+    if (day_row_is(r, "refusal")) (void)take_tasks(r, 1u << DAY_STOPPED);
+    if (day_row_is(r, "refusal") || day_row_is(r, "appeal") || day_row_is(r, "jurisdiction_appeal"))
+        return duty_way_named(WAY_APPEAL);
+    return duty_way_named(has_suit ? WAY_OF_SUIT : WAY_OF_LOAN);
+}
