@@ -1,0 +1,171 @@
+#!/usr/bin/python3
+"""Messages about last days, through a real mail server and a webhook: the trial, what is refused,
+and three starts of a bank in which two guarantors' periods run out."""
+import os
+import re
+import time
+from datetime import date, datetime
+
+from consortium import Checks, Consortium, count, free_ports, run
+from message_sinks import (CHAT_SECRET, CHAT_TOKEN, MAIL_PASSWORD, ChatSink, MailSink, make_tls,
+                           write_secret)
+from played_loan import PlayedLoan, Staff, write_news
+from served_people import Pages, until
+
+ROUNDS_S = 1  # in which the job would have sent again, several times
+STAFF = [("yu", "officer", "云汀分行"), ("feng", "reviewer", "云汀分行"),
+         ("cao", "officer", "别处支行")]
+SECRETS = [MAIL_PASSWORD, CHAT_TOKEN, CHAT_SECRET]
+
+
+def set_clock(text):
+    wanted = datetime.fromisoformat(text + "+08:00").timestamp()
+    os.environ["GUZHENG_TEST_CLOCK_OFFSET_S"] = str(int(wanted - time.time()))
+
+
+class Bank:
+    def __init__(self, chain):
+        self.chain, self.folder, self.port = chain, chain.chain / "bank", free_ports(1)
+        self.config = self.folder / "config.yaml"
+        self.plain = self.config.read_text("utf-8")
+        tls = make_tls(self.folder)
+        self.mail, self.chat = MailSink(tls), ChatSink(tls)
+        for name, text in [("mail", MAIL_PASSWORD), ("sign", CHAT_SECRET), ("wrong", "other"),
+                           ("open", MAIL_PASSWORD),
+                           *((k, self.chat.url(k)) for k in ("wecom", "dingtalk", "feishu"))]:
+            write_secret(self.folder / name, text)
+        (self.folder / "open").chmod(0o644)
+
+    def configure(self, **changes):
+        boxes = ", ".join(f"{{account: {n}, address: {n}@bank.example}}" for n, *_ in STAFF)
+        rows = {"pages_port": self.port, "pages_url": "https://suits.example/",
+                "mail_url": f"smtp://127.0.0.1:{self.mail.port}", "mail_from": "gz@bank.example",
+                "mail_user": "guzheng", "mail_password_file": "mail", "mail_to": f"[{boxes}]",
+                "chat_url_file": "wecom", "message_roots": "sink.pem", "remind_every": "200ms",
+                **changes}
+        self.config.write_text(self.plain + "".join(f"{name}: {value}\n" for name, value
+                                                    in rows.items() if value), "utf-8")
+
+    def trial(self, **changes):
+        self.configure(**changes)
+        done = run("try-message", "--config", self.config)
+        return done.returncode, done.stdout + done.stderr
+
+    def restart(self, when):
+        self.chain.stop_all()
+        set_clock(when)
+        self.chain.start_all()
+        until(Pages(self.port, "/api").is_open)
+
+    def take(self, wanted):
+        """{who: text}, once so many have come and nothing more."""
+        until(lambda: len(self.mail.mails) + len(self.chat.texts) >= wanted)
+        time.sleep(ROUNDS_S)
+        got = [(to.split("@")[0], text) for to, _, text in self.mail.mails]
+        got += [("chat", text) for text in self.chat.texts]
+        self.mail.mails.clear()
+        self.chat.texts.clear()
+        return dict(got) if len(dict(got)) == len(got) else {"twice": got}
+
+
+def check_trials(bank, check):
+    said = bank.trial()
+    check("the trial reaches each mailbox and the chat", said[0] == 0 and len(bank.chat.texts) == 1
+          and [m[1] for m in bank.mail.mails] == ["固证：试发的消息"] * 3, (said, bank.mail.mails))
+    no_mail = {"mail_url": "", "mail_to": ""}
+    for kind in ("dingtalk", "feishu"):
+        said = bank.trial(**no_mail, chat_kind=kind, chat_url_file=kind, chat_secret_file="sign")
+        check(f"{kind} takes its body and signature", said[0] == 0, said)
+    relay = MailSink()
+    at_relay = {"mail_url": f"smtp://127.0.0.1:{relay.port}"}
+    bank.mail.refused = {"feng@bank.example"}
+    for words, changes in [
+            ("feng：没有发出。邮件服务器不收这封信 (SMTP 550)", {}),
+            ("登录被拒绝", {"mail_password_file": "wrong"}),
+            ("证书不可信", {"message_roots": ""}),
+            ("不提供 STARTTLS", at_relay),
+            ("没有正常应答", {"mail_url": f"smtp://127.0.0.1:{free_ports(1)}"}),
+            ("没有这个登录名", {"mail_to": "[{account: li, address: li@bank.example}]"}),
+            ("错误码 93000", {**no_mail, "chat_kind": "feishu", "chat_url_file": "feishu",
+                           "chat_secret_file": "wrong"}),
+            ("chmod 600", {"mail_password_file": "open"}),
+            ("mail_from 须是", {"mail_from": '"a@b.example\\r\\nBcc: c"'}),
+            ("不带用户名和密码", {"mail_url": f"smtp://a:{MAIL_PASSWORD}@127.0.0.1:{relay.port}"}),
+            ("pages_url", {"pages_url": ""}),
+            ("remind_from 须为", {"remind_from": "'24:00'"}),
+            ("没有设置消息提醒", {**no_mail, "chat_url_file": ""})]:
+        status, text = bank.trial(**changes)
+        check(f"the trial says: {words}",
+              status == 1 and words in text and not any(s in text for s in SECRETS), text)
+    check("no password goes in the clear", relay.sign_ins == 0 and not relay.mails)
+    said = bank.trial(**at_relay, mail_user="", mail_password_file="")
+    check("a relay on this machine needs neither", said[0] == 0 and len(relay.mails) == 3, said)
+    bank.mail.refused = set()
+    bank.mail.mails.clear()
+    bank.chat.texts.clear()
+
+
+def check_days(bank, yu, check):
+    """Of three guarantors' periods one ends on Wednesday, one in October, one in years."""
+    terms = [(date(2025, 12, 16), 6), (date(2026, 1, 13), 6), (date(2026, 1, 5), 36)]
+    loans = [PlayedLoan(n, signed, 3, {"mode": "joint", "months": months})
+             for n, (signed, months) in enumerate(terms)]
+    write_news(loans, bank.folder / "news", date(2026, 9, 15))
+    bank.configure()
+    bank.restart("2026-09-15T07:00")
+    assert count(bank.chain.submit(bank.folder / "news"), "refused") == 0
+    yu.sign_in()
+    until(lambda: sum(d["code"] == "guarantee" for d in yu.duties()) == 2)
+    check("nobody is told before nine", bank.take(0) == {})
+
+    bank.chat.refuses = True
+    bank.restart("2026-09-15T09:00")
+    until(lambda: bank.chain.log("bank").count("93000") >= 2)
+    check("a refusal inside a 200 is an alarm",
+          re.search(r"alarm.*not sent.*93000", bank.chain.log("bank")), bank.chain.log("bank"))
+    bank.chat.refuses = False
+    told = bank.take(2)
+    check("one digest to who drafts and reaches the loans, and one to the chat",
+          set(told) == {"yu", "chat"} and told["yu"] == told["chat"], told)
+    links = re.findall(r"：保证期间，(\S+?)（.*\nhttps://suits.example/loans/(.*)\?right=guarantee",
+                       told["yu"])
+    shown = {d["on"]: d["loan"] for d in fresh_duties(yu) if d["code"] == "guarantee"}
+    check("with day and link of each", links == [("2026年9月16日", shown["2026-09-16"]),
+                                                 ("2026年10月13日", shown["2026-10-13"])], told)
+    check("without names, numbers or sums",
+          not [s for loan in loans for s in loan.secrets() if s in told["yu"]])
+
+    bank.restart("2026-09-15T10:00")
+    told = bank.take(1)
+    check("after a restart only the reviewer is told, and only of the red one",
+          set(told) == {"feng"} and "1 项期限" in told["feng"] and "9月16日" in told["feng"], told)
+    yu.ask("today/seen", {"duties": "all", "keys": [d["key"] for d in fresh_duties(yu)]})
+    bank.restart("2026-09-16T09:30")
+    check("after a look the next morning is quiet", bank.take(0) == {})
+    bank.restart("2026-09-16T14:00")
+    told = bank.take(3)
+    check("what ends today is told in the afternoon all the same",
+          set(told) == {"yu", "feng", "chat"} and "1 项期限待办，1 项须今天办" in told["yu"], told)
+    log = (bank.chain.folder / "bank.log").read_text("utf-8")
+    check("the log has no secret", not any(s in log for s in SECRETS))
+
+
+def fresh_duties(yu):
+    yu.sign_in()
+    return yu.duties()
+
+
+def main():
+    check = Checks()
+    set_clock("2026-09-15T06:00")
+    with Consortium() as chain:
+        bank = Bank(chain)
+        chain.start_all()
+        yu, *_ = [Staff(bank.port, bank.config, *row) for row in STAFF]
+        check_trials(bank, check)
+        check_days(bank, yu, check)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
