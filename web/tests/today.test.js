@@ -27,7 +27,9 @@ test('each sees what waits for him, and a button leads to where it is done', asy
   // Its loan may have a last day, and other scripts may have left drafts that share its row.
   const rowOf = async (page) => {
     const { duties } = await (await page.request.get(`${BANK}/api/today?open=all`)).json()
-    return duties?.flatMap((duty) => duty.loans ?? [duty]).find((duty) => duty.suit === reference)
+    return duties
+      ?.flatMap((duty) => duty.loans ?? [duty])
+      .find((duty) => duty.suit === reference && duty.says.startsWith('复核人退回'))
   }
   await reviewer.getByText('起诉材料在等复核。').first().waitFor()
   await checkPage(reviewer, 'today-reviewer')
@@ -52,8 +54,8 @@ for (const width of [768, 390])
 test('nothing due: it says so, and names the next date', async () => {
   const page = await open('yu', 1440, async (route) => {
     const answer = await route.fetch()
-    const today = await answer.json()
     if (answer.status() !== 200) return route.fulfill({ response: answer })
+    const today = await answer.json()
     const next = { date: '2031-03-05', items: [{ what: '开庭', n: 1 }] }
     const none = { duties: [], duty_groups: [], duty_counts: { must: 0, changed: 0, own: 0 } }
     const json = { ...today, ...none, must: 0, unseen: 0, jobs: [], since: [], next }

@@ -90,7 +90,7 @@ test('a reviewer lands on the queue, whose draw a reload does not change', async
   )
   assert.equal(marked('chance').length, 1)
   await feng.getByRole('link', { name: '今天', exact: true }).click()
-  await feng.getByRole('link', { name: /^复核：9 件/ }).click()
+  await feng.getByRole('link', { name: /^复核：复核 \d 件/ }).click()
   await feng.reload()
   await shown(queue.close.rows[0])
   assert.deepEqual(await ask(feng, 'reviews'), queue)
