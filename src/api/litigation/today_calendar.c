@@ -13,6 +13,13 @@ static bool is_last_day(const struct duty *d)
     return duty_has_day(d) && !d->is_waiting;
 }
 
+/* Scripts know a fee and a supplement by their shorter names. */
+static const char *item_name(const struct duty_list *l, const struct duty *d)
+{
+    if (strcmp(d->code, "fee") == 0) return "缴费";
+    return strcmp(d->code, "supplement") == 0 ? "补正" : duty_list_text(l, d->text.kind);
+}
+
 /* Everybody's, by what ends. Those of one kind follow one another. */
 static json_t *items_json(const struct duty_list *l, struct date day)
 {
@@ -20,7 +27,7 @@ static json_t *items_json(const struct duty_list *l, struct date day)
     for (size_t i = 0; i < duty_list_size(l); i++) {
         const struct duty *d = duty_list_at(l, i);
         if (memcmp(&d->on, &day, sizeof day) != 0 || !is_last_day(d)) continue;
-        const char *what = duty_list_text(l, d->text.kind);
+        const char *what = item_name(l, d);
         if (strcmp(what, json_member_str(item, "what")) != 0) {
             item = json_pack("{s:s, s:i}", "what", what, "n", 0);
             if (json_array_append_new(items, item) != 0) break;
