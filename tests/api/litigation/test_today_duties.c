@@ -114,20 +114,36 @@ static json_t *listed_rows(int n)
     return rows;
 }
 
+static json_t *rows_ahead(int n)
+{
+    DEFER(json_unref) json_t *all = NULL;
+    json_t                   *rows = json_array(), *row;
+    size_t                    i;
+    assert_ok(last_days_of(w.lives[n], w.today, NULL, &all));
+    json_array_foreach(all, i, row)
+        if (json_is_null(json_object_get(row, "level")) &&
+            strcmp(json_member_str(row, "state"), "running") == 0 &&
+            strstr("fee supplement hearing accept", json_member_str(row, "code")) != NULL)
+            json_array_append(rows, row);
+    return rows;
+}
+
 /* The records of the loan 2 stop its draft. */
 static void read_list(const struct account *who, struct duty_list *l)
 {
     *l = (struct duty_list){.who = who, .today = w.today, .roster.at = {&w.f.bank, w.f.db, {0}}};
     assert_ok(duty_list_begin(l));
     for (int n = 1; n <= LOANS; n++) {
-        const struct unsued_loan one = {n, money_of_fen(100000), n != 2, n == 2};
+        const struct unsued_loan one = {n, money_of_fen(100000), n != 2, n == 2, {0}};
         if (w.suits[n].loan_id != 0) assert_ok(duty_list_add_suit(l, &w.suits[n]));
         else if (w.lives[n] != NULL)
             assert_ok(buf_add(&l->unsued, (struct bytes){(const uint8_t *)&one, sizeof one}));
     }
     for (int n = 1; n <= LOANS; n++) {
         DEFER(json_unref) json_t *rows = w.lives[n] == NULL ? NULL : listed_rows(n);
-        assert_ok(duty_list_add_days(l, &(struct listed_days){n, w.lives[n], rows, &lent_by}));
+        DEFER(json_unref) json_t *ahead = w.lives[n] == NULL ? NULL : rows_ahead(n);
+        assert_ok(
+            duty_list_add_days(l, &(struct listed_days){n, w.lives[n], rows, &lent_by, ahead}));
     }
     assert_ok(duty_list_end(l));
 }
@@ -291,6 +307,66 @@ static void many_are_counted_and_few_listed(void **state)
     assert_string_equal(json_member_str(json_array_get(loans, 1), "to"), "/suits/L44");
 }
 
+static void assert_member_text(const json_t *object, const char *member, const char *wanted)
+{
+    char *text = json_dumps(json_object_get(object, member), JSON_COMPACT | JSON_ENCODE_ANY);
+    for (char *c = text; *c != 0; c++)
+        if (*c == '"') *c = '\'';
+    assert_string_equal(text, wanted);
+    free(text);
+}
+
+#define FILED(suit, more)                                                                          \
+    ",{'event':'filed','on':'2026-12-22','suit':'" suit "','parties':['B']}" more
+#define TOLD(suit, event, until)                                                                   \
+    ",{'event':'" event "','on':'2026-12-22','suit':'" suit "','until':'" until "'}"
+
+static void the_calendar_has_the_days_of_suits_however_far(void **state)
+{
+    DEFER(duty_list_fini) struct duty_list l;
+    struct duty_work                      *work;
+    (void)state;
+    give_loan(1, "2026-06-01", FILED("S1", ""));
+    give_loan(2, "2026-06-01", FILED("S2", TOLD("S2", "supplement_due", "2027-03-01")));
+    give_suit(2, SUIT_APPROVED);
+    CHECK_PAGE(&w.feng, SHOW_MINE, "", "code");
+    DEFER(json_unref) json_t *far = page_in_view(&w.yu, VIEW(SHOW_ALL));
+    assert_member_text(far, "next", "{'date':'2027-03-01','items':[{'what':'补正','n':1}]}");
+    read_list(&w.yu, &l);
+    assert_int_equal(duty_list_works(&l, &work), 1);
+    assert_int_equal(day_task_of(&work->state, DAY_SUPPLEMENT).due.month, 3);
+    assert_int_equal(day_task_of(&work->state, DAY_HAND_IN).due.month, 3);
+
+    give_loan(3, "2026-06-01",
+              FILED("S3", TOLD("S3", "supplement_due", "2026-12-29")
+                              TOLD("S3", "hearing", "2026-12-29")));
+    give_loan(4, "2023-12-29", "");
+    DEFER(json_unref) json_t *near = page_in_view(&w.yu, VIEW(SHOW_ALL));
+    assert_member_text(json_array_get(json_object_get(near, "days"), 8), "items",
+                       "[{'what':'补正','n':1},{'what':'开庭','n':1},"
+                       "{'what':'法院审查期满','n':1},{'what':'诉讼时效','n':1}]");
+    assert_member_text(json_object_get(near, "next"), "items",
+                       "[{'what':'补正','n':1},{'what':'开庭','n':1},{'what':'诉讼时效','n':1}]");
+}
+
+static void a_loan_that_cannot_be_counted_claims_no_day(void **state)
+{
+    DEFER(duty_list_fini)
+    struct duty_list l = {.who = &w.yu, .today = w.today, .roster.at = {&w.f.bank, w.f.db, {0}}};
+    DEFER(json_unref) json_t *page = json_object();
+    DEFER(json_unref) json_t *life = json_pack("{s:s}", "id", "L1");
+    DEFER(json_unref)
+    json_t *rows = json_pack("[{s:s, s:s, s:s, s:s, s:s}]", "code", DAYS_UNKNOWN_CODE, "last",
+                             "2026-12-22", "level", "red", "todo", "请核对", "loss", "可能错过");
+    (void)state;
+    assert_ok(duty_list_begin(&l));
+    assert_ok(duty_list_add_days(&l, &(struct listed_days){1, life, rows, &lent_by, NULL}));
+    assert_ok(today_set_duties(&l, &VIEW(SHOW_MINE), page));
+    const json_t *row = json_array_get(json_object_get(page, "duties"), 0);
+    assert_member_text(row, "group", "'due'");
+    assert_member_text(row, "says", "'记录读不出来，不知道哪一天到期。请核对，否则可能错过。'");
+}
+
 /* --- who has it ------------------------------------------------------------------------------- */
 
 static size_t hand_all_to(const struct account *to)
@@ -389,6 +465,8 @@ int main(void)
         WITH_BANK(a_suit_s_duties_say_what_hangs_on_it),
         WITH_BANK(a_letter_is_offered_against_joint_guarantors_alone),
         WITH_BANK(many_are_counted_and_few_listed),
+        WITH_BANK(the_calendar_has_the_days_of_suits_however_far),
+        WITH_BANK(a_loan_that_cannot_be_counted_claims_no_day),
         WITH_BANK(a_duty_goes_only_to_who_can_do_it),
         WITH_BANK(a_look_counts_for_its_level_and_its_person),
     };

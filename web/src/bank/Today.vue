@@ -2,7 +2,7 @@
 import { computed, nextTick, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import Blank from '../common/Blank.vue'
-import { dayOf, monthDay, weekday } from '../common/format'
+import { dayOf, daysBetween, monthDay, weekday } from '../common/format'
 import { useKeys } from '../common/keys'
 import { bank } from './client'
 import DutyRow from './duties/DutyRow.vue'
@@ -17,6 +17,7 @@ import { useToday, type Duty, type Today } from './today'
 /** Rights and duties by their last day, whatever state the loan or suit is in. What has changed in
  * a suit under way stands right behind what ends today, since it must not go on as it is. */
 const MORE = 100
+const LISTED_DAYS = 30
 const route = useRoute()
 const router = useRouter()
 const frame = useToday()
@@ -57,7 +58,9 @@ const heading = computed(() => {
 const context = computed(() => {
   const { today: now, duty_counts, next } = today.value!
   const changed = duty_counts!.changed ? `有 ${duty_counts!.changed} 件案件的记录变了。` : ''
-  const isNextTold = !duty_counts!.must && next && next.date > now
+  // Beyond the days that are listed, a right may end before the next day of a suit.
+  const isNextTold =
+    !duty_counts!.must && next && next.date > now && daysBetween(now, next.date) <= LISTED_DAYS
   const coming = isNextTold ? `下一个期限在 ${dayOf(now, next.date)}。` : ''
   return `${monthDay(now)}，星期${weekday(now)}。${changed}${coming}`
 })

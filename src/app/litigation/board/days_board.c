@@ -25,6 +25,7 @@ enum {
 struct counted_day {
     int64_t day;  /* since 1970 */
     json_t *rows; /* those that are listed; NULL: not counted */
+    json_t *ahead;
 };
 struct held_loan {
     int64_t            id;
@@ -48,11 +49,17 @@ struct days_board {
     struct held_loan **loans; /* by id */
 };
 
+static void counted_day_fini(struct counted_day *d)
+{
+    json_decref(d->rows);
+    json_decref(d->ahead);
+}
+
 static void held_loan_free(struct held_loan **loan)
 {
     struct held_loan *h = *loan;
     if (h == NULL) return;
-    for (size_t i = 0; i < DAYS_HELD; i++) json_decref(h->days[i].rows);
+    for (size_t i = 0; i < DAYS_HELD; i++) counted_day_fini(&h->days[i]);
     json_decref(h->life);
     wiped_buf_fini(&h->text);
     free(h);
@@ -140,6 +147,14 @@ static bool is_listed_row(const json_t *row)
            strcmp(json_member_str(row, "state"), "running") != 0;
 }
 
+static bool is_calendar_row(const json_t *row)
+{
+    static const char *const codes[] = {"fee", "supplement", "hearing", "accept"};
+    for (size_t i = 0; i < COUNT_OF(codes); i++)
+        if (strcmp(json_member_str(row, "code"), codes[i]) == 0) return true;
+    return false;
+}
+
 /* Any day may be the last of a loan whose days cannot be counted. */
 static json_t *row_of_failure(struct date day)
 {
@@ -154,9 +169,9 @@ static json_t *row_of_failure(struct date day)
         "这笔贷款的记录读不出来，期限没有算全");
 }
 
-static enum gz_err list_rows(const struct held_loan *h, const json_t *life, struct date day,
-                             json_t *listed)
+static enum gz_err list_rows(const struct held_loan *h, const json_t *life, struct counted_day *to)
 {
+    const struct date         day = date_of_days(to->day);
     DEFER(json_unref) json_t *all = NULL;
     const enum gz_err         e = life == NULL ? GZ_CORRUPT : last_days_of(life, day, NULL, &all);
     json_t                   *row;
@@ -165,10 +180,12 @@ static enum gz_err list_rows(const struct held_loan *h, const json_t *life, stru
     if (e != GZ_OK && !h->has_failed)
         log_line(LOG_WARNING, "screening", "no last days: %s matter=%lld", err_name(e),
                  (long long)h->id);
-    if ((e != GZ_OK || h->has_failed) && json_array_append_new(listed, row_of_failure(day)) != 0)
+    if ((e != GZ_OK || h->has_failed) && json_array_append_new(to->rows, row_of_failure(day)) != 0)
         return GZ_MEMORY;
-    json_array_foreach(all, i, row)
-        if (is_listed_row(row) && json_array_append(listed, row) != 0) return GZ_MEMORY;
+    json_array_foreach(all, i, row) {
+        json_t *list = is_listed_row(row) ? to->rows : is_calendar_row(row) ? to->ahead : NULL;
+        if (list != NULL && json_array_append(list, row) != 0) return GZ_MEMORY;
+    }
     return GZ_OK;
 }
 
@@ -183,15 +200,21 @@ static bool is_counted(const struct held_loan *h, int64_t day)
 }
 
 /* On most days nothing changes, and then both days share their rows. */
+static json_t *share_rows(json_t *rows, json_t *other)
+{
+    return json_incref(json_equal(rows, other) ? other : rows);
+}
+
 static enum gz_err count_day(struct held_loan *h, const json_t *life, int64_t day)
 {
-    DEFER(json_unref) json_t *rows = json_array();
-    struct counted_day       *own = &h->days[day % DAYS_HELD];
-    json_t                   *other = h->days[(day + 1) % DAYS_HELD].rows;
-    if (rows == NULL) return GZ_MEMORY;
-    TRY(list_rows(h, life, date_of_days(day), rows));
-    json_decref(own->rows);
-    *own = (struct counted_day){day, json_incref(json_equal(rows, other) ? other : rows)};
+    DEFER(counted_day_fini) struct counted_day made = {day, json_array(), json_array()};
+    struct counted_day                        *own = &h->days[day % DAYS_HELD];
+    const struct counted_day                  *other = &h->days[(day + 1) % DAYS_HELD];
+    if (made.rows == NULL || made.ahead == NULL) return GZ_MEMORY;
+    TRY(list_rows(h, life, &made));
+    counted_day_fini(own);
+    *own = (struct counted_day){day, share_rows(made.rows, other->rows),
+                                share_rows(made.ahead, other->ahead)};
     return GZ_OK;
 }
 
@@ -356,11 +379,12 @@ enum gz_err days_board_each(struct days_board *b, const struct permit *who, stru
     pthread_mutex_lock(held);
     TRY(catch_up_until(b, day, 1, INT64_MAX, &has_more));
     for (size_t i = 0; i < b->n; i++) {
-        const struct held_loan *h = b->loans[i];
-        const json_t           *rows = h->days[day % DAYS_HELD].rows;
-        if (json_array_size(rows) == 0 && !h->has_unknown_end) continue;
+        const struct held_loan   *h = b->loans[i];
+        const struct counted_day *d = &h->days[day % DAYS_HELD];
+        if (json_array_size(d->rows) + json_array_size(d->ahead) == 0 && !h->has_unknown_end)
+            continue;
         if (who == NULL || loan_is_reached(who, &h->lent_by))
-            TRY(visit(ctx, &(struct listed_days){h->id, h->life, rows, &h->lent_by}));
+            TRY(visit(ctx, &(struct listed_days){h->id, h->life, d->rows, &h->lent_by, d->ahead}));
     }
     return GZ_OK;
 }

@@ -26,9 +26,11 @@ struct listed_days {
     const json_t *life; /* loan_life.h; its events may be left out */
     const json_t *rows; /* last_days.h: those with a level, and the court's that are not running */
     const struct loan_branch *lent_by;
+    const json_t
+        *ahead; /* its other rows of fee, supplement, hearing and accept: for the calendar */
 };
 typedef enum gz_err (*listed_days_visitor)(void *ctx, const struct listed_days *loan);
 /* From any thread; others wait while visit runs. Each loan that he reaches, and that has such rows
- * or a suit whose end is unknown; who NULL: all. */
+ * (also ahead) or a suit whose end is unknown; who NULL: all. */
 enum gz_err days_board_each(struct days_board *b, const struct permit *who, struct date today,
                             listed_days_visitor visit, void *ctx);

@@ -27,6 +27,7 @@ void duty_list_fini(struct duty_list *l)
     duty_roster_fini(&l->roster);
     buf_fini(&l->duties);
     buf_fini(&l->works);
+    buf_fini(&l->ahead);
     buf_fini(&l->unsued);
     wiped_buf_fini(&l->texts);
 }
@@ -233,6 +234,20 @@ static enum gz_err add_day_row(struct duty_list *l, struct day_row *r, size_t fi
     return keep_day_row(l, r);
 }
 
+/* Its day is too far for a row of the page, but the suit's task and the calendar know it. */
+static enum gz_err add_day_ahead(struct duty_list *l, struct day_row *r)
+{
+    r->duty = dated_duty(l, r);
+    find_work(l, r);
+    if (r->has_page) {
+        struct day_case *c = &r->work->state;
+        if (day_row_is(r, "fee")) c->fee_due = r->duty.on;
+        if (day_row_is(r, "supplement")) c->supplement_due = r->duty.on;
+        if (c->papers_due.year == 0) c->papers_due = c->supplement_due;
+    }
+    return buf_add(&l->ahead, (struct bytes){(const uint8_t *)&r->duty, sizeof r->duty});
+}
+
 /* A court that says no more than that a suit is over gives no day to count from. */
 static enum gz_err add_unknown_end(struct duty_list *l, const struct listed_days *loan,
                                    const char *reference, const json_t *suit)
@@ -255,6 +270,9 @@ enum gz_err duty_list_add_days(void *list, const struct listed_days *loan)
     for (size_t i = 0; i < json_array_size(loan->rows); i++)
         TRY(add_day_row(l, &(struct day_row){.loan = loan, .row = json_array_get(loan->rows, i)},
                         first));
+    for (size_t i = 0; i < json_array_size(loan->ahead); i++)
+        TRY(add_day_ahead(l,
+                          &(struct day_row){.loan = loan, .row = json_array_get(loan->ahead, i)}));
     const char *reference;
     json_t     *suit;
     json_object_foreach(json_object_get(loan->life, "suits"), reference, suit)
@@ -345,24 +363,30 @@ enum gz_err duty_list_add_task(struct duty_list *l, const struct day_task *t)
     return GZ_OK;
 }
 
-static enum gz_err count_ready(const struct duty_list *l, size_t *n, struct money *total)
+static enum gz_err count_ready(const struct duty_list *l, struct day_loans *out)
 {
     const struct unsued_loan *loans = (const void *)l->unsued.p;
     for (size_t i = 0; i < l->unsued.n / sizeof *loans; i++) {
-        *n += loans[i].is_ready;
-        if (loans[i].is_ready) TRY(money_add(*total, loans[i].total, total));
+        const struct date ends = loans[i].first_end;
+        if (!loans[i].is_ready) continue;
+        out->n++;
+        TRY(money_add(out->total, loans[i].total, &out->total));
+        if (ends.year != 0 &&
+            (out->first_end.year == 0 || date_to_days(ends) < date_to_days(out->first_end)))
+            out->first_end = ends;
     }
     return GZ_OK;
 }
 
 enum gz_err duty_list_end(struct duty_list *l)
 {
-    struct day_task sue = {.kind = DAY_SUE};
+    struct day_loans rest = {0};
     drop_told_tasks(l);
     if (l->duties.n > 0)
         qsort_r(l->duties.p, duty_list_size(l), sizeof(struct duty), compare_duties, l);
-    if (account_may(l->who, ACT_SUIT_DRAFT)) TRY(count_ready(l, &sue.n, &sue.amount));
-    return duty_list_add_task(l, &sue);
+    if (account_may(l->who, ACT_SUIT_DRAFT)) TRY(count_ready(l, &rest));
+    return duty_list_add_task(
+        l, &(struct day_task){.kind = DAY_SUE, .n = rest.n, .amount = rest.total});
 }
 
 enum gz_err duty_list_read(struct duty_list *l, struct suit_board *suits, struct days_board *days,
@@ -370,7 +394,7 @@ enum gz_err duty_list_read(struct duty_list *l, struct suit_board *suits, struct
 {
     TRY(duty_list_begin(l));
     TRY(suit_board_unsued(suits, who, &l->unsued));
-    TRY(count_ready(l, &l->ready.n, &l->ready.total));
+    TRY(count_ready(l, &l->ready));
     TRY(suit_board_each(suits, who, &(struct board_look){0}, duty_list_add_suit, l));
     TRY(days_board_each(days, who, l->today, duty_list_add_days, l));
     return duty_list_end(l);

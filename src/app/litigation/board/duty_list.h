@@ -22,6 +22,7 @@ struct duty_list {
     struct duty_roster    roster;
 
     struct buf       duties, works, texts;
+    struct buf       ahead;    /* struct duty: days of suits that are in the calendar alone */
     struct buf       unsued;   /* struct unsued_loan; one that a last day tells is not ready */
     struct day_loans ready;    /* all that could be sued today */
     bool             has_days; /* works are sorted by loan */

@@ -30,6 +30,8 @@ static const struct duty_way named_ways[WAYS] = {
     [WAY_ASK_COURT] = {"ask_court", NULL, "去问", .place = PLACE_DAYS},
     [WAY_HEARING] = {"hearing", "要派人出庭。", "看案件", .place = PLACE_DAYS},
     [WAY_APPEAL] = {"appeal", NULL, "决定", .place = PLACE_DAYS},
+    [WAY_UNCOUNTED] = {"uncounted", "记录读不出来，不知道哪一天到期。", "查看",
+                       .place = PLACE_LOAN},
     [WAY_OF_SUIT] = {"of_suit", NULL, "去办", .place = PLACE_DAYS},
     [WAY_OF_LOAN] = {"of_loan", NULL, "去办", .place = PLACE_LOAN},
 };

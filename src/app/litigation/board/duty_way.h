@@ -42,6 +42,7 @@ enum duty_way_name {
     WAY_ASK_COURT,
     WAY_HEARING,
     WAY_APPEAL,
+    WAY_UNCOUNTED,
     WAY_OF_SUIT,
     WAY_OF_LOAN,
     WAYS

@@ -55,8 +55,6 @@ static const struct duty_way *way_of_suing(struct duty_list *l, struct day_row *
         n == 0 ? NULL : bsearch(&r->duty.loan_id, l->unsued.p, n, sizeof *loan, by_id);
     if (r->duty.urgency == DUTY_OVER) return duty_way_named(WAY_DECIDE);
     if (loan == NULL) return duty_way_named(WAY_OF_LOAN);
-    if (loan->is_ready && is_earlier(r->duty.on, l->ready.first_end))
-        l->ready.first_end = r->duty.on;
     loan->is_ready = false;
     return duty_way_named(loan->is_stopped ? WAY_MEND : WAY_SUE);
 }
@@ -119,6 +117,7 @@ const struct duty_way *duty_way_choose(struct duty_list *l, struct day_row *r)
                is_surety = day_row_is(r, "guarantor_limitation");
     const bool has_suit = json_is_string(json_object_get(r->row, "suit"));
     if (r->duty.group == DUTIES_COURT) return duty_way_named(WAY_ASK_COURT);
+    if (day_row_is(r, DAYS_UNKNOWN_CODE)) return duty_way_named(WAY_UNCOUNTED);
     if (json_is_true(json_object_get(r->row, "waits_for_review"))) {
         r->duty.is_mine = account_may(l->who, ACT_SUIT_REVIEW);
         return duty_way_named(r->duty.is_mine ? WAY_CONFIRM_WAIVER : WAY_WAIVED);

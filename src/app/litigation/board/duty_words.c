@@ -16,6 +16,8 @@ static enum gz_err say_loss(const struct duty_row *r, struct buf *out)
     const struct duty *d = r->first;
     const char        *loss = text_of(r, d->text.loss);
     if (d->is_held) return GZ_OK;
+    if (d->way == duty_way_named(WAY_UNCOUNTED))
+        return buf_add_all(out, text_of(r, d->text.todo), "，否则", loss, "。");
     if (d->way == duty_way_named(WAY_HEARING)) return buf_add_all(out, loss, "。");
     if (date_to_days(d->on) >= date_to_days(r->list->today))
         return buf_add_all(out, "过期则", loss, "。");

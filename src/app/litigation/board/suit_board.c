@@ -437,8 +437,9 @@ enum gz_err suit_board_unsued(struct suit_board *b, const struct permit *who, st
     TRY(bring_up_to_date(b));
     for (const struct listed_loan *l = b->loans; l < b->loans + b->loans_n; l++) {
         if (l->is_sued || !is_seen(who, &l->owner)) continue;
+        const struct date ends = l->ends == INT64_MAX ? (struct date){0} : date_of_days(l->ends);
         const struct unsued_loan one = {l->matter_id, l->total, l->result == RESULT_READY,
-                                        l->result == RESULT_STOP};
+                                        l->result == RESULT_STOP, ends};
         TRY(buf_add(out, (struct bytes){(const uint8_t *)&one, sizeof one}));
     }
     return GZ_OK;

@@ -29,6 +29,7 @@ struct unsued_loan {
     int64_t      id;
     struct money total;
     bool         is_ready, is_stopped;
+    struct date  first_end; /* of its rights, however far; year 0: unknown */
 };
 enum gz_err suit_board_unsued(struct suit_board *b, const struct permit *who, struct buf *out);
 /* A loan without a suit by its id: its row, and with it "on","findings" and "passed". A new

@@ -122,6 +122,7 @@ static void staff_see_what_their_branch_has_lent(void **state)
     assert_int_equal(unsued.n, 2 * sizeof *two);
     assert_true(two[0].id == ids[0] && two[1].id == ids[2] && two[1].is_ready);
     assert_int_equal(money_fen(two[1].total), 123456789);
+    assert_int_equal(two[1].first_end.month, 2);
 
     const struct permit other = {.act = ACT_SUIT_LIST, .unit = "澜屿支行"};
     json_t             *none = NULL;
