@@ -7,9 +7,11 @@
 #include "app/litigation/board/look_at_loans.h"
 #include "app/litigation/life_fixture.h"
 #include "app/log_fixture.h"
+#include "app/record/loan_text.h"
 #include "base/beijing.h"
 #include "store/db/schema.h"
 #include "store/evidence/matter.h"
+#include "store/litigation/kept_life.h"
 
 struct desk {
     struct installed_bank *b;
@@ -65,6 +67,9 @@ static enum gz_err tell_loan(void *said, const struct listed_days *loan)
         TRY(buf_addf(said, "%s %s %s %s;", json_member_str(loan->life, "contract_no"),
                      json_member_str(row, "code"), json_member_str(row, "last"),
                      json_member_str(row, "level")));
+    json_array_foreach(loan->ahead, i, row)
+        TRY(buf_addf(said, "ahead %s %s;", json_member_str(row, "code"),
+                     json_member_str(row, "last")));
     return GZ_OK;
 }
 
@@ -181,6 +186,26 @@ static void a_loan_that_cannot_be_read_stays_and_says_so(void **state)
     assert_board(&d, NULL, "2024-11-10", " uncounted 2024-11-10 red;");
 }
 
+static void a_suit_s_days_are_kept_before_they_are_listed(void **state)
+{
+    static const char life[] =
+        "{\"contract_no\":\"HT-1\",\"events\":["
+        "{\"event\":\"filed\",\"on\":\"2024-11-01\",\"suit\":\"S\",\"parties\":[\"B\"]},"
+        "{\"event\":\"hearing\",\"on\":\"2024-11-01\",\"suit\":\"S\",\"until\":\"2025-01-06\"}]}";
+    DEFER(desk_fini) struct desk d = open_desk(state);
+    DEFER(buf_fini) struct buf   sealed = {0};
+    struct db                   *db = d.b->f.db;
+    set_today("2024-11-02");
+    const int64_t id = id_of_loan(lend_guaranteed(&d, "HT-1", "一支行"));
+    assert_ok(loan_text_seal(&d.b->f.bank, db, id, KEPT_LIFE_ABOUT, bytes_str(life), &sealed));
+    assert_ok(db_begin(db));
+    assert_ok(kept_life_put(db, &(struct kept_life){.loan_id = id, .sealed = buf_bytes(&sealed)}));
+    assert_ok(db_commit(db));
+    assert_board(&d, NULL, "2024-11-02", "ahead accept 2024-11-08;ahead hearing 2025-01-06;");
+    assert_board(&d, "二支行", "2024-11-02", "");
+    assert_board(&d, NULL, "2024-12-07", "HT-1 accept 2024-11-08 ;HT-1 hearing 2025-01-06 yellow;");
+}
+
 static void a_destroyed_loan_goes_at_once(void **state)
 {
     DEFER(desk_fini) struct desk d = open_desk(state);
@@ -207,6 +232,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_contract_without_a_drawdown_counts_once_somebody_is_reminded),
         INSTALLED_TEST(loans_of_an_earlier_version_get_their_days),
         INSTALLED_TEST(a_loan_that_cannot_be_read_stays_and_says_so),
+        INSTALLED_TEST(a_suit_s_days_are_kept_before_they_are_listed),
         INSTALLED_TEST(a_destroyed_loan_goes_at_once),
     };
     assert(argc > 1);
