@@ -264,6 +264,8 @@ static void a_letter_is_offered_against_joint_guarantors_alone(void **state)
                "马爱民、何丽华，店2的保证人 1000.00 写催告 /notices?loans=L2&kind=guarantor\n",
                "who", "amount", "act", "to");
     CHECK_PAGE(&w.feng, SHOW_MINE, "查看 /loans/L2?right=guarantee\n", "act", "to");
+    json_object_set_new(w.lives[2], "borrower", json_string("马爱民水果店"));
+    CHECK_PAGE(&w.yu, SHOW_MINE, "马爱民、何丽华，马爱民水果店的保证人\n", "who");
     give_loan(2, "2026-06-25",
               SURETY("G", ",'mode':'joint'") ",{'event':'demand','on':'2026-12-20','party':'G',"
                                              "'sure':false}");
@@ -328,13 +330,14 @@ static void the_calendar_has_the_days_of_suits_however_far(void **state)
     (void)state;
     give_loan(1, "2026-06-01", FILED("S1", ""));
     give_loan(2, "2026-06-01", FILED("S2", TOLD("S2", "supplement_due", "2027-03-01")));
-    give_suit(2, SUIT_APPROVED);
-    CHECK_PAGE(&w.feng, SHOW_MINE, "", "code");
+    struct kept_case *c = give_suit(2, SUIT_APPROVED);
+    c->day.is_filed = true;
+    c->day.told = 1u << FILING_TASK_SUPPLEMENT_DUE;
+    CHECK_PAGE(&w.yu, SHOW_MINE, "sue -\nsupplement 2027-03-01\n", "code", "on");
     DEFER(json_unref) json_t *far = page_in_view(&w.yu, VIEW(SHOW_ALL));
     assert_member_text(far, "next", "{'date':'2027-03-01','items':[{'what':'补正','n':1}]}");
     read_list(&w.yu, &l);
     assert_int_equal(duty_list_works(&l, &work), 1);
-    assert_int_equal(day_task_of(&work->state, DAY_SUPPLEMENT).due.month, 3);
     assert_int_equal(day_task_of(&work->state, DAY_HAND_IN).due.month, 3);
 
     give_loan(3, "2026-06-01",

@@ -161,6 +161,20 @@ static struct duty dated_duty(const struct duty_list *l, const struct day_row *r
     return d;
 }
 
+/* A shop often bears its guarantor's name, so only whole names before the comma count. */
+static bool is_among_named(const char *who, const char *name)
+{
+    const char  *end = strstr(who, "，");
+    const size_t n = strlen(name), gap = strlen("、");
+    for (const char *at = who; end != NULL && at < end;) {
+        const char *next = strstr(at, "、");
+        if (next == NULL || next > end) next = end;
+        if ((size_t)(next - at) == n && memcmp(at, name, n) == 0) return true;
+        at = next + gap;
+    }
+    return false;
+}
+
 /* 何丽华，和兴建材的保证人. others: whom the same duty names already. */
 static enum gz_err keep_who(struct duty_list *l, const struct day_row *r, const char *others,
                             size_t *at)
@@ -171,7 +185,7 @@ static enum gz_err keep_who(struct duty_list *l, const struct day_row *r, const 
     const char                      *thing = json_member_str(r->row, "thing_name");
     const bool  is_guarantor = day_row_is(r, "guarantee") || day_row_is(r, "guarantor_limitation");
     const char *named = is_guarantor ? party : thing;
-    if (others != NULL && strstr(others, named) != NULL) return GZ_OK;
+    if (others != NULL && (named[0] == 0 || is_among_named(others, named))) return GZ_OK;
     if (borrower[0] == 0) borrower = json_member_str(r->loan->life, "contract_no");
     if (borrower[0] == 0) borrower = json_member_str(r->loan->life, "id");
     if (named[0] == 0) return keep_text(l, borrower, at);
@@ -335,14 +349,17 @@ static bool has_way(const void *ctx, const struct duty *d)
     return d->way != NULL;
 }
 
-/* A task that a last day tells loses its way, and with it its place. */
-static void drop_told_tasks(struct duty_list *l)
+/* A task that a last day tells loses its way, and with it its place. A fee or a supplement that
+ * none tells yet shows its day itself. */
+static void settle_tasks(struct duty_list *l)
 {
     struct duty_work *works;
     for (size_t i = duty_list_works(l, &works); i-- > 0;)
-        for (int k = 0; works[i].told != 0 && k < __builtin_popcount(works[i].tasks); k++) {
+        for (int k = 0; k < __builtin_popcount(works[i].tasks); k++) {
             struct duty *d = duty_list_at(l, works[i].first_duty + (size_t)k);
             if ((works[i].told >> d->task & 1) != 0) d->way = NULL;
+            if (d->task == DAY_FEE || d->task == DAY_SUPPLEMENT)
+                d->on = day_task_of(&works[i].state, d->task).due;
         }
     duty_list_keep(l, has_way, NULL);
 }
@@ -381,7 +398,7 @@ static enum gz_err count_ready(const struct duty_list *l, struct day_loans *out)
 enum gz_err duty_list_end(struct duty_list *l)
 {
     struct day_loans rest = {0};
-    drop_told_tasks(l);
+    settle_tasks(l);
     if (l->duties.n > 0)
         qsort_r(l->duties.p, duty_list_size(l), sizeof(struct duty), compare_duties, l);
     if (account_may(l->who, ACT_SUIT_DRAFT)) TRY(count_ready(l, &rest));
