@@ -62,7 +62,7 @@ test('nothing due: it says so, and names the next date', async () => {
     return route.fulfill({ response: answer, json })
   })
   await page.getByRole('heading', { name: '您今天没有到期的事' }).waitFor()
-  await page.getByText('下一个期限在 2031年3月5日。').waitFor()
+  await page.getByText('缴费、补正、开庭的下一个期限在 2031年3月5日。').waitFor()
   await page.getByText('没有要办的事').waitFor()
   await checkPage(page, 'today-nothing')
 })

@@ -58,10 +58,10 @@ const heading = computed(() => {
 const context = computed(() => {
   const { today: now, duty_counts, next } = today.value!
   const changed = duty_counts!.changed ? `有 ${duty_counts!.changed} 件案件的记录变了。` : ''
+  const isNextTold = !duty_counts!.must && next && next.date > now
   // Beyond the days that are listed, a right may end before the next day of a suit.
-  const isNextTold =
-    !duty_counts!.must && next && next.date > now && daysBetween(now, next.date) <= LISTED_DAYS
-  const coming = isNextTold ? `下一个期限在 ${dayOf(now, next.date)}。` : ''
+  const of = next && daysBetween(now, next.date) > LISTED_DAYS ? '缴费、补正、开庭的' : ''
+  const coming = isNextTold ? `${of}下一个期限在 ${dayOf(now, next.date)}。` : ''
   return `${monthDay(now)}，星期${weekday(now)}。${changed}${coming}`
 })
 
