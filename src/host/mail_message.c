@@ -95,6 +95,10 @@ enum gz_err mail_send(const struct mail_server *s, const struct mail_message *m,
         curl_easy_setopt(curl, CURLOPT_USERNAME, s->user);
         curl_easy_setopt(curl, CURLOPT_PASSWORD, s->password);
     }
+    /* So QUIT is said within the exchange, where it can be broken off. A handle that is closed
+     * would wait two minutes for its answer, and the bank's stop with it. */
+    curl_easy_setopt(curl, CURLOPT_FORBID_REUSE, 1L);
+    curl_easy_setopt(curl, CURLOPT_SERVER_RESPONSE_TIMEOUT, (long)MESSAGE_WITHIN_MS / 1000);
     curl_easy_setopt(curl, CURLOPT_MAIL_FROM, s->from);
     curl_easy_setopt(curl, CURLOPT_MAIL_RCPT, to);
     curl_easy_setopt(curl, CURLOPT_UPLOAD, 1L);
