@@ -23,6 +23,9 @@ static enum gz_err write_line(const struct reminder_digest *d, const struct remi
 {
     const int64_t left = days_left(d, l);
     const bool    is_suit = l->suit[0] != 0;
+    if (l->is_uncounted)
+        return buf_add_all(out, "\n贷款 ", l->loan[0] != 0 ? l->loan : "编号不详", "：", l->kind,
+                           "（请今天人工核对，见“全部期限”）\n");
     TRY(buf_addf(out, "\n%s %s：%s，%d年%d月%d日", is_suit ? "诉讼" : "贷款",
                  is_suit ? l->suit : l->loan, l->kind, l->last.year, l->last.month, l->last.day));
     if (left < 0) TRY(buf_add_str(out, "（已过，请决定怎么办）"));

@@ -10,6 +10,7 @@ struct reminder_line {
     const char          *code, *kind; /* "limitation", "诉讼时效" */
     struct date          last;
     enum reminder_reason reason;
+    bool                 is_uncounted; /* its day is only today's, and its handle may be "" */
 };
 
 struct reminder_digest {

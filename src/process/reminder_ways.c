@@ -15,7 +15,8 @@ static enum gz_err note_defect(bool is_wrong, const char *sentence, struct buf *
     return is_wrong ? buf_add_all(why, sentence, "\n") : GZ_OK;
 }
 
-/* *out is "" where no file is named, or it has a defect. */
+/* *out is "" where no file is named, or it has a defect. A path that leads to no file is not
+ * repeated: it may be the secret itself, written in the place of its file. */
 static enum gz_err read_secret(const struct config *config, const char *row, struct buf *kept,
                                const char **out, struct buf *why)
 {
@@ -28,8 +29,8 @@ static enum gz_err read_secret(const struct config *config, const char *row, str
     const enum gz_err e = file_read(path, SECRET_MAX, kept);
     while (kept->n > 0 && kept->p[kept->n - 1] <= ' ') kept->n--;
     if (e != GZ_OK || kept->n == 0 || !text_is_plain(buf_bytes(kept)))
-        return buf_addf(why, "%s 读不了：%s 须存在，只有一行，只用英文字母、数字和符号\n", row,
-                        path);
+        return buf_add_all(why, row, " 读不了：这里写文件的路径；",
+                           "文件须存在，只有一行，只用英文字母、数字和符号\n");
     TRY(buf_add_byte(kept, 0));
     *out = (const char *)kept->p;
     return GZ_OK;

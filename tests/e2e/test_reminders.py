@@ -3,6 +3,7 @@
 and three starts of a bank in which two guarantors' periods run out."""
 import os
 import re
+import sqlite3
 import time
 from datetime import date, datetime
 
@@ -57,6 +58,17 @@ class Bank:
         self.chain.start_all()
         until(Pages(self.port, "/api").is_open)
 
+    def damage_loan(self, handle):
+        """Nothing says any more whose it is, or when its rights end."""
+        self.chain.stop_all()
+        store = sqlite3.connect(self.folder / "bank.sqlite")
+        loan, = store.execute("SELECT id FROM matter WHERE handle = ?", [handle]).fetchone()
+        store.executescript(f"UPDATE record SET received_ms = 1 WHERE matter_id = {loan}"
+                            "  AND kind = 'loan.contract';"
+                            f"DELETE FROM loan_branch WHERE matter_id = {loan};"
+                            f"UPDATE kept_life SET has_failed = 1 WHERE loan_id = {loan}")
+        store.close()
+
     def take(self, wanted):
         """{who: text}, once so many have come and nothing more."""
         until(lambda: len(self.mail.mails) + len(self.chat.texts) >= wanted)
@@ -89,6 +101,7 @@ def check_trials(bank, check):
             ("错误码 93000", {**no_mail, "chat_kind": "feishu", "chat_url_file": "feishu",
                            "chat_secret_file": "wrong"}),
             ("chmod 600", {"mail_password_file": "open"}),
+            ("写文件的路径", {"chat_url_file": bank.chat.url("wecom")}),
             ("mail_from 须是", {"mail_from": '"a@b.example\\r\\nBcc: c"'}),
             ("不带用户名和密码", {"mail_url": f"smtp://a:{MAIL_PASSWORD}@127.0.0.1:{relay.port}"}),
             ("pages_url", {"pages_url": ""}),
@@ -142,10 +155,14 @@ def check_days(bank, yu, check):
     yu.ask("today/seen", {"duties": "all", "keys": [d["key"] for d in fresh_duties(yu)]})
     bank.restart("2026-09-16T09:30")
     check("after a look the next morning is quiet", bank.take(0) == {})
+    bank.damage_loan(shown["2026-10-13"])
     bank.restart("2026-09-16T14:00")
-    told = bank.take(3)
+    told = bank.take(4)
     check("what ends today is told in the afternoon all the same",
-          set(told) == {"yu", "feng", "chat"} and "1 项期限待办，1 项须今天办" in told["yu"], told)
+          {who for who, text in told.items() if "9月16日（今天）" in text} == {"yu", "feng", "chat"}
+          and "2 项须今天办" in told["yu"], told)
+    check("a loan that cannot be counted is told to all, and with no day",
+          len(told) == 4 and all("期限算不出来（请今天" in text for text in told.values()), told)
     log = (bank.chain.folder / "bank.log").read_text("utf-8")
     check("the log has no secret", not any(s in log for s in SECRETS))
 

@@ -34,7 +34,8 @@ struct reminder_round {
     struct reminding     *r;
     struct db            *db;
     struct reminder_clock clock;
-    json_t               *rows; /* keeps those of the duties */
+    json_t               *rows;     /* keeps those of the duties */
+    struct buf            branches; /* a struct loan_branch for each of them */
     size_t                duties_n;
     struct due_duty      *duties;
     struct reminder_line *lines;        /* room for as many */
@@ -45,6 +46,7 @@ struct reminder_round {
 static void reminder_round_fini(struct reminder_round *x)
 {
     json_decref(x->rows);
+    buf_fini(&x->branches);
     free(x->duties);
     free(x->lines);
     free(x->staff);
@@ -87,6 +89,8 @@ static enum gz_err copy_due_rows(void *ctx, const struct listed_days *loan)
                                  json_member_str(loan->life, "id"), "is_at_suit",
                                  !d.is_held && has_suit_page(loan->life, row));
         if (json_array_append_new(x->rows, copy) != 0) return GZ_MEMORY;
+        TRY(buf_add(&x->branches,
+                    (struct bytes){(const uint8_t *)loan->lent_by, sizeof *loan->lent_by}));
         for (size_t k = 0; k < COUNT_OF(members); k++) {
             const char *text = json_string_value(json_object_get(row, members[k]));
             if (text != NULL && json_object_set_new(copy, members[k], json_string(text)) != 0)
@@ -103,10 +107,10 @@ static bool has_mailbox(const struct reminder_round *x, int64_t account)
     return false;
 }
 
-/* GZ_MISSING: its loan was destroyed meanwhile. */
-static enum gz_err read_due_duty(const struct reminder_round *x, const json_t *row,
-                                 struct due_duty *d)
+/* A loan too damaged to tell who has it is nobody's: it is told, and keeps no other from it. */
+static enum gz_err read_due_duty(const struct reminder_round *x, size_t i, struct due_duty *d)
 {
+    const json_t           *row = json_array_get(x->rows, i);
     const struct duty_place at = {x->r->bank, x->db, x->r->house(x->r->ctx, BYTES_LIT(""))};
     struct duty_holder      holder;
     *d = (struct due_duty){json_integer_value(json_object_get(row, "loan_id")), .row = row};
@@ -114,24 +118,21 @@ static enum gz_err read_due_duty(const struct reminder_round *x, const json_t *r
     (void)snprintf(d->name, sizeof d->name, "%lld %s %s %s %s", (long long)d->loan_id,
                    json_member_str(row, "code"), json_member_str(row, "last"),
                    json_member_str(row, "level"), json_member_str(row, "suit"));
-    TRY(duty_holder_get(&at, d->loan_id, row, &holder));
+    memcpy(&d->lent_by, x->branches.p + i * sizeof d->lent_by, sizeof d->lent_by);
+    const enum gz_err e = duty_holder_get(&at, d->loan_id, row, &holder);
+    if (e != GZ_OK) return e == GZ_MISSING || e == GZ_CORRUPT ? GZ_OK : e;
     d->duty.has_looked = holder.has_looked;
     d->duty.owner = has_mailbox(x, holder.account) ? holder.account : 0;
-    return loan_branch_of(x->r->bank, x->db, d->loan_id, &d->lent_by);
+    return GZ_OK;
 }
 
 static enum gz_err read_due_duties(struct reminder_round *x)
 {
-    const json_t *row;
-    size_t        i;
-    x->duties = calloc(json_array_size(x->rows), sizeof *x->duties);
-    x->lines = calloc(json_array_size(x->rows), sizeof *x->lines);
+    x->duties_n = json_array_size(x->rows);
+    x->duties = calloc(x->duties_n, sizeof *x->duties);
+    x->lines = calloc(x->duties_n, sizeof *x->lines);
     if (x->duties == NULL || x->lines == NULL) return GZ_MEMORY;
-    json_array_foreach(x->rows, i, row) {
-        const enum gz_err e = read_due_duty(x, row, &x->duties[x->duties_n]);
-        if (e != GZ_OK && e != GZ_MISSING) return e;
-        x->duties_n += e == GZ_OK;
-    }
+    for (size_t i = 0; i < x->duties_n; i++) TRY(read_due_duty(x, i, &x->duties[i]));
     return GZ_OK;
 }
 
@@ -215,12 +216,14 @@ static enum gz_err mark_told(const struct reminder_round *x, const char *reader)
 static struct reminder_line line_of_duty(const struct due_duty *d, struct reminder_clock clock)
 {
     const bool is_at_suit = json_is_true(json_object_get(d->row, "is_at_suit"));
+    const bool is_uncounted = strcmp(json_member_str(d->row, "code"), DAYS_UNKNOWN_CODE) == 0;
     return (struct reminder_line){.loan = json_member_str(d->row, "loan"),
                                   .suit = is_at_suit ? json_member_str(d->row, "suit") : "",
                                   .code = json_member_str(d->row, "code"),
                                   .kind = json_member_str(d->row, "kind"),
                                   .last = d->duty.last,
-                                  .reason = reminder_reason_of(&d->duty, clock)};
+                                  .reason = reminder_reason_of(&d->duty, clock),
+                                  .is_uncounted = is_uncounted};
 }
 
 /* who NULL: the chat. Returns how many lines his digest has; 0: it is not his turn. The rows of a
