@@ -39,7 +39,7 @@ SAID: dict[str, Any] = {
     "POST /api/loans/find": {"text": "$contract"},
     "POST /api/notices/write": {"loans": ["$loan"], "kind": "demand"},
     "POST /api/notices/print": {"numbers": ["$letter"]},
-    "POST /api/notices/{id}/events": {"act": "arrived"},
+    "POST /api/notices/{id}/events": {"act": "arrived", "on": "2020-01-01"},
     "POST /api/filings/file": {"references": ["$suit"]},
     "POST /api/filings/site": {"references": ["$suit"]},
     "POST /api/filings/withdraw": "?reference=$suit",

@@ -123,8 +123,9 @@ static void offer_ways_to_send(const json_t *letter, const char *today, json_t *
     const struct act_field signed_for[] = {
         {.key = "on", .label = "签收日", .kind = "date", .known = today},
         {.key = "receipt", .label = "回执", .kind = "file", .hint = "他签了字的那一页。"}};
-    const struct act_field phone = {
-        .key = "phone", .label = "手机号", .known = json_member_str(letter, "phone")};
+    const struct act_field phone[] = {
+        {.key = "phone", .label = "手机号", .known = json_member_str(letter, "phone")},
+        {.key = "on", .label = "发出日", .kind = "date", .known = today}};
     const bool            has_address = json_member_bytes(letter, "address").n > 0;
     const struct page_act ways[] = {
         {.key = "post",
@@ -145,8 +146,8 @@ static void offer_ways_to_send(const json_t *letter, const char *today, json_t *
          .name = "登记短信",
          .says = "本系统不发短信：请用行里的短信平台发出下面的“短信全文”，发出以后在这里登记。",
          .done = "登记了。有了送达报告，请登记送达。",
-         .fields = &phone,
-         .fields_n = 1}};
+         .fields = phone,
+         .fields_n = COUNT_OF(phone)}};
     for (size_t i = 0; i < COUNT_OF(ways); i++) offer_notice_act(acts, &ways[i]);
 }
 
@@ -184,7 +185,7 @@ static void offer_outcomes(const struct opened_letter *o, struct date today, jso
     const struct page_act outcomes[] = {
         {.key = "arrived",
          .name = "登记送达",
-         .says = "信和回执一起存证，期限从送达日重新算。登记以后不能删除。",
+         .says = "信和回执一起存证。请照回执填写送达日：登记以后不能删除。",
          .done = "送达登记好了。",
          .is_main = o->course.state == LETTER_SENT,
          .fields = arrived,
@@ -214,7 +215,7 @@ static const char *why_outdated(const struct opened_letter *o, struct date today
 {
     if (o->course.state != LETTER_WRITTEN) return NULL;
     if (letter_is_overtaken(&o->facts, o->letter))
-        return "写好以后又有还款：还没有寄出的，请重写。";
+        return "写好以后又有还款、更正或状态变化：还没有寄出的，请重写。";
     if (date_to_days(letter_day(o->letter)) == date_to_days(today)) return NULL;
     return "这封信不是今天写的：还没有打印的，请重写。";
 }

@@ -53,6 +53,9 @@ static enum gz_err run_report(const struct letter_desk *d, struct page_call *cal
                               enum letter_state state)
 {
     struct letter_outcome o = {.state = state};
+    /* Today in its place would have limitation run from too late a day. */
+    if (state == LETTER_ARRIVED && json_object_get(call->body, "on") == NULL)
+        return refuse_notice(call, "请照回执填写“送达日”");
     TRY(take_notice_day(call, &o.on));
     TRY(take_receipt(call, &o.receipt));
     TRY(letter_report(d, call->names[0], &o, &call->why));

@@ -5,6 +5,7 @@
 #include "app/record/loan_text.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
+#include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
@@ -25,7 +26,8 @@ struct letter_reading {
     json_t                  *letters;
 };
 
-/* Those of a loan that was destroyed are passed over. */
+/* Those of a loan that was destroyed are passed over, and so is a damaged one, which must not take
+ * all others off the page. */
 static enum gz_err unseal_letter(void *ctx, const struct notice_letter *n)
 {
     const struct letter_reading     *x = ctx;
@@ -33,7 +35,10 @@ static enum gz_err unseal_letter(void *ctx, const struct notice_letter *n)
     struct matter                    loan;
     const enum gz_err                e =
         loan_text_open(x->l->bank, x->l->db, n->matter_id, n->number, n->sealed, &text);
-    if (e != GZ_OK) return e == GZ_ERASED ? GZ_OK : e;
+    if (e == GZ_CORRUPT)
+        log_line(LOG_WARNING, "notices", "a letter does not open matter=%lld",
+                 (long long)n->matter_id);
+    if (e != GZ_OK) return e == GZ_ERASED || e == GZ_CORRUPT ? GZ_OK : e;
     TRY(matter_get_id(x->l->db, n->loan_id, &loan));
     DEFER(json_unref) json_t *letter = json_loadb((const char *)text.p, text.n, 0, NULL);
     if (letter == NULL) return GZ_CORRUPT;

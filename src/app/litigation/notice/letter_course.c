@@ -59,8 +59,10 @@ struct letter_course letter_course_of(const struct loan_facts *f, const json_t *
 
 bool letter_is_overtaken(const struct loan_facts *f, const json_t *letter)
 {
-    const size_t then = (size_t)json_integer_value(json_object_get(letter, "records"));
+    static const char *const kinds[] = {"loan.repayment", "loan.status", "evidence.correction"};
+    const size_t             then = (size_t)json_integer_value(json_object_get(letter, "records"));
     for (size_t i = then; i < f->rows.records_n; i++)
-        if (bytes_eq(f->rows.records[i].kind, BYTES_LIT("loan.repayment"))) return true;
+        for (size_t k = 0; k < COUNT_OF(kinds); k++)
+            if (bytes_eq(f->rows.records[i].kind, bytes_str(kinds[k]))) return true;
     return false;
 }

@@ -21,5 +21,5 @@ struct letter_course {
 struct letter_course letter_course_of(const struct loan_facts *f, const json_t *letter);
 /* The day on which a notice arrived or was refused; else its own. */
 struct date          notice_record_day(const struct loan_facts *f, const struct voucher_record *r);
-/* Has a repayment been recorded since it was written? */
+/* Has a repayment, a correction or a status such as 结清 been recorded since it was written? */
 bool                 letter_is_overtaken(const struct loan_facts *f, const json_t *letter);

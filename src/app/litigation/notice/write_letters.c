@@ -8,6 +8,7 @@
 #include "app/loan/loan_reach.h"
 #include "base/beijing.h"
 #include "base/text.h"
+#include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -196,10 +197,23 @@ enum gz_err letters_write(const struct letter_desk *d, const struct letters_aske
 
 /* --- printing --------------------------------------------------------------------------------- */
 
+/* Adds the addressee of an unsent letter that may ask for what is no longer owed. */
+static enum gz_err name_if_overtaken(const struct letter_desk *d, const json_t *letter,
+                                     struct buf *names, struct buf *why)
+{
+    DEFER(opened_letter_fini) struct opened_letter o = {0};
+    if (json_equal(json_object_get(letter, "records"), json_object_get(letter, "records_now")))
+        return GZ_OK;
+    TRY(letter_open(d, json_member_bytes(letter, "number"), &o, why));
+    if (o.course.state != LETTER_WRITTEN || !letter_is_overtaken(&o.facts, letter)) return GZ_OK;
+    return buf_add_all(names, names->n > 0 ? "、" : "", json_member_str(letter, "to"));
+}
+
 enum gz_err letters_print(const struct letter_desk *d, const json_t *numbers, struct buf *out,
                           struct buf *why)
 {
-    DEFER(json_unref) json_t *letters = json_array();
+    DEFER(json_unref) json_t        *letters = json_array();
+    DEFER(wiped_buf_fini) struct buf overtaken = {0};
     if (!is_list_of_texts(numbers, LETTERS_PRINT_MAX)) {
         TRY(buf_addf(why, "一次打印 1 至 %d 封信：多的请分几次", LETTERS_PRINT_MAX));
         return GZ_MALFORMED;
@@ -208,6 +222,12 @@ enum gz_err letters_print(const struct letter_desk *d, const json_t *numbers, st
         json_t *letter = NULL;
         TRY(letter_read(d, bytes_str(json_string_value(json_array_get(numbers, i))), &letter, why));
         if (json_array_append_new(letters, letter) != 0) return GZ_MEMORY;
+        TRY(name_if_overtaken(d, letter, &overtaken, why));
+    }
+    if (overtaken.n > 0) {
+        TRY(buf_add_str(why, "写好以后又有还款、更正或状态变化，请先重写，或者不寄了："));
+        TRY(buf_add(why, buf_bytes(&overtaken)));
+        return GZ_CONFLICT;
     }
     TRY(letters_pdf(d->l->fonts, letters, out));
     DB_BEGIN(d->l->db);

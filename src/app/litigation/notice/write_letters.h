@@ -21,7 +21,8 @@ struct letters_asked {
 enum gz_err letters_write(const struct letter_desk *d, const struct letters_asked *asked,
                           json_t **out, struct buf *why);
 
-/* Appends one PDF: of each, in this order, the letter and its 送达回执. */
+/* Appends one PDF: of each, in this order, the letter and its 送达回执. GZ_CONFLICT: one is
+ * unsent, and its figures are overtaken (letter_course.h). */
 enum gz_err letters_print(const struct letter_desk *d, const json_t *numbers, struct buf *out,
                           struct buf *why);
 

@@ -407,6 +407,35 @@ static void another_sub_branch_has_no_part_in_a_letter(void **state)
     assert_int_equal(letters_print(&o.desk, numbers, &pdf, &o.why), GZ_MALFORMED);
 }
 
+static void a_letter_is_not_printed_for_what_was_paid_meanwhile(void **state)
+{
+    DEFER(office_fini) struct office o = {0};
+    DEFER(buf_fini) struct buf       pdf = {0};
+    open_office_after_maturity(&o, state, "2024-07-01");
+    assert_string_equal(write_kind(&o, NOTICE_DEMAND), "new");
+    DEFER(json_unref) json_t *numbers = json_pack("[s]", o.number);
+    record_guarantor(o.loan, "2024-03-01", JOINT);
+    assert_ok(letters_print(&o.desk, numbers, &pdf, &o.why));
+    record_repayment(o.loan, "2024-07-01", "60000.00", "940.00", "");
+    assert_int_equal(letters_print(&o.desk, numbers, &pdf, &o.why), GZ_CONFLICT);
+    assert_says(keep_said(&o, buf_bytes(&o.why)), "林晓岚");
+    assert_ok(post_on(&o, "2024-07-01", "1098765432")); /* it had left before */
+    assert_ok(letters_print(&o.desk, numbers, &pdf, &o.why));
+}
+
+static void a_damaged_letter_hides_no_other(void **state)
+{
+    DEFER(office_fini) struct office o = {0};
+    open_office_after_maturity(&o, state, "2024-07-01");
+    const struct notice_letter damaged = {id_of_loan(o.loan), .number = BYTES_LIT("TZ-1"),
+                                          .sealed = buf_bytes(&o.receipt), .state = LETTER_SENT};
+    assert_ok(db_begin(o.l.db));
+    assert_ok(notice_letter_add(o.l.db, &damaged));
+    assert_ok(db_commit(o.l.db));
+    assert_string_equal(write_kind(&o, NOTICE_DEMAND), "new");
+    assert_string_equal(listed_states(&o), "1");
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
@@ -418,6 +447,8 @@ int main(int argc, char **argv)
         INSTALLED_TEST(no_letter_promises_what_it_cannot_save),
         INSTALLED_TEST(a_gateways_report_counts_if_it_names_the_addressee),
         INSTALLED_TEST(another_sub_branch_has_no_part_in_a_letter),
+        INSTALLED_TEST(a_letter_is_not_printed_for_what_was_paid_meanwhile),
+        INSTALLED_TEST(a_damaged_letter_hides_no_other),
     };
     DEFER(fonts_close) struct fonts *opened = NULL;
     char                             folder[4096], program[4096];
