@@ -103,7 +103,8 @@ static enum gz_err add_waiver(const struct litigation *l, const struct page_call
     DEFER(loan_days_fini) struct loan_days loan = {0};
     const enum gz_err                      e =
         loan_days_read(l, &call->permit, w->matter_id, date_in_beijing(call->now), &loan);
-    if (e == GZ_MISSING || e == GZ_ERASED) return GZ_OK;
+    /* A damaged loan has its row on the page of today, and must not hide the others' waivers. */
+    if (e == GZ_MISSING || e == GZ_ERASED || e == GZ_CORRUPT) return GZ_OK;
     TRY(e);
     const json_t *entry = loan_days_entry(&loan, w->record);
     if (entry == NULL) return GZ_OK;

@@ -105,10 +105,11 @@ static enum gz_err place_in_loan(const struct record_entering *x, int64_t loan_i
         e = search_by_loan(x->db, loan_id, 0, note_first_record, &beside);
     TRY(e);
     TRY(loan_admit(x->bank, x->db, x->permit, loan_id));
-    return place_beside(x, beside, BYTES_LIT("page"), it);
+    return place_beside(x, beside, BYTES_LIT(ENTERED_SOURCE), it);
 }
 
-/* Event numbers are each source's own, so it goes under the source of the record that it is of. */
+/* Event numbers are each source's own, so it goes under the source of the record that it is of.
+ * GZ_CONFLICT: it would correct an entry of the list of last days, which would go on counting. */
 static enum gz_err place_at_record(const struct record_entering *x, struct bytes about,
                                    const char *field, const struct entered_item *it)
 {
@@ -116,6 +117,8 @@ static enum gz_err place_at_record(const struct record_entering *x, struct bytes
     struct record_origin             origin;
     TRY(record_get(x->db, about, &target));
     TRY(loan_admit(x->bank, x->db, x->permit, target.matter_id));
+    if (strcmp(field, "corrects") == 0 && strcmp(target.kind, ENTERED_KIND) == 0)
+        return GZ_CONFLICT;
     TRY(search_origin(x->db, &target, &origin));
     TRY(set_field(it, field, bytes_str(origin.number)));
     return place_beside(x, target.id, bytes_str(origin.source), it);
@@ -123,6 +126,8 @@ static enum gz_err place_at_record(const struct record_entering *x, struct bytes
 
 static enum gz_err explain_place(enum gz_err e, struct buf *why)
 {
+    if (e == GZ_CONFLICT)
+        return refuse_entry(why, e, "在这里更正，期限不会跟着变：请在这笔贷款的“期限”里更正或撤销");
     if (e != GZ_MISSING) return e;
     return refuse_entry(why, e, "没有这份合同或这条记录，或者它属于别的支行：请核对编号");
 }

@@ -11,6 +11,8 @@
 #include "app/bank.h"
 #include "store/people/account.h"
 
+#define ENTERED_SOURCE "page"
+#define ENTERED_KIND   "case.event" /* of what is entered for the list of last days */
 enum { ENTERED_FILES_MAX = 2 };
 
 struct record_entering {

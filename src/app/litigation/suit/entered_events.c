@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/evidence/enter_record.h"
 #include "app/litigation/suit/entered_form.h"
 #include "app/loan/loan_claim.h"
 #include "base/beijing.h"
@@ -87,11 +88,17 @@ static enum gz_err set_waiver_state(struct db *db, json_t *entry)
                                                                                  : GZ_MEMORY;
 }
 
+/* One that a system has sent has passed none of the checks of day, proof and person. */
+static bool is_entered_here(const struct loan_facts *f, const struct voucher_record *r)
+{
+    return record_holds(f, r, ENTERED_KIND) && bytes_eq(r->source, BYTES_LIT(ENTERED_SOURCE));
+}
+
 enum gz_err entered_events_read(struct db *db, const struct loan_facts *f, json_t **out)
 {
     DEFER(json_unref) json_t *entries = json_array();
     for (size_t i = 0; i < f->rows.records_n; i++) {
-        if (!record_holds(f, &f->rows.records[i], ENTERED_KIND)) continue;
+        if (!is_entered_here(f, &f->rows.records[i])) continue;
         DEFER(json_unref) json_t *entry = entry_of_record(&f->rows.records[i]);
         TRY(take_entry(entries, entry));
     }

@@ -58,7 +58,7 @@ const struct entered_form entered_forms[] = {
     {"refunded", "收到退费", "on=到账日 suit", NULL, false},
     {"retrial_asked", "申请了再审", "on=申请日 suit", NULL, false},
     {"enforcement", "申请了执行", "on=法院收件日 suit", NULL, true},
-    {"enforcement_ended", "执行结束", "on=结束日 suit how", NULL, false},
+    {"enforcement_ended", "执行结束", "on=结束日 suit how", NULL, true},
 };
 static const struct entered_form row_forms[] = {
     {"waived", "决定不办", "on code note? party?* suit? thing?", NULL, false},

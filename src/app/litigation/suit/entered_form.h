@@ -7,7 +7,6 @@
 
 #include "base/buf.h"
 
-#define ENTERED_KIND       "case.event"
 #define ENTERED_BANK       "本行"
 #define ENTERED_NO_THING   "无"
 #define ENTERED_SUIT_FRONT "窗口" /* begins the reference of a suit that was never drafted here */
@@ -19,7 +18,7 @@ struct entered_form {
      * label here. */
     const char *members;
     const char *says;       /* what follows from it; may be NULL */
-    bool        needs_scan; /* it keeps a right alive, which nobody's word alone may do */
+    bool        needs_scan; /* a right hangs on it, for which nobody's word is enough */
 };
 /* In the order of a suit's course. */
 extern const struct entered_form entered_forms[];

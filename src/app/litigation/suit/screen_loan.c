@@ -12,6 +12,7 @@
 #include "app/litigation/suit/loan_life.h"
 #include "app/litigation/suit/mendings.h"
 #include "app/litigation/suit/right_findings.h"
+#include "app/litigation/suit/suit_progress.h"
 #include "app/litigation/suit/suit_settings.h"
 #include "base/text.h"
 #include "host/json_member.h"
@@ -40,13 +41,16 @@ static enum gz_err find_end(const struct litigation *l, struct screened_loan *s)
 }
 
 /* One of before there were suits here, or by another way. */
-static enum gz_err find_earlier_suit(struct screened_loan *s)
+static enum gz_err find_earlier_suit(struct screened_loan *s, struct db *db)
 {
-    static const char *const filed[] = {"case.complaint", "court.receipt", "court.decision"};
+    static const char *const     filed[] = {"case.complaint", "court.receipt", "court.decision"};
+    DEFER(suit_fini) struct suit in_hand = {0};
+    const enum gz_err            e = suit_of_matter(db, s->facts.matter_id, &in_hand);
+    if (e != GZ_MISSING) TRY(e);
+    bool is_sued = suit_progress_has_other_on_paper(s->life, in_hand.reference);
     for (size_t i = 0; i < COUNT_OF(filed); i++)
-        if (loan_fact_record(&s->facts, filed[i], 0) != NULL)
-            return suit_findings_add(&s->findings, FINDING_SCREEN_EARLIER_SUIT, NULL);
-    return GZ_OK;
+        is_sued |= loan_fact_record(&s->facts, filed[i], 0) != NULL;
+    return is_sued ? suit_findings_add(&s->findings, FINDING_SCREEN_EARLIER_SUIT, NULL) : GZ_OK;
 }
 
 /* Of one that says how many there are; nothing where there is none. */
@@ -140,10 +144,11 @@ static enum gz_err screen_claim(const struct litigation *l, const json_t *answer
     return is_about_the_loan(e) ? note_refusal(s, FINDING_SCREEN_RECORDS, why) : e;
 }
 
-static enum gz_err screen_rights(const struct litigation *l, struct date today,
-                                 struct screened_loan *s)
+static enum gz_err screen_life(const struct litigation *l, struct date today,
+                               struct screened_loan *s)
 {
     TRY(loan_life_of(l, &s->facts, &s->claim, &s->life));
+    TRY(find_earlier_suit(s, l->db));
     return right_findings_add(s->life, s->suit, today, &s->findings);
 }
 
@@ -171,8 +176,7 @@ enum gz_err loan_screen(const struct litigation *l, bool by_contract, struct byt
     }
     TRY(loan_findings_add(&s.claim, s.suit, &s.findings));
     if (s.suit != NULL) {
-        TRY(find_earlier_suit(&s));
-        TRY(screen_rights(l, today, &s));
+        TRY(screen_life(l, today, &s));
         TRY(contract_signature_screen(&s.facts, &s.findings));
         TRY(collected_compare(&s.facts, s.suit, collected, &s.findings));
         TRY(find_collecting(&s, l->db));

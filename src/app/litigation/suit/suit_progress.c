@@ -61,6 +61,17 @@ bool suit_progress_is_at_counter(const json_t *life, const char *suit)
     return json_is_true(json_object_get(facts_of_suit(life, suit), "is_at_counter"));
 }
 
+bool suit_progress_has_other_on_paper(const json_t *life, const char *suit)
+{
+    const char *other;
+    json_t     *facts;
+    json_object_foreach(json_object_get(life, "suits"), other, facts)
+        if (strcmp(other, suit) != 0 && suit_progress_is_at_counter(life, other) &&
+            suit_progress_end(life, other) == NULL)
+            return true;
+    return false;
+}
+
 bool suit_progress_has_ended(const struct litigation *l, struct bytes reference)
 {
     DEFER(suit_fini) struct suit s = {0};

@@ -19,6 +19,8 @@ const json_t *suit_progress_end(const json_t *life, const char *suit);
 bool          suit_progress_is_appealed(const json_t *life, const char *suit);
 /* Has a person entered that it was handed in there? */
 bool          suit_progress_is_at_counter(const json_t *life, const char *suit);
+/* Was another than this one, which may be "", handed in there, and is it pending or judged? */
+bool          suit_progress_has_other_on_paper(const json_t *life, const char *suit);
 
 /* These read the loan, outside of a transaction. Has a suit that was filed from here such an end,
  * whatever state the court gives it? False too where that cannot be read. */

@@ -1,5 +1,6 @@
 /* What people enter moves the last days; what cannot have happened is refused. */
 #include "app/litigation/entering_fixture.h"
+#include "app/litigation/suit/suit_progress.h"
 #include "store/evidence/audit.h"
 
 /* "": there is no such row, or it lacks the member. */
@@ -47,6 +48,11 @@ static void a_suit_on_paper_runs_to_its_enforcement(void **state)
     desk_enter(&d, "decision_served", "2026-03-10", ",'party':'" ZHOU "'");
     assert_row(&d, "enforce", "last", "2028-04-07");
     assert_row(&d, "limitation", "last", "");
+    assert_refused(&d,
+                   say_as(&d, &d.officer, enter_event,
+                          "{'event':'enforcement_ended','on':'2026-04-07','how':'paid',"
+                          "'suit':'（2026）鲁9902民初1号','reason':'听说'}"),
+                   "请传扫描件");
 }
 
 static void who_is_not_sued_is_not_held(void **state)
@@ -55,6 +61,22 @@ static void who_is_not_sued_is_not_held(void **state)
     desk_enter(&d, "filed", "2026-01-05", ",'parties':'林晓岚'");
     assert_row(&d, "limitation", "state", "held");
     assert_row(&d, "guarantee", "state", "running");
+}
+
+static bool is_sued_besides(const struct desk *d, const char *suit)
+{
+    DEFER(loan_days_fini) struct loan_days days = desk_read(d);
+    return suit_progress_has_other_on_paper(days.life, suit);
+}
+
+static void a_suit_on_paper_stands_against_another_until_it_ends(void **state)
+{
+    struct desk d = desk_open(state, "2026-03-12");
+    desk_enter(&d, "filed", "2026-01-05", "");
+    assert_true(is_sued_besides(&d, ""));
+    assert_false(is_sued_besides(&d, d.suit));
+    desk_enter(&d, "returned", "2026-01-09", "");
+    assert_false(is_sued_besides(&d, ""));
 }
 
 static void what_cannot_have_happened_is_refused(void **state)
@@ -204,7 +226,30 @@ static void records_from_elsewhere_give_up_and_break_nothing(void **state)
               "'event':'asked','title':'问','right':'x','suit':'S','until':'2026-06-01'");
     record_on(d.loan, "2026-05-01", "case.event", "'event':'hearing','title':'开庭'");
     record_on(d.loan, "2026-05-01", "case.event", "'event':'other','title':'别的'");
+    record_on(d.loan, "2026-05-01", "case.event", "'event':'promised','title':'承诺'");
     assert_row(&d, "limitation", "last", "2027-06-03");
+}
+
+static void an_entry_is_changed_only_beside_its_last_day(void **state)
+{
+    struct desk d = desk_open(state, "2026-05-20");
+    desk_enter(&d, "promised", "2026-03-02", "");
+    record_on(d.loan, "2026-05-01", "case.event", "'event':'taken_back','title':'撤','about':'%s'",
+              d.record);
+    assert_row(&d, "limitation", "last", "2029-03-02");
+
+    const struct permit          permit = account_permit(&d.officer, ACT_SUIT_MEND);
+    const struct record_entering by = {&d.loan.b->f.bank, d.loan.b->f.db, &d.officer, &permit,
+                                       clock_now()};
+    DEFER(buf_fini) struct buf   why = {0};
+    DEFER(json_unref) json_t    *answer = NULL;
+    DEFER(json_unref)
+    json_t *said = json_of_quoted("{'key':'k','kind':'evidence.correction','fields':{'field':"
+                                  "'until','value':'2026-04-01','reason':'看错'}}");
+    json_object_set_new(said, "about", json_string(d.record));
+    assert_int_equal(enter_record(&by, said, &answer, &why), GZ_CONFLICT);
+    assert_ok(buf_add_byte(&why, 0));
+    assert_non_null(strstr((const char *)why.p, "“期限”里"));
 }
 
 static void a_court_that_was_asked_rests_for_a_week(void **state)
@@ -226,12 +271,14 @@ int main(int argc, char **argv)
     const struct CMUnitTest tests[] = {
         INSTALLED_TEST(a_suit_on_paper_runs_to_its_enforcement),
         INSTALLED_TEST(who_is_not_sued_is_not_held),
+        INSTALLED_TEST(a_suit_on_paper_stands_against_another_until_it_ends),
         INSTALLED_TEST(what_cannot_have_happened_is_refused),
         INSTALLED_TEST(a_wrong_entry_is_corrected_or_taken_back),
         INSTALLED_TEST(a_filing_stays_before_what_followed_it),
         INSTALLED_TEST(a_waiver_counts_once_another_has_confirmed_it),
         INSTALLED_TEST(a_right_that_is_renewed_comes_back),
         INSTALLED_TEST(records_from_elsewhere_give_up_and_break_nothing),
+        INSTALLED_TEST(an_entry_is_changed_only_beside_its_last_day),
         INSTALLED_TEST(a_court_that_was_asked_rests_for_a_week),
     };
     assert(argc > 1);
