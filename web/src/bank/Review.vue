@@ -59,7 +59,10 @@ const waivers = computed(() =>
 )
 const groups = computed((): Group<Item & { draft?: Waiting; waiver?: Waiver }>[] => [
   close.value,
-  { name: '决定不办', items: waivers.value },
+  {
+    name: asked.data.value?.has_more ? '决定不办还有更多，先列出最早的' : '决定不办',
+    items: waivers.value,
+  },
   usual.value,
 ])
 const items = computed(() => groups.value.flatMap((group) => group.items))

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import Blank from '../common/Blank.vue'
 import Mark from '../common/Mark.vue'
@@ -7,7 +7,7 @@ import { sentTimes } from '../common/acts'
 import { taken } from '../common/client'
 import { useKeys } from '../common/keys'
 import { useLoad } from '../common/load'
-import { stateOf } from '../common/states'
+import { isOver, stateOf } from '../common/states'
 import { bank } from './client'
 import Days from './days/Days.vue'
 import SueAgain from './days/SueAgain.vue'
@@ -95,14 +95,17 @@ useKeys({
   5: () => go('collected'),
 })
 
-const state = computed(
-  () =>
-    page.value &&
-    (stateOf({ ...page.value, is_changed: !!page.value.changes }) ?? {
-      word: page.value.label,
-      tone: STATES[page.value.state],
-    }),
-)
+/** A ruling that came on paper has ended the suit, whatever the court's platform still says. */
+const days = ref<InstanceType<typeof Days>>()
+const state = computed(() => {
+  const suit = page.value
+  if (!suit) return undefined
+  const end = days.value?.end
+  if (end && suit.state !== 'dropped' && !isOver(suit.filed?.stage))
+    return { word: end.title, tone: 'bad' as const }
+  const own = { word: suit.label, tone: STATES[suit.state] }
+  return stateOf({ ...suit, is_changed: !!suit.changes }) ?? own
+})
 /** Who drafted it last. */
 const by = computed(() => page.value?.history.filter((event) => event.what === '起草').at(-1)?.by)
 </script>
@@ -136,6 +139,7 @@ const by = computed(() => page.value?.history.filter((event) => event.what === '
     </p>
     <Days
       :key="`days ${page.id}`"
+      ref="days"
       class="no-print"
       :loan="page.id"
       :suit="page.reference"

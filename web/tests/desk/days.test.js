@@ -81,6 +81,8 @@ test('a suit that was handed in at the counter is followed on paper', async () =
   await checkPage(yu, 'days-form')
   await fill(days(yu), { 法院收件日: day(40) })
   await row(yu, '诉讼时效').getByText('诉讼中').waitFor()
+  const { drafts } = await must('yu', 'drafts', { loans: [loans.counter.id] })
+  assert.ok(drafts[0].findings.some(({ code }) => code === 'earlier_suit'))
 
   const late = days(yu).locator('.day', { hasText: '问立案庭' })
   await act(late, '问过了', { 法院怎么说: '下周立案' })
@@ -118,6 +120,7 @@ test('a suit that came back is brought again, at the counter', async () => {
   await yu.getByText('法院审查中').waitFor()
   await enter('裁定不予受理', { 收到裁定日: day(0), 凭据: SCAN })
   await days(yu).getByText('按较早的一天办理').waitFor()
+  await yu.getByText('法院审查中').waitFor({ state: 'detached' })
   await look(yu, 'days-again')
   await act(days(yu), '重新起诉', {})
   await title(yu, '可以起草')

@@ -33,6 +33,7 @@ const entered = computed(() =>
   [...(data.value?.entered ?? [])].reverse().sort((a, b) => b.on.localeCompare(a.on)),
 )
 const end = computed(() => (props.suit ? data.value?.ends[props.suit] : undefined))
+defineExpose({ end })
 
 const section = ref<HTMLElement>()
 watch(
