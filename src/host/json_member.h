@@ -1,6 +1,8 @@
 /* The text of a member of a jansson object, borrowed from it. object may be NULL. */
 #pragma once
 #include <jansson.h>
+#include <stdbool.h>
+#include <string.h>
 
 #include "base/bytes.h"
 
@@ -16,4 +18,16 @@ static inline struct bytes json_member_bytes(const json_t *object, const char *n
 {
     const json_t *value = json_object_get(object, name);
     return (struct bytes){(const uint8_t *)json_string_value(value), json_string_length(value)};
+}
+
+/* A member that is missing counts as the empty text. */
+static inline bool json_member_is(const json_t *object, const char *name, const char *text)
+{
+    return strcmp(json_member_str(object, name), text) == 0;
+}
+
+/* The text is copied. An empty one sets nothing. */
+static inline void json_member_set(json_t *object, const char *name, struct bytes text)
+{
+    if (text.n > 0) json_object_set_new(object, name, json_stringn((const char *)text.p, text.n));
 }

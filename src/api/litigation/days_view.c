@@ -15,11 +15,6 @@
 /* LAW 保全规定#23 */
 #define LIFT_FREEZE "还有财产被查封、冻结：请马上申请法院解除，否则要赔偿损失（保全规定第23条）。"
 
-static bool has_text(const json_t *object, const char *name, const char *text)
-{
-    return strcmp(json_member_str(object, name), text) == 0;
-}
-
 /* --- rows ------------------------------------------------------------------------------------- */
 
 static json_t *row_json(const json_t *life, const json_t *row)
@@ -56,7 +51,8 @@ static bool has_row(const json_t *rows, const char *code, const char *suit)
     const json_t *row;
     size_t        i;
     json_array_foreach(rows, i, row)
-        if (has_text(row, "code", code) && (suit == NULL || has_text(row, "suit", suit)))
+        if (json_member_is(row, "code", code) &&
+            (suit == NULL || json_member_is(row, "suit", suit)))
             return true;
     return false;
 }
@@ -157,7 +153,7 @@ static bool lacks_day_in_force(const struct loan_days *loan, const char *suit)
     const json_t *row;
     size_t        i;
     json_array_foreach(loan->rows, i, row)
-        if (has_text(row, "code", "limitation") && has_text(row, "suit", suit))
+        if (json_member_is(row, "code", "limitation") && json_member_is(row, "suit", suit))
             return suit_progress_last(loan->life, suit, "decided decision_served") != NULL;
     return false;
 }
@@ -244,7 +240,7 @@ enum gz_err days_withdrawn_json(const struct loan_days *loan, const char *suit, 
     TRY(last_days_of(loan->life, loan->today, more, &rows));
     json_t *list = json_array();
     for (size_t i = 0; i < json_array_size(rows); i++)
-        if (has_text(json_array_get(rows, i), "who", "bank"))
+        if (json_member_is(json_array_get(rows, i), "who", "bank"))
             json_array_append_new(list, row_json(loan->life, json_array_get(rows, i)));
     *out = json_pack("{s:o, s:s*, s:s*}", "rows", list, "stop",
                      suit_progress_is_appealed(loan->life, suit) ? suit_progress_stop : NULL,

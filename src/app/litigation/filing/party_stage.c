@@ -18,11 +18,6 @@ const char *party_stage_name(enum party_stage s)
 
 /* --- entries ---------------------------------------------------------------------------------- */
 
-static bool entry_says(const json_t *entry, const char *member, const char *word)
-{
-    return strcmp(json_member_str(entry, member), word) == 0;
-}
-
 /* The bit of whom it names; 0: nobody. */
 static uint64_t entry_party(const json_t *entry)
 {
@@ -40,24 +35,24 @@ bool docket_has_service(const json_t *status)
     const json_t *entry;
     size_t        i;
     json_array_foreach(json_object_get(status, "docket"), i, entry)
-        if (entry_says(entry, "code", "served")) return true;
+        if (json_member_is(entry, "code", "served")) return true;
     return false;
 }
 
 /* Older entries have no result, and say in their text alone that the parties have settled. */
 static bool is_mediation(const json_t *entry)
 {
-    return entry_says(entry, "code", "decision") &&
-           (entry_says(entry, "result", "mediation") ||
-            (entry_says(entry, "result", "") &&
+    return json_member_is(entry, "code", "decision") &&
+           (json_member_is(entry, "result", "mediation") ||
+            (json_member_is(entry, "result", "") &&
              strstr(json_member_str(entry, "text"), "调解") != NULL));
 }
 
 /* A ruling, as on a preservation, decides nothing of the claim. */
 static bool is_judgment(const json_t *entry)
 {
-    return entry_says(entry, "code", "decision") && !entry_says(entry, "result", "ruling") &&
-           !is_mediation(entry);
+    return json_member_is(entry, "code", "decision") &&
+           !json_member_is(entry, "result", "ruling") && !is_mediation(entry);
 }
 
 const json_t *docket_hearing(const json_t *status)
@@ -65,13 +60,13 @@ const json_t *docket_hearing(const json_t *status)
     const json_t *entry, *hearing = NULL;
     size_t        i;
     json_array_foreach(json_object_get(status, "docket"), i, entry) {
-        if (entry_says(entry, "code", "hearing")) hearing = entry;
+        if (json_member_is(entry, "code", "hearing")) hearing = entry;
         if (is_judgment(entry) || is_mediation(entry) ||
-            entry_says(entry, "code", "appeal_decision"))
+            json_member_is(entry, "code", "appeal_decision"))
             hearing = NULL;
     }
-    return entry_says(status, "state", "withdrawn") ||
-                   entry_says(status, "state", "deemed_withdrawn")
+    return json_member_is(status, "state", "withdrawn") ||
+                   json_member_is(status, "state", "deemed_withdrawn")
                ? NULL
                : hearing;
 }
@@ -99,7 +94,7 @@ static enum gz_err read_service(const json_t *status, struct party_places places
     size_t              i;
     json_array_foreach(json_object_get(status, "docket"), i, entry) {
         struct date day;
-        if (!entry_says(entry, "code", "served")) continue;
+        if (!json_member_is(entry, "code", "served")) continue;
         TRY(docket_day(entry, &day));
         named |= entry_party(entry);
         if ((entry_party(entry) & places.his) != 0)
@@ -142,7 +137,7 @@ static void walk_to(struct party_walk *w, enum party_stage stage, const json_t *
 static void walk_judgment(struct party_walk *w, const json_t *entry)
 {
     const bool is_first_instance = is_judgment(entry);
-    if (!is_first_instance && !entry_says(entry, "code", "appeal_decision")) return;
+    if (!is_first_instance && !json_member_is(entry, "code", "appeal_decision")) return;
     w->at.judgment = entry;
     w->at.appeal_by = (struct date){0};
     w->has_appealed = !is_first_instance;
@@ -152,12 +147,12 @@ static void walk_judgment(struct party_walk *w, const json_t *entry)
 static enum gz_err walk_his_entry(struct party_walk *w, const json_t *entry)
 {
     struct date day;
-    if (entry_says(entry, "code", "appeal")) w->has_appealed = true;
-    if (entry_says(entry, "code", "defence")) w->answered |= entry_party(entry);
-    if (entry_says(entry, "code", "dropped")) w->dropped |= entry_party(entry);
-    if (entry_says(entry, "code", "dropped") && w->dropped == w->his)
+    if (json_member_is(entry, "code", "appeal")) w->has_appealed = true;
+    if (json_member_is(entry, "code", "defence")) w->answered |= entry_party(entry);
+    if (json_member_is(entry, "code", "dropped")) w->dropped |= entry_party(entry);
+    if (json_member_is(entry, "code", "dropped") && w->dropped == w->his)
         walk_to(w, PARTY_DROPPED, entry);
-    if (!entry_says(entry, "code", "decision_served")) return GZ_OK;
+    if (!json_member_is(entry, "code", "decision_served")) return GZ_OK;
     if (w->at.judgment == NULL || (w->at.appeal_by.year != 0 && w->handed != entry_party(entry)))
         return GZ_OK;
     w->handed = entry_party(entry);
@@ -178,11 +173,12 @@ static enum gz_err walk_entry(struct party_walk *w, const json_t *entry)
                  {"dismissed", PARTY_DISMISSED}};
     if (w->at.stage == PARTY_DROPPED) return GZ_OK;
     for (size_t i = 0; i < COUNT_OF(moves); i++)
-        if (entry_says(entry, "code", moves[i].code)) walk_to(w, moves[i].stage, entry);
-    if (entry_says(entry, "code", "accepted")) w->is_small = entry_says(entry, "result", "small");
+        if (json_member_is(entry, "code", moves[i].code)) walk_to(w, moves[i].stage, entry);
+    if (json_member_is(entry, "code", "accepted"))
+        w->is_small = json_member_is(entry, "result", "small");
     if (is_mediation(entry)) walk_to(w, PARTY_MEDIATED, entry);
     /* What was agreed holds from its signature on, and a dismissal asks nothing of him. */
-    if (entry_says(entry, "code", "effective") && w->at.stage < PARTY_MEDIATED)
+    if (json_member_is(entry, "code", "effective") && w->at.stage < PARTY_MEDIATED)
         walk_to(w, PARTY_IN_FORCE, entry);
     walk_judgment(w, entry);
     return (entry_party(entry) & w->his) != 0 ? walk_his_entry(w, entry) : GZ_OK;
@@ -204,9 +200,9 @@ static enum party_stage stage_today(const struct party_walk *w, const json_t *st
 {
     const enum party_stage stage = w->at.stage;
     struct date            day;
-    if (entry_says(status, "state", "withdrawn")) return PARTY_WITHDRAWN;
-    if (entry_says(status, "state", "deemed_withdrawn")) return PARTY_DEEMED_WITHDRAWN;
-    if (!w->is_decided && entry_says(status, "state", "concluded")) return PARTY_CONCLUDED;
+    if (json_member_is(status, "state", "withdrawn")) return PARTY_WITHDRAWN;
+    if (json_member_is(status, "state", "deemed_withdrawn")) return PARTY_DEEMED_WITHDRAWN;
+    if (!w->is_decided && json_member_is(status, "state", "concluded")) return PARTY_CONCLUDED;
     if (stage == PARTY_JUDGED || stage == PARTY_APPEALED) return stage_of_judgment(w, today);
     if (stage == PARTY_SERVED) return w->at.may_answer ? PARTY_SERVED : PARTY_WAITING;
     const bool is_past = stage == PARTY_HEARING &&

@@ -9,11 +9,6 @@
 #include "host/json_ref.h"
 #include "litigation/suit_fact.h"
 
-static bool member_is(const json_t *object, const char *member, const char *word)
-{
-    return strcmp(json_member_str(object, member), word) == 0;
-}
-
 static struct date day_of_row(const json_t *row, const char *member)
 {
     struct date day = {0};
@@ -30,9 +25,10 @@ static int64_t days_until(const json_t *row, const char *member, struct date tod
 
 static bool kind_for_row(const json_t *row, enum notice_kind *out)
 {
-    if (member_is(row, "code", "call")) *out = NOTICE_CALL;
-    else if (member_is(row, "code", "limitation")) *out = NOTICE_DEMAND;
-    else if (member_is(row, "code", "guarantee") || member_is(row, "code", "guarantor_limitation"))
+    if (json_member_is(row, "code", "call")) *out = NOTICE_CALL;
+    else if (json_member_is(row, "code", "limitation")) *out = NOTICE_DEMAND;
+    else if (json_member_is(row, "code", "guarantee") ||
+             json_member_is(row, "code", "guarantor_limitation"))
         *out = NOTICE_GUARANTOR;
     else return false;
     return true;
@@ -42,9 +38,10 @@ static bool kind_for_row(const json_t *row, enum notice_kind *out)
 static bool has_guarantee_mode(const json_t *life, const json_t *row, const char *mode)
 {
     const json_t *parties = json_object_get(life, "parties");
-    for (size_t i = 0; member_is(row, "code", "guarantee") && i < json_array_size(parties); i++)
-        if (member_is(json_array_get(parties, i), "key", json_member_str(row, "party")))
-            return member_is(json_array_get(parties, i), "mode", mode);
+    for (size_t i = 0; json_member_is(row, "code", "guarantee") && i < json_array_size(parties);
+         i++)
+        if (json_member_is(json_array_get(parties, i), "key", json_member_str(row, "party")))
+            return json_member_is(json_array_get(parties, i), "mode", mode);
     return false;
 }
 
@@ -60,8 +57,9 @@ bool letter_is_about_row(const json_t *letter, const json_t *row)
     enum notice_kind kind;
     if (!kind_for_row(row, &kind) || kind != letter_kind(letter)) return false;
     if (kind == NOTICE_CALL) return json_is_true(json_object_get(letter, "is_borrower"));
-    return kind == NOTICE_DEMAND || member_is(row, "party", json_member_str(letter, "party")) ||
-           member_is(row, "party_name", json_member_str(letter, "to"));
+    return kind == NOTICE_DEMAND ||
+           json_member_is(row, "party", json_member_str(letter, "party")) ||
+           json_member_is(row, "party_name", json_member_str(letter, "to"));
 }
 
 /* Rows come by their last day. Of several notes the first that can still be saved counts. */
@@ -153,7 +151,7 @@ enum gz_err letter_effect_to_come(const json_t *life, const json_t *letter, stru
     *due = letter_saves_row(life, now, today, &kind) ? day_of_row(now, "last") : (struct date){0};
     if (letter_kind(letter) == NOTICE_CALL) return say_call(letter, out);
     if (now == NULL) return buf_add_str(out, "现在没有哪个期限靠这封信；它是催收的证据。");
-    if (!member_is(now, "code", "guarantee")) return say_limitation(now, then, today, out);
+    if (!json_member_is(now, "code", "guarantee")) return say_limitation(now, then, today, out);
     return say_guarantee(life, now, today, out);
 }
 
@@ -167,9 +165,9 @@ enum gz_err letter_effect_reached(const json_t *life, const json_t *letter, stru
     TRY(last_days_of(life, today, NULL, &rows));
     const json_t *row = row_of_letter(rows, letter, today);
     if (row == NULL) return buf_add_str(out, "信和回执已经存证。");
-    if (member_is(row, "code", "guarantee"))
+    if (json_member_is(row, "code", "guarantee"))
         TRY(buf_add_str(out, "单凭这封信，还不能说保住了他的保证责任。"));
-    if (member_is(row, "code", "guarantor_limitation"))
+    if (json_member_is(row, "code", "guarantor_limitation"))
         TRY(buf_add_str(out, "他的保证责任保住了。"));
     return buf_add_all(out, json_member_str(row, "says"), "。");
 }

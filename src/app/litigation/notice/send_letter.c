@@ -38,11 +38,6 @@ static void letter_record_fini(struct letter_record *r)
     wiped_buf_fini(&r->paper);
 }
 
-static void set_notice_field(json_t *fields, const char *name, struct bytes text)
-{
-    if (text.n > 0) json_object_set_new(fields, name, json_stringn((const char *)text.p, text.n));
-}
-
 /* People know the day alone: today it is now, else its first second; never before the sending.
  */
 static void set_notice_moment(json_t *fields, const char *name, struct date day, struct time now)
@@ -53,7 +48,7 @@ static void set_notice_moment(json_t *fields, const char *name, struct date day,
     if (time_decode(json_member_bytes(fields, "occurred_at"), &sent) == GZ_OK &&
         time_cmp(moment, sent) < 0)
         moment = sent;
-    set_notice_field(fields, name, bytes_str(time_encode(moment, BEIJING_MINUTES, text)));
+    json_member_set(fields, name, bytes_str(time_encode(moment, BEIJING_MINUTES, text)));
 }
 
 static bool is_by_message(const json_t *fields)
@@ -75,15 +70,15 @@ static void describe_letter(const json_t *letter, json_t *fields)
     const char        *kind = is_by_message(fields) ? "短信催收" : "催收函";
     char               hex[2 * HASH_SIZE + 1];
     text_to_hex(BYTES_OF(digest.b), hex);
-    set_notice_field(fields, "content_sm3", bytes_str(hex));
-    set_notice_field(fields, "notice_no", json_member_bytes(letter, "number"));
-    set_notice_field(fields, "notice_kind",
-                     bytes_str(letter_kind(letter) == NOTICE_CALL ? "宣布提前到期" : kind));
+    json_member_set(fields, "content_sm3", bytes_str(hex));
+    json_member_set(fields, "notice_no", json_member_bytes(letter, "number"));
+    json_member_set(fields, "notice_kind",
+                    bytes_str(letter_kind(letter) == NOTICE_CALL ? "宣布提前到期" : kind));
     if (!json_is_true(json_object_get(letter, "is_borrower")) ||
         bytes_eq(to, json_member_bytes(letter, "borrower")))
-        set_notice_field(fields, "party.name", to);
+        json_member_set(fields, "party.name", to);
     if (letter_kind(letter) == NOTICE_CALL || json_object_get(letter, "doubt") == NULL)
-        set_notice_field(fields, "amount", json_member_bytes(letter, "amount"));
+        json_member_set(fields, "amount", json_member_bytes(letter, "amount"));
 }
 
 struct audited_notice {
@@ -157,8 +152,8 @@ static enum gz_err describe_outcome(const struct letter_desk *d, const json_t *l
 {
     const char *arrived = is_by_message(r->fields) ? "已送达" : "已签收";
     const char *failed = o->state == LETTER_REFUSED ? "拒收" : "未送达";
-    set_notice_field(r->fields, "delivery",
-                     bytes_str(o->state == LETTER_ARRIVED ? arrived : failed));
+    json_member_set(r->fields, "delivery",
+                    bytes_str(o->state == LETTER_ARRIVED ? arrived : failed));
     if (o->state != LETTER_RETURNED) set_notice_moment(r->fields, "delivered_at", o->on, d->now);
     return draw_with_receipt(d, letter, o->receipt, r, why);
 }
@@ -185,7 +180,7 @@ enum gz_err letter_report(const struct letter_desk *d, struct bytes number,
     if (o->state == LETTER_ARRIVED && o->receipt.n == 0 && x.course.vague_report == NULL)
         return refuse_sending(why, GZ_MALFORMED, "请附上“回执”：没有它，证明不了送达");
     for (size_t i = 0; i < COUNT_OF(as_sent); i++)
-        set_notice_field(r.fields, as_sent[i], loan_fact(&x.facts, x.course.sending, as_sent[i]));
+        json_member_set(r.fields, as_sent[i], loan_fact(&x.facts, x.course.sending, as_sent[i]));
     TRY(loan_day(json_member_bytes(r.fields, "occurred_at"), &sent_on));
     TRY(check_letter_day(d, o->on, sent_on, "寄出", why));
     describe_letter(x.letter, r.fields);
@@ -229,7 +224,7 @@ static enum gz_err describe_message(struct bytes phone, json_t *fields, struct b
     if (!read_grouped_number(phone, number) || strlen(number) != MOBILE_DIGITS ||
         strspn(number, "0123456789") != MOBILE_DIGITS || number[0] != '1')
         return refuse_sending(why, GZ_MALFORMED, "“手机号”须为 1 开头的 11 位数字");
-    set_notice_field(fields, "target", bytes_str(number));
+    json_member_set(fields, "target", bytes_str(number));
     return GZ_OK;
 }
 
@@ -238,14 +233,14 @@ static enum gz_err describe_sending(const json_t *letter, const struct letter_se
 {
     static const char *const channels[] = {
         [LETTER_BY_POST] = "信函", [LETTER_BY_MESSAGE] = "短信", [LETTER_BY_HAND] = "上门"};
-    set_notice_field(fields, "channel", bytes_str(channels[s->way]));
-    set_notice_field(fields, "delivery", BYTES_LIT("待回执"));
+    json_member_set(fields, "channel", bytes_str(channels[s->way]));
+    json_member_set(fields, "delivery", BYTES_LIT("待回执"));
     describe_letter(letter, fields);
     if (s->way == LETTER_BY_MESSAGE) return describe_message(s->phone, fields, why);
     if (s->way == LETTER_BY_HAND)
         return s->receipt.n > 0 ? GZ_OK
                                 : refuse_sending(why, GZ_MALFORMED, "请附上他签了字的“回执”");
-    set_notice_field(fields, "target", json_member_bytes(letter, "address"));
+    json_member_set(fields, "target", json_member_bytes(letter, "address"));
     return describe_post(letter, s->tracking, fields, why);
 }
 

@@ -12,17 +12,7 @@
 #include "host/json_ref.h"
 #include "store/litigation/waiver.h"
 
-static bool member_is(const json_t *object, const char *name, const char *text)
-{
-    return strcmp(json_member_str(object, name), text) == 0;
-}
-
 /* --- from records ----------------------------------------------------------------------------- */
-
-static void set_bytes(json_t *entry, const char *key, struct bytes text)
-{
-    if (text.n > 0) json_object_set_new(entry, key, json_stringn((const char *)text.p, text.n));
-}
 
 static json_t *entry_of_record(const struct voucher_record *r)
 {
@@ -32,14 +22,14 @@ static json_t *entry_of_record(const struct voucher_record *r)
     struct time at;
     for (const struct entered_member *m = entered_members; m < entered_members + entered_members_n;
          m++)
-        set_bytes(entry, m->key, voucher_recorded(r, bytes_str(m->field)));
+        json_member_set(entry, m->key, voucher_recorded(r, bytes_str(m->field)));
     for (size_t i = 0; i < COUNT_OF(others); i++)
-        set_bytes(entry, others[i][0], voucher_recorded(r, bytes_str(others[i][1])));
+        json_member_set(entry, others[i][0], voucher_recorded(r, bytes_str(others[i][1])));
     if (time_decode(json_member_bytes(entry, "on"), &at) == GZ_OK)
         json_object_set_new(entry, "on", json_day(date_in_beijing(at)));
-    set_bytes(entry, "record", r->id);
-    set_bytes(entry, "first", r->id);
-    if (voucher_recorded(r, BYTES_LIT("proof")).n > 0) set_bytes(entry, "scan", r->id);
+    json_member_set(entry, "record", r->id);
+    json_member_set(entry, "first", r->id);
+    if (voucher_recorded(r, BYTES_LIT("proof")).n > 0) json_member_set(entry, "scan", r->id);
     return entry;
 }
 
@@ -49,7 +39,7 @@ static size_t find_newest(const json_t *entries, const char *record)
     const json_t *entry, *first = NULL;
     size_t        i, found = json_array_size(entries);
     json_array_foreach(entries, i, entry) {
-        if (member_is(entry, "record", record)) first = json_object_get(entry, "first");
+        if (json_member_is(entry, "record", record)) first = json_object_get(entry, "first");
         if (json_equal(json_object_get(entry, "first"), first)) found = i;
     }
     return found;
@@ -64,7 +54,7 @@ static enum gz_err take_entry(json_t *entries, json_t *entry)
     if (earlier == NULL)
         return is_answer || json_array_append(entries, entry) == 0 ? GZ_OK : GZ_MEMORY;
     if (is_answer) {
-        if (member_is(entry, "event", "taken_back"))
+        if (json_member_is(entry, "event", "taken_back"))
             json_object_set_new(earlier, "state", json_string("taken_back"));
         return json_object_set(earlier, "answer", entry) == 0 ? GZ_OK : GZ_MEMORY;
     }
@@ -103,7 +93,7 @@ enum gz_err entered_events_read(struct db *db, const struct loan_facts *f, json_
         TRY(take_entry(entries, entry));
     }
     for (size_t i = 0; i < json_array_size(entries); i++)
-        if (member_is(json_array_get(entries, i), "event", "waived"))
+        if (json_member_is(json_array_get(entries, i), "event", "waived"))
             TRY(set_waiver_state(db, json_array_get(entries, i)));
     *out = json_incref(entries);
     return entries == NULL ? GZ_MEMORY : GZ_OK;
@@ -118,11 +108,11 @@ static size_t place_among(const json_t *events, const json_t *event)
     const json_t *other;
     size_t        i;
     json_array_foreach(events, i, other) {
-        const bool follows =
-            member_is(event, "event", "filed") ||
-            (member_is(event, "event", "decided") && member_is(other, "event", "decision_served"));
-        if (follows && member_is(other, "on", json_member_str(event, "on")) &&
-            member_is(other, "suit", json_member_str(event, "suit")))
+        const bool follows = json_member_is(event, "event", "filed") ||
+                             (json_member_is(event, "event", "decided") &&
+                              json_member_is(other, "event", "decision_served"));
+        if (follows && json_member_is(other, "on", json_member_str(event, "on")) &&
+            json_member_is(other, "suit", json_member_str(event, "suit")))
             return i;
     }
     return json_array_size(events);
@@ -140,7 +130,7 @@ static void note_suit(const json_t *entry, json_t *life)
                             strncmp(reference, ENTERED_SUIT_FRONT, strlen(ENTERED_SUIT_FRONT)) == 0
                                 ? json_pack("{s:b}", "is_entered", true)
                                 : json_object());
-    if (member_is(entry, "event", "filed"))
+    if (json_member_is(entry, "event", "filed"))
         json_object_set_new(json_object_get(suits, reference), "is_at_counter", json_true());
     for (size_t i = 0; i < COUNT_OF(told); i++)
         if (json_object_get(entry, told[i][0]) != NULL)
@@ -154,9 +144,10 @@ static enum gz_err join_entry(const json_t *recorded, json_t *life)
     DEFER(json_unref) json_t        *entry = NULL;
     const enum gz_err                e = entered_read(life, recorded, &entry, &why);
     if (e != GZ_OK) return e == GZ_MALFORMED ? GZ_OK : e;
-    if (member_is(entry, "event", "filed") && json_object_get(entry, "suit") == NULL) return GZ_OK;
+    if (json_member_is(entry, "event", "filed") && json_object_get(entry, "suit") == NULL)
+        return GZ_OK;
     json_t *event = entered_event(entry), *list = json_object_get(life, "events");
-    if (member_is(entry, "event", "asked") || member_is(recorded, "state", "waits")) {
+    if (json_member_is(entry, "event", "asked") || json_member_is(recorded, "state", "waits")) {
         if (json_object_get(life, "remarks") == NULL)
             json_object_set_new(life, "remarks", json_array());
         list = json_object_get(life, "remarks");
@@ -170,7 +161,7 @@ enum gz_err entered_events_join(const json_t *entries, json_t *life)
     const json_t *entry;
     size_t        i;
     json_array_foreach(entries, i, entry)
-        if (member_is(entry, "state", "counts") || member_is(entry, "state", "waits"))
+        if (json_member_is(entry, "state", "counts") || json_member_is(entry, "state", "waits"))
             TRY(join_entry(entry, life));
     return GZ_OK;
 }
@@ -199,7 +190,7 @@ bool entered_event_names_row(const json_t *entry, const json_t *row)
 {
     for (size_t i = 0; i < COUNT_OF(row_keys); i++)
         if (json_object_get(entry, row_keys[i]) != NULL &&
-            !member_is(row, row_keys[i], json_member_str(entry, row_keys[i])))
+            !json_member_is(row, row_keys[i], json_member_str(entry, row_keys[i])))
             return false;
     return true;
 }
@@ -220,7 +211,7 @@ void entered_events_remark(const json_t *life, struct date day, json_t *rows)
     json_array_foreach(json_object_get(life, "remarks"), i, remark)
         json_array_foreach(rows, k, row) {
             if (!entered_event_is_of_row(remark, row)) continue;
-            if (member_is(remark, "event", "waived"))
+            if (json_member_is(remark, "event", "waived"))
                 json_object_set_new(row, "waits_for_review", json_true());
             else if (strcmp(today, json_member_str(remark, "until")) < 0)
                 json_object_set(row, "rests_until", json_object_get(remark, "until"));

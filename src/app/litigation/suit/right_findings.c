@@ -34,11 +34,6 @@ bool right_findings_replace(enum finding rule)
            rule == FINDING_PAPER_LIMITATION;
 }
 
-static bool member_is(const json_t *object, const char *member, const char *text)
-{
-    return strcmp(json_member_str(object, member), text) == 0;
-}
-
 /* --- the question ----------------------------------------------------------------------------- */
 
 /* A right that somebody has given up is off the list, but ends on its day all the same. */
@@ -47,7 +42,7 @@ static json_t *events_without_waivers(const json_t *life)
     json_t *events = json_array(), *event;
     size_t  i;
     json_array_foreach(json_object_get(life, "events"), i, event)
-        if (!member_is(event, "event", "waived")) json_array_append(events, event);
+        if (!json_member_is(event, "event", "waived")) json_array_append(events, event);
     return events;
 }
 
@@ -62,7 +57,7 @@ static json_t *guarantee_of_party(const json_t *events, json_t *key, struct date
 {
     for (size_t i = json_array_size(events); i-- > 0;) {
         json_t *event = json_array_get(events, i);
-        if (member_is(event, "event", "guarantee") &&
+        if (json_member_is(event, "event", "guarantee") &&
             json_equal(json_object_get(event, "party"), key))
             return json_copy(event);
     }
@@ -78,7 +73,7 @@ static enum gz_err add_suits_terms(const json_t *terms, json_t *key, struct date
     json_t          *event = guarantee_of_party(events, key, day);
     const json_int_t n = json_integer_value(months);
     struct date      asked;
-    if (member_is(terms, "mode", "joint") || member_is(terms, "mode", "general"))
+    if (json_member_is(terms, "mode", "joint") || json_member_is(terms, "mode", "general"))
         json_object_set(event, "mode", json_object_get(terms, "mode"));
     if (json_is_null(months) || (json_is_integer(months) && n >= 0 && n <= DEADLINE_LENGTH_MAX))
         json_object_set_new(event, "months", json_integer(n));
@@ -100,7 +95,7 @@ static enum gz_err ask_last_days(const json_t *life, const json_t *suit, struct 
     if (asked == NULL) return GZ_MEMORY;
     json_array_foreach(json_object_get(suit, "defendants"), i, d) {
         DEFER(json_unref) json_t *key = key_of_defendant(life, d);
-        if (key == NULL || !member_is(d, "role", "guarantor")) continue;
+        if (key == NULL || !json_member_is(d, "role", "guarantor")) continue;
         json_object_set_new(guarantors, json_string_value(key), json_string(defendant_name(d)));
         TRY(add_suits_terms(json_object_get(d, "guarantee"), key, day,
                             json_object_get(asked, "events")));
@@ -123,7 +118,7 @@ static bool is_note_claimed(const json_t *suit, const json_t *note)
 
 static bool row_meets_rule(const json_t *row, const struct right_rule *rule)
 {
-    return member_is(row, "code", rule->code) && member_is(row, "state", rule->state) &&
+    return json_member_is(row, "code", rule->code) && json_member_is(row, "state", rule->state) &&
            json_is_string(json_object_get(row, "level"));
 }
 
@@ -140,7 +135,7 @@ static enum gz_err add_right_finding(const struct right_rule *rule, const json_t
 {
     DEFER(wiped_buf_fini) struct buf day = {0}, notes = {0}, other = {0};
     const json_t *const              first = json_array_get(rows, 0);
-    TRY(say_day_of_row(first, member_is(first, "state", "over") ? "latest" : "last", &day));
+    TRY(say_day_of_row(first, json_member_is(first, "state", "over") ? "latest" : "last", &day));
     TRY(buf_add_all(&notes, "借据", json_member_str(first, "note")));
     if (json_array_size(rows) > 1)
         TRY(buf_addf(&notes, "，另有%zu笔借据", json_array_size(rows) - 1));
@@ -233,7 +228,7 @@ static void carry_reason(const json_t *kept, json_t *todays, struct suit_finding
     json_array_foreach(kept, i, row) {
         json_t *decision = json_object_get(row, "decision");
         if (decision == NULL || !finding_is(row, finding_of(todays)) ||
-            !member_is(row, "reason", json_member_str(todays, "reason")))
+            !json_member_is(row, "reason", json_member_str(todays, "reason")))
             continue;
         suit_findings_soften(f, todays);
         json_object_set(todays, "decision", decision);
