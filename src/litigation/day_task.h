@@ -49,7 +49,7 @@ struct day_list {
 uint32_t        day_case_needs(const struct day_case *c, enum day_person who, struct date today);
 /* One of them, without its group. */
 struct day_task day_task_of(const struct day_case *c, enum day_task_kind kind);
-/* Adds them all. */
+/* Adds every task that this case has for this person. */
 void            day_add_case(const struct day_case *c, enum day_person who, struct date today,
                              struct day_list *out);
 

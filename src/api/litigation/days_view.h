@@ -3,7 +3,7 @@
 #pragma once
 #include "api/litigation/days_acts.h"
 
-/* LoanDays. */
+/* The result is the schema LoanDays of the pages' description. */
 json_t     *days_view_json(struct db *db, const struct days_offer *o);
 /* Waiver: one of the loan's entries that waits for a reviewer. */
 json_t     *days_waiver_json(struct db *db, const struct days_offer *o, const json_t *entry);

@@ -3,5 +3,5 @@
 #pragma once
 #include "api/litigation/today_duties.h"
 
-/* l is sorted. */
+/* The caller has sorted the list of duties. */
 enum gz_err today_set_calendar(const struct duty_list *l, enum duty_whose whose, json_t *to);

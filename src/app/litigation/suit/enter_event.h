@@ -27,7 +27,7 @@ void event_entering_fini(struct event_entering *x); /* for DEFER */
 /* An entry of entered_form.h; `replaces`: the record that it corrects. Its proof is a scan, or a
  * `reason` that says from where it is known. */
 enum gz_err enter_event(struct event_entering *x);
-/* `record`, `reason`. */
+/* The body names the entry as `record`, and says why as `reason`. */
 enum gz_err take_back_event(struct event_entering *x);
 /* `code` and what else tells a row of the court from others; `reason`?: what the court has said. */
 enum gz_err note_court_asked(struct event_entering *x);

@@ -24,7 +24,7 @@ enum gz_err entered_events_read(struct db *db, const struct loan_facts *f, json_
  * there are some. An entry that no longer fits the loan, as one of a party who has left it, adds
  * nothing. */
 enum gz_err entered_events_join(const json_t *entries, json_t *life);
-/* Both. */
+/* Reads the loan's entries, and joins them to its life. */
 enum gz_err entered_events_add(struct db *db, const struct loan_facts *f, json_t *life);
 
 /* What tells a row of last days from others, or names one: code, and note, party, suit and thing

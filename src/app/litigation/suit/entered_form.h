@@ -46,7 +46,7 @@ struct entered_member {
 extern const struct entered_member entered_members[];
 extern const size_t                entered_members_n;
 
-/* The key is one of theirs. */
+/* The key must be that of a member which an event can have. */
 const struct entered_member *entered_member_of(const char *key);
 
 struct entered_place {

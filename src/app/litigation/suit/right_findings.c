@@ -52,7 +52,7 @@ static json_t *key_of_defendant(const json_t *life, const json_t *d)
     return key != NULL ? json_string(key) : loan_life_key(bytes_str(defendant_key(d)));
 }
 
-/* A copy of his last one. */
+/* The result is a copy of this party's last event `guarantee`. */
 static json_t *guarantee_of_party(const json_t *events, json_t *key, struct date day)
 {
     for (size_t i = json_array_size(events); i-- > 0;) {
