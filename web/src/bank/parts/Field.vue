@@ -12,7 +12,8 @@ const FEW = 4
 const isFew = computed(
   () => props.field.kind === 'choice' && (props.field.choices?.length ?? 0) <= FEW,
 )
-/** Element's calendar is a dialogue without a name. */
+/** Element's calendar is a dialogue without a name. It opens with the focus, but says so only once
+ * it has faded in. */
 const nameCalendar = () =>
   requestAnimationFrame(() => {
     for (const box of document.querySelectorAll('.el-picker__popper'))
@@ -77,6 +78,7 @@ const take = (files?: FileList | null) => {
         v-model="value"
         value-format="YYYY-MM-DD"
         :aria-label="field.label"
+        @focus="nameCalendar"
         @visible-change="nameCalendar"
       />
       <input
