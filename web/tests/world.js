@@ -37,7 +37,12 @@ export const stopClock = async (page) => {
 /** A page of a person of his own. `page.said`: what the console complained of. */
 export const openPage = async (browser, url, width = 1440) => {
   const height = width < 500 ? 844 : width < 1000 ? 1024 : 900
-  const context = await browser.newContext({ viewport: { width, height }, locale: 'zh-CN' })
+  const context = await browser.newContext({
+    viewport: { width, height },
+    locale: 'zh-CN',
+    // axe-core would measure the colour of a button that is just fading in.
+    reducedMotion: 'reduce',
+  })
   const page = await context.newPage()
   page.setDefaultTimeout(20000)
   page.said = []
