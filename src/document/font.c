@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "base/text.h"
+#include "document/font_file.h"
 #include "document/glyph.h"
 
 #define REST_ROW(part)                                                                             \
@@ -16,7 +17,7 @@
         FONT_REST_FILE(part), 1                                                                    \
     }
 /* In the order in which a character is looked for; those of tier 0 are opened at once. */
-static const struct font_file {
+static const struct tiered_file {
     const char *name;
     unsigned    tier;
 } files[] = {
@@ -63,13 +64,18 @@ static void find_folder(char out[FONT_PATH_MAX])
 
 /* --- opening ---------------------------------------------------------------------------------- */
 
+static bool offer_file(struct fonts *f, const char *path)
+{
+    return font_file_open(path) != NULL && FcConfigAppFontAddFile(f->config, (const FcChar8 *)path);
+}
+
 static enum gz_err open_tier(struct fonts *f, unsigned tier, struct buf *why)
 {
     char path[FONT_PATH_MAX + 32];
     for (size_t i = 0; i < COUNT_OF(files); i++) {
         if (files[i].tier != tier) continue;
         snprintf(path, sizeof path, "%s/%s", f->folder, files[i].name);
-        if (FcConfigAppFontAddFile(f->config, (const FcChar8 *)path)) continue;
+        if (offer_file(f, path)) continue;
         if (why != NULL)
             TRY(buf_addf(why, "字体文件 %s 不可用；请用 GUZHENG_FONTS 指明字体目录 (no such font)",
                          path));
@@ -99,7 +105,7 @@ static enum gz_err prefer_small_files(struct fonts *f)
                        names[i], INT32_MAX);
         if (!FcConfigParseAndLoadFromMemory(f->config, (const FcChar8 *)rule, FcTrue))
             return GZ_MEMORY;
-        (void)FcConfigAppFontAddFile(f->config, (const FcChar8 *)path);
+        (void)offer_file(f, path);
     }
     return GZ_OK;
 }

@@ -1,14 +1,11 @@
 #include "document/glyph.h"
 
-#include <cairo-ft.h>
-#include <ft2build.h>
-#include FT_ADVANCES_H
 #include <stdio.h>
 #include <stdlib.h>
-#include <unistd.h>
 
 #include "base/text.h"
 #include "document/font.h"
+#include "document/font_file.h"
 
 enum {
     BLOCK_RUNES = 256,
@@ -38,10 +35,9 @@ static const uint16_t order[TYPEFACES][5] = {
     [TYPEFACE_HEI] = {FORM_HEI, HEI, FORM, SONG, RARE}};
 
 struct glyphs {
-    char                 folder[FONT_PATH_MAX];
-    cairo_font_face_t   *fonts[FONTS];
-    cairo_scaled_font_t *scaled[FONTS]; /* to ask; NULL until needed, and where there is no file */
-    struct glyph        *blocks[TYPEFACES][BLOCKS]; /* NULL: nothing asked of it yet */
+    char              folder[FONT_PATH_MAX];
+    struct font_file *fonts[FONTS];              /* NULL until needed, and where there is no file */
+    struct glyph     *blocks[TYPEFACES][BLOCKS]; /* NULL: nothing asked of it yet */
 };
 
 enum gz_err glyphs_new(const char *folder, struct glyphs **out)
@@ -57,10 +53,6 @@ void glyphs_free(struct glyphs **glyphs)
 {
     struct glyphs *g = *glyphs;
     if (g == NULL) return;
-    for (size_t i = 0; i < FONTS; i++) {
-        cairo_scaled_font_destroy(g->scaled[i]);
-        cairo_font_face_destroy(g->fonts[i]);
-    }
     for (size_t face = 0; face < TYPEFACES; face++)
         for (size_t i = 0; i < BLOCKS; i++) free(g->blocks[face][i]);
     free(g);
@@ -69,44 +61,21 @@ void glyphs_free(struct glyphs **glyphs)
 
 cairo_font_face_t *glyphs_font(const struct glyphs *g, uint16_t font)
 {
-    return g->fonts[font];
+    return font_file_face(g->fonts[font]);
 }
 
 /* --- looking up ------------------------------------------------------------------------------- */
 
-static void open_font(struct glyphs *g, uint16_t font)
-{
-    char           path[FONT_PATH_MAX + 32];
-    cairo_matrix_t one;
-    snprintf(path, sizeof path, "%s/%s", g->folder, files[font]);
-    if (access(path, R_OK) != 0) return;
-    FcPattern *pattern =
-        FcPatternBuild(NULL, FC_FILE, FcTypeString, path, FC_INDEX, FcTypeInteger, 0, (char *)NULL);
-    if (pattern == NULL) return;
-    g->fonts[font] = cairo_ft_font_face_create_for_pattern(pattern);
-    FcPatternDestroy(pattern);
-    cairo_font_options_t *options = cairo_font_options_create();
-    cairo_matrix_init_identity(&one);
-    g->scaled[font] = cairo_scaled_font_create(g->fonts[font], &one, &one, options);
-    cairo_font_options_destroy(options);
-}
-
 static bool ask_font(struct glyphs *g, uint16_t font, uint32_t rune, struct glyph *out)
 {
-    FT_Fixed advance = 0;
-    if (g->scaled[font] == NULL) open_font(g, font);
-    if (g->scaled[font] == NULL) return false;
-    FT_Face face = cairo_ft_scaled_font_lock_face(g->scaled[font]);
-    if (face == NULL) return false;
-    const uint32_t index = FT_Get_Char_Index(face, rune);
-    const bool     has = index != 0 && FT_Get_Advance(face, index, FT_LOAD_NO_SCALE, &advance) == 0;
-    if (has)
-        *out = (struct glyph){.index = index,
-                              .advance = (int32_t)(advance * GLYPH_EM / face->units_per_EM),
-                              .font = font,
-                              .is_known = true};
-    cairo_ft_scaled_font_unlock_face(g->scaled[font]);
-    return has;
+    if (g->fonts[font] == NULL) {
+        char path[FONT_PATH_MAX + 32];
+        snprintf(path, sizeof path, "%s/%s", g->folder, files[font]);
+        g->fonts[font] = font_file_open(path);
+    }
+    if (g->fonts[font] == NULL || !font_file_glyph(g->fonts[font], rune, out)) return false;
+    out->font = font;
+    return true;
 }
 
 /* An empty box is drawn as the one that is as large as the ticked one; its text stays as it is. */

@@ -110,7 +110,9 @@ class Consortium:
         return self
 
     def __exit__(self, kind, value, trace):
-        for name in list(self.children):
+        for name, child in list(self.children.items()):
+            if kind is not None and child.poll() is not None:
+                print(f"{name} had ended with {child.returncode}", file=sys.stderr)
             self.kill(name)
         if kind is None and not os.environ.get("KEEP"):
             remove(self.folder)

@@ -1,0 +1,83 @@
+#include "document/font_file.h"
+
+#include <cairo-ft.h>
+#include <ft2build.h>
+#include FT_ADVANCES_H
+#include <pthread.h>
+#include <stdlib.h>
+#include <string.h>
+
+struct font_file {
+    struct font_file    *next;
+    FT_Face              asked; /* not Cairo's, which other threads draw with meanwhile */
+    cairo_scaled_font_t *held;  /* its face is locked for ever, so Cairo does not close it */
+    char                 path[];
+};
+
+static pthread_mutex_t   lock = PTHREAD_MUTEX_INITIALIZER; /* over the two below, and `asked` */
+static FT_Library        library;
+static struct font_file *opened;
+
+static cairo_scaled_font_t *hold_in_cairo(const char *path)
+{
+    cairo_matrix_t one;
+    FcPattern     *pattern =
+        FcPatternBuild(NULL, FC_FILE, FcTypeString, path, FC_INDEX, FcTypeInteger, 0, (char *)NULL);
+    if (pattern == NULL) return NULL;
+    cairo_font_face_t    *face = cairo_ft_font_face_create_for_pattern(pattern);
+    cairo_font_options_t *options = cairo_font_options_create();
+    cairo_matrix_init_identity(&one);
+    cairo_scaled_font_t *font = cairo_scaled_font_create(face, &one, &one, options);
+    cairo_font_options_destroy(options);
+    cairo_font_face_destroy(face);
+    FcPatternDestroy(pattern);
+    if (cairo_ft_scaled_font_lock_face(font) != NULL) return font;
+    cairo_scaled_font_destroy(font);
+    return NULL;
+}
+
+static struct font_file *add_file(const char *path)
+{
+    const size_t size = strlen(path) + 1;
+    FT_Face      asked;
+    if (library == NULL && FT_Init_FreeType(&library) != 0) return NULL;
+    if (FT_New_Face(library, path, 0, &asked) != 0) return NULL;
+    struct font_file *f = malloc(sizeof *f + size);
+    if (f != NULL) *f = (struct font_file){opened, asked, hold_in_cairo(path)};
+    if (f == NULL || f->held == NULL) {
+        (void)FT_Done_Face(asked);
+        free(f);
+        return NULL;
+    }
+    memcpy(f->path, path, size);
+    opened = f;
+    return f;
+}
+
+struct font_file *font_file_open(const char *path)
+{
+    pthread_mutex_lock(&lock);
+    struct font_file *f = opened;
+    while (f != NULL && strcmp(f->path, path) != 0) f = f->next;
+    if (f == NULL) f = add_file(path);
+    pthread_mutex_unlock(&lock);
+    return f;
+}
+
+cairo_font_face_t *font_file_face(const struct font_file *f)
+{
+    return cairo_scaled_font_get_font_face(f->held);
+}
+
+bool font_file_glyph(struct font_file *f, uint32_t rune, struct glyph *out)
+{
+    FT_Fixed advance = 0;
+    pthread_mutex_lock(&lock);
+    const uint32_t index = FT_Get_Char_Index(f->asked, rune);
+    const bool has = index != 0 && FT_Get_Advance(f->asked, index, FT_LOAD_NO_SCALE, &advance) == 0;
+    pthread_mutex_unlock(&lock);
+    if (!has) return false;
+    out->index = index;
+    out->advance = (int32_t)(advance * GLYPH_EM / f->asked->units_per_EM);
+    return true;
+}
