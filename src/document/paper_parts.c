@@ -123,6 +123,17 @@ static enum end_part part_of(struct bytes line)
     return bytes_starts(line, BYTES_LIT("附：")) ? END_BELOW : END_ABOVE;
 }
 
+/* Where the last line 此致 begins; 0: there is none. What people have written stands before it, and
+ * stays in its place whatever it looks like. */
+static size_t find_closing(struct bytes lines)
+{
+    size_t       at = 0;
+    struct bytes rest = lines;
+    for (struct bytes line; paper_take_line(&rest, &line);)
+        if (bytes_eq(line, BYTES_LIT("此致"))) at = (size_t)(line.p - lines.p);
+    return at;
+}
+
 /* Text is indented, all lines of one with fields; no small type, and not who is addressed: after
  * 此致, or after a letter's number, which stands at the right. */
 static enum gz_err write_line(struct grid *g, struct bytes line, enum line_style style,
@@ -147,9 +158,12 @@ static enum gz_err write_part(struct grid *g, struct bytes lines, enum line_styl
         [END_ABOVE] = {.above = MM_10(30), .kept = true},
         [END_SEAL] = {.above = MM_10(40), .least = MM_10(400), .kept = true},
         [END_BELOW] = {0}};
-    bool is_address = false, is_begun = false;
+    const uint8_t *const start = lines.p;
+    const size_t         closing = find_closing(lines);
+    bool                 is_address = false, is_begun = false;
     for (struct bytes line; paper_take_line(&lines, &line);) {
-        if (line.n == 0 || part_of(line) != part) continue;
+        if (line.n == 0) continue;
+        if (((size_t)(line.p - start) < closing ? END_ABOVE : part_of(line)) != part) continue;
         if (!is_begun) {
             TRY(grid_add_row(g, &looks[part]));
             if (part == END_SEAL) grid_add_cell(g, grid_width(g) - SEAL_WIDTH, GRID_TOP);

@@ -258,31 +258,6 @@ enum gz_err paper_make(enum paper_kind kind, const struct paper_form *form,
     return GZ_OK;
 }
 
-#define ASKED(type_, name_)                                                                        \
-    {                                                                                              \
-        .name = #name_, .type = FACT_##type_, .offset = offsetof(struct withdrawal_facts, name_)   \
-    }
-
-enum gz_err paper_make_withdrawal(const struct suit_facts *s, const struct withdrawal_facts *w,
-                                  struct arena *arena, struct paper *out)
-{
-    static const struct fact       facts[] = {ASKED(TEXT, reason), ASKED(TEXT, case_number),
-                                              ASKED(DATE, asked_on)};
-    static const struct fact_group group = {
-        .size = sizeof *w, .facts = facts, .facts_n = COUNT_OF(facts)};
-    const struct scope suit = {NULL, &suit_group, (const uint8_t *)s, 0};
-    const struct scope derived = {&suit, &derived_group, (const uint8_t *)s->derived, 0};
-    const struct scope asked = {&derived, &group, (const uint8_t *)w, 0};
-    const struct bytes none = {0}, text = paper_form_file("forms/withdrawal");
-    struct paper_form  form;
-    struct paper_fault fault = {0};
-    struct paper       paper = {.kind = PAPER_LETTER};
-    TRY(paper_form_open(PAPER_LETTER, none, text, arena, &form, &fault));
-    TRY(paper_fill(&form, &asked, s->evidence, arena, &paper, &fault));
-    *out = paper;
-    return GZ_OK;
-}
-
 enum gz_err paper_form_check(const struct paper_form *form, struct arena *arena,
                              struct paper_fault *fault)
 {

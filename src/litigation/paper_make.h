@@ -16,7 +16,7 @@ enum gz_err paper_form_versions(struct buf *out);
 enum gz_err paper_form_check(const struct paper_form *form, struct arena *arena,
                              struct paper_fault *fault);
 
-/* The text of a built-in form, which is there: "forms/withdrawal". */
+/* The text of a built-in form, which is there: "forms/motion-appeal". */
 struct bytes paper_form_file(const char *name);
 /* The version of complaints that came last. */
 struct bytes paper_form_newest(void);
@@ -30,14 +30,3 @@ enum gz_err paper_fill(const struct paper_form *form, const struct scope *facts,
 enum gz_err paper_make(enum paper_kind kind, const struct paper_form *form,
                        const struct suit_facts *s, struct arena *arena, struct paper *out,
                        struct paper_fault *fault);
-
-/* What a request to withdraw a suit says beside the suit's facts. */
-struct withdrawal_facts {
-    struct bytes at;          /* empty: they stand nowhere in the suit */
-    struct bytes reason;      /* paid settled other */
-    struct bytes case_number; /* empty: it has none yet */
-    struct date  asked_on;
-};
-/* 撤诉申请书, a letter. Errors as above. */
-enum gz_err paper_make_withdrawal(const struct suit_facts *s, const struct withdrawal_facts *w,
-                                  struct arena *arena, struct paper *out);

@@ -59,6 +59,7 @@ struct fact_group {
 
 /* struct suit_facts and struct suit_derived: at the outermost of a form both are in reach. */
 extern const struct fact_group suit_group, derived_group;
+extern const struct fact_group party_group; /* struct suit_party */
 
 /* The fact of this name. NULL: none. */
 const struct fact *fact_find(const struct fact_group *group, struct bytes name);

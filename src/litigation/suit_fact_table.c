@@ -146,7 +146,7 @@ static const struct fact party_facts[] = {
     VIEW(party, BIRTH, birth, id_number, OF_PERSON),
     VIEW(party, DOCUMENT, document, id_number, OF_PERSON),
 };
-static const struct fact_group party_group = GROUP(party, party_facts, .max = 100);
+const struct fact_group party_group = GROUP(party, party_facts, .max = 100);
 
 /* --- contract and notes ----------------------------------------------------------------------- */
 
@@ -325,7 +325,7 @@ static const struct fact books_facts[] = {
 };
 static const struct fact_group books_group = GROUP(books, books_facts, .max = 100);
 
-static const struct fact       reply_facts[] = {NEEDED(word, TEXT, text, "补正说明", .from = ".")};
+static const struct fact reply_facts[] = {NEEDED(word, TEXT, text, "补正说明", .from = ".")};
 static const struct fact_group reply_group = GROUP(word, reply_facts, .max = 100);
 
 static const struct fact suit_facts_facts[] = {

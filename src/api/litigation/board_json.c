@@ -385,10 +385,10 @@ enum gz_err board_withdrawal(const struct board_view *v, struct bytes reference,
     TRY(suit_standing_get(v->l->db, s.id, &at));
     TRY(suit_text_open(v->l->bank, v->l->db, &s, &text));
     TRY(suit_open(buf_bytes(&text), &opened));
-    const struct withdrawal_facts w = {.reason = reason,
-                                       .case_number = json_member_bytes(at.status, "case_number"),
-                                       .asked_on = date_in_beijing(clock_now())};
-    const enum gz_err             e = suit_withdrawal_pdf(opened, &w, v->l->fonts, content);
+    const struct motion_facts w = {.reason = reason,
+                                   .case_number = json_member_bytes(at.status, "case_number"),
+                                   .asked_on = date_in_beijing(clock_now())};
+    const enum gz_err         e = suit_withdrawal_pdf(opened, &w, v->l->fonts, content);
     if (e == GZ_MALFORMED)
         (void)buf_add_str(why,
                           "本行没有这一件完整的起诉材料，写不出申请书：请自己写好，盖章后上传");

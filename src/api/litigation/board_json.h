@@ -11,6 +11,6 @@ enum gz_err board_case_json(const struct board_view *v, struct bytes reference, 
  * the content. GZ_MISSING. */
 enum gz_err board_paper(const struct board_view *v, struct bytes filing, uint64_t number,
                         char name[COURT_PAPER_NAME_MAX + 1], struct buf *content);
-/* Appends the request to withdraw the suit, as PDF. reason: as withdrawal_facts has it. */
+/* Appends the request to withdraw the suit, as PDF. reason: as motion_facts has it. */
 enum gz_err board_withdrawal(const struct board_view *v, struct bytes reference,
                              struct bytes reason, struct buf *content, struct buf *why);

@@ -8,6 +8,7 @@
 #include "app/litigation/suit/cited_records.h"
 #include "app/loan/verify_evidence.h"
 #include "base/text.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "store/evidence/matter.h"
 #include "store/evidence/record.h"
@@ -222,6 +223,25 @@ static enum gz_err add_all_evidence(const struct litigation *l, struct opened_su
     if (f->evidence.n > 0) TRY(read_loan_of(e->id, &loan));
     for (size_t i = 0; i < f->evidence.n && i < list.rows_n; i++)
         TRY(add_evidence(&loan, &e[i], &list.rows[i], p));
+    return GZ_OK;
+}
+
+enum gz_err filing_parcel_add_items(const struct litigation *l, const json_t *items,
+                                    struct filing_parcel *p)
+{
+    DEFER(parcel_loan_fini) struct parcel_loan loan = {.l = l, .digests = json_object()};
+    const json_t                              *item;
+    size_t                                     i;
+    json_array_foreach(items, i, item) {
+        const struct suit_exhibit e = {
+            .id = json_member_bytes(item, "id"),
+            .number = (uint64_t)json_integer_value(json_object_get(item, "number"))};
+        const struct paper_row row = {.cells = {[1] = json_member_bytes(item, "name"),
+                                                json_member_bytes(item, "source"),
+                                                json_member_bytes(item, "proves")}};
+        if (i == 0) TRY(read_loan_of(e.id, &loan));
+        TRY(add_evidence(&loan, &e, &row, p));
+    }
     return GZ_OK;
 }
 

@@ -21,6 +21,10 @@ void filing_parcel_fini(struct filing_parcel *p); /* for DEFER */
 enum gz_err filing_parcel_of_suit(const struct litigation *l, struct opened_suit *s,
                                   const struct suit *stored, const char *court_code,
                                   struct filing_parcel *out);
+/* Further evidence, each item {"number", "name", "source", "proves", "id"}, with its certificate
+ * and those of the records that it cites. items may be NULL. */
+enum gz_err filing_parcel_add_items(const struct litigation *l, const json_t *items,
+                                    struct filing_parcel *p);
 /* A file that the filing names already. record: whose original it is; empty: it is kept itself. */
 enum gz_err filing_parcel_add_file(struct filing_parcel *p, struct bytes record,
                                    struct bytes content);

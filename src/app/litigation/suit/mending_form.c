@@ -13,6 +13,8 @@
 enum {
     TEXT_MAX = 100,   /* characters of a name or an address */
     LINES_MAX = 1000, /* characters of all lines together */
+    LONG_MAX_CHARACTERS = 10000,
+    LONG_MAX_LINES = 100,
     MONTHS_MAX = 600,
     PHONE_DIGITS_LEAST = 7,
     PHONE_SIZE_MAX = 20,
@@ -297,8 +299,10 @@ static enum gz_err read_typed_text(struct typed_value *t, struct bytes text)
 
 static enum gz_err read_typed_lines(struct typed_value *t, struct bytes text)
 {
-    if (count_characters(text) > LINES_MAX || text.n > 4 * (size_t)LINES_MAX) {
-        t->wrong = "最多 1000 个字：请写短一些";
+    const bool   is_long = t->field->is_long;
+    const size_t max = is_long ? LONG_MAX_CHARACTERS : LINES_MAX;
+    if (count_characters(text) > max || text.n > 4 * max) {
+        t->wrong = is_long ? "最多 10000 个字：请写短一些" : "最多 1000 个字：请写短一些";
         return GZ_OK;
     }
     t->value = json_array();
@@ -311,7 +315,8 @@ static enum gz_err read_typed_lines(struct typed_value *t, struct bytes text)
         if (json_array_append_new(t->value, json_stringn((const char *)line.p, line.n)) != 0)
             return GZ_MEMORY;
     }
-    if (json_array_size(t->value) > SUIT_OWN_LINES_MAX) t->wrong = "最多 20 行：请合并几行";
+    if (json_array_size(t->value) > (is_long ? LONG_MAX_LINES : SUIT_OWN_LINES_MAX))
+        t->wrong = is_long ? "最多 100 行：请合并几行" : "最多 20 行：请合并几行";
     return GZ_OK;
 }
 

@@ -31,6 +31,7 @@ struct mending_field {
     bool                         is_optional;
     const struct mending_choice *choices;
     const char                  *hint;
+    bool                         is_long; /* lines that may fill pages */
 };
 struct mending_form {
     const char          *key, *event, *name, *says;

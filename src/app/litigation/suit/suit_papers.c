@@ -70,12 +70,12 @@ enum gz_err suit_paper_pdf(struct opened_suit *s, enum paper_kind kind, struct f
     return paper_pdf(fonts, &p, out);
 }
 
-enum gz_err suit_withdrawal_pdf(struct opened_suit *s, const struct withdrawal_facts *w,
+enum gz_err suit_withdrawal_pdf(struct opened_suit *s, const struct motion_facts *w,
                                 struct fonts *fonts, struct buf *out)
 {
     struct paper p;
     if (s->facts.derived == NULL) return GZ_MALFORMED;
-    TRY(paper_make_withdrawal(&s->facts, w, &s->arena, &p));
+    TRY(paper_make_motion("forms/motion-withdrawal", &s->facts, w, &s->arena, &p));
     return paper_pdf(fonts, &p, out);
 }
 

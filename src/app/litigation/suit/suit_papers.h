@@ -3,6 +3,7 @@
 #pragma once
 #include "document/font.h"
 #include "litigation/paper_make.h"
+#include "litigation/paper_motion.h"
 #include "litigation/suit_check.h"
 
 enum { SUIT_PAPER_NAME_SIZE = 32 };
@@ -23,7 +24,7 @@ enum gz_err suit_paper_rows(struct opened_suit *s, enum paper_kind kind, struct 
 enum gz_err suit_paper_pdf(struct opened_suit *s, enum paper_kind kind, struct fonts *fonts,
                            struct buf *out);
 /* The request to withdraw it, to be printed and sealed. Errors as above. */
-enum gz_err suit_withdrawal_pdf(struct opened_suit *s, const struct withdrawal_facts *w,
+enum gz_err suit_withdrawal_pdf(struct opened_suit *s, const struct motion_facts *w,
                                 struct fonts *fonts, struct buf *out);
 /* The rows of all of them: name is that of a file, "complaint.pdf". */
 typedef enum gz_err (*suit_rows_visitor)(void *ctx, const char *name, const struct paper *p);

@@ -1,0 +1,174 @@
+/* 上诉. LAW 民事诉讼法#157 #171 */
+#include "app/litigation/filing/court_rules.h"
+#include "app/litigation/motion/kinds/motion_draft.h"
+#include "app/litigation/suit/last_days.h"
+#include "app/litigation/suit/suit_progress.h"
+#include "app/loan/loan_claim.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "litigation/court_fee.h"
+
+/* What can be appealed against. */
+static const struct appealable {
+    const char *events;  /* that tell of it */
+    const char *service; /* from which the bank's days run */
+    const char *row;     /* of last days */
+    const char *name, *paper;
+} appealables[] = {
+    {"decided decision_served", "decision_served", "appeal", "判决", "民事判决"},
+    {"refused", "refused", "refusal", "不予受理的裁定", "民事裁定"},
+    {"dismissed", "dismissed", "refusal", "驳回起诉的裁定", "民事裁定"},
+    {"jurisdiction_ruled", "jurisdiction_ruled", "jurisdiction_appeal", "管辖权的裁定", "民事裁定"},
+};
+
+static const struct mending_field fields[] = {
+    {"request", "上诉请求", TYPED_LINES, .is_long = true,
+     .hint = "请二审撤销或者改判哪一项，一项一行。"},
+    {"reason", "事实与理由", TYPED_LINES, .is_long = true,
+     .hint = "一段一行，最多 100 段、10000 个字。"},
+    {"amount", "不服的金额", TYPED_MONEY, .is_optional = true, .hint = "上诉费按这个金额计算。"},
+    {"above", "二审法院", TYPED_TEXT, .hint = "上诉状写给它，交给原审法院。"},
+};
+
+/* The latest that is the bank's, or nobody's in particular. */
+static const json_t *last_own_event(const struct motion_draft *d, const char *names)
+{
+    const json_t *event, *last = NULL;
+    size_t        i;
+    json_array_foreach(json_object_get(d->m->life, "events"), i, event)
+        if (json_member_is(event, "suit", d->m->suit->reference) && event_is_among(event, names) &&
+            (json_object_get(event, "party") == NULL || json_member_is(event, "party", "bank")) &&
+            strcmp(json_member_str(event, "on"), json_member_str(last, "on")) >= 0)
+            last = event;
+    return last;
+}
+
+/* A ruling that ended the suit counts no more once a court has taken it up again. */
+static const struct appealable *find_appealable(const struct motion_draft *d)
+{
+    const json_t *end = suit_progress_end(d->m->life, d->m->suit->reference);
+    if (end != NULL)
+        return event_is_among(end, "refused")     ? &appealables[1]
+               : event_is_among(end, "dismissed") ? &appealables[2]
+                                                  : NULL;
+    if (motion_last_event(d, appealables[0].events) != NULL) return &appealables[0];
+    const bool is_ruled = motion_last_event(d, appealables[3].events) != NULL;
+    return is_ruled && !motion_suit_is_decided(d) ? &appealables[3] : NULL;
+}
+
+static bool has_happened_since(const json_t *event, const json_t *since)
+{
+    return event != NULL && strcmp(json_member_str(event, "on"), json_member_str(since, "on")) >= 0;
+}
+
+static enum gz_err check_appealable(struct motion_draft *d, const struct appealable *a)
+{
+    if (a == NULL && motion_suit_is_decided(d))
+        return motion_refuse(
+            d, GZ_CONFLICT, "本案没有判决：调解书不能上诉；有判决而这里没有的，请先在“期限”里登记");
+    if (a == NULL)
+        return motion_refuse(
+            d, GZ_CONFLICT,
+            "没有可以上诉的裁判：只有判决，以及不予受理、驳回起诉、管辖权的裁定可以上诉");
+    const json_t *made = motion_last_event(d, a == appealables ? "decided" : a->events);
+    if (json_member_is(motion_last_event(d, "accepted"), "way", "small"))
+        return motion_refuse(d, GZ_CONFLICT,
+                             "小额诉讼一审终审，不能上诉：认为有错误的，可以申请再审");
+    if (has_happened_since(motion_last_event(d, "final_served effective"), made))
+        return motion_refuse(d, GZ_CONFLICT, "裁判已经生效，不能上诉：认为有错误的，可以申请再审");
+    if (d->file.has[MOTION_APPEAL] || has_happened_since(last_own_event(d, "appealed"), made))
+        return motion_refuse(d, GZ_CONFLICT, "本行已经上诉：请等二审法院办理");
+    return GZ_OK;
+}
+
+/* As it stood on the day of service, since the list forgets a day that is over. *last: a new
+ * reference; NULL while the bank has not been served. */
+static enum gz_err find_last_day(const struct motion_draft *d, const struct appealable *a,
+                                 json_t **last)
+{
+    DEFER(json_unref) json_t *rows = NULL;
+    const json_t             *row;
+    size_t                    i;
+    struct date               served;
+    if (date_decode(json_member_bytes(last_own_event(d, a->service), "on"), &served) != GZ_OK)
+        return GZ_OK;
+    TRY(last_days_of(d->m->life, served, NULL, &rows));
+    json_array_foreach(rows, i, row)
+        if (*last == NULL && json_member_is(row, "code", a->row) &&
+            json_member_is(row, "who", "bank") &&
+            json_member_is(row, "suit", d->m->suit->reference))
+            *last = json_incref(json_object_get(row, "last"));
+    return GZ_OK;
+}
+
+static json_t *say_time(const struct motion_draft *d, const json_t *last)
+{
+    DEFER(json_unref) json_t *today = json_day(d->m->today);
+    if (!json_is_string(last))
+        return json_string(
+            "上诉期还没有算出来：它从本行收到裁判的次日起算，请在“期限”里核对收到的日子。");
+    const struct spoken day = spoken_day(json_string_value(last));
+    if (strcmp(json_string_value(today), json_string_value(last)) <= 0)
+        return json_sprintf("上诉状最迟%s交到法院。", day.text);
+    return json_sprintf(
+        "上诉期已于%s届满，法院可以不予受理：因不可抗拒的事由或者其他正当理由耽误的，"
+        "要在障碍消除后十日内申请顺延（民诉法第86条）。",
+        day.text);
+}
+
+static enum gz_err ask_appeal(struct motion_draft *d)
+{
+    DEFER(court_feed_fini) struct court_feed feed = {0};
+    DEFER(json_unref) json_t                *last = NULL;
+    const struct appealable                 *a = find_appealable(d);
+    char                                     above[COURT_NAME_MAX + 1];
+    TRY(check_appealable(d, a));
+    TRY(find_last_day(d, a, &last));
+    TRY(court_feed_get(d->m->l->db, &feed));
+    court_name_above(&feed, json_member_bytes(d->file.parties, "court"), above);
+    motion_rest_on(d, "法院的裁判", json_string(a->name));
+    d->found = json_pack("{s:O*, s:o}", "last", last, "time", say_time(d, last));
+    json_object_set_new(
+        d->form, "says",
+        json_sprintf("对%s提起上诉。%s", a->name, json_member_str(d->found, "time")));
+    for (const struct mending_field *f = fields; f < fields + COUNT_OF(fields); f++)
+        if (f->type != TYPED_MONEY || a == appealables)
+            TRY(motion_ask(d, f, f->type == TYPED_TEXT ? above : NULL));
+    return GZ_OK;
+}
+
+/* LAW 诉讼费用交纳办法#17 */
+static void add_contested(struct motion_draft *d, struct money amount)
+{
+    json_object_set_new(d->text, "amount", json_money(amount));
+    motion_set_line(d, "amount", json_money(amount));
+    motion_add_figure(d, "不服的金额", NULL, json_string(spoken_yuan(amount).text));
+    motion_add_notice(
+        d, json_sprintf(
+               "上诉费约%s，以法院的通知为准：不按时交的，按撤回上诉处理。",
+               spoken_yuan(money_of_fen((int64_t)court_fee_of(money_fen(amount)).full)).text));
+}
+
+static enum gz_err write_appeal(struct motion_draft *d)
+{
+    const struct appealable *a = find_appealable(d);
+    const struct money       amount = motion_money(d->values, "amount");
+    const char              *last = json_member_str(d->found, "last");
+    json_t                  *above = json_object_get(d->values, "above");
+    if (json_equal(above, json_object_get(d->file.parties, "court")))
+        return motion_refuse(d, GZ_MALFORMED, "“二审法院”写成了原审法院：请写它的上一级法院");
+    json_object_set_new(d->text, "says",
+                        json_sprintf("不服%s，向%s上诉", a->name, json_string_value(above)));
+    motion_add_figure(d, "上诉请求", NULL,
+                      motion_join(json_object_get(d->values, "request"), NULL, "\n"));
+    if (last[0] != 0) motion_add_figure(d, "上诉期至", NULL, json_string(spoken_day(last).text));
+    motion_add_notice(d, json_incref(json_object_get(d->found, "time")));
+    if (money_fen(amount) > 0) add_contested(d, amount);
+    return motion_add_letter(d, "appeal_petition", "forms/motion-appeal",
+                             json_pack("{s:s, s:O, s:O, s:O}", "decision", a->paper, "requests",
+                                       json_object_get(d->values, "request"), "reasons",
+                                       json_object_get(d->values, "reason"), "above", above));
+}
+
+const struct motion_rules appeal_rules = {"appeal", "民事上诉状", "写上诉状", ask_appeal,
+                                          write_appeal};

@@ -1,0 +1,259 @@
+#include "app/litigation/motion/kinds/court_file.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "app/litigation/filing/filing_news.h"
+#include "app/litigation/motion/kinds/kept_paper.h"
+#include "app/litigation/suit/filed_line.h"
+#include "app/litigation/suit/loan_life.h"
+#include "app/litigation/suit/suit_text.h"
+#include "base/wiped_buf.h"
+#include "host/json_member.h"
+#include "host/json_path.h"
+#include "host/json_ref.h"
+
+enum { NUMBER_SIZE = 24 };
+
+void court_file_fini(struct court_file *f)
+{
+    json_t *owned[] = {f->sent, f->parties, f->claim, f->had, f->evidence, f->things};
+    for (size_t i = 0; i < COUNT_OF(owned); i++) json_decref(owned[i]);
+    *f = (struct court_file){0};
+}
+
+json_int_t court_file_next_number(const json_t *numbered)
+{
+    json_int_t  last = 0;
+    const char *key;
+    json_t     *value;
+    json_object_foreach((json_t *)(uintptr_t)numbered, key, value)
+        if (strtoll(key, NULL, 10) > last) last = strtoll(key, NULL, 10);
+    return last + 1;
+}
+
+json_t *participants_sued(const json_t *participants)
+{
+    json_t *list = json_array(), *p;
+    size_t  i;
+    json_array_foreach(participants, i, p)
+        if (json_member_is(p, "role", "defendant")) json_array_append(list, p);
+    return list;
+}
+
+enum gz_err suit_line_members(const json_t *suit, json_t **out)
+{
+    DEFER(suit_json_close) struct suit_json opened = {0};
+    DEFER(json_unref) json_t               *line = json_object();
+    TRY(suit_json_open(suit, &opened));
+    TRY(filing_add_members(opened.suit, line));
+    *out = json_incref(line);
+    return GZ_OK;
+}
+
+/* --- one line --------------------------------------------------------------------------------- */
+
+enum line_standing { LINE_NOT_TAKEN, LINE_WAITS, LINE_HOLDS };
+
+struct file_reading {
+    const struct motion_suit *m;
+    struct court_file        *file;
+    json_t                   *participants; /* that the court holds */
+    struct hash               approved;     /* of the suit that it has */
+};
+static void file_reading_fini(struct file_reading *x)
+{
+    json_decref(x->participants);
+}
+
+static void set_numbered(json_t *numbered, json_int_t number, json_t *value)
+{
+    char key[NUMBER_SIZE];
+    (void)snprintf(key, sizeof key, "%lld", (long long)number);
+    json_object_set_new(numbered, key, value);
+}
+
+static void note_numbers(struct court_file *file, const json_t *line)
+{
+    json_t *item;
+    size_t  i;
+    json_array_foreach(json_object_get(line, "evidence"), i, item)
+        set_numbered(file->evidence, json_integer_value(json_object_get(item, "number")),
+                     json_string(json_member_str(item, "sm3")));
+    json_array_foreach(json_object_get(line, "things"), i, item)
+        set_numbered(file->things, json_integer_value(json_object_get(item, "number")),
+                     json_incref(item));
+}
+
+static void note_had(struct court_file *file, const json_t *items)
+{
+    static const char *const members[] = {"sm3", "id"};
+    for (size_t i = 0; i < json_array_size(items); i++)
+        for (size_t k = 0; k < COUNT_OF(members); k++) {
+            const char *key = json_member_str(json_array_get(items, i), members[k]);
+            if (key[0] != 0) json_object_set_new(file->had, key, json_true());
+        }
+}
+
+static void take_claim(struct file_reading *x, const json_t *line, enum line_standing standing)
+{
+    static const char *const members[] = {"amount", "subject", "elements", "participants"};
+    json_t                  *participants = json_object_get(line, "participants");
+    for (size_t i = 0; i < COUNT_OF(members); i++)
+        if (json_object_get(line, members[i]) != NULL)
+            json_object_set(x->file->claim, members[i], json_object_get(line, members[i]));
+    if (participants == NULL || standing != LINE_HOLDS) return;
+    json_decref(x->participants);
+    x->participants = json_incref(participants);
+}
+
+static void take_motion(struct file_reading *x, enum motion_kind kind, const json_t *line,
+                        enum line_standing standing)
+{
+    note_numbers(x->file, line);
+    if (standing == LINE_NOT_TAKEN) return;
+    note_had(x->file, json_object_get(line, "evidence"));
+    x->file->has[kind] |= standing == LINE_WAITS;
+    if (kind == MOTION_AMENDMENT) take_claim(x, line, standing);
+}
+
+/* --- the filings ------------------------------------------------------------------------------ */
+
+static enum line_standing filing_standing(const struct filing *f)
+{
+    if (f->context.state != FILING_FILED || filing_court_says(f, BYTES_LIT("refused returned")))
+        return LINE_NOT_TAKEN;
+    return filing_court_says(f, BYTES_LIT("received")) ? LINE_WAITS : LINE_HOLDS;
+}
+
+static bool is_of_suit_itself(const struct filing *f)
+{
+    return f->context.state == FILING_FILED &&
+           (strcmp(f->kind, "first_instance") == 0 || strcmp(f->kind, "supplement") == 0);
+}
+
+static enum gz_err note_approved(void *ctx, const struct filing *f)
+{
+    struct file_reading *x = ctx;
+    if (is_of_suit_itself(f)) x->approved = f->approved;
+    return GZ_OK;
+}
+
+static enum gz_err take_filing(void *ctx, const struct filing *f)
+{
+    struct file_reading             *x = ctx;
+    const struct litigation         *l = x->m->l;
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    enum motion_kind                 kind;
+    const bool                       is_motion = motion_kind_read(bytes_str(f->kind), &kind);
+    if (is_motion ? f->context.state == FILING_DROPPED : !is_of_suit_itself(f)) return GZ_OK;
+    TRY(filing_open_line(l->bank, l->db, f, &text));
+    DEFER(json_unref) json_t *line = json_loadb((const char *)text.p, text.n, 0, NULL);
+    if (is_motion) {
+        take_motion(x, kind, line, filing_standing(f));
+        return GZ_OK;
+    }
+    note_numbers(x->file, line);
+    note_had(x->file, json_object_get(line, "evidence"));
+    take_claim(x, line, LINE_HOLDS);
+    return GZ_OK;
+}
+
+/* --- the suit --------------------------------------------------------------------------------- */
+
+/* It may have been drafted anew since, for a supplement that has not gone yet. */
+static enum gz_err open_sent_suit(struct file_reading *x)
+{
+    const struct litigation         *l = x->m->l;
+    const struct suit               *sent = x->m->suit;
+    DEFER(suit_fini) struct suit     former = {0};
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    DEFER(json_unref) json_t        *mended = NULL;
+    if (!hash_eq(sent->content, x->approved) && suit_get_former(l->db, sent, &former) == GZ_OK &&
+        hash_eq(former.content, x->approved))
+        sent = &former;
+    TRY(suit_text_open(l->bank, l->db, sent, &text));
+    TRY(suit_mended_open(l->bank, l->db, sent, &mended));
+    x->file->mended = json_integer_value(json_object_get(mended, "last"));
+    x->file->sent = json_loadb((const char *)text.p, text.n, 0, NULL);
+    return x->file->sent == NULL ? GZ_CORRUPT : GZ_OK;
+}
+
+/* A site and a counter have no line: there the papers say it. */
+static enum gz_err take_sent_suit(struct file_reading *x)
+{
+    struct court_file        *file = x->file;
+    DEFER(json_unref) json_t *line = NULL;
+    const json_t             *evidence = json_object_get(file->sent, "evidence");
+    json_t                   *name;
+    size_t                    i;
+    note_had(file, evidence);
+    for (i = 0; i < json_array_size(evidence); i++)
+        set_numbered(file->evidence, (json_int_t)i + 1, json_string(""));
+    json_array_foreach(json_path_get(file->sent, "preserve/property"), i, name)
+        set_numbered(file->things, (json_int_t)i + 1, json_pack("{s:O}", "name", name));
+    const enum gz_err e = suit_line_members(file->sent, &line);
+    if (e == GZ_OK) take_claim(x, line, LINE_HOLDS);
+    return e == GZ_MALFORMED ? GZ_OK : e;
+}
+
+static bool is_dropped_by_court(const struct motion_suit *m, const json_t *defendant)
+{
+    const char   *key = loan_life_party(m->life, json_member_bytes(defendant, "id_number"));
+    const json_t *event;
+    size_t        i;
+    bool          is_dropped = false;
+    json_array_foreach(json_object_get(m->life, "events"), i, event) {
+        if (key == NULL || !json_member_is(event, "party", key) ||
+            !json_member_is(event, "suit", m->suit->reference))
+            continue;
+        if (json_member_is(event, "event", "dropped")) is_dropped = true;
+        if (json_member_is(event, "event", "joined")) is_dropped = false;
+    }
+    return is_dropped;
+}
+
+/* After a transfer the court is another than the suit names. */
+static enum gz_err name_parties(struct file_reading *x)
+{
+    const json_t *facts =
+        json_object_get(json_object_get(x->m->life, "suits"), x->m->suit->reference);
+    json_t *court = json_object_get(facts, "court"), *plaintiff = NULL, *p;
+    json_t *defendants = participants_sued(x->participants);
+    size_t  i;
+    for (i = json_array_size(defendants); i-- > 0;)
+        if (is_dropped_by_court(x->m, json_array_get(defendants, i)))
+            json_array_remove(defendants, i);
+    json_array_foreach(x->participants, i, p)
+        if (json_member_is(p, "role", "plaintiff")) plaintiff = p;
+    x->file->parties = json_pack("{s:O*, s:O*, s:O*, s:o}", "court",
+                                 court != NULL ? court : json_object_get(x->file->sent, "court"),
+                                 "case_number", json_object_get(facts, "case_number"), "plaintiff",
+                                 plaintiff, "defendants", defendants);
+    return x->file->parties == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+static enum gz_err take_suit_and_filings(struct file_reading *x)
+{
+    const struct litigation               *l = x->m->l;
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
+    TRY(filing_of_suit(l->db, x->m->suit->id, note_approved, x));
+    TRY(open_sent_suit(x));
+    TRY(take_sent_suit(x));
+    return filing_of_suit(l->db, x->m->suit->id, take_filing, x);
+}
+
+enum gz_err court_file_read(const struct motion_suit *m, struct court_file *out)
+{
+    DEFER(court_file_fini)
+    struct court_file                            file = {.claim = json_object(),
+                                                         .had = json_object(),
+                                                         .evidence = json_object(),
+                                                         .things = json_object()};
+    DEFER(file_reading_fini) struct file_reading x = {.m = m, .file = &file};
+    TRY(take_suit_and_filings(&x));
+    TRY(name_parties(&x));
+    *out = file;
+    file = (struct court_file){0};
+    return GZ_OK;
+}

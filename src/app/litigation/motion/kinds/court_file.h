@@ -1,0 +1,27 @@
+/* What a court has in its file of a suit: the suit's line, with what supplements and motions have
+ * made of it since. The same whether they went over the interface, to a site or over the counter.
+ * Everything is JSON in the words of the courts' interface. */
+#pragma once
+#include "app/litigation/motion/motion_kind.h"
+
+struct court_file {
+    json_t *sent;    /* the suit that went there (docs/litigation.md), as far as it is kept */
+    int64_t mended;  /* the id of the newest mending that it has */
+    json_t *parties; /* {"court", "case_number"?, "plaintiff", "defendants"}: whom it holds */
+    json_t *claim;   /* amount, subject, elements, participants: as they were last asked for */
+    json_t *had;     /* the SM3 and the evidence number of each item of evidence, as keys */
+    /* By their numbers, also of what is on its way or was refused: */
+    json_t *evidence;          /* its SM3, or "" */
+    json_t *things;            /* {"name", "kind"?} */
+    bool    has[MOTION_KINDS]; /* one that waits for the court's word */
+};
+void        court_file_fini(struct court_file *f); /* for DEFER */
+enum gz_err court_file_read(const struct motion_suit *m, struct court_file *out);
+
+/* The first number behind all of f->evidence or of f->things. */
+json_int_t  court_file_next_number(const json_t *numbered);
+/* The defendants among participants. A new array. */
+json_t     *participants_sued(const json_t *participants);
+/* What a filing says of the suit (filing_line.h); a new reference. GZ_MALFORMED: it lacks too much.
+ */
+enum gz_err suit_line_members(const json_t *suit, json_t **out);

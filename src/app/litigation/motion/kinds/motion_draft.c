@@ -1,0 +1,242 @@
+#include "app/litigation/motion/kinds/motion_draft.h"
+
+#include <stdio.h>
+
+#include "app/litigation/filing/paper_seals.h"
+#include "app/litigation/motion/kinds/kept_paper.h"
+#include "app/litigation/suit/suit_progress.h"
+#include "app/loan/loan_claim.h"
+#include "base/wiped_buf.h"
+#include "host/json_member.h"
+#include "host/json_path.h"
+#include "host/json_ref.h"
+#include "store/evidence/matter.h"
+
+void motion_draft_fini(struct motion_draft *d)
+{
+    json_t *owned[] = {d->form, d->values, d->basis, d->text, d->found};
+    for (size_t i = 0; i < COUNT_OF(owned); i++) json_decref(owned[i]);
+    court_file_fini(&d->file);
+    *d = (struct motion_draft){0};
+}
+
+/* --- the course ------------------------------------------------------------------------------- */
+
+enum gz_err motion_refuse(struct motion_draft *d, enum gz_err e, const char *sentence)
+{
+    TRY(buf_add_str(d->why, sentence));
+    return e;
+}
+
+const json_t *motion_last_event(const struct motion_draft *d, const char *names)
+{
+    return suit_progress_last(d->m->life, d->m->suit->reference, names);
+}
+
+bool motion_suit_is_decided(const struct motion_draft *d)
+{
+    const json_t *facts =
+        json_object_get(json_object_get(d->m->life, "suits"), d->m->suit->reference);
+    return motion_last_event(d, "decided decision_served final_served effective") != NULL ||
+           json_member_is(facts, "state", "concluded");
+}
+
+enum gz_err motion_check_alive(struct motion_draft *d)
+{
+    if (suit_progress_end(d->m->life, d->m->suit->reference) == NULL) return GZ_OK;
+    return motion_refuse(d, GZ_CONFLICT, "这一件在法院已经了结：还要主张的，请重新起诉");
+}
+
+/* --- the form --------------------------------------------------------------------------------- */
+
+static json_t *field_json(const struct mending_field *f, const char *known)
+{
+    const char *kind = f->type == TYPED_LINES    ? "long"
+                       : f->type == TYPED_MONEY  ? "money"
+                       : f->type == TYPED_CHOICE ? "choice"
+                                                 : NULL;
+    json_t     *choices = f->choices == NULL ? NULL : json_array();
+    for (const struct mending_choice *c = f->choices; c != NULL && c->word != NULL; c++)
+        json_array_append_new(choices, json_string(c->word));
+    return json_pack("{s:s, s:s, s:s*, s:o*, s:s*, s:s*, s:o*}", "key", f->key, "label", f->label,
+                     "kind", kind, "choices", choices, "known", known, "hint", f->hint, "optional",
+                     f->is_optional ? json_true() : NULL);
+}
+
+/* A seal is set where its words stand, so nobody may write them anywhere else. */
+static enum gz_err read_answer(struct motion_draft *d, const struct mending_field *f,
+                               const json_t *body, struct buf *wrong)
+{
+    const struct mending_form form = {.fields = {*f}};
+    const struct typed_form   typed = {body, d->m->l->fonts, d->day};
+    const json_t             *said = json_object_get(body, f->key);
+    json_t                   *values = NULL;
+    if (said != NULL && !json_is_string(said) && !json_is_null(said))
+        return buf_add_all(wrong, "“", f->label, "”应当是一段文字");
+    if (strstr(json_member_str(body, f->key), SEAL_MARK) != NULL)
+        return buf_add_all(wrong, "“", f->label, "”里不要写落款（盖章）：落款由程序写在最后");
+    const enum gz_err e = mending_form_read(&form, &typed, &values, wrong);
+    if (e != GZ_OK) return e == GZ_MALFORMED ? GZ_OK : e;
+    return json_object_update_new(d->values, values) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err motion_ask(struct motion_draft *d, const struct mending_field *f, const char *known)
+{
+    DEFER(buf_fini) struct buf wrong = {0};
+    if (known != NULL && known[0] == 0) known = NULL;
+    if (json_array_append_new(json_object_get(d->form, "fields"), field_json(f, known)) != 0)
+        return GZ_MEMORY;
+    if (d->answers == NULL) return GZ_OK;
+    DEFER(json_unref) json_t *usual = json_pack("{s:s*}", f->key, known);
+    TRY(read_answer(d, f, json_object_get(d->answers, f->key) != NULL ? d->answers : usual,
+                    &wrong));
+    if (wrong.n == 0) return GZ_OK;
+    if (d->is_misanswered) TRY(buf_add_str(d->why, "。"));
+    d->is_misanswered = true;
+    return buf_add(d->why, buf_bytes(&wrong));
+}
+
+/* --- the basis -------------------------------------------------------------------------------- */
+
+void motion_rest_on(struct motion_draft *d, const char *what, json_t *value)
+{
+    json_object_set_new(d->basis, what, value != NULL ? value : json_null());
+}
+
+enum gz_err motion_rest_on_payments(struct motion_draft *d, const json_t **payments)
+{
+    const struct litigation                 *l = d->m->l;
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    DEFER(loan_claim_fini) struct loan_claim c = {0};
+    DEFER(json_unref) json_t                *list = json_array();
+    TRY(loan_facts_read_unlimited(l->bank, l->db, json_member_bytes(d->m->life, "id"), &f));
+    const enum gz_err counted = loan_claim_sort(&f, &c);
+    if (counted != GZ_LIMIT) TRY(counted);
+    for (const struct loan_entry *e = c.counted.entries;
+         e < c.counted.entries + c.counted.entries_n; e++)
+        if (e->kind == LOAN_KIND_REPAYMENT && e->use == LOAN_USE_COUNTS)
+            json_array_append_new(list, json_pack("[o, I]", json_day(date_of_days(e->day)),
+                                                  (json_int_t)loan_sums_total(loan_sums_of(e))));
+    motion_rest_on(d, "还款记录", json_incref(list));
+    *payments = list;
+    return GZ_OK;
+}
+
+struct money motion_paid_since(const json_t *payments, const char *day)
+{
+    const json_t *payment;
+    size_t        i;
+    int64_t       sum = 0;
+    json_array_foreach(payments, i, payment)
+        if (strcmp(json_string_value(json_array_get(payment, 0)), day) >= 0)
+            sum += json_integer_value(json_array_get(payment, 1));
+    return money_of_fen(sum);
+}
+
+/* --- the text --------------------------------------------------------------------------------- */
+
+void motion_add_notice(struct motion_draft *d, json_t *sentence)
+{
+    json_array_append_new(json_object_get(d->text, "notices"), sentence);
+}
+
+void motion_add_figure(struct motion_draft *d, const char *name, json_t *before, json_t *after)
+{
+    json_array_append_new(
+        json_object_get(d->text, "figures"),
+        json_pack("{s:s, s:o*, s:o}", "name", name, "before", before, "after", after));
+}
+
+void motion_set_line(struct motion_draft *d, const char *member, json_t *value)
+{
+    if (value != NULL) json_object_set_new(json_object_get(d->text, "line"), member, value);
+}
+
+enum gz_err motion_add_paper(struct motion_draft *d, const char *slot, json_t *paper)
+{
+    json_t     *papers = json_object_get(d->text, "papers");
+    const char *title = json_member_str(paper, "title"), *end = json_member_str(paper, "foot");
+    if (title[0] == 0) { /* a letter */
+        title = json_string_value(json_path_get(paper, "rows/0/0"));
+        end = json_string_value(json_path_get(paper, "rows/0/1"));
+    }
+    json_t   *members = json_pack("{s:s, s:o, s:b}", "slot", slot, "name",
+                                  json_sprintf("%02zu_%s.pdf", json_array_size(papers) + 1, title),
+                                  "needs_seal", strstr(end, SEAL_MARK) != NULL);
+    const int failed = json_object_update_new(paper, members);
+    return (failed | json_array_append_new(papers, paper)) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err motion_fill_form(const struct motion_draft *d, const char *form, json_t *facts,
+                             json_t **out)
+{
+    DEFER(json_unref) json_t *all = facts;
+    if (json_object_update_missing(all, d->file.parties) != 0 ||
+        json_object_set_new(all, "asked_on", json_day(d->day)) != 0)
+        return GZ_MEMORY;
+    return kept_paper_of_form(form, all, out);
+}
+
+enum gz_err motion_add_letter(struct motion_draft *d, const char *slot, const char *form,
+                              json_t *facts)
+{
+    json_t *paper = NULL;
+    TRY(motion_fill_form(d, form, facts, &paper));
+    return motion_add_paper(d, slot, paper);
+}
+
+/* --- words ------------------------------------------------------------------------------------ */
+
+struct money motion_money(const json_t *object, const char *member)
+{
+    struct money m;
+    return money_decode(json_member_bytes(object, member), &m) == GZ_OK ? m : money_of_fen(0);
+}
+
+struct spoken spoken_yuan(struct money m)
+{
+    DEFER(buf_fini) struct buf grouped = {0};
+    struct spoken              s = {0};
+    if (money_add_grouped(m, &grouped) == GZ_OK)
+        (void)snprintf(s.text, sizeof s.text, "%.*s元", (int)grouped.n, (const char *)grouped.p);
+    return s;
+}
+
+struct spoken spoken_day(const char *day)
+{
+    struct spoken s = {"不详"};
+    struct date   d;
+    if (date_decode(bytes_str(day), &d) == GZ_OK)
+        (void)snprintf(s.text, sizeof s.text, "%d年%d月%d日", d.year, d.month, d.day);
+    return s;
+}
+
+json_t *motion_join(const json_t *list, const char *member, const char *between)
+{
+    DEFER(wiped_buf_fini) struct buf all = {0};
+    const json_t                    *item;
+    size_t                           i;
+    json_array_foreach(list, i, item)
+        if (buf_add_all(&all, i > 0 ? between : "",
+                        member != NULL ? json_member_str(item, member) : json_string_value(item)) !=
+            GZ_OK)
+            return NULL;
+    return json_stringn(all.n == 0 ? "" : (const char *)all.p, all.n);
+}
+
+json_t *motion_clauses(const json_t *lines)
+{
+    const size_t  sign = strlen("。");
+    json_t       *clauses = json_array();
+    const json_t *line;
+    size_t        i;
+    json_array_foreach(lines, i, line) {
+        const char *text = json_string_value(line);
+        size_t      n = json_string_length(line);
+        while (n >= sign && (memcmp(text + n - sign, "。", sign) == 0 ||
+                             memcmp(text + n - sign, "；", sign) == 0))
+            n -= sign;
+        if (n > 0) json_array_append_new(clauses, json_stringn(text, n));
+    }
+    return clauses;
+}

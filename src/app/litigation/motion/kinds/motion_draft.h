@@ -1,0 +1,82 @@
+/* A motion while its kind works on it. The kind first asks: it refuses where the suit's course
+ * allows no such motion, names its fields, and notes what it rests on. That alone gives the form,
+ * and tells later whether a text still holds. Then it writes the text. Beside the members that
+ * motion_kind.h names, a text has
+ *
+ *   day basis   when it was drafted, and what it rested on then
+ *   papers      kept_paper.h, each with slot, name and needs_seal
+ *   line        what its filing has beside the papers; an item of evidence has its `id` */
+#pragma once
+#include "app/litigation/motion/kinds/court_file.h"
+#include "app/litigation/suit/mending_form.h"
+#include "base/money.h"
+
+struct motion_draft {
+    const struct motion_suit *m;
+    struct date               day; /* of the draft: today, or earlier where one is checked */
+    struct court_file         file;
+    const json_t             *answers; /* NULL: nobody has answered yet */
+    json_t                   *form, *values, *basis, *text;
+    json_t                   *found; /* the kind's own, from asking to writing */
+    struct buf               *why;
+    bool                      is_misanswered;
+};
+void motion_draft_fini(struct motion_draft *d); /* for DEFER */
+
+struct motion_rules {
+    const char *code, *title, *name; /* name: of the button */
+    enum gz_err (*ask)(struct motion_draft *d);
+    enum gz_err (*write)(struct motion_draft *d);
+};
+extern const struct motion_rules amendment_rules, evidence_rules, withdrawal_rules,
+    preservation_rules, appeal_rules, enforcement_rules;
+
+/* --- asking. Whatever is given as json_t * is taken over. ------------------------------------- */
+
+/* The sentence goes to *why. */
+enum gz_err   motion_refuse(struct motion_draft *d, enum gz_err e, const char *sentence);
+/* The suit's latest event of these names (suit_progress.h). NULL: it has none. */
+const json_t *motion_last_event(const struct motion_draft *d, const char *names);
+/* Has the court judged, settled or otherwise concluded it? */
+bool          motion_suit_is_decided(const struct motion_draft *d);
+/* GZ_CONFLICT: it was returned, refused, withdrawn or dismissed. */
+enum gz_err   motion_check_alive(struct motion_draft *d);
+/* One more field of the form. Where there are answers, its value goes to d->values, and what is
+ * wrong with it to *why. known, which may be NULL, counts where the answers lack the field. */
+enum gz_err   motion_ask(struct motion_draft *d, const struct mending_field *f, const char *known);
+/* The text is old once this is another. what: for people, 还款记录. */
+void          motion_rest_on(struct motion_draft *d, const char *what, json_t *value);
+/* The loan's repayments, as the claim counts them: [["2026-03-02", fen]]. Borrowed from the basis.
+ */
+enum gz_err   motion_rest_on_payments(struct motion_draft *d, const json_t **payments);
+/* The sum of those from this day on. */
+struct money  motion_paid_since(const json_t *payments, const char *day);
+
+/* --- writing ---------------------------------------------------------------------------------- */
+
+void motion_add_notice(struct motion_draft *d, json_t *sentence);
+/* before may be NULL. */
+void motion_add_figure(struct motion_draft *d, const char *name, json_t *before, json_t *after);
+/* A member of its filing. */
+void motion_set_line(struct motion_draft *d, const char *member, json_t *value);
+/* It is called by its title. */
+enum gz_err motion_add_paper(struct motion_draft *d, const char *slot, json_t *paper);
+/* A form (kept_paper.h) with these facts, the parties and the day. *out: a new reference. */
+enum gz_err motion_fill_form(const struct motion_draft *d, const char *form, json_t *facts,
+                             json_t **out);
+enum gz_err motion_add_letter(struct motion_draft *d, const char *slot, const char *form,
+                              json_t *facts);
+
+/* Zero where the member is no money. */
+struct money motion_money(const json_t *object, const char *member);
+/* As people read them: "1,234.00元", and "2026年3月2日" of "2026-03-02". */
+struct spoken {
+    char text[48];
+};
+struct spoken spoken_yuan(struct money m);
+struct spoken spoken_day(const char *day);
+/* The member of each object of the list, or with NULL each text, joined. A new reference. */
+json_t       *motion_join(const json_t *list, const char *member, const char *between);
+/* The lines of an answer without the full stop at their ends, for a paper that sets its own. A new
+ * array. */
+json_t       *motion_clauses(const json_t *lines);

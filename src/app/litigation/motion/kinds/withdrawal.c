@@ -1,0 +1,140 @@
+/* 撤诉. LAW 民事诉讼法#148 */
+#include "app/litigation/motion/kinds/motion_draft.h"
+#include "app/litigation/suit/last_days.h"
+#include "app/litigation/suit/suit_progress.h"
+#include "app/loan/loan_claim.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "litigation/court_fee.h"
+#include "litigation/suit_fact.h"
+
+static const struct mending_choice reasons[] = {
+    {"被告已经还清欠款", "paid"}, {"双方已经达成和解", "settled"}, {"其他原因", "other"}, {0}};
+static const struct mending_field reason_field = {"reason", "撤诉的理由", TYPED_CHOICE,
+                                                  .choices = reasons};
+static const struct mending_field words_field = {
+    "words", "申请书上怎么写", TYPED_LINES, .is_optional = true,
+    .hint = "接在“因”字后面，最多 1000 个字。选了“其他原因”的必须写。"};
+
+/* A repayment of today is not in the life's total yet, but the note is settled by it. */
+static bool is_all_paid(const json_t *life)
+{
+    DEFER(json_unref) json_t *open = json_object();
+    const json_t             *event;
+    size_t                    i;
+    json_array_foreach(json_object_get(life, "events"), i, event) {
+        const char *note = json_member_str(event, "note");
+        if (event_is_among(event, "missed")) json_object_set_new(open, note, json_true());
+        if (event_is_among(event, "settled")) json_object_del(open, note);
+    }
+    return json_object_size(open) == 0;
+}
+
+/* LAW 诉讼费用交纳办法#15 */
+static json_t *say_fee(const struct motion_draft *d)
+{
+    const json_t *facts =
+        json_object_get(json_object_get(d->m->life, "suits"), d->m->suit->reference);
+    const int64_t paid = money_fen(motion_money(facts, "fee"));
+    const int64_t claimed = money_fen(motion_money(d->file.claim, "amount"));
+    if (motion_last_event(d, "accepted") == NULL) return json_string("还没有立案，不用交诉讼费。");
+    if (motion_last_event(d, "fee_paid") == NULL)
+        return json_string("诉讼费还没有交：撤诉的减半交纳，以法院的裁定为准。");
+    if (paid == 0 || claimed == 0) return json_string("撤诉的诉讼费减半交纳，多交的可以申请退回。");
+    const int64_t back = paid - (int64_t)court_fee_of(claimed).half;
+    if (back <= 0) return json_string("诉讼费已经是减半交的，撤诉不再减半，没有可退的。");
+    return json_sprintf("撤诉的诉讼费减半：已交%s，可以申请退回%s。",
+                        spoken_yuan(money_of_fen(paid)).text, spoken_yuan(money_of_fen(back)).text);
+}
+
+static json_t *say_right(const json_t *row)
+{
+    const char *says = json_member_str(row, "says"), *loss = json_member_str(row, "loss");
+    if (json_member_is(row, "state", "over"))
+        return json_sprintf("撤诉以后，%s，已经过了：%s。", says, loss);
+    if (json_member_is(row, "state", "doubtful"))
+        return json_sprintf("撤诉以后，%s，可能已经过了：%s。", says, loss);
+    return json_sprintf("撤诉以后，%s。", says);
+}
+
+/* The last days as they would be with a withdrawal of today. A new array of sentences. */
+static enum gz_err say_rights(const struct motion_draft *d, json_t **out)
+{
+    static const struct bytes rights =
+        BYTES_LIT("limitation mortgage guarantee guarantor_limitation");
+    DEFER(json_unref)
+    json_t *more = json_pack("[{s:s, s:o, s:s}]", "event", "withdrawn", "on", json_day(d->m->today),
+                             "suit", d->m->suit->reference);
+    DEFER(json_unref) json_t *rows = NULL;
+    const json_t             *row;
+    size_t                    i;
+    bool                      has_frozen = false;
+    TRY(last_days_of(d->m->life, d->m->today, more, &rows));
+    *out = json_array();
+    json_array_foreach(rows, i, row) {
+        if (fact_has_word(rights, json_member_bytes(row, "code")))
+            json_array_append_new(*out, say_right(row));
+        has_frozen |= json_member_is(row, "code", "renew");
+    }
+    if (has_frozen)
+        json_array_append_new(*out, json_string("撤诉以后要及时申请解除保全（保全规定第23条）。"));
+    return json_array_append_new(*out, say_fee(d)) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* Who was served decides what is left against guarantors (担保解释31). */
+static json_t *served_parties(const struct motion_draft *d)
+{
+    json_t       *served = json_array();
+    const json_t *event;
+    size_t        i;
+    json_array_foreach(json_object_get(d->m->life, "events"), i, event)
+        if (event_is_among(event, "served") && json_member_is(event, "suit", d->m->suit->reference))
+            json_array_append(served, json_object_get(event, "party"));
+    return served;
+}
+
+static enum gz_err ask_withdrawal(struct motion_draft *d)
+{
+    const json_t *payments;
+    TRY(motion_check_alive(d));
+    if (suit_progress_is_appealed(d->m->life, d->m->suit->reference))
+        return motion_refuse(d, GZ_CONFLICT, suit_progress_stop);
+    if (motion_suit_is_decided(d))
+        return motion_refuse(d, GZ_CONFLICT, "法院已经作出裁判：撤诉只能在宣判以前申请");
+    if (d->file.has[MOTION_WITHDRAWAL])
+        return motion_refuse(d, GZ_CONFLICT, "撤诉申请已提交：请等法院办理");
+    TRY(motion_rest_on_payments(d, &payments));
+    motion_rest_on(d, "起诉状的送达", served_parties(d));
+    TRY(say_rights(d, &d->found));
+    json_object_set_new(d->form, "says", motion_join(d->found, NULL, ""));
+    TRY(motion_ask(d, &reason_field, is_all_paid(d->m->life) ? reasons[0].word : NULL));
+    return motion_ask(d, &words_field, NULL);
+}
+
+static enum gz_err write_withdrawal(struct motion_draft *d)
+{
+    DEFER(json_unref) json_t *clauses = motion_clauses(json_object_get(d->values, "words"));
+    DEFER(json_unref) json_t *words = motion_join(clauses, NULL, "，");
+    const char               *reason = json_member_str(d->values, "reason");
+    const bool                is_other = strcmp(reason, "other") == 0;
+    if (is_other && json_string_length(words) == 0)
+        return motion_refuse(d, GZ_MALFORMED, "选了“其他原因”：请在“申请书上怎么写”里写明");
+    const struct mending_choice *chosen = reasons;
+    while (strcmp(chosen->code, reason) != 0) chosen++;
+    json_object_set_new(d->text, "says", json_sprintf("撤回起诉：%s", chosen->word));
+    motion_add_figure(d, "撤回的请求", NULL,
+                      json_string(spoken_yuan(motion_money(d->file.claim, "amount")).text));
+    motion_add_figure(d, "理由", NULL, is_other ? json_incref(words) : json_string(chosen->word));
+    if (strcmp(reason, "paid") == 0 && !is_all_paid(d->m->life))
+        motion_add_notice(
+            d, json_string("记录里这笔贷款还没有还清，申请书却写已经还清：请先核对还款。"));
+    if (strcmp(reason, "settled") == 0 && !is_all_paid(d->m->life))
+        motion_add_notice(
+            d, json_string("和解协议不能申请强制执行：还没有履行的，请法院出调解书更稳妥。"));
+    json_array_extend(json_object_get(d->text, "notices"), d->found);
+    return motion_add_letter(d, "withdrawal_request", "forms/motion-withdrawal",
+                             json_pack("{s:s, s:O}", "reason", reason, "words", words));
+}
+
+const struct motion_rules withdrawal_rules = {"withdrawal", "撤诉申请书", "写撤诉申请书",
+                                              ask_withdrawal, write_withdrawal};

@@ -1,0 +1,4 @@
+app_sources += files(
+  'motion_kind.c',
+)
+subdir('kinds')

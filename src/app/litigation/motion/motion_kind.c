@@ -1,0 +1,160 @@
+#include "app/litigation/motion/motion_kind.h"
+
+#include <stdio.h>
+
+#include "app/litigation/motion/kinds/kept_paper.h"
+#include "app/litigation/motion/kinds/motion_draft.h"
+#include "app/loan/loan_claim.h"
+#include "base/wiped_buf.h"
+#include "host/json_member.h"
+#include "host/json_path.h"
+#include "host/json_ref.h"
+
+static const struct motion_rules *const kinds[MOTION_KINDS] = {
+    [MOTION_AMENDMENT] = &amendment_rules,   [MOTION_EVIDENCE] = &evidence_rules,
+    [MOTION_WITHDRAWAL] = &withdrawal_rules, [MOTION_PRESERVATION] = &preservation_rules,
+    [MOTION_APPEAL] = &appeal_rules,         [MOTION_ENFORCEMENT] = &enforcement_rules,
+};
+
+const char *motion_kind_code(enum motion_kind kind)
+{
+    return kinds[kind]->code;
+}
+
+const char *motion_kind_title(enum motion_kind kind)
+{
+    return kinds[kind]->title;
+}
+
+bool motion_kind_read(struct bytes code, enum motion_kind *out)
+{
+    for (enum motion_kind kind = 0; kind < MOTION_KINDS; kind++) {
+        if (!bytes_eq(code, bytes_str(kinds[kind]->code))) continue;
+        *out = kind;
+        return true;
+    }
+    return false;
+}
+
+/* --- asking and writing ----------------------------------------------------------------------- */
+
+/* d has its suit, day, answers and why. */
+static enum gz_err ask_kind(struct motion_draft *d, enum motion_kind kind)
+{
+    if (motion_last_event(d, "filed") == NULL)
+        return motion_refuse(d, GZ_CONFLICT, "法院还没有收到这一件诉讼：要改的，请重新起草");
+    TRY(court_file_read(d->m, &d->file));
+    if (json_object_get(d->file.parties, "plaintiff") == NULL)
+        return motion_refuse(d, GZ_CONFLICT,
+                             "本行没有这一件的起诉材料，写不出申请书：请自己写好，交到法院");
+    d->form = json_pack("{s:s, s:[]}", "name", kinds[kind]->name, "fields");
+    d->values = json_object();
+    d->basis = json_object();
+    if (d->form == NULL || d->values == NULL || d->basis == NULL) return GZ_MEMORY;
+    motion_rest_on(d, "受诉法院", json_incref(json_object_get(d->file.parties, "court")));
+    motion_rest_on(d, "案号", json_incref(json_object_get(d->file.parties, "case_number")));
+    motion_rest_on(d, "法院登记的被告",
+                   json_incref(json_object_get(d->file.parties, "defendants")));
+    TRY(kinds[kind]->ask(d));
+    return d->is_misanswered ? GZ_MALFORMED : GZ_OK;
+}
+
+enum gz_err motion_form(const struct motion_suit *m, enum motion_kind kind, json_t **out,
+                        struct buf *why)
+{
+    DEFER(motion_draft_fini) struct motion_draft d = {.m = m, .day = m->today, .why = why};
+    TRY(ask_kind(&d, kind));
+    *out = json_incref(d.form);
+    return GZ_OK;
+}
+
+enum gz_err motion_compose(const struct motion_suit *m, const struct account *by,
+                           enum motion_kind kind, const json_t *answers, json_t **text,
+                           struct buf *why)
+{
+    DEFER(json_unref) json_t *none = json_object();
+    DEFER(motion_draft_fini)
+    struct motion_draft d = {
+        .m = m, .day = m->today, .answers = answers != NULL ? answers : none, .why = why};
+    (void)by;
+    TRY(ask_kind(&d, kind));
+    d.text = json_pack("{s:o, s:O, s:[], s:[], s:[], s:{}}", "day", json_day(d.day), "basis",
+                       d.basis, "figures", "notices", "papers", "line");
+    if (d.text == NULL) return GZ_MEMORY;
+    TRY(kinds[kind]->write(&d));
+    *text = json_incref(d.text);
+    return GZ_OK;
+}
+
+/* --- is it still true? ------------------------------------------------------------------------ */
+
+/* Has another motion given one of these numbers to something else? member tells them apart. */
+static bool is_number_taken(const json_t *items, const json_t *numbered, const char *member)
+{
+    const json_t *item;
+    size_t        i;
+    json_array_foreach(items, i, item) {
+        char key[24];
+        (void)snprintf(key, sizeof key, "%lld",
+                       (long long)json_integer_value(json_object_get(item, "number")));
+        const json_t *taken = json_object_get(numbered, key);
+        if (json_is_object(taken)) taken = json_object_get(taken, member);
+        if (taken != NULL && !json_equal(taken, json_object_get(item, member))) return true;
+    }
+    return false;
+}
+
+/* NULL: nothing. Borrowed from d. */
+static const char *find_change(const struct motion_draft *d, const json_t *text)
+{
+    const char *what;
+    json_t     *now;
+    json_object_foreach(d->basis, what, now)
+        if (!json_equal(now, json_object_get(json_object_get(text, "basis"), what))) return what;
+    if (is_number_taken(json_path_get(text, "line/evidence"), d->file.evidence, "sm3"))
+        return "证据的序号";
+    return is_number_taken(json_path_get(text, "line/things"), d->file.things, "name")
+               ? "财产的序号"
+               : NULL;
+}
+
+enum gz_err motion_check_fresh(const struct motion_suit *m, enum motion_kind kind,
+                               const json_t *text, struct buf *why)
+{
+    DEFER(motion_draft_fini) struct motion_draft d = {.m = m, .why = why};
+    if (date_decode(json_member_bytes(text, "day"), &d.day) != GZ_OK) return GZ_CORRUPT;
+    TRY(ask_kind(&d, kind));
+    const char *what = find_change(&d, text);
+    if (what == NULL) return GZ_OK;
+    TRY(buf_add_all(why, "起草以后，", what, "有了变化：请重新起草，再由另一人复核"));
+    return GZ_CONFLICT;
+}
+
+/* --- what goes to the court ------------------------------------------------------------------- */
+
+enum gz_err motion_papers_each(const struct litigation *l, enum motion_kind kind,
+                               const json_t *text, motion_paper_visitor visit, void *ctx)
+{
+    const json_t *kept;
+    size_t        i;
+    (void)kind;
+    json_array_foreach(json_object_get(text, "papers"), i, kept) {
+        DEFER(wiped_buf_fini) struct buf pdf = {0};
+        TRY(kept_paper_pdf(l->fonts, kept, &pdf));
+        const struct motion_paper paper = {
+            json_member_str(kept, "slot"), json_member_str(kept, "name"),
+            json_is_true(json_object_get(kept, "needs_seal")), buf_bytes(&pdf)};
+        TRY(visit(ctx, &paper));
+    }
+    return GZ_OK;
+}
+
+enum gz_err motion_fill_parcel(const struct motion_suit *m, enum motion_kind kind,
+                               const json_t *text, struct filing_parcel *p)
+{
+    DEFER(json_unref) json_t *line = json_deep_copy(json_object_get(text, "line"));
+    (void)kind;
+    json_object_del(line, "evidence");
+    if (json_object_update(p->filing, line) != 0) return GZ_MEMORY;
+    return filing_parcel_add_items(m->l, json_path_get(text, "line/evidence"), p);
+}
