@@ -46,6 +46,7 @@ static const struct worded steps[] = {{"received", "收件"},
                                       {"enforcement_ended", "执行结束"},
                                       {"preserved", "已查封、冻结"},
                                       {"released", "解除查封、冻结"},
+                                      {"struck", "撤销一条登记"},
                                       {"concluded", "结案"}};
 static const struct worded results[] = {
     {"ordinary", "普通程序"}, {"simple", "简易程序"},       {"small", "小额诉讼程序"},
@@ -106,9 +107,11 @@ static enum gz_err add_periods(const json_t *entry, struct buf *out)
 
 static enum gz_err add_details(const json_t *entry, const char *who, struct buf *out)
 {
-    const char *text = json_member_str(entry, "text");
-    const char *result =
-        words_of_code(results, COUNT_OF(results), json_member_str(entry, "result"));
+    const char   *text = json_member_str(entry, "text");
+    const char   *said = json_member_str(entry, "result");
+    const char   *result = json_member_is(entry, "code", "struck")
+                               ? words_of_code(steps, COUNT_OF(steps), said)
+                               : words_of_code(results, COUNT_OF(results), said);
     const json_t *aside;
     size_t        i;
     TRY(add_part(out, "", who, ""));

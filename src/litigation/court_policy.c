@@ -191,19 +191,29 @@ static enum gz_err check_slots(const struct json_node *kind, const struct filing
     return GZ_OK;
 }
 
+struct numbered_list {
+    const char *name, *detail;
+    uint8_t     seen[NUMBERS_END / 8];
+};
+
+static enum gz_err check_number(struct numbered_list *list, size_t i, uint64_t n,
+                                struct filing_defects *d)
+{
+    const struct place at = {.name = bytes_str(list->name)}, entry = {.up = &at, .index = i};
+    const struct place here = {.up = &entry, .name = BYTES_LIT("number")};
+    const bool         is_twice = n > 0 && (list->seen[n / 8] & 1U << n % 8) != 0;
+    list->seen[n / 8] |= (uint8_t)(1U << n % 8);
+    if (!is_twice) return GZ_OK;
+    return filing_defects_add(d, &here, "number_twice", list->detail, HINDERS_RECEIPT);
+}
+
 static enum gz_err check_numbers(const struct filing *f, struct filing_defects *d)
 {
-    const struct place at = {.name = BYTES_LIT("evidence")};
-    uint8_t            seen[NUMBERS_END / 8] = {0};
-    for (size_t i = 0; i < f->evidence_n; i++) {
-        const uint64_t     n = f->evidence[i].number;
-        const struct place entry = {.up = &at, .index = i};
-        const struct place here = {.up = &entry, .name = BYTES_LIT("number")};
-        if (n > 0 && (seen[n / 8] & 1U << n % 8) != 0)
-            TRY(filing_defects_add(d, &here, "number_twice", "这个序号用了两次：每件证据各用一个",
-                                   HINDERS_RECEIPT));
-        seen[n / 8] |= (uint8_t)(1U << n % 8);
-    }
+    struct numbered_list evidence = {"evidence", "这个序号用了两次：每件证据各用一个", {0}};
+    struct numbered_list things = {"things", "这个序号用了两次：每项财产各用一个", {0}};
+    for (size_t i = 0; i < f->evidence_n; i++)
+        TRY(check_number(&evidence, i, f->evidence[i].number, d));
+    for (size_t i = 0; i < f->things_n; i++) TRY(check_number(&things, i, f->things[i].number, d));
     return GZ_OK;
 }
 

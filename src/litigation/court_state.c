@@ -32,6 +32,7 @@ static const struct {
     {COURT_ACCEPTED, BY_JUDGE, COURT_WITHDRAWN},
     {COURT_ACCEPTED, BY_JUDGE, COURT_DEEMED_WITHDRAWN},
     {COURT_ACCEPTED, BY_CASE_SYSTEM, COURT_CONCLUDED},
+    {COURT_ACCEPTED, BY_JUDGE, COURT_CONCLUDED}, /* where the case system does not bring it */
 };
 
 const char *court_state_name(enum court_state s)

@@ -105,6 +105,7 @@ enum field_kind {
     TEXT,   /* struct bytes of 1 to max characters, and fits */
     DIGEST, /* struct filing_digest */
     NUMBER, /* uint64_t of 1 to max */
+    FLAG,   /* bool */
     WORD,   /* uint64_t: place in words, from 1 */
     NAMED,  /* const struct json_node *: an object of elements */
     LIST,   /* const T * of 1 (or none, where may_be_empty) to max entries, size_t at count_at */
@@ -211,6 +212,21 @@ static const struct field evidence_fields[] = {
 static const struct fields evidence = {evidence_fields, COUNT_OF(evidence_fields),
                                        sizeof(struct filing_evidence), F(filing_evidence, at)};
 
+static const char *const  thing_kinds[] = {"deposit", "movable", "other", NULL};
+static const struct field thing_fields[] = {
+    {.name = "number",
+     .kind = NUMBER,
+     .required = true,
+     .at = F(filing_thing, number),
+     .max = 9999,
+     .hint = "请写 1 至 9999 的序号"},
+    TEXT_ROW("name", true, F(filing_thing, name), 500, LENGTH_HINT, NULL),
+    WORD_ROW("kind", F(filing_thing, kind), thing_kinds, "可写 deposit、movable、other"),
+    {.name = "is_renewal", .kind = FLAG, .at = F(filing_thing, is_renewal)},
+};
+static const struct fields things = {thing_fields, COUNT_OF(thing_fields),
+                                     sizeof(struct filing_thing), F(filing_thing, at)};
+
 static const struct field filing_fields[] = {
     TEXT_ROW("reference", true, F(filing, reference), FILING_REFERENCE_MAX, REFERENCE_HINT,
              filing_is_reference),
@@ -229,6 +245,7 @@ static const struct field filing_fields[] = {
     NAMED_ROW("elements", F(filing, elements)),
     LIST_ROW("documents", documents, documents, FILING_DOCUMENTS_MAX, true, "至多 100 件材料"),
     LIST_ROW("evidence", evidence, evidence, FILING_EVIDENCE_MAX, true, "至多 1000 件证据"),
+    LIST_ROW("things", things, things, FILING_THINGS_MAX, false, "请列 1 至 100 项财产"),
 };
 static const struct fields whole = {filing_fields, COUNT_OF(filing_fields), sizeof(struct filing),
                                     0};
@@ -275,6 +292,16 @@ static enum gz_err read_number(struct filing_defects *d, const struct field *f,
     if (n->kind != JSON_NUMBER) return refuse_type(d, at);
     if (text_to_u64(n->text, f->max, &v) != GZ_OK || v == 0) return refuse_format(d, at, f->hint);
     *(uint64_t *)out = v;
+    return GZ_OK;
+}
+
+static enum gz_err read_flag(struct filing_defects *d, const struct json_node *n,
+                             const struct place *at, void *out)
+{
+    const bool is_true = bytes_eq(n->text, BYTES_LIT("true"));
+    if (n->kind == JSON_STRING || (!is_true && !bytes_eq(n->text, BYTES_LIT("false"))))
+        return refuse_type(d, at);
+    *(bool *)out = is_true;
     return GZ_OK;
 }
 
@@ -355,6 +382,7 @@ static enum gz_err read_field(struct filing_defects *d, const struct field *f,
     case TEXT: return read_text(d, f, n, at, out + f->at);
     case DIGEST: return read_digest(d, f, n, at, out + f->at);
     case NUMBER: return read_number(d, f, n, at, out + f->at);
+    case FLAG: return read_flag(d, n, at, out + f->at);
     case WORD: return read_word(d, f, n, at, out + f->at);
     case NAMED: return read_named(d, n, at, (const void **)(void *)(out + f->at));
     case LIST: return read_list(d, f, n, at, out);

@@ -14,6 +14,7 @@ enum {
     FILING_PARTIES_MAX = 100,
     FILING_DOCUMENTS_MAX = 100,
     FILING_EVIDENCE_MAX = 1000,
+    FILING_THINGS_MAX = 100,
     FILING_RECORDS_MAX = 1000, /* beneath one item of evidence */
 };
 
@@ -53,13 +54,20 @@ struct filing_evidence {
     const struct filing_record *records;
     size_t                      at;
 };
+struct filing_thing {
+    uint64_t     number, kind; /* 0: missing; kind 1: deposit, 2: movable, 3: other */
+    struct bytes name;
+    bool         is_renewal;
+    size_t       at;
+};
 struct filing {
     struct bytes                  reference, kind, court, about, batch, cause, earlier_suit, amount;
-    size_t                        subjects_n, parties_n, documents_n, evidence_n;
+    size_t                        subjects_n, parties_n, documents_n, evidence_n, things_n;
     const struct filing_text     *subjects;
     const struct filing_party    *parties;
     const struct filing_document *documents;
     const struct filing_evidence *evidence;
+    const struct filing_thing    *things;
     const struct json_node       *elements, *root;
 };
 

@@ -1,7 +1,11 @@
 #include "app/court/check_filing.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
+#include "app/court/case_course.h"
+#include "app/court/filed_value.h"
+#include "app/court/filing_status.h"
 #include "app/court/gate_report.h"
 #include "base/beijing.h"
 #include "host/json_ref.h"
@@ -173,35 +177,60 @@ static bool is_ready(const struct filing_batch *b, struct bytes reference)
     return false;
 }
 
-/* A suit that is taken no further answers nothing more; before a request there is none to answer.
- */
-static const char *find_objection(struct bytes kind, enum court_state s, const char **detail)
+static enum gz_err refuse_about(struct checked_filing *f, const char *code, const char *detail)
 {
-    const bool is_supplement = bytes_eq(kind, BYTES_LIT("supplement"));
-    *detail = "所指案件并未要求补正";
-    if (is_supplement && s == COURT_RECEIVED) return "not_asked";
-    *detail = "所指案件的状态已不允许这样做：请先查询它的现状";
-    if (is_supplement) return s == COURT_SUPPLEMENT_DUE ? NULL : "too_late";
-    return s == COURT_RECEIVED || s == COURT_SUPPLEMENT_DUE || s == COURT_ACCEPTED ? NULL
-                                                                                   : "too_late";
+    const struct place at = {.name = BYTES_LIT("about")};
+    return filing_defects_add(&f->defects, &at, code, detail, HINDERS_RECEIPT);
+}
+
+/* Before a request there is none to answer. */
+static enum gz_err check_asked(enum court_state s, struct checked_filing *f)
+{
+    if (s == COURT_SUPPLEMENT_DUE) return GZ_OK;
+    if (s == COURT_RECEIVED) return refuse_about(f, "not_asked", "所指案件并未要求补正");
+    return refuse_about(f, "too_late", "所指案件的状态已不允许这样做：请先查询它的现状");
+}
+
+/* Evidence that is on file, and may have been argued about, is not replaced without a request. */
+static enum gz_err check_new_numbers(const json_t *status, struct checked_filing *f)
+{
+    const struct place list = {.name = BYTES_LIT("evidence")};
+    for (size_t i = 0; i < f->filing.evidence_n; i++) {
+        const struct place entry = {.up = &list, .index = i};
+        const struct place at = {.up = &entry, .name = BYTES_LIT("number")};
+        DEFER(json_unref)
+        json_t *item = json_pack("{s:I}", "number", (json_int_t)f->filing.evidence[i].number);
+        if (filed_numbered(json_object_get(status, "evidence"), item) == NULL) continue;
+        TRY(filing_defects_add(&f->defects, &at, "number_twice",
+                               "本案已有这个序号的证据：请接着已有的编号", HINDERS_RECEIPT));
+    }
+    return GZ_OK;
+}
+
+/* In a dry run the suit may be an earlier line, which has no status. */
+static enum gz_err check_course(struct checked_filing *f)
+{
+    DEFER(json_unref) json_t *status = f->about.id == 0 ? NULL : filing_status_load(&f->about);
+    DEFER(case_course_fini) struct case_course course = {.state = COURT_RECEIVED};
+    char                                       kind[FILING_CODE_MAX + 1];
+    (void)snprintf(kind, sizeof kind, "%.*s", (int)f->filing.kind.n,
+                   f->filing.kind.n == 0 ? "" : (const char *)f->filing.kind.p);
+    if (f->about.id != 0) TRY(case_course_init(&course, status));
+    if (strcmp(kind, "supplement") == 0) return check_asked(course.state, f);
+    if (strcmp(kind, "evidence") == 0) TRY(check_new_numbers(status, f));
+    const char *obstacle = case_course_obstacle(&course, kind);
+    return obstacle == NULL ? GZ_OK : refuse_about(f, "too_late", obstacle);
 }
 
 static enum gz_err check_about(const struct filing_batch *b, struct checked_filing *f)
 {
-    const struct place at = {.name = BYTES_LIT("about")};
     const struct bytes about = f->filing.about;
-    enum court_state   state = COURT_RECEIVED;
-    const char        *detail;
     if (about.n == 0) return GZ_OK;
     const enum gz_err e = filing_row_get(b->db, b->filer->id, about, &f->about);
     if (e != GZ_OK && e != GZ_MISSING) return e;
-    if (e == GZ_OK) state = f->about.state;
     if ((e == GZ_MISSING && !is_ready(b, about)) || f->about.about_id != 0)
-        return filing_defects_add(&f->defects, &at, "about_unknown",
-                                  "没有收到过这个编号的起诉：请核对", HINDERS_RECEIPT);
-    const char *code = find_objection(f->filing.kind, state, &detail);
-    return code == NULL ? GZ_OK
-                        : filing_defects_add(&f->defects, &at, code, detail, HINDERS_RECEIPT);
+        return refuse_about(f, "about_unknown", "没有收到过这个编号的起诉：请核对");
+    return check_course(f);
 }
 
 /* A check digit may be written as x or X. */

@@ -203,7 +203,8 @@ static enum gz_err send_elsewhere(struct doing *d)
     if (!court_policy_court(p, d->order->court, &row) || bytes_eq(row.code, bytes_str(d->f->court)))
         return refuse_act(d->why, GZ_MALFORMED, "请写明移送到哪个法院 (--to 法院代字)");
     d->entry.code = "transferred";
-    return filing_transfer(d->desk->db, d->f, row.code, d->desk->now);
+    TRY(filing_transfer(d->desk->db, d->f, row.code, d->desk->now));
+    return suit_requests_follow(d->desk->db, d->f, &d->entry);
 }
 
 static enum gz_err act_transfer(struct doing *d, enum court_state to)
@@ -233,7 +234,7 @@ static enum gz_err rule_on_both(struct doing *d)
     struct db *db = d->desk->db;
     if (d->f->state == COURT_WITHDRAWN) return suit_withdrawal_grant(db, d->f, &d->entry);
     if (d->f->about_id == 0) return GZ_OK;
-    const enum gz_err e = suit_request_rule(db, d->f, &d->entry);
+    const enum gz_err e = suit_request_rule(d->desk->court, db, d->f, &d->entry);
     return e == GZ_CONFLICT ? refuse_act(d->why, e, "原案已经了结，不能再准许撤诉") : e;
 }
 
@@ -300,8 +301,7 @@ static enum gz_err correct_court(struct doing *d)
     TRY(enter_correction(d, CORRECTION_TRANSFER));
     TRY(filing_status_change(d->f, d->status, &d->entry));
     d->entry.more = NULL;
-    TRY(send_elsewhere(d));
-    return suit_requests_follow(d->desk->db, d->f, &d->entry);
+    return send_elsewhere(d);
 }
 
 /* 登记错了. No registration is undone by a clerk; that takes a judge's ruling. */

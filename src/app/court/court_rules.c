@@ -2,8 +2,11 @@
 
 #include <stdlib.h>
 
+#include "app/court/filed_value.h"
 #include "host/file.h"
 #include "host/folder_list.h"
+#include "host/json_ref.h"
+#include "host/json_text.h"
 
 enum { POLICY_SIZE_MAX = 4 * 1024 * 1024, RULES_PATH_MAX = 4096 };
 
@@ -81,6 +84,30 @@ static enum gz_err read_built_in(struct court_rules *r, struct buf *why)
     return GZ_OK;
 }
 
+/* Rules that a court wrote for an older program know nothing of what follows the case number. They
+ * get these kinds with their words, unless they say that their list is meant. */
+static enum gz_err add_later_kinds(struct buf *text)
+{
+    static const char *const  kinds[] = {"amendment", "evidence", "preservation", "appeal",
+                                         "enforcement"};
+    const struct bytes        newest = court_policies[court_policies_n - 1].content;
+    DEFER(json_unref) json_t *ours = json_loadb((const char *)newest.p, newest.n, 0, NULL);
+    DEFER(json_unref) json_t *own = json_loadb((const char *)text->p, text->n, 0, NULL);
+    json_t                   *rows = json_object_get(own, "kinds");
+    const size_t              n = json_array_size(rows);
+    if (n == 0 || json_is_true(json_object_get(own, "kinds_closed"))) return GZ_OK;
+    for (size_t i = 0; i < COUNT_OF(kinds); i++) {
+        const json_t *row = filed_row(json_object_get(ours, "kinds"), "kind", kinds[i]);
+        if (filed_row(rows, "kind", kinds[i]) != NULL) continue;
+        if (json_array_append_new(rows, json_deep_copy(row)) != 0) return GZ_MEMORY;
+    }
+    if (json_array_size(rows) == n) return GZ_OK;
+    (void)json_object_update_missing(json_object_get(own, "labels"),
+                                     json_object_get(ours, "labels"));
+    text->n = 0;
+    return json_add_text(own, text);
+}
+
 static int is_policy(const struct dirent *e)
 {
     const size_t n = strlen(e->d_name);
@@ -99,6 +126,7 @@ static enum gz_err read_folder(struct court_rules *r, const char *folder, struct
         const char                *name = names.entries[i]->d_name;
         TRY(path_join(folder, name, path, sizeof path));
         TRY(file_read(path, POLICY_SIZE_MAX, &text));
+        TRY(add_later_kinds(&text));
         TRY(take_policy(r, name, &text, why));
     }
     if (r->n > 0) return GZ_OK;

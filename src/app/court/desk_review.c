@@ -366,7 +366,8 @@ static json_t *complaint_json(const struct looking *l)
         court_rules_on(l->desk->court->rules, date_in_beijing(l->desk->now));
     (void)court_policy_court(policy, bytes_str(l->f.court), &court);
     (void)snprintf(name, sizeof name, "%.*s", (int)court.name.n, (const char *)court.name.p);
-    const struct filed_complaint c = {l->line, name};
+    DEFER(json_unref) json_t    *line = supplemented_parties_left(l->line);
+    const struct filed_complaint c = {line, name};
     if (filed_complaint_write(&c, &text) != GZ_OK) return json_null();
     return json_loadb((const char *)text.p, text.n, 0, NULL);
 }

@@ -36,14 +36,21 @@ json_t *filing_status_load(const struct filing_row *f)
     return json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
 }
 
-static enum gz_err add_entry(json_t *status, const struct docket_entry *e)
+json_t *docket_entry_json(const struct docket_entry *e)
 {
     char    at[TIME_TEXT_SIZE];
     json_t *entry =
-        json_pack("{s:s, s:s, s:s, s:s*, s:s*, s:o*}", "at",
+        json_pack("{s:s, s:s, s:s, s:s*, s:s*, s:O*}", "at",
                   time_encode(e->at, BEIJING_MINUTES, at), "by", court_actor_name(e->by), "code",
                   e->code, "when", e->when, "text", e->text, "files", e->files);
     if (e->more != NULL) (void)json_object_update_missing(entry, (json_t *)(uintptr_t)e->more);
+    return entry;
+}
+
+static enum gz_err add_entry(json_t *status, const struct docket_entry *e)
+{
+    json_t *entry = docket_entry_json(e);
+    json_decref(e->files);
     return json_array_append_new(json_object_get(status, "docket"), entry) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

@@ -17,6 +17,8 @@ struct docket_entry {
     const json_t    *more;  /* an object whose other members it has too; NULL: none */
 };
 
+/* As it would stand in a docket; files are borrowed. A new reference; NULL: no memory. */
+json_t     *docket_entry_json(const struct docket_entry *e);
 /* The one behind f->status, or a new one from f with this receipt. NULL: no memory, or damaged. */
 json_t     *filing_status_new(const struct filing_row *f, struct bytes receipt, json_t *evidence);
 json_t     *filing_status_load(const struct filing_row *f);

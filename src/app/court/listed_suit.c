@@ -111,7 +111,7 @@ static json_t *names_of(const json_t *line, const char *role)
     const json_t *party;
     json_array_foreach(json_object_get(line, "participants"), i, party) {
         const char *own = json_string_value(json_object_get(party, "role"));
-        if (own != NULL && strcmp(own, role) == 0)
+        if (own != NULL && strcmp(own, role) == 0 && json_object_get(party, "is_dropped") == NULL)
             (void)json_array_append(names, json_object_get(party, "name"));
     }
     return names;

@@ -6,6 +6,7 @@
 #include "app/court/check_filing.h"
 #include "app/court/filer_key.h"
 #include "app/court/filing_status.h"
+#include "app/docket_standing.h"
 #include "base/beijing.h"
 #include "base/check_digit.h"
 #include "base/text.h"
@@ -46,8 +47,7 @@ static const char *party_word(const json_t *parties, size_t at, char out[PARTY_W
         place += strcmp(json_member_str(json_array_get(parties, i), "role"), role) == 0;
     for (size_t i = 0; i < COUNT_OF(words); i++)
         if (strcmp(words[i][0], role) == 0) word = words[i][1];
-    if (place < COUNT_OF(places))
-        (void)snprintf(out, PARTY_WORD_SIZE, "%s%s", word, places[place]);
+    if (place < COUNT_OF(places)) (void)snprintf(out, PARTY_WORD_SIZE, "%s%s", word, places[place]);
     else (void)snprintf(out, PARTY_WORD_SIZE, "%s%zu", word, place + 1);
     return out;
 }
@@ -97,6 +97,7 @@ static enum gz_err apply_changes(const json_t *changes, json_t *line)
     json_array_foreach(changes, i, change) {
         const char *at = json_member_str(change, "at");
         json_t     *owner = value_owner(line, at);
+        if (!json_member_is(owner, value_name(at), json_member_str(change, "before"))) continue;
         if (owner != NULL &&
             json_object_set(owner, value_name(at), json_object_get(change, "value")) != 0)
             return GZ_MEMORY;
@@ -187,8 +188,8 @@ static enum gz_err check_changes(const struct court_desk *d, const json_t *line,
 
 /* A second suit against the right person is a duplicate, and one against the wrong person is none.
  */
-static enum gz_err mark_parties(const struct court_desk *d, const struct filing_row *f,
-                                const json_t *line)
+enum gz_err registration_mark_parties(const struct court_desk *d, const struct filing_row *f,
+                                      const json_t *line)
 {
     struct suit_mark marks[FILING_PARTIES_MAX];
     size_t           n = 0, i;
@@ -196,6 +197,7 @@ static enum gz_err mark_parties(const struct court_desk *d, const struct filing_
     json_array_foreach(json_object_get(line, "participants"), i, party) {
         const char *role = json_member_str(party, "role");
         const bool  is_plaintiff = strcmp(role, "plaintiff") == 0;
+        if (json_object_get(party, "is_dropped") != NULL) continue;
         if (n == COUNT_OF(marks) || (!is_plaintiff && strcmp(role, "defendant") != 0)) continue;
         marks[n++] = filing_mark(d->court, is_plaintiff ? MARK_PLAINTIFF : MARK_DEFENDANT,
                                  bytes_str(json_member_str(party, "id_number")));
@@ -225,7 +227,7 @@ enum gz_err registration_correct(const struct court_desk *d, const struct filing
     DEFER(json_unref) json_t *checked = json_array();
     TRY(check_changes(d, line, changes, checked, why));
     TRY(apply_changes(checked, line));
-    TRY(mark_parties(d, f, line));
+    TRY(registration_mark_parties(d, f, line));
     return store_changes(d, f, checked);
 }
 
@@ -318,7 +320,8 @@ enum referral registration_referral(const struct filing_row *f)
         memmem(f->status.p, f->status.n, codes[1], strlen(codes[1])) == NULL)
         return REFERRAL_NONE;
     DEFER(json_unref) json_t *status = filing_status_load(f);
-    json_array_foreach(json_object_get(status, "docket"), i, entry) {
+    DEFER(json_unref) json_t *docket = docket_standing(json_object_get(status, "docket"));
+    json_array_foreach(docket, i, entry) {
         const char *code = json_member_str(entry, "code"),
                    *result = json_member_str(entry, "result");
         if (strcmp(code, DISMISSED_CODE) == 0) return REFERRAL_DISMISSED;

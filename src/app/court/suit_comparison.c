@@ -18,12 +18,15 @@ enum { SAYS_SIZE = 256, NUMBER_MAX = 255 };
 /* Whatever changes a suit's line or the results of its evidence leaves one of these entries. */
 static int64_t count_changes(const json_t *status)
 {
-    static const char *const codes[] = {"received", "supplement", "verified", "corrected"};
+    static const char *const codes[] = {"received", "supplement", "verified", "corrected",
+                                        "evidence", "amendment",  "joined",   "dropped"};
     const json_t            *entry;
     size_t                   i;
     int64_t                  n = 0;
-    json_array_foreach(json_object_get(status, "docket"), i, entry)
+    json_array_foreach(json_object_get(status, "docket"), i, entry) {
         for (size_t k = 0; k < COUNT_OF(codes); k++) n += filed_is(entry, "code", codes[k]);
+        n += filed_is(entry, "result", "amendment"); /* the ruling on one */
+    }
     return n;
 }
 
@@ -156,8 +159,10 @@ enum gz_err suit_comparison_make(const struct court_desk *d, const struct suit_i
 {
     DEFER(proved_records_fini) struct proved_records proved = {0};
     DEFER(json_unref) json_t                        *checks = NULL;
+    DEFER(json_unref) json_t                        *line = supplemented_parties_left(s->line);
     TRY(proved_records_read(s->evidence, &proved));
-    TRY(comparison_make(s->line, &proved, d->court->recalculate, &checks));
+    if (line == NULL) return GZ_MEMORY;
+    TRY(comparison_make(line, &proved, d->court->recalculate, &checks));
     if (keep_comparison(d, s, &proved, checks) == GZ_OK) TRY(check_twins(d, s, checks));
     *out = json_incref(checks);
     return GZ_OK;

@@ -2,49 +2,186 @@
 
 #include <stdio.h>
 
+#include "app/court/docket_double.h"
+#include "app/court/suit_amendment.h"
+#include "app/docket_standing.h"
+#include "base/text.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
+#include "litigation/suit_fact.h"
 #include "store/court/call_back.h"
 
 static const struct bytes withdrawal = BYTES_LIT("withdrawal");
 
 /* LAW 民事诉讼法#148: once a suit is registered, a judge rules on its withdrawal. Before, the filer
- * has both at once. */
+ * has that and an amendment at once. #103: no property is frozen without a ruling. */
 bool suit_request_waits(const struct filing_row *suit, struct bytes kind)
 {
-    static const struct bytes kinds[] = {BYTES_LIT("withdrawal"), BYTES_LIT("amendment")};
-    for (size_t i = 0; i < COUNT_OF(kinds); i++)
-        if (bytes_eq(kind, kinds[i])) return suit->state == COURT_ACCEPTED;
-    return false;
+    if (fact_has_word(BYTES_LIT("preservation appeal enforcement"), kind)) return true;
+    return fact_has_word(BYTES_LIT("withdrawal amendment"), kind) && suit->state == COURT_ACCEPTED;
 }
 
-static enum gz_err enter_ruling(struct db *db, struct filing_row *f, const char *code,
-                                const struct docket_entry *ruling, const char *text)
+bool suit_request_is_registered(const struct filing_row *request)
+{
+    return fact_has_word(BYTES_LIT("appeal enforcement"), bytes_str(request->kind));
+}
+
+static enum gz_err store_filing(struct db *db, struct filing_row *f, struct time at)
+{
+    TRY(filing_row_set(db, f));
+    return call_back_now(db, f, at);
+}
+
+/* Of the ruling, all is borrowed. */
+static enum gz_err enter_ruling(struct db *db, struct filing_row *f,
+                                const struct docket_entry *ruling)
 {
     DEFER(json_unref) json_t *status = filing_status_load(f);
     struct docket_entry       e = *ruling;
     if (status == NULL) return GZ_CORRUPT;
-    e.by = BY_JUDGE;
-    e.code = code;
-    e.text = text;
+    if (e.by == BY_PLATFORM) e.by = BY_JUDGE;
+    e.code = court_state_name(f->state);
     e.files = json_incref(ruling->files);
+    e.more = NULL;
     TRY(filing_status_change(f, status, &e));
-    TRY(filing_row_set(db, f));
-    return call_back_now(db, f, e.at);
+    return store_filing(db, f, e.at);
 }
 
-enum gz_err suit_request_rule(struct db *db, const struct filing_row *request,
-                              const struct docket_entry *ruling)
+/* --- what a ruling does to the suit ----------------------------------------------------------- */
+
+struct ruled {
+    struct court_desk          desk;
+    const struct filing_row   *request;
+    const struct docket_entry *ruling;
+    struct filing_row          suit;
+    json_t                    *status;
+};
+static void ruled_fini(struct ruled *r)
 {
-    DEFER(filing_row_fini) struct filing_row suit = {0};
-    const bool                               is_granted = request->state == COURT_ACCEPTED;
-    char                                     text[FILING_REFERENCE_MAX + 64];
-    TRY(filing_row_get_id(db, request->about_id, &suit));
-    if (is_granted && bytes_eq(bytes_str(request->kind), withdrawal)) {
-        TRY(court_state_move(&suit.state, BY_JUDGE, COURT_WITHDRAWN));
-        return enter_ruling(db, &suit, court_state_name(suit.state), ruling, ruling->text);
+    filing_row_fini(&r->suit);
+    json_decref(r->status);
+}
+
+static enum gz_err enter_notice(struct ruled *r)
+{
+    DEFER(json_unref) json_t *more = json_pack("{s:s}", "result", r->request->kind);
+    struct docket_entry       e = *r->ruling;
+    const bool                is_granted = r->request->state == COURT_ACCEPTED;
+    const char *word = suit_request_is_registered(r->request) ? (is_granted ? "已登记" : "不予受理")
+                                                              : (is_granted ? "准许" : "不准许");
+    char        text[FILING_REFERENCE_MAX + 64];
+    (void)snprintf(text, sizeof text, "%s %s", word, r->request->reference);
+    e.code = "notice";
+    e.text = text;
+    e.files = json_incref(e.files);
+    e.more = more;
+    return filing_status_change(&r->suit, r->status, &e);
+}
+
+/* An appeal that is not taken must not keep the judgment from force, nor may an application that is
+ * not taken end the filer's last day. */
+static enum gz_err strike_request(struct ruled *r)
+{
+    const json_t *entry;
+    size_t        i;
+    json_array_foreach(json_object_get(r->status, "docket"), i, entry) {
+        if (!json_member_is(entry, "by", "filer")) continue;
+        if (!json_member_is(entry, "text", r->request->reference)) continue;
+        DEFER(json_unref) json_t *more = docket_strike_members(entry);
+        const struct docket_entry e = {.by = r->ruling->by,
+                                       .code = DOCKET_STRUCK,
+                                       .at = r->ruling->at,
+                                       .text = "不予受理",
+                                       .more = more};
+        return more == NULL ? GZ_MEMORY : filing_status_change(&r->suit, r->status, &e);
     }
-    (void)snprintf(text, sizeof text, "%s %s", is_granted ? "准许" : "不准许", request->reference);
-    return enter_ruling(db, &suit, "notice", ruling, text);
+    return GZ_OK;
+}
+
+static enum gz_err enter_enforcement(struct ruled *r)
+{
+    DEFER(case_course_fini) struct case_course course = {0};
+    DEFER(json_unref) json_t                  *more = json_pack("{s:b}", DOCKET_ENTERED, 1);
+    struct docket_entry                        e = *r->ruling;
+    e.code = "enforcement";
+    e.files = NULL;
+    e.more = more;
+    TRY(case_course_init(&course, r->status));
+    if (docket_double_of(&course, &e) != NULL) return GZ_OK;
+    return filing_status_change(&r->suit, r->status, &e);
+}
+
+static enum gz_err enter_effects(struct ruled *r)
+{
+    const char *kind = r->request->kind;
+    if (r->request->state != COURT_ACCEPTED)
+        return suit_request_is_registered(r->request) ? strike_request(r) : GZ_OK;
+    if (strcmp(kind, "enforcement") == 0) return enter_enforcement(r);
+    if (strcmp(kind, "amendment") != 0) return GZ_OK;
+    return suit_amendment_apply(&r->desk, r->request, r->ruling, &r->suit, r->status);
+}
+
+enum gz_err suit_request_rule(const struct court *c, struct db *db,
+                              const struct filing_row *request, const struct docket_entry *ruling)
+{
+    DEFER(ruled_fini)
+    struct ruled r = {.desk = {.court = c, .db = db}, .request = request, .ruling = ruling};
+    TRY(filing_row_get_id(db, request->about_id, &r.suit));
+    if (request->state == COURT_ACCEPTED && bytes_eq(bytes_str(request->kind), withdrawal)) {
+        TRY(court_state_move(&r.suit.state, BY_JUDGE, COURT_WITHDRAWN));
+        return enter_ruling(db, &r.suit, ruling);
+    }
+    r.status = filing_status_load(&r.suit);
+    if (r.status == NULL) return GZ_CORRUPT;
+    TRY(enter_notice(&r));
+    TRY(enter_effects(&r));
+    return store_filing(db, &r.suit, ruling->at);
+}
+
+/* --- what a step of the suit does to its requests --------------------------------------------- */
+
+struct settling {
+    struct court_desk desk;
+    const char       *kind, *thing; /* thing NULL: whichever the request names */
+    int64_t           found;
+};
+
+static enum gz_err find_settled(void *ctx, const struct filing_row *f)
+{
+    struct settling          *s = ctx;
+    DEFER(json_unref) json_t *line = NULL;
+    const json_t             *thing;
+    size_t                    i;
+    char                      number[TEXT_U64_SIZE];
+    if (s->found != 0 || f->state != COURT_RECEIVED || strcmp(f->kind, s->kind) != 0) return GZ_OK;
+    if (s->thing == NULL) s->found = f->id;
+    if (s->thing == NULL) return GZ_OK;
+    TRY(desk_read_line(&s->desk, f, &line));
+    json_array_foreach(json_object_get(line, "things"), i, thing) {
+        const json_int_t n = json_integer_value(json_object_get(thing, "number"));
+        if (strcmp(text_of_u64((uint64_t)n, number), s->thing) == 0) s->found = f->id;
+    }
+    return GZ_OK;
+}
+
+enum gz_err suit_requests_settle(const struct court *c, struct db *db,
+                                 const struct filing_row *suit, const struct docket_entry *step)
+{
+    static const char *const                 answers[][2] = {{"preserved", "preservation"},
+                                                             {"appeal_accepted", "appeal"},
+                                                             {"appeal_decision", "appeal"},
+                                                             {"enforcement", "enforcement"}};
+    DEFER(filing_row_fini) struct filing_row f = {0};
+    struct settling                          s = {.desk = {.court = c, .db = db}};
+    s.thing = json_string_value(json_object_get(step->more, "thing"));
+    for (size_t i = 0; i < COUNT_OF(answers); i++)
+        if (strcmp(answers[i][0], step->code) == 0) s.kind = answers[i][1];
+    if (s.kind != NULL) TRY(filing_row_about(db, suit->id, find_settled, &s));
+    if (s.found == 0) return GZ_OK;
+    TRY(filing_row_get_id(db, s.found, &f));
+    f.state = COURT_ACCEPTED;
+    return enter_ruling(db, &f,
+                        &(struct docket_entry){.by = step->by, .at = step->at, .when = step->when});
 }
 
 enum gz_err suit_withdrawal_grant(struct db *db, const struct filing_row *suit,
@@ -56,7 +193,7 @@ enum gz_err suit_withdrawal_grant(struct db *db, const struct filing_row *suit,
         if (e == GZ_MISSING) return GZ_OK;
         TRY(e);
         f.state = COURT_ACCEPTED;
-        TRY(enter_ruling(db, &f, court_state_name(f.state), ruling, ruling->text));
+        TRY(enter_ruling(db, &f, ruling));
     }
 }
 

@@ -2,8 +2,11 @@
 
 #include <string.h>
 
+#include "app/court/case_course.h"
 #include "app/court/filed_value.h"
+#include "app/court/filing_status.h"
 #include "app/court/supplement_answer.h"
+#include "app/docket_standing.h"
 #include "base/beijing.h"
 #include "host/json_ref.h"
 #include "app/court/registration.h"
@@ -11,6 +14,7 @@
 struct joining {
     const struct court_desk *desk;
     json_t                  *line;
+    int64_t                  left_out;
 };
 
 static json_t *list_in(json_t *line, const char *member)
@@ -21,7 +25,7 @@ static json_t *list_in(json_t *line, const char *member)
     return json_object_get(line, member);
 }
 
-static int put_evidence(json_t *list, json_t *item)
+int supplemented_put_item(json_t *list, json_t *item)
 {
     size_t  i;
     json_t *old;
@@ -41,8 +45,23 @@ static int join_member(json_t *line, const char *member, json_t *value)
         if (strcmp(member, own[i]) == 0) return 0;
     if (strcmp(member, "documents") == 0) return json_array_extend(list_in(line, member), value);
     if (strcmp(member, "evidence") != 0) return json_object_set(line, member, value);
-    json_array_foreach(value, i, item) failed |= put_evidence(list_in(line, member), item);
+    json_array_foreach(value, i, item) failed |= supplemented_put_item(list_in(line, member), item);
     return failed;
+}
+
+bool supplemented_by(const struct filing_row *later)
+{
+    return strcmp(later->kind, "supplement") == 0 || strcmp(later->kind, "evidence") == 0 ||
+           (strcmp(later->kind, "amendment") == 0 && later->state == COURT_ACCEPTED);
+}
+
+/* Only a supplement answers for the whole suit; no other filing gets more past the judge. */
+static bool may_bring(const struct filing_row *f, const char *member)
+{
+    if (strcmp(f->kind, "supplement") == 0) return true;
+    if (strcmp(member, "documents") == 0 || strcmp(member, "evidence") == 0) return true;
+    return strcmp(f->kind, "amendment") == 0 &&
+           (strcmp(member, "amount") == 0 || strcmp(member, "elements") == 0);
 }
 
 static enum gz_err join_one(void *ctx, const struct filing_row *f)
@@ -51,22 +70,67 @@ static enum gz_err join_one(void *ctx, const struct filing_row *f)
     DEFER(json_unref) json_t *later = NULL;
     const char               *member;
     json_t                   *value;
-    if (strcmp(f->kind, "supplement") != 0) return GZ_OK;
+    if (!supplemented_by(f) || f->id == j->left_out) return GZ_OK;
     TRY(desk_read_line(j->desk, f, &later));
     json_object_foreach(later, member, value)
-        if (join_member(j->line, member, value) != 0) return GZ_MEMORY;
+        if (may_bring(f, member) && join_member(j->line, member, value) != 0) return GZ_MEMORY;
+    const json_t *amended = json_object_get(later, "participants");
+    if (amended == NULL || strcmp(f->kind, "amendment") != 0) return GZ_OK;
+    json_t *roll = docket_roll_amend(json_object_get(j->line, "participants"), amended);
+    return json_object_set_new(j->line, "participants", roll) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* Lists ask this of every case, and hardly any has such an entry. */
+static enum gz_err mark_dropped(const struct filing_row *f, json_t *line)
+{
+    static const char                          code[] = "\"dropped\"";
+    DEFER(case_course_fini) struct case_course course = {0};
+    json_t                                    *one;
+    size_t                                     i;
+    if (memmem(f->status.p, f->status.n, code, sizeof code - 1) == NULL) return GZ_OK;
+    DEFER(json_unref) json_t *status = filing_status_load(f);
+    TRY(case_course_init(&course, status));
+    json_array_foreach(json_object_get(line, "participants"), i, one) {
+        const json_t *last = case_course_last(&course, "joined dropped", (json_int_t)i + 1);
+        if (!filed_is(last, "code", "dropped")) continue;
+        if (json_object_set_new(one, "is_dropped", json_true()) != 0) return GZ_MEMORY;
+    }
+    return GZ_OK;
+}
+
+enum gz_err supplemented_without(const struct court_desk *d, const struct filing_row *f,
+                                 int64_t later_id, json_t **out)
+{
+    DEFER(json_unref) json_t *line = NULL;
+    TRY(desk_read_line(d, f, &line));
+    struct joining j = {d, line, later_id};
+    TRY(filing_row_about(d->db, f->id, join_one, &j));
+    TRY(mark_dropped(f, line));
+    *out = json_incref(line);
     return GZ_OK;
 }
 
 enum gz_err supplemented_line(const struct court_desk *d, const struct filing_row *f, json_t **out)
 {
     DEFER(json_unref) json_t *line = NULL;
-    TRY(desk_read_line(d, f, &line));
-    struct joining j = {d, line};
-    TRY(filing_row_about(d->db, f->id, join_one, &j));
+    TRY(supplemented_without(d, f, 0, &line));
     TRY(registration_lay_over(d, f, line));
     *out = json_incref(line);
     return GZ_OK;
+}
+
+json_t *supplemented_parties_left(const json_t *line)
+{
+    json_t *copy = json_copy((json_t *)(uintptr_t)line), *left = json_array(), *one;
+    size_t  i;
+    if (json_object_get(line, "participants") == NULL) {
+        json_decref(left);
+        return copy;
+    }
+    json_array_foreach(json_object_get(line, "participants"), i, one)
+        if (json_object_get(one, "is_dropped") == NULL) (void)json_array_append(left, one);
+    (void)json_object_set_new(copy, "participants", left);
+    return copy;
 }
 
 /* --- the last one against its request --------------------------------------------------------- */

@@ -1,11 +1,20 @@
-/* A suit as it stands after its supplements: whatever one gives replaces that of the suit; papers
- * are added, evidence takes the place of its number. What a clerk has corrected since counts too.
- */
+/* A suit as it stands after its supplements, further evidence and granted amendments: whatever one
+ * gives replaces that of the suit; papers are added, evidence takes the place of its number. What a
+ * clerk has corrected since counts too. */
 #pragma once
 #include "app/court/court_desk.h"
 
-/* A new reference. */
+/* Does this later filing change its suit, as it stands? */
+bool        supplemented_by(const struct filing_row *later);
+/* A new reference. A defendant who was dropped keeps his place, and has "is_dropped". */
 enum gz_err supplemented_line(const struct court_desk *d, const struct filing_row *f, json_t **out);
+/* The same as it was filed, without corrections and without this later filing. */
+enum gz_err supplemented_without(const struct court_desk *d, const struct filing_row *f,
+                                 int64_t later_id, json_t **out);
+/* Such a line without those who were dropped. A new reference; NULL: no memory. */
+json_t     *supplemented_parties_left(const json_t *line);
+/* Into a list of evidence or of its results, in the place of its number. Not 0: no memory. */
+int         supplemented_put_item(json_t *list, json_t *item);
 /* Its last supplement, held against the request (supplement_answer.h), with "asked_at" and
  * "came_at". *out is NULL where none came, or where another is awaited. */
 enum gz_err supplemented_answer(const struct court_desk *d, const struct filing_row *f,

@@ -6,10 +6,13 @@
 #include "app/court/filing_status.h"
 #include "app/court/make_receipt.h"
 #include "app/court/put_report.h"
+#include "app/court/suit_amendment.h"
 #include "app/court/suit_request.h"
+#include "app/court/supplemented.h"
 #include "app/court/told_entries.h"
 #include "base/beijing.h"
 #include "host/host.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/court_fee.h"
 #include "litigation/deadline/deadline_code.h"
@@ -189,27 +192,11 @@ static enum gz_err keep_beside(struct taking *t)
     return GZ_OK;
 }
 
-/* A better copy takes its number's place; both files stay with the case. */
-static int put_result(json_t *results, json_t *item)
-{
-    const json_int_t number = json_integer_value(json_object_get(item, "number"));
-    size_t           i;
-    json_t          *old;
-    json_array_foreach(results, i, old)
-        if (json_integer_value(json_object_get(old, "number")) == number)
-            return json_array_set(results, i, item);
-    return json_array_append(results, item);
-}
-
 /* Whatever a supplement gives replaces that of the suit. */
-static enum gz_err apply_supplement(const struct taking *t, json_t *status)
+static enum gz_err mark_supplement(const struct taking *t)
 {
     struct db   *db = t->b->db;
     const size_t n = t->f.marks_n;
-    size_t       i;
-    json_t      *item;
-    json_array_foreach(t->f.evidence, i, item)
-        if (put_result(json_object_get(status, "evidence"), item) != 0) return GZ_MEMORY;
     if (t->f.filing.subjects_n > 0)
         TRY(suit_mark_set(db, t->f.about.id, MARK_SUBJECT, t->f.marks, n));
     if (t->f.filing.parties_n == 0) return GZ_OK;
@@ -237,23 +224,56 @@ static json_t *answered_reasons(const json_t *status)
     return json_pack("{s:o}", "reasons", codes);
 }
 
+static struct court_desk desk_of_taking(const struct taking *t, struct time now)
+{
+    return (struct court_desk){
+        .court = t->b->court, .db = t->b->db, .now = now, .filer = t->b->filer};
+}
+
+/* Each side appeals for itself, so the entry says whose appeal it is. */
+static enum gz_err name_appellant(const struct taking *t, struct time now, json_t **out)
+{
+    DEFER(json_unref) json_t *line = NULL;
+    const struct court_desk   d = desk_of_taking(t, now);
+    const json_t             *one;
+    size_t                    i;
+    TRY(supplemented_line(&d, &t->f.about, &line));
+    json_array_foreach(json_object_get(line, "participants"), i, one)
+        if (*out == NULL && json_member_is(one, "role", "plaintiff"))
+            *out = json_pack("{s:I}", "party", (json_int_t)i + 1);
+    return GZ_OK;
+}
+
+/* What needs no ruling counts from its receipt on. */
+static enum gz_err apply_at_once(struct taking *t, struct time now, json_t *status)
+{
+    const struct court_desk   d = desk_of_taking(t, now);
+    const struct docket_entry cause = {.by = BY_PLATFORM, .at = now};
+    if (!supplemented_by(&t->filed)) return GZ_OK;
+    if (strcmp(t->filed.kind, "supplement") == 0) TRY(mark_supplement(t));
+    if (strcmp(t->filed.kind, "amendment") != 0) return suit_evidence_add(status, t->f.evidence);
+    return suit_amendment_apply(&d, &t->filed, &cause, &t->f.about, status);
+}
+
 /* What a later filing does to the suit that it names. */
 static enum gz_err change_suit(struct taking *t, struct time now)
 {
     struct filing_row        *suit = &t->f.about;
     DEFER(json_unref) json_t *status = suit->id == 0 ? NULL : filing_status_load(suit);
     const bool                is_supplement = bytes_eq(t->f.filing.kind, BYTES_LIT("supplement"));
-    DEFER(json_unref) json_t *answered = NULL;
+    DEFER(json_unref) json_t *more = NULL;
     if (suit->id == 0) return GZ_OK;
     if (status == NULL) return GZ_CORRUPT;
     struct docket_entry e = {
         .by = BY_FILER, .code = t->filed.kind, .at = now, .text = t->filed.reference};
-    if (is_supplement) TRY(apply_supplement(t, status));
+    TRY(apply_at_once(t, now, status));
+    if (strcmp(t->filed.kind, "appeal") == 0) TRY(name_appellant(t, now, &more));
+    e.more = more;
     /* Of one that we have taken before, the request may be lost. */
     if (is_supplement && suit->state == COURT_SUPPLEMENT_DUE) {
         TRY(court_state_move(&suit->state, BY_PLATFORM, COURT_RECEIVED));
         suit->accept_by = review_until(now);
-        e.more = answered = answered_reasons(status);
+        e.more = more = answered_reasons(status);
         e.by = BY_PLATFORM;
         e.code = court_state_name(suit->state);
     }
@@ -270,6 +290,9 @@ static enum gz_err add_filed(struct taking *t, struct time now)
     const struct court        *c = t->b->court;
     if (was_taken(t)) TRY(buf_add(&receipt, buf_bytes(&t->held.receipt)));
     else TRY(court_receipt_make(c, &t->filed, t->b->organisation, &receipt));
+    /* The receipt names the court of the line; who decides is the one that has the suit now. */
+    if (t->filed.about_id != 0 && t->filed.state == COURT_RECEIVED)
+        memcpy(t->filed.court, t->f.about.court, sizeof t->filed.court);
     DEFER(json_unref)
     json_t *status = filing_status_new(&t->filed, buf_bytes(&receipt), json_incref(t->f.evidence));
     const struct checked_evidence evidence = {t->f.evidence, buf_bytes(&t->f.report)};

@@ -63,6 +63,11 @@ static bool is_number(const json_t *value)
     return json_is_integer(value) && json_integer_value(value) >= 0;
 }
 
+static bool is_flag(const json_t *value)
+{
+    return json_is_boolean(value);
+}
+
 static bool is_day(const json_t *value)
 {
     struct date d;
@@ -77,12 +82,12 @@ static bool fits_docket(const char *name, const json_t *value)
         bool (*fits)(const json_t *);
         bool is_list;
     } members[] = {
-        {"at", is_moment, false},    {"by", is_word, false},      {"code", is_word, false},
-        {"when", is_moment, false},  {"party", is_number, false}, {"until", is_day, false},
-        {"result", is_word, false},  {"judge", is_word, false},   {"room", is_room, false},
-        {"days", is_number, false},  {"thing", is_word, false},   {"rows", is_word, true},
-        {"items", is_number, true},  {"files", is_paper, true},   {"reasons", is_word, true},
-        {"set_aside", is_word, true}};
+        {"at", is_moment, false},     {"by", is_word, false},        {"code", is_word, false},
+        {"when", is_moment, false},   {"party", is_number, false},   {"until", is_day, false},
+        {"result", is_word, false},   {"judge", is_word, false},     {"room", is_room, false},
+        {"days", is_number, false},   {"thing", is_word, false},     {"rows", is_word, true},
+        {"items", is_number, true},   {"files", is_paper, true},     {"reasons", is_word, true},
+        {"set_aside", is_word, true}, {"strikes", is_moment, false}, {"entered", is_flag, false}};
     if (strcmp(name, "text") == 0) return is_text(value, TEXT_MAX);
     for (size_t i = 0; i < COUNT_OF(members); i++)
         if (strcmp(members[i].name, name) == 0)
@@ -413,8 +418,8 @@ static enum gz_err move_again(const struct deciding *d, enum court_actor by)
     if (strcmp(code, "transferred") == 0) return transfer_again(d);
     if (strcmp(code, "approved") == 0) return link_again(d);
     if (court_state_of(code, &to) != GZ_OK || to == d->f->state) return GZ_OK;
-    if (d->f->about_id != 0 && by == BY_JUDGE && d->f->state == COURT_RECEIVED) {
-        d->f->state = to; /* his ruling on a request */
+    if (d->f->about_id != 0 && d->f->state == COURT_RECEIVED) {
+        d->f->state = to; /* the ruling on a request, or its registration */
         return GZ_OK;
     }
     if (court_state_move(&d->f->state, by, to) != GZ_OK)

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/docket_standing.h"
 #include "app/litigation/suit/docket.h"
 #include "app/litigation/suit/filed_line.h"
 #include "app/litigation/suit/suit_text.h"
@@ -75,6 +76,8 @@ static enum gz_err hold_first_status(const struct holding *h, const struct filin
         json_object_set_new(status, "docket", json_array()) != 0)
         return GZ_MEMORY;
     TRY(join_kept_status(h->db, f->id, status));
+    json_t *standing = docket_standing(json_object_get(status, "docket"));
+    if (json_object_set_new(status, "docket", standing) != 0) return GZ_MEMORY;
     json_t *members =
         json_pack("{s:s, s:o, s:O, s:[]}", "reference", h->suit->reference, "received_at",
                   first_received_at(f, status), "status", status, "rolls");
@@ -177,6 +180,27 @@ static enum gz_err hold_line(const struct holding *h, const struct filing *f, co
     return application == NULL ? GZ_OK : hold_site_claims(h, f);
 }
 
+/* From its granting on, in the places that the court gives. */
+static enum gz_err hold_amendment(const struct holding *h, const struct filing *f)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    DEFER(json_unref) json_t        *status = load_json(&f->status);
+    json_t                          *rolls = json_object_get(h->held, "rolls"), *entry;
+    const char                      *at = json_member_str(status, "received_at");
+    size_t                           i;
+    if (!json_member_is(status, "state", "accepted") || json_array_size(rolls) == 0) return GZ_OK;
+    json_array_foreach(json_object_get(status, "docket"), i, entry)
+        if (json_member_is(entry, "code", "accepted")) at = json_member_str(entry, "at");
+    TRY(filing_open_line(h->bank, h->db, f, &text));
+    DEFER(json_unref) json_t *line = load_json(&text);
+    const json_t             *amended = json_object_get(line, "participants");
+    const json_t             *last = json_array_get(rolls, json_array_size(rolls) - 1);
+    if (amended == NULL) return GZ_OK;
+    json_t *roll = json_pack("{s:s, s:o}", "at", at, "participants",
+                             docket_roll_amend(json_object_get(last, "participants"), amended));
+    return json_array_append_new(rolls, roll) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
 /* --- its filings ------------------------------------------------------------------------------ */
 
 static enum gz_err hold_filing(void *ctx, const struct filing *f)
@@ -185,6 +209,7 @@ static enum gz_err hold_filing(void *ctx, const struct filing *f)
     const bool            is_suit = strcmp(f->kind, "first_instance") == 0;
     const bool is_added = strcmp(f->kind, "supplement") == 0 && json_object_size(h->held) > 0;
     DEFER(json_unref) json_t *status = is_suit || is_added ? load_json(&f->status) : NULL;
+    if (strcmp(f->kind, "amendment") == 0) return hold_amendment(h, f);
     if (!json_is_object(status)) return GZ_OK;
     TRY(is_suit ? hold_first_status(h, f, status) : hold_supplement(h, status));
     return hold_line(h, f, status);

@@ -5,9 +5,10 @@
  *   reference
  *   court           its code; of a site, its name
  *   received_at     of the first receipt
- *   status          the newest; its docket also has what the court has lost since it told it
+ *   status          the newest; its docket also has what the court has lost since it told it,
+ *                   and lacks what the court has struck
  *   rolls           [{"at", "participants": [{"role", "name", "id_number"}]}]: as they were filed,
- *                   and as each supplement has replaced them
+ *                   and as each supplement has replaced, or a granted amendment changed them
  *   notes things    the numbers of the notes and the names of the things that it claims */
 #pragma once
 #include <jansson.h>
