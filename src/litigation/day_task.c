@@ -132,6 +132,8 @@ uint32_t day_case_needs(const struct day_case *c, enum day_person who, struct da
 {
     uint32_t needed = kinds_told(c->told) | kinds_changed(c, who, today) | kinds_drafted(c) |
                       (c->is_unknown ? 1u << DAY_UNKNOWN : 0);
+    /* Who has put the suit away, to sue again or not, has seen how it ended. */
+    if (c->suit == SUIT_DROPPED) needed &= ~(1u << DAY_STOPPED);
     for (size_t k = 0; needed >> k != 0; k++)
         if ((kinds[k].whose & who) == 0) needed &= ~(1u << k);
     return needed;

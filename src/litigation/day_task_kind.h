@@ -27,6 +27,8 @@ enum day_person { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
       "件放弃了的案件法院仍收下了", "不撤诉，法院会继续审理。", "决定")                            \
     X(END_UNKNOWN, "end_unknown", DAY_OFFICER, "件案件已经结案，不知道结果",                       \
       "不登记怎么结的案，就算不出上诉和申请执行的期限。", "登记结果")                              \
+    X(UNSERVED, "unserved", DAY_OFFICER, "件案件的文书没有送到被告",                               \
+      "不给新地址，法院要公告送达，案件会拖几个月。", "核对地址")                                  \
     X(SET_BACK, "set_back", DAY_OFFICER | DAY_REVIEWER, "次恢复没有办完",                          \
       "数据库比账本旧，已停止上链；受理照常。", "接管")                                            \
     X(FOUND, "found", DAY_OFFICER | DAY_REVIEWER, "件法院清单里的申请，本行不知道",                \

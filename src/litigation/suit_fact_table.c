@@ -1,4 +1,5 @@
 /* The members of a suit, group by group, each inner one before the one that has it. */
+#include "litigation/suit_earlier.h"
 #include "litigation/suit_claim.h"
 #include "litigation/suit_fact.h"
 #include "litigation/suit_read.h"
@@ -328,6 +329,17 @@ static const struct fact_group books_group = GROUP(books, books_facts, .max = 10
 static const struct fact reply_facts[] = {NEEDED(word, TEXT, text, "补正说明", .from = ".")};
 static const struct fact_group reply_group = GROUP(word, reply_facts, .max = 100);
 
+static const struct fact earlier_facts[] = {
+    OPTIONAL(earlier, TEXT, court, "前案法院"),
+    OPTIONAL(earlier, TEXT, case_no, "前案案号"),
+    NEEDED(earlier, DATE, filed_on, "前案起诉日期"),
+    NEEDED(earlier, TEXT, end, "前案结果",
+           .choices = "returned refused withdrawn deemed_withdrawn dismissed"),
+    NEEDED(earlier, DATE, ended_on, "前案了结日期"),
+};
+static const struct fact_group earlier_group =
+    GROUP(earlier, earlier_facts, .max = SUIT_EARLIER_MAX);
+
 static const struct fact suit_facts_facts[] = {
     NEEDED(facts, TEXT, form, "起诉状表格的版本"),
     NEEDED(facts, TEXT, court, "受诉法院"),
@@ -347,6 +359,7 @@ static const struct fact suit_facts_facts[] = {
     NEEDED(facts, TEXT, mediation, "是否考虑先行调解", .choices = "是 否 暂不确定"),
     OPTIONAL(facts, GROUP, preserved, "诉前保全", .group = &preserved_group),
     OPTIONAL(facts, GROUP, preserve, "申请财产保全", .group = &preserve_group),
+    OPTIONAL(facts, LIST, earlier, "此前的起诉", .group = &earlier_group),
     OPTIONAL(facts, LIST, own_facts, "自己写的事实与理由", .group = &own_group),
     OPTIONAL(facts, LIST, own_claims, "自己写的其他请求", .group = &own_group),
     OPTIONAL(facts, LIST, own_remarks, "自己写的其他说明", .group = &own_group),

@@ -102,7 +102,7 @@ struct suit_facts {
     const struct suit_result    *result;
     struct suit_list             defendants /* suit_party */, collateral /* suit_thing */,
         notes /* suit_note */, evidence /* suit_exhibit, in the order of the evidence list */;
-    struct suit_list books;                              /* suit_books */
+    struct suit_list books, earlier;                     /* suit_books; suit_earlier.h */
     struct suit_list own_facts, own_claims, own_remarks; /* suit_word: what people have added */
     const struct suit_preserved {
         struct bytes at, court, case_no;

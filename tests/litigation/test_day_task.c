@@ -102,6 +102,7 @@ static void nothing_waits(void **state)
         SUIT("A", APPROVED, .is_filed = true), /* the court has it */
         SUIT("B", DRAFTING),
         SUIT("C", DROPPED),
+        SUIT("F", DROPPED, TOLD(WITHDRAWN)),       /* it was put away to sue again */
         SUIT("D", APPROVED, TOLD(USE_SUPPLEMENT)), /* answers who tried something */
         SUIT("E", APPROVED, TOLD(IN_FLIGHT)),
     };

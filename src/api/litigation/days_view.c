@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "api/litigation/days_suits.h"
 #include "app/litigation/suit/entered_events.h"
 #include "app/litigation/suit/entered_form.h"
 #include "app/litigation/suit/last_days.h"
@@ -186,6 +187,7 @@ static json_t *questions_json(const struct days_offer *o)
     json_object_foreach(json_object_get(life, "suits"), reference, suit) {
         DEFER(json_unref) json_t *known = json_pack("{s:s}", "suit", reference);
         add_docket_doubts(o, reference, known, list);
+        days_suits_ask_unserved(o, reference, list);
         if (json_is_true(json_object_get(suit, "is_end_unknown")))
             add_question(
                 list, reference,
@@ -226,9 +228,10 @@ json_t *days_view_json(struct db *db, const struct days_offer *o)
     size_t        i;
     json_array_foreach(o->loan->entries, i, entry)
         json_array_append_new(entered, entry_json(db, o, entry));
-    return json_pack("{s:s, s:o, s:o, s:o, s:o, s:o}", "loan", o->loan->facts.matter, "rows",
+    return json_pack("{s:s, s:o, s:o, s:o, s:o, s:o, s:o}", "loan", o->loan->facts.matter, "rows",
                      rows_json(o), "asks", questions_json(o), "ends", ends_json(o->loan->life),
-                     "entered", entered, "acts", days_acts_all(o));
+                     "suits", days_suits_json(db, o->loan), "entered", entered, "acts",
+                     days_acts_all(o));
 }
 
 enum gz_err days_withdrawn_json(const struct loan_days *loan, const char *suit, json_t **out)

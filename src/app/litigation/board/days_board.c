@@ -31,7 +31,7 @@ struct held_loan {
     int64_t            id;
     struct buf         text; /* its life, which takes a tenth of the memory of its tree */
     json_t            *life; /* without events */
-    bool               has_failed, has_unknown_end;
+    bool               has_failed, has_docket_task;
     bool               is_stale; /* it may have been destroyed, or have moved to another branch */
     struct loan_branch lent_by;
     struct counted_day days[DAYS_HELD]; /* each at the rest of its day */
@@ -238,12 +238,14 @@ struct life_taking {
     size_t             n;
 };
 
-static bool has_unknown_end(const json_t *life)
+static bool has_docket_task(const json_t *life)
 {
     const char *reference;
     json_t     *suit;
     json_object_foreach(json_object_get(life, "suits"), reference, suit)
-        if (json_is_true(json_object_get(suit, "is_end_unknown"))) return true;
+        if (json_is_true(json_object_get(suit, "is_end_unknown")) ||
+            json_object_get(suit, "unserved_on") != NULL)
+            return true;
     return false;
 }
 
@@ -280,7 +282,7 @@ static enum gz_err open_life(const struct life_taking *x, const struct kept_life
     if (h->life == NULL) TRY(name_unread_loan(x->b->db, h));
     life_mark_guarantors(h->life);
     (void)json_object_del(h->life, "events");
-    h->has_unknown_end = has_unknown_end(h->life);
+    h->has_docket_task = has_docket_task(h->life);
     return hold_loan(x->b, &h);
 }
 
@@ -381,7 +383,7 @@ enum gz_err days_board_each(struct days_board *b, const struct permit *who, stru
     for (size_t i = 0; i < b->n; i++) {
         const struct held_loan   *h = b->loans[i];
         const struct counted_day *d = &h->days[day % DAYS_HELD];
-        if (json_array_size(d->rows) + json_array_size(d->ahead) == 0 && !h->has_unknown_end)
+        if (json_array_size(d->rows) + json_array_size(d->ahead) == 0 && !h->has_docket_task)
             continue;
         if (who == NULL || loan_is_reached(who, &h->lent_by))
             TRY(visit(ctx, &(struct listed_days){h->id, h->life, d->rows, &h->lent_by, d->ahead}));

@@ -262,13 +262,12 @@ static enum gz_err add_day_ahead(struct duty_list *l, struct day_row *r)
     return buf_add(&l->ahead, (struct bytes){(const uint8_t *)&r->duty, sizeof r->duty});
 }
 
-/* A court that says no more than that a suit is over gives no day to count from. */
-static enum gz_err add_unknown_end(struct duty_list *l, const struct listed_days *loan,
-                                   const char *reference, const json_t *suit)
+/* What a docket leaves to the bank without giving a day to count from. */
+static enum gz_err add_docket_task(struct duty_list *l, const struct listed_days *loan,
+                                   const char *reference, struct day_task t)
 {
     DEFER(json_unref) json_t *row = json_pack("{s:s}", "suit", reference);
-    const struct day_task t = {.kind = DAY_END_UNKNOWN, .since = board_date(suit, "concluded_on")};
-    struct day_row        r = {.loan = loan, .row = row, .duty = waiting_duty(&t)};
+    struct day_row            r = {.loan = loan, .row = row, .duty = waiting_duty(&t)};
     r.duty.loan_id = loan->loan_id;
     find_work(l, &r);
     return keep_day_row(l, &r);
@@ -289,9 +288,13 @@ enum gz_err duty_list_add_days(void *list, const struct listed_days *loan)
                           &(struct day_row){.loan = loan, .row = json_array_get(loan->ahead, i)}));
     const char *reference;
     json_t     *suit;
-    json_object_foreach(json_object_get(loan->life, "suits"), reference, suit)
+    json_object_foreach(json_object_get(loan->life, "suits"), reference, suit) {
+        const struct day_task end = {DAY_END_UNKNOWN, .since = board_date(suit, "concluded_on")};
+        const struct day_task unserved = {DAY_UNSERVED, .since = board_date(suit, "unserved_on")};
         if (json_is_true(json_object_get(suit, "is_end_unknown")))
-            TRY(add_unknown_end(l, loan, reference, suit));
+            TRY(add_docket_task(l, loan, reference, end));
+        if (unserved.since.year != 0) TRY(add_docket_task(l, loan, reference, unserved));
+    }
     return GZ_OK;
 }
 

@@ -53,6 +53,7 @@ static const struct duty_way task_ways[DAY_TASK_KINDS] = {
     [DAY_TAKEN_THOUGH_DROPPED] = {"taken_though_dropped", "已经放弃的案件，法院仍收下了。", "决定",
                                   PLACE_CASE, NULL, "法院收下了"},
     [DAY_END_UNKNOWN] = {"end_unknown", "法院只说已经结案。", "登记结果", PLACE_SUIT, NULL, "结案"},
+    [DAY_UNSERVED] = {"unserved", "法院的文书没有送到被告。", "核对地址", PLACE_SUIT, NULL, "送达"},
     [DAY_SET_BACK] = {"set_back", "", "接管", PLACE_PAGE, "/restored", "恢复"},
     [DAY_FOUND] = {"found", "", "核实", PLACE_PAGE, "/restored", "恢复"},
     [DAY_ROBOT_ASKS] = {"robot_asks", "", "回答", PLACE_PAGE, "/robots?answer=1", "机器人"},

@@ -6,6 +6,7 @@
 #include "app/litigation/suit/held_suit.h"
 #include "app/litigation/suit/loan_life.h"
 #include "app/litigation/suit/suit_course.h"
+#include "app/litigation/suit/suit_progress.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/same_text.h"
@@ -146,12 +147,34 @@ static bool has_known_end(const json_t *life, const char *reference)
     return false;
 }
 
+/* A service by notice, say, is often known by post alone. */
+static void forget_served(const json_t *life, const char *reference, json_t *facts)
+{
+    json_t       *unserved = json_object_get(facts, "unserved");
+    const json_t *event;
+    size_t        i;
+    if (unserved == NULL) return;
+    json_array_foreach(json_object_get(life, "events"), i, event) {
+        const char *party = json_member_str(event, "party");
+        if (json_member_is(event, "suit", reference) &&
+            event_is_among(event, "served decision_served") &&
+            strcmp(json_member_str(event, "on"), json_member_str(unserved, party)) > 0 &&
+            party[0] != 0)
+            json_object_del(unserved, party);
+    }
+    if (json_object_size(unserved) > 0 && suit_progress_end(life, reference) == NULL) return;
+    json_object_del(facts, "unserved");
+    json_object_del(facts, "unserved_on");
+}
+
 void docket_mark_unknown_ends(json_t *life)
 {
     const char *reference;
     json_t     *facts;
-    json_object_foreach(json_object_get(life, "suits"), reference, facts)
+    json_object_foreach(json_object_get(life, "suits"), reference, facts) {
+        forget_served(life, reference, facts);
         if (strcmp(json_member_str(facts, "state"), "concluded") == 0 &&
             !has_known_end(life, reference))
             json_object_set_new(facts, "is_end_unknown", json_true());
+    }
 }

@@ -9,6 +9,7 @@ app_sources += files(
   'demand_answers.c',
   'docket.c',
   'docket_events.c',
+  'earlier_suits.c',
   'enter_event.c',
   'entered_events.c',
   'entered_form.c',

@@ -8,6 +8,7 @@
 #include "app/litigation/brought/scan_subject.h"
 #include "app/litigation/suit/contract_signature.h"
 #include "app/litigation/suit/demand_answers.h"
+#include "app/litigation/suit/earlier_suits.h"
 #include "app/litigation/suit/loan_findings.h"
 #include "app/litigation/suit/loan_life.h"
 #include "app/litigation/suit/mendings.h"
@@ -40,13 +41,15 @@ static enum gz_err find_end(const struct litigation *l, struct screened_loan *s)
     return did.n == 0 ? GZ_OK : suit_findings_add(&s->findings, FINDING_SCREEN_ENDED, &did);
 }
 
-/* One of before there were suits here, or by another way. */
+/* One that has ended is named in the complaint. One of before there were suits here, or that is
+ * pending by another way, stops the draft. */
 static enum gz_err find_earlier_suit(struct screened_loan *s, struct db *db)
 {
     static const char *const     filed[] = {"case.complaint", "court.receipt", "court.decision"};
     DEFER(suit_fini) struct suit in_hand = {0};
     const enum gz_err            e = suit_of_matter(db, s->facts.matter_id, &in_hand);
     if (e != GZ_MISSING) TRY(e);
+    TRY(earlier_suits_name(s->life, in_hand.reference, s->suit));
     bool is_sued = suit_progress_has_other_on_paper(s->life, in_hand.reference);
     for (size_t i = 0; i < COUNT_OF(filed); i++)
         is_sued |= loan_fact_record(&s->facts, filed[i], 0) != NULL;

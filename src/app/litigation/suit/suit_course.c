@@ -23,8 +23,10 @@ struct course {
     const json_t      *held, *status;
     enum course_reader reader;
     json_t            *events, *things, *facts;
-    json_t            *accepted; /* the event; NULL: none since the suit began or ended */
-    struct date        floor;    /* of filing, then of acceptance: no later step lies before it */
+    json_t            *unserved; /* {party: since when}; "" is one whom the court has not named */
+    bool               has_amended; /* since a service last failed */
+    json_t            *accepted;    /* the event; NULL: none since the suit began or ended */
+    struct date        floor; /* of filing, then of acceptance: no later step lies before it */
     const json_t      *entry;
     struct date        on; /* the entry's day */
     json_int_t         unread;
@@ -59,6 +61,9 @@ static json_t *add_event(struct course *c, const char *name, json_t *members)
 static void add_party_event(struct course *c, const char *name, const char *key)
 {
     (void)add_event(c, name, json_pack("{s:s}", "party", key));
+    /* Whatever is told of him shows that the court has found him, or seeks him no more. */
+    json_object_del(c->unserved, key);
+    if (strcmp(key, BANK_KEY) != 0) json_object_del(c->unserved, "");
 }
 
 /* --- who is meant ----------------------------------------------------------------------------- */
@@ -191,6 +196,7 @@ static bool read_end(struct course *c, const char *event)
     c->has_ended = true;
     c->is_asked = false;
     c->accepted = NULL;
+    json_object_clear(c->unserved);
     return read_plain(c, event);
 }
 
@@ -294,12 +300,14 @@ static bool read_decision(struct course *c, const char *event)
     if (json_object_get(c->entry, "result") != NULL && !member_is(c->entry, "result", "judgment"))
         return member_is(c->entry, "result", "ruling mediation");
     (void)add_event(c, event, json_pack("{s:O*}", "days", has_days ? days : NULL));
+    json_object_clear(c->unserved);
     return true;
 }
 
 static bool read_effective(struct course *c, const char *event)
 {
     (void)add_event(c, event, json_pack("{s:o*}", "until", member_day(c->entry, "until")));
+    json_object_clear(c->unserved);
     return true;
 }
 
@@ -354,6 +362,25 @@ static bool read_release(struct course *c, const char *event)
     return key != NULL;
 }
 
+/* What has not reached the bank itself is told by the court's own row of that service. */
+static bool read_failed_service(struct course *c, const char *event)
+{
+    const char *key = entry_party(c, c->entry);
+    (void)event;
+    if (key != NULL && strcmp(key, BANK_KEY) == 0) return true;
+    json_object_set_new(c->unserved, key == NULL ? "" : key, json_day(c->on));
+    c->has_amended = false;
+    return true;
+}
+
+/* The docket does not say what an amendment is about, so only the reminder ends with it. */
+static bool read_amendment(struct course *c, const char *event)
+{
+    (void)event;
+    c->has_amended = true;
+    return true;
+}
+
 static bool read_conclusion(struct course *c, const char *event)
 {
     (void)event;
@@ -379,6 +406,8 @@ static const struct reading {
     {"joined", NULL, read_defendant},
     {"dropped", NULL, read_defendant},
     {"served", NULL, read_service},
+    {"service_failed", NULL, read_failed_service},
+    {"amendment", NULL, read_amendment},
     {"defence", "answered", read_any_party},
     {"jurisdiction_objection", NULL, read_defendant},
     {"jurisdiction_ruled", NULL, read_any_party},
@@ -493,16 +522,28 @@ static void walk_docket(struct course *c)
     add_untold_steps(c);
 }
 
+static void note_unserved(struct course *c)
+{
+    const char *key;
+    json_t     *since, *first = NULL;
+    json_object_foreach(c->unserved, key, since)
+        if (first == NULL) first = since;
+    if (first != NULL) json_object_set(c->facts, "unserved", c->unserved);
+    if (first != NULL && !c->has_amended) json_object_set(c->facts, "unserved_on", first);
+}
+
 enum gz_err suit_course_of(const json_t *held, enum course_reader reader, json_t **out)
 {
     DEFER(json_unref) json_t *events = json_array(), *things = json_object();
     DEFER(json_unref) json_t *facts = json_object(), *listed = json_array();
+    DEFER(json_unref) json_t *unserved = json_object();
     struct course             c = {.held = held,
                                    .status = json_object_get(held, "status"),
                                    .reader = reader,
                                    .events = events,
                                    .things = things,
-                                   .facts = facts};
+                                   .facts = facts,
+                                   .unserved = unserved};
     const char               *key;
     json_t                   *thing;
     if (loan_day(json_member_bytes(held, "received_at"), &c.floor) == GZ_OK &&
@@ -512,6 +553,7 @@ enum gz_err suit_course_of(const json_t *held, enum course_reader reader, json_t
     note_fact(&c, "state", c.status, "state");
     note_fact(&c, "case_number", c.status, "case_number");
     note_fact(&c, "fee", json_object_get(c.status, "fee"), "amount");
+    note_unserved(&c);
     if (!c.is_asked) json_object_del(facts, "assumed_until");
     if (c.unread > 0) json_object_set_new(facts, "unread", json_integer(c.unread));
     json_object_foreach(things, key, thing) json_array_append(listed, thing);

@@ -6,6 +6,7 @@
 #include "app/litigation/filing/filing_store.h"
 #include "app/litigation/filing/hand_in_again.h"
 #include "app/litigation/life_fixture.h"
+#include "app/litigation/suit/earlier_suits.h"
 #include "app/litigation/suit/loan_life.h"
 #include "app/litigation/suit/suit_text.h"
 #include "store/people/account.h"
@@ -211,6 +212,24 @@ static void staff_are_asked_how_a_concluded_suit_ended(void **state)
     assert_false(is_end_unknown(&x));
 }
 
+static void a_new_complaint_names_the_suit_that_has_ended(void **state)
+{
+    DEFER(sued_fini) struct sued x = draft_suit(state);
+    DEFER(json_unref) json_t    *suit = json_object();
+    add_filing(&x, "S", "{" BOTH "}", STATUS("accepted", "03-03", ""));
+    DEFER(json_unref) json_t *pending = read_life(&x);
+    assert_ok(earlier_suits_name(pending, "", suit));
+    set_status(&x, COURT_KNOWS_ALL, STATUS("withdrawn", "03-03", ENTRY("withdrawn", "05-06", "")));
+    DEFER(json_unref) json_t *ended = read_life(&x);
+    assert_ok(earlier_suits_name(ended, "S", suit));
+    assert_int_equal(json_object_size(suit), 0);
+    assert_ok(earlier_suits_name(ended, "T", suit));
+    DEFER(json_unref)
+    json_t *named = json_of_quoted(
+        "{'earlier':[{'filed_on':'2025-03-03','end':'withdrawn','ended_on':'2025-05-06'}]}");
+    assert_true(json_equal(suit, named));
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
@@ -218,6 +237,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_supplement_brings_an_heir_and_a_thing),
         INSTALLED_TEST(a_suit_on_a_site_counts_like_any_other),
         INSTALLED_TEST(what_a_court_has_lost_runs_on_and_counts_once),
+        INSTALLED_TEST(a_new_complaint_names_the_suit_that_has_ended),
         INSTALLED_TEST(staff_are_asked_how_a_concluded_suit_ended)};
     assert(argc > 1);
     (void)snprintf(installed_data, sizeof installed_data, "%s/../../data", argv[1]);

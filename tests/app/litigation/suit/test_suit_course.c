@@ -192,6 +192,39 @@ static void odd_entries_give_no_event_and_are_counted(void **state)
             "; decided 05-06; effective 06-01");
 }
 
+/* Whom the papers have not reached, and since when the bank has to answer that. */
+static const char *unserved_told(const char *entries)
+{
+    static char               text[256];
+    DEFER(json_unref) json_t *course = course_of(TWO, "'state':'accepted'", entries, 0);
+    const json_t             *facts = json_object_get(course, "facts");
+    const char               *key;
+    json_t                   *since;
+    int n = snprintf(text, sizeof text, "%s", json_member_str(facts, "unserved_on"));
+    json_object_foreach(json_object_get(facts, "unserved"), key, since)
+        n += snprintf(text + n, sizeof text - (size_t)n, " (%s)", key);
+    return text;
+}
+#define FAILED(day, more)          ENTRY("service_failed", day, more)
+#define LEAVES_UNSERVED(more, who) assert_string_equal(unserved_told(ACCEPTED more), who)
+
+static void a_failed_service_is_open_until_he_is_found(void **state)
+{
+    (void)state;
+    LEAVES_UNSERVED(FAILED("03-09", ",'party':1"), "");
+    LEAVES_UNSERVED(FAILED("03-09", ",'party':3") ENTRY("served", "03-10", ",'party':4"),
+                    "2026-03-09 (A)");
+    LEAVES_UNSERVED(FAILED("03-09", ",'party':3") ENTRY("served", "03-10", ",'party':3"), "");
+    LEAVES_UNSERVED(FAILED("03-09", ""), "2026-03-09 ()");
+    LEAVES_UNSERVED(FAILED("03-09", "") ENTRY("served", "03-10", ",'party':3"), "");
+    LEAVES_UNSERVED(FAILED("03-09", ",'party':3") ENTRY("amendment", "03-10", ""), " (A)");
+    LEAVES_UNSERVED(ENTRY("amendment", "03-08", "") FAILED("03-09", ",'party':3"),
+                    "2026-03-09 (A)");
+    LEAVES_UNSERVED(FAILED("03-09", ",'party':3") JUDGMENT, "");
+    LEAVES_UNSERVED(JUDGMENT FAILED("05-09", ",'party':4"), "2026-05-09 (B)");
+    LEAVES_UNSERVED(FAILED("03-09", ",'party':3") ENTRY("withdrawn", "03-10", ""), "");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -203,6 +236,7 @@ int main(void)
         cmocka_unit_test(a_ruling_or_settlement_opens_no_appeal_of_fifteen_days),
         cmocka_unit_test(older_entries_count_as_far_as_they_are_sure),
         cmocka_unit_test(a_request_without_a_day_is_marked_while_it_is_open),
+        cmocka_unit_test(a_failed_service_is_open_until_he_is_found),
         cmocka_unit_test(odd_entries_give_no_event_and_are_counted)};
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;
 }

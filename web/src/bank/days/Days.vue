@@ -11,6 +11,7 @@ import { sendAct } from '../parts/send'
 import type { Act } from '../parts/types'
 import DayRowLine from './DayRow.vue'
 import EnteredLine from './Entered.vue'
+import OtherSuits from './OtherSuits.vue'
 import { keyOfRow, type DayRow, type Run } from './types'
 
 /** A loan's last days, and all that is entered for them. `?right=` marks the rows of a code.
@@ -33,6 +34,7 @@ const entered = computed(() =>
   [...(data.value?.entered ?? [])].reverse().sort((a, b) => b.on.localeCompare(a.on)),
 )
 const end = computed(() => (props.suit ? data.value?.ends[props.suit] : undefined))
+const isSuedAgain = computed(() => data.value?.suits.at(-1)?.reference !== props.suit)
 defineExpose({ end })
 
 const section = ref<HTMLElement>()
@@ -99,8 +101,9 @@ const run: Run = async (act: Act, values, files) => {
       </div>
       <div v-if="end" class="part">
         <p>{{ longDate(end.on) }}，{{ end.title }}。期限已经重新算过，按较早的一天办理。</p>
-        <slot name="ended" />
+        <slot v-if="!isSuedAgain" name="ended" />
       </div>
+      <OtherSuits class="part" :suits="data.suits" :own="suit" />
       <div v-for="ask in data.asks" :key="ask.suit + ask.says" class="part ask">
         <p>{{ ask.says }}</p>
         <Acts :acts="ask.acts" small :run="run" />
