@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "app/court/case_requests.h"
 #include "app/court/court_desk.h"
 #include "host/host.h"
 #include "host/worker.h"
@@ -19,7 +20,7 @@ struct case_job {
 /* Nothing goes there before all is read: after a restore a suit may have its case already. */
 static enum gz_err follow_cases(struct case_job *j, bool *did)
 {
-    bool   sent = false, asked = false;
+    bool   sent = false, asked = false, handed = false;
     size_t events = 0;
     TRY(case_system_follow(j->court, j->system, j->db, j->http, &events));
     TRY(case_system_catch_up(j->court, j->system, j->db, j->http));
@@ -28,7 +29,8 @@ static enum gz_err follow_cases(struct case_job *j, bool *did)
     TRY(desk_register_overdue(j->court, j->db, clock_now()));
     TRY(case_system_send(j->court, j->system, j->db, j->http, &sent));
     TRY(case_system_recall(j->court, j->system, j->db, j->http, &asked));
-    *did = *did || sent || asked;
+    TRY(case_requests_send(j->court, j->system, j->db, j->http, &handed));
+    *did = *did || sent || asked || handed;
     return GZ_OK;
 }
 

@@ -4,6 +4,9 @@
 #include <stdlib.h>
 
 #include "app/court/case_members.h"
+#include "app/court/case_order.h"
+#include "app/court/case_requests.h"
+#include "app/court/case_wire.h"
 #include "app/court/court_files.h"
 #include "app/court/filing_status.h"
 #include "app/court/registration.h"
@@ -23,11 +26,8 @@
 #include "store/court/notice_due.h"
 
 enum {
-    URL_MAX = 1024,
     KEY_FILE_MAX = 4096,
     MAPPING_MAX = 1024 * 1024,
-    ANSWER_MS = 30 * 1000,
-    ANSWER_MAX = 4 * 1024 * 1024,
     AGAIN_MS = 10 * 1000,
     AGAIN_MS_MAX = 3600 * 1000,
     SILENCE_MS = 10 * 1000, /* after which the number is asked for */
@@ -62,57 +62,6 @@ enum gz_err case_system_open(const char *url, const char *mapping, const char *k
     return e;
 }
 
-/* --- its language ----------------------------------------------------------------------------- */
-
-static const char *mapped_word(const struct case_system *s, const char *group, const char *name)
-{
-    const char *text = json_string_value(json_object_get(json_object_get(s->mapping, group), name));
-    return text == NULL ? "" : text;
-}
-
-/* Over both, one after the other. */
-static void sign_request(struct bytes key, struct bytes stamp, struct bytes body,
-                         char hex[2 * HASH_SIZE + 1])
-{
-    DEFER(hmac_fini) struct hmac m;
-    hmac_init_suite(&m, SUITE_INTL, key);
-    hmac_add(&m, stamp);
-    const struct hash sum = hmac_of(&m, body);
-    text_to_hex(BYTES_OF(sum.b), hex);
-}
-
-/* Such systems answer 200 whatever happens: the code stands in the text. *data: a new reference.
- * GZ_BUSY: no answer; GZ_DENIED: it refuses. */
-static enum gz_err ask_system(const struct case_system *s, struct http_client *http,
-                              const char *method, const char *target, struct bytes body,
-                              json_t **data)
-{
-    DEFER(buf_fini) struct buf                 headers = {0};
-    DEFER(http_answer_fini) struct http_answer a = {0};
-    char                                       url[URL_MAX], stamp[32], sum[2 * HASH_SIZE + 1];
-    if (snprintf(url, sizeof url, "%s%s", s->url, target) >= URL_MAX) return GZ_LIMIT;
-    (void)snprintf(stamp, sizeof stamp, "%lld\n", (long long)clock_now().s);
-    sign_request(buf_bytes(&s->key), bytes_str(stamp), body, sum);
-    TRY(buf_addf(&headers, "Content-Type: application/json\r\nX-Timestamp: %.*s\r\nX-Sign: %s\r\n",
-                 (int)strlen(stamp) - 1, stamp, sum));
-    const struct http_client_request r = {.method = method,
-                                          .url = url,
-                                          .headers = buf_bytes(&headers),
-                                          .body = body,
-                                          .timeout_ms = ANSWER_MS,
-                                          .body_max = ANSWER_MAX};
-    if (http_client_send(http, &r, &a) != GZ_OK || a.status != 200) return GZ_BUSY;
-    DEFER(json_unref) json_t *answer = json_loadb((const char *)a.body.p, a.body.n, 0, NULL);
-    const json_t             *rules = json_object_get(s->mapping, "answer");
-    const json_t             *code = json_object_get(answer, mapped_word(s, "answer", "code"));
-    if (answer == NULL || code == NULL) return GZ_BUSY;
-    *data = json_incref(json_object_get(answer, mapped_word(s, "answer", "data")));
-    if (json_equal(code, json_object_get(rules, "done"))) return GZ_OK;
-    log_line(LOG_ERROR, "court", "the case system refuses code=%lld",
-             (long long)json_integer_value(code));
-    return GZ_DENIED;
-}
-
 /* --- handing over ----------------------------------------------------------------------------- */
 
 /* What was filed, with what supplements have replaced since. */
@@ -144,66 +93,20 @@ static enum gz_err read_whole_suit(const struct court *c, struct db *db, const s
     return filing_row_about(db, f->id, lay_over, &w);
 }
 
-static json_t *parties_of(const struct case_system *s, const json_t *line)
-{
-    json_t       *list = json_array();
-    const json_t *p;
-    size_t        i;
-    json_array_foreach(json_object_get(line, "participants"), i, p) {
-        const char *role = mapped_word(s, "roles", json_string_value(json_object_get(p, "role")));
-        if (role[0] == 0) continue; /* it does not register agents */
-        (void)json_array_append_new(list, json_pack("{s:s, s:O}", mapped_word(s, "fields", "role"),
-                                                    role, mapped_word(s, "fields", "name"),
-                                                    json_object_get(p, "name")));
-    }
-    return list;
-}
-
-static enum gz_err write_case(const struct court *c, const struct case_system *s, struct db *db,
-                              const struct filing_row *f, char **out)
-{
-    DEFER(json_unref) json_t *line = json_object();
-    TRY(read_whole_suit(c, db, f, line));
-    DEFER(json_unref)
-    json_t *j = json_pack("{s:s, s:s, s:O, s:O, s:o}", mapped_word(s, "fields", "ref"),
-                          f->receipt_id, mapped_word(s, "fields", "court"), f->court,
-                          mapped_word(s, "fields", "cause"), json_object_get(line, "cause"),
-                          mapped_word(s, "fields", "amount"), json_object_get(line, "amount"),
-                          mapped_word(s, "fields", "parties"), parties_of(s, line));
-    *out = j == NULL ? NULL : json_dumps(j, JSON_COMPACT);
-    return *out == NULL ? GZ_MEMORY : GZ_OK;
-}
-
-/* *cases: a list, which the caller releases. */
-static enum gz_err find_case(const struct case_system *s, struct http_client *http,
-                             const struct filing_row *f, json_t **cases)
-{
-    char target[URL_MAX / 2];
-    (void)snprintf(target, sizeof target, "%s?%s=%s",
-                   json_string_value(json_object_get(s->mapping, "case_path")),
-                   mapped_word(s, "fields", "ref"), f->receipt_id);
-    return ask_system(s, http, "GET", target, (struct bytes){NULL, 0}, cases);
-}
-
-static void free_text(char **text)
-{
-    if (*text != NULL) explicit_bzero(*text, strlen(*text));
-    free(*text);
-}
-
 static enum gz_err hand_over(const struct court *c, const struct case_system *s, struct db *db,
                              struct http_client *http, const struct filing_row *f)
 {
-    DEFER(free_text) char                      *text = NULL;
-    DEFER(json_unref) json_t                   *cases = NULL, *data = NULL;
-    DEFER(http_client_free) struct http_client *once = NULL;
-    TRY(find_case(s, http, f, &cases));
+    DEFER(json_unref) json_t *cases = NULL, *line = json_object();
+    TRY(case_find(s, http, "case_path", "ref", f->receipt_id, &cases));
     if (json_array_size(cases) > 0) return GZ_OK;
-    TRY(write_case(c, s, db, f, &text));
-    /* A connection of its own: libcurl sends a request again by itself where a kept one is cut. */
-    TRY(http_client_new(&once));
-    return ask_system(s, once, "POST", json_string_value(json_object_get(s->mapping, "case_path")),
-                      bytes_str(text), &data);
+    TRY(read_whole_suit(c, db, f, line));
+    DEFER(json_unref)
+    json_t *j = json_pack("{s:s, s:s, s:O, s:O, s:o}", case_word(s, "fields", "ref"), f->receipt_id,
+                          case_word(s, "fields", "court"), f->court,
+                          case_word(s, "fields", "cause"), json_object_get(line, "cause"),
+                          case_word(s, "fields", "amount"), json_object_get(line, "amount"),
+                          case_word(s, "fields", "parties"), case_parties(s, line));
+    return case_post(s, "case_path", j);
 }
 
 static enum gz_err note_link(struct db *db, struct case_link *l)
@@ -249,28 +152,11 @@ enum gz_err case_system_send(const struct court *c, const struct case_system *s,
 
 /* --- its events ------------------------------------------------------------------------------- */
 
-/* "2026-12-24 09:30:00" or "… 09:30", a day and time of the court's, as an RFC 3339 time. NULL: it
- * is none. */
-static const char *time_text(const json_t *said, char out[TIME_TEXT_SIZE])
-{
-    const char *text = json_string_value(said);
-    struct time t;
-    if (text == NULL || strlen(text) < 16) return NULL;
-    (void)snprintf(out, TIME_TEXT_SIZE, "%.10sT%.5s:00.000+08:00", text, text + 11);
-    return time_decode(bytes_str(out), &t) == GZ_OK ? out : NULL;
-}
-
-static const json_t *event_says(const struct case_system *s, const json_t *event, const char *name)
-{
-    return json_object_get(json_object_get(event, mapped_word(s, "fields", "says")),
-                           mapped_word(s, "says", name));
-}
-
 /* The fee is shown as the court says it. */
 static enum gz_err set_fee(const struct case_system *s, const json_t *event, const char *code,
                            json_t *status)
 {
-    const char *amount = json_string_value(event_says(s, event, "fee"));
+    const char *amount = json_string_value(case_says(s, event, "fee"));
     json_t     *fee = json_object_get(status, "fee");
     if (amount == NULL && strcmp(code, "fee_paid") == 0) /* then it is all that was due */
         amount = json_string_value(json_object_get(fee, "amount"));
@@ -280,8 +166,8 @@ static enum gz_err set_fee(const struct case_system *s, const json_t *event, con
                    ? GZ_OK
                    : GZ_MEMORY;
     fee = json_pack("{s:s, s:s*, s:s*, s:s}", "amount", amount, "due_by",
-                    json_string_value(event_says(s, event, "due_by")), "payment_code",
-                    json_string_value(event_says(s, event, "payment_code")), "paid", "0.00");
+                    json_string_value(case_says(s, event, "due_by")), "payment_code",
+                    json_string_value(case_says(s, event, "payment_code")), "paid", "0.00");
     return json_object_set_new(status, "fee", fee) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
@@ -290,7 +176,7 @@ static enum gz_err set_fee(const struct case_system *s, const json_t *event, con
 static const char *rule_word(const struct case_system *s, const json_t *rule, const json_t *event,
                              const char *by_results, const char *member)
 {
-    const json_t *says = json_object_get(event, mapped_word(s, "fields", "says"));
+    const json_t *says = case_field(s, event, "says");
     const char   *result = json_string_value(json_object_get(says, "result"));
     const char   *by_result =
         result == NULL
@@ -358,12 +244,23 @@ static enum gz_err read_when(const struct case_news *n, struct entry_parts *p,
                              struct docket_entry *e)
 {
     const bool    is_hearing = strcmp(e->code, "hearing") == 0;
-    const json_t *said = is_hearing
-                             ? event_says(n->system, n->event, "hearing")
-                             : json_object_get(n->event, mapped_word(n->system, "fields", "at"));
-    e->when = time_text(said, p->when);
+    const json_t *said = is_hearing ? case_says(n->system, n->event, "hearing")
+                                    : case_field(n->system, n->event, "at");
+    e->when = case_time_text(said, p->when);
     if (e->when != NULL || (said == NULL && !is_hearing)) return GZ_OK;
     return case_member_set_aside(p->members, "when");
+}
+
+static enum gz_err check_thing(const struct case_news *n, const struct filing_row *f,
+                               json_t *members)
+{
+    uint64_t thing = 0;
+    bool     is_unknown = false;
+    if (text_to_u64(json_member_bytes(members, "thing"), UINT64_MAX, &thing) != GZ_OK) return GZ_OK;
+    TRY(case_thing_is_unknown(n->court, n->db, f, thing, &is_unknown));
+    if (!is_unknown) return GZ_OK;
+    (void)json_object_del(members, "thing");
+    return case_member_set_aside(members, "thing");
 }
 
 /* A rule's "text" says where the entry's text stands; else it is the event's result. */
@@ -371,13 +268,14 @@ static enum gz_err read_parts(const struct case_news *n, const struct filing_row
                               struct entry_parts *p, struct docket_entry *e)
 {
     DEFER(json_unref) json_t *filed = json_object(), *registered = NULL;
-    const json_t *says = json_object_get(n->event, mapped_word(n->system, "fields", "says"));
-    const char   *place = json_string_value(json_object_get(n->rule, "text"));
+    const json_t             *says = case_field(n->system, n->event, "says");
+    const char               *place = json_string_value(json_object_get(n->rule, "text"));
     TRY(read_registered(n, f, filed, &registered));
     e->more = p->members = case_members_of(n->system->mapping, n->rule, says,
                                            json_object_get(registered, "participants"));
     if (p->members == NULL) return GZ_MEMORY;
     TRY(read_when(n, p, e));
+    TRY(check_thing(n, f, p->members));
     if (json_object_get(p->members, "set_aside") != NULL)
         log_line(LOG_WARNING, "court", "members of an event are set aside reference=%s code=%s",
                  f->reference, e->code);
@@ -404,6 +302,18 @@ static enum gz_err enter_move(const struct case_news *n, const struct docket_ent
         &(struct docket_entry){.by = e->by, .code = state, .at = e->at, .when = e->when});
 }
 
+/* A step grants the later filing that it names; without a name, one that asks for such a step. */
+static enum gz_err grant_requests(const struct case_news *n, const struct filing_row *f,
+                                  const struct docket_entry *e)
+{
+    const struct case_answer a = {json_string_value(case_says(n->system, n->event, "request")),
+                                  COURT_ACCEPTED,
+                                  {.at = e->at, .when = e->when, .text = e->text}};
+    if (f->state == COURT_WITHDRAWN) return suit_withdrawal_grant(n->db, f, &a.entry);
+    if (a.receipt_id != NULL) return case_request_follow(n->db, f, &a);
+    return GZ_OK;
+}
+
 static enum gz_err enter_event(const struct case_news *n, struct filing_row *f)
 {
     const struct case_system                  *s = n->system;
@@ -417,32 +327,63 @@ static enum gz_err enter_event(const struct case_news *n, struct filing_row *f)
                              .at = clock_now()};
     TRY(read_parts(n, f, &parts, &e));
     TRY(enter_move(n, &e, status, f));
-    TRY(enter_number(n, json_string_value(event_says(s, n->event, "number")), status, f));
+    TRY(enter_number(n, json_string_value(case_says(s, n->event, "number")), status, f));
     TRY(set_fee(s, n->event, code, status));
-    if (f->state == COURT_WITHDRAWN)
-        TRY(suit_withdrawal_grant(
-            n->db, f, &(struct docket_entry){.at = e.at, .when = e.when, .text = e.text}));
+    TRY(grant_requests(n, f, &e));
     TRY(enter_paper(n, f, &e.files));
     TRY(filing_status_change(f, status, &e));
     TRY(filing_row_set(n->db, f));
     return call_back_now(n->db, f, e.at);
 }
 
+/* A rule's "ruling" says where the event has what became of a later filing. */
+static enum gz_err enter_answer(const struct case_news *n, const struct filing_row *f)
+{
+    const struct case_system *s = n->system;
+    const json_t             *says = case_field(s, n->event, "says");
+    char                      when[TIME_TEXT_SIZE];
+    struct case_answer        a = {
+               .receipt_id = json_string_value(case_says(s, n->event, "request")),
+               .entry = {.at = clock_now(), .when = case_time_text(case_field(s, n->event, "at"), when)}};
+    if (a.receipt_id != NULL &&
+        case_ruling_read(s, json_object_get(says, json_member_str(n->rule, "ruling")), &a.to))
+        return case_request_rule(n->db, f, &a);
+    log_line(LOG_WARNING, "court", "an answer is not understood reference=%s", f->reference);
+    return GZ_OK;
+}
+
+static enum gz_err enter_news(const struct case_news *n, struct filing_row *f)
+{
+    enum case_order order;
+    TRY(case_order_take(n->system, n->db, f->id, n->event, json_member_str(n->rule, "code"),
+                        &order));
+    if (order == CASE_IN_ORDER)
+        return json_object_get(n->rule, "ruling") != NULL ? enter_answer(n, f) : enter_event(n, f);
+    log_line(LOG_WARNING, "court", "an event is left out as %s reference=%s",
+             order == CASE_DOUBLED ? "doubled" : "outdated", f->reference);
+    return GZ_OK;
+}
+
+/* The case number, where this is the event that gives it. */
+static const char *given_number(const struct case_news *n)
+{
+    const char *code = rule_word(n->system, n->rule, n->event, "codes", "code");
+    if (code == NULL || strcmp(code, "accepted") != 0) return NULL;
+    return json_string_value(case_says(n->system, n->event, "number"));
+}
+
 /* Only numbers of receipts can come back. */
 static enum gz_err keep_event(const struct case_news *n, uint64_t seq, const char *ref)
 {
-    const struct case_system *s = n->system;
-    const char               *code = rule_word(s, n->rule, n->event, "codes", "code");
-    const char               *number = json_string_value(event_says(s, n->event, "number"));
-    const json_t             *at = json_object_get(n->event, mapped_word(s, "fields", "at"));
-    const bool is_first = code != NULL && strcmp(code, "accepted") == 0 && number != NULL;
+    const char   *number = given_number(n);
+    const json_t *at = case_field(n->system, n->event, "at");
     if (!entry_id_has_form(bytes_str(ref))) return GZ_OK;
     char *text = json_dumps(n->event, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
     struct early_event early = {.seq = seq,
                                 .receipt_id = bytes_str(ref),
                                 .event = bytes_str(text),
-                                .number = bytes_str(is_first ? number : "")};
+                                .number = bytes_str(number != NULL ? number : "")};
     const enum gz_err  e = unfiled_cases_keep(n->db, &early, json_string_value(at));
     free(text);
     return e;
@@ -452,16 +393,16 @@ static enum gz_err keep_event(const struct case_news *n, uint64_t seq, const cha
 static enum gz_err fetch_paper(struct http_client *http, struct case_news *n)
 {
     const struct case_system *s = n->system;
-    const char               *number = json_string_value(event_says(s, n->event, "paper"));
+    const char               *number = json_string_value(case_says(s, n->event, "paper"));
     const char               *path = json_string_value(json_object_get(s->mapping, "paper_path"));
     DEFER(json_unref) json_t *data = NULL;
-    char                      target[URL_MAX / 2];
+    char                      target[CASE_TARGET_MAX];
     if (number == NULL || path == NULL || json_object_get(n->rule, "paper") == NULL) return GZ_OK;
     if (!filing_is_reference(bytes_str(number))) return GZ_OK;
-    (void)snprintf(target, sizeof target, "%s?%s=%s", path, mapped_word(s, "fields", "paper"),
+    (void)snprintf(target, sizeof target, "%s?%s=%s", path, case_word(s, "fields", "paper"),
                    number);
-    const enum gz_err  e = ask_system(s, http, "GET", target, (struct bytes){NULL, 0}, &data);
-    const json_t      *text = json_object_get(data, mapped_word(s, "fields", "content"));
+    const enum gz_err  e = case_get(s, http, target, &data);
+    const json_t      *text = json_object_get(data, case_word(s, "fields", "content"));
     const struct bytes wire = {(const uint8_t *)json_string_value(text), json_string_length(text)};
     if (e == GZ_MEMORY) return e;
     TRY(buf_reserve(&n->paper, wire.n + 1));
@@ -478,11 +419,10 @@ static enum gz_err take_event(struct case_news *n, struct http_client *http)
     DEFER(filing_row_fini) struct filing_row f = {0};
     const struct case_system                *s = n->system;
     const json_t                            *event = n->event;
-    const char *ref = json_string_value(json_object_get(event, mapped_word(s, "fields", "ref")));
-    const char *sort = json_string_value(json_object_get(event, mapped_word(s, "fields", "sort")));
-    const json_int_t seq =
-        json_integer_value(json_object_get(event, mapped_word(s, "fields", "seq")));
-    bool waits = false;
+    const char                              *ref = json_string_value(case_field(s, event, "ref"));
+    const char                              *sort = json_string_value(case_field(s, event, "sort"));
+    const json_int_t                         seq = json_integer_value(case_field(s, event, "seq"));
+    bool                                     waits = false;
     if (ref == NULL || sort == NULL || seq <= 0) return GZ_MALFORMED;
     n->rule = json_object_get(json_object_get(s->mapping, "events"), sort);
     TRY(fetch_paper(http, n));
@@ -491,8 +431,11 @@ static enum gz_err take_event(struct case_news *n, struct http_client *http)
     if (e != GZ_OK && e != GZ_MISSING) return e;
     /* Its filing may have come back just now, and the events before this one not be entered yet. */
     TRY(case_event_waits(n->db, bytes_str(ref), &waits));
+    /* Before the number a payment would find no fee, and an end no case. */
+    if (f.state == COURT_RECEIVED || f.state == COURT_SUPPLEMENT_DUE)
+        waits = given_number(n) == NULL;
     if (n->rule != NULL)
-        TRY(e == GZ_OK && !waits ? enter_event(n, &f) : keep_event(n, (uint64_t)seq, ref));
+        TRY(e == GZ_OK && !waits ? enter_news(n, &f) : keep_event(n, (uint64_t)seq, ref));
     if (n->rule == NULL) log_line(LOG_WARNING, "court", "an event of the case system has no rule");
     TRY(case_feed_set(n->db, (uint64_t)seq));
     return db_commit(n->db);
@@ -510,13 +453,13 @@ enum gz_err case_system_follow(const struct court *c, const struct case_system *
     const json_t             *event;
     size_t                    i;
     uint64_t                  after = 0;
-    char                      target[URL_MAX / 2];
+    char                      target[CASE_TARGET_MAX];
     TRY(case_feed_get(db, &after));
     (void)snprintf(target, sizeof target, "%s?after=%llu&limit=%d",
                    json_string_value(json_object_get(s->mapping, "events_path")),
                    (unsigned long long)after, CASE_EVENTS_MAX);
     *n = 0;
-    const enum gz_err e = ask_system(s, http, "GET", target, (struct bytes){NULL, 0}, &events);
+    const enum gz_err e = case_get(s, http, target, &events);
     if (e == GZ_BUSY || e == GZ_DENIED) return GZ_OK; /* later */
     TRY(e);
     json_array_foreach(events, i, event) {
@@ -535,14 +478,14 @@ static enum gz_err enter_kept(struct case_news *n, struct http_client *http,
                               const struct case_event *kept)
 {
     DEFER(filing_row_fini) struct filing_row f = {0};
-    const char                              *sort = mapped_word(n->system, "fields", "sort");
+    const char                              *sort = case_word(n->system, "fields", "sort");
     const char *code = json_string_value(json_object_get(n->event, sort));
     if (code != NULL)
         n->rule = json_object_get(json_object_get(n->system->mapping, "events"), code);
     if (n->rule != NULL) TRY(fetch_paper(http, n));
     DB_BEGIN(n->db);
     TRY(filing_row_get_id(n->db, kept->filed_id, &f));
-    if (n->rule != NULL) TRY(enter_event(n, &f));
+    if (n->rule != NULL) TRY(enter_news(n, &f));
     TRY(case_event_end(n->db, kept->seq));
     return db_commit(n->db);
 }
@@ -578,12 +521,13 @@ static const json_t *acceptance_rule(const struct case_system *s)
 }
 
 static enum gz_err enter_late_number(const struct court *c, const struct case_system *s,
-                                     struct db *db, const json_t *number, int64_t filed_id)
+                                     struct db *db, const json_t *found, int64_t filed_id)
 {
     DEFER(filing_row_fini) struct filing_row f = {0};
     DEFER(json_unref)
-    json_t *event = json_pack("{s:{s:O}}", mapped_word(s, "fields", "says"),
-                              mapped_word(s, "says", "number"), number);
+    json_t *event = json_pack("{s:O*, s:{s:O}}", case_word(s, "fields", "at"),
+                              case_field(s, found, "at"), case_word(s, "fields", "says"),
+                              case_word(s, "says", "number"), case_field(s, found, "number"));
     if (event == NULL) return GZ_MEMORY;
     DB_BEGIN(db);
     TRY(filing_row_get_id(db, filed_id, &f));
@@ -599,13 +543,13 @@ static enum gz_err ask_number(const struct court *c, const struct case_system *s
                               struct case_link *l)
 {
     DEFER(json_unref) json_t *cases = NULL;
-    const enum gz_err         e = find_case(s, http, f, &cases);
+    const enum gz_err         e = case_find(s, http, "case_path", "ref", f->receipt_id, &cases);
     if (e == GZ_BUSY || e == GZ_DENIED) return GZ_OK; /* later */
     TRY(e);
     l->is_taken = json_array_size(cases) > 0;
-    const json_t *number =
-        json_object_get(json_array_get(cases, 0), mapped_word(s, "fields", "number"));
-    return json_is_string(number) ? enter_late_number(c, s, db, number, f->id) : GZ_OK;
+    const json_t *found = json_array_get(cases, 0);
+    if (!json_is_string(case_field(s, found, "number"))) return GZ_OK;
+    return enter_late_number(c, s, db, found, f->id);
 }
 
 enum gz_err case_system_recall(const struct court *c, const struct case_system *s, struct db *db,

@@ -17,6 +17,7 @@
 #include "litigation/court_fee.h"
 #include "litigation/deadline/deadline_code.h"
 #include "store/court/call_back.h"
+#include "store/court/case_request.h"
 #include "store/court/held_status.h"
 #include "store/court/regained.h"
 
@@ -305,6 +306,8 @@ static enum gz_err add_filed(struct taking *t, struct time now)
     TRY(vault_seal(&t->b->filer->key, bytes_str(t->filed.receipt_id), t->f.line, &sealed));
     TRY(filing_row_add(t->b->db, &t->filed, buf_bytes(&sealed)));
     TRY(keep_beside(t));
+    if (t->filed.about_id != 0)
+        TRY(case_request_set(t->b->db, &(struct case_request){t->filed.id, 0, time_to_ms(now)}));
     TRY(court_receipt_record(c, t->b->db, &t->filed, buf_bytes(&receipt)));
     TRY(report_put(c, t->b->db, t->b->filer, &evidence, &t->filed, status));
     return call_back_now(t->b->db, &t->filed, now);

@@ -1,5 +1,6 @@
 #include "store/court/case_event.h"
 
+#include "litigation/court_state.h"
 #include "store/db/statement.h"
 
 void case_event_fini(struct case_event *e)
@@ -38,9 +39,12 @@ enum gz_err case_event_first(struct db *db, struct case_event *out)
         "SELECT e.seq, coalesce(f.id, a.filed_id), e.event FROM case_event e"
         " LEFT JOIN filed f ON f.receipt_id = e.receipt_id"
         " LEFT JOIN adopted_case a ON a.receipt_id = e.receipt_id"
-        " WHERE f.id IS NOT NULL OR a.filed_id IS NOT NULL ORDER BY e.seq LIMIT 1";
+        " WHERE f.state NOT IN (?, ?) OR (f.id IS NOT NULL AND e.number IS NOT NULL)"
+        " OR a.filed_id IS NOT NULL ORDER BY e.seq LIMIT 1";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
+    bind_i64(&q, COURT_RECEIVED);
+    bind_i64(&q, COURT_SUPPLEMENT_DUE);
     TRY(statement_row(&q));
     out->seq = column_u64(&q, 0);
     out->filed_id = column_i64(&q, 1);

@@ -22,6 +22,7 @@ extern const struct schema schema_bank, schema_court, schema_identity;
 extern const char schema_filings_1[], schema_filings_2[], schema_filings_3[], schema_filings_4[];
 extern const char schema_desk_steps[], schema_desk_indexes[];
 extern const char schema_compared_suits[];
+extern const char schema_case_requests[]; /* in schema_case.c */
 /* Of both, in schema_loan.c: one loan for one number, whatever the source. */
 extern const char schema_one_loan[];
 extern const char schema_strays[], schema_former_suits[]; /* of a bank, likewise */
