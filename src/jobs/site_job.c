@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "app/litigation/filing/site_motion.h"
 #include "app/litigation/filing/site_news.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -44,15 +45,17 @@ static enum gz_err take_next(const struct site_job *j)
 /* The contract's number, as the earlier task of the same filing has it. */
 static enum gz_err order_look(const struct site_job *j, struct site_filing *s)
 {
-    static const char                       *flow = "court-status";
     DEFER(filing_fini) struct filing         f = {0};
     DEFER(robot_task_fini) struct robot_task before = {0};
     DEFER(json_unref) json_t                *said = NULL;
-    DEFER(json_unref) json_t *parameters = json_pack("{s:s}", "收件编号", s->receipt);
-    struct db                *db = j->office.db;
-    const struct time         now = clock_now();
+    struct site_filing                       suit = *s;
+    struct db                               *db = j->office.db;
+    const struct time                        now = clock_now();
     TRY(filing_get_id(db, s->filing_id, &f));
-    enum gz_err e = robot_task_get(db, s->task_id, &before);
+    const char *flow = site_is_motion(&f) ? "court-application-status" : "court-status";
+    if (site_is_motion(&f)) TRY(site_motion_suit(db, &f, &suit));
+    DEFER(json_unref) json_t *parameters = json_pack("{s:s}", "收件编号", suit.receipt);
+    enum gz_err               e = robot_task_get(db, s->task_id, &before);
     if (e == GZ_OK) e = robot_task_open(&j->office, &before, &said);
     if (e != GZ_OK && e != GZ_MISSING && e != GZ_ERASED) return e;
     const char *no = json_string_value(json_object_get(said, "contract_no"));

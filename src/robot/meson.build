@@ -19,6 +19,8 @@ recorder_scripts = custom_target('recorder_scripts', output: 'recorder_scripts.c
     '@OUTPUT@', '@INPUT@'])
 built_in_flows = custom_target('built_in_flows', output: 'built_in_flows.c',
   input: files(
+    '../../flows/court-application-status.yaml',
+    '../../flows/court-application.yaml',
     '../../flows/court-filing.yaml',
     '../../flows/court-status.yaml',
     '../../flows/court-supplement.yaml',

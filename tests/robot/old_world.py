@@ -23,6 +23,8 @@ ACCOUNTS = {
     "image-archive": ("yx", {"用户": "yx3701", "密码": "Yx123456"}),
     "customer": ("kh", {"用户": "liyt", "密码": "Kh@2021x"}),
     "court-filing": ("wsla", {"用户": "91370000YT001", "密码": "Lian@2026"}),
+    "court-application": ("wsla", {"用户": "91370000YT001", "密码": "Lian@2026"}),
+    "court-application-status": ("wsla", {"用户": "91370000YT001", "密码": "Lian@2026"}),
     "court-status": ("wsla", {"用户": "91370000YT001", "密码": "Lian@2026"}),
 }
 START_S = 20

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "app/litigation/filing/filing_news.h"
-#include "base/beijing.h"
+#include "app/litigation/filing/site_motion.h"
 #include "base/date.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -60,29 +60,6 @@ static const struct {
     {"已立案", "accepted", "accepted"},   {"审核不通过", "returned", "returned"},
     {"不予立案", "refused", "refused"},
 };
-
-static json_t *time_json(struct time t)
-{
-    char text[TIME_TEXT_SIZE];
-    return json_string(time_encode(t, BEIJING_MINUTES, text));
-}
-
-static enum gz_err add_to_docket(json_t *status, const char *by, const char *code, const char *text,
-                                 struct time now)
-{
-    json_t *entry = json_pack("{s:o, s:s, s:s, s:s}", "at", time_json(now), "by", by, "code", code,
-                              "text", text);
-    return json_array_append_new(json_object_get(status, "docket"), entry) == 0 ? GZ_OK : GZ_MEMORY;
-}
-
-/* The status as it is, to be changed. A new reference. */
-static json_t *status_of(const struct filing *f, const struct site_filing *s, struct time now)
-{
-    if (f->status.n > 0) return json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
-    return json_pack("{s:s, s:s, s:s, s:o, s:[], s:[], s:{s:s, s:s}}", "reference", f->reference,
-                     "kind", f->kind, "state", "received", "received_at", time_json(now),
-                     "evidence", "docket", "site", "name", s->system, "receipt", s->receipt);
-}
 
 /* "请于2026年12月27日前补正" → 2026-12-27. A date without a year is none. */
 static bool find_day(const char *text, char out[DATE_TEXT_SIZE])
@@ -145,6 +122,17 @@ static const char *remark_of(const json_t *result)
     return json_member_str(json_array_get(json_object_get(result, "经过"), 0), "审核意见");
 }
 
+/* Entries about its motions may stand behind it. */
+static const json_t *last_own_entry(const json_t *status)
+{
+    const json_t *entry, *last = NULL;
+    size_t        i;
+    json_array_foreach(json_object_get(status, "docket"), i, entry)
+        if (json_member_is(entry, "by", "clerk") || json_member_is(entry, "by", "platform"))
+            last = entry;
+    return last;
+}
+
 /* *is_new: something has changed. GZ_MISSING: a word that is not known. */
 static enum gz_err put_progress(json_t *status, const json_t *result, struct time now, bool *is_new)
 {
@@ -157,36 +145,20 @@ static enum gz_err put_progress(json_t *status, const json_t *result, struct tim
     /* Else a second request in the same words would pass for the first. */
     if (strcmp(json_member_str(status, "state"), "supplement_due") == 0 &&
         strcmp(words[i].state, "received") == 0)
-        TRY(add_to_docket(status, "platform", "received", "", now));
+        TRY(site_status_add(status, "platform", "received", "", now));
     json_object_set_new(status, "state", json_string(words[i].state));
     json_object_del(status, "supplement");
     if (strcmp(words[i].state, "supplement_due") == 0) TRY(put_supplement(status, remark));
     json_t *number = case_number_of(progress);
     if (number != NULL) json_object_set_new(status, "case_number", number);
     TRY(put_fee(status, progress));
-    const json_t *docket = json_object_get(status, "docket");
-    const json_t *last = json_array_get(docket, json_array_size(docket) - 1);
+    const json_t *last = last_own_entry(status);
     const bool    is_told =
         words[i].code == NULL || (strcmp(json_member_str(last, "code"), words[i].code) == 0 &&
                                   strcmp(json_member_str(last, "text"), remark) == 0);
-    if (!is_told) TRY(add_to_docket(status, "clerk", words[i].code, remark, now));
+    if (!is_told) TRY(site_status_add(status, "clerk", words[i].code, remark, now));
     *is_new = !json_equal(before, status);
     return GZ_OK;
-}
-
-/* A newer status than the one before goes into the filing and tells people. */
-static enum gz_err take_status(struct db *db, struct filing *f, json_t *status)
-{
-    const uint64_t version = f->context.version + 1;
-    const char    *state = json_member_str(status, "state");
-    json_object_set_new(status, "version", json_integer((json_int_t)version));
-    const struct filing_papers p = {.status = status};
-    const struct filing_event  e = {.kind = FILING_STATUS,
-                                    .version = version,
-                                    .court_state = bytes_str(state),
-                                    .is_fee_open = money_fen(filing_open_fee(status)) > 0};
-    enum filing_act_kind       act;
-    return filing_happen(db, f, e, &p, &act, NULL);
 }
 
 /* --- what became of a task -------------------------------------------------------------------- */
@@ -235,16 +207,19 @@ static enum gz_err take_receipt(struct db *db, const struct site_news *news, str
     const json_t *result = json_object_get(news->said, "result");
     const json_t *values = json_object_get(result, "values");
     const json_t *once = json_object_get(result, "once");
-    const bool    is_suit = strcmp(f->kind, "first_instance") == 0;
-    char          text[SITE_NAME_MAX + 32];
+    const bool    is_followed = strcmp(f->kind, "supplement") != 0;
+    const char   *serial = json_member_str(values, "申请流水号"); /* of a motion */
+    char          number[SITE_NAME_MAX + 1], text[SITE_NAME_MAX + 32];
+    /* A site may count motions within each suit. */
+    (void)snprintf(number, sizeof number, "%s%s%s", serial, serial[0] == 0 ? "" : "/",
+                   json_member_str(values, "收件编号"));
     /* A supplement is seen under the number of its suit, which stays alone with it. */
-    if (is_suit)
-        (void)snprintf(s->receipt, sizeof s->receipt, "%s", json_member_str(values, "收件编号"));
+    if (is_followed) memcpy(s->receipt, number, sizeof number);
     (void)snprintf(s->login, sizeof s->login, "%s", news->task->login);
-    s->look_ms =
-        is_suit ? time_to_ms(news->now) +
-                      (news->look_every_ms < FIRST_LOOK_MS ? news->look_every_ms : FIRST_LOOK_MS)
-                : 0;
+    s->look_ms = is_followed ? time_to_ms(news->now) + (news->look_every_ms < FIRST_LOOK_MS
+                                                            ? news->look_every_ms
+                                                            : FIRST_LOOK_MS)
+                             : 0;
     const enum gz_err e = site_filing_put(db, s);
     if (e == GZ_CONFLICT) { /* the site has one filing for two suits */
         enum filing_act_kind act;
@@ -255,13 +230,15 @@ static enum gz_err take_receipt(struct db *db, const struct site_news *news, str
         return filing_set(db, f);
     }
     TRY(e);
-    DEFER(json_unref) json_t *status = status_of(f, s, news->now);
+    DEFER(json_unref) json_t *status = site_status_of(f, s, news->now);
     if (status == NULL) return GZ_CORRUPT;
-    (void)snprintf(text, sizeof text, "收件编号 %s", json_member_str(values, "收件编号"));
-    TRY(add_to_docket(status, "platform", "received", text, news->now));
+    (void)snprintf(text, sizeof text, "收件编号 %s", number);
+    json_member_set(json_object_get(status, "site"), "serial", bytes_str(serial));
+    TRY(site_status_add(status, "platform", "received", text, news->now));
     f->context.sent_s = news->now.s;
     TRY(note_others(status, once));
-    TRY(take_status(db, f, status));
+    TRY(site_status_take(db, f, status));
+    if (site_is_motion(f)) TRY(site_motion_received(db, f, news->now));
     return tell_double(db, news, f, once);
 }
 
@@ -299,7 +276,7 @@ static enum gz_err take_look(struct db *db, const struct site_news *news, struct
                              struct site_filing *s)
 {
     const json_t *values = json_object_get(json_object_get(news->said, "result"), "values");
-    DEFER(json_unref) json_t *status = status_of(f, s, news->now);
+    DEFER(json_unref) json_t *status = site_status_of(f, s, news->now);
     bool                      is_new = false;
     if (status == NULL) return GZ_CORRUPT;
     /* What the court has ruled the site does not know. */
@@ -308,7 +285,10 @@ static enum gz_err take_look(struct db *db, const struct site_news *news, struct
                      : time_to_ms(news->now) + news->look_every_ms;
     if (s->look_ms == 0) return GZ_OK;
     if (news->task->state != ROBOT_DONE) return GZ_OK; /* the task says why; it is tried again */
-    const enum gz_err e = put_progress(status, values, news->now, &is_new);
+    const enum gz_err e =
+        site_is_motion(f)
+            ? site_motion_look(db, f, s, json_object_get(values, "各件申请"), news->now)
+            : put_progress(status, values, news->now, &is_new);
     if (e == GZ_MISSING) {
         const struct filing_todo told = {.filing_id = f->id,
                                          .task = FILING_TASK_UNKNOWN_STATE,
@@ -322,7 +302,7 @@ static enum gz_err take_look(struct db *db, const struct site_news *news, struct
     const bool is_over = strcmp(state, "refused") == 0 || strcmp(state, "returned") == 0 ||
                          (strcmp(state, "accepted") == 0 && is_numbered);
     if (is_over) s->look_ms = 0;
-    return is_new ? take_status(db, f, status) : GZ_OK;
+    return is_new ? site_status_take(db, f, status) : GZ_OK;
 }
 
 enum gz_err site_news_take(struct db *db, const struct site_news *news, struct site_filing *s)
@@ -346,7 +326,7 @@ static enum gz_err read_status(struct db *db, int64_t filing_id, struct time now
 {
     TRY(site_filing_get(db, filing_id, s));
     TRY(filing_get_id(db, filing_id, f));
-    *status = status_of(f, s, now);
+    *status = site_status_of(f, s, now);
     return GZ_OK;
 }
 
@@ -359,8 +339,8 @@ enum gz_err site_fee_paid(struct db *db, int64_t filing_id, struct time now)
     json_t *fee = json_object_get(status, "fee");
     if (fee == NULL) return GZ_MISSING;
     json_object_set(fee, "paid", json_object_get(fee, "amount"));
-    TRY(add_to_docket(status, "filer", "fee_paid", json_member_str(fee, "amount"), now));
-    return take_status(db, &f, status);
+    TRY(site_status_add(status, "filer", "fee_paid", json_member_str(fee, "amount"), now));
+    return site_status_take(db, &f, status);
 }
 
 enum gz_err site_withdrawn(struct db *db, int64_t filing_id, const char *state, struct time now)
@@ -375,6 +355,6 @@ enum gz_err site_withdrawn(struct db *db, int64_t filing_id, const char *state, 
     s.look_ms = 0;
     TRY(site_filing_put(db, &s));
     json_object_set_new(status, "state", json_string(state));
-    TRY(add_to_docket(status, "filer", state, "", now));
-    return take_status(db, &f, status);
+    TRY(site_status_add(status, "filer", state, "", now));
+    return site_status_take(db, &f, status);
 }

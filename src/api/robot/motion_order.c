@@ -1,0 +1,91 @@
+#include "api/robot/motion_order.h"
+
+#include "app/robot/robot_accounts.h"
+#include "app/robot/robot_office.h"
+#include "app/robot/robot_traces.h"
+#include "document/pdf_join.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+
+static const char *const motion_flows[] = {"court-application", "court-application-status"};
+
+/* As flows/words.yaml calls the entry for each kind. NULL: it has none. */
+static const char *motion_entry(const char *kind)
+{
+    static const char *const entries[][2] = {
+        {"amendment", "变更诉讼请求"}, {"evidence", "补充证据"}, {"withdrawal", "申请撤诉"},
+        {"preservation", "申请保全"},  {"appeal", "提起上诉"},   {"enforcement", "申请执行"}};
+    for (size_t i = 0; i < COUNT_OF(entries); i++)
+        if (strcmp(entries[i][0], kind) == 0) return entries[i][1];
+    return NULL;
+}
+
+enum gz_err motion_order_check(void *office, struct db *db, const char *system, const char *kind,
+                               struct buf *why)
+{
+    struct robot_office o = *(const struct robot_office *)office;
+    o.db = db;
+    if (o.flows == NULL || motion_entry(kind) == NULL) return GZ_MISSING;
+    for (size_t i = 0; i < COUNT_OF(motion_flows); i++) {
+        const struct flow *flow = flow_shelf_find(o.flows, motion_flows[i]);
+        if (flow == NULL || !bytes_eq(flow->system, bytes_str(system))) return GZ_MISSING;
+    }
+    const enum gz_err e = robot_check_permission(&o, bytes_str(system), why);
+    return e == GZ_MISSING ? GZ_CONFLICT : e;
+}
+
+/* Sites take PDF alone. What is no picture either goes as it is, and the site says so. */
+static enum gz_err turn_into_pdf(struct site_paper *paper)
+{
+    DEFER(buf_fini) struct buf page = {0};
+    char                      *ending = strrchr(paper->name, '.');
+    if (bytes_starts(buf_bytes(&paper->pdf), BYTES_LIT("%PDF-"))) return GZ_OK;
+    if (ending == NULL || strlen(ending) < strlen(".pdf")) return GZ_OK;
+    const enum gz_err e = pdf_of_picture(buf_bytes(&paper->pdf), &page);
+    if (e != GZ_OK) return e == GZ_MALFORMED || e == GZ_LIMIT ? GZ_OK : e;
+    memcpy(ending, ".pdf", sizeof ".pdf");
+    paper->pdf.n = 0;
+    return buf_add(&paper->pdf, buf_bytes(&page));
+}
+
+/* By the mark in its remark a robot finds it again in the site's list. The full stop keeps the
+ * first motion from being taken for the tenth. */
+static json_t *motion_parameters(const struct site_order *order)
+{
+    const struct site_parcel *p = order->parcel;
+    json_t                   *names = json_array();
+    for (size_t i = 0; i < p->n; i++) json_array_append_new(names, json_string(p->papers[i].name));
+    return json_pack(
+        "{s:s, s:{s:s, s:o, s:o, s:O*, s:{s:o}}}", "收件编号", order->receipt, "申请", "事项",
+        motion_entry(order->f->kind), "标记", json_sprintf("本行编号%s。", order->f->reference),
+        "申请说明", json_sprintf("本行编号%s。请求和理由见附件。", order->f->reference), "申请金额",
+        json_object_get(p->application, "金额"), "材料", "申请材料", names);
+}
+
+enum gz_err motion_order_add(void *office, struct db *db, const struct site_order *order,
+                             int64_t *task)
+{
+    struct robot_office                      o = *(const struct robot_office *)office;
+    struct site_parcel                      *p = order->parcel;
+    const struct time                        now = clock_now();
+    DEFER(robot_task_fini) struct robot_task t = {0};
+    const char                              *flow = motion_flows[0];
+    int64_t                                  number;
+    o.db = db;
+    for (size_t i = 0; i < p->n; i++) TRY(turn_into_pdf(&p->papers[i]));
+    DEFER(json_unref) json_t *parameters = motion_parameters(order);
+    if (parameters == NULL) return GZ_MEMORY;
+    const struct robot_order asked = {.matter_id = order->f->matter_id,
+                                      .by = order->f->filed_by,
+                                      .contract_no = buf_bytes(&p->contract_no),
+                                      .n = 1,
+                                      .flows = &flow,
+                                      .parameters = parameters,
+                                      .login = order->login};
+    TRY(robot_order_add(&o, &asked, now, task));
+    TRY(robot_task_get(db, *task, &t));
+    for (size_t i = 0; i < p->n; i++)
+        TRY(robot_file_keep(&o, &t, ROBOT_PAPER, bytes_str(p->papers[i].name),
+                            buf_bytes(&p->papers[i].pdf), now, &number));
+    return GZ_OK;
+}

@@ -1,0 +1,130 @@
+#include "app/litigation/filing/site_motion.h"
+
+#include <stdio.h>
+
+#include "app/docket_standing.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "store/litigation/suit.h"
+
+/* What flows/words.yaml makes of the site's word, and what that is to the bank. */
+static const struct site_ruling {
+    const char *word, *state, *notice; /* notice: in the suit's docket; NULL: none */
+} rulings[] = {
+    {"待处理", "received", NULL},
+    {"已入卷", "accepted", NULL},
+    {"已准许", "accepted", "准许"},
+    {"不予准许", "refused", "不准许"},
+};
+
+bool site_is_motion(const struct filing *f)
+{
+    return strcmp(f->kind, "first_instance") != 0 && strcmp(f->kind, "supplement") != 0;
+}
+
+/* --- its suit --------------------------------------------------------------------------------- */
+
+struct site_suit {
+    struct filing      filing;
+    struct site_filing site;
+    json_t            *status;
+};
+static void site_suit_fini(struct site_suit *s)
+{
+    filing_fini(&s->filing);
+    json_decref(s->status);
+}
+
+static enum gz_err read_site_suit(struct db *db, const struct filing *motion, struct site_suit *out)
+{
+    DEFER(suit_fini) struct suit suit = {0};
+    TRY(suit_get_id(db, motion->suit_id, &suit));
+    TRY(filing_get(db, bytes_str(suit.reference), &out->filing));
+    TRY(site_filing_get(db, out->filing.id, &out->site));
+    out->status = json_loadb((const char *)out->filing.status.p, out->filing.status.n, 0, NULL);
+    return out->status == NULL ? GZ_CORRUPT : GZ_OK;
+}
+
+enum gz_err site_motion_suit(struct db *db, const struct filing *f, struct site_filing *out)
+{
+    DEFER(site_suit_fini) struct site_suit suit = {0};
+    TRY(read_site_suit(db, f, &suit));
+    *out = suit.site;
+    return GZ_OK;
+}
+
+enum gz_err site_motion_received(struct db *db, const struct filing *f, struct time now)
+{
+    DEFER(site_suit_fini) struct site_suit suit = {0};
+    TRY(read_site_suit(db, f, &suit));
+    TRY(site_status_add(suit.status, "filer", f->kind, f->reference, now));
+    return site_status_take(db, &suit.filing, suit.status);
+}
+
+/* --- its ruling ------------------------------------------------------------------------------- */
+
+/* An appeal or an enforcement that the court has refused keeps no last day. */
+static enum gz_err strike_motion(json_t *status, const struct filing *f, struct time now)
+{
+    json_t *docket = json_object_get(status, "docket"), *entry;
+    size_t  i;
+    if (strcmp(f->kind, "appeal") != 0 && strcmp(f->kind, "enforcement") != 0) return GZ_OK;
+    json_array_foreach(docket, i, entry) {
+        if (!json_member_is(entry, "code", f->kind) || !json_member_is(entry, "text", f->reference))
+            continue;
+        TRY(site_status_add(status, "judge", DOCKET_STRUCK, f->reference, now));
+        json_t *strike = json_array_get(docket, json_array_size(docket) - 1);
+        return json_object_update_new(strike, docket_strike_members(entry)) == 0 ? GZ_OK
+                                                                                 : GZ_MEMORY;
+    }
+    return GZ_OK;
+}
+
+static enum gz_err end_site_suit(struct db *db, struct site_suit *suit, struct time now)
+{
+    if (json_member_is(suit->status, "state", "withdrawn")) return GZ_OK; /* staff knew it first */
+    suit->site.look_ms = 0;
+    TRY(site_filing_put(db, &suit->site));
+    if (json_object_set_new(suit->status, "state", json_string("withdrawn")) != 0) return GZ_MEMORY;
+    return site_status_add(suit->status, "judge", "withdrawn", "", now);
+}
+
+static enum gz_err tell_site_suit(struct db *db, const struct filing *f,
+                                  const struct site_ruling *r, struct time now)
+{
+    DEFER(site_suit_fini) struct site_suit suit = {0};
+    const bool                             is_granted = strcmp(r->state, "accepted") == 0;
+    char                                   text[sizeof f->reference + 16];
+    TRY(read_site_suit(db, f, &suit));
+    (void)snprintf(text, sizeof text, "%s %s", r->notice, f->reference);
+    if (is_granted && strcmp(f->kind, "withdrawal") == 0) TRY(end_site_suit(db, &suit, now));
+    else TRY(site_status_add(suit.status, "judge", "notice", text, now));
+    if (!is_granted) TRY(strike_motion(suit.status, f, now));
+    return site_status_take(db, &suit.filing, suit.status);
+}
+
+static const struct site_ruling *find_site_ruling(const json_t *status, const json_t *rows)
+{
+    const char   *serial = json_member_str(json_object_get(status, "site"), "serial");
+    const json_t *row;
+    size_t        i;
+    json_array_foreach(rows, i, row)
+        for (size_t k = 0; k < COUNT_OF(rulings) && json_member_is(row, "申请流水号", serial); k++)
+            if (json_member_is(row, "申请结果", rulings[k].word)) return &rulings[k];
+    return NULL;
+}
+
+enum gz_err site_motion_look(struct db *db, struct filing *f, struct site_filing *s,
+                             const json_t *rows, struct time now)
+{
+    DEFER(json_unref) json_t *status = site_status_of(f, s, now);
+    if (status == NULL) return GZ_CORRUPT;
+    const struct site_ruling *r = find_site_ruling(status, rows);
+    if (r == NULL) return GZ_MISSING;
+    if (strcmp(r->state, "received") != 0) s->look_ms = 0;
+    if (!json_member_is(status, "state", "received") || s->look_ms != 0) return GZ_OK;
+    if (json_object_set_new(status, "state", json_string(r->state)) != 0) return GZ_MEMORY;
+    TRY(site_status_add(status, "judge", r->state, r->word, now));
+    TRY(site_status_take(db, f, status));
+    return r->notice == NULL ? GZ_OK : tell_site_suit(db, f, r, now);
+}

@@ -1,0 +1,41 @@
+#include "app/litigation/filing/site_status.h"
+
+#include "app/litigation/filing/filing_news.h"
+#include "base/beijing.h"
+#include "host/json_member.h"
+
+static json_t *time_json(struct time t)
+{
+    char text[TIME_TEXT_SIZE];
+    return json_string(time_encode(t, BEIJING_MINUTES, text));
+}
+
+enum gz_err site_status_add(json_t *status, const char *by, const char *code, const char *text,
+                            struct time now)
+{
+    json_t *entry = json_pack("{s:o, s:s, s:s, s:s}", "at", time_json(now), "by", by, "code", code,
+                              "text", text);
+    return json_array_append_new(json_object_get(status, "docket"), entry) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+json_t *site_status_of(const struct filing *f, const struct site_filing *s, struct time now)
+{
+    if (f->status.n > 0) return json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
+    return json_pack("{s:s, s:s, s:s, s:o, s:[], s:[], s:{s:s, s:s}}", "reference", f->reference,
+                     "kind", f->kind, "state", "received", "received_at", time_json(now),
+                     "evidence", "docket", "site", "name", s->system, "receipt", s->receipt);
+}
+
+enum gz_err site_status_take(struct db *db, struct filing *f, json_t *status)
+{
+    const uint64_t version = f->context.version + 1;
+    const char    *state = json_member_str(status, "state");
+    json_object_set_new(status, "version", json_integer((json_int_t)version));
+    const struct filing_papers p = {.status = status};
+    const struct filing_event  e = {.kind = FILING_STATUS,
+                                    .version = version,
+                                    .court_state = bytes_str(state),
+                                    .is_fee_open = money_fen(filing_open_fee(status)) > 0};
+    enum filing_act_kind       act;
+    return filing_happen(db, f, e, &p, &act, NULL);
+}
