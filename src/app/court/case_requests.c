@@ -31,24 +31,6 @@ static enum gz_err add_to_filing(struct db *db, struct filing_row *f, const stru
     return call_back_now(db, f, e->at);
 }
 
-/* GZ_MISSING: it is none of this suit's; the case system also has what others hand in on paper. */
-static enum gz_err find_answered(struct db *db, const struct filing_row *suit,
-                                 const struct case_answer *a, struct filing_row *out)
-{
-    TRY(filing_row_of_receipt(db, bytes_str(a->receipt_id), out));
-    return out->about_id == suit->id ? GZ_OK : GZ_MISSING;
-}
-
-static enum gz_err move_answered(struct db *db, struct filing_row *f, const struct case_answer *a)
-{
-    f->state = a->to;
-    return add_to_filing(db, f,
-                         &(struct docket_entry){.by = BY_JUDGE,
-                                                .code = court_state_name(a->to),
-                                                .at = a->entry.at,
-                                                .when = a->entry.when});
-}
-
 /* The state stays, and both sides read in the suit's docket that somebody has to look. */
 static enum gz_err note_dissent(struct db *db, const struct filing_row *f,
                                 const struct case_answer *a)
@@ -64,31 +46,29 @@ static enum gz_err note_dissent(struct db *db, const struct filing_row *f,
     return add_to_filing(db, &suit,
                          &(struct docket_entry){.by = BY_CASE_SYSTEM,
                                                 .code = "notice",
-                                                .at = a->entry.at,
-                                                .when = a->entry.when,
+                                                .at = clock_now(),
+                                                .when = a->when,
                                                 .text = text,
                                                 .more = more});
 }
 
-enum gz_err case_request_rule(struct db *db, const struct filing_row *suit,
-                              const struct case_answer *a)
-{
-    DEFER(filing_row_fini) struct filing_row f = {0};
-    enum gz_err                              e = find_answered(db, suit, a, &f);
-    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    if (f.state != COURT_RECEIVED) return f.state == a->to ? GZ_OK : note_dissent(db, &f, a);
-    TRY(move_answered(db, &f, a));
-    e = suit_request_rule(db, &f, &a->entry);
-    return e == GZ_CONFLICT ? note_dissent(db, &f, a) : e;
-}
-
-enum gz_err case_request_follow(struct db *db, const struct filing_row *suit,
+enum gz_err case_request_answer(const struct court *c, struct db *db, int64_t suit_id,
                                 const struct case_answer *a)
 {
     DEFER(filing_row_fini) struct filing_row f = {0};
-    const enum gz_err                        e = find_answered(db, suit, a, &f);
-    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
-    return f.state == COURT_RECEIVED ? move_answered(db, &f, a) : GZ_OK;
+    const struct docket_entry                ruling = {
+                       .by = BY_JUDGE, .code = court_state_name(a->to), .at = clock_now(), .when = a->when};
+    enum gz_err e = filing_row_of_receipt(db, bytes_str(a->receipt_id), &f);
+    /* The case system also has what others hand in on paper. */
+    if (e == GZ_MISSING || (e == GZ_OK && f.about_id != suit_id)) return GZ_OK;
+    TRY(e);
+    if (f.state != COURT_RECEIVED) return f.state == a->to ? GZ_OK : note_dissent(db, &f, a);
+    f.state = a->to;
+    TRY(add_to_filing(db, &f, &ruling));
+    /* No step says all that an amendment changes. */
+    if (a->is_implied && strcmp(f.kind, "amendment") != 0) return GZ_OK;
+    e = suit_request_rule(c, db, &f, &ruling);
+    return e == GZ_CONFLICT ? note_dissent(db, &f, a) : e;
 }
 
 /* --- things ----------------------------------------------------------------------------------- */
@@ -184,11 +164,11 @@ static enum gz_err take_found_ruling(struct handing *h, bool *is_ruled)
 {
     const json_t      *found = json_array_get(h->found, 0);
     char               when[TIME_TEXT_SIZE];
-    struct case_answer a = {.receipt_id = h->f.receipt_id, .entry.at = clock_now()};
+    struct case_answer a = {.receipt_id = h->f.receipt_id};
     *is_ruled = case_ruling_read(h->system, case_field(h->system, found, "request_state"), &a.to);
     if (!*is_ruled) return GZ_OK;
-    a.entry.when = case_time_text(case_field(h->system, found, "at"), when);
-    return case_request_rule(h->desk.db, &h->suit, &a);
+    a.when = case_time_text(case_field(h->system, found, "at"), when);
+    return case_request_answer(h->desk.court, h->desk.db, h->suit.id, &a);
 }
 
 /* how: of handing it over. */

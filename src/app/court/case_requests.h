@@ -12,18 +12,16 @@ enum gz_err case_requests_send(const struct court *c, const struct case_system *
                                struct http_client *http, bool *did);
 
 struct case_answer {
-    const char         *receipt_id; /* of the later filing, as the case system names it */
-    enum court_state    to;         /* COURT_ACCEPTED or COURT_REFUSED */
-    struct docket_entry entry;      /* its at and when count */
+    const char      *receipt_id; /* of the later filing, as the case system names it */
+    enum court_state to;         /* COURT_ACCEPTED or COURT_REFUSED */
+    const char      *when;       /* NULL: it does not say */
+    bool             is_implied; /* by a step of the suit, which gets an entry of its own */
 };
 /* The state that a word of the mapping's "rulings" gives. false: it is no ruling. */
 bool case_ruling_read(const struct case_system *s, const json_t *word, enum court_state *out);
-/* In a transaction: it has ruled on a later filing of this suit, whose docket says so too. The suit
- * is stored, so the caller's copy is out of date afterwards. */
-enum gz_err case_request_rule(struct db *db, const struct filing_row *suit,
-                              const struct case_answer *a);
-/* In a transaction: a step of the suit follows from this filing, which is thus granted. */
-enum gz_err case_request_follow(struct db *db, const struct filing_row *suit,
+/* In a transaction: it has ruled on a later filing of this suit. The suit may change by that, so
+ * the caller reads it anew. */
+enum gz_err case_request_answer(const struct court *c, struct db *db, int64_t suit_id,
                                 const struct case_answer *a);
 /* Has the suit applications for preservation, of which none reaches up to this number? */
 enum gz_err case_thing_is_unknown(const struct court *c, struct db *db,

@@ -8,9 +8,11 @@
 #include "app/court/case_requests.h"
 #include "app/court/case_wire.h"
 #include "app/court/court_files.h"
+#include "app/court/docket_double.h"
 #include "app/court/filing_status.h"
 #include "app/court/registration.h"
 #include "app/court/suit_request.h"
+#include "app/court/supplemented.h"
 #include "app/court/unfiled_cases.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -64,42 +66,13 @@ enum gz_err case_system_open(const char *url, const char *mapping, const char *k
 
 /* --- handing over ----------------------------------------------------------------------------- */
 
-/* What was filed, with what supplements have replaced since. */
-struct whole_suit {
-    const struct court       *court;
-    struct db                *db;
-    const struct court_filer *filer;
-    json_t                   *line;
-};
-
-static enum gz_err lay_over(void *ctx, const struct filing_row *f)
-{
-    struct whole_suit         *w = ctx;
-    DEFER(buf_fini) struct buf sealed = {0}, line = {0};
-    TRY(filing_row_get_line(w->db, f->id, &sealed));
-    TRY(vault_unseal(&w->filer->key, bytes_str(f->receipt_id), buf_bytes(&sealed), &line));
-    DEFER(json_unref) json_t *j = json_loadb((const char *)line.p, line.n, 0, NULL);
-    if (j == NULL) return GZ_CORRUPT;
-    return json_object_update(w->line, j) == 0 ? GZ_OK : GZ_MEMORY;
-}
-
-static enum gz_err read_whole_suit(const struct court *c, struct db *db, const struct filing_row *f,
-                                   json_t *line)
-{
-    DEFER(court_filer_fini) struct court_filer filer = {0};
-    struct whole_suit                          w = {c, db, &filer, line};
-    TRY(court_filer_of(c, db, f->filer_id, &filer));
-    TRY(lay_over(&w, f));
-    return filing_row_about(db, f->id, lay_over, &w);
-}
-
 static enum gz_err hand_over(const struct court *c, const struct case_system *s, struct db *db,
                              struct http_client *http, const struct filing_row *f)
 {
-    DEFER(json_unref) json_t *cases = NULL, *line = json_object();
+    DEFER(json_unref) json_t *cases = NULL, *line = NULL;
     TRY(case_find(s, http, "case_path", "ref", f->receipt_id, &cases));
     if (json_array_size(cases) > 0) return GZ_OK;
-    TRY(read_whole_suit(c, db, f, line));
+    TRY(supplemented_line(&(struct court_desk){.court = c, .db = db}, f, &line));
     DEFER(json_unref)
     json_t *j = json_pack("{s:s, s:s, s:O, s:O, s:o}", case_word(s, "fields", "ref"), f->receipt_id,
                           case_word(s, "fields", "court"), f->court,
@@ -215,13 +188,13 @@ static enum gz_err enter_paper(const struct case_news *n, const struct filing_ro
 /* The case system may know a party by the name that was filed, or by what a clerk has made of it.
  */
 static enum gz_err read_registered(const struct case_news *n, const struct filing_row *f,
-                                   json_t *filed, json_t **out)
+                                   json_t **filed, json_t **out)
 {
     const struct court_desk desk = {.court = n->court, .db = n->db};
     json_t                 *p;
     size_t                  i;
-    TRY(read_whole_suit(n->court, n->db, f, filed));
-    *out = json_deep_copy(filed);
+    TRY(supplemented_without(&desk, f, 0, filed));
+    *out = json_deep_copy(*filed);
     json_array_foreach(json_object_get(*out, "participants"), i, p)
         json_object_set(p, "filed_name", json_object_get(p, "name"));
     return *out == NULL ? GZ_MEMORY : registration_lay_over(&desk, f, *out);
@@ -267,10 +240,10 @@ static enum gz_err check_thing(const struct case_news *n, const struct filing_ro
 static enum gz_err read_parts(const struct case_news *n, const struct filing_row *f,
                               struct entry_parts *p, struct docket_entry *e)
 {
-    DEFER(json_unref) json_t *filed = json_object(), *registered = NULL;
+    DEFER(json_unref) json_t *filed = NULL, *registered = NULL;
     const json_t             *says = case_field(n->system, n->event, "says");
     const char               *place = json_string_value(json_object_get(n->rule, "text"));
-    TRY(read_registered(n, f, filed, &registered));
+    TRY(read_registered(n, f, &filed, &registered));
     e->more = p->members = case_members_of(n->system->mapping, n->rule, says,
                                            json_object_get(registered, "participants"));
     if (p->members == NULL) return GZ_MEMORY;
@@ -302,16 +275,15 @@ static enum gz_err enter_move(const struct case_news *n, const struct docket_ent
         &(struct docket_entry){.by = e->by, .code = state, .at = e->at, .when = e->when});
 }
 
-/* A step grants the later filing that it names; without a name, one that asks for such a step. */
-static enum gz_err grant_requests(const struct case_news *n, const struct filing_row *f,
-                                  const struct docket_entry *e)
+/* A step that names no later filing answers one that asks for such a step. */
+static enum gz_err settle_requests(const struct case_news *n, const struct filing_row *f,
+                                   const struct docket_entry *e)
 {
-    const struct case_answer a = {json_string_value(case_says(n->system, n->event, "request")),
-                                  COURT_ACCEPTED,
-                                  {.at = e->at, .when = e->when, .text = e->text}};
-    if (f->state == COURT_WITHDRAWN) return suit_withdrawal_grant(n->db, f, &a.entry);
-    if (a.receipt_id != NULL) return case_request_follow(n->db, f, &a);
-    return GZ_OK;
+    if (f->state == COURT_WITHDRAWN)
+        return suit_withdrawal_grant(
+            n->db, f, &(struct docket_entry){.at = e->at, .when = e->when, .text = e->text});
+    if (json_is_string(case_says(n->system, n->event, "request"))) return GZ_OK;
+    return suit_requests_settle(n->court, n->db, f, e);
 }
 
 static enum gz_err enter_event(const struct case_news *n, struct filing_row *f)
@@ -326,30 +298,39 @@ static enum gz_err enter_event(const struct case_news *n, struct filing_row *f)
                              .code = code,
                              .at = clock_now()};
     TRY(read_parts(n, f, &parts, &e));
+    const bool                is_same = docket_has_told(status, &e);
+    DEFER(json_unref) json_t *before = is_same ? json_deep_copy(status) : NULL;
+    const enum court_state    was = f->state;
     TRY(enter_move(n, &e, status, f));
     TRY(enter_number(n, json_string_value(case_says(s, n->event, "number")), status, f));
     TRY(set_fee(s, n->event, code, status));
-    TRY(grant_requests(n, f, &e));
+    TRY(settle_requests(n, f, &e));
     TRY(enter_paper(n, f, &e.files));
+    /* What the desk has entered already stands once, unless there is more to it now. */
+    if (is_same && f->state == was && e.files == NULL && json_equal(before, status)) return GZ_OK;
     TRY(filing_status_change(f, status, &e));
     TRY(filing_row_set(n->db, f));
     return call_back_now(n->db, f, e.at);
 }
 
-/* A rule's "ruling" says where the event has what became of a later filing. */
-static enum gz_err enter_answer(const struct case_news *n, const struct filing_row *f)
+/* A rule's "ruling" says where the event has what became of a later filing. A step that names one
+ * grants it, and does so first, since it may be about a party whom that filing brings. */
+static enum gz_err enter_answer(const struct case_news *n, struct filing_row *f)
 {
     const struct case_system *s = n->system;
-    const json_t             *says = case_field(s, n->event, "says");
+    const char               *place = json_string_value(json_object_get(n->rule, "ruling"));
     char                      when[TIME_TEXT_SIZE];
-    struct case_answer        a = {
-               .receipt_id = json_string_value(case_says(s, n->event, "request")),
-               .entry = {.at = clock_now(), .when = case_time_text(case_field(s, n->event, "at"), when)}};
-    if (a.receipt_id != NULL &&
-        case_ruling_read(s, json_object_get(says, json_member_str(n->rule, "ruling")), &a.to))
-        return case_request_rule(n->db, f, &a);
-    log_line(LOG_WARNING, "court", "an answer is not understood reference=%s", f->reference);
-    return GZ_OK;
+    struct case_answer        a = {.to = COURT_ACCEPTED, .is_implied = place == NULL};
+    a.receipt_id = json_string_value(case_says(s, n->event, "request"));
+    a.when = case_time_text(case_field(s, n->event, "at"), when);
+    if (a.receipt_id == NULL) return GZ_OK;
+    if (place != NULL &&
+        !case_ruling_read(s, json_object_get(case_field(s, n->event, "says"), place), &a.to)) {
+        log_line(LOG_WARNING, "court", "an answer is not understood reference=%s", f->reference);
+        return GZ_OK;
+    }
+    TRY(case_request_answer(n->court, n->db, f->id, &a));
+    return filing_row_get_id(n->db, f->id, f);
 }
 
 static enum gz_err enter_news(const struct case_news *n, struct filing_row *f)
@@ -357,11 +338,13 @@ static enum gz_err enter_news(const struct case_news *n, struct filing_row *f)
     enum case_order order;
     TRY(case_order_take(n->system, n->db, f->id, n->event, json_member_str(n->rule, "code"),
                         &order));
-    if (order == CASE_IN_ORDER)
-        return json_object_get(n->rule, "ruling") != NULL ? enter_answer(n, f) : enter_event(n, f);
-    log_line(LOG_WARNING, "court", "an event is left out as %s reference=%s",
-             order == CASE_DOUBLED ? "doubled" : "outdated", f->reference);
-    return GZ_OK;
+    if (order != CASE_IN_ORDER) {
+        log_line(LOG_WARNING, "court", "an event is left out as %s reference=%s",
+                 order == CASE_DOUBLED ? "doubled" : "outdated", f->reference);
+        return GZ_OK;
+    }
+    TRY(enter_answer(n, f));
+    return json_object_get(n->rule, "ruling") != NULL ? GZ_OK : enter_event(n, f);
 }
 
 /* The case number, where this is the event that gives it. */

@@ -43,6 +43,7 @@ json_t *case_parties(const struct case_system *s, const json_t *line)
     json_array_foreach(json_object_get(line, "participants"), i, p) {
         const char *role = case_word(s, "roles", json_string_value(json_object_get(p, "role")));
         if (role[0] == 0) continue; /* it does not register agents */
+        if (json_object_get(p, "is_dropped") != NULL) continue;
         (void)json_array_append_new(list, json_pack("{s:s, s:O}", case_word(s, "fields", "role"),
                                                     role, case_word(s, "fields", "name"),
                                                     json_object_get(p, "name")));
