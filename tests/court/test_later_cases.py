@@ -1,13 +1,13 @@
 #!/usr/bin/python3
-"""Later filings go to the courts' case system (sandbox/, either version), each once, and its answers
-come back: by themselves, refused, doubled, out of order, for somebody or something unknown, or never.
-"""
+"""Later filings go to the courts' case system (sandbox/, either version), each once, and its
+answers come back: by themselves, refused, doubled, out of order, for somebody or something unknown,
+or never."""
 import json
 import sys
 import time
 import urllib.request
 
-from court_client import COURT, PDF, Checks, Platform, document, party, suit
+from court_client import COURT, PDF, Checks, Platform, document, party, sm3, suit
 from test_desk import CaseSystem, Desk, until
 from case_news import answer, tell  # isort: skip (court_client finds tests/e2e)
 
@@ -107,7 +107,8 @@ def by_themselves(w):
     refused = w.ask("S2", "amendment", "first", amount="9.00",
                     participants=[*PARTIES, {**HEIR, "name": "别的工场"}])
     granted = w.ask("S2", "amendment", amount="400000.00", participants=[*PARTIES, HEIR])
-    w.ask("S2", "evidence")
+    w.ask("S2", "evidence", evidence=[{"number": 1, "name": "催收函", "source": "本行",
+                                       "proves": "催收过", "sm3": sm3(PDF)}])
     withdrawal = w.ask("S3", "withdrawal")
     w.tell("S4", "裁判", **JUDGMENT)
     w.told("S4", "decision")
@@ -164,8 +165,9 @@ def late_and_wrong(w):
           and w.entries("S2", "served")[0].get("set_aside") == ["party"], w.status("S2"))
     dissent = [e for e in w.entries("S2", "notice") if e.get("set_aside")]
     check("the desk's ruling stands, and the docket says that the case system differs",
-          len(dissent) == 1 and ruled in dissent[0]["text"] and w.status(ruled)["state"] == "refused"
-          and w.status("S2")["state"] == "accepted", w.status("S2"))
+          len(dissent) == 1 and ruled in dissent[0]["text"]
+          and (w.status(ruled)["state"], w.status("S2")["state"]) == ("refused", "accepted"),
+          w.status("S2"))
     check("an answer whose event is lost is asked for", w.comes_to(lost, "refused"), w.status(lost))
     check("an answer about another suit's filing does nothing",
           not [e for e in w.status("S1")["docket"] if ruled in e.get("text", "")], w.status("S1"))

@@ -25,7 +25,7 @@ def tell(port: int, number: str, what: str, /, on: str | None = None, **says: An
 
 def answer(port: int, number: str, kind: str, /, result: str = "准许",
            on: str | None = None) -> None:
-    """The judge decides the oldest later filing of this kind, once it has come: 准许 or 不予准许."""
+    """The judge decides the oldest later filing of this kind, once it has come."""
     end = time.monotonic() + ARRIVAL_S
     while True:
         code, why = post(port, "sqcl", number=number, kind=kind, result=result, on=on)

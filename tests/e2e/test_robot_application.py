@@ -12,10 +12,10 @@ from pathlib import Path
 from consortium import ROOT, SKIPPED, Checks, free_ports, remove
 
 sys.path.insert(0, str(ROOT / "tests/robot"))
-from old_world import OldWorld, make_data  # noqa: E402
+from old_world import OldWorld, make_data
 
-from oldsystems.state import State  # noqa: E402  # isort: skip (old_world finds the sandbox)
-from case_news import answer  # noqa: E402
+from oldsystems.state import State  # isort: skip (old_world finds the sandbox)
+from case_news import answer
 
 check = Checks()
 SOAK = bool(os.environ.get("GUZHENG_SOAK"))
@@ -44,14 +44,15 @@ def hand_in(world, kind, mark, *faults):
     before = len(world.truth()["later"])
     world.behave(*faults, court_step_s=0)
     robot = world.run("court-application", {"收件编号": RECEIPT, "申请": {
-        "事项": KINDS[kind], "标记": f"本行编号{mark}。", "申请说明": f"本行编号{mark}。详见申请书。",
+        "事项": KINDS[kind], "标记": f"本行编号{mark}。", "申请说明": f"本行编号{mark}。见附件。",
         "申请金额": "1200.50", "材料": {"申请材料": [str(paper)]}}})
     return robot, world.truth()["later"][before:]
 
 
 def answer_is_lost(world):
     robot, there = hand_in(world, "enforcement", "S1-M10", {"do": "drop_answer", **AT_POST})
-    check("it is there once, although the answer was lost", robot.status == 0 and world.truth()["struck"]
+    check("it is there once, although the answer was lost",
+          robot.status == 0 and world.truth()["struck"]
           and [(t["serial"], t["kind"], t["amount"], len(t["files"])) for t in there]
           == [(robot.values["申请流水号"], "enforcement", "1200.50", 1)], (there, robot.told[-5:]))
 

@@ -56,14 +56,14 @@ enum gz_err case_request_answer(const struct court *c, struct db *db, int64_t su
                                 const struct case_answer *a)
 {
     DEFER(filing_row_fini) struct filing_row f = {0};
-    const struct docket_entry                ruling = {
-                       .by = BY_JUDGE, .code = court_state_name(a->to), .at = clock_now(), .when = a->when};
-    enum gz_err e = filing_row_of_receipt(db, bytes_str(a->receipt_id), &f);
+    struct docket_entry ruling = {.by = BY_JUDGE, .at = clock_now(), .when = a->when};
+    enum gz_err         e = filing_row_of_receipt(db, bytes_str(a->receipt_id), &f);
     /* The case system also has what others hand in on paper. */
     if (e == GZ_MISSING || (e == GZ_OK && f.about_id != suit_id)) return GZ_OK;
     TRY(e);
     if (f.state != COURT_RECEIVED) return f.state == a->to ? GZ_OK : note_dissent(db, &f, a);
     f.state = a->to;
+    ruling.code = court_state_name(f.state);
     TRY(add_to_filing(db, &f, &ruling));
     /* No step says all that an amendment changes. */
     if (a->is_implied && strcmp(f.kind, "amendment") != 0) return GZ_OK;
