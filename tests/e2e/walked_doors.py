@@ -72,6 +72,7 @@ WITHOUT_THING = {"GET /api/transfers", "GET /api/chain", "POST /control/court:ch
                  "POST /api/import", "POST /v1/check", "POST /v1/filings", "GET /v1/filings",
                  "PUT /v1/files/{sm3*}", "GET /v1/files/{sm3*}", "GET /api/intake/strays",
                  "GET /api/today/colleagues", "POST /api/today/hand", "POST /api/today/seen",
+                 "GET /api/hearings", "GET /api/hearings/calendar",
                  "GET /api/reviews", "GET /api/waivers", "GET /api/seals", "POST /api/settings"}
 GHOSTS = {"batch": NEVER, "loan": "A" * 22, "suit": "NO-SUIT", "contract": "NO-CONTRACT",
           "scan": NEVER, "stopped": NEVER, "running": NEVER, "picture": NEVER, "question": NEVER,

@@ -114,10 +114,10 @@ test('the bank reads the same words', async () => {
     }
     await route.fulfill({ response, json })
   })
-  await page.goto(`${BANK}/suits/${model.reference}`)
+  await page.goto(`${BANK}/suits/${model.reference}?view=claim`)
   await signIn(page, 'yu')
   await page.getByText('一共要还').waitFor()
-  await page.keyboard.press('2')
+  await page.getByRole('tab', { name: '证据' }).click()
   await page.getByText('1 份证据固定得很晚').waitFor()
   assert.match(await page.locator('.ev tr', { hasText: fixing.short }).innerText(), LATE)
   const altered = await page.locator('.ev tr', { hasText: '不一致' }).innerText()

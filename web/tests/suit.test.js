@@ -41,7 +41,7 @@ const filedSuit = async () => {
 test('claim, evidence and papers stand on every screen, and keys change between them', async () => {
   const suit = await filedSuit()
   for (const width of [1440, 768, 390]) {
-    const page = await openAt(`/suits/${suit.reference}`, 'yu', width)
+    const page = await openAt(`/suits/${suit.reference}?view=claim`, 'yu', width)
     await page.getByText('一共要还').waitFor()
     await page.locator('.time li', { hasText: '法院' }).first().waitFor()
     assert.equal(
@@ -49,10 +49,10 @@ test('claim, evidence and papers stand on every screen, and keys change between 
       suit.total,
     )
     await checkPage(page, `suit-claim-${width}`)
-    await page.keyboard.press('2')
+    await page.keyboard.press(suit.filed.case_number ? '3' : '2')
     await page.getByText('项全部一致').waitFor()
     await checkPage(page, `suit-evidence-${width}`)
-    await page.keyboard.press('3')
+    await page.keyboard.press(suit.filed.case_number ? '4' : '3')
     await page.getByRole('heading', { name: '民事起诉状' }).waitFor()
     await checkPage(page, `suit-papers-${width}`)
     await page.context().close()
@@ -61,7 +61,7 @@ test('claim, evidence and papers stand on every screen, and keys change between 
 
 test('the principal agrees with the books only by balances of the claim’s day', async () => {
   const suit = await filedSuit()
-  const page = await openAt(`/suits/${suit.reference}`)
+  const page = await openAt(`/suits/${suit.reference}?view=claim`)
   const { said } = await ask(page, `/api/suits/${suit.reference}`)
   const agreeWith = async (at, notes = said.suit.notes) => {
     const balances = [{ note: notes[0].no, own: '9.00', ours: '9.00', at }]

@@ -289,7 +289,7 @@ static const char *guide_of(const struct board_case *c, const struct account *wh
         return "每一项改好，或者说明理由，另一人复核以后再交回。";
     }
     if ((s->told & 1u << FILING_TASK_CHANGED) != 0)
-        return may_file ? "申请书签章以后，由复核人交给法院。" : "";
+        return may_file ? "申请书由另一人复核，盖章以后交给法院。" : "";
     return guide_of_stage(s);
 }
 

@@ -48,7 +48,8 @@ enum gz_err board_case_read(const struct board_view *v, struct board_case *c)
     (void)(money_decode(json_member_bytes(c->brief, "total"), &c->total) == GZ_OK);
     if (suit_has_papers_in_hand(c->suit, &c->standing))
         TRY(suit_changes_find(v->l, c->suit, &c->changes));
-    suit_board_name_borrower(v->board, c->suit->id, c->brief);
+    suit_board_set_known(v->board, c->suit->id, c->brief);
+    suit_standing_take_ruling(&c->standing, c->brief);
     return GZ_OK;
 }
 

@@ -4,9 +4,11 @@
 #include <string.h>
 
 #include "api/page_act.h"
+#include "app/litigation/board/row_motion.h"
 #include "app/litigation/suit/enter_event.h"
 #include "app/litigation/suit/entered_events.h"
 #include "app/litigation/suit/entered_form.h"
+#include "app/litigation/suit/last_days.h"
 #include "app/litigation/suit/suit_progress.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -236,6 +238,28 @@ static void add_letter(const struct days_offer *o, const struct row_way *way, js
     json_array_insert_new(acts, 0, page_act_json(&a));
 }
 
+json_t *days_motion_act(const struct days_offer *o, const json_t *row)
+{
+    const struct row_motion *m = row_motion_of(o->loan->life, row);
+    if (m == NULL || !account_may(o->who, ACT_SUIT_DRAFT)) return NULL;
+    DEFER(json_unref)
+    json_t *to = json_sprintf("/suits/%s?motion=%s", last_day_suit(row), m->kind_code);
+    return page_act_json(
+        &(struct page_act){.key = "motion", .name = m->act, .to = json_string_value(to)});
+}
+
+static void add_hearing_link(const struct days_offer *o, const json_t *row, json_t *acts)
+{
+    const char   *reference = json_member_str(row, "suit");
+    const json_t *suit = json_object_get(json_object_get(o->loan->life, "suits"), reference);
+    DEFER(json_unref)
+    json_t               *to = json_is_true(json_object_get(suit, "is_entered"))
+                                   ? json_string("/hearings")
+                                   : json_sprintf("/suits/%s?view=course", reference);
+    const struct page_act a = {.key = "goer", .name = "看谁去", .to = json_string_value(to)};
+    json_array_insert_new(acts, 0, page_act_json(&a));
+}
+
 static void add_asking(const struct days_offer *o, const json_t *row, json_t *acts)
 {
     static const struct act_field told = {
@@ -301,6 +325,8 @@ json_t *days_acts_of_row(const struct days_offer *o, const json_t *row)
     if (way->letter != NULL && account_may(o->who, ACT_SUIT_DRAFT) &&
         !is_general_guarantee(o->loan->life, row))
         add_letter(o, way, acts);
+    json_array_insert_new(acts, 0, days_motion_act(o, row));
+    if (strcmp(way->code, "hearing") == 0) add_hearing_link(o, row, acts);
     if (is_courts && is_late && json_object_get(row, "rests_until") == NULL &&
         account_may(o->who, ACT_SUIT_ENTER))
         add_asking(o, row, acts);

@@ -11,6 +11,8 @@ struct days_offer {
 };
 /* What ends or renews a row, with all that the row knows filled in. */
 json_t     *days_acts_of_row(const struct days_offer *o, const json_t *row);
+/* The link to the motion that keeps the row. NULL: it has none, or he does not write motions. */
+json_t     *days_motion_act(const struct days_offer *o, const json_t *row);
 /* These events, apart by blanks, for a suit or thing that `known` names. After a colon: the party.
  */
 json_t     *days_acts_named(const struct days_offer *o, const char *events, const json_t *known);

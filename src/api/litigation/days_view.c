@@ -75,8 +75,7 @@ static const json_t *find_row_of(const json_t *rows, const json_t *entry)
     return NULL;
 }
 
-/* "谁收到 本行，付款期限 2026-04-07" */
-static enum gz_err say_members(const json_t *life, const json_t *entry, struct buf *out)
+enum gz_err days_say_members(const json_t *life, const json_t *entry, struct buf *out)
 {
     struct bytes rest = bytes_str(entered_form_of(json_member_str(entry, "event"))->members);
     for (struct entered_place at; entered_next_place(&rest, &at);) {
@@ -92,24 +91,28 @@ static enum gz_err say_members(const json_t *life, const json_t *entry, struct b
     return GZ_OK;
 }
 
+json_t *days_entry_title(const json_t *entry)
+{
+    const char        *title = entered_form_of(json_member_str(entry, "event"))->title;
+    enum deadline_code code;
+    return deadline_code_find(json_member_bytes(entry, "code"), &code)
+               ? json_sprintf("%s：%s", title, deadline_wording(code)->kind)
+               : json_string(title);
+}
+
 static json_t *entry_json(struct db *db, const struct days_offer *o, const json_t *entry)
 {
     DEFER(wiped_buf_fini) struct buf says = {0}, misfit = {0};
     DEFER(json_unref) json_t        *read = NULL;
     const json_t                    *answer = json_object_get(entry, "answer");
-    enum deadline_code               code;
-    const char *kind = deadline_code_find(json_member_bytes(entry, "code"), &code)
-                           ? deadline_wording(code)->kind
-                           : "";
-    if (say_members(o->loan->life, entry, &says) != GZ_OK) return NULL;
+    if (days_say_members(o->loan->life, entry, &says) != GZ_OK) return NULL;
     const bool fits = entered_read(o->loan->life, entry, &read, &misfit) == GZ_OK;
-    return json_pack("{s:O, s:s, s:s++, s:s%, s:O, s:O*, s:o, s:O*, s:o*, s:o*, s:o}", "record",
+    return json_pack("{s:O, s:s, s:o, s:s%, s:O, s:O*, s:o, s:O*, s:o*, s:o*, s:o}", "record",
                      json_object_get(entry, "record"), "on", json_member_str(entry, "on"), "title",
-                     entered_form_of(json_member_str(entry, "event"))->title,
-                     kind[0] == 0 ? "" : "：", kind, "says",
-                     says.n == 0 ? "" : (const char *)says.p, says.n, "state",
-                     json_object_get(entry, "state"), "reason", json_object_get(entry, "reason"),
-                     "by", person_json(db, entry), "scan", json_object_get(entry, "scan"), "misfit",
+                     days_entry_title(entry), "says", says.n == 0 ? "" : (const char *)says.p,
+                     says.n, "state", json_object_get(entry, "state"), "reason",
+                     json_object_get(entry, "reason"), "by", person_json(db, entry), "scan",
+                     json_object_get(entry, "scan"), "misfit",
                      fits ? NULL : json_stringn((const char *)misfit.p, misfit.n), "answer",
                      answer == NULL ? NULL
                                     : json_pack("{s:o, s:s}", "by", person_json(db, answer),

@@ -7,5 +7,8 @@
 json_t     *days_view_json(struct db *db, const struct days_offer *o);
 /* Waiver: one of the loan's entries that waits for a reviewer. */
 json_t     *days_waiver_json(struct db *db, const struct days_offer *o, const json_t *entry);
+/* What an entry is called, and appended what it says: "谁收到 本行，付款期限 2026-04-07". */
+json_t     *days_entry_title(const json_t *entry);
+enum gz_err days_say_members(const json_t *life, const json_t *entry, struct buf *out);
 /* Afterwards: the bank's rights if the suit were withdrawn today. */
 enum gz_err days_withdrawn_json(const struct loan_days *loan, const char *suit, json_t **out);

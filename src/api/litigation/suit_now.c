@@ -473,6 +473,18 @@ static void add_filing_acts(const struct now *n, json_t *acts)
             acts, page_act_json(&(struct page_act){.key = "check", .name = "先请法院试算"}));
 }
 
+/* The court is told by a motion; why it need not be told is said on the board of filings. */
+static void add_motion_acts(const struct now *n, json_t *acts)
+{
+    static const char *const  forms[][2] = {{"amendment", "写变更诉讼请求申请书"},
+                                            {"withdrawal", "写撤诉申请书"}};
+    const char *const        *form = forms[n->is_settled];
+    DEFER(json_unref) json_t *to = json_sprintf("/suits/%s?motion=%s", n->v->s.reference, form[0]);
+    const struct page_act     a = {
+            .key = form[0], .name = form[1], .to = json_string_value(to), .is_main = true};
+    json_array_append_new(acts, page_act_json(&a));
+}
+
 static json_t *acts_of(const struct now *n, const json_t *page)
 {
     const json_t      *refused = json_object_get(page, "refused");
@@ -486,6 +498,9 @@ static json_t *acts_of(const struct now *n, const json_t *page)
     if (is_in_hand(n) && s->id != 0 && json_member_str(refused, "drop")[0] == 0 &&
         !(n->at.is_filed && n->at.stage == CASE_SUPPLEMENT))
         demand_acts_drop(n->is_settled, acts);
+    const bool wants_motion = n->is_at_court && json_object_get(page, "change_task") != NULL &&
+                              account_may(&n->call->who, ACT_SUIT_DRAFT);
+    if (wants_motion) add_motion_acts(n, acts);
     const bool is_dropped = s->state == SUIT_DROPPED;
     DEFER(json_unref)
     json_t               *to = is_dropped ? json_sprintf("/suits/%s", n->v->facts.matter)
@@ -494,7 +509,7 @@ static json_t *acts_of(const struct now *n, const json_t *page)
                                 .name =
                                     is_dropped ? "看这笔贷款现在的情况" : "看这一件在法院的情况",
                                 .to = json_string_value(to),
-                                .is_main = n->is_at_court};
+                                .is_main = n->is_at_court && !wants_motion};
     if (is_dropped || n->at.is_filed) json_array_append_new(acts, page_act_json(&on));
     return acts;
 }

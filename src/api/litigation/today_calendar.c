@@ -65,12 +65,13 @@ static json_t *days_json(const struct duty_list *l, enum duty_whose whose)
     const int64_t monday = today - ((today - MONDAY) % WEEK + WEEK) % WEEK;
     json_t       *days = json_array();
     for (int64_t at = monday; at < monday + FORTNIGHT; at++) {
-        const struct date day = date_of_days(at);
+        const struct date       day = date_of_days(at);
+        const struct duty_count n = duty_count_between(l, whose, at, at);
         json_array_append_new(days,
-                              json_pack("{s:o, s:b, s:o, s:I}", "date", board_date_json(day),
+                              json_pack("{s:o, s:b, s:o, s:I, s:I}", "date", board_date_json(day),
                                         "is_rest", date_to_days(working_day_from(day).date) != at,
                                         "items", items_json(l, day, true), "rows",
-                                        (json_int_t)duty_rows_between(l, whose, at, at)));
+                                        (json_int_t)n.rows, "n", (json_int_t)n.duties));
     }
     return days;
 }

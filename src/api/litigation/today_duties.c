@@ -66,17 +66,18 @@ void duty_own_key(const struct duty *d, char out[DUTY_KEY_SIZE])
     (void)snprintf(out + n, DUTY_KEY_SIZE - n, ".%lld", (long long)d->loan_id);
 }
 
-size_t duty_rows_between(const struct duty_list *l, enum duty_whose whose, int64_t first_day,
-                         int64_t last_day)
+struct duty_count duty_count_between(const struct duty_list *l, enum duty_whose whose,
+                                     int64_t first_day, int64_t last_day)
 {
     const struct duty *counted = NULL;
-    size_t             n = 0;
+    struct duty_count  n = {0};
     for (size_t i = 0; i < duty_list_size(l); i++) {
         const struct duty *d = duty_list_at(l, i);
         if (!duty_has_day(d) || (whose != SHOW_ALL && !d->is_mine)) continue;
         const int64_t day = date_to_days(d->on);
         if (day < first_day || day > last_day) continue;
-        n += counted == NULL || !duty_is_alike(counted, d);
+        n.duties++;
+        n.rows += counted == NULL || !duty_is_alike(counted, d);
         counted = d;
     }
     return n;
@@ -134,8 +135,9 @@ static enum gz_err set_words(const struct duty_row *r, json_t *row)
     json_object_set_new(row, "to",
                         link.n == 0 ? json_null() : json_stringn((const char *)link.p, link.n));
     json_object_set_new(row, "kind",
-                        json_string(d->is_waiting ? duty_way_of_task(d->task)->kind
-                                                  : duty_list_text(r->list, d->text.kind)));
+                        json_string(d->is_waiting && d->task < DAY_TASK_KINDS
+                                        ? duty_way_of_task(d->task)->kind
+                                        : duty_list_text(r->list, d->text.kind)));
     json_object_set_new(row, "who",
                         r->n > 1 ? json_sprintf("%zu 件", r->n)
                                  : json_string(duty_list_text(r->list, d->text.who)));
@@ -216,7 +218,7 @@ static json_t *counts_json(const struct duty_list *l, enum duty_whose whose)
         own += d->owner == l->who->id;
         changed += d->group == DUTIES_CHANGE && (whose == SHOW_ALL || d->is_mine);
     }
-    const size_t must = duty_rows_between(l, whose, INT64_MIN, date_to_days(l->today));
+    const size_t must = duty_count_between(l, whose, INT64_MIN, date_to_days(l->today)).duties;
     return json_pack("{s:I, s:I, s:I}", "must", (json_int_t)must, "changed", changed, "own", own);
 }
 

@@ -26,8 +26,11 @@ enum gz_err duty_view_decode(const struct http_request *r, struct duty_view *out
 void duty_row_key(const struct duty *d, char out[DUTY_KEY_SIZE]);
 void duty_own_key(const struct duty *d, char out[DUTY_KEY_SIZE]);
 
-/* All of a sorted list. How many rows end on one of these days. */
-size_t      duty_rows_between(const struct duty_list *l, enum duty_whose whose, int64_t first_day,
-                              int64_t last_day);
+struct duty_count {
+    size_t duties, rows;
+};
+/* All of a sorted list. How many end on one of these days. */
+struct duty_count duty_count_between(const struct duty_list *l, enum duty_whose whose,
+                                     int64_t first_day, int64_t last_day);
 /* Sets the members. The list keeps only what the view shows. */
-enum gz_err today_set_duties(struct duty_list *l, const struct duty_view *v, json_t *to);
+enum gz_err       today_set_duties(struct duty_list *l, const struct duty_view *v, json_t *to);

@@ -180,7 +180,8 @@ static json_t *since_json(const struct today *t)
 static json_t *answer_json(const struct today *t)
 {
     const struct date day = t->duties->today;
-    const size_t      must = duty_rows_between(t->duties, SHOW_MINE, INT64_MIN, date_to_days(day));
+    const size_t      must =
+        duty_count_between(t->duties, SHOW_MINE, INT64_MIN, date_to_days(day)).duties;
     return json_pack("{s:o, s:I, s:o, s:o, s:o, s:o, s:o}", "today", board_date_json(day), "must",
                      (json_int_t)must, "groups", groups_json(&t->tasks), "jobs", jobs_json(t),
                      "since", since_json(t), "batches", board_batches_json(&t->batches), "counts",

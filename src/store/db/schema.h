@@ -29,6 +29,7 @@ extern const char schema_strays[], schema_former_suits[]; /* of a bank, likewise
 extern const char schema_mendings[];
 extern const char schema_seals[]; /* of a bank, in schema_seal.c */
 extern const char schema_reminders[];
+extern const char schema_hearing_goers[];
 extern const char schema_loan_index[], schema_setting_changes[];
 extern const char schema_demand_answers[];
 extern const char schema_waivers[];

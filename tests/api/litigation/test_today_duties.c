@@ -2,8 +2,10 @@
  * suits are given as the board keeps them. */
 #include "api/litigation/today_duties.h"
 
+#include "api/litigation/hearing_calendar.h"
 #include "api/litigation/today_calendar.h"
 #include "app/bank_fixture.h"
+#include "app/litigation/board/choose_goer.h"
 #include "app/litigation/board/guarantor_marks.h"
 #include "app/litigation/board/hand_duties.h"
 #include "app/litigation/suit/last_days.h"
@@ -128,6 +130,15 @@ static json_t *rows_ahead(int n)
     return rows;
 }
 
+static void visit_loans(listed_days_visitor visit, void *ctx)
+{
+    for (int n = 1; n <= LOANS; n++) {
+        DEFER(json_unref) json_t *rows = w.lives[n] == NULL ? NULL : listed_rows(n);
+        DEFER(json_unref) json_t *ahead = w.lives[n] == NULL ? NULL : rows_ahead(n);
+        assert_ok(visit(ctx, &(struct listed_days){n, w.lives[n], rows, &lent_by, ahead}));
+    }
+}
+
 /* The records of the loan 2 stop its draft. */
 static void read_list(const struct account *who, struct duty_list *l)
 {
@@ -139,12 +150,9 @@ static void read_list(const struct account *who, struct duty_list *l)
         else if (w.lives[n] != NULL)
             assert_ok(buf_add(&l->unsued, (struct bytes){(const uint8_t *)&one, sizeof one}));
     }
-    for (int n = 1; n <= LOANS; n++) {
-        DEFER(json_unref) json_t *rows = w.lives[n] == NULL ? NULL : listed_rows(n);
-        DEFER(json_unref) json_t *ahead = w.lives[n] == NULL ? NULL : rows_ahead(n);
-        assert_ok(
-            duty_list_add_days(l, &(struct listed_days){n, w.lives[n], rows, &lent_by, ahead}));
-    }
+    visit_loans(hearing_list_add_days, &l->hearings);
+    hearing_list_sort(&l->hearings);
+    visit_loans(duty_list_add_days, l);
     assert_ok(duty_list_end(l));
 }
 
@@ -241,7 +249,7 @@ static void a_suit_s_duties_say_what_hangs_on_it(void **state)
     c->day.fee = money_of_fen(2500);
     CHECK_PAGE(&w.yu, SHOW_MINE,
                "week fee 25.00 - /filings?case=S1\n"
-               "month hearing 1000.00 09:00 /suits/S1?right=hearing\n"
+               "month hearing 1000.00 09:00 /suits/S1?view=course\n"
                "court service 1000.00 - /suits/S1?right=service\n",
                "group", "code", "amount", "hour", "to");
     const char *says = page_lines(&w.yu, SHOW_MINE, (const char *[]){"says", NULL});
@@ -297,7 +305,8 @@ static void many_are_counted_and_few_listed(void **state)
     assert_string_equal(json_member_str(json_array_get(rows, 0), "amount"), "3000.00");
     assert_int_equal(number_at(page, "days", 1, "rows"), 1);
     assert_int_equal(
-        json_integer_value(json_object_get(json_object_get(page, "duty_counts"), "must")), 1);
+        json_integer_value(json_object_get(json_object_get(page, "duty_counts"), "must")), 3);
+    assert_int_equal(number_at(page, "days", 1, "n"), 3);
 
     v = (struct duty_view){SHOW_MINE, w.today, json_member_str(json_array_get(rows, 0), "key"), 100,
                            2};
@@ -458,6 +467,107 @@ static void a_look_counts_for_its_level_and_its_person(void **state)
     assert_false(was_looked_at(NULL));
 }
 
+/* The loan n has the suit Sn at a court, and the court has told these events, each without its
+ * front: 'event':'hearing' … */
+static void give_case(int n, const char *court, const char *const *events)
+{
+    char more[1024], suit[8];
+    int  at = snprintf(more, sizeof more,
+                       ",{'event':'filed','on':'2026-12-18','suit':'S%d','parties':['B']}", n);
+    for (; *events != NULL; events++)
+        at += snprintf(more + at, sizeof more - (size_t)at, ",{'on':'2026-12-21','suit':'S%d',%s}",
+                       n, *events);
+    give_loan(n, "2026-06-01", more);
+    (void)snprintf(suit, sizeof suit, "S%d", n);
+    json_object_set_new(json_object_get(json_object_get(w.lives[n], "suits"), suit), "court",
+                        json_string(court));
+    struct kept_case *c = give_suit(n, SUIT_APPROVED);
+    c->stage = CASE_FILED;
+    c->day.is_filed = true;
+}
+
+#define GIVE_CASE(n, court, ...) give_case(n, court, (const char *[]){__VA_ARGS__, NULL})
+#define HEARING(day, hour)       "'event':'hearing','until':'" day "','time':'" hour "'"
+
+static void send_goer(int n, const struct account *a, const char *agent)
+{
+    DEFER(duty_list_fini) struct duty_list l;
+    const struct hearing                  *all;
+    struct hearing_goer                    goer = {.account = a == NULL ? 0 : a->id};
+    (void)snprintf(goer.person, sizeof goer.person, "%s", a == NULL ? agent : a->person);
+    read_list(&w.yu, &l);
+    for (size_t i = hearing_list_all(&l.hearings, &all); i-- > 0;)
+        if (all[i].loan_id == n) assert_ok(goer_choose(w.f.db, &w.yu, &all[i], goer, clock_now()));
+}
+
+static void a_hearing_waits_for_somebody_who_can_go(void **state)
+{
+    (void)state;
+    GIVE_CASE(3, "青棠区法院", HEARING("2026-12-28", "09:00"));
+    GIVE_CASE(4, "白鹭县法院", HEARING("2027-03-01", "10:30"));
+    CHECK_PAGE(&w.yu, SHOW_MINE,
+               "week hearing 2026-12-28 定谁去 /suits/S3?view=course\n"
+               "open hearing - 定谁去 /suits/S4?view=course\n",
+               ROW);
+    CHECK_PAGE(&w.cao, SHOW_MINE, "", ROW);
+    send_goer(3, &w.cao, NULL);
+    send_goer(4, NULL, "cao");
+    CHECK_PAGE(&w.cao, SHOW_MINE, "week hearing 2026-12-28 看案件 /suits/S3?view=course\n", ROW);
+    CHECK_PAGE(&w.yu, SHOW_MINE, "青棠区法院第三法庭，cao去。无正当理由不到庭，按撤诉处理。\n",
+               "says");
+
+    GIVE_CASE(3, "青棠区法院", HEARING("2026-12-28", "09:00"), HEARING("2027-03-01", "09:00"));
+    CHECK_PAGE(&w.yu, SHOW_MINE, "change hearing - 换人 /hearings\n", ROW);
+    assert_non_null(strstr(page_lines(&w.cao, SHOW_MINE, (const char *[]){"says", NULL}),
+                           "cao去，但是他同一天 10:30 在白鹭县法院第三法庭另有开庭，赶不到。"));
+    send_goer(4, &w.feng, NULL);
+    CHECK_PAGE(&w.yu, SHOW_MINE, "", ROW);
+
+    w.feng.is_disabled = true;
+    assert_ok(db_begin(w.f.db));
+    assert_ok(account_set(w.f.db, &w.feng));
+    assert_ok(db_commit(w.f.db));
+    CHECK_PAGE(&w.yu, SHOW_MINE, "open hearing - 定谁去 /suits/S4?view=course\n", ROW);
+}
+
+static void the_calendar_file_has_his_hearings_and_no_name(void **state)
+{
+    DEFER(duty_list_fini) struct duty_list l;
+    DEFER(buf_fini) struct buf             file = {0};
+    (void)state;
+    GIVE_CASE(3, "山东省云汀市青棠区人民法院;望海街人民法庭,东侧审判楼二层",
+              HEARING("2026-12-28", "07:30"));
+    GIVE_CASE(4, "白鹭县法院", HEARING("2027-03-01", "10:30"));
+    send_goer(3, &w.cao, NULL);
+    read_list(&w.cao, &l);
+    assert_ok(hearing_calendar_write(&l.hearings, &w.cao, (struct time){60, 0}, &file));
+    assert_ok(buf_add_byte(&file, 0));
+    const char *text = (const char *)file.p;
+    assert_non_null(strstr(text, "UID:hearing-L3-S3\r\nDTSTAMP:19700101T000100Z\r\nSEQUENCE:1\r\n"
+                                 "DTSTART:20261227T233000Z\r\n"));
+    assert_non_null(
+        strstr(text, "LOCATION:山东省云汀市青棠区人民法院\\;望海街人民法庭\\,\r\n 东侧"));
+    assert_true(strstr(text, "S4") == NULL && strstr(text, "店") == NULL);
+}
+
+static void a_last_day_leads_to_the_motion_that_keeps_it(void **state)
+{
+    (void)state;
+    GIVE_CASE(3, "", "'event':'decided'", "'event':'decision_served','party':'bank'");
+    GIVE_CASE(4, "", "'event':'proof_due','until':'2027-01-06'");
+    GIVE_CASE(5, "", "'event':'preserved','thing':'T','kind':'deposit','until':'2027-01-18'");
+    CHECK_PAGE(&w.yu, SHOW_MINE,
+               "appeal /suits/S3?motion=appeal\nproof /suits/S4?motion=evidence\n"
+               "renew /suits/S5?motion=preservation\n",
+               "code", "to");
+    CHECK_PAGE(
+        &w.feng, SHOW_ALL,
+        "查看 /suits/S3?view=course\n查看 /suits/S4?view=course\n查看 /suits/S5?view=course\n",
+        "act", "to");
+    w.suits[3] = w.suits[4] = w.suits[5] = (struct kept_suit){0}; /* they went to the counter */
+    assert_null(strstr(page_lines(&w.yu, SHOW_ALL, (const char *[]){"to", NULL}), "motion"));
+}
+
 #define WITH_BANK(test) cmocka_unit_test_setup_teardown(test, set_up_bank, tear_down_bank)
 
 int main(void)
@@ -472,6 +582,9 @@ int main(void)
         WITH_BANK(a_loan_that_cannot_be_counted_claims_no_day),
         WITH_BANK(a_duty_goes_only_to_who_can_do_it),
         WITH_BANK(a_look_counts_for_its_level_and_its_person),
+        WITH_BANK(a_hearing_waits_for_somebody_who_can_go),
+        WITH_BANK(the_calendar_file_has_his_hearings_and_no_name),
+        WITH_BANK(a_last_day_leads_to_the_motion_that_keeps_it),
     };
     RUN_TESTS(tests);
 }

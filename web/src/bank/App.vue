@@ -15,7 +15,7 @@ const nav = computed<NavItem[]>(() => {
   const beside: { [key in EntryName]?: Partial<NavItem> } = {
     review: { count: counts?.reviews, hot: due.some((task) => task.kind === 'approve') },
     loans: { also: '/notices' },
-    today: { count: today.value?.must, hot: true },
+    today: { count: today.value?.must, hot: true, also: '/hearings' },
     suits: { count: counts?.suits },
     filings: { count: counts?.filings, hot: counts?.is_hot, also: '/seals' },
     robots: { count: waiting.value, hot: true },

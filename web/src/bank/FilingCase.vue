@@ -5,6 +5,8 @@ import { isHeld, sentTimes } from '../common/acts'
 import { taken } from '../common/client'
 import { dayOf, left, monthDay, yuan } from '../common/format'
 import { useLoad } from '../common/load'
+import { may } from '../common/session'
+import { isOver } from '../common/states'
 import FilingChanged from './FilingChanged.vue'
 import FilingRequest from './FilingRequest.vue'
 import { bank } from './client'
@@ -66,6 +68,14 @@ const asked = async () => {
 const toSuit = computed(() => [
   { key: 'suit', name: '逐项答复', main: true, to: `/suits/${props.reference}` },
 ])
+/** The program writes these requests; one that was signed on paper is handed in below. */
+const toMotions = computed(() => {
+  const to = (kind: string) => `/suits/${props.reference}?motion=${kind}`
+  if (!changed.value || !may('suit.draft') || isOver(one.value?.stage)) return []
+  return changed.value.since?.includes('settled')
+    ? [{ key: 'withdrawal', name: '写撤诉申请书', main: true, to: to('withdrawal') }]
+    : [{ key: 'amendment', name: '写变更诉讼请求申请书', main: true, to: to('amendment') }]
+})
 const RULING = {
   key: 'withdrawn',
   name: '登记撤诉裁定',
@@ -134,6 +144,8 @@ const href = (paper: Schemas['CaseDetail']['papers'][number]) =>
         @reason="finish(changed, $event)"
       />
 
+      <Acts v-if="toMotions.length" class="do" :acts="toMotions" small />
+
       <dl v-if="data.payment" class="pair">
         <dt>诉讼费</dt>
         <dd class="num">{{ yuan(data.payment.amount) }} 元</dd>
@@ -164,6 +176,9 @@ const href = (paper: Schemas['CaseDetail']['papers'][number]) =>
 
       <p v-if="data.guide" class="guide">{{ data.guide }}</p>
       <p v-if="refusal" class="refusal" role="alert">{{ refusal }}</p>
+      <p v-if="can('amend') || can('withdraw')" class="guide note">
+        经办在事项里起草的申请书，复核以后自动交法院。已经另有签章申请书的，从这里交：
+      </p>
       <div v-if="data.acts.length" class="do">
         <el-button v-if="can('supplement')" type="primary" @click="handIn">交回补正材料</el-button>
         <el-button v-if="can('resend')" type="primary" @click="handIn">照原样再次提交</el-button>

@@ -5,12 +5,15 @@ import Blank from '../common/Blank.vue'
 import Mark from '../common/Mark.vue'
 import { sentTimes } from '../common/acts'
 import { taken } from '../common/client'
-import { useKeys } from '../common/keys'
+import { numberKeys, useKeys } from '../common/keys'
 import { useLoad } from '../common/load'
+import { may } from '../common/session'
 import { isOver, stateOf } from '../common/states'
 import { bank } from './client'
+import Course from './course/Course.vue'
 import Days from './days/Days.vue'
 import SueAgain from './days/SueAgain.vue'
+import Acts from './parts/Acts.vue'
 import { sendAct } from './parts/send'
 import type { Act, Files, Values } from './parts/types'
 import Beside from './suit/Beside.vue'
@@ -69,34 +72,62 @@ const done = (reference?: string) =>
 const isAtCourt = computed(
   () => !!page.value?.filed && !/^(unsent|supplement)$/.test(page.value.filed.stage),
 )
-const AT_COURT = '法院已经收到的材料不会跟着变；法院要求补正时，随新的一稿交去。'
+const isRegistered = computed(() => !!page.value?.filed?.case_number || !!page.value?.is_at_counter)
+const staysAtCourt = computed(() =>
+  isRegistered.value
+    ? '法院已经收到的材料不会跟着变：要告知法院的，请写申请书或者补充证据清单。'
+    : '法院已经收到的材料不会跟着变；法院要求补正时，随新的一稿交去。',
+)
+/** What is mended in a view reaches a court that has registered the suit by this motion. */
+const telling = computed(() => {
+  if (!isRegistered.value || isOver(page.value?.filed?.stage) || !may('suit.draft')) return []
+  const [kind, name] =
+    view.value === 'evidence' ? ['evidence', '写补充证据清单'] : ['amendment', '写申请书告知法院']
+  return [{ key: kind, name, to: `/suits/${page.value!.reference}?motion=${kind}` }]
+})
 const mend = async (act: Act, values: Values, files: Files) => {
   const { says } = await sendAct(`/api/suits/${params.value.path.id}/events`, act, values, files)
   await reloadAll()
-  return isAtCourt.value ? `记下了。${AT_COURT}` : says
+  return isAtCourt.value ? `记下了。${staysAtCourt.value}` : says
 }
 
+/** 进程 is the first view from the case number on. Before that it has the receipt and the motions. */
+const COURSE = { key: 'course', name: '进程' }
 const views = computed(() => [
+  ...(isRegistered.value ? [COURSE] : []),
   { key: 'claim', name: '欠款计算' },
   { key: 'evidence', name: `证据 ${(page.value?.reference && page.value.evidence.length) || ''}` },
   { key: 'papers', name: `文书 ${papers.value?.papers.length || ''}` },
   { key: 'parties', name: '当事人' },
   { key: 'collected', name: '机器人采集' },
+  ...(page.value?.filed && !isRegistered.value ? [COURSE] : []),
 ])
+const asked = computed(() => (route.query.motion ? 'course' : route.query.view))
 const view = computed(
-  () => views.value.find((v) => v.key === route.query.view)?.key ?? views.value[0]!.key,
+  () => views.value.find((v) => v.key === asked.value)?.key ?? views.value[0]!.key,
 )
-const go = (key: string) => void router.replace({ query: { view: key } })
-useKeys({
-  1: () => go('claim'),
-  2: () => go('evidence'),
-  3: () => go('papers'),
-  4: () => go('parties'),
-  5: () => go('collected'),
-})
+let isChosenHere = false
+const go = (key?: string) => {
+  if (!key) return
+  isChosenHere = key !== asked.value
+  void router.replace({ query: { view: key } })
+}
+useKeys(numberKeys((place) => go(views.value[place]?.key)))
+
+/** A link to a view leads there, though the last days above it may fill the window. */
+const days = ref<InstanceType<typeof Days>>()
+const tabs = ref<HTMLElement>()
+watch(
+  [() => !!page.value && !!days.value?.isLoaded, () => route.fullPath],
+  ([isShown]) => {
+    const isLow = (tabs.value?.getBoundingClientRect().top ?? 0) > innerHeight / 2
+    if (isShown && asked.value && !isChosenHere && isLow) tabs.value?.scrollIntoView()
+    isChosenHere = false
+  },
+  { flush: 'post' },
+)
 
 /** A ruling that came on paper has ended the suit, whatever the court's platform still says. */
-const days = ref<InstanceType<typeof Days>>()
 const state = computed(() => {
   const suit = page.value
   if (!suit) return undefined
@@ -148,7 +179,7 @@ const by = computed(() => page.value?.history.filter((event) => event.what === '
     >
       <template #ended><SueAgain :page="page" /></template>
     </Days>
-    <div class="tabs no-print" role="tablist" aria-label="这件诉讼">
+    <div ref="tabs" class="tabs no-print" role="tablist" aria-label="这件诉讼">
       <button
         v-for="(v, i) in views"
         :id="`tab-${v.key}`"
@@ -182,13 +213,24 @@ const by = computed(() => page.value?.history.filter((event) => event.what === '
         :contract="page.contract_no"
       />
       <div v-else class="cols">
-        <div v-if="view === 'claim'" :key="`claim ${page.id}`" class="stack">
+        <Course
+          v-if="view === 'course'"
+          :key="`course ${page.reference}`"
+          :reference="page.reference"
+          :seen="page"
+          @changed="reloadAll"
+        />
+        <div v-else-if="view === 'claim'" :key="`claim ${page.id}`" class="stack">
           <Taken v-if="page.taken_over" :page="page" />
           <Claim v-else :page="page" />
           <Entries v-if="facts?.costs" class="no-print" :sheet="facts.costs" :run="mend" />
         </div>
         <div v-else-if="view === 'evidence'" :key="`evidence ${page.id}`" class="stack">
           <Entries v-if="facts?.evidence" class="no-print" :sheet="facts.evidence" :run="mend" />
+          <div v-if="telling.length" class="tell no-print">
+            <p class="note">法院已经立案：补充的证据列进清单，复核以后交给法院。</p>
+            <Acts :acts="telling" small />
+          </div>
           <Items :page="page" :papers="papers" :mendable="facts?.items" :run="mend" />
         </div>
         <div v-else :key="`parties ${page.id}`" class="stack">
@@ -196,7 +238,10 @@ const by = computed(() => page.value?.history.filter((event) => event.what === '
           <section v-else-if="facts && !facts.others.length" class="panel">
             <Blank kind="empty" title="还列不出当事人" says="原因和办法见上面。" />
           </section>
-          <p v-else-if="isAtCourt" class="note">这里是下一稿的内容。{{ AT_COURT }}</p>
+          <div v-else-if="isAtCourt" class="tell">
+            <p class="note">这里是下一稿的内容。{{ staysAtCourt }}</p>
+            <Acts :acts="telling" small />
+          </div>
           <Entries
             v-for="(sheet, i) in facts?.defendants"
             :key="i"
@@ -239,6 +284,12 @@ h1 {
   padding: 12px 20px;
   margin-bottom: var(--s4);
 }
+.tell {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 8px 12px;
+}
 .stack {
   grid-template-columns: minmax(0, 1fr);
 }
@@ -246,6 +297,7 @@ h1 {
   display: flex;
   gap: 4px;
   overflow-x: auto;
+  scroll-margin-top: 60px;
 }
 .tabs button {
   border: 0;

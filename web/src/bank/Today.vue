@@ -111,6 +111,7 @@ const shared = computed(() => ({ whose: whose.value, cursor: cursor.value }) as 
   <Head :title="heading">
     <template v-if="today">{{ context }}</template>
     <template #do>
+      <RouterLink to="/hearings">开庭安排</RouterLink>
       <button
         v-if="today?.duty_counts?.own"
         type="button"

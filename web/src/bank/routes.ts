@@ -3,6 +3,7 @@ import type { RouteRecordRaw } from 'vue-router'
 export const routes: RouteRecordRaw[] = [
   { path: '/', component: () => import('./Home.vue') },
   { path: '/today', component: () => import('./Today.vue') },
+  { path: '/hearings', component: () => import('./Hearings.vue') },
   { path: '/review', component: () => import('./Review.vue') },
   { path: '/suits', component: () => import('./Suits.vue') },
   { path: '/suits/:reference', component: () => import('./Suit.vue') },

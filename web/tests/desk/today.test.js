@@ -65,7 +65,7 @@ before(async () => {
 after(() => closeBrowser(browser))
 
 test('what ends today comes first, as one row that opens to its loans', async () => {
-  await heading(yu, '今天有 1 件事必须办完')
+  await heading(yu, '今天有 2 件事必须办完')
   assert.equal(await dutyOf('later'), undefined)
   assert.equal((await dutyOf('over')).group, 'open')
   const due = group(yu, '今天到期')

@@ -67,6 +67,7 @@ static json_t *says_of(const json_t *rules, const struct suit_standing *s)
     const char *state = json_string_value(json_object_get(s->status, "state"));
     json_t     *number = json_object_get(s->status, "case_number");
     if (!s->is_filed) return json_string("复核通过，等您提交");
+    if (s->ruling != NULL && s->stage != CASE_CONCLUDED) return json_string(s->ruling);
     if (s->is_withdrawing && s->stage < CASE_CONCLUDED)
         return json_string("撤诉申请已交，等法院办理");
     switch (s->stage) {
@@ -95,6 +96,7 @@ static json_t *says_of(const json_t *rules, const struct suit_standing *s)
 /* The day until which the bank has to act. */
 static struct date own_deadline(const struct suit_standing *s)
 {
+    if (s->ruling != NULL) return (struct date){0};
     if (s->stage == CASE_FEE) return board_date(json_object_get(s->status, "fee"), "due_by");
     const struct date asked = board_date(json_object_get(s->status, "supplement"), "due_by");
     return asked.year != 0 || s->stage == CASE_UNSENT ? asked : s->change_due;

@@ -1,6 +1,7 @@
 /* One thing that somebody has to do: a row of the last days, or a task that only waits. */
 #pragma once
 #include "app/litigation/board/duty_way.h"
+#include "app/litigation/board/row_motion.h"
 #include "store/litigation/duty.h"
 
 /* In the order of the page. */
@@ -23,26 +24,27 @@ enum duty_group {
 struct duty_texts {
     size_t kind, who, contract_no, loan; /* loan: its handle */
     size_t suit;                         /* a reference that has a page */
-    size_t todo, loss, hour, where;      /* where: court and room */
+    size_t todo, loss, hour, where;      /* where: court, room and who goes */
 };
 
 /* A date of the year 0 is none. */
 struct duty {
-    int64_t                loan_id; /* 0: it belongs to no loan */
-    char                   code[DUTY_CODE_MAX + 1];
-    const struct duty_way *way;
-    enum duty_group        group;
-    enum duty_urgency      urgency;
-    enum day_task_kind     task;       /* where it is waiting */
-    bool                   is_waiting; /* it is no row of the last days */
-    bool                   is_doubtful, is_held;
-    bool                   is_shared; /* whoever has the role does it; it is handed to nobody */
-    bool                   is_mine;   /* his, his turn, or nobody's */
-    int64_t                owner;     /* 0: nobody */
-    struct date            on, latest, since;
-    size_t                 at_stake;
-    struct money           amount;
-    struct duty_texts      text;
+    int64_t                  loan_id; /* 0: it belongs to no loan */
+    char                     code[DUTY_CODE_MAX + 1];
+    const struct duty_way   *way;
+    enum duty_group          group;
+    enum duty_urgency        urgency;
+    const struct row_motion *motion;     /* that keeps it; NULL: none */
+    enum day_task_kind       task;       /* where it is waiting; DAY_TASK_KINDS: its way says all */
+    bool                     is_waiting; /* it is no row of the last days */
+    bool                     is_doubtful, is_held;
+    bool                     is_shared; /* whoever has the role does it; it is handed to nobody */
+    bool                     is_mine;   /* his, his turn, or nobody's */
+    int64_t                  owner;     /* 0: nobody */
+    struct date              on, latest, since;
+    size_t                   at_stake;
+    struct money             amount;
+    struct duty_texts        text;
 };
 
 /* Does it count for a day of the calendar, or as due? Nothing can be missed any more of a row that

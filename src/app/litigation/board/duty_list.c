@@ -6,6 +6,7 @@
 
 #include "app/litigation/board/board_value.h"
 #include "app/litigation/board/duty_way_choice.h"
+#include "app/litigation/suit/last_days.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -19,12 +20,14 @@ enum {
 enum gz_err duty_list_begin(struct duty_list *l)
 {
     TRY(buf_add_byte(&l->texts, 0));
+    l->hearings.db = l->roster.at.db;
     return duty_roster_read(&l->roster);
 }
 
 void duty_list_fini(struct duty_list *l)
 {
     duty_roster_fini(&l->roster);
+    hearing_list_fini(&l->hearings);
     buf_fini(&l->duties);
     buf_fini(&l->works);
     buf_fini(&l->ahead);
@@ -121,7 +124,7 @@ static int by_loan_and_newest(const void *a, const void *b)
 
 static void find_work(const struct duty_list *l, struct day_row *r)
 {
-    const struct bytes reference = json_member_bytes(r->row, "suit");
+    const struct bytes reference = bytes_str(last_day_suit(r->row));
     struct duty_work  *all;
     const size_t       n = duty_list_works(l, &all);
     size_t             at = 0;
@@ -200,6 +203,18 @@ static const char *page_of(const struct day_row *r)
     return r->has_page ? (const char *)r->work->state.reference.p : "";
 }
 
+/* Appends to the texts. The row of a day that lies far ahead has no other place for that day. */
+static enum gz_err say_hearing(struct duty_list *l, const struct day_row *r)
+{
+    const struct hearing *h = r->hearing;
+    if (r->duty.is_waiting)
+        TRY(buf_addf(&l->texts, "，%d年%d月%d日开庭", h->at.on.year, h->at.on.month, h->at.on.day));
+    if (h->goer.person[0] != 0) TRY(buf_add_all(&l->texts, "，", h->goer.person, "去"));
+    if (r->clash == NULL) return GZ_OK;
+    TRY(buf_add_str(&l->texts, "，但是他"));
+    return hearing_say_clash(h, r->clash, &l->texts);
+}
+
 static enum gz_err keep_words(struct duty_list *l, struct day_row *r)
 {
     const json_t *life = r->loan->life;
@@ -216,8 +231,10 @@ static enum gz_err keep_words(struct duty_list *l, struct day_row *r)
     TRY(keep_text(l, page_of(r), &t->suit));
     if (r->duty.group != DUTIES_COURT && !day_row_is(r, "hearing")) return GZ_OK;
     t->where = l->texts.n;
-    TRY(buf_add_all(&l->texts, json_member_str(suit, "court"),
+    const char *court = json_member_str(suit, "court");
+    TRY(buf_add_all(&l->texts, court[0] == 0 && r->hearing != NULL ? "法院" : court,
                     day_row_is(r, "hearing") ? json_member_str(suit, "room") : ""));
+    if (r->hearing != NULL) TRY(say_hearing(l, r));
     return buf_add_byte(&l->texts, 0);
 }
 
@@ -248,6 +265,20 @@ static enum gz_err add_day_row(struct duty_list *l, struct day_row *r, size_t fi
     return keep_day_row(l, r);
 }
 
+/* However far it lies, a hearing waits for somebody who can go. */
+static enum gz_err add_far_hearing(struct duty_list *l, struct day_row *r)
+{
+    struct duty *d = &r->duty;
+    d->way = duty_way_choose(l, r);
+    if (d->way == duty_way_named(WAY_ATTENDED)) return GZ_OK;
+    d->group = r->clash != NULL ? DUTIES_CHANGE : DUTIES_OPEN;
+    d->is_waiting = true;
+    d->task = DAY_TASK_KINDS;
+    d->on = (struct date){0};
+    d->since = board_date(r->row, "from");
+    return keep_day_row(l, r);
+}
+
 /* Its day is too far for a row of the page, but the suit's task and the calendar know it. */
 static enum gz_err add_day_ahead(struct duty_list *l, struct day_row *r)
 {
@@ -259,7 +290,8 @@ static enum gz_err add_day_ahead(struct duty_list *l, struct day_row *r)
         if (day_row_is(r, "supplement")) c->supplement_due = r->duty.on;
         if (c->papers_due.year == 0) c->papers_due = c->supplement_due;
     }
-    return buf_add(&l->ahead, (struct bytes){(const uint8_t *)&r->duty, sizeof r->duty});
+    TRY(buf_add(&l->ahead, (struct bytes){(const uint8_t *)&r->duty, sizeof r->duty}));
+    return day_row_is(r, "hearing") ? add_far_hearing(l, r) : GZ_OK;
 }
 
 /* What a docket leaves to the bank without giving a day to count from. */
@@ -413,6 +445,7 @@ enum gz_err duty_list_read(struct duty_list *l, struct suit_board *suits, struct
                            const struct permit *who)
 {
     TRY(duty_list_begin(l));
+    TRY(hearing_list_read(&l->hearings, days, l->today));
     TRY(suit_board_unsued(suits, who, &l->unsued));
     TRY(count_ready(l, &l->ready));
     TRY(suit_board_each(suits, who, &(struct board_look){0}, duty_list_add_suit, l));

@@ -4,6 +4,7 @@
 #include "app/litigation/board/days_board.h"
 #include "app/litigation/board/duty.h"
 #include "app/litigation/board/duty_roster.h"
+#include "app/litigation/board/hearing_list.h"
 #include "app/litigation/board/suit_board.h"
 
 /* A suit's own work. */
@@ -20,6 +21,7 @@ struct duty_list {
     const struct account *who;
     struct date           today;
     struct duty_roster    roster;
+    struct hearing_list   hearings; /* of the whole bank */
 
     struct buf       duties, works, texts;
     struct buf       ahead;    /* struct duty: days of suits that are in the calendar alone */
@@ -32,7 +34,7 @@ enum gz_err duty_list_read(struct duty_list *l, struct suit_board *suits, struct
                            const struct permit *who);
 void        duty_list_fini(struct duty_list *l); /* for DEFER: wipes */
 
-/* The steps of that, in their order. */
+/* The steps of that, in their order. The hearings are read behind the first. */
 enum gz_err duty_list_begin(struct duty_list *l);
 enum gz_err duty_list_add_suit(void *list, const struct kept_suit *s);
 enum gz_err duty_list_add_days(void *list, const struct listed_days *loan);

@@ -8,6 +8,8 @@ enum duty_place_kind {
     PLACE_DRAFT,  /* the loan as it could be drafted */
     PLACE_SUIT,   /* the suit's page; without one the loan's */
     PLACE_DAYS,   /* the same, at this right among its last days */
+    PLACE_COURSE, /* the same, at its stages */
+    PLACE_MOTION, /* the same, at the form of the duty's motion */
     PLACE_CASE,   /* the case on the board of filings */
     PLACE_REVIEW, /* the draft in the reviewer's queue */
     PLACE_LETTER, /* the letters of the kind that `page` names */
@@ -41,7 +43,10 @@ enum duty_way_name {
     WAY_SUPPLEMENTED,
     WAY_ASK_COURT,
     WAY_HEARING,
+    WAY_ATTENDED,
+    WAY_CLASH,
     WAY_APPEAL,
+    WAY_WRITE_MOTION,
     WAY_UNCOUNTED,
     WAY_OF_SUIT,
     WAY_OF_LOAN,

@@ -111,6 +111,32 @@ static const struct duty_way *way_of_fee(struct day_row *r)
     return duty_way_of_task(DAY_FEE);
 }
 
+static const struct duty_way *way_of_hearing(const struct duty_list *l, struct day_row *r)
+{
+    const struct hearing *h = r->hearing = hearing_list_find(
+        &l->hearings, r->duty.loan_id, json_member_str(r->row, "suit"), r->duty.on);
+    if (h == NULL || h->goer.person[0] == 0) return duty_way_named(WAY_HEARING);
+    r->duty.is_mine = h->goer.account == l->who->id;
+    r->clash = hearing_list_clash(&l->hearings, h, &h->goer);
+    return duty_way_named(r->clash != NULL ? WAY_CLASH : WAY_ATTENDED);
+}
+
+/* Of what is still in time, and is no right that a suit saves. */
+static const struct duty_way *way_of_duty(const struct duty_list *l, struct day_row *r)
+{
+    if (day_row_is(r, "call")) return duty_way_named(WAY_CALL);
+    if (day_row_is(r, "supplement")) return way_of_supplement(r);
+    if (day_row_is(r, "fee")) return way_of_fee(r);
+    if (day_row_is(r, "hearing")) return way_of_hearing(l, r);
+    if (day_row_is(r, "refusal")) (void)take_tasks(r, 1u << DAY_STOPPED);
+    r->duty.motion = r->has_page ? row_motion_of(r->loan->life, r->row) : NULL;
+    if (r->duty.motion != NULL) return duty_way_named(WAY_WRITE_MOTION);
+    if (day_row_is(r, "refusal") || day_row_is(r, "appeal") || day_row_is(r, "jurisdiction_appeal"))
+        return duty_way_named(WAY_APPEAL);
+    return duty_way_named(json_is_string(json_object_get(r->row, "suit")) ? WAY_OF_SUIT
+                                                                          : WAY_OF_LOAN);
+}
+
 const struct duty_way *duty_way_choose(struct duty_list *l, struct day_row *r)
 {
     const bool is_debt = day_row_is(r, "limitation"),
@@ -130,12 +156,5 @@ const struct duty_way *duty_way_choose(struct duty_list *l, struct day_row *r)
     if (!has_suit && (is_debt || is_surety || day_row_is(r, "mortgage") || day_row_is(r, "sue")))
         return way_of_suing(l, r);
     if (r->duty.urgency == DUTY_OVER) return duty_way_named(WAY_DECIDE);
-    if (day_row_is(r, "call")) return duty_way_named(WAY_CALL);
-    if (day_row_is(r, "supplement")) return way_of_supplement(r);
-    if (day_row_is(r, "fee")) return way_of_fee(r);
-    if (day_row_is(r, "hearing")) return duty_way_named(WAY_HEARING);
-    if (day_row_is(r, "refusal")) (void)take_tasks(r, 1u << DAY_STOPPED);
-    if (day_row_is(r, "refusal") || day_row_is(r, "appeal") || day_row_is(r, "jurisdiction_appeal"))
-        return duty_way_named(WAY_APPEAL);
-    return duty_way_named(has_suit ? WAY_OF_SUIT : WAY_OF_LOAN);
+    return way_of_duty(l, r);
 }

@@ -10,6 +10,7 @@ struct day_row {
     const json_t             *row;
     struct duty_work         *work; /* of the row's suit, else of the loan's newest; NULL: none */
     bool                      has_page; /* work is that of the row's suit, or the row names none */
+    const struct hearing     *hearing, *clash; /* of a hearing's row; and what stands in its way */
     struct duty               duty;
 };
 

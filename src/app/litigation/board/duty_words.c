@@ -1,5 +1,7 @@
 #include "app/litigation/board/duty_words.h"
 
+#include <string.h>
+
 static const char *text_of(const struct duty_row *r, size_t at)
 {
     return duty_list_text(r->list, at);
@@ -18,7 +20,7 @@ static enum gz_err say_loss(const struct duty_row *r, struct buf *out)
     if (d->is_held) return GZ_OK;
     if (d->way == duty_way_named(WAY_UNCOUNTED))
         return buf_add_all(out, text_of(r, d->text.todo), "，否则", loss, "。");
-    if (d->way == duty_way_named(WAY_HEARING)) return buf_add_all(out, loss, "。");
+    if (strcmp(d->code, "hearing") == 0) return buf_add_all(out, loss, "。");
     if (date_to_days(d->on) >= date_to_days(r->list->today))
         return buf_add_all(out, "过期则", loss, "。");
     if (!d->is_doubtful) return buf_add_all(out, "期限已过：", loss, "。");
@@ -52,7 +54,8 @@ enum gz_err duty_row_says(const struct duty_row *r, struct buf *out)
 {
     const struct duty *d = r->first;
     const char        *where = r->n == 1 ? text_of(r, d->text.where) : "";
-    if (d->is_waiting) return buf_add_all(out, d->way->state, day_task_consequence(d->task));
+    if (d->is_waiting && d->task < DAY_TASK_KINDS)
+        return buf_add_all(out, d->way->state, day_task_consequence(d->task));
     if (d->group == DUTIES_COURT) return say_court(r, where, out);
     if (where[0] != 0) TRY(buf_add_all(out, where, "。"));
     if (d->way->state != NULL) TRY(buf_add_str(out, d->way->state));
@@ -66,7 +69,7 @@ static bool is_onlooker(const struct duty_row *r)
 {
     const struct duty_way *way = r->first->way;
     if (account_may(r->list->who, ACT_SUIT_DRAFT)) return false;
-    return way->place == PLACE_LETTER || way->place == PLACE_DRAFT ||
+    return way->place == PLACE_LETTER || way->place == PLACE_DRAFT || way->place == PLACE_MOTION ||
            way == duty_way_of_task(DAY_SUPPLEMENT) || way == duty_way_of_task(DAY_HAND_IN) ||
            way == duty_way_of_task(DAY_REDRAFT) || way == duty_way_of_task(DAY_REVISE) ||
            way == duty_way_of_task(DAY_COMPLETE);
@@ -74,7 +77,9 @@ static bool is_onlooker(const struct duty_row *r)
 
 const char *duty_row_act(const struct duty_row *r)
 {
-    return is_onlooker(r) ? "查看" : r->first->way->act;
+    const struct duty *d = r->first;
+    if (is_onlooker(r)) return "查看";
+    return d->way->place == PLACE_MOTION ? d->motion->act : d->way->act;
 }
 
 static enum gz_err link_letters(const struct duty_row *r, struct buf *out)
@@ -95,6 +100,11 @@ enum gz_err duty_row_link(const struct duty_row *r, struct buf *out)
         return place == PLACE_LETTER || d->way->page == NULL ? GZ_OK
                                                              : buf_add_str(out, d->way->page);
     if (place == PLACE_DRAFT) return buf_add_all(out, "/suits/", loan);
+    if (place == PLACE_COURSE && suit[0] == 0) return buf_add_str(out, d->way->page);
+    if (place == PLACE_MOTION && !is_onlooker(r))
+        return buf_add_all(out, "/suits/", suit, "?motion=", d->motion->kind_code);
+    if (place == PLACE_COURSE || place == PLACE_MOTION)
+        return buf_add_all(out, "/suits/", suit, "?view=course");
     if (place == PLACE_LOAN || place == PLACE_LETTER || suit[0] == 0)
         return buf_add_all(out, "/loans/", loan, "?right=", d->code);
     if (place == PLACE_DAYS) return buf_add_all(out, "/suits/", suit, "?right=", d->code);

@@ -155,6 +155,7 @@ static enum gz_err read_case(const struct kept_suit *s, struct db *db, const jso
     if (brief == NULL) return GZ_MEMORY;
     /* Nothing of it is to be sent from here, and its last days are those of the list. */
     if (json_is_true(json_object_get(brief, "is_at_counter"))) return GZ_OK;
+    suit_standing_take_ruling(&at, brief);
     const bool is_in_hand = suit_has_papers_in_hand(&(struct suit){.state = s->head.state}, &at);
     struct case_row row = {s->head.reference, &at, brief, {0}, s->is_changed && is_in_hand};
     (void)(money_decode(json_member_bytes(brief, "total"), &row.total) == GZ_OK);

@@ -465,13 +465,15 @@ enum gz_err suit_board_loan(struct suit_board *b, const struct permit *who, stru
     return json_object_update(*out, detail) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-void suit_board_name_borrower(struct suit_board *b, int64_t suit_id, json_t *to)
+void suit_board_set_known(struct suit_board *b, int64_t suit_id, json_t *to)
 {
     DEFER(unlock_board) pthread_mutex_t *held = &b->lock;
     pthread_mutex_lock(held);
     if (bring_up_to_date(b) != GZ_OK || (size_t)suit_id >= b->suits_n) return;
     const struct listed_suit *s = b->suits[suit_id];
-    if (s == NULL || !s->kept.is_changed) return;
+    if (s == NULL) return;
     DEFER(json_unref) json_t *brief = kept_suit_brief(&s->kept);
-    (void)json_object_set(to, "borrower", json_object_get(brief, "borrower"));
+    (void)json_object_set(to, "entered_end", json_object_get(brief, "entered_end"));
+    if (s->kept.is_changed)
+        (void)json_object_set(to, "borrower", json_object_get(brief, "borrower"));
 }

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/board/entered_end.h"
 #include "app/litigation/board/listed_name.h"
 #include "app/litigation/board/review_queue.h"
 #include "app/litigation/board/suit_standing.h"
@@ -231,6 +232,7 @@ enum gz_err suit_set_filed(struct db *db, int64_t suit_id, json_t *to)
     json_t *filed = json_object_get(to, "filed");
     if (filed == NULL) return GZ_OK;
     TRY(suit_standing_get(db, suit_id, &at));
+    suit_standing_take_ruling(&at, to);
     return json_object_set_new(filed, "stage", json_string(case_stage_name(at.stage))) == 0
                ? GZ_OK
                : GZ_MEMORY;
@@ -241,6 +243,7 @@ static bool is_at_court(const json_t *row)
 {
     static const char *const states[] = {"received", "supplement_due", "accepted", "concluded"};
     const struct bytes       state = json_member_bytes(json_object_get(row, "filed"), "state");
+    if (fact_has_word(BYTES_LIT(SUIT_ENDS), json_member_bytes(row, "entered_end"))) return false;
     for (size_t i = 0; i < COUNT_OF(states); i++)
         if (bytes_eq(state, bytes_str(states[i]))) return true;
     return false;
@@ -312,6 +315,7 @@ static enum gz_err seal_suit(const struct litigation *l, const struct matter *m,
     TRY(set_facts(l, m, row));
     TRY(set_judged(l, s, suit, row));
     TRY(set_changed(l, s, row));
+    TRY(entered_end_set(l, s, m, row));
     TRY(suit_set_filed(l->db, s->id, row));
     if (!is_at_court(row)) TRY(set_suit_expiry(l, s, row));
     return overview_seal(l->bank, l->db, row, NULL, o);

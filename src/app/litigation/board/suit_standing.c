@@ -6,7 +6,9 @@
 #include "app/litigation/filing/asked_supplement.h"
 #include "app/litigation/filing/change_task.h"
 #include "app/litigation/filing/filing_news.h"
+#include "app/litigation/suit/entered_form.h"
 #include "base/time.h"
+#include "host/json_member.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/sealed_part.h"
 
@@ -95,6 +97,21 @@ enum gz_err suit_standing_get(struct db *db, int64_t suit_id, struct suit_standi
     *out = s;
     s.status = NULL;
     return GZ_OK;
+}
+
+void suit_standing_take_ruling(struct suit_standing *s, const json_t *brief)
+{
+    const char                *event = json_member_str(brief, "entered_end");
+    const struct entered_form *form = entered_form_of(event);
+    if (form == NULL || !s->is_filed || s->stage == CASE_STOPPED || s->stage == CASE_WITHDRAWN)
+        return;
+    s->ruling = form->title;
+    s->stage = strstr(event, "withdrawn") != NULL                                 ? CASE_WITHDRAWN
+               : strcmp(event, "decided") == 0 || strcmp(event, "effective") == 0 ? CASE_CONCLUDED
+                                                                                  : CASE_STOPPED;
+    s->change_due = (struct date){0};
+    s->told &=
+        ~(1u << FILING_TASK_FEE | 1u << FILING_TASK_SUPPLEMENT_DUE | 1u << FILING_TASK_CHANGED);
 }
 
 bool suit_wants_new_papers(const struct suit_standing *s)

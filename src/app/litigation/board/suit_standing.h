@@ -15,6 +15,7 @@ struct suit_standing {
     int64_t         handed_in_s; /* when the suit was last sent; 0: not yet */
     char            batch[FILING_BATCH_MAX + 1];
     struct hash     papers;         /* SM3 of the suit whose papers went there last */
+    const char     *ruling;         /* the words for an end that staff have entered; else NULL */
     bool            has_new_seal;   /* it wants new papers, and one was sealed since */
     bool            is_withdrawing; /* a request to withdraw it is under way or there */
     json_t         *status;         /* the court's newest on the suit; NULL: none */
@@ -26,6 +27,9 @@ struct suit_standing {
 };
 void        suit_standing_fini(struct suit_standing *s); /* for DEFER */
 enum gz_err suit_standing_get(struct db *db, int64_t suit_id, struct suit_standing *out);
+/* A ruling that came on paper has ended the suit, whatever the court's platform still says. brief:
+ * its overview, with what entered_end.h sets. */
+void        suit_standing_take_ruling(struct suit_standing *s, const json_t *brief);
 /* Does the court wait for mended papers? */
 bool        suit_wants_new_papers(const struct suit_standing *s);
 /* What was approved, with its seals, is not what the court was given. */

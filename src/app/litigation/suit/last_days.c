@@ -142,6 +142,23 @@ static enum gz_err append_row(const struct worded_row *w, struct bytes says, jso
     return failed ? GZ_MEMORY : GZ_OK;
 }
 
+/* A freeze outlasts its suit, so its row names none; but that suit's court renews it. */
+static void set_suit_of_thing(const json_t *life, json_t *row)
+{
+    const json_t *event;
+    size_t        i;
+    json_array_foreach(json_object_get(life, "events"), i, event)
+        if (json_member_is(event, "event", "preserved") &&
+            json_equal(json_object_get(event, "thing"), json_object_get(row, "thing")))
+            json_object_set(row, "thing_suit", json_object_get(event, "suit"));
+}
+
+const char *last_day_suit(const json_t *row)
+{
+    return json_member_str(row,
+                           json_is_string(json_object_get(row, "suit")) ? "suit" : "thing_suit");
+}
+
 enum gz_err last_days_of(const json_t *life, struct date day, const json_t *more, json_t **out)
 {
     DEFER(wiped_buf_fini) struct buf question = {0}, memory = {0}, says = {0};
@@ -159,6 +176,8 @@ enum gz_err last_days_of(const json_t *life, struct date day, const json_t *more
         TRY(say_subject(&w, &says));
         TRY(say_days(row, &says));
         TRY(append_row(&w, buf_bytes(&says), rows));
+        if (row->code == LAST_DAY_RENEW)
+            set_suit_of_thing(life, json_array_get(rows, json_array_size(rows) - 1));
     }
     entered_events_remark(life, day, rows);
     *out = json_incref(rows);

@@ -35,7 +35,7 @@ const entered = computed(() =>
 )
 const end = computed(() => (props.suit ? data.value?.ends[props.suit] : undefined))
 const isSuedAgain = computed(() => data.value?.suits.at(-1)?.reference !== props.suit)
-defineExpose({ end })
+defineExpose({ end, isLoaded: computed(() => !!data.value) })
 
 const section = ref<HTMLElement>()
 watch(

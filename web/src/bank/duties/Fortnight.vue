@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { Today } from '../today'
 
-/** This week and the next, with the rows that end on each day. A day narrows the list. */
+/** This week and the next, with how many duties end on each day. A day narrows the list. */
 defineProps<{ today: Today; chosen?: string }>()
 defineEmits<{ choose: [day: string | undefined] }>()
 </script>
@@ -15,15 +15,15 @@ defineEmits<{ choose: [day: string | undefined] }>()
         <button
           type="button"
           :class="{ rest: day.is_rest, now: day.date === today.today }"
-          :disabled="!day.rows && chosen !== day.date"
+          :disabled="!day.n && chosen !== day.date"
           :aria-pressed="chosen === day.date"
           @click="$emit('choose', chosen === day.date ? undefined : day.date)"
         >
           <span class="sr">{{ +day.date.slice(5, 7) }}月</span
           ><span class="num">{{ +day.date.slice(8) }}</span
           ><span class="sr">日{{ day.is_rest ? '，休息日' : '' }}</span
-          ><b class="num">{{ day.rows || '' }}</b
-          ><span v-if="day.rows" class="sr">件到期</span>
+          ><b class="num">{{ day.n || '' }}</b
+          ><span v-if="day.n" class="sr">件到期</span>
         </button>
       </li>
     </ol>

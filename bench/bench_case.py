@@ -1,0 +1,118 @@
+#!/usr/bin/python3
+"""How long the page of one long case takes: a loan with four years of monthly repayments, a docket
+of 100 entries up to the enforcement, in a bank with thousands of suits (copy_suits.c). All routes
+that the page asks are asked as a browser does: three at once, and the others when the first is
+there. One person sees all suits.
+
+    GUZHENG=build/guzheng bench/bench_case.py [SUITS]
+"""
+import statistics
+import sys
+import time
+from concurrent.futures import ThreadPoolExecutor
+from datetime import timedelta
+from pathlib import Path
+from typing import Any
+
+ROOT = Path(__file__).resolve().parents[1]
+sys.path.insert(0, str(ROOT / "tests/e2e"))
+from consortium import Consortium  # noqa: E402
+from habits import Loan, push  # noqa: E402
+from test_corrections import Branch  # noqa: E402
+
+from bench_looks import TODAY, due, record  # noqa: E402
+from bench_pages import Browser, add_copies, make_originals, wait_until  # noqa: E402
+from bench_today import processor_ms  # noqa: E402
+from table import head, row  # noqa: E402
+
+SUITS, MONTHS, PAID, ENTRIES, CALLS, BAR = 3000, 60, 48, 100, 30, "at most 200"
+FIRST, THEN = ["", "/papers", "/facts"], ["/days", "/course"]
+TRIAL: list[dict[str, Any]] = [
+    {"code": "service_failed", "party": 2}, {"code": "served", "party": 2},
+    {"code": "party_evidence", "party": 2}, {"code": "notice", "text": "举证通知书"},
+    {"code": "proof_due", "until": str(TODAY + timedelta(days=20))},
+    {"code": "preserved", "thing": "1", "result": "deposit"},
+    {"code": "hearing", "when": f"{TODAY + timedelta(days=25)}T09:00:00+08:00", "room": "第三法庭"}]
+JUDGMENT: list[dict[str, Any]] = [
+    {"code": "decision", "result": "judgment", "days": 10}, {"code": "decision_served", "party": 1},
+    {"code": "decision_served", "party": 2}, {"code": "effective"}, {"code": "enforcement"}]
+
+
+def long_loan(n: int) -> Loan:
+    begin = TODAY - timedelta(days=30 * MONTHS + 60)
+    days = [begin + timedelta(days=30 * month) for month in range(1, MONTHS + 1)]
+    terms = {"amount": f"{MONTHS * 5000}.00", "rate": "3.6", "term.end": str(days[-1])}
+    parts = [{"note_no": "JJ-1", "principal": "5000.00", "interest": f"{15 * (MONTHS - i)}.00"}
+             for i in range(MONTHS)]
+    return Loan(n, [
+        record("C", "contract", begin, {**terms, "term.start": str(begin), "day_base": "360",
+                                        "penalty_rate": "5.4", "compound_rule": "计收",
+                                        "rest_days": "不顺延", "repayment_method": "等额本金"}),
+        record("D", "drawdown", begin, {**terms, "note_no": "JJ-1"}),
+        *(record(f"P{i}", "repayment_plan", begin,
+                 {**parts[i], "instalment": str(i + 1), "due_date": str(day)})
+          for i, day in enumerate(days)),
+        *(record(f"R{i}", "repayment", day, {**parts[i], "penalty": "0.00"})
+          for i, day in enumerate(days[:PAID]))])
+
+
+def make_long_case(desk: Any, n: int, ending: list[dict[str, Any]]) -> str:
+    loan = long_loan(n)
+    push(desk.chain.api_port, [loan])
+    wait_until(lambda: "reference" in desk.ask("yu", "draft", loan.no)[1]["drafts"][0], 1)
+    reference = next(suit["reference"] for suit in desk.ask("yu", "list")[1]["suits"]
+                     if suit["contract_no"] == loan.no)
+    desk.ask("feng", "approve", reference, "--confirm")
+    desk.ask("yu", "file", reference)
+    desk.wait_state(reference, "filed")
+    with desk.court.lock:
+        desk.court.issue(reference, "受理案件通知书.pdf", b"%PDF-1.4\n")
+        status = desk.court.statuses[reference]
+        told = {"at": status["docket"][-1]["at"], "by": "clerk"}
+        steps = (TRIAL * ENTRIES)[:ENTRIES - len(status["docket"]) - len(ending)] + ending
+        status["docket"] += [{**told, **step} for step in steps]
+    desk.wait(reference, lambda filing: len(filing["status"]["docket"]) == ENTRIES)
+    return str(reference)
+
+
+def open_page(pool: ThreadPoolExecutor, browsers: dict[str, Browser], reference: str) -> float:
+    def ask(route: str) -> Any:
+        return pool.submit(browsers[route].get, f"suits/{reference}{route}")
+    begin = time.monotonic()
+    first = [ask(route) for route in FIRST]
+    first[0].result()
+    for answer in first + [ask(route) for route in THEN]:
+        answer.result()
+    return (time.monotonic() - begin) * 1000
+
+
+def measure(desk: Any, name: str, reference: str) -> None:
+    browsers = {route: Browser(desk, "yu") for route in FIRST + THEN}
+    with ThreadPoolExecutor(len(browsers)) as pool:
+        before_ms = processor_ms(desk.chain)
+        waits_ms = [open_page(pool, browsers, reference) for _ in range(CALLS)]
+    row(f"{name}: all routes, median of {CALLS}", statistics.median(waits_ms), 0, BAR)
+    row("  of processor, all threads", (processor_ms(desk.chain) - before_ms) / CALLS, 0, BAR)
+    for route, browser in browsers.items():
+        before_ms = processor_ms(desk.chain)
+        for _ in range(CALLS):
+            browser.get(f"suits/{reference}{route}")
+        row(f"  of that, suits/ID{route}", (processor_ms(desk.chain) - before_ms) / CALLS)
+
+
+def main() -> None:
+    suits = int(sys.argv[1]) if len(sys.argv) > 1 else SUITS
+    head(f"ms, a case's page: {suits} suits", "")
+    with Consortium() as chain:
+        desk = Branch(chain)
+        make_originals(desk)
+        cases = {"before its hearing": make_long_case(desk, 1, []),
+                 "in enforcement": make_long_case(desk, 2, JUDGMENT)}
+        add_copies(desk, suits)
+        wait_until(lambda: due(chain) == 0, 2)
+        for name, reference in cases.items():
+            measure(desk, name, reference)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,86 @@
+#include "app/litigation/board/choose_goer.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "app/litigation/board/duty_holder.h"
+#include "app/loan/loan_reach.h"
+#include "host/json_member.h"
+#include "host/json_path.h"
+#include "store/evidence/audit.h"
+
+struct goer_search {
+    struct loan_branch lent_by;
+    struct bytes       house;
+    struct buf        *choices;
+};
+
+bool goer_is_agent(const json_t *suit, const char *person)
+{
+    const json_t *agent;
+    size_t        i;
+    json_array_foreach(json_path_get(suit, "plaintiff/agents"), i, agent)
+        if (json_member_is(agent, "name", person)) return true;
+    return false;
+}
+
+static enum gz_err add_agent_choice(const char *name, struct buf *choices)
+{
+    struct goer_choice c = {0};
+    if (name[0] == 0 || strlen(name) > GOER_NAME_MAX) return GZ_OK;
+    (void)snprintf(c.goer.person, sizeof c.goer.person, "%s", name);
+    (void)snprintf(c.label, sizeof c.label, "%s（代理人）", c.goer.person);
+    return buf_add(choices, (struct bytes){(const uint8_t *)&c, sizeof c});
+}
+
+/* An agent who works here is listed once, with his account. */
+static enum gz_err add_colleague_choice(void *search, const struct account *a)
+{
+    const struct goer_search *s = search;
+    struct goer_choice       *all = (void *)s->choices->p;
+    struct goer_choice        c = {.goer.account = a->id};
+    const struct permit       his = account_permit(a, ACT_SUIT_LIST);
+    const struct bytes        unit = permit_unit(&his);
+    if (!duty_suits_account("hearing", &s->lent_by, a, s->house)) return GZ_OK;
+    (void)snprintf(c.goer.person, sizeof c.goer.person, "%s", a->person);
+    (void)snprintf(c.label, sizeof c.label, "%s（%.*s）", a->person, (int)unit.n, unit.p);
+    for (size_t i = 0; i < s->choices->n / sizeof c; i++) {
+        if (all[i].goer.account == 0 && strcmp(all[i].goer.person, a->person) == 0) {
+            all[i].goer.account = a->id;
+            return GZ_OK;
+        }
+        if (strcmp(all[i].label, c.label) == 0)
+            (void)snprintf(c.label, sizeof c.label, "%s（账号 %s）", a->person, a->name);
+    }
+    return buf_add(s->choices, (struct bytes){(const uint8_t *)&c, sizeof c});
+}
+
+enum gz_err goer_choices_read(const struct litigation *l, const struct permit *who,
+                              const struct hearing *h, const json_t *suit, struct buf *out)
+{
+    struct goer_search s = {.house = who->house, .choices = out};
+    const json_t      *agent;
+    size_t             i;
+    json_array_foreach(json_path_get(suit, "plaintiff/agents"), i, agent)
+        TRY(add_agent_choice(json_member_str(agent, "name"), out));
+    TRY(loan_branch_of(l->bank, l->db, h->loan_id, &s.lent_by));
+    return account_list(l->db, add_colleague_choice, &s);
+}
+
+enum gz_err goer_choose(struct db *db, const struct account *by, const struct hearing *h,
+                        struct hearing_goer goer, struct time now)
+{
+    DEFER(buf_fini) struct buf detail = {0};
+    const char                *suit = json_member_str(h->facts, "suit");
+    goer.chosen_for = h->at.on;
+    TRY(buf_add_all(&detail, suit, " ", json_member_str(h->facts, "on"), " ",
+                    goer.person[0] == 0 ? "-" : goer.person));
+    DB_BEGIN(db);
+    TRY(hearing_goer_put(db, h->loan_id, suit, &goer));
+    TRY(audit_add(db, &(struct audit){.at_ms = time_to_ms(now),
+                                      .action = BYTES_LIT("hearing_goer_chosen"),
+                                      .matter = json_member_bytes(h->facts, "loan"),
+                                      .who = bytes_str(by->name),
+                                      .detail = buf_bytes(&detail)}));
+    return db_commit(db);
+}

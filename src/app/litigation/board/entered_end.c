@@ -1,0 +1,51 @@
+#include "app/litigation/board/entered_end.h"
+
+#include "app/evidence/enter_record.h"
+#include "app/litigation/suit/entered_events.h"
+#include "app/litigation/suit/loan_life.h"
+#include "app/litigation/suit/suit_progress.h"
+#include "base/beijing.h"
+#include "host/host.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "store/litigation/loan_news.h"
+
+#define JUDGED_EVENTS "decided effective"
+
+static bool has_entered(const json_t *entries, const char *suit, const char *events)
+{
+    const json_t *entry;
+    size_t        i;
+    json_array_foreach(entries, i, entry)
+        if (json_member_is(entry, "suit", suit) && json_member_is(entry, "state", "counts") &&
+            event_is_among(entry, events))
+            return true;
+    return false;
+}
+
+static enum gz_err find_entered_end(const struct litigation *l, const struct suit *s,
+                                    const struct matter *m, json_t *to)
+{
+    DEFER(loan_facts_fini) struct loan_facts f = {0};
+    DEFER(json_unref) json_t                *entries = NULL, *life = NULL;
+    TRY(loan_facts_read_unlimited(l->bank, l->db, bytes_str(m->handle), &f));
+    TRY(entered_events_read(l->db, &f, &entries));
+    if (!has_entered(entries, s->reference, JUDGED_EVENTS " " SUIT_ENDS)) return GZ_OK;
+    TRY(loan_life_read(l, s->matter_id, date_in_beijing(clock_now()), &life));
+    const json_t *end = suit_progress_end(life, s->reference);
+    if (end == NULL && has_entered(entries, s->reference, JUDGED_EVENTS))
+        end = suit_progress_last(life, s->reference, JUDGED_EVENTS);
+    json_member_set(to, "entered_end", json_member_bytes(end, "event"));
+    return GZ_OK;
+}
+
+/* Most loans have no entry at all, and each news of a court makes their overview anew. A loan that
+ * cannot be read has its row on the page of today, and stays in the lists. */
+enum gz_err entered_end_set(const struct litigation *l, const struct suit *s,
+                            const struct matter *m, json_t *to)
+{
+    bool has_entries;
+    TRY(loan_has_kind(l->db, s->matter_id, BYTES_LIT(ENTERED_KIND), &has_entries));
+    const enum gz_err e = has_entries ? find_entered_end(l, s, m, to) : GZ_OK;
+    return e == GZ_CORRUPT ? GZ_OK : e;
+}

@@ -1,0 +1,12 @@
+/* How a suit has ended by a ruling or a judgment that came on paper, for the lists. */
+#pragma once
+#include <jansson.h>
+
+#include "app/litigation/litigation.h"
+#include "store/evidence/matter.h"
+#include "store/litigation/suit.h"
+
+/* Sets "entered_end" to that event, if staff have entered it and no court has taken the suit up
+ * again. m: the suit's loan. Outside of a transaction and of the key gate. */
+enum gz_err entered_end_set(const struct litigation *l, const struct suit *s,
+                            const struct matter *m, json_t *to);

@@ -1,0 +1,172 @@
+#include "app/litigation/board/hearing_list.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/litigation/board/board_value.h"
+#include "app/loan/loan_reach.h"
+#include "base/time.h"
+#include "host/json_member.h"
+
+/* --- one -------------------------------------------------------------------------------------- */
+
+void hearing_fini(struct hearing *h)
+{
+    json_decref(h->facts);
+    h->facts = NULL;
+}
+
+static json_t *hearing_facts(const json_t *life, const json_t *row)
+{
+    static const char *const told[] = {"court", "room", "judge", "case_number"};
+    const char              *reference = json_member_str(row, "suit");
+    const json_t            *suit = json_object_get(json_object_get(life, "suits"), reference);
+    json_t *facts = json_pack("{s:s, s:s, s:s, s:s, s:b}", "loan", json_member_str(life, "id"),
+                              "suit", reference, "on", json_member_str(row, "last"), "borrower",
+                              json_member_str(life, "borrower"), "is_entered",
+                              json_is_true(json_object_get(suit, "is_entered")));
+    json_member_set(facts, "hour", json_member_bytes(row, "time"));
+    for (size_t i = 0; i < COUNT_OF(told); i++)
+        json_member_set(facts, told[i], json_member_bytes(suit, told[i]));
+    return facts;
+}
+
+enum gz_err hearing_read(struct db *db, int64_t loan_id, const json_t *life, const json_t *row,
+                         struct hearing *out)
+{
+    struct hearing h = {.loan_id = loan_id, .at.on = board_date(row, "last"), .is_reached = true};
+    TRY(hearing_goer_get(db, loan_id, json_member_str(row, "suit"), &h.goer));
+    h.facts = hearing_facts(life, row);
+    if (h.facts == NULL) return GZ_MEMORY;
+    if (time_minute_decode(json_member_bytes(row, "time"), &h.at.minute) != GZ_OK)
+        h.at.minute = HEARING_NO_HOUR;
+    h.at.court = bytes_str(json_member_str(h.facts, "court"));
+    h.at.room = bytes_str(json_member_str(h.facts, "room"));
+    *out = h;
+    return GZ_OK;
+}
+
+/* --- all -------------------------------------------------------------------------------------- */
+
+void hearing_list_fini(struct hearing_list *l)
+{
+    struct hearing *all = (void *)l->hearings.p;
+    for (size_t i = 0; i < l->hearings.n / sizeof *all; i++) hearing_fini(&all[i]);
+    buf_fini(&l->hearings);
+}
+
+static enum gz_err add_hearing_rows(struct hearing_list *l, const struct listed_days *loan,
+                                    const json_t *rows)
+{
+    const json_t *row;
+    size_t        i;
+    json_array_foreach(rows, i, row) {
+        if (!json_member_is(row, "code", "hearing")) continue;
+        DEFER(hearing_fini) struct hearing h = {0};
+        TRY(hearing_read(l->db, loan->loan_id, loan->life, row, &h));
+        h.is_reached = l->who == NULL || loan_is_reached(l->who, loan->lent_by);
+        TRY(buf_add(&l->hearings, (struct bytes){(const uint8_t *)&h, sizeof h}));
+        h.facts = NULL;
+    }
+    return GZ_OK;
+}
+
+enum gz_err hearing_list_add_days(void *list, const struct listed_days *loan)
+{
+    TRY(add_hearing_rows(list, loan, loan->rows));
+    return add_hearing_rows(list, loan, loan->ahead);
+}
+
+static int compare_hearings(const void *x, const void *y)
+{
+    const struct hearing *a = x, *b = y;
+    const int64_t         days = date_to_days(a->at.on) - date_to_days(b->at.on);
+    if (days != 0) return days < 0 ? -1 : 1;
+    if (a->at.minute != b->at.minute) return a->at.minute - b->at.minute;
+    return (a->loan_id > b->loan_id) - (a->loan_id < b->loan_id);
+}
+
+void hearing_list_sort(struct hearing_list *l)
+{
+    const size_t n = l->hearings.n / sizeof(struct hearing);
+    if (n > 0) qsort(l->hearings.p, n, sizeof(struct hearing), compare_hearings);
+}
+
+enum gz_err hearing_list_read(struct hearing_list *l, struct days_board *days, struct date today)
+{
+    TRY(days_board_each(days, NULL, today, hearing_list_add_days, l));
+    hearing_list_sort(l);
+    return GZ_OK;
+}
+
+/* How many the day has, from *first on. */
+static size_t hearings_of_day(const struct hearing_list *l, struct date on,
+                              const struct hearing **first)
+{
+    const struct hearing *all;
+    const size_t          n = hearing_list_all(l, &all);
+    size_t                at = 0, count = 0;
+    for (size_t end = n; at < end;) {
+        const size_t middle = at + (end - at) / 2;
+        if (date_to_days(all[middle].at.on) < date_to_days(on)) at = middle + 1;
+        else end = middle;
+    }
+    while (at + count < n && memcmp(&all[at + count].at.on, &on, sizeof on) == 0) count++;
+    *first = count == 0 ? NULL : &all[at];
+    return count;
+}
+
+static bool is_of_suit(const struct hearing *h, int64_t loan_id, const char *suit)
+{
+    return h->loan_id == loan_id && json_member_is(h->facts, "suit", suit);
+}
+
+const struct hearing *hearing_list_find(const struct hearing_list *l, int64_t loan_id,
+                                        const char *suit, struct date on)
+{
+    const struct hearing *day;
+    for (size_t i = hearings_of_day(l, on, &day); i-- > 0;)
+        if (is_of_suit(&day[i], loan_id, suit)) return &day[i];
+    return NULL;
+}
+
+/* --- two that one person cannot reach --------------------------------------------------------- */
+
+/* An agent is often a colleague too, and is known by his name alone. */
+static bool is_same_goer(const struct hearing_goer *a, const struct hearing_goer *b)
+{
+    if (a->account != 0 && b->account != 0) return a->account == b->account;
+    return a->person[0] != 0 && strcmp(a->person, b->person) == 0;
+}
+
+const struct hearing *hearing_list_clash(const struct hearing_list *l, const struct hearing *h,
+                                         const struct hearing_goer *goer)
+{
+    const struct hearing *day, *found = NULL;
+    const size_t          n = hearings_of_day(l, h->at.on, &day);
+    enum hearing_clash    worst = CLASH_NONE;
+    for (size_t i = 0; i < n; i++) {
+        if (!is_same_goer(goer, &day[i].goer) ||
+            is_of_suit(&day[i], h->loan_id, json_member_str(h->facts, "suit")))
+            continue;
+        const enum hearing_clash clash = hearing_clash_of(&h->at, &day[i].at);
+        if (clash <= worst) continue;
+        worst = clash;
+        found = &day[i];
+    }
+    return found;
+}
+
+enum gz_err hearing_say_clash(const struct hearing *h, const struct hearing *other, struct buf *out)
+{
+    static const char *const ends[] = {[CLASH_NONE] = "",
+                                       [CLASH_UNSURE] = "，几点开庭还不清楚，请问法院",
+                                       [CLASH_TOO_FAR] = "，赶不到",
+                                       [CLASH_SAME_TIME] = "，时间冲突"};
+    const char              *hour = json_member_str(other->facts, "hour");
+    const char              *court = json_member_str(other->facts, "court");
+    TRY(buf_add_str(out, "同一天"));
+    if (hour[0] != 0) TRY(buf_add_all(out, " ", hour, " "));
+    if (court[0] != 0) TRY(buf_add_all(out, "在", court, json_member_str(other->facts, "room")));
+    return buf_add_all(out, "另有开庭", ends[hearing_clash_of(&h->at, &other->at)]);
+}

@@ -1,0 +1,34 @@
+#include "litigation/hearing_clash.h"
+
+#include <stdlib.h>
+
+#include "base/err.h"
+
+static bool is_held_on_line(struct bytes room)
+{
+    static const struct bytes signs[] = {BYTES_LIT("网上"), BYTES_LIT("在线"), BYTES_LIT("线上"),
+                                         BYTES_LIT("互联网")};
+    for (size_t at = 0; at < room.n; at++)
+        for (size_t i = 0; i < COUNT_OF(signs); i++)
+            if (bytes_starts(bytes_slice(room, at, room.n), signs[i])) return true;
+    return false;
+}
+
+static bool is_known_same(struct bytes a, struct bytes b)
+{
+    return a.n > 0 && bytes_eq(a, b);
+}
+
+enum hearing_clash hearing_clash_of(const struct hearing_slot *a, const struct hearing_slot *b)
+{
+    const bool is_one_court = is_known_same(a->court, b->court);
+    const bool has_on_line = is_held_on_line(a->room) || is_held_on_line(b->room);
+    if (date_to_days(a->on) != date_to_days(b->on)) return CLASH_NONE;
+    /* Several judges of a court sit on line at once. */
+    if (is_one_court && is_known_same(a->room, b->room) && !has_on_line) return CLASH_NONE;
+    if (a->minute == HEARING_NO_HOUR || b->minute == HEARING_NO_HOUR) return CLASH_UNSURE;
+    const int apart = abs(a->minute - b->minute);
+    if (apart < HEARING_MINUTES) return CLASH_SAME_TIME;
+    if (is_one_court || has_on_line) return CLASH_NONE;
+    return apart < HEARING_MINUTES + HEARING_TRAVEL_MINUTES ? CLASH_TOO_FAR : CLASH_NONE;
+}

@@ -1,0 +1,29 @@
+"""For course.test.js: the sandbox's case system behind the platform. Its cases take no step but
+their registration by themselves."""
+import json
+import subprocess
+import sys
+import time
+
+from consortium import ROOT
+from desk_sentences import plain_loan
+
+
+def prepare(world):
+    port, data = world.chain.base_port + 6, world.chain.folder / "portfolio"
+    subprocess.run([ROOT / "tools/demo/make_portfolio.py", "--loans", "2", "--now",
+                    str(int(time.time())), "--originals", "first", data],
+                   check=True, capture_output=True)
+    (data / "behaviour.json").write_text(json.dumps({"settings": {"court_step_s": 0}}), "utf-8")
+    key = world.platform.with_name("case.key")
+    key.write_text("ajgl-exchange-2026\n", "ascii")
+    key.chmod(0o600)
+    world.told["CASES"] = f"http://127.0.0.1:{port}"
+    world.configure(world.platform, f"case_system_url: {world.told['CASES']}",
+                    f"case_system: {ROOT}/data/court/case-system-2020.json",
+                    "case_system_key: case.key")
+    with open(world.chain.folder / "cases.log", "ab") as log:
+        world.chain.children["cases"] = subprocess.Popen(
+            [sys.executable, ROOT / "sandbox/run.py", "--port", str(port), "--data", data,
+             "--layout", "2", "--behaviour", data / "behaviour.json"], stdout=log, stderr=log)
+    (world.folder / "loan.json").write_text(json.dumps(plain_loan().items), "utf-8")

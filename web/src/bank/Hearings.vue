@@ -1,0 +1,144 @@
+<script setup lang="ts">
+import { computed, nextTick, ref } from 'vue'
+import Blank from '../common/Blank.vue'
+import { taken } from '../common/client'
+import { left, weekday } from '../common/format'
+import { useLoad } from '../common/load'
+import { may, session } from '../common/session'
+import { bank } from './client'
+import type { Hearing } from './course/types'
+import Acts from './parts/Acts.vue'
+import Head from './parts/Head.vue'
+import { day } from './parts/day'
+import { sendAct } from './parts/send'
+import type { Act, Values } from './parts/types'
+
+/** All coming hearings and who goes, so that two which one person cannot reach stand together. */
+const { data, error, reload } = useLoad(() => taken(bank.GET('/api/hearings')), 60)
+const hearings = computed(() => data.value?.hearings ?? [])
+const title = computed(() => {
+  const first = hearings.value.find((one) => !one.goer || one.clash)
+  if (first?.clash) return `${day(first.on)}${first.goer}有两个庭，要换人`
+  if (first) return `${day(first.on)}的开庭还没有定谁去`
+  if (!data.value) return '开庭安排'
+  return hearings.value.length ? `${hearings.value.length} 个庭都定了人` : '没有要开的庭'
+})
+const keyOf = (one: Hearing) => `${one.loan} ${one.suit}`
+const pageOf = (one: Hearing) =>
+  one.is_entered ? `/loans/${one.loan}?right=hearing` : `/suits/${one.suit}?view=course`
+
+/** Who may go depends on the suit, so the form is fetched when somebody asks for it. */
+const choosing = ref<{ key: string; acts: Act[] }>()
+const form = ref<InstanceType<typeof Acts>[]>()
+const said = ref<{ says: string; isBad?: boolean }>()
+const choose = async (one: Hearing) => {
+  const params = { path: { id: one.loan }, query: { suit: one.suit } }
+  said.value = choosing.value = undefined
+  try {
+    const { acts = [] } = await taken(bank.GET('/api/suits/{id}/hearing', { params }))
+    choosing.value = { key: keyOf(one), acts }
+    await nextTick()
+    if (acts[0]) await form.value?.[0]?.start(acts[0])
+  } catch (refused) {
+    said.value = { says: (refused as Error).message, isBad: true }
+  }
+}
+const attend = async (one: Hearing, act: Act, values: Values) => {
+  const url = `/api/suits/${one.loan}/hearing`
+  const answer = await sendAct<{ says: string; has_clash: boolean }>(url, act, values)
+  await reload()
+  said.value = { says: `${one.borrower}：${answer.says}`, isBad: answer.has_clash }
+  choosing.value = undefined
+}
+const print = () => window.print()
+</script>
+
+<template>
+  <Head :title="title">
+    没有人到庭，案件按撤诉处理。日历文件里只有法院和案号；改期以后请重新存一次。
+    <template v-if="hearings.length" #do>
+      <el-button @click="print">打印</el-button>
+      <el-button v-if="data?.mine" tag="a" href="/api/hearings/calendar?whose=mine" download
+        >我去的 {{ data.mine }} 个放进日历</el-button
+      >
+      <el-button tag="a" href="/api/hearings/calendar" download>全部放进日历</el-button>
+    </template>
+  </Head>
+  <p v-if="said" class="said no-print" :class="said.isBad ? 'urgent' : 'soft'" role="status">
+    {{ said.says }}
+  </p>
+  <section class="panel wide" tabindex="0" aria-label="开庭">
+    <Blank v-if="error" kind="error" title="开庭安排没有取到" :says="error">
+      <el-button size="small" @click="reload">重新取</el-button>
+    </Blank>
+    <Blank v-else-if="!data" kind="loading" />
+    <Blank
+      v-else-if="!hearings.length"
+      kind="empty"
+      title="法院排定开庭以后，会列在这里"
+      says="邮寄来的传票，请在那件诉讼的“期限”里登记。"
+    />
+    <table v-if="hearings.length" class="sheet">
+      <thead>
+        <tr>
+          <th>日子</th>
+          <th>几点</th>
+          <th>法院和法庭</th>
+          <th>被告和案号</th>
+          <th>谁去</th>
+        </tr>
+      </thead>
+      <tbody v-for="one in hearings" :key="keyOf(one)">
+        <tr>
+          <td class="nowrap">
+            {{ day(one.on) }} 周{{ weekday(one.on) }}
+            <span class="note">{{ left(session!.today, one.on) }}</span>
+          </td>
+          <td class="num">
+            <b>{{ one.hour ?? '见传票' }}</b>
+          </td>
+          <td>
+            {{ one.court ?? '见传票' }}
+            <p class="note">{{ one.room }} {{ one.judge && `审判员 ${one.judge}` }}</p>
+          </td>
+          <td>
+            <RouterLink :to="pageOf(one)">{{ one.borrower || one.suit }}</RouterLink>
+            <p class="note nowrap">{{ one.case_number }}</p>
+          </td>
+          <td>
+            <span :class="{ urgent: !one.goer }">{{ one.goer ?? '还没有人' }}</span>
+            <button
+              v-if="may('suit.assign')"
+              type="button"
+              class="link no-print"
+              @click="choose(one)"
+            >
+              {{ one.goer ? '换人' : '定谁去' }}<span class="sr">：{{ one.borrower }}</span>
+            </button>
+            <p v-if="one.clash" class="urgent">{{ one.clash }}</p>
+            <p v-if="one.is_moved" class="soon">为原来的日子定的，请告诉他</p>
+          </td>
+        </tr>
+        <tr v-if="choosing?.key === keyOf(one)" class="no-print">
+          <td colspan="5">
+            <Acts
+              ref="form"
+              :acts="choosing.acts"
+              small
+              :run="(act, values) => attend(one, act, values)"
+            />
+          </td>
+        </tr>
+      </tbody>
+    </table>
+  </section>
+</template>
+
+<style scoped>
+.said {
+  margin-bottom: var(--s4);
+}
+td .link {
+  margin-left: 12px;
+}
+</style>

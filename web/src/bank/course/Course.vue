@@ -1,0 +1,102 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import Blank from '../../common/Blank.vue'
+import Mark from '../../common/Mark.vue'
+import { taken } from '../../common/client'
+import { useLoad } from '../../common/load'
+import { bank } from '../client'
+import Acts from '../parts/Acts.vue'
+import { day } from '../parts/day'
+import { sendAct } from '../parts/send'
+import type { Act, Values } from '../parts/types'
+import Steps from './Steps.vue'
+
+/** 进程: what the court does with a suit, the newest stage first, each with the day of the event
+ * itself. A new `seen` says that the suit may have changed. */
+const props = defineProps<{ reference: string; seen?: unknown }>()
+defineEmits<{ changed: [] }>()
+const { data, error, reload } = useLoad(() =>
+  taken(bank.GET('/api/suits/{id}/course', { params: { path: { id: props.reference } } })),
+)
+watch(() => props.seen, reload)
+const stages = computed(() => data.value?.stages ?? [])
+
+const said = ref('')
+const attend = async (act: Act, values: Values) => {
+  said.value = (await sendAct(`/api/suits/${props.reference}/hearing`, act, values)).says ?? ''
+  await reload()
+}
+</script>
+
+<template>
+  <div class="stack course">
+    <Blank v-if="error" class="panel" kind="error" title="进程没有取到" :says="error">
+      <el-button size="small" @click="reload">重新取</el-button>
+    </Blank>
+    <Blank v-else-if="!data" class="panel" kind="loading" />
+    <Blank
+      v-else-if="!stages.length"
+      class="panel"
+      kind="empty"
+      title="法院还没有收件"
+      says="收件以后，法院的每一步都列在这里。"
+    />
+    <ol v-if="stages.length" class="panel" aria-label="法院的进程">
+      <li v-for="stage in stages" :key="stage.key" class="stage">
+        <h2>{{ stage.name }}</h2>
+        <div class="what">
+          <p class="state">
+            <Mark :tone="stage.tone">{{ stage.state }}</Mark>
+            <b v-if="stage.on" class="num"
+              >{{ stage.is_last_day ? '到 ' : '' }}{{ day(stage.on) }} {{ stage.hour }}</b
+            >
+          </p>
+          <p v-if="stage.says" class="soft">{{ stage.says }}</p>
+          <dl v-if="stage.facts.length" class="pairs">
+            <template v-for="(fact, i) in stage.facts" :key="i">
+              <dt>{{ fact.name }}</dt>
+              <dd :class="{ urgent: fact.tone === 'bad' }">{{ fact.says }}</dd>
+            </template>
+          </dl>
+          <Acts v-if="stage.acts.length" :acts="stage.acts" small :run="attend" />
+          <p v-if="stage.key === 'hearing' && said" class="soft" role="status">{{ said }}</p>
+          <Steps :steps="stage.steps" />
+        </div>
+      </li>
+    </ol>
+  </div>
+</template>
+
+<style scoped>
+.course {
+  grid-template-columns: minmax(0, 1fr);
+}
+.stage {
+  display: grid;
+  grid-template-columns: 104px minmax(0, 1fr);
+  gap: 4px 16px;
+  padding: 14px 20px;
+}
+.stage + .stage {
+  border-top: 1px solid var(--line);
+}
+h2 {
+  font-size: var(--t-body);
+}
+.what {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: 8px;
+  font-size: var(--t-table);
+}
+.state {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 4px 12px;
+  align-items: center;
+}
+.pairs dt {
+  max-width: 16em;
+  white-space: normal;
+}
+</style>

@@ -1,0 +1,93 @@
+// Two suits after their case numbers: what the case system tells stands in 进程, somebody is sent to
+// each hearing, and the last days lead to the forms of their motions.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { checkPage } from '../world.js'
+import { narrow } from './calls.js'
+import { act, approve, ask, atStage, clerk, day, fill, must, press, until } from './mending.js'
+import { goTo, playRows, yu } from './rows.js'
+
+const loans = playRows([], ['one', 'two'])
+
+const register = async (loan) => {
+  const { reference } = await must('yu', `suits/${loan.id}/draft`, {})
+  await approve(reference)
+  await must('yu', `suits/${reference}/file`, {})
+  await atStage(reference, 'review')
+  clerk('accept', reference)
+  loan.reference = reference
+  loan.number = await until(
+    async () => (await must('yu', `suits/${reference}`)).filed.case_number,
+    'the case number',
+  )
+}
+const tell = async ({ number }, what, says) => {
+  const init = { method: 'POST', headers: { 'Content-Type': 'application/json' } }
+  const body = JSON.stringify({ number, what, says })
+  const [code, why] = Object.values(
+    await (await fetch(`${process.env.CASES}/ajgl/djjd`, { ...init, body })).json(),
+  )
+  assert.equal(code, 200, why)
+}
+const hears = async (loan, ago, hour, room) => {
+  await tell(loan, '开庭', { hearing: `${day(ago)} ${hour}`, room, judge: '傅嘉懿' })
+  const isIt = (one) => one.suit === loan.reference && one.on === day(ago) && one.hour === hour
+  await until(async () => (await must('yu', 'hearings')).hearings.some(isIt), 'the hearing')
+}
+const duties = async (code) =>
+  (await must('yu', 'today?open=all')).duties.filter((duty) => duty.code === code)
+const stage = (name) =>
+  yu.locator('#view li', { has: yu.getByRole('heading', { name, exact: true }) })
+
+test('the course comes first, with who was served and who was not', async () => {
+  const { one, two } = loans
+  await Promise.all([register(one), register(two)])
+  assert.equal((await ask('yu', `suits/${one.reference}/hearing`, { who: '谁' })).http, 409)
+  await tell(two, '送达', { who: '林晓蓝', result: '已签收' })
+  await tell(one, '送达', { who: '林晓蓝', result: '退回：原址查无此人' })
+  await tell(one, '举证期限', { until: day(-10) })
+  await tell(one, '保全', { thing: '1', kind: '存款', until: day(-25) })
+  await hears(one, -12, '09:00', '第三法庭')
+  await goTo(yu, `/suits/${one.reference}`)
+  await stage('立案').getByText(one.number).first().waitFor()
+  assert.match(await stage('送达').innerText(), /林晓蓝\s+\S+没有送到/)
+  const { stages } = await must('yu', `suits/${two.reference}/course`)
+  assert.equal(stages.find(({ key }) => key === 'service').state, '都送达了')
+  assert.match(await stage('开庭').innerText(), /还没有定谁去[^]*09:00[^]*第三法庭[^]*傅嘉懿/)
+  await checkPage(yu, 'course')
+  await narrow(yu, 'course')
+  await press(stage('送达'), '更正地址')
+  await yu.getByRole('link', { name: '写申请书告知法院' }).waitFor()
+})
+
+test('who goes is chosen, and is told when a court moves a hearing into his way', async () => {
+  const { one, two } = loans
+  await goTo(yu, '/today')
+  await yu.getByRole('link', { name: '定谁去' }).click()
+  await act(stage('开庭'), '定谁去', { 谁去: '冯志强' })
+  await stage('开庭').getByText('授权委托书上没有冯志强').waitFor()
+  const far = await ask('yu', `suits/${one.reference}/hearing`, { who: '曹文博（澜屿支行）' })
+  assert.equal(far.http, 400)
+  assert.deepEqual((await must('cao', 'hearings')).hearings, [])
+
+  await hears(two, -50, '09:30', '第一法庭')
+  await goTo(yu, '/hearings')
+  await press(yu.getByRole('table'), '定谁去')
+  await fill(yu.getByRole('table'), { 谁去: '冯志强' })
+  await yu.getByRole('heading', { name: '2 个庭都定了人' }).waitFor()
+  await hears(two, -12, '09:30', '第一法庭')
+  assert.deepEqual(
+    (await duties('hearing')).map(({ act, n, to }) => [act, n, to]),
+    [['换人', 2, '/hearings']],
+  )
+  await yu.reload()
+  await yu.getByText(/同一天 09:00 在.*第三法庭另有开庭，时间冲突/).waitFor()
+  await press(yu.getByRole('table'), '换人')
+  await yu.getByText('冯志强同一天 09:30').waitFor()
+  await checkPage(yu, 'hearings')
+  await narrow(yu, 'hearings')
+  await fill(yu.getByRole('table'), { 谁去: '于雅静' })
+  const href = await yu.getByRole('link', { name: '我去的 1 个' }).getAttribute('href')
+  const file = await yu.evaluate(async (url) => (await fetch(url)).text(), href)
+  assert.deepEqual(file.match(/^DTSTART.*Z/gm), [`DTSTART:${day(-12).replaceAll('-', '')}T010000Z`])
+})
