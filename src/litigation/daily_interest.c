@@ -7,8 +7,7 @@ static bool is_digit(uint8_t c)
     return c >= '0' && c <= '9';
 }
 
-/* "6.525" → 65250000000. */
-static enum gz_err read_rate(struct bytes text, int64_t *out)
+enum gz_err rate_decode(struct bytes text, int64_t *out)
 {
     int64_t rate = 0;
     int     places = -1; /* behind the point; -1: before it */
@@ -21,7 +20,8 @@ static enum gz_err read_rate(struct bytes text, int64_t *out)
         }
     }
     if (text.n == 0 || places == 0) return GZ_MALFORMED;
-    for (int i = places < 0 ? 0 : places; i < PLACES; i++) rate *= 10;
+    for (int i = places < 0 ? 0 : places; i < PLACES && rate <= 2 * RATE_WHOLE; i++) rate *= 10;
+    if (rate > 2 * RATE_WHOLE) return GZ_MALFORMED;
     *out = rate;
     return GZ_OK;
 }
@@ -31,8 +31,7 @@ enum gz_err daily_interest_add(struct daily_interest *d, struct money overdue, s
 {
     int64_t r;
     if (day_base != YEAR_SHORT && day_base != YEAR_WHOLE) return GZ_MALFORMED;
-    TRY(read_rate(rate, &r));
-    if (r > 2 * RATE_WHOLE) return GZ_MALFORMED;
+    TRY(rate_decode(rate, &r));
     d->sum += (exact)money_fen(overdue) * r * (YEAR_SHORT * YEAR_WHOLE / day_base);
     return GZ_OK;
 }

@@ -3,6 +3,9 @@
 #pragma once
 #include "litigation/fen.h"
 
+/* "6.525" → 65250000000, as rate_encode writes it. GZ_MALFORMED: another form, or over 200 %. */
+enum gz_err rate_decode(struct bytes text, int64_t *out);
+
 /* Begins as {0}. */
 struct daily_interest {
     exact sum; /* fen × rate × 360 × 365 ÷ days of the year */

@@ -76,6 +76,7 @@ static const struct record_brief {
     {"image.recognition", {"image_kind", "subject.name"}},
     {"case.scan", {"image_kind", "subject.name"}},
     {"case.event", {"title", "party.name"}},
+    {"case.judgment", {"title", "party.name"}},
     {"case.exhibit", {"title"}},
     {"case.collection", {"systems"}},
     {"consent.grant", {"agreement", "subject.name"}},

@@ -109,7 +109,8 @@ static enum gz_err place_in_loan(const struct record_entering *x, int64_t loan_i
 }
 
 /* Event numbers are each source's own, so it goes under the source of the record that it is of.
- * GZ_CONFLICT: it would correct an entry of the list of last days, which would go on counting. */
+ * GZ_CONFLICT: it would correct an entry of last days or of a judgment, which would go on counting.
+ */
 static enum gz_err place_at_record(const struct record_entering *x, struct bytes about,
                                    const char *field, const struct entered_item *it)
 {
@@ -117,7 +118,8 @@ static enum gz_err place_at_record(const struct record_entering *x, struct bytes
     struct record_origin             origin;
     TRY(record_get(x->db, about, &target));
     TRY(loan_admit(x->bank, x->db, x->permit, target.matter_id));
-    if (strcmp(field, "corrects") == 0 && strcmp(target.kind, ENTERED_KIND) == 0)
+    if (strcmp(field, "corrects") == 0 &&
+        (strcmp(target.kind, ENTERED_KIND) == 0 || strcmp(target.kind, JUDGMENT_KIND) == 0))
         return GZ_CONFLICT;
     TRY(search_origin(x->db, &target, &origin));
     TRY(set_field(it, field, bytes_str(origin.number)));
@@ -127,7 +129,9 @@ static enum gz_err place_at_record(const struct record_entering *x, struct bytes
 static enum gz_err explain_place(enum gz_err e, struct buf *why)
 {
     if (e == GZ_CONFLICT)
-        return refuse_entry(why, e, "在这里更正，期限不会跟着变：请在这笔贷款的“期限”里更正或撤销");
+        return refuse_entry(why, e,
+                            "在这里更正，期限不会跟着变：请在这笔贷款的“期限”里更正或撤销；"
+                            "判项、执行款在诉讼的“进程”里更正");
     if (e != GZ_MISSING) return e;
     return refuse_entry(why, e, "没有这份合同或这条记录，或者它属于别的支行：请核对编号");
 }

@@ -12,7 +12,8 @@
 #include "store/people/account.h"
 
 #define ENTERED_SOURCE "page"
-#define ENTERED_KIND   "case.event" /* of what is entered for the list of last days */
+#define ENTERED_KIND   "case.event"    /* of what is entered for the list of last days */
+#define JUDGMENT_KIND  "case.judgment" /* and of what is entered about a judgment */
 enum { ENTERED_FILES_MAX = 2 };
 
 struct record_entering {

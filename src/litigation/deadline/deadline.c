@@ -155,3 +155,18 @@ enum gz_err deadline_list_recorded(struct bytes question, struct refusals *refus
 {
     return count_list(question, DEADLINE_RECORDED, refusals, deadline_list);
 }
+
+enum gz_err deadline_force_recorded(struct bytes question, struct refusals *refusals,
+                                    void *deadline_force)
+{
+    struct deadline_force *out = deadline_force;
+    struct deadline_input  in;
+    struct course          c;
+    TRY(deadline_input_read(question, DEADLINE_RECORDED, refusals, &in));
+    TRY(course_init(&c, &in, refusals->arena));
+    *out = (struct deadline_force){0};
+    if (c.suits.n == 0) return GZ_OK;
+    const struct past_event e = course_suit_in_force(&c, course_suit(&c, c.suits.names[0]));
+    *out = (struct deadline_force){date_of_end(e.on), date_of_end(e.until)};
+    return GZ_OK;
+}

@@ -45,6 +45,14 @@ enum gz_err deadline_list_asked(struct bytes question, struct refusals *refusals
 enum gz_err deadline_list_recorded(struct bytes question, struct refusals *refusals,
                                    void *deadline_list);
 
+/* When the judgment of the first suit in such a question comes into force, and the last day for
+ * paying it. Both may lie ahead; year 0: they cannot be told. */
+struct deadline_force {
+    struct date on, pay_by;
+};
+enum gz_err deadline_force_recorded(struct bytes question, struct refusals *refusals,
+                                    void *deadline_force);
+
 const char *deadline_who_name(enum deadline_who who);
 const char *deadline_state_name(enum deadline_state state);
 const char *deadline_level_name(enum deadline_level level); /* NULL: quiet */

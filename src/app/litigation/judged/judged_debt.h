@@ -1,20 +1,27 @@
 /* What a judgment or a settlement in court has given the bank, what has come in since, and what is
  * still owed under it. Money is yuan as text. It is JSON:
  *
- *   paper decided_on    民事判决书 or 民事调解书, and its day
- *   is_entered          staff have entered its operative part (判项). Without that the members
- *                       after `asked` are absent, and no sum may be said to be judged
- *   effective_on pay_by absent while they are not known
+ *   paper decided_on    民事判决书 or 民事调解书, and its day; is_second: of the second instance
+ *   is_entered          staff have entered its operative part (判项). Without that no sum may be
+ *                       said to be judged, and given, is_less, liable, orders, owed, due are absent
+ *   effective_on pay_by absent while it is not in force. With instalments, pay_by is the day of the
+ *                       first that is not paid
+ *   enforce_from        the first day for applying; before it is in force, if nobody appeals
  *   asked given         {"principal", "interest", "penalty", "compound", "costs", "total"}: as the
- *                       court last had the claim, and as it was judged; `given` also has `fee`
+ *                       court last had the claim (asked_claim.h), and as it was judged; `given`
+ *                       also has `fee`, which is not in its total, and `counted_until`
  *   is_less             less was given than asked, or somebody was freed
  *   liable              [{"key", "name", "part", "max"?}]; key as in loan_life.h; part is debtor,
- *                       joint, general or none
+ *                       joint, general, thing (with what he has mortgaged alone) or none
  *   orders              the operative part in sentences, less what was paid
- *   came_in recovered   [{"on", "amount", "way", "by"?}] since the filing, and their sum
+ *   came_in recovered   [{"on", "amount", "way", "by"?}] since the filing, and their sum; remitted?
+ *                       (suit/judgment_money.h)
  *   owed                on the day: {"principal", "interest", "delay", "costs", "total", "daily"};
- *                       delay is the doubled interest of 民诉法264
- *   leads               [{"party", "says"}]: what is known of property (财产线索) */
+ *                       delay is the doubled interest of 民诉法264, costs has the fee in it
+ *   due overpaid?       of that, what is overdue; what came in beyond all
+ *   is_paid paid_on?    money has left nothing, or the court has enforced all. Then `unaccounted`
+ *                       is what it has enforced and nobody has entered, if anything
+ *   leads               [{"party", "says", "record"}]: what is known of property (财产线索) */
 #pragma once
 #include <jansson.h>
 
@@ -26,3 +33,5 @@
  * been decided on its merits. */
 enum gz_err judged_debt_read(const struct litigation *l, const struct suit *s, const json_t *life,
                              struct date day, json_t **out);
+/* The sum of principal, interest, penalty, compound and costs, in fen. */
+int64_t     judged_total(const json_t *sums);

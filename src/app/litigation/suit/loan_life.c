@@ -2,6 +2,7 @@
 
 #include "app/litigation/suit/docket_events.h"
 #include "app/litigation/suit/entered_events.h"
+#include "app/litigation/suit/judgment.h"
 #include "app/litigation/suit/loan_life_people.h"
 #include "app/litigation/suit/suit_settings.h"
 #include "app/loan/loan_records.h"
@@ -123,6 +124,7 @@ static enum gz_err make_life(const struct litigation *l, const struct loan_facts
     TRY(docket_events_add(l, f->matter_id, life));
     TRY(entered_events_add(l->db, f, life));
     docket_mark_unknown_ends(life);
+    TRY(judgments_add(f, a, q->day, life));
     *out = json_incref(life);
     return GZ_OK;
 }

@@ -8,7 +8,7 @@
  *                             event's `party`, known_as has his other and earlier names and numbers
  *   look_again                the next day on which the same records may give other events
  *   things                    [{"key", "name"}]; key is an event's `thing`
- *   suits                     {reference: what docket_events.h says of it} */
+ *   suits                     {reference: what docket_events.h and judgment.h say of it} */
 #pragma once
 #include "app/litigation/litigation.h"
 #include "app/loan/loan_claim.h"

@@ -297,6 +297,8 @@ static bool read_decision(struct course *c, const char *event)
     json_t    *days = json_object_get(c->entry, "days");
     const bool has_days = json_is_integer(days) && json_integer_value(days) >= 0 &&
                           json_integer_value(days) <= DAYS_MAX;
+    if (member_is(c->entry, "result", "mediation"))
+        json_object_set_new(c->facts, "mediated_on", json_day(c->on));
     if (json_object_get(c->entry, "result") != NULL && !member_is(c->entry, "result", "judgment"))
         return member_is(c->entry, "result", "ruling mediation");
     (void)add_event(c, event, json_pack("{s:O*}", "days", has_days ? days : NULL));
@@ -381,10 +383,9 @@ static bool read_amendment(struct course *c, const char *event)
     return true;
 }
 
-static bool read_conclusion(struct course *c, const char *event)
+static bool read_day_as_fact(struct course *c, const char *fact)
 {
-    (void)event;
-    json_object_set_new(c->facts, "concluded_on", json_day(c->on));
+    json_object_set_new(c->facts, fact, json_day(c->on));
     return true;
 }
 
@@ -400,7 +401,7 @@ static const struct reading {
     {"withdrawn", NULL, read_end},
     {"deemed_withdrawn", NULL, read_end},
     {"dismissed", NULL, read_end},
-    {"concluded", NULL, read_conclusion},
+    {"concluded", "concluded_on", read_day_as_fact},
     {"fee_paid", NULL, read_payment},
     {"assigned", NULL, read_judge},
     {"joined", NULL, read_defendant},
@@ -418,6 +419,7 @@ static const struct reading {
     {"appeal", "appealed", read_appeal},
     {"appeal_served", NULL, read_any_party},
     {"appeal_accepted", NULL, read_plain},
+    {"appeal_decision", "appeal_decided_on", read_day_as_fact},
     {"final_served", NULL, read_service},
     {"effective", NULL, read_effective},
     {"enforcement", NULL, read_plain},

@@ -22,7 +22,7 @@ enum course_reader {
  *
  *   events   the first is `filed`; none where the receipt has no time
  *   things   what the court has preserved: [{"key", "name", "is_preserved"}]
- *   facts    state, and where known case_number, fee, room, judge, concluded_on; `unread`: how many
- *            entries were not understood; `assumed_until`, of an open request without a day;
- *            `unserved` and `unserved_on` as in docket_events.h */
+ *   facts    state, and where known case_number, fee, room, judge, concluded_on, mediated_on,
+ *            appeal_decided_on; `unread`: how many entries were not understood; `assumed_until`,
+ *            of an open request without a day; `unserved`, `unserved_on` as in docket_events.h */
 enum gz_err suit_course_of(const json_t *held, enum course_reader reader, json_t **out);

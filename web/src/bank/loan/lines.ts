@@ -19,6 +19,7 @@ const MANY: Record<string, (n: number) => string> = {
   'loan.repayment': (n) => `还款 ${n} 笔`,
   'loan.repayment_plan': (n) => `还款计划 ${n} 期`,
   'case.event': (n) => `期限事项 ${n} 条`,
+  'case.judgment': (n) => `判项与执行 ${n} 条`,
   'case.exhibit': (n) => `为起诉做的材料 ${n} 份`,
 }
 

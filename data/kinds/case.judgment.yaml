@@ -1,0 +1,46 @@
+# 存证类别：判项与执行。法院平台不告知金额，所以由人照文书登记：判决、调解书的主文，法院划来的执行款，财产线索。
+# 登记错了另记一条，用 about 指明原来那一条；原记录不变。
+kind: case.judgment
+label: 判项与执行
+basis: contract
+legal_ground: 个人信息保护法第十三条第一款第二项 (履行合同所必需：依约主张债权)
+consent: none
+late_after: 604800
+retention_days: 10950
+common: true
+fields:
+  - {name: contract_no, label: 合同编号, type: text, max: 40, class: C2, mask: last6, store: business, required: true}
+  - {name: event, label: 事项代码, type: text, max: 32, class: C1, mask: none, required: true}
+  - {name: title, label: 事项, type: text, max: 64, class: C1, mask: none, required: true}
+  - {name: suit, label: 诉讼编号, type: text, max: 64, class: C1, mask: none, required: true}
+  - {name: paper, label: 文书, type: enum, choices: [民事判决书, 民事调解书], class: C1, mask: none, required: false}
+  - {name: instance, label: 审级, type: enum, choices: [一审, 二审], class: C1, mask: none, required: false}
+  - {name: principal, label: 本金, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: interest, label: 利息, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: penalty, label: 罚息, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: compound, label: 复利, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: costs, label: 律师费等费用, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: fee, label: 被告付的诉讼费, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: counted_until, label: 利息算到, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}
+  - {name: deducted_until, label: 还款扣到, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}
+  - {name: runs, label: 此后的利息, type: text, max: 32, class: C1, mask: none, required: false}
+  - {name: rate, label: 本金的年利率, type: text, max: 16, class: C2, mask: none, store: business, required: false}
+  - {name: compound_rate, label: 复利的年利率, type: text, max: 16, class: C2, mask: none, store: business, required: false}
+  - {name: day_base, label: 一年的天数, type: text, max: 3, class: C1, mask: none, required: false}
+  - {name: days, label: 履行天数, type: text, max: 4, class: C1, mask: none, required: false}
+  - {name: instalments, label: 分期, type: text, max: 4000, class: C2, mask: hidden, store: business, required: false}
+  - {name: on_default, label: 一期不付, type: text, max: 32, class: C1, mask: none, required: false}
+  - {name: delay, label: 加倍利息, type: text, max: 32, class: C1, mask: none, required: false}
+  - {name: liable, label: 各被告的责任, type: text, max: 8000, class: C2, mask: hidden, required: false}
+  - {name: other, label: 其他判项, type: text, max: 2000, class: C2, mask: hidden, required: false}
+  - {name: grounds, label: 没有支持的理由, type: text, max: 500, class: C2, mask: hidden, required: false}
+  - {name: day, label: 到账日, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}
+  - {name: amount, label: 到账金额, type: money, class: C2, mask: hidden, store: business, required: false}
+  - {name: way, label: 什么钱, type: text, max: 32, class: C1, mask: none, required: false}
+  - {name: voucher_no, label: 核心交易流水号, type: text, max: 40, class: C2, mask: last6, store: business, required: false}
+  - {name: party.name, label: 当事人, type: text, max: 96, class: C2, mask: name, required: false}
+  - {name: lead, label: 财产线索, type: text, max: 500, class: C2, mask: hidden, required: false}
+  - {name: about, label: 所更正、撤销或说明的证据编号, type: text, max: 64, class: C1, mask: none, required: false}
+  - {name: reason, label: 理由, type: text, max: 500, class: C2, mask: hidden, required: false}
+  - {name: occurred_at, label: 登记时间, type: time, class: C2, mask: none, store: business, required: true}
+  - {name: file/1, label: 凭据, type: file, class: C2, mask: hidden, required: false}

@@ -1,0 +1,193 @@
+#include "app/litigation/judged/asked_claim.h"
+
+#include <string.h>
+
+#include "app/litigation/suit/filed_line.h"
+#include "app/litigation/suit/judgment.h"
+#include "app/litigation/suit/loan_life.h"
+#include "app/litigation/suit/suit_progress.h"
+#include "app/litigation/suit/suit_text.h"
+#include "app/loan/loan_claim.h"
+#include "base/wiped_buf.h"
+#include "host/json_member.h"
+#include "host/json_path.h"
+#include "host/json_ref.h"
+#include "litigation/daily_interest.h"
+
+/* As a suit's result calls each, and as the elements of a filing do. */
+static const char *const asked_sums[][2] = {{"principal", "principal"},
+                                            {"interest", "term_interest"},
+                                            {"penalty", "penalty_interest"},
+                                            {"compound", "compound_interest"},
+                                            {"costs", "costs"}};
+
+static json_t *load_text(const struct buf *text)
+{
+    return text->n == 0 ? NULL : json_loadb((const char *)text->p, text->n, 0, NULL);
+}
+
+static void set_asked_sum(json_t *asked, const char *name, const json_t *from, const char *member)
+{
+    json_object_set_new(asked, name, json_money(money_of_fen(judgment_fen(from, member))));
+}
+
+/* --- the suit --------------------------------------------------------------------------------- */
+
+/* A new reference; NULL: the suit does not say. */
+static json_t *weighted_rate(const json_t *notes, const char *sum, const char *member)
+{
+    exact         weighted = 0, whole = 0;
+    int64_t       rate = 0;
+    const json_t *note;
+    size_t        i;
+    char          text[RATE_TEXT_SIZE];
+    json_array_foreach(notes, i, note) {
+        if (rate_decode(json_member_bytes(note, member), &rate) != GZ_OK) return NULL;
+        weighted += (exact)judgment_fen(note, sum) * rate;
+        whole += judgment_fen(note, sum);
+    }
+    if (whole > 0) rate = (int64_t)exact_round(weighted, whole);
+    return json_array_size(notes) == 0 ? NULL : json_string(rate_encode(rate, text));
+}
+
+static void ask_sums(const json_t *suit, json_t *asked)
+{
+    const json_t *result = json_object_get(suit, "result");
+    const json_t *notes = json_object_get(result, "notes");
+    const int32_t cutoff = judgment_day(json_object_get(suit, "claim"), "cutoff");
+    const bool    is_365 = json_integer_value(json_path_get(suit, "claim/notes/0/day_base")) == 365;
+    for (size_t i = 0; i < COUNT_OF(asked_sums); i++)
+        set_asked_sum(asked, asked_sums[i][0], result, asked_sums[i][0]);
+    set_asked_sum(asked, "total", result, "total");
+    if (cutoff != 0)
+        json_object_set_new(asked, "counted_until", json_day(date_of_days(cutoff - 1)));
+    json_object_set_new(asked, "rate", weighted_rate(notes, "principal", "penalty_rate"));
+    json_object_set_new(asked, "compound_rate", weighted_rate(notes, "interest", "compound_rate"));
+    json_object_set_new(asked, "day_base", json_string(is_365 ? "365" : "360"));
+}
+
+static enum gz_err ask_things(const json_t *suit, json_t *asked)
+{
+    DEFER(wiped_buf_fini) struct buf words = {0};
+    const json_t                    *thing;
+    size_t                           i;
+    json_array_foreach(json_object_get(suit, "collateral"), i, thing)
+        TRY(buf_add_all(&words, i == 0 ? "原告对" : "、", json_member_str(thing, "object")));
+    if (words.n > 0) TRY(buf_add_str(&words, "折价或者拍卖、变卖所得的价款优先受偿"));
+    json_member_set(asked, "other", buf_bytes(&words));
+    return GZ_OK;
+}
+
+/* --- against whom ----------------------------------------------------------------------------- */
+
+static bool is_still_sued(const json_t *life, const char *suit, const json_t *key)
+{
+    const json_t *event, *named;
+    size_t        i, k;
+    bool          is_sued = false;
+    json_array_foreach(json_object_get(life, "events"), i, event) {
+        if (!json_member_is(event, "suit", suit)) continue;
+        json_array_foreach(json_object_get(event, "parties"), k, named)
+            is_sued |= json_equal(named, key);
+        if (event_is_among(event, "joined dropped") &&
+            json_equal(json_object_get(event, "party"), key))
+            is_sued = event_is_among(event, "joined");
+    }
+    return is_sued;
+}
+
+/* NULL: the suit's text does not have him. */
+static const json_t *defendant_of_party(const json_t *life, const json_t *suit, const json_t *party)
+{
+    static const char *const members[] = {"credit_code", "id_number", "name"};
+    const json_t            *d;
+    size_t                   i;
+    for (size_t m = 0; m < COUNT_OF(members); m++)
+        json_array_foreach(json_object_get(suit, "defendants"), i, d) {
+            const char *key = loan_life_party(life, json_member_bytes(d, members[m]));
+            if (key != NULL && json_member_is(party, "key", key)) return d;
+        }
+    return NULL;
+}
+
+static json_t *liable_as_asked(const json_t *life, const char *reference, const json_t *suit)
+{
+    json_t       *list = json_array();
+    const json_t *party;
+    size_t        i;
+    json_array_foreach(json_object_get(life, "parties"), i, party) {
+        if (!is_still_sued(life, reference, json_object_get(party, "key"))) continue;
+        const json_t *d = defendant_of_party(life, suit, party);
+        const char   *part = json_member_is(d, "role", "owner") ? "thing" : "debtor";
+        if (json_is_true(json_object_get(party, "is_guarantor")))
+            part = json_member_is(party, "mode", "general") ? "general" : "joint";
+        json_array_append_new(
+            list, json_pack("{s:s, s:s, s:s, s:s*}", "key", json_member_str(party, "key"), "name",
+                            json_member_str(party, "name"), "part", part, "max",
+                            json_string_value(json_path_get(d, "guarantee/max"))));
+    }
+    return list;
+}
+
+/* --- what the court has got ------------------------------------------------------------------- */
+
+struct asking {
+    const struct litigation *l;
+    json_t                  *asked;
+};
+
+static enum gz_err ask_as_filed(void *ctx, const struct filing *f)
+{
+    const struct asking             *x = ctx;
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    const bool                       is_amendment = strcmp(f->kind, "amendment") == 0;
+    if (!is_amendment && strcmp(f->kind, "first_instance") != 0 &&
+        strcmp(f->kind, "supplement") != 0)
+        return GZ_OK;
+    DEFER(json_unref) json_t *status = load_text(&f->status);
+    if (status == NULL || json_member_is(status, "state", "refused") ||
+        json_member_is(status, "state", "returned"))
+        return GZ_OK;
+    TRY(filing_open_line(x->l->bank, x->l->db, f, &text));
+    DEFER(json_unref) json_t *line = load_text(&text);
+    const json_t             *elements = json_object_get(line, "elements");
+    if (json_object_get(elements, "principal") == NULL) {
+        if (is_amendment) json_object_set_new(x->asked, "is_unsure", json_true());
+        return GZ_OK;
+    }
+    int64_t total = 0;
+    for (size_t i = 0; i < COUNT_OF(asked_sums); i++) {
+        set_asked_sum(x->asked, asked_sums[i][0], elements, asked_sums[i][1]);
+        total += judgment_fen(elements, asked_sums[i][1]);
+    }
+    json_object_set_new(x->asked, "total", json_money(money_of_fen(total)));
+    json_object_set(x->asked, "counted_until", json_object_get(elements, "interest_until"));
+    json_object_del(x->asked, "is_unsure");
+    return GZ_OK;
+}
+
+static void ask_court_facts(const json_t *life, const char *reference, json_t *asked)
+{
+    const json_t *days = json_object_get(suit_progress_last(life, reference, "decided"), "days");
+    set_asked_sum(asked, "fee", json_object_get(json_object_get(life, "suits"), reference), "fee");
+    if (days != NULL)
+        json_object_set_new(asked, "days", json_sprintf("%lld", json_integer_value(days)));
+}
+
+enum gz_err asked_claim_read(const struct litigation *l, const struct suit *s, const json_t *life,
+                             json_t **out)
+{
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
+    DEFER(wiped_buf_fini) struct buf       text = {0};
+    TRY(suit_text_open(l->bank, l->db, s, &text));
+    DEFER(json_unref) json_t *suit = load_text(&text);
+    DEFER(json_unref)
+    json_t *asked = json_pack("{s:o}", "liable", liable_as_asked(life, s->reference, suit));
+    if (asked == NULL) return GZ_MEMORY;
+    ask_sums(suit, asked);
+    ask_court_facts(life, s->reference, asked);
+    TRY(ask_things(suit, asked));
+    TRY(filing_of_suit(l->db, s->id, ask_as_filed, &(struct asking){l, asked}));
+    *out = json_incref(asked);
+    return GZ_OK;
+}

@@ -1,0 +1,236 @@
+#include "app/litigation/judged/enter_judged.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "app/litigation/judged/judged_debt.h"
+#include "app/litigation/judged/read_part.h"
+#include "app/litigation/suit/judgment.h"
+#include "app/litigation/suit/judgment_entries.h"
+#include "app/litigation/suit/suit_progress.h"
+#include "host/json_member.h"
+#include "host/json_path.h"
+#include "host/json_ref.h"
+#include "store/evidence/audit.h"
+
+#define CHANGED_MEANWHILE "这一项已经有人登记、更正或者撤销了：请刷新页面"
+
+static enum gz_err refuse_judged(const struct judged_entering *x, enum gz_err e, const char *words)
+{
+    TRY(buf_add_str(x->why, words));
+    return e;
+}
+
+static const json_t *entries_of_suit(const struct judged_suit *s)
+{
+    return json_path_get(json_object_get(json_object_get(s->life, "suits"), s->reference),
+                         "judged/entries");
+}
+
+/* --- recording -------------------------------------------------------------------------------- */
+
+struct judged_step {
+    const char                   *event, *title, *action;
+    const struct judged_entering *x;
+};
+
+static enum gz_err audit_judged(void *step, const char *record)
+{
+    const struct judged_step     *s = step;
+    const struct judged_entering *x = s->x;
+    char                          detail[SUIT_REFERENCE_MAX + ENTRY_ID_SIZE + 2];
+    (void)snprintf(detail, sizeof detail, "%s %s", x->suit.reference, record);
+    return audit_add(x->by.db, &(struct audit){.at_ms = time_to_ms(x->by.now),
+                                               .action = bytes_str(s->action),
+                                               .matter = json_member_bytes(x->suit.life, "id"),
+                                               .who = bytes_str(x->by.who->name),
+                                               .detail = bytes_str(detail)});
+}
+
+static enum gz_err record_judged(struct judged_entering *x, const json_t *entry,
+                                 struct judged_step step)
+{
+    DEFER(json_unref) json_t *fields = judgment_entry_fields(entry);
+    if (json_object_update_new(fields, json_pack("{s:s, s:s, s:s}", "event", step.event, "title",
+                                                 step.title, "suit", x->suit.reference)) != 0)
+        return GZ_MEMORY;
+    step.x = x;
+    const struct entered_addition a = {.loan_id = x->loan_id,
+                                       .kind = JUDGMENT_KIND,
+                                       .fields = fields,
+                                       .files = {x->scan},
+                                       .along = audit_judged,
+                                       .ctx = &step};
+    return enter_addition(&x->by, &a, x->record, x->why);
+}
+
+/* --- the operative part ----------------------------------------------------------------------- */
+
+static enum gz_err record_part(struct judged_entering *x, json_t *entry)
+{
+    const bool    is_second = json_is_true(json_object_get(x->suit.debt, "is_second"));
+    const json_t *old = judgment_part(x->suit.life, x->suit.reference);
+    json_object_set_new(entry, "instance",
+                        json_string(is_second ? SECOND_INSTANCE : FIRST_INSTANCE));
+    json_object_del(entry, "about");
+    json_object_set(entry, "about", json_object_get(old, "record"));
+    return record_judged(x, entry,
+                         old == NULL
+                             ? (struct judged_step){"part", "登记判项", "judgment_entered", x}
+                             : (struct judged_step){"part", "更正判项", "judgment_corrected", x});
+}
+
+static enum gz_err enter_part(struct judged_entering *x, const char *paper, const json_t *said)
+{
+    DEFER(json_unref) json_t *entry = json_object();
+    const json_t             *old = judgment_part(x->suit.life, x->suit.reference);
+    if (!json_member_is(said, "replaces", json_member_str(old, "record")))
+        return refuse_judged(x, GZ_CONFLICT, CHANGED_MEANWHILE);
+    TRY(read_judged_part(&x->suit, paper, said, entry, x->why));
+    return record_part(x, entry);
+}
+
+enum gz_err enter_judgment(struct judged_entering *x)
+{
+    return enter_part(x, JUDGMENT_PAPER, x->said);
+}
+
+enum gz_err enter_settlement(struct judged_entering *x)
+{
+    return enter_part(x, SETTLEMENT_PAPER, x->said);
+}
+
+static bool is_judgment_due(const struct judged_suit *s)
+{
+    const char *paper = judgment_of(s->life, s->reference).paper;
+    return judgment_part(s->life, s->reference) == NULL && paper != NULL &&
+           strcmp(paper, JUDGMENT_PAPER) == 0;
+}
+
+bool judged_may_be_in_full(const struct judged_suit *s)
+{
+    const json_t *asked = json_object_get(s->debt, "asked");
+    return is_judgment_due(s) && judgment_last_part(s->life, s->reference) == NULL &&
+           json_object_get(asked, "rate") != NULL && json_object_get(asked, "is_unsure") == NULL &&
+           json_object_get(asked, "counted_until") != NULL;
+}
+
+bool judged_may_be_upheld(const struct judged_suit *s)
+{
+    return is_judgment_due(s) && judgment_last_part(s->life, s->reference) != NULL;
+}
+
+enum gz_err enter_judgment_in_full(struct judged_entering *x)
+{
+    DEFER(json_unref) json_t *form = judged_form_of_part(&x->suit, JUDGMENT_PAPER);
+    DEFER(json_unref) json_t *said = json_object();
+    const json_t             *field;
+    size_t                    i;
+    if (!judged_may_be_in_full(&x->suit))
+        return refuse_judged(x, GZ_CONFLICT, "现在不能按全部支持登记：请刷新页面，照文书逐项登记");
+    json_array_foreach(form, i, field)
+        json_object_set(said, json_member_str(field, "key"), json_object_get(field, "known"));
+    return enter_part(x, JUDGMENT_PAPER, said);
+}
+
+enum gz_err enter_judgment_upheld(struct judged_entering *x)
+{
+    if (!judged_may_be_upheld(&x->suit))
+        return refuse_judged(x, GZ_CONFLICT, "现在没有等着登记的二审判决：请刷新页面");
+    DEFER(json_unref)
+    json_t *entry = json_deep_copy(judgment_last_part(x->suit.life, x->suit.reference));
+    json_object_set_new(entry, "reason", json_string("驳回上诉，维持原判"));
+    return record_part(x, entry);
+}
+
+/* --- money ------------------------------------------------------------------------------------ */
+
+/* Takes the form over. *entry: a new reference, also after a refusal. */
+static enum gz_err read_judged_entry(const struct judged_entering *x, json_t *form, json_t **entry)
+{
+    DEFER(json_unref) json_t *own = form;
+    *entry = json_object();
+    TRY(judged_form_read(own, x->said, *entry, x->why));
+    json_object_set(*entry, "party.name", json_object_get(*entry, "party"));
+    json_object_set(*entry, "day", json_object_get(*entry, "on"));
+    return GZ_OK;
+}
+
+/* members: three that tell one entry of this event from another. */
+static bool is_entered_already(const struct judged_suit *s, const char *event, const json_t *entry,
+                               const char *const members[3])
+{
+    const json_t *other;
+    size_t        i;
+    json_array_foreach(entries_of_suit(s), i, other) {
+        bool is_same = judgment_entry_counts(other, event);
+        for (size_t k = 0; k < 3; k++)
+            is_same &= json_member_is(other, members[k], json_member_str(entry, members[k]));
+        if (is_same) return true;
+    }
+    return false;
+}
+
+enum gz_err enter_transfer(struct judged_entering *x)
+{
+    static const char *const  members[] = {"day", "amount", "voucher_no"};
+    DEFER(json_unref) json_t *entry = NULL;
+    const json_t             *filed = suit_progress_last(x->suit.life, x->suit.reference, "filed");
+    TRY(read_judged_entry(x, judged_form_of_transfer(&x->suit), &entry));
+    if (judgment_day(entry, "day") > date_to_days(x->suit.today))
+        return refuse_judged(x, GZ_MALFORMED, "“到账日”还没有到：钱到账以后再登记");
+    if (judgment_day(entry, "day") < judgment_day(filed, "on"))
+        return refuse_judged(x, GZ_MALFORMED, "“到账日”早于法院收件日：请对照凭据核对日期");
+    if (judgment_fen(entry, "amount") == 0)
+        return refuse_judged(x, GZ_MALFORMED, "“金额”是 0：请写到账的数");
+    if (is_entered_already(&x->suit, "transfer", entry, members))
+        return refuse_judged(x, GZ_CONFLICT,
+                             "这一天已经登记过同样的一笔：确是另一笔的，请写它的核心交易流水号");
+    return record_judged(x, entry,
+                         (struct judged_step){"transfer", "登记执行款", "transfer_entered", x});
+}
+
+enum gz_err enter_money_apart(struct judged_entering *x)
+{
+    const json_t *row, *booked;
+    size_t        i, k;
+    json_array_foreach(json_object_get(x->suit.debt, "came_in"), i, row)
+        json_array_foreach(json_object_get(row, "booked"), k, booked) {
+            if (!json_member_is(booked, "record", json_member_str(x->said, "record"))) continue;
+            DEFER(json_unref)
+            json_t *entry = json_pack("{s:s}", "about", json_member_str(booked, "record"));
+            return record_judged(
+                x, entry,
+                (struct judged_step){"apart", "还款不是执行款", "repayment_set_apart", x});
+        }
+    return refuse_judged(x, GZ_CONFLICT, "这笔还款没有算在执行款里：请刷新页面");
+}
+
+/* --- leads, and taking back ------------------------------------------------------------------- */
+
+enum gz_err enter_lead(struct judged_entering *x)
+{
+    static const char *const  members[] = {"party.name", "lead", "about"};
+    DEFER(json_unref) json_t *entry = NULL;
+    TRY(read_judged_entry(x, judged_form_of_lead(&x->suit), &entry));
+    if (is_entered_already(&x->suit, "lead", entry, members))
+        return refuse_judged(x, GZ_CONFLICT, "这条线索已经记过了");
+    return record_judged(x, entry, (struct judged_step){"lead", "记财产线索", "lead_entered", x});
+}
+
+enum gz_err take_back_judged(struct judged_entering *x)
+{
+    DEFER(json_unref) json_t *entry = NULL;
+    const json_t             *old;
+    size_t                    i;
+    TRY(read_judged_entry(x, judged_form_of_reason(), &entry));
+    json_array_foreach(entries_of_suit(&x->suit), i, old) {
+        if (!json_member_is(old, "record", json_member_str(x->said, "record"))) continue;
+        if (!json_member_is(old, "state", "counts"))
+            return refuse_judged(x, GZ_CONFLICT, CHANGED_MEANWHILE);
+        json_object_set(entry, "about", json_object_get(old, "record"));
+        return record_judged(
+            x, entry, (struct judged_step){"taken_back", "撤销登记", "judged_entry_taken_back", x});
+    }
+    return refuse_judged(x, GZ_MALFORMED, "这件诉讼没有登记过这一条：请刷新页面");
+}

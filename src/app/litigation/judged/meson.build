@@ -1,0 +1,8 @@
+app_sources += files(
+  'asked_claim.c',
+  'enter_judged.c',
+  'judged_debt.c',
+  'judged_form.c',
+  'judged_orders.c',
+  'read_part.c',
+)

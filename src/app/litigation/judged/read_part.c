@@ -1,0 +1,150 @@
+#include "app/litigation/judged/read_part.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "app/litigation/judged/judged_debt.h"
+#include "app/litigation/judged/judged_orders.h"
+#include "app/litigation/suit/suit_progress.h"
+#include "app/loan/loan_claim.h"
+#include "base/text.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "litigation/input_value.h"
+#include "litigation/legal_figures.h"
+
+static enum gz_err refuse_part(struct buf *why, const char *words)
+{
+    TRY(buf_add_str(why, words));
+    return GZ_MALFORMED;
+}
+
+static enum gz_err check_part_days(const struct judged_suit *s, const json_t *entry,
+                                   struct buf *why)
+{
+    const int32_t counted = judgment_day(entry, "counted_until");
+    const int32_t deducted = judgment_day(entry, "deducted_until");
+    const int32_t decided = judgment_day(s->debt, "decided_on");
+    const json_t *event;
+    size_t        i;
+    uint64_t      days;
+    bool          is_lent = suit_progress_last(s->life, "", "lent") == NULL;
+    json_array_foreach(json_object_get(s->life, "events"), i, event)
+        is_lent |= event_is_among(event, "lent") && judgment_day(event, "on") <= counted;
+    if (!is_lent) return refuse_part(why, "“利息算到”早于放款日：请对照文书核对日期");
+    /* A settlement may fix the interest up to its last instalment. */
+    if (counted > decided && json_member_is(entry, "paper", JUDGMENT_PAPER))
+        return refuse_part(why, "“利息算到”晚于判决日：请对照文书核对日期");
+    if (deducted != 0 && (deducted < counted || deducted > decided))
+        return refuse_part(why, "“还款扣到”须在“利息算到”和作出文书的日子之间：不是这样的，请不填");
+    if (json_object_get(entry, "days") != NULL &&
+        text_to_u64(json_member_bytes(entry, "days"), JUDGED_DAYS_MAX, &days) != GZ_OK)
+        return refuse_part(why, "“限几天内付款”须是 0 至 1200 的整数");
+    return GZ_OK;
+}
+
+/* The entry gets the rates themselves, so that no later draft changes what is owed. */
+static enum gz_err set_part_rates(const json_t *asked, json_t *entry, struct buf *why)
+{
+    const bool   is_named = json_member_is(entry, "runs", RUNS_AS_NAMED);
+    struct bytes typed = json_member_bytes(entry, "rate");
+    int32_t      ppm;
+    char         text[RATE_TEXT_SIZE];
+    json_object_set(entry, "day_base", json_object_get(asked, "day_base"));
+    if (!is_named && typed.n > 0)
+        return refuse_part(why, "“另定的年利率”用不上：请删去，或者把此后的利息选为按另定的年利率");
+    if (json_member_is(entry, "runs", RUNS_AS_CONTRACT))
+        json_object_set(entry, "compound_rate", json_object_get(asked, "compound_rate"));
+    if (!is_named && !json_member_is(entry, "runs", RUNS_NOT))
+        json_object_set(entry, "rate", json_object_get(asked, "rate"));
+    if (!is_named) return GZ_OK;
+    if (typed.n > 0 && typed.p[typed.n - 1] == '%') typed.n--;
+    if (!input_rate_decode(typed, &ppm) || ppm == 0 || ppm > LEGAL_SUPPORTED_YEARLY_PPM)
+        return refuse_part(why, "“另定的年利率”须是不超过 24 的百分数，如 4.35");
+    json_object_set_new(entry, "rate", json_string(rate_encode((int64_t)ppm * PPM, text)));
+    return GZ_OK;
+}
+
+static enum gz_err set_part_liable(const json_t *asked, json_t *entry, struct buf *why)
+{
+    const json_t *party;
+    size_t        i;
+    char          key[32];
+    bool          has_any = false;
+    if (json_object_set_new(entry, "liable", json_array()) != 0) return GZ_MEMORY;
+    json_array_foreach(json_object_get(asked, "liable"), i, party) {
+        (void)snprintf(key, sizeof key, "liable.%zu", i + 1);
+        const char *part = judged_part_code(json_member_str(entry, key));
+        const bool  is_free = strcmp(part, "none") == 0;
+        (void)snprintf(key, sizeof key, "max.%zu", i + 1);
+        const bool has_max = !is_free && judgment_fen(entry, key) > 0;
+        json_t    *one = json_pack("{s:O, s:s, s:O*}", "key", json_object_get(party, "key"), "part",
+                                   part, "max", has_max ? json_object_get(entry, key) : NULL);
+        if (json_array_append_new(json_object_get(entry, "liable"), one) != 0) return GZ_MEMORY;
+        has_any |= !is_free;
+    }
+    if (has_any || i == 0 || judged_total(entry) == 0) return GZ_OK;
+    return refuse_part(why, "没有一名被告承担责任：请求全部驳回的，各项金额请写 0");
+}
+
+/* --- instalments ------------------------------------------------------------------------------ */
+
+static enum gz_err add_instalment(struct bytes line, json_t *plan, struct buf *why)
+{
+    const size_t n = json_array_size(plan), end = DATE_TEXT_SIZE - 1;
+    struct date  due;
+    int64_t      amount = 0;
+    if (line.n <= end || !input_date_decode(bytes_slice(line, 0, end), &due) ||
+        !judged_form_money(bytes_slice(line, end, line.n), &amount) || amount == 0) {
+        TRY(buf_addf(why, "“分期”的第 %zu 期看不懂：请写成 2027-03-31 50000", n + 1));
+        return GZ_MALFORMED;
+    }
+    if (n > 0 && judgment_day(json_array_get(plan, n - 1), "on") >= date_to_days(due)) {
+        TRY(buf_addf(why, "“分期”的第 %zu 期不晚于前一期：请按日期先后写", n + 1));
+        return GZ_MALFORMED;
+    }
+    json_t *row =
+        json_pack("{s:o, s:o}", "on", json_day(due), "amount", json_money(money_of_fen(amount)));
+    return json_array_append_new(plan, row) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err set_part_plan(json_t *entry, struct buf *why)
+{
+    DEFER(json_unref) json_t *plan = json_array();
+    struct bytes              rest = json_member_bytes(entry, "instalments");
+    const int64_t             total = judged_total(entry);
+    int64_t                   sum = 0;
+    if (rest.n == 0) return GZ_OK;
+    while (rest.n > 0) {
+        const size_t end = bytes_find(rest, '\n');
+        if (end > 1) TRY(add_instalment(bytes_slice(rest, 0, end), plan, why));
+        rest = bytes_slice(rest, end + (end < rest.n), rest.n);
+    }
+    if (json_array_size(plan) > OWED_INSTALMENTS_MAX) return refuse_part(why, "“分期”至多 120 期");
+    for (size_t i = 0; i < json_array_size(plan); i++)
+        sum += judgment_fen(json_array_get(plan, i), "amount");
+    if (sum != total && sum != total + judgment_fen(entry, "fee")) {
+        TRY(judged_say_yuan("“分期”合计", sum, why));
+        TRY(judged_say_yuan("，不等于上面各项的合计", total, why));
+        return refuse_part(why, "（诉讼费可以算在里面）：请对照调解书核对");
+    }
+    if (json_object_get(entry, "on_default") == NULL)
+        return refuse_part(why, "“一期不付”没有选：分期的，请照调解书选一项");
+    return json_object_set(entry, "instalments", plan) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err read_judged_part(const struct judged_suit *s, const char *paper, const json_t *said,
+                             json_t *entry, struct buf *why)
+{
+    DEFER(json_unref) json_t *form = judged_form_of_part(s, paper);
+    const json_t             *asked = json_object_get(s->debt, "asked");
+    json_object_set_new(entry, "paper", json_string(paper));
+    TRY(judged_form_read(form, said, entry, why));
+    if (judgment_fen(entry, "principal") > judgment_fen(asked, "principal") &&
+        json_object_get(entry, "grounds") == NULL)
+        return refuse_part(why, "“本金”多于请求的：请核对；文书确实这样写的，请写明法院的理由");
+    TRY(check_part_days(s, entry, why));
+    TRY(set_part_rates(asked, entry, why));
+    TRY(set_part_liable(asked, entry, why));
+    return set_part_plan(entry, why);
+}

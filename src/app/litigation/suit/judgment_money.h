@@ -1,0 +1,21 @@
+/* The money that came in for a decided suit: repayments of its notes as a claim counts them, and
+ * the transfers that staff have entered, each yuan once (litigation/judged/same_money.h).
+ *
+ *   came_in    [{"on", "amount", "way", "by"?, "record"}], by day. A transfer also has `booked`:
+ *              the repayments that are taken for the same money, as [{"on", "amount", "record"}].
+ *              A repayment that was said to be other money has that entry's number as `apart`
+ *   remitted   what the bank has waived (减免), which is no money; absent: nothing */
+#pragma once
+#include <jansson.h>
+
+#include "app/loan/loan_facts.h"
+#include "litigation/loan/loan.h"
+
+struct judged_loan {
+    const struct loan_facts  *facts;
+    const struct loan_answer *counted;
+    const json_t             *notes; /* that are sued upon, as events name them; none: all */
+    int32_t                   since; /* the first day that counts */
+};
+/* Sets both in `judged`, which has its `entries` (judgment_entries.h). */
+enum gz_err judgment_money_add(const struct judged_loan *loan, json_t *judged);
