@@ -29,6 +29,10 @@ enum day_person { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
       "不登记怎么结的案，就算不出上诉和申请执行的期限。", "登记结果")                              \
     X(UNSERVED, "unserved", DAY_OFFICER, "件案件的文书没有送到被告",                               \
       "不给新地址，法院要公告送达，案件会拖几个月。", "核对地址")                                  \
+    X(PART_DUE, "part_due", DAY_OFFICER, "件案件已经裁判，判项还没有登记",                         \
+      "不登记，就算不出对方还欠多少，也不能申请执行。", "登记判项")                                \
+    X(ENFORCEABLE, "enforceable", DAY_OFFICER, "件案件过了履行期，对方没有付清",                   \
+      "申请得越晚，越难找到财产。", "申请执行")                                                    \
     X(SET_BACK, "set_back", DAY_OFFICER | DAY_REVIEWER, "次恢复没有办完",                          \
       "数据库比账本旧，已停止上链；受理照常。", "接管")                                            \
     X(FOUND, "found", DAY_OFFICER | DAY_REVIEWER, "件法院清单里的申请，本行不知道",                \

@@ -244,6 +244,8 @@ static bool has_docket_task(const json_t *life)
     json_t     *suit;
     json_object_foreach(json_object_get(life, "suits"), reference, suit)
         if (json_is_true(json_object_get(suit, "is_end_unknown")) ||
+            json_object_get(suit, "part_due_on") != NULL ||
+            json_object_get(suit, "enforce_from") != NULL ||
             json_object_get(suit, "unserved_on") != NULL)
             return true;
     return false;

@@ -305,6 +305,29 @@ static enum gz_err add_docket_task(struct duty_list *l, const struct listed_days
     return keep_day_row(l, &r);
 }
 
+static bool has_listed_row(const struct listed_days *loan, const char *code, const char *reference)
+{
+    const json_t *row;
+    size_t        i;
+    json_array_foreach(loan->rows, i, row)
+        if (json_member_is(row, "code", code) && json_member_is(row, "suit", reference))
+            return true;
+    return false;
+}
+
+/* In the last weeks for enforcing, the row of that last day tells it. */
+static enum gz_err add_judgment_tasks(struct duty_list *l, const struct listed_days *loan,
+                                      const char *reference, const json_t *suit)
+{
+    const struct day_task part = {DAY_PART_DUE, .since = board_date(suit, "part_due_on")};
+    const struct day_task unpaid = {DAY_ENFORCEABLE, .since = board_date(suit, "enforce_from")};
+    if (part.since.year != 0) return add_docket_task(l, loan, reference, part);
+    if (unpaid.since.year == 0 || date_to_days(unpaid.since) > date_to_days(l->today) ||
+        has_listed_row(loan, "enforce", reference))
+        return GZ_OK;
+    return add_docket_task(l, loan, reference, unpaid);
+}
+
 enum gz_err duty_list_add_days(void *list, const struct listed_days *loan)
 {
     struct duty_list *l = list;
@@ -326,6 +349,7 @@ enum gz_err duty_list_add_days(void *list, const struct listed_days *loan)
         if (json_is_true(json_object_get(suit, "is_end_unknown")))
             TRY(add_docket_task(l, loan, reference, end));
         if (unserved.since.year != 0) TRY(add_docket_task(l, loan, reference, unserved));
+        TRY(add_judgment_tasks(l, loan, reference, suit));
     }
     return GZ_OK;
 }

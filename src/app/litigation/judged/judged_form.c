@@ -208,6 +208,34 @@ json_t *judged_form_of_reason(void)
 
 /* --- answers ---------------------------------------------------------------------------------- */
 
+static bool is_blank_rune(uint32_t rune)
+{
+    return rune <= ' ' || rune == 0x00a0 || rune == 0x3000 || text_is_hidden_rune(rune);
+}
+
+static struct bytes without_outer_blanks(struct bytes text)
+{
+    size_t first = text.n, end = 0;
+    for (size_t at = 0; at < text.n;) {
+        const size_t begin = at;
+        if (is_blank_rune(text_next_rune(text, &at))) continue;
+        if (begin < first) first = begin;
+        end = at;
+    }
+    return end == 0 ? (struct bytes){0} : bytes_slice(text, first, end);
+}
+
+bool judged_form_line(struct bytes *rest, struct bytes *line)
+{
+    *line = (struct bytes){0};
+    while (rest->n > 0 && line->n == 0) {
+        const size_t end = bytes_find(*rest, '\n');
+        *line = without_outer_blanks(bytes_slice(*rest, 0, end));
+        *rest = bytes_slice(*rest, end + (end < rest->n), rest->n);
+    }
+    return line->n > 0;
+}
+
 bool judged_form_money(struct bytes typed, int64_t *amount_fen)
 {
     static const struct conversion as_typed = {.trim = true, .half_width = true, .thousands = true};
@@ -220,23 +248,6 @@ bool judged_form_money(struct bytes typed, int64_t *amount_fen)
         return false;
     *amount_fen = money_fen(sum);
     return true;
-}
-
-static bool is_blank_rune(uint32_t rune)
-{
-    return rune <= ' ' || rune == 0x00a0 || rune == 0x3000 || text_is_hidden_rune(rune);
-}
-
-static struct bytes without_outer_blanks(struct bytes text, size_t *runes)
-{
-    size_t first = text.n, end = 0;
-    for (size_t at = 0; at < text.n; ++*runes) {
-        const size_t begin = at;
-        if (is_blank_rune(text_next_rune(text, &at))) continue;
-        if (begin < first) first = begin;
-        end = at;
-    }
-    return end == 0 ? (struct bytes){0} : bytes_slice(text, first, end);
 }
 
 static bool is_among_choices(const json_t *field, struct bytes text)
@@ -257,7 +268,8 @@ static const char *read_answer(const json_t *field, const json_t *answer, json_t
     struct date  day;
     struct bytes text = {(const uint8_t *)json_string_value(answer), json_string_length(answer)};
     if (answer != NULL && !json_is_null(answer) && !json_is_string(answer)) return "须是一段文字";
-    text = without_outer_blanks(text, &runes);
+    text = without_outer_blanks(text);
+    for (size_t at = 0; at < text.n; runes++) (void)text_next_rune(text, &at);
     if (text.n == 0) return json_is_true(json_object_get(field, "optional")) ? NULL : "没有填";
     if (runes > (json_member_is(field, "kind", "long") ? JUDGED_LONG_MAX : JUDGED_LINE_MAX))
         return "太长：请只写要点";

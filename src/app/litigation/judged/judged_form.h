@@ -28,6 +28,8 @@ json_t *judged_form_of_reason(void);
  * ends. GZ_MALFORMED: one lacks or cannot be read; *why names it. */
 enum gz_err judged_form_read(const json_t *form, const json_t *said, json_t *entry,
                              struct buf *why);
+/* The next line of a long answer that says something, without blanks at its ends. */
+bool        judged_form_line(struct bytes *rest, struct bytes *line);
 /* Yuan as people type them. False: they are none. */
 bool        judged_form_money(struct bytes typed, int64_t *amount_fen);
 /* A party's part (judged_debt.h) as the form has it, and back. "": there is none such. */

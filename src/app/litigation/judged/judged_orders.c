@@ -83,8 +83,7 @@ static enum gz_err order_instalments(const struct ordering *x, struct buf *out)
 {
     if (json_object_get(x->part, "instalments") == NULL || x->owed->due == x->owed->total)
         return GZ_OK;
-    TRY(judged_say_yuan("上述款项分期履行，其中已经到期未付的为", x->owed->due, out));
-    return GZ_OK;
+    return judged_say_yuan("上述款项分期履行，其中已经到期未付的为", x->owed->due, out);
 }
 
 static enum gz_err order_guarantors(const struct ordering *x, struct buf *out)
@@ -107,11 +106,7 @@ static enum gz_err order_guarantors(const struct ordering *x, struct buf *out)
 
 static enum gz_err order_others(const struct ordering *x, struct buf *out)
 {
-    const struct bytes end = BYTES_LIT("。");
-    struct bytes       text = json_member_bytes(x->part, "other");
-    if (text.n >= end.n && bytes_eq(bytes_slice(text, text.n - end.n, text.n), end))
-        text.n -= end.n;
-    return buf_add(out, text);
+    return buf_add(out, json_member_bytes(x->part, "other"));
 }
 
 enum gz_err judged_orders_set(const json_t *part, const struct judgment_standing *s,

@@ -8,6 +8,7 @@
 #include "app/litigation/suit/suit_progress.h"
 #include "app/loan/loan_claim.h"
 #include "base/text.h"
+#include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/input_value.h"
@@ -87,6 +88,23 @@ static enum gz_err set_part_liable(const json_t *asked, json_t *entry, struct bu
     return refuse_part(why, "没有一名被告承担责任：请求全部驳回的，各项金额请写 0");
 }
 
+/* A record's text has one line. */
+static enum gz_err join_other_orders(json_t *entry)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    struct bytes                     rest = json_member_bytes(entry, "other");
+    for (struct bytes line; judged_form_line(&rest, &line);) {
+        const size_t       mark = strlen("。");
+        const struct bytes end = bytes_slice(line, line.n < mark ? 0 : line.n - mark, line.n);
+        if (bytes_eq(end, BYTES_LIT("。")) || bytes_eq(end, BYTES_LIT("；"))) line.n -= mark;
+        if (text.n > 0) TRY(buf_add_str(&text, "；"));
+        TRY(buf_add(&text, line));
+    }
+    json_object_del(entry, "other");
+    json_member_set(entry, "other", buf_bytes(&text));
+    return GZ_OK;
+}
+
 /* --- instalments ------------------------------------------------------------------------------ */
 
 static enum gz_err add_instalment(struct bytes line, json_t *plan, struct buf *why)
@@ -115,11 +133,7 @@ static enum gz_err set_part_plan(json_t *entry, struct buf *why)
     const int64_t             total = judged_total(entry);
     int64_t                   sum = 0;
     if (rest.n == 0) return GZ_OK;
-    while (rest.n > 0) {
-        const size_t end = bytes_find(rest, '\n');
-        if (end > 1) TRY(add_instalment(bytes_slice(rest, 0, end), plan, why));
-        rest = bytes_slice(rest, end + (end < rest.n), rest.n);
-    }
+    for (struct bytes line; judged_form_line(&rest, &line);) TRY(add_instalment(line, plan, why));
     if (json_array_size(plan) > OWED_INSTALMENTS_MAX) return refuse_part(why, "“分期”至多 120 期");
     for (size_t i = 0; i < json_array_size(plan); i++)
         sum += judgment_fen(json_array_get(plan, i), "amount");
@@ -146,5 +160,6 @@ enum gz_err read_judged_part(const struct judged_suit *s, const char *paper, con
     TRY(check_part_days(s, entry, why));
     TRY(set_part_rates(asked, entry, why));
     TRY(set_part_liable(asked, entry, why));
+    TRY(join_other_orders(entry));
     return set_part_plan(entry, why);
 }

@@ -199,15 +199,33 @@ static enum gz_err settle_notes(const char *suit, struct date on, json_t *life)
     return GZ_OK;
 }
 
-/* The day of coming into force may lie ahead, and the event then counts from it. */
-static enum gz_err settle_if_paid(const char *suit, struct date today, json_t *life)
+static bool is_enforcement_waived(const json_t *life, const char *suit)
+{
+    const json_t *event;
+    size_t        i;
+    json_array_foreach(json_object_get(life, "events"), i, event)
+        if (event_is_among(event, "waived") && json_member_is(event, "code", "enforce") &&
+            json_member_is(event, "suit", suit))
+            return true;
+    return false;
+}
+
+/* The day of coming into force may lie ahead, and what is noted then counts from it. */
+static enum gz_err note_standing(const char *suit, struct date today, json_t *life)
 {
     struct judgment_standing s;
     const enum gz_err        e = judgment_stand(life, suit, today, &s);
     if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
-    if (s.debt.paid_on == OWED_NEVER || s.effective_on.year == 0) return GZ_OK;
-    const bool is_early = s.debt.paid_on < date_to_days(s.effective_on);
-    return settle_notes(suit, is_early ? s.effective_on : date_of_days(s.debt.paid_on), life);
+    if (s.effective_on.year == 0) return GZ_OK;
+    if (s.debt.paid_on != OWED_NEVER) {
+        const bool is_early = s.debt.paid_on < date_to_days(s.effective_on);
+        return settle_notes(suit, is_early ? s.effective_on : date_of_days(s.debt.paid_on), life);
+    }
+    if (s.debt.total > 0 && !is_enforcement_waived(life, suit) &&
+        suit_progress_last(life, suit, "enforcement enforcement_ended") == NULL)
+        json_object_set_new(facts_of_suit(life, suit), "enforce_from",
+                            json_day(date_of_days(date_to_days(s.pay_by) + 1)));
+    return GZ_OK;
 }
 
 /* Money counts from the filing on, and from the day after that of the judged sums. */
@@ -233,9 +251,9 @@ enum gz_err judgments_add(const struct loan_facts *f, const struct loan_answer *
             first_day_of_money(life, suit)};
         TRY(judgment_money_add(&loan, judged));
         const json_t *end = suit_progress_last(life, suit, "enforcement_ended");
-        if (judgment_part(life, suit) != NULL) TRY(settle_if_paid(suit, today, life));
+        if (judgment_part(life, suit) != NULL) TRY(note_standing(suit, today, life));
         else if (!json_member_is(end, "how", "paid"))
-            json_object_set_new(facts, "is_part_due", json_true());
+            json_object_set_new(facts, "part_due_on", json_string(judgment_of(life, suit).on));
     }
     return GZ_OK;
 }

@@ -2,7 +2,9 @@
  * (loan_life.h) tells. Each of its suits that is decided has there
  *
  *   judged        {"entries": judgment_entries.h, "came_in", "remitted": judgment_money.h}
- *   is_part_due   nobody has entered the operative part (判项) that holds */
+ *   part_due_on   since this day nobody has entered the operative part (判项) that holds
+ *   enforce_from  from this day on, which may lie ahead, it is unpaid, and nobody has applied for
+ *                 its enforcement or decided against that */
 #pragma once
 #include <jansson.h>
 

@@ -6,6 +6,8 @@
 #include "app/litigation/brought/loan_collected.h"
 #include "app/litigation/settings_shelf.h"
 #include "app/litigation/suit/compose_suit.h"
+#include "app/litigation/suit/judgment.h"
+#include "app/litigation/suit/loan_life.h"
 #include "app/litigation/suit/mending_story.h"
 #include "app/litigation/suit/mendings.h"
 #include "app/litigation/suit/suit_difference.h"
@@ -401,13 +403,29 @@ enum gz_err suit_seen_seq(const struct litigation *l, const struct suit *s, uint
     return GZ_OK;
 }
 
+/* Once a court has decided there is nothing to amend or to withdraw: what is paid then counts
+ * against the judgment. */
+static enum gz_err forget_if_judged(const struct litigation *l, const struct suit *s,
+                                    struct suit_changes *c)
+{
+    DEFER(json_unref) json_t *life = NULL;
+    const uint64_t            seq = c->seq;
+    if (c->rows == NULL || s->state != SUIT_APPROVED) return GZ_OK;
+    TRY(loan_life_read(l, s->matter_id, date_in_beijing(clock_now()), &life));
+    if (!judgment_is_known(life, s->reference)) return GZ_OK;
+    suit_changes_fini(c);
+    c->seq = seq;
+    return GZ_OK;
+}
+
 enum gz_err suit_changes_find(const struct litigation *l, const struct suit *s,
                               struct suit_changes *out)
 {
     uint64_t seen = 0;
     TRY(suit_seen_seq(l, s, &seen));
     TRY(find_changes(l, s, seen, true, out));
-    return add_mended(l, s, out);
+    TRY(add_mended(l, s, out));
+    return forget_if_judged(l, s, out);
 }
 
 enum gz_err suit_changes_since(const struct litigation *l, const struct suit *s, uint64_t seq,
@@ -415,7 +433,8 @@ enum gz_err suit_changes_since(const struct litigation *l, const struct suit *s,
 {
     uint64_t seen = 0;
     TRY(suit_seen_seq(l, s, &seen));
-    return find_changes(l, s, seq, seq == seen, out);
+    TRY(find_changes(l, s, seq, seq == seen, out));
+    return forget_if_judged(l, s, out);
 }
 
 /* --- telling it ------------------------------------------------------------------------------- */

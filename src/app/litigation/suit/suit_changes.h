@@ -24,8 +24,8 @@ void suit_changes_fini(struct suit_changes *c); /* for DEFER */
  * newest that had been received when it was stored. */
 enum gz_err suit_seen_seq(const struct litigation *l, const struct suit *s, uint64_t *out);
 /* Since the draft, with what people have mended since; or of the records alone since that of this
- * seq. No record counts against a suit that was taken over from the court's list. Outside of a
- * transaction. */
+ * seq. No record counts against a suit that was taken over from the court's list, nor against
+ * one that is decided. Outside of a transaction. */
 enum gz_err suit_changes_find(const struct litigation *l, const struct suit *s,
                               struct suit_changes *out);
 enum gz_err suit_changes_since(const struct litigation *l, const struct suit *s, uint64_t seq,

@@ -1,0 +1,337 @@
+/* From a docket, what staff enter and the loan's repayments to what is owed under a judgment. The
+ * suit claims 107,980.00 as of 28 February 2025; from then on a day adds 15.141 of interest. */
+#include "app/litigation/judged/judged_debt.h"
+
+#include <unistd.h>
+
+#include "app/litigation/judged/enter_judged.h"
+#include "app/litigation/sued_fixture.h"
+#include "app/litigation/suit/judgment.h"
+#include "app/litigation/suit/last_days.h"
+#include "app/litigation/suit/loan_life.h"
+#include "app/litigation/suit/suit_changes.h"
+#include "host/json_path.h"
+
+#define SUIT                                                                                       \
+    "{'notes':[{'no':'JJ-1'}],'claim':{'cutoff':'2025-03-01'},'result':{'principal':'100000.00',"  \
+    "'interest':'940.00','penalty':'4000.00','compound':'40.00','costs':'3000.00',"                \
+    "'total':'107980.00','notes':[{'principal':'100000.00','interest':'940.00',"                   \
+    "'penalty_rate':'5.4','compound_rate':'5.4'}]}}"
+#define ACCEPTED ENTRY("accepted", "03-05", "")
+#define JUDGED   ACCEPTED "," ENTRY("decision", "05-06", ",'result':'judgment','days':10")
+#define IN_FORCE JUDGED "," ENTRY("effective", "06-03", "")
+#define DOCKET(entries)                                                                            \
+    "{'state':'accepted','fee':{'amount':'2460.00'},'received_at':" AT(                            \
+        "03-03") ",'docket':[" entries "]}"
+
+struct judged_desk {
+    struct sued    sued;
+    struct account officer;
+    const char    *today;
+    char           record[ENTRY_ID_SIZE + 1], why[1024]; /* of the last step */
+    json_t        *settings, *life, *debt;               /* debt NULL: it is not decided */
+};
+typedef enum gz_err (*judged_step)(struct judged_entering *x);
+
+static void judged_desk_fini(struct judged_desk *d)
+{
+    sued_fini(&d->sued);
+    json_decref(d->settings);
+    json_decref(d->life);
+    json_decref(d->debt);
+}
+
+static struct litigation litigation_of(const struct judged_desk *d)
+{
+    return (struct litigation){
+        .bank = &d->sued.loan.b->f.bank, .db = d->sued.loan.b->f.db, .settings = d->settings};
+}
+
+static void read_debt(struct judged_desk *d)
+{
+    const struct litigation l = litigation_of(d);
+    json_decref(d->life);
+    json_decref(d->debt);
+    d->debt = NULL;
+    assert_ok(loan_life_read(&l, d->sued.suit.matter_id, day_of_text(d->today), &d->life));
+    const enum gz_err e =
+        judged_debt_read(&l, &d->sued.suit, d->life, day_of_text(d->today), &d->debt);
+    assert_true(e == GZ_OK || e == GZ_MISSING);
+}
+
+static struct judged_desk open_desk(void **state, const char *today, const char *docket)
+{
+    struct judged_desk d = {.sued = draft_suit_saying(state, SUIT),
+                            .officer = {.name = "yu", .branch = "一支行", .role = ROLE_OFFICER},
+                            .today = today,
+                            .settings = json_object()};
+    add_filing(&d.sued, "S", "{'subject':['JJ-1']," BOTH "}", docket);
+    for (int i = 0; i < 6000 && !witness_clock_is_trusted(d.sued.loan.b->f.clock); i++)
+        (void)usleep(10000);
+    return d;
+}
+
+/* "": there is no such member. Truths are "true" and "false". */
+static void assert_debt(struct judged_desk *d, const char *path, const char *text)
+{
+    read_debt(d);
+    const json_t *value = json_path_get(d->debt, path);
+    const char   *own = json_is_boolean(value) ? (json_is_true(value) ? "true" : "false")
+                        : value == NULL        ? ""
+                                               : json_string_value(value);
+    if (own == NULL || strcmp(own, text) != 0) fail_msg("%s: %s, not %s", path, own, text);
+}
+
+static const char *suit_fact(struct judged_desk *d, const char *member)
+{
+    read_debt(d);
+    return json_member_str(json_path_get(d->life, "suits/S"), member);
+}
+
+static bool has_row(struct judged_desk *d, const char *code)
+{
+    DEFER(json_unref) json_t *rows = NULL;
+    read_debt(d);
+    assert_ok(last_days_of(d->life, day_of_text(d->today), NULL, &rows));
+    for (size_t i = 0; i < json_array_size(rows); i++)
+        if (json_member_is(json_array_get(rows, i), "code", code)) return true;
+    return false;
+}
+
+/* As a page sends it: what stands in the form of a part, but for what is typed. */
+static enum gz_err try_step(struct judged_desk *d, judged_step step, const char *typed)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    DEFER(json_unref) json_t  *said = json_of_quoted(typed);
+    const struct permit        permit = account_permit(&d->officer, ACT_SUIT_ENTER);
+    const json_t              *field;
+    size_t                     i;
+    read_debt(d);
+    struct judged_entering x = {
+        .by = {&d->sued.loan.b->f.bank, d->sued.loan.b->f.db, &d->officer, &permit, clock_now()},
+        .suit = {"S", d->life, d->debt, day_of_text(d->today)},
+        .loan_id = d->sued.suit.matter_id,
+        .said = said,
+        .why = &why};
+    DEFER(json_unref) json_t *form = judged_form_of_part(&x.suit, JUDGMENT_PAPER);
+    json_array_foreach(form, i, field)
+        if (json_object_get(said, json_member_str(field, "key")) == NULL)
+            json_object_set(said, json_member_str(field, "key"), json_object_get(field, "known"));
+    for (const char *const *m = (const char *[]){"replaces", "record", NULL}; *m != NULL; m++)
+        if (json_is_true(json_object_get(said, *m)))
+            json_object_set_new(said, *m, json_string(d->record));
+    const enum gz_err e = step(&x);
+    (void)snprintf(d->why, sizeof d->why, "%.*s", (int)why.n,
+                   why.n == 0 ? "" : (const char *)why.p);
+    if (e == GZ_OK) memcpy(d->record, x.record, sizeof d->record);
+    return e;
+}
+
+static void take_step(struct judged_desk *d, judged_step step, const char *typed)
+{
+    if (try_step(d, step, typed) != GZ_OK) fail_msg("%s: %s", typed, d->why);
+}
+
+static void assert_refused(struct judged_desk *d, judged_step step, const char *typed,
+                           const char *words)
+{
+    if (try_step(d, step, typed) == GZ_OK || strstr(d->why, words) == NULL)
+        fail_msg("%s: %s", typed, d->why);
+}
+
+static void no_sum_is_judged_before_somebody_enters_it(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(ACCEPTED));
+    read_debt(&d);
+    assert_null(d.debt);
+    set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(JUDGED));
+    assert_debt(&d, "asked/total", "107980.00");
+    assert_debt(&d, "owed/total", "");
+    assert_string_equal(suit_fact(&d, "part_due_on"), "2025-05-06");
+    take_step(&d, enter_judgment_in_full, "{}");
+    assert_string_equal(suit_fact(&d, "part_due_on"), "");
+    assert_debt(&d, "is_less", "false");
+    assert_debt(&d, "liable/1/part", "joint");
+    assert_debt(&d, "pay_by", "");
+    assert_debt(&d, "owed/total", "111499.87"); /* with the fee, and 70 days */
+    assert_refused(&d, enter_judgment_in_full, "{}", "请刷新页面");
+    set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(IN_FORCE));
+    d.today = "2025-06-23";
+    assert_debt(&d, "pay_by", "2025-06-13");
+    assert_debt(&d, "owed/delay", "180.25");
+    assert_debt(&d, "orders/0", "林晓岚偿还借款本金100,000.00元。");
+    assert_debt(&d, "orders/4", "周建对上述债务承担连带清偿责任。");
+    assert_string_equal(suit_fact(&d, "enforce_from"), "2025-06-14");
+}
+
+static void what_was_asked_is_what_the_court_last_had(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    add_filing(&d.sued, "A1", "{'elements':{'principal':'90000.00','interest_until':'2025-03-31'}}",
+               STATUS("accepted", "04-01", ""));
+    add_filing(&d.sued, "A2", "{'elements':{'principal':'1.00'}}", STATUS("refused", "04-02", ""));
+    add_filing(&d.sued, "A3", "{'elements':{'principal':'2.00'}}", "");
+    assert_debt(&d, "asked/total", "90000.00");
+    assert_debt(&d, "asked/counted_until", "2025-03-31");
+    add_filing(&d.sued, "A4", "{}", STATUS("received", "04-03", ""));
+    assert_debt(&d, "asked/is_unsure", "true");
+    assert_refused(&d, enter_judgment_in_full, "{}", "逐项登记");
+}
+
+static void a_wrong_part_is_refused_and_an_entered_one_corrected(void **state)
+{
+    static const char *const cases[][2] = {
+        {"{'principal':''}", "“本金”没有填"},
+        {"{'costs':'1,2'}", "“律师费等费用”不是一个金额"},
+        {"{'costs':0}", "须是一段文字"},
+        {"{'principal':'1000000'}", "多于请求的"},
+        {"{'counted_until':'2025-05-07'}", "晚于判决日"},
+        {"{'counted_until':'2024-02-28'}", "早于放款日"},
+        {"{'deducted_until':'2025-02-01'}", "“还款扣到”"},
+        {"{'days':'-1'}", "0 至 1200"},
+        {"{'runs':'按另定的年利率'}", "“另定的年利率”须是"},
+        {"{'runs':'按另定的年利率','rate':'43.5'}", "不超过 24"},
+        {"{'rate':'4.35'}", "用不上"},
+        {"{'liable.2':'也许'}", "“周建”不是可选的一项"},
+        {"{'liable.1':'不承担责任','liable.2':'不承担责任'}", "没有一名被告"}};
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    for (size_t i = 0; i < COUNT_OF(cases); i++)
+        assert_refused(&d, enter_judgment, cases[i][0], cases[i][1]);
+    assert_debt(&d, "is_entered", "false");
+    take_step(&d, enter_judgment, "{'liable.2':'不承担责任','other':'第一行。\\n第二行'}");
+    assert_debt(&d, "is_less", "true");
+    assert_debt(&d, "orders/3", "第一行；第二行。");
+    assert_refused(&d, enter_judgment, "{'reason':'错了'}", "请刷新页面");
+    assert_refused(&d, enter_judgment, "{'replaces':true,'reason':'　'}", "“理由”没有填");
+    take_step(
+        &d, enter_judgment,
+        "{'replaces':true,'reason':'错了','costs':' １,０００ ','runs':'按另定的年利率','rate':'3.6%'}");
+    assert_debt(&d, "given/total", "105980.00");
+    assert_debt(&d, "owed/daily", "10.00");
+    assert_debt(&d, "liable/1/part", "none");
+    take_step(&d, take_back_judged, "{'record':true,'reason':'不是这一件'}");
+    assert_debt(&d, "is_entered", "false");
+}
+
+static void a_second_instance_takes_the_place_of_the_first(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-09-10", DOCKET(JUDGED));
+    take_step(&d, enter_judgment, "{'costs':'0'}");
+    assert_refused(&d, enter_judgment_upheld, "{}", "二审");
+    set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(JUDGED "," ENTRY("appeal_decision", "09-01", "")));
+    assert_debt(&d, "given/total", "");
+    assert_string_equal(suit_fact(&d, "part_due_on"), "2025-09-01");
+    take_step(&d, enter_judgment_upheld, "{}");
+    assert_debt(&d, "given/total", "104980.00");
+    take_step(&d, take_back_judged, "{'record':true,'reason':'改判了'}");
+    take_step(&d, enter_judgment, "{'costs':'2000'}");
+    assert_debt(&d, "given/total", "106980.00");
+}
+
+#define PLAN(lines)                                                                                \
+    "{'runs':'不再计息','fee':'0','delay':'照计',"                                           \
+    "'on_default':'只能执行到期的各期','instalments':'" lines "'}"
+
+static void a_settlement_falls_due_by_instalments(void **state)
+{
+    DEFER(judged_desk_fini)
+    struct judged_desk d =
+        open_desk(state, "2025-07-10",
+                  DOCKET(ACCEPTED "," ENTRY("decision", "05-06", ",'result':'mediation'") "," ENTRY(
+                      "effective", "05-06", "")));
+    assert_debt(&d, "paper", SETTLEMENT_PAPER);
+    assert_refused(&d, enter_judgment_in_full, "{}", "逐项登记");
+    assert_refused(&d, enter_settlement, PLAN("2025-06-30 50000"), "合计50,000.00元");
+    assert_refused(&d, enter_settlement, PLAN("2025-06-30 1\\n下月 2"), "第 2 期看不懂");
+    assert_refused(&d, enter_settlement, PLAN("2025-06-30 1\\n2025-06-30 2"), "先后");
+    take_step(&d, enter_settlement, PLAN("2025-06-30 50,000\\r\\n\\r\\n2025-12-31　57980"));
+    assert_debt(&d, "due", "50078.79"); /* ten days on what of it is no interest */
+    record_repayment(d.sued.loan, "2025-06-30", "45020.00", "4980.00", "");
+    assert_debt(&d, "due", "0.00");
+    assert_string_equal(suit_fact(&d, "enforce_from"), "2026-01-01");
+}
+
+static void money_counts_once_and_ends_the_debt(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-08-20", DOCKET(IN_FORCE));
+    take_step(&d, enter_judgment, "{'runs':'不再计息','days':'1200'}");
+    record_repayment(d.sued.loan, "2025-02-20", "1.00", "0.00", "");
+    record_repayment(d.sued.loan, "2025-04-01", "1000.00", "0.00", ",'party.name':'周建'");
+    record_repayment(d.sued.loan, "2025-04-02", "20.00", "0.00", ",'channel':'减免'");
+    record_repayment(d.sued.loan, "2025-04-03", "300.00", "0.00", ",'transaction_no':'T1'");
+    record_repayment(d.sued.loan, "2025-04-04", "300.00", "0.00", ",'reverses':'T1'");
+    assert_debt(&d, "recovered", "1000.00");
+    assert_debt(&d, "came_in/0/by", "周建");
+    assert_debt(&d, "remitted", "20.00");
+    assert_refused(&d, enter_transfer, "{'on':'2025-08-21','amount':'1','way':'法院执行款'}",
+                   "还没有到");
+    take_step(&d, enter_transfer, "{'on':'2025-08-01','amount':'50000','way':'法院执行款'}");
+    assert_refused(&d, enter_transfer, "{'on':'2025-08-01','amount':'50000','way':'法院执行款'}",
+                   "同样的一笔");
+    record_repayment(d.sued.loan, "2025-08-04", "44000.00", "540.00", "");
+    assert_debt(&d, "recovered", "51000.00");
+    (void)snprintf(d.record, sizeof d.record, "%s",
+                   json_string_value(json_path_get(d.debt, "came_in/1/booked/0/record")));
+    take_step(&d, enter_money_apart, "{'record':true}");
+    assert_debt(&d, "owed/total", "14900.00");
+    assert_true(has_row(&d, "enforce"));
+    take_step(&d, enter_transfer, "{'on':'2025-08-20','amount':'15000','way':'法院执行款'}");
+    assert_debt(&d, "paid_on", "2025-08-20");
+    assert_debt(&d, "overpaid", "100.00");
+    assert_false(has_row(&d, "enforce"));
+    assert_string_equal(suit_fact(&d, "enforce_from"), "");
+    take_step(&d, take_back_judged, "{'record':true,'reason':'别的案子的'}");
+    assert_true(has_row(&d, "enforce"));
+    set_status(&d.sued, COURT_KNOWS_ALL,
+               DOCKET(IN_FORCE "," ENTRY("enforcement_ended", "08-19", ",'result':'paid'")));
+    assert_debt(&d, "owed/total", "0.00");
+    assert_debt(&d, "unaccounted", "14900.00");
+}
+
+static void leads_are_added_and_struck(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-08-20", DOCKET(IN_FORCE));
+    take_step(&d, enter_judgment, "{'liable.2':'不承担责任'}");
+    assert_refused(&d, enter_lead, "{'party':'周建','lead':'一辆车'}", "“谁的财产”");
+    take_step(&d, enter_lead, "{'party':'林晓岚','lead':'一辆车'}");
+    assert_refused(&d, enter_lead, "{'party':'林晓岚','lead':'一辆车 '}", "记过了");
+    assert_debt(&d, "leads/0/says", "一辆车");
+    take_step(&d, take_back_judged, "{'record':true,'reason':'卖了'}");
+    assert_refused(&d, take_back_judged, "{'record':true,'reason':'卖了'}", "请刷新页面");
+    record_on(d.sued.loan, "2025-08-01", JUDGMENT_KIND,
+              "'event':'lead','title':'线索','suit':'S','lead':'别的系统送来的'");
+    assert_debt(&d, "leads/0/says", "");
+}
+
+static bool has_changes(const struct judged_desk *d, uint64_t seq)
+{
+    DEFER(suit_changes_fini) struct suit_changes c = {0};
+    const struct litigation                      l = litigation_of(d);
+    assert_ok(suit_changes_since(&l, &d->sued.suit, seq, &c));
+    return c.rows != NULL;
+}
+
+static void a_repayment_after_the_judgment_asks_for_no_amendment(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-08-20", DOCKET(ACCEPTED));
+    record_repayment(d.sued.loan, "2025-08-01", "50000.00", "940.00", "");
+    assert_true(has_changes(&d, 3));
+    set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(JUDGED));
+    assert_false(has_changes(&d, 3));
+}
+
+int main(int argc, char **argv)
+{
+    const struct CMUnitTest tests[] = {
+        INSTALLED_TEST(no_sum_is_judged_before_somebody_enters_it),
+        INSTALLED_TEST(what_was_asked_is_what_the_court_last_had),
+        INSTALLED_TEST(a_wrong_part_is_refused_and_an_entered_one_corrected),
+        INSTALLED_TEST(a_second_instance_takes_the_place_of_the_first),
+        INSTALLED_TEST(a_settlement_falls_due_by_instalments),
+        INSTALLED_TEST(money_counts_once_and_ends_the_debt),
+        INSTALLED_TEST(leads_are_added_and_struck),
+        INSTALLED_TEST(a_repayment_after_the_judgment_asks_for_no_amendment)};
+    assert(argc > 1);
+    (void)snprintf(installed_data, sizeof installed_data, "%s/../../data", argv[1]);
+    RUN_TESTS(tests);
+}
