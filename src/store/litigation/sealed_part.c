@@ -40,6 +40,7 @@ static enum gz_err make_room_for_paper(struct db *db, const struct sealed_part *
     bind_i64(&q, p->suit_id);
     bind_blob(&q, BYTES_OF(p->text.b));
     TRY(statement_run(&q, NULL));
+    if (p->is_of_motion) return GZ_OK;
     return run_on_suit(db, "INSERT OR IGNORE INTO unfiled_seal VALUES (?)", p->suit_id);
 }
 

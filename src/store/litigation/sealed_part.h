@@ -27,6 +27,7 @@ struct sealed_part {
     int64_t         made_by; /* account */
     int64_t         made_ms;
     struct buf      sealed;
+    bool            is_of_motion; /* not stored: it makes none of the suit's own papers new */
 };
 void sealed_part_fini(struct sealed_part *p); /* for DEFER */
 

@@ -19,6 +19,7 @@ enum { ABOUT_MAX = 176 };
 
 void suit_seals_fini(struct suit_seals *s)
 {
+    for (size_t i = 0; i < s->n; i++) wiped_buf_fini(&s->papers[i].pdf);
     suit_close(&s->opened);
     wiped_buf_fini(&s->text);
 }
@@ -79,18 +80,57 @@ static enum gz_err note_part(void *ctx, const struct sealed_part *part)
     return GZ_OK;
 }
 
-enum gz_err suit_seals_read(const struct litigation *l, const struct suit *s,
-                            struct suit_seals *out)
+static enum gz_err find_seal(struct db *db, struct suit_seals *s, struct paper_seal *p)
+{
+    if (p->is_needed) TRY(sealed_part_list(db, s->suit->id, p->text, note_part, p));
+    s->open_n += paper_seal_is_open(p);
+    return GZ_OK;
+}
+
+enum gz_err suit_seals_open_suit(const struct litigation *l, const struct suit *s,
+                                 struct suit_seals *out)
 {
     out->suit = s;
     TRY(suit_text_open(l->bank, l->db, s, &out->text));
-    TRY(suit_open(buf_bytes(&out->text), &out->opened));
+    return suit_open(buf_bytes(&out->text), &out->opened);
+}
+
+enum gz_err suit_seals_read(const struct litigation *l, const struct suit *s,
+                            struct suit_seals *out)
+{
+    TRY(suit_seals_open_suit(l, s, out));
     TRY(suit_rows_each(out->opened, add_paper, out));
-    for (struct paper_seal *p = out->papers; p < out->papers + out->n; p++) {
-        if (p->is_needed) TRY(sealed_part_list(l->db, s->id, p->text, note_part, p));
-        out->open_n += paper_seal_is_open(p);
-    }
+    for (size_t i = 0; i < out->n; i++) TRY(find_seal(l->db, out, &out->papers[i]));
     return GZ_OK;
+}
+
+enum gz_err suit_seals_add(const struct litigation *l, struct suit_seals *s,
+                           const struct printed_paper *paper)
+{
+    if (s->n == SUIT_PAPERS_MAX) return GZ_LIMIT;
+    struct paper_seal *p = &s->papers[s->n++];
+    const char        *title = paper->name + strspn(paper->name, "0123456789_");
+    *p = (struct paper_seal){.text = paper->text, .is_needed = paper->needs_seal};
+    (void)snprintf(p->name, sizeof p->name, "%s", paper->name);
+    (void)snprintf(p->title, sizeof p->title, "%.*s", (int)strcspn(title, "."), title);
+    return find_seal(l->db, s, p);
+}
+
+enum gz_err paper_seal_print(struct fonts *fonts, const struct paper_seal *p, struct buf *out)
+{
+    return p->pdf.n > 0 ? buf_add(out, buf_bytes(&p->pdf)) : paper_pdf(fonts, &p->paper, out);
+}
+
+enum gz_err seals_refuse_open(const struct suit_seals *s, struct buf *why)
+{
+    const char *between = "";
+    for (const struct paper_seal *p = s->papers; p < s->papers + s->n; p++) {
+        if (!paper_seal_is_open(p)) continue;
+        TRY(buf_add_all(why, between, p->title));
+        between = "、";
+    }
+    TRY(buf_add_str(why, "还没有盖章：请打印盖章，用“上传盖章件”传上来，再提交"));
+    return GZ_CONFLICT;
 }
 
 const struct paper_seal *suit_seals_find(const struct suit_seals *s, struct bytes name)
@@ -148,12 +188,13 @@ enum gz_err sealed_papers_keep(const struct litigation *l, const struct account 
         TRY(sealed_part_put(l->db, &papers[i]));
     }
     TRY(matter_get_id(l->db, s->matter_id, &m));
-    const struct audit a = {
-        .at_ms = now_ms,
-        .action = bytes_str(papers[0].state == SEAL_SIGNED ? "suit_sealed" : "paper_stamped"),
-        .matter = bytes_str(m.handle),
-        .who = bytes_str(by->name),
-        .detail = bytes_str(s->reference)};
+    const struct audit a = {.at_ms = now_ms,
+                            .action = bytes_str(papers[0].is_of_motion           ? "motion_sealed"
+                                                : papers[0].state == SEAL_SIGNED ? "suit_sealed"
+                                                                                 : "paper_stamped"),
+                            .matter = bytes_str(m.handle),
+                            .who = bytes_str(by->name),
+                            .detail = bytes_str(s->reference)};
     TRY(audit_add(l->db, &a));
     return db_commit(l->db);
 }

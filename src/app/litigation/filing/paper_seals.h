@@ -12,9 +12,11 @@
 enum { SUIT_PAPERS_MAX = 24, PAPER_TITLE_SIZE = 128 };
 
 struct paper_seal {
-    char               name[SUIT_PAPER_NAME_SIZE]; /* "complaint.pdf" */
-    char               title[PAPER_TITLE_SIZE];    /* 起诉状; no two of a suit are the same */
+    char               name[PAPER_TITLE_SIZE];  /* "complaint.pdf" */
+    char               title[PAPER_TITLE_SIZE]; /* 起诉状; no two of a suit are the same */
     struct paper       paper;
+    struct buf         pdf;  /* in its place, of a paper that came printed */
+    const char        *slot; /* likewise: where a court looks for it */
     struct hash        text; /* SM3 of all that it says */
     bool               is_needed;
     struct sealed_part kept; /* without what is sealed; SEAL_NONE: it has no seal */
@@ -22,6 +24,7 @@ struct paper_seal {
 };
 struct suit_seals {
     const struct suit  *suit;
+    const char         *motion; /* whose papers they are; NULL: the suit's own */
     struct buf          text;
     struct opened_suit *opened;
     size_t              n, open_n; /* open: it needs a seal and has none */
@@ -33,8 +36,23 @@ static inline bool paper_seal_is_open(const struct paper_seal *p)
     return p->is_needed && p->kept.state == SEAL_NONE;
 }
 /* s is borrowed. Draws no PDF. GZ_MALFORMED: the suit lacks too much for papers. */
-enum gz_err              suit_seals_read(const struct litigation *l, const struct suit *s,
-                                         struct suit_seals *out);
+enum gz_err suit_seals_read(const struct litigation *l, const struct suit *s,
+                            struct suit_seals *out);
+/* The suit alone, without its papers. */
+enum gz_err suit_seals_open_suit(const struct litigation *l, const struct suit *s,
+                                 struct suit_seals *out);
+/* A paper of a motion, to s->suit. Its seal is found by `text`, a digest of what it says. */
+struct printed_paper {
+    const char *name; /* 01_撤诉申请书.pdf */
+    struct hash text;
+    bool        needs_seal;
+};
+enum gz_err suit_seals_add(const struct litigation *l, struct suit_seals *s,
+                           const struct printed_paper *paper);
+/* Appends it as it is printed to be sealed. */
+enum gz_err paper_seal_print(struct fonts *fonts, const struct paper_seal *p, struct buf *out);
+/* GZ_CONFLICT: *why names those that lack their seal. */
+enum gz_err seals_refuse_open(const struct suit_seals *s, struct buf *why);
 /* By its file's name or its title. NULL: none that needs a seal. */
 const struct paper_seal *suit_seals_find(const struct suit_seals *s, struct bytes name);
 

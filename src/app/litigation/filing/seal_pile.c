@@ -4,7 +4,6 @@
 #include <stdlib.h>
 
 #include "base/wiped_buf.h"
-#include "document/paper_page.h"
 #include "document/recognition/pdf_tool.h"
 #include "document/recognition/stamped_sheet.h"
 #include "document/sheet_text.h"
@@ -39,14 +38,15 @@ struct pile_file {
 };
 
 struct pile {
-    struct pile      *next;
-    struct account    by;
-    char              paper[PAPER_TITLE_SIZE];
-    bool              is_again;
-    size_t            suits_n, files_n, size;
-    int64_t           suits[PILE_SUITS_MAX];
-    struct pile_file *files;
-    unsigned          sheets;
+    struct pile       *next;
+    struct account     by;
+    char               paper[PAPER_TITLE_SIZE];
+    bool               is_again;
+    size_t             suits_n, files_n, size;
+    int64_t            suits[PILE_SUITS_MAX];
+    struct suit_seals *printed; /* their papers alone; owned, or NULL */
+    struct pile_file  *files;
+    unsigned           sheets;
 
     /* The reader's alone. */
     size_t               listed_n, pages_n; /* suits whose pages are known; these */
@@ -90,7 +90,10 @@ static void pile_empty(struct pile *p)
     while (p->files_n > 0) wiped_buf_fini(&p->files[--p->files_n].content);
     while (p->pages_n > 0) sheet_text_fini(&p->pages[--p->pages_n].text);
     while (p->unplaced_n > 0) pile_sheet_fini(&p->unplaced[--p->unplaced_n]);
+    if (p->printed != NULL) suit_seals_fini(p->printed);
+    free(p->printed);
     free(p->files);
+    p->printed = NULL;
     free(p->pages);
     p->files = NULL;
     p->pages = NULL;
@@ -121,7 +124,7 @@ static enum gz_err print_text(const struct pile_work *w, const struct paper_seal
                               struct buf *out)
 {
     DEFER(wiped_buf_fini) struct buf pdf = {0};
-    TRY(paper_pdf(w->l->fonts, &p->paper, &pdf));
+    TRY(paper_seal_print(w->l->fonts, p, &pdf));
     return pdf_tool_plain_text(buf_bytes(&pdf), out);
 }
 
@@ -147,6 +150,7 @@ static enum gz_err list_paper(const struct pile_work *w, int64_t suit_id,
     struct paper_sheets              had;
     const bool                       is_sealed = p->kept.state != SEAL_NONE && !w->pile->is_again;
     if (is_sealed && w->r == NULL) return GZ_OK;
+    part.is_of_motion = w->pile->printed != NULL;
     TRY(paper_sheets_read(w->l->db, suit_id, p->text, &had));
     TRY(print_text(w, p, &text));
     for (size_t i = 0; i < text.n; i++) part.pages += text.p[i] == '\f';
@@ -166,11 +170,23 @@ static enum gz_err list_paper(const struct pile_work *w, int64_t suit_id,
     return GZ_OK;
 }
 
+static enum gz_err list_printed(const struct pile_work *w)
+{
+    struct pile             *pile = w->pile;
+    const struct suit_seals *s = pile->printed;
+    const struct paper_seal *only = suit_seals_find(s, bytes_str(pile->paper));
+    pile->listed_n++;
+    for (const struct paper_seal *p = s->papers; p < s->papers + s->n; p++)
+        if (pile->paper[0] == 0 ? p->is_needed : p == only) TRY(list_paper(w, pile->suits[0], p));
+    return GZ_OK;
+}
+
 static enum gz_err list_next_suit(const struct pile_work *w)
 {
     DEFER(suit_fini) struct suit             s = {0}, former = {0};
     DEFER(suit_seals_fini) struct suit_seals seals = {0}, before = {0};
     struct pile                             *pile = w->pile;
+    if (pile->printed != NULL) return list_printed(w);
     TRY(suit_get_id(w->l->db, pile->suits[pile->listed_n++], &s));
     if (s.state != SUIT_APPROVED) return GZ_OK; /* not any more */
     TRY(suit_seals_read(w->l, &s, &seals));
@@ -377,6 +393,19 @@ void seal_piles_set_reader(struct seal_piles *p, void (*wake)(void *ctx), void *
     p->ctx = ctx;
 }
 
+static enum gz_err copy_printed(const struct suit_seals *from, struct pile *p)
+{
+    p->printed = calloc(1, sizeof *p->printed);
+    if (p->printed == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < from->n; i++) {
+        struct paper_seal *to = &p->printed->papers[p->printed->n++];
+        *to = from->papers[i];
+        to->pdf = (struct buf){0};
+        TRY(buf_add(&to->pdf, buf_bytes(&from->papers[i].pdf)));
+    }
+    return GZ_OK;
+}
+
 static enum gz_err copy_order(const struct pile_order *o, struct pile *p, struct buf *why)
 {
     assert(o->suits_n > 0 && o->suits_n <= PILE_SUITS_MAX && o->files_n > 0);
@@ -386,6 +415,7 @@ static enum gz_err copy_order(const struct pile_order *o, struct pile *p, struct
     memcpy(p->suits, o->suits, o->suits_n * sizeof *o->suits);
     if (o->paper.n > 0)
         (void)snprintf(p->paper, sizeof p->paper, "%.*s", (int)o->paper.n, o->paper.p);
+    if (o->printed != NULL) TRY(copy_printed(o->printed, p));
     p->strangers = json_array();
     p->files = calloc(o->files_n, sizeof *p->files);
     if (p->files == NULL || p->strangers == NULL) return GZ_MEMORY;

@@ -21,12 +21,13 @@ void        seal_piles_set_reader(struct seal_piles *p, void (*wake)(void *ctx),
 
 /* All is copied. */
 struct pile_order {
-    const struct account *by;
-    size_t                suits_n, files_n;
-    const int64_t        *suits; /* sealable ones, in the order in which they were printed */
-    const struct bytes   *files;
-    struct bytes          paper;    /* the name or title of the only one in it; empty: any */
-    bool                  is_again; /* it replaces the seals that are there */
+    const struct account    *by;
+    size_t                   suits_n, files_n;
+    const int64_t           *suits; /* sealable ones, in the order in which they were printed */
+    const struct bytes      *files;
+    struct bytes             paper;    /* the name or title of the only one in it; empty: any */
+    const struct suit_seals *printed;  /* a motion's papers, in place of its suit's; or NULL */
+    bool                     is_again; /* it replaces the seals that are there */
 };
 /* From any thread. GZ_MALFORMED, GZ_LIMIT: a file is no scan, or too long; GZ_BUSY: too many wait.
  * *why says what to do. */

@@ -4,7 +4,6 @@
 #include "app/litigation/suit/suit_text.h"
 #include "base/wiped_buf.h"
 #include "core/base64.h"
-#include "document/paper_page.h"
 #include "document/pdf_pages.h"
 #include "document/signature/pdf_seal.h"
 #include "host/host.h"
@@ -18,7 +17,7 @@
 struct seal_order {
     const struct litigation *l;
     const struct account    *by;
-    struct suit_seals        seals;
+    const struct suit_seals *seals;
     struct http_client      *client;
     size_t                   n;
     struct sealed_part       sealed[SUIT_PAPERS_MAX];
@@ -27,12 +26,11 @@ static void seal_order_fini(struct seal_order *o)
 {
     for (size_t i = 0; i < o->n; i++) sealed_part_fini(&o->sealed[i]);
     http_client_free(&o->client);
-    suit_seals_fini(&o->seals);
 }
 
 static struct bytes plaintiff_of(const struct seal_order *o)
 {
-    return suit_facts_of(o->seals.opened)->plaintiff->name;
+    return suit_facts_of(o->seals->opened)->plaintiff->name;
 }
 
 static enum gz_err write_request(const struct seal_order *o, const struct paper_seal *p,
@@ -40,11 +38,12 @@ static enum gz_err write_request(const struct seal_order *o, const struct paper_
 {
     DEFER(wiped_buf_fini) struct buf text = {0};
     const struct bytes               owner = plaintiff_of(o);
+    const char *reference = o->seals->motion != NULL ? o->seals->motion : o->seals->suit->reference;
     TRY(base64_add(BASE64_STD_PADDED, pdf, &text));
     DEFER(json_unref)
     json_t *request = json_pack("{s:s%, s:s, s:s, s:s, s:s, s:s%}", "seal", owner.p, owner.n,
-                                "keyword", SEAL_MARK, "reference", o->seals.suit->reference,
-                                "title", p->title, "by", o->by->name, "pdf", text.p, text.n);
+                                "keyword", SEAL_MARK, "reference", reference, "title", p->title,
+                                "by", o->by->name, "pdf", text.p, text.n);
     return request == NULL ? GZ_MEMORY : json_add_text(request, out);
 }
 
@@ -90,7 +89,7 @@ static enum gz_err seal_paper(struct seal_order *o, const struct paper_seal *p, 
     DEFER(http_answer_fini) struct http_answer answer = {0};
     const char                                *fault = "";
     size_t                                     pages = 0;
-    TRY(paper_pdf(o->l->fonts, &p->paper, &pdf));
+    TRY(paper_seal_print(o->l->fonts, p, &pdf));
     TRY(pdf_count_pages(buf_bytes(&pdf), &pages));
     TRY(write_request(o, p, buf_bytes(&pdf), &request));
     TRY(ask_service(o, buf_bytes(&request), &answer, why));
@@ -105,39 +104,53 @@ static enum gz_err seal_paper(struct seal_order *o, const struct paper_seal *p, 
     }
     TRY(e);
     struct sealed_part *part = &o->sealed[o->n++];
-    *part = (struct sealed_part){.suit_id = o->seals.suit->id,
+    *part = (struct sealed_part){.suit_id = o->seals->suit->id,
                                  .text = p->text,
                                  .pages = (unsigned)pages,
-                                 .state = SEAL_SIGNED};
-    return sealed_part_close(o->l, o->seals.suit, q.answer, part);
+                                 .state = SEAL_SIGNED,
+                                 .is_of_motion = o->seals->motion != NULL};
+    return sealed_part_close(o->l, o->seals->suit, q.answer, part);
 }
 
 static enum gz_err seal_papers(struct seal_order *o, struct seal_scope scope, struct buf *why)
 {
-    const struct paper_seal *only = suit_seals_find(&o->seals, scope.paper);
+    const struct paper_seal *only = suit_seals_find(o->seals, scope.paper);
     if (scope.paper.n > 0 && only == NULL) {
         (void)buf_add_str(why, "这件诉讼要盖章的文书里没有这一份");
         return GZ_MISSING;
     }
     TRY(http_client_new(&o->client));
-    for (const struct paper_seal *p = o->seals.papers; p < o->seals.papers + o->seals.n; p++) {
+    for (const struct paper_seal *p = o->seals->papers; p < o->seals->papers + o->seals->n; p++) {
         if (only != NULL && p != only) continue;
         if (scope.is_again ? p->is_needed : paper_seal_is_open(p)) TRY(seal_paper(o, p, why));
     }
-    return o->n == 0 ? GZ_OK : sealed_papers_keep(o->l, o->by, o->seals.suit, o->sealed, o->n);
+    return o->n == 0 ? GZ_OK : sealed_papers_keep(o->l, o->by, o->seals->suit, o->sealed, o->n);
+}
+
+static enum gz_err check_service(const struct litigation *l, struct buf *why)
+{
+    if (seals_have_service(l)) return GZ_OK;
+    (void)buf_add_str(why, "本行没有接通电子印章：请打印盖章，再上传扫描件");
+    return GZ_MISSING;
+}
+
+enum gz_err seals_put_by_service(const struct litigation *l, const struct account *by,
+                                 const struct suit_seals *seals, struct seal_scope scope,
+                                 struct buf *why)
+{
+    DEFER(seal_order_fini) struct seal_order o = {.l = l, .by = by, .seals = seals};
+    TRY(check_service(l, why));
+    return seal_papers(&o, scope, why);
 }
 
 enum gz_err suit_seal(const struct litigation *l, const struct account *by, const struct suit *s,
                       struct seal_scope scope, struct buf *why)
 {
-    DEFER(seal_order_fini) struct seal_order o = {.l = l, .by = by};
-    if (!seals_have_service(l)) {
-        (void)buf_add_str(why, "本行没有接通电子印章：请打印盖章，再上传扫描件");
-        return GZ_MISSING;
-    }
+    DEFER(suit_seals_fini) struct suit_seals seals = {0};
+    TRY(check_service(l, why));
     TRY(suit_check_sealable(l, by, s, why));
-    TRY(suit_seals_read(l, s, &o.seals));
-    return seal_papers(&o, scope, why);
+    TRY(suit_seals_read(l, s, &seals));
+    return seals_put_by_service(l, by, &seals, scope, why);
 }
 
 enum gz_err suit_requires_seals(const struct litigation *l, const struct suit *s, bool *out)
@@ -151,8 +164,7 @@ enum gz_err suit_requires_seals(const struct litigation *l, const struct suit *s
 enum gz_err suit_seal_for_filing(const struct litigation *l, const struct account *by,
                                  const struct suit *s, struct buf *why)
 {
-    DEFER(seal_order_fini) struct seal_order o = {.l = l, .by = by};
-    const char                              *between = "";
+    DEFER(suit_seals_fini) struct suit_seals seals = {0};
     struct seal_piles                       *piles = l->sealing == NULL ? NULL : l->sealing->piles;
     if (piles != NULL && seal_piles_have_suit(piles, s->id)) {
         (void)buf_add_str(why, "这一件的盖章扫描件还在读：请等读完再提交");
@@ -161,15 +173,9 @@ enum gz_err suit_seal_for_filing(const struct litigation *l, const struct accoun
     bool is_required = false;
     TRY(suit_requires_seals(l, s, &is_required));
     if (!is_required) return GZ_OK;
-    const enum gz_err e = suit_seals_read(l, s, &o.seals);
+    const enum gz_err e = suit_seals_read(l, s, &seals);
     if (e == GZ_MALFORMED) return GZ_OK; /* no paper can be made: whoever packs them says so */
-    if (e != GZ_OK || o.seals.open_n == 0) return e;
-    if (seals_have_service(l)) return seal_papers(&o, (struct seal_scope){0}, why);
-    for (const struct paper_seal *p = o.seals.papers; p < o.seals.papers + o.seals.n; p++) {
-        if (!paper_seal_is_open(p)) continue;
-        TRY(buf_add_all(why, between, p->title));
-        between = "、";
-    }
-    TRY(buf_add_str(why, "还没有盖章：请打印盖章，用“上传盖章件”传上来，再提交"));
-    return GZ_CONFLICT;
+    if (e != GZ_OK || seals.open_n == 0) return e;
+    if (!seals_have_service(l)) return seals_refuse_open(&seals, why);
+    return seals_put_by_service(l, by, &seals, (struct seal_scope){0}, why);
 }

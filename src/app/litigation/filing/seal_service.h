@@ -42,6 +42,10 @@ struct seal_scope {
  * its answer is wrong, or as of suit_check_sealable. *why says what to do. */
 enum gz_err suit_seal(const struct litigation *l, const struct account *by, const struct suit *s,
                       struct seal_scope scope, struct buf *why);
+/* The same for papers of which the caller has checked that they may be sealed. */
+enum gz_err seals_put_by_service(const struct litigation *l, const struct account *by,
+                                 const struct suit_seals *seals, struct seal_scope scope,
+                                 struct buf *why);
 /* For whoever has checked that the suit may be filed: the service seals what is open. Errors as
  * above; GZ_CONFLICT also where seals are required, some lack, and there is no service, and while
  * scans of the suit are read. */

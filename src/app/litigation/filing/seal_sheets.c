@@ -1,7 +1,6 @@
 #include "app/litigation/filing/seal_sheets.h"
 
 #include "base/wiped_buf.h"
-#include "document/paper_page.h"
 #include "document/pdf_join.h"
 #include "document/pdf_pages.h"
 #include "document/recognition/stamped_sheet.h"
@@ -161,7 +160,9 @@ enum gz_err scanned_sheet_keep(const struct litigation *l, const struct account 
     for (unsigned page = 1; page <= sheet->part.pages; page++)
         if (sheets.states[page] != SHEET_GOOD) return GZ_OK;
     return complete_paper(l, by, &s, &sheets,
-                          (struct sealed_part){.text = sheet->part.text, .state = SEAL_STAMPED});
+                          (struct sealed_part){.text = sheet->part.text,
+                                               .state = SEAL_STAMPED,
+                                               .is_of_motion = sheet->part.is_of_motion});
 }
 
 enum gz_err scan_count_sheets(struct bytes file, unsigned *n, struct buf *why)
@@ -183,7 +184,7 @@ static enum gz_err put_whole_scan(const struct litigation *l, const struct accou
     size_t                           pages = 0;
     unsigned                         n = 0;
     TRY(scan_count_sheets(word->scan, &n, why));
-    TRY(paper_pdf(l->fonts, &p->paper, &pdf));
+    TRY(paper_seal_print(l->fonts, p, &pdf));
     TRY(pdf_count_pages(buf_bytes(&pdf), &pages));
     if (n != pages) {
         (void)buf_addf(why, "%s有 %zu 页，扫描件有 %u 页：请只扫这一份，不缺页", p->title, pages,
@@ -206,17 +207,27 @@ enum gz_err paper_sheets_vouch(const struct litigation *l, const struct account 
                                struct buf *why)
 {
     DEFER(suit_seals_fini) struct suit_seals seals = {0};
-    struct paper_sheets                      sheets;
     TRY(suit_check_sealable(l, by, s, why));
     TRY(suit_seals_read(l, s, &seals));
-    const struct paper_seal *p = suit_seals_find(&seals, word->paper);
+    return seals_vouch(l, by, &seals, word, why);
+}
+
+enum gz_err seals_vouch(const struct litigation *l, const struct account *by,
+                        const struct suit_seals *seals, const struct sheets_word *word,
+                        struct buf *why)
+{
+    const struct suit       *s = seals->suit;
+    const struct paper_seal *p = suit_seals_find(seals, word->paper);
+    struct paper_sheets      sheets;
     if (p == NULL) return refuse_sheets(why, GZ_MISSING, "这件诉讼要盖章的文书里没有这一份");
-    if (word->scan.n > 0) TRY(put_whole_scan(l, by, &seals, word, why));
+    if (word->scan.n > 0) TRY(put_whole_scan(l, by, seals, word, why));
     TRY(paper_sheets_read(l->db, s->id, p->text, &sheets));
     if (word->scan.n == 0 && (sheets.n == 0 || sheets.newest_ms != word->seen_ms))
         return refuse_sheets(why, GZ_CONFLICT, "这份扫描件已经换过或者办完了：请刷新页面再看");
     if (sheets.n < sheets.pages)
         return refuse_sheets(why, GZ_CONFLICT, "这份文书还缺页：请先补扫这几页");
     return complete_paper(l, by, s, &sheets,
-                          (struct sealed_part){.text = p->text, .state = SEAL_VOUCHED});
+                          (struct sealed_part){.text = p->text,
+                                               .state = SEAL_VOUCHED,
+                                               .is_of_motion = seals->motion != NULL});
 }

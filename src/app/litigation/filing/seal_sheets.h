@@ -43,5 +43,9 @@ struct sheets_word {
 enum gz_err paper_sheets_vouch(const struct litigation *l, const struct account *by,
                                const struct suit *s, const struct sheets_word *word,
                                struct buf *why);
+/* The same for papers of which the caller has checked that they may be sealed. */
+enum gz_err seals_vouch(const struct litigation *l, const struct account *by,
+                        const struct suit_seals *seals, const struct sheets_word *word,
+                        struct buf *why);
 /* The sheets of a file that somebody brings. GZ_MALFORMED, GZ_LIMIT, GZ_IO with *why. */
 enum gz_err scan_count_sheets(struct bytes file, unsigned *n, struct buf *why);
