@@ -141,3 +141,13 @@ bool text_is_hidden_rune(uint32_t r)
            (r >= 0x200b && r <= 0x200f) || (r >= 0x2028 && r <= 0x202e) ||
            (r >= 0x2060 && r <= 0x206f) || r == 0xfeff || (r >= 0xe0000 && r <= 0xe007f);
 }
+
+bool text_says_something(struct bytes text)
+{
+    for (size_t at = 0; at < text.n;) {
+        const uint32_t rune = text_next_rune(text, &at);
+        if (rune > ' ' && rune != 0x00a0 && rune != 0x3000 && !text_is_hidden_rune(rune))
+            return true;
+    }
+    return false;
+}

@@ -28,6 +28,8 @@ size_t      text_put_rune(uint32_t rune, uint8_t out[4]);
  * zero-width and line-separating ones, marks and overrides of the direction of text, the byte order
  * mark. */
 bool        text_is_hidden_rune(uint32_t r);
+/* Has it anything but blanks and hidden characters? */
+bool        text_says_something(struct bytes text);
 /* Value of a lower-case hexadecimal digit, -1 otherwise. */
 int         text_hex_digit(uint8_t c);
 /* Lower-case hex of exactly out_n bytes. GZ_MALFORMED: other length or digit. */

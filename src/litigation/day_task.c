@@ -125,6 +125,8 @@ struct day_task day_task_of(const struct day_case *c, enum day_task_kind kind)
     if (kind == DAY_FEE) t.amount = c->fee;
     if (t.due.year == 0)
         t.since = is_told ? c->told_on : kind == DAY_HAND_IN ? c->approved_on : c->drafted_on;
+    if (kind == DAY_MOTION_REVIEW) t.since = c->motion_review_on;
+    if (kind == DAY_MOTION) t.since = c->motion_work_on;
     return t;
 }
 
@@ -134,6 +136,8 @@ uint32_t day_case_needs(const struct day_case *c, enum day_person who, struct da
                       (c->is_unknown ? 1u << DAY_UNKNOWN : 0);
     /* Who has put the suit away, to sue again or not, has seen how it ended. */
     if (c->suit == SUIT_DROPPED) needed &= ~(1u << DAY_STOPPED);
+    if (c->motion_review_on.year != 0) needed |= 1u << DAY_MOTION_REVIEW;
+    if (c->motion_work_on.year != 0) needed |= 1u << DAY_MOTION;
     for (size_t k = 0; needed >> k != 0; k++)
         if ((kinds[k].whose & who) == 0) needed &= ~(1u << k);
     return needed;

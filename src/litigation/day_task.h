@@ -20,6 +20,7 @@ struct day_case {
     bool            has_reason;  /* another says why it goes on although records have changed */
     struct date     drafted_on, approved_on, told_on;
     struct date     change_due;
+    struct date     motion_review_on, motion_work_on;    /* since then a motion waits for that */
     struct date     fee_due, supplement_due, papers_due; /* from the list of last days */
     struct money    total, fee;                          /* claimed; of the fee, what is not paid */
 };

@@ -19,8 +19,8 @@ enum day_person { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
       "确认以后，不再向法院申请变更。", "看理由")                                                  \
     X(STOPPED, "stopped", DAY_OFFICER | DAY_REVIEWER, "件案件被退回、驳回或撤诉",                  \
       "诉讼时效和每位保证人的期间要重新核对。", "核对")                                            \
-    X(REQUEST_REFUSED, "request_refused", DAY_OFFICER | DAY_REVIEWER, "件案件没有获准撤诉",        \
-      "案件照常审理，不到庭会按撤诉处理。", "查看")                                                \
+    X(REQUEST_REFUSED, "request_refused", DAY_OFFICER | DAY_REVIEWER, "件案件的申请没有获准",      \
+      "请看裁定。还在审理的案件照常开庭，不到庭会按撤诉处理。", "查看")                            \
     X(DISPUTED, "disputed", DAY_OFFICER, "件案件要和法院核对",                                     \
       "两边登记的不一样。弄清楚以前，不能当作法院已经收件。", "查看")                              \
     X(TAKEN_THOUGH_DROPPED, "taken_though_dropped", DAY_OFFICER | DAY_REVIEWER,                    \
@@ -39,6 +39,10 @@ enum day_person { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
       "它们的缴费、补正期限照样在走；也可能有人盗用了本行的密钥。", "核实")                        \
     X(ROBOT_ASKS, "robot_asks", DAY_OFFICER | DAY_REVIEWER, "个机器人在等您回答",                  \
       "没有人回答，它过一刻钟先办别的，稍后再问。", "回答")                                        \
+    X(MOTION_REVIEW, "motion_review", DAY_REVIEWER, "件案件的申请等您复核",                        \
+      "批准以后才交法院，期限照样在走。", "复核")                                                  \
+    X(MOTION, "motion", DAY_OFFICER, "件案件的申请还没有交到法院",                                 \
+      "法院收到才算数，期限照样在走。", "接着办")                                                  \
     X(APPROVE, "approve", DAY_REVIEWER, "件起诉材料等您复核", "复核以后才能向法院提交。", "复核")  \
     X(HAND_IN, "hand_in", DAY_OFFICER, "件复核过的起诉材料还没有提交",                             \
       "法院收件以后，诉讼时效才会中断。", "提交")                                                  \

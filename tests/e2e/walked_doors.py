@@ -28,7 +28,7 @@ NEVER = 999999  # a version that nobody has seen, so that no act is carried out
 # The thing that a name in a template stands for, by the segment before it.
 NAMED = {"batches": "batch", "loans": "loan", "suits": "suit", "filings": "suit", "papers": "suit",
          "recognitions": "scan", "tasks": "stopped", "pictures": "picture", "questions": "question",
-         "records": "record", "notices": "letter",
+         "records": "record", "notices": "letter", "motions": "motion",
          "evidence": "record", "receipts": "record", "originals": "record", "flows": "flow"}
 PLAIN = {"organisation": "ccb.sd", "name": "complaint.pdf", "number": "1", "page": "1",
          "sm3": "0" * 64}
@@ -66,7 +66,8 @@ SAID: dict[str, Any] = {
 LISTS = {"GET /api/intake/batches", "GET /api/today", "GET /api/suits", "GET /api/filings",
          "GET /api/recognitions", "GET /api/robots", "GET /api/robots/waiting",
          "GET /api/robots/rounds", "GET /api/robots/flows", "GET /api/robots/flows/{id}",
-         "GET /api/notices", "GET /api/counts", "GET /api/inbox", "POST /control/court:list"}
+         "GET /api/notices", "GET /api/motions",
+         "GET /api/counts", "GET /api/inbox", "POST /control/court:list"}
 # Lists that are empty for everybody here, and what a filer hands in anew.
 WITHOUT_THING = {"GET /api/transfers", "GET /api/chain", "POST /control/court:chain",
                  "POST /api/import", "POST /v1/check", "POST /v1/filings", "GET /v1/filings",
@@ -280,7 +281,7 @@ def is_barred(route: Route, who: Person) -> bool:
         return not reaches(route, who)
     # An officer drops his own draft alone, and the suit is another's.
     return (route.door, route.act.act, who.role, who.place) == (
-        "bank", "suit.drop", "officer", "near")
+        "bank", "suit.drop", "officer", "near") and "/motions/" not in route.path
 
 
 def walk_reach(doors: Doors, route: Route, answers: list[tuple[Person, Answer]]) -> str:
@@ -354,6 +355,8 @@ def check_doors(doors: Doors, pages_port: int, served: dict[str, str], check: An
     doors.make_batch(officer)
     doors.things["letter"] = doors.page(officer, "notices/write", {
         "loans": [suit["id"]], "kind": "demand"})["letters"][0]["number"]
+    doors.things["motion"] = doors.page(officer, f"suits/{row['reference']}/motions", {
+        "kind": "preservation", "amount": "1000.00", "other": "一处房产"})["motion"]["reference"]
     doors.let_robots_work(officer)
     shown = [doors.ask(route, far, doors.things)[0] for route in ROUTES for far in
              people["bank socket"][2:] if route.name == "POST /control/cases:show"]

@@ -7,6 +7,7 @@
 #include "app/docket_words.h"
 #include "app/litigation/board/board_value.h"
 #include "app/litigation/board/case_row.h"
+#include "app/litigation/filing/court_rules.h"
 #include "app/litigation/filing/change_task.h"
 #include "app/litigation/filing/filing_store.h"
 #include "app/litigation/filing/party_stage.h"
@@ -208,21 +209,10 @@ static json_t *docket_json(const json_t *rules, const json_t *status, const json
 
 /* --- what can be done ------------------------------------------------------------------------- */
 
-/* Do the courts' rules of receiving know this kind of filing? */
-static bool takes_kind(const json_t *rules, const char *kind)
-{
-    const json_t *kinds = json_object_get(rules, "kinds");
-    for (size_t i = 0; i < json_array_size(kinds); i++) {
-        const char *own = json_string_value(json_object_get(json_array_get(kinds, i), "kind"));
-        if (own != NULL && strcmp(own, kind) == 0) return true;
-    }
-    return false;
-}
-
 static bool can_ask(const json_t *rules, const struct suit_standing *s, const char *kind)
 {
-    return takes_kind(rules, kind) && s->is_filed && s->status != NULL && !s->is_withdrawing &&
-           s->stage < CASE_CONCLUDED && s->stage != CASE_STOPPED;
+    return court_rules_have_kind(rules, kind) && s->is_filed && s->status != NULL &&
+           !s->is_withdrawing && s->stage < CASE_CONCLUDED && s->stage != CASE_STOPPED;
 }
 
 /* Each act is one that the server would take now from this person. */

@@ -21,12 +21,14 @@
 #include <pthread.h>
 
 #include "app/litigation/litigation_pool.h"
+#include "app/litigation/motion/motion_work.h"
 #include "host/http_server.h"
 
 struct case_site {
     struct litigation_pool *pool;  /* NULL: suits are not set up here, which each call says */
     pthread_mutex_t         turn;  /* of commands, which take effect one after the other */
     const struct court     *court; /* NULL: suits are drafted, and filed on paper */
+    struct motion_robots    robots;
     void                   *ctx;
     void (*filed)(void *ctx);      /* there is something for the court */
     void (*list_court)(void *ctx); /* what it has of the bank is looked through, and waited for */

@@ -4,7 +4,6 @@
 
 #include "api/page_act.h"
 #include "app/litigation/board/case_row.h"
-#include "app/litigation/filing/seal_service.h"
 #include "app/litigation/filing/seal_sheets.h"
 #include "base/beijing.h"
 #include "core/base64.h"
@@ -18,24 +17,19 @@
     "授权委托书上“负责人（签字）”仍是空的："                                 \
     "要签字，请打印、签字、盖章，再用“上传盖章件”换掉这一份。"
 
-/* One suit while it is written. */
+/* The papers of a suit, or of a motion, while they are written. */
 struct seal_row {
-    const struct seal_view *v;
-    struct suit_seals       seals;
-    struct suit_standing    standing;
-    bool                    is_in_hand; /* approved, and a court may still be given it */
-    bool                    may_seal;
-    bool                    is_begun; /* some of its papers came as scans */
+    const struct seal_view  *v;
+    const struct suit_seals *seals;
+    bool                     is_past;    /* it will get no seal any more */
+    bool                     is_in_hand; /* approved, and a court may still be given it */
+    bool                     may_seal;
+    bool                     is_begun; /* some of its papers came as scans */
 };
-static void seal_row_fini(struct seal_row *r)
-{
-    suit_seals_fini(&r->seals);
-    suit_standing_fini(&r->standing);
-}
 
 static json_t *about_paper(const struct seal_row *r, const struct paper_seal *p)
 {
-    return json_pack("{s:[s], s:s, s:b}", "references", r->seals.suit->reference, "paper", p->name,
+    return json_pack("{s:[s], s:s, s:b}", "references", r->seals->suit->reference, "paper", p->name,
                      "again", true);
 }
 
@@ -84,9 +78,9 @@ static enum gz_err set_doubt(const struct seal_row *r, const struct paper_seal *
 {
     DEFER(buf_fini) struct buf says = {0};
     struct paper_sheets        sheets;
-    TRY(paper_sheets_read(r->v->l->db, r->seals.suit->id, p->text, &sheets));
+    TRY(paper_sheets_read(r->v->l->db, r->seals->suit->id, p->text, &sheets));
     if (sheets.n == 0) TRY(buf_add_all(&says, "少了", p->title));
-    else TRY(paper_sheets_tell(r->v->l, r->seals.suit, p, &sheets, &says));
+    else TRY(paper_sheets_tell(r->v->l, r->seals->suit, p, &sheets, &says));
     if (sheets.n > 0) json_object_set_new(to, "sheet", json_integer(sheets.first));
     json_t *doubt = json_pack("{s:s%, s:b, s:o}", "says", says.p, says.n, "has_scan", sheets.n > 0,
                               "acts", doubt_acts(r, p, &sheets));
@@ -97,11 +91,10 @@ enum shown_seal { NONE, SEALED, OPEN, LATER, WITHOUT };
 
 static enum shown_seal shown_seal_of(const struct seal_row *r, const struct paper_seal *p)
 {
-    const enum suit_state suit = r->seals.suit->state;
     if (!p->is_needed) return NONE;
     if (p->kept.state != SEAL_NONE) return SEALED;
     if (r->is_in_hand) return OPEN;
-    return suit == SUIT_APPROVED || suit == SUIT_DROPPED ? WITHOUT : LATER;
+    return r->is_past ? WITHOUT : LATER;
 }
 
 static enum gz_err add_paper(const struct seal_row *r, const struct paper_seal *p, json_t *list)
@@ -114,6 +107,7 @@ static enum gz_err add_paper(const struct seal_row *r, const struct paper_seal *
     const enum shown_seal    state = shown_seal_of(r, p);
     const bool               is_counted = state == OPEN && r->v->pages_of != NULL;
     const unsigned pages = is_counted ? r->v->pages_of(r->v->ctx, r->v->l, p) : p->kept.pages;
+
     json_t *one = json_pack("{s:s, s:s, s:s, s:s, s:i}", "name", p->name, "title", p->title,
                             "state", states[state][0], "word", states[state][1], "pages", pages);
     if (json_array_append_new(list, one) != 0) return GZ_MEMORY;
@@ -140,10 +134,10 @@ static json_t *suit_acts(const struct seal_row *r)
     size_t      n = 2;
     json_t     *acts = json_array();
     if (!r->may_seal) return acts;
-    for (const struct paper_seal *p = r->seals.papers; p < r->seals.papers + r->seals.n; p++)
+    for (const struct paper_seal *p = r->seals->papers; p < r->seals->papers + r->seals->n; p++)
         if (p->is_needed) titles[n++] = p->title;
-    const bool   is_partly = r->seals.open_n > 0 && r->seals.open_n < n - 2;
-    const bool   has_authority = suit_seals_find(&r->seals, BYTES_LIT("授权委托书")) != NULL;
+    const bool   is_partly = r->seals->open_n > 0 && r->seals->open_n < n - 2;
+    const bool   has_authority = suit_seals_find(r->seals, BYTES_LIT("授权委托书")) != NULL;
     const char **choices = is_partly ? titles : titles + 1;
     const struct act_field fields[] = {{"paper", "哪一份", "choice", choices, .known = choices[0]},
                                        {"file", "扫描件", "file", .hint = SCAN_HINT}};
@@ -157,24 +151,20 @@ static json_t *suit_acts(const struct seal_row *r)
                {.key = "scan", .name = "上传盖章件", .fields = fields, .fields_n = COUNT_OF(fields)}};
     for (size_t i = seals_have_service(r->v->l) ? 0 : 1; i < COUNT_OF(offered); i++) {
         offered[i].with =
-            json_pack("{s:[s], s:b}", "references", r->seals.suit->reference, "again", true);
+            json_pack("{s:[s], s:b}", "references", r->seals->suit->reference, "again", true);
         json_array_append_new(acts, page_act_json(&offered[i]));
     }
     return acts;
 }
 
-static enum gz_err read_row(const struct suit *s, struct seal_row *r)
+/* since_ms: a scan from before is of an earlier version. */
+static enum gz_err add_papers(struct seal_row *r, int64_t since_ms, json_t *list)
 {
-    const struct litigation *l = r->v->l;
-    const enum gz_err        e = suit_seals_read(l, s, &r->seals);
-    if (e == GZ_MALFORMED) r->seals.n = r->seals.open_n = 0;
-    else TRY(e);
-    TRY(suit_standing_get(l->db, s->id, &r->standing));
-    r->is_in_hand =
-        r->seals.n > 0 && s->state == SUIT_APPROVED && suit_has_papers_in_hand(s, &r->standing);
+    const struct paper_seal *papers = r->seals->papers;
     r->may_seal = r->is_in_hand && account_may(r->v->who, ACT_SUIT_SEAL);
-    for (const struct paper_seal *p = r->seals.papers; p < r->seals.papers + r->seals.n; p++)
-        r->is_begun |= p->has_sheets || (p->kept.sheet > 0 && p->kept.made_ms > s->approved_ms);
+    for (const struct paper_seal *p = papers; p < papers + r->seals->n; p++)
+        r->is_begun |= p->has_sheets || (p->kept.sheet > 0 && p->kept.made_ms > since_ms);
+    for (size_t i = 0; i < r->seals->n; i++) TRY(add_paper(r, &papers[i], list));
     return GZ_OK;
 }
 
@@ -188,16 +178,47 @@ static json_t *borrower_of(const struct suit_seals *s)
 
 enum gz_err seal_suit_json(const struct seal_view *v, const struct suit *s, json_t **out)
 {
-    DEFER(seal_row_fini) struct seal_row r = {.v = v};
-    DEFER(json_unref) json_t            *papers = json_array();
-    TRY(read_row(s, &r));
-    for (size_t i = 0; i < r.seals.n; i++) TRY(add_paper(&r, &r.seals.papers[i], papers));
-    const bool waits = r.is_in_hand && (!r.standing.is_filed || is_seal_asked(&r.standing) ||
-                                        suit_has_new_papers(s, &r.standing));
+    DEFER(suit_seals_fini) struct suit_seals       seals = {0};
+    DEFER(suit_standing_fini) struct suit_standing at = {0};
+    DEFER(json_unref) json_t                      *papers = json_array();
+    const enum gz_err                              e = suit_seals_read(v->l, s, &seals);
+    if (e == GZ_MALFORMED) seals.n = seals.open_n = 0;
+    else TRY(e);
+    TRY(suit_standing_get(v->l->db, s->id, &at));
+    struct seal_row r = {.v = v,
+                         .seals = &seals,
+                         .is_past = s->state == SUIT_APPROVED || s->state == SUIT_DROPPED,
+                         .is_in_hand = seals.n > 0 && s->state == SUIT_APPROVED &&
+                                       suit_has_papers_in_hand(s, &at)};
+    TRY(add_papers(&r, s->approved_ms, papers));
+    const bool waits =
+        r.is_in_hand && (!at.is_filed || is_seal_asked(&at) || suit_has_new_papers(s, &at));
     *out = json_pack("{s:s, s:o, s:b, s:b, s:i, s:O, s:o}", "reference", s->reference, "borrower",
-                     borrower_of(&r.seals), "waits", waits, "is_filed", r.standing.is_filed,
-                     "unsealed", (int)r.seals.open_n, "papers", papers, "acts", suit_acts(&r));
+                     borrower_of(&seals), "waits", waits, "is_filed", at.is_filed, "unsealed",
+                     (int)seals.open_n, "papers", papers, "acts", suit_acts(&r));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+enum gz_err seal_motion_json(const struct seal_view *v, const struct suit_seals *seals,
+                             enum motion_state state, json_t *papers, json_t *acts)
+{
+    struct seal_row r = {.v = v,
+                         .seals = seals,
+                         .is_past = state >= MOTION_APPROVED,
+                         .is_in_hand = motion_state_allows(state, MOTION_ACT_SEAL)};
+    TRY(add_papers(&r, 0, papers));
+    DEFER(json_unref) json_t *offered = suit_acts(&r);
+    return json_array_extend(acts, offered) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+struct seal_scope seal_scope_read(const json_t *body)
+{
+    const struct bytes paper = json_member_bytes(body, "paper");
+    const bool         is_again = json_is_true(json_object_get(body, "again"));
+    if (bytes_eq(paper, BYTES_LIT(SEAL_OPEN_PAPERS))) return (struct seal_scope){0};
+    if (bytes_eq(paper, BYTES_LIT(SEAL_ALL_PAPERS)))
+        return (struct seal_scope){.is_again = is_again};
+    return (struct seal_scope){is_again, paper};
 }
 
 enum gz_err seal_json_add_files(const struct litigation *l, const struct suit *s, json_t *to)

@@ -221,16 +221,6 @@ static enum gz_err get_prints(void *ctx, struct page_call *call, json_t **answer
 
 /* --- acts ------------------------------------------------------------------------------------- */
 
-static struct seal_scope scope_of(const struct seal_call *c)
-{
-    const struct bytes paper = request_text(c->call->body, "paper");
-    const bool         is_again = json_is_true(json_object_get(c->call->body, "again"));
-    if (bytes_eq(paper, BYTES_LIT(SEAL_OPEN_PAPERS))) return (struct seal_scope){0};
-    if (bytes_eq(paper, BYTES_LIT(SEAL_ALL_PAPERS)))
-        return (struct seal_scope){.is_again = is_again};
-    return (struct seal_scope){is_again, paper};
-}
-
 /* One that is refused holds up no other. */
 static enum gz_err seal_one(const struct seal_call *c, int64_t id, json_t *refused)
 {
@@ -238,7 +228,7 @@ static enum gz_err seal_one(const struct seal_call *c, int64_t id, json_t *refus
     DEFER(buf_fini) struct buf   why = {0};
     TRY(suit_get_id(c->l->db, id, &s));
     enum gz_err e = seal_check_in_hand(c->l, &s, &why);
-    if (e == GZ_OK) e = suit_seal(c->l, &c->call->who, &s, scope_of(c), &why);
+    if (e == GZ_OK) e = suit_seal(c->l, &c->call->who, &s, seal_scope_read(c->call->body), &why);
     if (e == GZ_OK) return GZ_OK;
     if (why.n == 0) TRY(buf_add_str(&why, error_text(e)));
     json_t *row = json_pack("{s:s, s:s%}", "reference", s.reference, "why", why.p, why.n);
@@ -273,8 +263,8 @@ static enum gz_err take_scans(struct seal_call *c)
                                       .suits_n = c->n,
                                       .suits = c->suits,
                                       .files = files,
-                                      .paper = scope_of(c).paper,
-                                      .is_again = scope_of(c).is_again};
+                                      .paper = seal_scope_read(c->call->body).paper,
+                                      .is_again = seal_scope_read(c->call->body).is_again};
     while (o.files_n < FILES_MAX &&
            page_call_file(c->call, "file", o.files_n + 1, &files[o.files_n]))
         o.files_n++;

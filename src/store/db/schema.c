@@ -774,7 +774,8 @@ static const char *const bank_steps[] = {
     schema_duties, schema_kept_lives,
     schema_reminders,
     schema_waivers, schema_notice_letters,
-    schema_hearing_goers};
+    schema_hearing_goers,
+    schema_motions};
 
 /* The courts' platform has records as a bank does, and filings beside them. */
 static const char *const court_steps[] = {

@@ -34,8 +34,9 @@ extern const char schema_loan_index[], schema_setting_changes[];
 extern const char schema_demand_answers[];
 extern const char schema_waivers[];
 extern const char schema_notice_letters[]; /* of a bank, in schema_notice.c */
-extern const char schema_duties[]; /* of a bank, in schema_duty.c */
+extern const char schema_duties[];         /* of a bank, in schema_duty.c */
 extern const char schema_kept_lives[];
+extern const char schema_motions[]; /* of a bank, in schema_motion.c */
 
 /* In both of a bank: the generation of the master key that wraps the keys of this database. */
 #define CREATE_VAULT_STATE                                                                         \

@@ -2,6 +2,8 @@
  * context (litigation/filing_step.h), the line's exact bytes, sealed under the loan's key, and what
  * the court has answered. */
 #pragma once
+#include <string.h>
+
 #include "base/buf.h"
 #include "core/crypto/hash.h"
 #include "litigation/filing_step.h"
@@ -28,6 +30,11 @@ void               filing_fini(struct filing *f); /* for DEFER */
 static inline bool filing_is_unsent(const struct filing *f)
 {
     return f->context.state != FILING_FILED && f->context.fence_s == 0 && f->receipt.n == 0;
+}
+/* Is it the suit itself, or a supplement of it? All others ask something about a suit. */
+static inline bool filing_has_suit_papers(const struct filing *f)
+{
+    return strcmp(f->kind, "first_instance") == 0 || strcmp(f->kind, "supplement") == 0;
 }
 
 /* In a transaction; id is filled. GZ_CONFLICT: the reference is taken. */

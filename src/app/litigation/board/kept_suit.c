@@ -122,6 +122,8 @@ static struct kept_case case_of(const struct kept_suit *s, const struct case_row
                               .change_due = at->change_due,
                               .total = row->total,
                               .fee = at->fee};
+    if (at->motion_review_ms != 0) c.day.motion_review_on = board_day(at->motion_review_ms / 1000);
+    if (at->motion_work_ms != 0) c.day.motion_work_on = board_day(at->motion_work_ms / 1000);
     memcpy(c.batch, at->batch, sizeof c.batch);
     for (size_t i = 0; i < json_array_size(docket); i++)
         note_news(json_array_get(docket, i), c.news_s);

@@ -10,6 +10,7 @@
 #include "base/time.h"
 #include "host/json_member.h"
 #include "store/litigation/filing_todo.h"
+#include "store/litigation/motion_row.h"
 #include "store/litigation/sealed_part.h"
 
 void suit_standing_fini(struct suit_standing *s)
@@ -22,11 +23,44 @@ struct standing_reader {
     struct suit_standing *out;
     struct case_progress  progress;
     int64_t               mended_s; /* when the last supplement went */
+    struct buf            motions;  /* struct motion_head */
+    uint32_t              passed;   /* tasks of the filing at hand that are not the suit's */
 };
+static void standing_reader_fini(struct standing_reader *r)
+{
+    buf_fini(&r->motions);
+}
+
+/* Of a motion's filing they would be taken for the suit's defects, fee or end. */
+#define MOTIONS_OWN_TASKS                                                                          \
+    (1u << FILING_TASK_DEFECTS | 1u << FILING_TASK_FEE | 1u << FILING_TASK_SUPPLEMENT_DUE |        \
+     1u << FILING_TASK_RETURNED | 1u << FILING_TASK_WITHDRAWN |                                    \
+     1u << FILING_TASK_DEEMED_WITHDRAWN)
+
+static bool is_of_motion(const struct standing_reader *r, const struct filing *f)
+{
+    const struct motion_head *heads;
+    for (size_t i = motion_heads_in(&r->motions, &heads); i-- > 0;)
+        if (strcmp(heads[i].reference, f->reference) == 0) return true;
+    return false;
+}
+
+static void note_motions(const struct standing_reader *r)
+{
+    const struct motion_head *heads;
+    for (size_t i = motion_heads_in(&r->motions, &heads); i-- > 0;) {
+        const enum motion_state state = heads[i].state;
+        if (!motion_state_is_in_hand(state) || state == MOTION_SENDING) continue;
+        *(state == MOTION_REVIEW ? &r->out->motion_review_ms : &r->out->motion_work_ms) =
+            heads[i].changed_ms;
+    }
+}
 
 static enum gz_err note_task(void *ctx, const struct filing_todo *t)
 {
-    struct suit_standing *s = ctx;
+    const struct standing_reader *r = ctx;
+    struct suit_standing         *s = r->out;
+    if ((r->passed >> t->task & 1) != 0) return GZ_OK;
     s->told |= 1u << t->task;
     if (s->told_ms == 0 || t->told_ms < s->told_ms) s->told_ms = t->told_ms;
     if (t->task != FILING_TASK_CHANGED) return GZ_OK;
@@ -47,13 +81,14 @@ static enum gz_err note_filing(void *ctx, const struct filing *f)
 {
     struct standing_reader *r = ctx;
     const bool              is_suit = strcmp(f->kind, "first_instance") == 0;
-    TRY(filing_todo_list(r->db, f->id, note_task, r->out));
-    if (strcmp(f->kind, "amendment") == 0) return GZ_OK;
+    r->passed = is_of_motion(r, f) ? MOTIONS_OWN_TASKS : 0;
+    TRY(filing_todo_list(r->db, f->id, note_task, r));
     if (strcmp(f->kind, "withdrawal") == 0) {
         r->out->is_withdrawing =
             f->context.state != FILING_DROPPED && !filing_court_says(f, BYTES_LIT("refused"));
         return GZ_OK;
     }
+    if (!filing_has_suit_papers(f)) return GZ_OK;
     if (is_suit) note_suit(r->out, f);
     r->out->papers = f->approved;
     r->progress.filing = f->context.state;
@@ -81,8 +116,10 @@ static bool is_answered(const struct standing_reader *r)
 
 enum gz_err suit_standing_get(struct db *db, int64_t suit_id, struct suit_standing *out)
 {
-    DEFER(suit_standing_fini) struct suit_standing s = {0};
-    struct standing_reader                         r = {.db = db, .out = &s};
+    DEFER(suit_standing_fini) struct suit_standing     s = {0};
+    DEFER(standing_reader_fini) struct standing_reader r = {.db = db, .out = &s};
+    TRY(motion_heads_of_suit(db, suit_id, &r.motions));
+    note_motions(&r);
     TRY(filing_of_suit(db, suit_id, note_filing, &r));
     const char *state = json_string_value(json_object_get(s.status, "state"));
     s.is_filed = r.progress.filing != 0;

@@ -24,6 +24,8 @@ struct suit_standing {
     int64_t         told_ms;        /* since when; 0: nothing does */
     struct date     change_due;     /* of FILING_TASK_CHANGED, as the next */
     int64_t         reason_by;      /* whose reason waits for a reviewer; 0: none does */
+    /* Since when a motion waits for a reviewer, and one for its officer; 0: none does. */
+    int64_t         motion_review_ms, motion_work_ms;
 };
 void        suit_standing_fini(struct suit_standing *s); /* for DEFER */
 enum gz_err suit_standing_get(struct db *db, int64_t suit_id, struct suit_standing *out);

@@ -74,14 +74,9 @@ static struct date hearing_day(const struct filing *f)
 
 /* --- what has not left yet -------------------------------------------------------------------- */
 
-static bool has_suit_papers(const struct filing *f)
-{
-    return strcmp(f->kind, "first_instance") == 0 || strcmp(f->kind, "supplement") == 0;
-}
-
 static enum gz_err note_newest_papers(void *ctx, const struct filing *f)
 {
-    if (has_suit_papers(f)) *(int64_t *)ctx = f->id;
+    if (filing_has_suit_papers(f)) *(int64_t *)ctx = f->id;
     return GZ_OK;
 }
 
@@ -119,7 +114,7 @@ enum gz_err changed_filing_let_go(const struct litigation *l, const struct filin
     DEFER(suit_fini) struct suit                 s = {0};
     DEFER(suit_changes_fini) struct suit_changes c = {0};
     *seq = 0;
-    if (!has_suit_papers(f) || !filing_is_unsent(f)) return GZ_OK;
+    if (!filing_has_suit_papers(f) || !filing_is_unsent(f)) return GZ_OK;
     TRY(suit_get_id(l->db, f->suit_id, &s));
     TRY(suit_changes_find(l, &s, &c));
     *seq = c.seq;
@@ -137,6 +132,7 @@ enum gz_err changed_filing_check_sending(const struct litigation *l, int64_t fil
     DEFER(suit_fini) struct suit                 s = {0};
     DEFER(suit_changes_fini) struct suit_changes c = {0};
     TRY(filing_get_id(l->db, filing_id, &f));
+    if (!filing_has_suit_papers(&f)) return GZ_OK;
     TRY(suit_get_id(l->db, f.suit_id, &s));
     const bool is_redrafted = !hash_eq(f.approved, s.content);
     if (!is_redrafted) TRY(suit_changes_find(l, &s, &c));
@@ -288,29 +284,36 @@ enum gz_err changed_filing_changes(const struct litigation *l, const struct suit
 
 /* --- what staff do about it ------------------------------------------------------------------- */
 
-enum gz_err changed_filing_amend(struct db *db, int64_t first_id, int64_t amendment_id)
+static bool is_covered(const struct change_task *t, struct amended_changes covered)
+{
+    return t->from != 0 && covered.seq > t->from && (t->reasons & ~covered.reasons) == 0;
+}
+
+enum gz_err changed_filing_amend(struct db *db, int64_t first_id, int64_t amendment_id,
+                                 struct amended_changes covered)
 {
     struct change_task t;
     TRY(change_task_get(db, first_id, &t));
+    if (!is_covered(&t, covered)) return GZ_OK;
     t.amendment = amendment_id;
-    t.amended = t.until;
-    return t.from == 0 ? GZ_OK : change_task_put(db, &t);
+    t.amended = covered.seq < t.until ? covered.seq : t.until;
+    return change_task_put(db, &t);
 }
 
-static bool says_something(struct bytes reason)
+enum gz_err changed_filing_pass(struct db *db, const struct suit *s, struct amended_changes covered)
 {
-    for (size_t at = 0; at < reason.n;) {
-        const uint32_t rune = text_next_rune(reason, &at);
-        if (rune > ' ' && rune != 0x00a0 && rune != 0x3000 && !text_is_hidden_rune(rune))
-            return true;
-    }
-    return false;
+    struct change_task t;
+    TRY(changed_filing_task(db, s, &t));
+    if (!is_covered(&t, covered)) return GZ_OK;
+    if (covered.seq >= t.until) return change_task_end(db, t.filing_id);
+    t.from = covered.seq;
+    return change_task_put(db, &t);
 }
 
 static enum gz_err give_reason(struct db *db, const struct account *by, struct changed_filing *c,
                                struct bytes reason, struct buf *why)
 {
-    if (!says_something(reason) || reason.n > DECISION_MAX) {
+    if (!text_says_something(reason) || reason.n > DECISION_MAX) {
         TRY(buf_add_str(why, "照原样继续，须写明理由（至多133个汉字），再由另一位复核人确认；"
                              "或者向法院申请变更、撤诉"));
         return GZ_MALFORMED;

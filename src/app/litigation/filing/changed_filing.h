@@ -13,8 +13,20 @@ enum gz_err changed_filing_tell(const struct litigation *l, const struct suit *s
 enum gz_err changed_filing_task(struct db *db, const struct suit *s, struct change_task *out);
 enum gz_err changed_filing_changes(const struct litigation *l, const struct suit *s,
                                    struct suit_changes *out);
-/* In the transaction that stores an amendment: it is about all that the task has now. */
-enum gz_err changed_filing_amend(struct db *db, int64_t first_id, int64_t amendment_id);
+
+/* What an amendment tells the court: changes of these reasons, up to the record of this seq. A task
+ * with another reason stays whole; one that has later records goes on with those. */
+struct amended_changes {
+    uint64_t seq;
+    unsigned reasons; /* enum change_reason */
+};
+#define ALL_CHANGES ((struct amended_changes){UINT64_MAX, ~0u})
+/* In the transaction that stores it; it counts once the court has it. */
+enum gz_err changed_filing_amend(struct db *db, int64_t first_id, int64_t amendment_id,
+                                 struct amended_changes covered);
+/* In a transaction: the court has it already, on paper. */
+enum gz_err changed_filing_pass(struct db *db, const struct suit *s,
+                                struct amended_changes covered);
 
 /* The suit goes on as it is. One person gives the reason; another, who may review, confirms it,
  * and may name it to be sure that it is the one that he has read. GZ_MISSING: there is no such

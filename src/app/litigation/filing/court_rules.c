@@ -57,3 +57,13 @@ uint64_t court_file_max(const struct court_feed *f, const char *member, struct b
     }
     return UINT64_MAX;
 }
+
+bool court_rules_have_kind(const json_t *rules, const char *kind)
+{
+    const json_t *kinds = json_object_get(rules, "kinds");
+    for (size_t i = 0; i < json_array_size(kinds); i++) {
+        const char *own = json_string_value(json_object_get(json_array_get(kinds, i), "kind"));
+        if (own != NULL && strcmp(own, kind) == 0) return true;
+    }
+    return false;
+}

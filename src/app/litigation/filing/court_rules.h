@@ -20,3 +20,5 @@ enum gz_err         court_code_of(const struct court_feed *f, struct bytes name,
  * UINT64_MAX: it takes nothing on line, or names no bound. Until the rules are read, what courts
  * commonly take. */
 uint64_t court_file_max(const struct court_feed *f, const char *member, struct bytes value);
+/* Do they know this kind of filing? rules: as they came; may be NULL. */
+bool     court_rules_have_kind(const json_t *rules, const char *kind);

@@ -28,6 +28,7 @@
 #include "store/evidence/audit.h"
 #include "store/evidence/hold.h"
 #include "store/evidence/matter.h"
+#include "store/litigation/motion_row.h"
 #include "store/litigation/site_filing.h"
 #include "store/robot/robot_task.h"
 
@@ -66,7 +67,7 @@ static enum gz_err note_filing(void *ctx, const struct filing *f)
     x->n++;
     if (strcmp(f->kind, "withdrawal") == 0) return filing_get_id(x->l->db, f->id, &x->withdrawal);
     if (strcmp(f->kind, "amendment") == 0) return filing_get_id(x->l->db, f->id, &x->amendment);
-    if (!is_suit && strcmp(f->kind, "supplement") != 0) return GZ_OK;
+    if (!filing_has_suit_papers(f)) return GZ_OK;
     if (is_suit) TRY(filing_get_id(x->l->db, f->id, &x->first));
     return filing_get_id(x->l->db, f->id, &x->newest);
 }
@@ -75,7 +76,7 @@ static enum gz_err merge_line(void *ctx, const struct filing *f)
 {
     struct suit_filings       *x = ctx;
     DEFER(buf_fini) struct buf line = {0};
-    if (f->context.state != FILING_FILED) return GZ_OK;
+    if (f->context.state != FILING_FILED || !filing_has_suit_papers(f)) return GZ_OK;
     TRY(filing_open_line(x->l->bank, x->l->db, f, &line));
     DEFER(json_unref) json_t *said = json_loadb((const char *)line.p, line.n, 0, NULL);
     return said == NULL ? GZ_CORRUPT : filing_merge(x->file, said);
@@ -127,7 +128,7 @@ static enum gz_err make_parcel(const struct litigation *l, const struct suit *s,
 }
 
 /* The court would refuse it too, but only after the upload, and it knows no way out. */
-static enum gz_err check_sizes(const struct litigation *l, const struct filing_parcel *p,
+enum gz_err filing_check_sizes(const struct litigation *l, const struct filing_parcel *p,
                                struct buf *why)
 {
     enum { MB = 1024 * 1024 };
@@ -266,19 +267,20 @@ static enum gz_err keep_named_papers(const json_t *filing, struct site_parcel *p
 
 /* Robots have it from here on: nothing else sends it. In the transaction. */
 static enum gz_err order_on_site(const struct litigation *l, const char *reference,
-                                 struct site_sending *site)
+                                 const struct site_way *way, const struct site_filing *first,
+                                 struct site_parcel *parcel)
 {
     DEFER(filing_fini) struct filing f = {0};
     struct site_filing               s = {.task_state = ROBOT_WAITING};
-    struct site_order    order = {&f, site->first.login, site->first.receipt, &site->parcel};
-    enum filing_act_kind act;
+    struct site_order                order = {&f, first->login, first->receipt, parcel};
+    enum filing_act_kind             act;
     TRY(filing_get(l->db, bytes_str(reference), &f));
     TRY(site_task_void(l->db, f.id, clock_now()));
-    TRY(site->way->order(site->way->ctx, &order, &s.task_id));
+    TRY(way->order(way->ctx, &order, &s.task_id));
     TRY(filing_happen(l->db, &f, (struct filing_event){.kind = FILING_DUE}, NULL, &act, NULL));
     s.filing_id = f.id;
-    (void)snprintf(s.system, sizeof s.system, "%.*s", (int)site->way->system.n,
-                   (const char *)site->way->system.p);
+    (void)snprintf(s.system, sizeof s.system, "%.*s", (int)way->system.n,
+                   (const char *)way->system.p);
     return site_filing_put(l->db, &s);
 }
 
@@ -317,8 +319,7 @@ static enum gz_err add_filing(const struct litigation *l, const struct account *
     f->filed_by = by->id;
     TRY(filing_add(l->db, f));
     TRY(filing_put_files(l->db, f, p));
-    if (strcmp(f->kind, "first_instance") == 0) TRY(hold_loan(l, by, f));
-    return note_filed(l, by, f, "suit_filed");
+    return strcmp(f->kind, "first_instance") == 0 ? hold_loan(l, by, f) : GZ_OK;
 }
 
 /* Other bytes under the same reference, if the machine lets them in. */
@@ -339,8 +340,7 @@ static enum gz_err mend_filing(const struct litigation *l, const struct account 
     f.sealed.n = 0;
     TRY(buf_add(&f.sealed, buf_bytes(&mended->sealed)));
     TRY(filing_set(l->db, &f));
-    TRY(filing_put_files(l->db, &f, p));
-    return note_filed(l, by, &f, "suit_filed");
+    return filing_put_files(l->db, &f, p);
 }
 
 /* Does the suit still stand as it was approved when its papers were made? */
@@ -359,6 +359,13 @@ struct approved_papers {
     int64_t            first_id; /* of the suit's own filing; 0: this is it */
 };
 
+static enum gz_err refuse_if_told(enum filing_task told, struct buf *why)
+{
+    if (told == FILING_TASK_NONE) return GZ_OK;
+    return refuse_filing(why, told == FILING_TASK_IN_FLIGHT ? GZ_BUSY : GZ_CONFLICT,
+                         filing_task_sentence(told));
+}
+
 static enum gz_err store_filing(const struct litigation *l, const struct account *by,
                                 const struct approved_papers *approved, struct filing *f,
                                 struct filing_parcel *p, struct site_sending *site, struct buf *why)
@@ -370,17 +377,31 @@ static enum gz_err store_filing(const struct litigation *l, const struct account
         TRY(suit_check_no_news(l->db, approved->suit, approved->seq, why));
     }
     TRY(f->id == 0 ? add_filing(l, by, f, p) : mend_filing(l, by, f, p, &told));
+    if (told == FILING_TASK_NONE) TRY(note_filed(l, by, f, "suit_filed"));
     if (approved->suit != NULL && told == FILING_TASK_NONE) {
         TRY(change_task_end(l->db, approved->first_id));
         TRY(sealed_parts_note_filed(l->db, f->suit_id));
     }
     if (strcmp(f->kind, "amendment") == 0 && told == FILING_TASK_NONE)
-        TRY(changed_filing_amend(l->db, approved->first_id, f->id));
-    if (site != NULL && told == FILING_TASK_NONE) TRY(order_on_site(l, f->reference, site));
+        TRY(changed_filing_amend(l->db, approved->first_id, f->id, ALL_CHANGES));
+    if (site != NULL && told == FILING_TASK_NONE)
+        TRY(order_on_site(l, f->reference, site->way, &site->first, &site->parcel));
     TRY(db_commit(l->db));
-    if (told == FILING_TASK_NONE) return GZ_OK;
-    return refuse_filing(why, told == FILING_TASK_IN_FLIGHT ? GZ_BUSY : GZ_CONFLICT,
-                         filing_task_sentence(told));
+    return refuse_if_told(told, why);
+}
+
+enum gz_err later_filing_put(const struct litigation *l, const struct account *by,
+                             const struct later_filing *later, struct buf *why)
+{
+    struct filing     *f = later->f;
+    struct site_filing first;
+    enum filing_task   told = FILING_TASK_NONE;
+    TRY(f->id == 0 ? add_filing(l, by, f, later->parcel)
+                   : mend_filing(l, by, f, later->parcel, &told));
+    TRY(refuse_if_told(told, why));
+    if (later->way == NULL) return GZ_OK;
+    TRY(site_filing_get(l->db, later->first_id, &first));
+    return order_on_site(l, f->reference, later->way, &first, later->for_site);
 }
 
 static enum gz_err name_filing(struct filing *f, const struct suit *s, const char *kind,
@@ -474,7 +495,7 @@ static enum gz_err file_suit(const struct litigation *l, const struct account *b
     f.approved = s.content;
     TRY(site == NULL ? make_parcel(l, &s, &p, why) : make_site_parcel(l, &s, site, &p, why));
     if (strcmp(f.kind, "supplement") == 0) TRY(make_supplement(&has, &s, &f, &p, why));
-    else if (site == NULL) TRY(check_sizes(l, &p, why));
+    else if (site == NULL) TRY(filing_check_sizes(l, &p, why));
     if (site != NULL) TRY(keep_named_papers(p.filing, &site->parcel, why));
     TRY(name_batch(&f, &p, batch, why));
     const enum gz_err e = filing_seal(l->bank, l->db, &f, &p);
@@ -550,6 +571,11 @@ static enum gz_err choose_request(const struct suit_filings *has, const struct s
         return refuse_filing(why, GZ_CONFLICT, "撤诉申请已提交：请等法院办理");
     TRY(name_filing(f, s, r->kind, r->mark, has->n));
     if (last->id == 0 || is_there || last->context.state == FILING_DROPPED) return GZ_OK;
+    bool is_of_motion = false;
+    TRY(motion_row_exists(has->l->db, bytes_str(last->reference), &is_of_motion));
+    if (is_of_motion)
+        return refuse_filing(why, GZ_CONFLICT,
+                             "已经有一份这样的申请在办：请先在案件页办完或放弃它");
     f->id = last->id;
     (void)snprintf(f->reference, sizeof f->reference, "%s", last->reference);
     return GZ_OK;
@@ -584,18 +610,23 @@ enum gz_err suit_ask_court(const struct litigation *l, const struct account *by,
 enum gz_err suit_give_up_filing(struct db *db, const struct suit *s, bool *is_free, struct buf *why)
 {
     DEFER(filing_fini) struct filing f = {0};
-    enum filing_task                 told = FILING_TASK_NONE;
-    enum filing_act_kind             act;
     const enum gz_err                e = filing_get(db, bytes_str(s->reference), &f);
     *is_free = true;
     if (e == GZ_MISSING) return GZ_OK; /* it never went to a court */
     TRY(e);
     if (filing_court_says(&f, BYTES_LIT("returned refused withdrawn deemed_withdrawn")))
         return GZ_OK;
-    TRY(site_task_take_back(db, &f, clock_now()));
-    TRY(filing_happen(db, &f, (struct filing_event){.kind = FILING_DROP}, NULL, &act, &told));
-    *is_free = f.context.state == FILING_DROPPED;
-    if (*is_free) TRY(site_task_void(db, f.id, clock_now()));
+    return filing_give_up(db, &f, is_free, why);
+}
+
+enum gz_err filing_give_up(struct db *db, struct filing *f, bool *is_free, struct buf *why)
+{
+    enum filing_task     told = FILING_TASK_NONE;
+    enum filing_act_kind act;
+    TRY(site_task_take_back(db, f, clock_now()));
+    TRY(filing_happen(db, f, (struct filing_event){.kind = FILING_DROP}, NULL, &act, &told));
+    *is_free = f->context.state == FILING_DROPPED;
+    if (*is_free) TRY(site_task_void(db, f->id, clock_now()));
     return *is_free ? GZ_OK : buf_add_str(why, filing_task_sentence(told));
 }
 

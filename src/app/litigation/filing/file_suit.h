@@ -2,6 +2,7 @@
  * would say, amend, withdraw. The papers go out by themselves afterwards (send_filings.h). */
 #pragma once
 #include "app/litigation/filing/court_client.h"
+#include "app/litigation/filing/filing_parcel.h"
 #include "app/litigation/filing/site_parcel.h"
 #include "app/litigation/litigation.h"
 #include "store/litigation/filing.h"
@@ -62,6 +63,23 @@ struct suit_paper_request {
 enum gz_err suit_ask_court(const struct litigation *l, const struct account *by,
                            struct bytes reference, struct suit_paper_request request,
                            struct buf *why);
+
+/* A filing about a suit that its caller has made and sealed (filing_store.h). All borrowed. */
+struct later_filing {
+    struct filing         *f; /* with an id: other bytes for one that the court has not taken */
+    struct filing_parcel  *parcel;
+    int64_t                first_id; /* of the suit's own */
+    const struct site_way *way;      /* NULL: over the interface */
+    struct site_parcel    *for_site;
+};
+/* In a transaction. GZ_BUSY, GZ_CONFLICT, with *why: the court has, or may get, earlier bytes. */
+enum gz_err later_filing_put(const struct litigation *l, const struct account *by,
+                             const struct later_filing *later, struct buf *why);
+/* GZ_CONFLICT, with *why: a file is larger than its court takes. */
+enum gz_err filing_check_sizes(const struct litigation *l, const struct filing_parcel *p,
+                               struct buf *why);
+/* Any filing, as the next. */
+enum gz_err filing_give_up(struct db *db, struct filing *f, bool *is_free, struct buf *why);
 /* In a transaction: the suit is given up before the court has it, or after it is through with it.
  * False in *is_free: it may be on its way, or is there; *why says so. */
 enum gz_err suit_give_up_filing(struct db *db, const struct suit *s, bool *is_free,

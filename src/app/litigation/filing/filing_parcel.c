@@ -117,13 +117,17 @@ static json_t *text_json(struct bytes text)
     return json_stringn((const char *)text.p, text.n);
 }
 
+const char *filing_file_ending(struct bytes content)
+{
+    if (bytes_starts(content, BYTES_LIT("%PDF-"))) return "pdf";
+    return bytes_starts(content, BYTES_LIT("\xff\xd8\xff")) ? "jpg" : "png";
+}
+
 /* What says who somebody is stands among the documents too. */
 static enum gz_err add_identity(struct filing_parcel *p, struct bytes name, struct bytes original,
                                 const json_t *digest)
 {
-    const char  *end = bytes_starts(original, BYTES_LIT("%PDF-"))          ? "pdf"
-                       : bytes_starts(original, BYTES_LIT("\xff\xd8\xff")) ? "jpg"
-                                                                           : "png";
+    const char  *end = filing_file_ending(original);
     char         text[128];
     const size_t number = json_array_size(json_object_get(p->filing, "documents")) + 1;
     (void)snprintf(text, sizeof text, "%02zu_%.*s.%s", number, (int)name.n, (const char *)name.p,

@@ -13,7 +13,9 @@ struct filing_parcel {
     size_t              files_n;
     struct filing_file *files; /* not stored yet: sealed has the plain bytes of a paper */
 };
-void filing_parcel_fini(struct filing_parcel *p); /* for DEFER */
+void        filing_parcel_fini(struct filing_parcel *p); /* for DEFER */
+/* Of an original that a court takes: "pdf", "jpg" or "png". */
+const char *filing_file_ending(struct bytes content);
 
 /* The approved papers, sealed where they are, and the evidence of a suit. court_code: of the court
  * that it names. An item of evidence that cannot be certified now goes without a certificate, as

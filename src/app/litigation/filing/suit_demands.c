@@ -99,7 +99,7 @@ static enum gz_err add_demands_of_filing(void *ctx, const struct filing *f)
 {
     struct asking *x = ctx;
     x->filing = f->reference;
-    if (strcmp(f->kind, "first_instance") != 0 && strcmp(f->kind, "supplement") != 0) return GZ_OK;
+    if (!filing_has_suit_papers(f)) return GZ_OK;
     x->out->is_handed_in |=
         f->context.state == FILING_FILED && hash_eq(f->approved, x->suit->content);
     if (filing_court_says(f, BYTES_LIT("supplement_due"))) {

@@ -43,7 +43,7 @@ static enum gz_err ask_kind(struct motion_draft *d, enum motion_kind kind)
 {
     if (motion_last_event(d, "filed") == NULL)
         return motion_refuse(d, GZ_CONFLICT, "法院还没有收到这一件诉讼：要改的，请重新起草");
-    TRY(court_file_read(d->m, &d->file));
+    TRY(court_file_of_suit(d->m, &d->file));
     if (json_object_get(d->file.parties, "plaintiff") == NULL)
         return motion_refuse(d, GZ_CONFLICT,
                              "本行没有这一件的起诉材料，写不出申请书：请自己写好，交到法院");

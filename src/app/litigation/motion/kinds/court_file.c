@@ -243,7 +243,7 @@ static enum gz_err take_suit_and_filings(struct file_reading *x)
     return filing_of_suit(l->db, x->m->suit->id, take_filing, x);
 }
 
-enum gz_err court_file_read(const struct motion_suit *m, struct court_file *out)
+enum gz_err court_file_of_suit(const struct motion_suit *m, struct court_file *out)
 {
     DEFER(court_file_fini)
     struct court_file                            file = {.claim = json_object(),

@@ -16,7 +16,7 @@ struct court_file {
     bool    has[MOTION_KINDS]; /* one that waits for the court's word */
 };
 void        court_file_fini(struct court_file *f); /* for DEFER */
-enum gz_err court_file_read(const struct motion_suit *m, struct court_file *out);
+enum gz_err court_file_of_suit(const struct motion_suit *m, struct court_file *out);
 
 /* The first number behind all of f->evidence or of f->things. */
 json_int_t  court_file_next_number(const json_t *numbered);

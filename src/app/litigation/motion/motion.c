@@ -1,0 +1,126 @@
+#include "app/litigation/motion/motion.h"
+
+#include <stdio.h>
+
+#include "app/record/loan_text.h"
+#include "base/beijing.h"
+#include "base/wiped_buf.h"
+#include "host/json_member.h"
+#include "host/json_text.h"
+
+enum { ABOUT_MAX = 96 };
+
+void motion_fini(struct motion *m)
+{
+    motion_row_fini(&m->row);
+    filing_fini(&m->filing);
+    json_decref(m->drafted);
+    json_decref(m->story);
+    json_decref(m->status);
+    *m = (struct motion){0};
+}
+
+const json_t *motion_last_step(const struct motion *m)
+{
+    return json_array_get(m->story, json_array_size(m->story) - 1);
+}
+
+/* --- at rest ---------------------------------------------------------------------------------- */
+
+/* One of the two sealed parts of a motion. It says which, so that none takes another's place. */
+struct motion_part {
+    const struct litigation *l;
+    int64_t                  matter_id;
+    char                     about[ABOUT_MAX];
+    struct hash              digest; /* of what it says, once it is closed or opened */
+};
+
+static struct motion_part motion_part_of(const struct litigation *l, const struct suit *s,
+                                         const struct motion *m, const char *name)
+{
+    struct motion_part p = {.l = l, .matter_id = s->matter_id};
+    (void)snprintf(p.about, sizeof p.about, "motion %s %s", name, m->row.reference);
+    return p;
+}
+
+static enum gz_err close_part(struct motion_part *p, const json_t *value, struct buf *sealed)
+{
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(p->l->bank->gate);
+    DEFER(wiped_buf_fini) struct buf       text = {0};
+    TRY(json_add_text(value, &text));
+    p->digest = hash_of(SUITE_GM, buf_bytes(&text));
+    sealed->n = 0;
+    return loan_text_seal(p->l->bank, p->l->db, p->matter_id, bytes_str(p->about), buf_bytes(&text),
+                          sealed);
+}
+
+static enum gz_err open_part(struct motion_part *p, const struct buf *sealed, json_t **out)
+{
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(p->l->bank->gate);
+    DEFER(wiped_buf_fini) struct buf       text = {0};
+    TRY(loan_text_open(p->l->bank, p->l->db, p->matter_id, bytes_str(p->about), buf_bytes(sealed),
+                       &text));
+    p->digest = hash_of(SUITE_GM, buf_bytes(&text));
+    *out = json_loadb((const char *)text.p, text.n, 0, NULL);
+    return *out == NULL ? GZ_CORRUPT : GZ_OK;
+}
+
+enum gz_err motion_close_text(const struct litigation *l, const struct suit *s, struct motion *m)
+{
+    struct motion_part text = motion_part_of(l, s, m, "text");
+    TRY(close_part(&text, m->drafted, &m->row.sealed));
+    m->row.content = text.digest;
+    return GZ_OK;
+}
+
+enum gz_err motion_close_story(const struct litigation *l, const struct suit *s, struct motion *m)
+{
+    struct motion_part story = motion_part_of(l, s, m, "story");
+    return close_part(&story, m->story, &m->row.story);
+}
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+static enum gz_err read_motion_filing(struct db *db, struct motion *m)
+{
+    const enum gz_err e = filing_get(db, bytes_str(m->row.reference), &m->filing);
+    const struct buf *status = &m->filing.status;
+    struct time       received;
+    if (e != GZ_OK && e != GZ_MISSING) return e;
+    if (status->n > 0) m->status = json_loadb((const char *)status->p, status->n, 0, NULL);
+    m->state = motion_state_of(m->row.state, m->filing.context.state,
+                               json_member_bytes(m->status, "state"));
+    if (time_decode(json_member_bytes(m->status, "received_at"), &received) == GZ_OK)
+        m->handed_in_on = date_in_beijing(received);
+    if (m->state != MOTION_COUNTER) return GZ_OK;
+    return date_decode(json_member_bytes(motion_last_step(m), "on"), &m->handed_in_on);
+}
+
+enum gz_err motion_read(const struct litigation *l, const struct suit *s, struct bytes reference,
+                        struct motion *out)
+{
+    TRY(motion_row_get(l->db, reference, &out->row));
+    if (out->row.suit_id != s->id) return GZ_MISSING;
+    struct motion_part text = motion_part_of(l, s, out, "text");
+    struct motion_part story = motion_part_of(l, s, out, "story");
+    TRY(open_part(&text, &out->row.sealed, &out->drafted));
+    TRY(open_part(&story, &out->row.story, &out->story));
+    if (!hash_eq(text.digest, out->row.content)) return GZ_CORRUPT;
+    if (!motion_kind_read(bytes_str(out->row.kind), &out->kind)) return GZ_CORRUPT;
+    out->text = json_object_get(out->drafted, "text");
+    return read_motion_filing(l->db, out);
+}
+
+enum gz_err motions_of_suit(const struct litigation *l, const struct suit *s, motion_visitor visit,
+                            void *ctx)
+{
+    DEFER(buf_fini) struct buf list = {0};
+    const struct motion_head  *heads;
+    TRY(motion_heads_of_suit(l->db, s->id, &list));
+    for (size_t i = 0, n = motion_heads_in(&list, &heads); i < n; i++) {
+        DEFER(motion_fini) struct motion m = {0};
+        TRY(motion_read(l, s, bytes_str(heads[i].reference), &m));
+        TRY(visit(ctx, &m));
+    }
+    return GZ_OK;
+}

@@ -1,0 +1,108 @@
+#include "app/litigation/motion/motion_turn.h"
+#include "app/litigation/suit/enter_event.h"
+#include "app/litigation/suit/entered_form.h"
+#include "base/beijing.h"
+#include "host/host.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+/* Of the kinds that keep a last day: the event of entered_form.h that ends it. */
+static const char *const ending_events[MOTION_KINDS] = {
+    [MOTION_APPEAL] = "appealed", [MOTION_ENFORCEMENT] = "enforcement"};
+
+static enum gz_err check_counter_day(const struct motion_work *w, struct bytes day)
+{
+    const struct date drafted = date_in_beijing((struct time){w->motion.row.drafted_ms / 1000, 0});
+    struct date       on;
+    if (date_decode(day, &on) != GZ_OK)
+        return motion_work_refuse(w, GZ_MALFORMED, "“法院收件日”不是一个日期：请照收件凭证填写");
+    if (date_to_days(on) > date_to_days(date_in_beijing(clock_now())))
+        return motion_work_refuse(w, GZ_MALFORMED, "“法院收件日”还没有到：请交了以后再登记");
+    if (date_to_days(on) < date_to_days(drafted))
+        return motion_work_refuse(w, GZ_MALFORMED, "“法院收件日”早于这份申请起草的那一天：请核对");
+    return GZ_OK;
+}
+
+static enum gz_err enter_ending_event(const struct motion_work *w, struct event_entering *x,
+                                      struct bytes day)
+{
+    DEFER(loan_days_fini) struct loan_days loan = {0};
+    DEFER(json_unref)
+    json_t *said = json_pack("{s:s, s:s%, s:s, s:s*}", "event", ending_events[w->motion.kind], "on",
+                             day.p, day.n, "suit", w->suit->reference, "party",
+                             w->motion.kind == MOTION_APPEAL ? ENTERED_BANK : NULL);
+    if (said == NULL) return GZ_MEMORY;
+    TRY(loan_days_read(w->l, x->by.permit, w->suit->matter_id, date_in_beijing(x->by.now), &loan));
+    x->loan = &loan;
+    x->said = said;
+    const enum gz_err e = enter_event(x);
+    x->loan = NULL;
+    x->said = NULL;
+    return e;
+}
+
+/* No last day hangs on it, so the receipt is an exhibit that no list names. */
+static enum gz_err fix_receipt(const struct motion_work *w, struct event_entering *x,
+                               struct bytes day)
+{
+    DEFER(json_unref)
+    json_t *fields =
+        json_pack("{s:s, s:s, s:o, s:s%}", "claim_no", w->suit->reference, "records_n", "0",
+                  "title", json_sprintf("%s的收件凭证", motion_kind_title(w->motion.kind)),
+                  "occurred_at", day.p, day.n);
+    const struct entered_addition a = {.loan_id = w->suit->matter_id,
+                                       .kind = "case.exhibit",
+                                       .fields = fields,
+                                       .files = {x->scan}};
+    return fields == NULL ? GZ_MEMORY : enter_addition(&x->by, &a, x->record, w->why);
+}
+
+static enum gz_err store_counter(struct motion_work *w, const struct motion_turn *turn,
+                                 struct amended_changes covered)
+{
+    TRY(motion_turn_prepare(w, turn));
+    DB_BEGIN(w->l->db);
+    TRY(motion_turn_put(w, turn));
+    if (covered.reasons != 0) TRY(changed_filing_pass(w->l->db, w->suit, covered));
+    return db_commit(w->l->db);
+}
+
+static enum gz_err find_covered(const struct motion_work *w, struct amended_changes *out)
+{
+    DEFER(motion_basis_fini) struct motion_basis   basis = {0};
+    DEFER(filing_parcel_fini) struct filing_parcel p = {.filing = json_object()};
+    const struct motion                           *m = &w->motion;
+    if (m->kind != MOTION_AMENDMENT && m->kind != MOTION_WITHDRAWAL) return GZ_OK;
+    TRY(changed_filing_tell(w->l, w->suit));
+    *out = ALL_CHANGES;
+    if (m->kind == MOTION_WITHDRAWAL) return GZ_OK;
+    TRY(motion_basis_read(w, &basis));
+    TRY(motion_fill_parcel(&basis.suit, m->kind, m->text, &p));
+    *out = motion_covers(m, p.filing);
+    return GZ_OK;
+}
+
+/* The paper is with the court by now, so it is noted even where it has become old meanwhile. */
+enum gz_err motion_note_counter(struct motion_work *w, const struct permit *permit,
+                                struct bytes day, struct bytes scan)
+{
+    struct amended_changes covered = {0};
+    DEFER(event_entering_fini)
+    struct event_entering x = {
+        .by = {w->l->bank, w->l->db, w->by, permit, clock_now()}, .scan = scan, .why = w->why};
+    TRY(motion_check_act(w, MOTION_ACT_COUNTER));
+    TRY(check_counter_day(w, day));
+    if (scan.n == 0) return motion_work_refuse(w, GZ_MALFORMED, "“收件凭证”没有传：请传它的扫描件");
+    if (w->motion.filing.id != 0 && !filing_is_unsent(&w->motion.filing))
+        return motion_work_refuse(w, GZ_CONFLICT, filing_task_sentence(FILING_TASK_IN_FLIGHT));
+    TRY(find_covered(w, &covered));
+    TRY(ending_events[w->motion.kind] != NULL ? enter_ending_event(w, &x, day)
+                                              : fix_receipt(w, &x, day));
+    w->why->n = 0;
+    DEFER(json_unref)
+    json_t *more = json_pack("{s:s%, s:s}", "on", day.p, day.n, "record", x.record);
+    const struct motion_turn turn = {"at_counter", MOTION_COUNTER, .more = more,
+                                     .ends_filing = true};
+    if (more == NULL) return GZ_MEMORY;
+    return store_counter(w, &turn, covered);
+}

@@ -1,0 +1,108 @@
+#include <stdio.h>
+#include <string.h>
+
+#include "app/litigation/filing/found_filings.h"
+#include "app/litigation/motion/motion_turn.h"
+#include "base/text.h"
+#include "host/host.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+/* Two of one kind would give their evidence or their things the same numbers. *n: of all kinds. */
+static enum gz_err check_none_in_hand(const struct motion_work *w, enum motion_kind kind, size_t *n)
+{
+    DEFER(buf_fini) struct buf list = {0};
+    const struct motion_head  *heads;
+    TRY(motion_heads_of_suit(w->l->db, w->suit->id, &list));
+    *n = motion_heads_in(&list, &heads);
+    if (*n >= MOTIONS_MAX)
+        return motion_work_refuse(w, GZ_LIMIT, "这件诉讼的申请太多：请另行书写，到法院窗口提交");
+    for (size_t i = 0; i < *n; i++) {
+        if (!motion_state_is_in_hand(heads[i].state)) continue;
+        if (strcmp(heads[i].kind, motion_kind_code(kind)) != 0) continue;
+        TRY(buf_add_all(w->why, "已经有一份", motion_kind_title(kind), "在办"));
+        return motion_work_refuse(w, GZ_CONFLICT, "：请改那一份，或者先放弃它");
+    }
+    return GZ_OK;
+}
+
+/* After a restore the court may have filings under numbers that no motion has any more. Who takes
+ * the same number at the same time is refused when it is stored. */
+static enum gz_err begin_motion(struct motion_work *w, enum motion_kind kind)
+{
+    struct motion_row *r = &w->motion.row;
+    size_t             number = 0;
+    enum gz_err        e = GZ_OK;
+    TRY(check_none_in_hand(w, kind, &number));
+    while (e == GZ_OK) {
+        DEFER(filing_fini) struct filing         f = {0};
+        DEFER(motion_row_fini) struct motion_row other = {0};
+        if (snprintf(r->reference, sizeof r->reference, "%s-M%zu", w->suit->reference, ++number) >=
+            (int)sizeof r->reference)
+            return GZ_LIMIT;
+        e = filing_get(w->l->db, bytes_str(r->reference), &f);
+        if (e == GZ_MISSING) e = motion_row_get(w->l->db, bytes_str(r->reference), &other);
+    }
+    if (e != GZ_MISSING) return e;
+    r->suit_id = w->suit->id;
+    (void)snprintf(r->kind, sizeof r->kind, "%s", motion_kind_code(kind));
+    w->motion.kind = kind;
+    w->motion.story = json_array();
+    return GZ_OK;
+}
+
+/* What he has left as the form had it follows the form next time too. */
+static json_t *own_answers(const json_t *form, const json_t *answers)
+{
+    json_t       *own = json_object();
+    const json_t *field;
+    size_t        i;
+    json_array_foreach(json_object_get(form, "fields"), i, field) {
+        const char *key = json_member_str(field, "key");
+        json_t     *said = json_object_get(answers, key);
+        if (json_is_string(said) && !json_member_is(field, "known", json_string_value(said)))
+            json_object_set(own, key, said);
+    }
+    return own;
+}
+
+static enum gz_err note_drafted_paper(void *list, const struct motion_paper *p)
+{
+    const struct hash digest = hash_of(SUITE_GM, p->pdf);
+    char              hex[2 * HASH_SIZE + 1];
+    text_to_hex(BYTES_OF(digest.b), hex);
+    json_t *one =
+        json_pack("{s:s, s:b, s:s}", "name", p->name, "needs_seal", p->needs_seal, "sm3", hex);
+    return json_array_append_new(list, one) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err compose_motion(struct motion_work *w, const json_t *answers)
+{
+    DEFER(motion_basis_fini) struct motion_basis basis = {0};
+    DEFER(json_unref) json_t                    *form = NULL, *text = NULL;
+    DEFER(json_unref) json_t                    *papers = json_array();
+    struct motion                               *m = &w->motion;
+    TRY(motion_basis_read(w, &basis));
+    TRY(motion_form(&basis.suit, m->kind, &form, w->why));
+    TRY(motion_compose(&basis.suit, w->by, m->kind, answers, &text, w->why));
+    TRY(motion_papers_each(w->l, m->kind, text, note_drafted_paper, papers));
+    json_decref(m->drafted);
+    m->drafted = json_pack("{s:O, s:o, s:I, s:s, s:O}", "text", text, "answers",
+                           own_answers(form, answers), "seen_seq", (json_int_t)basis.seq,
+                           "borrower", json_member_str(basis.life, "borrower"), "papers", papers);
+    m->text = json_object_get(m->drafted, "text");
+    return m->drafted == NULL ? GZ_MEMORY : motion_close_text(w->l, w->suit, m);
+}
+
+enum gz_err motion_draft(struct motion_work *w, enum motion_kind kind, const json_t *answers)
+{
+    struct motion_row       *r = &w->motion.row;
+    const struct motion_turn turn = {"drafted", MOTION_DRAFT, .ends_filing = true};
+    TRY(filings_wait_known(w->l, w->why));
+    TRY(r->id == 0 ? begin_motion(w, kind) : motion_check_act(w, MOTION_ACT_DRAFT));
+    TRY(compose_motion(w, answers));
+    r->version++;
+    r->drafted_by = w->by->id;
+    r->drafted_ms = time_to_ms(clock_now());
+    return motion_turn_take(w, &turn);
+}

@@ -1,0 +1,218 @@
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/litigation/filing/changed_filing.h"
+#include "app/litigation/filing/court_rules.h"
+#include "app/litigation/filing/filing_store.h"
+#include "app/litigation/filing/found_filings.h"
+#include "app/litigation/motion/motion_turn.h"
+#include "app/litigation/suit/held_suit.h"
+#include "app/loan/verify_evidence.h"
+#include "base/text.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "store/litigation/site_filing.h"
+
+/* --- which way -------------------------------------------------------------------------------- */
+
+struct motion_road {
+    enum motion_way    way;
+    int64_t            first_id; /* of the suit's own filing */
+    struct site_filing site;     /* of that, where robots go */
+};
+
+static enum gz_err find_site_road(const struct motion_work *w, struct motion_road *out)
+{
+    DEFER(buf_fini) struct buf  why = {0};
+    const struct motion_robots *r = w->robots;
+    if (r == NULL || r->check == NULL) return GZ_OK;
+    if (r->check(r->ctx, w->l->db, out->site.system, w->motion.row.kind, &why) != GZ_MISSING)
+        out->way = MOTION_BY_ROBOT;
+    return GZ_OK;
+}
+
+static enum gz_err find_road(const struct motion_work *w, struct motion_road *out)
+{
+    DEFER(filing_fini) struct filing         first = {0};
+    DEFER(court_feed_fini) struct court_feed feed = {0};
+    *out = (struct motion_road){.way = MOTION_AT_COUNTER};
+    enum gz_err e = filing_get(w->l->db, bytes_str(w->suit->reference), &first);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    out->first_id = first.id;
+    if (first.status.n == 0) return GZ_OK; /* the court has the suit on paper, if at all */
+    e = site_filing_get(w->l->db, first.id, &out->site);
+    if (e != GZ_MISSING) return e == GZ_OK ? find_site_road(w, out) : e;
+    TRY(court_feed_get(w->l->db, &feed));
+    DEFER(json_unref)
+    json_t *rules =
+        feed.policy.n == 0 ? NULL : json_loadb((const char *)feed.policy.p, feed.policy.n, 0, NULL);
+    if (w->l->has_court && court_rules_have_kind(rules, w->motion.row.kind))
+        out->way = MOTION_BY_INTERFACE;
+    return GZ_OK;
+}
+
+enum gz_err motion_way_of(const struct motion_work *w, enum motion_way *out)
+{
+    struct motion_road road;
+    TRY(find_road(w, &road));
+    *out = road.way;
+    return GZ_OK;
+}
+
+/* --- what goes there -------------------------------------------------------------------------- */
+
+static enum gz_err add_sealed_papers(const struct motion_work *w, struct filing_parcel *p)
+{
+    DEFER(suit_seals_fini) struct suit_seals seals = {0};
+    struct seal_piles *piles = w->l->sealing == NULL ? NULL : w->l->sealing->piles;
+    if (piles != NULL && seal_piles_have_suit(piles, w->suit->id))
+        return motion_work_refuse(w, GZ_CONFLICT, "盖章的扫描件还在读：请等读完再提交");
+    TRY(motion_seals_print(w, &seals));
+    if (seals.open_n > 0 && seals_are_required(w->l)) return seals_refuse_open(&seals, w->why);
+    for (struct paper_seal *one = seals.papers; one < seals.papers + seals.n; one++) {
+        DEFER(buf_fini) struct buf sealed = {0};
+        const bool                 has_seal = one->kept.state != SEAL_NONE;
+        if (has_seal) TRY(sealed_part_open(w->l, w->suit, &one->kept, &sealed));
+        TRY(filing_parcel_add_paper(p, one->slot, one->name,
+                                    buf_bytes(has_seal ? &sealed : &one->pdf)));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err make_motion_parcel(const struct motion_work *w, const struct motion_basis *basis,
+                                      struct filing_parcel *p)
+{
+    DEFER(json_unref) json_t *held = NULL;
+    const struct motion      *m = &w->motion;
+    TRY(held_suit_read(w->l->bank, w->l->db, w->suit, &held));
+    p->filing =
+        json_pack("{s:s, s:s, s:s, s:s}", "reference", m->row.reference, "kind", m->row.kind,
+                  "court", json_member_str(held, "court"), "about", w->suit->reference);
+    if (p->filing == NULL) return GZ_MEMORY;
+    TRY(add_sealed_papers(w, p));
+    return motion_fill_parcel(&basis->suit, m->kind, m->text, p);
+}
+
+/* --- on a site -------------------------------------------------------------------------------- */
+
+static const struct filing_file *find_parcel_file(const struct filing_parcel *p, const json_t *item)
+{
+    struct hash digest;
+    if (text_from_hex(json_member_bytes(item, "sm3"), digest.b, sizeof digest.b) != GZ_OK)
+        return NULL;
+    for (size_t i = 0; i < p->files_n; i++)
+        if (hash_eq(p->files[i].content, digest)) return &p->files[i];
+    return NULL;
+}
+
+/* A site's names are short and plain, so evidence goes by its number. */
+static enum gz_err add_site_paper(const struct litigation *l, const struct filing_parcel *p,
+                                  const json_t *item, struct site_parcel *to)
+{
+    const struct filing_file *file = find_parcel_file(p, item);
+    const json_int_t          number = json_integer_value(json_object_get(item, "number"));
+    struct site_paper        *paper = &to->papers[to->n++];
+    if (file == NULL) return GZ_CORRUPT;
+    TRY(file->record[0] == 0
+            ? buf_add(&paper->pdf, buf_bytes(&file->sealed))
+            : evidence_original(l->bank, l->db, bytes_str(file->record), &paper->pdf));
+    paper->slot = number == 0 ? "申请书" : "证据";
+    if (number == 0)
+        (void)snprintf(paper->name, sizeof paper->name, "%s", json_member_str(item, "name"));
+    else
+        (void)snprintf(paper->name, sizeof paper->name, "证据%d.%s", (int)number,
+                       filing_file_ending(buf_bytes(&paper->pdf)));
+    return GZ_OK;
+}
+
+static enum gz_err make_site_motion(const struct motion_work *w, const struct motion_basis *basis,
+                                    const struct filing_parcel *p, struct site_parcel *out)
+{
+    const json_t *lists[] = {json_object_get(p->filing, "documents"),
+                             json_object_get(p->filing, "evidence")};
+    const json_t *text = w->motion.text;
+    out->papers =
+        calloc(json_array_size(lists[0]) + json_array_size(lists[1]), sizeof *out->papers);
+    out->application =
+        json_pack("{s:s, s:s, s:O*}", "种类", motion_kind_title(w->motion.kind), "说明",
+                  json_member_str(text, "says"), "金额", json_object_get(text, "amount"));
+    if (out->papers == NULL || out->application == NULL) return GZ_MEMORY;
+    for (size_t k = 0; k < COUNT_OF(lists); k++)
+        for (size_t i = 0; i < json_array_size(lists[k]); i++)
+            TRY(add_site_paper(w->l, p, json_array_get(lists[k], i), out));
+    return buf_add(&out->contract_no, json_member_bytes(basis->life, "contract_no"));
+}
+
+static enum gz_err order_motion_robot(void *ctx, const struct site_order *order, int64_t *task)
+{
+    const struct motion_work *w = ctx;
+    return w->robots->order(w->robots->ctx, w->l->db, order, task);
+}
+
+enum gz_err motion_check_sending(const struct litigation *l, int64_t filing_id, struct buf *why)
+{
+    DEFER(filing_fini) struct filing             f = {0};
+    DEFER(suit_fini) struct suit                 s = {0};
+    DEFER(motion_work_fini) struct motion_work   w = {.l = l, .suit = &s, .why = why};
+    DEFER(motion_basis_fini) struct motion_basis basis = {0};
+    TRY(filing_get_id(l->db, filing_id, &f));
+    TRY(suit_get_id(l->db, f.suit_id, &s));
+    const enum gz_err e = motion_read(l, &s, bytes_str(f.reference), &w.motion);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    return motion_basis_check(&w, &basis);
+}
+
+/* --- handing in ------------------------------------------------------------------------------- */
+
+static enum gz_err store_motion_filing(struct motion_work *w, const struct motion_turn *turn,
+                                       const struct later_filing *later)
+{
+    TRY(motion_turn_prepare(w, turn));
+    DB_BEGIN(w->l->db);
+    TRY(motion_turn_put(w, turn));
+    TRY(later_filing_put(w->l, w->by, later, w->why));
+    if (w->motion.kind == MOTION_AMENDMENT) {
+        const struct amended_changes covered = motion_covers(&w->motion, later->parcel->filing);
+        TRY(changed_filing_amend(w->l->db, later->first_id, later->f->id, covered));
+    }
+    return db_commit(w->l->db);
+}
+
+enum gz_err motion_file(struct motion_work *w)
+{
+    DEFER(motion_basis_fini) struct motion_basis   basis = {0};
+    DEFER(filing_parcel_fini) struct filing_parcel p = {0};
+    DEFER(site_parcel_fini) struct site_parcel     for_site = {0};
+    const struct motion_row                       *r = &w->motion.row;
+    struct motion_road                             road;
+    DEFER(filing_fini)
+    struct filing f = {.id = w->motion.filing.id,
+                       .matter_id = w->suit->matter_id,
+                       .suit_id = w->suit->id,
+                       .approved = r->content};
+    memcpy(f.reference, r->reference, sizeof f.reference);
+    memcpy(f.kind, r->kind, sizeof f.kind);
+    TRY(motion_check_act(w, MOTION_ACT_FILE));
+    TRY(filings_wait_known(w->l, w->why));
+    TRY(find_road(w, &road));
+    if (road.way == MOTION_AT_COUNTER)
+        return motion_work_refuse(w, GZ_CONFLICT,
+                                  "这家法院不在线收这种申请：请打印盖章，到窗口提交");
+    const bool by_robot = road.way == MOTION_BY_ROBOT;
+    if (by_robot)
+        TRY(w->robots->check(w->robots->ctx, w->l->db, road.site.system, r->kind, w->why));
+    TRY(motion_basis_check(w, &basis));
+    TRY(make_motion_parcel(w, &basis, &p));
+    TRY(by_robot ? make_site_motion(w, &basis, &p, &for_site)
+                 : filing_check_sizes(w->l, &p, w->why));
+    const enum gz_err e = filing_seal(w->l->bank, w->l->db, &f, &p);
+    if (e == GZ_LIMIT) return motion_work_refuse(w, e, "内容超过法院在线收件的上限：请到窗口提交");
+    TRY(e);
+    /* The task that an amendment answers may not have been told yet. */
+    if (w->motion.kind == MOTION_AMENDMENT) TRY(changed_filing_tell(w->l, w->suit));
+    const struct site_way     way = {bytes_str(road.site.system), w, order_motion_robot};
+    const struct later_filing later = {&f, &p, road.first_id, by_robot ? &way : NULL, &for_site};
+    return store_motion_filing(w, &(struct motion_turn){"filed", MOTION_SENDING, .seq = basis.seq},
+                               &later);
+}

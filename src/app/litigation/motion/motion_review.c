@@ -1,0 +1,92 @@
+#include "app/litigation/motion/motion_turn.h"
+#include "base/text.h"
+#include "host/error_text.h"
+
+bool motion_is_own(const struct motion *m, const struct account *who)
+{
+    const struct permit review = account_permit(who, ACT_SUIT_REVIEW);
+    return permit_is_same_person(&review, &(struct thing){.did = m->row.drafted_by});
+}
+
+static enum gz_err check_reviewer(const struct motion_work *w)
+{
+    if (!account_may(w->by, ACT_SUIT_REVIEW))
+        return motion_work_refuse(w, GZ_DENIED, permission_refusal(ACT_SUIT_REVIEW));
+    if (!motion_is_own(&w->motion, w->by)) return GZ_OK;
+    return motion_work_refuse(w, GZ_DENIED, "自己起草的申请须由另一人复核");
+}
+
+static enum gz_err check_reason(const struct motion_work *w, struct bytes reason)
+{
+    if (text_says_something(reason) && reason.n <= MOTION_REASON_MAX) return GZ_OK;
+    return motion_work_refuse(w, GZ_MALFORMED, "请写明“理由”，至多166个汉字");
+}
+
+enum gz_err motion_submit(struct motion_work *w)
+{
+    DEFER(motion_basis_fini) struct motion_basis basis = {0};
+    TRY(motion_check_act(w, MOTION_ACT_SUBMIT));
+    TRY(motion_basis_check(w, &basis));
+    return motion_turn_take(w, &(struct motion_turn){.act = "submitted", .to = MOTION_REVIEW});
+}
+
+/* Who has sent it to review has ordered this, so it is done in the name of its drafter. Paper that
+ * a person has to stamp or carry waits for him. */
+static enum gz_err send_approved(struct motion_work *w)
+{
+    DEFER(suit_seals_fini) struct suit_seals seals = {0};
+    enum motion_way                          way;
+    TRY(motion_way_of(w, &way));
+    if (way == MOTION_AT_COUNTER) return GZ_OK;
+    if (seals_have_service(w->l)) TRY(motion_seal(w, (struct seal_scope){0}));
+    TRY(motion_seals_read(w, &seals));
+    return seals.open_n > 0 && seals_are_required(w->l) ? GZ_OK : motion_file(w);
+}
+
+static enum gz_err go_on_by_itself(const struct motion_work *approved)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    struct account             drafter;
+    const struct bytes         reference = bytes_str(approved->motion.row.reference);
+    DEFER(motion_work_fini)
+    struct motion_work w = {approved->l, &drafter, approved->suit, approved->robots, .why = &why};
+    TRY(account_get_id(w.l->db, approved->motion.row.drafted_by, &drafter));
+    TRY(motion_read(w.l, w.suit, reference, &w.motion));
+    if (w.motion.row.turn != approved->motion.row.turn) return GZ_OK;
+    const enum gz_err e = send_approved(&w);
+    if (e == GZ_OK) return GZ_OK;
+    if (why.n == 0) TRY(buf_add_str(&why, error_text(e)));
+    motion_fini(&w.motion);
+    TRY(motion_read(w.l, w.suit, reference, &w.motion));
+    if (w.motion.row.turn != approved->motion.row.turn) return GZ_OK;
+    return motion_turn_take(
+        &w, &(struct motion_turn){"halted", MOTION_APPROVED, .says = buf_bytes(&why)});
+}
+
+enum gz_err motion_approve(struct motion_work *w)
+{
+    DEFER(motion_basis_fini) struct motion_basis basis = {0};
+    TRY(check_reviewer(w));
+    TRY(motion_check_act(w, MOTION_ACT_APPROVE));
+    TRY(motion_basis_check(w, &basis));
+    TRY(motion_turn_take(w, &(struct motion_turn){"approved", MOTION_APPROVED, .seq = basis.seq}));
+    (void)(go_on_by_itself(w) ==
+           GZ_OK); /* it is approved all the same, and waits for its officer */
+    return GZ_OK;
+}
+
+enum gz_err motion_return(struct motion_work *w, struct bytes reason)
+{
+    TRY(check_reviewer(w));
+    TRY(motion_check_act(w, MOTION_ACT_RETURN));
+    TRY(check_reason(w, reason));
+    return motion_turn_take(w, &(struct motion_turn){"returned", MOTION_RETURNED, .says = reason});
+}
+
+enum gz_err motion_drop(struct motion_work *w, struct bytes reason)
+{
+    TRY(motion_check_act(w, MOTION_ACT_DROP));
+    TRY(check_reason(w, reason));
+    return motion_turn_take(
+        w, &(struct motion_turn){"dropped", MOTION_DROPPED, reason, .ends_filing = true});
+}

@@ -1,0 +1,78 @@
+#include "app/litigation/motion/motion_turn.h"
+#include "base/text.h"
+#include "host/json_member.h"
+
+enum gz_err motion_seals_read(const struct motion_work *w, struct suit_seals *out)
+{
+    const json_t *paper;
+    size_t        i;
+    out->suit = w->suit;
+    out->motion = w->motion.row.reference;
+    json_array_foreach(json_object_get(w->motion.drafted, "papers"), i, paper) {
+        struct hash text;
+        TRY(text_from_hex(json_member_bytes(paper, "sm3"), text.b, sizeof text.b));
+        const struct printed_paper printed = {json_member_str(paper, "name"), text,
+                                              json_is_true(json_object_get(paper, "needs_seal"))};
+        TRY(suit_seals_add(w->l, out, &printed));
+    }
+    return GZ_OK;
+}
+
+struct motion_printing {
+    struct suit_seals *seals;
+    size_t             n;
+};
+
+static enum gz_err keep_printed(void *ctx, const struct motion_paper *paper)
+{
+    struct motion_printing *p = ctx;
+    if (p->n == p->seals->n) return GZ_CORRUPT;
+    struct paper_seal *to = &p->seals->papers[p->n++];
+    to->slot = paper->slot;
+    return buf_add(&to->pdf, paper->pdf);
+}
+
+enum gz_err motion_seals_print(const struct motion_work *w, struct suit_seals *out)
+{
+    struct motion_printing p = {.seals = out};
+    TRY(motion_seals_read(w, out));
+    TRY(motion_papers_each(w->l, w->motion.kind, w->motion.text, keep_printed, &p));
+    return p.n == out->n ? GZ_OK : GZ_CORRUPT;
+}
+
+/* No seal goes on what could not be handed in. */
+static enum gz_err print_to_seal(const struct motion_work *w, struct suit_seals *out)
+{
+    DEFER(motion_basis_fini) struct motion_basis basis = {0};
+    TRY(motion_check_act(w, MOTION_ACT_SEAL));
+    TRY(motion_basis_check(w, &basis));
+    return motion_seals_print(w, out);
+}
+
+enum gz_err motion_seal(const struct motion_work *w, struct seal_scope scope)
+{
+    DEFER(suit_seals_fini) struct suit_seals seals = {0};
+    TRY(print_to_seal(w, &seals));
+    TRY(suit_seals_open_suit(w->l, w->suit, &seals));
+    return seals_put_by_service(w->l, w->by, &seals, scope, w->why);
+}
+
+enum gz_err motion_take_scans(const struct motion_work *w, struct pile_order order)
+{
+    DEFER(suit_seals_fini) struct suit_seals seals = {0};
+    if (w->l->sealing == NULL || w->l->sealing->piles == NULL)
+        return motion_work_refuse(w, GZ_MISSING, "本机读不了盖章的扫描件：请告诉管理员");
+    TRY(print_to_seal(w, &seals));
+    order.by = w->by;
+    order.suits_n = 1;
+    order.suits = &w->suit->id;
+    order.printed = &seals;
+    return seal_piles_add(w->l->sealing->piles, &order, w->why);
+}
+
+enum gz_err motion_vouch(const struct motion_work *w, const struct sheets_word *word)
+{
+    DEFER(suit_seals_fini) struct suit_seals seals = {0};
+    TRY(print_to_seal(w, &seals));
+    return seals_vouch(w->l, w->by, &seals, word, w->why);
+}

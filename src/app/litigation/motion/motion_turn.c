@@ -1,0 +1,135 @@
+#include "app/litigation/motion/motion_turn.h"
+
+#include <stdio.h>
+
+#include "app/litigation/suit/loan_life.h"
+#include "app/litigation/suit/suit_changes.h"
+#include "base/beijing.h"
+#include "base/text.h"
+#include "host/host.h"
+#include "host/json_member.h"
+#include "store/evidence/audit.h"
+#include "store/evidence/matter.h"
+#include "store/litigation/loan_news.h"
+
+void motion_work_fini(struct motion_work *w)
+{
+    motion_fini(&w->motion);
+}
+
+enum gz_err motion_work_refuse(const struct motion_work *w, enum gz_err e, const char *sentence)
+{
+    TRY(buf_add_str(w->why, sentence));
+    return e;
+}
+
+enum gz_err motion_check_act(const struct motion_work *w, enum motion_act act)
+{
+    if (motion_state_allows(w->motion.state, act)) return GZ_OK;
+    TRY(buf_add_all(w->why, "这份申请现在是“", motion_state_label(w->motion.state), "”"));
+    return motion_work_refuse(w, GZ_CONFLICT, "，不能这样办理：请刷新页面");
+}
+
+/* --- the loan --------------------------------------------------------------------------------- */
+
+void motion_basis_fini(struct motion_basis *b)
+{
+    json_decref(b->life);
+}
+
+enum gz_err motion_basis_read(const struct motion_work *w, struct motion_basis *out)
+{
+    const struct date today = date_in_beijing(clock_now());
+    struct loan_news  newest;
+    TRY(loan_news_until(w->l->db, w->suit->matter_id, INT64_MAX, &newest));
+    TRY(loan_life_read(w->l, w->suit->matter_id, today, &out->life));
+    out->suit = (struct motion_suit){w->l, w->suit, out->life, today};
+    out->seq = newest.seq;
+    return GZ_OK;
+}
+
+enum gz_err motion_basis_check(const struct motion_work *w, struct motion_basis *out)
+{
+    TRY(motion_basis_read(w, out));
+    return motion_check_fresh(&out->suit, w->motion.kind, w->motion.text, w->why);
+}
+
+/* It always brings the sums. Of people it tells only where it lists them anew, and of a bankruptcy
+ * never. */
+struct amended_changes motion_covers(const struct motion *m, const json_t *line)
+{
+    const unsigned of_people = CHANGE_PARTY | CHANGE_PAPERS | CHANGE_GONE | CHANGE_STOPPED;
+    return (struct amended_changes){
+        .seq = (uint64_t)json_integer_value(json_object_get(m->drafted, "seen_seq")),
+        .reasons = CHANGE_SETTLED | CHANGE_PAID | CHANGE_RECOUNT |
+                   (json_object_get(line, "participants") != NULL ? of_people : 0)};
+}
+
+/* --- storing ---------------------------------------------------------------------------------- */
+
+enum gz_err motion_turn_prepare(struct motion_work *w, const struct motion_turn *t)
+{
+    struct motion *m = &w->motion;
+    if (json_array_size(m->story) >= MOTION_STEPS_MAX && t->to != MOTION_DROPPED)
+        return motion_work_refuse(w, GZ_LIMIT, "这份申请改动的次数太多：请放弃它，另写一份");
+    m->row.state = t->to;
+    m->row.changed_ms = time_to_ms(clock_now());
+    json_t *step =
+        json_pack("{s:s, s:I, s:s, s:I}", "act", t->act, "at_ms", (json_int_t)m->row.changed_ms,
+                  "by", w->by->person, "version", (json_int_t)m->row.version);
+    if (json_array_append_new(m->story, step) != 0) return GZ_MEMORY;
+    json_member_set(step, "says", t->says);
+    if (t->more != NULL && json_object_update(step, t->more) != 0) return GZ_MEMORY;
+    return motion_close_story(w->l, w->suit, m);
+}
+
+/* The digest shows later which text it was. Reasons may name people, and stay in the story. */
+static enum gz_err audit_turn(const struct motion_work *w, const struct motion_turn *t)
+{
+    const struct motion_row *r = &w->motion.row;
+    struct matter            loan;
+    char                     action[32], digest[2 * HASH_SIZE + 1], detail[256];
+    TRY(matter_get_id(w->l->db, w->suit->matter_id, &loan));
+    text_to_hex(BYTES_OF(r->content.b), digest);
+    (void)snprintf(action, sizeof action, "motion_%s", t->act);
+    (void)snprintf(detail, sizeof detail, "%s %s %llu %s", r->reference, r->kind,
+                   (unsigned long long)r->version, digest);
+    return audit_add(w->l->db, &(struct audit){.at_ms = r->changed_ms,
+                                               .action = bytes_str(action),
+                                               .matter = bytes_str(loan.handle),
+                                               .who = bytes_str(w->by->name),
+                                               .detail = bytes_str(detail)});
+}
+
+/* GZ_CONFLICT: a court has it, or may get it yet. */
+static enum gz_err end_motion_filing(const struct motion_work *w)
+{
+    DEFER(filing_fini) struct filing f = {0};
+    bool                             is_free = true;
+    const enum gz_err e = filing_get(w->l->db, bytes_str(w->motion.row.reference), &f);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    if (f.context.state == FILING_FILED)
+        return motion_work_refuse(w, GZ_CONFLICT, "法院已经收到这份申请：请刷新页面");
+    TRY(filing_give_up(w->l->db, &f, &is_free, w->why));
+    return is_free ? GZ_OK : GZ_CONFLICT;
+}
+
+enum gz_err motion_turn_put(struct motion_work *w, const struct motion_turn *t)
+{
+    if (t->seq != 0) TRY(suit_check_no_news(w->l->db, w->suit, t->seq, w->why));
+    if (t->ends_filing) TRY(end_motion_filing(w));
+    const enum gz_err e = motion_row_put(w->l->db, &w->motion.row);
+    if (e == GZ_CONFLICT) return motion_work_refuse(w, e, "这份申请刚刚有人办过：请刷新页面再看");
+    TRY(e);
+    return audit_turn(w, t);
+}
+
+enum gz_err motion_turn_take(struct motion_work *w, const struct motion_turn *t)
+{
+    TRY(motion_turn_prepare(w, t));
+    DB_BEGIN(w->l->db);
+    TRY(motion_turn_put(w, t));
+    TRY(db_commit(w->l->db));
+    w->motion.state = t->to;
+    return GZ_OK;
+}

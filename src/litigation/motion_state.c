@@ -1,0 +1,63 @@
+#include "litigation/motion_state.h"
+
+static const struct {
+    const char *name, *label;
+} states[] = {
+#define MOTION_STATE_ROW(number, constant, name, label) [number] = {name, label},
+    MOTION_STATES(MOTION_STATE_ROW)
+#undef MOTION_STATE_ROW
+};
+
+#define FROM(state) (1u << MOTION_##state)
+#define TO_GO       (FROM(APPROVED) | FROM(UNTAKEN))
+#define UNSENT      (FROM(DRAFT) | FROM(REVIEW) | FROM(RETURNED) | TO_GO)
+
+/* to 0: it stays as it is. Whether one that is on its way can be dropped, its filing decides. */
+static const struct {
+    unsigned          from;
+    enum motion_state to;
+} moves[] = {
+    [MOTION_ACT_DRAFT] = {UNSENT, MOTION_DRAFT},
+    [MOTION_ACT_SUBMIT] = {FROM(DRAFT), MOTION_REVIEW},
+    [MOTION_ACT_APPROVE] = {FROM(REVIEW), MOTION_APPROVED},
+    [MOTION_ACT_RETURN] = {FROM(REVIEW) | FROM(APPROVED), MOTION_RETURNED},
+    [MOTION_ACT_SEAL] = {TO_GO, 0},
+    [MOTION_ACT_FILE] = {TO_GO, MOTION_SENDING},
+    [MOTION_ACT_COUNTER] = {TO_GO, MOTION_COUNTER},
+    [MOTION_ACT_DROP] = {UNSENT | FROM(SENDING), MOTION_DROPPED},
+};
+
+const char *motion_state_name(enum motion_state s)
+{
+    return states[s].name;
+}
+
+const char *motion_state_label(enum motion_state s)
+{
+    return states[s].label;
+}
+
+bool motion_state_allows(enum motion_state s, enum motion_act act)
+{
+    return (moves[act].from >> s & 1) != 0;
+}
+
+enum gz_err motion_step(enum motion_state *s, enum motion_act act)
+{
+    if (!motion_state_allows(*s, act)) return GZ_CONFLICT;
+    if (moves[act].to != 0) *s = moves[act].to;
+    return GZ_OK;
+}
+
+/* What a court has goes before what is stored: a copy that was restored may know only the draft. */
+enum motion_state motion_state_of(enum motion_state stored, enum filing_state filing,
+                                  struct bytes court)
+{
+    if (filing == FILING_HELD && stored == MOTION_SENDING) return MOTION_UNTAKEN;
+    if (filing != FILING_FILED) return stored;
+    if (bytes_eq(court, BYTES_LIT("refused")) || bytes_eq(court, BYTES_LIT("returned")))
+        return MOTION_REFUSED;
+    return bytes_eq(court, BYTES_LIT("accepted")) || bytes_eq(court, BYTES_LIT("concluded"))
+               ? MOTION_ACCEPTED
+               : MOTION_RECEIVED;
+}
