@@ -10,11 +10,13 @@ import { may, session } from '../common/session'
 import { bank } from './client'
 import type { Waiver } from './days/types'
 import { useFollowed } from './followed'
+import { isDecided as isMotionDecided, type Motion } from './motions/motions'
 import Acts from './parts/Acts.vue'
 import Head from './parts/Head.vue'
 import Worklist from './parts/Worklist.vue'
 import type { Act, Group, Item } from './parts/types'
 import Decision from './review/Decision.vue'
+import MotionDecision from './review/MotionDecision.vue'
 import WaiverDecision from './review/WaiverDecision.vue'
 import { TOGETHER, approveTogether, isDecided, keyOf } from './review/decisions'
 import { kindOf, marksOf, type Waiting } from './review/marks'
@@ -27,7 +29,11 @@ const route = useRoute()
 const router = useRouter()
 const today = useToday()
 const queue = useFollowed('/api/reviews', () => bank.GET('/api/reviews'))
-watch(sentTimes, () => Promise.all([queue.reload(), today.reload()]))
+const moved = useLoad(
+  () => taken(bank.GET('/api/motions', { params: { query: { state: 'review' } } })),
+  60,
+)
+watch(sentTimes, () => Promise.all([queue.reload(), moved.reload(), today.reload()]))
 
 /** A last day that is further off says less than the sum. */
 const NEAR_DAYS = 30
@@ -57,16 +63,35 @@ const waivers = computed(() =>
     waiver,
   })),
 )
-const groups = computed((): Group<Item & { draft?: Waiting; waiver?: Waiver }>[] => [
-  close.value,
-  {
-    name: asked.data.value?.has_more ? '决定不办还有更多，先列出最早的' : '决定不办',
-    items: waivers.value,
-  },
-  usual.value,
-])
+const motions = computed(() =>
+  (moved.data.value?.motions ?? [])
+    .filter((motion) => motion.acts.some((act) => act.key === 'return') && !isMotionDecided(motion))
+    .map((motion) => ({
+      key: motion.reference,
+      title: motion.borrower,
+      when: motion.amount && `${yuan(motion.amount)} 元`,
+      state: motion.title,
+      motion,
+    })),
+)
+const groups = computed(
+  (): Group<Item & { draft?: Waiting; waiver?: Waiver; motion?: Motion }>[] => [
+    {
+      name: moved.data.value?.has_more ? '申请还有更多，先列出最早的' : '申请',
+      items: motions.value,
+    },
+    close.value,
+    {
+      name: asked.data.value?.has_more ? '决定不办还有更多，先列出最早的' : '决定不办',
+      items: waivers.value,
+    },
+    usual.value,
+  ],
+)
 const items = computed(() => groups.value.flatMap((group) => group.items))
-const waiting = computed(() => close.value.n + usual.value.n + waivers.value.length)
+const waiting = computed(
+  () => close.value.n + usual.value.n + waivers.value.length + motions.value.length,
+)
 
 /* --- which one is shown: it stands in the address, to which taking an act back leads ----------- */
 
@@ -88,9 +113,16 @@ const seek = async (reference: unknown) => {
   at.value = reference
 }
 watch(() => route.query.suit, seek, { immediate: true })
+watch(
+  () => route.query.motion,
+  (reference) => typeof reference === 'string' && (at.value = reference),
+  { immediate: true },
+)
 watch(at, (key) => {
-  const suit = waivers.value.some((item) => item.key === key) ? undefined : key
-  if (route.path === '/review') void router.replace({ query: { suit } })
+  const isAmong = (list: Item[]) => list.some((item) => item.key === key)
+  const motion = isAmong(motions.value) ? key : undefined
+  const suit = motion || isAmong(waivers.value) ? undefined : key
+  if (route.path === '/review') void router.replace({ query: { suit, motion } })
 })
 
 /** The one behind it, as the server lists them; at the end the one before. */
@@ -168,7 +200,17 @@ const confirming = computed(() =>
     title="“决定不办”没有取到"
     :says="asked.error.value"
   />
-  <section v-if="isSeeking || (!queue.data.value && !queue.error.value)" class="panel">
+  <Blank
+    v-if="moved.error.value"
+    class="panel above"
+    kind="error"
+    title="申请没有取到"
+    :says="moved.error.value"
+  />
+  <section
+    v-if="isSeeking || [queue, moved].some((one) => !one.data.value && !one.error.value)"
+    class="panel"
+  >
     <Blank kind="loading" />
   </section>
   <Worklist v-else-if="items.length" v-model="at" :groups="groups" label="等复核">
@@ -183,6 +225,11 @@ const confirming = computed(() =>
         :key="keyOf(item.draft)"
         :draft="item.draft"
         @decided="goOn(item.draft)"
+      />
+      <MotionDecision
+        v-else-if="item.motion"
+        :key="`${item.key} ${item.motion.version}`"
+        :motion="item.motion"
       />
       <WaiverDecision
         v-else-if="item.waiver"

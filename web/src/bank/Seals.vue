@@ -8,6 +8,7 @@ import { taken } from '../common/client'
 import { may } from '../common/session'
 import { bank } from './client'
 import { holdHandIn } from './held'
+import ToSeal from './motions/ToSeal.vue'
 import Acts from './parts/Acts.vue'
 import Field from './parts/Field.vue'
 import Head from './parts/Head.vue'
@@ -37,9 +38,11 @@ const isGood = (suit: SealedSuit) => !suit.unsealed && !doubtsOf(suit).length
 const open = computed(() => suits.value.filter((suit) => suit.unsealed))
 const good = computed(() => suits.value.filter(isGood))
 const doubtful = computed(() => suits.value.filter((suit) => doubtsOf(suit).length))
+const motions = ref(0)
 const title = computed(() => {
   if (!data.value) return '盖章'
-  if (!suits.value.length) return '没有等盖章的材料'
+  if (!suits.value.length)
+    return motions.value ? `${motions.value} 份申请等盖章、交法院` : '没有等盖章的材料'
   const waiting =
     suits.value.length - good.value.length - (reading.value ? 0 : doubtful.value.length)
   if (waiting === suits.value.length) return `${waiting} 件材料等盖章`
@@ -166,11 +169,12 @@ const sealAll = async (act: Act) => {
     <template #do><Acts :acts="fileActs" :run="() => handIn(good)" /></template>
   </Head>
 
+  <ToSeal v-if="!route.query.suit" v-model:count="motions" />
   <Blank v-if="error" class="panel" kind="error" title="没有取到材料" :says="error">
     <el-button @click="reload">再取一次</el-button>
   </Blank>
   <section v-else-if="!data" class="panel"><Blank kind="loading" /></section>
-  <section v-else-if="!suits.length" class="panel">
+  <section v-else-if="!suits.length && !motions" class="panel">
     <Blank
       kind="empty"
       title="这里现在没有材料"

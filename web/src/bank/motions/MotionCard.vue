@@ -1,0 +1,135 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import Mark from '../../common/Mark.vue'
+import { yuan } from '../../common/format'
+import Acts from '../parts/Acts.vue'
+import Story from '../parts/Story.vue'
+import { day } from '../parts/day'
+import type { Act, Files, Values } from '../parts/types'
+import SealMark from '../seals/SealMark.vue'
+import Substance from './Substance.vue'
+import { TONES, actOn, isDecided, isInHand, paperUrl, reviewPageOf, type Motion } from './motions'
+
+/** One motion: how far it is, its papers, and what this person may do with it. `named`: it stands
+ * among those of other suits. */
+const props = defineProps<{ motion: Motion; named?: boolean }>()
+defineEmits<{ done: [] }>()
+
+const run = (act: Act, values: Values, files: Files) => actOn(props.motion, act, values, files)
+/** It is approved where its papers are shown. */
+const acts = computed(() =>
+  props.motion.acts.map((act) =>
+    act.key === 'approve' ? { ...act, name: '去复核', to: reviewPageOf(props.motion) } : act,
+  ),
+)
+const fromCourt = computed(() => {
+  const { reference, suit, has_receipt, court_papers, counter_record } = props.motion
+  const at = `/api/filings/papers/${reference}`
+  return [
+    ...(counter_record
+      ? [{ name: '收件凭证', url: `/api/suits/${suit}/evidence/${counter_record}` }]
+      : []),
+    ...(has_receipt ? [{ name: '收件回执', url: `${at}/0` }] : []),
+    ...court_papers.map((name, i) => ({ name, url: `${at}/${i + 1}` })),
+  ]
+})
+</script>
+
+<template>
+  <article :id="motion.reference" :aria-label="motion.title">
+    <header>
+      <h3>
+        <template v-if="named"
+          ><RouterLink :to="`/suits/${motion.suit}?view=course`">{{ motion.borrower }}</RouterLink
+          >&ensp;</template
+        >{{ motion.title }}
+      </h3>
+      <Mark :tone="TONES[motion.state]">{{ motion.label }}</Mark>
+      <span v-if="motion.handed_in_on" class="note">{{ day(motion.handed_in_on) }}收件</span>
+      <span class="note push">{{ motion.reference }}</span>
+    </header>
+    <p>{{ motion.says }}</p>
+    <p v-if="motion.note" :class="motion.state === 'dropped' ? 'soft' : 'urgent'" class="lines">
+      {{ motion.note }}
+    </p>
+    <p v-for="defect in motion.defects" :key="defect" class="urgent">{{ defect }}</p>
+    <p v-if="motion.fee" class="soon">法院还没有收到这一项的费用 {{ yuan(motion.fee) }} 元。</p>
+    <p v-if="motion.is_for_counter" class="soft">
+      这份申请不能在线提交：批准以后请打印盖章，交到法院窗口，再登记收件凭证。
+    </p>
+    <Substance v-if="isInHand(motion) && !named" :motion="motion" />
+    <p v-else-if="motion.outdated" class="urgent">{{ motion.outdated }}</p>
+    <ul class="papers">
+      <li v-for="(paper, i) in motion.papers" :key="paper.name">
+        <a :href="paperUrl(motion, i)" target="_blank" rel="noopener"
+          >{{ paper.title }}<span class="sr">（新窗口）</span></a
+        >
+        <SealMark :paper="paper" />
+        <a
+          v-if="paper.state === 'sealed' && isInHand(motion)"
+          :href="paperUrl(motion, i, 'plain')"
+          target="_blank"
+          rel="noopener"
+          >重印<span class="sr">{{ paper.title }}（新窗口）</span></a
+        >
+        <template v-if="paper.doubt?.has_scan">
+          <Mark tone="warn" plain class="doubt">{{ paper.doubt.says }}</Mark>
+          <a :href="paperUrl(motion, i, 'scan')" target="_blank" rel="noopener"
+            >看扫描件<span class="sr">：{{ paper.title }}（新窗口）</span></a
+          >
+          <Acts quiet :acts="paper.doubt.acts" :run="run" @done="$emit('done')" />
+        </template>
+      </li>
+      <li v-for="paper in fromCourt" :key="paper.url">
+        <a :href="paper.url" target="_blank" rel="noopener"
+          >{{ paper.name }}<span class="sr">（新窗口）</span></a
+        >
+      </li>
+    </ul>
+    <Acts v-if="!isDecided(motion)" small :acts="acts" :run="run" @done="$emit('done')" />
+    <details v-if="!named" class="no-print">
+      <summary class="note">经过</summary>
+      <Story :events="motion.story" />
+    </details>
+  </article>
+</template>
+
+<style scoped>
+article {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: 8px;
+  padding: 14px 16px;
+}
+article + article {
+  border-top: 1px solid var(--line);
+}
+header,
+.papers,
+.papers li {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: baseline;
+  gap: 4px 10px;
+}
+.papers {
+  column-gap: 24px;
+  font-size: var(--t-table);
+}
+h3 {
+  font-size: var(--t-body);
+}
+p {
+  overflow-wrap: anywhere;
+}
+.lines {
+  white-space: pre-line;
+}
+.doubt {
+  white-space: normal;
+}
+summary {
+  cursor: pointer;
+  width: fit-content;
+}
+</style>

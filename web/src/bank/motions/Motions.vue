@@ -1,0 +1,111 @@
+<script setup lang="ts">
+import { computed, nextTick, ref, watch } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
+import Blank from '../../common/Blank.vue'
+import { sentTimes } from '../../common/acts'
+import { taken } from '../../common/client'
+import { useLoad } from '../../common/load'
+import { bank } from '../client'
+import Acts from '../parts/Acts.vue'
+import { sendAct } from '../parts/send'
+import type { Act, Values } from '../parts/types'
+import Piles from '../seals/Piles.vue'
+import MotionCard from './MotionCard.vue'
+import RightsAfter from './RightsAfter.vue'
+import { FOLLOW_S } from './motions'
+
+/** What the bank asks of the court that has this suit, and the forms for more. `?motion=KIND` in the
+ * address opens one. */
+const props = defineProps<{ reference: string }>()
+const emit = defineEmits<{ changed: [] }>()
+const route = useRoute()
+const router = useRouter()
+
+const { data, error, reload, follow } = useLoad(() =>
+  taken(bank.GET('/api/suits/{id}/motions', { params: { path: { id: props.reference } } })),
+)
+const motions = computed(() => data.value?.motions ?? [])
+const offers = computed(() => data.value?.offers ?? [])
+const COURT_S = 30
+follow(
+  FOLLOW_S,
+  () =>
+    motions.value.some((motion) => motion.state === 'sending') ||
+    !!data.value?.piles.some((pile) => !pile.is_done),
+)
+follow(COURT_S)
+watch([() => props.reference, sentTimes], reload)
+const states = computed(() => data.value && motions.value.map((m) => m.state + m.version).join())
+watch(states, (_, before) => before !== undefined && emit('changed'))
+
+/* --- a new one -------------------------------------------------------------------------------- */
+
+const panel = ref<HTMLElement>()
+const forms = ref<InstanceType<typeof Acts>>()
+const acts = computed(() => offers.value.flatMap((offer) => offer.act ?? []))
+const kind = ref('')
+const wanted = computed(() => offers.value.find((offer) => offer.kind === kind.value))
+const hasSeenRights = ref(false)
+
+const draft = async (act: Act, values: Values) => {
+  if (act.key === 'withdrawal' && !hasSeenRights.value)
+    throw new Error('请先看撤诉以后的期限：还没有取到的，请刷新页面。')
+  const { says } = await sendAct(`/api/suits/${props.reference}/motions`, act, values)
+  await reload()
+  return says
+}
+/** The wish in the address is used up, so that the same link opens the form again. */
+const openWanted = async () => {
+  const { motion, ...query } = route.query
+  if (!data.value || typeof motion !== 'string') return
+  await router.replace({ query: { ...query, view: 'course' } })
+  await nextTick()
+  if (kind.value !== motion) {
+    kind.value = motion
+    if (wanted.value?.act) await forms.value?.start(wanted.value.act)
+  }
+  panel.value?.scrollIntoView({ block: 'nearest' })
+}
+watch([data, () => route.query.motion], openWanted)
+</script>
+
+<template>
+  <section
+    v-if="error || motions.length || acts.length || wanted"
+    ref="panel"
+    class="panel"
+    aria-label="向法院申请"
+  >
+    <div class="bar"><h2>向法院申请</h2></div>
+    <Blank v-if="error" kind="error" title="申请没有取到" :says="error">
+      <el-button size="small" @click="reload">重新取</el-button>
+    </Blank>
+    <div v-if="acts.length || wanted?.why" class="new no-print">
+      <p v-if="wanted?.why" class="urgent" role="alert">
+        现在写不了{{ wanted.title }}。{{ wanted.why }}
+      </p>
+      <RightsAfter
+        v-if="kind === 'withdrawal' && wanted?.act"
+        :reference="reference"
+        @shown="hasSeenRights = true"
+      />
+      <Acts ref="forms" small :acts="acts" :run="draft" @opened="(key) => (kind = key)" />
+    </div>
+    <Piles v-if="data?.piles.length" class="piles" :piles="data.piles" />
+    <MotionCard v-for="motion in motions" :key="motion.reference" :motion="motion" @done="reload" />
+  </section>
+</template>
+
+<style scoped>
+.new {
+  display: grid;
+  gap: 10px;
+  padding: 12px 16px;
+}
+.new:not(:last-child) {
+  border-bottom: 1px solid var(--line);
+}
+.piles {
+  padding: 0 16px;
+}
+</style>

@@ -1,0 +1,50 @@
+<script setup lang="ts">
+import { computed, watch } from 'vue'
+import Blank from '../../common/Blank.vue'
+import { sentTimes } from '../../common/acts'
+import { taken } from '../../common/client'
+import { useLoad } from '../../common/load'
+import { bank } from '../client'
+import Piles from '../seals/Piles.vue'
+import MotionCard from './MotionCard.vue'
+import { FOLLOW_S } from './motions'
+
+/** Approved motions of all suits that wait for their seal, or to be handed in with it. */
+const { data, error, reload, follow } = useLoad(() =>
+  taken(bank.GET('/api/motions', { params: { query: { state: 'approved' } } })),
+)
+const motions = computed(() => data.value?.motions ?? [])
+const count = defineModel<number>('count')
+watch(motions, (list) => (count.value = list.length))
+watch(sentTimes, reload)
+follow(FOLLOW_S, () => !!data.value?.piles.some((pile) => !pile.is_done))
+</script>
+
+<template>
+  <Blank v-if="error" class="panel" kind="error" title="申请没有取到" :says="error" />
+  <section v-else-if="data && motions.length" class="panel" aria-label="申请">
+    <div class="bar">
+      <h2>{{ motions.length }} 份批准了的申请</h2>
+      <span class="note"
+        >点文书的名字打印。{{ data.has_more ? '还有更多，这些交了以后再办。' : '' }}</span
+      >
+    </div>
+    <Piles v-if="data.piles.length" class="piles" :piles="data.piles" />
+    <MotionCard
+      v-for="motion in motions"
+      :key="motion.reference"
+      :motion="motion"
+      named
+      @done="reload"
+    />
+  </section>
+</template>
+
+<style scoped>
+.panel {
+  margin-bottom: var(--s4);
+}
+.piles {
+  padding: 0 16px;
+}
+</style>

@@ -1,0 +1,68 @@
+import type { Tone } from '../../common/Mark.vue'
+import { hold, isHeld } from '../../common/acts'
+import { sendAct } from '../parts/send'
+import type { Act, Files, Values } from '../parts/types'
+import type { Schemas } from '../today'
+
+export type Motion = Schemas['Motion']
+export type Offer = Schemas['MotionOffer']
+
+export const FOLLOW_S = 2
+export const TONES: Record<Motion['state'], Tone> = {
+  draft: 'wait',
+  review: 'wait',
+  returned: 'warn',
+  approved: 'warn',
+  sending: 'info',
+  untaken: 'bad',
+  counter: 'ok',
+  received: 'info',
+  accepted: 'ok',
+  refused: 'bad',
+  dropped: 'wait',
+}
+
+export const urlOf = (motion: Motion): string =>
+  `/api/suits/${motion.suit}/motions/${motion.reference}`
+export const paperUrl = (motion: Motion, index: number, how = ''): string =>
+  `${urlOf(motion)}/papers/${index + 1}${how && `?${how}=1`}`
+export const isInHand = (motion: Motion): boolean => !motion.handed_in_on && motion.acts.length > 0
+
+/** Decisions wait ten seconds in the browser, as those about a suit do. */
+const HELD: Record<string, string> = {
+  approve: '批准',
+  return: '退回',
+  drop: '放弃',
+  file: '交法院',
+}
+const REASON_BYTES = 500
+export const reviewPageOf = (motion: Motion): string => `/review?motion=${motion.reference}`
+const suitPageOf = (motion: Motion): string =>
+  `/suits/${motion.suit}?view=course#${motion.reference}`
+export const isDecided = (motion: Motion): boolean =>
+  isHeld(reviewPageOf(motion)) || isHeld(suitPageOf(motion))
+
+/** Throws a refusal; of a decision that waits, what the server would refuse ten seconds later. */
+export const actOn = async (
+  motion: Motion,
+  act: Act,
+  values: Values = {},
+  files: Files = {},
+): Promise<string | undefined> => {
+  const { state, version } = motion
+  const says = HELD[act.key]
+  if (!says)
+    return (await sendAct(urlOf(motion), { ...act, with: { ...act.with, version } }, values, files))
+      .says
+  const over = new TextEncoder().encode(values.reason).length - REASON_BYTES
+  if (over > 0) throw new Error(`只能写 166 个字：请再删去 ${Math.ceil(over / 3)} 个。`)
+  hold({
+    says,
+    name: `${motion.borrower}的${motion.title}`,
+    page: location.pathname === '/review' ? reviewPageOf(motion) : suitPageOf(motion),
+    url: urlOf(motion),
+    body: { ...values, act: act.key, version },
+    isPersonal: !!values.reason,
+    before: { url: urlOf(motion), says: { state, version } },
+  })
+}

@@ -1,0 +1,108 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import Blank from '../../common/Blank.vue'
+import Paper from '../../common/Paper.vue'
+import { taken } from '../../common/client'
+import { useKeys } from '../../common/keys'
+import { useLoad } from '../../common/load'
+import { bank } from '../client'
+import Substance from '../motions/Substance.vue'
+import { actOn, paperUrl, type Motion } from '../motions/motions'
+import Acts from '../parts/Acts.vue'
+import type { Act, Values } from '../parts/types'
+
+/** One motion before its reviewer. Nothing can be approved until its papers stand here. */
+const props = defineProps<{ motion: Motion }>()
+
+const path = { id: props.motion.suit, motion: props.motion.reference }
+const { data, error, reload } = useLoad(() =>
+  taken(bank.GET('/api/suits/{id}/motions/{motion}', { params: { path } })),
+)
+/** A newer version than the list's is not decided here. */
+const shown = computed(() =>
+  data.value?.version === props.motion.version ? data.value : undefined,
+)
+const papers = computed(() =>
+  (shown.value?.sheets ?? []).map((sheet) => ({
+    ...sheet,
+    rows: sheet.rows.map((cells) => ({ cells, sources: [], evidence: [] })),
+  })),
+)
+const actNamed = (key: string) => (shown.value ?? props.motion).acts.find((act) => act.key === key)
+const approval = computed(() => actNamed('approve'))
+const refusals = computed(() => [actNamed('return') ?? []].flat())
+/** What was asked of the draft before, which this one answers. */
+const asked = computed(() => props.motion.story.find((step) => step.what.endsWith('退回起草人')))
+
+const acts = ref<InstanceType<typeof Acts>>()
+const run = (act: Act, values: Values) => actOn(props.motion, act, values)
+const pass = () => {
+  if (shown.value && approval.value) void run(approval.value, {})
+}
+useKeys({ a: pass, s: () => void (refusals.value[0] && acts.value?.start(refusals.value[0])) })
+</script>
+
+<template>
+  <div class="stack">
+    <section class="panel part" aria-label="决定">
+      <div>
+        <h2>{{ motion.borrower }}</h2>
+        <p class="soft facts">
+          <span>{{ motion.title }}</span>
+          <span>{{ motion.drafted_by }}起草，第 {{ motion.version }} 稿</span>
+          <RouterLink :to="`/suits/${motion.suit}?view=course`" class="no-print"
+            >看这件诉讼</RouterLink
+          >
+        </p>
+      </div>
+      <p>{{ motion.says }}</p>
+      <p v-if="asked" class="soft">{{ asked.by }}上次要求：{{ asked.says }}</p>
+      <Substance :motion="shown ?? motion" />
+      <Acts ref="acts" :acts="refusals" :run="run">
+        <template v-if="approval">
+          <el-button type="primary" :disabled="!shown" @click="pass">{{
+            motion.notices.length ? `确认 ${motion.notices.length} 项提醒，批准` : '批准'
+          }}</el-button>
+          <span class="note">{{ approval.says }}批准按 A，退回按 S。</span>
+        </template>
+      </Acts>
+    </section>
+    <Blank v-if="error" class="panel" kind="error" title="文书没有取到" :says="error">
+      <el-button size="small" @click="reload">重新取</el-button>
+    </Blank>
+    <section v-else-if="!shown" class="panel"><Blank kind="loading" /></section>
+    <section
+      v-for="(paper, i) in papers"
+      :key="i"
+      class="panel paper"
+      :aria-label="motion.papers[i]?.title"
+    >
+      <div class="bar no-print">
+        <h2>{{ motion.papers[i]?.title }}</h2>
+        <a :href="paperUrl(motion, i)" target="_blank" rel="noopener"
+          >PDF<span class="sr">（新窗口）</span></a
+        >
+      </div>
+      <Paper :paper="paper" />
+    </section>
+  </div>
+</template>
+
+<style scoped>
+.stack,
+.part {
+  grid-template-columns: minmax(0, 1fr);
+}
+.part {
+  display: grid;
+  gap: 12px;
+  padding: 14px 18px;
+}
+.facts > * {
+  display: inline-block;
+  margin-right: 1em;
+}
+.paper {
+  overflow: hidden;
+}
+</style>
