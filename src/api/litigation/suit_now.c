@@ -388,7 +388,8 @@ static json_t *title_of(const struct now *n, const json_t *page)
     const struct suit       *s = &n->v->s;
     const unsigned long long version = s->version;
     const size_t             stops = count_stops(own_findings(n));
-    if (s->state == SUIT_DROPPED) return json_string("这件诉讼已经放弃");
+    if (s->state == SUIT_DROPPED)
+        return json_string(n->at.status != NULL ? "这件诉讼已经结束" : "这件诉讼已经放弃");
     if (n->is_settled) return json_string("起草以后记录有变，已经没有逾期未还的款项");
     if (n->is_at_court) return json_string("交给法院以后记录有变");
     if (s->id == 0)

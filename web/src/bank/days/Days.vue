@@ -34,7 +34,12 @@ const entered = computed(() =>
   [...(data.value?.entered ?? [])].reverse().sort((a, b) => b.on.localeCompare(a.on)),
 )
 const end = computed(() => (props.suit ? data.value?.ends[props.suit] : undefined))
-const isSuedAgain = computed(() => data.value?.suits.at(-1)?.reference !== props.suit)
+/** Not once it is paid off, or has its next suit. */
+const maySueAgain = computed(
+  () =>
+    data.value?.rows.some((row) => row.code === 'limitation') &&
+    data.value.suits.at(-1)?.reference === props.suit,
+)
 defineExpose({ end, isLoaded: computed(() => !!data.value) })
 
 const section = ref<HTMLElement>()
@@ -101,7 +106,7 @@ const run: Run = async (act: Act, values, files) => {
       </div>
       <div v-if="end" class="part">
         <p>{{ longDate(end.on) }}，{{ end.title }}。期限已经重新算过，按较早的一天办理。</p>
-        <slot v-if="!isSuedAgain" name="ended" />
+        <slot v-if="maySueAgain" name="ended" />
       </div>
       <OtherSuits class="part" :suits="data.suits" :own="suit" />
       <div v-for="ask in data.asks" :key="ask.suit + ask.says" class="part ask">
