@@ -70,9 +70,11 @@ def write_news(loans, folder, day):
 
 
 class Staff:
+    command = ("account", "add")
+
     def __init__(self, port, config, name, role, branch="云汀分行"):
         self.port, self.name, self.headers = port, name, {}
-        made = typed(PASSWORD, "account", "add", "--config", config, "--name", name, "--person",
+        made = typed(PASSWORD, *self.command, "--config", config, "--name", name, "--person",
                      f"行员{name}", "--branch", branch, "--role", role, "--by", "test")
         assert made.returncode == 0, made.stderr
 
@@ -81,16 +83,20 @@ class Staff:
         self.headers["X-Csrf-Token"] = self.ask("session", {"user": self.name,
                                                             "password": PASSWORD})["csrf"]
 
-    def send(self, path, body=None, scan=None):
-        """(status, answer). scan: the name of a part that carries a picture."""
+    def send(self, path, body=None, scan=None, file=("scan.png", SCAN)):
+        """(status, answer). scan: the name of a part that carries the file."""
         wire, kind = body and json.dumps(body).encode(), "application/json"
         if scan:
             head = '--part\r\nContent-Disposition: form-data; name="{}"{}\r\n\r\n'.format
             wire = (head("event", "").encode() + wire + b"\r\n"
-                    + head(scan, '; filename="scan.png"').encode() + SCAN + b"\r\n--part--\r\n")
+                    + head(scan, f'; filename="{file[0]}"').encode() + file[1]
+                    + b"\r\n--part--\r\n")
             path, kind = f"with-files/{path}", "multipart/form-data; boundary=part"
+        return self.exchange(path, wire, kind)
+
+    def exchange(self, path, wire, kind):
         connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=240)
-        connection.request("POST" if body else "GET", f"/api/{path}", wire,
+        connection.request("POST" if wire else "GET", f"/api/{path}", wire,
                            {**self.headers, "Content-Type": kind})
         answer = connection.getresponse()
         if cookie := answer.getheader("Set-Cookie"):
@@ -99,8 +105,8 @@ class Staff:
         connection.close()
         return answer.status, said
 
-    def ask(self, path, body=None, scan=None):
-        status, said = self.send(path, body, scan)
+    def ask(self, path, body=None, *scan):
+        status, said = self.send(path, body, *scan)
         assert status < 300, (path, body, status, said)
         return said
 

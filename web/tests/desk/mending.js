@@ -4,6 +4,7 @@ import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { clerkOf } from '../cases.js'
+import { fill } from '../forms.js'
 import { BANK, COURT, FOLDER, passwordOf } from '../world.js'
 
 export const day = (ago) =>
@@ -125,34 +126,7 @@ export const SCAN = {
   buffer: Buffer.from(new Loan('0').item('loan.contract').files[0].content_base64, 'base64'),
 }
 
-const fillField = async (form, label, value) => {
-  const name = new RegExp(`^${label}`)
-  const field = form.locator('.field').filter({ hasText: name }).first()
-  await field.waitFor()
-  if (value.buffer) return field.locator('input').setInputFiles(value)
-  if (await field.getByRole('radio').count())
-    return field.getByRole('radio', { name: value }).first().check()
-  if (await field.locator('.el-select').count()) {
-    await field.locator('.el-select').click()
-    return form.page().getByRole('option', { name: value }).first().click()
-  }
-  const input = field.locator('input, textarea').first()
-  await input.fill(value)
-  if (await field.locator('.el-date-editor').count()) {
-    await input.dispatchEvent('change')
-    await field
-      .locator('label')
-      .first()
-      .evaluate(() => document.activeElement.blur())
-  }
-}
-
-/** Fills the form that is open there, and sends it. */
-export const fill = async (within, values) => {
-  const form = within.locator('.acts form').first()
-  for (const [label, value] of Object.entries(values)) await fillField(form, label, value)
-  await form.locator('button[type=submit]').click()
-}
+export { fill }
 export const press = (within, name) =>
   within.getByRole('button', { name }).or(within.getByRole('link', { name })).first().click()
 /** An act with its form, until the server has taken it. */

@@ -1,0 +1,30 @@
+// A person's hand on the forms that the server offers.
+
+export const fillField = async (form, label, value) => {
+  const name = new RegExp(`^${label}`)
+  const field = form.locator('.field').filter({ hasText: name }).first()
+  await field.waitFor()
+  if (value.buffer) return field.locator('input').setInputFiles(value)
+  if (await field.getByRole('radio').count())
+    return field.getByRole('radio', { name: value }).first().check()
+  if (await field.locator('.el-select').count()) {
+    await field.locator('.el-select').click()
+    return form.page().getByRole('option', { name: value }).first().click()
+  }
+  const input = field.locator('input, textarea').first()
+  await input.fill(value)
+  if (await field.locator('.el-date-editor').count()) {
+    await input.dispatchEvent('change')
+    await field
+      .locator('label')
+      .first()
+      .evaluate(() => document.activeElement.blur())
+  }
+}
+
+/** Fills the form that is open there, and sends it. */
+export const fill = async (within, values) => {
+  const form = within.locator('.acts form').first()
+  for (const [label, value] of Object.entries(values)) await fillField(form, label, value)
+  await form.locator('button[type=submit]').click()
+}
