@@ -12,6 +12,7 @@
 #include "litigation/input_value.h"
 #include "litigation/loan/loan_json.h"
 #include "litigation/question.h"
+#include "litigation/same_text.h"
 
 void loan_claim_fini(struct loan_claim *c)
 {
@@ -109,6 +110,35 @@ enum gz_err loan_claim_make(const struct loan_facts *f, const json_t *terms, str
     *out = c;
     c = (struct loan_claim){0};
     return GZ_OK;
+}
+
+bool note_is_among(const json_t *numbers, struct bytes no)
+{
+    for (size_t i = 0; i < json_array_size(numbers); i++) {
+        const char *number = json_string_value(json_array_get(numbers, i));
+        if (number != NULL && numbers_are_same(bytes_str(number), no)) return true;
+    }
+    return false;
+}
+
+enum gz_err loan_claim_narrow(struct loan_claim *c, const json_t *numbers, json_t *costs,
+                              struct buf *why)
+{
+    /* Both lists stand in c's own memory. */
+    struct loan_note  *notes = (struct loan_note *)(uintptr_t)c->counted.notes;
+    struct claim_note *asked = (struct claim_note *)(uintptr_t)c->counted.claim.notes;
+    c->notes_n = 0;
+    c->counted.claimed = (struct loan_sums){0};
+    for (struct loan_note *n = notes; n < notes + c->counted.notes_n; n++) {
+        n->is_sued = n->is_sued && note_is_among(numbers, n->no);
+        if (!n->is_sued) continue;
+        asked[c->notes_n++] = n->asked;
+        c->counted.claimed = loan_sums_add(c->counted.claimed, n->claimed);
+    }
+    c->counted.claim.notes_n = c->notes_n;
+    if (c->notes_n == 0) return GZ_OK;
+    TRY(make_question(&c->counted.claim, costs, &c->question));
+    return calculate_answer(c->question, &c->answer, why);
 }
 
 const struct voucher_record *loan_claim_record(const struct loan_claim *c,

@@ -28,6 +28,10 @@ enum gz_err loan_claim_count(const struct loan_facts *f, const json_t *terms, st
  * a list as in the question, or NULL; GZ_MALFORMED: they are refused. *why says what to do. */
 enum gz_err loan_claim_make(const struct loan_facts *f, const json_t *terms, struct date day,
                             json_t *costs, struct loan_claim *out, struct buf *why);
+/* Question and answer for a claim that was counted, over these notes alone (a list of numbers): the
+ * others are not sued upon. costs and errors as above. */
+enum gz_err loan_claim_narrow(struct loan_claim *c, const json_t *numbers, json_t *costs,
+                              struct buf *why);
 /* For who only asks which records count, and for which note: as of the last day that there is. */
 enum gz_err loan_claim_sort(const struct loan_facts *f, struct loan_claim *out);
 const struct voucher_record *loan_claim_record(const struct loan_claim *c,
@@ -44,6 +48,8 @@ json_t     *loan_claim_kept(const struct loan_claim *c);
 enum gz_err loan_claim_since(const struct loan_claim *now, const json_t *kept,
                              struct loan_since *out, bool *is_new);
 
+/* Is the number of this note in the list? */
+bool note_is_among(const json_t *numbers, struct bytes no);
 /* Does the suit (its JSON) rest on the note of this number? */
 bool suit_has_note(const json_t *suit, struct bytes no);
 

@@ -103,3 +103,19 @@ enum gz_err filing_file_was_sent(struct db *db, struct hash content, bool *was_s
     *was_sent = e == GZ_OK;
     return e == GZ_MISSING ? GZ_OK : e;
 }
+
+enum gz_err filing_file_records(struct db *db, int64_t filing_id, filing_record_visitor visit,
+                                void *ctx)
+{
+    DEFER(statement_end) struct statement q = {0};
+    struct filing_file                    f;
+    enum gz_err                           e;
+    TRY(statement_read(db, "SELECT record FROM filing_file WHERE filing_id = ? AND record <> ''",
+                       &q));
+    bind_i64(&q, filing_id);
+    while ((e = statement_row(&q)) == GZ_OK) {
+        TRY(column_text(&q, 0, f.record, sizeof f.record));
+        TRY(visit(ctx, f.record));
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
+}

@@ -3,7 +3,7 @@
 #include <stdio.h>
 
 #include "app/litigation/motion/kinds/kept_paper.h"
-#include "app/litigation/motion/kinds/motion_draft.h"
+#include "app/litigation/motion/kinds/motion_writing.h"
 #include "app/loan/loan_claim.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
@@ -39,7 +39,7 @@ bool motion_kind_read(struct bytes code, enum motion_kind *out)
 /* --- asking and writing ----------------------------------------------------------------------- */
 
 /* d has its suit, day, answers and why. */
-static enum gz_err ask_kind(struct motion_draft *d, enum motion_kind kind)
+static enum gz_err ask_kind(struct motion_writing *d, enum motion_kind kind)
 {
     if (motion_last_event(d, "filed") == NULL)
         return motion_refuse(d, GZ_CONFLICT, "法院还没有收到这一件诉讼：要改的，请重新起草");
@@ -62,7 +62,7 @@ static enum gz_err ask_kind(struct motion_draft *d, enum motion_kind kind)
 enum gz_err motion_form(const struct motion_suit *m, enum motion_kind kind, json_t **out,
                         struct buf *why)
 {
-    DEFER(motion_draft_fini) struct motion_draft d = {.m = m, .day = m->today, .why = why};
+    DEFER(motion_writing_fini) struct motion_writing d = {.m = m, .day = m->today, .why = why};
     TRY(ask_kind(&d, kind));
     *out = json_incref(d.form);
     return GZ_OK;
@@ -73,8 +73,8 @@ enum gz_err motion_compose(const struct motion_suit *m, const struct account *by
                            struct buf *why)
 {
     DEFER(json_unref) json_t *none = json_object();
-    DEFER(motion_draft_fini)
-    struct motion_draft d = {
+    DEFER(motion_writing_fini)
+    struct motion_writing d = {
         .m = m, .day = m->today, .answers = answers != NULL ? answers : none, .why = why};
     (void)by;
     TRY(ask_kind(&d, kind));
@@ -105,7 +105,7 @@ static bool is_number_taken(const json_t *items, const json_t *numbered, const c
 }
 
 /* NULL: nothing. Borrowed from d. */
-static const char *find_change(const struct motion_draft *d, const json_t *text)
+static const char *find_change(const struct motion_writing *d, const json_t *text)
 {
     const char *what;
     json_t     *now;
@@ -121,7 +121,7 @@ static const char *find_change(const struct motion_draft *d, const json_t *text)
 enum gz_err motion_check_fresh(const struct motion_suit *m, enum motion_kind kind,
                                const json_t *text, struct buf *why)
 {
-    DEFER(motion_draft_fini) struct motion_draft d = {.m = m, .why = why};
+    DEFER(motion_writing_fini) struct motion_writing d = {.m = m, .why = why};
     if (date_decode(json_member_bytes(text, "day"), &d.day) != GZ_OK) return GZ_CORRUPT;
     TRY(ask_kind(&d, kind));
     const char *what = find_change(&d, text);

@@ -122,7 +122,7 @@ static enum gz_err link_sheet(struct linking *x, const char *kind, const char *t
     struct exhibit *e;
     if (n == 0) return GZ_OK;
     TRY(begin_exhibit(x, title, records, n, &e));
-    TRY(record_sheet_pdf(x->f, title, records, n, x->fonts, &e->pdf));
+    if (x->fonts != NULL) TRY(record_sheet_pdf(x->f, title, records, n, x->fonts, &e->pdf));
     return link_exhibit(x, kind, about, loan_fact(x->f, records[0], "source_system"), e);
 }
 
@@ -183,7 +183,7 @@ static enum gz_err link_voucher(struct linking *x, const char *kind, const char 
     struct exhibit *e;
     if (drawdown == NULL) return GZ_OK;
     TRY(begin_exhibit_of_kinds(x, title, kinds, &e));
-    TRY(draw_voucher(x, form, &e->pdf));
+    if (x->fonts != NULL) TRY(draw_voucher(x, form, &e->pdf));
     return link_exhibit(x, kind, (struct bytes){NULL, 0},
                         loan_fact(x->f, row != NULL ? row : drawdown, "source_system"), e);
 }
@@ -350,7 +350,7 @@ static enum gz_err link_calculation(struct linking *x)
     DEFER(json_unref) json_t  *suit = suit_without_evidence(x->suit);
     char                      *text = json_dumps(suit, JSON_COMPACT);
     if (text == NULL) return GZ_MEMORY;
-    const enum gz_err drawn = draw_calculation(x, text, &pdf);
+    const enum gz_err drawn = x->fonts == NULL ? GZ_OK : draw_calculation(x, text, &pdf);
     explicit_bzero(text, strlen(text));
     free(text);
     if (drawn != GZ_OK) return drawn == GZ_MALFORMED ? GZ_OK : drawn;

@@ -14,9 +14,9 @@ struct evidence_link {
     const char           *kind; /* as in a suit's JSON: identity, contract, … */
     struct bytes          about, source;
     struct bytes          called, proves; /* in the words of who added it; may be empty */
-    struct bytes          id;      /* of the record; empty: its exhibit has it */
-    const struct exhibit *exhibit; /* NULL: the record has a file of its own */
-    bool                  is_copy; /* the exhibit is a smaller copy of that file */
+    struct bytes          id;             /* of the record; empty: its exhibit has it */
+    const struct exhibit *exhibit;        /* NULL: the record has a file of its own */
+    bool                  is_copy;        /* the exhibit is a smaller copy of that file */
 };
 struct evidence_links {
     size_t               n, exhibits_n;
@@ -28,8 +28,8 @@ void evidence_links_free(struct evidence_links **l); /* for DEFER */
 
 /* suit: its JSON so far, with claim and result; of evidence only what staff name (kind, about, id),
  * have added (is_added, called, proves) or keep out (is_unused; without id the program's exhibit).
- * What is missing is left out; the suit's own rules then say so. The exhibits are drawn, and not
- * recorded yet. */
+ * What is missing is left out; the suit's own rules then say so. The exhibits are drawn, unless
+ * `on` has no fonts, and not recorded yet. */
 enum gz_err evidence_link(const struct litigation *on, const struct loan_facts *f,
                           const struct loan_claim *claim, const json_t *suit,
                           struct evidence_links **out);

@@ -1,9 +1,316 @@
-#include "app/litigation/motion/kinds/motion_draft.h"
+/* 变更诉讼请求. LAW 民事诉讼法#54 民诉解释#232 */
+#include <stdlib.h>
 
-static enum gz_err refuse_amendment(struct motion_draft *d)
+#include "app/litigation/motion/kinds/kept_paper.h"
+#include "app/litigation/motion/kinds/new_evidence.h"
+#include "app/litigation/suit/judge_suit.h"
+#include "host/json_member.h"
+#include "host/json_path.h"
+#include "host/json_ref.h"
+#include "litigation/same_text.h"
+
+static const struct mending_field reason_field = {
+    "reason", "变更的原因", TYPED_LINES, .is_optional = true,
+    .hint = "接在“因”字后面，最多 1000 个字。不写的，由程序按记录写。"};
+
+/* By their names among a filing's elements. */
+static const struct {
+    const char *element, *name;
+} sums[] = {{"principal", "本金"},
+            {"term_interest", "期内利息"},
+            {"penalty_interest", "罚息"},
+            {"compound_interest", "复利"},
+            {"costs", "实现债权的费用"}};
+
+/* --- the claim as it is now ------------------------------------------------------------------- */
+
+static bool is_all_paid(const struct recounted_suit *r)
 {
-    return motion_refuse(d, GZ_CONFLICT, "这种申请书还不能在这里起草");
+    return r->is_cleared &&
+           money_fen(motion_money(json_object_get(r->suit, "result"), "total")) == 0;
+}
+
+/* Where nothing is owed, there is nothing to answer for but the court's fee. */
+static void drop_security(json_t *suit)
+{
+    json_t *defendants = json_object_get(suit, "defendants");
+    json_object_del(suit, "collateral");
+    for (size_t i = json_array_size(defendants); i-- > 0;)
+        if (!json_member_is(json_array_get(defendants, i), "role", "borrower"))
+            json_array_remove(defendants, i);
+}
+
+/* What a filing says of it; the claims in full are those of the newest form, which alone has them.
+ */
+static enum gz_err find_members(struct motion_writing *d, const struct recounted_suit *r,
+                                json_t **out)
+{
+    static const char *const  unknown[] = {"interest_paid", "interest_paid_until", "overdue_days"};
+    DEFER(json_unref) json_t *bare = suit_without_evidence(r->suit), *suit = json_deep_copy(bare);
+    DEFER(json_unref) json_t *line = NULL, *newest = NULL;
+    enum gz_err               e = suit_line_members(suit, &line);
+    json_member_set(suit, "form", paper_form_newest());
+    if (is_all_paid(r)) drop_security(suit);
+    if (e == GZ_OK) e = suit_line_members(suit, &newest);
+    if (e == GZ_MALFORMED)
+        return motion_refuse(d, GZ_CONFLICT,
+                             "案件的信息不全，写不出诉讼请求：请先在“当事人”里补填");
+    TRY(e);
+    json_t *elements = json_object_get(line, "elements");
+    json_object_set(elements, "claims_text", json_path_get(newest, "elements/claims_text"));
+    if (is_all_paid(r)) json_object_del(elements, "security_claim");
+    for (size_t i = 0; r->is_cleared && i < COUNT_OF(unknown); i++)
+        json_object_del(elements, unknown[i]);
+    /* The complaint's remarks are no claim, and speak of its own list of evidence. */
+    json_object_del(elements, "other_facts");
+    json_object_set(elements, "other_facts", json_path_get(d->file.claim, "elements/other_facts"));
+    *out = json_incref(line);
+    return GZ_OK;
+}
+
+/* --- what has changed ------------------------------------------------------------------------- */
+
+static bool is_same_party(const json_t *a, const json_t *b)
+{
+    return numbers_are_same(json_member_bytes(a, "id_number"), json_member_bytes(b, "id_number"));
+}
+
+/* The defendants among participants who are not among others. A new array. */
+static json_t *defendants_beyond(const json_t *participants, const json_t *others)
+{
+    json_t *list = participants_sued(participants);
+    for (size_t i = json_array_size(list); i-- > 0;) {
+        size_t k = 0;
+        while (k < json_array_size(others) &&
+               !is_same_party(json_array_get(list, i), json_array_get(others, k)))
+            k++;
+        if (k < json_array_size(others)) json_array_remove(list, i);
+    }
+    return list;
+}
+
+/* Names and numbers, in any order. */
+static json_t *defendant_names(const json_t *line)
+{
+    DEFER(json_unref) json_t *sued = participants_sued(json_object_get(line, "participants"));
+    json_t                   *names = json_object(), *p;
+    size_t                    i;
+    json_array_foreach(sued, i, p)
+        json_object_set(names, json_member_str(p, "id_number"), json_object_get(p, "name"));
+    return names;
+}
+
+static bool has_other_parties(const json_t *before, const json_t *now)
+{
+    DEFER(json_unref) json_t *a = defendant_names(before), *b = defendant_names(now);
+    return !json_equal(a, b);
+}
+
+/* Sums within a yuan are the same, as everywhere in a draft. NULL: nothing differs. */
+static const char *reason_of_difference(const json_t *before, const json_t *then)
+{
+    static const char *const words[] = {"security_claim", "other_claims"};
+    const json_t            *a = json_object_get(before, "elements");
+    const json_t            *b = json_object_get(then, "elements");
+    if (has_other_parties(before, then)) return "party";
+    for (size_t i = 0; i < COUNT_OF(sums); i++)
+        if (llabs(money_fen(motion_money(a, sums[i].element)) -
+                  money_fen(motion_money(b, sums[i].element))) > LOAN_LITTLE_FEN)
+            return strcmp(sums[i].element, "costs") == 0 ? "other" : "recount";
+    for (size_t i = 0; i < COUNT_OF(words); i++)
+        if (!json_member_is(a, words[i], json_member_str(b, words[i]))) return "other";
+    return NULL;
+}
+
+/* On a note that the court has; is_sued does not tell, since one that is paid off is not. */
+static bool has_payment_since(const struct motion_writing *d, const struct recounted_suit *r,
+                              struct date day)
+{
+    const struct loan_answer *a = &r->claim.counted;
+    for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++)
+        if (n->payments_n > 0 && n->payments[n->payments_n - 1]->day >= date_to_days(day) &&
+            court_file_has_note(&d->file, n->no))
+            return true;
+    return false;
+}
+
+/* Interest that has run on is no change, since the claim has it already. So without a repayment the
+ * suit is counted once more, for the court's own day. *reason NULL: nothing has changed. */
+static enum gz_err find_reason(struct motion_writing *d, const struct recounted_suit *now,
+                               const char **reason)
+{
+    DEFER(recounted_suit_fini) struct recounted_suit then = {0};
+    DEFER(json_unref) json_t                        *members = NULL;
+    const json_t *elements = json_object_get(d->file.claim, "elements");
+    struct date   cutoff = d->day, last;
+    if (date_decode(json_member_bytes(elements, "interest_until"), &last) == GZ_OK)
+        cutoff = date_of_days(date_to_days(last) + 1);
+    *reason = now->is_cleared ? "cleared" : "paid";
+    if (has_payment_since(d, now, cutoff)) return GZ_OK;
+    TRY(suit_recount_until(d, cutoff, &then));
+    TRY(find_members(d, &then, &members));
+    *reason = reason_of_difference(d->file.claim, members);
+    return GZ_OK;
+}
+
+static enum gz_err ask_amendment(struct motion_writing *d)
+{
+    DEFER(recounted_suit_fini) struct recounted_suit now = {0};
+    DEFER(json_unref) json_t                        *notices = NULL, *members = NULL;
+    const char                                      *reason;
+    TRY(motion_check_alive(d));
+    if (motion_suit_is_decided(d))
+        return motion_refuse(d, GZ_CONFLICT,
+                             "法院已经作出裁判，不能再变更诉讼请求：以后的还款在执行时扣减");
+    TRY(suit_recount(d, &now));
+    TRY(recounted_suit_judge(d, &now, &notices));
+    TRY(find_reason(d, &now, &reason));
+    if (reason == NULL)
+        return motion_refuse(d, GZ_CONFLICT,
+                             "没有要变更的：法院现有的请求与记录一致，此后的利息已经在请求里");
+    TRY(find_members(d, &now, &members));
+    TRY(motion_rest_on_payments(d));
+    motion_rest_on(d, "法院现有的请求", json_incref(json_object_get(d->file.claim, "amount")));
+    motion_rest_on(d, "欠款的计算", json_incref(json_path_get(members, "elements/claims_text")));
+    motion_rest_on(d, "要起诉的被告", participants_sued(json_object_get(members, "participants")));
+    d->found = json_pack("{s:s, s:O}", "reason", reason, "notices", notices);
+    json_object_set_new(d->form, "says",
+                        json_sprintf("按现在的记录重新计算：标的总额由%s变为%s。%s",
+                                     spoken_yuan(motion_money(d->file.claim, "amount")).text,
+                                     spoken_yuan(motion_money(members, "amount")).text,
+                                     now.is_cleared ? "本息已经还清，只剩下费用。" : ""));
+    return motion_ask(d, &reason_field, NULL);
+}
+
+/* --- the text --------------------------------------------------------------------------------- */
+
+static void add_sum_figure(struct motion_writing *d, const char *name, struct money before,
+                           struct money after)
+{
+    motion_add_figure(d, name, json_string(spoken_yuan(before).text),
+                      json_string(spoken_yuan(after).text));
+}
+
+static void add_figures(struct motion_writing *d, const json_t *line)
+{
+    static const char *const words[][2] = {{"security_claim", "担保"},
+                                           {"other_claims", "其他请求"}};
+    const json_t            *a = json_object_get(d->file.claim, "elements"),
+                 *b = json_object_get(line, "elements");
+    add_sum_figure(d, "标的总额", motion_money(d->file.claim, "amount"),
+                   motion_money(line, "amount"));
+    for (size_t i = 0; i < COUNT_OF(sums); i++) {
+        const struct money before = motion_money(a, sums[i].element);
+        const struct money after = motion_money(b, sums[i].element);
+        if (money_fen(before) + money_fen(after) > 0)
+            add_sum_figure(d, sums[i].name, before, after);
+    }
+    motion_add_figure(d, "计算截止日",
+                      json_string(spoken_day(json_member_str(a, "interest_until")).text),
+                      json_string(spoken_day(json_member_str(b, "interest_until")).text));
+    for (size_t i = 0; i < COUNT_OF(words); i++) {
+        const char *before = json_member_str(a, words[i][0]),
+                   *after = json_member_str(b, words[i][0]);
+        if (strcmp(before, after) != 0)
+            motion_add_figure(d, words[i][1], json_string(before[0] == 0 ? "无" : before),
+                              json_string(after[0] == 0 ? "无" : after));
+    }
+}
+
+/* They are held against whom the court has, since an earlier amendment may still be refused. Sets
+ * `joined` and `dropped` of the paper's facts. */
+static void amend_parties(struct motion_writing *d, json_t *line, json_t *facts)
+{
+    json_t                   *held = json_object_get(d->file.parties, "defendants");
+    json_t                   *participants = json_object_get(line, "participants");
+    DEFER(json_unref) json_t *had = json_pack("{s:O}", "participants", held);
+    if (!has_other_parties(had, line) && !has_other_parties(d->file.claim, line)) return;
+    DEFER(json_unref) json_t *sued = participants_sued(participants);
+    DEFER(json_unref) json_t *dropped = defendants_beyond(held, sued);
+    DEFER(json_unref) json_t *names = motion_join(dropped, "name", "、");
+    json_object_set_new(facts, "joined", defendants_beyond(sued, held));
+    json_object_set(facts, "dropped", dropped);
+    motion_set_line(d, "participants", json_incref(participants));
+    motion_add_figure(d, "被告", motion_join(held, "name", "、"), motion_join(sued, "name", "、"));
+    if (json_array_size(dropped) > 0)
+        motion_add_notice(
+            d, json_sprintf("不再起诉%s：对他的保证期间和诉讼时效不再由本案保住，请先看“期限”。",
+                            json_string_value(names)));
+}
+
+/* LAW 诉讼费用交纳办法#21 */
+static void add_notices(struct motion_writing *d, const struct recounted_suit *r,
+                        const json_t *line)
+{
+    const char *hearing = json_member_str(motion_last_event(d, "hearing"), "until");
+    const int   order =
+        money_cmp(motion_money(line, "amount"), motion_money(d->file.claim, "amount"));
+    json_array_extend(json_object_get(d->text, "notices"), json_object_get(d->found, "notices"));
+    if (r->is_cleared)
+        motion_add_notice(
+            d, json_string(is_all_paid(r)
+                               ? "欠款已经还清，只剩下诉讼费由谁负担：也可以撤诉，诉讼费减半。"
+                               : "本息已经还清，只请求费用：被告另外付过这些费用的，请改为撤诉。"));
+    if (motion_day_is_past(d, hearing))
+        motion_add_notice(
+            d, json_string("已经开过庭：增加请求要在法庭辩论结束以前提出（民诉解释第232条）。"));
+    if (order != 0 && motion_last_event(d, "fee_paid") != NULL)
+        motion_add_notice(
+            d, json_string(order > 0 ? "请求增加了，法院会通知补交诉讼费。"
+                                     : "法庭调查终结以前减少请求的，多交的诉讼费可以退还。"));
+    if (d->file.has[MOTION_AMENDMENT])
+        motion_add_notice(
+            d, json_string("上一份变更申请法院还没有答复：这一份写的是全部请求，取代那一份。"));
+}
+
+static json_t *split_lines(struct bytes text)
+{
+    json_t *lines = json_array();
+    while (text.n > 0) {
+        const size_t end = bytes_find(text, '\n');
+        json_array_append_new(lines, json_stringn((const char *)text.p, end));
+        text = bytes_slice(text, end + (end < text.n), text.n);
+    }
+    return lines;
+}
+
+static enum gz_err add_papers(struct motion_writing *d, const struct recounted_suit *r,
+                              json_t *line)
+{
+    DEFER(json_unref) json_t *clauses = motion_clauses(json_object_get(d->values, "reason"));
+    DEFER(json_unref) json_t *bare = suit_without_evidence(r->suit);
+    const json_t             *elements = json_object_get(line, "elements");
+    json_t                   *table = NULL;
+    json_t                   *facts =
+        json_pack("{s:O, s:o, s:o, s:O*}", "reason", json_object_get(d->found, "reason"), "words",
+                  motion_join(clauses, NULL, "，"), "requests",
+                  split_lines(json_member_bytes(elements, "claims_text")), "counted_until",
+                  r->is_cleared ? NULL : json_object_get(elements, "interest_until"));
+    amend_parties(d, line, facts);
+    TRY(motion_add_letter(d, "amendment_request", "forms/motion-amendment", facts));
+    if (r->is_cleared) return new_evidence_add(d, r, WITHOUT_CALCULATION, NULL);
+    TRY(kept_paper_of_suit(bare, PAPER_INTEREST, &table));
+    TRY(motion_add_paper(d, "interest_table", table));
+    return new_evidence_add(d, r, WITH_CALCULATION, NULL);
+}
+
+static enum gz_err write_amendment(struct motion_writing *d)
+{
+    DEFER(recounted_suit_fini) struct recounted_suit now = {0};
+    DEFER(json_unref) json_t                        *line = NULL;
+    TRY(suit_recount_signed(d, &now));
+    TRY(find_members(d, &now, &line));
+    json_object_set_new(d->text, "says",
+                        json_sprintf("诉讼请求由%s变更为%s",
+                                     spoken_yuan(motion_money(d->file.claim, "amount")).text,
+                                     spoken_yuan(motion_money(line, "amount")).text));
+    json_object_set(d->text, "amount", json_object_get(line, "amount"));
+    motion_set_line(d, "amount", json_incref(json_object_get(line, "amount")));
+    motion_set_line(d, "elements", json_incref(json_object_get(line, "elements")));
+    add_figures(d, line);
+    add_notices(d, &now, line);
+    return add_papers(d, &now, line);
 }
 
 const struct motion_rules amendment_rules = {"amendment", "变更诉讼请求申请书", "变更诉讼请求",
-                                             refuse_amendment, refuse_amendment};
+                                             ask_amendment, write_amendment};

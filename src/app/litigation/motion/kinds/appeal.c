@@ -1,6 +1,7 @@
 /* 上诉. LAW 民事诉讼法#157 #171 */
 #include "app/litigation/filing/court_rules.h"
-#include "app/litigation/motion/kinds/motion_draft.h"
+#include "app/litigation/motion/kinds/motion_writing.h"
+#include "app/litigation/suit/judgment.h"
 #include "app/litigation/suit/last_days.h"
 #include "app/litigation/suit/suit_progress.h"
 #include "app/loan/loan_claim.h"
@@ -15,7 +16,7 @@ static const struct appealable {
     const char *row;     /* of last days */
     const char *name, *paper;
 } appealables[] = {
-    {"decided decision_served", "decision_served", "appeal", "判决", "民事判决"},
+    {"decided", "decision_served", "appeal", "判决", "民事判决"},
     {"refused", "refused", "refusal", "不予受理的裁定", "民事裁定"},
     {"dismissed", "dismissed", "refusal", "驳回起诉的裁定", "民事裁定"},
     {"jurisdiction_ruled", "jurisdiction_ruled", "jurisdiction_appeal", "管辖权的裁定", "民事裁定"},
@@ -31,7 +32,7 @@ static const struct mending_field fields[] = {
 };
 
 /* The latest that is the bank's, or nobody's in particular. */
-static const json_t *last_own_event(const struct motion_draft *d, const char *names)
+static const json_t *last_own_event(const struct motion_writing *d, const char *names)
 {
     const json_t *event, *last = NULL;
     size_t        i;
@@ -44,14 +45,15 @@ static const json_t *last_own_event(const struct motion_draft *d, const char *na
 }
 
 /* A ruling that ended the suit counts no more once a court has taken it up again. */
-static const struct appealable *find_appealable(const struct motion_draft *d)
+static const struct appealable *find_appealable(const struct motion_writing *d)
 {
     const json_t *end = suit_progress_end(d->m->life, d->m->suit->reference);
     if (end != NULL)
         return event_is_among(end, "refused")     ? &appealables[1]
                : event_is_among(end, "dismissed") ? &appealables[2]
                                                   : NULL;
-    if (motion_last_event(d, appealables[0].events) != NULL) return &appealables[0];
+    const char *paper = judgment_of(d->m->life, d->m->suit->reference).paper;
+    if (paper != NULL && strcmp(paper, JUDGMENT_PAPER) == 0) return &appealables[0];
     const bool is_ruled = motion_last_event(d, appealables[3].events) != NULL;
     return is_ruled && !motion_suit_is_decided(d) ? &appealables[3] : NULL;
 }
@@ -61,7 +63,7 @@ static bool has_happened_since(const json_t *event, const json_t *since)
     return event != NULL && strcmp(json_member_str(event, "on"), json_member_str(since, "on")) >= 0;
 }
 
-static enum gz_err check_appealable(struct motion_draft *d, const struct appealable *a)
+static enum gz_err check_appealable(struct motion_writing *d, const struct appealable *a)
 {
     if (a == NULL && motion_suit_is_decided(d))
         return motion_refuse(
@@ -70,11 +72,12 @@ static enum gz_err check_appealable(struct motion_draft *d, const struct appeala
         return motion_refuse(
             d, GZ_CONFLICT,
             "没有可以上诉的裁判：只有判决，以及不予受理、驳回起诉、管辖权的裁定可以上诉");
-    const json_t *made = motion_last_event(d, a == appealables ? "decided" : a->events);
+    const json_t *made = motion_last_event(d, a->events);
     if (json_member_is(motion_last_event(d, "accepted"), "way", "small"))
         return motion_refuse(d, GZ_CONFLICT,
                              "小额诉讼一审终审，不能上诉：认为有错误的，可以申请再审");
-    if (has_happened_since(motion_last_event(d, "final_served effective"), made))
+    if (judgment_of(d->m->life, d->m->suit->reference).is_second ||
+        has_happened_since(motion_last_event(d, "final_served effective"), made))
         return motion_refuse(d, GZ_CONFLICT, "裁判已经生效，不能上诉：认为有错误的，可以申请再审");
     if (d->file.has[MOTION_APPEAL] || has_happened_since(last_own_event(d, "appealed"), made))
         return motion_refuse(d, GZ_CONFLICT, "本行已经上诉：请等二审法院办理");
@@ -83,7 +86,7 @@ static enum gz_err check_appealable(struct motion_draft *d, const struct appeala
 
 /* As it stood on the day of service, since the list forgets a day that is over. *last: a new
  * reference; NULL while the bank has not been served. */
-static enum gz_err find_last_day(const struct motion_draft *d, const struct appealable *a,
+static enum gz_err find_last_day(const struct motion_writing *d, const struct appealable *a,
                                  json_t **last)
 {
     DEFER(json_unref) json_t *rows = NULL;
@@ -101,14 +104,13 @@ static enum gz_err find_last_day(const struct motion_draft *d, const struct appe
     return GZ_OK;
 }
 
-static json_t *say_time(const struct motion_draft *d, const json_t *last)
+static json_t *say_time(const struct motion_writing *d, const json_t *last)
 {
-    DEFER(json_unref) json_t *today = json_day(d->m->today);
     if (!json_is_string(last))
         return json_string(
             "上诉期还没有算出来：它从本行收到裁判的次日起算，请在“期限”里核对收到的日子。");
     const struct spoken day = spoken_day(json_string_value(last));
-    if (strcmp(json_string_value(today), json_string_value(last)) <= 0)
+    if (!motion_day_is_past(d, json_string_value(last)))
         return json_sprintf("上诉状最迟%s交到法院。", day.text);
     return json_sprintf(
         "上诉期已于%s届满，法院可以不予受理：因不可抗拒的事由或者其他正当理由耽误的，"
@@ -116,7 +118,7 @@ static json_t *say_time(const struct motion_draft *d, const json_t *last)
         day.text);
 }
 
-static enum gz_err ask_appeal(struct motion_draft *d)
+static enum gz_err ask_appeal(struct motion_writing *d)
 {
     DEFER(court_feed_fini) struct court_feed feed = {0};
     DEFER(json_unref) json_t                *last = NULL;
@@ -127,6 +129,8 @@ static enum gz_err ask_appeal(struct motion_draft *d)
     TRY(court_feed_get(d->m->l->db, &feed));
     court_name_above(&feed, json_member_bytes(d->file.parties, "court"), above);
     motion_rest_on(d, "法院的裁判", json_string(a->name));
+    motion_rest_on(d, "上诉期是否届满",
+                   json_boolean(motion_day_is_past(d, json_string_value(last))));
     d->found = json_pack("{s:O*, s:o}", "last", last, "time", say_time(d, last));
     json_object_set_new(
         d->form, "says",
@@ -138,7 +142,7 @@ static enum gz_err ask_appeal(struct motion_draft *d)
 }
 
 /* LAW 诉讼费用交纳办法#17 */
-static void add_contested(struct motion_draft *d, struct money amount)
+static void add_contested(struct motion_writing *d, struct money amount)
 {
     json_object_set_new(d->text, "amount", json_money(amount));
     motion_set_line(d, "amount", json_money(amount));
@@ -149,7 +153,7 @@ static void add_contested(struct motion_draft *d, struct money amount)
                spoken_yuan(money_of_fen((int64_t)court_fee_of(money_fen(amount)).full)).text));
 }
 
-static enum gz_err write_appeal(struct motion_draft *d)
+static enum gz_err write_appeal(struct motion_writing *d)
 {
     const struct appealable *a = find_appealable(d);
     const struct money       amount = motion_money(d->values, "amount");

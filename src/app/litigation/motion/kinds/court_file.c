@@ -5,9 +5,11 @@
 
 #include "app/litigation/filing/filing_news.h"
 #include "app/litigation/motion/kinds/kept_paper.h"
+#include "app/litigation/motion/motion.h"
 #include "app/litigation/suit/filed_line.h"
 #include "app/litigation/suit/loan_life.h"
 #include "app/litigation/suit/suit_text.h"
+#include "app/loan/loan_claim.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_path.h"
@@ -30,6 +32,11 @@ json_int_t court_file_next_number(const json_t *numbered)
     json_object_foreach((json_t *)(uintptr_t)numbered, key, value)
         if (strtoll(key, NULL, 10) > last) last = strtoll(key, NULL, 10);
     return last + 1;
+}
+
+bool court_file_has_note(const struct court_file *f, struct bytes no)
+{
+    return note_is_among(json_object_get(f->claim, "subject"), no);
 }
 
 json_t *participants_sued(const json_t *participants)
@@ -85,14 +92,16 @@ static void note_numbers(struct court_file *file, const json_t *line)
                      json_incref(item));
 }
 
-static void note_had(struct court_file *file, const json_t *items)
+static enum gz_err note_had(void *had, const char *record)
 {
-    static const char *const members[] = {"sm3", "id"};
+    return json_object_set_new(had, record, json_true()) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err note_items(struct court_file *file, const json_t *items)
+{
     for (size_t i = 0; i < json_array_size(items); i++)
-        for (size_t k = 0; k < COUNT_OF(members); k++) {
-            const char *key = json_member_str(json_array_get(items, i), members[k]);
-            if (key[0] != 0) json_object_set_new(file->had, key, json_true());
-        }
+        TRY(note_had(file->had, json_member_str(json_array_get(items, i), "id")));
+    return GZ_OK;
 }
 
 static void take_claim(struct file_reading *x, const json_t *line, enum line_standing standing)
@@ -110,9 +119,6 @@ static void take_claim(struct file_reading *x, const json_t *line, enum line_sta
 static void take_motion(struct file_reading *x, enum motion_kind kind, const json_t *line,
                         enum line_standing standing)
 {
-    note_numbers(x->file, line);
-    if (standing == LINE_NOT_TAKEN) return;
-    note_had(x->file, json_object_get(line, "evidence"));
     x->file->has[kind] |= standing == LINE_WAITS;
     if (kind == MOTION_AMENDMENT) take_claim(x, line, standing);
 }
@@ -149,14 +155,23 @@ static enum gz_err take_filing(void *ctx, const struct filing *f)
     if (is_motion ? f->context.state == FILING_DROPPED : !is_of_suit_itself(f)) return GZ_OK;
     TRY(filing_open_line(l->bank, l->db, f, &text));
     DEFER(json_unref) json_t *line = json_loadb((const char *)text.p, text.n, 0, NULL);
-    if (is_motion) {
-        take_motion(x, kind, line, filing_standing(f));
-        return GZ_OK;
-    }
+    const enum line_standing  standing = is_motion ? filing_standing(f) : LINE_HOLDS;
     note_numbers(x->file, line);
-    note_had(x->file, json_object_get(line, "evidence"));
-    take_claim(x, line, LINE_HOLDS);
-    return GZ_OK;
+    if (standing == LINE_NOT_TAKEN) return GZ_OK;
+    if (is_motion) take_motion(x, kind, line, standing);
+    else take_claim(x, line, standing);
+    return filing_file_records(l->db, f->id, note_had, x->file->had);
+}
+
+/* One that went over the counter has no filing, and nobody hears whether it was granted. */
+static enum gz_err take_counter_motion(void *ctx, const struct motion *m)
+{
+    struct file_reading *x = ctx;
+    const json_t        *line = json_object_get(m->text, "line");
+    if (m->state != MOTION_COUNTER) return GZ_OK;
+    note_numbers(x->file, line);
+    if (m->kind == MOTION_AMENDMENT) take_claim(x, line, LINE_HOLDS);
+    return note_items(x->file, json_object_get(line, "evidence"));
 }
 
 /* --- the suit --------------------------------------------------------------------------------- */
@@ -187,7 +202,7 @@ static enum gz_err take_sent_suit(struct file_reading *x)
     const json_t             *evidence = json_object_get(file->sent, "evidence");
     json_t                   *name;
     size_t                    i;
-    note_had(file, evidence);
+    TRY(note_items(file, evidence));
     for (i = 0; i < json_array_size(evidence); i++)
         set_numbered(file->evidence, (json_int_t)i + 1, json_string(""));
     json_array_foreach(json_path_get(file->sent, "preserve/property"), i, name)
@@ -252,6 +267,7 @@ enum gz_err court_file_of_suit(const struct motion_suit *m, struct court_file *o
                                                          .things = json_object()};
     DEFER(file_reading_fini) struct file_reading x = {.m = m, .file = &file};
     TRY(take_suit_and_filings(&x));
+    TRY(motions_of_suit(m->l, m->suit, take_counter_motion, &x));
     TRY(name_parties(&x));
     *out = file;
     file = (struct court_file){0};

@@ -9,7 +9,7 @@ struct court_file {
     int64_t mended;  /* the id of the newest mending that it has */
     json_t *parties; /* {"court", "case_number"?, "plaintiff", "defendants"}: whom it holds */
     json_t *claim;   /* amount, subject, elements, participants: as they were last asked for */
-    json_t *had;     /* the SM3 and the evidence number of each item of evidence, as keys */
+    json_t *had;     /* the evidence number of each item of evidence, as keys */
     /* By their numbers, also of what is on its way or was refused: */
     json_t *evidence;          /* its SM3, or "" */
     json_t *things;            /* {"name", "kind"?} */
@@ -20,6 +20,8 @@ enum gz_err court_file_of_suit(const struct motion_suit *m, struct court_file *o
 
 /* The first number behind all of f->evidence or of f->things. */
 json_int_t  court_file_next_number(const json_t *numbered);
+/* Is the note of this number sued upon? */
+bool        court_file_has_note(const struct court_file *f, struct bytes no);
 /* The defendants among participants. A new array. */
 json_t     *participants_sued(const json_t *participants);
 /* What a filing says of the suit (filing_line.h); a new reference. GZ_MALFORMED: it lacks too much.

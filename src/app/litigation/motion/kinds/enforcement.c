@@ -1,9 +1,163 @@
-#include "app/litigation/motion/kinds/motion_draft.h"
+/* 申请执行, and its resumption. LAW 民事诉讼法#247 #250 民诉解释#517 */
+#include "app/litigation/judged/judged_debt.h"
+#include "app/litigation/motion/kinds/motion_writing.h"
+#include "app/litigation/suit/last_days.h"
+#include "app/litigation/suit/suit_progress.h"
+#include "app/loan/loan_claim.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
 
-static enum gz_err refuse_enforcement(struct motion_draft *d)
+/* The event by which the court has given up for want of property. NULL: it has not. */
+static const json_t *find_fruitless_end(const struct motion_writing *d)
 {
-    return motion_refuse(d, GZ_CONFLICT, "这种申请书还不能在这里起草");
+    const json_t *last = motion_last_event(d, "enforcement enforcement_ended");
+    return json_member_is(last, "how", "none") ? last : NULL;
+}
+
+static enum gz_err check_enforceable(struct motion_writing *d, const json_t *debt)
+{
+    char          today[DATE_TEXT_SIZE];
+    const json_t *last = motion_last_event(d, "enforcement enforcement_ended");
+    const char   *from = json_member_str(debt, "enforce_from");
+    if (json_is_true(json_object_get(debt, "is_paid")))
+        return motion_refuse(d, GZ_CONFLICT, "已经全部履行，没有要执行的");
+    if (d->file.has[MOTION_ENFORCEMENT] && last == NULL)
+        return motion_refuse(d, GZ_CONFLICT, "执行申请已提交：请等法院办理");
+    if (event_is_among(last, "enforcement"))
+        return motion_refuse(d, GZ_CONFLICT, "已经申请执行：有新的财产线索，请告诉执行法官");
+    if (json_object_get(debt, "effective_on") == NULL)
+        return motion_refuse(d, GZ_CONFLICT, "裁判还没有生效：生效并且过了付款期限，才能申请执行");
+    if (strcmp(date_encode(d->m->today, today), from) < 0) {
+        TRY(buf_add_all(d->why, "付款期限还没有过：", spoken_day(from).text, "起可以申请执行"));
+        return GZ_CONFLICT;
+    }
+    if (!json_is_true(json_object_get(debt, "is_entered")))
+        return motion_refuse(d, GZ_CONFLICT, "还没有登记判项：请先在“判决”里照裁判文书登记");
+    if (json_array_size(json_object_get(debt, "orders")) == 0)
+        return motion_refuse(d, GZ_CONFLICT, "裁判没有判给本行的款项，没有要执行的");
+    return GZ_OK;
+}
+
+/* A new reference; NULL: no day runs. */
+static enum gz_err say_last_day(const struct motion_writing *d, json_t **out)
+{
+    DEFER(json_unref) json_t *rows = NULL;
+    const json_t             *row;
+    size_t                    i;
+    TRY(last_days_of(d->m->life, d->m->today, NULL, &rows));
+    json_array_foreach(rows, i, row) {
+        if (!json_member_is(row, "code", "enforce") ||
+            !json_member_is(row, "suit", d->m->suit->reference))
+            continue;
+        *out = json_member_is(row, "state", "over") || json_member_is(row, "state", "doubtful")
+                   ? json_sprintf("%s，已经过了：法院仍会受理，但%s。",
+                                  json_member_str(row, "says"), json_member_str(row, "loss"))
+                   : json_sprintf("%s。", json_member_str(row, "says"));
+        break;
+    }
+    return GZ_OK;
+}
+
+/* One a line. A new reference. */
+static json_t *known_leads(const json_t *debt)
+{
+    DEFER(json_unref) json_t *lines = json_array();
+    const json_t             *lead;
+    size_t                    i;
+    json_array_foreach(json_object_get(debt, "leads"), i, lead)
+        json_array_append_new(lines, json_sprintf("%s：%s", json_member_str(lead, "party"),
+                                                  json_member_str(lead, "says")));
+    return motion_join(lines, NULL, "\n");
+}
+
+static enum gz_err ask_enforcement(struct motion_writing *d)
+{
+    const bool                 is_resumed = find_fruitless_end(d) != NULL;
+    const struct mending_field field = {"property",
+                                        "财产线索",
+                                        TYPED_LINES,
+                                        .is_optional = !is_resumed,
+                                        .is_long = true,
+                                        .hint = is_resumed
+                                                    ? "一项一行。恢复执行要有新发现的财产。"
+                                                    : "一项一行。不知道的可以不写，由法院查询。"};
+    const enum gz_err e = judged_debt_read(d->m->l, d->m->suit, d->m->life, d->day, &d->found);
+    if (e == GZ_MISSING)
+        return motion_refuse(d, GZ_CONFLICT, "还没有判决书或者调解书：有了并且生效，才能申请执行");
+    TRY(e);
+    TRY(check_enforceable(d, d->found));
+    TRY(motion_rest_on_payments(d));
+    motion_rest_on(d, "判项或者收回的钱", json_incref(json_object_get(d->found, "orders")));
+    motion_rest_on(d, "裁判生效的日期", json_incref(json_object_get(d->found, "effective_on")));
+    motion_rest_on(d, "执行的进展", json_deep_copy(motion_last_event(d, "enforcement_ended")));
+    if (is_resumed) json_object_set_new(d->form, "name", json_string("申请恢复执行"));
+    json_object_set_new(
+        d->form, "says",
+        json_sprintf("按%s申请执行，减去已经收回的，到今天还欠%s。",
+                     json_member_str(d->found, "paper"),
+                     spoken_yuan(motion_money(json_object_get(d->found, "owed"), "total")).text));
+    DEFER(json_unref) json_t *leads = known_leads(d->found);
+    return motion_ask(d, &field, json_string_value(leads));
+}
+
+/* Those of them who owe anything. A new array. */
+static json_t *find_debtors(struct motion_writing *d)
+{
+    json_t *debtors = json_array(), *one;
+    size_t  i;
+    json_array_foreach(json_object_get(d->found, "liable"), i, one) {
+        if (!json_member_is(one, "part", "none")) json_array_append(debtors, one);
+        if (json_member_is(one, "part", "general"))
+            motion_add_notice(
+                d, json_sprintf("%s是一般保证人：先执行借款人的财产，不能清偿的部分才由他承担。",
+                                json_member_str(one, "name")));
+    }
+    return debtors;
+}
+
+static void add_figures(struct motion_writing *d)
+{
+    static const char *const parts[][2] = {{"principal", "本金"},
+                                           {"interest", "利息"},
+                                           {"delay", "加倍部分的利息"},
+                                           {"costs", "费用"}};
+    const json_t            *owed = json_object_get(d->found, "owed");
+    const struct money       recovered = motion_money(d->found, "recovered");
+    motion_add_figure(d, "申请执行的总额", NULL,
+                      json_string(spoken_yuan(motion_money(owed, "total")).text));
+    for (size_t i = 0; i < COUNT_OF(parts); i++)
+        motion_add_figure(d, parts[i][1], NULL,
+                          json_string(spoken_yuan(motion_money(owed, parts[i][0])).text));
+    if (money_fen(recovered) > 0)
+        motion_add_figure(d, "起诉以后已经收回", NULL, json_string(spoken_yuan(recovered).text));
+}
+
+static enum gz_err write_enforcement(struct motion_writing *d)
+{
+    const json_t *debt = d->found, *end = find_fruitless_end(d);
+    const json_t *owed = json_object_get(debt, "owed");
+    json_t       *last_day = NULL;
+    TRY(say_last_day(d, &last_day));
+    motion_add_notice(d, last_day);
+    DEFER(json_unref)
+    json_t *debtors = find_debtors(d), *names = motion_join(debtors, "name", "、");
+    json_object_set_new(d->text, "says",
+                        json_sprintf("申请%s执行%s", end != NULL ? "恢复" : "",
+                                     spoken_yuan(motion_money(owed, "total")).text));
+    json_object_set(d->text, "amount", json_object_get(owed, "total"));
+    motion_set_line(d, "amount", json_incref(json_object_get(owed, "total")));
+    add_figures(d);
+    motion_add_figure(d, "被申请人", NULL, json_incref(names));
+    if (json_array_size(json_object_get(d->values, "property")) == 0)
+        motion_add_notice(d, json_string("没有写财产线索：法院查不到财产的，会终结本次执行程序。"));
+    return motion_add_letter(
+        d, "enforcement_request", "forms/motion-enforcement",
+        json_pack("{s:O, s:O, s:O, s:o, s:o, s:O*}", "decision", json_object_get(debt, "paper"),
+                  "effective_on", json_object_get(debt, "effective_on"), "debtors", names,
+                  "requests", motion_clauses(json_object_get(debt, "orders")), "things",
+                  motion_clauses(json_object_get(d->values, "property")), "ended_on",
+                  json_object_get(end, "on")));
 }
 
 const struct motion_rules enforcement_rules = {"enforcement", "强制执行申请书", "申请执行",
-                                               refuse_enforcement, refuse_enforcement};
+                                               ask_enforcement, write_enforcement};

@@ -1,9 +1,69 @@
-#include "app/litigation/motion/kinds/motion_draft.h"
+/* 补充证据. LAW 民事诉讼法#68 */
+#include "app/litigation/motion/kinds/new_evidence.h"
+#include "host/json_member.h"
+#include "host/json_path.h"
+#include "host/json_ref.h"
 
-static enum gz_err refuse_evidence(struct motion_draft *d)
+static const struct mending_field remark_field = {
+    "remark", "说明", TYPED_LINES, .is_optional = true,
+    .hint = "印在清单前面，最多 1000 个字。过了举证期限的，写明为什么现在才交。"};
+static const char nothing_new[] = "法院已经有全部证据：有新的，请先在“证据”里补充";
+
+/* A new reference; NULL: the court has set no time. */
+static json_t *say_proof_time(const struct motion_writing *d)
 {
-    return motion_refuse(d, GZ_CONFLICT, "这种申请书还不能在这里起草");
+    const char *until = json_member_str(motion_last_event(d, "proof_due"), "until");
+    if (motion_suit_is_decided(d))
+        return json_string("一审已经裁判：这些证据只能在二审中提出，要说明一审为什么没有交。");
+    if (until[0] == 0) return NULL;
+    if (!motion_day_is_past(d, until))
+        return json_sprintf("举证期限到%s。", spoken_day(until).text);
+    return json_sprintf(
+        "举证期限已于%s届满：要说明理由，理由不成立的，法院可以不予采纳（民诉法第68条）。",
+        spoken_day(until).text);
+}
+
+static enum gz_err ask_evidence(struct motion_writing *d)
+{
+    DEFER(recounted_suit_fini) struct recounted_suit now = {0};
+    DEFER(json_unref) json_t                        *items = NULL, *time = say_proof_time(d);
+    TRY(motion_check_alive(d));
+    if (motion_last_event(d, "effective final_served enforcement") != NULL)
+        return motion_refuse(d, GZ_CONFLICT,
+                             "裁判已经生效，不能再补充证据：有新证据的，可以申请再审");
+    TRY(suit_recount(d, &now));
+    TRY(new_evidence_find(d, &now, &items));
+    if (json_array_size(items) == 0) return motion_refuse(d, GZ_CONFLICT, nothing_new);
+    motion_rest_on(d, "法院还没有的证据", json_incref(items));
+    motion_rest_on(d, "法院的裁判", json_boolean(motion_suit_is_decided(d)));
+    DEFER(json_unref) json_t *names = motion_join(items, "name", "、");
+    json_object_set_new(d->form, "says",
+                        json_sprintf("法院还没有：%s。%s", json_string_value(names),
+                                     time == NULL ? "" : json_string_value(time)));
+    return motion_ask(d, &remark_field, NULL);
+}
+
+static enum gz_err write_evidence(struct motion_writing *d)
+{
+    DEFER(recounted_suit_fini) struct recounted_suit now = {0};
+    json_t                                          *item;
+    size_t                                           i;
+    TRY(suit_recount_signed(d, &now));
+    TRY(new_evidence_add(d, &now, WITHOUT_CALCULATION, json_object_get(d->values, "remark")));
+    const json_t *items = json_path_get(d->text, "line/evidence");
+    if (items == NULL) return motion_refuse(d, GZ_CONFLICT, nothing_new);
+    json_object_set_new(d->text, "says", json_sprintf("补充证据 %zu 项", json_array_size(items)));
+    json_array_foreach(items, i, item) {
+        DEFER(json_unref)
+        json_t *name = json_sprintf("证据%lld",
+                                    (long long)json_integer_value(json_object_get(item, "number")));
+        motion_add_figure(
+            d, json_string_value(name), NULL,
+            json_sprintf("%s：%s", json_member_str(item, "name"), json_member_str(item, "proves")));
+    }
+    motion_add_notice(d, say_proof_time(d));
+    return GZ_OK;
 }
 
 const struct motion_rules evidence_rules = {"evidence", "补充证据清单", "提交补充证据",
-                                            refuse_evidence, refuse_evidence};
+                                            ask_evidence, write_evidence};

@@ -5,7 +5,9 @@ app_sources += files(
   'enforcement.c',
   'evidence.c',
   'kept_paper.c',
-  'motion_draft.c',
+  'motion_writing.c',
+  'new_evidence.c',
   'preservation.c',
+  'recounted_suit.c',
   'withdrawal.c',
 )

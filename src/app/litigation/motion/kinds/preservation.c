@@ -1,9 +1,294 @@
-#include "app/litigation/motion/kinds/motion_draft.h"
+/* 财产保全, and its renewal. LAW 民事诉讼法#103 #105 财产保全规定#18 */
+#include <stdio.h>
+#include <stdlib.h>
 
-static enum gz_err refuse_preservation(struct motion_draft *d)
+#include "app/litigation/motion/kinds/motion_writing.h"
+#include "app/litigation/suit/last_days.h"
+#include "app/litigation/suit/suit_progress.h"
+#include "app/loan/loan_claim.h"
+#include "host/json_member.h"
+#include "host/json_path.h"
+#include "host/json_ref.h"
+
+enum {
+    THING_CHARACTERS_MAX = 500, /* as courts take them */
+    THINGS_MAX = 100,
+    RENEWAL_OFFER_DAYS = 60, /* before a measure ends, its renewal is ticked */
+};
+
+static const struct mending_field amount_field = {"amount", "保全金额", TYPED_MONEY,
+                                                  .hint = "以请求的范围为限。"};
+/* The key is the kind, by which a measure lasts one, two or three years. */
+static const struct mending_field thing_fields[] = {
+    {"deposit", "存款", TYPED_LINES, .is_optional = true, .hint = "一项一行：户名、开户行、账号。"},
+    {"movable", "动产", TYPED_LINES, .is_optional = true, .hint = "一项一行：谁的，什么，在哪里。"},
+    {"other", "不动产、股权和其他财产", TYPED_LINES, .is_optional = true,
+     .hint = "一项一行：谁的，坐落或者名称，权证号。"},
+};
+static const struct mending_choice renewals[] = {{"续行", "yes"}, {"不续行", ""}, {0}};
+
+/* --- what the court has preserved ------------------------------------------------------------- */
+
+/* NULL: it was preserved in another suit. One from before the suit goes on in this one. */
+static const json_t *last_measure(const struct motion_writing *d, const char *key)
 {
-    return motion_refuse(d, GZ_CONFLICT, "这种申请书还不能在这里起草");
+    const json_t *event, *last = NULL;
+    size_t        i;
+    json_array_foreach(json_object_get(d->m->life, "events"), i, event)
+        if (event_is_among(event, "preserved") && json_member_is(event, "thing", key) &&
+            strcmp(json_member_str(event, "on"), json_member_str(last, "on")) >= 0)
+            last = event;
+    const bool is_own = json_object_get(last, "suit") == NULL ||
+                        json_member_is(last, "suit", d->m->suit->reference);
+    return is_own ? last : NULL;
+}
+
+/* Of "S20260302-0001/2". 0: staff have entered it under a name. */
+static json_int_t number_of_key(const struct motion_writing *d, const char *key)
+{
+    const size_t n = strlen(d->m->suit->reference);
+    if (strncmp(key, d->m->suit->reference, n) != 0 || key[n] != '/') return 0;
+    const long long number = strtoll(key + n + 1, NULL, 10);
+    return number > 0 && number <= 9999 ? number : 0;
+}
+
+static json_t *preserved_thing(const struct motion_writing *d, const json_t *row,
+                               const json_t *measure)
+{
+    const json_int_t number = number_of_key(d, json_member_str(row, "thing"));
+    char             key[24];
+    (void)snprintf(key, sizeof key, "%lld", (long long)number);
+    json_t *name = json_object_get(json_object_get(d->file.things, key), "name");
+    return json_pack("{s:I, s:b, s:O, s:O, s:O, s:O}", "number", number, "has_ended",
+                     motion_day_is_past(d, json_member_str(row, "latest")), "name",
+                     name != NULL ? name : json_object_get(row, "thing_name"), "kind",
+                     json_object_get(measure, "kind"), "ask_by", json_object_get(row, "last"),
+                     "until", json_object_get(row, "latest"));
+}
+
+/* [{"number", "has_ended", "name", "kind", "ask_by", "until"}], a new array. */
+static enum gz_err find_preserved(const struct motion_writing *d, json_t **out)
+{
+    DEFER(json_unref) json_t *rows = NULL;
+    const json_t             *row;
+    size_t                    i;
+    TRY(last_days_of(d->m->life, d->m->today, NULL, &rows));
+    *out = json_array();
+    json_array_foreach(rows, i, row) {
+        const json_t *measure = json_member_is(row, "code", "renew")
+                                    ? last_measure(d, json_member_str(row, "thing"))
+                                    : NULL;
+        if (measure != NULL) json_array_append_new(*out, preserved_thing(d, row, measure));
+    }
+    return GZ_OK;
+}
+
+/* --- asking ----------------------------------------------------------------------------------- */
+
+static int64_t days_until(const struct motion_writing *d, const json_t *thing, const char *member)
+{
+    struct date day = d->m->today;
+    (void)(date_decode(json_member_bytes(thing, member), &day) == GZ_OK);
+    return date_to_days(day) - date_to_days(d->m->today);
+}
+
+static json_t *say_renewal_time(const struct motion_writing *d, const json_t *thing)
+{
+    const struct spoken until = spoken_day(json_member_str(thing, "until"));
+    const struct spoken ask_by = spoken_day(json_member_str(thing, "ask_by"));
+    if (days_until(d, thing, "until") < 0)
+        return json_sprintf("已于%s到期，不能续行：请作为新的财产再申请。", until.text);
+    if (days_until(d, thing, "ask_by") < 0)
+        return json_sprintf(
+            "%s到期，本应在%s以前申请：请马上联系法院，来不及续行的后果由本行承担。", until.text,
+            ask_by.text);
+    return json_sprintf("%s到期，最迟%s申请续行（到期七日前）。", until.text, ask_by.text);
+}
+
+/* One without a number is told from the others by its place. */
+static json_t *renewal_key(const json_t *thing, size_t place)
+{
+    const json_int_t number = json_integer_value(json_object_get(thing, "number"));
+    return number > 0 ? json_sprintf("renew_%lld", (long long)number)
+                      : json_sprintf("renew_entered_%zu", place + 1);
+}
+
+static enum gz_err ask_renewal(struct motion_writing *d, const json_t *thing, size_t place)
+{
+    DEFER(json_unref) json_t  *key = renewal_key(thing, place), *hint = say_renewal_time(d, thing);
+    const int64_t              left = days_until(d, thing, "until");
+    const struct mending_field field = {json_string_value(key), json_member_str(thing, "name"),
+                                        TYPED_CHOICE,           .is_optional = true,
+                                        .choices = renewals,    .hint = json_string_value(hint)};
+    return motion_ask(d, &field, renewals[left < 0 || left > RENEWAL_OFFER_DAYS].word);
+}
+
+static enum gz_err ask_preservation(struct motion_writing *d)
+{
+    const json_t *thing;
+    size_t        i;
+    TRY(motion_check_alive(d));
+    if (json_member_is(motion_last_event(d, "enforcement_ended"), "how", "paid"))
+        return motion_refuse(d, GZ_CONFLICT, "本案已经执行完毕，不用再保全");
+    TRY(motion_rest_on_payments(d));
+    TRY(find_preserved(d, &d->found));
+    motion_rest_on(d, "法院现有的请求", json_incref(json_object_get(d->file.claim, "amount")));
+    motion_rest_on(d, "法院保全的财产", json_incref(d->found));
+    json_object_set_new(
+        d->form, "says",
+        json_string(json_array_size(d->found) > 0
+                        ? "可以续行已经保全的财产，也可以申请保全别的财产。"
+                        : "请法院查封、扣押、冻结被告的财产。银行可以请求不提供担保。"));
+    TRY(motion_ask(d, &amount_field, json_member_str(d->file.claim, "amount")));
+    json_array_foreach(d->found, i, thing) TRY(ask_renewal(d, thing, i));
+    for (i = 0; i < COUNT_OF(thing_fields); i++) TRY(motion_ask(d, &thing_fields[i], NULL));
+    return GZ_OK;
+}
+
+/* --- writing ---------------------------------------------------------------------------------- */
+
+struct asked_things {
+    json_t    *line;            /* as the filing has them */
+    json_t    *added, *renewed; /* as the two papers have them */
+    json_int_t next;            /* number */
+};
+static void asked_things_fini(struct asked_things *t)
+{
+    json_decref(t->line);
+    json_decref(t->added);
+    json_decref(t->renewed);
+}
+
+/* The court knows a thing by its number, so the paper has that too. Returns its line. */
+static json_t *add_thing(struct asked_things *t, json_int_t number, const char *name,
+                         const char *kind)
+{
+    json_t *is_renewal = number > 0 ? json_true() : NULL;
+    if (number == 0) number = t->next++;
+    json_array_append_new(t->line, json_pack("{s:I, s:s, s:s, s:o*}", "number", number, "name",
+                                             name, "kind", kind, "is_renewal", is_renewal));
+    return json_sprintf("%lld. %s", (long long)number, name);
+}
+
+static enum gz_err take_renewals(struct motion_writing *d, struct asked_things *t)
+{
+    const json_t *thing;
+    size_t        i;
+    json_array_foreach(d->found, i, thing) {
+        const json_int_t number = json_integer_value(json_object_get(thing, "number"));
+        if (number >= t->next) t->next = number + 1;
+    }
+    json_array_foreach(d->found, i, thing) {
+        DEFER(json_unref) json_t *key = renewal_key(thing, i), *time = say_renewal_time(d, thing);
+        const char               *name = json_member_str(thing, "name");
+        if (json_object_get(d->values, json_string_value(key)) == NULL) continue;
+        if (days_until(d, thing, "until") < 0) {
+            TRY(buf_add_all(d->why, name, json_string_value(time)));
+            return GZ_MALFORMED;
+        }
+        json_t *text = add_thing(t, json_integer_value(json_object_get(thing, "number")), name,
+                                 json_member_str(thing, "kind"));
+        json_array_append_new(t->renewed, json_pack("{s:o, s:O}", "text", text, "until",
+                                                    json_object_get(thing, "until")));
+        motion_add_figure(d, "续行", NULL, json_incref(text));
+        motion_add_notice(d, json_sprintf("%s：%s", name, json_string_value(time)));
+    }
+    return GZ_OK;
+}
+
+static size_t count_runes(const char *text)
+{
+    size_t n = 0;
+    for (; *text != 0; text++) n += (*text & 0xc0) != 0x80;
+    return n;
+}
+
+static enum gz_err take_new_things(struct motion_writing *d, const struct mending_field *f,
+                                   struct asked_things *t)
+{
+    DEFER(json_unref) json_t *names = motion_clauses(json_object_get(d->values, f->key));
+    const json_t             *name;
+    size_t                    i;
+    json_array_foreach(names, i, name) {
+        if (count_runes(json_string_value(name)) > THING_CHARACTERS_MAX) {
+            TRY(buf_add_all(d->why, "“", f->label, "”一项最多 500 个字：请写短一些"));
+            return GZ_MALFORMED;
+        }
+        json_t *text = add_thing(t, 0, json_string_value(name), f->key);
+        json_array_append_new(t->added, text);
+        motion_add_figure(d, f->label, NULL, json_incref(text));
+    }
+    return GZ_OK;
+}
+
+/* Whoever has too much frozen owes damages (民诉法108). Interest runs on, so today's debt counts.
+ */
+static enum gz_err check_amount(struct motion_writing *d, struct money amount)
+{
+    const json_t *elements = json_object_get(d->file.claim, "elements");
+    const int64_t claimed = money_fen(motion_money(d->file.claim, "amount"));
+    const int64_t owed =
+        money_fen(motion_money(d->m->life, "total")) + money_fen(motion_money(elements, "costs"));
+    struct date last = d->day;
+    char        next[DATE_TEXT_SIZE];
+    (void)(date_decode(json_member_bytes(elements, "interest_until"), &last) == GZ_OK);
+    const struct money paid =
+        motion_paid_since(d, date_encode(date_of_days(date_to_days(last) + 1), next));
+    const struct money most = money_of_fen(owed > claimed ? owed : claimed);
+    if (money_cmp(amount, most) > 0) {
+        TRY(buf_add_all(d->why, "“保全金额”超过了请求的范围：最多", spoken_yuan(most).text));
+        return GZ_MALFORMED;
+    }
+    if (money_fen(paid) > 0)
+        motion_add_notice(
+            d, json_sprintf("法院现有的请求还没有减去后来还的%s：保全超过欠款的，本行要赔偿损失。",
+                            spoken_yuan(paid).text));
+    return GZ_OK;
+}
+
+static enum gz_err add_papers(struct motion_writing *d, const struct asked_things *t,
+                              json_t *amount)
+{
+    if (json_array_size(t->added) > 0)
+        TRY(motion_add_letter(d, "preservation_request", "forms/motion-preservation",
+                              json_pack("{s:O, s:O*, s:O*, s:O}", "amount", amount, "total",
+                                        json_object_get(d->file.claim, "amount"), "counted_until",
+                                        json_path_get(d->file.claim, "elements/interest_until"),
+                                        "things", t->added)));
+    if (json_array_size(t->renewed) == 0) return GZ_OK;
+    return motion_add_letter(d, "preservation_request", "forms/motion-renewal",
+                             json_pack("{s:O, s:O}", "amount", amount, "renewed", t->renewed));
+}
+
+static enum gz_err write_preservation(struct motion_writing *d)
+{
+    DEFER(asked_things_fini)
+    struct asked_things t = {json_array(), json_array(), json_array(),
+                             court_file_next_number(d->file.things)};
+    json_t             *amount = json_object_get(d->values, "amount");
+    const struct spoken yuan = spoken_yuan(motion_money(d->values, "amount"));
+    motion_add_figure(d, "保全金额", NULL, json_string(yuan.text));
+    TRY(check_amount(d, motion_money(d->values, "amount")));
+    TRY(take_renewals(d, &t));
+    for (size_t i = 0; i < COUNT_OF(thing_fields); i++)
+        TRY(take_new_things(d, &thing_fields[i], &t));
+    const size_t n = json_array_size(t.line);
+    if (n == 0)
+        return motion_refuse(d, GZ_MALFORMED, "没有要保全的财产：请至少写一项，或者选一项续行");
+    if (n > THINGS_MAX) return motion_refuse(d, GZ_MALFORMED, "一次最多 100 项财产：请分开申请");
+    const char *verb = json_array_size(t.added) == 0     ? "续行保全"
+                       : json_array_size(t.renewed) == 0 ? "保全"
+                                                         : "保全和续行保全";
+    json_object_set_new(d->text, "says",
+                        json_sprintf("%s %zu 项财产，以%s为限", verb, n, yuan.text));
+    json_object_set(d->text, "amount", amount);
+    motion_set_line(d, "amount", json_incref(amount));
+    motion_set_line(d, "things", json_incref(t.line));
+    if (d->file.has[MOTION_PRESERVATION])
+        motion_add_notice(d,
+                          json_string("上一份保全申请法院还没有答复：请不要重复申请同一项财产。"));
+    return add_papers(d, &t, amount);
 }
 
 const struct motion_rules preservation_rules = {
-    "preservation", "财产保全申请书", "申请保全或者续行", refuse_preservation, refuse_preservation};
+    "preservation", "财产保全申请书", "申请保全或者续行", ask_preservation, write_preservation};

@@ -1,5 +1,5 @@
 /* 撤诉. LAW 民事诉讼法#148 */
-#include "app/litigation/motion/kinds/motion_draft.h"
+#include "app/litigation/motion/kinds/motion_writing.h"
 #include "app/litigation/suit/last_days.h"
 #include "app/litigation/suit/suit_progress.h"
 #include "app/loan/loan_claim.h"
@@ -31,7 +31,7 @@ static bool is_all_paid(const json_t *life)
 }
 
 /* LAW 诉讼费用交纳办法#15 */
-static json_t *say_fee(const struct motion_draft *d)
+static json_t *say_fee(const struct motion_writing *d)
 {
     const json_t *facts =
         json_object_get(json_object_get(d->m->life, "suits"), d->m->suit->reference);
@@ -58,7 +58,7 @@ static json_t *say_right(const json_t *row)
 }
 
 /* The last days as they would be with a withdrawal of today. A new array of sentences. */
-static enum gz_err say_rights(const struct motion_draft *d, json_t **out)
+static enum gz_err say_rights(const struct motion_writing *d, json_t **out)
 {
     static const struct bytes rights =
         BYTES_LIT("limitation mortgage guarantee guarantor_limitation");
@@ -82,7 +82,7 @@ static enum gz_err say_rights(const struct motion_draft *d, json_t **out)
 }
 
 /* Who was served decides what is left against guarantors (担保解释31). */
-static json_t *served_parties(const struct motion_draft *d)
+static json_t *served_parties(const struct motion_writing *d)
 {
     json_t       *served = json_array();
     const json_t *event;
@@ -93,9 +93,8 @@ static json_t *served_parties(const struct motion_draft *d)
     return served;
 }
 
-static enum gz_err ask_withdrawal(struct motion_draft *d)
+static enum gz_err ask_withdrawal(struct motion_writing *d)
 {
-    const json_t *payments;
     TRY(motion_check_alive(d));
     if (suit_progress_is_appealed(d->m->life, d->m->suit->reference))
         return motion_refuse(d, GZ_CONFLICT, suit_progress_stop);
@@ -103,7 +102,7 @@ static enum gz_err ask_withdrawal(struct motion_draft *d)
         return motion_refuse(d, GZ_CONFLICT, "法院已经作出裁判：撤诉只能在宣判以前申请");
     if (d->file.has[MOTION_WITHDRAWAL])
         return motion_refuse(d, GZ_CONFLICT, "撤诉申请已提交：请等法院办理");
-    TRY(motion_rest_on_payments(d, &payments));
+    TRY(motion_rest_on_payments(d));
     motion_rest_on(d, "起诉状的送达", served_parties(d));
     TRY(say_rights(d, &d->found));
     json_object_set_new(d->form, "says", motion_join(d->found, NULL, ""));
@@ -111,7 +110,7 @@ static enum gz_err ask_withdrawal(struct motion_draft *d)
     return motion_ask(d, &words_field, NULL);
 }
 
-static enum gz_err write_withdrawal(struct motion_draft *d)
+static enum gz_err write_withdrawal(struct motion_writing *d)
 {
     DEFER(json_unref) json_t *clauses = motion_clauses(json_object_get(d->values, "words"));
     DEFER(json_unref) json_t *words = motion_join(clauses, NULL, "，");

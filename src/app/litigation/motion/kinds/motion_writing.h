@@ -11,22 +11,23 @@
 #include "app/litigation/suit/mending_form.h"
 #include "base/money.h"
 
-struct motion_draft {
+struct motion_writing {
     const struct motion_suit *m;
     struct date               day; /* of the draft: today, or earlier where one is checked */
     struct court_file         file;
     const json_t             *answers; /* NULL: nobody has answered yet */
     json_t                   *form, *values, *basis, *text;
-    json_t                   *found; /* the kind's own, from asking to writing */
+    json_t                   *payments; /* the repayments that count: [["2026-03-02", fen]] */
+    json_t                   *found;    /* the kind's own, from asking to writing */
     struct buf               *why;
     bool                      is_misanswered;
 };
-void motion_draft_fini(struct motion_draft *d); /* for DEFER */
+void motion_writing_fini(struct motion_writing *d); /* for DEFER */
 
 struct motion_rules {
     const char *code, *title, *name; /* name: of the button */
-    enum gz_err (*ask)(struct motion_draft *d);
-    enum gz_err (*write)(struct motion_draft *d);
+    enum gz_err (*ask)(struct motion_writing *d);
+    enum gz_err (*write)(struct motion_writing *d);
 };
 extern const struct motion_rules amendment_rules, evidence_rules, withdrawal_rules,
     preservation_rules, appeal_rules, enforcement_rules;
@@ -34,37 +35,39 @@ extern const struct motion_rules amendment_rules, evidence_rules, withdrawal_rul
 /* --- asking. Whatever is given as json_t * is taken over. ------------------------------------- */
 
 /* The sentence goes to *why. */
-enum gz_err   motion_refuse(struct motion_draft *d, enum gz_err e, const char *sentence);
+enum gz_err   motion_refuse(struct motion_writing *d, enum gz_err e, const char *sentence);
 /* The suit's latest event of these names (suit_progress.h). NULL: it has none. */
-const json_t *motion_last_event(const struct motion_draft *d, const char *names);
+const json_t *motion_last_event(const struct motion_writing *d, const char *names);
 /* Has the court judged, settled or otherwise concluded it? */
-bool          motion_suit_is_decided(const struct motion_draft *d);
+bool          motion_suit_is_decided(const struct motion_writing *d);
+/* Is it before today? Not where it is NULL or empty. */
+bool          motion_day_is_past(const struct motion_writing *d, const char *day);
 /* GZ_CONFLICT: it was returned, refused, withdrawn or dismissed. */
-enum gz_err   motion_check_alive(struct motion_draft *d);
+enum gz_err   motion_check_alive(struct motion_writing *d);
 /* One more field of the form. Where there are answers, its value goes to d->values, and what is
  * wrong with it to *why. known, which may be NULL, counts where the answers lack the field. */
-enum gz_err   motion_ask(struct motion_draft *d, const struct mending_field *f, const char *known);
+enum gz_err  motion_ask(struct motion_writing *d, const struct mending_field *f, const char *known);
 /* The text is old once this is another. what: for people, 还款记录. */
-void          motion_rest_on(struct motion_draft *d, const char *what, json_t *value);
-/* The loan's repayments, as the claim counts them: [["2026-03-02", fen]]. Borrowed from the basis.
- */
-enum gz_err   motion_rest_on_payments(struct motion_draft *d, const json_t **payments);
+void         motion_rest_on(struct motion_writing *d, const char *what, json_t *value);
+/* Fills d->payments, once; the second also rests on them. */
+enum gz_err  motion_read_payments(struct motion_writing *d);
+enum gz_err  motion_rest_on_payments(struct motion_writing *d);
 /* The sum of those from this day on. */
-struct money  motion_paid_since(const json_t *payments, const char *day);
+struct money motion_paid_since(const struct motion_writing *d, const char *day);
 
 /* --- writing ---------------------------------------------------------------------------------- */
 
-void motion_add_notice(struct motion_draft *d, json_t *sentence);
+void motion_add_notice(struct motion_writing *d, json_t *sentence);
 /* before may be NULL. */
-void motion_add_figure(struct motion_draft *d, const char *name, json_t *before, json_t *after);
+void motion_add_figure(struct motion_writing *d, const char *name, json_t *before, json_t *after);
 /* A member of its filing. */
-void motion_set_line(struct motion_draft *d, const char *member, json_t *value);
+void motion_set_line(struct motion_writing *d, const char *member, json_t *value);
 /* It is called by its title. */
-enum gz_err motion_add_paper(struct motion_draft *d, const char *slot, json_t *paper);
+enum gz_err motion_add_paper(struct motion_writing *d, const char *slot, json_t *paper);
 /* A form (kept_paper.h) with these facts, the parties and the day. *out: a new reference. */
-enum gz_err motion_fill_form(const struct motion_draft *d, const char *form, json_t *facts,
+enum gz_err motion_fill_form(const struct motion_writing *d, const char *form, json_t *facts,
                              json_t **out);
-enum gz_err motion_add_letter(struct motion_draft *d, const char *slot, const char *form,
+enum gz_err motion_add_letter(struct motion_writing *d, const char *slot, const char *form,
                               json_t *facts);
 
 /* Zero where the member is no money. */

@@ -1,47 +1,53 @@
-#include "app/litigation/motion/kinds/motion_draft.h"
+#include "app/litigation/motion/kinds/motion_writing.h"
 
 #include <stdio.h>
 
 #include "app/litigation/filing/paper_seals.h"
 #include "app/litigation/motion/kinds/kept_paper.h"
+#include "app/litigation/suit/judgment.h"
 #include "app/litigation/suit/suit_progress.h"
 #include "app/loan/loan_claim.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
-#include "store/evidence/matter.h"
 
-void motion_draft_fini(struct motion_draft *d)
+void motion_writing_fini(struct motion_writing *d)
 {
-    json_t *owned[] = {d->form, d->values, d->basis, d->text, d->found};
+    json_t *owned[] = {d->form, d->values, d->basis, d->text, d->payments, d->found};
     for (size_t i = 0; i < COUNT_OF(owned); i++) json_decref(owned[i]);
     court_file_fini(&d->file);
-    *d = (struct motion_draft){0};
+    *d = (struct motion_writing){0};
 }
 
 /* --- the course ------------------------------------------------------------------------------- */
 
-enum gz_err motion_refuse(struct motion_draft *d, enum gz_err e, const char *sentence)
+enum gz_err motion_refuse(struct motion_writing *d, enum gz_err e, const char *sentence)
 {
     TRY(buf_add_str(d->why, sentence));
     return e;
 }
 
-const json_t *motion_last_event(const struct motion_draft *d, const char *names)
+const json_t *motion_last_event(const struct motion_writing *d, const char *names)
 {
     return suit_progress_last(d->m->life, d->m->suit->reference, names);
 }
 
-bool motion_suit_is_decided(const struct motion_draft *d)
+bool motion_suit_is_decided(const struct motion_writing *d)
 {
     const json_t *facts =
         json_object_get(json_object_get(d->m->life, "suits"), d->m->suit->reference);
-    return motion_last_event(d, "decided decision_served final_served effective") != NULL ||
+    return judgment_is_known(d->m->life, d->m->suit->reference) ||
            json_member_is(facts, "state", "concluded");
 }
 
-enum gz_err motion_check_alive(struct motion_draft *d)
+bool motion_day_is_past(const struct motion_writing *d, const char *day)
+{
+    char today[DATE_TEXT_SIZE];
+    return day != NULL && day[0] != 0 && strcmp(day, date_encode(d->m->today, today)) < 0;
+}
+
+enum gz_err motion_check_alive(struct motion_writing *d)
 {
     if (suit_progress_end(d->m->life, d->m->suit->reference) == NULL) return GZ_OK;
     return motion_refuse(d, GZ_CONFLICT, "这一件在法院已经了结：还要主张的，请重新起诉");
@@ -64,7 +70,7 @@ static json_t *field_json(const struct mending_field *f, const char *known)
 }
 
 /* A seal is set where its words stand, so nobody may write them anywhere else. */
-static enum gz_err read_answer(struct motion_draft *d, const struct mending_field *f,
+static enum gz_err read_answer(struct motion_writing *d, const struct mending_field *f,
                                const json_t *body, struct buf *wrong)
 {
     const struct mending_form form = {.fields = {*f}};
@@ -80,7 +86,7 @@ static enum gz_err read_answer(struct motion_draft *d, const struct mending_fiel
     return json_object_update_new(d->values, values) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-enum gz_err motion_ask(struct motion_draft *d, const struct mending_field *f, const char *known)
+enum gz_err motion_ask(struct motion_writing *d, const struct mending_field *f, const char *known)
 {
     DEFER(buf_fini) struct buf wrong = {0};
     if (known != NULL && known[0] == 0) known = NULL;
@@ -98,17 +104,18 @@ enum gz_err motion_ask(struct motion_draft *d, const struct mending_field *f, co
 
 /* --- the basis -------------------------------------------------------------------------------- */
 
-void motion_rest_on(struct motion_draft *d, const char *what, json_t *value)
+void motion_rest_on(struct motion_writing *d, const char *what, json_t *value)
 {
     json_object_set_new(d->basis, what, value != NULL ? value : json_null());
 }
 
-enum gz_err motion_rest_on_payments(struct motion_draft *d, const json_t **payments)
+enum gz_err motion_read_payments(struct motion_writing *d)
 {
     const struct litigation                 *l = d->m->l;
     DEFER(loan_facts_fini) struct loan_facts f = {0};
     DEFER(loan_claim_fini) struct loan_claim c = {0};
     DEFER(json_unref) json_t                *list = json_array();
+    if (d->payments != NULL) return GZ_OK;
     TRY(loan_facts_read_unlimited(l->bank, l->db, json_member_bytes(d->m->life, "id"), &f));
     const enum gz_err counted = loan_claim_sort(&f, &c);
     if (counted != GZ_LIMIT) TRY(counted);
@@ -117,17 +124,23 @@ enum gz_err motion_rest_on_payments(struct motion_draft *d, const json_t **payme
         if (e->kind == LOAN_KIND_REPAYMENT && e->use == LOAN_USE_COUNTS)
             json_array_append_new(list, json_pack("[o, I]", json_day(date_of_days(e->day)),
                                                   (json_int_t)loan_sums_total(loan_sums_of(e))));
-    motion_rest_on(d, "还款记录", json_incref(list));
-    *payments = list;
+    d->payments = json_incref(list);
     return GZ_OK;
 }
 
-struct money motion_paid_since(const json_t *payments, const char *day)
+enum gz_err motion_rest_on_payments(struct motion_writing *d)
+{
+    TRY(motion_read_payments(d));
+    motion_rest_on(d, "还款记录", json_incref(d->payments));
+    return GZ_OK;
+}
+
+struct money motion_paid_since(const struct motion_writing *d, const char *day)
 {
     const json_t *payment;
     size_t        i;
     int64_t       sum = 0;
-    json_array_foreach(payments, i, payment)
+    json_array_foreach(d->payments, i, payment)
         if (strcmp(json_string_value(json_array_get(payment, 0)), day) >= 0)
             sum += json_integer_value(json_array_get(payment, 1));
     return money_of_fen(sum);
@@ -135,24 +148,24 @@ struct money motion_paid_since(const json_t *payments, const char *day)
 
 /* --- the text --------------------------------------------------------------------------------- */
 
-void motion_add_notice(struct motion_draft *d, json_t *sentence)
+void motion_add_notice(struct motion_writing *d, json_t *sentence)
 {
     json_array_append_new(json_object_get(d->text, "notices"), sentence);
 }
 
-void motion_add_figure(struct motion_draft *d, const char *name, json_t *before, json_t *after)
+void motion_add_figure(struct motion_writing *d, const char *name, json_t *before, json_t *after)
 {
     json_array_append_new(
         json_object_get(d->text, "figures"),
         json_pack("{s:s, s:o*, s:o}", "name", name, "before", before, "after", after));
 }
 
-void motion_set_line(struct motion_draft *d, const char *member, json_t *value)
+void motion_set_line(struct motion_writing *d, const char *member, json_t *value)
 {
     if (value != NULL) json_object_set_new(json_object_get(d->text, "line"), member, value);
 }
 
-enum gz_err motion_add_paper(struct motion_draft *d, const char *slot, json_t *paper)
+enum gz_err motion_add_paper(struct motion_writing *d, const char *slot, json_t *paper)
 {
     json_t     *papers = json_object_get(d->text, "papers");
     const char *title = json_member_str(paper, "title"), *end = json_member_str(paper, "foot");
@@ -167,7 +180,7 @@ enum gz_err motion_add_paper(struct motion_draft *d, const char *slot, json_t *p
     return (failed | json_array_append_new(papers, paper)) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-enum gz_err motion_fill_form(const struct motion_draft *d, const char *form, json_t *facts,
+enum gz_err motion_fill_form(const struct motion_writing *d, const char *form, json_t *facts,
                              json_t **out)
 {
     DEFER(json_unref) json_t *all = facts;
@@ -177,7 +190,7 @@ enum gz_err motion_fill_form(const struct motion_draft *d, const char *form, jso
     return kept_paper_of_form(form, all, out);
 }
 
-enum gz_err motion_add_letter(struct motion_draft *d, const char *slot, const char *form,
+enum gz_err motion_add_letter(struct motion_writing *d, const char *slot, const char *form,
                               json_t *facts)
 {
     json_t *paper = NULL;

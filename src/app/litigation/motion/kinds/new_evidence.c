@@ -1,0 +1,204 @@
+#include "app/litigation/motion/kinds/new_evidence.h"
+
+#include "app/litigation/filing/court_rules.h"
+#include "app/litigation/motion/kinds/kept_paper.h"
+#include "app/litigation/suit/cited_records.h"
+#include "app/litigation/suit/link_evidence.h"
+#include "app/loan/verify_evidence.h"
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "host/json_member.h"
+#include "host/json_path.h"
+#include "host/json_ref.h"
+#include "litigation/citation.h"
+
+enum { PUBLISH_WAIT_MS = 30000 };
+
+/* --- what is new ------------------------------------------------------------------------------ */
+
+static bool has_record(const json_t *had, struct bytes id)
+{
+    return json_object_getn(had, (const char *)id.p, id.n) != NULL;
+}
+
+/* With the records that its exhibits print; a calculation prints none. A new object. */
+static enum gz_err find_shown(const struct court_file *file, const struct loan_facts *f,
+                              json_t **out)
+{
+    *out = json_copy(file->had);
+    for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
+         r++) {
+        DEFER(cited_records_fini) struct cited_records cited = {0};
+        if (!has_record(file->had, r->id) ||
+            bytes_eq(loan_fact(f, r, "title"), BYTES_LIT(CALCULATION_TITLE)))
+            continue;
+        TRY(cited_records_find(f, r, &cited));
+        for (size_t i = 0; i < cited.n; i++)
+            json_object_setn_new(*out, (const char *)cited.rows[i]->id.p, cited.rows[i]->id.n,
+                                 json_true());
+    }
+    return GZ_OK;
+}
+
+static bool is_new_link(const struct loan_facts *f, const json_t *shown,
+                        const struct evidence_link *link)
+{
+    if (link->exhibit == NULL) return !has_record(shown, link->id);
+    for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
+         r++)
+        if (!has_record(shown, r->id) &&
+            citation_names(link->exhibit->records, (struct cited){r->id, r->seq}))
+            return true;
+    return false;
+}
+
+static enum gz_err link_new(const struct motion_writing *d, const struct litigation *l,
+                            const struct recounted_suit *r, enum new_calculation calculation,
+                            struct evidence_links **out)
+{
+    DEFER(json_unref) json_t *shown = NULL;
+    size_t                    n = 0;
+    TRY(find_shown(&d->file, &r->facts, &shown));
+    TRY(evidence_link(l, &r->facts, &r->claim, r->suit, out));
+    for (const struct evidence_link *link = (*out)->list; link < (*out)->list + (*out)->n; link++)
+        if (strcmp(link->kind, "calculation") == 0 ? calculation == WITH_CALCULATION
+                                                   : is_new_link(&r->facts, shown, link))
+            (*out)->list[n++] = *link;
+    (*out)->n = n;
+    return GZ_OK;
+}
+
+static json_t *link_json(const struct evidence_link *link)
+{
+    DEFER(json_unref) json_t *said = json_object();
+    json_member_set(said, "about", link->about);
+    json_member_set(said, "name", link->called);
+    json_member_set(said, "rests_on", link->exhibit != NULL ? link->exhibit->records : link->id);
+    if (link->called.n == 0)
+        json_object_set_new(said, "name",
+                            evidence_shown(link->kind, json_member_str(said, "about")));
+    return json_incref(said);
+}
+
+enum gz_err new_evidence_find(struct motion_writing *d, const struct recounted_suit *r,
+                              json_t **out)
+{
+    DEFER(evidence_links_free) struct evidence_links *links = NULL;
+    struct litigation                                 undrawn = *d->m->l;
+    undrawn.fonts = NULL;
+    TRY(link_new(d, &undrawn, r, WITHOUT_CALCULATION, &links));
+    *out = json_array();
+    for (size_t i = 0; i < links->n; i++) json_array_append_new(*out, link_json(&links->list[i]));
+    return GZ_OK;
+}
+
+/* --- fixing it -------------------------------------------------------------------------------- */
+
+static enum gz_err fit_links(struct motion_writing *d, const struct loan_facts *f,
+                             struct evidence_links *links)
+{
+    const struct litigation                       *l = d->m->l;
+    DEFER(court_feed_fini) struct court_feed       feed = {0};
+    DEFER(suit_findings_fini) struct suit_findings found = {0};
+    if (!l->has_court) return GZ_OK;
+    TRY(court_feed_get(l->db, &feed));
+    const uint64_t max = court_file_max(&feed, "name", json_member_bytes(d->file.parties, "court"));
+    TRY(evidence_links_fit(l, f, max, links, &found));
+    for (size_t i = 0; i < json_array_size(found.list); i++)
+        motion_add_notice(d, json_string(json_member_str(json_array_get(found.list, i), "words")));
+    return GZ_OK;
+}
+
+static bool is_linked(const struct evidence_links *links, const struct exhibit *e)
+{
+    for (size_t i = 0; i < links->n; i++)
+        if (links->list[i].exhibit == e) return true;
+    return false;
+}
+
+/* Only those that go to the court become records. */
+static enum gz_err record_linked(struct motion_writing *d, const struct loan_facts *f,
+                                 struct evidence_links *links)
+{
+    const struct litigation *l = d->m->l;
+    struct exhibit           chosen[EVIDENCE_EXHIBITS_MAX]; /* borrowed */
+    size_t                   n = 0;
+    for (size_t i = 0; i < links->exhibits_n; i++)
+        if (is_linked(links, &links->exhibits[i])) chosen[n++] = links->exhibits[i];
+    if (n == 0) return GZ_OK;
+    TRY(exhibits_record(l->bank, l->db, f, d->m->suit->reference, chosen, n, d->why));
+    l->recorded(l->ctx);
+    for (size_t i = 0, k = 0; i < links->exhibits_n; i++)
+        if (is_linked(links, &links->exhibits[i]))
+            memcpy(links->exhibits[i].id, chosen[k++].id, sizeof chosen->id);
+    const enum gz_err e = exhibits_wait(l, chosen, n, PUBLISH_WAIT_MS);
+    return e == GZ_BUSY ? motion_refuse(d, e, exhibits_late(l)) : e;
+}
+
+/* --- its list --------------------------------------------------------------------------------- */
+
+enum { LIST_NUMBER, LIST_NAME, LIST_SOURCE, LIST_PROVES };
+
+/* row: of the list, where it gets its number. */
+static enum gz_err add_line_item(struct motion_writing *d, const json_t *item, json_t *row,
+                                 json_t *line)
+{
+    const struct litigation         *l = d->m->l;
+    DEFER(wiped_buf_fini) struct buf original = {0};
+    char                             sm3[2 * HASH_SIZE + 1];
+    const json_int_t                 number =
+        court_file_next_number(d->file.evidence) + (json_int_t)json_array_size(line);
+    if (!json_member_is(item, "check", "一致")) {
+        TRY(buf_add_all(d->why, json_string_value(json_array_get(row, LIST_NAME)),
+                        "核验不一致：请停用这一份，从原系统重新取得"));
+        return GZ_CONFLICT;
+    }
+    TRY(evidence_original(l->bank, l->db, json_member_bytes(item, "id"), &original));
+    const struct hash digest = hash_of(SUITE_GM, buf_bytes(&original));
+    text_to_hex(BYTES_OF(digest.b), sm3);
+    json_array_set_new(row, LIST_NUMBER, json_sprintf("%lld", (long long)number));
+    json_t *added = json_pack(
+        "{s:I, s:O, s:O, s:O, s:s, s:O}", "number", number, "name", json_array_get(row, LIST_NAME),
+        "source", json_array_get(row, LIST_SOURCE), "proves", json_array_get(row, LIST_PROVES),
+        "sm3", sm3, "id", json_object_get(item, "id"));
+    return json_array_append_new(line, added) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* items stand in the order of a list already. */
+static enum gz_err add_list(struct motion_writing *d, const json_t *suit, json_t *items,
+                            const json_t *remarks)
+{
+    DEFER(json_unref) json_t *listed = json_copy((json_t *)(uintptr_t)suit), *line = json_array();
+    DEFER(json_unref) json_t *list = NULL, *head = NULL;
+    json_object_set(listed, "evidence", items);
+    const enum gz_err e = kept_paper_of_suit(listed, PAPER_EVIDENCE, &list);
+    if (e == GZ_MALFORMED)
+        return motion_refuse(d, GZ_CONFLICT,
+                             "案件的信息不全，做不出证据清单：请先在“当事人”里补填");
+    TRY(e);
+    TRY(motion_fill_form(d, "forms/motion-evidence", json_pack("{s:O*}", "reasons", remarks),
+                         &head));
+    json_object_set(list, "title", json_object_get(head, "title"));
+    json_object_set(list, "head", json_object_get(head, "head"));
+    for (size_t i = 0; i < json_array_size(items); i++)
+        TRY(add_line_item(d, json_array_get(items, i),
+                          json_array_get(json_object_get(list, "rows"), i), line));
+    motion_set_line(d, "evidence", json_incref(line));
+    return motion_add_paper(d, "evidence_list", json_incref(list));
+}
+
+enum gz_err new_evidence_add(struct motion_writing *d, const struct recounted_suit *r,
+                             enum new_calculation calculation, const json_t *remarks)
+{
+    const struct litigation                          *l = d->m->l;
+    DEFER(evidence_links_free) struct evidence_links *links = NULL;
+    DEFER(json_unref) json_t                         *items = NULL;
+    TRY(link_new(d, l, r, calculation, &links));
+    for (size_t i = 0; r->is_cleared && i < links->n; i++)
+        if (strcmp(links->list[i].kind, "repayment") == 0 && links->list[i].exhibit != NULL)
+            links->list[i].proves = BYTES_LIT("借款本息已经还清");
+    TRY(fit_links(d, &r->facts, links));
+    TRY(record_linked(d, &r->facts, links));
+    TRY(evidence_list(l->bank, l->db, r->facts.matter, links, &items));
+    return json_array_size(items) == 0 ? GZ_OK : add_list(d, r->suit, items, remarks);
+}

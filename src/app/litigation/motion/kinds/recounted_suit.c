@@ -1,0 +1,231 @@
+#include "app/litigation/motion/kinds/recounted_suit.h"
+
+#include <stdio.h>
+
+#include "app/litigation/brought/loan_collected.h"
+#include "app/litigation/suit/compose_suit.h"
+#include "app/litigation/suit/exhibit.h"
+#include "app/litigation/suit/judge_suit.h"
+#include "app/litigation/suit/loan_findings.h"
+#include "app/litigation/suit/mendings.h"
+#include "app/litigation/suit/suit_settings.h"
+#include "host/json_member.h"
+#include "host/json_path.h"
+#include "host/json_ref.h"
+#include "litigation/input_value.h"
+
+enum { SIGNING_WAIT_MS = 15000 };
+
+void recounted_suit_fini(struct recounted_suit *r)
+{
+    json_decref(r->suit);
+    loan_claim_fini(&r->claim);
+    loan_facts_fini(&r->facts);
+    *r = (struct recounted_suit){0};
+}
+
+/* What is wrong with the loan is no fault of who asks. */
+static enum gz_err as_conflict(enum gz_err e)
+{
+    return e == GZ_MISSING || e == GZ_MALFORMED || e == GZ_LIMIT ? GZ_CONFLICT : e;
+}
+
+/* --- what the first draft was told for itself alone ------------------------------------------- */
+
+/* Those of the suit, with what was mended since. A new array. */
+static json_t *costs_now(const struct court_file *file, const json_t *mendings)
+{
+    DEFER(json_unref) json_t *later = json_array();
+    json_t                   *mending;
+    size_t                    i;
+    json_array_foreach(mendings, i, mending)
+        if (json_integer_value(json_object_get(mending, "id")) > file->mended)
+            json_array_append(later, mending);
+    return mendings_costs(later, json_path_get(file->sent, "claim/costs"));
+}
+
+/* One whom the loan does not know was named for that draft, and nobody has left him out since. */
+static void keep_defendants(const struct loan_facts *f, const json_t *sent, const json_t *liable,
+                            json_t *defendants)
+{
+    json_t *before;
+    size_t  i;
+    json_array_foreach(sent, i, before) {
+        const char  *key = defendant_key(before);
+        const size_t place = defendant_find(f, defendants, key);
+        if (place < json_array_size(defendants))
+            json_object_update_missing(json_array_get(defendants, place), before);
+        else if (defendant_find(f, liable, key) == json_array_size(liable))
+            json_array_append(defendants, before);
+    }
+}
+
+static void keep_as_sent(const json_t *sent, json_t *suit)
+{
+    static const char *const members[] = {"collateral", "preserved"};
+    json_object_update_missing(json_object_get(suit, "contract"),
+                               json_object_get(sent, "contract"));
+    for (size_t i = 0; i < COUNT_OF(members); i++)
+        if (json_object_get(suit, members[i]) == NULL && json_object_get(sent, members[i]) != NULL)
+            json_object_set(suit, members[i], json_object_get(sent, members[i]));
+    if (json_object_get(sent, "form") == NULL) return; /* it was taken over from the court */
+    json_object_set(suit, "form", json_object_get(sent, "form"));
+    json_object_set(suit, "plaintiff", json_object_get(sent, "plaintiff"));
+}
+
+/* --- nothing but costs ------------------------------------------------------------------------ */
+
+static void clear_sums(json_t *sums, const char *also)
+{
+    const char *const members[] = {"principal", "interest", "penalty", "compound", also};
+    for (size_t i = 0; i < COUNT_OF(members); i++)
+        json_object_set_new(sums, members[i], json_money(money_of_fen(0)));
+}
+
+/* The books take no payment for costs, so all of them are open. */
+static void set_cost_steps(json_t *result, const json_t *costs)
+{
+    json_t *steps =
+        json_pack("[{s:s, s:i, s:s}]", "kind", "principal", "note", 1, "amount", "0.00");
+    const json_t *cost;
+    size_t        i;
+    int64_t       sum = 0;
+    json_array_foreach(costs, i, cost) {
+        struct money amount = {0};
+        (void)input_money_decode(json_member_bytes(cost, "amount"), &amount);
+        sum += money_fen(amount);
+        json_array_append_new(steps, json_pack("{s:s, s:s, s:o}", "kind", "cost", "name",
+                                               json_member_str(cost, "name"), "amount",
+                                               json_money(amount)));
+    }
+    json_object_set_new(result, "steps", steps);
+    json_object_set_new(result, "costs", json_money(money_of_fen(sum)));
+    json_object_set_new(result, "total", json_money(money_of_fen(sum)));
+}
+
+/* No claim can be calculated of nothing, so the one that was sent is emptied. */
+static void set_cleared_claim(const json_t *sent, const json_t *costs, struct date cutoff,
+                              json_t *suit)
+{
+    static const char *const members[] = {"notes", "claim", "result", "overdue_since"};
+    json_t                  *note;
+    size_t                   i;
+    for (i = 0; i < COUNT_OF(members); i++)
+        json_object_set_new(suit, members[i], json_deep_copy(json_object_get(sent, members[i])));
+    json_t *result = json_object_get(suit, "result");
+    json_object_set_new(json_object_get(suit, "claim"), "cutoff", json_day(cutoff));
+    json_object_del(result, "warnings");
+    clear_sums(result, "total");
+    set_cost_steps(result, costs);
+    json_array_foreach(json_object_get(result, "notes"), i, note) clear_sums(note, "overdue");
+    json_array_foreach(json_object_get(suit, "notes"), i, note)
+        json_object_set(json_object_get(note, "paid"), "principal",
+                        json_object_get(note, "amount"));
+}
+
+/* --- the suit --------------------------------------------------------------------------------- */
+
+static enum gz_err compose_recounted(struct motion_writing *d, const json_t *mendings,
+                                     struct recounted_suit *r)
+{
+    const struct litigation  *l = d->m->l;
+    DEFER(json_unref) json_t *collected = NULL, *liable = NULL;
+    DEFER(json_unref) json_t *sent = json_deep_copy(d->file.sent);
+    TRY(loan_collected(l, &r->facts, &collected));
+    TRY(suit_compose(&r->facts, &r->claim, l->settings, collected,
+                     &(struct suit_answers){.mendings = mendings}, d->day, &r->suit, d->why));
+    TRY(suit_compose_liable(&r->facts, l->settings, collected, mendings, &liable));
+    keep_defendants(&r->facts, json_object_get(sent, "defendants"),
+                    json_object_get(liable, "defendants"), json_object_get(r->suit, "defendants"));
+    keep_as_sent(sent, r->suit);
+    json_object_set(r->suit, "court", json_object_get(d->file.parties, "court"));
+    return GZ_OK;
+}
+
+static enum gz_err count_recounted(struct motion_writing *d, struct date cutoff,
+                                   struct recounted_suit *r)
+{
+    const struct litigation  *l = d->m->l;
+    DEFER(json_unref) json_t *mendings = NULL;
+    const char               *sentence = "";
+    enum gz_err e = loan_facts_read_all(l->bank, l->db, false, json_member_bytes(d->m->life, "id"),
+                                        &r->facts, &sentence);
+    if (e == GZ_OK)
+        e = loan_claim_count(&r->facts, suit_settings_terms(l->settings, &r->facts), cutoff,
+                             &r->claim);
+    if (e == GZ_LIMIT) sentence = "记录或借据过多，不能重新计算：请自己写好申请书，交到法院";
+    if (e != GZ_OK) return motion_refuse(d, e, sentence);
+    TRY(mendings_read(l->bank, l->db, r->facts.matter_id, &mendings));
+    DEFER(json_unref) json_t *costs = costs_now(&d->file, mendings);
+    TRY(loan_claim_narrow(&r->claim, json_object_get(d->file.claim, "subject"), costs, d->why));
+    TRY(compose_recounted(d, mendings, r));
+    r->is_cleared = r->claim.notes_n == 0;
+    if (r->is_cleared) set_cleared_claim(d->file.sent, costs, cutoff, r->suit);
+    return GZ_OK;
+}
+
+enum gz_err suit_recount_until(struct motion_writing *d, struct date cutoff,
+                               struct recounted_suit *out)
+{
+    DEFER(recounted_suit_fini) struct recounted_suit r = {0};
+    TRY(as_conflict(count_recounted(d, cutoff, &r)));
+    *out = r;
+    r = (struct recounted_suit){0};
+    return GZ_OK;
+}
+
+enum gz_err suit_recount(struct motion_writing *d, struct recounted_suit *out)
+{
+    char day[DATE_TEXT_SIZE];
+    TRY(motion_read_payments(d));
+    const bool is_paid = money_fen(motion_paid_since(d, date_encode(d->day, day))) > 0;
+    return suit_recount_until(d, date_of_days(date_to_days(d->day) + is_paid), out);
+}
+
+/* The log publishes in its order, so the newest record is the last to come. */
+enum gz_err suit_recount_signed(struct motion_writing *d, struct recounted_suit *out)
+{
+    TRY(suit_recount(d, out));
+    const struct voucher_record *last = &out->facts.rows.records[out->facts.rows.records_n - 1];
+    struct exhibit               newest = {0};
+    if (out->facts.rows.unpublished == 0) return GZ_OK;
+    (void)snprintf(newest.id, sizeof newest.id, "%.*s", (int)last->id.n, (const char *)last->id.p);
+    const enum gz_err e = exhibits_wait(d->m->l, &newest, 1, SIGNING_WAIT_MS);
+    if (e != GZ_BUSY) TRY(e);
+    recounted_suit_fini(out);
+    TRY(suit_recount(d, out));
+    return out->facts.rows.unpublished == 0 ? GZ_OK
+                                            : motion_refuse(d, GZ_BUSY, exhibits_late(d->m->l));
+}
+
+/* --- what speaks against it ------------------------------------------------------------------- */
+
+static bool is_of_other_note(const struct motion_writing *d, const json_t *finding)
+{
+    const struct bytes note = json_member_bytes(finding, "note");
+    return note.n > 0 && !court_file_has_note(&d->file, note);
+}
+
+enum gz_err recounted_suit_judge(struct motion_writing *d, const struct recounted_suit *r,
+                                 json_t **notices)
+{
+    DEFER(suit_findings_fini) struct suit_findings found = {0};
+    DEFER(json_unref) json_t                      *told = json_array();
+    const json_t                                  *row;
+    size_t                                         i;
+    TRY(loan_findings_add(&r->claim, r->suit, &found));
+    if (!r->is_cleared) TRY(suit_judge(r->suit, true, &found));
+    json_array_foreach(found.list, i, row) {
+        const enum finding_level level = finding_level_of(row);
+        if (level == FINDING_FIXED || finding_is(row, FINDING_SCREEN_NOT_OVERDUE) ||
+            is_of_other_note(d, row))
+            continue;
+        if (level == FINDING_STOP && finding_row(finding_of(row))->who != FINDING_BY_PERSON) {
+            TRY(buf_add_all(d->why, "不能重新计算：", json_member_str(row, "words")));
+            return GZ_CONFLICT;
+        }
+        json_array_append(told, json_object_get(row, level == FINDING_STOP ? "reason" : "words"));
+    }
+    *notices = json_incref(told);
+    return GZ_OK;
+}
