@@ -17,6 +17,7 @@ enum {
     ROBOTS = SOCKET | AT_ROBOT_SOCKET,
 };
 #define A_FILING "/api/filings/{organisation}/{reference}"
+#define A_CASE   "/api/cases/{organisation}/{reference}"
 
 const struct route route_table[] = {
     /* The bank's pages and the courts'. */
@@ -163,6 +164,7 @@ const struct route route_table[] = {
     {DESK, "POST " A_FILING "/acts:correct", ACT_DESK_CORRECT, ASKS_ROLE_WORDS},
     {DESK, "POST " A_FILING "/acts:enter", ACT_DESK_ENTER, ASKS_ROLE_WORDS},
     {DESK, "POST " A_FILING "/acts:reject", ACT_DESK_ENTER, ASKS_ROLE_WORDS},
+    {DESK, "POST " A_FILING "/acts:register", ACT_DESK_ENTER, ASKS_ROLE_WORDS},
     {DESK, "POST " A_FILING "/acts:uphold", ACT_DESK_RULE, ASKS_ROLE_WORDS},
     {DESK, "POST " A_FILING "/acts:dismiss", ACT_DESK_RULE, ASKS_ROLE_WORDS},
     {DESK, "POST " A_FILING "/acts:grant", ACT_DESK_RULE, ASKS_ROLE_WORDS},
@@ -171,6 +173,9 @@ const struct route route_table[] = {
     {DESK, "POST " A_FILING "/acts:deem-withdrawn", ACT_DESK_RULE, ASKS_ROLE_WORDS},
     {DESK, "POST " A_FILING "/acts", ACT_DESK_DECIDE, ASKS_ROLE_WORDS},
     {DESK, "POST " A_FILING "/corrections", ACT_DESK_CORRECT, ASKS_ROLE_WORDS},
+    {DESK, "GET /api/cases", ACT_DESK_READ, ASKS_ROLE},
+    {DESK, "GET " A_CASE, ACT_DESK_READ, ASKS_ROLE},
+    {DESK, "POST " A_CASE "/docket", ACT_DESK_ENTER, ASKS_ROLE_WORDS},
     {DESK, "POST /api/notices", ACT_DESK_DECIDE, ASKS_ROLE},
     {DESK, "POST /api/rulings", ACT_DESK_RULE, ASKS_ROLE},
 
@@ -253,6 +258,7 @@ const struct route route_table[] = {
     /* The courts' socket. */
     {COURT, "POST /control/court:list", ACT_DESK_READ, ASKS_NAME},
     {COURT, "POST /control/court:show", ACT_DESK_READ, ASKS_NAME},
+    {COURT, "POST /control/court:case", ACT_DESK_READ, ASKS_NAME},
     {COURT, "POST /control/court:chain", ACT_DESK_READ, ASKS_NAME},
     {COURT, "POST /control/court:accept", ACT_DESK_DECIDE, ASKS_ROLE_WORDS},
     {COURT, "POST /control/court:supplement", ACT_DESK_DECIDE, ASKS_ROLE_WORDS},
@@ -262,6 +268,8 @@ const struct route route_table[] = {
     {COURT, "POST /control/court:correct", ACT_DESK_CORRECT, ASKS_ROLE_WORDS},
     {COURT, "POST /control/court:enter", ACT_DESK_ENTER, ASKS_ROLE_WORDS},
     {COURT, "POST /control/court:reject", ACT_DESK_ENTER, ASKS_ROLE_WORDS},
+    {COURT, "POST /control/court:register", ACT_DESK_ENTER, ASKS_ROLE_WORDS},
+    {COURT, "POST /control/court:docket", ACT_DESK_ENTER, ASKS_ROLE_WORDS},
     {COURT, "POST /control/court:uphold", ACT_DESK_RULE, ASKS_ROLE_WORDS},
     {COURT, "POST /control/court:dismiss", ACT_DESK_RULE, ASKS_ROLE_WORDS},
     {COURT, "POST /control/court:grant", ACT_DESK_RULE, ASKS_ROLE_WORDS},

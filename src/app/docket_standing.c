@@ -50,6 +50,13 @@ json_t *docket_standing(const json_t *docket)
     return standing;
 }
 
+bool docket_stands(const json_t *standing, const json_t *entry)
+{
+    for (size_t i = 0; i < json_array_size(standing); i++)
+        if (json_array_get(standing, i) == entry) return true;
+    return false;
+}
+
 json_t *docket_strike_members(const json_t *entry)
 {
     return json_pack("{s:s, s:s, s:s, s:O*, s:O*}", "result", json_member_str(entry, "code"),

@@ -9,6 +9,8 @@
 
 /* The entries that stand, without the strikes. A new list of the same objects; NULL: no memory. */
 json_t *docket_standing(const json_t *docket);
+/* Is this very object of the docket among them? */
+bool    docket_stands(const json_t *standing, const json_t *entry);
 /* The members by which a strike names this entry. A new reference; NULL: no memory. */
 json_t *docket_strike_members(const json_t *entry);
 

@@ -77,7 +77,15 @@ const char *docket_entry_words(const json_t *labels, const json_t *entry)
     const char *code = json_string_value(json_object_get(entry, "code"));
     const char *words =
         court_correction_words(code, json_string_value(json_object_get(entry, "result")));
+    if (json_member_is(entry, "by", "filer") && json_member_is(entry, "code", "enforcement"))
+        return "申请执行";
     return words != NULL ? words : docket_words(labels, code);
+}
+
+const char *docket_result_words(const char *result)
+{
+    const char *words = words_of_code(results, COUNT_OF(results), result);
+    return words != NULL ? words : "";
 }
 
 /* --- what an entry says besides --------------------------------------------------------------- */

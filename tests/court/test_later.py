@@ -2,10 +2,13 @@
 """After the case number: later filings, what clerk and judge make of them, and what they enter
 that the case system does not bring."""
 import json
+import sqlite3
+from datetime import datetime, timedelta, timezone
 
 from court_client import COURT, PDF, ROOT, Checks, Platform, document, party, sm3, suit
 from test_desk import CaseSystem, Desk, until
 from test_request import RULING, behave, status
+from case_news import tell  # isort: skip (court_client finds tests/e2e)
 
 check = Checks()
 SLOTS = {"amendment": "amendment_request", "evidence": "evidence_list", "appeal": "appeal_petition",
@@ -16,6 +19,10 @@ SURETY = party("defendant", "92379999MA00000034", name="晨露花店")
 HEIR = party("defendant", "92379999MA00000042", name="双桥餐饮店")
 THINGS = [{"number": 1, "name": "尾号 1234 的账户", "kind": "deposit"},
           {"number": 2, "name": "一辆货车", "kind": "movable", "is_renewal": False}]
+
+
+def day(ahead):
+    return str(datetime.now(timezone(timedelta(hours=8))).date() + timedelta(ahead))
 
 
 def item(number):
@@ -42,6 +49,19 @@ class Case:
         self.count += 1
         return {"reference": f"{self.reference}-M{self.count}", "court": COURT,
                 "about": self.reference}
+
+    def enter(self, who, code, *more, **members):
+        """Is it taken?"""
+        said = [word for name, value in members.items() for word in ("--set", f"{name}={value}")]
+        return self.desk.act(who, "docket", self.reference, "--code", code, *said, *more) != 1
+
+    def page(self, who="judge"):
+        return self.desk.act(who, "case", self.reference)
+
+    def listed(self, who):
+        groups = self.desk.act(who, "list", "cases")
+        return [(group, row["next"]) for group in ("decide", "hearing", "others")
+                for row in groups[group]["rows"] if row["reference"] == self.reference]
 
     def ask(self, kind, **members):
         """The status of a later filing, or the codes of its defects."""
@@ -81,14 +101,104 @@ def before_the_decision(case, ruling):
                        evidence=[item(3)])
     check("an amendment waits, and changes nothing yet", amended["state"] == "received"
           and len(case.status()["evidence"]) == 2 and not case.codes("joined", "dropped"))
+    check("the judge sees what it would change", [tuple(c.values()) for c in
+          case.page()["requests"][0]["changes"]] == [("标的额", "530978.61", "400000.00"),
+          ("被告", "晨露花店", ""), ("被告", "", "双桥餐饮店")], case.page()["requests"][0])
+    check("no clerk grants it", case.desk.act("clerk", "register", amended["reference"]) == 1)
     case.desk.act("judge", "grant", amended["reference"], "--ruling", ruling)
     check("granted, it shifts nobody's place", len(case.status()["evidence"]) == 3
           and case.codes("joined", "dropped") == [("dropped", 3), ("joined", 4)], case.status())
+    refused = case.ask("amendment", amount="1.00")
+    case.desk.act("judge", "refuse", refused["reference"], "--ruling", ruling)
+    page = case.page()
+    check("the desk shows the granted one, and not the refused",
+          (page["amount"], page["defendants"]) == ("400000.00", ["恒润五金店", "双桥餐饮店"]), page)
+
+
+def preserved(case, ruling):
+    asked = case.ask("preservation", amount="400000.00", things=THINGS)
+    check("a preservation waits for the judge", case.listed("judge")[0][0] == "decide"
+          and [group for group, _ in case.listed("clerk")] == ["others"], case.listed("clerk"))
+    case.desk.act("judge", "grant", asked["reference"], "--ruling", ruling)
+    check("a freeze has its end", not case.enter("clerk", "preserved", thing=1, result="deposit")
+          and case.enter("clerk", "preserved", thing=1, result="deposit", until=day(364)))
+    check("the other thing is still to be frozen", [(t.get("until"), t["is_open"]) for t in
+          case.page()["requests"][0]["things"]][1:] == [(None, True)])
+
+
+def entered(case, cases):
+    before = case.status()
+    check("what cannot be is refused, and leaves nothing", not any([
+        case.enter("clerk", "served", "--on", day(2), party=2),
+        case.enter("clerk", "served", party=3), case.enter("clerk", "decision_served", party=2),
+        case.enter("other", "served", party=2), case.enter("clerk", "withdrawn")])
+        and case.status() == before)
+    on = day(0)
+    case.enter("clerk", "served", "--on", on, "--text", "恒润五金店签收", party=2)
+    check("an entry names nobody", case.status()["docket"][-1]["text"] == "被告一签收")
+    tell(cases.port, case.number, "送达", on=on, who="恒润五金店")
+    tell(cases.port, case.number, "送达", on=on, who="双桥餐饮店")
+    until(lambda: ("served", 4) in case.codes("served"))
+    check("told before or after, a step stands once",
+          not case.enter("clerk", "served", "--on", on, party=4)
+          and case.codes("served") == [("served", 2), ("served", 4)], case.status())
+    case.enter("clerk", "hearing", "--on", day(20), time="09:30", room="第三法庭")
+    check("a hearing is listed", case.listed("judge") == [("hearing", "第三法庭")])
+    case.enter("clerk", "assigned", judge="另一位")
+    check("but not for another judge", not case.listed("judge") and case.listed("clerk"))
+    place = len(case.status()["docket"])
+    check("a strike has its reason, and is made once", [
+        case.enter("clerk", "struck", "--entry", place, *text)
+        for text in ([], ["--text", "分错了"], ["--text", "分错了"])] == [False, True, False])
+    check("and what is struck counts no more", case.listed("judge"))
+
+
+def recorded_decisions(chain):
+    with sqlite3.connect(chain.place / "platform/court.sqlite") as db:
+        return db.execute("SELECT count(*) FROM record WHERE kind = 'court.decision'").fetchone()[0]
+
+
+def after_the_judgment(chain, case, ruling):
+    judgment = ("decision", "--days", "10", "--set", "result=judgment")
+    check("a judgment is the judge's, with its paper", [
+        case.enter("clerk", *judgment, "--file", ruling), case.enter("judge", *judgment),
+        case.enter("judge", *judgment, "--file", ruling)] == [False, False, True])
+    check("it is a record of the court", recorded_decisions(chain) == 1)
+    check("now an amendment is too late", case.ask("amendment") == ["too_late"])
+    for place in (1, 2):
+        case.enter("clerk", "decision_served", party=place)
+    check("it is not in force while one lacks it", not case.enter("judge", "effective")
+          and case.page()["heading"] == "判决还没有生效：双桥餐饮店没有收到")
+    case.enter("clerk", "decision_served", party=4)
+    check("nor before its day", case.page()["decision"]["force_on"] > day(15)
+          and not case.enter("judge", "effective"))
+    first = case.ask("appeal")
+    check("an appeal is the plaintiff's, and holds the judgment up", case.codes("appeal")
+          == [("appeal", 1)] and case.page()["decision"]["stage"] == "appealed")
+    case.desk.act("judge", "refuse", first["reference"], "--ruling", ruling)
+    check("unless it is refused", case.page()["decision"]["stage"] == "computed")
+    second = case.ask("appeal", amount="1000.00")
+    check("a clerk registers one", case.desk.act("clerk", "register", second["reference"])["state"]
+          == "accepted")
+    case.enter("clerk", "appeal_decision")
+    for place in (1, 2, 4):
+        case.enter("clerk", "final_served", party=place)
+    check("the judge confirms the day of force", not case.enter("clerk", "effective")
+          and case.enter("judge", "effective") and case.status()["state"] == "concluded"
+          and case.status()["docket"][-1]["until"] > day(8), case.status())
+    early = case.ask("enforcement", amount="400000.00")
+    check("an enforcement out of its time is taken, and left to the judge",
+          "履行期" in case.page()["requests"][0]["late"]
+          and case.desk.act("clerk", "register", early["reference"]) == 1
+          and case.desk.act("judge", "register", early["reference"])["state"] == "accepted")
+    case.enter("clerk", "enforcement_ended", result="paid")
+    check("paid, the case is done", not case.listed("judge")
+          and case.ask("enforcement", amount="1.00") == ["too_late"])
 
 
 def main():
     with Platform() as chain:
-        CaseSystem(chain, 2)
+        cases = CaseSystem(chain, 2)
         behave(chain, court_step_s=0)
         older_rules(chain)
         chain.start_all()
@@ -97,6 +207,9 @@ def main():
         ruling.write_bytes(RULING)
         case = Case(filer, desk, "L1", SHOP, SURETY)
         before_the_decision(case, ruling)
+        preserved(case, ruling)
+        entered(case, cases)
+        after_the_judgment(chain, case, ruling)
         chain.kill("cases")
         check("it stops when asked", set(chain.stop_all()) == {0})
     check.finish()

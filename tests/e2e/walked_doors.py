@@ -69,7 +69,8 @@ LISTS = {"GET /api/intake/batches", "GET /api/today", "GET /api/suits", "GET /ap
          "GET /api/notices", "GET /api/motions",
          "GET /api/counts", "GET /api/inbox", "POST /control/court:list"}
 # Lists that are empty for everybody here, and what a filer hands in anew.
-WITHOUT_THING = {"GET /api/transfers", "GET /api/chain", "POST /control/court:chain",
+WITHOUT_THING = {"GET /api/cases",
+                 "GET /api/transfers", "GET /api/chain", "POST /control/court:chain",
                  "POST /api/import", "POST /v1/check", "POST /v1/filings", "GET /v1/filings",
                  "PUT /v1/files/{sm3*}", "GET /v1/files/{sm3*}", "GET /api/intake/strays",
                  "GET /api/today/colleagues", "POST /api/today/hand", "POST /api/today/seen",

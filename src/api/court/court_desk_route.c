@@ -3,8 +3,11 @@
 #include <stdlib.h>
 
 #include "api/person_request.h"
+#include "app/court/case_list.h"
+#include "app/court/case_page.h"
 #include "app/court/court_desk.h"
 #include "app/court/desk_review.h"
+#include "app/court/docket_by_hand.h"
 #include "app/court/told_entries.h"
 #include "app/court/unfiled_cases.h"
 #include "base/beijing.h"
@@ -35,6 +38,7 @@ static enum gz_err read_order(const json_t *request, struct desk_order *o, struc
                              .case_number = request_text(request, "case"),
                              .changes = json_object_get(request, "changes"),
                              .is_for_judge = json_is_true(json_object_get(request, "judge"))};
+    o->said = json_object_get(request, "said");
     const json_int_t days = json_integer_value(json_object_get(request, "days"));
     if (days < 0 || days > DESK_DAYS_MAX || json_array_size(reasons) > DESK_REASONS_MAX)
         return GZ_MALFORMED;
@@ -57,7 +61,8 @@ enum gz_err court_desk_run(struct court_desk_site *s, struct court_desk *d,
 {
     DEFER(filing_row_fini) struct filing_row f = {0};
     const bool is_told = strcmp(o->act, "enter") == 0 || strcmp(o->act, "reject") == 0;
-    TRY(is_told ? told_entry_decide(d, o, &f, why) : desk_act(d, o, &f, why));
+    if (strcmp(o->act, "docket") == 0) TRY(docket_by_hand(d, o, &f, why));
+    else TRY(is_told ? told_entry_decide(d, o, &f, why) : desk_act(d, o, &f, why));
     s->court->changed(s->court->ctx);
     s->approved(s->ctx);
     *answer = json_loadb((const char *)f.status.p, f.status.n, 0, NULL);
@@ -110,14 +115,16 @@ static enum gz_err run_request(struct court_desk_site *s, const struct route *ro
                                const json_t *request, json_t **answer, struct buf *why)
 {
     DB_SESSION(db, s->court->records->pool);
-    struct court_desk                   d = {.court = s->court, .db = db, .now = clock_now()};
-    const struct bytes                  act = request_text(request, "act");
-    enum court_state                    state;
+    struct court_desk  d = {.court = s->court, .db = db, .now = clock_now()};
+    const struct bytes act = request_text(request, "act");
+    enum court_state   state;
     TRY(admit_request(s, route, request, &d, why));
     if (bytes_eq(act, BYTES_LIT("show"))) {
         TRY(desk_show(&d, request_text(request, "reference"), answer, why));
         return desk_review_checks(&d, request_text(request, "reference"), *answer, why);
     }
+    if (bytes_eq(act, BYTES_LIT("case")))
+        return case_page(&d, request_text(request, "reference"), answer, why);
     if (bytes_eq(act, BYTES_LIT("chain"))) return court_chain_state(s, &d.permit, answer);
     if (!bytes_eq(act, BYTES_LIT("list"))) {
         TURN_TAKE(s->turn);
@@ -125,6 +132,7 @@ static enum gz_err run_request(struct court_desk_site *s, const struct route *ro
     }
     if (bytes_eq(request_text(request, "state"), BYTES_LIT("notice")))
         return desk_list_unnoticed(&d, answer);
+    if (bytes_eq(request_text(request, "state"), BYTES_LIT("cases"))) return case_list(&d, answer);
     if (bytes_eq(request_text(request, "state"), BYTES_LIT("told")))
         return told_entries_filings(&d, answer);
     if (read_state(request_text(request, "state"), &state) == GZ_OK)

@@ -3,10 +3,14 @@
 #include <stdlib.h>
 
 #include "api/court/court_desk_route.h"
+#include "api/page_form.h"
 #include "api/paper_limit.h"
+#include "app/court/case_list.h"
+#include "app/court/case_page.h"
 #include "app/court/desk_inbox.h"
 #include "app/court/desk_review.h"
 #include "base/text.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "app/court/desk_trail.h"
 #include "host/turn.h"
@@ -26,7 +30,7 @@ static struct court_desk desk_of(const struct court_desk_site *s, struct db *db,
 
 static enum gz_err get_counts(void *ctx, struct page_call *call, json_t **answer)
 {
-    struct court_desk_site             *s = ctx;
+    struct court_desk_site *s = ctx;
     DB_SESSION(db, s->court->records->pool);
     const struct court_desk d = desk_of(s, db, call);
     return desk_counts(&d, answer);
@@ -34,12 +38,12 @@ static enum gz_err get_counts(void *ctx, struct page_call *call, json_t **answer
 
 static enum gz_err get_inbox(void *ctx, struct page_call *call, json_t **answer)
 {
-    struct court_desk_site             *s = ctx;
+    struct court_desk_site *s = ctx;
     DB_SESSION(db, s->court->records->pool);
-    const struct court_desk             d = desk_of(s, db, call);
-    const char                         *view = http_query(call->request, "view");
-    const char                         *text = http_query(call->request, "q");
-    struct desk_search                  search = {.view = VIEWS};
+    const struct court_desk d = desk_of(s, db, call);
+    const char             *view = http_query(call->request, "view");
+    const char             *text = http_query(call->request, "q");
+    struct desk_search      search = {.view = VIEWS};
     (void)answer;
     if (text != NULL) search.text = bytes_str(text);
     if (view != NULL && desk_view_of_name(view, &search.view) != GZ_OK) {
@@ -54,11 +58,11 @@ static enum gz_err get_inbox(void *ctx, struct page_call *call, json_t **answer)
 
 static enum gz_err get_transfers(void *ctx, struct page_call *call, json_t **answer)
 {
-    struct court_desk_site             *s = ctx;
+    struct court_desk_site *s = ctx;
     DB_SESSION(db, s->court->records->pool);
-    const struct court_desk             d = desk_of(s, db, call);
-    const char                         *text = http_query(call->request, "q");
-    json_t                             *list = NULL;
+    const struct court_desk d = desk_of(s, db, call);
+    const char             *text = http_query(call->request, "q");
+    json_t                 *list = NULL;
     TRY(desk_transfers(&d, text == NULL ? "" : text, &list));
     *answer = json_pack("{s:o}", "transfers", list);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
@@ -112,7 +116,44 @@ static enum gz_err post_act(void *ctx, struct page_call *call, json_t **answer)
     return court_desk_order(s, &d, request, answer, &call->why);
 }
 
+/* --- cases ------------------------------------------------------------------------------------ */
+
+static enum gz_err get_cases(void *ctx, struct page_call *call, json_t **answer)
+{
+    struct court_desk_site *s = ctx;
+    DB_SESSION(db, s->court->records->pool);
+    const struct court_desk d = desk_of(s, db, call);
+    return case_list(&d, answer);
+}
+
+static enum gz_err get_case(void *ctx, struct page_call *call, json_t **answer)
+{
+    struct court_desk_site *s = ctx;
+    DB_SESSION(db, s->court->records->pool);
+    const struct court_desk d = desk_of(s, db, call);
+    return case_page(&d, name_of(call), answer, &call->why);
+}
+
+static enum gz_err post_docket(void *ctx, struct page_call *call, json_t **answer)
+{
+    struct court_desk_site *s = ctx;
+    DB_SESSION(db, s->court->records->pool);
+    struct court_desk d = desk_of(s, db, call);
+    struct desk_order o = {.act = "docket",
+                           .reference = name_of(call),
+                           .text = json_member_bytes(call->body, "text"),
+                           .said = call->body};
+    o.version = (uint64_t)json_integer_value(json_object_get(call->body, "version"));
+    o.entry = json_integer_value(json_object_get(call->body, "entry"));
+    (void)page_call_file(call, "paper", 1, &o.paper);
+    TURN_TAKE(s->turn);
+    return court_desk_run(s, &d, &o, answer, &call->why);
+}
+
 const struct page_route court_page_routes[] = {
+    {"GET /api/cases", get_cases},
+    {"GET /api/cases/{organisation}/{reference}", get_case},
+    {"POST /api/cases/{organisation}/{reference}/docket", post_docket},
     {"GET /api/counts", get_counts},
     {"GET /api/inbox", get_inbox},
     {"GET /api/transfers", get_transfers},
@@ -174,13 +215,13 @@ static enum gz_err take_paper(void *state, struct bytes piece, struct buf *why)
 
 static enum gz_err end_paper(void *state, json_t **answer, struct buf *why)
 {
-    struct handed_paper                *r = state;
-    const struct desk_order             o = {.act = r->act,
-                                             .reference = buf_bytes(&r->name),
-                                             .text = buf_bytes(&r->text),
-                                             .paper = buf_bytes(&r->paper),
-                                             .version = r->version};
-    struct court_desk                   d = r->desk;
+    struct handed_paper    *r = state;
+    const struct desk_order o = {.act = r->act,
+                                 .reference = buf_bytes(&r->name),
+                                 .text = buf_bytes(&r->text),
+                                 .paper = buf_bytes(&r->paper),
+                                 .version = r->version};
+    struct court_desk       d = r->desk;
     DB_SESSION(db, d.court->records->pool);
     d.db = db;
     TURN_TAKE(r->site->turn);

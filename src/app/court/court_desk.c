@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "app/court/shown_requests.h"
 #include "app/court/court_files.h"
 #include "app/court/filing_status.h"
 #include "app/court/suit_request.h"
@@ -218,11 +219,23 @@ static enum gz_err act_transfer(struct doing *d, enum court_state to)
     return send_elsewhere(d);
 }
 
-/* What was asked of a registered suit. */
+static enum gz_err check_grantable(const struct doing *d)
+{
+    DEFER(filing_row_fini) struct filing_row suit = {0};
+    DEFER(open_case_fini) struct open_case   c = {0};
+    const char                              *obstacle;
+    TRY(filing_row_get_id(d->desk->db, d->f->about_id, &suit));
+    TRY(open_case_init(&c, d->desk, &suit));
+    TRY(shown_request_obstacle(&c, d->f, &obstacle));
+    return obstacle == NULL ? GZ_OK : refuse_act(d->why, GZ_CONFLICT, obstacle);
+}
+
+/* What was asked of a suit. */
 static enum gz_err move_request(struct doing *d, enum court_state to)
 {
     if (d->f->state != COURT_RECEIVED)
         return refuse_act(d->why, GZ_CONFLICT, "这项申请不待裁定：请看它的现状");
+    if (to == COURT_ACCEPTED) TRY(check_grantable(d));
     d->f->state = to;
     d->entry.code = court_state_name(to);
     return GZ_OK;
@@ -238,9 +251,14 @@ static enum gz_err rule_on_both(struct doing *d)
     return e == GZ_CONFLICT ? refuse_act(d->why, e, "原案已经了结，不能再准许撤诉") : e;
 }
 
+bool desk_is_paper(struct bytes content)
+{
+    return bytes_starts(content, BYTES_LIT("%PDF-")) && content.n <= PAPER_MAX;
+}
+
 static bool has_paper(const struct doing *d)
 {
-    return bytes_starts(d->order->paper, BYTES_LIT("%PDF-")) && d->order->paper.n <= PAPER_MAX;
+    return desk_is_paper(d->order->paper);
 }
 
 /* The filer gets what the clerk or judge has handed in. */
@@ -256,6 +274,16 @@ static enum gz_err act_rule(struct doing *d, enum court_state to)
     if (!has_paper(d)) return refuse_act(d->why, GZ_MALFORMED, "须附裁定书 (--ruling FILE.pdf)");
     TRY(d->f->about_id == 0 ? move_filing(d, to) : move_request(d, to));
     TRY(give_paper(d, "ruling", "裁定书.pdf"));
+    return rule_on_both(d);
+}
+
+/* LAW 民事诉讼法#173: an appeal goes through the court that has judged. Neither it nor an
+ * enforcement needs a ruling to be taken. */
+static enum gz_err act_register(struct doing *d, enum court_state to)
+{
+    if (!suit_request_is_registered(d->f))
+        return refuse_act(d->why, GZ_CONFLICT, "登记的是上诉和申请执行：这一项须由法官裁定");
+    TRY(move_request(d, to));
     return rule_on_both(d);
 }
 
@@ -367,6 +395,7 @@ static const struct {
     {"uphold", ACT_DESK_RULE, COURT_ACCEPTED, act_uphold, OF_SUIT},
     {"dismiss", ACT_DESK_RULE, COURT_ACCEPTED, act_dismiss, OF_SUIT},
     {"grant", ACT_DESK_RULE, COURT_ACCEPTED, act_rule, OF_REQUEST},
+    {"register", ACT_DESK_ENTER, COURT_ACCEPTED, act_register, OF_REQUEST},
     {"refuse", ACT_DESK_RULE, COURT_REFUSED, act_rule, OF_SUIT | OF_REQUEST},
     {"withdraw", ACT_DESK_RULE, COURT_WITHDRAWN, act_rule, OF_SUIT},
     {"deem-withdrawn", ACT_DESK_RULE, COURT_DEEMED_WITHDRAWN, act_rule, OF_SUIT},
@@ -382,9 +411,11 @@ bool desk_may(const struct court_desk *d, const char *name)
 /* A status names nobody. */
 static enum gz_err mask_remark(struct doing *d)
 {
-    DEFER(json_unref) json_t *line = NULL;
+    DEFER(json_unref) json_t                *line = NULL;
+    DEFER(filing_row_fini) struct filing_row suit = {0};
     if (d->entry.text == NULL) return GZ_OK;
-    TRY(supplemented_line(d->desk, d->f, &line));
+    if (d->f->about_id != 0) TRY(filing_row_get_id(d->desk->db, d->f->about_id, &suit));
+    TRY(supplemented_line(d->desk, suit.id != 0 ? &suit : d->f, &line));
     TRY(buf_add_str(&d->remark, d->entry.text));
     TRY(registration_mask(line, &d->remark));
     TRY(buf_add_byte(&d->remark, 0));
@@ -403,23 +434,24 @@ static enum gz_err run_act(struct doing *d)
             return refuse_act(d->why, GZ_CONFLICT,
                               d->f->about_id == 0 ? "准许的是对已立案件的申请：请写该申请的编号"
                                                   : "这是对另一案的申请：请对原案办理这一步");
-        d->entry.by = acts[i].act == ACT_DESK_RULE ? BY_JUDGE : BY_CLERK;
+        d->entry.by = account_may(&d->desk->who, ACT_DESK_RULE) ? BY_JUDGE : BY_CLERK;
         TRY(mask_remark(d));
         return acts[i].run(d, acts[i].to);
     }
     return refuse_act(d->why, GZ_MALFORMED, "没有这种操作");
 }
 
-static enum gz_err note_act(const struct doing *d)
+enum gz_err desk_note_act(const struct court_desk *d, const struct filing_row *f, const char *code,
+                          struct bytes number)
 {
-    const struct bytes number = d->order->case_number;
-    char               detail[FILING_REFERENCE_MAX + 256];
-    (void)snprintf(detail, sizeof detail, "%s %s%s%.*s", d->f->reference, d->entry.code,
-                   number.n == 0 ? "" : " ", (int)number.n, (const char *)number.p);
-    return audit_add(d->desk->db, &(struct audit){.at_ms = time_to_ms(d->desk->now),
-                                                  .action = BYTES_LIT("court_act"),
-                                                  .who = bytes_str(d->desk->who.name),
-                                                  .detail = bytes_str(detail)});
+    char detail[FILING_REFERENCE_MAX + 256];
+    (void)snprintf(detail, sizeof detail, "%s %s%s%.*s", f->reference, code,
+                   number.n == 0 ? "" : " ", (int)number.n,
+                   number.n == 0 ? "" : (const char *)number.p);
+    return audit_add(d->db, &(struct audit){.at_ms = time_to_ms(d->now),
+                                            .action = BYTES_LIT("court_act"),
+                                            .who = bytes_str(d->who.name),
+                                            .detail = bytes_str(detail)});
 }
 
 static enum gz_err store_act(struct doing *d)
@@ -427,7 +459,7 @@ static enum gz_err store_act(struct doing *d)
     struct db *db = d->desk->db;
     TRY(filing_status_change(d->f, d->status, &d->entry));
     TRY(filing_row_set(db, d->f));
-    TRY(note_act(d));
+    TRY(desk_note_act(d->desk, d->f, d->entry.code, d->order->case_number));
     return call_back_now(db, d->f, d->desk->now);
 }
 

@@ -11,11 +11,11 @@ enum { DESK_REASONS_MAX = 32, DESK_TEXT_MAX = 2000, DESK_DAYS_MAX = 90 };
 
 struct court_filer;
 struct court_desk {
-    const struct court       *court;
-    struct db                *db;
-    struct account            who;
-    struct permit permit; /* for what he has come; in no house, so he reaches his own court */
-    struct time   now;
+    const struct court *court;
+    struct db          *db;
+    struct account      who;
+    struct permit       permit; /* for what he has come; in no house, so he reaches his own court */
+    struct time         now;
     /* One whose key is open already, for a list of many filings; may be NULL. */
     const struct court_filer *filer;
 };
@@ -35,6 +35,7 @@ struct desk_order {
      * asked whether it should have been accepted. */
     const json_t *changes;
     bool          is_for_judge;
+    const json_t *said; /* of docket: see docket_by_hand.h */
 };
 /* GZ_MISSING: no such filing at this court; GZ_DENIED: another's act; GZ_CONFLICT: not from its
  * state, or not yet; GZ_MALFORMED: something is missing. Each with *why for people. *out: as it is
@@ -45,6 +46,11 @@ enum gz_err desk_act(struct court_desk *d, const struct desk_order *o, struct fi
 bool        desk_may(const struct court_desk *d, const char *name);
 /* Has it nothing but blanks, of either width? */
 bool        desk_text_is_blank(struct bytes text);
+/* Is it a PDF of a size that the desk takes? */
+bool        desk_is_paper(struct bytes content);
+/* In a transaction: who has done this goes into the audit trail. number: a case's; may be empty. */
+enum gz_err desk_note_act(const struct court_desk *d, const struct filing_row *f, const char *code,
+                          struct bytes number);
 /* The filing of this name. GZ_MISSING: this court has none. GZ_CONFLICT: several filers have. */
 enum gz_err desk_find(const struct court_desk *d, struct bytes reference, struct filing_row *out,
                       struct buf *why);

@@ -13,7 +13,6 @@
 #include "app/court/supplemented.h"
 #include "app/court/told_entries.h"
 #include "app/court/unfiled_cases.h"
-#include "app/docket_words.h"
 #include "base/beijing.h"
 #include "base/text.h"
 #include "host/json_member.h"
@@ -175,26 +174,6 @@ static json_t *documents_json(const struct looking *l)
             list, json_pack("{s:O, s:s, s:O, s:O}", "slot", json_object_get(item, "slot"), "label",
                             review_label(l->policy, json_member_str(item, "slot")), "name",
                             json_object_get(item, "name"), "sm3", json_object_get(item, "sm3")));
-    return list;
-}
-
-static json_t *docket_json(const struct looking *l)
-{
-    json_t       *list = json_array();
-    size_t        i;
-    const json_t *entry;
-    json_array_foreach(json_object_get(l->status, "docket"), i, entry) {
-        json_t       *copy = json_copy((json_t *)(uintptr_t)entry);
-        const char   *code = json_member_str(entry, "code");
-        const json_t *labels = json_object_get(l->policy, "labels");
-        const bool    is_again = i > 0 && strcmp(code, "received") == 0;
-        const char   *words =
-            is_again ? docket_words(labels, "supplemented") : docket_entry_words(labels, entry);
-        (void)json_object_set_new(copy, "label", json_string(words[0] == 0 ? code : words));
-        (void)json_object_set_new(
-            copy, "text", docket_entry_details(entry, json_object_get(l->line, "participants")));
-        (void)json_array_append_new(list, copy);
-    }
     return list;
 }
 
@@ -403,7 +382,8 @@ static enum gz_err add_members(const struct looking *l, json_t *out, json_t *poi
                    {"evidence", evidence_json(l)},
                    {"unproved", json_incref(json_object_get(l->reports, "unproved"))},
                    {"documents", documents_json(l)},
-                   {"docket", docket_json(l)},
+                   {"docket", desk_trail_worded(l->status, l->policy,
+                                                json_object_get(l->line, "participants"))},
                    {"reasons", reasons_json(l, points)},
                    {"courts", courts_json(l)},
                    {"acts", acts_json(l)},

@@ -3,7 +3,10 @@
 #include "app/court/filer_key.h"
 #include "app/court/filing_status.h"
 #include "app/court/registration.h"
+#include "app/docket_standing.h"
+#include "app/docket_words.h"
 #include "base/beijing.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/court_correction.h"
 #include "litigation/working_day.h"
@@ -52,6 +55,27 @@ static enum gz_err add_person(const struct court_desk *d, const struct filing_ro
 }
 
 /* --- of one filing ---------------------------------------------------------------------------- */
+
+json_t *desk_trail_worded(const json_t *status, const json_t *policy, const json_t *roll)
+{
+    DEFER(json_unref) json_t *standing = docket_standing(json_object_get(status, "docket"));
+    const json_t             *labels = json_object_get(policy, "labels");
+    json_t                   *list = json_array(), *entry;
+    size_t                    i;
+    json_array_foreach(json_object_get(status, "docket"), i, entry) {
+        json_t     *copy = json_copy(entry);
+        const char *code = json_member_str(entry, "code");
+        const bool  is_again = i > 0 && strcmp(code, "received") == 0;
+        const char *words =
+            is_again ? docket_words(labels, "supplemented") : docket_entry_words(labels, entry);
+        (void)json_object_set_new(copy, "label", json_string(words[0] == 0 ? code : words));
+        (void)json_object_set_new(copy, "text", docket_entry_details(entry, roll));
+        if (strcmp(code, DOCKET_STRUCK) != 0 && !docket_stands(standing, entry))
+            (void)json_object_set_new(copy, "is_struck", json_true());
+        (void)json_array_append_new(list, copy);
+    }
+    return list;
+}
 
 struct trail {
     const struct court_desk *desk;

@@ -9,6 +9,7 @@
 enum kept_sort {
     KEPT_NAMES, /* what a search looks through */
     KEPT_ENTRY, /* its row of a list */
+    KEPT_CASE,  /* what comes next in it */
     KEPT_SORTS
 };
 struct kept_key {

@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "app/court/case_next.h"
 #include "app/court/filed_value.h"
 #include "app/court/filing_status.h"
 #include "app/court/kept_texts.h"
@@ -247,6 +248,47 @@ enum gz_err listed_suit_write(struct suit_lister *l, const struct desk_row *r, c
     return buf_add(out, bytes_slice(buf_bytes(&l->text), 1, l->text.n));
 }
 
+/* --- what comes next in it -------------------------------------------------------------------- */
+
+bool listed_suit_is_case(const struct desk_row *r)
+{
+    return r->has_request || r->state == COURT_ACCEPTED || r->state == COURT_CONCLUDED;
+}
+
+static enum gz_err make_case(struct suit_lister *l, const struct unsealed_suit *s, struct buf *out)
+{
+    DEFER(open_case_fini) struct open_case c = {0};
+    DEFER(json_unref) json_t              *head = NULL, *rows = NULL;
+    TRY(open_case_init(&c, &l->desk, &s->row));
+    TRY(open_case_head(&c, &head));
+    TRY(case_next_rows(&c, &rows));
+    DEFER(json_unref) json_t *both = json_pack("{s:O, s:O}", "head", head, "rows", rows);
+    return json_add_text(both, out);
+}
+
+/* Into l->text. Whatever befalls a request moves its suit's place too. */
+static enum gz_err read_case(struct suit_lister *l, const struct desk_row *r,
+                             struct unsealed_suit *s)
+{
+    struct kept_key key = {.filed_id = r->id, .sort = KEPT_CASE};
+    const int64_t   basis[] = {(int64_t)r->place, date_to_days(date_in_beijing(l->desk.now))};
+    memcpy(key.basis.b, basis, sizeof basis);
+    l->text.n = 0;
+    const enum gz_err e = kept_texts_get(l->desk.court->kept, &key, &l->text);
+    if (e != GZ_MISSING) return e;
+    TRY(unseal_suit(l, r->id, s));
+    TRY(make_case(l, s, &l->text));
+    return kept_texts_put(l->desk.court->kept, &key, buf_bytes(&l->text));
+}
+
+enum gz_err listed_suit_case(struct suit_lister *l, const struct desk_row *r, json_t **out)
+{
+    DEFER(unsealed_suit_fini) struct unsealed_suit s = {0};
+    TRY(read_case(l, r, &s));
+    *out = json_loadb((const char *)l->text.p, l->text.n, 0, NULL);
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}
+
 /* --- beforehand ------------------------------------------------------------------------------- */
 
 static enum gz_err prepare_suit(struct suit_lister *l, int64_t id)
@@ -258,7 +300,8 @@ static enum gz_err prepare_suit(struct suit_lister *l, int64_t id)
     TRY(filing_row_get_id(l->desk.db, id, &f));
     if (strcmp(f.court, l->court) != 0) TRY(suit_lister_begin(l, bytes_str(f.court)));
     TRY(read_names(l, &r, &s));
-    return read_entry(l, &r, &s);
+    TRY(read_entry(l, &r, &s));
+    return listed_suit_is_case(&r) ? read_case(l, &r, &s) : GZ_OK;
 }
 
 /* One that fails is passed over: whoever lists it meets the error, and is told. */

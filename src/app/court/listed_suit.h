@@ -25,6 +25,10 @@ enum gz_err listed_suit_has(struct suit_lister *l, const struct desk_row *r, str
 /* Appends its row, a JSON object (FiledSuit of data/api/pages/court/) that names this view. */
 enum gz_err listed_suit_write(struct suit_lister *l, const struct desk_row *r, const char *view,
                               struct buf *out);
+/* Is it registered, or does a request about it wait? */
+bool        listed_suit_is_case(const struct desk_row *r);
+/* {"head": as open_case.h, "rows": as case_next.h}. A new reference. */
+enum gz_err listed_suit_case(struct suit_lister *l, const struct desk_row *r, json_t **out);
 /* So that no clerk waits for it: makes what is kept of some suits that have changed behind *place
  * and not behind until, and moves *place on. GZ_MISSING: none is left. */
 enum gz_err listed_suits_prepare(const struct court *c, struct db *db, uint64_t until,

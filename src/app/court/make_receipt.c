@@ -5,11 +5,15 @@
 #include "app/record/make_record.h"
 #include "base/beijing.h"
 #include "host/host.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
 #include "intake/kind_file.h"
 #include "litigation/filing_receipt.h"
 #include "store/evidence/record.h"
 
-enum { MATTER_SIZE = 96, VALUES_MAX = 4, MS = 1000, NS_PER_MS = 1000000 };
+enum { MATTER_SIZE = 96, VALUES_MAX = 6, CONTRACT_MAX = 40, MS = 1000, NS_PER_MS = 1000000 };
+
+enum { DECISION_VALUE_SIZE = 512 };
 
 static const char media_type[] = "text/plain";
 
@@ -112,6 +116,49 @@ enum gz_err gate_report_record(const struct court *c, struct db *db, const struc
               (struct intake_value){.file_name = BYTES_LIT("verification-report.txt"),
                                     .media_type = media_type,
                                     .original = report});
+    return record_item(c, db, f, kind, &item);
+}
+
+/* A filer may write anything there, and the record takes a short number alone. */
+static json_t *contract_json(const struct filing_row *f, const json_t *line)
+{
+    const struct bytes number =
+        json_member_bytes(json_object_get(line, "elements"), "contract_number");
+    bool fits = number.n > 0 && number.n <= CONTRACT_MAX;
+    for (size_t i = 0; i < number.n; i++) fits = fits && number.p[i] > ' ' && number.p[i] < 0x7f;
+    return json_sprintf("%.*s", CONTRACT_MAX, fits ? (const char *)number.p : f->reference);
+}
+
+enum gz_err court_decision_record(const struct court *c, struct db *db, const struct filing_row *f,
+                                  const struct court_decision *d)
+{
+    const struct kind *kind = catalog_kind(c->records->catalog, BYTES_LIT("court.decision"));
+    struct court_row   court = {.name = bytes_str(f->court)};
+    struct court_item  item = {0};
+    char               number[INTAKE_EVENT_NUMBER_MAX], texts[VALUES_MAX][DECISION_VALUE_SIZE];
+    const char        *name;
+    json_t            *value;
+    (void)court_policy_court(court_rules_on(c->rules, date_in_beijing(clock_now())), court.name,
+                             &court);
+    DEFER(json_unref)
+    json_t *values =
+        json_pack("{s:o, s:s%, s:s, s:s, s:s}", "contract_no", contract_json(f, d->line), "court",
+                  court.name.p, court.name.n, "case_no", json_member_str(d->status, "case_number"),
+                  "decision_kind", d->kind, "occurred_at", d->when);
+    if (values == NULL) return GZ_MEMORY;
+    json_object_foreach(values, name, value) {
+        char        *text = texts[item.n];
+        const size_t n = json_dumpb(value, text, DECISION_VALUE_SIZE, JSON_ENCODE_ANY);
+        if (n > DECISION_VALUE_SIZE) return GZ_LIMIT;
+        add_value(&item, kind, name, (struct intake_value){.json = {(const uint8_t *)text, n}});
+    }
+    add_value(&item, kind, "file/1",
+              (struct intake_value){.file_name = BYTES_LIT("decision.pdf"),
+                                    .media_type = "application/pdf",
+                                    .original = d->paper});
+    (void)snprintf(number, sizeof number, "decision-%lld-%llu", (long long)f->id,
+                   (unsigned long long)f->version);
+    item.number = bytes_str(number);
     return record_item(c, db, f, kind, &item);
 }
 

@@ -1,5 +1,6 @@
 /* The receipt of a filing (回执), signed by the court in the transaction that takes the filing, and
- * the records that the platform puts on the chain: court.receipt and verification.report. */
+ * the records that the platform puts on the chain: court.receipt, verification.report and
+ * court.decision. */
 #pragma once
 #include "app/court/court.h"
 #include "store/court/filing_row.h"
@@ -13,6 +14,15 @@ enum gz_err court_receipt_record(const struct court *c, struct db *db, const str
 /* In a transaction: result is 有效, 无效 or 不完整. */
 enum gz_err gate_report_record(const struct court *c, struct db *db, const struct filing_row *f,
                                const char *result, struct bytes report, struct time now);
+struct court_decision {
+    const char   *kind;          /* 判决书, 裁定书 or 调解书 */
+    const json_t *line, *status; /* of its suit */
+    const char   *when;          /* RFC 3339 */
+    struct bytes  paper;         /* PDF */
+};
+/* In a transaction: it becomes a record court.decision in the matter of its suit. */
+enum gz_err court_decision_record(const struct court *c, struct db *db, const struct filing_row *f,
+                                  const struct court_decision *d);
 /* Receipts promise to be on the chain within the hour: an alarm where one past its time is not.
  * They go there in their order, so that the newest of those speaks for all. */
 enum gz_err court_receipts_watch(const struct court *c, struct db *db, struct time now);

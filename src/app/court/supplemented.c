@@ -119,6 +119,22 @@ enum gz_err supplemented_line(const struct court_desk *d, const struct filing_ro
     return GZ_OK;
 }
 
+enum gz_err supplemented_with(const struct court_desk *d, const struct filing_row *f,
+                              const struct filing_row *amendment, json_t **out)
+{
+    DEFER(json_unref) json_t *line = NULL, *later = NULL;
+    const char               *member;
+    json_t                   *value;
+    TRY(supplemented_line(d, f, &line));
+    TRY(desk_read_line(d, amendment, &later));
+    json_object_foreach(later, member, value)
+        if ((may_bring(amendment, member) || strcmp(member, "participants") == 0) &&
+            join_member(line, member, value) != 0)
+            return GZ_MEMORY;
+    *out = supplemented_parties_left(line);
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}
+
 json_t *supplemented_parties_left(const json_t *line)
 {
     json_t *copy = json_copy((json_t *)(uintptr_t)line), *left = json_array(), *one;

@@ -11,6 +11,9 @@ enum gz_err supplemented_line(const struct court_desk *d, const struct filing_ro
 /* The same as it was filed, without corrections and without this later filing. */
 enum gz_err supplemented_without(const struct court_desk *d, const struct filing_row *f,
                                  int64_t later_id, json_t **out);
+/* As it would stand if this amendment were granted, without those who would be dropped. */
+enum gz_err supplemented_with(const struct court_desk *d, const struct filing_row *f,
+                              const struct filing_row *amendment, json_t **out);
 /* Such a line without those who were dropped. A new reference; NULL: no memory. */
 json_t     *supplemented_parties_left(const json_t *line);
 /* Into a list of evidence or of its results, in the place of its number. Not 0: no memory. */

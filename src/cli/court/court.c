@@ -15,13 +15,14 @@
 #include "host/file.h"
 #include "host/json_ref.h"
 
-enum { STATUS_REFUSED = 1, STATUS_FAILED = 4, DAYS_MAX = 90 };
+enum { STATUS_REFUSED = 1, STATUS_FAILED = 4, DAYS_MAX = 90, PAYING_DAYS_MAX = 1200 };
 
 static const char usage[] =
     "usage: guzheng court --config FILE                    (the platform: --config FILE --help)\n"
     "       guzheng court list [STATE] --user NAME         (received, supplement_due, …;\n"
     "                                                       notice：还没有受理案件通知书的；\n"
-    "                                                       told：有一步要补登的)\n"
+    "                                                       told：有一步要补登的；\n"
+    "                                                       cases：在办的案件)\n"
     "       guzheng court show REFERENCE --user NAME\n"
     "       guzheng court accept REFERENCE [--case 案号|new] --user NAME\n"
     "       guzheng court supplement REFERENCE --reason CODE… [--days N] --user NAME\n"
@@ -29,7 +30,14 @@ static const char usage[] =
     "       guzheng court transfer REFERENCE --to COURT --user NAME\n"
     "       guzheng court notice REFERENCE --file FILE.pdf --user NAME     (受理案件通知书)\n"
     "       guzheng court refuse|withdraw|deem-withdrawn REFERENCE --ruling FILE.pdf --user NAME\n"
-    "       guzheng court grant|refuse REQUEST --ruling FILE.pdf --user NAME   (撤诉等待裁定的申请)\n"
+    "       guzheng court grant|refuse REQUEST --ruling FILE.pdf --user NAME\n"
+    "                                                      (撤诉、变更、保全等等待裁定的申请)\n"
+    "       guzheng court register REQUEST --user NAME     (登记上诉、申请执行)\n"
+    "       guzheng court case REFERENCE --user NAME       (案件进程：申请、送达、生效，可登记的步骤)\n"
+    "       guzheng court docket REFERENCE --code CODE [--on 日期] [--set 名称=值…] [--days N]\n"
+    "                     [--file FILE.pdf] --user NAME    (登记案件系统没有带来的一步)\n"
+    "       guzheng court docket REFERENCE --code struck --entry N --text 理由 --user NAME\n"
+    "                                                      (撤销经过里登错的第 N 条)\n"
     "       guzheng court correct REFERENCE --text 理由 --set POINTER=VALUE… | --to COURT | --judge\n"
     "                     --user NAME                      (登记错了：改资料、移送，或请法官审查)\n"
     "       guzheng court dismiss REFERENCE --ruling FILE.pdf --user NAME   (审查后驳回起诉)\n"
@@ -40,6 +48,8 @@ static const char usage[] =
     "  --reason   补正理由的代码（受理规则的 reasons），一次写全\n"
     "  --set      更正登记的一项：/cause、/amount，或 /participants/N/ 下的 name、id_number、address、\n"
     "             phone；N 是 show 所列 participants 的序号，从 0 起。首次提交的内容和回执不变\n"
+    "             用于 docket 时是这一步的内容：party（当事人的序号，从 1 起）、until、result、time、\n"
+    "             room、judge、thing；各步要写哪些，见 case 所列的 forms\n"
     "  --version  看过的那一版现状 (show 的 version)；此后有了变化就不办\n"
     "  enter      平台由旧备份恢复后，补登曾告知申请人而平台已失的一步；reject 否认它。--entry 为 show 所列\n"
     "             told 的 id，缺省为第一步；list told 列出有这种步骤的申请\n"
@@ -49,7 +59,7 @@ static const char usage[] =
     "退出码：0 完成，1 被拒绝（未作改动），2 用法不对，4 受理平台没有应答\n";
 
 struct desk_options {
-    const char *verb, *name, *socket, *user, *text, *court, *paper, *case_number;
+    const char *verb, *name, *socket, *user, *text, *court, *paper, *case_number, *code, *on;
     uint64_t    days, entry, version;
     json_t     *reasons, *changes;
     bool        help, is_for_judge;
@@ -77,8 +87,10 @@ static bool take_desk_option(struct desk_options *o, int c)
     case 't': o->court = optarg; return true;
     case 'g': o->paper = optarg; return true;
     case 'c': o->case_number = optarg; return true;
+    case 'C': o->code = optarg; return true;
+    case 'o': o->on = optarg; return true;
     case 'r': return json_array_append_new(o->reasons, json_string(optarg)) == 0;
-    case 'd': return text_to_u64(bytes_str(optarg), DAYS_MAX, &o->days) == GZ_OK;
+    case 'd': return text_to_u64(bytes_str(optarg), PAYING_DAYS_MAX, &o->days) == GZ_OK;
     case 'e': return text_to_u64(bytes_str(optarg), INT64_MAX, &o->entry) == GZ_OK;
     case 'v': return text_to_u64(bytes_str(optarg), INT64_MAX, &o->version) == GZ_OK;
     case 'S': return take_change(o->changes, optarg);
@@ -97,6 +109,8 @@ static bool parse_desk_options(int argc, char **argv, struct desk_options *o)
                                           {"ruling", required_argument, NULL, 'g'},
                                           {"file", required_argument, NULL, 'g'},
                                           {"case", required_argument, NULL, 'c'},
+                                          {"code", required_argument, NULL, 'C'},
+                                          {"on", required_argument, NULL, 'o'},
                                           {"reason", required_argument, NULL, 'r'},
                                           {"days", required_argument, NULL, 'd'},
                                           {"entry", required_argument, NULL, 'e'},
@@ -109,6 +123,7 @@ static bool parse_desk_options(int argc, char **argv, struct desk_options *o)
         if (!take_desk_option(o, c)) return false;
     o->verb = optind < argc ? argv[optind] : "";
     o->name = optind + 1 < argc ? argv[optind + 1] : NULL;
+    if (o->days > DAYS_MAX && strcmp(o->verb, "docket") != 0) return false;
     const bool is_list = strcmp(o->verb, "list") == 0;
     return o->help || (optind + 2 >= argc && o->verb[0] != 0 && o->user != NULL &&
                        (is_list || o->name != NULL));
@@ -136,6 +151,16 @@ static json_t *desk_request(const struct desk_options *o, struct bytes password)
                      o->reasons, "days", (json_int_t)o->days, "entry", (json_int_t)o->entry,
                      "version", (json_int_t)o->version, "changes", o->changes, "judge",
                      o->is_for_judge);
+}
+
+/* What an entry says stands apart from the request, whose `days` and `judge` mean other things. */
+static enum gz_err add_said(const struct desk_options *o, json_t *request)
+{
+    json_t *said = json_pack("{s:s*, s:s*, s:o*}", "code", o->code, "on", o->on, "days",
+                             o->days == 0 ? NULL : json_integer((json_int_t)o->days));
+    (void)json_object_update_missing(said, o->changes);
+    (void)json_object_del(request, "days");
+    return json_object_set_new(request, "said", said) == 0 ? GZ_OK : GZ_MALFORMED;
 }
 
 /* After a restore: a suit that is filed anew may have a case already. */
@@ -196,6 +221,7 @@ static enum gz_err run_desk_order(const struct desk_options *o)
     TRY(e);
     DEFER(json_unref) json_t *request = desk_request(o, buf_bytes(&password));
     if (request == NULL) return GZ_MALFORMED;
+    if (strcmp(o->verb, "docket") == 0) TRY(add_said(o, request));
     if (o->paper != NULL) TRY(add_paper(o->paper, request));
     TRY(bank_client_open(o->socket, &platform));
     TRY(bank_client_call(platform, "/control/court", request, &answer));

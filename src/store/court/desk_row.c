@@ -7,8 +7,8 @@
     "SELECT id, place, state, accept_by, about_id IS NOT NULL,"                                    \
     " CASE WHEN state <= 2 THEN id IN (SELECT filed_id FROM case_link) END,"                       \
     " CASE WHEN state IN (3, 4) THEN id IN (SELECT filed_id FROM notice_due) END,"                 \
-    " CASE WHEN state IN (3, 4) THEN EXISTS (SELECT 1 FROM filed r INDEXED BY filed_about"         \
-    "  WHERE r.about_id = f.id AND r.state = 1) END,"                                              \
+    " EXISTS (SELECT 1 FROM filed r INDEXED BY filed_about"                                        \
+    "  WHERE r.about_id = f.id AND r.state = 1),"                                                  \
     " id IN (SELECT id FROM filed INDEXED BY filed_referred"                                       \
     "  WHERE instr(status, '\"result\":\"referred\"') > 0) FROM filed f"
 

@@ -12,7 +12,7 @@ struct desk_row {
     bool             is_request;   /* it names a suit */
     bool             is_approved;  /* it waits, and has gone on to the case system (case_link.h) */
     bool             owes_notice;  /* it is registered, and in notice_due.h */
-    bool             has_request;  /* it is registered, and a request about it waits */
+    bool             has_request;  /* a request about it waits */
     bool             was_referred; /* to a judge, ever; its status says what became of that */
 };
 /* GZ_MISSING. */

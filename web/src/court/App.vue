@@ -15,6 +15,7 @@ const { data: counts, reload } = useLoad(() => taken(court.GET('/api/counts')), 
 watch(sentTimes, reload)
 
 const nav = computed<NavItem[]>(() => [
+  ...(may('desk.rule') ? [{ to: '/cases', name: '我的案件' }] : []),
   { to: '/', name: '收件箱', count: counts.value?.decide, hot: !!counts.value?.today },
   { to: '/supplements', name: '等当事人补正', count: counts.value?.supplement },
   { to: '/approved', name: '等案号', count: counts.value?.approved },
@@ -22,7 +23,10 @@ const nav = computed<NavItem[]>(() => [
     ? [{ to: '/told', name: '待补登', count: counts.value.told, hot: true }]
     : []),
   ...(may('desk.decide')
-    ? [{ to: '/notices', name: '待发受理通知书', count: counts.value?.notice }]
+    ? [
+        { to: '/notices', name: '待发受理通知书', count: counts.value?.notice },
+        { to: '/cases', name: '在办案件' },
+      ]
     : [{ to: '/requests', name: '有申请待裁定', count: counts.value?.ruling }]),
   { to: '/accepted', name: '已立案', gap: true },
   { to: '/closed', name: '退回和撤回' },

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { monthDay } from '../common/format'
-import type { Review } from './linked'
+import { doneBy, type Review } from './linked'
 import { placeOf } from './queue'
 
 /** What has happened to a filing, with the court's own papers beside their steps. */
@@ -10,16 +10,6 @@ const papersOf = (i: number) => [
   ...(i === 0 ? [RECEIPT] : []),
   ...(props.filing.docket[i]?.files ?? []),
 ]
-const ACTORS: Record<string, string> = {
-  platform: '程序',
-  clerk: '立案人员',
-  judge: '法官',
-  case_system: '办案系统',
-  filer: '申请人',
-}
-/** A person's step with a time of its own was entered again after a restore, by that person. */
-const doneBy = ({ by, person, when }: Review['docket'][number]) =>
-  [ACTORS[by] ?? by, person, person && when && '补登'].filter(Boolean).join(' ')
 </script>
 
 <template>
@@ -29,7 +19,8 @@ const doneBy = ({ by, person, when }: Review['docket'][number]) =>
       <li v-for="(entry, i) in filing.docket" :key="i">
         <span class="num soft">{{ monthDay(entry.at) }} {{ entry.at.slice(11, 16) }}</span>
         <span>
-          {{ entry.label }}{{ entry.text ? `：${entry.text}` : '' }}
+          {{ entry.label }}{{ entry.is_struck ? '（已撤销）' : ''
+          }}{{ entry.text ? `：${entry.text}` : '' }}
           <a
             v-for="paper in papersOf(i)"
             :key="paper.sm3"

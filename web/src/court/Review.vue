@@ -24,6 +24,7 @@ import SendElsewhere from './SendElsewhere.vue'
 import ToldEntries from './ToldEntries.vue'
 import UpholdCase from './UpholdCase.vue'
 import { against } from './against'
+import { caseAt } from './cases'
 import { court } from './client'
 import { foldUp } from './fold'
 import {
@@ -190,6 +191,9 @@ useKeys({
           <kbd>J</kbd>›<span class="sr">下一件</span>
         </button>
       </div>
+      <el-button v-if="data.case_number || data.requests.length" @click="router.push(caseAt(path))"
+        >案件进程</el-button
+      >
       <el-button
         v-if="can('transfer')"
         :aria-expanded="sheet === 'transfer'"

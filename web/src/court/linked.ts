@@ -77,3 +77,16 @@ export const asking = (filing?: Review): Point[] => [
   ...(filing?.points.filter((p) => p.tone === 'bad') ?? []),
   ...(filing?.points.filter((p) => p.tone === 'warn') ?? []),
 ]
+
+const ACTORS: Record<string, string> = {
+  platform: '程序',
+  clerk: '立案人员',
+  judge: '法官',
+  case_system: '办案系统',
+  filer: '申请人',
+}
+/** Another step of a person with a time of its own was entered again after a restore. */
+export const doneBy = ({ by, code, person, when, entered }: Review['docket'][number]): string =>
+  [ACTORS[by] ?? by, person, person && when && !entered && code !== 'struck' && '补登']
+    .filter(Boolean)
+    .join(' ')

@@ -17,5 +17,7 @@ export const routes: RouteRecordRaw[] = [
     component: () => import('./Review.vue'),
     props: true,
   },
+  { path: '/cases', component: () => import('./Cases.vue') },
+  { path: '/cases/:organisation/:reference', component: () => import('./Case.vue'), props: true },
   { path: '/:rest(.*)', component: () => import('../common/Missing.vue') },
 ]

@@ -1,0 +1,28 @@
+/* A suit as the desk looks at its course: read once, for its page, its row and its requests. */
+#pragma once
+#include "app/court/case_course.h"
+#include "app/court/court_desk.h"
+
+struct open_case {
+    const struct court_desk *desk;
+    const struct filing_row *suit;
+    json_t                  *status, *line; /* line: as supplemented.h */
+    const json_t            *roll;          /* its participants */
+    struct case_course       course;
+    struct case_force        force;
+    struct date              today;
+};
+/* desk and suit are borrowed. For open_case_head the desk has the key of the suit's filer open. */
+enum gz_err open_case_init(struct open_case *c, const struct court_desk *d,
+                           const struct filing_row *suit);
+void        open_case_fini(struct open_case *c); /* for DEFER */
+
+/* Of the participant in this place, from 1. */
+const char *open_case_name(const struct open_case *c, json_int_t place);
+/* 判决, 调解书 or 裁定: what has ended its first instance. */
+const char *open_case_decision_word(const struct open_case *c);
+/* {"organisation", "reference", "case_number", "defendants", "amount", "judge"}. A new reference.
+ */
+enum gz_err open_case_head(const struct open_case *c, json_t **out);
+/* "2027-03-05". A new reference. */
+json_t     *open_case_day(struct date d);

@@ -1,0 +1,266 @@
+/* What the court makes of a docket: the day of force, what is late, what stands twice, what is
+ * struck, and what a person may enter. March 2026 has no holiday; 4 to 6 April are rest days. */
+#include "app/court/docket_double.h"
+#include "app/court/docket_form.h"
+#include "app/court/request_lateness.h"
+#include "app/docket_standing.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "quoted_json.h"
+
+#define AT(day)               "2026-" day "T09:00:00.000+08:00"
+#define STEP(day, code, more) "{'at':'" AT(day) "','code':'" code "'" more "},"
+#define TO(party)             ",'party':" #party
+#define BEGUN                 STEP("01-05", "received", "") STEP("01-06", "accepted", "")
+#define JUDGED                BEGUN STEP("03-02", "decision", ",'result':'judgment','days':10")
+
+#define SERVED(day, party) STEP(day, "decision_served", TO(party))
+#define TWO_SERVED         SERVED("03-03", 1) SERVED("03-04", 3)
+#define ALL_SERVED         TWO_SERVED SERVED("03-06", 4)
+
+static const char participants[] =
+    "[{'role':'plaintiff','id_number':'1'},{'role':'agent','id_number':'2'},"
+    "{'role':'defendant','id_number':'3','name':'甲'},"
+    "{'role':'defendant','id_number':'4','name':'乙'}]";
+
+struct sample {
+    json_t            *status, *roll;
+    struct case_course course;
+};
+static void sample_fini(struct sample *s)
+{
+    json_decref(s->status);
+    json_decref(s->roll);
+    case_course_fini(&s->course);
+}
+
+static struct sample sample_in(const char *state, const char *steps)
+{
+    DEFER(json_unref)
+    json_t *text =
+        json_sprintf("{'state':'%s','docket':[%.*s]}", state, (int)strlen(steps) - 1, steps);
+    struct sample s = {.status = read_quoted(json_string_value(text)),
+                       .roll = read_quoted(participants)};
+    assert_int_equal(case_course_init(&s.course, s.status), GZ_OK);
+    return s;
+}
+
+static struct time time_at(const char *text)
+{
+    struct time t;
+    assert_int_equal(time_decode(bytes_str(text), &t), GZ_OK);
+    return t;
+}
+
+static void assert_force(const char *steps, enum force_stage stage, const char *on,
+                         const char *until)
+{
+    DEFER(sample_fini) struct sample s = sample_in("accepted", steps);
+    const struct case_force          f = case_course_force(&s.course, s.roll);
+    char                             day[DATE_TEXT_SIZE];
+    assert_int_equal(f.stage, stage);
+    if (on == NULL) return;
+    assert_string_equal(date_encode(f.on, day), on);
+    assert_string_equal(date_encode(f.until, day), until);
+}
+
+static void a_judgment_is_in_force_after_the_last_day_of_the_last_party(void **state)
+{
+    (void)state;
+    assert_force(BEGUN STEP("03-02", "decision", ",'result':'ruling'") ALL_SERVED, FORCE_UNDECIDED,
+                 NULL, NULL);
+    assert_force(JUDGED TWO_SERVED, FORCE_UNSERVED, NULL, NULL);
+    /* The fifteenth day is a Saturday. */
+    assert_force(JUDGED ALL_SERVED, FORCE_COMPUTED, "2026-03-24", "2026-04-03");
+    assert_force(JUDGED TWO_SERVED STEP("02-02", "dropped", TO(4)), FORCE_COMPUTED, "2026-03-20",
+                 "2026-03-30");
+    assert_force(JUDGED STEP("03-10", "decision_served", TO(3)) ALL_SERVED, FORCE_COMPUTED,
+                 "2026-03-26", "2026-04-07");
+    /* That was the service of an earlier ruling. */
+    assert_force(JUDGED TWO_SERVED STEP("02-02", "decision_served", TO(4)), FORCE_UNSERVED, NULL,
+                 NULL);
+    assert_force(JUDGED ALL_SERVED STEP("03-30", "effective", ",'until':'2026-05-06'"),
+                 FORCE_CONFIRMED, "2026-03-30", "2026-05-06");
+}
+
+static void other_ends_have_days_of_their_own(void **state)
+{
+    (void)state;
+    assert_force(JUDGED STEP("02-02", "accepted", ",'result':'small'") ALL_SERVED, FORCE_COMPUTED,
+                 "2026-03-06", "2026-03-16");
+    assert_force(BEGUN STEP("03-02", "decision", ",'result':'mediation'") ALL_SERVED,
+                 FORCE_COMPUTED, "2026-03-06", "2026-03-06");
+    assert_force(BEGUN STEP("03-02", "dismissed", "") ALL_SERVED, FORCE_COMPUTED, "2026-03-17",
+                 "2026-03-17");
+    assert_force(JUDGED ALL_SERVED STEP("03-09", "appeal", TO(4)), FORCE_APPEALED, NULL, NULL);
+    assert_force(JUDGED ALL_SERVED STEP("03-09", "appeal", TO(4))
+                     STEP("06-01", "appeal_decision", "") STEP("06-02", "final_served", TO(1))
+                         STEP("06-05", "final_served", TO(3)) STEP("06-03", "final_served", TO(4)),
+                 FORCE_COMPUTED, "2026-06-05", "2026-06-15");
+}
+
+static void what_is_struck_counts_no_more(void **state)
+{
+    (void)state;
+#define STRUCK(party, members)                                                                     \
+    STEP("03-20", "struck", ",'result':'decision_served'" TO(party) members)
+    assert_force(JUDGED ALL_SERVED STRUCK(4, ",'strikes':'" AT("03-06") "'"), FORCE_UNSERVED, NULL,
+                 NULL);
+    assert_force(JUDGED ALL_SERVED STRUCK(3, ",'strikes':'" AT("03-06") "'"), FORCE_COMPUTED,
+                 "2026-03-24", "2026-04-03");
+    /* After a restore the wrong entry stands at another time. */
+    assert_force(
+        JUDGED ALL_SERVED STRUCK(4, ",'strikes':'" AT("03-07") "','when':'" AT("03-06") "'"),
+        FORCE_UNSERVED, NULL, NULL);
+    assert_force(JUDGED ALL_SERVED STRUCK(4, ",'strikes':'" AT("03-06") "'")
+                     STEP("03-21", "decision_served", TO(4) ",'when':'" AT("03-05") "'"),
+                 FORCE_COMPUTED, "2026-03-21", "2026-03-31");
+}
+
+static bool can_be_meant(const char *kind, const char *state, const char *steps)
+{
+    DEFER(sample_fini) struct sample s = sample_in(state, steps);
+    return case_course_obstacle(&s.course, kind) == NULL;
+}
+
+static void a_filing_is_too_late_only_where_it_cannot_be_meant(void **state)
+{
+    (void)state;
+    assert_true(can_be_meant("appeal", "concluded", JUDGED STEP("03-30", "effective", "")));
+    assert_true(can_be_meant("appeal", "refused", STEP("01-06", "refused", "")));
+    assert_false(can_be_meant("appeal", "withdrawn", BEGUN));
+    assert_false(can_be_meant("appeal", "accepted",
+                              BEGUN STEP("03-02", "decision", ",'result':'mediation'")));
+    assert_true(can_be_meant("amendment", "accepted",
+                             BEGUN STEP("03-02", "decision", ",'result':'ruling'")));
+    assert_true(can_be_meant("enforcement", "concluded", BEGUN));
+    assert_false(can_be_meant("enforcement", "concluded", BEGUN STEP("03-02", "dismissed", "")));
+    assert_true(can_be_meant("enforcement", "concluded",
+                             JUDGED STEP("09-01", "enforcement_ended", ",'result':'none'")));
+    assert_true(can_be_meant("preservation", "concluded", JUDGED));
+    assert_false(can_be_meant("preservation", "withdrawn", BEGUN));
+    assert_true(can_be_meant("evidence", "concluded", JUDGED STEP("03-09", "appeal", TO(4))));
+    assert_false(can_be_meant("evidence", "concluded", JUDGED));
+}
+
+static void assert_late(const char *kind, const char *steps, const char *came, const char *says)
+{
+    DEFER(sample_fini) struct sample s = sample_in("accepted", steps);
+    DEFER(json_unref) json_t *line = read_quoted("{'things':[{'number':2,'is_renewal':true}]}");
+    struct filing_row         request = {.received_ms = time_to_ms(time_at(came))};
+    strcpy(request.kind, kind);
+    DEFER(json_unref) json_t *late = request_lateness(&s.course, s.roll, &request, line);
+    assert_string_equal(late == NULL ? "" : json_string_value(late), says);
+}
+
+static void the_judge_is_told_of_a_missed_day(void **state)
+{
+    static const char frozen[] =
+        BEGUN         STEP("01-09", "preserved", ",'thing':'2','until':'2026-06-30'");
+    (void)state;
+    assert_late("appeal", JUDGED ALL_SERVED, "2026-03-18T23:59:00.000+08:00", "");
+    assert_late("appeal", JUDGED ALL_SERVED, AT("03-19"), "上诉期到2026年3月18日，晚了 1 天");
+    assert_late("enforcement", JUDGED ALL_SERVED, AT("04-03"),
+                "履行期到2026年4月3日，申请的时候还没有届满");
+    assert_late("enforcement", JUDGED ALL_SERVED, AT("04-04"), "");
+    assert_late("enforcement", JUDGED ALL_SERVED, "2028-04-13T09:00:00.000+08:00",
+                "没有中止、中断的，申请执行期间到2028年4月3日，晚了 10 天");
+    assert_late("evidence", BEGUN STEP("02-02", "proof_due", ",'until':'2026-03-07'"), AT("03-09"),
+                "");
+    assert_late("preservation", frozen, AT("06-23"), "");
+    assert_late("preservation", frozen, AT("06-24"), "申请续行的期限到2026年6月23日，晚了 1 天");
+}
+
+static bool is_told_double(const char *steps, const char *code, const char *when, const char *more)
+{
+    DEFER(sample_fini) struct sample s = sample_in("accepted", steps);
+    DEFER(json_unref) json_t        *members = read_quoted(more);
+    return docket_has_told(s.status, &(struct docket_entry){.by = BY_CASE_SYSTEM,
+                                                            .code = code,
+                                                            .at = time_at(AT("12-01")),
+                                                            .when = when,
+                                                            .more = members});
+}
+
+static void a_told_step_is_a_double_only_where_it_says_nothing_new(void **state)
+{
+#define HERE ",'entered':true"
+    static const char served[] = BEGUN STEP("02-02", "served", TO(3) HERE);
+    static const char moved[] = BEGUN STEP("02-02", "hearing", ",'when':'" AT("03-02") "'" HERE)
+        STEP("02-03", "hearing", ",'when':'" AT("03-09") "'" HERE);
+    (void)state;
+    assert_true(is_told_double(served, "served", "2026-02-02T17:00:00.000+08:00", "{'party':3}"));
+    assert_false(is_told_double(served, "served", AT("02-02"), "{'party':4}"));
+    assert_false(is_told_double(served, "served", AT("02-03"), "{'party':3}"));
+    assert_true(is_told_double(moved, "hearing", AT("03-02"), "{'room':'第三法庭'}"));
+    assert_false(is_told_double(BEGUN STEP("03-02", "decision", ",'days':10" HERE), "decision",
+                                AT("03-02"), "{'days':15}"));
+    assert_true(is_told_double(JUDGED STEP("03-09", "appeal", TO(1) ",'by':'filer'"), "appeal",
+                               AT("03-11"), "{'party':1}"));
+    assert_false(is_told_double(JUDGED STEP("05-09", "enforcement", ",'by':'filer'"), "enforcement",
+                                AT("05-09"), "{}"));
+    assert_false(is_told_double(JUDGED STEP("05-09", "enforcement", HERE)
+                                    STEP("08-03", "enforcement_ended", ""),
+                                "enforcement", AT("11-02"), "{}"));
+}
+
+/* refusal: how it begins; "": it is taken. */
+static void assert_typed(const char *code, const char *typed, const char *refusal)
+{
+    DEFER(sample_fini) struct sample s = sample_in("accepted", JUDGED);
+    DEFER(json_unref) json_t        *said = read_quoted(typed), *members = NULL;
+    DEFER(buf_fini) struct buf       why = {0};
+    const struct docket_case         c = {&s.course, s.roll, {2026, 3, 10}};
+    assert_int_equal(docket_form_read(docket_form_of(code), &c, said, &members, &why),
+                     refusal[0] == 0 ? GZ_OK : GZ_MALFORMED);
+    assert_true(refusal[0] == 0 || bytes_starts(buf_bytes(&why), bytes_str(refusal)));
+}
+
+static void what_is_typed_is_refused_by_its_name(void **state)
+{
+    (void)state;
+    assert_typed("decision_served", "{'party':1,'on':'2026-03-02'}", "");
+    assert_typed("decision_served", "{'party':1,'on':'2026-03-01'}", "日期：早于");
+    assert_typed("decision_served", "{'party':1,'on':'2026-03-11'}", "日期：还没有到");
+    assert_typed("decision_served", "{'party':1,'on':20260302}", "日期");
+    assert_typed("decision_served", "{'party':'2'}", "当事人"); /* an agent */
+    assert_typed("decision_served", "{'party':5}", "当事人");
+    assert_typed("served", "{'party':1}", "当事人");
+    assert_typed("served", "{'party':3,'until':'2026-04-01'}", "到哪一天：这一步没有");
+    assert_typed("hearing", "{'on':'2026-05-11','time':'09:30','room':'一'}", "");
+    assert_typed("hearing", "{'on':'2026-05-11','time':'25:30','room':'一'}", "几点");
+    assert_typed("hearing", "{'time':'09:30','room':'一'}", "日期");
+    assert_typed("preserved", "{'thing':1,'result':'deposit','until':'2026-03-09'}", "到哪一天");
+    assert_typed("preserved", "{'thing':1,'result':'paid','until':'2027-03-09'}", "结果");
+    assert_typed("released", "{'thing':1}", "第几项财产");
+    assert_typed("finding", "{'result':'partly','text':'因','rows':'D5 B1','items':'2'}", "");
+    assert_typed("finding", "{'result':'partly','text':'因','rows':'D5 Z'}", "起诉状的哪几行");
+}
+
+static void an_amendment_shifts_nobody(void **state)
+{
+    DEFER(json_unref) json_t *roll = read_quoted(participants);
+    DEFER(json_unref)
+    json_t *amended = read_quoted("[{'role':'defendant','id_number':'5','name':'丙'},"
+                                  "{'role':'defendant','id_number':'44','name':'乙'}]");
+    DEFER(json_unref) json_t *after = docket_roll_amend(roll, amended);
+    (void)state;
+    assert_int_equal(json_array_size(after), 5);
+    assert_string_equal(json_member_str(json_array_get(after, 2), "name"), "甲");
+    assert_int_equal(docket_roll_place(after, json_array_get(amended, 0)), 5);
+    assert_int_equal(docket_roll_place(after, json_array_get(amended, 1)), 4);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_judgment_is_in_force_after_the_last_day_of_the_last_party),
+        cmocka_unit_test(other_ends_have_days_of_their_own),
+        cmocka_unit_test(what_is_struck_counts_no_more),
+        cmocka_unit_test(a_filing_is_too_late_only_where_it_cannot_be_meant),
+        cmocka_unit_test(the_judge_is_told_of_a_missed_day),
+        cmocka_unit_test(a_told_step_is_a_double_only_where_it_says_nothing_new),
+        cmocka_unit_test(what_is_typed_is_refused_by_its_name),
+        cmocka_unit_test(an_amendment_shifts_nobody)};
+    return cmocka_run_group_tests(tests, NULL, NULL) != 0;
+}

@@ -1,0 +1,162 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import { cameBack, sentTimes } from '../common/acts'
+import Blank from '../common/Blank.vue'
+import { taken } from '../common/client'
+import { monthDay, yuan } from '../common/format'
+import { useLoad } from '../common/load'
+import CaseRequest from './CaseRequest.vue'
+import CaseServed from './CaseServed.vue'
+import CaseTrail from './CaseTrail.vue'
+import EnterStep from './EnterStep.vue'
+import GivePaper, { type PaperAct } from './GivePaper.vue'
+import { caseAt, holdStep, sendStep, type CaseRequest as Request, type Step } from './cases'
+import { court } from './client'
+import { sendPaper } from './held'
+import { nameOf, placeOf } from './queue'
+
+/** A case after its number: what waits stands first, then who has been served, beside its docket. */
+const props = defineProps<{ organisation: string; reference: string }>()
+const path = computed(() => ({ organisation: props.organisation, reference: props.reference }))
+const { data, error, isLoading, reload } = useLoad(
+  () => taken(court.GET('/api/cases/{organisation}/{reference}', { params: { path: path.value } })),
+  30,
+)
+const entering = ref<Step>()
+const ruling = ref<PaperAct>()
+const isSending = ref(false)
+const close = () => (entering.value = ruling.value = undefined)
+watch(path, () => {
+  data.value = undefined
+  close()
+  void reload()
+})
+watch(sentTimes, reload)
+const waiting = computed(() => data.value?.requests.filter(isOpen) ?? [])
+const settled = computed(() => data.value?.requests.filter((r) => !isOpen(r)) ?? [])
+const isOpen = (r: Request) => r.state === 'received' || r.things.some((t) => t.is_open)
+
+const enter = (known: Step) => {
+  close()
+  entering.value = known
+}
+/** What he had typed when he took a step back, or the server refused it. */
+const enterAny = () => {
+  const before = cameBack.get(caseAt(path.value))?.body as Step | undefined
+  enter(data.value?.forms.some((f) => f.code === before?.code) ? before! : { code: '' })
+}
+const rule = (request: Request, act: 'grant' | 'refuse') => {
+  close()
+  const refusal = ['appeal', 'enforcement'].includes(request.kind) ? '不予受理' : '不准许'
+  const { reference, version, kind_label } = request
+  const name = `裁定${act === 'grant' ? '准许' : refusal}${kind_label}`
+  ruling.value = { act, name, request: { reference, version } }
+}
+const whileSending = async (sending: Promise<boolean>) => {
+  isSending.value = true
+  if (await sending) close()
+  isSending.value = false
+}
+const send = (says: string, step: Step, paper?: File) => {
+  if (paper) return void whileSending(sendStep(data.value!, says, step, paper))
+  holdStep(data.value!, says, step)
+  close()
+}
+const givePaper = (act: PaperAct, text: string, paper: File) => {
+  const seen = { ...path.value, ...act.request!, name: nameOf(data.value!.defendants) }
+  void whileSending(sendPaper(seen, act, text, paper))
+}
+</script>
+
+<template>
+  <Blank v-if="error" kind="error" title="没有取到这件案件" :says="error"
+    ><el-button @click="reload">再试</el-button></Blank
+  >
+  <Blank v-if="!data && isLoading" kind="loading" />
+  <template v-if="data">
+    <div class="head">
+      <h1>{{ data.heading }}</h1>
+      <el-button class="no-print" :aria-expanded="!!entering" @click="enterAny">登记一步</el-button>
+    </div>
+    <p class="line">
+      <b class="num">{{ data.case_number ?? data.reference }}</b>
+      <span>{{ nameOf(data.defendants) }}</span>
+      <span v-if="data.amount" class="num">标的额 {{ yuan(data.amount) }} 元</span>
+      <span v-if="data.decision">{{ monthDay(data.decision.on) }}{{ data.decision.word }}</span>
+      <span>{{ data.judge ? `法官 ${data.judge}` : '没有分案' }}</span>
+      <span>{{ data.state_label }}</span>
+      <RouterLink :to="placeOf(data)">起诉状和证据</RouterLink>
+    </p>
+    <div class="cols">
+      <div class="main">
+        <CaseRequest
+          v-for="r in waiting"
+          :key="r.reference"
+          :one="data"
+          :request="r"
+          @rule="rule(r, $event)"
+          @enter="enter"
+        />
+        <div><CaseServed :one="data" @enter="enter" /></div>
+        <CaseRequest v-for="r in settled" :key="r.reference" :one="data" :request="r" />
+      </div>
+      <CaseTrail :one="data" />
+    </div>
+    <EnterStep
+      v-if="entering"
+      :key="JSON.stringify(entering)"
+      :forms="data.forms"
+      :known="entering"
+      :is-sending="isSending"
+      @send="send"
+      @close="close"
+    />
+    <GivePaper
+      v-if="ruling"
+      :key="ruling.name + ruling.request?.reference"
+      :title="ruling.name"
+      says="裁定书随案发给当事人，发出后不能撤回。"
+      paper="裁定书"
+      :acts="[ruling]"
+      :is-sending="isSending"
+      @send="givePaper"
+      @close="close"
+    />
+  </template>
+</template>
+
+<style scoped>
+.head {
+  display: flex;
+  flex-wrap: wrap;
+  justify-content: space-between;
+  gap: 6px 16px;
+}
+.line {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 20px;
+  margin-top: 2px;
+  color: var(--ink-2);
+  font-size: 13px;
+}
+.line b {
+  color: var(--ink);
+  font-weight: 500;
+}
+.cols,
+.main {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  align-items: start;
+  gap: 16px;
+}
+.cols {
+  margin-top: 16px;
+}
+@media (min-width: 1101px) {
+  .cols {
+    grid-template-columns: minmax(0, 1fr) 360px;
+  }
+}
+</style>

@@ -1,0 +1,150 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { longDate, monthDay } from '../common/format'
+import Mark from '../common/Mark.vue'
+import { holdStep, isStepHeld, type Case, type Step } from './cases'
+
+/** Who has the complaint, or after the decision: who has that, and each one's own last day. */
+const props = defineProps<{ one: Case }>()
+defineEmits<{ enter: [known: Step] }>()
+const decision = computed(() => props.one.decision)
+const parties = computed(() =>
+  props.one.parties.filter((p) => decision.value || p.role !== 'plaintiff'),
+)
+const service = computed(() => (decision.value ? 'decision_served' : 'served'))
+const canAppeal = computed(() => !!decision.value && !decision.value.is_final)
+const appealDays = computed(() => (decision.value?.word === '裁定' ? 10 : 15))
+const takes = (code: string) => props.one.forms.some((f) => f.code === code)
+const stepOf = (code: string, party: { place: number }) => ({ code, party: `${party.place}` })
+const confirm = () =>
+  holdStep(props.one, '确认生效', { code: 'effective', on: decision.value!.force_on! })
+
+const next = computed(() => {
+  const { word, stage, days, pay_until, is_final, has_second } = decision.value!
+  const lines: [string, string][] = []
+  const once = is_final || has_second ? '都收到' : `都收到，也都过了 ${appealDays.value} 天`
+  if (stage === 'appealed') lines.push(['二审裁判都收到', '裁判生效。'])
+  else if (stage !== 'confirmed') lines.push([once, `${word}生效。程序算好那一天，由法官确认。`])
+  if (word !== '裁定') {
+    const when = pay_until ? `到${longDate(pay_until)}` : days ? `生效后 ${days} 天` : '生效以后'
+    lines.push([when, `被告应当按${word}履行。`], ['没有履行', '原告 2 年以内可以申请执行。'])
+  }
+  if (!is_final && !has_second && ['unserved', 'computed'].includes(stage))
+    lines.push(['有人上诉', `材料送上一级法院，这份${word}先不生效。`])
+  return lines
+})
+</script>
+
+<template>
+  <table class="panel grid" aria-label="送达">
+    <thead>
+      <tr>
+        <th scope="col">当事人</th>
+        <th scope="col">收到{{ decision?.word ?? '起诉状' }}</th>
+        <th v-if="canAppeal" scope="col">可以上诉到</th>
+        <th v-if="canAppeal" scope="col">上诉</th>
+        <th v-if="decision?.has_second" scope="col">收到二审裁判</th>
+      </tr>
+    </thead>
+    <tbody>
+      <tr v-for="p in parties" :key="p.place">
+        <td>
+          <b>{{ p.name }}</b>
+          <p v-if="!p.served_on && p.address" class="soft">{{ p.address }}</p>
+        </td>
+        <td>
+          <template v-if="p.served_on"
+            >{{ monthDay(p.served_on) }}{{ p.how ? `，${p.how}` : '' }}</template
+          >
+          <template v-else>
+            <Mark tone="warn" plain>{{
+              p.failed_on ? `${monthDay(p.failed_on)}没有送到` : '还没有收到'
+            }}</Mark>
+            <p v-if="takes(service)">
+              <button
+                type="button"
+                class="plainlink"
+                :disabled="isStepHeld(one, stepOf(service, p))"
+                @click="$emit('enter', stepOf(service, p))"
+              >
+                {{ p.failed_on ? '再送一次，登记送达' : '登记送达' }}
+              </button>
+            </p>
+          </template>
+        </td>
+        <td v-if="canAppeal" class="num">
+          {{ p.appeal_until ? monthDay(p.appeal_until) : `收到以后 ${appealDays} 天` }}
+        </td>
+        <td v-if="canAppeal">
+          <template v-if="p.appealed_on">{{ monthDay(p.appealed_on) }}上诉</template>
+          <span v-else-if="decision?.stage === 'confirmed' || decision?.has_second" class="soft"
+            >没有上诉</span
+          >
+          <button
+            v-else
+            type="button"
+            class="plainlink"
+            :disabled="isStepHeld(one, stepOf('appeal', p))"
+            @click="$emit('enter', stepOf('appeal', p))"
+          >
+            收到上诉状
+          </button>
+        </td>
+        <td v-if="decision?.has_second">
+          <template v-if="p.final_on">{{ monthDay(p.final_on) }}</template>
+          <button
+            v-else
+            type="button"
+            class="plainlink"
+            :disabled="isStepHeld(one, stepOf('final_served', p))"
+            @click="$emit('enter', stepOf('final_served', p))"
+          >
+            登记送达
+          </button>
+        </td>
+      </tr>
+    </tbody>
+  </table>
+  <template v-if="decision">
+    <p v-if="decision.can_confirm" class="act">
+      <el-button type="primary" :disabled="isStepHeld(one, { code: 'effective' })" @click="confirm"
+        >确认{{ monthDay(decision.force_on!) }}生效</el-button
+      >
+      <span class="soft">按上面登记的送达算出。邮寄在途的上诉状，程序不知道。</span>
+    </p>
+    <p v-if="decision.is_provisional" class="soft act">
+      那一年的放假安排还没有公布，日期可能顺延。
+    </p>
+    <template v-if="next.length">
+      <h2>接下来</h2>
+      <ol>
+        <li v-for="[when, what] in next" :key="when">
+          <b>{{ when }}</b>{{ what }}
+        </li>
+      </ol>
+    </template>
+  </template>
+</template>
+
+<style scoped src="./cases.css"></style>
+<style scoped>
+.act {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 4px 14px;
+  margin-top: 14px;
+}
+h2 {
+  margin: 24px 0 6px;
+}
+li {
+  display: grid;
+  grid-template-columns: minmax(90px, 190px) minmax(50%, 1fr);
+  padding: 8px 0;
+  border-top: 1px solid var(--line);
+}
+li b {
+  font-weight: 500;
+}
+</style>

@@ -1,0 +1,91 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { monthDay } from '../common/format'
+import { holdStep, isStepHeld, paperAt, type Case } from './cases'
+import { doneBy } from './linked'
+
+/** The docket, the newest first. A wrong entry is struck with a reason, and stays to be seen. */
+const props = defineProps<{ one: Case }>()
+const steps = computed(() => props.one.docket.map((e, i) => ({ ...e, place: i + 1 })).reverse())
+const striking = ref(0)
+const reason = ref('')
+const open = (place: number) => {
+  striking.value = place
+  reason.value = ''
+}
+const strike = (label: string) => {
+  const text = reason.value.trim()
+  if (!text) return
+  holdStep(props.one, `撤销“${label}”`, { code: 'struck', entry: striking.value, text })
+  striking.value = 0
+}
+const ownDay = (e: Case['docket'][number]) => (e.code === 'struck' ? e.at : (e.when ?? e.at))
+</script>
+
+<template>
+  <section class="panel" aria-label="经过">
+    <h2>经过</h2>
+    <ol>
+      <li v-for="e in steps" :key="e.place">
+        <span class="num soft"
+          >{{ monthDay(ownDay(e)) }} {{ e.code === 'hearing' ? e.when?.slice(11, 16) : '' }}</span
+        >
+        <div>
+          <component :is="e.is_struck ? 's' : 'span'">{{ e.label }}</component>
+          <span v-if="e.is_struck" class="soft">（已撤销）</span>
+          <p v-if="e.text || e.room">{{ [e.room, e.text].filter(Boolean).join('；') }}</p>
+          <p class="soft">
+            {{ doneBy(e) }}
+            <button
+              v-if="e.can_strike && striking !== e.place"
+              type="button"
+              class="plainlink"
+              :aria-label="`撤销“${e.label}”`"
+              :disabled="isStepHeld(one, { code: 'struck', entry: e.place })"
+              @click="open(e.place)"
+            >
+              登错了
+            </button>
+          </p>
+          <p v-for="paper in e.files" :key="paper.sm3">
+            <a :href="paperAt(one, paper.sm3)" target="_blank" rel="noopener">{{ paper.name }}</a>
+          </p>
+          <form v-if="striking === e.place" @submit.prevent="strike(e.label)">
+            <el-input
+              v-model="reason"
+              maxlength="500"
+              aria-label="理由"
+              placeholder="理由，当事人看得到"
+            />
+            <el-button type="primary" native-type="submit" :disabled="!reason.trim()"
+              >撤销这一条</el-button
+            >
+            <el-button @click="striking = 0">取消</el-button>
+          </form>
+        </div>
+      </li>
+    </ol>
+  </section>
+</template>
+
+<style scoped src="./cases.css"></style>
+<style scoped>
+section {
+  padding: 12px 18px;
+}
+li {
+  display: grid;
+  grid-template-columns: 104px minmax(0, 1fr);
+  padding: 8px 0;
+  overflow-wrap: anywhere;
+}
+li + li {
+  border-top: 1px solid var(--line);
+}
+.plainlink {
+  margin-left: 8px;
+}
+form .el-input {
+  margin: 6px 0;
+}
+</style>

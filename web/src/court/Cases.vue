@@ -1,0 +1,137 @@
+<script setup lang="ts">
+import { computed, watch } from 'vue'
+import { sentTimes } from '../common/acts'
+import Blank from '../common/Blank.vue'
+import { taken } from '../common/client'
+import { dayOf, daysBetween, left, yuan } from '../common/format'
+import { useLoad } from '../common/load'
+import Mark from '../common/Mark.vue'
+import { may, session } from '../common/session'
+import { caseAt } from './cases'
+import { court } from './client'
+import { nameOf } from './queue'
+
+/** What waits for him, then the hearings, then whom he waits for. */
+const { data, error, isLoading, reload } = useLoad(() => taken(court.GET('/api/cases')), 60)
+watch(sentTimes, reload)
+const today = computed(() => session.value?.today ?? '')
+const GROUPS = [
+  ['decide', may('desk.rule') ? '等您决定' : '等您办理'],
+  ['hearing', '开庭'],
+  ['others', '等别人'],
+] as const
+const groups = computed(() =>
+  GROUPS.map(([key, name]) => ({ key, name, ...data.value![key] })).filter((g) => g.total),
+)
+const heading = computed(() => {
+  const { today: hearings, decide } = data.value!
+  const waiting = `${decide.total} 件${GROUPS[0][1]}`
+  if (hearings) return `今天开庭 ${hearings} 件${decide.total ? `，另有 ${waiting}` : ''}`
+  return decide.total ? waiting : `没有${GROUPS[0][1]}的`
+})
+const toneOf = (group: string, on: string) => {
+  const days = daysBetween(today.value, on)
+  if (group === 'decide') return days < 0 ? 'bad' : days <= 2 ? 'warn' : undefined
+  return group === 'hearing' && days === 0 ? 'info' : undefined
+}
+</script>
+
+<template>
+  <Blank v-if="error" kind="error" title="没有取到案件" :says="error"
+    ><el-button @click="reload">再试</el-button></Blank
+  >
+  <Blank v-if="!data && isLoading" kind="loading" />
+  <template v-if="data">
+    <h1>{{ heading }}</h1>
+    <table v-if="groups.length" class="panel grid">
+      <colgroup>
+        <col class="when" />
+        <col />
+        <col class="who" />
+        <col class="sum" />
+      </colgroup>
+      <tbody v-for="g in groups" :key="g.key">
+        <tr class="part">
+          <th colspan="4" scope="rowgroup">
+            {{ g.name }}<span class="num">{{ g.total }}</span>
+            <span v-if="g.total > g.rows.length"
+              >列出最近的 {{ g.rows.length }} 件，其余请查找</span
+            >
+          </th>
+        </tr>
+        <tr v-for="(one, i) in g.rows" :key="i">
+          <td class="num">
+            <template v-if="one.on"
+              ><b>{{ dayOf(today, one.on) }}</b> {{ one.at }}<br /><Mark
+                :tone="toneOf(g.key, one.on) ?? 'wait'"
+                :plain="!toneOf(g.key, one.on)"
+                clock
+                >{{ left(today, one.on) }}</Mark
+              ></template
+            ><span v-else class="soft">没有期限</span>
+          </td>
+          <td>
+            <RouterLink class="next" :to="caseAt(one)">{{ one.next }}</RouterLink>
+            <p v-if="!one.judge" class="soft">没有分案</p>
+            <p v-else-if="!may('desk.rule')" class="soft">法官 {{ one.judge }}</p>
+          </td>
+          <td>
+            {{ nameOf(one.defendants) }}<br /><span class="soft num">{{
+              one.case_number ?? one.reference
+            }}</span>
+          </td>
+          <td class="num right">{{ one.amount && yuan(one.amount) }}</td>
+        </tr>
+      </tbody>
+    </table>
+    <section v-else class="panel">
+      <Blank kind="empty" title="没有在办的案件" says="立案以后、裁判生效以前的案件在这里。" />
+    </section>
+  </template>
+</template>
+
+<style scoped src="./cases.css"></style>
+<style scoped>
+.panel {
+  margin-top: var(--s4);
+}
+table {
+  table-layout: fixed;
+}
+.when {
+  width: 140px;
+}
+.who {
+  width: 30%;
+}
+.sum {
+  width: 130px;
+}
+.right {
+  text-align: right;
+}
+.grid .part th {
+  color: var(--ink);
+  font-size: 13px;
+  font-weight: 600;
+}
+.part span {
+  margin-left: 8px;
+  color: var(--ink-3);
+  font-weight: 400;
+}
+.next {
+  color: var(--ink);
+  font-weight: 600;
+  text-decoration: none;
+}
+.next:hover {
+  text-decoration: underline;
+}
+@media (max-width: 700px) {
+  .when,
+  .sum {
+    width: 25%;
+  }
+}
+</style>

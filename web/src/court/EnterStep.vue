@@ -1,0 +1,106 @@
+<script setup lang="ts">
+import { computed, reactive, ref, watch } from 'vue'
+import { useKeys } from '../common/keys'
+import { session } from '../common/session'
+import type { Case, Step } from './cases'
+import PickPdf from './PickPdf.vue'
+import Sheet from './Sheet.vue'
+
+/** A step that the case system does not bring. The server says which there are, and what each asks. */
+const props = defineProps<{ forms: Case['forms']; known: Step; isSending: boolean }>()
+const emit = defineEmits<{ send: [says: string, step: Step, paper?: File]; close: [] }>()
+const today = session.value?.today ?? ''
+const code = ref(props.known.code)
+const said = reactive<Record<string, string | number>>({ on: today, ...props.known })
+const paper = ref<File>()
+const form = computed(() => props.forms.find((f) => f.code === code.value))
+const isHearing = computed(() => code.value === 'hearing')
+watch(code, () => {
+  for (const name of Object.keys(said)) delete said[name]
+  paper.value = undefined
+  said.on = isHearing.value ? '' : today
+})
+const isWhole = computed(
+  () =>
+    !!form.value &&
+    !!said.on &&
+    (!!paper.value || !form.value.needs_paper) &&
+    form.value.fields.every((f) => !f.is_needed || `${said[f.name] ?? ''}`.trim()),
+)
+const send = () => {
+  if (!form.value || !isWhole.value || props.isSending) return
+  const members = ['on', ...form.value.fields.map((f) => f.name)]
+  const step = Object.fromEntries(members.map((name) => [name, `${said[name] ?? ''}`.trim()]))
+  emit('send', `登记“${form.value.label}”`, { ...step, code: code.value }, paper.value)
+}
+useKeys({ Escape: () => emit('close') })
+</script>
+
+<template>
+  <Sheet
+    name="登记一步"
+    title="登记办案系统没有带来的一步"
+    says="原告马上看得到，他的期限从您写的日期算起。登错了的，可以在经过里撤销。"
+    @send="send"
+  >
+    <div class="fields">
+      <label
+        >哪一步<select v-model="code">
+          <option value="" disabled>请选择</option>
+          <option v-for="f in forms" :key="f.code" :value="f.code">{{ f.label }}</option>
+        </select></label
+      >
+      <template v-if="form">
+        <label
+          >{{ isHearing ? '哪天开庭' : '哪一天'
+          }}<input v-model="said.on" type="date" :max="isHearing ? undefined : today"
+        /></label>
+        <label v-for="f in form.fields" :key="f.name" :class="{ wide: f.name === 'text' }"
+          >{{ f.label }}{{ f.is_needed ? '' : '（可以不写）' }}
+          <select v-if="f.choices" v-model="said[f.name]">
+            <option v-for="c in f.choices" :key="c.value" :value="c.value">{{ c.label }}</option>
+          </select>
+          <input v-else v-model="said[f.name]" :type="f.kind" maxlength="500" />
+        </label>
+      </template>
+    </div>
+    <PickPdf v-if="form" :key="code" v-model="paper" :paper="form?.needs_paper ? '文书' : '附件'" />
+    <template #send>
+      <el-button type="primary" native-type="submit" :disabled="!isWhole" :loading="isSending">{{
+        paper ? '登记，发出文书' : '登记'
+      }}</el-button>
+      <el-button @click="$emit('close')">取消</el-button>
+    </template>
+  </Sheet>
+</template>
+
+<style scoped>
+.fields {
+  display: grid;
+  grid-template-columns: repeat(auto-fill, minmax(200px, 1fr));
+  gap: 10px 14px;
+  margin: 12px 0;
+}
+label {
+  display: grid;
+  gap: 2px;
+  color: var(--ink-2);
+  font-size: 13px;
+}
+.wide {
+  grid-column: 1 / -1;
+}
+input,
+select {
+  box-sizing: border-box;
+  width: 100%;
+  height: 32px;
+  padding: 0 8px;
+  border: 1px solid var(--line-strong);
+  border-radius: var(--radius);
+  background: #fff;
+  color: var(--ink);
+  font: inherit;
+  font-size: 14px;
+}
+</style>

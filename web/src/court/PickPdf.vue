@@ -1,0 +1,54 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+
+/** A paper of the court. The model is set only by a PDF that the platform would take. */
+const props = defineProps<{ paper: string }>()
+const file = defineModel<File>()
+const MB_MAX = 20
+const name = ref('还没有选')
+const why = ref('')
+
+const take = async (event: Event) => {
+  const picked = (event.target as HTMLInputElement).files?.[0]
+  file.value = undefined
+  name.value = picked?.name ?? '还没有选'
+  why.value = ''
+  if (!picked) return
+  if ((await picked.slice(0, 5).text()) !== '%PDF-')
+    why.value = `这不是 PDF 文件。请把${props.paper}另存为 PDF 再选。`
+  else if (picked.size > MB_MAX * 1024 * 1024)
+    why.value = `${props.paper}超过 ${MB_MAX} MB。请降低扫描的清晰度再选。`
+  else file.value = picked
+}
+</script>
+
+<template>
+  <label class="file"
+    ><input class="sr" type="file" accept="application/pdf,.pdf" @change="take" /><span class="pick"
+      >选择{{ paper }}（PDF）</span
+    >{{ name }}</label
+  >
+  <p v-if="why" class="why" role="alert">{{ why }}</p>
+</template>
+
+<style scoped>
+.file {
+  display: flex;
+  align-items: center;
+  gap: 12px;
+  margin: 10px 0;
+}
+.pick {
+  padding: 5px 14px;
+  border: 1px solid var(--line-strong);
+  border-radius: var(--radius);
+  cursor: pointer;
+}
+.sr:focus-visible + .pick {
+  outline: 3px solid #e0a100;
+}
+.why {
+  color: var(--bad);
+  margin-bottom: 10px;
+}
+</style>

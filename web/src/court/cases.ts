@@ -1,0 +1,61 @@
+import type { components } from '../api/court'
+import { held, hold, refused, sentTimes } from '../common/acts'
+import { postForm } from '../common/client'
+import { nameOf, placeOf } from './queue'
+
+/** What is done on a case's page. An act waits its ten seconds; one with a paper goes at once. */
+type Schemas = components['schemas']
+export type Case = Schemas['Case']
+export type CaseRequest = Schemas['CaseRequest']
+export type Step = { code: string } & Record<string, string | number>
+
+export const caseAt = (one: { organisation: string; reference: string }): string =>
+  placeOf(one).replace('/filings/', '/cases/')
+export const paperAt = (one: Case, sm3: string): string => `/api${placeOf(one)}/files/${sm3}`
+
+const actOn = (one: Case, says: string, url: string, body: object) => ({
+  says,
+  name: nameOf(one.defendants),
+  page: caseAt(one),
+  url,
+  body,
+  before: { url: `/api${caseAt(one)}`, says: { version: one.version } },
+})
+/** It names no version, so that several can wait at once: the server refuses a double. */
+export const holdStep = (one: Case, says: string, step: Step): void =>
+  hold({ ...actOn(one, says, `/api${caseAt(one)}/docket`, step), isPersonal: !!step.text })
+
+const actsAt = (one: Case, { reference }: CaseRequest) =>
+  `/api${placeOf({ ...one, reference })}/acts`
+export const holdRegistration = (one: Case, request: CaseRequest): void =>
+  hold(
+    actOn(one, `登记${request.kind_label}`, actsAt(one, request), {
+      act: 'register',
+      version: request.version,
+    }),
+  )
+export const isRegistrationHeld = (one: Case, request: CaseRequest): boolean =>
+  held.some(({ act }) => act.url === actsAt(one, request))
+/** Does a step with these members wait? */
+export const isStepHeld = (one: Case, step: Step): boolean =>
+  held.some(
+    ({ act }) =>
+      act.page === caseAt(one) &&
+      Object.entries(step).every(([name, value]) => `${(act.body as Step)[name]}` === `${value}`),
+  )
+
+/** False: the server has refused it, and the foot of the window says why. */
+export const sendStep = async (one: Case, says: string, step: Step, paper: File) => {
+  const form = new FormData()
+  form.append('event', JSON.stringify(step))
+  form.append('paper/1', paper)
+  try {
+    await postForm(`/api/with-files${caseAt(one)}/docket`, form)
+    return true
+  } catch (refusal) {
+    refused.push({ act: actOn(one, says, '', {}), why: (refusal as Error).message })
+    return false
+  } finally {
+    sentTimes.value++
+  }
+}
