@@ -120,10 +120,11 @@ def preserved(case, ruling):
     check("a preservation waits for the judge", case.listed("judge")[0][0] == "decide"
           and [group for group, _ in case.listed("clerk")] == ["others"], case.listed("clerk"))
     case.desk.act("judge", "grant", asked["reference"], "--ruling", ruling)
+    end = day(364)
     check("a freeze has its end", not case.enter("clerk", "preserved", thing=1, result="deposit")
-          and case.enter("clerk", "preserved", thing=1, result="deposit", until=day(364)))
+          and case.enter("clerk", "preserved", thing=1, result="deposit", until=end))
     check("the other thing is still to be frozen", [(t.get("until"), t["is_open"]) for t in
-          case.page()["requests"][0]["things"]][1:] == [(None, True)])
+          case.page()["requests"][0]["things"]] == [(end, False), (None, True)])
 
 
 def entered(case, cases):

@@ -316,8 +316,9 @@ static json_t *party_choices(const struct reading *r)
     const json_t *one;
     size_t        i;
     json_array_foreach(r->c->roll, i, one) {
-        char                      place[TEXT_U64_SIZE];
-        DEFER(json_unref) json_t *fits = read_party(r, bytes_str(text_of_u64(i + 1, place)));
+        char                      room[TEXT_U64_SIZE];
+        const char               *place = text_of_u64(i + 1, room);
+        DEFER(json_unref) json_t *fits = read_party(r, bytes_str(place));
         if (fits != NULL)
             (void)json_array_append_new(choices, json_pack("{s:s, s:s}", "value", place, "label",
                                                            json_member_str(one, "name")));

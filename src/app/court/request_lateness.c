@@ -67,8 +67,9 @@ static json_t *late_amendment(const struct case_course *c, struct date came)
 
 const json_t *request_thing_entry(const struct case_course *c, const json_t *thing)
 {
-    char number[TEXT_U64_SIZE];
-    (void)text_of_u64((uint64_t)json_integer_value(json_object_get(thing, "number")), number);
+    char        room[TEXT_U64_SIZE];
+    const char *number =
+        text_of_u64((uint64_t)json_integer_value(json_object_get(thing, "number")), room);
     for (size_t i = json_array_size(c->docket); i-- > 0;) {
         const json_t *entry = json_array_get(c->docket, i);
         if (case_entry_is(entry, "code", "preserved released") &&

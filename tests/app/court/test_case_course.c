@@ -207,10 +207,11 @@ static void a_told_step_is_a_double_only_where_it_says_nothing_new(void **state)
 /* refusal: how it begins; "": it is taken. */
 static void assert_typed(const char *code, const char *typed, const char *refusal)
 {
-    DEFER(sample_fini) struct sample s = sample_in("accepted", JUDGED);
-    DEFER(json_unref) json_t        *said = read_quoted(typed), *members = NULL;
-    DEFER(buf_fini) struct buf       why = {0};
-    const struct docket_case         c = {&s.course, s.roll, {2026, 3, 10}};
+    DEFER(sample_fini)
+    struct sample s = sample_in("accepted", JUDGED STEP("03-03", "preserved", ",'thing':'2'"));
+    DEFER(json_unref) json_t  *said = read_quoted(typed), *members = NULL;
+    DEFER(buf_fini) struct buf why = {0};
+    const struct docket_case   c = {&s.course, s.roll, {2026, 3, 10}};
     assert_int_equal(docket_form_read(docket_form_of(code), &c, said, &members, &why),
                      refusal[0] == 0 ? GZ_OK : GZ_MALFORMED);
     assert_true(refusal[0] == 0 || bytes_starts(buf_bytes(&why), bytes_str(refusal)));
@@ -232,6 +233,7 @@ static void what_is_typed_is_refused_by_its_name(void **state)
     assert_typed("hearing", "{'time':'09:30','room':'一'}", "日期");
     assert_typed("preserved", "{'thing':1,'result':'deposit','until':'2026-03-09'}", "到哪一天");
     assert_typed("preserved", "{'thing':1,'result':'paid','until':'2027-03-09'}", "结果");
+    assert_typed("released", "{'thing':2}", "");
     assert_typed("released", "{'thing':1}", "第几项财产");
     assert_typed("finding", "{'result':'partly','text':'因','rows':'D5 B1','items':'2'}", "");
     assert_typed("finding", "{'result':'partly','text':'因','rows':'D5 Z'}", "起诉状的哪几行");
