@@ -26,7 +26,7 @@ from bench_today import processor_ms  # noqa: E402
 from table import head, row  # noqa: E402
 
 SUITS, MONTHS, PAID, ENTRIES, CALLS, BAR = 3000, 60, 48, 100, 30, "at most 200"
-FIRST, THEN = ["", "/papers", "/facts"], ["/days", "/course"]
+FIRST, THEN = ["", "/papers", "/facts"], ["/days", "/course", "/motions"]
 TRIAL: list[dict[str, Any]] = [
     {"code": "service_failed", "party": 2}, {"code": "served", "party": 2},
     {"code": "party_evidence", "party": 2}, {"code": "notice", "text": "举证通知书"},

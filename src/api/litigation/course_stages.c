@@ -6,6 +6,7 @@
 #include "app/litigation/board/board_value.h"
 #include "app/litigation/suit/docket.h"
 #include "app/litigation/suit/entered_form.h"
+#include "app/litigation/suit/judgment.h"
 #include "app/litigation/suit/last_days.h"
 #include "app/litigation/suit/suit_progress.h"
 #include "host/json_member.h"
@@ -94,7 +95,7 @@ static json_t *say_day(const struct stage *g, const char *front, struct date d, 
 static bool is_past_trial(const struct stage *g)
 {
     return suit_progress_end(g->life, g->s->reference) != NULL ||
-           last_event(g, "decided decision_served effective") != NULL;
+           judgment_is_known(g->life, g->s->reference);
 }
 
 /* --- from the filing to the service ----------------------------------------------------------- */
@@ -322,7 +323,7 @@ static void compose_end(struct stage *g)
 /* How these stand under a judgment is told with the judged debt, which takes their steps. */
 static void compose_judged(struct stage *g)
 {
-    if (last_event(g, "decided decision_served effective") != NULL)
+    if (judgment_is_known(g->life, g->s->reference))
         json_object_set_new(g->shown, "is_judged", json_true());
 }
 

@@ -8,6 +8,7 @@
 #include "app/litigation/suit/docket.h"
 #include "app/litigation/suit/entered_form.h"
 #include "app/litigation/suit/held_suit.h"
+#include "app/litigation/suit/judgment.h"
 #include "app/litigation/suit/loan_life.h"
 #include "app/litigation/suit/suit_progress.h"
 #include "base/beijing.h"
@@ -108,9 +109,7 @@ static const char *stage_of_entry(const struct course_source *s, const json_t *e
 {
     const json_t *life = s->offer.loan->life;
     const char   *stage = stage_of_code(json_member_bytes(entry, "code"));
-    if (strcmp(stage, "judgment") != 0 ||
-        suit_progress_last(life, s->reference, "decided effective"))
-        return stage;
+    if (strcmp(stage, "judgment") != 0 || judgment_is_known(life, s->reference)) return stage;
     return suit_progress_end(life, s->reference) != NULL ? "ended" : stage;
 }
 

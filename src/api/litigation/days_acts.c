@@ -243,7 +243,7 @@ json_t *days_motion_act(const struct days_offer *o, const json_t *row)
     const struct row_motion *m = row_motion_of(o->loan->life, row);
     if (m == NULL || !account_may(o->who, ACT_SUIT_DRAFT)) return NULL;
     DEFER(json_unref)
-    json_t *to = json_sprintf("/suits/%s?motion=%s", last_day_suit(row), m->kind_code);
+    json_t *to = json_sprintf("/suits/%s?motion=%s", last_day_suit(row), motion_kind_code(m->kind));
     return page_act_json(
         &(struct page_act){.key = "motion", .name = m->act, .to = json_string_value(to)});
 }

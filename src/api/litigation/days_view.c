@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "api/litigation/days_suits.h"
+#include "app/litigation/board/row_motion.h"
 #include "app/litigation/suit/entered_events.h"
 #include "app/litigation/suit/entered_form.h"
 #include "app/litigation/suit/last_days.h"
@@ -12,6 +13,7 @@
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/deadline/deadline_code.h"
+#include "store/litigation/motion_row.h"
 
 /* LAW 保全规定#23 */
 #define LIFT_FREEZE "还有财产被查封、冻结：请马上申请法院解除，否则要赔偿损失（保全规定第23条）。"
@@ -33,7 +35,35 @@ static json_t *row_json(const json_t *life, const json_t *row)
     return shown;
 }
 
-static json_t *rows_json(const struct days_offer *o)
+/* "民事上诉状：待复核", where a motion is written for the row. NULL: none is. */
+static json_t *motion_words(struct db *db, const json_t *life, const json_t *row)
+{
+    DEFER(suit_fini) struct suit s = {0};
+    DEFER(buf_fini) struct buf   heads = {0};
+    const struct row_motion     *m = row_motion_of(life, row);
+    if (m == NULL || suit_get(db, bytes_str(last_day_suit(row)), &s) != GZ_OK ||
+        motion_heads_of_suit(db, s.id, &heads) != GZ_OK)
+        return NULL;
+    const struct motion_progress p = motion_progress_of(&heads);
+    const enum motion_state      state = motion_progress_in_hand(&p, m->kind);
+    if (state != 0)
+        return json_sprintf("%s：%s。法院收到才算数。", motion_kind_title(m->kind),
+                            motion_state_label(state));
+    return motion_progress_has_renewal(&p, row) ? json_string("交过保全申请，法院还没有告知续行。")
+                                                : NULL;
+}
+
+/* Takes words over. The link to the form leads to the motion instead. */
+static void set_written_motion(json_t *words, const json_t *row, json_t *shown)
+{
+    json_t *first = json_array_get(json_object_get(shown, "acts"), 0);
+    if (json_object_set_new(shown, "motion", words) != 0 || !json_member_is(first, "key", "motion"))
+        return;
+    json_object_set_new(first, "name", json_string("看申请"));
+    json_object_set_new(first, "to", json_sprintf("/suits/%s?view=course", last_day_suit(row)));
+}
+
+static json_t *rows_json(struct db *db, const struct days_offer *o)
 {
     json_t       *list = json_array();
     const json_t *row;
@@ -41,6 +71,7 @@ static json_t *rows_json(const struct days_offer *o)
     json_array_foreach(o->loan->rows, i, row) {
         json_t *shown = row_json(o->loan->life, row);
         json_object_set_new(shown, "acts", days_acts_of_row(o, row));
+        set_written_motion(motion_words(db, o->loan->life, row), row, shown);
         json_array_append_new(list, shown);
     }
     return list;
@@ -232,7 +263,7 @@ json_t *days_view_json(struct db *db, const struct days_offer *o)
     json_array_foreach(o->loan->entries, i, entry)
         json_array_append_new(entered, entry_json(db, o, entry));
     return json_pack("{s:s, s:o, s:o, s:o, s:o, s:o, s:o}", "loan", o->loan->facts.matter, "rows",
-                     rows_json(o), "asks", questions_json(o), "ends", ends_json(o->loan->life),
+                     rows_json(db, o), "asks", questions_json(o), "ends", ends_json(o->loan->life),
                      "suits", days_suits_json(db, o->loan), "entered", entered, "acts",
                      days_acts_all(o));
 }

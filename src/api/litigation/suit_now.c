@@ -477,12 +477,19 @@ static void add_filing_acts(const struct now *n, json_t *acts)
 /* The court is told by a motion; why it need not be told is said on the board of filings. */
 static void add_motion_acts(const struct now *n, json_t *acts)
 {
-    static const char *const  forms[][2] = {{"amendment", "写变更诉讼请求申请书"},
-                                            {"withdrawal", "写撤诉申请书"}};
-    const char *const        *form = forms[n->is_settled];
-    DEFER(json_unref) json_t *to = json_sprintf("/suits/%s?motion=%s", n->v->s.reference, form[0]);
-    const struct page_act     a = {
-            .key = form[0], .name = form[1], .to = json_string_value(to), .is_main = true};
+    const enum motion_kind  kind = n->is_settled ? MOTION_WITHDRAWAL : MOTION_AMENDMENT;
+    const enum motion_state state = motion_progress_in_hand(&n->at.motions, kind);
+    const char             *title = motion_kind_title(kind), *reference = n->v->s.reference;
+    DEFER(json_unref)
+    json_t *name = state == 0 ? json_sprintf("写%s", title)
+                              : json_sprintf("看%s（%s）", title, motion_state_label(state));
+    DEFER(json_unref)
+    json_t *to = state == 0 ? json_sprintf("/suits/%s?motion=%s", reference, motion_kind_code(kind))
+                            : json_sprintf("/suits/%s?view=course", reference);
+    const struct page_act a = {.key = motion_kind_code(kind),
+                               .name = json_string_value(name),
+                               .to = json_string_value(to),
+                               .is_main = true};
     json_array_append_new(acts, page_act_json(&a));
 }
 

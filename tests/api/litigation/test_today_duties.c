@@ -568,6 +568,38 @@ static void a_last_day_leads_to_the_motion_that_keeps_it(void **state)
     assert_null(strstr(page_lines(&w.yu, SHOW_ALL, (const char *[]){"to", NULL}), "motion"));
 }
 
+static void give_motion(int n, enum motion_kind kind, enum motion_state state)
+{
+    struct kept_case *c = &w.suits[n].now;
+    const struct date none = {0};
+    c->motions.state[kind] = state;
+    c->motions.changed_on[kind] = w.today;
+    c->day.motion_review_on = state == MOTION_REVIEW ? w.today : none;
+    c->day.motion_work_on = state == MOTION_DRAFT ? w.today : none;
+}
+
+static void a_row_says_how_far_its_motion_is_and_stays(void **state)
+{
+    (void)state;
+    GIVE_CASE(5, "", "'event':'preserved','thing':'T','kind':'deposit','until':'2027-01-18'");
+    give_motion(5, MOTION_EVIDENCE, MOTION_DRAFT);
+    CHECK_PAGE(&w.yu, SHOW_MINE, "renew 写续行申请\nmotion 接着办\n", "code", "act");
+    give_motion(5, MOTION_PRESERVATION, MOTION_REVIEW);
+    CHECK_PAGE(&w.yu, SHOW_ALL, "month renew 2027-01-11 看申请 /suits/S5?view=course\n", ROW);
+    CHECK_PAGE(&w.feng, SHOW_MINE, "month renew 2027-01-11 复核 /review\n", ROW);
+    give_motion(5, MOTION_PRESERVATION, MOTION_DRAFT);
+    CHECK_PAGE(&w.yu, SHOW_MINE, "month renew 2027-01-11 接着办 /suits/S5?view=course\n", ROW);
+    give_motion(5, MOTION_PRESERVATION, MOTION_RECEIVED);
+    CHECK_PAGE(&w.yu, SHOW_MINE, "renew 看申请\n", "code", "act");
+    w.suits[5].now.motions.changed_on[MOTION_PRESERVATION].day = 20; /* it led to this freeze */
+    CHECK_PAGE(&w.yu, SHOW_MINE, "renew 写续行申请\n", "code", "act");
+
+    GIVE_CASE(5, "", NULL);
+    w.suits[5].now.day.told = 1u << FILING_TASK_CHANGED;
+    give_motion(5, MOTION_AMENDMENT, MOTION_DRAFT);
+    CHECK_PAGE(&w.yu, SHOW_MINE, "changed 接着办 /suits/S5?view=course\n", "code", "act", "to");
+}
+
 #define WITH_BANK(test) cmocka_unit_test_setup_teardown(test, set_up_bank, tear_down_bank)
 
 int main(void)
@@ -585,6 +617,7 @@ int main(void)
         WITH_BANK(a_hearing_waits_for_somebody_who_can_go),
         WITH_BANK(the_calendar_file_has_his_hearings_and_no_name),
         WITH_BANK(a_last_day_leads_to_the_motion_that_keeps_it),
+        WITH_BANK(a_row_says_how_far_its_motion_is_and_stays),
     };
     RUN_TESTS(tests);
 }

@@ -91,3 +91,24 @@ test('who goes is chosen, and is told when a court moves a hearing into his way'
   const file = await yu.evaluate(async (url) => (await fetch(url)).text(), href)
   assert.deepEqual(file.match(/^DTSTART.*Z/gm), [`DTSTART:${day(-12).replaceAll('-', '')}T010000Z`])
 })
+
+test('a last day leads to its motion, says how far that is, and goes when the court has it', async () => {
+  const { two } = loans
+  await tell(two, '裁判', { kind: '民事判决书', days: '10' })
+  await tell(two, '裁判送达', { who: '鲁商示范银行股份有限公司云汀分行', result: '已签收' })
+  await until(async () => (await duties('appeal')).length, 'the time to appeal')
+  await goTo(yu, '/today')
+  await yu.getByRole('link', { name: '写上诉状' }).click()
+  const motions = yu.getByRole('region', { name: '向法院申请' })
+  await fill(motions, { 上诉请求: '改判支持律师费', 事实与理由: '合同第六条有约定' })
+  await yu.getByRole('region', { name: '期限' }).getByText('民事上诉状：草稿').waitFor()
+  await checkPage(yu, 'course-judged')
+  assert.equal((await duties('appeal'))[0].act, '接着办')
+
+  const [{ reference, version }] = (await must('yu', `suits/${two.reference}/motions`)).motions
+  const motion = `suits/${two.reference}/motions/${reference}`
+  await must('yu', motion, { act: 'submit', version })
+  assert.equal((await duties('appeal'))[0].act, '看申请')
+  await must('feng', motion, { act: 'approve', version })
+  await until(async () => !(await duties('appeal')).length, 'the court’s receipt')
+})

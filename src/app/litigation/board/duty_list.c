@@ -64,7 +64,7 @@ static struct duty waiting_duty(const struct day_task *t)
 }
 
 static enum gz_err add_suit_task(struct duty_list *l, const struct kept_suit *s,
-                                 const struct duty_work *w, enum day_task_kind kind)
+                                 struct duty_work *w, enum day_task_kind kind)
 {
     const struct day_task t = day_task_of(&w->state, kind);
     struct duty           d = waiting_duty(&t);
@@ -76,6 +76,7 @@ static enum gz_err add_suit_task(struct duty_list *l, const struct kept_suit *s,
     d.is_mine = (w->his_tasks >> kind & 1) != 0 ||
                 (!d.is_shared && (d.owner == 0 || d.owner == l->who->id));
     if (kind == DAY_APPROVE && !d.is_mine) d.way = duty_way_named(WAY_AWAIT_REVIEW);
+    if (kind == DAY_CHANGED) d.way = duty_way_of_change(w);
     TRY(keep_text(l, json_string_value(s->borrower), &d.text.who));
     TRY(keep_text(l, s->reference, &d.text.suit));
     return keep_duty(l, &d);
@@ -102,6 +103,7 @@ enum gz_err duty_list_add_suit(void *list, const struct kept_suit *s)
                           .drafter = s->head.drafted_by,
                           .state = c->day,
                           .stage = c->stage,
+                          .motions = c->motions,
                           .tasks = tasks_of_anybody(c, l->today),
                           .first_duty = duty_list_size(l)};
     w.state.is_own = w.drafter == l->who->id;
@@ -302,6 +304,7 @@ static enum gz_err add_docket_task(struct duty_list *l, const struct listed_days
     struct day_row            r = {.loan = loan, .row = row, .duty = waiting_duty(&t)};
     r.duty.loan_id = loan->loan_id;
     find_work(l, &r);
+    r.duty.way = duty_way_of_docket_task(&r);
     return keep_day_row(l, &r);
 }
 

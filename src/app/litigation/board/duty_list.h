@@ -12,9 +12,10 @@ struct duty_work {
     int64_t         loan_id, suit_id, drafter;
     struct day_case state; /* as this person sees it, with the last days that it has to keep */
     enum case_stage stage;
-    uint32_t        tasks, his_tasks; /* 1 << enum day_task_kind: anybody's; a reviewer's turn */
-    size_t          first_duty;       /* its tasks follow from there */
-    uint32_t        told;             /* those of them that a row of the last days tells */
+    struct motion_progress motions;
+    uint32_t tasks, his_tasks; /* 1 << enum day_task_kind: anybody's; a reviewer's turn */
+    size_t   first_duty;       /* its tasks follow from there */
+    uint32_t told;             /* those of them that a row of the last days tells */
 };
 
 struct duty_list {

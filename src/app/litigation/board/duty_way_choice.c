@@ -121,6 +121,47 @@ static const struct duty_way *way_of_hearing(const struct duty_list *l, struct d
     return duty_way_named(r->clash != NULL ? WAY_CLASH : WAY_ATTENDED);
 }
 
+/* NULL: none of this kind is in hand. */
+static const struct duty_way *take_motion(struct duty_work *w, enum motion_kind kind)
+{
+    const enum motion_state state = motion_progress_in_hand(&w->motions, kind);
+    if (state == 0) return NULL;
+    if (state == MOTION_SENDING) return duty_way_named(WAY_MOTION_SENDING);
+    if (state == MOTION_REVIEW) return duty_way_named(WAY_MOTION_IN_REVIEW);
+    w->told |= 1u << DAY_MOTION;
+    return duty_way_named(WAY_MOTION_DRAFTED);
+}
+
+const struct duty_way *duty_way_of_change(struct duty_work *w)
+{
+    const struct duty_way *way = take_motion(w, MOTION_WITHDRAWAL);
+    if (way == NULL) way = take_motion(w, MOTION_AMENDMENT);
+    return way != NULL ? way : duty_way_of_task(DAY_CHANGED);
+}
+
+const struct duty_way *duty_way_of_docket_task(struct day_row *r)
+{
+    const enum day_task_kind task = r->duty.task;
+    const struct duty_way   *way = NULL;
+    if (r->has_page && (task == DAY_ENFORCEABLE || task == DAY_UNSERVED))
+        way = take_motion(r->work, task == DAY_UNSERVED ? MOTION_AMENDMENT : MOTION_ENFORCEMENT);
+    return way != NULL ? way : r->duty.way;
+}
+
+/* The reviewer whose turn it is gets the row with its last day, in the place of his task. */
+static const struct duty_way *way_of_motion(struct day_row *r)
+{
+    const struct duty_way *way = take_motion(r->work, r->duty.motion->kind);
+    if (way == duty_way_named(WAY_MOTION_IN_REVIEW) &&
+        (r->work->his_tasks >> DAY_MOTION_REVIEW & 1) != 0)
+        return take_tasks(r, 1u << DAY_MOTION_REVIEW);
+    if (way == duty_way_named(WAY_MOTION_IN_REVIEW)) r->work->told |= 1u << DAY_MOTION_REVIEW;
+    if (way != NULL) return way;
+    return duty_way_named(motion_progress_has_renewal(&r->work->motions, r->row)
+                              ? WAY_RENEWAL_ASKED
+                              : WAY_WRITE_MOTION);
+}
+
 /* Of what is still in time, and is no right that a suit saves. */
 static const struct duty_way *way_of_duty(const struct duty_list *l, struct day_row *r)
 {
@@ -130,7 +171,7 @@ static const struct duty_way *way_of_duty(const struct duty_list *l, struct day_
     if (day_row_is(r, "hearing")) return way_of_hearing(l, r);
     if (day_row_is(r, "refusal")) (void)take_tasks(r, 1u << DAY_STOPPED);
     r->duty.motion = r->has_page ? row_motion_of(r->loan->life, r->row) : NULL;
-    if (r->duty.motion != NULL) return duty_way_named(WAY_WRITE_MOTION);
+    if (r->duty.motion != NULL) return way_of_motion(r);
     if (day_row_is(r, "refusal") || day_row_is(r, "appeal") || day_row_is(r, "jurisdiction_appeal"))
         return duty_way_named(WAY_APPEAL);
     return duty_way_named(json_is_string(json_object_get(r->row, "suit")) ? WAY_OF_SUIT

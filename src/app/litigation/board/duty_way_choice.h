@@ -22,3 +22,7 @@ static inline bool day_row_is(const struct day_row *r, const char *code)
 /* Notes in the list which tasks the row tells from now on, and which day they have to keep. Sets
  * the duty's is_mine where it is this reviewer's turn, and its amount where it is a fee. */
 const struct duty_way *duty_way_choose(struct duty_list *l, struct day_row *r);
+/* Of a task that a motion ends: its own way, or how far that motion is, which it tells from now on.
+ */
+const struct duty_way *duty_way_of_change(struct duty_work *w);
+const struct duty_way *duty_way_of_docket_task(struct day_row *r);

@@ -70,9 +70,9 @@ static bool is_onlooker(const struct duty_row *r)
     const struct duty_way *way = r->first->way;
     if (account_may(r->list->who, ACT_SUIT_DRAFT)) return false;
     return way->place == PLACE_LETTER || way->place == PLACE_DRAFT || way->place == PLACE_MOTION ||
-           way == duty_way_of_task(DAY_SUPPLEMENT) || way == duty_way_of_task(DAY_HAND_IN) ||
-           way == duty_way_of_task(DAY_REDRAFT) || way == duty_way_of_task(DAY_REVISE) ||
-           way == duty_way_of_task(DAY_COMPLETE);
+           way == duty_way_named(WAY_MOTION_DRAFTED) || way == duty_way_of_task(DAY_SUPPLEMENT) ||
+           way == duty_way_of_task(DAY_HAND_IN) || way == duty_way_of_task(DAY_REDRAFT) ||
+           way == duty_way_of_task(DAY_REVISE) || way == duty_way_of_task(DAY_COMPLETE);
 }
 
 const char *duty_row_act(const struct duty_row *r)
@@ -102,7 +102,7 @@ enum gz_err duty_row_link(const struct duty_row *r, struct buf *out)
     if (place == PLACE_DRAFT) return buf_add_all(out, "/suits/", loan);
     if (place == PLACE_COURSE && suit[0] == 0) return buf_add_str(out, d->way->page);
     if (place == PLACE_MOTION && !is_onlooker(r))
-        return buf_add_all(out, "/suits/", suit, "?motion=", d->motion->kind_code);
+        return buf_add_all(out, "/suits/", suit, "?motion=", motion_kind_code(d->motion->kind));
     if (place == PLACE_COURSE || place == PLACE_MOTION)
         return buf_add_all(out, "/suits/", suit, "?view=course");
     if (place == PLACE_LOAN || place == PLACE_LETTER || suit[0] == 0)

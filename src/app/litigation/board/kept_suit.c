@@ -108,6 +108,7 @@ static struct kept_case case_of(const struct kept_suit *s, const struct case_row
     struct kept_case            c = {.is_counted = s->head.state != SUIT_DROPPED || at->is_filed,
                                      .reason_by = at->reason_by,
                                      .stage = at->stage,
+                                     .motions = at->motions,
                                      .handed_in_s = at->handed_in_s};
     c.day = (struct day_case){.reference = bytes_str(s->reference),
                               .suit = s->head.state,

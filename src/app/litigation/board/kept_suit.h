@@ -3,6 +3,7 @@
 #pragma once
 #include <jansson.h>
 
+#include "app/litigation/board/row_motion.h"
 #include "litigation/case_stage.h"
 #include "litigation/day_task.h"
 #include "store/litigation/filing.h"
@@ -36,7 +37,8 @@ struct kept_case {
     enum case_stage stage;
     int64_t         handed_in_s;
     int64_t         news_s[CASE_NEWS_N]; /* when each happened last; 0: never */
-    char            batch[FILING_BATCH_MAX + 1];
+    struct motion_progress motions;
+    char                   batch[FILING_BATCH_MAX + 1];
 };
 
 /* Of a draft, as its overview has it. */

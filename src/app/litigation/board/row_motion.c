@@ -1,14 +1,17 @@
 #include "app/litigation/board/row_motion.h"
 
+#include "app/litigation/board/board_value.h"
 #include "app/litigation/suit/last_days.h"
 #include "host/json_member.h"
+#include "store/litigation/motion_row.h"
 
 static const struct row_motion row_motions[] = {
-    {"appeal", MOTION_APPEAL, "appeal", "写上诉状"},
-    {"refusal", MOTION_APPEAL, "appeal", "写上诉状"},
-    {"enforce", MOTION_ENFORCEMENT, "enforcement", "写执行申请"},
-    {"renew", MOTION_PRESERVATION, "preservation", "写续行申请"},
-    {"proof", MOTION_EVIDENCE, "evidence", "写补充证据清单"},
+    {"appeal", MOTION_APPEAL, "写上诉状"},
+    {"refusal", MOTION_APPEAL, "写上诉状"},
+    {"jurisdiction_appeal", MOTION_APPEAL, "写上诉状"},
+    {"enforce", MOTION_ENFORCEMENT, "写执行申请"},
+    {"renew", MOTION_PRESERVATION, "写续行申请"},
+    {"proof", MOTION_EVIDENCE, "写补充证据清单"},
 };
 
 const struct row_motion *row_motion_of(const json_t *life, const json_t *row)
@@ -20,4 +23,30 @@ const struct row_motion *row_motion_of(const json_t *life, const json_t *row)
     for (size_t i = 0; i < COUNT_OF(row_motions); i++)
         if (json_member_is(row, "code", row_motions[i].code)) return &row_motions[i];
     return NULL;
+}
+
+struct motion_progress motion_progress_of(const struct buf *heads)
+{
+    struct motion_progress    p = {0};
+    const struct motion_head *all;
+    enum motion_kind          kind;
+    for (size_t i = 0, n = motion_heads_in(heads, &all); i < n; i++) {
+        if (all[i].state == MOTION_DROPPED || !motion_kind_read(bytes_str(all[i].kind), &kind))
+            continue;
+        p.state[kind] = all[i].state;
+        p.changed_on[kind] = board_day(all[i].changed_ms / 1000);
+    }
+    return p;
+}
+
+enum motion_state motion_progress_in_hand(const struct motion_progress *p, enum motion_kind kind)
+{
+    return motion_state_is_in_hand(p->state[kind]) ? p->state[kind] : 0;
+}
+
+bool motion_progress_has_renewal(const struct motion_progress *p, const json_t *row)
+{
+    return json_member_is(row, "code", "renew") &&
+           motion_state_is_at_court(p->state[MOTION_PRESERVATION]) &&
+           date_to_days(p->changed_on[MOTION_PRESERVATION]) > date_to_days(board_date(row, "from"));
 }

@@ -120,6 +120,7 @@ enum gz_err suit_standing_get(struct db *db, int64_t suit_id, struct suit_standi
     DEFER(standing_reader_fini) struct standing_reader r = {.db = db, .out = &s};
     TRY(motion_heads_of_suit(db, suit_id, &r.motions));
     note_motions(&r);
+    s.motions = motion_progress_of(&r.motions);
     TRY(filing_of_suit(db, suit_id, note_filing, &r));
     const char *state = json_string_value(json_object_get(s.status, "state"));
     s.is_filed = r.progress.filing != 0;

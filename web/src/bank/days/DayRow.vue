@@ -56,6 +56,7 @@ const other = computed(() => {
       <p v-if="row.state !== 'held'">{{ row.who === 'party' ? '对方：' : '' }}{{ row.todo }}</p>
       <p class="note">过了以后：{{ row.loss }}（{{ row.law }}）</p>
       <p v-if="row.at_stake" class="urgent">这件诉讼一旦失去，{{ row.at_stake }}项权利已经届满。</p>
+      <p v-if="row.motion" class="soon">{{ row.motion }}</p>
       <p v-if="row.waits_for_review" class="soon">已经提出不办，等复核；同意以前照常提醒。</p>
       <p v-if="row.rests_until" class="soft">问过了，{{ day(row.rests_until) }}再问。</p>
     </div>

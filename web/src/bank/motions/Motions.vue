@@ -15,8 +15,8 @@ import RightsAfter from './RightsAfter.vue'
 import { FOLLOW_S } from './motions'
 
 /** What the bank asks of the court that has this suit, and the forms for more. `?motion=KIND` in the
- * address opens one. */
-const props = defineProps<{ reference: string }>()
+ * address opens one. A new `seen` says that the suit may have changed. */
+const props = defineProps<{ reference: string; seen?: unknown }>()
 const emit = defineEmits<{ changed: [] }>()
 const route = useRoute()
 const router = useRouter()
@@ -34,7 +34,7 @@ follow(
     !!data.value?.piles.some((pile) => !pile.is_done),
 )
 follow(COURT_S)
-watch([() => props.reference, sentTimes], reload)
+watch([() => props.reference, () => props.seen, sentTimes], reload)
 const states = computed(() => data.value && motions.value.map((m) => m.state + m.version).join())
 watch(states, (_, before) => before !== undefined && emit('changed'))
 
