@@ -1,6 +1,5 @@
-/* A filing on its way to a court, at the filer's: what to do next, whatever becomes of requests and
- * answers. One machine for each filing, supplements and withdrawals included. Pure: the driver
- * stores context and bytes before it carries out an act. */
+/* A filing of any kind on its way to a court: what the filer does, whatever becomes of requests
+ * and answers. Pure: the driver stores context and bytes before it carries out an act. */
 #pragma once
 #include <stdbool.h>
 #include <stdint.h>
@@ -58,7 +57,8 @@ enum filing_state {
       "法院裁定不准许这项申请：案件照常审理，请按时缴费、到庭")                                    \
     X(20, DOUBLE, "double", STAYS, "法院网站上有相同的两件：请登录网站撤回其中一件")               \
     X(21, UNCHECKED, "unchecked", STAYS, "没有查清法院网站上是否有相同的两件：请登录网站看一看")   \
-    X(22, CHANGED, "changed", STAYS, "记录有变，交给法院的还是原来的：请补正、变更请求或者撤诉")
+    X(22, CHANGED, "changed", STAYS, "记录有变，交给法院的还是原来的：请补正、变更请求或者撤诉")   \
+    X(23, DISMISSED, "dismissed", STAYS, "裁定驳回起诉：请决定上诉，还是改好后重新起诉")
 
 enum filing_task {
     FILING_TASK_NONE,
@@ -66,7 +66,7 @@ enum filing_task {
     FILING_TASKS(FILING_TASK_ENUM)
 #undef FILING_TASK_ENUM
 };
-enum { FILING_TASK_LAST = FILING_TASK_CHANGED };
+enum { FILING_TASK_LAST = FILING_TASK_DISMISSED };
 
 enum filing_event_kind {
     FILING_DUE,    /* the time that was set has come */

@@ -193,6 +193,16 @@ static enum gz_err keep_longer_docket(struct db *db, const struct filing *f, con
     return is_news && docket_has_lost(held, status) ? filing_note_lost(db, f) : GZ_OK;
 }
 
+/* A dismissal leaves the court's state as it is, so the machine of filings tells nobody of it. */
+static enum gz_err tell_dismissal(struct db *db, const struct filing *f, const json_t *status,
+                                  uint64_t version)
+{
+    DEFER(json_unref) json_t *held = status_of(f);
+    const bool                is_news = version > f->context.version && !filing_is_dismissed(held);
+    return is_news && filing_is_dismissed(status) ? tell_person(db, f, FILING_TASK_DISMISSED, NULL)
+                                                  : GZ_OK;
+}
+
 enum gz_err filing_put_status(const struct court *court, struct db *db, const json_t *status,
                               bool *is_wrong)
 {
@@ -207,6 +217,7 @@ enum gz_err filing_put_status(const struct court *court, struct db *db, const js
     *is_wrong = filing_check_status(court, &f, status, &why) != GZ_OK;
     if (*is_wrong) return refuse_status(db, &f, why);
     TRY(keep_longer_docket(db, &f, status, (uint64_t)json_integer_value(version)));
+    TRY(tell_dismissal(db, &f, status, (uint64_t)json_integer_value(version)));
     const struct filing_event e = {.kind = FILING_STATUS,
                                    .version = (uint64_t)json_integer_value(version),
                                    .court_state = json_member_bytes(status, "state"),
