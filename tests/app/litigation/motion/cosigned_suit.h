@@ -137,7 +137,9 @@ static inline void store_filing(struct sued *x, struct filing_parcel *p, const c
     (void)snprintf(f.reference, sizeof f.reference, x->filings == 0 ? "S" : "S-%u", x->filings);
     (void)snprintf(f.kind, sizeof f.kind, "%s", json_member_str(p->filing, "kind"));
     x->filings++;
-    if (state[0] != 0) assert_ok(buf_addf(&f.status, "{\"state\":\"%s\"}", state));
+    if (state[0] != 0)
+        assert_ok(buf_addf(&f.status, "{\"state\":\"%s\",\"received_at\":\"%sT09:00:00+08:00\"}",
+                           state, x->today));
     assert_ok(filing_seal(x->l.bank, x->l.db, &f, p));
     assert_ok(db_begin(x->l.db));
     assert_ok(filing_add(x->l.db, &f));

@@ -75,6 +75,7 @@ static void an_amendment_counts_anew_after_a_payment(void **state)
     assert_refused(x, MOTION_AMENDMENT, "没有要变更的");
     record_note(x, "JJ-2", "2025-03-10", "3740.00"); /* overdue too by now, but not sued upon */
     assert_refused(x, MOTION_AMENDMENT, "没有要变更的");
+    assert_refused(x, MOTION_EVIDENCE, "已经有全部证据");
     REPAY_PART(x);
     compose(x, MOTION_AMENDMENT, "{}");
     assert_string_equal(
@@ -225,6 +226,7 @@ static void two_motions_do_not_share_a_number(void **state)
     publish_all(x);
     compose(x, MOTION_AMENDMENT, "{}");
     assert_says(text_at(x, LETTER), "公告费由被告负担。");
+    assert_says(shown_at(x->text, "notices"), "追加以前，保证人吴国栋对借据JJ-1的保证期间：");
     json_decref(hand_in(x, MOTION_AMENDMENT, ""));
     json_decref(x->text);
     x->text = earlier;
@@ -326,6 +328,19 @@ static void not_every_decision_can_be_appealed(void **state)
     court_enters(x, "decision", "2025-04-01", ",'result':'mediation'");
     court_enters(x, "decision_served", "2025-04-01", ",'party':1");
     assert_refused(x, MOTION_APPEAL, "调解书不能上诉");
+}
+
+static void an_appeal_against_a_ruling_leaves_that_against_the_judgment(void **state)
+{
+    struct sued *x = sued_open(state);
+    court_enters(x, "jurisdiction_ruled", "2025-03-18", ",'party':1");
+    compose(x, MOTION_APPEAL, APPEAL);
+    assert_string_equal(text_at(x, "says"), "不服管辖权的裁定，向云汀市中级人民法院上诉");
+    json_decref(hand_in(x, MOTION_APPEAL, "received"));
+    assert_refused(x, MOTION_APPEAL, "本行已经上诉");
+    judge(x);
+    compose(x, MOTION_APPEAL, APPEAL);
+    assert_says(text_at(x, LETTER), "民事判决，提起上诉");
 }
 
 static json_t *repeat_lines(const char *line, size_t n)
@@ -430,6 +445,7 @@ int main(int argc, char **argv)
         SUED_TEST(things_are_numbered_on_and_renewed_by_their_numbers),
         SUED_TEST(an_appeal_goes_to_the_court_above),
         SUED_TEST(not_every_decision_can_be_appealed),
+        SUED_TEST(an_appeal_against_a_ruling_leaves_that_against_the_judgment),
         SUED_TEST(long_reasons_fill_pages_up_to_a_limit),
         SUED_TEST(enforcement_asks_for_what_was_judged_less_what_was_paid),
     };

@@ -4,6 +4,7 @@
 #include "app/litigation/motion/kinds/kept_paper.h"
 #include "app/litigation/motion/kinds/new_evidence.h"
 #include "app/litigation/suit/judge_suit.h"
+#include "app/litigation/suit/last_days.h"
 #include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
@@ -217,6 +218,20 @@ static void add_figures(struct motion_writing *d, const json_t *line)
     }
 }
 
+/* Nothing has kept a right against somebody whom the suit did not name. */
+static enum gz_err tell_joined_rights(struct motion_writing *d, const json_t *joined)
+{
+    DEFER(json_unref) json_t *rows = NULL;
+    const json_t             *row, *party;
+    size_t                    i, k;
+    TRY(last_days_of(d->m->life, d->m->today, NULL, &rows));
+    json_array_foreach(rows, i, row)
+        json_array_foreach(joined, k, party)
+            if (json_equal(json_object_get(row, "party_name"), json_object_get(party, "name")))
+                motion_add_notice(d, motion_say_right("追加以前，", row));
+    return GZ_OK;
+}
+
 /* They are held against whom the court has, since an earlier amendment may still be refused. Sets
  * `joined` and `dropped` of the paper's facts. */
 static void amend_parties(struct motion_writing *d, json_t *line, json_t *facts)
@@ -258,7 +273,7 @@ static void add_notices(struct motion_writing *d, const struct recounted_suit *r
         motion_add_notice(
             d, json_string(order > 0 ? "请求增加了，法院会通知补交诉讼费。"
                                      : "法庭调查终结以前减少请求的，多交的诉讼费可以退还。"));
-    if (d->file.has[MOTION_AMENDMENT])
+    if (d->file.waits[MOTION_AMENDMENT])
         motion_add_notice(
             d, json_string("上一份变更申请法院还没有答复：这一份写的是全部请求，取代那一份。"));
 }
@@ -287,7 +302,9 @@ static enum gz_err add_papers(struct motion_writing *d, const struct recounted_s
                   split_lines(json_member_bytes(elements, "claims_text")), "counted_until",
                   r->is_cleared ? NULL : json_object_get(elements, "interest_until"));
     amend_parties(d, line, facts);
+    DEFER(json_unref) json_t *joined = json_incref(json_object_get(facts, "joined"));
     TRY(motion_add_letter(d, "amendment_request", "forms/motion-amendment", facts));
+    TRY(tell_joined_rights(d, joined));
     if (r->is_cleared) return new_evidence_add(d, r, WITHOUT_CALCULATION, NULL);
     TRY(kept_paper_of_suit(bare, PAPER_INTEREST, &table));
     TRY(motion_add_paper(d, "interest_table", table));

@@ -79,7 +79,8 @@ static enum gz_err check_appealable(struct motion_writing *d, const struct appea
     if (judgment_of(d->m->life, d->m->suit->reference).is_second ||
         has_happened_since(motion_last_event(d, "final_served effective"), made))
         return motion_refuse(d, GZ_CONFLICT, "裁判已经生效，不能上诉：认为有错误的，可以申请再审");
-    if (d->file.has[MOTION_APPEAL] || has_happened_since(last_own_event(d, "appealed"), made))
+    if (strcmp(d->file.asked_on[MOTION_APPEAL], json_member_str(made, "on")) > 0 ||
+        has_happened_since(last_own_event(d, "appealed"), made))
         return motion_refuse(d, GZ_CONFLICT, "本行已经上诉：请等二审法院办理");
     return GZ_OK;
 }

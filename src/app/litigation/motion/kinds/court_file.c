@@ -116,13 +116,6 @@ static void take_claim(struct file_reading *x, const json_t *line, enum line_sta
     x->participants = json_incref(participants);
 }
 
-static void take_motion(struct file_reading *x, enum motion_kind kind, const json_t *line,
-                        enum line_standing standing)
-{
-    x->file->has[kind] |= standing == LINE_WAITS;
-    if (kind == MOTION_AMENDMENT) take_claim(x, line, standing);
-}
-
 /* --- the filings ------------------------------------------------------------------------------ */
 
 static enum line_standing filing_standing(const struct filing *f)
@@ -138,11 +131,14 @@ static bool is_of_suit_itself(const struct filing *f)
            (strcmp(f->kind, "first_instance") == 0 || strcmp(f->kind, "supplement") == 0);
 }
 
-static enum gz_err note_approved(void *ctx, const struct filing *f)
+static void note_asked(struct court_file *file, enum motion_kind kind, const struct filing *f,
+                       enum line_standing standing)
 {
-    struct file_reading *x = ctx;
-    if (is_of_suit_itself(f)) x->approved = f->approved;
-    return GZ_OK;
+    DEFER(json_unref) json_t *status = json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
+    struct date               day;
+    file->waits[kind] |= standing == LINE_WAITS;
+    if (loan_day(json_member_bytes(status, "received_at"), &day) == GZ_OK)
+        (void)date_encode(day, file->asked_on[kind]);
 }
 
 static enum gz_err take_filing(void *ctx, const struct filing *f)
@@ -158,8 +154,9 @@ static enum gz_err take_filing(void *ctx, const struct filing *f)
     const enum line_standing  standing = is_motion ? filing_standing(f) : LINE_HOLDS;
     note_numbers(x->file, line);
     if (standing == LINE_NOT_TAKEN) return GZ_OK;
-    if (is_motion) take_motion(x, kind, line, standing);
-    else take_claim(x, line, standing);
+    if (is_motion) note_asked(x->file, kind, f, standing);
+    else x->approved = f->approved;
+    if (!is_motion || kind == MOTION_AMENDMENT) take_claim(x, line, standing);
     return filing_file_records(l->db, f->id, note_had, x->file->had);
 }
 
@@ -194,22 +191,28 @@ static enum gz_err open_sent_suit(struct file_reading *x)
     return x->file->sent == NULL ? GZ_CORRUPT : GZ_OK;
 }
 
-/* A site and a counter have no line: there the papers say it. */
+/* What a site or a counter was given stands in no line: there the papers say it. */
 static enum gz_err take_sent_suit(struct file_reading *x)
 {
     struct court_file        *file = x->file;
-    DEFER(json_unref) json_t *line = NULL;
+    DEFER(json_unref) json_t *line = NULL, *items = json_object(), *things = json_object();
     const json_t             *evidence = json_object_get(file->sent, "evidence");
     json_t                   *name;
     size_t                    i;
     TRY(note_items(file, evidence));
     for (i = 0; i < json_array_size(evidence); i++)
-        set_numbered(file->evidence, (json_int_t)i + 1, json_string(""));
+        set_numbered(items, (json_int_t)i + 1, json_string(""));
     json_array_foreach(json_path_get(file->sent, "preserve/property"), i, name)
-        set_numbered(file->things, (json_int_t)i + 1, json_pack("{s:O}", "name", name));
+        set_numbered(things, (json_int_t)i + 1, json_pack("{s:O}", "name", name));
+    if (json_object_update_missing(file->evidence, items) != 0 ||
+        json_object_update_missing(file->things, things) != 0)
+        return GZ_MEMORY;
+    if (json_object_get(file->claim, "subject") != NULL) return GZ_OK;
     const enum gz_err e = suit_line_members(file->sent, &line);
-    if (e == GZ_OK) take_claim(x, line, LINE_HOLDS);
-    return e == GZ_MALFORMED ? GZ_OK : e;
+    if (e != GZ_OK) return e == GZ_MALFORMED ? GZ_OK : e;
+    if (x->participants == NULL)
+        x->participants = json_incref(json_object_get(line, "participants"));
+    return json_object_update_missing(file->claim, line) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 static bool is_dropped_by_court(const struct motion_suit *m, const json_t *defendant)
@@ -252,10 +255,9 @@ static enum gz_err take_suit_and_filings(struct file_reading *x)
 {
     const struct litigation               *l = x->m->l;
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
-    TRY(filing_of_suit(l->db, x->m->suit->id, note_approved, x));
+    TRY(filing_of_suit(l->db, x->m->suit->id, take_filing, x));
     TRY(open_sent_suit(x));
-    TRY(take_sent_suit(x));
-    return filing_of_suit(l->db, x->m->suit->id, take_filing, x);
+    return take_sent_suit(x);
 }
 
 enum gz_err court_file_of_suit(const struct motion_suit *m, struct court_file *out)

@@ -11,9 +11,11 @@ struct court_file {
     json_t *claim;   /* amount, subject, elements, participants: as they were last asked for */
     json_t *had;     /* the evidence number of each item of evidence, as keys */
     /* By their numbers, also of what is on its way or was refused: */
-    json_t *evidence;          /* its SM3, or "" */
-    json_t *things;            /* {"name", "kind"?} */
-    bool    has[MOTION_KINDS]; /* one that waits for the court's word */
+    json_t *evidence; /* its SM3, or "" */
+    json_t *things;   /* {"name", "kind"?} */
+
+    bool waits[MOTION_KINDS];                    /* the court has one, and has not answered */
+    char asked_on[MOTION_KINDS][DATE_TEXT_SIZE]; /* of the last that it has not refused, or "" */
 };
 void        court_file_fini(struct court_file *f); /* for DEFER */
 enum gz_err court_file_of_suit(const struct motion_suit *m, struct court_file *out);

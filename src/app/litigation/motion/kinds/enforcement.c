@@ -21,7 +21,7 @@ static enum gz_err check_enforceable(struct motion_writing *d, const json_t *deb
     const char   *from = json_member_str(debt, "enforce_from");
     if (json_is_true(json_object_get(debt, "is_paid")))
         return motion_refuse(d, GZ_CONFLICT, "已经全部履行，没有要执行的");
-    if (d->file.has[MOTION_ENFORCEMENT] && last == NULL)
+    if (d->file.asked_on[MOTION_ENFORCEMENT][0] != 0 && last == NULL)
         return motion_refuse(d, GZ_CONFLICT, "执行申请已提交：请等法院办理");
     if (event_is_among(last, "enforcement"))
         return motion_refuse(d, GZ_CONFLICT, "已经申请执行：有新的财产线索，请告诉执行法官");
@@ -38,23 +38,17 @@ static enum gz_err check_enforceable(struct motion_writing *d, const json_t *deb
     return GZ_OK;
 }
 
-/* A new reference; NULL: no day runs. */
-static enum gz_err say_last_day(const struct motion_writing *d, json_t **out)
+/* A court takes a late application too, unless the debtor objects (民诉解释481). */
+static enum gz_err tell_last_day(struct motion_writing *d)
 {
     DEFER(json_unref) json_t *rows = NULL;
     const json_t             *row;
     size_t                    i;
     TRY(last_days_of(d->m->life, d->m->today, NULL, &rows));
-    json_array_foreach(rows, i, row) {
-        if (!json_member_is(row, "code", "enforce") ||
-            !json_member_is(row, "suit", d->m->suit->reference))
-            continue;
-        *out = json_member_is(row, "state", "over") || json_member_is(row, "state", "doubtful")
-                   ? json_sprintf("%s，已经过了：法院仍会受理，但%s。",
-                                  json_member_str(row, "says"), json_member_str(row, "loss"))
-                   : json_sprintf("%s。", json_member_str(row, "says"));
-        break;
-    }
+    json_array_foreach(rows, i, row)
+        if (json_member_is(row, "code", "enforce") &&
+            json_member_is(row, "suit", d->m->suit->reference))
+            motion_add_notice(d, motion_say_right("", row));
     return GZ_OK;
 }
 
@@ -136,9 +130,7 @@ static enum gz_err write_enforcement(struct motion_writing *d)
 {
     const json_t *debt = d->found, *end = find_fruitless_end(d);
     const json_t *owed = json_object_get(debt, "owed");
-    json_t       *last_day = NULL;
-    TRY(say_last_day(d, &last_day));
-    motion_add_notice(d, last_day);
+    TRY(tell_last_day(d));
     DEFER(json_unref)
     json_t *debtors = find_debtors(d), *names = motion_join(debtors, "name", "、");
     json_object_set_new(d->text, "says",

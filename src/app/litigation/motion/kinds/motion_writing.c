@@ -224,6 +224,16 @@ struct spoken spoken_day(const char *day)
     return s;
 }
 
+json_t *motion_say_right(const char *front, const json_t *row)
+{
+    const char *says = json_member_str(row, "says"), *loss = json_member_str(row, "loss");
+    if (json_member_is(row, "state", "over"))
+        return json_sprintf("%s%s，已经过了：%s。", front, says, loss);
+    if (json_member_is(row, "state", "doubtful"))
+        return json_sprintf("%s%s，可能已经过了：%s。", front, says, loss);
+    return json_sprintf("%s%s。", front, says);
+}
+
 json_t *motion_join(const json_t *list, const char *member, const char *between)
 {
     DEFER(wiped_buf_fini) struct buf all = {0};

@@ -78,6 +78,8 @@ struct spoken {
 };
 struct spoken spoken_yuan(struct money m);
 struct spoken spoken_day(const char *day);
+/* A row of last days (last_days.h) in a sentence that begins so. A new reference. */
+json_t       *motion_say_right(const char *front, const json_t *row);
 /* The member of each object of the list, or with NULL each text, joined. A new reference. */
 json_t       *motion_join(const json_t *list, const char *member, const char *between);
 /* The lines of an answer without the full stop at their ends, for a paper that sets its own. A new

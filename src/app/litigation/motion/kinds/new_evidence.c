@@ -21,7 +21,8 @@ static bool has_record(const json_t *had, struct bytes id)
     return json_object_getn(had, (const char *)id.p, id.n) != NULL;
 }
 
-/* With the records that its exhibits print; a calculation prints none. A new object. */
+/* The records that need not be shown: what the court has, what its exhibits print (a calculation
+ * prints none), and what is about a note that is not sued upon. A new object. */
 static enum gz_err find_shown(const struct court_file *file, const struct loan_facts *f,
                               json_t **out)
 {
@@ -29,6 +30,9 @@ static enum gz_err find_shown(const struct court_file *file, const struct loan_f
     for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
          r++) {
         DEFER(cited_records_fini) struct cited_records cited = {0};
+        const struct bytes                             note = loan_fact(f, r, "note_no");
+        if (note.n > 0 && !court_file_has_note(file, note))
+            json_object_setn_new(*out, (const char *)r->id.p, r->id.n, json_true());
         if (!has_record(file->had, r->id) ||
             bytes_eq(loan_fact(f, r, "title"), BYTES_LIT(CALCULATION_TITLE)))
             continue;

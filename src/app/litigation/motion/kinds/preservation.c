@@ -284,7 +284,7 @@ static enum gz_err write_preservation(struct motion_writing *d)
     json_object_set(d->text, "amount", amount);
     motion_set_line(d, "amount", json_incref(amount));
     motion_set_line(d, "things", json_incref(t.line));
-    if (d->file.has[MOTION_PRESERVATION])
+    if (d->file.waits[MOTION_PRESERVATION])
         motion_add_notice(d,
                           json_string("上一份保全申请法院还没有答复：请不要重复申请同一项财产。"));
     return add_papers(d, &t, amount);

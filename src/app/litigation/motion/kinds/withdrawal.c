@@ -47,16 +47,6 @@ static json_t *say_fee(const struct motion_writing *d)
                         spoken_yuan(money_of_fen(paid)).text, spoken_yuan(money_of_fen(back)).text);
 }
 
-static json_t *say_right(const json_t *row)
-{
-    const char *says = json_member_str(row, "says"), *loss = json_member_str(row, "loss");
-    if (json_member_is(row, "state", "over"))
-        return json_sprintf("撤诉以后，%s，已经过了：%s。", says, loss);
-    if (json_member_is(row, "state", "doubtful"))
-        return json_sprintf("撤诉以后，%s，可能已经过了：%s。", says, loss);
-    return json_sprintf("撤诉以后，%s。", says);
-}
-
 /* The last days as they would be with a withdrawal of today. A new array of sentences. */
 static enum gz_err say_rights(const struct motion_writing *d, json_t **out)
 {
@@ -73,7 +63,7 @@ static enum gz_err say_rights(const struct motion_writing *d, json_t **out)
     *out = json_array();
     json_array_foreach(rows, i, row) {
         if (fact_has_word(rights, json_member_bytes(row, "code")))
-            json_array_append_new(*out, say_right(row));
+            json_array_append_new(*out, motion_say_right("撤诉以后，", row));
         has_frozen |= json_member_is(row, "code", "renew");
     }
     if (has_frozen)
@@ -100,7 +90,7 @@ static enum gz_err ask_withdrawal(struct motion_writing *d)
         return motion_refuse(d, GZ_CONFLICT, suit_progress_stop);
     if (motion_suit_is_decided(d))
         return motion_refuse(d, GZ_CONFLICT, "法院已经作出裁判：撤诉只能在宣判以前申请");
-    if (d->file.has[MOTION_WITHDRAWAL])
+    if (d->file.waits[MOTION_WITHDRAWAL])
         return motion_refuse(d, GZ_CONFLICT, "撤诉申请已提交：请等法院办理");
     TRY(motion_rest_on_payments(d));
     motion_rest_on(d, "起诉状的送达", served_parties(d));
