@@ -9,8 +9,9 @@
     }
 #define ASKED(...) FACT_OF(motion_facts, __VA_ARGS__)
 
-static const struct fact       line_facts[] = {FACT_OF(motion_line, TEXT, text),
-                                               FACT_OF(motion_line, DATE, until)};
+static const struct fact line_facts[] = {
+    FACT_OF(motion_line, TEXT, text), FACT_OF(motion_line, TEXT, before),
+    FACT_OF(motion_line, TEXT, after), FACT_OF(motion_line, DATE, until)};
 static const struct fact_group line_group = {
     .size = sizeof(struct motion_line), .facts = line_facts, .facts_n = COUNT_OF(line_facts)};
 
@@ -32,6 +33,7 @@ const struct fact motion_fact_list[MOTION_FACTS_N] = {
     ASKED(LIST, reasons, .group = &line_group),
     ASKED(LIST, things, .group = &line_group),
     ASKED(LIST, renewed, .group = &line_group),
+    ASKED(LIST, changed, .group = &line_group),
     ASKED(LIST, joined, .group = &party_group),
     ASKED(LIST, dropped, .group = &party_group),
 };

@@ -7,7 +7,7 @@
 #include "litigation/suit_facts.h"
 
 struct motion_line {
-    struct bytes at, text;
+    struct bytes at, text, before, after;
     struct date  until;
 };
 /* Forms call them by these names. What is not known is empty, zero, or of the year 0. */
@@ -16,10 +16,10 @@ struct motion_facts {
     struct bytes     case_number, reason, words, decision, debtors, above;
     struct date      asked_on, counted_until, effective_on, ended_on;
     struct money     amount, total;
-    struct suit_list requests, reasons, things, renewed; /* motion_line */
-    struct suit_list joined, dropped;                    /* suit_party */
+    struct suit_list requests, reasons, things, renewed, changed; /* motion_line */
+    struct suit_list joined, dropped;                             /* suit_party */
 };
-enum { MOTION_FACTS_N = 19 };
+enum { MOTION_FACTS_N = 20 };
 extern const struct fact motion_fact_list[MOTION_FACTS_N];
 
 /* form: "forms/motion-appeal". Of s it needs the plaintiff, the defendants and the court alone. A

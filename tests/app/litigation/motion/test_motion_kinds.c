@@ -140,6 +140,30 @@ static void an_amendment_adds_and_drops_defendants(void **state)
     assert_says(text_at(x, LETTER), "申请人与林晓岚金融");
 }
 
+static void a_new_address_is_told_without_a_new_claim(void **state)
+{
+    struct sued *x = sued_open(state);
+    mend(x, "{'party':'" LIN "','member':'address','value':'明镜路8号'}");
+    mend(x, "{'party':'" ZHOU "','member':'service_address','value':'公正街3号'}");
+    compose(x, MOTION_AMENDMENT, "{'reason':'原地址没有送到'}");
+    assert_says(
+        text_at(x, LETTER), CASE
+        "，因原地址没有送到，申请变更被告的下列信息，请据此送达：\n"
+        "1. 林晓岚的住所由“同心路211号”变更为“明镜路8号”；\n2. 周建的送达地址为“公正街3号”。\n诉讼请求不变。\n");
+    DEFER(json_unref) json_t *line = hand_in(x, MOTION_AMENDMENT, "accepted");
+    assert_string_equal(shown_at(line, "amount"), "'105035.00'");
+    assert_string_equal(shown_at(line, "participants/1/address"), "'明镜路8号'");
+    assert_says(shown_at(line, "elements/other_facts"), "被告周建的送达地址变更为：公正街3号");
+    assert_null(json_object_get(line, "evidence"));
+    assert_refused(x, MOTION_AMENDMENT, "没有要变更的");
+
+    mend(x, "{'party':'" ZHOU "','member':'service_address','value':'法治路1号'}");
+    REPAY_PART(x);
+    compose(x, MOTION_AMENDMENT, "{}");
+    assert_says(text_at(x, LETTER),
+                "\n同时申请变更被告的信息：周建的送达地址由“公正街3号”变更为“法治路1号”。\n");
+}
+
 static void an_amendment_keeps_the_costs_that_are_left(void **state)
 {
     struct sued *x = *state;
@@ -414,6 +438,7 @@ static void enforcement_asks_for_what_was_judged_less_what_was_paid(void **state
                 "，民事判决书已于2025年4月19日生效，被申请人林晓岚、周建没有履行。"
                 "依照《中华人民共和国民事诉讼法》第二百四十七条申请强制执行：\n"
                 "1. 林晓岚偿还借款本金75,995.00元；\n");
+    assert_string_equal(text_at(x, "line/amount"), "76117.50");
     assert_says(text_at(x, LETTER), "\n财产线索：周建：有一辆货车\n此致");
     assert_says(shown_at(x->text, "notices"), "申请执行时效：按2027年5月6日办理");
     json_decref(hand_in(x, MOTION_ENFORCEMENT, "accepted"));
@@ -439,6 +464,7 @@ int main(int argc, char **argv)
         SUED_TEST(a_withdrawal_takes_words_of_ones_own_as_text),
         SUED_TEST(an_amendment_counts_anew_after_a_payment),
         SUED_TEST(an_amendment_adds_and_drops_defendants),
+        SUED_TEST(a_new_address_is_told_without_a_new_claim),
         SUED_TEST(an_amendment_keeps_the_costs_that_are_left),
         SUED_TEST(evidence_is_what_the_court_does_not_have),
         SUED_TEST(two_motions_do_not_share_a_number),

@@ -1,6 +1,7 @@
 /* 变更诉讼请求. LAW 民事诉讼法#54 民诉解释#232 */
 #include <stdlib.h>
 
+#include "app/litigation/motion/kinds/changed_contacts.h"
 #include "app/litigation/motion/kinds/kept_paper.h"
 #include "app/litigation/motion/kinds/new_evidence.h"
 #include "app/litigation/suit/judge_suit.h"
@@ -62,9 +63,6 @@ static enum gz_err find_members(struct motion_writing *d, const struct recounted
     if (is_all_paid(r)) json_object_del(elements, "security_claim");
     for (size_t i = 0; r->is_cleared && i < COUNT_OF(unknown); i++)
         json_object_del(elements, unknown[i]);
-    /* The complaint's remarks are no claim, and speak of its own list of evidence. */
-    json_object_del(elements, "other_facts");
-    json_object_set(elements, "other_facts", json_path_get(d->file.claim, "elements/other_facts"));
     *out = json_incref(line);
     return GZ_OK;
 }
@@ -154,10 +152,27 @@ static enum gz_err find_reason(struct motion_writing *d, const struct recounted_
     return GZ_OK;
 }
 
+/* While an earlier amendment waits, the court has two claims, so the paper says which one holds. */
+static bool is_of_contacts_alone(const struct motion_writing *d)
+{
+    return json_member_is(d->found, "reason", "contact") && !d->file.waits[MOTION_AMENDMENT];
+}
+
+static json_t *say_amendment(const struct motion_writing *d, const json_t *line)
+{
+    DEFER(json_unref)
+    json_t *what = motion_join(json_object_get(d->found, "changed"), "text", "、");
+    if (is_of_contacts_alone(d))
+        return json_sprintf("变更%s，诉讼请求不变", json_string_value(what));
+    return json_sprintf("诉讼请求由%s变更为%s",
+                        spoken_yuan(motion_money(d->file.claim, "amount")).text,
+                        spoken_yuan(motion_money(line, "amount")).text);
+}
+
 static enum gz_err ask_amendment(struct motion_writing *d)
 {
     DEFER(recounted_suit_fini) struct recounted_suit now = {0};
-    DEFER(json_unref) json_t                        *notices = NULL, *members = NULL;
+    DEFER(json_unref) json_t                        *notices = NULL, *line = NULL;
     const char                                      *reason;
     TRY(motion_check_alive(d));
     if (motion_suit_is_decided(d))
@@ -166,19 +181,21 @@ static enum gz_err ask_amendment(struct motion_writing *d)
     TRY(suit_recount(d, &now));
     TRY(recounted_suit_judge(d, &now, &notices));
     TRY(find_reason(d, &now, &reason));
-    if (reason == NULL)
+    TRY(find_members(d, &now, &line));
+    DEFER(json_unref) json_t *contacts = changed_contacts_find(&d->file, now.suit, line);
+    if (reason == NULL && json_array_size(contacts) == 0)
         return motion_refuse(d, GZ_CONFLICT,
                              "没有要变更的：法院现有的请求与记录一致，此后的利息已经在请求里");
-    TRY(find_members(d, &now, &members));
     TRY(motion_rest_on_payments(d));
     motion_rest_on(d, "法院现有的请求", json_incref(json_object_get(d->file.claim, "amount")));
-    motion_rest_on(d, "欠款的计算", json_incref(json_path_get(members, "elements/claims_text")));
-    motion_rest_on(d, "要起诉的被告", participants_sued(json_object_get(members, "participants")));
-    d->found = json_pack("{s:s, s:O}", "reason", reason, "notices", notices);
+    motion_rest_on(d, "欠款的计算", json_incref(json_path_get(line, "elements/claims_text")));
+    motion_rest_on(d, "要起诉的被告", participants_sued(json_object_get(line, "participants")));
+    motion_rest_on(d, "被告的地址或者电话", json_incref(contacts));
+    d->found = json_pack("{s:s, s:O, s:O}", "reason", reason != NULL ? reason : "contact",
+                         "notices", notices, "changed", contacts);
+    DEFER(json_unref) json_t *says = say_amendment(d, line);
     json_object_set_new(d->form, "says",
-                        json_sprintf("按现在的记录重新计算：标的总额由%s变为%s。%s",
-                                     spoken_yuan(motion_money(d->file.claim, "amount")).text,
-                                     spoken_yuan(motion_money(members, "amount")).text,
+                        json_sprintf("按现在的记录：%s。%s", json_string_value(says),
                                      now.is_cleared ? "本息已经还清，只剩下费用。" : ""));
     return motion_ask(d, &reason_field, NULL);
 }
@@ -292,15 +309,13 @@ static json_t *split_lines(struct bytes text)
 static enum gz_err add_papers(struct motion_writing *d, const struct recounted_suit *r,
                               json_t *line)
 {
-    DEFER(json_unref) json_t *clauses = motion_clauses(json_object_get(d->values, "reason"));
     DEFER(json_unref) json_t *bare = suit_without_evidence(r->suit);
     const json_t             *elements = json_object_get(line, "elements");
-    json_t                   *table = NULL;
-    json_t                   *facts =
-        json_pack("{s:O, s:o, s:o, s:O*}", "reason", json_object_get(d->found, "reason"), "words",
-                  motion_join(clauses, NULL, "，"), "requests",
-                  split_lines(json_member_bytes(elements, "claims_text")), "counted_until",
-                  r->is_cleared ? NULL : json_object_get(elements, "interest_until"));
+    json_t *table = NULL, *facts = json_copy(d->found); /* with reason and changed */
+    json_object_set_new(facts, "words", motion_own_words(d, "reason"));
+    json_object_set_new(facts, "requests", split_lines(json_member_bytes(elements, "claims_text")));
+    if (!r->is_cleared)
+        json_object_set(facts, "counted_until", json_object_get(elements, "interest_until"));
     amend_parties(d, line, facts);
     DEFER(json_unref) json_t *joined = json_incref(json_object_get(facts, "joined"));
     TRY(motion_add_letter(d, "amendment_request", "forms/motion-amendment", facts));
@@ -311,20 +326,46 @@ static enum gz_err add_papers(struct motion_writing *d, const struct recounted_s
     return new_evidence_add(d, r, WITH_CALCULATION, NULL);
 }
 
+static void add_contacts(struct motion_writing *d, const json_t *line)
+{
+    json_t *change;
+    size_t  i;
+    json_array_foreach(json_object_get(d->found, "changed"), i, change) {
+        motion_set_line(d, "participants", json_incref(json_object_get(line, "participants")));
+        motion_add_figure(d, json_member_str(change, "text"),
+                          json_incref(json_object_get(change, "before")),
+                          json_incref(json_object_get(change, "after")));
+    }
+}
+
+/* A court replaces all elements by those of an amendment, so it gets them also where they stay. */
+static enum gz_err set_claim(struct motion_writing *d, const json_t *claim)
+{
+    json_t *elements = json_deep_copy(json_object_get(claim, "elements"));
+    motion_set_line(d, "amount", json_incref(json_object_get(claim, "amount")));
+    motion_set_line(d, "elements", elements);
+    json_object_set(d->text, "amount", json_object_get(claim, "amount"));
+    return changed_contacts_remark(&d->file, json_object_get(d->found, "changed"), elements);
+}
+
 static enum gz_err write_amendment(struct motion_writing *d)
 {
     DEFER(recounted_suit_fini) struct recounted_suit now = {0};
     DEFER(json_unref) json_t                        *line = NULL;
     TRY(suit_recount_signed(d, &now));
     TRY(find_members(d, &now, &line));
-    json_object_set_new(d->text, "says",
-                        json_sprintf("诉讼请求由%s变更为%s",
-                                     spoken_yuan(motion_money(d->file.claim, "amount")).text,
-                                     spoken_yuan(motion_money(line, "amount")).text));
-    json_object_set(d->text, "amount", json_object_get(line, "amount"));
-    motion_set_line(d, "amount", json_incref(json_object_get(line, "amount")));
-    motion_set_line(d, "elements", json_incref(json_object_get(line, "elements")));
+    json_object_set_new(d->text, "says", say_amendment(d, line));
+    if (is_of_contacts_alone(d)) {
+        add_contacts(d, line);
+        TRY(set_claim(d, d->file.claim));
+        return motion_add_letter(d, "amendment_request", "forms/motion-contact",
+                                 json_pack("{s:O, s:o}", "changed",
+                                           json_object_get(d->found, "changed"), "words",
+                                           motion_own_words(d, "reason")));
+    }
+    TRY(set_claim(d, line));
     add_figures(d, line);
+    add_contacts(d, line);
     add_notices(d, &now, line);
     return add_papers(d, &now, line);
 }

@@ -85,11 +85,10 @@ static enum gz_err ask_enforcement(struct motion_writing *d)
     motion_rest_on(d, "裁判生效的日期", json_incref(json_object_get(d->found, "effective_on")));
     motion_rest_on(d, "执行的进展", json_deep_copy(motion_last_event(d, "enforcement_ended")));
     if (is_resumed) json_object_set_new(d->form, "name", json_string("申请恢复执行"));
-    json_object_set_new(
-        d->form, "says",
-        json_sprintf("按%s申请执行，减去已经收回的，到今天还欠%s。",
-                     json_member_str(d->found, "paper"),
-                     spoken_yuan(motion_money(json_object_get(d->found, "owed"), "total")).text));
+    json_object_set_new(d->form, "says",
+                        json_sprintf("按%s申请执行，减去已经收回的，到期未付的有%s。",
+                                     json_member_str(d->found, "paper"),
+                                     spoken_yuan(motion_money(d->found, "due")).text));
     DEFER(json_unref) json_t *leads = known_leads(d->found);
     return motion_ask(d, &field, json_string_value(leads));
 }
@@ -118,10 +117,13 @@ static void add_figures(struct motion_writing *d)
     const json_t            *owed = json_object_get(d->found, "owed");
     const struct money       recovered = motion_money(d->found, "recovered");
     motion_add_figure(d, "申请执行的总额", NULL,
-                      json_string(spoken_yuan(motion_money(owed, "total")).text));
+                      json_string(spoken_yuan(motion_money(d->found, "due")).text));
     for (size_t i = 0; i < COUNT_OF(parts); i++)
         motion_add_figure(d, parts[i][1], NULL,
                           json_string(spoken_yuan(motion_money(owed, parts[i][0])).text));
+    if (money_cmp(motion_money(d->found, "due"), motion_money(owed, "total")) < 0)
+        motion_add_notice(d,
+                          json_string("分期履行的，只申请已经到期的各期；各项数额是全部欠款的。"));
     if (money_fen(recovered) > 0)
         motion_add_figure(d, "起诉以后已经收回", NULL, json_string(spoken_yuan(recovered).text));
 }
@@ -129,15 +131,14 @@ static void add_figures(struct motion_writing *d)
 static enum gz_err write_enforcement(struct motion_writing *d)
 {
     const json_t *debt = d->found, *end = find_fruitless_end(d);
-    const json_t *owed = json_object_get(debt, "owed");
     TRY(tell_last_day(d));
     DEFER(json_unref)
     json_t *debtors = find_debtors(d), *names = motion_join(debtors, "name", "、");
     json_object_set_new(d->text, "says",
                         json_sprintf("申请%s执行%s", end != NULL ? "恢复" : "",
-                                     spoken_yuan(motion_money(owed, "total")).text));
-    json_object_set(d->text, "amount", json_object_get(owed, "total"));
-    motion_set_line(d, "amount", json_incref(json_object_get(owed, "total")));
+                                     spoken_yuan(motion_money(d->found, "due")).text));
+    json_object_set(d->text, "amount", json_object_get(debt, "due"));
+    motion_set_line(d, "amount", json_incref(json_object_get(debt, "due")));
     add_figures(d);
     motion_add_figure(d, "被申请人", NULL, json_incref(names));
     if (json_array_size(json_object_get(d->values, "property")) == 0)

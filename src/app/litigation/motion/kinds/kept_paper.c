@@ -151,6 +151,8 @@ static enum gz_err read_lines(const json_t *list, struct arena *arena, struct su
         const json_t *line = json_array_get(list, i);
         lines[i] = (struct motion_line){
             .text = json_is_string(line) ? string_bytes(line) : json_member_bytes(line, "text"),
+            .before = json_member_bytes(line, "before"),
+            .after = json_member_bytes(line, "after"),
             .until = day_of_json(json_object_get(line, "until"))};
     }
     *out = (struct suit_list){lines, n};

@@ -20,7 +20,7 @@ void        suit_json_close(struct suit_json *s); /* for DEFER; wipes */
 /* One of a suit's papers; a new reference. GZ_MALFORMED: the suit lacks too much. */
 enum gz_err kept_paper_of_suit(const json_t *suit, enum paper_kind kind, json_t **out);
 /* A form of motions, filled in; a new reference. facts has the members of struct motion_facts, a
- * line as a text or as {"text", "until"}; and "court", "plaintiff" and "defendants". Parties are
+ * line as a text or as an object; and "court", "plaintiff" and "defendants". Parties are
  * participants of the courts' interface. */
 enum gz_err kept_paper_of_form(const char *form, const json_t *facts, json_t **out);
 /* Append. */

@@ -1,6 +1,7 @@
 app_sources += files(
   'amendment.c',
   'appeal.c',
+  'changed_contacts.c',
   'court_file.c',
   'enforcement.c',
   'evidence.c',

@@ -263,3 +263,9 @@ json_t *motion_clauses(const json_t *lines)
     }
     return clauses;
 }
+
+json_t *motion_own_words(const struct motion_writing *d, const char *key)
+{
+    DEFER(json_unref) json_t *clauses = motion_clauses(json_object_get(d->values, key));
+    return motion_join(clauses, NULL, "，");
+}

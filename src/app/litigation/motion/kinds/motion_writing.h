@@ -82,6 +82,8 @@ struct spoken spoken_day(const char *day);
 json_t       *motion_say_right(const char *front, const json_t *row);
 /* The member of each object of the list, or with NULL each text, joined. A new reference. */
 json_t       *motion_join(const json_t *list, const char *member, const char *between);
+/* An answer as one clause of a sentence; "": there is none. A new reference. */
+json_t       *motion_own_words(const struct motion_writing *d, const char *key);
 /* The lines of an answer without the full stop at their ends, for a paper that sets its own. A new
  * array. */
 json_t       *motion_clauses(const json_t *lines);

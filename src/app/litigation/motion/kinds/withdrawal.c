@@ -102,8 +102,7 @@ static enum gz_err ask_withdrawal(struct motion_writing *d)
 
 static enum gz_err write_withdrawal(struct motion_writing *d)
 {
-    DEFER(json_unref) json_t *clauses = motion_clauses(json_object_get(d->values, "words"));
-    DEFER(json_unref) json_t *words = motion_join(clauses, NULL, "，");
+    DEFER(json_unref) json_t *words = motion_own_words(d, "words");
     const char               *reason = json_member_str(d->values, "reason");
     const bool                is_other = strcmp(reason, "other") == 0;
     if (is_other && json_string_length(words) == 0)

@@ -1,0 +1,93 @@
+#include "app/litigation/motion/kinds/changed_contacts.h"
+
+#include "app/litigation/suit/mendings.h"
+#include "base/wiped_buf.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "litigation/same_text.h"
+
+#define NOW_IS "变更为："
+
+static const char *remarks_of(const struct court_file *file)
+{
+    return json_member_str(json_object_get(file->claim, "elements"), "other_facts");
+}
+
+/* Takes what over. Returns the change, borrowed; NULL: it is none, as where a value was deleted. */
+static json_t *add_change(json_t *list, json_t *what, struct bytes before, struct bytes after)
+{
+    DEFER(json_unref) json_t *change = json_pack("{s:o}", "text", what);
+    if (after.n == 0 || bytes_eq(before, after)) return NULL;
+    json_member_set(change, "before", before);
+    json_member_set(change, "after", after);
+    return json_array_append(list, change) == 0 ? change : NULL;
+}
+
+static void add_of_participant(json_t *list, const json_t *before, const json_t *now)
+{
+    static const char *const members[][2] = {{"address", "住所"}, {"phone", "联系电话"}};
+    if (!json_member_is(now, "role", "defendant") ||
+        !numbers_are_same(json_member_bytes(before, "id_number"),
+                          json_member_bytes(now, "id_number")))
+        return;
+    for (size_t i = 0; i < COUNT_OF(members); i++)
+        (void)add_change(list, json_sprintf("%s的%s", json_member_str(now, "name"), members[i][1]),
+                         json_member_bytes(before, members[i][0]),
+                         json_member_bytes(now, members[i][0]));
+}
+
+/* The last that was remarked, else that of the complaint. */
+static struct bytes told_service_address(const struct court_file *file, const char *what)
+{
+    DEFER(json_unref) json_t *front = json_sprintf("%s" NOW_IS, what);
+    const char               *last = NULL;
+    for (const char *at = remarks_of(file); (at = strstr(at, json_string_value(front))) != NULL;)
+        last = at += json_string_length(front);
+    return last == NULL ? (struct bytes){0}
+                        : (struct bytes){(const uint8_t *)last, strcspn(last, "\n")};
+}
+
+static void add_of_service(json_t *list, const struct court_file *file, const json_t *defendant)
+{
+    json_t       *what = json_sprintf("%s的送达地址", defendant_name(defendant));
+    struct bytes  before = told_service_address(file, json_string_value(what));
+    const json_t *sent;
+    size_t        i;
+    json_array_foreach(json_object_get(file->sent, "defendants"), i, sent)
+        if (before.n == 0 && strcmp(defendant_key(sent), defendant_key(defendant)) == 0)
+            before = json_member_bytes(sent, "service_address");
+    const struct bytes after = json_member_bytes(defendant, "service_address");
+    /* Of a suit that was taken over from the court, the remarks alone tell. */
+    if (before.n == 0 && strstr(remarks_of(file), json_member_str(defendant, "service_address")))
+        before = after;
+    json_object_set_new(add_change(list, what, before, after), "is_of_service", json_true());
+}
+
+json_t *changed_contacts_find(const struct court_file *file, const json_t *suit, const json_t *line)
+{
+    json_t       *list = json_array();
+    const json_t *now, *before;
+    size_t        i, k;
+    json_array_foreach(json_object_get(line, "participants"), i, now)
+        json_array_foreach(json_object_get(file->claim, "participants"), k, before)
+            add_of_participant(list, before, now);
+    json_array_foreach(json_object_get(suit, "defendants"), i, now) add_of_service(list, file, now);
+    return list;
+}
+
+enum gz_err changed_contacts_remark(const struct court_file *file, const json_t *contacts,
+                                    json_t *elements)
+{
+    DEFER(wiped_buf_fini) struct buf remarks = {0};
+    const json_t                    *change;
+    size_t                           i;
+    TRY(buf_add_str(&remarks, remarks_of(file)));
+    json_array_foreach(contacts, i, change)
+        if (json_object_get(change, "is_of_service") != NULL)
+            TRY(buf_add_all(&remarks, remarks.n > 0 ? "\n被告" : "被告",
+                            json_member_str(change, "text"), NOW_IS,
+                            json_member_str(change, "after")));
+    json_object_del(elements, "other_facts");
+    json_member_set(elements, "other_facts", buf_bytes(&remarks));
+    return GZ_OK;
+}
