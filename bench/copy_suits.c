@@ -1,12 +1,16 @@
 /* `copy_suits CONFIG [DAYS]`, on a bank that stands still: each loan that has one record alone gets
  * a copy of one of the bank's suits, with its filing and tasks, sealed under that loan's own key.
  * To draft and file thousands would take half an hour. The copies serve lists and cannot be sent.
- * With DAYS their dockets are spread over so many days of the past. */
+ * With DAYS their dockets are spread over so many days of the past. With `lines` in its place each
+ * has a line of its own, which is printed, and waits for its status: whoever hands that in at a
+ * court in the bank's name makes it real. */
 #include <stdio.h>
+#include <stdlib.h>
 
 #include "app/litigation/suit/filed_line.h"
 #include "app/record/loan_text.h"
 #include "base/text.h"
+#include "host/json_ref.h"
 #include "process/process_store.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/filing.h"
@@ -21,6 +25,7 @@ struct copying {
     struct vault  *vaults[SIDES];
     struct bank    bank;
     uint64_t       days;
+    bool           has_own_lines;
     int64_t        filing_id; /* of the copy that is being made */
 };
 static void copying_fini(struct copying *x)
@@ -48,6 +53,26 @@ static void move_dates_back(struct buf *text, int64_t days)
             memcpy(text->p + at, date_encode(date_of_days(date_to_days(d) - days), moved), SIZE);
 }
 
+/* Without certificates, which a court would check for each copy. */
+static enum gz_err print_own_line(struct filing *f, struct buf *line)
+{
+    DEFER(json_unref) json_t *own = json_loadb((const char *)line->p, line->n, 0, NULL);
+    json_t                   *item;
+    size_t                    i;
+    json_object_update_new(
+        own, json_pack("{s:s, s:[s]}", "reference", f->reference, "subject", f->reference));
+    json_array_foreach(json_object_get(own, "evidence"), i, item) {
+        json_object_del(item, "certificate");
+        json_object_del(item, "records");
+    }
+    char *text = json_dumps(own, JSON_COMPACT);
+    if (text == NULL) return GZ_MEMORY;
+    line->n = f->status.n = f->receipt.n = f->context.version = 0;
+    const enum gz_err e = puts(text) < 0 ? GZ_IO : buf_add_str(line, text);
+    free(text);
+    return e;
+}
+
 static enum gz_err copy_filing(struct copying *x, struct bytes reference, const struct suit *to)
 {
     DEFER(filing_fini) struct filing f = {0};
@@ -62,6 +87,7 @@ static enum gz_err copy_filing(struct copying *x, struct bytes reference, const 
     (void)snprintf(f.reference, sizeof f.reference, "%s", to->reference);
     (void)snprintf(f.batch, sizeof f.batch, "第 %lld 批", (long long)to->id / OF_A_BATCH + 1);
     f.sealed.n = 0;
+    if (x->has_own_lines) TRY(print_own_line(&f, &line));
     TRY(filed_line_seal(&x->bank, x->db, &f, buf_bytes(&line)));
     if (x->days > 0) {
         move_dates_back(&f.status, to->id % (int64_t)x->days);
@@ -96,7 +122,8 @@ static enum gz_err copy_all(const char *config, const char *days, struct buf *wh
     struct matter                      m;
     uint64_t                           originals = 0;
     enum gz_err                        e;
-    TRY(text_to_u64(bytes_str(days), UINT16_MAX, &x.days));
+    x.has_own_lines = strcmp(days, "lines") == 0;
+    if (!x.has_own_lines) TRY(text_to_u64(bytes_str(days), UINT16_MAX, &x.days));
     TRY(config_read(config, bank_config, bank_config_n, &x.config, why));
     TRY(process_open_database(x.config, &x.db, why));
     TRY(process_open_vaults(x.config, x.db, x.vaults, why));
@@ -115,7 +142,7 @@ int main(int argc, char **argv)
     const enum gz_err          e =
         argc == 2 || argc == 3 ? copy_all(argv[1], argc == 3 ? argv[2] : "0", &why) : GZ_MALFORMED;
     if (e != GZ_OK)
-        (void)fprintf(stderr, "copy_suits CONFIG [DAYS]: %s %.*s\n", err_name(e), (int)why.n,
+        (void)fprintf(stderr, "copy_suits CONFIG [DAYS|lines]: %s %.*s\n", err_name(e), (int)why.n,
                       why.n == 0 ? "" : (const char *)why.p);
     return e != GZ_OK;
 }

@@ -243,7 +243,10 @@ static enum gz_err read_parts(const struct case_news *n, const struct filing_row
     DEFER(json_unref) json_t *filed = NULL, *registered = NULL;
     const json_t             *says = case_field(n->system, n->event, "says");
     const char               *place = json_string_value(json_object_get(n->rule, "text"));
-    TRY(read_registered(n, f, &filed, &registered));
+    TRY(buf_add_str(&p->text, json_member_str(says, place != NULL ? place : "result")));
+    /* To open the line costs more than all the rest, and only names need it. */
+    if (p->text.n > 0 || json_object_get(json_object_get(n->rule, "members"), "party") != NULL)
+        TRY(read_registered(n, f, &filed, &registered));
     e->more = p->members = case_members_of(n->system->mapping, n->rule, says,
                                            json_object_get(registered, "participants"));
     if (p->members == NULL) return GZ_MEMORY;
@@ -252,7 +255,6 @@ static enum gz_err read_parts(const struct case_news *n, const struct filing_row
     if (json_object_get(p->members, "set_aside") != NULL)
         log_line(LOG_WARNING, "court", "members of an event are set aside reference=%s code=%s",
                  f->reference, e->code);
-    TRY(buf_add_str(&p->text, json_member_str(says, place != NULL ? place : "result")));
     if (p->text.n == 0) return GZ_OK;
     TRY(registration_mask(registered, &p->text));
     TRY(registration_mask(filed, &p->text));
@@ -409,8 +411,9 @@ static enum gz_err take_event(struct case_news *n, struct http_client *http)
     if (ref == NULL || sort == NULL || seq <= 0) return GZ_MALFORMED;
     n->rule = json_object_get(json_object_get(s->mapping, "events"), sort);
     TRY(fetch_paper(http, n));
-    DB_BEGIN(n->db);
-    const enum gz_err e = filing_row_of_receipt(n->db, bytes_str(ref), &f);
+    TRY(db_begin_early(n->db)); /* what a crash undoes is read again, and no filer was told it */
+    DEFER(db_rollback) struct db *open = n->db;
+    const enum gz_err             e = filing_row_of_receipt(n->db, bytes_str(ref), &f);
     if (e != GZ_OK && e != GZ_MISSING) return e;
     /* Its filing may have come back just now, and the events before this one not be entered yet. */
     TRY(case_event_waits(n->db, bytes_str(ref), &waits));
@@ -450,6 +453,7 @@ enum gz_err case_system_follow(const struct court *c, const struct case_system *
         struct case_news news = {.court = c, .system = s, .db = db, .event = event};
         TRY(take_event(&news, http));
     }
+    TRY(db_sync(db));
     *n = i;
     if (i > 0) c->changed(c->ctx);
     return GZ_OK;
