@@ -1,5 +1,7 @@
 #include "process/bank_robots.h"
 
+#include "api/robot/motion_order.h"
+
 enum { ROBOT_THREADS = 4 };
 
 static void wake_takers(void *ctx)
@@ -53,8 +55,9 @@ enum gz_err bank_robots_open(const struct config *config, const struct bank *ban
                                  &out->expiry);
 }
 
-void bank_robots_set_suits(struct bank_robots *r, const struct case_site *suits)
+void bank_robots_set_suits(struct bank_robots *r, struct case_site *suits)
 {
+    suits->robots = (struct motion_robots){&r->site.office, motion_order_check, motion_order_add};
     r->site.door = (struct site_door){.office = &r->site.office,
                                       .suits = suits->pool,
                                       .has_interface = suits->court != NULL,

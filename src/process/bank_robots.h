@@ -27,7 +27,7 @@ struct bank_robots {
 enum gz_err bank_robots_open(const struct config *config, const struct bank *bank, void *ctx,
                              void (*recorded)(void *ctx), struct bank_robots *out, struct buf *why);
 /* Suits can go to courts' sites: litigation and the courts' interface are open. */
-void        bank_robots_set_suits(struct bank_robots *r, const struct case_site *suits);
+void        bank_robots_set_suits(struct bank_robots *r, struct case_site *suits);
 /* For robots that run as another user: a local socket that takes only what robots say. Nothing
  * where none is configured. */
 enum gz_err bank_robots_listen(struct bank_robots *r, const struct config *config);

@@ -12,7 +12,7 @@ from followed_suit import RIGHTS, FollowedSuit
 from served_people import Pages, until
 from test_case_numbers import Courts, approved, file_all
 from test_suits import Desk
-from test_year import SHIFTED_SANDBOX, set_clock
+from year_world import SHIFTED_SANDBOX, set_clock
 
 check = Checks()
 SILENT_DAYS = 49

@@ -4,6 +4,7 @@
 #include "app/advice.h"
 #include "app/litigation/filing/changed_filing.h"
 #include "app/litigation/filing/file_suit.h"
+#include "app/litigation/motion/motion_work.h"
 #include "app/loan/loan_reach.h"
 #include "app/robot/left_draft.h"
 #include "app/robot/robot_accounts.h"
@@ -105,6 +106,7 @@ enum gz_err site_door_admit(const struct site_door *d, struct db *db, int64_t ta
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     TRY(litigation_take(d->suits, &l, &why));
     e = changed_filing_check_sending(l, s.filing_id, &why);
+    if (e == GZ_OK) e = motion_check_sending(l, s.filing_id, &why);
     if (e != GZ_CONFLICT) return e;
     json_t *refusal = json_stringn((const char *)why.p, why.n);
     return json_object_set_new(answer, "refusal", refusal) == 0 ? GZ_OK : GZ_MEMORY;
