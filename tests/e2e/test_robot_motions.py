@@ -32,6 +32,7 @@ class World:
         self.chain, self.desk, port = chain, Desk(chain), free_ports(1)
         with open(self.desk.config, "a", encoding="utf-8") as config:
             config.write(f"site_read_every: 5s\npages_port: {port}\n")
+        self.desk.branch = "云汀分行"
         self.desk.set_up()
         self.site = Site(chain.folder, make_data(chain.folder / "portfolio", 2))
         chain.children["site"] = self.site.process

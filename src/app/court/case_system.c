@@ -33,6 +33,7 @@ enum {
     AGAIN_MS = 10 * 1000,
     AGAIN_MS_MAX = 3600 * 1000,
     SILENCE_MS = 10 * 1000, /* after which the number is asked for */
+    GATHER_S = 5,           /* that a call-back waits for further steps while events are queued */
 };
 
 /* Whatever the case system calls it. */
@@ -165,6 +166,7 @@ struct case_news {
     struct db                *db;
     const json_t             *rule, *event; /* rule: what the mapping says of its sort */
     struct buf                paper;        /* that it brings; empty: none */
+    bool                      is_queued;    /* more events wait behind its page */
 };
 
 /* The number comes with the acceptance's paper, or the clerk has to send that. */
@@ -312,7 +314,8 @@ static enum gz_err enter_event(const struct case_news *n, struct filing_row *f)
     if (is_same && f->state == was && e.files == NULL && json_equal(before, status)) return GZ_OK;
     TRY(filing_status_change(f, status, &e));
     TRY(filing_row_set(n->db, f));
-    return call_back_now(n->db, f, e.at);
+    /* A filer counts a loan's days anew at each call, which costs more than all else. */
+    return call_back_now(n->db, f, time_add_s(e.at, n->is_queued ? GATHER_S : 0));
 }
 
 /* A rule's "ruling" says where the event has what became of a later filing. A step that names one
@@ -451,6 +454,7 @@ enum gz_err case_system_follow(const struct court *c, const struct case_system *
     json_array_foreach(events, i, event) {
         DEFER(case_news_fini)
         struct case_news news = {.court = c, .system = s, .db = db, .event = event};
+        news.is_queued = json_array_size(events) >= CASE_EVENTS_MAX;
         TRY(take_event(&news, http));
     }
     TRY(db_sync(db));
