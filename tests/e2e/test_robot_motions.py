@@ -98,7 +98,8 @@ def check_appeal(w, suit):
                           lambda m: m["state"] != "sending")
     if LAYOUT == "2":
         check("a site that takes none leads to the counter, and the day stays",
-              motion["state"] == "untaken" and "窗口" in json.dumps(motion["defects"], ensure_ascii=False)
+              motion["state"] == "untaken"
+              and "窗口" in json.dumps(motion["defects"], ensure_ascii=False)
               and "counter" in [act["key"] for act in motion["acts"]] and w.has_row(suit, "appeal"),
               motion)
         return

@@ -105,12 +105,14 @@ enum gz_err entered_events_read(struct db *db, const struct loan_facts *f, json_
  * which they can happen. */
 static size_t place_among(const json_t *events, const json_t *event)
 {
+    const bool    is_decision = json_member_is(event, "event", "decided");
+    const bool    is_appealable = is_decision || json_member_is(event, "event", "decision_served");
     const json_t *other;
     size_t        i;
     json_array_foreach(events, i, other) {
         const bool follows = json_member_is(event, "event", "filed") ||
-                             (json_member_is(event, "event", "decided") &&
-                              json_member_is(other, "event", "decision_served"));
+                             (is_decision && json_member_is(other, "event", "decision_served")) ||
+                             (is_appealable && json_member_is(other, "event", "appealed"));
         if (follows && json_member_is(other, "on", json_member_str(event, "on")) &&
             json_member_is(other, "suit", json_member_str(event, "suit")))
             return i;
