@@ -15,6 +15,7 @@ import sys
 import time
 from contextlib import closing
 from datetime import timedelta
+from functools import partial
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -38,7 +39,8 @@ Suit = tuple[str, str, str]  # reference, the receipt's number, a defendant
 
 
 def ask(chain: Any, side: str, sql: str) -> list[Any]:
-    path = {"bank": chain.chain / "bank/bank.sqlite", "court": chain.place / "platform/court.sqlite"}
+    path = {"bank": chain.chain / "bank/bank.sqlite",
+            "court": chain.place / "platform/court.sqlite"}
     with closing(sqlite3.connect(f"file:{path[side]}?mode=ro", uri=True, timeout=60)) as db:
         return db.execute(sql).fetchall()
 
@@ -68,11 +70,15 @@ def hand_in(chain: Any, lines: list[bytes]) -> None:
             sys.exit(f"a suit was not taken: {refused[0]}")
 
 
+def is_filed(desk: Desk, reference: str) -> bool:
+    return bool(desk.ask("yu", "file", reference)[0] == 0)
+
+
 def add_suits(chain: Any, desk: Desk, suits: int) -> list[Suit]:
     references = [d["reference"] for d in desk.ask("yu", "draft", "--all")[1]["drafts"]]
     for reference in references:
         desk.ask("feng", "approve", reference, "--confirm")
-        wait_until(lambda r=reference: desk.ask("yu", "file", r)[0] == 0, 1)
+        wait_until(partial(is_filed, desk, reference), 1)
     wait_until(lambda: ask(chain, "bank", "SELECT count(*) FROM filing WHERE version > 0")[0][0]
                == len(references), 0.2)
     push_loans(chain, suits, contracts=True)
@@ -96,12 +102,12 @@ def take_over(chain: Any, news: list[tuple[str, str, dict[str, Any]]]) -> list[f
     CaseSystem.events += [
         {"offset": n, "nodeCode": code, "outerCaseId": receipt, "nodeData": says,
          "nodeTime": f"{TODAY} 09:00:00"} for n, (code, receipt, says) in enumerate(news, first)]
-    versions = "SELECT total(version) FROM {}"
-    stages = [
-        lambda: ask(chain, "court", "SELECT after_event FROM case_feed")[0][0] == first - 1 + len(news),
-        lambda: ask(chain, "bank", versions.format("filing")) == ask(chain, "court", versions.format("filed")),
-        lambda: ask(chain, "bank", "SELECT after_change = (SELECT max(place) FROM loan_change)"
-                    " FROM look_feed")[0][0] and due(chain) == 0]
+    last = [(len(CaseSystem.events),)]
+    is_read = "SELECT after_change = (SELECT max(place) FROM loan_change) FROM look_feed"
+    stages = [lambda: ask(chain, "court", "SELECT after_event FROM case_feed") == last,
+              lambda: ask(chain, "bank", "SELECT sum(version) FROM filing")
+              == ask(chain, "court", "SELECT sum(version) FROM filed"),
+              lambda: ask(chain, "bank", is_read)[0][0] and due(chain) == 0]
     times = []
     for is_over in stages:
         wait_until(is_over, 0.25)
