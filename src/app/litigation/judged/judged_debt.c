@@ -34,40 +34,45 @@ static json_t *given_sums(const json_t *part)
     return given;
 }
 
-static json_t *named_liable(const json_t *life, const json_t *part)
-{
-    json_t       *list = json_deep_copy(json_object_get(part, "liable")), *one;
-    const json_t *party;
-    size_t        i, k;
-    json_array_foreach(list, i, one)
-        json_array_foreach(json_object_get(life, "parties"), k, party)
-            if (json_member_is(party, "key", json_member_str(one, "key")))
-                json_object_set(one, "name", json_object_get(party, "name"));
-    return list != NULL ? list : json_array();
-}
-
 static bool is_less_liable(const json_t *asked, const json_t *given)
 {
     const int64_t max = judgment_fen(given, "max"), asked_max = judgment_fen(asked, "max");
     const bool    is_whole = json_member_is(given, "part", json_member_str(asked, "part")) ||
                           json_member_is(given, "part", "debtor") ||
-                          (json_member_is(given, "part", "joint"));
+                          json_member_is(given, "part", "joint");
     return !is_whole || (max > 0 && (asked_max == 0 || max < asked_max));
 }
 
-/* Courts often give penalty and compound interest in one sum with the interest. */
-static bool is_less_given(const json_t *asked, const json_t *part)
+static const json_t *find_by_key(const json_t *list, const json_t *one)
 {
-    const json_t *a, *g;
-    size_t        i, k;
-    bool          is_less = judged_total(part) < judgment_fen(asked, "total") ||
-                   judgment_fen(part, "principal") < judgment_fen(asked, "principal") ||
-                   judgment_fen(part, "costs") < judgment_fen(asked, "costs") ||
-                   !json_member_is(part, "runs", RUNS_AS_CONTRACT);
-    json_array_foreach(json_object_get(asked, "liable"), i, a)
-        json_array_foreach(json_object_get(part, "liable"), k, g)
-            is_less |= json_member_is(g, "key", json_member_str(a, "key")) && is_less_liable(a, g);
-    return is_less;
+    for (size_t i = 0; i < json_array_size(list); i++)
+        if (json_member_is(json_array_get(list, i), "key", json_member_str(one, "key")))
+            return json_array_get(list, i);
+    return NULL;
+}
+
+static json_t *named_liable(const json_t *life, const json_t *asked, const json_t *part)
+{
+    json_t *list = json_deep_copy(json_object_get(part, "liable")), *one;
+    size_t  i;
+    json_array_foreach(list, i, one) {
+        const json_t *party = find_by_key(json_object_get(life, "parties"), one);
+        const json_t *sued = find_by_key(json_object_get(asked, "liable"), one);
+        json_object_set_new(one, "name", json_string(json_member_str(party, "name")));
+        json_object_set_new(one, "is_less", json_boolean(is_less_liable(sued, one)));
+    }
+    return list != NULL ? list : json_array();
+}
+
+/* Courts often give penalty and compound interest in one sum with the interest. */
+static bool is_less_given(const json_t *asked, const json_t *part, const json_t *liable)
+{
+    for (size_t i = 0; i < json_array_size(liable); i++)
+        if (json_is_true(json_object_get(json_array_get(liable, i), "is_less"))) return true;
+    return judged_total(part) < judgment_fen(asked, "total") ||
+           judgment_fen(part, "principal") < judgment_fen(asked, "principal") ||
+           judgment_fen(part, "costs") < judgment_fen(asked, "costs") ||
+           !json_member_is(part, "runs", RUNS_AS_CONTRACT);
 }
 
 /* --- what came in, and what is left ----------------------------------------------------------- */
@@ -151,10 +156,11 @@ enum gz_err judged_debt_read(const struct litigation *l, const struct suit *s, c
         json_object_update_new(debt, money_members(json_object_get(facts, "judged"), day)) |
         json_object_update_new(debt, days_members(&standing));
     if (part != NULL) {
+        json_t *liable = named_liable(life, asked, part);
         failed |= json_object_update_new(debt, owed_members(&standing.debt));
         failed |= json_object_update_new(
-            debt, json_pack("{s:o, s:o, s:b}", "given", given_sums(part), "liable",
-                            named_liable(life, part), "is_less", is_less_given(asked, part)));
+            debt, json_pack("{s:o, s:o, s:b}", "given", given_sums(part), "liable", liable,
+                            "is_less", is_less_given(asked, part, liable)));
         TRY(judged_orders_set(part, &standing, day, debt));
     }
     if (failed != 0) return GZ_MEMORY;

@@ -11,8 +11,8 @@
  *                       court last had the claim (asked_claim.h), and as it was judged; `given`
  *                       also has `fee`, which is not in its total, and `counted_until`
  *   is_less             less was given than asked, or somebody was freed
- *   liable              [{"key", "name", "part", "max"?}]; key as in loan_life.h; part is debtor,
- *                       joint, general, thing (with what he has mortgaged alone) or none
+ *   liable              [{"key", "name", "part", "max"?, "is_less"}]; key as in loan_life.h; part
+ *                       is debtor, joint, general, thing (with what he has mortgaged) or none
  *   orders              the operative part in sentences, less what was paid
  *   came_in recovered   [{"on", "amount", "way", "by"?}] since the filing, and their sum; remitted?
  *                       (suit/judgment_money.h)

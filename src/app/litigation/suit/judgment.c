@@ -181,20 +181,30 @@ enum gz_err judgment_stand(const json_t *life, const char *suit, struct date day
 
 /* --- into the life ---------------------------------------------------------------------------- */
 
-static enum gz_err settle_notes(const char *suit, struct date on, json_t *life)
+/* Those of the suit that the bank's books have not settled. A new array. */
+static json_t *open_notes(const json_t *life, const char *suit)
 {
-    DEFER(json_unref) json_t *notes = json_array();
-    json_t                   *events = json_object_get(life, "events"), *one;
-    size_t                    i;
+    json_t *notes = json_array(), *event;
+    size_t  i;
     json_array_extend(notes, json_object_get(suit_progress_last(life, suit, "filed"), "notes"));
     const bool is_all = json_array_size(notes) == 0;
-    json_array_foreach(events, i, one)
-        if (is_all && event_is_among(one, "lent"))
-            json_array_append(notes, json_object_get(one, "note"));
-    json_array_foreach(notes, i, one) {
+    json_array_foreach(json_object_get(life, "events"), i, event) {
+        json_t *note = json_object_get(event, "note");
+        if (is_all && event_is_among(event, "lent")) json_array_append(notes, note);
+        for (size_t k = json_array_size(notes); event_is_among(event, "settled") && k-- > 0;)
+            if (json_equal(json_array_get(notes, k), note)) json_array_remove(notes, k);
+    }
+    return notes;
+}
+
+static enum gz_err settle_notes(const json_t *notes, struct date on, json_t *life)
+{
+    json_t *note;
+    size_t  i;
+    json_array_foreach(notes, i, note) {
         json_t *event =
-            json_pack("{s:s, s:o, s:O}", "event", "settled", "on", json_day(on), "note", one);
-        if (json_array_append_new(events, event) != 0) return GZ_MEMORY;
+            json_pack("{s:s, s:o, s:O}", "event", "settled", "on", json_day(on), "note", note);
+        if (json_array_append_new(json_object_get(life, "events"), event) != 0) return GZ_MEMORY;
     }
     return GZ_OK;
 }
@@ -216,10 +226,11 @@ static enum gz_err note_standing(const char *suit, struct date today, json_t *li
     struct judgment_standing s;
     const enum gz_err        e = judgment_stand(life, suit, today, &s);
     if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
-    if (s.effective_on.year == 0) return GZ_OK;
+    DEFER(json_unref) json_t *notes = open_notes(life, suit);
+    if (s.effective_on.year == 0 || json_array_size(notes) == 0) return GZ_OK;
     if (s.debt.paid_on != OWED_NEVER) {
         const bool is_early = s.debt.paid_on < date_to_days(s.effective_on);
-        return settle_notes(suit, is_early ? s.effective_on : date_of_days(s.debt.paid_on), life);
+        return settle_notes(notes, is_early ? s.effective_on : date_of_days(s.debt.paid_on), life);
     }
     if (s.debt.total > 0 && !is_enforcement_waived(life, suit) &&
         suit_progress_last(life, suit, "enforcement enforcement_ended") == NULL)

@@ -3,8 +3,8 @@
  *
  *   judged        {"entries": judgment_entries.h, "came_in", "remitted": judgment_money.h}
  *   part_due_on   since this day nobody has entered the operative part (判项) that holds
- *   enforce_from  from this day on, which may lie ahead, it is unpaid, and nobody has applied for
- *                 its enforcement or decided against that */
+ *   enforce_from  from this day on, which may lie ahead, it is unpaid, also in the bank's books,
+ *                 and nobody has applied for its enforcement or decided against that */
 #pragma once
 #include <jansson.h>
 

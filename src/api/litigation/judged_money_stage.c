@@ -1,0 +1,102 @@
+/* The stage 收回的钱: what came in, and what is left. */
+#include "api/litigation/judged_stages.h"
+#include "app/litigation/suit/judgment.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+static json_t *item_of_money(const json_t *row, json_t *says)
+{
+    return json_pack("{s:s, s:s, s:s, s:o, s:[]}", "key", json_member_str(row, "record"), "on",
+                     json_member_str(row, "on"), "amount", json_member_str(row, "amount"), "says",
+                     says, "acts");
+}
+
+static void add_booked_items(const struct judged_offer *o, const json_t *transfer, json_t *items)
+{
+    const json_t *row;
+    size_t        i;
+    json_array_foreach(json_object_get(transfer, "booked"), i, row) {
+        json_t *item = item_of_money(row, json_string("核心系统报来的还款，算作同一笔钱"));
+        const struct page_act apart = {
+            .key = "apart",
+            .with = json_pack("{s:s}", "record", json_member_str(row, "record")),
+            .name = "不是同一笔",
+            .says = "这笔还款是另外还的：两笔都从欠款里扣。"};
+        json_object_set_new(item, "is_counted_above", json_true());
+        judged_offer_act(o, item, apart, NULL);
+        json_array_append_new(items, item);
+    }
+}
+
+/* The newest first. */
+static void add_money_items(const struct judged_offer *o, json_t *items)
+{
+    const json_t *rows = json_object_get(o->suit.debt, "came_in");
+    const json_t *part = judgment_part(o->suit.life, o->suit.reference);
+    for (size_t i = json_array_size(rows); i-- > 0;) {
+        const json_t *row = json_array_get(rows, i);
+        const char   *by = json_member_str(row, "by");
+        const int32_t on = judgment_day(row, "on");
+        const bool    is_deducted =
+            on <= judgment_day(part, "counted_until") || on <= judgment_day(part, "deducted_until");
+        json_t *item = item_of_money(row, json_sprintf("%s%s%s%s", by, by[0] == 0 ? "" : "，",
+                                                       json_member_str(row, "way"),
+                                                       is_deducted ? "（文书已经扣除）" : ""));
+        if (json_object_get(row, "booked") != NULL)
+            judged_offer_undo(o, item, "撤销", json_member_str(row, "record"));
+        if (json_object_get(row, "apart") != NULL)
+            judged_offer_undo(o, item, "其实就是执行款", json_member_str(row, "apart"));
+        json_array_append_new(items, item);
+        add_booked_items(o, row, items);
+    }
+}
+
+static void add_owed_rows(const json_t *owed, json_t *stage)
+{
+    static const char *const lines[][2] = {
+        {"principal", "本金"},     {"interest", "利息、罚息、复利"},
+        {"costs", "费用和诉讼费"}, {"delay", "迟延的加倍利息"},
+        {"total", "合计"},         {"daily", "每天增加"}};
+    json_t *rows = json_array();
+    for (size_t i = 0; i < COUNT_OF(lines); i++)
+        if (judgment_fen(owed, lines[i][0]) > 0)
+            json_array_append_new(rows, json_pack("{s:s, s:O}", "what", lines[i][1], "owed",
+                                                  json_object_get(owed, lines[i][0])));
+    json_object_set_new(stage, "owed", rows);
+}
+
+static void add_money_notes(const json_t *debt, json_t *stage)
+{
+    static const char *const notes[][3] = {
+        {"overpaid", "比判的多收了 ", "：请核对，多收的要退还。"},
+        {"unaccounted", "法院告知执行完毕，按这里的算法还有 ", "没有到账：已经到账的，请登记。"},
+        {"remitted", "另有减免 ", "，不是收回的钱，没有从欠款里扣。确已免除的，请更正判项。"}};
+    for (size_t i = 0; i < COUNT_OF(notes); i++)
+        if (judgment_fen(debt, notes[i][0]) > 0)
+            judged_stage_say(stage, judged_yuan_words(notes[i][1], judgment_fen(debt, notes[i][0]),
+                                                      notes[i][2]));
+}
+
+void judged_stage_of_money(const struct judged_offer *o, json_t *stage)
+{
+    static const struct page_act transfer = {
+        .key = "transfer",
+        .name = "登记执行款",
+        .says = "法院划来的钱，到账以后记在这里。核心系统再把它报成还款，不会算两次。"};
+    const json_t             *debt = o->suit.debt;
+    const int64_t             recovered = judgment_fen(debt, "recovered");
+    DEFER(json_unref) json_t *sum = judged_yuan_words("已收回 ", recovered, "");
+    if (json_is_true(json_object_get(debt, "is_paid"))) {
+        judged_stage_set(stage, "ok", "已经清偿", json_member_str(debt, "paid_on"));
+        judged_stage_say(stage, judged_yuan_words("起诉以后共收回 ", recovered, "。"));
+    } else {
+        judged_stage_set(stage, recovered > 0 ? "info" : "wait",
+                         recovered > 0 ? json_string_value(sum) : "还没有收回", NULL);
+        judged_stage_say(stage,
+                         json_string("还款自动从记录来。依次抵费用、利息、本金，最后抵加倍利息。"));
+        add_owed_rows(json_object_get(debt, "owed"), stage);
+    }
+    add_money_notes(debt, stage);
+    add_money_items(o, json_object_get(stage, "items"));
+    judged_offer_act(o, stage, transfer, judged_form_of_transfer(&o->suit));
+}

@@ -1,0 +1,51 @@
+<script setup lang="ts">
+import { yuan } from '../../common/format'
+import Acts from '../parts/Acts.vue'
+import { day } from '../parts/day'
+import type { Run, Stage } from './types'
+
+/** Money that came in, or what is known of property: a line each, with what undoes it. */
+defineProps<{ items: Stage['items']; run: Run }>()
+</script>
+
+<template>
+  <ul v-if="items.length">
+    <li
+      v-for="item in items"
+      :key="`${item.key}${item.is_counted_above}`"
+      :class="{ same: item.is_counted_above }"
+    >
+      <time v-if="item.on" class="num soft" :datetime="item.on">{{ day(item.on) }}</time>
+      <b v-if="item.amount" class="num">{{ yuan(item.amount) }} 元</b>
+      <span class="words">{{ item.says }}</span>
+      <Acts v-if="item.acts.length" :acts="item.acts" quiet :run="run" />
+    </li>
+  </ul>
+</template>
+
+<style scoped>
+ul {
+  display: grid;
+  gap: 4px;
+}
+li {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 4px 14px;
+  align-items: baseline;
+}
+li > :has(form) {
+  flex-basis: 100%;
+}
+.words {
+  overflow-wrap: anywhere;
+}
+.same {
+  padding-left: 14px;
+  border-left: 2px solid var(--line-strong);
+  color: var(--ink-2);
+}
+.same b {
+  font-weight: 400;
+}
+</style>

@@ -1,0 +1,112 @@
+<script setup lang="ts">
+import { ref, watch } from 'vue'
+import Blank from '../../common/Blank.vue'
+import Mark from '../../common/Mark.vue'
+import { taken } from '../../common/client'
+import { useLoad } from '../../common/load'
+import { bank } from '../client'
+import Acts from '../parts/Acts.vue'
+import Due from '../parts/Due.vue'
+import Story from '../parts/Story.vue'
+import { day } from '../parts/day'
+import { sendAct } from '../parts/send'
+import Items from './Items.vue'
+import Sums from './Sums.vue'
+import type { Run, Stage } from './types'
+
+/** From the judgment to the money, the newest stage first; nothing before a suit is decided. Every
+ * sum is the server's. A new `seen` says that the suit may have changed. */
+const props = defineProps<{ reference: string; seen?: unknown }>()
+const emit = defineEmits<{ changed: [] }>()
+defineSlots<{ stage?: (scope: { stage: Stage['key'] }) => unknown }>()
+const { data, error, reload } = useLoad(() =>
+  taken(bank.GET('/api/suits/{id}/judged', { params: { path: { id: props.reference } } })),
+)
+watch(() => [props.reference, props.seen], reload)
+
+/** An act may take its own button away, so what happened is told by its stage. */
+const said = ref<{ stage: string; words?: string }>()
+const runIn =
+  (stage: Stage): Run =>
+  async (act, values, files) => {
+    said.value = undefined
+    const url = `/api/suits/${props.reference}/${act.key === 'waive' ? 'days' : 'judged'}`
+    const { says } = await sendAct(url, act, values, files)
+    await reload()
+    said.value = { stage: stage.key, words: says }
+    emit('changed')
+  }
+</script>
+
+<template>
+  <Blank v-if="error" class="panel" kind="error" title="判决和收回的钱没有取到" :says="error">
+    <el-button size="small" @click="reload">重新取</el-button>
+  </Blank>
+  <div v-else-if="data?.is_judged" class="panel judged">
+    <section v-for="stage in data.stages" :key="stage.key" class="stage" :aria-label="stage.name">
+      <h2>{{ stage.name }}</h2>
+      <div class="what">
+        <p class="state">
+          <Mark :tone="stage.tone">{{ stage.state }}</Mark>
+          <b v-if="stage.on" class="num">{{ day(stage.on) }}</b>
+          <Due v-if="stage.until" :on="stage.until" long />
+        </p>
+        <p v-for="words in stage.says" :key="words" class="soft">{{ words }}</p>
+        <Sums :stage="stage" />
+        <dl v-if="stage.facts.length" class="pairs">
+          <template v-for="(fact, i) in stage.facts" :key="i">
+            <dt>{{ fact.name }}</dt>
+            <dd :class="{ less: fact.is_less }">{{ fact.says }}</dd>
+          </template>
+        </dl>
+        <Items :items="stage.items" :run="runIn(stage)" />
+        <Acts v-if="stage.acts.length" :acts="stage.acts" small :run="runIn(stage)" />
+        <p v-if="said?.stage === stage.key" class="soft" role="status">{{ said.words }}</p>
+        <details v-if="stage.story?.length">
+          <summary>谁登记的</summary>
+          <Story :events="stage.story" />
+        </details>
+        <slot name="stage" :stage="stage.key" />
+      </div>
+    </section>
+  </div>
+</template>
+
+<style scoped>
+.stage {
+  display: grid;
+  grid-template-columns: 104px minmax(0, 1fr);
+  gap: 4px 16px;
+  padding: 14px 20px;
+}
+.stage + .stage {
+  border-top: 1px solid var(--line);
+}
+h2 {
+  font-size: var(--t-body);
+}
+.what {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: 8px;
+  font-size: var(--t-table);
+}
+.state {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 4px 12px;
+  align-items: center;
+}
+.pairs dt {
+  max-width: 16em;
+  white-space: normal;
+}
+.what :deep(.less) {
+  color: var(--bad);
+  font-weight: 600;
+}
+summary {
+  color: var(--ink-2);
+  cursor: pointer;
+}
+</style>

@@ -1,0 +1,67 @@
+<script setup lang="ts">
+import { yuan } from '../../common/format'
+import type { Stage } from './types'
+
+/** Asked and given side by side, or what is owed today. */
+defineProps<{ stage: Stage }>()
+</script>
+
+<template>
+  <table v-if="stage.sums?.length">
+    <thead>
+      <tr>
+        <th><span class="sr">项目</span></th>
+        <th class="right">我们请求（元）</th>
+        <th class="right">法院支持（元）</th>
+      </tr>
+    </thead>
+    <tbody>
+      <tr v-for="row in stage.sums" :key="row.what">
+        <th scope="row">{{ row.what }}</th>
+        <td class="right num">{{ yuan(row.asked) }}</td>
+        <td class="right num" :class="{ less: row.is_less }">
+          {{ row.given ? yuan(row.given) : '待登记'
+          }}<span v-if="row.is_less" class="sr">，少于请求</span>
+        </td>
+      </tr>
+    </tbody>
+  </table>
+  <table v-if="stage.owed?.length">
+    <thead>
+      <tr>
+        <th><span class="sr">项目</span></th>
+        <th class="right">今天还欠（元）</th>
+      </tr>
+    </thead>
+    <tbody>
+      <tr v-for="row in stage.owed" :key="row.what" :class="{ total: row.what === '合计' }">
+        <th scope="row">{{ row.what }}</th>
+        <td class="right num">{{ yuan(row.owed) }}</td>
+      </tr>
+    </tbody>
+  </table>
+</template>
+
+<style scoped>
+table {
+  width: auto;
+  justify-self: start;
+}
+th,
+td {
+  padding: 3px 0 3px 32px;
+}
+th:first-child {
+  padding-left: 0;
+}
+thead th {
+  font-size: 12px;
+  color: var(--ink-3);
+}
+tbody tr > * {
+  border-top: 1px solid var(--line);
+}
+.total > * {
+  font-weight: 600;
+}
+</style>

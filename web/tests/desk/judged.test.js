@@ -1,0 +1,95 @@
+// From a judgment that came on paper to the last yuan: the operative part is entered, the bank does
+// not appeal, and what the court transfers counts once.
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { checkPage } from '../world.js'
+import { narrow } from './calls.js'
+import { SCAN, act, approve, ask, at, day, fill, must, press, push, until } from './mending.js'
+import { GUARANTEE, goTo, guaranteed, playRows, yu } from './rows.js'
+
+const { won: loan } = playRows([], ['won'], ({ won }) => guaranteed(won, GUARANTEE))
+
+const stage = (name) => yu.getByRole('region', { name, exact: true })
+const judged = () => must('yu', `suits/${loan.reference}/judged`)
+const enter = (event, ago, more) => {
+  const said = { act: 'enter', event, on: day(ago), suit: loan.reference, reason: '邮寄', ...more }
+  return must('yu', `suits/${loan.reference}/days`, said)
+}
+const duties = async () =>
+  (await must('yu', 'today?open=all')).duties.filter((duty) => duty.to?.includes(loan.reference))
+const duty = (code) => until(async () => (await duties()).find((one) => one.code === code), code)
+const show = async () => {
+  await goTo(yu, '/today')
+  await stage('收回的钱').waitFor({ state: 'detached' })
+  await goTo(yu, `/suits/${loan.reference}?view=course`)
+}
+const repay = (ago, principal) => {
+  const sums = { principal, interest: '0.00', penalty: '0.00' }
+  loan.add('loan.repayment', { note_no: loan.note, occurred_at: at(ago), ...sums })
+  return push([loan])
+}
+
+test('a judgment waits for its operative part, which stands beside what was asked', async () => {
+  loan.reference = (await must('yu', `suits/${loan.id}/draft`, {})).reference
+  await approve(loan.reference)
+  await goTo(yu, `/suits/${loan.reference}`)
+  const days = yu.getByRole('region', { name: '期限' })
+  await press(days, '登记')
+  await days.locator('.el-select').first().click()
+  await yu.getByRole('option', { name: '在窗口交了起诉状' }).click()
+  await fill(days, { 法院收件日: day(25), 凭据: SCAN })
+  await days.getByText('登记了').waitFor()
+  assert.deepEqual((await judged()).stages, [])
+  assert.equal((await ask('yu', `suits/${loan.reference}/judged`, { act: 'in_full' })).http, 409)
+
+  await enter('decided', 10, { days: '3' })
+  await enter('decision_served', 9, { party: '本行' })
+  await goTo(yu, (await duty('part_due')).to)
+  await press(stage('判决'), '登记判项')
+  await fill(stage('判决'), { 本金: '90,000', 冯远山: '一般保证', 扫描件: SCAN })
+  await stage('判决').getByRole('alert').getByText('晚于判决日').waitFor()
+  yu.said.length = 0
+  await checkPage(yu, 'judged-form')
+  await fill(stage('判决'), { 利息算到: day(20), 此后的利息: '不再计息' })
+  await stage('判决').getByText('部分支持').waitFor()
+  const less = await stage('判决').locator('.less').allInnerTexts()
+  assert.match(less.join(' '), /^90,000\.00[^]*一般保证$/)
+  assert.doesNotMatch(JSON.stringify(await judged()), /37999919/)
+  assert.equal((await ask('cao', `suits/${loan.reference}/judged`)).http, 404)
+  await stage('上诉').getByText('少 10,000.00 元').waitFor()
+  const appeal = await stage('上诉').getByRole('link', { name: '上诉' }).getAttribute('href')
+  assert.equal(appeal, `/suits/${loan.reference}?motion=appeal`)
+  await checkPage(yu, 'judged')
+  await act(stage('上诉'), '不上诉', { 理由: '差额是另案的' })
+  await stage('上诉').getByText('等复核').waitFor()
+})
+
+test('what the court transfers counts once, and the last yuan ends all reminders', async () => {
+  await enter('effective', 8)
+  await duty('enforceable')
+  await show()
+  const [enforcing, money] = [stage('申请执行'), stage('收回的钱')]
+  await enforcing.getByRole('link', { name: '申请执行' }).waitFor()
+  for (const 财产线索 of ['望海街2号的房屋', '鲁B00000 货车'])
+    await act(enforcing, '记财产线索', { 谁的财产: '冯远山', 财产线索 })
+  await act(enforcing.locator('li', { hasText: '货车' }), '划掉', { 理由: '已经报废' })
+  await enforcing.getByText('货车').waitFor({ state: 'detached' })
+
+  await act(money, '登记执行款', { 到账日: day(2), 金额: '30000' })
+  await repay(1, '30000.00')
+  await show()
+  await money.getByText('算作同一笔钱').waitFor()
+  await money.getByText('已收回 30,000.00 元').waitFor()
+  await checkPage(yu, 'judged-enforcement')
+  await narrow(yu, 'judged-enforcement')
+  assert.equal((await must('yu', `suits/${loan.reference}`)).changes, undefined)
+  await act(money, '不是同一笔', {})
+  await money.getByText('已收回 60,000.00 元').waitFor()
+
+  const { debt } = await judged()
+  assert.notEqual(debt.owed.delay, '0.00')
+  await act(money, '登记执行款', { 到账日: day(0), 金额: debt.owed.total })
+  await money.getByText('已经清偿').waitFor()
+  await until(async () => (await duties()).length === 0, 'the end of all duties')
+  await checkPage(yu, 'judged-paid')
+})
