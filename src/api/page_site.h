@@ -57,7 +57,7 @@ struct page_house {
     struct bytes (*name)(void *ctx, struct bytes unit);
 };
 
-enum { PAGE_PARTS_MAX = 24, PAGE_BODY_MAX = 1024 * 1024 };
+enum { PAGE_PARTS_MAX = 32, PAGE_BODY_MAX = 1024 * 1024 };
 struct page_site {
     enum route_door       door;
     const char           *prefix;   /* "/api/" */

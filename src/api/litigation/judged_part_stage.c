@@ -29,15 +29,15 @@ static json_t *compared_sums(const json_t *debt)
                  {"律师费等费用", {"costs"}},
                  {"合计", {"total"}},
                  {"诉讼费", {"fee"}}};
-    const json_t *given = json_object_get(debt, "given");
+    const json_t *claimed = json_object_get(debt, "asked"), *given = json_object_get(debt, "given");
     json_t       *rows = json_array();
     for (size_t i = 0; i < COUNT_OF(lines); i++) {
         DEFER(json_unref)
         json_t       *row = json_pack("{s:s, s:o, s:o*}", "what", lines[i].what, "asked",
-                                      sum_of_members(json_object_get(debt, "asked"), lines[i].members),
-                                      "given", sum_of_members(given, lines[i].members));
+                                      sum_of_members(claimed, lines[i].members), "given",
+                                      sum_of_members(given, lines[i].members));
         const int64_t asked = judgment_fen(row, "asked"), got = judgment_fen(row, "given");
-        /* A fee that the defendants do not pay the bank is mostly one that the court gives back. */
+        /* A fee that defendants do not pay is mostly given back by the court. */
         const bool    is_fee = strcmp(lines[i].members[0], "fee") == 0;
         json_object_set_new(row, "is_less", json_boolean(given != NULL && got < asked && !is_fee));
         if (asked + got > 0) json_array_append(rows, row);

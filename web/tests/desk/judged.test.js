@@ -5,7 +5,7 @@ import { test } from 'node:test'
 import { checkPage } from '../world.js'
 import { narrow } from './calls.js'
 import { SCAN, act, approve, ask, at, day, fill, must, press, push, until } from './mending.js'
-import { GUARANTEE, goTo, guaranteed, playRows, yu } from './rows.js'
+import { GUARANTEE, draftProved, goTo, guaranteed, open, playRows, yu } from './rows.js'
 
 const { won: loan } = playRows([], ['won'], ({ won }) => guaranteed(won, GUARANTEE))
 
@@ -30,9 +30,10 @@ const repay = (ago, principal) => {
 }
 
 test('a judgment waits for its operative part, which stands beside what was asked', async () => {
-  loan.reference = (await must('yu', `suits/${loan.id}/draft`, {})).reference
+  await open(yu, loan)
+  await draftProved(loan)
   await approve(loan.reference)
-  await goTo(yu, `/suits/${loan.reference}`)
+  await open(yu, loan)
   const days = yu.getByRole('region', { name: '期限' })
   await press(days, '登记')
   await days.locator('.el-select').first().click()

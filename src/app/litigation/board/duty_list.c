@@ -324,11 +324,13 @@ static enum gz_err add_judgment_tasks(struct duty_list *l, const struct listed_d
 {
     const struct day_task part = {DAY_PART_DUE, .since = board_date(suit, "part_due_on")};
     const struct day_task unpaid = {DAY_ENFORCEABLE, .since = board_date(suit, "enforce_from")};
-    if (part.since.year != 0) return add_docket_task(l, loan, reference, part);
-    if (unpaid.since.year == 0 || date_to_days(unpaid.since) > date_to_days(l->today) ||
-        has_listed_row(loan, "enforce", reference))
-        return GZ_OK;
-    return add_docket_task(l, loan, reference, unpaid);
+    const bool            is_unpaid = unpaid.since.year != 0 &&
+                           date_to_days(unpaid.since) <= date_to_days(l->today) &&
+                           !has_listed_row(loan, "enforce", reference);
+    if (part.since.year == 0 && !is_unpaid) return GZ_OK;
+    TRY(add_docket_task(l, loan, reference, is_unpaid ? unpaid : part));
+    /* A suit that went to the counter is not among the works, and has its page all the same. */
+    return keep_text(l, reference, &duty_list_at(l, duty_list_size(l) - 1)->text.suit);
 }
 
 enum gz_err duty_list_add_days(void *list, const struct listed_days *loan)

@@ -5,6 +5,7 @@ import Mark from '../../common/Mark.vue'
 import { taken } from '../../common/client'
 import { useLoad } from '../../common/load'
 import { bank } from '../client'
+import Judged from '../judged/Judged.vue'
 import Motions from '../motions/Motions.vue'
 import Acts from '../parts/Acts.vue'
 import { day } from '../parts/day'
@@ -32,6 +33,7 @@ const attend = async (act: Act, values: Values) => {
 <template>
   <div class="stack course">
     <Motions :reference="reference" :seen="seen" @changed="$emit('changed')" />
+    <Judged :reference="reference" :seen="seen" @changed="$emit('changed')" />
     <Blank v-if="error" class="panel" kind="error" title="进程没有取到" :says="error">
       <el-button size="small" @click="reload">重新取</el-button>
     </Blank>
