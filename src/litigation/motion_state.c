@@ -12,7 +12,8 @@ static const struct {
 #define TO_GO       (FROM(APPROVED) | FROM(UNTAKEN))
 #define UNSENT      (FROM(DRAFT) | FROM(REVIEW) | FROM(RETURNED) | TO_GO)
 
-/* to 0: it stays as it is. Whether one that is on its way can be dropped, its filing decides. */
+/* to 0: it stays as it is. Whether one that is on its way can be dropped, its filing decides.
+ * Somebody carries it to the counter where the platform is away on the last day. */
 static const struct {
     unsigned          from;
     enum motion_state to;
@@ -23,7 +24,7 @@ static const struct {
     [MOTION_ACT_RETURN] = {FROM(REVIEW) | FROM(APPROVED), MOTION_RETURNED},
     [MOTION_ACT_SEAL] = {TO_GO, 0},
     [MOTION_ACT_FILE] = {TO_GO, MOTION_SENDING},
-    [MOTION_ACT_COUNTER] = {TO_GO, MOTION_COUNTER},
+    [MOTION_ACT_COUNTER] = {TO_GO | FROM(SENDING), MOTION_COUNTER},
     [MOTION_ACT_DROP] = {UNSENT | FROM(SENDING), MOTION_DROPPED},
 };
 

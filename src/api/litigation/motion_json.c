@@ -141,8 +141,8 @@ static void offer_handing_in(const struct motion_view *v)
         {"proof", "收件凭证", "file", .hint = "PDF、JPEG 或 PNG；会固定为证据。"}};
     const bool is_on_line = v->way != MOTION_AT_COUNTER, is_open = v->seals.open_n > 0;
     const bool waits = is_open && seals_are_required(v->w->l);
-    if (!may_do(v, MOTION_ACT_FILE, ACT_SUIT_FILE)) return;
-    if (is_on_line && v->outdated.n == 0)
+    if (!may_do(v, MOTION_ACT_COUNTER, ACT_SUIT_FILE)) return;
+    if (may_do(v, MOTION_ACT_FILE, ACT_SUIT_FILE) && is_on_line && v->outdated.n == 0)
         offer_act(v, (struct page_act){
                          "file", .name = v->m->state == MOTION_UNTAKEN ? "再交一次" : "交法院",
                          .says = is_open ? "还没有盖章，法院可能不收。" : "交出以后不能再改。",

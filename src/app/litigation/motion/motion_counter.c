@@ -93,8 +93,6 @@ enum gz_err motion_note_counter(struct motion_work *w, const struct permit *perm
     TRY(motion_check_act(w, MOTION_ACT_COUNTER));
     TRY(check_counter_day(w, day));
     if (scan.n == 0) return motion_work_refuse(w, GZ_MALFORMED, "“收件凭证”没有传：请传它的扫描件");
-    if (w->motion.filing.id != 0 && !filing_is_unsent(&w->motion.filing))
-        return motion_work_refuse(w, GZ_CONFLICT, filing_task_sentence(FILING_TASK_IN_FLIGHT));
     TRY(find_covered(w, &covered));
     TRY(ending_events[w->motion.kind] != NULL ? enter_ending_event(w, &x, day)
                                               : fix_receipt(w, &x, day));

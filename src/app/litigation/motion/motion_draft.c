@@ -8,16 +8,16 @@
 #include "host/json_member.h"
 #include "host/json_ref.h"
 
-/* Two of one kind would give their evidence or their things the same numbers. *n: of all kinds. */
-static enum gz_err check_none_in_hand(const struct motion_work *w, enum motion_kind kind, size_t *n)
+/* Two of one kind would give their evidence or their things the same numbers. */
+static enum gz_err check_none_in_hand(const struct motion_work *w, enum motion_kind kind)
 {
     DEFER(buf_fini) struct buf list = {0};
     const struct motion_head  *heads;
     TRY(motion_heads_of_suit(w->l->db, w->suit->id, &list));
-    *n = motion_heads_in(&list, &heads);
-    if (*n >= MOTIONS_MAX)
+    const size_t n = motion_heads_in(&list, &heads);
+    if (n >= MOTIONS_MAX)
         return motion_work_refuse(w, GZ_LIMIT, "这件诉讼的申请太多：请另行书写，到法院窗口提交");
-    for (size_t i = 0; i < *n; i++) {
+    for (size_t i = 0; i < n; i++) {
         if (!motion_state_is_in_hand(heads[i].state)) continue;
         if (strcmp(heads[i].kind, motion_kind_code(kind)) != 0) continue;
         TRY(buf_add_all(w->why, "已经有一份", motion_kind_title(kind), "在办"));
@@ -26,14 +26,15 @@ static enum gz_err check_none_in_hand(const struct motion_work *w, enum motion_k
     return GZ_OK;
 }
 
-/* After a restore the court may have filings under numbers that no motion has any more. Who takes
- * the same number at the same time is refused when it is stored. */
+/* After a restore the court may have filings under numbers that no motion has any more. The number
+ * is taken first: one that somebody else stores after the check then has it too, and one is
+ * refused.
+ */
 static enum gz_err begin_motion(struct motion_work *w, enum motion_kind kind)
 {
     struct motion_row *r = &w->motion.row;
     size_t             number = 0;
     enum gz_err        e = GZ_OK;
-    TRY(check_none_in_hand(w, kind, &number));
     while (e == GZ_OK) {
         DEFER(filing_fini) struct filing         f = {0};
         DEFER(motion_row_fini) struct motion_row other = {0};
@@ -44,6 +45,7 @@ static enum gz_err begin_motion(struct motion_work *w, enum motion_kind kind)
         if (e == GZ_MISSING) e = motion_row_get(w->l->db, bytes_str(r->reference), &other);
     }
     if (e != GZ_MISSING) return e;
+    TRY(check_none_in_hand(w, kind));
     r->suit_id = w->suit->id;
     (void)snprintf(r->kind, sizeof r->kind, "%s", motion_kind_code(kind));
     w->motion.kind = kind;

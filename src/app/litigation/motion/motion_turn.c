@@ -54,14 +54,14 @@ enum gz_err motion_basis_check(const struct motion_work *w, struct motion_basis 
     return motion_check_fresh(&out->suit, w->motion.kind, w->motion.text, w->why);
 }
 
-/* It always brings the sums. Of people it tells only where it lists them anew, and of a bankruptcy
- * never. */
+/* It always brings the sums, and a stop that has let it be written was a notice to its reviewer. Of
+ * people it tells only where it lists them anew, and of a bankruptcy never. */
 struct amended_changes motion_covers(const struct motion *m, const json_t *line)
 {
-    const unsigned of_people = CHANGE_PARTY | CHANGE_PAPERS | CHANGE_GONE | CHANGE_STOPPED;
+    const unsigned of_people = CHANGE_PARTY | CHANGE_PAPERS | CHANGE_GONE;
     return (struct amended_changes){
         .seq = (uint64_t)json_integer_value(json_object_get(m->drafted, "seen_seq")),
-        .reasons = CHANGE_SETTLED | CHANGE_PAID | CHANGE_RECOUNT |
+        .reasons = CHANGE_SETTLED | CHANGE_PAID | CHANGE_RECOUNT | CHANGE_STOPPED |
                    (json_object_get(line, "participants") != NULL ? of_people : 0)};
 }
 
@@ -101,7 +101,7 @@ static enum gz_err audit_turn(const struct motion_work *w, const struct motion_t
                                                .detail = bytes_str(detail)});
 }
 
-/* GZ_CONFLICT: a court has it, or may get it yet. */
+/* GZ_CONFLICT: a court has it, or may get it yet. The latter cannot undo a walk to the counter. */
 static enum gz_err end_motion_filing(const struct motion_work *w)
 {
     DEFER(filing_fini) struct filing f = {0};
@@ -111,7 +111,7 @@ static enum gz_err end_motion_filing(const struct motion_work *w)
     if (f.context.state == FILING_FILED)
         return motion_work_refuse(w, GZ_CONFLICT, "法院已经收到这份申请：请刷新页面");
     TRY(filing_give_up(w->l->db, &f, &is_free, w->why));
-    return is_free ? GZ_OK : GZ_CONFLICT;
+    return is_free || w->motion.row.state == MOTION_COUNTER ? GZ_OK : GZ_CONFLICT;
 }
 
 enum gz_err motion_turn_put(struct motion_work *w, const struct motion_turn *t)
