@@ -1,0 +1,278 @@
+/* A motion's way to the court, with its filing played by events: what e2e/motions cannot bring a
+ * real court to do. */
+#include "app/litigation/board/suit_standing.h"
+#include "app/litigation/filing/changed_filing.h"
+#include "app/litigation/filing/filing_news.h"
+#include "app/litigation/motion/motion_work.h"
+#include "app/litigation/motion/cosigned_suit.h"
+#include "app/litigation/suit/suit_progress.h"
+#include "base/beijing.h"
+
+#define SETTLED "{'reason':'settled'}"
+
+struct clerks {
+    struct sued       *x;
+    struct account     reviewer;
+    struct buf         why;
+    struct motion_work w;
+};
+static void clerks_fini(struct clerks *c)
+{
+    motion_work_fini(&c->w);
+    buf_fini(&c->why);
+}
+
+static void clerks_init(struct clerks *c, void **state)
+{
+    c->x = sued_open(state);
+    c->reviewer = (struct account){
+        .name = "feng", .role = ROLE_REVIEWER, .person = "冯", .branch = "x", .password = "x"};
+    c->w = (struct motion_work){&c->x->l, &c->x->officer, &c->x->suit, .why = &c->why};
+    assert_ok(db_begin(c->x->l.db));
+    assert_ok(account_add(c->x->l.db, &c->reviewer));
+    c->x->suit.drafted_ms = time_to_ms(clock_now()); /* what is recorded from now on is news */
+    assert_ok(suit_set(c->x->l.db, &c->x->suit));
+    assert_ok(db_commit(c->x->l.db));
+}
+
+/* The motion as it stands now, in this person's hand. */
+static struct motion_work *work_of(struct clerks *c, const struct account *who)
+{
+    char reference[FILING_REFERENCE_MAX + 1];
+    memcpy(reference, c->w.motion.row.reference, sizeof reference);
+    motion_fini(&c->w.motion);
+    assert_ok(motion_read(&c->x->l, &c->x->suit, bytes_str(reference), &c->w.motion));
+    c->w.by = who;
+    c->why.n = 0;
+    return &c->w;
+}
+#define OFFICER(c)  work_of(&(c), &(c).x->officer)
+#define REVIEWER(c) work_of(&(c), &(c).reviewer)
+#define STATE(c)    motion_state_name(OFFICER(c)->motion.state)
+
+static void draft_new(struct clerks *c, enum motion_kind kind, const char *answers)
+{
+    DEFER(json_unref) json_t *said = json_of_quoted(answers);
+    motion_fini(&c->w.motion);
+    c->w.by = &c->x->officer;
+    if (motion_draft(&c->w, kind, said) != GZ_OK) fail_msg("%.*s", (int)c->why.n, c->why.p);
+}
+
+static void pass_review(struct clerks *c)
+{
+    assert_ok(motion_submit(OFFICER(*c)));
+    assert_ok(motion_approve(REVIEWER(*c)));
+}
+
+static void filing_meets(struct clerks *c, enum filing_event_kind kind)
+{
+    DEFER(json_unref) json_t *defects = json_of_quoted("[{'code':'slot','detail':'缺页'}]");
+    assert_ok(filing_tell(c->x->l.db, OFFICER(*c)->motion.filing.id,
+                          (struct filing_event){.kind = kind}, defects));
+}
+
+static void court_takes(struct clerks *c)
+{
+    DEFER(json_unref) json_t *status = json_of_quoted("{'state':'received','receipt':'r'}");
+    const struct filing_event e = {
+        .kind = FILING_STATUS, .version = 1, .court_state = BYTES_LIT("received")};
+    struct filing       *f = &OFFICER(*c)->motion.filing;
+    enum filing_act_kind act;
+    assert_ok(db_begin(c->x->l.db));
+    assert_ok(filing_happen(c->x->l.db, f, e, &(struct filing_papers){status, NULL}, &act, NULL));
+    assert_ok(db_commit(c->x->l.db));
+}
+
+static enum gz_err note_counter(struct clerks *c)
+{
+    const struct permit permit = account_permit(&c->x->officer, ACT_SUIT_FILE);
+    char                day[DATE_TEXT_SIZE];
+    return motion_note_counter(OFFICER(*c), &permit,
+                               bytes_str(date_encode(date_in_beijing(clock_now()), day)),
+                               BYTES_LIT("%PDF-1.7 a"));
+}
+
+static bool has_change_task(struct clerks *c)
+{
+    struct change_task t;
+    assert_ok(changed_filing_tell(&c->x->l, &c->x->suit));
+    assert_ok(changed_filing_task(c->x->l.db, &c->x->suit, &t));
+    return t.from != 0;
+}
+
+/* --- two persons ------------------------------------------------------------------------------ */
+
+static void who_has_drafted_it_does_not_approve_in_any_role(void **state)
+{
+    DEFER(clerks_fini) struct clerks c = {0};
+    clerks_init(&c, state);
+    struct account promoted = c.x->officer;
+    promoted.role = ROLE_REVIEWER;
+    draft_new(&c, MOTION_WITHDRAWAL, SETTLED);
+    assert_ok(motion_submit(OFFICER(c)));
+    assert_int_equal(motion_approve(OFFICER(c)), GZ_DENIED);
+    assert_int_equal(motion_approve(work_of(&c, &promoted)), GZ_DENIED);
+
+    /* The reviewer has read it, and the officer is quicker. */
+    DEFER(motion_work_fini) struct motion_work late = *REVIEWER(c);
+    late.motion = (struct motion){0};
+    assert_ok(motion_read(late.l, late.suit, BYTES_LIT("S-M1"), &late.motion));
+    assert_ok(motion_drop(OFFICER(c), BYTES_LIT("不撤了")));
+    assert_int_equal(motion_approve(&late), GZ_CONFLICT);
+    assert_string_equal(STATE(c), "dropped");
+}
+
+static void what_is_old_by_its_filing_does_not_go(void **state)
+{
+    DEFER(clerks_fini) struct clerks c = {0};
+    struct sealing                   sealing = {.is_required = true};
+    clerks_init(&c, state);
+    c.x->l.sealing = &sealing;
+    draft_new(&c, MOTION_WITHDRAWAL, SETTLED);
+    pass_review(&c);
+    assert_string_equal(STATE(c), "approved");
+    c.x->l.sealing = NULL;
+    REPAY_PART(c.x);
+    assert_int_equal(motion_file(OFFICER(c)), GZ_CONFLICT);
+    assert_int_equal(OFFICER(c)->motion.filing.id, 0);
+}
+
+/* --- its filing ------------------------------------------------------------------------------- */
+
+static void defects_are_mended_under_the_same_reference(void **state)
+{
+    DEFER(clerks_fini) struct clerks               c = {0};
+    DEFER(suit_standing_fini) struct suit_standing at = {0};
+    DEFER(json_unref) json_t                      *other = json_of_quoted("{'reason':'paid'}");
+    clerks_init(&c, state);
+    draft_new(&c, MOTION_WITHDRAWAL, SETTLED);
+    pass_review(&c);
+    const struct filing first = OFFICER(c)->motion.filing;
+    filing_meets(&c, FILING_DUE);
+    filing_meets(&c, FILING_DEFECTS);
+    assert_string_equal(STATE(c), "untaken");
+    assert_ok(suit_standing_get(c.x->l.db, c.x->suit.id, &at));
+    assert_true(at.told == 0 && at.motion_work_ms != 0 && at.stage != CASE_UNSENT);
+
+    /* The released command does not put its own paper in the motion's place. */
+    assert_int_equal(
+        suit_ask_court(&c.x->l, &c.reviewer, BYTES_LIT("S"),
+                       (struct suit_paper_request){SUIT_WITHDRAWAL, BYTES_LIT("%PDF-")}, &c.why),
+        GZ_CONFLICT);
+    assert_ok(motion_draft(OFFICER(c), MOTION_WITHDRAWAL, other));
+    assert_int_equal(motion_file(OFFICER(c)), GZ_CONFLICT);
+    pass_review(&c);
+    const struct filing *mended = &OFFICER(c)->motion.filing;
+    assert_true(mended->id == first.id && mended->context.state == FILING_READY);
+    assert_false(hash_eq(mended->line, first.line));
+}
+
+static void what_may_have_arrived_is_not_dropped_but_may_be_carried_there(void **state)
+{
+    DEFER(clerks_fini) struct clerks c = {0};
+    clerks_init(&c, state);
+    court_enters(c.x, "decision", "2025-04-01", ",'result':'judgment','days':10");
+    court_enters(c.x, "decision_served", date_encode(date_in_beijing(clock_now()), (char[16]){0}),
+                 ",'party':1");
+    draft_new(&c, MOTION_APPEAL,
+              "{'request':'改判','reason':'有约定','above':'云汀市中级人民法院'}");
+    pass_review(&c);
+    filing_meets(&c, FILING_DUE);
+    filing_meets(&c, FILING_LOST);
+    assert_int_equal(motion_drop(OFFICER(c), BYTES_LIT("不上诉了")), GZ_CONFLICT);
+    assert_string_equal(STATE(c), "sending");
+    assert_ok(note_counter(&c));
+    assert_string_equal(STATE(c), "counter");
+    assert_int_equal(c.w.motion.filing.context.state, FILING_HELD);
+    DEFER(json_unref) json_t *life = NULL;
+    assert_ok(loan_life_read(&c.x->l, c.x->suit.matter_id, date_in_beijing(clock_now()), &life));
+    assert_non_null(suit_progress_last(life, "S", "appealed"));
+}
+
+static void a_number_that_the_court_has_is_not_given_again(void **state)
+{
+    DEFER(clerks_fini) struct clerks c = {0};
+    clerks_init(&c, state);
+    DEFER(filing_fini)
+    struct filing taken_over = {.matter_id = c.x->suit.matter_id,
+                                .suit_id = c.x->suit.id,
+                                .reference = "S-M1",
+                                .kind = "evidence",
+                                .filed_by = c.x->officer.id,
+                                .context.state = FILING_FILED};
+    assert_ok(filed_line_seal(c.x->l.bank, c.x->l.db, &taken_over, BYTES_LIT("{}")));
+    assert_ok(db_begin(c.x->l.db));
+    assert_ok(filing_add(c.x->l.db, &taken_over));
+    assert_ok(db_commit(c.x->l.db));
+    draft_new(&c, MOTION_WITHDRAWAL, SETTLED);
+    assert_string_equal(c.w.motion.row.reference, "S-M2");
+}
+
+/* --- the task `changed` ----------------------------------------------------------------------- */
+
+static void an_amendment_ends_the_task_once_the_court_has_it(void **state)
+{
+    DEFER(clerks_fini) struct clerks c = {0};
+    clerks_init(&c, state);
+    REPAY_PART(c.x);
+    draft_new(&c, MOTION_AMENDMENT, "{}");
+    pass_review(&c);
+    assert_true(has_change_task(&c));
+    court_takes(&c);
+    assert_false(has_change_task(&c));
+}
+
+static void an_amendment_of_sums_does_not_answer_a_bankruptcy(void **state)
+{
+    DEFER(clerks_fini) struct clerks c = {0};
+    struct change_task               t;
+    clerks_init(&c, state);
+    REPAY_PART(c.x);
+    assert_true(has_change_task(&c));
+    assert_ok(changed_filing_task(c.x->l.db, &c.x->suit, &t));
+    t.reasons |= CHANGE_BANKRUPT;
+    assert_ok(db_begin(c.x->l.db));
+    assert_ok(change_task_put(c.x->l.db, &t));
+    assert_ok(db_commit(c.x->l.db));
+    draft_new(&c, MOTION_AMENDMENT, "{}");
+    pass_review(&c);
+    court_takes(&c);
+    assert_true(has_change_task(&c));
+}
+
+static void at_the_counter_it_ends_the_task_for_the_payments_that_it_knows(void **state)
+{
+    DEFER(clerks_fini) struct clerks c = {0};
+    clerks_init(&c, state);
+    c.x->l.has_court = false;
+    REPAY_PART(c.x);
+    draft_new(&c, MOTION_AMENDMENT, "{}");
+    pass_review(&c);
+    assert_ok(note_counter(&c));
+    assert_false(has_change_task(&c));
+
+    repay(c.x, "2025-03-14", "1000.00", "12.00");
+    draft_new(&c, MOTION_AMENDMENT, "{}");
+    pass_review(&c);
+    repay(c.x, "2025-03-15", "1000.00", "0.00");
+    assert_ok(note_counter(&c));
+    assert_true(has_change_task(&c));
+}
+
+int main(int argc, char **argv)
+{
+    const struct CMUnitTest tests[] = {
+        SUED_TEST(who_has_drafted_it_does_not_approve_in_any_role),
+        SUED_TEST(what_is_old_by_its_filing_does_not_go),
+        SUED_TEST(defects_are_mended_under_the_same_reference),
+        SUED_TEST(what_may_have_arrived_is_not_dropped_but_may_be_carried_there),
+        SUED_TEST(a_number_that_the_court_has_is_not_given_again),
+        SUED_TEST(an_amendment_ends_the_task_once_the_court_has_it),
+        SUED_TEST(an_amendment_of_sums_does_not_answer_a_bankruptcy),
+        SUED_TEST(at_the_counter_it_ends_the_task_for_the_payments_that_it_knows),
+    };
+    assert(argc > 1);
+    if (!sued_prepare(argv)) return 1;
+    DEFER(fonts_close) struct fonts *opened = sued_fonts;
+    RUN_TESTS(tests);
+}

@@ -1,0 +1,238 @@
+#!/usr/bin/python3
+"""A motion's way from its draft to the court's word, through the pages' routes, the courts'
+platform and their case system: first where papers are stamped by hand, then without seals."""
+import json
+import sqlite3
+import subprocess
+import urllib.request
+from datetime import datetime, timedelta, timezone
+
+import motions
+from consortium import Checks, Consortium
+from motions import Staff, act, path_of
+from served_people import Pages, until
+from test_case_numbers import PASSWORD, Courts, approved, file_all
+from test_suits import PASSWORDS, Desk, typed
+
+ACCOUNT = "被申请人在云汀银行尾号7731的账户"
+
+
+def today(days=0):
+    return (datetime.now(timezone(timedelta(hours=8))) + timedelta(days)).date().isoformat()
+
+
+class World:
+    def __init__(self, chain, check):
+        self.chain, self.check = chain, check
+        self.courts, self.desk = Courts(chain), Desk(chain)
+        with open(self.desk.config, "a", encoding="utf-8") as config:
+            config.write("recognition: nowhere\n")
+        self.courts.start("cases")
+        self.courts.start("court")
+        self.desk.branch = "云汀分行"
+        self.desk.set_up()
+        self.suits = approved(self.desk)[:3]
+        self.statuses = file_all(self.desk, self.courts, self.suits[:2])
+        self.config = self.desk.config.read_text("utf-8")
+        self.sign_in()
+        self.ruling = chain.folder / "ruling.pdf"
+        self.ruling.write_bytes(self.yu.must(f"suits/{self.suits[0]}/papers/head.pdf"))
+
+    def start_bank(self, setting=""):
+        self.desk.config.write_text(self.config + setting, "utf-8")
+        self.chain.start_all()
+        self.sign_in()
+
+    def sign_in(self):
+        port = self.courts.pages_port
+        until(Pages(port, "").is_open)
+        self.yu, self.feng = (Staff(port, name, PASSWORDS[name]) for name in ("yu", "feng"))
+
+    def judge(self, act_name, reference):
+        court = self.statuses[self.suits[0]]["court"]
+        typed(PASSWORD, "court", "account", "add", "--config", self.courts.place / "platform.yaml",
+              "--name", "judge", "--person", "judge", "--branch", court, "--role", "judge",
+              "--by", "test")
+        done = typed(PASSWORD, "court", act_name, reference, "--ruling", self.ruling,
+                     "--user", "judge", "--socket", self.courts.place / "court.sock")
+        assert done.returncode == 0, done.stderr
+
+    def refuses(self, what, who, motion, status, words, **body):
+        answer = who.send(path_of(motion), {"version": motion["version"], **body})
+        self.check(what, answer[0] == status and words in answer[1]["detail"], answer)
+
+    def duties(self, who, suit):
+        """The kinds of the rows of 今天 that are his, about motions and what courts refuse."""
+        rows = json.dumps(who.must("today"), ensure_ascii=False)
+        return {words for words in ("申请在等复核", "申请还没有交到法院", "起诉材料法院没有收",
+                                    "没有准许本行的申请") if words in rows and suit in rows}
+
+    def tasks(self, suit):
+        filings = self.desk.ask("yu", "status", suit)[1]["suits"][0]["filings"]
+        return {task["task"] for task in filings[0]["tasks"]}
+
+    def pay(self, suit, number):
+        shown = self.yu.must(f"suits/{suit}")["suit"]
+        contract = shown["contract"]["no"]
+        item = {"event_number": f"HK-{number}", "source": "core", "kind": "loan.repayment",
+                "matter": contract, "fields": {
+                    "contract_no": contract, "note_no": shown["notes"][0]["no"],
+                    "occurred_at": f"{today()} 00:00:00", "principal": "0.00",
+                    "interest": "10.00", "penalty": "0.00"}}
+        urllib.request.urlopen(urllib.request.Request(
+            f"http://127.0.0.1:{self.chain.api_port}/v1/evidence", json.dumps(item).encode(),
+            {"Content-Type": "application/json"}), timeout=60).close()
+
+
+def text_of(pdf):
+    said = subprocess.run(["pdftotext", "-", "-"], input=pdf, capture_output=True, check=True)
+    return "".join(said.stdout.decode().split())
+
+
+def scan_of(pdf):
+    return subprocess.run(["pdftoppm", "-r", "100", "-jpeg", "-singlefile", "-"], input=pdf,
+                          capture_output=True, check=True).stdout
+
+
+def check_review(w):
+    """The motion, approved in its second version."""
+    suit, check = w.suits[0], w.check
+    offers = w.yu.must(f"suits/{w.suits[2]}/motions")["offers"]
+    check("nothing is asked of a court that has no suit", all("why" in o for o in offers), offers)
+    first = motions.draft(w.yu, suit, "preservation", deposit="一个账户")
+    again = w.yu.send(f"suits/{suit}/motions", {"kind": "preservation", "deposit": "另一个"})
+    check("one of a kind is in hand", again[0] == 409 and "在办" in again[1]["detail"], again)
+    w.refuses("a draft is not approved unsent", w.feng, first, 409, "草稿", act="approve")
+    act(w.yu, first, "submit")
+    w.refuses("its drafter does not approve", w.yu, first, 403, "复核", act="approve")
+    check("it waits for the reviewer", until(lambda: w.duties(w.feng, suit)) == {"申请在等复核"})
+    w.refuses("it goes back with a reason", w.feng, first, 400, "理由", act="return", reason=" ")
+    act(w.feng, first, "return", reason="写明账号")
+    shown = w.yu.must(path_of(first))
+    form = next(a for a in shown["acts"] if a["key"] == "draft")
+    known = {field["key"]: field.get("known", "") for field in form["fields"]}
+    check("he reads why, and finds what he wrote",
+          (shown["note"], known["deposit"]) == ("写明账号", "一个账户"), shown)
+    second = act(w.yu, act(w.yu, first, "draft", **{**known, "deposit": ACCOUNT}), "submit")
+    w.refuses("what is approved is one version", w.feng, first, 409, "新稿", act="approve")
+    check("its paper can be opened", ACCOUNT in text_of(w.feng.must(f"{path_of(second)}/papers/1")))
+    return second
+
+
+def check_stamped(w, motion):
+    suit, check = w.suits[0], w.check
+    before = w.yu.must(f"suits/{suit}")["filed"]
+    w.chain.stop("bank")
+    w.start_bank("seal_required: true\n")
+    motion = act(w.feng, motion, "approve")
+    check("it waits for its seal", (motion["state"], motion["unsealed"]) == ("approved", 1)
+          and until(lambda: w.duties(w.yu, suit)) == {"申请还没有交到法院"}, motion)
+    w.refuses("and does not go without", w.yu, motion, 409, "还没有盖章", act="file")
+    printed = w.yu.must(f"{path_of(motion)}/papers/1")
+    act(w.yu, motion, "scan", file=scan_of(printed))
+    doubt = motions.wait(w.yu, motion, lambda m: "doubt" in m["papers"][0])["papers"][0]["doubt"]
+    until(lambda: all(p["is_done"] for p in w.yu.must(f"suits/{suit}/motions")["piles"]))
+    w.refuses("a scan that nobody has read is no seal", w.yu, motion, 409, "还没有盖章", act="file")
+    act(w.yu, motion, "vouch", **doubt["acts"][0]["with"])
+    sealed = w.yu.must(f"{path_of(motion)}/papers/1")
+    motion = motions.wait(w.yu, act(w.yu, motion, "file"), lambda m: m["state"] == "received")
+    at_court = w.courts.clerk(w.statuses[suit]["court"], "show", motion["reference"])[1]
+    digest = subprocess.run(["openssl", "sm3", "-r"], input=sealed, capture_output=True, check=True)
+    check("the court has the scan", sealed != printed and digest.stdout[:64].decode() in at_court,
+          at_court)
+    check("its receipt is there", motion["reference"].encode() in w.yu.must(
+        f"filings/papers/{motion['reference']}/0"))
+    w.refuses("what a court has is not dropped", w.yu, motion, 409, "法院已收", act="drop",
+              reason="不要了")
+    w.judge("refuse", motion["reference"])
+    motions.wait(w.yu, motion, lambda m: m["state"] == "refused" and m["court_papers"])
+    check("a refusal is told, and the suit goes on",
+          w.yu.must(f"suits/{suit}")["filed"] == before
+          and until(lambda: w.duties(w.yu, suit) == {"没有准许本行的申请"}), w.duties(w.yu, suit))
+    w.chain.stop("bank")
+    w.start_bank()
+
+
+def check_amendment(w):
+    suit, check = w.suits[1], w.check
+    w.pay(suit, 1)
+    check("a payment raises the task", until(lambda: "changed" in w.tasks(suit)))
+    motion = act(w.yu, motions.draft(w.yu, suit, "amendment"), "submit")
+    w.pay(suit, 2)
+    w.refuses("a second one makes the draft old", w.feng, motion, 409, "重新起草", act="approve")
+    check("which its page says", "outdated" in w.feng.must(path_of(motion)))
+    motion = motions.approve(w.yu, w.feng, act(w.yu, motion, "draft"))
+    motions.wait(w.yu, motion, lambda m: m["state"] == "received")
+    check("it goes by itself, and ends the task", until(lambda: "changed" not in w.tasks(suit)))
+    w.pay(suit, 3)
+    check("but not that of a later payment", until(lambda: "changed" in w.tasks(suit)))
+
+
+def check_counter(w):
+    suit, check = w.suits[2], w.check
+    receipt = scan_of(w.ruling.read_bytes())
+    w.yu.must(f"suits/{suit}/days", {"act": "enter", "event": "filed", "on": today()},
+              proof=receipt)
+    motion = motions.draft(w.yu, suit, "withdrawal", reason="settled")
+    motion = motions.approve(w.yu, w.feng, motion)
+    check("it follows its suit to the counter",
+          motion["state"] == "approved" and motion["is_for_counter"], motion)
+    w.refuses("and not on line", w.yu, motion, 409, "窗口", act="file")
+    w.refuses("a receipt is needed", w.yu, motion, 400, "收件凭证", act="counter", on=today())
+    w.refuses("and a day that has been", w.yu, motion, 400, "还没有到", act="counter", on=today(2))
+    motion = act(w.yu, motion, "counter", on=today(), proof=receipt)
+    check("the receipt is a record", motion["state"] == "counter" and until(lambda: w.yu.send(
+        f"suits/{suit}/evidence/{motion['counter_record']}")[1] == receipt), motion)
+
+
+def check_untaken(w):
+    """The court is away, and has ended the suit by the time that a motion gets there."""
+    suit, check = w.suits[0], w.check
+    w.chain.kill("court")
+    unsent, late = (motions.approve(w.yu, w.feng, motions.draft(w.yu, suit, kind, **said))
+                    for kind, said in (("withdrawal", {"reason": "settled"}),
+                                       ("preservation", {"other": "一处房产"})))
+    check("what has not left can be given up", unsent["state"] == "sending"
+          and act(w.yu, unsent, "drop", reason="没有谈成")["state"] == "dropped", unsent)
+    w.chain.stop("bank")
+    w.courts.start("court")
+    until(lambda: w.courts.clerk(w.statuses[suit]["court"], "show", suit)[0] == 0)
+    w.judge("deem-withdrawn", suit)
+    w.start_bank()
+    late = motions.wait(w.yu, late, lambda m: m["state"] == "untaken")
+    check("its defects are the motion's, and not the suit's", late["defects"] and until(
+        lambda: w.duties(w.yu, suit) == {"申请还没有交到法院", "没有准许本行的申请"}), late)
+    act(w.yu, late, "drop", reason="案件已经结束")
+    check("the one that was given up never arrives",
+          w.courts.clerk(w.statuses[suit]["court"], "show", unsent["reference"])[0] != 0)
+
+
+def check_traces(w):
+    w.chain.stop("bank")
+    path = w.chain.chain / "bank/bank.sqlite"
+    with sqlite3.connect(path) as db:
+        acts = db.execute("SELECT action, who FROM audit WHERE detail LIKE ? ORDER BY id",
+                          (f"{w.suits[0]}-M1 %",)).fetchall()
+    db.close()
+    w.check("each act is in the audit trail", [f"{a[7:]} {who}" for a, who in acts] == [
+        "drafted yu", "submitted yu", "returned feng", "drafted yu", "submitted yu",
+        "approved feng", "filed yu"], acts)
+    w.check("its words rest sealed", not any(
+        words.encode() in path.read_bytes() + w.chain.log("bank").encode()
+        for words in (ACCOUNT, "写明账号")))
+
+
+def main():
+    check = Checks()
+    with Consortium() as chain:
+        w = World(chain, check)
+        check_stamped(w, check_review(w))
+        check_amendment(w)
+        check_counter(w)
+        check_untaken(w)
+        check_traces(w)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
