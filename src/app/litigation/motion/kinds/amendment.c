@@ -53,7 +53,8 @@ static enum gz_err find_members(struct motion_writing *d, const struct recounted
     enum gz_err               e = suit_line_members(suit, &line);
     json_member_set(suit, "form", paper_form_newest());
     if (is_all_paid(r)) drop_security(suit);
-    if (e == GZ_OK) e = suit_line_members(suit, &newest);
+    if (json_equal(suit, bare)) newest = json_incref(line);
+    else if (e == GZ_OK) e = suit_line_members(suit, &newest);
     if (e == GZ_MALFORMED)
         return motion_refuse(d, GZ_CONFLICT,
                              "案件的信息不全，写不出诉讼请求：请先在“当事人”里补填");
