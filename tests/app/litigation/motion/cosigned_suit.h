@@ -13,6 +13,8 @@
 #include "app/litigation/suit/screen_loan.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/record/publish_outbox.h"
+#include "document/pdf_pages.h"
+#include "document/pdf_read.h"
 #include "host/json_path.h"
 #include "ledger/genesis.h"
 #include "store/litigation/court_feed.h"
@@ -28,6 +30,7 @@
 #define CLOSING(on) "\n此致\n" COURT "\n申请人（盖章）：" BANK "　日期：" on
 
 static struct fonts *sued_fonts;
+static size_t        last_paper_pages;
 
 struct sued {
     struct test_loan  loan;
@@ -390,7 +393,7 @@ static inline enum gz_err put_paper(void *ctx, const struct motion_paper *paper)
 {
     static unsigned number;
     char            path[4096];
-    assert_true(bytes_starts(paper->pdf, BYTES_LIT("%PDF-")));
+    assert_ok(pdf_count_pages(paper->pdf, &last_paper_pages));
     if (getenv("SHOTS") != NULL) {
         (void)snprintf(path, sizeof path, "%s/%02u-%s", getenv("SHOTS"), ++number, paper->name);
         assert_ok(file_replace(path, paper->pdf, 0600));

@@ -116,6 +116,24 @@ static void an_amendment_counts_anew_after_a_payment(void **state)
     assert_says(staleness(x, MOTION_AMENDMENT), "已经作出裁判");
 }
 
+/* The form of 2024 has no claims in full, and the paper needs them. */
+static void a_correction_amends_a_suit_of_the_older_form(void **state)
+{
+    struct sued   *x = *state;
+    const unsigned contract = life_events_sent - 4;
+    file_suit(x, "{'form':'2024-03'}");
+    assert_refused(x, MOTION_AMENDMENT, "没有要变更的");
+    record_on(x->loan, "2025-03-10", "evidence.correction",
+              "'corrects':'E%u','field':'penalty_rate','value':'4.68','reason':'对照合同'",
+              contract);
+    publish_all(x);
+    compose(x, MOTION_AMENDMENT, "{}");
+    assert_says(text_at(x, LETTER),
+                "一案，因申请人核对账目后更正了欠款金额，诉讼请求变更为：\n1. 判令被告");
+    assert_says(shown_at(x->text, "figures"),
+                "{'name':'罚息','before':'4,095.00元','after':'3,770.00元'}");
+}
+
 static void an_amendment_adds_and_drops_defendants(void **state)
 {
     struct sued *x = sued_open(state);
@@ -255,6 +273,11 @@ static void two_motions_do_not_share_a_number(void **state)
     json_decref(x->text);
     x->text = earlier;
     assert_says(staleness(x, MOTION_EVIDENCE), "证据的序号");
+    judge(x);
+    compose(x, MOTION_EVIDENCE, "{}");
+    assert_says(shown_at(x->text, "notices"), "只能在二审中提出");
+    x->today = "2025-04-19";
+    assert_refused(x, MOTION_EVIDENCE, "已经生效");
 }
 
 /* --- preservation ----------------------------------------------------------------------------- */
@@ -390,6 +413,8 @@ static void long_reasons_fill_pages_up_to_a_limit(void **state)
     DEFER(json_unref)
     json_t *first = hand_in(x, MOTION_APPEAL, ""), *again = hand_in(x, MOTION_APPEAL, "");
     assert_true(json_equal(first, again));
+    /* Lines that begin like a date would fill more pages in the narrow place of the seal. */
+    assert_int_equal(last_paper_pages, 7);
 }
 
 /* --- enforcement ------------------------------------------------------------------------------ */
@@ -463,6 +488,7 @@ int main(int argc, char **argv)
         SUED_TEST(a_withdrawal_tells_what_becomes_of_rights_and_fee),
         SUED_TEST(a_withdrawal_takes_words_of_ones_own_as_text),
         SUED_TEST(an_amendment_counts_anew_after_a_payment),
+        SUED_TEST(a_correction_amends_a_suit_of_the_older_form),
         SUED_TEST(an_amendment_adds_and_drops_defendants),
         SUED_TEST(a_new_address_is_told_without_a_new_claim),
         SUED_TEST(an_amendment_keeps_the_costs_that_are_left),

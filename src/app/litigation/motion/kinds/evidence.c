@@ -1,5 +1,6 @@
 /* 补充证据. LAW 民事诉讼法#68 */
 #include "app/litigation/motion/kinds/new_evidence.h"
+#include "app/litigation/suit/judgment.h"
 #include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
@@ -28,7 +29,10 @@ static enum gz_err ask_evidence(struct motion_writing *d)
     DEFER(recounted_suit_fini) struct recounted_suit now = {0};
     DEFER(json_unref) json_t                        *items = NULL, *time = say_proof_time(d);
     TRY(motion_check_alive(d));
-    if (motion_last_event(d, "effective final_served enforcement") != NULL)
+    struct judgment_standing judged = {0};
+    if (judgment_is_known(d->m->life, d->m->suit->reference))
+        TRY(judgment_stand(d->m->life, d->m->suit->reference, d->m->today, &judged));
+    if (judged.is_in_force)
         return motion_refuse(d, GZ_CONFLICT,
                              "裁判已经生效，不能再补充证据：有新证据的，可以申请再审");
     TRY(suit_recount(d, &now));
