@@ -110,8 +110,11 @@ static void an_amendment_counts_anew_after_a_payment(void **state)
     assert_says(text_at(x, LETTER), "，因保证人代偿，诉讼请求变更为");
     assert_string_equal(shown_at(x->text, "figures/0"),
                         "{'name':'标的总额','before':'80,084.00元','after':'70,010.50元'}");
-    repay(x, "2025-03-24", "5000.00", "0.00");
+    json_decref(hand_in(x, MOTION_AMENDMENT, "accepted"));
+    repay(x, "2025-03-24", "5000.00", "0.00"); /* on a day that the court's claim counts already */
     assert_says(staleness(x, MOTION_AMENDMENT), "还款记录");
+    compose(x, MOTION_AMENDMENT, "{}");
+    assert_says(text_at(x, LETTER), "，因被告在起诉后归还了部分欠款，");
     judge(x);
     assert_says(staleness(x, MOTION_AMENDMENT), "已经作出裁判");
 }

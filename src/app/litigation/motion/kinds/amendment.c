@@ -106,6 +106,12 @@ static bool has_other_parties(const json_t *before, const json_t *now)
     return !json_equal(a, b);
 }
 
+static int64_t paid_fen(const json_t *elements)
+{
+    return money_fen(motion_money(elements, "principal_paid")) +
+           money_fen(motion_money(elements, "interest_paid"));
+}
+
 /* Sums within a yuan are the same, as everywhere in a draft. NULL: nothing differs. */
 static const char *reason_of_difference(const json_t *before, const json_t *then)
 {
@@ -116,7 +122,9 @@ static const char *reason_of_difference(const json_t *before, const json_t *then
     for (size_t i = 0; i < COUNT_OF(sums); i++)
         if (llabs(money_fen(motion_money(a, sums[i].element)) -
                   money_fen(motion_money(b, sums[i].element))) > LOAN_LITTLE_FEN)
-            return strcmp(sums[i].element, "costs") == 0 ? "other" : "recount";
+            return strcmp(sums[i].element, "costs") == 0 ? "other"
+                   : paid_fen(b) > paid_fen(a)           ? "paid"
+                                                         : "recount";
     for (size_t i = 0; i < COUNT_OF(words); i++)
         if (!json_member_is(a, words[i], json_member_str(b, words[i]))) return "other";
     return NULL;
@@ -150,6 +158,7 @@ static enum gz_err find_reason(struct motion_writing *d, const struct recounted_
     TRY(suit_recount_until(d, cutoff, &then));
     TRY(find_members(d, &then, &members));
     *reason = reason_of_difference(d->file.claim, members);
+    if (now->is_cleared && money_fen(motion_money(elements, "principal")) > 0) *reason = "cleared";
     return GZ_OK;
 }
 
