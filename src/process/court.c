@@ -20,6 +20,7 @@
 #include "host/file.h"
 #include "host/host.h"
 #include "jobs/case_job.h"
+#include "jobs/sandbox_job.h"
 #include "jobs/court_job.h"
 #include "jobs/publish_job.h"
 #include "jobs/wal_job.h"
@@ -39,16 +40,16 @@ static const char usage[] =
 
 /* In the order in which they are opened; closed in the opposite one. */
 struct platform {
-    struct config         *config;
-    struct process_genesis genesis;
-    struct signer         *submission_signer, *receipt_signer, *http_signer;
-    struct admission      *admissions;
-    size_t                 admissions_n;
-    struct catalog        *catalog;
-    struct court_rules    *rules;
-    struct vault          *vaults[SIDES];
+    struct config              *config;
+    struct process_genesis      genesis;
+    struct signer              *submission_signer, *receipt_signer, *http_signer;
+    struct admission           *admissions;
+    size_t                      admissions_n;
+    struct catalog             *catalog;
+    struct court_rules         *rules;
+    struct vault               *vaults[SIDES];
     struct db_pool             *pool;
-    int        sender; /* lock of the file `submitted`; 0: not held */
+    int                         sender; /* lock of the file `submitted`; 0: not held */
     struct log_service         *log;
     struct member_watch        *members;
     struct witness_clock_check *clock;
@@ -61,6 +62,7 @@ struct platform {
     struct court_job           *job;
     struct court_site          *site;
     struct case_system          cases;
+    struct sandbox_job         *sandbox;
     struct case_job            *linker; /* NULL: no case system is configured */
     struct court_desk_site      desk;
     struct http_server         *server, *socket;
@@ -74,6 +76,7 @@ static void platform_fini(struct platform *p)
     http_server_close(&p->socket);
     http_server_close(&p->server);
     court_site_free(&p->site);
+    sandbox_job_close(&p->sandbox);
     case_job_close(&p->linker);
     case_system_fini(&p->cases);
     court_job_close(&p->job);
@@ -258,7 +261,8 @@ static enum gz_err open_jobs(struct platform *p)
                                   .signer = p->http_signer};
     TRY(wal_job_open(p->pool, &p->wal));
     TRY(publish_job_open(&p->records, &p->publisher));
-    return court_job_open(&teller, &p->job);
+    TRY(court_job_open(&teller, &p->job));
+    return sandbox_job_open(&p->court, &p->sandbox);
 }
 
 /* Only where one is configured: a court may also be without. */

@@ -13,6 +13,7 @@ from case_news import tell  # isort: skip (court_client finds tests/e2e)
 check = Checks()
 SLOTS = {"amendment": "amendment_request", "evidence": "evidence_list", "appeal": "appeal_petition",
          "preservation": "preservation_request", "enforcement": "enforcement_request"}
+FATES = ["life", "accept", "conclude", "fee_unpaid", "unknown"]
 BANK = party("plaintiff", "91379999MA00000016", name="示例银行")
 SHOP = party("defendant", "92379999MA00000026", name="恒润五金店")
 SURETY = party("defendant", "92379999MA00000034", name="晨露花店")
@@ -71,9 +72,11 @@ class Case:
 
 
 def older_rules(chain):
-    """The courts keep rules of their own, written before there were later kinds."""
+    """The courts keep rules of their own, written before there were later kinds, for a platform
+    to try."""
     rules = json.loads((ROOT / "data/court/policy-1.json").read_text(encoding="utf-8"))
     rules["kinds"] = rules["kinds"][:3]
+    rules["sandbox"] = True
     del rules["labels"]["appeal_petition"]
     (chain.place / "rules").mkdir()
     (chain.place / "rules/1.json").write_text(json.dumps(rules), encoding="utf-8")
@@ -197,6 +200,17 @@ def after_the_judgment(chain, case, ruling):
           and case.ask("enforcement", amount="1.00") == ["too_late"])
 
 
+def played(filer):
+    """The suits that main() has handed in with their fates."""
+    ended = until(lambda: (s := status(filer, "life"))["docket"][-1]["code"] == "enforcement_ended"
+                  and s)
+    check("a sandbox plays a whole life, with an entry for each party", ended["state"] == "concluded"
+          and [e["party"] for e in ended["docket"] if e["code"] == "final_served"] == [1, 2]
+          and ended["fee"]["paid"] == ended["fee"]["amount"] and ended["case_number"], ended)
+    check("and shorter fates, but no other", [status(filer, fate)["state"] for fate in FATES[1:]]
+          == ["accepted", "concluded", "deemed_withdrawn", "received"])
+
+
 def main():
     with Platform() as chain:
         cases = CaseSystem(chain, 2)
@@ -206,11 +220,13 @@ def main():
         filer, desk = chain.open_court(), Desk(chain)
         ruling = chain.folder / "ruling.pdf"
         ruling.write_bytes(RULING)
+        filer.post(*(suit(fate, batch=f"sandbox:{fate}") for fate in FATES))
         case = Case(filer, desk, "L1", SHOP, SURETY)
         before_the_decision(case, ruling)
         preserved(case, ruling)
         entered(case, cases)
         after_the_judgment(chain, case, ruling)
+        played(filer)
         chain.kill("cases")
         check("it stops when asked", set(chain.stop_all()) == {0})
     check.finish()

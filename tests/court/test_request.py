@@ -40,7 +40,8 @@ def granted(filer, desk, ruling):
     check("a withdrawal of a registered suit waits for the ruling",
           (asked["state"], "accept_by" in asked, status(filer, "W1")["state"])
           == ("received", False, "accepted"), asked)
-    check("the desk lists it", [s["reference"] for s in desk.act("judge", "list")] == ["W1-C1"])
+    check("the desk lists it", [s["reference"] for s in desk.act("judge", "list")]
+          == ["B1", "W1-C1"])
     check("a clerk decides nothing of it", [desk.act("clerk", *act) for act in (
         ["accept", "W1-C1"], ["supplement", "W1-C1", "--reason", "identity_unclear"],
         ["transfer", "W1-C1", "--to", "鲁9903"], ["grant", "W1-C1", "--ruling", ruling])]
@@ -121,11 +122,14 @@ def main():
         filer, desk = chain.open_court(), Desk(chain)
         ruling = chain.folder / "ruling.pdf"
         ruling.write_bytes(RULING)
+        filer.post(suit("B1", batch="sandbox:life"))
         granted(filer, desk, ruling)
         refused(filer, desk, ruling)
         before_acceptance(filer)
         notice(chain, filer, desk)
         ruled_elsewhere(chain, filer, desk)
+        check("outside a sandbox a batch is only a label",
+              status(filer, "B1")["state"] == "received")
         chain.kill("cases")
         check("it stops when asked", set(chain.stop_all()) == {0})
     check.finish()
