@@ -204,7 +204,7 @@ def played(filer):
     """The suits that main() has handed in with their fates."""
     ended = until(lambda: (s := status(filer, "life"))["docket"][-1]["code"] == "enforcement_ended"
                   and s)
-    check("a sandbox plays a whole life, with an entry for each party", ended["state"] == "concluded"
+    check("a sandbox plays a whole life, for each party", ended["state"] == "concluded"
           and [e["party"] for e in ended["docket"] if e["code"] == "final_served"] == [1, 2]
           and ended["fee"]["paid"] == ended["fee"]["amount"] and ended["case_number"], ended)
     check("and shorter fates, but no other", [status(filer, fate)["state"] for fate in FATES[1:]]

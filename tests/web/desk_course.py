@@ -26,4 +26,5 @@ def prepare(world):
         world.chain.children["cases"] = subprocess.Popen(
             [sys.executable, ROOT / "sandbox/run.py", "--port", str(port), "--data", data,
              "--layout", "2", "--behaviour", data / "behaviour.json"], stdout=log, stderr=log)
+    (world.folder / "base-port").write_text(str(world.chain.base_port), "ascii")
     (world.folder / "loan.json").write_text(json.dumps(plain_loan().items), "utf-8")

@@ -152,10 +152,10 @@ static void add_course(const struct next_rows *r)
 {
     const struct open_case *c = r->c;
     const json_t *enforcement = case_course_last(&c->course, "enforcement enforcement_ended", 0);
-    if (json_member_is(enforcement, "code", "enforcement") &&
-        !json_member_is(enforcement, "by", "filer"))
+    const bool    is_enforced = enforcement != NULL && !json_member_is(enforcement, "by", "filer");
+    if (is_enforced && json_member_is(enforcement, "code", "enforcement"))
         (void)add_row(r, "others", NULL, json_string("正在执行"), NULL);
-    if (c->force.stage == FORCE_CONFIRMED || enforcement != NULL) return;
+    if (c->force.stage == FORCE_CONFIRMED || is_enforced) return;
     if (c->force.stage == FORCE_UNDECIDED && c->course.state == COURT_CONCLUDED) return;
     add_failed_services(r);
     if (c->force.stage != FORCE_UNDECIDED) {

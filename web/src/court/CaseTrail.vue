@@ -19,6 +19,13 @@ const strike = (label: string) => {
   holdStep(props.one, `撤销“${label}”`, { code: 'struck', entry: striking.value, text })
   striking.value = 0
 }
+/** Another hearing was set before this one's day had come. */
+const wasMoved = (place: number) => {
+  const [own, ...later] = props.one.docket.slice(place - 1)
+  const replaces = (e: Case['docket'][number]) =>
+    e.code === 'hearing' && !e.is_struck && e.at < (own!.when ?? '')
+  return own!.code === 'hearing' && later.some(replaces)
+}
 const ownDay = (e: Case['docket'][number]) => (e.code === 'struck' ? e.at : (e.when ?? e.at))
 </script>
 
@@ -33,6 +40,7 @@ const ownDay = (e: Case['docket'][number]) => (e.code === 'struck' ? e.at : (e.w
         <div>
           <component :is="e.is_struck ? 's' : 'span'">{{ e.label }}</component>
           <span v-if="e.is_struck" class="soft">（已撤销）</span>
+          <span v-else-if="wasMoved(e.place)" class="soft">（已改期）</span>
           <p v-if="e.text || e.room">{{ [e.room, e.text].filter(Boolean).join('；') }}</p>
           <p class="soft">
             {{ doneBy(e) }}
@@ -40,7 +48,7 @@ const ownDay = (e: Case['docket'][number]) => (e.code === 'struck' ? e.at : (e.w
               v-if="e.can_strike && striking !== e.place"
               type="button"
               class="plainlink"
-              :aria-label="`撤销“${e.label}”`"
+              :aria-label="`“${e.label}”登错了`"
               :disabled="isStepHeld(one, { code: 'struck', entry: e.place })"
               @click="open(e.place)"
             >

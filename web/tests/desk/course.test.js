@@ -4,10 +4,11 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { checkPage } from '../world.js'
 import { narrow } from './calls.js'
+import { playCourtSide } from './court_side.js'
 import { act, approve, ask, atStage, clerk, day, fill, must, press, until } from './mending.js'
 import { goTo, playRows, yu } from './rows.js'
 
-const loans = playRows([], ['one', 'two'])
+const loans = playRows([], ['one', 'two', 'three'])
 
 const register = async (loan) => {
   const { reference } = await must('yu', `suits/${loan.id}/draft`, {})
@@ -112,3 +113,5 @@ test('a last day leads to its motion, says how far that is, and goes when the co
   await must('feng', motion, { act: 'approve', version })
   await until(async () => !(await duties('appeal')).length, 'the court’s receipt')
 })
+
+playCourtSide(loans.three, register)
