@@ -49,10 +49,29 @@ static void a_withdrawal_tells_what_becomes_of_rights_and_fee(void **state)
     assert_refused(x, MOTION_WITHDRAWAL, "已提交");
 }
 
+/* The paper that is printed from the suit itself, to be filled in by hand. */
+static void assert_leaves_a_blank(struct sued *x)
+{
+    static uint8_t                        memory[1024 * 1024];
+    DEFER(buf_fini) struct buf            text = {0};
+    DEFER(suit_close) struct opened_suit *suit = NULL;
+    struct arena                          arena = {.p = memory, .cap = sizeof memory};
+    const struct motion_facts             asked = {.reason = BYTES_LIT("other")};
+    struct paper                          p;
+    assert_ok(suit_text_open(x->l.bank, x->l.db, &x->suit, &text));
+    assert_ok(suit_open(buf_bytes(&text), &suit));
+    assert_ok(
+        paper_make_motion("forms/motion-withdrawal", suit_facts_of(suit), &asked, &arena, &p));
+    assert_true(bytes_starts(
+        p.rows[0].cells[1],
+        BYTES_LIT("申请人：" WHO "\n申请人与林晓岚、周建金融借款合同纠纷一案，因＿＿")));
+}
+
 static void a_withdrawal_takes_words_of_ones_own_as_text(void **state)
 {
     struct sued *x = *state;
     file_suit(x, "{}");
+    assert_leaves_a_blank(x);
     assert_misanswered(x, MOTION_WITHDRAWAL, "{}", "“撤诉的理由”还没有填");
     assert_misanswered(x, MOTION_WITHDRAWAL, "{'reason':'其他原因'}", "写明");
     assert_misanswered(x, MOTION_WITHDRAWAL, "{'reason':7,'words':'a|b'}", "一段文字。“申请书");
