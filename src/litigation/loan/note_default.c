@@ -70,6 +70,8 @@ struct walk {
     int32_t                 called_on; /* LOAN_NEVER once it has come */
     size_t                  row, payment;
     int64_t                 principal_due, interest_due;
+    bool                    is_called;
+    int64_t                 penalty_repaid; /* since the call */
     struct note_arrears     now;
 };
 
@@ -91,9 +93,13 @@ static void walk_day(struct walk *w, int32_t day)
         w->principal_due += n->rows[w->row].principal;
         w->interest_due += n->rows[w->row].interest_due;
     }
-    for (; w->payment < n->payments_n && n->payments[w->payment]->day == day; w->payment++)
+    for (; w->payment < n->payments_n && n->payments[w->payment]->day == day; w->payment++) {
         a->interest_repaid += loan_entry_number(n->payments[w->payment], LOAN_INTEREST);
+        if (w->is_called)
+            w->penalty_repaid += loan_entry_number(n->payments[w->payment], LOAN_PENALTY);
+    }
     if (day == w->called_on || w->principal_due > n->drawn) w->principal_due = n->drawn;
+    w->is_called |= day == w->called_on;
     if (day == w->called_on) w->called_on = LOAN_NEVER;
     a->principal = w->principal_due - history_on(&n->repaid, day);
     a->interest = w->interest_due - a->interest_repaid;
@@ -102,8 +108,10 @@ static void walk_day(struct walk *w, int32_t day)
         return;
     }
     a->since = LOAN_NEVER;
-    a->interest_repaid = a->interest < 0 ? -a->interest : 0;
-    w->interest_due = 0;
+    /* A called note that is paid off has borne penalty interest in the place of what the plan's
+     * next pay day asks for the same days. */
+    a->interest_repaid = (a->interest < 0 ? -a->interest : 0) + w->penalty_repaid;
+    w->interest_due = w->penalty_repaid = 0;
 }
 
 struct note_arrears note_arrears_on(const struct loan_note *n, int32_t called_on, int32_t day)

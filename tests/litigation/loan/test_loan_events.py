@@ -90,6 +90,17 @@ class Events(unittest.TestCase):
         loan.pay(("2026-12-15", LENT, 25_000), penalty="1365.00", compound="3.41", balance="0")
         self.assertEqual(loan.ask(suit=suit)["since"], ["settled", "paid"])
 
+    def test_a_called_loan_is_paid_off_between_two_pay_days(self) -> None:
+        """The books call what it bore since the call penalty interest."""
+        for penalty, found in (("285.00", ["settled"]), ("0", ["only_interest"])):
+            loan = Loan("2026-11-23")
+            rows = loan.plan(plan_of([DRAWN_ON, *monthly(21)], "2026-11-23"))
+            loan.pay(*rows[:3])
+            loan.add("loan.notice", "2026-05-22", notice_kind="宣布提前到期", delivery="已签收")
+            loan.pay(("2026-06-10", LENT, rows[3][2] + rows[4][2] + 1000), penalty=penalty)
+            self.assertEqual([code for code in codes(loan.ask())
+                              if code in ("settled", "only_interest")], found)
+
     def test_a_name_is_corrected_after_the_draft(self) -> None:
         loan = unpaid_at_the_end()
         suit = loan.ask()
