@@ -34,7 +34,7 @@ fields:
   - {name: liable, label: 各被告的责任, type: text, max: 8000, class: C2, mask: hidden, required: false}
   - {name: other, label: 其他判项, type: text, max: 2000, class: C2, mask: hidden, required: false}
   - {name: grounds, label: 没有支持的理由, type: text, max: 500, class: C2, mask: hidden, required: false}
-  - {name: day, label: 到账日, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}
+  - {name: day, label: 裁判日或到账日, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}
   - {name: amount, label: 到账金额, type: money, class: C2, mask: hidden, store: business, required: false}
   - {name: way, label: 什么钱, type: text, max: 32, class: C1, mask: none, required: false}
   - {name: voucher_no, label: 核心交易流水号, type: text, max: 40, class: C2, mask: last6, store: business, required: false}
@@ -42,5 +42,6 @@ fields:
   - {name: lead, label: 财产线索, type: text, max: 500, class: C2, mask: hidden, required: false}
   - {name: about, label: 所更正、撤销或说明的证据编号, type: text, max: 64, class: C1, mask: none, required: false}
   - {name: reason, label: 理由, type: text, max: 500, class: C2, mask: hidden, required: false}
+  - {name: proof, label: 有无凭据, type: enum, choices: [有], class: C1, mask: none, required: false}
   - {name: occurred_at, label: 登记时间, type: time, class: C2, mask: none, store: business, required: true}
   - {name: file/1, label: 凭据, type: file, class: C2, mask: hidden, required: false}

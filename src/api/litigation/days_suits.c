@@ -22,6 +22,10 @@ static enum gz_err list_suit(void *ctx, const struct suit_head *s)
     const char *title = end == NULL ? NULL : entered_form_of(json_member_str(end, "event"))->title;
     json_t     *row = json_pack("{s:s, s:s, s:s*}", "reference", s->reference, "name",
                                 days_suit_words(x->life, s->reference), "end", title);
+    json_object_set(
+        row, "paid_on",
+        json_object_get(json_object_get(json_object_get(x->life, "suits"), s->reference),
+                        "paid_on"));
     return json_array_insert_new(x->list, 0, row) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

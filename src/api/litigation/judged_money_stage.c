@@ -42,6 +42,7 @@ static void add_money_items(const struct judged_offer *o, json_t *items)
         json_t *item = item_of_money(row, json_sprintf("%s%s%s%s", by, by[0] == 0 ? "" : "，",
                                                        json_member_str(row, "way"),
                                                        is_deducted ? "（文书已经扣除）" : ""));
+        json_object_set(item, "scan", json_object_get(row, "scan"));
         if (json_object_get(row, "booked") != NULL)
             judged_offer_undo(o, item, "撤销", json_member_str(row, "record"));
         if (json_object_get(row, "apart") != NULL)
@@ -86,6 +87,7 @@ void judged_stage_of_money(const struct judged_offer *o, json_t *stage)
     const json_t             *debt = o->suit.debt;
     const int64_t             recovered = judgment_fen(debt, "recovered");
     DEFER(json_unref) json_t *sum = judged_yuan_words("已收回 ", recovered, "");
+    if (recovered == 0 && judged_is_untouched(o)) return;
     if (json_is_true(json_object_get(debt, "is_paid"))) {
         judged_stage_set(stage, "ok", "已经清偿", json_member_str(debt, "paid_on"));
         judged_stage_say(stage, judged_yuan_words("起诉以后共收回 ", recovered, "。"));

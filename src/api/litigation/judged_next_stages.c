@@ -108,9 +108,9 @@ static void add_lead_items(const struct judged_offer *o, json_t *stage)
     const json_t                *lead;
     size_t                       i;
     json_array_foreach(json_object_get(o->suit.debt, "leads"), i, lead) {
-        json_t *item =
-            json_pack("{s:s, s:s++, s:[]}", "key", json_member_str(lead, "record"), "says",
-                      json_member_str(lead, "party"), "：", json_member_str(lead, "says"), "acts");
+        json_t *item = json_pack("{s:s, s:s++, s:[]}", "key", json_member_str(lead, "record"),
+                                 "says", json_member_str(lead, "party"), "的财产线索：",
+                                 json_member_str(lead, "says"), "acts");
         judged_offer_undo(o, item, "划掉", json_member_str(lead, "record"));
         json_array_append_new(json_object_get(stage, "items"), item);
     }
@@ -153,6 +153,9 @@ static void ask_about_enforcing(const struct judged_offer *o, const json_t *step
         judged_stage_set(
             stage, "wait",
             json_object_get(debt, "effective_on") != NULL ? "履行期还没有满" : "还没有生效", NULL);
+    if (from == 0 && json_member_is(debt, "paper", SETTLEMENT_PAPER))
+        judged_stage_say(
+            stage, json_string("调解书从最后一方签收起生效：法院没有告知的，请在“期限”里登记。"));
     if (!is_due) return;
     if (row == NULL && !is_waived)
         judged_stage_say(
@@ -184,6 +187,7 @@ void judged_stage_of_enforcement(const struct judged_offer *o, json_t *stage)
     if (json_object_get(debt, "owed") != NULL &&
         judgment_fen(json_object_get(debt, "owed"), "total") == 0)
         return;
+    if (step == NULL && judged_is_untouched(o)) return;
     if (is_running) judged_stage_set(stage, "info", "执行中", json_member_str(step, "on"));
     else ask_about_enforcing(o, step, stage);
     add_lead_items(o, stage);

@@ -184,6 +184,7 @@ void judged_stage_of_judgment(const struct judged_offer *o, json_t *stage)
     const bool is_less = !is_agreed && json_is_true(json_object_get(debt, "is_less"));
     judged_stage_set(stage, is_less ? "warn" : "ok", state_of_part(debt), on);
     add_part_facts(o, part, stage);
+    json_object_set(stage, "scan", json_object_get(part, "scan"));
     offer_part_form(o, json_member_str(part, "paper"), false, stage);
     judged_offer_undo(o, stage, "撤销登记", json_member_str(part, "record"));
 }

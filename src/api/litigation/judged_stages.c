@@ -24,6 +24,15 @@ enum gz_err judged_stages_add(const struct judged_offer *o, json_t *stages)
     return GZ_OK;
 }
 
+bool judged_is_untouched(const struct judged_offer *o)
+{
+    const json_t *debt = o->suit.debt;
+    return !json_is_true(json_object_get(debt, "is_entered")) &&
+           !json_is_true(json_object_get(debt, "is_paid")) &&
+           json_object_get(debt, "effective_on") == NULL &&
+           json_array_size(json_object_get(debt, "leads")) == 0;
+}
+
 void judged_stage_set(json_t *stage, const char *tone, const char *state, const char *on)
 {
     json_object_update_new(stage, json_pack("{s:s, s:s, s:s*}", "tone", tone, "state", state, "on",

@@ -23,6 +23,8 @@ void judged_stage_of_enforcement(const struct judged_offer *o, json_t *stage);
 void judged_stage_of_appeal(const struct judged_offer *o, json_t *stage);
 void judged_stage_of_judgment(const struct judged_offer *o, json_t *stage);
 
+/* Neither entered nor in force: the stages of money would only push the judgment out of view. */
+bool judged_is_untouched(const struct judged_offer *o);
 /* on: NULL or "", it has no day. */
 void judged_stage_set(json_t *stage, const char *tone, const char *state, const char *on);
 /* words and form are taken over; NULL adds nothing, and is an act without a form. */

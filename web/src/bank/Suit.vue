@@ -131,6 +131,7 @@ watch(
 const state = computed(() => {
   const suit = page.value
   if (!suit) return undefined
+  if (days.value?.isPaid) return { word: '已经清偿', tone: 'ok' as const }
   const end = days.value?.end
   if (end && suit.state !== 'dropped' && !isOver(suit.filed?.stage))
     return { word: end.title, tone: 'bad' as const }

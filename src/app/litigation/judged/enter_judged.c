@@ -54,6 +54,8 @@ static enum gz_err record_judged(struct judged_entering *x, const json_t *entry,
     if (json_object_update_new(fields, json_pack("{s:s, s:s, s:s}", "event", step.event, "title",
                                                  step.title, "suit", x->suit.reference)) != 0)
         return GZ_MEMORY;
+    /* Whoever reads a loan's records is not shown their files. */
+    if (x->scan.n > 0) json_object_set_new(fields, "proof", json_string("有"));
     step.x = x;
     const struct entered_addition a = {.loan_id = x->loan_id,
                                        .kind = JUDGMENT_KIND,
@@ -72,6 +74,7 @@ static enum gz_err record_part(struct judged_entering *x, json_t *entry)
     const json_t *old = judgment_part(x->suit.life, x->suit.reference);
     json_object_set_new(entry, "instance",
                         json_string(is_second ? SECOND_INSTANCE : FIRST_INSTANCE));
+    json_object_set(entry, "day", json_object_get(x->suit.debt, "decided_on"));
     json_object_del(entry, "about");
     json_object_set(entry, "about", json_object_get(old, "record"));
     return record_judged(x, entry,
@@ -117,7 +120,8 @@ bool judged_may_be_in_full(const struct judged_suit *s)
 
 bool judged_may_be_upheld(const struct judged_suit *s)
 {
-    return is_judgment_due(s) && judgment_last_part(s->life, s->reference) != NULL;
+    return is_judgment_due(s) && judgment_last_part(s->life, s->reference) != NULL &&
+           judgment_of(s->life, s->reference).is_second;
 }
 
 enum gz_err enter_judgment_in_full(struct judged_entering *x)

@@ -78,7 +78,7 @@ static void add_interest_fields(const json_t *asked, const json_t *known, json_t
               json_pack("[s*, s*, s, s]", has_rates ? RUNS_AS_CONTRACT : NULL,
                         has_rates ? RUNS_AS_PENALTY : NULL, RUNS_AS_NAMED, RUNS_NOT));
     add_field(form,
-              (struct judged_field){"rate", "另定的年利率", NULL, "写百分数，如 4.35。", true},
+              (struct judged_field){"rate", "另定利率", NULL, "年利率，写百分数，如 4.35。", true},
               strcmp(runs, RUNS_AS_NAMED) == 0 ? json_member_str(known, "rate") : "", NULL);
 }
 
@@ -136,11 +136,11 @@ static void add_plan_fields(const json_t *known, json_t *form)
 
 json_t *judged_form_of_part(const struct judged_suit *s, const char *paper)
 {
-    static const struct judged_field days = {"days", "限几天内付款", NULL, "从生效的第二天算。",
-                                             true};
+    static const struct judged_field days = {"days", "履行天数", NULL,
+                                             "文书限几天内付款，从生效的第二天算。", true};
     static const struct judged_field other = {
         "other", "其他判项", "long", "如优先受偿权。照写进执行申请书，没有支持的请删去。", true};
-    static const struct judged_field grounds = {"grounds", "法院的理由", NULL,
+    static const struct judged_field grounds = {"grounds", "法院理由", NULL,
                                                 "和请求不一样的，写明为什么。", true};
     const json_t                    *asked = json_object_get(s->debt, "asked");
     const json_t                    *last = judgment_last_part(s->life, s->reference);

@@ -40,7 +40,7 @@ static enum gz_err check_part_days(const struct judged_suit *s, const json_t *en
         return refuse_part(why, "“还款扣到”须在“利息算到”和作出文书的日子之间：不是这样的，请不填");
     if (json_object_get(entry, "days") != NULL &&
         text_to_u64(json_member_bytes(entry, "days"), JUDGED_DAYS_MAX, &days) != GZ_OK)
-        return refuse_part(why, "“限几天内付款”须是 0 至 1200 的整数");
+        return refuse_part(why, "“履行天数”须是 0 至 1200 的整数");
     return GZ_OK;
 }
 
@@ -53,7 +53,7 @@ static enum gz_err set_part_rates(const json_t *asked, json_t *entry, struct buf
     char         text[RATE_TEXT_SIZE];
     json_object_set(entry, "day_base", json_object_get(asked, "day_base"));
     if (!is_named && typed.n > 0)
-        return refuse_part(why, "“另定的年利率”用不上：请删去，或者把此后的利息选为按另定的年利率");
+        return refuse_part(why, "“另定利率”用不上：请删去，或者把此后的利息选为按另定的年利率");
     if (json_member_is(entry, "runs", RUNS_AS_CONTRACT))
         json_object_set(entry, "compound_rate", json_object_get(asked, "compound_rate"));
     if (!is_named && !json_member_is(entry, "runs", RUNS_NOT))
@@ -61,7 +61,7 @@ static enum gz_err set_part_rates(const json_t *asked, json_t *entry, struct buf
     if (!is_named) return GZ_OK;
     if (typed.n > 0 && typed.p[typed.n - 1] == '%') typed.n--;
     if (!input_rate_decode(typed, &ppm) || ppm == 0 || ppm > LEGAL_SUPPORTED_YEARLY_PPM)
-        return refuse_part(why, "“另定的年利率”须是不超过 24 的百分数，如 4.35");
+        return refuse_part(why, "“另定利率”须是不超过 24 的百分数，如 4.35");
     json_object_set_new(entry, "rate", json_string(rate_encode((int64_t)ppm * PPM, text)));
     return GZ_OK;
 }

@@ -58,11 +58,12 @@ struct judgment judgment_of(const json_t *life, const char *suit)
     if (first == NULL) first = last_day_among(life, suit, "decision_served");
     if (second == NULL) second = last_day_among(life, suit, "final_served");
     if (agreed != NULL && (first == NULL || strcmp(agreed, first) >= 0))
-        return (struct judgment){agreed, SETTLEMENT_PAPER, first != NULL};
+        return (struct judgment){agreed, SETTLEMENT_PAPER, first != NULL, false};
     if (first == NULL) return (struct judgment){.on = last_day_among(life, suit, "effective")};
-    /* A second instance that came before the judgment was about a ruling. */
+    /* A second instance that came before the judgment was about a ruling, or has remanded. */
     const bool is_second = second != NULL && strcmp(second, first) >= 0;
-    return (struct judgment){is_second ? second : first, JUDGMENT_PAPER, is_second};
+    return (struct judgment){is_second ? second : first, JUDGMENT_PAPER, is_second,
+                             second != NULL && !is_second};
 }
 
 const json_t *judgment_last_part(const json_t *life, const char *suit)
@@ -76,9 +77,11 @@ const json_t *judgment_last_part(const json_t *life, const char *suit)
 
 const json_t *judgment_part(const json_t *life, const char *suit)
 {
-    const json_t *part = judgment_last_part(life, suit);
-    const bool    is_first = json_member_is(part, "instance", FIRST_INSTANCE);
-    return is_first && judgment_of(life, suit).is_second ? NULL : part;
+    const json_t         *part = judgment_last_part(life, suit);
+    const bool            is_first = json_member_is(part, "instance", FIRST_INSTANCE);
+    const struct judgment j = judgment_of(life, suit);
+    if (j.is_retried && strcmp(json_member_str(part, "day"), j.on) < 0) return NULL;
+    return is_first && j.is_second ? NULL : part;
 }
 
 /* --- since when it is in force ---------------------------------------------------------------- */
@@ -226,6 +229,9 @@ static enum gz_err note_standing(const char *suit, struct date today, json_t *li
     struct judgment_standing s;
     const enum gz_err        e = judgment_stand(life, suit, today, &s);
     if (e != GZ_OK) return e == GZ_CORRUPT ? GZ_OK : e;
+    if (s.debt.paid_on != OWED_NEVER)
+        json_object_set_new(facts_of_suit(life, suit), "paid_on",
+                            json_day(date_of_days(s.debt.paid_on)));
     DEFER(json_unref) json_t *notes = open_notes(life, suit);
     if (s.effective_on.year == 0 || json_array_size(notes) == 0) return GZ_OK;
     if (s.debt.paid_on != OWED_NEVER) {
@@ -262,8 +268,10 @@ enum gz_err judgments_add(const struct loan_facts *f, const struct loan_answer *
             first_day_of_money(life, suit)};
         TRY(judgment_money_add(&loan, judged));
         const json_t *end = suit_progress_last(life, suit, "enforcement_ended");
+        if (json_member_is(end, "how", "paid"))
+            json_object_set(facts, "paid_on", json_object_get(end, "on"));
         if (judgment_part(life, suit) != NULL) TRY(note_standing(suit, today, life));
-        else if (!json_member_is(end, "how", "paid"))
+        else if (json_object_get(facts, "paid_on") == NULL)
             json_object_set_new(facts, "part_due_on", json_string(judgment_of(life, suit).on));
     }
     return GZ_OK;

@@ -2,6 +2,7 @@
  * (loan_life.h) tells. Each of its suits that is decided has there
  *
  *   judged        {"entries": judgment_entries.h, "came_in", "remitted": judgment_money.h}
+ *   paid_on       money has paid all of it, or the court has said that it has enforced all
  *   part_due_on   since this day nobody has entered the operative part (判项) that holds
  *   enforce_from  from this day on, which may lie ahead, it is unpaid, also in the bank's books,
  *                 and nobody has applied for its enforcement or decided against that */
@@ -21,9 +22,9 @@
 
 /* Texts are borrowed from the life. */
 struct judgment {
-    const char *on;    /* NULL: the suit is not decided */
-    const char *paper; /* NULL: it is in force, and nobody has said what it is */
-    bool        is_second;
+    const char *on;                    /* NULL: the suit is not decided */
+    const char *paper;                 /* NULL: it is in force, and nobody has said what it is */
+    bool        is_second, is_retried; /* by a second instance; by the first, after a second */
 };
 struct judgment    judgment_of(const json_t *life, const char *suit);
 static inline bool judgment_is_known(const json_t *life, const char *suit)

@@ -28,6 +28,7 @@ static json_t *entry_of_record(const struct voucher_record *r)
                                 json_loadb((const char *)text.p, text.n, 0, NULL));
     }
     json_member_set(entry, "record", r->id);
+    if (voucher_recorded(r, BYTES_LIT("proof")).n > 0) json_member_set(entry, "scan", r->id);
     json_member_set(entry, "by", voucher_recorded(r, BYTES_LIT("collected_by")));
     json_member_set(entry, "at", voucher_recorded(r, BYTES_LIT("occurred_at")));
     return entry;

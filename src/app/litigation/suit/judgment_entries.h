@@ -6,6 +6,7 @@
  *   liable         [{"key", "part", "max"?}]
  *   instalments    [{"on", "amount"}]
  *   record by at   its evidence number, the account of who has entered it, and when
+ *   scan?          the same number, where the record has a scan
  *   state          counts, replaced, taken_back; with the last, `answer`: {"by", "at", "reason"} */
 #pragma once
 #include <jansson.h>

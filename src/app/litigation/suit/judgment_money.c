@@ -78,13 +78,13 @@ static enum gz_err list_transfers(const json_t *entries, json_t *rows)
     size_t        i;
     json_array_foreach(entries, i, e) {
         if (!judgment_entry_counts(e, "transfer")) continue;
-        TRY(insert_by_day(rows,
-                          json_pack("{s:s, s:s, s:s, s:O*, s:O*, s:s, s:[]}", "on",
-                                    json_member_str(e, "day"), "amount",
-                                    json_member_str(e, "amount"), "way", json_member_str(e, "way"),
-                                    "by", json_object_get(e, "party.name"), "number",
-                                    json_object_get(e, "voucher_no"), "record",
-                                    json_member_str(e, "record"), "booked")));
+        TRY(insert_by_day(
+            rows,
+            json_pack("{s:s, s:s, s:s, s:O*, s:O*, s:O*, s:s, s:[]}", "on",
+                      json_member_str(e, "day"), "amount", json_member_str(e, "amount"), "way",
+                      json_member_str(e, "way"), "by", json_object_get(e, "party.name"), "number",
+                      json_object_get(e, "voucher_no"), "scan", json_object_get(e, "scan"),
+                      "record", json_member_str(e, "record"), "booked")));
     }
     return GZ_OK;
 }

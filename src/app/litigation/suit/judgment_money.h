@@ -1,10 +1,10 @@
 /* The money that came in for a decided suit: repayments of its notes as a claim counts them, and
  * the transfers that staff have entered, each yuan once (litigation/judged/same_money.h).
  *
- *   came_in    [{"on", "amount", "way", "by"?, "record"}], by day. A transfer also has `booked`:
- *              the repayments that are taken for the same money, as [{"on", "amount", "record"}].
- *              A repayment that was said to be other money has that entry's number as `apart`
- *   remitted   what the bank has waived (减免), which is no money; absent: nothing */
+ *   came_in    [{"on", "amount", "way", "by"?, "record", "scan"?}], by day. A transfer has
+ * `booked`: the repayments that are taken for the same money, as [{"on", "amount", "record"}]. A
+ * repayment that was said to be other money has that entry's number as `apart` remitted   what the
+ * bank has waived (减免), which is no money; absent: nothing */
 #pragma once
 #include <jansson.h>
 

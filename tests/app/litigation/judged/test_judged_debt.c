@@ -189,7 +189,7 @@ static void a_wrong_part_is_refused_and_an_entered_one_corrected(void **state)
         {"{'counted_until':'2024-02-28'}", "早于放款日"},
         {"{'deducted_until':'2025-02-01'}", "“还款扣到”"},
         {"{'days':'-1'}", "0 至 1200"},
-        {"{'runs':'按另定的年利率'}", "“另定的年利率”须是"},
+        {"{'runs':'按另定的年利率'}", "“另定利率”须是"},
         {"{'runs':'按另定的年利率','rate':'43.5'}", "不超过 24"},
         {"{'rate':'4.35'}", "用不上"},
         {"{'liable.2':'也许'}", "“周建”不是可选的一项"},
@@ -226,6 +226,12 @@ static void a_second_instance_takes_the_place_of_the_first(void **state)
     take_step(&d, take_back_judged, "{'record':true,'reason':'改判了'}");
     take_step(&d, enter_judgment, "{'costs':'2000'}");
     assert_debt(&d, "given/total", "106980.00");
+    set_status(&d.sued, COURT_KNOWS_ALL,
+               DOCKET(JUDGED "," ENTRY("appeal_decision", "09-01", "") "," ENTRY("decision",
+                                                                                 "09-09", "")));
+    assert_debt(&d, "given/total", ""); /* it was remanded */
+    take_step(&d, enter_judgment, "{'costs':'1000'}");
+    assert_debt(&d, "given/total", "105980.00");
 }
 
 #define PLAN(lines)                                                                                \
@@ -278,6 +284,7 @@ static void money_counts_once_and_ends_the_debt(void **state)
     take_step(&d, enter_transfer, "{'on':'2025-08-20','amount':'15000','way':'法院执行款'}");
     assert_debt(&d, "paid_on", "2025-08-20");
     assert_debt(&d, "overpaid", "100.00");
+    assert_string_equal(suit_fact(&d, "paid_on"), "2025-08-20");
     assert_false(has_row(&d, "enforce"));
     assert_string_equal(suit_fact(&d, "enforce_from"), "");
     take_step(&d, take_back_judged, "{'record':true,'reason':'别的案子的'}");
@@ -286,6 +293,15 @@ static void money_counts_once_and_ends_the_debt(void **state)
                DOCKET(IN_FORCE "," ENTRY("enforcement_ended", "08-19", ",'result':'paid'")));
     assert_debt(&d, "owed/total", "0.00");
     assert_debt(&d, "unaccounted", "14900.00");
+}
+
+static void a_loan_that_the_books_have_settled_is_not_pressed_for_the_fee(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-08-20", DOCKET(IN_FORCE));
+    take_step(&d, enter_judgment_in_full, "{}");
+    record_repayment(d.sued.loan, "2025-08-01", "100000.00", "7400.00", ",'balance':'0.00'");
+    assert_debt(&d, "is_paid", "false");
+    assert_string_equal(suit_fact(&d, "enforce_from"), "");
 }
 
 static void leads_are_added_and_struck(void **state)
@@ -329,6 +345,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_second_instance_takes_the_place_of_the_first),
         INSTALLED_TEST(a_settlement_falls_due_by_instalments),
         INSTALLED_TEST(money_counts_once_and_ends_the_debt),
+        INSTALLED_TEST(a_loan_that_the_books_have_settled_is_not_pressed_for_the_fee),
         INSTALLED_TEST(leads_are_added_and_struck),
         INSTALLED_TEST(a_repayment_after_the_judgment_asks_for_no_amendment)};
     assert(argc > 1);

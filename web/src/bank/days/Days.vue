@@ -40,7 +40,10 @@ const maySueAgain = computed(
     data.value?.rows.some((row) => row.code === 'limitation') &&
     data.value.suits.at(-1)?.reference === props.suit,
 )
-defineExpose({ end, isLoaded: computed(() => !!data.value) })
+const isPaid = computed(() =>
+  data.value?.suits.some((one) => one.reference === props.suit && one.paid_on),
+)
+defineExpose({ isPaid, end, isLoaded: computed(() => !!data.value) })
 
 const section = ref<HTMLElement>()
 watch(

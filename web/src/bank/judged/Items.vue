@@ -5,7 +5,7 @@ import { day } from '../parts/day'
 import type { Run, Stage } from './types'
 
 /** Money that came in, or what is known of property: a line each, with what undoes it. */
-defineProps<{ items: Stage['items']; run: Run }>()
+defineProps<{ items: Stage['items']; scans: string; run: Run }>()
 </script>
 
 <template>
@@ -18,6 +18,7 @@ defineProps<{ items: Stage['items']; run: Run }>()
       <time v-if="item.on" class="num soft" :datetime="item.on">{{ day(item.on) }}</time>
       <b v-if="item.amount" class="num">{{ yuan(item.amount) }} 元</b>
       <span class="words">{{ item.says }}</span>
+      <a v-if="item.scan" :href="`${scans}/${item.scan}`" target="_blank" rel="noopener">扫描件</a>
       <Acts v-if="item.acts.length" :acts="item.acts" quiet :run="run" />
     </li>
   </ul>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import Blank from '../../common/Blank.vue'
 import Mark from '../../common/Mark.vue'
 import { taken } from '../../common/client'
@@ -23,6 +23,7 @@ const { data, error, reload } = useLoad(() =>
   taken(bank.GET('/api/suits/{id}/judged', { params: { path: { id: props.reference } } })),
 )
 watch(() => [props.reference, props.seen], reload)
+const scans = computed(() => `/api/suits/${props.reference}/evidence`)
 
 /** An act may take its own button away, so what happened is told by its stage. */
 const said = ref<{ stage: string; words?: string }>()
@@ -50,6 +51,9 @@ const runIn =
           <Mark :tone="stage.tone">{{ stage.state }}</Mark>
           <b v-if="stage.on" class="num">{{ day(stage.on) }}</b>
           <Due v-if="stage.until" :on="stage.until" long />
+          <a v-if="stage.scan" :href="`${scans}/${stage.scan}`" target="_blank" rel="noopener"
+            >扫描件</a
+          >
         </p>
         <p v-for="words in stage.says" :key="words" class="soft">{{ words }}</p>
         <Sums :stage="stage" />
@@ -59,7 +63,7 @@ const runIn =
             <dd :class="{ less: fact.is_less }">{{ fact.says }}</dd>
           </template>
         </dl>
-        <Items :items="stage.items" :run="runIn(stage)" />
+        <Items :items="stage.items" :scans="scans" :run="runIn(stage)" />
         <Acts v-if="stage.acts.length" :acts="stage.acts" small :run="runIn(stage)" />
         <p v-if="said?.stage === stage.key" class="soft" role="status">{{ said.words }}</p>
         <details v-if="stage.story?.length">
