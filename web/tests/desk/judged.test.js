@@ -52,6 +52,7 @@ test('a judgment waits for its operative part, which stands beside what was aske
   yu.said.length = 0
   await checkPage(yu, 'judged-form')
   await fill(stage('判决'), { 利息算到: day(20), 此后的利息: '不再计息' })
+  // It never says 「全部支持」: less principal, and a guarantor who is liable for less.
   await stage('判决').getByText('部分支持').waitFor()
   const scan = await stage('判决').getByRole('link', { name: '扫描件' }).getAttribute('href')
   assert.ok((await yu.evaluate(async (url) => (await fetch(url)).text(), scan)).startsWith('%PDF'))
@@ -90,8 +91,12 @@ test('what the court transfers counts once, and the last yuan ends all reminders
   await money.getByText('已收回 60,000.00 元').waitFor()
 
   const { debt } = await judged()
-  assert.notEqual(debt.owed.delay, '0.00')
-  await act(money, '登记执行款', { 到账日: day(0), 金额: debt.owed.total })
+  await act(money, '登记执行款', { 到账日: day(0), 金额: debt.owed.principal })
+  // It never says 「已经清偿」: while the doubled interest is left.
+  const { owed } = (await judged()).debt
+  assert.equal(owed.total, owed.delay)
+  assert.equal(await yu.getByText('已经清偿').count(), 0)
+  await act(money, '登记执行款', { 到账日: day(0), 金额: owed.total })
   await money.getByText('已经清偿').waitFor()
   await yu.getByRole('heading', { level: 1 }).getByText('已经清偿').waitFor()
   await until(async () => (await duties()).length === 0, 'the end of all duties')

@@ -267,7 +267,7 @@ enum gz_err judgments_add(const struct loan_facts *f, const struct loan_answer *
             f, a, json_object_get(suit_progress_last(life, suit, "filed"), "notes"),
             first_day_of_money(life, suit)};
         TRY(judgment_money_add(&loan, judged));
-        const json_t *end = suit_progress_last(life, suit, "enforcement_ended");
+        const json_t *end = suit_progress_last(life, suit, "enforcement enforcement_ended");
         if (json_member_is(end, "how", "paid"))
             json_object_set(facts, "paid_on", json_object_get(end, "on"));
         if (judgment_part(life, suit) != NULL) TRY(note_standing(suit, today, life));
