@@ -98,7 +98,7 @@ test('what the court transfers counts once, and the last yuan ends all reminders
   assert.equal(await yu.getByText('已经清偿').count(), 0)
   await act(money, '登记执行款', { 到账日: day(0), 金额: owed.total })
   await money.getByText('已经清偿').waitFor()
-  await yu.getByRole('heading', { level: 1 }).getByText('已经清偿').waitFor()
+  await until(async () => (await yu.getByText('已经清偿').count()) === 2, 'the head of the page')
   await until(async () => (await duties()).length === 0, 'the end of all duties')
   await checkPage(yu, 'judged-paid')
 })

@@ -118,8 +118,9 @@ static enum gz_err join_money(json_t *transfers, json_t *repayments, json_t *cam
     struct told_money *told = (void *)reported.p;
     same_money_find((void *)entered.p, json_array_size(transfers), told,
                     json_array_size(repayments));
-    json_array_foreach(repayments, i, row) {
+    for (i = 0; i < reported.n / sizeof *told; i++) {
         const struct told_money *m = &told[i];
+        row = json_array_get(repayments, i);
         if (m->shared > 0)
             json_array_append_new(json_object_get(json_array_get(transfers, m->transfer), "booked"),
                                   json_pack("{s:O, s:o, s:O}", "on", json_object_get(row, "on"),
