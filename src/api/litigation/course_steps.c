@@ -90,15 +90,33 @@ static json_t *entry_papers(const struct course_source *s, const json_t *entry)
     return list;
 }
 
+/* Has the court set another hearing before the day of this one had come? */
+static bool is_hearing_moved(const struct course_source *s, const json_t *hearing)
+{
+    const json_t *entry;
+    size_t        i;
+    bool          is_behind = false;
+    json_array_foreach(json_object_get(json_object_get(s->held, "status"), "docket"), i, entry) {
+        if (is_behind && json_member_is(entry, "code", "hearing"))
+            return date_to_days(board_date(entry, "at")) <
+                   date_to_days(board_date(hearing, "when"));
+        is_behind |= entry == hearing;
+    }
+    return false;
+}
+
 /* A hearing stands under its own day, which may lie ahead. */
-static void set_hearing_time(const json_t *entry, json_t *step)
+static void set_hearing_time(const struct course_source *s, const json_t *entry, json_t *step)
 {
     const struct date on = board_date(entry, "when");
     const char       *room = json_member_str(entry, "room");
     struct time       when;
     char              text[TIME_TEXT_SIZE];
     if (on.year != 0) json_object_set_new(step, "on", board_date_json(on));
-    json_object_set_new(step, "what", json_sprintf("排定开庭%s%s", room[0] == 0 ? "" : "，", room));
+    json_object_set_new(step, "what",
+                        json_sprintf("%s%s%s",
+                                     is_hearing_moved(s, entry) ? "原定开庭（已改期）" : "排定开庭",
+                                     room[0] == 0 ? "" : "，", room));
     if (time_decode(json_member_bytes(entry, "when"), &when) == GZ_OK)
         json_object_set_new(step, "hour",
                             json_stringn(time_encode(when, BEIJING_MINUTES, text) + 11, 5));
@@ -123,7 +141,7 @@ static void add_docket_step(const struct course_source *s, const json_t *entry, 
                   words[0] != 0 ? words : json_member_str(entry, "code"), "says",
                   docket_entry_details(entry, entry_participants(s, entry)), "papers",
                   entry_papers(s, entry));
-    if (json_member_is(entry, "code", "hearing")) set_hearing_time(entry, step);
+    if (json_member_is(entry, "code", "hearing")) set_hearing_time(s, entry, step);
     put_step(stages, stage_of_entry(s, entry), step);
 }
 

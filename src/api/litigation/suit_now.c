@@ -407,14 +407,22 @@ static json_t *title_of(const struct now *n, const json_t *page)
                                       : "复核已通过，可以提交法院");
 }
 
+static const char *says_without_task(const struct now *n)
+{
+    const enum motion_state *state = n->at.motions.state;
+    if (motion_state_is_at_court(state[MOTION_AMENDMENT]) ||
+        motion_state_is_at_court(state[MOTION_EVIDENCE]))
+        return "这里和最初的起诉材料对照。已经交给法院的申请和补充证据，见“进程”。";
+    return "起诉材料里还是原来的。要让法院知道的，请写申请书或者补充证据清单。";
+}
+
 static const char *says_of(const struct now *n, const json_t *page)
 {
     const json_t      *refused = json_object_get(page, "refused");
     const json_t      *task = json_path_get(page, "change_task/words");
     const struct suit *s = &n->v->s;
     if (s->state == SUIT_DROPPED) return s->note;
-    if (n->is_at_court)
-        return task != NULL ? json_string_value(task) : "起诉状里还是原来的。现在没有要办的事。";
+    if (n->is_at_court) return task != NULL ? json_string_value(task) : says_without_task(n);
     if (n->is_settled)
         return n->at.is_filed ? "不能再起诉：请复核人撤诉。" : "不能再起诉：请放弃起诉。";
     if (n->wants_draft && json_member_str(refused, "draft")[0] != 0)
@@ -474,10 +482,8 @@ static void add_filing_acts(const struct now *n, json_t *acts)
             acts, page_act_json(&(struct page_act){.key = "check", .name = "先请法院试算"}));
 }
 
-/* The court is told by a motion; why it need not be told is said on the board of filings. */
-static void add_motion_acts(const struct now *n, json_t *acts)
+static void add_motion_act(const struct now *n, enum motion_kind kind, json_t *acts)
 {
-    const enum motion_kind  kind = n->is_settled ? MOTION_WITHDRAWAL : MOTION_AMENDMENT;
     const enum motion_state state = motion_progress_in_hand(&n->at.motions, kind);
     const char             *title = motion_kind_title(kind), *reference = n->v->s.reference;
     DEFER(json_unref)
@@ -489,8 +495,27 @@ static void add_motion_acts(const struct now *n, json_t *acts)
     const struct page_act a = {.key = motion_kind_code(kind),
                                .name = json_string_value(name),
                                .to = json_string_value(to),
-                               .is_main = true};
+                               .is_main = json_array_size(acts) == 0};
     json_array_append_new(acts, page_act_json(&a));
+}
+
+/* The court is told by a motion; why it need not be told is said on the board of filings. What
+ * people have mended makes no task, and is offered until the court has a motion of its kind. */
+static void add_motion_acts(const struct now *n, const json_t *page, json_t *acts)
+{
+    bool          is_wanted[MOTION_KINDS] = {0};
+    const json_t *change;
+    size_t        i;
+    json_array_foreach(n->changes, i, change) {
+        const enum motion_kind kind = strstr(json_member_str(change, "what"), "证据") != NULL
+                                          ? MOTION_EVIDENCE
+                                          : MOTION_AMENDMENT;
+        is_wanted[kind] = !n->is_settled && !motion_state_is_at_court(n->at.motions.state[kind]);
+    }
+    if (json_object_get(page, "change_task") != NULL)
+        is_wanted[n->is_settled ? MOTION_WITHDRAWAL : MOTION_AMENDMENT] = true;
+    for (enum motion_kind kind = 0; kind < MOTION_KINDS; kind++)
+        if (is_wanted[kind]) add_motion_act(n, kind, acts);
 }
 
 static json_t *acts_of(const struct now *n, const json_t *page)
@@ -506,9 +531,8 @@ static json_t *acts_of(const struct now *n, const json_t *page)
     if (is_in_hand(n) && s->id != 0 && json_member_str(refused, "drop")[0] == 0 &&
         !(n->at.is_filed && n->at.stage == CASE_SUPPLEMENT))
         demand_acts_drop(n->is_settled, acts);
-    const bool wants_motion = n->is_at_court && json_object_get(page, "change_task") != NULL &&
-                              account_may(&n->call->who, ACT_SUIT_DRAFT);
-    if (wants_motion) add_motion_acts(n, acts);
+    if (n->is_at_court && account_may(&n->call->who, ACT_SUIT_DRAFT))
+        add_motion_acts(n, page, acts);
     const bool is_dropped = s->state == SUIT_DROPPED;
     DEFER(json_unref)
     json_t               *to = is_dropped ? json_sprintf("/suits/%s", n->v->facts.matter)
@@ -517,7 +541,7 @@ static json_t *acts_of(const struct now *n, const json_t *page)
                                 .name =
                                     is_dropped ? "看这笔贷款现在的情况" : "看这一件在法院的情况",
                                 .to = json_string_value(to),
-                                .is_main = n->is_at_court && !wants_motion};
+                                .is_main = n->is_at_court && json_array_size(acts) == 0};
     if (is_dropped || n->at.is_filed) json_array_append_new(acts, page_act_json(&on));
     return acts;
 }

@@ -116,12 +116,16 @@ static void steps_have_their_own_day_and_the_court_s_papers(void **state)
     DEFER(json_unref)
     json_t *stages = stages_of(
         &d, &d.officer,
+        "{'code':'hearing','at':'2026-03-05T10:00:00+08:00','when':'2026-03-10'},"
+        "{'code':'hearing','at':'2026-03-11T10:00:00+08:00','when':'2026-03-25'},"
         "{'code':'hearing','at':'2026-03-15T10:00:00+08:00','when':'2026-04-01T01:30:00Z',"
         "'files':[{'name':'传票.pdf','sm3':'aa'},{'name':'须知.pdf','sm3':'bb'}]},"
         "{'code':'new_code','at':'2026-03-16T10:00:00+08:00'},{}");
     const json_t *steps = part_of_stage(stages, "hearing", "steps");
     const json_t *papers = json_object_get(json_array_get(steps, 0), "papers");
-    assert_string_equal(lines_of(steps, "on", "hour", "what"), "2026-04-01|09:30|排定开庭\n");
+    assert_string_equal(
+        lines_of(steps, "on", "hour", "what"),
+        "2026-04-01|09:30|排定开庭\n2026-03-25||原定开庭（已改期）\n2026-03-10||排定开庭\n");
     assert_non_null(strstr(lines_of(papers, "href", "name", ""), "/2|传票.pdf|\n|须知.pdf|\n"));
     assert_non_null(strstr(lines_of(part_of_stage(stages, "filing", "steps"), "on", "what", ""),
                            "2026-03-16|new_code|\n"));

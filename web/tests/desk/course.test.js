@@ -5,7 +5,8 @@ import { test } from 'node:test'
 import { checkPage } from '../world.js'
 import { narrow } from './calls.js'
 import { playCourtSide } from './court_side.js'
-import { act, approve, ask, atStage, clerk, day, fill, must, press, until } from './mending.js'
+import { SCAN, act, approve, ask, at, atStage, clerk, day, fill } from './mending.js'
+import { must, now, press, push, until } from './mending.js'
 import { goTo, playRows, yu } from './rows.js'
 
 const loans = playRows([], ['one', 'two', 'three'])
@@ -91,6 +92,23 @@ test('who goes is chosen, and is told when a court moves a hearing into his way'
   const href = await yu.getByRole('link', { name: '我去的 1 个' }).getAttribute('href')
   const file = await yu.evaluate(async (url) => (await fetch(url)).text(), href)
   assert.deepEqual(file.match(/^DTSTART.*Z/gm), [`DTSTART:${day(-12).replaceAll('-', '')}T010000Z`])
+})
+
+test('new evidence and a payment lead to the motions that tell the court', async () => {
+  const { one } = loans
+  await goTo(yu, `/suits/${one.reference}?view=evidence`)
+  const said = { 这是什么: '其他材料', 名称: '上门照片', 证明什么: '仍在经营', 发生在哪天: day(3) }
+  await act(yu.locator('#view'), '补充证据', { 文件: SCAN, ...said })
+  await now(yu).getByRole('link', { name: '写补充证据清单' }).waitFor()
+  assert.equal(await now(yu).getByRole('link', { name: '写变更' }).count(), 0)
+
+  const paid = { principal: '5000.00', interest: '0.00', penalty: '0.00', occurred_at: at(0) }
+  one.add('loan.repayment', { note_no: one.note, ...paid })
+  await push([one])
+  await yu.reload()
+  await press(now(yu), '写变更诉讼请求申请书')
+  await yu.getByRole('region', { name: '向法院申请' }).getByRole('form', { name: '变更' }).waitFor()
+  await checkPage(yu, 'course-paid')
 })
 
 test('a last day leads to its motion, says how far that is, and goes when the court has it', async () => {
