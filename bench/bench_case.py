@@ -26,7 +26,7 @@ from bench_today import processor_ms  # noqa: E402
 from table import head, row  # noqa: E402
 
 SUITS, MONTHS, PAID, ENTRIES, CALLS, BAR = 3000, 60, 48, 100, 30, "at most 200"
-FIRST, THEN = ["", "/papers", "/facts"], ["/days", "/course", "/motions"]
+FIRST, THEN = ["", "/papers", "/facts"], ["/days", "/course", "/motions", "/judged"]
 TRIAL: list[dict[str, Any]] = [
     {"code": "service_failed", "party": 2}, {"code": "served", "party": 2},
     {"code": "party_evidence", "party": 2}, {"code": "notice", "text": "举证通知书"},
@@ -108,6 +108,10 @@ def main() -> None:
         make_originals(desk)
         cases = {"before its hearing": make_long_case(desk, 1, []),
                  "in enforcement": make_long_case(desk, 2, JUDGMENT)}
+        desk.sign_in()
+        entered = desk.pages["yu"].ask("POST", f"suits/{cases['in enforcement']}/judged",
+                                       {"act": "in_full"})
+        assert entered[0] == 200, entered
         add_copies(desk, suits)
         wait_until(lambda: due(chain) == 0, 2)
         for name, reference in cases.items():

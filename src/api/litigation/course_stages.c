@@ -320,23 +320,17 @@ static void compose_end(struct stage *g)
     add_stage_act(g, days_motion_act(&g->s->offer, find_suit_row(g, "refusal", NULL)));
 }
 
-/* How these stand under a judgment is told with the judged debt, which takes their steps. */
-static void compose_judged(struct stage *g)
-{
-    if (judgment_is_known(g->life, g->s->reference))
-        json_object_set_new(g->shown, "is_judged", json_true());
-}
-
 /* --- all -------------------------------------------------------------------------------------- */
 
+/* Those without a function have their steps alone: how they stand is told with the judged debt. */
 static const struct {
     const char *key, *name;
     void (*compose)(struct stage *g);
 } course_stages[] = {
-    {"enforcement", "执行", compose_judged}, {"appeal", "上诉", compose_judged},
-    {"judgment", "裁判", compose_judged},    {"ended", "撤诉、驳回", compose_end},
-    {"hearing", "开庭", compose_hearing},    {"preservation", "保全", compose_preservation},
-    {"service", "送达", compose_service},    {"fee", "缴费", compose_fee},
+    {"enforcement", "执行", NULL},        {"appeal", "上诉", NULL},
+    {"judgment", "裁判", NULL},           {"ended", "撤诉、驳回", compose_end},
+    {"hearing", "开庭", compose_hearing}, {"preservation", "保全", compose_preservation},
+    {"service", "送达", compose_service}, {"fee", "缴费", compose_fee},
     {"filing", "立案", compose_filing},
 };
 
@@ -353,7 +347,7 @@ json_t *course_stages_json(const struct course_source *s)
                                   own == NULL ? json_array() : json_incref(own));
         struct stage g = {s, life, json_object_get(json_object_get(life, "suits"), s->reference),
                           shown};
-        course_stages[i].compose(&g);
+        if (course_stages[i].compose != NULL) course_stages[i].compose(&g);
         const json_t *newest = json_array_get(own, 0);
         if (json_object_get(shown, "state") == NULL && newest != NULL)
             set_state(&g, "wait", json_member_str(newest, "what"), json_member_str(newest, "on"));

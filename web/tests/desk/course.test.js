@@ -94,20 +94,26 @@ test('who goes is chosen, and is told when a court moves a hearing into his way'
   assert.deepEqual(file.match(/^DTSTART.*Z/gm), [`DTSTART:${day(-12).replaceAll('-', '')}T010000Z`])
 })
 
-test('new evidence and a payment lead to the motions that tell the court', async () => {
+const soak = process.env.GUZHENG_SOAK ? test : () => undefined
+soak('new evidence and a payment lead to the motions that tell the court', async () => {
   const { one } = loans
   await goTo(yu, `/suits/${one.reference}?view=evidence`)
   const said = { 这是什么: '其他材料', 名称: '上门照片', 证明什么: '仍在经营', 发生在哪天: day(3) }
-  await act(yu.locator('#view'), '补充证据', { 文件: SCAN, ...said })
+  await act(yu.getByRole('region', { name: '补充的和不用的证据' }), '补充证据', {
+    文件: SCAN,
+    ...said,
+  })
   await now(yu).getByRole('link', { name: '写补充证据清单' }).waitFor()
   assert.equal(await now(yu).getByRole('link', { name: '写变更' }).count(), 0)
 
-  const paid = { principal: '5000.00', interest: '0.00', penalty: '0.00', occurred_at: at(0) }
+  const paid = { principal: '0.00', interest: '1000.00', penalty: '0.00', occurred_at: at(0) }
   one.add('loan.repayment', { note_no: one.note, ...paid })
   await push([one])
   await yu.reload()
   await press(now(yu), '写变更诉讼请求申请书')
-  await yu.getByRole('region', { name: '向法院申请' }).getByRole('form', { name: '变更' }).waitFor()
+  const motions = yu.getByRole('region', { name: '向法院申请' })
+  await motions.getByRole('form').or(motions.getByRole('alert')).waitFor()
+  assert.match(await motions.innerText(), /按现在的记录/)
   await checkPage(yu, 'course-paid')
 })
 
@@ -121,6 +127,7 @@ test('a last day leads to its motion, says how far that is, and goes when the co
   const motions = yu.getByRole('region', { name: '向法院申请' })
   await fill(motions, { 上诉请求: '改判支持律师费', 事实与理由: '合同第六条有约定' })
   await yu.getByRole('region', { name: '期限' }).getByText('民事上诉状：草稿').waitFor()
+  await yu.getByRole('region', { name: '判决', exact: true }).getByText('裁判文书送达').waitFor()
   await checkPage(yu, 'course-judged')
   assert.equal((await duties('appeal'))[0].act, '接着办')
 

@@ -21,7 +21,14 @@ const { data, error, reload } = useLoad(() =>
   taken(bank.GET('/api/suits/{id}/course', { params: { path: { id: props.reference } } })),
 )
 watch(() => props.seen, reload)
-const stages = computed(() => data.value?.stages ?? [])
+
+/** A stage that the judged debt tells stands there, and takes its steps from here. */
+const judged = ref<InstanceType<typeof Judged>>()
+const stages = computed(() => {
+  const told: string[] | undefined = judged.value?.told
+  return told && data.value?.stages.filter(({ key }) => !told.includes(key))
+})
+const stepsOf = (key: string) => data.value?.stages.find((one) => one.key === key)?.steps ?? []
 
 const said = ref('')
 const attend = async (act: Act, values: Values) => {
@@ -33,11 +40,13 @@ const attend = async (act: Act, values: Values) => {
 <template>
   <div class="stack course">
     <Motions :reference="reference" :seen="seen" @changed="$emit('changed')" />
-    <Judged :reference="reference" :seen="seen" @changed="$emit('changed')" />
+    <Judged ref="judged" :reference="reference" :seen="seen" @changed="$emit('changed')">
+      <template #stage="{ stage }"><Steps :steps="stepsOf(stage)" /></template>
+    </Judged>
     <Blank v-if="error" class="panel" kind="error" title="进程没有取到" :says="error">
       <el-button size="small" @click="reload">重新取</el-button>
     </Blank>
-    <Blank v-else-if="!data" class="panel" kind="loading" />
+    <Blank v-else-if="!stages" class="panel" kind="loading" />
     <Blank
       v-else-if="!stages.length"
       class="panel"
@@ -45,7 +54,7 @@ const attend = async (act: Act, values: Values) => {
       title="法院还没有收件"
       says="收件以后，法院的每一步都列在这里。"
     />
-    <ol v-if="stages.length" class="panel" aria-label="法院的进程">
+    <ol v-if="stages?.length" class="panel" aria-label="法院的进程">
       <li v-for="stage in stages" :key="stage.key" class="stage">
         <h2>{{ stage.name }}</h2>
         <div class="what">

@@ -24,6 +24,9 @@ const { data, error, reload } = useLoad(() =>
 )
 watch(() => [props.reference, props.seen], reload)
 const scans = computed(() => `/api/suits/${props.reference}/evidence`)
+/** The keys of the stages that are shown; undefined until that is known. */
+const told = computed(() => (error.value ? [] : data.value?.stages.map(({ key }) => key)))
+defineExpose({ told })
 
 /** An act may take its own button away, so what happened is told by its stage. */
 const said = ref<{ stage: string; words?: string }>()
