@@ -135,10 +135,10 @@ def check_days(staff: Any, suits: list[Suit]) -> None:
 def main() -> None:
     entries, each = [*map(int, sys.argv[1:]), *SIZES[len(sys.argv) - 1:]]
     head(f"docket: {entries} entries, {each} a suit", "")
-    call_port = free_ports(2)
+    call_port = free_ports(3)
     with Platform(call_back=f"http://127.0.0.1:{call_port}/court-calls") as chain:
         desk, bank = Desk(chain), SimpleNamespace(pages_port=call_port + 1)
-        configure(chain)
+        configure(chain, call_port + 2)
         with open(desk.config, "a", encoding="utf-8") as config:
             config.write(f"court_url: http://127.0.0.1:{chain.court_port}\ncourt_key: http.pem\n"
                          f"court_base: https://court.example\npages_port: {bank.pages_port}\n"

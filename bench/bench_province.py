@@ -65,13 +65,13 @@ class CaseSystem(BaseHTTPRequestHandler):
         pass
 
 
-def configure(chain: Any) -> None:
+def configure(chain: Any, pages_port: int) -> None:
     cases = ThreadingHTTPServer(("127.0.0.1", chain.base_port + 6), CaseSystem)
     threading.Thread(target=cases.serve_forever, daemon=True).start()
     (chain.place / "case.key").write_text("key\n", encoding="ascii")
     (chain.place / "case.key").chmod(0o600)
     with open(chain.place / "platform.yaml", "a", encoding="utf-8") as config:
-        config.write(f"pages_port: {chain.base_port + 7}\ncase_system_key: case.key\n"
+        config.write(f"pages_port: {pages_port}\ncase_system_key: case.key\n"
                      f"case_system_url: http://127.0.0.1:{cases.server_port}\n"
                      f"case_system: {ROOT}/data/court/case-system-2020.json\n")
 
@@ -134,7 +134,7 @@ def main() -> None:
     waiting = max(filings // 10, clerks * ROUNDS + 1)
     head(f"courts: {filings} filings, {clerks} clerks", "")
     with Platform() as chain:
-        configure(chain)
+        configure(chain, chain.base_port + 7)
         chain.start_all()
         filer = chain.open_court()
         Desk(chain)
