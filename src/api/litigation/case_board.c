@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "api/litigation/case_json.h"
+#include "app/litigation/suit/amended_claim.h"
 #include "app/litigation/filing/asked_supplement.h"
 #include "app/litigation/filing/changed_filing.h"
 #include "app/litigation/filing/file_suit.h"
@@ -45,6 +46,7 @@ enum gz_err board_case_read(const struct board_view *v, struct board_case *c)
     TRY(loan_admit(v->l->bank, v->l->db, v->permit, c->suit->matter_id));
     TRY(suit_standing_get(v->l->db, c->suit->id, &c->standing));
     TRY(case_brief_json(v->l, c->suit, &c->brief));
+    TRY(amended_claim_set(v->l, c->suit, c->brief));
     (void)(money_decode(json_member_bytes(c->brief, "total"), &c->total) == GZ_OK);
     if (suit_has_papers_in_hand(c->suit, &c->standing))
         TRY(suit_changes_find(v->l, c->suit, &c->changes));

@@ -9,6 +9,7 @@
 #include "app/litigation/board/review_queue.h"
 #include "app/litigation/board/suit_standing.h"
 #include "app/litigation/filing/changed_filing.h"
+#include "app/litigation/suit/amended_claim.h"
 #include "app/litigation/suit/judge_suit.h"
 #include "app/litigation/suit/last_days.h"
 #include "app/litigation/suit/loan_life.h"
@@ -312,6 +313,7 @@ static enum gz_err seal_suit(const struct litigation *l, const struct matter *m,
     TRY(open_suit(l, s, &suit));
     suit_set_summary(row, suit);
     json_object_set(row, "overdue_since", json_object_get(suit, "overdue_since"));
+    TRY(amended_claim_set(l, s, row));
     TRY(set_facts(l, m, row));
     TRY(set_judged(l, s, suit, row));
     TRY(set_changed(l, s, row));

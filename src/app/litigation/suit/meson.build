@@ -1,4 +1,5 @@
 app_sources += files(
+  'amended_claim.c',
   'change_settings.c',
   'check_entered.c',
   'cited_records.c',
