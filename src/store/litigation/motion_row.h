@@ -4,6 +4,9 @@
 #include "litigation/motion_state.h"
 #include "store/litigation/filing.h"
 
+/* What loan_text.h calls a sealed part: "text" or "story", and the motion's reference. */
+#define MOTION_PART_ABOUT "motion %s %s"
+
 struct motion_row {
     int64_t           id, suit_id;
     char              reference[FILING_REFERENCE_MAX + 1];

@@ -69,7 +69,7 @@ test('a judgment waits for its operative part, which stands beside what was aske
 })
 
 test('what the court transfers counts once, and the last yuan ends all reminders', async () => {
-  await enter('effective', 8)
+  await enter('effective', 8, { until: day(5) })
   await duty('enforceable')
   await show()
   const [enforcing, money] = [stage('申请执行'), stage('收回的钱')]

@@ -1,5 +1,6 @@
 #include "app/litigation/judged/asked_claim.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "app/litigation/suit/filed_line.h"
@@ -8,11 +9,13 @@
 #include "app/litigation/suit/suit_progress.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/loan/loan_claim.h"
+#include "app/record/loan_text.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_path.h"
 #include "host/json_ref.h"
 #include "litigation/daily_interest.h"
+#include "store/litigation/motion_row.h"
 
 /* As a suit's result calls each, and as the elements of a filing do. */
 static const char *const asked_sums[][2] = {{"principal", "principal"},
@@ -133,13 +136,47 @@ static json_t *liable_as_asked(const json_t *life, const char *reference, const 
 
 struct asking {
     const struct litigation *l;
+    const struct suit       *suit;
     json_t                  *asked;
 };
+
+/* False: the line has no sums. */
+static bool ask_as_line(const json_t *line, json_t *asked)
+{
+    const json_t *elements = json_object_get(line, "elements");
+    int64_t       total = 0;
+    if (json_object_get(elements, "principal") == NULL) return false;
+    for (size_t i = 0; i < COUNT_OF(asked_sums); i++) {
+        set_asked_sum(asked, asked_sums[i][0], elements, asked_sums[i][1]);
+        total += judgment_fen(elements, asked_sums[i][1]);
+    }
+    json_object_set_new(asked, "total", json_money(money_of_fen(total)));
+    json_object_set(asked, "counted_until", json_object_get(elements, "interest_until"));
+    json_object_del(asked, "is_unsure");
+    return true;
+}
+
+/* A motion's text has its line however it went: a site's form and the counter take papers alone.
+ * GZ_MISSING: the amendment was no motion, but a ready paper. */
+static enum gz_err open_motion_line(const struct asking *x, const char *reference, json_t **line)
+{
+    DEFER(motion_row_fini) struct motion_row row = {0};
+    DEFER(wiped_buf_fini) struct buf         text = {0};
+    char about[sizeof MOTION_PART_ABOUT + FILING_REFERENCE_MAX + sizeof "text"];
+    TRY(motion_row_get(x->l->db, bytes_str(reference), &row));
+    (void)snprintf(about, sizeof about, MOTION_PART_ABOUT, "text", row.reference);
+    TRY(loan_text_open(x->l->bank, x->l->db, x->suit->matter_id, bytes_str(about),
+                       buf_bytes(&row.sealed), &text));
+    DEFER(json_unref) json_t *motion = load_text(&text);
+    *line = json_incref(json_object_get(motion, "line"));
+    return GZ_OK;
+}
 
 static enum gz_err ask_as_filed(void *ctx, const struct filing *f)
 {
     const struct asking             *x = ctx;
     DEFER(wiped_buf_fini) struct buf text = {0};
+    DEFER(json_unref) json_t        *line = NULL;
     const bool                       is_amendment = strcmp(f->kind, "amendment") == 0;
     if (!is_amendment && strcmp(f->kind, "first_instance") != 0 &&
         strcmp(f->kind, "supplement") != 0)
@@ -148,21 +185,30 @@ static enum gz_err ask_as_filed(void *ctx, const struct filing *f)
     if (status == NULL || json_member_is(status, "state", "refused") ||
         json_member_is(status, "state", "returned"))
         return GZ_OK;
+    const enum gz_err e = is_amendment ? open_motion_line(x, f->reference, &line) : GZ_MISSING;
+    if (e == GZ_OK) (void)ask_as_line(line, x->asked);
+    if (e != GZ_MISSING) return e;
     TRY(filing_open_line(x->l->bank, x->l->db, f, &text));
-    DEFER(json_unref) json_t *line = load_text(&text);
-    const json_t             *elements = json_object_get(line, "elements");
-    if (json_object_get(elements, "principal") == NULL) {
-        if (is_amendment) json_object_set_new(x->asked, "is_unsure", json_true());
-        return GZ_OK;
+    line = load_text(&text);
+    if (!ask_as_line(line, x->asked) && is_amendment)
+        json_object_set_new(x->asked, "is_unsure", json_true());
+    return GZ_OK;
+}
+
+/* These have no filing. One that counts to an earlier day has been overtaken. */
+static enum gz_err ask_as_at_counter(const struct asking *x)
+{
+    DEFER(buf_fini) struct buf list = {0};
+    const struct motion_head  *heads;
+    TRY(motion_heads_of_suit(x->l->db, x->suit->id, &list));
+    for (size_t i = 0; i < motion_heads_in(&list, &heads); i++) {
+        DEFER(json_unref) json_t *line = NULL;
+        if (heads[i].state != MOTION_COUNTER || strcmp(heads[i].kind, "amendment") != 0) continue;
+        TRY(open_motion_line(x, heads[i].reference, &line));
+        if (judgment_day(json_object_get(line, "elements"), "interest_until") >=
+            judgment_day(x->asked, "counted_until"))
+            (void)ask_as_line(line, x->asked);
     }
-    int64_t total = 0;
-    for (size_t i = 0; i < COUNT_OF(asked_sums); i++) {
-        set_asked_sum(x->asked, asked_sums[i][0], elements, asked_sums[i][1]);
-        total += judgment_fen(elements, asked_sums[i][1]);
-    }
-    json_object_set_new(x->asked, "total", json_money(money_of_fen(total)));
-    json_object_set(x->asked, "counted_until", json_object_get(elements, "interest_until"));
-    json_object_del(x->asked, "is_unsure");
     return GZ_OK;
 }
 
@@ -187,7 +233,9 @@ enum gz_err asked_claim_read(const struct litigation *l, const struct suit *s, c
     ask_sums(suit, asked);
     ask_court_facts(life, s->reference, asked);
     TRY(ask_things(suit, asked));
-    TRY(filing_of_suit(l->db, s->id, ask_as_filed, &(struct asking){l, asked}));
+    struct asking x = {l, s, asked};
+    TRY(filing_of_suit(l->db, s->id, ask_as_filed, &x));
+    TRY(ask_as_at_counter(&x));
     *out = json_incref(asked);
     return GZ_OK;
 }

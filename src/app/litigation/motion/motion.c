@@ -39,7 +39,7 @@ static struct motion_part motion_part_of(const struct litigation *l, const struc
                                          const struct motion *m, const char *name)
 {
     struct motion_part p = {.l = l, .matter_id = s->matter_id};
-    (void)snprintf(p.about, sizeof p.about, "motion %s %s", name, m->row.reference);
+    (void)snprintf(p.about, sizeof p.about, MOTION_PART_ABOUT, name, m->row.reference);
     return p;
 }
 

@@ -10,7 +10,9 @@
 #include "app/litigation/suit/last_days.h"
 #include "app/litigation/suit/loan_life.h"
 #include "app/litigation/suit/suit_changes.h"
+#include "app/record/loan_text.h"
 #include "host/json_path.h"
+#include "store/litigation/motion_row.h"
 
 #define SUIT                                                                                       \
     "{'notes':[{'no':'JJ-1'}],'claim':{'cutoff':'2025-03-01'},'result':{'principal':'100000.00',"  \
@@ -162,6 +164,46 @@ static void no_sum_is_judged_before_somebody_enters_it(void **state)
     assert_debt(&d, "orders/0", "林晓岚偿还借款本金100,000.00元。");
     assert_debt(&d, "orders/4", "周建对上述债务承担连带清偿责任。");
     assert_string_equal(suit_fact(&d, "enforce_from"), "2025-06-14");
+}
+
+static void add_amendment(const struct judged_desk *d, const char *reference,
+                          enum motion_state state, const char *quoted)
+{
+    const struct litigation    l = litigation_of(d);
+    DEFER(buf_fini) struct buf text = {0};
+    DEFER(motion_row_fini)
+    struct motion_row row = {.suit_id = d->sued.suit.id,
+                             .kind = "amendment",
+                             .state = state,
+                             .version = 1,
+                             .drafted_by = d->sued.suit.drafted_by};
+    char              about[128];
+    (void)snprintf(row.reference, sizeof row.reference, "%s", reference);
+    (void)snprintf(about, sizeof about, MOTION_PART_ABOUT, "text", reference);
+    set_quoted(&text, quoted);
+    assert_ok(loan_text_seal(l.bank, l.db, d->sued.suit.matter_id, bytes_str(about),
+                             buf_bytes(&text), &row.sealed));
+    assert_ok(buf_add(&row.story, buf_bytes(&row.sealed)));
+    assert_ok(db_begin(l.db));
+    assert_ok(motion_row_put(l.db, &row));
+    assert_ok(db_commit(l.db));
+}
+
+#define AMENDED(principal, day)                                                                    \
+    "{'line':{'elements':{'principal':'" principal "','interest_until':'2025-" day "'}}}"
+
+static void an_amendment_counts_however_it_went_to_the_court(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    add_amendment(&d, "A1", MOTION_COUNTER, AMENDED("90000.00", "03-31"));
+    add_amendment(&d, "A2", MOTION_DROPPED, AMENDED("1.00", "04-01"));
+    assert_debt(&d, "asked/total", "90000.00");
+    add_amendment(&d, "A3", MOTION_SENDING, AMENDED("80000.00", "04-10"));
+    add_filing(&d.sued, "A3", "{'application':{}}", STATUS("received", "04-11", ""));
+    add_amendment(&d, "A4", MOTION_SENDING, "{'line':{'participants':[]}}");
+    add_filing(&d.sued, "A4", "{}", STATUS("received", "04-12", ""));
+    assert_debt(&d, "asked/total", "80000.00");
+    assert_debt(&d, "asked/is_unsure", "");
 }
 
 static void what_was_asked_is_what_the_court_last_had(void **state)
@@ -340,6 +382,7 @@ int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         INSTALLED_TEST(no_sum_is_judged_before_somebody_enters_it),
+        INSTALLED_TEST(an_amendment_counts_however_it_went_to_the_court),
         INSTALLED_TEST(what_was_asked_is_what_the_court_last_had),
         INSTALLED_TEST(a_wrong_part_is_refused_and_an_entered_one_corrected),
         INSTALLED_TEST(a_second_instance_takes_the_place_of_the_first),
