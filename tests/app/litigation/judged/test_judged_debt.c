@@ -1,77 +1,12 @@
-/* From a docket, what staff enter and the loan's repayments to what is owed under a judgment. The
- * suit claims 107,980.00 as of 28 February 2025; from then on a day adds 15.141 of interest. */
+/* From a docket, what staff enter and the loan's repayments to what is owed under a judgment. */
 #include "app/litigation/judged/judged_debt.h"
 
-#include <unistd.h>
-
-#include "app/litigation/judged/enter_judged.h"
-#include "app/litigation/sued_fixture.h"
-#include "app/litigation/suit/judgment.h"
+#include "app/litigation/judged_fixture.h"
 #include "app/litigation/suit/last_days.h"
-#include "app/litigation/suit/loan_life.h"
 #include "app/litigation/suit/suit_changes.h"
 #include "app/record/loan_text.h"
 #include "host/json_path.h"
 #include "store/litigation/motion_row.h"
-
-#define SUIT                                                                                       \
-    "{'notes':[{'no':'JJ-1'}],'claim':{'cutoff':'2025-03-01'},'result':{'principal':'100000.00',"  \
-    "'interest':'940.00','penalty':'4000.00','compound':'40.00','costs':'3000.00',"                \
-    "'total':'107980.00','notes':[{'principal':'100000.00','interest':'940.00',"                   \
-    "'penalty_rate':'5.4','compound_rate':'5.4'}]}}"
-#define ACCEPTED ENTRY("accepted", "03-05", "")
-#define JUDGED   ACCEPTED "," ENTRY("decision", "05-06", ",'result':'judgment','days':10")
-#define IN_FORCE JUDGED "," ENTRY("effective", "06-03", "")
-#define DOCKET(entries)                                                                            \
-    "{'state':'accepted','fee':{'amount':'2460.00'},'received_at':" AT(                            \
-        "03-03") ",'docket':[" entries "]}"
-
-struct judged_desk {
-    struct sued    sued;
-    struct account officer;
-    const char    *today;
-    char           record[ENTRY_ID_SIZE + 1], why[1024]; /* of the last step */
-    json_t        *settings, *life, *debt;               /* debt NULL: it is not decided */
-};
-typedef enum gz_err (*judged_step)(struct judged_entering *x);
-
-static void judged_desk_fini(struct judged_desk *d)
-{
-    sued_fini(&d->sued);
-    json_decref(d->settings);
-    json_decref(d->life);
-    json_decref(d->debt);
-}
-
-static struct litigation litigation_of(const struct judged_desk *d)
-{
-    return (struct litigation){
-        .bank = &d->sued.loan.b->f.bank, .db = d->sued.loan.b->f.db, .settings = d->settings};
-}
-
-static void read_debt(struct judged_desk *d)
-{
-    const struct litigation l = litigation_of(d);
-    json_decref(d->life);
-    json_decref(d->debt);
-    d->debt = NULL;
-    assert_ok(loan_life_read(&l, d->sued.suit.matter_id, day_of_text(d->today), &d->life));
-    const enum gz_err e =
-        judged_debt_read(&l, &d->sued.suit, d->life, day_of_text(d->today), &d->debt);
-    assert_true(e == GZ_OK || e == GZ_MISSING);
-}
-
-static struct judged_desk open_desk(void **state, const char *today, const char *docket)
-{
-    struct judged_desk d = {.sued = draft_suit_saying(state, SUIT),
-                            .officer = {.name = "yu", .branch = "一支行", .role = ROLE_OFFICER},
-                            .today = today,
-                            .settings = json_object()};
-    add_filing(&d.sued, "S", "{'subject':['JJ-1']," BOTH "}", docket);
-    for (int i = 0; i < 6000 && !witness_clock_is_trusted(d.sued.loan.b->f.clock); i++)
-        (void)usleep(10000);
-    return d;
-}
 
 /* "": there is no such member. Truths are "true" and "false". */
 static void assert_debt(struct judged_desk *d, const char *path, const char *text)
@@ -98,40 +33,6 @@ static bool has_row(struct judged_desk *d, const char *code)
     for (size_t i = 0; i < json_array_size(rows); i++)
         if (json_member_is(json_array_get(rows, i), "code", code)) return true;
     return false;
-}
-
-/* As a page sends it: what stands in the form of a part, but for what is typed. */
-static enum gz_err try_step(struct judged_desk *d, judged_step step, const char *typed)
-{
-    DEFER(buf_fini) struct buf why = {0};
-    DEFER(json_unref) json_t  *said = json_of_quoted(typed);
-    const struct permit        permit = account_permit(&d->officer, ACT_SUIT_ENTER);
-    const json_t              *field;
-    size_t                     i;
-    read_debt(d);
-    struct judged_entering x = {
-        .by = {&d->sued.loan.b->f.bank, d->sued.loan.b->f.db, &d->officer, &permit, clock_now()},
-        .suit = {"S", d->life, d->debt, day_of_text(d->today)},
-        .loan_id = d->sued.suit.matter_id,
-        .said = said,
-        .why = &why};
-    DEFER(json_unref) json_t *form = judged_form_of_part(&x.suit, JUDGMENT_PAPER);
-    json_array_foreach(form, i, field)
-        if (json_object_get(said, json_member_str(field, "key")) == NULL)
-            json_object_set(said, json_member_str(field, "key"), json_object_get(field, "known"));
-    for (const char *const *m = (const char *[]){"replaces", "record", NULL}; *m != NULL; m++)
-        if (json_is_true(json_object_get(said, *m)))
-            json_object_set_new(said, *m, json_string(d->record));
-    const enum gz_err e = step(&x);
-    (void)snprintf(d->why, sizeof d->why, "%.*s", (int)why.n,
-                   why.n == 0 ? "" : (const char *)why.p);
-    if (e == GZ_OK) memcpy(d->record, x.record, sizeof d->record);
-    return e;
-}
-
-static void take_step(struct judged_desk *d, judged_step step, const char *typed)
-{
-    if (try_step(d, step, typed) != GZ_OK) fail_msg("%s: %s", typed, d->why);
 }
 
 static void assert_refused(struct judged_desk *d, judged_step step, const char *typed,
@@ -275,10 +176,6 @@ static void a_second_instance_takes_the_place_of_the_first(void **state)
     take_step(&d, enter_judgment, "{'costs':'1000'}");
     assert_debt(&d, "given/total", "105980.00");
 }
-
-#define PLAN(lines)                                                                                \
-    "{'runs':'不再计息','fee':'0','delay':'照计',"                                           \
-    "'on_default':'只能执行到期的各期','instalments':'" lines "'}"
 
 static void a_settlement_falls_due_by_instalments(void **state)
 {
