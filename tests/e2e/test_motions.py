@@ -8,7 +8,7 @@ import urllib.request
 from datetime import datetime, timedelta, timezone
 
 import motions
-from consortium import Checks, Consortium
+from consortium import ROOT, Checks, Consortium
 from motions import Staff, act, path_of
 from served_people import Pages, until
 from test_case_numbers import PASSWORD, Courts, approved, file_all
@@ -25,8 +25,6 @@ class World:
     def __init__(self, chain, check):
         self.chain, self.check = chain, check
         self.courts, self.desk = Courts(chain), Desk(chain)
-        with open(self.desk.config, "a", encoding="utf-8") as config:
-            config.write("recognition: nowhere\n")
         self.courts.start("cases")
         self.courts.start("court")
         self.desk.branch = "云汀分行"
@@ -89,9 +87,20 @@ def text_of(pdf):
     return "".join(said.stdout.decode().split())
 
 
-def scan_of(pdf):
-    return subprocess.run(["pdftoppm", "-r", "100", "-jpeg", "-singlefile", "-"], input=pdf,
-                          capture_output=True, check=True).stdout
+def scan_of(w, pdf, sheet):
+    """sheet: as tests/web/desk_seal.py takes it."""
+    printed, scan = w.chain.folder / "printed.pdf", w.chain.folder / "scan.jpg"
+    printed.write_bytes(pdf)
+    subprocess.run([ROOT / "tests/web/desk_seal.py", printed, scan, sheet], check=True)
+    return scan.read_bytes()
+
+
+def upload(w, motion, scan):
+    """Its paper, once the scan is read."""
+    act(w.yu, motion, "scan", file=scan, again=True)
+    until(lambda: all(p["is_done"] for p in w.yu.must(f"suits/{motion['suit']}/motions")["piles"]),
+          600)
+    return w.yu.must(path_of(motion))["papers"][0]
 
 
 def check_review(w):
@@ -129,11 +138,15 @@ def check_stamped(w, motion):
           and until(lambda: w.duties(w.yu, suit)) == {"申请还没有交到法院"}, motion)
     w.refuses("and does not go without", w.yu, motion, 409, "还没有盖章", act="file")
     printed = w.yu.must(f"{path_of(motion)}/papers/1")
-    act(w.yu, motion, "scan", file=scan_of(printed))
-    doubt = motions.wait(w.yu, motion, lambda m: "doubt" in m["papers"][0])["papers"][0]["doubt"]
-    until(lambda: all(p["is_done"] for p in w.yu.must(f"suits/{suit}/motions")["piles"]))
-    w.refuses("a scan that nobody has read is no seal", w.yu, motion, 409, "还没有盖章", act="file")
-    act(w.yu, motion, "vouch", **doubt["acts"][0]["with"])
+    paper = upload(w, motion, scan_of(w, printed, "1!"))
+    check("a scan with a figure added is in doubt", "不一样" in paper["doubt"]["says"], paper)
+    w.refuses("and is no seal", w.yu, motion, 409, "还没有盖章", act="file")
+    paper = upload(w, motion, scan_of(w, printed, "1"))
+    check("a true one is", paper["state"] == "sealed" and "程序对过" in paper["how"], paper)
+    doubt = upload(w, motion, scan_of(w, printed, "1-"))["doubt"]
+    paper = act(w.yu, motion, "vouch", **doubt["acts"][0]["with"])["papers"][0]
+    check("for a seal that is not seen a person vouches",
+          "没有看到章" in doubt["says"] and "本人看过" in paper["how"], (doubt, paper))
     sealed = w.yu.must(f"{path_of(motion)}/papers/1")
     motion = motions.wait(w.yu, act(w.yu, motion, "file"), lambda m: m["state"] == "received")
     at_court = w.courts.clerk(w.statuses[suit]["court"], "show", motion["reference"])[1]
@@ -145,7 +158,7 @@ def check_stamped(w, motion):
     w.refuses("what a court has is not dropped", w.yu, motion, 409, "法院已收", act="drop",
               reason="不要了")
     w.judge("refuse", motion["reference"])
-    motions.wait(w.yu, motion, lambda m: m["state"] == "refused" and m["court_papers"])
+    motions.wait(w.yu, motion, lambda m: m["state"] == "refused" and len(m["court_papers"]) > 1)
     check("a refusal is told, and the suit goes on",
           w.yu.must(f"suits/{suit}")["filed"] == before
           and until(lambda: w.duties(w.yu, suit) == {"没有准许本行的申请"}), w.duties(w.yu, suit))
@@ -170,7 +183,7 @@ def check_amendment(w):
 
 def check_counter(w):
     suit, check = w.suits[2], w.check
-    receipt = scan_of(w.ruling.read_bytes())
+    receipt = scan_of(w, w.ruling.read_bytes(), "1")
     w.yu.must(f"suits/{suit}/days", {"act": "enter", "event": "filed", "on": today()},
               proof=receipt)
     motion = motions.draft(w.yu, suit, "withdrawal", reason="settled")

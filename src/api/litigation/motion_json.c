@@ -209,7 +209,8 @@ static enum gz_err add_trouble(void *list, const struct filing_todo *t)
 
 static enum gz_err add_court_paper(void *list, const struct court_paper *p)
 {
-    return json_array_append_new(list, json_string(p->name)) == 0 ? GZ_OK : GZ_MEMORY;
+    const char *name = strcmp(p->slot, "receipt_certificate") == 0 ? "回执的存证证书" : p->name;
+    return json_array_append_new(list, json_string(name)) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 static enum gz_err set_outcome(const struct motion_view *v, json_t *to)

@@ -60,7 +60,9 @@ static json_t *task_link(const struct day_task *t)
         {DAY_UNTAKEN, "/filings?stage=unsent"}, {DAY_UNKNOWN, "/filings?stage=unknown"},
         {DAY_HAND_IN, "/filings?stage=ready"},  {DAY_REVISE, "/suits?view=suit"},
         {DAY_COMPLETE, "/suits?view=suit"},     {DAY_REDRAFT, "/suits?view=suit"}};
-    if (t->kind == DAY_APPROVE) return json_string("/review");
+    if (t->kind == DAY_APPROVE || t->kind == DAY_MOTION_REVIEW) return json_string("/review");
+    if (t->kind == DAY_MOTION)
+        return json_sprintf("/suits/%.*s?view=course", (int)t->first.n, (const char *)t->first.p);
     if (t->kind == DAY_ROBOT_ASKS) return json_string("/robots?answer=1");
     if (t->kind == DAY_ROBOT_STOPPED) return json_string("/robots?state=stopped");
     if (t->kind == DAY_SCANS) return json_string("/robots/recognitions");
@@ -108,7 +110,8 @@ static json_t *counts_json(const struct day_list *l)
     bool       is_hot = false;
     for (size_t i = 0; i < l->n; i++) {
         const struct day_task *t = &l->tasks[i];
-        if (t->kind == DAY_APPROVE) reviews += (json_int_t)t->n;
+        if (t->kind == DAY_APPROVE || t->kind == DAY_MOTION_REVIEW) reviews += (json_int_t)t->n;
+        if (t->kind == DAY_MOTION_REVIEW || t->kind == DAY_MOTION) continue; /* not on the board */
         if (t->kind == DAY_ROBOT_ASKS || t->kind == DAY_ROBOT_STOPPED || t->kind == DAY_SCANS ||
             t->kind == DAY_SET_BACK || t->kind == DAY_FOUND || t->kind == DAY_APPROVE)
             continue; /* has a count or a page of its own */

@@ -76,6 +76,7 @@ static enum gz_err add_suit_task(struct duty_list *l, const struct kept_suit *s,
     d.is_mine = (w->his_tasks >> kind & 1) != 0 ||
                 (!d.is_shared && (d.owner == 0 || d.owner == l->who->id));
     if (kind == DAY_APPROVE && !d.is_mine) d.way = duty_way_named(WAY_AWAIT_REVIEW);
+    if (kind == DAY_MOTION_REVIEW && !d.is_mine) d.way = duty_way_named(WAY_MOTION_IN_REVIEW);
     if (kind == DAY_CHANGED) d.way = duty_way_of_change(w);
     TRY(keep_text(l, json_string_value(s->borrower), &d.text.who));
     TRY(keep_text(l, s->reference, &d.text.suit));

@@ -50,7 +50,7 @@ const fromCourt = computed(() => {
     </header>
     <p>{{ motion.says }}</p>
     <p v-if="motion.note" :class="motion.state === 'dropped' ? 'soft' : 'urgent'" class="lines">
-      {{ motion.note }}
+      {{ motion.state === 'returned' ? `${motion.story[0]?.by}要求：` : '' }}{{ motion.note }}
     </p>
     <p v-for="defect in motion.defects" :key="defect" class="urgent">{{ defect }}</p>
     <p v-if="motion.fee" class="soon">法院还没有收到这一项的费用 {{ yuan(motion.fee) }} 元。</p>

@@ -11,7 +11,6 @@ import { sendAct } from '../parts/send'
 import type { Act, Values } from '../parts/types'
 import Piles from '../seals/Piles.vue'
 import MotionCard from './MotionCard.vue'
-import RightsAfter from './RightsAfter.vue'
 import { FOLLOW_S } from './motions'
 
 /** What the bank asks of the court that has this suit, and the forms for more. `?motion=KIND` in the
@@ -45,11 +44,10 @@ const forms = ref<InstanceType<typeof Acts>>()
 const acts = computed(() => offers.value.flatMap((offer) => offer.act ?? []))
 const kind = ref('')
 const wanted = computed(() => offers.value.find((offer) => offer.kind === kind.value))
-const hasSeenRights = ref(false)
+/** Each link begins with closed forms. */
+const links = ref(0)
 
 const draft = async (act: Act, values: Values) => {
-  if (act.key === 'withdrawal' && !hasSeenRights.value)
-    throw new Error('请先看撤诉以后的期限：还没有取到的，请刷新页面。')
   const { says } = await sendAct(`/api/suits/${props.reference}/motions`, act, values)
   await reload()
   return says
@@ -59,11 +57,10 @@ const openWanted = async () => {
   const { motion, ...query } = route.query
   if (!data.value || typeof motion !== 'string') return
   await router.replace({ query: { ...query, view: 'course' } })
+  kind.value = motion
+  links.value++
   await nextTick()
-  if (kind.value !== motion) {
-    kind.value = motion
-    if (wanted.value?.act) await forms.value?.start(wanted.value.act)
-  }
+  if (wanted.value?.act) await forms.value?.start(wanted.value.act)
   panel.value?.scrollIntoView({ block: 'nearest' })
 }
 watch([data, () => route.query.motion], openWanted)
@@ -71,7 +68,7 @@ watch([data, () => route.query.motion], openWanted)
 
 <template>
   <section
-    v-if="error || motions.length || acts.length || wanted"
+    v-if="error || motions.length || acts.length || wanted?.why"
     ref="panel"
     class="panel"
     aria-label="向法院申请"
@@ -84,12 +81,7 @@ watch([data, () => route.query.motion], openWanted)
       <p v-if="wanted?.why" class="urgent" role="alert">
         现在写不了{{ wanted.title }}。{{ wanted.why }}
       </p>
-      <RightsAfter
-        v-if="kind === 'withdrawal' && wanted?.act"
-        :reference="reference"
-        @shown="hasSeenRights = true"
-      />
-      <Acts ref="forms" small :acts="acts" :run="draft" @opened="(key) => (kind = key)" />
+      <Acts ref="forms" :key="links" small :acts="acts" :run="draft" />
     </div>
     <Piles v-if="data?.piles.length" class="piles" :piles="data.piles" />
     <MotionCard v-for="motion in motions" :key="motion.reference" :motion="motion" @done="reload" />

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, nextTick, reactive, ref, useId, watch } from 'vue'
+import { computed, nextTick, reactive, ref, useId } from 'vue'
 import Mark from '../../common/Mark.vue'
 import FieldRow from './Field.vue'
 import type { Act, Files, Values } from './types'
@@ -16,15 +16,13 @@ const props = defineProps<{
    * stays. */
   run?: (act: Act, values: Values, files: Files) => Promise<string | void>
 }>()
-/** `opened`: the key of the act whose form is open; empty once it is closed. */
-const emit = defineEmits<{ done: [act: Act, values: Values]; opened: [key: string] }>()
+const emit = defineEmits<{ done: [act: Act, values: Values] }>()
 
 const id = useId()
 /** By its key: acts come anew with each look at the server, and the form stays open. So who shows
  * one thing after another gives this component the `:key` of the thing. */
 const chosen = ref('')
 const open = computed(() => props.acts.find((act) => act.key === chosen.value))
-watch(chosen, (key) => emit('opened', key))
 const values = reactive<Values>({})
 let files: Files = {}
 const said = ref('')
