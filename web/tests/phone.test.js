@@ -136,37 +136,174 @@ test('nobody is comforted while not all is known, and an error says what to do',
   await page.context().close()
 })
 
+const JUDGED = {
+  is_decided: true,
+  has_decision: true,
+  judgment: '支持原告全部诉讼请求',
+  owed: null,
+}
+const judgedAs = (part, more = {}) => ({
+  ...JUDGED,
+  judged: {
+    part,
+    limit: null,
+    total: '9000.00',
+    asked: '9500.00',
+    fee: '25.00',
+    pay_by: null,
+    ...more,
+  },
+  owed: part === 'none' ? null : { today: '9100.00', tomorrow: '9103.50', delay: '0.00' },
+})
+const PAID_UP = { today: '0.00', tomorrow: '0.00', delay: '0.00' }
+const HEARING = {
+  at: '2031-01-20T14:30:00.000+08:00',
+  room: '第三法庭',
+  judge: '钟衡',
+  before: null,
+}
+const MOVED = { ...HEARING, before: { at: '2031-01-13T09:00:00.000+08:00', room: '第三法庭' } }
+const PARTS = { principal: '8000.00', interest: '0.00', penalty: '500.00', compound: '0.00' }
+const AMENDED = {
+  on: '2026-03-05',
+  before: '9500.00',
+  after: '8500.00',
+  is_granted: true,
+  parts: { ...PARTS, costs: '0.00', until: '2026-03-04' },
+}
+const FROZEN = { kind: 'deposit', on: '2026-03-09', until: '2099-03-08', released_on: null }
+const PAYMENTS = [{ on: '2026-03-03', amount: '1000.00', is_remitted: false }]
+const due = (code, last) => ({ last_days: [{ code, last, is_provisional: true }] })
+/** Name, stage, what else holds of him, and what he has to read. */
+const STAGES = [
+  ['waiting', 'waiting', {}, /要求还 9,500.00 元。书面答复的期限过了/],
+  ['amended', 'waiting', { amendments: [AMENDED] }, /原来要求还 9,500.00 元，现在改成 8,500.00 元/],
+  ['amending', 'waiting', { amendments: [{ ...AMENDED, is_granted: false }] }, /还没有准许/],
+  ['paid', 'waiting', { owed: PAID_UP, is_withdrawal_asked: true }, /已经付清[^]*答复和开庭照旧/],
+  ['again', 'served', { earlier: { served_on: '2026-01-05', stage: 'withdrawn' } }, /新起诉的一件/],
+  ['hearing', 'hearing', { hearing: HEARING }, /请到庭\s+(2031年)?1月20日 14:30[^]*第三法庭/],
+  [
+    'moved',
+    'hearing',
+    { hearing: MOVED, preserved: [FROZEN] },
+    /开庭改到[^]*1月13日 09:00 不算[^]*冻结了您的存款/,
+  ],
+  ['unserved', 'judged', { is_decided: true, owed: null }, /送给您以后[^]*15 天以内上诉/],
+  [
+    'unentered',
+    'may_appeal',
+    { ...JUDGED, ...due('appeal', '2031-03-24') },
+    /以判决书为准[^]*以前上诉\s+(2031年)?3月24日/,
+  ],
+  ['judged', 'may_appeal', judgedAs('debtor'), /判还 9,000.00 元（银行要的是 9,500.00 元）/],
+  ['joint', 'past_appeal', judgedAs('joint', { limit: '5000.00' }), /连带[^]*最多承担 5,000.00 元/],
+  ['general', 'past_appeal', judgedAs('general'), /还不够的，才由您还/],
+  ['appealed', 'appealed', { ...JUDGED, appealed_by: ['bank'] }, /银行上诉了，判决还没有生效/],
+  ['second', 'hearing', { ...JUDGED, hearing: HEARING }, /又一次审理/],
+  [
+    'freed-appealed',
+    'appealed',
+    { ...judgedAs('none'), appealed_by: ['bank'] },
+    /法院判您不用还\s+银行上诉了[^]*可能改判/,
+  ],
+  ['freed', 'enforced', judgedAs('none'), /法院判您不用还/],
+  [
+    'in-force',
+    'in_force',
+    { ...judgedAs('debtor'), ...due('perform', '2031-04-07') },
+    /过了期限不还[^]*以前还\s+(2031年)?4月7日/,
+  ],
+  [
+    'late',
+    'in_force',
+    judgedAs('debtor', { pay_by: '2020-04-07' }),
+    /4月7日已经过了[^]*万分之一点七五/,
+  ],
+  ['enforced', 'enforced', judgedAs('debtor'), /法院正在强制执行[^]*今天还清要 9,100.00 元/],
+  [
+    'paused',
+    'enforcement_ended',
+    { ...judgedAs('debtor'), result: 'none' },
+    /不是还清了[^]*9,100.00/,
+  ],
+  ['withdrawn', 'withdrawn', { since: '2031-03-02' }, /银行撤诉了\s+法院 3月2日准许/],
+  [
+    'mediated',
+    'mediated',
+    judgedAs('debtor', { pay_by: '2031-03-31' }),
+    /说好还 9,000.00 元[^]*下一笔/,
+  ],
+]
+const standingOf = (suit, stage, more) => ({
+  ...suit.standing,
+  may_answer: false,
+  last_days: [],
+  hearing: null,
+  is_decided: false,
+  has_decision: false,
+  judgment: null,
+  total: '9500.00',
+  owed: { today: '9600.00', tomorrow: '9603.50', delay: '0.00' },
+  stage,
+  ...more,
+})
+
 test('the first screen follows the stage', async () => {
   const page = await openPhone(sued)
   await openSuit(page)
-  const judgment = '支持原告全部诉讼请求'
-  const hearing = { at: '2031-01-20T14:30:00.000+08:00', room: '第三法庭', judge: '钟衡' }
-  const due = (code, last) => ({ last_days: [{ code, last, is_provisional: true }] })
-  for (const [standing, wanted] of [
-    [{ stage: 'waiting' }, /答复的期限过了/],
-    [{ stage: 'hearing', hearing }, /请到庭\s+(2031年)?1月20日 14:30[^]*第三法庭/],
-    [{ stage: 'judged', judgment: '驳回对保证人的请求' }, /请看判决书[^]*15 天以内上诉/],
-    [
-      { stage: 'may_appeal', judgment, ...due('appeal', '2031-03-24') },
-      /以前上诉\s+(2031年)?3月24日/,
-    ],
-    [{ stage: 'appealed' }, /还没有生效/],
-    [{ stage: 'in_force', judgment, ...due('perform', '2031-04-07') }, /以前还\s+(2031年)?4月7日/],
-    [{ stage: 'enforced' }, /法院正在强制执行/],
-    [{ stage: 'enforcement_ended', result: 'none' }, /欠的钱还要还/],
-    [{ stage: 'withdrawn', since: '2031-03-02' }, /银行撤诉了\s+法院 3月2日准许/],
-    [{ stage: 'mediated' }, /调解书/],
-  ]) {
-    const words = await homeWith(page, ({ suits: [suit] }) => ({
-      suits: [
-        { ...suit, standing: { ...suit.standing, may_answer: false, last_days: [], ...standing } },
-      ],
+  for (const [name, stage, more, wanted] of STAGES) {
+    await homeWith(page, ({ suits: [suit] }) => ({
+      suits: [{ ...suit, standing: standingOf(suit, stage, more) }],
     }))
+    const words = await page.innerText('#first')
     assert.match(words, wanted)
-    // never says 「法院判您不用还」: the court's status does not say whom a judgment frees
-    assert.doesNotMatch(words, /您不用还|已经办完|以前答复法院/)
-    await checkPage(page, `phone-stage-${standing.stage}`)
+    assert.doesNotMatch(words, /已经办完|以前答复法院/)
+    // never says 「法院判您不用还」: the judgment that he has does not free him
+    assert.equal(/您不用还/.test(words), name.startsWith('freed'), name)
+    // never says 「已经付清」: something is owed, also after 终结本次执行, or nobody has counted it
+    assert.equal(/已经付清/.test(words), name === 'paid', name)
+    if (name.startsWith('freed')) assert.doesNotMatch(words, /\d 元|强制执行/)
+    if (more.is_decided && !more.judged) assert.doesNotMatch(words, /\d 元/, name)
+    if (['moved', 'joint', 'mediated'].includes(name)) await checkPage(page, `phone-stage-${name}`)
   }
+  await page.context().close()
+})
+
+test('the suit’s page has payments and amendments, and no claim beside a judgment', async () => {
+  const page = await openPhone(sued)
+  await openSuit(page)
+  await page.click('text=看看怎么回事')
+  await page.waitForSelector('text=这笔钱怎么算的')
+  const path = `/phone/api${new URL(page.url()).pathname.slice('/phone'.length)}`
+  const suit = JSON.parse((await ask(page, path)).text)
+  const suitWith = async (name, stage, more) => {
+    await page.unroute(`**${path}`)
+    const json = { ...suit, standing: standingOf(suit, stage, more) }
+    await page.route(`**${path}`, (route) => route.fulfill({ json }))
+    await page.reload()
+    await page.waitForSelector('.head')
+    await checkPage(page, `phone-suit-${name}`)
+    assert.equal(await sheetsOf(page), 1, name)
+    return page.innerText('main')
+  }
+  const open = { hearing: MOVED, amendments: [AMENDED], payments: PAYMENTS, preserved: [FROZEN] }
+  assert.match(
+    await suitWith('amended', 'hearing', open),
+    /3月3日收到\s+1,000.00\s+今天还清要\s+9,600.00\s+明天是 9,603.50 元[^]*原来\s+9,500.00\s+改成\s+8,500.00/,
+  )
+  const judged = await suitWith('judged', 'may_appeal', {
+    ...judgedAs('debtor'),
+    ...due('appeal', '2031-03-24'),
+  })
+  assert.match(judged, /怎么上诉[^]*还没有判决生效的消息[^]*诉讼费 25.00 元/)
+  assert.doesNotMatch(judged, /起诉时要的钱|您可以怎么做/)
+  await page.setViewportSize({ width: 360, height: 740 })
+  await page.click('text=大字')
+  const late = { today: '9100.00', tomorrow: '9103.50', delay: '31.50' }
+  const enforced = { ...judgedAs('joint', { limit: '5000.00' }), payments: PAYMENTS, owed: late }
+  assert.match(await suitWith('enforced', 'enforced', enforced), /生活费[^]*31.50 元是过期加倍/)
+  const freed = await suitWith('freed', 'enforced', judgedAs('none'))
+  assert.doesNotMatch(freed, /今天还清|生活费|一共/)
   await page.context().close()
 })
 
@@ -315,6 +452,7 @@ test('a guarantor sees the suit, and nobody else’s identity card', async () =>
   await page.waitForSelector('#first')
   await openSuit(page)
   await page.waitForSelector('text=为它担保的您')
+  assert.match(await page.innerText('#first .says >> nth=0'), /^您是担保人。[^]*要回来/)
   await checkPage(page, 'phone-home-guarantor')
   await page.click('text=看看怎么回事')
   await page.waitForSelector('text=在法院看')

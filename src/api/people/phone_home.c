@@ -48,13 +48,14 @@ static json_t *suit_json(const struct phone_suit *p)
 {
     const struct served_suit *s = &p->served;
     const json_t *plaintiff = json_object_get(json_object_get(s->suit, "plaintiff"), "name");
-    const json_t *total = json_object_get(json_object_get(s->suit, "result"), "total");
+    const json_t *total = json_object_get(s->news, "total");
     json_t       *debtor = debtor_json(&p->facts, &p->me);
-    return json_pack("{s:s, s:O, s:s, s:o, s:O, s:o, s:b, s:b, s:o}", "reference", s->reference,
-                     "plaintiff", plaintiff, "role", phone_role_name(p->me.role), "debtor", debtor,
-                     "total", total, "answer_by", json_day(s->standing.answer_by.date),
-                     "has_one_day", s->standing.has_one_day, "is_open", phone_suit_is_open(s),
-                     "standing", phone_standing_json(s));
+    return json_pack("{s:s, s:O, s:s, s:o, s:O, s:o, s:b, s:b, s:o, s:o}", "reference",
+                     s->reference, "plaintiff", plaintiff, "role", phone_role_name(p->me.role),
+                     "debtor", debtor, "total", total, "answer_by",
+                     json_day(s->standing.answer_by.date), "has_one_day", s->standing.has_one_day,
+                     "is_open", phone_suit_is_open(s), "standing", phone_standing_json(p),
+                     "guarantee", phone_guarantee_json(p));
 }
 
 /* The one about this loan, where there is one; f moves into p. */
@@ -154,8 +155,8 @@ enum gz_err phone_get_home(const struct phone_view *s, struct page_call *call, j
                                    .today = date_in_beijing(call->now),
                                    .suits = suits,
                                    .loans = loans};
-    uint8_t     person[PERSON_HASH_SIZE];
-    bool        is_behind;
+    uint8_t                   person[PERSON_HASH_SIZE];
+    bool                      is_behind;
     TRY(phone_person(&call->who, person));
     TRY(is_index_behind(s->db, call->now, &is_behind));
     TRY(court_news_get(s->db, call->now, &h.news));

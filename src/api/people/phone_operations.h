@@ -17,6 +17,7 @@ struct phone_suit {
     struct loan_facts  facts;
     struct loan_person me;
     struct court_news  news;
+    json_t            *debt; /* party_debt.h */
 };
 void phone_suit_fini(struct phone_suit *s); /* for DEFER */
 
@@ -27,8 +28,10 @@ enum gz_err phone_suit_of(const struct phone_view *s, struct time now, struct lo
 enum gz_err phone_person(const struct account *who, uint8_t out[PERSON_HASH_SIZE]);
 /* The court has not ended it: something can still be said. */
 bool        phone_suit_is_open(const struct served_suit *s);
-/* His stage with its days, and how new the courts' word is. New references. */
-json_t     *phone_standing_json(const struct served_suit *s);
+/* His stage with its days and sums; how he answers for another's debt by the complaint, or null;
+ * how new the courts' word is. New references. */
+json_t     *phone_standing_json(const struct phone_suit *p);
+json_t     *phone_guarantee_json(const struct phone_suit *p);
 json_t     *phone_court_news_json(const struct court_news *news);
 /* "borrower", "owner", "guarantor", "pledger". */
 const char *phone_role_name(enum person_role r);

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "api/people/phone_operations.h"
+#include "app/litigation/filing/party_debt.h"
 #include "app/loan/loan_claim.h"
 #include "base/beijing.h"
 #include "host/json_member.h"
@@ -12,6 +13,7 @@ void phone_suit_fini(struct phone_suit *s)
 {
     served_suit_fini(&s->served);
     loan_facts_fini(&s->facts);
+    json_decref(s->debt);
     *s = (struct phone_suit){0};
 }
 
@@ -46,11 +48,14 @@ enum gz_err phone_suit_of(const struct phone_view *s, struct time now, struct lo
     DEFER(served_suit_fini) struct served_suit served = {0};
     struct served_person                       who = served_person_of(facts, me);
     struct court_news                          news;
+    json_t                                    *debt = NULL;
+    const struct litigation l = {.bank = s->bank, .db = s->db, .settings = s->suit_settings};
     who.today = date_in_beijing(now);
     TRY(served_suit_find(s->bank, s->db, facts->matter_id, &who, &served));
     TRY(court_news_get(s->db, now, &news));
     TRY(court_news_add_loan(s->db, facts->matter_id, &news));
-    *out = (struct phone_suit){served, *facts, *me, news};
+    TRY(party_debt_read(&l, facts, &served, who.today, &debt));
+    *out = (struct phone_suit){served, *facts, *me, news, debt};
     served = (struct served_suit){0};
     *facts = (struct loan_facts){0};
     return GZ_OK;
@@ -79,8 +84,7 @@ static json_t *defendants_json(const struct phone_suit *p)
     return list;
 }
 
-/* How he answers for another's debt, as the complaint says; null: he is no guarantor. */
-static json_t *guarantee_json(const struct phone_suit *p)
+json_t *phone_guarantee_json(const struct phone_suit *p)
 {
     const struct served_person who = served_person_of(&p->facts, &p->me);
     const json_t              *d;
@@ -119,70 +123,6 @@ static enum gz_err court_json(const struct phone_view *s, const struct phone_sui
     *out = json_pack("{s:o, s:n, s:n}", "name",
                      phone_text(json_member_bytes(p->served.suit, "court")), "address", "phone");
     return *out == NULL ? GZ_MEMORY : GZ_OK;
-}
-
-/* What happened since the service. A hearing is told with its time, ahead. */
-static json_t *news_json(const struct phone_suit *p)
-{
-    static const char *const told[] = {"hearing",         "decision",  "appeal",
-                                       "appeal_decision", "concluded", "effective"};
-    json_t                  *list = json_array();
-    const json_t            *entry;
-    size_t                   i;
-    json_array_foreach(json_object_get(p->served.status, "docket"), i, entry) {
-        const struct bytes code = json_member_bytes(entry, "code");
-        const bool         is_hearing = bytes_eq(code, BYTES_LIT("hearing"));
-        struct date        day;
-        bool               is_told = false;
-        for (size_t k = 0; k < COUNT_OF(told); k++) is_told |= bytes_eq(code, bytes_str(told[k]));
-        if (!is_told || docket_day(entry, &day) != GZ_OK) continue;
-        json_array_append_new(
-            list,
-            json_pack("{s:o, s:o, s:o, s:o}", "code", phone_text(code), "on", json_day(day), "at",
-                      phone_text(is_hearing ? json_member_bytes(entry, "when") : (struct bytes){0}),
-                      "text", phone_text(json_member_bytes(entry, "text"))));
-    }
-    return list;
-}
-
-/* --- his stage -------------------------------------------------------------------------------- */
-
-static json_t *entry_day_json(const json_t *entry)
-{
-    struct date day;
-    return entry != NULL && docket_day(entry, &day) == GZ_OK ? json_day(day) : json_null();
-}
-
-/* The court may write its hour in any zone. */
-static json_t *hearing_json(const struct party_standing *at)
-{
-    struct time when;
-    char        text[TIME_TEXT_SIZE];
-    if (at->stage != PARTY_HEARING && at->stage != PARTY_HEARD) return json_null();
-    const bool is_set = time_decode(json_member_bytes(at->entry, "when"), &when) == GZ_OK;
-    return json_pack("{s:s?, s:o, s:o}", "at",
-                     is_set ? time_encode(when, BEIJING_MINUTES, text) : NULL, "room",
-                     phone_text(json_member_bytes(at->entry, "room")), "judge",
-                     phone_text(json_member_bytes(at->entry, "judge")));
-}
-
-json_t *phone_standing_json(const struct served_suit *s)
-{
-    const struct party_standing *at = &s->standing;
-    const json_t                *docket = json_object_get(s->status, "docket");
-    /* A withdrawal is the last that the court enters. */
-    const bool    is_ended = at->stage == PARTY_WITHDRAWN || at->stage == PARTY_DEEMED_WITHDRAWN;
-    const json_t *entry =
-        is_ended ? json_array_get(docket, json_array_size(docket) - 1) : at->entry;
-    return json_pack("{s:O, s:s, s:o, s:o, s:b, s:o, s:o, s:o, s:o, s:o}", "last_days",
-                     s->last_days, "stage", party_stage_name(at->stage), "since",
-                     entry_day_json(entry), "served_on",
-                     at->has_one_day ? json_day(at->served_on) : json_null(), "may_answer",
-                     at->may_answer, "hearing", hearing_json(at), "appeal_by",
-                     at->appeal_by.year == 0 ? json_null() : json_day(at->appeal_by), "until",
-                     phone_text(json_member_bytes(entry, "until")), "result",
-                     phone_text(json_member_bytes(entry, "result")), "judgment",
-                     phone_text(json_member_bytes(at->judgment, "text")));
 }
 
 json_t *phone_court_news_json(const struct court_news *news)
@@ -335,15 +275,15 @@ enum gz_err phone_suit_json(const struct phone_view *s, const struct phone_suit 
     TRY(claim_json(v->suit, &claim));
     TRY(court_json(s, p, &court));
     *answer = json_pack(
-        "{s:s, s:O, s:o, s:s, s:o, s:O, s:o, s:o, s:o, s:b, s:b, s:o, s:O, s:o, s:o, s:o, s:o}",
+        "{s:s, s:O, s:o, s:s, s:o, s:O, s:o, s:o, s:o, s:b, s:b, s:O, s:O, s:o, s:o, s:o, s:o}",
         "reference", v->reference, "plaintiff", json_object_get(plaintiff, "name"),
         "plaintiff_phone", phone_text(json_member_bytes(service, "phone")), "role",
         phone_role_name(p->me.role), "defendants", defendants_json(p), "court", court,
         "case_number", phone_text(json_member_bytes(v->status, "case_number")), "served_on",
         json_day(v->standing.served_on), "answer_by", json_day(v->standing.answer_by.date),
         "has_one_day", v->standing.has_one_day, "is_open", phone_suit_is_open(v), "news",
-        news_json(p), "claim", claim, "evidence", evidence_json(s, p), "standing",
-        phone_standing_json(v), "court_news", phone_court_news_json(&p->news), "guarantee",
-        guarantee_json(p));
+        json_object_get(v->news, "steps"), "claim", claim, "evidence", evidence_json(s, p),
+        "standing", phone_standing_json(p), "court_news", phone_court_news_json(&p->news),
+        "guarantee", phone_guarantee_json(p));
     return *answer == NULL ? GZ_CORRUPT : GZ_OK;
 }

@@ -9,7 +9,7 @@ import { phone } from './client'
 import NoNews from './NoNews.vue'
 import Stage from './Stage.vue'
 import State from './State.vue'
-import { suedWords, type MyLoan } from './words'
+import { type MyLoan } from './words'
 
 const { data: home, error, reload } = useLoad(() => taken(phone.GET('/phone/api/home')))
 const today = computed(() => session.value?.today ?? '')
@@ -62,7 +62,7 @@ const signOut = async () => {
       <p class="asks">有人起诉我吗？</p>
       <template v-if="home.suits.length">
         <div v-for="s in home.suits" :key="s.reference" class="suit">
-          <Stage :facts="{ ...s, sued: suedWords(s) }" />
+          <Stage :facts="s" />
           <RouterLink class="button" :to="`/suits/${s.reference}`"
             >看看怎么回事，我能做什么</RouterLink
           >

@@ -3,28 +3,39 @@ import { computed } from 'vue'
 import { session } from '../common/session'
 import { Kept } from '../common/Kept'
 import { stageOf, type Facts } from './stage'
+import { preservedWords } from './sums'
 
 /** The answer of this stage, and the days that he must not miss. */
 const props = defineProps<{ facts: Facts }>()
-const stage = computed(() => stageOf(props.facts, session.value?.today ?? ''))
+const today = computed(() => session.value?.today ?? '')
+const stage = computed(() => stageOf(props.facts, today.value))
+const frozen = computed(() => props.facts.standing.preserved.filter((p) => !p.released_on))
 </script>
 
 <template>
   <div class="stage">
     <h2 class="answer">{{ stage.answer }}</h2>
-    <p>
-      <Kept>{{ stage.says }}</Kept>
+    <p v-for="says in stage.says" :key="says" class="says">
+      <Kept>{{ says }}</Kept>
     </p>
-    <slot />
     <p v-for="must in stage.musts" :key="must.what" class="must">
       <small>{{ must.what }}</small><b class="num">{{ must.on }}</b
       ><i>{{ must.left }}</i
       ><small v-if="must.where">{{ must.where }}</small>
     </p>
+    <p v-for="(p, i) in frozen" :key="i" class="frozen">
+      <Kept>{{ preservedWords(p, today) }}</Kept>
+    </p>
   </div>
 </template>
 
 <style scoped>
+.says + .says {
+  margin-top: 6px;
+}
+.frozen {
+  margin-top: 12px;
+}
 .must {
   display: flex;
   flex-wrap: wrap;

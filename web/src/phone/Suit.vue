@@ -3,15 +3,20 @@ import { computed, defineAsyncComponent, ref } from 'vue'
 import { useRoute } from 'vue-router'
 import { taken } from '../common/client'
 import { longDate, monthDay, yuan } from '../common/format'
+import { Kept } from '../common/Kept'
 import { useLoad } from '../common/load'
+import { session } from '../common/session'
+import Amended from './Amended.vue'
 import { resultOf } from './checked'
 import { phone } from './client'
 import EvidenceMark from './EvidenceMark.vue'
 import NoNews from './NoNews.vue'
-import { isUndecided } from './stage'
+import Owed from './Owed.vue'
+import { isUndecided, nextOf } from './stage'
 import Stage from './Stage.vue'
 import State from './State.vue'
-import { guaranteeWords, nameOf, newsOf, partsOf, suedWords, type Suit } from './words'
+import { isFreed, preservedWords } from './sums'
+import { nameOf, newsOf, partsOf, type Suit } from './words'
 
 const Steps = defineAsyncComponent(() => import('./Steps.vue'))
 const SHOWN = 4
@@ -23,6 +28,8 @@ const {
   reload,
 } = useLoad(() => taken(phone.GET('/phone/api/suits/{reference}', { params })))
 const isOpen = computed(() => !!suit.value && isUndecided(suit.value.standing))
+/** Beside a judgment the complaint's sum would be taken for what he has to pay. */
+const withClaim = computed(() => !!suit.value && !suit.value.standing.has_decision)
 const withSteps = ref(false)
 const withAll = ref(false)
 
@@ -35,7 +42,7 @@ const defendantsOf = (s: Suit): string => {
 }
 const factsOf = (s: Suit) => {
   const debtor = s.defendants.find((d) => d.role === 'borrower')?.name ?? null
-  return { ...s, total: s.claim.total, sued: suedWords({ role: s.role, debtor }) }
+  return { ...s, debtor }
 }
 /** By when the court wants his objections; after that he can still bring them to the hearing. */
 const objectBy = (s: Suit): string => {
@@ -44,6 +51,12 @@ const objectBy = (s: Suit): string => {
 }
 const paidOf = (s: Suit): string =>
   s.claim.payments.map((p) => `${monthDay(p.on)}还的 ${yuan(p.amount)} 元`).join('、')
+const rowsOf = ({ standing }: Suit): [what: string, says: string][] => [
+  ...nextOf(standing),
+  ...standing.preserved
+    .filter((p) => p.released_on)
+    .map((p): [string, string] => ['保全', preservedWords(p, session.value?.today ?? '')]),
+]
 const print = () => window.print()
 </script>
 
@@ -51,14 +64,7 @@ const print = () => window.print()
   <State v-if="!suit" :error="error" @again="reload" />
   <template v-else>
     <section class="card head">
-      <Stage :facts="factsOf(suit)">
-        <p v-if="suit.guarantee && isOpen" class="guarantee">
-          {{ guaranteeWords(suit.guarantee)
-          }}<span v-if="suit.guarantee.months" class="small"
-            >银行说，合同写着您担保到还款日以后 {{ suit.guarantee.months }} 个月。</span
-          >
-        </p>
-      </Stage>
+      <Stage :facts="factsOf(suit)" />
       <p v-if="!suit.court_news.is_current" class="partial" role="status">
         <b>现在查不到新消息。</b><NoNews :news="suit.court_news" />
       </p>
@@ -73,6 +79,14 @@ const print = () => window.print()
           <dt>案号</dt>
           <dd>{{ suit.case_number }}</dd>
         </template>
+        <template v-if="suit.guarantee?.months && isOpen">
+          <dt>担保多久</dt>
+          <dd>银行说，到还款日以后 {{ suit.guarantee.months }} 个月</dd>
+        </template>
+        <template v-if="suit.standing.earlier">
+          <dt>以前的一件</dt>
+          <dd>{{ longDate(suit.standing.earlier.served_on) }}送达，和这一件不是同一件</dd>
+        </template>
         <template v-if="suit.standing.hearing?.judge">
           <dt>法官</dt>
           <dd>{{ suit.standing.hearing.judge }}</dd>
@@ -84,8 +98,21 @@ const print = () => window.print()
       </dl>
     </section>
 
-    <section class="card">
-      <h2>{{ isOpen ? '这笔钱怎么算的' : '银行起诉时要的钱' }}</h2>
+    <section v-if="rowsOf(suit).length" class="card">
+      <ul class="ways alone">
+        <li v-for="([what, says], i) in rowsOf(suit)" :key="i">
+          <b>{{ what }}</b><Kept>{{ says }}</Kept>
+        </li>
+      </ul>
+    </section>
+
+    <Owed v-if="!isFreed(suit.standing)" :standing="suit.standing" />
+    <Amended v-if="withClaim && suit.standing.amendments.length" :standing="suit.standing" />
+
+    <section v-if="withClaim" class="card">
+      <h2>
+        {{ isOpen && !suit.standing.amendments.length ? '这笔钱怎么算的' : '银行起诉时要的钱' }}
+      </h2>
       <ul class="parts">
         <li v-for="p in partsOf(suit.claim)" :key="p.name">
           <span>{{ p.name }}</span><b class="num">{{ yuan(p.sum) }}</b>
@@ -118,14 +145,17 @@ const print = () => window.print()
         <li>
           <b>有些地方不对</b>把哪一项不对、为什么写下来，{{ objectBy(suit) }}交到法院，地址在下面。
         </li>
-        <li><b>现在就还清</b>先问支行今天要还多少。保留回单，请银行撤诉。</li>
+        <li>
+          <b>现在就还清</b
+          >到支行还，保留回单，请银行撤诉。法院准许了才算结束，在那以前还是要答复、到庭。
+        </li>
         <li><b>我不懂，想找人问</b>拨 <a href="tel:12348">12348</a>，免费法律咨询。</li>
       </ul>
       <p class="small tell">不答复，法院也会继续审理；开庭时您仍然可以到场说明。</p>
     </section>
 
     <section class="card">
-      <h2>银行交了 {{ suit.evidence.length }} 份证据</h2>
+      <h2>银行起诉时交了 {{ suit.evidence.length }} 份证据</h2>
       <component
         :is="e.is_private ? 'div' : 'RouterLink'"
         v-for="(e, i) in suit.evidence"
@@ -172,12 +202,6 @@ const print = () => window.print()
 .head .partial {
   margin: 6px 16px;
 }
-.guarantee {
-  margin-top: 10px;
-}
-.guarantee span {
-  display: block;
-}
 dl {
   display: grid;
   grid-template-columns: auto 1fr;
@@ -189,31 +213,6 @@ dt {
   font-size: var(--note);
   line-height: 1.8;
 }
-.parts {
-  padding: 4px 16px 8px;
-}
-.parts li {
-  display: grid;
-  grid-template-columns: 1fr auto;
-  padding: 9px 0;
-}
-.parts li + li {
-  border-top: 1px solid #e8ecef;
-}
-.parts p {
-  grid-column: 1 / -1;
-}
-.parts b {
-  font-weight: 600;
-}
-.parts li.all {
-  border-top: 2px solid var(--ink);
-}
-.all span,
-.all b {
-  font-size: var(--lead);
-  font-weight: 600;
-}
 /* Advice to read: nothing here opens, so it has no rows as the evidence has. */
 .ways {
   display: grid;
@@ -221,6 +220,9 @@ dt {
   padding: 6px 16px 14px;
   color: var(--ink-2);
   font-size: var(--note);
+}
+.ways.alone {
+  padding-top: 14px;
 }
 .ways b {
   display: block;

@@ -1,5 +1,6 @@
-import { dayOf, left, monthDay, yuan } from '../common/format'
-import type { MySuit } from './words'
+import { dayOf, left, monthDay } from '../common/format'
+import { askedWords, isFinal, isFreed, isPaidUp, judgedWords, owedWords } from './sums'
+import { guaranteeWords, suedWords, type MySuit, type Standing } from './words'
 
 /** What must not be missed, with its day. */
 export interface Must {
@@ -11,29 +12,27 @@ export interface Must {
 /** How a suit stands for this person, in everyday words. */
 export interface Stage {
   answer: string
-  says: string
+  /** Paragraphs. */
+  says: string[]
   musts: Must[]
 }
 /** What the words are made of; the first screen and the suit's page both have it. */
-export type Facts = Pick<MySuit, 'standing' | 'answer_by' | 'has_one_day' | 'total'> & {
-  /** “起诉了您的…”. */
-  sued: string
-}
-type Standing = MySuit['standing']
+export type Facts = Pick<
+  MySuit,
+  'standing' | 'answer_by' | 'has_one_day' | 'role' | 'debtor' | 'guarantee'
+>
+type Words = [answer: string, ...says: string[]]
 
-/** The court's status does not say who has to pay what. So only what holds for all defendants is put
- * into other words, and nobody is told that he need not pay. */
-const judgmentOf = (f: Facts): string => {
-  const text = f.standing.judgment
-  if (text === '支持原告全部诉讼请求')
-    return `法院支持了银行的全部请求：还 ${yuan(f.total)} 元，另加以后的利息。`
-  if (text === '驳回上诉，维持原判') return '上级法院没有改，原来的判决算数。'
-  return `${text ? `法院写的是“${text}”。` : ''}您要不要还、还多少，请看判决书。`
-}
+/** Nothing is decided yet: the claim can still be answered, paid or settled. */
+export const isUndecided = (s: Standing): boolean =>
+  !s.is_decided && ['served', 'waiting', 'hearing', 'heard'].includes(s.stage)
 
-const ENDS: Record<string, [answer: string, says: string]> = {
+const ENDS: Record<string, Words> = {
   paid: ['强制执行结束了', '法院说，判决要还的已经执行完毕。'],
-  none: ['强制执行暂时停了', '欠的钱还要还。发现财产以后，法院可以恢复执行。'],
+  none: [
+    '强制执行暂时停了',
+    '这叫“终结本次执行”，不是还清了：欠的钱还要还。发现财产以后，法院可以恢复执行。',
+  ],
   withdrawn: ['银行撤回了执行申请', '没有还的钱，银行还可以再申请执行。'],
 }
 
@@ -48,9 +47,11 @@ const DUTIES: Record<LastDay['code'], string> = {
 }
 
 /** An older court does not say whom it has served. Then the list has no row of his, and the day
- * holds for all. */
+ * holds for all. Of a settlement the day is that of the first instalment that is not paid. */
 const lastDaysOf = (f: Facts): Pick<LastDay, 'code' | 'last'>[] => {
-  const { last_days, may_answer } = f.standing
+  const { last_days, may_answer, stage, judged } = f.standing
+  if (stage === 'mediated' && judged?.pay_by && !isFreed(f.standing) && !isPaidUp(f.standing))
+    return [{ code: 'perform', last: judged.pay_by }]
   const isUnlisted = may_answer && f.has_one_day && !last_days.some((d) => d.code === 'answer')
   return isUnlisted ? [{ code: 'answer', last: f.answer_by }, ...last_days] : last_days
 }
@@ -75,59 +76,157 @@ const mustsOf = (f: Facts, today: string): Must[] => {
   for (const { code, last } of days) {
     if (code === 'jurisdiction' && isOneDay) continue
     const isAgreed = code === 'perform' && stage === 'mediated'
-    const must = by(isAgreed ? '调解书要您还的，请在这天以前还' : DUTIES[code], last)
+    const must = by(isAgreed ? '调解书要还的下一笔，请在这天以前还' : DUTIES[code], last)
     if (code === 'answer' && isOneDay) must.where = '认为不该由这家法院审，也在这天以前提出'
     musts.push(must)
   }
   return musts
 }
 
-const wordsOf = (f: Facts, today: string): [answer: string, says: string] => {
+const hearingWords = ({ hearing, stage }: Standing, today: string): Words => {
+  const day = hearing?.at ? dayOf(today, hearing.at.slice(0, 10)) : ''
+  if (stage === 'heard') return ['在等法院的结果', `开庭定在 ${day}，这里还没有收到结果。`]
+  if (!hearing?.at) return ['法院定了开庭', '开庭的时间请看传票。']
+  const { at, room } = hearing.before ?? {}
+  if (at && at !== hearing.at)
+    return [`开庭改到 ${day}`, `原来定的 ${monthDay(at)} ${at.slice(11, 16)} 不算了。`]
+  const isOtherRoom = room && hearing.room && room !== hearing.room
+  return [`${day}开庭`, isOtherRoom ? `地点改了，不在${room}。` : '']
+}
+
+/** A guarantor reads first what his part is. */
+const openWords = (f: Facts, today: string): Words => {
   const s = f.standing
-  const on = s.since ? ` ${monthDay(s.since)}` : ''
-  const asked = `要求还 ${yuan(f.total)} 元。`
+  const sued = `银行${suedWords(f)}`
+  const part = f.guarantee ? guaranteeWords(f.guarantee, f.debtor ?? '借款人') : ''
   const toAnswer =
     s.may_answer && !f.has_one_day ? '从收到起诉状的第二天起，请在 15 天以内答复法院。' : ''
   const served = s.served_on ? `法院记的送达日是 ${monthDay(s.served_on)}。` : ''
-  const hearing = s.hearing?.at ? dayOf(today, s.hearing.at.slice(0, 10)) : ''
-  const again = '欠的钱没有因此免掉，银行还可以再起诉。'
-  const words: Record<Standing['stage'], [string, string]> = {
-    served: [`银行${f.sued}`, asked + served + toAnswer],
-    waiting: [`银行${f.sued}`, `${asked}书面答复的期限过了，开庭时您仍然可以到场说明。`],
-    hearing: [
-      hearing ? `${hearing}开庭` : '法院定了开庭',
-      `银行${f.sued}，${asked}${hearing ? '' : '开庭的时间请看传票。'}${toAnswer}`,
+  const again = s.earlier ? '这是银行新起诉的一件，以前交给法院的答复不会转过来。' : ''
+  const paid = isPaidUp(s) ? owedWords(s) : ''
+  const goesOn = s.is_withdrawal_asked
+    ? `${paid}银行已经申请撤诉。法院准许以前，答复和开庭照旧。`
+    : paid && `${paid}法院准许撤诉以前，诉讼没有结束；诉讼费等费用可能还要付。`
+  if (s.stage === 'served') return [sued, part, askedWords(s) + served + toAnswer, again, goesOn]
+  if (s.stage === 'waiting') {
+    const late = '书面答复的期限过了，开庭时您仍然可以到场说明。'
+    return [sued, part, askedWords(s) + late, again, goesOn]
+  }
+  const [answer, ...says] = hearingWords(s, today)
+  return [answer, ...says, part, `${sued}，${askedWords(s)}${toAnswer}`, goesOn]
+}
+
+const APPELLANTS = { me: '您', bank: '银行', other: '别的被告' }
+const appellantsOf = (s: Standing): string =>
+  s.appealed_by.map((who) => APPELLANTS[who]).join('和') || '有人'
+
+/** The day for paying stands in a box while it runs (民事诉讼法 264). */
+const delayWords = (s: Standing, today: string): string => {
+  if (isPaidUp(s)) return ''
+  const by = s.judged?.pay_by ?? s.until
+  return by && by < today
+    ? `还款的期限 ${monthDay(by)}已经过了。没有还的，每天另加万分之一点七五的利息，银行可以申请强制执行。`
+    : '过了期限不还，每天另加万分之一点七五的利息，银行可以申请强制执行。'
+}
+
+/** Whatever then happens to the others does not frighten him. */
+const freedWords = (s: Standing): Words => {
+  const source = '这是银行照法院的文书录入的，以您手里的那份为准。'
+  if (s.stage === 'mediated') return ['在法院调解成了，调解书没有要您还', source]
+  if (isFinal(s)) return ['法院判您不用还', source]
+  const open =
+    s.appealed_by.length || s.stage === 'appealed' || s.hearing
+      ? `${appellantsOf(s)}上诉了，判决还没有生效，上级法院可能改判。`
+      : '这里还没有判决生效的消息。有人上诉的，结果还可能变。'
+  return ['法院判您不用还', open, source]
+}
+
+/** Of a judgment that has not reached him he learns that there is one, and no more. */
+const decidedWords = (f: Facts, today: string): Words => {
+  const s = f.standing
+  const judged = s.has_decision ? judgedWords(s, f.debtor ?? '借款人') : ''
+  const appeal = s.appealed_by.length ? `${appellantsOf(s)}已经上诉，判决还没有生效。` : ''
+  const unserved = '法院把文书送给您以后，这里才写结果。'
+  const ownDays = `${unserved}不服，请在收到判决书以后 15 天以内上诉。`
+  const [hearing, ...moved] = hearingWords(s, today)
+  const ended = ENDS[s.result ?? ''] ?? [
+    '这一次强制执行结束了',
+    '还欠不欠，请问法院或者贷款的支行。',
+  ]
+  const words: Partial<Record<Standing['stage'], Words>> = {
+    judged: ['法院已经判决', judged || ownDays],
+    may_appeal: ['法院已经判决', judged, appeal],
+    past_appeal: [
+      '法院已经判决',
+      judged || unserved,
+      '按法院的记录，您已经不能上诉；有疑问请问法院。',
+      isFinal(s) ? owedWords(s) + delayWords(s, today) : '',
     ],
-    heard: ['在等法院的结果', `开庭定在 ${hearing}，这里还没有收到结果。`],
-    judged: ['法院已经判决', `${judgmentOf(f)}不服，请在收到判决书以后 15 天以内上诉。`],
-    may_appeal: ['法院已经判决', judgmentOf(f)],
-    past_appeal: ['法院已经判决', `${judgmentOf(f)}按法院的记录，您已经不能上诉；有疑问请问法院。`],
-    appealed: ['有人上诉了，判决还没有生效', '上级法院会再审理一次，请留意法院的通知。'],
-    appeal_decided: ['上级法院作出了裁判', judgmentOf(f)],
-    mediated: ['在法院调解成了', '请按调解书写的日子和金额办。不照办，银行可以申请强制执行。'],
-    in_force: ['裁判已经生效', `${judgmentOf(f)}该还的不还，银行可以申请强制执行。`],
+    appealed: [
+      `${appellantsOf(s)}上诉了，判决还没有生效`,
+      '上级法院会再审理一次，请留意法院的通知。',
+      judged ? `原来的判决：${judged}` : ownDays,
+    ],
+    appeal_decided: ['上级法院作出了裁判', judged || unserved],
+    mediated: [
+      '在法院调解成了',
+      s.judged ? judged : '',
+      isPaidUp(s) ? owedWords(s) : '请按调解书写的日子和金额办。不照办，银行可以申请强制执行。',
+    ],
+    in_force: ['裁判已经生效', judged, owedWords(s), delayWords(s, today)],
     enforced: [
       '法院正在强制执行',
-      '该还没有还的人，法院可以冻结他的账户、查封他的财产。还不起，请主动向法院说清，商量分期。',
+      s.judged?.part === 'debtor' ? '' : judged,
+      owedWords(s),
+      isPaidUp(s) ? '请向法院确认结案。' : '该还没有还的人，法院可以冻结他的账户、查封他的财产。',
     ],
-    enforcement_ended: ENDS[s.result ?? ''] ?? [
-      '这一次强制执行结束了',
-      '还欠不欠，请问法院或者贷款的支行。',
-    ],
+    enforcement_ended: isPaidUp(s)
+      ? ['这一次强制执行结束了', owedWords(s)]
+      : [...ended, owedWords(s)],
+  }
+  return words[s.stage] ?? [hearing, ...moved, '这是裁判以后的又一次审理。']
+}
+
+/** Of a suit that has ended without a judgment; null: this is none. */
+const endedWords = (s: Standing): Words | null => {
+  const on = s.since ? ` ${monthDay(s.since)}` : ''
+  const again = isPaidUp(s)
+    ? owedWords(s)
+    : '没有还清的钱不会因此免掉，银行还可以再起诉。新的起诉，法院送达给您以后这里才会写。'
+  const words: Partial<Record<Standing['stage'], Words>> = {
     concluded: ['法院登记了结案', '结果请看法院的文书，或者拨 12368 问。'],
-    withdrawn: ['银行撤诉了', `法院${on}准许。没有还清的，银行还可以再起诉。`],
+    withdrawn: ['银行撤诉了', `法院${on}准许。`, again],
     deemed_withdrawn: ['法院按撤诉处理了', again],
     dropped: ['银行不再在这件诉讼里告您', again],
     dismissed: ['法院驳回了银行的起诉', '这不是说不用还。银行可以上诉，或者再起诉。'],
   }
-  return words[s.stage]
+  return words[s.stage] ?? null
+}
+
+const wordsOf = (f: Facts, today: string): Words => {
+  if (isUndecided(f.standing)) return openWords(f, today)
+  const ended = endedWords(f.standing)
+  return ended ?? (isFreed(f.standing) ? freedWords(f.standing) : decidedWords(f, today))
 }
 
 export const stageOf = (f: Facts, today: string): Stage => {
-  const [answer, says] = wordsOf(f, today)
-  return { answer, says, musts: mustsOf(f, today) }
+  const [answer, ...says] = wordsOf(f, today)
+  return { answer, says: says.filter(Boolean), musts: mustsOf(f, today) }
 }
 
-/** Nothing is decided yet: the claim can still be answered, paid or settled. */
-export const isUndecided = (s: Standing): boolean =>
-  ['served', 'waiting', 'hearing', 'heard'].includes(s.stage)
+/** What he can do, and what comes next, once a judgment that he has asks something of somebody. */
+export const nextOf = (s: Standing): [what: string, says: string][] => {
+  if (!s.has_decision || isFreed(s) || isPaidUp(s)) return []
+  if (s.stage === 'may_appeal')
+    return [
+      ['怎么上诉', '写上诉状，交到判这件案子的法院，按通知交上诉费。上级法院会再审理一次。'],
+      ['都不上诉', '判决生效，要在判决书写的期限以内还。'],
+    ]
+  if (s.stage === 'enforced' || (s.stage === 'enforcement_ended' && s.result === 'none'))
+    return [
+      ['还不起', '主动向法院说清收入和财产，可以商量分期。'],
+      ['生活费', '您和家人必需的生活费，法院应当留下。'],
+      ['瞒着财产', '可能被限制消费、罚款、拘留。'],
+    ]
+  return []
+}

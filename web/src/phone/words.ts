@@ -4,6 +4,7 @@ import type { components } from '../api/phone'
 type Schemas = components['schemas']
 export type MyLoan = Schemas['MyLoan']
 export type MySuit = Schemas['MySuit']
+export type Standing = Schemas['Standing']
 export type CourtNews = Schemas['CourtNews']
 export type Suit = Schemas['Suit']
 export type Claim = Schemas['PhoneClaim']
@@ -35,47 +36,52 @@ export const suedWords = (s: Pick<MySuit, 'role' | 'debtor'>): string => {
   return `起诉了${s.debtor}和为它担保的您`
 }
 
+export const PART_NAMES = [
+  ['principal', '没还的本金'],
+  ['interest', '到期前的利息'],
+  ['penalty', '到期后的利息'],
+  ['compound', '利息的利息'],
+  ['costs', '讨回欠款的费用'],
+] as const
+
 /** The parts of a claim, the everyday word first. A part that is zero is left out. */
-export const partsOf = (c: Claim): { name: string; sum: string; why: string }[] =>
-  [
-    {
-      name: '没还的本金',
-      sum: c.principal,
-      why:
-        c.repaid === '0.00'
-          ? `借了 ${yuan(c.drawn)} 元，还没有还过本金。`
-          : `借了 ${yuan(c.drawn)} 元，还过 ${yuan(c.repaid)} 元。`,
-    },
-    { name: '到期前的利息', sum: c.interest, why: '按合同的利率，算到应当还清的那天。' },
-    {
-      name: '到期后的利息',
-      sum: c.penalty,
-      why: `从${c.penalty_from ? monthDay(c.penalty_from) : '逾期'}算起${c.daily === '0.00' ? '' : `，每天 ${yuan(c.daily)} 元`}。合同里叫“罚息”。`,
-    },
-    {
-      name: '利息的利息',
-      sum: c.compound,
-      why: '没有按时付的利息又产生的利息，叫“复利”。',
-    },
-    { name: '讨回欠款的费用', sum: c.costs, why: '律师费等，合同约定由借款人承担。' },
-  ].filter((part) => part.sum !== '0.00')
+export const partsOf = (c: Claim): { name: string; sum: string; why: string }[] => {
+  const why = {
+    principal:
+      c.repaid === '0.00'
+        ? `借了 ${yuan(c.drawn)} 元，还没有还过本金。`
+        : `借了 ${yuan(c.drawn)} 元，还过 ${yuan(c.repaid)} 元。`,
+    interest: '按合同的利率，算到应当还清的那天。',
+    penalty: `从${c.penalty_from ? monthDay(c.penalty_from) : '逾期'}算起${c.daily === '0.00' ? '' : `，每天 ${yuan(c.daily)} 元`}。合同里叫“罚息”。`,
+    compound: '没有按时付的利息又产生的利息，叫“复利”。',
+    costs: '律师费等，合同约定由借款人承担。',
+  }
+  const all = PART_NAMES.map(([key, name]) => ({ name, sum: c[key], why: why[key] }))
+  return all.filter((part) => part.sum !== '0.00')
+}
 
 /** What it means for him to be sued as a guarantor (民法典 687, 688, 700). */
-export const guaranteeWords = (g: NonNullable<Suit['guarantee']>): string => {
-  const all = g.limit ? `这笔钱，合同写的最高额是 ${yuan(g.limit)} 元` : '全部的钱'
+export const guaranteeWords = (g: NonNullable<Suit['guarantee']>, debtor: string): string => {
+  const limit = g.limit ? `合同写的最高额是 ${yuan(g.limit)} 元。` : ''
   const how =
     g.mode === 'general'
-      ? `借款人的财产不够还的，银行可以找您一个人要剩下的${g.limit ? all : '全部'}`
-      : `银行可以只找您一个人要${all}`
-  return `您是担保人。${how}。您还了，可以再向借款人要回来。`
+      ? `银行说是一般保证：${debtor}的财产被强制执行以后还不够的，可以找您一个人要。`
+      : `${g.mode ? '银行说是连带保证：' : ''}银行可以只找您一个人要${g.limit ? '' : '全部的钱'}。`
+  return `您是担保人。${how}${limit}您还了，可以再向${debtor}要回来。`
 }
 
 const NEWS: Record<string, string> = {
   hearing: '开庭',
+  defence: '您的答复',
+  evidence: '银行补交证据',
   decision: '法院的结果',
+  decision_served: '文书送给您',
   appeal: '有一方上诉',
   appeal_decision: '上诉的结果',
+  final_served: '文书送给您',
   effective: '裁判生效',
+  enforcement: '执行立案',
+  enforcement_ended: '执行结束',
   concluded: '结案',
 }
 /** "2027-01-20T14:30:00.000+08:00" → 1月20日 14:30, as the court's clock shows it. */

@@ -17,6 +17,8 @@ app_sources += files(
   'hand_in_again.c',
   'paper_seals.c',
   'party_days.c',
+  'party_debt.c',
+  'party_news.c',
   'party_stage.c',
   'read_court_list.c',
   'review_suit.c',

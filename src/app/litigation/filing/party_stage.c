@@ -25,6 +25,11 @@ static uint64_t entry_party(const json_t *entry)
     return place < 1 || place > PARTY_PLACE_MAX ? 0 : (uint64_t)1 << place;
 }
 
+bool docket_entry_names(const json_t *entry, uint64_t places)
+{
+    return (entry_party(entry) & places) != 0;
+}
+
 static bool is_day_before(struct date a, struct date b)
 {
     return date_to_days(a) < date_to_days(b);
@@ -55,15 +60,27 @@ static bool is_judgment(const json_t *entry)
            !json_member_is(entry, "result", "ruling") && !is_mediation(entry);
 }
 
+bool docket_entry_decides(const json_t *entry)
+{
+    return is_judgment(entry) || is_mediation(entry) ||
+           json_member_is(entry, "code", "appeal_decision");
+}
+
+bool docket_hearing_replaces(const json_t *later, const json_t *earlier)
+{
+    struct date told, planned;
+    return loan_day(json_member_bytes(later, "at"), &told) == GZ_OK &&
+           loan_day(json_member_bytes(earlier, "when"), &planned) == GZ_OK &&
+           !is_day_before(planned, told);
+}
+
 const json_t *docket_hearing(const json_t *status)
 {
     const json_t *entry, *hearing = NULL;
     size_t        i;
     json_array_foreach(json_object_get(status, "docket"), i, entry) {
         if (json_member_is(entry, "code", "hearing")) hearing = entry;
-        if (is_judgment(entry) || is_mediation(entry) ||
-            json_member_is(entry, "code", "appeal_decision"))
-            hearing = NULL;
+        if (docket_entry_decides(entry)) hearing = NULL;
     }
     return json_member_is(status, "state", "withdrawn") ||
                    json_member_is(status, "state", "deemed_withdrawn")
@@ -122,16 +139,19 @@ struct party_walk {
     uint64_t              his, answered, dropped;
     uint64_t              handed;   /* the first of his places that has the judgment */
     bool                  is_small; /* LAW 民事诉讼法#165: a small claim has one instance */
-    bool                  has_appealed, is_decided;
+    bool                  has_appealed;
 };
 
 /* Nothing is weightier for him than an enforcement that goes on. */
 static void walk_to(struct party_walk *w, enum party_stage stage, const json_t *entry)
 {
     if (w->at.stage == PARTY_ENFORCED && stage != PARTY_ENFORCEMENT_ENDED) return;
+    const bool is_moved = stage == PARTY_HEARING && w->at.stage == PARTY_HEARING &&
+                          docket_hearing_replaces(entry, w->at.entry);
+    w->at.moved = is_moved ? w->at.entry : NULL;
     w->at.stage = stage;
     w->at.entry = entry;
-    w->is_decided |= stage != PARTY_HEARING;
+    w->at.is_decided |= stage != PARTY_HEARING;
 }
 
 static void walk_judgment(struct party_walk *w, const json_t *entry)
@@ -142,6 +162,22 @@ static void walk_judgment(struct party_walk *w, const json_t *entry)
     w->at.appeal_by = (struct date){0};
     w->has_appealed = !is_first_instance;
     walk_to(w, is_first_instance ? PARTY_JUDGED : PARTY_APPEAL_DECIDED, entry);
+}
+
+/* A judgment comes into force only once all have it. */
+static void walk_decision_service(struct party_walk *w, const json_t *entry)
+{
+    const bool is_final = json_member_is(w->at.judgment, "code", "appeal_decision");
+    const bool has_come = json_member_is(entry, "code", "final_served") ||
+                          (!is_final && (json_member_is(entry, "code", "decision_served") ||
+                                         json_member_is(entry, "code", "appeal")));
+    if (docket_entry_decides(entry)) w->at.has_decision = false;
+    if (has_come && docket_entry_names(entry, w->his) &&
+        (w->at.judgment != NULL || w->at.stage == PARTY_MEDIATED))
+        w->at.has_decision = true;
+    if (w->at.stage == PARTY_ENFORCED ||
+        (json_member_is(entry, "code", "effective") && w->at.stage != PARTY_DISMISSED))
+        w->at.has_decision = true;
 }
 
 static enum gz_err walk_his_entry(struct party_walk *w, const json_t *entry)
@@ -172,6 +208,9 @@ static enum gz_err walk_entry(struct party_walk *w, const json_t *entry)
                  {"enforcement_ended", PARTY_ENFORCEMENT_ENDED},
                  {"dismissed", PARTY_DISMISSED}};
     if (w->at.stage == PARTY_DROPPED) return GZ_OK;
+    /* The bank's application is no enforcement yet, and must not warn him of one. */
+    if (json_member_is(entry, "code", "enforcement") && json_member_is(entry, "by", "filer"))
+        return GZ_OK;
     for (size_t i = 0; i < COUNT_OF(moves); i++)
         if (json_member_is(entry, "code", moves[i].code)) walk_to(w, moves[i].stage, entry);
     if (json_member_is(entry, "code", "accepted"))
@@ -181,7 +220,8 @@ static enum gz_err walk_entry(struct party_walk *w, const json_t *entry)
     if (json_member_is(entry, "code", "effective") && w->at.stage < PARTY_MEDIATED)
         walk_to(w, PARTY_IN_FORCE, entry);
     walk_judgment(w, entry);
-    return (entry_party(entry) & w->his) != 0 ? walk_his_entry(w, entry) : GZ_OK;
+    walk_decision_service(w, entry);
+    return docket_entry_names(entry, w->his) ? walk_his_entry(w, entry) : GZ_OK;
 }
 
 /* His own days for an appeal run on where another has appealed. */
@@ -202,13 +242,23 @@ static enum party_stage stage_today(const struct party_walk *w, const json_t *st
     struct date            day;
     if (json_member_is(status, "state", "withdrawn")) return PARTY_WITHDRAWN;
     if (json_member_is(status, "state", "deemed_withdrawn")) return PARTY_DEEMED_WITHDRAWN;
-    if (!w->is_decided && json_member_is(status, "state", "concluded")) return PARTY_CONCLUDED;
+    if (!w->at.is_decided && json_member_is(status, "state", "concluded")) return PARTY_CONCLUDED;
     if (stage == PARTY_JUDGED || stage == PARTY_APPEALED) return stage_of_judgment(w, today);
     if (stage == PARTY_SERVED) return w->at.may_answer ? PARTY_SERVED : PARTY_WAITING;
     const bool is_past = stage == PARTY_HEARING &&
                          loan_day(bytes_str(json_member_str(w->at.entry, "when")), &day) == GZ_OK &&
                          is_day_before(day, today);
     return is_past ? PARTY_HEARD : stage;
+}
+
+/* Older platforms have no entry for a withdrawal, and enter nothing after it. */
+static const json_t *entry_of_withdrawal(const json_t *status)
+{
+    const json_t *docket = json_object_get(status, "docket");
+    for (size_t i = json_array_size(docket); i-- > 0;)
+        if (json_member_is(json_array_get(docket, i), "code", json_member_str(status, "state")))
+            return json_array_get(docket, i);
+    return json_array_get(docket, json_array_size(docket) - 1);
 }
 
 enum gz_err party_standing_read(const json_t *status, struct party_places places, struct date today,
@@ -222,7 +272,9 @@ enum gz_err party_standing_read(const json_t *status, struct party_places places
     *out = w.at;
     out->stage = stage_today(&w, status, today);
     out->may_answer &= w.answered == 0 || w.answered != w.his;
-    out->may_answer &= !w.is_decided && out->stage <= PARTY_HEARING;
+    out->may_answer &= !w.at.is_decided && out->stage <= PARTY_HEARING;
+    if (out->stage == PARTY_WITHDRAWN || out->stage == PARTY_DEEMED_WITHDRAWN)
+        out->entry = entry_of_withdrawal(status);
     if (out->stage != PARTY_MAY_APPEAL) out->appeal_by = (struct date){0};
     return GZ_OK;
 }

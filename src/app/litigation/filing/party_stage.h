@@ -52,12 +52,23 @@ struct party_standing {
     struct date        appeal_by;   /* of PARTY_MAY_APPEAL */
     const json_t      *entry;       /* that has brought the stage about; NULL: none since service */
     const json_t      *judgment;    /* the newest of either instance; NULL: none */
+    const json_t      *moved;       /* the hearing in whose place that of `entry` was set */
+    bool               is_decided;  /* the complaint is past answering, also in a later hearing */
+    /* The newest judgment or settlement was served on him, he has appealed against it, or it is in
+     * force. Until then he is not told what it says. */
+    bool               has_decision;
 };
 /* Where entries name nobody, he counts as served once there are as many as defendants. GZ_MISSING:
  * he was not served; GZ_MALFORMED: an entry has no time. */
 enum gz_err party_standing_read(const json_t *status, struct party_places places, struct date today,
                                 struct party_standing *out);
 
+/* Does the entry name one of these places? */
+bool          docket_entry_names(const json_t *entry, uint64_t places);
+/* Is it a judgment of either instance, or a settlement? A ruling is none. */
+bool          docket_entry_decides(const json_t *entry);
+/* Was the later hearing set in the place of the earlier, before that one's day was over? */
+bool          docket_hearing_replaces(const json_t *later, const json_t *earlier);
 /* Has the court served anybody? */
 bool          docket_has_service(const json_t *status);
 /* The hearing that is set and not overtaken by a later one or by a judgment; NULL: none. */

@@ -5,8 +5,11 @@
 
 #include "app/litigation/filing/filing_news.h"
 #include "app/litigation/filing/party_days.h"
+#include "app/litigation/filing/party_news.h"
+#include "app/litigation/suit/filed_line.h"
 #include "app/litigation/suit/held_suit.h"
 #include "app/litigation/suit/suit_text.h"
+#include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "store/litigation/court_feed.h"
@@ -20,6 +23,8 @@ void served_suit_fini(struct served_suit *s)
     json_decref(s->suit);
     json_decref(s->status);
     json_decref(s->last_days);
+    json_decref(s->news);
+    json_decref(s->numbers);
     *s = (struct served_suit){0};
 }
 
@@ -66,30 +71,56 @@ struct search {
 /* Of the suit that is looked at. */
 struct suit_at_court {
     const struct search *search;
-    json_t              *status, *held; /* owned */
+    json_t              *status, *held, *requests; /* owned */
+    struct hash          taken;                    /* of the text that the court has got last */
 };
 static void suit_at_court_fini(struct suit_at_court *s)
 {
     json_decref(s->status);
     json_decref(s->held);
+    json_decref(s->requests);
 }
 
 static enum gz_err note_status(void *ctx, const struct filing *f)
 {
     struct suit_at_court *s = ctx;
-    if (strcmp(f->kind, "first_instance") != 0 || f->status.n == 0) return GZ_OK;
+    const bool            is_suit = strcmp(f->kind, "first_instance") == 0;
+    if (f->status.n == 0) return GZ_OK;
+    if (is_suit || strcmp(f->kind, "supplement") == 0) s->taken = f->approved;
+    if (!is_suit) return GZ_OK;
     json_decref(s->status);
     s->status = json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
     return json_is_array(json_object_get(s->status, "docket")) ? GZ_OK : GZ_CORRUPT;
 }
 
-static enum gz_err read_suit_text(const struct search *x, const struct suit *s, json_t **out)
+/* What is still on its way has no status, and is the bank's own affair. */
+static enum gz_err note_request(void *ctx, const struct filing *f)
 {
-    DEFER(buf_fini) struct buf text = {0};
-    const enum gz_err          e = suit_text_open(x->bank, x->db, s, &text);
-    if (e == GZ_OK) *out = json_loadb((const char *)text.p, text.n, 0, NULL);
-    if (text.p != NULL) explicit_bzero(text.p, text.n);
-    return e == GZ_OK && *out == NULL ? GZ_CORRUPT : e;
+    const struct suit_at_court      *s = ctx;
+    DEFER(wiped_buf_fini) struct buf line = {0};
+    if (f->status.n == 0 || !party_news_reads(f->kind)) return GZ_OK;
+    TRY(filing_open_line(s->search->bank, s->search->db, f, &line));
+    json_t *request = json_pack("{s:s, s:o, s:o}", "kind", f->kind, "line",
+                                json_loadb((const char *)line.p, line.n, 0, NULL), "status",
+                                json_loadb((const char *)f->status.p, f->status.n, 0, NULL));
+    return json_array_append_new(s->requests, request) == 0 ? GZ_OK : GZ_CORRUPT;
+}
+
+/* A supplement may have been drafted that the court has never got. */
+static enum gz_err read_suit_text(const struct suit_at_court *at, const struct suit *s,
+                                  json_t **out)
+{
+    const struct search             *x = at->search;
+    DEFER(suit_fini) struct suit     former = {0};
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    if (!hash_eq(s->content, at->taken)) {
+        const enum gz_err e = suit_get_former(x->db, s, &former);
+        if (e != GZ_OK && e != GZ_MISSING) return e;
+        if (e == GZ_OK && hash_eq(former.content, at->taken)) s = &former;
+    }
+    TRY(suit_text_open(x->bank, x->db, s, &text));
+    *out = json_loadb((const char *)text.p, text.n, 0, NULL);
+    return *out == NULL ? GZ_CORRUPT : GZ_OK;
 }
 
 /* false: the suit is not against him. Places are those of what the court has taken, which a later
@@ -111,6 +142,32 @@ static bool find_places(const struct suit_at_court *at, const json_t *suit,
     return is_against;
 }
 
+static json_t *numbers_of_places(const json_t *held, uint64_t his)
+{
+    const json_t *rolls = json_object_get(held, "rolls"), *p;
+    const json_t *roll = json_array_get(rolls, json_array_size(rolls) - 1);
+    json_t       *numbers = json_array();
+    size_t        i;
+    json_array_foreach(json_object_get(roll, "participants"), i, p)
+        if (i < PARTY_PLACE_MAX && (his >> (i + 1) & 1) != 0)
+            json_array_append(numbers, json_object_get(p, "id_number"));
+    return numbers;
+}
+
+/* out has its suit and standing. */
+static enum gz_err add_his_part(struct suit_at_court *at, const struct suit *s, uint64_t his,
+                                struct served_suit *out)
+{
+    const struct search *x = at->search;
+    memcpy(out->reference, s->reference, sizeof s->reference);
+    at->requests = json_array();
+    TRY(filing_of_suit(x->db, s->id, note_request, at));
+    const struct party_file file = {out->suit, at->held, at->requests, his};
+    TRY(party_news_of(&file, &out->standing, &out->news));
+    out->numbers = numbers_of_places(at->held, his);
+    return party_days_of(at->held, his, out->standing.stage, x->who->today, &out->last_days);
+}
+
 /* The first that fits is the newest. */
 static enum gz_err look_at_suit(void *ctx, const struct suit *s)
 {
@@ -119,19 +176,23 @@ static enum gz_err look_at_suit(void *ctx, const struct suit *s)
     DEFER(json_unref) json_t                      *suit = NULL;
     struct party_places                            places;
     struct party_standing                          standing;
-    if (x->out->suit != NULL) return GZ_OK;
+    if (x->out->earlier_served_on.year != 0) return GZ_OK;
     TRY(filing_of_suit(x->db, s->id, note_status, &at));
     if (!docket_has_service(at.status)) return GZ_OK;
     TRY(held_suit_read(x->bank, x->db, s, &at.held));
     json_t *status = json_object_get(at.held, "status");
-    TRY(read_suit_text(x, s, &suit));
+    TRY(read_suit_text(&at, s, &suit));
     if (!find_places(&at, suit, &places)) return GZ_OK;
     const enum gz_err e = party_standing_read(status, places, x->who->today, &standing);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : GZ_CORRUPT;
+    if (x->out->suit != NULL) {
+        x->out->earlier_served_on = standing.served_on;
+        x->out->earlier_stage = standing.stage;
+        return GZ_OK;
+    }
     *x->out = (struct served_suit){
         .suit = json_incref(suit), .status = json_incref(status), .standing = standing};
-    memcpy(x->out->reference, s->reference, sizeof s->reference);
-    return party_days_of(at.held, places.his, standing.stage, x->who->today, &x->out->last_days);
+    return add_his_part(&at, s, places.his, x->out);
 }
 
 enum gz_err served_suit_find(const struct bank *bank, struct db *db, int64_t matter_id,

@@ -19,7 +19,12 @@ struct served_suit {
     char                  reference[SUIT_REFERENCE_MAX + 1];
     json_t               *suit, *status; /* what it says, and the court's newest word; owned */
     struct party_standing standing;
-    json_t               *last_days; /* party_days.h; owned */
+    json_t               *last_days; /* party_days.h; owned, as the next two */
+    json_t               *news;      /* party_news.h */
+    json_t               *numbers;   /* by which the suit names him and his firm or shop */
+    /* Of the suit about this loan that was served on him before it. Year 0: there is none. */
+    struct date           earlier_served_on;
+    enum party_stage      earlier_stage;
 };
 void served_suit_fini(struct served_suit *s); /* for DEFER */
 

@@ -2,6 +2,7 @@
 #include "app/litigation/filing/party_stage.h"
 
 #include "check.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 
 /* A status is written with ' for ". The plaintiff and his agent have the places 1 and 2. */
@@ -134,6 +135,67 @@ static void other_ends_leave_no_last_day(void **state)
     TOLD("accepted", DROPPED, FIRST | SECOND, "2026-03-20", "hearing");
 }
 
+static void he_reads_a_decision_only_once_he_has_it(void **state)
+{
+#define TO(code, party) ENTRY(code, "2026-05-20", ",'party':" #party)
+#define SECOND_JUDGMENT HANDED APPEAL(3) ENTRY("appeal_decision", "2026-05-14", "")
+#define SETTLED         SERVED_BOTH ENTRY("decision", "2026-03-10", ",'result':'mediation'")
+#define APPLIED         ENTRY("enforcement", "2026-07-01", ",'by':'filer'")
+    static const struct {
+        const char *entries, *stage;
+        bool        has_decision;
+    } rows[] = {
+        {SERVED_BOTH TO("decision_served", 3), "waiting", false}, /* of a ruling */
+        {JUDGED, "judged", false},
+        {JUDGED TO("decision_served", 1) TO("decision_served", 4), "judged", false},
+        {JUDGED TO("service_failed", 3), "judged", false},
+        {JUDGED APPEAL(1), "appealed", false},
+        {JUDGED APPEAL(3), "appealed", true},
+        {HANDED, "past_appeal", true},
+        {HANDED APPEAL(1) ENTRY("hearing", "2026-06-01", ",'when':'2026-08-03'"), "hearing", true},
+        {SECOND_JUDGMENT TO("final_served", 4) TO("decision_served", 3), "appeal_decided", false},
+        {SECOND_JUDGMENT TO("final_served", 3), "appeal_decided", true},
+        {SETTLED, "mediated", false},
+        {SETTLED TO("decision_served", 3), "mediated", true},
+        {JUDGED ENTRY("effective", "2026-06-01", ""), "in_force", true},
+        {IN_FORCE APPLIED, "in_force", true},
+        {JUDGED APPLIED, "judged", false},
+        {IN_FORCE APPLIED ENTRY("enforcement", "2026-07-02", ",'by':'clerk'"), "enforced", true},
+        {SERVED_BOTH ENTRY("dismissed", "2026-04-01", "") ENTRY("effective", "2026-06-01", ""),
+         "dismissed", false},
+    };
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(rows); i++) {
+        DEFER(json_unref) json_t *status = status_of("accepted", rows[i].entries);
+        struct party_standing     at;
+        assert_ok(party_standing_read(status, (struct party_places){FIRST, 2},
+                                      (struct date){2026, 7, 10}, &at));
+        if (strcmp(party_stage_name(at.stage), rows[i].stage) != 0 ||
+            at.has_decision != rows[i].has_decision)
+            fail_msg("row %zu: %s, %d", i, party_stage_name(at.stage), at.has_decision);
+    }
+}
+
+static void a_moved_hearing_and_a_withdrawal_keep_their_days(void **state)
+{
+#define AGAIN(day) ENTRY("hearing", day, ",'when':'2026-05-20T09:00:00+08:00'")
+    DEFER(json_unref)
+    json_t *moved = status_of("accepted", SERVED_BOTH HEARING AGAIN("2026-04-10")),
+           *second = status_of("accepted", SERVED_BOTH HEARING AGAIN("2026-04-16")),
+           *ended = status_of("withdrawn", SERVED_BOTH ENTRY("withdrawn", "2026-04-01", "")
+                                               ENTRY("released", "2026-04-09", ""));
+    const struct party_places first = {FIRST, 2};
+    const struct date         today = {2026, 4, 20};
+    struct party_standing     at;
+    (void)state;
+    assert_ok(party_standing_read(moved, first, today, &at));
+    assert_string_equal(json_member_str(at.moved, "when"), "2026-04-15T14:30:00+08:00");
+    assert_ok(party_standing_read(second, first, today, &at));
+    assert_null(at.moved);
+    assert_ok(party_standing_read(ended, first, today, &at));
+    assert_string_equal(json_member_str(at.entry, "code"), "withdrawn");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -142,6 +204,8 @@ int main(void)
         cmocka_unit_test(a_hearing_is_ahead_until_its_day_is_over),
         cmocka_unit_test(his_days_to_appeal_are_his_own),
         cmocka_unit_test(a_concluded_suit_goes_on),
+        cmocka_unit_test(he_reads_a_decision_only_once_he_has_it),
+        cmocka_unit_test(a_moved_hearing_and_a_withdrawal_keep_their_days),
         cmocka_unit_test(other_ends_leave_no_last_day)};
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;
 }

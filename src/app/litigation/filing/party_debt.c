@@ -1,0 +1,197 @@
+#include "app/litigation/filing/party_debt.h"
+
+#include <string.h>
+
+#include "app/litigation/judged/judged_debt.h"
+#include "app/litigation/suit/loan_life.h"
+#include "app/litigation/suit/suit_settings.h"
+#include "app/loan/loan_claim.h"
+#include "app/loan/loan_stranger.h"
+#include "app/loan/my_loan.h"
+#include "host/host.h"
+#include "host/json_member.h"
+#include "host/json_path.h"
+#include "host/json_ref.h"
+
+static struct date date_after(struct date day)
+{
+    return date_of_days(date_to_days(day) + 1);
+}
+
+/* --- by the contract -------------------------------------------------------------------------- */
+
+static int64_t claimed_fen(const struct loan_answer *a, const json_t *suit)
+{
+    int64_t fen = 0;
+    for (const struct loan_note *n = a->notes; n < a->notes + a->notes_n; n++)
+        if (n->is_sued && suit_has_note(suit, n->no)) fen += loan_sums_total(n->claimed);
+    return fen;
+}
+
+/* Adds those from this day on, by their days. Returns the sum of those of the last day counted. */
+static int64_t list_payments(const struct loan_answer *a, const json_t *suit, struct date from,
+                             json_t *list)
+{
+    int64_t last_fen = 0;
+    for (const struct loan_entry *e = a->entries; e < a->entries + a->entries_n; e++) {
+        if (e->kind != LOAN_KIND_REPAYMENT || e->use != LOAN_USE_COUNTS || e->note == NULL ||
+            e->day < date_to_days(from) || !suit_has_note(suit, e->note->no))
+            continue;
+        const int64_t fen = loan_sums_total(loan_sums_of(e));
+        json_t       *on = json_day(date_of_days(e->day));
+        size_t        place = json_array_size(list);
+        while (place > 0 && on != NULL &&
+               strcmp(json_member_str(json_array_get(list, place - 1), "on"),
+                      json_string_value(on)) > 0)
+            place--;
+        json_array_insert_new(list, place,
+                              json_pack("{s:o, s:o, s:b}", "on", on, "amount",
+                                        json_money(money_of_fen(fen)), "is_remitted",
+                                        loan_entry_says(e, LOAN_CHANNEL, "减免")));
+        if (e->day == date_to_days(a->day) - 1) last_fen += fen;
+    }
+    return last_fen;
+}
+
+static bool is_claim_standing(const struct party_standing *at)
+{
+    return !at->is_decided && at->stage != PARTY_CONCLUDED;
+}
+
+/* The day on which he pays bears no interest. Costs are the complaint's, and are not told once the
+ * loan's own arrears are gone: no record says whether they were paid. */
+static enum gz_err add_contract_sums(const struct litigation *l, const struct loan_facts *f,
+                                     const struct served_suit *s, struct date today, json_t *debt)
+{
+    DEFER(loan_claim_fini) struct loan_claim now = {0}, next = {0};
+    const json_t                            *terms = suit_settings_terms(l->settings, f);
+    struct my_loan                           loan;
+    struct money                             costs;
+    struct date                              cutoff;
+    if (loan_stranger_is_among(f)) return GZ_OK;
+    TRY(date_decode(json_member_bytes(json_object_get(s->suit, "claim"), "cutoff"), &cutoff));
+    TRY(money_decode(json_member_bytes(json_object_get(s->suit, "result"), "costs"), &costs));
+    TRY(loan_claim_count(f, terms, date_after(today), &next));
+    const int64_t paid_today =
+        list_payments(&next.counted, s->suit, cutoff, json_object_get(debt, "payments"));
+    if (!is_claim_standing(&s->standing)) return GZ_OK;
+    TRY(my_loan_read(f, terms, today, &loan));
+    TRY(loan_claim_count(f, terms, today, &now));
+    const int64_t tomorrow = claimed_fen(&next.counted, s->suit);
+    const int64_t left = tomorrow == 0 ? 0 : claimed_fen(&now.counted, s->suit) - paid_today;
+    const int64_t more = tomorrow == 0 ? 0 : money_fen(costs);
+    /* Without a claim on a loan that is overdue, something stops the count. */
+    if (!loan.reaches_today || (tomorrow == 0 && loan.overdue_since.year != 0)) return GZ_OK;
+    json_t *owed = json_pack("{s:o, s:o, s:s}", "today",
+                             json_money(money_of_fen((left > 0 ? left : 0) + more)), "tomorrow",
+                             json_money(money_of_fen(tomorrow + more)), "delay", "0.00");
+    return json_object_set_new(debt, "owed", owed) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* --- by the judgment -------------------------------------------------------------------------- */
+
+static size_t weight_of_part(const json_t *liable)
+{
+    static const char *const parts[] = {"none", "thing", "general", "joint", "debtor"};
+    for (size_t i = 0; i < COUNT_OF(parts); i++)
+        if (json_member_is(liable, "part", parts[i])) return i + 1;
+    return 0;
+}
+
+/* The weightiest of his rows. NULL: the judgment is silent on him; he is freed only where it names
+ * all that he is in the suit. */
+static const json_t *find_his_part(const struct party_judgment *j)
+{
+    const json_t *his = NULL, *row, *key;
+    size_t        i, k, named = 0;
+    json_array_foreach(j->keys, k, key)
+        json_array_foreach(json_object_get(j->today, "liable"), i, row) {
+            if (!json_equal(json_object_get(row, "key"), key) || weight_of_part(row) == 0) continue;
+            if (weight_of_part(row) > weight_of_part(his)) his = row;
+            named++;
+            break;
+        }
+    return json_member_is(his, "part", "none") && named < json_array_size(j->keys) ? NULL : his;
+}
+
+/* The court's word that all is paid goes before the bank's books, which may lag. */
+static bool is_enforced_in_full(const struct party_standing *at)
+{
+    return at->stage == PARTY_ENFORCEMENT_ENDED && json_member_is(at->entry, "result", "paid");
+}
+
+static json_t *payments_that_came_in(const json_t *entered)
+{
+    json_t       *list = json_array();
+    const json_t *row;
+    size_t        i;
+    json_array_foreach(json_object_get(entered, "came_in"), i, row)
+        json_array_append_new(list, json_pack("{s:O, s:O, s:b}", "on", json_object_get(row, "on"),
+                                              "amount", json_object_get(row, "amount"),
+                                              "is_remitted", false));
+    return list;
+}
+
+enum gz_err party_debt_judge(const struct party_judgment *j, const struct party_standing *at,
+                             json_t *debt)
+{
+    const json_t *his = find_his_part(j), *now = j->today;
+    if (!at->has_decision || !json_is_true(json_object_get(now, "is_entered")) || his == NULL)
+        return GZ_OK;
+    const bool is_freed = json_member_is(his, "part", "none");
+    json_t    *members =
+        json_pack("{s:{s:O, s:O?, s:O, s:O, s:O?, s:O?}, s:o}", "judged", "part",
+                  json_object_get(his, "part"), "limit", json_object_get(his, "max"), "total",
+                  json_path_get(now, "given/total"), "asked", json_path_get(now, "asked/total"),
+                  "fee", json_path_get(now, "given/fee"), "pay_by", json_object_get(now, "pay_by"),
+                  "payments", is_freed ? json_array() : payments_that_came_in(now));
+    if (json_object_update_new(debt, members) != 0) return GZ_CORRUPT;
+    if (is_freed || is_enforced_in_full(at) || json_object_get(now, "owed") == NULL) return GZ_OK;
+    json_t *owed = json_pack("{s:O, s:O, s:O}", "today", json_path_get(now, "owed/total"),
+                             "tomorrow", json_path_get(j->tomorrow, "owed/total"), "delay",
+                             json_path_get(now, "owed/delay"));
+    return json_object_set_new(debt, "owed", owed) == 0 ? GZ_OK : GZ_CORRUPT;
+}
+
+static enum gz_err add_judged_sums(const struct litigation *l, const struct served_suit *s,
+                                   struct date today, json_t *debt)
+{
+    DEFER(suit_fini) struct suit suit = {0};
+    DEFER(json_unref) json_t    *life = NULL, *now = NULL, *next = NULL, *keys = json_array();
+    const json_t                *number;
+    size_t                       i;
+    TRY(suit_get(l->db, bytes_str(s->reference), &suit));
+    TRY(loan_life_read(l, suit.matter_id, today, &life));
+    TRY(judged_debt_read(l, &suit, life, today, &now));
+    TRY(judged_debt_read(l, &suit, life, date_after(today), &next));
+    json_array_foreach(s->numbers, i, number) {
+        const char *text = json_string_value(number);
+        const char *key = text == NULL ? NULL : loan_life_party(life, bytes_str(text));
+        json_array_append_new(keys, key == NULL ? json_null() : json_string(key));
+    }
+    return party_debt_judge(&(struct party_judgment){now, next, keys}, &s->standing, debt);
+}
+
+/* --- the whole -------------------------------------------------------------------------------- */
+
+/* Sums that cannot be counted must not hide the suit and its last days. */
+static enum gz_err pass_over_uncounted(enum gz_err e)
+{
+    if (e == GZ_OK || e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
+    if (e != GZ_MISSING) log_line(LOG_WARNING, "phone", "a sum cannot be told: %s", err_name(e));
+    return GZ_OK;
+}
+
+enum gz_err party_debt_read(const struct litigation *l, const struct loan_facts *f,
+                            const struct served_suit *s, struct date today, json_t **out)
+{
+    DEFER(json_unref) json_t *debt = json_pack("{s:[], s:n, s:n}", "payments", "owed", "judged");
+    const enum party_stage    stage = s->standing.stage;
+    const bool is_withdrawn = stage == PARTY_WITHDRAWN || stage == PARTY_DEEMED_WITHDRAWN;
+    if (debt == NULL) return GZ_MEMORY;
+    if (stage != PARTY_DROPPED) TRY(pass_over_uncounted(add_contract_sums(l, f, s, today, debt)));
+    if (s->standing.has_decision && !is_withdrawn)
+        TRY(pass_over_uncounted(add_judged_sums(l, s, today, debt)));
+    *out = json_incref(debt);
+    return GZ_OK;
+}

@@ -1,0 +1,25 @@
+/* The sums that one defendant is told. While the suit is undecided they are the contract's; once it
+ * is decided they are the judgment's or none, so that what was asked never passes for what was
+ * judged. It is JSON:
+ *
+ *   payments   [{"on", "amount", "is_remitted"}] that the complaint has not counted
+ *   owed       {"today", "tomorrow", "delay"}; delay: the doubled interest in today's sum. null:
+ *              it cannot be said, or he is freed
+ *   judged     {"part", "limit", "total", "asked", "fee", "pay_by"}; part as in judged_debt.h.
+ *              null: he does not have the decision, it is not entered, or does not name him */
+#pragma once
+#include "app/litigation/filing/served_suit.h"
+#include "app/litigation/litigation.h"
+#include "app/loan/loan_facts.h"
+
+/* Outside of a transaction and of the key gate. *out: a new reference. */
+enum gz_err party_debt_read(const struct litigation *l, const struct loan_facts *f,
+                            const struct served_suit *s, struct date today, json_t **out);
+
+/* Two answers of judged_debt.h, and his keys in them. */
+struct party_judgment {
+    const json_t *today, *tomorrow, *keys;
+};
+/* Sets the members of debt by them, as far as he may be told. */
+enum gz_err party_debt_judge(const struct party_judgment *j, const struct party_standing *at,
+                             json_t *debt);

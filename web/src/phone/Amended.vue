@@ -1,0 +1,39 @@
+<script setup lang="ts">
+import { longDate, monthDay, yuan } from '../common/format'
+import { Kept } from '../common/Kept'
+import { PART_NAMES, type Standing } from './words'
+
+/** How the bank has changed its claim, once the court has that. */
+defineProps<{ standing: Standing }>()
+
+const partsOf = ({ parts }: Standing['amendments'][number]): string => {
+  if (!parts) return ''
+  const sums = PART_NAMES.filter(([key]) => parts[key] !== '0.00').map(
+    ([key, name]) => `${name} ${yuan(parts[key])} 元`,
+  )
+  return `${sums.join('，')}${parts.until ? `，算到 ${longDate(parts.until)}` : ''}。`
+}
+</script>
+
+<template>
+  <section id="amended" class="card">
+    <h2>银行申请改要的钱</h2>
+    <ul v-for="(a, i) in standing.amendments" :key="i" class="parts">
+      <li>
+        <span>原来</span><b class="num">{{ yuan(a.before) }}</b>
+      </li>
+      <li>
+        <span>{{ a.is_granted ? '改成' : '申请改成' }}</span><b class="num">{{
+          a.after ? yuan(a.after) : '请看文书'
+        }}</b>
+        <p class="small">
+          <Kept
+            >法院{{ a.on ? ` ${monthDay(a.on)}` : '' }}收到，{{
+              a.is_granted ? '已经准许' : '还没有准许'
+            }}。{{ partsOf(a) }}</Kept
+          >
+        </p>
+      </li>
+    </ul>
+  </section>
+</template>

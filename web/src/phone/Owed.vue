@@ -1,0 +1,54 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { longDate, yuan } from '../common/format'
+import { Kept } from '../common/Kept'
+import { isUndecided } from './stage'
+import { isFinal, isPaidUp, isPartly, paperOf } from './sums'
+import type { Standing } from './words'
+
+/** What was paid since the suit, and what it takes to pay it off today and tomorrow. */
+const props = defineProps<{ standing: Standing }>()
+const owed = computed(() => (isPaidUp(props.standing) ? null : props.standing.owed))
+const isUncounted = computed(() => !props.standing.owed && isUndecided(props.standing))
+
+const note = computed(() => {
+  const s = props.standing
+  if (!s.judged) return '按银行的记录和合同算的，不含诉讼费，不是法院认定的数。'
+  const fee = s.judged.fee && s.judged.fee !== '0.00' ? `和诉讼费 ${yuan(s.judged.fee)} 元` : ''
+  const delay =
+    s.owed?.delay === '0.00' ? '' : `其中 ${yuan(s.owed?.delay ?? '')} 元是过期加倍的利息。`
+  const limit = isPartly(s) ? '这是整笔欠款，不一定都由您还。' : ''
+  const open = isFinal(s) ? '' : '这里还没有判决生效的消息。'
+  return `${open}银行照${paperOf(s)}算的：${yuan(s.judged.total)} 元${fee}，加上以后该算的利息，减去还过的。${delay}${limit}以${paperOf(s)}和法院算的为准。`
+})
+</script>
+
+<template>
+  <section v-if="owed || isUncounted || standing.payments.length" id="owed" class="card">
+    <h2>{{ standing.payments.length ? '起诉以后还的钱' : '现在还清要多少' }}</h2>
+    <ul class="parts">
+      <li v-for="(p, i) in standing.payments" :key="i">
+        <span>{{ longDate(p.on) }}{{ p.is_remitted ? '银行减免' : '收到' }}</span
+        ><b class="num">{{ yuan(p.amount) }}</b>
+      </li>
+      <li v-if="owed" :class="{ all: true, first: !standing.payments.length }">
+        <span>今天还清要</span><b class="num">{{ yuan(owed.today) }}</b>
+        <p class="small">
+          <Kept>明天是 {{ yuan(owed.tomorrow) }} 元。{{ note }}</Kept>
+        </p>
+      </li>
+      <li v-if="isUncounted">
+        <p>今天要还多少，这里现在算不准，请问贷款的支行。</p>
+      </li>
+      <li v-if="owed || isUncounted">
+        <p class="small">还了钱这里没有的，请带回单问支行，也告诉法院。不要转给个人。</p>
+      </li>
+    </ul>
+  </section>
+</template>
+
+<style scoped>
+.parts li.first {
+  border-top: 0;
+}
+</style>

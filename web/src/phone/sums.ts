@@ -1,0 +1,73 @@
+import { longDate, monthDay, yuan } from '../common/format'
+import type { Standing } from './words'
+
+/** Sums in words. All are the server's: nothing is calculated here. */
+type Judged = NonNullable<Standing['judged']>
+
+export const isFreed = (s: Standing): boolean => s.judged?.part === 'none'
+/** The court says so, or all have let their days for an appeal pass. */
+export const isFinal = (s: Standing): boolean =>
+  (s.stage === 'past_appeal' && !!s.judged?.pay_by) ||
+  ['appeal_decided', 'mediated', 'in_force', 'enforced', 'enforcement_ended'].includes(s.stage)
+export const paperOf = (s: Standing): string => (s.stage === 'mediated' ? '调解书' : '判决书')
+
+/** What the bank asks now. An amendment that has no sum makes the old one doubtful. */
+export const askedWords = (s: Standing): string => {
+  const last = s.amendments[s.amendments.length - 1]
+  if (!last) return `要求还 ${yuan(s.total)} 元。`
+  if (!last.after)
+    return `原来要求还 ${yuan(last.before)} 元，后来申请变更，新的数请看法院送来的文书。`
+  return last.is_granted
+    ? `原来要求还 ${yuan(last.before)} 元，现在改成 ${yuan(last.after)} 元。`
+    : `要求还 ${yuan(last.before)} 元，又申请改成 ${yuan(last.after)} 元，法院还没有准许。`
+}
+
+/** His part in what was judged or agreed (民法典 687, 688, 700). */
+const partWords = (j: Judged, debtor: string): string => {
+  const limit = j.limit ? `您最多承担 ${yuan(j.limit)} 元。` : ''
+  const recourse = `您还了，可以再向${debtor}要回来。`
+  if (j.part === 'joint') return `您负连带责任：银行可以只找您一个人要。${limit}${recourse}`
+  if (j.part === 'general')
+    return `您负一般保证责任：${debtor}的财产被强制执行以后还不够的，才由您还。${limit}${recourse}`
+  return j.part === 'thing' ? `您只用抵押或者质押的财产承担。${limit}` : ''
+}
+
+/** What the judgment or settlement asks. The claim's sum never stands in for it. */
+export const judgedWords = (s: Standing, debtor: string): string => {
+  const j = s.judged
+  if (!j) {
+    const text = s.judgment ? `法院写的是“${s.judgment}”。` : ''
+    return `${text}您要不要还、还多少，以${paperOf(s)}为准。`
+  }
+  const sum = `${s.stage === 'mediated' ? '说好' : '判'}${j.part === 'debtor' ? '' : debtor}还 ${yuan(j.total)} 元`
+  const asked = j.asked === j.total ? '' : `（银行要的是 ${yuan(j.asked)} 元）`
+  const more = s.owed && s.owed.today !== s.owed.tomorrow ? '，以后的利息另算' : ''
+  return `${sum}${asked}${more}。${partWords(j, debtor)}`
+}
+
+export const isPaidUp = (s: Standing): boolean => s.owed?.today === '0.00'
+
+/** He may answer for less than the whole. */
+export const isPartly = ({ judged }: Standing): boolean =>
+  !!judged && (!!judged.limit || judged.part === 'general' || judged.part === 'thing')
+
+/** The sum of today, in one sentence. */
+export const owedWords = (s: Standing): string => {
+  if (!s.owed) return ''
+  if (isPaidUp(s)) return `按银行的记录，${s.judged ? `${paperOf(s)}要还的` : '逾期的钱'}已经付清。`
+  const whole = isPartly(s) ? '整笔欠款' : ''
+  return `按银行的记录，${whole}今天还清要 ${yuan(s.owed.today)} 元。`
+}
+
+const FROZEN: Record<string, string> = {
+  deposit: '冻结了您的存款',
+  movable: '查封或者扣押了您的动产',
+  other: '查封或者冻结了您的房产或其他财产',
+}
+export const preservedWords = (p: Standing['preserved'][number], today: string): string => {
+  const done = `法院${p.on ? ` ${monthDay(p.on)}` : ''}${FROZEN[p.kind ?? ''] ?? '保全了您的财产'}`
+  if (p.released_on) return `${done}，${monthDay(p.released_on)}已经解除。`
+  if (!p.until) return `${done}。`
+  if (p.until < today) return `${done}，期限是 ${longDate(p.until)}。有没有续，请问法院。`
+  return `${done}，到 ${longDate(p.until)}，到期可以续。`
+}
