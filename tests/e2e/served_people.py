@@ -213,6 +213,13 @@ def check_service(desk: Any, courts: Any, check: Any) -> tuple[Phone, dict[str, 
           and first.ask("home")["suits"][0]["has_one_day"], first.ask("home"))
     check("the other sees nothing yet", not second.standing()
           and second.ask(f"suits/{reference}")["status"] == 404, second.ask("home"))
+    enter = (status()["court"], "docket", reference, "--code")
+    courts.clerk(*enter, "served", "--set", f"party={status()['docket'][-1]['party'] + 1}")
+    was_shown = until(second.standing)
+    courts.clerk(*enter, "struck", "--entry", str(len(status()["docket"])), "--text", "登错了人")
+    until(lambda: status()["docket"][-1]["code"] == "struck")
+    check("a service that the court has struck shows him nothing",
+          was_shown and not second.standing(), second.ask("home"))
     go_on("served", "hearing")
     check("both see hour and room of the hearing", all(
         "法庭" in (hearing := phone.standing()["hearing"])["room"] and hearing["at"]

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/docket_standing.h"
 #include "app/litigation/filing/hand_in_again.h"
 #include "base/money.h"
 #include "base/text.h"
@@ -112,9 +113,10 @@ bool filing_court_says(const struct filing *f, struct bytes words)
 
 bool filing_is_dismissed(const json_t *status)
 {
-    const json_t *entry;
-    size_t        i;
-    json_array_foreach(json_object_get(status, "docket"), i, entry)
+    DEFER(json_unref) json_t *standing = docket_standing(json_object_get(status, "docket"));
+    const json_t             *entry;
+    size_t                    i;
+    json_array_foreach(standing, i, entry)
         if (bytes_eq(json_member_bytes(entry, "code"), BYTES_LIT(DISMISSED_CODE))) return true;
     return false;
 }
