@@ -7,6 +7,7 @@
 #include "app/litigation/motion/cosigned_suit.h"
 #include "app/litigation/suit/suit_progress.h"
 #include "base/beijing.h"
+#include "store/litigation/loan_news.h"
 
 #define SETTLED "{'reason':'settled'}"
 
@@ -30,7 +31,10 @@ static void clerks_init(struct clerks *c, void **state)
     c->w = (struct motion_work){&c->x->l, &c->x->officer, &c->x->suit, .why = &c->why};
     assert_ok(db_begin(c->x->l.db));
     assert_ok(account_add(c->x->l.db, &c->reviewer));
-    c->x->suit.drafted_ms = time_to_ms(clock_now()); /* what is recorded from now on is news */
+    /* The suit has seen the records so far, and none that comes within this millisecond. */
+    struct loan_news newest;
+    assert_ok(loan_news_until(c->x->l.db, c->x->suit.matter_id, INT64_MAX, &newest));
+    c->x->suit.drafted_ms = newest.received_ms;
     assert_ok(suit_set(c->x->l.db, &c->x->suit));
     assert_ok(db_commit(c->x->l.db));
 }
