@@ -27,7 +27,7 @@ enum gz_err loan_days_read(const struct litigation *l, const struct permit *who,
     TRY(matter_get_id(l->db, matter_id, &m));
     TRY(loan_facts_read_unlimited(l->bank, l->db, bytes_str(m.handle), &d.facts));
     TRY(entered_events_read(l->db, &d.facts, &d.entries));
-    TRY(loan_life_read(l, d.facts.matter_id, today, &d.life));
+    TRY(loan_life_count(l, &d.facts, today, &d.life));
     TRY(last_days_of(d.life, today, NULL, &d.rows));
     *out = d;
     d = (struct loan_days){0};

@@ -129,21 +129,27 @@ static enum gz_err make_life(const struct litigation *l, const struct loan_facts
     return GZ_OK;
 }
 
+enum gz_err loan_life_count(const struct litigation *l, const struct loan_facts *f,
+                            struct date today, json_t **out)
+{
+    DEFER(buf_fini) struct buf       given = {0};
+    DEFER(wiped_buf_fini) struct buf memory = {0};
+    struct loan_question             q = {.day = today};
+    struct loan_answer               claim = {0};
+    const char                      *why;
+    TRY(loan_records_make(f, suit_settings_terms(l->settings, f), &given, &q));
+    if (loan_count(&q, &memory, &claim, &why) == GZ_MEMORY) return GZ_MEMORY;
+    return make_life(l, f, &q, &claim, out);
+}
+
 enum gz_err loan_life_read(const struct litigation *l, int64_t loan_id, struct date today,
                            json_t **out)
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
-    DEFER(buf_fini) struct buf               given = {0};
-    DEFER(wiped_buf_fini) struct buf         memory = {0};
-    struct loan_question                     q = {.day = today};
-    struct loan_answer                       claim = {0};
     struct matter                            m;
-    const char                              *why;
     TRY(matter_get_id(l->db, loan_id, &m));
     TRY(loan_facts_read_unlimited(l->bank, l->db, bytes_str(m.handle), &f));
-    TRY(loan_records_make(&f, suit_settings_terms(l->settings, &f), &given, &q));
-    if (loan_count(&q, &memory, &claim, &why) == GZ_MEMORY) return GZ_MEMORY;
-    return make_life(l, &f, &q, &claim, out);
+    return loan_life_count(l, &f, today, out);
 }
 
 static bool lacks_unsigned_records(const struct loan_facts *f)

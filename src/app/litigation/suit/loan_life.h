@@ -13,10 +13,13 @@
 #include "app/litigation/litigation.h"
 #include "app/loan/loan_claim.h"
 
-/* Both outside of a transaction and of the key gate; *out is a new reference. Records count whether
+/* All outside of a transaction and of the key gate; *out is a new reference. Records count whether
  * or not the courts have signed them. GZ_ERASED: the loan was destroyed by order. */
 enum gz_err loan_life_read(const struct litigation *l, int64_t loan_id, struct date today,
                            json_t **out);
+/* For who has read it already, by loan_facts_read_unlimited. */
+enum gz_err loan_life_count(const struct litigation *l, const struct loan_facts *f,
+                            struct date today, json_t **out);
 /* For who has read and counted the loan already; it is as of the day of c. Where f lacks records,
  * since they are unsigned or too many, they are read anew. */
 enum gz_err loan_life_of(const struct litigation *l, const struct loan_facts *f,
