@@ -6,6 +6,7 @@
 #include "app/litigation/filing/fetch_court_papers.h"
 #include "app/litigation/filing/read_court_list.h"
 #include "app/litigation/filing/send_filings.h"
+#include "app/litigation/motion/motion_work.h"
 #include "host/host.h"
 #include "host/worker.h"
 #include "store/litigation/filing.h"
@@ -55,8 +56,10 @@ enum gz_err filing_job_open(const struct filing_job_options *o, struct filing_jo
     struct court_feed                          none = {0};
     if (j == NULL) return GZ_MEMORY;
     j->o = *o;
-    j->sender = (struct filing_sender){
-        .bank = o->bank, .suits = o->suits, .limits = court_limits_of(&none)};
+    j->sender = (struct filing_sender){.bank = o->bank,
+                                       .suits = o->suits,
+                                       .limits = court_limits_of(&none),
+                                       .let_motion_go = motion_let_go};
     TRY(db_session_open(o->bank->pool, &j->sender.db));
     TRY(court_client_open(o->court, &j->sender.client));
     TRY(filings_recover(j->sender.db));

@@ -12,20 +12,17 @@ static const struct {
 #define TO_GO       (FROM(APPROVED) | FROM(UNTAKEN))
 #define UNSENT      (FROM(DRAFT) | FROM(REVIEW) | FROM(RETURNED) | TO_GO)
 
-/* to 0: it stays as it is. Whether one that is on its way can be dropped, its filing decides.
- * Somebody carries it to the counter where the platform is away on the last day. */
-static const struct {
-    unsigned          from;
-    enum motion_state to;
-} moves[] = {
-    [MOTION_ACT_DRAFT] = {UNSENT, MOTION_DRAFT},
-    [MOTION_ACT_SUBMIT] = {FROM(DRAFT), MOTION_REVIEW},
-    [MOTION_ACT_APPROVE] = {FROM(REVIEW), MOTION_APPROVED},
-    [MOTION_ACT_RETURN] = {FROM(REVIEW) | FROM(APPROVED), MOTION_RETURNED},
-    [MOTION_ACT_SEAL] = {TO_GO, 0},
-    [MOTION_ACT_FILE] = {TO_GO, MOTION_SENDING},
-    [MOTION_ACT_COUNTER] = {TO_GO | FROM(SENDING), MOTION_COUNTER},
-    [MOTION_ACT_DROP] = {UNSENT | FROM(SENDING), MOTION_DROPPED},
+/* Whether one that is on its way can be dropped, its filing decides. Somebody carries it to the
+ * counter where the platform is away on the last day. */
+static const unsigned allowed_from[] = {
+    [MOTION_ACT_DRAFT] = UNSENT,
+    [MOTION_ACT_SUBMIT] = FROM(DRAFT),
+    [MOTION_ACT_APPROVE] = FROM(REVIEW),
+    [MOTION_ACT_RETURN] = FROM(REVIEW) | FROM(APPROVED),
+    [MOTION_ACT_SEAL] = TO_GO,
+    [MOTION_ACT_FILE] = TO_GO,
+    [MOTION_ACT_COUNTER] = TO_GO | FROM(SENDING),
+    [MOTION_ACT_DROP] = UNSENT | FROM(SENDING),
 };
 
 const char *motion_state_name(enum motion_state s)
@@ -40,14 +37,7 @@ const char *motion_state_label(enum motion_state s)
 
 bool motion_state_allows(enum motion_state s, enum motion_act act)
 {
-    return (moves[act].from >> s & 1) != 0;
-}
-
-enum gz_err motion_step(enum motion_state *s, enum motion_act act)
-{
-    if (!motion_state_allows(*s, act)) return GZ_CONFLICT;
-    if (moves[act].to != 0) *s = moves[act].to;
-    return GZ_OK;
+    return (allowed_from[act] >> s & 1) != 0;
 }
 
 /* What a court has goes before what is stored: a copy that was restored may know only the draft. */

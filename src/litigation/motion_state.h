@@ -38,8 +38,6 @@ enum motion_act {
 
 const char       *motion_state_name(enum motion_state s);
 const char       *motion_state_label(enum motion_state s);
-/* GZ_CONFLICT: not from this state; *s is unchanged. */
-enum gz_err       motion_step(enum motion_state *s, enum motion_act act);
 bool              motion_state_allows(enum motion_state s, enum motion_act act);
 /* filing: 0 where it has none; court: the state in the court's last status of it. */
 enum motion_state motion_state_of(enum motion_state stored, enum filing_state filing,

@@ -109,6 +109,14 @@ static enum gz_err hold_unsent_papers(struct db *db, const struct suit *s)
     return hold_papers(db, id);
 }
 
+enum gz_err changed_filing_hold(struct db *db, int64_t filing_id)
+{
+    DB_BEGIN(db);
+    TRY(hold_papers(db, filing_id));
+    TRY(db_commit(db));
+    return GZ_BUSY;
+}
+
 enum gz_err changed_filing_let_go(const struct litigation *l, const struct filing *f, uint64_t *seq)
 {
     DEFER(suit_fini) struct suit                 s = {0};
@@ -118,11 +126,7 @@ enum gz_err changed_filing_let_go(const struct litigation *l, const struct filin
     TRY(suit_get_id(l->db, f->suit_id, &s));
     TRY(suit_changes_find(l, &s, &c));
     *seq = c.seq;
-    if (c.rows == NULL) return GZ_OK;
-    DB_BEGIN(l->db);
-    TRY(hold_papers(l->db, f->id));
-    TRY(db_commit(l->db));
-    return GZ_BUSY;
+    return c.rows == NULL ? GZ_OK : changed_filing_hold(l->db, f->id);
 }
 
 enum gz_err changed_filing_check_sending(const struct litigation *l, int64_t filing_id,

@@ -37,6 +37,8 @@ enum gz_err changed_filing_go_on(struct db *db, const struct account *by, struct
 /* Right before a robot submits this filing. GZ_CONFLICT: its papers are out of date; *why. */
 enum gz_err changed_filing_check_sending(const struct litigation *l, int64_t filing_id,
                                          struct buf *why);
+/* Keeps back papers that are out of date and have not left. Returns GZ_BUSY where all goes well. */
+enum gz_err changed_filing_hold(struct db *db, int64_t filing_id);
 /* Before it goes by the interface. GZ_BUSY: its papers are out of date, and it is held. Else it may
  * go while no record has come behind *seq; 0: whatever comes. */
 enum gz_err changed_filing_let_go(const struct litigation *l, const struct filing *f,

@@ -15,6 +15,7 @@
 #include "litigation/filing_receipt.h"
 #include "litigation/suit_fact.h"
 #include "store/litigation/filing_todo.h"
+#include "store/litigation/motion_row.h"
 
 /* --- one event -------------------------------------------------------------------------------- */
 
@@ -89,6 +90,21 @@ enum gz_err filing_happen(struct db *db, struct filing *f, struct filing_event e
     return filing_set(db, f);
 }
 
+/* A motion may have been carried to the counter while its filing was under way. That must neither
+ * go again nor wait for a person, who could do nothing with it. */
+static enum gz_err drop_if_carried(struct db *db, struct filing *f)
+{
+    DEFER(motion_row_fini) struct motion_row m = {0};
+    enum filing_act_kind                     act;
+    const bool                               is_idle = f->context.state == FILING_READY ||
+                         (f->context.state == FILING_HELD && f->context.fence_s == 0);
+    if (!is_idle || filing_has_suit_papers(f)) return GZ_OK;
+    const enum gz_err e = motion_row_get(db, bytes_str(f->reference), &m);
+    if (e != GZ_OK || m.state != MOTION_COUNTER) return e == GZ_MISSING ? GZ_OK : e;
+    return filing_happen(db, f, (struct filing_event){.kind = FILING_DROP},
+                         &(struct filing_papers){0}, &act, NULL);
+}
+
 enum gz_err filing_tell(struct db *db, int64_t id, struct filing_event e, const json_t *detail)
 {
     DEFER(filing_fini) struct filing f = {0};
@@ -97,6 +113,7 @@ enum gz_err filing_tell(struct db *db, int64_t id, struct filing_event e, const 
     DB_BEGIN(db);
     TRY(filing_get_id(db, id, &f));
     TRY(filing_happen(db, &f, e, &p, &act, NULL));
+    TRY(drop_if_carried(db, &f));
     return db_commit(db);
 }
 

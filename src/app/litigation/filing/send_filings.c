@@ -121,7 +121,7 @@ static enum gz_err check_papers(const struct filing_sender *s, const struct fili
     DEFER(buf_fini) struct buf                why = {0};
     if (s->suits == NULL) return GZ_OK;
     TRY(litigation_take(s->suits, &l, &why));
-    return changed_filing_let_go(l, f, seq);
+    return filing_has_suit_papers(f) ? changed_filing_let_go(l, f, seq) : s->let_motion_go(l, f);
 }
 
 /* GZ_BUSY: the court cannot take its files now, and the filing stays due; or it is held. */

@@ -6,6 +6,7 @@
 #include "app/litigation/filing/court_client.h"
 #include "app/litigation/filing/court_rules.h"
 #include "app/litigation/litigation_pool.h"
+#include "store/litigation/filing.h"
 
 enum { SEND_TOGETHER_MAX = 1000 };
 
@@ -17,6 +18,8 @@ struct filing_sender {
     struct court_limits     limits;
     bool                    has_rules; /* it has read them: a court may add to a version */
     int64_t paused_until_ms;           /* clock_monotonic_ms; the court cannot or will not now */
+    /* motion_let_go, which this folder may not name; set wherever suits is. */
+    enum gz_err (*let_motion_go)(const struct litigation *l, const struct filing *f);
 };
 
 /* Once, before the first round: what was under way when the process ended has no answer. */

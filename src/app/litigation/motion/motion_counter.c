@@ -57,11 +57,27 @@ static enum gz_err fix_receipt(const struct motion_work *w, struct event_enterin
     return fields == NULL ? GZ_MEMORY : enter_addition(&x->by, &a, x->record, w->why);
 }
 
+/* The loan may have the event already: somebody has entered it under 期限, or an earlier try has.
+ */
+static enum gz_err record_receipt(const struct motion_work *w, struct event_entering *x,
+                                  struct bytes day)
+{
+    if (ending_events[w->motion.kind] == NULL) return fix_receipt(w, x, day);
+    const enum gz_err e = enter_ending_event(w, x, day);
+    if (e != GZ_CONFLICT) return e;
+    w->why->n = 0;
+    return fix_receipt(w, x, day);
+}
+
+/* A sending that may take effect yet cannot undo the walk to the counter. */
 static enum gz_err store_counter(struct motion_work *w, const struct motion_turn *turn,
                                  struct amended_changes covered)
 {
+    bool is_free;
     TRY(motion_turn_prepare(w, turn));
     DB_BEGIN(w->l->db);
+    TRY(motion_end_filing(w, &is_free));
+    w->why->n = 0;
     TRY(motion_turn_put(w, turn));
     if (covered.reasons != 0) TRY(changed_filing_pass(w->l->db, w->suit, covered));
     return db_commit(w->l->db);
@@ -69,17 +85,10 @@ static enum gz_err store_counter(struct motion_work *w, const struct motion_turn
 
 static enum gz_err find_covered(const struct motion_work *w, struct amended_changes *out)
 {
-    DEFER(motion_basis_fini) struct motion_basis   basis = {0};
-    DEFER(filing_parcel_fini) struct filing_parcel p = {.filing = json_object()};
-    const struct motion                           *m = &w->motion;
+    const struct motion *m = &w->motion;
     if (m->kind != MOTION_AMENDMENT && m->kind != MOTION_WITHDRAWAL) return GZ_OK;
-    TRY(changed_filing_tell(w->l, w->suit));
-    *out = ALL_CHANGES;
-    if (m->kind == MOTION_WITHDRAWAL) return GZ_OK;
-    TRY(motion_basis_read(w, &basis));
-    TRY(motion_fill_parcel(&basis.suit, m->kind, m->text, &p));
-    *out = motion_covers(m, p.filing);
-    return GZ_OK;
+    *out = m->kind == MOTION_WITHDRAWAL ? ALL_CHANGES : motion_covers(m);
+    return changed_filing_tell(w->l, w->suit);
 }
 
 /* The paper is with the court by now, so it is noted even where it has become old meanwhile. */
@@ -94,13 +103,10 @@ enum gz_err motion_note_counter(struct motion_work *w, const struct permit *perm
     TRY(check_counter_day(w, day));
     if (scan.n == 0) return motion_work_refuse(w, GZ_MALFORMED, "“收件凭证”没有传：请传它的扫描件");
     TRY(find_covered(w, &covered));
-    TRY(ending_events[w->motion.kind] != NULL ? enter_ending_event(w, &x, day)
-                                              : fix_receipt(w, &x, day));
-    w->why->n = 0;
+    TRY(record_receipt(w, &x, day));
     DEFER(json_unref)
     json_t *more = json_pack("{s:s%, s:s}", "on", day.p, day.n, "record", x.record);
-    const struct motion_turn turn = {"at_counter", MOTION_COUNTER, .more = more,
-                                     .ends_filing = true};
+    const struct motion_turn turn = {"at_counter", MOTION_COUNTER, .more = more};
     if (more == NULL) return GZ_MEMORY;
     return store_counter(w, &turn, covered);
 }

@@ -27,9 +27,7 @@ static enum gz_err check_none_in_hand(const struct motion_work *w, enum motion_k
 }
 
 /* After a restore the court may have filings under numbers that no motion has any more. The number
- * is taken first: one that somebody else stores after the check then has it too, and one is
- * refused.
- */
+ * is chosen before the check, so that two who draft at once get the same, and one is refused. */
 static enum gz_err begin_motion(struct motion_work *w, enum motion_kind kind)
 {
     struct motion_row *r = &w->motion.row;
@@ -86,8 +84,8 @@ static enum gz_err compose_motion(struct motion_work *w, const json_t *answers)
     struct motion                               *m = &w->motion;
     TRY(motion_basis_read(w, &basis));
     TRY(motion_form(&basis.suit, m->kind, &form, w->why));
-    TRY(motion_compose(&basis.suit, w->by, m->kind, answers, &text, w->why));
-    TRY(motion_papers_each(w->l, m->kind, text, note_drafted_paper, papers));
+    TRY(motion_compose(&basis.suit, m->kind, answers, &text, w->why));
+    TRY(motion_papers_each(w->l, text, note_drafted_paper, papers));
     json_decref(m->drafted);
     m->drafted = json_pack("{s:O, s:o, s:I, s:s, s:O}", "text", text, "answers",
                            own_answers(form, answers), "seen_seq", (json_int_t)basis.seq,

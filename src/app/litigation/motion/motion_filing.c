@@ -80,8 +80,7 @@ static enum gz_err add_sealed_papers(const struct motion_work *w, struct filing_
     return GZ_OK;
 }
 
-static enum gz_err make_motion_parcel(const struct motion_work *w, const struct motion_basis *basis,
-                                      struct filing_parcel *p)
+static enum gz_err make_motion_parcel(const struct motion_work *w, struct filing_parcel *p)
 {
     DEFER(json_unref) json_t *held = NULL;
     const struct motion      *m = &w->motion;
@@ -91,7 +90,7 @@ static enum gz_err make_motion_parcel(const struct motion_work *w, const struct 
                   "court", json_member_str(held, "court"), "about", w->suit->reference);
     if (p->filing == NULL) return GZ_MEMORY;
     TRY(add_sealed_papers(w, p));
-    return motion_fill_parcel(&basis->suit, m->kind, m->text, p);
+    return motion_fill_parcel(w->l, m->text, p);
 }
 
 /* --- on a site -------------------------------------------------------------------------------- */
@@ -150,6 +149,8 @@ static enum gz_err order_motion_robot(void *ctx, const struct site_order *order,
     return w->robots->order(w->robots->ctx, w->l->db, order, task);
 }
 
+/* --- at the last moment ----------------------------------------------------------------------- */
+
 enum gz_err motion_check_sending(const struct litigation *l, int64_t filing_id, struct buf *why)
 {
     DEFER(filing_fini) struct filing             f = {0};
@@ -160,7 +161,22 @@ enum gz_err motion_check_sending(const struct litigation *l, int64_t filing_id, 
     TRY(suit_get_id(l->db, f.suit_id, &s));
     const enum gz_err e = motion_read(l, &s, bytes_str(f.reference), &w.motion);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    if (w.motion.state == MOTION_COUNTER)
+        return motion_work_refuse(&w, GZ_CONFLICT, "这份申请已经在窗口交了，没有再提交");
     return motion_basis_check(&w, &basis);
+}
+
+/* An appeal and a list of evidence say nothing that a payment makes untrue, and must not be late.
+ */
+enum gz_err motion_let_go(const struct litigation *l, const struct filing *f)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    enum motion_kind           kind;
+    if (!filing_is_unsent(f) || !motion_kind_read(bytes_str(f->kind), &kind) ||
+        kind == MOTION_APPEAL || kind == MOTION_EVIDENCE)
+        return GZ_OK;
+    const enum gz_err e = motion_check_sending(l, f->id, &why);
+    return e == GZ_CONFLICT ? changed_filing_hold(l->db, f->id) : e;
 }
 
 /* --- handing in ------------------------------------------------------------------------------- */
@@ -172,10 +188,9 @@ static enum gz_err store_motion_filing(struct motion_work *w, const struct motio
     DB_BEGIN(w->l->db);
     TRY(motion_turn_put(w, turn));
     TRY(later_filing_put(w->l, w->by, later, w->why));
-    if (w->motion.kind == MOTION_AMENDMENT) {
-        const struct amended_changes covered = motion_covers(&w->motion, later->parcel->filing);
-        TRY(changed_filing_amend(w->l->db, later->first_id, later->f->id, covered));
-    }
+    if (w->motion.kind == MOTION_AMENDMENT)
+        TRY(changed_filing_amend(w->l->db, later->first_id, later->f->id,
+                                 motion_covers(&w->motion)));
     return db_commit(w->l->db);
 }
 
@@ -203,7 +218,7 @@ enum gz_err motion_file(struct motion_work *w)
     if (by_robot)
         TRY(w->robots->check(w->robots->ctx, w->l->db, road.site.system, r->kind, w->why));
     TRY(motion_basis_check(w, &basis));
-    TRY(make_motion_parcel(w, &basis, &p));
+    TRY(make_motion_parcel(w, &p));
     TRY(by_robot ? make_site_motion(w, &basis, &p, &for_site)
                  : filing_check_sizes(w->l, &p, w->why));
     const enum gz_err e = filing_seal(w->l->bank, w->l->db, &f, &p);

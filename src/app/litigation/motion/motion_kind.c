@@ -68,15 +68,13 @@ enum gz_err motion_form(const struct motion_suit *m, enum motion_kind kind, json
     return GZ_OK;
 }
 
-enum gz_err motion_compose(const struct motion_suit *m, const struct account *by,
-                           enum motion_kind kind, const json_t *answers, json_t **text,
-                           struct buf *why)
+enum gz_err motion_compose(const struct motion_suit *m, enum motion_kind kind,
+                           const json_t *answers, json_t **text, struct buf *why)
 {
     DEFER(json_unref) json_t *none = json_object();
     DEFER(motion_writing_fini)
     struct motion_writing d = {
         .m = m, .day = m->today, .answers = answers != NULL ? answers : none, .why = why};
-    (void)by;
     TRY(ask_kind(&d, kind));
     d.text = json_pack("{s:o, s:O, s:[], s:[], s:[], s:{}}", "day", json_day(d.day), "basis",
                        d.basis, "figures", "notices", "papers", "line");
@@ -132,12 +130,11 @@ enum gz_err motion_check_fresh(const struct motion_suit *m, enum motion_kind kin
 
 /* --- what goes to the court ------------------------------------------------------------------- */
 
-enum gz_err motion_papers_each(const struct litigation *l, enum motion_kind kind,
-                               const json_t *text, motion_paper_visitor visit, void *ctx)
+enum gz_err motion_papers_each(const struct litigation *l, const json_t *text,
+                               motion_paper_visitor visit, void *ctx)
 {
     const json_t *kept;
     size_t        i;
-    (void)kind;
     json_array_foreach(json_object_get(text, "papers"), i, kept) {
         DEFER(wiped_buf_fini) struct buf pdf = {0};
         TRY(kept_paper_pdf(l->fonts, kept, &pdf));
@@ -149,12 +146,11 @@ enum gz_err motion_papers_each(const struct litigation *l, enum motion_kind kind
     return GZ_OK;
 }
 
-enum gz_err motion_fill_parcel(const struct motion_suit *m, enum motion_kind kind,
-                               const json_t *text, struct filing_parcel *p)
+enum gz_err motion_fill_parcel(const struct litigation *l, const json_t *text,
+                               struct filing_parcel *p)
 {
     DEFER(json_unref) json_t *line = json_deep_copy(json_object_get(text, "line"));
-    (void)kind;
     json_object_del(line, "evidence");
     if (json_object_update(p->filing, line) != 0) return GZ_MEMORY;
-    return filing_parcel_add_items(m->l, json_path_get(text, "line/evidence"), p);
+    return filing_parcel_add_items(l, json_path_get(text, "line/evidence"), p);
 }

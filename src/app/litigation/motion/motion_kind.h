@@ -42,9 +42,8 @@ enum gz_err motion_form(const struct motion_suit *m, enum motion_kind kind, json
  *
  * The other members are the kind's own. GZ_MALFORMED: an answer is wrong; GZ_CONFLICT as above;
  * GZ_BUSY: records wait for the courts. *why says what to do. */
-enum gz_err motion_compose(const struct motion_suit *m, const struct account *by,
-                           enum motion_kind kind, const json_t *answers, json_t **text,
-                           struct buf *why);
+enum gz_err motion_compose(const struct motion_suit *m, enum motion_kind kind,
+                           const json_t *answers, json_t **text, struct buf *why);
 /* Does the text still hold? GZ_CONFLICT, with *why: a payment, a mending or the court has made it
  * old, and it has to be drafted anew. */
 enum gz_err motion_check_fresh(const struct motion_suit *m, enum motion_kind kind,
@@ -57,9 +56,9 @@ struct motion_paper {
 };
 typedef enum gz_err (*motion_paper_visitor)(void *ctx, const struct motion_paper *paper);
 /* Its papers, the request first. The same text gives the same bytes. */
-enum gz_err motion_papers_each(const struct litigation *l, enum motion_kind kind,
-                               const json_t *text, motion_paper_visitor visit, void *ctx);
+enum gz_err motion_papers_each(const struct litigation *l, const json_t *text,
+                               motion_paper_visitor visit, void *ctx);
 /* Adds to a filing that has its reference, kind, court and about whatever else it takes beside the
  * papers: members, and evidence with its files. */
-enum gz_err motion_fill_parcel(const struct motion_suit *m, enum motion_kind kind,
-                               const json_t *text, struct filing_parcel *p);
+enum gz_err motion_fill_parcel(const struct litigation *l, const json_t *text,
+                               struct filing_parcel *p);

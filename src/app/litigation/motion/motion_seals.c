@@ -36,7 +36,7 @@ enum gz_err motion_seals_print(const struct motion_work *w, struct suit_seals *o
 {
     struct motion_printing p = {.seals = out};
     TRY(motion_seals_read(w, out));
-    TRY(motion_papers_each(w->l, w->motion.kind, w->motion.text, keep_printed, &p));
+    TRY(motion_papers_each(w->l, w->motion.text, keep_printed, &p));
     return p.n == out->n ? GZ_OK : GZ_CORRUPT;
 }
 

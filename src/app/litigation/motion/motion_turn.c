@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "host/host.h"
 #include "host/json_member.h"
+#include "host/json_path.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/loan_news.h"
@@ -56,13 +57,13 @@ enum gz_err motion_basis_check(const struct motion_work *w, struct motion_basis 
 
 /* It always brings the sums, and a stop that has let it be written was a notice to its reviewer. Of
  * people it tells only where it lists them anew, and of a bankruptcy never. */
-struct amended_changes motion_covers(const struct motion *m, const json_t *line)
+struct amended_changes motion_covers(const struct motion *m)
 {
     const unsigned of_people = CHANGE_PARTY | CHANGE_PAPERS | CHANGE_GONE;
     return (struct amended_changes){
         .seq = (uint64_t)json_integer_value(json_object_get(m->drafted, "seen_seq")),
         .reasons = CHANGE_SETTLED | CHANGE_PAID | CHANGE_RECOUNT | CHANGE_STOPPED |
-                   (json_object_get(line, "participants") != NULL ? of_people : 0)};
+                   (json_path_get(m->text, "line/participants") != NULL ? of_people : 0)};
 }
 
 /* --- storing ---------------------------------------------------------------------------------- */
@@ -101,23 +102,20 @@ static enum gz_err audit_turn(const struct motion_work *w, const struct motion_t
                                                .detail = bytes_str(detail)});
 }
 
-/* GZ_CONFLICT: a court has it, or may get it yet. The latter cannot undo a walk to the counter. */
-static enum gz_err end_motion_filing(const struct motion_work *w)
+enum gz_err motion_end_filing(const struct motion_work *w, bool *is_free)
 {
     DEFER(filing_fini) struct filing f = {0};
-    bool                             is_free = true;
+    *is_free = true;
     const enum gz_err e = filing_get(w->l->db, bytes_str(w->motion.row.reference), &f);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     if (f.context.state == FILING_FILED)
         return motion_work_refuse(w, GZ_CONFLICT, "法院已经收到这份申请：请刷新页面");
-    TRY(filing_give_up(w->l->db, &f, &is_free, w->why));
-    return is_free || w->motion.row.state == MOTION_COUNTER ? GZ_OK : GZ_CONFLICT;
+    return filing_give_up(w->l->db, &f, is_free, w->why);
 }
 
 enum gz_err motion_turn_put(struct motion_work *w, const struct motion_turn *t)
 {
     if (t->seq != 0) TRY(suit_check_no_news(w->l->db, w->suit, t->seq, w->why));
-    if (t->ends_filing) TRY(end_motion_filing(w));
     const enum gz_err e = motion_row_put(w->l->db, &w->motion.row);
     if (e == GZ_CONFLICT) return motion_work_refuse(w, e, "这份申请刚刚有人办过：请刷新页面再看");
     TRY(e);
@@ -126,10 +124,13 @@ enum gz_err motion_turn_put(struct motion_work *w, const struct motion_turn *t)
 
 enum gz_err motion_turn_take(struct motion_work *w, const struct motion_turn *t)
 {
+    bool is_free = true;
     TRY(motion_turn_prepare(w, t));
     DB_BEGIN(w->l->db);
-    TRY(motion_turn_put(w, t));
+    if (t->ends_filing) TRY(motion_end_filing(w, &is_free));
+    if (is_free) TRY(motion_turn_put(w, t));
     TRY(db_commit(w->l->db));
+    if (!is_free) return GZ_CONFLICT;
     w->motion.state = t->to;
     return GZ_OK;
 }

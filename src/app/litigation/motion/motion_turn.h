@@ -25,14 +25,17 @@ struct motion_turn {
     struct bytes      says; /* a reason; empty: none */
     json_t           *more; /* further members of its line in the story; borrowed, or NULL */
     uint64_t          seq;  /* no record may have come behind this one; 0: any may */
-    bool              ends_filing; /* one that no court has is given up with it */
+    bool              ends_filing; /* for motion_turn_take: motion_end_filing comes first */
 };
 /* Before the transaction: tells it in the story, and seals that. */
 enum gz_err motion_turn_prepare(struct motion_work *w, const struct motion_turn *t);
-/* In it. */
+/* In it: gives up the motion's filing, if it has one. Where that may arrive yet, *is_free is false,
+ * w->why says so, and it is only kept from going again. GZ_CONFLICT: the court has it. */
+enum gz_err motion_end_filing(const struct motion_work *w, bool *is_free);
+/* In it too. */
 enum gz_err motion_turn_put(struct motion_work *w, const struct motion_turn *t);
-/* Both, in a transaction of its own. */
+/* All three, in a transaction of its own. */
 enum gz_err motion_turn_take(struct motion_work *w, const struct motion_turn *t);
 
-/* What of the task `changed` an amendment answers that goes to the court with this line. */
-struct amended_changes motion_covers(const struct motion *m, const json_t *line);
+/* What of the task `changed` an amendment answers. */
+struct amended_changes motion_covers(const struct motion *m);

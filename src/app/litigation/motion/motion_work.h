@@ -79,3 +79,6 @@ enum gz_err motion_note_counter(struct motion_work *w, const struct permit *perm
 /* Right before a robot submits a filing. GZ_CONFLICT: it is that of a motion which is out of date.
  */
 enum gz_err motion_check_sending(const struct litigation *l, int64_t filing_id, struct buf *why);
+/* Before a filing goes by the interface, for which it may have waited long. GZ_BUSY: it is that of
+ * a motion which is out of date, and it is held. */
+enum gz_err motion_let_go(const struct litigation *l, const struct filing *f);

@@ -309,7 +309,7 @@ static inline enum gz_err compose_of(struct sued *x, enum motion_kind kind, cons
     struct motion_suit m = suit_today(x);
     struct buf         why = {0};
     json_t            *text = NULL;
-    const enum gz_err  e = motion_compose(&m, &x->officer, kind, answers, &text, &why);
+    const enum gz_err  e = motion_compose(&m, kind, answers, &text, &why);
     if (e == GZ_OK) json_decref(x->text);
     if (e == GZ_OK) x->text = text;
     return keep_why(x, &m, e, &why);
@@ -405,11 +405,9 @@ static inline enum gz_err put_paper(void *ctx, const struct motion_paper *paper)
 static inline json_t *hand_in(struct sued *x, enum motion_kind kind, const char *state)
 {
     DEFER(filing_parcel_fini) struct filing_parcel p = {0};
-    struct motion_suit                             m = suit_today(x);
     p.filing = json_pack("{s:s}", "kind", motion_kind_code(kind));
-    assert_ok(motion_papers_each(&x->l, kind, x->text, put_paper, &p));
-    assert_ok(motion_fill_parcel(&m, kind, x->text, &p));
-    json_decref((json_t *)m.life);
+    assert_ok(motion_papers_each(&x->l, x->text, put_paper, &p));
+    assert_ok(motion_fill_parcel(&x->l, x->text, &p));
     store_filing(x, &p, state);
     return json_incref(p.filing);
 }

@@ -180,6 +180,21 @@ static void an_amendment_adds_and_drops_defendants(void **state)
     assert_says(text_at(x, LETTER), "申请人与林晓岚金融");
 }
 
+static void who_was_left_out_of_the_suit_is_not_added_unasked(void **state)
+{
+    struct sued *x = *state;
+    file_suit(x, "{'defendants':[{'id_number':'" ZHOU "','sued':false}]}");
+    court_accepts(x, "ordinary");
+    x->suit.drafted_ms = time_to_ms(clock_now());
+    assert_refused(x, MOTION_AMENDMENT, "没有要变更的");
+    REPAY_PART(x);
+    compose(x, MOTION_AMENDMENT, "{}");
+    assert_null(strstr(text_at(x, LETTER), "周建"));
+    mend(x, "{'party':'" ZHOU "','member':'sued','value':true}");
+    compose(x, MOTION_AMENDMENT, "{}");
+    assert_says(text_at(x, LETTER), "同时申请追加被告：周建");
+}
+
 static void a_new_address_is_told_without_a_new_claim(void **state)
 {
     struct sued *x = sued_open(state);
@@ -279,6 +294,7 @@ static void evidence_is_what_the_court_does_not_have(void **state)
 static void two_motions_do_not_share_a_number(void **state)
 {
     struct sued *x = sued_open(state);
+    x->suit.drafted_ms = time_to_ms(clock_now()); /* who is recorded from now on was not left out */
     add_paper(x, "还款承诺书");
     compose(x, MOTION_EVIDENCE, "{}");
     json_t *earlier = json_incref(x->text);
@@ -512,6 +528,7 @@ int main(int argc, char **argv)
         SUED_TEST(an_amendment_counts_anew_after_a_payment),
         SUED_TEST(a_correction_amends_a_suit_of_the_older_form),
         SUED_TEST(an_amendment_adds_and_drops_defendants),
+        SUED_TEST(who_was_left_out_of_the_suit_is_not_added_unasked),
         SUED_TEST(a_new_address_is_told_without_a_new_claim),
         SUED_TEST(an_amendment_keeps_the_costs_that_are_left),
         SUED_TEST(evidence_is_what_the_court_does_not_have),

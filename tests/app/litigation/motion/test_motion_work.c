@@ -96,6 +96,12 @@ static enum gz_err note_counter(struct clerks *c)
                                BYTES_LIT("%PDF-1.7 a"));
 }
 
+/* Of the motion as it was drafted last. */
+static const char *drafted_at(struct clerks *c, const char *path)
+{
+    return shown_at(c->w.motion.text, path);
+}
+
 static bool has_change_task(struct clerks *c)
 {
     struct change_task t;
@@ -141,6 +147,21 @@ static void what_is_old_by_its_filing_does_not_go(void **state)
     assert_int_equal(OFFICER(c)->motion.filing.id, 0);
 }
 
+static void what_gets_old_while_the_court_is_away_is_held(void **state)
+{
+    DEFER(clerks_fini) struct clerks c = {0};
+    clerks_init(&c, state);
+    REPAY_PART(c.x);
+    draft_new(&c, MOTION_AMENDMENT, "{}");
+    pass_review(&c);
+    assert_ok(motion_let_go(&c.x->l, &OFFICER(c)->motion.filing));
+    repay(c.x, "2025-03-14", "1000.00", "12.00");
+    assert_int_equal(motion_let_go(&c.x->l, &OFFICER(c)->motion.filing), GZ_BUSY);
+    assert_string_equal(STATE(c), "untaken");
+    assert_ok(motion_draft(OFFICER(c), MOTION_AMENDMENT, NULL));
+    assert_string_equal(drafted_at(&c, "line/evidence/0/number"), "6");
+}
+
 /* --- its filing ------------------------------------------------------------------------------- */
 
 static void defects_are_mended_under_the_same_reference(void **state)
@@ -184,13 +205,55 @@ static void what_may_have_arrived_is_not_dropped_but_may_be_carried_there(void *
     filing_meets(&c, FILING_DUE);
     filing_meets(&c, FILING_LOST);
     assert_int_equal(motion_drop(OFFICER(c), BYTES_LIT("不上诉了")), GZ_CONFLICT);
-    assert_string_equal(STATE(c), "sending");
+    filing_meets(&c, FILING_ABSENT);
+    assert_string_equal(STATE(c), "untaken"); /* it does not go again against his will */
     assert_ok(note_counter(&c));
     assert_string_equal(STATE(c), "counter");
     assert_int_equal(c.w.motion.filing.context.state, FILING_HELD);
     DEFER(json_unref) json_t *life = NULL;
     assert_ok(loan_life_read(&c.x->l, c.x->suit.matter_id, date_in_beijing(clock_now()), &life));
     assert_non_null(suit_progress_last(life, "S", "appealed"));
+}
+
+static void what_was_carried_there_does_not_go_on_line_as_well(void **state)
+{
+    DEFER(clerks_fini) struct clerks c = {0};
+    clerks_init(&c, state);
+    draft_new(&c, MOTION_PRESERVATION, "{'other':'房屋'}");
+    pass_review(&c);
+    filing_meets(&c, FILING_DUE);
+    assert_ok(note_counter(&c));
+    assert_int_equal(motion_check_sending(&c.x->l, c.w.motion.filing.id, &c.why), GZ_CONFLICT);
+    filing_meets(&c, FILING_REFUSED);
+    assert_int_equal(OFFICER(c)->motion.filing.context.state, FILING_DROPPED);
+    draft_new(&c, MOTION_PRESERVATION, "{'movable':'货车'}");
+    assert_string_equal(drafted_at(&c, "line/things/0/number"), "2");
+    assert_ok(motion_drop(OFFICER(c), BYTES_LIT("不保全了")));
+
+    draft_new(&c, MOTION_WITHDRAWAL, SETTLED);
+    pass_review(&c);
+    assert_ok(note_counter(&c));
+    assert_refused(c.x, MOTION_WITHDRAWAL, "已提交");
+    char later[DATE_TEXT_SIZE];
+    c.x->today = date_encode(date_of_days(date_to_days(date_in_beijing(clock_now())) + 3), later);
+    court_enters(c.x, "proof_due", later, ",'until':'2099-01-05'");
+    compose(c.x, MOTION_WITHDRAWAL, SETTLED);
+    assert_says(shown_at(c.x->text, "notices"), "已经交过一份撤诉申请");
+}
+
+static void an_appeal_that_the_loan_knows_already_is_noted_all_the_same(void **state)
+{
+    DEFER(clerks_fini) struct clerks c = {0};
+    char                             today[DATE_TEXT_SIZE];
+    clerks_init(&c, state);
+    c.x->l.has_court = false;
+    court_enters(c.x, "decision", "2025-04-01", ",'result':'judgment','days':10");
+    draft_new(&c, MOTION_APPEAL,
+              "{'request':'改判','reason':'有约定','above':'云汀市中级人民法院'}");
+    pass_review(&c);
+    court_enters(c.x, "appeal", date_encode(date_in_beijing(clock_now()), today), ",'party':1");
+    assert_ok(note_counter(&c));
+    assert_string_equal(STATE(c), "counter");
 }
 
 static void a_number_that_the_court_has_is_not_given_again(void **state)
@@ -258,9 +321,24 @@ static void at_the_counter_it_ends_the_task_for_the_payments_that_it_knows(void 
     repay(c.x, "2025-03-14", "1000.00", "12.00");
     draft_new(&c, MOTION_AMENDMENT, "{}");
     pass_review(&c);
-    repay(c.x, "2025-03-15", "1000.00", "0.00");
+    repay(c.x, "2025-03-15", "1000.00", "11.85");
     assert_ok(note_counter(&c));
     assert_true(has_change_task(&c));
+
+    /* The next goes on line: its evidence is numbered on, and its claim is the court's. */
+    const json_int_t carried_n =
+        (json_int_t)json_array_size(json_path_get(c.w.motion.text, "line/evidence"));
+    const json_int_t next =
+        json_integer_value(json_path_get(c.w.motion.text, "line/evidence/0/number")) + carried_n;
+    publish_all(c.x);
+    c.x->l.has_court = true;
+    draft_new(&c, MOTION_AMENDMENT, "{}");
+    assert_true(next > 6 + carried_n);
+    assert_int_equal(json_integer_value(json_path_get(c.w.motion.text, "line/evidence/0/number")),
+                     next);
+    pass_review(&c);
+    court_takes(&c);
+    assert_refused(c.x, MOTION_AMENDMENT, "没有要变更的");
 }
 
 int main(int argc, char **argv)
@@ -268,8 +346,11 @@ int main(int argc, char **argv)
     const struct CMUnitTest tests[] = {
         SUED_TEST(who_has_drafted_it_does_not_approve_in_any_role),
         SUED_TEST(what_is_old_by_its_filing_does_not_go),
+        SUED_TEST(what_gets_old_while_the_court_is_away_is_held),
         SUED_TEST(defects_are_mended_under_the_same_reference),
         SUED_TEST(what_may_have_arrived_is_not_dropped_but_may_be_carried_there),
+        SUED_TEST(what_was_carried_there_does_not_go_on_line_as_well),
+        SUED_TEST(an_appeal_that_the_loan_knows_already_is_noted_all_the_same),
         SUED_TEST(a_number_that_the_court_has_is_not_given_again),
         SUED_TEST(an_amendment_ends_the_task_once_the_court_has_it),
         SUED_TEST(an_amendment_of_sums_does_not_answer_a_bankruptcy),

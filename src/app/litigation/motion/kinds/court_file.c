@@ -8,6 +8,7 @@
 #include "app/litigation/motion/motion.h"
 #include "app/litigation/suit/filed_line.h"
 #include "app/litigation/suit/loan_life.h"
+#include "app/litigation/suit/suit_changes.h"
 #include "app/litigation/suit/suit_text.h"
 #include "app/loan/loan_claim.h"
 #include "base/wiped_buf.h"
@@ -65,8 +66,9 @@ enum line_standing { LINE_NOT_TAKEN, LINE_WAITS, LINE_HOLDS };
 struct file_reading {
     const struct motion_suit *m;
     struct court_file        *file;
-    json_t                   *participants; /* that the court holds */
-    struct hash               approved;     /* of the suit that it has */
+    json_t                   *participants;      /* that the court holds */
+    struct hash               approved;          /* of the suit that it has */
+    bool                      has_carried_claim; /* an amendment went over the counter */
 };
 static void file_reading_fini(struct file_reading *x)
 {
@@ -131,6 +133,13 @@ static bool is_of_suit_itself(const struct filing *f)
            (strcmp(f->kind, "first_instance") == 0 || strcmp(f->kind, "supplement") == 0);
 }
 
+/* Its numbers are free again, first of all for its own next draft. */
+static bool has_come_to_nothing(const struct filing *f)
+{
+    return f->context.state == FILING_DROPPED ||
+           (f->context.state == FILING_HELD && filing_is_unsent(f));
+}
+
 static void note_asked(struct court_file *file, enum motion_kind kind, const struct filing *f,
                        enum line_standing standing)
 {
@@ -148,7 +157,7 @@ static enum gz_err take_filing(void *ctx, const struct filing *f)
     DEFER(wiped_buf_fini) struct buf text = {0};
     enum motion_kind                 kind;
     const bool                       is_motion = motion_kind_read(bytes_str(f->kind), &kind);
-    if (is_motion ? f->context.state == FILING_DROPPED : !is_of_suit_itself(f)) return GZ_OK;
+    if (is_motion ? has_come_to_nothing(f) : !is_of_suit_itself(f)) return GZ_OK;
     TRY(filing_open_line(l->bank, l->db, f, &text));
     DEFER(json_unref) json_t *line = json_loadb((const char *)text.p, text.n, 0, NULL);
     const enum line_standing  standing = is_motion ? filing_standing(f) : LINE_HOLDS;
@@ -160,14 +169,20 @@ static enum gz_err take_filing(void *ctx, const struct filing *f)
     return filing_file_records(l->db, f->id, note_had, x->file->had);
 }
 
-/* One that went over the counter has no filing, and nobody hears whether it was granted. */
+/* One that went over the counter has no filing, and nobody hears whether it was granted. These are
+ * read after the filings, so an amendment that went on line behind one is taken once more. */
 static enum gz_err take_counter_motion(void *ctx, const struct motion *m)
 {
     struct file_reading *x = ctx;
     const json_t        *line = json_object_get(m->text, "line");
-    if (m->state != MOTION_COUNTER) return GZ_OK;
+    const bool           is_carried = m->state == MOTION_COUNTER;
+    x->has_carried_claim |= is_carried && m->kind == MOTION_AMENDMENT;
+    if (x->has_carried_claim && m->kind == MOTION_AMENDMENT && motion_state_is_at_court(m->state))
+        take_claim(x, line, m->state == MOTION_RECEIVED ? LINE_WAITS : LINE_HOLDS);
+    if (!is_carried) return GZ_OK;
+    if (m->kind == MOTION_WITHDRAWAL)
+        (void)date_encode(m->handed_in_on, x->file->asked_on[m->kind]);
     note_numbers(x->file, line);
-    if (m->kind == MOTION_AMENDMENT) take_claim(x, line, LINE_HOLDS);
     return note_items(x->file, json_object_get(line, "evidence"));
 }
 
@@ -186,6 +201,7 @@ static enum gz_err open_sent_suit(struct file_reading *x)
         sent = &former;
     TRY(suit_text_open(l->bank, l->db, sent, &text));
     TRY(suit_mended_open(l->bank, l->db, sent, &mended));
+    TRY(suit_seen_seq(l, sent, &x->file->seen_seq));
     x->file->mended = json_integer_value(json_object_get(mended, "last"));
     x->file->sent = json_loadb((const char *)text.p, text.n, 0, NULL);
     return x->file->sent == NULL ? GZ_CORRUPT : GZ_OK;

@@ -5,14 +5,15 @@
 #include "app/litigation/motion/motion_kind.h"
 
 struct court_file {
-    json_t *sent;    /* the suit that went there (docs/litigation.md), as far as it is kept */
-    int64_t mended;  /* the id of the newest mending that it has */
-    json_t *parties; /* {"court", "case_number"?, "plaintiff", "defendants"}: whom it holds */
-    json_t *claim;   /* amount, subject, elements, participants: as they were last asked for */
-    json_t *had;     /* the evidence number of each item of evidence, as keys */
-    /* By their numbers, also of what is on its way or was refused: */
-    json_t *evidence; /* its SM3, or "" */
-    json_t *things;   /* {"name", "kind"?} */
+    json_t  *sent;     /* the suit that went there (docs/litigation.md), as far as it is kept */
+    int64_t  mended;   /* the id of the newest mending that it has */
+    uint64_t seen_seq; /* of the loan's newest record when that was drafted; 0: not known */
+    json_t  *parties;  /* {"court", "case_number"?, "plaintiff", "defendants"}: whom it holds */
+    json_t  *claim;    /* amount, subject, elements, participants: as they were last asked for */
+    json_t  *had;      /* the evidence number of each item of evidence, as keys */
+    /* By their numbers, also of what is on its way or a judge has refused: */
+    json_t  *evidence; /* its SM3, or "" */
+    json_t  *things;   /* {"name", "kind"?} */
 
     bool waits[MOTION_KINDS];                    /* the court has one, and has not answered */
     char asked_on[MOTION_KINDS][DATE_TEXT_SIZE]; /* of the last that it has not refused, or "" */

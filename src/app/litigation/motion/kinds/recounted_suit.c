@@ -8,6 +8,7 @@
 #include "app/litigation/suit/judge_suit.h"
 #include "app/litigation/suit/loan_findings.h"
 #include "app/litigation/suit/mendings.h"
+#include "app/litigation/suit/suit_parties.h"
 #include "app/litigation/suit/suit_settings.h"
 #include "host/json_member.h"
 #include "host/json_path.h"
@@ -32,16 +33,70 @@ static enum gz_err as_conflict(enum gz_err e)
 
 /* --- what the first draft was told for itself alone ------------------------------------------- */
 
+enum mending_time { MENDED_BEFORE, MENDED_SINCE };
+
+/* A new array. */
+static json_t *mendings_of_time(const struct court_file *file, const json_t *mendings,
+                                enum mending_time time)
+{
+    json_t *list = json_array(), *mending;
+    size_t  i;
+    json_array_foreach(mendings, i, mending) {
+        const bool is_later = json_integer_value(json_object_get(mending, "id")) > file->mended;
+        if (is_later == (time == MENDED_SINCE)) json_array_append(list, mending);
+    }
+    return list;
+}
+
 /* Those of the suit, with what was mended since. A new array. */
 static json_t *costs_now(const struct court_file *file, const json_t *mendings)
 {
-    DEFER(json_unref) json_t *later = json_array();
-    json_t                   *mending;
-    size_t                    i;
-    json_array_foreach(mendings, i, mending)
-        if (json_integer_value(json_object_get(mending, "id")) > file->mended)
-            json_array_append(later, mending);
+    DEFER(json_unref) json_t *later = mendings_of_time(file, mendings, MENDED_SINCE);
     return mendings_costs(later, json_path_get(file->sent, "claim/costs"));
+}
+
+/* Does one of the mendings say whether the defendant in this place is sued? */
+static bool is_decided_on(const struct loan_facts *f, const json_t *mendings,
+                          const json_t *defendants, size_t place)
+{
+    const json_t *mending, *step;
+    size_t        i, k;
+    json_array_foreach(mendings, i, mending)
+        json_array_foreach(json_object_get(mending, "steps"), k, step)
+            if ((json_member_is(step, "member", "sued") ||
+                 json_object_get(step, "joins") != NULL) &&
+                defendant_find(f, defendants, json_member_str(step, "party")) == place)
+                return true;
+    return false;
+}
+
+/* Whom the loan had as a defendant then and the suit does not name was left out for that draft. He
+ * stays out until somebody says otherwise. */
+static enum gz_err keep_left_out(const struct motion_writing *d, const json_t *mendings,
+                                 struct recounted_suit *r)
+{
+    const struct litigation                 *l = d->m->l;
+    DEFER(loan_facts_fini) struct loan_facts then = {0};
+    DEFER(json_unref) json_t *earlier = mendings_of_time(&d->file, mendings, MENDED_BEFORE);
+    DEFER(json_unref) json_t *later = mendings_of_time(&d->file, mendings, MENDED_SINCE);
+    DEFER(json_unref) json_t *liable = NULL;
+    const json_t             *sent = json_object_get(d->file.sent, "defendants");
+    json_t                   *now = json_object_get(r->suit, "defendants"), *one;
+    size_t                    i;
+    bool                      has_more = false;
+    json_array_foreach(now, i, one)
+        has_more |= defendant_find(&r->facts, sent, defendant_key(one)) == json_array_size(sent);
+    if (!has_more || d->file.seen_seq == 0) return GZ_OK;
+    TRY(loan_facts_read_until(l->bank, l->db, bytes_str(r->facts.matter), d->file.seen_seq, &then));
+    TRY(suit_compose_liable(&then, l->settings, NULL, earlier, &liable));
+    suit_defendants_succeed(json_object_get(liable, "defendants"));
+    json_array_foreach(json_object_get(liable, "defendants"), i, one) {
+        const size_t place = defendant_find(&r->facts, now, defendant_key(one));
+        if (defendant_find(&then, sent, defendant_key(one)) == json_array_size(sent) &&
+            !is_decided_on(&r->facts, later, now, place))
+            json_array_remove(now, place);
+    }
+    return GZ_OK;
 }
 
 /* One whom the loan does not know was named for that draft, and nobody has left him out since. */
@@ -137,6 +192,7 @@ static enum gz_err compose_recounted(struct motion_writing *d, const json_t *men
     TRY(suit_compose_liable(&r->facts, l->settings, collected, mendings, &liable));
     keep_defendants(&r->facts, json_object_get(sent, "defendants"),
                     json_object_get(liable, "defendants"), json_object_get(r->suit, "defendants"));
+    TRY(keep_left_out(d, mendings, r));
     keep_as_sent(sent, r->suit);
     json_object_set(r->suit, "court", json_object_get(d->file.parties, "court"));
     return GZ_OK;

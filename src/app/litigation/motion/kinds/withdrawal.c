@@ -83,6 +83,20 @@ static json_t *served_parties(const struct motion_writing *d)
     return served;
 }
 
+/* Nobody hears what becomes of one at the counter. It is taken to wait until the court goes on with
+ * the suit, or a later payment gives a new ground. */
+static bool is_asked_already(const struct motion_writing *d)
+{
+    const char *asked_on = d->file.asked_on[MOTION_WITHDRAWAL];
+    const char *went_on = json_member_str(motion_last_event(d, "accepted proof_due hearing"), "on");
+    const json_t *payment;
+    size_t        i;
+    if (d->file.waits[MOTION_WITHDRAWAL]) return true;
+    json_array_foreach(d->payments, i, payment)
+        if (strcmp(json_string_value(json_array_get(payment, 0)), asked_on) > 0) return false;
+    return asked_on[0] != 0 && strcmp(went_on, asked_on) <= 0;
+}
+
 static enum gz_err ask_withdrawal(struct motion_writing *d)
 {
     TRY(motion_check_alive(d));
@@ -90,9 +104,8 @@ static enum gz_err ask_withdrawal(struct motion_writing *d)
         return motion_refuse(d, GZ_CONFLICT, suit_progress_stop);
     if (motion_suit_is_decided(d))
         return motion_refuse(d, GZ_CONFLICT, "法院已经作出裁判：撤诉只能在宣判以前申请");
-    if (d->file.waits[MOTION_WITHDRAWAL])
-        return motion_refuse(d, GZ_CONFLICT, "撤诉申请已提交：请等法院办理");
     TRY(motion_rest_on_payments(d));
+    if (is_asked_already(d)) return motion_refuse(d, GZ_CONFLICT, "撤诉申请已提交：请等法院办理");
     motion_rest_on(d, "起诉状的送达", served_parties(d));
     TRY(say_rights(d, &d->found));
     json_object_set_new(d->form, "says", motion_join(d->found, NULL, ""));
@@ -119,6 +132,9 @@ static enum gz_err write_withdrawal(struct motion_writing *d)
     if (strcmp(reason, "settled") == 0 && !is_all_paid(d->m->life))
         motion_add_notice(
             d, json_string("和解协议不能申请强制执行：还没有履行的，请法院出调解书更稳妥。"));
+    if (d->file.asked_on[MOTION_WITHDRAWAL][0] != 0)
+        motion_add_notice(d, json_sprintf("%s已经交过一份撤诉申请：请先问明法院是不是没有准许。",
+                                          spoken_day(d->file.asked_on[MOTION_WITHDRAWAL]).text));
     json_array_extend(json_object_get(d->text, "notices"), d->found);
     return motion_add_letter(d, "withdrawal_request", "forms/motion-withdrawal",
                              json_pack("{s:s, s:O}", "reason", reason, "words", words));
