@@ -22,16 +22,20 @@ static bool may_be_struck(const json_t *entry, const json_t *strike)
                json_integer_value(json_object_get(strike, "party"));
 }
 
-/* An entry that was entered again after a restore has another `at`, but keeps its own time. */
+/* An entry that was entered again after a restore has another `at`, but keeps its own time. Two
+ * that were told in one millisecond share their `at`. */
 static void apply_strike(json_t *standing, const json_t *strike)
 {
     size_t found = SIZE_MAX;
+    int    best = 1;
     for (size_t i = 0; i < json_array_size(standing); i++) {
         const json_t *entry = json_array_get(standing, i);
         if (!may_be_struck(entry, strike)) continue;
         const bool is_named = json_member_is(entry, "at", json_member_str(strike, "strikes"));
-        if (is_named || json_member_is(strike, "when", own_time(entry))) found = i;
-        if (is_named) break;
+        const int  likeness = 2 * is_named + json_member_is(strike, "when", own_time(entry));
+        if (likeness < best) continue;
+        best = likeness;
+        found = i;
     }
     if (found != SIZE_MAX) (void)json_array_remove(standing, found);
 }

@@ -31,8 +31,8 @@ struct constants {
 static_assert(sizeof(struct constants) + VAULT_OVERHEAD <= VAULT_STATE_SEALED_MAX, "has room");
 
 /* Of vault_keyed_hash. */
-static const char *const purposes[] = {"matter",          "event",  "file", "batch", "suit",
-                                       "idempotency-key", "person", "loan", "sought"};
+static const char *const purposes[] = {"matter",          "event",  "file", "batch",  "suit",
+                                       "idempotency-key", "person", "loan", "sought", "case_event"};
 
 struct vault {
     char                 folder[VAULT_PATH_MAX];

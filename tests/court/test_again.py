@@ -147,6 +147,28 @@ def refused_request(desk: Desk, filer: Filer, held: dict[str, Any]) -> None:
     check("a ruling on a request is entered with both", entered == ["refused", "notice"], entered)
     check("and is not the acceptance's paper, which the clerk still has to send",
           "A1" in [s["reference"] for s in desk.act("clerk", "list", "notice")])
+    asked = held["A1-C1"]
+    granted = {"at": asked["received_at"], "by": "clerk", "code": "accepted"}
+    give_back(filer, {**asked, "docket": [*asked["docket"], granted]})
+    filer.post(LINES["A1-C1"])
+    check("no clerk grants one on its filer's word", desk.act("clerk", "enter", "A1-C1") == 1 and
+          desk.act("clerk", "reject", "A1-C1")["state"] == "received")
+
+
+def struck_step(desk: Desk, filer: Filer) -> None:
+    held = filer.get("/v1/filings/A1")[2]
+    at = held["received_at"]
+    step = {"at": at, "when": at, "by": "clerk", "code": "proof_due"}
+    steps = [{**step, "until": "2040-01-01"},
+             {**step, "code": "struck", "result": "proof_due", "strikes": at},
+             {**step, "until": "2040-02-02"}]
+    give_back(filer, {**held, "docket": held["docket"] + steps})
+    filer.post(LINES["A1"])
+    for _ in steps:
+        desk.act("clerk", "enter", "ccb.sd/A1")
+    check("a step that was struck and put right comes back whole",
+          [e.get("until") for e in filer.get("/v1/filings/A1")[2]["docket"][-3:]] ==
+          [e.get("until") for e in steps])
 
 
 def transfer(desk: Desk, filer: Filer, held: dict[str, Any]) -> None:
@@ -212,6 +234,7 @@ def main() -> None:
         missing_files(filer, held)
         refusal(desk, filer, held)
         refused_request(desk, filer, held)
+        struck_step(desk, filer)
         transfer(desk, filer, held)
         clerk = Pages(port, "clerk")
         give_back(filer, held["V1"])

@@ -108,7 +108,12 @@ def before_the_decision(case, ruling):
           case.page()["requests"][0]["changes"]] == [("标的额", "530978.61", "400000.00"),
           ("被告", "晨露花店", ""), ("被告", "", "双桥餐饮店")], case.page()["requests"][0])
     check("no clerk grants it", case.desk.act("clerk", "register", amended["reference"]) == 1)
-    case.desk.act("judge", "grant", amended["reference"], "--ruling", ruling)
+    check("another court neither sees it nor its suit", 1 == case.desk.act(
+        "other", "show", amended["reference"]) == case.desk.act("other", "case", case.reference))
+    case.desk.act("judge", "grant", amended["reference"], "--ruling", ruling,
+                  "--text", "追加双桥餐饮店")
+    check("the ruling does not name who is joined",
+          status(case.filer, amended["reference"])["docket"][-1]["text"] == "追加被告三")
     check("granted, it shifts nobody's place", len(case.status()["evidence"]) == 3
           and case.codes("joined", "dropped") == [("dropped", 3), ("joined", 4)], case.status())
     refused = case.ask("amendment", amount="1.00")
@@ -118,7 +123,16 @@ def before_the_decision(case, ruling):
           (page["amount"], page["defendants"]) == ("400000.00", ["恒润五金店", "双桥餐饮店"]), page)
 
 
-def preserved(case, ruling):
+def of_another_filer(chain, case):
+    stranger, before = chain.filer(1), case.status()
+    stranger.put(PDF)
+    result = stranger.post({**case.line(), "kind": "evidence", "evidence": [item(9)],
+                            "documents": [document(SLOTS["evidence"], PDF)]})[0]
+    check("nobody files into another's suit", case.status() == before
+          and [e["code"] for e in result["errors"]] == ["about_unknown"], result)
+
+
+def preserved(case, cases, ruling):
     asked = case.ask("preservation", amount="400000.00", things=THINGS)
     check("a preservation waits for the judge", case.listed("judge")[0][0] == "decide"
           and [group for group, _ in case.listed("clerk")] == ["others"], case.listed("clerk"))
@@ -128,6 +142,13 @@ def preserved(case, ruling):
           and case.enter("clerk", "preserved", thing=1, result="deposit", until=end))
     check("the other thing is still to be frozen", [(t.get("until"), t["is_open"]) for t in
           case.page()["requests"][0]["things"]] == [(end, False), (None, True)])
+    renewal = case.ask("preservation", amount="1.00", things=[{**THINGS[0], "is_renewal": True}])
+    tell(cases.port, case.number, "保全", on=day(-2), thing=1, kind="存款", until=end)
+    tell(cases.port, case.number, "保全", thing=7, kind="存款", until=end)
+    until(lambda: case.status()["docket"][-1].get("set_aside"))
+    check("neither the first freeze, told late, nor that of an unknown thing grants a renewal",
+          status(case.filer, renewal["reference"])["state"] == "received")
+    case.desk.act("judge", "refuse", renewal["reference"], "--ruling", ruling)
 
 
 def entered(case, cases):
@@ -146,8 +167,9 @@ def entered(case, cases):
     check("told before or after, a step stands once",
           not case.enter("clerk", "served", "--on", on, party=4)
           and case.codes("served") == [("served", 2), ("served", 4)], case.status())
-    case.enter("clerk", "hearing", "--on", day(20), time="09:30", room="第三法庭")
-    check("a hearing is listed", case.listed("judge") == [("hearing", "第三法庭")])
+    case.enter("clerk", "hearing", "--on", day(20), time="09:30", room="恒润五金店门前")
+    check("a hearing is listed, without a name in its place",
+          case.listed("judge") == [("hearing", "被告一门前")])
     case.enter("clerk", "assigned", judge="另一位")
     check("but not for another judge", not case.listed("judge") and case.listed("clerk"))
     place = len(case.status()["docket"])
@@ -155,6 +177,17 @@ def entered(case, cases):
         case.enter("clerk", "struck", "--entry", place, *text)
         for text in ([], ["--text", "分错了"], ["--text", "分错了"])] == [False, True, False])
     check("and what is struck counts no more", case.listed("judge"))
+
+
+def dismissed_by_mistake(case, ruling):
+    def again():
+        line = suit("L2", subject=[f"JJ-{case.reference}"], participants=[BANK, SHOP])
+        return [e["code"] for e in case.filer.check(line)[0].get("errors", [])]
+
+    case.enter("judge", "dismissed", "--file", ruling)
+    check("a dismissed suit may be brought again", "duplicate_suit" not in again())
+    case.enter("judge", "struck", "--entry", len(case.status()["docket"]), "--text", "登错了")
+    check("but not once the dismissal is struck", "duplicate_suit" in again())
 
 
 def recorded_decisions(chain):
@@ -167,7 +200,8 @@ def after_the_judgment(chain, case, ruling):
     check("a judgment is the judge's, with its paper", [
         case.enter("clerk", *judgment, "--file", ruling), case.enter("judge", *judgment),
         case.enter("judge", *judgment, "--file", ruling)] == [False, False, True])
-    check("it is a record of the court", recorded_decisions(chain) == 1)
+    check("it is a record of the court, as the struck dismissal stays one",
+          recorded_decisions(chain) == 2)
     check("now an amendment is too late", case.ask("amendment") == ["too_late"])
     for place in (1, 2):
         case.enter("clerk", "decision_served", party=place)
@@ -223,8 +257,10 @@ def main():
         filer.post(*(suit(fate, batch=f"sandbox:{fate}") for fate in FATES))
         case = Case(filer, desk, "L1", SHOP, SURETY)
         before_the_decision(case, ruling)
-        preserved(case, ruling)
+        of_another_filer(chain, case)
+        preserved(case, cases, ruling)
         entered(case, cases)
+        dismissed_by_mistake(case, ruling)
         after_the_judgment(chain, case, ruling)
         played(filer)
         chain.kill("cases")

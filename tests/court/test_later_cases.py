@@ -21,6 +21,7 @@ PARTIES = [party("plaintiff", "91379999MA00000016", name="示例银行"),
 HEIR = party("defendant", "92379999MA00000034", name="示例工场")
 THINGS = [{"number": 1, "name": "账户", "kind": "deposit"},
           {"number": 2, "name": "厂房", "kind": "other"}]
+EARLY_NAME = "早到的被告"
 JUDGMENT = {"kind": "民事判决书", "result": "支持原告全部诉讼请求", "days": 10}
 
 
@@ -88,6 +89,7 @@ def before_the_number(w):
     w.ask("S2", "preservation", amount="1000.00", things=THINGS)
     w.desk.act("clerk", "accept", "S1")
     case = until(lambda: [c for c in w.cases.truth() if c["number"]], WAIT_S)[0]
+    tell(w.cases.port, case["number"], "答辩", who=EARLY_NAME)
     tell(w.cases.port, case["number"], "缴费")
     check("nothing goes there before its suit has a number", not w.truth()["requests"])
     for reference in ("S2", "S3", "S4"):
@@ -98,6 +100,9 @@ def before_the_number(w):
     check("a payment that overtakes the number stands behind it, and counts",
           codes.index("accepted") < codes.index("fee_paid")
           and status["fee"]["paid"] == status["fee"]["amount"], status)
+    stored = [path.read_bytes() for path in (w.chain.place / "platform").glob("court.sqlite*")]
+    check("an event that has waited was sealed meanwhile", "defence" in codes and stored
+          and not any(EARLY_NAME.encode() in content for content in stored))
 
 
 def by_themselves(w):

@@ -14,6 +14,7 @@
 #include "app/court/suit_request.h"
 #include "app/court/supplemented.h"
 #include "app/court/unfiled_cases.h"
+#include "app/court/waiting_event.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
 #include "core/base64.h"
@@ -190,16 +191,15 @@ static enum gz_err enter_paper(const struct case_news *n, const struct filing_ro
 /* The case system may know a party by the name that was filed, or by what a clerk has made of it.
  */
 static enum gz_err read_registered(const struct case_news *n, const struct filing_row *f,
-                                   json_t **filed, json_t **out)
+                                   json_t **out)
 {
     const struct court_desk desk = {.court = n->court, .db = n->db};
     json_t                 *p;
     size_t                  i;
-    TRY(supplemented_without(&desk, f, 0, filed));
-    *out = json_deep_copy(*filed);
+    TRY(supplemented_without(&desk, f, 0, out));
     json_array_foreach(json_object_get(*out, "participants"), i, p)
         json_object_set(p, "filed_name", json_object_get(p, "name"));
-    return *out == NULL ? GZ_MEMORY : registration_lay_over(&desk, f, *out);
+    return registration_lay_over(&desk, f, *out);
 }
 
 /* What an event says, as a status may have it. */
@@ -242,13 +242,13 @@ static enum gz_err check_thing(const struct case_news *n, const struct filing_ro
 static enum gz_err read_parts(const struct case_news *n, const struct filing_row *f,
                               struct entry_parts *p, struct docket_entry *e)
 {
-    DEFER(json_unref) json_t *filed = NULL, *registered = NULL;
+    DEFER(json_unref) json_t *registered = NULL;
     const json_t             *says = case_field(n->system, n->event, "says");
     const char               *place = json_string_value(json_object_get(n->rule, "text"));
     TRY(buf_add_str(&p->text, json_member_str(says, place != NULL ? place : "result")));
     /* To open the line costs more than all the rest, and only names need it. */
     if (p->text.n > 0 || json_object_get(json_object_get(n->rule, "members"), "party") != NULL)
-        TRY(read_registered(n, f, &filed, &registered));
+        TRY(read_registered(n, f, &registered));
     e->more = p->members = case_members_of(n->system->mapping, n->rule, says,
                                            json_object_get(registered, "participants"));
     if (p->members == NULL) return GZ_MEMORY;
@@ -258,8 +258,8 @@ static enum gz_err read_parts(const struct case_news *n, const struct filing_row
         log_line(LOG_WARNING, "court", "members of an event are set aside reference=%s code=%s",
                  f->reference, e->code);
     if (p->text.n == 0) return GZ_OK;
-    TRY(registration_mask(registered, &p->text));
-    TRY(registration_mask(filed, &p->text));
+    TRY(supplemented_mask(&(struct court_desk){.court = n->court, .db = n->db}, f, registered,
+                          &p->text));
     TRY(buf_add_byte(&p->text, 0));
     e->text = (const char *)p->text.p;
     return GZ_OK;
@@ -366,15 +366,13 @@ static enum gz_err keep_event(const struct case_news *n, uint64_t seq, const cha
     const char   *number = given_number(n);
     const json_t *at = case_field(n->system, n->event, "at");
     if (!entry_id_has_form(bytes_str(ref))) return GZ_OK;
-    char *text = json_dumps(n->event, JSON_COMPACT);
-    if (text == NULL) return GZ_MEMORY;
+    DEFER(buf_fini) struct buf sealed = {0};
+    TRY(waiting_event_seal(n->court, seq, n->event, &sealed));
     struct early_event early = {.seq = seq,
                                 .receipt_id = bytes_str(ref),
-                                .event = bytes_str(text),
+                                .event = buf_bytes(&sealed),
                                 .number = bytes_str(number != NULL ? number : "")};
-    const enum gz_err  e = unfiled_cases_keep(n->db, &early, json_string_value(at));
-    free(text);
-    return e;
+    return unfiled_cases_keep(n->db, &early, json_string_value(at));
 }
 
 /* Where it cannot be had now, the event goes on without: the clerk sends the paper then. */
@@ -490,8 +488,13 @@ enum gz_err case_system_catch_up(const struct court *c, const struct case_system
         if (e == GZ_MISSING && did) c->changed(c->ctx);
         if (e == GZ_MISSING) return GZ_OK;
         TRY(e);
-        DEFER(json_unref)
-        json_t *event = json_loadb((const char *)kept.event.p, kept.event.n, 0, NULL);
+        DEFER(json_unref) json_t *event = NULL;
+        const enum gz_err opened = waiting_event_open(c, kept.seq, buf_bytes(&kept.event), &event);
+        if (opened == GZ_MEMORY) return opened;
+        /* One that is damaged must not hold up all other cases. */
+        if (opened != GZ_OK)
+            log_line(LOG_ERROR, "court", "a waiting event cannot be read and is left out seq=%llu",
+                     (unsigned long long)kept.seq);
         DEFER(case_news_fini)
         struct case_news n = {.court = c, .system = s, .db = db, .event = event};
         TRY(enter_kept(&n, http, &kept));

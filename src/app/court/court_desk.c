@@ -310,7 +310,7 @@ static enum gz_err enter_correction(struct doing *d, const char *way)
         return refuse_act(d->why, GZ_MALFORMED, "请写明理由，当事人看得到 (--text)");
     TRY(supplemented_line(d->desk, d->f, &line));
     TRY(buf_add(&d->reason, d->order->text));
-    TRY(registration_mask(line, &d->reason));
+    TRY(supplemented_mask(d->desk, d->f, line, &d->reason));
     if (strcmp(way, CORRECTION_DATA) == 0) {
         TRY(registration_correct(d->desk, d->f, line, d->order->changes, d->why));
         TRY(registration_mask(line, &d->reason));
@@ -415,9 +415,10 @@ static enum gz_err mask_remark(struct doing *d)
     DEFER(filing_row_fini) struct filing_row suit = {0};
     if (d->entry.text == NULL) return GZ_OK;
     if (d->f->about_id != 0) TRY(filing_row_get_id(d->desk->db, d->f->about_id, &suit));
-    TRY(supplemented_line(d->desk, suit.id != 0 ? &suit : d->f, &line));
+    const struct filing_row *named = suit.id != 0 ? &suit : d->f;
+    TRY(supplemented_line(d->desk, named, &line));
     TRY(buf_add_str(&d->remark, d->entry.text));
-    TRY(registration_mask(line, &d->remark));
+    TRY(supplemented_mask(d->desk, named, line, &d->remark));
     TRY(buf_add_byte(&d->remark, 0));
     d->entry.text = (const char *)d->remark.p;
     return GZ_OK;

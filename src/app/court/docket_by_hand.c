@@ -6,7 +6,6 @@
 #include "app/court/docket_double.h"
 #include "app/court/docket_form.h"
 #include "app/court/make_receipt.h"
-#include "app/court/registration.h"
 #include "app/court/suit_request.h"
 #include "app/court/supplemented.h"
 #include "app/docket_standing.h"
@@ -254,11 +253,22 @@ static enum gz_err read_text(struct entering *e)
     (void)json_object_del(e->said, "text");
     if (desk_text_is_blank(e->order->text)) return GZ_OK;
     TRY(buf_add(&e->text, e->order->text));
-    TRY(registration_mask(e->line, &e->text));
+    TRY(supplemented_mask(e->desk, e->suit, e->line, &e->text));
     TRY(buf_add_byte(&e->text, 0));
     e->entry.text = (const char *)e->text.p;
     return json_object_set_new(e->said, "text", json_string(e->entry.text)) == 0 ? GZ_OK
                                                                                  : GZ_MEMORY;
+}
+
+/* A hearing may be held at a party's place. */
+static enum gz_err mask_room(const struct entering *e)
+{
+    DEFER(buf_fini) struct buf room = {0};
+    TRY(buf_add(&room, json_member_bytes(e->said, "room")));
+    if (room.n == 0) return GZ_OK;
+    TRY(supplemented_mask(e->desk, e->suit, e->line, &room));
+    json_t *masked = json_stringn((const char *)room.p, room.n);
+    return json_object_set_new(e->said, "room", masked) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 static enum gz_err open_case(struct entering *e)
@@ -278,6 +288,7 @@ static enum gz_err open_case(struct entering *e)
                                      .at = e->desk->now};
     TRY(case_course_init(&e->course, e->status));
     TRY(supplemented_line(e->desk, e->suit, &e->line));
+    TRY(mask_room(e));
     return read_text(e);
 }
 

@@ -266,12 +266,14 @@ static enum gz_err make_case(struct suit_lister *l, const struct unsealed_suit *
     return json_add_text(both, out);
 }
 
-/* Into l->text. Whatever befalls a request moves its suit's place too. */
+/* Into l->text. A request may be answered by a step that its suit's docket has already, which
+ * leaves the suit's place as it is. */
 static enum gz_err read_case(struct suit_lister *l, const struct desk_row *r,
                              struct unsealed_suit *s)
 {
     struct kept_key key = {.filed_id = r->id, .sort = KEPT_CASE};
-    const int64_t   basis[] = {(int64_t)r->place, date_to_days(date_in_beijing(l->desk.now))};
+    const int64_t   basis[] = {(int64_t)r->place, date_to_days(date_in_beijing(l->desk.now)),
+                               r->has_request};
     memcpy(key.basis.b, basis, sizeof basis);
     l->text.n = 0;
     const enum gz_err e = kept_texts_get(l->desk.court->kept, &key, &l->text);

@@ -5,6 +5,7 @@
 #include "app/court/docket_double.h"
 #include "app/court/suit_amendment.h"
 #include "app/docket_standing.h"
+#include "base/beijing.h"
 #include "base/text.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -143,8 +144,28 @@ enum gz_err suit_request_rule(const struct court *c, struct db *db,
 struct settling {
     struct court_desk desk;
     const char       *kind, *thing; /* thing NULL: whichever the request names */
+    struct date       on;           /* of the step */
     int64_t           found;
 };
+
+/* A freeze that is told late is the one that a renewal is about, and no answer to that. */
+static bool is_renewed_later(const struct settling *s, const struct filing_row *f,
+                             const json_t *thing)
+{
+    const struct date came = date_in_beijing((struct time){f->received_ms / 1000, 0});
+    return json_is_true(json_object_get(thing, "is_renewal")) &&
+           date_to_days(s->on) < date_to_days(came);
+}
+
+/* Without its number a freeze would pass for the answer to whatever waits. */
+static bool is_thing_set_aside(const json_t *step)
+{
+    const json_t *member;
+    size_t        i;
+    json_array_foreach(json_object_get(step, "set_aside"), i, member)
+        if (json_is_string(member) && strcmp(json_string_value(member), "thing") == 0) return true;
+    return false;
+}
 
 static enum gz_err find_settled(void *ctx, const struct filing_row *f)
 {
@@ -159,7 +180,9 @@ static enum gz_err find_settled(void *ctx, const struct filing_row *f)
     TRY(desk_read_line(&s->desk, f, &line));
     json_array_foreach(json_object_get(line, "things"), i, thing) {
         const json_int_t n = json_integer_value(json_object_get(thing, "number"));
-        if (strcmp(text_of_u64((uint64_t)n, number), s->thing) == 0) s->found = f->id;
+        if (strcmp(text_of_u64((uint64_t)n, number), s->thing) == 0 &&
+            !is_renewed_later(s, f, thing))
+            s->found = f->id;
     }
     return GZ_OK;
 }
@@ -176,7 +199,10 @@ enum gz_err suit_requests_settle(const struct court *c, struct db *db,
     s.thing = json_string_value(json_object_get(step->more, "thing"));
     for (size_t i = 0; i < COUNT_OF(answers); i++)
         if (strcmp(answers[i][0], step->code) == 0) s.kind = answers[i][1];
-    if (s.kind != NULL) TRY(filing_row_about(db, suit->id, find_settled, &s));
+    if (s.kind == NULL || is_thing_set_aside(step->more)) return GZ_OK;
+    DEFER(json_unref) json_t *entry = docket_entry_json(step);
+    s.on = case_entry_day(entry);
+    TRY(filing_row_about(db, suit->id, find_settled, &s));
     if (s.found == 0) return GZ_OK;
     TRY(filing_row_get_id(db, s.found, &f));
     f.state = COURT_ACCEPTED;

@@ -149,6 +149,38 @@ json_t *supplemented_parties_left(const json_t *line)
     return copy;
 }
 
+/* --- names in a text -------------------------------------------------------------------------- */
+
+struct masking {
+    const struct court_desk *desk;
+    const json_t            *roll;
+    struct buf              *text;
+};
+
+/* A later filing may list them in another order, so each gets his place from the suit's roll. */
+static enum gz_err mask_as_filed(void *ctx, const struct filing_row *f)
+{
+    const struct masking     *m = ctx;
+    DEFER(json_unref) json_t *line = NULL;
+    TRY(desk_read_line(m->desk, f, &line));
+    const json_t *named = json_object_get(line, "participants");
+    if (named == NULL) return GZ_OK;
+    if (f->about_id != 0 &&
+        json_object_set_new(line, "participants", docket_roll_amend(m->roll, named)) != 0)
+        return GZ_MEMORY;
+    return registration_mask(line, m->text);
+}
+
+enum gz_err supplemented_mask(const struct court_desk *d, const struct filing_row *suit,
+                              const json_t *line, struct buf *text)
+{
+    struct masking m = {d, json_object_get(line, "participants"), text};
+    TRY(registration_mask(line, text));
+    if (m.roll == NULL) return GZ_OK;
+    TRY(mask_as_filed(&m, suit));
+    return filing_row_about(d->db, suit->id, mask_as_filed, &m);
+}
+
 /* --- the last one against its request --------------------------------------------------------- */
 
 struct answering {

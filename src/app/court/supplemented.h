@@ -16,6 +16,10 @@ enum gz_err supplemented_with(const struct court_desk *d, const struct filing_ro
                               const struct filing_row *amendment, json_t **out);
 /* Such a line without those who were dropped. A new reference; NULL: no memory. */
 json_t     *supplemented_parties_left(const json_t *line);
+/* Takes out of a text for a status what names a party: as the suit's line stands, and as the suit
+ * or any later filing has him, also one that waits or was refused. */
+enum gz_err supplemented_mask(const struct court_desk *d, const struct filing_row *suit,
+                              const json_t *line, struct buf *text);
 /* Into a list of evidence or of its results, in the place of its number. Not 0: no memory. */
 int         supplemented_put_item(json_t *list, json_t *item);
 /* Its last supplement, held against the request (supplement_answer.h), with "asked_at" and

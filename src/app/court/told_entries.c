@@ -5,6 +5,7 @@
 
 #include "app/court/case_members.h"
 #include "app/court/filing_status.h"
+#include "app/court/suit_request.h"
 #include "base/beijing.h"
 #include "base/text.h"
 #include "host/json_member.h"
@@ -135,11 +136,22 @@ static const char *time_of_entry(const json_t *entry)
     return when[0] != 0 ? when : json_member_str(entry, "at");
 }
 
+/* A struck step is often entered again for the same day, with one member put right. */
+static bool is_put_right(const json_t *a, const json_t *b)
+{
+    static const char *const members[] = {"result", "until", "days", "room", "judge"};
+    for (size_t i = 0; i < COUNT_OF(members); i++) {
+        const json_t *x = json_object_get(a, members[i]), *y = json_object_get(b, members[i]);
+        if (x != NULL && y != NULL && !json_equal(x, y)) return true;
+    }
+    return false;
+}
+
 static bool is_same_entry(const json_t *a, const json_t *b)
 {
     const json_t *party = json_object_get(a, "party"), *other = json_object_get(b, "party");
     return strcmp(json_member_str(a, "code"), json_member_str(b, "code")) == 0 &&
-           json_integer_value(party) == json_integer_value(other) &&
+           json_integer_value(party) == json_integer_value(other) && !is_put_right(a, b) &&
            strcmp(json_member_str(a, "thing"), json_member_str(b, "thing")) == 0 &&
            (strcmp(json_member_str(a, "at"), json_member_str(b, "at")) == 0 ||
             strcmp(time_of_entry(a), time_of_entry(b)) == 0);
@@ -261,7 +273,8 @@ enum act told_entry_act(const json_t *entry)
 {
     static const char *const rulings[] = {
         "refused",  "withdrawn", "deemed_withdrawn", "dismissed", "jurisdiction_ruled",
-        "decision", "finding",   "appeal_decision",  "preserved", "released"};
+        "decision", "finding",   "appeal_decision",  "preserved", "released",
+        "joined",   "dropped",   "effective"};
     for (size_t i = 0; i < COUNT_OF(rulings); i++)
         if (strcmp(rulings[i], json_member_str(entry, "code")) == 0) return ACT_DESK_RULE;
     return is_by(entry, BY_JUDGE) ? ACT_DESK_RULE : ACT_DESK_DECIDE;
@@ -418,7 +431,10 @@ static enum gz_err move_again(const struct deciding *d, enum court_actor by)
     if (strcmp(code, "transferred") == 0) return transfer_again(d);
     if (strcmp(code, "approved") == 0) return link_again(d);
     if (court_state_of(code, &to) != GZ_OK || to == d->f->state) return GZ_OK;
-    if (d->f->about_id != 0 && d->f->state == COURT_RECEIVED) {
+    /* Nobody has signed who did it: a filer's word must not let a clerk rule. */
+    const bool may_decide =
+        by == BY_JUDGE || (to == COURT_ACCEPTED && suit_request_is_registered(d->f));
+    if (d->f->about_id != 0 && d->f->state == COURT_RECEIVED && may_decide) {
         d->f->state = to; /* the ruling on a request, or its registration */
         return GZ_OK;
     }

@@ -1,5 +1,6 @@
 #include "store/court/compared_suit.h"
 
+#include "store/court/suit_mark.h"
 #include "store/db/statement.h"
 
 static enum gz_err remove_loan_marks(struct db *db, int64_t filed_id)
@@ -64,8 +65,7 @@ enum gz_err compared_suit_next(struct db *db, uint64_t *place, int64_t *filed_id
 
 /* Of the suit ?1 and another, f. States 1 to 4 are those of court_state_is_pending; a role is 1 for
  * a plaintiff and 2 for a defendant. CROSS keeps SQLite from beginning with all suits of a bank. */
-/* A dismissal leaves the state as it is. */
-#define IS_PENDING " f.state BETWEEN 1 AND 4 AND instr(f.status, '\"code\":\"dismissed\"') = 0"
+#define IS_PENDING " f.state BETWEEN 1 AND 4 AND" SUIT_NOT_DISMISSED
 #define SHARES(role)                                                                               \
     " AND EXISTS (SELECT 1 FROM suit_mark a CROSS JOIN suit_mark b WHERE a.filed_id = ?1"          \
     " AND a.role = " role " AND b.hash = a.hash AND b.role = a.role AND b.filed_id = f.id)"

@@ -64,9 +64,9 @@ static enum gz_err is_same(struct db *db, int64_t filed_id, const struct suit_ma
 /* A subject is the rarest: a bank has many suits as plaintiff. */
 enum gz_err suit_mark_find(struct db *db, const struct suit_mark *marks, size_t n, bool *found)
 {
-    static const char sql[] = "SELECT f.id, f.state FROM suit_mark m JOIN filed f ON"
-                              " instr(f.status, '\"code\":\"dismissed\"') = 0 AND f.id ="
-                              " m.filed_id WHERE m.hash = ? AND m.role = 0";
+    static const char sql[] =
+        "SELECT f.id, f.state FROM suit_mark m JOIN filed f ON"
+        " f.id = m.filed_id WHERE m.hash = ? AND m.role = 0 AND" SUIT_NOT_DISMISSED;
     *found = false;
     for (size_t i = 0; i < n; i++) {
         DEFER(statement_end) struct statement q = {0};

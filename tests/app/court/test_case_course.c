@@ -115,6 +115,12 @@ static void what_is_struck_counts_no_more(void **state)
     assert_force(JUDGED ALL_SERVED STRUCK(4, ",'strikes':'" AT("03-06") "'")
                      STEP("03-21", "decision_served", TO(4) ",'when':'" AT("03-05") "'"),
                  FORCE_COMPUTED, "2026-03-21", "2026-03-31");
+    /* Of two that were told at once, the strike takes the one with its own day. */
+    assert_force(
+        JUDGED TWO_SERVED STEP("03-10", "decision_served", TO(4) ",'when':'" AT("03-05") "'")
+            STEP("03-10", "decision_served", TO(4) ",'when':'" AT("03-09") "'")
+                STRUCK(4, ",'strikes':'" AT("03-10") "','when':'" AT("03-09") "'"),
+        FORCE_COMPUTED, "2026-03-21", "2026-03-31");
 }
 
 static bool can_be_meant(const char *kind, const char *state, const char *steps)

@@ -6,6 +6,8 @@
 #include "folder_fixture.h"
 #include "store/court/case_event.h"
 #include "store/court/case_link.h"
+#include "store/court/case_request.h"
+#include "store/court/case_seen.h"
 #include "store/court/desk_row.h"
 #include "store/court/held_status.h"
 #include "store/court/told_entry.h"
@@ -31,6 +33,17 @@ static const char rows[] =
     " row_sum('filed', 1, 0, 'R1', 'first_instance', '鲁9902',"
     "  '01a2130e-8d8d-7471-9915-000000000001', zeroblob(32), 1, 3, 7, 1000, 0, '{}');";
 
+/* A registered suit with a withdrawal that waits for the judge. */
+static const char asked_rows[] =
+    "INSERT INTO filed SELECT 2, 1, 'S1', zeroblob(32), 'first_instance', '鲁9904', NULL, 3, 3, 5,"
+    " 1000, 0, '01a2130e-8d8d-7471-9915-000000000005', x'00', '{}',"
+    " row_sum('filed', 1, 0, 'S1', 'first_instance', '鲁9904',"
+    "  '01a2130e-8d8d-7471-9915-000000000005', zeroblob(32), 3, 3, 5, 1000, 0, '{}');"
+    "INSERT INTO filed SELECT 3, 1, 'S1-W', zeroblob(32), 'withdrawal', '鲁9904', 2, 1, 3, 6,"
+    " 1000, 0, '01a2130e-8d8d-7471-9915-000000000006', x'00', '{}',"
+    " row_sum('filed', 1, 2, 'S1-W', 'withdrawal', '鲁9904',"
+    "  '01a2130e-8d8d-7471-9915-000000000006', zeroblob(32), 1, 3, 6, 1000, 0, '{}');";
+
 static void make_old(const char *path)
 {
     char      sql[128];
@@ -46,6 +59,7 @@ static void make_old(const char *path)
         run_sql(old.c, sql);
     }
     run_sql(old.c, rows);
+    run_sql(old.c, asked_rows);
     assert_int_equal(sqlite3_close(old.c), SQLITE_OK);
     assert_int_equal(chmod(path, DB_MODE), 0);
 }
@@ -214,6 +228,34 @@ static void a_suit_that_may_have_a_case_waits_for_a_person(void **state)
     assert_err(filing_row_overdue(db, 5, &none), GZ_MISSING);
 }
 
+static void an_old_request_stays_with_the_desk(void **state)
+{
+    (void)state;
+    DEFER(filing_row_fini) struct filing_row f = {0};
+    struct case_request                      due;
+    assert_ok(filing_row_waiting(db, 2, BYTES_LIT("withdrawal"), &f));
+    assert_string_equal(f.reference, "S1-W");
+    assert_err(case_request_due(db, INT64_MAX, &due), GZ_MISSING);
+    assert_ok(db_begin(db));
+    assert_ok(case_request_set(db, &(struct case_request){.filed_id = f.id, .next_ms = 9}));
+    assert_ok(db_commit(db));
+    assert_err(case_request_due(db, 8, &due), GZ_MISSING);
+    assert_ok(case_request_due(db, 9, &due));
+    assert_int_equal(due.filed_id, f.id);
+}
+
+static void an_old_suit_has_each_new_event_once(void **state)
+{
+    (void)state;
+    const struct case_seen event = {.filed_id = 2};
+    bool                   is_first = false, is_second = true;
+    assert_ok(db_begin(db));
+    assert_ok(case_seen_add(db, &event, &is_first));
+    assert_ok(case_seen_add(db, &event, &is_second));
+    assert_ok(db_commit(db));
+    assert_true(is_first && !is_second);
+}
+
 #define OLD_TEST(name) cmocka_unit_test_setup_teardown(name, open_old, close_old)
 
 int main(void)
@@ -224,6 +266,8 @@ int main(void)
                                        OLD_TEST(a_file_is_of_the_filings_that_name_it),
                                        OLD_TEST(a_held_status_goes_with_its_upload),
                                        OLD_TEST(a_told_step_is_asked_about_once),
+                                       OLD_TEST(an_old_request_stays_with_the_desk),
+                                       OLD_TEST(an_old_suit_has_each_new_event_once),
                                        OLD_TEST(events_of_a_filing_wait_for_those_before_them),
                                        OLD_TEST(a_suit_that_may_have_a_case_waits_for_a_person)};
     RUN_TESTS(tests);
