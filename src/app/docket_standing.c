@@ -61,6 +61,12 @@ bool docket_stands(const json_t *standing, const json_t *entry)
     return false;
 }
 
+const char *docket_struck_mark(const json_t *standing, const json_t *entry)
+{
+    const bool is_strike = json_member_is(entry, "code", DOCKET_STRUCK);
+    return is_strike || docket_stands(standing, entry) ? "" : "（已撤销）";
+}
+
 json_t *docket_strike_members(const json_t *entry)
 {
     return json_pack("{s:s, s:s, s:s, s:O*, s:O*}", "result", json_member_str(entry, "code"),

@@ -8,11 +8,13 @@
 #define DOCKET_STRUCK "struck"
 
 /* The entries that stand, without the strikes. A new list of the same objects; NULL: no memory. */
-json_t *docket_standing(const json_t *docket);
+json_t     *docket_standing(const json_t *docket);
 /* Is this very object of the docket among them? */
-bool    docket_stands(const json_t *standing, const json_t *entry);
+bool        docket_stands(const json_t *standing, const json_t *entry);
+/* What a list of the whole docket writes behind the entry: "", unless it was struck. */
+const char *docket_struck_mark(const json_t *standing, const json_t *entry);
 /* The members by which a strike names this entry. A new reference; NULL: no memory. */
-json_t *docket_strike_members(const json_t *entry);
+json_t     *docket_strike_members(const json_t *entry);
 
 /* The place in roll of this participant, by role and number, from 1. 0: it has none. */
 size_t  docket_roll_place(const json_t *roll, const json_t *participant);

@@ -229,6 +229,11 @@ def check_service(desk: Any, courts: Any, check: Any) -> tuple[Phone, dict[str, 
     hearing_at = status()["docket"][-1]["when"]
     check("staff see it under its own day", (shown["on"], shown["hour"]) ==
           (hearing_at[:10], hearing_at[11:16]) and "法庭" in shown["room"], shown)
+    told = [*staff.ask(f"filings/{reference}")["docket"],
+            *staff.ask(f"suits/{reference}")["history"]]
+    check("both of their lists mark the struck service, and nothing else",
+          [step["what"] for step in told if "已撤销" in step["what"]] == ["送达被告（已撤销）"] * 2,
+          told)
     check_payment(desk, reference, [first, second], check)
     check_motions(desk, courts, status, [first, second], check)
     check_moved_hearing(courts, number, second, check)

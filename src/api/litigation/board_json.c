@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "api/litigation/case_json.h"
+#include "app/docket_standing.h"
 #include "app/docket_words.h"
 #include "app/litigation/board/board_value.h"
 #include "app/litigation/board/case_row.h"
@@ -189,19 +190,21 @@ static void set_hearing(const json_t *entry, json_t *row)
 /* held: held_suit.h, or NULL. */
 static json_t *docket_json(const json_t *rules, const json_t *status, const json_t *held)
 {
-    const json_t *docket = json_object_get(status, "docket");
-    json_t       *list = json_array();
+    const json_t             *docket = json_object_get(status, "docket");
+    json_t                   *list = json_array();
+    DEFER(json_unref) json_t *standing = docket_standing(docket);
     for (size_t i = json_array_size(docket); i-- > 0;) {
         const json_t *entry = json_array_get(docket, i);
         const json_t *parties = json_object_get(held_suit_roll(held, entry), "participants");
         const char   *code = json_string_value(json_object_get(entry, "code"));
         const char   *words = docket_entry_words(json_object_get(rules, "labels"), entry);
+        const char   *mark = docket_struck_mark(standing, entry);
         struct date   day;
-        json_t *row = json_pack("{s:o, s:s, s:o}", "on", board_date_json(board_date(entry, "at")),
-                                "what", words, "says", docket_entry_details(entry, parties));
+        json_t *row = json_pack("{s:o, s:s+, s:o}", "on", board_date_json(board_date(entry, "at")),
+                                "what", words, mark, "says", docket_entry_details(entry, parties));
         if (docket_day(entry, &day) == GZ_OK)
             json_object_set_new(row, "happened_on", board_date_json(day));
-        if (code != NULL && strcmp(code, "hearing") == 0) set_hearing(entry, row);
+        if (code != NULL && strcmp(code, "hearing") == 0 && mark[0] == 0) set_hearing(entry, row);
         json_array_append_new(list, row);
     }
     return list;

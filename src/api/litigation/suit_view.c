@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "api/litigation/case_json.h"
+#include "app/docket_standing.h"
 #include "app/docket_words.h"
 #include "app/litigation/board/suit_overview.h"
 #include "app/litigation/board/suit_standing.h"
@@ -13,6 +14,7 @@
 #include "app/litigation/filing/changed_filing.h"
 #include "app/litigation/filing/review_suit.h"
 #include "app/litigation/suit/corrected_suit.h"
+#include "app/litigation/suit/entered_events.h"
 #include "app/litigation/suit/judge_suit.h"
 #include "app/litigation/suit/screen_loan.h"
 #include "app/litigation/suit/suit_papers.h"
@@ -23,6 +25,7 @@
 #include "base/beijing.h"
 #include "core/json.h"
 #include "document/paper_page.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/working_day.h"
 #include "store/evidence/audit.h"
@@ -187,7 +190,8 @@ static enum gz_err add_docket(void *ctx, const struct filing *f)
     DEFER(json_unref)
     json_t *status =
         f->status.n == 0 ? NULL : json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
-    const json_t *docket = json_object_get(status, "docket");
+    const json_t             *docket = json_object_get(status, "docket");
+    DEFER(json_unref) json_t *standing = docket_standing(docket);
     for (size_t i = 0; i < json_array_size(docket); i++) {
         const json_t *entry = json_array_get(docket, i);
         const char   *code = json_string_value(json_object_get(entry, "code"));
@@ -195,8 +199,9 @@ static enum gz_err add_docket(void *ctx, const struct filing *f)
         if (code == NULL || words[0] == 0) continue;
         /* This list has the time at which it was told, which is not that of the hearing. */
         if (strcmp(code, "hearing") == 0) words = "排定开庭";
-        json_t *event = json_pack("{s:O, s:s, s:s, s:s}", "at", json_object_get(entry, "at"),
-                                  "what", words, "tone", "", "by", "法院");
+        json_t *event =
+            json_pack("{s:O, s:s+, s:s, s:s}", "at", json_object_get(entry, "at"), "what", words,
+                      docket_struck_mark(standing, entry), "tone", "", "by", "法院");
         if (json_array_append_new(x->list, event) != 0) return GZ_MEMORY;
     }
     return GZ_OK;
@@ -294,6 +299,21 @@ static enum gz_err set_change_task(const struct litigation *l, const struct suit
     return change_task_set(&t, json_object_get(page, "change_task"));
 }
 
+/* A court's site may never tell the number, so that an officer enters it from the notice. */
+static enum gz_err set_entered_number(struct db *db, const struct suit_view *v, json_t *filed)
+{
+    DEFER(json_unref) json_t *entries = NULL;
+    const json_t             *entry;
+    size_t                    i;
+    if (filed == NULL || json_object_get(filed, "case_number") != NULL) return GZ_OK;
+    const enum gz_err e = entered_events_read(db, &v->facts, &entries);
+    json_array_foreach(entries, i, entry)
+        if (json_member_is(entry, "suit", v->s.reference) &&
+            json_member_is(entry, "event", "accepted") && json_member_is(entry, "state", "counts"))
+            json_member_set(filed, "case_number", json_member_bytes(entry, "case_no"));
+    return e == GZ_CORRUPT ? GZ_OK : e;
+}
+
 enum gz_err suit_view_json(const struct litigation *l, const struct account *who,
                            const struct suit_view *v, json_t **out)
 {
@@ -308,6 +328,7 @@ enum gz_err suit_view_json(const struct litigation *l, const struct account *who
     json_object_set_new(page, "balances", balances);
     TRY(set_change_task(l, v, page));
     if (v->s.id != 0) TRY(suit_set_filed(l->db, v->s.id, page));
+    TRY(set_entered_number(l->db, v, json_object_get(page, "filed")));
     TRY(set_sums(v, page));
     if (suit != NULL && claim_daily(suit, &daily) == GZ_OK)
         json_object_set_new(page, "daily", json_money(daily));

@@ -2,9 +2,11 @@
 
 #include <string.h>
 
+#include "app/docket_standing.h"
 #include "app/docket_words.h"
 #include "app/litigation/board/board_value.h"
 #include "app/litigation/filing/party_stage.h"
+#include "host/json_ref.h"
 #include "litigation/court_correction.h"
 #include "litigation/court_state.h"
 #include "store/litigation/court_feed.h"
@@ -53,7 +55,7 @@ static bool is_in_own_words(const json_t *reasons)
 
 static bool has_entry(const json_t *status, const char *code)
 {
-    const json_t *docket = json_object_get(status, "docket");
+    DEFER(json_unref) json_t *docket = docket_standing(json_object_get(status, "docket"));
     for (size_t i = 0; i < json_array_size(docket); i++) {
         const char *own = json_string_value(json_object_get(json_array_get(docket, i), "code"));
         if (own != NULL && strcmp(own, code) == 0) return true;

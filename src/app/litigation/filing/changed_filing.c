@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "app/docket_standing.h"
 #include "app/litigation/filing/filing_news.h"
 #include "app/litigation/filing/party_stage.h"
 #include "app/litigation/filing/site_news.h"
@@ -67,6 +68,7 @@ static struct date hearing_day(const struct filing *f)
     json_t *status =
         f->status.n == 0 ? NULL : json_loadb((const char *)f->status.p, f->status.n, 0, NULL);
     struct date day = {0};
+    json_object_set_new(status, "docket", docket_standing(json_object_get(status, "docket")));
     return loan_day(json_member_bytes(docket_hearing(status), "when"), &day) == GZ_OK
                ? day
                : (struct date){0};

@@ -289,6 +289,18 @@ static void an_amendment_ends_the_task_once_the_court_has_it(void **state)
     assert_false(has_change_task(&c));
 }
 
+static void a_payment_behind_a_struck_hearing_is_for_the_court(void **state)
+{
+    DEFER(clerks_fini) struct clerks c = {0};
+    clerks_init(&c, state);
+    court_enters(c.x, "hearing", "2025-03-06", ",'when':'2025-03-10T09:00:00+08:00'");
+    REPAY_PART(c.x);
+    assert_false(has_change_task(&c));
+    court_enters(c.x, "struck", "2025-03-07",
+                 ",'result':'hearing','strikes':'2025-03-06T10:00:00+08:00'");
+    assert_true(has_change_task(&c));
+}
+
 static void an_amendment_of_sums_does_not_answer_a_bankruptcy(void **state)
 {
     DEFER(clerks_fini) struct clerks c = {0};
@@ -353,6 +365,7 @@ int main(int argc, char **argv)
         SUED_TEST(an_appeal_that_the_loan_knows_already_is_noted_all_the_same),
         SUED_TEST(a_number_that_the_court_has_is_not_given_again),
         SUED_TEST(an_amendment_ends_the_task_once_the_court_has_it),
+        SUED_TEST(a_payment_behind_a_struck_hearing_is_for_the_court),
         SUED_TEST(an_amendment_of_sums_does_not_answer_a_bankruptcy),
         SUED_TEST(at_the_counter_it_ends_the_task_for_the_payments_that_it_knows),
     };
