@@ -218,6 +218,7 @@ const by = computed(() => page.value?.history.filter((event) => event.what === '
           v-if="view === 'course'"
           :key="`course ${page.reference}`"
           :reference="page.reference"
+          :loan="page.id"
           :seen="page"
           @changed="reloadAll"
         />

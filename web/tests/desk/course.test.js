@@ -9,7 +9,9 @@ import { SCAN, act, approve, ask, at, atStage, clerk, day, fill } from './mendin
 import { must, now, press, push, until } from './mending.js'
 import { goTo, playRows, yu } from './rows.js'
 
-const loans = playRows([], ['one', 'two', 'three'])
+const loans = playRows([], ['one', 'two', 'three', 'four'], ({ one }) =>
+  one.without('loan.repayment'),
+)
 
 const register = async (loan) => {
   const { reference } = await must('yu', `suits/${loan.id}/draft`, {})
@@ -106,15 +108,41 @@ soak('new evidence and a payment lead to the motions that tell the court', async
   await now(yu).getByRole('link', { name: '写补充证据清单' }).waitFor()
   assert.equal(await now(yu).getByRole('link', { name: '写变更' }).count(), 0)
 
-  const paid = { principal: '0.00', interest: '1000.00', penalty: '0.00', occurred_at: at(0) }
+  const paid = { principal: '1000.00', interest: '0.00', penalty: '0.00', occurred_at: at(0) }
   one.add('loan.repayment', { note_no: one.note, ...paid })
   await push([one])
   await yu.reload()
   await press(now(yu), '写变更诉讼请求申请书')
   const motions = yu.getByRole('region', { name: '向法院申请' })
-  await motions.getByRole('form').or(motions.getByRole('alert')).waitFor()
-  assert.match(await motions.innerText(), /按现在的记录/)
+  await motions
+    .getByRole('alert')
+    .getByText(/账上先冲本金.*还款顺序/)
+    .waitFor()
+  await press(motions, '看记录，更正')
+  const records = yu.getByRole('region', { name: '记录' })
+  await records.getByRole('button', { name: /合同/ }).first().click()
+  await press(records, /没有填的/)
+  const order = records.getByRole('group', { name: '还款顺序', exact: true })
+  await press(order, /更正|补/)
+  await fill(order, { 还款顺序: '先本后息', 从哪里知道的: '对照原件' })
+  await press(now(yu), '写变更诉讼请求申请书')
+  await motions.getByRole('form').getByText('按现在的记录').waitFor()
   await checkPage(yu, 'course-paid')
+})
+
+soak('a case number that was entered by hand puts the course first too', async () => {
+  const { reference } = await must('yu', `suits/${loans.four.id}/draft`, {})
+  await approve(reference)
+  await must('yu', `suits/${reference}/file`, {})
+  await atStage(reference, 'review')
+  await goTo(yu, `/suits/${reference}`)
+  await yu.getByText('法院审查中').waitFor()
+  assert.match(await yu.getByRole('tab').last().innerText(), /进程/)
+  const entry = { act: 'enter', event: 'accepted', on: day(0), suit: reference, reason: '邮寄' }
+  await must('yu', `suits/${reference}/days`, { ...entry, case_no: '（2026）鲁9902民初77号' })
+  await yu.reload()
+  await stage('立案').getByText('民初77号').first().waitFor()
+  assert.match(await yu.getByRole('tab').first().innerText(), /进程/)
 })
 
 test('a last day leads to its motion, says how far that is, and goes when the court has it', async () => {
@@ -128,6 +156,13 @@ test('a last day leads to its motion, says how far that is, and goes when the co
   await fill(motions, { 上诉请求: '改判支持律师费', 事实与理由: '合同第六条有约定' })
   await yu.getByRole('region', { name: '期限' }).getByText('民事上诉状：草稿').waitFor()
   await yu.getByRole('region', { name: '判决', exact: true }).getByText('裁判文书送达').waitFor()
+  assert.equal(
+    await yu
+      .locator('#view')
+      .getByRole('heading', { name: /^(判决|裁判)$/ })
+      .count(),
+    1,
+  )
   await checkPage(yu, 'course-judged')
   assert.equal((await duties('appeal'))[0].act, '接着办')
 

@@ -15,7 +15,7 @@ import Steps from './Steps.vue'
 
 /** 进程: what the court does with a suit, the newest stage first, each with the day of the event
  * itself. A new `seen` says that the suit may have changed. */
-const props = defineProps<{ reference: string; seen?: unknown }>()
+const props = defineProps<{ reference: string; loan: string; seen?: unknown }>()
 defineEmits<{ changed: [] }>()
 const { data, error, reload } = useLoad(() =>
   taken(bank.GET('/api/suits/{id}/course', { params: { path: { id: props.reference } } })),
@@ -39,7 +39,7 @@ const attend = async (act: Act, values: Values) => {
 
 <template>
   <div class="stack course">
-    <Motions :reference="reference" :seen="seen" @changed="$emit('changed')" />
+    <Motions :reference="reference" :loan="loan" :seen="seen" @changed="$emit('changed')" />
     <Judged ref="judged" :reference="reference" :seen="seen" @changed="$emit('changed')">
       <template #stage="{ stage }"><Steps :steps="stepsOf(stage)" /></template>
     </Judged>

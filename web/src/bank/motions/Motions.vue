@@ -15,7 +15,7 @@ import { FOLLOW_S } from './motions'
 
 /** What the bank asks of the court that has this suit, and the forms for more. `?motion=KIND` in the
  * address opens one. A new `seen` says that the suit may have changed. */
-const props = defineProps<{ reference: string; seen?: unknown }>()
+const props = defineProps<{ reference: string; loan: string; seen?: unknown }>()
 const emit = defineEmits<{ changed: [] }>()
 const route = useRoute()
 const router = useRouter()
@@ -80,6 +80,9 @@ watch([data, () => route.query.motion], openWanted)
     <div v-if="acts.length || wanted?.why" class="new no-print">
       <p v-if="wanted?.why" class="urgent" role="alert">
         现在写不了{{ wanted.title }}。{{ wanted.why }}
+        <RouterLink v-if="kind === 'amendment'" :to="`/loans/${loan}?back=/suits/${reference}`"
+          >看记录，更正</RouterLink
+        >
       </p>
       <Acts ref="forms" :key="links" small :acts="acts" :run="draft" />
     </div>

@@ -256,6 +256,12 @@ enum gz_err suit_recount_signed(struct motion_writing *d, struct recounted_suit 
 
 /* --- what speaks against it ------------------------------------------------------------------- */
 
+/* The usual cause after a payment. LAW 民法典#561 */
+static const char other_order[] =
+    "。多半是账上先冲本金，而计算先冲利息（合同没有约定时，民法典第561条）。"
+    "合同约定先本后息的，请更正合同记录的“还款顺序”；"
+    "没有约定的，请更正这笔还款的本金和利息";
+
 static bool is_of_other_note(const struct motion_writing *d, const json_t *finding)
 {
     const struct bytes note = json_member_bytes(finding, "note");
@@ -277,7 +283,8 @@ enum gz_err recounted_suit_judge(struct motion_writing *d, const struct recounte
             is_of_other_note(d, row))
             continue;
         if (level == FINDING_STOP && finding_row(finding_of(row))->who != FINDING_BY_PERSON) {
-            TRY(buf_add_all(d->why, "不能重新计算：", json_member_str(row, "words")));
+            TRY(buf_add_all(d->why, "不能重新计算：", json_member_str(row, "words"),
+                            finding_is(row, FINDING_PAPER_LEDGER) ? other_order : ""));
             return GZ_CONFLICT;
         }
         json_array_append(told, json_object_get(row, level == FINDING_STOP ? "reason" : "words"));
