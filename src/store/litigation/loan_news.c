@@ -42,10 +42,11 @@ enum gz_err loan_news_behind(struct db *db, int64_t matter_id, uint64_t seq, str
     return out->is_joined ? GZ_OK : read_news(db, sql, matter_id, (int64_t)seq, out);
 }
 
+/* Without the plus, SQLite would plan anew at each call, for the indexes of single kinds. */
 enum gz_err loan_has_kind(struct db *db, int64_t matter_id, struct bytes kind, bool *out)
 {
     static const char sql[] = "SELECT EXISTS (SELECT 1 FROM record WHERE matter_id IN " MATTERS_OF(
-        LOAN_OF("?1")) " AND kind = ?2)";
+        LOAN_OF("?1")) " AND +kind = ?2)";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_i64(&q, matter_id);

@@ -18,6 +18,7 @@
 #include "app/litigation/suit/suit_papers.h"
 #include "app/litigation/suit/suit_progress.h"
 #include "app/litigation/suit/suit_text.h"
+#include "app/loan/loan_reach.h"
 #include "app/loan/loan_stranger.h"
 #include "app/record/loan_text.h"
 #include "base/beijing.h"
@@ -261,9 +262,16 @@ static enum gz_err set_suit_expiry(const struct litigation *l, const struct suit
     return set_expiry(row, life, today);
 }
 
+/* The contract is opened only for a name that may have been cut where it is kept. */
 static enum gz_err set_facts(const struct litigation *l, const struct matter *m, json_t *row)
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
+    struct loan_branch                       kept;
+    TRY(loan_branch_of(l->bank, l->db, m->id, &kept));
+    if (strlen(kept.sub_branch) < LOAN_BRANCH_MAX)
+        return json_object_set_new(row, "sub_branch", json_string(kept.sub_branch)) == 0
+                   ? GZ_OK
+                   : GZ_MEMORY;
     TRY(loan_facts_read_contract(l->bank, l->db, false, bytes_str(m->handle), &f));
     set_branch(row, &f);
     return GZ_OK;
