@@ -1,5 +1,6 @@
 /* The kinds of what can wait for a person (day_task.h), with their words. Pure. */
 #pragma once
+#include <assert.h>
 
 /* Who can do it; a task may be for both. */
 enum day_person { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
@@ -67,3 +68,4 @@ enum day_task_kind {
 #undef DAY_TASK_ENUM
         DAY_TASK_KINDS
 };
+static_assert(DAY_TASK_KINDS <= 31, "a set of kinds is a uint32_t, and some are enum constants");

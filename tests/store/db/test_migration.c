@@ -7,7 +7,9 @@
 #include "store/db/sql_functions.h"
 #include "store/evidence/search.h"
 #include "store/litigation/filing.h"
+#include "store/litigation/hearing_goer.h"
 #include "store/litigation/kept_status.h"
+#include "store/litigation/motion_row.h"
 #include "store/store_fixture.h"
 
 enum { OLD_STEPS = 9, FILED_STEPS = 20 };
@@ -176,9 +178,41 @@ static void what_was_filed_stays_filed(void **state)
     assert_sound();
 }
 
+static void an_old_suit_gets_motions_and_a_goer(void **state)
+{
+    DEFER(motion_row_fini)
+    struct motion_row          m = {.suit_id = 1,
+                                    .reference = "S-1-M1",
+                                    .kind = "appeal",
+                                    .state = MOTION_DRAFT,
+                                    .version = 1,
+                                    .drafted_by = 1};
+    DEFER(buf_fini) struct buf heads = {0};
+    struct hearing_goer        goer = {.person = "周律师", .chosen_for = {2026, 3, 2}}, again;
+    (void)state;
+    db_close(&db);
+    make_old(in_folder("sued"), FILED_STEPS, filed_rows);
+    assert_ok(open_code(in_folder("sued"), &db));
+    assert_ok(hearing_goer_get(db, 1, "S-1", &again));
+    assert_ok(motion_heads_of_suit(db, 1, &heads));
+    assert_true(again.person[0] == 0 && heads.n == 0);
+    assert_ok(buf_add_str(&m.story, "story"));
+    assert_ok(buf_add_str(&m.sealed, "text"));
+    assert_ok(db_begin(db));
+    assert_ok(motion_row_put(db, &m));
+    assert_ok(hearing_goer_put(db, 1, "S-1", &goer));
+    assert_ok(db_commit(db));
+    assert_ok(hearing_goer_get(db, 1, "S-1", &again));
+    assert_string_equal(again.person, goer.person);
+    assert_ok(motion_heads_waiting(db, &heads));
+    assert_int_equal(heads.n, sizeof(struct motion_head));
+    assert_sound();
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {STORE_TEST(an_old_database_is_carried_over),
-                                       STORE_TEST(what_was_filed_stays_filed)};
+                                       STORE_TEST(what_was_filed_stays_filed),
+                                       STORE_TEST(an_old_suit_gets_motions_and_a_goer)};
     RUN_TESTS(tests);
 }

@@ -31,6 +31,8 @@ static void standing_reader_fini(struct standing_reader *r)
     buf_fini(&r->motions);
 }
 
+static_assert(FILING_TASK_LAST < 31, "a set of tasks is a uint32_t");
+
 /* Of a motion's filing they would be taken for the suit's defects, fee or end. */
 #define MOTIONS_OWN_TASKS                                                                          \
     (1u << FILING_TASK_DEFECTS | 1u << FILING_TASK_FEE | 1u << FILING_TASK_SUPPLEMENT_DUE |        \
