@@ -164,6 +164,15 @@ static bool has_keys(const struct matter_keys *keys)
     return keys->state[SIDE_BUSINESS] == GZ_OK && keys->state[SIDE_IDENTITY] == GZ_OK;
 }
 
+/* A source names itself, and what staff enter about a case counts by the name of theirs. */
+static bool poses_as_entered(const struct record_draft *d)
+{
+    const bool is_entered = d->item->is_typed && d->record.batch_id == 0;
+    return !is_entered && d->item->id.n == 0 && bytes_eq(d->item->source, BYTES_LIT("page")) &&
+           (bytes_eq(d->item->kind->name, BYTES_LIT("case.judgment")) ||
+            bytes_eq(d->item->kind->name, BYTES_LIT("case.event")));
+}
+
 enum gz_err record_draft_look(struct record_draft *d, struct db *db, struct time now,
                               struct intake_answer *out)
 {
@@ -171,6 +180,9 @@ enum gz_err record_draft_look(struct record_draft *d, struct db *db, struct time
     struct consent_refusal     refusal;
     bool                       is_known;
     if (!has_keys(&d->matter->keys)) return answer_no_key(&d->matter->keys, out);
+    if (poses_as_entered(d))
+        return answer_item(out, INTAKE_REFUSED, 0, "source",
+                           "来源 page 是网页登记专用的：这一类请在网页上登记");
     d->event = (struct event){.source = d->item->source, .number = d->item->event_number};
     TRY(read_corrected(d, db));
     TRY(look_for_event(d, db, &is_known, out));
