@@ -36,9 +36,7 @@ static void add_money_items(const struct judged_offer *o, json_t *items)
     for (size_t i = json_array_size(rows); i-- > 0;) {
         const json_t *row = json_array_get(rows, i);
         const char   *by = json_member_str(row, "by");
-        const int32_t on = judgment_day(row, "on");
-        const bool    is_deducted =
-            on <= judgment_day(part, "counted_until") || on <= judgment_day(part, "deducted_until");
+        const bool    is_deducted = judgment_day(row, "on") <= judgment_deducted_until(part);
         json_t *item = item_of_money(row, json_sprintf("%s%s%s%s", by, by[0] == 0 ? "" : "，",
                                                        json_member_str(row, "way"),
                                                        is_deducted ? "（文书已经扣除）" : ""));
@@ -78,6 +76,27 @@ static void add_money_notes(const json_t *debt, json_t *stage)
                                                       notes[i][2]));
 }
 
+static void add_party_notes(const json_t *debt, json_t *stage)
+{
+    const json_t *one;
+    size_t        i;
+    if (json_object_get(debt, "stopped_on") != NULL)
+        judged_stage_say(stage,
+                         judged_day_words("借款人破产，利息从", json_member_str(debt, "stopped_on"),
+                                          "起停止计算。"));
+    json_array_foreach(json_object_get(debt, "liable"), i, one) {
+        const char *name = json_member_str(one, "name");
+        if (json_object_get(one, "bankrupt_on") != NULL)
+            judged_stage_say(
+                stage,
+                json_sprintf(
+                    "%s已进入破产程序：不能对他申请执行，请向管理人申报债权，利息只算到受理的前一天。",
+                    name));
+        if (json_member_is(one, "max_left", "0.00"))
+            judged_stage_say(stage, json_sprintf("%s已经付足最高额。", name));
+    }
+}
+
 void judged_stage_of_money(const struct judged_offer *o, json_t *stage)
 {
     static const struct page_act transfer = {
@@ -97,6 +116,7 @@ void judged_stage_of_money(const struct judged_offer *o, json_t *stage)
         judged_stage_say(stage,
                          json_string("还款自动从记录来。依次抵费用、利息、本金，最后抵加倍利息。"));
         add_owed_rows(json_object_get(debt, "owed"), stage);
+        add_party_notes(debt, stage);
     }
     add_money_notes(debt, stage);
     add_money_items(o, json_object_get(stage, "items"));

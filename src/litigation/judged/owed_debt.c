@@ -63,6 +63,12 @@ static int64_t overdue_on(const struct owed_walk *w, int32_t day)
 
 /* --- interest --------------------------------------------------------------------------------- */
 
+/* LAW 企业破产法#46 */
+static int32_t before_bankruptcy(const struct owed_terms *t, int32_t day)
+{
+    return t->bankrupt_on != 0 && day >= t->bankrupt_on ? t->bankrupt_on - 1 : day;
+}
+
 /* LAW 法释〔2014〕8号#1
  * Of what is overdue, the part that would go to principal and costs. */
 static int64_t delay_base_on(const struct owed_walk *w, int32_t day)
@@ -80,6 +86,7 @@ static int64_t delay_until(const struct owed_walk *w, int32_t day)
     const struct owed_terms *t = w->terms;
     exact                    sum = 0;
     int32_t                  from = w->day;
+    day = before_bankruptcy(t, day);
     for (size_t i = 0; t->has_delay && from < day; i++) {
         int32_t to = i < t->instalments_n ? t->instalments[i].day : day;
         if (from < w->all_due_on && to > w->all_due_on) to = w->all_due_on;
@@ -97,8 +104,9 @@ static int64_t general_until(const struct owed_walk *w, int32_t day)
     const int32_t            from = w->day > t->counted_until ? w->day : t->counted_until + 1;
     const exact              yearly = (exact)w->debt.left[OWED_PRINCIPAL] * t->rate +
                          (exact)w->debt.left[OWED_INTEREST] * t->compound_rate;
-    if (day <= from) return 0;
-    return (int64_t)exact_round(yearly * (day - from), (exact)RATE_WHOLE * t->day_base);
+    const int32_t days = before_bankruptcy(t, day - 1) + 1 - from;
+    if (days <= 0) return 0;
+    return (int64_t)exact_round(yearly * days, (exact)RATE_WHOLE * t->day_base);
 }
 
 static void run_interest(struct owed_walk *w, int32_t day)
@@ -129,6 +137,7 @@ struct owed_debt owed_debt_on(const struct owed_terms *terms, const struct dated
                            .debt = {.pay_by = t.pay_by, .paid_on = OWED_NEVER},
                            .all_due_on = t.pay_by,
                            .day = t.counted_until};
+    if (t.deducted_until < w.day) w.day = t.deducted_until;
     memcpy(w.debt.left, t.given, sizeof w.debt.left);
     for (; n > 0 && payments->day <= t.deducted_until; n--) payments++;
     while (n > 0 && payments[n - 1].day > day) n--;

@@ -5,6 +5,7 @@
  *   or on which money comes, as in a claim: on the principal, and on `interest` alone.
  * - The doubled interest (加倍部分债务利息) runs from the day after the last day for paying, that
  *   day included, on overdue principal and costs; never on interest, nor on the court's fee.
+ * - Neither runs from the day on which the debtor's bankruptcy is accepted.
  * - A payment takes fee, costs, interest, penalty, principal, and the doubled interest last.
  * - Each interest is rounded half up when money comes, and on the day that is asked. */
 #pragma once
@@ -30,7 +31,8 @@ struct dated_sum {
 struct owed_terms {
     int64_t given[OWED_POTS];
     int32_t counted_until;
-    int32_t deducted_until;      /* the sums allow for what was paid until then; not before that */
+    int32_t deducted_until;      /* the sums allow for what was paid until then */
+    int32_t bankrupt_on;         /* 0: he is not */
     int64_t rate, compound_rate; /* a year, in 10⁻¹², at most 200 % */
     int     day_base;
     int32_t pay_by;    /* OWED_NEVER: it is not in force. With instalments nothing else is read */

@@ -8,8 +8,9 @@ static bool is_same_money(enum same_round round, const struct told_money *transf
     const int32_t later = repayment->day - transfer->day;
     if (round == SAME_BY_NUMBER)
         return transfer->number.n > 0 && bytes_eq(transfer->number, repayment->number);
-    if (later < -SAME_DAYS_BEFORE) return false;
-    if (round == SAME_BY_DAYS) return later <= SAME_DAYS_AFTER && !repayment->is_self_sent;
+    if (later < -SAME_DAYS_BEFORE || transfer->is_self_sent || repayment->is_self_sent)
+        return false;
+    if (round == SAME_BY_DAYS) return later <= SAME_DAYS_AFTER;
     return transfer->shared == 0 && repayment->shared == 0 && transfer->amount == repayment->amount;
 }
 

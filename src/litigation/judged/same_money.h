@@ -3,8 +3,8 @@
  * finds what is in both. In doubt it is the same money, until a person says otherwise. Pure.
  *
  * Repayments are matched in three rounds: by the transaction's number; by the same amount, from
- * SAME_DAYS_BEFORE on; then whatever is left, up to SAME_DAYS_AFTER, but for what the payer has
- * sent himself. Sums are fen, days are counted since 1970. */
+ * SAME_DAYS_BEFORE on; then whatever is left, up to SAME_DAYS_AFTER. What the payer has sent
+ * himself is matched by its number alone. Sums are fen, days are counted since 1970. */
 #pragma once
 #include "base/bytes.h"
 
@@ -13,9 +13,9 @@ enum { SAME_DAYS_BEFORE = 7, SAME_DAYS_AFTER = 45 };
 struct told_money {
     int32_t      day;
     int64_t      amount;
-    struct bytes number; /* empty: none */
-    /* Of a repayment: by the payer's own telephone or computer; said to be other money. */
-    bool         is_self_sent, is_apart;
+    struct bytes number;       /* empty: none */
+    bool         is_self_sent; /* it is known to have come from the payer, through no court */
+    bool         is_apart;     /* of a repayment: it was said to be other money */
 
     int64_t shared;   /* out: how much of it is in the other list too */
     size_t  transfer; /* out, of a repayment that shares: the place of the first such transfer */

@@ -3,6 +3,7 @@
 #include "app/litigation/judged/asked_claim.h"
 #include "app/litigation/judged/judged_orders.h"
 #include "app/litigation/suit/judgment_entries.h"
+#include "app/litigation/suit/loan_life.h"
 #include "app/litigation/suit/suit_progress.h"
 #include "app/loan/loan_claim.h"
 #include "host/json_member.h"
@@ -97,6 +98,31 @@ static json_t *money_members(const json_t *judged, struct date day)
                      "remitted", json_object_get(judged, "remitted"), "leads", leads);
 }
 
+/* A new reference; NULL: the party is not bankrupt by this day. */
+static json_t *bankruptcy_json(const json_t *life, const char *party, struct date day)
+{
+    const int32_t on = judgment_bankruptcy_day(life, party);
+    return on == 0 || on > date_to_days(day) ? NULL : json_day(date_of_days(on));
+}
+
+/* What he had paid before the paper has counted is in the limit that it names. */
+static void note_limit_left(const json_t *life, const json_t *part, const json_t *came_in,
+                            json_t *liable)
+{
+    const int64_t max = judgment_fen(liable, "max");
+    int64_t       paid = 0;
+    const json_t *row;
+    size_t        i;
+    json_array_foreach(came_in, i, row) {
+        const char *payer = loan_life_party(life, json_member_bytes(row, "by"));
+        if (payer != NULL && json_member_is(liable, "key", payer) &&
+            judgment_day(row, "on") > judgment_deducted_until(part))
+            paid += judgment_fen(row, "amount");
+    }
+    if (max > 0 && paid > 0)
+        json_object_set_new(liable, "max_left", json_of_fen(paid < max ? max - paid : 0));
+}
+
 static json_t *owed_members(const struct owed_debt *d)
 {
     return json_pack("{s:{s:o, s:o, s:o, s:o, s:o, s:o}, s:o, s:o*}", "owed", "principal",
@@ -156,7 +182,14 @@ enum gz_err judged_debt_read(const struct litigation *l, const struct suit *s, c
         json_object_update_new(debt, money_members(json_object_get(facts, "judged"), day)) |
         json_object_update_new(debt, days_members(&standing));
     if (part != NULL) {
-        json_t *liable = named_liable(life, asked, part);
+        json_t *liable = named_liable(life, asked, part), *one;
+        size_t  i;
+        json_array_foreach(liable, i, one) {
+            note_limit_left(life, part, json_object_get(debt, "came_in"), one);
+            json_object_set_new(one, "bankrupt_on",
+                                bankruptcy_json(life, json_member_str(one, "key"), day));
+        }
+        json_object_set_new(debt, "stopped_on", bankruptcy_json(life, NULL, day));
         failed |= json_object_update_new(debt, owed_members(&standing.debt));
         failed |= json_object_update_new(
             debt, json_pack("{s:o, s:o, s:b}", "given", given_sums(part), "liable", liable,

@@ -12,7 +12,9 @@
  *                       also has `fee`, which is not in its total, and `counted_until`
  *   is_less             less was given than asked, or somebody was freed
  *   liable              [{"key", "name", "part", "max"?, "is_less"}]; key as in loan_life.h; part
- *                       is debtor, joint, general, thing (with what he has mortgaged) or none
+ *                       is debtor, joint, general, thing (with what he has mortgaged) or none;
+ *                       max_left?: of his limit, once he has paid; bankrupt_on?: his own
+ *   stopped_on?         from the borrower's bankruptcy on nothing bears interest
  *   orders              the operative part in sentences, less what was paid
  *   came_in recovered   [{"on", "amount", "way", "by"?}] since the filing, and their sum; remitted?
  *                       (suit/judgment_money.h)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/litigation/judged/judged_orders.h"
+#include "app/litigation/suit/judgment_money.h"
 #include "app/loan/loan_claim.h"
 #include "base/text.h"
 #include "base/wiped_buf.h"
@@ -179,7 +180,7 @@ json_t *judged_form_of_transfer(const struct judged_suit *s)
     add_field(form, (struct judged_field){"on", "到账日", "date", NULL, false}, "", NULL);
     add_field(form, (struct judged_field){"amount", "金额", "money", NULL, false}, "", NULL);
     add_field(form, (struct judged_field){"way", "什么钱", "choice", NULL, false}, MONEY_FROM_COURT,
-              json_pack("[s, s]", MONEY_FROM_COURT, "对方直接付的费用"));
+              json_pack("[s, s]", MONEY_FROM_COURT, COSTS_FROM_PAYER));
     add_field(form, (struct judged_field){"party", "谁的钱", "choice", NULL, true}, "",
               debtor_names(s));
     add_field(form, number, "", NULL);

@@ -42,21 +42,32 @@ static enum gz_err order_principal(const struct ordering *x, struct buf *out)
     return judged_say_yuan("偿还借款本金", x->owed->left[OWED_PRINCIPAL], out);
 }
 
+static enum gz_err say_stopped(const struct ordering *x, struct buf *out)
+{
+    return judged_say_day("（借款人破产，自", judgment_day(x->debt, "stopped_on"), "起停止计算）",
+                          out);
+}
+
 static enum gz_err order_interest(const struct ordering *x, struct buf *out)
 {
     const int64_t sum = x->owed->left[OWED_INTEREST] + x->owed->left[OWED_PENALTY];
+    const int32_t counted = judgment_day(x->part, "counted_until");
+    const int32_t until = counted < x->day ? x->day - 1 : counted;
     const bool    runs =
         x->owed->left[OWED_PRINCIPAL] > 0 && !json_member_is(x->part, "runs", RUNS_NOT);
-    if (sum == 0 && !runs) return GZ_OK;
+    const bool is_stopped = json_object_get(x->debt, "stopped_on") != NULL;
+    if (sum == 0 && (!runs || is_stopped)) return GZ_OK;
     TRY(say_debtors(x, out));
-    TRY(judged_say_yuan("支付利息（含罚息、复利）", sum, out));
+    if (sum == 0) TRY(judged_say_day("支付自", until + 1, "起的利息，", out));
+    else TRY(judged_say_yuan("支付利息（含罚息、复利）", sum, out));
     if (!runs) return GZ_OK;
-    TRY(judged_say_day("（暂计至", x->day - 1, "），此后", out));
+    if (is_stopped) return say_stopped(x, out);
+    if (sum > 0) TRY(judged_say_day("（暂计至", until, "），此后", out));
     if (json_member_is(x->part, "runs", RUNS_AS_NAMED))
         TRY(buf_add_all(out, "以未还本金为基数，按年利率", json_member_str(x->part, "rate"), "%"));
     else if (json_member_is(x->part, "runs", RUNS_AS_PENALTY))
         TRY(buf_add_str(out, "以未还本金为基数，按合同约定的罚息利率"));
-    else TRY(buf_add_str(out, "的罚息、复利按合同约定"));
+    else TRY(buf_add_str(out, sum > 0 ? "的罚息、复利按合同约定" : "按合同约定"));
     return buf_add_str(out, "计算至实际清偿之日");
 }
 
@@ -76,6 +87,7 @@ static enum gz_err order_delay(const struct ordering *x, struct buf *out)
     TRY(say_debtors(x, out));
     TRY(judged_say_yuan("支付迟延履行期间的加倍部分债务利息", x->owed->left[OWED_DELAY], out));
     if (x->owed->left[OWED_PRINCIPAL] == 0) return GZ_OK;
+    if (json_object_get(x->debt, "stopped_on") != NULL) return say_stopped(x, out);
     return judged_say_day("（暂计至", x->day, "），此后按日万分之一点七五计算至履行完毕之日", out);
 }
 
@@ -93,6 +105,7 @@ static enum gz_err order_guarantors(const struct ordering *x, struct buf *out)
     json_array_foreach(json_object_get(x->debt, "liable"), i, one) {
         const bool is_general = json_member_is(one, "part", "general");
         if (!is_general && !json_member_is(one, "part", "joint")) continue;
+        if (json_member_is(one, "max_left", "0.00")) continue;
         TRY(buf_add_all(out, out->n == 0 ? "" : "；", json_member_str(one, "name"), "对上述债务"));
         if (is_general) TRY(buf_add_str(out, "就债务人的财产依法强制执行仍不能履行的部分"));
         if (judgment_fen(one, "max") > 0) {
@@ -100,6 +113,8 @@ static enum gz_err order_guarantors(const struct ordering *x, struct buf *out)
             TRY(buf_add_str(out, "内"));
         }
         TRY(buf_add_str(out, is_general ? "承担保证责任" : "承担连带清偿责任"));
+        if (json_object_get(one, "max_left") != NULL)
+            TRY(judged_say_yuan("，扣除其已经支付的，尚余", judgment_fen(one, "max_left"), out));
     }
     return GZ_OK;
 }

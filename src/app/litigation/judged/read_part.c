@@ -36,7 +36,7 @@ static enum gz_err check_part_days(const struct judged_suit *s, const json_t *en
     /* A settlement may fix the interest up to its last instalment. */
     if (counted > decided && json_member_is(entry, "paper", JUDGMENT_PAPER))
         return refuse_part(why, "“利息算到”晚于判决日：请对照文书核对日期");
-    if (deducted != 0 && (deducted < counted || deducted > decided))
+    if (deducted != 0 && ((deducted < counted && counted <= decided) || deducted > decided))
         return refuse_part(why, "“还款扣到”须在“利息算到”和作出文书的日子之间：不是这样的，请不填");
     if (json_object_get(entry, "days") != NULL &&
         text_to_u64(json_member_bytes(entry, "days"), JUDGED_DAYS_MAX, &days) != GZ_OK)

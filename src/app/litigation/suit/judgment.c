@@ -5,6 +5,7 @@
 
 #include "app/litigation/suit/judgment_entries.h"
 #include "app/litigation/suit/judgment_money.h"
+#include "app/litigation/suit/loan_life.h"
 #include "app/litigation/suit/suit_progress.h"
 #include "app/loan/loan_claim.h"
 #include "base/wiped_buf.h"
@@ -122,6 +123,32 @@ static enum gz_err find_force(const json_t *life, const char *suit, struct date 
 
 /* --- what is owed ----------------------------------------------------------------------------- */
 
+/* A settlement may fix the interest up to its last instalment, and allows for none of them. */
+int32_t judgment_deducted_until(const json_t *part)
+{
+    const int32_t named = judgment_day(part, "deducted_until");
+    const int32_t counted = judgment_day(part, "counted_until"), made = judgment_day(part, "day");
+    return named != 0 ? named : counted > made ? made - 1 : counted;
+}
+
+int32_t judgment_bankruptcy_day(const json_t *life, const char *party)
+{
+    const char   *borrower = loan_life_party(life, json_member_bytes(life, "borrower"));
+    const json_t *event;
+    size_t        i;
+    int32_t       first = 0;
+    if (borrower == NULL) borrower = "";
+    json_array_foreach(json_object_get(life, "events"), i, event) {
+        if (!json_member_is(event, "event", "bankruptcy")) continue;
+        const char   *named = json_member_str(event, "party");
+        const int32_t on = judgment_day(event, "on");
+        if (strcmp(named[0] == 0 ? borrower : named, party == NULL ? borrower : party) == 0 &&
+            (first == 0 || on < first))
+            first = on;
+    }
+    return first;
+}
+
 static enum gz_err read_part_rate(const json_t *part, const char *member, int64_t *out)
 {
     const struct bytes text = json_member_bytes(part, member);
@@ -140,12 +167,11 @@ static enum gz_err read_part_terms(const json_t *part, struct dated_sum *instalm
                   [OWED_PENALTY] = judgment_fen(part, "penalty") + judgment_fen(part, "compound"),
                   [OWED_PRINCIPAL] = judgment_fen(part, "principal")},
         .counted_until = judgment_day(part, "counted_until"),
-        .deducted_until = judgment_day(part, "deducted_until"),
+        .deducted_until = judgment_deducted_until(part),
         .day_base = json_member_is(part, "day_base", "365") ? 365 : DAYS_OF_A_YEAR,
         .has_delay = !json_member_is(part, "delay", DELAY_IS_REPLACED),
         .is_accelerated = json_member_is(part, "on_default", DEFAULT_MAKES_DUE),
         .instalments = instalments};
-    if (out->deducted_until < out->counted_until) out->deducted_until = out->counted_until;
     /* LAW 民法典#203 */
     json_array_foreach(json_object_get(part, "instalments"), i, row) {
         const struct date due = working_day_from(date_of_days(judgment_day(row, "on"))).date;
@@ -169,6 +195,7 @@ enum gz_err judgment_stand(const json_t *life, const char *suit, struct date day
     TRY(find_force(life, suit, day, &s));
     if (part != NULL) {
         TRY(read_part_terms(part, instalments, &terms));
+        terms.bankrupt_on = judgment_bankruptcy_day(life, NULL);
         terms.pay_by = s.is_in_force ? (int32_t)date_to_days(s.pay_by) : OWED_NEVER;
         json_array_foreach(judged_member(life, suit, "came_in"), i, row) {
             const struct dated_sum paid = {judgment_day(row, "on"), judgment_fen(row, "amount")};

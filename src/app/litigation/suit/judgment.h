@@ -37,6 +37,12 @@ static inline bool judgment_is_known(const json_t *life, const char *suit)
 const json_t *judgment_last_part(const json_t *life, const char *suit);
 const json_t *judgment_part(const json_t *life, const char *suit);
 
+/* Days since 1970. The last day whose payments the part's sums allow for; and the first on which a
+ * court has accepted the bankruptcy of the party with this key, or with NULL the borrower's, 0 for
+ * none. */
+int32_t judgment_deducted_until(const json_t *part);
+int32_t judgment_bankruptcy_day(const json_t *life, const char *party);
+
 struct judgment_standing {
     /* Year 0: not known. They may lie ahead, while nobody has appealed yet. */
     struct date      effective_on, pay_by;

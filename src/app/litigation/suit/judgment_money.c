@@ -101,7 +101,8 @@ static enum gz_err tell_money(const json_t *rows, struct buf *out)
                                      .amount = judgment_fen(row, "amount"),
                                      .number = json_member_bytes(row, "number"),
                                      .is_self_sent = json_member_is(row, "way", "手机银行") ||
-                                                     json_member_is(row, "way", "网上银行"),
+                                                     json_member_is(row, "way", "网上银行") ||
+                                                     json_member_is(row, "way", COSTS_FROM_PAYER),
                                      .is_apart = json_object_get(row, "apart") != NULL};
         TRY(buf_add(out, (struct bytes){(const uint8_t *)&m, sizeof m}));
     }

@@ -1,15 +1,17 @@
 /* The money that came in for a decided suit: repayments of its notes as a claim counts them, and
  * the transfers that staff have entered, each yuan once (litigation/judged/same_money.h).
  *
- *   came_in    [{"on", "amount", "way", "by"?, "record", "scan"?}], by day. A transfer has
- * `booked`: the repayments that are taken for the same money, as [{"on", "amount", "record"}]. A
- * repayment that was said to be other money has that entry's number as `apart` remitted   what the
- * bank has waived (减免), which is no money; absent: nothing */
+ *   came_in    [{"on", "amount", "way", "by"?, "record", "scan"?}], by day. A transfer has the
+ *              repayments that are taken for the same money as "booked": [{"on", "amount",
+ *              "record"}]. One that was said to be other money has that entry's number as "apart"
+ *   remitted   what the bank has waived (减免), which is no money; absent: nothing */
 #pragma once
 #include <jansson.h>
 
 #include "app/loan/loan_facts.h"
 #include "litigation/loan/loan.h"
+
+#define COSTS_FROM_PAYER "对方直接付的费用" /* the way of a transfer that no court has made */
 
 struct judged_loan {
     const struct loan_facts  *facts;

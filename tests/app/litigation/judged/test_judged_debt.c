@@ -2,6 +2,7 @@
 #include "app/litigation/judged/judged_debt.h"
 
 #include "app/litigation/judged_fixture.h"
+#include "app/litigation/suit/judgment_money.h"
 #include "app/litigation/suit/last_days.h"
 #include "app/litigation/suit/suit_changes.h"
 #include "app/record/loan_text.h"
@@ -177,13 +178,13 @@ static void a_second_instance_takes_the_place_of_the_first(void **state)
     assert_debt(&d, "given/total", "105980.00");
 }
 
+#define AGREED                                                                                     \
+    ACCEPTED "," ENTRY("decision", "05-06", ",'result':'mediation'") "," ENTRY("effective",        \
+                                                                               "05-06", "")
+
 static void a_settlement_falls_due_by_instalments(void **state)
 {
-    DEFER(judged_desk_fini)
-    struct judged_desk d =
-        open_desk(state, "2025-07-10",
-                  DOCKET(ACCEPTED "," ENTRY("decision", "05-06", ",'result':'mediation'") "," ENTRY(
-                      "effective", "05-06", "")));
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-07-10", DOCKET(AGREED));
     assert_debt(&d, "paper", SETTLEMENT_PAPER);
     assert_refused(&d, enter_judgment_in_full, "{}", "逐项登记");
     assert_refused(&d, enter_settlement, PLAN("2025-06-30 50000"), "合计50,000.00元");
@@ -194,6 +195,56 @@ static void a_settlement_falls_due_by_instalments(void **state)
     record_repayment(d.sued.loan, "2025-06-30", "45020.00", "4980.00", "");
     assert_debt(&d, "due", "0.00");
     assert_string_equal(suit_fact(&d, "enforce_from"), "2026-01-01");
+}
+
+static void instalments_count_where_a_settlement_fixes_the_interest_ahead(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-07-10", DOCKET(AGREED));
+    take_step(
+        &d, enter_settlement,
+        "{'counted_until':'2025-12-31','fee':'0','delay':'照计','on_default':'其余各期一并到期',"
+        "'instalments':'2025-06-30 50000\\n2025-12-31 57980'}");
+    assert_debt(&d, "due", "108160.25");
+    record_repayment(d.sued.loan, "2025-04-01", "1000.00", "0.00", "");
+    record_repayment(d.sued.loan, "2025-06-30", "45020.00", "4980.00", "");
+    assert_debt(&d, "due", "0.00");
+    assert_debt(&d, "owed/total", "57980.00");
+}
+
+static void the_borrowers_bankruptcy_stops_all_interest(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-08-20", DOCKET(IN_FORCE));
+    take_step(&d, enter_judgment_in_full, "{}");
+    record_on(d.sued.loan, "2025-06-20", "loan.status", "'status':'破产受理','party.name':'周建'");
+    assert_debt(&d, "liable/1/bankrupt_on", "2025-06-20");
+    assert_debt(&d, "owed/daily", "33.17");
+    record_on(d.sued.loan, "2025-06-24", "loan.status", "'status':'破产受理'");
+    assert_debt(&d, "liable/0/bankrupt_on", "2025-06-24");
+    assert_debt(&d, "owed/daily", "0.00");
+    assert_debt(&d, "owed/delay", "180.25");     /* 10 days */
+    assert_debt(&d, "owed/interest", "6721.22"); /* 115 days */
+    assert_debt(
+        &d, "orders/1",
+        "林晓岚支付利息（含罚息、复利）6,721.22元（借款人破产，自2025年6月24日起停止计算）。");
+}
+
+static void what_a_guarantor_pays_uses_up_his_limit(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-06-10", DOCKET(IN_FORCE));
+    take_step(&d, enter_judgment, "{'max.2':'30000'}");
+    record_repayment(d.sued.loan, "2025-06-09", "5000.00", "0.00", "");
+    assert_debt(&d, "liable/1/max_left", "");
+    record_repayment(d.sued.loan, "2025-06-10", "20000.00", "0.00", ",'party.name':'周建'");
+    assert_debt(&d, "orders/1",
+                "林晓岚支付自2025年6月10日起的利息，按合同约定计算至实际清偿之日。");
+    assert_debt(
+        &d, "orders/2",
+        "周建对上述债务在最高额30,000.00元内承担连带清偿责任，扣除其已经支付的，尚余10,000.00元。");
+    take_step(&d, enter_transfer,
+              "{'on':'2025-06-10','amount':'12000','way':'" COSTS_FROM_PAYER "','party':'周建'}");
+    assert_debt(&d, "recovered", "37000.00");
+    assert_debt(&d, "liable/1/max_left", "0.00");
+    assert_debt(&d, "orders/2", "");
 }
 
 static void money_counts_once_and_ends_the_debt(void **state)
@@ -258,6 +309,23 @@ static void leads_are_added_and_struck(void **state)
     assert_debt(&d, "leads/0/says", "");
 }
 
+static void no_system_sends_in_the_name_of_the_pages(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-08-20", DOCKET(IN_FORCE));
+    DEFER(buf_fini) struct buf                 text = {0};
+    struct installed_bank                     *b = d.sued.loan.b;
+    struct intake_item                         item;
+    set_quoted(&text, "{'event_number':'P1','source':'page','kind':'case.judgment','matter':'HT-1',"
+                      "'fields':{'contract_no':'HT-1','occurred_at':'2025-08-01 10:00:00',"
+                      "'event':'lead','title':'线索','suit':'S','lead':'一辆车'}}");
+    assert_ok(json_item_read(b->reader, buf_bytes(&text), 0, clock_now(), NULL, &item));
+    assert_ok(db_begin(b->f.db));
+    assert_ok(record_make(&b->f.bank, b->f.db, &item, 0, clock_now(), &b->answer));
+    assert_ok(db_commit(b->f.db));
+    assert_debt(&d, "leads/0/says", "");
+    assert_string_equal(b->answer.code, "source");
+}
+
 static bool has_changes(const struct judged_desk *d, uint64_t seq)
 {
     DEFER(suit_changes_fini) struct suit_changes c = {0};
@@ -284,9 +352,13 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_wrong_part_is_refused_and_an_entered_one_corrected),
         INSTALLED_TEST(a_second_instance_takes_the_place_of_the_first),
         INSTALLED_TEST(a_settlement_falls_due_by_instalments),
+        INSTALLED_TEST(instalments_count_where_a_settlement_fixes_the_interest_ahead),
+        INSTALLED_TEST(the_borrowers_bankruptcy_stops_all_interest),
+        INSTALLED_TEST(what_a_guarantor_pays_uses_up_his_limit),
         INSTALLED_TEST(money_counts_once_and_ends_the_debt),
         INSTALLED_TEST(a_loan_that_the_books_have_settled_is_not_pressed_for_the_fee),
         INSTALLED_TEST(leads_are_added_and_struck),
+        INSTALLED_TEST(no_system_sends_in_the_name_of_the_pages),
         INSTALLED_TEST(a_repayment_after_the_judgment_asks_for_no_amendment)};
     assert(argc > 1);
     (void)snprintf(installed_data, sizeof installed_data, "%s/../../data", argv[1]);

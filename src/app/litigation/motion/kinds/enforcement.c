@@ -99,7 +99,13 @@ static json_t *find_debtors(struct motion_writing *d)
     json_t *debtors = json_array(), *one;
     size_t  i;
     json_array_foreach(json_object_get(d->found, "liable"), i, one) {
-        if (!json_member_is(one, "part", "none")) json_array_append(debtors, one);
+        if (json_member_is(one, "part", "none") || json_member_is(one, "max_left", "0.00"))
+            continue;
+        json_array_append(debtors, one);
+        if (json_object_get(one, "bankrupt_on") != NULL)
+            motion_add_notice(
+                d, json_sprintf("%s已进入破产程序：对他的执行应当中止，请向管理人申报债权。",
+                                json_member_str(one, "name")));
         if (json_member_is(one, "part", "general"))
             motion_add_notice(
                 d, json_sprintf("%s是一般保证人：先执行借款人的财产，不能清偿的部分才由他承担。",
