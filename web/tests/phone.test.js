@@ -197,6 +197,13 @@ const STAGES = [
   ],
   ['judged', 'may_appeal', judgedAs('debtor'), /判还 9,000.00 元（银行要的是 9,500.00 元）/],
   ['joint', 'past_appeal', judgedAs('joint', { limit: '5000.00' }), /连带[^]*最多承担 5,000.00 元/],
+  [
+    'limit-paid',
+    'in_force',
+    { ...judgedAs('joint', { limit: '5000.00', limit_left: '0.00' }), owed: null },
+    /5,000.00 元，按银行的记录已经付足(?![^]*万分之)/,
+  ],
+  ['remitted', 'in_force', judgedAs('debtor', { remitted: '80.00' }), /减免过 80.00 元/],
   ['general', 'past_appeal', judgedAs('general'), /还不够的，才由您还/],
   ['appealed', 'appealed', { ...JUDGED, appealed_by: ['bank'] }, /银行上诉了，判决还没有生效/],
   ['second', 'hearing', { ...JUDGED, hearing: HEARING }, /又一次审理/],

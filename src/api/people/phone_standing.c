@@ -36,7 +36,9 @@ static json_t *hearing_json(const struct party_standing *at)
 /* Who is freed, or has paid, has no day for paying. */
 static json_t *last_days_json(const struct phone_suit *p)
 {
-    const bool is_quit = json_member_is(json_object_get(p->debt, "judged"), "part", "none") ||
+    const json_t *judged = json_object_get(p->debt, "judged");
+    const bool    is_quit = json_member_is(judged, "part", "none") ||
+                         json_member_is(judged, "limit_left", "0.00") ||
                          json_member_is(json_object_get(p->debt, "owed"), "today", "0.00");
     json_t *list = json_array(), *day;
     size_t  i;

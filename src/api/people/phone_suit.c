@@ -38,7 +38,9 @@ static bool is_filled_and_equal(struct bytes a, struct bytes b)
 static struct served_person served_person_of(const struct loan_facts  *f,
                                              const struct loan_person *me)
 {
+    static const char *const roles[] = {"", "borrower", "borrower", "guarantor", "owner"};
     return (struct served_person){.id_number = me->id_number,
+                                  .sued_as = roles[me->role],
                                   .credit_code = loan_fact(f, me->party, "credit_code")};
 }
 
@@ -84,6 +86,7 @@ static json_t *defendants_json(const struct phone_suit *p)
     return list;
 }
 
+/* The complaint does not say for what a guarantor answers who was joined later. */
 json_t *phone_guarantee_json(const struct phone_suit *p)
 {
     const struct served_person who = served_person_of(&p->facts, &p->me);
@@ -92,7 +95,7 @@ json_t *phone_guarantee_json(const struct phone_suit *p)
     json_array_foreach(json_object_get(p->served.suit, "defendants"), i, d) {
         const json_t *g = json_object_get(d, "guarantee");
         if (!bytes_eq(json_member_bytes(d, "role"), BYTES_LIT("guarantor")) ||
-            !served_person_is(&who, d))
+            !served_person_is(&who, d) || json_object_get(d, "is_joined") != NULL)
             continue;
         return json_pack("{s:o, s:O?, s:o}", "mode", phone_text(json_member_bytes(g, "mode")),
                          "months", json_object_get(g, "months"), "limit",

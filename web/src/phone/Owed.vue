@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { longDate, yuan } from '../common/format'
 import { Kept } from '../common/Kept'
 import { isUndecided } from './stage'
-import { isFinal, isPaidUp, isPartly, paperOf } from './sums'
+import { isFinal, isPaidUp, isPartly, paperOf, remittedWords } from './sums'
 import type { Standing } from './words'
 
 /** What was paid since the suit, and what it takes to pay it off today and tomorrow. */
@@ -19,7 +19,7 @@ const note = computed(() => {
     s.owed?.delay === '0.00' ? '' : `其中 ${yuan(s.owed?.delay ?? '')} 元是过期加倍的利息。`
   const limit = isPartly(s) ? '这是整笔欠款，不一定都由您还。' : ''
   const open = isFinal(s) ? '' : '这里还没有判决生效的消息。'
-  return `${open}银行照${paperOf(s)}算的：${yuan(s.judged.total)} 元${fee}，加上以后该算的利息，减去还过的。${delay}${limit}以${paperOf(s)}和法院算的为准。`
+  return `${open}银行照${paperOf(s)}算的：${yuan(s.judged.total)} 元${fee}，加上以后该算的利息，减去还过的。${delay}${remittedWords(s)}${limit}以${paperOf(s)}和法院算的为准。`
 })
 </script>
 

@@ -1,5 +1,5 @@
 import { dayOf, left, monthDay } from '../common/format'
-import { askedWords, isFinal, isFreed, isPaidUp, judgedWords, owedWords } from './sums'
+import { askedWords, isFinal, isFreed, isPaidUp, isQuit, judgedWords, owedWords } from './sums'
 import { guaranteeWords, suedWords, type MySuit, type Standing } from './words'
 
 /** What must not be missed, with its day. */
@@ -50,7 +50,7 @@ const DUTIES: Record<LastDay['code'], string> = {
  * holds for all. Of a settlement the day is that of the first instalment that is not paid. */
 const lastDaysOf = (f: Facts): Pick<LastDay, 'code' | 'last'>[] => {
   const { last_days, may_answer, stage, judged } = f.standing
-  if (stage === 'mediated' && judged?.pay_by && !isFreed(f.standing) && !isPaidUp(f.standing))
+  if (stage === 'mediated' && judged?.pay_by && !isFreed(f.standing) && !isQuit(f.standing))
     return [{ code: 'perform', last: judged.pay_by }]
   const isUnlisted = may_answer && f.has_one_day && !last_days.some((d) => d.code === 'answer')
   return isUnlisted ? [{ code: 'answer', last: f.answer_by }, ...last_days] : last_days
@@ -122,11 +122,13 @@ const appellantsOf = (s: Standing): string =>
 
 /** The day for paying stands in a box while it runs (民事诉讼法 264). */
 const delayWords = (s: Standing, today: string): string => {
-  if (isPaidUp(s)) return ''
+  if (isQuit(s)) return ''
   const by = s.judged?.pay_by ?? s.until
-  return by && by < today
-    ? `还款的期限 ${monthDay(by)}已经过了。没有还的，每天另加万分之一点七五的利息，银行可以申请强制执行。`
-    : '过了期限不还，每天另加万分之一点七五的利息，银行可以申请强制执行。'
+  const follows = '每天另加万分之一点七五的利息，银行可以申请强制执行。'
+  if (!by || by >= today) return `过了期限不还，${follows}`
+  // After a bankruptcy nothing is added any more.
+  const grows = !s.judged || s.owed?.today !== s.owed?.tomorrow
+  return `还款的期限 ${monthDay(by)}已经过了。${grows ? `没有还的，${follows}` : ''}`
 }
 
 /** Whatever then happens to the others does not frighten him. */

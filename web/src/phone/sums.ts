@@ -24,7 +24,9 @@ export const askedWords = (s: Standing): string => {
 
 /** His part in what was judged or agreed (民法典 687, 688, 700). */
 const partWords = (j: Judged, debtor: string): string => {
-  const limit = j.limit ? `您最多承担 ${yuan(j.limit)} 元。` : ''
+  const left = j.limit_left === '0.00' ? '已经付足' : `还剩 ${yuan(j.limit_left ?? '0.00')} 元`
+  const paid = j.limit_left ? `，按银行的记录${left}` : ''
+  const limit = j.limit ? `您最多承担 ${yuan(j.limit)} 元${paid}。` : ''
   const recourse = `您还了，可以再向${debtor}要回来。`
   if (j.part === 'joint') return `您负连带责任：银行可以只找您一个人要。${limit}${recourse}`
   if (j.part === 'general')
@@ -40,12 +42,19 @@ export const judgedWords = (s: Standing, debtor: string): string => {
     return `${text}您要不要还、还多少，以${paperOf(s)}为准。`
   }
   const sum = `${s.stage === 'mediated' ? '说好' : '判'}${j.part === 'debtor' ? '' : debtor}还 ${yuan(j.total)} 元`
-  const asked = j.asked === j.total ? '' : `（银行要的是 ${yuan(j.asked)} 元）`
+  const asked = !j.asked || j.asked === j.total ? '' : `（银行要的是 ${yuan(j.asked)} 元）`
   const more = s.owed && s.owed.today !== s.owed.tomorrow ? '，以后的利息另算' : ''
   return `${sum}${asked}${more}。${partWords(j, debtor)}`
 }
 
 export const isPaidUp = (s: Standing): boolean => s.owed?.today === '0.00'
+
+/** Nothing more can be asked of him, whatever the others still owe. */
+export const isQuit = (s: Standing): boolean => isPaidUp(s) || s.judged?.limit_left === '0.00'
+
+/** A waiver changes the judged sums only where staff have entered them anew. */
+export const remittedWords = ({ judged }: Standing): string =>
+  judged?.remitted ? `银行减免过 ${yuan(judged.remitted)} 元，这个数里可能还没有扣，请问支行。` : ''
 
 /** He may answer for less than the whole. */
 export const isPartly = ({ judged }: Standing): boolean =>
@@ -56,7 +65,7 @@ export const owedWords = (s: Standing): string => {
   if (!s.owed) return ''
   if (isPaidUp(s)) return `按银行的记录，${s.judged ? `${paperOf(s)}要还的` : '逾期的钱'}已经付清。`
   const whole = isPartly(s) ? '整笔欠款' : ''
-  return `按银行的记录，${whole}今天还清要 ${yuan(s.owed.today)} 元。`
+  return `按银行的记录，${whole}今天还清要 ${yuan(s.owed.today)} 元。${remittedWords(s)}`
 }
 
 const FROZEN: Record<string, string> = {

@@ -132,6 +132,15 @@ static json_t *payments_that_came_in(const json_t *entered)
     return list;
 }
 
+/* He has paid his limit, or his own bankruptcy has stopped his interest before that of all. */
+static bool is_whole_debt_not_his(const json_t *judged, const json_t *his)
+{
+    const char *own = json_member_str(his, "bankrupt_on"),
+               *all = json_member_str(judged, "stopped_on");
+    return json_member_is(his, "max_left", "0.00") ||
+           (own[0] != 0 && (all[0] == 0 || strcmp(own, all) < 0));
+}
+
 enum gz_err party_debt_judge(const struct party_judgment *j, const struct party_standing *at,
                              json_t *debt)
 {
@@ -139,14 +148,19 @@ enum gz_err party_debt_judge(const struct party_judgment *j, const struct party_
     if (!at->has_decision || !json_is_true(json_object_get(now, "is_entered")) || his == NULL)
         return GZ_OK;
     const bool is_freed = json_member_is(his, "part", "none");
-    json_t    *members =
-        json_pack("{s:{s:O, s:O?, s:O, s:O, s:O?, s:O?}, s:o}", "judged", "part",
-                  json_object_get(his, "part"), "limit", json_object_get(his, "max"), "total",
-                  json_path_get(now, "given/total"), "asked", json_path_get(now, "asked/total"),
-                  "fee", json_path_get(now, "given/fee"), "pay_by", json_object_get(now, "pay_by"),
-                  "payments", is_freed ? json_array() : payments_that_came_in(now));
+    json_t    *asked =
+        json_path_get(now, "asked/is_unsure") ? NULL : json_path_get(now, "asked/total");
+    json_t *members = json_pack(
+        "{s:{s:O, s:O?, s:O*, s:O, s:O?, s:O?, s:O?, s:O*}, s:o}", "judged", "part",
+        json_object_get(his, "part"), "limit", json_object_get(his, "max"), "limit_left",
+        json_object_get(his, "max_left"), "total", json_path_get(now, "given/total"), "asked",
+        asked, "fee", json_path_get(now, "given/fee"), "pay_by", json_object_get(now, "pay_by"),
+        "remitted", is_freed ? NULL : json_object_get(now, "remitted"), "payments",
+        is_freed ? json_array() : payments_that_came_in(now));
     if (json_object_update_new(debt, members) != 0) return GZ_CORRUPT;
-    if (is_freed || is_enforced_in_full(at) || json_object_get(now, "owed") == NULL) return GZ_OK;
+    if (is_freed || is_enforced_in_full(at) || is_whole_debt_not_his(now, his) ||
+        json_object_get(now, "owed") == NULL)
+        return GZ_OK;
     json_t *owed = json_pack("{s:O, s:O, s:O}", "today", json_path_get(now, "owed/total"),
                              "tomorrow", json_path_get(j->tomorrow, "owed/total"), "delay",
                              json_path_get(now, "owed/delay"));

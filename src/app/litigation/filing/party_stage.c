@@ -197,6 +197,17 @@ static enum gz_err walk_his_entry(struct party_walk *w, const json_t *entry)
     return GZ_OK;
 }
 
+/* Who was dropped may be joined again, in his old place. */
+static void walk_joining(struct party_walk *w, const json_t *entry)
+{
+    if (!json_member_is(entry, "code", "joined") || !docket_entry_names(entry, w->his)) return;
+    w->dropped &= ~entry_party(entry);
+    if (w->at.stage != PARTY_DROPPED) return;
+    w->at.stage = PARTY_SERVED;
+    w->at.entry = NULL;
+    w->at.is_decided = false;
+}
+
 static enum gz_err walk_entry(struct party_walk *w, const json_t *entry)
 {
     static const struct {
@@ -207,6 +218,7 @@ static enum gz_err walk_entry(struct party_walk *w, const json_t *entry)
                  {"enforcement", PARTY_ENFORCED},
                  {"enforcement_ended", PARTY_ENFORCEMENT_ENDED},
                  {"dismissed", PARTY_DISMISSED}};
+    walk_joining(w, entry);
     if (w->at.stage == PARTY_DROPPED) return GZ_OK;
     /* The bank's application is no enforcement yet, and must not warn him of one. */
     if (json_member_is(entry, "code", "enforcement") && json_member_is(entry, "by", "filer"))

@@ -123,6 +123,30 @@ static enum gz_err read_suit_text(const struct suit_at_court *at, const struct s
     return *out == NULL ? GZ_CORRUPT : GZ_OK;
 }
 
+/* Whom an amendment has joined stands in the court's roll, and not in the suit's text. */
+static enum gz_err add_if_joined(const struct suit_at_court *at, json_t *suit)
+{
+    const struct served_person *who = at->search->who;
+    const json_t               *rolls = json_object_get(at->held, "rolls"), *p;
+    json_t                     *defendants = json_object_get(suit, "defendants");
+    size_t                      i;
+    json_array_foreach(defendants, i, p)
+        if (served_person_is(who, p)) return GZ_OK;
+    const json_t *roll = json_array_get(rolls, json_array_size(rolls) - 1);
+    json_array_foreach(json_object_get(roll, "participants"), i, p) {
+        const bool is_person = has_number(p, "id_number", who->id_number);
+        if (!json_member_is(p, "role", "defendant") ||
+            (!is_person && !has_number(p, "id_number", who->credit_code)))
+            continue;
+        json_t *joined = json_pack("{s:s, s:s*, s:s, s:O, s:b}", "name", json_member_str(p, "name"),
+                                   "role", who->sued_as, "kind", is_person ? "person" : "firm",
+                                   is_person ? "id_number" : "credit_code",
+                                   json_object_get(p, "id_number"), "is_joined", true);
+        if (json_array_append_new(defendants, joined) != 0) return GZ_CORRUPT;
+    }
+    return GZ_OK;
+}
+
 /* false: the suit is not against him. Places are those of what the court has taken, which a later
  * draft does not change. */
 static bool find_places(const struct suit_at_court *at, const json_t *suit,
@@ -182,6 +206,7 @@ static enum gz_err look_at_suit(void *ctx, const struct suit *s)
     TRY(held_suit_read(x->bank, x->db, s, &at.held));
     json_t *status = json_object_get(at.held, "status");
     TRY(read_suit_text(&at, s, &suit));
+    TRY(add_if_joined(&at, suit));
     if (!find_places(&at, suit, &places)) return GZ_OK;
     const enum gz_err e = party_standing_read(status, places, x->who->today, &standing);
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : GZ_CORRUPT;

@@ -11,6 +11,7 @@
 struct served_person {
     struct bytes id_number, credit_code; /* his own, and that of his firm or shop; may be empty */
     struct date  today;
+    const char  *sued_as; /* borrower, guarantor or owner, where an amendment has joined him */
 };
 /* Is this defendant of a suit he, or his firm or shop? */
 bool served_person_is(const struct served_person *who, const json_t *defendant);

@@ -10,7 +10,10 @@
 #define ENTERED                                                                                    \
     "{'is_entered':true,'asked':{'total':'100.00'},'given':{'total':'90.00','fee':'2.00'},"        \
     "'liable':[{'key':'shop','name':'甲','part':'debtor'},{'key':'joint','part':'joint',"         \
-    "'max':'50.00'},{'key':'free','part':'none'}],'orders':['乙'],'leads':[{'says':'丙'}],"      \
+    "'max':'50.00'},{'key':'free','part':'none'},"                                                 \
+    "{'key':'quit','part':'joint','max':'9.00','max_left':'0.00'},"                                \
+    "{'key':'bankrupt','part':'joint','bankrupt_on':'2026-05-01'}],"                               \
+    "'orders':['乙'],'leads':[{'says':'丙'}],"                                                   \
     "'came_in':[{'on':'2026-05-01','amount':'9.00','by':'丁'}],"                                  \
     "'owed':{'total':'85.00','delay':'0.50'}}"
 #define NOT_ENTERED "{'is_entered':false,'asked':{'total':'100.00'}}"
@@ -40,6 +43,8 @@ static void each_reads_his_own_part_and_no_more(void **state)
         {ENTERED, "['shop']", true, "", "debtor - 90.00 85.00 85.10 9.00"},
         {ENTERED, "['joint']", true, "", "joint 50.00 90.00 85.00 85.10 9.00"},
         {ENTERED, "['free']", true, "", "none - 90.00 - - -"},
+        {ENTERED, "['quit']", true, "", "joint 9.00 90.00 - - 9.00"},
+        {ENTERED, "['bankrupt']", true, "", "joint - 90.00 - - 9.00"},
         {ENTERED, "['free','shop']", true, "", "debtor - 90.00 85.00 85.10 9.00"},
         /* never says 「法院判您不用还」: the judgment has not reached him, is not entered, or is
          * silent on him or on his shop */

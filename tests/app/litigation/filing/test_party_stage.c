@@ -132,6 +132,8 @@ static void other_ends_leave_no_last_day(void **state)
     TOLD("accepted", SERVED_BOTH ENTRY("decision", "2026-03-10", ",'text':'双方达成调解协议'"),
          FIRST, "2026-03-12", "mediated");
     TOLD("accepted", DROPPED, SECOND, "2026-03-12", "dropped");
+    TOLD("accepted", DROPPED ENTRY("joined", "2026-03-11", ",'party':4"), SECOND, "2026-06-12",
+         "waiting");
     TOLD("accepted", DROPPED, FIRST | SECOND, "2026-03-20", "hearing");
 }
 

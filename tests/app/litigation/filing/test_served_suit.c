@@ -109,8 +109,8 @@ static void a_new_suit_waits_for_its_own_service(void **state)
 {
     const struct sued_loan x = open_loan(state);
     DEFER(suit_fini)
-    struct suit first = {.reference = "A"},
-                unserved = {.reference = "B"}, served = {.reference = "C"};
+    struct suit first = {.reference = "A"}, unserved = {.reference = "B"},
+                served = {.reference = "C"};
     draft_for(&x, &first, "100.00");
     file_for(&x, &first, "first_instance", LINE, STATUS("withdrawn", ENTRY("served", "03-10")));
     draft_for(&x, &unserved, "110.00");
@@ -122,10 +122,35 @@ static void a_new_suit_waits_for_its_own_service(void **state)
     assert_seen(&x, "C served 120.00 0 withdrawn");
 }
 
+static void who_is_joined_sees_the_suit_from_his_own_service(void **state)
+{
+#define JOINING                                                                                    \
+    "{'participants':[{'role':'plaintiff'},{'role':'defendant','id_number':'" LIN "'},"            \
+    "{'role':'defendant','name':'周建','id_number':'" ZHOU "'}]}"
+#define SERVED_ON_JOINED "{'code':'served','at':'2025-11-28T10:00:00+08:00','party':3}"
+    const struct sued_loan                     x = open_loan(state);
+    const struct served_person                 who = {BYTES_LIT(ZHOU), .today = {2025, 12, 1},
+                                                      .sued_as = "guarantor"};
+    DEFER(served_suit_fini) struct served_suit seen = {0};
+    DEFER(suit_fini) struct suit unserved = {.reference = "A"}, served = {.reference = "B"};
+    draft_for(&x, &unserved, "100.00");
+    file_for(&x, &unserved, "first_instance", LINE, STATUS("accepted", ENTRY("served", "03-10")));
+    file_for(&x, &unserved, "amendment", JOINING, STATUS("accepted", ""));
+    assert_int_equal(served_suit_find(x.bank, x.db, x.id, &who, &seen), GZ_MISSING);
+    draft_for(&x, &served, "100.00");
+    file_for(&x, &served, "first_instance", LINE, STATUS("accepted", SERVED_ON_JOINED));
+    file_for(&x, &served, "amendment", JOINING, STATUS("accepted", ""));
+    assert_ok(served_suit_find(x.bank, x.db, x.id, &who, &seen));
+    assert_string_equal(seen.reference, "B");
+    assert_true(seen.standing.may_answer);
+}
+
 int main(int argc, char **argv)
 {
-    const struct CMUnitTest tests[] = {INSTALLED_TEST(he_reads_what_the_court_has_and_no_draft),
-                                       INSTALLED_TEST(a_new_suit_waits_for_its_own_service)};
+    const struct CMUnitTest tests[] = {
+        INSTALLED_TEST(he_reads_what_the_court_has_and_no_draft),
+        INSTALLED_TEST(a_new_suit_waits_for_its_own_service),
+        INSTALLED_TEST(who_is_joined_sees_the_suit_from_his_own_service)};
     assert(argc > 1);
     (void)snprintf(installed_data, sizeof installed_data, "%s/../../data", argv[1]);
     RUN_TESTS(tests);
