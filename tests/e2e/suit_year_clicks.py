@@ -1,0 +1,119 @@
+"""The people of test_suit_year.py in Chromium: each act is a button on the bank's or the court's
+pages, pressed by web/tests/year/hands.js. With SHOTS=FOLDER each sort of page leaves a picture."""
+import base64
+import json
+import os
+import re
+import subprocess
+
+from consortium import ROOT
+from played_loan import PASSWORD, SCAN
+from served_people import until
+from suit_year_hands import PAPER, CourtStaff, needs_scan
+from year_world import SETTLED_S
+
+PICTURE = {"name": "扫描件.png", "content": base64.b64encode(SCAN).decode()}
+RULING = {"name": "裁定书.pdf", "content": base64.b64encode(PAPER).decode()}
+RULINGS = {"refuse": "裁定不予受理", "deem-withdrawn": "裁定按撤诉处理"}
+APPROVAL = [["press", r"(确认 \d+ 项提醒，)?批准(?!这)"]]
+DECISIONS = {"accept": [["press", "登记立案"], ["pressIfAsked", "照样登记"]],
+             "supplement": [["press", "要求补正"], ["untick"],
+                            ["choose", "当事人身份证明缺少或不清晰"],
+                            ["type", "期限，天", "7"], ["press", "发出 1 项"]],
+             "return": [["press", "退回"]], "register": [["press", "登记(上诉|申请执行|执行)"]]}
+
+
+def moves_of(act, values, near):
+    """A form that the server offers."""
+    if act.get("with", {}).get("form") == "own":
+        return [["press", "加几句", near], ["type", "加上的内容", values["text"]],
+                ["type", "为什么改", values["why"]], ["press", "改好了"]]
+    moves = [["press", re.escape(act["name"]), near]]
+    for field in act.get("fields", []):
+        is_scan = needs_scan(field)
+        if is_scan or field["key"] in values:
+            moves.append(["field", re.escape(field["label"]),
+                          PICTURE if is_scan else values[field["key"]]])
+    return moves + [["submit"]] * bool(act.get("fields") or act.get("says"))
+
+
+class ClickHands:
+    at_once = 1
+
+    def __init__(self):
+        own = {**os.environ, "LD_PRELOAD": ""}
+        node = subprocess.run([ROOT / "tools/node.sh"], capture_output=True, text=True, check=True,
+                              env=own).stdout.strip()
+        self.node = subprocess.Popen([f"{node}/node", ROOT / "web/tests/year/hands.js"], env=own,
+                                     stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        self.acts = 0
+
+    def close(self):
+        self.node.stdin.close()
+        self.node.wait(SETTLED_S)
+        print(f"acts in Chromium: {self.acts}")
+
+    def order(self, **order):
+        print(json.dumps(order), file=self.node.stdin, flush=True)
+        return json.loads(self.node.stdout.readline())
+
+    def begin_day(self, day):
+        self.order(now=f"{day}T09:30+08:00")
+
+    def work(self, person, page, picture, moves):
+        """He tries again where the page says that records wait for the courts."""
+        away = "/transfers" if isinstance(person, CourtStaff) else "/robots/flows"
+
+        def is_done():
+            told = self.order(site=f"http://127.0.0.1:{person.port}", user=person.name,
+                              password=PASSWORD, away=away, page=page, picture=picture, moves=moves)
+            assert 200 <= told["status"] < 300 or told["status"] == 503, (page, picture, told)
+            return told["status"] != 503
+        assert until(is_done, SETTLED_S), (page, picture)
+        self.acts += 1
+
+    # --- at the bank ------------------------------------------------------------------------------
+
+    def act(self, person, route, act, values=None, place=None):
+        page, *near = place
+        picture = "-".join(["bank", route.split("/")[2], act.get("event", ""), act["name"]])
+        self.work(person, page, picture, moves_of(act, values or {}, "".join(near[-1:])))
+
+    def approve(self, reviewer, reference):
+        self.work(reviewer, f"/review?suit={reference}", "bank-review", APPROVAL)
+
+    def approve_motion(self, reviewer, motion):
+        self.work(reviewer, f"/review?motion={motion['reference']}",
+                  f"bank-review-{motion['kind']}", APPROVAL)
+
+    def sue_again(self, officer, reference):
+        self.work(officer, f"/suits/{reference}", "bank-again", [["press", "重新起诉"], ["submit"]])
+
+    def finish_task(self, officer, reference):
+        self.work(officer, f"/filings?case={reference}", "bank-task", [["press", "已经办了"]])
+
+    # --- at the court -----------------------------------------------------------------------------
+
+    def decide(self, clerk, name, act, suit=None, **_):
+        page = f"/cases/{suit}" if suit else f"/filings/{name}"
+        self.work(clerk, page, f"court-{act}", DECISIONS[act])
+
+    def rule(self, judge, name, act, suit=None):
+        if suit:
+            kind = judge.ask(f"filings/{name}")["kind"]
+            self.work(judge, f"/cases/{suit}", f"court-grant-{kind}",
+                      [["press", "准许", name.split("/")[1]], ["attach", RULING],
+                       ["press", "裁定准许"]])
+        else:
+            self.work(judge, f"/filings/{name}", f"court-{act}",
+                      [["press", "作出裁定"], ["option", RULINGS[act]], ["attach", RULING],
+                       ["press", f"{RULINGS[act]}，发出"]])
+
+    def enter(self, person, name, entry, has_paper=False):
+        [form] = [f for f in person.ask(f"cases/{name}")["forms"] if f["code"] == entry["code"]]
+        labels = {"code": "哪一步", "on": "哪天开庭" if entry["code"] == "hearing" else "哪一天",
+                  **{f["name"]: f["label"] for f in form["fields"]}}
+        self.work(person, f"/cases/{name}", f"court-enter-{entry['code']}",
+                  [["press", "登记一步"],
+                   *(["put", re.escape(labels[key]), str(value)] for key, value in entry.items()),
+                   *[["attach", RULING]] * has_paper, ["press", "登记(，发出文书)?$"]])

@@ -1,0 +1,179 @@
+"""A loan of test_suit_year.py, and the script's own account of it: its events in the words of
+`guzheng calc deadlines`, what waits for staff, and every sum. Nothing in it is read from the bank
+but references and numbers."""
+from collections import deque
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+
+from played_loan import PlayedLoan
+from year_borrower import BORROWER, GUARANTOR, days
+
+from interest import round_half_up  # isort: skip
+from loans import add_months  # isort: skip
+
+# The first suit of these ends without a judgment, and the loan is sued again.
+AGAIN = ["withdrawal", "refusal", "return", "deemed withdrawal", "dismissal"]
+DETOURS = ["none", "supplement", "wrong address", "payment", "evidence", "preservation", *AGAIN,
+           "appeal", "appeal of the debtor", "paid off", "entries by a clerk"]
+# Each loan has the next of all detours, and may have one of these as well.
+COMBINED = ["supplement", "wrong address", "payment", "evidence", "preservation",
+            "entries by a clerk"]
+DELAY_PER_MILLION = 175  # a day, on what a judgment gives beside its interest (民诉法264)
+
+
+def yuan(fen):
+    return f"{Decimal(fen) / 100:.2f}"
+
+
+def fen_of(text):
+    return int(Decimal(text) * 100)
+
+
+@dataclass
+class Claim:
+    """Fen, with the interest of the days before `day`."""
+    day: date
+    interest: int
+    penalty: int
+    compound: int
+    principal: int
+
+    @property
+    def total(self):
+        return self.interest + self.penalty + self.compound + self.principal
+
+
+@dataclass
+class Suit:
+    reference: str
+    claim: Claim | None = None  # as the court has it
+    asked: Claim | None = None  # in the newest amendment
+    state: str = ""  # the court's; empty until it has the suit
+    number: str | None = None
+    fee: int = 0
+    is_fee_sent: bool = False
+    is_fee_paid: bool = False
+    served: set = field(default_factory=set)
+    stages: dict = field(default_factory=dict)  # {party: what his phone may say}
+    motions: deque = field(default_factory=deque)  # handed in and not answered: (kind, reference)
+    answered: list = field(default_factory=list)  # references of motions
+    is_frozen: bool = False
+    is_judged: bool = False
+    is_final: bool = False  # the second instance has decided
+    pay_by: date | None = None
+
+
+class JudgedDebt:
+    """What a judgment in full leaves owed, counted day by day. Money goes to the court's fee first,
+    and to the doubled interest last (法释〔2014〕8号 article 4)."""
+
+    def __init__(self, note, suit):
+        self.note, self.suit, claim = note, suit, suit.claim
+        self.day = claim.day
+        self.pots = {"fee": suit.fee, "interest": claim.interest,
+                     "penalty": claim.penalty + claim.compound, "principal": claim.principal,
+                     "delay": 0}
+
+    def pots_on(self, day):
+        pots, general, delay = self.pots, 0, 0
+        for n in range((day - self.day).days):
+            general += (pots["principal"] + pots["interest"]) * self.note.penalty_rate
+            if self.suit.pay_by and self.day + days(n) >= self.suit.pay_by:
+                delay += pots["principal"] * DELAY_PER_MILLION
+        return {**pots, "penalty": pots["penalty"] + self.note.round(general),
+                "delay": pots["delay"] + round_half_up(delay, 1_000_000)}
+
+    def total(self, day):
+        return sum(self.pots_on(day).values())
+
+    def pay(self, day, fen):
+        self.pots, self.day = self.pots_on(day), day
+        for pot, owed in self.pots.items():
+            self.pots[pot] -= min(owed, fen)
+            fen -= min(owed, fen)
+
+
+class SuedLoan(PlayedLoan):
+    """He pays each instalment but the last."""
+
+    lacks_facts = False
+
+    def __init__(self, number, matures_on, seed):
+        months = [6, 12][number % 2]
+        guarantee = [None, {"mode": "joint", "months": 36}, {"mode": "joint", "months": 6},
+                     None][(number + number // len(DETOURS)) % 4]
+        super().__init__(number, add_months(matures_on, -months), months, guarantee, seed)
+        self.detours = {DETOURS[(number - 1) % len(DETOURS)]}
+        if number > len(DETOURS) and self.rng.random() < 0.5:
+            self.detours.add(self.rng.choice(COMBINED))
+        self.is_enforced = "preservation" in self.detours or self.rng.random() < 0.6
+        self.handle, self.suits, self.account = None, [], []
+        self.tasks = set()  # what the page of today has to ask of staff beside the last days
+        self.errands = []  # what reaches the officer otherwise: a call, a voucher of the court
+        self.courses = []  # what courts and debtor are about to do
+        self.dues = deque(due for due, _ in self.note.schedule if due < self.note.maturity)
+        self.pays_next = None  # a share of the debt, paid on the eve of the next day that is played
+        self.came_in, self.debt = 0, None  # since the first suit; once a judgment gives all
+        self.added = []  # words that staff have added to its papers
+        self.secret_words = []  # that no defendant may read
+        self.note_down("lent", self.loan.start, note="note", until=self.note.maturity)
+        if guarantee:
+            self.note_down("guarantee", self.loan.start, party=GUARANTOR, **guarantee)
+
+    @property
+    def parties(self):
+        """{party: name}"""
+        guarantor = {GUARANTOR: self.loan.guarantor.name} if self.loan.guarantor else {}
+        return {BORROWER: self.loan.party.name, **guarantor}
+
+    @property
+    def suit(self):
+        return self.suits[-1]
+
+    @property
+    def is_paid(self):
+        return not any(self.debt.pots.values()) if self.debt else self.note.principal == 0
+
+    @property
+    def will_sue_again(self):
+        return bool(self.detours & {*AGAIN}) and len(self.suits) < 2
+
+    def note_down(self, event, on, **members):
+        self.account.append({"event": event, "on": on, **members})
+
+    def note_of_suit(self, event, on, **members):
+        self.note_down(event, on, suit=self.suit.reference, **members)
+
+    def events(self, today):
+        if self.loan.start >= today:
+            return []
+        missed = [{"event": "missed", "on": self.note.maturity, "note": "note"}]
+        return self.account + missed * (self.note.maturity < today)
+
+    def claim_of(self, day):
+        return Claim(day, *self.note.due(day))
+
+    def live_until(self, today):
+        while self.dues and self.dues[0] < today:
+            due = self.dues.popleft()
+            self.repay(due, self.claim_of(due).total)
+        if self.pays_next:
+            eve = today - days(1)
+            self.repay(eve, int(self.claim_of(eve).total * self.pays_next))
+            self.pays_next = None
+
+    def repay(self, day, fen):
+        """Into the core system."""
+        self.pay(day, fen)
+        self.came_in += fen * bool(self.suits)
+        self.note_down("paid", day, note="note")
+        if self.is_paid:
+            self.note_down("settled", day, note="note")
+
+    def transfer(self, day, fen):
+        """From the court's account."""
+        self.debt.pay(day, fen)
+        self.came_in += fen
+        if self.is_paid:
+            self.note_down("settled", day, note="note")
