@@ -168,7 +168,7 @@ static enum gz_err open_motion_line(const struct asking *x, const char *referenc
     TRY(loan_text_open(x->l->bank, x->l->db, x->suit->matter_id, bytes_str(about),
                        buf_bytes(&row.sealed), &text));
     DEFER(json_unref) json_t *motion = load_text(&text);
-    *line = json_incref(json_object_get(motion, "line"));
+    *line = json_incref(json_path_get(motion, "text/line"));
     return GZ_OK;
 }
 

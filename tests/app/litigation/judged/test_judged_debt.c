@@ -92,7 +92,7 @@ static void add_amendment(const struct judged_desk *d, const char *reference,
 }
 
 #define AMENDED(principal, day)                                                                    \
-    "{'line':{'elements':{'principal':'" principal "','interest_until':'2025-" day "'}}}"
+    "{'text':{'line':{'elements':{'principal':'" principal "','interest_until':'2025-" day "'}}}}"
 
 static void an_amendment_counts_however_it_went_to_the_court(void **state)
 {
@@ -102,7 +102,7 @@ static void an_amendment_counts_however_it_went_to_the_court(void **state)
     assert_debt(&d, "asked/total", "90000.00");
     add_amendment(&d, "A3", MOTION_SENDING, AMENDED("80000.00", "04-10"));
     add_filing(&d.sued, "A3", "{'application':{}}", STATUS("received", "04-11", ""));
-    add_amendment(&d, "A4", MOTION_SENDING, "{'line':{'participants':[]}}");
+    add_amendment(&d, "A4", MOTION_SENDING, "{'text':{'line':{'participants':[]}}}");
     add_filing(&d.sued, "A4", "{}", STATUS("received", "04-12", ""));
     assert_debt(&d, "asked/total", "80000.00");
     assert_debt(&d, "asked/is_unsure", "");
