@@ -4,6 +4,7 @@
 #include <leptonica/allheaders.h>
 #include <math.h>
 #include <stdlib.h>
+#include <sys/mman.h>
 
 #include "document/jpeg_head.h"
 
@@ -56,15 +57,28 @@ unsigned picture_quarters(struct bytes file, const struct image_header *h)
     return jpeg_head_quarters(&head);
 }
 
+/* The library returns NULL whatever the cause, and a malloc that succeeds at its second try leaves
+ * ENOMEM behind too. A damaged file that passed for short memory would halt all reading. */
+static bool lacks_memory(const struct image_header *h)
+{
+    if (errno != ENOMEM) return false;
+    if (h->pages > 1) return true; /* only the first page's size is known */
+    const size_t size = (size_t)2 * SAMPLES_MAX * h->width * h->height;
+    void *room = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    if (room == MAP_FAILED) return errno == ENOMEM;
+    (void)munmap(room, size);
+    return false;
+}
+
 enum gz_err picture_decode(struct bytes file, const struct image_header *h, unsigned page,
                            struct picture *out)
 {
     assert(h->format != IMAGE_PDF);
     (void)setMsgSeverity(L_SEVERITY_NONE); /* what is wrong with a file is told by us */
-    errno = 0;                             /* the library returns NULL whatever the cause */
+    errno = 0;
     PIX *pix = h->format == IMAGE_TIFF ? pixReadMemTiff(file.p, file.n, (l_int32)page)
                                        : pixReadMem(file.p, file.n);
-    if (pix == NULL) return errno == ENOMEM ? GZ_MEMORY : GZ_MALFORMED;
+    if (pix == NULL) return lacks_memory(h) ? GZ_MEMORY : GZ_MALFORMED;
     if (pixGetDepth(pix) == 32 && pixGetSpp(pix) == 4) lay_on_white(pix);
     const struct jpeg_head head = head_of_file(file, h);
     if (jpeg_head_is_mirrored(&head)) (void)pixFlipLR(pix, pix);
