@@ -4,6 +4,7 @@
 #include "api/litigation/judged_stages.h"
 #include "app/litigation/judged/enter_judged.h"
 #include "app/litigation/judged/judged_orders.h"
+#include "app/litigation/suit/suit_progress.h"
 #include "app/loan/loan_claim.h"
 #include "base/beijing.h"
 #include "host/json_member.h"
@@ -159,6 +160,14 @@ static const char *state_of_part(const json_t *debt)
     return json_is_true(json_object_get(debt, "is_less")) ? "部分支持" : "全部支持";
 }
 
+/* A refund is entered without its sum, so only a person can take it off what the defendants owe. */
+static bool is_fee_claimed_twice(const struct judged_offer *o)
+{
+    const int64_t given = judgment_fen(json_object_get(o->suit.debt, "given"), "fee");
+    return given > 0 && given >= judgment_fen(json_object_get(o->suit.debt, "asked"), "fee") &&
+           suit_progress_last(o->suit.life, o->suit.reference, "refunded") != NULL;
+}
+
 void judged_stage_of_judgment(const struct judged_offer *o, json_t *stage)
 {
     const json_t *debt = o->suit.debt, *part = judgment_part(o->suit.life, o->suit.reference);
@@ -182,7 +191,11 @@ void judged_stage_of_judgment(const struct judged_offer *o, json_t *stage)
         return;
     }
     const bool is_less = !is_agreed && json_is_true(json_object_get(debt, "is_less"));
-    judged_stage_set(stage, is_less ? "warn" : "ok", state_of_part(debt), on);
+    const bool is_twice = is_fee_claimed_twice(o);
+    judged_stage_set(stage, is_less || is_twice ? "warn" : "ok", state_of_part(debt), on);
+    if (is_twice)
+        judged_stage_say(stage, json_string("法院退了诉讼费，判项里却还是全部由被告付给本行。"
+                                            "退回的不能再向被告要：请更正判项里的诉讼费。"));
     add_part_facts(o, part, stage);
     json_object_set(stage, "scan", json_object_get(part, "scan"));
     offer_part_form(o, json_member_str(part, "paper"), false, stage);

@@ -80,10 +80,39 @@ static void a_settlement_has_no_appeal_and_is_enforced_once_an_instalment_lacks(
                   "调解书 调解结案 settlement take_back;");
 }
 
+static size_t count_remarks(struct judged_desk *d)
+{
+    DEFER(loan_days_fini) struct loan_days loan = {0};
+    DEFER(json_unref) json_t              *stages = json_array();
+    const struct litigation                l = litigation_of(d);
+    const struct permit                    permit = account_permit(&d->officer, ACT_SUIT_READ);
+    const struct date                      today = day_of_text(d->today);
+    assert_ok(loan_days_read(&l, &permit, d->sued.suit.matter_id, today, &loan));
+    assert_ok(judged_stages_add(
+        &(struct judged_offer){{"S", d->life, d->debt, today}, &loan, &d->officer, l.db}, stages));
+    const json_t *judgment = json_array_get(stages, json_array_size(stages) - 1);
+    return json_array_size(json_object_get(judgment, "says"));
+}
+
+static void a_refunded_fee_is_not_also_asked_of_the_defendants_unremarked(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-07-01", DOCKET(IN_FORCE));
+    take_step(&d, enter_judgment_in_full, "{}");
+    read_debt(&d);
+    assert_int_equal(count_remarks(&d), 0);
+    json_array_append_new(
+        json_object_get(d.life, "events"),
+        json_pack("{s:s, s:s, s:s}", "event", "refunded", "suit", "S", "on", "2025-06-20"));
+    assert_int_equal(count_remarks(&d), 1);
+    json_object_set_new(json_object_get(d.debt, "given"), "fee", json_string("1230.00"));
+    assert_int_equal(count_remarks(&d), 0);
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         INSTALLED_TEST(a_judgment_goes_through_an_appeal_to_its_enforcement),
+        INSTALLED_TEST(a_refunded_fee_is_not_also_asked_of_the_defendants_unremarked),
         INSTALLED_TEST(a_settlement_has_no_appeal_and_is_enforced_once_an_instalment_lacks)};
     assert(argc > 1);
     (void)snprintf(installed_data, sizeof installed_data, "%s/../../data", argv[1]);
