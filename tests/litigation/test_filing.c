@@ -87,6 +87,7 @@ static void who_may_move_what(void **state)
                                           "supplement_due: returned by clerk\n"
                                           "supplement_due: refused by judge\n"
                                           "supplement_due: withdrawn by platform\n"
+                                          "accepted: concluded by judge\n"
                                           "accepted: concluded by case_system\n"
                                           "accepted: withdrawn by judge\n"
                                           "accepted: deemed_withdrawn by judge\n"
