@@ -25,7 +25,8 @@ const next = computed(() => {
   const once = is_final || has_second ? '都收到' : `都收到，也都过了 ${appealDays.value} 天`
   if (stage === 'appealed') lines.push(['二审裁判都收到', '裁判生效。'])
   else if (stage !== 'confirmed') lines.push([once, `${word}生效。程序算好那一天，由法官确认。`])
-  if (word !== '裁定') {
+  const isEnforced = props.one.docket.some((entry) => entry.code === 'enforcement')
+  if (word !== '裁定' && !isEnforced) {
     const when = pay_until ? `到${longDate(pay_until)}` : days ? `生效后 ${days} 天` : '生效以后'
     lines.push([when, `被告应当按${word}履行。`], ['没有履行', '原告 2 年以内可以申请执行。'])
   }
