@@ -317,11 +317,15 @@ def correct_field(chain, number, record, field, value):
         "kind": "evidence.correction", "fields": {
             "contract_no": number, "corrects": target["event_number"], "field": field,
             "value": value, "reason": "已核实", "occurred_at": "2026-01-05T09:00:00+08:00"}})
-    return "" if status < 300 else json.dumps(answer, ensure_ascii=False)
+    if status >= 300:
+        return json.dumps(answer, ensure_ascii=False)
+    fields_of(chain, answer["id"])  # it counts once the courts have signed it
+    return ""
 
 
 def reaches_suit(chain, pages, record, value):
     """Does the suit of its loan take this value from that record?"""
+    fields_of(chain, record)
     path = f"loans/{found_record(chain, record)['matter']}/collected"
     end = time.monotonic() + READ_S
     while (answer := pages.ask("GET", path))[0] != 200 and time.monotonic() < end:
