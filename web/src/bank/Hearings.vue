@@ -141,4 +141,23 @@ const print = () => window.print()
 td .link {
   margin-left: 12px;
 }
+@media screen and (max-width: 600px) {
+  .sheet thead {
+    display: none;
+  }
+  .sheet,
+  .sheet :is(tbody, tr, td) {
+    display: block;
+  }
+  .sheet td {
+    height: auto;
+    padding-block: 2px;
+    border: 0;
+    text-align: left;
+  }
+  .sheet tbody {
+    padding-block: 10px;
+    border-bottom: 1px solid var(--el-border-color-lighter);
+  }
+}
 </style>

@@ -112,4 +112,9 @@ h2 {
   max-width: 16em;
   white-space: normal;
 }
+@media (max-width: 600px) {
+  .stage {
+    grid-template-columns: minmax(0, 1fr);
+  }
+}
 </style>

@@ -116,4 +116,9 @@ summary {
   color: var(--ink-2);
   cursor: pointer;
 }
+@media (max-width: 600px) {
+  .stage {
+    grid-template-columns: minmax(0, 1fr);
+  }
+}
 </style>
