@@ -321,7 +321,7 @@ static inline enum gz_err try_compose(struct sued *x, enum motion_kind kind, con
     return compose_of(x, kind, said);
 }
 
-static inline void compose(struct sued *x, enum motion_kind kind, const char *answers)
+static inline void compose_motion(struct sued *x, enum motion_kind kind, const char *answers)
 {
     const enum gz_err e = try_compose(x, kind, answers);
     if (e != GZ_OK) fail_msg("%d: %s", e, x->why);
@@ -360,7 +360,7 @@ static inline void assert_misanswered(struct sued *x, enum motion_kind kind, con
 }
 
 /* "": x->text still holds. */
-static inline const char *staleness(struct sued *x, enum motion_kind kind)
+static inline const char *why_stale(struct sued *x, enum motion_kind kind)
 {
     struct motion_suit m = suit_today(x);
     struct buf         why = {0};
@@ -412,19 +412,19 @@ static inline json_t *hand_in(struct sued *x, enum motion_kind kind, const char 
     return json_incref(p.filing);
 }
 
-static inline void repay(struct sued *x, const char *day, const char *principal,
-                         const char *penalty)
+static inline void repay_note(struct sued *x, const char *day, const char *principal,
+                              const char *penalty)
 {
     record_on(x->loan, day, "loan.repayment",
               "'note_no':'JJ-1','principal':'%s','interest':'%s','penalty':'%s'", principal,
               strcmp(day, "2025-03-13") == 0 ? "940.00" : "0.00", penalty);
     publish_all(x);
 }
-#define REPAY_PART(x) repay(x, "2025-03-13", "20000.00", "4245.00")
-#define REPAY_ALL(x)  repay(x, "2025-03-13", "100000.00", "4245.00")
+#define REPAY_PART(x) repay_note(x, "2025-03-13", "20000.00", "4245.00")
+#define REPAY_ALL(x)  repay_note(x, "2025-03-13", "100000.00", "4245.00")
 
 /* step: as of mendings.h. */
-static inline void mend(struct sued *x, const char *step)
+static inline void mend_case(struct sued *x, const char *step)
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
     DEFER(json_unref) json_t *mending = json_pack("{s:[o]}", "steps", json_of_quoted(step));

@@ -7,7 +7,7 @@
 #define PAID   "{'reason':'被告已经还清欠款'}"
 #define APPEAL "{'request':'撤销原判第二项。','reason':'罚息有约定。\\n原判认定有误。'}"
 
-static void judge(struct sued *x)
+static void judge_case(struct sued *x)
 {
     court_enters(x, "decision", "2025-04-01", ",'result':'judgment','days':10");
     for (int party = 1; party <= 3; party++) {
@@ -25,7 +25,7 @@ static void a_withdrawal_tells_what_becomes_of_rights_and_fee(void **state)
     struct sued *x = sued_open(state);
     court_sets(x, "{'fee':{'amount':'2400.70','paid':'2400.70'}}");
     court_enters(x, "fee_paid", "2025-03-06", "");
-    compose(x, MOTION_WITHDRAWAL, PAID);
+    compose_motion(x, MOTION_WITHDRAWAL, PAID);
     assert_string_equal(text_at(x, LETTER),
                         "申请人：" WHO "\n" CASE
                         "，因被告已经还清欠款，依照《中华人民共和国民事诉讼法》"
@@ -33,18 +33,18 @@ static void a_withdrawal_tells_what_becomes_of_rights_and_fee(void **state)
     assert_says(shown_at(x->text, "notices"), "记录里这笔贷款还没有还清");
     assert_says(shown_at(x->text, "notices"), "撤诉以后，保证人周建对借据JJ-1的保证期间：");
     assert_says(shown_at(x->text, "notices"), "可以申请退回1,200.35元");
-    assert_string_equal(staleness(x, MOTION_WITHDRAWAL), "");
+    assert_string_equal(why_stale(x, MOTION_WITHDRAWAL), "");
     court_enters(x, "served", "2025-03-10", ",'party':3");
-    assert_says(staleness(x, MOTION_WITHDRAWAL), "起诉状的送达");
+    assert_says(why_stale(x, MOTION_WITHDRAWAL), "起诉状的送达");
 
-    compose(x, MOTION_WITHDRAWAL, PAID);
+    compose_motion(x, MOTION_WITHDRAWAL, PAID);
     REPAY_ALL(x);
-    assert_says(staleness(x, MOTION_WITHDRAWAL), "还款记录");
-    compose(x, MOTION_WITHDRAWAL, "{}");
+    assert_says(why_stale(x, MOTION_WITHDRAWAL), "还款记录");
+    compose_motion(x, MOTION_WITHDRAWAL, "{}");
     assert_string_equal(shown_at(x->text, "notices"),
                         "['撤诉的诉讼费减半：已交2,400.70元，可以申请退回1,200.35元。']");
     json_decref(hand_in(x, MOTION_WITHDRAWAL, "refused"));
-    compose(x, MOTION_WITHDRAWAL, PAID);
+    compose_motion(x, MOTION_WITHDRAWAL, PAID);
     json_decref(hand_in(x, MOTION_WITHDRAWAL, "received"));
     assert_refused(x, MOTION_WITHDRAWAL, "已提交");
 }
@@ -76,11 +76,11 @@ static void a_withdrawal_takes_words_of_ones_own_as_text(void **state)
     assert_misanswered(x, MOTION_WITHDRAWAL, "{'reason':'其他原因'}", "写明");
     assert_misanswered(x, MOTION_WITHDRAWAL, "{'reason':7,'words':'a|b'}", "一段文字。“申请书");
     assert_misanswered(x, MOTION_WITHDRAWAL, "{'reason':'other','words':'甲（盖章）：'}", "落款");
-    compose(x, MOTION_WITHDRAWAL, "{'reason':'other','words':'{court}[另行: 起诉]。'}");
+    compose_motion(x, MOTION_WITHDRAWAL, "{'reason':'other','words':'{court}[另行: 起诉]。'}");
     assert_says(text_at(x, LETTER), "金融借款合同纠纷一案，因{court}[另行: 起诉]，依照");
     court_accepts(x, "ordinary");
-    assert_says(staleness(x, MOTION_WITHDRAWAL), "案号");
-    judge(x);
+    assert_says(why_stale(x, MOTION_WITHDRAWAL), "案号");
+    judge_case(x);
     assert_refused(x, MOTION_WITHDRAWAL, "宣判以前");
     court_enters(x, "appeal", "2025-04-08", ",'party':2");
     assert_refused(x, MOTION_WITHDRAWAL, "二审中撤回起诉以后不能再起诉");
@@ -96,7 +96,7 @@ static void an_amendment_counts_anew_after_a_payment(void **state)
     assert_refused(x, MOTION_AMENDMENT, "没有要变更的");
     assert_refused(x, MOTION_EVIDENCE, "已经有全部证据");
     REPAY_PART(x);
-    compose(x, MOTION_AMENDMENT, "{}");
+    compose_motion(x, MOTION_AMENDMENT, "{}");
     assert_string_equal(
         text_at(x, LETTER),
         "申请人：" WHO "\n" CASE "，因被告在起诉后归还了部分欠款，诉讼请求变更为：\n"
@@ -108,7 +108,7 @@ static void an_amendment_counts_anew_after_a_payment(void **state)
     assert_string_equal(shown_at(x->text, "figures/0"),
                         "{'name':'标的总额','before':'105,035.00元','after':'80,084.00元'}");
     x->today = "2025-03-24";
-    assert_string_equal(staleness(x, MOTION_AMENDMENT), "");
+    assert_string_equal(why_stale(x, MOTION_AMENDMENT), "");
 
     DEFER(json_unref) json_t *line = hand_in(x, MOTION_AMENDMENT, "received");
     const json_t             *items = json_object_get(line, "evidence");
@@ -124,18 +124,19 @@ static void an_amendment_counts_anew_after_a_payment(void **state)
     assert_refused(x, MOTION_AMENDMENT, "没有要变更的");
     assert_refused(x, MOTION_EVIDENCE, "已经有全部证据");
 
-    repay(x, "2025-03-24", "10000.00", "132.00");
-    compose(x, MOTION_AMENDMENT, "{'reason':'保证人代偿。'}");
+    repay_note(x, "2025-03-24", "10000.00", "132.00");
+    compose_motion(x, MOTION_AMENDMENT, "{'reason':'保证人代偿。'}");
     assert_says(text_at(x, LETTER), "，因保证人代偿，诉讼请求变更为");
     assert_string_equal(shown_at(x->text, "figures/0"),
                         "{'name':'标的总额','before':'80,084.00元','after':'70,010.50元'}");
     json_decref(hand_in(x, MOTION_AMENDMENT, "accepted"));
-    repay(x, "2025-03-24", "5000.00", "0.00"); /* on a day that the court's claim counts already */
-    assert_says(staleness(x, MOTION_AMENDMENT), "还款记录");
-    compose(x, MOTION_AMENDMENT, "{}");
+    repay_note(x, "2025-03-24", "5000.00",
+               "0.00"); /* on a day that the court's claim counts already */
+    assert_says(why_stale(x, MOTION_AMENDMENT), "还款记录");
+    compose_motion(x, MOTION_AMENDMENT, "{}");
     assert_says(text_at(x, LETTER), "，因被告在起诉后归还了部分欠款，");
-    judge(x);
-    assert_says(staleness(x, MOTION_AMENDMENT), "已经作出裁判");
+    judge_case(x);
+    assert_says(why_stale(x, MOTION_AMENDMENT), "已经作出裁判");
 }
 
 /* The form of 2024 has no claims in full, and the paper needs them. */
@@ -149,7 +150,7 @@ static void a_correction_amends_a_suit_of_the_older_form(void **state)
               "'corrects':'E%u','field':'penalty_rate','value':'4.68','reason':'对照合同'",
               contract);
     publish_all(x);
-    compose(x, MOTION_AMENDMENT, "{}");
+    compose_motion(x, MOTION_AMENDMENT, "{}");
     assert_says(text_at(x, LETTER),
                 "一案，因申请人核对账目后更正了欠款金额，诉讼请求变更为：\n1. 判令被告");
     assert_says(shown_at(x->text, "figures"),
@@ -159,11 +160,12 @@ static void a_correction_amends_a_suit_of_the_older_form(void **state)
 static void an_amendment_adds_and_drops_defendants(void **state)
 {
     struct sued *x = sued_open(state);
-    mend(x, "{'party':'" ZHOU "','member':'sued','value':false}");
-    mend(x,
-         "{'party':'379999198008250717','joins':{'role':'borrower','kind':'person','name':'吴国栋',"
-         "'id_number':'379999198008250717','address':'清风路9号'}}");
-    compose(x, MOTION_AMENDMENT, "{}");
+    mend_case(x, "{'party':'" ZHOU "','member':'sued','value':false}");
+    mend_case(
+        x,
+        "{'party':'379999198008250717','joins':{'role':'borrower','kind':'person','name':'吴国栋',"
+        "'id_number':'379999198008250717','address':'清风路9号'}}");
+    compose_motion(x, MOTION_AMENDMENT, "{}");
     assert_says(text_at(x, LETTER), CASE "，因应当承担责任的当事人有变化，");
     assert_says(text_at(x, LETTER),
                 "\n同时申请追加被告：吴国栋，公民身份号码379999198008250717，住清风路9号。"
@@ -171,12 +173,12 @@ static void an_amendment_adds_and_drops_defendants(void **state)
     assert_says(shown_at(x->text, "figures"), "'before':'林晓岚、周建','after':'林晓岚、吴国栋'");
     assert_says(shown_at(x->text, "notices"), "不再起诉周建");
     json_decref(hand_in(x, MOTION_AMENDMENT, "received"));
-    compose(x, MOTION_WITHDRAWAL, PAID);
+    compose_motion(x, MOTION_WITHDRAWAL, PAID);
     assert_says(text_at(x, LETTER), "申请人与林晓岚、周建金融");
 
     court_enters(x, "dropped", "2025-03-20", ",'party':3");
-    assert_says(staleness(x, MOTION_WITHDRAWAL), "法院登记的被告");
-    compose(x, MOTION_WITHDRAWAL, PAID);
+    assert_says(why_stale(x, MOTION_WITHDRAWAL), "法院登记的被告");
+    compose_motion(x, MOTION_WITHDRAWAL, PAID);
     assert_says(text_at(x, LETTER), "申请人与林晓岚金融");
 }
 
@@ -188,19 +190,19 @@ static void who_was_left_out_of_the_suit_is_not_added_unasked(void **state)
     x->suit.drafted_ms = time_to_ms(clock_now());
     assert_refused(x, MOTION_AMENDMENT, "没有要变更的");
     REPAY_PART(x);
-    compose(x, MOTION_AMENDMENT, "{}");
+    compose_motion(x, MOTION_AMENDMENT, "{}");
     assert_null(strstr(text_at(x, LETTER), "周建"));
-    mend(x, "{'party':'" ZHOU "','member':'sued','value':true}");
-    compose(x, MOTION_AMENDMENT, "{}");
+    mend_case(x, "{'party':'" ZHOU "','member':'sued','value':true}");
+    compose_motion(x, MOTION_AMENDMENT, "{}");
     assert_says(text_at(x, LETTER), "同时申请追加被告：周建");
 }
 
 static void a_new_address_is_told_without_a_new_claim(void **state)
 {
     struct sued *x = sued_open(state);
-    mend(x, "{'party':'" LIN "','member':'address','value':'明镜路8号'}");
-    mend(x, "{'party':'" ZHOU "','member':'service_address','value':'公正街3号'}");
-    compose(x, MOTION_AMENDMENT, "{'reason':'原地址没有送到'}");
+    mend_case(x, "{'party':'" LIN "','member':'address','value':'明镜路8号'}");
+    mend_case(x, "{'party':'" ZHOU "','member':'service_address','value':'公正街3号'}");
+    compose_motion(x, MOTION_AMENDMENT, "{'reason':'原地址没有送到'}");
     assert_says(
         text_at(x, LETTER), CASE
         "，因原地址没有送到，申请变更被告的下列信息，请据此送达：\n"
@@ -212,9 +214,9 @@ static void a_new_address_is_told_without_a_new_claim(void **state)
     assert_null(json_object_get(line, "evidence"));
     assert_refused(x, MOTION_AMENDMENT, "没有要变更的");
 
-    mend(x, "{'party':'" ZHOU "','member':'service_address','value':'法治路1号'}");
+    mend_case(x, "{'party':'" ZHOU "','member':'service_address','value':'法治路1号'}");
     REPAY_PART(x);
-    compose(x, MOTION_AMENDMENT, "{}");
+    compose_motion(x, MOTION_AMENDMENT, "{}");
     assert_says(text_at(x, LETTER),
                 "\n同时申请变更被告的信息：周建的送达地址由“公正街3号”变更为“法治路1号”。\n");
 }
@@ -226,7 +228,7 @@ static void an_amendment_keeps_the_costs_that_are_left(void **state)
     court_accepts(x, "ordinary");
     assert_refused(x, MOTION_AMENDMENT, "没有要变更的");
     REPAY_ALL(x);
-    compose(x, MOTION_AMENDMENT, "{}");
+    compose_motion(x, MOTION_AMENDMENT, "{}");
     assert_says(
         text_at(x, LETTER),
         "因被告在起诉后还清了借款本息，诉讼请求变更为：\n1. 判令被告林晓岚支付律师费8,000.00元；\n"
@@ -236,8 +238,8 @@ static void an_amendment_keeps_the_costs_that_are_left(void **state)
     json_decref(hand_in(x, MOTION_AMENDMENT, "accepted"));
     assert_refused(x, MOTION_AMENDMENT, "没有要变更的");
 
-    mend(x, "{'list':'costs','drop':{'name':'律师费','amount':'8000.00'}}");
-    compose(x, MOTION_AMENDMENT, "{}");
+    mend_case(x, "{'list':'costs','drop':{'name':'律师费','amount':'8000.00'}}");
+    compose_motion(x, MOTION_AMENDMENT, "{}");
     assert_says(text_at(x, LETTER), "诉讼请求变更为：\n本案诉讼费用由被告负担。\n此致");
     assert_says(shown_at(x->text, "notices"), "也可以撤诉");
 }
@@ -257,7 +259,7 @@ static void add_paper(struct sued *x, const char *called)
                    "{'list':'evidence','add':{'kind':'other','called':'%s','proves':'被告承认欠款',"
                    "'is_added':true,'id':'%s'}}",
                    called, paper.id);
-    mend(x, step);
+    mend_case(x, step);
     publish_all(x);
 }
 
@@ -266,16 +268,16 @@ static void evidence_is_what_the_court_does_not_have(void **state)
     struct sued *x = sued_open(state);
     assert_refused(x, MOTION_EVIDENCE, "已经有全部证据");
     add_paper(x, "还款承诺书");
-    compose(x, MOTION_EVIDENCE, "{}");
+    compose_motion(x, MOTION_EVIDENCE, "{}");
     assert_string_equal(shown_at(x->text, "notices"), "[]");
     record_notice(x->loan, "2025-03-11", "催收函", "已签收",
                   ",'delivered_at':'2025-03-12 10:00:00'");
-    assert_says(staleness(x, MOTION_EVIDENCE), "法院还没有的证据");
+    assert_says(why_stale(x, MOTION_EVIDENCE), "法院还没有的证据");
     publish_all(x);
     court_enters(x, "proof_due", "2025-03-06", ",'until':'2025-03-19'");
     DEFER(json_unref) json_t *form = form_of(x, MOTION_EVIDENCE);
     assert_says(json_member_str(form, "says"), "法院还没有：催收记录、还款承诺书。");
-    compose(x, MOTION_EVIDENCE, "{'remark':'回执昨天才寄回。'}");
+    compose_motion(x, MOTION_EVIDENCE, "{'remark':'回执昨天才寄回。'}");
     assert_string_equal(text_at(x, "papers/0/title"), "补充证据清单");
     assert_says(text_at(x, "papers/0/head"), "\n说明：回执昨天才寄回。");
     assert_says(shown_at(x->text, "papers/0/rows/1"),
@@ -286,7 +288,7 @@ static void evidence_is_what_the_court_does_not_have(void **state)
     assert_string_equal(shown_at(line, "documents/0/slot"), "'evidence_list'");
     assert_non_null(json_path_get(line, "evidence/1/certificate"));
     assert_null(json_path_get(line, "evidence/1/id"));
-    assert_string_equal(staleness(x, MOTION_EVIDENCE), "");
+    assert_string_equal(why_stale(x, MOTION_EVIDENCE), "");
     json_decref(hand_in(x, MOTION_EVIDENCE, "accepted"));
     assert_refused(x, MOTION_EVIDENCE, "已经有全部证据");
 }
@@ -296,23 +298,23 @@ static void two_motions_do_not_share_a_number(void **state)
     struct sued *x = sued_open(state);
     x->suit.drafted_ms = time_to_ms(clock_now()); /* who is recorded from now on was not left out */
     add_paper(x, "还款承诺书");
-    compose(x, MOTION_EVIDENCE, "{}");
+    compose_motion(x, MOTION_EVIDENCE, "{}");
     json_t *earlier = json_incref(x->text);
-    mend(x, "{'member':'own_claims','value':['公告费由被告负担']}");
+    mend_case(x, "{'member':'own_claims','value':['公告费由被告负担']}");
     record_on(
         x->loan, "2024-03-01", "loan.party",
         "'role':'保证人','name':'吴国栋','id_type':'居民身份证','id_number':'379999198008250717',"
         "'guarantee.mode':'一般保证','guarantee.months':'24','address':'清风路9号'");
     publish_all(x);
-    compose(x, MOTION_AMENDMENT, "{}");
+    compose_motion(x, MOTION_AMENDMENT, "{}");
     assert_says(text_at(x, LETTER), "公告费由被告负担。");
     assert_says(shown_at(x->text, "notices"), "追加以前，保证人吴国栋对借据JJ-1的保证期间：");
     json_decref(hand_in(x, MOTION_AMENDMENT, ""));
     json_decref(x->text);
     x->text = earlier;
-    assert_says(staleness(x, MOTION_EVIDENCE), "证据的序号");
-    judge(x);
-    compose(x, MOTION_EVIDENCE, "{}");
+    assert_says(why_stale(x, MOTION_EVIDENCE), "证据的序号");
+    judge_case(x);
+    compose_motion(x, MOTION_EVIDENCE, "{}");
     assert_says(shown_at(x->text, "notices"), "只能在二审中提出");
     x->today = "2025-04-19";
     assert_refused(x, MOTION_EVIDENCE, "已经生效");
@@ -328,7 +330,7 @@ static void things_are_numbered_on_and_renewed_by_their_numbers(void **state)
     assert_misanswered(x, MOTION_PRESERVATION, "{}", "没有要保全的财产");
     assert_misanswered(x, MOTION_PRESERVATION, "{'amount':'200000','other':'房'}",
                        "最多105,290.00元");
-    compose(x, MOTION_PRESERVATION, "{'movable':'周建的货车。','other':'同心路211号房屋'}");
+    compose_motion(x, MOTION_PRESERVATION, "{'movable':'周建的货车。','other':'同心路211号房屋'}");
     assert_string_equal(
         text_at(x, LETTER),
         "申请人：" WHO "\n被申请人：" OPPONENTS
@@ -345,7 +347,7 @@ static void things_are_numbered_on_and_renewed_by_their_numbers(void **state)
     court_enters(x, "preserved", "2025-03-21",
                  ",'thing':'2','result':'movable','until':'2027-03-20'");
     x->today = "2026-03-02";
-    compose(x, MOTION_PRESERVATION, "{}");
+    compose_motion(x, MOTION_PRESERVATION, "{}");
     assert_string_equal(
         shown_at(x->text, "line/things"),
         "[{'number':1,'name':'林晓岚在本行的存款','kind':'deposit','is_renewal':true}]");
@@ -353,14 +355,14 @@ static void things_are_numbered_on_and_renewed_by_their_numbers(void **state)
     assert_says(text_at(x, LETTER), "\n1. 林晓岚在本行的存款，保全期限至2026年3月20日届满。\n");
     assert_says(shown_at(x->text, "notices"), "最迟2026年3月13日申请续行");
     x->today = "2026-03-16";
-    compose(x, MOTION_PRESERVATION, "{'renew_2':'续行','deposit':'周建的存款'}");
+    compose_motion(x, MOTION_PRESERVATION, "{'renew_2':'续行','deposit':'周建的存款'}");
     assert_says(shown_at(x->text, "notices"), "本应在2026年3月13日以前申请");
     assert_string_equal(shown_at(x->text, "line/things/2/number"), "4");
     assert_int_equal(json_array_size(json_object_get(x->text, "papers")), 2);
     json_decref(hand_in(x, MOTION_PRESERVATION, ""));
-    assert_string_equal(staleness(x, MOTION_PRESERVATION), "");
+    assert_string_equal(why_stale(x, MOTION_PRESERVATION), "");
     x->today = "2026-03-21";
-    assert_says(staleness(x, MOTION_PRESERVATION), "法院保全的财产");
+    assert_says(why_stale(x, MOTION_PRESERVATION), "法院保全的财产");
     assert_misanswered(x, MOTION_PRESERVATION, "{'renew_1':'续行'}", "不能续行");
 }
 
@@ -370,9 +372,9 @@ static void an_appeal_goes_to_the_court_above(void **state)
 {
     struct sued *x = sued_open(state);
     assert_refused(x, MOTION_APPEAL, "没有可以上诉的裁判");
-    judge(x);
+    judge_case(x);
     assert_misanswered(x, MOTION_APPEAL, "{}", "“上诉请求”还没有填。“事实与理由”还没有填");
-    compose(x, MOTION_APPEAL, APPEAL);
+    compose_motion(x, MOTION_APPEAL, APPEAL);
     assert_string_equal(
         text_at(x, LETTER),
         "上诉人（原审原告）：" WHO "\n被上诉人（原审被告）：" OPPONENTS
@@ -382,10 +384,10 @@ static void an_appeal_goes_to_the_court_above(void **state)
     assert_string_equal(shown_at(x->text, "notices"), "['上诉状最迟2025年4月18日交到法院。']");
     assert_null(json_object_get(x->text, "amount"));
     court_enters(x, "appeal", "2025-04-10", ",'party':2");
-    assert_string_equal(staleness(x, MOTION_APPEAL), "");
+    assert_string_equal(why_stale(x, MOTION_APPEAL), "");
     x->today = "2025-04-19";
-    assert_says(staleness(x, MOTION_APPEAL), "上诉期");
-    compose(x, MOTION_APPEAL, "{'request':'改判','reason':'有误','amount':'4,095'}");
+    assert_says(why_stale(x, MOTION_APPEAL), "上诉期");
+    compose_motion(x, MOTION_APPEAL, "{'request':'改判','reason':'有误','amount':'4,095'}");
     assert_says(shown_at(x->text, "notices"), "上诉期已于2025年4月18日届满");
     assert_string_equal(text_at(x, "line/amount"), "4095.00");
     court_enters(x, "appeal", "2025-04-19", ",'party':1");
@@ -398,14 +400,14 @@ static void not_every_decision_can_be_appealed(void **state)
     file_suit(x, "{}");
     court_sets(x, "{'state':'refused'}");
     court_enters(x, "refused", "2025-03-14", "");
-    compose(x, MOTION_APPEAL, APPEAL);
+    compose_motion(x, MOTION_APPEAL, APPEAL);
     assert_says(text_at(x, LETTER), "不服" COURT "民事裁定，提起上诉。");
     assert_says(shown_at(x->text, "notices"), "最迟2025年3月24日");
     assert_refused(x, MOTION_PRESERVATION, "已经了结");
 
     court_sets(x, "{'docket':[]}");
     court_accepts(x, "small");
-    judge(x);
+    judge_case(x);
     assert_refused(x, MOTION_APPEAL, "小额诉讼");
 
     court_sets(x, "{'docket':[]}");
@@ -419,12 +421,12 @@ static void an_appeal_against_a_ruling_leaves_that_against_the_judgment(void **s
 {
     struct sued *x = sued_open(state);
     court_enters(x, "jurisdiction_ruled", "2025-03-18", ",'party':1");
-    compose(x, MOTION_APPEAL, APPEAL);
+    compose_motion(x, MOTION_APPEAL, APPEAL);
     assert_string_equal(text_at(x, "says"), "不服管辖权的裁定，向云汀市中级人民法院上诉");
     json_decref(hand_in(x, MOTION_APPEAL, "received"));
     assert_refused(x, MOTION_APPEAL, "本行已经上诉");
-    judge(x);
-    compose(x, MOTION_APPEAL, APPEAL);
+    judge_case(x);
+    compose_motion(x, MOTION_APPEAL, APPEAL);
     assert_says(text_at(x, LETTER), "民事判决，提起上诉");
 }
 
@@ -441,7 +443,7 @@ static void long_reasons_fill_pages_up_to_a_limit(void **state)
         "日期：借款合同第九条约定了罚息的计算方式，原判没有说明不予支持的理由，"
         "上诉人提交的还款明细和利息计算表也都经过质证，被上诉人没有提出异议。";
     struct sued *x = sued_open(state);
-    judge(x);
+    judge_case(x);
     DEFER(json_unref)
     json_t *answers = json_pack("{s:s, s:o}", "request", "改判", "reason", repeat_lines(line, 101));
     assert_int_equal(compose_of(x, MOTION_APPEAL, answers), GZ_MALFORMED);
@@ -479,23 +481,23 @@ static void enforcement_asks_for_what_was_judged_less_what_was_paid(void **state
 {
     struct sued *x = sued_open(state);
     assert_refused(x, MOTION_ENFORCEMENT, "还没有判决书");
-    judge(x);
+    judge_case(x);
     assert_refused(x, MOTION_ENFORCEMENT, "还没有生效");
     x->today = "2025-04-29";
     assert_refused(x, MOTION_ENFORCEMENT, "2025年4月30日起可以申请执行");
     x->today = "2025-04-30";
     assert_refused(x, MOTION_ENFORCEMENT, "还没有登记判项");
     enter_judged(x, enter_judgment_in_full, "{}");
-    compose(x, MOTION_ENFORCEMENT, "{}");
+    compose_motion(x, MOTION_ENFORCEMENT, "{}");
     assert_says(text_at(x, LETTER), "\n1. 林晓岚偿还借款本金100,000.00元；\n");
     assert_says(text_at(x, LETTER), "。\n财产线索：无" CLOSING("2025年4月30日"));
     x->today = "2025-05-06";
-    assert_string_equal(staleness(x, MOTION_ENFORCEMENT), "");
-    repay(x, "2025-05-06", "30000.00", "0.00");
-    assert_says(staleness(x, MOTION_ENFORCEMENT), "还款记录");
+    assert_string_equal(why_stale(x, MOTION_ENFORCEMENT), "");
+    repay_note(x, "2025-05-06", "30000.00", "0.00");
+    assert_says(why_stale(x, MOTION_ENFORCEMENT), "还款记录");
 
     enter_judged(x, enter_lead, "{'party':'周建','lead':'有一辆货车。'}");
-    compose(x, MOTION_ENFORCEMENT, "{}");
+    compose_motion(x, MOTION_ENFORCEMENT, "{}");
     assert_says(text_at(x, LETTER),
                 "申请人：" WHO "\n" CASE
                 "，民事判决书已于2025年4月19日生效，被申请人林晓岚、周建没有履行。"
@@ -511,13 +513,13 @@ static void enforcement_asks_for_what_was_judged_less_what_was_paid(void **state
     court_enters(x, "enforcement_ended", "2025-10-09", ",'result':'none'");
     x->today = "2028-03-01";
     assert_misanswered(x, MOTION_ENFORCEMENT, "{'property':''}", "“财产线索”还没有填");
-    compose(x, MOTION_ENFORCEMENT, "{'property':'林晓岚新购房屋一套\\n周建的工资'}");
+    compose_motion(x, MOTION_ENFORCEMENT, "{'property':'林晓岚新购房屋一套\\n周建的工资'}");
     assert_string_equal(text_at(x, "papers/0/name"), "01_恢复执行申请书.pdf");
     assert_says(text_at(x, LETTER), "贵院于2025年10月9日终结本次执行程序。");
     assert_says(text_at(x, LETTER), "财产线索：1. 林晓岚新购房屋一套；2. 周建的工资\n");
     json_decref(hand_in(x, MOTION_ENFORCEMENT, ""));
-    repay(x, "2026-01-05", "200000.00", "0.00");
-    assert_says(staleness(x, MOTION_ENFORCEMENT), "已经全部履行");
+    repay_note(x, "2026-01-05", "200000.00", "0.00");
+    assert_says(why_stale(x, MOTION_ENFORCEMENT), "已经全部履行");
 }
 
 int main(int argc, char **argv)

@@ -155,7 +155,7 @@ static void what_gets_old_while_the_court_is_away_is_held(void **state)
     draft_new(&c, MOTION_AMENDMENT, "{}");
     pass_review(&c);
     assert_ok(motion_let_go(&c.x->l, &OFFICER(c)->motion.filing));
-    repay(c.x, "2025-03-14", "1000.00", "12.00");
+    repay_note(c.x, "2025-03-14", "1000.00", "12.00");
     assert_int_equal(motion_let_go(&c.x->l, &OFFICER(c)->motion.filing), GZ_BUSY);
     assert_string_equal(STATE(c), "untaken");
     assert_ok(motion_draft(OFFICER(c), MOTION_AMENDMENT, NULL));
@@ -237,7 +237,7 @@ static void what_was_carried_there_does_not_go_on_line_as_well(void **state)
     char later[DATE_TEXT_SIZE];
     c.x->today = date_encode(date_of_days(date_to_days(date_in_beijing(clock_now())) + 3), later);
     court_enters(c.x, "proof_due", later, ",'until':'2099-01-05'");
-    compose(c.x, MOTION_WITHDRAWAL, SETTLED);
+    compose_motion(c.x, MOTION_WITHDRAWAL, SETTLED);
     assert_says(shown_at(c.x->text, "notices"), "已经交过一份撤诉申请");
 }
 
@@ -330,10 +330,10 @@ static void at_the_counter_it_ends_the_task_for_the_payments_that_it_knows(void 
     assert_ok(note_counter(&c));
     assert_false(has_change_task(&c));
 
-    repay(c.x, "2025-03-14", "1000.00", "12.00");
+    repay_note(c.x, "2025-03-14", "1000.00", "12.00");
     draft_new(&c, MOTION_AMENDMENT, "{}");
     pass_review(&c);
-    repay(c.x, "2025-03-15", "1000.00", "11.85");
+    repay_note(c.x, "2025-03-15", "1000.00", "11.85");
     assert_ok(note_counter(&c));
     assert_true(has_change_task(&c));
 
