@@ -15,7 +15,7 @@ run="make gcc libc6-dev dpkg-dev meson ninja-build pkgconf git ca-certificates o
      libharfbuzz-bin fontconfig fonts-noto-cjk fonts-dejavu-core fonts-babelstone-han
      python3-reportlab python3-pil python3-yaml libfaketime
      clang lld python3-venv chromium chromium-driver chromium-headless-shell libnss3-tools"
-test="g++ curl qpdf zbar-tools softhsm2 openssh-client nodejs valgrind
+test="g++ curl qpdf zbar-tools softhsm2 openssh-client gnupg nodejs valgrind
       iproute2 nftables vde-switch vde-wirefilter
       clang-tidy-14 shellcheck ccache python3-aiosmtpd
       fonts-arphic-ukai fonts-arphic-uming fonts-wqy-zenhei fonts-ocr-b"

@@ -17,7 +17,6 @@ told() { # about the build, from what Meson knows of it: Python that prints a me
 it = json.load(sys.stdin)
 print($2)"
 }
-version=$(told --projectinfo 'it["version"]')
 prefix=$(told --buildoptions 'next(o["value"] for o in it if o["name"] == "prefix")')
 architecture=$(dpkg --print-architecture)
 
@@ -26,6 +25,9 @@ DESTDIR=$work/staged meson install -C "$build" --no-rebuild --strip >"$work/log"
     { tail -20 "$work/log" >&2 && exit 1; }
 mv "$work/staged$prefix" "$stage/usr"
 rm -rf "$stage/usr/include" "$stage/usr/lib/$(dpkg-architecture -qDEB_HOST_MULTIARCH)"
+# The program says what it is, also where the tree has gone on since it was built.
+read -r version commit < <(grep -aoP -m1 '@\(#\)guzheng \K[0-9.]+ [0-9a-z+]+' \
+    "$stage/usr/bin/guzheng")
 
 # The pages contain code of others, whose licences go along with it.
 page_licences() {
@@ -40,14 +42,11 @@ for name, package in sorted(packages.items()):
 }
 
 doc=$stage/usr/share/doc/guzheng
-mkdir -p "$doc"
-cp deploy/README.md "$doc/deploy.md"
 cat deploy/debian/copyright /usr/share/doc/fonts-{noto-cjk,dejavu-core,babelstone-han}/copyright \
     >"$doc/copyright"
 page_licences | gzip -9n >"$doc/page-licences.gz"
 printf 'guzheng (%s) unstable; urgency=medium\n\n  * Built from %s.\n\n -- %s  %s\n' "$version" \
-    "$(git rev-parse --short HEAD 2>/dev/null || echo "a source archive")" \
-    "$(sed -n 's/^Maintainer: //p' deploy/debian/control)" "$(date -R)" |
+    "$commit" "$(sed -n 's/^Maintainer: //p' deploy/debian/control)" "$(date -R)" |
     gzip -9n >"$doc/changelog.gz"
 
 # dpkg-shlibdeps wants a source package around it.

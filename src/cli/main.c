@@ -4,6 +4,9 @@
 
 #include "base/err.h"
 #include "cli/commands.h"
+#include "host/version.h"
+
+extern const char built_version[]; /* of built.c.in */
 
 static const struct command {
     const char *name, *sentence;
@@ -23,6 +26,7 @@ static const struct command {
     {"recognise", "识别影像：证件、执照、合同、回单 (read images of papers)", command_recognise},
     {"reconcile", "比对库、日志与各法院副本 (compare store, log and mirrors)", command_reconcile},
     {"status", "银行进程的状态 (state of the bank's process)", command_status},
+    {"version", "已安装的版本，哪些进程仍运行旧的 (installed and running)", command_version},
     {"calc", "逾期债权与诉讼费的计算 (claims and court fees to the fen)", command_calc},
     {"papers", "起诉文书及其核对 (the papers of a suit, and what stops them)", command_papers},
     {"fsck", "核查日志或副本的文件 (check the files of a log or a mirror)", command_fsck},
@@ -55,6 +59,7 @@ static void say_usage(FILE *out)
 
 int main(int argc, char **argv)
 {
+    version_adopt(built_version);
     if (argc < 2) {
         say_usage(stderr);
         return STATUS_USAGE;
@@ -64,7 +69,7 @@ int main(int argc, char **argv)
         return STATUS_OK;
     }
     if (strcmp(argv[1], "--version") == 0) {
-        puts("guzheng " VERSION);
+        printf("guzheng %s\n", version_own()->number);
         return STATUS_OK;
     }
     for (size_t i = 0; i < COUNT_OF(commands); i++)

@@ -1,2 +1,4 @@
 cli_sources += files(
+  'running_copies.c',
+  'version.c',
 )

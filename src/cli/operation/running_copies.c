@@ -1,0 +1,110 @@
+#include "cli/operation/running_copies.h"
+
+#include <ctype.h>
+#include <errno.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "host/file.h"
+#include "host/folder_list.h"
+
+enum { PROC_PATH_SIZE = 64, PROC_TEXT_SIZE = 4096, PROGRAM_SIZE_MAX = 512 << 20 };
+
+/* A file of /proc has no size. The text is empty if the process is gone, and ends with two NULs. */
+static void read_proc(long pid, const char *name, char text[PROC_TEXT_SIZE])
+{
+    char path[PROC_PATH_SIZE];
+    memset(text, 0, PROC_TEXT_SIZE);
+    (void)snprintf(path, sizeof path, "/proc/%ld/%s", pid, name);
+    FILE *file = fopen(path, "re");
+    if (file == NULL) return;
+    (void)!fread(text, 1, PROC_TEXT_SIZE - 2, file);
+    (void)fclose(file);
+}
+
+/* False: the process is none of those that keep running. */
+static bool read_command(struct running_copy *copy)
+{
+    static const char *const lasting[] = {"bank", "court", "witness", "node", "robot"};
+    char                     words[PROC_TEXT_SIZE];
+    read_proc(copy->pid, "cmdline", words);
+    const char *command = words + strlen(words) + 1;
+    if (*command == 0) return false;
+    const char *config = command + strlen(command) + 1;
+    if (strcmp(config, "--config") == 0 || strncmp(config, "--config=", sizeof "--config") == 0)
+        config += sizeof "--config";
+    else return false;
+    for (size_t i = 0; i < COUNT_OF(lasting); i++) {
+        if (strcmp(command, lasting[i]) != 0) continue;
+        (void)snprintf(copy->command, sizeof copy->command, "%s", lasting[i]);
+        (void)snprintf(copy->config, sizeof copy->config, "%.1023s", config);
+        return true;
+    }
+    return false;
+}
+
+static void read_unit(struct running_copy *copy)
+{
+    char groups[PROC_TEXT_SIZE];
+    read_proc(copy->pid, "cgroup", groups);
+    const char *unit = strstr(groups, "/guzheng-");
+    const char *end = unit == NULL ? NULL : strstr(unit, ".service\n");
+    if (end != NULL)
+        (void)snprintf(copy->unit, sizeof copy->unit, "%.*s", (int)(end - unit - 1), unit + 1);
+}
+
+/* The file is searched, never run. Every build from before the mark called itself 0.1.0. */
+static void read_version(const char *exe, struct version *out)
+{
+    DEFER(buf_fini) struct buf program = {0};
+    const bool                 is_read = file_read(exe, PROGRAM_SIZE_MAX, &program) == GZ_OK;
+    *out = is_read ? (struct version){.number = "0.1.0"} : (struct version){.number = "?"};
+    if (is_read) (void)version_find(buf_bytes(&program), out);
+}
+
+/* GZ_MISSING: it is no lasting process of the program at place; GZ_DENIED: it may be one. */
+static enum gz_err read_copy(const char *place, struct running_copy *copy)
+{
+    char exe[PROC_PATH_SIZE], target[PATH_MAX] = "", name[PROC_TEXT_SIZE];
+    if (!read_command(copy)) return GZ_MISSING;
+    (void)snprintf(exe, sizeof exe, "/proc/%ld/exe", copy->pid);
+    if (readlink(exe, target, sizeof target - 1) < 0) {
+        const bool is_denied = errno == EACCES;
+        read_proc(copy->pid, "comm", name);
+        return is_denied && strcmp(name, "guzheng\n") == 0 ? GZ_DENIED : GZ_MISSING;
+    }
+    if (strncmp(target, place, strlen(place)) != 0) return GZ_MISSING;
+    /* The kernel marks a file that is gone so. dpkg moves the old one aside first. */
+    const char *rest = target + strlen(place);
+    copy->is_replaced = strcmp(rest, " (deleted)") == 0 || strncmp(rest, ".dpkg-", 6) == 0;
+    if (*rest != 0 && !copy->is_replaced) return GZ_MISSING;
+    copy->version = *version_own();
+    if (copy->is_replaced) read_version(exe, &copy->version);
+    read_unit(copy);
+    return GZ_OK;
+}
+
+static int is_process(const struct dirent *entry)
+{
+    return isdigit((unsigned char)entry->d_name[0]);
+}
+
+enum gz_err running_copies_visit(enum gz_err (*visit)(void *ctx, const struct running_copy *copy),
+                                 void *ctx, size_t *hidden)
+{
+    DEFER(folder_list_fini) struct folder_list all = {0};
+    char                                       place[PATH_MAX] = "";
+    *hidden = 0;
+    if (readlink("/proc/self/exe", place, sizeof place - 1) < 0) return GZ_IO;
+    TRY(folder_list_read("/proc", is_process, &all));
+    for (int i = 0; i < all.n; i++) {
+        struct running_copy copy = {.pid = strtol(all.entries[i]->d_name, NULL, 10)};
+        const enum gz_err   e = read_copy(place, &copy);
+        *hidden += e == GZ_DENIED;
+        if (e == GZ_OK) TRY(visit(ctx, &copy));
+    }
+    return GZ_OK;
+}

@@ -1,0 +1,79 @@
+/* guzheng version: what is installed, and which processes still run what was installed before. */
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/commands.h"
+#include "cli/operation/running_copies.h"
+#include "host/json_ref.h"
+
+enum { STATUS_RUNS_OLD = 1, STATUS_UNKNOWN = 4 };
+
+static const char usage[] =
+    "usage: guzheng version [--json]\n"
+    "  已安装的版本，以及本机上由它启动的各进程运行的版本。升级不重启进程：仍运行旧程序的以 ! 开头。\n"
+    "  其他用户的进程只有 root 看得到。\n"
+    "退出码：0 没有进程运行旧程序，1 有，2 用法不对，4 有进程查看不了\n";
+
+struct listing {
+    json_t *processes; /* NULL: lines are printed */
+    size_t  all, replaced;
+};
+
+static void print_copy(const struct running_copy *c)
+{
+    printf("%s %s（进程 %ld，%s）", c->is_replaced ? "!" : " ", c->command, c->pid, c->config);
+    if (!c->is_replaced) printf("运行的是已安装的 %s\n", c->version.number);
+    else if (c->unit[0] == 0) printf("仍在运行原先的 %s：请重启它\n", c->version.number);
+    else printf("仍在运行原先的 %s：systemctl restart %s\n", c->version.number, c->unit);
+}
+
+static enum gz_err list_copy(void *ctx, const struct running_copy *c)
+{
+    struct listing *l = ctx;
+    l->all++;
+    l->replaced += c->is_replaced;
+    if (l->processes == NULL) {
+        print_copy(c);
+        return GZ_OK;
+    }
+    /* A path that is not UTF-8 becomes null. */
+    json_t *process = json_pack("{sI ss so? so? ss sb}", "pid", (json_int_t)c->pid, "command",
+                                c->command, "config", json_string(c->config), "unit",
+                                c->unit[0] == 0 ? NULL : json_string(c->unit), "version",
+                                c->version.number, "is_replaced", c->is_replaced);
+    return json_array_append_new(l->processes, process) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err print_json(json_t *processes, size_t hidden)
+{
+    DEFER(json_unref)
+    json_t *all =
+        json_pack("{ss ss sO sI}", "version", version_own()->number, "commit",
+                  version_own()->commit, "processes", processes, "hidden", (json_int_t)hidden);
+    if (all == NULL) return GZ_MEMORY;
+    return json_dumpf(all, stdout, JSON_INDENT(1)) == 0 && putchar('\n') != EOF ? GZ_OK : GZ_IO;
+}
+
+int command_version(int argc, char **argv)
+{
+    const bool as_json = argc == 2 && strcmp(argv[1], "--json") == 0;
+    if (argc == 2 && strcmp(argv[1], "--help") == 0) return fputs(usage, stdout) < 0;
+    if (argc > 1 && !as_json) {
+        (void)fputs(usage, stderr);
+        return STATUS_USAGE;
+    }
+    DEFER(json_unref) json_t *processes = as_json ? json_array() : NULL;
+    struct listing            listing = {.processes = processes};
+    size_t                    hidden = 0;
+    if (!as_json) printf("已安装 guzheng %s（%s）\n", version_own()->number, version_own()->commit);
+    if (running_copies_visit(list_copy, &listing, &hidden) != GZ_OK ||
+        (as_json && print_json(processes, hidden) != GZ_OK)) {
+        (void)fputs("guzheng version: 读不到 /proc，不知道哪些进程在运行\n", stderr);
+        return STATUS_UNKNOWN;
+    }
+    if (!as_json && hidden > 0)
+        printf("  有 %zu 个进程属于其他用户，查看不了：请以 root 执行\n", hidden);
+    else if (!as_json && listing.all == 0) puts("  没有进程在运行");
+    if (listing.replaced > 0) return STATUS_RUNS_OLD;
+    return hidden > 0 ? STATUS_UNKNOWN : STATUS_OK;
+}

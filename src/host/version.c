@@ -1,0 +1,37 @@
+#include "host/version.h"
+
+#include <stdio.h>
+#include <string.h>
+
+static struct version own = {.number = "0.0.0"};
+
+/* The mark also stands alone in every program, as the text that is looked for. */
+static bool read_marked(struct bytes behind, struct version *out)
+{
+    char           text[sizeof *out] = "";
+    struct version found = {0};
+    memcpy(text, behind.p, behind.n < sizeof text ? behind.n : sizeof text - 1);
+    if (sscanf(text, "%23[0-9.] %23[0-9a-z+]", found.number, found.commit) != 2) return false;
+    *out = found;
+    return true;
+}
+
+bool version_find(struct bytes program, struct version *out)
+{
+    const size_t mark_n = strlen(VERSION_MARK);
+    for (const uint8_t *at; (at = memmem(program.p, program.n, VERSION_MARK, mark_n)) != NULL;) {
+        program = (struct bytes){at + mark_n, program.n - (size_t)(at - program.p) - mark_n};
+        if (read_marked(program, out)) return true;
+    }
+    return false;
+}
+
+void version_adopt(const char *marked)
+{
+    (void)version_find(bytes_str(marked), &own);
+}
+
+const struct version *version_own(void)
+{
+    return &own;
+}
