@@ -1,6 +1,7 @@
 /* Public keys as C2SP vkeys: name+id+base64(type [‖ identifier ‖ 00] ‖ key). One purpose each.
  * KEY_OPERATOR signs orders inside of one organisation, KEY_HTTP the requests to another (a bank's
- * to a court, a court's call-backs); neither stands in a genesis. Pure. */
+ * to a court, a court's call-backs); KEY_BACKUP, of suite gm alone, signs nothing and opens
+ * backups. None of these stands in a genesis. Pure. */
 #pragma once
 #include "base/buf.h"
 #include "core/crypto/hash.h"
@@ -11,7 +12,8 @@ enum key_purpose {
     KEY_SUBMISSION = 3,
     KEY_RECEIPT = 4,
     KEY_OPERATOR = 5,
-    KEY_HTTP = 6
+    KEY_HTTP = 6,
+    KEY_BACKUP = 7
 };
 
 enum { KEY_NAME_MAX = 128, KEY_PUBLIC_MAX = 65, KEY_ID_SIZE = 4, KEY_SIGNATURE_SIZE = 64 };

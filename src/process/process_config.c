@@ -7,6 +7,7 @@
 #include "app/litigation/filing/court_client.h"
 #include "consortium/outside_witnesses.h"
 #include "core/submission.h"
+#include "process/backup_config.h"
 
 enum { PORT_MAX = 65535, ADDRESS_MAX = 45 };
 
@@ -125,6 +126,7 @@ const struct config_row bank_config[] = {
     TOKEN_PIN_ROW("master_pin_file"),
     TOKEN_ROW("identity_token", "保护身份库主密钥的密码设备标签；留空则就在文件中"),
     TOKEN_PIN_ROW("identity_pin_file"),
+    BACKUP_KEYS_ROW,
     {.name = "operators",
      .type = CONFIG_STRINGS,
      .max = DESTROY_OPERATORS_MAX,
@@ -374,6 +376,7 @@ const struct config_row witness_config[] = {
     ADDRESS_ROW,
     PORT_ROW,
     PATH_ROW("witness_key", NULL, "共签私钥，PKCS#8 PEM，权限 0600"),
+    BACKUP_KEYS_ROW,
     PATH_ROW("folder", "mirror", "副本与共签状态的目录，每条日志一个子目录"),
     {.name = "submitted",
      .type = CONFIG_PATH,
@@ -408,6 +411,7 @@ const struct config_row node_config[] = {
      .sentence = "本机共识引擎的 RPC 地址；它不作身份验证，只可在本机回环地址"},
     PATH_ROW("log_key", NULL, "本节点的日志私钥（检查点签名），PKCS#8 PEM，权限 0600"),
     PATH_ROW("witness_key", NULL, "共签私钥，PKCS#8 PEM，权限 0600"),
+    BACKUP_KEYS_ROW,
     CHOICE_ROW(
         "tunnel", "none|gm", "none",
         "成员节点之间的链路：gm 为已全部在国密隧道 (SM4 IPsec 或 TLCP 网关) 内；none 则状态页"

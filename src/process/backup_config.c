@@ -1,0 +1,16 @@
+#include "process/backup_config.h"
+
+enum gz_err backup_read_keys(const struct config *c, const char *row, struct envelope_readers *out,
+                             struct buf *why)
+{
+    *out = (struct envelope_readers){0};
+    for (size_t i = 0; i < config_count(c, row); i++) {
+        const enum gz_err e = envelope_readers_add(out, bytes_str(config_text_at(c, row, i)));
+        if (e == GZ_OK) continue;
+        TRY(buf_addf(why, "%s 第 %zu 项%s\n", row, i + 1,
+                     e == GZ_CONFLICT ? "与前面的一项是同一把公钥"
+                                      : "不是备份公钥 (keygen --purpose backup 的输出)"));
+        return GZ_MALFORMED;
+    }
+    return GZ_OK;
+}
