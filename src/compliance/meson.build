@@ -1,8 +1,11 @@
 compliance_lib = static_library('compliance',
   files(
+    'alarm_code.c',
+    'alarm_step.c',
     'consent.c',
     'district.c',
     'masking.c',
+    'metric_rule.c',
     'permission.c',
     'role.c',
     'tripwire.c',

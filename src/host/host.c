@@ -14,11 +14,13 @@
 
 #include "base/text.h"
 #include "compliance/tripwire.h"
+#include "host/log_member.h"
 
 enum { LOG_LINE_MAX = 1024 };
 
 static _Atomic int64_t shift_s;
 static _Atomic int     level_min = LOG_INFO;
+static _Atomic uint64_t withheld;
 
 struct time clock_now(void)
 {
@@ -125,6 +127,11 @@ void log_set_level(enum log_level level)
     atomic_store(&level_min, (int)level);
 }
 
+uint64_t log_withheld_count(void)
+{
+    return withheld;
+}
+
 /* What authenticates a person must not stand in a log, whoever put it there: then only that is
  * said, as an alarm. Returns the length. */
 static size_t withhold(char line[LOG_LINE_MAX], size_t head, size_t n)
@@ -132,27 +139,30 @@ static size_t withhold(char line[LOG_LINE_MAX], size_t head, size_t n)
     const enum tripwire t = tripwire_text((struct bytes){(const uint8_t *)line + head, n - head});
     char                at[TIME_TEXT_SIZE];
     if (t == TRIPWIRE_NONE) return n;
+    withheld++;
     const int said = snprintf(line, LOG_LINE_MAX, "%s alarm host a line was withheld code=%s",
                               time_encode(clock_now(), 0, at), tripwire_code(t));
     return (size_t)said;
 }
 
 /* One write for one line, so that lines of threads and of processes on one pipe do not mix. */
-void log_line(enum log_level level, const char *component, const char *format, ...)
+void log_with_members(int level, const char *component, const char *members, const char *format,
+                      va_list values)
 {
     static const char *const names[] = {"debug", "info", "warning", "error", "alarm"};
-    if ((int)level < atomic_load(&level_min)) return;
-    const int kept_errno = errno;
-    char      line[LOG_LINE_MAX], at[TIME_TEXT_SIZE];
-    const int head = snprintf(line, sizeof line, "%s %s %s ", time_encode(clock_now(), 0, at),
-                              names[level], component);
-    size_t    n = head < 0 || (size_t)head >= sizeof line - 1 ? sizeof line - 2 : (size_t)head;
-    va_list   arguments;
-    va_start(arguments, format);
-    const int text = vsnprintf(line + n, sizeof line - n - 1, format, arguments);
-    va_end(arguments);
-    if (text > 0) n += (size_t)text < sizeof line - n - 1 ? (size_t)text : sizeof line - n - 2;
+    if (level < atomic_load(&level_min)) return;
+    const int    kept_errno = errno;
+    const size_t members_n = strlen(members), room = LOG_LINE_MAX - members_n;
+    char         line[LOG_LINE_MAX], at[TIME_TEXT_SIZE];
+    assert(members_n < LOG_LINE_MAX / 2);
+    const int head =
+        snprintf(line, room, "%s %s %s ", time_encode(clock_now(), 0, at), names[level], component);
+    size_t    n = head < 0 || (size_t)head >= room - 1 ? room - 2 : (size_t)head;
+    const int text = vsnprintf(line + n, room - n - 1, format, values);
+    if (text > 0) n += (size_t)text < room - n - 1 ? (size_t)text : room - n - 2;
     n = withhold(line, (size_t)head < n ? (size_t)head : n, n);
+    memcpy(line + n, members, members_n + 1);
+    n += members_n;
     for (size_t i = 0; i < n; i++) /* nothing can begin a line of its own */
         if ((uint8_t)line[i] < 0x20 || line[i] == 0x7f) line[i] = ' ';
     /* Paths are any bytes, and a text may be cut within a character. */
@@ -161,4 +171,12 @@ void log_line(enum log_level level, const char *component, const char *format, .
     line[n++] = '\n';
     if (write(STDERR_FILENO, line, n) < 0) errno = kept_errno; /* nowhere left to say it */
     errno = kept_errno;
+}
+
+void log_line(enum log_level level, const char *component, const char *format, ...)
+{
+    va_list values;
+    va_start(values, format);
+    log_with_members((int)level, component, "", format, values);
+    va_end(values);
 }

@@ -1,0 +1,54 @@
+#include "compliance/alarm_step.h"
+
+#include <stdio.h>
+
+bool alarm_ends_by_note(const struct alarm *a)
+{
+    return !a->is_relayed && alarm_row_of(a->code)->ending == ALARM_ENDS_NOTED;
+}
+
+bool alarm_is_lasting(const struct alarm *a)
+{
+    return !a->is_relayed && a->cause != ALARM_NONE &&
+           alarm_row_of(a->code)->ending != ALARM_ENDS_SELF;
+}
+
+static enum alarm_move follow_cause(struct alarm *a, const struct alarm_event *e)
+{
+    const enum alarm_level before = a->level;
+    if (e->level < before && alarm_ends_by_note(a)) return ALARM_STAYS;
+    if (a->cause == before) a->calm_since_ms = e->now_ms;
+    a->cause = e->level;
+    if (e->level <= before) return ALARM_STAYS;
+    /* Who has noted the smaller trouble has not seen this one. */
+    a->level = e->level;
+    a->noted_at = (struct time){0};
+    a->noted_by[0] = 0;
+    if (before != ALARM_NONE) return ALARM_RISES;
+    a->since = e->now;
+    return ALARM_BEGINS;
+}
+
+static enum alarm_move follow_time(struct alarm *a, const struct alarm_event *e)
+{
+    if (a->cause == a->level || e->now_ms - a->calm_since_ms < e->quiet_ms) return ALARM_STAYS;
+    a->level = a->cause;
+    return a->level == ALARM_NONE ? ALARM_ENDS : ALARM_FALLS;
+}
+
+static enum alarm_move follow_note(struct alarm *a, const struct alarm_event *e)
+{
+    if (a->level == ALARM_NONE) return ALARM_STAYS;
+    a->noted_at = e->now;
+    (void)snprintf(a->noted_by, sizeof a->noted_by, "%s", e->by);
+    if (!alarm_ends_by_note(a)) return ALARM_IS_NOTED;
+    a->level = a->cause = ALARM_NONE;
+    return ALARM_ENDS;
+}
+
+enum alarm_move alarm_step(struct alarm *a, const struct alarm_event *e)
+{
+    assert(a->cause <= a->level);
+    if (e->kind == ALARM_CAUSE) return follow_cause(a, e);
+    return e->kind == ALARM_TICK ? follow_time(a, e) : follow_note(a, e);
+}

@@ -1,0 +1,116 @@
+#include "compliance/metric_rule.h"
+
+#define NEVER METRIC_NEVER
+#define HOUR  INT64_C(3600)
+#define DAY   (24 * HOUR)
+#define GIB   (INT64_C(1) << 30)
+
+enum { MILLION = 1000 * 1000, PERCENT = 100 };
+
+static const struct metric_row rows[METRICS] = {
+#define METRIC(name, text, type, decimals, first, second, title, alarm, comparison, yellow,        \
+               orange, red, window_s, least)                                                       \
+    {text,                                                                                         \
+     METRIC_##type,                                                                                \
+     decimals,                                                                                     \
+     {first, second},                                                                              \
+     title,                                                                                        \
+     ALARM_##alarm,                                                                                \
+     METRIC_##comparison,                                                                          \
+     {NEVER, yellow, orange, red},                                                                 \
+     window_s,                                                                                     \
+     least},
+#include "../../data/operation/indicators.tbl"
+#undef METRIC
+};
+
+const struct metric_row *metric_row_of(enum metric m)
+{
+    assert(m < METRICS);
+    return &rows[m];
+}
+
+static bool has_passed(const struct metric_row *row, enum alarm_level level, int64_t value)
+{
+    const int64_t threshold = row->thresholds[level];
+    if (threshold == NEVER) return false;
+    switch (row->comparison) {
+    case METRIC_OVER: return value > threshold;
+    case METRIC_FROM: return value >= threshold;
+    case METRIC_UNDER: return value < threshold;
+    default: return value <= threshold;
+    }
+}
+
+enum alarm_level metric_level_of(enum metric m, int64_t value)
+{
+    enum alarm_level level = ALARM_RED;
+    while (level > ALARM_NONE && !has_passed(metric_row_of(m), level, value)) level--;
+    return level;
+}
+
+int64_t metric_share_ppm(uint64_t part, uint64_t whole)
+{
+    return whole == 0 ? 0 : (int64_t)((unsigned __int128)part * MILLION / whole);
+}
+
+enum alarm_level metric_disk_level(uint64_t free_bytes, uint64_t total_bytes)
+{
+    /* Some file systems of a network say 0 of everything. */
+    if (total_bytes == 0 || free_bytes > INT64_MAX) return ALARM_NONE;
+    const enum alarm_level by_share =
+        metric_level_of(METRIC_DISK_FREE_RATIO, metric_share_ppm(free_bytes, total_bytes));
+    const enum alarm_level by_size = metric_level_of(METRIC_DISK_FREE_BYTES, (int64_t)free_bytes);
+    return by_share < by_size ? by_share : by_size;
+}
+
+/* --- windows ---------------------------------------------------------------------------------- */
+
+static int64_t slice_number(enum metric m, int64_t now_ms)
+{
+    assert(metric_row_of(m)->window_s > 0 && now_ms >= 0);
+    return now_ms / (metric_row_of(m)->window_s * 1000 / METRIC_SLICES);
+}
+
+void metric_window_add(struct metric_window *w, enum metric m, uint64_t value, int64_t now_ms)
+{
+    const int64_t        number = slice_number(m, now_ms);
+    struct metric_slice *s = &w->slices[number % METRIC_SLICES];
+    if (s->number != number) *s = (struct metric_slice){.number = number};
+    s->n++;
+    s->sum += value;
+    if (metric_row_of(m)->type != METRIC_HISTOGRAM) return;
+    for (enum alarm_level l = ALARM_YELLOW; l < ALARM_LEVELS; l++)
+        s->beyond[l] += has_passed(metric_row_of(m), l, (int64_t)value);
+}
+
+static struct metric_slice sum_window(const struct metric_window *w, enum metric m, int64_t now_ms)
+{
+    struct metric_slice all = {.number = slice_number(m, now_ms)};
+    for (const struct metric_slice *s = w->slices; s < w->slices + METRIC_SLICES; s++) {
+        if (s->number <= all.number - METRIC_SLICES) continue;
+        all.n += s->n;
+        all.sum += s->sum;
+        for (size_t l = 0; l < ALARM_LEVELS; l++) all.beyond[l] += s->beyond[l];
+    }
+    return all;
+}
+
+int64_t metric_window_value(const struct metric_window *w, enum metric m, int64_t now_ms)
+{
+    const struct metric_slice all = sum_window(w, m, now_ms);
+    return metric_row_of(m)->type == METRIC_RATIO ? metric_share_ppm(all.sum, all.n)
+                                                  : (int64_t)all.sum;
+}
+
+enum alarm_level metric_window_level(const struct metric_window *w, enum metric m, int64_t now_ms)
+{
+    const struct metric_row  *row = metric_row_of(m);
+    const struct metric_slice all = sum_window(w, m, now_ms);
+    if (all.n < (uint64_t)row->observations_min) return ALARM_NONE;
+    if (row->type != METRIC_HISTOGRAM) return metric_level_of(m, metric_window_value(w, m, now_ms));
+    /* The 99th percentile is beyond a threshold when more than one in a hundred are. */
+    enum alarm_level level = ALARM_RED;
+    while (level > ALARM_NONE && all.beyond[level] * PERCENT <= all.n) level--;
+    return level;
+}

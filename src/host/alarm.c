@@ -1,0 +1,365 @@
+#include "host/alarm.h"
+
+#include <pthread.h>
+#include <stdatomic.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "base/text.h"
+#include "compliance/tripwire.h"
+#include "host/host.h"
+#include "host/log_member.h"
+
+enum { SLOTS = ALARM_SUBJECTS_MAX + 1, MEMBERS_SIZE = ALARM_SUBJECT_SIZE + 96 };
+
+static const char others[] = "others";
+
+static struct {
+    pthread_mutex_t lock;
+    struct {
+        _Atomic size_t      n;
+        struct alarm        alarms[SLOTS];
+        struct alarm_counts counts;
+    } codes[ALARM_CODES];
+    struct time ticked;
+    uint64_t    withheld;     /* lines of the log, at the last tick */
+    bool        wants_keeper; /* what outlives a restart has changed since the lock was taken */
+    void (*keep)(void);
+} state; /* all zero is an unlocked mutex, and keeps half a megabyte out of the program's file */
+
+static void lock_state(void)
+{
+    pthread_mutex_lock(&state.lock);
+}
+
+static void unlock_state(void)
+{
+    void (*keep)(void) = state.wants_keeper ? state.keep : NULL;
+    state.wants_keeper = false;
+    pthread_mutex_unlock(&state.lock);
+    if (keep != NULL) keep();
+}
+
+/* A subject stands in logs, labels and messages as one word of UTF-8. */
+static void copy_subject(const char *subject, char out[ALARM_SUBJECT_SIZE])
+{
+    const bool is_secret = tripwire_text(bytes_str(subject)) != TRIPWIRE_NONE;
+    (void)snprintf(out, ALARM_SUBJECT_SIZE, "%s", is_secret ? others : subject);
+    out[text_utf8_front(bytes_str(out))] = 0;
+    for (char *c = out; *c != 0; c++)
+        if ((uint8_t)*c <= ' ' || *c == 0x7f || *c == '"' || *c == '\\') *c = '_';
+}
+
+static struct alarm *find_alarm(enum alarm_code code, const char *subject)
+{
+    for (size_t i = 0; i < state.codes[code].n; i++)
+        if (strcmp(state.codes[code].alarms[i].subject, subject) == 0)
+            return &state.codes[code].alarms[i];
+    return NULL;
+}
+
+static struct alarm *find_or_add_alarm(enum alarm_code code, const char *subject)
+{
+    struct alarm *a = find_alarm(code, subject);
+    if (a == NULL && state.codes[code].n >= ALARM_SUBJECTS_MAX) {
+        subject = others;
+        a = find_alarm(code, subject);
+    }
+    if (a != NULL) return a;
+    a = &state.codes[code].alarms[state.codes[code].n++];
+    *a = (struct alarm){.code = code};
+    (void)snprintf(a->subject, sizeof a->subject, "%s", subject);
+    return a;
+}
+
+/* --- the log ---------------------------------------------------------------------------------- */
+
+/* The alarm's code is the last member of its line, also where the text has a code of its own. */
+static const char *members_of(enum alarm_code code, const char *subject, char out[MEMBERS_SIZE])
+{
+    (void)snprintf(out, MEMBERS_SIZE, "%s%s code=%s", subject[0] == 0 ? "" : " subject=", subject,
+                   alarm_row_of(code)->code);
+    return out;
+}
+
+[[gnu::format(printf, 3, 4)]] static void log_about(const struct alarm *a, int level,
+                                                    const char *format, ...)
+{
+    char    members[MEMBERS_SIZE];
+    va_list values;
+    va_start(values, format);
+    log_with_members(level, "alarms", members_of(a->code, a->subject, members), format, values);
+    va_end(values);
+}
+
+static void log_move(const struct alarm *a, enum alarm_move move)
+{
+    const char *level = alarm_level_name(a->level);
+    if (move == ALARM_BEGINS) log_about(a, LOG_ALARM, "begins level=%s", level);
+    if (move == ALARM_RISES) log_about(a, LOG_ALARM, "rises level=%s", level);
+    if (move == ALARM_FALLS) log_about(a, LOG_INFO, "falls level=%s", level);
+    if (move == ALARM_IS_NOTED) log_about(a, LOG_INFO, "noted");
+    if (move == ALARM_ENDS) log_about(a, LOG_INFO, "ends");
+}
+
+/* --- steps, with the lock held ---------------------------------------------------------------- */
+
+static enum alarm_move step_alarm(struct alarm *a, struct alarm_event e)
+{
+    const bool was_lasting = alarm_is_lasting(a);
+    e.now = clock_now();
+    e.now_ms = clock_monotonic_ms();
+    const enum alarm_move move = alarm_step(a, &e);
+    state.codes[a->code].counts.begun += move == ALARM_BEGINS;
+    state.codes[a->code].counts.ended += move == ALARM_ENDS;
+    state.wants_keeper |=
+        was_lasting != alarm_is_lasting(a) || (was_lasting && move != ALARM_STAYS);
+    return move;
+}
+
+static enum alarm_move step_cause(struct alarm *a, enum alarm_level level)
+{
+    return step_alarm(a, (struct alarm_event){.kind = ALARM_CAUSE, .level = level});
+}
+
+/* Nobody clears what the subject "others" stands for, so it lives by being told again. */
+static enum alarm_move tell_cause(struct alarm *a, enum alarm_level level, bool is_over)
+{
+    const enum alarm_move move = step_cause(a, level);
+    if ((is_over || strcmp(a->subject, others) == 0) && !alarm_is_lasting(a))
+        (void)step_cause(a, ALARM_NONE);
+    return move;
+}
+
+static void drop_ended(enum alarm_code code)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < state.codes[code].n; i++)
+        if (state.codes[code].alarms[i].level != ALARM_NONE)
+            state.codes[code].alarms[kept++] = state.codes[code].alarms[i];
+    state.codes[code].n = kept;
+}
+
+/* --- causes ----------------------------------------------------------------------------------- */
+
+static enum alarm_level usual_level(enum alarm_code code)
+{
+    const enum alarm_level level = alarm_row_of(code)->level;
+    return level == ALARM_NONE ? ALARM_ORANGE : level;
+}
+
+/* The line is written once the state has it, so who has read the line finds the alarm. */
+static const char *raise_cause(enum alarm_code code, const char *subject, bool is_over,
+                               char members[MEMBERS_SIZE])
+{
+    char word[ALARM_SUBJECT_SIZE];
+    copy_subject(subject, word);
+    lock_state();
+    (void)tell_cause(find_or_add_alarm(code, word), usual_level(code), is_over);
+    unlock_state();
+    return members_of(code, word, members);
+}
+
+void alarm_raise(enum alarm_code code, const char *subject, const char *component,
+                 const char *format, ...)
+{
+    char    members[MEMBERS_SIZE];
+    va_list values;
+    va_start(values, format);
+    log_with_members(LOG_ALARM, component, raise_cause(code, subject, false, members), format,
+                     values);
+    va_end(values);
+}
+
+void alarm_pulse(enum alarm_code code, const char *subject, const char *component,
+                 const char *format, ...)
+{
+    char    members[MEMBERS_SIZE];
+    va_list values;
+    va_start(values, format);
+    log_with_members(LOG_ALARM, component, raise_cause(code, subject, true, members), format,
+                     values);
+    va_end(values);
+}
+
+void alarm_clear(enum alarm_code code, const char *subject)
+{
+    char word[ALARM_SUBJECT_SIZE];
+    if (state.codes[code].n == 0) return;
+    if (subject != NULL) copy_subject(subject, word);
+    lock_state();
+    for (size_t i = 0; i < state.codes[code].n; i++) {
+        struct alarm *a = &state.codes[code].alarms[i];
+        if (!a->is_relayed && (subject == NULL || strcmp(a->subject, word) == 0))
+            (void)step_cause(a, ALARM_NONE);
+    }
+    unlock_state();
+}
+
+void alarm_set(enum alarm_code code, const char *subject, enum alarm_level level)
+{
+    char word[ALARM_SUBJECT_SIZE];
+    if (level == ALARM_NONE) {
+        alarm_clear(code, subject);
+        return;
+    }
+    copy_subject(subject, word);
+    lock_state();
+    struct alarm *a = find_or_add_alarm(code, word);
+    log_move(a, tell_cause(a, level, false));
+    unlock_state();
+}
+
+void alarm_set_if(enum alarm_code code, const char *subject, bool has_cause)
+{
+    alarm_set(code, subject, has_cause ? usual_level(code) : ALARM_NONE);
+}
+
+/* --- readers ---------------------------------------------------------------------------------- */
+
+static int compare_alarms(const void *left, const void *right)
+{
+    const struct alarm *a = left, *b = right;
+    if (a->level != b->level) return (int)b->level - (int)a->level;
+    return time_cmp(a->since, b->since);
+}
+
+enum gz_err alarm_list_init(struct alarm_list *out)
+{
+    size_t n = 0;
+    lock_state();
+    for (size_t c = 0; c < ALARM_CODES; c++) n += state.codes[c].n;
+    struct alarm *all = calloc(n + 1, sizeof *all);
+    for (size_t c = 0, at = 0; all != NULL && c < ALARM_CODES; at += state.codes[c++].n)
+        memcpy(all + at, state.codes[c].alarms, state.codes[c].n * sizeof *all);
+    unlock_state();
+    if (all == NULL) return GZ_MEMORY;
+    qsort(all, n, sizeof *all, compare_alarms);
+    *out = (struct alarm_list){n, all};
+    return GZ_OK;
+}
+
+void alarm_list_fini(struct alarm_list *list)
+{
+    free(list->alarms);
+    *list = (struct alarm_list){0};
+}
+
+enum alarm_level alarm_cause_of(enum alarm_code code)
+{
+    enum alarm_level level = ALARM_NONE;
+    if (state.codes[code].n == 0) return level;
+    lock_state();
+    for (size_t i = 0; i < state.codes[code].n; i++) {
+        const struct alarm *a = &state.codes[code].alarms[i];
+        if (!a->is_relayed && a->cause > level) level = a->cause;
+    }
+    unlock_state();
+    return level;
+}
+
+struct alarm_counts alarm_counts_of(enum alarm_code code)
+{
+    lock_state();
+    const struct alarm_counts counts = state.codes[code].counts;
+    unlock_state();
+    return counts;
+}
+
+/* --- for the process -------------------------------------------------------------------------- */
+
+void alarm_tick(int64_t quiet_ms)
+{
+    const struct alarm_event tick = {.kind = ALARM_TICK, .quiet_ms = quiet_ms};
+    const uint64_t           withheld = log_withheld_count();
+    lock_state();
+    if (withheld != state.withheld) {
+        struct alarm *a = find_or_add_alarm(ALARM_SECRET_REFUSED, "log");
+        log_move(a, step_cause(a, usual_level(a->code)));
+    }
+    state.withheld = withheld;
+    for (enum alarm_code c = 0; c < ALARM_CODES; c++) {
+        for (size_t i = 0; i < state.codes[c].n; i++)
+            log_move(&state.codes[c].alarms[i], step_alarm(&state.codes[c].alarms[i], tick));
+        drop_ended(c);
+    }
+    state.ticked = clock_now();
+    unlock_state();
+}
+
+struct time alarm_last_tick(void)
+{
+    lock_state();
+    const struct time ticked = state.ticked;
+    unlock_state();
+    return ticked;
+}
+
+enum gz_err alarm_mark_noted(enum alarm_code code, const char *subject, const char *by)
+{
+    lock_state();
+    struct alarm *a = find_alarm(code, subject);
+    if (a != NULL) log_move(a, step_alarm(a, (struct alarm_event){.kind = ALARM_NOTE, .by = by}));
+    drop_ended(code);
+    unlock_state();
+    return a == NULL ? GZ_MISSING : GZ_OK;
+}
+
+void alarm_restore(const struct alarm *kept)
+{
+    struct alarm restored = *kept;
+    copy_subject(kept->subject, restored.subject);
+    if (!alarm_is_lasting(&restored)) return;
+    lock_state();
+    struct alarm *a = find_or_add_alarm(restored.code, restored.subject);
+    *a = restored;
+    log_about(a, LOG_ALARM, "stands from before the start level=%s", alarm_level_name(a->level));
+    unlock_state();
+}
+
+static bool is_listed(const struct alarm_list *list, const struct alarm *a)
+{
+    for (const struct alarm *b = list->alarms; b < list->alarms + list->n; b++)
+        if (b->code == a->code && strcmp(b->subject, a->subject) == 0) return true;
+    return false;
+}
+
+void alarm_relay(const struct alarm_list *theirs)
+{
+    lock_state();
+    for (size_t c = 0; c < ALARM_CODES; c++)
+        for (size_t i = 0; i < state.codes[c].n; i++) {
+            struct alarm *a = &state.codes[c].alarms[i];
+            if (a->is_relayed && !is_listed(theirs, a)) (void)step_cause(a, ALARM_NONE);
+        }
+    for (const struct alarm *b = theirs->alarms; b < theirs->alarms + theirs->n; b++) {
+        char word[ALARM_SUBJECT_SIZE];
+        copy_subject(b->subject, word);
+        struct alarm *a = find_or_add_alarm(b->code, word);
+        /* A cause that was over between two looks is an alarm all the same. */
+        const bool    is_new = a->level == ALARM_NONE;
+        a->is_relayed |= is_new;
+        if (is_new) log_move(a, step_cause(a, b->level));
+        log_move(a, step_cause(a, b->cause));
+    }
+    unlock_state();
+}
+
+void alarm_mark_evidence(void)
+{
+    lock_state();
+    for (size_t c = 0; c < ALARM_CODES; c++)
+        for (size_t i = 0; i < state.codes[c].n; i++) {
+            struct alarm *a = &state.codes[c].alarms[i];
+            if (a->has_evidence || !alarm_ends_by_note(a)) continue;
+            a->has_evidence = state.wants_keeper = true;
+        }
+    unlock_state();
+}
+
+void alarm_set_keeper(void (*keep)(void))
+{
+    lock_state();
+    state.keep = keep;
+    unlock_state();
+}

@@ -1,0 +1,159 @@
+#include "host/alarm_file.h"
+
+#include <fcntl.h>
+#include <limits.h>
+#include <pthread.h>
+#include <stdatomic.h>
+#include <sys/stat.h>
+
+#include "base/beijing.h"
+#include "base/text.h"
+#include "compliance/tripwire.h"
+#include "host/alarm_json.h"
+#include "host/file.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+#include "host/json_text.h"
+
+enum { ALARMS_FILE_MAX = 4 * 1024 * 1024, FILE_MODE = 0600 };
+
+static const char alarms_name[] = "alarms.json", notes_name[] = "alarm-notes.jsonl";
+
+static struct {
+    pthread_mutex_t lock; /* the list is read under it, so that the last writer has the newest */
+    char            alarms[PATH_MAX], notes[PATH_MAX]; /* "": nothing is kept */
+    _Atomic bool    is_behind;
+} files;
+
+/* --- what outlives a restart ------------------------------------------------------------------ */
+
+static enum gz_err write_lasting(void)
+{
+    DEFER(alarm_list_fini) struct alarm_list list = {0};
+    DEFER(json_unref) json_t                *lasting = json_array();
+    DEFER(buf_fini) struct buf               text = {0};
+    TRY(alarm_list_init(&list));
+    for (const struct alarm *a = list.alarms; a < list.alarms + list.n; a++)
+        if (alarm_is_lasting(a) && json_array_append_new(lasting, alarm_encode(a)) != 0)
+            return GZ_MEMORY;
+    TRY(json_add_text(lasting, &text));
+    return file_replace(files.alarms, buf_bytes(&text), FILE_MODE);
+}
+
+static void keep_lasting(void)
+{
+    pthread_mutex_lock(&files.lock);
+    files.is_behind = files.alarms[0] != 0 && write_lasting() != GZ_OK;
+    pthread_mutex_unlock(&files.lock);
+}
+
+static enum gz_err restore_lasting(void)
+{
+    DEFER(alarm_list_fini) struct alarm_list list = {0};
+    DEFER(buf_fini) struct buf               text = {0};
+    TRY(file_read(files.alarms, ALARMS_FILE_MAX, &text));
+    DEFER(json_unref) json_t *kept = json_loadb((const char *)text.p, text.n, 0, NULL);
+    if (!json_is_array(kept)) return GZ_CORRUPT;
+    TRY(alarm_list_decode(kept, &list));
+    for (size_t i = 0; i < list.n; i++) alarm_restore(&list.alarms[i]);
+    return GZ_OK;
+}
+
+static bool has_lasting(void)
+{
+    DEFER(alarm_list_fini) struct alarm_list list = {0};
+    if (alarm_list_init(&list) != GZ_OK) return true;
+    for (size_t i = 0; i < list.n; i++)
+        if (alarm_is_lasting(&list.alarms[i])) return true;
+    return false;
+}
+
+enum gz_err alarm_file_open(const char *folder)
+{
+    TRY(path_join(folder, notes_name, files.notes, sizeof files.notes));
+    TRY(path_join(folder, alarms_name, files.alarms, sizeof files.alarms));
+    const enum gz_err e = restore_lasting();
+    if (e != GZ_OK && e != GZ_MISSING)
+        alarm_raise(ALARM_EVIDENCE_NOT_KEPT, alarms_name, "alarms",
+                    "the alarms from before the start cannot be read, see the log of then: %s",
+                    err_name(e));
+    alarm_set_keeper(keep_lasting);
+    if (has_lasting()) keep_lasting(); /* those of the start itself */
+    return GZ_OK;
+}
+
+void alarm_file_close(void)
+{
+    alarm_file_retry();
+    pthread_mutex_lock(&files.lock);
+    files.alarms[0] = files.notes[0] = 0;
+    pthread_mutex_unlock(&files.lock);
+}
+
+void alarm_file_retry(void)
+{
+    if (files.is_behind) keep_lasting();
+}
+
+/* --- notes ------------------------------------------------------------------------------------ */
+
+static bool is_fit_text(const char *text, size_t max)
+{
+    const struct bytes b = bytes_str(text);
+    return b.n <= max && text_is_utf8(b) && text_says_something(b) &&
+           tripwire_text(b) == TRIPWIRE_NONE;
+}
+
+enum gz_err alarm_note_check(const struct alarm_note *note)
+{
+    return is_fit_text(note->by, ALARM_NAME_SIZE - 1) && is_fit_text(note->text, ALARM_NOTE_MAX)
+               ? GZ_OK
+               : GZ_MALFORMED;
+}
+
+/* What a failed write has left is cut off again, so that the next line begins a line. */
+static enum gz_err append_line(struct bytes line)
+{
+    DEFER(file_close) int fd = -1;
+    struct stat           before;
+    if (files.notes[0] == 0) return GZ_OK;
+    TRY(file_open(files.notes, O_WRONLY | O_CREAT, FILE_MODE, &fd));
+    if (fstat(fd, &before) != 0) return GZ_IO;
+    if (file_write_all(fd, line.p, line.n, (uint64_t)before.st_size) == GZ_OK) return file_sync(fd);
+    TRY(file_truncate(fd, (uint64_t)before.st_size));
+    return GZ_IO;
+}
+
+static enum gz_err keep_note(const struct alarm *a, const struct alarm_note *note)
+{
+    DEFER(buf_fini) struct buf line = {0};
+    char                       at[TIME_TEXT_SIZE], since[TIME_TEXT_SIZE];
+    DEFER(json_unref)
+    json_t *j = json_pack(
+        "{ss ss ss ss ss ss}", "at", time_encode(clock_now(), BEIJING_MINUTES, at), "code",
+        alarm_row_of(a->code)->code, "subject", a->subject, "since",
+        time_encode(a->since, BEIJING_MINUTES, since), "by", note->by, "text", note->text);
+    TRY(json_add_text(j, &line));
+    TRY(buf_add_byte(&line, '\n'));
+    pthread_mutex_lock(&files.lock);
+    const enum gz_err e = append_line(buf_bytes(&line));
+    pthread_mutex_unlock(&files.lock);
+    return e == GZ_OK ? GZ_OK : GZ_IO;
+}
+
+enum gz_err alarm_note(const struct alarm_note *note)
+{
+    DEFER(alarm_list_fini) struct alarm_list list = {0};
+    size_t                                   noted = 0;
+    TRY(alarm_note_check(note));
+    TRY(alarm_list_init(&list));
+    for (const struct alarm *a = list.alarms; a < list.alarms + list.n; a++) {
+        if (a->code != note->code) continue;
+        if (note->subject != NULL && strcmp(a->subject, note->subject) != 0) continue;
+        /* Who sees to a full disk must be able to say so; that alarm stands on all the same. */
+        const enum gz_err e = keep_note(a, note);
+        if (e != GZ_OK && alarm_ends_by_note(a)) return e;
+        noted += alarm_mark_noted(a->code, a->subject, note->by) == GZ_OK;
+    }
+    return noted > 0 ? GZ_OK : GZ_MISSING;
+}

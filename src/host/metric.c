@@ -1,0 +1,253 @@
+#include "host/metric.h"
+
+#include <inttypes.h>
+#include <pthread.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "base/text.h"
+#include "host/alarm.h"
+#include "host/host.h"
+
+enum { LABEL_SIZE = 96, NUMBER_SIZE = 32, LABELS_SIZE = 2 * LABEL_SIZE + 64 };
+
+/* Both histograms count milliseconds, and each of their thresholds is a bound. */
+static const int64_t bounds[] = {10, 50, 100, 250, 500, 1000, 3000, 5000, 15000, 60000, 300000};
+
+struct series {
+    char                  labels[2][LABEL_SIZE];
+    int64_t               value; /* of a gauge; else the sum since the start */
+    uint64_t              n, buckets[COUNT_OF(bounds)];
+    struct metric_window *window; /* shared by the series of one first label; NULL of a gauge */
+    bool                  owns_window;
+};
+
+static struct {
+    pthread_mutex_t lock;
+    struct {
+        size_t         n;
+        struct series *series[METRIC_SERIES_MAX];
+    } metrics[METRICS];
+} values;
+
+/* So that it needs no escapes. */
+static void copy_label(const char *label, char out[LABEL_SIZE])
+{
+    (void)snprintf(out, LABEL_SIZE, "%s", label);
+    out[text_utf8_front(bytes_str(out))] = 0;
+    for (char *c = out; *c != 0; c++)
+        if ((uint8_t)*c < ' ' || *c == '"' || *c == '\\') *c = '_';
+}
+
+/* NULL: there is no room for it. */
+static struct series *find_or_add_series(enum metric m, const char *label, const char *second)
+{
+    struct series wanted = {0};
+    copy_label(label, wanted.labels[0]);
+    copy_label(second, wanted.labels[1]);
+    for (size_t i = 0; i < values.metrics[m].n; i++) {
+        struct series *s = values.metrics[m].series[i];
+        if (strcmp(s->labels[0], wanted.labels[0]) != 0) continue;
+        if (strcmp(s->labels[1], wanted.labels[1]) == 0) return s;
+        wanted.window = s->window;
+    }
+    if (values.metrics[m].n == METRIC_SERIES_MAX) return NULL;
+    wanted.owns_window = metric_row_of(m)->window_s > 0 && wanted.window == NULL;
+    struct series *s = calloc(1, sizeof *s + (wanted.owns_window ? sizeof *s->window : 0));
+    if (s == NULL) return NULL;
+    *s = wanted;
+    if (s->owns_window) s->window = (struct metric_window *)(s + 1);
+    return values.metrics[m].series[values.metrics[m].n++] = s;
+}
+
+static const char *subject_of(enum metric m, const struct series *s, char out[LABELS_SIZE])
+{
+    (void)snprintf(out, LABELS_SIZE, "%s%s%s", metric_row_of(m)->name,
+                   s->labels[0][0] == 0 ? "" : ":", s->labels[0]);
+    return out;
+}
+
+void metric_set(enum metric m, const char *label, int64_t value)
+{
+    assert(metric_row_of(m)->window_s == 0);
+    pthread_mutex_lock(&values.lock);
+    struct series *s = find_or_add_series(m, label, "");
+    if (s != NULL) s->value = value;
+    pthread_mutex_unlock(&values.lock);
+}
+
+void metric_unset(enum metric m, const char *label)
+{
+    const struct metric_row *row = metric_row_of(m);
+    char                     word[LABEL_SIZE], subject[LABELS_SIZE];
+    assert(row->window_s == 0);
+    copy_label(label == NULL ? "" : label, word);
+    pthread_mutex_lock(&values.lock);
+    for (size_t i = values.metrics[m].n; i-- > 0;) {
+        struct series *s = values.metrics[m].series[i];
+        if (label != NULL && strcmp(s->labels[0], word) != 0) continue;
+        if (row->type == METRIC_GAUGE) alarm_clear(row->alarm, subject_of(m, s, subject));
+        free(s);
+        values.metrics[m].series[i] = values.metrics[m].series[--values.metrics[m].n];
+    }
+    pthread_mutex_unlock(&values.lock);
+}
+
+void metric_add(enum metric m, const char *label, const char *second, uint64_t value)
+{
+    assert(metric_row_of(m)->window_s > 0);
+    pthread_mutex_lock(&values.lock);
+    struct series *s = find_or_add_series(m, label, second);
+    if (s != NULL) {
+        s->n++;
+        s->value += (int64_t)value;
+        for (size_t i = 0; i < COUNT_OF(bounds); i++) s->buckets[i] += (int64_t)value <= bounds[i];
+        metric_window_add(s->window, m, value, clock_monotonic_ms());
+    }
+    pthread_mutex_unlock(&values.lock);
+}
+
+/* --- judging ---------------------------------------------------------------------------------- */
+
+static enum alarm_level level_of_series(enum metric m, const struct series *s)
+{
+    if (s->window != NULL) return metric_window_level(s->window, m, clock_monotonic_ms());
+    return metric_row_of(m)->type == METRIC_GAUGE ? metric_level_of(m, s->value) : ALARM_NONE;
+}
+
+static int64_t value_of_series(enum metric m, const struct series *s)
+{
+    if (metric_row_of(m)->type != METRIC_RATIO) return s->value;
+    return metric_window_value(s->window, m, clock_monotonic_ms());
+}
+
+void metric_judge_all(void)
+{
+    char subject[LABELS_SIZE];
+    pthread_mutex_lock(&values.lock);
+    for (enum metric m = 0; m < METRICS; m++)
+        for (size_t i = 0; i < values.metrics[m].n; i++) {
+            const struct series *s = values.metrics[m].series[i];
+            if (metric_row_of(m)->type == METRIC_GAUGE || s->owns_window)
+                alarm_set(metric_row_of(m)->alarm, subject_of(m, s, subject),
+                          level_of_series(m, s));
+        }
+    pthread_mutex_unlock(&values.lock);
+}
+
+/* --- Prometheus's text ------------------------------------------------------------------------ */
+
+static const char *decimal_text(int64_t value, unsigned decimals, char out[NUMBER_SIZE])
+{
+    const uint64_t size = value < 0 ? -(uint64_t)value : (uint64_t)value;
+    uint64_t       one = 1;
+    for (unsigned i = 0; i < decimals; i++) one *= 10;
+    const int n = snprintf(out, NUMBER_SIZE, "%s%" PRIu64, value < 0 ? "-" : "", size / one);
+    if (decimals > 0)
+        (void)snprintf(out + n, NUMBER_SIZE - (size_t)n, ".%0*" PRIu64, (int)decimals, size % one);
+    return out;
+}
+
+/* The name with its labels, and a blank. bound: of a histogram's bucket, else NULL. */
+static enum gz_err write_name(const struct metric_row *row, const struct series *s,
+                              const char *suffix, const char *bound, struct buf *out)
+{
+    const char *joint = "{";
+    TRY(buf_add_all(out, "guzheng_", row->name, suffix));
+    for (size_t i = 0; i < COUNT_OF(row->labels) && row->labels[i][0] != 0; i++, joint = ",")
+        TRY(buf_add_all(out, joint, row->labels[i], "=\"", s->labels[i], "\""));
+    if (bound != NULL) TRY(buf_add_all(out, joint, "le=\"", bound, "\""));
+    return buf_add_str(out, bound != NULL || joint[0] == ',' ? "} " : " ");
+}
+
+static enum gz_err write_series(enum metric m, const struct series *s, struct buf *out)
+{
+    const struct metric_row *row = metric_row_of(m);
+    const bool               is_histogram = row->type == METRIC_HISTOGRAM;
+    char                     number[NUMBER_SIZE];
+    for (size_t i = 0; is_histogram && i <= COUNT_OF(bounds); i++) {
+        const bool is_last = i == COUNT_OF(bounds);
+        TRY(write_name(row, s, "_bucket",
+                       is_last ? "+Inf" : decimal_text(bounds[i], row->decimals, number), out));
+        TRY(buf_addf(out, "%" PRIu64 "\n", is_last ? s->n : s->buckets[i]));
+    }
+    TRY(write_name(row, s, is_histogram ? "_sum" : "", NULL, out));
+    TRY(buf_add_all(out, decimal_text(value_of_series(m, s), row->decimals, number), "\n"));
+    if (!is_histogram) return GZ_OK;
+    TRY(write_name(row, s, "_count", NULL, out));
+    return buf_addf(out, "%" PRIu64 "\n", s->n);
+}
+
+static enum gz_err write_head(const char *name, const char *title, const char *type,
+                              struct buf *out)
+{
+    return buf_addf(out, "# HELP guzheng_%s %s\n# TYPE guzheng_%s %s\n", name, title, name, type);
+}
+
+static enum gz_err write_metric(enum metric m, struct buf *out)
+{
+    const struct metric_row *row = metric_row_of(m);
+    const char              *type = row->type == METRIC_COUNTER ? "counter" : "gauge";
+    if (values.metrics[m].n == 0) return GZ_OK;
+    TRY(write_head(row->name, row->title, row->type == METRIC_HISTOGRAM ? "histogram" : type, out));
+    for (size_t i = 0; i < values.metrics[m].n; i++)
+        TRY(write_series(m, values.metrics[m].series[i], out));
+    return GZ_OK;
+}
+
+static enum gz_err write_alarms(struct buf *out)
+{
+    DEFER(alarm_list_fini) struct alarm_list list = {0};
+    TRY(alarm_list_init(&list));
+    TRY(write_head("alarm", "现有的告警", "gauge", out));
+    for (const struct alarm *a = list.alarms; a < list.alarms + list.n; a++)
+        TRY(buf_add_all(out, "guzheng_alarm{code=\"", alarm_row_of(a->code)->code, "\",level=\"",
+                        alarm_level_name(a->level), "\",subject=\"", a->subject, "\"} 1\n"));
+    TRY(write_head("alarms_timestamp_seconds", "最近一次计算告警的时间", "gauge", out));
+    return buf_addf(out, "guzheng_alarms_timestamp_seconds %" PRId64 "\n", alarm_last_tick().s);
+}
+
+enum gz_err metric_write_all(struct buf *out)
+{
+    enum gz_err e = write_alarms(out);
+    pthread_mutex_lock(&values.lock);
+    for (enum metric m = 0; e == GZ_OK && m < METRICS; m++) e = write_metric(m, out);
+    pthread_mutex_unlock(&values.lock);
+    return e;
+}
+
+/* --- JSON ------------------------------------------------------------------------------------- */
+
+static json_t *encode_series(enum metric m, const struct series *s)
+{
+    const struct metric_row *row = metric_row_of(m);
+    json_t                  *labels = json_object();
+    for (size_t i = 0; i < COUNT_OF(row->labels) && row->labels[i][0] != 0; i++)
+        json_object_set_new(labels, row->labels[i], json_string(s->labels[i]));
+    json_t *j = json_pack("{ss ss so ss si sI}", "name", row->name, "title", row->title, "labels",
+                          labels, "level", alarm_level_name(level_of_series(m, s)), "decimals",
+                          (int)row->decimals, row->type == METRIC_HISTOGRAM ? "sum" : "value",
+                          (json_int_t)value_of_series(m, s));
+    if (row->type != METRIC_HISTOGRAM) return j;
+    json_t *buckets = json_array();
+    for (size_t i = 0; i < COUNT_OF(bounds); i++)
+        json_array_append_new(buckets, json_pack("{sI sI}", "le", (json_int_t)bounds[i], "count",
+                                                 (json_int_t)s->buckets[i]));
+    json_object_set_new(j, "count", json_integer((json_int_t)s->n));
+    json_object_set_new(j, "buckets", buckets);
+    return j;
+}
+
+json_t *metric_encode_all(void)
+{
+    json_t *all = json_array();
+    int     failed = 0;
+    pthread_mutex_lock(&values.lock);
+    for (enum metric m = 0; m < METRICS; m++)
+        for (size_t i = 0; i < values.metrics[m].n; i++)
+            failed |= json_array_append_new(all, encode_series(m, values.metrics[m].series[i]));
+    pthread_mutex_unlock(&values.lock);
+    if (failed == 0) return all;
+    json_decref(all);
+    return NULL;
+}
