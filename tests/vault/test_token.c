@@ -1,6 +1,8 @@
 /* A master key that a PKCS#11 token wraps; SoftHSM plays the token. Skipped (77) without it. */
 #include "vault/token.h"
 
+#include <gnu/lib-names.h>
+
 #include "vault_fixture.h"
 
 enum { SKIPPED = 77 };
@@ -101,8 +103,8 @@ static void each_thing_that_is_wrong_is_said(void **state)
     t = token_of("guzheng");
     t.module = "/nowhere/module.so";
     assert_err(unwrap_code(&t, &w), GZ_MISSING);
-    t.module = "/lib/x86_64-linux-gnu/libc.so.6";
-    if (access(t.module, R_OK) == 0) assert_err(unwrap_code(&t, &w), GZ_MALFORMED);
+    t.module = LIBC_SO; /* a library that is there on any processor, since it is loaded */
+    assert_err(unwrap_code(&t, &w), GZ_MALFORMED);
     t = token_of("guzheng");
     set_pin("00000000\n");
     assert_err(unwrap_code(&t, &w), GZ_DENIED);

@@ -3,6 +3,7 @@
 #include "app/earlier_fixture.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <sqlite3.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
@@ -70,12 +71,12 @@ int rename(const char *from, const char *to)
         errno = EIO;
         return -1;
     }
-    return (int)syscall(SYS_rename, from, to);
+    return renameat(AT_FDCWD, from, AT_FDCWD, to);
 }
 int unlink(const char *path)
 {
     count_call();
-    return (int)syscall(SYS_unlink, path);
+    return unlinkat(AT_FDCWD, path, 0);
 }
 
 /* --- a bank with two loans -------------------------------------------------------------------- */
