@@ -4,6 +4,7 @@
 #include <stdatomic.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <unistd.h>
 
 #include "host/file.h"
 
@@ -11,7 +12,8 @@ enum {
     LEVELS = 23, /* until one has a single node */
     PAGE_LEVELS = 6,
     PAGE_NODES = 2 << PAGE_LEVELS,
-    READ_AHEAD = 512
+    READ_AHEAD = 512,
+    HUGE_PAGE_MAX = 4 * 1024 * 1024
 };
 
 struct node_cache {
@@ -21,13 +23,23 @@ struct node_cache {
     _Alignas(PAGE_NODES *HASH_SIZE) struct hash nodes[4 * NODE_CACHE_NODES];
 };
 
+/* A huge page is what one page of page table maps: 2 MB with pages of 4 KB, but 512 MB with those
+ * of 64 KB that arm64 often has. The first touch would take all of that, also unasked where the
+ * kernel is set to "always". */
+static int advice_on_huge_pages(void)
+{
+    const size_t page = (size_t)getpagesize();
+    return page / sizeof(uint64_t) * page <= HUGE_PAGE_MAX ? MADV_HUGEPAGE : MADV_NOHUGEPAGE;
+}
+
 /* Large, and zero: only what is touched takes memory, whatever the C library does with its own. */
 enum gz_err node_cache_new(struct node_cache **out)
 {
     void *c = mmap(NULL, sizeof **out, PROT_READ | PROT_WRITE,
                    MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
     if (c == MAP_FAILED) return GZ_MEMORY;
-    (void)madvise(c, sizeof **out, MADV_HUGEPAGE); /* a hundred million leaves: a quarter more */
+    /* With huge pages a hundred million leaves give a quarter more proofs. */
+    (void)madvise(c, sizeof **out, advice_on_huge_pages());
     *out = c;
     pthread_mutex_init(&(*out)->lock, NULL);
     return GZ_OK;

@@ -5,6 +5,7 @@
 #include <pthread.h>
 #include <stdatomic.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <unistd.h>
 
 #include "check.h"
@@ -161,6 +162,37 @@ static void threads_never_read_half_a_node(void **state)
     node_cache_free(&r.cache);
 }
 
+/* In the place of the C library's, to play a kernel with other pages. */
+static int page_size = 4096, last_advice;
+
+int getpagesize(void)
+{
+    return page_size;
+}
+
+int madvise(void *at, size_t size, int advice)
+{
+    (void)at, (void)size;
+    last_advice = advice;
+    return 0;
+}
+
+static int advice_with_pages_of(int size)
+{
+    DEFER(node_cache_free) struct node_cache *cache = NULL;
+    page_size = size;
+    assert_ok(node_cache_new(&cache));
+    return last_advice;
+}
+
+static void huge_pages_are_refused_where_they_are_large(void **state)
+{
+    (void)state;
+    assert_int_equal(advice_with_pages_of(64 * 1024), MADV_NOHUGEPAGE);
+    assert_int_equal(advice_with_pages_of(16 * 1024), MADV_NOHUGEPAGE);
+    assert_int_equal(advice_with_pages_of(4 * 1024), MADV_HUGEPAGE);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -169,6 +201,7 @@ int main(void)
         cmocka_unit_test(what_cannot_be_read_fails_for_who_asks_for_it),
         cmocka_unit_test(tails_are_of_the_size_that_was_put_last),
         cmocka_unit_test(threads_never_read_half_a_node),
+        cmocka_unit_test(huge_pages_are_refused_where_they_are_large),
     };
     return cmocka_run_group_tests(tests, make_file, close_file) != 0;
 }
