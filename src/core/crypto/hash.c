@@ -177,7 +177,7 @@ static void absorb(struct hasher *h, const uint8_t *p)
 {
     if (h->suite == SUITE_GM && sm3_has_instructions()) sm3_block_x86(h->state, p);
     else if (h->suite == SUITE_GM) sm3_block(h->state, p);
-    else if (sha256_has_instructions()) sha256_block_x86(h->state, p);
+    else if (sha256_has_instructions()) sha256_block_native(h->state, p);
     else sha256_block(h->state, p);
 }
 

@@ -19,7 +19,7 @@ static void one_by_one(enum suite suite, uint8_t prefix, const uint8_t *items, s
 }
 
 #if defined(__x86_64__)
-enum { SM3_BLOCK = 64 };
+#define SM3_IN_LANES
 
 typedef uint32_t vector8 __attribute__((vector_size(32)));
 typedef uint32_t vector16 __attribute__((vector_size(64)));
@@ -71,6 +71,29 @@ static void end_lanes(unsigned lanes, const union lanes_state *s, struct hash *o
     if (lanes == 8) end_8(s->v8, out);
     else end_16(s->v16, out);
 }
+
+unsigned hash_lanes(void)
+{
+    if (__builtin_cpu_supports("avx512f")) return 16;
+    return __builtin_cpu_supports("avx2") ? 8 : 1;
+}
+#elif defined(__AARCH64EL__) && defined(__ARM_NEON)
+#define SM3_IN_LANES
+#include "core/crypto/sm3_arm.h"
+
+unsigned hash_lanes(void)
+{
+    return SM3_LANES;
+}
+#else
+unsigned hash_lanes(void)
+{
+    return 1;
+}
+#endif
+
+#if defined(SM3_IN_LANES)
+enum { SM3_BLOCK = 64 };
 
 static size_t count_blocks(size_t size)
 {
@@ -146,26 +169,19 @@ static void sm3_group_each(unsigned lanes, const struct bytes *items, size_t n, 
             if (b + 1 == count_blocks(items[i].n)) out[i] = hashes[i];
     }
 }
-
-unsigned hash_lanes(void)
-{
-    if (__builtin_cpu_supports("avx512f")) return 16;
-    return __builtin_cpu_supports("avx2") ? 8 : 1;
-}
-#else
-unsigned hash_lanes(void)
-{
-    return 1;
-}
 #endif
+
+bool hash_has_lanes(unsigned lanes)
+{
+    return lanes == 1 || lanes == hash_lanes() || (lanes == 8 && hash_lanes() == 16);
+}
 
 void hash_many_in(unsigned lanes, enum suite suite, uint8_t prefix, const uint8_t *items,
                   size_t size, size_t n, struct hash *out)
 {
     size_t done = 0;
-    assert(lanes == 1 || lanes == 8 || lanes == 16);
-    assert(lanes <= hash_lanes());
-#if defined(__x86_64__)
+    assert(hash_has_lanes(lanes));
+#if defined(SM3_IN_LANES)
     if (suite == SUITE_GM && lanes > 1 && size <= ITEM_MAX)
         done = hash_groups(lanes, prefix, items, size, n, out);
 #endif
@@ -182,9 +198,8 @@ void hash_each_in(unsigned lanes, enum suite suite, const struct bytes *items, s
                   struct hash *out)
 {
     size_t done = 0;
-    assert(lanes == 1 || lanes == 8 || lanes == 16);
-    assert(lanes <= hash_lanes());
-#if defined(__x86_64__)
+    assert(hash_has_lanes(lanes));
+#if defined(SM3_IN_LANES)
     if (suite == SUITE_GM && lanes > 1)
         for (; n - done > 1; done += n - done < lanes ? n - done : lanes)
             sm3_group_each(lanes, items + done, n - done < lanes ? n - done : lanes, out + done);

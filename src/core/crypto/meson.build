@@ -12,6 +12,7 @@ lanes = static_library('lanes', 'sm2_choose.c', 'sm2_eight.c', 'sm2_lanes.c', c_
 core_sources += files(
   'hash.c',
   'hash_many.c',
+  'sha256_arm.c',
   'sha256_x86.c',
   'sha512.c',
   'sm3_x86.c',

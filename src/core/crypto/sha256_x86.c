@@ -18,7 +18,7 @@ static inline __m128i load(const void *p)
 
 /* The instructions want the words as (a b e f) and (c d g h). Four rounds take four words with
  * their constants; msg1 and msg2 make the next four words of the schedule of the last sixteen. */
-__attribute__((target("sha,sse4.1"))) void sha256_block_x86(uint32_t      state[8],
+__attribute__((target("sha,sse4.1"))) void sha256_block_native(uint32_t      state[8],
                                                             const uint8_t block[64])
 {
     const __m128i big_endian = _mm_set_epi64x(0x0c0d0e0f08090a0b, 0x0405060700010203);
@@ -44,13 +44,13 @@ __attribute__((target("sha,sse4.1"))) void sha256_block_x86(uint32_t      state[
     _mm_storeu_si128((void *)state, _mm_blend_epi16(x, y, 0xf0));
     _mm_storeu_si128((void *)(state + 4), _mm_alignr_epi8(y, x, 8));
 }
-#else
+#elif !defined(SHA256_ARM)
 bool sha256_has_instructions(void)
 {
     return false;
 }
 
-void sha256_block_x86(uint32_t state[8], const uint8_t block[64])
+void sha256_block_native(uint32_t state[8], const uint8_t block[64])
 {
     (void)state, (void)block;
     assert(false);

@@ -11,12 +11,17 @@ __attribute__((target(SM3_TARGET))) static void SM3_BEGIN(SM3_VECTOR state[8])
 __attribute__((target(SM3_TARGET))) static void SM3_END(const SM3_VECTOR state[8],
                                                         struct hash      out[SM3_LANES])
 {
-    SM3_VECTOR rows[SM3_LANES] = {{0}};
+    enum { ROWS = SM3_LANES < 8 ? 8 : SM3_LANES, PART = SM3_LANES < 8 ? 4 * SM3_LANES : HASH_SIZE };
+    SM3_VECTOR rows[ROWS] = {{0}};
     for (unsigned j = 0; j < 8; j++)
         rows[j] = (SM3_ROL(state[j], 8) & 0x00ff00ff) | (SM3_ROL(state[j], 24) & 0xff00ff00);
-    SM3_TURN(rows);
     UNROLL
-    for (unsigned lane = 0; lane < SM3_LANES; lane++) memcpy(out[lane].b, &rows[lane], HASH_SIZE);
+    for (unsigned word = 0; word < ROWS; word += SM3_LANES) { /* four lanes hold half a hash */
+        SM3_TURN(rows + word);
+        UNROLL
+        for (unsigned lane = 0; lane < SM3_LANES; lane++)
+            memcpy(out[lane].b + 4 * word, &rows[word + lane], PART);
+    }
 }
 
 /* As SM3_ADD: a block of each lane, so many bytes apart. */

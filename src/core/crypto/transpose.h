@@ -14,6 +14,8 @@
 #define TURN_LOWER(n, d, k) (((k) & (d)) == 0 ? (k) + (d) : (n) + (k))
 #define TURN_EIGHT(F, n, d, k) F(n, d, k), F(n, d, (k) + 1), F(n, d, (k) + 2), F(n, d, (k) + 3), \
     F(n, d, (k) + 4), F(n, d, (k) + 5), F(n, d, (k) + 6), F(n, d, (k) + 7)
+#define TURN_PICK_4(F, d, a, b) \
+    __builtin_shufflevector(a, b, F(4, d, 0), F(4, d, 1), F(4, d, 2), F(4, d, 3))
 #define TURN_PICK_8(F, d, a, b) __builtin_shufflevector(a, b, TURN_EIGHT(F, 8, d, 0))
 #define TURN_PICK_16(F, d, a, b) \
     __builtin_shufflevector(a, b, TURN_EIGHT(F, 16, d, 0), TURN_EIGHT(F, 16, d, 8))
@@ -24,6 +26,10 @@
             (rows)[at] = PICK(TURN_UPPER, d, even, odd); \
             (rows)[at + (d)] = PICK(TURN_LOWER, d, even, odd); \
         }
+#define TRANSPOSE_4(rows) do { \
+        TURN_EXCHANGE(TURN_PICK_4, rows, 4, 1) \
+        TURN_EXCHANGE(TURN_PICK_4, rows, 4, 2) \
+    } while (0)
 #define TRANSPOSE_8(rows) do { \
         TURN_EXCHANGE(TURN_PICK_8, rows, 8, 1) \
         TURN_EXCHANGE(TURN_PICK_8, rows, 8, 2) \

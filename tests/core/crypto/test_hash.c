@@ -96,7 +96,7 @@ static void both_ways_of_sha256_are_one(void **state)
     if (!sha256_has_instructions()) skip();
     for (size_t at = 0; at + 64 <= sizeof input; at += 7) {
         sha256_block(portable, input + at);
-        sha256_block_x86(by_instructions, input + at);
+        sha256_block_native(by_instructions, input + at);
         assert_memory_equal(portable, by_instructions, sizeof portable);
     }
 }
@@ -172,9 +172,9 @@ static void many_at_once_equal_one_by_one(void **state)
     (void)state;
     static struct hash out[NUMBER_MAX];
     static uint8_t     whole[1 + LENGTH_MAX];
-    const unsigned     lanes[] = {1, 8, 16};
-    for (unsigned l = 0; l < 3 && lanes[l] <= hash_lanes(); l++)
-        for (size_t size = 0; size <= LENGTH_MAX; size++) {
+    const unsigned     lanes[] = {1, 4, 8, 16};
+    for (unsigned l = 0; l < COUNT_OF(lanes); l++)
+        for (size_t size = 0; size <= LENGTH_MAX && hash_has_lanes(lanes[l]); size++) {
             const size_t n = (size * 7 + l) % NUMBER_MAX;
             hash_many_in(lanes[l], SUITE_GM, (uint8_t)size, input, size, n, out);
             for (size_t i = 0; i < n; i++) {
@@ -201,13 +201,13 @@ static void many_of_sha256_equal_one_by_one(void **state)
 static void each_item_has_its_own_hash(void **state)
 {
     (void)state;
-    static const unsigned lanes[] = {1, 8, 16};
+    static const unsigned lanes[] = {1, 4, 8, 16};
     static uint8_t        all[400];
     struct bytes          items[40];
     struct hash           out[40];
     for (size_t i = 0; i < sizeof all; i++) all[i] = (uint8_t)(i * 7 + 1);
-    for (size_t l = 0; l < COUNT_OF(lanes) && lanes[l] <= hash_lanes(); l++)
-        for (size_t n = 0; n <= COUNT_OF(items); n++) {
+    for (size_t l = 0; l < COUNT_OF(lanes); l++)
+        for (size_t n = 0; n <= COUNT_OF(items) && hash_has_lanes(lanes[l]); n++) {
             for (size_t i = 0; i < n; i++)
                 items[i] = bytes_slice(BYTES_OF(all), i, i + (i * 37 + n * 11) % 350);
             hash_each_in(lanes[l], SUITE_GM, items, n, out);

@@ -1,0 +1,47 @@
+/* SM3 in the four lanes of NEON, which every arm64 has. Included by hash_many.c alone. */
+#pragma once
+#if defined(__ARM_NEON)
+#include <arm_neon.h>
+#include <string.h>
+
+#include "core/crypto/hash_many.h"
+#include "core/crypto/sm3_rounds.h"
+#include "core/crypto/transpose.h"
+
+/* NEON cannot rotate, but it can shift into what a register holds: two instructions for three. */
+#undef SM3_ROL
+#define SM3_ROL(x, n) vsriq_n_u32(vshlq_n_u32(x, n), x, 32 - (n))
+
+#define SM3_LANES  4
+#define SM3_VECTOR uint32x4_t
+#define SM3_TARGET "+simd"
+#define SM3_TURN   TRANSPOSE_4
+#define SM3_BEGIN  begin_4
+#define SM3_ADD    add_4
+#define SM3_END    end_4
+#include "core/crypto/sm3_lanes.h"
+
+union lanes_state {
+    uint32x4_t v4[8];
+};
+
+/* As on x86-64, which has two widths to choose from. */
+static inline void begin_lanes(unsigned lanes, union lanes_state *s)
+{
+    (void)lanes;
+    begin_4(s->v4);
+}
+
+static inline void add_lanes(unsigned lanes, union lanes_state *s, const uint8_t *blocks,
+                             size_t apart)
+{
+    (void)lanes;
+    add_4(s->v4, blocks, apart);
+}
+
+static inline void end_lanes(unsigned lanes, const union lanes_state *s, struct hash *out)
+{
+    (void)lanes;
+    end_4(s->v4, out);
+}
+#endif
