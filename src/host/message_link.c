@@ -1,6 +1,7 @@
 #include "host/message_link.h"
 
 #include <arpa/inet.h>
+#include <unistd.h>
 
 #include "host/http_client_inside.h"
 
@@ -45,6 +46,15 @@ static int ask_whether_ending(void *ctx, curl_off_t down_total, curl_off_t down,
     return l->is_ending != NULL && *l->is_ending;
 }
 
+/* The archive's libcurl is Debian's, but Kylin's servers and openEuler keep the authorities that
+ * they trust elsewhere. NULL: libcurl's own place. */
+static const char *find_system_roots(void)
+{
+    static const char elsewhere[] = "/etc/pki/tls/certs/ca-bundle.crt";
+    if (access("/etc/ssl/certs/ca-certificates.crt", F_OK) == 0) return NULL;
+    return access(elsewhere, F_OK) == 0 ? elsewhere : NULL;
+}
+
 enum gz_err message_link_open(const struct message_link *l, const char *protocols, CURL **out)
 {
     CURL *curl = http_curl_new();
@@ -59,7 +69,8 @@ enum gz_err message_link_open(const struct message_link *l, const char *protocol
     curl_easy_setopt(curl, CURLOPT_NOPROGRESS, 0L);
     curl_easy_setopt(curl, CURLOPT_XFERINFOFUNCTION, ask_whether_ending);
     curl_easy_setopt(curl, CURLOPT_XFERINFODATA, l);
-    if (l->roots[0] != 0) curl_easy_setopt(curl, CURLOPT_CAINFO, l->roots);
+    const char *roots = l->roots[0] != 0 ? l->roots : find_system_roots();
+    if (roots != NULL) curl_easy_setopt(curl, CURLOPT_CAINFO, roots);
     *out = curl;
     return GZ_OK;
 }
