@@ -1,7 +1,7 @@
 #!/bin/bash
-# Install what is missing on Debian 12, and say so. `install-deps.sh [run|test|soak|fuzz|wide]`:
-# what `make run` needs (default), what `make test`, `make soak` and `make fuzz` need besides,
-# and an arm64 machine for the tests that are skipped without.
+# Install what is missing on Debian 12, and say so. `install-deps.sh [run|test|soak|fuzz]`:
+# what `make run` needs (default), what `make test`, `make soak` and `make fuzz` need besides.
+# `install-deps.sh libraries` only names those that are compiled against.
 # Where nothing is missing it asks dpkg only, and is done in a fraction of a second.
 set -euo pipefail
 
@@ -23,20 +23,21 @@ test="g++ curl qpdf zbar-tools softhsm2 openssh-client gnupg nodejs valgrind
 # a newer one is on the PATH they run, else they are counted as skipped.
 soak="firefox-esr"
 fuzz="libclang-rt-14-dev"
-wide="gcc-aarch64-linux-gnu libc6-dev-arm64-cross qemu-user"
+[ "$(uname -m)" != x86_64 ] || test="$test gcc-aarch64-linux-gnu libc6-dev-arm64-cross qemu-user"
 
 case "${1:-run}" in
     run) wanted=$run ;;
-    test) wanted="$run $test" ;;
+    test | wide) wanted="$run $test" ;;
     soak) wanted="$run $test $soak" ;;
     fuzz) wanted="$run $test $fuzz" ;;
-    wide) wanted="$run $test $wide" ;;
-    *) echo "usage: $0 [run|test|soak|fuzz|wide]" >&2; exit 2 ;;
+    libraries) printf '%s\n' $run | grep 'lib.*-dev$'; exit ;;
+    *) echo "usage: $0 [run|test|soak|fuzz|libraries]" >&2; exit 2 ;;
 esac
 
 if ! command -v dpkg-query >/dev/null; then
     echo "This is not a Debian system. Install by hand what corresponds to:" >&2
     echo $wanted >&2
+    echo "For Kylin, UOS and openEuler make an archive on Debian 12: docs/platforms.md" >&2
     exit 1
 fi
 

@@ -12,6 +12,8 @@
 # Not a newer library: releases from 1.27 on can send statistics to their maker. The program refuses
 # a library that can reach a network.
 #
+# The library is for the processor of the build in which FOLDER lies, else for this machine's.
+#
 # `install-recognition.sh --copy FOLDER`, of `meson install`: what is there goes along with the
 # program, but for models that are for tests.
 set -euo pipefail
@@ -30,7 +32,8 @@ folder=${1:?usage: $0 FOLDER}
 mkdir -p "$folder"
 folder=$(cd "$folder" && pwd)
 
-case "$(uname -m)" in
+processor=$("$(dirname "$0")/build-for.sh" "$folder/.." processor)
+case "$processor" in
     x86_64)
         platform=manylinux_2_28_x86_64
         library=11a8df4dcfe9ad5ff0bd71a7571dbed019fabc7594676c89fe8b86ea029c246f ;;
@@ -38,7 +41,7 @@ case "$(uname -m)" in
         platform=manylinux_2_28_aarch64
         library=35c7c7b0ac2e02001d28fab6c9fc24e9abc5e6faa35e6e19c63cecf1406ba89f ;;
     *)
-        echo "Image recognition is left out: there is no library for $(uname -m)." >&2
+        echo "Image recognition is left out: there is no library for $processor." >&2
         exit 77 ;;
 esac
 library="onnxruntime==1.26.0 --hash=sha256:$library"

@@ -1,7 +1,6 @@
 #!/bin/bash
 # A Debian package of what meson installs: `make-package.sh BUILD [FOLDER]` leaves
-# guzheng_VERSION_ARCH.deb in the folder, else in BUILD, and says its name. The library for other
-# programs (libguzheng, its headers) stays out.
+# guzheng_VERSION_ARCH.deb in the folder, else in BUILD, and says its name.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 build=$(realpath "${1:?usage: $0 BUILD [FOLDER]}")
@@ -12,39 +11,18 @@ umask 022
 stage=$work/root
 mkdir -p "$stage/DEBIAN" "$work/debian"
 
-told() { # about the build, from what Meson knows of it: Python that prints a member of `it`
-    meson introspect "$1" "$build" | /usr/bin/python3 -c "import json, sys
-it = json.load(sys.stdin)
-print($2)"
-}
-prefix=$(told --buildoptions 'next(o["value"] for o in it if o["name"] == "prefix")')
+# What it depends on is asked of this machine's dpkg.
+processor=$(tools/build-for.sh "$build" processor)
+if [ "$processor" != "$(uname -m)" ]; then
+    echo "$build is for $processor: a package is made on a machine of that kind." \
+        "\`make archive ARCH=$processor\` works here." >&2
+    exit 1
+fi
 architecture=$(dpkg --print-architecture)
-
-# Nothing that is installed knows its prefix, so the build can keep the one that it has.
-DESTDIR=$work/staged meson install -C "$build" --no-rebuild --strip >"$work/log" 2>&1 ||
-    { tail -20 "$work/log" >&2 && exit 1; }
-mv "$work/staged$prefix" "$stage/usr"
-rm -rf "$stage/usr/include" "$stage/usr/lib/$(dpkg-architecture -qDEB_HOST_MULTIARCH)"
-# The program says what it is, also where the tree has gone on since it was built.
-read -r version commit < <(grep -aoP -m1 '@\(#\)guzheng \K[0-9.]+ [0-9a-z+]+' \
-    "$stage/usr/bin/guzheng")
-
-# The pages contain code of others, whose licences go along with it.
-page_licences() {
-    [ ! -d web/node_modules ] || /usr/bin/python3 -c 'import json, pathlib
-web = pathlib.Path("web")
-packages = json.loads((web / "package-lock.json").read_text())["packages"]
-for name, package in sorted(packages.items()):
-    if name and not package.get("dev"):
-        for text in sorted((web / name).glob("LICEN[CS]E*")):
-            print(name.rpartition("node_modules/")[2], package["version"], "\n")
-            print(text.read_text(), "\n")'
-}
+told=$(tools/stage-release.sh "$build" "$stage/usr")
+read -r version commit <<<"$told"
 
 doc=$stage/usr/share/doc/guzheng
-cat deploy/debian/copyright /usr/share/doc/fonts-{noto-cjk,dejavu-core,babelstone-han}/copyright \
-    >"$doc/copyright"
-page_licences | gzip -9n >"$doc/page-licences.gz"
 printf 'guzheng (%s) unstable; urgency=medium\n\n  * Built from %s.\n\n -- %s  %s\n' "$version" \
     "$commit" "$(sed -n 's/^Maintainer: //p' deploy/debian/control)" "$(date -R)" |
     gzip -9n >"$doc/changelog.gz"

@@ -7,6 +7,7 @@ shift 2
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 $cc -r -nostdlib -o "$folder/guzheng.o" -Wl,--whole-archive "$@" -Wl,--no-whole-archive
-objcopy --wildcard --keep-global-symbol='gz_*' "$folder/guzheng.o"
+# The compiler knows the tools of the processor that it compiles for.
+"$($cc -print-prog-name=objcopy)" --wildcard --keep-global-symbol='gz_*' "$folder/guzheng.o"
 rm -f "$out"
-ar crs "$out" "$folder/guzheng.o"
+"$($cc -print-prog-name=ar)" crs "$out" "$folder/guzheng.o"

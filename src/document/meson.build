@@ -1,4 +1,4 @@
-pango = dependency('pangocairo', version: '>=1.44').as_system('system')
+pango = dependency('pangocairo').as_system('system')
 pangofc = dependency('pangofc').as_system('system')
 document_deps = [
   host,

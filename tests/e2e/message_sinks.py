@@ -25,11 +25,11 @@ def write_secret(path, text):
     path.chmod(0o600)
 
 
-def make_tls(folder):
+def make_tls(folder, name="IP:127.0.0.1"):
     """The servers' context; its certificate is folder/sink.pem."""
     subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt",
                     "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=sink", "-addext",
-                    "subjectAltName=IP:127.0.0.1", "-keyout", folder / "sink.key", "-out",
+                    f"subjectAltName={name}", "-keyout", folder / "sink.key", "-out",
                     folder / "sink.pem"], check=True, capture_output=True)
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(folder / "sink.pem", folder / "sink.key")

@@ -1,0 +1,30 @@
+#!/usr/bin/python3
+"""All that `make test` builds compiles for arm64, and unit tests of the lowest layers hold under
+emulation: `test_arm64_build.py BUILD`, into BUILD-arm64. Minutes the first time. Skipped (77)
+where Debian's packages for arm64 cannot be had."""
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+# Valgrind, which core/crypto/secrets needs, cannot look into an emulated program.
+RUN = re.compile(r"(base|core|log|vault)/(?!crypto/secrets|token)|app/evidence/destroy_matter$")
+
+
+def main():
+    build = f"{sys.argv[1]}-arm64"
+    built = subprocess.run([ROOT / "tools/build-arm64.sh", build, "all", "meson-test-prereq"],
+                           check=False)
+    if built.returncode != 0:
+        sys.exit(built.returncode)
+    meson = ["meson", "test", "-C", build, "--no-rebuild"]
+    listed = subprocess.run([*meson, "--list"], check=True, text=True, capture_output=True).stdout
+    names = [line.split()[-1] for line in listed.splitlines() if RUN.match(line.split()[-1])]
+    assert "core/crypto/hash" in names, listed
+    sys.exit(subprocess.run([*meson, "--print-errorlogs", "--timeout-multiplier", "5", *names],
+                            check=False).returncode)
+
+
+if __name__ == "__main__":
+    main()
