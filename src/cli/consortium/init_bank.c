@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "cli/bank_folder.h"
 #include "cli/commands.h"
+#include "cli/has_option.h"
 #include "host/error_text.h"
 #include "host/file.h"
 #include "process/process.h"
@@ -46,7 +47,7 @@ static int parse_init_bank(int argc, char **argv, struct options *o)
         {"help", no_argument, NULL, 'h'},       {NULL, 0, NULL, 0}};
     bool is_good = true;
     for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
-        if (c == 'h') return fputs(usage, stdout) < 0;
+        if (c == 'h') return printf("%s%s", init_witnessed_bank_usage, usage) < 0;
         if (c == 'n') o->node = optarg;
         else if (c == 'f') o->folder = optarg;
         else if (c == 'p') is_good &= text_to_u64(bytes_str(optarg), PORT_MAX, &o->port) == GZ_OK;
@@ -55,7 +56,7 @@ static int parse_init_bank(int argc, char **argv, struct options *o)
         else is_good = false;
     }
     if (is_good && o->node != NULL && o->folder != NULL && optind == argc) return PROCESS_GO_ON;
-    fputs(usage, stderr);
+    fprintf(stderr, "%s%s", init_witnessed_bank_usage, usage);
     return STATUS_USAGE;
 }
 
@@ -120,6 +121,9 @@ static enum gz_err make_bank(const struct options *o, const struct config *node)
 
 int command_init_bank(int argc, char **argv)
 {
+    if (has_option(argc, argv, "--name") || has_option(argc, argv, "--url") ||
+        has_option(argc, argv, "--join"))
+        return command_init_witnessed_bank(argc, argv);
     DEFER(config_free) struct config *node = NULL;
     struct options                    o = {.port = LISTEN_PORT};
     char                              at[PATH_MAX];

@@ -9,6 +9,7 @@
 #include "cli/commands.h"
 #include "cli/consortium/continued_log.h"
 #include "cli/consortium/engine_files.h"
+#include "cli/has_option.h"
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/host.h"
@@ -284,12 +285,13 @@ static bool parse(int argc, char **argv, struct options *o)
 
 int command_init_chain(int argc, char **argv)
 {
+    if (has_option(argc, argv, "--witnessed")) return command_init_witnessed(argc, argv);
     struct options o = {0};
     if (!parse(argc, argv, &o)) {
         fputs(usage, stderr);
         return STATUS_USAGE;
     }
-    if (o.help) return fputs(usage, stdout) < 0;
+    if (o.help) return printf("%s%s", init_witnessed_usage, usage) < 0;
     const size_t      n = (size_t)(argc - optind);
     const enum gz_err e = (o.policy ? print_policy : make)(&o, argv + optind, n);
     if (e == GZ_OK) return STATUS_OK;

@@ -1,0 +1,62 @@
+# 银行进程 (guzheng bank)。相对路径以本文件所在目录为准。改动后：guzheng check-config 本文件，再重启。
+
+# ==== 账本 ====
+organisation: @name@
+genesis: genesis.json
+listen_port: @url_local@
+log_key: log.pem
+submission_key: submission.pem
+receipt_key: receipt.pem
+submitted: submitted
+clock_check: @clock-check@
+
+# ==== 保存 ====
+folder: .
+database: bank.sqlite
+vault_folder: vault
+identity_database: identity.sqlite
+identity_folder: identity
+@if packaged
+master_key: /var/lib/guzheng-keys/bank/master.key
+identity_master_key: /var/lib/guzheng-keys/bank/identity-master.key
+socket: /run/guzheng/bank.sock
+#backup_folder: /var/backups/guzheng/bank
+#journal_folder: /mnt/guzheng-journal/bank
+@else
+master_key: master.key
+identity_master_key: identity-master.key
+socket: bank.sock
+@end
+
+# ==== 受理 ====
+kinds: kinds
+mappings: mappings
+signature_roots: roots
+@if packaged
+inbox: /srv/guzheng/in
+inbox_done: /srv/guzheng/done
+@else
+inbox: in
+inbox_done: done
+@end
+@if push
+api_port: @push_local@
+@end
+
+# ==== 诉讼 ====
+suits: suits.json
+@if pages
+pages_port: @pages_local@
+pages_url: @pages@
+@end
+@if platform
+@if platform_tls
+court_url: http://127.0.0.1:@platform_local@
+@else
+court_url: @platform@
+@end
+court_base: @platform@
+court_key: http.pem
+court_http_keys:
+  - @platform_key@
+@end

@@ -1,0 +1,224 @@
+/* guzheng init-court: a court as a witness of a bank's log, in two steps as the bank; with
+ * --platform also the courts' platform; with --node that alone, beside a node of the chain. */
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "cli/commands.h"
+#include "cli/operation/init_members.h"
+#include "cli/operation/init_platform.h"
+#include "cli/operation/init_template.h"
+#include "host/file.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "process/process.h"
+#include "process/process_config.h"
+
+static const char usage[] =
+    "usage: guzheng init-court --name N --url U [--suite gm|intl] [--clock-check kernel|peers]\n"
+    "                          [受理平台的选项] [--folder F]\n"
+    "       guzheng init-court --join C [--folder F]\n"
+    "       guzheng init-court --node 节点目录 --filer 公钥… 受理平台的选项 [--folder F]\n"
+    "  从零建立为银行账本共签的法院 (F/witness)。第一步生成密钥，写出交给各方的 N.json（没有私钥）；\n"
+    "  guzheng init-chain --witnessed 汇成共同目录 C 之后，--join 核对其中登记的正是本机的密钥，\n"
+    "  写出 config.yaml 和网关配置 nginx.conf。已有的文件都不会覆盖。\n"
+    "  --name         本院的名称，如 court.yt；写入创世文件，以后不能改\n"
+    "  --url          银行送检查点的地址，在隧道内，如 http://10.1.0.3:18500；以后不能改。\n"
+    "                 受理平台另用本机回环地址上其后的两个端口\n"
+    "  --clock-check  缺省 kernel；peers 只用于内核不报告校时的试验环境\n"
+    "  --folder       缺省 " INIT_STATE_FOLDER "，主密钥在 " INIT_MASTER_FOLDER
+    "；另给目录的，一切都在其中\n"
+    "  --node         联盟链的成员：只在本院节点旁建立受理平台，一步完成；\n"
+    "                 --filer 为银行 keygen --purpose http 输出的公钥，可给多个\n"
+    "受理平台 (F/court)，各法院中只有一家设：\n"
+    "  --platform     银行提交诉讼的地址，须客户端证书，如 https://filing.court.example\n"
+    "  --court        平台为之收件的法院，每家一次：代字=全称，如 鲁9902=云汀市青棠区人民法院\n"
+    "  --pages        法院人员打开网页的地址，如 https://desk.court.example；缺省不开放\n"
+    "  --case-system U --case-system-key 文件   办案系统的地址和与它约定的密钥；案号只由它给出\n"
+    "  写成 http://127.0.0.1:端口 的地址不经网关，供在一台机器上试用。\n"
+    "退出码：0 完成，1 没有完成（不留下任何文件），2 用法不对\n";
+
+static const char *const court_options[] = {
+    "name",  "url",         "suite",           "clock-check", "platform", "court",
+    "pages", "case-system", "case-system-key", "node",        "filer",    NULL};
+static const struct init_form court_form = {"init-court", usage, INIT_STATE_FOLDER, court_options};
+
+struct court_setup {
+    struct init_options options;
+    struct init_run     run;
+    char                witness[INIT_PATH_SIZE], platform[INIT_PATH_SIZE]; /* folders */
+    struct buf          said;
+};
+
+static void court_setup_fini(struct court_setup *c)
+{
+    init_options_fini(&c->options);
+    buf_fini(&c->said);
+}
+
+static enum gz_err write_gateway(struct init_run *r, const char *folder, const json_t *values)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    TRY(init_template_fill("court-nginx.conf", values, &text));
+    return init_write(r, folder, "nginx.conf", buf_bytes(&text));
+}
+
+/* --- a witness -------------------------------------------------------------------------------- */
+
+/* A genesis gives every organisation a key for submissions; only a platform uses it. */
+static enum gz_err create_court(struct court_setup *c)
+{
+    struct init_run          *r = &c->run;
+    DEFER(json_unref) json_t *described = init_describe(&c->options, "court");
+    DEFER(json_unref) json_t *values = json_copy(c->options.given);
+    const bool                has_platform = json_object_get(values, "platform") != NULL;
+    TRY(init_platform_values(r, &c->options, values));
+    TRY(init_claim_folder(r, c->witness, INIT_PRIVATE));
+    if (has_platform) TRY(init_claim_folder(r, c->platform, INIT_PRIVATE));
+    TRY(init_write_key(r, c->witness, KEY_WITNESS, described));
+    TRY(init_write_key(r, has_platform ? c->platform : c->witness, KEY_SUBMISSION, described));
+    if (has_platform) TRY(init_platform_create(r, &c->options, c->platform, described));
+    TRY(init_write_setup(r, &c->options, c->witness, described));
+    return init_template_fill("court-created.txt", values, &c->said);
+}
+
+static enum gz_err join_platform(struct court_setup *c, const struct init_members *m,
+                                 json_t *values)
+{
+    static const enum key_purpose keys[] = {KEY_SUBMISSION, KEY_RECEIPT, KEY_HTTP};
+    DEFER(json_unref) json_t     *filers = json_pack("[O]", json_object_get(m->bank, "http"));
+    TRY(init_members_check_keys(&c->run, m->platform, c->platform, keys, COUNT_OF(keys)));
+    TRY(init_write(&c->run, c->platform, "genesis.json", buf_bytes(&m->genesis)));
+    return init_platform_configure(&c->run, &c->options, c->platform, filers, values);
+}
+
+/* The witness's configuration comes last: it says that this step is done. */
+static enum gz_err join_court(struct court_setup *c)
+{
+    static const enum key_purpose                witness_key = KEY_WITNESS;
+    struct init_run                             *r = &c->run;
+    DEFER(json_unref) json_t                    *values = NULL;
+    DEFER(init_members_fini) struct init_members m = {0};
+    DEFER(buf_fini) struct buf                   config = {0};
+    TRY(init_read_setup(r, c->witness, &values));
+    const json_t *own = json_object_get(values, "member");
+    TRY(init_members_read(r, c->options.join, own, &m));
+    if (!json_member_is(values, "platform", json_member_str(own, "platform")))
+        return init_refuse(r, "%s/setup.json 被改动：平台的地址在第一步之后不能再改", c->witness);
+    TRY(init_members_check_keys(r, own, c->witness, &witness_key, 1));
+    TRY(init_platform_values(r, &c->options, values));
+    if (json_object_set(values, "log_url", json_object_get(m.bank, "url")) != 0 ||
+        json_object_set(values, "filer_name", json_object_get(m.bank, "organisation")) != 0)
+        return GZ_MEMORY;
+    TRY(init_members_write(r, &m, c->witness));
+    TRY(write_gateway(r, c->witness, values));
+    if (json_equal(own, m.platform)) TRY(join_platform(c, &m, values));
+    TRY(init_template_config("witness.yaml", values, witness_config, witness_config_n, &config));
+    TRY(init_write(r, c->witness, "config.yaml", buf_bytes(&config)));
+    init_members_print(&m);
+    return init_template_fill("court-joined.txt", values, &c->said);
+}
+
+/* --- beside a node of the chain --------------------------------------------------------------- */
+
+/* A path as YAML takes it whatever it holds. */
+static json_t *quoted_path(const char *folder, const char *name)
+{
+    DEFER(json_unref) json_t *path = json_sprintf("%s%s", folder, name);
+    char                     *text = json_dumps(path, JSON_ENCODE_ANY);
+    json_t                   *quoted = json_string(text);
+    free(text);
+    return quoted;
+}
+
+/* The platform sends in the court's name, so it shares the node's key and file of what was sent. */
+static enum gz_err add_node_values(struct init_run *r, json_t *values)
+{
+    DEFER(config_free) struct config                  *node = NULL;
+    DEFER(process_genesis_fini) struct process_genesis g = {0};
+    DEFER(buf_fini) struct buf                         why = {0};
+    const char                                        *given = json_member_str(values, "node");
+    char                                               at[PATH_MAX], path[INIT_PATH_SIZE];
+    if (realpath(given, at) == NULL || !init_is_there(at, "node.yaml"))
+        return init_refuse(r, "没有 %s/node.yaml：请先执行 guzheng init-node --join", given);
+    if (init_is_there(at, "receipt.pem")) return init_refuse(r, "%s 是银行的节点", given);
+    TRY(path_join(at, "node.yaml", path, sizeof path));
+    if (config_read(path, node_config, node_config_n, &node, &why) != GZ_OK)
+        return init_refuse(r, "%.*s", (int)why.n, why.n == 0 ? "" : (const char *)why.p);
+    if (config_text(node, "submitted")[0] == 0)
+        return init_refuse(r, "%s 须填写 submitted：平台以本院名义发送交易", path);
+    TRY(process_read_genesis(config_text(node, "genesis"), &g));
+    json_t *more = json_pack(
+        "{s:s, s:s, s:I, s:o, s:o, s:o}", "name", config_text(node, "organisation"), "suite",
+        suite_name(g.genesis.suite), "node_port", (json_int_t)config_integer(node, "listen_port"),
+        "node_genesis", quoted_path(config_text(node, "genesis"), ""), "node_key",
+        quoted_path(at, "/submission.pem"), "node_submitted",
+        quoted_path(config_text(node, "submitted"), ""));
+    return json_object_update_new(values, more) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err create_beside_node(struct court_setup *c)
+{
+    struct init_run *r = &c->run;
+    json_t          *values = c->options.given;
+    TRY(add_node_values(r, values));
+    DEFER(json_unref) json_t *described = init_describe(&c->options, "court");
+    TRY(init_platform_values(r, &c->options, values));
+    TRY(init_claim_folder(r, c->platform, INIT_PRIVATE));
+    TRY(init_platform_create(r, &c->options, c->platform, described));
+    if (json_object_update_missing(values, described) != 0) return GZ_MEMORY;
+    TRY(write_gateway(r, c->platform, values));
+    TRY(init_platform_configure(r, &c->options, c->platform, json_object_get(values, "filer"),
+                                values));
+    return init_template_fill("court-joined.txt", values, &c->said);
+}
+
+/* --- arguments -------------------------------------------------------------------------------- */
+
+/* PROCESS_GO_ON or the exit status. */
+static int check_court_options(const json_t *given)
+{
+    static const char *const needs[][2] = {{"name", "url"},
+                                           {"url", "name"},
+                                           {"suite", "name"},
+                                           {"platform", "court"},
+                                           {"court", "platform"},
+                                           {"pages", "platform"},
+                                           {"case-system", "platform"},
+                                           {"case-system", "case-system-key"},
+                                           {"case-system-key", "case-system"},
+                                           {"node", "platform"},
+                                           {"node", "filer"},
+                                           {"filer", "node"}};
+    if ((json_object_get(given, "name") == NULL) == (json_object_get(given, "node") == NULL))
+        return init_refuse_usage(&court_form, "须给出 --name、--join、--node 三者之一");
+    for (size_t i = 0; i < COUNT_OF(needs); i++)
+        if (json_object_get(given, needs[i][0]) != NULL &&
+            json_object_get(given, needs[i][1]) == NULL)
+            return init_refuse_usage(&court_form, "有 --%s 的还须给出 --%s", needs[i][0],
+                                     needs[i][1]);
+    return PROCESS_GO_ON;
+}
+
+static enum gz_err set_up_court(struct court_setup *c)
+{
+    TRY(init_check_places(&c->run, &c->options));
+    TRY(path_join(c->options.folder, "witness", c->witness, sizeof c->witness));
+    TRY(path_join(c->options.folder, "court", c->platform, sizeof c->platform));
+    if (c->options.join != NULL) return join_court(c);
+    return json_object_get(c->options.given, "node") == NULL ? create_court(c)
+                                                             : create_beside_node(c);
+}
+
+int command_init_court(int argc, char **argv)
+{
+    DEFER(court_setup_fini) struct court_setup c = {0};
+    int status = init_options_parse(&court_form, argc, argv, &c.options);
+    if (status == PROCESS_GO_ON && c.options.join == NULL)
+        status = check_court_options(c.options.given);
+    if (status != PROCESS_GO_ON) return status;
+    c.run = init_run_begin(court_form.command);
+    status = init_run_end(&c.run, set_up_court(&c));
+    if (status == STATUS_OK) fwrite(c.said.p, 1, c.said.n, stdout);
+    return status;
+}

@@ -1,0 +1,312 @@
+#include "cli/operation/init_members.h"
+
+#include <stdio.h>
+
+#include "base/text.h"
+#include "cli/operation/init_address.h"
+#include "host/host.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "process/process.h"
+
+enum { BEIJING_MINUTES = 8 * 60, COURTS_DECLARED = 3 };
+
+void init_members_fini(struct init_members *m)
+{
+    json_decref(m->list);
+    buf_fini(&m->policy);
+    buf_fini(&m->genesis);
+}
+
+static bool is_spelt_with(const char *text, const char *letters, size_t max)
+{
+    const size_t n = strlen(text);
+    return n > 0 && n <= max && strspn(text, letters) == n && strchr(".-/", text[0]) == NULL;
+}
+
+bool init_is_name(const char *name)
+{
+    return is_spelt_with(name, "abcdefghijklmnopqrstuvwxyz0123456789.-", INIT_NAME_MAX);
+}
+
+bool init_is_origin(const char *origin)
+{
+    return is_spelt_with(origin, "abcdefghijklmnopqrstuvwxyz0123456789.-/", GENESIS_ORIGIN_MAX);
+}
+
+static const char *name_of(const json_t *member)
+{
+    return json_member_str(member, "organisation");
+}
+
+static bool is_bank(const json_t *member)
+{
+    return json_member_is(member, "role", "bank");
+}
+
+static bool has_platform(const json_t *member)
+{
+    return json_object_get(member, "platform") != NULL;
+}
+
+/* --- one description -------------------------------------------------------------------------- */
+
+static bool has_key_for(const json_t *member, enum key_purpose purpose)
+{
+    struct key key;
+    return key_decode(json_member_bytes(member, process_purpose_word(purpose)), &key) == GZ_OK &&
+           key.purpose == purpose && json_member_is(member, "suite", suite_name(key.suite)) &&
+           json_member_is(member, purpose == KEY_LOG ? "origin" : "organisation", key.name);
+}
+
+/* What of it cannot be used, or NULL. Its texts go into the others' configurations. */
+static const char *defect_of(const json_t *m)
+{
+    struct init_address at;
+    const bool          signs_requests = is_bank(m) || has_platform(m);
+    if (!is_bank(m) && !json_member_is(m, "role", "court")) return "role";
+    if (!init_is_name(name_of(m))) return "organisation";
+    if (!init_address_decode(json_member_str(m, "url"), &at) || at.way == INIT_TLS) return "url";
+    if (has_platform(m) &&
+        (is_bank(m) || !init_address_decode(json_member_str(m, "platform"), &at)))
+        return "platform";
+    if (is_bank(m) && !init_is_origin(json_member_str(m, "origin"))) return "origin";
+    if (is_bank(m) ? !has_key_for(m, KEY_LOG) : !has_key_for(m, KEY_WITNESS))
+        return is_bank(m) ? "log" : "witness";
+    if (!has_key_for(m, KEY_SUBMISSION)) return "submission";
+    if (signs_requests && !has_key_for(m, KEY_RECEIPT)) return "receipt";
+    return signs_requests && !has_key_for(m, KEY_HTTP) ? "http" : NULL;
+}
+
+/* What two members cannot both be, or NULL. */
+static const char *conflict_of(const json_t *a, const json_t *b)
+{
+    if (json_member_is(a, "organisation", name_of(b))) return "同名：每家只给一个文件";
+    if (json_member_is(a, "url", json_member_str(b, "url"))) return "的地址 (--url) 相同";
+    if (!json_member_is(a, "suite", json_member_str(b, "suite")))
+        return "的密码套件 (--suite) 不同";
+    if (is_bank(a) && is_bank(b)) return "都是银行：一部账本只有一家银行";
+    return has_platform(a) && has_platform(b) ? "都带 --platform：受理平台只有一个" : NULL;
+}
+
+static bool stands_before(const json_t *a, const json_t *b)
+{
+    return is_bank(a) || (!is_bank(b) && strcmp(name_of(a), name_of(b)) < 0);
+}
+
+static enum gz_err add_member(struct init_run *r, const char *file, json_t *member,
+                              struct init_members *m)
+{
+    if (!json_member_is(member, "type", INIT_MEMBER_TYPE))
+        return init_refuse(r,
+                           "%s 不是 init-bank 或 init-court 写出的机构说明；init-node 的 "
+                           "member.json 用于联盟链，不带 --witnessed",
+                           file);
+    const char *defect = defect_of(member);
+    if (defect != NULL)
+        return init_refuse(r, "%s 中的 %s 缺少或被改动：请向该机构重新取得", file, defect);
+    const json_t *other;
+    size_t        i, place = 0;
+    json_array_foreach(m->list, i, other) {
+        const char *conflict = conflict_of(other, member);
+        if (conflict != NULL)
+            return init_refuse(r, "%s：%s 与 %s %s", file, name_of(member), name_of(other),
+                               conflict);
+        place += stands_before(other, member);
+    }
+    if (i == INIT_MEMBERS_MAX) return init_refuse(r, "至多 %d 家机构", INIT_MEMBERS_MAX);
+    if (json_array_insert(m->list, place, member) != 0) return GZ_MEMORY;
+    if (is_bank(member)) m->bank = member;
+    if (has_platform(member)) m->platform = member;
+    return GZ_OK;
+}
+
+/* --- policy and genesis ----------------------------------------------------------------------- */
+
+static size_t count_courts(const struct init_members *m)
+{
+    return json_array_size(m->list) - 1;
+}
+
+/* More than half, so that any two quorums have a court in common. */
+static size_t quorum_of(const struct init_members *m)
+{
+    return count_courts(m) / 2 + 1;
+}
+
+static enum gz_err make_policy(struct init_members *m)
+{
+    struct buf *out = &m->policy;
+    TRY(buf_addf(out, "log %s %s\n", json_member_str(m->bank, "log"),
+                 json_member_str(m->bank, "url")));
+    for (size_t i = 1; i <= count_courts(m); i++) {
+        const json_t *court = json_array_get(m->list, i);
+        TRY(buf_addf(out, "witness %s %s %s\n", name_of(court), json_member_str(court, "witness"),
+                     json_member_str(court, "url")));
+    }
+    TRY(buf_addf(out, "group courts %zu", quorum_of(m)));
+    for (size_t i = 1; i <= count_courts(m); i++)
+        TRY(buf_addf(out, " %s", name_of(json_array_get(m->list, i))));
+    return buf_add_str(out, "\nquorum courts\n");
+}
+
+static json_t *organisation_rows(const struct init_members *m)
+{
+    json_t *rows = json_array(), *member;
+    size_t  i;
+    json_array_foreach(m->list, i, member) {
+        json_t *row = json_pack("{s:s, s:s, s:s, s:O?, s:i, s:n}", "name", name_of(member), "role",
+                                json_member_str(member, "role"), "submission",
+                                json_member_str(member, "submission"), "receipt",
+                                json_object_get(member, "receipt"), "from_index", 0, "until_index");
+        if (json_array_append_new(rows, row) == 0) continue;
+        json_decref(rows);
+        return NULL;
+    }
+    return rows;
+}
+
+static enum gz_err check_genesis(struct init_run *r, struct bytes wire)
+{
+    DEFER(buf_fini) struct buf memory = {0};
+    struct genesis             genesis;
+    const char                *why = "";
+    const size_t               size = genesis_arena_size(wire.n);
+    TRY(buf_reserve(&memory, size));
+    struct arena arena = {memory.p, 0, size};
+    if (genesis_decode(wire, &arena, &genesis, &why) == GZ_OK) return GZ_OK;
+    return init_refuse(r, "由这些机构说明汇不成创世文件：%s", why);
+}
+
+static enum gz_err make_genesis(struct init_run *r, const char *created_at, struct init_members *m)
+{
+    if (m->bank == NULL) return init_refuse(r, "其中没有银行：还须给出 init-bank 写出的文件");
+    if (count_courts(m) == 0) return init_refuse(r, "其中没有法院：还须给出 init-court 写出的文件");
+    TRY(make_policy(m));
+    DEFER(json_unref)
+    json_t *genesis =
+        json_pack("{s:s, s:s, s:s, s:s, s:o, s:s%, s:n}", "type", "guzheng/genesis/v1", "origin",
+                  json_member_str(m->bank, "origin"), "suite", json_member_str(m->bank, "suite"),
+                  "created_at", created_at, "organisations", organisation_rows(m), "policy",
+                  (const char *)m->policy.p, m->policy.n, "continues");
+    TRY(init_json_text(genesis, &m->genesis));
+    return check_genesis(r, buf_bytes(&m->genesis));
+}
+
+/* --- the shared folder ------------------------------------------------------------------------ */
+
+enum gz_err init_members_gather(struct init_run *r, char **files, size_t n,
+                                struct init_members *out)
+{
+    char now[TIME_TEXT_SIZE];
+    out->list = json_array();
+    for (size_t i = 0; i < n; i++) {
+        DEFER(json_unref) json_t *member = NULL;
+        TRY(init_read_json(r, NULL, files[i], &member));
+        TRY(add_member(r, files[i], member, out));
+    }
+    return make_genesis(r, time_encode(clock_now(), BEIJING_MINUTES, now), out);
+}
+
+enum gz_err init_members_write(struct init_run *r, const struct init_members *m, const char *folder)
+{
+    TRY(init_write_json(r, folder, "members.json", m->list));
+    TRY(init_write(r, folder, "policy", buf_bytes(&m->policy)));
+    return init_write(r, folder, "genesis.json", buf_bytes(&m->genesis));
+}
+
+static enum gz_err check_same_file(struct init_run *r, const char *folder, const char *name,
+                                   const struct buf *made)
+{
+    DEFER(buf_fini) struct buf there = {0};
+    TRY(init_read(r, folder, name, &there));
+    if (bytes_eq(buf_bytes(&there), buf_bytes(made))) return GZ_OK;
+    return init_refuse(r,
+                       "%s/%s 与同一目录的 members.json 对不上：有文件被改动，请重新取得整个目录",
+                       folder, name);
+}
+
+static enum gz_err check_own_entry(struct init_run *r, const struct init_members *m,
+                                   const json_t *own)
+{
+    const json_t *member;
+    size_t        i;
+    json_array_foreach(m->list, i, member) {
+        if (json_equal(member, own)) return GZ_OK;
+        if (json_member_is(member, "organisation", name_of(own)))
+            return init_refuse(r,
+                               "共同目录里 %s 名下的密钥或地址不是本机的：请把本机的 %s.json "
+                               "再交一次，重新汇成 (not this machine's keys)",
+                               name_of(own), name_of(own));
+    }
+    return init_refuse(r, "共同目录里没有本机构 %s：汇成时须给出 %s.json", name_of(own),
+                       name_of(own));
+}
+
+enum gz_err init_members_read(struct init_run *r, const char *folder, const json_t *own,
+                              struct init_members *out)
+{
+    DEFER(json_unref) json_t *list = NULL, *genesis = NULL;
+    json_t                   *member;
+    size_t                    i;
+    out->list = json_array();
+    TRY(init_read_json(r, folder, "members.json", &list));
+    TRY(init_read_json(r, folder, "genesis.json", &genesis));
+    json_array_foreach(list, i, member) TRY(add_member(r, "members.json", member, out));
+    TRY(check_own_entry(r, out, own));
+    TRY(make_genesis(r, json_member_str(genesis, "created_at"), out));
+    TRY(check_same_file(r, folder, "genesis.json", &out->genesis));
+    return check_same_file(r, folder, "policy", &out->policy);
+}
+
+enum gz_err init_members_check_keys(struct init_run *r, const json_t *own, const char *folder,
+                                    const enum key_purpose *purposes, size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        DEFER(signer_free) struct signer *signer = NULL;
+        const char                       *word = process_purpose_word(purposes[i]);
+        char                              path[INIT_PATH_SIZE];
+        struct key                        key;
+        TRY(key_decode(json_member_bytes(own, word), &key));
+        (void)snprintf(path, sizeof path, "%s/%s.pem", folder, word);
+        const enum gz_err e =
+            signer_open(path, key.suite, key.purpose, bytes_str(key.name), &signer);
+        if (e == GZ_DENIED)
+            return init_refuse(r, "私钥 %s 须属于本用户，权限 0600：请以第一步的用户执行", path);
+        if (e != GZ_OK || memcmp(signer_key(signer)->public_key, key.public_key, key.public_n) != 0)
+            return init_refuse(r, "私钥 %s 缺少，或不是第一步生成的那一把：请放回原来的", path);
+    }
+    return GZ_OK;
+}
+
+/* --- for people ------------------------------------------------------------------------------- */
+
+static void print_digest(const struct init_members *m, const char *name, const struct buf *text)
+{
+    char              hex[2 * HASH_SIZE + 1];
+    const bool        is_gm = json_member_is(m->bank, "suite", suite_name(SUITE_GM));
+    const struct hash hash = hash_of(is_gm ? SUITE_GM : SUITE_INTL, buf_bytes(text));
+    text_to_hex(BYTES_OF(hash.b), hex);
+    printf("  H(%s) = %s\n", name, hex);
+}
+
+void init_members_print(const struct init_members *m)
+{
+    DEFER(buf_fini) struct buf list = {0};
+    const json_t              *member;
+    size_t                     i;
+    printf("账本 %s：%zu 家法院中 %zu 家共签即为固证\n", json_member_str(m->bank, "origin"),
+           count_courts(m), quorum_of(m));
+    json_array_foreach(m->list, i, member)
+        printf("  %s  %s  %s%s%s\n", is_bank(member) ? "银行" : "法院", name_of(member),
+               json_member_str(member, "url"), has_platform(member) ? "  受理平台 " : "",
+               json_member_str(member, "platform"));
+    if (count_courts(m) != COURTS_DECLARED)
+        printf("  注意：与申报的构成（银行一家、法院三家）不同，须办理变更%s\n",
+               count_courts(m) < COURTS_DECLARED ? "；任何一家法院停机都不能固证" : "");
+    if (m->platform == NULL) printf("  注意：没有法院带 --platform，银行不能在线提交诉讼\n");
+    /* The genesis has neither the keys of requests nor the platform's address. */
+    print_digest(m, "genesis.json", &m->genesis);
+    if (init_json_text(m->list, &list) == GZ_OK) print_digest(m, "members.json", &list);
+    printf("  请各方当面或以其他可靠途径核对这两个摘要 (compare both digests out of band)\n");
+}

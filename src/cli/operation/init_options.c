@@ -1,0 +1,299 @@
+#include "cli/operation/init_options.h"
+
+#include <getopt.h>
+#include <limits.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "cli/operation/init_members.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "litigation/filing.h"
+#include "process/commands.h"
+#include "process/process.h"
+#include "process/process_config.h"
+
+enum { OPTIONS_MAX = 16, NAME_SIZE = 40, PORTS_BEHIND = 3 /* taken behind that of --url */ };
+
+void init_options_fini(struct init_options *o)
+{
+    json_decref(o->given);
+}
+
+/* --- values ----------------------------------------------------------------------------------- */
+
+static bool is_address_of(const char *url, unsigned ways)
+{
+    struct init_address at;
+    return init_address_decode(url, &at) && (at.way & ways) != 0;
+}
+
+static bool is_own_url(const char *url)
+{
+    struct init_address at;
+    return init_address_decode(url, &at) && at.way != INIT_TLS &&
+           at.port <= INIT_PORT_MAX - PORTS_BEHIND;
+}
+
+static bool is_plain_url(const char *url)
+{
+    return is_address_of(url, INIT_LOOPBACK | INIT_TUNNEL);
+}
+
+/* Passwords and personal data leave the machine under TLS alone. */
+static bool is_guarded_url(const char *url)
+{
+    return is_address_of(url, INIT_LOOPBACK | INIT_TLS);
+}
+
+static bool is_any_url(const char *url)
+{
+    return is_address_of(url, INIT_LOOPBACK | INIT_TUNNEL | INIT_TLS);
+}
+
+static bool is_suite_name(const char *text)
+{
+    enum suite suite;
+    return suite_decode(bytes_str(text), &suite) == GZ_OK;
+}
+
+static bool is_clock_check(const char *text)
+{
+    return strcmp(text, "kernel") == 0 || strcmp(text, "peers") == 0;
+}
+
+static bool is_court_row(const char *text)
+{
+    const size_t code = strcspn(text, "=");
+    return code > 0 && code <= FILING_COURT_MAX && text[code] == '=' && text[code + 1] != 0;
+}
+
+static bool is_request_key(const char *text)
+{
+    struct key key;
+    return key_decode(bytes_str(text), &key) == GZ_OK && key.purpose == KEY_HTTP &&
+           init_is_name(key.name);
+}
+
+static bool is_path_text(const char *text)
+{
+    return text[0] != 0 && strlen(text) <= PROCESS_PATH_MAX;
+}
+
+#define GUARDED_FORM "须为 https://主机名[:端口]（只在本机用的：http://127.0.0.1:端口），不带路径"
+
+static const struct option_rule {
+    const char *name;
+    bool (*fits)(const char *text);
+    const char *form;
+    bool        is_repeated;
+} option_rules[] = {
+    {"name", init_is_name, "须为小写字母、数字、点和连字符，至多 40 个，如 xcrcb.yt", false},
+    {"origin", init_is_origin, "须为小写字母、数字、点、连字符和斜线，如 guzheng/yunting", false},
+    {"suite", is_suite_name, "须为 gm 或 intl", false},
+    {"clock-check", is_clock_check, "须为 kernel 或 peers", false},
+    {"url", is_own_url, "须为 http://本机在隧道内的地址:端口，如 http://10.1.0.2:18080", false},
+    {"pages", is_guarded_url, GUARDED_FORM, false},
+    {"push", is_guarded_url, GUARDED_FORM, false},
+    {"platform", is_any_url, "须为 https://主机名[:端口] 或 http://隧道内的地址:端口，不带路径",
+     false},
+    {"case-system", is_plain_url, "须为 http://地址:端口", false},
+    {"case-system-key", is_path_text, "须为一个文件", false},
+    {"court", is_court_row, "须为 代字=全称，如 鲁9902=云汀市青棠区人民法院", true},
+    {"filer", is_request_key, "须为 keygen --purpose http 输出的公钥", true},
+    {"node", is_path_text, "须为本院节点的目录", false},
+    {"folder", is_path_text, "须为一个目录", false},
+    {"join", is_path_text, "须为 init-chain --witnessed 写出的目录", false},
+};
+
+/* --- arguments -------------------------------------------------------------------------------- */
+
+int init_refuse_usage(const struct init_form *form, const char *format, ...)
+{
+    va_list values;
+    va_start(values, format);
+    fprintf(stderr, "guzheng %s: ", form->command);
+    vfprintf(stderr, format, values);
+    va_end(values);
+    fprintf(stderr, "\n  用法见 guzheng %s --help\n", form->command);
+    return STATUS_USAGE;
+}
+
+static int take_option(const struct init_form *form, const char *name, json_t *given)
+{
+    const struct option_rule *rule = option_rules;
+    while (strcmp(rule->name, name) != 0) rule++;
+    DEFER(json_unref) json_t *value = json_string(optarg);
+    json_t                   *before = json_object_get(given, name);
+    if (value == NULL || !rule->fits(optarg))
+        return init_refuse_usage(form, "--%s %s", name, rule->form);
+    if (before != NULL && !rule->is_repeated)
+        return init_refuse_usage(form, "--%s 只能给一次", name);
+    const int failed = !rule->is_repeated ? json_object_set(given, name, value)
+                       : before != NULL   ? json_array_append(before, value)
+                                        : json_object_set_new(given, name, json_pack("[O]", value));
+    return failed ? PROCESS_FAILED : PROCESS_GO_ON;
+}
+
+static void settle_folder(const struct init_form *form, struct init_options *o)
+{
+    const char *given = json_member_str(o->given, "folder");
+    char        real[PATH_MAX];
+    size_t      n = strlen(given);
+    while (n > 1 && given[n - 1] == '/') n--;
+    if (n == 0) (void)snprintf(o->folder, sizeof o->folder, "%s", form->folder);
+    else (void)snprintf(o->folder, sizeof o->folder, "%.*s", (int)n, given);
+    o->is_packaged = strcmp(o->folder, form->folder) == 0 ||
+                     (realpath(o->folder, real) != NULL && strcmp(real, form->folder) == 0);
+    (void)json_object_del(o->given, "folder");
+}
+
+int init_options_parse(const struct init_form *form, int argc, char **argv,
+                       struct init_options *out)
+{
+    struct option longs[OPTIONS_MAX] = {{"help", no_argument, NULL, 'h'},
+                                        {"folder", required_argument, NULL, 0},
+                                        {"join", required_argument, NULL, 0}};
+    for (size_t i = 0, n = 3; form->options[i] != NULL; i++, n++) {
+        assert(n + 1 < OPTIONS_MAX);
+        longs[n] = (struct option){form->options[i], required_argument, NULL, 0};
+    }
+    out->given = json_object();
+    for (int c, i = 0; (c = getopt_long(argc, argv, "", longs, &i)) != -1;) {
+        if (c == 'h') return fputs(form->usage, stdout) < 0;
+        if (c != 0) return init_refuse_usage(form, "选项不对");
+        const int status = take_option(form, longs[i].name, out->given);
+        if (status != PROCESS_GO_ON) return status;
+    }
+    if (optind != argc) return init_refuse_usage(form, "多出了 %s", argv[optind]);
+    settle_folder(form, out);
+    out->join = json_string_value(json_object_get(out->given, "join"));
+    if (out->join != NULL && json_object_size(out->given) > 1)
+        return init_refuse_usage(form, "--join 只能与 --folder 同用；其余选项属于第一步");
+    return PROCESS_GO_ON;
+}
+
+json_t *init_describe(const struct init_options *o, const char *role)
+{
+    const char *suite = json_member_str(o->given, "suite");
+    return json_pack("{s:s, s:s, s:s, s:s, s:s}", "type", INIT_MEMBER_TYPE, "organisation",
+                     json_member_str(o->given, "name"), "role", role, "suite",
+                     suite[0] == 0 ? suite_name(SUITE_GM) : suite, "url",
+                     json_member_str(o->given, "url"));
+}
+
+/* --- places ----------------------------------------------------------------------------------- */
+
+enum gz_err init_check_places(struct init_run *r, const struct init_options *o)
+{
+    static const char *const places[] = {INIT_STATE_FOLDER, INIT_MASTER_FOLDER, INIT_SOCKET_FOLDER,
+                                         INIT_DROP_FOLDER};
+    struct stat              st;
+    for (size_t i = 0; o->is_packaged && i < COUNT_OF(places); i++) {
+        if (stat(places[i], &st) != 0 && i == 0)
+            return init_refuse(r, "没有 %s：请先安装软件包，或用 --folder 另指目录", places[i]);
+        if (i == 0 && st.st_uid != geteuid())
+            return init_refuse(r, "服务以用户 guzheng 运行，密钥须属于它：请在命令前加上 "
+                                  "runuser -u guzheng --");
+        if (access(places[i], W_OK | X_OK) != 0)
+            return init_refuse(r,
+                               "%s 不存在或不能写：请以 root 执行 systemd-tmpfiles --create "
+                               "guzheng.conf",
+                               places[i]);
+    }
+    return GZ_OK;
+}
+
+/* --- from the first step to the second -------------------------------------------------------- */
+
+enum gz_err init_write_setup(struct init_run *r, const struct init_options *o, const char *folder,
+                             json_t *described)
+{
+    char name[INIT_NAME_MAX + sizeof ".json"];
+    (void)snprintf(name, sizeof name, "%s.json", json_member_str(described, "organisation"));
+    TRY(init_write_json(r, folder, name, described));
+    if (json_object_set(o->given, "member", described) != 0) return GZ_MEMORY;
+    return init_write_json(r, folder, "setup.json", o->given);
+}
+
+enum gz_err init_read_setup(struct init_run *r, const char *folder, json_t **out)
+{
+    if (init_is_there(folder, "config.yaml"))
+        return init_refuse(r, "%s/config.yaml 已存在：已经加入过，不再改写 (it exists)", folder);
+    if (!init_is_there(folder, "setup.json") || !init_is_finished(folder))
+        return init_refuse(r,
+                           "%s 还没有做第一步：请先执行 guzheng %s --name … --url …，两步的 "
+                           "--folder 须相同",
+                           folder, r->command);
+    TRY(init_read_json(r, folder, "setup.json", out));
+    const json_t *member = json_object_get(*out, "member"), *value;
+    const char   *name;
+    json_object_foreach(*out, name, value)
+        for (size_t i = 0; i < COUNT_OF(option_rules) && json_is_string(value); i++)
+            if (strcmp(option_rules[i].name, name) == 0 &&
+                !option_rules[i].fits(json_string_value(value)))
+                return init_refuse(r, "%s/setup.json 中的 %s %s", folder, name,
+                                   option_rules[i].form);
+    if (json_is_object(member) &&
+        json_member_is(*out, "name", json_member_str(member, "organisation")) &&
+        json_member_is(*out, "url", json_member_str(member, "url")))
+        return GZ_OK;
+    return init_refuse(r, "%s/setup.json 被改动：名称和地址在第一步之后不能再改", folder);
+}
+
+/* --- addresses -------------------------------------------------------------------------------- */
+
+static int set_part(json_t *values, const char *name, const char *part, json_t *value)
+{
+    char whole[NAME_SIZE];
+    (void)snprintf(whole, sizeof whole, "%s_%s", name, part);
+    return json_object_set_new(values, whole, value);
+}
+
+enum gz_err init_add_address(json_t *values, const char *name, unsigned behind)
+{
+    struct init_address at;
+    if (!init_address_decode(json_member_str(values, name), &at)) return GZ_OK;
+    const char *way = at.way == INIT_TLS ? "tls" : at.way == INIT_TUNNEL ? "tunnel" : "loopback";
+    int         failed = set_part(values, name, way, json_true());
+    failed |= set_part(values, name, "host", json_string(at.host));
+    failed |= set_part(values, name, "port", json_integer(at.port));
+    failed |= set_part(values, name, "local", json_integer(at.way == INIT_TLS ? behind : at.port));
+    return failed ? GZ_MEMORY : GZ_OK;
+}
+
+static json_int_t number_of_part(const json_t *values, const char *name, const char *part)
+{
+    char whole[NAME_SIZE];
+    (void)snprintf(whole, sizeof whole, "%s_%s", name, part);
+    return json_integer_value(json_object_get(values, whole));
+}
+
+/* The gateway's ports with TLS are open on all addresses, loopback too, and shared by name. */
+static json_int_t port_in_common(const json_t *values, const char *a, const char *b)
+{
+    struct init_address of_a, of_b;
+    if (!init_address_decode(json_member_str(values, a), &of_a) ||
+        !init_address_decode(json_member_str(values, b), &of_b))
+        return 0;
+    const json_int_t local = number_of_part(values, b, "local");
+    if (of_a.way == INIT_TLS && of_a.port == local) return local;
+    if (a == b) return 0;
+    if (init_address_is_same(&of_a, &of_b)) return of_a.port;
+    return number_of_part(values, a, "local") == local ? local : 0;
+}
+
+enum gz_err init_check_ports(struct init_run *r, const json_t *values, const char *const *names,
+                             size_t n)
+{
+    for (size_t i = 0; i < n * n; i++) {
+        const json_int_t port = port_in_common(values, names[i / n], names[i % n]);
+        if (port != 0)
+            return init_refuse(r, "--%s 与 --%s 都要用本机的端口 %lld：请给其中一个换主机名或端口",
+                               names[i / n], names[i % n], (long long)port);
+    }
+    return GZ_OK;
+}

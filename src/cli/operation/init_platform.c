@@ -1,0 +1,106 @@
+#include "cli/operation/init_platform.h"
+
+#include "app/court/court_rules.h"
+#include "cli/operation/init_template.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "process/court_config.h"
+#include "base/wiped_buf.h"
+
+/* Ports on loopback, counted from that of --url; a member of the chain has none. */
+enum { PLATFORM_AFTER = 1, PAGES_AFTER = 2, PORT_WITHOUT_URL = 18500 };
+
+enum gz_err init_platform_values(struct init_run *r, const struct init_options *o, json_t *values)
+{
+    static const char *const names[] = {"url", "platform", "pages"};
+    struct init_address      own = {.port = PORT_WITHOUT_URL};
+    DEFER(json_unref)
+    json_t *more = json_pack("{s:s, s:s, s:O*}", "folder", o->folder, "clock-check", "kernel",
+                             "packaged", o->is_packaged ? json_true() : NULL);
+    if (json_object_update_missing(values, more) != 0) return GZ_MEMORY;
+    (void)init_address_decode(json_member_str(values, "url"), &own);
+    TRY(init_add_address(values, "url", 0));
+    TRY(init_add_address(values, "platform", own.port + PLATFORM_AFTER));
+    TRY(init_add_address(values, "pages", own.port + PAGES_AFTER));
+    return init_check_ports(r, values, names, COUNT_OF(names));
+}
+
+/* --- the rules of receiving ------------------------------------------------------------------- */
+
+static const char *tier_of(const char *name)
+{
+    if (strstr(name, "高级人民法院") != NULL) return "high";
+    return strstr(name, "中级") != NULL ? "intermediate" : "basic";
+}
+
+/* given: "code=name". Formats and sizes are those of the model. */
+static enum gz_err add_court_row(struct init_run *r, const char *given, json_t *model, json_t *rows)
+{
+    const size_t  code = strcspn(given, "=");
+    const char   *name = given + code + 1;
+    const json_t *other;
+    size_t        i;
+    json_t *row = json_pack("{s:s%, s:s, s:s, s:s, s:s}", "code", given, code, "name", name, "tier",
+                            tier_of(name), "address", "", "phone", "");
+    if (json_array_append_new(rows, row) != 0 || json_object_update_missing(row, model) != 0)
+        return GZ_MEMORY;
+    json_array_foreach(rows, i, other)
+        if (other != row && (json_member_is(other, "name", name) ||
+                             json_member_is(other, "code", json_member_str(row, "code"))))
+            return init_refuse(r, "--court %s：代字或名称与前面的重复", given);
+    return GZ_OK;
+}
+
+/* The built-in rules, with the real courts in place of the invented ones. */
+static enum gz_err write_rules(struct init_run *r, const json_t *courts, const char *folder)
+{
+    const struct bytes        text = court_policies[court_policies_n - 1].content;
+    DEFER(json_unref) json_t *rules = json_loadb((const char *)text.p, text.n, 0, NULL);
+    DEFER(json_unref) json_t *rows = json_array();
+    json_t                   *model = json_array_get(json_object_get(rules, "courts"), 0), *court;
+    size_t                    i;
+    json_array_foreach(courts, i, court)
+        TRY(add_court_row(r, json_string_value(court), model, rows));
+    if (json_object_set(rules, "courts", rows) != 0) return GZ_MEMORY;
+    return init_write_json(r, folder, "policies/policy-1.json", rules);
+}
+
+/* --- the folder ------------------------------------------------------------------------------- */
+
+static enum gz_err write_case_system(struct init_run *r, const char *key_file, const char *folder)
+{
+    DEFER(buf_fini) struct buf       mapping = {0};
+    DEFER(wiped_buf_fini) struct buf key = {0};
+    TRY(init_template_fill("case-system-2020.json", NULL, &mapping));
+    TRY(init_write(r, folder, "case-system.json", buf_bytes(&mapping)));
+    if (key_file[0] == 0) return GZ_OK;
+    TRY(init_read(r, NULL, key_file, &key));
+    if (key.n == 0) return init_refuse(r, "%s 是空的：其中须是与办案系统约定的密钥", key_file);
+    return init_write_secret(r, folder, "case-system.key", buf_bytes(&key));
+}
+
+enum gz_err init_platform_create(struct init_run *r, const struct init_options *o,
+                                 const char *folder, json_t *described)
+{
+    if (json_object_set(described, "platform", json_object_get(o->given, "platform")) != 0)
+        return GZ_MEMORY;
+    TRY(init_write_key(r, folder, KEY_RECEIPT, described));
+    TRY(init_write_key(r, folder, KEY_HTTP, described));
+    TRY(write_rules(r, json_object_get(o->given, "court"), folder));
+    return write_case_system(r, json_member_str(o->given, "case-system-key"), folder);
+}
+
+enum gz_err init_platform_configure(struct init_run *r, const struct init_options *o,
+                                    const char *folder, const json_t *filers, json_t *values)
+{
+    DEFER(buf_fini) struct buf rows = {0}, config = {0};
+    const json_t              *key;
+    size_t                     i;
+    json_array_foreach(filers, i, key)
+        TRY(buf_addf(&rows, "\n  - key: %s", json_string_value(key)));
+    if (json_object_set_new(values, "filers", json_stringn((const char *)rows.p, rows.n)) != 0)
+        return GZ_MEMORY;
+    TRY(init_template_config("court.yaml", values, court_config, court_config_n, &config));
+    TRY(init_write_masters(r, o->is_packaged ? INIT_MASTER_FOLDER "/court" : folder));
+    return init_write(r, folder, "config.yaml", buf_bytes(&config));
+}

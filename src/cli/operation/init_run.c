@@ -1,0 +1,250 @@
+#include "cli/operation/init_run.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "host/error_text.h"
+#include "host/file.h"
+#include "host/json_member.h"
+#include "host/json_text.h"
+#include "process/commands.h"
+#include "process/process.h"
+#include "vault/master.h"
+
+enum { FILE_MODE = 0644, SECRET_MODE = 0600 };
+
+/* Stands in a claimed folder, which was empty before, until the run has ended well. */
+static const char unfinished[] = ".init-unfinished";
+
+/* --- begin and end ---------------------------------------------------------------------------- */
+
+struct init_run init_run_begin(const char *command)
+{
+    sigset_t ending;
+    sigemptyset(&ending);
+    sigaddset(&ending, SIGINT);
+    sigaddset(&ending, SIGTERM);
+    sigaddset(&ending, SIGHUP);
+    pthread_sigmask(SIG_BLOCK, &ending, NULL);
+    return (struct init_run){.command = command, .made = json_array()};
+}
+
+enum gz_err init_refuse(struct init_run *r, const char *format, ...)
+{
+    va_list values;
+    va_start(values, format);
+    fprintf(stderr, "guzheng %s: ", r->command);
+    vfprintf(stderr, format, values);
+    fputc('\n', stderr);
+    va_end(values);
+    r->has_refused = true;
+    return GZ_MALFORMED;
+}
+
+static enum gz_err finish_claims(const struct init_run *r)
+{
+    for (size_t i = r->claims_n; i-- > 0;) {
+        /* A folder that somebody made beforehand is to hold keys now. */
+        if (r->claims[i].mode == INIT_PRIVATE) (void)fchmod(r->claims[i].lock, INIT_PRIVATE);
+        if (unlinkat(r->claims[i].lock, unfinished, 0) != 0) return GZ_IO;
+        TRY(folder_sync(r->claims[i].folder));
+    }
+    return GZ_OK;
+}
+
+int init_run_end(struct init_run *r, enum gz_err e)
+{
+    if (e == GZ_OK) e = finish_claims(r);
+    for (size_t i = json_array_size(r->made); e != GZ_OK && i-- > 0;)
+        (void)remove(json_string_value(json_array_get(r->made, i)));
+    if (e != GZ_OK)
+        fprintf(stderr, "guzheng %s: %s%s没有完成，未作改动 (nothing was changed)\n", r->command,
+                r->has_refused ? "" : error_text(e), r->has_refused ? "" : "；");
+    for (size_t i = 0; i < r->claims_n; i++) file_close(&r->claims[i].lock);
+    json_decref(r->made);
+    return e == GZ_OK ? STATUS_OK : PROCESS_FAILED;
+}
+
+/* Before it is made, since what fails at its last sync is there all the same. */
+static enum gz_err note_path(struct init_run *r, const char *path)
+{
+    return json_array_append_new(r->made, json_string_nocheck(path)) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* --- folders ---------------------------------------------------------------------------------- */
+
+bool init_is_there(const char *folder, const char *name)
+{
+    char        path[INIT_PATH_SIZE];
+    struct stat st;
+    return path_join(folder, name, path, sizeof path) == GZ_OK && lstat(path, &st) == 0;
+}
+
+bool init_is_finished(const char *folder)
+{
+    return !init_is_there(folder, unfinished);
+}
+
+enum gz_err init_make_folder(struct init_run *r, const char *folder, unsigned mode)
+{
+    char         part[INIT_PATH_SIZE];
+    const size_t n = strlen(folder);
+    if (n >= sizeof part) return GZ_LIMIT;
+    for (size_t end = 1; end <= n; end++) {
+        if (end < n && folder[end] != '/') continue;
+        (void)snprintf(part, sizeof part, "%.*s", (int)end, folder);
+        if (access(part, F_OK) == 0) continue;
+        TRY(note_path(r, part));
+        if (folder_make(part, end < n ? INIT_PUBLIC : mode) != GZ_OK)
+            return init_refuse(r, "不能建立目录 %s：请检查上级目录的属主与权限", part);
+    }
+    return GZ_OK;
+}
+
+/* What a killed run left is removed, its mark last. */
+static enum gz_err empty_folder(struct init_run *r, const char *folder)
+{
+    const bool  is_left = !init_is_finished(folder);
+    char        path[INIT_PATH_SIZE];
+    DIR        *list = opendir(folder);
+    enum gz_err e = list == NULL ? GZ_IO : GZ_OK;
+    if (is_left) fprintf(stderr, "guzheng %s: 清除上次没有做完的 %s\n", r->command, folder);
+    for (const struct dirent *d; e == GZ_OK && (d = readdir(list)) != NULL;) {
+        if (strcmp(d->d_name, ".") == 0 || strcmp(d->d_name, "..") == 0 ||
+            strcmp(d->d_name, "lost+found") == 0 || strcmp(d->d_name, unfinished) == 0)
+            continue;
+        e = is_left ? path_join(folder, d->d_name, path, sizeof path)
+                    : init_refuse(r, "%s 已存在，且不是空目录；已有的不会覆盖 (it exists)", folder);
+        if (e == GZ_OK) e = folder_remove(path);
+    }
+    if (list != NULL) closedir(list);
+    return e;
+}
+
+enum gz_err init_claim_folder(struct init_run *r, const char *folder, unsigned mode)
+{
+    char mark[INIT_PATH_SIZE];
+    assert(r->claims_n < INIT_FOLDERS_MAX);
+    TRY(init_make_folder(r, folder, mode));
+    const int lock = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (lock < 0) return init_refuse(r, "目录 %s 不可用：%s", folder, strerror(errno));
+    r->claims[r->claims_n++] = (struct init_claim){folder, lock, mode};
+    if (flock(lock, LOCK_EX | LOCK_NB) != 0) return init_refuse(r, "另一个命令正在写 %s", folder);
+    TRY(empty_folder(r, folder));
+    TRY(path_join(folder, unfinished, mark, sizeof mark));
+    if (!init_is_finished(folder)) return note_path(r, mark);
+    return init_write(r, folder, unfinished, BYTES_LIT(""));
+}
+
+/* --- writing ---------------------------------------------------------------------------------- */
+
+static enum gz_err write_new_file(struct init_run *r, const char *folder, const char *name,
+                                  struct bytes content, unsigned mode)
+{
+    DEFER(buf_fini) struct buf there = {0};
+    char                       path[INIT_PATH_SIZE];
+    TRY(path_join(folder, name, path, sizeof path));
+    if (init_is_there(folder, name)) {
+        if (file_read(path, content.n, &there) == GZ_OK && bytes_eq(buf_bytes(&there), content))
+            return GZ_OK;
+        return init_refuse(r, "%s 已存在，内容不同；不会覆盖，不要了的请先移走 (it exists)", path);
+    }
+    char *slash = strrchr(path, '/');
+    *slash = 0;
+    TRY(init_make_folder(r, path, INIT_PRIVATE));
+    *slash = '/';
+    const enum gz_err e = file_create(path, content, mode);
+    if (e != GZ_CONFLICT) TRY(note_path(r, path));
+    return e == GZ_OK ? e : init_refuse(r, "不能写 %s：%s", path, error_text(e));
+}
+
+enum gz_err init_write(struct init_run *r, const char *folder, const char *name,
+                       struct bytes content)
+{
+    return write_new_file(r, folder, name, content, FILE_MODE);
+}
+
+enum gz_err init_write_secret(struct init_run *r, const char *folder, const char *name,
+                              struct bytes content)
+{
+    return write_new_file(r, folder, name, content, SECRET_MODE);
+}
+
+enum gz_err init_json_text(const json_t *j, struct buf *out)
+{
+    if (json_dump_callback(j, json_add_piece, out, JSON_INDENT(1)) != 0) return GZ_MEMORY;
+    return buf_add_byte(out, '\n');
+}
+
+enum gz_err init_write_json(struct init_run *r, const char *folder, const char *name,
+                            const json_t *j)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    TRY(init_json_text(j, &text));
+    return init_write(r, folder, name, buf_bytes(&text));
+}
+
+enum gz_err init_write_key(struct init_run *r, const char *folder, enum key_purpose purpose,
+                           json_t *described)
+{
+    DEFER(buf_fini) struct buf vkey = {0};
+    const char                *word = process_purpose_word(purpose);
+    const char                *named_by = purpose == KEY_LOG ? "origin" : "organisation";
+    char                       path[INIT_PATH_SIZE];
+    enum suite                 suite;
+    struct key                 key;
+    TRY(suite_decode(json_member_bytes(described, "suite"), &suite));
+    if (snprintf(path, sizeof path, "%s/%s.pem", folder, word) >= (int)sizeof path) return GZ_LIMIT;
+    const enum gz_err e =
+        signer_create(path, suite, purpose, json_member_bytes(described, named_by), &key);
+    if (e != GZ_CONFLICT) TRY(note_path(r, path));
+    TRY(e);
+    TRY(key_encode(&key, &vkey));
+    json_t *text = json_stringn((const char *)vkey.p, vkey.n);
+    return json_object_set_new(described, word, text) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+enum gz_err init_write_masters(struct init_run *r, const char *folder)
+{
+    static const char *const   names[] = {"master.key", "identity-master.key"};
+    DEFER(buf_fini) struct buf why = {0};
+    char                       path[INIT_PATH_SIZE];
+    TRY(init_make_folder(r, folder, INIT_PRIVATE));
+    for (size_t i = 0; i < COUNT_OF(names); i++) {
+        if (init_is_there(folder, names[i])) continue;
+        TRY(path_join(folder, names[i], path, sizeof path));
+        const enum gz_err e = master_create(&(struct master_source){.path = path}, &why);
+        if (e != GZ_CONFLICT) TRY(note_path(r, path));
+        if (e != GZ_OK) return init_refuse(r, "不能写主密钥 %s：%s", path, error_text(e));
+    }
+    return GZ_OK;
+}
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+enum gz_err init_read(struct init_run *r, const char *folder, const char *name, struct buf *out)
+{
+    char path[INIT_PATH_SIZE], words[ERROR_TEXT_SIZE];
+    if (folder != NULL) TRY(path_join(folder, name, path, sizeof path));
+    const char *at = folder == NULL ? name : path;
+    if (access(at, R_OK) != 0 && errno == EACCES)
+        return init_refuse(r, "本用户读不到 %s：请把它放到本用户可读的目录", at);
+    const enum gz_err e = file_read(at, INIT_FILE_MAX, out);
+    if (e == GZ_OK) return e;
+    return init_refuse(r, "%s：%s", at, error_text_of_file(e, INIT_FILE_MAX, words));
+}
+
+enum gz_err init_read_json(struct init_run *r, const char *folder, const char *name, json_t **out)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    TRY(init_read(r, folder, name, &text));
+    *out = json_loadb((const char *)text.p, text.n, JSON_REJECT_DUPLICATES, NULL);
+    return *out != NULL ? GZ_OK : init_refuse(r, "%s 不是完整的 JSON：请重新取得", name);
+}

@@ -1,0 +1,143 @@
+#include "cli/operation/init_template.h"
+
+#include <assert.h>
+
+enum { DEPTH_MAX = 4 };
+
+/* --- filling ---------------------------------------------------------------------------------- */
+
+/* What becomes of a line. Of nested blocks the one with the highest counts. */
+enum fate { FATE_KEPT, FATE_COMMENTED, FATE_DROPPED };
+
+struct blocks {
+    enum fate own[DEPTH_MAX];
+    size_t    n;
+};
+
+static const json_t *value_named(const json_t *values, struct bytes name)
+{
+    return json_object_getn(values, (const char *)name.p, name.n);
+}
+
+/* False: the line is none that opens, turns or ends a block. */
+static bool follow_blocks(struct blocks *b, struct bytes line, const json_t *values)
+{
+    const bool is_if = bytes_starts(line, BYTES_LIT("@if "));
+    if (is_if || bytes_starts(line, BYTES_LIT("@option "))) {
+        const struct bytes name = bytes_slice(line, bytes_find(line, ' ') + 1, line.n);
+        const enum fate    without = is_if ? FATE_DROPPED : FATE_COMMENTED;
+        assert(b->n < DEPTH_MAX);
+        b->own[b->n++] = value_named(values, name) == NULL ? without : FATE_KEPT;
+        return true;
+    }
+    const bool is_else = bytes_eq(line, BYTES_LIT("@else"));
+    if (!is_else && !bytes_eq(line, BYTES_LIT("@end"))) return false;
+    assert(b->n > 0);
+    if (is_else) b->own[b->n - 1] = b->own[b->n - 1] == FATE_KEPT ? FATE_DROPPED : FATE_KEPT;
+    else b->n--;
+    return true;
+}
+
+static enum fate fate_within(const struct blocks *b)
+{
+    enum fate fate = FATE_KEPT;
+    for (size_t i = 0; i < b->n; i++)
+        if (b->own[i] > fate) fate = b->own[i];
+    return fate;
+}
+
+static enum gz_err fill_line(struct bytes line, const json_t *values, struct buf *out)
+{
+    for (size_t at; (at = bytes_find(line, '@')) < line.n;) {
+        const struct bytes rest = bytes_slice(line, at + 1, line.n);
+        const size_t       end = bytes_find(rest, '@');
+        const json_t      *value = value_named(values, bytes_slice(rest, 0, end));
+        assert(end < rest.n && value != NULL);
+        TRY(buf_add(out, bytes_slice(line, 0, at)));
+        TRY(json_is_string(value) ? buf_add_str(out, json_string_value(value))
+                                  : buf_addf(out, "%lld", (long long)json_integer_value(value)));
+        line = bytes_slice(rest, end + 1, rest.n);
+    }
+    TRY(buf_add(out, line));
+    return buf_add_byte(out, '\n');
+}
+
+static enum gz_err fill_template(struct bytes name, const json_t *values, struct buf *out)
+{
+    static const char use[] = "@use ";
+    struct blocks     blocks = {0};
+    struct bytes      text = {0};
+    for (size_t i = 0; i < init_templates_n; i++)
+        if (bytes_eq(bytes_str(strchr(init_templates[i].name, '/') + 1), name))
+            text = init_templates[i].content;
+    assert(text.n > 0);
+    for (struct bytes line; bytes_take_line(&text, &line);) {
+        if (follow_blocks(&blocks, line, values)) continue;
+        const enum fate fate = fate_within(&blocks);
+        if (fate == FATE_DROPPED) continue;
+        if (fate == FATE_COMMENTED) TRY(buf_add_str(out, "#"));
+        TRY(bytes_starts(line, bytes_str(use))
+                ? fill_template(bytes_slice(line, strlen(use), line.n), values, out)
+                : fill_line(line, values, out));
+    }
+    return GZ_OK;
+}
+
+enum gz_err init_template_fill(const char *name, const json_t *values, struct buf *out)
+{
+    return fill_template(bytes_str(name), values, out);
+}
+
+/* --- configurations --------------------------------------------------------------------------- */
+
+/* "name: …", or "#name: …" as settings stand that are switched off. Prose has a blank after #. */
+static bool is_line_of(struct bytes line, const struct config_row *row)
+{
+    if (bytes_starts(line, BYTES_LIT("#"))) line = bytes_slice(line, 1, line.n);
+    const size_t colon = bytes_find(line, ':');
+    return colon < line.n && bytes_eq(bytes_slice(line, 0, colon), bytes_str(row->name));
+}
+
+static bool has_row_line(struct bytes text, const struct config_row *row)
+{
+    for (struct bytes line; bytes_take_line(&text, &line);)
+        if (is_line_of(line, row)) return true;
+    return false;
+}
+
+static enum gz_err add_sentence(const struct config_row *row, struct buf *out)
+{
+    if (row->type != CONFIG_CHOICE) return buf_addf(out, "# %s\n", row->sentence);
+    return buf_addf(out, "# %s (%s)\n", row->sentence, row->choices);
+}
+
+static const char *default_text(const struct config_row *row)
+{
+    if (row->type == CONFIG_STRINGS || row->type == CONFIG_MAPS) return "[]";
+    return row->preset == NULL || row->preset[0] == 0 ? "\"\"" : row->preset;
+}
+
+static enum gz_err add_unset_row(const struct config_row *row, struct buf *out)
+{
+    TRY(add_sentence(row, out));
+    for (size_t i = 0; i < row->fields_n; i++)
+        TRY(buf_addf(out, "#   %s：%s\n", row->fields[i].name, row->fields[i].sentence));
+    return buf_addf(out, "#%s: %s\n", row->name, default_text(row));
+}
+
+enum gz_err init_template_config(const char *name, const json_t *values,
+                                 const struct config_row *rows, size_t rows_n, struct buf *out)
+{
+    DEFER(buf_fini) struct buf filled = {0};
+    TRY(init_template_fill(name, values, &filled));
+    for (struct bytes rest = buf_bytes(&filled), line; bytes_take_line(&rest, &line);) {
+        for (size_t i = 0; i < rows_n; i++)
+            if (is_line_of(line, &rows[i])) TRY(add_sentence(&rows[i], out));
+        TRY(buf_add(out, line));
+        TRY(buf_add_byte(out, '\n'));
+    }
+    TRY(buf_add_str(out, "\n# ==== 其余各项，所写为缺省值；要改的，去掉行首的 # ====\n"));
+    for (size_t i = 0; i < rows_n; i++)
+        if (!has_row_line(buf_bytes(&filled), &rows[i])) TRY(add_unset_row(&rows[i], out));
+    return GZ_OK;
+}

@@ -1,0 +1,47 @@
+/* guzheng init-chain --witnessed: from the descriptions of a bank and its courts the files that all
+ * of them share. */
+#include <getopt.h>
+#include <stdio.h>
+
+#include "cli/commands.h"
+#include "cli/operation/init_members.h"
+
+const char init_witnessed_usage[] =
+    "usage: guzheng init-chain --witnessed --folder C 银行.json 法院.json…\n"
+    "  银行自行保存账本、法院共签的形式：由 init-bank、init-court 写出的说明汇成共同目录 C\n"
+    "  （genesis.json、policy、members.json），输出供各方核对的摘要。门限为过半数的法院。\n"
+    "  任一机构执行一次；各方再以 --join C 加入。C 须是新目录或空目录。\n";
+
+int command_init_witnessed(int argc, char **argv)
+{
+    static const struct option longs[] = {{"witnessed", no_argument, NULL, 'w'},
+                                          {"folder", required_argument, NULL, 'f'},
+                                          {"help", no_argument, NULL, 'h'},
+                                          {NULL, 0, NULL, 0}};
+
+    DEFER(init_members_fini) struct init_members members = {0};
+    const char                                  *folder = "";
+    bool                                         is_good = true;
+    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
+        if (c == 'h') return fputs(init_witnessed_usage, stdout) < 0;
+        if (c == 'f') folder = optarg;
+        else is_good &= c == 'w';
+    }
+    if (!is_good || folder[0] == 0 || optind == argc) {
+        fputs(init_witnessed_usage, stderr);
+        return STATUS_USAGE;
+    }
+    struct init_run run = init_run_begin("init-chain");
+    enum gz_err     e = init_members_gather(&run, argv + optind, (size_t)(argc - optind), &members);
+    if (e == GZ_OK) e = init_claim_folder(&run, folder, INIT_PUBLIC);
+    if (e == GZ_OK) e = init_members_write(&run, &members, folder);
+    const int status = init_run_end(&run, e);
+    if (status != STATUS_OK) return status;
+    init_members_print(&members);
+    printf("下一步：把目录 %s 原样交给各方（其中没有私钥）\n"
+           "  银行    guzheng init-bank --join %s\n"
+           "  各法院  guzheng init-court --join %s\n"
+           "  %s/policy 由各法院公布：核验证书的人只从法院取它\n",
+           folder, folder, folder, folder);
+    return STATUS_OK;
+}

@@ -1,0 +1,170 @@
+/* guzheng init-bank without --node: a bank that keeps its own log, which courts cosign. First its
+ * keys and all that staff can edit meanwhile; then, with the shared folder, its configuration. */
+#include <stdio.h>
+
+#include "cli/commands.h"
+#include "cli/operation/init_members.h"
+#include "cli/operation/init_options.h"
+#include "cli/operation/init_template.h"
+#include "host/file.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "intake/built_in.h"
+#include "process/process.h"
+#include "process/process_config.h"
+
+/* Ports on loopback, counted from that of --url. */
+enum { PAGES_AFTER = 1, PUSH_AFTER = 2, COURT_AFTER = 3 };
+
+const char init_witnessed_bank_usage[] =
+    "usage: guzheng init-bank --name N --url U [--pages U] [--push U] [--origin O]\n"
+    "                         [--suite gm|intl] [--clock-check kernel|peers] [--folder F]\n"
+    "       guzheng init-bank --join C [--folder F]\n"
+    "  从零建立自行保存账本、由法院共签的银行。第一步生成密钥，写出交给各方的 N.json（没有私钥）；\n"
+    "  guzheng init-chain --witnessed 汇成共同目录 C 之后，--join 核对其中登记的正是本机的密钥，\n"
+    "  写出 config.yaml、主密钥和网关配置 nginx.conf。已有的文件都不会覆盖。\n"
+    "  --name         本行的名称，如 xcrcb.yt；写入创世文件，以后不能改\n"
+    "  --url          法院取账本的地址，在隧道内，如 http://10.1.0.2:18080；以后不能改。\n"
+    "                 本机回环地址上另用其后的三个端口\n"
+    "  --pages        行员和借款人打开网页的地址，如 https://suits.bank.example；缺省不开放\n"
+    "  --push         推送接口的地址，须客户端证书，如 https://push.bank.example；缺省不开放\n"
+    "  --origin       账本名，缺省 guzheng/N        --suite  缺省 gm (SM2、SM3)\n"
+    "  --clock-check  缺省 kernel；peers 只用于内核不报告校时的试验环境\n"
+    "  --folder       缺省 " INIT_STATE_FOLDER "/bank，主密钥在 " INIT_MASTER_FOLDER
+    "，收件目录为 " INIT_DROP_FOLDER "；\n"
+    "                 另给目录的，一切都在其中\n"
+    "  写成 http://127.0.0.1:端口 的地址不经网关，供在一台机器上试用。\n";
+
+static const char *const      bank_options[] = {"name",   "url",   "pages",       "push",
+                                                "origin", "suite", "clock-check", NULL};
+static const struct init_form bank_form = {"init-bank", init_witnessed_bank_usage,
+                                           INIT_STATE_FOLDER "/bank", bank_options};
+static const enum key_purpose bank_keys[] = {KEY_LOG, KEY_SUBMISSION, KEY_RECEIPT, KEY_HTTP};
+
+static unsigned own_port(const json_t *values)
+{
+    return (unsigned)json_integer_value(json_object_get(values, "url_port"));
+}
+
+/* What templates need, from the options of the first step. */
+static enum gz_err add_own_values(struct init_run *r, const struct init_options *o, json_t *values)
+{
+    static const char *const names[] = {"url", "pages", "push"};
+    DEFER(json_unref)
+    json_t *more = json_pack("{s:s, s:s, s:O*}", "folder", o->folder, "clock-check", "kernel",
+                             "packaged", o->is_packaged ? json_true() : NULL);
+    if (json_object_update_missing(values, more) != 0) return GZ_MEMORY;
+    TRY(init_add_address(values, "url", 0));
+    TRY(init_add_address(values, "pages", own_port(values) + PAGES_AFTER));
+    TRY(init_add_address(values, "push", own_port(values) + PUSH_AFTER));
+    return init_check_ports(r, values, names, COUNT_OF(names));
+}
+
+/* --- the first step --------------------------------------------------------------------------- */
+
+/* The demonstration's mappings are examples only: in force they would take the bank's files of
+ * those names, and record them under the source "demo". */
+static enum gz_err write_bank_data(struct init_run *r, const struct init_options *o)
+{
+    static const char *const   folders[] = {"mappings", "roots"};
+    DEFER(buf_fini) struct buf suits = {0};
+    char                       path[INIT_PATH_SIZE];
+    for (size_t i = 0; i < COUNT_OF(folders); i++) {
+        TRY(path_join(o->folder, folders[i], path, sizeof path));
+        TRY(init_make_folder(r, path, INIT_PRIVATE));
+    }
+    for (size_t i = 0; i < built_in_n; i++) {
+        const char *name = built_in[i].name;
+        const bool  is_mapping = bytes_starts(bytes_str(name), BYTES_LIT("mappings/"));
+        (void)snprintf(path, sizeof path, "%s%s", is_mapping ? "example-" : "", name);
+        TRY(init_write(r, o->folder, path, built_in[i].content));
+    }
+    TRY(init_template_fill("suits.json", NULL, &suits));
+    return init_write(r, o->folder, "suits.json", buf_bytes(&suits));
+}
+
+static enum gz_err create_bank(struct init_run *r, const struct init_options *o, struct buf *said)
+{
+    DEFER(json_unref) json_t *described = init_describe(o, "bank");
+    DEFER(json_unref) json_t *values = json_copy(o->given);
+    json_t                   *origin = json_incref(json_object_get(o->given, "origin"));
+    if (origin == NULL) origin = json_sprintf("guzheng/%s", json_member_str(o->given, "name"));
+    if (json_object_set_new(described, "origin", origin) != 0) return GZ_MEMORY;
+    TRY(add_own_values(r, o, values));
+    TRY(init_claim_folder(r, o->folder, INIT_PRIVATE));
+    for (size_t i = 0; i < COUNT_OF(bank_keys); i++)
+        TRY(init_write_key(r, o->folder, bank_keys[i], described));
+    TRY(write_bank_data(r, o));
+    TRY(init_write_setup(r, o, o->folder, described));
+    return init_template_fill("bank-created.txt", values, said);
+}
+
+/* --- the second step -------------------------------------------------------------------------- */
+
+static enum gz_err add_court_values(const json_t *court, json_t *values)
+{
+    if (court == NULL) return GZ_OK;
+    if (json_object_set(values, "platform", json_object_get(court, "platform")) != 0 ||
+        json_object_set(values, "platform_key", json_object_get(court, "http")) != 0)
+        return GZ_MEMORY;
+    return init_add_address(values, "platform", own_port(values) + COURT_AFTER);
+}
+
+static enum gz_err make_drop_folders(struct init_run *r, const char *folder)
+{
+    static const char *const names[] = {"in", "in/files", "done"};
+    char                     path[INIT_PATH_SIZE];
+    for (size_t i = 0; i < COUNT_OF(names); i++) {
+        TRY(path_join(folder, names[i], path, sizeof path));
+        TRY(init_make_folder(r, path, INIT_PRIVATE));
+    }
+    return GZ_OK;
+}
+
+/* The configuration comes last: the unit waits for it, and it says that this step is done. */
+static enum gz_err write_bank_files(struct init_run *r, const struct init_options *o,
+                                    const struct init_members *m, const json_t *values)
+{
+    DEFER(buf_fini) struct buf gateway = {0}, config = {0};
+    TRY(init_template_fill("bank-nginx.conf", values, &gateway));
+    TRY(init_template_config("bank.yaml", values, bank_config, bank_config_n, &config));
+    TRY(init_members_write(r, m, o->folder));
+    TRY(init_write_masters(r, o->is_packaged ? INIT_MASTER_FOLDER "/bank" : o->folder));
+    if (!o->is_packaged) TRY(make_drop_folders(r, o->folder));
+    TRY(init_write(r, o->folder, "nginx.conf", buf_bytes(&gateway)));
+    return init_write(r, o->folder, "config.yaml", buf_bytes(&config));
+}
+
+static enum gz_err join_bank(struct init_run *r, const struct init_options *o, struct buf *said)
+{
+    DEFER(json_unref) json_t                    *values = NULL;
+    DEFER(init_members_fini) struct init_members members = {0};
+    TRY(init_read_setup(r, o->folder, &values));
+    const json_t *own = json_object_get(values, "member");
+    TRY(init_members_read(r, o->join, own, &members));
+    if (!json_equal(own, members.bank))
+        return init_refuse(r, "%s 是法院的目录：请用 guzheng init-court --join", o->folder);
+    TRY(init_members_check_keys(r, own, o->folder, bank_keys, COUNT_OF(bank_keys)));
+    TRY(add_own_values(r, o, values));
+    TRY(add_court_values(members.platform, values));
+    TRY(write_bank_files(r, o, &members, values));
+    init_members_print(&members);
+    return init_template_fill("bank-joined.txt", values, said);
+}
+
+int command_init_witnessed_bank(int argc, char **argv)
+{
+    DEFER(init_options_fini) struct init_options o = {0};
+    DEFER(buf_fini) struct buf                   said = {0};
+    int status = init_options_parse(&bank_form, argc, argv, &o);
+    if (status != PROCESS_GO_ON) return status;
+    if (o.join == NULL &&
+        (json_object_get(o.given, "name") == NULL || json_object_get(o.given, "url") == NULL))
+        return init_refuse_usage(&bank_form, "第一步须给出 --name 与 --url");
+    struct init_run run = init_run_begin(bank_form.command);
+    enum gz_err     e = init_check_places(&run, &o);
+    if (e == GZ_OK) e = (o.join == NULL ? create_bank : join_bank)(&run, &o, &said);
+    status = init_run_end(&run, e);
+    if (status == STATUS_OK) fwrite(said.p, 1, said.n, stdout);
+    return status;
+}
