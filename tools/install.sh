@@ -16,3 +16,10 @@ print(next(o["value"] for o in json.load(open(sys.argv[1])) if o["name"] == "pre
     "$build/meson-info/intro-buildoptions.json")
 [ "$known" = "$prefix" ] || quietly meson setup --reconfigure "$build" "--prefix=$prefix"
 quietly meson install -C "$build" --no-rebuild
+
+# Where systemd finds the units, it also gets their users and folders.
+if [ -z "${DESTDIR:-}" ] && [ "$(id -u)" -eq 0 ] && [[ $prefix =~ ^/usr(/local)?/?$ ]] &&
+    command -v systemd-sysusers >/dev/null; then
+    quietly systemd-sysusers "$prefix/lib/sysusers.d/guzheng.conf"
+    quietly systemd-tmpfiles --create "$prefix/lib/tmpfiles.d/guzheng.conf"
+fi
