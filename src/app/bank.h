@@ -6,6 +6,7 @@
 #include "intake/catalog.h"
 #include "store/db/db_pool.h"
 #include "vault/blob.h"
+#include "vault/keeper_file.h"
 #include "witness/log_service.h"
 #include "witness/member_watch.h"
 #include "witness/witness_clock.h"
@@ -27,6 +28,8 @@ struct bank {
 
     struct db_pool  *pool; /* of a running process, for its doors and jobs; else NULL */
     struct key_gate *gate; /* for whoever opens a matter's keys; NULL: nobody else is there */
+
+    const struct keepers *keepers; /* of the master keys; NULL: none */
 
     /* Of the signers of originals; NULL: none is trusted. */
     const struct signature_roots *signature_roots;

@@ -79,6 +79,7 @@ enum gz_err vaults_open(const struct vault_options options[SIDES], struct db *db
     open = NULL;
     TRY(db_commit(db));
     for (size_t i = 0; i < SIDES; i++) {
+        vault_set_follower(opened[i], db_follower(db));
         out[i] = opened[i];
         opened[i] = NULL;
     }

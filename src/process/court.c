@@ -29,6 +29,7 @@
 #include "process/court_config.h"
 #include "process/pages.h"
 #include "process/process.h"
+#include "process/process_journal.h"
 #include "process/process_store.h"
 
 enum { FOLDER_MODE = 0700, DESK_THREADS = 4, URL_SIZE = PROCESS_URL_MAX + 80 };
@@ -49,6 +50,7 @@ struct platform {
     struct court_rules         *rules;
     struct vault               *vaults[SIDES];
     struct db_pool             *pool;
+    struct journal_watch        journal;
     int                         sender; /* lock of the file `submitted`; 0: not held */
     struct log_service         *log;
     struct member_watch        *members;
@@ -86,6 +88,7 @@ static void platform_fini(struct platform *p)
     witness_clock_close(&p->clock);
     member_watch_close(&p->members);
     log_service_close(&p->log);
+    journal_watch_close(&p->journal);
     db_pool_close(&p->pool);
     for (size_t i = 0; i < SIDES; i++) vault_close(&p->vaults[i]);
     court_rules_close(&p->rules);
@@ -136,6 +139,7 @@ static enum gz_err open_store(struct platform *p)
     enum gz_err e = process_open_court_database(p->config, &writer, &why);
     if (e == GZ_OK) e = db_pool_open(&writer, &p->pool);
     TRY(process_say("court", "数据库打不开 (database)", e, &why));
+    TRY(journal_watch_open(&p->journal, "court", p->config, p->pool));
     DB_SESSION(db, p->pool);
     process_vault_options(p->config, options);
     return process_say("court", "保险库打不开 (vault)", vaults_open(options, db, p->vaults, &why),
@@ -391,6 +395,7 @@ static enum gz_err open_all(struct platform *p)
     TRY(process_say("court", "数据目录 (folder)", folder_make(p->parts, FOLDER_MODE), &why));
     TRY(open_store(p));
     TRY(claim_sender(p));
+    TRY(journal_watch_seal_keys(&p->journal, "court", p->vaults));
     TRY(open_log(p));
     TRY(open_court(p));
     TRY(process_say("court", "保险库清理失败 (sweeping the vault)", sweep_vaults(p), &why));

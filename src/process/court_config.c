@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "process/backup_config.h"
+#include "process/process_journal.h"
 
 enum { PORT_MAX = 65535, ADDRESS_MAX = 45, DAY_TEXT = 10, HEADER_MAX = 64 };
 
@@ -66,6 +67,7 @@ const struct config_row court_config[] = {
     PATH_ROW("identity_pin_file", "", "该设备口令 (PIN) 的文件，权限 0600"),
     BACKUP_KEYS_ROW,
     PATH_ROW("submitted", NULL, "已发出交易的摘要文件，与本院共签进程的 submitted 为同一个"),
+    JOURNAL_ROWS,
     PATH_ROW("socket", "/run/guzheng/court.sock", "本机命令所用的套接字，权限 0600"),
     TEXT_ROW("case_system_url", PROCESS_URL_MAX / 2, "",
              "案件系统的地址；留空则不登记案件，也没有案号"),

@@ -8,6 +8,7 @@
 #include "consortium/outside_witnesses.h"
 #include "core/submission.h"
 #include "process/backup_config.h"
+#include "process/process_journal.h"
 
 enum { PORT_MAX = 65535, ADDRESS_MAX = 45 };
 
@@ -127,6 +128,7 @@ const struct config_row bank_config[] = {
     TOKEN_ROW("identity_token", "保护身份库主密钥的密码设备标签；留空则就在文件中"),
     TOKEN_PIN_ROW("identity_pin_file"),
     BACKUP_KEYS_ROW,
+    JOURNAL_ROWS,
     {.name = "operators",
      .type = CONFIG_STRINGS,
      .max = DESTROY_OPERATORS_MAX,

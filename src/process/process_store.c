@@ -1,12 +1,14 @@
 #include "process/process_store.h"
 
 #include "app/open_vaults.h"
+#include "process/process_journal.h"
 
 enum gz_err process_open_database(const struct config *c, struct db **out, struct buf *why)
 {
     DEFER(db_close) struct db *db = NULL;
     TRY(db_open(config_text(c, "database"), &db, why));
     TRY(db_join_identity(db, config_text(c, "identity_database"), why));
+    TRY(process_attach_journal(c, "bank", db, why));
     *out = db;
     db = NULL;
     return GZ_OK;
@@ -17,6 +19,7 @@ enum gz_err process_open_court_database(const struct config *c, struct db **out,
     DEFER(db_close) struct db *db = NULL;
     TRY(db_open_court(config_text(c, "database"), &db, why));
     TRY(db_join_identity(db, config_text(c, "identity_database"), why));
+    TRY(process_attach_journal(c, "court", db, why));
     *out = db;
     db = NULL;
     return GZ_OK;

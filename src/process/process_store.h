@@ -7,7 +7,7 @@
 #include "store/db/db.h"
 #include "vault/vault.h"
 
-/* The bank's database with the identity store joined. As db_open. */
+/* The bank's database with the identity store joined, and with its journal. As db_open. */
 enum gz_err process_open_database(const struct config *c, struct db **out, struct buf *why);
 /* Likewise of the courts' platform. */
 enum gz_err process_open_court_database(const struct config *c, struct db **out, struct buf *why);

@@ -36,8 +36,10 @@ static enum gz_err put(struct vault *v, const struct vault_key *k, struct bytes 
     TRY(path_join(folder, new, path, sizeof path));
     TRY(unsynced == NULL ? file_create(path, buf_bytes(&sealed), BLOB_MODE)
                          : file_create_unsynced(path, buf_bytes(&sealed), BLOB_MODE, unsynced));
-    memcpy(name, new, sizeof new);
-    return GZ_OK;
+    const enum gz_err e = vault_note_blob(v, path);
+    if (e == GZ_OK) memcpy(name, new, sizeof new);
+    else if (unsynced != NULL) file_close(unsynced);
+    return e;
 }
 
 enum gz_err blob_put(struct vault *v, const struct vault_key *k, struct bytes plain,
@@ -168,8 +170,10 @@ enum gz_err blob_remove(struct vault *v, const char *name)
     if (!is_hex(name, BLOB_NAME_SIZE)) return GZ_OK;
     TRY(path_of(v, name, path));
     TRY(path_join(vault_folder(v), part, folder, sizeof folder));
-    if (unlink(path) != 0) return errno == ENOENT ? GZ_OK : GZ_IO;
-    return folder_sync(folder);
+    const bool was_there = unlink(path) == 0;
+    if (!was_there && errno != ENOENT) return GZ_IO;
+    if (was_there) TRY(folder_sync(folder));
+    return vault_note_blob(v, path);
 }
 
 /* --- the sweep -------------------------------------------------------------------------------- */

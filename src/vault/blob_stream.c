@@ -189,7 +189,8 @@ static enum gz_err move(struct blob_draft *d, const struct vault_key *k)
     TRY(file_rename(d->path, path));
     memcpy(d->path, path, sizeof path);
     d->is_placed = true;
-    return folder_sync(folder);
+    TRY(folder_sync(folder));
+    return vault_note_blob(d->vault, path);
 }
 
 static enum gz_err copy(const struct blob_draft *d, struct vault *v, struct blob_draft **out)

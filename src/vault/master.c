@@ -71,20 +71,33 @@ static enum gz_err parse_wrapped(struct bytes text, struct token_wrapped *out)
 
 /* --- one file --------------------------------------------------------------------------------- */
 
+static enum gz_err put_at(const struct master_source *s, const char *path,
+                          const uint8_t master[MASTER_SIZE], struct buf *why)
+{
+    const size_t before = why->n;
+    if (access(path, F_OK) == 0) return say(why, GZ_CONFLICT, path, "there is a file of this name");
+    const enum gz_err e =
+        is_in_token(s) ? write_wrapped(s, path, master, why) : write_file(path, master);
+    if (e == GZ_OK || why->n > before) return e;
+    return say(why, e, path, "the master key cannot be written");
+}
+
 /* out may be NULL. */
 static enum gz_err make(const struct master_source *s, const char *path, uint8_t out[MASTER_SIZE],
                         struct buf *why)
 {
-    uint8_t      master[MASTER_SIZE];
-    const size_t before = why->n;
-    if (access(path, F_OK) == 0) return say(why, GZ_CONFLICT, path, "there is a file of this name");
+    uint8_t master[MASTER_SIZE];
     random_bytes(master, sizeof master);
-    const enum gz_err e =
-        is_in_token(s) ? write_wrapped(s, path, master, why) : write_file(path, master);
+    const enum gz_err e = put_at(s, path, master, why);
     if (e == GZ_OK && out != NULL) memcpy(out, master, sizeof master);
     explicit_bzero(master, sizeof master);
-    if (e == GZ_OK || why->n > before) return e;
-    return say(why, e, path, "the master key cannot be written");
+    return e;
+}
+
+enum gz_err master_put(const struct master_source *s, const uint8_t master[MASTER_SIZE],
+                       struct buf *why)
+{
+    return put_at(s, s->path, master, why);
 }
 
 enum gz_err master_create(const struct master_source *s, struct buf *why)

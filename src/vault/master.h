@@ -14,6 +14,9 @@ struct master_source {
 
 /* A new key. GZ_CONFLICT: there is one. */
 enum gz_err master_create(const struct master_source *s, struct buf *why);
+/* The same with a key that its keepers bring back. */
+enum gz_err master_put(const struct master_source *s, const uint8_t master[MASTER_SIZE],
+                       struct buf *why);
 /* Of a token also as token.h says. GZ_MISSING: no key; GZ_DENIED: its mode is wider than the owner,
  * or it is not ours; GZ_MALFORMED: its form; GZ_IO. Each with a line in *why for humans. */
 enum gz_err master_read(const struct master_source *s, uint8_t out[MASTER_SIZE], struct buf *why);

@@ -45,6 +45,7 @@ struct vault {
     struct hmac          hashes[COUNT_OF(purposes)]; /* by constants.root */
     _Atomic bool         has_part[PARTS]; /* made, and synced in its parent, by this process */
     int                  lock;            /* LOCK_FILE: shared by all who have the vault open */
+    struct db_follower  *follower;
 };
 
 static enum gz_err say(struct buf *why, enum gz_err e, const char *path, const char *what)
@@ -186,7 +187,7 @@ static enum gz_err make_folder(const struct vault *v)
     return folder_sync(parent);
 }
 
-static bool is_master_of(const uint8_t master[MASTER_SIZE], const struct vault_state *state)
+bool vault_is_master_of(const uint8_t master[MASTER_SIZE], const struct vault_state *state)
 {
     uint8_t check[HASH_SIZE];
     derive_check(master, check);
@@ -202,10 +203,10 @@ static enum gz_err choose_master(const struct vault_options *o, const struct vau
     const size_t               before = why->n;
     const enum gz_err          e = master_read(&o->master, master, why);
     if (state->generation == 0) return e;
-    if (e == GZ_OK && is_master_of(master, state))
+    if (e == GZ_OK && vault_is_master_of(master, state))
         return o->only_looks ? GZ_OK : master_drop_next(&o->master, why);
     const bool is_next =
-        master_read_next(&o->master, next, &unheard) == GZ_OK && is_master_of(next, state);
+        master_read_next(&o->master, next, &unheard) == GZ_OK && vault_is_master_of(next, state);
     if (is_next) memcpy(master, next, sizeof next);
     explicit_bzero(next, sizeof next);
     if (!is_next) return e; /* of a wrong one open_state says so */
@@ -431,6 +432,17 @@ enum gz_err vault_rotate_end(struct vault *v, struct buf *why)
     return GZ_OK;
 }
 
+enum gz_err vault_read_master(const struct vault *v, uint8_t out[MASTER_SIZE], struct buf *why)
+{
+    uint8_t wrap_key[VAULT_KEY_SIZE];
+    TRY((v->has_next ? master_read_next : master_read)(&v->master, out, why));
+    derive_wrap_key(out, wrap_key);
+    const bool is_same =
+        memcmp(wrap_key, v->has_next ? v->next_wrap_key : v->wrap_key, sizeof wrap_key) == 0;
+    explicit_bzero(wrap_key, sizeof wrap_key);
+    return is_same ? GZ_OK : say(why, GZ_IO, v->master.path, "is no longer the key that is in use");
+}
+
 bool vault_is_rotating(const struct vault *v)
 {
     return v->has_next;
@@ -468,6 +480,16 @@ enum gz_err vault_make_part(struct vault *v, const char *name, char path[VAULT_P
     TRY(folder_sync(v->folder));
     atomic_store(has, true);
     return GZ_OK;
+}
+
+void vault_set_follower(struct vault *v, struct db_follower *f)
+{
+    v->follower = f;
+}
+
+enum gz_err vault_note_blob(const struct vault *v, const char *path)
+{
+    return db_follower_note(v->follower, path);
 }
 
 enum gz_err vault_lock(struct vault *v)

@@ -2,6 +2,7 @@
  * 32907, GB/T 36624), a fresh 96-bit nonce each time. A bank has two, one for what says who
  * somebody is. Thread-safe. */
 #pragma once
+#include "store/db/db_follower.h"
 #include "store/evidence/vault_state.h"
 #include "vault/hmac.h"
 #include "vault/master.h"
@@ -58,6 +59,9 @@ enum gz_err vault_rotate_end(struct vault *v, struct buf *why);
 void        vault_rotate_abort(struct vault *v); /* instead, where nothing was committed */
 /* After an error of begin to end: it was cut off, and only vault_open knows which master counts. */
 bool        vault_is_rotating(const struct vault *v);
+/* For its keepers: the master key, read anew; while it is rotating, the next. As master_read. */
+enum gz_err vault_read_master(const struct vault *v, uint8_t out[MASTER_SIZE], struct buf *why);
+bool        vault_is_master_of(const uint8_t master[MASTER_SIZE], const struct vault_state *state);
 
 /* Sealed bytes, bound to what they are about (the record's uuid; for a blob its name): appended to
  * *sealed; version ‖ nonce ‖ ciphertext ‖ tag. GZ_LIMIT: over VAULT_PLAIN_MAX. */
@@ -92,6 +96,10 @@ void vault_key_purpose(const struct vault_key *k, const char *purpose, struct hm
 enum { VAULT_PATH_MAX = 4096 };
 const char *vault_folder(const struct vault *v);
 enum gz_err vault_make_part(struct vault *v, const char *name, char path[VAULT_PATH_MAX]);
+/* Before other threads use it: f, which may be NULL, hears of each blob that comes or is removed.
+ */
+void        vault_set_follower(struct vault *v, struct db_follower *f);
+enum gz_err vault_note_blob(const struct vault *v, const char *path);
 /* No other process has it open, nor can open it until vault_share. GZ_BUSY: one has. */
 enum gz_err vault_lock(struct vault *v);
 void        vault_share(struct vault **v); /* for DEFER; as vault_open leaves it */

@@ -12,8 +12,13 @@ enum gz_err destroy_route(const struct destroy_site *s, struct bytes body, struc
     if (!json_is_string(order)) return GZ_MALFORMED;
     const struct bytes text = {(const uint8_t *)json_string_value(order),
                                json_string_length(order)};
-    DB_SESSION(db, s->bank->pool);
-    TRY(destroy_matter(s->bank, db, s->operators, s->operators_n, text, clock_now(), why));
+    const char        *keys_to = json_string_value(json_object_get(request, "keys_to"));
+    struct keepers     keepers;
+    struct bank        bank = *s->bank;
+    TRY(destroy_choose_keepers(bank.keepers, keys_to == NULL ? "" : keys_to, &keepers, why));
+    bank.keepers = &keepers;
+    DB_SESSION(db, bank.pool);
+    TRY(destroy_matter(&bank, db, s->operators, s->operators_n, text, clock_now(), why));
     reply->status = 200;
     reply->content_type = "application/json";
     return buf_add_str(&reply->body, "{}");

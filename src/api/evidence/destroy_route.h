@@ -1,5 +1,5 @@
-/* POST /control/destroy {"order"}: the running bank carries out an order to destroy a matter (app/
- * destroy_matter.h), signed as it was written. */
+/* POST /control/destroy {"order", "keys_to"}: the running bank carries out an order to destroy a
+ * matter (app/evidence/destroy_matter.h), signed as it was written. */
 #pragma once
 #include "app/bank.h"
 #include "app/evidence/destroy_order.h"

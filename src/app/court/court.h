@@ -30,5 +30,5 @@ struct court {
  * without a sync, so this asks for one only where lines wait for theirs. */
 static inline enum gz_err court_sync(const struct court *c, struct db *db)
 {
-    return *c->batches > 0 ? db_sync(db) : GZ_OK;
+    return *c->batches > 0 ? db_sync(db) : db_await_follower(db);
 }

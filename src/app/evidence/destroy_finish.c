@@ -19,6 +19,7 @@
 
 struct change {
     struct vault *const *vaults;
+    const struct keepers *keepers;
     struct db           *db;
     int64_t              erased; /* matter */
     struct buf          *why;
@@ -136,18 +137,23 @@ static enum gz_err change_both(struct change *c)
     TRY(loan_branch_remove(c->db, c->erased));
     TRY(loan_index_remove(c->db, c->erased));
     TRY(stray_remove_loan(c->db, c->erased));
+    if (keepers_are_named(c->keepers))
+        TRY(keeper_file_seal_next(c->keepers, c->vaults, c->db, c->why));
     open = NULL;
     c->is_committing = true;
     return db_commit(c->db);
 }
 
-static enum gz_err change_masters(struct vault *const vaults[SIDES], struct db *db, int64_t erased,
-                                  struct buf *why)
+/* The keepers have the new keys before the database depends on them, and lose the old ones first.
+ */
+static enum gz_err change_masters(struct change asked)
 {
-    DEFER(change_abort)
-    struct change c = {.vaults = vaults, .db = db, .erased = erased, .why = why};
+    DEFER(change_abort) struct change c = asked;
+    const bool                        has_keepers = keepers_are_named(c.keepers);
+    if (has_keepers && c.keepers->folder[0] == 0) return GZ_DENIED;
     TRY(change_both(&c));
-    for (size_t i = 0; i < SIDES; i++) TRY(vault_rotate_end(vaults[i], why));
+    if (has_keepers) TRY(keeper_file_promote(c.keepers, c.why));
+    for (size_t i = 0; i < SIDES; i++) TRY(vault_rotate_end(c.vaults[i], c.why));
     return GZ_OK;
 }
 
@@ -204,26 +210,24 @@ static enum gz_err note_done(struct db *db, const struct matter *m, struct time 
     return db_commit(db);
 }
 
-static enum gz_err finish_one(struct vault *const vaults[SIDES], struct db *db, int64_t id,
-                              struct time now, struct buf *why)
+static enum gz_err finish_one(const struct change *c, struct time now)
 {
     struct matter m;
-    TRY(matter_get_id(db, id, &m));
-    if (!matter_is_erased(&m)) TRY(change_masters(vaults, db, id, why));
-    TRY(remove_originals(vaults, db, id));
-    TRY(note_done(db, &m, now));
+    TRY(matter_get_id(c->db, c->erased, &m));
+    if (!matter_is_erased(&m)) TRY(change_masters(*c));
+    TRY(remove_originals(c->vaults, c->db, c->erased));
+    TRY(note_done(c->db, &m, now));
     log_line(LOG_INFO, "vault", "keys destroyed by order matter=%s", m.handle);
     return GZ_OK;
 }
 
-enum gz_err destroy_finish_locked(struct vault *const vaults[SIDES], struct db *db, struct time now,
-                                  struct buf *why)
+enum gz_err destroy_finish_locked(struct vault *const vaults[SIDES], const struct keepers *keepers,
+                                  struct db *db, struct time now, struct buf *why)
 {
-    for (;;) {
-        int64_t           id;
-        const enum gz_err e = erasure_pending(db, &id);
+    for (struct change c = {.vaults = vaults, .keepers = keepers, .db = db, .why = why};;) {
+        const enum gz_err e = erasure_pending(db, &c.erased);
         if (e == GZ_MISSING) return GZ_OK;
         TRY(e);
-        TRY(finish_one(vaults, db, id, now, why));
+        TRY(finish_one(&c, now));
     }
 }

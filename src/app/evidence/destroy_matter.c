@@ -6,6 +6,8 @@
 
 #include "app/evidence/destroy_finish.h"
 #include "app/loan/join_matters.h"
+#include "host/alarm.h"
+#include "host/file.h"
 #include "host/host.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/erasure.h"
@@ -190,13 +192,40 @@ static enum gz_err decide(struct job *j)
     return db_commit(j->db);
 }
 
+enum gz_err destroy_choose_keepers(const struct keepers *configured, const char *keys_to,
+                                   struct keepers *out, struct buf *why)
+{
+    *out = configured == NULL ? (struct keepers){0} : *configured;
+    if (keys_to[0] == 0) return GZ_OK;
+    if (keepers_are_named(out) && out->folder[0] == 0)
+        return path_join("", keys_to, out->folder, sizeof out->folder);
+    TRY(buf_add_str(why, keepers_are_named(out)
+                             ? "主密钥只封存一份，就在 journal_folder 里：不要写 --keys-to\n"
+                             : "配置里没有 keeper_keys，--keys-to 无从封存：先写上两名保管人\n"));
+    return GZ_DENIED;
+}
+
+/* Before the order is stored: so a folder that takes nothing refuses it. */
+static enum gz_err try_keepers(struct job *j, struct vault *const vaults[SIDES])
+{
+    const struct keepers *k = j->bank->keepers;
+    if (!keepers_are_named(k)) return GZ_OK;
+    if (k->folder[0] == 0)
+        return refuse(j, GZ_DENIED,
+                      "新的主密钥须封存给保管人：用 --keys-to 指明上一份 " KEEPER_FILE
+                      " 所在的目录");
+    return keeper_file_seal(k, vaults, j->db, j->why) == GZ_OK ? GZ_OK : GZ_DENIED;
+}
+
 static enum gz_err destroy_locked(struct job *j)
 {
     struct vault *const vaults[SIDES] = {j->bank->vault, j->bank->identity};
-    TRY(destroy_finish_locked(vaults, j->db, j->now, j->why));
+    TRY(try_keepers(j, vaults));
+    TRY(destroy_finish_locked(vaults, j->bank->keepers, j->db, j->now, j->why));
+    alarm_clear(ALARM_DESTROY_UNFINISHED, "keys-to");
     TRY(find_matter(j));
     TRY(decide(j));
-    return destroy_finish_locked(vaults, j->db, j->now, j->why);
+    return destroy_finish_locked(vaults, j->bank->keepers, j->db, j->now, j->why);
 }
 
 /* A bank that goes on with keys of which the database may know nothing would lose what it takes in.
@@ -224,6 +253,8 @@ enum gz_err destroy_matter(const struct bank *bank, struct db *db, const struct 
     DEFER(job_fini)
     struct job j = {.bank = bank, .db = db, .now = now, .given = order, .why = why};
     TRY(read_order(&j, operators, operators_n));
+    if (db_await_follower(db) != GZ_OK)
+        return refuse(&j, GZ_BUSY, "备份流水写不进去 (guzheng journal try)：排除后再试");
     TRY(join_matters_all(bank, db));
     if (key_gate_be_alone(bank->gate, LENT_WAIT_MS) != GZ_OK)
         return refuse(&j, GZ_BUSY, "有原件正在传出：请稍后再试");
@@ -238,8 +269,8 @@ enum gz_err destroy_matter(const struct bank *bank, struct db *db, const struct 
     return e;
 }
 
-enum gz_err destroy_finish(struct vault *const vaults[SIDES], struct db *db, struct time now,
-                           struct buf *why)
+enum gz_err destroy_finish(struct vault *const vaults[SIDES], const struct keepers *keepers,
+                           struct db *db, struct time now, struct buf *why)
 {
     int64_t           id;
     const enum gz_err e = erasure_pending(db, &id);
@@ -249,5 +280,10 @@ enum gz_err destroy_finish(struct vault *const vaults[SIDES], struct db *db, str
     TRY(vault_lock(vaults[SIDE_IDENTITY]));
     DEFER(vault_share) struct vault *identity = vaults[SIDE_IDENTITY];
     assert(business != NULL && identity != NULL);
-    return destroy_finish_locked(vaults, db, now, why);
+    const enum gz_err finished = destroy_finish_locked(vaults, keepers, db, now, why);
+    if (finished != GZ_DENIED || !keepers_are_named(keepers) || keepers->folder[0] != 0)
+        return finished;
+    alarm_raise(ALARM_DESTROY_UNFINISHED, "keys-to", "vault",
+                "an order to destroy waits: run destroy-matter again, with --keys-to");
+    return GZ_OK;
 }

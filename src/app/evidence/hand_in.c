@@ -155,6 +155,7 @@ enum gz_err hand_in(struct db *db, const char *root, int64_t account, const char
     TRY(folder_sync(originals));
     TRY(path_join(path, given_mark, mark, sizeof mark));
     TRY(file_replace(mark, (struct bytes){0}, FILE_MODE));
+    TRY(db_follower_note(db_follower(db), path));
     DB_BEGIN(db);
     for (size_t i = 0; i < n; i++) {
         d[i].door = DOOR_PAGE;
@@ -182,7 +183,9 @@ static enum gz_err remove_unless_needed(struct db *db, const char *root, const c
     bool is_needed = false;
     TRY(delivery_needs(db, bytes_str(folder), &is_needed));
     TRY(path_join(root, folder, path, sizeof path));
-    return is_needed ? GZ_OK : folder_remove(path);
+    if (is_needed) return GZ_OK;
+    TRY(folder_remove(path));
+    return db_follower_note(db_follower(db), path);
 }
 
 /* Who reads what waits. */

@@ -1,6 +1,7 @@
 /* guzheng destroy-matter: carries out an order that two operators have signed. */
 #include <getopt.h>
 #include <stdio.h>
+#include <stdlib.h>
 
 #include "app/evidence/destroy_matter.h"
 #include "cli/bank_client.h"
@@ -9,12 +10,13 @@
 #include "host/file.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "process/process_journal.h"
 #include "process/process_store.h"
 
 enum { STATUS_REFUSED = 1, STATUS_FAILED = 3 };
 
 static const char usage[] =
-    "usage: guzheng destroy-matter --config F --order FILE\n"
+    "usage: guzheng destroy-matter --config F --order FILE [--keys-to FOLDER]\n"
     "  依两名经办人签名的指令，销毁一笔贷款的密钥：本机构控制的内容（含备份）从此不可读，\n"
     "  已出具的证书与链上的证明仍然有效。银行进程在运行时由它办理，其间受理稍停；\n"
     "  停止时由本命令办理。完成后立即重做备份：\n"
@@ -25,6 +27,8 @@ static const char usage[] =
     "   \"matter\":\"事项句柄\" 或 \"record\":\"证据编号\",\n"
     "   \"reason\":\"理由\",\"ground\":\"依据的条款\",\"retention_until\":\"2036-01-31\",\n"
     "   \"no_legal_hold\":true,\"no_open_grievance\":true}\n"
+    "  --keys-to  配置有 keeper_keys 而没有 journal_folder 时必写：新的主密钥封存到这个目录，\n"
+    "             取代其中的上一份；须在另一块磁盘上，银行进程写得进去\n"
     "退出码：0 已销毁，1 被拒绝（未作改动），2 用法不对，\n"
     "        3 已开始而没有办完：排除故障后启动银行进程，或再执行一次\n";
 
@@ -34,6 +38,7 @@ struct opened {
     struct catalog *catalog;
     struct db      *db;
     struct vault   *vaults[SIDES];
+    struct keepers  keepers;
     size_t          operators_n;
     struct key      operators[DESTROY_OPERATORS_MAX];
 };
@@ -53,14 +58,17 @@ static enum gz_err say(enum gz_err e, const struct buf *why)
     return e;
 }
 
-static enum gz_err open_all(struct opened *o)
+static enum gz_err open_all(struct opened *o, const char *keys_to)
 {
     DEFER(buf_fini) struct buf why = {0};
+    TRY(say(process_read_keepers(o->config, &o->keepers, &why), &why));
+    TRY(say(destroy_choose_keepers(&o->keepers, keys_to, &o->keepers, &why), &why));
     TRY(say(process_read_operators(o->config, o->operators, &o->operators_n, &why), &why));
     TRY(say(catalog_open(config_text(o->config, "kinds"), config_text(o->config, "mappings"),
                          &o->catalog, &why),
             &why));
     TRY(say(process_open_database(o->config, &o->db, &why), &why));
+    TRY(say(journal_try(o->db, &why), &why));
     return say(process_open_vaults(o->config, o->db, o->vaults, &why), &why);
 }
 
@@ -77,12 +85,13 @@ static int status_done(enum gz_err e)
 }
 
 /* By the running bank, which alone may change what wraps its keys. */
-static int ask_bank(const char *socket, struct bytes order)
+static int ask_bank(const char *socket, struct bytes order, const char *keys_to)
 {
     DEFER(bank_client_close) struct bank_client *bank = NULL;
     DEFER(json_unref) json_t                    *answer = NULL;
     DEFER(json_unref)
-    json_t *request = json_pack("{s:o}", "order", json_stringn((const char *)order.p, order.n));
+    json_t *request = json_pack("{s:o, s:s}", "order", json_stringn((const char *)order.p, order.n),
+                                "keys_to", keys_to);
     if (request == NULL) {
         fputs("guzheng destroy-matter: 指令文件不是 UTF-8 文本\n", stderr);
         return STATUS_REFUSED;
@@ -91,7 +100,7 @@ static int ask_bank(const char *socket, struct bytes order)
     return status_done(bank_client_call(bank, "/control/destroy", request, &answer));
 }
 
-static int run(const char *config, const char *order_path)
+static int run(const char *config, const char *order_path, const char *keys_to)
 {
     DEFER(opened_fini) struct opened o = {0};
     DEFER(buf_fini) struct buf       order = {0}, why = {0};
@@ -99,12 +108,13 @@ static int run(const char *config, const char *order_path)
     if (say(config_read(config, bank_config, bank_config_n, &o.config, &why), &why) != GZ_OK)
         return STATUS_REFUSED;
     const char *socket = config_text(o.config, "socket");
-    if (bank_client_is_answered(socket)) return ask_bank(socket, buf_bytes(&order));
-    if (open_all(&o) != GZ_OK) return STATUS_REFUSED;
+    if (bank_client_is_answered(socket)) return ask_bank(socket, buf_bytes(&order), keys_to);
+    if (open_all(&o, keys_to) != GZ_OK) return STATUS_REFUSED;
     const struct bank bank = {.organisation = bytes_str(config_text(o.config, "organisation")),
                               .catalog = o.catalog,
                               .vault = o.vaults[SIDE_BUSINESS],
-                              .identity = o.vaults[SIDE_IDENTITY]};
+                              .identity = o.vaults[SIDE_IDENTITY],
+                              .keepers = &o.keepers};
     const enum gz_err e = destroy_matter(&bank, o.db, o.operators, o.operators_n, buf_bytes(&order),
                                          clock_now(), &why);
     return status_done(say(e, &why));
@@ -114,16 +124,23 @@ int command_destroy_matter(int argc, char **argv)
 {
     static const struct option longs[] = {{"config", required_argument, NULL, 'c'},
                                           {"order", required_argument, NULL, 'o'},
+                                          {"keys-to", required_argument, NULL, 'k'},
                                           {"help", no_argument, NULL, 'h'},
                                           {NULL, 0, NULL, 0}};
-    const char                *config = NULL, *order = NULL;
+    const char                *config = NULL, *order = NULL, *keys_to = NULL;
+    char                       folder[PATH_MAX] = "";
     for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
         if (c == 'h') return fputs(usage, stdout) < 0;
         if (c == 'c') config = optarg;
         else if (c == 'o') order = optarg;
+        else if (c == 'k') keys_to = optarg;
         else optind = argc + 1;
     }
-    if (config != NULL && order != NULL && optind == argc) return run(config, order);
+    if (keys_to != NULL && realpath(keys_to, folder) == NULL) { /* the bank stands elsewhere */
+        fprintf(stderr, "guzheng destroy-matter: --keys-to %s：没有这个目录\n", keys_to);
+        return STATUS_REFUSED;
+    }
+    if (config != NULL && order != NULL && optind == argc) return run(config, order, folder);
     fputs(usage, stderr);
     return STATUS_USAGE;
 }

@@ -1,4 +1,5 @@
 cli_sources += files(
+  'custody.c',
   'running_copies.c',
   'version.c',
 )

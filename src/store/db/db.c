@@ -10,6 +10,7 @@
 
 #include "host/file.h"
 #include "host/host.h"
+#include "store/db/db_follower.h"
 #include "store/db/deferred_sync.h"
 #include "store/db/migration.h"
 #include "store/db/wal.h"
@@ -264,6 +265,7 @@ void db_close(struct db **db)
     if (d == NULL) return;
     assert(d->borrowed_n == 0); /* else a statement was left in use */
     db_rollback(&d);
+    db_close_follower(d);
     db_close(&d->identity);
     if (d->pool == NULL) close_connection(d);
     free(d);
@@ -386,6 +388,8 @@ static void roll_back_one(struct db *db)
 
 static enum gz_err begin(struct db *db, bool is_early)
 {
+    struct db_follower *follower = db_follower(db);
+    if (follower != NULL) TRY(follower->admit(follower));
     TRY(begin_one(db, is_early));
     /* The identity store is synced always: no record may be without its part. */
     const enum gz_err e = db->identity == NULL ? GZ_OK : begin_one(db->identity, false);
@@ -405,12 +409,16 @@ enum gz_err db_begin_early(struct db *db)
     return begin(db, true);
 }
 
+/* The follower is waited for when the turn is given back, so that many share its sync. */
 enum gz_err db_commit(struct db *db)
 {
-    enum gz_err e = db->identity == NULL ? GZ_OK : commit_one(db->identity);
+    struct db_follower *follower = db_follower(db);
+    const bool          is_early = db->is_early;
+    enum gz_err         e = follower == NULL ? GZ_OK : follower->prepare(follower);
+    if (e == GZ_OK && db->identity != NULL) e = commit_one(db->identity);
     if (e == GZ_OK) e = commit_one(db);
     if (e != GZ_OK) db_rollback(&db);
-    return e;
+    return e != GZ_OK || is_early ? e : db_await_follower(db);
 }
 
 void db_rollback(struct db **db)

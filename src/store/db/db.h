@@ -38,7 +38,7 @@ enum gz_err db_begin(struct db *db);
 /* The identity store first: a crash in between leaves parts that no record has, which
  * identity_sweep removes. On error nothing of the bank's was kept and no transaction is open; only
  * after a GZ_IO because the disk refused the sync it may be found kept after a crash, which the
- * unique keys make harmless. */
+ * unique keys make harmless. It is kept as well after a GZ_IO of the follower (db_follower.h). */
 enum gz_err db_commit(struct db *db);
 /* db_begin of a transaction that is durable only once db_sync has returned: others may write
  * meanwhile. What any other transaction commits is durable with all before it. */

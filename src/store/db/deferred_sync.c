@@ -7,6 +7,7 @@
 
 #include "host/file.h"
 #include "host/host.h"
+#include "store/db/db_follower.h"
 
 enum { PATH_SIZE = 4096 };
 
@@ -59,7 +60,7 @@ void deferred_sync_judge(struct db *db, int code)
     if (code == SQLITE_IOERR_FSYNC && e != NULL && e->committed != e->synced) stop_writing(e);
 }
 
-enum gz_err db_sync(struct db *db)
+static enum gz_err sync_early(struct db *db)
 {
     struct early  *e = write_turn_early(db->turn);
     const uint64_t committed = e->committed;
@@ -69,4 +70,10 @@ enum gz_err db_sync(struct db *db)
     if (e->is_unsure) return GZ_IO;
     e->synced = committed; /* another thread may know of more: it is synced again */
     return GZ_OK;
+}
+
+enum gz_err db_sync(struct db *db)
+{
+    TRY(sync_early(db));
+    return db_await_follower(db);
 }

@@ -33,6 +33,7 @@ struct db {
     size_t                 kept_n;
     struct statement_kept *kept; /* DB_KEPT_PLACES, found by the address of the text */
     struct db             *next_idle;
+    bool                   owns_follower;
 
     /* Of a session; else NULL. */
     struct db_pool *pool;

@@ -1,5 +1,6 @@
 #include "store/db/wal.h"
 
+#include "store/db/db_follower.h"
 #include "store/db/deferred_sync.h"
 
 enum { PASSES_MAX = 8, LITTLE_PAGES = 2000 };
@@ -27,15 +28,18 @@ static int begin_reading(const struct db *db, sqlite3 **reader)
  * WAL-reset bug, https://sqlite.org/wal.html). Therefore another connection reads from before the
  * checkpoint until after it. If it began while a part of the log had not gone back, it reads the
  * log, and SQLite does not begin a log anew that is read. If all had gone back, it reads the
- * database file alone, and SQLite copies nothing into a file that is read in that way. */
+ * database file alone, and SQLite copies nothing into a file that is read in that way.
+ * No more goes back than that connection sees, and a follower has this before. Afterwards the
+ * follower looks again, to know the file as it is when the log begins anew. */
 static int carry(struct db *db, int *pages)
 {
     DEFER(end_reading) sqlite3 *reader = NULL;
     int                         code = begin_reading(db, &reader);
+    if (code == SQLITE_OK && db_await_follower(db) != GZ_OK) return SQLITE_BUSY;
     if (code == SQLITE_OK)
         code = sqlite3_wal_checkpoint_v2(db->c, NULL, SQLITE_CHECKPOINT_PASSIVE, pages, NULL);
     deferred_sync_judge(db, code);
-    return code;
+    return code == SQLITE_OK && db_await_follower(db) != GZ_OK ? SQLITE_BUSY : code;
 }
 
 /* --- after a commit --------------------------------------------------------------------------- */

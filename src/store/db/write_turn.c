@@ -24,6 +24,7 @@ struct write_turn {
     struct settled     settled;
     struct wal_keeper  keeper;
     struct early       early;
+    struct db_follower *follower;
     struct waiter     *first, **last;
 };
 
@@ -134,4 +135,9 @@ struct wal_keeper *write_turn_keeper(struct write_turn *t)
 struct early *write_turn_early(struct write_turn *t)
 {
     return &t->early;
+}
+
+struct db_follower **write_turn_follower(struct write_turn *t)
+{
+    return &t->follower;
 }

@@ -9,6 +9,7 @@
 
 struct write_turn;
 struct wal_keeper;
+struct db_follower;
 /* Rows of the identity store, up to which each has its own in the bank's: identity_sweep.c. */
 struct settled {
     int64_t matter, part;
@@ -32,3 +33,5 @@ struct settled    *write_turn_settled(struct write_turn *t);
 struct wal_keeper *write_turn_keeper(struct write_turn *t);
 /* deferred_sync.h; also without the turn. */
 struct early      *write_turn_early(struct write_turn *t);
+/* db_follower.h; set while there is one thread, so also without the turn. */
+struct db_follower **write_turn_follower(struct write_turn *t);

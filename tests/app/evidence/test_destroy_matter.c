@@ -189,7 +189,7 @@ static void reopen(struct bank_fixture *f)
     DEFER(buf_fini) struct buf why = {0};
     fixture_close(f);
     fixture_open(f);
-    assert_ok(destroy_finish(f->vaults, f->db, clock_now(), &why));
+    assert_ok(destroy_finish(f->vaults, f->bank.keepers, f->db, clock_now(), &why));
 }
 
 /* Both leave it closed. */

@@ -1,0 +1,267 @@
+#include "app/operation/journal.h"
+
+#include <errno.h>
+#include <stdatomic.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "app/operation/journal_sender.h"
+#include "host/cond.h"
+#include "host/file.h"
+#include "host/host.h"
+#include "host/worker.h"
+#include "store/db/db_follower.h"
+
+static const char hanging[] = "journal_folder 的磁盘没有应答：查那台机器与到它的网络";
+
+/* A thread of its own delivers, so that who waits can give up on a disk that hangs. */
+struct journal {
+    struct db_follower    follower; /* first: the database knows only this */
+    struct journal_sender sender;
+    struct worker        *worker;
+    int64_t               tick_ms, patience_ms;
+    _Atomic bool          has_unsynced_notes;
+
+    pthread_mutex_t      lock; /* over all below */
+    pthread_cond_t       news;
+    bool                 is_used;
+    uint64_t             begun, ended, succeeded; /* numbers of deliveries, from 1 */
+    unsigned             wishes;                  /* until one has succeeded with them */
+    const char          *trouble;
+    struct journal_state state;
+};
+
+static struct journal *journal_of(const struct db *db)
+{
+    return (struct journal *)db_follower(db);
+}
+
+/* --- delivering ------------------------------------------------------------------------------- */
+
+static void say_change(const char *before, const char *now)
+{
+    if (now != NULL && now != before)
+        log_line(LOG_ERROR, "journal", "nothing is acknowledged: %s", now);
+    if (now == NULL && before != NULL) log_line(LOG_INFO, "journal", "written again");
+}
+
+static int64_t deliver_once(void *ctx)
+{
+    struct journal *j = ctx;
+    pthread_mutex_lock(&j->lock);
+    const bool     is_used = j->is_used;
+    const unsigned wishes = j->wishes;
+    const char    *before = j->trouble;
+    j->wishes = 0;
+    j->begun += is_used;
+    j->sender.progress_ms = clock_monotonic_ms();
+    pthread_mutex_unlock(&j->lock);
+    if (!is_used) return j->tick_ms;
+
+    const bool is_unproved = before != NULL || j->succeeded == 0;
+    const bool is_sent =
+        journal_send(&j->sender, wishes | (is_unproved ? JOURNAL_WISH_WRITE : 0)) == GZ_OK;
+    say_change(before, j->sender.trouble);
+
+    pthread_mutex_lock(&j->lock);
+    j->ended = j->begun;
+    if (is_sent) j->succeeded = j->begun;
+    else j->wishes |= wishes;
+    j->trouble = j->sender.trouble;
+    j->state = j->sender.state;
+    pthread_cond_broadcast(&j->news);
+    pthread_mutex_unlock(&j->lock);
+    return j->tick_ms;
+}
+
+/* With the lock. */
+static bool hangs_for(const struct journal *j, int64_t ms)
+{
+    return j->begun > j->ended && clock_monotonic_ms() - j->sender.progress_ms >= ms;
+}
+
+/* Waits for a delivery that begins after this call. NULL: it has succeeded; else the trouble. */
+static const char *await_delivery(struct journal *j, unsigned wishes, struct journal_link *last)
+{
+    pthread_mutex_lock(&j->lock);
+    const uint64_t number = j->begun + 1;
+    j->is_used = true;
+    j->wishes |= wishes;
+    worker_wake(j->worker);
+    while (j->ended < number && !hangs_for(j, j->patience_ms))
+        (void)cond_wait_until(&j->news, &j->lock, clock_monotonic_ms() + j->tick_ms);
+    const char *trouble = j->ended < number ? hanging : j->trouble;
+    if (j->succeeded >= number) trouble = NULL;
+    if (last != NULL) *last = j->state.last;
+    pthread_mutex_unlock(&j->lock);
+    return trouble;
+}
+
+/* --- as the database's follower --------------------------------------------------------------- */
+
+static enum gz_err await_copy(struct db_follower *f)
+{
+    return await_delivery((struct journal *)f, 0, NULL) == NULL ? GZ_OK : GZ_IO;
+}
+
+/* The first one tries the disk, so that a command is refused before it has changed anything. */
+static enum gz_err admit_transaction(struct db_follower *f)
+{
+    struct journal *j = (struct journal *)f;
+    pthread_mutex_lock(&j->lock);
+    const bool is_first = j->ended == 0;
+    const bool is_well = j->trouble == NULL && !hangs_for(j, j->patience_ms);
+    pthread_mutex_unlock(&j->lock);
+    return (is_first ? await_copy(f) == GZ_OK : is_well) ? GZ_OK : GZ_BUSY;
+}
+
+static enum gz_err sync_notes(struct db_follower *f)
+{
+    struct journal *j = (struct journal *)f;
+    if (!atomic_exchange(&j->has_unsynced_notes, false)) return GZ_OK;
+    const enum gz_err e = folder_sync(j->sender.home.folder);
+    if (e != GZ_OK) j->has_unsynced_notes = true;
+    return e;
+}
+
+static enum gz_err note_file(struct db_follower *f, const char *path)
+{
+    struct journal *j = (struct journal *)f;
+    char            front[PATH_MAX];
+    for (size_t i = 0; i < JOURNAL_ROOTS; i++) {
+        TRY(path_join(j->sender.paths.roots[i], "", front, sizeof front));
+        if (!bytes_starts(bytes_str(path), bytes_str(front))) continue;
+        TRY(journal_note_add(&j->sender.home, (enum journal_root)i, path + strlen(front)));
+        j->has_unsynced_notes = true;
+        return GZ_OK;
+    }
+    log_line(LOG_ERROR, "journal", "a file in no folder that is copied: %s", path);
+    return GZ_IO;
+}
+
+static bool is_journal_used(struct db_follower *f)
+{
+    struct journal *j = (struct journal *)f;
+    pthread_mutex_lock(&j->lock);
+    const bool is_used = j->is_used;
+    pthread_mutex_unlock(&j->lock);
+    return is_used;
+}
+
+/* A thread that hangs in the disk keeps what it uses until the process ends. */
+static void close_journal(struct db_follower *f)
+{
+    struct journal *j = (struct journal *)f;
+    pthread_mutex_lock(&j->lock);
+    j->is_used = false;
+    while (j->begun > j->ended && !hangs_for(j, j->patience_ms))
+        (void)cond_wait_until(&j->news, &j->lock, clock_monotonic_ms() + j->tick_ms);
+    const bool hangs = j->begun > j->ended;
+    pthread_mutex_unlock(&j->lock);
+    if (hangs) return;
+    worker_stop(&j->worker);
+    journal_sender_close(&j->sender);
+    (void)pthread_cond_destroy(&j->news);
+    (void)pthread_mutex_destroy(&j->lock);
+    free(j);
+}
+
+enum gz_err journal_attach(struct db *db, const struct journal_options *o, struct buf *why)
+{
+    if (db_follower(db) != NULL) return GZ_OK; /* by another connection of this process */
+    struct journal *j = calloc(1, sizeof *j);
+    if (j == NULL) return GZ_MEMORY;
+    j->follower = (struct db_follower){admit_transaction, sync_notes,      await_copy,
+                                       note_file,         is_journal_used, close_journal};
+    j->tick_ms = o->tick_ms;
+    j->patience_ms = o->patience_ms;
+    (void)pthread_mutex_init(&j->lock, NULL);
+    cond_init(&j->news);
+    enum gz_err e = journal_sender_open(db, o, &j->sender);
+    j->state = j->sender.state;
+    if (e == GZ_OK) e = worker_start(deliver_once, j, &j->worker);
+    if (e == GZ_OK) {
+        db_set_follower(db, &j->follower);
+        return GZ_OK;
+    }
+    close_journal(&j->follower);
+    TRY(buf_addf(why, "%s" JOURNAL_STATE_SUFFIX ": 建立或读写不了：查磁盘与权限\n",
+                 o->paths.databases[0]));
+    return e;
+}
+
+enum gz_err journal_bypass(const char *database)
+{
+    DEFER(journal_home_close) struct journal_home home = {.fd = -1};
+    if (!journal_home_is_there(database)) return GZ_OK;
+    TRY(journal_home_open(database, &home));
+    TRY(journal_note_add(&home, JOURNAL_VAULT, ""));
+    return folder_sync(home.folder);
+}
+
+/* --- what is asked of it ---------------------------------------------------------------------- */
+
+struct journal_health journal_health(const struct db *db)
+{
+    struct journal *j = journal_of(db);
+    if (j == NULL) return (struct journal_health){0};
+    const int64_t hang_ms = j->patience_ms < JOURNAL_HANG_MS ? j->patience_ms : JOURNAL_HANG_MS;
+    pthread_mutex_lock(&j->lock);
+    const struct journal_health h = {true, j->state.is_backed != 0,
+                                     hangs_for(j, hang_ms) ? hanging : j->trouble};
+    pthread_mutex_unlock(&j->lock);
+    return h;
+}
+
+static enum gz_err ask_journal(struct db *db, unsigned wishes, struct journal_link *last,
+                               struct buf *why)
+{
+    struct journal *j = journal_of(db);
+    const char     *trouble = j == NULL ? NULL : await_delivery(j, wishes, last);
+    if (trouble == NULL) return GZ_OK;
+    TRY(buf_addf(why, "%s: %s\n", j->sender.folder, trouble));
+    return GZ_IO;
+}
+
+enum gz_err journal_try(struct db *db, struct buf *why)
+{
+    return ask_journal(db, JOURNAL_WISH_WRITE, NULL, why);
+}
+
+enum gz_err journal_renew(struct db *db, struct buf *why)
+{
+    return ask_journal(db, JOURNAL_WISH_RENEW | JOURNAL_WISH_NEW_FILE, NULL, why);
+}
+
+enum gz_err journal_begin(struct db *db, struct journal_mark *out, struct buf *why)
+{
+    *out = (struct journal_mark){0};
+    return ask_journal(db, JOURNAL_WISH_NEW_FILE, &out->first, why);
+}
+
+enum gz_err journal_reach(struct db *db, struct journal_mark *mark, struct buf *why)
+{
+    return ask_journal(db, JOURNAL_WISH_NEW_FILE, &mark->last, why);
+}
+
+static enum gz_err remove_before(const char *folder, uint64_t first)
+{
+    DEFER(folder_list_fini) struct folder_list files = {0};
+    char                                       path[PATH_MAX];
+    TRY(journal_file_list(folder, &files));
+    for (int i = 0; i < files.n && journal_file_number(files.entries[i]) < first; i++) {
+        TRY(path_join(folder, files.entries[i]->d_name, path, sizeof path));
+        if (unlink(path) != 0 && errno != ENOENT) return GZ_IO;
+    }
+    return folder_sync(folder);
+}
+
+enum gz_err journal_drop_before(struct db *db, const struct journal_mark *mark, struct buf *why)
+{
+    const struct journal *j = journal_of(db);
+    if (j == NULL) return GZ_OK;
+    TRY(ask_journal(db, JOURNAL_WISH_BACKED, NULL, why));
+    if (remove_before(j->sender.folder, mark->first.number) == GZ_OK) return GZ_OK;
+    TRY(buf_addf(why, "%s: 旧的流水删不掉：查权限\n", j->sender.folder));
+    return GZ_IO;
+}

@@ -1,0 +1,175 @@
+#include "app/operation/journal_file.h"
+
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+
+#include "base/wiped_buf.h"
+#include "host/file.h"
+
+#define SUFFIX ".journal"
+
+enum {
+    FILE_MODE = 0600,
+    DIGITS = 12,
+    LINK_SIZE = 8 + JOURNAL_ID_SIZE,
+    HEAD_SIZE = 1 + 2 * LINK_SIZE + 8,
+    FRONT_SIZE = 1 + 1 + 8, /* of each entry */
+    WRITE_EVERY = 512 * 1024,
+    SYNC_EVERY = 16 * 1024 * 1024,
+};
+
+enum gz_err journal_file_path(const char *folder, uint64_t number, char out[PATH_MAX])
+{
+    const int n = snprintf(out, PATH_MAX, "%s/%0*" PRIu64 SUFFIX, folder, DIGITS, number);
+    return n < PATH_MAX ? GZ_OK : GZ_LIMIT;
+}
+
+static int is_journal_file(const struct dirent *e)
+{
+    return strspn(e->d_name, "0123456789") == DIGITS && strcmp(e->d_name + DIGITS, SUFFIX) == 0;
+}
+
+enum gz_err journal_file_list(const char *folder, struct folder_list *out)
+{
+    return folder_list_read(folder, is_journal_file, out);
+}
+
+uint64_t journal_file_number(const struct dirent *e)
+{
+    return strtoull(e->d_name, NULL, 10);
+}
+
+void journal_file_close(struct journal_file *f)
+{
+    file_close(&f->fd);
+    envelope_free(&f->envelope);
+    wiped_buf_fini(&f->plain);
+    buf_fini(&f->sealed);
+    *f = (struct journal_file){.fd = -1};
+}
+
+static bool has_name(enum journal_entry_type type)
+{
+    return type == JOURNAL_FILE || type == JOURNAL_FOLDER || type == JOURNAL_REMOVED;
+}
+
+/* --- writing ---------------------------------------------------------------------------------- */
+
+static void encode_link(const struct journal_link *l, uint8_t out[LINK_SIZE])
+{
+    write_be64(out, l->number);
+    memcpy(out + 8, l->id, JOURNAL_ID_SIZE);
+}
+
+enum gz_err journal_file_create(struct journal_file *f, const char *folder, const char *owner,
+                                const struct envelope_readers *readers)
+{
+    char    path[PATH_MAX];
+    uint8_t head[HEAD_SIZE] = {'H'};
+    encode_link(&f->head.own, head + 1);
+    encode_link(&f->head.before, head + 1 + LINK_SIZE);
+    write_be64(head + HEAD_SIZE - 8, f->head.before_length);
+    TRY(envelope_new(readers, JOURNAL_KIND, owner, &f->envelope, &f->sealed));
+    TRY(envelope_seal(f->envelope, BYTES_OF(head), ENVELOPE_MORE, &f->sealed));
+    TRY(journal_file_path(folder, f->head.own.number, path));
+    TRY(file_open(path, O_WRONLY | O_CREAT | O_EXCL, FILE_MODE, &f->fd));
+    return folder_sync(folder);
+}
+
+static enum gz_err write_sealed(struct journal_file *f)
+{
+    TRY(file_write_all(f->fd, f->sealed.p, f->sealed.n, f->written));
+    f->written += f->sealed.n;
+    f->sealed.n = 0;
+    return GZ_OK;
+}
+
+enum gz_err journal_file_sync(struct journal_file *f)
+{
+    TRY(write_sealed(f));
+    TRY(file_sync(f->fd));
+    f->synced = f->written;
+    return GZ_OK;
+}
+
+enum gz_err journal_file_add(struct journal_file *f, const struct journal_entry *e)
+{
+    uint8_t front[FRONT_SIZE] = {(uint8_t)e->type, (uint8_t)e->where}, mode[2];
+    write_be64(front + 2, e->number);
+    write_be16(mode, (uint16_t)e->mode);
+    f->plain.n = 0;
+    TRY(buf_add(&f->plain, BYTES_OF(front)));
+    if (has_name(e->type)) {
+        TRY(buf_add(&f->plain, BYTES_OF(mode)));
+        TRY(buf_add_str(&f->plain, e->name));
+        TRY(buf_add_byte(&f->plain, 0));
+    }
+    TRY(buf_add(&f->plain, e->content));
+    TRY(envelope_seal(f->envelope, buf_bytes(&f->plain), ENVELOPE_MORE, &f->sealed));
+    if (f->sealed.n < WRITE_EVERY) return GZ_OK;
+    return f->written - f->synced < SYNC_EVERY ? write_sealed(f) : journal_file_sync(f);
+}
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+static void decode_link(const uint8_t wire[LINK_SIZE], struct journal_link *out)
+{
+    out->number = read_be64(wire);
+    memcpy(out->id, wire + 8, JOURNAL_ID_SIZE);
+}
+
+/* An envelope's head ends with an empty line. */
+static bool ends_inside_head(int fd)
+{
+    uint8_t     text[ENVELOPE_HEAD_MAX];
+    struct stat s;
+    if (fstat(fd, &s) != 0 || s.st_size >= (off_t)sizeof text) return false;
+    const size_t n = (size_t)s.st_size;
+    return file_read_all(fd, text, n, 0) == GZ_OK && memmem(text, n, "\n\n", 2) == NULL;
+}
+
+enum gz_err journal_file_open(struct journal_file *f, const char *path,
+                              const struct unwrap_key *key)
+{
+    struct bytes head;
+    if (file_open(path, O_RDONLY | O_NONBLOCK, 0, &f->fd) != GZ_OK) return GZ_IO;
+    if (ends_inside_head(f->fd)) return GZ_MISSING;
+    TRY(envelope_open(f->fd, JOURNAL_KIND, &(struct envelope_opener){.key = key}, &f->envelope));
+    TRY(envelope_next(f->envelope, &head));
+    if (head.n != HEAD_SIZE || head.p[0] != 'H') return GZ_MALFORMED;
+    decode_link(head.p + 1, &f->head.own);
+    decode_link(head.p + 1 + LINK_SIZE, &f->head.before);
+    f->head.before_length = read_be64(head.p + HEAD_SIZE - 8);
+    return GZ_OK;
+}
+
+static enum gz_err decode_name(struct journal_entry *e)
+{
+    if (e->content.n < 2) return GZ_MALFORMED;
+    const struct bytes rest = bytes_slice(e->content, 2, e->content.n);
+    const size_t       n = bytes_find(rest, 0);
+    if (n == 0 || n == rest.n || e->where >= JOURNAL_ROOTS) return GZ_MALFORMED;
+    e->mode = read_be16(e->content.p) & 0700;
+    e->name = (const char *)rest.p;
+    e->content = bytes_slice(rest, n + 1, rest.n);
+    const bool leads_out = e->name[0] == '/' || e->name[0] == '.' || strstr(e->name, "/.") != NULL;
+    return leads_out ? GZ_MALFORMED : GZ_OK;
+}
+
+enum gz_err journal_file_next(struct journal_file *f, struct journal_entry *out)
+{
+    struct bytes piece;
+    TRY(envelope_next(f->envelope, &piece));
+    if (piece.n < FRONT_SIZE) return GZ_MALFORMED;
+    *out = (struct journal_entry){.type = (enum journal_entry_type)piece.p[0],
+                                  .where = piece.p[1],
+                                  .number = read_be64(piece.p + 2),
+                                  .content = bytes_slice(piece, FRONT_SIZE, piece.n)};
+    if (has_name(out->type)) return decode_name(out);
+    const bool is_known =
+        out->type == JOURNAL_PAGE || out->type == JOURNAL_SIZE || out->type == JOURNAL_END;
+    return is_known && out->where < WAL_TAIL_FILES ? GZ_OK : GZ_MALFORMED;
+}

@@ -1,0 +1,319 @@
+#include "app/operation/journal_lay.h"
+
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "app/operation/journal_file.h"
+#include "base/time.h"
+#include "host/file.h"
+#include "host/host.h"
+
+enum { FOLDER_MODE = 0700, BEIJING_MINUTES = 8 * 60 };
+
+/* What a first reading has found of a file. */
+struct found {
+    uint64_t            number, size;
+    struct journal_head head;
+    uint64_t            whole; /* bytes up to the end of its last delivery; 0: it has none */
+    uint64_t            deliveries;
+    int64_t             end_ms;     /* of the last */
+    enum gz_err         damage;     /* behind it, where the file does not just end */
+    bool                is_reached; /* from the backup, without a gap */
+    uint64_t            used;       /* bytes that are laid */
+};
+struct layer {
+    const struct journal_laying *asked;
+    struct found                *files;
+    size_t                       n;
+    const struct found          *last; /* the newest that is reached */
+    int                          databases[WAL_TAIL_FILES], file;
+    struct journal_laid          laid;
+    struct buf                  *why;
+};
+static void layer_fini(struct layer *l)
+{
+    for (size_t i = 0; i < WAL_TAIL_FILES; i++) file_close(&l->databases[i]);
+    file_close(&l->file);
+    free(l->files);
+}
+
+static enum gz_err refuse_laying(const struct layer *l, enum gz_err e, const char *what)
+{
+    TRY(buf_addf(l->why, "%s: %s\n", l->asked->folder, what));
+    return e;
+}
+
+/* --- what is there ---------------------------------------------------------------------------- */
+
+static enum gz_err read_through(struct journal_file *f, struct found *out)
+{
+    if (f->head.own.number != out->number) return GZ_MISMATCH;
+    out->head = f->head;
+    for (struct journal_entry e;;) {
+        TRY(journal_file_next(f, &e));
+        progress_note();
+        if (e.type != JOURNAL_END) continue;
+        out->deliveries++;
+        out->whole = envelope_offset(f->envelope);
+        out->end_ms = (int64_t)e.number;
+    }
+}
+
+static enum gz_err examine_file(const struct layer *l, struct found *out)
+{
+    DEFER(journal_file_close) struct journal_file f = {.fd = -1};
+    char                                          path[PATH_MAX];
+    struct stat                                   s;
+    TRY(journal_file_path(l->asked->folder, out->number, path));
+    enum gz_err e = journal_file_open(&f, path, l->asked->key);
+    if (e == GZ_OK) e = read_through(&f, out);
+    if (e == GZ_MEMORY) return e;
+    out->damage = e == GZ_MISSING ? GZ_OK : e;
+    if (fstat(f.fd, &s) == 0) out->size = (uint64_t)s.st_size;
+    return GZ_OK;
+}
+
+static struct found *find_linked(const struct layer *l, const struct journal_link *link)
+{
+    for (size_t i = l->n; i-- > 0;)
+        if (memcmp(&l->files[i].head.own, link, sizeof *link) == 0) return &l->files[i];
+    return NULL;
+}
+
+static bool is_first_file(const struct layer *l, const struct found *f)
+{
+    return memcmp(&f->head.own, &l->asked->mark.first, sizeof f->head.own) == 0;
+}
+
+static bool goes_on_whole(const struct layer *l, const struct found *f)
+{
+    if (f->whole == 0) return false;
+    if (is_first_file(l, f)) return true;
+    const struct found *before = find_linked(l, &f->head.before);
+    return before != NULL && before->is_reached && before->whole >= f->head.before_length;
+}
+
+static enum gz_err examine_all(struct layer *l)
+{
+    DEFER(folder_list_fini) struct folder_list list = {0};
+    const enum gz_err                          e = journal_file_list(l->asked->folder, &list);
+    if (e != GZ_OK) return refuse_laying(l, e, "备份流水的目录读不了：挂载了吗？");
+    l->files = calloc((size_t)list.n + 1, sizeof *l->files);
+    if (l->files == NULL) return GZ_MEMORY;
+    for (int i = 0; i < list.n; i++) {
+        struct found *f = &l->files[l->n];
+        f->number = journal_file_number(list.entries[i]);
+        if (f->number < l->asked->mark.first.number) continue;
+        TRY(examine_file(l, f));
+        f->is_reached = goes_on_whole(l, f);
+        if (f->is_reached) l->last = f;
+        l->n++;
+    }
+    return GZ_OK;
+}
+
+/* From the newest back to the backup. A file off this way, and what one has beyond the point where
+ * the next goes on, was sent again or belongs to a history that the database has left. */
+static void choose_way(struct layer *l)
+{
+    if (l->last == NULL) return;
+    struct found *f = find_linked(l, &l->last->head.own);
+    for (f->used = f->whole; !is_first_file(l, f);) {
+        struct found *before = find_linked(l, &f->head.before);
+        before->used = f->head.before_length;
+        f = before;
+    }
+}
+
+/* Older pages over a newer copy would give a database that never was. */
+static bool reaches_backup(const struct layer *l)
+{
+    const struct found *f = find_linked(l, &l->asked->mark.last);
+    return f != NULL && f->used > 0;
+}
+
+static const struct found *find_denied(const struct layer *l)
+{
+    for (size_t i = 0; i < l->n; i++)
+        if (l->files[i].damage == GZ_DENIED && (l->last == NULL || &l->files[i] > l->last))
+            return &l->files[i];
+    return NULL;
+}
+
+/* The first file that shows that something is missing. */
+static const struct found *find_gap(const struct layer *l)
+{
+    if (l->last->damage != GZ_OK) return l->last;
+    for (const struct found *f = l->last + 1; f < l->files + l->n; f++) {
+        if (f->whole > 0 || f->damage != GZ_OK) return f;
+        if (f->head.before.number > l->last->number) return f;
+        if (f->head.before.number == l->last->number && f->head.before_length > l->last->whole)
+            return f;
+    }
+    return NULL;
+}
+
+static enum gz_err say_gap(const struct layer *l, const struct found *gap)
+{
+    char until[TIME_TEXT_SIZE];
+    (void)time_encode((struct time){.s = l->last->end_ms / 1000}, BEIJING_MINUTES, until);
+    return buf_addf(l->why,
+                    "%s: 备份流水有缺口 (journal_gap)：只到 %s 是完整的；第 %" PRIu64 " 个文件%s\n",
+                    l->asked->folder, until, gap->number,
+                    gap->damage != GZ_OK ? "已损坏或读不出" : "接不上它前面的");
+}
+
+static enum gz_err judge_gaps(struct layer *l)
+{
+    const struct found *denied = find_denied(l), *gap = NULL;
+    if (denied != NULL && l->asked->rule == JOURNAL_REFUSE_GAP)
+        return refuse_laying(l, GZ_DENIED, "这把私钥打不开其中的流水：换 backup_keys 所列的另一把");
+    if (!reaches_backup(l)) {
+        l->last = NULL;
+        TRY(refuse_laying(l, GZ_OK,
+                          "备份流水有缺口 (journal_gap)：与这份备份相接的一段不在或已损坏；"
+                          "有更新的备份时用那一份"));
+    } else if ((gap = find_gap(l)) != NULL) TRY(say_gap(l, gap));
+    l->laid.has_gap = l->last == NULL || gap != NULL;
+    return l->laid.has_gap && l->asked->rule == JOURNAL_REFUSE_GAP ? GZ_CORRUPT : GZ_OK;
+}
+
+/* --- laying ----------------------------------------------------------------------------------- */
+
+static enum gz_err open_database(struct layer *l, size_t i)
+{
+    const char *path = l->asked->paths->databases[i];
+    char        log[PATH_MAX + 8];
+    struct stat s;
+    (void)snprintf(log, sizeof log, "%s-wal", path);
+    if (stat(log, &s) == 0 && s.st_size > 0)
+        return refuse_laying(l, GZ_CONFLICT, "数据库解出后已被改动，流水不能再叠加上去");
+    return file_open(path, O_WRONLY, 0, &l->databases[i]);
+}
+
+static enum gz_err begin_laid_file(struct layer *l, char path[PATH_MAX], unsigned mode)
+{
+    char *slash = strrchr(path, '/');
+    *slash = 0;
+    TRY(folder_make(path, FOLDER_MODE));
+    *slash = '/';
+    file_close(&l->file);
+    TRY(folder_remove(path)); /* the backup may have it, and it is not to be written to */
+    l->laid.files++;
+    return file_open(path, O_WRONLY | O_CREAT | O_EXCL, mode, &l->file);
+}
+
+static enum gz_err lay_named(struct layer *l, const struct journal_entry *e)
+{
+    char path[PATH_MAX];
+    TRY(path_join(l->asked->paths->roots[e->where], e->name, path, sizeof path));
+    if (e->type == JOURNAL_REMOVED) return folder_remove(path);
+    if (e->type == JOURNAL_FOLDER) return folder_make(path, FOLDER_MODE);
+    if (e->number == 0) TRY(begin_laid_file(l, path, e->mode));
+    return file_write_all(l->file, e->content.p, e->content.n, e->number);
+}
+
+static enum gz_err lay_entry(struct layer *l, const struct journal_entry *e)
+{
+    switch (e->type) {
+    case JOURNAL_PAGE:
+        return file_write_all(l->databases[e->where], e->content.p, e->content.n, e->number);
+    case JOURNAL_SIZE: return file_truncate(l->databases[e->where], e->number);
+    case JOURNAL_END:
+        l->laid.deliveries++;
+        l->laid.until_ms = (int64_t)e->number;
+        return GZ_OK;
+    default: return lay_named(l, e);
+    }
+}
+
+static enum gz_err lay_file(struct layer *l, const struct found *found)
+{
+    DEFER(journal_file_close) struct journal_file f = {.fd = -1};
+    char                                          path[PATH_MAX];
+    struct journal_entry                          e;
+    TRY(journal_file_path(l->asked->folder, found->number, path));
+    TRY(journal_file_open(&f, path, l->asked->key));
+    if (memcmp(&f.head, &found->head, sizeof f.head) != 0) return GZ_MISMATCH;
+    while (envelope_offset(f.envelope) < found->used) {
+        TRY(journal_file_next(&f, &e));
+        TRY(lay_entry(l, &e));
+        progress_note();
+    }
+    return GZ_OK;
+}
+
+static enum gz_err sync_laid(const struct layer *l)
+{
+    for (size_t i = 0; i < WAL_TAIL_FILES; i++) TRY(file_sync(l->databases[i]));
+    for (size_t i = 0; i < JOURNAL_ROOTS; i++) {
+        DEFER(file_close) int root = -1;
+        const enum gz_err     e = file_open(l->asked->paths->roots[i], O_RDONLY, 0, &root);
+        if (e != GZ_MISSING) TRY(e == GZ_OK ? file_system_sync(root) : e);
+    }
+    return GZ_OK;
+}
+
+/* So the same backup serves again, should this disk be lost before the next one is made. */
+static enum gz_err leave_state(const struct layer *l)
+{
+    DEFER(journal_home_close) struct journal_home home = {.fd = -1};
+    const struct journal_paths                   *paths = l->asked->paths;
+    struct journal_state s = {.last = l->last->head.own, .length = l->last->whole, .is_backed = 1};
+    for (size_t i = 0; i < WAL_TAIL_FILES; i++)
+        TRY(wal_stamp_take(paths->databases[i], &s.places[i].stamp));
+    TRY(journal_home_open(paths->databases[0], &home));
+    TRY(journal_state_put(&home, &s));
+    return file_sync(home.fd);
+}
+
+static enum gz_err lay_way(struct layer *l)
+{
+    for (size_t i = 0; i < l->n; i++)
+        if (l->files[i].used > 0) TRY(lay_file(l, &l->files[i]));
+    TRY(sync_laid(l));
+    for (const struct found *f = l->files; f <= l->last; f++) l->laid.replaced += f->deliveries;
+    l->laid.replaced -= l->laid.deliveries;
+    for (const struct found *f = l->last; f < l->files + l->n && !l->laid.has_gap; f++)
+        l->laid.torn_bytes += f->size - f->whole;
+    return leave_state(l);
+}
+
+enum gz_err journal_lay(const struct journal_laying *asked, struct journal_laid *out,
+                        struct buf *why)
+{
+    DEFER(layer_fini)
+    struct layer l = {.asked = asked, .databases = {-1, -1}, .file = -1, .why = why};
+    if (asked->mark.first.number == 0)
+        return refuse_laying(&l, GZ_MISSING,
+                             "做这份备份时还没有配置 journal_folder，没有与它相接的流水");
+    for (size_t i = 0; i < WAL_TAIL_FILES; i++) TRY(open_database(&l, i));
+    TRY(examine_all(&l));
+    choose_way(&l);
+    TRY(judge_gaps(&l));
+    if (l.last != NULL && lay_way(&l) != GZ_OK)
+        return refuse_laying(&l, GZ_IO, "备份流水没有叠加完：查两边的磁盘，清空目标目录后重新恢复");
+    *out = l.laid;
+    return GZ_OK;
+}
+
+enum gz_err journal_laid_describe(const struct journal_laid *laid, struct buf *out)
+{
+    char until[TIME_TEXT_SIZE];
+    if (laid->until_ms == 0) return buf_add_str(out, "备份流水没有用上：只恢复到备份之时\n");
+    (void)time_encode((struct time){.s = laid->until_ms / 1000}, BEIJING_MINUTES, until);
+    TRY(buf_addf(out, "备份流水已叠加到 %s：%" PRIu64 " 次写入，%" PRIu64 " 个文件\n", until,
+                 laid->deliveries, laid->files));
+    if (laid->torn_bytes > 0)
+        TRY(buf_addf(out, "其后 %" PRIu64 " 字节是没有写完的一次，当时未向任何人确认，未采用\n",
+                     laid->torn_bytes));
+    if (laid->replaced == 0) return GZ_OK;
+    return buf_addf(out,
+                    "另有 %" PRIu64 " 次写入已被其后的取代：进程中断后重发过，"
+                    "或数据库曾退回较早的状态\n",
+                    laid->replaced);
+}

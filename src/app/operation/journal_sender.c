@@ -1,0 +1,321 @@
+#include "app/operation/journal_sender.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "host/file.h"
+#include "host/host.h"
+
+/* A file may be written so long before its row: what is handed in waits for hours. */
+enum { FILE_EARLIER_S = 24 * 3600 };
+
+static const char own_disk[] =
+    "本机的数据库或其 " JOURNAL_STATE_SUFFIX " 目录读写不了：查本机的磁盘与权限";
+static const char refused[] = "备份流水写不进 journal_folder：查那台机器、挂载、权限与剩余空间";
+static const char not_there[] =
+    "journal_folder 里没有此前写入的流水：挂载回来；那块磁盘确已丢失的，运行 guzheng journal renew";
+static const char anothers[] = "journal_folder 里是另一个机构或进程的流水：各用一个目录";
+
+enum gz_err journal_sender_open(const struct db *db, const struct journal_options *o,
+                                struct journal_sender *s)
+{
+    int64_t written_s = 0;
+    s->home.fd = s->file.fd = -1;
+    s->paths = o->paths;
+    s->readers = o->readers;
+    if ((size_t)snprintf(s->folder, sizeof s->folder, "%s", o->folder) >= sizeof s->folder ||
+        (size_t)snprintf(s->owner, sizeof s->owner, "%s", o->owner) >= sizeof s->owner)
+        return GZ_LIMIT;
+    TRY(journal_home_open(o->paths.databases[0], &s->home));
+    TRY(journal_state_get(&s->home, &s->state, &written_s));
+    return wal_tail_open(db, &s->tail);
+}
+
+void journal_sender_close(struct journal_sender *s)
+{
+    journal_file_close(&s->file);
+    wal_tail_close(&s->tail);
+    journal_home_close(&s->home);
+}
+
+struct delivery {
+    struct journal_sender *sender;
+    struct journal_state   from, to;
+    int64_t                from_s; /* when that was written */
+    enum wal_news          news[WAL_TAIL_FILES];
+    struct folder_list     notes;
+    bool                   is_parted; /* something was written of which there may be no note */
+    bool                   has_new_file;
+    unsigned               where; /* the database or root in hand */
+};
+static void delivery_fini(struct delivery *d)
+{
+    folder_list_fini(&d->notes);
+}
+
+static enum gz_err blame_disk(const struct delivery *d, enum gz_err e, const char *trouble)
+{
+    if (e != GZ_OK) d->sender->trouble = trouble;
+    return e;
+}
+
+static enum gz_err send_entry(const struct delivery *d, struct journal_entry e)
+{
+    e.where = d->where;
+    d->sender->progress_ms = clock_monotonic_ms();
+    progress_note();
+    return blame_disk(d, journal_file_add(&d->sender->file, &e), refused);
+}
+
+/* --- the journal's disk ----------------------------------------------------------------------- */
+
+/* Where the other machine's disk is not mounted, the folder may still be there, on the own one. */
+static enum gz_err check_last_file(const struct delivery *d, const struct journal_state *state)
+{
+    const struct journal_sender *s = d->sender;
+    char                         path[PATH_MAX];
+    struct stat                  named, held;
+    if (state->last.number == 0) return GZ_OK;
+    TRY(journal_file_path(s->folder, state->last.number, path));
+    if (stat(path, &named) != 0) return blame_disk(d, GZ_IO, errno == ENOENT ? not_there : refused);
+    if ((uint64_t)named.st_size < state->length) return blame_disk(d, GZ_IO, not_there);
+    if (s->file.fd < 0) return GZ_OK;
+    const bool is_held =
+        fstat(s->file.fd, &held) == 0 && held.st_dev == named.st_dev && held.st_ino == named.st_ino;
+    return blame_disk(d, is_held ? GZ_OK : GZ_IO, refused);
+}
+
+static enum gz_err check_owner(const struct delivery *d, uint64_t number)
+{
+    DEFER(file_close) int fd = -1;
+    char                  path[PATH_MAX];
+    struct envelope_head  head;
+    TRY(journal_file_path(d->sender->folder, number, path));
+    if (file_open(path, O_RDONLY | O_NONBLOCK, 0, &fd) != GZ_OK ||
+        envelope_look(fd, JOURNAL_KIND, &head) != GZ_OK)
+        return GZ_OK; /* one that a crash has cut says nothing */
+    return blame_disk(d, strcmp(head.label, d->sender->owner) == 0 ? GZ_OK : GZ_DENIED, anothers);
+}
+
+static enum gz_err begin_file(struct delivery *d)
+{
+    DEFER(folder_list_fini) struct folder_list files = {0};
+    struct journal_sender                     *s = d->sender;
+    struct journal_head head = {.before = d->from.last, .before_length = d->from.length};
+    TRY(blame_disk(d, journal_file_list(s->folder, &files), refused));
+    if (files.n > 0) head.own.number = journal_file_number(files.entries[files.n - 1]);
+    if (files.n > 0 && head.before.number == 0) TRY(check_owner(d, head.own.number));
+    head.own.number++;
+    random_bytes(head.own.id, sizeof head.own.id);
+    s->file.head = head;
+    const enum gz_err e = journal_file_create(&s->file, s->folder, s->owner, &s->readers);
+    d->has_new_file = s->file.fd >= 0;
+    return blame_disk(d, e, refused);
+}
+
+/* Else a full disk would get one more with each attempt. */
+static void remove_new_file(const struct delivery *d)
+{
+    char path[PATH_MAX];
+    if (d->has_new_file &&
+        journal_file_path(d->sender->folder, d->sender->file.head.own.number, path) == GZ_OK)
+        (void)unlink(path);
+}
+
+/* --- pages ------------------------------------------------------------------------------------ */
+
+static enum gz_err send_page(void *ctx, uint32_t number, struct bytes page)
+{
+    const uint64_t at = (uint64_t)(number - 1) * page.n;
+    return send_entry(ctx,
+                      (struct journal_entry){.type = JOURNAL_PAGE, .number = at, .content = page});
+}
+
+static enum gz_err send_size(void *ctx, uint64_t bytes)
+{
+    return send_entry(ctx, (struct journal_entry){.type = JOURNAL_SIZE, .number = bytes});
+}
+
+static enum gz_err send_database(struct delivery *d, unsigned file)
+{
+    const struct wal_visitor visitor = {d, send_page, send_size};
+    const bool               is_parted = d->news[file] == WAL_PARTED;
+    if (d->news[file] == WAL_SAME) return GZ_OK;
+    if (is_parted)
+        log_line(LOG_WARNING, "journal", "changed past the journal: copied whole database=%s",
+                 d->sender->paths.databases[file]);
+    d->where = file;
+    return wal_tail_read(d->sender->tail, file, is_parted ? NULL : &d->from.places[file], &visitor);
+}
+
+/* --- files ------------------------------------------------------------------------------------ */
+
+static enum gz_err send_content(const struct delivery *d, const char *name, int fd,
+                                const struct stat *s)
+{
+    struct journal_entry e = {.type = JOURNAL_FILE, .mode = s->st_mode & 0700, .name = name};
+    do {
+        const uint64_t left = (uint64_t)s->st_size - e.number;
+        e.content = (struct bytes){d->sender->room,
+                                   left < JOURNAL_CONTENT_MAX ? (size_t)left : JOURNAL_CONTENT_MAX};
+        TRY(file_read_all(fd, d->sender->room, e.content.n, e.number));
+        TRY(send_entry(d, e));
+        e.number += e.content.n;
+    } while (e.number < (uint64_t)s->st_size);
+    return GZ_OK;
+}
+
+/* Not what is still being written (file_beside). */
+static int is_in_its_place(const struct dirent *e)
+{
+    return e->d_name[0] != '.' && strstr(e->d_name, ".new-") == NULL;
+}
+
+static enum gz_err send_path(const struct delivery *d, const char *name, int64_t since_s);
+
+static enum gz_err send_folder(const struct delivery *d, const char *path, const char *name,
+                               int64_t since_s)
+{
+    DEFER(folder_list_fini) struct folder_list list = {0};
+    char                                       below[PATH_MAX];
+    const enum gz_err                          e = folder_list_read(path, is_in_its_place, &list);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    if (name[0] != 0)
+        TRY(send_entry(d, (struct journal_entry){.type = JOURNAL_FOLDER, .name = name}));
+    for (int i = 0; i < list.n; i++) {
+        TRY(path_join(name, list.entries[i]->d_name, below, sizeof below));
+        TRY(send_path(d, below, since_s));
+    }
+    return GZ_OK;
+}
+
+/* As it is now; of files those that were written since then. */
+static enum gz_err send_path(const struct delivery *d, const char *name, int64_t since_s)
+{
+    DEFER(file_close) int fd = -1;
+    char                  path[PATH_MAX];
+    struct stat           s;
+    d->sender->progress_ms = clock_monotonic_ms();
+    TRY(path_join(d->sender->paths.roots[d->where], name, path, sizeof path));
+    const enum gz_err e = file_open(path, O_RDONLY | O_NONBLOCK, 0, &fd);
+    if (e == GZ_MISSING && name[0] == 0) return GZ_OK;
+    if (e == GZ_MISSING)
+        return send_entry(d, (struct journal_entry){.type = JOURNAL_REMOVED, .name = name});
+    if (e != GZ_OK || fstat(fd, &s) != 0) return GZ_IO;
+    if (S_ISDIR(s.st_mode)) return send_folder(d, path, name, since_s);
+    return S_ISREG(s.st_mode) && s.st_mtime >= since_s ? send_content(d, name, fd, &s) : GZ_OK;
+}
+
+static enum gz_err send_files(struct delivery *d)
+{
+    for (int i = 0; i < d->notes.n; i++) {
+        enum journal_root root;
+        char              name[NAME_MAX + 1];
+        journal_note_decode(d->notes.entries[i], &root, name);
+        d->where = root;
+        if (name[0] == 0) d->is_parted = true;
+        else TRY(send_path(d, name, INT64_MIN));
+    }
+    for (d->where = 0; d->is_parted && d->where < JOURNAL_ROOTS; d->where++)
+        TRY(send_path(d, "", d->from_s - FILE_EARLIER_S));
+    return GZ_OK;
+}
+
+/* --- a delivery ------------------------------------------------------------------------------- */
+
+/* The notes last: a file is noted before its row is committed. A journal that begins has no backup
+ * that would need anything of before. */
+static enum gz_err find_news(struct delivery *d, unsigned wishes)
+{
+    struct journal_sender *s = d->sender;
+    TRY(journal_state_get(&s->home, &d->from, &d->from_s));
+    if (wishes & JOURNAL_WISH_RENEW) d->from = (struct journal_state){0};
+    d->to = d->from;
+    if (wishes & JOURNAL_WISH_BACKED) d->to.is_backed = d->from.last.number > 0;
+    TRY(wal_tail_look(s->tail, d->to.places));
+    for (size_t i = 0; i < WAL_TAIL_FILES && d->from.last.number > 0; i++) {
+        TRY(wal_tail_compare(s->tail, i, &d->from.places[i], &d->news[i]));
+        d->is_parted |= d->news[i] == WAL_PARTED;
+    }
+    return journal_note_list(&s->home, &d->notes);
+}
+
+static enum gz_err write_delivery(struct delivery *d)
+{
+    struct journal_file *f = &d->sender->file;
+    const uint64_t       now_ms = (uint64_t)time_to_ms(clock_now());
+    if (f->fd < 0) {
+        TRY(check_last_file(d, &d->from));
+        TRY(begin_file(d));
+    }
+    if (d->from.last.number > 0) TRY(send_files(d));
+    for (unsigned i = 0; i < WAL_TAIL_FILES; i++) TRY(send_database(d, i));
+    d->where = 0;
+    TRY(send_entry(d, (struct journal_entry){.type = JOURNAL_END, .number = now_ms}));
+    TRY(blame_disk(d, journal_file_sync(f), refused));
+    d->to.last = f->head.own;
+    d->to.length = f->synced;
+    return GZ_OK;
+}
+
+/* The -wal may begin anew behind this, and the old place would then be of no use. */
+static bool has_new_stamp(const struct delivery *d)
+{
+    for (size_t i = 0; i < WAL_TAIL_FILES; i++) {
+        const struct wal_stamp *stamp = &d->to.places[i].stamp;
+        if (stamp->size > 0 && memcmp(stamp, &d->from.places[i].stamp, sizeof *stamp) != 0)
+            return true;
+    }
+    return false;
+}
+
+/* Notes go only when no crash can bring back the state that needs them. */
+static enum gz_err keep_state(const struct delivery *d, unsigned wishes)
+{
+    const struct journal_home *home = &d->sender->home;
+    if (memcmp(&d->from, &d->to, sizeof d->to) == 0) return GZ_OK;
+    TRY(journal_state_put(home, &d->to));
+    if (wishes != 0 || d->notes.n > 0 || d->has_new_file || has_new_stamp(d))
+        TRY(file_sync(home->fd));
+    return journal_note_remove(home, &d->notes);
+}
+
+static bool goes_on_in_own_file(const struct delivery *d, unsigned wishes)
+{
+    const struct journal_file *f = &d->sender->file;
+    return !(wishes & JOURNAL_WISH_NEW_FILE) && f->synced == d->from.length &&
+           memcmp(&f->head.own, &d->from.last, sizeof d->from.last) == 0;
+}
+
+static enum gz_err send_locked(struct journal_sender *s, unsigned wishes)
+{
+    DEFER(delivery_fini) struct delivery d = {.sender = s};
+    DEFER(wal_tail_end) struct wal_tail *looking = s->tail;
+    assert(looking != NULL);
+    TRY(find_news(&d, wishes));
+    if (!goes_on_in_own_file(&d, wishes)) journal_file_close(&s->file);
+    const bool has_news = wishes != 0 || d.from.last.number == 0 || d.notes.n > 0 ||
+                          d.news[0] != WAL_SAME || d.news[1] != WAL_SAME;
+    enum gz_err e = has_news ? write_delivery(&d) : GZ_OK;
+    if (e == GZ_OK) e = check_last_file(&d, &d.to);
+    if (e != GZ_OK) remove_new_file(&d);
+    TRY(e);
+    TRY(keep_state(&d, wishes));
+    s->state = d.to;
+    return GZ_OK;
+}
+
+enum gz_err journal_send(struct journal_sender *s, unsigned wishes)
+{
+    s->trouble = own_disk;
+    TRY(journal_home_lock(&s->home));
+    DEFER(journal_home_unlock) struct journal_home *locked = &s->home;
+    assert(locked != NULL);
+    const enum gz_err e = send_locked(s, wishes);
+    if (e == GZ_OK) s->trouble = NULL;
+    else journal_file_close(&s->file); /* a second sync of it might succeed with nothing written */
+    return e;
+}

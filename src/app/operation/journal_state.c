@@ -1,0 +1,170 @@
+#include "app/operation/journal_state.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/text.h"
+#include "core/crypto/hash.h"
+#include "host/file.h"
+#include "host/host.h"
+
+enum {
+    FOLDER_MODE = 0700,
+    FILE_MODE = 0600,
+    LINK_SIZE = 8 + JOURNAL_ID_SIZE,
+    NOTE_RANDOM = 8,
+    NOTE_ROOT_AT = 2 * NOTE_RANDOM + 1,
+};
+
+/* --- marks ------------------------------------------------------------------------------------ */
+
+void journal_mark_encode(const struct journal_mark *m, char out[JOURNAL_MARK_TEXT_SIZE])
+{
+    uint8_t wire[2 * LINK_SIZE];
+    write_be64(wire, m->first.number);
+    memcpy(wire + 8, m->first.id, JOURNAL_ID_SIZE);
+    write_be64(wire + LINK_SIZE, m->last.number);
+    memcpy(wire + LINK_SIZE + 8, m->last.id, JOURNAL_ID_SIZE);
+    text_to_hex(BYTES_OF(wire), out);
+}
+
+enum gz_err journal_mark_decode(struct bytes text, struct journal_mark *out)
+{
+    uint8_t wire[2 * LINK_SIZE];
+    TRY(text_from_hex(text, wire, sizeof wire));
+    out->first.number = read_be64(wire);
+    memcpy(out->first.id, wire + 8, JOURNAL_ID_SIZE);
+    out->last.number = read_be64(wire + LINK_SIZE);
+    memcpy(out->last.id, wire + LINK_SIZE + 8, JOURNAL_ID_SIZE);
+    return GZ_OK;
+}
+
+/* --- the folder ------------------------------------------------------------------------------- */
+
+static enum gz_err name_home(const char *database, char out[PATH_MAX])
+{
+    const int n = snprintf(out, PATH_MAX, "%s" JOURNAL_STATE_SUFFIX, database);
+    return n < PATH_MAX ? GZ_OK : GZ_LIMIT;
+}
+
+bool journal_home_is_there(const char *database)
+{
+    char folder[PATH_MAX];
+    return name_home(database, folder) == GZ_OK && access(folder, F_OK) == 0;
+}
+
+enum gz_err journal_home_open(const char *database, struct journal_home *out)
+{
+    char path[PATH_MAX];
+    TRY(name_home(database, out->folder));
+    TRY(folder_make(out->folder, FOLDER_MODE));
+    TRY(path_join(out->folder, "state", path, sizeof path));
+    TRY(file_open(path, O_RDWR | O_CREAT, FILE_MODE, &out->fd));
+    return folder_sync(out->folder);
+}
+
+void journal_home_close(struct journal_home *h)
+{
+    file_close(&h->fd);
+}
+
+enum gz_err journal_home_lock(struct journal_home *h)
+{
+    while (flock(h->fd, LOCK_EX) != 0)
+        if (errno != EINTR) return GZ_IO;
+    return GZ_OK;
+}
+
+void journal_home_unlock(struct journal_home **h)
+{
+    (void)flock((*h)->fd, LOCK_UN);
+}
+
+/* --- the state -------------------------------------------------------------------------------- */
+
+struct kept_state {
+    struct journal_state state;
+    struct hash          sum;
+};
+static_assert(sizeof(struct kept_state) <= 512, "a disk writes one sector whole or not at all");
+
+static struct hash sum_state(const struct journal_state *s)
+{
+    return hash_of(SUITE_GM, (struct bytes){(const uint8_t *)s, sizeof *s});
+}
+
+enum gz_err journal_state_get(const struct journal_home *h, struct journal_state *out,
+                              int64_t *written_s)
+{
+    struct kept_state kept;
+    struct stat       s;
+    if (fstat(h->fd, &s) != 0) return GZ_IO;
+    const enum gz_err e = file_read_all(h->fd, &kept, sizeof kept, 0);
+    if (e != GZ_OK && e != GZ_MISSING) return e;
+    const bool is_whole = e == GZ_OK && hash_eq(kept.sum, sum_state(&kept.state));
+    *out = is_whole ? kept.state : (struct journal_state){0};
+    *written_s = s.st_mtime;
+    return GZ_OK;
+}
+
+enum gz_err journal_state_put(const struct journal_home *h, const struct journal_state *s)
+{
+    const struct kept_state kept = {*s, sum_state(s)};
+    return file_write_all(h->fd, &kept, sizeof kept, 0);
+}
+
+/* --- notes: empty files, called <random>-<root><name, with ':' for '/'> ----------------------- */
+
+static void exchange_letter(char *text, char from, char to)
+{
+    for (char *at = text; (at = strchr(at, from)) != NULL;) *at = to;
+}
+
+/* Random, so that a second note of one file does not go with the first. */
+enum gz_err journal_note_add(const struct journal_home *h, enum journal_root root, const char *name)
+{
+    DEFER(file_close) int fd = -1;
+    uint8_t               random[NOTE_RANDOM];
+    char                  note[NAME_MAX + 1], path[PATH_MAX];
+    if (strlen(name) > JOURNAL_NAME_MAX || strchr(name, ':') != NULL) return GZ_LIMIT;
+    random_nonce(random, sizeof random);
+    text_to_hex(BYTES_OF(random), note);
+    (void)snprintf(note + NOTE_ROOT_AT - 1, sizeof note - NOTE_ROOT_AT, "-%d%s", (int)root, name);
+    exchange_letter(note, '/', ':');
+    TRY(path_join(h->folder, note, path, sizeof path));
+    return file_open(path, O_WRONLY | O_CREAT, FILE_MODE, &fd) == GZ_OK ? GZ_OK : GZ_IO;
+}
+
+static int is_note(const struct dirent *e)
+{
+    const char *name = e->d_name;
+    return strlen(name) > NOTE_ROOT_AT && name[NOTE_ROOT_AT - 1] == '-' &&
+           name[NOTE_ROOT_AT] >= '0' && name[NOTE_ROOT_AT] < '0' + JOURNAL_ROOTS;
+}
+
+enum gz_err journal_note_list(const struct journal_home *h, struct folder_list *out)
+{
+    return folder_list_read(h->folder, is_note, out);
+}
+
+void journal_note_decode(const struct dirent *note, enum journal_root *root,
+                         char name[NAME_MAX + 1])
+{
+    *root = (enum journal_root)(note->d_name[NOTE_ROOT_AT] - '0');
+    (void)snprintf(name, NAME_MAX + 1, "%s", note->d_name + NOTE_ROOT_AT + 1);
+    exchange_letter(name, ':', '/');
+}
+
+enum gz_err journal_note_remove(const struct journal_home *h, const struct folder_list *notes)
+{
+    char path[PATH_MAX];
+    for (int i = 0; i < notes->n; i++) {
+        TRY(path_join(h->folder, notes->entries[i]->d_name, path, sizeof path));
+        if (unlink(path) != 0 && errno != ENOENT) return GZ_IO;
+    }
+    return GZ_OK;
+}

@@ -1,0 +1,223 @@
+/* guzheng keepers, guzheng journal: what a bank or a courts' platform keeps on another disk. */
+#include <getopt.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <unistd.h>
+
+#include "cli/commands.h"
+#include "host/error_text.h"
+#include "host/file.h"
+#include "process/court_config.h"
+#include "process/process_journal.h"
+#include "process/process_store.h"
+
+enum { STATUS_REFUSED = 1 };
+
+static const char keepers_usage[] =
+    "usage: guzheng keepers seal    --config F [--to FOLDER] [--court]\n"
+    "       guzheng keepers recover --config F --key FILE [--from FOLDER] [--court]\n"
+    "  两把主密钥封存在一个文件 (" KEEPER_FILE ") 里，keeper_keys 所列的两名保管人\n"
+    "  各自都能打开。备份里没有主密钥：恢复之后从这个文件取回。\n"
+    "  seal     封存现在的主密钥，取代上一份。有 journal_folder 的，进程每次启动和销毁时自己做\n"
+    "  recover  取回主密钥，放到配置所写的位置；--key 是一名保管人的私钥\n"
+    "  --to, --from  该文件所在的目录，在另一块磁盘上；缺省是 journal_folder\n"
+    "  --court  F 是法院受理平台的配置\n"
+    "退出码：0 已办完，1 被拒绝或没有办成，2 用法不对\n";
+
+static const char journal_usage[] =
+    "usage: guzheng journal try   --config F [--court]\n"
+    "       guzheng journal renew --config F [--court]\n"
+    "  备份流水 (journal_folder)：每次写入先在另一台机器上落盘，然后才答复。进程运行与否均可。\n"
+    "  try    现在写一次，写不进去时说明原因\n"
+    "  renew  流水所在的磁盘已丢失：在换上的磁盘上从头开始；此后须立即备份\n"
+    "  --court  F 是法院受理平台的配置\n"
+    "退出码：0 已办完，1 没有办成，2 用法不对\n";
+
+struct custody {
+    const char    *config_path, *folder, *key_path;
+    bool           is_court;
+    struct config *config;
+    struct db     *db;
+    struct vault  *vaults[SIDES];
+    struct buf     why;
+};
+static void custody_fini(struct custody *c)
+{
+    for (size_t i = 0; i < SIDES; i++) vault_close(&c->vaults[i]);
+    db_close(&c->db);
+    config_free(&c->config);
+    buf_fini(&c->why);
+}
+
+static enum gz_err refuse_custody(struct custody *c, const char *what)
+{
+    TRY(buf_addf(&c->why, "%s\n", what));
+    return GZ_DENIED;
+}
+
+static enum gz_err open_database(struct custody *c)
+{
+    return (c->is_court ? process_open_court_database : process_open_database)(c->config, &c->db,
+                                                                               &c->why);
+}
+
+/* --- the keepers ------------------------------------------------------------------------------ */
+
+static enum gz_err choose_folder(struct custody *c)
+{
+    if (c->folder == NULL) c->folder = config_text(c->config, "journal_folder");
+    if (c->folder[0] != 0) return GZ_OK;
+    return refuse_custody(c, "配置里没有 journal_folder：用 --to 或 --from 指明目录");
+}
+
+static enum gz_err print_generation(struct custody *c, const char *what)
+{
+    struct vault_state state;
+    TRY(vault_state_get(c->db, SIDE_BUSINESS, &state));
+    printf("第 %" PRIu64 " 代主密钥%s：%s/" KEEPER_FILE "\n", state.generation, what, c->folder);
+    return GZ_OK;
+}
+
+/* A second file would outlive the next destruction, and with it the keys that are to go. */
+static enum gz_err seal_keys(struct custody *c)
+{
+    struct keepers keepers;
+    TRY(process_read_keepers(c->config, &keepers, &c->why));
+    if (!keepers_are_named(&keepers))
+        return refuse_custody(c, "配置里没有 keeper_keys：先写上两名保管人的公钥");
+    if (c->folder != NULL && keepers.folder[0] != 0)
+        return refuse_custody(c, "主密钥只封存一份，就在 journal_folder 里：不要写 --to");
+    TRY(choose_folder(c));
+    TRY(path_join("", c->folder, keepers.folder, sizeof keepers.folder));
+    TRY(open_database(c));
+    TRY(journal_try(c->db, &c->why));
+    TRY(process_open_vaults(c->config, c->db, c->vaults, &c->why));
+    TRY(keeper_file_seal(&keepers, c->vaults, c->db, &c->why));
+    return print_generation(c, "已封存给两名保管人");
+}
+
+/* Past the journal: the database is only read, and the old machine may still be on. */
+static enum gz_err open_restored(struct custody *c)
+{
+    const char *path = config_text(c->config, "database");
+    const char *identity = config_text(c->config, "identity_database");
+    if (access(path, F_OK) != 0 || access(identity, F_OK) != 0)
+        return refuse_custody(c, "还没有数据库：先恢复备份 (guzheng restore)，再取回主密钥");
+    TRY((c->is_court ? db_open_court : db_open)(path, &c->db, &c->why));
+    return db_join_identity(c->db, identity, &c->why);
+}
+
+static enum gz_err recover_keys(struct custody *c)
+{
+    DEFER(unwrap_key_close) struct unwrap_key *key = NULL;
+    struct vault_options                       o[SIDES];
+    TRY(choose_folder(c));
+    if (unwrap_key_open(c->key_path, &key) != GZ_OK)
+        return refuse_custody(c, "--key 读不了，或不是 keygen --purpose backup 生成的私钥");
+    TRY(open_restored(c));
+    process_vault_options(c->config, o);
+    const struct master_source masters[SIDES] = {o[0].master, o[1].master};
+    TRY(keeper_file_recover(c->folder, key, c->db, masters, &c->why));
+    return print_generation(c, "已取回，出自");
+}
+
+/* --- the journal ------------------------------------------------------------------------------ */
+
+static enum gz_err open_journal(struct custody *c)
+{
+    if (config_text(c->config, "journal_folder")[0] != 0) return open_database(c);
+    return refuse_custody(c, "配置里没有 journal_folder");
+}
+
+static enum gz_err try_journal(struct custody *c)
+{
+    TRY(open_journal(c));
+    TRY(journal_try(c->db, &c->why));
+    puts(journal_health(c->db).is_backed
+             ? "备份流水写得进去，与最近一次备份相接"
+             : "备份流水写得进去，但还没有与它相接的备份：请运行 guzheng backup");
+    return GZ_OK;
+}
+
+/* The keepers' file was on the same disk. */
+static enum gz_err renew_journal(struct custody *c)
+{
+    struct keepers keepers;
+    TRY(process_read_keepers(c->config, &keepers, &c->why));
+    TRY(open_journal(c));
+    if (journal_try(c->db, &c->why) == GZ_OK)
+        return refuse_custody(c, "备份流水完好，写得进去：不必重新开始");
+    c->why.n = 0;
+    TRY(journal_renew(c->db, &c->why));
+    puts("备份流水已重新开始。此前的备份接不上它：请立即运行 guzheng backup");
+    if (!keepers_are_named(&keepers)) return GZ_OK;
+    c->folder = config_text(c->config, "journal_folder");
+    TRY(process_open_vaults(c->config, c->db, c->vaults, &c->why));
+    TRY(keeper_file_seal(&keepers, c->vaults, c->db, &c->why));
+    return print_generation(c, "已封存给两名保管人");
+}
+
+/* --- the commands ----------------------------------------------------------------------------- */
+
+static const struct custody_verb {
+    const char *command, *word, *options; /* letters of those that it takes */
+    enum gz_err (*run)(struct custody *c);
+} verbs[] = {
+    {"keepers", "seal", "cCt", seal_keys},
+    {"keepers", "recover", "cCfk", recover_keys},
+    {"journal", "try", "cC", try_journal},
+    {"journal", "renew", "cC", renew_journal},
+};
+
+static const struct custody_verb *find_verb(int argc, char **argv)
+{
+    for (size_t i = 0; i < COUNT_OF(verbs) && argc > 1; i++)
+        if (strcmp(verbs[i].command, argv[0]) == 0 && strcmp(verbs[i].word, argv[1]) == 0)
+            return &verbs[i];
+    return NULL;
+}
+
+static bool read_options(int argc, char **argv, const char *letters, struct custody *c)
+{
+    static const struct option longs[] = {
+        {"config", required_argument, NULL, 'c'}, {"court", no_argument, NULL, 'C'},
+        {"to", required_argument, NULL, 't'},     {"from", required_argument, NULL, 'f'},
+        {"key", required_argument, NULL, 'k'},    {NULL, 0, NULL, 0}};
+    for (int o; (o = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
+        if (strchr(letters, o) == NULL) return false;
+        if (o == 'c') c->config_path = optarg;
+        else if (o == 'C') c->is_court = true;
+        else if (o == 'k') c->key_path = optarg;
+        else c->folder = optarg;
+    }
+    const bool lacks_key = strchr(letters, 'k') != NULL && c->key_path == NULL;
+    return optind == argc && c->config_path != NULL && !lacks_key;
+}
+
+static int run_custody(int argc, char **argv, const char *usage)
+{
+    DEFER(custody_fini) struct custody c = {0};
+    const struct custody_verb         *verb = find_verb(argc, argv);
+    if (strcmp(argv[argc - 1], "--help") == 0) return fputs(usage, stdout) < 0;
+    if (verb == NULL || !read_options(argc - 1, argv + 1, verb->options, &c)) {
+        fputs(usage, stderr);
+        return STATUS_USAGE;
+    }
+    enum gz_err e = config_read(c.config_path, c.is_court ? court_config : bank_config,
+                                c.is_court ? court_config_n : bank_config_n, &c.config, &c.why);
+    if (e == GZ_OK) e = verb->run(&c);
+    if (e == GZ_OK) return STATUS_OK;
+    if (c.why.n == 0) fprintf(stderr, "guzheng %s: %s\n", argv[0], error_text(e));
+    else fprintf(stderr, "guzheng %s: %.*s", argv[0], (int)c.why.n, (const char *)c.why.p);
+    return STATUS_REFUSED;
+}
+
+int command_keepers(int argc, char **argv)
+{
+    return run_custody(argc, argv, keepers_usage);
+}
+
+int command_journal(int argc, char **argv)
+{
+    return run_custody(argc, argv, journal_usage);
+}

@@ -1,0 +1,96 @@
+#include "process/process_journal.h"
+
+#include <stdio.h>
+
+#include "host/alarm.h"
+#include "host/file.h"
+#include "host/worker.h"
+#include "process/process.h"
+
+/* --- the configuration ------------------------------------------------------------------------ */
+
+static enum gz_err copy_path(const struct config *c, const char *row, char out[PATH_MAX])
+{
+    return path_join("", config_text(c, row), out, PATH_MAX);
+}
+
+enum gz_err process_journal_paths(const struct config *c, struct journal_paths *out)
+{
+    TRY(copy_path(c, "database", out->databases[SIDE_BUSINESS]));
+    TRY(copy_path(c, "identity_database", out->databases[SIDE_IDENTITY]));
+    TRY(copy_path(c, "vault_folder", out->roots[JOURNAL_VAULT]));
+    TRY(copy_path(c, "identity_folder", out->roots[JOURNAL_IDENTITY_VAULT]));
+    return path_join(config_text(c, "folder"), "handed-in", out->roots[JOURNAL_HANDED_IN],
+                     PATH_MAX);
+}
+
+enum gz_err process_attach_journal(const struct config *c, const char *house, struct db *db,
+                                   struct buf *why)
+{
+    char                   owner[ENVELOPE_LABEL_MAX + 1];
+    struct journal_options o = {.folder = config_text(c, "journal_folder"),
+                                .owner = owner,
+                                .tick_ms = JOURNAL_TICK_MS,
+                                .patience_ms = JOURNAL_PATIENCE_MS};
+    if (o.folder[0] == 0) return journal_bypass(config_text(c, "database"));
+    (void)snprintf(owner, sizeof owner, "%s %s", house, config_text(c, "organisation"));
+    TRY(process_journal_paths(c, &o.paths));
+    TRY(backup_read_keys(c, "backup_keys", &o.readers, why));
+    if (o.readers.keys_n > 0) return journal_attach(db, &o, why);
+    TRY(buf_add_str(why, "有 journal_folder 就须有 backup_keys：备份流水加密给这些公钥\n"));
+    return GZ_MALFORMED;
+}
+
+enum gz_err process_read_keepers(const struct config *c, struct keepers *out, struct buf *why)
+{
+    TRY(backup_read_keys(c, "keeper_keys", &out->readers, why));
+    TRY(copy_path(c, "journal_folder", out->folder));
+    if (out->readers.keys_n == 0 || out->readers.keys_n == KEEPERS) return GZ_OK;
+    TRY(buf_add_str(why, "keeper_keys 须是两名保管人的两把公钥\n"));
+    return GZ_MALFORMED;
+}
+
+/* --- while the process runs ------------------------------------------------------------------- */
+
+static int64_t probe_journal(void *ctx)
+{
+    const struct journal_watch *w = ctx;
+    alarm_set_if(ALARM_DISK_REFUSED, "journal", journal_health(w->db).trouble != NULL);
+    return JOURNAL_TICK_MS;
+}
+
+static enum gz_err check_generation(const struct journal_watch *w, struct buf *why)
+{
+    struct vault_state state;
+    const enum gz_err  e = vault_state_get(w->db, SIDE_BUSINESS, &state);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    return keeper_file_check(w->keepers.folder, state.generation, why);
+}
+
+enum gz_err journal_watch_open(struct journal_watch *w, const char *house, const struct config *c,
+                               struct db_pool *pool)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    TRY(process_say(house, "主密钥保管人 (keeper_keys)", process_read_keepers(c, &w->keepers, &why),
+                    &why));
+    TRY(db_session_open(pool, &w->db));
+    if (!journal_health(w->db).is_kept) return GZ_OK;
+    TRY(process_say(house, "数据库不能用 (database)", check_generation(w, &why), &why));
+    TRY(process_say(house, "备份流水 (journal_folder)", journal_try(w->db, &why), &why));
+    return worker_start(probe_journal, w, &w->probe);
+}
+
+enum gz_err journal_watch_seal_keys(const struct journal_watch *w, const char *house,
+                                    struct vault *const vaults[SIDES])
+{
+    DEFER(buf_fini) struct buf why = {0};
+    if (!keepers_are_named(&w->keepers) || w->keepers.folder[0] == 0) return GZ_OK;
+    return process_say(house, "主密钥没能封存给保管人 (keeper_keys)",
+                       keeper_file_seal(&w->keepers, vaults, w->db, &why), &why);
+}
+
+void journal_watch_close(struct journal_watch *w)
+{
+    worker_stop(&w->probe);
+    db_close(&w->db);
+}

@@ -1,0 +1,53 @@
+#include "store/db/db_follower.h"
+
+#include "store/db/statement.h"
+#include "store/db/wal.h"
+
+static void place_follower(struct db *db, struct db_follower *f)
+{
+    *write_turn_follower(db->turn) = f;
+    if (db->identity != NULL) *write_turn_follower(db->identity->turn) = f;
+}
+
+void db_set_follower(struct db *db, struct db_follower *f)
+{
+    assert(db->pool == NULL && db_follower(db) == NULL);
+    place_follower(db, f);
+    db->owns_follower = true;
+}
+
+struct db_follower *db_follower(const struct db *db)
+{
+    return db->turn == NULL ? NULL : *write_turn_follower(db->turn);
+}
+
+enum gz_err db_await_follower(const struct db *db)
+{
+    struct db_follower *f = db_follower(db);
+    return f == NULL ? GZ_OK : f->await(f);
+}
+
+enum gz_err db_follower_note(struct db_follower *f, const char *path)
+{
+    return f == NULL ? GZ_OK : f->note_file(f, path);
+}
+
+/* The last connection would carry the -wal back by itself and remove it, whatever the follower has.
+ */
+static void keep_wal(const struct db *db)
+{
+    if (db != NULL) (void)sqlite3_db_config(db->c, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
+}
+
+void db_close_follower(struct db *db)
+{
+    if (!db->owns_follower) return;
+    struct db_follower *f = db_follower(db);
+    if (!f->is_used(f) || db_carry_wal(db) != GZ_OK) {
+        keep_wal(db);
+        keep_wal(db->identity);
+    }
+    place_follower(db, NULL);
+    db->owns_follower = false;
+    f->close(f);
+}

@@ -1,0 +1,243 @@
+#include "store/db/wal_tail.h"
+
+#include <endian.h>
+#include <fcntl.h>
+#include <stdatomic.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+
+#include "host/file.h"
+#include "host/host.h"
+#include "store/db/statement.h"
+
+enum {
+    LOG_HEAD_SIZE = 32,
+    LOG_SUM_AT = 24,
+    FRAME_HEAD_SIZE = 24,
+    FRAME_SUMMED_SIZE = 8, /* of its head: the page's number, and the size behind a commit */
+    FRAME_SUM_AT = 16,
+    INDEX_REGION_SIZE = 32 * 1024,
+    INDEX_WAIT_MS = 2000,
+    READ_SIZE = 512 * 1024,
+};
+
+/* How the index (-shm) begins, in the byte order of this machine. */
+struct index_head {
+    uint32_t version, unused, changes;
+    uint8_t  is_ready, sums_big_endian;
+    uint16_t page_size;
+    uint32_t frames, pages, sum[2];
+    uint8_t  salt[8];
+    uint32_t own_sum[2];
+};
+struct index_front {
+    struct index_head heads[2]; /* the same twice, unless one is being written */
+    uint32_t          carried;  /* frames that have gone back into the file */
+};
+static_assert(sizeof(struct index_front) == 100, "as SQLite has it");
+
+struct tail_file {
+    struct db        *db;
+    sqlite3_file     *file; /* SQLite's own: closing another descriptor would drop its locks */
+    int               log;
+    size_t            page_size;
+    struct statement  reading; /* open, so that no checkpoint passes what was looked at */
+    struct index_head head;
+    uint32_t          carried;
+    struct wal_stamp  stamp;
+};
+struct wal_tail {
+    struct tail_file files[WAL_TAIL_FILES];
+    uint8_t          room[READ_SIZE];
+};
+
+enum gz_err wal_stamp_take(const char *database, struct wal_stamp *out)
+{
+    struct stat s;
+    if (stat(database, &s) != 0) return GZ_IO;
+    *out = (struct wal_stamp){s.st_ino, (uint64_t)s.st_size, (uint64_t)s.st_mtim.tv_sec,
+                              (uint64_t)s.st_mtim.tv_nsec};
+    return GZ_OK;
+}
+
+/* --- opening ---------------------------------------------------------------------------------- */
+
+static enum gz_err open_tail_file(struct tail_file *f)
+{
+    DEFER(statement_end) struct statement q = {0};
+    sqlite3                              *c = f->db->c;
+    TRY(statement_read(f->db, "PRAGMA page_size", &q));
+    TRY(statement_row(&q));
+    f->page_size = (size_t)column_u64(&q, 0);
+    TRY(db_error(f->db, sqlite3_file_control(c, "main", SQLITE_FCNTL_FILE_POINTER, &f->file)));
+    return file_open(sqlite3_filename_wal(sqlite3_db_filename(c, "main")), O_RDONLY, 0, &f->log);
+}
+
+enum gz_err wal_tail_open(const struct db *db, struct wal_tail **out)
+{
+    DEFER(wal_tail_close) struct wal_tail *t = calloc(1, sizeof *t);
+    if (t == NULL) return GZ_MEMORY;
+    assert(db->identity != NULL);
+    t->files[0].log = t->files[1].log = -1;
+    TRY(db_open_beside(db, &t->files[0].db));
+    t->files[1].db = t->files[0].db->identity;
+    for (size_t i = 0; i < WAL_TAIL_FILES; i++) TRY(open_tail_file(&t->files[i]));
+    *out = t;
+    t = NULL;
+    return GZ_OK;
+}
+
+void wal_tail_close(struct wal_tail **t)
+{
+    if (*t == NULL) return;
+    for (size_t i = 0; i < WAL_TAIL_FILES; i++) file_close(&(*t)->files[i].log);
+    db_close(&(*t)->files[0].db);
+    free(*t);
+    *t = NULL;
+}
+
+/* --- looking ---------------------------------------------------------------------------------- */
+
+/* As SQLite reads it: a writer writes the second head first. */
+static bool copy_index(const volatile struct index_front *shared, struct tail_file *f)
+{
+    f->head = shared->heads[0];
+    atomic_thread_fence(memory_order_seq_cst);
+    f->carried = shared->carried;
+    atomic_thread_fence(memory_order_seq_cst);
+    const struct index_head second = shared->heads[1];
+    if (f->carried > f->head.frames) f->carried = f->head.frames; /* a run is just beginning */
+    return f->head.is_ready && memcmp(&f->head, &second, sizeof second) == 0;
+}
+
+static enum gz_err look_at_file(struct tail_file *f, struct wal_place *out)
+{
+    volatile void *shared = NULL;
+    const int64_t  end = clock_monotonic_ms() + INDEX_WAIT_MS;
+    TRY(statement_read(f->db, "SELECT max(version) FROM migration", &f->reading));
+    TRY(statement_row(&f->reading));
+    TRY(db_error(f->db, f->file->pMethods->xShmMap(f->file, 0, INDEX_REGION_SIZE, 0, &shared)));
+    if (shared == NULL) return GZ_IO;
+    while (!copy_index(shared, f))
+        if (sqlite3_sleep(1) >= 0 && clock_monotonic_ms() > end) return GZ_BUSY;
+    TRY(wal_stamp_take(sqlite3_db_filename(f->db->c, "main"), &f->stamp));
+    *out = (struct wal_place){.frames = f->head.frames, .sum = {f->head.sum[0], f->head.sum[1]}};
+    memcpy(out->salt, f->head.salt, sizeof out->salt);
+    if (f->carried == f->head.frames) out->stamp = f->stamp;
+    return GZ_OK;
+}
+
+/* The identity store is committed first, so it is looked at last. */
+enum gz_err wal_tail_look(struct wal_tail *t, struct wal_place out[WAL_TAIL_FILES])
+{
+    for (size_t i = 0; i < WAL_TAIL_FILES; i++) TRY(look_at_file(&t->files[i], &out[i]));
+    return GZ_OK;
+}
+
+void wal_tail_end(struct wal_tail **t)
+{
+    for (size_t i = 0; i < WAL_TAIL_FILES; i++) statement_end(&(*t)->files[i].reading);
+}
+
+static uint64_t frame_offset(const struct tail_file *f, uint64_t frames_before)
+{
+    return LOG_HEAD_SIZE + frames_before * (FRAME_HEAD_SIZE + f->page_size);
+}
+
+/* As the -wal has it behind so many frames. */
+static enum gz_err read_sum(const struct tail_file *f, uint64_t frames, uint32_t out[2])
+{
+    uint8_t        sum[8];
+    const uint64_t at = frames == 0 ? LOG_SUM_AT : frame_offset(f, frames - 1) + FRAME_SUM_AT;
+    if (file_read_all(f->log, sum, sizeof sum, at) != GZ_OK) return GZ_IO;
+    out[0] = read_be32(sum);
+    out[1] = read_be32(sum + 4);
+    return GZ_OK;
+}
+
+static bool is_same_run(const struct tail_file *f, const struct wal_place *since)
+{
+    return since->frames > 0 && memcmp(since->salt, f->head.salt, sizeof since->salt) == 0;
+}
+
+/* Another run holds all that is new only if nothing has been written into the file since. */
+enum gz_err wal_tail_compare(struct wal_tail *t, size_t file, const struct wal_place *since,
+                             enum wal_news *out)
+{
+    const struct tail_file *f = &t->files[file];
+    uint32_t                sum[2] = {f->head.sum[0], f->head.sum[1]};
+    *out = WAL_PARTED;
+    if (!is_same_run(f, since)) {
+        if (memcmp(&since->stamp, &f->stamp, sizeof f->stamp) == 0)
+            *out = f->head.frames == 0 ? WAL_SAME : WAL_GROWN;
+        return GZ_OK;
+    }
+    if (since->frames > f->head.frames) return GZ_OK;
+    if (since->frames < f->head.frames) TRY(read_sum(f, since->frames, sum));
+    if (memcmp(sum, since->sum, sizeof sum) == 0)
+        *out = since->frames == f->head.frames ? WAL_SAME : WAL_GROWN;
+    return GZ_OK;
+}
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+static void add_to_sum(const struct tail_file *f, struct bytes b, uint32_t sum[2])
+{
+    const bool is_big = f->head.sums_big_endian;
+    uint32_t   first = sum[0], second = sum[1], words[2];
+    for (size_t at = 0; at < b.n; at += sizeof words) {
+        memcpy(words, b.p + at, sizeof words);
+        first += (is_big ? be32toh(words[0]) : le32toh(words[0])) + second;
+        second += (is_big ? be32toh(words[1]) : le32toh(words[1])) + first;
+    }
+    sum[0] = first;
+    sum[1] = second;
+}
+
+static enum gz_err read_frames(const struct tail_file *f, uint8_t room[READ_SIZE], uint64_t from,
+                               const struct wal_visitor *v)
+{
+    const size_t size = FRAME_HEAD_SIZE + f->page_size;
+    uint32_t     sum[2];
+    if (from == f->head.frames) return GZ_OK;
+    TRY(read_sum(f, from, sum));
+    while (from < f->head.frames) {
+        const uint64_t left = f->head.frames - from;
+        const size_t   n = left < READ_SIZE / size ? (size_t)left : READ_SIZE / size;
+        if (file_read_all(f->log, room, n * size, frame_offset(f, from)) != GZ_OK) return GZ_IO;
+        for (const uint8_t *frame = room; frame < room + n * size; frame += size) {
+            const struct bytes page = {frame + FRAME_HEAD_SIZE, f->page_size};
+            add_to_sum(f, (struct bytes){frame, FRAME_SUMMED_SIZE}, sum);
+            add_to_sum(f, page, sum);
+            TRY(v->page(v->ctx, read_be32(frame), page));
+        }
+        from += n;
+    }
+    return memcmp(sum, f->head.sum, sizeof sum) == 0 ? GZ_OK : GZ_CORRUPT;
+}
+
+/* A page that a checkpoint changes meanwhile is among the frames that follow. */
+static enum gz_err read_file_pages(const struct tail_file *f, uint8_t room[READ_SIZE],
+                                   const struct wal_visitor *v)
+{
+    const uint64_t pages = f->stamp.size / f->page_size;
+    for (uint64_t i = 0; i < pages; i++) {
+        const sqlite3_int64 at = (sqlite3_int64)(i * f->page_size);
+        if (f->file->pMethods->xRead(f->file, room, (int)f->page_size, at) != SQLITE_OK)
+            return GZ_IO;
+        TRY(v->page(v->ctx, (uint32_t)i + 1, (struct bytes){room, f->page_size}));
+    }
+    return GZ_OK;
+}
+
+enum gz_err wal_tail_read(struct wal_tail *t, size_t file, const struct wal_place *since,
+                          const struct wal_visitor *v)
+{
+    const struct tail_file *f = &t->files[file];
+    if (since == NULL) {
+        TRY(read_file_pages(f, t->room, v));
+        TRY(read_frames(f, t->room, f->carried, v));
+    } else TRY(read_frames(f, t->room, is_same_run(f, since) ? since->frames : 0, v));
+    return v->size(v->ctx,
+                   f->head.frames == 0 ? f->stamp.size : (uint64_t)f->head.pages * f->page_size);
+}

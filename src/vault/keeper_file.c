@@ -1,0 +1,215 @@
+#include "vault/keeper_file.h"
+
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "base/text.h"
+#include "host/file.h"
+
+#define KIND       "master-keys"
+#define NEXT_FILE  KEEPER_FILE MASTER_NEXT
+#define GENERATION "generation "
+
+enum { FILE_MODE = 0600, CHECK_SHOWN = 8 };
+
+struct master_pair {
+    uint8_t keys[SIDES][MASTER_SIZE];
+};
+static void master_pair_fini(struct master_pair *p)
+{
+    explicit_bzero(p, sizeof *p);
+}
+
+static enum gz_err say_of_file(struct buf *why, enum gz_err e, const char *folder, const char *what)
+{
+    TRY(buf_addf(why, "%s/" KEEPER_FILE ": %s\n", folder, what));
+    return e;
+}
+
+static enum gz_err open_in_folder(const char *folder, const char *name, int flags, int *fd)
+{
+    char path[VAULT_PATH_MAX];
+    TRY(path_join(folder, name, path, sizeof path));
+    return file_open(path, flags | O_NONBLOCK, 0, fd);
+}
+
+/* --- the label -------------------------------------------------------------------------------- */
+
+static void make_label(const struct vault_state *s, char out[ENVELOPE_LABEL_MAX + 1])
+{
+    char check[2 * CHECK_SHOWN + 1];
+    text_to_hex((struct bytes){s->check, CHECK_SHOWN}, check);
+    (void)snprintf(out, ENVELOPE_LABEL_MAX + 1, GENERATION "%" PRIu64 " %s", s->generation, check);
+}
+
+/* *generation is 0 where there is no file. */
+static enum gz_err read_label(const char *folder, struct envelope_head *head, uint64_t *generation,
+                              struct buf *why)
+{
+    DEFER(file_close) int fd = -1;
+    enum gz_err           e = open_in_folder(folder, KEEPER_FILE, O_RDONLY, &fd);
+    *generation = 0;
+    if (e == GZ_MISSING) return GZ_OK;
+    if (e == GZ_OK) e = envelope_look(fd, KIND, head);
+    if (e != GZ_OK || !bytes_starts(bytes_str(head->label), BYTES_LIT(GENERATION)))
+        return say_of_file(why, GZ_IO, folder, "读不了或已损坏：查那块磁盘；确已损坏的，移走它");
+    *generation = strtoull(head->label + strlen(GENERATION), NULL, 10);
+    return GZ_OK;
+}
+
+static enum gz_err refuse_void(const char *folder, uint64_t kept, uint64_t own, struct buf *why)
+{
+    TRY(buf_addf(why,
+                 "%s/" KEEPER_FILE ": 主密钥已是第 %" PRIu64 " 代，这个数据库止于第 %" PRIu64
+                 " 代，其后有贷款已依法销毁，不能再用 (backup_void)："
+                 "用销毁之后的备份，或连同备份流水一起恢复\n",
+                 folder, kept, own));
+    return GZ_ERASED;
+}
+
+enum gz_err keeper_file_check(const char *folder, uint64_t generation, struct buf *why)
+{
+    struct envelope_head head;
+    uint64_t             kept = 0;
+    TRY(read_label(folder, &head, &kept, why));
+    return kept > generation ? refuse_void(folder, kept, generation, why) : GZ_OK;
+}
+
+/* --- sealing ---------------------------------------------------------------------------------- */
+
+static enum gz_err seal_next_file(const struct keepers *k, struct vault *const vaults[SIDES],
+                                  const char *label, struct buf *why)
+{
+    DEFER(master_pair_fini) struct master_pair pair = {0};
+    DEFER(envelope_free) struct envelope      *e = NULL;
+    DEFER(buf_fini) struct buf                 file = {0};
+    char                                       path[VAULT_PATH_MAX];
+    for (size_t i = 0; i < SIDES; i++) TRY(vault_read_master(vaults[i], pair.keys[i], why));
+    TRY(envelope_new(&k->readers, KIND, label, &e, &file));
+    TRY(envelope_seal(e, (struct bytes){pair.keys[0], sizeof pair}, ENVELOPE_LAST, &file));
+    TRY(path_join(k->folder, NEXT_FILE, path, sizeof path));
+    if (file_replace(path, buf_bytes(&file), FILE_MODE) == GZ_OK) return GZ_OK;
+    return say_of_file(why, GZ_IO, k->folder, "写不进去：查该目录是否存在、挂载、权限与剩余空间");
+}
+
+enum gz_err keeper_file_seal_next(const struct keepers *k, struct vault *const vaults[SIDES],
+                                  struct db *db, struct buf *why)
+{
+    struct vault_state state;
+    char               label[ENVELOPE_LABEL_MAX + 1];
+    TRY(vault_state_get(db, SIDE_BUSINESS, &state));
+    make_label(&state, label);
+    return seal_next_file(k, vaults, label, why);
+}
+
+/* The last is overwritten where it lies, as a master key is; but only once it is not the one. */
+static enum gz_err replace_last_file(const char *folder)
+{
+    static const uint8_t  zeros[ENVELOPE_HEAD_MAX];
+    DEFER(file_close) int last = -1;
+    char                  next[VAULT_PATH_MAX], path[VAULT_PATH_MAX];
+    TRY(path_join(folder, NEXT_FILE, next, sizeof next));
+    TRY(path_join(folder, KEEPER_FILE, path, sizeof path));
+    const enum gz_err e = file_open(path, O_WRONLY | O_NONBLOCK, 0, &last);
+    if (e != GZ_OK && e != GZ_MISSING) return e;
+    TRY(file_rename(next, path));
+    TRY(folder_sync(folder));
+    /* Another machine may already have let go of a file without a name. */
+    if (last >= 0 && pwrite(last, zeros, sizeof zeros, 0) > 0) (void)fdatasync(last);
+    return GZ_OK;
+}
+
+enum gz_err keeper_file_promote(const struct keepers *k, struct buf *why)
+{
+    if (replace_last_file(k->folder) == GZ_OK) return GZ_OK;
+    return say_of_file(why, GZ_IO, k->folder,
+                       "换不成新的：查挂载与权限，再运行 guzheng keepers seal");
+}
+
+enum gz_err keeper_file_seal(const struct keepers *k, struct vault *const vaults[SIDES],
+                             struct db *db, struct buf *why)
+{
+    struct vault_state   state;
+    struct envelope_head head;
+    uint64_t             kept = 0;
+    char                 label[ENVELOPE_LABEL_MAX + 1];
+    TRY(vault_state_get(db, SIDE_BUSINESS, &state));
+    TRY(read_label(k->folder, &head, &kept, why));
+    make_label(&state, label);
+    if (kept > state.generation) return refuse_void(k->folder, kept, state.generation, why);
+    if (kept == state.generation && strcmp(head.label, label) != 0)
+        return say_of_file(why, GZ_CONFLICT, k->folder, "其中是另一个保险库的主密钥：各用一个目录");
+    TRY(seal_next_file(k, vaults, label, why));
+    return keeper_file_promote(k, why);
+}
+
+/* --- getting them back ------------------------------------------------------------------------ */
+
+static enum gz_err open_pair(const char *folder, const char *name, const struct unwrap_key *key,
+                             struct master_pair *out)
+{
+    DEFER(file_close) int                 fd = -1;
+    DEFER(envelope_free) struct envelope *e = NULL;
+    struct bytes                          piece;
+    TRY(open_in_folder(folder, name, O_RDONLY, &fd));
+    TRY(envelope_open(fd, KIND, &(struct envelope_opener){.key = key}, &e));
+    if (envelope_next(e, &piece) != GZ_OK || piece.n != sizeof *out) return GZ_MISMATCH;
+    memcpy(out, piece.p, piece.n);
+    return GZ_OK;
+}
+
+static enum gz_err refuse_opening(const char *folder, enum gz_err e, struct buf *why)
+{
+    if (e == GZ_MISSING) return say_of_file(why, e, folder, "没有这个文件");
+    if (e == GZ_DENIED) return say_of_file(why, e, folder, "这不是 keeper_keys 所列保管人的私钥");
+    return say_of_file(why, e == GZ_IO ? e : GZ_MISMATCH, folder, "读不了或已损坏");
+}
+
+/* A disk that was lost during a change may leave one side with the next key. */
+static enum gz_err choose_keys(const char *folder, const struct unwrap_key *key,
+                               const struct vault_state states[SIDES], struct master_pair *out,
+                               struct buf *why)
+{
+    DEFER(master_pair_fini) struct master_pair next = {0};
+    const enum gz_err                          e = open_pair(folder, KEEPER_FILE, key, out);
+    const bool has_next = open_pair(folder, NEXT_FILE, key, &next) == GZ_OK;
+    if (e != GZ_OK && !has_next) return refuse_opening(folder, e, why);
+    for (size_t i = 0; i < SIDES; i++) {
+        if (has_next && vault_is_master_of(next.keys[i], &states[i]))
+            memcpy(out->keys[i], next.keys[i], MASTER_SIZE);
+        if (!vault_is_master_of(out->keys[i], &states[i]))
+            return say_of_file(why, GZ_MISMATCH, folder,
+                               "其中的主密钥打不开这个数据库：是别处的，或是最近一次销毁之前的");
+    }
+    return GZ_OK;
+}
+
+static enum gz_err check_place(const struct master_source *s, const struct vault_state *state,
+                               bool *is_there, struct buf *why)
+{
+    DEFER(master_pair_fini) struct master_pair found = {0};
+    *is_there = access(s->path, F_OK) == 0;
+    if (!*is_there) return GZ_OK;
+    TRY(master_read(s, found.keys[0], why));
+    if (vault_is_master_of(found.keys[0], state)) return GZ_OK;
+    TRY(buf_addf(why, "%s: 已有另一把主密钥，不会覆盖：先把它移走\n", s->path));
+    return GZ_CONFLICT;
+}
+
+enum gz_err keeper_file_recover(const char *folder, const struct unwrap_key *key, struct db *db,
+                                const struct master_source masters[SIDES], struct buf *why)
+{
+    DEFER(master_pair_fini) struct master_pair pair = {0};
+    struct vault_state                         states[SIDES];
+    bool                                       is_there[SIDES];
+    for (size_t i = 0; i < SIDES; i++) TRY(vault_state_get(db, (enum vault_side)i, &states[i]));
+    TRY(keeper_file_check(folder, states[SIDE_BUSINESS].generation, why));
+    TRY(choose_keys(folder, key, states, &pair, why));
+    for (size_t i = 0; i < SIDES; i++) TRY(check_place(&masters[i], &states[i], &is_there[i], why));
+    for (size_t i = 0; i < SIDES; i++)
+        if (!is_there[i]) TRY(master_put(&masters[i], pair.keys[i], why));
+    return GZ_OK;
+}
