@@ -91,7 +91,6 @@ static enum gz_err list(const char *folder, struct folder_list *out, struct buf 
         TRY(buf_addf(why, "%s: %s\n", folder, strerror(errno)));
         return e;
     }
-    if (out->n == 0) TRY(buf_addf(why, "%s: holds no file *.yaml\n", folder));
     if (out->n > CATALOG_FILES_MAX) {
         TRY(buf_addf(why, "%s: over %d files\n", folder, CATALOG_FILES_MAX));
         return GZ_LIMIT;
@@ -138,6 +137,7 @@ static enum gz_err read_kinds(struct catalog *c, const char *folder, struct buf 
 {
     DEFER(folder_list_fini) struct folder_list l = {0};
     TRY(list(folder, &l, why));
+    if (l.n == 0) TRY(buf_addf(why, "%s: holds no file *.yaml\n", folder));
     TRY(read_common(c, folder, &l, why));
     const struct kind_file *common = c->common.usable ? &c->common : &no_fields;
     c->kinds = calloc((size_t)l.n + built_in_n, sizeof c->kinds[0]);
@@ -173,6 +173,7 @@ static enum gz_err check_apart(const struct catalog *c, size_t i, const char *pa
     return GZ_OK;
 }
 
+/* A new bank has none yet, and one whose sources all push needs none. */
 static enum gz_err read_mappings(struct catalog *c, const char *folder, struct buf *why)
 {
     DEFER(folder_list_fini) struct folder_list l = {0};

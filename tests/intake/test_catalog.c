@@ -642,7 +642,12 @@ static void folders_that_are_missing_or_empty(void **state)
     why.n = 0;
     path_of("mappings/a.yaml", none);
     assert_int_equal(unlink(none), 0);
-    assert_err(open_temporary(&c, &why), GZ_MALFORMED);
+    assert_err(open_temporary(&c, &why), GZ_OK);
+    catalog_close(&c);
+    why.n = 0;
+    path_of("mappings", none);
+    assert_err(catalog_open(none, none, &c, &why), GZ_MALFORMED);
+    assert_ok(buf_add_byte(&why, 0));
     assert_non_null(strstr((const char *)why.p, "holds no file *.yaml"));
     assert_null(c);
 }
