@@ -211,6 +211,32 @@ def bank_beside_its_node(root):
           config.read_text() == text, again)
 
 
+def platform_beside_its_node(root, suite):
+    """It starts by what was written, and the bank is told the keys that it signs with."""
+    filer = run("keygen", "--suite", suite, "--purpose", "http", "--name", "ccb.sd", "--out",
+                root / "http.pem").stdout.strip()
+
+    def init_court(node):
+        return run("init-court", "--node", root / node, "--filer", filer, "--court",
+                   "鲁9902=云汀市青棠区人民法院", "--platform", "https://filing.example", "--folder",
+                   root / "platform")
+    for node, words in ("ccb.sd", "银行的节点"), ("court.jn", "--join"):
+        refused = init_court(node)
+        check(f"init-court: not beside {node}", refused.returncode == 1 and words in refused.stderr
+              and not (root / "platform").exists(), refused)
+    made = init_court("court.sd")
+    check("init-court: made", made.returncode == 0 and
+          "court_receipt_keys: ['court.sd+" in made.stdout, made)
+    config = root / "platform/court/config.yaml"
+    text = config.read_text()
+    check("it shares the node's file", f'"{(root / "court.sd").resolve()}/submitted"' in text, text)
+    config.write_text(text.replace("listen_port: 18501", "listen_port: 0"))
+    with subprocess.Popen([PROGRAM, "court", "--config", config], stderr=subprocess.PIPE,
+                          text=True) as court:
+        check("the platform runs", any("running origin=guzheng/test" in x for x in court.stderr))
+        court.kill()
+
+
 def faults(root):
     """Whatever write fails: no member.json, or all of it."""
     for after in range(40):
@@ -246,6 +272,7 @@ for suite in ("gm", "intl"):
         bank_beside_its_node(root)
         earlier_engine(root)
         outside_of_the_chain(root, suite)
+        platform_beside_its_node(root, suite)
         faults(root)
         usage(root)
 sys.exit(1 if failed else 0)

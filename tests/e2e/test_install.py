@@ -1,7 +1,8 @@
 #!/usr/bin/python3
 """guzheng-demo outside of a checkout, in a fresh root folder that has what the Debian package
 depends on and no more: `test_install.py package`, from that package; `test_install.py git`, by
-`make install` in a clone that was made from a git address. An ordinary user gets case numbers."""
+`make install` in a clone that was made from a git address. An ordinary user gets case numbers.
+From the package a real bank is set up too."""
 import os
 import subprocess
 import sys
@@ -10,6 +11,7 @@ from pathlib import Path
 
 from consortium import PROGRAM, ROOT, SKIPPED, Checks
 from fresh_root import USER, FreshRoot, why_not
+from installed_bank import check_installed_bank
 
 BUILD = Path(PROGRAM).parent
 
@@ -77,12 +79,13 @@ def main():
         package = make_package(name)
         depends = subprocess.run(["dpkg-deb", "--field", package, "Depends"], text=True,
                                  capture_output=True, check=True).stdout
-        with FreshRoot(depends) as root:
+        with FreshRoot(depends + ", mount") as root:
             if sys.argv[1:] == ["git"]:
                 if install_clone(check, root, Path(name)):
                     check_demonstration(check, root, "/opt/guzheng/bin/guzheng-demo")
             elif install_package(check, root, package):
                 check_demonstration(check, root, "guzheng-demo")
+                check_installed_bank(check, root)
     check.finish()
 
 

@@ -141,6 +141,13 @@ def check_running(new, check):
           new.log("court"))
 
 
+def check_lost_master(new, check):
+    new.stop_all()
+    for name in "config.yaml", "master.key":
+        (new.bank / name).unlink()
+    check_refused(new, check, new.second_step("bank"), "却没有主密钥")
+
+
 def main():
     check = Checks()
     with NewConsortium() as new:
@@ -161,6 +168,7 @@ def main():
         check_comments(check, "court", new.platform / "config.yaml")
         check_comments(check, "witness", new.chain / COURTS[1] / "witness/config.yaml")
         check_running(new, check)
+        check_lost_master(new, check)
     check.finish()
 
 

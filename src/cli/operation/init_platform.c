@@ -101,6 +101,7 @@ enum gz_err init_platform_configure(struct init_run *r, const struct init_option
     if (json_object_set_new(values, "filers", json_stringn((const char *)rows.p, rows.n)) != 0)
         return GZ_MEMORY;
     TRY(init_template_config("court.yaml", values, court_config, court_config_n, &config));
-    TRY(init_write_masters(r, o->is_packaged ? INIT_MASTER_FOLDER "/court" : folder));
+    TRY(init_write_masters(r, o->is_packaged ? INIT_MASTER_FOLDER "/court" : folder,
+                           init_is_there(folder, "data")));
     return init_write(r, folder, "config.yaml", buf_bytes(&config));
 }

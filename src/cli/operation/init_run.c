@@ -211,15 +211,19 @@ enum gz_err init_write_key(struct init_run *r, const char *folder, enum key_purp
     return json_object_set_new(described, word, text) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-enum gz_err init_write_masters(struct init_run *r, const char *folder)
+enum gz_err init_write_masters(struct init_run *r, const char *folder, bool has_data)
 {
     static const char *const   names[] = {"master.key", "identity-master.key"};
     DEFER(buf_fini) struct buf why = {0};
     char                       path[INIT_PATH_SIZE];
     TRY(init_make_folder(r, folder, INIT_PRIVATE));
     for (size_t i = 0; i < COUNT_OF(names); i++) {
-        if (init_is_there(folder, names[i])) continue;
         TRY(path_join(folder, names[i], path, sizeof path));
+        if (init_is_there(folder, names[i])) {
+            fprintf(stderr, "guzheng %s: 主密钥 %s 已有，沿用\n", r->command, path);
+            continue;
+        }
+        if (has_data) return init_refuse(r, "已有数据库，却没有主密钥 %s：请放回原来的", path);
         const enum gz_err e = master_create(&(struct master_source){.path = path}, &why);
         if (e != GZ_CONFLICT) TRY(note_path(r, path));
         if (e != GZ_OK) return init_refuse(r, "不能写主密钥 %s：%s", path, error_text(e));

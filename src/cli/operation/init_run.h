@@ -47,8 +47,9 @@ enum gz_err init_write_json(struct init_run *r, const char *folder, const char *
  * names are those of described: "suite", "organisation", and of a log "origin". */
 enum gz_err init_write_key(struct init_run *r, const char *folder, enum key_purpose purpose,
                            json_t *described);
-/* Both master keys. One that is there stays. */
-enum gz_err init_write_masters(struct init_run *r, const char *folder);
+/* Both master keys. One that is there stays. has_data: a process has run here, and a new key would
+ * open nothing of what it has sealed. */
+enum gz_err init_write_masters(struct init_run *r, const char *folder, bool has_data);
 
 bool        init_is_there(const char *folder, const char *name);
 /* folder NULL: name is a path. */
