@@ -222,6 +222,8 @@ const struct route route_table[] = {
     {SOCKET, "GET /control/originals/{id}/{number}", ACT_EVIDENCE_DISCLOSE, ASKS_NOTHING},
     {SOCKET, "POST /control/vouchers", ACT_EVIDENCE_DISCLOSE, ASKS_NOTHING},
     {SOCKET, "POST /control/reconcile", ACT_EVIDENCE_COMPARE, ASKS_NOTHING},
+    {SOCKETS, "GET /control/alarms", ACT_STATUS, ASKS_NOTHING},
+    {SOCKETS, "POST /control/alarms", ACT_STATUS, ASKS_NOTHING},
     {SOCKETS, "POST /control/import", ACT_EVIDENCE_IMPORT, ASKS_NOTHING},
     {SOCKET, "POST /control/destroy", ACT_LOAN_DESTROY, ASKS_NOTHING},
     {SOCKET, "POST /control/cases:list", ACT_SUIT_LIST, ASKS_NAME},

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <unistd.h>
 
+#include "host/alarm.h"
 #include "host/host.h"
 #include "store/evidence/identity.h"
 #include "store/evidence/record.h"
@@ -25,7 +26,8 @@ static enum gz_err get_state(struct db *db, enum vault_side side, struct vault_s
     if (e != GZ_MISSING || side != SIDE_IDENTITY) return e == GZ_MISSING ? GZ_OK : e;
     const enum gz_err recalled = vault_state_recall(db, out);
     if (recalled == GZ_OK)
-        log_line(LOG_ALARM, "vault", "the identity store is new, its records are lost: restore it");
+        alarm_raise(ALARM_STORE_OLD, "identity", "vault",
+                    "the identity store is new, its records are lost: restore it");
     return recalled == GZ_MISSING ? GZ_OK : recalled;
 }
 
@@ -48,7 +50,8 @@ static enum gz_err open_with(const struct vault_options *options, struct vault_s
     why->n = before;
     *state = (struct vault_state){0};
     TRY(vault_open(options, state, out, why));
-    log_line(LOG_ALARM, "vault", "begun anew with another master key folder=%s", options->folder);
+    alarm_raise(ALARM_MASTER_KEY_WRONG, "", "vault", "begun anew with another master key folder=%s",
+                options->folder);
     return GZ_OK;
 }
 

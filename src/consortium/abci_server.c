@@ -11,6 +11,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "host/alarm.h"
 #include "host/host.h"
 
 enum { READ_SIZE = 256 * 1024, WRITE_AT = 1024 * 1024, SOCKET_MODE = 0600, BACKLOG = 8 };
@@ -121,7 +122,8 @@ static enum gz_err answer_one(struct connection *c, const Abci__Request *r)
     const enum gz_err e = s->o.answer(s->o.ctx, r, &c->out);
     count_request(s, &s->done_n, r);
     if (e != GZ_OK) {
-        log_line(LOG_ALARM, "abci", "request=%d: %s", (int)r->value_case, err_name(e));
+        alarm_pulse(ALARM_ENGINE_STALLED, "abci", "abci", "request=%d: %s", (int)r->value_case,
+                    err_name(e));
         say_exception(c, e);
         fail(s);
     }
@@ -161,7 +163,8 @@ static void *run_connection(void *ctx)
     struct connection *c = ctx;
     const enum gz_err  e = serve(c);
     if (e == GZ_MALFORMED || e == GZ_LIMIT)
-        log_line(LOG_ALARM, "abci", "what the engine sent cannot be read: %s", err_name(e));
+        alarm_pulse(ALARM_ENGINE_STALLED, "abci", "abci", "what the engine sent cannot be read: %s",
+                    err_name(e));
     pthread_mutex_lock(&c->owner->lock);
     (void)shutdown(c->fd, SHUT_RDWR);
     c->has_ended = true;

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "consortium/block_inside.h"
 #include "consortium/block_proposal.h"
+#include "host/alarm.h"
 #include "host/cond.h"
 #include "host/host.h"
 #include "log/misconduct.h"
@@ -31,8 +32,8 @@ enum gz_err block_log_begin(struct block_log *b, struct bytes app_state, struct 
     text_to_hex(BYTES_OF(h.b), expected + 1);
     strcat(expected, "\"");
     if (!bytes_eq(app_state, bytes_str(expected))) {
-        log_line(LOG_ALARM, "chain", "the engine's genesis names another genesis than ours=%s",
-                 expected);
+        alarm_raise(ALARM_GENESIS_WRONG, "engine", "chain",
+                    "the engine's genesis names another genesis than ours=%s", expected);
         return GZ_MISMATCH;
     }
     if (b->state.height > 0) return GZ_CONFLICT;
@@ -120,11 +121,12 @@ void block_log_keep_conflict(struct block_log *b, struct bytes wire)
     if (is_of_ended_key(b, wire)) return;
     const struct misconduct_part part = {"submission", wire};
     b->conflicts++;
-    log_line(LOG_ALARM, "chain", "another body for a submission number conflicts=%llu",
-             (unsigned long long)b->conflicts);
+    alarm_raise(ALARM_CHAIN_CONFLICT, "", "chain",
+                "another body for a submission number conflicts=%llu",
+                (unsigned long long)b->conflicts);
     if (b->conflicts <= LOG_CONFLICTS_KEPT_MAX &&
         misconduct_keep_proof(b->folder, "conflict", &part, 1) != GZ_OK)
-        log_line(LOG_ALARM, "chain", "evidence not kept");
+        alarm_raise(ALARM_EVIDENCE_NOT_KEPT, "", "chain", "evidence not kept");
 }
 
 /* With the lock held. */
@@ -200,7 +202,7 @@ static enum gz_err execute(struct block_log *b, struct bytes wire, struct block_
 /* After an error the ledger may be ahead of its files: only opening again mends that. */
 static enum gz_err fail(struct block_log *b, enum gz_err e)
 {
-    log_line(LOG_ALARM, "chain", "the node cannot go on: %s", err_name(e));
+    alarm_raise(ALARM_NODE_STOPPED, "", "chain", "the node cannot go on: %s", err_name(e));
     pthread_mutex_lock(&b->lock);
     b->has_failed = true;
     chain_abandon(b->chain);

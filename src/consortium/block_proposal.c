@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "consortium/block_inside.h"
+#include "host/alarm.h"
 #include "host/host.h"
 
 /* --- whose turn it is ------------------------------------------------------------------------- */
@@ -80,9 +81,11 @@ static void tell_missing(struct block_log *b, const struct reference *r, bool is
     const bool is_new = is_missing && !b->is_missing;
     b->is_missing = is_missing;
     pthread_mutex_unlock(&b->lock);
+    if (!is_missing) alarm_clear(ALARM_BLOCK_MISSING, "");
     if (is_new)
-        log_line(LOG_ALARM, "chain", "no member gives what a block names org=%.*s seq=%llu",
-                 (int)r->org.n, (const char *)r->org.p, (unsigned long long)r->seq);
+        alarm_raise(ALARM_BLOCK_MISSING, "", "chain",
+                    "no member gives what a block names org=%.*s seq=%llu", (int)r->org.n,
+                    (const char *)r->org.p, (unsigned long long)r->seq);
 }
 
 static enum gz_err ask(struct block_log *b, const struct reference *r, unsigned attempt)

@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 
 #include "consortium/block_inside.h"
+#include "host/alarm.h"
 #include "host/host.h"
 #include "log/block_history.h"
 
@@ -134,8 +135,9 @@ static enum gz_err check_beginning(const struct block_log *own, const struct blo
     struct hash root;
     TRY(chain_root(other->chain, own->state.size, &root));
     if (hash_eq(root, own->state.root)) return GZ_OK;
-    log_line(LOG_ALARM, "chain", "a snapshot is of another history than ours size=%llu",
-             (unsigned long long)own->state.size);
+    alarm_pulse(ALARM_GENESIS_WRONG, "snapshot", "chain",
+                "a snapshot is of another history than ours size=%llu",
+                (unsigned long long)own->state.size);
     return GZ_CORRUPT;
 }
 
@@ -154,8 +156,8 @@ static enum gz_err open_restored(struct block_log *b, struct block_log **out)
     if (e == GZ_OK) e = check_beginning(b, other);
     if (e != GZ_OK && e != GZ_MEMORY && e != GZ_IO) e = GZ_CORRUPT;
     if (e != GZ_OK)
-        log_line(LOG_ALARM, "chain", "a snapshot is refused: %s %.*s", err_name(e), (int)why.n,
-                 why.n > 0 ? (const char *)why.p : "");
+        alarm_pulse(ALARM_GENESIS_WRONG, "snapshot", "chain", "a snapshot is refused: %s %.*s",
+                    err_name(e), (int)why.n, why.n > 0 ? (const char *)why.p : "");
     TRY(e);
     *out = other;
     other = NULL;

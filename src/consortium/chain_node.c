@@ -9,6 +9,7 @@
 #include "consortium/engine_watch.h"
 #include "consortium/growth_rate.h"
 #include "consortium/submission_sharing.h"
+#include "host/alarm.h"
 #include "host/host.h"
 #include "host/worker.h"
 #include "log/misconduct.h"
@@ -113,7 +114,9 @@ static void policy_closed(void *ctx)
 {
     struct chain_node *n = ctx;
     if (block_log_visit_governance(n->log, n->policies, policies_see) != GZ_OK)
-        log_line(LOG_ALARM, "node", "the next version of the policy cannot be taken");
+        alarm_raise(ALARM_POLICY_REFUSED, "", "node",
+                    "the next version of the policy cannot be taken");
+    else alarm_clear(ALARM_POLICY_REFUSED, "");
     pthread_rwlock_rdlock(&n->lock);
     const struct policy_term term = policies_term(n->policies, n->term);
     if (n->exchange != NULL && term.closed != 0) cosign_exchange_end(n->exchange, term.until);

@@ -8,6 +8,7 @@
 #include "consortium/fork.h"
 #include "consortium/impersonation.h"
 #include "consortium/size_queue.h"
+#include "host/alarm.h"
 #include "host/host.h"
 #include "host/http_client.h"
 #include "host/worker.h"
@@ -32,6 +33,7 @@ struct peer {
     struct worker                *worker;
     int64_t                       compare_ms; /* when its newest line is looked at again */
     int64_t                       look_ms;    /* when its newest head is, whatever its size */
+    int64_t                       hail_ms;    /* when it is asked whether it is there */
     struct fork_watch             watch;      /* its thread's own */
     struct cosign_exchange_member status;
 };
@@ -94,9 +96,10 @@ static void keep_met(struct cosign_exchange *x, const struct own *o)
     const enum gz_err e =
         checkpoint_store_put(x->o.store, buf_bytes(&o->note), 0,
                              o->size == x->o.until ? CHECKPOINT_CLOSING : CHECKPOINT_ORDINARY);
-    if (e != GZ_OK)
-        log_line(LOG_ALARM, "exchange", "checkpoint not kept size=%llu: %s",
-                 (unsigned long long)o->size, err_name(e));
+    if (e == GZ_OK) alarm_clear(ALARM_PUBLISH_FAILS, "checkpoint");
+    else
+        alarm_raise(ALARM_PUBLISH_FAILS, "checkpoint", "exchange",
+                    "checkpoint not kept size=%llu: %s", (unsigned long long)o->size, err_name(e));
 }
 
 /* Stored before anybody is shown it: never a time before the last one, nor two for one size. */
@@ -180,10 +183,11 @@ static int64_t sign_round(void *ctx)
     while (take_queued(x, &size)) {
         if (size <= x->last_size || size <= x->o.from) continue;
         const enum gz_err e = sign_if_right(x, size);
+        if (e == GZ_OK) alarm_clear(ALARM_COSIGN_LATE, "");
         if (e == GZ_OK) continue;
         if (e != GZ_BUSY && e != GZ_DENIED)
-            log_line(LOG_ALARM, "exchange", "not cosigned size=%llu: %s", (unsigned long long)size,
-                     err_name(e));
+            alarm_raise(ALARM_COSIGN_LATE, "", "exchange", "not cosigned size=%llu: %s",
+                        (unsigned long long)size, err_name(e));
         put_back(x, size);
         return EXCHANGE_REST_MS;
     }
@@ -299,6 +303,17 @@ static void set_reached(struct peer *p, bool is_reached)
     pthread_mutex_lock(&p->owner->lock);
     p->status.is_reached = is_reached;
     pthread_mutex_unlock(&p->owner->lock);
+    p->hail_ms = clock_monotonic_ms() + EXCHANGE_HAIL_MS;
+}
+
+/* A chain that stands makes no checkpoint to ask for, and just then it matters who is away. */
+static void hail_peer(struct peer *p)
+{
+    DEFER(http_answer_fini) struct http_answer a = {0};
+    char                                       url[URL_SIZE + 48];
+    if (clock_monotonic_ms() < p->hail_ms) return;
+    (void)snprintf(url, sizeof url, "%s/checkpoint", p->url);
+    set_reached(p, http_get(p->http, url, EXCHANGE_FETCH_MS, CHECKPOINT_NOTE_MAX, &a) == GZ_OK);
 }
 
 static void look_for_fork(struct peer *p)
@@ -332,6 +347,7 @@ static int64_t fetch_round(void *ctx)
         if (a.status == 200) take_answer(p, size, &a);
         else is_missing = true;
     }
+    hail_peer(p);
     return is_missing ? EXCHANGE_POLL_MS : EXCHANGE_REST_MS;
 }
 
@@ -424,7 +440,8 @@ static enum gz_err open_files(struct cosign_exchange *x)
                                .checked = x->last_size > x->o.from ? x->last_size : x->o.from};
     x->is_stopped = impersonation_has_stopped(&x->own_name);
     if (x->is_stopped)
-        log_line(LOG_ALARM, "exchange", "nothing is cosigned: %s/stopped is there", x->folder);
+        alarm_raise(ALARM_COSIGN_STOPPED, "", "exchange",
+                    "nothing is cosigned: %s/stopped is there", x->folder);
     return GZ_OK;
 }
 

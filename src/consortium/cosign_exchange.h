@@ -21,6 +21,7 @@ enum {
     EXCHANGE_COMPARE_MS = 5000, /* the newest one again, whoever has signed it */
     EXCHANGE_TRIES = 250, /* for one checkpoint at one member; then it is left without that line */
     EXCHANGE_FETCH_MS = 2000,
+    EXCHANGE_HAIL_MS = 2000, /* a member is asked something at least so often */
 };
 
 struct cosign_exchange_options {

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "consortium/standstill.h"
+#include "host/alarm.h"
 #include "host/host.h"
 #include "host/http_client.h"
 #include "host/json_ref.h"
@@ -63,9 +64,9 @@ static int64_t look_at_engine(void *ctx)
     const bool ends = standstill_step(&w->state, &v);
     w->is_still = w->state.is_still;
     if (!ends) return ENGINE_WATCH_EVERY_MS;
-    log_line(LOG_ALARM, "engine",
-             "it stands still at height=%llu while other members go on: it has to start again",
-             (unsigned long long)head.state.height);
+    alarm_raise(ALARM_ENGINE_STALLED, "", "engine",
+                "it stands still at height=%llu while other members go on: it has to start again",
+                (unsigned long long)head.state.height);
     abci_server_hang_up(w->o.server);
     return ENGINE_WATCH_EVERY_MS;
 }

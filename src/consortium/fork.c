@@ -3,7 +3,7 @@
 #include <stdio.h>
 
 #include "core/base64.h"
-#include "host/host.h"
+#include "host/alarm.h"
 #include "log/checkpoint_store.h"
 #include "log/misconduct.h"
 
@@ -129,9 +129,11 @@ static enum verdict judge(const struct fork_watch *w, struct bytes our_wire, str
     if (!read_head(w, our_wire, &ours) || !read_head(w, wire, &theirs)) return SAME;
     const enum verdict v = compare(w, &ours, &theirs);
     if (v != OTHER) return v;
-    log_line(LOG_ALARM, "fork", "member=%s shows another signed root size=%llu ours=%llu",
-             w->member, (unsigned long long)theirs.head.size, (unsigned long long)ours.head.size);
-    if (keep(w, &ours, &theirs) != GZ_OK) log_line(LOG_ALARM, "fork", "evidence not kept");
+    alarm_raise(ALARM_LOG_CONTRADICTED, w->member, "fork",
+                "member=%s shows another signed root size=%llu ours=%llu", w->member,
+                (unsigned long long)theirs.head.size, (unsigned long long)ours.head.size);
+    if (keep(w, &ours, &theirs) != GZ_OK)
+        alarm_raise(ALARM_EVIDENCE_NOT_KEPT, "", "fork", "evidence not kept");
     return OTHER;
 }
 

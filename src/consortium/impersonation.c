@@ -2,8 +2,8 @@
 
 #include <unistd.h>
 
+#include "host/alarm.h"
 #include "host/file.h"
-#include "host/host.h"
 #include "log/misconduct.h"
 #include "log/sent_journal.h"
 
@@ -27,10 +27,12 @@ static enum gz_err keep(const struct impersonation *o, uint64_t seq)
 static enum gz_err stop(const struct impersonation *o, uint64_t seq)
 {
     char path[PATH_SIZE];
-    log_line(LOG_ALARM, "own-name",
-             "an entry in our own name that we did not send seq=%llu: nothing is cosigned any more",
-             (unsigned long long)seq);
-    if (keep(o, seq) != GZ_OK) log_line(LOG_ALARM, "own-name", "evidence not kept");
+    alarm_raise(
+        ALARM_KEY_MISUSED, "", "own-name",
+        "an entry in our own name that we did not send seq=%llu: nothing is cosigned any more",
+        (unsigned long long)seq);
+    if (keep(o, seq) != GZ_OK)
+        alarm_raise(ALARM_EVIDENCE_NOT_KEPT, "", "own-name", "evidence not kept");
     TRY(path_join(o->folder, "stopped", path, sizeof path));
     return file_replace(path, BYTES_LIT("own-name\n"), FILE_MODE);
 }

@@ -215,6 +215,23 @@ void alarm_set_if(enum alarm_code code, const char *subject, bool has_cause)
     alarm_set(code, subject, has_cause ? usual_level(code) : ALARM_NONE);
 }
 
+void alarm_set_only(enum alarm_code code, const char *const *subjects, size_t n)
+{
+    bool has_cause[SLOTS] = {0};
+    lock_state();
+    struct alarm *all = state.codes[code].alarms;
+    for (size_t i = 0; i < n; i++) {
+        char word[ALARM_SUBJECT_SIZE];
+        copy_subject(subjects[i], word);
+        struct alarm *a = find_or_add_alarm(code, word);
+        has_cause[a - all] = true;
+        log_move(a, step_cause(a, usual_level(code)));
+    }
+    for (size_t i = 0; i < state.codes[code].n; i++)
+        if (!has_cause[i] && !all[i].is_relayed) (void)step_cause(&all[i], ALARM_NONE);
+    unlock_state();
+}
+
 /* --- readers ---------------------------------------------------------------------------------- */
 
 static int compare_alarms(const void *left, const void *right)
@@ -345,15 +362,13 @@ void alarm_relay(const struct alarm_list *theirs)
     unlock_state();
 }
 
-void alarm_mark_evidence(void)
+void alarm_mark_evidence(enum alarm_code code)
 {
     lock_state();
-    for (size_t c = 0; c < ALARM_CODES; c++)
-        for (size_t i = 0; i < state.codes[c].n; i++) {
-            struct alarm *a = &state.codes[c].alarms[i];
-            if (a->has_evidence || !alarm_ends_by_note(a)) continue;
-            a->has_evidence = state.wants_keeper = true;
-        }
+    for (size_t i = 0; i < state.codes[code].n; i++) {
+        state.wants_keeper |= !state.codes[code].alarms[i].has_evidence;
+        state.codes[code].alarms[i].has_evidence = true;
+    }
     unlock_state();
 }
 

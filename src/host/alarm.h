@@ -27,6 +27,8 @@ void                               alarm_clear(enum alarm_code code, const char 
 void alarm_set(enum alarm_code code, const char *subject, enum alarm_level level);
 /* The same at the level of its row. */
 void alarm_set_if(enum alarm_code code, const char *subject, bool has_cause);
+/* Exactly these n subjects have the cause now, at the level of its row. */
+void alarm_set_only(enum alarm_code code, const char *const *subjects, size_t n);
 
 /* --- readers ---------------------------------------------------------------------------------- */
 
@@ -58,8 +60,8 @@ enum gz_err alarm_mark_noted(enum alarm_code code, const char *subject, const ch
 void        alarm_restore(const struct alarm *kept);
 /* All that the node or witness of this process has now; the cause of other relayed ones is gone. */
 void        alarm_relay(const struct alarm_list *theirs);
-/* Marks the alarms that a note ends as having evidence. */
-void        alarm_mark_evidence(void);
+/* Marks each alarm of the code as having evidence. */
+void        alarm_mark_evidence(enum alarm_code code);
 /* keep is called, without the state's lock, after the alarms that outlive a restart have changed.
  */
 void        alarm_set_keeper(void (*keep)(void));

@@ -43,7 +43,7 @@ static enum gz_err write_lasting(void)
 static void keep_lasting(void)
 {
     pthread_mutex_lock(&files.lock);
-    files.is_behind = files.alarms[0] != 0 && write_lasting() != GZ_OK;
+    files.is_behind = write_lasting() != GZ_OK;
     pthread_mutex_unlock(&files.lock);
 }
 
@@ -80,14 +80,6 @@ enum gz_err alarm_file_open(const char *folder)
     alarm_set_keeper(keep_lasting);
     if (has_lasting()) keep_lasting(); /* those of the start itself */
     return GZ_OK;
-}
-
-void alarm_file_close(void)
-{
-    alarm_file_retry();
-    pthread_mutex_lock(&files.lock);
-    files.alarms[0] = files.notes[0] = 0;
-    pthread_mutex_unlock(&files.lock);
 }
 
 void alarm_file_retry(void)

@@ -8,7 +8,6 @@ enum { ALARM_NOTE_MAX = 2000 /* bytes */ };
 /* Takes over what an earlier process left in the folder, and keeps changes there from now on. A
  * file that cannot be read is itself an alarm. GZ_LIMIT: the path is too long. */
 enum gz_err alarm_file_open(const char *folder);
-void        alarm_file_close(void);
 /* Writes again what the disk has refused. */
 void        alarm_file_retry(void);
 

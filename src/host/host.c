@@ -61,13 +61,22 @@ uint64_t progress_count(void)
     return steps;
 }
 
+/* The process ends, so the log is all that hears of this alarm. */
+[[gnu::format(printf, 1, 2)]] static void log_no_random(const char *format, ...)
+{
+    va_list values;
+    va_start(values, format);
+    log_with_members(LOG_ALARM, "host", " code=no_random", format, values);
+    va_end(values);
+}
+
 void random_bytes(uint8_t *out, size_t n)
 {
     while (n > 0) {
         const ssize_t got = getrandom(out, n, 0);
         if (got < 0 && errno == EINTR) continue;
         if (got <= 0) {
-            log_line(LOG_ALARM, "host", "no random numbers: %s", strerror(errno));
+            log_no_random("no random numbers: %s", strerror(errno));
             abort();
         }
         out += got;
@@ -122,9 +131,9 @@ void uuid_v7(struct time now, char out[37])
     }
 }
 
-void log_set_level(enum log_level level)
+void log_set_level(int level)
 {
-    atomic_store(&level_min, (int)level);
+    atomic_store(&level_min, level);
 }
 
 uint64_t log_withheld_count(void)

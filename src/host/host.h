@@ -22,10 +22,13 @@ void random_nonce(uint8_t *out, size_t n);
 /* UUIDv7 in lower case, 36 characters and NUL (RFC 9562 section 5.7). */
 void uuid_v7(struct time now, char out[37]);
 
-enum log_level { LOG_DEBUG, LOG_INFO, LOG_WARNING, LOG_ERROR, LOG_ALARM };
+enum log_level { LOG_DEBUG, LOG_INFO, LOG_WARNING, LOG_ERROR };
+/* Its own type, so that the compiler refuses it to log_line: a line at this level has a code, and
+ * host/alarm.h writes it. */
+enum log_top_level { LOG_ALARM = LOG_ERROR + 1 };
 /* One line on standard error: time level component event key=value…; the text is ours, never input
  * with personal data: pass handles, indexes, codes. A text that trips the wire for what
  * authenticates a person is withheld, and an alarm stands in its place. */
 __attribute__((format(printf, 3, 4))) void log_line(enum log_level level, const char *component,
                                                     const char *format, ...);
-void                                       log_set_level(enum log_level level);
+void                                       log_set_level(int level); /* lower ones are left out */

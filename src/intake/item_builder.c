@@ -5,7 +5,7 @@
 
 #include "base/identity_document.h"
 #include "base/twin_character.h"
-#include "host/host.h"
+#include "host/alarm.h"
 #include "intake/cell_sign.h"
 
 void item_builder_start(struct item_builder *m, unsigned line, struct time now, struct arena *arena)
@@ -74,9 +74,9 @@ static void alarm_of(const struct item_builder *m)
 {
     const struct bytes kind = m->kind == NULL ? (struct bytes){0} : m->kind->name;
     if (m->tripped == TRIPWIRE_NONE) return;
-    log_line(LOG_ALARM, "intake", "tripwire: refused code=%s kind=%.*s line=%u",
-             tripwire_code(m->tripped), (int)kind.n, kind.n == 0 ? "" : (const char *)kind.p,
-             m->line);
+    alarm_raise(ALARM_SECRET_REFUSED, "", "intake", "tripwire: refused code=%s kind=%.*s line=%u",
+                tripwire_code(m->tripped), (int)kind.n, kind.n == 0 ? "" : (const char *)kind.p,
+                m->line);
 }
 
 /* --- fields ----------------------------------------------------------------------------------- */

@@ -56,7 +56,6 @@ static enum gz_err keep_filings(struct court_job *j)
     const int64_t       now_ms = clock_monotonic_ms();
     if (j->watched_ms == 0 || now_ms - j->watched_ms > WATCH_EVERY_MS) {
         TRY(court_files_expire(c, j->keeping, clock_now()));
-        TRY(court_receipts_watch(c, j->keeping, clock_now()));
         j->watched_ms = now_ms;
     }
     return check_pending(j);

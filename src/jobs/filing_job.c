@@ -7,6 +7,7 @@
 #include "app/litigation/filing/read_court_list.h"
 #include "app/litigation/filing/send_filings.h"
 #include "app/litigation/motion/motion_work.h"
+#include "host/alarm.h"
 #include "host/host.h"
 #include "host/worker.h"
 #include "store/litigation/filing.h"
@@ -42,9 +43,10 @@ static int64_t run_round(void *ctx)
     const enum gz_err  e = work_once(j);
     if (e == GZ_BUSY) return LOOK_MS;
     if (e != GZ_OK) {
-        log_line(LOG_ALARM, "filing", "filings wait: %s", err_name(e));
+        alarm_raise(ALARM_FILING_STUCK, "sender", "filing", "filings wait: %s", err_name(e));
         return TROUBLE_MS;
     }
+    alarm_clear(ALARM_FILING_STUCK, "sender");
     /* A full batch leaves some that are due already. */
     const bool is_due = filing_next_due(j->sender.db, &due_s) == GZ_OK && due_s <= clock_now().s;
     return is_due && !filing_sender_is_paused(&j->sender) ? 0 : LOOK_MS;

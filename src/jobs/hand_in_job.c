@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "host/alarm.h"
 #include "host/file.h"
 #include "host/host.h"
 #include "host/worker.h"
@@ -31,8 +32,9 @@ static int64_t run_round(void *ctx)
     if (e != GZ_MISSING) j->o.recorded(j->o.ctx);
     if (e == GZ_OK) return 0;
     if (e == GZ_MISSING) e = forget_old(j);
+    if (e == GZ_OK) alarm_clear(ALARM_INTAKE_FAILS, "hand-in");
     if (e == GZ_OK) return LOOK_MS;
-    log_line(LOG_ALARM, "hand-in", "failed: %s; tried again", err_name(e));
+    alarm_raise(ALARM_INTAKE_FAILS, "hand-in", "hand-in", "failed: %s; tried again", err_name(e));
     return AGAIN_MS;
 }
 

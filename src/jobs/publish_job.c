@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "app/record/publish_outbox.h"
+#include "host/alarm.h"
 #include "host/host.h"
 #include "host/worker.h"
 #include "log/comeback.h"
@@ -147,8 +148,8 @@ static bool look_for_copy(struct publish_job *j)
         if (courts.members[i].size > size) size = courts.members[i].size;
     log_service_status(j->bank->log, &log);
     if (size <= log.size || size <= j->foreign_size) return false;
-    log_line(LOG_ALARM, "publish", "a court has cosigned more than our log has size=%llu",
-             (unsigned long long)size);
+    alarm_raise(ALARM_PUBLISH_STOPPED, "", "publish",
+                "a court has cosigned more than our log has size=%llu", (unsigned long long)size);
     j->foreign_size = size;
     log_service_ask_again(j->bank->log);
     set_state(j, PUBLISH_STARTING);
@@ -198,6 +199,14 @@ static enum gz_err start(struct publish_job *j, int64_t *ms)
     return GZ_OK;
 }
 
+/* It runs only once the store has all that the log has in its name. */
+static void tell_alarms(const struct publish_job *j, enum gz_err e)
+{
+    alarm_set_if(ALARM_PUBLISH_STOPPED, "", is_halted(j) || j->waits);
+    if (e == GZ_OK) alarm_clear(ALARM_PUBLISH_FAILS, "outbox");
+    if (j->state == PUBLISH_RUNNING) alarm_clear(ALARM_STORE_OLD, "database");
+}
+
 static int64_t run_round(void *ctx)
 {
     struct publish_job *j = ctx;
@@ -206,8 +215,9 @@ static int64_t run_round(void *ctx)
     if (atomic_exchange(&j->is_resumed, false)) set_state(j, PUBLISH_STARTING);
     enum gz_err e = j->waits ? look_for_person(j) : GZ_OK;
     if (e == GZ_OK) e = j->state == PUBLISH_STARTING ? start(j, &ms) : step(j, &ms);
+    tell_alarms(j, e);
     if (e == GZ_OK) return ms;
-    log_line(LOG_ALARM, "publish", "failed: %s; tried again", err_name(e));
+    alarm_raise(ALARM_PUBLISH_FAILS, "outbox", "publish", "failed: %s; tried again", err_name(e));
     return AGAIN_MS;
 }
 

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "app/evidence/record_reconciliation.h"
+#include "host/alarm.h"
 #include "host/host.h"
 #include "host/worker.h"
 
@@ -22,8 +23,12 @@ struct reconcile_job {
 static void alarm_difference(void *ctx, const struct found_difference *d)
 {
     (void)ctx;
-    log_line(LOG_ALARM, "reconcile", "difference=%s where=%s index=%llu record=%s",
-             difference_word(d->what), d->where, (unsigned long long)d->index, d->uuid);
+    reconcile_tell_difference(d);
+}
+
+static const char *subject_of_extent(enum reconcile_extent extent)
+{
+    return extent == RECONCILE_FULL ? "full" : "sample";
 }
 
 static void run_one(struct reconcile_job *j, enum reconcile_extent extent)
@@ -43,7 +48,9 @@ static void run_one(struct reconcile_job *j, enum reconcile_extent extent)
         j->o.recorded(j->o.ctx);
     }
     if (e != GZ_OK) {
-        if (!j->is_ending) log_line(LOG_ALARM, "reconcile", "not finished: %s", err_name(e));
+        if (!j->is_ending)
+            alarm_raise(ALARM_COMPARE_FAILED, subject_of_extent(extent), "reconcile",
+                        "not finished: %s", err_name(e));
         return;
     }
     if (reconcile_was_alone(&r))
@@ -106,6 +113,12 @@ void reconcile_job_close(struct reconcile_job **j)
 
 void reconcile_job_note(struct reconcile_job *j, const struct reconcile_result *r)
 {
+    const bool is_clean = r->extent == RECONCILE_FULL && r->differences == r->overdue;
+    alarm_clear(ALARM_COMPARE_FAILED, subject_of_extent(RECONCILE_SAMPLE));
+    alarm_clear(ALARM_COMPARE_FAILED, subject_of_extent(r->extent));
+    if (is_clean) alarm_clear(ALARM_STORE_DAMAGED, NULL);
+    /* The difference may lie at a court that has not answered. */
+    if (is_clean && r->silent == 0) alarm_clear(ALARM_EVIDENCE_DIFFERS, NULL);
     pthread_mutex_lock(&j->lock);
     reconcile_remember(&j->memory, r);
     pthread_mutex_unlock(&j->lock);

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "host/alarm.h"
 #include "host/host.h"
 #include "host/worker.h"
 
@@ -19,8 +20,10 @@ static int64_t run_reminder_round(void *ctx)
     struct reminder_job *j = ctx;
     const enum gz_err    e = j->has_waited ? reminders_send(&j->reminding, clock_now()) : GZ_OK;
     j->has_waited = true;
+    if (e == GZ_OK) alarm_clear(ALARM_MESSAGE_FAILS, "reminders");
     if (e != GZ_OK && e != GZ_BUSY)
-        log_line(LOG_ALARM, "reminders", "nobody is told of last days: %s", err_name(e));
+        alarm_raise(ALARM_MESSAGE_FAILS, "reminders", "reminders",
+                    "nobody is told of last days: %s", err_name(e));
     return j->ways.every_ms;
 }
 

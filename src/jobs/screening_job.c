@@ -6,6 +6,7 @@
 #include "app/litigation/board/suit_overview.h"
 #include "app/litigation/settings_shelf.h"
 #include "base/beijing.h"
+#include "host/alarm.h"
 #include "host/host.h"
 #include "host/worker.h"
 
@@ -60,9 +61,10 @@ static int64_t run_round(void *ctx)
 {
     int64_t           wait_ms = 0;
     const enum gz_err e = screen_once(ctx, &wait_ms);
+    if (e == GZ_OK) alarm_clear(ALARM_SCREENING_FAILED, "");
     if (e == GZ_OK) return wait_ms;
     if (e == GZ_BUSY) return BUSY_MS;
-    log_line(LOG_ALARM, "screening", "loans are not screened: %s", err_name(e));
+    alarm_raise(ALARM_SCREENING_FAILED, "", "screening", "loans are not screened: %s", err_name(e));
     return TROUBLE_MS;
 }
 

@@ -3,6 +3,7 @@
 #include <stdatomic.h>
 #include <stdlib.h>
 
+#include "host/alarm.h"
 #include "host/host.h"
 #include "host/worker.h"
 
@@ -32,8 +33,10 @@ enum stamp_state stamp_job_state(const struct stamp_job *j)
 static void tell_result(struct stamp_job *j, enum gz_err e, const char *why)
 {
     if (why != NULL && why != j->told)
-        log_line(LOG_ALARM, "timestamp", "no checkpoint is stamped now: %s", why);
+        alarm_raise(ALARM_TIMESTAMP_MISSING, "", "timestamp", "no checkpoint is stamped now: %s",
+                    why);
     if (why == NULL && j->told != NULL) log_line(LOG_INFO, "timestamp", "stamped again");
+    if (why == NULL) alarm_clear(ALARM_TIMESTAMP_MISSING, "");
     j->told = why;
     atomic_store(&j->state, e == GZ_OK         ? STAMP_RUNNING
                             : e == GZ_MISMATCH ? STAMP_REFUSED

@@ -3,6 +3,7 @@
 #include <pthread.h>
 #include <stdlib.h>
 
+#include "host/alarm.h"
 #include "host/host.h"
 #include "store/evidence/record.h"
 
@@ -30,7 +31,8 @@ static void *sweep_vaults(void *ctx)
         const enum gz_err e =
             blob_sweep_orphans(bank_vault(j->bank, j->side), clock_now(), ask_records, j, &removed);
         if (e != GZ_OK && !j->is_ending)
-            log_line(LOG_ALARM, "vault", "sweeping failed: %s; run fsck", err_name(e));
+            alarm_raise(ALARM_STORE_DAMAGED, "vault", "vault", "sweeping failed: %s; run fsck",
+                        err_name(e));
         if (removed > 0)
             log_line(LOG_INFO, "vault", "orphans swept count=%llu", (unsigned long long)removed);
     }

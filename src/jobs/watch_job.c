@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "host/alarm.h"
 #include "host/host.h"
 #include "host/worker.h"
 
@@ -46,8 +47,9 @@ static int64_t run_round(void *ctx)
     pthread_mutex_unlock(&j->lock);
     if (taken > 0) log_line(LOG_INFO, "inbox", "taken files=%llu", (unsigned long long)taken);
     if (taken > 0 || e != GZ_OK) j->o.recorded(j->o.ctx);
+    if (e == GZ_OK) alarm_set_if(ALARM_INTAKE_FAILS, "inbox", counts.waiting > 0);
     if (e == GZ_OK) return LOOK_MS;
-    log_line(LOG_ALARM, "inbox", "failed: %s; tried again", err_name(e));
+    alarm_raise(ALARM_INTAKE_FAILS, "inbox", "inbox", "failed: %s; tried again", err_name(e));
     return AGAIN_MS;
 }
 

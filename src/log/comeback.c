@@ -5,6 +5,7 @@
 #include <sys/file.h>
 
 #include "base/text.h"
+#include "host/alarm.h"
 #include "host/file.h"
 #include "host/host.h"
 
@@ -66,7 +67,8 @@ static enum gz_err read_state(const char *path, struct comeback *out)
     if (e == GZ_MISSING) return GZ_OK;
     if (e != GZ_LIMIT) TRY(e);
     if (e == GZ_OK && decode_comeback(buf_bytes(&text), out) == GZ_OK) return GZ_OK;
-    log_line(LOG_ALARM, "log", "the file comeback is damaged: a person is asked again");
+    alarm_raise(ALARM_PUBLISH_STOPPED, "", "log",
+                "the file comeback is damaged: a person is asked again");
     *out = (struct comeback){.noticed_s = clock_now().s, .by_log = true};
     return write_state(path, out);
 }

@@ -32,7 +32,7 @@ enum gz_err misconduct_keep_proof(const char *folder, const char *kind,
         TRY(path_join(path, parts[i].name, file, sizeof file));
         TRY(file_create(file, parts[i].content, FILE_MODE));
     }
-    log_line(LOG_ALARM, "evidence", "kept kind=%s folder=%s", kind, path);
+    log_line(LOG_WARNING, "evidence", "kept kind=%s folder=%s", kind, path);
     return GZ_OK;
 }
 

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "host/alarm.h"
 #include "host/host.h"
 #include "host/worker.h"
 
@@ -37,14 +38,15 @@ static void tell(struct patrol *p, const struct chain_damage *d)
     const bool is_known = p->status.is_bad && p->status.damage.offset == d->offset &&
                           strcmp(p->status.damage.file, d->file) == 0;
     if (!is_known)
-        log_line(LOG_ALARM, "patrol", "damaged: file=chain/%s offset=%llu", d->file,
-                 (unsigned long long)d->offset);
+        alarm_raise(ALARM_CHAIN_DAMAGED, "", "patrol", "damaged: file=chain/%s offset=%llu",
+                    d->file, (unsigned long long)d->offset);
 }
 
 static void end_round(struct patrol *p, bool is_bad, const struct chain_damage *d)
 {
     pthread_mutex_lock(&p->lock);
     if (is_bad) tell(p, d);
+    else alarm_clear(ALARM_CHAIN_DAMAGED, "");
     p->status = (struct patrol_status){
         .size = chain_patrol_size(p->walk), .time = clock_now().s, .is_bad = is_bad, .damage = *d};
     pthread_mutex_unlock(&p->lock);

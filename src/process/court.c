@@ -10,6 +10,7 @@
 #include "api/court/court_pages.h"
 #include "api/court/court_problem.h"
 #include "api/court/court_routes.h"
+#include "api/operation/alarm_control.h"
 #include "app/court/court_files.h"
 #include "app/court/kept_texts.h"
 #include "app/evidence/restore_submitted.h"
@@ -28,6 +29,7 @@
 #include "process/commands.h"
 #include "process/court_config.h"
 #include "process/pages.h"
+#include "process/platform_alarms.h"
 #include "process/process.h"
 #include "process/process_journal.h"
 #include "process/process_store.h"
@@ -59,6 +61,7 @@ struct platform {
     struct kept_texts          *kept;
     struct court                court;
     _Atomic int                 batches;
+    struct bank_alarms          alarms;
     struct wal_job             *wal;
     struct publish_job         *publisher;
     struct court_job           *job;
@@ -83,6 +86,7 @@ static void platform_fini(struct platform *p)
     case_system_fini(&p->cases);
     court_job_close(&p->job);
     publish_job_close(&p->publisher);
+    alarm_watch_close(&p->alarms.watch);
     wal_job_close(&p->wal);
     kept_texts_free(&p->kept);
     witness_clock_close(&p->clock);
@@ -305,6 +309,8 @@ static void resume_publisher(void *ctx)
 static enum gz_err open_desk(struct platform *p)
 {
     static const struct http_route routes[] = {
+        {"GET", "/control/alarms", alarm_handle_control, 0},
+        {"POST", "/control/alarms", alarm_handle_control, ALARM_REQUEST_MAX},
         {"POST", "/control/import", court_import_handle, COURT_DESK_BODY_MAX},
         {"POST", "/control/court", court_desk_handle, COURT_DESK_BODY_MAX}};
     DEFER(buf_fini) struct buf none = {0};
@@ -399,6 +405,7 @@ static enum gz_err open_all(struct platform *p)
     TRY(open_log(p));
     TRY(open_court(p));
     TRY(process_say("court", "保险库清理失败 (sweeping the vault)", sweep_vaults(p), &why));
+    TRY(platform_alarms_open(p->config, &p->court, &p->alarms));
     TRY(open_jobs(p));
     TRY(open_cases(p));
     TRY(open_desk(p));

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "base/text.h"
+#include "process/alarm_watch.h"
 #include "process/backup_config.h"
 #include "process/process_journal.h"
 
@@ -49,6 +50,7 @@ const struct config_row court_config[] = {
     TEXT_ROW("gateway_header", HEADER_MAX, "",
              "网关写明客户端证书所属机构的首部名称；留空则不核对"),
     PAGES_ROWS,
+    ALARM_ROWS,
     PATH_ROW("submission_key", NULL, "链上交易私钥，PKCS#8 PEM，权限 0600"),
     PATH_ROW("receipt_key", NULL, "回执私钥，PKCS#8 PEM，权限 0600"),
     PATH_ROW("http_key", NULL, "通知申请人所用的签名私钥，PKCS#8 PEM，权限 0600"),

@@ -7,6 +7,7 @@
 #include "app/litigation/filing/court_client.h"
 #include "consortium/outside_witnesses.h"
 #include "core/submission.h"
+#include "process/alarm_watch.h"
 #include "process/backup_config.h"
 #include "process/process_journal.h"
 
@@ -334,6 +335,7 @@ const struct config_row bank_config[] = {
      .max = PROCESS_PATH_MAX,
      .preset = "",
      .sentence = "给以另一用户运行的机器人的套接字：权限 0660，只能领取和交回任务；留空则不开"},
+    ALARM_ROWS,
     OTHER_ADDRESS_ROW,
 };
 const size_t bank_config_n = COUNT_OF(bank_config);
@@ -394,6 +396,7 @@ const struct config_row witness_config[] = {
      .sentence = "另外共签的日志，每条一项",
      .fields = log_fields,
      .fields_n = COUNT_OF(log_fields)},
+    ALARM_ROWS,
     OTHER_ADDRESS_ROW,
 };
 const size_t witness_config_n = COUNT_OF(witness_config);
@@ -444,6 +447,7 @@ const struct config_row node_config[] = {
      .preset = "",
      .sentence = "链外的见证方（法院、公证处、鉴定机构），每家一项，写法同策略文件的 witness 行："
                  "名称 共签公钥 http://地址:端口；本节点把过门限的检查点送去共签，不等候它们"},
+    ALARM_ROWS,
     OTHER_ADDRESS_ROW,
 };
 const size_t node_config_n = COUNT_OF(node_config);

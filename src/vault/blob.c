@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "base/text.h"
+#include "host/alarm.h"
 #include "host/file.h"
 #include "host/host.h"
 #include "vault/blob_stream.h"
@@ -159,7 +160,9 @@ enum gz_err blob_get(struct vault *v, const struct vault_key *k, const char *nam
 {
     if (!is_hex(name, BLOB_NAME_SIZE)) return GZ_MISSING;
     const enum gz_err e = read_blob(v, k, name, plain);
-    if (e == GZ_MISMATCH) log_line(LOG_ALARM, "vault", "altered, or of another key blob=%s", name);
+    if (e == GZ_MISMATCH)
+        alarm_raise(ALARM_STORE_DAMAGED, "vault", "vault", "altered, or of another key blob=%s",
+                    name);
     return e;
 }
 
@@ -256,8 +259,9 @@ static enum gz_err sweep_orphans(struct vault *v, struct sweep counting, uint64_
     removing.removes = true;
     TRY(visit_parts(v, sweep_part, &counting));
     if (counting.held == 0 && counting.orphans > BLOB_SWEEP_UNHELD) {
-        log_line(LOG_ALARM, "vault", "no blob is known to the database: none removed blobs=%llu",
-                 (unsigned long long)counting.orphans);
+        alarm_raise(ALARM_STORE_OLD, "vault", "vault",
+                    "no blob is known to the database: none removed blobs=%llu",
+                    (unsigned long long)counting.orphans);
         *removed = 0;
         return GZ_OK; /* a start after a crash in the first batch must not fail by it */
     }

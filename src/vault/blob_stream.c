@@ -8,6 +8,7 @@
 
 #include "base/text.h"
 #include "base/wiped_buf.h"
+#include "host/alarm.h"
 #include "host/file.h"
 #include "host/host.h"
 #include "vault/cipher.h"
@@ -272,7 +273,8 @@ static struct blob_reader *reader_new(void)
 static enum gz_err say_altered(const struct blob_reader *r, enum gz_err e)
 {
     if (e == GZ_MISMATCH && !r->is_old) /* of an old one blob_get says it */
-        log_line(LOG_ALARM, "vault", "altered, or of another key blob=%s", r->stream.name);
+        alarm_raise(ALARM_STORE_DAMAGED, "vault", "vault", "altered, or of another key blob=%s",
+                    r->stream.name);
     return e;
 }
 

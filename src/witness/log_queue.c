@@ -1,7 +1,7 @@
 /* Submissions that wait for the log: taken in order, many decided with one sync. */
 #include <stdlib.h>
 
-#include "host/host.h"
+#include "host/alarm.h"
 #include "log/misconduct.h"
 #include "witness/log_inside.h"
 
@@ -25,11 +25,12 @@ static void keep_conflict(struct log_service *s, struct bytes wire)
 {
     const struct misconduct_part part = {"submission", wire};
     s->conflicts++;
-    log_line(LOG_ALARM, "log", "another body for a submission number conflicts=%llu",
-             (unsigned long long)s->conflicts);
+    alarm_raise(ALARM_CHAIN_CONFLICT, "", "log",
+                "another body for a submission number conflicts=%llu",
+                (unsigned long long)s->conflicts);
     if (s->conflicts <= LOG_CONFLICTS_KEPT_MAX &&
         misconduct_keep_proof(s->folder, "conflict", &part, 1) != GZ_OK)
-        log_line(LOG_ALARM, "log", "evidence not kept");
+        alarm_raise(ALARM_EVIDENCE_NOT_KEPT, "", "log", "evidence not kept");
 }
 
 static void decide(struct log_service *s, struct waiter *w)
@@ -167,7 +168,7 @@ static void decide_next(struct log_service *s)
     pthread_mutex_lock(&s->lock);
     s->is_deciding = false;
     if (e != GZ_OK) s->state = LOG_FAILED;
-    if (e != GZ_OK) log_line(LOG_ALARM, "log", "cannot append: %s", err_name(e));
+    if (e != GZ_OK) alarm_raise(ALARM_LOG_STOPPED, "", "log", "cannot append: %s", err_name(e));
     answer(batch);
 }
 

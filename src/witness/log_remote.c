@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/base64.h"
+#include "host/alarm.h"
 #include "host/host.h"
 #include "witness/governance_copy.h"
 #include "witness/mirror.h"
@@ -159,7 +160,8 @@ static enum log_remote_result learn(const struct log_remote *r, struct http_clie
 {
     const enum gz_err e = follow_governance(r, http);
     if (e == GZ_CORRUPT)
-        log_line(LOG_ALARM, "remote", "the node's statements of governance are not in order");
+        alarm_raise(ALARM_GOVERNANCE_WRONG, "", "remote",
+                    "the node's statements of governance are not in order");
     if (e == GZ_OK) return LOG_REMOTE_NEWS;
     return e == GZ_BUSY || e == GZ_CORRUPT ? LOG_REMOTE_UNREACHABLE : LOG_REMOTE_FAILED;
 }

@@ -6,6 +6,7 @@
 #include <time.h>
 
 #include "base/text.h"
+#include "host/alarm.h"
 #include "host/cond.h"
 #include "host/host.h"
 #include "witness/log_inside.h"
@@ -90,7 +91,8 @@ static int64_t follow_round(void *ctx)
     note_members(s);
     if (r == LOG_REMOTE_NEWS) wake(s);
     if (r == LOG_REMOTE_CONTRADICTED || r == LOG_REMOTE_FAILED) {
-        log_line(LOG_ALARM, "log", "the chain is not followed any more");
+        alarm_raise(ALARM_MIRROR_STOPPED, "", "log", "the chain is not followed any more");
+        alarm_set_if(ALARM_LOG_CONTRADICTED, "", r == LOG_REMOTE_CONTRADICTED);
         set_state(s, r == LOG_REMOTE_FAILED ? LOG_FAILED : LOG_CONTRADICTED);
         return INT32_MAX;
     }

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "host/host.h"
+#include "host/alarm.h"
 #include "log/checkpoint_store.h"
 #include "log/comeback.h"
 #include "log/misconduct.h"
@@ -46,19 +46,21 @@ static enum log_start_result contradicted(const struct log_start *s, struct byte
 {
     const struct misconduct_part part = {"cosigned", note};
     if (misconduct_keep_proof(s->folder, "contradiction", &part, 1) != GZ_OK)
-        log_line(LOG_ALARM, "log", "evidence not kept");
-    log_line(LOG_ALARM, "log", "a witness contradicts our tree size=%llu; nothing is appended",
-             (unsigned long long)size);
+        alarm_raise(ALARM_EVIDENCE_NOT_KEPT, "", "log", "evidence not kept");
+    alarm_raise(ALARM_LOG_CONTRADICTED, "", "log",
+                "a witness contradicts our tree size=%llu; nothing is appended",
+                (unsigned long long)size);
     return LOG_START_CONTRADICTED;
 }
 
 static void alarm_unfit(struct log_start *s, uint64_t size)
 {
     if (!s->has_alarmed)
-        log_line(LOG_ALARM, "log",
-                 "what a mirror gives does not lead to a size that this log has signed size=%llu; "
-                 "nothing is appended",
-                 (unsigned long long)size);
+        alarm_raise(
+            ALARM_LOG_CONTRADICTED, "", "log",
+            "what a mirror gives does not lead to a size that this log has signed size=%llu; "
+            "nothing is appended",
+            (unsigned long long)size);
     s->has_alarmed = true;
 }
 
@@ -73,7 +75,7 @@ static enum log_start_result follow(struct log_start *s, struct http_client *htt
     rules.span_max = MIRROR_SPAN_MAX;
     const enum gz_err e = mirror_catch_up(s->chain, http, base, c, &rules, &report);
     if (e != GZ_OK) {
-        log_line(LOG_ALARM, "log", "cannot catch up: %s", err_name(e));
+        alarm_raise(ALARM_LOG_STOPPED, "", "log", "cannot catch up: %s", err_name(e));
         return LOG_START_FAILED;
     }
     switch (report.result) {
@@ -87,8 +89,8 @@ static enum log_start_result follow(struct log_start *s, struct http_client *htt
         return contradicted(s, note, c->size);
     }
     if (chain_size(s->chain) > before)
-        log_line(LOG_ALARM, "log", "caught up from a mirror size=%llu",
-                 (unsigned long long)chain_size(s->chain));
+        alarm_raise(ALARM_TAKEN_OVER, "log", "log", "caught up from a mirror size=%llu",
+                    (unsigned long long)chain_size(s->chain));
     return LOG_START_MAY_APPEND;
 }
 

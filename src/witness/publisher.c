@@ -5,6 +5,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "host/alarm.h"
 #include "host/cond.h"
 #include "host/host.h"
 #include "ledger/checkpoint_rounds.h"
@@ -71,9 +72,10 @@ static void keep(struct publisher *p, struct sent *s)
     const enum gz_err e =
         checkpoint_store_put(p->o.store, buf_bytes(&s->note), 0, CHECKPOINT_ORDINARY);
     if (e != GZ_OK && !s->is_unkept)
-        log_line(LOG_ALARM, "publisher", "checkpoint not kept size=%llu: %s",
-                 (unsigned long long)s->size, err_name(e));
+        alarm_raise(ALARM_PUBLISH_FAILS, "checkpoint", "publisher",
+                    "checkpoint not kept size=%llu: %s", (unsigned long long)s->size, err_name(e));
     s->is_unkept = e != GZ_OK;
+    alarm_set_if(ALARM_PUBLISH_FAILS, "checkpoint", s->is_unkept);
     if (s->is_unkept) p->keep_at_ms = clock_monotonic_ms() + KEEP_AGAIN_MS;
     else p->is_news = true;
     pthread_cond_signal(&p->due);
@@ -94,8 +96,13 @@ static void carry_out(struct publisher *p, const struct round_action *a)
     struct sent    *s = find_sent(p, a->size);
     switch (a->kind) {
     case ROUND_SIGN:
-        if (sign(p, a->size) == GZ_OK) step(p, (struct round_event){.kind = ROUND_EV_SIGNED});
-        else log_line(LOG_ALARM, "publisher", "cannot sign size=%llu", (unsigned long long)a->size);
+        if (sign(p, a->size) != GZ_OK) {
+            alarm_raise(ALARM_LOG_STOPPED, "signing", "publisher", "cannot sign size=%llu",
+                        (unsigned long long)a->size);
+            return;
+        }
+        alarm_clear(ALARM_LOG_STOPPED, "signing");
+        step(p, (struct round_event){.kind = ROUND_EV_SIGNED});
         return;
     case ROUND_SEND:
         c->has_job = true;
@@ -108,8 +115,9 @@ static void carry_out(struct publisher *p, const struct round_action *a)
         if (s != NULL) keep(p, s);
         return;
     case ROUND_ALARM:
-        log_line(LOG_ALARM, "publisher", "witness=%zu has cosigned more than our tree size=%llu",
-                 a->witness, (unsigned long long)a->size);
+        alarm_raise(ALARM_LOG_CONTRADICTED, "", "publisher",
+                    "witness=%zu has cosigned more than our tree size=%llu", a->witness,
+                    (unsigned long long)a->size);
         return;
     }
 }

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "host/alarm.h"
 #include "host/host.h"
 #include "witness/witness_clock.h"
 #include "witness/witness_log.h"
@@ -129,8 +130,8 @@ static enum gz_err refuse(struct witness_log *l, const struct cosign_request *r,
     l->refusals += cosign_status(d->reason) < 500;
     if (d->is_evidence) witness_log_stop(l, "root", r->wire, NULL);
     else if (d->is_alarm)
-        log_line(LOG_ALARM, "witness", "refused origin=%s status=%d: %s", l->origin,
-                 cosign_status(d->reason), cosign_sentence(d->reason));
+        alarm_pulse(ALARM_COSIGN_LATE, l->origin, "witness", "refused origin=%s status=%d: %s",
+                    l->origin, cosign_status(d->reason), cosign_sentence(d->reason));
     if (d->reason == COSIGN_OLD_IS_NOT_LAST)
         return buf_addf(answer, "%llu\n", (unsigned long long)l->state.size);
     return buf_addf(answer, "%s\n", cosign_sentence(d->reason));

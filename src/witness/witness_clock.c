@@ -6,6 +6,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "host/alarm.h"
 #include "host/cond.h"
 #include "host/host.h"
 #include "host/http_client.h"
@@ -102,8 +103,8 @@ static bool is_far_off(struct witness_clock_check *c)
     }
     const bool is_far = far * 2 > answers;
     if (is_far && !c->was_far) {
-        log_line(LOG_ALARM, "witness", "own clock differs from peers far=%zu answers=%zu", far,
-                 answers);
+        alarm_raise(ALARM_CLOCK_WRONG, "", "witness",
+                    "own clock differs from peers far=%zu answers=%zu", far, answers);
         c->is_urgent = true;
         pthread_cond_broadcast(&c->news);
     }
@@ -111,7 +112,7 @@ static bool is_far_off(struct witness_clock_check *c)
     return is_far;
 }
 
-enum witness_clock_state witness_clock_state(struct witness_clock_check *c)
+static enum witness_clock_state judge_clock(struct witness_clock_check *c)
 {
     if (c->how == WITNESS_CLOCK_KERNEL)
         return clock_is_synchronised() ? WITNESS_CLOCK_TRUSTED : WITNESS_CLOCK_UNSYNCHRONISED;
@@ -123,6 +124,15 @@ enum witness_clock_state witness_clock_state(struct witness_clock_check *c)
     pthread_mutex_unlock(&c->lock);
     if (is_far) return WITNESS_CLOCK_FAR;
     return has_answers ? WITNESS_CLOCK_TRUSTED : WITNESS_CLOCK_UNANSWERED;
+}
+
+/* Where no peer answers, nothing says that the clock is wrong. */
+enum witness_clock_state witness_clock_state(struct witness_clock_check *c)
+{
+    const enum witness_clock_state s = judge_clock(c);
+    alarm_set_if(ALARM_CLOCK_WRONG, "",
+                 s == WITNESS_CLOCK_FAR || s == WITNESS_CLOCK_UNSYNCHRONISED);
+    return s;
 }
 
 bool witness_clock_is_trusted(struct witness_clock_check *c)

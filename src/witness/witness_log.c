@@ -7,6 +7,7 @@
 #include <time.h>
 
 #include "base/text.h"
+#include "host/alarm.h"
 #include "host/cond.h"
 #include "host/host.h"
 #include "log/misconduct.h"
@@ -227,13 +228,16 @@ void witness_log_stop(struct witness_log *l, const char *kind, struct bytes note
     if (report != NULL)
         parts[n++] = (struct misconduct_part){"submission", buf_bytes(&report->submission)};
     if (!l->is_stopped)
-        log_line(LOG_ALARM, "witness", "cosigning stopped origin=%s kind=%s", l->origin, kind);
+        alarm_raise(ALARM_COSIGN_STOPPED, l->origin, "witness",
+                    "cosigning stopped origin=%s kind=%s", l->origin, kind);
     l->is_stopped = true;
     if (l->is_proof_kept) return;
     const enum gz_err stopped = write_stopped(l, kind);
     const enum gz_err kept = misconduct_keep_proof(l->folder, kind, parts, n);
     l->is_proof_kept = kept == GZ_OK && stopped == GZ_OK;
-    if (!l->is_proof_kept) log_line(LOG_ALARM, "witness", "evidence not kept kind=%s", kind);
+    if (!l->is_proof_kept)
+        alarm_raise(ALARM_EVIDENCE_NOT_KEPT, l->origin, "witness", "evidence not kept kind=%s",
+                    kind);
 }
 
 enum gz_err witness_log_store(struct witness_log *l, struct bytes note, struct cosign_state next)
@@ -260,9 +264,11 @@ static void open_again(struct witness_log *l)
     DEFER(buf_fini) struct buf why = {0};
     pthread_rwlock_wrlock(&l->chain_lock);
     chain_close(&l->chain);
-    if (open_chain(l, &why) != GZ_OK)
-        log_line(LOG_ALARM, "witness", "mirror not opened again origin=%s: %.*s", l->origin,
-                 (int)why.n, (const char *)why.p);
+    if (open_chain(l, &why) == GZ_OK) alarm_clear(ALARM_MIRROR_STOPPED, l->origin);
+    else
+        alarm_raise(ALARM_MIRROR_STOPPED, l->origin, "witness",
+                    "mirror not opened again origin=%s: %.*s", l->origin, (int)why.n,
+                    (const char *)why.p);
     pthread_rwlock_unlock(&l->chain_lock);
 }
 
@@ -280,12 +286,12 @@ static void judge(struct witness_log *l, struct bytes wire, const struct mirror_
     if (note_decode(wire, &note) != GZ_OK || checkpoint_decode(note.text, &c) != GZ_OK) return;
     l->unfit += report->result == MIRROR_UNFIT;
     if (report->result == MIRROR_UNFIT)
-        log_line(LOG_ALARM, "witness",
-                 "fetched bytes do not give the signed root origin=%s size=%llu", l->origin,
-                 (unsigned long long)c.size);
+        alarm_raise(ALARM_LOG_CONTRADICTED, l->origin, "witness",
+                    "fetched bytes do not give the signed root origin=%s size=%llu", l->origin,
+                    (unsigned long long)c.size);
     if (report->result == MIRROR_UNDECIDED)
-        log_line(
-            LOG_ALARM, "witness",
+        alarm_raise(
+            ALARM_GOVERNANCE_WRONG, l->origin, "witness",
             "a submission that the members' decisions, as far as known, do not allow size=%llu",
             (unsigned long long)c.size);
     if (report->result == MIRROR_REFUSED) witness_log_stop(l, "submission", wire, report);
@@ -300,7 +306,8 @@ static bool learn(struct witness_log *l, struct http_client *http)
     const uint64_t    known = governance_file_size(l->governance);
     const enum gz_err e = governance_copy_agree(l->governance, l->policies, http);
     if (e == GZ_CORRUPT)
-        log_line(LOG_ALARM, "witness", "the members' decisions do not follow origin=%s", l->origin);
+        alarm_raise(ALARM_GOVERNANCE_WRONG, l->origin, "witness",
+                    "the members' decisions do not follow origin=%s", l->origin);
     if (governance_file_size(l->governance) == known) return e == GZ_OK || e == GZ_CORRUPT;
     pthread_mutex_lock(&l->ledger_lock);
     const enum gz_err g = chain_govern(l->chain, governance_file_state(l->governance));

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "host/alarm.h"
 #include "host/cond.h"
 #include "host/host.h"
 #include "witness/witness_log.h"
@@ -72,8 +73,9 @@ static bool recover(struct check *k, struct bytes wire)
     const uint64_t time = witness_log_own_time(l, &note);
     if (time == 0 || (c.size <= l->state.size && time <= l->state.time)) return true;
     if (!k->has_alarmed)
-        log_line(LOG_ALARM, "witness", "a later cosignature of ours exists origin=%s size=%llu",
-                 l->origin, (unsigned long long)c.size);
+        alarm_raise(ALARM_COSIGN_STOPPED, l->origin, "witness",
+                    "a later cosignature of ours exists origin=%s size=%llu", l->origin,
+                    (unsigned long long)c.size);
     k->has_alarmed = true;
     if (!catch_up(k, wire)) return false;
     pthread_mutex_lock(&l->lock);

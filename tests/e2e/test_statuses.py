@@ -33,10 +33,10 @@ def reconcile(chain):
 
 def one_away(chain, check):
     chain.stop("court-high")
-    answer = until(lambda: said(chain), lambda a: "没有应答" in a.stdout)
-    check("one court is away: said, since when, and no alarm", answer.returncode == 0
+    answer = until(lambda: said(chain), alarms)
+    check("one court is away: said, since when, and an orange alarm", answer.returncode == 1
           and "court.sd：共签至" in answer.stdout and "没有应答，自 2" in answer.stdout
-          and not alarms(answer), answer.stdout)
+          and [a.split()[-1] for a in alarms(answer)] == ["code=court_away"], answer.stdout)
     check("never says 「正常」: of fixing evidence, while a court does not answer",
           "固证    照常进行：有法院没有应答" in answer.stdout, answer.stdout)
     answer = until(lambda: reconcile(chain), lambda a: "还不全" not in a.stdout)
@@ -49,7 +49,7 @@ def one_away(chain, check):
 def two_away(chain, check):
     """Nothing is submitted meanwhile: it is told all the same."""
     chain.stop("court-basic")
-    answer = until(lambda: said(chain), alarms)
+    answer = until(lambda: said(chain), lambda a: "code=quorum_lost" in a.stdout)
     found = alarms(answer)
     check("two are away: one line says who, since when and what it means", answer.returncode == 1
           and len(found) == 1 and "court.sd（自 2" in found[0] and "court.lx（自 2" in found[0]
@@ -101,7 +101,8 @@ def back_again(chain, check, wanted):
     for court in COURTS:
         chain.start(court)
     until(chain.status, lambda s: s["records"]["published"] == wanted)
-    answer = until(lambda: said(chain), lambda a: a.returncode == 0 and "没有应答" not in a.stdout)
+    answer = until(lambda: said(chain), lambda a: a.returncode == 0
+                   and "没有应答，自" not in a.stdout)
     check("they are back: all is published, and all is well", answer.returncode == 0
           and f"共 {wanted} 条：已固证 {wanted}" in answer.stdout and not alarms(answer),
           answer.stdout)

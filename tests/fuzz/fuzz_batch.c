@@ -1,5 +1,6 @@
 /* Batch files of every installed mapping, in both charsets and every format: what is accepted is
  * whole, what is refused says why. Run from the root of the tree.
+ * fuzz-with: src/host/alarm.c
  * fuzz-with: src/intake/header_text.c src/intake/sheet_unit.c src/intake/batch_head.c
  * fuzz-with: src/intake/saved_head.c src/intake/table_row.c src/intake/typed_cell.c
  * fuzz-with: src/intake/sheet_time.c src/intake/cell_sign.c src/intake/masked_text.c

@@ -1,5 +1,6 @@
 /* Items as JSON, of every installed kind: what is accepted is whole, what is refused says where and
  * why. Run from the root of the tree.
+ * fuzz-with: src/host/alarm.c
  * fuzz-with: src/intake/header_text.c src/intake/sheet_unit.c src/intake/batch_head.c
  * fuzz-with: src/intake/table_row.c src/intake/typed_cell.c src/intake/sheet_time.c
  * fuzz-with: src/intake/cell_sign.c src/intake/masked_text.c

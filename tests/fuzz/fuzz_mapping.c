@@ -1,5 +1,6 @@
 /* YAML of a kind or a mapping: it has defects, all told with the file's name, or is whole. Run from
  * the root of the tree.
+ * fuzz-with: src/host/alarm.c
  * fuzz-with: src/intake/header_text.c src/intake/sheet_unit.c src/intake/batch_head.c
  * fuzz-with: src/intake/table_row.c src/intake/typed_cell.c src/intake/sheet_time.c
  * fuzz-with: src/intake/cell_sign.c src/intake/masked_text.c

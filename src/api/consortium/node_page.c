@@ -7,6 +7,7 @@
 #include "base/time.h"
 #include "consortium/block_governance.h"
 #include "core/base64.h"
+#include "host/alarm.h"
 
 enum { BEIJING = 8 * 60, CHECKPOINTS_SHOWN = 6 };
 
@@ -96,6 +97,8 @@ static enum gz_err add_own_alarms(const struct seen *s, unsigned *n, struct buf 
                   out));
     TRY(add_alarm(log->conflicts > 0, "", "有机构为同一编号签了两份不同的交易，证据已保存", n,
                   out));
+    TRY(add_alarm(alarm_cause_of(ALARM_QUORUM_LOST) != ALARM_NONE, "",
+                  "能表决的成员不足，链停着不出块：记录不会丢，成员恢复后自动继续", n, out));
     TRY(add_damage(&s->patrol, n, out));
     return add_proofs(chain_node_count_proofs(s->site->node), n, out);
 }

@@ -7,6 +7,7 @@
 #include "app/record/issue_certificate.h"
 #include "base/beijing.h"
 #include "base/text.h"
+#include "host/alarm.h"
 #include "host/host.h"
 
 enum { LIST_MAX = 1000, LIST_PRESET = 100, AFTER_MAX = 64 };
@@ -106,8 +107,8 @@ static enum gz_err place_behind(struct db *db, const char *after, uint64_t *out)
     TRY(filing_row_last_place(db, &last));
     if (*out <= last) return GZ_OK;
     if (*out <= (uint64_t)time_to_ms(clock_now()))
-        log_line(LOG_ALARM, "court",
-                 "a filer was told more than the database has: is it an old copy?");
+        alarm_pulse(ALARM_STORE_OLD, "filings", "court",
+                    "a filer was told more than the database has: is it an old copy?");
     *out = 0;
     return GZ_OK;
 }

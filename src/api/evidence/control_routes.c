@@ -20,10 +20,13 @@
 #include "app/record/notice_lost_time.h"
 #include "app/record/publish_stop.h"
 #include "base/text.h"
+#include "host/alarm_json.h"
+#include "host/disk_room.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "host/path_text.h"
 #include "host/turn.h"
+#include "host/version.h"
 #include "log/comeback.h"
 #include "store/evidence/matter.h"
 #include "store/evidence/outbox.h"
@@ -188,6 +191,9 @@ static enum gz_err get_status(struct control_site *s, const struct control_call 
         "inbox", inbox_json(s), "reconciliation",
         compared.has_last ? reconcile_result_json(&compared.last) : json_null(), "differing",
         compared.has_differing ? reconcile_result_json(&compared.differing) : json_null());
+    if (json_object_set_new(answer, "alarms", alarm_encode_standing()) != 0 ||
+        json_object_set_new(answer, "version", json_string(version_own()->number)) != 0)
+        return GZ_MEMORY;
     return reply_json(answer, reply);
 }
 
@@ -263,6 +269,8 @@ static void take_passed_over(void *ctx, const char *name, enum batch_name why)
 /* Nothing is recorded whose time nobody could confirm. */
 static const char *why_busy(const struct bank *bank)
 {
+    if (!disk_has_room())
+        return "磁盘快满了，暂不受理；此前已受理的都在。请扩容或移走旧备份，再交一次，不会重复";
     switch (witness_clock_state(bank->clock)) {
     case WITNESS_CLOCK_FAR:
         return "本机时钟与多数法院相差超过一分钟，没有受理：请校准本机时钟，再交一次";

@@ -61,8 +61,7 @@ static void take(void *ctx, const struct found_difference *d)
     json_t *list = ctx;
     if (json_array_size(list) < RECONCILE_SHOWN_MAX)
         json_array_append_new(list, difference_json(d));
-    log_line(LOG_ALARM, "reconcile", "difference=%s where=%s index=%llu record=%s",
-             difference_word(d->what), d->where, (unsigned long long)d->index, d->uuid);
+    reconcile_tell_difference(d);
 }
 
 enum gz_err reconcile_route(const struct bank *bank, struct db *db, struct bytes body,

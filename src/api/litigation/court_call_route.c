@@ -6,6 +6,7 @@
 #include "api/route.h"
 #include "app/litigation/filing/filing_news.h"
 #include "base/text.h"
+#include "host/alarm.h"
 #include "host/host.h"
 #include "host/http_signature.h"
 #include "host/json_ref.h"
@@ -71,7 +72,8 @@ enum gz_err court_call_handle(void *ctx, const struct http_request *r, struct ht
     const json_t             *status = json_object_get(call, "data");
     if (!json_is_object(status)) return GZ_MALFORMED;
     const enum gz_err e = take_call(ctx, status);
-    if (e == GZ_MISSING) log_line(LOG_ALARM, "filing", "a call-back about no filing of ours");
+    if (e == GZ_MISSING)
+        alarm_raise(ALARM_FILING_FOREIGN, "", "filing", "a call-back about no filing of ours");
     if (e != GZ_OK && e != GZ_MISSING && e != GZ_MISMATCH) return e;
     reply->status = 200;
     reply->content_type = "application/json";

@@ -1,2 +1,3 @@
 api_sources += files(
+  'alarm_control.c',
 )

@@ -4,6 +4,7 @@
 
 #include "app/record/make_record.h"
 #include "base/beijing.h"
+#include "host/alarm.h"
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -79,8 +80,9 @@ static enum gz_err record_item(const struct court *c, struct db *db, const struc
                                      .values = item->values};
     TRY(record_make(c->records, db, &made, 0, clock_now(), &answer));
     if (answer.result == INTAKE_ACCEPTED) return GZ_OK;
-    log_line(LOG_ALARM, "court", "a record of the platform was not taken code=%s",
-             answer.code == NULL ? "repeated" : answer.code);
+    alarm_pulse(ALARM_RECEIPT_LATE, "record", "court",
+                "a record of the platform was not taken code=%s",
+                answer.code == NULL ? "repeated" : answer.code);
     return GZ_CORRUPT;
 }
 
@@ -173,8 +175,9 @@ enum gz_err court_receipts_watch(const struct court *c, struct db *db, struct ti
     TRY(e);
     TRY(record_get(db, bytes_str(f.receipt_id), &r));
     log_service_status(c->records->log, &log);
-    if (!r.has_index || r.index >= log.published_size)
-        log_line(LOG_ALARM, "court", "a receipt past its hour is not on the chain id=%s",
-                 f.receipt_id);
+    if (r.has_index && r.index < log.published_size) alarm_clear(ALARM_RECEIPT_LATE, "");
+    else if (alarm_cause_of(ALARM_RECEIPT_LATE) == ALARM_NONE)
+        alarm_raise(ALARM_RECEIPT_LATE, "", "court",
+                    "a receipt past its hour is not on the chain id=%s", f.receipt_id);
     return GZ_OK;
 }

@@ -234,8 +234,8 @@ static void end_if_cut_off(const struct bank *bank)
 {
     if (bank->gate == NULL) return;
     if (!vault_is_rotating(bank->vault) && !vault_is_rotating(bank->identity)) return;
-    log_line(LOG_ALARM, "vault",
-             "the change of master keys was cut off: the bank ends, start it again");
+    alarm_raise(ALARM_DESTROY_UNFINISHED, "", "vault",
+                "the change of master keys was cut off: the bank ends, start it again");
     _exit(EXIT_FAILURE);
 }
 

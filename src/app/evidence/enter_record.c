@@ -12,6 +12,7 @@
 #include "base/beijing.h"
 #include "base/content_type.h"
 #include "base/wiped_buf.h"
+#include "host/disk_room.h"
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -263,6 +264,8 @@ static enum gz_err enter_item(const struct record_entering *x, struct entered_it
     struct intake_answer answer, noted;
     if (!witness_clock_is_trusted(x->bank->clock))
         return refuse_entry(why, GZ_BUSY, "本机的时钟还没有核对过，现在不能登记：请稍后再试");
+    if (!disk_has_room())
+        return refuse_entry(why, GZ_BUSY, "磁盘快满了，现在不能登记：请运维人员腾出空间后再试");
     TRY(read_item(x, it, why));
     if (note != NULL) TRY(read_item(x, note, why));
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(x->bank->gate);

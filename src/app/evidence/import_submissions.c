@@ -1,6 +1,7 @@
 #include "app/evidence/import_submissions.h"
 
 #include "core/submission.h"
+#include "host/alarm.h"
 #include "host/host.h"
 #include "log/sent_journal.h"
 #include "store/evidence/audit.h"
@@ -69,8 +70,8 @@ static enum gz_err note(const struct import *i, struct bytes by)
     TRY(buf_addf(&detail, "submissions=%llu records=%llu lost=%llu unnoted=%llu",
                  (unsigned long long)i->result.submissions, (unsigned long long)i->result.records,
                  (unsigned long long)i->result.lost, (unsigned long long)i->result.unnoted));
-    log_line(LOG_ALARM, "import", "taken over from the log: %.*s", (int)detail.n,
-             (const char *)detail.p);
+    alarm_raise(ALARM_TAKEN_OVER, "database", "import", "taken over from the log: %.*s",
+                (int)detail.n, (const char *)detail.p);
     const struct audit a = {.at_ms = i->now_ms,
                             .action = BYTES_LIT("imported"),
                             .matter = BYTES_LIT(""),

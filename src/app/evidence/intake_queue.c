@@ -7,6 +7,8 @@
 
 #include "app/evidence/batch_pipeline.h"
 #include "app/record/make_record.h"
+#include "host/alarm.h"
+#include "host/disk_room.h"
 #include "host/host.h"
 #include "host/ordered_worker.h"
 #include "store/evidence/event.h"
@@ -177,6 +179,14 @@ static void set_aside(struct intake_request **group, size_t n, size_t at, enum g
     group[n - 1] = failed;
 }
 
+static void tell_not_recorded(enum gz_err e, size_t n)
+{
+    static const char format[] = "not recorded code=%s together=%zu";
+    if (e == GZ_CORRUPT)
+        alarm_raise(ALARM_STORE_DAMAGED, "database", "intake", format, err_name(e), n);
+    else log_line(LOG_WARNING, "intake", format, err_name(e), n);
+}
+
 /* What one of them does wrong must not be the others' fault: they are recorded without it, and,
  * where that happens again and again, each by itself. */
 static void record_group(struct intake_queue *q, struct intake_request **group, size_t n)
@@ -184,11 +194,9 @@ static void record_group(struct intake_queue *q, struct intake_request **group, 
     for (int i = 0; i < TRIES_TOGETHER && n > 0; i++) {
         size_t      at = n;
         enum gz_err e = GZ_BUSY;
-        if (witness_clock_is_trusted(q->o.bank->clock))
+        if (disk_has_room() && witness_clock_is_trusted(q->o.bank->clock))
             e = record_together(q, group, n, n > 1 ? q->check : NULL, &at);
-        if (e != GZ_OK)
-            log_line(e == GZ_CORRUPT ? LOG_ALARM : LOG_WARNING, "intake",
-                     "not recorded code=%s together=%zu", err_name(e), n);
+        if (e != GZ_OK) tell_not_recorded(e, n);
         if (e == GZ_CORRUPT && at == n) break; /* one of them: it is not said which */
         if (e == GZ_OK || at == n) {
             answer_all(group, n, e);

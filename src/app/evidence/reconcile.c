@@ -2,6 +2,7 @@
 
 #include "app/evidence/reconcile_internal.h"
 #include "core/tile.h"
+#include "host/alarm.h"
 #include "host/host.h"
 #include "store/evidence/outbox.h"
 #include "store/evidence/record.h"
@@ -46,6 +47,14 @@ void reconcile_say(struct reconciliation *r, const struct found_difference *d)
 bool reconcile_was_alone(const struct reconcile_result *r)
 {
     return r->witnesses > 0 && r->silent == r->witnesses;
+}
+
+/* What is overdue is late, and no difference that a later comparison would have to clear. */
+void reconcile_tell_difference(const struct found_difference *d)
+{
+    alarm_pulse(d->what == DIFFERENCE_OVERDUE ? ALARM_PUBLISH_SLOW : ALARM_EVIDENCE_DIFFERS, "",
+                "reconcile", "difference=%s where=%s index=%llu record=%s",
+                difference_word(d->what), d->where, (unsigned long long)d->index, d->uuid);
 }
 
 void reconcile_remember(struct reconcile_memory *m, const struct reconcile_result *r)

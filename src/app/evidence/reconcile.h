@@ -90,6 +90,8 @@ struct reconcile_memory {
     struct reconcile_result last, differing;
 };
 void        reconcile_remember(struct reconcile_memory *m, const struct reconcile_result *r);
+/* To the alarms and the log. */
+void        reconcile_tell_difference(const struct found_difference *d);
 /* GZ_IO, GZ_BUSY, GZ_CORRUPT: it could not be finished. */
 enum gz_err reconcile(const struct bank *bank, struct db *db, enum reconcile_extent extent,
                       uint64_t seed, const struct reconcile_listener *listener,

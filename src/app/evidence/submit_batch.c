@@ -13,6 +13,7 @@
 #include "app/evidence/batch_report.h"
 #include "app/record/record_pipeline.h"
 #include "base/text.h"
+#include "host/disk_room.h"
 #include "host/folder_list.h"
 #include "host/host.h"
 #include "host/memory.h"
@@ -445,6 +446,7 @@ static enum gz_err submit_folder(struct job *j, const char *folder)
     for (int i = 0; i < list.n; i++) {
         const char           *name = list.entries[i]->d_name;
         const enum batch_name what = name_of_entry(list.entries[i]);
+        if (what == BATCH_NAME_ROWS && !disk_has_room()) return GZ_BUSY;
         if (what == BATCH_NAME_ROWS) TRY(submit_file(j, folder, name));
         else if (l != NULL && l->passed_over != NULL) l->passed_over(l->ctx, name, what);
     }
@@ -468,7 +470,7 @@ enum gz_err submit_batch(const struct bank *bank, struct db *db, const char *pat
     struct job  j = {.bank = bank, .db = db, .door = door, .listener = listener};
     struct stat s;
     char        folder[PATH_MAX], name[PATH_MAX];
-    if (!clock_is_trusted(bank)) return GZ_BUSY;
+    if (!disk_has_room() || !clock_is_trusted(bank)) return GZ_BUSY;
     if (stat(path, &s) != 0) return errno == ENOENT || errno == ENOTDIR ? GZ_MISSING : GZ_IO;
     if (S_ISDIR(s.st_mode)) return submit_folder(&j, path);
     if (snprintf(folder, sizeof folder, "%s", path) >= PATH_MAX) return GZ_LIMIT;
@@ -538,7 +540,7 @@ enum gz_err submit_delivery(const struct bank *bank, struct db *db, struct deliv
     char           copy[PATH_MAX];
     struct mapping mapping = {0};
     bool           is_known = false;
-    if (!clock_is_trusted(bank)) return GZ_BUSY;
+    if (!disk_has_room() || !clock_is_trusted(bank)) return GZ_BUSY;
     if (snprintf(copy, sizeof copy, "%s", path) >= PATH_MAX) return GZ_LIMIT;
     const char *folder = dirname(copy);
     snprintf(j.counts.name, sizeof j.counts.name, "%.*s", BATCH_NAME_MAX, waiting->name);

@@ -5,6 +5,7 @@
 #include "app/record/loan_number.h"
 #include "app/record/record_value.h"
 #include "base/wiped_buf.h"
+#include "host/alarm.h"
 #include "host/host.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/joined_matter.h"
@@ -64,8 +65,8 @@ static enum gz_err end_second_suit(struct db *db, const struct suit *first,
 {
     struct suit *s = &second->suit;
     if (second->rank == RANK_FILED) {
-        log_line(LOG_ALARM, "loans", "同一笔贷款起诉了两次，请撤回其中一件：%s、%s",
-                 first->reference, s->reference);
+        alarm_raise(ALARM_SUIT_TWICE, "", "loans", "同一笔贷款起诉了两次，请撤回其中一件：%s、%s",
+                    first->reference, s->reference);
         return GZ_OK;
     }
     s->state = SUIT_DROPPED;

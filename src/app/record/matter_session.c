@@ -4,6 +4,7 @@
 
 #include "base/wiped_buf.h"
 #include "core/base64.h"
+#include "host/alarm.h"
 #include "host/host.h"
 
 enum { MATTER_RANDOM = 16 };
@@ -23,8 +24,9 @@ static enum gz_err open_keys(const struct bank *bank, struct db *db, struct matt
     for (size_t i = 0; i < SIDES; i++) {
         const enum gz_err state = m->keys.state[i];
         if (state == GZ_OK || state == GZ_ERASED) continue;
-        log_line(LOG_ALARM, "vault", "no key of this matter side=%s matter=%s: %s", side_name(i),
-                 m->matter.handle, err_name(state));
+        alarm_raise(ALARM_STORE_DAMAGED, "vault", "vault",
+                    "no key of this matter side=%s matter=%s: %s", side_name(i), m->matter.handle,
+                    err_name(state));
         return state == GZ_MISSING ? GZ_OK : state;
     }
     return GZ_OK;

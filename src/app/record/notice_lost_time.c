@@ -1,6 +1,7 @@
 #include "app/record/notice_lost_time.h"
 
 #include "app/record/restored_backup.h"
+#include "host/alarm.h"
 #include "host/host.h"
 #include "store/evidence/outbox.h"
 
@@ -10,7 +11,8 @@ static enum gz_err add_lost_time(struct db *db)
     DB_BEGIN(db);
     TRY(outbox_last_answer(db, &t.since_ms));
     TRY(lost_time_add(db, &t));
-    log_line(LOG_ALARM, "import", "the store knows nothing of a time that the log has");
+    alarm_raise(ALARM_STORE_OLD, "database", "import",
+                "the store knows nothing of a time that the log has");
     return db_commit(db);
 }
 

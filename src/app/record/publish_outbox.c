@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/submission.h"
+#include "host/alarm.h"
 #include "host/host.h"
 #include "log/comeback.h"
 #include "log/sent_journal.h"
@@ -163,7 +164,8 @@ static enum gz_err taken(const struct bank *bank, struct db *db, const struct wa
 
 static enum gz_err stop(const char *why, uint64_t seq, enum publish_outcome *out)
 {
-    log_line(LOG_ALARM, "publish", "stopped: %s seq=%llu", why, (unsigned long long)seq);
+    alarm_raise(ALARM_PUBLISH_STOPPED, "", "publish", "stopped: %s seq=%llu", why,
+                (unsigned long long)seq);
     *out = PUBLISH_STOPPED;
     return GZ_OK;
 }
@@ -180,10 +182,10 @@ static enum gz_err note_copy(const struct bank *bank, struct db *db, uint64_t st
     TRY(comeback_note_store(bank->folder, &s, &c));
     *waits = comeback_waits(&c);
     if (*waits)
-        log_line(LOG_ALARM, "publish",
-                 "stopped: files of this bank are older than what the courts hold; nothing is "
-                 "appended until a person confirms that no other copy of it runs. See guzheng "
-                 "restore");
+        alarm_raise(ALARM_PUBLISH_STOPPED, "", "publish",
+                    "stopped: files of this bank are older than what the courts hold; nothing is "
+                    "appended until a person confirms that no other copy of it runs. See guzheng "
+                    "restore");
     return GZ_OK;
 }
 

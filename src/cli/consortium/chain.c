@@ -9,6 +9,7 @@
 #include "base/time.h"
 #include "cli/commands.h"
 #include "cli/json_member.h"
+#include "host/alarm_json.h"
 #include "host/http_client.h"
 #include "host/json_ref.h"
 
@@ -28,11 +29,15 @@ static const char usage[] =
 struct view {
     const char *url;
     json_t     *status; /* NULL: no answer */
+    json_t     *alarms; /* NULL also of an older node */
 };
 
 static void views_fini(struct view (*list)[URLS_MAX])
 {
-    for (size_t i = 0; i < URLS_MAX; i++) json_decref((*list)[i].status);
+    for (size_t i = 0; i < URLS_MAX; i++) {
+        json_decref((*list)[i].status);
+        json_decref((*list)[i].alarms);
+    }
 }
 
 static json_t *get(struct http_client *http, const char *url, const char *path)
@@ -125,6 +130,26 @@ static unsigned print_copy_alarms(const json_t *s, const char *who)
     return json_is_object(damage) + (proofs > 0);
 }
 
+/* Those of the node's alarms of which its status says nothing. */
+static unsigned print_further_alarms(const struct view *v, const char *who)
+{
+    static const bool is_further[ALARM_CODES] = {
+        [ALARM_QUORUM_LOST] = true,      [ALARM_COSIGN_LATE] = true,   [ALARM_PUBLISH_FAILS] = true,
+        [ALARM_POLICY_REFUSED] = true,   [ALARM_GENESIS_WRONG] = true, [ALARM_DISK_FULL] = true,
+        [ALARM_EVIDENCE_NOT_KEPT] = true};
+    const json_t *j;
+    size_t        i;
+    unsigned      n = 0;
+    json_array_foreach(json_object_get(v->alarms, "alarms"), i, j) {
+        struct alarm a;
+        if (alarm_decode(j, &a) != GZ_OK || !is_further[a.code] || a.cause < ALARM_ORANGE) continue;
+        const struct alarm_row *row = alarm_row_of(a.code);
+        printf("  ! %s：%s。%s code=%s\n", who, row->sentence, row->remedy, row->code);
+        n++;
+    }
+    return n;
+}
+
 static unsigned print_alarms(const struct view *v, long long highest)
 {
     const json_t *s = v->status, *engine = json_object_get(s, "engine");
@@ -148,7 +173,7 @@ static unsigned print_alarms(const struct view *v, long long highest)
                   "有表决权的成员不足 4 家：任何一家停止，链即停止，请尽快接纳新成员");
     n += alarm_if(json_is_true(json_object_get(s, "missing")), who,
                   "下一区块所指的交易，各成员都取不到：节点停在这里");
-    return n + print_copy_alarms(s, who) + print_member_alarms(s);
+    return n + print_copy_alarms(s, who) + print_member_alarms(s) + print_further_alarms(v, who);
 }
 
 static void print_node(const struct view *v)
@@ -243,8 +268,10 @@ static int status(char **urls, size_t n, bool as_json)
     DEFER(http_client_free) struct http_client *http = NULL;
     DEFER(views_fini) struct view               list[URLS_MAX] = {0};
     if (http_client_new(&http) != GZ_OK) return STATUS_NO_ANSWER;
-    for (size_t i = 0; i < n; i++)
-        list[i] = (struct view){urls[i], get(http, urls[i], "/chain/status")};
+    for (size_t i = 0; i < n; i++) {
+        list[i] = (struct view){urls[i], get(http, urls[i], "/chain/status"), NULL};
+        if (list[i].status != NULL && !as_json) list[i].alarms = get(http, urls[i], "/alarms");
+    }
     return as_json ? print_json(list, n) : print_all(list, n);
 }
 

@@ -15,7 +15,7 @@ enum { STATUS_ALARM = 1, STATUS_NO_ANSWER = 4 };
 static const char usage[] =
     "usage: guzheng status [--socket PATH] [--json]\n"
     "  运行中的银行进程的状态：记录走到哪一步、账本、各见证法院、最近一次比对，以及须处理的事项\n"
-    "  （以 ! 开头）。\n"
+    "  （以 ! 开头，行末是告警代码）与其他告警。\n"
     "  --json    按 JSON 输出\n"
     "  --socket  银行进程的套接字；缺省 $GUZHENG_SOCKET，否则 /run/guzheng/bank.sock\n"
     "退出码：0 没有须处理的事项，1 有须处理的事项（以 ! 开头），2 用法不对，\n"

@@ -6,7 +6,9 @@
 
 #include "base/beijing.h"
 #include "base/time.h"
+#include "cli/alarm_line.h"
 #include "cli/json_member.h"
+#include "host/alarm_json.h"
 
 enum { NAMES_SIZE = 2048 };
 
@@ -24,15 +26,23 @@ static bool member_is(const json_t *of, const char *name, const char *value)
     return text != NULL && strcmp(text, value) == 0;
 }
 
-[[gnu::format(printf, 1, 2)]] static unsigned say(const char *format, ...)
+/* What has been said so far. */
+struct advice {
+    unsigned n;
+    bool     is_said[ALARM_CODES];
+};
+
+[[gnu::format(printf, 3, 4)]] static void say_advice(struct advice *a, enum alarm_code code,
+                                                     const char *format, ...)
 {
     va_list values;
     va_start(values, format);
     fputs("! ", stdout);
     (void)vprintf(format, values);
     va_end(values);
-    putchar('\n');
-    return 1;
+    printf(" code=%s\n", alarm_row_of(code)->code);
+    a->is_said[code] = true;
+    a->n++;
 }
 
 /* --- the courts ------------------------------------------------------------------------------- */
@@ -77,7 +87,7 @@ static const char *meaning_of(const json_t *status)
                : "新的记录照常受理，不会丢，法院恢复后自动固证";
 }
 
-static unsigned advise_on_quorum(const json_t *status, const json_t *log)
+static void advise_on_quorum(struct advice *a, const json_t *status, const json_t *log)
 {
     char            names[NAMES_SIZE], time[STATUS_TIME_SIZE];
     const long long needed = member_number(log, "needed"),
@@ -85,138 +95,179 @@ static unsigned advise_on_quorum(const json_t *status, const json_t *log)
     const size_t n = json_array_size(json_object_get(log, "witnesses"));
     if (json_is_false(json_object_get(log, "has_quorum"))) {
         list_silent(json_object_get(log, "witnesses"), names);
+        a->is_said[ALARM_COURT_AWAY] = true; /* the line names them */
         if (needed > 0)
-            return say("没有应答：%s。%zu 家中要有 %lld 家共签才能固证。%s。请联系没有应答的法院，"
+            say_advice(a, ALARM_QUORUM_LOST,
+                       "没有应答：%s。%zu 家中要有 %lld 家共签才能固证。%s。请联系没有应答的法院，"
                        "或检查本行到它们的网络",
                        names, n, needed, meaning_of(status));
-        return say("没有应答：%s。其余的不够共签，不能固证。%s。请联系没有应答的法院，或检查本行到"
-                   "它们的网络",
-                   names, meaning_of(status));
+        else
+            say_advice(
+                a, ALARM_QUORUM_LOST,
+                "没有应答：%s。其余的不够共签，不能固证。%s。请联系没有应答的法院，或检查本行到"
+                "它们的网络",
+                names, meaning_of(status));
+        return;
     }
-    if (waits == 0) return 0;
+    if (waits == 0) return;
     list_late(log, names);
-    return say("自 %s 起没有新的共签，记录在等，不会丢。还没有共签的：%s。请这些法院看其进程日志中"
+    say_advice(a, ALARM_COSIGN_LATE,
+               "自 %s 起没有新的共签，记录在等，不会丢。还没有共签的：%s。请这些法院看其进程日志中"
                "的 alarm，多半是时钟或磁盘",
                status_time(waits, time), names);
 }
 
-static unsigned advise_on_court(const json_t *w)
+static void advise_on_court(struct advice *a, const json_t *w)
 {
     const char *name = json_string_value(json_object_get(w, "name"));
-    unsigned    n = 0;
     if (json_is_true(json_object_get(w, "refused")))
-        n += say("法院 %s 不认得本账本：请核对它的创世文件与配置", name);
+        say_advice(a, ALARM_COURT_REFUSES_LOG, "法院 %s 不认得本账本：请核对它的创世文件与配置",
+                   name);
     if (member_is(w, "standing", "frozen"))
-        n += say("%s 已由各成员表决冻结，不能提交新的记录；表决解冻后恢复", name);
+        say_advice(a, ALARM_MEMBER_RESTRICTED,
+                   "%s 已由各成员表决冻结，不能提交新的记录；表决解冻后恢复", name);
     if (member_is(w, "standing", "suspended"))
-        n += say("%s 已由各成员表决暂停，不能提交，也不能表决；表决恢复后才参加", name);
-    return n;
+        say_advice(a, ALARM_MEMBER_RESTRICTED,
+                   "%s 已由各成员表决暂停，不能提交，也不能表决；表决恢复后才参加", name);
 }
 
 /* --- the bank itself -------------------------------------------------------------------------- */
 
-static unsigned advise_on_log(const json_t *log)
+static void advise_on_log(struct advice *a, const json_t *log)
 {
     if (member_is(log, "state", "contradicted"))
-        return say("有法院持有另一部历史：不要重启，保留日志目录及其中 evidence，与各法院核对");
+        say_advice(a, ALARM_LOG_CONTRADICTED,
+                   "有法院持有另一部历史：不要重启，保留日志目录及其中 evidence，与各法院核对");
     if (member_is(log, "state", "failed"))
-        return say("账本写不进磁盘：请检查磁盘空间与权限，排除后重启银行进程");
-    return 0;
+        say_advice(a, ALARM_LOG_STOPPED,
+                   "账本写不进磁盘：请检查磁盘空间与权限，排除后重启银行进程");
 }
 
 /* Until a person has acted nothing else of the log can go on. */
-static unsigned advise_on_copy(const json_t *status)
+static void advise_on_copy(struct advice *a, const json_t *status)
 {
     const json_t *comeback = json_object_get(status, "comeback");
-    if (!json_is_object(comeback)) return 0;
-    return say("本行数据由旧副本恢复，已停止上链；受理照常。另一份若还在运行，两份都写会使法院永久停止"
-               "共签。请确认旧机器已关停，再运行 guzheng restore --old-is-off %s",
-               json_string_value(json_object_get(comeback, "folder")));
+    if (!json_is_object(comeback)) return;
+    say_advice(
+        a, ALARM_PUBLISH_STOPPED,
+        "本行数据由旧副本恢复，已停止上链；受理照常。另一份若还在运行，两份都写会使法院永久停止"
+        "共签。请确认旧机器已关停，再运行 guzheng restore --old-is-off %s",
+        json_string_value(json_object_get(comeback, "folder")));
 }
 
-static unsigned advise_on_publishing(const json_t *status)
+static void advise_on_publishing(struct advice *a, const json_t *status)
 {
-    if (!member_is(status, "publishing", "stopped")) return 0;
+    if (!member_is(status, "publishing", "stopped")) return;
+    a->is_said[ALARM_PUBLISH_STOPPED] = true;
     if (json_is_true(json_object_get(status, "wants_import")))
-        return say(
+        say_advice(
+            a, ALARM_STORE_OLD,
             "数据库比账本旧，多半由较早的备份恢复，所以停止上链；受理照常。有更新的备份，请先"
             "恢复它；没有，请运行 guzheng import：它先列出差多少，加 --by 才接管");
-    if (json_is_object(json_object_get(status, "comeback"))) return 0;
-    return say("账本不接受本行的交易，已停止上链；受理照常。原因见银行进程日志中 publish 的 alarm，"
-               "排除后重启");
+    else if (!json_is_object(json_object_get(status, "comeback")))
+        say_advice(
+            a, ALARM_PUBLISH_STOPPED,
+            "账本不接受本行的交易，已停止上链；受理照常。原因见银行进程日志中 publish 的 alarm，"
+            "排除后重启");
 }
 
 /* Filings that a court has in the bank's name, and nobody here knows. */
-static unsigned advise_on_filings(const json_t *filings)
+static void advise_on_filings(struct advice *a, const json_t *filings)
 {
     const long long open = member_number(filings, "open"),
                     foreign = member_number(filings, "foreign");
-    unsigned n = 0;
     if (foreign > 0)
-        n += say("法院有 %lld 件以本行名义、本行没有提交过的申请：请停用并更换提交密钥 "
-                 "(court_key)，与法院联系；见 guzheng case status",
-                 foreign);
+        say_advice(a, ALARM_FILING_FOREIGN,
+                   "法院有 %lld 件以本行名义、本行没有提交过的申请：请停用并更换提交密钥 "
+                   "(court_key)，与法院联系；见 guzheng case status",
+                   foreign);
     if (open > foreign)
-        n += say("法院有 %lld 件本行提交的诉讼，本行不知道属于哪笔贷款：见 guzheng case status",
-                 open - foreign);
-    return n;
+        say_advice(a, ALARM_FILING_FOREIGN,
+                   "法院有 %lld 件本行提交的诉讼，本行不知道属于哪笔贷款：见 guzheng case status",
+                   open - foreign);
 }
 
-static unsigned advise_on_clock(const json_t *status)
+static void advise_on_clock(struct advice *a, const json_t *status)
 {
     if (member_is(status, "clock", "far"))
-        return say("时钟不可信，暂不受理：本机时钟与多数法院相差超过一分钟，请校准本机时钟");
+        say_advice(a, ALARM_CLOCK_WRONG,
+                   "时钟不可信，暂不受理：本机时钟与多数法院相差超过一分钟，请校准本机时钟");
     if (member_is(status, "clock", "unsynchronised"))
-        return say("时钟不可信，暂不受理：本机没有与时间服务器同步，请检查校时服务");
-    return 0;
+        say_advice(a, ALARM_CLOCK_WRONG,
+                   "时钟不可信，暂不受理：本机没有与时间服务器同步，请检查校时服务");
 }
 
 /* Of the authority for time outside of the consortium, where there is one. */
-static unsigned advise_on_timestamps(const json_t *status)
+static void advise_on_timestamps(struct advice *a, const json_t *status)
 {
     if (member_is(status, "timestamps", "refused"))
-        return say(
+        say_advice(
+            a, ALARM_TIMESTAMP_MISSING,
             "时间戳机构的时间戳未被采用，新证书暂无时间戳：请核对其根证书 (tsa_roots)，原因见"
             "日志");
     if (member_is(status, "timestamps", "unanswered"))
-        return say("时间戳机构没有应答，新证书暂无时间戳：请核对其地址 (tsa_url) 与网络");
-    return 0;
+        say_advice(a, ALARM_TIMESTAMP_MISSING,
+                   "时间戳机构没有应答，新证书暂无时间戳：请核对其地址 (tsa_url) 与网络");
 }
 
-static unsigned advise_on_differences(const json_t *status)
+static void advise_on_differences(struct advice *a, const json_t *status)
 {
     char          time[STATUS_TIME_SIZE];
     const json_t *r = json_object_get(status, "differing");
-    if (!json_is_object(r)) return 0;
-    return say("%s 的比对有 %lld 处差异：请运行 guzheng reconcile，它列出每处差异与办法",
+    if (!json_is_object(r)) return;
+    say_advice(a, ALARM_EVIDENCE_DIFFERS,
+               "%s 的比对有 %lld 处差异：请运行 guzheng reconcile，它列出每处差异与办法",
                status_time(member_number(r, "at_ms") / 1000, time),
                member_number(r, "differences"));
 }
 
 /* Files of the watched folder that nothing will happen to unless somebody acts. */
-static unsigned advise_on_inbox(const json_t *inbox)
+static void advise_on_inbox(struct advice *a, const json_t *inbox)
 {
     size_t        i;
     const json_t *w;
-    if (member_number(inbox, "waiting") == 0) return 0;
-    (void)say("收件目录有 %lld 个文件在等", member_number(inbox, "waiting"));
+    if (member_number(inbox, "waiting") == 0) return;
+    say_advice(a, ALARM_INTAKE_FAILS, "收件目录有 %lld 个文件在等",
+               member_number(inbox, "waiting"));
     json_array_foreach(json_object_get(inbox, "waits"), i, w)
         printf("  %s：%s\n", json_string_value(json_object_get(w, "name")),
                json_string_value(json_object_get(w, "hint")));
-    return 1;
+}
+
+/* All alarms that no line above has told in more detail, in the words of their table. */
+static void advise_on_alarms(struct advice *a, const json_t *alarms)
+{
+    size_t        i;
+    const json_t *j;
+    json_array_foreach(alarms, i, j) {
+        struct alarm alarm;
+        if (alarm_decode(j, &alarm) != GZ_OK || (a->is_said[alarm.code] && !alarm.is_relayed))
+            continue;
+        alarm_print_line(&alarm);
+        a->n += alarm_mark_of(&alarm) == ALARM_MARK_CALL;
+    }
 }
 
 unsigned status_print_advice(const json_t *status)
 {
     const json_t *log = json_object_get(status, "log");
-    unsigned      n = advise_on_log(log) + advise_on_copy(status) + advise_on_publishing(status);
+    struct advice a = {0};
     size_t        i;
     json_t       *w;
-    n += advise_on_quorum(status, log) + advise_on_filings(json_object_get(status, "filings"));
-    n += advise_on_clock(status) + advise_on_timestamps(status);
+    advise_on_log(&a, log);
+    advise_on_copy(&a, status);
+    advise_on_publishing(&a, status);
+    advise_on_quorum(&a, status, log);
+    advise_on_filings(&a, json_object_get(status, "filings"));
+    advise_on_clock(&a, status);
+    advise_on_timestamps(&a, status);
     if (member_number(log, "conflicts") > 0)
-        n += say("启动以来拒绝了 %lld 笔序号相同、内容不同的交易，证据在日志目录的 evidence",
-                 member_number(log, "conflicts"));
-    json_array_foreach(json_object_get(log, "witnesses"), i, w) n += advise_on_court(w);
-    return n + advise_on_differences(status) + advise_on_inbox(json_object_get(status, "inbox"));
+        say_advice(&a, ALARM_CHAIN_CONFLICT,
+                   "启动以来拒绝了 %lld 笔序号相同、内容不同的交易，证据在日志目录的 evidence",
+                   member_number(log, "conflicts"));
+    json_array_foreach(json_object_get(log, "witnesses"), i, w) advise_on_court(&a, w);
+    advise_on_differences(&a, status);
+    advise_on_inbox(&a, json_object_get(status, "inbox"));
+    advise_on_alarms(&a, json_object_get(status, "alarms"));
+    return a.n;
 }

@@ -1,5 +1,7 @@
 cli_sources += files(
   'custody.c',
+  'alarm.c',
+  'alarm_rules.c',
   'running_copies.c',
   'version.c',
 )

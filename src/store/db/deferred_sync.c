@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "host/alarm.h"
 #include "host/file.h"
 #include "host/host.h"
 #include "store/db/db_follower.h"
@@ -50,8 +51,8 @@ bool deferred_sync_is_unsure(const struct db *db)
 static void stop_writing(struct early *e)
 {
     if (!atomic_exchange(&e->is_unsure, true))
-        log_line(LOG_ALARM, "store",
-                 "the disk refused a sync: nothing is recorded until a new start");
+        alarm_raise(ALARM_DISK_REFUSED, "", "store",
+                    "the disk refused a sync: nothing is recorded until a new start");
 }
 
 void deferred_sync_judge(struct db *db, int code)

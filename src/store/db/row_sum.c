@@ -4,7 +4,7 @@
 #include <string.h>
 #include <xxhash.h>
 
-#include "host/host.h"
+#include "host/alarm.h"
 
 static void add(struct row_sum *s, struct row_part part)
 {
@@ -61,7 +61,8 @@ struct hash row_sum_sm3(const struct row_sum *s)
 
 static enum gz_err refuse(void)
 {
-    log_line(LOG_ALARM, "store", "database: a row is not what was written: run guzheng fsck");
+    alarm_raise(ALARM_STORE_DAMAGED, "database", "store",
+                "database: a row is not what was written: run guzheng fsck");
     return GZ_CORRUPT;
 }
 

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "host/alarm.h"
 #include "host/host.h"
 
 /* --- errors ----------------------------------------------------------------------------------- */
@@ -37,8 +38,12 @@ enum gz_err db_error(struct db *db, int code)
 {
     const enum gz_err e = of_code(code);
     if (e == GZ_OK || e == GZ_CONFLICT || code == SQLITE_INTERRUPT) return e;
-    log_line(e == GZ_CORRUPT ? LOG_ALARM : LOG_ERROR, "store", "database: %s code=%d errno=%d",
-             sqlite3_errstr(code), code, db->c == NULL ? 0 : sqlite3_system_errno(db->c));
+    static const char format[] = "database: %s code=%d errno=%d";
+    const int         system = db->c == NULL ? 0 : sqlite3_system_errno(db->c);
+    if (e != GZ_CORRUPT) log_line(LOG_ERROR, "store", format, sqlite3_errstr(code), code, system);
+    else
+        alarm_raise(ALARM_STORE_DAMAGED, "database", "store", format, sqlite3_errstr(code), code,
+                    system);
     return e;
 }
 

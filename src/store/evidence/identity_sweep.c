@@ -1,4 +1,4 @@
-#include "host/host.h"
+#include "host/alarm.h"
 #include "store/db/statement.h"
 #include "store/evidence/identity.h"
 
@@ -183,9 +183,9 @@ enum gz_err identity_sweep(struct db *db, struct time now, uint64_t *removed)
     if (e == GZ_OK) e = find(db, &matters, &s.matter, &of_matters);
     if (e == GZ_OK) e = find(db, &parts, &s.part, &of_parts);
     if (e == GZ_CONFLICT)
-        log_line(LOG_ALARM, "store",
-                 "identity: many parts that no record has: the bank's database"
-                 " was set back? none removed");
+        alarm_raise(ALARM_STORE_OLD, "identity", "store",
+                    "identity: many parts that no record has: the bank's database"
+                    " was set back? none removed");
     TRY(e);
     TRY(note_orphans(db, &matters, &of_matters, now_ms));
     TRY(note_orphans(db, &parts, &of_parts, now_ms));

@@ -66,3 +66,14 @@ enum gz_err filing_todo_list(struct db *db, int64_t filing_id, filing_todo_visit
     }
     return e == GZ_MISSING ? GZ_OK : e;
 }
+
+enum gz_err filing_todo_exists(struct db *db, enum filing_task task, bool *out)
+{
+    static const char sql[] = "SELECT EXISTS (SELECT 1 FROM filing_task WHERE code = ?)";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, task);
+    TRY(statement_row(&q));
+    *out = column_i64(&q, 0) != 0;
+    return GZ_OK;
+}

@@ -17,6 +17,8 @@ enum gz_err filing_todo_done(struct db *db, int64_t filing_id, enum filing_task 
 /* Those that a further step of the filing settles (filing_task_is_passing). */
 enum gz_err filing_todo_pass(struct db *db, int64_t filing_id);
 
+/* Has any filing this task? */
+enum gz_err filing_todo_exists(struct db *db, enum filing_task task, bool *out);
 typedef enum gz_err (*filing_todo_visitor)(void *ctx, const struct filing_todo *t);
 enum gz_err filing_todo_list(struct db *db, int64_t filing_id, filing_todo_visitor visit,
                              void *ctx);

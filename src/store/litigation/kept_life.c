@@ -33,3 +33,13 @@ enum gz_err kept_life_changes(struct db *db, int64_t after, size_t max, kept_lif
                                            column_i64(&q, 2) != 0, column_bytes(&q, 3)}));
     return e == GZ_MISSING ? GZ_OK : e;
 }
+
+enum gz_err kept_life_has_failed(struct db *db, bool *out)
+{
+    static const char sql[] = "SELECT EXISTS (SELECT 1 FROM kept_life WHERE has_failed <> 0)";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    TRY(statement_row(&q));
+    *out = column_i64(&q, 0) != 0;
+    return GZ_OK;
+}

@@ -18,3 +18,5 @@ enum gz_err kept_life_put(struct db *db, const struct kept_life *life);
 typedef enum gz_err (*kept_life_visitor)(void *ctx, const struct kept_life *life);
 enum gz_err kept_life_changes(struct db *db, int64_t after, size_t max, kept_life_visitor visit,
                               void *ctx);
+/* Has the last look failed for any loan? Reads them all. */
+enum gz_err kept_life_has_failed(struct db *db, bool *out);

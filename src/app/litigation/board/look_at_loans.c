@@ -12,6 +12,7 @@
 #include "app/record/loan_text.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
+#include "host/alarm.h"
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -253,8 +254,8 @@ static enum gz_err look_for_days(const struct litigation *l, const struct loan_s
     x->has_life_failed = e != GZ_OK && e != GZ_ERASED;
     x->is_life_put = signs->has_life || x->has_life_failed || x->sealed_life.n > 0;
     if (!x->has_life_failed) return GZ_OK;
-    log_line(LOG_ALARM, "screening", "no last days: %s matter=%lld", err_name(e),
-             (long long)x->overview.matter_id);
+    alarm_raise(ALARM_SCREENING_FAILED, "deadlines", "screening", "no last days: %s matter=%lld",
+                err_name(e), (long long)x->overview.matter_id);
     x->next_ms = next_midnight_ms();
     return GZ_OK;
 }

@@ -6,6 +6,7 @@
 #include "app/litigation/board/duty_holder.h"
 #include "app/loan/loan_reach.h"
 #include "base/beijing.h"
+#include "host/alarm.h"
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -288,9 +289,12 @@ static enum gz_err remind_reader(struct reminder_round *x, size_t i)
     const struct mailbox                        *box = i < w->mailboxes_n ? &w->mailboxes[i] : NULL;
     const char                                  *reader = box != NULL ? box->account : CHAT_READER;
     struct reminder_retry                       *retry = &x->r->retries[i];
+    char                                         subject[ALARM_SUBJECT_SIZE] = "reminders:chat";
+    if (box != NULL) (void)snprintf(subject, sizeof subject, "reminders:mail_to/%zu", i + 1);
     if (clock_monotonic_ms() < retry->at_ms) return GZ_OK;
     TRY(read_marks(x->db, reader, &marks));
     const size_t n = choose_lines(x, box != NULL ? &x->staff[i] : NULL, &marks);
+    if (n == 0) alarm_clear(ALARM_MESSAGE_FAILS, subject);
     if (n == 0) return GZ_OK;
     const enum gz_err e = send_digest(x, box, n, &why);
     if (e != GZ_OK && e != GZ_IO && e != GZ_DENIED) return e;
@@ -298,10 +302,12 @@ static enum gz_err remind_reader(struct reminder_round *x, size_t i)
     put_retry_off(retry, w->every_ms);
     if (e != GZ_OK) {
         x->is_mail_away = box != NULL && e == GZ_IO;
-        log_line(LOG_ALARM, "reminders", "not sent, tried again later to=%s why=%.*s", reader,
-                 (int)why.n, (const char *)why.p);
+        alarm_raise(ALARM_MESSAGE_FAILS, subject, "reminders",
+                    "not sent, tried again later to=%s why=%.*s", reader, (int)why.n,
+                    (const char *)why.p);
         return GZ_OK;
     }
+    alarm_clear(ALARM_MESSAGE_FAILS, subject);
     TRY(mark_told(x, reader));
     *retry = (struct reminder_retry){0};
     log_line(LOG_INFO, "reminders", "sent to=%s duties=%zu", reader, n);

@@ -8,6 +8,7 @@
 #include "base/money.h"
 #include "base/text.h"
 #include "core/receipt.h"
+#include "host/alarm.h"
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -198,7 +199,8 @@ enum gz_err filing_check_status(const struct court *court, const struct filing *
 
 static enum gz_err refuse_status(struct db *db, const struct filing *f, const char *why)
 {
-    log_line(LOG_ALARM, "filing", "a status is not taken: %s reference=%s", why, f->reference);
+    alarm_raise(ALARM_FILING_WRONG, "", "filing", "a status is not taken: %s reference=%s", why,
+                f->reference);
     return tell_person(db, f, FILING_TASK_RECEIPT, NULL);
 }
 

@@ -11,6 +11,7 @@
 #include "app/record/lookup_hash.h"
 #include "app/record/notice_lost_time.h"
 #include "base/text.h"
+#include "host/alarm.h"
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -75,8 +76,9 @@ enum gz_err found_filing_note(struct db *db, const json_t *status)
     if (e == GZ_MISSING) {
         f = (struct found_filing){.state = FOUND_UNREAD, .found_ms = time_to_ms(clock_now())};
         (void)snprintf(f.reference, sizeof f.reference, "%s", reference);
-        log_line(LOG_ALARM, "filing",
-                 "the court has a filing in our name that we do not know reference=%s", reference);
+        alarm_raise(ALARM_FILING_FOREIGN, "", "filing",
+                    "the court has a filing in our name that we do not know reference=%s",
+                    reference);
     }
     TRY(put_found(db, status, &f));
     return db_commit(db);
@@ -247,8 +249,8 @@ static enum gz_err set_state(struct db *db, const char *reference, enum found_st
     TRY(found_filing_get(db, bytes_str(reference), &f));
     state = found_state_after(state, time_to_ms(clock_now()) - f.found_ms);
     if (state != f.state && found_state_is_open(state))
-        log_line(LOG_ALARM, "filing", "a person is needed reference=%s found=%s", reference,
-                 found_state_name(state));
+        alarm_raise(ALARM_FILING_FOREIGN, "", "filing", "a person is needed reference=%s found=%s",
+                    reference, found_state_name(state));
     f.state = state;
     f.due_ms = time_to_ms(clock_now()) + (state == FOUND_UNREAD ? UNREAD_AGAIN_MS : FOUND_AGAIN_MS);
     TRY(found_filing_put(db, &f));
@@ -268,7 +270,8 @@ static enum gz_err decide_found(struct filing_sender *s, const struct found_fili
     *out = found->state;
     if (e == GZ_MISSING) return GZ_OK;
     if (e == GZ_MISMATCH) {
-        log_line(LOG_ALARM, "filing", "not taken over: %s reference=%s", why, found->reference);
+        alarm_raise(ALARM_FILING_FOREIGN, "", "filing", "not taken over: %s reference=%s", why,
+                    found->reference);
         *out = FOUND_FOREIGN;
         return GZ_OK;
     }
@@ -299,8 +302,8 @@ static enum gz_err look_through(struct filing_sender *s, size_t *taken)
         if (e == GZ_MEMORY || e == GZ_IO) return e;
         /* It holds up no other; a court that answers nothing at all has the sender pause. */
         if (e != GZ_OK && e != GZ_BUSY)
-            log_line(LOG_ALARM, "filing", "not taken over: %s reference=%s", err_name(e),
-                     f.reference);
+            alarm_pulse(ALARM_FILING_STUCK, "found", "filing", "not taken over: %s reference=%s",
+                        err_name(e), f.reference);
         *taken += e == GZ_OK && state == FOUND_TAKEN;
         if (e != GZ_OK || state != FOUND_TAKEN)
             TRY(set_state(s->db, f.reference, e == GZ_OK ? state : f.state));

@@ -6,6 +6,7 @@
 #include "app/litigation/filing/filing_news.h"
 #include "app/litigation/filing/filing_store.h"
 #include "app/litigation/suit/docket.h"
+#include "host/alarm.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "store/evidence/audit.h"
@@ -71,8 +72,8 @@ enum gz_err filing_note_lost(struct db *db, const struct filing *f)
         .filing_id = f->id, .task = FILING_TASK_VANISHED, .told_ms = time_to_ms(clock_now())};
     bool is_told = false;
     TRY(filing_todo_list(db, f->id, note_task, &is_told));
-    log_line(LOG_ALARM, "filing", "the court has lost a filing, or entries of it reference=%s",
-             f->reference);
+    alarm_raise(ALARM_FILING_VANISHED, "", "filing",
+                "the court has lost a filing, or entries of it reference=%s", f->reference);
     if (!is_told) TRY(keep_status(db, f));
     return filing_todo_put(db, &t);
 }

@@ -10,6 +10,7 @@
 #include "app/litigation/filing/hand_in_again.h"
 #include "app/litigation/filing/upload_files.h"
 #include "base/wiped_buf.h"
+#include "host/alarm.h"
 #include "host/host.h"
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/loan_news.h"
@@ -34,9 +35,11 @@ static void pause_sender(struct filing_sender *s, int64_t ms)
 void filing_sender_note(struct filing_sender *s, const struct court_answer *a)
 {
     if (a->status == 401 && a->outcome == COURT_REFUSED) {
-        log_line(LOG_ALARM, "filing", "the court refuses our signature code=%s", a->code);
+        alarm_raise(ALARM_COURT_REFUSES_US, "", "filing", "the court refuses our signature code=%s",
+                    a->code);
         return pause_sender(s, PAUSE_REFUSED_MS);
     }
+    if (a->status / 100 == 2) alarm_clear(ALARM_COURT_REFUSES_US, "");
     if (a->status == 429 || a->status == 503)
         return pause_sender(s, a->after_s == 0 ? PAUSE_FIRST_MS : (int64_t)a->after_s * 1000);
     const unsigned lost_n = s->client.lost_n;
@@ -290,8 +293,8 @@ static enum gz_err put_off(struct db *db, const struct filing *read, enum gz_err
     const struct time                now = clock_now();
     const struct filing_todo         stuck = {
                 .filing_id = read->id, .task = FILING_TASK_STUCK, .told_ms = now.s * 1000};
-    log_line(LOG_ALARM, "filing", "it cannot be sent: %s reference=%s", err_name(why),
-             read->reference);
+    alarm_raise(ALARM_FILING_STUCK, "", "filing", "it cannot be sent: %s reference=%s",
+                err_name(why), read->reference);
     DB_BEGIN(db);
     TRY(filing_get_id(db, read->id, &f));
     f.due_s = now.s + FILING_WAIT_MAX_S;

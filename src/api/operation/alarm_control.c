@@ -1,0 +1,79 @@
+#include "api/operation/alarm_control.h"
+
+#include "api/route.h"
+#include "host/alarm_json.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "host/json_text.h"
+#include "host/metric.h"
+#include "host/version.h"
+
+/* Takes the reference to alarms. */
+static enum gz_err reply_alarms(json_t *alarms, struct http_reply *reply)
+{
+    DEFER(json_unref) json_t *answer = json_pack("{so}", "alarms", alarms);
+    reply->status = 200;
+    reply->content_type = "application/json";
+    return json_add_text(answer, &reply->body);
+}
+
+static const char *why_not_noted(enum gz_err e)
+{
+    if (e == GZ_MISSING) return "现在没有这条告警：代码与对象见 guzheng alarm list";
+    if (e == GZ_MALFORMED) return "处理人与处理情况都须填写，不能过长，也不能含密码一类的内容";
+    return "处理记录没有写进磁盘，告警仍在：请查数据目录的空间与权限，再记一次";
+}
+
+static enum gz_err refuse_note(enum gz_err e, struct http_reply *reply)
+{
+    DEFER(json_unref)
+    json_t *problem = json_pack("{si ss ss ss}", "status", err_status(e), "code", err_name(e),
+                                "title", err_sentence(e), "detail", why_not_noted(e));
+    reply->status = err_status(e);
+    reply->content_type = "application/problem+json";
+    return json_add_text(problem, &reply->body);
+}
+
+enum gz_err alarm_note_decode(const json_t *request, struct alarm_note *out)
+{
+    struct alarm_note note = {.subject = json_string_value(json_object_get(request, "subject")),
+                              .by = json_member_str(request, "by"),
+                              .text = json_member_str(request, "text")};
+    TRY(alarm_code_decode(json_member_bytes(request, "code"), &note.code));
+    *out = note;
+    return GZ_OK;
+}
+
+enum gz_err alarm_handle_control(void *ctx, const struct http_request *r, struct http_reply *reply)
+{
+    struct routed     found;
+    struct alarm_note note;
+    (void)ctx;
+    TRY(route_enter(AT_BANK_SOCKET, r, ROLE_NOBODY, &found)); /* the platform's has the same rows */
+    if (route_is(found.route, "GET /control/alarms"))
+        return reply_alarms(alarm_encode_standing(), reply);
+    DEFER(json_unref) json_t *request = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
+    enum gz_err               e = alarm_note_decode(request, &note);
+    if (e == GZ_OK) e = alarm_note(&note);
+    return e == GZ_OK ? reply_alarms(alarm_encode_standing(), reply) : refuse_note(e, reply);
+}
+
+enum gz_err alarm_handle_public(void *ctx, const struct http_request *r, struct http_reply *reply)
+{
+    json_t *alarms = alarm_encode_standing();
+    (void)ctx, (void)r;
+    for (size_t i = 0; i < json_array_size(alarms); i++)
+        (void)json_object_del(json_array_get(alarms, i), "noted_by");
+    return reply_alarms(alarms, reply);
+}
+
+enum gz_err alarm_handle_metrics(void *ctx, const struct http_request *r, struct http_reply *reply)
+{
+    (void)ctx, (void)r;
+    reply->status = 200;
+    reply->content_type = "text/plain; version=0.0.4; charset=utf-8";
+    TRY(buf_add_all(&reply->body, "# HELP guzheng_build_info 运行中的版本\n",
+                    "# TYPE guzheng_build_info gauge\n", "guzheng_build_info{version=\"",
+                    version_own()->number, "\"} 1\n"));
+    return metric_write_all(&reply->body);
+}

@@ -1,0 +1,42 @@
+#include "cli/alarm_line.h"
+
+#include <stdio.h>
+
+#include "base/beijing.h"
+
+enum alarm_mark alarm_mark_of(const struct alarm *a)
+{
+    const struct alarm_row *row = alarm_row_of(a->code);
+    const bool is_for_operator = row->actor == ALARM_FOR_OPERATOR || row->level == ALARM_RED;
+    return a->cause >= ALARM_ORANGE && is_for_operator ? ALARM_MARK_CALL : ALARM_MARK_PLAIN;
+}
+
+static void print_moment(const char *before, struct time t)
+{
+    char text[TIME_TEXT_SIZE];
+    time_encode(t, BEIJING_MINUTES, text);
+    printf("%s%.10s %.8s", before, text, text + sizeof "2026-11-25T" - 1);
+}
+
+static const char *ending_words(const struct alarm *a)
+{
+    if (alarm_ends_by_note(a)) return "；处理后用 guzheng alarm note 记下";
+    if (a->is_relayed && alarm_row_of(a->code)->ending == ALARM_ENDS_NOTED)
+        return "；处理后在该进程上用 guzheng alarm note 记下";
+    return alarm_is_lasting(a) ? "；全量比对没有差异时结束" : "";
+}
+
+void alarm_print_line(const struct alarm *a)
+{
+    const struct alarm_row *row = alarm_row_of(a->code);
+    printf("%s[%s] %s%s%s", alarm_mark_of(a) == ALARM_MARK_CALL ? "! " : "告警    ",
+           alarm_level_label(a->level), row->sentence, a->subject[0] == 0 ? "" : "：", a->subject);
+    print_moment("（自 ", a->since);
+    if (a->noted_at.s != 0) {
+        print_moment("；", a->noted_at);
+        printf(" %s%s已记下", a->noted_by, a->noted_by[0] == 0 ? "" : " ");
+    }
+    if (a->cause == ALARM_NONE) printf("）。原因已消除，即将结束");
+    else printf("）。%s%s", row->remedy, ending_words(a));
+    printf(" code=%s\n", row->code);
+}

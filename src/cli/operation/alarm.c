@@ -1,0 +1,269 @@
+/* guzheng alarm: the alarms of a running process, a note on one, and rules for Prometheus. */
+#include <getopt.h>
+#include <stdio.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "api/operation/alarm_control.h"
+#include "cli/alarm_line.h"
+#include "cli/bank_client.h"
+#include "cli/commands.h"
+#include "cli/operation/alarm_rules.h"
+#include "host/alarm_json.h"
+#include "host/file.h"
+#include "host/host.h"
+#include "host/http_client.h"
+#include "host/json_ref.h"
+#include "host/json_text.h"
+#include "process/court_config.h"
+#include "process/process_config.h"
+
+enum { STATUS_ALARM = 1, STATUS_NOT_NOTED = 1, STATUS_NO_ANSWER = 4 };
+enum {
+    ANSWER_MS = 5000,
+    ANSWER_MAX = 1024 * 1024,
+    NOTE_WAIT_MS = 15 * 1000,
+    NOTE_STEP_MS = 50,
+    NOTE_FILE_MODE = 0644, /* the process may be another user; its folder keeps others out */
+};
+
+static const char usage[] =
+    "usage: guzheng alarm list [--config F | --socket PATH] [--json]\n"
+    "       guzheng alarm note CODE [--subject S] --by NAME --text TEXT\n"
+    "                          [--config F | --socket PATH]\n"
+    "       guzheng alarm rules [--job NAME]\n"
+    "  list   运行中的进程现有的告警；须运维人员马上处理的以 ! 开头\n"
+    "  note   记下谁做了什么。须人处理的告警就此结束；其余的不再上报，原因消除后自行结束\n"
+    "  rules  输出 Prometheus 的告警规则\n"
+    "  --config   银行、法院平台、共签进程或节点的配置文件\n"
+    "  --socket   银行或法院平台的套接字；缺省 $GUZHENG_SOCKET，否则 /run/guzheng/bank.sock\n"
+    "  --subject  告警的对象，如 list 所列；不写为该代码的每一条\n"
+    "  --job      Prometheus 抓取各进程所用的 job 名，缺省 guzheng\n"
+    "退出码：0 没有告警，或已记下；1 有告警，或没有记下；2 用法不对；4 进程没有应答。\n"
+    "        用 --json 时，只要有应答就是 0\n";
+
+struct alarm_arguments {
+    const char *config, *socket, *subject, *by, *text, *job;
+    bool        as_json;
+};
+
+/* --- reaching the process --------------------------------------------------------------------- */
+
+struct alarm_place {
+    struct config *config;
+    const char    *socket;   /* of a bank or platform; NULL: the usual one */
+    char           url[128]; /* of a witness or node; else "" */
+};
+
+static void alarm_place_fini(struct alarm_place *p)
+{
+    config_free(&p->config);
+}
+
+static bool fits_rows(const char *path, const struct config_row *rows, size_t n,
+                      struct config **out)
+{
+    DEFER(buf_fini) struct buf defects = {0};
+    return config_read(path, rows, n, out, &defects) == GZ_OK;
+}
+
+/* The keys of a configuration say whose it is. */
+static enum gz_err find_place(const struct alarm_arguments *a, struct alarm_place *p)
+{
+    p->socket = a->socket;
+    if (a->config == NULL) return GZ_OK;
+    if (fits_rows(a->config, bank_config, bank_config_n, &p->config) ||
+        fits_rows(a->config, court_config, court_config_n, &p->config)) {
+        p->socket = config_text(p->config, "socket");
+        return GZ_OK;
+    }
+    if (!fits_rows(a->config, witness_config, witness_config_n, &p->config) &&
+        !fits_rows(a->config, node_config, node_config_n, &p->config)) {
+        fprintf(stderr,
+                "guzheng alarm: %s 读不到，或不是银行、法院平台、共签进程、节点的配置："
+                "请用 guzheng check-config 检查\n",
+                a->config);
+        return GZ_MALFORMED;
+    }
+    const char *address = config_text(p->config, "listen_address");
+    const bool  is_v6 = strchr(address, ':') != NULL;
+    (void)snprintf(p->url, sizeof p->url, "http://%s%s%s:%lld/alarms", is_v6 ? "[" : "", address,
+                   is_v6 ? "]" : "", (long long)config_integer(p->config, "listen_port"));
+    return GZ_OK;
+}
+
+static enum gz_err fetch_alarms(const char *url, json_t **answer)
+{
+    DEFER(http_client_free) struct http_client *http = NULL;
+    DEFER(http_answer_fini) struct http_answer  a = {0};
+    TRY(http_client_new(&http));
+    if (http_get(http, url, ANSWER_MS, ANSWER_MAX, &a) == GZ_OK && a.status == 200)
+        *answer = json_loadb((const char *)a.body.p, a.body.n, 0, NULL);
+    if (*answer != NULL) return GZ_OK;
+    fprintf(stderr, "guzheng alarm: %s 没有应答：请查该进程是否在运行，升级后是否已重启\n", url);
+    return GZ_IO;
+}
+
+/* Every error is said. */
+static enum gz_err ask_alarms(const struct alarm_place *p, json_t **answer)
+{
+    DEFER(bank_client_close) struct bank_client *client = NULL;
+    if (p->url[0] != 0) return fetch_alarms(p->url, answer);
+    TRY(bank_client_open(p->socket, &client));
+    return bank_client_ask(client, "/control/alarms", answer);
+}
+
+/* --- list ------------------------------------------------------------------------------------- */
+
+static int list_alarms(const struct alarm_arguments *a, const struct alarm_place *p)
+{
+    DEFER(json_unref) json_t                *answer = NULL;
+    DEFER(alarm_list_fini) struct alarm_list list = {0};
+    if (ask_alarms(p, &answer) != GZ_OK ||
+        alarm_list_decode(json_object_get(answer, "alarms"), &list) != GZ_OK)
+        return STATUS_NO_ANSWER;
+    if (a->as_json) {
+        if (json_dumpf(answer, stdout, JSON_INDENT(1)) == 0) putchar('\n');
+        return STATUS_OK;
+    }
+    for (size_t i = 0; i < list.n; i++) alarm_print_line(&list.alarms[i]);
+    if (list.n == 0) puts("没有告警");
+    return list.n == 0 ? STATUS_OK : STATUS_ALARM;
+}
+
+/* --- note ------------------------------------------------------------------------------------- */
+
+/* How many that the note is about stand, and how many of these nobody has noted. */
+struct alarm_tally {
+    size_t standing, unnoted;
+};
+
+static enum gz_err tally_alarms(const struct alarm_place *p, const struct alarm_note *note,
+                                struct alarm_tally *out)
+{
+    DEFER(json_unref) json_t                *answer = NULL;
+    DEFER(alarm_list_fini) struct alarm_list list = {0};
+    TRY(ask_alarms(p, &answer));
+    TRY(alarm_list_decode(json_object_get(answer, "alarms"), &list));
+    *out = (struct alarm_tally){0};
+    for (const struct alarm *a = list.alarms; a < list.alarms + list.n; a++) {
+        if (a->code != note->code) continue;
+        if (note->subject != NULL && strcmp(a->subject, note->subject) != 0) continue;
+        out->standing++;
+        out->unnoted += a->noted_at.s == 0;
+    }
+    return GZ_OK;
+}
+
+/* The process removes the file once it has read it. */
+static enum gz_err leave_note_file(const struct alarm_place *p, const json_t *request)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    char                       path[PROCESS_PATH_MAX + 32];
+    const int64_t              end_ms = clock_monotonic_ms() + NOTE_WAIT_MS;
+    TRY(json_add_text(request, &text));
+    TRY(path_join(config_text(p->config, "folder"), ALARM_NOTE_FILE, path, sizeof path));
+    if (file_create(path, buf_bytes(&text), NOTE_FILE_MODE) != GZ_OK) {
+        fprintf(stderr, "guzheng alarm: 写不了 %s：请以该进程的用户运行；别人正在记的，稍后再试\n",
+                path);
+        return GZ_IO;
+    }
+    while (access(path, F_OK) == 0 && clock_monotonic_ms() < end_ms)
+        (void)nanosleep(&(struct timespec){0, NOTE_STEP_MS * 1000000L}, NULL);
+    (void)unlink(path);
+    return GZ_OK;
+}
+
+static enum gz_err send_note(const struct alarm_place *p, const struct alarm_note *note)
+{
+    DEFER(bank_client_close) struct bank_client *client = NULL;
+    DEFER(json_unref) json_t                    *answer = NULL;
+    DEFER(json_unref)
+    json_t *request = json_pack("{ss ss* ss ss}", "code", alarm_row_of(note->code)->code, "subject",
+                                note->subject, "by", note->by, "text", note->text);
+    if (p->url[0] != 0) return leave_note_file(p, request);
+    TRY(bank_client_open(p->socket, &client));
+    return bank_client_call(client, "/control/alarms", request, &answer);
+}
+
+static int refuse_with(int status, const char *sentence)
+{
+    fprintf(stderr, "guzheng alarm: %s\n", sentence);
+    return status;
+}
+
+static int note_alarm(const struct alarm_arguments *a, const struct alarm_place *p,
+                      const char *code)
+{
+    struct alarm_note  note = {.subject = a->subject, .by = a->by, .text = a->text};
+    struct alarm_tally before, after;
+    if (alarm_code_decode(bytes_str(code), &note.code) != GZ_OK)
+        return refuse_with(STATUS_USAGE, "没有这个告警代码：代码在 guzheng alarm list 每行的末尾");
+    if (a->by == NULL || a->text == NULL || alarm_note_check(&note) != GZ_OK)
+        return refuse_with(STATUS_USAGE, "须写明处理人 (--by，至多 21 个汉字) 与处理情况 (--text，"
+                                         "至多 666 个汉字)，不能含密码一类的内容");
+    if (tally_alarms(p, &note, &before) != GZ_OK) return STATUS_NO_ANSWER;
+    if (before.standing == 0)
+        return refuse_with(STATUS_NOT_NOTED, "现在没有这条告警：代码与对象见 guzheng alarm list");
+    if (send_note(p, &note) != GZ_OK) return STATUS_NOT_NOTED;
+    if (tally_alarms(p, &note, &after) != GZ_OK) return STATUS_NO_ANSWER;
+    if (after.unnoted > 0)
+        return refuse_with(STATUS_NOT_NOTED,
+                           "告警仍在：没有记下，或它又发生了；原因见该进程的日志");
+    puts(after.standing == 0 ? "已记下，告警结束" : "已记下；告警在原因消除后结束");
+    return STATUS_OK;
+}
+
+/* --- the command ------------------------------------------------------------------------------ */
+
+static int refuse_usage(void)
+{
+    fputs(usage, stderr);
+    return STATUS_USAGE;
+}
+
+static int print_rules(const char *job)
+{
+    static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.";
+    if (job[0] == 0 || job[strspn(job, plain)] != 0)
+        return refuse_with(STATUS_USAGE, "--job 只能有字母、数字与 - _ .");
+    alarm_rules_print(job);
+    return fflush(stdout) == 0 ? STATUS_OK : STATUS_NO_ANSWER;
+}
+
+int command_alarm(int argc, char **argv)
+{
+    static const struct option                 longs[] = {{"config", required_argument, NULL, 'c'},
+                                                          {"socket", required_argument, NULL, 's'},
+                                                          {"subject", required_argument, NULL, 'u'},
+                                                          {"by", required_argument, NULL, 'b'},
+                                                          {"text", required_argument, NULL, 't'},
+                                                          {"job", required_argument, NULL, 'o'},
+                                                          {"json", no_argument, NULL, 'j'},
+                                                          {"help", no_argument, NULL, 'h'},
+                                                          {NULL, 0, NULL, 0}};
+    DEFER(alarm_place_fini) struct alarm_place place = {0};
+    struct alarm_arguments                     a = {.job = "guzheng"};
+    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
+        switch (c) {
+        case 'h': return fputs(usage, stdout) < 0;
+        case 'c': a.config = optarg; break;
+        case 's': a.socket = optarg; break;
+        case 'u': a.subject = optarg; break;
+        case 'b': a.by = optarg; break;
+        case 't': a.text = optarg; break;
+        case 'o': a.job = optarg; break;
+        case 'j': a.as_json = true; break;
+        default: return refuse_usage();
+        }
+    }
+    const int   words = argc - optind;
+    const char *verb = words > 0 ? argv[optind] : "";
+    const bool  notes = words == 2 && strcmp(verb, "note") == 0;
+    if (words == 1 && strcmp(verb, "rules") == 0) return print_rules(a.job);
+    if (!notes && (words != 1 || strcmp(verb, "list") != 0)) return refuse_usage();
+    if (a.config != NULL && a.socket != NULL) return refuse_usage();
+    if (find_place(&a, &place) != GZ_OK) return STATUS_USAGE;
+    return notes ? note_alarm(&a, &place, argv[optind + 1]) : list_alarms(&a, &place);
+}

@@ -1,0 +1,84 @@
+#include "host/disk_room.h"
+
+#include <pthread.h>
+#include <stdatomic.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+
+#include "host/alarm.h"
+#include "host/metric.h"
+
+static struct {
+    pthread_mutex_t lock;
+    size_t          n;
+    struct {
+        const char *name, *path;
+    } places[DISK_PLACES_MAX];
+    _Atomic bool is_full;
+} disks;
+
+void disk_room_add(const char *name, const char *path)
+{
+    pthread_mutex_lock(&disks.lock);
+    assert(disks.n < DISK_PLACES_MAX);
+    disks.places[disks.n].name = name;
+    disks.places[disks.n++].path = path;
+    pthread_mutex_unlock(&disks.lock);
+}
+
+void disk_room_forget(void)
+{
+    pthread_mutex_lock(&disks.lock);
+    disks.n = 0;
+    disks.is_full = false;
+    pthread_mutex_unlock(&disks.lock);
+}
+
+/* What cannot be measured is not full: whoever writes there finds out what is wrong. */
+static enum alarm_level measure_disk(const char *name, const char *path)
+{
+    struct statvfs s;
+    if (statvfs(path, &s) != 0) s = (struct statvfs){0};
+    const uint64_t free_bytes = (uint64_t)s.f_bavail * s.f_frsize,
+                   total_bytes = (uint64_t)s.f_blocks * s.f_frsize;
+    const enum alarm_level level = metric_disk_level(free_bytes, total_bytes);
+    alarm_set(ALARM_DISK_FULL, name, level);
+    if (total_bytes == 0) {
+        metric_unset(METRIC_DISK_FREE_RATIO, name);
+        metric_unset(METRIC_DISK_FREE_BYTES, name);
+        return level;
+    }
+    metric_set(METRIC_DISK_FREE_RATIO, name, metric_share_ppm(free_bytes, total_bytes));
+    metric_set(METRIC_DISK_FREE_BYTES, name, (int64_t)free_bytes);
+    return level;
+}
+
+void disk_room_look_at(const char *name, const char *path)
+{
+    (void)measure_disk(name, path);
+}
+
+void disk_room_look(void)
+{
+    dev_t  seen[DISK_PLACES_MAX];
+    size_t seen_n = 0;
+    bool   is_full = false;
+    pthread_mutex_lock(&disks.lock);
+    for (size_t i = 0; i < disks.n; i++) {
+        struct stat s;
+        size_t      k = 0;
+        if (stat(disks.places[i].path, &s) != 0) continue;
+        while (k < seen_n && seen[k] != s.st_dev) k++;
+        if (k < seen_n) continue;
+        seen[seen_n++] = s.st_dev;
+        is_full |= measure_disk(disks.places[i].name, disks.places[i].path) == ALARM_RED;
+    }
+    disks.is_full = is_full;
+    pthread_mutex_unlock(&disks.lock);
+}
+
+bool disk_has_room(void)
+{
+    if (disks.is_full) disk_room_look();
+    return !disks.is_full;
+}

@@ -1,0 +1,237 @@
+#include "process/alarm_probes.h"
+
+#include "consortium/block_governance.h"
+#include "host/alarm_file.h"
+#include "host/host.h"
+#include "store/litigation/filing_todo.h"
+#include "store/litigation/found_filing.h"
+#include "store/litigation/kept_life.h"
+#include "witness/member_watch.h"
+#include "witness/witness_clock.h"
+
+enum {
+    ENGINE_START_MS = 30 * 1000, /* the engine is started after its node */
+    BLOCK_WAIT_MS = 8 * 1000,    /* longer than the round that an absent proposer costs */
+};
+
+/* The members that have one cause now. */
+struct member_names {
+    size_t      n;
+    const char *names[POLICY_MEMBERS_MAX + 1];
+};
+
+static void add_name_if(bool has_cause, const char *name, struct member_names *list)
+{
+    if (has_cause && list->n < COUNT_OF(list->names)) list->names[list->n++] = name;
+}
+
+static void set_members(enum alarm_code code, const struct member_names *list)
+{
+    alarm_set_only(code, list->names, list->n);
+}
+
+static bool is_restricted(enum log_standing s)
+{
+    return s == LOG_FROZEN || s == LOG_SUSPENDED;
+}
+
+/* What people have done elsewhere ends the alarm, and the notes say so. */
+static void note_done(enum alarm_code code, const char *subject, const char *text)
+{
+    (void)!alarm_note(&(struct alarm_note){code, subject, "guzheng", text});
+}
+
+/* --- bank and platform ------------------------------------------------------------------------ */
+
+static void probe_courts(struct bank_alarms *a)
+{
+    struct members_seen seen = {0};
+    struct log_status   log;
+    struct member_names away = {0}, restricted = {0}, refusing = {0};
+    member_watch_get(a->bank->members, &seen);
+    log_service_status(a->bank->log, &log);
+    for (const struct member_seen *m = seen.members; m < seen.members + seen.n; m++) {
+        const bool is_away =
+            !m->is_reached && (clock_now().s - m->silent_since) * 1000 >= ALARM_GRACE_MS;
+        add_name_if(is_away && m->standing != LOG_REMOVED, m->name, &away);
+        add_name_if(is_restricted(m->standing), m->name, &restricted);
+    }
+    for (size_t i = 0; i < log.witnesses_n; i++)
+        add_name_if(log.witnesses[i].refused, log.witnesses[i].name, &refusing);
+    const bool lacks_quorum = seen.n > 0 && !seen.has_quorum;
+    alarm_set_if(ALARM_QUORUM_LOST, "",
+                 alarm_has_lasted(lacks_quorum, ALARM_GRACE_MS, &a->no_quorum_ms));
+    alarm_set_if(ALARM_COSIGN_LATE, "", !lacks_quorum && seen.waits_since != 0);
+    set_members(ALARM_COURT_AWAY, &away);
+    set_members(ALARM_MEMBER_RESTRICTED, &restricted);
+    set_members(ALARM_COURT_REFUSES_LOG, &refusing);
+}
+
+/* After a restore each filing of the lost time is unknown at first. */
+static enum gz_err probe_found_filings(struct bank_alarms *a, struct db *db)
+{
+    uint64_t open, foreign, taken;
+    TRY(found_filing_count(db, &open, &foreign, &taken));
+    if (a->has_read_store && open == 0 && (a->found_open > 0 || taken > a->found_taken))
+        note_done(ALARM_FILING_FOREIGN, "", "各件都已接管，或已由人核实");
+    a->found_open = open;
+    a->found_taken = taken;
+    return GZ_OK;
+}
+
+static enum gz_err probe_bank_store(struct bank_alarms *a, struct db *db)
+{
+    const struct alarm_counts screening = alarm_counts_of(ALARM_SCREENING_FAILED);
+    bool                      has_cause = false;
+    TRY(filing_todo_exists(db, FILING_TASK_STUCK, &has_cause));
+    alarm_set_if(ALARM_FILING_STUCK, "", has_cause);
+    TRY(filing_todo_exists(db, FILING_TASK_VANISHED, &has_cause));
+    alarm_set_if(ALARM_FILING_VANISHED, "", has_cause);
+    /* This reads a row of each loan, so it is asked only where it can have become false. */
+    if (!a->has_read_store || screening.begun > screening.ended) {
+        TRY(kept_life_has_failed(db, &has_cause));
+        alarm_set_if(ALARM_SCREENING_FAILED, "deadlines", has_cause);
+    }
+    return probe_found_filings(a, db);
+}
+
+static enum gz_err probe_store(struct bank_alarms *a)
+{
+    DB_SESSION(db, a->bank->pool);
+    return a->probe_store == NULL ? probe_bank_store(a, db) : a->probe_store(a->ctx, db);
+}
+
+/* A store that cannot be read says so itself, and its alarms stay as they are. */
+static void probe_bank(void *ctx)
+{
+    struct bank_alarms *a = ctx;
+    (void)witness_clock_state(a->bank->clock);
+    probe_courts(a);
+    if (clock_monotonic_ms() < a->store_due_ms) return;
+    a->has_read_store |= probe_store(a) == GZ_OK;
+    a->store_due_ms = clock_monotonic_ms() + ALARM_PROBE_MS;
+}
+
+enum gz_err bank_alarms_open(const struct config *config, const struct bank *bank,
+                             struct bank_alarms *out)
+{
+    static const char *const places[] = {"database", "identity_database", "vault_folder",
+                                         "identity_folder", NULL};
+
+    const bool is_platform = out->probe_store != NULL;
+    const bool has_witness = is_platform && config_text(config, "node_url")[0] == 0;
+
+    const struct alarm_watch_options o = {
+        .process = is_platform ? "court" : "bank",
+        .config = config,
+        .places = places,
+        .neighbour = has_witness ? "witness" : "node",
+        .neighbour_url = config_text(config, has_witness ? "mirror_url" : "node_url"),
+        .ctx = out,
+        .probe = probe_bank};
+    out->bank = bank;
+    return alarm_watch_open(&o, &out->watch);
+}
+
+/* --- witness ---------------------------------------------------------------------------------- */
+
+/* Asking for the status judges the clock too. */
+static void probe_witness(void *ctx)
+{
+    for (size_t i = 0; i < witness_count_logs(ctx); i++) {
+        struct witness_log_status s;
+        witness_status(ctx, i, &s);
+        if (s.is_stopped || !s.is_restored)
+            alarm_set_if(ALARM_COSIGN_STOPPED, s.origin, s.is_stopped);
+    }
+}
+
+enum gz_err witness_alarms_open(const struct config *config, struct witness *witness,
+                                struct alarm_watch **out)
+{
+    const struct alarm_watch_options o = {.process = "witness",
+                                          .config = config,
+                                          .takes_note_files = true,
+                                          .ctx = witness,
+                                          .probe = probe_witness};
+    return alarm_watch_open(&o, out);
+}
+
+/* --- node ------------------------------------------------------------------------------------- */
+
+/* A block needs more than two thirds of those who have the vote. Their nodes may also answer while
+ * their engines do not: then a submission waits for its block in vain. */
+static void probe_members(struct node_alarms *a, const struct cosign_exchange_status *x)
+{
+    struct block_log       *log = chain_node_log(a->node);
+    struct block_log_status status;
+    struct member_names     away = {0}, restricted = {0};
+    unsigned                silent_voters = 0;
+    block_log_status(log, &status);
+    for (size_t i = 0; i < x->members_n; i++) {
+        const char             *name = x->members[i].name;
+        const enum log_standing standing = block_log_standing(log, name);
+        const bool              is_silent = !x->members[i].is_reached && standing != LOG_REMOVED;
+        add_name_if(alarm_has_lasted(is_silent, ALARM_GRACE_MS, &a->away_ms[i]), name, &away);
+        add_name_if(is_restricted(standing), name, &restricted);
+        silent_voters += is_silent && standing != LOG_SUSPENDED;
+    }
+    const bool lacks_quorum = silent_voters > 0 && 3 * silent_voters >= status.voters;
+    const bool waits = status.waiting > 0 && status.height == a->height && !status.is_missing;
+    const bool has_no_block = alarm_has_lasted(waits, BLOCK_WAIT_MS, &a->no_block_ms);
+    a->height = status.height;
+    alarm_set_if(ALARM_QUORUM_LOST, "",
+                 alarm_has_lasted(lacks_quorum, ALARM_GRACE_MS, &a->no_quorum_ms) || has_no_block);
+    add_name_if(status.is_below_minimum, "", &restricted);
+    set_members(ALARM_COURT_AWAY, &away);
+    set_members(ALARM_MEMBER_RESTRICTED, &restricted);
+}
+
+static void probe_engine(struct node_alarms *a)
+{
+    struct engine_status engine;
+    const bool           answers = engine_status(chain_node_engine(a->node), &engine) == GZ_OK;
+    a->has_met_engine |= answers;
+    const int64_t grace_ms = a->has_met_engine ? ALARM_GRACE_MS : ENGINE_START_MS;
+    const bool    is_silent = alarm_has_lasted(!answers, grace_ms, &a->no_engine_ms);
+    alarm_set_if(ALARM_ENGINE_STALLED, "", is_silent || chain_node_stands_still(a->node));
+}
+
+/* Who has moved the proofs away has dealt with what they prove. The mark outlives a restart, since
+ * he may do it while the node is down. */
+static void probe_evidence(const struct node_alarms *a)
+{
+    static const enum alarm_code proven[] = {ALARM_LOG_CONTRADICTED, ALARM_CHAIN_CONFLICT,
+                                             ALARM_KEY_MISUSED};
+    DEFER(alarm_list_fini) struct alarm_list list = {0};
+    if (chain_node_count_proofs(a->node) > 0) {
+        for (size_t i = 0; i < COUNT_OF(proven); i++) alarm_mark_evidence(proven[i]);
+        return;
+    }
+    if (alarm_list_init(&list) != GZ_OK) return;
+    for (const struct alarm *b = list.alarms; b < list.alarms + list.n; b++)
+        if (b->has_evidence) note_done(b->code, b->subject, "证据已移出 evidence 目录");
+}
+
+static void probe_node(void *ctx)
+{
+    struct node_alarms           *a = ctx;
+    struct cosign_exchange_status exchange;
+    chain_node_exchange(a->node, &exchange); /* which judges the clock too */
+    alarm_set_if(ALARM_COSIGN_STOPPED, "", exchange.is_stopped);
+    probe_members(a, &exchange);
+    probe_evidence(a);
+    probe_engine(a);
+}
+
+enum gz_err node_alarms_open(const struct config *config, struct chain_node *node,
+                             struct node_alarms *out)
+{
+    const struct alarm_watch_options o = {.process = "node",
+                                          .config = config,
+                                          .takes_note_files = true,
+                                          .ctx = out,
+                                          .probe = probe_node};
+    out->node = node;
+    return alarm_watch_open(&o, &out->watch);
+}

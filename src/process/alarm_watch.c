@@ -1,0 +1,169 @@
+#include "process/alarm_watch.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "api/operation/alarm_control.h"
+#include "host/alarm_json.h"
+#include "host/disk_room.h"
+#include "host/file.h"
+#include "host/host.h"
+#include "host/http_client.h"
+#include "host/json_ref.h"
+#include "host/metric.h"
+#include "host/worker.h"
+#include "process/process.h"
+#include "process/process_config.h"
+
+enum {
+    TICK_MS = 1000,
+    NEIGHBOUR_EVERY_MS = 2000,
+    NEIGHBOUR_ANSWER_MS = 2000,
+    NEIGHBOUR_ANSWER_MAX = 1024 * 1024,
+    METRICS_THREADS = 1,
+};
+
+struct alarm_watch {
+    struct alarm_watch_options o;
+    char                       note_path[PROCESS_PATH_MAX + 32];
+    struct http_client        *http;
+    int64_t                    silent_ms; /* of the neighbour */
+    struct worker             *ticking, *probing, *relaying;
+    struct http_server        *metrics;
+};
+
+bool alarm_has_lasted(bool holds, int64_t ms, int64_t *since_ms)
+{
+    const int64_t now_ms = clock_monotonic_ms();
+    if (!holds) *since_ms = 0;
+    else if (*since_ms == 0) *since_ms = now_ms;
+    return holds && now_ms - *since_ms >= ms;
+}
+
+/* --- time ------------------------------------------------------------------------------------- */
+
+/* The command that left the file waits until it is gone, and then looks at the alarm. */
+static void take_note_file(const struct alarm_watch *w)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    struct alarm_note          note;
+    if (access(w->note_path, F_OK) != 0) return;
+    enum gz_err               e = file_read(w->note_path, ALARM_REQUEST_MAX, &text);
+    DEFER(json_unref) json_t *request = json_loadb((const char *)text.p, text.n, 0, NULL);
+    if (e == GZ_OK) e = alarm_note_decode(request, &note);
+    if (e == GZ_OK) e = alarm_note(&note);
+    if (e != GZ_OK) log_line(LOG_WARNING, "alarms", "a note is not taken: %s", err_name(e));
+    (void)unlink(w->note_path);
+}
+
+static int64_t tick_round(void *ctx)
+{
+    const struct alarm_watch *w = ctx;
+    disk_room_look();
+    metric_judge_all();
+    if (w->o.takes_note_files) take_note_file(w);
+    alarm_tick(config_integer(w->o.config, "test_alarm_quiet"));
+    alarm_file_retry();
+    return TICK_MS;
+}
+
+static int64_t probe_round(void *ctx)
+{
+    const struct alarm_watch *w = ctx;
+    w->o.probe(w->o.ctx);
+    return TICK_MS;
+}
+
+/* --- the neighbour ---------------------------------------------------------------------------- */
+
+/* Each gets the neighbour's name in front of its subject. Which members answer, we see ourselves.
+ */
+static void name_relayed(const char *neighbour, struct alarm_list *list)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < list->n; i++) {
+        const struct alarm a = list->alarms[i];
+        if (a.code == ALARM_COURT_AWAY || a.code == ALARM_QUORUM_LOST) continue;
+        list->alarms[kept] = a;
+        (void)snprintf(list->alarms[kept++].subject, sizeof a.subject, "%.15s%s%.100s", neighbour,
+                       a.subject[0] == 0 ? "" : ":", a.subject);
+    }
+    list->n = kept;
+}
+
+/* One of an older version answers 404, and has none. While it is silent, those that it had stand.
+ */
+static int64_t relay_round(void *ctx)
+{
+    struct alarm_watch                        *w = ctx;
+    DEFER(http_answer_fini) struct http_answer a = {0};
+    DEFER(alarm_list_fini) struct alarm_list   theirs = {0};
+    char                                       url[PROCESS_URL_MAX + 16];
+    (void)snprintf(url, sizeof url, "%s/alarms", w->o.neighbour_url);
+    const enum gz_err e = http_get(w->http, url, NEIGHBOUR_ANSWER_MS, NEIGHBOUR_ANSWER_MAX, &a);
+    const bool        answers = e == GZ_OK && (a.status == 200 || a.status == 404);
+    alarm_set_if(ALARM_PROCESS_GONE, w->o.neighbour,
+                 alarm_has_lasted(!answers, ALARM_GRACE_MS, &w->silent_ms));
+    if (!answers) return TICK_MS;
+    DEFER(json_unref) json_t *answer = json_loadb((const char *)a.body.p, a.body.n, 0, NULL);
+    if (alarm_list_decode(json_object_get(answer, "alarms"), &theirs) != GZ_OK) return TICK_MS;
+    name_relayed(w->o.neighbour, &theirs);
+    alarm_relay(&theirs);
+    return NEIGHBOUR_EVERY_MS;
+}
+
+/* --- opening ---------------------------------------------------------------------------------- */
+
+static enum gz_err open_metrics(struct alarm_watch *w)
+{
+    static const struct http_route routes[] = {{"GET", "/metrics", alarm_handle_metrics, 0}};
+
+    const struct http_options o = {.address = "127.0.0.1",
+                                   .port = (uint16_t)config_integer(w->o.config, "metrics_port"),
+                                   .threads = METRICS_THREADS,
+                                   .no_store = true,
+                                   .routes = routes,
+                                   .routes_n = COUNT_OF(routes)};
+    if (o.port == 0) return GZ_OK;
+    return process_say(w->o.process, "指标端口已被占用，或不能监听，请换一个 (metrics_port)",
+                       http_server_open(&o, &w->metrics), &(struct buf){0});
+}
+
+enum gz_err alarm_watch_open(const struct alarm_watch_options *o, struct alarm_watch **out)
+{
+    DEFER(alarm_watch_close) struct alarm_watch *w = calloc(1, sizeof *w);
+    const char                                  *folder = config_text(o->config, "folder");
+    if (w == NULL) return GZ_MEMORY;
+    w->o = *o;
+    TRY(path_join(folder, ALARM_NOTE_FILE, w->note_path, sizeof w->note_path));
+    TRY(alarm_file_open(folder));
+    disk_room_add("folder", folder);
+    for (const char *const *key = o->places; key != NULL && *key != NULL; key++)
+        disk_room_add(*key, config_text(o->config, *key));
+    (void)tick_round(w); /* before anybody can ask, or hand anything in */
+    TRY(open_metrics(w));
+    TRY(worker_start(tick_round, w, &w->ticking));
+    TRY(worker_start(probe_round, w, &w->probing));
+    if (o->neighbour_url != NULL && o->neighbour_url[0] != 0) {
+        TRY(http_client_new(&w->http));
+        TRY(worker_start(relay_round, w, &w->relaying));
+    }
+    *out = w;
+    w = NULL;
+    return GZ_OK;
+}
+
+void alarm_watch_close(struct alarm_watch **w)
+{
+    if (*w == NULL) return;
+    http_server_close(&(*w)->metrics);
+    worker_stop(&(*w)->relaying);
+    worker_stop(&(*w)->probing);
+    worker_stop(&(*w)->ticking);
+    http_client_free(&(*w)->http);
+    disk_room_forget();
+    alarm_file_retry();
+    free(*w);
+    *w = NULL;
+}

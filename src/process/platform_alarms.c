@@ -1,0 +1,24 @@
+#include "process/platform_alarms.h"
+
+#include "app/court/make_receipt.h"
+#include "host/alarm.h"
+#include "host/host.h"
+
+/* A platform makes no comparisons: who has repaired its store says so by a note. */
+static enum gz_err probe_platform_store(void *court, struct db *db)
+{
+    DEFER(alarm_list_fini) struct alarm_list list = {0};
+    TRY(alarm_list_init(&list));
+    for (const struct alarm *a = list.alarms; a < list.alarms + list.n; a++)
+        if (alarm_row_of(a->code)->ending == ALARM_ENDS_COMPARED && a->noted_at.s != 0)
+            alarm_clear(a->code, a->subject);
+    return court_receipts_watch(court, db, clock_now());
+}
+
+enum gz_err platform_alarms_open(const struct config *config, struct court *court,
+                                 struct bank_alarms *out)
+{
+    out->ctx = court;
+    out->probe_store = probe_platform_store;
+    return bank_alarms_open(config, court->records, out);
+}
