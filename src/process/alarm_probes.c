@@ -117,6 +117,7 @@ enum gz_err bank_alarms_open(const struct config *config, const struct bank *ban
 {
     static const char *const places[] = {"database", "identity_database", "vault_folder",
                                          "identity_folder", NULL};
+    static const char *const far_places[] = {"journal_folder", NULL};
 
     const bool is_platform = out->probe_store != NULL;
     const bool has_witness = is_platform && config_text(config, "node_url")[0] == 0;
@@ -125,6 +126,7 @@ enum gz_err bank_alarms_open(const struct config *config, const struct bank *ban
         .process = is_platform ? "court" : "bank",
         .config = config,
         .places = places,
+        .far_places = far_places,
         .neighbour = has_witness ? "witness" : "node",
         .neighbour_url = config_text(config, has_witness ? "mirror_url" : "node_url"),
         .ctx = out,

@@ -29,7 +29,7 @@ struct alarm_watch {
     char                       note_path[PROCESS_PATH_MAX + 32];
     struct http_client        *http;
     int64_t                    silent_ms; /* of the neighbour */
-    struct worker             *ticking, *probing, *relaying;
+    struct worker             *ticking, *probing, *relaying, *measuring;
     struct http_server        *metrics;
 };
 
@@ -73,6 +73,15 @@ static int64_t probe_round(void *ctx)
     const struct alarm_watch *w = ctx;
     w->o.probe(w->o.ctx);
     return TICK_MS;
+}
+
+/* They may be another machine's disks, which can keep a thread waiting. */
+static int64_t measure_round(void *ctx)
+{
+    const struct alarm_watch *w = ctx;
+    for (const char *const *key = w->o.far_places; *key != NULL; key++)
+        disk_room_look_at(*key, config_text(w->o.config, *key));
+    return ALARM_PROBE_MS;
 }
 
 /* --- the neighbour ---------------------------------------------------------------------------- */
@@ -145,6 +154,7 @@ enum gz_err alarm_watch_open(const struct alarm_watch_options *o, struct alarm_w
     TRY(open_metrics(w));
     TRY(worker_start(tick_round, w, &w->ticking));
     TRY(worker_start(probe_round, w, &w->probing));
+    if (o->far_places != NULL) TRY(worker_start(measure_round, w, &w->measuring));
     if (o->neighbour_url != NULL && o->neighbour_url[0] != 0) {
         TRY(http_client_new(&w->http));
         TRY(worker_start(relay_round, w, &w->relaying));
@@ -158,6 +168,7 @@ void alarm_watch_close(struct alarm_watch **w)
 {
     if (*w == NULL) return;
     http_server_close(&(*w)->metrics);
+    worker_stop(&(*w)->measuring);
     worker_stop(&(*w)->relaying);
     worker_stop(&(*w)->probing);
     worker_stop(&(*w)->ticking);

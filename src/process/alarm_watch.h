@@ -21,6 +21,7 @@ struct alarm_watch_options {
     const char          *process; /* "bank", as in what it says at a failed start */
     const struct config *config;  /* with folder and ALARM_ROWS; lives on */
     const char *const   *places;  /* keys of further paths of its own data, up to a NULL; or NULL */
+    const char *const   *far_places;       /* the same of copies, whose full disk stops no intake */
     const char *neighbour, *neighbour_url; /* "node" or "witness"; the URL "" or NULL: none */
     bool        takes_note_files;          /* api/operation/alarm_control.h */
     void       *ctx;

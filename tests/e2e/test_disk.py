@@ -47,6 +47,11 @@ class Disk:
             except OSError:
                 pass
 
+    def leave(self, share):
+        """So much of it is left."""
+        usage = shutil.disk_usage(self.folder)
+        (self.folder / "filler").write_bytes(bytes(usage.free - int(share * usage.total)))
+
     def free(self):
         (self.folder / "filler").unlink()
 
@@ -67,6 +72,26 @@ def revive(chain, name):
         chain.kill(name)
     chain.start(name)
     chain.wait_ready()
+
+
+def nearly_full(chain, check, bank, wanted):
+    """Intake stops while the log can still be written, so nothing has to be started again."""
+    folder, _ = chain.batch(part=6, loans=1)
+    bank.leave(0.04)
+    end, red = time.monotonic() + SETTLE_S, ("disk_full", "red")
+    while time.monotonic() < end and \
+            red not in [(a["code"], a["cause"]) for a in chain.status()["alarms"]]:
+        time.sleep(0.1)
+    answer, said = run("submit", "--socket", chain.socket, folder), run("status", "--socket",
+                                                                         chain.socket)
+    check("a red disk: said, and nothing is taken", "磁盘快满了" in answer.stderr
+          and said.returncode == 1 and "! [红] 磁盘空间不足：folder" in said.stdout
+          and chain.status()["records"]["total"] == wanted, (answer, said))
+    bank.free()
+    answer = chain.submit(folder)
+    check("with room it goes on at once", answer and count(answer, "accepted") == rows(folder),
+          answer)
+    return wanted + rows(folder)
 
 
 def full(chain, check, bank, wanted):
@@ -138,6 +163,7 @@ def main():
         chain.submit(folder)
         wanted = rows(folder)
         check("before: all published", settled(chain, wanted), chain.status())
+        wanted = nearly_full(chain, check, bank, wanted)
         wanted = full(chain, check, bank, wanted)
         check("after the full disk: all published", settled(chain, wanted), chain.status())
         wanted = read_only(chain, check, bank, wanted)

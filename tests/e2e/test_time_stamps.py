@@ -35,7 +35,8 @@ def main():
         first = authority.answered
         while authority.answered < first + TRIES:
             time.sleep(0.1)
-        alarms = [line for line in chain.log("bank").splitlines() if " alarm " in line]
+        alarms = [line for line in chain.log("bank").splitlines()
+                  if " alarm " in line and line.endswith("code=timestamp_missing")]
         check("which is told once", len(alarms) == 1 and "not trusted" in alarms[0], alarms)
         path.write_text(f"{config}{authority.root.root}\n")
         chain.stop("bank")
