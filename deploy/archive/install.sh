@@ -17,10 +17,17 @@ check() {
         refuse "这个包用于 $(cat PROCESSOR)，本机是 $(uname -m)：请换用本机的包 (wrong processor)"
     [ "$from" != "$(readlink -f $to)" ] ||
         refuse "请把包解到 $to 以外的目录，再执行其中的 install.sh (unpack it elsewhere)"
-    [ ! -e /usr/bin/guzheng ] ||
+    [ -L /usr/bin/guzheng ] || [ ! -e /usr/bin/guzheng ] ||
         refuse "已有 /usr/bin/guzheng：请先卸载软件包，数据会保留 (remove the package first)"
     sha256sum -c SHA256SUMS >/dev/null ||
         refuse "有文件缺失或损坏：请重新取得并解开这个包 (files are damaged)"
+}
+
+add_folder() { # FOLDER MODE USER GROUP
+    [ ! -d "$1" ] || return 0
+    mkdir -p "$1"
+    chown "$3:$4" "$1"
+    chmod "$2" "$1"
 }
 
 # The services run as guzheng; robots, whose browsers open pages of others, as guzheng-robot.
@@ -29,7 +36,16 @@ add_users() {
         id "$user" >/dev/null 2>&1 ||
             useradd --system --user-group --no-create-home --home-dir "/var/lib/$user" \
                 --shell /bin/false "$user"
-        [ -d "/var/lib/$user" ] || install -d -m 700 -o "$user" -g "$user" "/var/lib/$user"
+        add_folder "/var/lib/$user" 700 "$user" "$user"
+    done
+    ! grep -qE '^guzheng-drop:.*[:,]guzheng(,|$)' /etc/group || return 0
+    groupadd --force --system guzheng-drop
+    usermod --append --groups guzheng-drop guzheng
+}
+
+add_folders() {
+    grep '^d ' lib/tmpfiles.d/guzheng.conf | while read -r _ folder mode user group _; do
+        add_folder "$folder" "$mode" "$user" "$group"
     done
 }
 
@@ -57,10 +73,11 @@ put_files() {
     rm -rf $new
 }
 
-# systemd reads /usr/local/lib too, and leaves /etc to the operator's own changes.
+# The link lies where the package has the program: the units of a node name it there, and sudo looks
+# no further on some systems. systemd reads /usr/local/lib too; /etc is for the operator's changes.
 make_known() {
-    mkdir -p /usr/local/bin /usr/local/lib/systemd/system /usr/local/lib/tmpfiles.d
-    ln -sf $to/bin/guzheng /usr/local/bin/guzheng
+    mkdir -p /usr/local/lib/systemd/system /usr/local/lib/tmpfiles.d
+    ln -sf $to/bin/guzheng /usr/bin/guzheng
     cp $to/lib/systemd/system/* /usr/local/lib/systemd/system/
     cp $to/lib/tmpfiles.d/* /usr/local/lib/tmpfiles.d/
     ! command -v restorecon >/dev/null || restorecon -R $to || true
@@ -72,6 +89,7 @@ make_known() {
 cd "$from"
 check
 add_users
+add_folders
 put_files
 make_known
 echo "已安装到 $to；手册在 $to/share/doc/guzheng/"

@@ -11,9 +11,9 @@ DEBIAN = ["busybox-static", "qemu-user-static"]
 NAMESPACES = ["unshare", "--user", "--map-root-user", "--mount", "--net", "--pid", "--fork",
               "--mount-proc", "--kill-child"]
 FILES = {
-    "etc/passwd": "root:x:0:0::/:/bin/sh\nguzheng:x:900:900::/:/bin/false\n"
-                  "guzheng-robot:x:901:901::/:/bin/false\n",
-    "etc/group": "root:x:0:\nguzheng:x:900:\nguzheng-robot:x:901:\n",
+    # The namespace has one user, and BusyBox no useradd.
+    "etc/passwd": "root:x:0:0::/:/bin/sh\nguzheng:x:0:0::/:\nguzheng-robot:x:0:0::/:\n",
+    "etc/group": "root:x:0:\nguzheng:x:0:\nguzheng-robot:x:0:\nguzheng-drop:x:0:guzheng\n",
     "etc/nsswitch.conf": "passwd: sss files systemd\nhosts: files dns myhostname\n",
     "etc/hosts": "127.0.0.1 localhost\n",
     "etc/resolv.conf": "nameserver 127.0.0.1\n",
@@ -49,8 +49,8 @@ class OldSystem:
         self.path, self.processor = path, processor
         self.is_emulated = processor != os.uname().machine
         self.copy_glibc(kept / f"glibc/{processor}-conda-linux-gnu/sysroot")
-        for name in ("bin", "usr/bin", "dev", "proc", "tmp", "opt/vendor/lib", "var/lib/guzheng",
-                     "var/lib/guzheng-robot", shared.relative_to("/")):
+        for name in ("bin", "usr/bin", "dev", "proc", "tmp", "opt/vendor/lib",
+                     shared.relative_to("/")):
             (path / name).mkdir(parents=True, exist_ok=True)
         for name, text in FILES.items():
             self.write(name, text)

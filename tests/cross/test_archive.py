@@ -54,6 +54,8 @@ def check_installing(check, system, unpacked):
           done)
     unit = (system.path / "usr/local/lib/systemd/system/guzheng-bank.service").read_text()
     check("units name the program", "ExecStart=/opt/guzheng/bin/guzheng bank" in unit, unit)
+    drop = system.path / "srv/guzheng/in"
+    check("the services' folders are made", drop.stat().st_mode & 0o7777 == 0o2770)
     licences = system.path / "opt/guzheng/share/doc/guzheng/libraries"
     check("licences and sources are named", (licences / "libc6.txt").exists()
           and "\nlibc6 glibc 2.36" in (licences / "SOURCES.txt").read_text())
@@ -215,7 +217,7 @@ def main():
         (work / "shared").mkdir()
         call("tar", "-C", work / "shared", "-xf", next(work.glob("*.tar.gz")))
         program = work / "guzheng"
-        program.write_text(f'#!/bin/sh\nexec chroot {work}/root /usr/local/bin/guzheng "$@"\n')
+        program.write_text(f'#!/bin/sh\nexec chroot {work}/root /usr/bin/guzheng "$@"\n')
         program.chmod(0o755)
         inside = {"GUZHENG": str(program), "TMPDIR": str(work / "shared"),
                   "PATH": "/usr/bin:/bin:/usr/sbin:/sbin"}
