@@ -8,8 +8,8 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-# Not those that need Valgrind or SoftHSM, which are of this machine. Of the ways of SM2 only the one
-# that arm64 takes, without lanes: each costs minutes.
+# Not those that need Valgrind or SoftHSM, which are of this machine. Of the ways of SM2 only the
+# one that arm64 takes, without lanes: each costs minutes.
 RUN = re.compile(r"(base|core|log|vault)/"
                  r"(?!token|crypto/secrets|crypto/sm2(_sign)?(_lanes_in_c)?$)")
 
