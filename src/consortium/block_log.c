@@ -37,6 +37,13 @@ enum gz_err block_log_begin(struct block_log *b, struct bytes app_state, struct 
         return GZ_MISMATCH;
     }
     if (b->state.height > 0) return GZ_CONFLICT;
+    if (b->state.size < ledger_continued_size(chain_ledger(b->chain))) {
+        log_line(
+            LOG_ALARM, "chain",
+            "the engine begins with the first block, and the log that the genesis continues is "
+            "not here: see guzheng init-node --import and --snapshot");
+        return GZ_MISMATCH;
+    }
     *app_hash = block_state_app_hash(b->suite, &b->state);
     return GZ_OK;
 }

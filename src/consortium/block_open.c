@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "consortium/block_inside.h"
 #include "consortium/block_proposal.h"
@@ -37,9 +38,19 @@ static enum gz_err check_imported(const struct block_log *b, struct buf *why)
     if (ledger_continued_size(l) == 0) return GZ_OK;
     const enum gz_err e = ledger_check_continued(l, &reason);
     if (e != GZ_OK)
-        (void)buf_addf(why, "%s: the imported log is not the one that the genesis continues: %s",
+        (void)buf_addf(why,
+                       "%s: the imported log is not the one that the genesis continues: %s; see "
+                       "guzheng init-node --import and --snapshot",
                        b->folder, reason);
     return e == GZ_OK ? GZ_OK : GZ_CORRUPT;
+}
+
+static bool awaits_snapshot(const struct block_log *b)
+{
+    char path[PATH_SIZE];
+    return chain_size(b->chain) == 0 && ledger_continued_size(chain_ledger(b->chain)) > 0 &&
+           path_join(b->folder, BLOCK_LOG_AWAITS_SNAPSHOT, path, sizeof path) == GZ_OK &&
+           access(path, F_OK) == 0;
 }
 
 /* Without a state there is no block, so there may be no entry either, but those of a log that the
@@ -48,13 +59,16 @@ static enum gz_err first_open(struct block_log *b, const char *path, struct buf 
 {
     TRY(chain_open(path, buf_bytes(&b->genesis), &b->chain, why));
     b->suite = ledger_suite(chain_ledger(b->chain));
+    b->state = block_state_begin(b->suite);
+    /* The snapshot brings that log. No state is written, since no block can follow from this one.
+     */
+    if (awaits_snapshot(b)) return chain_root(b->chain, 0, &b->state.root);
     TRY(check_imported(b, why));
     const uint64_t size = ledger_continued_size(chain_ledger(b->chain));
     if (chain_size(b->chain) != size) {
         (void)buf_addf(why, "%s has entries, and its block-state is missing", b->folder);
         return GZ_CORRUPT;
     }
-    b->state = block_state_begin(b->suite);
     b->state.size = size;
     TRY(chain_root(b->chain, size, &b->state.root));
     return block_log_write_state(b, &b->state);

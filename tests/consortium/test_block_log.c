@@ -486,6 +486,29 @@ static void a_chain_goes_on_from_a_log(void **state)
     fixture_fini(&f);
 }
 
+static void a_snapshot_may_bring_the_log_that_is_continued(void **state)
+{
+    (void)state;
+    struct fixture f;
+    struct hash    app_hash;
+    char           named[2 * HASH_SIZE + 3] = "\"";
+    fixture_init(&f, 0);
+    continue_from(&f, 8, (struct hash){{1}}, "\"last_seq\":{},\"supersedes\":[]");
+    assert_ok(folder_make(in_folder("node"), 0700));
+    assert_ok(file_create(in_folder("node/" BLOCK_LOG_AWAITS_SNAPSHOT), BYTES_LIT(""), 0600));
+    struct block_log *b = open_log(&f);
+    assert_int_equal(head_of(b).state.size, 0);
+    const struct hash genesis =
+        hash_of(ledger_suite(chain_ledger(block_log_chain(b))), buf_bytes(&f.genesis));
+    text_to_hex(BYTES_OF(genesis.b), named + 1);
+    named[2 * HASH_SIZE + 1] = '"';
+    assert_err(block_log_begin(b, bytes_str(named), &app_hash), GZ_MISMATCH); /* no first block */
+    block_log_close(&b);
+    assert_int_equal(unlink(in_folder("node/" BLOCK_LOG_AWAITS_SNAPSHOT)), 0);
+    refuse_open(&f, "--snapshot");
+    fixture_fini(&f);
+}
+
 static void another_log_is_not_continued(void **state)
 {
     (void)state;
@@ -750,6 +773,7 @@ int main(void)
         FOLDER_TEST(damage_keeps_the_node_from_opening),
         FOLDER_TEST(the_engine_must_be_of_our_genesis),
         FOLDER_TEST(a_chain_goes_on_from_a_log),
+        FOLDER_TEST(a_snapshot_may_bring_the_log_that_is_continued),
         FOLDER_TEST(another_log_is_not_continued),
         FOLDER_TEST(a_check_says_what_would_be_and_changes_nothing),
         FOLDER_TEST(a_sender_is_answered_when_its_block_is_durable),
