@@ -137,7 +137,7 @@ static enum gz_err check_entry(struct reconciliation *r, uint64_t index)
     struct chain_entry  e;
     struct entry_search s = {.index = index};
     struct place        place = {0};
-    bool                is_lost = false;
+    bool                is_lost = false, is_carried = false;
     TRY(chain_entry(r->chain, index, &e));
     r->result->entries++;
     if (!bytes_eq(e.org, r->bank->organisation)) return GZ_OK;
@@ -147,7 +147,8 @@ static enum gz_err check_entry(struct reconciliation *r, uint64_t index)
     if (s.found) return GZ_OK;
     if (!place.is_known) TRY(outbox_is_imported(r->db, e.submission_seq, &is_lost));
     r->result->lost += is_lost;
-    if (is_lost) return GZ_OK;
+    if (!place.is_known && !is_lost) TRY(outbox_is_carried(r->db, e.submission_seq, &is_carried));
+    if (is_lost || is_carried) return GZ_OK;
     const struct found_difference d = {
         .what = place.is_known ? DIFFERENCE_LOG_OTHER : DIFFERENCE_STORE_MISSING,
         .where = "",

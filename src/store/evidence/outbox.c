@@ -49,6 +49,7 @@ static enum gz_err read_run(struct bytes text, struct outbox_ids *ids)
 
 static enum gz_err read_ids(struct bytes text, struct outbox_ids *ids)
 {
+    if (bytes_eq(text, BYTES_LIT(CARRIED))) return GZ_OK;
     while (text.n > 0) {
         const size_t end = bytes_find(text, ' ');
         if (read_run(bytes_slice(text, 0, end), ids) != GZ_OK) return GZ_CORRUPT;

@@ -49,6 +49,8 @@ enum gz_err outbox_sign_anew(struct db *db, const struct outbox_submission *s);
 enum gz_err outbox_unanswered(struct db *db, struct outbox_submission *out);
 /* Stored bytes by seq, answered or not. GZ_MISSING. */
 enum gz_err outbox_get(struct db *db, uint64_t seq, struct outbox_submission *out);
+/* The first index that the log gave to it. GZ_MISSING: it has no answer. */
+enum gz_err outbox_get_index(struct db *db, uint64_t seq, uint64_t *index);
 /* The log gave index..index+count-1: its records get their index and sequenced_ms, in the order of
  * outbox_store; the rows leave the outbox, the bytes stay. GZ_CORRUPT: count differs; GZ_MISSING:
  * no such submission; GZ_CONFLICT: answered before, or an index is another record's. */
@@ -72,6 +74,14 @@ enum gz_err outbox_is_imported(struct db *db, uint64_t seq, bool *is_imported);
 enum gz_err outbox_lost(struct db *db, uint64_t *n, int64_t *since_ms);
 /* When somebody imported last; 0: never. */
 enum gz_err outbox_last_import(struct db *db, int64_t *at_ms);
+
+/* The log goes on from an earlier size (docs/chain.md): the submissions from this number on are
+ * forgotten, and their records wait again. *records: those that had a place. In a transaction. */
+enum gz_err outbox_rewind(struct db *db, uint64_t seq, uint64_t *records);
+/* Store a submission of fingerprints that are no records here: another copy of the bank has given
+ * receipts for them. It is sent as any other. */
+enum gz_err outbox_carry(struct db *db, const struct outbox_submission *s);
+enum gz_err outbox_is_carried(struct db *db, uint64_t seq, bool *is_carried);
 
 /* Rows that wait, with or without a submission, and received_ms of the oldest (0: none). */
 enum gz_err outbox_count(struct db *db, uint64_t *waiting, int64_t *oldest_ms);

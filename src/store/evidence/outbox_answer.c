@@ -156,13 +156,15 @@ enum gz_err outbox_answered(struct db *db, uint64_t seq, uint64_t index, uint32_
 {
     DEFER(outbox_ids_free) struct outbox_ids              *ids = calloc(1, sizeof *ids);
     DEFER(outbox_submission_fini) struct outbox_submission s = {0};
+    bool                                                   is_carried = false;
     if (ids == NULL) return GZ_MEMORY;
     if (index > INT64_MAX - (uint64_t)count) return GZ_LIMIT;
     TRY(outbox_get_with(db, seq, &s, ids));
     if (s.count != count) return GZ_CORRUPT;
     TRY(outbox_add_answer(db, seq, index, now_ms));
-    if (ids->n != count) return GZ_CORRUPT;
-    return outbox_take_places(db, ids, index, now_ms);
+    if (ids->n == count) return outbox_take_places(db, ids, index, now_ms);
+    TRY(outbox_is_carried(db, seq, &is_carried));
+    return is_carried ? GZ_OK : GZ_CORRUPT;
 }
 
 enum gz_err outbox_last_answer(struct db *db, int64_t *answered_ms)

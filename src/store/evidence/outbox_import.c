@@ -4,9 +4,6 @@
 #include "core/submission.h"
 #include "store/evidence/outbox_inside.h"
 
-/* In the place of the list of records. */
-#define IMPORTED "imported"
-
 /* --- what waits ------------------------------------------------------------------------------- */
 
 struct waiting {

@@ -19,6 +19,10 @@ int  outbox_id_cmp(const void *a, const void *b);
     " FROM outbox WHERE record_id > ?1 - " RUN_MAX " AND record_id <= ?2"                          \
     " AND record_id + length(fingerprints) / 32 > ?1"
 
+/* In the place of a submission's list of records. */
+#define IMPORTED "imported"
+#define CARRIED  "carried"
+
 /* records: the list, or what stands in its place. */
 enum gz_err outbox_add_submission(struct db *db, const struct outbox_submission *s,
                                   struct bytes records);

@@ -72,6 +72,67 @@ static void the_oldest_come_first(void **state)
     }
 }
 
+static uint64_t rewind_from(uint64_t seq)
+{
+    uint64_t records = 99;
+    assert_ok(db_begin(db));
+    assert_ok(outbox_rewind(db, seq, &records));
+    assert_ok(db_commit(db));
+    return records;
+}
+
+static void what_is_taken_back_waits_again_and_gets_other_places(void **state)
+{
+    (void)state;
+    struct outbox_row rows[ROWS];
+    struct record     head = {0};
+    uint64_t          last = 0;
+    take_in_many(0, 7);
+    assert_int_equal(next(rows, ROWS), 7);
+    assert_ok(store_rows(1, rows, 2));
+    assert_ok(answer(1, 0, 2));
+    assert_ok(store_rows(2, rows + 2, 3));
+    assert_ok(answer(2, 4, 3));
+    assert_ok(store_rows(3, rows + 5, 1)); /* on its way */
+    assert_int_equal(rewind_from(4), 0);
+    assert_unanswered(3, 1);
+    assert_int_equal(rewind_from(2), 3);
+    assert_int_equal(rewind_from(2), 0);
+    assert_ok(outbox_last_seq(db, &last));
+    assert_int_equal(last, 1);
+    assert_ok(record_get_head(db, rows[1].record_id, &head));
+    assert_true(head.has_index && head.index == 1);
+    assert_int_equal(next(rows, ROWS), 5);
+    for (size_t i = 0; i < 5; i++) assert_true(hash_eq(rows[i].fingerprint, hash_n(2 + i)));
+    assert_ok(store_rows(2, rows, 5));
+    assert_ok(answer(2, 2, 5));
+    assert_ok(record_get_head(db, rows[0].record_id, &head));
+    assert_true(head.has_index && head.index == 2);
+    assert_int_equal(waiting(), 0);
+}
+
+static void carried_fingerprints_take_no_record_along(void **state)
+{
+    (void)state;
+    DEFER(outbox_submission_fini) struct outbox_submission s = {.seq = 1, .count = 3};
+    struct outbox_row                                      rows[ROWS];
+    bool                                                   is_carried = false;
+    take_in_many(0, 2);
+    assert_ok(buf_add_str(&s.wire, "signed bytes of 1"));
+    assert_ok(db_begin(db));
+    assert_ok(outbox_carry(db, &s));
+    assert_ok(db_commit(db));
+    assert_unanswered(1, 3);
+    assert_int_equal(next(rows, ROWS), 2);
+    assert_ok(answer(1, 0, 3));
+    assert_int_equal(waiting(), 2);
+    assert_ok(store_rows(2, rows, 2));
+    assert_ok(outbox_is_carried(db, 1, &is_carried));
+    assert_true(is_carried);
+    assert_ok(outbox_is_carried(db, 2, &is_carried));
+    assert_false(is_carried);
+}
+
 static void the_same_bytes_are_sent_again_after_a_new_start(void **state)
 {
     (void)state;
@@ -339,6 +400,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         STORE_TEST(the_oldest_come_first),
+        STORE_TEST(what_is_taken_back_waits_again_and_gets_other_places),
+        STORE_TEST(carried_fingerprints_take_no_record_along),
         STORE_TEST(the_same_bytes_are_sent_again_after_a_new_start),
         STORE_TEST(an_answer_gives_the_indexes_in_order),
         STORE_TEST(a_wrong_answer_changes_nothing),
