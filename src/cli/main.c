@@ -49,6 +49,7 @@ static const struct command {
     {"restore", "确认恢复的银行没有另一份在运行 (a bank that came back)", command_restore},
     {"import", "旧备份恢复后接续链上交易 (go on behind the chain)", command_import},
     {"init-chain", "汇成联盟链的共同文件 (make what the members share)", command_init_chain},
+    {"ledger", "账本的接续：换钥，两份银行并行之后 (new keys; after two copies)", command_ledger},
     {"make-master", "生成保险库主密钥 (make the vaults' master keys)", command_make_master},
     {"init-demo", "建立演示联盟 (make the demonstration consortium)", command_init_demo},
 };

@@ -46,8 +46,9 @@ struct policy_version {
     uint64_t             version, from_size, to_size; /* to_size 0: open */
     const struct policy *policy;
     enum policy_closed   closed;
-    struct checkpoint    closing;      /* only if closed */
-    uint64_t             closing_time; /* its quorum time */
+    struct checkpoint    closing;            /* only if closed */
+    uint64_t             closing_time;       /* its quorum time */
+    struct bytes         text, closing_note; /* as a history has them; else empty */
 };
 struct policy_history {
     struct bytes                 origin; /* empty for a plain policy */

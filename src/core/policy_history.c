@@ -83,6 +83,8 @@ static enum gz_err judge_row(const struct row *r, struct bytes origin,
     if (r->has_to != r->has_closing || r->has_to != r->has_closed)
         return refuse(why, "to_size, closing and closed go together");
     *v = (struct policy_version){.version = number, .from_size = from, .to_size = r->to_size};
+    v->text = r->policy;
+    v->closing_note = r->closing;
     TRY(policy_decode(r->policy, arena, &v->policy, why));
     if (!r->has_to) return GZ_OK;
     if (r->to_size <= from) return refuse(why, "a version without a size");

@@ -40,7 +40,7 @@ struct publish_job {
     uint64_t           size;      /* of the log */
     uint64_t           sent_size; /* when something was sent last */
     int64_t            sent_ms;
-    int64_t            gather_ms; /* how long nothing is sent afterwards */
+    int64_t            gather_ms;    /* how long nothing is sent afterwards */
     uint64_t           foreign_size; /* the largest that courts had and our log had not */
 };
 
@@ -142,7 +142,7 @@ static bool look_for_copy(struct publish_job *j)
     struct members_seen courts = {0};
     struct log_status   log;
     uint64_t            size = 0;
-    if (j->bank->folder == NULL || log_service_policies(j->bank->log) != NULL) return false;
+    if (j->bank->folder == NULL || log_service_is_mirror(j->bank->log)) return false;
     member_watch_get(j->bank->members, &courts);
     for (size_t i = 0; i < courts.n; i++)
         if (courts.members[i].size > size) size = courts.members[i].size;

@@ -144,7 +144,7 @@ static enum gz_err read_record(const struct checkpoint_store *s, uint64_t offset
     return memcmp(check, header + 16, CHECK_SIZE) == 0 ? GZ_OK : GZ_MISMATCH;
 }
 
-static enum gz_err append(struct checkpoint_store *s, const struct record *r)
+static enum gz_err write_record(struct checkpoint_store *s, const struct record *r)
 {
     DEFER(buf_fini) struct buf bytes = {0};
     uint8_t                    header[HEADER_SIZE];
@@ -153,7 +153,12 @@ static enum gz_err append(struct checkpoint_store *s, const struct record *r)
     TRY(buf_add(&bytes, buf_bytes(&r->note)));
     const enum gz_err e = file_write_all(s->fd, bytes.p, bytes.n, s->end);
     if (e != GZ_OK && file_truncate(s->fd, s->end) != GZ_OK) s->is_broken = true;
-    TRY(e);
+    return e;
+}
+
+static enum gz_err append(struct checkpoint_store *s, const struct record *r)
+{
+    TRY(write_record(s, r));
     const enum gz_err synced = file_sync(s->fd);
     if (synced != GZ_OK) s->is_broken = true;
     return synced;
@@ -334,6 +339,19 @@ enum gz_err checkpoint_store_put(struct checkpoint_store *s, struct bytes wire, 
     TRY(make_room(s));
     TRY(append(s, &r));
     add_item(s, (struct item){c.size, r.time, s->end, r.is_closing});
+    s->end += HEADER_SIZE + r.note.n;
+    return GZ_OK;
+}
+
+enum gz_err checkpoint_store_add(struct checkpoint_store *s, const struct checkpoint_record *from,
+                                 enum checkpoint_keep keep)
+{
+    DEFER(record_fini)
+    struct record r = {.time = from->time, .is_closing = keep == CHECKPOINT_CLOSING};
+    TRY(buf_add(&r.note, from->note));
+    LOCKED(s);
+    TRY(write_record(s, &r));
+    TRY(load_one(s, &r));
     s->end += HEADER_SIZE + r.note.n;
     return GZ_OK;
 }

@@ -58,3 +58,7 @@ enum gz_err checkpoint_store_visit(const char *path, checkpoint_visitor visit, v
                                    uint64_t *offset);
 /* The same, past what is broken: every whole record, wherever it stands. */
 enum gz_err checkpoint_store_salvage(const char *path, checkpoint_visitor visit, void *ctx);
+/* Such a record into another store, as it is: neither judged nor merged, and durable only with the
+ * next put. A year has hundreds of thousands. */
+enum gz_err checkpoint_store_add(struct checkpoint_store *s, const struct checkpoint_record *from,
+                                 enum checkpoint_keep keep);

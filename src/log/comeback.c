@@ -175,3 +175,11 @@ enum gz_err comeback_confirm(const char *folder, int64_t now_s)
     c.now.confirmed_s = now_s;
     return change_keep(&c);
 }
+
+enum gz_err comeback_forget(const char *folder)
+{
+    DEFER(change_end) struct change c = {.held = -1};
+    TRY(change_begin(folder, &c));
+    c.now = (struct comeback){0};
+    return change_keep(&c);
+}

@@ -14,11 +14,11 @@ enum {
 };
 
 struct comeback {
-    int64_t noticed_s;   /* 0: nothing is asked */
-    int64_t confirmed_s; /* 0: it still waits */
-    bool    by_log;      /* the log had been set back, and not the database alone */
-    bool    is_refilled; /* the log was lost and comes whole from the courts: nobody is asked for
-                            what a crash leaves half fetched */
+    int64_t  noticed_s;   /* 0: nothing is asked */
+    int64_t  confirmed_s; /* 0: it still waits */
+    bool     by_log;      /* the log had been set back, and not the database alone */
+    bool     is_refilled; /* the log was lost and comes whole from the courts: nobody is asked for
+                             what a crash leaves half fetched */
     /* Once confirmed, for what it holds: the next submission number of the log, and of the database
      * that still lacks some of them. 0: nobody has looked since. */
     uint64_t log_next, store_next;
@@ -46,3 +46,5 @@ enum gz_err comeback_note_store(const char *folder, const struct comeback_store 
 /* A person says that no other copy runs. GZ_MISSING: nothing is asked; GZ_CONFLICT: it has been
  * confirmed. */
 enum gz_err comeback_confirm(const char *folder, int64_t now_s);
+/* The bank has keys that no other copy has: what was asked needs no answer any more. */
+enum gz_err comeback_forget(const char *folder);

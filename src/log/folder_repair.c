@@ -14,10 +14,10 @@
 enum { PATH_SIZE = 2048, URL_SIZE = 1024, TIMEOUT_MS = 10000 };
 enum { FOLDER_MODE = 0700, FILE_MODE = 0600, COPY_SIZE = 1024 * 1024, MARKS_SIZE = 16 << 20 };
 
-/* The last block's state comes last: what it counts is there then. `snapshots` is only read. */
-static const char *const pieces[] = {"chain/submissions", "governance",  "checkpoints",
-                                     "cosigned",          "block-state", "snapshots"};
-enum { REPLACED = COUNT_OF(pieces) - 1, NAMED_MAX = 1000 };
+/* The last block's state comes last: what it counts is there then. The last two are only read. */
+static const char *const pieces[] = {"chain/submissions", "governance", "checkpoints", "cosigned",
+                                     "block-state",       "snapshots",  POLICIES_FILE};
+enum { REPLACED = COUNT_OF(pieces) - 2, NAMED_MAX = 1000 };
 
 struct work {
     const char           *folder;
@@ -182,11 +182,12 @@ static enum gz_err mend_records(struct work *w, struct chain_repair *c)
                            : e;
 }
 
-static enum gz_err open_governance(const struct work *w, struct governance_file **g,
-                                   struct policies **p)
+static enum gz_err open_governance(struct work *w, struct governance_file **g, struct policies **p)
 {
     const char *reason = "";
     TRY(policies_new(w->genesis, p, &reason));
+    const enum gz_err e = policies_add_kept(*p, w->copy, &reason);
+    if (e != GZ_OK) return say(w, POLICIES_FILE, e, "damaged: copy it from beside the genesis");
     if (!w->has_governance) return GZ_OK;
     TRY(governance_file_open(w->copy, w->genesis, UINT64_MAX, g, w->why));
     return governance_file_visit(*g, UINT64_MAX, *p, policies_see);

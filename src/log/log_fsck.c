@@ -88,10 +88,9 @@ static struct lines count_lines(const struct policy *p, const struct note *note)
 }
 
 /* What is wrong with the signatures, NULL: nothing. time: as the log keeps it. */
-static const char *signature_defect(const struct work *w, const struct note *note, uint64_t size,
-                                    uint64_t time)
+static const char *signature_defect(const struct work *w, const struct note *note,
+                                    const struct policy *policy, uint64_t time)
 {
-    const struct policy *policy = policies_at(w->policies, size).policy;
     const struct lines   n = count_lines(policy, note);
     struct policy_quorum q = {0};
     const char          *why;
@@ -112,7 +111,12 @@ static enum gz_err judge_note(struct work *w, uint64_t offset, uint64_t time, st
         return say(w, w->file, offset, "it is no checkpoint");
     if (!bytes_eq(out->origin, w->origin))
         return say(w, w->file, offset, "a checkpoint of another log");
-    const char *defect = signature_defect(w, &note, out->size, time);
+    const struct policy_term first = policies_term(w->policies, 0);
+    const struct policy     *policy = policies_at(w->policies, out->size).policy;
+    const char              *defect = signature_defect(w, &note, policy, time);
+    /* A log that continues another begins by signing the last size again, with its new key. */
+    if (defect != NULL && w->kind == LOG_FSCK_MIRROR && out->size == first.from)
+        defect = signature_defect(w, &note, first.policy, time);
     if (defect != NULL) return say(w, w->file, offset, defect);
     return keep(w, offset, out);
 }
@@ -147,10 +151,12 @@ static enum gz_err check_cosigned(struct work *w)
     struct checkpoint          c = {0};
     char                       path[PATH_SIZE];
     const unsigned             before = w->lines;
+    const uint64_t             continued = policies_term(w->policies, 0).from;
     w->file = "cosigned";
     TRY(path_join(w->folder, w->file, path, sizeof path));
     const enum gz_err e = file_read(path, CHECKPOINT_NOTE_MAX, &note);
-    if (e == GZ_MISSING) return w->records == 0 ? GZ_OK : say(w, w->file, 0, "the file is missing");
+    const bool        has_cosigned = w->records > 0 && (w->largest == 0 || w->largest > continued);
+    if (e == GZ_MISSING) return has_cosigned ? say(w, w->file, 0, "the file is missing") : GZ_OK;
     if (e == GZ_LIMIT) return say(w, w->file, 0, "it is no checkpoint");
     TRY(e);
     TRY(judge_note(w, 0, 0, buf_bytes(&note), &c));
@@ -269,6 +275,9 @@ static enum gz_err read_governance(struct work *w, struct bytes genesis)
     DEFER(buf_fini) struct buf why = {0};
     const char                *reason = "";
     TRY(policies_new(genesis, &w->policies, &reason));
+    const enum gz_err kept = policies_add_kept(w->policies, w->folder, &reason);
+    if (kept == GZ_IO || kept == GZ_MEMORY) return kept;
+    if (kept != GZ_OK) TRY(say(w, POLICIES_FILE, 0, "damaged: it does not lead to the genesis"));
     const enum gz_err e = governance_file_read(w->folder, genesis, &w->governance, &why);
     if (e == GZ_CORRUPT) return say(w, "governance", 0, "damaged: it does not give the keys");
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;

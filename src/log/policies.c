@@ -3,6 +3,10 @@
 #include <pthread.h>
 #include <stdlib.h>
 
+#include "host/file.h"
+
+enum { PATH_SIZE = 2048 };
+
 /* A text that was proposed, or the first one, with what was read from it. */
 struct entry {
     uint64_t           proposal; /* 0: of the genesis */
@@ -11,12 +15,14 @@ struct entry {
     struct entry      *next;
 };
 struct policies {
-    pthread_mutex_t lock;
-    struct entry   *entries;
-    size_t          n, cap;
-    struct entry  **terms;     /* in order */
-    struct hash     continued; /* root of the log that the chain continues */
-    struct buf      earlier;   /* a policy history with that log's versions */
+    pthread_mutex_t       lock;
+    struct entry         *entries;
+    size_t                n, cap;
+    struct entry        **terms;     /* in order */
+    struct hash           continued; /* root of the log that the chain continues */
+    struct buf            earlier;   /* a policy history with that log's versions */
+    struct buf            earlier_memory;
+    struct policy_history before; /* of earlier: the versions before our first one */
 };
 
 static void entry_free(struct entry **e)
@@ -145,6 +151,7 @@ void policies_free(struct policies **out)
     }
     free(p->terms);
     buf_fini(&p->earlier);
+    buf_fini(&p->earlier_memory);
     pthread_mutex_destroy(&p->lock);
     free(p);
     *out = NULL;
@@ -163,23 +170,46 @@ static bool leads_here(const struct policies *p, const struct policy_history *h)
 
 enum gz_err policies_add_earlier(struct policies *p, struct bytes text, const char **why)
 {
-    DEFER(buf_fini) struct buf memory = {0};
-    struct policy_history      history;
-    const size_t               room = policy_arena_size(text.n);
-    TRY(buf_reserve(&memory, room));
-    struct arena arena = {memory.p, 0, room};
-    TRY(policy_history_decode(text, &arena, &history, why));
+    struct policy_history history;
+    const size_t          room = policy_arena_size(text.n);
+    assert(p->before.n == 0);
+    p->earlier.n = 0;
+    TRY(buf_add(&p->earlier, text));
+    TRY(buf_reserve(&p->earlier_memory, room));
+    struct arena arena = {p->earlier_memory.p, 0, room};
+    TRY(policy_history_decode(buf_bytes(&p->earlier), &arena, &history, why));
     *why = "the policy history is not that of the log which this chain continues";
     if (!leads_here(p, &history)) return GZ_MISMATCH;
-    p->earlier.n = 0;
-    return buf_add(&p->earlier, text);
+    p->before = history;
+    p->before.n = p->terms[0]->term.version - 1;
+    return GZ_OK;
+}
+
+enum gz_err policies_add_kept(struct policies *p, const char *folder, const char **why)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    char                       path[PATH_SIZE];
+    TRY(path_join(folder, POLICIES_FILE, path, sizeof path));
+    const enum gz_err e = file_read(path, POLICY_HISTORY_MAX, &text);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    return policies_add_earlier(p, buf_bytes(&text), why);
 }
 
 /* --- reading ---------------------------------------------------------------------------------- */
 
 struct bytes policies_earlier(const struct policies *p)
 {
-    return buf_bytes(&p->earlier);
+    return p->before.n == 0 ? (struct bytes){0} : buf_bytes(&p->earlier);
+}
+
+const struct policy_version *policies_last_earlier(const struct policies *p)
+{
+    return p->before.n == 0 ? NULL : &p->before.versions[p->before.n - 1];
+}
+
+bool policies_has_history(struct policies *p)
+{
+    return p != NULL && (p->before.n > 0 || policies_count(p) > 1);
 }
 
 size_t policies_count(struct policies *p)
@@ -201,6 +231,15 @@ struct policy_term policies_term(struct policies *p, size_t i)
 
 struct policy_term policies_at(struct policies *p, uint64_t size)
 {
+    const struct policy_version *v = policy_history_at(&p->before, size);
+    if (v != NULL)
+        return (struct policy_term){.version = v->version,
+                                    .from = v->from_size,
+                                    .until = v->to_size,
+                                    .closed =
+                                        v->closed == POLICY_ROTATED ? GOV_ROTATED : GOV_COMPROMISED,
+                                    .text = v->text,
+                                    .policy = v->policy};
     pthread_mutex_lock(&p->lock);
     size_t i = p->n - 1;
     while (i > 0 && size <= p->terms[i]->term.from) i--;

@@ -31,8 +31,8 @@ struct log_service {
     const struct policy     *policy;
     struct signer           *signer;
     struct chain_files      *chain;
-    struct governance_file  *governance; /* both: of a chain that others keep, else NULL */
-    struct policies         *policies;
+    struct governance_file  *governance; /* of a chain that others keep, else NULL */
+    struct policies         *policies;   /* likewise, and of a log that continues another */
     struct checkpoint_store *store;
     struct publisher        *publisher;
     pthread_mutex_t          ledger_lock; /* chain_add against readers of the ledger's state */

@@ -9,6 +9,7 @@
 #include "host/alarm.h"
 #include "host/cond.h"
 #include "host/host.h"
+#include "log/continuation.h"
 #include "witness/log_inside.h"
 #include "witness/log_start.h"
 
@@ -138,14 +139,28 @@ static bool has_state(struct log_service *s, enum log_state state)
     return has;
 }
 
+/* A log of our own that continues another must have all of that one, and its last checkpoint: a
+ * folder that was lost has come back from the courts without it. */
+static enum log_start_result keep_closing(struct log_service *s)
+{
+    if (log_service_is_mirror(s) || s->policies == NULL) return LOG_START_MAY_APPEND;
+    const enum gz_err e = continuation_keep_closing(s->folder, s->policies, s->chain, s->store);
+    if (e == GZ_OK) return LOG_START_MAY_APPEND;
+    log_line(LOG_ALARM, "log",
+             "the log that the genesis continues is not here: %s; see guzheng ledger adopt",
+             err_name(e));
+    return LOG_START_FAILED;
+}
+
 static void *run(void *ctx)
 {
     struct log_service                         *s = ctx;
     DEFER(http_client_free) struct http_client *http = NULL;
     if (http_client_new(&http) != GZ_OK) return NULL;
     while (has_state(s, LOG_ASKING)) { /* at its start, and whenever its owner wants it */
-        const enum log_start_result r =
+        enum log_start_result r =
             s->node_url[0] != 0 ? await_mirror(s, http) : await_start(s, http);
+        if (r == LOG_START_MAY_APPEND) r = keep_closing(s);
         if (r == LOG_START_CONTRADICTED) set_state(s, LOG_CONTRADICTED);
         if (r == LOG_START_FAILED) set_state(s, LOG_FAILED);
         if (r == LOG_START_MAY_APPEND) await_owner(s);
@@ -173,8 +188,8 @@ static enum gz_err read_policy(struct log_service *s, const char **why)
     struct arena arena = {s->policy_memory.p, 0, MEMORY};
     TRY(policy_decode(text, &arena, &s->policy, why));
     if (s->node_url[0] != 0) return GZ_OK; /* the members' nodes sign */
-    if (ledger_continued_size(chain_ledger(s->chain)) > 0) {
-        *why = "the genesis continues another log: only the consortium chain does that";
+    if (policy_count_logs(s->policy) > 1 && ledger_continued_size(chain_ledger(s->chain)) > 0) {
+        *why = "the genesis is that of a consortium chain: node_url is needed";
         return GZ_MALFORMED;
     }
     const struct key *ours = signer_key(s->signer);
@@ -211,7 +226,7 @@ static enum gz_err open_policies(struct log_service *s, struct bytes earlier, st
     enum gz_err e = policies_new(buf_bytes(&s->genesis), &s->policies, &reason);
     if (e == GZ_OK && earlier.n > 0) e = policies_add_earlier(s->policies, earlier, &reason);
     if (e != GZ_OK) (void)buf_add_str(why, reason);
-    TRY(e);
+    if (e != GZ_OK || s->governance == NULL) return e;
     return governance_file_visit(s->governance, UINT64_MAX, s->policies, policies_see);
 }
 
@@ -225,7 +240,11 @@ static enum gz_err open_chain(struct log_service *s, const char *path, struct by
         TRY(open_policies(s, earlier, why));
         ground.governance = governance_file_state(s->governance);
     }
-    return chain_open_at(path, genesis, &ground, &s->chain, why);
+    TRY(chain_open_at(path, genesis, &ground, &s->chain, why));
+    if (s->node_url[0] != 0 || ledger_continued_size(chain_ledger(s->chain)) == 0) return GZ_OK;
+    if (earlier.n > 0) return open_policies(s, earlier, why);
+    TRY(buf_add_str(why, "the genesis continues a log: " POLICIES_FILE " must lie beside it"));
+    return GZ_MISSING;
 }
 
 static enum gz_err open_files(struct log_service *s, const struct log_options *o, struct buf *why)
@@ -377,7 +396,7 @@ enum gz_err log_service_has_ended(struct log_service *s, struct bytes org,
     DEFER(http_client_free) struct http_client *http = NULL;
     uint64_t                                    size = 0;
     *out = false;
-    if (s->policies == NULL) return GZ_OK;
+    if (!log_service_is_mirror(s)) return GZ_OK;
     pthread_mutex_lock(&s->ledger_lock);
     const bool has_ended = ledger_has_ended(chain_ledger(s->chain), org, key_id);
     pthread_mutex_unlock(&s->ledger_lock);
@@ -390,7 +409,7 @@ enum gz_err log_service_has_ended(struct log_service *s, struct bytes org,
 
 bool log_service_is_removed(struct log_service *s, const char *member)
 {
-    if (s->policies == NULL) return false;
+    if (!log_service_is_mirror(s)) return false;
     pthread_mutex_lock(&s->ledger_lock);
     const bool has_left = ledger_has_ended(chain_ledger(s->chain), bytes_str(member), NULL);
     pthread_mutex_unlock(&s->ledger_lock);
@@ -472,6 +491,11 @@ void log_service_status(struct log_service *s, struct log_status *out)
 const struct chain_files *log_service_chain(const struct log_service *s)
 {
     return s->chain;
+}
+
+bool log_service_is_mirror(const struct log_service *s)
+{
+    return s->node_url[0] != 0;
 }
 
 struct policies *log_service_policies(const struct log_service *s)

@@ -10,10 +10,9 @@
 enum {
     LOG_WAITERS_MAX = 4096, /* submissions that may wait for the append thread; beyond: GZ_BUSY */
     LOG_WITNESSES_MAX = 64,
+    LOG_IN_FLIGHT_MAX = 8,         /* submissions that a node of the chain is given at once */
     LOG_CONFLICTS_KEPT_MAX = 1000, /* in one run; later ones are only counted and alarmed */
 };
-
-enum { LOG_IN_FLIGHT_MAX = 8 }; /* submissions that a node of the chain is given at once */
 
 struct log_service;
 
@@ -25,7 +24,7 @@ struct log_options {
     /* On the consortium chain: a member's node, without final '/', that takes the submissions; the
      * log here is then a mirror of its published chain, and signer is not used. NULL: none. */
     const char *node_url;
-    struct bytes earlier; /* with node_url: policies_add_earlier; or empty */
+    struct bytes earlier; /* policies_add_earlier; or empty */
     /* Of a log that another organisation keeps: where that takes submissions. node_url is then a
      * witness' mirror of it ("http://host:port/<hash of the origin>"). NULL: the node takes them.
      */
@@ -39,7 +38,7 @@ struct log_options {
  * key. GZ_CORRUPT, GZ_MALFORMED, GZ_BUSY (folder in use) with *why for humans. */
 enum gz_err log_service_open(const struct log_options *o, struct log_service **out,
                              struct buf *why);
-void        log_service_close(struct log_service **s); /* for DEFER; ends the threads, syncs */
+void        log_service_close(struct log_service **s);    /* for DEFER; ends the threads, syncs */
 void        log_service_go_on(struct log_service *s);     /* where it is held */
 void        log_service_ask_again(struct log_service *s); /* a bank's begins as at its start */
 
@@ -102,7 +101,8 @@ void log_service_publish_times(struct log_service *s, struct publish_times *out)
 
 /* For readers (routes, certificates); both live with the service. */
 const struct chain_files *log_service_chain(const struct log_service *s);
-/* Of a chain that others keep; NULL: the one policy of the genesis. */
+bool log_service_is_mirror(const struct log_service *s); /* of a chain that others keep */
+/* Of a mirror, and of a log that continues another; NULL: the one policy of the genesis. */
 struct policies;
 struct policies     *log_service_policies(const struct log_service *s);
 /* The one in force, and whether the chain's members have removed one whom it still names. */

@@ -119,7 +119,15 @@ static enum gz_err add_one(struct chain_files *chain, struct bytes wire, uint64_
 {
     struct ledger_outcome o;
     TRY(chain_add(chain, wire, &o));
-    if (o.result == LEDGER_EXECUTED && o.index == first && o.executions_n == 1) return GZ_OK;
+    if (o.result == LEDGER_EXECUTED && o.index == first && o.executions_n == 1) {
+        const struct ledger *l = chain_ledger(chain);
+        const uint64_t       continued = ledger_continued_size(l);
+        const char          *why = NULL;
+        if (first < continued && first + o.count >= continued &&
+            ledger_check_continued(l, &why) != GZ_OK)
+            out->why = "it does not begin with the log that the genesis continues";
+        return GZ_OK;
+    }
     out->why = "a submission that the ledger's rules refuse";
     if (o.result == LEDGER_DENIED && rules->is_chain) out->result = MIRROR_UNDECIDED;
     return GZ_OK;
@@ -133,7 +141,9 @@ static enum gz_err judge_span(struct chain_files *chain, struct span *s,
     struct bytes                           rest = buf_bytes(&s->wire), wire;
     uint64_t                               first;
     while (submission_take_served(&rest, &first, &wire) == GZ_OK) {
-        TRY(check_own(wire, s->tree.suite, rules, &submitted, &out->why));
+        /* With the genesis its members have accepted what the log before it had in their names. */
+        if (first >= ledger_continued_size(chain_ledger(chain)))
+            TRY(check_own(wire, s->tree.suite, rules, &submitted, &out->why));
         out->is_dirty = true;
         if (out->why == NULL) TRY(add_one(chain, wire, first, rules, out));
         if (out->why == NULL) continue;

@@ -70,6 +70,8 @@ static bool recover(struct check *k, struct bytes wire)
     if (note_decode(wire, &note) != GZ_OK || checkpoint_decode(note.text, &c) != GZ_OK ||
         !bytes_eq(c.origin, bytes_str(l->origin)))
         return true;
+    const uint64_t continued = policies_term(l->policies, 0).from;
+    if (continued > 0 && c.size <= continued) return true; /* cosigned for the log before this */
     const uint64_t time = witness_log_own_time(l, &note);
     if (time == 0 || (c.size <= l->state.size && time <= l->state.time)) return true;
     if (!k->has_alarmed)

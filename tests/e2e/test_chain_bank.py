@@ -40,7 +40,7 @@ class Bank:
             shutil.copy(scratch + "/demo/policy", cluster.folder / "other-policy")
         for purpose in ("submission", "receipt"):
             shutil.copy(self.member.folder / f"{purpose}.pem", self.folder)
-        (self.folder / "log.pem").unlink()
+        (self.folder / "log.pem").unlink(missing_ok=True)
         lines = [line for line in (self.folder / "config.yaml").read_text().splitlines()
                  if not line.startswith(("log_key:", "listen_port:", "api_port:", "submitted:"))]
         lines += [f"submitted: {self.member.folder}/submitted", "listen_port: 0",

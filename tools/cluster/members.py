@@ -55,10 +55,11 @@ class Member:
                 config.write(f"listen_address: {self.address}\ntest_allow_other_address: true\n")
 
 
-def init(folder, suite, base_port, origin=None, log=None, log_genesis=None, addresses=None):
+def init(folder, suite, base_port, origin=None, log=None, log_genesis=None, addresses=None,
+         log_size=None):
     """The whole consortium into a folder that does not exist yet, or is of a run that did not end;
-    the members. log: the folder of an embedded log that it continues. addresses: of hosts of their
-    own."""
+    the members. log: the folder of an embedded log that it continues, at log_size or at its end.
+    addresses: of hosts of their own."""
     folder = Path(folder).resolve()
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir(parents=True, mode=0o700)
@@ -67,6 +68,9 @@ def init(folder, suite, base_port, origin=None, log=None, log_genesis=None, addr
     for m in members:
         m.make_keys(suite, origin or f"guzheng/chain-{suite}")
     more = [] if log is None else ["--continues", log, "--genesis", log_genesis]
+    if log_size is not None:
+        more += ["--at", log_size]
+        log = folder / "shared/log"
     call(PROGRAM, "init-chain", *more, "--folder", folder / "shared",
          *(m.folder / "member.json" for m in members))
     for m in members:

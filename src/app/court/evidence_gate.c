@@ -68,7 +68,7 @@ static enum gz_err read_history(struct evidence_gate *g)
     const struct bank *records = g->court->records;
     struct policies   *policies = log_service_policies(records->log);
     const char        *why = NULL;
-    if (policies == NULL || policies_count(policies) == 1) {
+    if (!policies_has_history(policies)) {
         g->open = (struct policy_version){.version = 1, .policy = records->policy};
         g->history = (struct policy_history){.n = 1, .versions = &g->open};
         return GZ_OK;

@@ -76,7 +76,7 @@ static enum gz_err compare_root(struct mirror *m, const struct checkpoint *c)
         m->size = chain_size(m->r->chain);
         /* Of a chain that others keep we have what a quorum has cosigned: one of them is ahead of
          * that for a moment, or for as long as the others are away. */
-        if (log_service_policies(m->r->bank->log) != NULL) return GZ_OK;
+        if (log_service_is_mirror(m->r->bank->log)) return GZ_OK;
         say(m, DIFFERENCE_MIRROR_AHEAD, c->size, ours, c->root);
         return GZ_OK;
     }

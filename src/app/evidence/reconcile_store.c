@@ -72,8 +72,7 @@ static bool is_in_log(struct reconciliation *r, uint64_t index)
     if (index < r->taken) return true;
     log_service_status(r->bank->log, &now);
     r->taken = now.size;
-    return index < r->taken ||
-           (now.state == LOG_ASKING && log_service_policies(r->bank->log) != NULL);
+    return index < r->taken || (now.state == LOG_ASKING && log_service_is_mirror(r->bank->log));
 }
 
 static void check_place(struct reconciliation *r, const struct record *head)

@@ -41,8 +41,8 @@ static enum gz_err commit(struct db **open)
 
 /* --- gather and store ------------------------------------------------------------------------- */
 
-static enum gz_err sign(const struct bank *bank, struct outbox_submission *s,
-                        const struct submission_item *items)
+enum gz_err publish_sign(const struct bank *bank, struct outbox_submission *s,
+                         const struct submission_item *items)
 {
     DEFER(buf_fini) struct buf body = {0}, message = {0};
     uint8_t                    signature[KEY_SIGNATURE_SIZE];
@@ -71,7 +71,7 @@ static enum gz_err store_next(const struct bank *bank, struct db *db, size_t *co
     for (size_t i = 0; i < s.count; i++)
         items[i] = (struct submission_item){rows[i].fingerprint, rows[i].has_supersedes,
                                             rows[i].supersedes_index};
-    TRY(sign(bank, &s, items));
+    TRY(publish_sign(bank, &s, items));
     return outbox_store(db, &s, rows);
 }
 
@@ -213,7 +213,7 @@ static enum gz_err replace(const struct bank *bank, struct db *db, uint64_t seq,
 {
     DEFER(db_rollback) struct db                          *open = NULL;
     DEFER(outbox_submission_fini) struct outbox_submission s = {.seq = seq, .count = old->items_n};
-    TRY(sign(bank, &s, old->items));
+    TRY(publish_sign(bank, &s, old->items));
     TRY(begin(db, &open));
     TRY(outbox_sign_anew(db, &s));
     log_line(LOG_INFO, "publish", "signed anew with the present key seq=%llu",
@@ -231,7 +231,7 @@ static enum gz_err refused(const struct bank *bank, struct db *db, struct wave *
     struct submission               old;
     bool                            has_ended = false;
     TRY(read_stored(buf_bytes(&s->wire), &memory, &old));
-    if (log_service_policies(bank->log) == NULL ||
+    if (!log_service_is_mirror(bank->log) ||
         memcmp(old.key_id, signer_key(bank->submission_signer)->id, KEY_ID_SIZE) == 0)
         return stop("the log refuses our submission as defective", s->seq, out);
     const enum gz_err e =

@@ -26,3 +26,8 @@ enum gz_err publish_check_start(const struct bank *bank, struct db *db, bool *wa
  * nothing was lost; try again. */
 enum gz_err publish_outbox(const struct bank *bank, struct db *db, uint64_t *marked,
                            enum publish_outcome *out);
+
+/* Fills s->wire, for its seq and count. Needs no log. */
+struct outbox_submission;
+enum gz_err publish_sign(const struct bank *bank, struct outbox_submission *s,
+                         const struct submission_item *items);

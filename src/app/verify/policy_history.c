@@ -63,6 +63,6 @@ enum gz_err policy_of_log_write(struct log_service *log, struct bytes origin, st
                                 struct buf *out)
 {
     struct policies *policies = log_service_policies(log);
-    if (policies == NULL || policies_count(policies) == 1) return buf_add(out, genesis);
+    if (!policies_has_history(policies)) return buf_add(out, genesis);
     return policy_history_write(policies, log_service_checkpoints(log), origin, out);
 }

@@ -1,105 +1,115 @@
 #include "cli/consortium/continued_log.h"
 
-#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
 
+#include "app/verify/policy_history.h"
 #include "core/base64.h"
-#include "host/file.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
-#include "log/checkpoint_store.h"
+#include "log/continuation.h"
 
-enum { PATH_SIZE = 1024, FOLDER_MODE = 0700, FILE_MODE = 0600, COPY_SIZE = 1024 * 1024 };
+enum { PATH_SIZE = 1024 };
 
 void continued_log_fini(struct continued_log *l)
 {
-    chain_close(&l->chain);
-    process_genesis_fini(&l->genesis);
-    buf_fini(&l->closing);
+    quorum_head_fini(&l->closing);
+    log_sides_fini(&l->sides);
 }
 
-static enum gz_err refuse(enum gz_err e, const char *what)
+static enum gz_err refuse_log(enum gz_err e, const char *what)
 {
     fprintf(stderr, "guzheng: 不能接续这条日志：%s\n", what);
     return e;
 }
 
+/* --- where it ends ---------------------------------------------------------------------------- */
+
 /* Nobody may say later that it has seen more than the chain goes on from. */
-static enum gz_err check_closing(struct continued_log *l)
+static enum gz_err close_at_end(struct continued_log *l)
 {
-    const struct policy *policy = l->genesis.genesis.policy;
-    uint64_t             times[POLICY_MEMBERS_MAX] = {0};
-    struct policy_quorum quorum;
-    struct note          note;
-    struct checkpoint    c;
-    const char          *why = NULL;
-    TRY(note_decode(buf_bytes(&l->closing), &note));
-    TRY(checkpoint_decode(note.text, &c));
-    TRY(policy_check_note(policy, &note, &quorum, times, &why));
-    if (c.size != l->size || !hash_eq(c.root, l->root))
-        return refuse(GZ_MISMATCH, "末检查点与账本不符 (the last checkpoint is of another tree)");
-    for (size_t i = 0; i < policy_count_witnesses(policy); i++)
-        if (times[i] == 0)
-            return refuse(GZ_MISSING, "末检查点尚未由全部法院共签：待其共签后再停银行进程 "
-                                      "(not cosigned by all)");
-    return GZ_OK;
-}
-
-static void store_close(struct checkpoint_store **s)
-{
-    checkpoint_store_close(s);
-}
-
-static enum gz_err read_closing(const char *folder, struct continued_log *l)
-{
-    DEFER(store_close) struct checkpoint_store *store = NULL;
-    char                                        path[PATH_SIZE];
-    TRY(path_join(folder, "checkpoints", path, sizeof path));
-    TRY(checkpoint_store_open(path, l->genesis.genesis.policy, &store));
-    const enum gz_err e = checkpoint_store_at(store, l->size, &l->closing, NULL);
+    l->size = chain_size(l->sides.sides[0].chain);
+    if (l->size == 0) return refuse_log(GZ_MISSING, "其中没有条目 (it is empty)");
+    const enum gz_err e = log_sides_head_at(&l->sides, l->size, &l->closing);
     if (e == GZ_MISSING)
-        return refuse(e, "账本末端尚无达到门限的检查点 (no checkpoint covers its end)");
+        return refuse_log(e, "账本末端尚无达到门限的检查点 (no checkpoint covers its end)；"
+                             "等不到的，见 guzheng ledger heads");
     TRY(e);
-    return check_closing(l);
+    if (l->closing.is_of_all) return GZ_OK;
+    return refuse_log(GZ_MISSING, "末检查点尚未由全部法院共签：待其共签后再停银行进程 "
+                                  "(not cosigned by all)；等不到的，见 guzheng ledger heads");
 }
 
-enum gz_err continued_log_read(const char *folder, const char *genesis, struct continued_log *out)
+/* Whatever a quorum has cosigned may stand on a certificate, so only the last such head will do. */
+static enum gz_err close_at_size(struct continued_log *l, uint64_t size)
 {
-    DEFER(buf_fini) struct buf why = {0};
-    char                       path[PATH_SIZE];
-    TRY(process_read_genesis(genesis, &out->genesis));
-    TRY(path_join(folder, "chain", path, sizeof path));
-    const enum gz_err e = chain_open(path, buf_bytes(&out->genesis.wire), &out->chain, &why);
-    if (e != GZ_OK) fprintf(stderr, "guzheng: %.*s\n", (int)why.n, (const char *)why.p);
-    TRY(e);
-    out->size = chain_size(out->chain);
-    if (out->size == 0) return refuse(GZ_MISSING, "其中没有条目 (it is empty)");
-    TRY(chain_root(out->chain, out->size, &out->root));
-    return read_closing(folder, out);
+    TRY(log_sides_ask_courts(&l->sides));
+    TRY(log_sides_last_head(&l->sides, &l->closing));
+    l->size = l->closing.checkpoint.size;
+    for (size_t i = 0; i < l->sides.courts_n; i++)
+        if (l->sides.courts[i].url[0] == 0)
+            fprintf(stderr, "guzheng: %s 没有应答：请向它核对最后共签到第几条\n",
+                    l->sides.courts[i].key->name);
+    if (l->size == size) return GZ_OK;
+    fprintf(stderr,
+            "guzheng: 不能在第 %llu 条接续：达到门限的最后一个检查点有 %llu 条，%s\n"
+            "  (--at must be the last head that a quorum has cosigned: guzheng ledger heads)\n",
+            (unsigned long long)size, (unsigned long long)l->size,
+            l->size > size ? "少于它会使已出具的证书失效" : "其后的条目没有得到足够的共签");
+    return GZ_MISMATCH;
 }
 
-/* --- JSON ------------------------------------------------------------------------------------- */
-
-static json_t *last_seqs(const struct ledger *l)
+enum gz_err continued_log_read(const struct continued_options *o, struct continued_log *out)
 {
-    json_t *seqs = json_object();
-    for (size_t i = 0; i < ledger_count_orgs(l); i++) {
-        const struct bytes name = ledger_org_name(l, (uint16_t)i);
-        char               text[SUBMISSION_ORG_MAX + 1];
-        (void)snprintf(text, sizeof text, "%.*s", (int)name.n, (const char *)name.p);
-        (void)json_object_set_new(seqs, text,
-                                  json_integer((json_int_t)ledger_next_seq(l, (uint16_t)i) - 1));
+    out->is_compromised = o->is_compromised;
+    TRY(log_sides_open(o->genesis, o->folders, o->folders_n, &out->sides));
+    TRY(o->at == 0 ? close_at_end(out) : close_at_size(out, o->at));
+    if (out->size <= policies_at(out->sides.policies, UINT64_MAX).from)
+        return refuse_log(GZ_MISSING, "现行策略下还没有共签过新的条目：请先固证一条记录 "
+                                      "(a version of the policy needs an entry)");
+    out->side = log_sides_find(&out->sides, &out->closing.checkpoint);
+    if (out->side != NULL) return GZ_OK;
+    return refuse_log(GZ_MISMATCH, "末检查点与账本不符：请以 --continues 给出另一份银行的 log，"
+                                   "或法院的副本 (the last checkpoint is of another tree)");
+}
+
+uint64_t continued_log_count_left(const struct continued_log *l, struct bytes org)
+{
+    uint64_t n = 0;
+    for (size_t i = 0; i < l->sides.n; i++) {
+        const struct log_side *side = &l->sides.sides[i];
+        struct side_share      share = {0};
+        (void)!log_side_share(side, org, log_side_common(side, l->side, l->size), &share);
+        n += share.entries;
     }
-    return seqs;
+    return n;
 }
 
-static json_t *corrections(const struct ledger *l)
+/* --- the genesis ------------------------------------------------------------------------------ */
+
+static json_t *last_seqs(const struct continued_log *l)
 {
-    json_t *list = json_array();
-    for (size_t i = 0; i < ledger_count_corrections(l); i++) {
+    const struct ledger      *ledger = chain_ledger(l->side->chain);
+    DEFER(json_unref) json_t *seqs = json_object();
+    for (size_t i = 0; i < ledger_count_orgs(ledger); i++) {
+        const struct bytes name = ledger_org_name(ledger, (uint16_t)i);
+        struct side_share  share;
+        if (log_side_share(l->side, name, l->size, &share) != GZ_OK ||
+            json_object_setn_new(seqs, (const char *)name.p, name.n,
+                                 json_integer((json_int_t)share.last_seq)) != 0)
+            return NULL;
+    }
+    return json_incref(seqs);
+}
+
+static json_t *corrections(const struct continued_log *l)
+{
+    const struct ledger *ledger = chain_ledger(l->side->chain);
+    json_t              *list = json_array();
+    for (size_t i = 0; i < ledger_count_corrections(ledger); i++) {
         uint64_t index = 0, by = 0;
-        ledger_correction_at(l, i, &index, &by);
+        ledger_correction_at(ledger, i, &index, &by);
+        if (by >= l->size) continue;
         (void)json_array_append_new(list, json_pack("[I, I]", (json_int_t)index, (json_int_t)by));
     }
     return list;
@@ -108,70 +118,105 @@ static json_t *corrections(const struct ledger *l)
 json_t *continued_log_json(const struct continued_log *l)
 {
     DEFER(buf_fini) struct buf root = {0};
-    if (base64_add(BASE64_STD_PADDED, BYTES_OF(l->root.b), &root) != GZ_OK) return NULL;
-    return json_pack("{s:I, s:s%, s:i, s:o, s:o}", "size", (json_int_t)l->size, "root",
-                     (const char *)root.p, root.n, "policy_version", 2, "last_seq",
-                     last_seqs(chain_ledger(l->chain)), "supersedes",
-                     corrections(chain_ledger(l->chain)));
+    const uint64_t             version = policies_at(l->sides.policies, UINT64_MAX).version + 1;
+    if (base64_add(BASE64_STD_PADDED, BYTES_OF(l->closing.checkpoint.root.b), &root) != GZ_OK)
+        return NULL;
+    return json_pack("{s:I, s:s%, s:I, s:o, s:o}", "size", (json_int_t)l->size, "root",
+                     (const char *)root.p, root.n, "policy_version", (json_int_t)version,
+                     "last_seq", last_seqs(l), "supersedes", corrections(l));
+}
+
+static json_t *find_row(json_t *rows, const char *member, const char *text)
+{
+    size_t  i;
+    json_t *row;
+    json_array_foreach(rows, i, row)
+        if (json_member_is(row, member, text)) return row;
+    return NULL;
+}
+
+/* A key as the members of a chain have decided about it since their genesis. */
+static enum gz_err add_decided_key(const struct gov_key *k, json_t *rows)
+{
+    DEFER(buf_fini) struct buf vkey = {0};
+    TRY(key_encode(&k->key, &vkey));
+    TRY(buf_add_byte(&vkey, 0));
+    const json_t *named = find_row(rows, "name", k->key.name);
+    json_t       *row = find_row(rows, "submission", (const char *)vkey.p);
+    if (row == NULL) {
+        row = json_pack("{s:s, s:s, s:s, s:n, s:I}", "name", k->key.name, "role",
+                        named == NULL ? "other" : json_member_str(named, "role"), "submission",
+                        (const char *)vkey.p, "receipt", "from_index", (json_int_t)k->from);
+        if (json_array_append_new(rows, row) != 0) return GZ_MEMORY;
+    }
+    json_t *until = k->until == UINT64_MAX ? json_null() : json_integer((json_int_t)k->until);
+    return json_object_set_new(row, "until_index", until) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 json_t *continued_log_rows(const struct continued_log *l)
 {
-    DEFER(json_unref)
-    json_t *old = json_loadb((const char *)l->genesis.wire.p, l->genesis.wire.n, 0, NULL);
-    json_t *rows = json_deep_copy(json_object_get(old, "organisations")), *row;
-    size_t  i;
+    const struct buf         *wire = &l->sides.genesis.wire;
+    const json_int_t          size = (json_int_t)l->size;
+    DEFER(json_unref) json_t *old = json_loadb((const char *)wire->p, wire->n, 0, NULL);
+    json_t                   *rows = json_object_get(old, "organisations"), *row;
+    json_t                   *ended = json_array();
+    size_t                    i;
+    const struct governance  *g =
+        l->side->governance == NULL ? NULL : governance_file_state(l->side->governance);
+    for (i = 0; g != NULL && i < g->keys_n; i++) (void)!add_decided_key(&g->keys[i], rows);
     json_array_foreach(rows, i, row) {
-        const json_t *until = json_object_get(row, "until_index");
-        if (json_is_null(until) || json_integer_value(until) > (json_int_t)l->size)
-            (void)json_object_set_new(row, "until_index", json_integer((json_int_t)l->size));
+        const json_t    *until = json_object_get(row, "until_index");
+        const json_int_t end = json_is_null(until) || json_integer_value(until) > size
+                                   ? size
+                                   : json_integer_value(until);
+        (void)json_object_set_new(row, "until_index", json_integer(end));
+        if (json_integer_value(json_object_get(row, "from_index")) < end)
+            (void)json_array_append(ended, row);
     }
-    return rows;
+    return ended;
 }
 
-json_t *continued_log_history(const struct continued_log *l, const char *origin,
-                              struct bytes policy)
+json_t *continued_log_history(const struct continued_log *l, struct bytes policy)
 {
-    const struct bytes old = l->genesis.genesis.policy_text;
-    json_t            *first =
-        json_pack("{s:i, s:s%, s:i, s:I, s:s%, s:s}", "version", 1, "policy", (const char *)old.p,
-                  old.n, "from_size", 0, "to_size", (json_int_t)l->size, "closing",
-                  (const char *)l->closing.p, l->closing.n, "closed", "rotated");
-    json_t *second =
-        json_pack("{s:i, s:s%, s:I, s:n, s:n, s:n}", "version", 2, "policy", (const char *)policy.p,
-                  policy.n, "from_size", (json_int_t)l->size, "to_size", "closing", "closed");
-    return json_pack("{s:s, s:s, s:[o, o]}", "type", "guzheng/policy-history/v1", "origin", origin,
-                     "versions", first, second);
+    DEFER(buf_fini) struct buf text = {0};
+    const struct buf          *closing = &l->closing.note;
+    if (policy_history_write(l->sides.policies, l->side->store, l->sides.genesis.genesis.origin,
+                             &text) != GZ_OK)
+        return NULL;
+    DEFER(json_unref) json_t *history = json_loadb((const char *)text.p, text.n, 0, NULL);
+    json_t                   *versions = json_object_get(history, "versions");
+    const size_t              n = json_array_size(versions);
+    json_t *closed = json_pack("{s:I, s:s%, s:s}", "to_size", (json_int_t)l->size, "closing",
+                               (const char *)closing->p, closing->n, "closed",
+                               l->is_compromised ? "compromised" : "rotated");
+    if (json_object_update_new(json_array_get(versions, n - 1), closed) != 0) return NULL;
+    json_t *next = json_pack("{s:I, s:s%, s:I, s:n, s:n, s:n}", "version", (json_int_t)n + 1,
+                             "policy", (const char *)policy.p, policy.n, "from_size",
+                             (json_int_t)l->size, "to_size", "closing", "closed");
+    return json_array_append_new(versions, next) == 0 ? json_incref(history) : NULL;
 }
 
-/* --- import ----------------------------------------------------------------------------------- */
+/* --- its entries ------------------------------------------------------------------------------ */
 
-static enum gz_err copy_all(int from, int to, uint64_t size)
+enum gz_err continued_log_export(const struct continued_log *l, const char *folder)
 {
-    DEFER(buf_fini) struct buf room = {0};
-    TRY(buf_reserve(&room, COPY_SIZE));
-    for (uint64_t at = 0; at < size;) {
-        const size_t n = size - at < COPY_SIZE ? (size_t)(size - at) : COPY_SIZE;
-        TRY(file_read_all(from, room.p, n, at));
-        TRY(file_write_all(to, room.p, n, at));
-        at += n;
-    }
-    return file_sync(to);
+    char from[PATH_SIZE], to[PATH_SIZE];
+    TRY(path_join(l->side->folder, "chain", from, sizeof from));
+    TRY(path_join(folder, "log/chain", to, sizeof to));
+    return continuation_copy(from, l->sides.genesis.genesis.suite, l->size, to);
 }
 
-enum gz_err continued_log_import(const char *folder, const char *node_folder)
+enum gz_err continued_log_import(const char *folder, const struct genesis *g,
+                                 const char *node_folder)
 {
-    DEFER(file_close) int from = -1;
-    DEFER(file_close) int to = -1;
-    char                  source[PATH_SIZE], chain[PATH_SIZE], target[PATH_SIZE];
-    struct stat           st;
-    TRY(path_join(folder, "chain/submissions", source, sizeof source));
-    TRY(path_join(node_folder, "data/chain", chain, sizeof chain));
-    TRY(path_join(chain, "submissions", target, sizeof target));
-    from = open(source, O_RDONLY | O_CLOEXEC);
-    if (from < 0 || fstat(from, &st) != 0) return refuse(GZ_MISSING, source);
-    TRY(folder_make(chain, FOLDER_MODE));
-    TRY(file_open(target, O_WRONLY | O_CREAT | O_EXCL, FILE_MODE, &to));
-    TRY(copy_all(from, to, (uint64_t)st.st_size));
-    return folder_sync(chain);
+    char from[PATH_SIZE], to[PATH_SIZE];
+    TRY(path_join(folder, "chain", from, sizeof from));
+    TRY(path_join(node_folder, "data/chain", to, sizeof to));
+    if (g->continues.size == 0)
+        return refuse_log(GZ_MISMATCH, "创世文件不接续任何日志，不用 --import");
+    const enum gz_err e = continuation_copy(from, g->suite, g->continues.size, to);
+    if (e == GZ_MISSING)
+        fprintf(stderr, "guzheng: %s 没有创世文件所接续的 %llu 条：请用联盟目录中的 log\n", folder,
+                (unsigned long long)g->continues.size);
+    return e;
 }

@@ -1,26 +1,39 @@
-/* An embedded log that has ended, from which a consortium chain goes on. */
+/* A log or chain that has ended, and from which another one goes on: with the same origin and the
+ * same entries up to a checkpoint that has its quorum. */
 #pragma once
 #include <jansson.h>
 
-#include "log/chain_files.h"
-#include "process/process.h"
+#include "cli/consortium/log_sides.h"
 
+struct continued_options {
+    const char *genesis;
+    size_t      folders_n;
+    const char *folders[LOG_SIDES_MAX];
+    uint64_t    at; /* 0: at the end of the first folder, which all witnesses must have cosigned */
+    bool        is_compromised; /* keys of its policy were in other hands */
+};
 struct continued_log {
-    struct process_genesis genesis; /* the log's own */
-    struct chain_files    *chain;
+    struct log_sides       sides;
+    const struct log_side *side; /* that has the closing checkpoint's tree */
     uint64_t               size;
-    struct hash            root;
-    struct buf             closing; /* its last checkpoint */
+    struct quorum_head     closing;
+    bool                   is_compromised;
 };
 void        continued_log_fini(struct continued_log *l); /* for DEFER */
-/* folder: the log's, which no process has open. Says on standard error what is wrong: an empty log,
- * or a last checkpoint that not all witnesses of its policy have cosigned. */
-enum gz_err continued_log_read(const char *folder, const char *genesis, struct continued_log *out);
-/* New references: the member `continues`; the organisations with their ranges ended; the policy
- * history with the log's policy as closed version 1. */
-json_t     *continued_log_json(const struct continued_log *l);
-json_t     *continued_log_rows(const struct continued_log *l);
-json_t     *continued_log_history(const struct continued_log *l, const char *origin,
-                                  struct bytes policy);
-/* Copy what was signed into a node's folder, from the log's folder or that of a mirror's chain. */
-enum gz_err continued_log_import(const char *folder, const char *node_folder);
+/* Says on standard error what is wrong: an empty log, no quorum at that size, or one behind it. */
+enum gz_err continued_log_read(const struct continued_options *o, struct continued_log *out);
+/* Entries of an organisation that any side has, and the new log will not. */
+uint64_t    continued_log_count_left(const struct continued_log *l, struct bytes org);
+
+/* New references, NULL without memory: the member `continues`; the organisations with their ranges
+ * ended; the policy history, closed and followed by this policy. */
+json_t *continued_log_json(const struct continued_log *l);
+json_t *continued_log_rows(const struct continued_log *l);
+json_t *continued_log_history(const struct continued_log *l, struct bytes policy);
+
+/* What was signed up to the closing checkpoint goes into `log` of the folder that all members get.
+ */
+enum gz_err continued_log_export(const struct continued_log *l, const char *folder);
+/* From there, or from the log's own folder or a mirror's, into a node's folder. */
+enum gz_err continued_log_import(const char *folder, const struct genesis *g,
+                                 const char *node_folder);

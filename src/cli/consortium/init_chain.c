@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "base/time.h"
 #include "cli/commands.h"
-#include "cli/consortium/continued_log.h"
+#include "cli/consortium/continued_keys.h"
 #include "cli/consortium/engine_files.h"
 #include "cli/has_option.h"
 #include "host/error_text.h"
@@ -21,12 +21,17 @@ enum { STATUS_FAILED = 1, PATH_SIZE = 1024, FOLDER_MODE = 0755, FILE_MODE = 0644
 enum { MEMBERS_MAX = 64, MEMBER_SIZE_MAX = 64 * 1024, BFT_MEMBERS_MIN = 4 };
 
 struct options {
-    const char *folder, *log, *genesis, *without;
-    bool        policy, help;
+    const char              *folder, *without;
+    struct continued_options continues;
+    size_t                   new_keys_n;
+    const char              *new_keys[CONTINUED_KEYS_MAX]; /* files */
+    bool                     policy, help;
 };
 
 static const char usage[] =
-    "usage: guzheng init-chain [--continues LOG --genesis OLD] --folder C MEMBER.json…\n"
+    "usage: guzheng init-chain [--continues LOG --genesis OLD [--at SIZE]]\n"
+    "                          --folder C MEMBER.json…\n"
+    "       guzheng init-chain --continues LOG --genesis OLD [--at SIZE] --new-keys K --folder C\n"
     "       guzheng init-chain --policy [--without NAME] MEMBER.json…\n"
     "  由各机构的 member.json "
     "汇成联盟链的共同文件：genesis.json、policy、引擎的创世文件、成员表。\n"
@@ -35,6 +40,12 @@ static const char usage[] =
     "  --continues  接续单机形式的日志目录 "
     "LOG（先停银行进程，其末检查点须由策略中的全部法院共签），\n"
     "               OLD 为其创世文件；另写出 policy-history.json，旧证书凭它仍可核验\n"
+    "               可多次给出：两份银行的 log 各一次。C/log 是所接续的条目\n"
+    "  --at         在第 SIZE 条接续，即 guzheng ledger heads 所示达到门限的最后一个检查点；\n"
+    "               其后的记录由 guzheng ledger adopt 重新上链\n"
+    "  --new-keys   不建联盟链，仍由银行保存账本、法院共签，只换 K 所列的密钥\n"
+    "               （guzheng ledger new-keys 的输出）；可多次给出\n"
+    "  --compromised  足以达到门限的共签密钥已泄露：旧证书只证明到接续的时间\n"
     "  --policy     只打印由这些成员组成的信任策略，供成员变动后 guzheng gov propose close-policy；\n"
     "               MEMBER.json 也可以是联盟目录中的 members.json，--without 从中去掉一家\n"
     "退出码：0 完成，1 没有完成，2 用法不对\n";
@@ -172,23 +183,43 @@ static enum gz_err put_json(const char *folder, const char *name, json_t *j)
     return put(folder, name, buf_bytes(&text));
 }
 
+/* What a genesis says. */
+struct founding {
+    const char                 *origin, *suite, *created_at;
+    struct bytes                policy;
+    json_t                     *organisations;
+    const struct continued_log *log; /* NULL: it begins anew */
+};
+
+static enum gz_err put_founding(const char *folder, const struct founding *f)
+{
+    TRY(put(folder, "policy", f->policy));
+    if (f->log != NULL) {
+        TRY(put_json(folder, POLICIES_FILE, continued_log_history(f->log, f->policy)));
+        TRY(continued_log_export(f->log, folder));
+    }
+    return put_json(folder, "genesis.json",
+                    json_pack("{s:s, s:s, s:s, s:s, s:O, s:s%, s:o}", "type", "guzheng/genesis/v1",
+                              "origin", f->origin, "suite", f->suite, "created_at", f->created_at,
+                              "organisations", f->organisations, "policy",
+                              (const char *)f->policy.p, f->policy.n, "continues",
+                              f->log == NULL ? json_null() : continued_log_json(f->log)));
+}
+
 static enum gz_err put_genesis(const char *folder, json_t *members, const char *created_at,
                                const struct continued_log *log)
 {
     DEFER(buf_fini) struct buf policy = {0};
+    DEFER(json_unref) json_t  *rows = organisations(members, log);
     const json_t              *first = json_array_get(members, 0);
     TRY(add_policy(members, &policy));
-    TRY(put(folder, "policy", buf_bytes(&policy)));
-    if (log != NULL)
-        TRY(put_json(folder, "policy-history.json",
-                     continued_log_history(log, text_of(first, "origin"), buf_bytes(&policy))));
-    return put_json(folder, "genesis.json",
-                    json_pack("{s:s, s:s, s:s, s:s, s:o, s:s%, s:o}", "type", "guzheng/genesis/v1",
-                              "origin", text_of(first, "origin"), "suite", text_of(first, "suite"),
-                              "created_at", created_at, "organisations",
-                              organisations(members, log), "policy", (const char *)policy.p,
-                              policy.n, "continues",
-                              log == NULL ? json_null() : continued_log_json(log)));
+    const struct founding f = {.origin = text_of(first, "origin"),
+                               .suite = text_of(first, "suite"),
+                               .created_at = created_at,
+                               .policy = buf_bytes(&policy),
+                               .organisations = rows,
+                               .log = log};
+    return put_founding(folder, &f);
 }
 
 /* The engine's genesis names ours by its hash, which is known once that is read back and found
@@ -226,9 +257,13 @@ static enum gz_err make(const struct options *o, char **files, size_t n)
     char                                           created_at[TIME_TEXT_SIZE];
     (void)time_encode(clock_now(), 0, created_at);
     TRY(read_all(files, n, members));
-    if (o->log != NULL) TRY(continued_log_read(o->log, o->genesis, &log));
+    const bool continues = o->continues.folders_n > 0;
+    if (continues) TRY(continued_log_read(&o->continues, &log));
+    if (continues &&
+        strcmp(text_of(json_array_get(members, 0), "origin"), log.sides.genesis.origin) != 0)
+        return refuse(files[0], "链名与所接续的日志不同 (another origin than the log's)");
     TRY(folder_make(o->folder, FOLDER_MODE));
-    TRY(put_genesis(o->folder, members, created_at, o->log == NULL ? NULL : &log));
+    TRY(put_genesis(o->folder, members, created_at, continues ? &log : NULL));
     TRY(put_engine_genesis(o->folder, members, created_at));
     if (json_array_size(members) < BFT_MEMBERS_MIN)
         fprintf(stderr,
@@ -236,6 +271,50 @@ static enum gz_err make(const struct options *o, char **files, size_t n)
                 "tolerated)\n",
                 json_array_size(members));
     return put_json(o->folder, "members.json", json_incref(members));
+}
+
+/* --- a witnessed log under new keys ----------------------------------------------------------- */
+
+static enum gz_err print_continued(const char *folder, const struct continued_keys *keys)
+{
+    DEFER(process_genesis_fini) struct process_genesis g = {0};
+    char                                               path[PATH_SIZE];
+    TRY(path_join(folder, "genesis.json", path, sizeof path));
+    TRY(process_read_genesis(path, &g));
+    printf("账本 %s 在第 %llu 条接续，信任策略第 %llu 版，创世文件 H(genesis.json) = %s\n"
+           "  请各成员当面或以其他可靠途径核对这一摘要 (compare this digest out of band)\n",
+           g.origin, (unsigned long long)g.genesis.continues.size,
+           (unsigned long long)g.genesis.continues.policy_version, g.hash);
+    for (size_t i = 0; i < keys->n; i++)
+        printf("  更换  %s 的 %s 密钥\n", keys->list[i].name,
+               process_purpose_word(keys->list[i].purpose));
+    printf(
+        "下一步：把目录 %s 原样交给各方（其中没有私钥）。银行、各法院、受理平台各自停止进程后执行\n"
+        "  guzheng ledger adopt %s --config 配置文件 --by 经办人\n"
+        "  核验证书的人此后用 %s/" POLICIES_FILE "，由各法院公布\n",
+        folder, folder, folder);
+    return GZ_OK;
+}
+
+static enum gz_err make_witnessed(const struct options *o)
+{
+    DEFER(continued_log_fini) struct continued_log log = {0};
+    DEFER(buf_fini) struct buf                     policy = {0};
+    DEFER(json_unref) json_t                      *rows = NULL;
+    struct continued_keys                          keys = {0};
+    char                                           created_at[TIME_TEXT_SIZE];
+    for (size_t i = 0; i < o->new_keys_n; i++) TRY(continued_keys_read(o->new_keys[i], &keys));
+    TRY(continued_log_read(&o->continues, &log));
+    TRY(continued_keys_apply(&keys, &log, &policy, &rows));
+    const struct founding f = {.origin = log.sides.genesis.origin,
+                               .suite = suite_name(log.sides.genesis.genesis.suite),
+                               .created_at = time_encode(clock_now(), 0, created_at),
+                               .policy = buf_bytes(&policy),
+                               .organisations = rows,
+                               .log = &log};
+    TRY(folder_make(o->folder, FOLDER_MODE));
+    TRY(put_founding(o->folder, &f));
+    return print_continued(o->folder, &keys);
 }
 
 /* --- the next policy -------------------------------------------------------------------------- */
@@ -260,27 +339,41 @@ static enum gz_err print_policy(const struct options *o, char **files, size_t n)
 
 /* --- arguments -------------------------------------------------------------------------------- */
 
+static bool take_option(struct options *o, int c)
+{
+    struct continued_options *log = &o->continues;
+    if (c == 'f') o->folder = optarg;
+    else if (c == 'c' && log->folders_n < LOG_SIDES_MAX) log->folders[log->folders_n++] = optarg;
+    else if (c == 'g') log->genesis = optarg;
+    else if (c == 'a')
+        return text_to_u64(bytes_str(optarg), INT64_MAX, &log->at) == GZ_OK && log->at > 0;
+    else if (c == 'x') log->is_compromised = true;
+    else if (c == 'k' && o->new_keys_n < CONTINUED_KEYS_MAX) o->new_keys[o->new_keys_n++] = optarg;
+    else if (c == 'p') o->policy = true;
+    else if (c == 'w') o->without = optarg;
+    else return false;
+    return true;
+}
+
 static bool parse(int argc, char **argv, struct options *o)
 {
-    static const struct option longs[] = {{"folder", required_argument, NULL, 'f'},
-                                          {"continues", required_argument, NULL, 'c'},
-                                          {"genesis", required_argument, NULL, 'g'},
-                                          {"policy", no_argument, NULL, 'p'},
-                                          {"without", required_argument, NULL, 'w'},
-                                          {"help", no_argument, NULL, 'h'},
-                                          {NULL, 0, NULL, 0}};
+    static const struct option longs[] = {
+        {"folder", required_argument, NULL, 'f'},   {"continues", required_argument, NULL, 'c'},
+        {"genesis", required_argument, NULL, 'g'},  {"at", required_argument, NULL, 'a'},
+        {"new-keys", required_argument, NULL, 'k'}, {"compromised", no_argument, NULL, 'x'},
+        {"policy", no_argument, NULL, 'p'},         {"without", required_argument, NULL, 'w'},
+        {"help", no_argument, NULL, 'h'},           {NULL, 0, NULL, 0}};
     for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
-        if (c == 'f') o->folder = optarg;
-        else if (c == 'c') o->log = optarg;
-        else if (c == 'g') o->genesis = optarg;
-        else if (c == 'p') o->policy = true;
-        else if (c == 'w') o->without = optarg;
-        else if (c == 'h') return o->help = true;
-        else return false;
+        if (c == 'h') return o->help = true;
+        if (!take_option(o, c)) return false;
     }
-    if (argc == optind || argc - optind > MEMBERS_MAX) return false;
-    if (o->policy) return o->folder == NULL && o->log == NULL && o->genesis == NULL;
-    return o->folder != NULL && o->without == NULL && (o->log == NULL) == (o->genesis == NULL);
+    const struct continued_options *log = &o->continues;
+    const bool                      continues = log->folders_n > 0;
+    if ((argc == optind) != (o->new_keys_n > 0) || argc - optind > MEMBERS_MAX) return false;
+    if (continues != (log->genesis != NULL)) return false;
+    if (!continues && (log->at > 0 || log->is_compromised || o->new_keys_n > 0)) return false;
+    if (o->policy) return o->folder == NULL && !continues;
+    return o->folder != NULL && o->without == NULL;
 }
 
 int command_init_chain(int argc, char **argv)
@@ -293,8 +386,10 @@ int command_init_chain(int argc, char **argv)
     }
     if (o.help) return printf("%s%s", init_witnessed_usage, usage) < 0;
     const size_t      n = (size_t)(argc - optind);
-    const enum gz_err e = (o.policy ? print_policy : make)(&o, argv + optind, n);
+    const enum gz_err e = o.new_keys_n > 0 ? make_witnessed(&o)
+                                           : (o.policy ? print_policy : make)(&o, argv + optind, n);
     if (e == GZ_OK) return STATUS_OK;
-    fprintf(stderr, "guzheng init-chain: 没有完成：%s\n", error_text(e));
+    const bool is_told = o.continues.folders_n > 0 && (e == GZ_MISMATCH || e == GZ_MISSING);
+    fprintf(stderr, "guzheng init-chain: 没有完成：%s\n", is_told ? "原因见上" : error_text(e));
     return STATUS_FAILED;
 }

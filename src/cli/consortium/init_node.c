@@ -12,6 +12,7 @@
 #include "cli/consortium/chain_trust.h"
 #include "cli/consortium/continued_log.h"
 #include "cli/consortium/engine_files.h"
+#include "consortium/block_log.h"
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/json_ref.h"
@@ -288,6 +289,23 @@ static enum gz_err write_units(const char *folder)
     return write_text(folder, "guzheng-engine.service", &engine);
 }
 
+static enum gz_err import_log(const char *log, const char *folder)
+{
+    DEFER(process_genesis_fini) struct process_genesis g = {0};
+    char                                               path[PATH_SIZE];
+    TRY(path_join(folder, "genesis.json", path, sizeof path));
+    TRY(process_read_genesis(path, &g));
+    return continued_log_import(log, &g.genesis, folder);
+}
+
+static enum gz_err note_snapshot(const char *folder)
+{
+    char data[PATH_SIZE];
+    TRY(path_join(folder, "data", data, sizeof data));
+    TRY(folder_make(data, FOLDER_MODE));
+    return write_text(data, BLOCK_LOG_AWAITS_SNAPSHOT, &(struct buf){0});
+}
+
 static enum gz_err join(const struct options *o)
 {
     DEFER(json_unref) json_t *member = NULL;
@@ -302,7 +320,8 @@ static enum gz_err join(const struct options *o)
     TRY(write_node(o, member, folder));
     TRY(write_engine(o, member, folder));
     TRY(write_units(folder));
-    if (o->import != NULL) TRY(continued_log_import(o->import, folder));
+    if (o->with_snapshot) TRY(note_snapshot(folder));
+    if (o->import != NULL) TRY(import_log(o->import, folder));
     printf("配置已写入 %s\n"
            "  节点 (node)    guzheng node --config %s/node.yaml\n"
            "  引擎 (engine)  cometbft start --home %s/engine\n"

@@ -1,6 +1,7 @@
 cli_sources += files(
   'chain.c',
   'chain_trust.c',
+  'continued_keys.c',
   'continued_log.c',
   'engine_files.c',
   'gov.c',
@@ -9,4 +10,10 @@ cli_sources += files(
   'init_bank.c',
   'init_chain.c',
   'init_node.c',
+  'ledger.c',
+  'ledger_adopt.c',
+  'ledger_heads.c',
+  'ledger_member.c',
+  'ledger_merge.c',
+  'log_sides.c',
 )

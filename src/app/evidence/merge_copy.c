@@ -1,0 +1,165 @@
+#include "app/evidence/merge_copy.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/record/make_record.h"
+#include "app/record/publish_outbox.h"
+#include "store/evidence/audit.h"
+
+enum { RECORDS_AT_ONCE = 500 }; /* of the other copy, for one transaction */
+static_assert((int)RECORDS_AT_ONCE <= (int)SUBMISSION_ITEMS_MAX);
+
+#define OWN_SOURCE "guzheng"
+
+struct merging {
+    const struct merge_order *o;
+    struct buf                sent; /* fingerprints that are no records here, and sent; sorted */
+    struct submission_item    carried[RECORDS_AT_ONCE];
+    uint32_t                  carried_n;
+    struct merge_result       result;
+};
+static void merging_fini(struct merging *w)
+{
+    buf_fini(&w->sent);
+}
+
+/* --- fingerprints ----------------------------------------------------------------------------- */
+
+static int fingerprint_cmp(const void *a, const void *b)
+{
+    return memcmp(a, b, HASH_SIZE);
+}
+
+static enum gz_err add_sent(struct merging *w, uint64_t seq)
+{
+    DEFER(outbox_submission_fini) struct outbox_submission s = {0};
+    DEFER(buf_fini) struct buf                             memory = {0};
+    struct submission                                      read;
+    bool                                                   is_imported, is_carried;
+    TRY(outbox_is_imported(w->o->ours.db, seq, &is_imported));
+    TRY(outbox_is_carried(w->o->ours.db, seq, &is_carried));
+    if (!is_imported && !is_carried) return GZ_OK;
+    TRY(outbox_get(w->o->ours.db, seq, &s));
+    TRY(buf_reserve(&memory, SUBMISSION_MEMORY));
+    struct arena arena = {.p = memory.p, .cap = SUBMISSION_MEMORY};
+    TRY(submission_decode(buf_bytes(&s.wire), &arena, &read));
+    for (uint32_t i = 0; i < read.items_n; i++)
+        TRY(buf_add(&w->sent, BYTES_OF(read.items[i].fingerprint.b)));
+    return GZ_OK;
+}
+
+/* Those of the other copy that the courts had cosigned, and those of an earlier run. */
+static enum gz_err load_sent(struct merging *w)
+{
+    uint64_t last = 0;
+    TRY(buf_reserve(&w->sent, HASH_SIZE));
+    TRY(outbox_last_seq(w->o->ours.db, &last));
+    for (uint64_t seq = 1; seq <= last; seq++) TRY(add_sent(w, seq));
+    qsort(w->sent.p, w->sent.n / HASH_SIZE, HASH_SIZE, fingerprint_cmp);
+    return GZ_OK;
+}
+
+static void carry_fingerprint(struct merging *w, struct hash fingerprint)
+{
+    if (bsearch(fingerprint.b, w->sent.p, w->sent.n / HASH_SIZE, HASH_SIZE, fingerprint_cmp) ==
+        NULL)
+        w->carried[w->carried_n++] = (struct submission_item){.fingerprint = fingerprint};
+}
+
+static enum gz_err store_carried(struct merging *w)
+{
+    DEFER(outbox_submission_fini) struct outbox_submission s = {.count = w->carried_n};
+    if (w->carried_n == 0) return GZ_OK;
+    TRY(outbox_last_seq(w->o->ours.db, &s.seq));
+    s.seq++;
+    TRY(publish_sign(w->o->ours.bank, &s, w->carried));
+    w->result.carried += w->carried_n;
+    w->carried_n = 0;
+    return outbox_carry(w->o->ours.db, &s);
+}
+
+/* --- records ---------------------------------------------------------------------------------- */
+
+/* NULL: it says nothing of the record. */
+static const char *explain_unread(enum gz_err e)
+{
+    if (e == GZ_ERASED) return "在那一份中已依法销毁：请核对本行是否也须销毁";
+    if (e == GZ_CORRUPT) return "在那一份中读不出：请由来源系统重新提交";
+    return e == GZ_MALFORMED
+               ? "本行没有它的类别或字段，或认不出它属于哪笔贷款：请由来源系统重新提交"
+               : NULL;
+}
+
+static enum gz_err take_record(struct merging *w, const struct record *r)
+{
+    DEFER(other_record_free) struct other_record *read = NULL;
+    const struct merge_order                     *o = w->o;
+    struct record_origin                          origin;
+    struct intake_answer                          answer;
+    TRY(search_origin(o->other.db, r, &origin));
+    if (strcmp(origin.source, OWN_SOURCE) == 0) {
+        w->result.own++;
+        return GZ_OK;
+    }
+    const enum gz_err e = other_record_read(o->other, r, o->ours.bank, &read);
+    struct merge_left left = {r->uuid, r->kind, origin.source, origin.number, explain_unread(e)};
+    if (e != GZ_OK) return left.why == NULL ? e : o->left(o->ctx, &left);
+    TRY(record_make(o->ours.bank, o->ours.db, &read->item, 0, o->now, &answer));
+    w->result.taken += answer.result == INTAKE_ACCEPTED;
+    w->result.known += answer.result == INTAKE_REPEATED;
+    if (answer.result == INTAKE_ACCEPTED || answer.result == INTAKE_REPEATED) return GZ_OK;
+    left.why = answer.hint;
+    return o->left(o->ctx, &left);
+}
+
+/* The same evidence number here is one of the time before they parted, or of an earlier run, which
+ * has carried its fingerprint too, unless that was taken back since. */
+static enum gz_err merge_record(struct merging *w, int64_t id)
+{
+    DEFER(record_fini) struct record theirs = {0}, ours = {0};
+    enum gz_err                      e = record_get_id(w->o->other.db, id, &theirs);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    e = record_get(w->o->ours.db, bytes_str(theirs.uuid), &ours);
+    if (e != GZ_MISSING) TRY(e);
+    if (e == GZ_OK && hash_eq(ours.fingerprint, theirs.fingerprint)) return GZ_OK;
+    carry_fingerprint(w, theirs.fingerprint);
+    if (e == GZ_MISSING) return take_record(w, &theirs);
+    w->result.known++;
+    return GZ_OK;
+}
+
+static enum gz_err merge_some(struct merging *w, int64_t first)
+{
+    DB_BEGIN(w->o->ours.db);
+    for (int64_t id = first; id < first + RECORDS_AT_ONCE; id++) TRY(merge_record(w, id));
+    TRY(store_carried(w));
+    return db_commit(w->o->ours.db);
+}
+
+static enum gz_err note_merged(const struct merging *w)
+{
+    DEFER(buf_fini) struct buf detail = {0};
+    TRY(buf_addf(&detail, "taken=%llu known=%llu carried=%llu", (unsigned long long)w->result.taken,
+                 (unsigned long long)w->result.known, (unsigned long long)w->result.carried));
+    const struct audit a = {.at_ms = w->o->now.s * 1000 + w->o->now.ns / 1000000,
+                            .action = BYTES_LIT("copy_merged"),
+                            .matter = BYTES_LIT(""),
+                            .who = w->o->by,
+                            .detail = buf_bytes(&detail)};
+    DB_BEGIN(w->o->ours.db);
+    TRY(audit_add(w->o->ours.db, &a));
+    return db_commit(w->o->ours.db);
+}
+
+enum gz_err merge_copy(const struct merge_order *o, struct merge_result *out)
+{
+    DEFER(merging_fini) struct merging w = {.o = o};
+    int64_t                            last = 0;
+    TRY(load_sent(&w));
+    TRY(record_last_id(o->other.db, &last));
+    for (int64_t first = 1; first <= last; first += RECORDS_AT_ONCE) TRY(merge_some(&w, first));
+    TRY(note_merged(&w));
+    *out = w.result;
+    return GZ_OK;
+}

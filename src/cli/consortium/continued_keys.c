@@ -1,0 +1,172 @@
+#include "cli/consortium/continued_keys.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+enum { KEYS_FILE_MAX = 64 * 1024 };
+
+static enum gz_err refuse_key(const char *name, enum key_purpose purpose, const char *what)
+{
+    fprintf(stderr, "guzheng init-chain: %s 的 %s 密钥%s\n", name, process_purpose_word(purpose),
+            what);
+    return GZ_MISMATCH;
+}
+
+static const struct key *find_key(const struct continued_keys *keys, enum key_purpose purpose,
+                                  struct bytes name)
+{
+    for (size_t i = 0; i < keys->n; i++)
+        if (keys->list[i].purpose == purpose && bytes_eq(bytes_str(keys->list[i].name), name))
+            return &keys->list[i];
+    return NULL;
+}
+
+enum gz_err continued_keys_read(const char *path, struct continued_keys *out)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    const size_t               before = out->n;
+    enum gz_err                e = file_read(path, KEYS_FILE_MAX, &text);
+    if (e == GZ_OK) e = buf_add_byte(&text, '\n');
+    struct bytes rest = buf_bytes(&text), line;
+    while (e == GZ_OK && bytes_take_line(&rest, &line)) {
+        struct key k;
+        if (line.n > 0 && line.p[line.n - 1] == '\r') line.n--;
+        if (line.n == 0) continue;
+        e = out->n < CONTINUED_KEYS_MAX ? key_decode(line, &k) : GZ_LIMIT;
+        if (e != GZ_OK) break;
+        if (find_key(out, k.purpose, bytes_str(k.name)) != NULL)
+            return refuse_key(k.name, k.purpose, "给了两把 (given twice)");
+        out->list[out->n++] = k;
+    }
+    if (e == GZ_OK && out->n > before) return GZ_OK;
+    fprintf(stderr, "guzheng init-chain: %s 读不到，或不是 guzheng ledger new-keys 的输出\n", path);
+    return GZ_MALFORMED;
+}
+
+/* --- is each of use? -------------------------------------------------------------------------- */
+
+static const struct key *find_in_policy(const struct policy *p, const struct key *k)
+{
+    for (size_t i = 0; i < policy_count_logs(p) + policy_count_witnesses(p); i++) {
+        const struct key *old = i < policy_count_logs(p)
+                                    ? policy_log(p, i)
+                                    : policy_witness(p, i - policy_count_logs(p), NULL);
+        if (old->purpose == k->purpose && strcmp(old->name, k->name) == 0) return old;
+    }
+    return NULL;
+}
+
+static bool has_text(const struct buf *in, const struct buf *text)
+{
+    return in->n > 0 && memmem(in->p, in->n, text->p, text->n) != NULL;
+}
+
+static enum gz_err check_key(const struct continued_keys *keys, const struct key *k,
+                             const struct process_genesis *old)
+{
+    DEFER(buf_fini) struct buf vkey = {0};
+    const bool                 of_row = k->purpose == KEY_SUBMISSION || k->purpose == KEY_RECEIPT;
+    const bool                 is_known = of_row ? process_is_founder(&old->genesis, k->name)
+                                                 : find_in_policy(old->genesis.policy, k) != NULL;
+    TRY(key_encode(k, &vkey));
+    if (!is_known || k->suite != old->genesis.suite)
+        return refuse_key(k->name, k->purpose, "在原创世文件中没有可替换的 (it replaces none)");
+    if (has_text(&old->wire, &vkey) || has_text(&old->earlier, &vkey))
+        return refuse_key(k->name, k->purpose, "不是新的 (it has been used)");
+    if (k->purpose == KEY_RECEIPT && find_key(keys, KEY_SUBMISSION, bytes_str(k->name)) == NULL)
+        return refuse_key(k->name, k->purpose, "须与它的 submission 密钥一起更换");
+    return GZ_OK;
+}
+
+/* Under the old log key a copy that is still somewhere could be cosigned again; under an old
+ * submission key anybody could hand in what was left behind, in the place of its successor. */
+static enum gz_err check_keys(const struct continued_keys *keys, const struct continued_log *l)
+{
+    const struct process_genesis *old = &l->sides.genesis;
+    const struct ledger          *ledger = chain_ledger(l->side->chain);
+    if (policy_count_logs(old->genesis.policy) > 1) {
+        fputs("guzheng init-chain: 这是联盟链：换钥用 guzheng gov，或给出各成员的 member.json\n",
+              stderr);
+        return GZ_MISMATCH;
+    }
+    for (size_t i = 0; i < keys->n; i++) TRY(check_key(keys, &keys->list[i], old));
+    if (find_key(keys, KEY_LOG, old->genesis.origin) == NULL)
+        return refuse_key(old->origin, KEY_LOG,
+                          "每次接续都须更换：银行执行 guzheng ledger new-keys");
+    for (size_t i = 0; i < ledger_count_orgs(ledger); i++) {
+        const struct bytes org = ledger_org_name(ledger, (uint16_t)i);
+        char               name[SUBMISSION_ORG_MAX + 1];
+        (void)snprintf(name, sizeof name, "%.*s", (int)org.n, (const char *)org.p);
+        if (continued_log_count_left(l, org) > 0 && find_key(keys, KEY_SUBMISSION, org) == NULL)
+            return refuse_key(
+                name, KEY_SUBMISSION,
+                "也须更换，因为它有条目留在接续点之后：请它执行 guzheng ledger new-keys");
+    }
+    return GZ_OK;
+}
+
+/* --- in their places -------------------------------------------------------------------------- */
+
+static enum gz_err replace_in_policy(const struct key *old, const struct key *k, struct buf *policy)
+{
+    DEFER(buf_fini) struct buf from = {0}, made = {0};
+    TRY(key_encode(old, &from));
+    const uint8_t *at = memmem(policy->p, policy->n, from.p, from.n);
+    if (at == NULL) return GZ_CORRUPT;
+    const size_t before = (size_t)(at - policy->p);
+    TRY(buf_add(&made, bytes_slice(buf_bytes(policy), 0, before)));
+    TRY(key_encode(k, &made));
+    TRY(buf_add(&made, bytes_slice(buf_bytes(policy), before + from.n, policy->n)));
+    policy->n = 0;
+    return buf_add(policy, buf_bytes(&made));
+}
+
+static enum gz_err set_key(json_t *row, const char *member, const struct key *k)
+{
+    DEFER(buf_fini) struct buf vkey = {0};
+    if (k == NULL) return GZ_OK;
+    TRY(key_encode(k, &vkey));
+    json_t *text = json_stringn((const char *)vkey.p, vkey.n);
+    return json_object_set_new(row, member, text) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* row is in force, and ends at size where its organisation has a new key. */
+static enum gz_err renew_row(const struct continued_keys *keys, json_t *row, json_int_t size,
+                             json_t *added)
+{
+    const struct bytes name = json_member_bytes(row, "name");
+    const struct key  *submission = find_key(keys, KEY_SUBMISSION, name);
+    if (submission == NULL) return GZ_OK;
+    json_t *next = json_deep_copy(row);
+    if (json_array_append_new(added, next) != 0 ||
+        json_object_set_new(row, "until_index", json_integer(size)) != 0 ||
+        json_object_set_new(next, "from_index", json_integer(size)) != 0)
+        return GZ_MEMORY;
+    TRY(set_key(next, "submission", submission));
+    return set_key(next, "receipt", find_key(keys, KEY_RECEIPT, name));
+}
+
+enum gz_err continued_keys_apply(const struct continued_keys *keys, const struct continued_log *l,
+                                 struct buf *policy, json_t **rows)
+{
+    const struct process_genesis *old = &l->sides.genesis;
+    DEFER(json_unref) json_t *genesis = json_loadb((const char *)old->wire.p, old->wire.n, 0, NULL);
+    DEFER(json_unref) json_t *added = json_array();
+    json_t                   *list = json_object_get(genesis, "organisations"), *row;
+    size_t                    i;
+    TRY(check_keys(keys, l));
+    TRY(buf_add(policy, old->genesis.policy_text));
+    for (i = 0; i < keys->n; i++) {
+        const struct key *replaced = find_in_policy(old->genesis.policy, &keys->list[i]);
+        if (replaced != NULL) TRY(replace_in_policy(replaced, &keys->list[i], policy));
+    }
+    json_array_foreach(list, i, row)
+        if (json_is_null(json_object_get(row, "until_index")))
+            TRY(renew_row(keys, row, (json_int_t)l->size, added));
+    if (json_array_extend(list, added) != 0) return GZ_MEMORY;
+    *rows = json_incref(list);
+    return GZ_OK;
+}

@@ -1,0 +1,98 @@
+/* guzheng ledger: a log goes on under new keys, also after two copies of a bank have written. */
+#include "cli/consortium/ledger.h"
+
+#include <getopt.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/commands.h"
+#include "store/evidence/hold.h"
+
+enum { STATUS_FAILED = 1 };
+
+static const char usage[] =
+    "usage: guzheng ledger heads --genesis G [--json] LOG…\n"
+    "       guzheng ledger new-keys --config F\n"
+    "       guzheng ledger adopt C --config F --by NAME [--take-over]\n"
+    "       guzheng ledger merge --config F --other F2 --by NAME [--json]\n"
+    "  账本在法院共签过的一个检查点之后换用新密钥继续，此前的证书仍然有效。用于更换密钥，\n"
+    "  以及两份银行同时写入、法院停止共签之后。除 new-keys 外，须先停止所涉的进程。\n"
+    "  heads     达到门限的最后一个检查点；各份 LOG（银行目录下的 log）在其后有什么，各法院共签到哪里\n"
+    "  new-keys  为 F 所配置的进程（银行、法院共签、受理平台）生成新密钥，存为 原文件.next，\n"
+    "            输出公钥，交给 guzheng init-chain --continues LOG --at SIZE --new-keys\n"
+    "            F 为联盟链节点的配置时，输出换了日志与共签密钥的 member.json，供 init-chain --policy\n"
+    "  adopt     改用 init-chain 写出的目录 C：核对后换上账本、创世文件与新密钥，旧的改名留存；\n"
+    "            接续点之后的记录以原指纹重新上链。可以重复执行\n"
+    "            --take-over  账本中有以本机构名义、本库却没有的条目（盗用者或另一份所写）时，仍然继续\n"
+    "  merge     adopt 之后，把另一份银行（配置 F2）独有的记录并入本行：同一事件不重复登记，\n"
+    "            它出具过回执的指纹一并上链。可以重复执行\n"
+    "退出码：0 完成，1 没有完成，或 merge 列出了须人工处理的记录，2 用法不对\n";
+
+static bool is_named(const struct ledger_options *o)
+{
+    return o->by != NULL && o->by[0] != 0 && strlen(o->by) <= HOLD_BY_MAX;
+}
+
+static bool is_heads(const struct ledger_options *o)
+{
+    return o->genesis != NULL && o->words_n > 0 && o->words_n <= LOG_SIDES_MAX;
+}
+
+static bool is_new_keys(const struct ledger_options *o)
+{
+    return o->config != NULL && o->words_n == 0;
+}
+
+static bool is_adopt(const struct ledger_options *o)
+{
+    return o->config != NULL && is_named(o) && o->words_n == 1;
+}
+
+static bool is_merge(const struct ledger_options *o)
+{
+    return o->config != NULL && o->other != NULL && is_named(o) && o->words_n == 0;
+}
+
+static const struct {
+    const char *word;
+    bool (*is_whole)(const struct ledger_options *o);
+    enum gz_err (*run)(const struct ledger_options *o);
+} verbs[] = {{"heads", is_heads, ledger_show_heads},
+             {"new-keys", is_new_keys, ledger_make_keys},
+             {"adopt", is_adopt, ledger_adopt},
+             {"merge", is_merge, ledger_merge}};
+
+static bool take_option(struct ledger_options *o, int c)
+{
+    if (c == 'c') o->config = optarg;
+    else if (c == 'g') o->genesis = optarg;
+    else if (c == 'o') o->other = optarg;
+    else if (c == 'b') o->by = optarg;
+    else if (c == 'j') o->as_json = true;
+    else if (c == 't') o->takes_over = true;
+    else return false;
+    return true;
+}
+
+int command_ledger(int argc, char **argv)
+{
+    static const struct option longs[] = {
+        {"config", required_argument, NULL, 'c'}, {"genesis", required_argument, NULL, 'g'},
+        {"other", required_argument, NULL, 'o'},  {"by", required_argument, NULL, 'b'},
+        {"json", no_argument, NULL, 'j'},         {"take-over", no_argument, NULL, 't'},
+        {"help", no_argument, NULL, 'h'},         {NULL, 0, NULL, 0}};
+    struct ledger_options o = {0};
+    bool                  is_good = true;
+    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
+        if (c == 'h') return fputs(usage, stdout) < 0;
+        is_good &= take_option(&o, c);
+    }
+    for (size_t i = 0; i < COUNT_OF(verbs) && is_good && optind < argc; i++) {
+        o.words = argv + optind + 1;
+        o.words_n = (size_t)(argc - optind - 1);
+        if (strcmp(argv[optind], verbs[i].word) != 0 || !verbs[i].is_whole(&o)) continue;
+        return verbs[i].run(&o) == GZ_OK && fflush(stdout) == 0 ? STATUS_OK : STATUS_FAILED;
+    }
+    fputs(usage, stderr);
+    return STATUS_USAGE;
+}

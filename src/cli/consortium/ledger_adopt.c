@@ -1,0 +1,314 @@
+/* guzheng ledger adopt: one process of a member goes over to the log that continues its own.
+ * Everything is judged first, in a folder beside the old one. Then database, folder, keys and
+ * genesis change in this order, each in one step, so that after a crash the same command goes on.
+ */
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "app/evidence/continue_store.h"
+#include "cli/consortium/ledger.h"
+#include "cli/consortium/ledger_member.h"
+#include "host/error_text.h"
+#include "host/host.h"
+#include "log/comeback.h"
+#include "log/continuation.h"
+
+enum { FILE_MODE = 0644, SUFFIX_SIZE = 40 };
+
+struct adoption {
+    const struct ledger_options *o;
+    const char                  *shared; /* the folder that init-chain has written */
+    struct ledger_member         member;
+    struct process_genesis       next;
+    struct policies             *policies;
+    struct member_locks          locks;
+    char                         suffix[SUFFIX_SIZE]; /* of what is kept from before */
+    char                         made[LEDGER_PATH_SIZE], aside[LEDGER_PATH_SIZE]; /* folders */
+    bool                         is_new_key[MEMBER_KEYS_MAX];
+    struct key                   submission;
+    struct chain_files          *chain; /* in made */
+    struct continuation_left     left;
+    struct store_continued       store;
+    bool                         is_told; /* why it has failed */
+};
+
+static void adoption_fini(struct adoption *a)
+{
+    chain_close(&a->chain);
+    if (a->made[0] != 0) (void)!folder_remove(a->made);
+    member_locks_fini(&a->locks);
+    policies_free(&a->policies);
+    process_genesis_fini(&a->next);
+    ledger_member_fini(&a->member);
+}
+
+static enum gz_err refuse_adoption(struct adoption *a, const char *what, const char *detail)
+{
+    fprintf(stderr, "guzheng ledger: %s%s；未作改动\n", what, detail);
+    a->is_told = true;
+    return GZ_MISMATCH;
+}
+
+/* --- is it ours? ------------------------------------------------------------------------------ */
+
+static bool is_configured(const struct adoption *a)
+{
+    return bytes_eq(buf_bytes(&a->member.genesis.wire), buf_bytes(&a->next.wire));
+}
+
+/* The history must have our own policy as the version that our genesis began with: else its closing
+ * checkpoint could be cosigned by anybody's keys. */
+static bool follows_ours(const struct adoption *a)
+{
+    const struct genesis    *ours = &a->member.genesis.genesis;
+    const struct policy_term term = policies_at(a->policies, ours->continues.size + 1);
+    return bytes_eq(ours->origin, a->next.genesis.origin) && term.closed != 0 &&
+           bytes_eq(term.text, ours->policy_text) &&
+           (policy_count_logs(ours->policy) > 1 || term.until == a->next.genesis.continues.size);
+}
+
+static enum gz_err read_shared(struct adoption *a)
+{
+    char        path[LEDGER_PATH_SIZE];
+    const char *why = "it is missing";
+    TRY(path_join(a->shared, "genesis.json", path, sizeof path));
+    TRY(process_read_genesis(path, &a->next));
+    if (a->next.genesis.continues.size == 0)
+        return refuse_adoption(a, a->shared, " 不是 guzheng init-chain --continues 写出的目录");
+    TRY(policies_new(buf_bytes(&a->next.wire), &a->policies, &why));
+    if (a->next.earlier.n == 0 ||
+        policies_add_earlier(a->policies, buf_bytes(&a->next.earlier), &why) != GZ_OK)
+        return refuse_adoption(a, "其中的 " POLICIES_FILE " 不可用，请重新取得整个目录：", why);
+    if (!is_configured(a) && !follows_ours(a))
+        return refuse_adoption(a, a->shared,
+                               " 所接续的不是本机构现用的账本；错过一次接续的，请依次改用");
+    const bool is_chain = policy_count_logs(a->next.genesis.policy) > 1;
+    if (is_chain != a->member.is_on_chain)
+        return refuse_adoption(a, is_chain ? "这是联盟链" : "这不是联盟链",
+                               is_chain
+                                   ? "：法院改用 guzheng init-node；银行和受理平台的配置须先填好 "
+                                     "node_url、genesis 与节点的密钥"
+                                   : "：配置中不应有 node_url");
+    (void)snprintf(a->suffix, sizeof a->suffix, ".before-v%llu",
+                   (unsigned long long)a->next.genesis.continues.policy_version);
+    return GZ_OK;
+}
+
+static bool is_same_key(const struct key *a, const struct key *b)
+{
+    return a->purpose == b->purpose && strcmp(a->name, b->name) == 0 &&
+           a->public_n == b->public_n && memcmp(a->public_key, b->public_key, a->public_n) == 0;
+}
+
+static bool is_in_force(const struct genesis *g, const struct key *k)
+{
+    bool is = false;
+    for (size_t i = 0; i < policy_count_logs(g->policy); i++)
+        is |= is_same_key(policy_log(g->policy, i), k);
+    for (size_t i = 0; i < policy_count_witnesses(g->policy); i++)
+        is |= is_same_key(policy_witness(g->policy, i, NULL), k);
+    for (const struct genesis_row *r = g->rows; r < g->rows + g->rows_n; r++)
+        is |= r->until_index == UINT64_MAX &&
+              (is_same_key(&r->submission, k) || (r->has_receipt && is_same_key(&r->receipt, k)));
+    return is;
+}
+
+static bool holds_key(struct adoption *a, enum key_purpose purpose, const char *path)
+{
+    DEFER(signer_free) struct signer *s = NULL;
+    if (access(path, F_OK) != 0 ||
+        process_open_any_signer(&a->next.genesis, purpose, a->member.organisation, path, &s) !=
+            GZ_OK ||
+        !is_in_force(&a->next.genesis, signer_key(s)))
+        return false;
+    if (purpose == KEY_SUBMISSION) a->submission = *signer_key(s);
+    return true;
+}
+
+static enum gz_err find_keys(struct adoption *a)
+{
+    for (size_t i = 0; i < a->member.keys_n; i++) {
+        const struct member_key *k = &a->member.keys[i];
+        char                     next[LEDGER_PATH_SIZE];
+        TRY(ledger_path_beside(k->path, NEXT_KEY_SUFFIX, next));
+        a->is_new_key[i] = holds_key(a, k->purpose, next);
+        if (!a->is_new_key[i] && !holds_key(a, k->purpose, k->path))
+            return refuse_adoption(
+                a, k->path, " 与它的 " NEXT_KEY_SUFFIX " 都不是新创世文件登记给本机构的密钥");
+    }
+    return GZ_OK;
+}
+
+static bool is_adopted(const struct adoption *a)
+{
+    DEFER(buf_fini) struct buf kept = {0};
+    char                       path[LEDGER_PATH_SIZE];
+    return path_join(a->member.folder, POLICIES_FILE, path, sizeof path) == GZ_OK &&
+           file_read(path, POLICY_HISTORY_MAX, &kept) == GZ_OK &&
+           bytes_eq(buf_bytes(&kept), buf_bytes(&a->next.earlier));
+}
+
+/* --- the new folder --------------------------------------------------------------------------- */
+
+/* Opening it verifies every signature. */
+static enum gz_err make_chain(struct adoption *a)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    const struct genesis      *g = &a->next.genesis;
+    const char                *reason = "it cannot be read";
+    char                       from[LEDGER_PATH_SIZE], to[LEDGER_PATH_SIZE];
+    TRY(path_join(a->shared, "log/chain", from, sizeof from));
+    TRY(ledger_path_beside(a->member.folder, ".next", a->made));
+    TRY(path_join(a->made, "chain", to, sizeof to));
+    TRY(folder_remove(a->made));
+    enum gz_err e = continuation_copy(from, g->suite, g->continues.size, to);
+    if (e == GZ_OK) e = chain_open(to, buf_bytes(&a->next.wire), &a->chain, &why);
+    if (e == GZ_OK) e = ledger_check_continued(chain_ledger(a->chain), &reason);
+    if (e == GZ_OK || e == GZ_IO || e == GZ_MEMORY) return e;
+    return refuse_adoption(a, "其中的 log 不是创世文件所接续的条目，请重新取得整个目录：", reason);
+}
+
+static enum gz_err make_folder(struct adoption *a)
+{
+    const bool is_aside = access(a->member.folder, F_OK) != 0; /* a crash between the two names */
+    TRY(make_chain(a));
+    TRY(continuation_carry(is_aside ? a->aside : a->member.folder, a->made, a->policies, a->chain,
+                           &a->left));
+    if (a->left.quorum_size == 0) return GZ_OK;
+    char size[SUFFIX_SIZE];
+    (void)snprintf(size, sizeof size, "%llu 条", (unsigned long long)a->left.quorum_size);
+    return refuse_adoption(a,
+                           "本机构持有达到门限、却不在其中的检查点，凭它出具的证书会失效。"
+                           "请带上本机构的账本目录重做 guzheng ledger heads：",
+                           size);
+}
+
+static enum gz_err change_store(struct adoption *a)
+{
+    DEFER(db_close) struct db *db = NULL;
+    const struct time          now = clock_now();
+    if (a->member.process == MEMBER_WITNESS) return GZ_OK;
+    /* A platform that has never run has nothing to take back. */
+    if (access(config_text(a->member.config, "database"), F_OK) != 0 &&
+        chain_next_seq(a->chain, bytes_str(a->member.organisation)) == 1)
+        return GZ_OK;
+    TRY(ledger_member_open_store(&a->member, &db));
+    const struct store_continuing c = {.chain = a->chain,
+                                       .organisation = bytes_str(a->member.organisation),
+                                       .by = bytes_str(a->o->by),
+                                       .key = &a->submission,
+                                       .takes_over = a->o->takes_over,
+                                       .now_ms = now.s * 1000 + now.ns / 1000000};
+    const enum gz_err             e = continue_store(&c, db, &a->store);
+    if (e != GZ_CONFLICT || a->store.foreign == 0) return e;
+    fprintf(stderr, "guzheng ledger: 账本中有 %llu 条以本机构名义写入、本库却没有的条目\n",
+            (unsigned long long)a->store.foreign);
+    return refuse_adoption(a,
+                           "数据库是旧备份的，请先恢复更新的；是另一份银行所写的，最好改用那一份。",
+                           "确是盗用者或不再使用的一份所写的，请加 --take-over");
+}
+
+/* --- in their places -------------------------------------------------------------------------- */
+
+/* What was there before is kept, and only the first time. */
+static enum gz_err move_into_place(const struct adoption *a, const char *made, const char *path)
+{
+    char aside[LEDGER_PATH_SIZE], above[LEDGER_PATH_SIZE];
+    TRY(ledger_path_beside(path, a->suffix, aside));
+    if (access(path, F_OK) == 0 && access(aside, F_OK) != 0) TRY(file_rename(path, aside));
+    TRY(file_rename(made, path));
+    const char *slash = strrchr(path, '/');
+    (void)snprintf(above, sizeof above, "%.*s.", slash == NULL ? 0 : (int)(slash + 1 - path), path);
+    return folder_sync(above);
+}
+
+static enum gz_err change_folder(struct adoption *a)
+{
+    TRY(make_folder(a));
+    TRY(change_store(a));
+    if (a->member.process == MEMBER_BANK)
+        TRY(comeback_forget(config_text(a->member.config, "folder")));
+    chain_close(&a->chain);
+    return move_into_place(a, a->made, a->member.folder);
+}
+
+static enum gz_err change_keys(const struct adoption *a)
+{
+    for (size_t i = 0; i < a->member.keys_n; i++) {
+        char next[LEDGER_PATH_SIZE];
+        TRY(ledger_path_beside(a->member.keys[i].path, NEXT_KEY_SUFFIX, next));
+        if (a->is_new_key[i]) TRY(move_into_place(a, next, a->member.keys[i].path));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err change_genesis(const struct adoption *a)
+{
+    const char *path = config_text(a->member.config, "genesis"), *slash = strrchr(path, '/');
+    const int   folder_n = slash == NULL ? 0 : (int)(slash + 1 - path);
+    char        beside[LEDGER_PATH_SIZE];
+    if (is_configured(a) &&
+        bytes_eq(buf_bytes(&a->member.genesis.earlier), buf_bytes(&a->next.earlier)))
+        return GZ_OK;
+    TRY(ledger_path_beside(path, a->suffix, beside));
+    if (!is_configured(a)) TRY(file_replace(beside, buf_bytes(&a->member.genesis.wire), FILE_MODE));
+    (void)snprintf(beside, sizeof beside, "%.*s" POLICIES_FILE, folder_n, path);
+    TRY(file_replace(beside, buf_bytes(&a->next.earlier), FILE_MODE));
+    /* Whoever verifies by the file `policy` goes on doing so: it takes a history too. */
+    (void)snprintf(beside, sizeof beside, "%.*spolicy", folder_n, path);
+    if (access(beside, F_OK) == 0)
+        TRY(file_replace(beside, buf_bytes(&a->next.earlier), FILE_MODE));
+    return file_replace(path, buf_bytes(&a->next.wire), FILE_MODE);
+}
+
+static void print_adopted(const struct adoption *a, bool was_adopted)
+{
+    printf("%s %s在第 %llu 条接续的账本，创世文件 H(genesis.json) = %s\n", a->member.organisation,
+           was_adopted ? "此前已改用" : "已改用",
+           (unsigned long long)a->next.genesis.continues.size, a->next.hash);
+    for (size_t i = 0; i < a->member.keys_n; i++)
+        if (a->is_new_key[i])
+            printf("  已换上新的 %s 密钥：%s\n", process_purpose_word(a->member.keys[i].purpose),
+                   a->member.keys[i].path);
+    if (access(a->aside, F_OK) == 0) printf("  原来的账本连同其中的证据留在 %s\n", a->aside);
+    if (a->left.checkpoints > 0)
+        printf("  本院曾共签到第 %llu 条，不在其中：请确认没有达到门限 (guzheng ledger heads)\n",
+               (unsigned long long)a->left.size);
+    if (a->store.waiting > 0)
+        printf("  %llu 条记录将在启动后上链，指纹不变\n", (unsigned long long)a->store.waiting);
+    if (a->store.foreign > 0)
+        printf("  %llu 条以本机构名义写入的条目不是本库的记录，留在账本中，已记入操作日志\n",
+               (unsigned long long)a->store.foreign);
+    printf("与各方核对摘要一致后再启动进程%s\n",
+           a->member.process == MEMBER_WITNESS ? ""
+                                               : "，随即备份：此前的备份里是旧的密钥与创世文件");
+}
+
+static enum gz_err adopt_log(struct adoption *a)
+{
+    if (a->member.process == MEMBER_NODE)
+        return refuse_adoption(a, "节点不用 adopt：", "请在新目录中执行 guzheng init-node");
+    TRY(read_shared(a));
+    TRY(find_keys(a));
+    TRY(ledger_path_beside(a->member.folder, a->suffix, a->aside));
+    const bool was_adopted = is_adopted(a);
+    if (!was_adopted && access(a->aside, F_OK) == 0 && access(a->member.folder, F_OK) == 0)
+        return refuse_adoption(a, a->aside, " 已存在：请先把它移到别处");
+    if (!was_adopted) TRY(change_folder(a));
+    TRY(change_keys(a));
+    TRY(change_genesis(a));
+    print_adopted(a, was_adopted);
+    return GZ_OK;
+}
+
+enum gz_err ledger_adopt(const struct ledger_options *o)
+{
+    DEFER(adoption_fini) struct adoption a = {.o = o, .shared = o->words[0], .locks = {-1, -1}};
+    TRY(ledger_member_read(o->config, &a.member));
+    TRY(ledger_member_lock(&a.member, &a.locks));
+    const enum gz_err e = adopt_log(&a);
+    if (e != GZ_OK && !a.is_told)
+        fprintf(stderr, "guzheng ledger: 没有完成：%s；排除后请再执行一次\n", error_text(e));
+    return e;
+}

@@ -1,0 +1,132 @@
+/* guzheng ledger heads: the last head that a quorum has cosigned, and what lies beyond it. */
+#include <jansson.h>
+#include <stdio.h>
+
+#include "base/beijing.h"
+#include "cli/consortium/ledger.h"
+#include "core/base64.h"
+#include "host/error_text.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+static json_int_t number_at(const json_t *object, const char *name)
+{
+    return json_integer_value(json_object_get(object, name));
+}
+
+/* --- finding ---------------------------------------------------------------------------------- */
+
+/* with: a side that has the head, or NULL, when nobody can say where this one parts from it. */
+static json_t *describe_side(const struct log_side *side, const struct log_side *with,
+                             uint64_t size)
+{
+    const struct ledger *ledger = chain_ledger(side->chain);
+    const uint64_t       common = with == NULL ? 0 : log_side_common(side, with, size);
+    json_t              *beyond = with == NULL ? json_null() : json_object();
+    for (size_t i = 0; with != NULL && i < ledger_count_orgs(ledger); i++) {
+        const struct bytes org = ledger_org_name(ledger, (uint16_t)i);
+        struct side_share  share;
+        if (log_side_share(side, org, common, &share) == GZ_OK && share.entries > 0)
+            (void)json_object_setn_new(beyond, (const char *)org.p, org.n,
+                                       json_integer((json_int_t)share.entries));
+    }
+    return json_pack("{s:s, s:I, s:b, s:o, s:o}", "folder", side->folder, "size",
+                     (json_int_t)chain_size(side->chain), "has_head", common == size, "common",
+                     with == NULL ? json_null() : json_integer((json_int_t)common), "beyond",
+                     beyond);
+}
+
+static json_t *describe_court(const struct log_sides *s, const struct court_head *court)
+{
+    const bool             answers = court->url[0] != 0;
+    const struct log_side *side = answers ? log_sides_find(s, &court->last) : NULL;
+    return json_pack("{s:s, s:o, s:s?}", "name", court->key->name, "size",
+                     answers ? json_integer((json_int_t)court->last.size) : json_null(), "folder",
+                     side == NULL ? NULL : side->folder);
+}
+
+static json_t *describe_heads(const struct log_sides *s, const struct quorum_head *head)
+{
+    DEFER(buf_fini) struct buf root = {0};
+    const struct checkpoint   *c = &head->checkpoint;
+    const struct log_side     *with = log_sides_find(s, c);
+    char                       time[TIME_TEXT_SIZE];
+    if (base64_add(BASE64_STD_PADDED, BYTES_OF(c->root.b), &root) != GZ_OK) return NULL;
+    json_t *sides = json_array(), *courts = json_array();
+    for (size_t i = 0; i < s->n; i++)
+        (void)json_array_append_new(sides, describe_side(&s->sides[i], with, c->size));
+    for (size_t i = 0; i < s->courts_n; i++)
+        (void)json_array_append_new(courts, describe_court(s, &s->courts[i]));
+    return json_pack("{s:I, s:s%, s:s, s:o, s:o}", "size", (json_int_t)c->size, "root",
+                     (const char *)root.p, root.n, "quorum_time",
+                     time_encode((struct time){(int64_t)head->time, 0}, BEIJING_MINUTES, time),
+                     "sides", sides, "courts", courts);
+}
+
+/* --- saying ----------------------------------------------------------------------------------- */
+
+static void print_side(const json_t *side)
+{
+    const json_int_t size = number_at(side, "size"), common = number_at(side, "common");
+    const char      *org;
+    json_t          *n;
+    printf("  %s  共 %lld 条，", json_member_str(side, "folder"), size);
+    if (json_is_null(json_object_get(side, "common"))) fputs("没有这个检查点", stdout);
+    else if (json_is_true(json_object_get(side, "has_head")))
+        printf("含这个检查点，其后 %lld 条", size - common);
+    else if (size == common) fputs("还没有写到这个检查点", stdout);
+    else printf("前 %lld 条相同，其后 %lld 条是另一部历史", common, size - common);
+    json_object_foreach(json_object_get(side, "beyond"), org, n)
+        printf("；%s %lld 条", org, json_integer_value(n));
+    putchar('\n');
+}
+
+static void print_court(const json_t *court)
+{
+    const char *name = json_member_str(court, "name"), *folder = json_member_str(court, "folder");
+    if (json_is_null(json_object_get(court, "size")))
+        printf("  %s  没有应答：请向它核对最后共签到第几条\n", name);
+    else
+        printf("  %s  共签到第 %lld 条，%s%s\n", name, number_at(court, "size"),
+               folder[0] == 0 ? "所给的目录里都没有" : "见于 ", folder);
+}
+
+static void print_heads(const struct ledger_options *o, const json_t *found, bool is_here)
+{
+    size_t        i;
+    const json_t *one;
+    printf("达到门限的最后一个检查点：%lld 条，树根 %s，共签于 %s\n", number_at(found, "size"),
+           json_member_str(found, "root"), json_member_str(found, "quorum_time"));
+    json_array_foreach(json_object_get(found, "sides"), i, one) print_side(one);
+    json_array_foreach(json_object_get(found, "courts"), i, one) print_court(one);
+    if (!is_here) {
+        puts("请再给出另一份银行的 log，或共签了它的法院的副本");
+        return;
+    }
+    fputs("各方核对无误后，银行和其后有条目的机构各执行 guzheng ledger new-keys，然后\n"
+          "  guzheng init-chain",
+          stdout);
+    for (i = 0; i < o->words_n; i++) printf(" --continues %s", o->words[i]);
+    printf(" --genesis %s --at %lld --new-keys 公钥文件 --folder C\n", o->genesis,
+           number_at(found, "size"));
+}
+
+enum gz_err ledger_show_heads(const struct ledger_options *o)
+{
+    DEFER(log_sides_fini) struct log_sides     sides = {0};
+    DEFER(quorum_head_fini) struct quorum_head head = {0};
+    TRY(log_sides_open(o->genesis, (const char *const *)o->words, o->words_n, &sides));
+    enum gz_err e = log_sides_ask_courts(&sides);
+    if (e == GZ_OK) e = log_sides_last_head(&sides, &head);
+    if (e != GZ_OK || head.checkpoint.size == 0) {
+        fprintf(stderr, "guzheng ledger: %s\n",
+                e != GZ_OK ? error_text(e) : "还没有任何检查点达到门限 (no head has a quorum)");
+        return e != GZ_OK ? e : GZ_MISSING;
+    }
+    DEFER(json_unref) json_t *found = describe_heads(&sides, &head);
+    if (found == NULL) return GZ_MEMORY;
+    if (o->as_json)
+        return json_dumpf(found, stdout, JSON_INDENT(1)) == 0 && puts("") >= 0 ? GZ_OK : GZ_IO;
+    print_heads(o, found, log_sides_find(&sides, &head.checkpoint) != NULL);
+    return GZ_OK;
+}

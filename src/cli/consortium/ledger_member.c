@@ -1,0 +1,180 @@
+#include "cli/consortium/ledger_member.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/text.h"
+#include "cli/consortium/ledger.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "log/sent_journal.h"
+#include "process/court_config.h"
+#include "process/process_store.h"
+
+void ledger_member_fini(struct ledger_member *m)
+{
+    process_genesis_fini(&m->genesis);
+    config_free(&m->config);
+}
+
+enum gz_err ledger_path_beside(const char *path, const char *suffix, char out[LEDGER_PATH_SIZE])
+{
+    return snprintf(out, LEDGER_PATH_SIZE, "%s%s", path, suffix) < LEDGER_PATH_SIZE ? GZ_OK
+                                                                                    : GZ_LIMIT;
+}
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+/* A file does not say whose it is; of all readings the one with the fewest defects is told.
+ */
+static enum gz_err read_config(const char *path, struct ledger_member *m)
+{
+    const struct {
+        const struct config_row *rows;
+        size_t                   n;
+    } tables[] = {[MEMBER_BANK] = {bank_config, bank_config_n},
+                  [MEMBER_WITNESS] = {witness_config, witness_config_n},
+                  [MEMBER_PLATFORM] = {court_config, court_config_n},
+                  [MEMBER_NODE] = {node_config, node_config_n}};
+    DEFER(buf_fini) struct buf fewest = {0};
+    for (size_t i = 0; i < COUNT_OF(tables); i++) {
+        DEFER(buf_fini) struct buf defects = {0};
+        m->process = (enum member_process)i;
+        if (config_read(path, tables[i].rows, tables[i].n, &m->config, &defects) == GZ_OK)
+            return GZ_OK;
+        if (i > 0 && defects.n >= fewest.n) continue;
+        fewest.n = 0;
+        TRY(buf_add(&fewest, buf_bytes(&defects)));
+    }
+    fprintf(stderr, "guzheng ledger: %s 不是银行、法院共签、受理平台或节点可用的配置\n%.*s", path,
+            (int)fewest.n, fewest.n == 0 ? "" : (const char *)fewest.p);
+    return GZ_MALFORMED;
+}
+
+static void add_key(struct ledger_member *m, enum key_purpose purpose, const char *name)
+{
+    m->keys[m->keys_n++] = (struct member_key){purpose, config_text(m->config, name)};
+}
+
+enum gz_err ledger_member_read(const char *config, struct ledger_member *out)
+{
+    char mirror[2 * HASH_SIZE + 1];
+    TRY(read_config(config, out));
+    TRY(process_read_genesis(config_text(out->config, "genesis"), &out->genesis));
+    const char *folder = config_text(out->config, "folder");
+    out->organisation = config_text(out->config, "organisation");
+    if (out->process == MEMBER_NODE) {
+        add_key(out, KEY_LOG, "log_key");
+        add_key(out, KEY_WITNESS, "witness_key");
+        return path_join(folder, ".", out->folder, sizeof out->folder);
+    }
+    if (out->process == MEMBER_WITNESS) {
+        const struct hash h = hash_of(SUITE_INTL, out->genesis.genesis.origin);
+        text_to_hex(BYTES_OF(h.b), mirror);
+        add_key(out, KEY_WITNESS, "witness_key");
+        return path_join(folder, mirror, out->folder, sizeof out->folder);
+    }
+    const bool is_bank = out->process == MEMBER_BANK;
+    out->is_on_chain = config_text(out->config, "node_url")[0] != 0;
+    if (is_bank && !out->is_on_chain) add_key(out, KEY_LOG, "log_key");
+    add_key(out, KEY_SUBMISSION, "submission_key");
+    if (is_bank) add_key(out, KEY_RECEIPT, "receipt_key");
+    return path_join(folder, is_bank ? "log" : "mirror", out->folder, sizeof out->folder);
+}
+
+/* --- while it stands still -------------------------------------------------------------------- */
+
+void member_locks_fini(struct member_locks *locks)
+{
+    file_close(&locks->chain);
+    file_close(&locks->sender);
+}
+
+enum gz_err ledger_member_lock(const struct ledger_member *m, struct member_locks *locks)
+{
+    DEFER(buf_fini) struct buf none = {0};
+    char                       chain[LEDGER_PATH_SIZE];
+    enum gz_err                e = path_join(m->folder, "chain", chain, sizeof chain);
+    if (e == GZ_OK && access(chain, F_OK) == 0) e = folder_lock(chain, &locks->chain);
+    if (e == GZ_OK && (m->process == MEMBER_BANK || m->process == MEMBER_PLATFORM))
+        e = sent_journal_claim(config_text(m->config, "submitted"), &locks->sender);
+    if (e != GZ_BUSY) return process_say("ledger", m->folder, e, &none);
+    fprintf(stderr, "guzheng ledger: %s 正在使用：请先停止该进程，未作改动 (in use)\n", m->folder);
+    return e;
+}
+
+enum gz_err ledger_member_open_store(const struct ledger_member *m, struct db **out)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    const char                *path = config_text(m->config, "database");
+    if (access(path, F_OK) != 0) {
+        fprintf(stderr, "guzheng ledger: 没有数据库 %s：请先从备份恢复 (no database)\n", path);
+        return GZ_MISSING;
+    }
+    const enum gz_err e = m->process == MEMBER_BANK
+                              ? process_open_database(m->config, out, &why)
+                              : process_open_court_database(m->config, out, &why);
+    return process_say("ledger", "数据库打不开 (database)", e, &why);
+}
+
+/* --- guzheng ledger new-keys ------------------------------------------------------------------ */
+
+/* One that was made before and is not in use yet is shown again. */
+static enum gz_err make_next_key(const struct ledger_member *m, const struct member_key *k,
+                                 struct buf *out)
+{
+    DEFER(signer_free) struct signer *made = NULL;
+    DEFER(buf_fini) struct buf        none = {0};
+    const struct genesis             *g = &m->genesis.genesis;
+    const struct bytes name = k->purpose == KEY_LOG ? g->origin : bytes_str(m->organisation);
+    char               path[LEDGER_PATH_SIZE];
+    struct key         key;
+    TRY(ledger_path_beside(k->path, NEXT_KEY_SUFFIX, path));
+    if (access(path, F_OK) != 0)
+        TRY(process_say("ledger", path, signer_create(path, g->suite, k->purpose, name, &key),
+                        &none));
+    TRY(process_open_any_signer(g, k->purpose, m->organisation, path, &made));
+    TRY(key_encode(signer_key(made), out));
+    fprintf(stderr, "新的 %s 私钥：%s（尚未启用）\n", process_purpose_word(k->purpose), path);
+    return GZ_OK;
+}
+
+/* Of a node: its description with the new keys, of which the next policy is made. */
+static enum gz_err describe_node(const struct ledger_member *m, const char *config)
+{
+    const char *slash = strrchr(config, '/');
+    char        path[LEDGER_PATH_SIZE];
+    (void)snprintf(path, sizeof path, "%.*smember.json",
+                   slash == NULL ? 0 : (int)(slash + 1 - config), config);
+    DEFER(json_unref) json_t *member = json_load_file(path, 0, NULL);
+    if (!json_is_object(member)) {
+        fprintf(stderr, "guzheng ledger: %s 不可用 (cannot be read)\n", path);
+        return GZ_MISSING;
+    }
+    for (size_t i = 0; i < m->keys_n; i++) {
+        DEFER(buf_fini) struct buf vkey = {0};
+        TRY(make_next_key(m, &m->keys[i], &vkey));
+        json_member_set(member, process_purpose_word(m->keys[i].purpose), buf_bytes(&vkey));
+    }
+    return json_dumpf(member, stdout, JSON_INDENT(1)) == 0 && puts("") >= 0 ? GZ_OK : GZ_IO;
+}
+
+enum gz_err ledger_make_keys(const struct ledger_options *o)
+{
+    DEFER(ledger_member_fini) struct ledger_member m = {0};
+    DEFER(buf_fini) struct buf                     text = {0};
+    TRY(ledger_member_read(o->config, &m));
+    if (m.process == MEMBER_NODE) return describe_node(&m, o->config);
+    if (policy_count_logs(m.genesis.genesis.policy) > 1) {
+        fputs("guzheng ledger: 联盟链上由成员表决换钥：见 guzheng gov --help (rotate-key, "
+              "close-policy)\n",
+              stderr);
+        return GZ_MISMATCH;
+    }
+    for (size_t i = 0; i < m.keys_n; i++) {
+        TRY(make_next_key(&m, &m.keys[i], &text));
+        TRY(buf_add_byte(&text, '\n'));
+    }
+    return fwrite(text.p, 1, text.n, stdout) == text.n ? GZ_OK : GZ_IO;
+}

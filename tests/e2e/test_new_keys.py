@@ -1,0 +1,150 @@
+#!/usr/bin/python3
+"""The bank's submission key is stolen and used; the log goes on under new keys, also a court's.
+The stolen key signs nothing more, what was certified keeps its time, and it can be done again."""
+import json
+import shutil
+from types import SimpleNamespace
+
+import continued
+from cluster import Sender, post
+from consortium import COURTS, Checks, count, rows, run, verify
+from continued import adopt, certificates, config_of, new_keys, until
+from new_consortium import BANK, NewConsortium, must
+
+
+def thief_of(chain):
+    """With a copy of the key, at the log's address."""
+    folder = chain.folder / "thief"
+    folder.mkdir()
+    shutil.copy(chain.chain / "bank/submission.pem", folder)
+    member = SimpleNamespace(folder=folder, name=BANK,
+                             url=f"http://127.0.0.1:{chain.base_port}")
+    origin = json.loads((chain.shared / "genesis.json").read_text())["origin"]
+    return Sender(SimpleNamespace(all=[SimpleNamespace(member=member)], chain=chain.shared,
+                                  suite="gm", origin=origin), 0)
+
+
+def next_number(thief):
+    return next(n for n in range(1, 100) if post(thief.member, thief.submission(n))[0] != 409)
+
+
+def settle(check, chain, what):
+    check(what, until(lambda: continued.is_settled(chain.status())), chain.log("bank"))
+
+
+def refusals_of_init(check, chain, size, keys):
+    bank, shared = chain.chain / "bank", chain.folder / "refused"
+    old = ("--continues", bank / "log", "--genesis", bank / "genesis.json", "--folder", shared)
+    used = chain.folder / "used.keys"
+    genesis = json.loads((bank / "genesis.json").read_text())
+    used.write_text(genesis["organisations"][0]["submission"])
+    for what, more, words in (
+            ("a head before the last", ("--at", size - 1, *keys), "证书失效"),
+            ("a size without a quorum", ("--at", size + 1, *keys), "没有得到足够的共签"),
+            ("no new key of the log", ("--at", size, *keys[2:]), "log 密钥每次接续都须更换"),
+            ("a key that is not new", ("--at", size, "--new-keys", used), "不是新的"),
+            ("no file of keys", ("--at", size, "--new-keys", bank / "config.yaml"), "new-keys")):
+        done = run("init-chain", *old, *more)
+        check(f"init-chain refuses {what}", done.returncode == 1 and words in done.stderr and
+              not shared.exists(), done.stderr)
+
+
+def refusals_of_adopt(check, chain, shared):
+    config = chain.chain / "bank/config.yaml"
+    before = sorted(p.name for p in config.parent.iterdir())
+    done = adopt(shared, config_of(chain, "court-high"))
+    check("not while its process runs", done.returncode == 1 and "请先停止" in done.stderr, done)
+    cut = shutil.copytree(shared, chain.folder / "cut")
+    entries = cut / "log/chain/submissions"
+    entries.write_bytes(entries.read_bytes()[:-1])
+    done = adopt(cut, config, "--take-over")
+    check("not with entries cut short", done.returncode == 1 and "重新取得" in done.stderr, done)
+    done = adopt(shared, config)
+    check("the thief's entries need a person's word", done.returncode == 1 and
+          "有 1 条以本机构名义" in done.stderr and "--take-over" in done.stderr, done)
+    check("nothing has changed", before == sorted(p.name for p in config.parent.iterdir()))
+
+
+def replace_stolen(check, chain):
+    bank, shared = chain.chain / "bank", chain.folder / "second"
+    chain.stop("bank")
+    size = continued.heads(bank / "genesis.json", bank / "log")["size"]
+    keys = (*new_keys(bank / "config.yaml"), *new_keys(config_of(chain, "court-basic")))
+    refusals_of_init(check, chain, size, keys)
+    must("init-chain", "--continues", bank / "log", "--genesis", bank / "genesis.json", "--at",
+         size, *keys, "--folder", shared)
+    refusals_of_adopt(check, chain, shared)
+    for what in ("the bank adopts it", "and may say so again"):
+        done = adopt(shared, bank / "config.yaml", "--take-over")
+        check(what, done.returncode == 0, done.stderr)
+    continued.courts_adopt(chain, shared)
+    chain.start("bank")
+    return shared
+
+
+def replace_again(check, chain, second):
+    """Nothing is stolen and nothing waits, so no size is needed."""
+    bank, shared = chain.chain / "bank", chain.folder / "third"
+    chain.stop("bank")
+    must("init-chain", "--continues", bank / "log", "--genesis", bank / "genesis.json",
+         *new_keys(bank / "config.yaml"), "--folder", shared)
+    must("ledger", "adopt", shared, "--config", bank / "config.yaml", *continued.BY)
+    done = adopt(second, bank / "config.yaml")
+    check("there is no way back to the one before", done.returncode == 1, done)
+    continued.courts_adopt(chain, shared)
+    chain.start("bank")
+    settle(check, chain, "with nothing to send all courts cosign under the third keys")
+    return shared
+
+
+def times_of(policy, folder):
+    return {r["entry"]["id"]: (r["result"], r["times"]["quorum_time"])
+            for r in continued.reports(policy, folder)}
+
+
+def main():
+    check = Checks()
+    with NewConsortium() as chain:
+        chain.create()
+        chain.join()
+        chain.start_all()
+        first, second = (chain.batch(part=n, loans=1)[0] for n in (1, 2))
+        chain.submit(first)
+        old = certificates(chain.socket, chain.folder / "old")
+        promise = continued.receipt(chain.socket, continued.records(chain.socket)[0], chain.folder)
+        thief = thief_of(chain)
+        number = next_number(thief)
+        check("the bank takes records", count(chain.submit(second, wait=False), "accepted") ==
+              rows(second))
+        check("and stops at the number that the thief has used",
+              until(lambda: chain.status()["publishing"] == "stopped"), chain.status())
+        until(lambda: chain.status()["log"]["published_size"] == rows(first) + 1)
+
+        shared = replace_stolen(check, chain)
+        settle(check, chain, "what waited is published, and nobody is asked")
+        refused = [post(thief.member, thief.submission(number + n, salt=1))[0] for n in range(4)]
+        check("the stolen key signs nothing more", refused[-2:] == [403, 403] and
+              200 not in refused, refused)
+        check("old certificates are not refused", verify(shared / "policy-history.json", old)[0]
+              in (0, 3))
+        shared = replace_again(check, chain, shared)
+
+        before = times_of(chain.policy, old)
+        new = certificates(chain.socket, chain.folder / "new")
+        after = times_of(shared / "policy-history.json", new)
+        check("all are valid", [result for result, _ in after.values()] ==
+              ["valid"] * (rows(first) + rows(second)), after)
+        check("the old ones with their times", before and before.items() <= after.items(), before)
+        check("a receipt of the first key is kept",
+              continued.verdict(shared, thief.member.url, promise) == "kept")
+        done = run("reconcile", "--socket", chain.socket)
+        check("bank, log and courts agree", done.returncode == 0, done.stdout + done.stderr)
+        chain.stop_all()
+        for name in ["bank", *COURTS]:
+            done = run("fsck", "--config", config_of(chain, name))
+            check(f"fsck of {name}", done.returncode == 0, done.stdout + done.stderr)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,53 @@
+#!/usr/bin/python3
+"""Keys of bank and platform are replaced between two filings. The platform goes on with its
+database, and takes suits whose evidence was certified under the policy before."""
+import json
+
+import continued
+from consortium import Checks, Consortium
+from continued import new_keys, until
+from new_consortium import must
+from test_case_numbers import Courts, approved, file_all
+from test_suits import Desk
+
+
+def replace_keys(chain, courts):
+    bank, shared = chain.chain / "bank", chain.folder / "second"
+    configs = [bank / "config.yaml", courts.place / "platform.yaml"]
+    for name in ("court", "bank"):
+        chain.stop(name)
+    size = continued.heads(bank / "genesis.json", bank / "log")["size"]
+    must("init-chain", "--continues", bank / "log", "--genesis", bank / "genesis.json", "--at",
+         size, *(word for config in configs for word in new_keys(config)), "--folder", shared)
+    for config in configs:
+        print(must("ledger", "adopt", shared, "--config", config, *continued.BY))
+    continued.courts_adopt(chain, shared)
+    courts.start("court")
+    chain.start("bank")
+    until(lambda: continued.is_settled(chain.status()))
+
+
+def main():
+    check = Checks()
+    with Consortium() as chain:
+        continued.separate_genesis(chain)
+        courts, desk = Courts(chain), Desk(chain)
+        courts.start("cases")
+        courts.start("court")
+        desk.set_up()
+        references = approved(desk)[:2]
+        told = file_all(desk, courts, references[:1])
+        check("a suit under the first keys", "case_number" in told[references[0]], told)
+        replace_keys(chain, courts)
+        told = file_all(desk, courts, references)
+        check("one that was approved before has its number after",
+              "case_number" in told.get(references[1], {}), (told, chain.log("court")))
+        shown = json.loads(courts.clerk(told[references[1]]["court"], "show", references[1])[1])
+        results = {e["result"] for e in shown["status"]["evidence"]}
+        check("with its evidence found on the chain", results & {"matches", "late"} and
+              "invalid" not in results, results)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
