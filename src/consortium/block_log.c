@@ -38,8 +38,8 @@ enum gz_err block_log_begin(struct block_log *b, struct bytes app_state, struct 
     }
     if (b->state.height > 0) return GZ_CONFLICT;
     if (b->state.size < ledger_continued_size(chain_ledger(b->chain))) {
-        log_line(
-            LOG_ALARM, "chain",
+        alarm_raise(
+            ALARM_GENESIS_WRONG, "engine", "chain",
             "the engine begins with the first block, and the log that the genesis continues is "
             "not here: see guzheng init-node --import and --snapshot");
         return GZ_MISMATCH;

@@ -146,9 +146,9 @@ static enum log_start_result keep_closing(struct log_service *s)
     if (log_service_is_mirror(s) || s->policies == NULL) return LOG_START_MAY_APPEND;
     const enum gz_err e = continuation_keep_closing(s->folder, s->policies, s->chain, s->store);
     if (e == GZ_OK) return LOG_START_MAY_APPEND;
-    log_line(LOG_ALARM, "log",
-             "the log that the genesis continues is not here: %s; see guzheng ledger adopt",
-             err_name(e));
+    alarm_raise(ALARM_GENESIS_WRONG, "continues", "log",
+                "the log that the genesis continues is not here: %s; see guzheng ledger adopt",
+                err_name(e));
     return LOG_START_FAILED;
 }
 

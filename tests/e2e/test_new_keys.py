@@ -82,6 +82,14 @@ def replace_stolen(check, chain):
     return shared
 
 
+def replace_masters(check, bank):
+    """That all opens under the new ones, certificates and fsck show at the end."""
+    before = {key: key.read_bytes() for key in bank.rglob("*master.key")}
+    must("make-master", "--replace", "--config", bank / "config.yaml", *continued.BY)
+    check("both master keys are new", len(before) == 2 and
+          all(key.read_bytes() != old for key, old in before.items()), list(before))
+
+
 def replace_again(check, chain, second):
     """Nothing is stolen and nothing waits, so no size is needed."""
     bank, shared = chain.chain / "bank", chain.folder / "third"
@@ -89,6 +97,7 @@ def replace_again(check, chain, second):
     must("init-chain", "--continues", bank / "log", "--genesis", bank / "genesis.json",
          *new_keys(bank / "config.yaml"), "--folder", shared)
     must("ledger", "adopt", shared, "--config", bank / "config.yaml", *continued.BY)
+    replace_masters(check, bank)
     done = adopt(second, bank / "config.yaml")
     check("there is no way back to the one before", done.returncode == 1, done)
     continued.courts_adopt(chain, shared)
@@ -112,6 +121,8 @@ def main():
         chain.submit(first)
         old = certificates(chain.socket, chain.folder / "old")
         promise = continued.receipt(chain.socket, continued.records(chain.socket)[0], chain.folder)
+        done = run("make-master", "--replace", "--config", chain.bank / "config.yaml", "--by", "x")
+        check("no master key changes under a running bank", "请先停止" in done.stderr, done)
         thief = thief_of(chain)
         number = next_number(thief)
         check("the bank takes records", count(chain.submit(second, wait=False), "accepted") ==

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
-"""Keys of bank and platform are replaced between two filings. The platform goes on with its
-database, and takes suits whose evidence was certified under the policy before."""
+"""Keys of bank and platform, their master keys too, are replaced between two filings. The platform
+goes on with its database, and takes suits whose evidence was certified under the policy before."""
 import json
 
 import continued
@@ -21,6 +21,7 @@ def replace_keys(chain, courts):
          size, *(word for config in configs for word in new_keys(config)), "--folder", shared)
     for config in configs:
         print(must("ledger", "adopt", shared, "--config", config, *continued.BY))
+        must("make-master", "--replace", "--config", config, *continued.BY)
     continued.courts_adopt(chain, shared)
     courts.start("court")
     chain.start("bank")
@@ -42,6 +43,8 @@ def main():
         told = file_all(desk, courts, references)
         check("one that was approved before has its number after",
               "case_number" in told.get(references[1], {}), (told, chain.log("court")))
+        first = courts.clerk(told[references[0]]["court"], "show", references[0])
+        check("the first can still be read", first[0] == 0, first)
         shown = json.loads(courts.clerk(told[references[1]]["court"], "show", references[1])[1])
         results = {e["result"] for e in shown["status"]["evidence"]}
         check("with its evidence found on the chain", results & {"matches", "late"} and

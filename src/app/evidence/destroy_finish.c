@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "host/host.h"
+#include "store/court/filer.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/delivery.h"
 #include "store/evidence/erasure.h"
@@ -18,13 +19,20 @@
 /* --- new master keys, under which all but one key is wrapped ---------------------------------- */
 
 struct change {
-    struct vault *const *vaults;
-    const struct keepers *keepers;
-    struct db           *db;
-    int64_t              erased; /* matter */
-    struct buf          *why;
-    bool                 is_committing; /* the database may have it: nothing may be undone */
+    struct vault *const           *vaults;
+    const struct keepers          *keepers;
+    struct db                     *db;
+    int64_t                        erased; /* matter; 0: none, a person wants new keys */
+    const struct master_replacing *asked;  /* by him; else NULL */
+    struct buf                    *why;
+    bool is_committing; /* the database may have it: nothing may be undone */
 };
+
+/* Its database has filers, and no settings, robots or reports of files. */
+static bool is_of_platform(const struct change *c)
+{
+    return c->asked != NULL && c->asked->is_platform;
+}
 
 static void change_abort(struct change *c)
 {
@@ -61,7 +69,7 @@ static enum gz_err rewrap_settings(const struct change *c)
 static enum gz_err rewrap_business(const struct change *c)
 {
     struct matter m = {0};
-    TRY(rewrap_settings(c));
+    if (!is_of_platform(c)) TRY(rewrap_settings(c));
     for (;;) {
         const enum gz_err e = matter_next(c->db, m.id, &m);
         if (e == GZ_MISSING) return GZ_OK;
@@ -91,11 +99,26 @@ static enum gz_err rewrap_robots(const struct change *c)
     return robot_key_put(c->db, (struct bytes){wrapped, n});
 }
 
+static enum gz_err rewrap_filer(void *change, const struct filer *listed)
+{
+    const struct change *c = change;
+    struct filer         f = *listed;
+    if (f.wrapped_n != VAULT_WRAPPED_SIZE) return GZ_CORRUPT;
+    TRY(vault_rewrap(c->vaults[SIDE_IDENTITY], bytes_str(f.name), f.wrapped));
+    return filer_set_key(c->db, &f);
+}
+
+static enum gz_err rewrap_filers(const struct change *c)
+{
+    struct change visited = *c;
+    return filer_list(c->db, rewrap_filer, &visited);
+}
+
 static enum gz_err rewrap_identity(const struct change *c)
 {
     struct identity_matter m = {0};
     TRY(remove_identity_key(c));
-    TRY(rewrap_robots(c));
+    TRY((is_of_platform(c) ? rewrap_filers : rewrap_robots)(c));
     for (;;) {
         const enum gz_err e = identity_next_matter(c->db, m.at.id, &m);
         if (e == GZ_MISSING) return GZ_OK;
@@ -116,6 +139,24 @@ static enum gz_err change_side(const struct change *c, enum vault_side side)
     return vault_state_put(c->db, side, &next);
 }
 
+static enum gz_err forget_loan(const struct change *c)
+{
+    TRY(person_loan_remove(c->db, c->erased));
+    TRY(loan_branch_remove(c->db, c->erased));
+    TRY(loan_index_remove(c->db, c->erased));
+    return stray_remove_loan(c->db, c->erased);
+}
+
+static enum gz_err note_replaced(const struct change *c)
+{
+    const struct audit a = {.at_ms = c->asked->now.s * 1000 + c->asked->now.ns / 1000000,
+                            .action = BYTES_LIT("masters_replaced"),
+                            .matter = BYTES_LIT(""),
+                            .who = c->asked->by,
+                            .detail = BYTES_LIT("")};
+    return audit_add(c->db, &a);
+}
+
 /* Whatever cannot be unwrapped would be lost with the old master key. */
 static enum gz_err change_both(struct change *c)
 {
@@ -123,7 +164,7 @@ static enum gz_err change_both(struct change *c)
     TRY(db_begin(c->db));
     open = c->db;
     /* Refused rows may name whom the matter is about, and their keys are not wrapped anew. */
-    TRY(delivery_forget_reports(c->db, INT64_MAX));
+    if (!is_of_platform(c)) TRY(delivery_forget_reports(c->db, INT64_MAX));
     for (size_t i = 0; i < SIDES; i++) {
         const enum gz_err e = change_side(c, (enum vault_side)i);
         if (e == GZ_MISMATCH || e == GZ_CORRUPT) {
@@ -133,10 +174,7 @@ static enum gz_err change_both(struct change *c)
         }
         TRY(e);
     }
-    TRY(person_loan_remove(c->db, c->erased));
-    TRY(loan_branch_remove(c->db, c->erased));
-    TRY(loan_index_remove(c->db, c->erased));
-    TRY(stray_remove_loan(c->db, c->erased));
+    TRY(c->asked == NULL ? forget_loan(c) : note_replaced(c));
     if (keepers_are_named(c->keepers))
         TRY(keeper_file_seal_next(c->keepers, c->vaults, c->db, c->why));
     open = NULL;
@@ -146,15 +184,27 @@ static enum gz_err change_both(struct change *c)
 
 /* The keepers have the new keys before the database depends on them, and lose the old ones first.
  */
-static enum gz_err change_masters(struct change asked)
+static enum gz_err change_masters(struct change wanted)
 {
-    DEFER(change_abort) struct change c = asked;
+    DEFER(change_abort) struct change c = wanted;
     const bool                        has_keepers = keepers_are_named(c.keepers);
     if (has_keepers && c.keepers->folder[0] == 0) return GZ_DENIED;
     TRY(change_both(&c));
     if (has_keepers) TRY(keeper_file_promote(c.keepers, c.why));
     for (size_t i = 0; i < SIDES; i++) TRY(vault_rotate_end(c.vaults[i], c.why));
     return GZ_OK;
+}
+
+enum gz_err masters_replace(struct vault *const vaults[SIDES], struct db *db,
+                            const struct master_replacing *asked, struct buf *why)
+{
+    TRY(vault_lock(vaults[SIDE_BUSINESS]));
+    DEFER(vault_share) struct vault *business = vaults[SIDE_BUSINESS];
+    TRY(vault_lock(vaults[SIDE_IDENTITY]));
+    DEFER(vault_share) struct vault *identity = vaults[SIDE_IDENTITY];
+    assert(business != NULL && identity != NULL);
+    return change_masters((struct change){
+        .vaults = vaults, .keepers = asked->keepers, .db = db, .asked = asked, .why = why});
 }
 
 /* --- originals -------------------------------------------------------------------------------- */

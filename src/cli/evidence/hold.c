@@ -227,6 +227,7 @@ static const char *action_text(struct bytes action)
                  {"imported", "导入"},
                  {"ledger_continued", "改用接续的账本"},
                  {"copy_merged", "并入另一份银行的记录"},
+                 {"masters_replaced", "更换主密钥"},
                  {"matter_joined", "并入同一合同编号的贷款"},
                  {"old_is_off", "确认没有另一份在运行"},
                  {"suit_drafted", "起草诉讼"},

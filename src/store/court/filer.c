@@ -50,6 +50,19 @@ enum gz_err filer_add(struct db *db, struct filer *f)
     return GZ_OK;
 }
 
+enum gz_err filer_set_key(struct db *db, const struct filer *f)
+{
+    static const char sql[] = "UPDATE filer SET wrapped_key = ?, row_sum = ? WHERE id = ?";
+    DEFER(statement_end) struct statement q = {0};
+    struct row_sum                        sum = filer_sum(f);
+    const struct hash                     end = row_sum_end(&sum);
+    TRY(statement_write(db, sql, &q));
+    bind_blob(&q, (struct bytes){f->wrapped, f->wrapped_n});
+    bind_blob(&q, BYTES_OF(end.b));
+    bind_i64(&q, f->id);
+    return statement_run(&q, NULL);
+}
+
 enum gz_err filer_list(struct db *db, filer_visitor visit, void *ctx)
 {
     static const char sql[] = "SELECT id, name, wrapped_key, row_sum FROM filer ORDER BY id";

@@ -14,5 +14,7 @@ struct filer {
 enum gz_err filer_get(struct db *db, struct bytes name, struct filer *out);
 /* In a transaction; id is filled. GZ_CONFLICT: it is there. */
 enum gz_err filer_add(struct db *db, struct filer *f);
+/* Its key, wrapped anew. In a transaction. */
+enum gz_err filer_set_key(struct db *db, const struct filer *f);
 typedef enum gz_err (*filer_visitor)(void *ctx, const struct filer *f);
 enum gz_err filer_list(struct db *db, filer_visitor visit, void *ctx);
