@@ -106,6 +106,19 @@ def replace_again(check, chain, second):
     return shared
 
 
+def copies_come_back(check, chain):
+    """The bank's log is lost, as after a restore, and so is a court's mirror."""
+    shutil.rmtree(chain.bank / "log")
+    for mirror in list((chain.chain / "court-basic").rglob("chain")):
+        if "before" not in mirror.parent.name:
+            shutil.rmtree(mirror.parent)
+    chain.start_all()
+    settle(check, chain, "a continued log comes back from the courts, and a mirror from the log")
+    status, report = verify(chain.bank / "policy-history.json",
+                            certificates(chain.socket, chain.folder / "fetched"))
+    check("with valid certificates", status == 0, report)
+
+
 def times_of(policy, folder):
     return {r["entry"]["id"]: (r["result"], r["times"]["quorum_time"])
             for r in continued.reports(policy, folder)}
@@ -154,6 +167,7 @@ def main():
         for name in ["bank", *COURTS]:
             done = run("fsck", "--config", config_of(chain, name))
             check(f"fsck of {name}", done.returncode == 0, done.stdout + done.stderr)
+        copies_come_back(check, chain)
     check.finish()
 
 

@@ -284,11 +284,11 @@ def key_is_stolen(check, cluster, bank):
     (bank.folder / "submission.pem.next").replace(bank.folder / "submission.pem")
     check("the stolen key signs nothing more",
           post(bank.member, thief.submission(number + 1, is_noted=False))[0] == 403)
+    stopped.unlink()  # until then the node has no newer checkpoint for the bank's mirror
     bank.start()
     bank.until(lambda s: s["wants_import"])
     must("import", "--socket", bank.socket, *continued.BY, "--unnoted")
     must("restore", "--old-is-off", bank.folder, *continued.BY)
-    stopped.unlink()
     check("the bank goes on", count(bank.submit(bank.batch(7)), "accepted") > 0 and
           is_published(bank.until(is_published)))
 
