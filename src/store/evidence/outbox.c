@@ -100,22 +100,29 @@ int outbox_id_cmp(const void *a, const void *b)
     return x < y ? -1 : x > y;
 }
 
-/* The records that stand in a submission already, ascending; nearly always none. */
-static enum gz_err read_bound(struct db *db, struct outbox_ids *out)
+/* The numbers of the records that stand in a submission already, ascending. Nearly always none; on
+ * the chain those of several full ones. */
+static enum gz_err read_bound(struct db *db, struct buf *out)
 {
     static const char sql[] = "SELECT s.records FROM submission s WHERE " UNANSWERED;
     DEFER(statement_end) struct statement q = {0};
     enum gz_err                           e;
     TRY(statement_read(db, sql, &q));
-    while ((e = statement_row(&q)) == GZ_OK) TRY(read_ids(column_bytes(&q, 0), out));
+    while ((e = statement_row(&q)) == GZ_OK) {
+        DEFER(outbox_ids_free) struct outbox_ids *ids = calloc(1, sizeof *ids);
+        if (ids == NULL) return GZ_MEMORY;
+        TRY(read_ids(column_bytes(&q, 0), ids));
+        TRY(buf_add(out, (struct bytes){(const uint8_t *)ids->list, ids->n * sizeof ids->list[0]}));
+    }
     if (e != GZ_MISSING) return e;
-    qsort(out->list, out->n, sizeof out->list[0], outbox_id_cmp);
+    if (out->n > 0) qsort(out->p, out->n / sizeof(int64_t), sizeof(int64_t), outbox_id_cmp);
     return GZ_OK;
 }
 
-static bool is_bound(const struct outbox_ids *bound, int64_t id)
+static bool is_bound(const struct buf *bound, int64_t id)
 {
-    return bsearch(&id, bound->list, bound->n, sizeof id, outbox_id_cmp) != NULL;
+    return bound->n > 0 &&
+           bsearch(&id, bound->p, bound->n / sizeof id, sizeof id, outbox_id_cmp) != NULL;
 }
 
 /* A correction waits alone, and until the log has what it corrects. */
@@ -128,7 +135,7 @@ static const char select_waiting[] =
     " WHERE c.record_id IS NULL OR p.log_index IS NOT NULL ORDER BY o.record_id";
 
 /* The records of a row of select_waiting that stand in no submission, to rows[*n…max). */
-static enum gz_err read_waiting(const struct statement *q, const struct outbox_ids *bound,
+static enum gz_err read_waiting(const struct statement *q, const struct buf *bound,
                                 struct outbox_row *rows, size_t max, size_t *n)
 {
     const int64_t first = column_i64(q, 0);
@@ -147,15 +154,14 @@ static enum gz_err read_waiting(const struct statement *q, const struct outbox_i
 
 enum gz_err outbox_next(struct db *db, struct outbox_row *rows, size_t max, size_t *n)
 {
-    DEFER(outbox_ids_free) struct outbox_ids *bound = calloc(1, sizeof *bound);
-    DEFER(statement_end) struct statement     q = {0};
-    size_t                                    got = 0;
-    enum gz_err                               e = GZ_MISSING;
-    if (bound == NULL) return GZ_MEMORY;
-    TRY(read_bound(db, bound));
+    DEFER(buf_fini) struct buf            bound = {0};
+    DEFER(statement_end) struct statement q = {0};
+    size_t                                got = 0;
+    enum gz_err                           e = GZ_MISSING;
+    TRY(read_bound(db, &bound));
     TRY(statement_read(db, select_waiting, &q));
     while (got < max && (e = statement_row(&q)) == GZ_OK)
-        TRY(read_waiting(&q, bound, rows, max, &got));
+        TRY(read_waiting(&q, &bound, rows, max, &got));
     if (e != GZ_OK && e != GZ_MISSING) return e;
     *n = got;
     return GZ_OK;
@@ -212,9 +218,8 @@ static enum gz_err check_waiting(struct db *db, const struct outbox_row *rows, s
     static const char sql[] =
         "SELECT coalesce(sum(min(record_id + length(fingerprints) / 32, ?2 + 1)"
         " - max(record_id, ?1)), 0)" HOLDING;
-    DEFER(outbox_ids_free) struct outbox_ids *bound = calloc(1, sizeof *bound);
-    if (bound == NULL) return GZ_MEMORY;
-    TRY(read_bound(db, bound));
+    DEFER(buf_fini) struct buf bound = {0};
+    TRY(read_bound(db, &bound));
     for (size_t i = 0, run; i < n; i += run) {
         DEFER(statement_end) struct statement q = {0};
         run = count_run(rows, i, n);
@@ -224,7 +229,7 @@ static enum gz_err check_waiting(struct db *db, const struct outbox_row *rows, s
         TRY(statement_row(&q));
         if (column_u64(&q, 0) != run) return GZ_CONFLICT;
         for (size_t k = i; k < i + run; k++)
-            if (is_bound(bound, rows[k].record_id)) return GZ_CONFLICT;
+            if (is_bound(&bound, rows[k].record_id)) return GZ_CONFLICT;
     }
     return GZ_OK;
 }

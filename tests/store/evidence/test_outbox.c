@@ -311,6 +311,22 @@ static void the_largest_submission_fits(void **state)
     assert_int_equal(waiting(), 1);
 }
 
+/* As a bank on the chain has them on their way, when it has much to send. */
+static void several_full_submissions_wait_at_once(void **state)
+{
+    (void)state;
+    static struct outbox_row rows[SUBMISSION_ITEMS_MAX];
+    size_t                   n = 0;
+    take_in_many(0, 2 * SUBMISSION_ITEMS_MAX + 1);
+    for (uint64_t seq = 1; seq <= 3; seq++) {
+        assert_ok(outbox_next(db, rows, COUNT_OF(rows), &n));
+        assert_int_equal(n, seq < 3 ? SUBMISSION_ITEMS_MAX : 1);
+        assert_ok(store_rows(seq, rows, n));
+    }
+    assert_ok(outbox_next(db, rows, COUNT_OF(rows), &n));
+    assert_int_equal(n, 0);
+}
+
 /* --- runs ------------------------------------------------------------------------------------- */
 
 /* Records n, n + 1, … of a matter: their rows of the outbox are left to its end. */
@@ -411,6 +427,7 @@ int main(void)
         STORE_TEST(altered_bytes_are_never_sent),
         STORE_TEST(a_lost_row_is_found_when_the_answer_comes),
         STORE_TEST(the_largest_submission_fits),
+        STORE_TEST(several_full_submissions_wait_at_once),
         STORE_TEST(records_taken_in_together_are_few_rows),
         STORE_TEST(any_part_of_a_run_may_leave),
     };
