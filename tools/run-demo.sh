@@ -164,11 +164,12 @@ wait_for() { # what, command…: until it succeeds, at most 30 s, and all childr
     fail "等候超时：$what"
 }
 
-# Filings that wait for a person do not hold up a start: he decides them on the pages.
+# Filings that wait for a person do not hold up a start: he decides them on the pages. Nor do
+# the alarms that begin with their level, such as of a disk that fills up.
 bank_is_ready() {
     local said
     said=$("$program" status --socket "$socket")
-    [ $? -le 1 ] && ! grep '^!' <<<"$said" | grep -qv 'guzheng case status'
+    [ $? -le 1 ] && ! grep '^! [^[]' <<<"$said" | grep -qv 'guzheng case status'
 }
 
 start_all() {

@@ -111,7 +111,7 @@ static int64_t relay_round(void *ctx)
     char                                       url[PROCESS_URL_MAX + 16];
     (void)snprintf(url, sizeof url, "%s/alarms", w->o.neighbour_url);
     const enum gz_err e = http_get(w->http, url, NEIGHBOUR_ANSWER_MS, NEIGHBOUR_ANSWER_MAX, &a);
-    const bool        answers = e == GZ_OK && (a.status == 200 || a.status == 404);
+    const bool        answers = e == GZ_OK && a.status < 500;
     alarm_set_if(ALARM_PROCESS_GONE, w->o.neighbour,
                  alarm_has_lasted(!answers, ALARM_GRACE_MS, &w->silent_ms));
     if (!answers) return TICK_MS;
