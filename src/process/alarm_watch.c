@@ -101,8 +101,8 @@ static void name_relayed(const char *neighbour, struct alarm_list *list)
     list->n = kept;
 }
 
-/* One of an older version answers 404, and has none. While it is silent, those that it had stand.
- */
+/* One of an older version answers 404, and has none; a gateway answers 5xx for one that is gone.
+ * While it is silent, those that it had stand. */
 static int64_t relay_round(void *ctx)
 {
     struct alarm_watch                        *w = ctx;
