@@ -70,12 +70,11 @@ static void probe_courts(struct bank_alarms *a)
 /* After a restore each filing of the lost time is unknown at first. */
 static enum gz_err probe_found_filings(struct bank_alarms *a, struct db *db)
 {
-    uint64_t open, foreign, taken;
-    TRY(found_filing_count(db, &open, &foreign, &taken));
-    if (a->has_read_store && open == 0 && (a->found_open > 0 || taken > a->found_taken))
+    uint64_t all, settled;
+    TRY(found_filing_count_settled(db, &all, &settled));
+    if (a->has_read_store && settled == all && settled > a->found_settled)
         note_done(ALARM_FILING_FOREIGN, "", "各件都已接管，或已由人核实");
-    a->found_open = open;
-    a->found_taken = taken;
+    a->found_settled = settled;
     return GZ_OK;
 }
 

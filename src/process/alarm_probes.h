@@ -12,7 +12,7 @@ struct bank_alarms {
     struct alarm_watch *watch;
     int64_t             no_quorum_ms, store_due_ms;
     bool                has_read_store;
-    uint64_t            found_open, found_taken; /* filings that a court had and we had not */
+    uint64_t            found_settled; /* filings that a court had and we had not */
     void               *ctx;
     enum gz_err (*probe_store)(void *ctx, struct db *db); /* NULL: it is a bank's */
 };

@@ -164,6 +164,15 @@ class Consortium:
         answer = run("status", "--json", "--socket", self.socket)
         return json.loads(answer.stdout) if answer.returncode == 0 else None
 
+    def has_alarm(self, code, wanted=True):
+        """Is the cause of such an alarm there at the bank? Waits for the answer that is wanted."""
+        end = time.monotonic() + START_S
+        while True:
+            found = any(a["code"] == code and a["cause"] != "none" for a in self.status()["alarms"])
+            if found == wanted or time.monotonic() > end:
+                return found
+            time.sleep(0.1)
+
     def batch(self, part=1, loans=10, spoil=0, now=None):
         """A folder with a part of the day's batch; (folder, spoilt rows)."""
         folder = self.folder / f"batch-{part}"

@@ -32,7 +32,8 @@ def bank_jumps(chain, check, wanted, part, shift_s):
     answer = run("submit", "--socket", chain.socket, folder)
     check(f"bank {shift_s:+} s: takes nothing and says why", answer.returncode == 4
           and "时钟" in answer.stderr, answer.stdout + answer.stderr)
-    check(f"bank {shift_s:+} s: the status says so", chain.status()["clock_is_trusted"] is False)
+    check(f"bank {shift_s:+} s: the status says so", chain.status()["clock_is_trusted"] is False
+          and chain.has_alarm("clock_wrong"))
     restart(chain, "bank", 0)
     again = chain.submit(folder)
     check(f"bank right again after {shift_s:+} s: taken", again and count(again, "accepted")

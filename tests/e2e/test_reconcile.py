@@ -178,9 +178,15 @@ def lost_store(chain, check):
     said = run("status", "--socket", chain.socket)
     check("and the status names what helps", said.returncode == 1
           and "guzheng import" in said.stdout and "处差异" in said.stdout, said.stdout)
+    check("as alarms too", chain.has_alarm("store_old") and chain.has_alarm("publish_stopped"))
     restore(chain, "bank", database, kept)
+    check("the difference outlives the restart, the old store does not",
+          chain.has_alarm("evidence_differs") and not chain.has_alarm("store_old", False))
     check("its start has swept nothing of what it did not know", reconcile(chain)[0] == 0
           and "older than the log" in (chain.folder / "bank.log").read_text())
+    check("a full comparison without a difference ends what outlived the restarts",
+          not chain.has_alarm("evidence_differs", False)
+          and not chain.has_alarm("store_damaged", False), chain.status()["alarms"])
 
 
 def recorded(chain, check):

@@ -204,12 +204,14 @@ def check_stolen_key(desk, check, first):
           found)
     check("and not taken over", not {"X-1", "X-2"} & desk.filings().keys())
     state = run("status", "--socket", desk.chain.socket)
-    check("the status says what to do", "更换提交密钥" in state.stdout, state.stdout)
+    check("the status says what to do", "更换提交密钥" in state.stdout
+          and desk.chain.has_alarm("filing_foreign"), state.stdout)
     for reference in found:
         status, said = desk.ask("yu", "done", reference, "--task", "foreign")
         check("which no officer settles", status == 1 and "复核" in said, said)
         desk.ask("feng", "done", reference, "--task", "foreign")
-    check("until somebody has seen to it", desk.found(set()) == {})
+    check("until somebody has seen to it", desk.found(set()) == {}
+          and not desk.chain.has_alarm("filing_foreign", False))
 
 
 def check_court_lost_suit(desk, check, reference):
@@ -220,7 +222,8 @@ def check_court_lost_suit(desk, check, reference):
         desk.court.files.clear()
     desk.pass_day()
     filing = desk.wait(reference, lambda f: "vanished" in tasks(f))
-    check("a suit that the court has lost is a task", "vanished" in tasks(filing), filing)
+    check("a suit that the court has lost is a task", "vanished" in tasks(filing)
+          and desk.chain.has_alarm("filing_vanished"), filing)
     status, said = desk.ask("yu", "file", reference)
     filing = desk.wait(reference, lambda f: f["state"] == "filed" and "vanished" not in tasks(f))
     lines = desk.court.lines[reference]
@@ -228,7 +231,8 @@ def check_court_lost_suit(desk, check, reference):
           and len(lines) == 2 and lines[0] == lines[1], (said, filing))
     kept = [json.loads(f) for f in desk.court.files.values() if f.startswith(b'{"reference":')]
     check("with what the court had said of it", held in kept, kept)
-    check("which settles the task", "vanished" not in tasks(filing), filing)
+    check("which settles the task", "vanished" not in tasks(filing)
+          and not desk.chain.has_alarm("filing_vanished", False), filing)
     folder = desk.chain.folder / "receipts"
     desk.ask("yu", "status", reference, "--files", folder)
     first = (folder / f"{reference}_receipt.txt").read_text(encoding="utf-8")

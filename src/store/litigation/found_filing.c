@@ -138,3 +138,17 @@ enum gz_err found_filing_count(struct db *db, uint64_t *open, uint64_t *foreign,
     }
     return e == GZ_MISSING ? GZ_OK : e;
 }
+
+enum gz_err found_filing_count_settled(struct db *db, uint64_t *all, uint64_t *settled)
+{
+    static const char sql[] =
+        "SELECT count(*), count(CASE WHEN state IN (?, ?) THEN 1 END) FROM found_filing";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, FOUND_TAKEN);
+    bind_i64(&q, FOUND_NOTED);
+    TRY(statement_row(&q));
+    *all = column_u64(&q, 0);
+    *settled = column_u64(&q, 1);
+    return GZ_OK;
+}

@@ -52,3 +52,5 @@ enum gz_err found_filing_call_all(struct db *db);
 typedef enum gz_err (*found_filing_visitor)(void *ctx, const struct found_filing *f);
 enum gz_err found_filing_open(struct db *db, found_filing_visitor visit, void *ctx);
 enum gz_err found_filing_count(struct db *db, uint64_t *open, uint64_t *foreign, uint64_t *taken);
+/* settled: taken over, or checked by a person. */
+enum gz_err found_filing_count_settled(struct db *db, uint64_t *all, uint64_t *settled);
