@@ -77,7 +77,8 @@ bool route_is(const struct route *route, const char *name)
 bool route_admits(const struct route *route, enum role role)
 {
     if (route->asks == ASKS_NOTHING) return true;
-    return route->asks == ASKS_NAME ? role != ROLE_NOBODY : permission_names(route->act, role);
+    if (route->asks == ASKS_NAME && role_is_released(role)) return true;
+    return permission_names(route->act, role);
 }
 
 enum gz_err route_enter(enum route_door door, const struct http_request *r, enum role role,

@@ -23,7 +23,7 @@ enum route_door {
 enum route_asks {
     ASKS_ROLE,       /* a page refuses with the code `role` and the same words for all acts */
     ASKS_ROLE_WORDS, /* and says the act's own words, as GZ_DENIED */
-    ASKS_NAME,       /* any account will do */
+    ASKS_NAME,       /* any account will do, of the roles that there were then */
     ASKS_NOTHING     /* whoever may open the socket */
 };
 

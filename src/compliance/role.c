@@ -10,7 +10,8 @@ static const struct {
     [ROLE_REVIEWER] = {"reviewer", "复核", false}, [ROLE_CLERK] = {"clerk", "立案人员", false},
     [ROLE_JUDGE] = {"judge", "法官", false},       [ROLE_BORROWER] = {"borrower", "借款人", false},
     [ROLE_CALLER] = {"caller", "接入系统", true},  [ROLE_FILER] = {"filer", "申请人", true},
-    [ROLE_ROBOT] = {"robot", "机器人", true},
+    [ROLE_ROBOT] = {"robot", "机器人", true},      [ROLE_OPERATOR] = {"operator", "运维岗", false},
+    [ROLE_CHIEF] = {"chief", "负责人", false},
 };
 
 /* An account that a later version has made may have a role that this one does not know. */
@@ -27,6 +28,11 @@ const char *role_label(enum role r)
 bool role_is_program(enum role r)
 {
     return r < ROLES && roles[r].is_program;
+}
+
+bool role_is_released(enum role r)
+{
+    return r >= ROLE_OFFICER && r <= ROLE_BORROWER;
 }
 
 enum gz_err role_of_account(const char *name, enum role *out)

@@ -16,6 +16,8 @@ enum role {
     ROLE_CALLER = 6, /* a system that pushes evidence, or a court that calls back */
     ROLE_FILER = 7,  /* a system that files at the courts' platform */
     ROLE_ROBOT = 8,
+    ROLE_OPERATOR = 9, /* 运维岗: runs the machines, and sees customers masked at most */
+    ROLE_CHIEF = 10, /* 负责人: reads all suits and drafts none; hears what nobody else has noted */
     ROLES
 };
 
@@ -23,5 +25,7 @@ const char *role_name(enum role r);  /* "officer" */
 const char *role_label(enum role r); /* 经办 */
 /* Programs have no accounts, and reach only what is their own. */
 bool        role_is_program(enum role r);
+/* Could an account have it when commands asked for a name alone, whatever its role? */
+bool        role_is_released(enum role r);
 /* GZ_MALFORMED: no account can have a role of this name. */
 enum gz_err role_of_account(const char *name, enum role *out);

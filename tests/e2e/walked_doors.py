@@ -147,7 +147,8 @@ class Doors:
         bank = [nobody, *(self.staff("bank", *who) for who in (
             ("clerk", "near", sub_branch), ("officer", "far", "别处支行"),
             ("reviewer", "far", "别处支行"), ("officer", "near", sub_branch),
-            ("reviewer", "near", sub_branch), ("reviewer", "house", "云汀分行")))]
+            ("reviewer", "near", sub_branch), ("operator", "house", "云汀分行"),
+            ("chief", "house", "云汀分行"), ("reviewer", "house", "云汀分行")))]
         desk = [nobody, *(self.staff("court", *who) for who in (
             ("officer", "near", court), ("clerk", "far", "鲁9999"), ("judge", "house", "鲁"),
             ("clerk", "near", court), ("judge", "near", court)))]
@@ -162,7 +163,8 @@ class Doors:
                 "phone": [nobody, under("phone_session", bank[-1]), *phone], "open": [nobody],
                 "push": [Person("caller")], "calls": [nobody],
                 "filing": [nobody, Person("filer", "far", key=self.filer)],
-                "bank socket": bank[:4], "court socket": desk, "robot socket": [Person("robot")]}
+                "bank socket": [*bank[:4], bank[-3]], "court socket": desk,
+                "robot socket": [Person("robot")]}
 
     # --- things
 
@@ -244,7 +246,7 @@ class Doors:
 def is_admitted(route: Route, who: Person) -> bool:
     if route.name.startswith("GET") and route.path.endswith("/session"):
         return who.role != "nobody"
-    if route.asks == "name" and route.door != "robot socket":
+    if route.asks == "name" and route.door != "robot socket" and who.role != "operator":
         return who.role != "nobody"
     return who.role in route.act.roles or (route.asks == "nothing" and who.role != "robot")
 
@@ -342,6 +344,16 @@ def check_moved_loan(doors: Doors, near: Person, far: Person, check: Any) -> Non
           seen == ((False, False), (True, True)), (pushed, seen))
 
 
+def check_masked(doors: Doors, staff: list[Person], borrower: str, check: Any) -> None:
+    paths = ["robots", "robots/rounds", f"robots/tasks/{doors.things['stopped']}"]
+    operator, chief = (json.dumps([doors.page(who, path) for path in paths], ensure_ascii=False)
+                       for who in staff if who.role in ("operator", "chief"))
+    contract = doors.things["contract"]
+    check("an operator sees of robots' loans what is masked, a chief all",
+          contract[-6:] in operator and contract not in operator and borrower not in operator
+          and contract in chief and borrower in chief, (operator, chief))
+
+
 def check_doors(doors: Doors, pages_port: int, served: dict[str, str], check: Any) -> None:
     """served: the suit's reference and court, and the identity number of its borrower."""
     doors.at |= dict.fromkeys(("bank", "phone", "open"), pages_port)
@@ -359,8 +371,9 @@ def check_doors(doors: Doors, pages_port: int, served: dict[str, str], check: An
     doors.things["motion"] = doors.page(officer, f"suits/{row['reference']}/motions", {
         "kind": "preservation", "amount": "1000.00", "other": "一处房产"})["motion"]["reference"]
     doors.let_robots_work(officer)
+    check_masked(doors, people["bank"], row["borrower"], check)
     shown = [doors.ask(route, far, doors.things)[0] for route in ROUTES for far in
-             people["bank socket"][2:] if route.name == "POST /control/cases:show"]
+             people["bank socket"][2:4] if route.name == "POST /control/cases:show"]
     check("commands reach every sub-branch", shown == [200, 200], shown)
     wrong: dict[str, str] = {}
 

@@ -1,5 +1,6 @@
 #include "api/evidence/stray_page.h"
 
+#include "api/customer_mask.h"
 #include "app/evidence/enter_record.h"
 #include "app/loan/find_strays.h"
 #include "app/loan/stray_numbers.h"
@@ -77,7 +78,7 @@ static enum gz_err list_strays(void *ctx, struct page_call *call, json_t **answe
     if (e != GZ_OK && e != GZ_MISSING) return e;
     *answer = json_pack("{s:O, s:o}", "strays", rows, "next",
                         e == GZ_OK ? json_integer(q.after) : json_null());
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    return *answer == NULL ? GZ_MEMORY : customer_mask_answer(&call->who, *answer);
 }
 
 /* A file may have rows of any loan; by hand he writes only into those that he can look up. */

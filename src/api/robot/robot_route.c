@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "api/customer_mask.h"
 #include "api/person_request.h"
 #include "api/robot/robot_json.h"
 #include "app/robot/robot_accounts.h"
@@ -183,8 +184,9 @@ static enum gz_err act_collect(struct robot_office *o, const struct account *who
 static enum gz_err act_list(struct robot_office *o, const struct account *who, const json_t *r,
                             json_t **answer, struct buf *why)
 {
-    (void)who, (void)r, (void)why;
-    return robot_tasks_json(o, clock_now(), answer);
+    (void)r, (void)why;
+    TRY(robot_tasks_json(o, clock_now(), answer));
+    return customer_mask_answer(who, *answer);
 }
 
 static enum gz_err act_stop(struct robot_office *o, const struct account *who, const json_t *r,

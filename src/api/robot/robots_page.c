@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "api/customer_mask.h"
 #include "api/person_request.h"
 #include "api/robot/robots_flows.h"
 #include "api/robot/robots_overview.h"
@@ -61,7 +62,8 @@ static enum gz_err get_overview(void *ctx, struct page_call *call, json_t **answ
     struct robots_page                *p = ctx;
     DEFER(view_end) struct robots_view v = {0};
     TRY(view_begin(p, call, &v));
-    return robots_overview_json(&v, answer);
+    TRY(robots_overview_json(&v, answer));
+    return customer_mask_answer(&call->who, *answer);
 }
 
 static enum gz_err get_waiting(void *ctx, struct page_call *call, json_t **answer)
@@ -85,8 +87,9 @@ static enum gz_err get_rounds(void *ctx, struct page_call *call, json_t **answer
     if (before != NULL) TRY(text_to_u64(bytes_str(before), INT64_MAX, &n));
     DEFER(view_end) struct robots_view v = {0};
     TRY(view_begin(p, call, &v));
-    return robots_rounds_json(&v, state == NULL ? (struct bytes){0} : bytes_str(state), (int64_t)n,
-                              answer);
+    TRY(robots_rounds_json(&v, state == NULL ? (struct bytes){0} : bytes_str(state), (int64_t)n,
+                           answer));
+    return customer_mask_answer(&call->who, *answer);
 }
 
 static enum gz_err get_run(void *ctx, struct page_call *call, json_t **answer)
@@ -99,7 +102,7 @@ static enum gz_err get_run(void *ctx, struct page_call *call, json_t **answer)
     if (e == GZ_OK) e = robots_run_json(&v, task, answer);
     if (e == GZ_MISSING) (void)buf_add_str(&call->why, "没有这项任务，或者它属于别的支行");
     if (e == GZ_ERASED) (void)buf_add_str(&call->why, "这笔贷款的数据已依法销毁");
-    return e;
+    return e == GZ_OK ? customer_mask_answer(&call->who, *answer) : e;
 }
 
 static enum gz_err get_flows(void *ctx, struct page_call *call, json_t **answer)

@@ -21,13 +21,15 @@ enum { STATUS_REFUSED = 1 };
 
 static const char usage[] =
     "usage: guzheng account add --config F --name LOGIN --person NAME --branch SUB-BRANCH\n"
-    "                       --role officer|reviewer --by NAME      (password on standard input)\n"
+    "                       --role officer|reviewer|operator|chief --by NAME\n"
+    "                       (password on standard input)\n"
     "       guzheng account password --config F --name LOGIN --by NAME    (likewise)\n"
     "       guzheng account disable|enable --config F --name LOGIN --by NAME\n"
     "       guzheng account list --config F [--json]\n"
     "       guzheng account add|password|disable|enable --config F --role borrower --by NAME\n"
     "                 (identity number on standard input, then the password, a line each)\n"
     "  行员账号。经办 (officer) 起草诉讼，复核 (reviewer) 批准别人起草的。密码至少 12 个字符，从标准输入读取。\n"
+    "  运维岗 (operator) 处理告警，不看贷款；负责人 (chief) 看全部诉讼与告警。两者的 --branch 写分行。\n"
     "  借款人、保证人 (borrower) 在手机页面以身份证号码登录；号码不保存，只存带密钥的杂凑。\n"
     "  每次改动都记入只增不减的操作日志；账号不删除，只停用。\n"
     "退出码：0 完成，1 被拒绝（未作改动），2 用法不对\n";

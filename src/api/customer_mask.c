@@ -1,0 +1,44 @@
+#include "api/customer_mask.h"
+
+#include <string.h>
+
+#include "compliance/masking.h"
+
+static enum mask mask_of_member(const char *name)
+{
+    static const char *const numbers[] = {"contract_no", "note_no", "likely"};
+    for (size_t i = 0; i < COUNT_OF(numbers); i++)
+        if (strcmp(name, numbers[i]) == 0) return MASK_LAST6;
+    return strcmp(name, "borrower") == 0 ? MASK_NAME : MASK_NONE;
+}
+
+/* The value is replaced, not changed: a board in memory may hold the same one. */
+static enum gz_err mask_member(json_t *object, const char *name, const json_t *value)
+{
+    DEFER(buf_fini) struct buf masked = {0};
+    if (strcmp(name, "readings") == 0)
+        return json_object_set_new(object, name, json_array()) == 0 ? GZ_OK : GZ_MEMORY;
+    if (mask_of_member(name) == MASK_NONE || json_string_length(value) == 0) return GZ_OK;
+    TRY(mask_add(mask_of_member(name), bytes_str(json_string_value(value)), &masked));
+    json_t *text = json_stringn((const char *)masked.p, masked.n);
+    return json_object_set_new(object, name, text) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): as deep as our own answers are. */
+static enum gz_err mask_members(json_t *j)
+{
+    const char *name;
+    json_t     *inner;
+    size_t      i;
+    json_array_foreach(j, i, inner) TRY(mask_members(inner));
+    json_object_foreach(j, name, inner) {
+        TRY(mask_members(inner));
+        TRY(mask_member(j, name, inner));
+    }
+    return GZ_OK;
+}
+
+enum gz_err customer_mask_answer(const struct account *who, json_t *answer)
+{
+    return account_may(who, ACT_SUIT_READ) ? GZ_OK : mask_members(answer);
+}
