@@ -2,6 +2,7 @@ compliance_lib = static_library('compliance',
   files(
     'alarm_code.c',
     'alarm_step.c',
+    'alarm_turn.c',
     'consent.c',
     'district.c',
     'masking.c',
