@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "api/page_files.h"
+#include "api/page_traffic.h"
 #include "base/beijing.h"
 #include "base/date.h"
 #include "host/error_text.h"
@@ -117,6 +118,7 @@ static enum gz_err sign_in(const struct page_site *s, const struct http_request 
     struct account             who;
     char                       cookie[PAGE_COOKIE_SIZE];
     const enum gz_err          e = s->people.sign_in(s->people.ctx, request, now, &who, &why);
+    if (e == GZ_DENIED || e == GZ_BUSY) page_traffic_count_refused_sign_in(s->door);
     if (e != GZ_OK) return page_write_error(reply, e, &why);
     page_session_end(s->sessions, cookie_of(r, s->cookie));
     page_session_begin(s->sessions, who.id, now, cookie, &session);
@@ -216,23 +218,22 @@ static enum gz_err run_handler(const struct page_site *s, const struct route *ro
 }
 
 static enum gz_err run_call(const struct page_site *s, const struct http_request *r,
-                            struct multipart *files, struct http_reply *reply)
+                            struct multipart *files, struct routed *found, struct http_reply *reply)
 {
-    struct routed    found;
     struct page_call call = {
-        .request = r, .now = clock_now(), .names = found.names, .files = files, .reply = reply};
+        .request = r, .now = clock_now(), .names = found->names, .files = files, .reply = reply};
     struct page_session session;
     TRY(admit_caller(s, r, call.now, &call.who, &session, reply));
     DEFER(json_unref) json_t *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
-    if (route_find(s->door, r, body, &found) != GZ_OK)
+    if (route_find(s->door, r, body, found) != GZ_OK)
         return refuse_call(reply, 404, "missing", "没有这个地址");
-    TRY(admit_role(s, found.route, &call));
-    if (found.route->act == ACT_SESSION) {
+    TRY(admit_role(s, found->route, &call));
+    if (found->route->act == ACT_SESSION) {
         DEFER(json_unref) json_t *answer = session_json(s, &call.who, &session, call.now);
         return page_write_json(reply, 200, answer);
     }
     call.body = body;
-    const enum gz_err e = run_handler(s, found.route, &call);
+    const enum gz_err e = run_handler(s, found->route, &call);
     buf_fini(&call.why);
     return e;
 }
@@ -240,7 +241,11 @@ static enum gz_err run_call(const struct page_site *s, const struct http_request
 enum gz_err page_site_run(const struct page_site *s, const struct http_request *r,
                           struct multipart *files, struct http_reply *reply)
 {
-    const enum gz_err e = run_call(s, r, files, reply);
+    const int64_t     begun_ms = clock_monotonic_ms();
+    struct routed     found = {0};
+    const enum gz_err e = run_call(s, r, files, &found, reply);
+    page_traffic_count(s->door, found.route, reply->status != 0 ? reply->status : err_status(e),
+                       begun_ms);
     return e == GZ_DENIED && reply->status != 0 ? GZ_OK : e;
 }
 

@@ -27,6 +27,8 @@ const struct route route_table[] = {
 
     /* The bank's pages. */
     {BANK, "GET /api/publishing", ACT_STATUS, ASKS_ROLE},
+    {BANK, "GET /api/alarms", ACT_ALARM_READ, ASKS_ROLE},
+    {BANK, "POST /api/alarms/note", ACT_ALARM_NOTE, ASKS_ROLE},
     {BANK, "GET /api/intake/names", ACT_EVIDENCE_ADD, ASKS_ROLE},
     {BANK, "POST /api/intake/names", ACT_EVIDENCE_ADD, ASKS_ROLE},
     {BANK, "POST /api/intake/uploads", ACT_EVIDENCE_ADD, ASKS_ROLE},

@@ -149,3 +149,30 @@ enum gz_err alarm_note(const struct alarm_note *note)
     }
     return noted > 0 ? GZ_OK : GZ_MISSING;
 }
+
+static enum gz_err read_notes_tail(struct buf *out)
+{
+    DEFER(file_close) int fd = open(files.notes, O_RDONLY | O_CLOEXEC);
+    struct stat           s;
+    if (fd < 0 || fstat(fd, &s) != 0) return GZ_MISSING;
+    const size_t n = s.st_size < ALARM_NOTES_READ_MAX ? (size_t)s.st_size : ALARM_NOTES_READ_MAX;
+    TRY(buf_reserve(out, n));
+    TRY(file_read_all(fd, out->p, n, (uint64_t)s.st_size - n));
+    out->n = n;
+    return GZ_OK;
+}
+
+json_t *alarm_notes_read(void)
+{
+    DEFER(buf_fini) struct buf tail = {0};
+    json_t                    *notes = json_array();
+    pthread_mutex_lock(&files.lock);
+    (void)!read_notes_tail(&tail);
+    pthread_mutex_unlock(&files.lock);
+    for (struct bytes rest = buf_bytes(&tail); rest.n > 0;) {
+        const size_t end = bytes_find(rest, '\n');
+        (void)json_array_append_new(notes, json_loadb((const char *)rest.p, end, 0, NULL));
+        rest = bytes_slice(rest, end < rest.n ? end + 1 : end, rest.n);
+    }
+    return notes;
+}

@@ -93,18 +93,30 @@ void metric_unset(enum metric m, const char *label)
     pthread_mutex_unlock(&values.lock);
 }
 
-void metric_add(enum metric m, const char *label, const char *second, uint64_t value)
+static void add_to_series(enum metric m, const char *label, const char *second, uint64_t value,
+                          uint64_t times)
 {
+    const int64_t now_ms = clock_monotonic_ms();
     assert(metric_row_of(m)->window_s > 0);
     pthread_mutex_lock(&values.lock);
     struct series *s = find_or_add_series(m, label, second);
-    if (s != NULL) {
+    for (uint64_t k = 0; s != NULL && k < times; k++) {
         s->n++;
         s->value += (int64_t)value;
         for (size_t i = 0; i < COUNT_OF(bounds); i++) s->buckets[i] += (int64_t)value <= bounds[i];
-        metric_window_add(s->window, m, value, clock_monotonic_ms());
+        metric_window_add(s->window, m, value, now_ms);
     }
     pthread_mutex_unlock(&values.lock);
+}
+
+void metric_add(enum metric m, const char *label, const char *second, uint64_t value)
+{
+    add_to_series(m, label, second, value, 1);
+}
+
+void metric_add_times(enum metric m, uint64_t value, uint64_t times)
+{
+    add_to_series(m, "", "", value, times);
 }
 
 /* --- judging ---------------------------------------------------------------------------------- */

@@ -15,6 +15,8 @@ void metric_unset(enum metric m, const char *label); /* label NULL: all of them 
 /* A counter grows by value; a histogram has seen value; a ratio has seen a failure (1) or a success
  * (0). A histogram is judged over all values of its second label together. */
 void metric_add(enum metric m, const char *label, const char *second, uint64_t value);
+/* A histogram without labels has seen the same value so many times. */
+void metric_add_times(enum metric m, uint64_t value, uint64_t times);
 
 /* Sets the alarm of each metric but the figures by its thresholds. Its subject is the metric's
  * name, with ":" and the first label if it has one. The process calls it each second. */

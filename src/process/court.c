@@ -28,6 +28,7 @@
 #include "log/sent_journal.h"
 #include "process/commands.h"
 #include "process/court_config.h"
+#include "process/expiry_watch.h"
 #include "process/pages.h"
 #include "process/platform_alarms.h"
 #include "process/process.h"
@@ -48,6 +49,7 @@ struct platform {
     struct signer              *submission_signer, *receipt_signer, *http_signer;
     struct admission           *admissions;
     size_t                      admissions_n;
+    struct expiry_watch        *expiries;
     struct catalog             *catalog;
     struct court_rules         *rules;
     struct vault               *vaults[SIDES];
@@ -77,6 +79,7 @@ struct platform {
 
 static void platform_fini(struct platform *p)
 {
+    expiry_watch_close(&p->expiries);
     pages_close(&p->pages);
     http_server_close(&p->socket);
     http_server_close(&p->server);
@@ -393,6 +396,8 @@ static enum gz_err open_all(struct platform *p)
     TRY(process_say("court", "准入名单 (filers)",
                     court_read_admissions(p->config, &p->admissions, &p->admissions_n, &why),
                     &why));
+    TRY(expiry_watch_open_filers((struct admissions){p->admissions_n, p->admissions},
+                                 &p->expiries));
     TRY(process_say("court", "受理规则不可用 (policies)",
                     court_rules_open(config_text(p->config, "policies"), &p->rules, &why), &why));
     TRY(process_say("court", "存证类别", catalog_open_built_in(&p->catalog, &why), &why));

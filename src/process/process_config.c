@@ -9,6 +9,7 @@
 #include "core/submission.h"
 #include "process/alarm_watch.h"
 #include "process/backup_config.h"
+#include "process/expiry_watch.h"
 #include "process/process_journal.h"
 
 enum { PORT_MAX = 65535, ADDRESS_MAX = 45 };
@@ -235,7 +236,7 @@ const struct config_row bank_config[] = {
      .sentence = "每份文书等签章服务多久"},
     PAGES_ROWS,
     OPTIONAL_ROW("mail_url", CONFIG_STRING, PROCESS_URL_MAX,
-                 "期限提醒的邮件服务器：smtps://主机:465，或 smtp://主机:587 (STARTTLS)；"
+                 "期限提醒与告警的邮件服务器：smtps://主机:465，或 smtp://主机:587 (STARTTLS)；"
                  "留空则不发邮件"),
     OPTIONAL_ROW("mail_from", CONFIG_STRING, MAIL_ADDRESS_MAX, "发件地址"),
     OPTIONAL_ROW("mail_user", CONFIG_STRING, MAIL_ADDRESS_MAX,
@@ -264,6 +265,9 @@ const struct config_row bank_config[] = {
      .max = 15 * 60 * 1000,
      .preset = "1m",
      .sentence = "每隔多久查一次有没有要提醒的"},
+    EXPIRY_ROW,
+    CHOICE_ROW("daily_report", "false|true", "false",
+               "true 为每天 00:10 把前一天的指标与告警作为运行报告上链"),
     {.name = "tsa_url",
      .type = CONFIG_STRING,
      .max = PROCESS_URL_MAX - 1,

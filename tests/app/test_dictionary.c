@@ -28,6 +28,7 @@ static const char *const kind_names[] = {
     "loan.repayment",
     "loan.repayment_plan",
     "loan.status",
+    "operation.report",
     "policy.version",
     "reconciliation.report",
     "verification.report",

@@ -61,8 +61,9 @@ static void counts_and_shares_within_their_window(void **state)
     metric_window_add(&failures, METRIC_SIGN_IN_FAILURES, 1, START_MS + 600 * 1000);
     assert_int_equal(metric_window_value(&failures, METRIC_SIGN_IN_FAILURES, START_MS + 600 * 1000),
                      1);
-    observe_times(&errors, METRIC_HTTP_ERRORS, 1, 2);
-    observe_times(&errors, METRIC_HTTP_ERRORS, 0, 38);
+    observe_times(&errors, METRIC_HTTP_ERRORS, 1, 10);
+    assert_int_equal(metric_window_level(&errors, METRIC_HTTP_ERRORS, START_MS), ALARM_NONE);
+    observe_times(&errors, METRIC_HTTP_ERRORS, 0, 190);
     assert_int_equal(metric_window_value(&errors, METRIC_HTTP_ERRORS, START_MS), 50000);
     assert_int_equal(metric_window_level(&errors, METRIC_HTTP_ERRORS, START_MS), ALARM_ORANGE);
 }

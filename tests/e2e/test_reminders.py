@@ -69,12 +69,17 @@ class Bank:
                             f"UPDATE kept_life SET has_failed = 1 WHERE loan_id = {loan}")
         store.close()
 
-    def take(self, wanted):
-        """{who: text}, once so many have come and nothing more."""
-        until(lambda: len(self.mail.mails) + len(self.chat.texts) >= wanted)
-        time.sleep(ROUNDS_S)
+    def come(self):
+        """Messages about alarms go the same ways; test_watch.py reads those."""
         got = [(to.split("@")[0], text) for to, _, text in self.mail.mails]
         got += [("chat", text) for text in self.chat.texts]
+        return [(who, text) for who, text in got if not text.startswith("固证告警")]
+
+    def take(self, wanted):
+        """{who: text}, once so many have come and nothing more."""
+        until(lambda: len(self.come()) >= wanted)
+        time.sleep(ROUNDS_S)
+        got = self.come()
         self.mail.mails.clear()
         self.chat.texts.clear()
         return dict(got) if len(dict(got)) == len(got) else {"twice": got}
@@ -133,7 +138,7 @@ def check_days(bank, yu, check):
 
     bank.chat.refuses = True
     bank.restart("2026-09-15T09:00")
-    until(lambda: bank.chain.log("bank").count("93000") >= 2)
+    until(lambda: len(re.findall("reminders not sent.*93000", bank.chain.log("bank"))) >= 2)
     check("a refusal inside a 200 is an alarm",
           re.search(r"alarm.*not sent.*93000", bank.chain.log("bank")), bank.chain.log("bank"))
     bank.chat.refuses = False

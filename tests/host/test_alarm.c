@@ -76,7 +76,7 @@ static void a_metric_over_its_threshold_is_an_alarm(void **state)
     (void)state;
     metric_set(METRIC_EXPIRES, "licence", -5);
     metric_set(METRIC_FUND, "", -5);
-    for (int i = 0; i < 50; i++) metric_add(METRIC_HTTP_SECONDS, "bank", "GET /a", 20);
+    for (int i = 0; i < 250; i++) metric_add(METRIC_HTTP_SECONDS, "bank", "GET /a", 20);
     for (int i = 0; i < 50; i++) metric_add(METRIC_HTTP_SECONDS, "bank", "GET /b", 1500);
     metric_judge_all();
     assert_int_equal(find_standing(ALARM_EXPIRING, "expires_seconds:licence").level, ALARM_RED);

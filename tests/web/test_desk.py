@@ -31,6 +31,7 @@ class World:
         self.chain, self.folder, port = chain, chain.chain, free_ports(2)
         self.bank = self.folder / "bank/config.yaml"
         self.platform = self.folder / "court-high/platform.yaml"
+        self.staff = STAFF
         self.loans = self.folder / "overdue"
         self.settings = self.loans / "suit-facts.json"
         self.told = {"FOLDER": str(self.folder), "GUZHENG": PROGRAM,
@@ -54,7 +55,7 @@ class World:
     def start(self):
         self.chain.start_program("court", "court", self.platform)
         self.chain.start_all()
-        for name, role, person, branch in STAFF:
+        for name, role, person, branch in self.staff:
             made = typed(PASSWORD, "account", "add", "--config", self.bank, "--name", name,
                          "--person", person, "--branch", branch, "--role", role, "--by", "test")
             assert made.returncode == 0, made.stderr

@@ -43,6 +43,9 @@ inbox_done: done
 api_port: @push_local@
 @end
 
+# ==== 运行 ====
+daily_report: true
+
 # ==== 诉讼 ====
 suits: suits.json
 @if pages

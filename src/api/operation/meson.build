@@ -1,3 +1,5 @@
 api_sources += files(
   'alarm_control.c',
+  'alarms_page.c',
+  'indicator_words.c',
 )

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <time.h>
 
 #include "document/signature/signer_certificate.h"
 #include "host/file.h"
@@ -15,8 +16,9 @@
 enum { ROOT_PATH_MAX = 4096 };
 
 struct signature_roots {
-    X509_STORE *store;
-    size_t      n;
+    X509_STORE             *store;
+    size_t                  n;
+    struct certificate_ends ends;
 };
 
 void signature_roots_close(struct signature_roots **r)
@@ -30,6 +32,13 @@ void signature_roots_close(struct signature_roots **r)
 void *signature_roots_store(const struct signature_roots *r)
 {
     return r->store;
+}
+
+enum gz_err signature_roots_ends(const struct signature_roots *r, struct certificate_ends *out)
+{
+    if (r->n == 0) return GZ_MISSING;
+    *out = r->ends;
+    return GZ_OK;
 }
 
 static bool is_named_certificate(const char *name)
@@ -56,6 +65,10 @@ static void close_folder(DIR **d)
 
 static enum gz_err add_certificate(struct signature_roots *r, X509 *x)
 {
+    struct tm     end;
+    const int64_t end_s = ASN1_TIME_to_tm(X509_get0_notAfter(x), &end) == 1 ? timegm(&end) : 0;
+    if (r->n == 0 || end_s < r->ends.first_s) r->ends.first_s = end_s;
+    if (r->n == 0 || end_s > r->ends.last_s) r->ends.last_s = end_s;
     if (r->n++ == SIGNATURE_ROOTS_MAX) return GZ_LIMIT;
     signer_certificate_prepare(x);
     return X509_STORE_add_cert(r->store, x) == 1 ? GZ_OK : GZ_MEMORY;

@@ -11,5 +11,10 @@ struct signature_roots;
  * Threads may share it. */
 enum gz_err signature_roots_open(const char *path, struct signature_roots **out, struct buf *why);
 void        signature_roots_close(struct signature_roots **r); /* for DEFER */
+/* When the first and the last of them end, in Unix seconds. GZ_MISSING: there is none. */
+struct certificate_ends {
+    int64_t first_s, last_s;
+};
+enum gz_err signature_roots_ends(const struct signature_roots *r, struct certificate_ends *out);
 /* The X509_STORE. */
 void       *signature_roots_store(const struct signature_roots *r);

@@ -1,2 +1,3 @@
 store_sources += files(
+  'work_count.c',
 )

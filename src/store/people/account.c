@@ -1,5 +1,6 @@
 #include "store/people/account.h"
 
+#include "host/alarm.h"
 #include "store/db/row_sum.h"
 
 #define COLUMNS "id, name, person, branch, role, password, disabled, failures, failed_ms, row_sum"
@@ -14,6 +15,11 @@ struct permit account_permit(const struct account *a, enum act act)
 bool account_may(const struct account *a, enum act act)
 {
     return permission_names(act, a->role);
+}
+
+unsigned account_role_bit(const struct account *a)
+{
+    return a->role < ROLES ? 1U << a->role : 0;
 }
 
 static struct hash account_sum(const struct account *a)
@@ -43,7 +49,10 @@ static enum gz_err read_account(const struct statement *q, struct account *out)
     TRY(column_text(q, 5, a.password, sizeof a.password));
     TRY(column_hash(q, 9, sum));
     const struct hash wanted = account_sum(&a);
-    if (memcmp(sum, wanted.b, HASH_SIZE) != 0) return GZ_CORRUPT;
+    if (memcmp(sum, wanted.b, HASH_SIZE) != 0) {
+        alarm_set_if(ALARM_STORE_DAMAGED, "database", true);
+        return GZ_CORRUPT;
+    }
     *out = a;
     return GZ_OK;
 }

@@ -8,21 +8,23 @@
 enum { ACCOUNT_NAME_MAX = 32, ACCOUNT_PERSON_MAX = 96, ACCOUNT_BRANCH_MAX = PERMIT_UNIT_MAX };
 
 struct account {
-    int64_t           id;
-    char              name[ACCOUNT_NAME_MAX + 1];     /* to log in: a-z, 0-9, . and - */
-    char              person[ACCOUNT_PERSON_MAX + 1]; /* who it is */
-    char              branch[ACCOUNT_BRANCH_MAX + 1]; /* sub-branch; of a court its code */
-    enum role         role;
-    char              password[PASSWORD_HASH_SIZE];
-    bool              is_disabled;
-    uint64_t          failures; /* wrong passwords in a row */
-    int64_t           failed_ms;
+    int64_t   id;
+    char      name[ACCOUNT_NAME_MAX + 1];     /* to log in: a-z, 0-9, . and - */
+    char      person[ACCOUNT_PERSON_MAX + 1]; /* who it is */
+    char      branch[ACCOUNT_BRANCH_MAX + 1]; /* sub-branch; of a court its code */
+    enum role role;
+    char      password[PASSWORD_HASH_SIZE];
+    bool      is_disabled;
+    uint64_t  failures; /* wrong passwords in a row */
+    int64_t   failed_ms;
 };
 
 /* He, wanting to do this act, in no house: whoever knows one sets it. */
 struct permit account_permit(const struct account *a, enum act act);
 /* Does the permission table name his role for it? */
 bool          account_may(const struct account *a, enum act act);
+/* The set that has his role alone, for rules about who is told of something. */
+unsigned      account_role_bit(const struct account *a);
 
 /* In a transaction; id is filled. GZ_CONFLICT: the name is taken; GZ_MALFORMED: no name. */
 enum gz_err account_add(struct db *db, struct account *a);

@@ -230,3 +230,18 @@ enum gz_err robot_task_demand(struct db *db, struct bytes flow, int64_t now_ms,
     *out = (struct robot_demand){column_u64(&q, 0), column_u64(&q, 1)};
     return GZ_OK;
 }
+
+/* The plus keeps the plan off the index of states, which has all tasks that were ever done. */
+enum gz_err robot_task_count_ended(struct db *db, int64_t since_ms, struct robot_endings *out)
+{
+    static const char sql[] = "SELECT count(*), count(CASE WHEN state = ?1 THEN 1 END)"
+                              " FROM robot_task WHERE ended_ms >= ?2 AND +state IN (?1, ?3)";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, ROBOT_STOPPED);
+    bind_i64(&q, since_ms);
+    bind_i64(&q, ROBOT_DONE);
+    TRY(statement_row(&q));
+    *out = (struct robot_endings){column_u64(&q, 0), column_u64(&q, 1)};
+    return GZ_OK;
+}

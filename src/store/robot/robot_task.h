@@ -72,3 +72,8 @@ struct robot_demand {
 };
 enum gz_err robot_task_demand(struct db *db, struct bytes flow, int64_t now_ms,
                               struct robot_demand *out);
+/* How many have ended since then, done or stopped, and how many of these have stopped. */
+struct robot_endings {
+    uint64_t ended, stopped;
+};
+enum gz_err robot_task_count_ended(struct db *db, int64_t since_ms, struct robot_endings *out);

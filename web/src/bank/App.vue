@@ -2,13 +2,16 @@
 import { computed } from 'vue'
 import Desk, { type NavItem } from '../common/Desk.vue'
 import HeldActs from '../common/HeldActs.vue'
+import { may, session } from '../common/session'
 import PublishStop from './PublishStop.vue'
+import { useAlarmsToAct } from './alarms/standing'
 import { menu, type EntryName } from './menu'
 import { useRobotsWaiting } from './robots/waiting'
 import { provideToday } from './today'
 
 const { data: today } = provideToday()
 const waiting = useRobotsWaiting()
+const alarms = useAlarmsToAct()
 const nav = computed<NavItem[]>(() => {
   const counts = today.value?.counts
   const due = today.value?.groups.find((group) => group.name === 'due')?.tasks ?? []
@@ -19,6 +22,7 @@ const nav = computed<NavItem[]>(() => {
     suits: { count: counts?.suits },
     filings: { count: counts?.filings, hot: counts?.is_hot, also: '/seals' },
     robots: { count: waiting.value, hot: true },
+    alarms: { count: alarms.value, hot: true },
   }
   return menu().map((entry) => ({ ...entry, ...beside[entry.key] }))
 })
@@ -41,7 +45,7 @@ const nameIn = (thing: { borrower?: string; case?: { borrower: string }; contrac
     side="bank"
     house="银行工作台"
     :nav="nav"
-    find-at="/loans"
+    :find-at="!session || may('loan.find') ? '/loans' : undefined"
     is-find-private
     find-hint="姓名、合同号、电话、案号"
     :keys="KEYS"

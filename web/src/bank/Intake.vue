@@ -3,6 +3,7 @@ import { computed, onUnmounted, ref, shallowRef, watch } from 'vue'
 import Blank from '../common/Blank.vue'
 import { taken } from '../common/client'
 import { useLoad } from '../common/load'
+import { may } from '../common/session'
 import { bank } from './client'
 import Batches from './intake/Batches.vue'
 import Drop from './intake/Drop.vue'
@@ -56,7 +57,7 @@ onUnmounted(() => clearTimeout(timer))
   <h1 aria-live="polite">{{ heading }}</h1>
   <p class="soft context">核心系统导出的文件，逐行核对后封存、上链。好的行不受坏行影响。</p>
   <Drop :kinds="known?.names ?? []" @handed="reload" />
-  <p class="by-hand soft no-print">
+  <p v-if="may('loan.find')" class="by-hand soft no-print">
     系统没有送来的还款、利率调整、通知，在<RouterLink to="/loans">贷款与证据</RouterLink
     >里打开那笔贷款补记。
   </p>

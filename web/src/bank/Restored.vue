@@ -104,7 +104,7 @@ const heading = computed(() => {
           @click="takeOver"
           >接管，继续上链</el-button
         >
-        <p v-else class="note">由复核人决定接管。</p>
+        <p v-else class="note">由复核人或运维岗决定接管。</p>
       </div>
     </section>
 

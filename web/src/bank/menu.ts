@@ -10,6 +10,7 @@ const ENTRIES = {
   filings: { to: '/filings', name: '批量立案', act: 'suit.list' },
   robots: { to: '/robots', name: '机器人', act: 'robot.read' },
   settings: { to: '/settings', name: '设置', act: 'setting.read' },
+  alarms: { to: '/alarms', name: '告警', act: 'alarm.read' },
 }
 export type EntryName = keyof typeof ENTRIES
 
@@ -22,9 +23,16 @@ const OFFICER: EntryName[][] = [
   ['robots', 'settings'],
 ]
 const REVIEWER: EntryName[][] = [['review', 'today'], ['loans'], ['suits', 'filings'], ['settings']]
+const CHIEF: EntryName[][] = [['today'], ['loans', 'suits'], ['alarms', 'settings']]
+const OPERATOR: EntryName[][] = [['alarms'], ['intake', 'robots']]
 
+const groups = () => {
+  if (may('suit.review')) return REVIEWER
+  if (may('suit.draft')) return OFFICER
+  return may('suit.list') ? CHIEF : OPERATOR
+}
 export const menu = () =>
-  (may('suit.review') ? REVIEWER : OFFICER).flatMap((group, place) =>
+  groups().flatMap((group, place) =>
     group
       .filter((key) => may(ENTRIES[key].act))
       .map((key, i) => ({ key, ...ENTRIES[key], gap: place > 0 && i === 0 })),

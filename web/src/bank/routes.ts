@@ -15,6 +15,7 @@ export const routes: RouteRecordRaw[] = [
   { path: '/seals', component: () => import('./Seals.vue') },
   { path: '/intake', component: () => import('./Intake.vue') },
   { path: '/intake/:id', component: () => import('./intake/Batch.vue') },
+  { path: '/alarms', component: () => import('./Alarms.vue') },
   { path: '/restored', component: () => import('./Restored.vue') },
   { path: '/robots', component: () => import('./Robots.vue') },
   { path: '/robots/tasks/:id', component: () => import('./robots/Run.vue') },

@@ -1,6 +1,7 @@
 import { inject, provide, type InjectionKey } from 'vue'
 import type { components } from '../api/bank'
 import type { Loaded } from '../common/load'
+import { may, session } from '../common/session'
 import { bank } from './client'
 import { useFollowed } from './followed'
 
@@ -14,7 +15,9 @@ const key: InjectionKey<Loaded<Today>> = Symbol('today')
 /** The frame asks for its counts on every page, and so goes without the rows of duties. */
 export const provideToday = (): Loaded<Today> => {
   const today = useFollowed<Today>('/api/today?duties=none', () =>
-    bank.GET('/api/today', { params: { query: { duties: 'none' } } }),
+    session.value && !may('suit.list')
+      ? Promise.reject(new Error('这一页不由您的角色办理'))
+      : bank.GET('/api/today', { params: { query: { duties: 'none' } } }),
   )
   provide(key, today)
   return today

@@ -24,8 +24,8 @@ const props = defineProps<{
   house: string
   side: 'bank' | 'court'
   nav: NavItem[]
-  /** Where what is searched for is listed, by its query `q`. */
-  findAt: string
+  /** Where what is searched for is listed, by its query `q`; none: he has no search. */
+  findAt?: string
   /** It goes by `sought` of the history's state instead: addresses are logged. */
   isFindPrivate?: boolean
   findHint: string
@@ -70,7 +70,7 @@ const signOut = async () => {
         ><Seal :size="24" /><b>固证</b
         ><span class="house">{{ session?.house ?? house }}</span></RouterLink
       >
-      <form class="find no-print" role="search" @submit.prevent="search">
+      <form v-if="findAt" class="find no-print" role="search" @submit.prevent="search">
         <svg viewBox="0 0 16 16" aria-hidden="true">
           <circle cx="7" cy="7" r="4.5" />
           <path d="m10.5 10.5 3.5 3.5" />
@@ -222,6 +222,9 @@ kbd {
   align-items: baseline;
   white-space: nowrap;
   font-size: 13px;
+}
+.brand + .who {
+  margin-left: auto;
 }
 .who .place,
 .who .role {

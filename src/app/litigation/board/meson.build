@@ -3,6 +3,7 @@ app_sources += files(
   'case_row.c',
   'choose_goer.c',
   'days_board.c',
+  'days_indicators.c',
   'duty_holder.c',
   'duty_list.c',
   'duty_roster.c',

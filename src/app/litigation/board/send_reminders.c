@@ -13,10 +13,7 @@
 #include "litigation/reminder_text.h"
 #include "store/litigation/reminder_mark.h"
 
-#define CHAT_READER "#chat" /* no account can have this name */
-
 enum {
-    MAIL_TEXT_MAX = 32 * 1024,
     RETRY_MS_MAX = 15 * 60 * 1000,
     UNSEEN_KEPT_S = 60 * 24 * 3600, /* longer than a level lasts before the last day */
 };
@@ -273,13 +270,6 @@ static enum gz_err send_digest(const struct reminder_round *x, const struct mail
     return mail_send(&w->mail, &m, why);
 }
 
-static void put_retry_off(struct reminder_retry *retry, int64_t every_ms)
-{
-    retry->wait_ms = retry->wait_ms == 0 ? every_ms : 2 * retry->wait_ms;
-    if (retry->wait_ms > RETRY_MS_MAX) retry->wait_ms = RETRY_MS_MAX;
-    retry->at_ms = clock_monotonic_ms() + retry->wait_ms;
-}
-
 /* i: of a mailbox; behind them, the chat. */
 static enum gz_err remind_reader(struct reminder_round *x, size_t i)
 {
@@ -299,7 +289,7 @@ static enum gz_err remind_reader(struct reminder_round *x, size_t i)
     const enum gz_err e = send_digest(x, box, n, &why);
     if (e != GZ_OK && e != GZ_IO && e != GZ_DENIED) return e;
     /* Also after a success, until it is marked: a full disk must not bring a message a round. */
-    put_retry_off(retry, w->every_ms);
+    reminder_retry_put_off(retry, w->every_ms, RETRY_MS_MAX);
     if (e != GZ_OK) {
         x->is_mail_away = box != NULL && e == GZ_IO;
         alarm_raise(ALARM_MESSAGE_FAILS, subject, "reminders",

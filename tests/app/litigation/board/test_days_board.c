@@ -4,11 +4,14 @@
 
 #include <sqlite3.h>
 
+#include "app/litigation/board/days_indicators.h"
 #include "app/litigation/board/look_at_loans.h"
 #include "app/litigation/life_fixture.h"
 #include "app/log_fixture.h"
 #include "app/record/loan_text.h"
 #include "base/beijing.h"
+#include "host/alarm.h"
+#include "metric_fixture.h"
 #include "store/db/schema.h"
 #include "store/evidence/matter.h"
 #include "store/litigation/kept_life.h"
@@ -186,6 +189,30 @@ static void a_loan_that_cannot_be_read_stays_and_says_so(void **state)
     assert_board(&d, NULL, "2024-11-10", " uncounted 2024-11-10 red;");
 }
 
+static void measure_days(const struct desk *d, const char *day, json_t **kinds)
+{
+    assert_ok(days_indicators_measure(d->board, beijing_midnight(day_of_text(day)), kinds));
+}
+
+static void an_alarm_follows_the_nearest_day_of_its_kind(void **state)
+{
+    DEFER(desk_fini) struct desk d = open_desk(state);
+    DEFER(json_unref) json_t    *kinds = NULL;
+    set_today("2024-11-02");
+    const struct test_loan x = lend_guaranteed(&d, "HT-1", "一支行");
+    look_at_all(&d);
+    measure_days(&d, "2024-11-02", &kinds);
+    assert_int_equal(alarm_cause_of(ALARM_RIGHT_NEAR), ALARM_NONE);
+    measure_days(&d, "2024-12-03", &kinds);
+    assert_true(metrics_have("deadline_seconds{kind=\"guarantee\"} 86400\n"));
+    assert_int_equal(alarm_cause_of(ALARM_RIGHT_NEAR), ALARM_RED);
+    record_notice(x, "2024-11-01", "催收函", "已签收", ",'party.name':'周建'");
+    look_at_all(&d);
+    measure_days(&d, "2024-12-03", &kinds);
+    assert_false(metrics_have("deadline_seconds"));
+    assert_int_equal(alarm_cause_of(ALARM_RIGHT_NEAR), ALARM_NONE);
+}
+
 static void a_suit_s_days_are_kept_before_they_are_listed(void **state)
 {
     static const char life[] =
@@ -204,6 +231,11 @@ static void a_suit_s_days_are_kept_before_they_are_listed(void **state)
     assert_board(&d, NULL, "2024-11-02", "ahead accept 2024-11-08;ahead hearing 2025-01-06;");
     assert_board(&d, "二支行", "2024-11-02", "");
     assert_board(&d, NULL, "2024-12-07", "HT-1 accept 2024-11-08 ;HT-1 hearing 2025-01-06 yellow;");
+    DEFER(json_unref) json_t *kinds = NULL;
+    measure_days(&d, "2024-11-08", &kinds);
+    assert_true(metrics_have("filings_unanswered 0\n"));
+    measure_days(&d, "2024-12-07", &kinds);
+    assert_true(metrics_have("filings_unanswered 1\n"));
 }
 
 static void a_destroyed_loan_goes_at_once(void **state)
@@ -232,6 +264,7 @@ int main(int argc, char **argv)
         INSTALLED_TEST(a_contract_without_a_drawdown_counts_once_somebody_is_reminded),
         INSTALLED_TEST(loans_of_an_earlier_version_get_their_days),
         INSTALLED_TEST(a_loan_that_cannot_be_read_stays_and_says_so),
+        INSTALLED_TEST(an_alarm_follows_the_nearest_day_of_its_kind),
         INSTALLED_TEST(a_suit_s_days_are_kept_before_they_are_listed),
         INSTALLED_TEST(a_destroyed_loan_goes_at_once),
     };

@@ -4,6 +4,7 @@ import { useRoute, useRouter } from 'vue-router'
 import Blank from '../../common/Blank.vue'
 import { taken } from '../../common/client'
 import { useLoad } from '../../common/load'
+import { may } from '../../common/session'
 import { bank } from '../client'
 import Reading from './Reading.vue'
 import Refused from './Refused.vue'
@@ -86,7 +87,7 @@ const sendMended = async () => {
           <RouterLink v-if="data.mends" :to="`/intake/${data.mends}`">改自上一批</RouterLink>
         </p>
       </div>
-      <div v-if="isKept" class="acts no-print">
+      <div v-if="isKept && may('evidence.rows')" class="acts no-print">
         <el-button @click="download">下载这 {{ count(data.kept ?? 0) }} 行</el-button>
         <input ref="input" type="file" multiple hidden data-test="mended" @change="sendMended" />
         <el-button type="primary" :loading="isSending()" @click="input?.click()">
@@ -111,6 +112,9 @@ const sendMended = async () => {
       <p v-else-if="data.state === 'broken_off'" class="soft">
         请把同一个文件再交一次：收下的行会自动认出，不会重复。
       </p>
+      <p v-else-if="isKept && !may('evidence.rows')" class="soft">
+        没有收下的行含有客户信息，请经办或复核在这一页查看。
+      </p>
       <Refused v-else-if="isKept" :key="data.id" :batch="data" />
       <section v-else-if="refused > 0" class="panel">
         <Blank
@@ -119,7 +123,12 @@ const sendMended = async () => {
           says="这些行含有个人信息，只保留 7 天。请在原来的文件里改好，再交一次。"
         />
       </section>
-      <Refused v-if="(data.noticed ?? 0) > 0" :key="`noticed ${data.id}`" :batch="data" noticed />
+      <Refused
+        v-if="(data.noticed ?? 0) > 0 && may('evidence.rows')"
+        :key="`noticed ${data.id}`"
+        :batch="data"
+        noticed
+      />
       <Strays v-if="!isUnderWay(data)" :key="`strays ${data.id}`" :batch="data.id" />
     </template>
   </template>

@@ -1,10 +1,11 @@
 <script setup lang="ts">
+import { may } from '../../common/session'
 import { useScansWaiting } from './waiting'
 
 /** The pages about robots. */
 const PAGES = [
   ['/robots', '正在办的'],
-  ['/robots/recognitions', '识别待确认'],
+  ...(may('scan.read') ? [['/robots/recognitions', '识别待确认']] : []),
   ['/robots/flows', '会办什么'],
 ]
 const scans = useScansWaiting()

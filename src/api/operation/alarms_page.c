@@ -1,0 +1,216 @@
+#include "api/operation/alarms_page.h"
+
+#include <stdio.h>
+
+#include "api/operation/indicator_words.h"
+#include "api/page_act.h"
+#include "app/operation/report_tally.h"
+#include "base/beijing.h"
+#include "compliance/alarm_turn.h"
+#include "host/alarm_file.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+enum { MINUTE_TEXT = 16 /* of "2026-03-05T09:30" */ };
+
+static const struct {
+    const char *group, *tone;
+} levels[ALARM_LEVELS] = {
+    [ALARM_YELLOW] = {"黄色，一周内处理", "wait"},
+    [ALARM_ORANGE] = {"橙色，今天处理", "warn"},
+    [ALARM_RED] = {"红色，马上处理", "bad"},
+};
+
+struct alarms_view {
+    const struct page_call *call;
+    struct alarm_list       list;
+    json_t                 *indicators, *notes;
+};
+
+static void alarms_view_fini(struct alarms_view *v)
+{
+    alarm_list_fini(&v->list);
+    json_decref(v->indicators);
+    json_decref(v->notes);
+}
+
+/* --- one alarm -------------------------------------------------------------------------------- */
+
+static const char *ending_words(const struct alarm *a)
+{
+    const enum alarm_ending ending = alarm_row_of(a->code)->ending;
+    if (a->cause == ALARM_NONE) return "原因已经消除，1 分钟内自动结束";
+    if (alarm_ends_by_note(a)) return "写下做了什么以后结束";
+    if (ending == ALARM_ENDS_NOTED) return "在本机构的节点上处理以后结束";
+    return ending == ALARM_ENDS_COMPARED ? "一次全量比对没有发现差异时结束"
+                                         : "原因消除 1 分钟后，自动结束";
+}
+
+static json_t *facts_json(const struct alarm *a, const json_t *indicator)
+{
+    json_t *facts =
+        json_pack("[{s:s, s:s}, {s:s, s:o}]", "name", "结束", "says", ending_words(a), "name",
+                  "代码", "says", json_sprintf("%s %s", alarm_row_of(a->code)->code, a->subject));
+    if (indicator != NULL)
+        (void)json_array_insert_new(
+            facts, 0,
+            json_pack("{s:s, s:s}", "name", "现在", "says", json_member_str(indicator, "says")));
+    return facts;
+}
+
+static json_t *story_event_json(const char *at, const char *what, const char *by, const char *says)
+{
+    return json_pack("{s:s%, s:s, s:s*, s:s*}", "at", at, strnlen(at, MINUTE_TEXT), "what", what,
+                     "by", by, "says", says);
+}
+
+/* Newest first. A note that the disk has not taken is known by who wrote it, and when. */
+static json_t *story_json(const struct alarms_view *v, const struct alarm *a)
+{
+    char          since[TIME_TEXT_SIZE], noted[TIME_TEXT_SIZE];
+    json_t       *story = json_array();
+    const json_t *note;
+    size_t        i;
+    time_encode(a->since, BEIJING_MINUTES, since);
+    json_array_foreach(v->notes, i, note) {
+        if (!json_member_is(note, "code", alarm_row_of(a->code)->code) ||
+            !json_member_is(note, "subject", a->subject) || !json_member_is(note, "since", since))
+            continue;
+        (void)json_array_insert_new(story, 0,
+                                    story_event_json(json_member_str(note, "at"), "处理",
+                                                     json_member_str(note, "by"),
+                                                     json_member_str(note, "text")));
+    }
+    if (json_array_size(story) == 0 && a->noted_at.s != 0)
+        (void)json_array_append_new(
+            story, story_event_json(time_encode(a->noted_at, BEIJING_MINUTES, noted), "处理",
+                                    a->noted_by, NULL));
+    (void)json_array_append_new(story, story_event_json(since, "发现", NULL, NULL));
+    return story;
+}
+
+static json_t *acts_json(const struct alarms_view *v, const struct alarm *a)
+{
+    static const struct act_field reason = {"reason", "做了什么", "long",
+                                            .hint = "不要写客户信息，也不要写密码"};
+    if (!account_may(&v->call->who, ACT_ALARM_NOTE)) return json_array();
+    const struct page_act note = {
+        .key = "note",
+        .with = json_pack("{s:s, s:s}", "code", alarm_row_of(a->code)->code, "subject", a->subject),
+        .name = "写下做了什么",
+        .says = alarm_ends_by_note(a) ? "写下以后，这件告警就结束了。"
+                                      : "写下以后不再往上通知；告警留到原因消除为止。",
+        .is_main = a->noted_at.s == 0,
+        .fields = &reason,
+        .fields_n = 1};
+    json_t *acts = json_pack("[o]", page_act_json(&note));
+    if (a->code == ALARM_RIGHT_NEAR && account_may(&v->call->who, ACT_SUIT_LIST))
+        (void)json_array_append_new(
+            acts, page_act_json(&(struct page_act){"today", .name = "打开今天", .to = "/today"}));
+    return acts;
+}
+
+static json_t *state_words(const struct alarm *a, const json_t *indicator)
+{
+    const char *subject = indicator != NULL ? json_member_str(indicator, "name") : a->subject;
+    const char *noted = a->noted_at.s == 0 ? "" : "，有人在办";
+    return subject[0] != 0 ? json_sprintf("%s%s", subject, noted)
+                           : json_sprintf("%s色%s", alarm_level_label(a->level), noted);
+}
+
+static json_t *alarm_item_json(const struct alarms_view *v, const struct alarm *a)
+{
+    const struct alarm_row *row = alarm_row_of(a->code);
+    const json_t           *indicator = indicator_row_of(v->indicators, a);
+    const int64_t           stands_s = v->call->now.s - a->since.s;
+    return json_pack("{s:o, s:s, s:s, s:s, s:s, s:o, s:s, s:o, s:s, s:s, s:o, s:o, s:o}", "key",
+                     json_sprintf("%s %s", row->code, a->subject), "code", row->code, "subject",
+                     a->subject, "level", alarm_level_name(a->level), "title", row->sentence,
+                     "state", state_words(a, indicator), "tone", levels[a->level].tone, "when",
+                     indicator_duration_words(stands_s < 0 ? 0 : stands_s), "who",
+                     role_label(alarm_first_role(a->code)), "next", row->remedy, "facts",
+                     facts_json(a, indicator), "acts", acts_json(v, a), "story", story_json(v, a));
+}
+
+/* --- the page --------------------------------------------------------------------------------- */
+
+static json_t *groups_json(const struct alarms_view *v)
+{
+    DEFER(json_unref) json_t *groups = json_array();
+    for (enum alarm_level level = ALARM_RED; level > ALARM_NONE; level--) {
+        json_t *items = json_array();
+        json_t *group = json_pack("{s:s, s:o}", "name", levels[level].group, "items", items);
+        if (json_array_append_new(groups, group) != 0) return NULL;
+        for (const struct alarm *a = v->list.alarms; a < v->list.alarms + v->list.n; a++)
+            if (a->level == level && json_array_append_new(items, alarm_item_json(v, a)) != 0)
+                return NULL;
+    }
+    return json_incref(groups);
+}
+
+/* Red and orange ones that nobody has noted, and that one of these roles has to know of. */
+static size_t count_urgent(const struct alarms_view *v, unsigned roles)
+{
+    size_t n = 0;
+    for (const struct alarm *a = v->list.alarms; a < v->list.alarms + v->list.n; a++) {
+        const struct alarm_wait w = {a->code, a->level, a->since.s, false};
+        n += a->level >= ALARM_ORANGE && a->noted_at.s == 0 &&
+             (alarm_roles_to_tell(&w, ALARM_ALL_ROLES, v->call->now.s) & roles) != 0;
+    }
+    return n;
+}
+
+static json_t *title_words(const struct alarms_view *v, size_t his)
+{
+    const size_t urgent = count_urgent(v, ALARM_ALL_ROLES);
+    if (v->list.n == 0) return json_string("现在没有告警");
+    if (urgent == 0) return json_sprintf("%zu 件告警还在，今天没有要办的", v->list.n);
+    if (his == urgent) return json_sprintf("%zu 件告警今天要处理", urgent);
+    return his == 0 ? json_sprintf("%zu 件告警今天等别的岗位处理", urgent)
+                    : json_sprintf("%zu 件告警今天要处理，%zu 件是您的", urgent, his);
+}
+
+static enum gz_err get_alarms(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct alarms_page                  *p = ctx;
+    DEFER(json_unref) json_t                  *look = report_look_take();
+    DEFER(alarms_view_fini) struct alarms_view v = {.call = call};
+    TRY(alarm_list_init(&v.list));
+    v.indicators = indicator_rows_json(json_object_get(look, "indicators"));
+    v.notes = v.list.n == 0 ? NULL : alarm_notes_read();
+    const size_t his = count_urgent(&v, account_role_bit(&call->who));
+    *answer = json_pack("{s:o, s:I, s:b, s:o, s:O}", "title", title_words(&v, his), "must",
+                        (json_int_t)his, "is_told", p->has_messages, "groups", groups_json(&v),
+                        "indicators", v.indicators);
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+static enum gz_err refuse_note(enum gz_err e, struct buf *why)
+{
+    if (e == GZ_MISSING) TRY(buf_add_str(why, "这件告警已经结束，或者没有这件告警"));
+    if (e == GZ_IO) TRY(buf_add_str(why, "磁盘写不进去，没有记下，告警还在：请先查磁盘"));
+    if (e == GZ_MALFORMED)
+        TRY(buf_addf(why, "请在“做了什么”里写 1 至 %d 个字，不要写密码、验证码",
+                     ALARM_NOTE_MAX / 3));
+    return e;
+}
+
+static enum gz_err post_note(void *ctx, struct page_call *call, json_t **answer)
+{
+    struct alarm_note note = {.subject = json_member_str(call->body, "subject"),
+                              .by = call->who.name,
+                              .text = json_member_str(call->body, "reason")};
+    (void)ctx;
+    enum gz_err e = alarm_code_decode(json_member_bytes(call->body, "code"), &note.code);
+    if (e == GZ_OK) e = alarm_note(&note);
+    TRY(refuse_note(e, &call->why));
+    *answer =
+        json_pack("{s:o}", "says", json_sprintf("记下了：%s", alarm_row_of(note.code)->sentence));
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+const struct page_route alarms_page_routes[] = {
+    {"GET /api/alarms", get_alarms},
+    {"POST /api/alarms/note", post_note},
+};
+const size_t alarms_page_routes_n = COUNT_OF(alarms_page_routes);

@@ -1,0 +1,24 @@
+#include "api/page_traffic.h"
+
+#include "host/host.h"
+#include "host/metric.h"
+
+static const char *side_of_door(enum route_door door)
+{
+    return door == AT_PHONE ? "phone" : door == AT_COURT_PAGES ? "court" : "bank";
+}
+
+/* 503 tells people to wait, and is no error of ours. */
+void page_traffic_count(enum route_door door, const struct route *route, int status,
+                        int64_t begun_ms)
+{
+    metric_add(METRIC_HTTP_ERRORS, side_of_door(door), "", status >= 500 && status != 503);
+    if (route != NULL)
+        metric_add(METRIC_HTTP_SECONDS, side_of_door(door), route->name,
+                   (uint64_t)(clock_monotonic_ms() - begun_ms));
+}
+
+void page_traffic_count_refused_sign_in(enum route_door door)
+{
+    metric_add(METRIC_SIGN_IN_FAILURES, side_of_door(door), "", 1);
+}

@@ -1,0 +1,246 @@
+#include "app/operation/alarm_message.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "app/operation/alarm_message_text.h"
+#include "compliance/alarm_turn.h"
+#include "host/alarm.h"
+#include "store/people/account.h"
+
+enum { MARK_NAME_SIZE = ALARM_SUBJECT_SIZE + 64, SAVE_AGAIN_MS = 10 * 1000 };
+
+struct message_round {
+    struct alarm_messenger *m;
+    int64_t                 now_s;
+    json_t                 *roles, *marks; /* the members of the messenger's file */
+    struct alarm_list       list;
+    struct alarm_line      *lines; /* room for as many */
+    bool                    is_mail_away;
+};
+
+static void message_round_fini(struct message_round *x)
+{
+    alarm_list_fini(&x->list);
+    free(x->lines);
+}
+
+static int64_t number_in(const json_t *object, const char *name)
+{
+    return json_integer_value(json_object_get(object, name));
+}
+
+/* --- marks ------------------------------------------------------------------------------------ */
+
+static const char *mark_name(const struct alarm *a, char out[MARK_NAME_SIZE])
+{
+    (void)snprintf(out, MARK_NAME_SIZE, "%s %s", alarm_row_of(a->code)->code, a->subject);
+    return out;
+}
+
+static json_t *mark_of(const struct message_round *x, const struct alarm *a)
+{
+    char name[MARK_NAME_SIZE];
+    return kept_json_member(x->marks, mark_name(a, name));
+}
+
+/* An alarm that has risen is a new one to everybody. A note holds over a restart, after which the
+ * alarm itself begins anew. */
+static enum gz_err follow_alarm(const struct message_round *x, const struct alarm *a)
+{
+    json_t *mark = mark_of(x, a);
+    int     failed = 0;
+    if (a->level > number_in(mark, "level") || number_in(mark, "since") > x->now_s) {
+        failed |= json_object_clear(mark);
+        failed |= json_object_set_new(mark, "since", json_integer(x->now_s));
+    }
+    failed |= json_object_set_new(mark, "level", json_integer(a->level));
+    if (a->noted_at.s != 0) failed |= json_object_set_new(mark, "noted", json_true());
+    return failed == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+static bool is_standing(const struct message_round *x, const char *name)
+{
+    char other[MARK_NAME_SIZE];
+    for (size_t i = 0; i < x->list.n; i++)
+        if (strcmp(mark_name(&x->list.alarms[i], other), name) == 0) return true;
+    return false;
+}
+
+static void forget_ended(const struct message_round *x)
+{
+    const bool  may_return = clock_monotonic_ms() - x->m->begun_ms < ALARM_RETURN_MS;
+    const char *name;
+    json_t     *mark;
+    void       *next;
+    json_object_foreach_safe(x->marks, next, name, mark)
+    {
+        if (is_standing(x, name)) (void)json_object_set_new(x->m->seen, name, json_true());
+        else if (json_object_del(x->m->seen, name) == 0 || !may_return)
+            (void)json_object_del(x->marks, name);
+    }
+}
+
+/* Last days have messages of their own, which know who has each. */
+static enum gz_err read_alarms(struct message_round *x)
+{
+    size_t n = 0;
+    TRY(alarm_list_init(&x->list));
+    for (size_t i = 0; i < x->list.n; i++)
+        if (x->list.alarms[i].code != ALARM_RIGHT_NEAR) x->list.alarms[n++] = x->list.alarms[i];
+    x->list.n = n;
+    for (size_t i = 0; i < n; i++) TRY(follow_alarm(x, &x->list.alarms[i]));
+    forget_ended(x);
+    x->lines = calloc(n + 1, sizeof *x->lines);
+    return x->lines == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+/* --- readers ---------------------------------------------------------------------------------- */
+
+/* An account that cannot be read keeps the role that it had. */
+static enum gz_err read_roles(const struct message_round *x)
+{
+    const struct reminder_ways *w = x->m->ways;
+    DB_SESSION(db, x->m->pool);
+    for (const struct mailbox *box = w->mailboxes; box < w->mailboxes + w->mailboxes_n; box++) {
+        struct account    a = {0};
+        const enum gz_err e = account_get(db, bytes_str(box->account), &a);
+        if (e == GZ_CORRUPT) continue;
+        if (e != GZ_OK && e != GZ_MISSING) return e;
+        const bool reads = e == GZ_OK && !a.is_disabled && account_may(&a, ACT_ALARM_READ);
+        (void)json_object_set_new(x->roles, box->account,
+                                  json_integer(reads ? account_role_bit(&a) : 0));
+    }
+    return GZ_OK;
+}
+
+/* Whoever's role was never read hears of all: better that than nobody. */
+static unsigned roles_of_reader(const struct message_round *x, const char *reader)
+{
+    const json_t *known = json_object_get(x->roles, reader);
+    return known == NULL ? ALARM_ALL_ROLES : (unsigned)json_integer_value(known);
+}
+
+static unsigned roles_with_mail(const struct message_round *x)
+{
+    unsigned roles = 0;
+    for (size_t i = 0; i < x->m->ways->mailboxes_n; i++)
+        roles |= roles_of_reader(x, x->m->ways->mailboxes[i].account);
+    return roles;
+}
+
+/* Returns how many lines his digest has; 0: it is not his turn. */
+static size_t choose_alarm_lines(const struct message_round *x, const char *reader,
+                                 unsigned reached)
+{
+    size_t n = 0;
+    for (const struct alarm *a = x->list.alarms; a < x->list.alarms + x->list.n; a++) {
+        const json_t             *mark = mark_of(x, a);
+        const json_t             *told = json_object_get(json_object_get(mark, "told"), reader);
+        const struct alarm_wait   w = {a->code, a->level, number_in(mark, "since"),
+                                       json_is_true(json_object_get(mark, "noted"))};
+        const struct alarm_reader r = {roles_of_reader(x, reader),
+                                       json_integer_value(json_array_get(told, 0)),
+                                       (unsigned)json_integer_value(json_array_get(told, 1))};
+        const unsigned            to_tell = alarm_roles_to_tell(&w, reached, x->now_s);
+        const bool is_unheard = !w.is_noted && x->now_s - w.since_s >= alarm_wait_s(a->level);
+        if (alarm_is_his_turn(&r, to_tell, x->now_s, x->m->ways->first_minute))
+            x->lines[n++] = (struct alarm_line){a, to_tell, is_unheard};
+    }
+    return n;
+}
+
+static enum gz_err mark_alarms_told(const struct message_round *x, const char *reader, size_t n)
+{
+    for (const struct alarm_line *line = x->lines; line < x->lines + n; line++) {
+        json_t *told = json_pack("[I, I]", (json_int_t)x->now_s,
+                                 (json_int_t)(line->roles & roles_of_reader(x, reader)));
+        if (json_object_set_new(kept_json_member(mark_of(x, line->alarm), "told"), reader, told))
+            return GZ_MEMORY;
+    }
+    return GZ_OK;
+}
+
+/* box NULL: to the chat. */
+static enum gz_err send_alarm_digest(const struct message_round *x, const struct mailbox *box,
+                                     size_t n, struct buf *why)
+{
+    DEFER(buf_fini) struct buf  subject = {0}, text = {0};
+    const struct reminder_ways *w = x->m->ways;
+    const struct alarm_digest   digest = {(const char *)w->pages_url.p, x->lines, n,
+                                        box == NULL ? CHAT_TEXT_MAX : MAIL_TEXT_MAX};
+    TRY(alarm_digest_write(&digest, &subject, &text));
+    if (box == NULL) return chat_send(&w->chat, buf_bytes(&text), why);
+    const struct mail_message mail = {box->address, buf_bytes(&subject), buf_bytes(&text)};
+    return mail_send(&w->mail, &mail, why);
+}
+
+/* i: of a mailbox; behind them, the chat. */
+static enum gz_err tell_alarm_reader(struct message_round *x, size_t i, unsigned reached)
+{
+    DEFER(buf_fini) struct buf  why = {0};
+    const struct reminder_ways *w = x->m->ways;
+    const struct mailbox       *box = i < w->mailboxes_n ? &w->mailboxes[i] : NULL;
+    const char                 *reader = box == NULL ? CHAT_READER : box->account;
+    struct reminder_retry      *retry = &x->m->retries[i];
+    char                        subject[ALARM_SUBJECT_SIZE] = "alarms:chat";
+    if (clock_monotonic_ms() < retry->at_ms) return GZ_OK;
+    if (box != NULL) (void)snprintf(subject, sizeof subject, "alarms:mail_to/%zu", i + 1);
+    const size_t n = choose_alarm_lines(x, reader, reached);
+    if (n == 0) alarm_clear(ALARM_MESSAGE_FAILS, subject);
+    if (n == 0) return GZ_OK;
+    const enum gz_err e = send_alarm_digest(x, box, n, &why);
+    if (e == GZ_IO || e == GZ_DENIED) {
+        x->is_mail_away = box != NULL && e == GZ_IO;
+        reminder_retry_put_off(retry, w->every_ms, ALARM_RETRY_MS_MAX);
+        alarm_raise(ALARM_MESSAGE_FAILS, subject, "alarms",
+                    "message not sent, tried again later to=%s why=%.*s", reader, (int)why.n,
+                    (const char *)why.p);
+        return GZ_OK;
+    }
+    TRY(e);
+    *retry = (struct reminder_retry){0};
+    alarm_clear(ALARM_MESSAGE_FAILS, subject);
+    log_line(LOG_INFO, "alarms", "message sent to=%s codes=%zu", reader, n);
+    return mark_alarms_told(x, reader, n);
+}
+
+/* --- a round ---------------------------------------------------------------------------------- */
+
+static void save_marks(struct alarm_messenger *m)
+{
+    if (clock_monotonic_ms() < m->saving.at_ms) return;
+    if (kept_json_save(&m->marks) == GZ_OK) m->saving = (struct reminder_retry){0};
+    else reminder_retry_put_off(&m->saving, SAVE_AGAIN_MS, ALARM_RETRY_MS_MAX);
+}
+
+enum gz_err alarm_messages_send(struct alarm_messenger *m, struct time now)
+{
+    const struct reminder_ways *w = m->ways;
+    DEFER(message_round_fini)
+    struct message_round x = {m, now.s, kept_json_member(m->marks.object, "roles"),
+                              .marks = kept_json_member(m->marks.object, "alarms")};
+    TRY(read_alarms(&x));
+    if (w->chat.link.url[0] != 0) TRY(tell_alarm_reader(&x, w->mailboxes_n, ALARM_ALL_ROLES));
+    (void)!read_roles(&x);
+    const unsigned reached = roles_with_mail(&x);
+    for (size_t i = 0; i < w->mailboxes_n && !x.is_mail_away; i++)
+        TRY(tell_alarm_reader(&x, i, reached));
+    save_marks(m);
+    return GZ_OK;
+}
+
+enum gz_err alarm_messenger_open(struct alarm_messenger *m, const char *folder)
+{
+    m->begun_ms = clock_monotonic_ms();
+    m->seen = json_object();
+    return m->seen == NULL ? GZ_MEMORY : kept_json_open(folder, "alarm-messages.json", &m->marks);
+}
+
+void alarm_messenger_close(struct alarm_messenger *m)
+{
+    if (m->marks.object != NULL) (void)!kept_json_save(&m->marks);
+    kept_json_close(&m->marks);
+    json_decref(m->seen);
+    m->seen = NULL;
+}

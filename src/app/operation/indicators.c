@@ -1,0 +1,41 @@
+#include "app/operation/indicators.h"
+
+#include "base/beijing.h"
+#include "host/metric.h"
+#include "store/operation/work_count.h"
+#include "store/robot/robot_task.h"
+
+enum { DAY_MS = 24 * 3600 * 1000 };
+
+static void observe_run(void *ctx, const struct published_run *run)
+{
+    *(uint64_t *)ctx = run->beyond;
+    metric_add_times(METRIC_PUBLISH_SECONDS, run->lag_ms < 0 ? 0 : (uint64_t)run->lag_ms,
+                     run->records);
+}
+
+enum gz_err indicators_measure_publishing(struct db *db, struct time now, uint64_t *seen)
+{
+    int64_t oldest_ms = 0;
+    if (*seen == UINT64_MAX) TRY(work_published_size(db, seen));
+    TRY(work_published_runs(db, *seen, observe_run, seen));
+    TRY(work_oldest_unpublished(db, &oldest_ms));
+    const bool waits = oldest_ms != 0 && oldest_ms < time_to_ms(now);
+    metric_set(METRIC_UNPUBLISHED_OLDEST, "", waits ? (time_to_ms(now) - oldest_ms) / 1000 : 0);
+    return GZ_OK;
+}
+
+enum gz_err indicators_count_work(struct db *db, struct time now)
+{
+    const struct date    new_year = {date_in_beijing(now).year, 1, 1};
+    struct work_counts   c;
+    struct robot_endings tasks;
+    TRY(robot_task_count_ended(db, time_to_ms(now) - DAY_MS, &tasks));
+    TRY(work_count(db, beijing_midnight(new_year).s, &c));
+    metric_set(METRIC_USERS, "", (int64_t)c.accounts);
+    metric_set(METRIC_SUITS_YEAR, "", (int64_t)c.suits);
+    if (tasks.ended < (uint64_t)metric_row_of(METRIC_ROBOT_FAILURES)->observations_min)
+        metric_unset(METRIC_ROBOT_FAILURES, NULL);
+    else metric_set(METRIC_ROBOT_FAILURES, "", metric_share_ppm(tasks.stopped, tasks.ended));
+    return GZ_OK;
+}

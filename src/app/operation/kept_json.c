@@ -1,0 +1,48 @@
+#include "app/operation/kept_json.h"
+
+#include "host/file.h"
+#include "host/host.h"
+#include "host/json_text.h"
+
+enum { KEPT_MODE = 0600 };
+
+enum gz_err kept_json_open(const char *folder, const char *name, struct kept_json *out)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    TRY(path_join(folder, name, out->path, sizeof out->path));
+    const enum gz_err e = file_read(out->path, KEPT_JSON_MAX, &text);
+    out->object = e == GZ_OK ? json_loadb((const char *)text.p, text.n, 0, NULL) : NULL;
+    if (!json_is_object(out->object)) {
+        if (e != GZ_MISSING)
+            log_line(LOG_WARNING, "alarms", "unreadable, begun anew file=%s", name);
+        json_decref(out->object);
+        out->object = json_object();
+    }
+    out->saved = json_deep_copy(out->object);
+    return out->saved == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+void kept_json_close(struct kept_json *k)
+{
+    json_decref(k->object);
+    json_decref(k->saved);
+    k->object = k->saved = NULL;
+}
+
+enum gz_err kept_json_save(struct kept_json *k)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    if (json_equal(k->object, k->saved)) return GZ_OK;
+    TRY(json_add_text(k->object, &text));
+    TRY(file_replace(k->path, buf_bytes(&text), KEPT_MODE));
+    json_decref(k->saved);
+    k->saved = json_deep_copy(k->object);
+    return GZ_OK;
+}
+
+json_t *kept_json_member(json_t *object, const char *name)
+{
+    if (!json_is_object(json_object_get(object, name)))
+        (void)json_object_set_new(object, name, json_object());
+    return json_object_get(object, name);
+}

@@ -1,0 +1,126 @@
+#include "app/operation/report_daily.h"
+
+#include <stdio.h>
+
+#include "app/operation/report_record.h"
+#include "app/operation/report_tally.h"
+#include "base/beijing.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+#include "store/evidence/vault_state.h"
+#include "store/operation/work_count.h"
+
+enum gz_err daily_report_open(struct daily_report *d)
+{
+    return kept_json_open(d->bank->folder, "daily-report.json", &d->days);
+}
+
+void daily_report_close(struct daily_report *d)
+{
+    kept_json_close(&d->days);
+    json_decref(d->look);
+    d->look = NULL;
+}
+
+enum gz_err daily_report_look(struct daily_report *d, struct time now)
+{
+    DEFER(json_unref) json_t *before = d->look;
+    char                      today[DATE_TEXT_SIZE];
+    d->look = report_look_take();
+    if (d->look == NULL) {
+        d->look = json_incref(before);
+        return GZ_MEMORY;
+    }
+    json_t *day = kept_json_member(d->days.object, date_encode(date_in_beijing(now), today));
+    TRY(report_tally_add(day, before, d->look));
+    return kept_json_save(&d->days);
+}
+
+/* INT64_MAX: there is none. */
+static int64_t first_tallied_day(const struct daily_report *d)
+{
+    int64_t     first = INT64_MAX;
+    const char *name;
+    json_t     *tally;
+    json_object_foreach(d->days.object, name, tally) {
+        struct date day;
+        if (date_decode(bytes_str(name), &day) == GZ_OK && date_to_days(day) < first)
+            first = date_to_days(day);
+    }
+    return first;
+}
+
+static enum gz_err find_due_day(const struct daily_report *d, struct db *db, struct time now,
+                                struct date *out)
+{
+    const int64_t due =
+        date_to_days(date_in_beijing(time_add_s(now, -REPORT_AFTER_MIDNIGHT_S))) - 1;
+    struct date       last;
+    const enum gz_err e = work_last_reported(db, date_of_days(due), &last);
+    if (e != GZ_OK && e != GZ_MISSING) return e;
+    const int64_t next = e == GZ_OK ? date_to_days(last) + 1 : first_tallied_day(d);
+    if (next > due) return GZ_MISSING;
+    *out = date_of_days(next > due - REPORT_DAYS_BACK_MAX ? next : due - REPORT_DAYS_BACK_MAX + 1);
+    return GZ_OK;
+}
+
+/* Last days are the bank's daily work, and say nothing of how the system has run. */
+static bool names_a_fault(const json_t *by_code)
+{
+    return json_object_size(by_code) > (json_object_get(by_code, "right_near") != NULL);
+}
+
+static const char *verdict_of_day(const json_t *tally)
+{
+    if (tally == NULL) return "没有数据";
+    const bool has_alarms = names_a_fault(json_object_get(tally, "alarms")) ||
+                            names_a_fault(json_object_get(tally, "standing"));
+    return has_alarms ? "有告警" : "正常";
+}
+
+static enum gz_err add_generations(struct db *db, json_t *content)
+{
+    json_t *generations = kept_json_member(content, "master_key_generations");
+    for (enum vault_side side = 0; side < (int)SIDES; side++) {
+        struct vault_state s;
+        TRY(vault_state_get(db, side, &s));
+        json_t *number = json_integer((json_int_t)s.generation);
+        if (json_object_set_new(generations, side_name(side), number) != 0) return GZ_MEMORY;
+    }
+    return GZ_OK;
+}
+
+static enum gz_err record_day(const struct daily_report *d, struct db *db, const char *day,
+                              struct time now)
+{
+    json_t                   *tally = json_object_get(d->days.object, day);
+    DEFER(json_unref) json_t *content = json_pack("{s:s, s:i}", "day", day, "looks", 0);
+    char                      number[sizeof WORK_DAY_NUMBER + DATE_TEXT_SIZE];
+    if (json_is_object(tally) && json_object_update(content, tally) != 0) return GZ_MEMORY;
+    TRY(add_generations(db, content));
+    (void)snprintf(number, sizeof number, WORK_DAY_NUMBER "%s", day);
+    const struct operation_report r = {number, "日报", verdict_of_day(tally), day, now, content};
+    TRY(operation_report_record(d->bank, db, &r));
+    log_line(LOG_INFO, "report", "recorded day=%s verdict=%s", day, r.verdict);
+    return GZ_OK;
+}
+
+/* Also those that a crash has left behind their records. */
+static void forget_days_until(struct daily_report *d, const char *day)
+{
+    const char *name;
+    json_t     *tally;
+    void       *next;
+    json_object_foreach_safe(d->days.object, next, name, tally) if (strcmp(name, day) <= 0)(void)
+        json_object_del(d->days.object, name);
+}
+
+enum gz_err daily_report_make_next(struct daily_report *d, struct db *db, struct time now)
+{
+    struct date due;
+    char        day[DATE_TEXT_SIZE];
+    TRY(find_due_day(d, db, now, &due));
+    const enum gz_err e = record_day(d, db, date_encode(due, day), now);
+    if (e == GZ_OK) forget_days_until(d, day);
+    return e == GZ_MISSING ? GZ_CORRUPT : e;
+}

@@ -1,0 +1,63 @@
+#include "app/operation/report_record.h"
+
+#include "app/record/make_record.h"
+#include "base/beijing.h"
+#include "core/json.h"
+#include "host/host.h"
+#include "host/json_text.h"
+
+enum { REPORT_TEXTS = 4 };
+
+struct report_values {
+    struct buf          texts[REPORT_TEXTS], file;
+    size_t              n;
+    struct intake_value values[REPORT_TEXTS + 1];
+};
+
+static void report_values_fini(struct report_values *v)
+{
+    for (size_t i = 0; i < REPORT_TEXTS; i++) buf_fini(&v->texts[i]);
+    buf_fini(&v->file);
+}
+
+static enum gz_err bind_report_field(const struct kind_field       *field,
+                                     const struct operation_report *r, struct report_values *out)
+{
+    char              at[TIME_TEXT_SIZE];
+    const char *const texts[REPORT_TEXTS][2] = {
+        {"type", r->type},
+        {"about", r->about},
+        {"occurred_at", time_encode(r->occurred_at, BEIJING_MINUTES, at)},
+        {"verdict", r->verdict}};
+    for (size_t i = 0; i < REPORT_TEXTS; i++) {
+        if (!bytes_eq(field->name, bytes_str(texts[i][0]))) continue;
+        TRY(json_add_string(bytes_str(texts[i][1]), &out->texts[i]));
+        out->values[out->n++] = (struct intake_value){field, .json = buf_bytes(&out->texts[i])};
+        return GZ_OK;
+    }
+    if (!bytes_eq(field->name, BYTES_LIT("file/1"))) return field->required ? GZ_MALFORMED : GZ_OK;
+    TRY(json_add_text(r->content, &out->file));
+    out->values[out->n++] =
+        (struct intake_value){field, .file_name = BYTES_LIT("report.json"),
+                              .media_type = "application/json", .original = buf_bytes(&out->file)};
+    return GZ_OK;
+}
+
+enum gz_err operation_report_record(const struct bank *bank, struct db *db,
+                                    const struct operation_report *r)
+{
+    DEFER(report_values_fini) struct report_values v = {0};
+    const struct kind   *kind = catalog_kind(bank->catalog, BYTES_LIT("operation.report"));
+    struct intake_answer answer;
+    for (size_t i = 0; i < kind->fields_n; i++) TRY(bind_report_field(&kind->fields[i], r, &v));
+    const struct intake_item               item = {.source = BYTES_LIT("guzheng"),
+                                                   .kind = kind,
+                                                   .event_number = bytes_str(r->number),
+                                                   .matter = BYTES_LIT("operation"),
+                                                   .values_n = v.n,
+                                                   .values = v.values};
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank->gate);
+    DB_BEGIN(db);
+    TRY(record_make(bank, db, &item, 0, clock_now(), &answer));
+    return answer.result == INTAKE_ACCEPTED ? db_commit(db) : GZ_CONFLICT;
+}

@@ -1,0 +1,143 @@
+#include "app/operation/report_tally.h"
+
+#include <stdio.h>
+
+#include "app/operation/kept_json.h"
+#include "host/alarm.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "host/metric.h"
+
+enum { TALLY_NAME_SIZE = 192 };
+
+static json_int_t count_in(const json_t *object, const char *name)
+{
+    return json_integer_value(json_object_get(object, name));
+}
+
+static int grow_count(json_t *object, const char *name, json_int_t by)
+{
+    return json_object_set_new(object, name, json_integer(count_in(object, name) + by));
+}
+
+/* --- a look ----------------------------------------------------------------------------------- */
+
+static int take_histogram(json_t *to, const json_t *series)
+{
+    const json_t *bucket;
+    size_t        i;
+    int           failed = grow_count(to, "count", count_in(series, "count"));
+    failed |= grow_count(to, "sum", count_in(series, "sum"));
+    json_array_foreach(json_object_get(series, "buckets"), i, bucket) {
+        char bound[TALLY_NAME_SIZE];
+        (void)snprintf(bound, sizeof bound, "%lld", (long long)count_in(bucket, "le"));
+        failed |= grow_count(kept_json_member(to, "up_to"), bound, count_in(bucket, "count"));
+    }
+    return failed;
+}
+
+static int take_series(json_t *indicators, const struct metric_row *row, const json_t *series)
+{
+    const char *label = json_member_str(json_object_get(series, "labels"), row->labels[0]);
+    char        name[TALLY_NAME_SIZE];
+    (void)snprintf(name, sizeof name, "%s%s%s", row->name, label[0] == 0 ? "" : ":", label);
+    json_t   *to = kept_json_member(indicators, name);
+    const int failed = json_object_set_new(to, "decimals", json_integer(row->decimals)) |
+                       json_object_set(to, "level", json_object_get(series, "level"));
+    if (row->type == METRIC_HISTOGRAM) return failed | take_histogram(to, series);
+    return failed | grow_count(to, row->type == METRIC_COUNTER ? "growth" : "last",
+                               count_in(series, "value"));
+}
+
+static int take_indicators(json_t *look)
+{
+    DEFER(json_unref) json_t *all = metric_encode_all();
+    json_t                   *indicators = kept_json_member(look, "indicators");
+    const json_t             *series;
+    size_t                    i;
+    int                       failed = all == NULL;
+    for (enum metric m = 0; m < METRICS; m++)
+        json_array_foreach(all, i, series)
+            if (json_member_is(series, "name", metric_row_of(m)->name))
+                failed |= take_series(indicators, metric_row_of(m), series);
+    return failed;
+}
+
+static int take_alarms(json_t *look)
+{
+    DEFER(alarm_list_fini) struct alarm_list list = {0};
+    json_t                                  *alarms = kept_json_member(look, "alarms"),
+           *standing = kept_json_member(look, "standing");
+    int failed = alarm_list_init(&list) != GZ_OK;
+    for (enum alarm_code code = 0; code < ALARM_CODES; code++) {
+        const struct alarm_counts c = alarm_counts_of(code);
+        if (c.begun + c.ended == 0) continue;
+        failed |= json_object_set_new(
+            alarms, alarm_row_of(code)->code,
+            json_pack("{s:I, s:I}", "raised", (json_int_t)c.begun, "ended", (json_int_t)c.ended));
+    }
+    for (size_t i = list.n; i-- > 0;) /* so that the highest level of a code stays */
+        failed |= json_object_set_new(standing, alarm_row_of(list.alarms[i].code)->code,
+                                      json_string(alarm_level_name(list.alarms[i].level)));
+    return failed;
+}
+
+json_t *report_look_take(void)
+{
+    DEFER(json_unref) json_t *look = json_object();
+    return take_indicators(look) == 0 && take_alarms(look) == 0 ? json_incref(look) : NULL;
+}
+
+/* --- a day ------------------------------------------------------------------------------------ */
+
+static int add_growth(json_t *to, const json_t *before, const json_t *now, const char *name)
+{
+    if (json_object_get(now, name) == NULL) return 0;
+    return grow_count(to, name, count_in(now, name) - count_in(before, name));
+}
+
+static int add_gauge(json_t *to, json_int_t value)
+{
+    const bool is_first = json_object_get(to, "last") == NULL;
+    int        failed = json_object_set_new(to, "last", json_integer(value));
+    if (is_first || value < count_in(to, "least"))
+        failed |= json_object_set_new(to, "least", json_integer(value));
+    if (is_first || value > count_in(to, "most"))
+        failed |= json_object_set_new(to, "most", json_integer(value));
+    return failed;
+}
+
+static int add_indicator(json_t *to, const json_t *before, const json_t *now)
+{
+    json_t     *up_to = json_object_get(now, "up_to"), *count;
+    const char *bound;
+    int         failed = json_object_set(to, "decimals", json_object_get(now, "decimals"));
+    if (json_object_get(now, "last") != NULL) return failed | add_gauge(to, count_in(now, "last"));
+    failed |= add_growth(to, before, now, "growth");
+    failed |= add_growth(to, before, now, "count");
+    failed |= add_growth(to, before, now, "sum");
+    json_object_foreach(up_to, bound, count)
+        failed |= add_growth(kept_json_member(to, "up_to"), json_object_get(before, "up_to"), up_to,
+                             bound);
+    return failed;
+}
+
+enum gz_err report_tally_add(json_t *day, const json_t *before, const json_t *now)
+{
+    json_t     *indicators = kept_json_member(day, "indicators"), *one;
+    json_t     *alarms = kept_json_member(day, "alarms");
+    const char *name;
+    int         failed = grow_count(day, "looks", 1);
+    json_object_foreach(json_object_get(now, "indicators"), name, one) {
+        const json_t *was = json_object_get(json_object_get(before, "indicators"), name);
+        failed |= add_indicator(kept_json_member(indicators, name), was, one);
+    }
+    json_object_foreach(json_object_get(now, "alarms"), name, one) {
+        const json_t *was = json_object_get(json_object_get(before, "alarms"), name);
+        if (json_equal(was, one)) continue;
+        failed |= add_growth(kept_json_member(alarms, name), was, one, "raised");
+        failed |= add_growth(kept_json_member(alarms, name), was, one, "ended");
+    }
+    failed |= json_object_set(day, "standing", json_object_get(now, "standing"));
+    return failed == 0 ? GZ_OK : GZ_MEMORY;
+}

@@ -1,0 +1,21 @@
+/* The bank's process watches over its own work: indicators, the page of alarms, messages about
+ * them, and the daily report. */
+#pragma once
+#include "api/operation/alarms_page.h"
+#include "jobs/operation_job.h"
+#include "process/bank_litigation.h"
+#include "process/expiry_watch.h"
+#include "process/pages.h"
+
+struct bank_operation {
+    struct expiry_watch  *expiries;
+    struct operation_job *job;
+    struct alarms_page    page;
+    void                 *ctx; /* these two are set before it is opened */
+    void (*recorded)(void *ctx);
+};
+/* Behind litigation, which has the last days and the ways of messages, and before the pages open.
+ * Says what is wrong on standard error. */
+enum gz_err bank_operation_open(const struct config *config, const struct bank_litigation *l,
+                                struct pages *pages, struct bank_operation *out);
+void        bank_operation_close(struct bank_operation *o);

@@ -1,0 +1,160 @@
+#include "process/expiry_watch.h"
+
+#include <stdlib.h>
+
+#include "base/beijing.h"
+#include "document/signature/signature_roots.h"
+#include "host/host.h"
+#include "host/metric.h"
+#include "host/worker.h"
+#include "process/process_config.h"
+
+enum { EXPIRY_WHAT_MAX = 60, EXPIRY_LOOK_MS = 60 * 1000, ENDLESS_YEAR = 9000 };
+
+const struct config_row expiry_fields[EXPIRY_FIELDS] = {
+    {.name = "what",
+     .type = CONFIG_STRING,
+     .min = 1,
+     .max = EXPIRY_WHAT_MAX,
+     .sentence = "它叫什么，如 安全评估；会出现在告警和消息里，不要写人名"},
+    {.name = "until",
+     .type = CONFIG_STRING,
+     .max = DATE_TEXT_SIZE - 1,
+     .preset = "",
+     .sentence = "有效的最后一日，如 2027-02-22"},
+    {.name = "certificate",
+     .type = CONFIG_PATH,
+     .max = PROCESS_PATH_MAX,
+     .preset = "",
+     .sentence = "或者：X.509 证书的文件，如网关或电子印章的；到期日从中读出"},
+};
+
+struct expiry_watch {
+    const struct config *bank; /* NULL: it is the courts' */
+    struct admissions    filers;
+    struct worker       *worker;
+};
+
+static int64_t end_of_day_s(struct date day)
+{
+    return beijing_midnight(day).s + INT64_C(24) * 3600;
+}
+
+/* GZ_MISSING: there is no certificate. */
+static enum gz_err read_certificate_ends(const char *path, struct certificate_ends *out)
+{
+    DEFER(signature_roots_close) struct signature_roots *read = NULL;
+    DEFER(buf_fini) struct buf                           why = {0};
+    TRY(signature_roots_open(path, &read, &why));
+    return signature_roots_ends(read, out);
+}
+
+/* A chain is good until the first of its certificates ends. */
+static enum gz_err read_row_end(const struct config *row, int64_t *end_s)
+{
+    const char             *until = config_text(row, "until");
+    const char             *path = config_text(row, "certificate");
+    struct certificate_ends ends = {0};
+    struct date             day;
+    TRY(until[0] == 0 ? read_certificate_ends(path, &ends) : date_decode(bytes_str(until), &day));
+    *end_s = until[0] == 0 ? ends.first_s : end_of_day_s(day);
+    return GZ_OK;
+}
+
+/* Whether a certificate can be read is not asked: a bank that is restored on another machine must
+ * start without the gateway's. */
+static bool has_one_end(const struct config *row)
+{
+    const struct bytes until = bytes_str(config_text(row, "until"));
+    struct date        day;
+    if (config_text(row, "certificate")[0] != 0) return until.n == 0;
+    return date_decode(until, &day) == GZ_OK;
+}
+
+enum gz_err expiry_check_config(const struct config *config, struct buf *why)
+{
+    const size_t before = why->n;
+    for (size_t i = 0; i < config_count(config, "expires"); i++) {
+        const struct config *row = config_map_at(config, "expires", i);
+        const char          *what = config_text(row, "what");
+        if (!has_one_end(row))
+            TRY(buf_addf(why,
+                         "expires 第 %zu 项：须写 until（如 2027-02-22）或 certificate，"
+                         "二者只写一个\n",
+                         i + 1));
+        for (size_t k = 0; k < i; k++)
+            if (strcmp(config_text(config_map_at(config, "expires", k), "what"), what) == 0)
+                TRY(buf_addf(why, "expires 里 %s 写了两次：每样一个名称\n", what));
+    }
+    return why->n == before ? GZ_OK : GZ_MALFORMED;
+}
+
+/* A certificate that cannot be read counts as over. Of roots the last one counts, since an
+ * old one stays beside its successor. */
+static void measure_bank_ends(const struct config *config, int64_t now_s)
+{
+    static const char *const roots[] = {"tsa_roots", "seal_roots", "message_roots"};
+    for (size_t i = 0; i < config_count(config, "expires"); i++) {
+        const struct config *row = config_map_at(config, "expires", i);
+        int64_t              end_s = now_s;
+        (void)!read_row_end(row, &end_s);
+        metric_set(METRIC_EXPIRES, config_text(row, "what"), end_s - now_s);
+    }
+    for (size_t i = 0; i < COUNT_OF(roots); i++) {
+        struct certificate_ends ends;
+        if (read_certificate_ends(config_text(config, roots[i]), &ends) == GZ_OK)
+            metric_set(METRIC_EXPIRES, roots[i], ends.last_s - now_s);
+    }
+}
+
+/* By the last key of each filer. One whose keys are all over has left. */
+static void measure_filer_ends(struct admissions filers, int64_t now_s)
+{
+    for (const struct admission *a = filers.list; a < filers.list + filers.n; a++) {
+        struct date last = a->key.last;
+        for (const struct admission *b = filers.list; b < filers.list + filers.n; b++)
+            if (strcmp(a->key.key.name, b->key.key.name) == 0 &&
+                date_to_days(b->key.last) > date_to_days(last))
+                last = b->key.last;
+        if (last.year < ENDLESS_YEAR && end_of_day_s(last) > now_s)
+            metric_set(METRIC_EXPIRES, a->key.key.name, end_of_day_s(last) - now_s);
+        else metric_unset(METRIC_EXPIRES, a->key.key.name);
+    }
+}
+
+static int64_t run_expiry_round(void *ctx)
+{
+    const struct expiry_watch *w = ctx;
+    if (w->bank != NULL) measure_bank_ends(w->bank, clock_now().s);
+    else measure_filer_ends(w->filers, clock_now().s);
+    return EXPIRY_LOOK_MS;
+}
+
+static enum gz_err start_expiry_watch(struct expiry_watch of, struct expiry_watch **out)
+{
+    DEFER(expiry_watch_close) struct expiry_watch *w = malloc(sizeof *w);
+    if (w == NULL) return GZ_MEMORY;
+    *w = of;
+    TRY(worker_start(run_expiry_round, w, &w->worker));
+    *out = w;
+    w = NULL;
+    return GZ_OK;
+}
+
+enum gz_err expiry_watch_open(const struct config *bank, struct expiry_watch **out)
+{
+    return start_expiry_watch((struct expiry_watch){.bank = bank}, out);
+}
+
+enum gz_err expiry_watch_open_filers(struct admissions filers, struct expiry_watch **out)
+{
+    return start_expiry_watch((struct expiry_watch){.filers = filers}, out);
+}
+
+void expiry_watch_close(struct expiry_watch **w)
+{
+    if (*w == NULL) return;
+    worker_stop(&(*w)->worker);
+    free(*w);
+    *w = NULL;
+}

@@ -1,0 +1,77 @@
+#include "store/operation/work_count.h"
+
+#include "litigation/filing_step.h"
+#include "store/db/statement.h"
+
+#define PUBLISHED_SIZE "(SELECT coalesce(max(size), 0) FROM publication)"
+
+enum gz_err work_published_size(struct db *db, uint64_t *out)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, "SELECT " PUBLISHED_SIZE, &q));
+    TRY(statement_row(&q));
+    *out = column_u64(&q, 0);
+    return GZ_OK;
+}
+
+enum gz_err work_published_runs(struct db *db, uint64_t from,
+                                void (*visit)(void *ctx, const struct published_run *run),
+                                void *ctx)
+{
+    static const char sql[] =
+        "SELECT p.log_index + p.count, p.count, (SELECT u.published_ms FROM publication u"
+        " WHERE u.size >= p.log_index + p.count ORDER BY u.size LIMIT 1) - r.received_ms"
+        " FROM place p JOIN record r ON r.id = p.record_id WHERE p.log_index >= ?"
+        " AND p.log_index + p.count <= " PUBLISHED_SIZE " ORDER BY p.log_index";
+    DEFER(statement_end) struct statement q = {0};
+    enum gz_err                           e;
+    TRY(statement_read(db, sql, &q));
+    bind_u64(&q, from);
+    while ((e = statement_row(&q)) == GZ_OK)
+        visit(ctx,
+              &(struct published_run){column_u64(&q, 0), column_u64(&q, 1), column_i64(&q, 2)});
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+/* The first of the outbox, or of the first run in the log that is not published: checkpoints
+ * end where submissions do, so no run is published in part. */
+enum gz_err work_oldest_unpublished(struct db *db, int64_t *received_ms)
+{
+    static const char sql[] = "SELECT coalesce(min(received_ms), 0) FROM record WHERE id IN ("
+                              "(SELECT min(record_id) FROM outbox), (SELECT record_id FROM place"
+                              " WHERE log_index >= " PUBLISHED_SIZE " ORDER BY log_index LIMIT 1))";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    TRY(statement_row(&q));
+    *received_ms = column_i64(&q, 0);
+    return GZ_OK;
+}
+
+enum gz_err work_count(struct db *db, int64_t suits_since_s, struct work_counts *out)
+{
+    static const char sql[] =
+        "SELECT (SELECT count(*) FROM account WHERE disabled = 0), count(*) FROM filing"
+        " WHERE kind = 'first_instance' AND state = ? AND sent_s >= ?";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_i64(&q, FILING_FILED);
+    bind_i64(&q, suits_since_s);
+    TRY(statement_row(&q));
+    *out = (struct work_counts){column_u64(&q, 0), column_u64(&q, 1)};
+    return GZ_OK;
+}
+
+enum gz_err work_last_reported(struct db *db, struct date until, struct date *out)
+{
+    static const char sql[] =
+        "SELECT number FROM record WHERE source = 'guzheng' AND number > '" WORK_DAY_NUMBER "'"
+        " AND number <= '" WORK_DAY_NUMBER "' || ? AND kind = 'operation.report'"
+        " ORDER BY number DESC LIMIT 1";
+    DEFER(statement_end) struct statement q = {0};
+    char                                  day[DATE_TEXT_SIZE];
+    TRY(statement_read(db, sql, &q));
+    bind_text(&q, bytes_str(date_encode(until, day)));
+    TRY(statement_row(&q));
+    const struct bytes number = column_bytes(&q, 0);
+    return date_decode(bytes_slice(number, strlen(WORK_DAY_NUMBER), number.n), out);
+}

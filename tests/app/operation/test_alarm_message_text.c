@@ -1,0 +1,29 @@
+/* The words of a message about alarms. */
+#include "app/operation/alarm_message_text.h"
+
+#include "check.h"
+#include "compliance/role.h"
+
+static void a_digest_counts_what_does_not_fit(void **state)
+{
+    DEFER(buf_fini) struct buf subject = {0}, text = {0};
+    const struct alarm         away = {ALARM_COURT_AWAY, "court-high", .level = ALARM_ORANGE};
+    const struct alarm_line    line = {&away, 1U << ROLE_OPERATOR | 1U << ROLE_CHIEF, true};
+    const struct alarm_line    lines[] = {line, line, line};
+    const struct alarm_digest  d = {"https://b.example", lines, COUNT_OF(lines), 400};
+    (void)state;
+    assert_ok(alarm_digest_write(&d, &subject, &text));
+    assert_true(bytes_eq(buf_bytes(&subject), BYTES_LIT("固证告警【橙】法院没有应答，等 3 件")));
+    assert_ok(buf_add_byte(&text, 0));
+    assert_string_equal((const char *)text.p,
+                        "固证告警 3 件\n\n【橙】法院没有应答（court_away court-high）\n"
+                        "还没有人处理。请运维岗、负责人办理：联系该法院；其余法院足够时不影响固证\n"
+                        "https://b.example/alarms?code=court_away\n\n"
+                        "另有 2 件：https://b.example/alarms\n");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {cmocka_unit_test(a_digest_counts_what_does_not_fit)};
+    RUN_TESTS(tests);
+}

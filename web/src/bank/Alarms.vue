@@ -1,0 +1,107 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { useRoute } from 'vue-router'
+import Blank from '../common/Blank.vue'
+import Mark from '../common/Mark.vue'
+import Indicators from './alarms/Indicators.vue'
+import { alarms, askForAlarms, followAlarms, hasAlarmsEntry, silence } from './alarms/standing'
+import Acts from './parts/Acts.vue'
+import Head from './parts/Head.vue'
+import Story from './parts/Story.vue'
+import Worklist from './parts/Worklist.vue'
+import { sendAct } from './parts/send'
+import type { Act, Values } from './parts/types'
+
+/** What is wrong with the system, who must act, and what was done. A message leads to `?code=`. */
+void askForAlarms()
+followAlarms(() => !hasAlarmsEntry())
+const route = useRoute()
+const all = computed(() => alarms.value?.groups.flatMap((group) => group.items) ?? [])
+const chosen = ref<string>()
+const at = computed({
+  get: () => chosen.value ?? all.value.find((one) => one.code === route.query.code)?.key,
+  set: (key) => (chosen.value = key),
+})
+
+/** Above the list, since the alarm may leave it. */
+const said = ref('')
+const note = async (act: Act, values: Values) => {
+  said.value = (await sendAct('/api/alarms/note', act, values)).says ?? ''
+  await askForAlarms()
+}
+</script>
+
+<template>
+  <Blank v-if="!alarms && silence" kind="error" title="没有取到告警" :says="silence" />
+  <Blank v-else-if="!alarms" kind="loading" />
+  <template v-else>
+    <Head :title="silence ? '现在的情况不明' : alarms.title">
+      红色随时打电话，橙色当天处理，黄色一周内处理。<template v-if="!alarms.is_told"
+        >还没有设置邮件或群消息：没有人看这一页时，告警不会通知任何人。</template
+      >
+    </Head>
+    <p v-if="silence" class="above urgent" role="alert">{{ silence }}。下面是上一次取到的。</p>
+    <p v-if="said" class="above" role="status">
+      <Mark tone="ok" plain class="said">{{ said }}</Mark>
+    </p>
+    <div class="stack">
+      <Worklist v-if="all.length" v-model="at" :groups="alarms.groups" label="告警">
+        <template #default="{ item }">
+          <article class="panel">
+            <section>
+              <div class="name">
+                <h2>{{ item.title }}</h2>
+                <Mark :tone="item.tone" class="said">{{ item.state }}</Mark>
+              </div>
+              <dl class="pairs">
+                <dt>谁来办</dt>
+                <dd>{{ item.who }}</dd>
+                <dt>接着</dt>
+                <dd>{{ item.next }}</dd>
+              </dl>
+              <Acts v-if="item.acts.length" :key="item.key" :acts="item.acts" :run="note" />
+            </section>
+            <section>
+              <dl class="pairs">
+                <template v-for="{ name, says } in item.facts" :key="name">
+                  <dt>{{ name }}</dt>
+                  <dd>{{ says }}</dd>
+                </template>
+              </dl>
+            </section>
+            <section><Story :events="item.story" /></section>
+          </article>
+        </template>
+      </Worklist>
+      <Indicators :indicators="alarms.indicators" />
+    </div>
+  </template>
+</template>
+
+<style scoped>
+.above {
+  margin-bottom: var(--s4);
+}
+.stack {
+  grid-template-columns: minmax(0, 1fr);
+}
+article > section {
+  display: grid;
+  gap: 14px;
+  padding: 14px 18px;
+  overflow-wrap: anywhere;
+}
+article > section + section {
+  border-top: 1px solid var(--line);
+}
+.name {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 4px 12px;
+}
+.name .said,
+.above .said {
+  white-space: normal;
+}
+</style>
