@@ -59,6 +59,8 @@ enum gz_err watch_job_open(const struct watch_job_options *o, struct watch_job *
     if (j == NULL) return GZ_MEMORY;
     j->o = *o;
     pthread_mutex_init(&j->lock, NULL);
+    if (!inbox_can_move(o->inbox, o->done))
+        log_line(LOG_WARNING, "inbox", "no file will be taken: %s", INBOX_MOVE_HINT);
     TRY(db_session_open(o->bank->pool, &j->db));
     TRY(worker_start(run_round, j, &j->worker));
     *out = j;

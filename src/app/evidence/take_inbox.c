@@ -54,6 +54,18 @@ enum gz_err inbox_check(const char *inbox, const char *done)
     return a.st_dev == b.st_dev && a.st_ino != b.st_ino ? GZ_OK : GZ_MALFORMED;
 }
 
+/* Linux renames nothing from one mount to another, also of one file system, and says that before it
+ * refuses to rename ".". systemd makes a mount of each path that a service may write. */
+bool inbox_can_move(const char *inbox, const char *done)
+{
+    char from[PATH_MAX], to[PATH_MAX];
+    if (access(inbox, R_OK | W_OK | X_OK) != 0 || access(done, R_OK | W_OK | X_OK) != 0 ||
+        path_join(inbox, ".", from, sizeof from) != GZ_OK ||
+        path_join(done, ".", to, sizeof to) != GZ_OK)
+        return false;
+    return rename(from, to) == 0 || errno != EXDEV;
+}
+
 /* --- paths ------------------------------------------------------------------------------------ */
 
 static enum gz_err path_of(const char *folder, const char *name, const char *suffix,
@@ -227,13 +239,27 @@ static bool is_early(const char *mark_path, const char *path)
            (written > marked && written <= ns_of(f.stx_ctime.tv_sec, f.stx_ctime.tv_nsec));
 }
 
+/* In a sticky folder a file is moved by its owner or the folder's alone. */
+static bool is_held_fast(const char *inbox, const char *path)
+{
+    struct stat folder, file;
+    const uid_t we = geteuid();
+    return we != 0 && stat(inbox, &folder) == 0 && lstat(path, &file) == 0 &&
+           (folder.st_mode & S_ISVTX) != 0 && folder.st_uid != we && file.st_uid != we;
+}
+
 /* Why a file must wait although it is marked; INBOX_WAIT_KINDS: it need not. A link could lead out
  * of the folder. */
-static enum inbox_wait_kind look_at_marked(const char *mark_path, const char *path)
+static enum inbox_wait_kind look_at_marked(const struct inbox_file *f, const char *mark_path,
+                                           const char *path)
 {
     struct stat           s;
     DEFER(file_close) int fd = open(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
     if (lstat(path, &s) != 0 || !S_ISREG(s.st_mode)) return INBOX_WAIT_KIND;
+    if (!inbox_can_move(f->inbox, f->done) || is_held_fast(f->inbox, path) ||
+        is_held_fast(f->inbox, mark_path))
+        return INBOX_WAIT_FIXED;
+    if (access(path, R_OK) != 0) return INBOX_WAIT_UNREADABLE;
     if (is_early(mark_path, path)) return INBOX_WAIT_EARLY;
     return fd < 0 || file_is_settled(fd) ? INBOX_WAIT_KINDS : INBOX_WAIT_WRITER;
 }
@@ -357,7 +383,7 @@ static enum gz_err take_marked(const struct bank *bank, struct db *db, struct in
     TRY(path_of(f->inbox, mark_name, "", mark_path));
     TRY(path_of(f->inbox, f->name, "", path));
     if (r->before != NULL && !may_pass(bank, r->before, f->name, path)) return GZ_OK;
-    const enum inbox_wait_kind why = look_at_marked(mark_path, path);
+    const enum inbox_wait_kind why = look_at_marked(f, mark_path, path);
     if (why == INBOX_WAIT_KINDS) return take_ready(bank, db, f, mark_path, r);
     note_wait(r, f->name, why);
     return GZ_OK;

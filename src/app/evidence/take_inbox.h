@@ -18,6 +18,10 @@ enum {
     INBOX_WAITS_MAX = 10,    /* told by name; the others are counted */
 };
 
+#define INBOX_MOVE_HINT                                                                            \
+    "请让银行进程的用户能写 inbox 与 inbox_done（inbox 不设粘滞位）；"         \
+    "systemd 单元的 ReadWritePaths 须列出两者共同的上级目录"
+
 /* X(name, code, what is missing, and what to do) */
 #define INBOX_WAIT_TABLE(X)                                                                        \
     X(FILE, "no_file", "有完成标记，没有它的文件：请核对文件名，或等文件传来")                     \
@@ -26,7 +30,9 @@ enum {
     X(HALF, "half_copied", "超过 10 分钟没有传完：请重新传送，或删去")                             \
     X(EARLY, "early_mark", "标记写在文件之前，不能说明文件已经传完：确认传完后，请重写标记")       \
     X(WRITER, "written", "有完成标记，但还有程序在写它：等它写完、关闭后会自动收下")               \
-    X(KIND, "file_kind", "不是普通文件（链接、目录之类）：请放入文件本身")
+    X(KIND, "file_kind", "不是普通文件（链接、目录之类）：请放入文件本身")                         \
+    X(UNREADABLE, "unreadable", "银行进程的用户读不了它：请让写文件的系统给同组读的权限 (0640)")   \
+    X(FIXED, "not_movable", "读完以后移不走，所以没有读：" INBOX_MOVE_HINT)
 
 enum inbox_wait_kind {
 #define INBOX_WAIT_ENUM(name, code, hint) INBOX_WAIT_##name,
@@ -52,6 +58,8 @@ struct inbox_counts {
 
 /* Both folders are there, on one file system, and not the same. GZ_MISSING, GZ_MALFORMED. */
 enum gz_err inbox_check(const char *inbox, const char *done);
+/* May this process move files from the one to the other? Changes nothing. */
+bool        inbox_can_move(const char *inbox, const char *done);
 /* Every complete file, in the order of their names; they are added to *counts. now: the system's
  * time, by which files wait. A file of a name that is in done already gets "~2", "~3" … behind its
  * name there, and one whose name is no UTF-8 has it as text there. What could not be taken is left

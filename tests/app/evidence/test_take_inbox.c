@@ -308,6 +308,36 @@ static void a_file_that_is_still_written_waits(void **state)
     expect_waits(f, 0, 1, "");
 }
 
+/* Root may read and write everything, so it looks as somebody else. */
+static void expect_closed(struct bank_fixture *f, const char *name, unsigned mode,
+                          const char *waits)
+{
+    enum { NOBODY = 65534 };
+    const bool is_root = geteuid() == 0;
+    assert_int_equal(chmod(fixture_path(f, name), mode), 0);
+    if (is_root) assert_int_equal(setresuid(NOBODY, NOBODY, 0), 0);
+    expect_waits(f, 0, 0, waits);
+    if (is_root) assert_int_equal(setresuid(0, 0, 0), 0);
+    assert_int_equal(chmod(fixture_path(f, name), 0777), 0);
+}
+
+/* It would be read again in each round, and nobody would be told. */
+static void a_file_that_cannot_be_moved_waits_unread(void **state)
+{
+    struct bank_fixture *f = *state;
+    fixture_write(f, "in/contract_1.txt", HEADER "E1|L1|甲|1.00|\n");
+    fixture_write(f, "in/contract_1.txt.ok", "");
+    assert_int_equal(chmod(fixture_path(f, "."), 0755) | chmod(fixture_path(f, "in"), 0777) |
+                         chmod(fixture_path(f, "done"), 0777),
+                     0);
+    expect_closed(f, "in/contract_1.txt", 0, "contract_1.txt:unreadable ");
+    expect_closed(f, "in", 0555, "contract_1.txt:not_movable ");
+    expect_closed(f, "done", 0555, "contract_1.txt:not_movable ");
+    assert_int_equal(count_records(f), 0);
+    expect_waits(f, 0, 1, "");
+    assert_false(inbox_can_move(fixture_path(f, "in"), "/dev/shm")); /* another mount */
+}
+
 static void folders_that_do_not_fit(void **state)
 {
     struct bank_fixture *f = *state;
@@ -390,6 +420,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(nothing_lies_there_for_ever_without_a_word, set_up,
                                         tear_down),
         cmocka_unit_test_setup_teardown(a_file_that_is_still_written_waits, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(a_file_that_cannot_be_moved_waits_unread, set_up,
+                                        tear_down),
         cmocka_unit_test_setup_teardown(folders_that_do_not_fit, set_up, tear_down),
         cmocka_unit_test_setup_teardown(a_result_is_no_formula_and_has_an_end, set_up, tear_down),
         cmocka_unit_test_setup_teardown(a_result_names_another_unit, set_up, tear_down),
