@@ -79,6 +79,7 @@ static const struct {
     {FILING_TASK_UNCHECKED, DAY_DISPUTED},
     {FILING_TASK_FILED_THOUGH_DROPPED, DAY_TAKEN_THOUGH_DROPPED},
     {FILING_TASK_STUCK, DAY_STUCK},
+    {FILING_TASK_GATEWAY, DAY_STUCK},
 };
 
 static uint32_t kinds_told(uint32_t told)

@@ -58,15 +58,15 @@ enum filing_state {
     X(20, DOUBLE, "double", STAYS, "法院网站上有相同的两件：请登录网站撤回其中一件")               \
     X(21, UNCHECKED, "unchecked", STAYS, "没有查清法院网站上是否有相同的两件：请登录网站看一看")   \
     X(22, CHANGED, "changed", STAYS, "记录有变，交给法院的还是原来的：请补正、变更请求或者撤诉")   \
-    X(23, DISMISSED, "dismissed", STAYS, "裁定驳回起诉：请决定上诉，还是改好后重新起诉")
-
+    X(23, DISMISSED, "dismissed", STAYS, "裁定驳回起诉：请决定上诉，还是改好后重新起诉")           \
+    X(24, GATEWAY, "gateway", PASSES, "网关嫌请求太大 (413)，材料不用改：请运维人员放宽上限")
 enum filing_task {
     FILING_TASK_NONE,
 #define FILING_TASK_ENUM(number, constant, name, life, sentence) FILING_TASK_##constant = number,
     FILING_TASKS(FILING_TASK_ENUM)
 #undef FILING_TASK_ENUM
 };
-enum { FILING_TASK_LAST = FILING_TASK_DISMISSED };
+enum { FILING_TASK_LAST = FILING_TASK_GATEWAY };
 
 enum filing_event_kind {
     FILING_DUE,    /* the time that was set has come */

@@ -71,6 +71,8 @@ class Court:
     """manners: what it does wrong with the next requests to file, one after the other."""
 
     def __init__(self, program, folder, filer, courts):
+        self.gateway_refuses = ""  # the method whose requests a gateway finds too large
+        self.check_refusal = ""  # the code with which the signature of a dry run is refused
         self.filer = filer
         self.receipt_key, self.http_key = (Key(program, folder, p) for p in ("receipt", "http"))
         self.policy = {**POLICY, "courts": courts}
@@ -233,7 +235,11 @@ class Handler(BaseHTTPRequestHandler):
         url = urlsplit(self.path)
         self.query = {name: values[0] for name, values in parse_qs(url.query).items()}
         path = url.path.removeprefix("/v1/")
-        if refusal := self.signature_defect(body):
+        if self.command == self.court.gateway_refuses:
+            self.answer(413, b"<html><h1>413 Request Entity Too Large</h1></html>")
+        elif path == "check" and self.court.check_refusal:
+            self.refuse(401, self.court.check_refusal)
+        elif refusal := self.signature_defect(body):
             self.refuse(401, refusal)
         elif self.command == "PUT":
             self.put_file(path.removeprefix("files/"), body)

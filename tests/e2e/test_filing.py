@@ -63,6 +63,31 @@ def tasks(filing):
     return {t["task"] for t in filing["tasks"]}
 
 
+def check_gateway(desk, check, contract):
+    """What only an operator can mend is said as that, and no paper is blamed."""
+    reference = desk.ask("yu", "draft", contract)[1]["drafts"][0]["reference"]
+    desk.ask("feng", "approve", reference, "--confirm")
+    desk.court.files.clear()
+    desk.court.gateway_refuses = "PUT"
+    status, said = desk.ask("yu", "check", reference)
+    check("a dry run names the gateway", status != 0 and "413" in said, said)
+    desk.ask("yu", "file", reference)
+    filing = desk.wait(reference, tasks)
+    check("so does a filing, which is not held",
+          (filing["state"], tasks(filing)) == ("ready", {"gateway"}), filing)
+    check("and the log", "status=413" in desk.chain.log("bank"))
+    desk.ask("feng", "drop", reference, "--reason", "改日再交")
+    desk.court.gateway_refuses = ""
+
+
+def check_expired_key(desk, check, reference):
+    desk.court.check_refusal = "key_unknown"
+    status, said = desk.ask("yu", "check", reference)
+    desk.court.check_refusal = ""
+    check("an expired key is no silent court", status != 0 and "过期" in said
+          and "稍后" not in said, said)
+
+
 def check_dry_run(desk, check, reference):
     desk.court.manners = []
     status, result = desk.ask("yu", "check", reference)
@@ -236,6 +261,7 @@ def main():
         desk.set_up()
         references = desk.approved()
         _, suit = desk.ask("yu", "show", references[2])
+        check_expired_key(desk, check, references[0])
         check_dry_run(desk, check, references[0])
         check_bad_manners(desk, check, references)
         check_call_backs(desk, check, references[0])
@@ -243,6 +269,7 @@ def main():
         check_supplement(desk, check, references[1])
         check_withdrawal(desk, check, references[2])
         check_ruling(desk, check, references[3])
+        check_gateway(desk, check, suit["contract_no"])
         check_defects(desk, check, suit["contract_no"])
         desk.court.close()
     check.finish()

@@ -250,8 +250,8 @@ static bool is_withdrawn_by_hand(const struct suit_standing *s, const struct acc
 /* Tasks that no button ends, and of which the stage says nothing, go before the stage. */
 static const char *guide_of_stage(const struct suit_standing *s)
 {
-    static const enum filing_task tasks[] = {FILING_TASK_ROBOT, FILING_TASK_STUCK,
-                                             FILING_TASK_UNKNOWN_STATE};
+    static const enum filing_task tasks[] = {FILING_TASK_ROBOT, FILING_TASK_GATEWAY,
+                                             FILING_TASK_STUCK, FILING_TASK_UNKNOWN_STATE};
     for (size_t i = 0; i < COUNT_OF(tasks); i++)
         if ((s->told & 1u << tasks[i]) != 0) return filing_task_sentence(tasks[i]);
     if (s->stage == CASE_UNKNOWN) return "正在向法院查询，不会重复提交。有了结果会显示在这里。";

@@ -12,6 +12,16 @@ export class Refusal extends Error {
   }
 }
 
+const GATEWAY_REFUSES =
+  '网关不让这么大的文件通过（413），文件本身没有问题。请运维人员放宽网关的上限，再传一次。'
+
+/** The server's own refusals say why. A gateway answers with a page of its own. */
+export const refusalOf = (status: number, error: unknown, otherwise: string): Refusal => {
+  const said = error as { code?: string; detail?: string } | undefined
+  const detail = said?.detail ?? (status === 413 ? GATEWAY_REFUSES : otherwise)
+  return new Refusal(status, said?.code ?? '', detail)
+}
+
 /** A call whose session is over waits for the sign-in and is made again. */
 const fetchSignedIn = async (request: Request): Promise<Response> => {
   for (;;) {
@@ -67,10 +77,5 @@ export const taken = async <T>(
     throw new Refusal(0, 'offline', '连不上服务器。已经填写的内容还在，请稍后再试。')
   })
   if (response.ok) return data as T
-  const said = error as { code?: string; detail?: string } | undefined
-  throw new Refusal(
-    response.status,
-    said?.code ?? '',
-    said?.detail ?? '服务器没有办成，请稍后再试。',
-  )
+  throw refusalOf(response.status, error, '服务器没有办成，请稍后再试。')
 }

@@ -62,3 +62,8 @@ enum gz_err         court_put_piece(struct court_client *c, struct hash file, ui
 enum gz_err         court_get_raw(struct court_client *c, const char *target, struct buf *out);
 /* What the answer to a sending or query means for the filing, where it is no result of its own. */
 struct filing_event court_event_of(const struct court_answer *a);
+/* Has a gateway on the way found the request too large? Nothing of it has reached the court. */
+bool                court_gateway_refuses(const struct court_answer *a);
+/* Where no later attempt will fare better until an operator acts: a static sentence for people,
+ * "cause：remedy". NULL: it is no such answer. */
+const char         *court_obstacle(const struct court_answer *a);

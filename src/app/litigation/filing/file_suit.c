@@ -654,6 +654,14 @@ enum gz_err suit_supplement_answers(const struct litigation *l, struct bytes ref
     return e == GZ_MEMORY || e == GZ_IO ? e : GZ_OK; /* whoever hands it in is told the others */
 }
 
+static enum gz_err refuse_at_obstacle(const struct court_answer *a, struct buf *why)
+{
+    const char *obstacle = court_obstacle(a);
+    if (obstacle == NULL) return GZ_OK;
+    TRY(buf_add_str(why, obstacle));
+    return GZ_IO;
+}
+
 static enum gz_err ask_for_check(struct court_client *c, const struct filing_parcel *p,
                                  json_t **result, struct buf *why)
 {
@@ -662,6 +670,7 @@ static enum gz_err ask_for_check(struct court_client *c, const struct filing_par
     TRY(filing_write_line(p->filing, &line));
     TRY(buf_add_byte(&line, '\n'));
     TRY(court_call(c, "/v1/check", "application/x-ndjson", buf_bytes(&line), &a));
+    TRY(refuse_at_obstacle(&a, why));
     json_t *first = json_array_get(json_object_get(a.body, "results"), 0);
     if (a.outcome != COURT_DONE || first == NULL) {
         (void)buf_addf(why, "法院平台没有答复：请稍后再试 (%s)", a.code[0] == 0 ? "-" : a.code);
@@ -683,7 +692,7 @@ static bool lacks_files(const json_t *result)
 }
 
 static enum gz_err upload_parcel(const struct litigation *l, struct court_client *c,
-                                 const struct filing_parcel *p)
+                                 const struct filing_parcel *p, struct buf *why)
 {
     for (size_t i = 0; i < p->files_n; i++) {
         DEFER(court_answer_fini) struct court_answer a = {0};
@@ -694,6 +703,7 @@ static enum gz_err upload_parcel(const struct litigation *l, struct court_client
             TRY(evidence_original(l->bank, l->db, bytes_str(f->record), &original));
         TRY(upload_content(c, f->content, buf_bytes(f->record[0] != 0 ? &original : &f->sealed),
                            UPLOAD_PIECE_MAX, &a, &has_all));
+        TRY(refuse_at_obstacle(&a, why));
     }
     return GZ_OK;
 }
@@ -713,7 +723,7 @@ enum gz_err suit_check_filing(const struct litigation *l, const struct court *co
     TRY(court_client_open(court, &c));
     TRY(ask_for_check(&c, &p, &found, why));
     if (lacks_files(found)) {
-        TRY(upload_parcel(l, &c, &p));
+        TRY(upload_parcel(l, &c, &p, why));
         TRY(ask_for_check(&c, &p, &found, why));
     }
     *result = found;

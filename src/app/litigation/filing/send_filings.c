@@ -21,6 +21,7 @@ enum {
     PAUSE_FIRST_MS = 5 * 1000,
     PAUSE_MAX_MS = 30 * 1000,
     PAUSE_REFUSED_MS = 60 * 1000,
+    GATEWAY_AGAIN_S = 30,
     GATHER_MS = 5 * 1000, /* for the files of others a line waits no longer */
 };
 
@@ -127,6 +128,24 @@ static enum gz_err check_papers(const struct filing_sender *s, const struct fili
     return filing_has_suit_papers(f) ? changed_filing_let_go(l, f, seq) : s->let_motion_go(l, f);
 }
 
+/* The papers are not at fault, so they are not held: they go once the gateway lets them. */
+static enum gz_err wait_for_gateway(struct db *db, int64_t id)
+{
+    DEFER(filing_fini) struct filing f = {0};
+    const struct time                now = clock_now();
+    const struct filing_todo         todo = {
+                .filing_id = id, .task = FILING_TASK_GATEWAY, .told_ms = now.s * 1000};
+    DB_BEGIN(db);
+    TRY(filing_get_id(db, id, &f));
+    if (f.context.state == FILING_FILED || f.context.state == FILING_DROPPED) return GZ_OK;
+    log_line(LOG_WARNING, "filing", "a gateway refuses so large a request status=413 reference=%s",
+             f.reference);
+    if (f.context.state == FILING_READY) f.due_s = now.s + GATEWAY_AGAIN_S;
+    TRY(filing_set(db, &f));
+    TRY(filing_todo_put(db, &todo));
+    return db_commit(db);
+}
+
 /* GZ_BUSY: the court cannot take its files now, and the filing stays due; or it is held. */
 static enum gz_err add_to_batch(struct filing_sender *s, const struct filing *f, struct batch *b)
 {
@@ -138,6 +157,10 @@ static enum gz_err add_to_batch(struct filing_sender *s, const struct filing *f,
         TRY(upload_kept_status(&s->client, s->bank, s->db, f, s->limits.piece, &answer,
                                &line.has_files));
     if (answer.status != 0 || !line.has_files) filing_sender_note(s, &answer);
+    if (court_gateway_refuses(&answer)) {
+        TRY(wait_for_gateway(s->db, f->id));
+        return GZ_BUSY;
+    }
     /* What it will never take, it names among the defects of the line. */
     const bool is_refused = answer.status == 400 || answer.status == 403 || answer.status == 413;
     if (!line.has_files && !is_refused) return GZ_BUSY;
@@ -235,6 +258,7 @@ static enum gz_err take_results(struct filing_sender *s, const struct batch *b,
         if (a->outcome == COURT_DONE)
             TRY(take_result(s, l->id, l->has_files, result_of(results, i), a->after_s));
         else TRY(filing_tell(s->db, l->id, court_event_of(a), NULL));
+        if (court_gateway_refuses(a)) TRY(wait_for_gateway(s->db, l->id));
     }
     return GZ_OK;
 }

@@ -1,6 +1,6 @@
 import { reactive } from 'vue'
 import type { components } from '../../api/bank'
-import { Refusal, taken } from '../../common/client'
+import { Refusal, refusalOf, taken } from '../../common/client'
 import { askToSignIn, session } from '../../common/session'
 import { bank } from '../client'
 import { findFault, leftOut, nameOf, sortOut, type Chosen } from './files'
@@ -37,6 +37,7 @@ const post = (url: string, file: File): Promise<XMLHttpRequest> =>
       failed(new Refusal(0, 'offline', '传到一半断了，什么都没有收下。请重新选择文件。'))
     const r = (request = new XMLHttpRequest())
     r.open('POST', url)
+    r.responseType = 'json' // null where it is a gateway's page
     r.setRequestHeader('Content-Type', 'application/octet-stream')
     r.setRequestHeader('X-Csrf-Token', session.value?.csrf ?? '')
     r.upload.onprogress = (event) => (sending.sent = before + event.loaded)
@@ -58,8 +59,7 @@ const sendFile = async (file: File, query: Record<string, string>): Promise<void
       await askToSignIn()
       continue
     }
-    const said = JSON.parse(answer.responseText || '{}') as { code?: string; detail?: string }
-    throw new Refusal(answer.status, said.code ?? '', said.detail ?? '没有传成，请稍后再传。')
+    throw refusalOf(answer.status, answer.response, '没有传成，请稍后再传。')
   }
 }
 
