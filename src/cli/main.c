@@ -30,6 +30,7 @@ static const struct command {
     {"version", "已安装的版本，哪些进程仍运行旧的 (installed and running)", command_version},
     {"calc", "逾期债权与诉讼费的计算 (claims and court fees to the fen)", command_calc},
     {"papers", "起诉文书及其核对 (the papers of a suit, and what stops them)", command_papers},
+    {"check-config", "核对配置，一次列出全部缺陷 (check a configuration)", command_check_config},
     {"fsck", "核查日志或副本的文件 (check the files of a log or a mirror)", command_fsck},
     {"case", "逾期贷款的诉讼：起草、复核 (suits: draft, approve)", command_case},
     {"robot", "机器人：照流程操作没有接口的系统 (robots for old systems)", command_robot},

@@ -17,6 +17,8 @@ struct value {
     size_t          n;     /* of a list */
     char          **texts; /* one, or those of STRINGS */
     struct config **maps;
+    unsigned        line;
+    bool            is_refused;
 };
 struct config {
     const struct config_row *rows;
@@ -27,12 +29,12 @@ struct config {
 struct reading {
     const char *path, *folder;
     struct buf *defects;
-    bool        refused;
+    size_t      refused; /* defects so far */
 };
 
 static enum gz_err say(struct reading *r, unsigned line, const char *name, const char *what)
 {
-    r->refused = true;
+    r->refused++;
     if (line == LINE_NONE) return buf_addf(r->defects, "%s: %s: %s\n", r->path, name, what);
     return buf_addf(r->defects, "%s:%u: %s: %s\n", r->path, line, name, what);
 }
@@ -116,6 +118,7 @@ static enum gz_err take_scalar(struct reading *r, const struct config_row *row, 
         text = typed_narrow(text, held);
     const char *defect = scalar_defect(row, text, &out->integer);
     if (defect != NULL) {
+        out->integer = 0;
         DEFER(buf_fini) struct buf what = {0};
         TRY(buf_addf(&what, "%s, expected ", defect));
         TRY(bounds_of(row, &what));
@@ -203,8 +206,13 @@ static enum gz_err take_map(struct reading *r, const struct yaml_node *map,
         if (n->duplicate) TRY(say(r, n->line, name, "stands here twice"));
         if (row_of(rows, rows_n, name) == NULL) TRY(say(r, n->line, name, "unknown name"));
     }
-    for (size_t i = 0; i < rows_n; i++)
-        TRY(take_row(r, &rows[i], yaml_get(map, rows[i].name), line, &c->values[i]));
+    for (size_t i = 0; i < rows_n; i++) {
+        const struct yaml_node *node = yaml_get(map, rows[i].name);
+        const size_t            before = r->refused;
+        TRY(take_row(r, &rows[i], node, line, &c->values[i]));
+        c->values[i].line = node == NULL ? line : node->line;
+        c->values[i].is_refused = r->refused > before;
+    }
     *out = c;
     c = NULL;
     return GZ_OK;
@@ -219,31 +227,38 @@ static enum gz_err retell(const char *path, struct bytes why, struct buf *defect
     return GZ_OK;
 }
 
+/* *out is set also where its rows have defects. */
+static enum gz_err decode_rows(struct reading *r, struct bytes text, const struct config_row *rows,
+                               size_t rows_n, struct config **out)
+{
+    DEFER(yaml_tree_free) struct yaml_tree *tree = NULL;
+    DEFER(buf_fini) struct buf              why = {0};
+    const enum gz_err e = yaml_tree_new(text, YAML_MARK_DUPLICATES, &tree, &why);
+    TRY(retell(r->path, buf_bytes(&why), r->defects));
+    if (e != GZ_OK) return e;
+    const struct yaml_node *root = yaml_tree_root(tree);
+    if (root->kind != YAML_MAP) {
+        TRY(say(r, 1, "file", "must be a map"));
+        return GZ_MALFORMED;
+    }
+    return take_map(r, root, rows, rows_n, LINE_NONE, out);
+}
+
 enum gz_err config_decode(struct bytes text, const char *path, const char *folder,
                           const struct config_row *rows, size_t rows_n, struct config **out,
                           struct buf *defects)
 {
-    DEFER(yaml_tree_free) struct yaml_tree *tree = NULL;
-    DEFER(buf_fini) struct buf              why = {0};
-    DEFER(config_free) struct config       *c = NULL;
-    struct reading                          r = {path, folder, defects, false};
-    const enum gz_err e = yaml_tree_new(text, YAML_MARK_DUPLICATES, &tree, &why);
-    TRY(retell(path, buf_bytes(&why), defects));
-    if (e != GZ_OK) return e;
-    const struct yaml_node *root = yaml_tree_root(tree);
-    if (root->kind != YAML_MAP) {
-        TRY(say(&r, 1, "file", "must be a map"));
-        return GZ_MALFORMED;
-    }
-    TRY(take_map(&r, root, rows, rows_n, LINE_NONE, &c));
-    if (r.refused) return GZ_MALFORMED;
+    DEFER(config_free) struct config *c = NULL;
+    struct reading                    r = {path, folder, defects, 0};
+    TRY(decode_rows(&r, text, rows, rows_n, &c));
+    if (r.refused > 0) return GZ_MALFORMED;
     *out = c;
     c = NULL;
     return GZ_OK;
 }
 
-enum gz_err config_read(const char *path, const struct config_row *rows, size_t rows_n,
-                        struct config **out, struct buf *defects)
+enum gz_err config_read_partly(const char *path, const struct config_row *rows, size_t rows_n,
+                               struct config **out, struct buf *defects)
 {
     DEFER(buf_fini) struct buf text = {0};
     char                       folder[PATH_SIZE];
@@ -257,7 +272,20 @@ enum gz_err config_read(const char *path, const struct config_row *rows, size_t 
     if (strlen(path) >= sizeof folder) return GZ_LIMIT;
     (void)snprintf(folder, sizeof folder, "%.*s", slash == NULL ? 1 : (int)(slash - path),
                    slash == NULL ? "." : path);
-    return config_decode(buf_bytes(&text), path, folder, rows, rows_n, out, defects);
+    return decode_rows(&(struct reading){path, folder, defects, 0}, buf_bytes(&text), rows, rows_n,
+                       out);
+}
+
+enum gz_err config_read(const char *path, const struct config_row *rows, size_t rows_n,
+                        struct config **out, struct buf *defects)
+{
+    DEFER(config_free) struct config *c = NULL;
+    const size_t                      before = defects->n;
+    TRY(config_read_partly(path, rows, rows_n, &c, defects));
+    if (defects->n > before) return GZ_MALFORMED;
+    *out = c;
+    c = NULL;
+    return GZ_OK;
 }
 
 void config_free(struct config **c)
@@ -282,6 +310,21 @@ static const struct value *value_of(const struct config *c, const char *name, un
     assert(row != NULL && (types >> row->type & 1));
     (void)types;
     return &c->values[row - c->rows];
+}
+
+const struct config_row *config_row_named(const struct config *c, const char *name)
+{
+    return row_of(c->rows, c->rows_n, name);
+}
+
+unsigned config_line(const struct config *c, const char *name)
+{
+    return value_of(c, name, ~0U)->line;
+}
+
+bool config_is_refused(const struct config *c, const char *name)
+{
+    return value_of(c, name, ~0U)->is_refused;
 }
 
 const char *config_text(const struct config *c, const char *name)

@@ -39,6 +39,16 @@ enum gz_err config_decode(struct bytes text, const char *path, const char *folde
                           struct buf *defects);
 void        config_free(struct config **c); /* for DEFER */
 
+/* For whoever looks for all defects: as config_read, but where only rows are wrong the result is
+ * GZ_OK beside the lines in *defects. A refused value is "" or 0, a list has what could be read. */
+enum gz_err config_read_partly(const char *path, const struct config_row *rows, size_t rows_n,
+                               struct config **out, struct buf *defects);
+bool        config_is_refused(const struct config *c, const char *name);
+/* Where the row stands. Of one that is left out: where its map begins in a list, else 0. */
+unsigned    config_line(const struct config *c, const char *name);
+/* NULL: the table has no such row. */
+const struct config_row *config_row_named(const struct config *c, const char *name);
+
 /* Values by name. A name that is not in the table or has another type is a defect of the program:
  * asserted. Texts live as long as c; an optional text that is not given is "". */
 const char *config_text(const struct config *c, const char *name);    /* STRING, PATH, CHOICE */

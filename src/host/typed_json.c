@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "host/error_text.h"
 #include "host/file.h"
+#include "host/json_line.h"
 #include "host/saved_text.h"
 
 /* What ends a text that began so; 0: none begins. Word makes both quotes curly. */
@@ -121,4 +122,23 @@ enum gz_err typed_json_file(const char *path, size_t max, json_t **out, struct b
     if (e != GZ_OK) TRY(buf_addf(why, "%s: %s\n", path, error_text_of_file(e, max, words)));
     TRY(e);
     return typed_json(path, buf_bytes(&text), out, why);
+}
+
+/* --- lines ------------------------------------------------------------------------------------ */
+
+enum gz_err typed_json_tell(const char *path, struct bytes text, struct bytes lines,
+                            struct buf *out)
+{
+    DEFER(buf_fini) struct buf held = {0}, mended = {0};
+    size_t                     told = 0;
+    if (saved_text(text, &held, &text) == GZ_OK) TRY(mend_json(text, &mended));
+    for (struct bytes line; bytes_take_line(&lines, &line); told++) {
+        const struct bytes member = bytes_slice(line, 0, bytes_find(line, ':'));
+        const unsigned     at =
+            told < TYPED_JSON_LINES_MAX ? json_line_of(buf_bytes(&mended), member) : 0;
+        TRY(at == 0 ? buf_addf(out, "%s: ", path) : buf_addf(out, "%s:%u: ", path, at));
+        TRY(buf_add(out, line));
+        TRY(buf_add_byte(out, '\n'));
+    }
+    return GZ_OK;
 }

@@ -12,3 +12,9 @@ enum gz_err typed_json(const char *path, struct bytes text, json_t **out, struct
 /* The same of a file of at most max bytes, with its own defects. GZ_MISSING, GZ_DENIED, GZ_IO,
  * GZ_LIMIT too. */
 enum gz_err typed_json_file(const char *path, size_t max, json_t **out, struct buf *why);
+
+enum { TYPED_JSON_LINES_MAX = 100 }; /* for each the text is read anew */
+/* Lines about members of text, "branches/0/court: …", as "path:line: branches/0/court: …". Those
+ * behind the first TYPED_JSON_LINES_MAX get no number. */
+enum gz_err typed_json_tell(const char *path, struct bytes text, struct bytes lines,
+                            struct buf *out);

@@ -57,3 +57,21 @@ bool typed_truth(struct bytes text, bool *out)
             }
     return false;
 }
+
+unsigned typed_word_distance(const char *typed, const char *meant)
+{
+    const size_t n = strlen(meant);
+    size_t       row[TYPED_WORD_MAX + 1];
+    if (n > TYPED_WORD_MAX) return TYPED_WORD_FAR;
+    for (size_t k = 0; k <= n; k++) row[k] = k;
+    for (; *typed != 0; typed++) {
+        size_t diagonal = row[0]++;
+        for (size_t k = 1; k <= n; k++) {
+            const size_t changed = diagonal + ((*typed | 0x20) != (meant[k - 1] | 0x20));
+            const size_t moved = 1 + (row[k] < row[k - 1] ? row[k] : row[k - 1]);
+            diagonal = row[k];
+            row[k] = changed < moved ? changed : moved;
+        }
+    }
+    return row[n] < TYPED_WORD_FAR && 2 * row[n] < n ? (unsigned)row[n] : TYPED_WORD_FAR;
+}

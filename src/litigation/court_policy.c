@@ -50,44 +50,67 @@ size_t court_policy_memory(size_t n)
     return json_tree_memory(n, &limits);
 }
 
-static bool read_limits(const struct json_node *n, struct court_limits *out)
+static enum gz_err note_member(bool is_good, const char *at, const char *member, const char *wanted,
+                               struct buf *why)
 {
-    *out = (struct court_limits){.batch_lines = number_of(n, "batch_lines"),
-                                 .batch_bytes = number_of(n, "batch_bytes"),
-                                 .line_bytes = number_of(n, "line_bytes"),
-                                 .chunk_bytes = number_of(n, "chunk_bytes"),
-                                 .parallel_requests = number_of(n, "parallel_requests"),
-                                 .requests_per_second = number_of(n, "requests_per_second")};
-    return out->batch_lines > 0 && out->batch_bytes > 0 && out->line_bytes > 0 &&
-           out->line_bytes <= FILING_LINE_MAX && out->chunk_bytes > 0 &&
-           out->parallel_requests > 0 && out->requests_per_second > 0;
+    return is_good ? GZ_OK : buf_add_all(why, at, member, ": 没有或不对：请写成", wanted, "\n");
 }
 
-static bool has_sound_courts(const struct json_node *court)
+static enum gz_err read_limit(const struct json_node *n, const char *name, uint64_t *out,
+                              struct buf *why)
 {
-    bool is_sound = court != NULL;
-    for (; court != NULL; court = court->next)
-        is_sound = is_sound && text_of(court, "code").n > 0 && text_of(court, "name").n > 0 &&
-                   text_of(court, "code").n <= FILING_COURT_MAX &&
-                   number_of(court, "file_bytes") > 0 && number_of(court, "filing_bytes") > 0 &&
-                   first_of(court, "formats") != NULL;
-    return is_sound;
+    *out = number_of(n, name);
+    return note_member(*out > 0, "limits/", name, "正整数", why);
+}
+
+static enum gz_err read_limits(const struct json_node *n, struct court_limits *out, struct buf *why)
+{
+    TRY(read_limit(n, "batch_lines", &out->batch_lines, why));
+    TRY(read_limit(n, "batch_bytes", &out->batch_bytes, why));
+    TRY(read_limit(n, "line_bytes", &out->line_bytes, why));
+    TRY(read_limit(n, "chunk_bytes", &out->chunk_bytes, why));
+    TRY(read_limit(n, "parallel_requests", &out->parallel_requests, why));
+    TRY(read_limit(n, "requests_per_second", &out->requests_per_second, why));
+    if (out->line_bytes <= FILING_LINE_MAX) return GZ_OK;
+    return buf_addf(why, "limits/line_bytes: 太大：请不要超过 %d\n", FILING_LINE_MAX);
+}
+
+static enum gz_err check_court(const struct json_node *court, size_t i, struct buf *why)
+{
+    DEFER(buf_fini) struct buf place = {0};
+    const size_t               code_n = text_of(court, "code").n;
+    TRY(buf_addf(&place, "courts/%zu/", i));
+    TRY(buf_add_byte(&place, 0));
+    const char *at = (const char *)place.p;
+    TRY(note_member(code_n > 0 && code_n <= FILING_COURT_MAX, at, "code", "法院代字，如 鲁9902",
+                    why));
+    TRY(note_member(text_of(court, "name").n > 0, at, "name", "法院的全称", why));
+    TRY(note_member(number_of(court, "file_bytes") > 0, at, "file_bytes", "正整数", why));
+    TRY(note_member(number_of(court, "filing_bytes") > 0, at, "filing_bytes", "正整数", why));
+    return note_member(first_of(court, "formats") != NULL, at, "formats", "不空的列表", why);
 }
 
 enum gz_err court_policy_decode(struct bytes text, struct arena *arena, struct court_policy *out,
-                                const char **why)
+                                struct buf *why)
 {
     struct court_policy p = {.text = text};
-    *why = "it is no JSON object";
-    TRY(json_tree_read_within(text, &limits, arena, &p.root));
+    const size_t        before = why->n;
+    size_t              i = 0;
+    const enum gz_err   e = json_tree_read_within(text, &limits, arena, &p.root);
+    if (e != GZ_OK) TRY(buf_add_str(why, "it is no JSON object\n"));
+    TRY(e);
     p.version = number_of(p.root, "version");
     const struct json_node *sandbox = json_tree_get(p.root, BYTES_LIT("sandbox"));
     p.is_sandbox = sandbox != NULL && bytes_eq(sandbox->text, BYTES_LIT("true"));
-    *why = "version, effective_from, courts, kinds or limits are missing or out of bounds";
-    if (p.version == 0 || date_decode(text_of(p.root, "effective_from"), &p.from) != GZ_OK ||
-        !has_sound_courts(first_of(p.root, "courts")) || first_of(p.root, "kinds") == NULL ||
-        !read_limits(json_tree_get(p.root, BYTES_LIT("limits")), &p.limits))
-        return GZ_MALFORMED;
+    TRY(note_member(p.version > 0, "", "version", "正整数", why));
+    TRY(note_member(date_decode(text_of(p.root, "effective_from"), &p.from) == GZ_OK, "",
+                    "effective_from", "日期，如 2026-01-01", why));
+    TRY(note_member(first_of(p.root, "courts") != NULL, "", "courts", "不空的列表", why));
+    for (const struct json_node *n = first_of(p.root, "courts"); n != NULL; n = n->next)
+        TRY(check_court(n, i++, why));
+    TRY(note_member(first_of(p.root, "kinds") != NULL, "", "kinds", "不空的列表", why));
+    TRY(read_limits(json_tree_get(p.root, BYTES_LIT("limits")), &p.limits, why));
+    if (why->n > before) return GZ_MALFORMED;
     *out = p;
     return GZ_OK;
 }

@@ -24,9 +24,9 @@ struct court_row {
 };
 
 size_t      court_policy_memory(size_t n);
-/* Borrows text. GZ_MALFORMED: it lacks something, named in *why. */
+/* Borrows text. GZ_MALFORMED: *why has a line for each defect, "courts/0/code: …". */
 enum gz_err court_policy_decode(struct bytes text, struct arena *arena, struct court_policy *out,
-                                const char **why);
+                                struct buf *why);
 /* False: no such court. */
 bool court_policy_court(const struct court_policy *p, struct bytes code, struct court_row *out);
 /* The high court, which keeps the platform. False: the rules name none. */

@@ -34,22 +34,34 @@ static void take_genesis_keys(const struct genesis *g, struct court *c)
             c->receipt_keys[c->receipt_keys_n++] = g->rows[i].receipt;
 }
 
+enum gz_err bank_court_read_keys(const struct config *config, const struct genesis *g,
+                                 struct court *c, struct buf *why)
+{
+    const size_t before = why->n;
+    if (read_keys(config, "court_http_keys", KEY_HTTP, c->http_keys, &c->http_keys_n) != GZ_OK)
+        TRY(buf_add_str(why, "court_http_keys 须是用途为 http 的公钥\n"));
+    if (read_keys(config, "court_receipt_keys", KEY_RECEIPT, c->receipt_keys, &c->receipt_keys_n) !=
+        GZ_OK)
+        TRY(buf_add_str(why, "court_receipt_keys 须是用途为 receipt 的公钥\n"));
+    if (c->receipt_keys_n == 0) take_genesis_keys(g, c);
+    if (c->receipt_keys_n == 0 && why->n == before)
+        TRY(buf_add_str(why, "没有法院的回执公钥，回执无从核验：请填写 court_receipt_keys\n"));
+    if (config_integer(config, "court_call_port") != 0 &&
+        (config_text(config, "court_call_base")[0] == 0 ||
+         config_count(config, "court_http_keys") == 0))
+        TRY(buf_add_str(why,
+                        "court_call_port 接收回调须填写 court_call_base 与 court_http_keys\n"));
+    return why->n == before ? GZ_OK : GZ_MALFORMED;
+}
+
 static enum gz_err open_court_keys(const struct config *config, const struct bank *bank,
                                    const struct genesis *g, struct bank_court *out, struct buf *why)
 {
-    struct court *c = &out->court;
-    enum gz_err   e = read_keys(config, "court_http_keys", KEY_HTTP, c->http_keys, &c->http_keys_n);
-    if (e != GZ_OK) return refuse_entry(why, e, "court_http_keys 须是用途为 http 的公钥");
-    e = read_keys(config, "court_receipt_keys", KEY_RECEIPT, c->receipt_keys, &c->receipt_keys_n);
-    if (e != GZ_OK) return refuse_entry(why, e, "court_receipt_keys 须是用途为 receipt 的公钥");
-    if (c->receipt_keys_n == 0) take_genesis_keys(g, c);
-    if (c->receipt_keys_n == 0)
-        return refuse_entry(why, GZ_MISSING,
-                            "没有法院的回执公钥，回执无从核验：请填写 court_receipt_keys");
-    e = signer_open(config_text(config, "court_key"), bank->suite, KEY_HTTP, bank->organisation,
-                    &out->signer);
+    TRY(bank_court_read_keys(config, g, &out->court, why));
+    const enum gz_err e = signer_open(config_text(config, "court_key"), bank->suite, KEY_HTTP,
+                                      bank->organisation, &out->signer);
     if (e != GZ_OK) return refuse_entry(why, e, "court_key 不可用：须是本套件的私钥，权限 0600");
-    c->signer = out->signer;
+    out->court.signer = out->signer;
     return GZ_OK;
 }
 
@@ -70,8 +82,6 @@ static enum gz_err open_calls(const struct config *config, struct db_pool *pool,
     out->site.court = &out->court;
     out->site.base = config_text(config, "court_call_base");
     out->site.pool = pool;
-    if (out->site.base[0] == 0 || out->court.http_keys_n == 0)
-        return refuse_entry(why, GZ_MISSING, "接收回调须填写 court_call_base 与 court_http_keys");
     const enum gz_err e = http_server_open(&o, &out->server);
     return e == GZ_OK ? e : refuse_entry(why, e, "回调端口不可用 (court_call_port)");
 }

@@ -14,6 +14,10 @@ struct bank_court {
     struct http_server    *server;
 };
 
+/* The court's public keys, into *c. GZ_MALFORMED: *why has a line for each defect of them and of
+ * the call-backs. */
+enum gz_err bank_court_read_keys(const struct config *config, const struct genesis *genesis,
+                                 struct court *c, struct buf *why);
 /* Nothing happens without court_url. *why: which entry of the configuration is wrong, and how. */
 enum gz_err bank_court_open(const struct config *config, const struct bank *bank,
                             const struct genesis *genesis, struct litigation_pool *suits,

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/litigation/suit/settings_defects.h"
 #include "app/litigation/suit/suit_settings.h"
 #include "base/beijing.h"
 #include "base/text.h"
@@ -20,26 +21,33 @@ static enum gz_err read_seal_token(const char *path, struct buf *out, struct buf
     const enum gz_err e = file_read(path, SEAL_TOKEN_MAX, out);
     while (out->n > 0 && out->p[out->n - 1] <= ' ') out->n--;
     if (e == GZ_OK && out->n > 0 && text_is_plain(buf_bytes(out))) return GZ_OK;
-    (void)buf_add_str(why, "seal_token_file 读不了：文件里须是签章服务给的令牌，只有一行");
-    return e == GZ_OK ? GZ_MALFORMED : e;
+    return buf_add_str(why, "seal_token_file 读不了：文件里须是签章服务给的令牌，只有一行\n");
 }
 
-static enum gz_err open_sealing(const struct config *config, struct sealing *s, struct buf *why)
+enum gz_err bank_sealing_open(const struct config *config, struct sealing *s, struct buf *why)
 {
-    const char *url = config_text(config, "seal_url"), *roots = config_text(config, "seal_roots");
+    DEFER(buf_fini) struct buf of_roots = {0};
+    const char  *url = config_text(config, "seal_url"), *roots = config_text(config, "seal_roots");
+    const size_t before = why->n;
     s->is_required = url[0] != 0 || process_is_set(config, "seal_required");
     if (url[0] == 0) return GZ_OK;
-    if (roots[0] == 0 || !bytes_starts(bytes_str(url), BYTES_LIT("http://"))) {
-        (void)buf_add_str(why, "seal_url 须以 http:// 开头（经本机网关），"
-                               "并在 seal_roots 写明印章证书的根证书");
-        return GZ_MALFORMED;
-    }
+    if (roots[0] == 0 || !bytes_starts(bytes_str(url), BYTES_LIT("http://")))
+        TRY(buf_add_str(why, "seal_url 须以 http:// 开头（经本机网关），"
+                             "并在 seal_roots 写明印章证书的根证书\n"));
     s->url = url;
     s->within_ms = (unsigned)config_integer(config, "seal_within");
     TRY(read_seal_token(config_text(config, "seal_token_file"), &s->token, why));
-    const enum gz_err e = signature_roots_open(roots, &s->roots, why);
-    if (e != GZ_OK) (void)buf_add_str(why, "：seal_roots 须是印章证书的根证书（文件或目录）");
-    return e;
+    if (signature_roots_open(roots, &s->roots, &of_roots) != GZ_OK) {
+        TRY(buf_add_str(why, "seal_roots 须是印章证书的根证书（文件或目录）："));
+        TRY(buf_add(why, buf_bytes(&of_roots)));
+    }
+    return why->n == before ? GZ_OK : GZ_MALFORMED;
+}
+
+void bank_sealing_close(struct sealing *s)
+{
+    signature_roots_close(&s->roots);
+    wiped_buf_fini(&s->token);
 }
 
 /* Before the first page asks; of very many loans the rest follows while it runs. What fails here
@@ -72,11 +80,22 @@ static enum gz_err open_jobs(const struct config *config, const struct litigatio
     return has_pages ? recognition_job_open(l, &o, &x->page.halt, &x->reader) : GZ_OK;
 }
 
+/* Files with such members have always started, so they still do. */
+static enum gz_err warn_of_strangers(const char *path, const json_t *file)
+{
+    DEFER(buf_fini) struct buf lines = {0};
+    TRY(settings_tell_strangers(path, file, &lines));
+    for (struct bytes rest = buf_bytes(&lines), line; bytes_take_line(&rest, &line);)
+        log_line(LOG_WARNING, "suits", "%.*s", (int)line.n, (const char *)line.p);
+    return GZ_OK;
+}
+
 static enum gz_err open_settings(const char *path, const struct bank *bank,
                                  struct settings_shelf **out, struct buf *why)
 {
     DEFER(json_unref) json_t *file = NULL;
     if (path[0] != 0) TRY(suit_settings_read(path, &file, why));
+    if (path[0] != 0) TRY(warn_of_strangers(path, file));
     DB_SESSION(db, bank->pool);
     TRY(suit_settings_tell(file, bank, db));
     const enum gz_err e = settings_shelf_open(bank, db, file, out);
@@ -98,7 +117,7 @@ enum gz_err bank_litigation_open(const struct config *config, const struct bank 
     TRY(open_settings(path, bank, &out->shelf, why));
     const bool has_settings = path[0] != 0 || settings_number(settings_shelf_now(out->shelf)) > 0;
     if (!has_settings && config_integer(config, "pages_port") == 0) return GZ_OK;
-    TRY(open_sealing(config, &out->sealing, why));
+    TRY(bank_sealing_open(config, &out->sealing, why));
     DEFER(buf_fini) struct buf defects = {0};
     (void)!flow_shelf_open(config_text(config, "flows"), &out->flows, &defects);
     const struct litigation l = {.bank = bank,
@@ -154,8 +173,7 @@ void bank_litigation_close(struct bank_litigation *l)
     recognition_job_close(&l->reader);
     seal_page_fini(&l->seals);
     litigation_pool_free(&l->site.pool);
-    signature_roots_close(&l->sealing.roots);
-    wiped_buf_fini(&l->sealing.token);
+    bank_sealing_close(&l->sealing);
     screening_job_close(&l->job);
     review_queue_free(&l->page.reviews);
     suit_board_free(&l->page.board);

@@ -37,3 +37,8 @@ enum gz_err  bank_litigation_remind(const struct config *config, struct bank_lit
 /* Who sues for this sub-branch. */
 struct bytes bank_litigation_house(void *l, struct bytes unit);
 void         bank_litigation_close(struct bank_litigation *l);
+
+/* How papers get their seal. *s is {0} before, and to be closed also after an error. GZ_MALFORMED:
+ * *why has a line for each defect. */
+enum gz_err bank_sealing_open(const struct config *config, struct sealing *s, struct buf *why);
+void        bank_sealing_close(struct sealing *s); /* for DEFER */

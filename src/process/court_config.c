@@ -96,7 +96,7 @@ const struct config_row court_config[] = {
 };
 const size_t court_config_n = COUNT_OF(court_config);
 
-static enum gz_err read_admission(const struct config *m, struct admission *out)
+enum gz_err court_read_admission(const struct config *m, struct admission *out)
 {
     struct http_key *k = &out->key;
     char             id[2 * KEY_ID_SIZE + 1];
@@ -119,7 +119,7 @@ enum gz_err court_read_admissions(const struct config *c, struct admission **lis
     *list = calloc(*n + 1, sizeof **list);
     if (*list == NULL) return GZ_MEMORY;
     for (size_t i = 0; i < *n; i++) {
-        if (read_admission(config_map_at(c, "filers", i), &(*list)[i]) == GZ_OK) continue;
+        if (court_read_admission(config_map_at(c, "filers", i), &(*list)[i]) == GZ_OK) continue;
         (void)buf_addf(why,
                        "filers 第 %zu 项：公钥须是 keygen --purpose http 的输出，日期须如 "
                        "2026-12-31\n",

@@ -10,3 +10,5 @@ extern const size_t            court_config_n;
  * GZ_MALFORMED with *why. */
 enum gz_err court_read_admissions(const struct config *c, struct admission **list, size_t *n,
                                   struct buf *why);
+/* One item of that list. GZ_MALFORMED: its key or one of its days. */
+enum gz_err court_read_admission(const struct config *m, struct admission *out);

@@ -30,9 +30,17 @@ struct process_genesis {
 };
 void        process_genesis_fini(struct process_genesis *g); /* for DEFER */
 enum gz_err process_read_genesis(const char *path, struct process_genesis *out);
+/* The same without a word. *why: static, what is wrong with it; NULL: the file cannot be read. */
+enum gz_err process_load_genesis(const char *path, struct process_genesis *out, const char **why);
 
+/* Does the genesis have this key, under its name and for its purpose? */
+bool process_is_registered(const struct genesis *g, const struct key *k);
 /* Does the genesis name this organisation? */
 bool process_is_founder(const struct genesis *g, const char *organisation);
+/* Is it that of a consortium chain, and the organisation none of its founders? */
+bool process_is_outside(const struct genesis *g, const char *organisation);
+/* http://…, without a final '/': paths are appended to it. */
+bool process_is_base_url(const char *url);
 
 /* The key file at path, for the use that the genesis gives it: KEY_LOG and KEY_WITNESS stand in its
  * policy, KEY_SUBMISSION and KEY_RECEIPT in the organisation's rows. organisation is not looked at

@@ -7,6 +7,7 @@ enum {
     PROCESS_PATH_MAX = 900, /* what is made inside of a folder still has room in 1,024 */
     PROCESS_URL_MAX = 400,
     PROCESS_BROWSERS_MAX = 16, /* of one robot */
+    PROCESS_KEEP_BLOCKS_MIN = 1000,
     PROCESS_LOGS_MAX = 15, /* beside the first one */
 };
 

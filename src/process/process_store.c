@@ -55,7 +55,7 @@ enum gz_err process_open_vaults(const struct config *c, struct db *db, struct va
 enum gz_err process_read_operators(const struct config *c, struct key out[DESTROY_OPERATORS_MAX],
                                    size_t *n, struct buf *why)
 {
-    const size_t count = config_count(c, "operators");
+    const size_t count = config_count(c, "operators"), before = why->n;
     assert(count <= DESTROY_OPERATORS_MAX);
     for (size_t i = 0; i < count; i++) {
         const char *text = config_text_at(c, "operators", i);
@@ -63,8 +63,8 @@ enum gz_err process_read_operators(const struct config *c, struct key out[DESTRO
             continue;
         TRY(buf_addf(why, "operators 第 %zu 项不是经办人公钥 (keygen --purpose operator)\n",
                      i + 1));
-        return GZ_MALFORMED;
     }
+    if (why->n > before) return GZ_MALFORMED;
     *n = count;
     return GZ_OK;
 }

@@ -150,14 +150,17 @@ static enum gz_err open_state(struct vault *v, const uint8_t master[MASTER_SIZE]
 
 /* An exchanged master key would not fail by itself: every matter and event would merely look new.
  * So the folder remembers which vault it belongs to. */
-static enum gz_err check_folder(struct vault *v, struct buf *why)
+enum folder_use { FOLDER_TAKEN, FOLDER_LOOKED_AT };
+static enum gz_err check_folder(struct vault *v, enum folder_use use, struct buf *why)
 {
     DEFER(buf_fini) struct buf kept = {0};
     char                       path[VAULT_PATH_MAX], text[2 * HASH_SIZE + 2];
     text_to_hex(BYTES_OF(v->constants.check), text);
     memcpy(text + 2 * HASH_SIZE, "\n", 2);
     TRY(path_join(v->folder, CHECK_FILE, path, sizeof path));
-    enum gz_err e = file_create(path, bytes_str(text), CHECK_MODE);
+    if (use == FOLDER_LOOKED_AT && access(path, F_OK) != 0) return GZ_OK;
+    enum gz_err e =
+        use == FOLDER_TAKEN ? file_create(path, bytes_str(text), CHECK_MODE) : GZ_CONFLICT;
     if (e == GZ_OK) return GZ_OK;
     if (e == GZ_CONFLICT) e = file_read(path, sizeof text - 1, &kept);
     if (e == GZ_LIMIT) e = GZ_MISMATCH;
@@ -248,7 +251,7 @@ static enum gz_err open_at(struct vault *v, const struct vault_options *o,
     if (make_folder(v) != GZ_OK)
         return say(why, GZ_IO, o->folder, "the vault's folder cannot be made");
     if (!is_there) TRY(take_lock(v, why));
-    return check_folder(v, why);
+    return check_folder(v, FOLDER_TAKEN, why);
 }
 
 enum gz_err vault_open(const struct vault_options *o, struct vault_state *state, struct vault **out,
@@ -263,6 +266,21 @@ enum gz_err vault_open(const struct vault_options *o, struct vault_state *state,
     *out = v;
     v = NULL;
     return GZ_OK;
+}
+
+enum gz_err vault_check(const struct vault_options *o, const struct vault_state *state,
+                        struct buf *why)
+{
+    DEFER(vault_close) struct vault *v = calloc(1, sizeof *v);
+    struct vault_options             looking = *o;
+    struct vault_state               filled = *state;
+    if (v == NULL) return GZ_MEMORY;
+    v->lock = -1;
+    looking.only_looks = true;
+    (void)snprintf(v->folder, sizeof v->folder, "%s", o->folder);
+    if (cipher_init() != GZ_OK) return say(why, GZ_IO, "libgcrypt", "too old, or without SM4");
+    TRY(open_keys(v, &looking, &filled, why));
+    return check_folder(v, FOLDER_LOOKED_AT, why);
 }
 
 void vault_close(struct vault **v)

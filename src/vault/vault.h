@@ -32,6 +32,9 @@ struct vault_options {
  * a line in *why for humans. */
 enum gz_err vault_open(const struct vault_options *o, struct vault_state *state, struct vault **out,
                        struct buf *why);
+/* Would it open, as far as the master key goes? Makes, locks and changes nothing. */
+enum gz_err vault_check(const struct vault_options *o, const struct vault_state *state,
+                        struct buf *why);
 void        vault_close(struct vault **v); /* for DEFER; wipes the master key */
 
 /* The unwrapped data key of a matter: a secret, never printed. */

@@ -10,7 +10,7 @@ static const struct court_policy *rules(void)
 {
     static struct court_policy policy;
     static uint8_t             text[256 * 1024];
-    const char                *why = NULL;
+    struct buf                 why = {0};
     if (policy.version != 0) return &policy;
     FILE *f = fopen("data/court/policy-1.json", "rb");
     require(f != NULL);

@@ -7,6 +7,7 @@
 #include "host/folder_list.h"
 #include "host/json_ref.h"
 #include "host/json_text.h"
+#include "host/typed_json.h"
 
 enum { POLICY_SIZE_MAX = 4 * 1024 * 1024, RULES_PATH_MAX = 4096 };
 
@@ -49,29 +50,28 @@ static enum gz_err place_policy(struct court_rules *r, const struct one_policy *
     return GZ_OK;
 }
 
-static enum gz_err take_policy(struct court_rules *r, const char *name, struct buf *text,
-                               struct buf *why)
+/* *why gets a line for each defect, which begins with its member. */
+static enum gz_err take_policy(struct court_rules *r, struct buf *text, struct buf *why)
 {
-    struct one_policy p = {0};
-    const char       *reason = "too many versions";
-    const size_t      room = court_policy_memory(text->n);
-    enum gz_err       e = r->n == COURT_RULES_MAX ? GZ_LIMIT : buf_reserve(&p.memory, room);
-    if (e == GZ_OK) {
-        struct arena arena = {.p = p.memory.p, .cap = room};
-        e = court_policy_decode(buf_bytes(text), &arena, &p.policy, &reason);
+    DEFER(buf_fini) struct buf memory = {0};
+    struct one_policy          p = {0};
+    const size_t               room = court_policy_memory(text->n);
+    if (r->n == COURT_RULES_MAX) {
+        (void)buf_add_str(why, "version: too many versions\n");
+        return GZ_LIMIT;
     }
-    if (e == GZ_OK) {
-        reason = "its number or its first day stands in another version too";
-        p.text = *text;
-        e = place_policy(r, &p);
+    TRY(buf_reserve(&memory, room));
+    TRY(court_policy_decode(buf_bytes(text), &(struct arena){.p = memory.p, .cap = room}, &p.policy,
+                            why));
+    p.text = *text;
+    p.memory = memory;
+    if (place_policy(r, &p) != GZ_OK) {
+        (void)buf_add_str(why,
+                          "version: its number or its first day stands in another version too\n");
+        return GZ_CONFLICT;
     }
-    if (e == GZ_OK) {
-        *text = (struct buf){0}; /* the list's now */
-        return GZ_OK;
-    }
-    buf_fini(&p.memory);
-    (void)buf_addf(why, "%s: %s\n", name, reason);
-    return e;
+    *text = memory = (struct buf){0}; /* the list's now */
+    return GZ_OK;
 }
 
 static enum gz_err read_built_in(struct court_rules *r, struct buf *why)
@@ -79,7 +79,7 @@ static enum gz_err read_built_in(struct court_rules *r, struct buf *why)
     for (size_t i = 0; i < court_policies_n; i++) {
         DEFER(buf_fini) struct buf text = {0};
         TRY(buf_add(&text, court_policies[i].content));
-        TRY(take_policy(r, court_policies[i].name, &text, why));
+        TRY(take_policy(r, &text, why));
     }
     return GZ_OK;
 }
@@ -114,22 +114,36 @@ static int is_policy(const struct dirent *e)
     return e->d_name[0] != '.' && n > 5 && strcmp(e->d_name + n - 5, ".json") == 0;
 }
 
+static enum gz_err read_policy_file(struct court_rules *r, const char *path, struct buf *why)
+{
+    DEFER(buf_fini) struct buf saved = {0}, text = {0}, defects = {0};
+    DEFER(json_unref) json_t  *parsed = NULL;
+    enum gz_err                e = file_read(path, POLICY_SIZE_MAX, &saved);
+    if (e != GZ_OK) (void)buf_addf(why, "%s: %s\n", path, err_sentence(e));
+    TRY(e);
+    TRY(buf_add(&text, buf_bytes(&saved)));
+    TRY(add_later_kinds(&text));
+    e = take_policy(r, &text, &defects);
+    if (e == GZ_OK) return GZ_OK;
+    TRY(typed_json(path, buf_bytes(&saved), &parsed, why)); /* knows the line of a slip */
+    TRY(typed_json_tell(path, buf_bytes(&saved), buf_bytes(&defects), why));
+    return e;
+}
+
 static enum gz_err read_folder(struct court_rules *r, const char *folder, struct buf *why)
 {
     DEFER(folder_list_fini) struct folder_list names = {0};
     const enum gz_err                          e = folder_list_read(folder, is_policy, &names);
     if (e != GZ_OK) (void)buf_addf(why, "%s: %s\n", folder, err_sentence(e));
     TRY(e);
+    enum gz_err first = GZ_OK;
     for (int i = 0; i < names.n; i++) {
-        DEFER(buf_fini) struct buf text = {0};
-        char                       path[RULES_PATH_MAX];
-        const char                *name = names.entries[i]->d_name;
-        TRY(path_join(folder, name, path, sizeof path));
-        TRY(file_read(path, POLICY_SIZE_MAX, &text));
-        TRY(add_later_kinds(&text));
-        TRY(take_policy(r, name, &text, why));
+        char path[RULES_PATH_MAX];
+        TRY(path_join(folder, names.entries[i]->d_name, path, sizeof path));
+        const enum gz_err one = read_policy_file(r, path, why);
+        if (first == GZ_OK) first = one;
     }
-    if (r->n > 0) return GZ_OK;
+    if (names.n > 0) return first;
     (void)buf_addf(why, "%s: no *.json in it\n", folder);
     return GZ_MISSING;
 }

@@ -39,7 +39,7 @@ static enum gz_err ask(const struct stamping *s, struct bytes request, struct ht
     return e == GZ_MALFORMED ? GZ_MISMATCH : e == GZ_MISSING ? GZ_IO : e;
 }
 
-static enum gz_err judge(const struct bank *bank, const struct stamping *s, struct bytes token,
+static enum gz_err judge(enum suite suite, const struct stamping *s, struct bytes token,
                          const struct hash *digest, uint64_t nonce, const char **why)
 {
     static const char *const words[] = {[TIMESTAMP_VALID] = "it answers another request",
@@ -48,10 +48,25 @@ static enum gz_err judge(const struct bank *bank, const struct stamping *s, stru
                                             "its certificate is not trusted, or not for time",
                                         [TIMESTAMP_BROKEN] = "its signature or form is wrong"};
     struct timestamp         t;
-    TRY(timestamp_check(token, bank->suite, digest, s->roots, clock_now(), &t));
+    TRY(timestamp_check(token, suite, digest, s->roots, clock_now(), &t));
     if (t.state == TIMESTAMP_VALID && t.nonce == nonce) return GZ_OK;
     *why = words[t.state];
     return GZ_MISMATCH;
+}
+
+enum gz_err stamp_digest(enum suite suite, const struct stamping *s, const struct hash *digest,
+                         struct buf *token, const char **why)
+{
+    DEFER(buf_fini) struct buf                 request = {0};
+    DEFER(http_answer_fini) struct http_answer answer = {0};
+    struct bytes                               given;
+    uint64_t                                   nonce;
+    random_nonce((uint8_t *)&nonce, sizeof nonce);
+    nonce |= 1; /* 0 is none */
+    TRY(timestamp_request(suite, digest, nonce, &request));
+    TRY(ask(s, buf_bytes(&request), &answer, &given));
+    TRY(judge(suite, s, given, digest, nonce, why));
+    return buf_add(token, given);
 }
 
 static enum gz_err keep(struct db *db, uint64_t size, struct bytes token)
@@ -65,18 +80,11 @@ static enum gz_err keep(struct db *db, uint64_t size, struct bytes token)
 enum gz_err stamp_checkpoint(const struct bank *bank, struct db *db, const struct stamping *s,
                              const char **why)
 {
-    DEFER(buf_fini) struct buf                 note = {0}, request = {0};
-    DEFER(http_answer_fini) struct http_answer answer = {0};
-    struct kept_checkpoint                     kept;
-    struct hash                                digest;
-    struct bytes                               token;
-    uint64_t                                   nonce;
+    DEFER(buf_fini) struct buf note = {0}, token = {0};
+    struct kept_checkpoint     kept;
+    struct hash                digest;
     TRY(choose(bank, db, &kept, &note));
     TRY(digest_of(bank, buf_bytes(&note), &digest));
-    random_nonce((uint8_t *)&nonce, sizeof nonce);
-    nonce |= 1; /* 0 is none */
-    TRY(timestamp_request(bank->suite, &digest, nonce, &request));
-    TRY(ask(s, buf_bytes(&request), &answer, &token));
-    TRY(judge(bank, s, token, &digest, nonce, why));
-    return keep(db, kept.size, token);
+    TRY(stamp_digest(bank->suite, s, &digest, &token, why));
+    return keep(db, kept.size, buf_bytes(&token));
 }

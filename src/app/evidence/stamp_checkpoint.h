@@ -13,3 +13,6 @@ struct stamping {
  * refuses. GZ_MISMATCH: its token does not prove it: *why, static, says what is wrong. */
 enum gz_err stamp_checkpoint(const struct bank *bank, struct db *db, const struct stamping *s,
                              const char **why);
+/* Its exchange with the authority alone, with the same errors: the token is appended. */
+enum gz_err stamp_digest(enum suite suite, const struct stamping *s, const struct hash *digest,
+                         struct buf *token, const char **why);

@@ -222,6 +222,40 @@ enum gz_err db_join_identity(struct db *db, const char *path, struct buf *why)
     return open_schema(path, &schema_identity, &db->identity, why);
 }
 
+/* Without a log beside it nobody has it open, and SQLite would leave an empty log behind. */
+static enum gz_err name_for_looking(const char *file, struct buf *uri, struct buf *why)
+{
+    bool is_in_use = false;
+    TRY(has_log(file, &is_in_use, why));
+    TRY(buf_add_str(uri, "file:"));
+    for (const char *c = file; *c != 0; c++) TRY(buf_addf(uri, "%%%02x", (uint8_t)*c));
+    TRY(buf_add_str(uri, is_in_use ? "" : "?immutable=1"));
+    return buf_add_byte(uri, 0);
+}
+
+enum gz_err db_look(const char *path, enum db_kind kind, struct db **out, struct buf *why)
+{
+    static const struct schema *const schemas[] = {[DB_OF_BANK] = &schema_bank,
+                                                   [DB_OF_COURT] = &schema_court,
+                                                   [DB_OF_IDENTITY] = &schema_identity};
+    DEFER(db_close) struct db        *db = NULL;
+    DEFER(buf_fini) struct buf        uri = {0};
+    char                              file[DB_PATH_MAX];
+    TRY(check_path(path, why));
+    TRY(follow_link(path, file, why));
+    if (access(file, F_OK) != 0) return GZ_MISSING;
+    TRY(check_file(file, schemas[kind], why));
+    TRY(name_for_looking(file, &uri, why));
+    enum gz_err e =
+        connect_to((const char *)uri.p, schemas[kind], SQLITE_OPEN_READONLY | SQLITE_OPEN_URI, &db);
+    if (e == GZ_OK) e = check_version(db);
+    if (e == GZ_MISSING || e == GZ_MALFORMED) e = GZ_CORRUPT;
+    if (e != GZ_OK) return say(why, e, path, sentence(e));
+    *out = db;
+    db = NULL;
+    return GZ_OK;
+}
+
 /* Nothing is made, migrated or synced: whoever opened db has done that. */
 static enum gz_err open_one_beside(const struct db *db, struct db **out)
 {

@@ -23,6 +23,10 @@ enum gz_err db_open_court(const char *path, struct db **out, struct buf *why);
 /* Opens the identity store likewise and joins it to the bank's database: from then on they begin,
  * commit and roll back together, and are closed together. identity.h reads and writes it. */
 enum gz_err db_join_identity(struct db *db, const char *path, struct buf *why);
+/* One of them by itself, to be read alone: nothing is made or migrated, so it may be of an older
+ * schema, and a process may have it open. GZ_MISSING: there is none. Else as db_open. */
+enum db_kind { DB_OF_BANK, DB_OF_COURT, DB_OF_IDENTITY };
+enum gz_err db_look(const char *path, enum db_kind kind, struct db **out, struct buf *why);
 bool        db_has_identity(const struct db *db);
 void        db_close(struct db **db); /* for DEFER; rolls back what is open */
 /* Reads everything, of both: pages, indexes, foreign keys. GZ_CORRUPT with lines in *why. For fsck.

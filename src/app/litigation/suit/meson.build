@@ -39,6 +39,7 @@ app_sources += files(
   'screen_loan.c',
   'screened_rules.c',
   'setting_form.c',
+  'settings_defects.c',
   'smaller_copy.c',
   'suit_changes.c',
   'suit_course.c',

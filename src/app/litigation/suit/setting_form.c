@@ -281,15 +281,21 @@ enum gz_err setting_form_read(const struct setting_form *form, const json_t *val
     return GZ_OK;
 }
 
-bool setting_form_is_lacking(const struct setting_form *form, const json_t *row, struct time now)
+enum gz_err setting_form_check(const struct setting_form *form, const json_t *row, struct time now,
+                               json_t **patch, struct buf *why)
 {
-    DEFER(json_unref) json_t  *values = json_object();
-    DEFER(json_unref) json_t  *patch = NULL;
-    DEFER(buf_fini) struct buf why = {0};
+    DEFER(json_unref) json_t *values = json_object();
     for (const struct setting_field *f = setting_fields; f < setting_fields + setting_fields_n; f++)
         if (setting_form_has(form, f))
             json_object_set_new(values, f->path, json_string(setting_text(f, row)));
-    if (setting_form_read(form, values, now, &patch, &why) != GZ_OK) return true;
+    return setting_form_read(form, values, now, patch, why);
+}
+
+bool setting_form_is_lacking(const struct setting_form *form, const json_t *row, struct time now)
+{
+    DEFER(json_unref) json_t  *patch = NULL;
+    DEFER(buf_fini) struct buf why = {0};
+    if (setting_form_check(form, row, now, &patch, &why) != GZ_OK) return true;
     /* That there are no agents has to be said too, and a third has no place in the form. */
     const json_t *agents = json_path_get(row, "plaintiff/agents");
     return json_path_get(patch, "plaintiff/agents") != NULL &&

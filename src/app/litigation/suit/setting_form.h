@@ -60,5 +60,8 @@ json_t     *setting_choices(const struct setting_field *f);
  * GZ_MALFORMED: *why has all that is wrong. */
 enum gz_err setting_form_read(const struct setting_form *form, const json_t *values,
                               struct time now, json_t **patch, struct buf *why);
+/* The same of the values that a row has. */
+enum gz_err setting_form_check(const struct setting_form *form, const json_t *row, struct time now,
+                               json_t **patch, struct buf *why);
 /* Would the form be refused as this row fills it? Then a suit would be stopped by it. */
 bool setting_form_is_lacking(const struct setting_form *form, const json_t *row, struct time now);

@@ -77,13 +77,14 @@ static enum gz_err check_terms(const char *path, const json_t *settings, struct 
 {
     const json_t *row;
     size_t        i;
+    enum gz_err   e = GZ_OK;
     json_array_foreach(json_object_get(settings, "branches"), i, row) {
         if (terms_fit(json_object_get(row, "terms"))) continue;
         (void)buf_addf(why, "%s: branches 第 %zu 项的 terms 不能使用，%s\n", path, i + 1,
                        loan_settings_hint);
-        return GZ_MALFORMED;
+        e = GZ_MALFORMED;
     }
-    return GZ_OK;
+    return e;
 }
 
 enum gz_err suit_settings_read(const char *path, json_t **out, struct buf *why)

@@ -1,0 +1,207 @@
+#include <string.h>
+#include <unistd.h>
+
+#include "app/evidence/take_inbox.h"
+#include "app/litigation/suit/settings_defects.h"
+#include "app/litigation/suit/suit_settings.h"
+#include "cli/operation/check_addresses.h"
+#include "cli/operation/check_keys.h"
+#include "cli/operation/check_places.h"
+#include "cli/operation/check_roles.h"
+#include "document/font.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+#include "host/typed_json.h"
+#include "process/bank_court.h"
+#include "process/bank_litigation.h"
+#include "process/process_store.h"
+#include "process/reminder_ways.h"
+
+/* --- evidence --------------------------------------------------------------------------------- */
+
+static void check_bank_keys(const struct check *c, const struct genesis *g)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    struct key                 operators[DESTROY_OPERATORS_MAX];
+    size_t                     n = 0;
+    const bool                 is_on_chain = check_text(c, "node_url")[0] != 0;
+    if (!is_on_chain)
+        check_key(c, g, (struct checked_key){"log_key", KEY_LOG, KEY_MUST_BE_THERE}, NULL);
+    check_key(c, g,
+              (struct checked_key){"submission_key", KEY_SUBMISSION,
+                                   is_on_chain ? KEY_MAY_BE_NEWER : KEY_MUST_BE_THERE},
+              NULL);
+    check_key(c, g, (struct checked_key){"receipt_key", KEY_RECEIPT, KEY_MUST_BE_THERE}, NULL);
+    check_take_error(c, "operators", process_read_operators(c->config, operators, &n, &why), &why,
+                     "请照 keygen 的输出整行抄入");
+}
+
+static void check_catalog(const struct check *c)
+{
+    DEFER(catalog_close) struct catalog *catalog = NULL;
+    DEFER(buf_fini) struct buf           why = {0};
+    const char *kinds = check_text(c, "kinds"), *mappings = check_text(c, "mappings");
+    if (kinds[0] == 0 || mappings[0] == 0) return check_note_skipped(c, "类别与映射");
+    const bool has_kinds = access(kinds, R_OK | X_OK) == 0;
+    check_take_error(
+        c, has_kinds ? "mappings" : "kinds", catalog_open(kinds, mappings, &catalog, &why), &why,
+        "请照 docs/intake.md（映射）和 docs/kinds.md（类别）改正；第一份映射可由 guzheng init-mapping 写出");
+    if (has_kinds) check_note_done(c, "类别与映射");
+    else check_note_skipped(c, "映射（要先有类别）");
+}
+
+static void check_roots(const struct check *c, const char *row, struct signature_roots **out)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    if (check_text(c, row)[0] == 0) return;
+    check_take_error(c, row, signature_roots_open(check_text(c, row), out, &why), &why,
+                     "请放入根证书（*.pem, *.crt, *.cer），或改正路径");
+    check_note_done(c, "根证书");
+}
+
+static void check_stamping(const struct check *c, const struct genesis *g)
+{
+    DEFER(signature_roots_close) struct signature_roots *roots = NULL;
+    const struct bytes                                   url = bytes_str(check_text(c, "tsa_url"));
+    if (url.n == 0) return;
+    check_roots(c, "tsa_roots", &roots);
+    if (check_text(c, "tsa_roots")[0] == 0)
+        check_say(c, CHECK_DEFECT, "tsa_url",
+                  "没有 tsa_roots，任何时间戳都不收：请填写该机构的根证书");
+    if (!bytes_starts(url, BYTES_LIT("http://")))
+        check_say(c, CHECK_DEFECT, "tsa_url", "须以 http:// 开头：请写本机网关的地址，由它转发");
+    else if (roots != NULL && g != NULL) check_time_stamps(c, g->suite, roots);
+    else check_note_skipped(c, "时间戳机构的应答（要先有根证书和创世文件）");
+}
+
+static void check_inbox(const struct check *c)
+{
+    const char *inbox = check_text(c, "inbox"), *done = check_text(c, "inbox_done");
+    if (inbox[0] == 0) return;
+    check_note_done(c, "收件目录");
+    const enum gz_err e = inbox_check(inbox, done);
+    if (e == GZ_MISSING && access(inbox, F_OK) != 0)
+        check_say(c, CHECK_DEFECT, "inbox",
+                  "目录 %s 不存在，或进不去：请建立它，让银行进程的用户能写", inbox);
+    if (done[0] == 0)
+        check_say(c, CHECK_DEFECT, "inbox", "没有 inbox_done：请填写受理完的文件放在哪里");
+    else if (e == GZ_MISSING && access(done, F_OK) != 0)
+        check_say(c, CHECK_DEFECT, "inbox_done",
+                  "目录 %s 不存在，或进不去：请建立它，让银行进程的用户能写", done);
+    if (e == GZ_MALFORMED)
+        check_say(c, CHECK_DEFECT, "inbox_done",
+                  "它与 inbox 须是同一文件系统上的两个目录：请改正路径");
+    if (e == GZ_OK && !inbox_can_move(inbox, done))
+        check_say(c, CHECK_DEFECT, "inbox", "文件从这里移不到 inbox_done，一个也不会受理：%s",
+                  INBOX_MOVE_HINT);
+}
+
+static void check_minutes(const struct check *c)
+{
+    static const char *const rows[] = {"reconcile_at", "files_in_by", "robot_collect_at"};
+    for (size_t i = 0; i < COUNT_OF(rows); i++) {
+        const struct bytes text = bytes_str(check_text(c, rows[i]));
+        int                minute = 0;
+        if (text.n > 0 && time_minute_decode(text, &minute) != GZ_OK)
+            check_say(c, CHECK_DEFECT, rows[i], "不是一天里的时刻：请写成 HH:MM，如 02:30");
+    }
+}
+
+/* --- suits ------------------------------------------------------------------------------------ */
+
+static void check_suit_settings(const struct check *c)
+{
+    DEFER(json_unref) json_t  *settings = NULL;
+    DEFER(buf_fini) struct buf why = {0};
+    const char                *path = check_text(c, "suits");
+    if (path[0] == 0) return;
+    check_note_done(c, "诉讼设置");
+    const enum gz_err e = suit_settings_read(path, &settings, &why);
+    check_take_error(c, "suits", e, &why, "请照 docs/litigation.md（Settings）改正");
+    /* A file that is refused for its terms has its other defects too. */
+    if (e != GZ_OK && typed_json_file(path, SUIT_SETTINGS_MAX, &settings, &why) != GZ_OK) return;
+    *c->is_incomplete |= settings_tell_strangers(path, settings, &why) != GZ_OK;
+    check_take_lines(c, CHECK_DEFECT, "suits", &why, "请改正");
+    *c->is_incomplete |= settings_tell_lacking(path, settings, clock_now(), &why) != GZ_OK;
+    check_take_lines(c, CHECK_WARNING, "suits", &why, "请在文件里或网页“设置”里补填，否则不能起诉");
+}
+
+static void check_filing(const struct check *c, const struct genesis *g)
+{
+    DEFER(signer_free) struct signer *signer = NULL;
+    DEFER(buf_fini) struct buf        why = {0};
+    struct court court = {.url = check_text(c, "court_url"), .base = check_text(c, "court_base")};
+    if (court.url[0] == 0) return;
+    if (court.base[0] == 0) court.base = court.url;
+    check_key(c, g, (struct checked_key){"court_key", KEY_HTTP, KEY_IS_AGREED}, &signer);
+    court.signer = signer;
+    if (g != NULL)
+        check_take_error(c, "court_url", bank_court_read_keys(c->config, g, &court, &why), &why,
+                         "请照法院给的填写");
+    if (check_base_url(c, "court_url")) check_platform(c, &court);
+}
+
+static void check_sealing(const struct check *c)
+{
+    DEFER(bank_sealing_close) struct sealing sealing = {0};
+    DEFER(buf_fini) struct buf               why = {0};
+    check_take_error(c, "seal_url", bank_sealing_open(c->config, &sealing, &why), &why,
+                     "请照 docs/litigation.md（Seals）改正");
+    if (sealing.url != NULL) check_note_done(c, "电子签章的设置");
+    check_peer(c, "seal_url", PEER_ANY, NULL);
+}
+
+static void check_reminders(const struct check *c)
+{
+    DEFER(reminder_ways_fini) struct reminder_ways ways = {0};
+    DEFER(buf_fini) struct buf                     why = {0};
+    check_take_error(c, "mail_url", reminder_ways_read(c->config, &ways, &why), &why,
+                     "请照 docs/reminders.md 改正");
+    if (!reminder_ways_exist(&ways)) return;
+    check_note_done(c, "消息的设置");
+    check_note_skipped(c, "邮件和群消息能否发出 (guzheng try-message)");
+}
+
+static void check_fonts(const struct check *c)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    struct fonts              *fonts = NULL;
+    check_take_error(c, "suits", fonts_open(NULL, &fonts, &why), &why, "请重新安装软件包");
+    if (fonts != NULL) fonts_close(&fonts);
+    check_note_done(c, "字体");
+}
+
+/* --- the whole -------------------------------------------------------------------------------- */
+
+void check_bank(const struct check *c)
+{
+    static const char *const                           sockets[] = {"socket", "robot_socket", NULL};
+    DEFER(process_genesis_fini) struct process_genesis read = {0};
+    DEFER(signature_roots_close) struct signature_roots *roots = NULL;
+    const struct genesis                                *g = check_genesis(c, &read);
+    check_bank_keys(c, g);
+    check_stores(c, DB_OF_BANK);
+    check_catalog(c);
+    check_roots(c, "signature_roots", &roots);
+    check_inbox(c);
+    check_minutes(c);
+    check_suit_settings(c);
+    check_sealing(c);
+    check_reminders(c);
+    check_flows(c);
+    check_recognition(c);
+    check_fonts(c);
+    check_socket(c, "socket");
+    check_socket(c, "robot_socket");
+    check_apart(c, sockets);
+    check_listen_address(c, "listen_address");
+    if (config_integer(c->config, "api_port") != 0) check_listen_address(c, "api_address");
+    check_ports(c, bank_config, bank_config_n, check_own_socket(c));
+    check_pages_url(c);
+    check_clock(c);
+    if (check_text(c, "node_url")[0] != 0) check_peer(c, "node_url", PEER_NODE, g);
+    else if (g != NULL) check_witnesses(c, "genesis", g->policy, g);
+    else check_note_skipped(c, "各法院的应答（要先有创世文件）");
+    check_filing(c, g);
+    check_stamping(c, g);
+}

@@ -1,0 +1,183 @@
+#include "cli/operation/check_keys.h"
+
+#include <errno.h>
+#include <pwd.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "cli/operation/check_places.h"
+#include "host/error_text.h"
+#include "process/process_store.h"
+
+enum { OTHERS_MODE = 0177 };
+
+const struct genesis *check_genesis(const struct check *c, struct process_genesis *out)
+{
+    const char *path = check_text(c, "genesis"), *why = NULL;
+    if (path[0] == 0) return NULL;
+    check_note_done(c, "创世文件");
+    const enum gz_err e = process_load_genesis(path, out, &why);
+    if (e == GZ_OK) return &out->genesis;
+    check_say(c, CHECK_DEFECT, "genesis", "%s 不可用（%s）：请向联盟取得创世文件，逐字节与各方一致",
+              path, why == NULL ? error_text(e) : why);
+    return NULL;
+}
+
+/* --- signing keys ----------------------------------------------------------------------------- */
+
+/* Is the file of a secret there, ours, and ours alone? remedy: for one that is missing. */
+static bool check_secret_file(const struct check *c, const char *row, const char *remedy)
+{
+    const char *path = check_text(c, row);
+    struct stat s;
+    if (stat(path, &s) != 0) {
+        if (errno == ENOENT) check_say(c, CHECK_DEFECT, row, "%s 不存在：%s", path, remedy);
+        else
+            check_say(c, CHECK_DEFECT, row, "读不到 %s (%s)：请检查上级目录的权限", path,
+                      strerror(errno));
+        return false;
+    }
+    const struct passwd *owner = getpwuid(s.st_uid);
+    if (s.st_uid != geteuid())
+        check_say(
+            c, CHECK_DEFECT, row,
+            "%s 属于另一用户 %s：请以运行进程的用户执行本命令 (runuser -u)，或用 chown 改正属主",
+            path, owner == NULL ? "" : owner->pw_name);
+    if ((s.st_mode & OTHERS_MODE) != 0)
+        check_say(c, CHECK_DEFECT, row,
+                  "%s 的权限是 %04o：请执行 chmod 600；可能已经泄露的，应当更换", path,
+                  s.st_mode & 0777);
+    return s.st_uid == geteuid() && (s.st_mode & OTHERS_MODE) == 0;
+}
+
+static void compare_with_genesis(const struct check *c, const struct genesis *g,
+                                 struct checked_key key, const struct key *k)
+{
+    const char *path = check_text(c, key.row), *purpose = process_purpose_word(key.purpose);
+    if (key.rule == KEY_IS_AGREED || process_is_registered(g, k)) return;
+    if (key.rule == KEY_MUST_BE_THERE)
+        check_say(c, CHECK_DEFECT, key.row,
+                  "%s 不是创世文件登记给 %s 的 %s 密钥：请核对 organisation、这个路径和创世文件",
+                  path, k->name, purpose);
+    else
+        check_say(
+            c, CHECK_WARNING, key.row,
+            "%s 不是创世文件登记给 %s 的 %s 密钥：请确认它是此后表决通过的 (guzheng gov status)",
+            path, k->name, purpose);
+}
+
+void check_key(const struct check *c, const struct genesis *g, struct checked_key key,
+               struct signer **out)
+{
+    DEFER(signer_free) struct signer *s = NULL;
+    const char *path = check_text(c, key.row), *organisation = check_text(c, "organisation");
+    if (config_is_refused(c->config, key.row)) return;
+    if (path[0] == 0) {
+        check_say(c, CHECK_DEFECT, key.row, "没有填写：请写上 %s 私钥的文件",
+                  process_purpose_word(key.purpose));
+        return;
+    }
+    if (!check_secret_file(c, key.row, "请改正路径，或从备份取回这把私钥")) return;
+    if (g == NULL || organisation[0] == 0) {
+        check_note_skipped(c, "私钥的内容（要先有创世文件和机构名）");
+        return;
+    }
+    check_note_done(c, "私钥");
+    const struct bytes name = key.purpose == KEY_LOG ? g->origin : bytes_str(organisation);
+    if (signer_open(path, g->suite, key.purpose, name, &s) != GZ_OK) {
+        check_say(
+            c, CHECK_DEFECT, key.row,
+            "%s 里没有 %s 套件的私钥，或 organisation 不能作密钥的名称：请用 guzheng keygen --suite %s 写出的文件",
+            path, suite_name(g->suite), suite_name(g->suite));
+        return;
+    }
+    compare_with_genesis(c, g, key, signer_key(s));
+    if (out == NULL) return;
+    *out = s;
+    s = NULL;
+}
+
+/* --- databases and master keys ---------------------------------------------------------------- */
+
+static const struct side_rows {
+    const char *database, *folder, *master, *token, *pin;
+} side_rows[SIDES] = {
+    [SIDE_BUSINESS] = {"database", "vault_folder", "master_key", "master_token", "master_pin_file"},
+    [SIDE_IDENTITY] = {"identity_database", "identity_folder", "identity_master_key",
+                       "identity_token", "identity_pin_file"},
+};
+
+/* What a database knows of its master key; generation 0 where there is none yet. False: it cannot
+ * be read. */
+static bool read_vault_state(const struct check *c, const char *row, enum db_kind kind,
+                             struct vault_state *out)
+{
+    DEFER(db_close) struct db *db = NULL;
+    DEFER(buf_fini) struct buf why = {0};
+    *out = (struct vault_state){0};
+    if (check_text(c, row)[0] == 0) return false;
+    check_written_file(c, row);
+    enum gz_err e = db_look(check_text(c, row), kind, &db, &why);
+    if (e == GZ_OK) check_note_done(c, "数据库能否打开");
+    if (e == GZ_OK)
+        e = vault_state_get(db, SIDE_BUSINESS, out); /* opened alone, each has its own */
+    if (e == GZ_OK || e == GZ_MISSING) return true;
+    check_take_error(c, row, e, &why, "请改正权限或路径；损坏的，从备份恢复");
+    return false;
+}
+
+/* A token that is named by half would be passed over, and the key taken from the file. */
+static bool check_token_rows(const struct check *c, const struct side_rows *rows)
+{
+    if (check_text(c, rows->token)[0] == 0 ||
+        (check_text(c, "token_module")[0] != 0 && check_text(c, rows->pin)[0] != 0))
+        return true;
+    check_say(c, CHECK_DEFECT, rows->token, "密码设备没有写全：请同时填写 token_module 和 %s",
+              rows->pin);
+    return false;
+}
+
+/* The bank's own master key is made by a person, the others at the first start. */
+static void check_master(const struct check *c, enum db_kind kind, enum vault_side side,
+                         const struct vault_state *state)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    const struct side_rows    *rows = &side_rows[side];
+    const char                *path = check_text(c, rows->master);
+    struct vault_options       options[SIDES];
+    const bool                 is_new = state->generation == 0;
+    const bool                 is_made =
+        side == SIDE_IDENTITY || (kind == DB_OF_COURT && check_text(c, rows->token)[0] == 0);
+    if (path[0] == 0 || !check_token_rows(c, rows)) return;
+    if (is_new && is_made && access(path, F_OK) != 0) return check_written_file(c, rows->master);
+    check_note_done(c, "主密钥");
+    if (!check_secret_file(c, rows->master,
+                           is_new ? "请执行 guzheng make-master --config 本文件"
+                                  : "请放回原来的主密钥，不要新建：已有的内容只有它打得开"))
+        return;
+    process_vault_options(c->config, options);
+    check_take_error(c, rows->master, vault_check(&options[side], state, &why), &why,
+                     "请放回与这个数据库相配的主密钥，不要新建；用密码设备的，核对它的各项");
+    if (kind == DB_OF_BANK && !check_may_write_beside(path))
+        check_say(c, CHECK_WARNING, rows->master,
+                  "它所在的目录写不了，而依法销毁要换主密钥：请在销毁以前让进程能写这个目录");
+}
+
+void check_stores(const struct check *c, enum db_kind kind)
+{
+    static const char *const apart[] = {
+        "database",   "identity_database",   "vault_folder", "identity_folder",
+        "master_key", "identity_master_key", "submitted",    NULL};
+    check_folder(c, "folder");
+    check_written_file(c, "submitted");
+    check_apart(c, apart);
+    for (size_t i = 0; i < SIDES; i++) {
+        struct vault_state state;
+        check_folder(c, side_rows[i].folder);
+        if (read_vault_state(c, side_rows[i].database, i == SIDE_IDENTITY ? DB_OF_IDENTITY : kind,
+                             &state))
+            check_master(c, kind, (enum vault_side)i, &state);
+        else check_note_skipped(c, "主密钥是否相配（要先能读数据库）");
+    }
+}

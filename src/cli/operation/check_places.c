@@ -1,0 +1,230 @@
+#include "cli/operation/check_places.h"
+
+#include <arpa/inet.h>
+#include <errno.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+#include "host/file.h"
+#include "host/host.h"
+#include "host/http_server.h"
+#include "process/process_config.h"
+
+enum { PORT_UNPRIVILEGED = 1024 };
+
+/* --- folders and files ------------------------------------------------------------------------ */
+
+static void cut_last_name(char *path)
+{
+    char *slash = strrchr(path, '/');
+    if (slash == NULL) strcpy(path, ".");
+    else slash[slash == path] = 0;
+}
+
+static void name_folder_of(const char *path, char out[PATH_MAX])
+{
+    (void)snprintf(out, PATH_MAX, "%s", path);
+    cut_last_name(out);
+}
+
+/* 0, or the errno that says why nothing can be made in it. */
+static int folder_obstacle(const char *path)
+{
+    struct stat s;
+    if (stat(path, &s) != 0) return errno;
+    if (!S_ISDIR(s.st_mode)) return ENOTDIR;
+    return access(path, R_OK | W_OK | X_OK) == 0 ? 0 : errno;
+}
+
+static void say_obstacle(const struct check *c, const char *row, const char *path, int error)
+{
+    if (error == ENOENT)
+        check_say(c, CHECK_DEFECT, row, "目录 %s 不存在：请建立它，属主为运行进程的用户", path);
+    else if (error == ENOTDIR) check_say(c, CHECK_DEFECT, row, "%s 不是目录：请改正路径", path);
+    else if (error == EROFS)
+        check_say(c, CHECK_DEFECT, row,
+                  "%s 是只读的：请换一处，或把它列入 systemd 单元的 ReadWritePaths", path);
+    else if (error != 0)
+        check_say(c, CHECK_DEFECT, row, "写不了 %s (%s)：请让运行进程的用户能读写它 (chown, chmod)",
+                  path, strerror(error));
+}
+
+void check_folder(const struct check *c, const char *row)
+{
+    char path[PATH_MAX];
+    int  error;
+    if (check_text(c, row)[0] == 0) return;
+    (void)snprintf(path, sizeof path, "%s", check_text(c, row));
+    while ((error = folder_obstacle(path)) == ENOENT && strcmp(path, ".") != 0) cut_last_name(path);
+    say_obstacle(c, row, path, error);
+    check_note_done(c, "目录");
+}
+
+static bool is_made_before(const struct check *c, const char *folder)
+{
+    const char  *made = check_text(c, "folder");
+    const size_t n = strlen(folder);
+    return strncmp(made, folder, n) == 0 && (made[n] == 0 || made[n] == '/');
+}
+
+void check_written_file(const struct check *c, const char *row)
+{
+    const char *path = check_text(c, row);
+    char        folder[PATH_MAX];
+    if (path[0] == 0) return;
+    name_folder_of(path, folder);
+    int error = folder_obstacle(folder);
+    if (error != 0 && is_made_before(c, folder)) return; /* the check of that row tells */
+    say_obstacle(c, row, folder, error);
+    if (error == 0 && access(path, R_OK | W_OK) != 0 && errno != ENOENT)
+        say_obstacle(c, row, path, errno);
+}
+
+void check_socket(const struct check *c, const char *row)
+{
+    const size_t most = sizeof((struct sockaddr_un){0}).sun_path - 1;
+    const char  *path = check_text(c, row);
+    struct stat  s;
+    if (strlen(path) > most)
+        check_say(c, CHECK_DEFECT, row, "套接字的路径超过 %zu 字节：请换一个短的", most);
+    else if (lstat(path, &s) == 0 && !S_ISSOCK(s.st_mode))
+        check_say(c, CHECK_DEFECT, row, "%s 是别的文件，启动时会被删去：请换一个名称", path);
+    else check_written_file(c, row);
+}
+
+bool check_may_write_beside(const char *path)
+{
+    char folder[PATH_MAX];
+    name_folder_of(path, folder);
+    return folder_obstacle(folder) == 0;
+}
+
+static bool is_same_place(const char *a, const char *b)
+{
+    struct stat one, other;
+    if (stat(a, &one) != 0 || stat(b, &other) != 0) return a[0] != 0 && strcmp(a, b) == 0;
+    return one.st_dev == other.st_dev && one.st_ino == other.st_ino;
+}
+
+void check_apart(const struct check *c, const char *const *rows)
+{
+    for (size_t i = 0; rows[i] != NULL; i++)
+        for (size_t k = 0; k < i; k++)
+            if (is_same_place(check_text(c, rows[i]), check_text(c, rows[k])))
+                check_say(c, CHECK_DEFECT, rows[i], "与 %s 是同一个：请各用各的", rows[k]);
+}
+
+/* --- listening -------------------------------------------------------------------------------- */
+
+/* To connect, and not to bind, which could take the port from a process that starts just now. */
+static bool is_answered_at(const struct sockaddr *address, socklen_t n)
+{
+    const struct timeval  patience = {.tv_sec = 1};
+    DEFER(file_close) int fd = socket(address->sa_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    return fd >= 0 && setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &patience, sizeof patience) == 0 &&
+           connect(fd, address, n) == 0;
+}
+
+enum check_process check_own_socket(const struct check *c)
+{
+    const char        *path = check_text(c, "socket");
+    struct sockaddr_un name = {.sun_family = AF_UNIX};
+    if (c->is_offline || path[0] == 0 || strlen(path) >= sizeof name.sun_path) return CHECK_STANDS;
+    memcpy(name.sun_path, path, strlen(path));
+    return is_answered_at((const struct sockaddr *)&name, sizeof name) ? CHECK_RUNS : CHECK_STANDS;
+}
+
+static bool may_listen_on(const struct check *c, const char *address)
+{
+    const struct http_options o = {
+        .address = address, .allow_other = process_is_set(c->config, "test_allow_other_address")};
+    return http_check_address(&o) == GZ_OK;
+}
+
+void check_listen_address(const struct check *c, const char *row)
+{
+    if (check_text(c, row)[0] == 0 || may_listen_on(c, check_text(c, row))) return;
+    check_say(c, CHECK_DEFECT, row,
+              "不是本机回环地址，明文 HTTP 不对外提供：请用 127.0.0.1，由网关转发");
+}
+
+static uint16_t port_of_row(const struct check *c, const struct config_row *row)
+{
+    const bool is_port =
+        row->type == CONFIG_INTEGER && bytes_ends(bytes_str(row->name), BYTES_LIT("_port"));
+    return is_port ? (uint16_t)config_integer(c->config, row->name) : 0;
+}
+
+/* x_port listens on x_address, where the table has such a row. */
+static const char *address_of_port(const struct check *c, const char *port_row)
+{
+    char row[NAME_MAX];
+    (void)snprintf(row, sizeof row, "%.*s_address", (int)(strlen(port_row) - strlen("_port")),
+                   port_row);
+    return config_row_named(c->config, row) == NULL ? "127.0.0.1" : check_text(c, row);
+}
+
+static bool is_port_taken(const char *address, uint16_t port)
+{
+    struct sockaddr_in  v4 = {.sin_family = AF_INET, .sin_port = htons(port)};
+    struct sockaddr_in6 v6 = {.sin6_family = AF_INET6, .sin6_port = htons(port)};
+    if (inet_pton(AF_INET, address, &v4.sin_addr) == 1)
+        return is_answered_at((const struct sockaddr *)&v4, sizeof v4);
+    return inet_pton(AF_INET6, address, &v6.sin6_addr) == 1 &&
+           is_answered_at((const struct sockaddr *)&v6, sizeof v6);
+}
+
+void check_ports(const struct check *c, const struct config_row *rows, size_t n,
+                 enum check_process process)
+{
+    const bool looks = !c->is_offline && process == CHECK_STANDS;
+    for (size_t i = 0; i < n; i++) {
+        const uint16_t port = port_of_row(c, &rows[i]);
+        if (port == 0) continue;
+        const char *row = rows[i].name, *address = address_of_port(c, row);
+        for (size_t k = 0; k < i; k++)
+            if (port_of_row(c, &rows[k]) == port &&
+                strcmp(address_of_port(c, rows[k].name), address) == 0)
+                check_say(c, CHECK_DEFECT, row, "端口 %u 也是 %s 的：请各用一个", port,
+                          rows[k].name);
+        if (port < PORT_UNPRIVILEGED && geteuid() != 0)
+            check_say(c, CHECK_WARNING, row,
+                      "端口 %u 通常只有 root 能监听：请用 1024 以上的，由网关转发", port);
+        if (looks && may_listen_on(c, address) && is_port_taken(address, port))
+            check_say(c, CHECK_DEFECT, row,
+                      "端口 %u 已被别的程序占用：请换一个，或停下它 (ss -ltnp)", port);
+    }
+    check_note_done(c, "端口");
+    if (!looks)
+        check_note_skipped(c, c->is_offline ? "端口是否空闲" : "端口是否空闲（进程在运行）");
+}
+
+void check_pages_url(const struct check *c)
+{
+    const struct bytes url = bytes_str(check_text(c, "pages_url"));
+    const bool         has_pages = config_integer(c->config, "pages_port") != 0;
+    if (url.n > 0 && !bytes_starts(url, BYTES_LIT("https://")))
+        check_say(
+            c, CHECK_DEFECT, "pages_url",
+            "不以 https:// 开头，登录状态会经不加密的链路传送：请写成网关对外的地址，如 https://suits.bank.example");
+    else if (url.n == 0 && has_pages)
+        check_say(
+            c, CHECK_WARNING, "pages_port",
+            "没有 pages_url，登录状态不限于加密链路：请在网页经网关开放以前填写它 (https://…)");
+    else if (url.n > 0 && !has_pages && !config_is_refused(c->config, "pages_port"))
+        check_say(c, CHECK_WARNING, "pages_url", "没有 pages_port，网页不开放：请填写它");
+}
+
+void check_clock(const struct check *c)
+{
+    if (strcmp(check_text(c, "clock_check"), "kernel") != 0) return;
+    check_note_done(c, "校时");
+    if (clock_is_synchronised()) return;
+    check_say(c, CHECK_WARNING, "clock_check",
+              "内核报告时钟没有同步，同步以前不受理、不共签：请执行 timedatectl set-ntp true");
+}

@@ -1,0 +1,153 @@
+#include "cli/operation/check_report.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "host/error_text.h"
+
+enum { SENTENCE_SIZE = 4096, ROW_NAME_SIZE = 48 };
+
+struct check check_of_item(const struct check *c, const char *list, size_t i)
+{
+    struct check item = *c;
+    item.config = config_map_at(c->config, list, i);
+    return item;
+}
+
+const char *check_text(const struct check *c, const char *row)
+{
+    return config_text(c->config, row);
+}
+
+/* --- findings --------------------------------------------------------------------------------- */
+
+/* Paths are any bytes, and what a file or a server says must not steer a terminal. */
+static json_t *shown_text(struct bytes text)
+{
+    uint8_t      shown[SENTENCE_SIZE];
+    const size_t n = text.n < sizeof shown ? text.n : sizeof shown;
+    for (size_t i = 0; i < n; i++)
+        shown[i] = text.p[i] < ' ' || text.p[i] == 0x7f ? ' ' : text.p[i];
+    for (size_t bad; (bad = text_utf8_front((struct bytes){shown, n})) < n;) shown[bad] = '?';
+    return json_stringn((const char *)shown, n);
+}
+
+void check_add(const struct check *c, enum check_level level, const struct check_finding *f)
+{
+    json_t *one = json_pack("{s:o, s:o, s:o, s:o, s:o}", "file", shown_text(f->file), "line",
+                            f->line == 0 ? json_null() : json_integer(f->line), "row",
+                            shown_text(bytes_str(f->row)), "cause", shown_text(f->cause), "remedy",
+                            shown_text(f->remedy));
+    if (json_array_append_new(c->found[level], one) != 0) *c->is_incomplete = true;
+}
+
+/* The sentences of this program put what to do behind "：请". */
+static void split_sentence(struct bytes sentence, struct check_finding *f)
+{
+    const struct bytes mark = BYTES_LIT("：请");
+    const uint8_t     *at = sentence.n == 0 ? NULL : memmem(sentence.p, sentence.n, mark.p, mark.n);
+    f->cause = at == NULL ? sentence : bytes_slice(sentence, 0, (size_t)(at - sentence.p));
+    if (at != NULL) f->remedy = bytes_slice(sentence, f->cause.n + strlen("："), sentence.n);
+}
+
+void check_say(const struct check *c, enum check_level level, const char *row, const char *format,
+               ...)
+{
+    char                 sentence[SENTENCE_SIZE];
+    struct check_finding f = {
+        .file = bytes_str(c->path), .line = config_line(c->config, row), .row = row};
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(sentence, sizeof sentence, format, arguments);
+    va_end(arguments);
+    split_sentence(bytes_str(sentence), &f);
+    check_add(c, level, &f);
+}
+
+/* --- lines of openers ------------------------------------------------------------------------- */
+
+bool check_take_place(struct bytes *text, struct bytes *file, unsigned *line)
+{
+    for (size_t at = 1; at < text->n; at++) {
+        if (text->p[at] != ':') continue;
+        struct bytes rest = bytes_slice(*text, at + 1, text->n);
+        uint64_t     number = 0;
+        if (bytes_starts(rest, BYTES_LIT(" line ")))
+            rest = bytes_slice(rest, strlen(" line "), rest.n);
+        const size_t end = bytes_find(rest, ':');
+        if (end + 1 >= rest.n ||
+            text_to_u64(bytes_slice(rest, 0, end), INT32_MAX, &number) != GZ_OK)
+            return false;
+        *file = bytes_slice(*text, 0, at);
+        *line = (unsigned)number;
+        *text = bytes_slice(rest, end + 2, rest.n);
+        return true;
+    }
+    return false;
+}
+
+/* The row whose name the text begins with, which is taken off it. NULL: none. */
+static const char *take_row_name(const struct check *c, struct bytes *text)
+{
+    char         name[ROW_NAME_SIZE];
+    const size_t end = bytes_find(*text, ' ');
+    if (end >= sizeof name || end == text->n) return NULL;
+    (void)snprintf(name, sizeof name, "%.*s", (int)end, (const char *)text->p);
+    const struct config_row *row = config_row_named(c->config, name);
+    if (row == NULL) return NULL;
+    *text = bytes_slice(*text, end + 1, text->n);
+    return row->name;
+}
+
+static void take_told_line(const struct check *c, enum check_level level, const char *row,
+                           struct bytes text, const char *remedy)
+{
+    struct check_finding f = {.file = bytes_str(c->path), .row = row, .remedy = bytes_str(remedy)};
+    if (!check_take_place(&text, &f.file, &f.line)) {
+        const char *named = take_row_name(c, &text);
+        if (named != NULL) f.row = named;
+        if (config_is_refused(c->config, f.row)) return; /* that is told already */
+        f.line = config_line(c->config, f.row);
+    }
+    split_sentence(text, &f);
+    check_add(c, level, &f);
+}
+
+void check_take_lines(const struct check *c, enum check_level level, const char *row,
+                      struct buf *why, const char *remedy)
+{
+    struct bytes rest = buf_bytes(why), line;
+    while (bytes_take_line(&rest, &line))
+        if (line.n > 0) take_told_line(c, level, row, line, remedy);
+    if (rest.n > 0) take_told_line(c, level, row, rest, remedy);
+    why->n = 0;
+}
+
+void check_take_error(const struct check *c, const char *row, enum gz_err e, struct buf *why,
+                      const char *remedy)
+{
+    if (e != GZ_OK && why->n == 0) check_say(c, CHECK_DEFECT, row, "%s：%s", error_text(e), remedy);
+    if (e != GZ_OK) check_take_lines(c, CHECK_DEFECT, row, why, remedy);
+    why->n = 0;
+}
+
+/* --- topics ----------------------------------------------------------------------------------- */
+
+static void add_topic(const struct check *c, json_t *list, const char *topic)
+{
+    for (size_t i = 0; i < json_array_size(list); i++)
+        if (strcmp(json_string_value(json_array_get(list, i)), topic) == 0) return;
+    if (json_array_append_new(list, shown_text(bytes_str(topic))) != 0) *c->is_incomplete = true;
+}
+
+void check_note_done(const struct check *c, const char *topic)
+{
+    add_topic(c, c->checked, topic);
+}
+
+void check_note_skipped(const struct check *c, const char *topic)
+{
+    add_topic(c, c->unchecked, topic);
+}

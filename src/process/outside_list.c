@@ -1,0 +1,49 @@
+#include "process/outside_list.h"
+
+#include <string.h>
+
+/* They stand in the configuration as on the `witness` lines of a policy, and the reader of policies
+ * judges them: what else a policy must have is put around them. */
+static enum gz_err compose_outside(const struct config *config, const struct key *log, size_t n,
+                                   struct buf *text)
+{
+    const char *first = config_text_at(config, "outside_witnesses", 0);
+    TRY(buf_add_str(text, "log "));
+    TRY(key_encode(log, text));
+    for (size_t i = 0; i < n; i++)
+        TRY(buf_addf(text, "\nwitness %s", config_text_at(config, "outside_witnesses", i)));
+    return buf_addf(text, "\nquorum %.*s\n", (int)strcspn(first, " \t"), first);
+}
+
+/* Its name comes into notes and pages as it is, so it must be plain. */
+static bool is_usable(const struct policy *p, size_t i)
+{
+    static const char plain[] =
+        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-/_";
+    const struct bytes http = BYTES_LIT("http://");
+    struct bytes       url;
+    const struct key  *k = policy_witness(p, i, &url);
+    return bytes_starts(url, http) && url.n > http.n && url.p[url.n - 1] != '/' &&
+           k->name[strspn(k->name, plain)] == 0;
+}
+
+enum gz_err outside_list_read(const struct config *config, const struct key *log,
+                              struct outside_list *out, const char **why)
+{
+    const size_t n = config_count(config, "outside_witnesses");
+    if (n == 0) return GZ_OK;
+    TRY(compose_outside(config, log, n, &out->text));
+    const size_t room = policy_arena_size(out->text.n);
+    TRY(buf_reserve(&out->memory, room));
+    struct arena arena = {out->memory.p, 0, room};
+    TRY(policy_decode(buf_bytes(&out->text), &arena, &out->policy, why));
+    for (size_t i = 0; i < policy_count_witnesses(out->policy); i++)
+        if (!is_usable(out->policy, i)) return GZ_MALFORMED;
+    return GZ_OK;
+}
+
+void outside_list_fini(struct outside_list *l)
+{
+    buf_fini(&l->memory);
+    buf_fini(&l->text);
+}
