@@ -84,11 +84,13 @@ def check_spoilt_bank(chain, bank):
                      vault_folder="log.pem/vault", operators="[nobody]", reconcile_at="25:00",
                      inbox="nowhere", inbox_done="kinds", listen_address="0.0.0.0",
                      court_url="https://court.example", court_key="http.pem",
-                     court_receipt_keys="[nobody]")
+                     court_receipt_keys="[nobody]", backup_keys="[nobody]",
+                     journal_folder="unmounted", metrics_port=chain.base_port)
     status, report = look(config, "--offline")
     wanted = at_rows(config, "pages_prot", "publish_within", "submission_key", "receipt_key",
                      "master_key", "pages_port", "pages_url", "vault_folder", "operators",
-                     "reconcile_at", "inbox", "listen_address", "court_url", "court_receipt_keys")
+                     "reconcile_at", "inbox", "listen_address", "court_url", "court_receipt_keys",
+                     "backup_keys", "journal_folder", "metrics_port")
     wanted |= {("suits.json", line_of(suits, '"cort"'), "suits"),
                (mapping.name, line_of(mapping, "big5"), "mappings")}
     check("every defect at once, at its line", (status, places(report)) == (1, wanted),

@@ -137,6 +137,7 @@ static enum gz_err check_as(const struct role *role, struct check *c)
             take_row_defect(c, role, bytes_slice(line, path_n - 1, line.n));
     check_note_done(c, "配置的各项");
     role->check(c);
+    check_backups(c);
     c->config = NULL;
     return GZ_OK;
 }

@@ -65,6 +65,11 @@ void check_folder(const struct check *c, const char *row)
     check_note_done(c, "目录");
 }
 
+void check_present_folder(const struct check *c, const char *row)
+{
+    say_obstacle(c, row, check_text(c, row), folder_obstacle(check_text(c, row)));
+}
+
 static bool is_made_before(const struct check *c, const char *folder)
 {
     const char  *made = check_text(c, "folder");

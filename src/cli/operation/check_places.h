@@ -4,6 +4,8 @@
 
 /* A folder that the process makes where it is missing, with those above it. */
 void check_folder(const struct check *c, const char *row);
+/* One that must be there, since it is another machine's. */
+void check_present_folder(const struct check *c, const char *row);
 /* A file that it writes. Its folder must be there, unless it is the row `folder` or above that. */
 void check_written_file(const struct check *c, const char *row);
 void check_socket(const struct check *c, const char *row);

@@ -12,3 +12,5 @@ void check_robot(const struct check *c);
 /* What a bank has for robots and for scanned papers. */
 void check_recognition(const struct check *c);
 void check_flows(const struct check *c);
+/* Of any process whose table has these rows. */
+void check_backups(const struct check *c);

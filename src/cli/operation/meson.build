@@ -1,4 +1,5 @@
 cli_sources += files(
+  'check_backups.c',
   'custody.c',
   'alarm.c',
   'alarm_rules.c',
