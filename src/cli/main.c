@@ -46,6 +46,8 @@ static const struct command {
     {"gov", "联盟事务：提案、表决、记录 (proposals and votes of the chain)", command_gov},
     {"init-bank", "从零建立银行：密钥、配置、网关 (set up a bank)", command_init_bank},
     {"init-court", "从零建立法院的共签与受理平台 (set up a court)", command_init_court},
+    {"init-mapping", "从样本推测批量文件的映射 (a first mapping from a sample)",
+     command_init_mapping},
     {"init-node", "建立联盟链成员的目录 (make a member's folder)", command_init_node},
     {"restore", "确认恢复的银行没有另一份在运行 (a bank that came back)", command_restore},
     {"import", "旧备份恢复后接续链上交易 (go on behind the chain)", command_import},

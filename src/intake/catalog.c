@@ -203,11 +203,17 @@ enum gz_err catalog_open(const char *kinds, const char *mappings, struct catalog
     const size_t                         before = why->n;
     if (c == NULL) return GZ_MEMORY;
     TRY(read_kinds(c, kinds, why));
-    TRY(read_mappings(c, mappings, why));
+    if (mappings != NULL) TRY(read_mappings(c, mappings, why));
     if (why->n > before) return GZ_MALFORMED;
     *out = c;
     c = NULL;
     return GZ_OK;
+}
+
+enum gz_err catalog_decode_mapping(const struct catalog *c, struct bytes text, const char *path,
+                                   struct mapping_file *out, struct buf *why)
+{
+    return mapping_file_decode(text, path, c->kinds, c->kinds_n, out, why);
 }
 
 enum gz_err catalog_open_built_in(struct catalog **out, struct buf *why)

@@ -71,7 +71,7 @@ struct kind {
 };
 struct catalog;
 /* Every *.yaml of both folders. GZ_MALFORMED: all defects, "file:line: …", in *why. GZ_MISSING,
- * GZ_IO, GZ_LIMIT: a folder or file, likewise told in *why. */
+ * GZ_IO, GZ_LIMIT: a folder or file, likewise told in *why. mappings NULL: kinds alone. */
 enum gz_err           catalog_open(const char *kinds, const char *mappings, struct catalog **out,
                                    struct buf *why);
 /* The program's own kinds, without mappings: of who records nothing else. */
@@ -88,3 +88,7 @@ const struct mapping *catalog_mapping(const struct catalog *c, const char *file_
 const char           *catalog_names(const struct catalog *c, char *out, size_t size);
 size_t                catalog_count_mappings(const struct catalog *c);
 const struct mapping *catalog_mapping_at(const struct catalog *c, size_t i);
+/* A mapping that is none of the catalog's, by its kinds. As mapping_file_decode. */
+struct mapping_file;
+enum gz_err catalog_decode_mapping(const struct catalog *c, struct bytes text, const char *path,
+                                   struct mapping_file *out, struct buf *why);

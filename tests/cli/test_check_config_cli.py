@@ -85,7 +85,7 @@ def check_spoilt_bank(chain, bank):
                      inbox="nowhere", inbox_done="kinds", listen_address="0.0.0.0",
                      court_url="https://court.example", court_key="http.pem",
                      court_receipt_keys="[nobody]", backup_keys="[nobody]",
-                     journal_folder="unmounted", metrics_port=chain.base_port)
+                     journal_folder="unmounted", metrics_port=chain.api_port)
     status, report = look(config, "--offline")
     wanted = at_rows(config, "pages_prot", "publish_within", "submission_key", "receipt_key",
                      "master_key", "pages_port", "pages_url", "vault_folder", "operators",

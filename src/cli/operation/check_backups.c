@@ -25,8 +25,9 @@ static bool check_sealed_folder(const struct check *c, const char *row)
 {
     if (!has_row(c, row) || check_text(c, row)[0] == 0) return false;
     if (config_count(c->config, "backup_keys") == 0 && !config_is_refused(c->config, "backup_keys"))
-        check_say(c, CHECK_DEFECT, row,
-                  "没有 backup_keys，写入的内容无从加密：请填写 guzheng keygen --purpose backup 输出的公钥");
+        check_say(
+            c, CHECK_DEFECT, row,
+            "没有 backup_keys，写入的内容无从加密：请填写 guzheng keygen --purpose backup 输出的公钥");
     check_other_disk(c, row);
     check_note_done(c, "备份的目录");
     return true;
@@ -46,8 +47,8 @@ void check_backups(const struct check *c)
     DEFER(buf_fini) struct buf why = {0};
     struct envelope_readers    readers;
     if (!has_row(c, "backup_keys")) return;
-    check_take_error(c, "backup_keys", backup_read_keys(c->config, "backup_keys", &readers, &why), &why,
-                     "请照 keygen --purpose backup 的输出整行抄入");
+    check_take_error(c, "backup_keys", backup_read_keys(c->config, "backup_keys", &readers, &why),
+                     &why, "请照 keygen --purpose backup 的输出整行抄入");
     if (config_count(c->config, "backup_keys") > 0) check_note_done(c, "备份公钥");
     if (check_sealed_folder(c, "backup_folder")) check_present_folder(c, "backup_folder");
     if (check_sealed_folder(c, "journal_folder")) check_present_folder(c, "journal_folder");

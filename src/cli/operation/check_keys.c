@@ -56,7 +56,8 @@ static bool is_replaced(const struct genesis *g, const struct key *k)
 {
     bool is_there = false;
     for (const struct genesis_row *r = g->rows; r < g->rows + g->rows_n; r++) {
-        const struct key *its = k->purpose == KEY_RECEIPT && r->has_receipt ? &r->receipt : &r->submission;
+        const struct key *its =
+            k->purpose == KEY_RECEIPT && r->has_receipt ? &r->receipt : &r->submission;
         if (its->purpose != k->purpose || memcmp(its->id, k->id, sizeof k->id) != 0) continue;
         if (r->until_index > g->continues.size) return false;
         is_there = true;
@@ -69,7 +70,8 @@ static void compare_with_genesis(const struct check *c, const struct genesis *g,
 {
     const char *path = check_text(c, key.row), *purpose = process_purpose_word(key.purpose);
     if (is_replaced(g, k))
-        check_say(c, CHECK_DEFECT, key.row, "%s 是已经换下的 %s 密钥：请换上新的 (guzheng ledger adopt)", path, purpose);
+        check_say(c, CHECK_DEFECT, key.row,
+                  "%s 是已经换下的 %s 密钥：请换上新的 (guzheng ledger adopt)", path, purpose);
     if (key.rule == KEY_IS_AGREED || process_is_registered(g, k)) return;
     if (key.rule == KEY_MUST_BE_THERE)
         check_say(c, CHECK_DEFECT, key.row,

@@ -36,7 +36,7 @@ void check_recognition(const struct check *c)
     enum gz_err e = file_read(path, YAML_SIZE_MAX, &text);
     if (e == GZ_OK) e = paper_rules_new(buf_bytes(&text), &rules, &why);
     *c->is_incomplete |= yaml_tell(path, buf_bytes(&why), &placed) != GZ_OK;
-    check_take_error(c, "recognition_rules", e, &placed, "请照 docs/recognition.md 改正，或留空");
+    check_take_error(c, "recognition_rules", e, &placed, "请照 docs/documents.md 改正，或留空");
     check_note_done(c, "识别规则");
 }
 

@@ -12,6 +12,7 @@ cli_sources += files(
   'check_places.c',
   'check_report.c',
   'check_robot.c',
+  'init_mapping.c',
   'running_copies.c',
   'version.c',
 )

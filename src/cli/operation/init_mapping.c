@@ -1,0 +1,254 @@
+/* guzheng init-mapping: a first mapping from a sample of a system's own export, tried on it. */
+#include <getopt.h>
+#include <limits.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/wiped_buf.h"
+#include "cli/commands.h"
+#include "host/error_text.h"
+#include "host/file.h"
+#include "host/host.h"
+#include "intake/item_builder.h"
+#include "intake/mapping_draft.h"
+#include "intake/mapping_file.h"
+#include "intake/mapping_trial.h"
+
+enum { STATUS_UNFINISHED = 1, MAPPING_MODE = 0644 };
+
+static const char usage[] =
+    "usage: guzheng init-mapping SAMPLE [--kind K] [--source S] [--out F] [--kinds FOLDER]\n"
+    "       guzheng init-mapping SAMPLE --try MAPPING [--kinds FOLDER]\n"
+    "  从系统导出的一份样本推测映射，再用它试读样本；不登记任何内容，不需要银行进程。\n"
+    "  拿不准的和没有找到的，在映射里以“请核对”注明。\n"
+    "  --kind    存证类别，如 loan.repayment；不写则从列名推测\n"
+    "  --source  来源系统的代号，默认 core\n"
+    "  --out     写入这个新文件；不写则输出到屏幕\n"
+    "  --try     不推测，用改好的映射试读\n"
+    "  --kinds   本行的类别目录；不写则用程序自带的\n"
+    "退出码：0 每行都可受理，也没有要核对的，1 还要核对或修改，2 用法不对，或样本读不了\n";
+
+struct order {
+    const char *sample, *kind, *source, *out, *tried, *kinds;
+};
+
+/* A mapping's text, and what it makes of the sample. */
+struct attempt {
+    struct buf   text, defects; /* defects: of the mapping itself; then there was no trial */
+    size_t       doubts;
+    struct trial trial;
+};
+
+static void attempt_fini(struct attempt *a)
+{
+    buf_fini(&a->text);
+    buf_fini(&a->defects);
+}
+
+struct drafter {
+    const struct order *order;
+    struct catalog     *catalog;
+    struct buf          content, why;
+    struct sample       sample;
+    char                folder[PATH_MAX];
+};
+
+static void drafter_fini(struct drafter *d)
+{
+    sample_fini(&d->sample);
+    wiped_buf_fini(&d->content);
+    buf_fini(&d->why);
+    catalog_close(&d->catalog);
+}
+
+/* --- drafting and trying ---------------------------------------------------------------------- */
+
+static enum gz_err read_named_file(const char *path, size_t max, struct buf *out, struct buf *why)
+{
+    char              words[ERROR_TEXT_SIZE];
+    const enum gz_err e = file_read(path, max, out);
+    if (e != GZ_OK) TRY(buf_addf(why, "%s: %s", path, error_text_of_file(e, max, words)));
+    return e;
+}
+
+static enum gz_err try_mapping(const struct drafter *d, const char *name, struct attempt *a)
+{
+    DEFER(mapping_file_fini) struct mapping_file m = {0};
+    const struct trial_file file = {buf_bytes(&d->content), d->folder, clock_now()};
+    TRY(catalog_decode_mapping(d->catalog, buf_bytes(&a->text), name, &m, &a->defects));
+    return m.usable ? trial_run(&m.mapping, &file, &a->trial) : GZ_OK;
+}
+
+static enum gz_err refuse_kind(struct drafter *d, const char *sentence)
+{
+    TRY(buf_add_all(&d->why, sentence, "：请用 --kind 指明其中之一"));
+    for (size_t i = 0; i < catalog_count_kinds(d->catalog); i++) {
+        const struct kind *k = catalog_kind_at(d->catalog, i);
+        TRY(buf_addf(&d->why, "\n  %-26.*s %.*s", (int)k->name.n, (const char *)k->name.p,
+                     (int)k->label.n, (const char *)k->label.p));
+    }
+    return GZ_MISSING;
+}
+
+/* loan.repayment is also called repayment, and by its label. */
+static const struct kind *kind_called(const struct catalog *c, struct bytes name)
+{
+    for (size_t i = 0; i < catalog_count_kinds(c); i++) {
+        const struct kind *k = catalog_kind_at(c, i);
+        const bool         is_loan = bytes_starts(k->name, BYTES_LIT("loan."));
+        if (bytes_eq(k->name, name) || bytes_eq(k->label, name) ||
+            (is_loan && bytes_eq(bytes_slice(k->name, strlen("loan."), k->name.n), name)))
+            return k;
+    }
+    return NULL;
+}
+
+static enum gz_err guess_sample(struct drafter *d, struct guess *g, const struct kind **other)
+{
+    if (d->order->kind == NULL) {
+        const enum gz_err e = guess_kind(&d->sample, d->catalog, clock_now(), g, other);
+        return e == GZ_MISSING ? refuse_kind(d, "从列名看不出是哪一类记录") : e;
+    }
+    const struct kind *k = kind_called(d->catalog, bytes_str(d->order->kind));
+    return k == NULL ? refuse_kind(d, "没有这个存证类别")
+                     : guess_columns(&d->sample, k, clock_now(), g);
+}
+
+/* HKMX of HKMX_20260305_1.txt. Where the name does not begin so, the last part of the kind's. */
+static void name_files(const char *sample, const struct kind *k, char out[MAPPING_FILE_MAX + 1])
+{
+    const char *slash = strrchr(sample, '/'), *name = slash == NULL ? sample : slash + 1;
+    size_t      n = strspn(name, "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz_");
+    while (n > 0 && name[n] != '_') n--;
+    const size_t       dot = bytes_find(k->name, '.');
+    const struct bytes begin = n > 0
+                                   ? (struct bytes){(const uint8_t *)name, n}
+                                   : bytes_slice(k->name, dot < k->name.n ? dot + 1 : 0, k->name.n);
+    (void)snprintf(out, MAPPING_FILE_MAX + 1, "%.*s", (int)begin.n, (const char *)begin.p);
+}
+
+/* The strict reading is kept unless that of spreadsheets takes more rows, or leaves less to ask. */
+static enum gz_err draft_mapping(struct drafter *d, struct attempt *best)
+{
+    DEFER(attempt_fini) struct attempt saved = {0};
+    struct guess                       g;
+    char                               file[MAPPING_FILE_MAX + 1];
+    const char                        *name = d->order->out == NULL ? "映射" : d->order->out;
+    struct draft_options o = {.file = file, .source = d->order->source, .now = clock_now()};
+    TRY(sample_read(buf_bytes(&d->content), &d->sample, &d->why));
+    TRY(guess_sample(d, &g, &o.other_kind));
+    name_files(d->order->sample, g.kind, file);
+    TRY(draft_write(&d->sample, &g, &o, &best->text, &best->doubts));
+    TRY(try_mapping(d, name, best));
+    o.is_saved = true;
+    TRY(draft_write(&d->sample, &g, &o, &saved.text, &saved.doubts));
+    TRY(try_mapping(d, name, &saved));
+    if (saved.trial.taken == best->trial.taken ? saved.doubts >= best->doubts
+                                               : saved.trial.taken < best->trial.taken)
+        return GZ_OK;
+    attempt_fini(best);
+    *best = saved;
+    saved = (struct attempt){0};
+    return GZ_OK;
+}
+
+static enum gz_err write_mapping(struct drafter *d, const struct attempt *a)
+{
+    const char *path = d->order->out;
+    if (path == NULL)
+        return fwrite(a->text.p, 1, a->text.n, stdout) == a->text.n && fflush(stdout) == 0 ? GZ_OK
+                                                                                           : GZ_IO;
+    const enum gz_err e = file_create(path, buf_bytes(&a->text), MAPPING_MODE);
+    if (e == GZ_OK) printf("已写出 %s\n", path);
+    else
+        TRY(buf_addf(&d->why, "%s: %s", path,
+                     e == GZ_CONFLICT ? "已经存在，未作改动：请换一个名称"
+                                      : "写不了：请核对目录和权限"));
+    return e;
+}
+
+static enum gz_err make_attempt(struct drafter *d, struct attempt *a)
+{
+    const struct order *o = d->order;
+    const char         *slash = strrchr(o->sample, '/');
+    (void)snprintf(d->folder, sizeof d->folder, "%.*s",
+                   slash == NULL ? 1 : (int)(slash + 1 - o->sample),
+                   slash == NULL ? "." : o->sample);
+    TRY(o->kinds == NULL ? catalog_open_built_in(&d->catalog, &d->why)
+                         : catalog_open(o->kinds, NULL, &d->catalog, &d->why));
+    TRY(read_named_file(o->sample, SAMPLE_SIZE_MAX, &d->content, &d->why));
+    if (o->tried != NULL) {
+        TRY(read_named_file(o->tried, YAML_SIZE_MAX, &a->text, &d->why));
+        return try_mapping(d, o->tried, a);
+    }
+    TRY(draft_mapping(d, a));
+    return write_mapping(d, a);
+}
+
+/* --- the command ------------------------------------------------------------------------------ */
+
+static void print_attempt(FILE *to, const struct attempt *a)
+{
+    const struct trial *t = &a->trial;
+    if (a->doubts > 0)
+        fprintf(to, "映射里有 %zu 处“请核对”。登记的内容不能撤回，请先逐处确认。\n", a->doubts);
+    if (a->defects.n > 0) {
+        fprintf(to, "%.*s映射还不能用，没有试读。改好以后请用 --try 再试。\n", (int)a->defects.n,
+                (const char *)a->defects.p);
+        return;
+    }
+    if (t->refusal[0] != 0) fprintf(to, "整个文件不会受理：%s\n", t->refusal);
+    for (const struct trial_defect *d = t->defects; d < t->defects + t->defects_n; d++)
+        fprintf(to, "第 %u 行起共 %zu 行  %s%s%s\n", d->first_line, d->rows, d->column,
+                d->column[0] == 0 ? "" : "：", d->hint);
+    fprintf(
+        to,
+        "试读 %zu 行：%zu 行可以受理，%zu 行会被拒绝。没有登记任何内容；重复的事件和所需的授权没有查。\n",
+        t->rows, t->taken, t->rows - t->taken);
+}
+
+static int run_order(const struct order *o)
+{
+    DEFER(drafter_fini) struct drafter d = {.order = o};
+    DEFER(attempt_fini) struct attempt a = {0};
+    log_set_level(LOG_ALARM);
+    const enum gz_err e = make_attempt(&d, &a);
+    if (e != GZ_OK) {
+        const struct bytes why = d.why.n > 0 ? buf_bytes(&d.why) : bytes_str(error_text(e));
+        fprintf(stderr, "guzheng init-mapping: %.*s\n", (int)why.n, (const char *)why.p);
+        return STATUS_USAGE;
+    }
+    print_attempt(o->out == NULL && o->tried == NULL ? stderr : stdout, &a);
+    return a.doubts == 0 && a.trial.taken > 0 && a.trial.taken == a.trial.rows ? STATUS_OK
+                                                                               : STATUS_UNFINISHED;
+}
+
+int command_init_mapping(int argc, char **argv)
+{
+    static const struct option longs[] = {{"kind", required_argument, NULL, 'k'},
+                                          {"source", required_argument, NULL, 's'},
+                                          {"out", required_argument, NULL, 'o'},
+                                          {"try", required_argument, NULL, 't'},
+                                          {"kinds", required_argument, NULL, 'K'},
+                                          {"help", no_argument, NULL, 'h'},
+                                          {NULL, 0, NULL, 0}};
+    struct order               o = {.source = "core"};
+    bool                       is_wrong = false;
+    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
+        if (c == 'h') return fputs(usage, stdout) < 0;
+        if (c == 'k') o.kind = optarg;
+        else if (c == 's') o.source = optarg;
+        else if (c == 'o') o.out = optarg;
+        else if (c == 't') o.tried = optarg;
+        else if (c == 'K') o.kinds = optarg;
+        else is_wrong = true;
+    }
+    is_wrong |= o.tried != NULL && (o.kind != NULL || o.out != NULL);
+    o.sample = argv[optind];
+    if (!is_wrong && optind + 1 == argc && item_is_source(bytes_str(o.source)))
+        return run_order(&o);
+    if (!item_is_source(bytes_str(o.source)))
+        fputs("guzheng init-mapping: --source 只用英文字母、数字和 . - _\n", stderr);
+    fputs(usage, stderr);
+    return STATUS_USAGE;
+}

@@ -1,0 +1,356 @@
+#include "intake/mapping_draft.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "compliance/tripwire.h"
+#include "intake/field_value.h"
+#include "intake/header_text.h"
+#include "intake/kind_file.h"
+#include "intake/mapping_names.h"
+
+enum {
+    CODE_MAX = 4 /* bytes: nothing so short names a person */,
+    CODES_SHOWN = 12,
+    SENTENCE_SIZE = 512
+};
+
+#define TEXT(b) (int)(b).n, (b).n == 0 ? "" : (const char *)(b).p
+
+struct drafting {
+    const struct sample        *s;
+    const struct guess         *g;
+    const struct draft_options *o;
+    struct buf                 *out;
+    size_t                      doubts;
+    struct fit_options          how;
+};
+
+__attribute__((format(printf, 3, 4))) static enum gz_err add_doubt(struct drafting *d,
+                                                                   const char      *indent,
+                                                                   const char      *format, ...)
+{
+    char    sentence[SENTENCE_SIZE];
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(sentence, sizeof sentence, format, arguments);
+    va_end(arguments);
+    d->doubts++;
+    return buf_add_all(d->out, indent, "# " DRAFT_MARK, sentence, "\n");
+}
+
+/* In quotes where YAML could take it for something else; without line ends, which intake passes
+ * over in a header. */
+static enum gz_err add_scalar(struct buf *out, struct bytes text)
+{
+    bool is_plain = text.n > 0;
+    for (size_t at = 0; at < text.n;) {
+        const uint32_t r = text_next_rune(text, &at), letter = r | 0x20;
+        is_plain &= (r >= 0x4e00 && r <= 0x9fff) || (letter >= 'a' && letter <= 'z') || r == '_' ||
+                    (at > 1 && (r == '/' || (r >= '0' && r <= '9')));
+    }
+    if (is_plain) return buf_add(out, text);
+    TRY(buf_add_byte(out, '\''));
+    for (size_t at = 0, before = 0; at < text.n; before = at) {
+        const uint32_t r = text_next_rune(text, &at);
+        if (r == '\'') TRY(buf_add_byte(out, '\''));
+        if (!text_is_hidden_rune(r)) TRY(buf_add(out, bytes_slice(text, before, at)));
+    }
+    return buf_add_byte(out, '\'');
+}
+
+static enum gz_err add_member(struct buf *out, const char *name, struct bytes text)
+{
+    TRY(buf_add_all(out, name, ": "));
+    TRY(add_scalar(out, text));
+    return buf_add_byte(out, '\n');
+}
+
+/* Of files that people save, intake reads a star or a unit beside the name by itself. */
+static struct bytes header_of(const struct drafting *d, size_t column)
+{
+    const struct bytes header = d->s->headers[column];
+    return d->how.is_saved ? header_text_read(header).name : header;
+}
+
+/* --- how the file is read --------------------------------------------------------------------- */
+
+static bool has_lines(const struct sample *s)
+{
+    return s->format == ROWS_CSV || s->format == ROWS_DELIMITED;
+}
+
+static bool is_amount(const struct guess *g, size_t column)
+{
+    return g->columns[column].field != NULL && g->columns[column].field->type == FIELD_MONEY;
+}
+
+static struct fit_options choose_reading(const struct drafting *d)
+{
+    const struct sample *s = d->s;
+    struct fit_options   how = {
+          .now = d->o->now, .is_saved = s->is_saved, .may_be_fen = !s->is_saved};
+    for (size_t column = 0; column < s->columns_n; column++) {
+        if (!is_amount(d->g, column)) continue;
+        const struct sheet_unit unit = header_text_read(s->headers[column]).unit;
+        how.is_saved |= unit.power != 0;
+        how.may_be_fen &= unit.says == UNIT_UNSAID || !has_lines(s);
+        for (size_t i = 0; i < s->rows_n; i++)
+            how.may_be_fen &= bytes_find(s->cells[i][column], '.') == s->cells[i][column].n;
+    }
+    how.is_saved |= d->o->is_saved || (d->g->event != 0 && d->g->event != GUESS_NONE);
+    how.is_saved &= has_lines(s);
+    return how;
+}
+
+static enum gz_err add_format(struct drafting *d)
+{
+    static const char *const formats[] = {[ROWS_DELIMITED] = "delimited",
+                                          [ROWS_CSV] = "csv",
+                                          [ROWS_JSON_LINES] = "json_lines",
+                                          [ROWS_XML] = "xml"};
+    const struct sample     *s = d->s;
+    if (s->is_ascii)
+        TRY(add_doubt(d, "", "样本里没有汉字，看不出编码；系统用 GBK 的，改为 gb18030"));
+    TRY(buf_add_all(d->out, "charset: ", s->charset == CHARSET_UTF8 ? "utf-8" : "gb18030",
+                    "\nformat: ", formats[s->format], "\n"));
+    if (bytes_eq(s->delimiter, BYTES_LIT("\t"))) TRY(buf_add_str(d->out, "delimiter: \"\\t\"\n"));
+    else if (has_lines(s)) TRY(add_member(d->out, "delimiter", s->delimiter));
+    if (s->format == ROWS_XML) TRY(add_member(d->out, "row", s->row));
+    return !d->how.is_saved
+               ? GZ_OK
+               : buf_add_str(
+                     d->out,
+                     "spreadsheet: true   # 列的顺序不限，可有标题行，数字和日期可照表格软件的写法\n");
+}
+
+static enum gz_err add_event(struct drafting *d)
+{
+    const struct guess *g = d->g;
+    if (g->event == GUESS_NONE) {
+        TRY(add_doubt(
+            d, "",
+            "没有找到每行唯一、永不重用的编号（序号不行，下一个文件会重复）：请让系统导出这样一列"));
+        return buf_add_str(d->out, "# event_number: 列名\n");
+    }
+    if (!g->is_event_unique)
+        TRY(add_doubt(d, "", "这一列在样本里有重复或空白，而每个编号只登记一条"));
+    else if (g->event_score < NAME_KNOWN)
+        TRY(add_doubt(d, "", "这一列须在所有文件里唯一、永不重用"));
+    return add_member(d->out, "event_number", header_of(d, g->event));
+}
+
+/* A loan's contract number, or what else the kind requires first. */
+static struct bytes matter_of(const struct kind *k)
+{
+    for (size_t i = 0; i < k->fields_n; i++)
+        if (k->fields[i].required && k->fields[i].type == FIELD_TEXT) return k->fields[i].name;
+    return BYTES_LIT("contract_no");
+}
+
+static enum gz_err add_head(struct drafting *d)
+{
+    const struct kind *k = d->g->kind, *other = d->o->other_kind;
+    TRY(buf_addf(d->out,
+                 "# %.*s：由 guzheng init-mapping 从样本推测。各项的说明：docs/intake.md。\n",
+                 TEXT(k->label)));
+    if (other != NULL)
+        TRY(add_doubt(d, "", "也可能是%.*s (--kind %.*s)", TEXT(other->label), TEXT(other->name)));
+    TRY(buf_addf(d->out, "kind: %.*s\n", TEXT(k->name)));
+    TRY(buf_addf(d->out, "file: %s   # 受理名称以 %s_ 开头的文件\n", d->o->file, d->o->file));
+    TRY(buf_addf(d->out,
+                 "source: %s   # 来源系统的代号；与事件编号一起认出重复的行，用过以后不要再改\n",
+                 d->o->source));
+    TRY(add_format(d));
+    TRY(add_event(d));
+    const struct bytes matter = matter_of(k);
+    TRY(buf_addf(d->out, "matter: %.*s\n", TEXT(matter)));
+    if (kind_find(k, BYTES_LIT("corrects")) < k->fields_n)
+        TRY(buf_add_str(d->out, "corrects: corrects\n"));
+    if (kind_find(k, BYTES_LIT("source_system")) == k->fields_n) return GZ_OK;
+    return buf_add_str(d->out,
+                       "# constants:   # 每行都一样、而文件里没有的；法院审查证据的来源时要看\n"
+                       "#   source_system: 信贷核心系统\n#   gen_mechanism: 自动\n");
+}
+
+/* --- columns ---------------------------------------------------------------------------------- */
+
+static enum gz_err add_choices(struct buf *out, const struct kind_field *f)
+{
+    TRY(buf_add_str(out, "  #   可选的值："));
+    for (size_t i = 0; i < f->choices_n; i++)
+        TRY(buf_addf(out, "%s%.*s", i == 0 ? "" : "、", TEXT(f->choices[i])));
+    return buf_add_byte(out, '\n');
+}
+
+static enum gz_err add_codes(struct drafting *d, size_t column)
+{
+    struct bytes seen[CODES_SHOWN];
+    size_t       n = 0;
+    TRY(add_doubt(d, "  ", "有的值不是可选的值：请加上 codes，写明每个代码的意思"));
+    TRY(add_choices(d->out, d->g->columns[column].field));
+    for (size_t i = 0; i < d->s->rows_n && n < CODES_SHOWN; i++) {
+        const struct bytes code = d->s->cells[i][column];
+        size_t             k = 0;
+        while (k < n && !bytes_eq(seen[k], code)) k++;
+        if (k < n || code.n == 0 || code.n > CODE_MAX || !text_is_plain(code)) continue;
+        TRY(buf_add_str(d->out, n == 0 ? "  #   codes: {" : ", "));
+        TRY(add_scalar(d->out, seen[n++] = code));
+        TRY(buf_add_str(d->out, ": …"));
+    }
+    return n == 0 ? GZ_OK : buf_add_str(d->out, "}\n");
+}
+
+static enum gz_err add_column_doubts(struct drafting *d, size_t column,
+                                     const struct column_fit *fit)
+{
+    static const char *const sentences[] = {
+        [FIT_FEN] =
+            "金额都是整数，按“分”读（12000 是 120.00 元）；是“元”的，删去 fen，并加上 spreadsheet: true",
+        [FIT_FRACTION] = "利率都小于 1，按小数读（0.0435 是年利率 4.35%）；月利率、日利率须先换算",
+        [FIT_DAY_ORDER] =
+            "看不出日和月哪个在前：请加上 date: D/M/YYYY 或 M/D/YYYY（时间另加 h:mm:ss）",
+        [FIT_ONLY_DAY] = "只有日期，而这一项要到时刻：请让系统把日期和时间导出在同一列",
+    };
+    const struct guessed_column *c = &d->g->columns[column];
+    if (c->score < NAME_KNOWN)
+        TRY(add_doubt(d, "  ", "%s，像是“%.*s”",
+                      c->score > 0       ? "从列名看"
+                      : d->s->has_header ? "只从内容看"
+                                         : "只从内容和顺序看",
+                      TEXT(c->field->label)));
+    if (fit->doubt == FIT_CODES) return add_codes(d, column);
+    if (fit->doubt != FIT_SURE) return add_doubt(d, "  ", "%s", sentences[fit->doubt]);
+    if (column_fit_is_good(fit)) return GZ_OK;
+    return add_doubt(d, "  ", "%zu 个值里只有 %zu 个合“%.*s”的写法", fit->filled, fit->good,
+                     TEXT(c->field->label));
+}
+
+static enum gz_err add_column(struct drafting *d, size_t column)
+{
+    DEFER(buf_fini) struct buf steps = {0};
+    const struct kind_field   *f = d->g->columns[column].field;
+    struct column_fit          fit;
+    TRY(column_fit_find(d->s, column, f, d->how, &fit));
+    TRY(add_column_doubts(d, column, &fit));
+    const struct conversion *c = &fit.conversion;
+    TRY(buf_add_all(&steps, c->trim ? ", trim: true" : "",
+                    c->half_width ? ", half_width: true" : "",
+                    c->thousands ? ", thousands: true" : "", c->fen ? ", fen: true" : "",
+                    c->rate == RATE_FRACTION ? ", rate: fraction" : ""));
+    if (c->date.n > 0) TRY(buf_addf(&steps, ", date: '%.*s'", TEXT(c->date)));
+    TRY(buf_add_str(d->out, "  "));
+    TRY(add_scalar(d->out, header_of(d, column)));
+    if (steps.n == 0) TRY(buf_addf(d->out, ": %.*s", TEXT(f->name)));
+    else TRY(buf_addf(d->out, ": {field: %.*s%.*s}", TEXT(f->name), TEXT(steps)));
+    if (!bytes_eq(header_of(d, column), f->label))
+        TRY(buf_addf(d->out, "   # %.*s", TEXT(f->label)));
+    return buf_add_byte(d->out, '\n');
+}
+
+static enum gz_err add_lacking(struct drafting *d, const struct kind_field *f)
+{
+    const bool may_be_constant =
+        f->type == FIELD_ENUM ||
+        (f->type == FIELD_TEXT && !bytes_eq(f->name, matter_of(d->g->kind)));
+    TRY(add_doubt(d, "  ", "必填的“%.*s”没有找到：请写上它的列%s", TEXT(f->label),
+                  may_be_constant ? "；每行都一样的，写在 constants 里" : "，或让系统导出"));
+    if (f->type == FIELD_ENUM) TRY(add_choices(d->out, f));
+    return buf_addf(d->out, "  # 列名: %.*s\n", TEXT(f->name));
+}
+
+static enum gz_err add_columns(struct drafting *d)
+{
+    const struct kind *k = d->g->kind;
+    TRY(buf_add_str(d->out, "columns:\n"));
+    for (size_t i = 0; i < d->s->columns_n; i++)
+        if (d->g->columns[i].field != NULL) TRY(add_column(d, i));
+    for (const struct kind_field *f = k->fields; f < k->fields + k->fields_n; f++)
+        if (f->required && guess_column_of(d->g, f) == GUESS_NONE) TRY(add_lacking(d, f));
+    return GZ_OK;
+}
+
+/* --- what has no place ------------------------------------------------------------------------ */
+
+static enum gz_err add_ignored_one(struct drafting *d, struct bytes header, size_t *n)
+{
+    if ((*n)++ == 0)
+        TRY(buf_add_str(d->out, "ignored:   # 不读、不存证；要存证的，移到 columns\n"));
+    TRY(buf_add_str(d->out, "  - "));
+    TRY(add_scalar(d->out, header));
+    return buf_add_str(d->out, tripwire_name(header) == TRIPWIRE_NONE
+                                   ? "\n"
+                                   : "   # 密码、验证码之类一律不收：请不要导出\n");
+}
+
+static enum gz_err add_unused_fields(struct drafting *d)
+{
+    const struct kind *k = d->g->kind;
+    TRY(buf_add_str(d->out, "# 还可以对应的字段：\n"));
+    for (const struct kind_field *f = k->fields; f < k->fields + k->fields_n; f++)
+        if (!f->required && !f->derived && guess_column_of(d->g, f) == GUESS_NONE)
+            TRY(buf_addf(d->out, "#   %.*s: %.*s\n", TEXT(f->label), TEXT(f->name)));
+    return GZ_OK;
+}
+
+static enum gz_err add_ignored(struct drafting *d)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < d->s->columns_n; i++)
+        if (d->g->columns[i].field == NULL && i != d->g->event && header_of(d, i).n > 0)
+            TRY(add_ignored_one(d, header_of(d, i), &n));
+    const bool has_unplaced = n > 0;
+    for (size_t i = 0; i < d->s->beside_n; i++) TRY(add_ignored_one(d, d->s->beside[i], &n));
+    return has_unplaced ? add_unused_fields(d) : GZ_OK;
+}
+
+static enum gz_err add_positions(struct drafting *d)
+{
+    if (d->s->has_header) return GZ_OK;
+    TRY(buf_add_str(d->out, "without_header: ["));
+    for (size_t i = 0; i < d->s->columns_n; i++)
+        TRY(buf_addf(d->out, "%s%.*s", i == 0 ? "" : ", ", TEXT(d->s->headers[i])));
+    return buf_add_str(d->out, "]\n");
+}
+
+/* The digits alone: a sum is written as the cells of its column are. */
+static uint64_t digits_of(struct bytes text)
+{
+    uint64_t value = 0;
+    for (size_t i = 0; i < text.n; i++)
+        if (text.p[i] >= '0' && text.p[i] <= '9') value = 10 * value + (uint64_t)(text.p[i] - '0');
+    return value;
+}
+
+static enum gz_err add_control(struct drafting *d)
+{
+    const struct sample *s = d->s;
+    size_t               summed = GUESS_NONE;
+    if (s->trailer_mark.n == 0) return GZ_OK;
+    for (size_t column = s->columns_n; column-- > 0 && s->trailer_sum.n > 0;) {
+        uint64_t sum = 0;
+        for (size_t i = 0; i < s->rows_n; i++) sum += digits_of(s->cells[i][column]);
+        if (is_amount(d->g, column) && sum == digits_of(s->trailer_sum)) summed = column;
+    }
+    if (s->trailer_sum.n > 0 && summed == GUESS_NONE)
+        TRY(add_doubt(d, "", "看不出末行的合计是哪一列的：请加上 sum: 列名"));
+    TRY(buf_add_str(d->out, "control:   # 末行的笔数或合计不符，整个文件不收\n  from: trailer\n"));
+    TRY(add_member(d->out, "  mark", s->trailer_mark));
+    return summed == GUESS_NONE ? GZ_OK : add_member(d->out, "  sum", header_of(d, summed));
+}
+
+enum gz_err draft_write(const struct sample *s, const struct guess *g,
+                        const struct draft_options *o, struct buf *out, size_t *doubts)
+{
+    struct drafting d = {.s = s, .g = g, .o = o, .out = out};
+    d.how = choose_reading(&d);
+    TRY(add_head(&d));
+    TRY(add_positions(&d));
+    TRY(add_control(&d));
+    TRY(add_columns(&d));
+    TRY(add_ignored(&d));
+    *doubts = d.doubts;
+    return GZ_OK;
+}
