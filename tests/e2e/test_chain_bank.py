@@ -42,7 +42,8 @@ class Bank:
             shutil.copy(self.member.folder / f"{purpose}.pem", self.folder)
         (self.folder / "log.pem").unlink(missing_ok=True)
         lines = [line for line in (self.folder / "config.yaml").read_text().splitlines()
-                 if not line.startswith(("log_key:", "listen_port:", "api_port:", "submitted:"))]
+                 if not line.startswith(("log_key:", "listen_port:", "api_port:", "submitted:",
+                                         "node_url:"))]
         lines += [f"submitted: {self.member.folder}/submitted", "listen_port: 0",
                   f"node_url: {self.member.url}"]
         (self.folder / "config.yaml").write_text("\n".join(lines) + "\n")
