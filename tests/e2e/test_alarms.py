@@ -160,7 +160,7 @@ def rules(check, chain, bank):
     (chain.folder / "rules.yaml").write_text(text)
     for words, given in (["rules", chain.folder / "rules.yaml"], ""), (["metrics"], bank.metrics()):
         done = subprocess.run(["promtool", "check", *words], input=given, text=True,
-                              capture_output=True)
+                              capture_output=True, check=False)
         check(f"promtool takes the {words[0]}", done.returncode == 0, done)
 
 
