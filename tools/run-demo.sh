@@ -206,6 +206,7 @@ play_back() {
         stop_children
     done
     rm "$folder/past"
+    rm -f "$folder/bank/compared.json" # the played days had no nights, and so no comparisons
     clock=()
 }
 

@@ -10,6 +10,7 @@ enum alarm_mark {
  * if it is the operator's or always red. What is due in the bank's work goes to others, by the
  * pages and messages, and would turn the exit status of most days into 1. Nor does what is only
  * slow: it is judged over minutes, and scripts that ask whether all runs again would wait so long.
+ * Nor a comparison that a night's stop has left out.
  */
 enum alarm_mark alarm_mark_of(const struct alarm *a);
 /* One line, which ends with code=CODE. */

@@ -7,6 +7,7 @@
 #include "app/operation/indicators.h"
 #include "app/operation/report_daily.h"
 #include "host/alarm.h"
+#include "host/metric.h"
 #include "host/worker.h"
 
 enum {
@@ -21,9 +22,10 @@ struct operation_job {
     _Atomic bool                 is_ending;
     struct worker               *measuring, *telling, *reporting;
 
-    uint64_t published_seen; /* these four are the measuring thread's */
-    json_t  *deadline_kinds;
-    int64_t  count_at_ms, days_at_ms;
+    uint64_t         published_seen; /* these five are the measuring thread's */
+    json_t          *deadline_kinds;
+    struct kept_json compared;
+    int64_t          count_at_ms, days_at_ms;
 
     struct alarm_messenger messenger; /* the telling thread's */
 
@@ -38,8 +40,18 @@ static bool is_time_for(int64_t *at_ms, int64_t every_ms)
     return true;
 }
 
+static void measure_comparing(struct operation_job *j)
+{
+    struct reconcile_memory m;
+    j->o.reconciliations(j->o.ctx, &m);
+    const uint64_t found = m.has_differing ? m.differing.differences : 0;
+    metric_set(METRIC_DIFFERENCES, "", (int64_t)found);
+    indicators_measure_comparing(&j->compared, m.full_at_ms / 1000, clock_now());
+}
+
 static enum gz_err measure_indicators(struct operation_job *j)
 {
+    measure_comparing(j);
     DB_SESSION(db, j->o.bank->pool);
     TRY(indicators_measure_publishing(db, clock_now(), &j->published_seen));
     if (is_time_for(&j->count_at_ms, SLOW_MS)) TRY(indicators_count_work(db, clock_now()));
@@ -108,6 +120,7 @@ enum gz_err operation_job_open(const struct operation_job_options *o, struct ope
     if (j == NULL) return GZ_MEMORY;
     j->o = *o;
     j->published_seen = UINT64_MAX;
+    TRY(kept_json_open(o->bank->folder, "compared.json", &j->compared));
     TRY(worker_start(run_measuring_round, j, &j->measuring));
     if (reminder_ways_exist(o->ways)) TRY(start_telling(j));
     if (o->has_report) TRY(start_reporting(j));
@@ -128,6 +141,7 @@ void operation_job_close(struct operation_job **job)
     if (has_reported) (void)!daily_report_look(&j->report, clock_now());
     daily_report_close(&j->report);
     alarm_messenger_close(&j->messenger);
+    kept_json_close(&j->compared);
     json_decref(j->deadline_kinds);
     free(j);
     *job = NULL;

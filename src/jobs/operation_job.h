@@ -2,7 +2,7 @@
  * sends messages about alarms, one makes the daily report. None waits for another, so a mail server
  * that is silent delays no alarm, and a database that is busy no message. */
 #pragma once
-#include "app/bank.h"
+#include "app/evidence/reconcile.h"
 #include "app/litigation/board/days_board.h"
 #include "app/reminder_ways.h"
 
@@ -14,6 +14,7 @@ struct operation_job_options {
     bool                        has_report;
     void                       *ctx;
     void (*recorded)(void *ctx); /* there is a new record to publish */
+    void (*reconciliations)(void *ctx, struct reconcile_memory *out);
 };
 /* What o points to outlives the job. */
 enum gz_err operation_job_open(const struct operation_job_options *o, struct operation_job **out);

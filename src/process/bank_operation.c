@@ -12,7 +12,8 @@ enum gz_err bank_operation_open(const struct config *config, const struct bank_l
                                             .ways = &l->ways,
                                             .has_report = process_is_set(config, "daily_report"),
                                             .ctx = out->ctx,
-                                            .recorded = out->recorded};
+                                            .recorded = out->recorded,
+                                            .reconciliations = out->reconciliations};
     TRY(process_say("bank", "到期日不可用 (expires)", expiry_check_config(config, &why), &why));
     TRY(expiry_watch_open(config, &out->expiries));
     out->page.has_messages = reminder_ways_exist(&l->ways);

@@ -11,8 +11,9 @@ struct bank_operation {
     struct expiry_watch  *expiries;
     struct operation_job *job;
     struct alarms_page    page;
-    void                 *ctx; /* these two are set before it is opened */
+    void                 *ctx; /* these three are set before it is opened */
     void (*recorded)(void *ctx);
+    void (*reconciliations)(void *ctx, struct reconcile_memory *out);
 };
 /* Behind litigation, which has the last days and the ways of messages, and before the pages open.
  * Says what is wrong on standard error. */

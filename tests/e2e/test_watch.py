@@ -51,8 +51,8 @@ def check_indicators(bank, ren, check):
     rows = shown()
     check("the page has the indicators of the bank's work", set(rows) >= {
         "publish_seconds", "unpublished_oldest_seconds", "filings_unanswered", "users",
-        "suits_year", "http_seconds:bank", "http_errors_ratio:bank", "expires_seconds:网关证书"
-    }, rows)
+        "suits_year", "http_seconds:bank", "http_errors_ratio:bank", "differences",
+        "compared_seconds", "expires_seconds:网关证书"}, rows)
     check("with their values and levels", [
         (rows[key]["says"], rows[key]["level"]) for key in (
             "expires_seconds:保险", "expires_seconds:许可证", "sign_in_failures_total:bank",
@@ -87,6 +87,7 @@ def check_damage(bank, check):
     check("a database whose accounts cannot be read is told to the operator",
           hearers(bank, "store_damaged", 2) == ["chat", "ren"], bank.mail.mails)
     check("a restart repeats nothing", not heard(bank, "expiring"), bank.mail.mails)
+    check("a comparison is not yet missed", not heard(bank, "compare_failed"), bank.mail.mails)
 
     shift_roles(bank, -20)
     bank.chat.refuses = True
@@ -101,6 +102,8 @@ def check_damage(bank, check):
           hearers(bank, "store_damaged", 3) == ["chat", "lu", "ren"]
           and all("还没有人处理" in text for _, text in heard(bank, "store_damaged")),
           (bank.mail.mails, bank.chat.texts))
+    check("and two nights without a comparison are missed",
+          hearers(bank, "compare_failed compared_seconds", 2) == ["chat", "ren"], bank.mail.mails)
 
 
 def read_report(chain, record):
@@ -151,6 +154,11 @@ def main():
         check_first_messages(bank, check)
         check_damage(bank, check)
         check_reports(chain, check)
+        run("reconcile", "--socket", chain.socket)
+        ren.sign_in()
+        check("a comparison by command counts", until(lambda: any(
+            row["key"] == "compared_seconds" and row["says"].endswith(("秒", "分钟"))
+            for row in ren.ask("alarms")["indicators"])))
     check.finish()
 
 

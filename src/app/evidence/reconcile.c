@@ -61,6 +61,7 @@ void reconcile_remember(struct reconcile_memory *m, const struct reconcile_resul
 {
     m->has_last = true;
     m->last = *r;
+    if (r->extent == RECONCILE_FULL) m->full_at_ms = r->at_ms;
     if (r->differences > r->overdue) { /* every look finds what is overdue */
         m->has_differing = true;
         m->differing = *r;

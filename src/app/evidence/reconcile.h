@@ -88,6 +88,7 @@ bool reconcile_was_alone(const struct reconcile_result *r);
 struct reconcile_memory {
     bool                    has_last, has_differing;
     struct reconcile_result last, differing;
+    int64_t                 full_at_ms; /* of the newest full one; 0: none */
 };
 void        reconcile_remember(struct reconcile_memory *m, const struct reconcile_result *r);
 /* To the alarms and the log. */

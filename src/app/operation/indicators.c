@@ -25,6 +25,18 @@ enum gz_err indicators_measure_publishing(struct db *db, struct time now, uint64
     return GZ_OK;
 }
 
+/* A time that lies ahead was taken by a wrong clock. */
+void indicators_measure_comparing(struct kept_json *kept, int64_t full_s, struct time now)
+{
+    const int64_t kept_s = json_integer_value(json_object_get(kept->object, "since_s"));
+    int64_t       since_s = full_s > kept_s && full_s <= now.s ? full_s : kept_s;
+    if (since_s == 0 || since_s > now.s) since_s = now.s;
+    metric_set(METRIC_COMPARED, "", now.s - since_s);
+    if (since_s == kept_s) return;
+    (void)json_object_set_new(kept->object, "since_s", json_integer(since_s));
+    (void)!kept_json_save(kept);
+}
+
 enum gz_err indicators_count_work(struct db *db, struct time now)
 {
     const struct date    new_year = {date_in_beijing(now).year, 1, 1};
