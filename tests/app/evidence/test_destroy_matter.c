@@ -489,12 +489,13 @@ static void a_key_that_cannot_be_opened_stops_it(void **state)
 /* --- killed anywhere -------------------------------------------------------------------------- */
 
 /* The exit status of a process that destroys and is killed at its n-th call. */
-static int destroy_and_die(struct bank_fixture *f, uint64_t n)
+static int destroy_and_die(struct bank_fixture *f, uint64_t n, const struct keepers *with)
 {
     int         status = 0;
     const pid_t child = fork();
     if (child == 0) {
         fixture_open(f);
+        f->bank.keepers = with;
         killing.after = n, killing.calls = 0, killing.is_on = true;
         _exit(destroy(f, &good, 4000) == GZ_OK ? 0 : 1);
     }
@@ -519,7 +520,7 @@ static void killed_at_any_call_it_is_all_or_nothing(void **state)
     keep(f);
     for (; status == KILLED && n < SWEEP_MAX; n += sweep_step()) {
         restore(f);
-        status = destroy_and_die(f, n);
+        status = destroy_and_die(f, n, NULL);
         fixture_open(f);
         reopen(f);
         const bool done = is_destroyed(f);
@@ -530,6 +531,97 @@ static void killed_at_any_call_it_is_all_or_nothing(void **state)
     assert_int_equal(status, 0);
     assert_true(untouched > 1 && finished > 6 && n < SWEEP_MAX);
     assert_int_not_equal(access(fixture_path(f, "master.next"), F_OK), 0);
+}
+
+/* --- the keepers of the master keys ----------------------------------------------------------- */
+
+static struct keepers keepers;
+
+static void name_keepers(struct bank_fixture *f)
+{
+    static const char *const names[] = {"keeper0", "keeper1", "stranger"};
+    keepers = (struct keepers){.readers.keys_n = KEEPERS};
+    for (size_t i = 0; i < COUNT_OF(names); i++)
+        assert_ok(signer_create(fixture_path(f, names[i]), SUITE_GM, KEY_BACKUP,
+                                bytes_str(names[i]), &keepers.readers.keys[i]));
+    snprintf(keepers.folder, sizeof keepers.folder, "%s", fixture_path(f, "far"));
+    shell(f, "mkdir %s/far");
+    f->bank.keepers = &keepers;
+}
+
+/* As after a restore: from the databases and the keepers' file alone, into the folder "back". */
+static enum gz_err recover_masters(struct bank_fixture *f, const char *where, const char *keeper)
+{
+    DEFER(buf_fini) struct buf                 why = {0};
+    DEFER(db_close) struct db                 *db = NULL;
+    DEFER(unwrap_key_close) struct unwrap_key *key = NULL;
+    char                                       paths[4][2 * FIXTURE_PATH];
+    shell(f, "cd %s && rm -rf back && mkdir back");
+    snprintf(paths[0], sizeof paths[0], "%s/back/master", f->folder);
+    snprintf(paths[1], sizeof paths[1], "%s/back/identity-master", f->folder);
+    snprintf(paths[2], sizeof paths[2], "%s/%s/bank.sqlite", f->folder, where);
+    snprintf(paths[3], sizeof paths[3], "%s/%s/identity.sqlite", f->folder, where);
+    assert_ok(unwrap_key_open(fixture_path(f, keeper), &key));
+    assert_ok(db_open(paths[2], &db, &why));
+    assert_ok(db_join_identity(db, paths[3], &why));
+    const struct master_source masters[SIDES] = {{.path = paths[0]}, {.path = paths[1]}};
+    const enum gz_err          e = keeper_file_recover(keepers.folder, key, db, masters, &why);
+    assert_true((e == GZ_OK) == (why.n == 0));
+    assert_true((e == GZ_OK) == (access(paths[0], F_OK) == 0));
+    return e;
+}
+
+static void the_keepers_have_the_new_keys_and_no_longer_the_old(void **state)
+{
+    struct bank_fixture       *f = *state;
+    DEFER(buf_fini) struct buf why = {0};
+    keep(f);
+    fixture_open(f);
+    name_keepers(f);
+    assert_err(recover_masters(f, "kept", "keeper0"), GZ_MISSING);
+    assert_ok(keeper_file_seal(&keepers, f->vaults, f->db, &why));
+    assert_ok(recover_masters(f, "kept", "keeper0"));
+    assert_ok(destroy(f, &good, 4000));
+    assert_err(recover_masters(f, "kept", "keeper0"), GZ_ERASED);
+    assert_err(recover_masters(f, ".", "stranger"), GZ_DENIED);
+    assert_ok(recover_masters(f, ".", "keeper0"));
+    assert_ok(recover_masters(f, ".", "keeper1"));
+    shell(f, "cd %s && cmp master back/master && cmp identity-master back/identity-master"
+             " && test \"$(ls far)\" = " KEEPER_FILE);
+    restore(f); /* with copies of the old keys that somebody has kept */
+    fixture_open(f);
+    assert_err(keeper_file_seal(&keepers, f->vaults, f->db, &why), GZ_ERASED);
+    assert_true(memmem(why.p, why.n, "backup_void", 11) != NULL);
+}
+
+static void nothing_is_destroyed_that_the_keepers_cannot_be_given(void **state)
+{
+    struct bank_fixture *f = *state;
+    name_keepers(f);
+    shell(f, "rmdir %s/far");
+    assert_err(destroy(f, &good, 4000), GZ_DENIED);
+    keepers.folder[0] = 0;
+    assert_err(destroy(f, &good, 4000), GZ_DENIED);
+    assert_false(is_destroyed(f));
+    expect(f, "");
+}
+
+static void killed_at_any_call_the_keepers_can_open_what_is_there(void **state)
+{
+    struct bank_fixture       *f = *state;
+    DEFER(buf_fini) struct buf why = {0};
+    int                        status = KILLED;
+    name_keepers(f);
+    assert_ok(keeper_file_seal(&keepers, f->vaults, f->db, &why));
+    keep(f);
+    shell(f, "cd %s && cp -a far kept/");
+    for (uint64_t n = 0; status == KILLED && n < SWEEP_MAX; n += 2 * sweep_step() - 1) {
+        shell(f, "rm -r %s/far");
+        restore(f);
+        status = destroy_and_die(f, n, &keepers);
+        assert_ok(recover_masters(f, ".", "keeper1"));
+    }
+    assert_int_equal(status, 0);
 }
 
 #define DESTROY_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
@@ -574,6 +666,9 @@ int main(void)
         DESTROY_TEST(it_is_logged_by_handle),
         DESTROY_TEST(a_key_that_cannot_be_opened_stops_it),
         DESTROY_TEST(killed_at_any_call_it_is_all_or_nothing),
+        DESTROY_TEST(the_keepers_have_the_new_keys_and_no_longer_the_old),
+        DESTROY_TEST(nothing_is_destroyed_that_the_keepers_cannot_be_given),
+        DESTROY_TEST(killed_at_any_call_the_keepers_can_open_what_is_there),
         DESTROY_TEST(a_running_bank_ends_where_the_change_is_cut_off),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
