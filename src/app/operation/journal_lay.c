@@ -154,7 +154,15 @@ static const struct found *find_gap(const struct layer *l)
         if (f->head.before.number == l->last->number && f->head.before_length > l->last->whole)
             return f;
     }
+    for (const struct found *f = l->files; f < l->last; f++)
+        if (f->whole > f->used && f->end_ms > l->last->end_ms) return f;
     return NULL;
+}
+
+static const char *name_gap(const struct layer *l, const struct found *gap)
+{
+    if (gap < l->last) return "此后还有写入：有两份同时用过这个目录，把不要的那一份的文件移走";
+    return gap->damage != GZ_OK ? "已损坏或读不出" : "接不上它前面的";
 }
 
 static enum gz_err say_gap(const struct layer *l, const struct found *gap)
@@ -163,8 +171,7 @@ static enum gz_err say_gap(const struct layer *l, const struct found *gap)
     (void)time_encode((struct time){.s = l->last->end_ms / 1000}, BEIJING_MINUTES, until);
     return buf_addf(l->why,
                     "%s: 备份流水有缺口 (journal_gap)：只到 %s 是完整的；第 %" PRIu64 " 个文件%s\n",
-                    l->asked->folder, until, gap->number,
-                    gap->damage != GZ_OK ? "已损坏或读不出" : "接不上它前面的");
+                    l->asked->folder, until, gap->number, name_gap(l, gap));
 }
 
 static enum gz_err judge_gaps(struct layer *l)

@@ -222,7 +222,7 @@ static enum gz_err read_file_pages(const struct tail_file *f, uint8_t room[READ_
 {
     const uint64_t pages = f->stamp.size / f->page_size;
     for (uint64_t i = 0; i < pages; i++) {
-        const sqlite3_int64 at = (sqlite3_int64)(i * f->page_size);
+        const sqlite3_int64 at = (sqlite3_int64)i * (sqlite3_int64)f->page_size;
         if (f->file->pMethods->xRead(f->file, room, (int)f->page_size, at) != SQLITE_OK)
             return GZ_IO;
         TRY(v->page(v->ctx, (uint32_t)i + 1, (struct bytes){room, f->page_size}));

@@ -594,6 +594,26 @@ static void two_histories_are_not_mixed(void **state)
     assert_true(laid.replaced >= 5);
 }
 
+/* Somebody has started a restored copy with the same journal_folder, while the true one runs. */
+static void a_copy_beside_the_true_one_is_noticed(void **state)
+{
+    (void)state;
+    assert_all_is_restored();
+    const struct journal_paths own = live;
+    struct db                 *true_one = db;
+    live = restored;
+    open_database("bank a");
+    commit_at_once();
+    db_close(&db);
+    live = own, db = true_one;
+    usleep(2000);
+    commit_at_once();
+    assert_err(restore_from("far", JOURNAL_REFUSE_GAP), GZ_CORRUPT);
+    assert_non_null(strstr(said, "两份"));
+    run_shell("rm far/%012llu.journal", (unsigned long long)mark.last.number + 1);
+    assert_all_is_restored();
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -606,6 +626,7 @@ int main(void)
         JOURNAL_TEST(an_empty_folder_is_no_journal_until_somebody_says_so),
         JOURNAL_TEST(another_owner_does_not_share_the_folder),
         JOURNAL_TEST(two_histories_are_not_mixed),
+        JOURNAL_TEST(a_copy_beside_the_true_one_is_noticed),
         JOURNAL_TEST(any_history_is_restored),
     };
     RUN_TESTS(tests);
