@@ -154,4 +154,5 @@ def main():
     row("  processor µs of the server for each", in_batch[1])
 
 
-main()
+if __name__ == "__main__":
+    main()
