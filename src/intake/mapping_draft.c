@@ -87,6 +87,12 @@ static bool is_amount(const struct guess *g, size_t column)
     return g->columns[column].field != NULL && g->columns[column].field->type == FIELD_MONEY;
 }
 
+/* Also as 1200,50, which is refused and must not pass for fen. */
+static bool has_places(struct bytes cell)
+{
+    return bytes_find(cell, '.') < cell.n || (cell.n > 3 && cell.p[cell.n - 3] == ',');
+}
+
 static struct fit_options choose_reading(const struct drafting *d)
 {
     const struct sample *s = d->s;
@@ -97,8 +103,7 @@ static struct fit_options choose_reading(const struct drafting *d)
         const struct sheet_unit unit = header_text_read(s->headers[column]).unit;
         how.is_saved |= unit.power != 0;
         how.may_be_fen &= unit.says == UNIT_UNSAID || !has_lines(s);
-        for (size_t i = 0; i < s->rows_n; i++)
-            how.may_be_fen &= bytes_find(s->cells[i][column], '.') == s->cells[i][column].n;
+        for (size_t i = 0; i < s->rows_n; i++) how.may_be_fen &= !has_places(s->cells[i][column]);
     }
     how.is_saved |= d->o->is_saved || (d->g->event != 0 && d->g->event != GUESS_NONE);
     how.is_saved &= has_lines(s);

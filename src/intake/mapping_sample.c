@@ -27,10 +27,14 @@ void sample_fini(struct sample *s)
 /* The sheet that has a column of contract numbers, else the first. */
 static enum gz_err read_sample_workbook(struct bytes content, struct sample *s, struct buf *why)
 {
-    const struct mapping any = {.event_header = BYTES_LIT("合同编号"), .spreadsheet = true};
-    enum cell_defect     what = CELL_NONE;
-    const enum gz_err    e =
-        workbook_read(content, &(struct workbook_wish){.mapping = &any}, &s->text, &what);
+    struct mapping any = {.event_header = BYTES_LIT("合同编号"), .spreadsheet = true};
+    const struct workbook_wish wish = {.mapping = &any};
+    enum cell_defect           what = CELL_NONE;
+    enum gz_err                e = workbook_read(content, &wish, &s->text, &what);
+    any.event_header = BYTES_LIT("\x01"); /* which no sheet has */
+    /* Only the mapping will tell a header of two lines from merged rows of data. */
+    if (e == GZ_MALFORMED && what == CELL_WORKBOOK_MERGED)
+        e = workbook_read(content, &wish, &s->text, &what);
     s->is_saved = true;
     s->charset = CHARSET_UTF8;
     return e == GZ_MALFORMED || e == GZ_LIMIT ? sample_refuse(why, cell_defect_hint(what)) : e;

@@ -7,6 +7,7 @@
 #include "intake/cell_split.h"
 #include "intake/mapping_sample.h"
 #include "intake/row_reader.h"
+#include "intake/sheet_unit.h"
 
 enum {
     HEAD_ROWS = 20,   /* among which intake looks for a header row */
@@ -130,6 +131,13 @@ static enum gz_err name_by_position(struct sample *s)
     return GZ_OK;
 }
 
+/* 元 below 还本金额 is no name of a column. */
+static void forget_units(struct sample_line *line)
+{
+    for (size_t i = 0; i < line->n; i++)
+        if (sheet_unit_read(line->cells[i]).says != UNIT_UNSAID) line->cells[i].n = 0;
+}
+
 /* The first line that is well filled and has values is data. The header row is the fullest line of
  * names above it; a line of names that touches it gives it a second one. *rest: behind it. */
 static enum gz_err read_header(const struct mapping *m, struct sample *s, struct bytes *rest)
@@ -143,6 +151,7 @@ static enum gz_err read_header(const struct mapping *m, struct sample *s, struct
         const bool is_second =
             is_names && above.filled_n > 1 && (line.filled_n < line.n || above.filled_n < above.n);
         if (is_second) {
+            forget_units(&line);
             line.n = batch_head_join(above.cells, above.n, line.cells, line.n, joined);
             line.filled_n += above.filled_n;
             memcpy(line.cells, joined, line.n * sizeof joined[0]);
@@ -182,12 +191,11 @@ static void read_rows(const struct mapping *m, struct sample *s, struct bytes re
             s->trailer_sum = line.cells[2];
             return;
         }
+        const bool is_shifted = line.n > s->columns_n + 1 && !s->is_saved;
         s->all_rows_n += line.filled_n > 0;
         const bool is_total = bytes_starts(line.cells[0], BYTES_LIT("合计")) ||
                               bytes_starts(line.cells[0], BYTES_LIT("总计"));
-        if (line.filled_n < 3 || is_total || line.n > s->columns_n + 1 ||
-            s->rows_n == SAMPLE_ROWS_MAX)
-            continue;
+        if (line.filled_n < 3 || is_total || is_shifted || s->rows_n == SAMPLE_ROWS_MAX) continue;
         memcpy(s->cells[s->rows_n++], line.cells, sizeof line.cells);
     }
 }
@@ -198,7 +206,7 @@ enum gz_err sample_read_lines(struct sample *s, struct buf *why)
     struct bytes         rest = buf_bytes(&s->text);
     if (m.delimiter.n == 0)
         return sample_refuse(
-            why, "看不出各列之间的分隔符；定长的文件不能受理：请导出为以 | 或逗号分隔的文本");
+            why, "看不出分隔符，定长的和用中文逗号的都不能受理：请导出为以 | 或英文逗号分隔的文本");
     if (m.delimiter.p[0] < ' ' && m.delimiter.p[0] != '\t')
         return sample_refuse(why, "各列之间是控制字符，不能受理：请导出为以 | 或逗号分隔的文本");
     s->format = m.format;

@@ -137,13 +137,13 @@ class SmallGateway(BaseHTTPRequestHandler):
         self.end_headers()
         self.wfile.write(body)
 
-    def do_GET(self):  # noqa: N802 (http.server looks for these)
+    def do_GET(self):
         if self.path == "/v1/policy":
             self.answer(200, b'{"courts": []}')
         else:
             self.answer(404, b'{"code": "not_found"}')
 
-    def do_POST(self):  # noqa: N802
+    def do_POST(self):
         self.answer(413, b"<html>413</html>")
 
 

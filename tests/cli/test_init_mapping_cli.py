@@ -12,7 +12,7 @@ import yaml
 
 os.environ["GUZHENG"] = sys.argv[1]
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "e2e"))
-from consortium import Checks, run  # noqa: E402
+from consortium import Checks, run
 
 check = Checks()
 FIELDS = ["contract_no", "note_no", "occurred_at", "principal", "interest", "penalty"]
@@ -30,8 +30,7 @@ def lines(rows, delimiter="|"):
 
 def with_cells(**columns):
     """ROWS with other cells for these fields."""
-    return [[row[0], *(columns.get(field, cell) for field, cell in zip(FIELDS, row[1:]))]
-            for row in ROWS]
+    return [[row[0], *(columns.get(f, row[i]) for i, f in enumerate(FIELDS, 1))] for row in ROWS]
 
 
 def workbook(path, rows):
@@ -72,8 +71,9 @@ class Draft:
 
 def check_formats(folder):
     title = [["还款明细表"], ["单位：元"]]
-    xml = "".join("<row>" + "".join(f"<{n}>{c}</{n}>" for n, c in zip(CHINESE, row)) + "</row>"
-                  for row in ROWS)
+    named = [dict(zip(CHINESE, row, strict=True)) for row in ROWS]
+    xml = "".join("<row>" + "".join(f"<{n}>{c}</{n}>" for n, c in row.items()) + "</row>"
+                  for row in named)
     for name, content, wanted in [
         ("GBK", lines([CHINESE, *ROWS]), {"charset": "gb18030", "delimiter": "|", "file": "HKMX",
                                           "spreadsheet": None}),
@@ -85,10 +85,13 @@ def check_formats(folder):
         ("titles", lines([*title, CHINESE, *ROWS], ","), {"spreadsheet": True}),
         ("a workbook", workbook(folder / "w.xlsx", [*title, CHINESE, *ROWS]),
          {"spreadsheet": True}),
+        ("an empty row", lines([CHINESE, *ROWS[:2], [], *ROWS[2:]]), {"spreadsheet": True}),
+        ("a header of two lines", lines([[*CHINESE[:4], "还款", "", ""],
+                                         [""] * 4 + CHINESE[4:], *ROWS]), {"spreadsheet": True}),
         ("a trailer", lines([CHINESE, *ROWS, ["END", "4", "132.00"]]),
          {"control": {"from": "trailer", "mark": "END", "sum": "实还利息"}}),
-        ("JSON Lines", "".join(json.dumps(dict(zip(CHINESE, row)), ensure_ascii=False) + "\n"
-                               for row in ROWS), {"format": "json_lines"}),
+        ("JSON Lines", "".join(json.dumps(row, ensure_ascii=False) + "\n" for row in named),
+         {"format": "json_lines"}),
         ("XML", f'<?xml version="1.0" encoding="GBK"?><b><head><n>4</n></head>'
                 f"<rows>{xml}</rows></b>", {"row": "/b/rows/row", "ignored": ["/b/head"]}),
     ]:

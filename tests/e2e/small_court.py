@@ -222,6 +222,8 @@ class Handler(BaseHTTPRequestHandler):
         given = self.headers.get("signature-input", "")
         nonce = given.partition('nonce="')[2].partition('"')[0]
         digest = base64.b64encode(hashlib.new("sm3", body).digest()).decode()
+        if self.path == "/v1/check" and self.court.check_refusal:
+            return self.court.check_refusal
         if nonce == "":
             return "signature_missing"
         if nonce in self.court.nonces:
@@ -237,8 +239,6 @@ class Handler(BaseHTTPRequestHandler):
         path = url.path.removeprefix("/v1/")
         if self.command == self.court.gateway_refuses:
             self.answer(413, b"<html><h1>413 Request Entity Too Large</h1></html>")
-        elif path == "check" and self.court.check_refusal:
-            self.refuse(401, self.court.check_refusal)
         elif refusal := self.signature_defect(body):
             self.refuse(401, refusal)
         elif self.command == "PUT":

@@ -292,6 +292,15 @@ test('originals come along, and a refused file says its reason alone', async () 
 const leftovers = () =>
   readdirSync(`${FOLDER}/bank/handed-in`, { recursive: true }).filter((n) => /\d$/.test(n))
 
+test("a gateway's refusal is said as that", async () => {
+  const page = await openDesk()
+  await page.route('**/api/intake/files?*', (route) =>
+    route.fulfill({ status: 413, contentType: 'text/html', body: '<html>413</html>' }),
+  )
+  await choose(page, [['repayment_gateway.txt', fileOf(rows(1, 920))]])
+  await page.getByText('网关不让这么大的文件通过').waitFor()
+})
+
 test('an upload that breaks off leaves nothing', async () => {
   const { headers, call } = await openCalls()
   const { upload } = await call('intake/uploads', '{}')

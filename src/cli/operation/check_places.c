@@ -22,7 +22,7 @@ enum { PORT_UNPRIVILEGED = 1024 };
 static void cut_last_name(char *path)
 {
     char *slash = strrchr(path, '/');
-    if (slash == NULL) strcpy(path, ".");
+    if (slash == NULL) memcpy(path, ".", sizeof ".");
     else slash[slash == path] = 0;
 }
 
@@ -209,13 +209,20 @@ void check_ports(const struct check *c, const struct config_row *rows, size_t n,
         check_note_skipped(c, c->is_offline ? "端口是否空闲" : "端口是否空闲（进程在运行）");
 }
 
+/* What is sent there leaves no machine. */
+static bool is_own_machine(struct bytes url)
+{
+    return bytes_starts(url, BYTES_LIT("http://127.0.0.1:")) ||
+           bytes_starts(url, BYTES_LIT("http://localhost:"));
+}
+
 void check_pages_url(const struct check *c)
 {
     const struct bytes url = bytes_str(check_text(c, "pages_url"));
     const bool         has_pages = config_integer(c->config, "pages_port") != 0;
     if (url.n > 0 && !bytes_starts(url, BYTES_LIT("https://")))
         check_say(
-            c, CHECK_DEFECT, "pages_url",
+            c, is_own_machine(url) ? CHECK_WARNING : CHECK_DEFECT, "pages_url",
             "不以 https:// 开头，登录状态会经不加密的链路传送：请写成网关对外的地址，如 https://suits.bank.example");
     else if (url.n == 0 && has_pages)
         check_say(

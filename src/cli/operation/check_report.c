@@ -43,13 +43,15 @@ void check_add(const struct check *c, enum check_level level, const struct check
     if (json_array_append_new(c->found[level], one) != 0) *c->is_incomplete = true;
 }
 
-/* The sentences of this program put what to do behind "：请". */
+/* The sentences of this program put what to do behind the last "：请". */
 static void split_sentence(struct bytes sentence, struct check_finding *f)
 {
     const struct bytes mark = BYTES_LIT("：请");
-    const uint8_t     *at = sentence.n == 0 ? NULL : memmem(sentence.p, sentence.n, mark.p, mark.n);
-    f->cause = at == NULL ? sentence : bytes_slice(sentence, 0, (size_t)(at - sentence.p));
-    if (at != NULL) f->remedy = bytes_slice(sentence, f->cause.n + strlen("："), sentence.n);
+    f->cause = sentence;
+    for (size_t at = 0; at < sentence.n; at++)
+        if (bytes_starts(bytes_slice(sentence, at, sentence.n), mark)) f->cause.n = at;
+    if (f->cause.n < sentence.n)
+        f->remedy = bytes_slice(sentence, f->cause.n + strlen("："), sentence.n);
 }
 
 void check_say(const struct check *c, enum check_level level, const char *row, const char *format,

@@ -128,8 +128,8 @@ enum gz_err settings_tell_lacking(const char *path, const json_t *settings, stru
             const enum gz_err          e = setting_form_check(f, row, now, &patch, &why);
             if (e != GZ_MALFORMED) TRY(e);
             else
-                TRY(buf_addf(&lines, "%s/%zu: %s不全或有误（%.*s）\n", f->list, i, f->name,
-                             (int)why.n, (const char *)why.p));
+                TRY(buf_addf(&lines, "%s/%zu: %s不全或有误（%.*s）：请在这里或网页“设置”里补填\n",
+                             f->list, i, f->name, (int)why.n, (const char *)why.p));
         }
     }
     return add_places(path, &lines, out);
