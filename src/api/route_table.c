@@ -212,7 +212,7 @@ const struct route route_table[] = {
 
     /* The bank's socket. */
     {SOCKET, "GET /control/status", ACT_STATUS, ASKS_NOTHING},
-    {SOCKET, "GET /control/progress", ACT_STATUS, ASKS_NOTHING},
+    {SOCKETS, "GET /control/progress", ACT_STATUS, ASKS_NOTHING},
     {SOCKET, "GET /control/policy", ACT_STATUS, ASKS_NOTHING},
     {SOCKET, "POST /control/batches", ACT_EVIDENCE_ADD, ASKS_NOTHING},
     {SOCKET, "GET /control/records", ACT_EVIDENCE_FIND, ASKS_NOTHING},
@@ -227,6 +227,8 @@ const struct route route_table[] = {
     {SOCKETS, "GET /control/alarms", ACT_ALARM_READ, ASKS_NOTHING},
     {SOCKETS, "POST /control/alarms", ACT_ALARM_NOTE, ASKS_NOTHING},
     {SOCKETS, "POST /control/import", ACT_EVIDENCE_IMPORT, ASKS_NOTHING},
+    {SOCKETS, "POST /control/backup", ACT_BACKUP, ASKS_NOTHING},
+    {SOCKETS, "POST /control/backup/check", ACT_BACKUP, ASKS_NOTHING},
     {SOCKET, "POST /control/destroy", ACT_LOAN_DESTROY, ASKS_NOTHING},
     {SOCKET, "POST /control/cases:list", ACT_SUIT_LIST, ASKS_NAME},
     {SOCKET, "POST /control/cases:show", ACT_SUIT_READ, ASKS_NAME},

@@ -23,6 +23,8 @@ struct value {
 struct config {
     const struct config_row *rows;
     size_t                   rows_n;
+    char                    *path; /* of the whole file, as its text */
+    struct buf               text;
     struct value             values[];
 };
 /* What is being read, and where defects go. */
@@ -252,6 +254,9 @@ enum gz_err config_decode(struct bytes text, const char *path, const char *folde
     struct reading                    r = {path, folder, defects, 0};
     TRY(decode_rows(&r, text, rows, rows_n, &c));
     if (r.refused > 0) return GZ_MALFORMED;
+    c->path = strdup(path);
+    if (c->path == NULL) return GZ_MEMORY;
+    TRY(buf_add(&c->text, text));
     *out = c;
     c = NULL;
     return GZ_OK;
@@ -300,6 +305,8 @@ void config_free(struct config **c)
         free(v->texts);
         free(v->maps);
     }
+    free((*c)->path);
+    buf_fini(&(*c)->text);
     free(*c);
     *c = NULL;
 }
@@ -325,6 +332,12 @@ unsigned config_line(const struct config *c, const char *name)
 bool config_is_refused(const struct config *c, const char *name)
 {
     return value_of(c, name, ~0U)->is_refused;
+}
+
+struct config_source config_source(const struct config *c)
+{
+    assert(c->path != NULL);
+    return (struct config_source){c->path, buf_bytes(&c->text), c->rows, c->rows_n};
 }
 
 const char *config_text(const struct config *c, const char *name)

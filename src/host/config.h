@@ -57,5 +57,14 @@ size_t      config_count(const struct config *c, const char *name);   /* STRINGS
 const char *config_text_at(const struct config *c, const char *name, size_t i);
 const struct config *config_map_at(const struct config *c, const char *name, size_t i);
 
+/* What it was read from, which the file may no longer say; lives as long as c. */
+struct config_source {
+    const char              *path;
+    struct bytes             text;
+    const struct config_row *rows;
+    size_t                   rows_n;
+};
+struct config_source config_source(const struct config *c);
+
 /* Every row: name, type with bounds and unit, default, sentence. */
 enum gz_err config_help(const struct config_row *rows, size_t rows_n, struct buf *out);

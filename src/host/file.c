@@ -257,6 +257,12 @@ enum gz_err file_beside(const char *path, char *out, size_t size)
                                                                                    : GZ_LIMIT;
 }
 
+bool file_is_beside(const char *name)
+{
+    const char *mark = strstr(name, TEMPORARY_MARK);
+    return mark != NULL && strlen(mark) == strlen(TEMPORARY_MARK) + 2 * TEMPORARY_RANDOM;
+}
+
 /* *fd: the file, still open. */
 static enum gz_err place(const char *path, struct bytes content, unsigned mode, enum placing how,
                          int *fd)
@@ -354,8 +360,7 @@ enum gz_err folder_sweep(const char *path)
     DEFER(close_folder) DIR *d = opendir(path);
     if (d == NULL) return fail("open", path);
     for (const struct dirent *e; (e = readdir(d)) != NULL;) {
-        const char *mark = strstr(e->d_name, TEMPORARY_MARK);
-        if (mark == NULL || strlen(mark) != strlen(TEMPORARY_MARK) + 2 * TEMPORARY_RANDOM) continue;
+        if (!file_is_beside(e->d_name)) continue;
         if (unlinkat(dirfd(d), e->d_name, 0) && errno != ENOENT) return fail("remove", path);
     }
     return GZ_OK;

@@ -18,6 +18,7 @@ enum gz_err file_create_unsynced(const char *path, struct bytes content, unsigne
 /* A name beside path that folder_sweep removes, for who writes a file piece by piece and renames it
  * to path. GZ_LIMIT: too long. */
 enum gz_err file_beside(const char *path, char *out, size_t size);
+bool        file_is_beside(const char *name); /* is it such a name? */
 /* mkdir -p, and fsync of each parent that gained a folder. */
 enum gz_err folder_make(const char *path, unsigned mode);
 enum gz_err folder_sync(const char *path);

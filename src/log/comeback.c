@@ -140,6 +140,14 @@ enum gz_err comeback_note_log(const char *folder, uint64_t size, int64_t cosigne
     return change_keep(&c);
 }
 
+enum gz_err comeback_note_restored(const char *folder)
+{
+    DEFER(change_end) struct change c = {.held = -1};
+    TRY(change_begin(folder, &c));
+    ask_comeback(&c.now, true);
+    return change_keep(&c);
+}
+
 static void look_at_store(struct comeback *c, const struct comeback_store *s)
 {
     const bool is_behind = s->store_next < s->log_next;

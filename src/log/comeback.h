@@ -35,6 +35,9 @@ enum gz_err comeback_read(const char *folder, struct comeback *out);
  * newest of that at this second of theirs. */
 enum gz_err comeback_note_log(const char *folder, uint64_t size, int64_t cosigned_s);
 
+/* It was restored from a backup: a person is asked, whatever the courts hold. */
+enum gz_err comeback_note_restored(const char *folder);
+
 /* The log has all that the courts hold: how does the database stand to it? */
 struct comeback_store {
     uint64_t log_next, store_next; /* submission numbers; behind: store_next is the smaller one */

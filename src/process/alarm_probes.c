@@ -116,7 +116,7 @@ enum gz_err bank_alarms_open(const struct config *config, const struct bank *ban
 {
     static const char *const places[] = {"database", "identity_database", "vault_folder",
                                          "identity_folder", NULL};
-    static const char *const far_places[] = {"journal_folder", NULL};
+    static const char *const far_places[] = {"journal_folder", "backup_folder", NULL};
 
     const bool is_platform = out->probe_store != NULL;
     const bool has_witness = is_platform && config_text(config, "node_url")[0] == 0;

@@ -1,5 +1,7 @@
 #include "process/backup_config.h"
 
+#include "base/time.h"
+
 enum gz_err backup_read_keys(const struct config *c, const char *row, struct envelope_readers *out,
                              struct buf *why)
 {
@@ -13,4 +15,18 @@ enum gz_err backup_read_keys(const struct config *c, const char *row, struct env
         return GZ_MALFORMED;
     }
     return GZ_OK;
+}
+
+enum gz_err backup_read_settings(const struct config *c, struct backup_settings *out,
+                                 struct buf *why)
+{
+    TRY(backup_read_keys(c, "backup_keys", &out->readers, why));
+    if (time_minute_decode(bytes_str(config_text(c, "backup_at")), &out->daily_minute) != GZ_OK) {
+        TRY(buf_add_str(why, "backup_at 须为 HH:MM，如 03:30\n"));
+        return GZ_MALFORMED;
+    }
+    if (config_text(c, "backup_folder")[0] == 0 || out->readers.keys_n > 0) return GZ_OK;
+    TRY(buf_add_str(why,
+                    "有 backup_folder 就须有 backup_keys (guzheng keygen --purpose backup)\n"));
+    return GZ_MALFORMED;
 }

@@ -11,7 +11,33 @@ enum { BACKUP_KEEP_MAX = 1000 };
         .sentence = "能打开备份的公钥 (keygen --purpose backup 的输出)；私钥不放在这台机器上"                            \
     }
 
+/* Of a bank and a platform. */
+#define BACKUP_ROWS                                                                                \
+    BACKUP_KEYS_ROW,                                                                               \
+        {.name = "backup_folder",                                                                  \
+         .type = CONFIG_PATH,                                                                      \
+         .max = PROCESS_PATH_MAX,                                                                  \
+         .preset = "",                                                                             \
+         .sentence = "每天及每次销毁后自动备份到此目录，每周检验一次；应在另一块盘上。留空则不做"},                                     \
+        {.name = "backup_at",                                                                      \
+         .type = CONFIG_STRING,                                                                    \
+         .max = 5,                                                                                 \
+         .preset = "03:30",                                                                        \
+         .sentence = "每天自动备份的时刻（北京时间 HH:MM）"},                                                     \
+    {                                                                                              \
+        .name = "backup_keep", .type = CONFIG_INTEGER, .min = 1, .max = BACKUP_KEEP_MAX,           \
+        .preset = "14", .sentence = "backup_folder 中保留最新的几个备份"                                     \
+    }
+
 /* The public keys of a row such as `backup_keys`; the vault is left to the caller. GZ_MALFORMED,
  * with a line in *why. */
 enum gz_err backup_read_keys(const struct config *c, const char *row, struct envelope_readers *out,
                              struct buf *why);
+
+struct backup_settings {
+    struct envelope_readers readers;
+    int                     daily_minute;
+};
+/* Of BACKUP_ROWS; refuses likewise. */
+enum gz_err backup_read_settings(const struct config *c, struct backup_settings *out,
+                                 struct buf *why);

@@ -32,6 +32,7 @@
 #include "process/pages.h"
 #include "process/platform_alarms.h"
 #include "process/process.h"
+#include "process/process_backup.h"
 #include "process/process_journal.h"
 #include "process/process_store.h"
 
@@ -72,6 +73,7 @@ struct platform {
     struct sandbox_job         *sandbox;
     struct case_job            *linker; /* NULL: no case system is configured */
     struct court_desk_site      desk;
+    struct process_backup       backup;
     struct http_server         *server, *socket;
     struct pages                pages;
     char                        parts[PROCESS_PATH_MAX + 8], mirror[URL_SIZE];
@@ -80,9 +82,11 @@ struct platform {
 static void platform_fini(struct platform *p)
 {
     expiry_watch_close(&p->expiries);
+    process_backup_stop(&p->backup);
     pages_close(&p->pages);
     http_server_close(&p->socket);
     http_server_close(&p->server);
+    process_backup_close(&p->backup);
     court_site_free(&p->site);
     sandbox_job_close(&p->sandbox);
     case_job_close(&p->linker);
@@ -309,11 +313,21 @@ static void resume_publisher(void *ctx)
     publish_job_resume(((struct platform *)ctx)->publisher);
 }
 
+/* The socket's handlers are given the desk. */
+static enum gz_err handle_backup(void *desk, const struct http_request *r, struct http_reply *reply)
+{
+    const struct platform *p = (void *)((char *)desk - offsetof(struct platform, desk));
+    return backup_handle(p->backup.desk, AT_COURT_SOCKET, r, reply);
+}
+
 static enum gz_err open_desk(struct platform *p)
 {
     static const struct http_route routes[] = {
         {"GET", "/control/alarms", alarm_handle_control, 0},
         {"POST", "/control/alarms", alarm_handle_control, ALARM_REQUEST_MAX},
+        {"GET", "/control/progress", handle_backup, 0},
+        {"POST", "/control/backup", handle_backup, BACKUP_BODY_MAX},
+        {"POST", "/control/backup/check", handle_backup, BACKUP_BODY_MAX},
         {"POST", "/control/import", court_import_handle, COURT_DESK_BODY_MAX},
         {"POST", "/control/court", court_desk_handle, COURT_DESK_BODY_MAX}};
     DEFER(buf_fini) struct buf none = {0};
@@ -413,6 +427,7 @@ static enum gz_err open_all(struct platform *p)
     TRY(platform_alarms_open(p->config, &p->court, &p->alarms));
     TRY(open_jobs(p));
     TRY(open_cases(p));
+    TRY(process_backup_open(&p->backup, BACKUP_COURT, p->config, &p->genesis, &p->records));
     TRY(open_desk(p));
     TRY(open_server(p));
     return open_pages(p);

@@ -192,6 +192,7 @@ static enum gz_err read_policy(struct log_service *s, const char **why)
         *why = "the genesis is that of a consortium chain: node_url is needed";
         return GZ_MALFORMED;
     }
+    if (s->signer == NULL) return GZ_OK; /* it is only read */
     const struct key *ours = signer_key(s->signer);
     for (size_t i = 0; i < policy_count_logs(s->policy); i++)
         if (is_same_key(policy_log(s->policy, i), ours) &&
@@ -325,9 +326,11 @@ enum gz_err log_service_open(const struct log_options *o, struct log_service **o
     const enum gz_err e = open_files(s, o, why);
     if (e != GZ_OK && why->n == 0) (void)!buf_addf(why, "%s: %s", s->folder, err_sentence(e));
     TRY(e);
-    TRY(s->node_url[0] != 0 ? open_remote(s) : open_publisher(s));
-    s->has_thread = pthread_create(&s->thread, NULL, run, s) == 0;
-    if (!s->has_thread) return GZ_MEMORY;
+    if (!o->only_reads) {
+        TRY(s->node_url[0] != 0 ? open_remote(s) : open_publisher(s));
+        s->has_thread = pthread_create(&s->thread, NULL, run, s) == 0;
+        if (!s->has_thread) return GZ_MEMORY;
+    }
     *out = s;
     s = NULL;
     return GZ_OK;

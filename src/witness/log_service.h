@@ -31,6 +31,7 @@ struct log_options {
     const char  *submit_url;
     /* Of the bank whose log it is (comeback.h): it is held until log_service_go_on. Or NULL. */
     const char  *bank_folder;
+    bool         only_reads; /* of a copy: no thread runs, nobody is asked, nothing is taken */
 };
 
 /* Opens the chain and starts the threads; does not wait for the witnesses. Until the start-up rule

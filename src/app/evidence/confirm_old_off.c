@@ -3,6 +3,17 @@
 #include "base/beijing.h"
 #include "log/comeback.h"
 #include "store/evidence/audit.h"
+#include "store/litigation/court_feed.h"
+
+/* The other copy may have filed until it went off, so the court's whole list is due. */
+static enum gz_err forget_court_list(struct db *db)
+{
+    DEFER(court_feed_fini) struct court_feed feed = {0};
+    TRY(court_feed_get(db, &feed));
+    if (feed.whole_ms == 0) return GZ_OK;
+    feed.whole_ms = 0;
+    return court_feed_set(db, &feed);
+}
 
 static enum gz_err note_confirmation(struct db *db, const struct comeback *c, struct bytes by,
                                      struct time now)
@@ -18,6 +29,7 @@ static enum gz_err note_confirmation(struct db *db, const struct comeback *c, st
                             .detail = buf_bytes(&detail)};
     DB_BEGIN(db);
     TRY(audit_add(db, &a));
+    TRY(forget_court_list(db));
     return db_commit(db);
 }
 

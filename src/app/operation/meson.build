@@ -11,4 +11,13 @@ app_sources += files(
   'report_daily.c',
   'report_record.c',
   'report_tally.c',
+  'backup_archive.c',
+  'backup_check.c',
+  'backup_desk.c',
+  'backup_label.c',
+  'backup_make.c',
+  'backup_opening.c',
+  'backup_plan.c',
+  'backup_state.c',
+  'restore_backup.c',
 )

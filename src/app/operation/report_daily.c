@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "app/operation/backup_state.h"
 #include "app/operation/report_record.h"
 #include "app/operation/report_tally.h"
 #include "base/beijing.h"
@@ -90,6 +91,20 @@ static enum gz_err add_generations(struct db *db, json_t *content)
     return GZ_OK;
 }
 
+/* On the chain, the sum tells the true backup from one that a holder of its public key has made. */
+static enum gz_err add_backup(const struct bank *bank, json_t *content)
+{
+    struct backup_state s = {0};
+    char                made[TIME_TEXT_SIZE], tested[TIME_TEXT_SIZE];
+    if (bank->folder != NULL) backup_state_read(bank->folder, &s);
+    if (s.made_s == 0) return GZ_OK;
+    (void)time_encode((struct time){s.made_s, 0}, BEIJING_MINUTES, made);
+    (void)time_encode((struct time){s.tested_s, 0}, BEIJING_MINUTES, tested);
+    json_t *backup = json_pack("{s:s, s:s, s:s, s:s?}", "file", s.name, "sum", s.sum, "made_at",
+                               made, "tested_at", s.tested_s == 0 ? NULL : tested);
+    return json_object_set_new(content, "backup", backup) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
 static enum gz_err record_day(const struct daily_report *d, struct db *db, const char *day,
                               struct time now)
 {
@@ -98,6 +113,7 @@ static enum gz_err record_day(const struct daily_report *d, struct db *db, const
     char                      number[sizeof WORK_DAY_NUMBER + DATE_TEXT_SIZE];
     if (json_is_object(tally) && json_object_update(content, tally) != 0) return GZ_MEMORY;
     TRY(add_generations(db, content));
+    TRY(add_backup(d->bank, content));
     (void)snprintf(number, sizeof number, WORK_DAY_NUMBER "%s", day);
     const struct operation_report r = {number, "日报", verdict_of_day(tally), day, now, content};
     TRY(operation_report_record(d->bank, db, &r));

@@ -43,6 +43,7 @@ static const char usage[] =
     "       guzheng court dismiss REFERENCE --ruling FILE.pdf --user NAME   (审查后驳回起诉)\n"
     "       guzheng court uphold REFERENCE --text 理由 --user NAME          (审查后继续审理)\n"
     "       guzheng court enter|reject REFERENCE [--entry N] --user NAME\n"
+    "       guzheng court backup …                         (--help: back up while it runs)\n"
     "       guzheng court account …                        (--help: accounts of staff)\n"
     "  受理平台与立案窗口。每人只见本院的申请；密码从标准输入读取。案号只由案件系统给出。\n"
     "  --reason   补正理由的代码（受理规则的 reasons），一次写全\n"
@@ -234,6 +235,7 @@ int command_court(int argc, char **argv)
     DEFER(desk_options_fini)
     struct desk_options o = {.reasons = json_array(), .changes = json_object()};
     if (argc > 1 && strcmp(argv[1], "--config") == 0) return command_court_process(argc, argv);
+    if (argc > 1 && strcmp(argv[1], "backup") == 0) return command_court_backup(argc - 1, argv + 1);
     if (argc > 1 && strcmp(argv[1], "account") == 0)
         return command_court_account(argc - 1, argv + 1);
     if (!parse_desk_options(argc, argv, &o)) {

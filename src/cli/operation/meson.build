@@ -13,6 +13,10 @@ cli_sources += files(
   'check_report.c',
   'check_robot.c',
   'init_mapping.c',
+  'backup.c',
+  'backup_text.c',
+  'restore.c',
+  'restore_file.c',
   'running_copies.c',
   'version.c',
 )

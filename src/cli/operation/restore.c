@@ -1,4 +1,4 @@
-/* guzheng restore: what a person decides about a bank that came back from a copy. */
+/* guzheng restore: a backup comes back, and what a person decides about a bank that came back. */
 #include <errno.h>
 #include <getopt.h>
 #include <pwd.h>
@@ -9,6 +9,7 @@
 
 #include "app/evidence/confirm_old_off.h"
 #include "cli/commands.h"
+#include "cli/operation/restore_file.h"
 #include "host/error_text.h"
 #include "host/file.h"
 #include "log/comeback.h"
@@ -18,33 +19,60 @@
 enum { STATUS_REFUSED = 1, PATH_SIZE = 1024 };
 
 static const char usage[] =
-    "usage: guzheng restore --old-is-off FOLDER [--by NAME]\n"
+    "usage: guzheng restore FILE --folder NEW --key F [--journal FOLDER [--up-to-gap]]\n"
+    "                       [--sum HEX] [--keys-from FOLDER]\n"
+    "       guzheng restore --old-is-off FOLDER [--by NAME]\n"
+    "  把 guzheng backup 写出的 FILE 恢复到空目录 NEW，并说明接下来做什么。请以进程的用户运行。\n"
+    "  --key F              backup_keys 中任一公钥的私钥\n"
+    "  --journal FOLDER     备份流水的目录：补上备份之后受理的一切\n"
+    "  --up-to-gap          流水有缺口时，只恢复到缺口之前\n"
+    "  --keys-from FOLDER   封存主密钥的目录：销毁贷款之前的备份，据此拒绝\n"
+    "  --sum HEX            备份的清单摘要，见日报或 guzheng backup 的输出；不同就不恢复\n"
     "  银行由旧副本恢复后，原来那一份若还在运行，两份都写入账本，法院就永久停止共签。\n"
     "  所以恢复的这一份先不上链（受理照常），等一个人确认：别处没有另一份在运行，也不会再启动。\n"
     "  --old-is-off FOLDER  确认；FOLDER 是银行进程的目录（其中有 config.yaml），进程是否在运行\n"
     "                       都可以。运行中的进程几秒内自行继续\n"
     "  --by NAME            由谁确认，记入操作日志；缺省为当前系统用户\n"
-    "退出码：0 已确认，1 被拒绝，或没有等待确认的事（未作改动），2 用法不对\n";
+    "退出码：0 已恢复或已确认，1 被拒绝，或没有等待确认的事（未作改动），2 用法不对\n";
 
 struct options {
-    const char *folder, *by;
-    bool        help;
+    const char          *folder, *by; /* of --old-is-off */
+    struct restore_order order;
+    bool                 help;
 };
 
 static bool parse_restore(int argc, char **argv, struct options *o)
 {
     static const struct option longs[] = {{"old-is-off", required_argument, NULL, 'o'},
                                           {"by", required_argument, NULL, 'b'},
+                                          {"folder", required_argument, NULL, 'f'},
+                                          {"key", required_argument, NULL, 'k'},
+                                          {"sum", required_argument, NULL, 's'},
+                                          {"journal", required_argument, NULL, 'j'},
+                                          {"up-to-gap", no_argument, NULL, 'g'},
+                                          {"keys-from", required_argument, NULL, 'K'},
                                           {"help", no_argument, NULL, 'h'},
                                           {NULL, 0, NULL, 0}};
     for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
         if (c == 'o') o->folder = optarg;
         else if (c == 'b') o->by = optarg;
+        else if (c == 'f') o->order.folder = optarg;
+        else if (c == 'k') o->order.key = optarg;
+        else if (c == 's') o->order.sum = optarg;
+        else if (c == 'j') o->order.journal = optarg;
+        else if (c == 'g') o->order.gap_rule = JOURNAL_UP_TO_GAP;
+        else if (c == 'K') o->order.keys_from = optarg;
         else if (c == 'h') o->help = true;
         else return false;
     }
     if (o->help) return true;
-    return optind == argc && o->folder != NULL && o->folder[0] != 0 &&
+    if (optind < argc) {
+        o->order.file = argv[optind];
+        return optind + 1 == argc && o->folder == NULL && o->by == NULL && o->order.key != NULL &&
+               o->order.folder != NULL && o->order.folder[0] != 0;
+    }
+    return o->order.folder == NULL && o->order.key == NULL && o->order.journal == NULL &&
+           o->folder != NULL && o->folder[0] != 0 &&
            (o->by == NULL || (o->by[0] != 0 && strlen(o->by) <= AUDIT_TEXT_MAX));
 }
 
@@ -127,7 +155,8 @@ int command_restore(int argc, char **argv)
         return STATUS_USAGE;
     }
     if (o.help) return fputs(usage, stdout) < 0;
-    const enum gz_err e = confirm_restore(&o, &why);
+    const enum gz_err e =
+        o.order.file != NULL ? restore_file(&o.order, &why) : confirm_restore(&o, &why);
     if (e == GZ_OK) return STATUS_OK;
     if (why.n > 0) fprintf(stderr, "guzheng restore: %.*s\n", (int)why.n, (const char *)why.p);
     else fprintf(stderr, "guzheng restore: %s\n", error_text(e));

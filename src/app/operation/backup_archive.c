@@ -1,0 +1,401 @@
+#include "app/operation/backup_archive.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+#include "base/text.h"
+#include "host/file.h"
+#include "host/host.h"
+
+enum { ENTRY_FOLDER = 'D', ENTRY_FILE = 'F', ENTRY_END = 'E' };
+enum {
+    PIECE_SIZE = 64 * 1024,
+    FLUSH_SIZE = 4 * 1024 * 1024, /* the most that a sync of others on this disk finds waiting */
+    FILE_MODE = 0600,
+    FOLDER_MODE = 0700,
+};
+
+bool backup_place_is_inside(struct bytes place)
+{
+    if (place.n > BACKUP_PLACE_MAX || bytes_find(place, 0) < place.n) return false;
+    for (;;) {
+        const struct bytes part = bytes_slice(place, 0, bytes_find(place, '/'));
+        if (part.n <= 2 && bytes_starts(BYTES_LIT(".."), part)) return false;
+        if (part.n == place.n) return true;
+        place = bytes_slice(place, part.n + 1, place.n);
+    }
+}
+
+enum gz_err backup_room_check(int fd, uint64_t bytes)
+{
+    struct statvfs disk;
+    if (fstatvfs(fd, &disk) != 0 || disk.f_blocks == 0) return GZ_OK; /* some shares do not tell */
+    return (uint64_t)disk.f_bavail * disk.f_frsize >= bytes + BACKUP_RESERVE ? GZ_OK : GZ_LIMIT;
+}
+
+/* --- the list of sums ------------------------------------------------------------------------- */
+
+struct sum_list {
+    struct hasher      hasher;
+    struct backup_sums sums;
+    struct buf         line; /* the last one */
+};
+
+static enum gz_err list_file(struct sum_list *l, const char *place, struct hash sum, uint64_t size)
+{
+    char hex[2 * HASH_SIZE + 1];
+    text_to_hex(BYTES_OF(sum.b), hex);
+    l->line.n = 0;
+    TRY(buf_add_all(&l->line, strpbrk(place, "\n\\") == NULL ? "" : "\\", hex, "  "));
+    for (const char *c = place; *c != 0; c++) {
+        if (*c == '\n' || *c == '\\') TRY(buf_add_byte(&l->line, '\\'));
+        TRY(buf_add_byte(&l->line, *c == '\n' ? 'n' : (uint8_t)*c));
+    }
+    TRY(buf_add_byte(&l->line, '\n'));
+    hasher_add(&l->hasher, buf_bytes(&l->line));
+    l->sums.files++;
+    l->sums.bytes += size;
+    return GZ_OK;
+}
+
+/* Appends what is signed. */
+static enum gz_err end_list(struct sum_list *l, const struct backup_label *label, struct buf *out)
+{
+    char text[BACKUP_LABEL_SIZE], hex[2 * HASH_SIZE + 1];
+    l->sums.list = hasher_end(&l->hasher);
+    text_to_hex(BYTES_OF(l->sums.list.b), hex);
+    backup_label_encode(label, text);
+    return buf_add_all(out, "guzheng/backup/v1\n", text, "\n", hex, "\n");
+}
+
+/* --- writing ---------------------------------------------------------------------------------- */
+
+struct backup_writer {
+    int                 fd;
+    const _Atomic bool *is_over;
+    struct backup_label label;
+    struct envelope    *envelope;
+    struct sum_list     list;
+    struct buf          sealed;
+    uint64_t            written, flushed;
+    size_t              piece_n;
+    uint8_t             piece[PIECE_SIZE], chunk[PIECE_SIZE];
+};
+
+/* The disk gets it in small parts, and the cache does not keep it in place of the database. */
+static enum gz_err flush_written(struct backup_writer *w)
+{
+    TRY(file_sync(w->fd));
+    (void)posix_fadvise(w->fd, (off_t)w->flushed, 0, POSIX_FADV_DONTNEED);
+    w->flushed = w->written;
+    return backup_room_check(w->fd, FLUSH_SIZE);
+}
+
+static enum gz_err write_sealed(struct backup_writer *w)
+{
+    if (*w->is_over) return GZ_BUSY;
+    TRY(file_write_all(w->fd, w->sealed.p, w->sealed.n, w->written));
+    w->written += w->sealed.n;
+    w->sealed.n = 0;
+    progress_note();
+    return w->written - w->flushed < FLUSH_SIZE ? GZ_OK : flush_written(w);
+}
+
+static enum gz_err write_piece(struct backup_writer *w, enum envelope_place place)
+{
+    TRY(envelope_seal(w->envelope, (struct bytes){w->piece, w->piece_n}, place, &w->sealed));
+    w->piece_n = 0;
+    return write_sealed(w);
+}
+
+static enum gz_err put_bytes(struct backup_writer *w, struct bytes add)
+{
+    while (add.n > 0) {
+        const size_t n = add.n < PIECE_SIZE - w->piece_n ? add.n : PIECE_SIZE - w->piece_n;
+        memcpy(w->piece + w->piece_n, add.p, n);
+        w->piece_n += n;
+        add = bytes_slice(add, n, add.n);
+        if (w->piece_n == PIECE_SIZE) TRY(write_piece(w, ENVELOPE_MORE));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err put_chunk(struct backup_writer *w, struct bytes chunk)
+{
+    uint8_t length[4];
+    write_be32(length, (uint32_t)chunk.n);
+    TRY(put_bytes(w, BYTES_OF(length)));
+    return put_bytes(w, chunk);
+}
+
+static enum gz_err put_entry(struct backup_writer *w, uint8_t kind, struct bytes name)
+{
+    if (kind != ENTRY_END && !backup_place_is_inside(name)) return GZ_MALFORMED;
+    TRY(put_bytes(w, (struct bytes){&kind, 1}));
+    return put_chunk(w, name);
+}
+
+static enum gz_err end_file(struct backup_writer *w, const char *place, struct hash sum,
+                            uint64_t size)
+{
+    TRY(put_chunk(w, (struct bytes){0}));
+    TRY(put_bytes(w, BYTES_OF(sum.b)));
+    return list_file(&w->list, place, sum, size);
+}
+
+enum gz_err backup_writer_open(int fd, const struct envelope_readers *to,
+                               const struct backup_label *label, const _Atomic bool *is_over,
+                               struct backup_writer **out)
+{
+    DEFER(backup_writer_close) struct backup_writer *w = calloc(1, sizeof *w);
+    char                                             text[BACKUP_LABEL_SIZE];
+    if (w == NULL) return GZ_MEMORY;
+    w->fd = fd;
+    w->is_over = is_over;
+    w->label = *label;
+    hasher_init(&w->list.hasher, SUITE_GM);
+    backup_label_encode(label, text);
+    TRY(envelope_new(to, BACKUP_KIND, text, &w->envelope, &w->sealed));
+    *out = w;
+    w = NULL;
+    return GZ_OK;
+}
+
+void backup_writer_close(struct backup_writer **w)
+{
+    if (*w == NULL) return;
+    envelope_free(&(*w)->envelope);
+    buf_fini(&(*w)->list.line);
+    buf_fini(&(*w)->sealed);
+    explicit_bzero(*w, sizeof **w);
+    free(*w);
+    *w = NULL;
+}
+
+enum gz_err backup_add_folder(struct backup_writer *w, const char *place)
+{
+    return put_entry(w, ENTRY_FOLDER, bytes_str(place));
+}
+
+enum gz_err backup_add_bytes(struct backup_writer *w, const char *place, struct bytes content)
+{
+    TRY(put_entry(w, ENTRY_FILE, bytes_str(place)));
+    if (content.n > 0) TRY(put_chunk(w, content));
+    return end_file(w, place, hash_of(SUITE_GM, content), content.n);
+}
+
+enum gz_err backup_add_file(struct backup_writer *w, const char *place, int fd)
+{
+    struct stat   st;
+    struct hasher sum;
+    off_t         at = 0;
+    if (fstat(fd, &st) != 0) return GZ_CORRUPT;
+    TRY(put_entry(w, ENTRY_FILE, bytes_str(place)));
+    hasher_init(&sum, SUITE_GM);
+    while (at < st.st_size) {
+        const off_t   left = st.st_size - at;
+        const ssize_t n = pread(fd, w->chunk, left < PIECE_SIZE ? (size_t)left : PIECE_SIZE, at);
+        if (n < 0) return GZ_CORRUPT;
+        if (n == 0) break; /* it was cut meanwhile, as an upload that begins anew */
+        hasher_add(&sum, (struct bytes){w->chunk, (size_t)n});
+        TRY(put_chunk(w, (struct bytes){w->chunk, (size_t)n}));
+        at += n;
+    }
+    return end_file(w, place, hasher_end(&sum), (uint64_t)at);
+}
+
+enum gz_err backup_writer_end(struct backup_writer *w, struct signer *signer,
+                              struct backup_sums *out)
+{
+    DEFER(buf_fini) struct buf message = {0}, vkey = {0};
+    uint8_t                    signature[KEY_SIGNATURE_SIZE];
+    TRY(end_list(&w->list, &w->label, &message));
+    TRY(signer_sign(signer, buf_bytes(&message), signature));
+    TRY(key_encode(signer_key(signer), &vkey));
+    TRY(put_entry(w, ENTRY_END, buf_bytes(&vkey)));
+    TRY(put_bytes(w, BYTES_OF(signature)));
+    TRY(write_piece(w, ENVELOPE_LAST));
+    TRY(file_sync(w->fd));
+    *out = w->list.sums;
+    out->signer = *signer_key(signer);
+    return GZ_OK;
+}
+
+/* --- unpacking -------------------------------------------------------------------------------- */
+
+struct unpacking {
+    struct envelope    *from;
+    const _Atomic bool *is_over;
+    int                 folder, list_file;
+    uint64_t            list_n, checked; /* checked: how far it had read when room was asked for */
+    struct bytes        rest;            /* of the present piece */
+    struct sum_list     list;
+    char                name[BACKUP_PLACE_MAX + 1]; /* of the present entry */
+};
+
+static void unpacking_fini(struct unpacking *u)
+{
+    file_close(&u->folder);
+    file_close(&u->list_file);
+    buf_fini(&u->list.line);
+}
+
+static enum gz_err read_piece(struct unpacking *u)
+{
+    if (*u->is_over) return GZ_BUSY;
+    if (envelope_has_ended(u->from)) return GZ_MISMATCH;
+    TRY(envelope_next(u->from, &u->rest));
+    progress_note();
+    if (envelope_offset(u->from) - u->checked < FLUSH_SIZE) return GZ_OK;
+    u->checked = envelope_offset(u->from);
+    return backup_room_check(u->folder, FLUSH_SIZE);
+}
+
+/* Between 1 and max bytes. */
+static enum gz_err take_some(struct unpacking *u, size_t max, struct bytes *out)
+{
+    while (u->rest.n == 0) TRY(read_piece(u));
+    *out = bytes_slice(u->rest, 0, max < u->rest.n ? max : u->rest.n);
+    u->rest = bytes_slice(u->rest, out->n, u->rest.n);
+    return GZ_OK;
+}
+
+static enum gz_err take_bytes(struct unpacking *u, uint8_t *out, size_t n)
+{
+    struct bytes some;
+    for (size_t at = 0; at < n; at += some.n) {
+        TRY(take_some(u, n - at, &some));
+        memcpy(out + at, some.p, some.n);
+    }
+    return GZ_OK;
+}
+
+static enum gz_err take_length(struct unpacking *u, size_t *out)
+{
+    uint8_t length[4];
+    TRY(take_bytes(u, length, sizeof length));
+    *out = read_be32(length);
+    return GZ_OK;
+}
+
+static enum gz_err take_entry(struct unpacking *u, uint8_t *kind)
+{
+    size_t n = 0;
+    TRY(take_bytes(u, kind, 1));
+    TRY(take_length(u, &n));
+    if (n > BACKUP_PLACE_MAX) return GZ_MISMATCH;
+    TRY(take_bytes(u, (uint8_t *)u->name, n));
+    u->name[n] = 0;
+    const struct bytes name = {(const uint8_t *)u->name, n};
+    return *kind == ENTRY_END || backup_place_is_inside(name) ? GZ_OK : GZ_MISMATCH;
+}
+
+static enum gz_err judge_refusal(const char *place)
+{
+    const int e = errno;
+    if (e == EEXIST || e == ENOTDIR || e == EISDIR || e == ENAMETOOLONG) return GZ_MISMATCH;
+    log_line(LOG_ERROR, "backup", "cannot unpack %s: %s", place, strerror(e));
+    return GZ_IO;
+}
+
+static enum gz_err make_folder_at(int folder, const char *place)
+{
+    return mkdirat(folder, place, FOLDER_MODE) == 0 || errno == EEXIST ? GZ_OK
+                                                                       : judge_refusal(place);
+}
+
+static enum gz_err make_parents(int folder, char *place)
+{
+    for (char *slash = strchr(place, '/'); slash != NULL; slash = strchr(slash + 1, '/')) {
+        *slash = 0;
+        const enum gz_err e = make_folder_at(folder, place);
+        *slash = '/';
+        TRY(e);
+    }
+    return GZ_OK;
+}
+
+/* A backup has no links and the folder had none, so a place that is inside stays there. */
+static enum gz_err create_file_at(int folder, char *place, int *fd)
+{
+    const int flags = O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC;
+    *fd = openat(folder, place, flags, FILE_MODE);
+    if (*fd < 0 && errno == ENOENT) {
+        TRY(make_parents(folder, place));
+        *fd = openat(folder, place, flags, FILE_MODE);
+    }
+    return *fd >= 0 ? GZ_OK : judge_refusal(place);
+}
+
+static enum gz_err unpack_file(struct unpacking *u)
+{
+    DEFER(file_close) int fd = -1;
+    struct hasher         sum;
+    struct hash           listed;
+    struct bytes          some;
+    uint64_t              size = 0;
+    size_t                left = 0;
+    TRY(create_file_at(u->folder, u->name, &fd));
+    hasher_init(&sum, SUITE_GM);
+    TRY(take_length(u, &left));
+    while (left > 0) {
+        TRY(take_some(u, left, &some));
+        hasher_add(&sum, some);
+        TRY(file_write_all(fd, some.p, some.n, size));
+        size += some.n;
+        left -= some.n;
+        if (left == 0) TRY(take_length(u, &left));
+    }
+    TRY(take_bytes(u, listed.b, sizeof listed.b));
+    if (!hash_eq(listed, hasher_end(&sum))) return GZ_MISMATCH;
+    TRY(list_file(&u->list, u->name, listed, size));
+    TRY(file_write_all(u->list_file, u->list.line.p, u->list.line.n, u->list_n));
+    u->list_n += u->list.line.n;
+    return GZ_OK;
+}
+
+static enum gz_err check_end(struct unpacking *u, const struct backup_label *label)
+{
+    DEFER(buf_fini) struct buf message = {0};
+    uint8_t                    signature[KEY_SIGNATURE_SIZE];
+    struct key                *signer = &u->list.sums.signer;
+    if (key_decode(bytes_str(u->name), signer) != GZ_OK) return GZ_MISMATCH;
+    TRY(take_bytes(u, signature, sizeof signature));
+    TRY(end_list(&u->list, label, &message));
+    TRY(key_verify(signer, buf_bytes(&message), signature));
+    while (u->rest.n == 0 && !envelope_has_ended(u->from)) TRY(read_piece(u));
+    if (u->rest.n > 0) return GZ_MISMATCH;
+    const enum gz_err behind = envelope_next(u->from, &u->rest);
+    return behind == GZ_MISSING ? GZ_OK : behind;
+}
+
+static enum gz_err unpack_entries(struct unpacking *u)
+{
+    for (;;) {
+        uint8_t kind = 0;
+        TRY(take_entry(u, &kind));
+        if (kind == ENTRY_END) return GZ_OK;
+        if (kind != ENTRY_FILE && kind != ENTRY_FOLDER) return GZ_MISMATCH;
+        if (kind == ENTRY_FOLDER) TRY(make_parents(u->folder, u->name));
+        TRY(kind == ENTRY_FILE ? unpack_file(u) : make_folder_at(u->folder, u->name));
+    }
+}
+
+enum gz_err backup_unpack(struct envelope *from, const struct backup_label *label,
+                          const char *folder, const _Atomic bool *is_over, struct backup_sums *out)
+{
+    DEFER(unpacking_fini)
+    struct unpacking u = {.from = from, .is_over = is_over, .folder = -1, .list_file = -1};
+    char             list_name[] = BACKUP_LIST_FILE;
+    hasher_init(&u.list.hasher, SUITE_GM);
+    if (file_open(folder, O_RDONLY | O_DIRECTORY, 0, &u.folder) != GZ_OK) return GZ_IO;
+    TRY(create_file_at(u.folder, list_name, &u.list_file));
+    TRY(unpack_entries(&u));
+    TRY(check_end(&u, label));
+    *out = u.list.sums;
+    return GZ_OK;
+}

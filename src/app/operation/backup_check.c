@@ -1,0 +1,206 @@
+#include "app/operation/backup_check.h"
+
+#include "app/evidence/check_store.h"
+#include "app/operation/backup_opening.h"
+#include "app/operation/backup_plan.h"
+#include "app/record/issue_certificate.h"
+#include "host/error_text.h"
+#include "host/file.h"
+#include "host/host.h"
+#include "log/log_fsck.h"
+
+enum { FOLDER_MODE = 0700 };
+
+/* The restored copy, as far as it is open. */
+struct restored {
+    const struct backup_trial *trial;
+    const char                *folder;
+    struct backup_opening      backup;
+    struct db                 *db;
+    struct catalog            *catalog;
+    struct bank                bank;
+    struct buf                 detail; /* what the parts say when they refuse */
+};
+
+static void restored_fini(struct restored *r)
+{
+    log_service_close(&r->bank.log);
+    catalog_close(&r->catalog);
+    vault_close(&r->bank.identity);
+    vault_close(&r->bank.vault);
+    db_close(&r->db);
+    buf_fini(&r->detail);
+    backup_opening_fini(&r->backup);
+    (void)!folder_remove(r->folder);
+}
+
+static enum gz_err find_restored(const struct restored *r, const char *row,
+                                 char out[BACKUP_PATH_SIZE])
+{
+    return backup_manifest_path(r->backup.manifest, r->folder, row, out);
+}
+
+/* --- opening ---------------------------------------------------------------------------------- */
+
+static enum gz_err unlock_backup(struct restored *r, struct buf *why)
+{
+    const struct backup_source            *s = r->trial->source;
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(s->bank->gate);
+    const char                            *reason = NULL;
+    uint64_t                               generation = 0;
+    TRY(backup_generation(s->bank, &generation));
+    if (!backup_label_is_like(&r->backup.label, &s->own)) reason = "不是本机构在这条链上的备份";
+    else if (r->backup.label.generation < generation)
+        reason = "此后换过主密钥（如销毁贷款），它已作废 (backup_void)：请立即 guzheng backup";
+    if (reason == NULL)
+        return backup_opening_unlock(&r->backup, &(struct envelope_opener){.vault = s->bank->vault},
+                                     why);
+    TRY(buf_addf(why, "%s：%s", r->backup.path, reason));
+    return GZ_DENIED;
+}
+
+static enum gz_err open_databases(struct restored *r)
+{
+    char path[BACKUP_PATH_SIZE];
+    TRY(find_restored(r, "database", path));
+    TRY((r->backup.label.role == BACKUP_COURT ? db_open_court : db_open)(path, &r->db, &r->detail));
+    TRY(find_restored(r, "identity_database", path));
+    TRY(db_join_identity(r->db, path, &r->detail));
+    db_read_until(r->db, r->trial->source->is_over);
+    return db_check(r->db, &r->detail);
+}
+
+/* By the files of the master keys, as a restored process would, and not by those in memory. */
+static enum gz_err open_vault(struct restored *r, enum vault_side side, struct vault **out)
+{
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(r->trial->source->bank->gate);
+    char                                   folder[BACKUP_PATH_SIZE];
+    struct vault_state                     state;
+    TRY(find_restored(r, side == SIDE_IDENTITY ? "identity_folder" : "vault_folder", folder));
+    TRY(vault_state_get(r->db, side, &state));
+    const struct vault_options o = {
+        .folder = folder, .master = r->trial->masters[side], .only_looks = true};
+    return vault_open(&o, &state, out, &r->detail);
+}
+
+static enum gz_err open_catalog(struct restored *r)
+{
+    char kinds[BACKUP_PATH_SIZE], mappings[BACKUP_PATH_SIZE];
+    if (r->backup.label.role == BACKUP_COURT) return catalog_open_built_in(&r->catalog, &r->detail);
+    TRY(find_restored(r, "kinds", kinds));
+    TRY(find_restored(r, "mappings", mappings));
+    return catalog_open(kinds, mappings, &r->catalog, &r->detail);
+}
+
+/* The first opening makes what is derived from the submissions, as a start would. */
+static enum gz_err open_log(struct restored *r, struct backup_checked *out)
+{
+    char            data[BACKUP_PATH_SIZE], folder[BACKUP_PATH_SIZE];
+    struct log_fsck found;
+    const bool      is_mirror = log_service_policies(r->trial->source->bank->log) != NULL;
+    TRY(find_restored(r, "folder", data));
+    TRY(path_join(data, r->backup.label.role == BACKUP_COURT ? "mirror" : "log", folder,
+                  sizeof folder));
+    const struct log_options o = {.folder = folder,
+                                  .genesis = r->trial->genesis,
+                                  .earlier = r->trial->earlier,
+                                  .node_url = is_mirror ? "none" : NULL,
+                                  .only_reads = true};
+    TRY(log_service_open(&o, &r->bank.log, &r->detail));
+    log_service_close(&r->bank.log);
+    TRY(log_fsck(folder, o.genesis, LOG_FSCK_LOG, &found, &r->detail));
+    out->entries = found.size;
+    return log_service_open(&o, &r->bank.log, &r->detail);
+}
+
+/* --- checking --------------------------------------------------------------------------------- */
+
+static void note_finding(void *ctx, const struct found_in_store *f)
+{
+    struct buf *detail = ctx;
+    if (detail->n > 0 || !store_finding_is_damage(f->what)) return;
+    (void)!buf_addf(detail, "%s %s", f->head == NULL ? "" : f->head->uuid,
+                    store_finding_what(f->what));
+}
+
+static enum gz_err check_records(struct restored *r, struct backup_checked *out)
+{
+    const struct store_listener listener = {.ctx = &r->detail, .found = note_finding};
+    struct store_check          counts = {0};
+    TRY(check_store(&r->bank, r->db, &listener, &counts));
+    out->records = counts.records;
+    out->originals = counts.originals;
+    if (counts.damaged == 0) return GZ_OK;
+    TRY(buf_addf(&r->detail, "；共 %llu 条损坏", (unsigned long long)counts.damaged));
+    return GZ_CORRUPT;
+}
+
+/* *is_valid stays false of a record that has none: not published then, or destroyed. */
+static enum gz_err verify_record(struct restored *r, int64_t id, bool *is_valid)
+{
+    DEFER(record_fini) struct record                         head = {0};
+    DEFER(issued_certificate_fini) struct issued_certificate issued = {0};
+    const char                                              *unheard = "";
+    enum gz_err                                              e = record_get_head(r->db, id, &head);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    e = issue_certificate(&r->bank, r->db, bytes_str(head.uuid),
+                          &(struct certificate_choice){.all = true}, &issued, &unheard);
+    *is_valid = e == GZ_OK;
+    if (e == GZ_OK || e == GZ_ERASED || (e == GZ_BUSY && head.published_ms == 0)) return GZ_OK;
+    TRY(buf_addf(&r->detail, "%s 的证书出不了，或核验不通过", head.uuid));
+    return GZ_CORRUPT;
+}
+
+/* The first that has one, from each of BACKUP_CERTIFICATES equal steps on. */
+static enum gz_err verify_certificates(struct restored *r, struct backup_checked *out)
+{
+    int64_t last = 0;
+    TRY(record_last_id(r->db, &last));
+    for (int64_t id = 1; id <= last && out->certificates < BACKUP_CERTIFICATES; id++) {
+        bool is_valid = false;
+        TRY(verify_record(r, id, &is_valid));
+        out->certificates += is_valid;
+        const int64_t step = (int64_t)out->certificates * last / BACKUP_CERTIFICATES;
+        if (step > id) id = step;
+    }
+    return GZ_OK;
+}
+
+static enum gz_err check_restored(struct restored *r, struct backup_checked *out)
+{
+    const struct bank *live = r->trial->source->bank;
+    TRY(open_databases(r));
+    TRY(open_catalog(r));
+    r->bank = (struct bank){.suite = live->suite,
+                            .organisation = live->organisation,
+                            .origin = live->origin,
+                            .policy = live->policy,
+                            .catalog = r->catalog};
+    TRY(open_vault(r, SIDE_BUSINESS, &r->bank.vault));
+    TRY(open_vault(r, SIDE_IDENTITY, &r->bank.identity));
+    TRY(open_log(r, out));
+    TRY(check_records(r, out));
+    return verify_certificates(r, out);
+}
+
+enum gz_err backup_check(const struct backup_trial *t, const char *path, const char *scratch,
+                         struct backup_checked *out, struct buf *why)
+{
+    DEFER(restored_fini)
+    struct restored r = {.trial = t, .folder = scratch, .backup = BACKUP_OPENING_NONE};
+    TRY(backup_opening_look(&r.backup, path, why));
+    TRY(unlock_backup(&r, why));
+    if (folder_remove(scratch) != GZ_OK || folder_make(scratch, FOLDER_MODE) != GZ_OK) {
+        TRY(buf_addf(why, "不能建立临时目录 %s", scratch));
+        return GZ_IO;
+    }
+    TRY(backup_opening_unpack(&r.backup, scratch, t->source->is_over, why));
+    struct backup_checked found = {.label = r.backup.label, .sums = r.backup.sums};
+    const enum gz_err     e = check_restored(&r, &found);
+    if (e == GZ_OK) *out = found;
+    if (e == GZ_OK) return GZ_OK;
+    if (r.detail.n == 0) TRY(buf_add_str(&r.detail, error_text(e)));
+    TRY(buf_addf(why, "%s：能解开，但恢复出的内容没有通过核查：%.*s", path,
+                 (int)bytes_find(buf_bytes(&r.detail), '\n'), (const char *)r.detail.p));
+    return e == GZ_BUSY || e == GZ_IO || e == GZ_MEMORY ? e : GZ_CORRUPT;
+}

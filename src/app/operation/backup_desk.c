@@ -1,0 +1,261 @@
+#include "app/operation/backup_desk.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+
+#include "base/beijing.h"
+#include "base/text.h"
+#include "host/alarm.h"
+#include "host/file.h"
+#include "host/host.h"
+#include "host/metric.h"
+#include "host/turn.h"
+#include "log/comeback.h"
+
+enum { DAY_S = 24 * 3600 };
+
+struct backup_desk {
+    struct backup_desk_options o;
+    char                       scratch[BACKUP_PATH_SIZE];
+    _Atomic bool               is_over;
+    pthread_mutex_t            turn; /* each backup and check takes the disk, and the scratch */
+    int64_t                    make_from_ms, check_from_ms; /* with the turn; clock_monotonic_ms */
+    pthread_mutex_t            lock;                        /* over state, which the turn changes */
+    struct backup_state        state;
+};
+
+static void keep_state(struct backup_desk *d, const struct backup_state *s)
+{
+    pthread_mutex_lock(&d->lock);
+    d->state = *s;
+    pthread_mutex_unlock(&d->lock);
+    if (backup_state_write(d->o.folder, s) != GZ_OK)
+        log_line(LOG_WARNING, "backup",
+                 "what is known of backups cannot be kept for the next start");
+}
+
+enum gz_err backup_desk_open(const struct backup_desk_options *o, struct backup_desk **out)
+{
+    DEFER(backup_desk_close) struct backup_desk *d = calloc(1, sizeof *d);
+    struct backup_state                          s;
+    if (d == NULL) return GZ_MEMORY;
+    (void)pthread_mutex_init(&d->turn, NULL);
+    (void)pthread_mutex_init(&d->lock, NULL);
+    d->o = *o;
+    d->o.source.is_over = &d->is_over;
+    d->o.trial.source = &d->o.source;
+    TRY(path_join(o->folder, "backup-trial", d->scratch, sizeof d->scratch));
+    TRY(folder_remove(d->scratch)); /* of a check that was killed */
+    backup_state_read(o->folder, &s);
+    d->state = s;
+    if (s.first_s == 0 && o->source.readers.keys_n > 0) {
+        s.first_s = clock_now().s;
+        TRY(backup_generation(o->source.bank, &s.generation));
+        keep_state(d, &s);
+    }
+    *out = d;
+    d = NULL;
+    return GZ_OK;
+}
+
+void backup_desk_stop(struct backup_desk *d)
+{
+    d->is_over = true;
+}
+
+void backup_desk_close(struct backup_desk **d)
+{
+    if (*d == NULL) return;
+    (void)pthread_mutex_destroy(&(*d)->turn);
+    (void)pthread_mutex_destroy(&(*d)->lock);
+    free(*d);
+    *d = NULL;
+}
+
+/* --- with the turn ---------------------------------------------------------------------------- */
+
+static bool is_shelf(const struct backup_desk *d, const char *folder)
+{
+    struct stat a, b;
+    return stat(folder, &a) == 0 && stat(d->o.shelf, &b) == 0 && a.st_dev == b.st_dev &&
+           a.st_ino == b.st_ino;
+}
+
+static void wait_to_make(struct backup_desk *d)
+{
+    d->make_from_ms = clock_monotonic_ms() + (int64_t)BACKUP_AGAIN_S * 1000;
+}
+
+/* A backup that somebody carries elsewhere does not take the journal from those on the shelf. */
+static enum gz_err drop_journal(const struct backup_desk *d, const struct backup_made *made)
+{
+    DEFER(buf_fini) struct buf unheard = {0};
+    DB_SESSION(db, d->o.source.bank->pool);
+    return journal_drop_before(db, &made->mark, &unheard);
+}
+
+static enum gz_err make_and_note(struct backup_desk *d, const char *folder, struct backup_made *out,
+                                 struct buf *why)
+{
+    struct backup_state s = d->state;
+    TRY(backup_make(&d->o.source, folder, out, why));
+    s.made_s = backup_made_at(&out->label).s;
+    s.generation = out->label.generation;
+    backup_name(&out->label, s.name);
+    text_to_hex(BYTES_OF(out->sums.list.b), s.sum);
+    log_line(LOG_INFO, "backup", "made file=%s files=%llu bytes=%llu sum=%s", s.name,
+             (unsigned long long)out->sums.files, (unsigned long long)out->sums.bytes, s.sum);
+    const bool is_shelved = is_shelf(d, folder);
+    if (is_shelved) d->make_from_ms = 0;
+    if ((is_shelved || d->o.shelf[0] == 0) && drop_journal(d, out) != GZ_OK) {
+        log_line(LOG_WARNING, "backup", "the older journal cannot be removed");
+        wait_to_make(d); /* the journal may go on asking for a backup */
+    }
+    if (is_shelved) {
+        s.shelved_s = s.made_s;
+        s.shelved_generation = s.generation;
+        d->check_from_ms = 0;
+        alarm_set(ALARM_BACKUP_OLD, "not_made", ALARM_NONE);
+        if (backup_prune(folder, &out->label, d->o.keep) != GZ_OK)
+            log_line(LOG_WARNING, "backup", "older backups cannot be removed");
+    }
+    keep_state(d, &s);
+    return GZ_OK;
+}
+
+static enum gz_err find_checked(const struct backup_desk *d, const char *place,
+                                char file[BACKUP_PATH_SIZE], struct buf *why)
+{
+    struct stat st;
+    if (stat(place, &st) != 0 || !S_ISDIR(st.st_mode))
+        return path_join("", place, file, BACKUP_PATH_SIZE);
+    if (backup_find_newest(place, &d->o.source.own, file) == GZ_OK) return GZ_OK;
+    TRY(buf_addf(why, "%s 中没有本进程的备份：请先 guzheng backup", place));
+    return GZ_MISSING;
+}
+
+/* An old backup that passes says nothing of the one that a restore would take. */
+static enum gz_err check_and_note(struct backup_desk *d, const char *place,
+                                  char file[BACKUP_PATH_SIZE], struct backup_checked *out,
+                                  struct buf *why)
+{
+    struct backup_state s = d->state;
+    TRY(find_checked(d, place, file, why));
+    TRY(backup_check(&d->o.trial, file, d->scratch, out, why));
+    log_line(LOG_INFO, "backup", "checked records=%llu certificates=%llu",
+             (unsigned long long)out->records, (unsigned long long)out->certificates);
+    if (backup_made_at(&out->label).s < (d->o.shelf[0] != 0 ? s.shelved_s : s.made_s)) return GZ_OK;
+    s.tested_s = clock_now().s;
+    alarm_set(ALARM_BACKUP_OLD, "not_checked", ALARM_NONE);
+    keep_state(d, &s);
+    return GZ_OK;
+}
+
+/* --- asked for -------------------------------------------------------------------------------- */
+
+static enum gz_err refuse_no_shelf(const char *remedy, struct buf *why)
+{
+    TRY(buf_add_all(why, "配置里没有 backup_folder：", remedy));
+    return GZ_MALFORMED;
+}
+
+enum gz_err backup_desk_make(struct backup_desk *d, const char *folder, struct backup_made *out,
+                             struct buf *why)
+{
+    if (folder == NULL && d->o.shelf[0] == 0) return refuse_no_shelf("请用 --to 给出目录", why);
+    TURN_TAKE(d->turn);
+    return make_and_note(d, folder == NULL ? d->o.shelf : folder, out, why);
+}
+
+enum gz_err backup_desk_check(struct backup_desk *d, const char *place, char file[BACKUP_PATH_SIZE],
+                              struct backup_checked *out, struct buf *why)
+{
+    if (place == NULL && d->o.shelf[0] == 0) return refuse_no_shelf("请给出备份或它的目录", why);
+    TURN_TAKE(d->turn);
+    return check_and_note(d, place == NULL ? d->o.shelf : place, file, out, why);
+}
+
+/* --- by itself -------------------------------------------------------------------------------- */
+
+/* A time that lies over a day ahead was noted by a clock that has been set back since. */
+enum backup_duty backup_duty_at(const struct backup_state *s, uint64_t generation, int daily_minute,
+                                int64_t now_s)
+{
+    int64_t due_s =
+        beijing_midnight(date_in_beijing((struct time){now_s, 0})).s + daily_minute * 60;
+    if (due_s > now_s) due_s -= DAY_S;
+    if (s->shelved_generation != generation || s->shelved_s < due_s || s->shelved_s > now_s + DAY_S)
+        return BACKUP_MAKE_DUE;
+    const bool is_tested =
+        s->tested_s > now_s - BACKUP_CHECK_EVERY_S && s->tested_s <= now_s + DAY_S;
+    return is_tested ? BACKUP_NOTHING_DUE : BACKUP_CHECK_DUE;
+}
+
+/* A copy that nobody has confirmed, or that lacks what the log has, must not push better backups
+ * off the shelf. */
+static bool is_unconfirmed(const struct bank *bank)
+{
+    struct comeback c = {0};
+    return bank->folder != NULL && (comeback_read(bank->folder, &c) != GZ_OK || c.noticed_s != 0);
+}
+
+/* A journal that has begun anew is of no use until a backup belongs to it. */
+static enum gz_err find_duty(const struct backup_desk *d, enum backup_duty *out)
+{
+    uint64_t generation = 0;
+    DB_SESSION(db, d->o.source.bank->pool);
+    const struct journal_health journal = journal_health(db);
+    TRY(backup_generation(d->o.source.bank, &generation));
+    *out = backup_duty_at(&d->state, generation, d->o.daily_minute, clock_now().s);
+    if (journal.is_kept && !journal.is_backed && journal.trouble == NULL) *out = BACKUP_MAKE_DUE;
+    return GZ_OK;
+}
+
+static void tell_failure(const struct backup_desk *d, const char *subject, enum alarm_level level,
+                         const struct buf *why)
+{
+    if (d->is_over) return;
+    log_line(LOG_ERROR, "backup", "%s: %.*s", subject, (int)why->n,
+             why->n == 0 ? "" : (const char *)why->p);
+    alarm_set(ALARM_BACKUP_OLD, subject, level);
+}
+
+void backup_desk_work(struct backup_desk *d)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    struct backup_made         made;
+    struct backup_checked      checked;
+    enum backup_duty           duty = BACKUP_NOTHING_DUE;
+    TURN_TAKE(d->turn);
+    if (d->o.shelf[0] == 0 || find_duty(d, &duty) != GZ_OK) return;
+    if (duty == BACKUP_NOTHING_DUE || is_unconfirmed(d->o.source.bank)) return;
+    if (duty == BACKUP_MAKE_DUE && clock_monotonic_ms() >= d->make_from_ms) {
+        const enum gz_err e = make_and_note(d, d->o.shelf, &made, &why);
+        if (e != GZ_OK) tell_failure(d, "not_made", ALARM_YELLOW, &why);
+        if (e != GZ_OK) wait_to_make(d);
+    }
+    if (duty == BACKUP_CHECK_DUE && clock_monotonic_ms() >= d->check_from_ms) {
+        d->check_from_ms = clock_monotonic_ms() + BACKUP_CHECK_AGAIN_S * 1000;
+        if (check_and_note(d, d->o.shelf, made.path, &checked, &why) != GZ_OK)
+            tell_failure(d, "not_checked", ALARM_ORANGE, &why);
+    }
+}
+
+static int64_t age_of(int64_t at_s, int64_t first_s)
+{
+    const int64_t age_s = clock_now().s - (at_s != 0 ? at_s : first_s);
+    return age_s > 0 ? age_s : 0;
+}
+
+void backup_desk_measure(struct backup_desk *d)
+{
+    uint64_t generation = 0;
+    pthread_mutex_lock(&d->lock);
+    const struct backup_state s = d->state;
+    pthread_mutex_unlock(&d->lock);
+    metric_set(METRIC_BACKUP_AGE, "", age_of(s.made_s, s.first_s));
+    metric_set(METRIC_BACKUP_TESTED, "", age_of(s.tested_s, s.first_s));
+    if (backup_generation(d->o.source.bank, &generation) != GZ_OK) return;
+    alarm_set(ALARM_BACKUP_OLD, "destroyed", generation > s.generation ? ALARM_RED : ALARM_NONE);
+}

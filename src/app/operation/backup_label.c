@@ -1,0 +1,141 @@
+#include "app/operation/backup_label.h"
+
+#include <ctype.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <unistd.h>
+
+#include "base/beijing.h"
+#include "base/text.h"
+#include "host/file.h"
+#include "host/folder_list.h"
+#include "host/host.h"
+#include "vault/envelope.h"
+
+enum { STAMP_SIZE = sizeof "20261227-033000.123" - 1, STEM_SIZE = KEY_NAME_MAX + 16 };
+
+const char *backup_role_word(enum backup_role role)
+{
+    static const char *const words[BACKUP_ROLES] = {"bank", "court", "witness", "node"};
+    return words[role];
+}
+
+/* --- the label -------------------------------------------------------------------------------- */
+
+void backup_label_encode(const struct backup_label *l, char out[BACKUP_LABEL_SIZE])
+{
+    char made[TIME_TEXT_SIZE];
+    (void)time_encode(backup_made_at(l), BEIJING_MINUTES, made);
+    (void)snprintf(out, BACKUP_LABEL_SIZE, "%s organisation=%s made=%s generation=%llu genesis=%s",
+                   backup_role_word(l->role), l->organisation, made,
+                   (unsigned long long)l->generation, l->genesis);
+}
+
+enum gz_err backup_label_decode(const char *text, struct backup_label *out)
+{
+    struct backup_label l = {0};
+    struct time         at;
+    char                role[8], made[TIME_TEXT_SIZE], generation[TEXT_U64_SIZE];
+    int                 end = 0;
+    if (sscanf(text, "%7s organisation=%128s made=%31s generation=%20s genesis=%64[0-9a-f]%n", role,
+               l.organisation, made, generation, l.genesis, &end) != 5 ||
+        text[end] != 0 || !key_name_has_form(bytes_str(l.organisation)))
+        return GZ_MALFORMED;
+    while (l.role < BACKUP_ROLES && strcmp(role, backup_role_word(l.role)) != 0) l.role++;
+    if (l.role == BACKUP_ROLES) return GZ_MALFORMED;
+    TRY(time_decode(bytes_str(made), &at));
+    TRY(text_to_u64(bytes_str(generation), INT64_MAX, &l.generation));
+    l.made_ms = time_to_ms(at);
+    *out = l;
+    return GZ_OK;
+}
+
+enum gz_err backup_label_read(int fd, struct backup_label *out)
+{
+    struct envelope_head head;
+    TRY(envelope_look(fd, BACKUP_KIND, &head));
+    return backup_label_decode(head.label, out);
+}
+
+bool backup_label_is_like(const struct backup_label *a, const struct backup_label *b)
+{
+    return a->role == b->role && strcmp(a->organisation, b->organisation) == 0 &&
+           strcmp(a->genesis, b->genesis) == 0;
+}
+
+/* --- names ------------------------------------------------------------------------------------ */
+
+static void write_stem(const struct backup_label *l, char out[STEM_SIZE])
+{
+    (void)snprintf(out, STEM_SIZE, "%s-%s-", backup_role_word(l->role), l->organisation);
+    for (char *c = out; *c != 0; c++)
+        if (isascii(*c) && !isalnum(*c) && *c != '.') *c = '-';
+}
+
+void backup_name(const struct backup_label *l, char out[BACKUP_NAME_SIZE])
+{
+    char stem[STEM_SIZE], t[TIME_TEXT_SIZE];
+    write_stem(l, stem);
+    (void)time_encode(backup_made_at(l), BEIJING_MINUTES, t);
+    (void)snprintf(out, BACKUP_NAME_SIZE, "%s%.4s%.2s%.2s-%.2s%.2s%.6s" BACKUP_ENDING, stem, t,
+                   t + 5, t + 8, t + 11, t + 14, t + 17);
+}
+
+void backup_partial_name(const struct backup_label *l, char out[BACKUP_NAME_SIZE])
+{
+    char stem[STEM_SIZE];
+    write_stem(l, stem);
+    (void)snprintf(out, BACKUP_NAME_SIZE, ".%spartial", stem);
+}
+
+static int has_backup_ending(const struct dirent *d)
+{
+    return bytes_ends(bytes_str(d->d_name), BYTES_LIT(BACKUP_ENDING));
+}
+
+static bool is_named_like(const char *name, const struct backup_label *own)
+{
+    char stem[STEM_SIZE];
+    write_stem(own, stem);
+    return bytes_starts(bytes_str(name), bytes_str(stem)) &&
+           strlen(name) == strlen(stem) + STAMP_SIZE + strlen(BACKUP_ENDING);
+}
+
+/* --- a folder of them ------------------------------------------------------------------------- */
+
+enum gz_err backup_find_newest(const char *folder, const struct backup_label *own,
+                               char path[BACKUP_PATH_SIZE])
+{
+    DEFER(folder_list_fini) struct folder_list list = {0};
+    TRY(folder_list_read(folder, has_backup_ending, &list));
+    for (int i = list.n - 1; i >= 0; i--)
+        if (is_named_like(list.entries[i]->d_name, own))
+            return path_join(folder, list.entries[i]->d_name, path, BACKUP_PATH_SIZE);
+    return GZ_MISSING;
+}
+
+static bool read_label_at(const char *path, struct backup_label *out)
+{
+    DEFER(file_close) int fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+    return fd >= 0 && backup_label_read(fd, out) == GZ_OK;
+}
+
+enum gz_err backup_prune(const char *folder, const struct backup_label *made, unsigned keep)
+{
+    DEFER(folder_list_fini) struct folder_list list = {0};
+    char                                       path[BACKUP_PATH_SIZE];
+    unsigned                                   kept = 1;
+    TRY(folder_list_read(folder, has_backup_ending, &list));
+    for (int i = list.n - 1; i >= 0; i--) {
+        const char         *name = list.entries[i]->d_name;
+        struct backup_label l;
+        TRY(path_join(folder, name, path, sizeof path));
+        if (!is_named_like(name, made) || !read_label_at(path, &l) ||
+            !backup_label_is_like(&l, made) || l.made_ms == made->made_ms)
+            continue;
+        if (l.generation >= made->generation && kept++ < keep) continue;
+        if (unlink(path) != 0) return GZ_IO;
+        log_line(LOG_INFO, "backup", "removed file=%s", name);
+    }
+    return GZ_OK;
+}

@@ -1,0 +1,347 @@
+#include "app/operation/backup_make.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "app/operation/backup_plan.h"
+#include "host/error_text.h"
+#include "host/file.h"
+#include "host/host.h"
+#include "store/db/db_moment.h"
+
+enum { FILE_MODE = 0600, FOLDER_MODE = 0700, DEPTH_MAX = 12, SHUNNED_MAX = 24 };
+
+struct making {
+    const struct backup_source *s;
+    const char                 *folder;
+    struct buf                 *why;
+    struct backup_plan          plan;
+    char                        partial[BACKUP_PATH_SIZE];
+    int                         fd; /* of that, locked; -1 once it has its name */
+    struct backup_writer       *writer;
+    size_t                      shunned_n;
+    struct stat                 shunned[SHUNNED_MAX]; /* never opened, under whatever name */
+};
+
+static void making_fini(struct making *m)
+{
+    backup_writer_close(&m->writer);
+    if (m->fd >= 0) (void)unlink(m->partial);
+    file_close(&m->fd);
+    backup_plan_fini(&m->plan);
+}
+
+static bool is_same_file(const struct stat *a, const struct stat *b)
+{
+    return a->st_dev == b->st_dev && a->st_ino == b->st_ino;
+}
+
+/* --- the file --------------------------------------------------------------------------------- */
+
+/* What a killed process has left is taken over. Another that held it may have given it its name
+ * between our opening and our lock. */
+static enum gz_err claim_partial(struct making *m)
+{
+    DEFER(file_close) int fd = -1;
+    char                  name[BACKUP_NAME_SIZE];
+    struct stat           held, named;
+    backup_partial_name(&m->s->own, name);
+    TRY(path_join(m->folder, name, m->partial, sizeof m->partial));
+    if (folder_make(m->folder, FOLDER_MODE) != GZ_OK ||
+        file_open(m->partial, O_WRONLY | O_CREAT | O_NOFOLLOW, FILE_MODE, &fd) != GZ_OK) {
+        TRY(buf_addf(m->why,
+                     "不能写入目录 %s：它须可由进程的用户写入；由 systemd 启动的，还须在单元的 "
+                     "ReadWritePaths 之中",
+                     m->folder));
+        return GZ_DENIED;
+    }
+    if ((flock(fd, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) || fstat(fd, &held) != 0 ||
+        stat(m->partial, &named) != 0 || !is_same_file(&held, &named)) {
+        TRY(buf_addf(m->why, "另一进程正把同一机构的备份写入 %s：请稍后再试", m->folder));
+        return GZ_BUSY;
+    }
+    m->fd = fd;
+    fd = -1;
+    TRY(file_truncate(m->fd, 0));
+    return backup_room_check(m->fd, 0);
+}
+
+static enum gz_err give_name(struct making *m, struct backup_made *made)
+{
+    char name[BACKUP_NAME_SIZE];
+    backup_name(&made->label, name);
+    TRY(path_join(m->folder, name, made->path, sizeof made->path));
+    TRY(file_rename(m->partial, made->path));
+    file_close(&m->fd);
+    if (folder_sync(m->folder) == GZ_OK) return GZ_OK;
+    (void)unlink(made->path);
+    return GZ_IO;
+}
+
+/* --- files and folders ------------------------------------------------------------------------ */
+
+static void shun_file(struct making *m, const char *path, const char *ending)
+{
+    char whole[BACKUP_PATH_SIZE + 8];
+    (void)snprintf(whole, sizeof whole, "%s%s", path, ending);
+    assert(m->shunned_n < SHUNNED_MAX);
+    m->shunned_n += stat(whole, &m->shunned[m->shunned_n]) == 0;
+}
+
+/* Closing one of SQLite's files would drop this process's locks on it. */
+static void list_shunned(struct making *m)
+{
+    char real[PATH_MAX];
+    shun_file(m, m->partial, "");
+    for (size_t i = 0; i < m->plan.parts_n; i++) {
+        const struct backup_part *part = &m->plan.parts[i];
+        if (part->way != BACKUP_SECRET && part->way != BACKUP_DATABASE) continue;
+        shun_file(m, part->source, "");
+        if (part->way == BACKUP_SECRET) shun_file(m, part->source, MASTER_NEXT);
+        else if (realpath(part->source, real) != NULL) {
+            shun_file(m, real, "-wal");
+            shun_file(m, real, "-shm");
+        }
+    }
+}
+
+static bool is_shunned(const struct making *m, const struct stat *st)
+{
+    for (size_t i = 0; i < m->shunned_n; i++)
+        if (is_same_file(st, &m->shunned[i])) return true;
+    return false;
+}
+
+static bool is_own_part(const struct making *m, const char *place)
+{
+    for (size_t i = 0; i < m->plan.parts_n; i++)
+        if (strcmp(m->plan.parts[i].place, place) == 0) return true;
+    return false;
+}
+
+static enum gz_err refuse_source(const struct making *m, const char *source, const char *reason)
+{
+    TRY(buf_addf(m->why, "读不到 %s：%s", source, reason));
+    return GZ_MISSING;
+}
+
+static enum gz_err copy_file(const struct making *m, const char *source, const char *place)
+{
+    DEFER(file_close) int fd = open(source, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+    if (fd < 0) return errno == ENOENT ? GZ_OK : refuse_source(m, source, strerror(errno));
+    const enum gz_err e = backup_add_file(m->writer, place, fd);
+    return e == GZ_CORRUPT ? refuse_source(m, source, "磁盘读取出错") : e;
+}
+
+static void close_folder(DIR **d)
+{
+    if (*d != NULL) (void)closedir(*d);
+}
+
+static enum gz_err copy_entry(const struct making *m, const char *source, const char *place,
+                              unsigned depth);
+
+static enum gz_err copy_folder(const struct making *m, const char *source, const char *place,
+                               unsigned depth)
+{
+    DEFER(close_folder) DIR *d = opendir(source);
+    char                     from[BACKUP_PATH_SIZE], to[BACKUP_PLACE_MAX];
+    if (d == NULL) return errno == ENOENT ? GZ_OK : refuse_source(m, source, strerror(errno));
+    if (place[0] == 0)
+        return refuse_source(m, source, "配置把整个目录当作了其中一项，请给它单独的目录");
+    TRY(backup_add_folder(m->writer, place));
+    for (const struct dirent *e; errno = 0, (e = readdir(d)) != NULL;) {
+        if (!backup_place_is_inside(bytes_str(e->d_name)) || file_is_beside(e->d_name)) continue;
+        if (depth == DEPTH_MAX || path_join(source, e->d_name, from, sizeof from) != GZ_OK ||
+            path_join(place, e->d_name, to, sizeof to) != GZ_OK)
+            return refuse_source(m, source, "目录太深，或有指向上级的链接");
+        if (!is_own_part(m, to)) TRY(copy_entry(m, from, to, depth + 1));
+    }
+    return errno == 0 ? GZ_OK : refuse_source(m, source, strerror(errno));
+}
+
+/* Links are followed, as the process follows them. What went since it was listed is not missed. */
+static enum gz_err copy_entry(const struct making *m, const char *source, const char *place,
+                              unsigned depth)
+{
+    struct stat st;
+    if (stat(source, &st) != 0)
+        return errno == ENOENT ? GZ_OK : refuse_source(m, source, strerror(errno));
+    if (is_shunned(m, &st)) return GZ_OK;
+    if (S_ISDIR(st.st_mode)) return copy_folder(m, source, place, depth);
+    return S_ISREG(st.st_mode) ? copy_file(m, source, place) : GZ_OK;
+}
+
+/* What is not copied still finds its folder: a socket, a master key, an inbox. */
+static enum gz_err keep_room(const struct making *m, const struct backup_part *part)
+{
+    char        folder[BACKUP_PATH_SIZE];
+    struct stat st;
+    (void)snprintf(folder, sizeof folder, "%s", part->place);
+    if (stat(part->source, &st) != 0 || !S_ISDIR(st.st_mode)) {
+        char *slash = strrchr(folder, '/');
+        *(slash == NULL ? folder : slash) = 0;
+    }
+    return backup_place_is_inside(bytes_str(folder)) ? backup_add_folder(m->writer, folder) : GZ_OK;
+}
+
+static enum gz_err copy_parts(const struct making *m)
+{
+    for (size_t i = 0; i < m->plan.parts_n; i++) {
+        const struct backup_part *part = &m->plan.parts[i];
+        if (part->way == BACKUP_NEEDED && access(part->source, F_OK) != 0)
+            return refuse_source(m, part->source, "它不在了，而进程没有它不能启动");
+        const bool is_copied = part->way == BACKUP_NEEDED || part->way == BACKUP_OPTIONAL;
+        TRY(is_copied ? copy_entry(m, part->source, part->place, 0) : keep_room(m, part));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err copy_settings(const struct making *m)
+{
+    char  name[BACKUP_NAME_SIZE + 8];
+    char *text = json_dumps(m->plan.manifest, JSON_INDENT(1));
+    if (text == NULL) return GZ_MEMORY;
+    const enum gz_err e = backup_add_bytes(m->writer, BACKUP_MANIFEST_FILE, bytes_str(text));
+    free(text);
+    TRY(e);
+    TRY(backup_add_bytes(m->writer, BACKUP_CONFIG_FILE, buf_bytes(&m->plan.config)));
+    if (m->plan.config_before.n == 0) return GZ_OK;
+    (void)snprintf(name, sizeof name, "%s.before",
+                   json_string_value(json_object_get(m->plan.manifest, "config")));
+    return backup_add_bytes(m->writer, name, m->plan.config_before);
+}
+
+/* --- the databases ---------------------------------------------------------------------------- */
+
+struct copies {
+    int own, identity;
+};
+static void copies_fini(struct copies *c)
+{
+    file_close(&c->own);
+    file_close(&c->identity);
+}
+
+static enum gz_err check_work_room(const struct making *m, struct db *moment, const char *work)
+{
+    DEFER(file_close) int fd = -1;
+    uint64_t              own = 0, identity = 0;
+    TRY(db_moment_size(moment, DB_OWN, &own));
+    TRY(db_moment_size(moment, DB_IDENTITY, &identity));
+    TRY(file_open(work, O_RDONLY | O_DIRECTORY, 0, &fd));
+    if (backup_room_check(fd, own + identity) == GZ_OK) return GZ_OK;
+    TRY(buf_addf(m->why, "数据目录 %s 的磁盘放不下数据库的临时副本（%llu MiB）：请腾出空间", work,
+                 (unsigned long long)((own + identity + BACKUP_RESERVE) >> 20)));
+    return GZ_LIMIT;
+}
+
+/* First on the process's own disk, so that the moment is held no longer than that takes. */
+static enum gz_err take_moment(const struct making *m, struct db *db, struct copies *out)
+{
+    DEFER(db_close) struct db *moment = NULL;
+    const char                *work = config_text(m->s->config, "folder");
+    TRY(db_moment_open(db, &moment));
+    TRY(check_work_room(m, moment, work));
+    TRY(db_moment_copy(moment, DB_OWN, work, m->s->is_over, &out->own));
+    return db_moment_copy(moment, DB_IDENTITY, work, m->s->is_over, &out->identity);
+}
+
+static enum gz_err copy_databases(const struct making *m, struct journal_mark *mark)
+{
+    DB_SESSION(db, m->s->bank->pool);
+    DEFER(copies_fini) struct copies c = {-1, -1};
+    char                             place[BACKUP_PATH_SIZE];
+    char                             mark_text[JOURNAL_MARK_TEXT_SIZE];
+    TRY(journal_begin(db, mark, m->why));
+    TRY(take_moment(m, db, &c));
+    TRY(journal_reach(db, mark, m->why));
+    journal_mark_encode(mark, mark_text);
+    if (mark->first.number != 0)
+        TRY(backup_add_bytes(m->writer, BACKUP_MARK_FILE, bytes_str(mark_text)));
+    TRY(backup_manifest_path(m->plan.manifest, "", "database", place));
+    TRY(backup_add_file(m->writer, place, c.own));
+    TRY(backup_manifest_path(m->plan.manifest, "", "identity_database", place));
+    return backup_add_file(m->writer, place, c.identity);
+}
+
+/* --- all of it -------------------------------------------------------------------------------- */
+
+enum gz_err backup_generation(const struct bank *bank, uint64_t *out)
+{
+    struct vault_state state;
+    DB_SESSION(db, bank->pool);
+    TRY(vault_state_get(db, SIDE_BUSINESS, &state));
+    *out = state.generation;
+    return GZ_OK;
+}
+
+static enum gz_err begin_backup(struct making *m, struct backup_label *label)
+{
+    const struct bank                     *bank = m->s->bank;
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank == NULL ? NULL : bank->gate);
+    *label = m->s->own;
+    label->made_ms = time_to_ms(clock_now());
+    if (bank != NULL) TRY(backup_generation(bank, &label->generation));
+    list_shunned(m);
+    return backup_writer_open(m->fd, &m->s->readers, label, m->s->is_over, &m->writer);
+}
+
+/* GZ_CONFLICT: a loan was destroyed meanwhile, so that no master key would open it. */
+static enum gz_err end_backup(struct making *m, struct backup_made *made)
+{
+    const struct bank *bank = m->s->bank;
+    uint64_t           generation = 0;
+    TRY(backup_writer_end(m->writer, m->s->signer, &made->sums));
+    DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(bank == NULL ? NULL : bank->gate);
+    if (bank != NULL) TRY(backup_generation(bank, &generation));
+    return generation == made->label.generation ? give_name(m, made) : GZ_CONFLICT;
+}
+
+static enum gz_err make_once(const struct backup_source *s, const char *folder,
+                             struct backup_made *out, struct buf *why)
+{
+    DEFER(making_fini) struct making m = {.s = s, .folder = folder, .why = why, .fd = -1};
+    TRY(backup_plan_init(&m.plan, s->own.role, s->config));
+    TRY(claim_partial(&m));
+    TRY(begin_backup(&m, &out->label));
+    TRY(copy_settings(&m));
+    if (s->bank != NULL) TRY(copy_databases(&m, &out->mark));
+    TRY(copy_parts(&m));
+    return end_backup(&m, out);
+}
+
+static enum gz_err explain_failure(const struct backup_source *s, const char *folder, enum gz_err e,
+                                   struct buf *why)
+{
+    if (*s->is_over) return buf_add_str(why, "进程正在结束，备份没有做完");
+    if (e == GZ_CONFLICT) return buf_add_str(why, "主密钥一再更换：请等销毁都办完再备份");
+    if (e == GZ_LIMIT) return buf_addf(why, "%s 的磁盘已满：请扩容或移走旧备份", folder);
+    if (e == GZ_IO) return buf_addf(why, "写入 %s 或数据目录时出错：请查磁盘与进程的日志", folder);
+    return buf_add_str(why, error_text(e));
+}
+
+enum gz_err backup_make(const struct backup_source *s, const char *folder, struct backup_made *out,
+                        struct buf *why)
+{
+    const size_t before = why->n;
+    enum gz_err  e = GZ_CONFLICT;
+    if (s->readers.keys_n == 0) {
+        TRY(buf_add_str(why,
+                        "配置里没有 backup_keys，备份会无人能打开：请用 guzheng keygen --purpose "
+                        "backup 生成密钥，把公钥列入 backup_keys，重启进程"));
+        return GZ_MISSING;
+    }
+    for (unsigned i = 0; i < BACKUP_TRIES_MAX && e == GZ_CONFLICT; i++) {
+        if (i > 0) log_line(LOG_INFO, "backup", "the master keys have changed: begun anew");
+        e = make_once(s, folder, out, why);
+    }
+    if (e != GZ_OK && why->n == before) TRY(explain_failure(s, folder, e, why));
+    return e == GZ_CONFLICT ? GZ_BUSY : e;
+}

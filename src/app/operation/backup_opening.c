@@ -1,0 +1,89 @@
+#include "app/operation/backup_opening.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <sys/stat.h>
+
+#include "app/operation/backup_plan.h"
+#include "base/text.h"
+#include "host/error_text.h"
+#include "host/file.h"
+
+void backup_opening_fini(struct backup_opening *o)
+{
+    envelope_free(&o->envelope);
+    json_decref(o->manifest);
+    file_close(&o->fd);
+}
+
+static enum gz_err refuse_backup(const struct backup_opening *o, enum gz_err e, const char *reason,
+                                 struct buf *why)
+{
+    TRY(buf_addf(why, "%s：%s", o->path, reason));
+    return e;
+}
+
+enum gz_err backup_opening_look(struct backup_opening *o, const char *path, struct buf *why)
+{
+    o->path = path;
+    o->fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+    if (o->fd < 0)
+        return refuse_backup(o, GZ_MISSING, errno == ENOENT ? "没有这个文件" : "无权读取或读不到",
+                             why);
+    const enum gz_err e = backup_label_read(o->fd, &o->label);
+    if (e == GZ_OK) return GZ_OK;
+    return refuse_backup(
+        o, e, e == GZ_MALFORMED ? "不是 guzheng backup 写出的备份，或其开头已损坏" : error_text(e),
+        why);
+}
+
+static enum gz_err refuse_key(const struct backup_opening *o, struct buf *why)
+{
+    struct envelope_head head;
+    char                 id[2 * KEY_ID_SIZE + 1];
+    TRY(envelope_look(o->fd, BACKUP_KIND, &head));
+    TRY(buf_addf(why, "%s：这把私钥打不开它。能打开的是", o->path));
+    for (size_t i = 0; i < head.keys_n; i++) {
+        text_to_hex(BYTES_OF(head.keys[i].id), id);
+        TRY(buf_addf(why, " %s+%s", head.keys[i].name, id));
+    }
+    return GZ_DENIED;
+}
+
+static const char altered[] = "内容已损坏或被改动：请用另一份副本，或前一个备份";
+
+enum gz_err backup_opening_unlock(struct backup_opening *o, const struct envelope_opener *by,
+                                  struct buf *why)
+{
+    const enum gz_err e = envelope_open(o->fd, BACKUP_KIND, by, &o->envelope);
+    if (e == GZ_OK) return GZ_OK;
+    if (e == GZ_DENIED && by->key != NULL) return refuse_key(o, why);
+    if (e == GZ_DENIED)
+        return refuse_backup(o, e, "本进程的主密钥打不开它：不是本进程的备份，或已被改动", why);
+    return refuse_backup(o, e, e == GZ_MISMATCH ? altered : error_text(e), why);
+}
+
+static enum gz_err check_room_for(const struct backup_opening *o, const char *folder)
+{
+    DEFER(file_close) int fd = -1;
+    struct stat           st;
+    if (fstat(o->fd, &st) != 0 || file_open(folder, O_RDONLY | O_DIRECTORY, 0, &fd) != GZ_OK)
+        return GZ_IO;
+    return backup_room_check(fd, (uint64_t)st.st_size);
+}
+
+enum gz_err backup_opening_unpack(struct backup_opening *o, const char *folder,
+                                  const _Atomic bool *is_over, struct buf *why)
+{
+    enum gz_err e = check_room_for(o, folder);
+    if (e == GZ_OK) e = backup_unpack(o->envelope, &o->label, folder, is_over, &o->sums);
+    if (e == GZ_OK) e = backup_manifest_read(folder, &o->manifest);
+    switch (e) {
+    case GZ_OK: return GZ_OK;
+    case GZ_MISSING: return refuse_backup(o, e, "文件不完整，后面缺了一段：请重新复制", why);
+    case GZ_MISMATCH: return refuse_backup(o, e, altered, why);
+    case GZ_LIMIT: TRY(buf_addf(why, "%s 的磁盘放不下这个备份：请腾出空间", folder)); return e;
+    case GZ_IO: TRY(buf_addf(why, "读取备份或写入 %s 时出错：请查磁盘", folder)); return e;
+    default: return refuse_backup(o, e, error_text(e), why);
+    }
+}

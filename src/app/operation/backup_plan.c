@@ -1,0 +1,402 @@
+#include "app/operation/backup_plan.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "app/operation/backup_archive.h"
+#include "host/file.h"
+#include "host/folder_list.h"
+#include "host/json_ref.h"
+#include "host/version.h"
+#include "host/yaml.h"
+
+enum { MANIFEST_MAX = 1024 * 1024 };
+enum {
+    OF_BANK = 1 << BACKUP_BANK,
+    OF_COURT = 1 << BACKUP_COURT,
+    OF_WITNESS = 1 << BACKUP_WITNESS,
+    OF_NODE = 1 << BACKUP_NODE,
+    OF_ALL = OF_BANK | OF_COURT | OF_WITNESS | OF_NODE,
+};
+
+/* The paths of all configurations. A file is synced before its row is committed, so whatever is
+ * copied behind the databases has all that they know. */
+static const struct {
+    enum backup_way way;
+    const char     *rows;
+} ways[] = {
+    {BACKUP_SECRET, " master_key identity_master_key master_pin_file identity_pin_file "},
+    {BACKUP_DATABASE, " database identity_database "},
+    {BACKUP_DATA, " folder "},
+    {BACKUP_NEEDED, " vault_folder identity_folder genesis log_key witness_key submission_key"
+                    " receipt_key http_key "},
+    {BACKUP_OPTIONAL,
+     " court_key kinds mappings flows suits policies recognition_rules signature_roots seal_roots"
+     " tsa_roots message_roots case_system case_system_key seal_token_file mail_password_file"
+     " chat_url_file chat_secret_file "},
+    /* `submitted` is made anew from the database: an old one would lack what the journal brings. */
+    {BACKUP_STAYS, " submitted socket robot_socket engine_socket inbox inbox_done token_module"
+                   " recognition backup_folder journal_folder "},
+};
+
+struct fixed_part {
+    unsigned    roles;
+    const char *name;
+};
+/* In the process's own folder. Of a log or mirror what nothing else gives, each file before the one
+ * that it rests on: the courts have the entries, but not the first checkpoint that covered each. */
+static const struct fixed_part data_parts[] = {
+    {OF_BANK, "handed-in"},
+    {OF_BANK, "log/checkpoints"},
+    {OF_BANK, "log/chain/submissions"},
+    {OF_BANK, "log/governance"},
+    {OF_BANK, "log/evidence"},
+    {OF_COURT, "parts"},
+    {OF_COURT, "mirror/checkpoints"},
+    {OF_COURT, "mirror/chain/submissions"},
+    {OF_COURT, "mirror/governance"},
+    {OF_NODE, "stopped"},
+    {OF_NODE, "disowned"},
+    {OF_NODE, "evidence"},
+};
+/* Beside the configuration, which does not name them. */
+static const struct fixed_part home_parts[] = {
+    {OF_ALL, "policy"},
+    {OF_ALL, "member.json"},
+    {OF_ALL, "members.json"},
+    {OF_ALL, "setup.json"},
+    {OF_ALL, "nginx.conf"},
+    {OF_WITNESS | OF_NODE, "submission.pem"},
+    {OF_NODE, "receipt.pem"},
+    {OF_NODE, "engine/config"},
+    {OF_NODE, "engine/data/priv_validator_state.json"},
+    {OF_NODE, "guzheng-node.service"},
+    {OF_NODE, "guzheng-engine.service"},
+};
+
+struct planning {
+    struct backup_plan *plan;
+    enum backup_role    role;
+    char                home[BACKUP_PATH_SIZE]; /* the configuration's folder, without links */
+    bool                is_changed;             /* some path of the configuration */
+};
+
+static bool find_way(const char *row, enum backup_way *out)
+{
+    char word[BACKUP_NAME_SIZE];
+    (void)snprintf(word, sizeof word, " %s ", row);
+    for (size_t i = 0; i < COUNT_OF(ways); i++) {
+        *out = ways[i].way;
+        if (strstr(ways[i].rows, word) != NULL) return true;
+    }
+    return false;
+}
+
+bool backup_plan_knows(const char *row)
+{
+    enum backup_way way;
+    return find_way(row, &way);
+}
+
+void backup_plan_fini(struct backup_plan *p)
+{
+    for (size_t i = 0; i < p->parts_n; i++) {
+        free(p->parts[i].source);
+        free(p->parts[i].place);
+    }
+    free(p->parts);
+    buf_fini(&p->config);
+    json_decref(p->manifest);
+    *p = (struct backup_plan){0};
+}
+
+/* --- paths ------------------------------------------------------------------------------------ */
+
+/* Without empty parts and "."; the folder itself is "". */
+static enum gz_err tidy_path(const char *path, char out[BACKUP_PATH_SIZE])
+{
+    size_t n = 0;
+    if (strlen(path) >= BACKUP_PATH_SIZE) return GZ_LIMIT;
+    for (const char *at = path; *at != 0; at += *at == '/') {
+        const size_t part = strcspn(at, "/");
+        const bool   counts = part > 1 || (part == 1 && *at != '.');
+        if (counts && (n > 0 || *path == '/')) out[n++] = '/';
+        if (counts) memcpy(out + n, at, part);
+        n += counts ? part : 0;
+        at += part;
+    }
+    out[n] = 0;
+    return GZ_OK;
+}
+
+/* From the root, with the links of its folder followed as far as that is there. */
+static enum gz_err resolve_path(const char *home, const char *given, char out[BACKUP_PATH_SIZE])
+{
+    char joined[BACKUP_PATH_SIZE], real[PATH_MAX];
+    TRY(path_join(given[0] == '/' ? "" : home, given, joined, sizeof joined));
+    TRY(tidy_path(joined, out));
+    char *slash = strrchr(out, '/');
+    if (slash == NULL || slash == out) return GZ_OK;
+    (void)snprintf(joined, sizeof joined, "%s", slash + 1);
+    const bool is_up = strcmp(joined, "..") == 0;
+    if (!is_up) *slash = 0;
+    if (realpath(out, real) == NULL) *slash = '/';
+    else if (is_up) (void)snprintf(out, BACKUP_PATH_SIZE, "%s", real);
+    else TRY(path_join(real, joined, out, BACKUP_PATH_SIZE));
+    return GZ_OK;
+}
+
+/* Of a path of the configuration. */
+struct located {
+    char source[BACKUP_PATH_SIZE]; /* from the root */
+    char place[BACKUP_PATH_SIZE];  /* as the restored configuration names it */
+};
+
+static enum gz_err locate_path(const struct planning *p, const char *row, const char *given,
+                               enum backup_way way, struct located *out)
+{
+    const size_t n = strlen(p->home);
+    TRY(resolve_path(p->home, given, out->source));
+    TRY(tidy_path(given, out->place));
+    if (out->place[0] == 0 || backup_place_is_inside(bytes_str(out->place))) return GZ_OK;
+    if (strncmp(out->source, p->home, n) == 0 && (out->source[n] == '/' || out->source[n] == 0))
+        return tidy_path(out->source + n + (out->source[n] == '/'), out->place);
+    if (way == BACKUP_STAYS || way == BACKUP_SECRET) return GZ_OK;
+    const int length = snprintf(out->place, sizeof out->place, "outside/%s/%s", row,
+                                strrchr(out->source, '/') + 1);
+    return length < BACKUP_PLACE_MAX ? GZ_OK : GZ_LIMIT;
+}
+
+/* --- parts ------------------------------------------------------------------------------------ */
+
+static enum gz_err add_part(struct backup_plan *p, enum backup_way way, const char *source,
+                            const char *place)
+{
+    for (size_t i = 0; i < p->parts_n; i++)
+        if (strcmp(p->parts[i].place, place) == 0 &&
+            (p->parts[i].way == BACKUP_DATA) == (way == BACKUP_DATA))
+            return GZ_OK;
+    struct backup_part *parts = reallocarray(p->parts, p->parts_n + 1, sizeof *parts);
+    if (parts == NULL) return GZ_MEMORY;
+    p->parts = parts;
+    struct backup_part *added = &parts[p->parts_n++];
+    *added = (struct backup_part){way, strdup(source), strdup(place)};
+    return added->source != NULL && added->place != NULL ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err add_below(struct backup_plan *p, const struct located *folder, const char *name)
+{
+    struct located below;
+    TRY(path_join(folder->source, name, below.source, sizeof below.source));
+    TRY(path_join(folder->place, name, below.place, sizeof below.place));
+    return add_part(p, BACKUP_OPTIONAL, below.source, below.place);
+}
+
+static enum gz_err add_fixed(const struct planning *p, const struct located *folder,
+                             const struct fixed_part *parts, size_t n)
+{
+    for (size_t i = 0; i < n; i++)
+        if (parts[i].roles >> p->role & 1) TRY(add_below(p->plan, folder, parts[i].name));
+    return GZ_OK;
+}
+
+static int is_named_by_hash(const struct dirent *d)
+{
+    return strlen(d->d_name) == 2 * HASH_SIZE;
+}
+
+/* A witness fetches its mirrors again, but only it knows what a log has done wrong. */
+static enum gz_err add_proofs(struct backup_plan *p, const struct located *folder)
+{
+    static const char *const                   names[] = {"stopped", "evidence"};
+    DEFER(folder_list_fini) struct folder_list logs = {0};
+    char                                       name[BACKUP_PATH_SIZE];
+    const enum gz_err e = folder_list_read(folder->source, is_named_by_hash, &logs);
+    if (e != GZ_MISSING) TRY(e);
+    for (size_t i = 0; i < (size_t)logs.n * COUNT_OF(names); i++) {
+        TRY(path_join(logs.entries[i / COUNT_OF(names)]->d_name, names[i % COUNT_OF(names)], name,
+                      sizeof name));
+        TRY(add_below(p, folder, name));
+    }
+    return GZ_OK;
+}
+
+static void cut_to_folder(char *path)
+{
+    char *slash = strrchr(path, '/');
+    *(slash == NULL ? path : slash) = 0;
+}
+
+/* What belongs to the thing that a row names. */
+static enum gz_err add_companions(const struct planning *p, const char *row, struct located *at)
+{
+    if (strcmp(row, "folder") == 0 && p->role == BACKUP_WITNESS) return add_proofs(p->plan, at);
+    if (strcmp(row, "folder") == 0) return add_fixed(p, at, data_parts, COUNT_OF(data_parts));
+    if (strncmp(row, "genesis", strlen("genesis")) != 0) return GZ_OK;
+    cut_to_folder(at->source);
+    cut_to_folder(at->place);
+    return add_below(p->plan, at, "policy-history.json");
+}
+
+static enum gz_err note_in_manifest(json_t *manifest, enum backup_way way, const char *row,
+                                    const char *place)
+{
+    const bool  is_inside = place[0] == 0 || backup_place_is_inside(bytes_str(place));
+    const char *member = way == BACKUP_SECRET ? "bring" : is_inside ? "places" : "stays";
+    json_t     *text = json_string(place[0] == 0 ? "." : place);
+    return json_object_set_new(json_object_get(manifest, member), row, text) == 0 ? GZ_OK
+                                                                                  : GZ_MALFORMED;
+}
+
+/* --- the configuration ------------------------------------------------------------------------ */
+
+/* given: a member of the configuration, or the row's preset. row: unique, "genesis.1" in a list. */
+static enum gz_err plan_path(struct planning *p, json_t *map, const struct config_row *r,
+                             const char *row)
+{
+    json_t         *member = json_object_get(map, r->name);
+    const char     *given = member != NULL ? json_string_value(member) : r->preset;
+    enum backup_way way;
+    struct located  at;
+    char            tidied[BACKUP_PATH_SIZE];
+    if (given == NULL || given[0] == 0) return GZ_OK;
+    (void)find_way(r->name, &way);
+    TRY(locate_path(p, row, given, way, &at));
+    TRY(tidy_path(given, tidied));
+    if (strcmp(tidied, at.place) != 0) {
+        p->is_changed = true;
+        if (json_object_set_new(map, r->name, json_string(at.place[0] == 0 ? "." : at.place)) != 0)
+            return GZ_MALFORMED;
+    }
+    TRY(note_in_manifest(p->plan->manifest, way, row, at.place));
+    TRY(add_part(p->plan, way, at.source, at.place));
+    return add_companions(p, row, &at);
+}
+
+static enum gz_err plan_list(struct planning *p, json_t *list, const struct config_row *r)
+{
+    char row[BACKUP_NAME_SIZE];
+    for (size_t i = 0; i < json_array_size(list) * r->fields_n; i++) {
+        const struct config_row *field = &r->fields[i % r->fields_n];
+        (void)snprintf(row, sizeof row, "%s.%zu", field->name, i / r->fields_n + 1);
+        if (field->type == CONFIG_PATH)
+            TRY(plan_path(p, json_array_get(list, i / r->fields_n), field, row));
+    }
+    return GZ_OK;
+}
+
+/* Way by way, which is the order of copying. */
+static enum gz_err plan_rows(struct planning *p, json_t *map, const struct config_source *c)
+{
+    for (size_t i = 0; i < COUNT_OF(ways) * c->rows_n; i++) {
+        const struct config_row *r = &c->rows[i % c->rows_n];
+        enum backup_way          way;
+        (void)find_way(r->name, &way);
+        if (way != ways[i / c->rows_n].way) continue;
+        if (r->type == CONFIG_PATH) TRY(plan_path(p, map, r, r->name));
+        if (r->type == CONFIG_MAPS) TRY(plan_list(p, json_object_get(map, r->name), r));
+    }
+    return GZ_OK;
+}
+
+/* NULL: no memory. */
+static json_t *json_of_yaml(const struct yaml_node *node)
+{
+    if (node->kind == YAML_SCALAR) return json_stringn((const char *)node->text.p, node->text.n);
+    DEFER(json_unref) json_t *all = node->kind == YAML_MAP ? json_object() : json_array();
+    for (const struct yaml_node *n = node->first; n != NULL; n = n->next) {
+        json_t *one = json_of_yaml(n);
+        if ((node->kind == YAML_MAP ? json_object_set_new(all, (const char *)n->key.p, one)
+                                    : json_array_append_new(all, one)) != 0)
+            return NULL;
+    }
+    return json_incref(all);
+}
+
+static int add_json_text(const char *text, size_t n, void *out)
+{
+    return buf_add(out, (struct bytes){(const uint8_t *)text, n}) == GZ_OK ? 0 : -1;
+}
+
+/* JSON is YAML, and a configuration takes every value as a text. */
+static enum gz_err encode_config(json_t *map, struct buf *out)
+{
+    const char *name;
+    json_t     *value;
+    TRY(buf_add_str(out, "# 由 guzheng restore 写出：原来在目录之外的文件现在在 outside/ 之中。\n"
+                         "# 原来的配置及其注释在旁边的 .before 文件里。\n"));
+    json_object_foreach(map, name, value) {
+        TRY(buf_add_all(out, name, ": "));
+        if (json_dump_callback(value, add_json_text, out, JSON_ENCODE_ANY) != 0) return GZ_MEMORY;
+        TRY(buf_add_byte(out, '\n'));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err begin_manifest(struct planning *p, const char *path)
+{
+    char        folder[BACKUP_PATH_SIZE];
+    const char *slash = strrchr(path, '/');
+    const char *name = slash == NULL ? path : slash + 1;
+    (void)snprintf(folder, sizeof folder, "%.*s.", (int)(name - path), path);
+    if (realpath(folder, p->home) == NULL) return GZ_IO;
+    /* `restore --old-is-off` looks for a bank's by this name. */
+    p->plan->manifest = json_pack("{s:s, s:s, s:s, s:{}, s:{}, s:{}}", "config",
+                                  p->role == BACKUP_BANK ? "config.yaml" : name, "home", p->home,
+                                  "version", version_own()->number, "places", "bring", "stays");
+    return p->plan->manifest == NULL ? GZ_MALFORMED : GZ_OK;
+}
+
+enum gz_err backup_plan_init(struct backup_plan *plan, enum backup_role role,
+                             const struct config *c)
+{
+    DEFER(yaml_tree_free) struct yaml_tree *tree = NULL;
+    DEFER(buf_fini) struct buf              unheard = {0};
+    const struct config_source              source = config_source(c);
+    struct planning                         p = {.plan = plan, .role = role};
+    struct located                          home = {0};
+    *plan = (struct backup_plan){0};
+    TRY(begin_manifest(&p, source.path));
+    TRY(yaml_tree_new(source.text, YAML_REFUSE_DUPLICATES, &tree, &unheard));
+    DEFER(json_unref) json_t *map = json_of_yaml(yaml_tree_root(tree));
+    if (map == NULL) return GZ_MEMORY;
+    TRY(plan_rows(&p, map, &source));
+    memcpy(home.source, p.home, sizeof home.source);
+    TRY(add_fixed(&p, &home, home_parts, COUNT_OF(home_parts)));
+    if (!p.is_changed) return buf_add(&plan->config, source.text);
+    plan->config_before = source.text;
+    return encode_config(map, &plan->config);
+}
+
+/* --- the manifest, when it comes back --------------------------------------------------------- */
+
+static bool is_place(const json_t *text)
+{
+    const struct bytes place = {(const uint8_t *)json_string_value(text), json_string_length(text)};
+    return json_is_string(text) &&
+           (backup_place_is_inside(place) || bytes_eq(place, BYTES_LIT(".")));
+}
+
+enum gz_err backup_manifest_read(const char *folder, json_t **out)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    char                       path[BACKUP_PATH_SIZE];
+    const char                *row;
+    const json_t              *place;
+    TRY(path_join(folder, BACKUP_MANIFEST_FILE, path, sizeof path));
+    if (file_read(path, MANIFEST_MAX, &text) != GZ_OK) return GZ_MISMATCH;
+    DEFER(json_unref) json_t *manifest = json_loadb((const char *)text.p, text.n, 0, NULL);
+    if (!is_place(json_object_get(manifest, "config"))) return GZ_MISMATCH;
+    json_object_foreach(json_object_get(manifest, "places"), row, place)
+        if (!is_place(place)) return GZ_MISMATCH;
+    *out = json_incref(manifest);
+    return GZ_OK;
+}
+
+enum gz_err backup_manifest_path(const json_t *manifest, const char *folder, const char *row,
+                                 char out[BACKUP_PATH_SIZE])
+{
+    const char *place =
+        json_string_value(json_object_get(json_object_get(manifest, "places"), row));
+    return place == NULL ? GZ_MISMATCH : path_join(folder, place, out, BACKUP_PATH_SIZE);
+}

@@ -1,0 +1,57 @@
+#include "app/operation/backup_state.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "host/file.h"
+#include "host/json_ref.h"
+
+#define STATE_FILE "backup-state.json"
+enum { STATE_MAX = 4096, FILE_MODE = 0600 };
+
+static int64_t number_in(const json_t *state, const char *name)
+{
+    return json_integer_value(json_object_get(state, name));
+}
+
+static void copy_text(const json_t *state, const char *name, char *out, size_t size)
+{
+    const char *text = json_string_value(json_object_get(state, name));
+    (void)snprintf(out, size, "%s", text == NULL ? "" : text);
+}
+
+void backup_state_read(const char *folder, struct backup_state *out)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    char                       path[BACKUP_PATH_SIZE];
+    *out = (struct backup_state){0};
+    if (path_join(folder, STATE_FILE, path, sizeof path) != GZ_OK ||
+        file_read(path, STATE_MAX, &text) != GZ_OK)
+        return;
+    DEFER(json_unref) json_t *j = json_loadb((const char *)text.p, text.n, 0, NULL);
+    *out = (struct backup_state){.first_s = number_in(j, "first"),
+                                 .made_s = number_in(j, "made"),
+                                 .generation = (uint64_t)number_in(j, "generation"),
+                                 .shelved_s = number_in(j, "shelved"),
+                                 .shelved_generation = (uint64_t)number_in(j, "shelved_generation"),
+                                 .tested_s = number_in(j, "tested")};
+    copy_text(j, "name", out->name, sizeof out->name);
+    copy_text(j, "sum", out->sum, sizeof out->sum);
+}
+
+enum gz_err backup_state_write(const char *folder, const struct backup_state *s)
+{
+    char path[BACKUP_PATH_SIZE];
+    TRY(path_join(folder, STATE_FILE, path, sizeof path));
+    DEFER(json_unref)
+    json_t *j =
+        json_pack("{s:I, s:I, s:I, s:s, s:s, s:I, s:I, s:I}", "first", (json_int_t)s->first_s,
+                  "made", (json_int_t)s->made_s, "generation", (json_int_t)s->generation, "name",
+                  s->name, "sum", s->sum, "shelved", (json_int_t)s->shelved_s, "shelved_generation",
+                  (json_int_t)s->shelved_generation, "tested", (json_int_t)s->tested_s);
+    char *text = json_dumps(j, JSON_INDENT(1));
+    if (text == NULL) return GZ_MEMORY;
+    const enum gz_err e = file_replace(path, bytes_str(text), FILE_MODE);
+    free(text);
+    return e;
+}

@@ -1,0 +1,19 @@
+/* What a process remembers of its backups, in the file `backup-state.json` of its folder. It is in
+ * no backup: a restored process has none yet. */
+#pragma once
+#include "app/operation/backup_label.h"
+
+/* Times are Unix seconds; 0: never. */
+struct backup_state {
+    int64_t  first_s;                /* the first start with backup keys */
+    int64_t  made_s;                 /* the newest backup, wherever it went */
+    uint64_t generation;             /* of the master keys then, or at the first start */
+    char     name[BACKUP_NAME_SIZE]; /* its file */
+    char     sum[2 * HASH_SIZE + 1]; /* of its list */
+    int64_t  shelved_s;              /* the newest in `backup_folder` */
+    uint64_t shelved_generation;
+    int64_t  tested_s; /* the last check that passed */
+};
+/* All 0 where there is none, or none that can be read. */
+void        backup_state_read(const char *folder, struct backup_state *out);
+enum gz_err backup_state_write(const char *folder, const struct backup_state *s);

@@ -1,0 +1,251 @@
+#include "app/operation/restore_backup.h"
+
+#include <fcntl.h>
+#include <stdlib.h>
+#include <strings.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "app/operation/backup_plan.h"
+#include "base/text.h"
+#include "host/file.h"
+#include "host/folder_list.h"
+#include "log/comeback.h"
+#include "vault/keeper_file.h"
+
+enum { FOLDER_MODE = 0700, FILE_MODE = 0600, SETTINGS_MAX = 256 * 1024 };
+
+/* --- the folder ------------------------------------------------------------------------------- */
+
+struct target {
+    const char *path;
+    int         fd;
+    bool is_ours, is_new; /* is_ours: it was empty, and all in it goes unless this is unset */
+};
+
+/* A disk of its own has lost+found. */
+static int is_content(const struct dirent *d)
+{
+    return backup_place_is_inside(bytes_str(d->d_name)) && strcmp(d->d_name, "lost+found") != 0;
+}
+
+static void target_fini(struct target *t)
+{
+    DEFER(folder_list_fini) struct folder_list left = {0};
+    char                                       path[BACKUP_PATH_SIZE];
+    if (t->is_ours) (void)!folder_list_read(t->path, is_content, &left);
+    for (int i = 0; i < left.n; i++)
+        if (path_join(t->path, left.entries[i]->d_name, path, sizeof path) == GZ_OK)
+            (void)!folder_remove(path);
+    if (t->is_ours && t->is_new) (void)rmdir(t->path);
+    file_close(&t->fd);
+}
+
+static enum gz_err refuse_target(const struct target *t, const char *reason, struct buf *why)
+{
+    TRY(buf_addf(why, "%s：%s", t->path, reason));
+    return GZ_CONFLICT;
+}
+
+/* The lock keeps a second restore out until the folder has something in it. */
+static enum gz_err claim_target(struct target *t, struct buf *why)
+{
+    DEFER(folder_list_fini) struct folder_list inside = {0};
+    struct stat                                st;
+    t->is_new = access(t->path, F_OK) != 0;
+    if (folder_make(t->path, FOLDER_MODE) != GZ_OK ||
+        file_open(t->path, O_RDONLY | O_DIRECTORY, 0, &t->fd) != GZ_OK || fstat(t->fd, &st) != 0 ||
+        folder_list_read(t->path, is_content, &inside) != GZ_OK)
+        return refuse_target(t, "不能建立或打开这个目录", why);
+    if (inside.n > 0 || flock(t->fd, LOCK_EX | LOCK_NB) != 0)
+        return refuse_target(t, "目录不是空的；恢复只写入空目录，主密钥请在恢复之后再放入", why);
+    if (st.st_uid != geteuid())
+        return refuse_target(t, "目录属于另一用户：请以运行进程的用户恢复 (runuser -u guzheng --)",
+                             why);
+    t->is_ours = true;
+    return fchmod(t->fd, FOLDER_MODE) == 0 ? GZ_OK : GZ_IO;
+}
+
+/* --- what the new place changes --------------------------------------------------------------- */
+
+/* The engine's configuration and the units of a node name its folder. */
+static enum gz_err move_home(const char *folder, const char *name, const char *before)
+{
+    DEFER(buf_fini) struct buf text = {0}, moved = {0};
+    char                       path[BACKUP_PATH_SIZE], home[PATH_MAX];
+    const size_t               n = strlen(before);
+    TRY(path_join(folder, name, path, sizeof path));
+    const enum gz_err e = file_read(path, SETTINGS_MAX, &text);
+    if (e != GZ_OK || n == 0) return e == GZ_MISSING ? GZ_OK : e;
+    if (realpath(folder, home) == NULL) return GZ_IO;
+    TRY(buf_add_byte(&text, 0));
+    for (const char *at = (const char *)text.p; *at != 0;) {
+        const bool is_home = strncmp(at, before, n) == 0 && (at[n] == '/' || at[n] == '\n');
+        TRY(is_home ? buf_add_str(&moved, home) : buf_add_byte(&moved, (uint8_t)*at));
+        at += is_home ? n : 1;
+    }
+    return file_replace(path, buf_bytes(&moved), FILE_MODE);
+}
+
+static enum gz_err settle_node(const char *folder, const json_t *manifest)
+{
+    static const char *const names[] = {"engine/config/config.toml", "guzheng-node.service",
+                                        "guzheng-engine.service"};
+    const char              *before = json_string_value(json_object_get(manifest, "home"));
+    if (before == NULL) return GZ_MISMATCH;
+    for (size_t i = 0; i < COUNT_OF(names); i++) TRY(move_home(folder, names[i], before));
+    return GZ_OK;
+}
+
+static enum gz_err settle_bank(const char *folder, const json_t *manifest)
+{
+    char data[BACKUP_PATH_SIZE];
+    TRY(backup_manifest_path(manifest, folder, "folder", data));
+    return comeback_note_restored(data);
+}
+
+static enum gz_err name_config(const struct target *t, const json_t *manifest)
+{
+    char        from[BACKUP_PATH_SIZE], to[BACKUP_PATH_SIZE];
+    const char *name = json_string_value(json_object_get(manifest, "config"));
+    TRY(path_join(t->path, BACKUP_CONFIG_FILE, from, sizeof from));
+    TRY(path_join(t->path, name, to, sizeof to));
+    TRY(file_system_sync(t->fd));
+    TRY(file_rename(from, to));
+    return folder_sync(t->path);
+}
+
+static enum gz_err settle_restored(const struct target *t, const struct backup_opening *b)
+{
+    (void)flock(t->fd, LOCK_UN); /* comeback takes it */
+    if (b->label.role == BACKUP_BANK) TRY(settle_bank(t->path, b->manifest));
+    if (b->label.role == BACKUP_NODE) TRY(settle_node(t->path, b->manifest));
+    return name_config(t, b->manifest);
+}
+
+/* --- the journal ------------------------------------------------------------------------------ */
+
+/* Its file goes, since whoever has it could write a journal that goes on from this backup. */
+static enum gz_err take_mark(const char *folder, struct journal_mark *out)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    char                       path[BACKUP_PATH_SIZE];
+    *out = (struct journal_mark){0};
+    TRY(path_join(folder, BACKUP_MARK_FILE, path, sizeof path));
+    const enum gz_err e = file_read(path, JOURNAL_MARK_TEXT_SIZE, &text);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
+    TRY(journal_mark_decode(buf_bytes(&text), out));
+    return unlink(path) == 0 ? GZ_OK : GZ_IO;
+}
+
+static enum gz_err find_journal_paths(const char *folder, const json_t *manifest,
+                                      struct journal_paths *out)
+{
+    char data[BACKUP_PATH_SIZE];
+    static_assert(BACKUP_PATH_SIZE == PATH_MAX, "one has room for the other");
+    TRY(backup_manifest_path(manifest, folder, "database", out->databases[SIDE_BUSINESS]));
+    TRY(backup_manifest_path(manifest, folder, "identity_database", out->databases[SIDE_IDENTITY]));
+    TRY(backup_manifest_path(manifest, folder, "vault_folder", out->roots[JOURNAL_VAULT]));
+    TRY(backup_manifest_path(manifest, folder, "identity_folder",
+                             out->roots[JOURNAL_IDENTITY_VAULT]));
+    TRY(backup_manifest_path(manifest, folder, "folder", data));
+    return path_join(data, "handed-in", out->roots[JOURNAL_HANDED_IN], PATH_MAX);
+}
+
+/* The journal may have brought a destruction. */
+static enum gz_err read_generation(const char *database, struct restored_backup *r, struct buf *why)
+{
+    DEFER(db_close) struct db *db = NULL;
+    struct vault_state         state;
+    TRY((r->backup.label.role == BACKUP_COURT ? db_open_court : db_open)(database, &db, why));
+    TRY(vault_state_get(db, SIDE_BUSINESS, &state));
+    r->generation = state.generation;
+    return GZ_OK;
+}
+
+static enum gz_err lay_journal(const struct restore_order *o, const struct unwrap_key *key,
+                               struct restored_backup *r, struct buf *why)
+{
+    struct journal_paths  paths;
+    struct journal_laid   laid;
+    struct journal_laying l = {
+        .folder = o->journal, .key = key, .paths = &paths, .rule = o->gap_rule};
+    TRY(take_mark(o->folder, &l.mark));
+    r->has_journal = l.mark.first.number != 0;
+    r->generation = r->backup.label.generation;
+    if (o->journal == NULL) return GZ_OK;
+    if (!r->has_journal) {
+        TRY(buf_addf(why, "%s：备份时没有备份流水，请去掉 --journal", o->file));
+        return GZ_MISSING;
+    }
+    TRY(find_journal_paths(o->folder, r->backup.manifest, &paths));
+    TRY(journal_lay(&l, &laid, why));
+    TRY(buf_add(&r->journal_report, buf_bytes(why)));
+    why->n = 0;
+    TRY(journal_laid_describe(&laid, &r->journal_report));
+    return read_generation(paths.databases[SIDE_BUSINESS], r, why);
+}
+
+/* Wherever the keepers' file may be: also in the journal's folder that nobody has named. */
+static enum gz_err check_void(const struct restore_order *o, const struct restored_backup *r,
+                              struct buf *why)
+{
+    const json_t *stays = json_object_get(r->backup.manifest, "stays");
+    const char   *configured = json_string_value(json_object_get(stays, "journal_folder"));
+    char          path[BACKUP_PATH_SIZE];
+    if (r->generation == 0) return GZ_OK;
+    if (o->journal != NULL) TRY(keeper_file_check(o->journal, r->generation, why));
+    if (o->keys_from != NULL) TRY(keeper_file_check(o->keys_from, r->generation, why));
+    if (configured == NULL) return GZ_OK;
+    TRY(path_join(configured[0] == '/' ? "" : o->folder, configured, path, sizeof path));
+    return keeper_file_check(path, r->generation, why);
+}
+
+/* --- all of it -------------------------------------------------------------------------------- */
+
+static enum gz_err open_key(const char *path, struct unwrap_key **out, struct buf *why)
+{
+    const enum gz_err e = unwrap_key_open(path, out);
+    if (e == GZ_OK) return GZ_OK;
+    TRY(buf_addf(why, "%s：%s", path,
+                 e == GZ_MALFORMED ? "不是 guzheng keygen --purpose backup 写出的私钥"
+                                   : "没有这个私钥文件，或无权读取"));
+    return e;
+}
+
+static enum gz_err check_sum(const struct restore_order *o, const struct backup_sums *sums,
+                             struct buf *why)
+{
+    char sum[2 * HASH_SIZE + 1];
+    text_to_hex(BYTES_OF(sums->list.b), sum);
+    if (o->sum == NULL || strcasecmp(o->sum, sum) == 0) return GZ_OK;
+    TRY(buf_addf(why, "%s：清单摘要是 %s，与 --sum 不同：不是要恢复的那个备份", o->file, sum));
+    return GZ_MISMATCH;
+}
+
+void restored_backup_fini(struct restored_backup *r)
+{
+    backup_opening_fini(&r->backup);
+    buf_fini(&r->journal_report);
+}
+
+enum gz_err restore_backup(const struct restore_order *o, struct restored_backup *out,
+                           struct buf *why)
+{
+    DEFER(unwrap_key_close) struct unwrap_key *key = NULL;
+    DEFER(target_fini) struct target           t = {.path = o->folder, .fd = -1};
+    const _Atomic bool                         never = false;
+    TRY(backup_opening_look(&out->backup, o->file, why));
+    TRY(open_key(o->key, &key, why));
+    TRY(backup_opening_unlock(&out->backup, &(struct envelope_opener){.key = key}, why));
+    TRY(claim_target(&t, why));
+    TRY(backup_opening_unpack(&out->backup, o->folder, &never, why));
+    TRY(check_sum(o, &out->backup.sums, why));
+    TRY(lay_journal(o, key, out, why));
+    TRY(check_void(o, out, why));
+    const enum gz_err e = settle_restored(&t, &out->backup);
+    if (e != GZ_OK) TRY(buf_addf(why, "写入 %s 时出错：请查磁盘", o->folder));
+    t.is_ours = e != GZ_OK;
+    return e;
+}

@@ -1,0 +1,28 @@
+/* Restore a backup into an empty folder. Without a journal no database is opened, so none is
+ * migrated, and an older package goes on from what it has backed up. */
+#pragma once
+#include "app/operation/backup_opening.h"
+#include "app/operation/journal_lay.h"
+
+struct restore_order {
+    const char           *file, *folder, *key;
+    const char           *sum;     /* that its list must have, in hex; or NULL */
+    const char           *journal; /* its folder; or NULL */
+    enum journal_gap_rule gap_rule;
+    const char           *keys_from; /* another folder with the keepers' file; or NULL */
+};
+struct restored_backup {
+    struct backup_opening backup;
+    uint64_t              generation;     /* of the master keys that it needs, with its journal */
+    bool                  has_journal;    /* it was made beside one */
+    struct buf            journal_report; /* lines for a person, where one was laid */
+};
+#define RESTORED_BACKUP_NONE ((struct restored_backup){.backup = BACKUP_OPENING_NONE})
+void restored_backup_fini(struct restored_backup *r); /* for DEFER */
+
+/* The folder is made where missing. After an error it is as it was, and *why has a sentence.
+ * GZ_CONFLICT: it is not empty, or another user's; GZ_ERASED: a loan was destroyed since
+ * (backup_void); else as backup_opening.h and journal_lay. A bank waits afterwards as
+ * log/comeback.h says. */
+enum gz_err restore_backup(const struct restore_order *o, struct restored_backup *out,
+                           struct buf *why);

@@ -1,0 +1,183 @@
+/* guzheng backup: asks the running bank or platform for a backup, or for the check of one; of a
+ * witness or a node, which have no database, it makes the backup itself. */
+#include <getopt.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "cli/bank_client.h"
+#include "cli/commands.h"
+#include "cli/json_member.h"
+#include "cli/operation/backup_text.h"
+#include "host/file.h"
+#include "host/json_ref.h"
+#include "process/backup_config.h"
+#include "process/court_config.h"
+#include "process/process_backup.h"
+
+enum { STATUS_REFUSED = 1, STATUS_SILENT = 4 };
+
+static const char usage[] =
+    "usage: guzheng backup [--to FOLDER] [--socket PATH | --config F] [--json]\n"
+    "       guzheng backup check [FILE | FOLDER] [--socket PATH | --config F] [--json]\n"
+    "       guzheng court backup …                       (the same, of the courts' platform)\n"
+    "  备份成一个加密的文件；进程照常运行，无人等待。主密钥不在其中，须另行保管。\n"
+    "  check     把最新的备份（或 FILE）恢复到临时目录，逐条核查，再出具并核验 100 张证书\n"
+    "  --to      写入的目录，须可由进程的用户写入；缺省为配置的 backup_folder\n"
+    "  --socket  进程的套接字，缺省 $GUZHENG_SOCKET\n"
+    "  --config  进程的配置，由它得知套接字。共签进程与节点只能这样备份：密钥、配置与引擎的投票\n"
+    "            状态；账本恢复后由其他成员取回\n"
+    "  恢复见 guzheng restore --help。\n"
+    "退出码：0 完成，1 没有做成或没有通过（不留下文件），2 用法不对，4 进程没有应答\n";
+
+struct backup_options {
+    const char *place, *socket, *config; /* place: --to, or what is checked */
+    bool        is_check, is_json, help;
+};
+
+static bool parse_backup(int argc, char **argv, struct backup_options *o)
+{
+    static const struct option longs[] = {
+        {"to", required_argument, NULL, 't'},     {"socket", required_argument, NULL, 's'},
+        {"config", required_argument, NULL, 'c'}, {"json", no_argument, NULL, 'j'},
+        {"help", no_argument, NULL, 'h'},         {NULL, 0, NULL, 0}};
+    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
+        if (c == 't') o->place = optarg;
+        else if (c == 's') o->socket = optarg;
+        else if (c == 'c') o->config = optarg;
+        else if (c == 'j') o->is_json = true;
+        else if (c == 'h') o->help = true;
+        else return false;
+    }
+    o->is_check = optind < argc && strcmp(argv[optind], "check") == 0;
+    optind += o->is_check;
+    if (o->is_check && optind < argc && o->place == NULL) o->place = argv[optind++];
+    return o->help || (optind == argc && (o->socket == NULL || o->config == NULL) &&
+                       (o->place == NULL || o->place[0] != 0));
+}
+
+static int print_answer(const struct backup_options *o, const json_t *answer)
+{
+    if (answer == NULL) return STATUS_REFUSED;
+    if (o->is_json) return json_dumpf(answer, stdout, JSON_INDENT(1)) != 0 || putchar('\n') == EOF;
+    printf("%s：%s\n", o->is_check ? "备份可用" : "已备份", member_text(answer, "file"));
+    backup_print(answer);
+    if (o->is_check)
+        printf("  已恢复并核查 %lld 条记录、%lld 个原件、%lld 条存证，核验 %lld 张证书\n",
+               member_number(answer, "records"), member_number(answer, "originals"),
+               member_number(answer, "entries"), member_number(answer, "certificates"));
+    else if (member_number(answer, "generation") > 0) puts("  主密钥不在备份中，须另行保管");
+    return fflush(stdout) != 0;
+}
+
+/* --- by the process --------------------------------------------------------------------------- */
+
+static int ask_process(const struct backup_options *o, const char *socket)
+{
+    DEFER(bank_client_close) struct bank_client *process = NULL;
+    DEFER(json_unref) json_t                    *answer = NULL;
+    char here[BACKUP_PATH_SIZE] = "", place[BACKUP_PATH_SIZE];
+    if (o->place != NULL && ((o->place[0] != '/' && getcwd(here, sizeof here) == NULL) ||
+                             path_join(here, o->place, place, sizeof place) != GZ_OK)) {
+        fputs("guzheng backup: 路径太长，或当前目录已不存在\n", stderr);
+        return STATUS_USAGE;
+    }
+    DEFER(json_unref)
+    json_t     *request = json_pack("{s:s*}", o->is_check ? "of" : "to", o->place ? place : NULL);
+    const char *route = o->is_check ? "/control/backup/check" : "/control/backup";
+    if (o->place != NULL && json_object_size(request) == 0) {
+        fputs("guzheng backup: 路径须是 UTF-8\n", stderr);
+        return STATUS_USAGE;
+    }
+    if (bank_client_open(socket, &process) == GZ_OK &&
+        bank_client_call(process, route, request, &answer) == GZ_OK)
+        return print_answer(o, answer);
+    return bank_client_is_answered(socket) ? STATUS_REFUSED : STATUS_SILENT;
+}
+
+/* --- of a witness or a node ------------------------------------------------------------------- */
+
+static enum gz_err back_up_files(enum backup_role role, const struct config *c, const char *folder,
+                                 struct backup_made *out, struct buf *why)
+{
+    DEFER(process_genesis_fini) struct process_genesis g = {0};
+    DEFER(signer_free) struct signer                  *signer = NULL;
+    _Atomic bool                                       never = false;
+    struct backup_source                               s = {.config = c, .is_over = &never};
+    TRY(backup_read_keys(c, "backup_keys", &s.readers, why));
+    TRY(process_read_genesis(config_text(c, "genesis"), &g));
+    TRY(process_open_any_signer(&g.genesis, KEY_WITNESS, config_text(c, "organisation"),
+                                config_text(c, "witness_key"), &signer));
+    s.own = process_backup_label(role, c, &g);
+    s.signer = signer;
+    return backup_make(&s, folder, out, why);
+}
+
+static int back_up_here(const struct backup_options *o, enum backup_role role,
+                        const struct config *c)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    struct backup_made         made;
+    if (o->is_check || o->place == NULL) {
+        fputs("guzheng backup: 共签进程与节点的备份须给出 --to；要检验它，用 guzheng restore "
+              "恢复到空目录\n",
+              stderr);
+        return STATUS_USAGE;
+    }
+    if (back_up_files(role, c, o->place, &made, &why) != GZ_OK) {
+        if (why.n > 0) fprintf(stderr, "guzheng backup: %.*s\n", (int)why.n, (const char *)why.p);
+        return STATUS_REFUSED;
+    }
+    DEFER(json_unref) json_t *answer = backup_encode(made.path, &made.label, &made.sums);
+    return print_answer(o, answer);
+}
+
+/* The defects that are told are those of the likeliest process. */
+static int back_up_configured(const struct backup_options *o)
+{
+    const struct {
+        const struct config_row *rows;
+        size_t                   n;
+    } tables[BACKUP_ROLES] = {[BACKUP_BANK] = {bank_config, bank_config_n},
+                              [BACKUP_COURT] = {court_config, court_config_n},
+                              [BACKUP_WITNESS] = {witness_config, witness_config_n},
+                              [BACKUP_NODE] = {node_config, node_config_n}};
+    DEFER(buf_fini) struct buf fewest = {0};
+    for (enum backup_role role = 0; role < BACKUP_ROLES; role++) {
+        DEFER(config_free) struct config *c = NULL;
+        DEFER(buf_fini) struct buf        defects = {0};
+        if (config_read(o->config, tables[role].rows, tables[role].n, &c, &defects) == GZ_OK)
+            return role <= BACKUP_COURT ? ask_process(o, config_text(c, "socket"))
+                                        : back_up_here(o, role, c);
+        if (fewest.n > 0 && defects.n >= fewest.n) continue;
+        fewest.n = 0;
+        (void)!buf_add(&fewest, buf_bytes(&defects));
+    }
+    fprintf(stderr, "guzheng backup: 配置文件不可用 (the configuration cannot be used):\n%.*s",
+            (int)fewest.n, fewest.n == 0 ? "" : (const char *)fewest.p);
+    return STATUS_USAGE;
+}
+
+/* socket: where nothing names one; NULL: a bank's. */
+static int run_backup(int argc, char **argv, const char *socket)
+{
+    struct backup_options o = {0};
+    if (!parse_backup(argc, argv, &o)) {
+        fputs(usage, stderr);
+        return STATUS_USAGE;
+    }
+    if (o.help) return fputs(usage, stdout) < 0;
+    if (o.config != NULL) return back_up_configured(&o);
+    return ask_process(&o,
+                       o.socket != NULL || getenv("GUZHENG_SOCKET") != NULL ? o.socket : socket);
+}
+
+int command_backup(int argc, char **argv)
+{
+    return run_backup(argc, argv, NULL);
+}
+
+int command_court_backup(int argc, char **argv)
+{
+    return run_backup(argc, argv, "/run/guzheng/court.sock");
+}

@@ -1,0 +1,21 @@
+#include "cli/operation/backup_text.h"
+
+#include <stdbool.h>
+#include <stdio.h>
+
+#include "cli/json_member.h"
+
+enum { KIB = 1024 };
+
+void backup_print(const json_t *backup)
+{
+    const char     *made = member_text(backup, "made_at");
+    const long long kib = (member_number(backup, "bytes") + KIB - 1) / KIB;
+    const bool      is_large = kib >= 10 * KIB;
+    printf("  %s (%s)，截至 %.10s %.8s；%lld 个文件，%lld %s", member_text(backup, "organisation"),
+           member_text(backup, "role"), made, made + (made[0] == 0 ? 0 : sizeof "2026-12-31"),
+           member_number(backup, "files"), is_large ? kib / KIB : kib, is_large ? "MiB" : "KiB");
+    if (member_number(backup, "generation") > 0)
+        printf("；主密钥第 %lld 代", member_number(backup, "generation"));
+    printf("\n  清单摘要 (SM3) %s\n", member_text(backup, "sum"));
+}

@@ -1,0 +1,101 @@
+#include "cli/operation/restore_file.h"
+
+#include <stdio.h>
+#include <unistd.h>
+
+#include "api/operation/backup_route.h"
+#include "base/text.h"
+#include "cli/json_member.h"
+#include "cli/operation/backup_text.h"
+#include "host/file.h"
+#include "host/json_ref.h"
+#include "host/version.h"
+
+static void print_origin(const struct backup_opening *b)
+{
+    DEFER(json_unref) json_t *backup = backup_encode(b->path, &b->label, &b->sums);
+    const char               *version = member_text(b->manifest, "version");
+    char                      id[2 * KEY_ID_SIZE + 1];
+    text_to_hex(BYTES_OF(b->sums.signer.id), id);
+    backup_print(backup);
+    printf("  由 %s+%s 签名；H(genesis.json) %s\n", b->sums.signer.name, id, b->label.genesis);
+    if (strcmp(version, version_own()->number) != 0)
+        printf("  由版本 %s 写出，本程序是 %s；较旧的程序打不开较新的数据库\n", version,
+               version_own()->number);
+}
+
+/* Of a path in the restored configuration. */
+static const char *find_place(const char *folder, const json_t *place, char out[BACKUP_PATH_SIZE])
+{
+    const char *path = json_is_string(place) ? json_string_value(place) : "";
+    return path_join(path[0] == '/' ? "" : folder, path, out, BACKUP_PATH_SIZE) == GZ_OK ? out
+                                                                                         : path;
+}
+
+static void print_masters(const struct restore_order *o, const struct restored_backup *r)
+{
+    const char   *from = o->keys_from != NULL ? o->keys_from : o->journal;
+    const char   *row;
+    const json_t *place;
+    char          path[BACKUP_PATH_SIZE];
+    printf("- 放入第 %llu 代的主密钥（不在备份中），权限 0600：\n",
+           (unsigned long long)r->generation);
+    json_object_foreach(json_object_get(r->backup.manifest, "bring"), row, place)
+        printf("    %s: %s\n", row, find_place(o->folder, place, path));
+    printf(
+        "  由保管人封存的：guzheng keepers recover --config %s/%s --key 保管人的私钥 --from %s%s\n",
+        o->folder, member_text(r->backup.manifest, "config"), from != NULL ? from : "目录",
+        r->backup.label.role == BACKUP_COURT ? " --court" : "");
+}
+
+static void print_outside(const char *folder, const json_t *manifest)
+{
+    json_t       *stays = json_object_get(manifest, "stays");
+    const char   *row;
+    const json_t *place;
+    char          joined[BACKUP_PATH_SIZE];
+    if (json_object_size(stays) > 0) puts("- 核对配置所指的、目录之外的位置：");
+    json_object_foreach(stays, row, place) {
+        const char *path = find_place(folder, place, joined);
+        const bool  is_missed = strstr(row, "socket") == NULL && access(path, F_OK) != 0;
+        printf("    %s: %s%s\n", row, path, is_missed ? "（这台机器上还没有）" : "");
+    }
+}
+
+static void print_next_steps(const struct restore_order *o, const struct restored_backup *r)
+{
+    const enum backup_role role = r->backup.label.role;
+    const json_t          *manifest = r->backup.manifest;
+    puts("接下来：");
+    if (r->generation > 0) print_masters(o, r);
+    print_outside(o->folder, manifest);
+    if (role == BACKUP_BANK)
+        printf(
+            "- 关停旧机器之后确认；此前只受理、不上链：guzheng restore --old-is-off %s --by 姓名\n",
+            o->folder);
+    else puts("- 先关停旧机器：同一把密钥不可同时在两处使用");
+    if (role >= BACKUP_WITNESS)
+        puts("- 本机有银行进程或受理平台的，先启动它：submitted 不在备份中，由它重写");
+    printf("- 启动：guzheng %s --config %s/%s\n", backup_role_word(role), o->folder,
+           member_text(manifest, "config"));
+    if (role == BACKUP_NODE) printf("    和 cometbft start --home %s/engine\n", o->folder);
+}
+
+enum gz_err restore_file(const struct restore_order *o, struct buf *why)
+{
+    DEFER(restored_backup_fini) struct restored_backup r = RESTORED_BACKUP_NONE;
+    const enum gz_err                                  e = restore_backup(o, &r, why);
+    while (why->n > 0 && why->p[why->n - 1] == '\n') why->n--;
+    if (e == GZ_CORRUPT && o->journal != NULL && o->gap_rule == JOURNAL_REFUSE_GAP)
+        TRY(buf_add_str(why, "\n  只恢复到缺口之前：加上 --up-to-gap"));
+    TRY(e);
+    printf("已恢复到 %s\n", o->folder);
+    print_origin(&r.backup);
+    if (r.journal_report.n > 0) (void)fwrite(r.journal_report.p, 1, r.journal_report.n, stdout);
+    if (r.has_journal && o->journal == NULL)
+        puts(
+            "注意：没有加 --journal，备份之后受理的记录都不在其中。备份流水还在的，请清空这个目录，"
+            "加上 --journal 重新恢复");
+    print_next_steps(o, &r);
+    return GZ_OK;
+}

@@ -1,0 +1,56 @@
+#include "process/process_backup.h"
+
+#include <stdio.h>
+
+#include "process/backup_config.h"
+#include "process/process_store.h"
+
+struct backup_label process_backup_label(enum backup_role role, const struct config *c,
+                                         const struct process_genesis *g)
+{
+    struct backup_label l = {.role = role};
+    (void)snprintf(l.organisation, sizeof l.organisation, "%s", config_text(c, "organisation"));
+    memcpy(l.genesis, g->hash, sizeof l.genesis);
+    return l;
+}
+
+enum gz_err process_backup_open(struct process_backup *p, enum backup_role role,
+                                const struct config *c, const struct process_genesis *g,
+                                const struct bank *bank)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    struct vault_options       vaults[SIDES];
+    struct backup_settings     settings;
+    TRY(process_say(backup_role_word(role), "备份的设置 (backup_keys, backup_folder, backup_at)",
+                    backup_read_settings(c, &settings, &why), &why));
+    process_vault_options(c, vaults);
+    settings.readers.vault = bank->vault;
+    const struct backup_desk_options o = {
+        .source = {.own = process_backup_label(role, c, g),
+                   .config = c,
+                   .readers = settings.readers,
+                   .signer = bank->receipt_signer,
+                   .bank = bank},
+        .trial = {.masters = {vaults[SIDE_BUSINESS].master, vaults[SIDE_IDENTITY].master},
+                  .genesis = buf_bytes(&g->wire),
+                  .earlier = buf_bytes(&g->earlier)},
+        .folder = config_text(c, "folder"),
+        .shelf = config_text(c, "backup_folder"),
+        .keep = (unsigned)config_integer(c, "backup_keep"),
+        .daily_minute = settings.daily_minute};
+    TRY(process_say(backup_role_word(role), "数据目录 (folder)", backup_desk_open(&o, &p->desk),
+                    &why));
+    return settings.readers.keys_n == 0 ? GZ_OK : backup_job_open(p->desk, &p->job);
+}
+
+void process_backup_stop(struct process_backup *p)
+{
+    if (p->desk != NULL) backup_desk_stop(p->desk);
+}
+
+void process_backup_close(struct process_backup *p)
+{
+    process_backup_stop(p);
+    backup_job_close(&p->job);
+    backup_desk_close(&p->desk);
+}
