@@ -16,6 +16,7 @@
 #include "app/evidence/issue_receipt.h"
 #include "app/evidence/look_batch.h"
 #include "app/evidence/result_file.h"
+#include "app/operation/journal_stake.h"
 #include "app/record/issue_certificate.h"
 #include "app/record/notice_lost_time.h"
 #include "app/record/publish_stop.h"
@@ -194,6 +195,9 @@ static enum gz_err get_status(struct control_site *s, const struct control_call 
     if (json_object_set_new(answer, "alarms", alarm_encode_standing()) != 0 ||
         json_object_set_new(answer, "version", json_string(version_own()->number)) != 0)
         return GZ_MEMORY;
+    json_t *stake = NULL;
+    TRY(journal_stake_encode(s->o.bank, &stake));
+    if (json_object_set_new(answer, "journal", stake) != 0) return GZ_MEMORY;
     return reply_json(answer, reply);
 }
 

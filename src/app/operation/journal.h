@@ -1,4 +1,4 @@
-/* The journal (docs/backup.md): all that is committed to both databases, and each file that their
+/* The journal (docs/journal.md): all that is committed to both databases, and each file that their
  * rows name, is sealed and synced on another machine's disk before db_commit or db_sync return. It
  * follows the -wal files, so it has the commits of every process. While that disk fails or hangs
  * no transaction begins (GZ_BUSY), and those under way end with GZ_IO; it goes on by itself. */

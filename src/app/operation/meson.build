@@ -3,6 +3,7 @@ app_sources += files(
   'journal_file.c',
   'journal_lay.c',
   'journal_sender.c',
+  'journal_stake.c',
   'journal_state.c',
   'alarm_message.c',
   'alarm_message_text.c',

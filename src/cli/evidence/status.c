@@ -147,6 +147,26 @@ static void print_lost(const json_t *lost)
     puts("起：内容随旧备份丢失，链上指纹仍在");
 }
 
+/* A bank of an earlier version says nothing of it. */
+static void print_journal(const json_t *j)
+{
+    const char *loses = member_text(j, "loses"), *trouble = member_text(j, "trouble");
+    if (!json_is_object(j)) return;
+    if (strcmp(loses, "nothing") == 0) printf("备份    有备份流水：此刻丢失磁盘，不丢记录");
+    else
+        printf("备份    %s：此刻丢失磁盘，将失去", json_is_true(json_object_get(j, "is_kept"))
+                                                       ? "备份流水还没有与它相接的备份"
+                                                       : "没有备份流水 (journal_folder)");
+    if (strcmp(loses, "all") == 0) printf("全部记录（没有可用的 guzheng backup）");
+    if (strcmp(loses, "since") == 0) {
+        printf("自 ");
+        print_time(member_number(j, "since"));
+        printf("那次备份以来的记录");
+    }
+    putchar('\n');
+    if (trouble[0] != 0) printf("        暂停受理。%s\n", trouble);
+}
+
 /* How many lines say that something must be looked at. */
 static unsigned print_status(const json_t *status)
 {
@@ -156,6 +176,7 @@ static unsigned print_status(const json_t *status)
     printf("固证    %s\n", publishing_word(status));
     print_inbox(json_object_get(status, "inbox"));
     print_comparison(json_object_get(status, "reconciliation"));
+    print_journal(json_object_get(status, "journal"));
     return status_print_advice(status);
 }
 

@@ -1,0 +1,9 @@
+/* What a disk that were lost now would cost, for the status. */
+#pragma once
+#include <jansson.h>
+
+#include "app/bank.h"
+
+/* {"is_kept", "is_backed", "trouble": as journal_health says; "loses": "nothing", "all", or "since"
+ * the Unix time "since"}. */
+enum gz_err journal_stake_encode(const struct bank *bank, json_t **out);

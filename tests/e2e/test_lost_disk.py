@@ -1,0 +1,324 @@
+#!/usr/bin/python3
+"""A disk is lost under load (kill -9, the folder deleted): from the backup, the journal and a
+keeper's key everything that was acknowledged is there again, and a destroyed loan is not. With
+GUZHENG_SOAK 50,000 rows and 6,000 pushes come first."""
+import base64
+import http.client
+import json
+import os
+import shutil
+import sys
+import threading
+import time
+from pathlib import Path
+
+from consortium import ROOT, Checks, count, run
+from test_destroy import Office, said
+
+sys.path[:0] = [str(Path(__file__).resolve().parents[1] / room) for room in ("api", "court")]
+import openapi  # noqa: E402
+from court_client import Platform, sm3, suit  # noqa: E402
+from evidence_client import Api, batch, contract, lines, open_api, repayment  # noqa: E402
+
+IS_LONG = bool(os.environ.get("GUZHENG_SOAK"))
+ROWS, PUSHES, CALLERS = (50000, 6000, 8) if IS_LONG else (50, 30, 3)
+ROWS_OF_BATCH = min(ROWS, 2500)
+LARGE = 3 * 1024 * 1024  # sealed piece by piece
+WAIT_S = 600 if IS_LONG else 60
+check = Checks()
+
+
+def wait_for(truth):
+    end = time.monotonic() + WAIT_S
+    while not (is_true := truth()) and time.monotonic() < end:
+        time.sleep(0.05)
+    return is_true
+
+
+def make_pdf(text, size=0):
+    return b"%PDF-1.4\n%" + text.encode() + b"\n%" + b"x" * size + b"\n%%EOF\n"
+
+
+class House:
+    """A process whose configuration names a journal, a backup key and two keepers."""
+
+    def __init__(self, chain, name, config):
+        self.chain, self.name, self.config = chain, name, config
+        self.far, self.shelf = chain.folder / f"{name}-far", chain.folder / f"{name}-shelf"
+        self.flags = ["--court"] if name == "court" else []
+        self.far.mkdir()
+
+    def key(self, name):
+        return self.chain.folder / f"{self.name}.{name}.pem"
+
+    def configure(self):
+        backup, *keepers = (run("keygen", "--purpose", "backup", "--name", name, "--out",
+                                self.key(name)).stdout.strip() for name in ("backup", "k1", "k2"))
+        self.config.write_text(f"journal_folder: {self.far}\nbackup_keys: {json.dumps([backup])}\n"
+                               f"keeper_keys: {json.dumps(keepers)}\n" + self.config.read_text())
+
+    def back_up(self, *command):
+        made = run(*command, "--to", self.shelf)
+        check(f"{self.name}: a backup is made", made.returncode == 0, said(made))
+        return max(self.shelf.iterdir(), key=lambda path: path.stat().st_mtime_ns)
+
+    def restore(self, backup, folder, *more):
+        return run("restore", backup, "--folder", folder, "--key", self.key("backup"), *more)
+
+    def come_back(self, backup, folder):
+        restored = self.restore(backup, folder, "--journal", self.far)
+        check(f"{self.name}: restored with the journal", restored.returncode == 0
+              and "已叠加到" in restored.stdout, said(restored))
+        self.config = folder / self.config.name
+        wrong, right = (run("keepers", "recover", "--config", self.config, "--key", self.key(name),
+                            *self.flags) for name in ("backup", "k2"))
+        check(f"{self.name}: a keeper gets the master keys back, nobody else",
+              (wrong.returncode, right.returncode) == (1, 0), said(wrong) + said(right))
+
+
+class Caller(threading.Thread):
+    """Pushes until the bank is gone; each fifth item has an original of its own."""
+
+    def __init__(self, chain, name, acknowledged):
+        super().__init__(name=name)
+        self.api, self.acknowledged = Api(chain), acknowledged
+
+    def push(self, number, original):
+        item = contract(number, matter=number) if original else repayment(number, matter=number)
+        if original:
+            item["fields"]["contract_no"] = number
+            item["files"][0]["content_base64"] = base64.b64encode(original).decode()
+        status, _, answer = self.api.post(item)
+        if status == 201:
+            self.acknowledged[answer["id"]] = original
+        return status
+
+    def run(self):
+        try:
+            for n in range(10**6):
+                number = f"{self.name}-{n}"
+                self.push(number, make_pdf(number) if n % 5 == 0 else None)
+        except (OSError, http.client.HTTPException):
+            pass
+
+
+# --- the bank ------------------------------------------------------------------------------------
+
+def disk_goes_and_comes(chain, bank, office, acknowledged):
+    def has_alarm():
+        return "code=disk_refused" in chain.log("bank")
+
+    caller, away = Caller(chain, "away", acknowledged), chain.folder / "away"
+    bank.far.rename(away)
+    check("the journal's disk is gone: an alarm says so", wait_for(has_alarm), chain.log("bank"))
+    check("nothing is acknowledged meanwhile", caller.push("away-1", None) == 503)
+    refused = office.hold("add", "--record", next(iter(acknowledged)), "--reason", "不会写入",
+                          "--by", "legal")
+    check("no command writes, and it says why", refused.returncode != 0
+          and "journal_folder" in said(refused), said(refused))
+    away.rename(bank.far)
+    check("it is back: the bank goes on", wait_for(lambda: caller.push("away-1", None) == 201))
+
+
+def write_beside(chain, office, record):
+    """While the bank runs, and while it stands still."""
+    for reason in ("保全 1 号", "保全 2 号"):
+        held = office.hold("add", "--record", record, "--reason", reason, "--by", "legal")
+        check("a hold is placed", held.returncode == 0, said(held))
+        if "bank" in chain.children:
+            chain.stop("bank")
+    open_api(chain)
+
+
+def submit_rows(chain, result):
+    """How many rows have this result: those of a file with originals, and of batches."""
+    rows = count(chain.submit(chain.folder / "batch-2", wait=False), result)
+    for first in range(0, ROWS, ROWS_OF_BATCH):
+        body = lines(*(repayment(f"R{n}", matter=f"R{n // 10}")
+                       for n in range(first, first + ROWS_OF_BATCH)))
+        rows += sum(line["result"] == result for line in batch(Api(chain), body)[1])
+    return rows
+
+
+def lose_under_load(chain, acknowledged):
+    chain.batch(2, 2)
+    callers = [Caller(chain, f"C{i}", acknowledged) for i in range(CALLERS)]
+    check("a large original is taken", callers[0].push("large", make_pdf("large", LARGE)) == 201)
+    for caller in callers:
+        caller.start()
+    rows = submit_rows(chain, "accepted")
+    wait_for(lambda: len(acknowledged) > PUSHES)
+    chain.kill("bank")
+    for caller in callers:
+        caller.join()
+    return rows
+
+
+def hands_out(chain, record, original):
+    fetched = run("certificate", "--socket", chain.socket, "--all", "-o",
+                  chain.folder / f"{record}.gzcert", record)
+    return fetched.returncode == 0 and original in (
+        path.read_bytes() for path in (chain.folder / "files").glob(f"{record}*/*"))
+
+
+def check_all_is_there(chain, office, acknowledged, rows):
+    api = open_api(chain)
+    lost = [record for record in acknowledged if api.get(f"/v1/evidence/{record}")[0] != 200]
+    check(f"{len(acknowledged)} acknowledged pushes are there", not lost, lost[:3])
+    check(f"and {rows} rows", submit_rows(chain, "repeated") == rows > ROWS)
+    listed = office.hold("list").stdout
+    check("and both holds", "保全 1 号" in listed and "保全 2 号" in listed
+          and "不会写入" not in listed, listed)
+    confirmed = run("restore", "--old-is-off", office.bank, "--by", "王工")
+    check("the old machine is said to be off", confirmed.returncode == 0, said(confirmed))
+    check("all is published", wait_for(
+        lambda: (records := chain.status()["records"])["published"] == records["total"]),
+        chain.status())
+    taken = run("import", "--socket", chain.socket)
+    check("import has nothing to take over", "不需要导入" in said(taken)
+          and not chain.status()["wants_import"] and chain.status()["lost"]["items"] == 0,
+          said(taken))
+    originals = [pair for pair in acknowledged.items() if pair[1]]  # fsck reads all of them
+    check("the first originals, the large one and the last are handed out as they were pushed",
+          all(hands_out(chain, *pair) for pair in originals[:2] + originals[-CALLERS:]))
+
+
+def journal_is_lost(bank):
+    def renew():
+        return run("journal", "renew", "--config", bank.config)
+
+    check("a journal that is whole is not begun anew", renew().returncode == 1)
+    shutil.rmtree(bank.far)
+    bank.far.mkdir()
+    tried = run("journal", "try", "--config", bank.config)
+    check("an empty folder is none", tried.returncode == 1 and "renew" in said(tried), said(tried))
+    check("until it is renewed, with the keepers' file", renew().returncode == 0
+          and (bank.far / "master-keys.sealed").exists())
+
+
+def keys_go_elsewhere(chain, bank, office, record):
+    """Keepers without a journal."""
+    bank.config.write_text("".join(line for line in bank.config.read_text().splitlines(True)
+                                   if not line.startswith("journal_folder")))
+    stick = chain.folder / "stick"
+    stick.mkdir()
+    open_api(chain)
+    sealed = run("keepers", "seal", "--config", bank.config, "--to", stick)
+    check("the keys are sealed while the bank runs", "第 2 代" in sealed.stdout, said(sealed))
+    office.write(record)
+    office.sign("op.a"), office.sign("op.b")
+    refused = office.destroy(later=False)
+    check("no destruction without a place for the new keys", refused.returncode == 1
+          and "--keys-to" in said(refused), said(refused))
+    done = run("destroy-matter", "--config", bank.config, "--order", office.order,
+               "--keys-to", stick)
+    masters = {path: path.read_bytes() for path in office.bank.glob("*master.key")}
+    chain.stop("bank")
+    for path in masters:
+        path.unlink()
+    back = run("keepers", "recover", "--config", bank.config, "--key", bank.key("k1"),
+               "--from", stick)
+    check("with one, a keeper has them", "第 3 代" in back.stdout
+          and all(path.read_bytes() == key for path, key in masters.items()),
+          said(done) + said(back))
+
+
+def bank_loses_its_disk(chain):
+    openapi.DOCUMENT = json.loads((ROOT / "data/api/openapi.json").read_bytes())  # not the court's
+    office = Office(chain, check)
+    bank, acknowledged = House(chain, "bank", office.config), {}
+    office.operators()
+    for kind in (office.bank / "kinds").glob("*.yaml"):
+        kind.write_text("".join("retention_days: 1\n" if line.startswith("retention_days:")
+                                else line for line in kind.read_text().splitlines(True)))
+    alone = run("status", "--socket", chain.socket).stdout
+    check("without a journal the status says what a lost disk would cost", any(
+        "丢失磁盘" in line and "全部记录" in line and not line.startswith("!")
+        for line in alone.splitlines()), alone)
+    chain.stop("bank")
+    bank.configure()
+    open_api(chain)
+    caller = Caller(chain, "first", acknowledged)
+    caller.push("gone", make_pdf("gone"))
+    gone = acknowledged.popitem()[0]
+    caller.push("later", None)
+    later = acknowledged.popitem()[0]
+    caller.push("held", make_pdf("held"))
+    chain.submit(chain.batch(1, 2)[0])
+    backup = bank.back_up("backup", "--socket", chain.socket)
+    check("with one it says that nothing would be lost",
+          "不丢记录" in run("status", "--socket", chain.socket).stdout)
+    old_keys = {path.name: path.read_bytes() for path in office.bank.glob("*master.key")}
+    shutil.copytree(bank.far, chain.folder / "old-journal")
+
+    chain.stop_all()
+    os.environ["GUZHENG_TEST_CLOCK_OFFSET_S"] = str(2 * 24 * 3600)  # the retention is over
+    open_api(chain)
+    office.write(gone)
+    office.sign("op.a"), office.sign("op.b")
+    destroyed = office.destroy(later=False)
+    check("a loan is destroyed", destroyed.returncode == 0, said(destroyed))
+    disk_goes_and_comes(chain, bank, office, acknowledged)
+    write_beside(chain, office, next(iter(acknowledged)))
+    rows = lose_under_load(chain, acknowledged)
+    shutil.rmtree(office.bank)
+
+    for what, more in (("alone", []), ("with its old journal",
+                                       ["--journal", chain.folder / "old-journal"])):
+        void = bank.restore(backup, office.bank, *more)
+        check(f"the backup of before the destruction is void {what}", void.returncode == 1
+              and "backup_void" in said(void) and not office.bank.exists(), said(void))
+    began = time.monotonic()
+    bank.come_back(backup, office.bank)
+    print(f"     restored in {time.monotonic() - began:.1f} s")
+    check("they are the new ones", all((office.bank / name).read_bytes() != key
+                                       for name, key in old_keys.items()) and len(old_keys) == 2)
+    check_all_is_there(chain, office, acknowledged, rows)
+    chain.stop("bank")
+    state = office.fsck()
+    check("fsck: the loan stays destroyed, and nothing is damaged", state.returncode == 0
+          and "损坏 0 条" in state.stdout and f"{gone}: 已依法销毁" in state.stdout, said(state))
+    journal_is_lost(bank)
+    keys_go_elsewhere(chain, bank, office, later)
+
+
+# --- the courts' platform ------------------------------------------------------------------------
+
+def court_loses_its_disk(chain):
+    court = House(chain, "court", chain.place / "platform.yaml")
+    court.configure()
+    filer = chain.open_court()
+    socket = next(chain.place.rglob("*.sock"))
+    backup = court.back_up("court", "backup", "--socket", socket)
+    scan = make_pdf("scan", LARGE)
+    for at in (0, LARGE // 2):
+        filer.put(scan[at:at + LARGE // 2 if at == 0 else None], len(scan), at, sm3(scan))
+    references = [f"J{n}" for n in range(5)]
+    receipts = [filer.post(suit(r))[0]["status"]["receipt"] for r in references]
+    chain.kill("court")
+
+    new = chain.folder / "new-court"  # the witness has its folder beside the platform's
+    for path in [*chain.place.rglob("*.sqlite*"), *chain.place.rglob("*master*.key")]:
+        shutil.rmtree(path) if path.is_dir() else path.unlink(missing_ok=True)
+    court.come_back(backup, new)
+    chain.place = new
+    filer = chain.open_court()
+    check("court: each acknowledged filing is there with its receipt",
+          [filer.get(f"/v1/filings/{r}")[2].get("receipt") for r in references] == receipts)
+    answer = filer.put(scan[:1], len(scan), 0, sm3(scan))
+    check("and the uploaded file", answer[2].get("received") == len(scan)
+          and any(p.stat().st_size > len(scan) for p in new.rglob("?" * 32)), answer)
+
+
+def main():
+    with Platform() as chain:
+        chain.start_all()
+        court_loses_its_disk(chain)
+        chain.stop("court")
+        bank_loses_its_disk(chain)
+        check("all stop when asked", set(chain.stop_all()) == {0})
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
