@@ -207,7 +207,7 @@ def main():
         office.config = office.bank / "config.yaml"
         courts(check, chain, keys)
         by_itself(check, chain, office)
-        check.finish()
+    check.finish()
 
 
 if __name__ == "__main__":
