@@ -243,7 +243,14 @@ static enum gz_err decode_rows(struct reading *r, struct bytes text, const struc
         TRY(say(r, 1, "file", "must be a map"));
         return GZ_MALFORMED;
     }
-    return take_map(r, root, rows, rows_n, LINE_NONE, out);
+    DEFER(config_free) struct config *c = NULL;
+    TRY(take_map(r, root, rows, rows_n, LINE_NONE, &c));
+    c->path = strdup(r->path);
+    if (c->path == NULL) return GZ_MEMORY;
+    TRY(buf_add(&c->text, text));
+    *out = c;
+    c = NULL;
+    return GZ_OK;
 }
 
 enum gz_err config_decode(struct bytes text, const char *path, const char *folder,
@@ -254,9 +261,6 @@ enum gz_err config_decode(struct bytes text, const char *path, const char *folde
     struct reading                    r = {path, folder, defects, 0};
     TRY(decode_rows(&r, text, rows, rows_n, &c));
     if (r.refused > 0) return GZ_MALFORMED;
-    c->path = strdup(path);
-    if (c->path == NULL) return GZ_MEMORY;
-    TRY(buf_add(&c->text, text));
     *out = c;
     c = NULL;
     return GZ_OK;
