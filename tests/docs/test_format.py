@@ -1,0 +1,56 @@
+#!/usr/bin/python3
+"""docs/format.md and docs/network.md suffice: a verifier made from them agrees with the vectors."""
+
+import json
+import pathlib
+import unittest
+
+from second_verifier.certificate import Verification, result_of_set
+from second_verifier.notes import read_key
+from second_verifier.submission import submission_status
+
+VECTORS = pathlib.Path(__file__).resolve().parents[1] / "vectors"
+
+
+def vector_file(name):
+    return (VECTORS / name).read_bytes()
+
+
+def verification_of(certificate, policy, files=()):
+    given = [vector_file(name) for name in files]
+    return Verification(vector_file(certificate), vector_file(policy), given)
+
+
+class SecondVerifierTest(unittest.TestCase):
+    def rows_of(self, name):
+        rows = json.loads(vector_file(name))
+        self.assertTrue(rows)
+        return rows
+
+    def test_certificates(self):
+        for row in self.rows_of("vectors.json"):
+            with self.subTest(row["about"], certificate=row["certificate"]):
+                found = verification_of(row["certificate"], row["policy"], row["files"])
+                names = row.keys() & {"result", "check", "quorum_time", "proven_time"}
+                self.assertEqual(
+                    {name: getattr(found, name) for name in names},
+                    {name: row[name] for name in names},
+                    found.rule,
+                )
+
+    def test_sets(self):
+        for row in self.rows_of("sets.json"):
+            with self.subTest(row["about"], policy=row["policy"]):
+                found = [verification_of(name, row["policy"]) for name in row["certificates"]]
+                self.assertEqual(result_of_set(found), row["result"])
+
+    def test_submissions(self):
+        for row in self.rows_of("submissions.json"):
+            with self.subTest(row["about"], suite=row["suite"]):
+                key = read_key(row["submission_vkey"], "submission")
+                status = submission_status(bytes.fromhex(row["submission"]), row["origin"], key)
+                self.assertEqual(status, row["status"])
+
+
+if __name__ == "__main__":
+    unittest.main()
