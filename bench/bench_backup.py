@@ -101,9 +101,10 @@ def measure(chain: Any) -> None:
     row("  then until a record is cosigned", time_ms(lambda: record_again(chain, at / "new")), 0,
         "15 min in all")
     head("µs of a push during a backup", "without")
-    for name, figure in [("median", statistics.median), ("longest", max),
-                         ("99 %", lambda took: statistics.quantiles(took, n=100)[-1])]:
-        row(name, figure(busy) * 1000, figure(quiet) * 1000)
+    for name, percent in [("median", 50), ("99 %", 99)]:
+        during, without = (statistics.quantiles(took, n=100)[percent - 1] for took in (busy, quiet))
+        row(name, during * 1000, without * 1000)
+    row("longest", max(busy) * 1000, max(quiet) * 1000)
 
 
 def main() -> None:

@@ -13,7 +13,7 @@ from test_destroy import Office, said
 from test_destroy_running import LATER, Caller, order, records_by_matter
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "api"))
-from evidence_client import Api, open_api, repayment  # noqa: E402
+from evidence_client import Api, open_api, repayment
 
 MASTERS = ("master.key", "identity-master.key")
 WAIT_S = 120
@@ -75,9 +75,10 @@ def back_up_under_load(check, chain):
 def refusals(check, chain, made):
     sealed, target = Path(made["file"]).read_bytes(), chain.folder / "refused"
     middle = len(sealed) // 2
+    altered = sealed[:middle] + bytes([sealed[middle] ^ 1]) + sealed[middle + 1:]
     for name, content, words in [
             ("cut", sealed[:-30], "不完整"), ("longer", sealed + b"\0", "被改动"),
-            ("altered", sealed[:middle] + bytes([sealed[middle] ^ 1]) + sealed[middle + 1:], "被改动"),
+            ("altered", altered, "被改动"),
             ("relabelled", sealed.replace(b"made=2", b"made=3", 1), "被改动"),
             ("foreign", b"PK\3\4" * 999, "不是 guzheng backup")]:
         (chain.folder / name).write_bytes(content)
@@ -91,7 +92,8 @@ def refusals(check, chain, made):
             ("no key", restore(chain, made["file"], target, key="cut"), "不是 guzheng keygen"),
             ("another sum", restore(chain, made["file"], target, "--sum", "00" * 32), made["sum"]),
             ("a folder in use", restore(chain, made["file"], chain.chain / "bank"), "不是空的"),
-            ("no folder", run("backup", "--socket", chain.socket, "--to", made["file"]), "不能写入")]:
+            ("no folder", run("backup", "--socket", chain.socket, "--to", made["file"]),
+             "不能写入")]:
         check(f"{what}: refused", done.returncode == 1 and words in said(done)
               and not target.exists(), said(done))
 
@@ -159,8 +161,8 @@ def by_itself(check, chain, office):
     next(path for path in (office.bank / "identity").glob("??/*")).unlink()
     run("backup", "--socket", chain.socket)
     lacking = run("backup", "check", "--socket", chain.socket)
-    check("one that lacks an original fails", lacking.returncode == 1 and "原件缺失" in said(lacking),
-          said(lacking))
+    check("one that lacks an original fails", lacking.returncode == 1
+          and "原件缺失" in said(lacking), said(lacking))
 
 
 def courts(check, chain, keys):

@@ -42,7 +42,7 @@ static int set_up_node(void **state)
                               "listen_port: 1\nlog_key: ./log.pem\nwitness_key: witness.pem\n"
                               "submitted: submitted\noutside_witnesses: [\"甲: 乙\"]\n");
     assert_ok(config_read(in_folder("old/node.yaml"), node_config, node_config_n, &config, &why));
-    source = (struct backup_source){.own = {BACKUP_NODE, "court.yt", "ab"},
+    source = (struct backup_source){.own = {BACKUP_NODE, "court.yt", "ab", 0, 0},
                                     .config = config,
                                     .readers.keys_n = 1,
                                     .is_over = &never};
