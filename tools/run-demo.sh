@@ -17,6 +17,7 @@
 set -uo pipefail
 home=$(cd "$(dirname "$0")/.." && pwd) # has tools, sandbox and data
 export PYTHONDONTWRITEBYTECODE=1       # where it is installed, that belongs to somebody else
+export GUZHENG_DISK_ENOUGH_MIB=512     # a bank would stop intake with gigabytes left
 
 suite=${SUITE:-gm}
 case "$suite" in
@@ -317,6 +318,7 @@ make_accounts() {
     add_account yu officer 于雅静 云汀分行 "${bank[@]}"
     add_account feng reviewer 冯志强 云汀分行 "${bank[@]}"
     add_account cao officer 曹文博 澜屿支行 "${bank[@]}"
+    add_account ren operator 任建军 云汀分行 "${bank[@]}"
     [ ! -f "${court[-1]}" ] || add_account clerk-9922 clerk 立案窗口 鲁9922 "${court[@]}"
 }
 
@@ -442,6 +444,7 @@ show_pages() {
     echo "  谁              地址                           账号                密码"
     row "银行 · 经办   " "$desk/" yu "$(password_of yu)"
     row "银行 · 复核   " "$desk/" feng "$(password_of feng)"
+    row "银行 · 运维   " "$desk/alarms" ren "$(password_of ren)"
     [ ! -f "$folder/court-high/platform.yaml" ] ||
         row "法院 · 立案   " "$bench/" clerk-9922 "$(password_of clerk-9922)"
     local borrower # has an account as soon as somebody is sued
@@ -500,6 +503,8 @@ draw batch "$home/tools/demo/make_portfolio.py" --loans "${LOANS:-20}"
 play_back
 prepare_suits
 say "三、启动各进程（仅本机回环地址，端口 $base_port 起）"
+# It was off in the nights since its last start, so their comparisons are not missed.
+rm -f "$folder/bank/compared.json"
 start_platform
 start_all
 make_accounts

@@ -13,6 +13,7 @@ if [ "${2:-}" = soak ]; then
     export GUZHENG_SOAK=1
     multiplier=30
 fi
+export GUZHENG_DISK_ENOUGH_MIB=512 # how full this machine is raises no alarm
 logs=$build/meson-logs
 rm -f "$logs"/testlog*.json
 

@@ -2,9 +2,11 @@
 
 #include <pthread.h>
 #include <stdatomic.h>
+#include <stdlib.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 
+#include "base/text.h"
 #include "host/alarm.h"
 #include "host/metric.h"
 
@@ -34,6 +36,15 @@ void disk_room_forget(void)
     pthread_mutex_unlock(&disks.lock);
 }
 
+/* The demonstration and the tests need little, and run on whatever a machine has left. */
+static bool is_declared_enough(uint64_t free_bytes)
+{
+    const char *text = getenv("GUZHENG_DISK_ENOUGH_MIB");
+    uint64_t    mib = 0;
+    return text != NULL && text_to_u64(bytes_str(text), UINT32_MAX, &mib) == GZ_OK &&
+           free_bytes >> 20 >= mib;
+}
+
 /* What cannot be measured is not full: whoever writes there finds out what is wrong. */
 static enum alarm_level measure_disk(const char *name, const char *path)
 {
@@ -41,7 +52,8 @@ static enum alarm_level measure_disk(const char *name, const char *path)
     if (statvfs(path, &s) != 0) s = (struct statvfs){0};
     const uint64_t free_bytes = (uint64_t)s.f_bavail * s.f_frsize,
                    total_bytes = (uint64_t)s.f_blocks * s.f_frsize;
-    const enum alarm_level level = metric_disk_level(free_bytes, total_bytes);
+    const enum alarm_level level =
+        is_declared_enough(free_bytes) ? ALARM_NONE : metric_disk_level(free_bytes, total_bytes);
     alarm_set(ALARM_DISK_FULL, name, level);
     if (total_bytes == 0) {
         metric_unset(METRIC_DISK_FREE_RATIO, name);

@@ -54,9 +54,7 @@ def main():
         print("\n".join(line[:400] for line in done.stdout.splitlines()), done.stderr[-2000:])
         check("every answer keeps to the description", done.returncode == 0, done.returncode)
         check("the bank still takes items", Api(chain).post(contract("S2"))[0] == 201)
-        alarms = [line for line in (chain.folder / "bank.log").read_text().splitlines()
-                  if (" alarm " in line.lower() or " error " in line.lower())
-                  and not line.endswith("code=disk_full")]  # of the machine that tests
+        alarms = chain.complaints("bank")
         check("and has nothing to complain of", not alarms, alarms[:3])
         check("it stops when asked", chain.stop_all() == [0, 0, 0, 0])
     check.finish()

@@ -198,9 +198,7 @@ def main():
         limits(filer)
         rules_of_a_signature(chain, filer)
         listing(filer, chain.filer(1))
-        alarms = [line for line in chain.log("court").splitlines()
-                  if (" alarm " in line or " error " in line)
-                  and not line.endswith("code=disk_full")]  # of the machine that tests
+        alarms = chain.complaints("court")
         check("the platform has nothing to complain of", not alarms, alarms[:3])
         check("it stops when asked", set(chain.stop_all()) == {0})
     check.finish()

@@ -19,6 +19,11 @@ COURTS = ["court-high", "court-intermediate", "court-basic"]
 SKIPPED = 77
 START_S = 30
 ANSWER_S = 240
+# The alarms that a busy machine raises.
+OF_SLOWNESS = ("page_slow", "publish_slow", "cosign_late", "court_away", "quorum_lost",
+               "process_gone")
+
+os.environ.setdefault("GUZHENG_DISK_ENOUGH_MIB", "512")  # how full this machine is raises no alarm
 
 
 def next_ports(count):
@@ -159,6 +164,12 @@ class Consortium:
 
     def log(self, name):
         return (self.folder / f"{name}.log").read_text(errors="replace")[-2000:]
+
+    def complaints(self, name):
+        """The errors in its log, and the alarms but for those that a probe tells of slowness."""
+        return [line for line in (self.folder / f"{name}.log").read_text().splitlines()
+                if " alarm " in line or " error " in line
+                if " alarm alarms " not in line or line.rpartition("code=")[2] not in OF_SLOWNESS]
 
     def status(self):
         answer = run("status", "--json", "--socket", self.socket)

@@ -26,7 +26,7 @@ def until(is_so):
 
 
 class Watched:
-    """One process, as its readers see it. This machine's own disk may be yellow."""
+    """One process, as its readers see it."""
 
     def __init__(self, chain, name):
         self.chain, self.name, self.port = chain, name, free_ports(1)
@@ -44,7 +44,7 @@ class Watched:
         answer = self.alarm("list", "--json")
         if answer.returncode != 0:
             return None
-        return [a for a in json.loads(answer.stdout)["alarms"] if a["code"] != "disk_full"]
+        return json.loads(answer.stdout)["alarms"]
 
     def named(self):
         return [(a["code"], a["level"], a["subject"]) for a in self.listed() or []]
@@ -55,15 +55,13 @@ class Watched:
             return answer.read().decode()
 
     def measured(self):
-        found = re.findall(r'^guzheng_alarm{code="(\w+)",level="(\w+)",subject="(.*)"} 1$',
-                           self.metrics(), re.M)
-        return [a for a in found if a[0] != "disk_full"]
+        return re.findall(r'^guzheng_alarm{code="(\w+)",level="(\w+)",subject="(.*)"} 1$',
+                          self.metrics(), re.M)
 
     def logged(self):
         lines = (self.chain.folder / f"{self.name}.log").read_text().splitlines()
         return [line.split(" ", 1)[1] for line in lines
-                if line.split(" ")[1:2] == ["alarm"] or " info alarms " in line
-                if not line.endswith("code=disk_full")]
+                if line.split(" ")[1:2] == ["alarm"] or " info alarms " in line]
 
     def crash_and_start(self):
         self.chain.kill(self.name)

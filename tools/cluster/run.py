@@ -6,6 +6,7 @@ everything; where one of a member's two processes ends, both are started again.
 """
 import argparse
 import fcntl
+import os
 import signal
 import sys
 import time
@@ -57,6 +58,7 @@ def watch(running, bank):
 
 
 def main():
+    os.environ["GUZHENG_DISK_ENOUGH_MIB"] = "512"  # a bank would stop intake with gigabytes left
     options = parse()
     all_members = prepare(options)
     with open(options.folder / ".lock", "w", encoding="utf-8") as lock:
