@@ -89,6 +89,17 @@ enum gz_err expiry_check_config(const struct config *config, struct buf *why)
     return why->n == before ? GZ_OK : GZ_MALFORMED;
 }
 
+enum gz_err expiry_tell_unreadable(const struct config *config, struct buf *why)
+{
+    for (size_t i = 0; i < config_count(config, "expires"); i++) {
+        const char *path = config_text(config_map_at(config, "expires", i), "certificate");
+        struct certificate_ends ends;
+        if (path[0] != 0 && read_certificate_ends(path, &ends) != GZ_OK)
+            TRY(buf_addf(why, "expires 第 %zu 项的证书 %s 读不出\n", i + 1, path));
+    }
+    return GZ_OK;
+}
+
 /* A certificate that cannot be read counts as over. Of roots the last one counts, since an
  * old one stays beside its successor. */
 static void measure_bank_ends(const struct config *config, int64_t now_s)

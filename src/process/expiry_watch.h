@@ -16,6 +16,8 @@ extern const struct config_row expiry_fields[EXPIRY_FIELDS];
 
 /* GZ_MALFORMED: *why has a line for each defect of the rows `expires`. */
 enum gz_err expiry_check_config(const struct config *config, struct buf *why);
+/* A line in *why for each of their certificates that cannot be read now. */
+enum gz_err expiry_tell_unreadable(const struct config *config, struct buf *why);
 
 /* Certificates are read again each minute, so a renewed one needs no restart. What is given
  * outlives the watch. */

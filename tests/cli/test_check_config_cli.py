@@ -85,16 +85,19 @@ def check_spoilt_bank(chain, bank):
                      inbox="nowhere", inbox_done="kinds", listen_address="0.0.0.0",
                      court_url="https://court.example", court_key="http.pem",
                      court_receipt_keys="[nobody]", backup_keys="[nobody]",
-                     journal_folder="unmounted", metrics_port=chain.api_port)
+                     journal_folder="unmounted", metrics_port=chain.api_port,
+                     expires="[{what: 保险, until: 2027-02-30}, {what: 网关, certificate: no.pem}]")
     status, report = look(config, "--offline")
     wanted = at_rows(config, "pages_prot", "publish_within", "submission_key", "receipt_key",
                      "master_key", "pages_port", "pages_url", "vault_folder", "operators",
                      "reconcile_at", "inbox", "listen_address", "court_url", "court_receipt_keys",
-                     "backup_keys", "journal_folder", "metrics_port")
+                     "backup_keys", "journal_folder", "metrics_port", "expires")
     wanted |= {("suits.json", line_of(suits, '"cort"'), "suits"),
                (mapping.name, line_of(mapping, "big5"), "mappings")}
     check("every defect at once, at its line", (status, places(report)) == (1, wanted),
           places(report) ^ wanted)
+    check("a certificate whose end cannot be read is a warning",
+          any("no.pem" in f["cause"] for f in report["warnings"]), report["warnings"])
     remedies = [f["remedy"] for f in report["defects"]]
     check("each has a remedy, a slip its word", all(remedies)
           and {"请改为 pages_port", "请改为 court"} <= set(remedies), remedies)

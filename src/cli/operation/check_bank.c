@@ -14,6 +14,7 @@
 #include "host/typed_json.h"
 #include "process/bank_court.h"
 #include "process/bank_litigation.h"
+#include "process/expiry_watch.h"
 #include "process/process_store.h"
 #include "process/reminder_ways.h"
 
@@ -162,6 +163,15 @@ static void check_reminders(const struct check *c)
     check_note_skipped(c, "邮件和群消息能否发出 (guzheng try-message)");
 }
 
+static void check_expiries(const struct check *c)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    check_take_error(c, "expires", expiry_check_config(c->config, &why), &why,
+                     "请照 docs/alarms.md 改正");
+    *c->is_incomplete |= expiry_tell_unreadable(c->config, &why) != GZ_OK;
+    check_take_lines(c, CHECK_WARNING, "expires", &why, "请改正路径，否则按已经到期告警");
+}
+
 static void check_fonts(const struct check *c)
 {
     DEFER(buf_fini) struct buf why = {0};
@@ -188,6 +198,7 @@ void check_bank(const struct check *c)
     check_suit_settings(c);
     check_sealing(c);
     check_reminders(c);
+    check_expiries(c);
     check_flows(c);
     check_recognition(c);
     check_fonts(c);
