@@ -202,6 +202,7 @@ def bank_beside_its_node(root):
     named = f"submitted: {(root / 'ccb.sd').resolve()}/submitted "
     check("it names the node's own file, wherever it was called", named in config.read_text(),
           config.read_text())
+    check("it reports each day", "\ndaily_report: true\n" in config.read_text())
     masters = run("make-master", "--config", config)
     check("its configuration holds, and master keys are made by it", masters.returncode == 0 and
           (root / "desk/identity-master.key").exists(), masters)

@@ -10,6 +10,7 @@ from datetime import datetime
 from consortium import Checks, Consortium, count, run
 from played_loan import Staff
 from served_people import Pages, until
+from test_backup import answer_of, make_key
 from test_reminders import Bank, set_clock
 
 STAFF = [("yu", "officer"), ("ren", "operator"), ("lu", "chief")]
@@ -116,7 +117,7 @@ def read_report(chain, record):
         original.read_text("utf-8"))
 
 
-def check_reports(chain, check):
+def check_reports(chain, backup, check):
     def published():
         found = run("find", "--socket", chain.socket, "--json", "--from", "2026-09-01", "--to",
                     "2026-09-30", "--kind", "operation.report").stdout.splitlines()
@@ -134,6 +135,8 @@ def check_reports(chain, check):
           and day["alarms"]["sign_ins_fail"] == {"raised": 1, "ended": 0}
           and day["standing"]["store_damaged"] == "red"
           and day["master_key_generations"] == {"business": 1, "identity": 1}, day)
+    check("and names the last backup with its sum", day["backup"]["sum"] == backup["sum"]
+          and backup["file"].endswith(day["backup"]["file"]), (day, backup))
 
 
 def main():
@@ -146,14 +149,16 @@ def main():
         check("wrong ends are refused, all at once", refused.returncode != 0 and all(
             words in refused.stderr for words in ("第 1 项", "第 2 项", "两次")), refused.stderr)
         boxes = ", ".join(f"{{account: {name}, address: {name}@bank.example}}" for name, _ in STAFF)
-        bank.configure(mail_to=f"[{boxes}]", expires=EXPIRES, daily_report="true")
+        bank.configure(mail_to=f"[{boxes}]", expires=EXPIRES, daily_report="true",
+                       backup_keys=json.dumps([make_key(chain, "safe")]))
         _, ren, _ = (Staff(bank.port, bank.config, *row) for row in STAFF)
         bank.restart("2026-09-15T10:00")
         ren.sign_in()
         check_indicators(bank, ren, check)
         check_first_messages(bank, check)
+        backup = answer_of("backup", "--socket", chain.socket, "--to", chain.folder / "carried")
         check_damage(bank, check)
-        check_reports(chain, check)
+        check_reports(chain, backup, check)
         run("reconcile", "--socket", chain.socket)
         ren.sign_in()
         check("a comparison by command counts", until(lambda: any(

@@ -94,7 +94,8 @@ static enum gz_err write_config(const struct options *o, const struct config *no
                  "genesis: %s/genesis.json\n"
                  "submission_key: %s/submission.pem\n"
                  "receipt_key: %s/receipt.pem\n"
-                 "submitted: %s    # 与节点指向同一文件\n",
+                 "submitted: %s    # 与节点指向同一文件\n"
+                 "daily_report: true\n",
                  config_text(node, "organisation"), (long long)config_integer(node, "listen_port"),
                  (unsigned)o->port, (unsigned)o->api_port, o->node, o->node, o->node,
                  config_text(node, "submitted")));
