@@ -97,7 +97,7 @@ static enum gz_err open_log(struct restored *r, struct backup_checked *out)
 {
     char            data[BACKUP_PATH_SIZE], folder[BACKUP_PATH_SIZE];
     struct log_fsck found;
-    const bool      is_mirror = log_service_policies(r->trial->source->bank->log) != NULL;
+    const bool      is_mirror = log_service_is_mirror(r->trial->source->bank->log);
     TRY(find_restored(r, "folder", data));
     TRY(path_join(data, r->backup.label.role == BACKUP_COURT ? "mirror" : "log", folder,
                   sizeof folder));
