@@ -203,6 +203,9 @@ enum gz_err masters_replace(struct vault *const vaults[SIDES], struct db *db,
     TRY(vault_lock(vaults[SIDE_IDENTITY]));
     DEFER(vault_share) struct vault *identity = vaults[SIDE_IDENTITY];
     assert(business != NULL && identity != NULL);
+    /* This refuses a folder that has the only copy of later keys, or of another vault's. */
+    if (keepers_are_named(asked->keepers) && asked->keepers->folder[0] != 0)
+        TRY(keeper_file_seal(asked->keepers, vaults, db, why));
     return change_masters((struct change){
         .vaults = vaults, .keepers = asked->keepers, .db = db, .asked = asked, .why = why});
 }

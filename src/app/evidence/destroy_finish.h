@@ -19,6 +19,7 @@ struct master_replacing {
     struct time           now;
 };
 /* Both master keys are replaced, and nothing is destroyed. GZ_BUSY: another process has the vaults.
- * GZ_DENIED as above. After a crash the next opening has either pair, whole. */
+ * GZ_DENIED as above; else as keeper_file_seal. After a crash the next opening has either pair,
+ * whole. */
 enum gz_err masters_replace(struct vault *const vaults[SIDES], struct db *db,
                             const struct master_replacing *asked, struct buf *why);
