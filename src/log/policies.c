@@ -207,6 +207,11 @@ const struct policy_version *policies_last_earlier(const struct policies *p)
     return p->before.n == 0 ? NULL : &p->before.versions[p->before.n - 1];
 }
 
+struct hash policies_continued_root(const struct policies *p)
+{
+    return p->continued;
+}
+
 bool policies_has_history(struct policies *p)
 {
     return p != NULL && (p->before.n > 0 || policies_count(p) > 1);

@@ -33,3 +33,5 @@ size_t             policies_count(struct policies *p);
 struct policy_term policies_term(struct policies *p, size_t i);
 /* That judges a checkpoint of this size; also an earlier one, which count and term leave out. */
 struct policy_term policies_at(struct policies *p, uint64_t size);
+/* Of the log that the genesis continues, at the size where the first term begins. */
+struct hash        policies_continued_root(const struct policies *p);

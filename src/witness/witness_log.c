@@ -81,6 +81,15 @@ static enum gz_err decode_state(struct witness_log *l)
     return GZ_OK;
 }
 
+/* A mirror refuses what does not begin with the log that the genesis continues. Without one, the
+ * first checkpoint has to be proven from there. */
+static void begin_state(struct witness_log *l)
+{
+    const uint64_t continued = policies_term(l->policies, 0).from;
+    if (continued > 0 && l->mirror == WITNESS_MIRROR_NONE)
+        l->state = (struct cosign_state){continued, policies_continued_root(l->policies), 0};
+}
+
 static enum gz_err read_state(struct witness_log *l, struct buf *why)
 {
     char        path[WITNESS_PATH];
@@ -88,6 +97,7 @@ static enum gz_err read_state(struct witness_log *l, struct buf *why)
     TRY(path_join(l->folder, "stopped", path, sizeof path));
     l->is_stopped = l->is_proof_kept = stat(path, &st) == 0;
     TRY(path_join(l->folder, "cosigned", path, sizeof path));
+    begin_state(l);
     const enum gz_err e = file_read(path, CHECKPOINT_NOTE_MAX, &l->note);
     if (e == GZ_MISSING) return GZ_OK;
     TRY(e);
