@@ -1,5 +1,6 @@
 """A witnessed log goes on under new keys: the steps, for the scripts that show it."""
 import json
+import re
 import shutil
 import time
 
@@ -47,10 +48,14 @@ def adopt(shared, config, *more):
 
 
 def courts_adopt(chain, shared, names=COURTS):
+    """One that has cosigned more than the quorum is asked, and says that it was alone."""
     for name in names:
         if name in chain.children:
             chain.stop(name)
-        must("ledger", "adopt", shared, "--config", config_of(chain, name), *BY)
+        done = adopt(shared, config_of(chain, name))
+        if alone := re.search(r"--no-quorum \d+", done.stderr):
+            done = adopt(shared, config_of(chain, name), *alone[0].split())
+        assert done.returncode == 0, done.stderr
         chain.start(name)
 
 

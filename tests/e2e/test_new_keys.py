@@ -10,6 +10,7 @@ from cluster import Sender, post
 from consortium import COURTS, Checks, count, rows, run, verify
 from continued import adopt, certificates, config_of, new_keys, until
 from new_consortium import BANK, NewConsortium, must
+from test_destroy import Office
 
 
 def thief_of(chain):
@@ -26,6 +27,14 @@ def thief_of(chain):
 
 def next_number(thief):
     return next(n for n in range(1, 100) if post(thief.member, thief.submission(n))[0] != 409)
+
+
+def name_backups(chain):
+    shelf = chain.folder / "shelf"
+    shelf.mkdir()
+    key = must("keygen", "--purpose", "backup", "--name", "backup", "--out", chain.folder / "b.pem")
+    with open(chain.bank / "config.yaml", "a", encoding="utf-8") as config:
+        config.write(f"backup_folder: {shelf}\nbackup_keys: {json.dumps([key.strip()])}\n")
 
 
 def settle(check, chain, what):
@@ -65,6 +74,29 @@ def refusals_of_adopt(check, chain, shared):
     check("nothing has changed", before == sorted(p.name for p in config.parent.iterdir()))
 
 
+def refusals_of_court(check, chain, shared, keys):
+    """Whoever runs init-chain writes what the courts are given."""
+    config, early = config_of(chain, "court-high"), chain.folder / "early"
+    chain.stop("court-high")
+    must("init-chain", "--continues", chain.folder / "early-log", "--genesis",
+         chain.bank / "genesis.json", *keys, "--folder", early)
+    done = adopt(early, config)
+    check("a court drops nothing that it has cosigned", done.returncode == 1 and
+          "--no-quorum" in done.stderr, done)
+    lowered = ("group courts 2", "group courts 1")
+    for n, (what, names, (old, new), words) in enumerate((
+            ("a lower quorum", ("genesis.json", "policy-history.json"), lowered, "不只更换了密钥"),
+            ("one in the history alone", ("policy-history.json",), lowered, "被改动过"),
+            ("another role", ("genesis.json",), ('"court"', '"other"'), "不只更换了密钥"))):
+        altered = shutil.copytree(shared, chain.folder / f"altered-{n}")
+        for name in names:
+            (altered / name).write_text(new.join((altered / name).read_text().rsplit(old, 1)))
+        done = adopt(altered, config)
+        check(f"nor takes {what}", done.returncode == 1 and words in done.stderr, done)
+    done = adopt(shared, config)
+    check("it is told whose keys change", f"{BANK} 的 submission" in done.stdout, done)
+
+
 def replace_stolen(check, chain):
     bank, shared = chain.chain / "bank", chain.folder / "second"
     chain.stop("bank")
@@ -74,6 +106,7 @@ def replace_stolen(check, chain):
     must("init-chain", "--continues", bank / "log", "--genesis", bank / "genesis.json", "--at",
          size, *keys, "--folder", shared)
     refusals_of_adopt(check, chain, shared)
+    refusals_of_court(check, chain, shared, keys)
     for what in ("the bank adopts it", "and may say so again"):
         done = adopt(shared, bank / "config.yaml", "--take-over")
         check(what, done.returncode == 0, done.stderr)
@@ -85,19 +118,46 @@ def replace_stolen(check, chain):
 def replace_masters(check, bank):
     """That all opens under the new ones, certificates and fsck show at the end."""
     before = {key: key.read_bytes() for key in bank.rglob("*master.key")}
-    must("make-master", "--replace", "--config", bank / "config.yaml", *continued.BY)
+    safe, config = bank.with_name("safe"), bank / "kept.yaml"
+    safe.mkdir()
+    keepers = [must("keygen", "--purpose", "backup", "--name", name, "--out", safe / name).strip()
+               for name in ("keeper.a", "keeper.b")]
+    config.write_text(f"{(bank / 'config.yaml').read_text()}keeper_keys: {json.dumps(keepers)}\n")
+    stale = shutil.copytree(bank, bank.with_name("stale"), ignore=shutil.ignore_patterns("*.sock"))
+    replace = ("make-master", "--replace", "--keys-to", safe, *continued.BY, "--config")
+    must(*replace, config)
+    sealed = (safe / "master-keys.sealed").read_bytes()
+    done = run(*replace, stale / config.name)
+    check("an older copy leaves the keepers' only file alone", "backup_void" in done.stderr and
+          (safe / "master-keys.sealed").read_bytes() == sealed, done)
     check("both master keys are new", len(before) == 2 and
           all(key.read_bytes() != old for key, old in before.items()), list(before))
+
+
+def destroyed_in_a_copy(check, chain, record):
+    office, stale = Office(chain, check), chain.bank.with_name("stale") / "config.yaml"
+    ours, office.config = office.config, stale
+    office.operators()
+    office.write(record)
+    office.order.write_text(office.order.read_text().replace("ccb.sd", BANK))
+    for name in ("op.a", "op.b"):
+        office.sign(name)
+    destroyed = office.destroy()
+    done = run("ledger", "merge", "--config", ours, "--other", stale, *continued.BY)
+    check("a loan that only the other copy has destroyed is named", done.returncode == 1 and
+          f"! {record}" in done.stdout, (destroyed, done))
 
 
 def replace_again(check, chain, second):
     """Nothing is stolen and nothing waits, so no size is needed."""
     bank, shared = chain.chain / "bank", chain.folder / "third"
+    record = continued.records(chain.socket)[0]["id"]
     chain.stop("bank")
     must("init-chain", "--continues", bank / "log", "--genesis", bank / "genesis.json",
          *new_keys(bank / "config.yaml"), "--folder", shared)
     must("ledger", "adopt", shared, "--config", bank / "config.yaml", *continued.BY)
     replace_masters(check, bank)
+    destroyed_in_a_copy(check, chain, record)
     done = adopt(second, bank / "config.yaml")
     check("there is no way back to the one before", done.returncode == 1, done)
     continued.courts_adopt(chain, shared)
@@ -129,9 +189,12 @@ def main():
     with NewConsortium() as chain:
         chain.create()
         chain.join()
+        name_backups(chain)
         chain.start_all()
         first, second = (chain.batch(part=n, loans=1)[0] for n in (1, 2))
         chain.submit(first)
+        settle(check, chain, "all courts have cosigned the first records")
+        shutil.copytree(chain.bank / "log", chain.folder / "early-log")
         old = certificates(chain.socket, chain.folder / "old")
         promise = continued.receipt(chain.socket, continued.records(chain.socket)[0], chain.folder)
         done = run("make-master", "--replace", "--config", chain.bank / "config.yaml", "--by", "x")
@@ -146,6 +209,9 @@ def main():
 
         shared = replace_stolen(check, chain)
         settle(check, chain, "what waited is published, and nobody is asked")
+        check("a backup under the new keys is made unasked, and passes",
+              until(lambda: run("backup", "check", "--socket", chain.socket).returncode == 0),
+              chain.log("bank"))
         refused = [post(thief.member, thief.submission(number + n, salt=1))[0] for n in range(4)]
         check("the stolen key signs nothing more", refused[-2:] == [403, 403] and
               200 not in refused, refused)

@@ -6,6 +6,7 @@
 #include "app/record/make_record.h"
 #include "app/record/publish_outbox.h"
 #include "store/evidence/audit.h"
+#include "store/evidence/erasure.h"
 
 enum { RECORDS_AT_ONCE = 500 }; /* of the other copy, for one transaction */
 static_assert((int)RECORDS_AT_ONCE <= (int)SUBMISSION_ITEMS_MAX);
@@ -113,6 +114,28 @@ static enum gz_err take_record(struct merging *w, const struct record *r)
     return o->left(o->ctx, &left);
 }
 
+static enum gz_err is_ordered_destroyed(struct db *db, int64_t matter_id, bool *is_ordered)
+{
+    DEFER(erasure_fini) struct erasure order = {0};
+    const enum gz_err                  e = erasure_get(db, matter_id, &order);
+    *is_ordered = e == GZ_OK;
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+/* A record that both have. What was destroyed only in the other copy must not live on unnoticed. */
+static enum gz_err compare_destroyed(const struct merge_order *o, const struct record *theirs,
+                                     const struct record *ours)
+{
+    struct record_origin origin;
+    bool                 is_there = false, is_here = false;
+    TRY(is_ordered_destroyed(o->other.db, theirs->matter_id, &is_there));
+    if (is_there) TRY(is_ordered_destroyed(o->ours.db, ours->matter_id, &is_here));
+    if (!is_there || is_here) return GZ_OK;
+    TRY(search_origin(o->ours.db, ours, &origin));
+    return o->left(o->ctx, &(struct merge_left){ours->uuid, ours->kind, origin.source,
+                                                origin.number, explain_unread(GZ_ERASED)});
+}
+
 /* The same evidence number here is one of the time before they parted, or of an earlier run, which
  * has carried its fingerprint too, unless that was taken back since. */
 static enum gz_err merge_record(struct merging *w, int64_t id)
@@ -122,6 +145,7 @@ static enum gz_err merge_record(struct merging *w, int64_t id)
     if (e != GZ_OK) return e == GZ_MISSING ? GZ_OK : e;
     e = record_get(w->o->ours.db, bytes_str(theirs.uuid), &ours);
     if (e != GZ_MISSING) TRY(e);
+    if (e == GZ_OK) TRY(compare_destroyed(w->o, &theirs, &ours));
     if (e == GZ_OK && hash_eq(ours.fingerprint, theirs.fingerprint)) return GZ_OK;
     carry_fingerprint(w, theirs.fingerprint);
     if (e == GZ_MISSING) return take_record(w, &theirs);

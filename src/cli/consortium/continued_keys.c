@@ -149,15 +149,13 @@ static enum gz_err renew_row(const struct continued_keys *keys, json_t *row, jso
     return set_key(next, "receipt", find_key(keys, KEY_RECEIPT, name));
 }
 
-enum gz_err continued_keys_apply(const struct continued_keys *keys, const struct continued_log *l,
-                                 struct buf *policy, json_t **rows)
+static enum gz_err put_keys(const struct continued_keys *keys, const struct process_genesis *old,
+                            uint64_t size, struct buf *policy, json_t **rows)
 {
-    const struct process_genesis *old = &l->sides.genesis;
     DEFER(json_unref) json_t *genesis = json_loadb((const char *)old->wire.p, old->wire.n, 0, NULL);
     DEFER(json_unref) json_t *added = json_array();
     json_t                   *list = json_object_get(genesis, "organisations"), *row;
     size_t                    i;
-    TRY(check_keys(keys, l));
     TRY(buf_add(policy, old->genesis.policy_text));
     for (i = 0; i < keys->n; i++) {
         const struct key *replaced = find_in_policy(old->genesis.policy, &keys->list[i]);
@@ -165,8 +163,70 @@ enum gz_err continued_keys_apply(const struct continued_keys *keys, const struct
     }
     json_array_foreach(list, i, row)
         if (json_is_null(json_object_get(row, "until_index")))
-            TRY(renew_row(keys, row, (json_int_t)l->size, added));
+            TRY(renew_row(keys, row, (json_int_t)size, added));
     if (json_array_extend(list, added) != 0) return GZ_MEMORY;
     *rows = json_incref(list);
     return GZ_OK;
+}
+
+enum gz_err continued_keys_apply(const struct continued_keys *keys, const struct continued_log *l,
+                                 struct buf *policy, json_t **rows)
+{
+    TRY(check_keys(keys, l));
+    return put_keys(keys, &l->sides.genesis, l->size, policy, rows);
+}
+
+/* --- which are new? --------------------------------------------------------------------------- */
+
+static bool is_same_key(const struct key *a, const struct key *b)
+{
+    return a->purpose == b->purpose && strcmp(a->name, b->name) == 0 &&
+           a->public_n == b->public_n && memcmp(a->public_key, b->public_key, a->public_n) == 0;
+}
+
+bool continued_key_is_in_force(const struct genesis *g, const struct key *k)
+{
+    bool is = false;
+    for (size_t i = 0; i < policy_count_logs(g->policy); i++)
+        is |= is_same_key(policy_log(g->policy, i), k);
+    for (size_t i = 0; i < policy_count_witnesses(g->policy); i++)
+        is |= is_same_key(policy_witness(g->policy, i, NULL), k);
+    for (const struct genesis_row *r = g->rows; r < g->rows + g->rows_n; r++)
+        is |= r->until_index == UINT64_MAX &&
+              (is_same_key(&r->submission, k) || (r->has_receipt && is_same_key(&r->receipt, k)));
+    return is;
+}
+
+static void add_if_new(const struct genesis *old, const struct key *k, struct continued_keys *out)
+{
+    if (!continued_key_is_in_force(old, k) && out->n < CONTINUED_KEYS_MAX) out->list[out->n++] = *k;
+}
+
+enum gz_err continued_keys_find(const struct process_genesis *old,
+                                const struct process_genesis *next, struct continued_keys *out)
+{
+    const struct genesis      *g = &next->genesis;
+    DEFER(buf_fini) struct buf policy = {0};
+    DEFER(json_unref) json_t  *rows = NULL;
+    DEFER(json_unref) json_t *given = json_loadb((const char *)next->wire.p, next->wire.n, 0, NULL);
+    add_if_new(&old->genesis, policy_log(g->policy, 0), out);
+    for (size_t i = 0; i < policy_count_witnesses(g->policy); i++)
+        add_if_new(&old->genesis, policy_witness(g->policy, i, NULL), out);
+    for (const struct genesis_row *r = g->rows; r < g->rows + g->rows_n; r++) {
+        if (r->until_index != UINT64_MAX) continue;
+        add_if_new(&old->genesis, &r->submission, out);
+        if (r->has_receipt) add_if_new(&old->genesis, &r->receipt, out);
+    }
+    const enum gz_err e = put_keys(out, old, g->continues.size, &policy, &rows);
+    if (e != GZ_CORRUPT) TRY(e);
+    const bool is_same = e == GZ_OK && bytes_eq(buf_bytes(&policy), g->policy_text) &&
+                         json_equal(rows, json_object_get(given, "organisations"));
+    return is_same ? GZ_OK : GZ_MISMATCH;
+}
+
+void continued_keys_print(const struct continued_keys *keys)
+{
+    for (size_t i = 0; i < keys->n; i++)
+        printf("  更换  %s 的 %s 密钥\n", keys->list[i].name,
+               process_purpose_word(keys->list[i].purpose));
 }

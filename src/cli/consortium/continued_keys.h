@@ -16,3 +16,10 @@ enum gz_err continued_keys_read(const char *path, struct continued_keys *out);
  * somebody whose entries are left behind, is not among them. */
 enum gz_err continued_keys_apply(const struct continued_keys *keys, const struct continued_log *l,
                                  struct buf *policy, json_t **rows);
+
+/* The other way round, for who is given a genesis: the keys in which it differs from the old one.
+ * GZ_MISMATCH, of which nothing is said: members, addresses, quorum or earlier keys differ too. */
+enum gz_err continued_keys_find(const struct process_genesis *old,
+                                const struct process_genesis *next, struct continued_keys *out);
+bool        continued_key_is_in_force(const struct genesis *g, const struct key *k);
+void        continued_keys_print(const struct continued_keys *keys); /* a line each */

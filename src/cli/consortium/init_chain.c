@@ -285,9 +285,7 @@ static enum gz_err print_continued(const char *folder, const struct continued_ke
            "  请各成员当面或以其他可靠途径核对这一摘要 (compare this digest out of band)\n",
            g.origin, (unsigned long long)g.genesis.continues.size,
            (unsigned long long)g.genesis.continues.policy_version, g.hash);
-    for (size_t i = 0; i < keys->n; i++)
-        printf("  更换  %s 的 %s 密钥\n", keys->list[i].name,
-               process_purpose_word(keys->list[i].purpose));
+    continued_keys_print(keys);
     printf(
         "下一步：把目录 %s 原样交给各方（其中没有私钥）。银行、各法院、受理平台各自停止进程后执行\n"
         "  guzheng ledger adopt %s --config 配置文件 --by 经办人\n"

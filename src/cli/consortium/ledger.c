@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/text.h"
 #include "cli/commands.h"
 #include "store/evidence/hold.h"
 
@@ -13,7 +14,7 @@ enum { STATUS_FAILED = 1 };
 static const char usage[] =
     "usage: guzheng ledger heads --genesis G [--json] LOG…\n"
     "       guzheng ledger new-keys --config F\n"
-    "       guzheng ledger adopt C --config F --by NAME [--take-over]\n"
+    "       guzheng ledger adopt C --config F --by NAME [--take-over] [--no-quorum SIZE]\n"
     "       guzheng ledger merge --config F --other F2 --by NAME [--json]\n"
     "  账本在法院共签过的一个检查点之后换用新密钥继续，此前的证书仍然有效。用于更换密钥，\n"
     "  以及两份银行同时写入、法院停止共签之后。除 new-keys 外，须先停止所涉的进程。\n"
@@ -24,6 +25,7 @@ static const char usage[] =
     "  adopt     改用 init-chain 写出的目录 C：核对后换上账本、创世文件与新密钥，旧的改名留存；\n"
     "            接续点之后的记录以原指纹重新上链。可以重复执行\n"
     "            --take-over  账本中有以本机构名义、本库却没有的条目（盗用者或另一份所写）时，仍然继续\n"
+    "            --no-quorum  法院共签到第 SIZE 条而新账本丢下了它：已向其他法院核实，它没有达到门限\n"
     "  merge     adopt 之后，把另一份银行（配置 F2）独有的记录并入本行：同一事件不重复登记，\n"
     "            它出具过回执的指纹一并上链。可以重复执行\n"
     "退出码：0 完成，1 没有完成，或 merge 列出了须人工处理的记录，2 用法不对\n";
@@ -70,19 +72,24 @@ static bool take_option(struct ledger_options *o, int c)
     else if (c == 'b') o->by = optarg;
     else if (c == 'j') o->as_json = true;
     else if (c == 't') o->takes_over = true;
+    else if (c == 'n') return text_to_u64(bytes_str(optarg), INT64_MAX, &o->no_quorum) == GZ_OK;
     else return false;
     return true;
 }
 
 int command_ledger(int argc, char **argv)
 {
-    static const struct option longs[] = {
-        {"config", required_argument, NULL, 'c'}, {"genesis", required_argument, NULL, 'g'},
-        {"other", required_argument, NULL, 'o'},  {"by", required_argument, NULL, 'b'},
-        {"json", no_argument, NULL, 'j'},         {"take-over", no_argument, NULL, 't'},
-        {"help", no_argument, NULL, 'h'},         {NULL, 0, NULL, 0}};
-    struct ledger_options o = {0};
-    bool                  is_good = true;
+    static const struct option longs[] = {{"config", required_argument, NULL, 'c'},
+                                          {"genesis", required_argument, NULL, 'g'},
+                                          {"other", required_argument, NULL, 'o'},
+                                          {"by", required_argument, NULL, 'b'},
+                                          {"json", no_argument, NULL, 'j'},
+                                          {"take-over", no_argument, NULL, 't'},
+                                          {"no-quorum", required_argument, NULL, 'n'},
+                                          {"help", no_argument, NULL, 'h'},
+                                          {NULL, 0, NULL, 0}};
+    struct ledger_options      o = {0};
+    bool                       is_good = true;
     for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
         if (c == 'h') return fputs(usage, stdout) < 0;
         is_good &= take_option(&o, c);

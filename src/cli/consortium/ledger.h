@@ -5,7 +5,8 @@
 struct ledger_options {
     const char  *config, *genesis, *other, *by;
     bool         as_json, takes_over;
-    char *const *words; /* behind the verb */
+    uint64_t     no_quorum; /* the size that a court has cosigned alone */
+    char *const *words;     /* behind the verb */
     size_t       words_n;
 };
 

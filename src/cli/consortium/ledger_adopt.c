@@ -7,6 +7,8 @@
 #include <unistd.h>
 
 #include "app/evidence/continue_store.h"
+#include "app/operation/backup_state.h"
+#include "cli/consortium/continued_keys.h"
 #include "cli/consortium/ledger.h"
 #include "cli/consortium/ledger_member.h"
 #include "host/error_text.h"
@@ -22,6 +24,7 @@ struct adoption {
     struct ledger_member         member;
     struct process_genesis       next;
     struct policies             *policies;
+    struct continued_keys        replaced; /* of all members */
     struct member_locks          locks;
     char                         suffix[SUFFIX_SIZE]; /* of what is kept from before */
     char                         made[LEDGER_PATH_SIZE], aside[LEDGER_PATH_SIZE]; /* folders */
@@ -68,6 +71,50 @@ static bool follows_ours(const struct adoption *a)
            (policy_count_logs(ours->policy) > 1 || term.until == a->next.genesis.continues.size);
 }
 
+static enum gz_err decode_history(const struct buf *text, struct buf *memory,
+                                  struct policy_history *out)
+{
+    const size_t room = policy_arena_size(text->n);
+    const char  *why = NULL;
+    TRY(buf_reserve(memory, room));
+    struct arena arena = {.p = memory->p, .cap = room};
+    return policy_history_decode(buf_bytes(text), &arena, out, &why);
+}
+
+static bool is_same_version(const struct policy_version *a, const struct policy_version *b)
+{
+    return bytes_eq(a->text, b->text) && a->to_size == b->to_size && a->closed == b->closed &&
+           hash_eq(a->closing.root, b->closing.root);
+}
+
+/* Verifiers will go by the history, and the digest that people compare does not cover it. So it has
+ * to end with the policy of the genesis, and to begin as the one that we have. */
+static enum gz_err check_history(struct adoption *a)
+{
+    DEFER(buf_fini) struct buf    our_memory = {0}, memory = {0};
+    const struct process_genesis *old = &a->member.genesis;
+    const struct genesis         *g = &a->next.genesis;
+    struct policy_history         ours = {0}, given;
+    TRY(decode_history(&a->next.earlier, &memory, &given));
+    if (old->earlier.n > 0) TRY(decode_history(&old->earlier, &our_memory, &ours));
+    bool fits = bytes_eq(given.origin, g->origin) && given.n == g->continues.policy_version &&
+                bytes_eq(given.versions[given.n - 1].text, g->policy_text);
+    for (size_t i = 0; fits && i < ours.n && i + 1 < old->genesis.continues.policy_version; i++)
+        fits = i < given.n && is_same_version(&ours.versions[i], &given.versions[i]);
+    if (fits) return GZ_OK;
+    return refuse_adoption(a, "其中的 " POLICIES_FILE " 与创世文件或本机构已有的策略历史不符：",
+                           "它被改动过，请向各方核实");
+}
+
+static enum gz_err find_replaced(struct adoption *a)
+{
+    if (is_configured(a) || a->member.is_on_chain) return GZ_OK;
+    const enum gz_err e = continued_keys_find(&a->member.genesis, &a->next, &a->replaced);
+    if (e != GZ_MISMATCH) return e;
+    return refuse_adoption(a, "新创世文件不只更换了密钥，还改动了成员、地址、门限或此前的密钥：",
+                           "它不是 guzheng init-chain 写出的，请向各方核实");
+}
+
 static enum gz_err read_shared(struct adoption *a)
 {
     char        path[LEDGER_PATH_SIZE];
@@ -95,32 +142,13 @@ static enum gz_err read_shared(struct adoption *a)
     return GZ_OK;
 }
 
-static bool is_same_key(const struct key *a, const struct key *b)
-{
-    return a->purpose == b->purpose && strcmp(a->name, b->name) == 0 &&
-           a->public_n == b->public_n && memcmp(a->public_key, b->public_key, a->public_n) == 0;
-}
-
-static bool is_in_force(const struct genesis *g, const struct key *k)
-{
-    bool is = false;
-    for (size_t i = 0; i < policy_count_logs(g->policy); i++)
-        is |= is_same_key(policy_log(g->policy, i), k);
-    for (size_t i = 0; i < policy_count_witnesses(g->policy); i++)
-        is |= is_same_key(policy_witness(g->policy, i, NULL), k);
-    for (const struct genesis_row *r = g->rows; r < g->rows + g->rows_n; r++)
-        is |= r->until_index == UINT64_MAX &&
-              (is_same_key(&r->submission, k) || (r->has_receipt && is_same_key(&r->receipt, k)));
-    return is;
-}
-
 static bool holds_key(struct adoption *a, enum key_purpose purpose, const char *path)
 {
     DEFER(signer_free) struct signer *s = NULL;
     if (access(path, F_OK) != 0 ||
         process_open_any_signer(&a->next.genesis, purpose, a->member.organisation, path, &s) !=
             GZ_OK ||
-        !is_in_force(&a->next.genesis, signer_key(s)))
+        !continued_key_is_in_force(&a->next.genesis, signer_key(s)))
         return false;
     if (purpose == KEY_SUBMISSION) a->submission = *signer_key(s);
     return true;
@@ -169,13 +197,29 @@ static enum gz_err make_chain(struct adoption *a)
     return refuse_adoption(a, "其中的 log 不是创世文件所接续的条目，请重新取得整个目录：", reason);
 }
 
+/* A court keeps only its own cosignature, so it cannot tell alone whether a checkpoint has had a
+ * quorum, and certificates may rest on it. */
+static enum gz_err refuse_cosigned(struct adoption *a)
+{
+    const unsigned long long size = a->left.size;
+    fprintf(stderr,
+            "guzheng ledger: 本院曾共签到第 %llu 条，新账本丢下了它。请向其他法院核对：\n"
+            "  guzheng ledger heads --genesis %s %s\n"
+            "  各院都有答复，且达到门限的最后一个检查点正是 %llu 条的，请加 --no-quorum %llu\n",
+            size, config_text(a->member.config, "genesis"), a->member.folder,
+            (unsigned long long)a->next.genesis.continues.size, size);
+    return refuse_adoption(a, "否则不要改用：", "已出具的证书会失效");
+}
+
 static enum gz_err make_folder(struct adoption *a)
 {
     const bool is_aside = access(a->member.folder, F_OK) != 0; /* a crash between the two names */
     TRY(make_chain(a));
     TRY(continuation_carry(is_aside ? a->aside : a->member.folder, a->made, a->policies, a->chain,
                            &a->left));
-    if (a->left.quorum_size == 0) return GZ_OK;
+    const bool has_cosigned = a->member.process == MEMBER_WITNESS && a->left.checkpoints > 0;
+    if (a->left.quorum_size == 0)
+        return has_cosigned && a->left.size != a->o->no_quorum ? refuse_cosigned(a) : GZ_OK;
     char size[SUFFIX_SIZE];
     (void)snprintf(size, sizeof size, "%llu 条", (unsigned long long)a->left.quorum_size);
     return refuse_adoption(a,
@@ -223,12 +267,23 @@ static enum gz_err move_into_place(const struct adoption *a, const char *made, c
     return folder_sync(above);
 }
 
+/* No backup has the new keys and genesis, so the next start makes one without waiting for night. */
+static enum gz_err outdate_backups(const char *folder)
+{
+    struct backup_state state;
+    backup_state_read(folder, &state);
+    if (state.shelved_s == 0) return GZ_OK;
+    state.shelved_s = 0;
+    return backup_state_write(folder, &state);
+}
+
 static enum gz_err change_folder(struct adoption *a)
 {
     TRY(make_folder(a));
     TRY(change_store(a));
-    if (a->member.process == MEMBER_BANK)
-        TRY(comeback_forget(config_text(a->member.config, "folder")));
+    const char *folder = config_text(a->member.config, "folder");
+    if (a->member.process == MEMBER_BANK) TRY(comeback_forget(folder));
+    TRY(outdate_backups(folder));
     chain_close(&a->chain);
     return move_into_place(a, a->made, a->member.folder);
 }
@@ -267,14 +322,15 @@ static void print_adopted(const struct adoption *a, bool was_adopted)
     printf("%s %s在第 %llu 条接续的账本，创世文件 H(genesis.json) = %s\n", a->member.organisation,
            was_adopted ? "此前已改用" : "已改用",
            (unsigned long long)a->next.genesis.continues.size, a->next.hash);
+    continued_keys_print(&a->replaced);
+    puts(policies_last_earlier(a->policies)->closed == POLICY_ROTATED
+             ? "  此前的证书保持原来的时间 (rotated)"
+             : "  此前的证书只证明到接续的时间 (compromised)");
     for (size_t i = 0; i < a->member.keys_n; i++)
         if (a->is_new_key[i])
             printf("  已换上新的 %s 密钥：%s\n", process_purpose_word(a->member.keys[i].purpose),
                    a->member.keys[i].path);
     if (access(a->aside, F_OK) == 0) printf("  原来的账本连同其中的证据留在 %s\n", a->aside);
-    if (a->left.checkpoints > 0)
-        printf("  本院曾共签到第 %llu 条，不在其中：请确认没有达到门限 (guzheng ledger heads)\n",
-               (unsigned long long)a->left.size);
     if (a->store.waiting > 0)
         printf("  %llu 条记录将在启动后上链，指纹不变\n", (unsigned long long)a->store.waiting);
     if (a->store.foreign > 0)
@@ -290,6 +346,8 @@ static enum gz_err adopt_log(struct adoption *a)
     if (a->member.process == MEMBER_NODE)
         return refuse_adoption(a, "节点不用 adopt：", "请在新目录中执行 guzheng init-node");
     TRY(read_shared(a));
+    TRY(check_history(a));
+    TRY(find_replaced(a));
     TRY(find_keys(a));
     TRY(ledger_path_beside(a->member.folder, a->suffix, a->aside));
     const bool was_adopted = is_adopted(a);

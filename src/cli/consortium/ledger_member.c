@@ -26,8 +26,7 @@ enum gz_err ledger_path_beside(const char *path, const char *suffix, char out[LE
 
 /* --- reading ---------------------------------------------------------------------------------- */
 
-/* A file does not say whose it is; of all readings the one with the fewest defects is told.
- */
+/* A file does not say whose it is; of all readings the one with the fewest defects is told. */
 static enum gz_err read_config(const char *path, struct ledger_member *m)
 {
     const struct {
@@ -95,7 +94,9 @@ enum gz_err ledger_member_lock(const struct ledger_member *m, struct member_lock
 {
     DEFER(buf_fini) struct buf none = {0};
     char                       chain[LEDGER_PATH_SIZE];
-    enum gz_err                e = path_join(m->folder, "chain", chain, sizeof chain);
+    /* A witness locks its whole folder, and one without a mirror has no chain in it. */
+    enum gz_err                e =
+        path_join(m->folder, m->process == MEMBER_WITNESS ? "." : "chain", chain, sizeof chain);
     if (e == GZ_OK && access(chain, F_OK) == 0) e = folder_lock(chain, &locks->chain);
     if (e == GZ_OK && (m->process == MEMBER_BANK || m->process == MEMBER_PLATFORM))
         e = sent_journal_claim(config_text(m->config, "submitted"), &locks->sender);
