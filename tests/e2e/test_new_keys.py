@@ -205,6 +205,9 @@ def main():
               rows(second))
         check("and stops at the number that the thief has used",
               until(lambda: chain.status()["publishing"] == "stopped"), chain.status())
+        told = run("status", "--socket", chain.socket).stdout
+        check("status names the stolen key before it speaks of a restore",
+              0 <= told.find("先更换密钥") < told.find("guzheng import"), told)
         until(lambda: chain.status()["log"]["published_size"] == rows(first) + 1)
 
         shared = replace_stolen(check, chain)

@@ -143,6 +143,17 @@ static void advise_on_log(struct advice *a, const json_t *log)
                    "账本写不进磁盘：请检查磁盘空间与权限，排除后重启银行进程");
 }
 
+/* To the bank a thief's submission looks like one of its own that a restore has lost. Who follows
+ * the advice for a restore then goes on with the stolen key. */
+static void advise_on_conflict(struct advice *a, const json_t *status)
+{
+    if (member_number(json_object_get(status, "log"), "conflicts") > 0 &&
+        member_is(status, "publishing", "stopped"))
+        say_advice(a, ALARM_CHAIN_CONFLICT,
+                   "同一编号有两份不同的交易，证据已保存。本行若没有由备份恢复过，就是别人用了提交"
+                   "密钥：不要照下面确认或接管，先更换密钥，见 guzheng ledger --help");
+}
+
 /* Until a person has acted nothing else of the log can go on. */
 static void advise_on_copy(struct advice *a, const json_t *status)
 {
@@ -255,6 +266,7 @@ unsigned status_print_advice(const json_t *status)
     size_t        i;
     json_t       *w;
     advise_on_log(&a, log);
+    advise_on_conflict(&a, status);
     advise_on_copy(&a, status);
     advise_on_publishing(&a, status);
     advise_on_quorum(&a, status, log);
