@@ -208,6 +208,7 @@ play_back() {
     done
     rm "$folder/past"
     rm -f "$folder/bank/compared.json" # the played days had no nights, and so no comparisons
+    rm -f "$folder/bank/drills.json"   # nor drills
     clock=()
 }
 

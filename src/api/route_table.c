@@ -229,6 +229,8 @@ const struct route route_table[] = {
     {SOCKETS, "POST /control/import", ACT_EVIDENCE_IMPORT, ASKS_NOTHING},
     {SOCKETS, "POST /control/backup", ACT_BACKUP, ASKS_NOTHING},
     {SOCKETS, "POST /control/backup/check", ACT_BACKUP, ASKS_NOTHING},
+    {SOCKET, "GET /control/drills", ACT_STATUS, ASKS_NOTHING},
+    {SOCKET, "POST /control/drills", ACT_DRILL_RECORD, ASKS_NOTHING},
     {SOCKET, "POST /control/destroy", ACT_LOAN_DESTROY, ASKS_NOTHING},
     {SOCKET, "POST /control/cases:list", ACT_SUIT_LIST, ASKS_NAME},
     {SOCKET, "POST /control/cases:show", ACT_SUIT_READ, ASKS_NAME},

@@ -27,6 +27,7 @@ static const struct command {
     {"reconcile", "比对库、日志与各法院副本 (compare store, log and mirrors)", command_reconcile},
     {"status", "银行进程的状态 (state of the bank's process)", command_status},
     {"alarm", "告警：列出、记下处理、监控规则 (alarms: list, note, rules)", command_alarm},
+    {"drill", "应急演练：在虚构的联盟上演练并计时 (drills, with their times)", command_drill},
     {"version", "已安装的版本，哪些进程仍运行旧的 (installed and running)", command_version},
     {"calc", "逾期债权与诉讼费的计算 (claims and court fees to the fen)", command_calc},
     {"papers", "起诉文书及其核对 (the papers of a suit, and what stops them)", command_papers},

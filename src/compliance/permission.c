@@ -33,6 +33,7 @@ static const struct permission permissions[ACTS] = {
     [ACT_EVIDENCE_IMPORT] = {ROW("evidence.import", OPERATOR, HOUSE)},
     [ACT_LOAN_DESTROY] = {ROW("loan.destroy", OPERATOR | CHIEF, HOUSE)},
     [ACT_BACKUP] = {ROW("backup", OPERATOR, HOUSE)},
+    [ACT_DRILL_RECORD] = {ROW("drill.record", OPERATOR, HOUSE)},
     [ACT_RESTORE_IMPORT] = {ROW("restore.import", REVIEWER | OPERATOR, ANY)},
     [ACT_RESTORE_SETTLE] = {ROW("restore.settle", REVIEWER, ANY),
                             .refusal = "核实只有法院知道的申请须用复核 (reviewer) 账号"},

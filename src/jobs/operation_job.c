@@ -4,6 +4,7 @@
 
 #include "app/litigation/board/days_indicators.h"
 #include "app/operation/alarm_message.h"
+#include "app/operation/drill_register.h"
 #include "app/operation/indicators.h"
 #include "app/operation/report_daily.h"
 #include "host/alarm.h"
@@ -22,9 +23,9 @@ struct operation_job {
     _Atomic bool                 is_ending;
     struct worker               *measuring, *telling, *reporting;
 
-    uint64_t         published_seen; /* these five are the measuring thread's */
+    uint64_t         published_seen; /* these six are the measuring thread's */
     json_t          *deadline_kinds;
-    struct kept_json compared;
+    struct kept_json compared, drills;
     int64_t          count_at_ms, days_at_ms;
 
     struct alarm_messenger messenger; /* the telling thread's */
@@ -54,6 +55,7 @@ static enum gz_err measure_indicators(struct operation_job *j)
     measure_comparing(j);
     DB_SESSION(db, j->o.bank->pool);
     TRY(indicators_measure_publishing(db, clock_now(), &j->published_seen));
+    TRY(drills_measure(db, &j->drills, clock_now()));
     if (is_time_for(&j->count_at_ms, SLOW_MS)) TRY(indicators_count_work(db, clock_now()));
     if (j->o.days == NULL || !is_time_for(&j->days_at_ms, DAYS_MS)) return GZ_OK;
     return days_indicators_measure(j->o.days, clock_now(), &j->deadline_kinds);
@@ -121,6 +123,7 @@ enum gz_err operation_job_open(const struct operation_job_options *o, struct ope
     j->o = *o;
     j->published_seen = UINT64_MAX;
     TRY(kept_json_open(o->bank->folder, "compared.json", &j->compared));
+    TRY(kept_json_open(o->bank->folder, "drills.json", &j->drills));
     TRY(worker_start(run_measuring_round, j, &j->measuring));
     if (reminder_ways_exist(o->ways)) TRY(start_telling(j));
     if (o->has_report) TRY(start_reporting(j));
@@ -142,6 +145,7 @@ void operation_job_close(struct operation_job **job)
     daily_report_close(&j->report);
     alarm_messenger_close(&j->messenger);
     kept_json_close(&j->compared);
+    kept_json_close(&j->drills);
     json_decref(j->deadline_kinds);
     free(j);
     *job = NULL;

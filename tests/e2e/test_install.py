@@ -59,6 +59,8 @@ def check_demonstration(check, root, program):
     wrong = root.run("sh", "-c", f"cd / && {program}")
     check("a folder that is not his is refused", wrong.returncode == 1
           and "不能写入" in wrong.stderr, wrong)
+    listed = root.run(program.removesuffix("-demo"), "drill", "list")
+    check("the drills' player is there", "key-stolen" in listed.stdout, listed)
     done = root.run(program, "--once", "--loans", "1")
     said = done.stdout[-3000:] + done.stderr[-3000:]
     check("guzheng-demo does its main job", done.returncode == 0, said)

@@ -7,6 +7,7 @@ app_sources += files(
   'journal_state.c',
   'alarm_message.c',
   'alarm_message_text.c',
+  'drill_register.c',
   'indicators.c',
   'kept_json.c',
   'report_daily.c',

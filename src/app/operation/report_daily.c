@@ -8,6 +8,7 @@
 #include "base/beijing.h"
 #include "host/host.h"
 #include "host/json_ref.h"
+#include "host/json_text.h"
 #include "store/evidence/vault_state.h"
 #include "store/operation/work_count.h"
 
@@ -115,7 +116,10 @@ static enum gz_err record_day(const struct daily_report *d, struct db *db, const
     TRY(add_generations(db, content));
     TRY(add_backup(d->bank, content));
     (void)snprintf(number, sizeof number, WORK_DAY_NUMBER "%s", day);
-    const struct operation_report r = {number, "日报", verdict_of_day(tally), day, now, content};
+    DEFER(buf_fini) struct buf text = {0};
+    TRY(json_add_text(content, &text));
+    const struct operation_report r = {number, "日报", verdict_of_day(tally),
+                                       day,    now,    buf_bytes(&text)};
     TRY(operation_report_record(d->bank, db, &r));
     log_line(LOG_INFO, "report", "recorded day=%s verdict=%s", day, r.verdict);
     return GZ_OK;

@@ -4,12 +4,11 @@
 #include "base/beijing.h"
 #include "core/json.h"
 #include "host/host.h"
-#include "host/json_text.h"
 
 enum { REPORT_TEXTS = 4 };
 
 struct report_values {
-    struct buf          texts[REPORT_TEXTS], file;
+    struct buf          texts[REPORT_TEXTS];
     size_t              n;
     struct intake_value values[REPORT_TEXTS + 1];
 };
@@ -17,7 +16,6 @@ struct report_values {
 static void report_values_fini(struct report_values *v)
 {
     for (size_t i = 0; i < REPORT_TEXTS; i++) buf_fini(&v->texts[i]);
-    buf_fini(&v->file);
 }
 
 static enum gz_err bind_report_field(const struct kind_field       *field,
@@ -36,10 +34,9 @@ static enum gz_err bind_report_field(const struct kind_field       *field,
         return GZ_OK;
     }
     if (!bytes_eq(field->name, BYTES_LIT("file/1"))) return field->required ? GZ_MALFORMED : GZ_OK;
-    TRY(json_add_text(r->content, &out->file));
     out->values[out->n++] =
         (struct intake_value){field, .file_name = BYTES_LIT("report.json"),
-                              .media_type = "application/json", .original = buf_bytes(&out->file)};
+                              .media_type = "application/json", .original = r->content};
     return GZ_OK;
 }
 

@@ -1,16 +1,14 @@
 /* Put a report of the bank's operation on the chain: a record of kind operation.report in a matter
  * of the bank's own. It names no person and no loan. */
 #pragma once
-#include <jansson.h>
-
 #include "app/bank.h"
 
 struct operation_report {
-    const char   *number;         /* its event number, which no other has: "day-2026-03-05" */
-    const char   *type, *verdict; /* among the choices of data/kinds/operation.report.yaml */
-    const char   *about;          /* the day, or the drill's name */
-    struct time   occurred_at;
-    const json_t *content; /* its original, report.json */
+    const char  *number;         /* its event number, which no other has: "day-2026-03-05" */
+    const char  *type, *verdict; /* among the choices of data/kinds/operation.report.yaml */
+    const char  *about;          /* the day, or the drill's name */
+    struct time  occurred_at;
+    struct bytes content; /* its original, report.json */
 };
 /* Outside of a transaction and of the key gate; the caller has it published. GZ_CONFLICT: one with
  * this number is there. GZ_MALFORMED: the bank has added a required field to the kind. */

@@ -1,6 +1,7 @@
 cli_sources += files(
   'check_backups.c',
   'custody.c',
+  'drill.c',
   'alarm.c',
   'alarm_rules.c',
   'check_addresses.c',

@@ -1,5 +1,7 @@
 #include "store/operation/work_count.h"
 
+#include <stdio.h>
+
 #include "litigation/filing_step.h"
 #include "store/db/statement.h"
 
@@ -74,4 +76,29 @@ enum gz_err work_last_reported(struct db *db, struct date until, struct date *ou
     TRY(statement_row(&q));
     const struct bytes number = column_bytes(&q, 0);
     return date_decode(bytes_slice(number, strlen(WORK_DAY_NUMBER), number.n), out);
+}
+
+/* With twelve digits the numbers of one name sort by time. */
+void work_drill_number(const char *name, enum work_outcome outcome, int64_t ended_s,
+                       char out[WORK_DRILL_NUMBER_SIZE])
+{
+    (void)snprintf(out, WORK_DRILL_NUMBER_SIZE, "drill:%s:%.32s:%012lld",
+                   outcome == WORK_PASSED ? "passed" : "failed", name, (long long)ended_s);
+}
+
+enum gz_err work_last_drilled(struct db *db, const char *name, int64_t *ended_s)
+{
+    static const char sql[] =
+        "SELECT coalesce(max(CAST(substr(number, length(number) - 11) AS BIGINT)), 0) FROM record"
+        " WHERE source = 'guzheng' AND number BETWEEN ? AND ? AND kind = 'operation.report'";
+    DEFER(statement_end) struct statement q = {0};
+    char first[WORK_DRILL_NUMBER_SIZE], last[WORK_DRILL_NUMBER_SIZE];
+    work_drill_number(name, WORK_PASSED, 0, first);
+    work_drill_number(name, WORK_PASSED, INT64_C(999999999999), last);
+    TRY(statement_read(db, sql, &q));
+    bind_text(&q, bytes_str(first));
+    bind_text(&q, bytes_str(last));
+    TRY(statement_row(&q));
+    *ended_s = column_i64(&q, 0);
+    return GZ_OK;
 }

@@ -26,3 +26,11 @@ enum gz_err work_count(struct db *db, int64_t suits_since_s, struct work_counts 
 #define WORK_DAY_NUMBER "day-" /* and the day: the event number of a daily report */
 /* The latest day up to this one that has a report. GZ_MISSING. */
 enum gz_err work_last_reported(struct db *db, struct date until, struct date *out);
+
+/* The event number of a drill's report says how and when it ended. name: at most 32 bytes. */
+enum { WORK_DRILL_NUMBER_SIZE = 64 };
+enum work_outcome { WORK_PASSED, WORK_FAILED };
+void        work_drill_number(const char *name, enum work_outcome outcome, int64_t ended_s,
+                              char out[WORK_DRILL_NUMBER_SIZE]);
+/* When the last drill of this name ended that was passed; 0: none. */
+enum gz_err work_last_drilled(struct db *db, const char *name, int64_t *ended_s);

@@ -1,0 +1,28 @@
+# 银行的磁盘先是将满，后来一下子写满。磁盘是演练自己的小文件系统。写法见 drills.md。
+name: disk-full
+title: 磁盘写满
+targets: {detect_s: 10, recover_s: 900}
+steps:
+  - load: {records_per_second: 10}
+  - wait: 2
+  - clock: 磁盘将满
+  - fill: {free_percent: 4}
+  - expect: {alarm: disk_full, subject: folder, colour: red, within: detect_s, say: 红色告警：磁盘空间不足}
+  - expect: {records: refused, within: detect_s, say: 暂停受理，并告知来源系统}
+  - clock: 腾出空间
+  - fill: {free_percent: 100}
+  - expect: {records: published, within: recover_s, say: 不用重启，新记录重新固证}
+  - wait: 2
+  - clock: 磁盘突然写满
+  - fill: {free_percent: 0}
+  - expect: {alarm: disk_full, subject: folder, colour: red, within: detect_s, say: 红色告警：磁盘空间不足}
+  - expect: {records: refused, within: detect_s, say: 写不下的记录不予确认}
+  - wait: 2
+  - clock: 再次腾出空间
+  - fill: {free_percent: 100}
+  # 账本或数据库一旦写不进去，就要等重启。
+  - stop: [bank]
+  - start: [bank]
+  - expect: {records: published, within: recover_s, say: 重启之后，新记录重新固证}
+  - wait: 2
+  - check: [no_record_lost, receipts_kept, certificates_verify, chain_agrees]

@@ -1,0 +1,33 @@
+#include "api/operation/drill_route.h"
+
+#include "api/person_request.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+
+static enum gz_err take_report(const struct drill_site *site, struct db *db, struct bytes body,
+                               struct buf *why)
+{
+    DEFER(json_unref) json_t *request = json_loadb((const char *)body.p, body.n, 0, NULL);
+    if (!witness_clock_is_trusted(site->bank->clock)) {
+        TRY(buf_add_str(why, "本机时钟还不可信，暂不登记：见 guzheng status"));
+        return GZ_BUSY;
+    }
+    TRY(drill_record(site->bank, db, request_text(request, "report"), clock_now(), why));
+    site->recorded(site->ctx);
+    return GZ_OK;
+}
+
+enum gz_err drill_handle(const struct drill_site *site, const struct http_request *r,
+                         struct http_reply *reply)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    json_t                    *drills = NULL;
+    struct routed              found;
+    enum gz_err                e = GZ_OK;
+    TRY(route_enter(AT_BANK_SOCKET, r, ROLE_NOBODY, &found));
+    DB_SESSION(db, site->bank->pool);
+    if (route_is(found.route, "POST /control/drills")) e = take_report(site, db, r->body, &why);
+    if (e == GZ_OK) e = drills_encode(db, &drills);
+    DEFER(json_unref) json_t *answer = json_pack("{so?}", "drills", drills);
+    return request_answer(e, answer, &why, reply);
+}

@@ -1,0 +1,92 @@
+#include "app/operation/drill_register.h"
+
+#include <stdio.h>
+
+#include "app/operation/report_record.h"
+#include "base/beijing.h"
+#include "host/host.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "host/metric.h"
+#include "store/operation/work_count.h"
+
+enum {
+    DRILL_NAME_MAX = 32,
+    CLOCKS_APART_S = 300, /* a drill may have been played on another machine */
+};
+
+/* The files of data/operation/drills. */
+static const char *const shipped_drills[] = {"backup-restored", "court-away", "disk-full",
+                                             "key-stolen"};
+
+static bool is_drill_name(struct bytes name)
+{
+    return name.n > 0 && name.n <= DRILL_NAME_MAX &&
+           strspn((const char *)name.p, "abcdefghijklmnopqrstuvwxyz0123456789-") == name.n;
+}
+
+static enum gz_err refuse_report(enum gz_err e, const char *sentence, struct buf *why)
+{
+    TRY(buf_add_str(why, sentence));
+    return e;
+}
+
+enum gz_err drill_record(const struct bank *bank, struct db *db, struct bytes text, struct time now,
+                         struct buf *why)
+{
+    DEFER(json_unref) json_t *report = json_loadb((const char *)text.p, text.n, 0, NULL);
+    const json_t             *passed = json_object_get(report, "passed");
+    const char               *name = json_member_str(report, "name");
+    char                      number[WORK_DRILL_NUMBER_SIZE];
+    struct time               ended;
+    if (!json_member_is(report, "type", "guzheng/drill/v1") || !json_is_boolean(passed) ||
+        !is_drill_name(json_member_bytes(report, "name")) ||
+        time_decode(json_member_bytes(report, "ended_at"), &ended) != GZ_OK || ended.s <= 0)
+        return refuse_report(GZ_MALFORMED, "这不是 guzheng drill run 写出的 report.json", why);
+    if (ended.s > now.s + CLOCKS_APART_S)
+        return refuse_report(GZ_MALFORMED, "演练的结束时间还没有到：请核对两台机器的时钟", why);
+    work_drill_number(name, json_is_true(passed) ? WORK_PASSED : WORK_FAILED, ended.s, number);
+    const struct operation_report r = {number, "演练", json_is_true(passed) ? "通过" : "未通过",
+                                       name,   ended,  text};
+    const enum gz_err             e = operation_report_record(bank, db, &r);
+    if (e == GZ_CONFLICT) return refuse_report(e, "这份报告已经登记过", why);
+    if (e == GZ_OK) log_line(LOG_INFO, "report", "recorded drill=%s verdict=%s", name, r.verdict);
+    return e;
+}
+
+enum gz_err drills_encode(struct db *db, json_t **out)
+{
+    DEFER(json_unref) json_t *list = json_array();
+    for (size_t i = 0; i < COUNT_OF(shipped_drills); i++) {
+        struct time passed = {0};
+        char        text[TIME_TEXT_SIZE];
+        TRY(work_last_drilled(db, shipped_drills[i], &passed.s));
+        json_t *row = json_pack("{ss ss?}", "name", shipped_drills[i], "passed_at",
+                                passed.s == 0 ? NULL : time_encode(passed, BEIJING_MINUTES, text));
+        if (json_array_append_new(list, row) != 0) return GZ_MEMORY;
+    }
+    *out = json_incref(list);
+    return GZ_OK;
+}
+
+/* A time that lies ahead was taken by a wrong clock. */
+static int64_t first_start_s(struct kept_json *kept, struct time now)
+{
+    const int64_t kept_s = json_integer_value(json_object_get(kept->object, "since_s"));
+    if (kept_s == 0 || kept_s > now.s)
+        (void)json_object_set_new(kept->object, "since_s", json_integer(now.s));
+    (void)!kept_json_save(kept);
+    return kept_s == 0 || kept_s > now.s ? now.s : kept_s;
+}
+
+enum gz_err drills_measure(struct db *db, struct kept_json *kept, struct time now)
+{
+    const int64_t first_s = first_start_s(kept, now);
+    for (size_t i = 0; i < COUNT_OF(shipped_drills); i++) {
+        int64_t since_s = 0;
+        TRY(work_last_drilled(db, shipped_drills[i], &since_s));
+        if (since_s == 0) since_s = first_s;
+        metric_set(METRIC_DRILL_AGE, shipped_drills[i], since_s < now.s ? now.s - since_s : 0);
+    }
+    return GZ_OK;
+}

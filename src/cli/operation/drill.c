@@ -1,0 +1,207 @@
+/* guzheng drill: starts the player of drills (tools/drill), and brings its report to the bank. The
+ * player never hears of the real bank's socket. */
+#include <getopt.h>
+#include <limits.h>
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "app/operation/drill_register.h"
+#include "cli/bank_client.h"
+#include "cli/commands.h"
+#include "host/file.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+#define PYTHON "/usr/bin/python3"
+
+enum { STATUS_MISSED = 1, STATUS_NOT_RECORDED = 1, STATUS_NO_ANSWER = 4, STATUS_SIGNAL = 128 };
+
+static const char usage[] =
+    "usage: guzheng drill list [--socket PATH] [--json]\n"
+    "       guzheng drill run NAME --folder NEW [--by NAMES] [--socket PATH] [--json]\n"
+    "       guzheng drill record REPORT.json [--socket PATH]\n"
+    "  list    自带的演练；加 --socket 则列出本行各项最近一次通过的时间\n"
+    "  run     在新目录里建立虚构的银行和三家法院，边推送记录边演练；不碰本行的数据与密钥。\n"
+    "          NAME 是自带的演练，或自己的脚本 (.yaml)。报告是 NEW 中的 report.pdf 与 report.json\n"
+    "  record  把别处演练的报告登记到本行\n"
+    "  --by      参加人，写入报告；缺省为当前系统用户\n"
+    "  --socket  本行银行进程的套接字：报告登记为运行报告并上链，通过的演练重新起算一年\n"
+    "退出码：0 通过，或已登记；1 未通过，或没有登记；2 用法不对，或不能演练；\n"
+    "        4 银行进程没有应答，或演练之后没有登记\n";
+
+struct drill_arguments {
+    const char *name, *folder, *by, *socket;
+    bool        as_json;
+};
+
+/* --- the player ------------------------------------------------------------------------------- */
+
+struct player {
+    char script[PATH_MAX];
+    char program[PATH_MAX]; /* this one, with which it plays */
+};
+
+/* Installed, or in a checkout beside the build folder. */
+static bool find_player(struct player *p)
+{
+    static const char *const places[] = {"../share/guzheng", "..", "../.."};
+    const ssize_t            n = readlink("/proc/self/exe", p->program, PATH_MAX - 1);
+    if (n <= 0 || access(PYTHON, X_OK) != 0) return false;
+    p->program[n] = 0;
+    const int folder_n = (int)(strrchr(p->program, '/') - p->program);
+    for (size_t i = 0; i < COUNT_OF(places); i++) {
+        const int length = snprintf(p->script, PATH_MAX, "%.*s/%s/tools/drill/player.py", folder_n,
+                                    p->program, places[i]);
+        if (length < PATH_MAX && access(p->script, R_OK) == 0) return true;
+    }
+    return false;
+}
+
+/* The player ends with this process, and its own children with it. Its arguments end at the first
+ * that is not given. */
+static void become_player(const struct player *p, const struct drill_arguments *a,
+                          const sigset_t *mask)
+{
+    (void)prctl(PR_SET_PDEATHSIG, SIGTERM);
+    (void)sigprocmask(SIG_SETMASK, mask, NULL);
+    (void)execl(PYTHON, PYTHON, "-BEsXutf8", p->script, p->program, a->as_json ? "json" : "text",
+                a->name, a->folder, a->by, NULL);
+    perror("guzheng drill: " PYTHON);
+    _exit(STATUS_USAGE);
+}
+
+/* A signal to end is passed on, and we stay until the player has ended its processes. */
+static int wait_for_player(pid_t player, const sigset_t *awaited)
+{
+    int status = 0, number;
+    while (waitpid(player, &status, WNOHANG) == 0)
+        if (sigwait(awaited, &number) == 0 && number != SIGCHLD) (void)kill(player, number);
+    return WIFEXITED(status) ? WEXITSTATUS(status) : STATUS_SIGNAL + WTERMSIG(status);
+}
+
+static int spawn_player(const struct player *p, const struct drill_arguments *a)
+{
+    static const int numbers[] = {SIGCHLD, SIGINT, SIGTERM, SIGHUP};
+    sigset_t         awaited, before;
+    (void)signal(SIGCHLD, SIG_DFL); /* ignored, it would take the exit status away */
+    (void)sigemptyset(&awaited);
+    for (size_t i = 0; i < COUNT_OF(numbers); i++) (void)sigaddset(&awaited, numbers[i]);
+    (void)sigprocmask(SIG_BLOCK, &awaited, &before);
+    const pid_t player = fork();
+    if (player == 0) become_player(p, a, &before);
+    if (player < 0) perror("guzheng drill");
+    const int status = player < 0 ? STATUS_USAGE : wait_for_player(player, &awaited);
+    (void)sigprocmask(SIG_SETMASK, &before, NULL);
+    return status;
+}
+
+/* Without a name it lists the drills. */
+static int run_player(const struct drill_arguments *a)
+{
+    struct player p;
+    if (!find_player(&p)) {
+        fputs("guzheng drill: 这里没有演练程序或 " PYTHON
+              "：请在装有 Debian 安装包的机器上演练，再用 guzheng drill record 登记报告\n",
+              stderr);
+        return STATUS_USAGE;
+    }
+    return spawn_player(&p, a);
+}
+
+/* --- the bank --------------------------------------------------------------------------------- */
+
+static enum gz_err ask_drills(const char *socket, json_t **answer)
+{
+    DEFER(bank_client_close) struct bank_client *client = NULL;
+    TRY(bank_client_open(socket, &client));
+    return bank_client_ask(client, "/control/drills", answer);
+}
+
+static int list_passed(const struct drill_arguments *a)
+{
+    DEFER(json_unref) json_t *answer = NULL;
+    size_t                    i;
+    const json_t             *row;
+    if (ask_drills(a->socket, &answer) != GZ_OK) return STATUS_NO_ANSWER;
+    if (a->as_json) return json_dumpf(answer, stdout, JSON_INDENT(1)) != 0 || putchar('\n') < 0;
+    json_array_foreach(json_object_get(answer, "drills"), i, row) {
+        const char *name = json_member_str(row, "name"), *at = json_member_str(row, "passed_at");
+        if (at[0] == 0) printf("%-16s 还没有通过的演练\n", name);
+        else printf("%-16s 最近一次通过：%.10s\n", name, at);
+    }
+    return STATUS_OK;
+}
+
+static int record_report(const char *socket, const char *path, FILE *told)
+{
+    DEFER(bank_client_close) struct bank_client *client = NULL;
+    DEFER(buf_fini) struct buf                   text = {0};
+    DEFER(json_unref) json_t                    *answer = NULL, *request = NULL;
+    if (file_read(path, DRILL_REPORT_MAX, &text) == GZ_OK)
+        request = json_pack("{ss%}", "report", (const char *)text.p, text.n);
+    if (request == NULL) {
+        fprintf(stderr, "guzheng drill: %s 读不到，或不是演练的 report.json\n", path);
+        return STATUS_NOT_RECORDED;
+    }
+    enum gz_err e = bank_client_open(socket, &client);
+    if (e == GZ_OK) e = bank_client_call(client, "/control/drills", request, &answer);
+    if (e != GZ_OK) return e == GZ_IO ? STATUS_NO_ANSWER : STATUS_NOT_RECORDED;
+    fputs("报告已登记为本行的运行报告\n", told);
+    return STATUS_OK;
+}
+
+/* The bank is asked first, so that a wrong socket costs no drill. */
+static int run_drill(const struct drill_arguments *a)
+{
+    DEFER(json_unref) json_t *answer = NULL;
+    char                      path[PATH_MAX];
+    if (a->socket != NULL && ask_drills(a->socket, &answer) != GZ_OK) return STATUS_NO_ANSWER;
+    const int status = run_player(a);
+    if (a->socket == NULL || status > STATUS_MISSED) return status;
+    if (path_join(a->folder, "report.json", path, sizeof path) == GZ_OK &&
+        record_report(a->socket, path, a->as_json ? stderr : stdout) == STATUS_OK)
+        return status;
+    fputs("guzheng drill: 报告没有登记；排除原因后用 guzheng drill record 补登\n", stderr);
+    return STATUS_NO_ANSWER;
+}
+
+/* --- the command ------------------------------------------------------------------------------ */
+
+static int refuse_usage(void)
+{
+    fputs(usage, stderr);
+    return STATUS_USAGE;
+}
+
+int command_drill(int argc, char **argv)
+{
+    static const struct option longs[] = {
+        {"folder", required_argument, NULL, 'f'}, {"by", required_argument, NULL, 'b'},
+        {"socket", required_argument, NULL, 's'}, {"json", no_argument, NULL, 'j'},
+        {"help", no_argument, NULL, 'h'},         {NULL, 0, NULL, 0}};
+    struct drill_arguments a = {0};
+    for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
+        switch (c) {
+        case 'h': return fputs(usage, stdout) < 0;
+        case 'f': a.folder = optarg; break;
+        case 'b': a.by = optarg; break;
+        case 's': a.socket = optarg; break;
+        case 'j': a.as_json = true; break;
+        default: return refuse_usage();
+        }
+    }
+    const int   words = argc - optind;
+    const char *verb = words > 0 ? argv[optind] : "";
+    if (words == 2) a.name = argv[optind + 1];
+    if (words == 2 && strcmp(verb, "run") == 0 && a.folder != NULL && a.folder[0] != 0)
+        return run_drill(&a);
+    if (a.folder != NULL || a.by != NULL) return refuse_usage();
+    if (words == 1 && strcmp(verb, "list") == 0)
+        return a.socket == NULL ? run_player(&a) : list_passed(&a);
+    if (words != 2 || strcmp(verb, "record") != 0 || a.as_json) return refuse_usage();
+    return record_report(a.socket, a.name, stdout);
+}

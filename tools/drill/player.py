@@ -1,0 +1,96 @@
+"""What `guzheng drill list` and `guzheng drill run` start (docs/drills.md):
+player.py PROGRAM json|text [NAME FOLDER [BY]]. Without a name it lists the drills."""
+import getpass
+import json
+import os
+import signal
+import sys
+from datetime import datetime
+from pathlib import Path
+
+try:
+    from load import BEIJING
+    from play import Play
+    from report import report_of, report_text, report_write_pdf
+    from scenario import RefusalError, scenario_find, shipped_names
+    from small_disk import disk_mount
+    from stage import BANK_MACHINE, Stage
+except ModuleNotFoundError as missing:
+    print(f"guzheng drill: 缺少 Python 模块 {missing.name}："
+          "请安装 python3-yaml 与 python3-reportlab", file=sys.stderr)
+    sys.exit(2)
+
+PASSED, MISSED, REFUSED, INTERRUPTED = 0, 1, 2, 130
+ENDING = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
+
+
+def list_drills(form: str) -> int:
+    found = [scenario_find(name) for name in shipped_names()]
+    rows = [{"name": s.name, "title": s.title, "targets": s.targets} for s in found]
+    print(json.dumps(rows, ensure_ascii=False, indent=1) if form == "json" else
+          "\n".join(f"{s.name:16} {s.title}" for s in found))
+    return PASSED
+
+
+def enter_new_folder(folder: Path) -> None:
+    try:
+        folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+        if any(folder.iterdir()):
+            raise RefusalError(f"{folder} 不是空的：演练只在新的目录里进行，请另给一个")
+        os.chdir(folder)
+        Path("report.json").touch()
+        Path("report.json").unlink()
+    except OSError as error:
+        raise RefusalError(f"不能写入 {folder}（{error.strerror}）：请另给一个目录") from error
+
+
+def name_of_user() -> str:
+    """Behind sudo stands a person too."""
+    try:
+        return os.environ.get("SUDO_USER") or getpass.getuser()
+    except KeyError:
+        return str(os.getuid())
+
+
+def interrupt_once(*_: object) -> None:
+    """A second signal must not break off the ending of the processes."""
+    for number in ENDING:
+        signal.signal(number, signal.SIG_IGN)
+    raise KeyboardInterrupt
+
+
+def run_drill(program: str, form: str, name: str, folder: str, by: str = "") -> int:
+    scenario, began = scenario_find(name), datetime.now(BEIJING)
+    enter_new_folder(Path(folder))
+    if any(verb == "fill" for verb, _ in scenario.steps):
+        disk_mount(BANK_MACHINE)
+    stage = Stage(program, scenario.has_journal)
+    play = Play(scenario, stage, lambda line: print(line, file=sys.stderr, flush=True))
+    try:
+        play.play_all()
+    finally:
+        stage.close()
+    report = report_of(play, began, by or name_of_user())
+    as_json = json.dumps(report, ensure_ascii=False, indent=1)
+    Path("report.json").write_text(as_json + "\n", encoding="utf-8")
+    report_write_pdf(report, Path("report.pdf"))
+    print(as_json if form == "json" else
+          f"{report_text(report)}\n报告：{Path(folder, 'report.pdf')}，同目录的 report.json")
+    return PASSED if report["passed"] else MISSED
+
+
+def main(words: list[str]) -> int:
+    for number in ENDING:
+        signal.signal(number, interrupt_once)
+    try:
+        return run_drill(*words) if words[2:] else list_drills(words[1])
+    except RefusalError as refusal:
+        print(f"guzheng drill: {refusal}", file=sys.stderr)
+        return REFUSED
+    except KeyboardInterrupt:
+        print("guzheng drill: 已中止；演练的进程都已结束，没有报告", file=sys.stderr)
+        return INTERRUPTED
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1:]))

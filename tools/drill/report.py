@@ -1,0 +1,100 @@
+"""The report of a drill: as JSON, and the same for people, on the terminal and as a PDF."""
+import os
+import platform
+import sys
+from datetime import datetime
+from pathlib import Path
+from typing import Any
+from xml.sax.saxutils import escape
+
+from load import BEIJING
+from play import Play
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / "demo"))
+import pdf_pages
+
+Report = dict[str, Any]
+SCOPE = ("演练在一台机器上、对新建的虚构银行和三家虚构法院进行，没有用到本行的数据与密钥。"
+         "各步由程序接连执行：用时不含人员到场、决定、备机和搬运数据的时间，数据量也小于实际。")
+
+
+def report_of(play: Play, began: datetime, by: str) -> Report:
+    is_met = all(row["is_met"] for row in play.expectations + play.checks)
+    return {
+        "type": "guzheng/drill/v1", "name": play.scenario.name, "title": play.scenario.title,
+        "passed": is_met and not play.broken, "broken": play.broken or None, "by": by,
+        "began_at": began.isoformat(timespec="seconds"),
+        "ended_at": datetime.now(BEIJING).isoformat(timespec="seconds"),
+        "version": play.stage.ask("--version").stdout.split()[-1],
+        "machine": {"name": platform.node(), "processors": os.cpu_count(),
+                    "load": round(os.getloadavg()[0], 1)},
+        "records": {"acknowledged": len(play.load.acknowledged), "lost": play.lost,
+                    "repeats": play.load.repeats},
+        "expectations": play.expectations, "checks": play.checks, "course": play.course}
+
+
+def say_met(row: dict[str, Any]) -> str:
+    return "达到" if row["is_met"] else "未达到"
+
+
+def say_took(row: dict[str, Any]) -> str:
+    return "没有等到" if row["took_s"] is None else f"{row['took_s']:.1f} 秒"
+
+
+def say_verdict(report: Report) -> str:
+    records = report["records"]
+    lost = "是否丢失没有核对" if records["lost"] is None else f"丢失 {records['lost']} 条（目标 0）"
+    verdict = "通过" if report["passed"] else "未通过"
+    return f"{verdict}。已确认的记录 {records['acknowledged']} 条，{lost}"
+
+
+def list_mending(report: Report) -> list[str]:
+    return [*(f"{row['what']}：{say_took(row)}，目标 {row['target_s']:g} 秒"
+              for row in report["expectations"] if not row["is_met"]),
+            *(f"{row['what']}：{row['found']}" for row in report["checks"] if not row["is_met"]),
+            *([f"演练中断：{report['broken']}"] if report["broken"] else [])]
+
+
+def report_text(report: Report) -> str:
+    def lead_of(row: dict[str, Any]) -> str:
+        return "  达到    " if row["is_met"] else "! 未达到  "
+    return "\n".join([
+        f"演练报告：{report['title']} ({report['name']})",
+        *(f"{lead_of(row)}{row['what']}：{say_took(row)}，目标 {row['target_s']:g} 秒"
+          f"（自{row['since']}起）" for row in report["expectations"]),
+        *(f"{lead_of(row)}{row['what']}：{row['found']}" for row in report["checks"]),
+        *([f"! 演练中断：{report['broken']}"] if report["broken"] else []),
+        f"结论：{say_verdict(report)}"])
+
+
+def make_table(rows: list[list[str]], widths: tuple[int, ...]) -> Any:
+    return pdf_pages.table([[escape(cell) for cell in row] for row in rows], widths)
+
+
+def make_heading(text: str) -> list[Any]:
+    return [pdf_pages.gap(3), pdf_pages.paragraph(text, "head")]
+
+
+def report_write_pdf(report: Report, path: Path) -> None:
+    machine, title = report["machine"], f"应急演练报告：{report['title']}"
+    began, ended = (report[name][:19].replace("T", " ") for name in ("began_at", "ended_at"))
+    pdf_pages.write_pdf(path, title, "固证", [
+        pdf_pages.paragraph(escape(title), "title"), pdf_pages.gap(4),
+        make_table([
+            ["结论", say_verdict(report)], ["时间", f"{began} 至 {ended}（北京时间）"],
+            ["参加人", report["by"]], ["脚本与版本", f"{report['name']}；固证 {report['version']}"],
+            ["机器", f"{machine['name']}，{machine['processors']} 个处理器，"
+                   f"平均负载 {machine['load']}"]], (26, 144)),
+        *make_heading("一、各项用时"),
+        make_table([["预期", "计时起点", "用时", "目标", "结果"], *(
+            [row["what"], row["since"], say_took(row), f"{row['target_s']:g} 秒", say_met(row)]
+            for row in report["expectations"])], (70, 46, 20, 18, 16)),
+        *make_heading("二、逐条核对"),
+        make_table([["核对", "所见", "结果"], *(
+            [row["what"], row["found"], say_met(row)] for row in report["checks"])], (70, 84, 16)),
+        *make_heading("三、须改进之处"),
+        *(pdf_pages.paragraph(escape(line)) for line in list_mending(report) or ["没有。"]),
+        *make_heading("四、经过"),
+        *(pdf_pages.paragraph(f"第 {row['at_s']:.1f} 秒　{escape(row['what'])}", "small")
+          for row in report["course"]),
+        *make_heading("五、说明"), pdf_pages.paragraph(SCOPE)])
