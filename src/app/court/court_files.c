@@ -121,7 +121,8 @@ enum gz_err court_file_put(const struct court *c, struct db *db, const struct co
     if (e != GZ_OK && e != GZ_MISSING) return e;
     if (e == GZ_OK && upload_is_whole(&u)) {
         *received = u.size;
-        return u.size == piece->size ? GZ_OK : GZ_MISMATCH;
+        /* The call that made it whole may still wait for its sync, or may have failed in it. */
+        return u.size == piece->size ? db_sync(db) : GZ_MISMATCH;
     }
     if (e == GZ_MISSING || u.size != piece->size)
         u = (struct upload){.filer_id = filer->id, .sm3 = piece->sm3, .size = piece->size};
