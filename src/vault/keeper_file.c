@@ -70,6 +70,12 @@ static enum gz_err refuse_void(const char *folder, uint64_t kept, uint64_t own, 
     return GZ_ERASED;
 }
 
+bool keeper_file_is_in(const char *folder)
+{
+    char path[VAULT_PATH_MAX];
+    return path_join(folder, KEEPER_FILE, path, sizeof path) == GZ_OK && access(path, F_OK) == 0;
+}
+
 enum gz_err keeper_file_check(const char *folder, uint64_t generation, struct buf *why)
 {
     struct envelope_head head;

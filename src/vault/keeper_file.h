@@ -20,6 +20,7 @@ static inline bool keepers_are_named(const struct keepers *k)
     return k != NULL && k->readers.keys_n > 0;
 }
 
+bool        keeper_file_is_in(const char *folder);
 /* GZ_ERASED (backup_void): the folder's file is of a later generation than the database, which is
  * therefore from before a destruction. GZ_OK also where the folder has no such file. GZ_IO. */
 enum gz_err keeper_file_check(const char *folder, uint64_t generation, struct buf *why);

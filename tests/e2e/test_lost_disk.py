@@ -210,8 +210,10 @@ def keys_go_elsewhere(chain, bank, office, record):
     refused = office.destroy(later=False)
     check("no destruction without a place for the new keys", refused.returncode == 1
           and "--keys-to" in said(refused), said(refused))
-    done = run("destroy-matter", "--config", bank.config, "--order", office.order,
-               "--keys-to", stick)
+    astray, done = (run("destroy-matter", "--config", bank.config, "--order", office.order,
+                        "--keys-to", folder) for folder in (bank.shelf, stick))
+    check("nor with another place than that of the old ones", astray.returncode == 1
+          and "没有上一份" in said(astray), said(astray))
     masters = {path: path.read_bytes() for path in office.bank.glob("*master.key")}
     chain.stop("bank")
     for path in masters:

@@ -263,12 +263,21 @@ static enum gz_err note_done(struct db *db, const struct matter *m, struct time 
     return db_commit(db);
 }
 
+/* Their file may still have the old keys, where a process was cut off behind its commit. */
+static enum gz_err catch_up_keepers(const struct change *c)
+{
+    if (!keepers_are_named(c->keepers)) return GZ_OK;
+    if (c->keepers->folder[0] == 0) return GZ_DENIED;
+    return keeper_file_seal(c->keepers, c->vaults, c->db, c->why);
+}
+
 static enum gz_err finish_one(const struct change *c, struct time now)
 {
     struct matter m;
     TRY(matter_get_id(c->db, c->erased, &m));
     if (!matter_is_erased(&m)) TRY(change_masters(*c));
     TRY(remove_originals(c->vaults, c->db, c->erased));
+    if (matter_is_erased(&m)) TRY(catch_up_keepers(c));
     TRY(note_done(c->db, &m, now));
     log_line(LOG_INFO, "vault", "keys destroyed by order matter=%s", m.handle);
     return GZ_OK;

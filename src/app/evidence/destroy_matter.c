@@ -192,13 +192,23 @@ static enum gz_err decide(struct job *j)
     return db_commit(j->db);
 }
 
+/* In any other folder, such as that of a disk which is not mounted, the old keys would stay. */
+static enum gz_err choose_last_folder(const char *keys_to, struct keepers *out, struct buf *why)
+{
+    if (keeper_file_is_in(keys_to)) return path_join("", keys_to, out->folder, sizeof out->folder);
+    TRY(buf_addf(why,
+                 "%s 里没有上一份 " KEEPER_FILE "：请指明它所在的目录；从未封存过或它已丢失的，"
+                 "先运行 guzheng keepers seal --to\n",
+                 keys_to));
+    return GZ_DENIED;
+}
+
 enum gz_err destroy_choose_keepers(const struct keepers *configured, const char *keys_to,
                                    struct keepers *out, struct buf *why)
 {
     *out = configured == NULL ? (struct keepers){0} : *configured;
     if (keys_to[0] == 0) return GZ_OK;
-    if (keepers_are_named(out) && out->folder[0] == 0)
-        return path_join("", keys_to, out->folder, sizeof out->folder);
+    if (keepers_are_named(out) && out->folder[0] == 0) return choose_last_folder(keys_to, out, why);
     TRY(buf_add_str(why, keepers_are_named(out)
                              ? "主密钥只封存一份，就在 journal_folder 里：不要写 --keys-to\n"
                              : "配置里没有 keeper_keys，--keys-to 无从封存：先写上两名保管人\n"));

@@ -22,6 +22,6 @@ enum gz_err destroy_matter(const struct bank *bank, struct db *db, const struct 
 enum gz_err destroy_finish(struct vault *const vaults[SIDES], const struct keepers *keepers,
                            struct db *db, struct time now, struct buf *why);
 /* bank's keepers with the folder that --keys-to names; "": none. GZ_DENIED with *why: it must not
- * be named. */
+ * be named, or has not their last file. */
 enum gz_err destroy_choose_keepers(const struct keepers *configured, const char *keys_to,
                                    struct keepers *out, struct buf *why);

@@ -38,6 +38,7 @@ static struct {
     uint64_t after, calls;
 } killing;
 static bool no_rename;
+static int  keeper_renames = -1; /* so many more give the keepers' file its name; -1: all */
 
 static void count_call(void)
 {
@@ -67,7 +68,8 @@ ssize_t pwrite64(int fd, const void *p, size_t n, off_t at)
 int rename(const char *from, const char *to)
 {
     count_call();
-    if (no_rename) {
+    const bool is_keepers = bytes_ends(bytes_str(to), BYTES_LIT(KEEPER_FILE));
+    if (no_rename || (is_keepers && keeper_renames >= 0 && keeper_renames-- == 0)) {
         errno = EIO;
         return -1;
     }
@@ -624,6 +626,29 @@ static void killed_at_any_call_the_keepers_can_open_what_is_there(void **state)
     assert_int_equal(status, 0);
 }
 
+/* Cut off behind the commit. The next start does not know where --keys-to has led. */
+static void it_is_not_done_while_the_keepers_have_the_old_keys(void **state)
+{
+    struct bank_fixture       *f = *state;
+    DEFER(buf_fini) struct buf why = {0};
+    int64_t                    pending = 0;
+    keep(f);
+    fixture_open(f);
+    name_keepers(f);
+    const struct keepers placeless = {.readers = keepers.readers};
+    keeper_renames = 1;
+    assert_err(destroy(f, &good, 4000), GZ_IO);
+    fixture_close(f);
+    fixture_open(f);
+    assert_ok(destroy_finish(f->vaults, &placeless, f->db, clock_now(), &why));
+    assert_ok(recover_masters(f, "kept", "keeper0"));
+    assert_ok(erasure_pending(f->db, &pending));
+    f->bank.keepers = &keepers;
+    assert_err(destroy(f, &good, 4000), GZ_CONFLICT);
+    assert_true(is_destroyed(f));
+    assert_err(recover_masters(f, "kept", "keeper0"), GZ_ERASED);
+}
+
 #define DESTROY_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 /* --- in a bank that runs ---------------------------------------------------------------------- */
@@ -669,6 +694,7 @@ int main(void)
         DESTROY_TEST(the_keepers_have_the_new_keys_and_no_longer_the_old),
         DESTROY_TEST(nothing_is_destroyed_that_the_keepers_cannot_be_given),
         DESTROY_TEST(killed_at_any_call_the_keepers_can_open_what_is_there),
+        DESTROY_TEST(it_is_not_done_while_the_keepers_have_the_old_keys),
         DESTROY_TEST(a_running_bank_ends_where_the_change_is_cut_off),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
