@@ -256,10 +256,24 @@ static enum gz_err remove_before(const char *folder, uint64_t first)
     return folder_sync(folder);
 }
 
+/* A journal that was renewed meanwhile counts its files from 1 again. */
+static enum gz_err check_mark(struct db *db, const struct journal_mark *mark, struct buf *why)
+{
+    const char         *folder = journal_of(db)->sender.folder;
+    struct journal_link last;
+    char                path[PATH_MAX];
+    TRY(ask_journal(db, 0, &last, why));
+    TRY(journal_file_path(folder, mark->first.number, path));
+    if (last.number >= mark->last.number && access(path, F_OK) == 0) return GZ_OK;
+    TRY(buf_addf(why, "%s: 备份期间流水已重新开始，这份备份接不上它：请再备份一次\n", folder));
+    return GZ_IO;
+}
+
 enum gz_err journal_drop_before(struct db *db, const struct journal_mark *mark, struct buf *why)
 {
     const struct journal *j = journal_of(db);
     if (j == NULL) return GZ_OK;
+    TRY(check_mark(db, mark, why));
     TRY(ask_journal(db, JOURNAL_WISH_BACKED, NULL, why));
     if (remove_before(j->sender.folder, mark->first.number) == GZ_OK) return GZ_OK;
     TRY(buf_addf(why, "%s: 旧的流水删不掉：查权限\n", j->sender.folder));

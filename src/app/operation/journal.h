@@ -44,5 +44,6 @@ enum gz_err           journal_renew(struct db *db, struct buf *why);
 enum gz_err journal_begin(struct db *db, struct journal_mark *out, struct buf *why);
 /* When that copy has ended: completes the mark. */
 enum gz_err journal_reach(struct db *db, struct journal_mark *mark, struct buf *why);
-/* When the backup stands: what only older ones need is removed. */
+/* When the backup stands: what only older ones need is removed. GZ_IO with *why, also where the
+ * journal was renewed since the mark. */
 enum gz_err journal_drop_before(struct db *db, const struct journal_mark *mark, struct buf *why);

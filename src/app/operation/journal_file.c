@@ -76,6 +76,7 @@ enum gz_err journal_file_create(struct journal_file *f, const char *folder, cons
     TRY(envelope_seal(f->envelope, BYTES_OF(head), ENVELOPE_MORE, &f->sealed));
     TRY(journal_file_path(folder, f->head.own.number, path));
     TRY(file_open(path, O_WRONLY | O_CREAT | O_EXCL, FILE_MODE, &f->fd));
+    journal_give_to_owner(f->fd, folder);
     return folder_sync(folder);
 }
 

@@ -57,11 +57,30 @@ bool journal_home_is_there(const char *database)
     return name_home(database, folder) == GZ_OK && access(folder, F_OK) == 0;
 }
 
+void journal_give_to_owner(int fd, const char *like)
+{
+    struct stat s;
+    if (geteuid() == 0 && stat(like, &s) == 0) (void)!fchown(fd, s.st_uid, s.st_gid);
+}
+
+static enum gz_err make_home(const char *folder, const char *database)
+{
+    DEFER(file_close) int made = -1, state = -1;
+    char                  path[PATH_MAX];
+    TRY(folder_make(folder, FOLDER_MODE));
+    TRY(file_open(folder, O_RDONLY | O_DIRECTORY | O_NOFOLLOW, 0, &made));
+    TRY(path_join(folder, "state", path, sizeof path));
+    if (file_open(path, O_RDWR | O_CREAT | O_EXCL, FILE_MODE, &state) == GZ_OK)
+        journal_give_to_owner(state, database);
+    journal_give_to_owner(made, database);
+    return GZ_OK;
+}
+
 enum gz_err journal_home_open(const char *database, struct journal_home *out)
 {
     char path[PATH_MAX];
     TRY(name_home(database, out->folder));
-    TRY(folder_make(out->folder, FOLDER_MODE));
+    if (!journal_home_is_there(database)) TRY(make_home(out->folder, database));
     TRY(path_join(out->folder, "state", path, sizeof path));
     TRY(file_open(path, O_RDWR | O_CREAT, FILE_MODE, &out->fd));
     return folder_sync(out->folder);

@@ -38,6 +38,9 @@ struct journal_state {
     uint64_t            is_backed;
 };
 
+/* What a command of root has just made goes to the owner of `like`, who else could not use it. */
+void journal_give_to_owner(int fd, const char *like);
+
 struct journal_home {
     char folder[PATH_MAX];
     int  fd; /* of the state */

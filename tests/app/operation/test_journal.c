@@ -560,11 +560,22 @@ static void an_empty_folder_is_no_journal_until_somebody_says_so(void **state)
     assert_all_is_restored();
     run_shell("rm -r far && mkdir far");
     assert_ok(journal_renew(db, &why));
+    assert_err(journal_drop_before(db, &mark, &why), GZ_IO); /* a backup that was under way */
     assert_false(journal_health(db).is_backed);
     commit_original();
     assert_err(restore_from("far", JOURNAL_REFUSE_GAP), GZ_CORRUPT);
     make_backup();
     assert_all_is_restored();
+}
+
+static void what_root_writes_belongs_to_the_process(void **state)
+{
+    (void)state;
+    if (geteuid() != 0) skip();
+    close_all();
+    run_shell("rm -r far/* live/db0" JOURNAL_STATE_SUFFIX " && chown 4242 far live/db0");
+    open_as("bank other");
+    run_shell("test -z \"$(find far live/db0" JOURNAL_STATE_SUFFIX " ! -uid 4242)\"");
 }
 
 static void another_owner_does_not_share_the_folder(void **state)
@@ -624,6 +635,7 @@ int main(void)
         JOURNAL_TEST(it_is_laid_only_over_its_backup_and_by_its_key),
         JOURNAL_TEST(a_disk_that_hangs_is_given_up_and_taken_again),
         JOURNAL_TEST(an_empty_folder_is_no_journal_until_somebody_says_so),
+        JOURNAL_TEST(what_root_writes_belongs_to_the_process),
         JOURNAL_TEST(another_owner_does_not_share_the_folder),
         JOURNAL_TEST(two_histories_are_not_mixed),
         JOURNAL_TEST(a_copy_beside_the_true_one_is_noticed),
