@@ -86,12 +86,13 @@ def check_spoilt_bank(chain, bank):
                      court_url="https://court.example", court_key="http.pem",
                      court_receipt_keys="[nobody]", backup_keys="[nobody]",
                      journal_folder="unmounted", metrics_port=chain.api_port,
+                     backup_at="3.30", backup_folder="made/by/the/process",
                      expires="[{what: 保险, until: 2027-02-30}, {what: 网关, certificate: no.pem}]")
     status, report = look(config, "--offline")
     wanted = at_rows(config, "pages_prot", "publish_within", "submission_key", "receipt_key",
                      "master_key", "pages_port", "pages_url", "vault_folder", "operators",
                      "reconcile_at", "inbox", "listen_address", "court_url", "court_receipt_keys",
-                     "backup_keys", "journal_folder", "metrics_port", "expires")
+                     "backup_keys", "journal_folder", "metrics_port", "expires", "backup_at")
     wanted |= {("suits.json", line_of(suits, '"cort"'), "suits"),
                (mapping.name, line_of(mapping, "big5"), "mappings")}
     check("every defect at once, at its line", (status, places(report)) == (1, wanted),

@@ -1,6 +1,8 @@
 /* What a configuration says of backups, their journal and the keepers of the master keys. */
+#include <errno.h>
 #include <sys/stat.h>
 
+#include "base/time.h"
 #include "cli/operation/check_places.h"
 #include "cli/operation/check_roles.h"
 #include "process/process_journal.h"
@@ -33,6 +35,24 @@ static bool check_sealed_folder(const struct check *c, const char *row)
     return true;
 }
 
+/* The process makes it where it is missing, which is also how a disk looks that is not mounted. */
+static void check_shelf(const struct check *c)
+{
+    struct stat there;
+    check_folder(c, "backup_folder");
+    if (stat(check_text(c, "backup_folder"), &there) != 0 && errno == ENOENT)
+        check_say(c, CHECK_WARNING, "backup_folder",
+                  "目录还不存在，进程会自己建立：请看存放备份的磁盘是否已经挂载");
+}
+
+static void check_backup_minute(const struct check *c)
+{
+    int minute = 0;
+    if (!config_is_refused(c->config, "backup_at") &&
+        time_minute_decode(bytes_str(check_text(c, "backup_at")), &minute) != GZ_OK)
+        check_say(c, CHECK_DEFECT, "backup_at", "不是一天里的时刻：请写成 HH:MM，如 03:30");
+}
+
 static void check_keepers(const struct check *c)
 {
     DEFER(buf_fini) struct buf why = {0};
@@ -50,7 +70,8 @@ void check_backups(const struct check *c)
     check_take_error(c, "backup_keys", backup_read_keys(c->config, "backup_keys", &readers, &why),
                      &why, "请照 keygen --purpose backup 的输出整行抄入");
     if (config_count(c->config, "backup_keys") > 0) check_note_done(c, "备份公钥");
-    if (check_sealed_folder(c, "backup_folder")) check_present_folder(c, "backup_folder");
+    if (check_sealed_folder(c, "backup_folder")) check_shelf(c);
+    if (has_row(c, "backup_at")) check_backup_minute(c);
     if (check_sealed_folder(c, "journal_folder")) check_present_folder(c, "journal_folder");
     if (has_row(c, "keeper_keys")) check_keepers(c);
 }
