@@ -65,6 +65,15 @@ static enum alarm_level measure_disk(const char *name, const char *path)
     return level;
 }
 
+bool disk_would_be_full(const char *path, uint64_t bytes)
+{
+    struct statvfs s;
+    if (statvfs(path, &s) != 0) return false;
+    const uint64_t free_bytes = (uint64_t)s.f_bavail * s.f_frsize;
+    return metric_disk_level(free_bytes > bytes ? free_bytes - bytes : 0,
+                             (uint64_t)s.f_blocks * s.f_frsize) == ALARM_RED;
+}
+
 void disk_room_look_at(const char *name, const char *path)
 {
     (void)measure_disk(name, path);

@@ -2,6 +2,7 @@
  * intake may go on. Thread-safe. */
 #pragma once
 #include <stdbool.h>
+#include <stdint.h>
 
 enum { DISK_PLACES_MAX = 8 };
 
@@ -14,6 +15,8 @@ void disk_room_look(void);
 /* False while one of them is red. It then measures again, so intake goes on as soon as there is
  * room; otherwise it costs one atomic read. */
 bool disk_has_room(void);
+/* Would the disk of path be red with so many bytes more on it? */
+bool disk_would_be_full(const char *path, uint64_t bytes);
 /* Measures a place that stops no intake, such as the folder of the backups, which may be another
  * machine's and slow to answer. */
 void disk_room_look_at(const char *name, const char *path);

@@ -61,6 +61,7 @@ def back_up_under_load(check, chain):
     check("callers are served meanwhile", not any(caller.wrong for caller in callers))
     left = list((chain.folder / "carried").iterdir())
     check("one file is left", [str(path) for path in left] == [made.get("file")], made)
+    check("which the group may copy away", left[0].stat().st_mode & 0o777 == 0o640)
     sealed = left[0].read_bytes()
     check("nothing in it is plain", not any(
         plain in sealed for plain in (b"SQLite format", b"PRIVATE KEY", b"listen_port", b"vault/")))
@@ -86,11 +87,18 @@ def refusals(check, chain, made):
                      run("backup", "check", chain.folder / name, "--socket", chain.socket)):
             check(f"{name}: refused, nothing left", done.returncode == 1 and words in said(done)
                   and not target.exists(), said(done))
+    with open(chain.folder / "longer", "ab") as sparse:
+        sparse.truncate(shutil.disk_usage(chain.folder).free)
+    vast = run("backup", "check", chain.folder / "longer", "--socket", chain.socket)
+    (chain.folder / "longer").unlink()
+    check("no check that would stop intake", "停止受理" in said(vast), said(vast))
     make_key(chain, "stranger")
     for what, done, words in [
             ("another key", restore(chain, made["file"], target, key="stranger"), "safe+"),
             ("no key", restore(chain, made["file"], target, key="cut"), "不是 guzheng keygen"),
             ("another sum", restore(chain, made["file"], target, "--sum", "00" * 32), made["sum"]),
+            ("no keepers' file", restore(chain, made["file"], target, "--keys-from", chain.folder),
+             "--keys-from"),
             ("a folder in use", restore(chain, made["file"], chain.chain / "bank"), "不是空的"),
             ("no folder", run("backup", "--socket", chain.socket, "--to", made["file"]),
              "不能写入")]:
@@ -140,9 +148,12 @@ def by_itself(check, chain, office):
     def shelved():
         return sorted(path.name for path in shelf.glob("*.gzbackup"))
     check("it backs up and checks by itself", until(lambda: state()["tested"]), chain.log("bank"))
+    proved = state()["name"]
     (shelf / "notes.gzbackup").write_text("somebody else's")
-    names = [Path(answer_of("backup", "--config", office.config)["file"]).name for _ in range(2)]
-    check("two are kept, and what is not its own", shelved() == [*names, "notes.gzbackup"])
+    names = [Path(answer_of("backup", "--config", office.config)["file"]).name for _ in range(3)]
+    del names[0]
+    check("two are kept, the last that has passed a check, and what is not its own",
+          shelved() == [proved, *names, "notes.gzbackup"], shelved())
     shutil.copy(shelf / names[1], chain.folder / "void")
     chain.stop_all()
     for name in COURTS[:2]:

@@ -1,9 +1,12 @@
 #include "app/operation/backup_check.h"
 
+#include <sys/stat.h>
+
 #include "app/evidence/check_store.h"
 #include "app/operation/backup_opening.h"
 #include "app/operation/backup_plan.h"
 #include "app/record/issue_certificate.h"
+#include "host/disk_room.h"
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/host.h"
@@ -57,6 +60,17 @@ static enum gz_err unlock_backup(struct restored *r, struct buf *why)
                                      why);
     TRY(buf_addf(why, "%s：%s", r->backup.path, reason));
     return GZ_DENIED;
+}
+
+/* The trial lies on the disk of the process's data, and intake stops where that is red. */
+static enum gz_err spare_intake(const struct restored *r, struct buf *why)
+{
+    struct stat st;
+    if (fstat(r->backup.fd, &st) != 0 || !disk_would_be_full(r->folder, (uint64_t)st.st_size))
+        return GZ_OK;
+    TRY(buf_addf(why, "%s 的磁盘再放下这个备份（%llu MiB）就须停止受理，未作检验：请扩容",
+                 r->folder, (unsigned long long)st.st_size >> 20));
+    return GZ_LIMIT;
 }
 
 static enum gz_err open_databases(struct restored *r)
@@ -194,6 +208,7 @@ enum gz_err backup_check(const struct backup_trial *t, const char *path, const c
         TRY(buf_addf(why, "不能建立临时目录 %s", scratch));
         return GZ_IO;
     }
+    TRY(spare_intake(&r, why));
     TRY(backup_opening_unpack(&r.backup, scratch, t->source->is_over, why));
     struct backup_checked found = {.label = r.backup.label, .sums = r.backup.sums};
     const enum gz_err     e = check_restored(&r, &found);

@@ -82,6 +82,14 @@ static bool is_shelf(const struct backup_desk *d, const char *folder)
            a.st_ino == b.st_ino;
 }
 
+/* A copy that nobody has confirmed, or that lacks what the log has, must not push better backups
+ * off the shelf, nor remove the journal that has what it lacks. */
+static bool is_unconfirmed(const struct bank *bank)
+{
+    struct comeback c = {0};
+    return bank->folder != NULL && (comeback_read(bank->folder, &c) != GZ_OK || c.noticed_s != 0);
+}
+
 static void wait_to_make(struct backup_desk *d)
 {
     d->make_from_ms = clock_monotonic_ms() + (int64_t)BACKUP_AGAIN_S * 1000;
@@ -106,9 +114,9 @@ static enum gz_err make_and_note(struct backup_desk *d, const char *folder, stru
     text_to_hex(BYTES_OF(out->sums.list.b), s.sum);
     log_line(LOG_INFO, "backup", "made file=%s files=%llu bytes=%llu sum=%s", s.name,
              (unsigned long long)out->sums.files, (unsigned long long)out->sums.bytes, s.sum);
-    const bool is_shelved = is_shelf(d, folder);
+    const bool is_shelved = is_shelf(d, folder), may_remove = !is_unconfirmed(d->o.source.bank);
     if (is_shelved) d->make_from_ms = 0;
-    if ((is_shelved || d->o.shelf[0] == 0) && drop_journal(d, out) != GZ_OK) {
+    if (may_remove && (is_shelved || d->o.shelf[0] == 0) && drop_journal(d, out) != GZ_OK) {
         log_line(LOG_WARNING, "backup", "the older journal cannot be removed");
         wait_to_make(d); /* the journal may go on asking for a backup */
     }
@@ -117,7 +125,7 @@ static enum gz_err make_and_note(struct backup_desk *d, const char *folder, stru
         s.shelved_generation = s.generation;
         d->check_from_ms = 0;
         alarm_set(ALARM_BACKUP_OLD, "not_made", ALARM_NONE);
-        if (backup_prune(folder, &out->label, d->o.keep) != GZ_OK)
+        if (may_remove && backup_prune(folder, &out->label, d->o.keep, s.proved_ms) != GZ_OK)
             log_line(LOG_WARNING, "backup", "older backups cannot be removed");
     }
     keep_state(d, &s);
@@ -147,6 +155,7 @@ static enum gz_err check_and_note(struct backup_desk *d, const char *place,
              (unsigned long long)out->records, (unsigned long long)out->certificates);
     if (backup_made_at(&out->label).s < (d->o.shelf[0] != 0 ? s.shelved_s : s.made_s)) return GZ_OK;
     s.tested_s = clock_now().s;
+    s.proved_ms = out->label.made_ms;
     alarm_set(ALARM_BACKUP_OLD, "not_checked", ALARM_NONE);
     keep_state(d, &s);
     return GZ_OK;
@@ -190,14 +199,6 @@ enum backup_duty backup_duty_at(const struct backup_state *s, uint64_t generatio
     const bool is_tested =
         s->tested_s > now_s - BACKUP_CHECK_EVERY_S && s->tested_s <= now_s + DAY_S;
     return is_tested ? BACKUP_NOTHING_DUE : BACKUP_CHECK_DUE;
-}
-
-/* A copy that nobody has confirmed, or that lacks what the log has, must not push better backups
- * off the shelf. */
-static bool is_unconfirmed(const struct bank *bank)
-{
-    struct comeback c = {0};
-    return bank->folder != NULL && (comeback_read(bank->folder, &c) != GZ_OK || c.noticed_s != 0);
 }
 
 /* A journal that has begun anew is of no use until a backup belongs to it. */

@@ -120,7 +120,8 @@ static bool read_label_at(const char *path, struct backup_label *out)
     return fd >= 0 && backup_label_read(fd, out) == GZ_OK;
 }
 
-enum gz_err backup_prune(const char *folder, const struct backup_label *made, unsigned keep)
+enum gz_err backup_prune(const char *folder, const struct backup_label *made, unsigned keep,
+                         int64_t proved_ms)
 {
     DEFER(folder_list_fini) struct folder_list list = {0};
     char                                       path[BACKUP_PATH_SIZE];
@@ -133,7 +134,7 @@ enum gz_err backup_prune(const char *folder, const struct backup_label *made, un
         if (!is_named_like(name, made) || !read_label_at(path, &l) ||
             !backup_label_is_like(&l, made) || l.made_ms == made->made_ms)
             continue;
-        if (l.generation >= made->generation && kept++ < keep) continue;
+        if (l.generation >= made->generation && (kept++ < keep || l.made_ms == proved_ms)) continue;
         if (unlink(path) != 0) return GZ_IO;
         log_line(LOG_INFO, "backup", "removed file=%s", name);
     }

@@ -38,6 +38,8 @@ void backup_partial_name(const struct backup_label *l, char out[BACKUP_NAME_SIZE
  * damaged one must not be passed over. GZ_MISSING: there is none. */
 enum gz_err backup_find_newest(const char *folder, const struct backup_label *own,
                                char path[BACKUP_PATH_SIZE]);
-/* Of those like `made`, removes all of earlier master keys, and of the rest all but `made` and the
- * keep - 1 newest. No other file is touched. */
-enum gz_err backup_prune(const char *folder, const struct backup_label *made, unsigned keep);
+/* Of those like `made`, removes all of earlier master keys, and of the rest all but `made`, the
+ * keep - 1 newest, and the one made at proved_ms: those behind it may all have the same damage. No
+ * other file is touched. */
+enum gz_err backup_prune(const char *folder, const struct backup_label *made, unsigned keep,
+                         int64_t proved_ms);

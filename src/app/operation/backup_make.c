@@ -15,7 +15,8 @@
 #include "host/host.h"
 #include "store/db/db_moment.h"
 
-enum { FILE_MODE = 0600, FOLDER_MODE = 0700, DEPTH_MAX = 12, SHUNNED_MAX = 24 };
+/* It is sealed, so the process's group may read it, to copy it away. */
+enum { FILE_MODE = 0640, FOLDER_MODE = 0700, DEPTH_MAX = 12, SHUNNED_MAX = 24 };
 
 struct making {
     const struct backup_source *s;
@@ -68,6 +69,7 @@ static enum gz_err claim_partial(struct making *m)
     }
     m->fd = fd;
     fd = -1;
+    (void)fchmod(m->fd, FILE_MODE); /* whatever the umask; some shares have no modes */
     TRY(file_truncate(m->fd, 0));
     return backup_room_check(m->fd, 0);
 }

@@ -34,7 +34,8 @@ void backup_state_read(const char *folder, struct backup_state *out)
                                  .generation = (uint64_t)number_in(j, "generation"),
                                  .shelved_s = number_in(j, "shelved"),
                                  .shelved_generation = (uint64_t)number_in(j, "shelved_generation"),
-                                 .tested_s = number_in(j, "tested")};
+                                 .tested_s = number_in(j, "tested"),
+                                 .proved_ms = number_in(j, "proved_ms")};
     copy_text(j, "name", out->name, sizeof out->name);
     copy_text(j, "sum", out->sum, sizeof out->sum);
 }
@@ -45,10 +46,11 @@ enum gz_err backup_state_write(const char *folder, const struct backup_state *s)
     TRY(path_join(folder, STATE_FILE, path, sizeof path));
     DEFER(json_unref)
     json_t *j =
-        json_pack("{s:I, s:I, s:I, s:s, s:s, s:I, s:I, s:I}", "first", (json_int_t)s->first_s,
+        json_pack("{s:I, s:I, s:I, s:s, s:s, s:I, s:I, s:I, s:I}", "first", (json_int_t)s->first_s,
                   "made", (json_int_t)s->made_s, "generation", (json_int_t)s->generation, "name",
                   s->name, "sum", s->sum, "shelved", (json_int_t)s->shelved_s, "shelved_generation",
-                  (json_int_t)s->shelved_generation, "tested", (json_int_t)s->tested_s);
+                  (json_int_t)s->shelved_generation, "tested", (json_int_t)s->tested_s, "proved_ms",
+                  (json_int_t)s->proved_ms);
     char *text = json_dumps(j, JSON_INDENT(1));
     if (text == NULL) return GZ_MEMORY;
     const enum gz_err e = file_replace(path, bytes_str(text), FILE_MODE);

@@ -12,7 +12,8 @@ struct backup_state {
     char     sum[2 * HASH_SIZE + 1]; /* of its list */
     int64_t  shelved_s;              /* the newest in `backup_folder` */
     uint64_t shelved_generation;
-    int64_t  tested_s; /* the last check that passed */
+    int64_t  tested_s;  /* the last check that passed */
+    int64_t  proved_ms; /* when the backup was made that has passed it */
 };
 /* All 0 where there is none, or none that can be read. */
 void        backup_state_read(const char *folder, struct backup_state *out);

@@ -196,6 +196,10 @@ static enum gz_err check_void(const struct restore_order *o, const struct restor
     char          path[BACKUP_PATH_SIZE];
     if (r->generation == 0) return GZ_OK;
     if (o->journal != NULL) TRY(keeper_file_check(o->journal, r->generation, why));
+    if (o->keys_from != NULL && !keeper_file_is_in(o->keys_from)) {
+        TRY(buf_addf(why, "%s：其中没有 " KEEPER_FILE "，请核对 --keys-from 与挂载", o->keys_from));
+        return GZ_MISSING;
+    }
     if (o->keys_from != NULL) TRY(keeper_file_check(o->keys_from, r->generation, why));
     if (configured == NULL) return GZ_OK;
     TRY(path_join(configured[0] == '/' ? "" : o->folder, configured, path, sizeof path));

@@ -54,7 +54,8 @@ static void print_outside(const char *folder, const json_t *manifest)
     const char   *row;
     const json_t *place;
     char          joined[BACKUP_PATH_SIZE];
-    if (json_object_size(stays) > 0) puts("- 核对配置所指的、目录之外的位置：");
+    if (json_object_size(stays) > 0)
+        puts("- 核对配置所指的、目录之外的位置（只是演练、原进程还在用的，须先改掉再启动）：");
     json_object_foreach(stays, row, place) {
         const char *path = find_place(folder, place, joined);
         const bool  is_missed = strstr(row, "socket") == NULL && access(path, F_OK) != 0;
