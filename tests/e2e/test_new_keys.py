@@ -125,6 +125,7 @@ def replace_masters(check, bank):
     config.write_text(f"{(bank / 'config.yaml').read_text()}keeper_keys: {json.dumps(keepers)}\n")
     stale = shutil.copytree(bank, bank.with_name("stale"), ignore=shutil.ignore_patterns("*.sock"))
     replace = ("make-master", "--replace", "--keys-to", safe, *continued.BY, "--config")
+    must("keepers", "seal", "--config", config, "--to", safe)
     must(*replace, config)
     sealed = (safe / "master-keys.sealed").read_bytes()
     done = run(*replace, stale / config.name)

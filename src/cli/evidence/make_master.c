@@ -26,7 +26,7 @@ static const char usage[] =
     "  按配置为业务库与身份库各生成一把主密钥：写入文件，或由密码设备 (token_module) 保护。\n"
     "  已有的不会改动。之后请分开保管、分开备份：丢失则内容无法解密。\n"
     "  --replace  更换银行或受理平台的两把主密钥，须先停止其进程。此前的备份从此打不开：请立即备份\n"
-    "  --keys-to  配置有 keeper_keys 而没有 journal_folder 时，新的主密钥封存到哪个目录\n"
+    "  --keys-to  配置有 keeper_keys 而没有 journal_folder 时，上一份封存的主密钥所在的目录\n"
     "退出码：0 已生成或已有，1 没有生成，2 用法不对\n";
 
 static enum gz_err make(const struct master_source *s)
