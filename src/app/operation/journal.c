@@ -260,7 +260,7 @@ static enum gz_err remove_before(const char *folder, uint64_t first)
 static enum gz_err check_mark(struct db *db, const struct journal_mark *mark, struct buf *why)
 {
     const char         *folder = journal_of(db)->sender.folder;
-    struct journal_link last;
+    struct journal_link last = {0};
     char                path[PATH_MAX];
     TRY(ask_journal(db, 0, &last, why));
     TRY(journal_file_path(folder, mark->first.number, path));
