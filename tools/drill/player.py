@@ -70,7 +70,7 @@ def run_drill(program: str, form: str, name: str, folder: str, by: str = "") -> 
         play.play_all()
     finally:
         stage.close()
-    report = report_of(play, began, by or name_of_user())
+    report = report_of(play, began, (by or name_of_user()).encode(errors="replace").decode())
     as_json = json.dumps(report, ensure_ascii=False, indent=1)
     Path("report.json").write_text(as_json + "\n", encoding="utf-8")
     report_write_pdf(report, Path("report.pdf"))
@@ -81,7 +81,8 @@ def run_drill(program: str, form: str, name: str, folder: str, by: str = "") -> 
 
 def main(words: list[str]) -> int:
     for number in ENDING:
-        signal.signal(number, interrupt_once)
+        if number != signal.SIGHUP or signal.getsignal(number) != signal.SIG_IGN:  # nohup
+            signal.signal(number, interrupt_once)
     try:
         return run_drill(*words) if words[2:] else list_drills(words[1])
     except RefusalError as refusal:
