@@ -49,9 +49,10 @@ def say_verdict(report: Report) -> str:
 
 
 def list_mending(report: Report) -> list[str]:
-    return [*(f"{row['what']}：{say_took(row)}，目标 {row['target_s']:g} 秒"
+    return [*(f"未达到“{row['what']}”：{say_took(row)}，目标 {row['target_s']:g} 秒"
               for row in report["expectations"] if not row["is_met"]),
-            *(f"{row['what']}：{row['found']}" for row in report["checks"] if not row["is_met"]),
+            *(f"未达到“{row['what']}”：{row['found']}"
+              for row in report["checks"] if not row["is_met"]),
             *([f"演练中断：{report['broken']}"] if report["broken"] else [])]
 
 
