@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -14,6 +15,7 @@
 enum {
     MASTER_FILE_SIZE = 2 * MASTER_SIZE + 1, /* hex and LF */
     MASTER_MODE = 0600,
+    MASTER_FOLDER_MODE = 0700,
     WRAPPED_FILE_MAX = 256,
 };
 #define WRAPPED_TYPE "guzheng/token-master/v1"
@@ -97,6 +99,13 @@ static enum gz_err make(const struct master_source *s, const char *path, uint8_t
 enum gz_err master_put(const struct master_source *s, const uint8_t master[MASTER_SIZE],
                        struct buf *why)
 {
+    char        folder[PATH_MAX];
+    const char *name = strrchr(s->path, '/');
+    (void)snprintf(folder, sizeof folder, "%.*s", name == NULL ? 0 : (int)(name - s->path),
+                   s->path);
+    /* A machine that replaces a lost one has no folder for the keys yet. */
+    if (folder[0] != 0 && folder_make(folder, MASTER_FOLDER_MODE) != GZ_OK)
+        return say(why, GZ_IO, folder, "the master key's folder cannot be made");
     return put_at(s, s->path, master, why);
 }
 
