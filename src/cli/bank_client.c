@@ -94,6 +94,12 @@ static const char *socket_of(const char *given)
     return set != NULL ? set : "/run/guzheng/bank.sock";
 }
 
+const char *bank_client_court_socket(const char *given)
+{
+    const char *set = given != NULL ? given : getenv("GUZHENG_SOCKET");
+    return set != NULL ? set : "/run/guzheng/court.sock";
+}
+
 enum gz_err bank_client_open(const char *socket, struct bank_client **out)
 {
     socket = socket_of(socket);

@@ -14,6 +14,9 @@ struct bank_client;
 enum gz_err bank_client_open(const char *socket, struct bank_client **out);
 /* Does a running bank answer there (socket as above)? Says nothing. */
 bool        bank_client_is_answered(const char *socket);
+/* For a command of the courts' platform: the given socket, else $GUZHENG_SOCKET, else that of the
+ * packaged platform. */
+const char *bank_client_court_socket(const char *given);
 void        bank_client_close(struct bank_client **c); /* for DEFER */
 /* GET. *answer (a new reference) only on success. GZ_IO: no answer; GZ_MALFORMED: it was no JSON;
  * else the refusal (error_of_status). */

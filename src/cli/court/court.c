@@ -56,7 +56,8 @@ static const char usage[] =
     "             told 的 id，缺省为第一步；list told 列出有这种步骤的申请\n"
     "  --case     只在平台由旧备份恢复后要写：这件就是案件系统里该案号的案件，不再另取案号；\n"
     "             new：与那些案件都不是同一件\n"
-    "  --text     给申请人的说明；--socket PATH 为受理平台的套接字，缺省 $GUZHENG_SOCKET\n"
+    "  --text     给申请人的说明；--socket PATH 为受理平台的套接字，缺省 $GUZHENG_SOCKET，\n"
+    "             否则 /run/guzheng/court.sock\n"
     "退出码：0 完成，1 被拒绝（未作改动），2 用法不对，4 受理平台没有应答\n";
 
 struct desk_options {
@@ -224,7 +225,7 @@ static enum gz_err run_desk_order(const struct desk_options *o)
     if (request == NULL) return GZ_MALFORMED;
     if (strcmp(o->verb, "docket") == 0) TRY(add_said(o, request));
     if (o->paper != NULL) TRY(add_paper(o->paper, request));
-    TRY(bank_client_open(o->socket, &platform));
+    TRY(bank_client_open(bank_client_court_socket(o->socket), &platform));
     TRY(bank_client_call(platform, "/control/court", request, &answer));
     if (strcmp(o->verb, "list") == 0) TRY(warn_of_chain(platform, request));
     return json_dumpf(answer, stdout, JSON_INDENT(1)) == 0 && putchar('\n') != EOF ? GZ_OK : GZ_IO;

@@ -158,7 +158,7 @@ static int back_up_configured(const struct backup_options *o)
     return STATUS_USAGE;
 }
 
-/* socket: where nothing names one; NULL: a bank's. */
+/* socket: where --socket names none; NULL: a bank's. */
 static int run_backup(int argc, char **argv, const char *socket)
 {
     struct backup_options o = {0};
@@ -168,8 +168,7 @@ static int run_backup(int argc, char **argv, const char *socket)
     }
     if (o.help) return fputs(usage, stdout) < 0;
     if (o.config != NULL) return back_up_configured(&o);
-    return ask_process(&o,
-                       o.socket != NULL || getenv("GUZHENG_SOCKET") != NULL ? o.socket : socket);
+    return ask_process(&o, o.socket != NULL ? o.socket : socket);
 }
 
 int command_backup(int argc, char **argv)
@@ -179,5 +178,5 @@ int command_backup(int argc, char **argv)
 
 int command_court_backup(int argc, char **argv)
 {
-    return run_backup(argc, argv, "/run/guzheng/court.sock");
+    return run_backup(argc, argv, bank_client_court_socket(NULL));
 }
