@@ -20,7 +20,7 @@ identity_folder: identity
 master_key: /var/lib/guzheng-keys/bank/master.key
 identity_master_key: /var/lib/guzheng-keys/bank/identity-master.key
 socket: /run/guzheng/bank.sock
-#backup_folder: /var/backups/guzheng
+#backup_folder: /mnt/guzheng-journal/bank-backups
 #journal_folder: /mnt/guzheng-journal/bank
 @else
 master_key: master.key

@@ -22,7 +22,7 @@ clock_check: @clock-check@
 master_key: /var/lib/guzheng-keys/court/master.key
 identity_master_key: /var/lib/guzheng-keys/court/identity-master.key
 socket: /run/guzheng/court.sock
-#backup_folder: /var/backups/guzheng
+#backup_folder: /mnt/guzheng-journal/court-backups
 #journal_folder: /mnt/guzheng-journal/court
 @else
 master_key: master.key
