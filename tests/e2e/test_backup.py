@@ -148,6 +148,8 @@ def by_itself(check, chain, office):
     def shelved():
         return sorted(path.name for path in shelf.glob("*.gzbackup"))
     check("it backs up and checks by itself", until(lambda: state()["tested"]), chain.log("bank"))
+    told = run("status", "--socket", chain.socket).stdout
+    check("without keepers it asks for a copy of the master keys", "主密钥另有副本" in told, told)
     proved = state()["name"]
     (shelf / "notes.gzbackup").write_text("somebody else's")
     names = [Path(answer_of("backup", "--config", office.config)["file"]).name for _ in range(3)]
@@ -172,8 +174,8 @@ def by_itself(check, chain, office):
     next(path for path in (office.bank / "identity").glob("??/*")).unlink()
     run("backup", "--socket", chain.socket)
     lacking = run("backup", "check", "--socket", chain.socket)
-    check("one that lacks an original fails", lacking.returncode == 1
-          and "原件缺失" in said(lacking), said(lacking))
+    check("never says 「备份可用」: of one that lacks an original", lacking.returncode == 1
+          and "原件缺失" in said(lacking) and "备份可用" not in said(lacking), said(lacking))
 
 
 def courts(check, chain, keys):

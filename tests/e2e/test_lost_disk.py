@@ -234,7 +234,7 @@ def bank_loses_its_disk(chain):
         kind.write_text("".join("retention_days: 1\n" if line.startswith("retention_days:")
                                 else line for line in kind.read_text().splitlines(True)))
     alone = run("status", "--socket", chain.socket).stdout
-    check("without a journal the status says what a lost disk would cost", any(
+    check("never says 「不丢记录」: without a journal", "不丢记录" not in alone and any(
         "丢失磁盘" in line and "全部记录" in line and not line.startswith("!")
         for line in alone.splitlines()), alone)
     chain.stop("bank")
@@ -249,7 +249,7 @@ def bank_loses_its_disk(chain):
     chain.submit(chain.batch(1, 2)[0])
     backup = bank.back_up("backup", "--socket", chain.socket)
     check("with one it says that nothing would be lost",
-          "不丢记录" in run("status", "--socket", chain.socket).stdout)
+          "不丢记录\n" in run("status", "--socket", chain.socket).stdout)
     old_keys = {path.name: path.read_bytes() for path in office.bank.glob("*master.key")}
     shutil.copytree(bank.far, chain.folder / "old-journal")
 

@@ -16,8 +16,9 @@ enum gz_err journal_stake_encode(const struct bank *bank, json_t **out)
     const bool  has_backup = backups.made_s != 0 && backups.generation == generation;
     const char *loses = has_backup ? "since" : "all";
     *out =
-        json_pack("{s:b, s:b, s:s?, s:s, s:o}", "is_kept", (int)h.is_kept, "is_backed",
+        json_pack("{s:b, s:b, s:s?, s:s, s:o, s:b}", "is_kept", (int)h.is_kept, "is_backed",
                   (int)h.is_backed, "trouble", h.trouble, "loses", h.is_backed ? "nothing" : loses,
-                  "since", has_backup && !h.is_backed ? json_integer(backups.made_s) : json_null());
+                  "since", has_backup && !h.is_backed ? json_integer(backups.made_s) : json_null(),
+                  "has_keepers", (int)keepers_are_named(bank->keepers));
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }

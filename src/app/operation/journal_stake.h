@@ -5,5 +5,5 @@
 #include "app/bank.h"
 
 /* {"is_kept", "is_backed", "trouble": as journal_health says; "loses": "nothing", "all", or "since"
- * the Unix time "since"}. */
+ * the Unix time "since"; "has_keepers": of the master keys, without which no backup opens}. */
 enum gz_err journal_stake_encode(const struct bank *bank, json_t **out);

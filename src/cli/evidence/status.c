@@ -163,6 +163,8 @@ static void print_journal(const json_t *j)
         print_time(member_number(j, "since"));
         printf("那次备份以来的记录");
     }
+    if (strcmp(loses, "all") != 0 && json_is_false(json_object_get(j, "has_keepers")))
+        printf("；前提是主密钥另有副本（没有保管人，keeper_keys）");
     putchar('\n');
     if (trouble[0] != 0) printf("        暂停受理。%s\n", trouble);
 }
