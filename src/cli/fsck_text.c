@@ -36,6 +36,8 @@ static const struct {
     {"altered together with its sum, and put right", "连同校验和一并被改，已恢复原样"},
     {"older than a kept checkpoint", "比已保存的检查点旧"},
     {"damaged: it does not give the last block", "损坏：不知末区块"},
+    {"damaged: copy it from beside the genesis", "损坏：请从创世文件旁复制一份"},
+    {"damaged: it does not lead to the genesis", "损坏：与创世文件接不上"},
     {"damaged: it does not give the keys", "损坏：推不出各机构的密钥"},
     {"it signs more entries than submissions give", "所签条数多于现有交易：已提交的内容丢失"},
     {"it signs another root than submissions give", "所签树根与由交易推出的不符"},

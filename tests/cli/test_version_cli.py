@@ -10,7 +10,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-PROGRAM = Path(sys.argv[1])
+PROGRAM = Path(sys.argv[1]).resolve()
 ROOT = Path(__file__).resolve().parents[2]
 
 

@@ -19,7 +19,6 @@ TOOLS = ["debootstrap", "ip", "nsenter", "setpriv", "unshare"]
 CLONE_NEWNET = 0x40000000
 BOOT_S = 300
 COMMAND_S = 900
-MIRROR = "http://deb.debian.org/debian"
 FILL = """mount -t proc proc "$1/proc" && mount --rbind /dev "$1/dev" && exec chroot "$1" sh -ec '
 export DEBIAN_FRONTEND=noninteractive
 apt-get update
@@ -62,6 +61,13 @@ def why_not():
     return None
 
 
+def find_mirror():
+    """The hosts take Debian from where this machine's apt does."""
+    return subprocess.check_output(["apt-get", "indextargets", "--format", "$(REPO_URI)",
+                                    "Codename: bookworm", "Identifier: Packages"],
+                                   text=True).split()[0]
+
+
 def make_image(place, depends):
     """Made once for a list of dependencies; it needs Debian's mirror."""
     wanted = f"systemd, nginx, curl, {depends}"
@@ -71,9 +77,9 @@ def make_image(place, depends):
         shutil.rmtree(image, ignore_errors=True)
         filled.unlink(missing_ok=True)
         call("unshare", "--mount", "--pid", "--fork", "debootstrap", "--variant=minbase",
-             "bookworm", image, MIRROR)
+             "bookworm", image, find_mirror())
     if not filled.exists() or filled.read_text() != digest:
-        (image / "etc/apt/sources.list").write_text(f"deb {MIRROR} bookworm main\n")
+        (image / "etc/apt/sources.list").write_text(f"deb {find_mirror()} bookworm main\n")
         shutil.copy("/etc/resolv.conf", image / "etc")
         call("unshare", "--mount", "--pid", "--fork", "sh", "-c", FILL, "-", image, wanted)
         filled.write_text(digest)
