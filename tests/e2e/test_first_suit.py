@@ -174,13 +174,14 @@ def check_suit(new, gateways, check, contract):
 
     def told():
         filings = [f for suit in case(new, "yu", "status")["suits"] for f in suit["filings"]]
-        return filings and filings[0]["status"] or {}
+        return (filings and filings[0]["status"]) or {}
 
     if not check("the suit is received", wait_until(told, SETTLED_S), case(new, "yu", "status")):
         return
     clerk = PASSWORDS["xue"]
     typed(clerk, "court", "account", "add", "--config", new.platform / "config.yaml", "--name",
-          "zhong", "--person", "钟衡", "--branch", told()["court"], "--role", "clerk", "--by", "test")
+          "zhong", "--person", "钟衡", "--branch", told()["court"], "--role", "clerk",
+          "--by", "test")
     done = typed(clerk, "court", "accept", reference, "--user", "zhong", "--socket",
                  new.platform / "court.sock")
     number = wait_until(lambda: told().get("case_number"), SETTLED_S)
