@@ -8,7 +8,7 @@ set -euo pipefail
 run="make gcc libc6-dev dpkg-dev meson ninja-build pkgconf git ca-certificates openssl sqlite3
      python3 libssl-dev libgcrypt20-dev libcurl4-openssl-dev
      libjansson-dev libyaml-dev libsqlite3-dev libxxhash-dev libcmocka-dev libp11-kit-dev
-     libargon2-dev
+     libargon2-dev libpq-dev
      libpango1.0-dev libcairo2-dev libqpdf-dev libqrencode-dev libzip-dev zlib1g-dev libxml2-dev
      libleptonica-dev poppler-utils poppler-data
      protobuf-c-compiler libprotobuf-c-dev

@@ -24,6 +24,19 @@ enum {
                     "以 https 开头的，登录状态只经加密链路传送"                   \
     }
 
+/* Likewise: PostgreSQL in place of the files `database` and `identity_database`. */
+#define DATABASE_SERVER_ROWS                                                                       \
+    {.name = "database_url",                                                                       \
+     .type = CONFIG_STRING,                                                                        \
+     .max = PROCESS_PATH_MAX,                                                                      \
+     .preset = "",                                                                                 \
+     .sentence = "改用 PostgreSQL：如 postgresql://guzheng@db1,db2/bank，列出主库和各备库；"       \
+                 "留空为 SQLite"},                                                                 \
+    {                                                                                              \
+        .name = "database_password_file", .type = CONFIG_PATH, .max = PROCESS_PATH_MAX,            \
+        .preset = "", .sentence = "PostgreSQL 账号口令的文件，权限 0600；不需口令的留空"           \
+    }
+
 extern const struct config_row bank_config[];
 extern const size_t            bank_config_n;
 extern const struct config_row robot_config[];

@@ -1,4 +1,4 @@
-/* The bank's database: SQLite, WAL, synchronous=FULL, foreign keys on. One struct db is used by
+/* The bank's database: SQLite (WAL, synchronous=FULL), or db_server.h. One struct db is used by
  * one thread at a time: a connection of its own (db_open), as a command has it, or in a running
  * process a session of the pool (db_pool.h). All SQL stands beside its noun: batch.c, record.c.
  * Whatever writes is called between db_begin and db_commit (asserted); after an error of it the
