@@ -82,7 +82,8 @@ def search_follows(check: Check, desk: Desk, clerk: Pages) -> None:
              "--text", "录错")
     check("at once by its corrected name, and not by the old one",
           found("恒瑞") == [("W1", ["云汀恒瑞五金店"])] and not found("恒润"), found("恒瑞"))
-    stored = [p.read_bytes() for p in (desk.chain.place / "platform").rglob("*") if p.is_file()]
+    files = {*(desk.chain.place / "platform").rglob("*"), *desk.chain.databases["court"].files()}
+    stored = [p.read_bytes() for p in files if p.is_file()]
     check("no name that is searched rests on the disk",
           stored and not [s for s in stored if "五金店".encode() in s])
 

@@ -6,7 +6,6 @@ import http.client
 import json
 import os
 import socket
-import sqlite3
 import subprocess
 import sys
 import threading
@@ -245,9 +244,7 @@ def paper_with_number(desk, filer):
 def lost_event(chain, desk, cases):
     """The platform is made to believe that it has read the events that are still to come."""
     chain.stop("court")
-    with sqlite3.connect(chain.place / "platform/court.sqlite") as db:
-        db.execute("UPDATE case_feed SET after_event = 1000000")
-    db.close()
+    chain.databases["court"].sql("UPDATE case_feed SET after_event = 1000000")
     filer = chain.open_court()
     filer.post(suit("L1", subject=["JJ-L1"], participants=[
         party("plaintiff", "91379999MA00000016"), party("defendant", "92379999MA00000034")]))

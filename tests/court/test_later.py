@@ -2,7 +2,6 @@
 """After the case number: later filings, what clerk and judge make of them, and what they enter
 that the case system does not bring."""
 import json
-import sqlite3
 from datetime import datetime, timedelta, timezone
 
 from court_client import COURT, PDF, ROOT, Checks, Platform, document, party, sm3, suit
@@ -191,8 +190,7 @@ def dismissed_by_mistake(case, ruling):
 
 
 def recorded_decisions(chain):
-    with sqlite3.connect(chain.place / "platform/court.sqlite") as db:
-        return db.execute("SELECT count(*) FROM record WHERE kind = 'court.decision'").fetchone()[0]
+    return len(chain.databases["court"].sql("SELECT id FROM record WHERE kind = 'court.decision'"))
 
 
 def after_the_judgment(chain, case, ruling):

@@ -100,7 +100,7 @@ def before_the_number(w):
     check("a payment that overtakes the number stands behind it, and counts",
           codes.index("accepted") < codes.index("fee_paid")
           and status["fee"]["paid"] == status["fee"]["amount"], status)
-    stored = [path.read_bytes() for path in (w.chain.place / "platform").glob("court.sqlite*")]
+    stored = [path.read_bytes() for path in w.chain.databases["court"].files()]
     check("an event that has waited was sealed meanwhile", "defence" in codes and stored
           and not any(EARLY_NAME.encode() in content for content in stored))
 

@@ -35,12 +35,14 @@ def set_back(chain: Platform, between: Callable[[Filer], None]) -> Filer:
     chain.stop("court")
     copy = chain.folder / "copy"
     shutil.copytree(chain.place / "platform", copy)
+    chain.databases["court"].save()
     filer = chain.open_court()
     between(filer)
     newest = max(f["version"] for f in filer.get("/v1/filings")[2]["filings"])
     chain.stop("court")
     shutil.rmtree(chain.place / "platform")
     copy.rename(chain.place / "platform")
+    chain.databases["court"].restore()
     # Each change within one second puts a version a second ahead; no real restore is so quick.
     time.sleep(max(0, newest + 1 - time.time()))
     return chain.open_court()

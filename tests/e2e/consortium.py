@@ -13,6 +13,8 @@ import tempfile
 import time
 from pathlib import Path
 
+from databases import check_engine, open_databases
+
 ROOT = Path(__file__).resolve().parents[2]
 PROGRAM = os.environ.get("GUZHENG", str(ROOT / "build/guzheng"))
 COURTS = ["court-high", "court-intermediate", "court-basic"]
@@ -98,6 +100,8 @@ def write_overdue(folder, now=None):
 
 
 class Consortium:
+    postgres, databases = None, {}
+
     def __init__(self, suite="gm"):
         self.folder = Path(tempfile.mkdtemp(prefix="guzheng-e2e-"))
         self.chain = self.folder / "demo"
@@ -110,6 +114,7 @@ class Consortium:
                    "--base-port", self.base_port)
         if made.returncode != 0:
             sys.exit(f"init-demo: {made.stderr}")
+        self.postgres, self.databases = open_databases(self.chain)
 
     def __enter__(self):
         return self
@@ -119,6 +124,10 @@ class Consortium:
             if kind is not None and child.poll() is not None:
                 print(f"{name} had ended with {child.returncode}", file=sys.stderr)
             self.kill(name)
+        if kind is None:
+            check_engine(self)
+        if self.postgres:
+            self.postgres.stop()
         if kind is None and not os.environ.get("KEEP"):
             remove(self.folder)
         else:

@@ -3,7 +3,6 @@ judges and enforces. test_case_numbers.py runs it on a suit that has its number.
 import http.client
 import json
 import socket
-import sqlite3
 import time
 import urllib.request
 from collections.abc import Callable
@@ -259,9 +258,7 @@ def check_silence(chain: Any, phone: Phone, check: Any) -> None:
     """The courts' platform is away, and was last read more than a day ago."""
     chain.kill("court")
     chain.stop("bank")
-    with sqlite3.connect(chain.chain / "bank/bank.sqlite") as db:
-        db.execute("UPDATE court_feed SET read_ms = read_ms - ?", (DAY_MS + 1000,))
-    db.close()
+    chain.databases["bank"].sql("UPDATE court_feed SET read_ms = read_ms - ?", DAY_MS + 1000)
     chain.start("bank")
     chain.wait_ready()
     phone.sign_in()

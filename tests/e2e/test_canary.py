@@ -177,6 +177,8 @@ def main():
         check("the wire", not found(heard), found(heard))
         look(check, "backup", backup)
         look(check, "disk", chain.chain)
+        hits = [path for path in chain.databases["bank"].files() if found(path.read_bytes())]
+        check("the database, wherever it is", not hits, hits)
         for log in Path(chain.folder).glob("*.log"):
             check(f"log {log.name}", not found(log.read_bytes()), found(log.read_bytes()))
     check.finish()

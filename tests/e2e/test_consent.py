@@ -69,7 +69,8 @@ def tripwire(check, chain):
     check("the value is in no answer", CANARY not in str(answer))
     log = (chain.folder / "bank.log").read_text()
     check("the log has an alarm", "tripwire: refused code=c3_password kind=evidence.note" in log)
-    found = [p for p in [*chain.chain.rglob("*"), *chain.folder.glob("*.log")]
+    found = [p for p in [*chain.chain.rglob("*"), *chain.folder.glob("*.log"),
+                         *chain.databases["bank"].files()]
              if p.is_file() and CANARY.encode() in p.read_bytes()]
     check("and is found nowhere", not found, found)
 

@@ -1,7 +1,6 @@
 #!/usr/bin/python3
 """Records are found by each thing that people know of them, and by nothing else."""
 import json
-import sqlite3
 import time
 
 from consortium import Checks, Consortium, rows, run
@@ -21,8 +20,10 @@ def table(folder, kind):
 
 def old_name(check, chain, number):
     """Version 0.1.0 recorded the names of batch files in any bytes."""
-    with sqlite3.connect(chain.chain / "bank/bank.sqlite", timeout=20) as db:
-        db.execute("UPDATE batch SET name = CAST(? AS TEXT)", ("contract_还款.txt".encode("gbk"),))
+    if chain.postgres:  # It takes no such text, and that version never ran on it.
+        return
+    chain.databases["bank"].sql("UPDATE batch SET name = CAST(? AS TEXT)",
+                                "contract_还款.txt".encode("gbk"))
     for command in ("find", "history"):
         status, found = find(chain, "--contract", number, command=command)
         check(f"{command} after a name in GBK was recorded", status == 0 and found

@@ -2,7 +2,6 @@
 """A motion's way from its draft to the court's word, through the pages' routes, the courts'
 platform and their case system: first where papers are stamped by hand, then without seals."""
 import json
-import sqlite3
 import subprocess
 import urllib.request
 from datetime import datetime, timedelta, timezone
@@ -222,17 +221,15 @@ def check_untaken(w):
 
 def check_traces(w):
     w.chain.stop("bank")
-    path = w.chain.chain / "bank/bank.sqlite"
-    with sqlite3.connect(path) as db:
-        acts = db.execute("SELECT action, who FROM audit WHERE detail LIKE ? ORDER BY id",
-                          (f"{w.suits[0]}-M1 %",)).fetchall()
-    db.close()
+    database = w.chain.databases["bank"]
+    acts = database.sql("SELECT action, who FROM audit WHERE detail LIKE ? ORDER BY id",
+                        f"{w.suits[0]}-M1 %")
     w.check("each act is in the audit trail", [f"{a[7:]} {who}" for a, who in acts] == [
         "drafted yu", "submitted yu", "returned feng", "drafted yu", "submitted yu",
         "approved feng", "filed yu"], acts)
     w.check("its words rest sealed", not any(
         words.encode() in path.read_bytes() + w.chain.log("bank").encode()
-        for words in (ACCOUNT, "写明账号")))
+        for path in database.files() for words in (ACCOUNT, "写明账号")))
 
 
 def main():

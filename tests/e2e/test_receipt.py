@@ -6,7 +6,6 @@ import contextlib
 import http.server
 import json
 import shutil
-import sqlite3
 import threading
 import time
 import urllib.error
@@ -139,6 +138,7 @@ def set_promise(chain):
 def backup(chain, path):
     chain.stop("bank")
     shutil.copytree(chain.chain / "bank", path, ignore=shutil.ignore_patterns("log"))
+    chain.databases["bank"].save()
     chain.start("bank")
     chain.wait_ready()
 
@@ -152,6 +152,7 @@ def lose(chain, path):
     for place in Path(path).iterdir():
         target = chain.chain / "bank" / place.name
         shutil.copytree(place, target) if place.is_dir() else shutil.copy2(place, target)
+    chain.databases["bank"].restore()
     chain.start("bank")
     chain.wait_ready()
 
@@ -186,9 +187,8 @@ def omitted(chain, check):
 
 def waiting(chain):
     """The number of a record that is taken and not in the log."""
-    with sqlite3.connect(f"file:{chain.chain}/bank/bank.sqlite?mode=ro", uri=True) as db:
-        return db.execute("SELECT uuid FROM record WHERE id IN"
-                          " (SELECT record_id FROM outbox) LIMIT 1").fetchone()[0]
+    return chain.databases["bank"].sql("SELECT uuid FROM record WHERE id IN"
+                                       " (SELECT record_id FROM outbox) LIMIT 1")[0][0]
 
 
 def late(chain, check):

@@ -2,10 +2,9 @@
 """Reconciliation of a running bank: nothing differs; then each side is changed in turn behind the
 others' backs, and the difference is found, named with both values, and gone again after repair."""
 import json
-import shutil
 import socket
-import sqlite3
 import time
+from contextlib import contextmanager
 
 from consortium import Checks, Consortium, rows, run
 
@@ -75,27 +74,38 @@ def flip_byte(path):
     path.write_bytes(content)
 
 
-def sql(*statements):
-    def change(path):
-        with sqlite3.connect(path) as db:
-            for statement in statements:
-                db.execute(statement)
-        db.close()
-    return change
+@contextmanager
+def stopped_bank(chain):
+    """Its database, while it does not run."""
+    chain.stop("bank")
+    yield chain.databases["bank"]
+    chain.start("bank")
+    chain.wait_ready()
+
+
+def change_store(chain, statement, value):
+    with stopped_bank(chain) as database:
+        database.save()
+        database.sql(statement, value)
+
+
+def restore_store(chain):
+    with stopped_bank(chain) as database:
+        database.restore()
+    settle(chain)
 
 
 def store(chain, check):
-    database = chain.chain / "bank/bank.sqlite"
-    for what, word, statement in (
+    (entry,), = chain.databases["bank"].sql("SELECT entry FROM record WHERE id = 2")
+    for what, word, statement, value in (
             ("a record's bytes", "store_damaged",
-             "UPDATE record SET entry = CAST(replace(CAST(entry AS TEXT), '\"v\":1', "
-             "'\"v\":2') AS BLOB) WHERE id = 2"),
+             "UPDATE record SET entry = ? WHERE id = 2", entry.replace(b'"v":1', b'"v":2')),
             ("a record's fingerprint", "log_other",
-             "UPDATE record SET fingerprint = zeroblob(32) WHERE id = 2"),
+             "UPDATE record SET fingerprint = ? WHERE id = 2", bytes(32)),
             ("a record's place", "log_short",
-             "UPDATE place SET log_index = 999999 WHERE record_id ="
-             " (SELECT max(record_id) FROM place WHERE record_id <= 2)")):
-        kept = with_change(chain, "bank", database, sql(statement))
+             "UPDATE place SET log_index = ? WHERE record_id ="
+             " (SELECT max(record_id) FROM place WHERE record_id <= 2)", 999999)):
+        change_store(chain, statement, value)
         status, report = reconcile(chain)
         check(f"{what} is changed in the store: {word}", status == 1 and word in words(report),
               report)
@@ -103,7 +113,7 @@ def store(chain, check):
             other = next(d for d in report["found"] if d["difference"] == word)
             check("it names the record and both values", other["id"] and other["expected"]
                   and other["found"] and other["expected"] != other["found"], other)
-        restore(chain, "bank", database, kept)
+        restore_store(chain)
     status, report = reconcile(chain)
     check("the store is as it was: no difference", status == 0, report)
 
@@ -124,17 +134,15 @@ def vault(chain, check):
         said = run("reconcile", "--socket", chain.socket).stdout
         check(f"{what}: for people", "读不出" in said and "file/1" in said, said)
         restore(chain, "bank", original, kept)
-    for what, where, path, statement in (
-            ("a business part", "业务库", bank / "bank.sqlite",
-             "UPDATE record SET sealed = zeroblob(length(sealed)) WHERE id = 2"),
-            ("an identity part", "身份库", bank / "identity.sqlite",
-             "UPDATE identity_part SET sealed = zeroblob(length(sealed)) WHERE id = 2")):
-        kept = with_change(chain, "bank", path, sql(statement))
+    for what, where, table in (("a business part", "业务库", "record"),
+                               ("an identity part", "身份库", "identity_part")):
+        (size,), = chain.databases["bank"].sql(f"SELECT length(sealed) FROM {table} WHERE id = 2")
+        change_store(chain, f"UPDATE {table} SET sealed = ? WHERE id = 2", bytes(size))
         status, report = reconcile(chain)
         check(f"{what} is changed: named", status == 1 and any(
             d["id"] and d["expected"] and (d["where"] == where or d["difference"]
                                            == "store_damaged") for d in report["found"]), report)
-        restore(chain, "bank", path, kept)
+        restore_store(chain)
     status, report = reconcile(chain)
     check("the vaults are as they were", status == 0 and report["originals"] > 0, report)
 
@@ -158,19 +166,17 @@ def mirror(chain, check):
 
 def lost_store(chain, check):
     """The store of an earlier day: the log has entries in our name that it does not know."""
-    database = chain.chain / "bank/bank.sqlite"
-    chain.stop("bank")
-    shutil.copy2(database, chain.folder / "backup")
-    chain.start("bank")
-    chain.wait_ready()
+    with stopped_bank(chain) as database:
+        database.save("old")
     folder, _ = chain.batch(part=2, loans=1)
     chain.submit(folder)
     settle(chain)
-    chain.stop("bank")
-    kept = database.read_bytes()
-    shutil.copy2(chain.folder / "backup", database)
-    chain.start("bank")
-    chain.wait_ready()
+    with stopped_bank(chain) as database:
+        database.save()
+        newer = {path: path.read_bytes() for path in chain.chain.glob("bank/identity.sqlite")}
+        database.restore("old")
+        for path, content in newer.items():  # Of two files, one alone may be set back.
+            path.write_bytes(content)
     status, report = reconcile(chain)
     missing = [d for d in report["found"] if d["difference"] == "store_missing"]
     check("an old store: each entry that it lacks is named", status == 1
@@ -179,7 +185,7 @@ def lost_store(chain, check):
     check("and the status names what helps", said.returncode == 1
           and "guzheng import" in said.stdout and "处差异" in said.stdout, said.stdout)
     check("as alarms too", chain.has_alarm("store_old") and chain.has_alarm("publish_stopped"))
-    restore(chain, "bank", database, kept)
+    restore_store(chain)
     check("the difference outlives the restart, the old store does not",
           chain.has_alarm("evidence_differs") and not chain.has_alarm("store_old", False))
     check("its start has swept nothing of what it did not know", reconcile(chain)[0] == 0

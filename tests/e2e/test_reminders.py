@@ -3,7 +3,6 @@
 and three starts of a bank in which two guarantors' periods run out."""
 import os
 import re
-import sqlite3
 import time
 from datetime import date, datetime
 
@@ -61,13 +60,12 @@ class Bank:
     def damage_loan(self, handle):
         """Nothing says any more whose it is, or when its rights end."""
         self.chain.stop_all()
-        store = sqlite3.connect(self.folder / "bank.sqlite")
-        loan, = store.execute("SELECT id FROM matter WHERE handle = ?", [handle]).fetchone()
-        store.executescript(f"UPDATE record SET received_ms = 1 WHERE matter_id = {loan}"
-                            "  AND kind = 'loan.contract';"
-                            f"DELETE FROM loan_branch WHERE matter_id = {loan};"
-                            f"UPDATE kept_life SET has_failed = 1 WHERE loan_id = {loan}")
-        store.close()
+        sql = self.chain.databases["bank"].sql
+        (loan,), = sql("SELECT id FROM matter WHERE handle = ?", handle)
+        sql("UPDATE record SET received_ms = 1 WHERE matter_id = ? AND kind = ?", loan,
+            "loan.contract")
+        sql("DELETE FROM loan_branch WHERE matter_id = ?", loan)
+        sql("UPDATE kept_life SET has_failed = 1 WHERE loan_id = ?", loan)
 
     def come(self):
         """Messages about alarms go the same ways; test_watch.py reads those."""

@@ -6,7 +6,6 @@ import json
 import os
 import random
 import shutil
-import sqlite3
 import subprocess
 import sys
 import threading
@@ -85,12 +84,14 @@ class World:
         for side, folder in self.folders.items():
             shutil.copytree(folder, self.chain.folder / name / side,
                             ignore=shutil.ignore_patterns("*.sock"))
+            self.chain.databases[side].save(name)
         self.start()
 
     def come_back(self, sides, name):
         for side in sides:
             shutil.rmtree(self.folders[side])
             shutil.copytree(self.chain.folder / name / side, self.folders[side])
+            self.chain.databases[side].restore(name)
         self.judges.clear()  # whose accounts came later than the copy
 
     def until(self, is_so):
@@ -190,9 +191,7 @@ def kill_while_filing(world, contracts, rng):
 
 def pass_day(world):
     """The bank reads the court's whole list once a day."""
-    with sqlite3.connect(world.folders["bank"] / "bank.sqlite") as db:
-        db.execute("UPDATE court_feed SET whole_ms = whole_ms - 172800000")
-    db.close()
+    world.chain.databases["bank"].sql("UPDATE court_feed SET whole_ms = whole_ms - 172800000")
 
 
 def repair(world, sides):

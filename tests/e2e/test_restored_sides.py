@@ -4,7 +4,6 @@ suit is lost, none is filed twice, no number is given out again, and what somebo
 with the bank's key is not taken for its own."""
 import json
 import shutil
-import sqlite3
 import time
 from datetime import datetime, timedelta
 
@@ -30,12 +29,14 @@ class Restored(Filer):
         folder, copy = self.chain.chain / "bank", self.chain.folder / "copy"
         self.chain.stop("bank")
         shutil.copytree(folder, copy, ignore=shutil.ignore_patterns("*.sock"))
+        self.chain.databases["bank"].save()
         self.chain.start("bank")
         self.chain.wait_ready()
         result = between()
         self.chain.stop("bank")
         shutil.rmtree(folder)
         shutil.copytree(copy, folder)
+        self.chain.databases["bank"].restore()
         self.chain.start("bank")
         self.chain.wait_ready()
         while not self.chain.status()["comeback"]:
@@ -46,9 +47,7 @@ class Restored(Filer):
     def pass_day(self):
         """The bank reads the court's whole list again."""
         self.chain.stop("bank")
-        with sqlite3.connect(self.chain.chain / "bank/bank.sqlite") as db:
-            db.execute("UPDATE court_feed SET whole_ms = whole_ms - 172800000")
-        db.close()
+        self.chain.databases["bank"].sql("UPDATE court_feed SET whole_ms = whole_ms - 172800000")
         self.chain.start("bank")
         self.chain.wait_ready()
 
@@ -134,9 +133,7 @@ def check_bank_set_back(desk, check, contracts):
           == {r: tasks(f) for r, f in before.items()}, after)
     check("nothing was filed again", len(desk.court.requests) == sent
           and all(len(lines) == 1 for lines in desk.court.lines.values()), desk.court.requests)
-    with sqlite3.connect(desk.chain.chain / "bank/bank.sqlite") as db:
-        holds = [reason for reason, in db.execute("SELECT reason FROM hold")]
-    db.close()
+    holds = desk.chain.databases["bank"].sql("SELECT reason FROM hold")
     check("each loan is held once for its suit", len(holds) == len(set(holds)) > 1, holds)
     suits = {s["reference"]: s for s in desk.ask("yu", "list")[1]["suits"]}
     taken = {r for r, s in suits.items() if s.get("taken_over")}

@@ -3,7 +3,6 @@
 Then what courts decide on their site: 审核不通过 and 不予立案 arrive at the suit, with the clerk's
 words, as a task for people."""
 
-import subprocess
 import sys
 import threading
 import time
@@ -58,9 +57,7 @@ def start_robot(desk, folder):
 
 def let_time_pass(desk):
     """What waits for its minutes is due."""
-    subprocess.run(
-        ["sqlite3", desk.chain.chain / "bank/bank.sqlite", ".timeout 5000",
-         "UPDATE robot_task SET not_before_ms = 0"], check=True)  # fmt: skip
+    desk.chain.databases["bank"].sql("UPDATE robot_task SET not_before_ms = 0")
 
 
 def wait_put_off(desk, about, reason):

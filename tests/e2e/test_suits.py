@@ -4,12 +4,10 @@ papers agree with the calculation and with the rules that guzheng papers and cal
 themselves; who may not, cannot; evidence that was altered stops a suit."""
 import json
 import os
-import sqlite3
 import subprocess
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing
 
 from consortium import COURTS, PROGRAM, Checks, Consortium, count, free_ports, run, write_overdue
 from test_scans import Pages
@@ -127,8 +125,7 @@ def check_review(desk, check, contract, reference):
 
 
 def ask_database(chain, sql):
-    with closing(sqlite3.connect(chain.chain / "bank/bank.sqlite")) as database:
-        return database.execute(sql).fetchone()[0]
+    return chain.databases["bank"].sql(sql)[0][0]
 
 
 def are_in_log(chain, after, drafts):
@@ -170,11 +167,8 @@ def check_altered_evidence(desk, check, contract):
     """A byte of an original in the vault: that suit stops, the others go on."""
     found = run("find", "--socket", desk.chain.socket, "--contract", contract, "--json").stdout
     record = next(r for r in map(json.loads, found.splitlines()) if r["kind"] == "loan.contract")
-    database = desk.chain.chain / "bank/bank.sqlite"
-    blob = subprocess.run(
-        ["sqlite3", database, "SELECT f.blob FROM record_file f JOIN record r ON r.id = f.record_id"
-         f" WHERE r.uuid = '{record['id']}' AND f.n = 1"], text=True, capture_output=True,
-        check=True).stdout.strip()
+    blob = ask_database(desk.chain, "SELECT f.blob FROM record_file f JOIN record r"
+                        f" ON r.id = f.record_id WHERE r.uuid = '{record['id']}' AND f.n = 1")
     path = next(desk.chain.chain.glob(f"bank/*/{blob[:2]}/{blob}"))
     content = bytearray(path.read_bytes())
     content[len(content) // 2] ^= 1
@@ -202,11 +196,9 @@ def main():
         check_review(desk, check, first, reference)
         check_silent_courts(desk, check, port, list(references.values())[:5])
         check_altered_evidence(desk, check, second)
-        audit = subprocess.run(["sqlite3", chain.chain / "bank/bank.sqlite",
-                                "SELECT action || ' ' || who FROM audit"], text=True,
-                               capture_output=True, check=True).stdout
+        audit = chain.databases["bank"].sql("SELECT action || ' ' || who FROM audit")
         check("every act is in the audit log", {"suit_drafted yu", "suit_approved feng",
-              "suit_returned feng"} <= set(audit.splitlines()), audit)
+              "suit_returned feng"} <= {act for act, in audit}, audit)
         if check.failed:
             print(chain.log("bank"), file=sys.stderr)
     check.finish()

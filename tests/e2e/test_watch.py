@@ -3,7 +3,6 @@
 through a real mail server and a webhook, also from a damaged database and a disk that takes
 nothing, and the daily reports that it makes up."""
 import json
-import sqlite3
 import time
 from datetime import datetime
 
@@ -77,9 +76,7 @@ def check_first_messages(bank, check):
 def shift_roles(bank, change):
     """Their rows' sums do not fit then, or fit again."""
     bank.chain.stop_all()
-    with sqlite3.connect(bank.folder / "bank.sqlite") as store:
-        store.execute("UPDATE account SET role = role + ?", [change])
-    store.close()
+    bank.chain.databases["bank"].sql("UPDATE account SET role = role + ?", change)
 
 
 def check_damage(bank, check):
