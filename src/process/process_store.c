@@ -2,10 +2,20 @@
 
 #include "app/open_vaults.h"
 #include "process/process_journal.h"
+#include "store/db/db_server.h"
+
+static enum gz_err open_on_server(const struct config *c, enum db_kind kind, struct db **out,
+                                  struct buf *why)
+{
+    const struct db_server server = {config_text(c, "database_url"),
+                                     config_text(c, "database_password_file")};
+    return db_server_open(&server, kind, DB_MAKE, out, why);
+}
 
 enum gz_err process_open_database(const struct config *c, struct db **out, struct buf *why)
 {
     DEFER(db_close) struct db *db = NULL;
+    if (config_text(c, "database_url")[0] != 0) return open_on_server(c, DB_OF_BANK, out, why);
     TRY(db_open(config_text(c, "database"), &db, why));
     TRY(db_join_identity(db, config_text(c, "identity_database"), why));
     TRY(process_attach_journal(c, "bank", db, why));
@@ -17,6 +27,7 @@ enum gz_err process_open_database(const struct config *c, struct db **out, struc
 enum gz_err process_open_court_database(const struct config *c, struct db **out, struct buf *why)
 {
     DEFER(db_close) struct db *db = NULL;
+    if (config_text(c, "database_url")[0] != 0) return open_on_server(c, DB_OF_COURT, out, why);
     TRY(db_open_court(config_text(c, "database"), &db, why));
     TRY(db_join_identity(db, config_text(c, "identity_database"), why));
     TRY(process_attach_journal(c, "court", db, why));

@@ -18,6 +18,7 @@
 #include "host/file.h"
 #include "host/host.h"
 #include "host/http_server.h"
+#include "server_fixture.h"
 
 enum { FIXTURE_PATH = 512 };
 
@@ -25,6 +26,7 @@ struct bank_fixture {
     char                        folder[FIXTURE_PATH];
     struct catalog             *catalog;
     struct db                  *db;
+    struct test_database        on_server;
     struct vault               *vaults[SIDES];
     struct http_server         *peer; /* tells the time, and 404 to everything */
     char                        peer_url[64];
@@ -58,6 +60,16 @@ static inline const char *fixture_path(const struct bank_fixture *f, const char 
     return path[at];
 }
 
+static inline struct db *fixture_open_db(const struct bank_fixture *f)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    struct db                 *opened = NULL;
+    if (tests_on_server()) return server_open(&f->on_server, DB_OF_BANK);
+    assert_ok(db_open(fixture_path(f, "bank.sqlite"), &opened, &why));
+    assert_ok(db_join_identity(opened, fixture_path(f, "identity.sqlite"), &why));
+    return opened;
+}
+
 static inline void fixture_write(const struct bank_fixture *f, const char *name, const char *text)
 {
     assert_ok(file_replace(fixture_path(f, name), bytes_str(text), 0600));
@@ -78,8 +90,7 @@ static inline void fixture_open(struct bank_fixture *f)
         {.folder = fixture_path(f, "vault"), .master = {.path = fixture_path(f, "master")}},
         {.folder = fixture_path(f, "identity"),
          .master = {.path = fixture_path(f, "identity-master")}}};
-    assert_ok(db_open(fixture_path(f, "bank.sqlite"), &f->db, &why));
-    assert_ok(db_join_identity(f->db, fixture_path(f, "identity.sqlite"), &why));
+    f->db = fixture_open_db(f);
     assert_ok(vaults_open(vaults, f->db, f->vaults, &why));
     const char *const peers[] = {f->peer_url};
     assert_ok(witness_clock_open(WITNESS_CLOCK_PEERS, peers, 1, &f->clock));
@@ -97,10 +108,7 @@ static inline void fixture_open(struct bank_fixture *f)
 /* For doors and jobs, beside f->db. */
 static inline void fixture_open_pool(struct bank_fixture *f)
 {
-    DEFER(buf_fini) struct buf why = {0};
-    struct db                 *writer = NULL;
-    assert_ok(db_open(fixture_path(f, "bank.sqlite"), &writer, &why));
-    assert_ok(db_join_identity(writer, fixture_path(f, "identity.sqlite"), &why));
+    struct db *writer = fixture_open_db(f);
     assert_ok(db_pool_open(&writer, &f->bank.pool));
 }
 
@@ -128,6 +136,7 @@ static inline void fixture_init(struct bank_fixture *f)
     const char *base = getenv("TMPDIR");
     struct key  key;
     memset(f, 0, sizeof *f);
+    if (tests_on_server()) f->on_server = server_make_bank();
     snprintf(f->folder, sizeof f->folder, "%s/guzheng-bank-XXXXXX", base != NULL ? base : "/tmp");
     assert_non_null(mkdtemp(f->folder));
     snprintf(f->submitted, sizeof f->submitted, "%s", fixture_path(f, "submitted"));
@@ -156,6 +165,7 @@ static inline int fixture_remove(const char *path, const struct stat *s, int kin
 static inline void fixture_fini(struct bank_fixture *f)
 {
     fixture_close(f);
+    if (tests_on_server()) server_drop(&f->on_server);
     signer_free(&f->signer);
     http_server_close(&f->peer);
     (void)nftw(f->folder, fixture_remove, 16, FTW_DEPTH | FTW_PHYS);

@@ -1,13 +1,15 @@
 /* A database in a temporary folder, and rows to put into it. */
 #pragma once
 #include "folder_fixture.h"
+#include "server_fixture.h"
 #include "store/evidence/batch.h"
 #include "store/evidence/event.h"
 #include "store/evidence/matter.h"
 #include "store/evidence/outbox.h"
 #include "store/evidence/record.h"
 
-static struct db *db;
+static struct db           *db;
+static struct test_database on_server;
 
 static inline enum gz_err open_code(const char *path, struct db **out)
 {
@@ -20,12 +22,14 @@ static inline enum gz_err open_code(const char *path, struct db **out)
 static inline void reopen(void)
 {
     db_close(&db);
-    assert_ok(open_code(in_folder("db"), &db));
+    if (tests_on_server()) db = server_open(&on_server, DB_OF_BANK);
+    else assert_ok(open_code(in_folder("db"), &db));
 }
 
 static int store_set_up(void **state)
 {
     if (folder_set_up(state)) return 1;
+    if (tests_on_server()) on_server = server_make_bank();
     reopen();
     return 0;
 }
@@ -33,6 +37,7 @@ static int store_set_up(void **state)
 static int store_tear_down(void **state)
 {
     db_close(&db);
+    if (tests_on_server()) server_drop(&on_server);
     return folder_tear_down(state);
 }
 #define STORE_TEST(name) cmocka_unit_test_setup_teardown(name, store_set_up, store_tear_down)

@@ -45,9 +45,7 @@ enum gz_err filer_add(struct db *db, struct filer *f)
     bind_text(&q, bytes_str(f->name));
     bind_blob(&q, (struct bytes){f->wrapped, f->wrapped_n});
     bind_blob(&q, BYTES_OF(end.b));
-    TRY(statement_run(&q, NULL));
-    f->id = statement_new_id(&q);
-    return GZ_OK;
+    return statement_insert(&q, &f->id);
 }
 
 enum gz_err filer_set_key(struct db *db, const struct filer *f)

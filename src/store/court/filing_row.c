@@ -112,9 +112,7 @@ enum gz_err filing_row_add(struct db *db, struct filing_row *f, struct bytes lin
     bind_blob(&q, BYTES_OF(f->sm3.b));
     bind_i64(&q, f->received_ms);
     bind_blob(&q, line);
-    TRY(statement_run(&q, NULL));
-    f->id = statement_new_id(&q);
-    return GZ_OK;
+    return statement_insert(&q, &f->id);
 }
 
 enum gz_err filing_row_set(struct db *db, struct filing_row *f)
@@ -209,7 +207,7 @@ enum gz_err filing_row_at_desk(struct db *db, struct bytes court, enum court_sta
         "SELECT " COLUMNS " FROM filed WHERE court = ? AND state = ? ORDER BY id";
     static const char of_all[] = "SELECT " COLUMNS " FROM filed WHERE state = ? ORDER BY id";
     DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, court.n > 0 ? of_court : of_all, &q));
+    TRY(statement_read_long(db, court.n > 0 ? of_court : of_all, &q));
     if (court.n > 0) bind_text(&q, court);
     bind_i64(&q, state);
     return visit_rows(&q, visit, ctx);

@@ -13,6 +13,10 @@
 #include "store/db/db_follower.h"
 #include "store/db/deferred_sync.h"
 #include "store/db/migration.h"
+#include "store/db/pg_link.h"
+#include "store/db/pg_schema.h"
+#include "store/db/pg_statement.h"
+#include "store/db/pg_transaction.h"
 #include "store/db/wal.h"
 
 enum {
@@ -37,23 +41,45 @@ static void configure_sqlite(void)
     (void)sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
 }
 
-static enum gz_err connect_to(const char *path, const struct schema *schema, int flags,
-                              struct db **out)
+enum gz_err db_new(const struct schema *schema, struct db **out)
 {
-    static pthread_once_t      once = PTHREAD_ONCE_INIT;
     DEFER(db_close) struct db *db = calloc(1, sizeof *db);
     if (db == NULL) return GZ_MEMORY;
-    (void)pthread_once(&once, configure_sqlite);
     db->schema = schema;
     db->writer = db;
     db->log = -1;
     db->kept = calloc(DB_KEPT_PLACES, sizeof *db->kept);
     if (db->kept == NULL) return GZ_MEMORY;
+    *out = db;
+    db = NULL;
+    return GZ_OK;
+}
+
+static enum gz_err connect_to(const char *path, const struct schema *schema, int flags,
+                              struct db **out)
+{
+    static pthread_once_t      once = PTHREAD_ONCE_INIT;
+    DEFER(db_close) struct db *db = NULL;
+    (void)pthread_once(&once, configure_sqlite);
+    TRY(db_new(schema, &db));
     TRY(db_error(db, sqlite3_open_v2(path, &db->c, flags | SQLITE_OPEN_NOMUTEX, NULL)));
     (void)sqlite3_extended_result_codes(db->c, 1);
     (void)sqlite3_busy_timeout(db->c, DB_BUSY_MS);
     (void)sqlite3_db_config(db->c, SQLITE_DBCONFIG_DEFENSIVE, 1, NULL);
     (void)sqlite3_db_config(db->c, SQLITE_DBCONFIG_TRUSTED_SCHEMA, 0, NULL);
+    *out = db;
+    db = NULL;
+    return GZ_OK;
+}
+
+enum gz_err db_open_in_memory(const struct schema *schema, struct db **out)
+{
+    DEFER(db_close) struct db *db = NULL;
+    TRY(connect_to(":memory:", schema, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, &db));
+    /* Four records to a page. In smaller ones up to a third stays empty; of larger ones a single
+     * record writes a dozen. Those made until December 2026 have pages of 16 KiB. */
+    TRY(db_error(db, sqlite3_exec(db->c, "PRAGMA page_size = 8192", NULL, NULL, NULL)));
+    TRY(migration_run(db));
     *out = db;
     db = NULL;
     return GZ_OK;
@@ -72,11 +98,7 @@ static enum gz_err create(const char *path, const struct schema *schema)
     DEFER(db_close) struct db       *db = NULL;
     sqlite3_int64                    n = 0;
     DEFER(free_image) unsigned char *image = NULL;
-    TRY(connect_to(":memory:", schema, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE, &db));
-    /* Four records to a page. In smaller ones up to a third stays empty; of larger ones a single
-     * record writes a dozen. Those made until December 2026 have pages of 16 KiB. */
-    TRY(db_error(db, sqlite3_exec(db->c, "PRAGMA page_size = 8192", NULL, NULL, NULL)));
-    TRY(migration_run(db));
+    TRY(db_open_in_memory(schema, &db));
     TRY(db_error(db, sqlite3_exec(db->c, "VACUUM", NULL, NULL, NULL))); /* what the steps dropped */
     image = sqlite3_serialize(db->c, "main", &n, 0);
     if (image == NULL || n <= HEADER_READ_VERSION) return GZ_MEMORY;
@@ -140,16 +162,6 @@ static enum gz_err check_file(const char *path, const struct schema *schema, str
     return GZ_OK;
 }
 
-/* Before anything is set, since that could write. A database without a table is no new one: new
- * ones are put in place whole. (SQLite even takes a file of one byte for an empty database.) */
-static enum gz_err check_version(struct db *db)
-{
-    uint64_t version = 0;
-    TRY(migration_version(db, &version));
-    if (version > migration_newest(db)) return GZ_CONFLICT;
-    return version == 0 ? GZ_CORRUPT : GZ_OK;
-}
-
 /* A cache that holds what a transaction of a batch changes: SQLite's own of 2 MB writes pages to
  * the log before their time, and reads them again. */
 static const char writer_cache[] = "PRAGMA cache_size = -16384"; /* KiB */
@@ -195,7 +207,7 @@ static enum gz_err open_schema(const char *path, const struct schema *schema, st
     deferred_sync_forget_cached(file);
     enum gz_err e = connect_to(file, schema, SQLITE_OPEN_READWRITE, &db);
     if (e == GZ_OK) e = write_turn_open(file, &db->turn);
-    if (e == GZ_OK) e = check_version(db);
+    if (e == GZ_OK) e = migration_check(db); /* before anything is set, which could write */
     if (e == GZ_OK) e = set_durable(db, writer_cache);
     if (e == GZ_OK) e = migration_run(db);
     if (e == GZ_OK) e = deferred_sync_open(db, file); /* there since something was read */
@@ -248,7 +260,7 @@ enum gz_err db_look(const char *path, enum db_kind kind, struct db **out, struct
     TRY(name_for_looking(file, &uri, why));
     enum gz_err e =
         connect_to((const char *)uri.p, schemas[kind], SQLITE_OPEN_READONLY | SQLITE_OPEN_URI, &db);
-    if (e == GZ_OK) e = check_version(db);
+    if (e == GZ_OK) e = migration_check(db);
     if (e == GZ_MISSING || e == GZ_MALFORMED) e = GZ_CORRUPT;
     if (e != GZ_OK) return say(why, e, path, sentence(e));
     *out = db;
@@ -268,6 +280,7 @@ static enum gz_err open_one_beside(const struct db *db, struct db **out)
 enum gz_err db_open_beside(const struct db *db, struct db **out)
 {
     DEFER(db_close) struct db *other = NULL;
+    if (db_is_on_server(db)) return db_server_open_beside(db, out);
     TRY(open_one_beside(db, &other));
     if (db->identity != NULL) TRY(open_one_beside(db->identity, &other->identity));
     *out = other;
@@ -282,9 +295,13 @@ bool db_has_identity(const struct db *db)
 
 static void close_connection(struct db *d)
 {
-    for (size_t i = 0; d->kept != NULL && i < DB_KEPT_PLACES; i++)
+    for (size_t i = 0; d->kept != NULL && i < DB_KEPT_PLACES; i++) {
         (void)sqlite3_finalize(d->kept[i].s);
+        pg_plan_free(&d->kept[i].plan);
+    }
     free(d->kept);
+    if (d->has_opened_server) pg_transaction_sign_off(d->link);
+    if (d->schema != &schema_identity) pg_link_close(&d->link);
     if (deferred_sync_is_unsure(d)) /* the next process reads its log again */
         (void)sqlite3_db_config(d->c, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
     file_close(&d->log);
@@ -335,6 +352,7 @@ static enum gz_err check_one(struct db *db, struct buf *why)
 
 enum gz_err db_check(struct db *db, struct buf *why)
 {
+    if (db_is_on_server(db)) return pg_schema_check(db, why);
     const enum gz_err e = check_one(db, why);
     if ((e != GZ_OK && e != GZ_CORRUPT) || db->identity == NULL) return e;
     const enum gz_err other = check_one(db->identity, why);
@@ -353,7 +371,8 @@ void db_read_until(struct db *db, _Atomic bool *is_over)
 {
     assert(!db->in_transaction && db->borrowed_n == 0);
     db->is_over = is_over;
-    if (db->pool == NULL)
+    if (db->link != NULL) db->link->is_over = is_over;
+    else if (db->pool == NULL)
         sqlite3_progress_handler(db->c, is_over == NULL ? 0 : ASK_EVERY, is_true, is_over);
 }
 
@@ -420,10 +439,46 @@ static void roll_back_one(struct db *db)
     end_one(db);
 }
 
+/* On a server the identity store has no transaction of its own. */
+static void mark_on_server(struct db *db, bool is_open)
+{
+    for (struct db *d = db; d != NULL; d = d->identity)
+        d->in_transaction = d->writer->in_transaction = is_open;
+    if (!is_open) write_turn_give(db->turn);
+}
+
+/* None is early: a process would outlive the loss of such a commit, and go on as if it stood. */
+static enum gz_err begin_on_server(struct db *db)
+{
+    assert(!db->in_transaction);
+    TRY(pg_transaction_admit(db->writer->link));
+    TRY(write_turn_take(db->turn, DB_BUSY_MS));
+    db->settled = *write_turn_settled(db->turn);
+    const enum gz_err e = pg_transaction_begin(db->writer->link);
+    mark_on_server(db, e == GZ_OK);
+    return e;
+}
+
+static enum gz_err commit_on_server(struct db *db)
+{
+    assert(db->in_transaction);
+    TRY(pg_transaction_commit(db->writer->link));
+    *write_turn_settled(db->turn) = db->settled;
+    mark_on_server(db, false);
+    return GZ_OK;
+}
+
+static enum gz_err commit_files(struct db *db)
+{
+    if (db->identity != NULL) TRY(commit_one(db->identity));
+    return commit_one(db);
+}
+
 static enum gz_err begin(struct db *db, bool is_early)
 {
     struct db_follower *follower = db_follower(db);
     if (follower != NULL) TRY(follower->admit(follower));
+    if (db_is_on_server(db)) return begin_on_server(db);
     TRY(begin_one(db, is_early));
     /* The identity store is synced always: no record may be without its part. */
     const enum gz_err e = db->identity == NULL ? GZ_OK : begin_one(db->identity, false);
@@ -439,7 +494,7 @@ enum gz_err db_begin(struct db *db)
 
 enum gz_err db_begin_early(struct db *db)
 {
-    assert(db->log >= 0);
+    assert(db->log >= 0 || db_is_on_server(db));
     return begin(db, true);
 }
 
@@ -449,8 +504,7 @@ enum gz_err db_commit(struct db *db)
     struct db_follower *follower = db_follower(db);
     const bool          is_early = db->is_early;
     enum gz_err         e = follower == NULL ? GZ_OK : follower->prepare(follower);
-    if (e == GZ_OK && db->identity != NULL) e = commit_one(db->identity);
-    if (e == GZ_OK) e = commit_one(db);
+    if (e == GZ_OK) e = db_is_on_server(db) ? commit_on_server(db) : commit_files(db);
     if (e != GZ_OK) db_rollback(&db);
     return e != GZ_OK || is_early ? e : db_await_follower(db);
 }
@@ -458,6 +512,10 @@ enum gz_err db_commit(struct db *db)
 void db_rollback(struct db **db)
 {
     if (*db == NULL) return;
+    if ((*db)->in_transaction && db_is_on_server(*db)) {
+        pg_transaction_roll_back((*db)->writer->link);
+        mark_on_server(*db, false);
+    }
     roll_back_one((*db)->identity);
     roll_back_one(*db);
 }

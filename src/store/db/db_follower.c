@@ -36,7 +36,8 @@ enum gz_err db_follower_note(struct db_follower *f, const char *path)
  */
 static void keep_wal(const struct db *db)
 {
-    if (db != NULL) (void)sqlite3_db_config(db->c, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
+    if (db != NULL && db->c != NULL)
+        (void)sqlite3_db_config(db->c, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
 }
 
 void db_close_follower(struct db *db)

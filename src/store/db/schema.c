@@ -775,7 +775,8 @@ static const char *const bank_steps[] = {
     schema_reminders,
     schema_waivers, schema_notice_letters,
     schema_hearing_goers,
-    schema_motions};
+    schema_motions,
+    schema_look_order};
 
 /* The courts' platform has records as a bank does, and filings beside them. */
 static const char *const court_steps[] = {
@@ -789,6 +790,6 @@ static_assert(DB_APPLICATION_ID == 1197098050, "the same number twice");
 static_assert(DB_COURT_APPLICATION_ID == 1197097812, "the same number twice");
 
 const struct schema schema_bank = {"PRAGMA application_id = 1197098050", DB_APPLICATION_ID,
-                                   COUNT_OF(bank_steps), bank_steps};
+                                   COUNT_OF(bank_steps), bank_steps, 42};
 const struct schema schema_court = {"PRAGMA application_id = 1197097812", DB_COURT_APPLICATION_ID,
-                                    COUNT_OF(court_steps), court_steps};
+                                    COUNT_OF(court_steps), court_steps, 24};

@@ -1,5 +1,5 @@
 /* The schemas, as the steps that lead to them. Append-only: a step that was once delivered is never
- * changed, since databases exist that have run it. */
+ * changed, since databases exist that have run it. schema_step.h says what a new one may do. */
 #pragma once
 #include <stddef.h>
 #include <stdint.h>
@@ -16,6 +16,7 @@ struct schema {
     uint64_t           application_id;
     size_t             steps_n;
     const char *const *steps;
+    size_t             early_n; /* of them run on SQLite alone, and may do anything; frozen */
 };
 extern const struct schema schema_bank, schema_court, schema_identity;
 /* Steps of schema_court alone, in schema_court.c: filings, which stand beside its records. */
@@ -26,7 +27,7 @@ extern const char schema_case_requests[]; /* in schema_case.c */
 /* Of both, in schema_loan.c: one loan for one number, whatever the source. */
 extern const char schema_one_loan[];
 extern const char schema_strays[], schema_former_suits[]; /* of a bank, likewise */
-extern const char schema_mendings[];
+extern const char schema_mendings[], schema_look_order[];
 extern const char schema_seals[]; /* of a bank, in schema_seal.c */
 extern const char schema_reminders[];
 extern const char schema_hearing_goers[];

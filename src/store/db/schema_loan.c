@@ -112,3 +112,7 @@ const char schema_demand_answers[] =
     " INSERT INTO loan_change (place, matter_id)"
     " SELECT (SELECT coalesce(max(place), 0) + 1 FROM loan_change), NEW.matter_id WHERE true"
     " ON CONFLICT (matter_id) DO UPDATE SET place = excluded.place; END;";
+
+/* Only SQLite's indexes end with the row's number by themselves. */
+const char schema_look_order[] = "-- outdates loan_look_due\n"
+                                 "CREATE INDEX loan_look_order ON loan_look (due_ms, loan_id);";

@@ -4,6 +4,8 @@
 
 #include "host/alarm.h"
 #include "host/host.h"
+#include "store/db/pg_statement.h"
+#include "store/db/schema.h"
 
 /* --- errors ----------------------------------------------------------------------------------- */
 
@@ -63,14 +65,26 @@ static enum gz_err prepare(struct db *db, const char *sql, unsigned flags, sqlit
     return db_error(db, code);
 }
 
+static enum gz_err take_on_server(struct db *db, const char *sql, struct statement_kept *kept,
+                                  struct statement *out)
+{
+    db->kept_n += kept->sql == NULL;
+    assert(db->kept_n < DB_KEPT_PLACES); /* texts are literals */
+    kept->sql = sql;
+    *out = (struct statement){.db = db};
+    return pg_statement_open(db->link, sql, db->schema == &schema_identity ? "identity" : NULL,
+                             &kept->plan, &out->pg);
+}
+
 static enum gz_err take(struct db *db, const char *sql, struct statement *out)
 {
     struct statement_kept *kept = find_kept(db, sql);
+    if (db->link != NULL) return take_on_server(db, sql, kept, out);
     if (kept->sql == NULL && db->kept_n < DB_STATEMENTS_MAX) {
         sqlite3_stmt *s = NULL;
         TRY(prepare(db, sql, SQLITE_PREPARE_PERSISTENT, &s));
         db->kept_n++;
-        *kept = (struct statement_kept){sql, s, false};
+        *kept = (struct statement_kept){.sql = sql, .s = s};
     }
     *out = (struct statement){.db = db};
     if (kept->sql == NULL || kept->in_use) return prepare(db, sql, 0, &out->s);
@@ -93,8 +107,16 @@ static enum gz_err take_borrowed(struct db *db, const char *sql, struct statemen
 enum gz_err statement_read(struct db *db, const char *sql, struct statement *out)
 {
     if (!db->in_transaction) return take_borrowed(db, sql, out);
+    if (db->writer->link != NULL) return take(db->writer, sql, out);
     /* A full disk makes SQLite roll back by itself; what comes then must not stand alone. */
     return sqlite3_get_autocommit(db->writer->c) ? GZ_IO : take(db->writer, sql, out);
+}
+
+enum gz_err statement_read_long(struct db *db, const char *sql, struct statement *out)
+{
+    TRY(statement_read(db, sql, out));
+    if (out->pg != NULL) pg_statement_set_long(out->pg);
+    return GZ_OK;
 }
 
 enum gz_err statement_write(struct db *db, const char *sql, struct statement *out)
@@ -105,8 +127,10 @@ enum gz_err statement_write(struct db *db, const char *sql, struct statement *ou
 
 void statement_end(struct statement *s)
 {
-    if (s->s == NULL) return;
-    if (s->kept == NULL) {
+    if (s->s == NULL && s->pg == NULL) return;
+    if (s->pg != NULL) {
+        pg_statement_close(&s->pg);
+    } else if (s->kept == NULL) {
         (void)sqlite3_finalize(s->s); /* repeats the error that a row or run returned */
     } else {
         (void)sqlite3_reset(s->s);
@@ -122,9 +146,17 @@ static void note_bound(struct statement *s, int code)
     if (s->error == GZ_OK) s->error = db_error(s->db, code);
 }
 
+static void bind_on_server(struct statement *s, enum pg_type type, struct bytes v)
+{
+    if (s->error == GZ_OK) s->error = pg_statement_bind(s->pg, type, v);
+}
+
 void bind_i64(struct statement *s, int64_t v)
 {
-    note_bound(s, sqlite3_bind_int64(s->s, ++s->bound, v));
+    uint8_t wire[sizeof v];
+    write_be64(wire, (uint64_t)v);
+    if (s->pg != NULL) bind_on_server(s, PG_INT8, BYTES_OF(wire));
+    else note_bound(s, sqlite3_bind_int64(s->s, ++s->bound, v));
 }
 
 void bind_u64(struct statement *s, uint64_t v)
@@ -136,24 +168,28 @@ void bind_u64(struct statement *s, uint64_t v)
 void bind_text(struct statement *s, struct bytes v)
 {
     const char *p = v.n == 0 ? "" : (const char *)v.p; /* NULL would be SQL's NULL */
-    note_bound(s, sqlite3_bind_text64(s->s, ++s->bound, p, v.n, SQLITE_STATIC, SQLITE_UTF8));
+    if (s->pg != NULL) bind_on_server(s, PG_TEXT, v);
+    else note_bound(s, sqlite3_bind_text64(s->s, ++s->bound, p, v.n, SQLITE_STATIC, SQLITE_UTF8));
 }
 
 void bind_blob(struct statement *s, struct bytes v)
 {
     const void *p = v.n == 0 ? (const void *)"" : v.p;
-    note_bound(s, sqlite3_bind_blob64(s->s, ++s->bound, p, v.n, SQLITE_STATIC));
+    if (s->pg != NULL) bind_on_server(s, PG_BYTEA, v);
+    else note_bound(s, sqlite3_bind_blob64(s->s, ++s->bound, p, v.n, SQLITE_STATIC));
 }
 
 void bind_null(struct statement *s)
 {
-    note_bound(s, sqlite3_bind_null(s->s, ++s->bound));
+    if (s->pg != NULL) bind_on_server(s, PG_NULL, (struct bytes){0});
+    else note_bound(s, sqlite3_bind_null(s->s, ++s->bound));
 }
 
 enum gz_err statement_row(struct statement *s)
 {
-    assert(s->bound == sqlite3_bind_parameter_count(s->s));
     TRY(s->error);
+    if (s->pg != NULL) return pg_statement_row(s->pg);
+    assert(s->bound == sqlite3_bind_parameter_count(s->s));
     const int code = sqlite3_step(s->s);
     TRY(db_error(s->db, code));
     return code == SQLITE_ROW ? GZ_OK : GZ_MISSING;
@@ -161,6 +197,8 @@ enum gz_err statement_row(struct statement *s)
 
 enum gz_err statement_run(struct statement *s, uint64_t *changed)
 {
+    TRY(s->error);
+    if (s->pg != NULL) return pg_statement_run(s->pg, changed);
     const enum gz_err e = statement_row(s);
     assert(e != GZ_OK);
     if (e != GZ_MISSING) return e;
@@ -168,30 +206,37 @@ enum gz_err statement_run(struct statement *s, uint64_t *changed)
     return GZ_OK;
 }
 
-int64_t statement_new_id(const struct statement *s)
+enum gz_err statement_insert(struct statement *s, int64_t *id)
 {
-    return sqlite3_last_insert_rowid(s->db->c);
+    uint64_t added = 0;
+    TRY(s->error);
+    if (s->pg != NULL) return pg_statement_insert(s->pg, id);
+    TRY(statement_run(s, &added));
+    *id = added == 0 ? 0 : sqlite3_last_insert_rowid(s->db->c);
+    return GZ_OK;
 }
 
 /* --- columns ---------------------------------------------------------------------------------- */
 
 bool column_is_null(const struct statement *s, int at)
 {
+    if (s->pg != NULL) return pg_statement_is_null(s->pg, at);
     return sqlite3_column_type(s->s, at) == SQLITE_NULL;
 }
 
 int64_t column_i64(const struct statement *s, int at)
 {
-    return sqlite3_column_int64(s->s, at);
+    return s->pg != NULL ? pg_statement_number(s->pg, at) : sqlite3_column_int64(s->s, at);
 }
 
 uint64_t column_u64(const struct statement *s, int at)
 {
-    return (uint64_t)sqlite3_column_int64(s->s, at);
+    return (uint64_t)column_i64(s, at);
 }
 
 struct bytes column_bytes(const struct statement *s, int at)
 {
+    if (s->pg != NULL) return pg_statement_bytes(s->pg, at);
     const uint8_t *p = sqlite3_column_blob(s->s, at); /* before its length, as SQLite wants it */
     return (struct bytes){p, (size_t)sqlite3_column_bytes(s->s, at)};
 }

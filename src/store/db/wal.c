@@ -1,6 +1,7 @@
 #include "store/db/wal.h"
 
 #include "store/db/db_follower.h"
+#include "store/db/db_server.h"
 #include "store/db/deferred_sync.h"
 
 enum { PASSES_MAX = 8, LITTLE_PAGES = 2000 };
@@ -79,6 +80,7 @@ static enum gz_err set_one(struct db *db, struct wal_keeper keeper)
 
 enum gz_err db_set_keeper(struct db *db, struct wal_keeper keeper)
 {
+    if (db_is_on_server(db)) return GZ_OK;
     TRY(set_one(db, keeper));
     return db->identity == NULL ? GZ_OK : set_one(db->identity, keeper);
 }
@@ -111,6 +113,7 @@ static enum gz_err carry_one(struct db *db)
 enum gz_err db_carry_wal(struct db *db)
 {
     struct db *connection = NULL;
+    if (db_is_on_server(db)) return GZ_OK;
     TRY(db_borrow(db, &connection));
     enum gz_err e = carry_one(connection);
     if (e == GZ_OK && connection->identity != NULL) e = carry_one(connection->identity);

@@ -42,7 +42,7 @@ static void init_news(void)
 static struct write_turn *find(const struct stat *s)
 {
     for (struct write_turn *t = all; t != NULL; t = t->next)
-        if (t->device == s->st_dev && t->inode == s->st_ino) return t;
+        if (s->st_ino != 0 && t->device == s->st_dev && t->inode == s->st_ino) return t;
     struct write_turn *t = calloc(1, sizeof *t);
     if (t == NULL) return NULL;
     t->device = s->st_dev;
@@ -53,18 +53,35 @@ static struct write_turn *find(const struct stat *s)
     return t;
 }
 
-enum gz_err write_turn_open(const char *path, struct write_turn **out)
+static enum gz_err open_turn(const struct stat *s, struct write_turn **out)
 {
-    struct stat s;
-    if (stat(path, &s) != 0) return GZ_IO;
     pthread_once(&once, init_news);
     pthread_mutex_lock(&lock);
-    struct write_turn *t = find(&s);
+    struct write_turn *t = find(s);
     if (t != NULL) t->users++;
     pthread_mutex_unlock(&lock);
     if (t == NULL) return GZ_MEMORY;
     *out = t;
     return GZ_OK;
+}
+
+enum gz_err write_turn_open(const char *path, struct write_turn **out)
+{
+    struct stat s;
+    return stat(path, &s) == 0 ? open_turn(&s, out) : GZ_IO;
+}
+
+enum gz_err write_turn_new(struct write_turn **out)
+{
+    return open_turn(&(struct stat){0}, out);
+}
+
+struct write_turn *write_turn_share(struct write_turn *t)
+{
+    pthread_mutex_lock(&lock);
+    t->users++;
+    pthread_mutex_unlock(&lock);
+    return t;
 }
 
 void write_turn_close(struct write_turn **out)

@@ -23,7 +23,10 @@ struct early {
 /* The one of the database file at path (which is there), shared by whoever asks. GZ_IO, GZ_MEMORY.
  */
 enum gz_err write_turn_open(const char *path, struct write_turn **out);
-void        write_turn_close(struct write_turn **t);
+/* Of a database that is no file. GZ_MEMORY. */
+enum gz_err        write_turn_new(struct write_turn **out);
+struct write_turn *write_turn_share(struct write_turn *t);
+void               write_turn_close(struct write_turn **t); /* for each of these three */
 /* Of NULL, which nobody else can have, nothing is taken. GZ_BUSY: not within timeout_ms. */
 enum gz_err write_turn_take(struct write_turn *t, unsigned timeout_ms);
 void        write_turn_give(struct write_turn *t);

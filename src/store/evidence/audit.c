@@ -66,7 +66,7 @@ enum gz_err audit_list(struct db *db, audit_visitor visit, void *ctx)
     DEFER(statement_end) struct statement q = {0};
     uint8_t                               before[HASH_SIZE] = {0};
     enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
+    TRY(statement_read_long(db, sql, &q));
     for (int64_t id = 1; (e = statement_row(&q)) == GZ_OK; id++) {
         const struct audit a = audit_of_row(&q);
         struct row_sum     sum = sum_of(before, &a);

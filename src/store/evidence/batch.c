@@ -55,9 +55,7 @@ enum gz_err batch_add(struct db *db, struct batch *b)
     bind_i64(&q, b->received_ms);
     bind_counts(&q, b);
     bind_i64(&q, b->finished);
-    TRY(statement_run(&q, NULL));
-    b->id = statement_new_id(&q);
-    return GZ_OK;
+    return statement_insert(&q, &b->id);
 }
 
 static enum gz_err set_counts(struct db *db, const char *sql, const struct batch *b)

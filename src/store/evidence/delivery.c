@@ -84,9 +84,7 @@ enum gz_err delivery_add(struct db *db, struct delivery *d)
     bind_text(&q, bytes_str(d->person));
     bind_i64(&q, d->given_ms);
     bind_i64(&q, d->mends);
-    TRY(statement_run(&q, NULL));
-    d->id = statement_new_id(&q);
-    return GZ_OK;
+    return statement_insert(&q, &d->id);
 }
 
 enum gz_err delivery_set(struct db *db, const struct delivery *d)

@@ -62,9 +62,7 @@ enum gz_err given_consent_add(struct db *db, struct given_consent *c)
     bind_i64(&q, c->from_ms);
     bind_i64(&q, c->until_ms);
     bind_blob(&q, BYTES_OF(h.b));
-    TRY(statement_run(&q, NULL));
-    c->id = statement_new_id(&q);
-    return GZ_OK;
+    return statement_insert(&q, &c->id);
 }
 
 enum gz_err given_consent_withdraw(struct db *db, int64_t id, int64_t record_id, int64_t at_ms)

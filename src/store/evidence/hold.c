@@ -56,9 +56,7 @@ enum gz_err hold_add(struct db *db, struct hold *h)
     bind_text(&q, bytes_str(h->by));
     bind_i64(&q, h->added_ms);
     bind_blob(&q, BYTES_OF(s.b));
-    TRY(statement_run(&q, NULL));
-    h->id = statement_new_id(&q);
-    return GZ_OK;
+    return statement_insert(&q, &h->id);
 }
 
 enum gz_err hold_get(struct db *db, int64_t id, struct hold *out)

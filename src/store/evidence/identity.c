@@ -37,9 +37,7 @@ static enum gz_err add_part(struct db *identity, const char *sql, const char *ta
     bind_blob(&q, BYTES_OF(at->link));
     bind_blob(&q, content);
     bind_blob(&q, BYTES_OF(h.b));
-    TRY(statement_run(&q, NULL));
-    at->id = statement_new_id(&q);
-    return GZ_OK;
+    return statement_insert(&q, &at->id);
 }
 
 /* A row of another link has taken the number: ours is not there. */

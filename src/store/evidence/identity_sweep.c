@@ -67,7 +67,7 @@ static enum gz_err find(struct db *db, const struct swept_table *t, int64_t *las
 {
     DEFER(statement_end) struct statement q = {0};
     enum gz_err                           e;
-    TRY(statement_read(db->identity, t->next, &q));
+    TRY(statement_read_long(db->identity, t->next, &q));
     bind_i64(&q, *last);
     while ((e = statement_row(&q)) == GZ_OK) {
         const int64_t id = column_i64(&q, 0);

@@ -14,9 +14,7 @@ enum gz_err lost_time_add(struct db *db, struct lost_time *t)
     bind_u64(&q, t->submissions);
     bind_u64(&q, t->lost);
     bind_i64(&q, t->listed_ms);
-    TRY(statement_run(&q, NULL));
-    t->id = statement_new_id(&q);
-    return GZ_OK;
+    return statement_insert(&q, &t->id);
 }
 
 enum gz_err lost_time_set(struct db *db, const struct lost_time *t)

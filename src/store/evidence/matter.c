@@ -73,9 +73,7 @@ enum gz_err matter_add(struct db *db, const uint8_t reference[HASH_SIZE], struct
     bind_u64(&q, m->last_seq);
     bind_blob(&q, BYTES_OF(m->last_fingerprint.b));
     bind_blob(&q, BYTES_OF(m->sum.b));
-    TRY(statement_run(&q, NULL));
-    m->id = statement_new_id(&q);
-    return GZ_OK;
+    return statement_insert(&q, &m->id);
 }
 
 /* Only from what the caller saw: two that advance from the same number would give one seq twice. */

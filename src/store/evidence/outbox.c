@@ -132,7 +132,7 @@ static const char select_waiting[] =
     "SELECT o.record_id, o.fingerprints, " CORRECTED_INDEX
     " FROM outbox o LEFT JOIN correction c ON c.record_id = o.record_id"
     " LEFT JOIN " CORRECTED_PLACE
-    " WHERE c.record_id IS NULL OR p.log_index IS NOT NULL ORDER BY o.record_id";
+    " WHERE c.record_id IS NULL OR p.log_index IS NOT NULL ORDER BY o.record_id LIMIT ?";
 
 /* The records of a row of select_waiting that stand in no submission, to rows[*n…max). */
 static enum gz_err read_waiting(const struct statement *q, const struct buf *bound,
@@ -160,6 +160,7 @@ enum gz_err outbox_next(struct db *db, struct outbox_row *rows, size_t max, size
     enum gz_err                           e = GZ_MISSING;
     TRY(read_bound(db, &bound));
     TRY(statement_read(db, select_waiting, &q));
+    bind_u64(&q, max + bound.n / sizeof(int64_t)); /* a row has one record at least */
     while (got < max && (e = statement_row(&q)) == GZ_OK)
         TRY(read_waiting(&q, &bound, rows, max, &got));
     if (e != GZ_OK && e != GZ_MISSING) return e;

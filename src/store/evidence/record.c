@@ -80,9 +80,7 @@ enum gz_err record_add(struct db *db, struct record *r, const struct event *even
     bind_blob(&q, buf_bytes(&r->entry));
     bind_blob(&q, buf_bytes(&r->sealed));
     bind_blob(&q, BYTES_OF(h.b));
-    TRY(statement_run(&q, NULL));
-    r->id = statement_new_id(&q);
-    return GZ_OK;
+    return statement_insert(&q, &r->id);
 }
 
 /* --- reading ---------------------------------------------------------------------------------- */

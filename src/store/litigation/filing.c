@@ -103,9 +103,7 @@ enum gz_err filing_add(struct db *db, struct filing *f)
     bind_text(&q, bytes_str(f->reference));
     bind_text(&q, bytes_str(f->kind));
     bind_changing(&q, f, &end);
-    TRY(statement_run(&q, NULL));
-    f->id = statement_new_id(&q);
-    return GZ_OK;
+    return statement_insert(&q, &f->id);
 }
 
 enum gz_err filing_set(struct db *db, const struct filing *f)
@@ -143,12 +141,14 @@ enum gz_err filing_get_id(struct db *db, int64_t id, struct filing *out)
     return read_filing(&q, out);
 }
 
+static const char in_state[] = "SELECT " COLUMNS " FROM filing WHERE state = ? ORDER BY id";
+
 static enum gz_err visit_filings(struct db *db, const char *sql, int64_t parameter,
                                  filing_visitor visit, void *ctx)
 {
     DEFER(statement_end) struct statement q = {0};
     enum gz_err                           e;
-    TRY(statement_read(db, sql, &q));
+    TRY(sql == in_state ? statement_read_long(db, sql, &q) : statement_read(db, sql, &q));
     bind_i64(&q, parameter);
     while ((e = statement_row(&q)) == GZ_OK) {
         DEFER(filing_fini) struct filing f = {0};
@@ -166,8 +166,7 @@ enum gz_err filing_of_suit(struct db *db, int64_t suit_id, filing_visitor visit,
 
 enum gz_err filing_in_state(struct db *db, enum filing_state s, filing_visitor visit, void *ctx)
 {
-    static const char sql[] = "SELECT " COLUMNS " FROM filing WHERE state = ? ORDER BY id";
-    return visit_filings(db, sql, s, visit, ctx);
+    return visit_filings(db, in_state, s, visit, ctx);
 }
 
 /* The interface knows nothing of what robots hand in on sites: its "absent" would set that free.
@@ -180,11 +179,12 @@ enum gz_err filing_in_state(struct db *db, enum filing_state s, filing_visitor v
 
 enum gz_err filing_due(struct db *db, int64_t now_s, int64_t *ids, size_t max, size_t *n)
 {
-    static const char sql[] = "SELECT id" DUE " AND due_s <= ? ORDER BY id";
+    static const char sql[] = "SELECT id" DUE " AND due_s <= ? ORDER BY id LIMIT ?";
     DEFER(statement_end) struct statement q = {0};
     enum gz_err                           e = GZ_MISSING;
     TRY(statement_read(db, sql, &q));
     bind_i64(&q, now_s);
+    bind_u64(&q, max);
     *n = 0;
     while (*n < max && (e = statement_row(&q)) == GZ_OK) ids[(*n)++] = column_i64(&q, 0);
     return e == GZ_MISSING ? GZ_OK : e;

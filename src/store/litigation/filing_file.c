@@ -34,9 +34,7 @@ enum gz_err filing_file_add(struct db *db, struct filing_file *f)
     bind_text(&q, bytes_str(f->record));
     bind_blob(&q, buf_bytes(&f->sealed));
     bind_blob(&q, BYTES_OF(end.b));
-    TRY(statement_run(&q, NULL));
-    f->id = statement_new_id(&q);
-    return GZ_OK;
+    return statement_insert(&q, &f->id);
 }
 
 static enum gz_err run_on(struct db *db, const char *sql, int64_t id)

@@ -88,7 +88,7 @@ enum gz_err found_filing_get(struct db *db, struct bytes reference, struct found
 enum gz_err found_filing_next(struct db *db, int64_t now_ms, struct found_filing *out)
 {
     static const char sql[] = "SELECT " COLUMNS " FROM found_filing WHERE state NOT IN (?, ?)"
-                              " AND due_ms <= ? ORDER BY due_ms, found_ms, rowid LIMIT 1";
+                              " AND due_ms <= ? ORDER BY due_ms, found_ms, reference LIMIT 1";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_i64(&q, FOUND_TAKEN);
@@ -107,8 +107,8 @@ enum gz_err found_filing_call_all(struct db *db)
 
 enum gz_err found_filing_open(struct db *db, found_filing_visitor visit, void *ctx)
 {
-    static const char sql[] =
-        "SELECT " COLUMNS " FROM found_filing WHERE state NOT IN (?, ?) ORDER BY found_ms, rowid";
+    static const char sql[] = "SELECT " COLUMNS " FROM found_filing WHERE state NOT IN (?, ?)"
+                              " ORDER BY found_ms, reference";
     DEFER(statement_end) struct statement q = {0};
     enum gz_err                           e;
     TRY(statement_read(db, sql, &q));

@@ -23,7 +23,7 @@ enum gz_err hearing_goer_get(struct db *db, int64_t loan_id, const char *suit,
 {
     static const char sql[] =
         "SELECT coalesce(a.id, 0), coalesce(a.person, g.agent), g.chosen_for FROM hearing_goer g"
-        " LEFT JOIN account a ON a.id = g.account_id AND NOT a.disabled"
+        " LEFT JOIN account a ON a.id = g.account_id AND a.disabled = 0"
         " WHERE g.loan_id = ? AND g.suit = ?";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));

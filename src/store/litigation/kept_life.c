@@ -9,7 +9,7 @@ enum gz_err kept_life_put(struct db *db, const struct kept_life *life)
         " SELECT (SELECT coalesce(max(place), 0) + 1 FROM kept_life), ?, ?, ? WHERE true"
         " ON CONFLICT (loan_id) DO UPDATE SET place = excluded.place,"
         " has_failed = excluded.has_failed,"
-        " sealed = CASE WHEN excluded.has_failed THEN sealed ELSE excluded.sealed END";
+        " sealed = CASE excluded.has_failed WHEN 0 THEN excluded.sealed ELSE kept_life.sealed END";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_write(db, sql, &q));
     bind_i64(&q, life->loan_id);

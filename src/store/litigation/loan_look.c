@@ -17,8 +17,9 @@
                                                                             ")"
 #define HAS_LIFE(loan)                                                                             \
     "EXISTS (SELECT 1 FROM kept_life k WHERE k.loan_id = " loan                                    \
-    " AND (k.has_failed OR length(k.sealed) > 0))"
-#define OR_AGAIN " ON CONFLICT (loan_id) DO UPDATE SET due_ms = excluded.due_ms, turn = turn + 1"
+    " AND (k.has_failed <> 0 OR length(k.sealed) > 0))"
+#define OR_AGAIN                                                                                   \
+    " ON CONFLICT (loan_id) DO UPDATE SET due_ms = excluded.due_ms, turn = loan_look.turn + 1"
 
 /* --- what makes loans due --------------------------------------------------------------------- */
 
@@ -64,9 +65,11 @@ enum gz_err look_feed_move(struct db *db, const struct look_feed *from, const st
     // clang-format off
     static const char records[] =
         "INSERT INTO loan_look (loan_id, due_ms, turn) SELECT n.id,"
-        " -n.last - (" IS_LISTED("n.id") " OR " HAS_SUITS("n.id") ") * " WATCHED ", 1 FROM"
+        " -n.last - CASE WHEN " IS_LISTED("n.id") " OR " HAS_SUITS("n.id")
+        " THEN " WATCHED " ELSE 0 END, 1 FROM"
         " (SELECT " LOAN_OF("r.matter_id") " AS id, max(r.id) AS last,"
-        "  max(r.kind IN ('loan.drawdown', 'loan.notice', 'loan.status', 'case.event'))"
+        "  count(*) FILTER"
+        "  (WHERE r.kind IN ('loan.drawdown', 'loan.notice', 'loan.status', 'case.event')) > 0"
         "  AS is_telling FROM record r"
         "  WHERE r.id > ? AND r.id <= ? AND r.kind <> 'case.exhibit' GROUP BY 1) n"
         " WHERE n.is_telling OR EXISTS (SELECT 1 FROM loan_look k WHERE k.loan_id = n.id)" OR_AGAIN;
@@ -74,7 +77,7 @@ enum gz_err look_feed_move(struct db *db, const struct look_feed *from, const st
         "INSERT INTO loan_look (loan_id, due_ms, turn) SELECT id, -" WATCHED ", 1 FROM"
         " (SELECT c.matter_id AS id FROM loan_change c WHERE c.place > ?1 AND c.place <= ?2 UNION"
         "  SELECT " LOAN_OF("c.matter_id") " FROM loan_change c"
-        "  WHERE c.place > ?1 AND c.place <= ?2) WHERE true" OR_AGAIN;
+        "  WHERE c.place > ?1 AND c.place <= ?2) n WHERE true" OR_AGAIN;
     static const char all[] = "UPDATE loan_look SET due_ms = ?1, turn = turn + 1 WHERE due_ms > ?2";
     static const char listed[] =
         "UPDATE loan_look SET due_ms = ?1, turn = turn + 1 WHERE due_ms > ?2 AND loan_id IN"
@@ -92,11 +95,12 @@ enum gz_err look_feed_move(struct db *db, const struct look_feed *from, const st
 
 /* --- those that are due ----------------------------------------------------------------------- */
 
-/* Adds to the *n that the list has. */
+/* Adds to the *n that the list has. The last parameter is the LIMIT. */
 static enum gz_err read_looks(struct statement *q, struct loan_look *list, size_t max, size_t *n)
 {
-    enum gz_err e = GZ_MISSING;
-    while (*n < max && (e = statement_row(q)) == GZ_OK)
+    enum gz_err e;
+    bind_u64(q, max - *n);
+    while ((e = statement_row(q)) == GZ_OK)
         list[(*n)++] = (struct loan_look){column_i64(q, 0), column_u64(q, 1)};
     return e == GZ_MISSING ? GZ_OK : e;
 }
@@ -111,9 +115,9 @@ enum gz_err loan_looks_due(struct db *db, int64_t until_ms, struct loan_look *li
     const struct {
         const char *sql;
         int64_t     from, to;
-    } turns[] = {{DUE_BETWEEN ", loan_id", INT64_MIN, -1},
-                 {DUE_BETWEEN " DESC", just_ms + 1, until_ms},
-                 {DUE_BETWEEN ", loan_id", 0, just_ms}};
+    } turns[] = {{DUE_BETWEEN ", loan_id LIMIT ?", INT64_MIN, -1},
+                 {DUE_BETWEEN " DESC, loan_id DESC LIMIT ?", just_ms + 1, until_ms},
+                 {DUE_BETWEEN ", loan_id LIMIT ?", 0, just_ms}};
     *n = 0;
     for (size_t i = 0; i < COUNT_OF(turns); i++) {
         DEFER(statement_end) struct statement q = {0};
@@ -129,7 +133,7 @@ enum gz_err loan_looks_behind(struct db *db, int64_t until_ms, struct loan_look 
                               size_t *n)
 {
     static const char sql[] = "SELECT loan_id, turn FROM loan_look WHERE +due_ms <= ?"
-                              " AND loan_id > ? ORDER BY loan_id";
+                              " AND loan_id > ? ORDER BY loan_id LIMIT ?";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_i64(&q, until_ms);

@@ -30,7 +30,7 @@ enum gz_err loan_news_until(struct db *db, int64_t matter_id, int64_t until_ms,
 
 enum gz_err loan_news_behind(struct db *db, int64_t matter_id, uint64_t seq, struct loan_news *out)
 {
-    static const char sql[] = NEWEST("seq > ? AND (kind GLOB 'loan.*' OR EXISTS"
+    static const char sql[] = NEWEST("seq > ? AND (substr(kind, 1, 5) = 'loan.' OR EXISTS"
                                      " (SELECT 1 FROM correction c WHERE c.record_id = r.id))");
     // clang-format off
     static const char joined[] =
@@ -46,7 +46,7 @@ enum gz_err loan_news_behind(struct db *db, int64_t matter_id, uint64_t seq, str
 enum gz_err loan_has_kind(struct db *db, int64_t matter_id, struct bytes kind, bool *out)
 {
     static const char sql[] = "SELECT EXISTS (SELECT 1 FROM record WHERE matter_id IN " MATTERS_OF(
-        LOAN_OF("?1")) " AND +kind = ?2)";
+        LOAN_OF("?1")) " AND kind || '' = ?2)";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_i64(&q, matter_id);

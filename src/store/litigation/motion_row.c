@@ -38,7 +38,7 @@ enum gz_err motion_row_put(struct db *db, struct motion_row *r)
     static const char set[] =
         "UPDATE motion SET (" CHANGING ") = (" PLACES ") WHERE id = ? AND turn = ?";
     DEFER(statement_end) struct statement q = {0};
-    uint64_t                              changed = 0;
+    uint64_t                              changed = 1;
     r->turn++;
     const struct row_sum sum = motion_sum(r);
     const struct hash    end = row_sum_end(&sum);
@@ -61,8 +61,7 @@ enum gz_err motion_row_put(struct db *db, struct motion_row *r)
         bind_i64(&q, r->id);
         bind_u64(&q, r->turn - 1);
     }
-    TRY(statement_run(&q, &changed));
-    if (r->id == 0) r->id = statement_new_id(&q);
+    TRY(r->id == 0 ? statement_insert(&q, &r->id) : statement_run(&q, &changed));
     return changed == 0 ? GZ_CONFLICT : GZ_OK;
 }
 

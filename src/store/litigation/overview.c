@@ -32,12 +32,23 @@ static enum gz_err next_place(struct db *db, uint64_t *out)
     return GZ_OK;
 }
 
+/* The trigger overview_forgotten sees only rows that are inserted. */
+static enum gz_err remove_overview(struct db *db, const struct overview *o)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_write(db, "DELETE FROM overview WHERE matter_id = ? AND suit_id = ?", &q));
+    bind_i64(&q, o->matter_id);
+    bind_i64(&q, o->suit_id);
+    return statement_run(&q, NULL);
+}
+
 enum gz_err overview_put(struct db *db, struct overview *o)
 {
-    static const char sql[] = "INSERT OR REPLACE INTO overview (matter_id, suit_id, place, basis,"
+    static const char sql[] = "INSERT INTO overview (matter_id, suit_id, place, basis,"
                               " round, sealed, row_sum) VALUES (?, ?, ?, ?, ?, ?, ?)";
     DEFER(statement_end) struct statement q = {0};
     TRY(next_place(db, &o->place));
+    TRY(remove_overview(db, o));
     struct row_sum    sum = overview_sum(o);
     const struct hash end = row_sum_end(&sum);
     TRY(statement_write(db, sql, &q));
@@ -145,7 +156,7 @@ enum gz_err overview_changes(struct db *db, uint64_t after, overview_visitor vis
 {
     static const char sql[] = "SELECT " COLUMNS " FROM overview WHERE place > ? ORDER BY place";
     DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, sql, &q));
+    TRY(statement_read_long(db, sql, &q));
     bind_u64(&q, after);
     return visit_rows(&q, visit, ctx);
 }

@@ -41,13 +41,15 @@ static enum gz_err make_room_for_paper(struct db *db, const struct sealed_part *
     bind_blob(&q, BYTES_OF(p->text.b));
     TRY(statement_run(&q, NULL));
     if (p->is_of_motion) return GZ_OK;
-    return run_on_suit(db, "INSERT OR IGNORE INTO unfiled_seal VALUES (?)", p->suit_id);
+    return run_on_suit(db, "INSERT OR IGNORE INTO unfiled_seal (suit_id) VALUES (?)", p->suit_id);
 }
 
 enum gz_err sealed_part_put(struct db *db, const struct sealed_part *p)
 {
-    static const char sql[] = "INSERT OR REPLACE INTO sealed_part (suit_id, text, " COLUMNS
-                              ", row_sum, sealed) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
+    static const char sql[] =
+        "INSERT INTO sealed_part (suit_id, text, " COLUMNS ", row_sum, sealed)"
+        " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (suit_id, text, page) DO UPDATE"
+        " SET (" COLUMNS ", row_sum, sealed) = (?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)";
     DEFER(statement_end) struct statement q = {0};
     const struct row_sum                  sum = part_sum(p);
     const struct hash                     end = row_sum_end(&sum);

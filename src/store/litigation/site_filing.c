@@ -20,6 +20,21 @@ static enum gz_err read_site_filing(struct statement *q, struct site_filing *out
     return GZ_OK;
 }
 
+/* Asked before, since the caller goes on after a conflict and a server would not. */
+static enum gz_err check_receipt_free(struct db *db, const struct site_filing *s)
+{
+    static const char sql[] = "SELECT 1 FROM site_filing WHERE system = ? AND receipt = ?"
+                              " AND receipt <> '' AND filing_id <> ?";
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, sql, &q));
+    bind_text(&q, bytes_str(s->system));
+    bind_text(&q, bytes_str(s->receipt));
+    bind_i64(&q, s->filing_id);
+    const enum gz_err e = statement_row(&q);
+    if (e == GZ_OK) return GZ_CONFLICT;
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
 enum gz_err site_filing_put(struct db *db, const struct site_filing *s)
 {
     static const char sql[] =
@@ -28,6 +43,7 @@ enum gz_err site_filing_put(struct db *db, const struct site_filing *s)
         " receipt = excluded.receipt, login = excluded.login, task_id = excluded.task_id,"
         " task_state = excluded.task_state, look_ms = excluded.look_ms";
     DEFER(statement_end) struct statement q = {0};
+    TRY(check_receipt_free(db, s));
     TRY(statement_write(db, sql, &q));
     bind_i64(&q, s->filing_id);
     bind_text(&q, bytes_str(s->system));

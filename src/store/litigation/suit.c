@@ -86,9 +86,7 @@ enum gz_err suit_add(struct db *db, struct suit *s)
     bind_i64(&q, s->matter_id);
     bind_text(&q, bytes_str(s->reference));
     bind_changing(&q, s, &end);
-    TRY(statement_run(&q, NULL));
-    s->id = statement_new_id(&q);
-    return GZ_OK;
+    return statement_insert(&q, &s->id);
 }
 
 enum gz_err suit_set(struct db *db, const struct suit *s)
@@ -196,7 +194,7 @@ static enum gz_err visit_suits(struct statement *q, suit_visitor visit, void *ct
 enum gz_err suit_list(struct db *db, suit_visitor visit, void *ctx)
 {
     DEFER(statement_end) struct statement q = {0};
-    TRY(statement_read(db, "SELECT " COLUMNS " FROM suit ORDER BY id DESC", &q));
+    TRY(statement_read_long(db, "SELECT " COLUMNS " FROM suit ORDER BY id DESC", &q));
     return visit_suits(&q, visit, ctx);
 }
 

@@ -79,9 +79,7 @@ enum gz_err account_add(struct db *db, struct account *a)
     bind_text(&q, bytes_str(a->password));
     bind_i64(&q, a->is_disabled);
     bind_blob(&q, BYTES_OF(sum.b));
-    TRY(statement_run(&q, NULL));
-    a->id = statement_new_id(&q);
-    return GZ_OK;
+    return statement_insert(&q, &a->id);
 }
 
 enum gz_err account_get(struct db *db, struct bytes name, struct account *out)

@@ -27,12 +27,14 @@ enum gz_err person_loan_remove(struct db *db, int64_t matter_id)
 
 enum gz_err person_loan_move(struct db *db, int64_t from_id, int64_t to_id)
 {
-    static const char sql[] = "UPDATE OR REPLACE person_loan SET matter_id = ? WHERE matter_id = ?";
+    static const char sql[] = "INSERT OR IGNORE INTO person_loan (person, matter_id, role)"
+                              " SELECT person, ?, role FROM person_loan WHERE matter_id = ?";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_write(db, sql, &q));
     bind_i64(&q, to_id);
     bind_i64(&q, from_id);
-    return statement_run(&q, NULL);
+    TRY(statement_run(&q, NULL));
+    return from_id == to_id ? GZ_OK : person_loan_remove(db, from_id);
 }
 
 enum gz_err person_loan_list(struct db *db, const uint8_t person[PERSON_HASH_SIZE],

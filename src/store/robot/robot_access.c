@@ -135,8 +135,8 @@ enum gz_err robot_account_count(struct db *db, struct bytes system, struct bytes
                                 uint64_t *all, uint64_t *work)
 {
     static const char sql[] =
-        "SELECT count(*), coalesce(sum(refused_ms = 0), 0) FROM robot_account WHERE system = ?1"
-        " AND (?2 = '' OR name = ?2)";
+        "SELECT count(*), count(*) FILTER (WHERE refused_ms = 0) FROM robot_account"
+        " WHERE system = ?1 AND (?2 = '' OR name = ?2)";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_text(&q, system);
@@ -251,9 +251,9 @@ enum gz_err robot_seen_put(struct db *db, const struct robot_seen *r)
 {
     static const char sql[] = "INSERT INTO robot (name, seen_ms, browser) VALUES (?, ?, ?)"
                               " ON CONFLICT (name) DO UPDATE SET seen_ms = excluded.seen_ms,"
-                              " browser = coalesce(nullif(excluded.browser, ''), browser)"
-                              " WHERE excluded.seen_ms >= seen_ms + 10000"
-                              " OR excluded.browser NOT IN ('', browser)";
+                              " browser = coalesce(nullif(excluded.browser, ''), robot.browser)"
+                              " WHERE excluded.seen_ms >= robot.seen_ms + 10000"
+                              " OR excluded.browser NOT IN ('', robot.browser)";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_write(db, sql, &q));
     bind_text(&q, r->name);

@@ -58,8 +58,9 @@ enum gz_err robot_collection_get(struct db *db, int64_t matter_id, struct robot_
 enum gz_err robot_collection_next(struct db *db, struct robot_collection *out, int64_t *ended_ms)
 {
     static const char sql[] =
-        "SELECT " COLUMNS ", (SELECT max(ended_ms) FROM robot_task t WHERE t.round = c.round) AS e"
-        " FROM robot_collection c WHERE e > c.taken_ms AND NOT EXISTS"
+        "SELECT " COLUMNS ", e FROM (SELECT " COLUMNS ","
+        " (SELECT max(ended_ms) FROM robot_task t WHERE t.round = c.round) AS e"
+        " FROM robot_collection c) c WHERE e > c.taken_ms AND NOT EXISTS"
         " (SELECT 1 FROM robot_task t WHERE t.round = c.round AND t." OPEN_TASK ") LIMIT 1";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));

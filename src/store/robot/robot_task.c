@@ -81,8 +81,7 @@ enum gz_err robot_task_add(struct db *db, struct robot_task *t)
     else bind_i64(&q, t->account_id);
     if (t->round == 0) bind_null(&q);
     else bind_i64(&q, t->round);
-    TRY(statement_run(&q, NULL));
-    t->id = statement_new_id(&q);
+    TRY(statement_insert(&q, &t->id));
     if (t->round == 0) t->round = t->id;
     return GZ_OK;
 }
@@ -127,7 +126,7 @@ enum gz_err robot_task_next(struct db *db, const struct robot_task_wish *wish, i
 {
     static const char sql[] =
         "SELECT " COLUMNS " FROM robot_task t WHERE state = ? AND not_before_ms <= ? AND flow = ?"
-        " AND (login = '' OR ? OR EXISTS (SELECT 1 FROM robot_account a WHERE a.system = ?"
+        " AND (login = '' OR ? <> 0 OR EXISTS (SELECT 1 FROM robot_account a WHERE a.system = ?"
         " AND a.name = t.login AND a.refused_ms = 0 AND (a.robot IN ('', ?) OR a.until_ms < ?)))"
         " ORDER BY not_before_ms, id LIMIT 1";
     DEFER(statement_end) struct statement q = {0};

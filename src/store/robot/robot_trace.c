@@ -34,9 +34,7 @@ enum gz_err robot_file_add(struct db *db, struct robot_file *f)
     bind_i64(&q, f->at_ms);
     bind_blob(&q, f->name);
     bind_blob(&q, f->sealed);
-    TRY(statement_run(&q, NULL));
-    f->id = statement_new_id(&q);
-    return GZ_OK;
+    return statement_insert(&q, &f->id);
 }
 
 enum gz_err robot_file_list(struct db *db, int64_t task_id, enum robot_file_kind kind,
@@ -150,9 +148,7 @@ enum gz_err robot_question_add(struct db *db, struct robot_question *question)
     bind_i64(&q, question->at_ms);
     bind_text(&q, question->text);
     bind_blob(&q, question->picture);
-    TRY(statement_run(&q, NULL));
-    question->id = statement_new_id(&q);
-    return GZ_OK;
+    return statement_insert(&q, &question->id);
 }
 
 static enum gz_err visit_question(const struct statement *q, robot_question_visitor visit,

@@ -46,16 +46,15 @@ enum gz_err scanned_paper_add(struct db *db, struct scanned_paper *p, struct byt
     bind_i64(&q, p->changed_ms);
     bind_blob(&q, buf_bytes(&p->sealed));
     bind_blob(&q, file);
-    TRY(statement_run(&q, NULL));
-    p->id = statement_new_id(&q);
-    return GZ_OK;
+    return statement_insert(&q, &p->id);
 }
 
 enum gz_err scanned_paper_set(struct db *db, const struct scanned_paper *p)
 {
     static const char sql[] =
         "UPDATE scanned_paper SET state = ?1, percent = ?2, changed_ms = ?3,"
-        " account_id = nullif(?4, 0), sealed = ?5, file = iif(?1 < 3, file, x'') WHERE id = ?6";
+        " account_id = nullif(?4, 0), sealed = ?5,"
+        " file = CASE WHEN ?1 < 3 THEN file ELSE x'' END WHERE id = ?6";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_write(db, sql, &q));
     bind_i64(&q, p->state);

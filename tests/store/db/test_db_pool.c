@@ -16,8 +16,13 @@ static int set_up(void **state)
     DEFER(buf_fini) struct buf why = {0};
     struct db                 *writer = NULL;
     if (folder_set_up(state)) return 1;
-    assert_ok(open_code(in_folder("db"), &writer));
-    assert_ok(db_join_identity(writer, in_folder("identity"), &why));
+    if (tests_on_server()) {
+        on_server = server_make_bank();
+        writer = server_open(&on_server, DB_OF_BANK);
+    } else {
+        assert_ok(open_code(in_folder("db"), &writer));
+        assert_ok(db_join_identity(writer, in_folder("identity"), &why));
+    }
     assert_ok(db_pool_open(&writer, &pool));
     assert_null(writer);
     assert_ok(db_session_open(pool, &db));
@@ -28,7 +33,7 @@ static int tear_down(void **state)
 {
     db_close(&db);
     db_pool_close(&pool);
-    return folder_tear_down(state);
+    return store_tear_down(state);
 }
 
 /* Leaves q in the middle of its rows, and so with a connection. */
@@ -99,7 +104,8 @@ static void statements_of_one_session_share_a_connection(void **state)
     assert_ok(begin_reading(db, &inner));
     assert_ptr_equal(inner.db, outer.db);
     assert_ptr_equal(person.db, outer.db->identity);
-    assert_err(statement_read(db, "SELECT nothing FROM nowhere", &wrong), GZ_IO);
+    if (!tests_on_server()) /* which sees a text only when it runs */
+        assert_err(statement_read(db, "SELECT nothing FROM nowhere", &wrong), GZ_IO);
     statement_end(&outer);
     statement_end(&person);
     assert_non_null(db->borrowed);
@@ -238,11 +244,14 @@ int main(void)
         POOL_TEST(statements_of_one_session_share_a_connection),
         POOL_TEST(readers_that_stand_still_hold_up_nobody),
         POOL_TEST(breaking_off_ends_one_session_alone),
-        POOL_TEST(no_connection_goes_to_another_file),
         POOL_TEST(threads_read_what_they_have_written),
+    };
+    const struct CMUnitTest of_sqlite[] = {
+        POOL_TEST(no_connection_goes_to_another_file),
         POOL_TEST(only_the_writer_has_a_large_cache),
         POOL_TEST(all_statements_stay_prepared_up_to_the_limit),
     };
-    (void)store_set_up, (void)store_tear_down;
+    (void)store_set_up;
+    if (!tests_on_server() && cmocka_run_group_tests(of_sqlite, NULL, NULL) != 0) return 1;
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;
 }

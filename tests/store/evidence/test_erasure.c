@@ -1,17 +1,10 @@
 /* Holds, orders to destroy, and the audit that only grows. */
 #include "store/evidence/erasure.h"
 
-#include <sqlite3.h>
-
 #include "store/db/statement.h"
 #include "store/evidence/audit.h"
 #include "store/evidence/hold.h"
 #include "store/store_fixture.h"
-
-static int run_code(const char *sql)
-{
-    return sqlite3_exec(db->c, sql, NULL, NULL, NULL);
-}
 
 static enum gz_err count_hold(void *ctx, const struct hold *h)
 {
@@ -40,7 +33,7 @@ static void a_hold_is_on_until_it_is_removed(void **state)
     h.matter_id = b.id;
     assert_ok(hold_add(db, &h));
     h.matter_id = 99;
-    assert_err(hold_add(db, &h), GZ_MALFORMED); /* no such matter */
+    ASSERT_REFUSED(db, hold_add(db, &h)); /* no such matter */
     assert_ok(db_commit(db));
     assert_int_equal(holds_of(a.id), 1);
     assert_int_equal(holds_of(0), 2);
@@ -55,7 +48,7 @@ static void a_hold_is_on_until_it_is_removed(void **state)
     assert_ok(hold_get(db, 1, &got));
     assert_int_equal(got.removed_ms, 9);
     assert_string_equal(got.reason, "法院保全");
-    assert_int_equal(run_code("UPDATE hold SET removed_ms = 1 WHERE id = 2"), SQLITE_OK);
+    assert_ok(alter_rows(db, "UPDATE hold SET removed_ms = 1 WHERE id = 2"));
     assert_err(hold_get(db, 2, &got), GZ_CORRUPT); /* nobody lifts one behind our back */
 }
 
@@ -129,11 +122,12 @@ static void the_audit_only_grows(void **state)
     assert_ok(db_commit(db));
     assert_ok(audit_list(db, count_audit, &n));
     assert_int_equal(n, 3);
-    assert_int_not_equal(run_code("UPDATE audit SET who = 'x'"), SQLITE_OK);
-    assert_int_not_equal(run_code("DELETE FROM audit"), SQLITE_OK);
+    assert_err(alter_rows(db, "UPDATE audit SET who = 'x'"), GZ_MALFORMED);
+    assert_err(alter_rows(db, "DELETE FROM audit"), GZ_MALFORMED);
     /* Who takes the trigger away is found by the chain. */
-    assert_int_equal(run_code("DROP TRIGGER audit_remains"), SQLITE_OK);
-    assert_int_equal(run_code("DELETE FROM audit WHERE id = 2"), SQLITE_OK);
+    assert_ok(alter_rows(db, tests_on_server() ? "DROP TRIGGER audit_remains ON audit"
+                                               : "DROP TRIGGER audit_remains"));
+    assert_ok(alter_rows(db, "DELETE FROM audit WHERE id = 2"));
     n = 0;
     assert_err(audit_list(db, count_audit, &n), GZ_CORRUPT);
 }

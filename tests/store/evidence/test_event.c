@@ -1,7 +1,5 @@
 #include "store/evidence/event.h"
 
-#include <sqlite3.h>
-
 #include "store/db/statement.h"
 #include "store/evidence/search.h"
 #include "store/store_fixture.h"
@@ -143,7 +141,7 @@ static void an_altered_event_is_corrupt(void **state)
     assert_ok(add(old));
     for (size_t i = 0; i < COUNT_OF(changes); i++) {
         assert_ok(db_begin(db));
-        assert_int_equal(sqlite3_exec(db->c, changes[i], NULL, NULL, NULL), SQLITE_OK);
+        assert_ok(alter_rows(db, changes[i]));
         assert_err(event_find(db, i == 1 ? &moved : &old, &answer, &id), GZ_CORRUPT);
         db_rollback(&(struct db *){db});
     }

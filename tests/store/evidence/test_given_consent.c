@@ -1,7 +1,5 @@
 #include "store/evidence/given_consent.h"
 
-#include <sqlite3.h>
-
 #include "store/db/statement.h"
 #include "store/store_fixture.h"
 
@@ -142,11 +140,10 @@ static void a_changed_row_is_no_consent(void **state)
     assert_ok(withdraw(id, record_id(1), 5000));
     for (size_t i = 0; i < COUNT_OF(changes); i++) {
         struct given_consent got;
-        assert_int_equal(sqlite3_exec(db->c, "SAVEPOINT s", NULL, NULL, NULL), SQLITE_OK);
-        assert_int_equal(sqlite3_exec(db->c, changes[i], NULL, NULL, NULL), SQLITE_OK);
+        assert_ok(alter_rows(db, "BEGIN"));
+        assert_ok(alter_rows(db, changes[i]));
         assert_err(given_consent_get(db, matter_id(0), hash_n(10).b, &got), GZ_CORRUPT);
-        assert_int_equal(sqlite3_exec(db->c, "ROLLBACK TO s; RELEASE s", NULL, NULL, NULL),
-                         SQLITE_OK);
+        assert_ok(alter_rows(db, "ROLLBACK"));
     }
 }
 

@@ -1,7 +1,5 @@
 #include "store/evidence/idempotency.h"
 
-#include <sqlite3.h>
-
 #include "store/db/statement.h"
 #include "store/store_fixture.h"
 
@@ -71,11 +69,10 @@ static void a_changed_row_is_no_answer(void **state)
     assert_ok(add(key_n(1, record_id(0), true)));
     for (size_t i = 0; i < COUNT_OF(changes); i++) {
         struct idempotency got;
-        assert_int_equal(sqlite3_exec(db->c, "SAVEPOINT s", NULL, NULL, NULL), SQLITE_OK);
-        assert_int_equal(sqlite3_exec(db->c, changes[i], NULL, NULL, NULL), SQLITE_OK);
+        assert_ok(alter_rows(db, "BEGIN"));
+        assert_ok(alter_rows(db, changes[i]));
         assert_err(idempotency_get(db, hash_n(1).b, &got), GZ_CORRUPT);
-        assert_int_equal(sqlite3_exec(db->c, "ROLLBACK TO s; RELEASE s", NULL, NULL, NULL),
-                         SQLITE_OK);
+        assert_ok(alter_rows(db, "ROLLBACK"));
     }
 }
 

@@ -1,7 +1,5 @@
 #include "store/evidence/matter.h"
 
-#include <sqlite3.h>
-
 #include "store/db/statement.h"
 #include "store/store_fixture.h"
 
@@ -55,9 +53,9 @@ static void reference_and_handle_are_unique(void **state)
     }
     assert_ok(db_begin(db));
     bad.handle[5] = 0;
-    assert_err(matter_add(db, hash_n(3).b, &bad), GZ_MALFORMED);
+    ASSERT_REFUSED(db, matter_add(db, hash_n(3).b, &bad));
     bad = matter_n(3), bad.wrapped_key_n = 0;
-    assert_err(matter_add(db, hash_n(3).b, &bad), GZ_MALFORMED);
+    ASSERT_REFUSED(db, matter_add(db, hash_n(3).b, &bad));
     assert_ok(db_commit(db));
     assert_kept(1, &m);
 }
@@ -103,7 +101,7 @@ static void an_altered_matter_is_corrupt(void **state)
     for (size_t i = 0; i < COUNT_OF(changes); i++) {
         struct matter seen = m;
         assert_ok(db_begin(db));
-        assert_int_equal(sqlite3_exec(db->c, changes[i], NULL, NULL, NULL), SQLITE_OK);
+        assert_ok(alter_rows(db, changes[i]));
         assert_err(matter_get(db, hash_n(1).b, &got), GZ_CORRUPT);
         assert_err(matter_get_id(db, m.id, &got), GZ_CORRUPT);
         assert_err(matter_advance(db, &seen, 1, hash_n(11)), GZ_CORRUPT);

@@ -1,7 +1,5 @@
 #include "store/evidence/outbox.h"
 
-#include <sqlite3.h>
-
 #include "core/submission.h"
 #include "store/db/statement.h"
 #include "store/store_fixture.h"
@@ -241,7 +239,7 @@ static void a_record_stands_in_the_outbox_once(void **state)
     assert_int_equal(next(rows, ROWS), 1);
     assert_ok(db_begin(db));
     assert_err(outbox_add(db, rows[0].record_id, rows[0].fingerprint), GZ_CONFLICT);
-    assert_err(outbox_add(db, 99, rows[0].fingerprint), GZ_MALFORMED);
+    ASSERT_REFUSED(db, outbox_add(db, 99, rows[0].fingerprint));
     assert_ok(db_commit(db));
     assert_int_equal(waiting(), 1);
 }
@@ -274,9 +272,7 @@ static void altered_bytes_are_never_sent(void **state)
     take_in_many(0, 2);
     assert_int_equal(next(rows, 2), 2);
     assert_ok(store_rows(1, rows, 2));
-    assert_int_equal(
-        sqlite3_exec(db->c, "UPDATE submission SET wire = CAST(wire || x'00' AS BLOB)", 0, 0, 0),
-        SQLITE_OK);
+    assert_ok(alter_rows(db, "UPDATE submission SET wire = CAST(wire || x'00' AS BLOB)"));
     assert_err(outbox_unanswered(db, &s), GZ_CORRUPT);
     assert_err(outbox_get(db, 1, &s), GZ_CORRUPT);
     assert_null(s.wire.p);
@@ -289,8 +285,7 @@ static void a_lost_row_is_found_when_the_answer_comes(void **state)
     take_in_many(0, 3);
     assert_int_equal(next(rows, 3), 3);
     assert_ok(store_rows(1, rows, 3));
-    assert_int_equal(sqlite3_exec(db->c, "DELETE FROM outbox WHERE record_id = 2", 0, 0, 0),
-                     SQLITE_OK);
+    assert_ok(alter_rows(db, "DELETE FROM outbox WHERE record_id = 2"));
     assert_err(answer(1, 0, 3), GZ_CORRUPT);
     assert_int_equal(index_of(0), UINT64_MAX);
     assert_int_equal(waiting(), 2);
@@ -349,12 +344,10 @@ static void take_in_together(uint64_t first, uint64_t count)
 
 static int64_t count_rows(const char *sql)
 {
-    sqlite3_stmt *q = NULL;
-    assert_int_equal(sqlite3_prepare_v2(db->c, sql, -1, &q, NULL), SQLITE_OK);
-    assert_int_equal(sqlite3_step(q), SQLITE_ROW);
-    const int64_t n = sqlite3_column_int64(q, 0);
-    assert_int_equal(sqlite3_finalize(q), SQLITE_OK);
-    return n;
+    DEFER(statement_end) struct statement q = {0};
+    assert_ok(statement_read(db, sql, &q));
+    assert_ok(statement_row(&q));
+    return column_i64(&q, 0);
 }
 
 static void records_taken_in_together_are_few_rows(void **state)

@@ -1,7 +1,5 @@
 #include "store/evidence/record.h"
 
-#include <sqlite3.h>
-
 #include "store/db/statement.h"
 #include "store/store_fixture.h"
 
@@ -146,7 +144,7 @@ static void an_altered_column_is_corrupt(void **state)
     for (size_t i = 0; i < COUNT_OF(changes); i++) {
         struct record got = {0};
         assert_ok(db_begin(db));
-        assert_int_equal(sqlite3_exec(db->c, changes[i], NULL, NULL, NULL), SQLITE_OK);
+        assert_ok(alter_rows(db, changes[i]));
         assert_err(record_get(db, bytes_str(r.uuid), &got), GZ_CORRUPT);
         assert_err(record_get_id(db, r.id, &got), GZ_CORRUPT);
         assert_null(got.entry.p); /* untouched */
@@ -322,13 +320,13 @@ static void files_belong_to_their_record(void **state)
     assert_ok(record_add_file(db, r.id, &one));
     assert_ok(record_add_file(db, r.id, &last));
     assert_err(record_add_file(db, r.id, &one), GZ_CONFLICT);
-    assert_err(record_add_file(db, r.id + 1, &one), GZ_MALFORMED);
+    ASSERT_REFUSED(db, record_add_file(db, r.id + 1, &one));
     bad.n = 0;
-    assert_err(record_add_file(db, r.id, &bad), GZ_MALFORMED);
+    ASSERT_REFUSED(db, record_add_file(db, r.id, &bad));
     bad.n = 10000;
-    assert_err(record_add_file(db, r.id, &bad), GZ_MALFORMED);
+    ASSERT_REFUSED(db, record_add_file(db, r.id, &bad));
     bad.n = 2, bad.blob[0] = 0;
-    assert_err(record_add_file(db, r.id, &bad), GZ_MALFORMED);
+    ASSERT_REFUSED(db, record_add_file(db, r.id, &bad));
     assert_ok(db_commit(db));
     reopen();
     assert_ok(record_get_file(db, r.id, 1, &got));
@@ -346,10 +344,10 @@ static void files_belong_to_their_record(void **state)
     assert_false(holds); /* the other vault may have one of this name that is an orphan */
     assert_ok(record_holds_blob(db, SIDE_BUSINESS, "0123456789abcdef0123456789abcdee", &holds));
     assert_false(holds);
-    assert_int_equal(sqlite3_exec(db->c, "UPDATE record_file SET side = 1 - side", 0, 0, 0), 0);
+    assert_ok(alter_rows(db, "UPDATE record_file SET side = 1 - side"));
     assert_err(record_get_file(db, r.id, 1, &got), GZ_CORRUPT);
     assert_err(record_get_file(db, r.id, 9999, &got), GZ_CORRUPT);
-    assert_int_equal(sqlite3_exec(db->c, "UPDATE record_file SET side = 0, size = 7", 0, 0, 0), 0);
+    assert_ok(alter_rows(db, "UPDATE record_file SET side = 0, size = 7"));
     assert_err(record_get_file(db, r.id, 1, &got), GZ_CORRUPT);
 }
 

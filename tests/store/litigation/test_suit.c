@@ -40,7 +40,7 @@ static void a_suit_comes_back_whole(void **state)
     found.approved_ms = 9;
     found.approved_by = found.drafted_by;
     assert_ok(db_begin(db));
-    assert_err(suit_set(db, &found), GZ_MALFORMED); /* the database itself refuses */
+    ASSERT_REFUSED(db, suit_set(db, &found)); /* the database itself refuses */
     found.approved_by = other;
     assert_ok(suit_set(db, &found));
     assert_ok(db_commit(db));

@@ -40,7 +40,7 @@ static void names_are_unique_and_plain(void **state)
     assert_ok(db_begin(db));
     assert_err(account_add(db, &a), GZ_CONFLICT);
     (void)snprintf(a.name, sizeof a.name, "%s", "A b");
-    assert_err(account_add(db, &a), GZ_MALFORMED);
+    ASSERT_REFUSED(db, account_add(db, &a));
     db_rollback(&db);
 }
 

@@ -1,0 +1,117 @@
+#include "store/db/db_server.h"
+
+#include "store/db/migration.h"
+#include "store/db/pg_link.h"
+#include "store/db/pg_schema.h"
+
+static enum gz_err refuse_server(struct buf *why, enum gz_err e, const char *sentence)
+{
+    TRY(buf_add_all(why, "database_url：", sentence, "\n"));
+    return e;
+}
+
+/* Texts are ordered by their bytes, as on SQLite: ranges of numbers and cursors rest on it. */
+static enum gz_err check_database(struct pg_link *link, struct buf *why)
+{
+    static const char sql[] =
+        "SELECT current_setting('server_encoding') = 'UTF8' AND datlocprovider <> 'i' AND"
+        " datcollate IN ('C', 'POSIX'), has_database_privilege(oid, 'CREATE')"
+        " FROM pg_database WHERE datname = current_database()";
+    DEFER(pg_result_free) PGresult *r = NULL;
+    TRY(pg_link_run(link, sql, &r));
+    if (PQgetvalue(r, 0, 0)[0] != 't')
+        return refuse_server(why, GZ_MALFORMED,
+                             "库的编码须是 UTF8，排序须是 C。请这样建库：CREATE DATABASE 库名"
+                             " OWNER 账号 TEMPLATE template0 ENCODING 'UTF8' LOCALE 'C'");
+    if (PQgetvalue(r, 0, 1)[0] == 't') return GZ_OK;
+    return refuse_server(why, GZ_DENIED, "账号须是库的属主：ALTER DATABASE 库名 OWNER TO 账号");
+}
+
+static enum gz_err join_identity(struct db *db)
+{
+    TRY(db_new(&schema_identity, &db->identity));
+    db->identity->link = db->link;
+    db->identity->turn = write_turn_share(db->turn);
+    return GZ_OK;
+}
+
+static enum gz_err make_where_missing(struct db *db)
+{
+    uint64_t owner = 0;
+    DB_BEGIN(db);
+    TRY(pg_schema_owner(db, &owner)); /* another process may have been first */
+    if (owner == 0) TRY(pg_schema_make(db));
+    return db_commit(db);
+}
+
+static enum gz_err open_tables(struct db *db, enum db_access access)
+{
+    uint64_t owner = 0;
+    TRY(pg_schema_owner(db, &owner));
+    if (owner == 0) {
+        TRY(access == DB_MAKE ? make_where_missing(db) : GZ_MISSING);
+        TRY(pg_schema_owner(db, &owner));
+    }
+    if (owner != db->schema->application_id) return GZ_CORRUPT;
+    TRY(migration_check(db));
+    TRY(migration_check(db->identity));
+    if (access == DB_LOOK) return GZ_OK;
+    db->link->is_patient = true;
+    TRY(migration_run(db->identity));
+    TRY(migration_run(db));
+    db->link->is_patient = false;
+    return GZ_OK;
+}
+
+static const char *sentence_of(enum gz_err e)
+{
+    switch (e) {
+    case GZ_CORRUPT: return "库里是另一种进程的表，或已损坏：银行和法院平台须各用各的库";
+    case GZ_CONFLICT: return "库已由更新的 guzheng 升级，这个版本不能再用：请启动新版本";
+    case GZ_BUSY: return "主库中途没有了回应，或另一进程久占着它：请稍后再试";
+    default: return "PostgreSQL 拒绝了建表或读表：原因见日志的上一行";
+    }
+}
+
+enum gz_err db_server_open(const struct db_server *server, enum db_kind kind, enum db_access access,
+                           struct db **out, struct buf *why)
+{
+    DEFER(db_close) struct db *db = NULL;
+    const size_t               before = why->n;
+    assert(kind != DB_OF_IDENTITY);
+    TRY(db_new(kind == DB_OF_BANK ? &schema_bank : &schema_court, &db));
+    TRY(pg_link_open(server, &db->link, why));
+    db->has_opened_server = true;
+    TRY(write_turn_new(&db->turn));
+    TRY(join_identity(db));
+    enum gz_err e = check_database(db->link, why);
+    if (e == GZ_OK) e = open_tables(db, access);
+    if (e != GZ_OK)
+        return e == GZ_MISSING || why->n > before ? e : refuse_server(why, e, sentence_of(e));
+    *out = db;
+    db = NULL;
+    return GZ_OK;
+}
+
+enum gz_err db_server_open_beside(const struct db *db, struct db **out)
+{
+    DEFER(db_close) struct db *other = NULL;
+    TRY(db_new(db->schema, &other));
+    TRY(pg_link_open_beside(db->link, &other->link));
+    other->turn = write_turn_share(db->turn);
+    TRY(join_identity(other));
+    *out = other;
+    other = NULL;
+    return GZ_OK;
+}
+
+bool db_is_on_server(const struct db *db)
+{
+    return db->writer->link != NULL;
+}
+
+struct db_server_health db_server_health(const struct db *db)
+{
+    if (!db_is_on_server(db)) return (struct db_server_health){.state = DB_SERVER_WELL};
+    return pg_primary_health(db->writer->link->primary);
+}

@@ -1,0 +1,232 @@
+#include "store/db/pg_connection.h"
+
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "host/file.h"
+#include "host/host.h"
+
+enum { PASSWORD_MAX = 1024, OTHERS_MODE = 077 };
+
+/* --- the login -------------------------------------------------------------------------------- */
+
+static enum gz_err refuse_login(struct buf *why, enum gz_err e, const char *sentence)
+{
+    TRY(buf_add_all(why, sentence, "\n"));
+    return e;
+}
+
+/* The address is never repeated, nor what libpq says of it: it may hold a password. */
+static enum gz_err check_url(const char *url, struct buf *why)
+{
+    PQconninfoOption *options = PQconninfoParse(url, NULL);
+    bool              has_password = false, has_database = false;
+    for (const PQconninfoOption *o = options; o != NULL && o->keyword != NULL; o++) {
+        if (o->val == NULL) continue;
+        has_password |= strstr(o->keyword, "password") != NULL;
+        has_database |= strcmp(o->keyword, "dbname") == 0;
+    }
+    PQconninfoFree(options);
+    if (has_password)
+        return refuse_login(why, GZ_MALFORMED,
+                            "database_url 中不能写口令：请放进 database_password_file 所指的文件");
+    if (has_database) return GZ_OK;
+    return refuse_login(why, GZ_MALFORMED,
+                        "database_url 须形如 postgresql://账号@主机1,主机2:端口/库名");
+}
+
+/* A path that leads to no file is not repeated: it may be the password itself. */
+static enum gz_err read_password(const char *path, struct buf *out, struct buf *why)
+{
+    const struct bytes               mark = BYTES_LIT("\xef\xbb\xbf");
+    DEFER(wiped_buf_fini) struct buf file = {0};
+    struct stat                      s;
+    if (stat(path, &s) != 0 || file_read(path, PASSWORD_MAX, &file) != GZ_OK)
+        return refuse_login(why, GZ_DENIED,
+                            "database_password_file 读不了：这里写文件的路径，文件中只有一行口令");
+    if ((s.st_mode & OTHERS_MODE) != 0) {
+        TRY(buf_addf(why, "database_password_file 别人也能读：请执行 chmod 600 %s\n", path));
+        return GZ_DENIED;
+    }
+    struct bytes line = buf_bytes(&file);
+    if (bytes_starts(line, mark)) line = bytes_slice(line, mark.n, line.n);
+    while (line.n > 0 && (line.p[line.n - 1] == '\n' || line.p[line.n - 1] == '\r')) line.n--;
+    if (line.n == 0 || bytes_find(line, '\n') < line.n || bytes_find(line, 0) < line.n)
+        return refuse_login(why, GZ_DENIED, "database_password_file 中须只有一行口令，存为 UTF-8");
+    TRY(buf_reserve(out, line.n + 1)); /* growing would leave a copy behind */
+    return buf_add(out, line);
+}
+
+enum gz_err pg_login_init(const struct db_server *server, struct pg_login *out, struct buf *why)
+{
+    DEFER(pg_login_fini) struct pg_login login = {0};
+    TRY(check_url(server->url, why));
+    TRY(buf_addf(&login.url, "%s%c", server->url, 0));
+    if (server->password_file[0] != 0)
+        TRY(read_password(server->password_file, &login.password, why));
+    TRY(buf_add_byte(&login.password, 0));
+    *out = login;
+    login = (struct pg_login){0};
+    return GZ_OK;
+}
+
+void pg_login_fini(struct pg_login *login)
+{
+    buf_fini(&login->url);
+    wiped_buf_fini(&login->password);
+}
+
+/* --- answers ---------------------------------------------------------------------------------- */
+
+void pg_result_free(PGresult **r)
+{
+    PQclear(*r);
+    *r = NULL;
+}
+
+int64_t pg_result_number(const PGresult *r)
+{
+    return PQntuples(r) == 0 ? 0 : strtoll(PQgetvalue(r, 0, 0), NULL, 10);
+}
+
+static int weight_of(const PGresult *r)
+{
+    if (r == NULL || PQresultStatus(r) == PGRES_COMMAND_OK) return 0;
+    return PQresultStatus(r) == PGRES_TUPLES_OK ? 1 : 2;
+}
+
+static enum pg_wait await_result(PGconn *c, int64_t until_ms)
+{
+    for (;;) {
+        const int unsent = PQflush(c);
+        if (unsent < 0) return PG_LOST;
+        if (!PQisBusy(c)) return PG_ANSWERED;
+        const int64_t left_ms = until_ms - clock_monotonic_ms();
+        struct pollfd socket = {.fd = PQsocket(c), .events = unsent ? POLLIN | POLLOUT : POLLIN};
+        if (poll(&socket, 1, left_ms < 0 ? 0 : (int)left_ms) == 0) return PG_LATE;
+        if (!PQconsumeInput(c)) return PG_LOST;
+    }
+}
+
+enum pg_wait pg_connection_await(PGconn *c, int64_t until_ms, PGresult **kept)
+{
+    for (;;) {
+        const enum pg_wait w = await_result(c, until_ms);
+        if (w != PG_ANSWERED) return w;
+        PGresult *r = PQgetResult(c);
+        if (r == NULL) return PQstatus(c) == CONNECTION_OK ? PG_ANSWERED : PG_LOST;
+        const bool is_better = weight_of(r) >= weight_of(*kept);
+        PQclear(is_better ? *kept : r);
+        if (is_better) *kept = r;
+    }
+}
+
+/* --- connecting ------------------------------------------------------------------------------- */
+
+static const char settings[] =
+    "SET search_path = " PG_SEARCH_PATH ";"
+    "SET standard_conforming_strings = on; SET client_min_messages = warning;"
+    "SET log_parameter_max_length_on_error = 0;"
+    /* Whatever the server's defaults are, a commit is durable, and sees all before its lock. */
+    "SELECT set_config('synchronous_commit', 'on', false)"
+    " WHERE current_setting('synchronous_commit') <> 'remote_apply';"
+    "SET default_transaction_isolation = 'read committed'; SET lock_timeout = '10s';"
+    "SET statement_timeout = 0; SET idle_session_timeout = 0;"
+    "SET idle_in_transaction_session_timeout = 0;"
+    /* Each text was written for SQLite's nested loops over indexes. A plan that was made while a
+     * table was small must not read all of it when it has grown. */
+    "SET plan_cache_mode = force_generic_plan; SET jit = off; SET enable_seqscan = off;"
+    "SET enable_hashjoin = off; SET enable_mergejoin = off; SET enable_material = off;"
+    "SET random_page_cost = 1.1; SET max_parallel_workers_per_gather = 0;"
+    /* Where our machine dies, the server lets go of the writer's lock. */
+    "SET tcp_keepalives_idle = 5; SET tcp_keepalives_interval = 2; SET tcp_keepalives_count = 3;"
+    "SET tcp_user_timeout = 11000; SET client_connection_check_interval = 5000";
+static_assert(DB_BUSY_MS == 10000, "lock_timeout");
+
+/* The address may overrule what stands before it. A silent host is given up in about 8 seconds. */
+static PGconn *connect_host(const struct pg_login *login, const struct pg_host *host)
+{
+    const char *const pairs[][2] = {{"application_name", "guzheng"},
+                                    {"connect_timeout", "3"},
+                                    {"keepalives_idle", "4"},
+                                    {"keepalives_interval", "1"},
+                                    {"keepalives_count", "4"},
+                                    {"tcp_user_timeout", "8000"},
+                                    {"dbname", (const char *)login->url.p},
+                                    {"password", (const char *)login->password.p},
+                                    {"client_encoding", "UTF8"},
+                                    {"target_session_attrs", "read-write"},
+                                    {"host", host->name},
+                                    {"hostaddr", host->address},
+                                    {"port", host->port}};
+    const char       *keys[COUNT_OF(pairs) + 1] = {0}, *values[COUNT_OF(pairs) + 1] = {0};
+    for (size_t i = 0; i < COUNT_OF(pairs); i++) {
+        keys[i] = pairs[i][0];
+        values[i] = pairs[i][1];
+    }
+    return PQconnectdbParams(keys, values, 1);
+}
+
+/* libpq gives no code for a refused connection. A server that speaks Chinese is taken for busy. */
+static enum gz_err tell_cause(const PGconn *c, char cause[DB_SERVER_TEXT_SIZE])
+{
+    static const char *const denials[] = {"authentication failed", "no password supplied",
+                                          "pg_hba.conf", "does not exist", "permission denied"};
+    const char              *words = PQerrorMessage(c)[0] == 0 ? "no answer" : PQerrorMessage(c);
+    size_t                   n = 0;
+    bool                     is_hint = false; /* a line that begins with a tab */
+    for (const char *p = words; *p != 0 && n + 1 < DB_SERVER_TEXT_SIZE; p++) {
+        is_hint = *p == '\t' || (is_hint && p[-1] != '\n');
+        if (!is_hint) cause[n++] = (char)(*p == '\n' ? ' ' : *p);
+    }
+    n = text_utf8_front((struct bytes){(const uint8_t *)cause, n});
+    cause[n > 0 && cause[n - 1] == ' ' ? n - 1 : n] = 0;
+    for (size_t i = 0; i < COUNT_OF(denials); i++)
+        if (strstr(words, denials[i]) != NULL) return GZ_DENIED;
+    return GZ_BUSY;
+}
+
+static void ignore_notice(void *ctx, const PGresult *notice)
+{
+    (void)ctx, (void)notice;
+}
+
+enum gz_err pg_connection_open(const struct pg_login *login, const struct pg_host *host,
+                               PGconn **out, char cause[DB_SERVER_TEXT_SIZE])
+{
+    DEFER(pg_connection_close) PGconn *c = connect_host(login, host);
+    DEFER(pg_result_free) PGresult    *r = NULL;
+    if (c == NULL) return GZ_MEMORY;
+    (void)PQsetNoticeReceiver(c, ignore_notice, NULL);
+    if (PQstatus(c) != CONNECTION_OK) return tell_cause(c, cause);
+    if (PQserverVersion(c) < 150000) {
+        (void)snprintf(cause, DB_SERVER_TEXT_SIZE, "PostgreSQL 须是 15 或更新的版本");
+        return GZ_MALFORMED;
+    }
+    if (PQsetnonblocking(c, 1) != 0 || !PQsendQuery(c, settings) ||
+        pg_connection_await(c, clock_monotonic_ms() + DB_BUSY_MS, &r) != PG_ANSWERED ||
+        PQresultStatus(r) != PGRES_TUPLES_OK)
+        return tell_cause(c, cause);
+    *out = c;
+    c = NULL;
+    return GZ_OK;
+}
+
+void pg_connection_close(PGconn **c)
+{
+    PQfinish(*c);
+    *c = NULL;
+}
+
+struct pg_host pg_connection_host(const PGconn *c)
+{
+    struct pg_host h;
+    (void)snprintf(h.name, sizeof h.name, "%s", PQhost(c));
+    (void)snprintf(h.address, sizeof h.address, "%s", PQhostaddr(c));
+    (void)snprintf(h.port, sizeof h.port, "%s", PQport(c)[0] == 0 ? "5432" : PQport(c));
+    return h;
+}

@@ -1,0 +1,35 @@
+/* One connection of libpq: made with our settings, and waited for no longer than is said. */
+#pragma once
+#include <libpq-fe.h>
+
+#include "store/db/db_server.h"
+
+/* Our functions stand before PostgreSQL's of the same name. */
+#define PG_SEARCH_PATH "guzheng, pg_catalog, business"
+
+struct pg_login {
+    struct buf url, password; /* each with its NUL */
+};
+/* Refuses as db_server_open, without asking any server. */
+enum gz_err pg_login_init(const struct db_server *server, struct pg_login *out, struct buf *why);
+void        pg_login_fini(struct pg_login *login); /* for DEFER; wipes */
+
+/* One of the hosts of the address. {0}: whichever of them takes writes. */
+struct pg_host {
+    char name[256], address[64], port[16];
+};
+struct pg_host pg_connection_host(const PGconn *c);
+
+/* GZ_BUSY, with libpq's words in cause; GZ_DENIED where these tell of password, role or database.
+ */
+enum gz_err pg_connection_open(const struct pg_login *login, const struct pg_host *host,
+                               PGconn **out, char cause[DB_SERVER_TEXT_SIZE]);
+void        pg_connection_close(PGconn **c); /* for DEFER */
+void        pg_result_free(PGresult **r);    /* for DEFER */
+
+enum pg_wait { PG_ANSWERED, PG_LATE, PG_LOST };
+/* Reads the answers to what was sent into *kept, which is then the error, else the last rows, else
+ * the last answer. After PG_LATE it may be called again. until_ms: of clock_monotonic_ms. */
+enum pg_wait pg_connection_await(PGconn *c, int64_t until_ms, PGresult **kept);
+/* The first value of an answer in text form; 0 without one. */
+int64_t      pg_result_number(const PGresult *r);

@@ -1,0 +1,128 @@
+#include "store/db/pg_definition.h"
+
+#include <stdio.h>
+
+#include "store/db/pg_dialect.h"
+#include "store/db/sql_scan.h"
+
+enum { NAME_SIZE = 64 };
+
+struct definition {
+    const char *schema;
+    char        table[NAME_SIZE];
+    struct buf *out;
+    struct buf *behind; /* follows this statement */
+    struct buf *keys;   /* follows the script */
+};
+
+static void take_name(struct bytes *rest, char out[NAME_SIZE])
+{
+    const struct bytes name = sql_next_name(rest);
+    (void)snprintf(out, NAME_SIZE, "%.*s", (int)name.n, (const char *)name.p);
+}
+
+/* --- tables ----------------------------------------------------------------------------------- */
+
+/* The highest and one, as SQLite numbers rows. A sequence would leave gaps, and runs of records
+ * rest on numbers that follow one another. */
+static enum gz_err add_numbering(const struct definition *d, const char *column)
+{
+    TRY(buf_add_all(d->behind, "CREATE OR REPLACE FUNCTION next_", d->table,
+                    "() RETURNS bigint LANGUAGE plpgsql AS 'BEGIN RETURN (SELECT coalesce(max(",
+                    column, "), 0) + 1 FROM ", d->schema, ".", d->table, "); END';"));
+    return buf_add_all(d->behind, "ALTER TABLE ", d->table, " ALTER ", column, " SET DEFAULT next_",
+                       d->table, "();");
+}
+
+/* A reference is the last thing that a column says. Sealed bytes would be compressed in vain. */
+static enum gz_err add_column(const struct definition *d, struct bytes rest)
+{
+    struct bytes own = sql_until(&rest, "REFERENCES");
+    char         column[NAME_SIZE];
+    TRY(pg_dialect_words(own, NULL, d->out));
+    take_name(&own, column);
+    if (sql_begins(own, "BLOB"))
+        TRY(buf_add_all(d->behind, "ALTER TABLE ", d->table, " ALTER ", column,
+                        " SET STORAGE EXTERNAL;"));
+    if (rest.n == 0)
+        return sql_begins(own, "INTEGER PRIMARY KEY") ? add_numbering(d, column) : GZ_OK;
+    TRY(buf_add_all(d->keys, "ALTER TABLE ", d->table, " ADD FOREIGN KEY (", column,
+                    ") REFERENCES"));
+    TRY(buf_add(d->keys, rest));
+    return buf_add_str(d->keys, " DEFERRABLE;");
+}
+
+/* A row stays whole as long as it fits into a page. */
+static enum gz_err add_table(struct definition *d, struct bytes rest)
+{
+    const bool may_be_there = sql_take(&rest, "IF NOT EXISTS");
+    take_name(&rest, d->table);
+    if (!sql_take(&rest, "(")) return GZ_MALFORMED;
+    TRY(buf_add_all(d->out, "CREATE TABLE ", may_be_there ? "IF NOT EXISTS " : "", d->table, " ("));
+    for (struct bytes columns = sql_until(&rest, ")"); columns.n > 0;) {
+        TRY(add_column(d, sql_until(&columns, ",")));
+        TRY(buf_add_str(d->out, columns.n > 0 ? "," : ""));
+    }
+    return buf_add_str(d->out, ") WITH (toast_tuple_target = 8160)");
+}
+
+static enum gz_err add_alteration(struct definition *d, struct bytes rest)
+{
+    take_name(&rest, d->table);
+    TRY(buf_add_all(d->out, "ALTER TABLE ", d->table));
+    if (!sql_take(&rest, "ADD COLUMN")) return pg_dialect_words(rest, NULL, d->out);
+    TRY(buf_add_str(d->out, " ADD COLUMN"));
+    return add_column(d, rest);
+}
+
+/* --- triggers --------------------------------------------------------------------------------- */
+
+static enum gz_err add_trigger_step(const struct definition *d, struct bytes step)
+{
+    if (!sql_take(&step, "SELECT RAISE ( ABORT ,"))
+        return pg_dialect_statement(step, d->schema, d->out);
+    TRY(buf_add_str(d->out, "RAISE integrity_constraint_violation USING MESSAGE = "));
+    return buf_add(d->out, sql_next(&step));
+}
+
+static enum gz_err add_trigger(const struct definition *d, struct bytes rest)
+{
+    char name[NAME_SIZE];
+    take_name(&rest, name);
+    struct bytes       condition = sql_until(&rest, "BEGIN"), body = sql_until(&rest, "; END");
+    const struct bytes event = sql_until(&condition, "WHEN");
+    TRY(buf_add_all(d->out, "CREATE OR REPLACE FUNCTION ", name,
+                    "() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN "));
+    for (struct bytes step; sql_take_statement(&body, &step);) {
+        TRY(add_trigger_step(d, step));
+        TRY(buf_add_str(d->out, "; "));
+    }
+    TRY(buf_add_all(d->out, "RETURN coalesce(NEW, OLD); END$$;CREATE TRIGGER ", name));
+    TRY(buf_add(d->out, event));
+    TRY(buf_add_str(d->out, " FOR EACH ROW WHEN ("));
+    TRY(pg_dialect_words(condition.n > 0 ? condition : BYTES_LIT("true"), NULL, d->out));
+    return buf_add_all(d->out, ") EXECUTE FUNCTION ", name, "()");
+}
+
+/* --- the script ------------------------------------------------------------------------------- */
+
+static enum gz_err add_definition(struct definition *d, struct bytes sql)
+{
+    if (sql_take(&sql, "CREATE TABLE")) return add_table(d, sql);
+    if (sql_take(&sql, "ALTER TABLE")) return add_alteration(d, sql);
+    if (sql_take(&sql, "CREATE TRIGGER")) return add_trigger(d, sql);
+    if (!sql_take(&sql, "DROP TRIGGER")) return pg_dialect_statement(sql, NULL, d->out);
+    return buf_addf(d->out, "DROP FUNCTION %.*s CASCADE", (int)sql.n, (const char *)sql.p);
+}
+
+enum gz_err pg_definition_script(struct bytes script, const char *schema, struct buf *out)
+{
+    DEFER(buf_fini) struct buf behind = {0}, keys = {0};
+    struct definition          d = {.schema = schema, .out = out, .behind = &behind, .keys = &keys};
+    for (struct bytes sql; sql_take_statement(&script, &sql); behind.n = 0) {
+        TRY(add_definition(&d, sql));
+        TRY(buf_add_byte(out, ';'));
+        TRY(buf_add(out, buf_bytes(&behind)));
+    }
+    return buf_add(out, buf_bytes(&keys));
+}

@@ -1,0 +1,116 @@
+#include "store/db/pg_dialect.h"
+
+#include "store/db/sql_scan.h"
+
+/* The first that fits counts. */
+static const struct {
+    const char *sqlite, *postgres;
+} phrases[] = {
+    {"IS NOT NULL", "IS NOT NULL"},
+    {"IS NOT", "IS DISTINCT FROM"},
+    {"INSERT OR REPLACE", "INSERT"},
+    {"INSERT OR IGNORE", "INSERT"},
+    {"DO UPDATE", "DO UPDATE"}, /* no table follows */
+    {"length ( CAST", "byte_length("},
+    {"AS BLOB ) )", "))"},
+    {"INTEGER", "bigint"},
+    {"TEXT", "text"},
+    {"BLOB", "bytea"},
+};
+
+struct translation {
+    struct bytes rest;
+    const char  *schema;
+    unsigned     parameters; /* the highest so far */
+    struct buf  *out;
+};
+
+static enum gz_err add_parameter(struct translation *t, struct bytes token)
+{
+    unsigned n = token.n == 1 ? t->parameters + 1 : 0;
+    for (size_t i = 1; i < token.n; i++) n = n * 10 + (token.p[i] - '0');
+    if (n > t->parameters) t->parameters = n;
+    return buf_addf(t->out, "$%u", n);
+}
+
+/* SQLite is told the order of a join by CROSS, also where it has a condition. */
+static bool is_cross_join_on(struct bytes s)
+{
+    if (!sql_take(&s, "CROSS JOIN")) return false;
+    (void)sql_next(&s);
+    if (!sql_begins(s, "ON") && !sql_begins(s, "INDEXED")) (void)sql_next(&s);
+    if (sql_take(&s, "INDEXED BY")) (void)sql_next(&s);
+    return sql_begins(s, "ON");
+}
+
+static bool stands_before_table(struct bytes s)
+{
+    return (sql_take(&s, "FROM") || sql_take(&s, "JOIN") || sql_take(&s, "INTO") ||
+            sql_take(&s, "UPDATE")) &&
+           !sql_begins(s, "(");
+}
+
+/* To SQLite a column by itself is a condition, and one of its indexes is made so. */
+static bool is_bare_condition(struct bytes s)
+{
+    return sql_take(&s, "WHERE") && !bytes_eq(sql_next(&s), BYTES_LIT("true")) &&
+           (s.n == 0 || sql_begins(s, "GROUP"));
+}
+
+static enum gz_err add_token(struct translation *t)
+{
+    for (size_t i = 0; i < COUNT_OF(phrases); i++)
+        if (sql_take(&t->rest, phrases[i].sqlite)) return buf_add_str(t->out, phrases[i].postgres);
+    if (is_bare_condition(t->rest) && sql_take(&t->rest, "WHERE"))
+        return buf_add_str(t->out, "WHERE 0 <>");
+    const bool         is_left_out = sql_take(&t->rest, "INDEXED BY") || is_cross_join_on(t->rest);
+    const bool         needs_schema = t->schema != NULL && stands_before_table(t->rest);
+    const struct bytes token = sql_next(&t->rest);
+    if (is_left_out || token.n == 0) return GZ_OK;
+    if (token.p[0] == '?') return add_parameter(t, token);
+    if (bytes_starts(token, BYTES_LIT("x'")))
+        return buf_addf(t->out, "'\\x%.*s::bytea", (int)token.n - 2, (const char *)token.p + 2);
+    TRY(buf_add(t->out, token));
+    if (!needs_schema) return GZ_OK;
+    TRY(buf_add_all(t->out, " ", t->schema, "."));
+    return buf_add(t->out, sql_next(&t->rest));
+}
+
+enum gz_err pg_dialect_words(struct bytes sql, const char *schema, struct buf *out)
+{
+    struct translation t = {.rest = sql, .schema = schema, .out = out};
+    while (t.rest.n > 0) {
+        if (t.rest.p[0] <= ' ') TRY(buf_add_byte(out, ' '));
+        TRY(add_token(&t));
+    }
+    return GZ_OK;
+}
+
+/* rest: the table and its columns. */
+static enum gz_err add_replacing(struct bytes rest, struct buf *out)
+{
+    TRY(buf_add_str(out, " ON CONFLICT ON CONSTRAINT "));
+    TRY(buf_add(out, sql_next(&rest)));
+    TRY(buf_add_str(out, "_pkey DO UPDATE SET"));
+    if (!sql_take(&rest, "(")) return GZ_MALFORMED;
+    for (bool goes_on = true; goes_on;) {
+        const struct bytes c = sql_next(&rest);
+        goes_on = sql_take(&rest, ",");
+        TRY(buf_addf(out, " %.*s = excluded.%.*s%s", (int)c.n, (const char *)c.p, (int)c.n,
+                     (const char *)c.p, goes_on ? "," : ""));
+    }
+    return GZ_OK;
+}
+
+enum gz_err pg_dialect_statement(struct bytes sql, const char *schema, struct buf *out)
+{
+    TRY(pg_dialect_words(sql, schema, out));
+    if (sql_take(&sql, "INSERT OR REPLACE INTO")) return add_replacing(sql, out);
+    return buf_add_str(out, sql_begins(sql, "INSERT OR IGNORE") ? " ON CONFLICT DO NOTHING" : "");
+}
+
+bool pg_dialect_is_plain_insert(struct bytes sql)
+{
+    return sql_begins(sql, "INSERT INTO") && sql_has(sql, "VALUES") &&
+           !sql_has(sql, "ON CONFLICT") && !sql_has(sql, "RETURNING");
+}

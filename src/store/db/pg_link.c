@@ -1,0 +1,151 @@
+#include "store/db/pg_link.h"
+
+#include <stdlib.h>
+
+#include "host/alarm.h"
+#include "host/host.h"
+#include "store/db/statement.h"
+
+enum { LOOK_UP_MS = 100 }; /* from waiting, at is_over */
+
+/* --- the connection --------------------------------------------------------------------------- */
+
+static void note_warning(void *ctx, const PGresult *notice)
+{
+    struct pg_link *link = ctx;
+    (void)notice;
+    link->was_warned = true;
+}
+
+static void adopt_connection(struct pg_link *link)
+{
+    link->connections++;
+    (void)PQsetNoticeReceiver(link->c, note_warning, link);
+}
+
+static enum gz_err connect_link(struct pg_link *link)
+{
+    pg_connection_close(&link->c);
+    link->epoch = pg_primary_epoch(link->primary);
+    TRY(pg_primary_connect(link->primary, &link->c));
+    adopt_connection(link);
+    return GZ_OK;
+}
+
+enum gz_err pg_link_open(const struct db_server *server, struct pg_link **out, struct buf *why)
+{
+    DEFER(pg_link_close) struct pg_link *link = calloc(1, sizeof *link);
+    if (link == NULL) return GZ_MEMORY;
+    TRY(pg_primary_open(server, &link->primary, &link->c, why));
+    adopt_connection(link);
+    *out = link;
+    link = NULL;
+    return GZ_OK;
+}
+
+enum gz_err pg_link_open_beside(const struct pg_link *link, struct pg_link **out)
+{
+    DEFER(pg_link_close) struct pg_link *other = calloc(1, sizeof *other);
+    if (other == NULL) return GZ_MEMORY;
+    other->primary = pg_primary_share(link->primary);
+    TRY(connect_link(other));
+    *out = other;
+    other = NULL;
+    return GZ_OK;
+}
+
+void pg_link_close(struct pg_link **link)
+{
+    if (*link == NULL) return;
+    pg_connection_close(&(*link)->c);
+    pg_primary_close(&(*link)->primary);
+    free(*link);
+    *link = NULL;
+}
+
+static enum gz_err lose_connection(struct pg_link *link)
+{
+    pg_connection_close(&link->c);
+    pg_primary_lose(link->primary, link->epoch);
+    return GZ_BUSY;
+}
+
+enum gz_err pg_link_ready(struct pg_link *link)
+{
+    link->was_warned = link->was_cut = false;
+    if (link->is_over != NULL && *link->is_over) return GZ_BUSY;
+    if (link->in_transaction) return link->c == NULL ? GZ_BUSY : GZ_OK;
+    if (link->c != NULL && link->epoch == pg_primary_epoch(link->primary)) return GZ_OK;
+    pg_connection_close(&link->c);
+    TRY(pg_primary_find(link->primary));
+    link->was_cut = connect_link(link) != GZ_OK;
+    return link->was_cut ? lose_connection(link) : GZ_OK;
+}
+
+PGconn *pg_link_raw(struct db *db)
+{
+    struct pg_link *link = db->link;
+    assert(link != NULL);
+    link->has_written = link->is_patient = true;
+    (void)PQsetnonblocking(link->c, 0);
+    return link->c;
+}
+
+/* --- answers ---------------------------------------------------------------------------------- */
+
+/* By the beginning of SQLSTATE; the first that fits counts. */
+static enum gz_err error_of_state(const char *state)
+{
+    static const struct {
+        const char *state;
+        enum gz_err error;
+    } all[] = {{"23505", GZ_CONFLICT}, {"23", GZ_MALFORMED}, {"22003", GZ_LIMIT},
+               {"54", GZ_LIMIT},       {"40", GZ_BUSY},      {"55P03", GZ_BUSY},
+               {"57", GZ_BUSY},        {"53200", GZ_MEMORY}, {"XX001", GZ_CORRUPT},
+               {"XX002", GZ_CORRUPT}};
+    for (size_t i = 0; i < COUNT_OF(all); i++)
+        if (bytes_starts(bytes_str(state), bytes_str(all[i].state))) return all[i].error;
+    return GZ_IO;
+}
+
+/* The server's sentence may repeat a value, unless it is of our text, its rights or its room. */
+static enum gz_err judge_refusal(struct pg_link *link, const PGresult *r)
+{
+    static const char format[] = "database: refused sqlstate=%s %s";
+    const char       *state = PQresultErrorField(r, PG_DIAG_SQLSTATE);
+    if (state == NULL || strcmp(state, "25006") == 0) return lose_connection(link); /* read-only */
+    const enum gz_err e = error_of_state(state);
+    const bool        is_harmless = strncmp(state, "42", 2) == 0 || state[0] == '5';
+    const char       *words = is_harmless ? PQresultErrorField(r, PG_DIAG_MESSAGE_PRIMARY) : "";
+    if (e == GZ_CORRUPT) alarm_raise(ALARM_STORE_DAMAGED, "database", "store", format, state, "");
+    else if (e != GZ_CONFLICT) log_line(LOG_ERROR, "store", format, state, words);
+    return e;
+}
+
+enum gz_err pg_link_answer(struct pg_link *link, int sent, PGresult **out)
+{
+    DEFER(pg_result_free) PGresult *r = NULL;
+    const int64_t                   sent_ms = clock_monotonic_ms();
+    enum pg_wait                    w = sent ? PG_LATE : PG_LOST;
+    for (int64_t ms = LOOK_UP_MS; w == PG_LATE; ms += LOOK_UP_MS) {
+        if (ms > DB_SERVER_PATIENCE_MS && !link->is_patient) return lose_connection(link);
+        if (link->is_over != NULL && *link->is_over) {
+            pg_connection_close(&link->c);
+            return GZ_BUSY;
+        }
+        w = pg_connection_await(link->c, sent_ms + ms, &r);
+    }
+    link->was_cut = w == PG_LOST;
+    if (link->was_cut) return lose_connection(link);
+    if (PQresultStatus(r) == PGRES_FATAL_ERROR) return judge_refusal(link, r);
+    if (out == NULL) return GZ_OK;
+    *out = r;
+    r = NULL;
+    return GZ_OK;
+}
+
+enum gz_err pg_link_run(struct pg_link *link, const char *sql, PGresult **out)
+{
+    TRY(pg_link_ready(link));
+    return pg_link_answer(link, PQsendQuery(link->c, sql), out);
+}

@@ -1,0 +1,196 @@
+#include "store/db/pg_primary.h"
+
+#include <pthread.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "host/host.h"
+
+enum { LOOK_EVERY_MS = 250, TRIAL_WAIT_MS = 2000, SQL_SIZE = 256 };
+
+struct pg_primary {
+    struct pg_login   login;
+    struct pg_commits commits;
+    _Atomic size_t    users;
+    _Atomic uint64_t  epoch;
+    _Atomic bool      is_lost, is_set_back;
+
+    pthread_mutex_t lock; /* over the following; never held while anything is awaited */
+    _Atomic enum db_server_state state;
+    int64_t                      lost_ms;
+    struct pg_host               host;
+    char                         cause[DB_SERVER_TEXT_SIZE];
+
+    pthread_mutex_t looking; /* over the following */
+    int64_t         next_look_ms;
+    /* It stays open from look to look: a server keeps each session that waits for its standby. */
+    PGconn         *trial;
+    PGresult       *trial_answer;
+    int64_t         trial_told; /* commits.told before it was asked */
+};
+
+/* --- opening ---------------------------------------------------------------------------------- */
+
+enum gz_err pg_primary_open(const struct db_server *server, struct pg_primary **out, PGconn **first,
+                            struct buf *why)
+{
+    DEFER(pg_primary_close) struct pg_primary *p = calloc(1, sizeof *p);
+    uint8_t                                    who[sizeof(int64_t)];
+    if (p == NULL) return GZ_MEMORY;
+    p->users = 1;
+    (void)pthread_mutex_init(&p->lock, NULL);
+    (void)pthread_mutex_init(&p->looking, NULL);
+    random_bytes(who, sizeof who);
+    p->commits.who = (int64_t)(read_be64(who) >> 1);
+    TRY(pg_login_init(server, &p->login, why));
+    const enum gz_err e = pg_connection_open(&p->login, &p->host, first, p->cause);
+    if (e != GZ_OK) {
+        TRY(buf_addf(why, "%s：%s\n",
+                     e == GZ_DENIED ? "PostgreSQL 不让登录，请核对账号、库名、口令和 pg_hba.conf"
+                                    : "连不上可写的 PostgreSQL 主库，请核对 database_url 和服务器",
+                     p->cause));
+        return e;
+    }
+    p->host = pg_connection_host(*first);
+    *out = p;
+    p = NULL;
+    return GZ_OK;
+}
+
+struct pg_primary *pg_primary_share(struct pg_primary *p)
+{
+    p->users++;
+    return p;
+}
+
+static void end_trial(struct pg_primary *p)
+{
+    pg_result_free(&p->trial_answer);
+    pg_connection_close(&p->trial);
+}
+
+void pg_primary_close(struct pg_primary **primary)
+{
+    struct pg_primary *p = *primary;
+    *primary = NULL;
+    if (p == NULL || --p->users > 0) return;
+    end_trial(p);
+    pg_login_fini(&p->login);
+    (void)pthread_mutex_destroy(&p->looking);
+    (void)pthread_mutex_destroy(&p->lock);
+    free(p);
+}
+
+/* --- lost and found --------------------------------------------------------------------------- */
+
+uint64_t pg_primary_epoch(const struct pg_primary *p)
+{
+    return p->epoch;
+}
+
+void pg_primary_lose(struct pg_primary *p, uint64_t epoch)
+{
+    pthread_mutex_lock(&p->lock);
+    if (epoch == p->epoch && !p->is_lost) {
+        const int64_t waiting_ms = p->commits.since_ms;
+        p->is_lost = true;
+        p->epoch++;
+        p->lost_ms = waiting_ms != 0 ? waiting_ms : clock_monotonic_ms();
+        log_line(LOG_WARNING, "store", "database: connection lost host=%s", p->host.name);
+    }
+    pthread_mutex_unlock(&p->lock);
+}
+
+static enum db_server_state try_hosts(struct pg_primary *p, char cause[DB_SERVER_TEXT_SIZE])
+{
+    int64_t until_ms = 0; /* whoever comes later only looks whether the answer is there */
+    if (p->trial == NULL) {
+        char sql[SQL_SIZE];
+        (void)snprintf(sql, sizeof sql, PG_CONFIRM_COMMITS, (long long)p->commits.who);
+        p->trial_told = p->commits.told;
+        if (pg_connection_open(&p->login, &(struct pg_host){0}, &p->trial, cause) != GZ_OK ||
+            !PQsendQuery(p->trial, sql))
+            return DB_SERVER_AWAY;
+        until_ms = clock_monotonic_ms() + TRIAL_WAIT_MS;
+    }
+    const enum pg_wait w = pg_connection_await(p->trial, until_ms, &p->trial_answer);
+    if (w == PG_LATE) return DB_SERVER_WAITS;
+    if (w == PG_ANSWERED && PQresultStatus(p->trial_answer) == PGRES_TUPLES_OK)
+        return DB_SERVER_WELL;
+    const char *words = PQresultErrorField(p->trial_answer, PG_DIAG_MESSAGE_PRIMARY);
+    (void)snprintf(cause, DB_SERVER_TEXT_SIZE, "%s", words != NULL ? words : "connection lost");
+    return DB_SERVER_AWAY;
+}
+
+/* With both locks. */
+static void believe_trial(struct pg_primary *p)
+{
+    p->host = pg_connection_host(p->trial);
+    log_line(LOG_INFO, "store", "database: connected again host=%s after_ms=%lld", p->host.name,
+             (long long)(clock_monotonic_ms() - p->lost_ms));
+    if (pg_result_number(p->trial_answer) < p->trial_told) {
+        log_line(LOG_ERROR, "store", "database: it lacks what was committed; nothing is written");
+        p->is_set_back = true;
+    }
+    p->is_lost = false;
+}
+
+static void look_for_primary(struct pg_primary *p)
+{
+    char                       cause[DB_SERVER_TEXT_SIZE] = "";
+    const enum db_server_state state = try_hosts(p, cause);
+    pthread_mutex_lock(&p->lock);
+    p->state = state;
+    memcpy(p->cause, cause, sizeof cause);
+    if (state == DB_SERVER_WELL) believe_trial(p);
+    pthread_mutex_unlock(&p->lock);
+    if (state != DB_SERVER_WAITS) end_trial(p);
+    p->next_look_ms = state == DB_SERVER_WELL ? 0 : clock_monotonic_ms() + LOOK_EVERY_MS;
+}
+
+/* All wait for the first look, so that one broken connection refuses nobody. */
+enum gz_err pg_primary_find(struct pg_primary *p)
+{
+    if (!p->is_lost) return GZ_OK;
+    if (p->state == DB_SERVER_WELL) pthread_mutex_lock(&p->looking);
+    else if (pthread_mutex_trylock(&p->looking) != 0) return GZ_BUSY;
+    if (p->is_lost && clock_monotonic_ms() >= p->next_look_ms) look_for_primary(p);
+    pthread_mutex_unlock(&p->looking);
+    return p->is_lost ? GZ_BUSY : GZ_OK;
+}
+
+/* Straight to that host: a dead one before it in the address would cost each connection seconds. */
+enum gz_err pg_primary_connect(struct pg_primary *p, PGconn **out)
+{
+    char cause[DB_SERVER_TEXT_SIZE] = "";
+    TRY(pg_primary_find(p));
+    pthread_mutex_lock(&p->lock);
+    const struct pg_host host = p->host;
+    pthread_mutex_unlock(&p->lock);
+    if (pg_connection_open(&p->login, &host, out, cause) == GZ_OK) return GZ_OK;
+    log_line(LOG_WARNING, "store", "database: no further connection: %s", cause);
+    return GZ_BUSY;
+}
+
+/* --- how it is -------------------------------------------------------------------------------- */
+
+struct pg_commits *pg_primary_commits(struct pg_primary *p)
+{
+    return &p->commits;
+}
+
+struct db_server_health pg_primary_health(struct pg_primary *p)
+{
+    const int64_t waiting_ms = p->commits.since_ms, now_ms = clock_monotonic_ms();
+    pthread_mutex_lock(&p->lock);
+    struct db_server_health h = {.state = p->is_set_back ? DB_SERVER_SET_BACK : p->state};
+    if (h.state != DB_SERVER_WELL) h.for_ms = now_ms - p->lost_ms;
+    (void)snprintf(h.primary, sizeof h.primary, "%s:%s", p->host.name, p->host.port);
+    memcpy(h.cause, p->cause, sizeof h.cause);
+    pthread_mutex_unlock(&p->lock);
+    if (h.state == DB_SERVER_WELL && waiting_ms != 0 && now_ms - waiting_ms > DB_SERVER_SLOW_MS) {
+        h.state = DB_SERVER_WAITS;
+        h.for_ms = now_ms - waiting_ms;
+    }
+    return h;
+}

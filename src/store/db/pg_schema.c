@@ -1,0 +1,161 @@
+#include "store/db/pg_schema.h"
+
+#include "host/host.h"
+#include "store/db/migration.h"
+#include "store/db/pg_definition.h"
+#include "store/db/pg_link.h"
+
+static const char foundation[] =
+    "CREATE SCHEMA guzheng; CREATE SCHEMA business; CREATE SCHEMA identity;"
+    "CREATE TABLE last_commit (who bigint PRIMARY KEY, n bigint NOT NULL);"
+    "CREATE TABLE application AS SELECT %llu::bigint AS id%c";
+
+/* What SQLite has by these names, and our own. Each later step makes them anew. */
+#define FUNCTION      "CREATE OR REPLACE FUNCTION guzheng."
+#define RETURNS(type) " RETURNS " type " LANGUAGE sql IMMUTABLE RETURN "
+// clang-format off
+static const char functions[] =
+    FUNCTION "max(bigint, bigint)" RETURNS("bigint") "int8larger($1, $2);"
+    FUNCTION "min(bigint, bigint)" RETURNS("bigint") "int8smaller($1, $2);"
+    FUNCTION "instr(text, text)" RETURNS("integer") "strpos($1, $2);"
+    FUNCTION "instr(bytea, bytea)" RETURNS("integer") "position($2 IN $1);"
+    FUNCTION "substr(text, integer, bigint)" RETURNS("text") "substr($1, $2, $3::integer);"
+    "CREATE OR REPLACE AGGREGATE guzheng.sum(bigint) (sfunc = int8pl, stype = bigint);"
+    FUNCTION "json_each(text, text) RETURNS TABLE (value text) LANGUAGE sql IMMUTABLE AS"
+    " $$SELECT jsonb_path_query($1::jsonb, ($2 || '[*]')::jsonpath) #>> '{}'$$;"
+    /* An escape of pg_text.h is one byte. */
+    FUNCTION "byte_length(text) RETURNS integer LANGUAGE plpgsql IMMUTABLE AS"
+    " $$BEGIN RETURN CASE WHEN length($1) = octet_length($1) THEN length($1) ELSE"
+    " octet_length(regexp_replace($1, '[\\U0010FF00-\\U0010FFFF]', '.', 'g')) END; END$$;"
+    FUNCTION "note_commit(bigint, bigint) RETURNS void LANGUAGE plpgsql AS $$BEGIN INSERT INTO"
+    " guzheng.last_commit VALUES ($1, $2) ON CONFLICT (who) DO UPDATE SET n = $2; END$$;";
+// clang-format on
+
+enum gz_err pg_schema_owner(struct db *db, uint64_t *application_id)
+{
+    DEFER(pg_result_free) PGresult *schemas = NULL, *id = NULL;
+    TRY(pg_link_run(db->link, "SELECT 1 FROM pg_tables WHERE schemaname = 'guzheng'", &schemas));
+    if (PQntuples(schemas) > 0)
+        TRY(pg_link_run(db->link, "SELECT id FROM guzheng.application", &id));
+    *application_id = (uint64_t)pg_result_number(id);
+    return GZ_OK;
+}
+
+enum gz_err pg_schema_run(struct db *db, struct bytes script)
+{
+    DEFER(buf_fini) struct buf sql = {0};
+    const char                *schema = db->schema == &schema_identity ? "identity" : "business";
+    assert(db->in_transaction);
+    db->link->has_written = true;
+    TRY(buf_add_all(&sql, functions, "SET LOCAL search_path = ", schema, ", guzheng, pg_catalog;"));
+    TRY(pg_definition_script(script, schema, &sql));
+    TRY(buf_addf(&sql, "SET LOCAL search_path = " PG_SEARCH_PATH "%c", 0));
+    return pg_link_run(db->link, (const char *)sql.p, NULL);
+}
+
+/* --- what the early steps leave --------------------------------------------------------------- */
+
+struct first_rows {
+    struct bytes table;
+    struct buf  *script;
+};
+
+/* They hold numbers only. */
+static int add_first_row(void *ctx, int n, char **values, char **names)
+{
+    const struct first_rows *r = ctx;
+    enum gz_err              e =
+        buf_addf(r->script, "INSERT INTO %.*s VALUES (", (int)r->table.n, (const char *)r->table.p);
+    (void)names;
+    for (int i = 0; i < n && e == GZ_OK; i++)
+        e = buf_add_all(r->script, values[i], i + 1 < n ? ", " : ");");
+    return e != GZ_OK;
+}
+
+static enum gz_err add_first_rows(struct db *model, struct bytes table, struct buf *script)
+{
+    DEFER(buf_fini) struct buf sql = {0};
+    struct first_rows          rows = {table, script};
+    TRY(buf_addf(&sql, "SELECT * FROM %.*s%c", (int)table.n, (const char *)table.p, 0));
+    return db_error(model, sqlite3_exec(model->c, (const char *)sql.p, add_first_row, &rows, NULL));
+}
+
+static enum gz_err write_script(struct db *model, struct buf *script)
+{
+    static const char sql[] = "SELECT sql, name, type = 'table' FROM sqlite_schema"
+                              " WHERE sql IS NOT NULL ORDER BY 3 DESC, rowid";
+    DEFER(statement_end) struct statement q = {0};
+    enum gz_err                           e;
+    TRY(statement_read(model, sql, &q));
+    while ((e = statement_row(&q)) == GZ_OK) {
+        TRY(buf_add(script, column_bytes(&q, 0)));
+        TRY(buf_add_byte(script, ';'));
+        if (column_i64(&q, 2)) TRY(add_first_rows(model, column_bytes(&q, 1), script));
+    }
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+static enum gz_err make_tables(struct db *db)
+{
+    struct schema              early = *db->schema;
+    DEFER(db_close) struct db *model = NULL;
+    DEFER(buf_fini) struct buf script = {0};
+    early.steps_n = early.early_n;
+    TRY(db_open_in_memory(&early, &model));
+    TRY(write_script(model, &script));
+    return pg_schema_run(db, buf_bytes(&script));
+}
+
+enum gz_err pg_schema_make(struct db *db)
+{
+    DEFER(buf_fini) struct buf sql = {0};
+    TRY(buf_addf(&sql, foundation, (unsigned long long)db->schema->application_id, 0));
+    TRY(pg_link_run(db->link, (const char *)sql.p, NULL));
+    TRY(make_tables(db));
+    return make_tables(db->identity);
+}
+
+/* --- checking --------------------------------------------------------------------------------- */
+
+/* A table, and a script that counts its defects. record_send reads values outside of the row too.
+ */
+static const char checks[] =
+    "SELECT t.oid::regclass, 'SET LOCAL enable_seqscan = on; SET LOCAL enable_hashjoin = on;' || q"
+    " FROM pg_class t, LATERAL ("
+    "  SELECT format('SELECT count(*) FROM %s t WHERE record_send(t) IS NULL', t.oid::regclass)"
+    "  UNION ALL SELECT format('SELECT count(t.%2$I) FROM %1$s t WHERE NOT EXISTS"
+    "   (SELECT FROM %3$s p WHERE p.%4$I = t.%2$I)',"
+    "   conrelid::regclass, a.attname, confrelid::regclass, b.attname) FROM pg_constraint"
+    "  JOIN pg_attribute a ON (a.attrelid, a.attnum) = (conrelid, conkey[1])"
+    "  JOIN pg_attribute b ON (b.attrelid, b.attnum) = (confrelid, confkey[1])"
+    "  WHERE conrelid = t.oid) c (q)"
+    " WHERE relkind = 'r' AND relnamespace::regnamespace::text IN ('business', 'identity')";
+
+static enum gz_err run_checks(struct pg_link *link, struct buf *why)
+{
+    DEFER(pg_result_free) PGresult *list = NULL;
+    const size_t                    before = why->n;
+    TRY(pg_link_run(link, checks, &list));
+    for (int i = 0; i < PQntuples(list); i++) {
+        DEFER(pg_result_free) PGresult *count = NULL;
+        const char                     *table = PQgetvalue(list, i, 0);
+        const enum gz_err               e = pg_link_run(link, PQgetvalue(list, i, 1), &count);
+        TRY(e == GZ_CORRUPT ? buf_addf(why, "database: %s cannot be read whole\n", table) : e);
+        if (pg_result_number(count) > 0)
+            TRY(buf_addf(why, "database: a row of %s belongs to none\n", table));
+        progress_note();
+    }
+    return why->n == before ? GZ_OK : GZ_CORRUPT;
+}
+
+enum gz_err pg_schema_check(struct db *db, struct buf *why)
+{
+    struct db *connection = NULL;
+    TRY(db_borrow(db, &connection));
+    const bool was_patient = connection->link->is_patient;
+    connection->link->is_patient = true;
+    const enum gz_err e = run_checks(connection->link, why);
+    connection->link->is_patient = was_patient;
+    db_give_back(db);
+    return e;
+}

@@ -1,0 +1,95 @@
+#include "store/db/pg_transaction.h"
+
+#include <stdio.h>
+#include <unistd.h>
+
+#include "host/host.h"
+#include "store/db/pg_link.h"
+
+enum { SQL_SIZE = 320, ASK_AGAIN_US = 100 * 1000 };
+
+/* Advisory locks are of one database, so the number is the same everywhere: "GZDB". */
+#define LOCK_WRITER "SELECT pg_advisory_xact_lock(1197098050);"
+
+enum gz_err pg_transaction_admit(const struct pg_link *link)
+{
+    TRY(pg_primary_find(link->primary));
+    return pg_primary_health(link->primary).state == DB_SERVER_WAITS ? GZ_BUSY : GZ_OK;
+}
+
+/* A connection that broke while it was idle tells so only now. */
+enum gz_err pg_transaction_begin(struct pg_link *link)
+{
+    enum gz_err e = pg_link_run(link, "BEGIN;" LOCK_WRITER, NULL);
+    if (link->was_cut) e = pg_link_run(link, "BEGIN;" LOCK_WRITER, NULL);
+    if (pg_primary_health(link->primary).state == DB_SERVER_SET_BACK) e = GZ_IO;
+    link->in_transaction = true;
+    link->has_written = false;
+    if (e != GZ_OK) pg_transaction_roll_back(link);
+    return e;
+}
+
+/* Closing a connection rolls back too. */
+void pg_transaction_roll_back(struct pg_link *link)
+{
+    if (link->c != NULL && PQtransactionStatus(link->c) != PQTRANS_IDLE &&
+        pg_link_run(link, "ROLLBACK", NULL) != GZ_OK)
+        pg_connection_close(&link->c);
+    link->in_transaction = false;
+}
+
+/* The lock waits for the old session, where that is still committing. */
+static enum gz_err settle_commit(struct pg_link *link, const struct pg_commits *commits,
+                                 int64_t until_ms)
+{
+    char sql[SQL_SIZE];
+    (void)snprintf(sql, sizeof sql, LOCK_WRITER PG_CONFIRM_COMMITS, (long long)commits->who);
+    for (; clock_monotonic_ms() < until_ms; (void)usleep(ASK_AGAIN_US)) {
+        DEFER(pg_result_free) PGresult *r = NULL;
+        if (pg_link_run(link, sql, &r) == GZ_OK && !link->was_warned)
+            return pg_result_number(r) == commits->sent ? GZ_OK : GZ_BUSY;
+    }
+    log_line(LOG_ERROR, "store", "database: no answer whether the last commit has counted");
+    return GZ_IO;
+}
+
+/* Where somebody cancels its wait for the standby, COMMIT succeeds with a warning. */
+static enum gz_err commit_written(struct pg_link *link)
+{
+    struct pg_commits *commits = pg_primary_commits(link->primary);
+    char               sql[SQL_SIZE];
+    (void)snprintf(sql, sizeof sql, "SELECT note_commit(%lld, %lld); COMMIT",
+                   (long long)commits->who, (long long)++commits->sent);
+    commits->since_ms = clock_monotonic_ms();
+    enum gz_err e = pg_link_run(link, sql, NULL);
+    if (link->c == NULL || (e == GZ_OK && link->was_warned)) {
+        link->in_transaction = false;
+        e = settle_commit(link, commits, commits->since_ms + DB_SERVER_PATIENCE_MS);
+    }
+    commits->since_ms = 0;
+    if (e == GZ_OK) commits->told = commits->sent;
+    return e;
+}
+
+/* After a refused statement COMMIT would roll back, and answer that it has succeeded. */
+enum gz_err pg_transaction_commit(struct pg_link *link)
+{
+    TRY(pg_link_ready(link));
+    if (PQtransactionStatus(link->c) != PQTRANS_INTRANS) return GZ_IO;
+    TRY(link->has_written ? commit_written(link) : pg_link_run(link, "COMMIT", NULL));
+    link->in_transaction = false;
+    return GZ_OK;
+}
+
+void pg_transaction_sign_off(struct pg_link *link)
+{
+    enum { WAIT_MS = 1000 };
+    const struct pg_commits        *commits = pg_primary_commits(link->primary);
+    DEFER(pg_result_free) PGresult *r = NULL;
+    char                            sql[SQL_SIZE];
+    (void)snprintf(sql, sizeof sql,
+                   "SET synchronous_commit = off; DELETE FROM last_commit WHERE who = %lld",
+                   (long long)commits->who);
+    if (commits->told > 0 && link->c != NULL && PQsendQuery(link->c, sql))
+        (void)pg_connection_await(link->c, clock_monotonic_ms() + WAIT_MS, &r);
+}

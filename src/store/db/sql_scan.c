@@ -1,0 +1,86 @@
+#include "store/db/sql_scan.h"
+
+static bool is_of_word(uint8_t c)
+{
+    return c == '_' || (c >= '0' && c <= '9') || ((c | 0x20) >= 'a' && (c | 0x20) <= 'z');
+}
+
+static struct bytes skip_blanks(struct bytes s)
+{
+    for (;;) {
+        if (bytes_starts(s, BYTES_LIT("--"))) s = bytes_slice(s, bytes_find(s, '\n'), s.n);
+        if (s.n == 0 || s.p[0] > ' ') return s;
+        s = bytes_slice(s, 1, s.n);
+    }
+}
+
+/* A doubled quote ends one token and begins the next, which is copied all the same. */
+static size_t token_length(struct bytes s)
+{
+    if (s.n == 0) return 0;
+    size_t        n = bytes_starts(s, BYTES_LIT("x'")) ? 2 : 1;
+    const uint8_t first = s.p[n - 1];
+    if (first == '\'' || first == '"') {
+        n += bytes_find(bytes_slice(s, n, s.n), first);
+        return n < s.n ? n + 1 : n;
+    }
+    while ((first == '?' || is_of_word(first)) && n < s.n && is_of_word(s.p[n])) n++;
+    return n;
+}
+
+struct bytes sql_next(struct bytes *rest)
+{
+    const struct bytes s = skip_blanks(*rest);
+    const size_t       n = token_length(s);
+    *rest = bytes_slice(s, n, s.n);
+    return bytes_slice(s, 0, n);
+}
+
+struct bytes sql_next_name(struct bytes *rest)
+{
+    const struct bytes name = sql_next(rest);
+    return name.n > 2 && name.p[0] == '"' ? bytes_slice(name, 1, name.n - 1) : name;
+}
+
+bool sql_take(struct bytes *rest, const char *phrase)
+{
+    struct bytes s = *rest, wanted = bytes_str(phrase);
+    while (wanted.n > 0)
+        if (!bytes_eq(sql_next(&s), sql_next(&wanted))) return false;
+    *rest = s;
+    return true;
+}
+
+bool sql_begins(struct bytes sql, const char *phrase)
+{
+    return sql_take(&sql, phrase);
+}
+
+bool sql_has(struct bytes sql, const char *phrase)
+{
+    for (; sql.n > 0; (void)sql_next(&sql))
+        if (sql_begins(sql, phrase)) return true;
+    return false;
+}
+
+struct bytes sql_until(struct bytes *rest, const char *phrase)
+{
+    const struct bytes all = *rest;
+    for (int depth = 0; rest->n > 0;) {
+        const size_t before = all.n - rest->n;
+        if (depth == 0 && sql_take(rest, phrase)) return bytes_slice(all, 0, before);
+        const struct bytes token = sql_next(rest);
+        depth += bytes_eq(token, BYTES_LIT("(")) - bytes_eq(token, BYTES_LIT(")"));
+    }
+    return all;
+}
+
+bool sql_take_statement(struct bytes *script, struct bytes *statement)
+{
+    const struct bytes all = skip_blanks(*script);
+    *script = all;
+    if (sql_begins(all, "CREATE TRIGGER")) (void)sql_until(script, "; END");
+    const size_t body = all.n - script->n;
+    *statement = bytes_slice(all, 0, body + sql_until(script, ";").n);
+    return all.n > 0;
+}
