@@ -34,14 +34,26 @@ static bool is_there(const char *path, struct fsck_bank *out)
 
 /* --- opening, without making anything that is not there --------------------------------------- */
 
+/* The business store is checked also where the identity store's file is lost. */
+static enum gz_err open_what_is_left(const struct config *c, struct opened *o,
+                                     struct fsck_bank *out, struct buf *why)
+{
+    const char       *path = config_text(c, "database");
+    const char       *identity = config_text(c, "identity_database");
+    enum store_engine engine;
+    TRY(store_engine_check(c, &engine, why));
+    if (!is_there(path, out)) return GZ_CORRUPT;
+    TRY(db_open(path, &o->db, why));
+    return is_there(identity, out) ? db_join_identity(o->db, identity, why) : GZ_OK;
+}
+
 static void open_database(const struct config *c, struct opened *o, struct fsck_bank *out)
 {
     DEFER(buf_fini) struct buf why = {0};
-    const char                *path = config_text(c, "database");
-    const char                *identity = config_text(c, "identity_database");
-    if (!is_there(path, out)) return;
-    enum gz_err e = db_open(path, &o->db, &why);
-    if (e == GZ_OK && is_there(identity, out)) e = db_join_identity(o->db, identity, &why);
+    enum gz_err                e = store_engine_configured(c) == STORE_SQLITE
+                                       ? open_what_is_left(c, o, out, &why)
+                                       : process_open_store(c, DB_MIGRATE, &o->db, &why);
+    if (e == GZ_MISSING) puts("database_url: 这个库是空的 (missing)");
     if (e == GZ_OK) e = db_check(o->db, &why);
     say_lines(&why);
     out->is_damaged |= e == GZ_CORRUPT;
@@ -69,7 +81,7 @@ static void check_copy_of_state(const struct config *c, struct db *db, struct fs
     const enum gz_err  e = vault_state_recall(db, &copy);
     if (e == GZ_OK || e == GZ_MISSING) return;
     printf("%s: 身份库状态的副本：%s (copy of the identity vault's state)\n",
-           config_text(c, "database"), error_text(e));
+           db_is_on_server(db) ? "database_url" : config_text(c, "database"), error_text(e));
     out->is_damaged = true;
 }
 

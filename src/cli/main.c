@@ -52,6 +52,7 @@ static const struct command {
     {"init-node", "建立联盟链成员的目录 (make a member's folder)", command_init_node},
     {"backup", "运行中备份，检验备份 (back up while it runs; check a backup)", command_backup},
     {"restore", "由备份恢复；确认没有另一份在运行 (restore a backup)", command_restore},
+    {"database", "在 SQLite 与 PostgreSQL 之间迁移 (move the database)", command_database},
     {"import", "旧备份恢复后接续链上交易 (go on behind the chain)", command_import},
     {"init-chain", "汇成联盟链的共同文件 (make what the members share)", command_init_chain},
     {"ledger", "账本的接续：换钥，两份银行并行之后 (new keys; after two copies)", command_ledger},

@@ -116,6 +116,7 @@ enum gz_err bank_alarms_open(const struct config *config, const struct bank *ban
 {
     static const char *const places[] = {"database", "identity_database", "vault_folder",
                                          "identity_folder", NULL};
+    static const char *const vault_places[] = {"vault_folder", "identity_folder", NULL};
     static const char *const far_places[] = {"journal_folder", "backup_folder", NULL};
 
     const bool is_platform = out->probe_store != NULL;
@@ -124,7 +125,7 @@ enum gz_err bank_alarms_open(const struct config *config, const struct bank *ban
     const struct alarm_watch_options o = {
         .process = is_platform ? "court" : "bank",
         .config = config,
-        .places = places,
+        .places = config_text(config, "database_url")[0] == 0 ? places : vault_places,
         .far_places = far_places,
         .neighbour = has_witness ? "witness" : "node",
         .neighbour_url = config_text(config, has_witness ? "mirror_url" : "node_url"),

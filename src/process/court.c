@@ -131,30 +131,29 @@ static enum gz_err open_keys(struct platform *p)
                                    &p->http_signer);
 }
 
-/* A new installation gets its master key here; beside a database a missing one is a loss. */
-static enum gz_err make_master(const struct platform *p, struct buf *why)
+/* A new installation gets its master key here; where the database knows one, it is a loss. */
+static enum gz_err make_master(const struct platform *p, struct db *db, struct buf *why)
 {
-    const char *path = config_text(p->config, "master_key");
+    const char        *path = config_text(p->config, "master_key");
+    struct vault_state state;
     if (config_text(p->config, "master_token")[0] != 0 || access(path, F_OK) == 0 ||
-        access(config_text(p->config, "database"), F_OK) == 0)
+        vault_state_get(db, SIDE_BUSINESS, &state) != GZ_MISSING)
         return GZ_OK;
     return master_create(&(struct master_source){.path = path}, why);
 }
 
 static enum gz_err open_store(struct platform *p)
 {
-    struct vault_options       options[SIDES];
     DEFER(buf_fini) struct buf why = {0};
-    TRY(process_say("court", "主密钥 (master_key)", make_master(p, &why), &why));
-    struct db  *writer = NULL;
-    enum gz_err e = process_open_court_database(p->config, &writer, &why);
+    struct db                 *writer = NULL;
+    enum gz_err                e = process_open_court_database(p->config, &writer, &why);
     if (e == GZ_OK) e = db_pool_open(&writer, &p->pool);
     TRY(process_say("court", "数据库打不开 (database)", e, &why));
     TRY(journal_watch_open(&p->journal, "court", p->config, p->pool));
     DB_SESSION(db, p->pool);
-    process_vault_options(p->config, options);
-    return process_say("court", "保险库打不开 (vault)", vaults_open(options, db, p->vaults, &why),
-                       &why);
+    TRY(process_say("court", "主密钥 (master_key)", make_master(p, db, &why), &why));
+    return process_say("court", "保险库打不开 (vault)",
+                       process_open_vaults(p->config, db, p->vaults, &why), &why);
 }
 
 /* Two processes that send for one organisation would sign two bodies for a number. */

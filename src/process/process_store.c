@@ -1,39 +1,100 @@
 #include "process/process_store.h"
 
-#include "app/open_vaults.h"
-#include "process/process_journal.h"
-#include "store/db/db_server.h"
+#include <unistd.h>
 
-static enum gz_err open_on_server(const struct config *c, enum db_kind kind, struct db **out,
-                                  struct buf *why)
+#include "app/open_vaults.h"
+#include "process/court_config.h"
+#include "process/process_journal.h"
+#include "store/db/db_move.h"
+
+struct db_server process_database_server(const struct config *c)
 {
-    const struct db_server server = {config_text(c, "database_url"),
-                                     config_text(c, "database_password_file")};
-    return db_server_open(&server, kind, DB_MAKE, out, why);
+    return (struct db_server){config_text(c, "database_url"),
+                              config_text(c, "database_password_file")};
+}
+
+enum gz_err process_open_engine(const struct config *c, enum store_engine engine,
+                                enum db_access how, struct db **out, struct buf *why)
+{
+    DEFER(db_close) struct db *db = NULL;
+    const bool                 is_court = config_source(c).rows == court_config;
+    const struct db_server     server = process_database_server(c);
+    const char *path = config_text(c, "database"), *identity = config_text(c, "identity_database");
+    if (engine == STORE_POSTGRES)
+        return db_server_open(&server, is_court ? DB_OF_COURT : DB_OF_BANK, how, out, why);
+    assert(how != DB_LOOK);
+    if (how != DB_MAKE && (access(path, F_OK) != 0 || access(identity, F_OK) != 0))
+        return GZ_MISSING;
+    TRY((is_court ? db_open_court : db_open)(path, &db, why));
+    TRY(db_join_identity(db, identity, why));
+    *out = db;
+    db = NULL;
+    return GZ_OK;
+}
+
+/* Tables alone may be those of a move that was broken off. */
+static enum gz_err open_used_server(const struct config *c, enum db_access how, struct db **db,
+                                    struct buf *why)
+{
+    struct vault_state state;
+    enum gz_err        e =
+        process_open_engine(c, STORE_POSTGRES, how == DB_MAKE ? DB_MIGRATE : how, db, why);
+    if (e == GZ_OK && vault_state_get(*db, SIDE_BUSINESS, &state) == GZ_MISSING) e = GZ_MISSING;
+    if (e != GZ_MISSING) return e;
+    TRY(buf_addf(why,
+                 "database_url 所指的库是空的，而本进程早有数据：请核对地址和库名，或从备份恢复；"
+                 "数据确已无从恢复的，删除 %s/" STORE_ENGINE_FILE " 后从空库开始\n",
+                 config_text(c, "folder")));
+    return GZ_CONFLICT;
+}
+
+enum gz_err process_open_store(const struct config *c, enum db_access how, struct db **out,
+                               struct buf *why)
+{
+    DEFER(db_close) struct db *db = NULL;
+    const enum store_engine    configured = store_engine_configured(c);
+    enum store_engine          found;
+    if (configured == STORE_POSTGRES && how != DB_LOOK)
+        TRY(store_engine_lock(c, STORE_SHARED, why));
+    TRY(store_engine_check(c, &found, why));
+    if (found == STORE_POSTGRES) TRY(open_used_server(c, how, &db, why));
+    else TRY(process_open_engine(c, configured, how, &db, why));
+    TRY(db_move_check_not_left(db, why));
+    *out = db;
+    db = NULL;
+    return GZ_OK;
+}
+
+bool process_lacks_database(const struct config *c)
+{
+    DEFER(db_close) struct db *db = NULL;
+    DEFER(buf_fini) struct buf unheard = {0};
+    enum store_engine          found;
+    if (store_engine_configured(c) == STORE_POSTGRES)
+        return process_open_store(c, DB_LOOK, &db, &unheard) == GZ_MISSING;
+    return store_engine_check(c, &found, &unheard) == GZ_OK &&
+           access(config_text(c, "database"), F_OK) != 0;
+}
+
+static enum gz_err open_with_journal(const struct config *c, const char *house, struct db **out,
+                                     struct buf *why)
+{
+    DEFER(db_close) struct db *db = NULL;
+    TRY(process_open_store(c, DB_MAKE, &db, why));
+    if (!db_is_on_server(db)) TRY(process_attach_journal(c, house, db, why));
+    *out = db;
+    db = NULL;
+    return GZ_OK;
 }
 
 enum gz_err process_open_database(const struct config *c, struct db **out, struct buf *why)
 {
-    DEFER(db_close) struct db *db = NULL;
-    if (config_text(c, "database_url")[0] != 0) return open_on_server(c, DB_OF_BANK, out, why);
-    TRY(db_open(config_text(c, "database"), &db, why));
-    TRY(db_join_identity(db, config_text(c, "identity_database"), why));
-    TRY(process_attach_journal(c, "bank", db, why));
-    *out = db;
-    db = NULL;
-    return GZ_OK;
+    return open_with_journal(c, "bank", out, why);
 }
 
 enum gz_err process_open_court_database(const struct config *c, struct db **out, struct buf *why)
 {
-    DEFER(db_close) struct db *db = NULL;
-    if (config_text(c, "database_url")[0] != 0) return open_on_server(c, DB_OF_COURT, out, why);
-    TRY(db_open_court(config_text(c, "database"), &db, why));
-    TRY(db_join_identity(db, config_text(c, "identity_database"), why));
-    TRY(process_attach_journal(c, "court", db, why));
-    *out = db;
-    db = NULL;
-    return GZ_OK;
+    return open_with_journal(c, "court", out, why);
 }
 
 void process_vault_options(const struct config *c, struct vault_options out[SIDES])
@@ -59,8 +120,26 @@ enum gz_err process_open_vaults(const struct config *c, struct db *db, struct va
                                 struct buf *why)
 {
     struct vault_options options[SIDES];
+    enum store_engine    found;
     process_vault_options(c, options);
-    return vaults_open(options, db, out, why);
+    TRY(vaults_open(options, db, out, why));
+    if (!db_is_on_server(db)) return GZ_OK;
+    TRY(store_engine_find(c, &found, why));
+    return found == STORE_NOWHERE ? store_engine_note(c, STORE_POSTGRES, why) : GZ_OK;
+}
+
+enum gz_err process_look_at_vaults(const struct config *c, struct db *db, struct vault *out[SIDES],
+                                   struct buf *why)
+{
+    struct vault_options options[SIDES];
+    process_vault_options(c, options);
+    for (size_t i = 0; i < SIDES; i++) {
+        struct vault_state state;
+        options[i].only_looks = true;
+        TRY(vault_state_get(db, (enum vault_side)i, &state));
+        TRY(vault_open(&options[i], &state, &out[i], why));
+    }
+    return GZ_OK;
 }
 
 enum gz_err process_read_operators(const struct config *c, struct key out[DESTROY_OPERATORS_MAX],

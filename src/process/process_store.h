@@ -4,16 +4,34 @@
 #include "app/evidence/destroy_order.h"
 #include "host/config.h"
 #include "process/process_config.h"
-#include "store/db/db.h"
+#include "process/store_engine.h"
+#include "store/db/db_server.h"
 #include "vault/vault.h"
 
-/* The bank's database with the identity store joined, and with its journal. As db_open. */
+/* Borrowed from c. */
+struct db_server process_database_server(const struct config *c);
+
+/* Both stores of a bank or a platform on this engine, wherever the data is. As db_open and
+ * db_server_open; DB_LOOK is for a server only. */
+enum gz_err process_open_engine(const struct config *c, enum store_engine engine,
+                                enum db_access how, struct db **out, struct buf *why);
+/* Likewise on the configured one, past the journal. GZ_CONFLICT: the data is elsewhere. */
+enum gz_err process_open_store(const struct config *c, enum db_access how, struct db **out,
+                               struct buf *why);
+/* True only where it is certain that there is none; whatever else is wrong, opening tells. */
+bool        process_lacks_database(const struct config *c);
+
+/* process_open_store of the bank, made where missing, with its journal. */
 enum gz_err process_open_database(const struct config *c, struct db **out, struct buf *why);
 /* Likewise of the courts' platform. */
 enum gz_err process_open_court_database(const struct config *c, struct db **out, struct buf *why);
-/* As vaults_open. */
+/* As vaults_open, but the caller closes them after an error too. From then on a server is known to
+ * have the data (store_engine.h). */
 enum gz_err process_open_vaults(const struct config *c, struct db *db, struct vault *out[SIDES],
                                 struct buf *why);
+/* Likewise, and changes nothing. GZ_MISSING: db has never had them. */
+enum gz_err process_look_at_vaults(const struct config *c, struct db *db, struct vault *out[SIDES],
+                                   struct buf *why);
 /* The list operators. GZ_MALFORMED with *why: an entry is no operator's public key. */
 enum gz_err process_read_operators(const struct config *c, struct key out[DESTROY_OPERATORS_MAX],
                                    size_t *n, struct buf *why);

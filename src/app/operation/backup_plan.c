@@ -46,6 +46,7 @@ struct fixed_part {
 /* In the process's own folder. Of a log or mirror what nothing else gives, each file before the one
  * that it rests on: the courts have the entries, but not the first checkpoint that covered each. */
 static const struct fixed_part data_parts[] = {
+    {OF_BANK | OF_COURT, "database-engine"},
     {OF_BANK, "handed-in"},
     {OF_BANK, "log/checkpoints"},
     {OF_BANK, "log/chain/submissions"},

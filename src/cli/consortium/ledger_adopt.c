@@ -15,6 +15,7 @@
 #include "host/host.h"
 #include "log/comeback.h"
 #include "log/continuation.h"
+#include "process/process_store.h"
 
 enum { FILE_MODE = 0644, SUFFIX_SIZE = 40 };
 
@@ -234,7 +235,7 @@ static enum gz_err change_store(struct adoption *a)
     const struct time          now = clock_now();
     if (a->member.process == MEMBER_WITNESS) return GZ_OK;
     /* A platform that has never run has nothing to take back. */
-    if (access(config_text(a->member.config, "database"), F_OK) != 0 &&
+    if (process_lacks_database(a->member.config) &&
         chain_next_seq(a->chain, bytes_str(a->member.organisation)) == 1)
         return GZ_OK;
     TRY(ledger_member_open_store(&a->member, &db));

@@ -108,8 +108,9 @@ enum gz_err ledger_member_lock(const struct ledger_member *m, struct member_lock
 enum gz_err ledger_member_open_store(const struct ledger_member *m, struct db **out)
 {
     DEFER(buf_fini) struct buf why = {0};
-    const char                *path = config_text(m->config, "database");
-    if (access(path, F_OK) != 0) {
+    if (process_lacks_database(m->config)) {
+        const bool  is_file = store_engine_configured(m->config) == STORE_SQLITE;
+        const char *path = is_file ? config_text(m->config, "database") : "(database_url)";
         fprintf(stderr, "guzheng ledger: 没有数据库 %s：请先从备份恢复 (no database)\n", path);
         return GZ_MISSING;
     }

@@ -2,7 +2,6 @@
 #include <jansson.h>
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "app/evidence/merge_copy.h"
 #include "cli/consortium/ledger.h"
@@ -56,20 +55,8 @@ static enum gz_err open_our_store(struct still_bank *b)
 /* Without the journal that its configuration names: that is ours too. */
 static enum gz_err look_at_store(struct still_bank *b, struct buf *why)
 {
-    const char          *path = config_text(b->member.config, "database");
-    const char          *identity = config_text(b->member.config, "identity_database");
-    struct vault_options options[SIDES];
-    if (access(path, F_OK) != 0 || access(identity, F_OK) != 0) return GZ_MISSING;
-    TRY(db_open(path, &b->db, why));
-    TRY(db_join_identity(b->db, identity, why));
-    process_vault_options(b->member.config, options);
-    for (size_t i = 0; i < SIDES; i++) {
-        struct vault_state state;
-        options[i].only_looks = true;
-        TRY(vault_state_get(b->db, (enum vault_side)i, &state));
-        TRY(vault_open(&options[i], &state, &b->vaults[i], why));
-    }
-    return GZ_OK;
+    TRY(process_open_store(b->member.config, DB_MIGRATE, &b->db, why));
+    return process_look_at_vaults(b->member.config, b->db, b->vaults, why);
 }
 
 static enum gz_err open_other_store(struct still_bank *b)
@@ -103,6 +90,9 @@ static enum gz_err check_pair(const struct ledger_member *ours, const struct led
         return refuse_merge("--config 与 --other 须是同一家银行的两份配置");
     if (strcmp(ours->folder, other->folder) == 0)
         return refuse_merge("两份配置指向同一个目录：请把 --other 中的路径改为那一份自己的");
+    const char *url = config_text(ours->config, "database_url");
+    if (url[0] != 0 && strcmp(url, config_text(other->config, "database_url")) == 0)
+        return refuse_merge("两份配置的 database_url 相同：请把 --other 中的改为那一份自己的");
     TRY(path_join(ours->folder, POLICIES_FILE, path, sizeof path));
     if (file_read(path, POLICY_HISTORY_MAX, &kept) != GZ_OK ||
         !bytes_eq(buf_bytes(&kept), buf_bytes(&ours->genesis.earlier)))

@@ -88,7 +88,7 @@ static enum gz_err replace_masters(const struct options *o, struct buf *why)
         config_read(o->config, court_config, court_config_n, &h.config, &not_a_court) == GZ_OK;
     if (!is_platform) TRY(config_read(o->config, bank_config, bank_config_n, &h.config, why));
     if (bank_client_is_answered(config_text(h.config, "socket"))) return GZ_BUSY;
-    if (access(config_text(h.config, "database"), F_OK) != 0) {
+    if (process_lacks_database(h.config)) {
         TRY(buf_add_str(why, "还没有数据库，无须更换\n"));
         return GZ_MISSING;
     }
@@ -115,7 +115,7 @@ static int run_replacing(const struct options *o)
     }
     fprintf(stderr, "%.*sguzheng make-master: %s\n", (int)why.n,
             why.n == 0 ? "" : (const char *)why.p,
-            e == GZ_BUSY ? "保险库正在使用：请先停止其进程 (in use)" : error_text(e));
+            e == GZ_BUSY && why.n == 0 ? "保险库正在使用：请先停止其进程 (in use)" : error_text(e));
     return STATUS_FAILED;
 }
 

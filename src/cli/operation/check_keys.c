@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cli/operation/check_database.h"
 #include "cli/operation/check_places.h"
 #include "host/error_text.h"
 #include "process/process_store.h"
@@ -189,12 +190,17 @@ void check_stores(const struct check *c, enum db_kind kind)
     check_folder(c, "folder");
     check_written_file(c, "submitted");
     check_apart(c, apart);
+    struct vault_state states[SIDES] = {0};
+    const bool         is_on_server = store_engine_configured(c->config) == STORE_POSTGRES;
+    bool               is_there = check_database_engine(c);
+    if (is_on_server)
+        is_there = check_database_server(c) && is_there && check_database_states(c, states);
     for (size_t i = 0; i < SIDES; i++) {
-        struct vault_state state;
+        const enum db_kind of = i == SIDE_IDENTITY ? DB_OF_IDENTITY : kind;
         check_folder(c, side_rows[i].folder);
-        if (read_vault_state(c, side_rows[i].database, i == SIDE_IDENTITY ? DB_OF_IDENTITY : kind,
-                             &state))
-            check_master(c, kind, (enum vault_side)i, &state);
+        if (is_there &&
+            (is_on_server || read_vault_state(c, side_rows[i].database, of, &states[i])))
+            check_master(c, kind, (enum vault_side)i, &states[i]);
         else check_note_skipped(c, "主密钥是否相配（要先能读数据库）");
     }
 }

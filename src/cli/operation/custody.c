@@ -2,7 +2,6 @@
 #include <getopt.h>
 #include <inttypes.h>
 #include <stdio.h>
-#include <unistd.h>
 
 #include "cli/commands.h"
 #include "host/error_text.h"
@@ -99,12 +98,9 @@ static enum gz_err seal_keys(struct custody *c)
 /* Past the journal: the database is only read, and the old machine may still be on. */
 static enum gz_err open_restored(struct custody *c)
 {
-    const char *path = config_text(c->config, "database");
-    const char *identity = config_text(c->config, "identity_database");
-    if (access(path, F_OK) != 0 || access(identity, F_OK) != 0)
-        return refuse_custody(c, "还没有数据库：先恢复备份 (guzheng restore)，再取回主密钥");
-    TRY((c->is_court ? db_open_court : db_open)(path, &c->db, &c->why));
-    return db_join_identity(c->db, identity, &c->why);
+    const enum gz_err e = process_open_store(c->config, DB_MIGRATE, &c->db, &c->why);
+    if (e != GZ_MISSING) return e;
+    return refuse_custody(c, "还没有数据库：先恢复备份 (guzheng restore)，再取回主密钥");
 }
 
 static enum gz_err recover_keys(struct custody *c)

@@ -12,6 +12,7 @@
 #include "intake/built_in.h"
 #include "process/process.h"
 #include "process/process_config.h"
+#include "process/store_engine.h"
 
 /* Ports on loopback, counted from that of --url. */
 enum { PAGES_AFTER = 1, PUSH_AFTER = 2, COURT_AFTER = 3 };
@@ -130,7 +131,8 @@ static enum gz_err write_bank_files(struct init_run *r, const struct init_option
     TRY(init_template_config("bank.yaml", values, bank_config, bank_config_n, &config));
     TRY(init_members_write(r, m, o->folder));
     TRY(init_write_masters(r, o->is_packaged ? INIT_MASTER_FOLDER "/bank" : o->folder,
-                           init_is_there(o->folder, "bank.sqlite")));
+                           init_is_there(o->folder, "bank.sqlite") ||
+                               init_is_there(o->folder, STORE_ENGINE_FILE)));
     if (!o->is_packaged) TRY(make_drop_folders(r, o->folder));
     TRY(init_write(r, o->folder, "nginx.conf", buf_bytes(&gateway)));
     return init_write(r, o->folder, "config.yaml", buf_bytes(&config));

@@ -1,6 +1,7 @@
 cli_sources += files(
   'check_backups.c',
   'custody.c',
+  'database.c',
   'drill.c',
   'alarm.c',
   'alarm_rules.c',
@@ -8,6 +9,7 @@ cli_sources += files(
   'check_bank.c',
   'check_config.c',
   'check_court.c',
+  'check_database.c',
   'check_keys.c',
   'check_members.c',
   'check_places.c',

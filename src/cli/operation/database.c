@@ -1,0 +1,268 @@
+/* guzheng database: moves a bank or a courts' platform between SQLite and PostgreSQL. */
+#include <getopt.h>
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "app/evidence/check_store.h"
+#include "app/operation/backup_state.h"
+#include "app/operation/journal_state.h"
+#include "cli/commands.h"
+#include "host/error_text.h"
+#include "host/file.h"
+#include "host/host.h"
+#include "log/sent_journal.h"
+#include "process/court_config.h"
+#include "process/process.h"
+#include "process/process_store.h"
+#include "store/db/db_move.h"
+
+enum { STATUS_REFUSED = 1, PROGRESS_EVERY_MS = 2000, FINDINGS_MAX = 20 };
+
+static const char usage[] =
+    "usage: guzheng database move    --config F --to postgres|sqlite [--with-damage]\n"
+    "       guzheng database compare --config F\n"
+    "  F 是银行或法院受理平台的配置，其中写有 database_url。先停止进程，再以它的用户执行。\n"
+    "  move     把业务库与身份库迁到另一种数据库；每个值都比对过、每条记录都核查过才生效。\n"
+    "           随时可以中断，再执行一次即可。原件、密钥和日志留在原处\n"
+    "  compare  比对 SQLite 与 PostgreSQL 两边的每一个值\n"
+    "  --with-damage  有记录或原件早已损坏、无从恢复的，照原样迁移\n"
+    "退出码：0 已迁移或两边相同，1 被拒绝、没有办成或两边不同，2 用法不对\n";
+
+static const char *const engine_names[] = {
+    [STORE_SQLITE] = "SQLite", [STORE_POSTGRES] = "PostgreSQL"};
+
+struct moving {
+    const char            *config_path;
+    enum store_engine      to; /* STORE_NOWHERE: the two are only compared */
+    bool                   takes_damage;
+    struct config         *config;
+    struct process_genesis genesis;
+    int                    sender; /* lock of the file `submitted` */
+    struct db_move         move;
+    struct vault          *vaults[SIDES];
+    const char            *step;
+    int64_t                said_ms;
+    uint64_t               findings;
+    struct buf             why;
+};
+static void moving_fini(struct moving *m)
+{
+    for (size_t i = 0; i < SIDES; i++) vault_close(&m->vaults[i]);
+    db_close(&m->move.to);
+    db_close(&m->move.from);
+    file_close(&m->sender);
+    process_genesis_fini(&m->genesis);
+    config_free(&m->config);
+    buf_fini(&m->why);
+}
+
+static enum gz_err refuse_move(struct moving *m, const char *sentence)
+{
+    TRY(buf_add_all(&m->why, sentence, "\n"));
+    return GZ_DENIED;
+}
+
+static void say_progress(void *ctx, uint64_t done, uint64_t whole)
+{
+    struct moving *m = ctx;
+    if (done < whole && clock_monotonic_ms() - m->said_ms < PROGRESS_EVERY_MS) return;
+    m->said_ms = clock_monotonic_ms();
+    fprintf(stderr, "%s %" PRIu64 " / %" PRIu64 "\n", m->step, done, whole);
+}
+
+/* --- opening ---------------------------------------------------------------------------------- */
+
+/* A file does not say whose it is, so the defects of the likelier reading are told. */
+static enum gz_err read_either_config(struct moving *m)
+{
+    DEFER(buf_fini) struct buf as_bank = {0}, as_court = {0};
+    if (config_read(m->config_path, bank_config, bank_config_n, &m->config, &as_bank) == GZ_OK ||
+        config_read(m->config_path, court_config, court_config_n, &m->config, &as_court) == GZ_OK)
+        return GZ_OK;
+    TRY(buf_add(&m->why, buf_bytes(as_bank.n <= as_court.n ? &as_bank : &as_court)));
+    return refuse_move(m, "--config 须是银行或法院受理平台可用的配置");
+}
+
+/* A process that was started before database_url was written holds only `submitted`. */
+static enum gz_err lock_process_out(struct moving *m)
+{
+    TRY(store_engine_lock(m->config, STORE_ALONE, &m->why));
+    const enum gz_err e = sent_journal_claim(config_text(m->config, "submitted"), &m->sender);
+    return e == GZ_BUSY ? refuse_move(m, "数据库正在使用：请先停止进程 (in use)") : e;
+}
+
+static enum gz_err open_present_side(struct moving *m, enum store_engine engine, struct db **out)
+{
+    const enum gz_err e = process_open_engine(m->config, engine, DB_MIGRATE, out, &m->why);
+    if (e != GZ_MISSING) return e;
+    return refuse_move(m, engine == STORE_SQLITE
+                              ? "没有 SQLite 的两个文件：请核对 database 与 identity_database"
+                              : "PostgreSQL 的这个库是空的：请核对 database_url");
+}
+
+/* Before the long part, so that a missing master key is told at once. */
+static enum gz_err open_source_vaults(struct moving *m)
+{
+    const enum gz_err e = process_look_at_vaults(m->config, m->move.from, m->vaults, &m->why);
+    if (e != GZ_MISSING || m->why.n > 0) return e;
+    return refuse_move(m, "进程还没有在迁出的库上运行过：请核对配置；新建的，先启动一次再迁移");
+}
+
+/* --- comparing and checking ------------------------------------------------------------------- */
+
+static enum gz_err compare_sides(struct moving *m)
+{
+    struct db_compared same;
+    m->step = "比对";
+    TRY(db_move_compare(&m->move, &same));
+    printf("两边相同：%" PRIu64 " 张表，%" PRIu64 " 行的每一个值 (same)\n", same.tables, same.rows);
+    return GZ_OK;
+}
+
+static enum gz_err compare_databases(struct moving *m)
+{
+    TRY(open_present_side(m, STORE_SQLITE, &m->move.from));
+    TRY(open_present_side(m, STORE_POSTGRES, &m->move.to));
+    TRY(db_move_begin(&m->move));
+    const enum gz_err e = compare_sides(m);
+    if (e != GZ_MISMATCH) return e;
+    return refuse_move(m, "两边不同；迁移之后进程运行过的，本应如此 (different)");
+}
+
+static void say_finding(void *ctx, const struct found_in_store *f)
+{
+    struct moving *m = ctx;
+    if (!store_finding_is_damage(f->what) || m->findings++ >= FINDINGS_MAX) return;
+    fprintf(stderr, "%s: %s (%s)\n", f->head != NULL ? f->head->uuid : "-",
+            store_finding_what(f->what), store_finding_word(f->what));
+}
+
+/* The target is read as the process will read it, before it is committed. */
+static enum gz_err check_moved_records(struct moving *m)
+{
+    const struct bank           bank = {.suite = m->genesis.genesis.suite,
+                                        .vault = m->vaults[SIDE_BUSINESS],
+                                        .identity = m->vaults[SIDE_IDENTITY]};
+    const struct store_listener listener = {m, say_finding, say_progress};
+    struct store_check          counts = {0};
+    m->step = "核查";
+    TRY(check_store(&bank, m->move.to, &listener, &counts));
+    printf("已核查：%" PRIu64 " 条记录，%" PRIu64 " 个原件；损坏 %" PRIu64 " 条\n", counts.records,
+           counts.originals, counts.damaged);
+    if (counts.damaged == 0 || m->takes_damage) return GZ_OK;
+    return refuse_move(m, "迁出的一边已有损坏：请先从备份恢复；无从恢复的，加 --with-damage");
+}
+
+/* --- moving ----------------------------------------------------------------------------------- */
+
+static enum gz_err fill_target(struct moving *m)
+{
+    bool was_used = false;
+    m->step = "复制";
+    TRY(db_move_copy(&m->move, &was_used));
+    const enum gz_err e = compare_sides(m);
+    if (e != GZ_MISMATCH) return e;
+    if (!was_used) return refuse_move(m, "复制所得与原来的不同：请检查两台机器的磁盘和内存");
+    if (m->to == STORE_POSTGRES)
+        return refuse_move(m, "PostgreSQL 的这个库已有别的数据，不予覆盖："
+                              "请让 database_url 指向新建的空库 (not empty)");
+    TRY(buf_addf(&m->why, "%s、%s ", config_text(m->config, "database"),
+                 config_text(m->config, "identity_database")));
+    return refuse_move(m, "已有别的数据，不予覆盖：请先移走这两个文件 (not empty)");
+}
+
+/* No journal leads from an earlier backup across the move, so a new backup is due at once. */
+static enum gz_err forget_backups(const struct moving *m)
+{
+    const char         *folder = config_text(m->config, "folder");
+    char                journal[PATH_MAX];
+    struct backup_state known;
+    (void)snprintf(journal, sizeof journal, "%s" JOURNAL_STATE_SUFFIX,
+                   config_text(m->config, "database"));
+    TRY(folder_remove(journal));
+    backup_state_read(folder, &known);
+    if (known.first_s == 0) return GZ_OK;
+    return backup_state_write(
+        folder, &(struct backup_state){.first_s = known.first_s, .generation = known.generation});
+}
+
+/* The first note keeps new files of SQLite from passing for the data. The second one decides. */
+static enum gz_err carry_data(struct moving *m, enum store_engine from)
+{
+    TRY(process_read_genesis(config_text(m->config, "genesis"), &m->genesis));
+    TRY(open_present_side(m, from, &m->move.from));
+    TRY(db_move_check_not_left(m->move.from, &m->why));
+    TRY(open_source_vaults(m));
+    TRY(store_engine_note(m->config, from, &m->why));
+    TRY(process_open_engine(m->config, m->to, DB_MAKE, &m->move.to, &m->why));
+    TRY(db_move_begin(&m->move));
+    TRY(fill_target(m));
+    TRY(check_moved_records(m));
+    TRY(db_move_commit(&m->move));
+    TRY(forget_backups(m));
+    TRY(store_engine_note(m->config, m->to, &m->why));
+    if (db_move_leave(&m->move) != GZ_OK)
+        fputs("没能在 PostgreSQL 的旧库上注明已迁出：请尽早删除它\n", stderr);
+    return GZ_OK;
+}
+
+static enum gz_err move_database(struct moving *m)
+{
+    const enum store_engine from = m->to == STORE_SQLITE ? STORE_POSTGRES : STORE_SQLITE;
+    enum store_engine       now = STORE_NOWHERE;
+    TRY(store_engine_find(m->config, &now, &m->why));
+    if (now != m->to) TRY(carry_data(m, from));
+    printf(now == m->to ? "数据已经在 %s 里，未作改动 (there already)\n" : "已迁到 %s (moved)\n",
+           engine_names[m->to]);
+    if (m->to == STORE_SQLITE) puts("  从配置里去掉 database_url 与 database_password_file。");
+    printf("  启动进程，立即备份：此前的备份只能恢复到迁移之时。\n"
+           "  新备份通过检验后，删除 %s 一边留下的旧库：主密钥更换以前，其中的内容仍打得开。\n",
+           engine_names[from]);
+    return GZ_OK;
+}
+
+/* --- the command ------------------------------------------------------------------------------ */
+
+static enum gz_err run_database_order(struct moving *m)
+{
+    TRY(read_either_config(m));
+    if (store_engine_configured(m->config) != STORE_POSTGRES)
+        return refuse_move(m, "配置里没有 database_url：请先写上；迁回 SQLite 的，迁完才去掉");
+    TRY(lock_process_out(m));
+    m->move = (struct db_move){.ctx = m, .progress = say_progress, .why = &m->why};
+    return m->to == STORE_NOWHERE ? compare_databases(m) : move_database(m);
+}
+
+static bool parse_database_order(int argc, char **argv, struct moving *m)
+{
+    static const struct option longs[] = {{"config", required_argument, NULL, 'c'},
+                                          {"to", required_argument, NULL, 't'},
+                                          {"with-damage", no_argument, NULL, 'd'},
+                                          {NULL, 0, NULL, 0}};
+    const bool                 moves = strcmp(argv[0], "move") == 0;
+    for (int o; (o = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
+        if (o == 'c') m->config_path = optarg;
+        else if (o == 't' && moves) m->to = store_engine_decode(bytes_str(optarg));
+        else if (o == 'd' && moves) m->takes_damage = true;
+        else return false;
+    }
+    return optind == argc && m->config_path != NULL &&
+           (moves ? m->to != STORE_NOWHERE : strcmp(argv[0], "compare") == 0);
+}
+
+int command_database(int argc, char **argv)
+{
+    DEFER(moving_fini) struct moving m = {.sender = -1};
+    if (strcmp(argv[argc - 1], "--help") == 0) return fputs(usage, stdout) < 0;
+    if (argc < 2 || !parse_database_order(argc - 1, argv + 1, &m)) {
+        fputs(usage, stderr);
+        return STATUS_USAGE;
+    }
+    setlinebuf(stdout);
+    const enum gz_err e = run_database_order(&m);
+    if (e == GZ_OK) return STATUS_OK;
+    if (m.why.n == 0) fprintf(stderr, "guzheng database: %s\n", error_text(e));
+    else fprintf(stderr, "guzheng database: %.*s", (int)m.why.n, (const char *)m.why.p);
+    if (m.to != STORE_NOWHERE) fputs("迁移没有完成：排除原因后再执行一次 (not moved)\n", stderr);
+    return STATUS_REFUSED;
+}

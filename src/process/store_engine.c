@@ -1,0 +1,100 @@
+#include "process/store_engine.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include "app/operation/journal_state.h"
+#include "host/file.h"
+
+enum { NOTE_SIZE = 16, NOTE_MODE = 0600, FOLDER_MODE = 0700 };
+
+static const char *const words[] = {[STORE_SQLITE] = "sqlite", [STORE_POSTGRES] = "postgres"};
+
+enum store_engine store_engine_decode(struct bytes word)
+{
+    if (bytes_eq(word, bytes_str(words[STORE_SQLITE]))) return STORE_SQLITE;
+    return bytes_eq(word, bytes_str(words[STORE_POSTGRES])) ? STORE_POSTGRES : STORE_NOWHERE;
+}
+
+enum store_engine store_engine_configured(const struct config *c)
+{
+    return config_text(c, "database_url")[0] != 0 ? STORE_POSTGRES : STORE_SQLITE;
+}
+
+enum gz_err store_engine_find(const struct config *c, enum store_engine *out, struct buf *why)
+{
+    DEFER(buf_fini) struct buf note = {0};
+    char                       path[PATH_MAX];
+    TRY(path_join(config_text(c, "folder"), STORE_ENGINE_FILE, path, sizeof path));
+    if (access(path, F_OK) != 0 && errno != EIO) {
+        *out = access(config_text(c, "database"), F_OK) == 0 ? STORE_SQLITE : STORE_NOWHERE;
+        return GZ_OK;
+    }
+    if (file_read(path, NOTE_SIZE, &note) != GZ_OK) note.n = 0;
+    *out = store_engine_decode((struct bytes){note.p, bytes_find(buf_bytes(&note), '\n')});
+    if (*out != STORE_NOWHERE) return GZ_OK;
+    TRY(buf_addf(why, "%s 读不了或已损坏：请改正属主，或写入数据现在所在的 sqlite 或 postgres\n",
+                 path));
+    return GZ_CONFLICT;
+}
+
+enum gz_err store_engine_check(const struct config *c, enum store_engine *out, struct buf *why)
+{
+    TRY(store_engine_find(c, out, why));
+    if (*out == STORE_NOWHERE || *out == store_engine_configured(c)) return GZ_OK;
+    TRY(buf_addf(
+        why,
+        *out == STORE_SQLITE
+            ? "数据在 SQLite 里，配置却写了 database_url：请去掉这一行；要改用 PostgreSQL，"
+              "先执行 guzheng database move --to postgres --config %s\n"
+            : "数据在 PostgreSQL 里，配置却没有 database_url：请写回这一行；要改回 SQLite，"
+              "写回后执行 guzheng database move --to sqlite --config %s\n",
+        config_source(c).path));
+    return GZ_CONFLICT;
+}
+
+/* A command of root must leave no file that the process cannot read. */
+static enum gz_err open_for_owner(const char *folder, const char *path, int *fd)
+{
+    TRY(file_open(path, O_RDWR | O_CREAT | O_NOFOLLOW, NOTE_MODE, fd));
+    journal_give_to_owner(*fd, folder);
+    return GZ_OK;
+}
+
+static enum gz_err blame_folder(const char *path, struct buf *why)
+{
+    TRY(buf_addf(why, "%s 写不了：请以运行进程的用户执行，并检查磁盘的空间\n", path));
+    return GZ_IO;
+}
+
+enum gz_err store_engine_note(const struct config *c, enum store_engine engine, struct buf *why)
+{
+    DEFER(file_close) int fd = -1;
+    const char           *folder = config_text(c, "folder");
+    char                  path[PATH_MAX], note[NOTE_SIZE];
+    (void)snprintf(note, sizeof note, "%s\n", words[engine]);
+    TRY(path_join(folder, STORE_ENGINE_FILE, path, sizeof path));
+    enum gz_err e = folder_make(folder, FOLDER_MODE);
+    if (e == GZ_OK) e = file_replace(path, bytes_str(note), NOTE_MODE);
+    if (e == GZ_OK) e = open_for_owner(folder, path, &fd);
+    return e == GZ_OK ? GZ_OK : blame_folder(path, why);
+}
+
+enum gz_err store_engine_lock(const struct config *c, enum store_use use, struct buf *why)
+{
+    const char *folder = config_text(c, "folder");
+    char        path[PATH_MAX];
+    int         fd = -1;
+    if (access(folder, F_OK) != 0) return GZ_OK; /* before the first start nothing can be moved */
+    TRY(path_join(folder, STORE_ENGINE_FILE ".lock", path, sizeof path));
+    if (open_for_owner(folder, path, &fd) != GZ_OK) return blame_folder(path, why);
+    if (flock(fd, (use == STORE_ALONE ? LOCK_EX : LOCK_SH) | LOCK_NB) == 0) return GZ_OK;
+    file_close(&fd);
+    TRY(buf_add_str(why, use == STORE_ALONE
+                             ? "数据库正在使用：请先停止进程，并等其他命令结束 (in use)\n"
+                             : "guzheng database 正在迁移或比对：请等它结束 (being moved)\n"));
+    return GZ_CONFLICT;
+}

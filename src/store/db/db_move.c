@@ -1,0 +1,306 @@
+/* Texts of SQL for one engine begin with a blank, so that the tests which try every statement of
+ * the program on both pass them over. */
+#include "store/db/db_move.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "store/db/db_move_rows.h"
+#include "store/db/db_server.h"
+#include "store/db/migration.h"
+#include "store/db/pg_link.h"
+
+enum { STORES = 2, SQL_SIZE = 1024 };
+
+/* One pass over all tables, standing at one of the two stores. */
+struct move_pass {
+    const struct db_move *move;
+    struct move_store     from, to;
+    uint64_t              tables, rows, whole;
+    bool                  is_used, differs;
+};
+
+static struct move_store store_of(struct db *db, size_t store, struct buf *why)
+{
+    struct move_store s = {.schema = store == 0 ? "business" : "identity", .why = why};
+    if (db_is_on_server(db)) s.server = pg_link_raw(db);
+    else s.file = (store == 0 ? db : db->identity)->c;
+    return s;
+}
+
+static void enter_store(struct move_pass *p, size_t store)
+{
+    p->from = store_of(p->move->from, store, p->move->why);
+    p->to = store_of(p->move->to, store, p->move->why);
+}
+
+static const struct move_store *file_side(const struct move_pass *p)
+{
+    return p->from.file != NULL ? &p->from : &p->to;
+}
+
+static const struct move_store *server_side(const struct move_pass *p)
+{
+    return p->from.file != NULL ? &p->to : &p->from;
+}
+
+typedef enum gz_err table_visit(struct move_pass *p, const struct move_table *t);
+
+static enum gz_err visit_store(struct move_pass *p, table_visit *visit)
+{
+    struct move_table t = {0};
+    enum gz_err       e;
+    while ((e = move_table_next(file_side(p), &t)) == GZ_OK) TRY(visit(p, &t));
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+static enum gz_err visit_both_stores(struct move_pass *p, table_visit *visit)
+{
+    for (size_t i = 0; i < STORES; i++) {
+        enter_store(p, i);
+        TRY(visit_store(p, visit));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err count_table(struct move_pass *p, const struct move_table *t)
+{
+    uint64_t rows = 0;
+    TRY(move_table_count(&p->from, t, &rows));
+    p->tables++;
+    p->whole += rows;
+    return GZ_OK;
+}
+
+static enum gz_err read_source_row(struct move_pass *p, struct move_rows *r)
+{
+    TRY(move_rows_read(r));
+    if (!r->is_over && (++p->rows % DB_MOVE_PROGRESS_ROWS == 0 || p->rows == p->whole))
+        p->move->progress(p->move->ctx, p->rows, p->whole);
+    return GZ_OK;
+}
+
+/* The query finds the store's schema as `store.id`. */
+static enum gz_err ask_catalog(const struct move_store *s, const char *query, struct buf *answer)
+{
+    char      sql[SQL_SIZE];
+    const int n = snprintf(sql, sizeof sql, " WITH store AS (SELECT '%s'::regnamespace AS id)%s",
+                           s->schema, query);
+    assert(n < SQL_SIZE);
+    return move_store_run(s, sql, answer);
+}
+
+/* --- beginning -------------------------------------------------------------------------------- */
+
+/* The target would claim steps of the schema that it has never run. */
+static enum gz_err refuse_newer_schema(struct db *db, struct buf *why)
+{
+    uint64_t version = 0;
+    TRY(migration_version(db, &version));
+    if (version <= migration_newest(db)) return GZ_OK;
+    TRY(buf_add_str(why, "数据库已由更新的 guzheng 升级：请用那个版本执行 (newer)\n"));
+    return GZ_CONFLICT;
+}
+
+/* An administrator may have added what this program would leave behind. */
+static enum gz_err compare_columns(const struct move_pass *p)
+{
+    static const char of_file[] =
+        " SELECT t.name || '.' || c.name || char(10) FROM sqlite_schema t,"
+        " pragma_table_info(t.name) c WHERE t.type = 'table' AND t.name NOT GLOB 'sqlite_*'"
+        " ORDER BY t.name, c.cid";
+    static const char of_server[] =
+        " SELECT relname || '.' || attname || chr(10) FROM store, pg_class t, pg_attribute"
+        " WHERE relnamespace = store.id AND relkind = 'r' AND attrelid = t.oid AND attnum > 0"
+        " AND NOT attisdropped ORDER BY relname, attnum";
+    DEFER(buf_fini) struct buf file = {0}, server = {0};
+    TRY(move_store_run(file_side(p), of_file, &file));
+    TRY(ask_catalog(server_side(p), of_server, &server));
+    for (struct bytes a = buf_bytes(&file), b = buf_bytes(&server); a.n + b.n > 0;) {
+        struct bytes ours = BYTES_LIT("（无）"), theirs = ours;
+        (void)bytes_take_line(&a, &ours);
+        (void)bytes_take_line(&b, &theirs);
+        if (bytes_eq(ours, theirs)) continue;
+        TRY(buf_addf(p->move->why,
+                     "两边 %s 的表或列不同，SQLite 是 %.*s 之处，PostgreSQL 是 %.*s："
+                     "请先移走自行添加的表和列\n",
+                     p->from.schema, (int)ours.n, ours.p, (int)theirs.n, theirs.p));
+        return GZ_CONFLICT;
+    }
+    return GZ_OK;
+}
+
+/* SQLite takes these settings only outside of a transaction. Deferred foreign keys would have it
+ * read a child table for each parent row; db_check looks at them once, afterwards. */
+static enum gz_err loosen_files(const struct db_move *m)
+{
+    for (size_t i = 0; i < STORES; i++) {
+        const struct move_store s = store_of(m->to, i, m->why);
+        (void)sqlite3_db_config(s.file, SQLITE_DBCONFIG_ENABLE_TRIGGER, 0, NULL);
+        TRY(move_store_run(&s, "PRAGMA foreign_keys = OFF", NULL));
+    }
+    return GZ_OK;
+}
+
+enum gz_err db_move_begin(const struct db_move *m)
+{
+    struct move_pass p = {.move = m};
+    assert(db_is_on_server(m->from) != db_is_on_server(m->to));
+    TRY(refuse_newer_schema(m->from, m->why));
+    TRY(refuse_newer_schema(m->from->identity, m->why));
+    if (!db_is_on_server(m->to)) TRY(loosen_files(m));
+    TRY(db_begin(m->from));
+    TRY(db_begin(m->to));
+    for (size_t i = 0; i < STORES; i++) {
+        enter_store(&p, i);
+        TRY(compare_columns(&p));
+    }
+    /* The server's rows may wait unread for long, while SQLite sorts or its disk is slow. */
+    return move_store_run(server_side(&p), "SET LOCAL tcp_user_timeout = 0", NULL);
+}
+
+/* --- copying ---------------------------------------------------------------------------------- */
+
+/* A new database has rows too, but none in these. Only accounts can precede vault_state's row. */
+static enum gz_err notice_use(struct move_pass *p, const struct move_table *t)
+{
+    static const char *const signs[] = {"account", "identity_part", "record", "vault_state"};
+    uint64_t                 rows = 0;
+    for (size_t i = 0; i < COUNT_OF(signs); i++)
+        if (strcmp(t->name, signs[i]) == 0) TRY(move_table_count(&p->to, t, &rows));
+    p->is_used |= rows > 0;
+    return GZ_OK;
+}
+
+static enum gz_err copy_table(struct move_pass *p, const struct move_table *t)
+{
+    DEFER(move_rows_fini) struct move_rows from = {.store = &p->from, .table = t};
+    DEFER(move_rows_fini) struct move_rows to = {.store = &p->to, .table = t};
+    TRY(move_rows_begin_writing(&to));
+    TRY(move_rows_begin_reading(&from));
+    for (;;) {
+        TRY(read_source_row(p, &from));
+        if (from.is_over) return move_rows_end_writing(&to);
+        TRY(move_rows_add(&to, from.values));
+    }
+}
+
+/* Foreign keys are made anew behind the rows: deferred ones would keep a note of each row in the
+ * server's memory until the commit. */
+static enum gz_err copy_store_to_server(struct move_pass *p)
+{
+    static const char to_loosen[] =
+        " SELECT format('ALTER TABLE %s DROP CONSTRAINT %I;', conrelid::regclass, conname)"
+        " FROM store, pg_constraint WHERE connamespace = store.id AND contype = 'f' UNION ALL"
+        " SELECT format('ALTER TABLE %s DISABLE TRIGGER USER;', oid::regclass)"
+        " FROM store, pg_class WHERE relnamespace = store.id AND relkind = 'r'";
+    static const char to_fasten[] =
+        " SELECT format('ALTER TABLE %1$s ENABLE TRIGGER USER; ANALYZE %1$s;', oid::regclass)"
+        " FROM store, pg_class WHERE relnamespace = store.id AND relkind = 'r' UNION ALL"
+        " SELECT format('ALTER TABLE %s ADD CONSTRAINT %I %s;', conrelid::regclass, conname,"
+        " pg_get_constraintdef(oid))"
+        " FROM store, pg_constraint WHERE connamespace = store.id AND contype = 'f'";
+    DEFER(buf_fini) struct buf loosen = {0}, fasten = {0};
+    TRY(ask_catalog(&p->to, to_loosen, &loosen));
+    TRY(ask_catalog(&p->to, to_fasten, &fasten));
+    TRY(buf_add_byte(&loosen, 0));
+    TRY(buf_add_byte(&fasten, 0));
+    TRY(move_store_run(&p->to, (const char *)loosen.p, NULL));
+    TRY(visit_store(p, copy_table));
+    return move_store_run(&p->to, (const char *)fasten.p, NULL);
+}
+
+enum gz_err db_move_copy(const struct db_move *m, bool *was_used)
+{
+    struct move_pass p = {.move = m};
+    TRY(visit_both_stores(&p, count_table));
+    *was_used = false;
+    for (size_t i = 0; i < STORES; i++) {
+        enter_store(&p, i);
+        p.is_used = false;
+        TRY(visit_store(&p, notice_use));
+        *was_used |= p.is_used;
+        if (p.is_used) continue;
+        TRY(p.to.file != NULL ? visit_store(&p, copy_table) : copy_store_to_server(&p));
+    }
+    return db_is_on_server(m->to) ? GZ_OK : db_check(m->to, m->why);
+}
+
+/* --- comparing -------------------------------------------------------------------------------- */
+
+/* NULL: the two rows are the same. */
+static const char *find_differing_column(const struct move_rows *a, const struct move_rows *b)
+{
+    for (size_t i = 0; i < a->table->columns_n; i++) {
+        const struct move_value *x = &a->values[i], *y = &b->values[i];
+        if (x->type != y->type || x->number != y->number || !bytes_eq(x->bytes, y->bytes))
+            return a->table->columns[i].name;
+    }
+    return NULL;
+}
+
+static enum gz_err compare_table(struct move_pass *p, const struct move_table *t)
+{
+    DEFER(move_rows_fini) struct move_rows from = {.store = &p->from, .table = t};
+    DEFER(move_rows_fini) struct move_rows to = {.store = &p->to, .table = t};
+    const char                            *column = NULL;
+    uint64_t                               row = 0;
+    TRY(move_rows_begin_reading(&from));
+    TRY(move_rows_begin_reading(&to));
+    while (!from.is_over || !to.is_over) {
+        TRY(read_source_row(p, &from));
+        TRY(move_rows_read(&to));
+        if (column != NULL || from.is_over || to.is_over) continue;
+        column = find_differing_column(&from, &to);
+        row = from.n;
+    }
+    if (column == NULL && from.n == to.n) return GZ_OK;
+    const bool  is_from_file = p->from.file != NULL;
+    struct buf *why = p->move->why;
+    p->differs = true;
+    TRY(buf_addf(why, "%s.%s：SQLite %" PRIu64 " 行，PostgreSQL %" PRIu64 " 行", p->from.schema,
+                 t->name, is_from_file ? from.n : to.n, is_from_file ? to.n : from.n));
+    if (column != NULL) TRY(buf_addf(why, "；按主键排第 %" PRIu64 " 行的 %s 不同", row, column));
+    return buf_add_byte(why, '\n');
+}
+
+enum gz_err db_move_compare(const struct db_move *m, struct db_compared *out)
+{
+    struct move_pass p = {.move = m};
+    TRY(visit_both_stores(&p, count_table));
+    TRY(visit_both_stores(&p, compare_table));
+    if (p.differs) return GZ_MISMATCH;
+    *out = (struct db_compared){p.tables, p.rows};
+    return GZ_OK;
+}
+
+/* --- ending ----------------------------------------------------------------------------------- */
+
+static enum gz_err commit_with_mark(struct db *db, const char *marking, struct buf *why)
+{
+    const struct move_store s = store_of(db, 0, why);
+    if (s.file == NULL) TRY(move_store_run(&s, marking, NULL));
+    return db_commit(db);
+}
+
+enum gz_err db_move_commit(const struct db_move *m)
+{
+    return commit_with_mark(m->to, "DROP TABLE IF EXISTS guzheng.moved_away", m->why);
+}
+
+enum gz_err db_move_leave(const struct db_move *m)
+{
+    if (!db_is_on_server(m->from)) return GZ_OK;
+    return commit_with_mark(m->from, "CREATE TABLE guzheng.moved_away ()", m->why);
+}
+
+enum gz_err db_move_check_not_left(struct db *db, struct buf *why)
+{
+    DEFER(pg_result_free) PGresult *mark = NULL;
+    if (!db_is_on_server(db)) return GZ_OK;
+    TRY(pg_link_run(db->link, " SELECT to_regclass('guzheng.moved_away')", &mark));
+    if (PQgetisnull(mark, 0, 0)) return GZ_OK;
+    TRY(buf_add_str(why, "PostgreSQL 的这个库是数据迁出后留下的旧库："
+                         "请核对 database_url，使用迁移之后的配置 (moved away)\n"));
+    return GZ_CONFLICT;
+}

@@ -1,0 +1,318 @@
+#include "store/db/db_move_rows.h"
+
+#include <stdio.h>
+
+#include "base/text.h"
+#include "store/db/pg_connection.h"
+#include "store/db/pg_text.h"
+
+/* COPY's binary form: this head, for each row a count of 16 bits and each value behind a length of
+ * 32, and this tail. The server sends one row in each message. */
+#define COPY_HEAD BYTES_LIT("PGCOPY\n\377\r\n\0\0\0\0\0\0\0\0\0")
+#define COPY_TAIL BYTES_LIT("\377\377")
+#define COPY_NULL UINT32_MAX
+
+/* --- statements ------------------------------------------------------------------------------- */
+
+static void statement_free(sqlite3_stmt **q)
+{
+    (void)sqlite3_finalize(*q);
+}
+
+static enum gz_err blame_store(const struct move_store *s)
+{
+    const char *said = s->file != NULL ? sqlite3_errmsg(s->file) : PQerrorMessage(s->server);
+    TRY(buf_addf(s->why, "%s (%s)：%.*s\n", s->file != NULL ? "SQLite" : "PostgreSQL", s->schema,
+                 (int)strcspn(said, "\n"), said));
+    return GZ_IO;
+}
+
+/* The detail of an error would repeat the row. Its context only names table, row and column. */
+static enum gz_err judge_result(const struct move_store *s, const PGresult *r)
+{
+    if (PQresultStatus(r) != PGRES_FATAL_ERROR) return GZ_OK;
+    const char *said = PQresultErrorField(r, PG_DIAG_MESSAGE_PRIMARY);
+    const char *where = PQresultErrorField(r, PG_DIAG_CONTEXT);
+    if (said == NULL || where == NULL) return blame_store(s);
+    TRY(buf_addf(s->why, "PostgreSQL (%s)：%s (%s)\n", s->schema, said, where));
+    return GZ_IO;
+}
+
+static int add_answer(void *answer, int columns, char **values, char **names)
+{
+    (void)names;
+    return answer != NULL && columns > 0 && buf_add_all(answer, values[0]) != GZ_OK;
+}
+
+enum gz_err move_store_run(const struct move_store *s, const char *sql, struct buf *answer)
+{
+    if (s->file != NULL)
+        return sqlite3_exec(s->file, sql, add_answer, answer, NULL) == SQLITE_OK ? GZ_OK
+                                                                                 : blame_store(s);
+    DEFER(pg_result_free) PGresult *r = PQexec(s->server, sql);
+    TRY(judge_result(s, r));
+    for (int i = 0; answer != NULL && i < PQntuples(r); i++)
+        TRY(buf_add_str(answer, PQgetvalue(r, i, 0)));
+    return GZ_OK;
+}
+
+/* --- tables ----------------------------------------------------------------------------------- */
+
+enum gz_err move_table_next(const struct move_store *s, struct move_table *t)
+{
+    static const char sql[] =
+        " SELECT t.name, c.name, c.type, c.pk FROM (SELECT min(name) AS name"
+        " FROM sqlite_schema WHERE type = 'table' AND name NOT GLOB 'sqlite_*' AND name > ?) t,"
+        " pragma_table_info(t.name) c ORDER BY c.cid";
+    DEFER(statement_free) sqlite3_stmt *q = NULL;
+    int                                 code = sqlite3_prepare_v2(s->file, sql, -1, &q, NULL);
+    if (code == SQLITE_OK) code = sqlite3_bind_text(q, 1, t->name, -1, SQLITE_TRANSIENT);
+    if (code != SQLITE_OK) return blame_store(s);
+    for (t->columns_n = 0; (code = sqlite3_step(q)) == SQLITE_ROW; t->columns_n++) {
+        if (t->columns_n == MOVE_COLUMNS_MAX) return GZ_LIMIT;
+        struct move_column *c = &t->columns[t->columns_n];
+        const char         *type = (const char *)sqlite3_column_text(q, 2);
+        (void)snprintf(t->name, sizeof t->name, "%s", sqlite3_column_text(q, 0));
+        (void)snprintf(c->name, sizeof c->name, "%s", sqlite3_column_text(q, 1));
+        c->type = sqlite3_stricmp(type, "TEXT") == 0   ? SQLITE_TEXT
+                  : sqlite3_stricmp(type, "BLOB") == 0 ? SQLITE_BLOB
+                                                       : SQLITE_INTEGER;
+        c->key_place = sqlite3_column_int(q, 3);
+    }
+    if (code != SQLITE_DONE) return blame_store(s);
+    return t->columns_n > 0 ? GZ_OK : GZ_MISSING;
+}
+
+static enum gz_err name_table(const struct move_store *s, const struct move_table *t,
+                              const char *words_before, struct buf *sql)
+{
+    return buf_addf(sql, "%s %s.\"%s\"", words_before, s->file != NULL ? "main" : s->schema,
+                    t->name);
+}
+
+static enum gz_err run_on_table(const struct move_store *s, const struct move_table *t,
+                                const char *words_before, struct buf *answer)
+{
+    DEFER(buf_fini) struct buf sql = {0};
+    TRY(name_table(s, t, words_before, &sql));
+    TRY(buf_add_byte(&sql, 0));
+    return move_store_run(s, (const char *)sql.p, answer);
+}
+
+enum gz_err move_table_count(const struct move_store *s, const struct move_table *t, uint64_t *out)
+{
+    DEFER(buf_fini) struct buf count = {0};
+    TRY(run_on_table(s, t, " SELECT count(*) FROM", &count));
+    return text_to_u64(buf_bytes(&count), INT64_MAX, out);
+}
+
+/* --- rows ------------------------------------------------------------------------------------- */
+
+void move_rows_fini(struct move_rows *r)
+{
+    statement_free(&r->statement);
+    PQfreemem(r->received);
+    buf_fini(&r->wire);
+}
+
+static enum gz_err begin_rows(struct move_rows *r, struct buf *sql)
+{
+    const struct move_store *s = r->store;
+    TRY(buf_add_byte(sql, 0));
+    if (s->file == NULL) return move_store_run(s, (const char *)sql->p, NULL);
+    const int code = sqlite3_prepare_v2(s->file, (const char *)sql->p, -1, &r->statement, NULL);
+    return code == SQLITE_OK ? GZ_OK : blame_store(s);
+}
+
+static enum gz_err end_copy(const struct move_store *s)
+{
+    DEFER(pg_result_free) PGresult *outcome = PQgetResult(s->server);
+    PQclear(PQgetResult(s->server)); /* libpq takes no command before it has answered NULL */
+    return judge_result(s, outcome);
+}
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+/* The function as_on_server of SQL. */
+static void encode_key_text(sqlite3_context *call, int n, sqlite3_value **arguments)
+{
+    DEFER(buf_fini) struct buf encoded = {0};
+    struct bytes               text = {.p = sqlite3_value_blob(arguments[0])};
+    assert(n == 1);
+    text.n = (size_t)sqlite3_value_bytes(arguments[0]);
+    if (pg_text_encode(text, &encoded) != GZ_OK) sqlite3_result_error_nomem(call);
+    else sqlite3_result_blob64(call, encoded.p, encoded.n, SQLITE_TRANSIENT);
+}
+
+/* Both engines order as memcmp does, but the server orders texts as they rest there. */
+static enum gz_err add_key_order(const struct move_rows *r, struct buf *sql)
+{
+    const struct move_table *t = r->table;
+    for (int place = 1; place <= (int)t->columns_n; place++)
+        for (const struct move_column *c = t->columns; c < t->columns + t->columns_n; c++) {
+            if (c->key_place != place) continue;
+            const bool encodes = r->store->file != NULL && c->type == SQLITE_TEXT;
+            TRY(buf_add_all(sql, place == 1 ? " ORDER BY " : ", ", encodes ? "as_on_server" : "",
+                            "(\"", c->name, "\")"));
+        }
+    return GZ_OK;
+}
+
+enum gz_err move_rows_begin_reading(struct move_rows *r)
+{
+    DEFER(buf_fini) struct buf sql = {0};
+    sqlite3                   *file = r->store->file;
+    TRY(name_table(r->store, r->table, file != NULL ? " SELECT * FROM" : "COPY (TABLE", &sql));
+    TRY(add_key_order(r, &sql));
+    if (file == NULL) TRY(buf_add_str(&sql, ") TO STDOUT (FORMAT binary)"));
+    else if (sqlite3_create_function(file, "as_on_server", 1, SQLITE_UTF8, NULL, encode_key_text,
+                                     NULL, NULL) != SQLITE_OK)
+        return blame_store(r->store);
+    return begin_rows(r, &sql);
+}
+
+static enum gz_err read_file_row(struct move_rows *r)
+{
+    const int code = sqlite3_step(r->statement);
+    r->is_over = code == SQLITE_DONE;
+    if (code != SQLITE_ROW) return r->is_over ? GZ_OK : blame_store(r->store);
+    for (int i = 0; i < (int)r->table->columns_n; i++) {
+        struct move_value *v = &r->values[i];
+        *v = (struct move_value){.type = sqlite3_column_type(r->statement, i)};
+        if (v->type == SQLITE_INTEGER) v->number = sqlite3_column_int64(r->statement, i);
+        if (v->type != SQLITE_TEXT && v->type != SQLITE_BLOB) continue;
+        v->bytes.p = sqlite3_column_blob(r->statement, i);
+        v->bytes.n = (size_t)sqlite3_column_bytes(r->statement, i);
+    }
+    return GZ_OK;
+}
+
+static enum gz_err take_value(struct bytes *rest, int type, struct move_value *out)
+{
+    if (rest->n < 4) return GZ_MALFORMED;
+    const uint32_t n = read_be32(rest->p);
+    *rest = bytes_slice(*rest, 4, rest->n);
+    *out = (struct move_value){.type = n == COPY_NULL ? SQLITE_NULL : type};
+    if (n == COPY_NULL) return GZ_OK;
+    if (n > rest->n || (type == SQLITE_INTEGER && n != 8)) return GZ_MALFORMED;
+    if (type == SQLITE_INTEGER) out->number = (int64_t)read_be64(rest->p);
+    else out->bytes = bytes_slice(*rest, 0, n);
+    *rest = bytes_slice(*rest, n, rest->n);
+    return GZ_OK;
+}
+
+/* Values point into wire only when it has stopped growing. */
+static enum gz_err decode_row_texts(struct move_rows *r)
+{
+    size_t ends[MOVE_COLUMNS_MAX + 1] = {0};
+    r->wire.n = 0;
+    for (size_t i = 0; i < r->table->columns_n; i++) {
+        if (r->values[i].type == SQLITE_TEXT) TRY(pg_text_decode(r->values[i].bytes, &r->wire));
+        ends[i + 1] = r->wire.n;
+    }
+    for (size_t i = 0; i < r->table->columns_n; i++)
+        if (ends[i] < ends[i + 1])
+            r->values[i].bytes = bytes_slice(buf_bytes(&r->wire), ends[i], ends[i + 1]);
+    return GZ_OK;
+}
+
+static enum gz_err read_server_row(struct move_rows *r)
+{
+    PQfreemem(r->received);
+    const int n = PQgetCopyData(r->store->server, &r->received, 0);
+    r->is_over = n == -1;
+    if (n < 0) return r->is_over ? end_copy(r->store) : blame_store(r->store);
+    struct bytes rest = {(const uint8_t *)r->received, (size_t)n};
+    if (r->n == 0 && bytes_starts(rest, COPY_HEAD)) rest = bytes_slice(rest, COPY_HEAD.n, rest.n);
+    if (bytes_eq(rest, COPY_TAIL)) return read_server_row(r);
+    if (rest.n < 2 || read_be16(rest.p) != r->table->columns_n) return GZ_MALFORMED;
+    rest = bytes_slice(rest, 2, rest.n);
+    for (size_t i = 0; i < r->table->columns_n; i++)
+        TRY(take_value(&rest, r->table->columns[i].type, &r->values[i]));
+    return rest.n == 0 ? decode_row_texts(r) : GZ_MALFORMED;
+}
+
+enum gz_err move_rows_read(struct move_rows *r)
+{
+    if (r->is_over) return GZ_OK;
+    TRY(r->store->file != NULL ? read_file_row(r) : read_server_row(r));
+    r->n += !r->is_over;
+    return GZ_OK;
+}
+
+/* --- writing ---------------------------------------------------------------------------------- */
+
+static enum gz_err send_copy(const struct move_store *s, struct bytes data)
+{
+    const int sent = PQputCopyData(s->server, (const char *)data.p, (int)data.n);
+    return sent == 1 ? GZ_OK : blame_store(s);
+}
+
+/* TRUNCATE also gives back the room of an earlier move that was rolled back, and lets FREEZE spare
+ * the server a second writing of every page. */
+enum gz_err move_rows_begin_writing(struct move_rows *r)
+{
+    DEFER(buf_fini) struct buf sql = {0};
+    if (r->store->file == NULL) {
+        TRY(run_on_table(r->store, r->table, "TRUNCATE", NULL));
+        TRY(name_table(r->store, r->table, "COPY", &sql));
+        TRY(buf_add_str(&sql, " FROM STDIN (FORMAT binary, FREEZE)"));
+        TRY(begin_rows(r, &sql));
+        return send_copy(r->store, COPY_HEAD);
+    }
+    TRY(run_on_table(r->store, r->table, " DELETE FROM", NULL));
+    TRY(name_table(r->store, r->table, " INSERT INTO", &sql));
+    for (size_t i = 0; i < r->table->columns_n; i++)
+        TRY(buf_add_str(&sql, i == 0 ? " VALUES (?" : ", ?"));
+    TRY(buf_add_byte(&sql, ')'));
+    return begin_rows(r, &sql);
+}
+
+static int bind_value(sqlite3_stmt *q, int at, const struct move_value *v)
+{
+    const void *p = v->bytes.p;
+    switch (v->type) {
+    case SQLITE_INTEGER: return sqlite3_bind_int64(q, at, v->number);
+    case SQLITE_TEXT: return sqlite3_bind_text64(q, at, p, v->bytes.n, SQLITE_STATIC, SQLITE_UTF8);
+    case SQLITE_BLOB: return sqlite3_bind_blob64(q, at, p, v->bytes.n, SQLITE_STATIC);
+    default: return sqlite3_bind_null(q, at);
+    }
+}
+
+static enum gz_err add_file_row(struct move_rows *r, const struct move_value *values)
+{
+    (void)sqlite3_reset(r->statement);
+    for (int i = 0; i < (int)r->table->columns_n; i++)
+        if (bind_value(r->statement, i + 1, &values[i]) != SQLITE_OK) return blame_store(r->store);
+    return sqlite3_step(r->statement) == SQLITE_DONE ? GZ_OK : blame_store(r->store);
+}
+
+static enum gz_err add_server_row(struct move_rows *r, const struct move_value *values)
+{
+    uint8_t count[2], length[4] = {0}, number[8];
+    r->wire.n = 0;
+    write_be16(count, (uint16_t)r->table->columns_n);
+    TRY(buf_add(&r->wire, BYTES_OF(count)));
+    for (const struct move_value *v = values; v < values + r->table->columns_n; v++) {
+        TRY(buf_add(&r->wire, BYTES_OF(length)));
+        const size_t start = r->wire.n;
+        write_be64(number, (uint64_t)v->number);
+        if (v->type == SQLITE_TEXT) TRY(pg_text_encode(v->bytes, &r->wire));
+        else TRY(buf_add(&r->wire, v->type == SQLITE_INTEGER ? BYTES_OF(number) : v->bytes));
+        write_be32(r->wire.p + start - sizeof length,
+                   v->type == SQLITE_NULL ? COPY_NULL : (uint32_t)(r->wire.n - start));
+    }
+    return send_copy(r->store, buf_bytes(&r->wire));
+}
+
+enum gz_err move_rows_add(struct move_rows *r, const struct move_value *values)
+{
+    return r->store->file != NULL ? add_file_row(r, values) : add_server_row(r, values);
+}
+
+enum gz_err move_rows_end_writing(struct move_rows *r)
+{
+    if (r->store->file != NULL) return GZ_OK;
+    TRY(send_copy(r->store, COPY_TAIL));
+    return PQputCopyEnd(r->store->server, NULL) == 1 ? end_copy(r->store) : blame_store(r->store);
+}

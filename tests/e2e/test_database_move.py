@@ -1,0 +1,209 @@
+#!/usr/bin/python3
+"""A bank and the courts' platform move to PostgreSQL and back, with a suit filed before, between
+and after. Neither starts on the wrong side, and a move that is refused or killed does no harm."""
+import contextlib
+import fcntl
+import os
+import sqlite3
+import subprocess
+import sys
+
+from consortium import PROGRAM, ROOT, Checks, Consortium, run
+from test_case_numbers import Courts, approved, file_all
+from test_destroy import said
+from test_suits import Desk
+
+sys.path.insert(0, str(ROOT / "tools/demo"))
+import postgres
+
+# Keys that PostgreSQL takes only in another form, in which they have another order.
+ODD_NAMES = [b"a", b"a\0", b"a\x01", "甲".encode("gbk"), "甲".encode(), "\U0010ff41".encode()]
+SHAPE = """SELECT conname, pg_get_constraintdef(oid) FROM pg_constraint WHERE contype = 'f'
+           UNION ALL SELECT tgname, tgenabled::text FROM pg_trigger WHERE NOT tgisinternal
+           ORDER BY 1, 2"""
+check = Checks()
+
+
+def expect(what, answer, status, *words):
+    check(what, answer.returncode == status and all(word in said(answer) for word in words),
+          (answer.returncode, said(answer)))
+
+
+class House:
+    def __init__(self, name, config, folder, server):
+        self.name, self.config, self.folder, self.server = name, config, folder, server
+        self.plain = config.read_text()
+        self.files = [folder / f"{name}.sqlite", folder / "identity.sqlite"]
+        self.note = folder / "database-engine"
+
+    def name_database(self, database):
+        row = f"database_url: {self.server.create_database(database)}\n" if database else ""
+        self.config.write_text(row + self.plain)
+
+    def run(self, *words):
+        return run(*words, "--config", self.config)
+
+    def move(self, to, *more):
+        return self.run("database", "move", "--to", to, *more)
+
+    def is_refused(self, what, word):
+        expect(f"{self.name}: no start {what}", self.run(self.name), 1, word)
+
+    def dump(self):
+        """Read without the program."""
+        rows = {}
+        for file in self.files:
+            with contextlib.closing(sqlite3.connect(file)) as db:
+                db.text_factory = lambda text: text.decode("latin-1")
+                for table, in db.execute("SELECT name FROM sqlite_schema WHERE type = 'table'"):
+                    rows[file.name, table] = set(db.execute(f"SELECT * FROM {table}"))
+        return rows
+
+    def remove_files(self):
+        for file in self.files:
+            file.unlink()
+
+    @contextlib.contextmanager
+    def killed_move(self, to):
+        """Its output is a full pipe, so it cannot get beyond the comparison."""
+        reader, writer = os.pipe()
+        os.write(writer, bytes(fcntl.fcntl(writer, fcntl.F_GETPIPE_SZ)))
+        with subprocess.Popen([PROGRAM, "database", "move", "--to", to, "--config", self.config],
+                              stdout=writer, stderr=subprocess.PIPE, text=True) as move:
+            try:
+                check("a move tells its progress", any("比对" in line for line in move.stderr))
+                yield
+            finally:
+                move.kill()
+                os.close(reader)
+                os.close(writer)
+
+
+def check_way_there(bank):
+    with contextlib.closing(sqlite3.connect(bank.files[0])) as db, db:
+        db.executemany("INSERT INTO robot (name, seen_ms, browser)"
+                       " VALUES (CAST(? AS TEXT), -1, '')", [(name,) for name in ODD_NAMES])
+    bank.is_refused("with database_url merely added", "move --to postgres")
+    with bank.killed_move("postgres"):
+        expect("no second move meanwhile", bank.move("postgres"), 1, "(in use)")
+    check("a killed move leaves no row",
+          bank.server.sql("SELECT count(*) FROM business.record", "trial") == "0")
+    bank.is_refused("after a killed move", "move --to postgres")
+    shape = bank.server.sql(SHAPE, "trial")
+    original, away = next(bank.folder.glob("identity/??/*")), bank.folder / "away"
+    original.rename(away)
+    expect("a lost original stops it", bank.move("postgres"), 1, "original_lost")
+    expect("unless that is accepted", bank.move("postgres", "--with-damage"), 0, "(moved)")
+    away.rename(original)
+    check("foreign keys and triggers are back", bank.server.sql(SHAPE, "trial") == shape != "")
+    bank.note.write_text("sqlite\n")
+    expect("killed right after its commit, it is finished", bank.move("postgres"), 0, "(moved)")
+    expect("once more does nothing", bank.move("postgres"), 0, "(there already)")
+
+
+def check_comparison(bank):
+    flip = "UPDATE identity.identity_part SET link = set_bit(link, 9, 1 - get_bit(link, 9))"
+    for change, undo, words in (
+            (f"{flip} WHERE id = 7", f"{flip} WHERE id = 7", "第 7 行的 link"),
+            ("UPDATE identity.swept SET part_id = part_id + 4294967296",
+             "UPDATE identity.swept SET part_id = part_id - 4294967296", "part_id"),
+            ("INSERT INTO identity.orphan VALUES (1, 1, 1)", "DELETE FROM identity.orphan",
+             "SQLite 0 行，PostgreSQL 1 行"),
+            ("ALTER TABLE business.suit ADD extra text", "ALTER TABLE business.suit DROP extra",
+             "suit.extra")):
+        bank.server.sql(change, "trial")
+        expect(f"a change is found: {words}", bank.run("database", "compare"), 1, words)
+        bank.server.sql(undo, "trial")
+    expect("and none where there is none", bank.run("database", "compare"), 0, "(same)")
+
+
+def check_way_back(bank):
+    before = bank.dump()
+    bank.remove_files()
+    with bank.killed_move("sqlite"):
+        expect("no command meanwhile", bank.run("hold", "list"), 1, "(being moved)")
+    bank.name_database(None)
+    bank.is_refused("on the files of a killed move", "move --to sqlite")
+    bank.name_database("trial")
+    expect("the way back", bank.move("sqlite"), 0, "(moved)")
+    check("every value is as it was", bank.dump() == before)
+    with contextlib.closing(sqlite3.connect(bank.files[0])) as db, db:
+        db.execute("DELETE FROM robot")
+
+
+def move_there(house):
+    house.name_database(house.name)
+    expect(f"{house.name}: to PostgreSQL", house.move("postgres"), 0, "(moved)", "损坏 0 条")
+    for database, what, word in ((None, "on the files left", "move --to sqlite"),
+                                 ("empty", "on an empty database", "是空的")):
+        house.name_database(database)
+        house.is_refused(what, word)
+    house.name_database(house.name)
+    expect("new master keys", house.run("make-master", "--replace", "--by", "test"), 0)
+
+
+def check_sides_left(bank):
+    bank.name_database("trial")
+    bank.is_refused("on a server that was left earlier", "(moved away)")
+    bank.name_database(None)
+    expect("fsck does not take the files for the data", bank.run("fsck"), 2, "PostgreSQL")
+    bank.note.write_text("sqlite\n")
+    expect("the new master keys do not open them", bank.run("fsck"), 1, "cannot be opened")
+    bank.name_database("bank")
+    expect("they are not moved over the server's data", bank.move("postgres"), 1, "(not moved)")
+    bank.note.write_text("postgres\n")
+    expect("fsck on the server", bank.run("fsck"), 0, "损坏 0 条")
+
+
+def move_back(house):
+    expect(f"{house.name}: older files are not overwritten", house.move("sqlite"), 1, "(not empty)")
+    house.remove_files()
+    expect(f"{house.name}: to SQLite", house.move("sqlite"), 0, "(moved)", "损坏 0 条")
+    house.is_refused("on the server left", "请去掉这一行")
+    house.name_database(None)
+
+
+def main():
+    with postgres.throw_away() as server, Consortium() as chain:
+        courts, desk = Courts(chain), Desk(chain)
+        courts.start("cases")
+        courts.start("court")
+        desk.set_up()
+        references = approved(desk)
+        bank = House("bank", desk.config, desk.config.parent, server)
+        court = House("court", courts.place / "platform.yaml", courts.place / "platform", server)
+
+        def file_suits(n):
+            if "court" not in chain.children:
+                courts.start("court")
+            chain.start_all()
+            told = file_all(desk, courts, references[:n])
+            check(f"{n} suits have their numbers",
+                  len({suit.get("case_number") for suit in told.values()} - {None}) == n, told)
+
+        def stop_houses(to):
+            expect("no move while it runs", bank.move(to), 1, "(in use)")
+            chain.stop("court")
+            chain.stop("bank")
+
+        file_suits(1)
+        expect("no move without an address", bank.move("postgres"), 1, "database_url")
+        expect("nor to another engine", bank.move("oracle"), 2, "usage")
+        bank.name_database("trial")
+        stop_houses("postgres")
+        check_way_there(bank)
+        check_comparison(bank)
+        check_way_back(bank)
+        move_there(bank)
+        move_there(court)
+        check_sides_left(bank)
+        file_suits(2)
+        stop_houses("sqlite")
+        move_back(bank)
+        move_back(court)
+        file_suits(3)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
