@@ -9,21 +9,21 @@ HEADER = ("事件编号|合同编号|借据编号|还款时间|还本金额|还�
 SCHEMAS = "http://schemas.openxmlformats.org"
 
 
-def lines(name, n):
-    """Names tell their loans apart."""
+def lines(name, n, loans=None):
+    """Names tell their loans apart. With a list of loans, each row is of the next of them."""
     day = time.strftime("%Y-%m-%d 00:00:00", time.localtime(time.time() - 2 * 86400))
     for i in range(n):
-        loan = f"{name}-{i // OF_A_LOAN}"
+        loan = loans[i % len(loans)] if loans else f"{name}-{i // OF_A_LOAN}"
         yield (f"P{name}-{i}|L{loan}|J{loan}|{day}|{100 + i % 900}.00|12.34|0.00|90000.00|"
                f"0.00|手机银行|62170012345{i:08}|T{name}-{i}")
 
 
-def write(folder, name, n):
+def write(folder, name, n, loans=None):
     """A new folder with one file of n rows."""
     folder.mkdir()
     with open(folder / f"repayment_{name}.txt", "w", encoding="gb18030") as out:
         out.write(HEADER + "\n")
-        out.writelines(line + "\n" for line in lines(name, n))
+        out.writelines(line + "\n" for line in lines(name, n, loans))
     return folder
 
 
