@@ -23,22 +23,24 @@ from table import head, row
 from consortium import Consortium, count, rows, run
 from databases import ServerDatabase
 from evidence_client import Api, batch, lines, open_api, repayment
-from postgres import throw_away
+from postgres import Postgres, throw_away
 
 ROUNDS, ROWS, LINES, FILE_ROWS, LOOKS = 3, 24_000, 10_000, 100_000, 30
 SETTINGS = {"shared_buffers": "1GB", "max_wal_size": "4GB"}  # as docs/postgres.md proposes
 
 
 @contextmanager
-def bank_on_postgres() -> Iterator[Consortium]:
-    with throw_away(SETTINGS) as server, Consortium() as chain:
-        ServerDatabase(server, "bank", chain.chain / "bank/config.yaml")
+def new_bank(server: Postgres | None) -> Iterator[Consortium]:
+    with Consortium() as chain:
+        if server:
+            server.sql("DROP DATABASE IF EXISTS bank")
+            ServerDatabase(server, "bank", chain.chain / "bank/config.yaml")
         open_api(chain)
         yield chain
 
 
 def settle(chain: Consortium) -> None:
-    """What one bank still has to publish must not slow the other."""
+    """What is still to be published must not slow the next work."""
     while (records := chain.status()["records"])["published"] < records["total"]:
         time.sleep(0.2)
     time.sleep(1)
@@ -54,41 +56,41 @@ def submit_file(chain: Consortium, name: str, n: int, loans: list[str] | None = 
     return n / spent
 
 
-def of_new_loans(chain: Consortium, turn: int) -> float:
-    return submit_file(chain, f"N{turn}", ROWS)
+def of_new_loans(chain: Consortium) -> float:
+    return submit_file(chain, "N", ROWS)
 
 
-def of_known_loans(chain: Consortium, turn: int) -> float:
-    loans = [f"N{turn}-{i}" for i in range(ROWS // repayments.OF_A_LOAN)]
-    return submit_file(chain, f"K{turn}", LINES, loans)
+def of_known_loans(chain: Consortium) -> float:
+    loans = [f"N-{i}" for i in range(ROWS // repayments.OF_A_LOAN)]
+    return submit_file(chain, "K", LINES, loans)
 
 
-def with_originals(chain: Consortium, turn: int) -> float:
-    folder = chain.batch(turn + 1, loans=150)[0]
+def with_originals(chain: Consortium) -> float:
+    folder = chain.batch(loans=150)[0]
     start = time.monotonic()
     if count(chain.submit(folder, wait=False), "accepted") != rows(folder):
         sys.exit("not all rows were accepted")
     return float(rows(folder) / (time.monotonic() - start))
 
 
-def pushed(callers: int, chain: Consortium, turn: int) -> float:
+def pushed(callers: int, chain: Consortium) -> float:
     body = chain.folder / "item.json"
     body.write_text(json.dumps(repayment(NUMBER)))
-    accepted, us, _, _ = push(chain.api_port, body, callers, f"P{callers}{turn}-")
+    accepted, us, _, _ = push(chain.api_port, body, callers, f"P{callers}-")
     if accepted != REQUESTS[callers]:
         sys.exit("not all items were accepted")
     return float(accepted * 10**6 / us)
 
 
-def as_lines(chain: Consortium, turn: int) -> float:
-    body = lines(*(repayment(f"B{turn}-{i}") for i in range(LINES)))
+def as_lines(chain: Consortium) -> float:
+    body = lines(*(repayment(f"B-{i}") for i in range(LINES)))
     start = time.monotonic()
     if [r["result"] for r in batch(Api(chain), body)[1]] != ["accepted"] * LINES:
         sys.exit("not all lines were accepted")
     return LINES / (time.monotonic() - start)
 
 
-WORKS: dict[str, Callable[[Consortium, int], float]] = {
+WORKS: dict[str, Callable[[Consortium], float]] = {
     "a file, 24 rows for each new loan": of_new_loans,
     "a file, each row of another known loan": of_known_loans,
     "files with originals": with_originals,
@@ -98,17 +100,16 @@ WORKS: dict[str, Callable[[Consortium, int], float]] = {
 }
 
 
-def measure_intake() -> None:
+def measure_intake(server: Postgres) -> None:
     head("records/s on PostgreSQL", "SQLite")
-    with bank_on_postgres() as on_server, Consortium() as embedded:
-        open_api(embedded)
-        for name, work in WORKS.items():
-            rates: dict[Consortium, list[float]] = {on_server: [], embedded: []}
-            for turn in range(ROUNDS):
-                for chain, its_rates in rates.items():
-                    its_rates.append(work(chain, turn))
-                    settle(chain)
-            row(name, *map(statistics.median, rates.values()), "0.4")
+    rates: dict[str, list[float]] = {name: [] for name in WORKS}
+    for engine in (server, None) * ROUNDS:
+        with new_bank(engine) as chain:
+            for name, work in WORKS.items():
+                rates[name].append(work(chain))
+                settle(chain)
+    for name, both in rates.items():
+        row(name, statistics.median(both[::2]), statistics.median(both[1::2]), "0.4")
 
 
 def time_look_ups(chain: Consortium, files: int) -> dict[str, float]:
@@ -137,9 +138,9 @@ def time_look_ups(chain: Consortium, files: int) -> dict[str, float]:
     return {name: statistics.median(times) * 10**6 for name, times in spent.items()}
 
 
-def measure_growth(files: int) -> None:
+def measure_growth(server: Postgres, files: int) -> None:
     head(f"µs a look-up among {files * FILE_ROWS:,} records", f"{FILE_ROWS:,}")
-    with bank_on_postgres() as chain:
+    with new_bank(server) as chain:
         rates, times = [], []
         for name in range(files):
             rates.append(submit_file(chain, f"F{name}", FILE_ROWS))
@@ -153,9 +154,10 @@ def measure_growth(files: int) -> None:
 
 def main() -> None:
     subprocess.run(["ninja", "-C", BUILD, "bench/push_client"], check=True, capture_output=True)
-    measure_intake()
-    if files := int(sys.argv[1] if len(sys.argv) > 1 else 2_000_000) // FILE_ROWS:
-        measure_growth(files)
+    with throw_away(SETTINGS) as server:
+        measure_intake(server)
+        if files := int(sys.argv[1] if len(sys.argv) > 1 else 2_000_000) // FILE_ROWS:
+            measure_growth(server, files)
 
 
 if __name__ == "__main__":

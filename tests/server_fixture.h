@@ -8,6 +8,7 @@
 #include "check.h"
 #include "store/db/pg_dialect.h"
 #include "store/db/pg_link.h"
+#include "store/db/pg_schema.h"
 #include "store/db/statement.h"
 
 struct test_database {

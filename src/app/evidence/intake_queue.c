@@ -6,11 +6,13 @@
 #include <string.h>
 
 #include "app/evidence/batch_pipeline.h"
+#include "app/evidence/intake_lots.h"
 #include "app/record/make_record.h"
 #include "host/alarm.h"
 #include "host/disk_room.h"
 #include "host/host.h"
 #include "host/ordered_worker.h"
+#include "store/db/db_server.h"
 #include "store/evidence/event.h"
 #include "store/evidence/identity.h"
 
@@ -44,6 +46,7 @@ struct intake_queue {
     bool                        has_thread;
     struct intake_request      *group[INTAKE_GROUP_MAX]; /* the thread's own, as the next */
     struct readback_check      *check;
+    struct record_pipeline     *lots; /* on a database server, else NULL */
     /* while the next are recorded, and those before … */
     struct ordered_worker      *syncing;
     struct ordered_worker      *answering;          /* … are answered */
@@ -153,6 +156,15 @@ static enum gz_err record_together(struct intake_queue *q, struct intake_request
     return db_commit(q->db);
 }
 
+/* What lots cannot take goes the way that tells the requests apart. */
+static enum gz_err record_at_once(struct intake_queue *q, struct intake_request **group, size_t n,
+                                  size_t *at)
+{
+    const struct intake_lots lots = {q->o.bank, q->db, q->lots};
+    if (q->lots != NULL && n > 1 && intake_lots_record(&lots, group, n) == GZ_OK) return GZ_OK;
+    return record_together(q, group, n, n > 1 ? q->check : NULL, at);
+}
+
 static void answer_all(struct intake_request **group, size_t n, enum gz_err e)
 {
     for (size_t i = 0; i < n; i++) group[i]->error = e;
@@ -195,7 +207,7 @@ static void record_group(struct intake_queue *q, struct intake_request **group, 
         size_t      at = n;
         enum gz_err e = GZ_BUSY;
         if (disk_has_room() && witness_clock_is_trusted(q->o.bank->clock))
-            e = record_together(q, group, n, n > 1 ? q->check : NULL, &at);
+            e = record_at_once(q, group, n, &at);
         if (e != GZ_OK) tell_not_recorded(e, n);
         if (e == GZ_CORRUPT && at == n) break; /* one of them: it is not said which */
         if (e == GZ_OK || at == n) {
@@ -357,6 +369,7 @@ enum gz_err intake_queue_open(const struct intake_queue_options *o, struct intak
     pthread_cond_init(&q->news, NULL);
     TRY(db_session_open(o->bank->pool, &q->db));
     TRY(readback_check_open(&q->check));
+    if (db_is_on_server(q->db)) TRY(record_pipeline_open(o->bank, q->db, q->check, &q->lots));
     TRY(ordered_worker_open(answer_group, q, &q->answering));
     TRY(ordered_worker_open(sync_group, q, &q->syncing));
     q->has_thread = pthread_create(&q->thread, NULL, work, q) == 0;
@@ -378,6 +391,7 @@ void intake_queue_close(struct intake_queue **out)
     if (q->syncing != NULL) wait_for_answers(q, q->given);
     ordered_worker_close(&q->syncing);
     ordered_worker_close(&q->answering);
+    record_pipeline_close(&q->lots);
     readback_check_close(&q->check);
     db_close(&q->db);
     pthread_cond_destroy(&q->news);

@@ -133,6 +133,22 @@ static enum gz_err take_row(struct job *j, struct pipeline_row *row)
     return answer.code != NULL ? answer_item(j, item, &answer) : GZ_OK;
 }
 
+static const struct intake_item *item_of_row(void *ctx, size_t i)
+{
+    const struct pipeline_group *group = ctx;
+    return &group->rows[i].item;
+}
+
+static enum gz_err take_rows_of(struct job *j, struct pipeline_group *group)
+{
+    const struct coming_items coming = {.ctx = group, .n = group->n, .item = item_of_row};
+    for (size_t i = 0; i < group->n; i++) {
+        TRY(record_pipeline_foresee(j->lots, &coming, i));
+        TRY(take_row(j, &group->rows[i]));
+    }
+    return GZ_OK;
+}
+
 /* The next group in one transaction. While it is synced the thread reads on. */
 static enum gz_err take_group(struct job *j, bool *more)
 {
@@ -144,7 +160,7 @@ static enum gz_err take_group(struct job *j, bool *more)
     TRY(db_begin(j->db));
     open = j->db;
     const int64_t begun_ms = clock_monotonic_ms();
-    for (size_t i = 0; i < group->n; i++) TRY(take_row(j, &group->rows[i]));
+    TRY(take_rows_of(j, group));
     if (group->end != GZ_OK && group->end != GZ_MISSING) return group->end;
     TRY(record_pipeline_end(lots));
     *more = group->end == GZ_OK;

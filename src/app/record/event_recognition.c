@@ -200,3 +200,14 @@ enum gz_err event_recognise_zeros(const struct event_search *s, int64_t *record_
         if (known == EVENT_IS_REPEATED) return GZ_OK;
     }
 }
+
+enum gz_err event_recognition_rehearse(struct db *db, const struct intake_item *item)
+{
+    const struct event event = {.source = item->source, .number = item->event_number};
+    char               number[EVENT_NUMBER_MAX + 1];
+    enum event_answer  known;
+    int64_t            id;
+    (void)!event_find(db, &event, &known, &id);
+    (void)!event_find_zeros(db, &event, 0, number);
+    return GZ_OK;
+}

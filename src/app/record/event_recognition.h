@@ -21,3 +21,5 @@ enum gz_err event_recognise(const struct event_search *s, enum event_answer *kno
 /* The same content under a number that differs in the zeros at its begin alone, which spreadsheets
  * take away. GZ_MISSING: there is none. */
 enum gz_err event_recognise_zeros(const struct event_search *s, int64_t *record_id);
+/* For db_read_ahead: asks what both ask of a new event. */
+enum gz_err event_recognition_rehearse(struct db *db, const struct intake_item *item);

@@ -43,6 +43,7 @@ struct search {
     void                    *ctx;
     size_t                   n; /* of this page */
     int64_t                  last;
+    struct matter            matter; /* of the record before */
 };
 
 static enum gz_err copy_uuid(struct db *db, int64_t id, char out[ENTRY_ID_SIZE + 1])
@@ -101,17 +102,18 @@ static enum gz_err show(void *ctx, const struct record *r)
 {
     struct search      *s = ctx;
     struct found_record f = {.record = r};
-    struct matter       m;
     s->n++;
     s->last = r->id;
     if (!is_of_kinds(s->q->kinds, r)) return GZ_OK;
     TRY(search_origin(s->db, r, &f.origin));
     if (!is_of_source(s->q, &f.origin)) return GZ_OK;
-    TRY(matter_get_id(s->db, r->matter_id, &m));
-    memcpy(f.matter, m.handle, sizeof f.matter);
-    f.is_erased = matter_is_erased(&m);
-    TRY(add_corrections(s->db, &f));
-    TRY(add_notes(s->db, &f));
+    if (s->matter.id != r->matter_id) TRY(matter_get_id(s->db, r->matter_id, &s->matter));
+    memcpy(f.matter, s->matter.handle, sizeof f.matter);
+    f.is_erased = matter_is_erased(&s->matter);
+    if (f.origin.has_relatives) {
+        TRY(add_corrections(s->db, &f));
+        TRY(add_notes(s->db, &f));
+    }
     return s->visit(s->ctx, &f);
 }
 

@@ -19,7 +19,8 @@ enum gz_err record_make_of(const struct bank *bank, struct db *db, const struct 
     TRY(record_draft_look(&d, db, now, out));
     if (out->result != INTAKE_ACCEPTED) return GZ_OK;
     TRY(record_draft_seal(&d));
-    TRY(record_draft_store(&d, db, help->group, help->check));
+    TRY(record_draft_store(&d, db, help->group));
+    TRY(record_draft_check(&d, db, help->check));
     record_draft_answer(&d, out);
     return GZ_OK;
 }

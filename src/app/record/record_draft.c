@@ -1,6 +1,7 @@
 #include "app/record/record_draft.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "app/record/annotation_target.h"
@@ -213,6 +214,8 @@ void record_draft_fini(struct record_draft *d)
     corrected_item_free(&d->corrected);
     record_fini(&d->record);
     buf_fini(&d->identity);
+    free(d->files);
+    d->files = NULL;
 }
 
 static struct matter_sealing *begin_sealing(struct matter_session *m)
@@ -285,6 +288,12 @@ struct stored_files {
     struct record_file list[ITEM_FILES_MAX];
     bool               is_sealed[ITEM_FILES_MAX]; /* it was a draft */
 };
+
+static const struct stored_files *files_of(const struct record_draft *d)
+{
+    static const struct stored_files none;
+    return d->files == NULL ? &none : d->files;
+}
 
 /* --- originals -------------------------------------------------------------------------------- */
 
@@ -390,26 +399,36 @@ static enum gz_err read_back(const struct record_draft *d, struct db *db,
     return GZ_OK;
 }
 
-static enum gz_err check_stored(const struct record_draft *d, struct db *db,
-                                const struct stored_files *files, struct readback_check *check)
+enum gz_err record_draft_check(const struct record_draft *d, struct db *db,
+                               struct readback_check *check)
 {
     DEFER(readback_fini) struct readback s = {0};
     struct vault_ready                  *ready = d->matter->sealing.ready;
-    TRY(readback_error(read_back(d, db, files, &s)));
+    TRY(readback_error(read_back(d, db, files_of(d), &s)));
     if (check == NULL)
         return readback_check(&s, hash_of(s.suite, buf_bytes(&s.record.entry)), ready);
     readback_check_add(check, &s);
     return GZ_OK;
 }
 
-enum gz_err record_draft_store(struct record_draft *d, struct db *db, struct record_group *group,
-                               struct readback_check *check)
+void record_draft_rehearse_check(const struct record_draft *d, struct db *db)
 {
-    struct stored_files files;
-    files.n = 0; /* the list is large and seldom used */
-    TRY(put_originals(d, group == NULL ? NULL : &group->blobs, &files));
-    TRY(add_rows(d, db, group, &files));
-    return check_stored(d, db, &files, check);
+    DEFER(readback_fini) struct readback s = {0};
+    struct record_file                   file;
+    (void)!record_get_new(db, d->record.id, &s.record);
+    if (d->record.has_identity) (void)!identity_get_part(db, &d->record.identity, &s.identity);
+    for (size_t i = 0; i < files_of(d)->n; i++)
+        (void)!record_get_file(db, d->record.id, d->files->list[i].n, &file);
+}
+
+enum gz_err record_draft_store(struct record_draft *d, struct db *db, struct record_group *group)
+{
+    if (d->made->files_n > 0) {
+        d->files = calloc(1, sizeof *d->files);
+        if (d->files == NULL) return GZ_MEMORY;
+        TRY(put_originals(d, group == NULL ? NULL : &group->blobs, d->files));
+    }
+    return add_rows(d, db, group, files_of(d));
 }
 
 enum gz_err record_group_end(struct db *db, struct record_group *group)

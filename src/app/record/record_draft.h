@@ -15,6 +15,7 @@ struct record_draft {
     const struct intake_item *item;   /* without defects */
     struct item_disclosures  *made;   /* of the item; what is not made yet, is made by seal */
     struct matter_session    *matter; /* of the item */
+    struct intake_answer     *answer; /* NULL, or where the caller wants record_draft_answer */
     /* What look found. */
     struct time               now;         /* recorded_at */
     int64_t                   corrects_id; /* record that this one corrects, 0: none */
@@ -25,6 +26,7 @@ struct record_draft {
     struct corrected_item    *corrected; /* NULL, or what item points to: this is the draft's own */
     struct loan_doubts        doubts;    /* as in the answer */
     struct buf                identity;        /* its part for the identity store, sealed */
+    struct stored_files      *files;           /* once it is stored; NULL: it has no originals */
 };
 void record_draft_fini(struct record_draft *d); /* for DEFER */
 
@@ -42,12 +44,15 @@ enum gz_err record_draft_look(struct record_draft *d, struct db *db, struct time
 /* In the order of look for records of one matter, by one thread. GZ_LIMIT: the entry would be too
  * large. */
 enum gz_err record_draft_seal(struct record_draft *d);
-/* Record, originals, outbox row and event; then it is read back. group: what is left for
- * record_group_end, NULL: nothing is. check: compares what was read back, NULL: it is compared at
- * once (GZ_CORRUPT: it is not what was written). Nothing may be committed before both are done, and
- * before matter_session_keep. */
-enum gz_err record_draft_store(struct record_draft *d, struct db *db, struct record_group *group,
+/* Record, originals, outbox row and event. group: what is left for record_group_end, NULL: nothing
+ * is. Nothing may be committed before that, record_draft_check and matter_session_keep. */
+enum gz_err record_draft_store(struct record_draft *d, struct db *db, struct record_group *group);
+/* Reads it back. check: compares that, NULL: it is compared at once (GZ_CORRUPT: it is not what was
+ * written). */
+enum gz_err record_draft_check(const struct record_draft *d, struct db *db,
                                struct readback_check *check);
+/* For db_read_ahead: asks what that asks. */
+void        record_draft_rehearse_check(const struct record_draft *d, struct db *db);
 enum gz_err record_group_end(struct db *db, struct record_group *group);
 /* Of one that is stored. */
 void        record_draft_answer(const struct record_draft *d, struct intake_answer *out);

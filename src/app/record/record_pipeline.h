@@ -4,7 +4,7 @@
 #pragma once
 #include "app/record/record_draft.h"
 
-enum { RECORD_LOT = 32 };
+enum { RECORD_LOT = 32, RECORD_LOT_ON_SERVER = 128 };
 
 struct record_pipeline;
 /* check: readback_check.h, the caller's. */
@@ -17,6 +17,20 @@ void        record_pipeline_close(struct record_pipeline **l); /* for DEFER */
 enum gz_err record_pipeline_add(struct record_pipeline *l, const struct intake_item *item,
                                 struct item_disclosures *made, int64_t batch_id, struct time now,
                                 struct intake_answer *out);
+/* The same without a batch. *out lives as long as the item, and names the record once it is stored.
+ */
+enum gz_err record_pipeline_add_pushed(struct record_pipeline *l, const struct intake_item *item,
+                                       struct item_disclosures *made, struct time now,
+                                       struct intake_answer *out);
+/* The items of a transaction, in their order; those with defects too. */
+struct coming_items {
+    void  *ctx;
+    size_t n;
+    const struct intake_item *(*item)(void *ctx, size_t i);
+};
+/* Before item `next` is added: a database server is asked about a lot of them at once. */
+enum gz_err record_pipeline_foresee(struct record_pipeline *l, const struct coming_items *coming,
+                                    size_t next);
 /* All of them are stored, their originals synced and what was read back is compared: the
  * transaction may be committed. */
 enum gz_err record_pipeline_end(struct record_pipeline *l);

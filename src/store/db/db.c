@@ -13,9 +13,8 @@
 #include "store/db/db_follower.h"
 #include "store/db/deferred_sync.h"
 #include "store/db/migration.h"
-#include "store/db/pg_link.h"
+#include "store/db/pg_plan.h"
 #include "store/db/pg_schema.h"
-#include "store/db/pg_statement.h"
 #include "store/db/pg_transaction.h"
 #include "store/db/wal.h"
 

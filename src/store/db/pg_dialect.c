@@ -43,13 +43,6 @@ static bool is_cross_join_on(struct bytes s)
     return sql_begins(s, "ON");
 }
 
-static bool stands_before_table(struct bytes s)
-{
-    return (sql_take(&s, "FROM") || sql_take(&s, "JOIN") || sql_take(&s, "INTO") ||
-            sql_take(&s, "UPDATE")) &&
-           !sql_begins(s, "(");
-}
-
 /* To SQLite a column by itself is a condition, and one of its indexes is made so. */
 static bool is_bare_condition(struct bytes s)
 {
@@ -64,7 +57,7 @@ static enum gz_err add_token(struct translation *t)
     if (is_bare_condition(t->rest) && sql_take(&t->rest, "WHERE"))
         return buf_add_str(t->out, "WHERE 0 <>");
     const bool         is_left_out = sql_take(&t->rest, "INDEXED BY") || is_cross_join_on(t->rest);
-    const bool         needs_schema = t->schema != NULL && stands_before_table(t->rest);
+    const bool         needs_schema = t->schema != NULL && sql_stands_before_table(t->rest);
     const struct bytes token = sql_next(&t->rest);
     if (is_left_out || token.n == 0) return GZ_OK;
     if (token.p[0] == '?') return add_parameter(t, token);
@@ -107,10 +100,4 @@ enum gz_err pg_dialect_statement(struct bytes sql, const char *schema, struct bu
     TRY(pg_dialect_words(sql, schema, out));
     if (sql_take(&sql, "INSERT OR REPLACE INTO")) return add_replacing(sql, out);
     return buf_add_str(out, sql_begins(sql, "INSERT OR IGNORE") ? " ON CONFLICT DO NOTHING" : "");
-}
-
-bool pg_dialect_is_plain_insert(struct bytes sql)
-{
-    return sql_begins(sql, "INSERT INTO") && sql_has(sql, "VALUES") &&
-           !sql_has(sql, "ON CONFLICT") && !sql_has(sql, "RETURNING");
 }

@@ -8,5 +8,3 @@ enum gz_err pg_dialect_words(struct bytes sql, const char *schema, struct buf *o
 /* Appends a statement. INSERT OR REPLACE becomes an update of the row with that primary key, so it
  * is not for a table with a trigger or a second unique key. */
 enum gz_err pg_dialect_statement(struct bytes sql, const char *schema, struct buf *out);
-/* Does it insert one row, and say nothing of conflicts? */
-bool        pg_dialect_is_plain_insert(struct bytes sql);

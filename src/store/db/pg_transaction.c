@@ -4,7 +4,7 @@
 #include <unistd.h>
 
 #include "host/host.h"
-#include "store/db/pg_link.h"
+#include "store/db/pg_bulk.h"
 
 enum { SQL_SIZE = 320, ASK_AGAIN_US = 100 * 1000 };
 
@@ -32,6 +32,7 @@ enum gz_err pg_transaction_begin(struct pg_link *link)
 /* Closing a connection rolls back too. */
 void pg_transaction_roll_back(struct pg_link *link)
 {
+    pg_bulk_free(&link->bulk);
     if (link->c != NULL && PQtransactionStatus(link->c) != PQTRANS_IDLE &&
         pg_link_run(link, "ROLLBACK", NULL) != GZ_OK)
         pg_connection_close(&link->c);
@@ -74,6 +75,7 @@ static enum gz_err commit_written(struct pg_link *link)
 /* After a refused statement COMMIT would roll back, and answer that it has succeeded. */
 enum gz_err pg_transaction_commit(struct pg_link *link)
 {
+    pg_bulk_free(&link->bulk);
     TRY(pg_link_ready(link));
     if (PQtransactionStatus(link->c) != PQTRANS_INTRANS) return GZ_IO;
     TRY(link->has_written ? commit_written(link) : pg_link_run(link, "COMMIT", NULL));

@@ -63,6 +63,22 @@ bool sql_has(struct bytes sql, const char *phrase)
     return false;
 }
 
+bool sql_has_word(struct bytes sql, struct bytes word)
+{
+    const uint8_t *end = sql.p + sql.n;
+    for (const uint8_t *p = sql.p; p < end && (p = memmem(p, end - p, word.p, word.n)) != NULL; p++)
+        if ((p == sql.p || !is_of_word(p[-1])) && (p + word.n == end || !is_of_word(p[word.n])))
+            return true;
+    return false;
+}
+
+bool sql_stands_before_table(struct bytes s)
+{
+    return (sql_take(&s, "FROM") || sql_take(&s, "JOIN") || sql_take(&s, "INTO") ||
+            sql_take(&s, "UPDATE")) &&
+           !sql_begins(s, "(");
+}
+
 struct bytes sql_until(struct bytes *rest, const char *phrase)
 {
     const struct bytes all = *rest;

@@ -72,8 +72,9 @@ static enum gz_err take_on_server(struct db *db, const char *sql, struct stateme
     assert(db->kept_n < DB_KEPT_PLACES); /* texts are literals */
     kept->sql = sql;
     *out = (struct statement){.db = db};
-    return pg_statement_open(db->link, sql, db->schema == &schema_identity ? "identity" : NULL,
-                             &kept->plan, &out->pg);
+    if (kept->plan == NULL)
+        TRY(pg_plan_new(sql, db->schema == &schema_identity ? "identity" : NULL, &kept->plan));
+    return pg_statement_new(db->link, kept->plan, &out->pg);
 }
 
 static enum gz_err take(struct db *db, const char *sql, struct statement *out)
@@ -115,7 +116,7 @@ enum gz_err statement_read(struct db *db, const char *sql, struct statement *out
 enum gz_err statement_read_long(struct db *db, const char *sql, struct statement *out)
 {
     TRY(statement_read(db, sql, out));
-    if (out->pg != NULL) pg_statement_set_long(out->pg);
+    if (out->pg != NULL) out->pg->is_long = true;
     return GZ_OK;
 }
 
@@ -129,7 +130,7 @@ void statement_end(struct statement *s)
 {
     if (s->s == NULL && s->pg == NULL) return;
     if (s->pg != NULL) {
-        pg_statement_close(&s->pg);
+        pg_statement_free(&s->pg);
     } else if (s->kept == NULL) {
         (void)sqlite3_finalize(s->s); /* repeats the error that a row or run returned */
     } else {
@@ -148,7 +149,7 @@ static void note_bound(struct statement *s, int code)
 
 static void bind_on_server(struct statement *s, enum pg_type type, struct bytes v)
 {
-    if (s->error == GZ_OK) s->error = pg_statement_bind(s->pg, type, v);
+    if (s->error == GZ_OK) s->error = pg_values_add(&s->pg->values, s->pg->plan, type, v);
 }
 
 void bind_i64(struct statement *s, int64_t v)

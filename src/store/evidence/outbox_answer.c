@@ -1,6 +1,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/db/db_bulk.h"
 #include "store/evidence/outbox_inside.h"
 
 enum gz_err outbox_add_answer(struct db *db, uint64_t seq, uint64_t index, int64_t now_ms)
@@ -47,6 +48,7 @@ struct front {
     int64_t front, record_id;
 };
 struct fronts {
+    struct db   *db;
     size_t       n;
     struct front list[OUTBOX_IDS_MAX];
 };
@@ -61,14 +63,15 @@ static int front_cmp(const void *a, const void *b)
     return outbox_id_cmp(&((const struct front *)a)->front, &((const struct front *)b)->front);
 }
 
-static enum gz_err add_front(struct db *db, const struct front *f)
+static enum gz_err add_front(void *ctx, size_t i)
 {
     static const char sql[] =
         "INSERT INTO fingerprint (part, front, record_id) VALUES (?2 >> 16, ?1, ?2)";
     DEFER(statement_end) struct statement q = {0};
-    TRY(statement_write(db, sql, &q));
-    bind_i64(&q, f->front);
-    bind_i64(&q, f->record_id);
+    const struct fronts                  *f = ctx;
+    TRY(statement_write(f->db, sql, &q));
+    bind_i64(&q, f->list[i].front);
+    bind_i64(&q, f->list[i].record_id);
     return statement_run(&q, NULL);
 }
 
@@ -76,8 +79,8 @@ static enum gz_err add_front(struct db *db, const struct front *f)
 static enum gz_err add_fronts(struct db *db, struct fronts *f)
 {
     qsort(f->list, f->n, sizeof f->list[0], front_cmp);
-    for (size_t i = 0; i < f->n; i++) TRY(add_front(db, &f->list[i]));
-    return GZ_OK;
+    f->db = db;
+    return db_write_many(db, f->n, add_front, f);
 }
 
 /* What a row held besides the records that leave, before and behind them. */

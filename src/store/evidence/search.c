@@ -172,8 +172,12 @@ enum gz_err file_digest_add(struct db *db, const uint8_t digest[HASH_SIZE], int6
 
 enum gz_err search_origin(struct db *db, const struct record *r, struct record_origin *out)
 {
-    static const char sql[] = "SELECT r.source, r.number, coalesce(b.name, '') FROM record r"
-                              " LEFT JOIN batch b ON b.id = r.batch_id WHERE r.id = ?";
+    static const char sql[] = "SELECT r.source, r.number, coalesce(b.name, ''),"
+                              " EXISTS (SELECT 1 FROM correction WHERE record_id = ?1) OR"
+                              " EXISTS (SELECT 1 FROM correction WHERE corrects = ?1) OR"
+                              " EXISTS (SELECT 1 FROM annotation WHERE record_id = ?1) OR"
+                              " EXISTS (SELECT 1 FROM annotation WHERE about = ?1) FROM record r"
+                              " LEFT JOIN batch b ON b.id = r.batch_id WHERE r.id = ?1";
     DEFER(statement_end) struct statement q = {0};
     struct record_origin                  o;
     char                                  batch[BATCH_NAME_MAX + 1];
@@ -183,6 +187,7 @@ enum gz_err search_origin(struct db *db, const struct record *r, struct record_o
     TRY(column_text(&q, 0, o.source, sizeof o.source));
     TRY(column_text(&q, 1, o.number, sizeof o.number));
     TRY(column_text(&q, 2, batch, sizeof batch));
+    o.has_relatives = column_i64(&q, 3) != 0;
     path_text(batch, o.batch, sizeof o.batch);
     *out = o;
     return GZ_OK;

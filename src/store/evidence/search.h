@@ -38,6 +38,7 @@ enum gz_err file_digest_add(struct db *db, const uint8_t digest[HASH_SIZE], int6
 struct record_origin {
     char source[EVENT_SOURCE_MAX + 1], number[EVENT_NUMBER_MAX + 1];
     char batch[PATH_TEXT_NAME_SIZE]; /* its file's name as text; empty: not by a batch */
+    bool has_relatives; /* it corrects or notes another record, or another does so to it */
 };
 enum gz_err search_origin(struct db *db, const struct record *r, struct record_origin *out);
 /* A matter by its handle. GZ_MISSING. */

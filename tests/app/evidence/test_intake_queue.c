@@ -120,6 +120,28 @@ static void each_is_answered_for_itself(void **state)
     intake_queue_record(queue, NULL, 0);
 }
 
+static void keys_of_one_group_are_kept_and_told_apart(void **state)
+{
+    static struct made       m[4];
+    const struct request_key keys[] = {{.key = {1}}, {.key = {2}}, {.key = {3}}, {.key = {3}}};
+    struct intake_request    r[4];
+    (void)state;
+    for (size_t i = 0; i < 4; i++) {
+        make(&m[i], (const char *const[]){"K1", "K2", "K3", "K4"}[i], "1.00");
+        r[i] = (struct intake_request){.item = &m[i].item, .key = &keys[i]};
+    }
+    intake_queue_record(queue, r, 2);
+    intake_queue_record(queue, r + 2, 2);
+    assert_true(r[3].key_is_taken);
+    for (size_t i = 0; i < 3; i++) {
+        const struct intake_request again = send(&m[i], &keys[i]);
+        assert_int_equal(again.answer.result, INTAKE_ACCEPTED);
+        assert_string_equal(again.record.uuid, r[i].record.uuid);
+        assert_true(hash_eq(again.record.fingerprint, r[i].record.fingerprint));
+    }
+    assert_int_equal(total(), 3);
+}
+
 static void record_and_wait(struct intake_request *r, size_t n)
 {
     intake_queue_record(queue, r, n);
@@ -201,6 +223,7 @@ static void a_sync_that_is_refused(void **state)
     static struct made    m[3];
     struct intake_request r[3] = {0};
     (void)state;
+    if (tests_on_server()) skip(); /* nothing is synced later there */
     for (size_t i = 0; i < 3; i++) {
         make(&m[i], (const char *const[]){"S1", "S2", "S3"}[i], "1.00");
         r[i].item = &m[i].item;
@@ -321,6 +344,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_sync_that_is_refused, set_up, tear_down),
         cmocka_unit_test_setup_teardown(many_that_fail, set_up, tear_down),
         cmocka_unit_test_setup_teardown(a_key_has_one_answer, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(keys_of_one_group_are_kept_and_told_apart, set_up,
+                                        tear_down),
         cmocka_unit_test_setup_teardown(many_callers_at_once, set_up, tear_down),
         cmocka_unit_test_setup_teardown(a_clock_that_is_off_takes_nothing, set_up, tear_down),
     };

@@ -1,6 +1,5 @@
 /* Rows of a batch file that meet one another while they are looked up, sealed and stored in lots:
  * the outcome is that of one behind the other. */
-#include <sqlite3.h>
 
 #include "app/evidence/check_store.h"
 #include "app/record/find_records.h"
@@ -8,7 +7,7 @@
 #include "app/relation_fixture.h"
 #include "store/evidence/matter.h"
 
-enum { ROWS = 3000, LOANS = 3 * RECORD_LOT, EVENTS = 2500, AMOUNTS = 2 };
+enum { ROWS = 3000, LOANS = 6 * RECORD_LOT_ON_SERVER, EVENTS = 2500, AMOUNTS = 2 };
 
 static uint32_t next_random(uint32_t *state)
 {
@@ -109,10 +108,9 @@ static void a_row_corrects_the_one_before_it(void **state)
 
 static void run_sql(struct bank_fixture *f, const char *sql)
 {
-    sqlite3 *c = NULL;
-    assert_int_equal(sqlite3_open(fixture_path(f, "bank.sqlite"), &c), SQLITE_OK);
-    assert_int_equal(sqlite3_exec(c, sql, NULL, NULL, NULL), SQLITE_OK);
-    assert_int_equal(sqlite3_close(c), SQLITE_OK);
+    assert_ok(db_begin(f->db));
+    assert_ok(tests_on_server() ? pg_schema_run(f->db, bytes_str(sql)) : alter_rows(f->db, sql));
+    assert_ok(db_commit(f->db));
 }
 
 static enum gz_err count_one(void *ctx, const struct found_record *found)

@@ -1,0 +1,59 @@
+#include "app/evidence/intake_lots.h"
+
+#include "host/host.h"
+#include "store/db/db_bulk.h"
+
+struct keyed_group {
+    struct db              *db;
+    struct intake_request **list;
+};
+
+static enum gz_err check_key_is_new(void *ctx, size_t i)
+{
+    const struct keyed_group *g = ctx;
+    struct idempotency        before;
+    if (g->list[i]->key == NULL) return GZ_OK;
+    const enum gz_err e = idempotency_get(g->db, g->list[i]->key->key, &before);
+    if (e == GZ_OK) return GZ_CONFLICT;
+    return e == GZ_MISSING ? GZ_OK : e;
+}
+
+static enum gz_err note_new_key(void *ctx, size_t i)
+{
+    const struct keyed_group *g = ctx;
+    struct intake_request    *r = g->list[i];
+    struct idempotency        key = {.record_id = r->answer.record_id, .was_new = true};
+    if (r->key == NULL || r->answer.result != INTAKE_ACCEPTED) return GZ_OK;
+    memcpy(key.key, r->key->key, sizeof key.key);
+    return idempotency_add(g->db, &key);
+}
+
+static const struct intake_item *item_of_request(void *ctx, size_t i)
+{
+    const struct keyed_group *g = ctx;
+    return g->list[i]->item;
+}
+
+enum gz_err intake_lots_record(const struct intake_lots *l, struct intake_request **group, size_t n)
+{
+    struct keyed_group                                  g = {l->db, group};
+    DEFER(key_gate_leave) struct key_gate              *gate = key_gate_enter(l->bank->gate);
+    DEFER(record_pipeline_drop) struct record_pipeline *lots = l->pipeline;
+    DB_BEGIN(l->db);
+    TRY(db_read_ahead(l->db, n, check_key_is_new, &g));
+    for (size_t i = 0; i < n; i++) TRY(check_key_is_new(&g, i));
+    const struct coming_items coming = {.ctx = &g, .n = n, .item = item_of_request};
+    for (size_t i = 0; i < n; i++) {
+        struct intake_request *r = group[i];
+        TRY(record_pipeline_foresee(lots, &coming, i));
+        TRY(record_pipeline_add_pushed(lots, r->item, &r->made, clock_now(), &r->answer));
+        if (r->answer.result != INTAKE_ACCEPTED && r->answer.record_id != 0) return GZ_CONFLICT;
+    }
+    TRY(record_pipeline_end(lots));
+    TRY(db_write_many(l->db, n, note_new_key, &g));
+    for (size_t i = 0; i < n; i++) {
+        group[i]->key_is_taken = false;
+        group[i]->record = group[i]->answer.record;
+    }
+    return db_commit(l->db);
+}

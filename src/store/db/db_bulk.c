@@ -1,0 +1,225 @@
+#include "store/db/db_bulk.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "store/db/pg_batch.h"
+#include "store/db/pg_bulk.h"
+#include "store/db/sql_scan.h"
+#include "store/db/statement.h"
+
+enum { BATCHES_MAX = 24, QUESTIONS_MAX = 2048, QUESTION_PLACES = 1024, SQL_SIZE = 128 };
+
+/* The questions of one text in one round of a rehearsal. */
+struct asked_batch {
+    struct pg_batch batch;
+    PGresult       *answer; /* NULL: not yet */
+    bool            is_stale;
+};
+struct question {
+    struct asked_batch *of;
+    int64_t             number;        /* in its batch */
+    size_t              key_at, key_n; /* its values, in keys */
+    struct pg_rows      rows;
+    struct question    *next; /* at the same place */
+};
+
+struct pg_bulk {
+    struct pg_link *link;
+    bool            keeps_writes, rehearses;
+    size_t          writes_n, asked_n, questions_n;
+    struct buf      keys;
+
+    struct pg_batch    writes[BATCHES_MAX];
+    struct asked_batch asked[BATCHES_MAX];
+    struct question   *places[QUESTION_PLACES];
+    struct question    questions[QUESTIONS_MAX];
+};
+
+static enum gz_err take_bulk(struct db *db, struct pg_bulk **out)
+{
+    struct pg_link *link = db->writer->link;
+    assert(db->in_transaction);
+    if (link->bulk == NULL) link->bulk = calloc(1, sizeof *link->bulk);
+    if (link->bulk == NULL) return GZ_MEMORY;
+    assert(!link->bulk->keeps_writes && !link->bulk->rehearses);
+    link->bulk->link = link;
+    *out = link->bulk;
+    return GZ_OK;
+}
+
+/* --- writes ----------------------------------------------------------------------------------- */
+
+static void forget_writes(struct pg_bulk **b)
+{
+    if (*b == NULL) return;
+    while ((*b)->writes_n > 0) pg_batch_fini(&(*b)->writes[--(*b)->writes_n]);
+    (*b)->keeps_writes = false;
+}
+
+static enum gz_err send_writes(struct pg_bulk *bulk)
+{
+    DEFER(forget_writes) struct pg_bulk *b = bulk;
+    for (size_t i = 0; i < b->writes_n; i++) {
+        DEFER(pg_result_free) PGresult *r = NULL;
+        b->link->has_written = true;
+        TRY(pg_batch_run(&b->writes[i], b->link, &r));
+        if (strtoull(PQcmdTuples(r), NULL, 10) != b->writes[i].n) return GZ_CONFLICT;
+    }
+    return GZ_OK;
+}
+
+/* Behind the one writer's lock, ids can be foretold. */
+static enum gz_err begin_batch(struct pg_bulk *b, struct pg_plan *plan)
+{
+    DEFER(pg_result_free) PGresult *next = NULL;
+    char                            sql[SQL_SIZE];
+    (void)snprintf(sql, sizeof sql, "SELECT %s.next_%.*s()", plan->schema, (int)plan->table.n,
+                   (const char *)plan->table.p);
+    if (plan->wants_id) TRY(pg_link_run(b->link, sql, &next));
+    b->writes[b->writes_n++] = (struct pg_batch){.plan = plan, .first = pg_result_number(next)};
+    return GZ_OK;
+}
+
+static void outdate_answers(struct pg_bulk *b, struct bytes table)
+{
+    for (struct asked_batch *a = b->asked; a < b->asked + b->asked_n; a++)
+        a->is_stale = a->is_stale || sql_has_word(buf_bytes(&a->batch.plan->text), table);
+}
+
+enum gz_err pg_bulk_write(struct pg_bulk *b, struct pg_plan *plan, const struct pg_values *values,
+                          int64_t *id)
+{
+    size_t i = 0;
+    assert(!b->rehearses);
+    while (i < b->writes_n && b->writes[i].plan != plan) i++;
+    if (i == b->writes_n) outdate_answers(b, plan->table);
+    if (plan->verb == PG_WRITES || i == BATCHES_MAX) TRY(send_writes(b));
+    if (!b->keeps_writes) return GZ_MISSING;
+    if (i == b->writes_n) TRY(begin_batch(b, plan));
+    *id = b->writes[i].first + (int64_t)b->writes[i].n;
+    return pg_batch_add(&b->writes[i], values);
+}
+
+enum gz_err db_write_many(struct db *db, size_t n, db_bulk_step write, void *ctx)
+{
+    DEFER(forget_writes) struct pg_bulk *b = NULL;
+    if (db_is_on_server(db) && n > 1) {
+        TRY(take_bulk(db, &b));
+        b->keeps_writes = true;
+    }
+    for (size_t i = 0; i < n; i++) TRY(write(ctx, i));
+    return b == NULL ? GZ_OK : send_writes(b);
+}
+
+/* --- reading ahead ---------------------------------------------------------------------------- */
+
+static void forget_answers(struct pg_bulk *b)
+{
+    for (size_t i = 0; i < b->asked_n; i++) {
+        pg_batch_fini(&b->asked[i].batch);
+        pg_result_free(&b->asked[i].answer);
+    }
+    b->asked_n = b->questions_n = b->keys.n = 0;
+    memset(b->places, 0, sizeof b->places);
+}
+
+/* Where the question is linked, or would be. */
+static struct question **find_question(struct pg_bulk *b, const struct pg_plan *plan,
+                                       struct bytes key)
+{
+    size_t sum = plan->text.n;
+    for (size_t i = 0; i < key.n; i++) sum = sum * 31 + key.p[i];
+    struct question **q = &b->places[sum % QUESTION_PLACES];
+    for (; *q != NULL; q = &(*q)->next) {
+        const size_t at = (*q)->key_at;
+        if ((*q)->of->batch.plan == plan &&
+            bytes_eq(key, bytes_slice(buf_bytes(&b->keys), at, at + (*q)->key_n)))
+            break;
+    }
+    return q;
+}
+
+/* One that finds no room is asked by itself when its time has come. */
+static enum gz_err note_question(struct pg_bulk *b, struct pg_plan *plan,
+                                 const struct pg_values *values, struct question **place)
+{
+    size_t i = 0;
+    while (i < b->asked_n && (b->asked[i].batch.plan != plan || b->asked[i].answer != NULL)) i++;
+    if (i == BATCHES_MAX || b->questions_n == QUESTIONS_MAX) return GZ_OK;
+    if (i == b->asked_n) b->asked[b->asked_n++] = (struct asked_batch){.batch.plan = plan};
+    const struct question q = {.of = &b->asked[i],
+                               .number = (int64_t)b->asked[i].batch.n,
+                               .key_at = b->keys.n,
+                               .key_n = values->wire.n};
+    TRY(buf_add(&b->keys, buf_bytes(&values->wire)));
+    TRY(pg_batch_add(&q.of->batch, values));
+    *place = &b->questions[b->questions_n++];
+    **place = q;
+    return GZ_OK;
+}
+
+enum gz_err pg_bulk_read(struct pg_bulk *b, struct pg_plan *plan, const struct pg_values *values,
+                         struct pg_rows *out)
+{
+    TRY(send_writes(b));
+    struct question **q = find_question(b, plan, buf_bytes(&values->wire));
+    if (*q != NULL && (*q)->rows.result != NULL && !(*q)->of->is_stale) {
+        *out = (*q)->rows;
+        return GZ_OK;
+    }
+    if (!b->rehearses) return GZ_MISSING;
+    if (*q == NULL) TRY(note_question(b, plan, values, q));
+    return GZ_BUSY;
+}
+
+static int64_t number_of_row(const PGresult *r, int row)
+{
+    return (int64_t)read_be64((const uint8_t *)PQgetvalue(r, row, PQnfields(r) - 1));
+}
+
+static enum gz_err ask_batch(struct pg_bulk *b, struct asked_batch *a)
+{
+    int row = 0;
+    TRY(pg_batch_run(&a->batch, b->link, &a->answer));
+    for (struct question *q = b->questions; q < b->questions + b->questions_n; q++) {
+        if (q->of != a) continue;
+        q->rows = (struct pg_rows){.result = a->answer, .at = row};
+        while (row < PQntuples(a->answer) && number_of_row(a->answer, row) == q->number) row++;
+        q->rows.end = row;
+    }
+    return row == PQntuples(a->answer) ? GZ_OK : GZ_IO;
+}
+
+static enum gz_err rehearse_reads(struct pg_bulk *b, size_t n, db_bulk_step read, void *ctx)
+{
+    bool is_done[QUESTIONS_MAX] = {0};
+    for (size_t answered = 0;;) {
+        for (size_t i = 0; i < n && i < COUNT_OF(is_done); i++)
+            is_done[i] = is_done[i] || read(ctx, i) != GZ_BUSY;
+        if (answered == b->asked_n) return GZ_OK;
+        while (answered < b->asked_n) TRY(ask_batch(b, &b->asked[answered++]));
+    }
+}
+
+enum gz_err db_read_ahead(struct db *db, size_t n, db_bulk_step read, void *ctx)
+{
+    struct pg_bulk *b = NULL;
+    if (!db_is_on_server(db) || n < 2) return GZ_OK;
+    TRY(take_bulk(db, &b));
+    forget_answers(b);
+    b->rehearses = true;
+    const enum gz_err e = rehearse_reads(b, n, read, ctx);
+    b->rehearses = false;
+    if (e != GZ_OK) forget_answers(b);
+    return e;
+}
+
+void pg_bulk_free(struct pg_bulk **b)
+{
+    if (*b == NULL) return;
+    forget_answers(*b);
+    buf_fini(&(*b)->keys);
+    free(*b);
+    *b = NULL;
+}

@@ -1,0 +1,131 @@
+#include "store/db/pg_batch.h"
+
+#include "base/text.h"
+#include "store/db/sql_scan.h"
+
+enum { ARRAY_HEAD_SIZE = 20 };
+
+/* --- the arrays ------------------------------------------------------------------------------- */
+
+void pg_batch_fini(struct pg_batch *b)
+{
+    for (int i = 0; i <= b->parameters; i++) buf_fini(&b->arrays[i]);
+}
+
+enum gz_err pg_batch_add(struct pg_batch *b, const struct pg_values *values)
+{
+    static const uint8_t head[ARRAY_HEAD_SIZE];
+    uint8_t              number[12] = {0, 0, 0, 8};
+    struct bytes         wire = buf_bytes(&values->wire);
+    write_be64(number + 4, (uint64_t)b->first + b->n);
+    b->parameters = values->n;
+    for (int i = 0; i <= b->parameters; i++) {
+        if (b->n == 0) TRY(buf_add(&b->arrays[i], BYTES_OF(head)));
+        TRY(buf_add(&b->arrays[i], i == 0 ? BYTES_OF(number) : pg_values_take(&wire)));
+    }
+    b->n++;
+    return GZ_OK;
+}
+
+static Oid type_of_array(const struct pg_batch *b, int i)
+{
+    return i == 0 || b->plan->types[i - 1] == PG_NULL ? PG_INT8 : b->plan->types[i - 1];
+}
+
+/* Dimensions, may it hold NULL, the elements' type, their count, the first index. */
+static void write_array_head(struct pg_batch *b, int i)
+{
+    const uint32_t head[] = {1, 1, type_of_array(b, i), (uint32_t)b->n, 1};
+    for (size_t k = 0; k < COUNT_OF(head); k++) write_be32(b->arrays[i].p + 4 * k, head[k]);
+}
+
+/* --- the text --------------------------------------------------------------------------------- */
+
+static enum gz_err add_sets(const struct pg_batch *b, struct buf *out)
+{
+    TRY(buf_add_str(out, " FROM (SELECT"));
+    for (int i = 0; i <= b->parameters; i++) {
+        const Oid   type = type_of_array(b, i);
+        const char *name = type == PG_TEXT ? "text" : "bytea";
+        TRY(buf_addf(out, "%s unnest($%d::%s[]) AS p%d", i == 0 ? "" : ",", i + 1,
+                     type == PG_INT8 ? "bigint" : name, i));
+    }
+    return buf_add_str(out, ") many");
+}
+
+/* A parameter that has only been NULL has no type yet. */
+static enum gz_err add_with_columns(const struct pg_batch *b, struct bytes sql, struct buf *out)
+{
+    while (sql.n > 0) {
+        uint64_t i = 0;
+        if (sql.p[0] == ' ') TRY(buf_add_byte(out, ' '));
+        if (sql_take(&sql, "$")) TRY(text_to_u64(sql_next(&sql), PG_PARAMETERS_MAX, &i));
+        if (i == 0) TRY(buf_add(out, sql_next(&sql)));
+        else if (b->plan->types[i - 1] == PG_NULL) TRY(buf_add_str(out, "NULL"));
+        else TRY(buf_addf(out, "many.p%d", (int)i));
+    }
+    return GZ_OK;
+}
+
+static enum gz_err write_insert(const struct pg_batch *b, struct bytes sql, struct buf *out)
+{
+    TRY(buf_add(out, sql_until(&sql, "(")));
+    TRY(buf_add_str(out, b->plan->wants_id ? " (id, " : " ("));
+    TRY(buf_add(out, sql_until(&sql, ") VALUES (")));
+    TRY(buf_add_str(out, b->plan->wants_id ? ") SELECT many.p0, " : ") SELECT "));
+    TRY(add_with_columns(b, sql_until(&sql, ")"), out));
+    return add_sets(b, out);
+}
+
+static enum gz_err write_update(const struct pg_batch *b, struct bytes sql, struct buf *out)
+{
+    TRY(add_with_columns(b, sql_until(&sql, "WHERE"), out));
+    TRY(add_sets(b, out));
+    TRY(buf_add_str(out, " WHERE"));
+    return add_with_columns(b, sql, out);
+}
+
+/* OFFSET keeps the planner from making another join of it than one question after the other. */
+static enum gz_err write_select(const struct pg_batch *b, struct bytes sql, struct buf *out)
+{
+    TRY(buf_add_str(out, "SELECT answer.*, many.p0"));
+    TRY(add_sets(b, out));
+    TRY(buf_add_str(out, ", LATERAL (SELECT * FROM ("));
+    TRY(add_with_columns(b, sql, out));
+    return buf_add_str(out, ") asked OFFSET 0) answer");
+}
+
+/* --- running ---------------------------------------------------------------------------------- */
+
+static enum gz_err prepare_batch(const struct pg_batch *b, struct pg_link *link)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    struct pg_name            *name = &b->plan->for_many;
+    const struct bytes         sql = buf_bytes(&b->plan->text);
+    if (b->plan->verb == PG_READS) TRY(write_select(b, sql, &text));
+    if (b->plan->verb == PG_ADDS_ROW) TRY(write_insert(b, sql, &text));
+    if (b->plan->verb == PG_UPDATES) TRY(write_update(b, sql, &text));
+    TRY(buf_add_byte(&text, 0));
+    pg_name_renew(name, link);
+    TRY(pg_link_answer(link, PQsendPrepare(link->c, name->text, (char *)text.p, 0, NULL), NULL));
+    name->connection = link->connections;
+    return GZ_OK;
+}
+
+enum gz_err pg_batch_run(struct pg_batch *b, struct pg_link *link, PGresult **out)
+{
+    const char *values[COUNT_OF(b->arrays)];
+    int         lengths[COUNT_OF(b->arrays)], formats[COUNT_OF(b->arrays)];
+    TRY(pg_link_ready(link));
+    if (b->plan->for_many.connection != link->connections) TRY(prepare_batch(b, link));
+    for (int i = 0; i <= b->parameters; i++) {
+        if (b->arrays[i].n > INT32_MAX) return GZ_LIMIT;
+        write_array_head(b, i);
+        values[i] = (const char *)b->arrays[i].p;
+        lengths[i] = (int)b->arrays[i].n;
+        formats[i] = PG_BINARY;
+    }
+    const int sent = PQsendQueryPrepared(link->c, b->plan->for_many.text, 1 + b->parameters, values,
+                                         lengths, formats, PG_BINARY);
+    return pg_rows_await(link, sent, out);
+}

@@ -1,0 +1,103 @@
+#include "store/db/pg_plan.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "store/db/pg_dialect.h"
+#include "store/db/pg_text.h"
+#include "store/db/sql_scan.h"
+
+enum { LENGTH_SIZE = 4, VALUES_MAX = 1000 * 1000 * 1000 };
+
+/* --- plans ------------------------------------------------------------------------------------ */
+
+void pg_name_renew(struct pg_name *name, struct pg_link *link)
+{
+    (void)snprintf(name->text, sizeof name->text, "s%llu", (unsigned long long)++link->names);
+}
+
+static enum pg_verb verb_of(struct bytes sql)
+{
+    if (!sql_has(sql, "INSERT") && !sql_has(sql, "UPDATE") && !sql_has(sql, "DELETE"))
+        return PG_READS;
+    if (sql_has(sql, "SELECT") || sql_has(sql, "ON CONFLICT") || sql_has(sql, "RETURNING"))
+        return PG_WRITES;
+    if (sql_begins(sql, "INSERT INTO")) return PG_ADDS_ROW;
+    return sql_begins(sql, "UPDATE") && sql_has(sql, "WHERE") ? PG_UPDATES : PG_WRITES;
+}
+
+static struct bytes first_table(struct bytes sql)
+{
+    while (sql.n > 0 && !sql_stands_before_table(sql)) (void)sql_next(&sql);
+    (void)sql_next(&sql);
+    return sql_next(&sql);
+}
+
+enum gz_err pg_plan_new(const char *sql, const char *schema, struct pg_plan **out)
+{
+    DEFER(pg_plan_free) struct pg_plan *plan = calloc(1, sizeof *plan);
+    if (plan == NULL) return GZ_MEMORY;
+    plan->verb = verb_of(bytes_str(sql));
+    plan->schema = schema == NULL ? "business" : schema;
+    plan->table = first_table(bytes_str(sql));
+    TRY(pg_dialect_statement(bytes_str(sql), schema, &plan->text));
+    *out = plan;
+    plan = NULL;
+    return GZ_OK;
+}
+
+void pg_plan_free(struct pg_plan **plan)
+{
+    if (*plan != NULL) buf_fini(&(*plan)->text);
+    free(*plan);
+    *plan = NULL;
+}
+
+/* --- values ----------------------------------------------------------------------------------- */
+
+enum gz_err pg_values_add(struct pg_values *v, struct pg_plan *plan, enum pg_type type,
+                          struct bytes value)
+{
+    const size_t at = v->wire.n;
+    assert(v->n < PG_PARAMETERS_MAX);
+    TRY(buf_add(&v->wire, BYTES_LIT("\xff\xff\xff\xff")));
+    TRY(type == PG_TEXT ? pg_text_encode(value, &v->wire) : buf_add(&v->wire, value));
+    if (v->wire.n > VALUES_MAX) return GZ_LIMIT;
+    Oid *known = &plan->types[v->n++];
+    if (type == PG_NULL) return GZ_OK;
+    write_be32(v->wire.p + at, (uint32_t)(v->wire.n - at - LENGTH_SIZE));
+    if (*known != type) plan->for_one.connection = plan->for_many.connection = 0;
+    *known = type;
+    return GZ_OK;
+}
+
+struct bytes pg_values_take(struct bytes *wire)
+{
+    const uint32_t     n = read_be32(wire->p);
+    const struct bytes value = bytes_slice(*wire, 0, LENGTH_SIZE + (n == UINT32_MAX ? 0 : n));
+    *wire = bytes_slice(*wire, value.n, wire->n);
+    return value;
+}
+
+/* --- rows ------------------------------------------------------------------------------------- */
+
+static enum gz_err decode_column(PGresult *r, int column)
+{
+    for (int row = 0; row < PQntuples(r); row++) {
+        const struct bytes stored = {(const uint8_t *)PQgetvalue(r, row, column),
+                                     (size_t)PQgetlength(r, row, column)};
+        if (pg_text_is_plain(stored)) continue;
+        DEFER(buf_fini) struct buf text = {0};
+        TRY(pg_text_decode(stored, &text));
+        if (!PQsetvalue(r, row, column, (char *)text.p, (int)text.n)) return GZ_MEMORY;
+    }
+    return GZ_OK;
+}
+
+enum gz_err pg_rows_await(struct pg_link *link, int sent, PGresult **out)
+{
+    TRY(pg_link_answer(link, sent, out));
+    for (int column = 0; column < PQnfields(*out); column++)
+        if (PQftype(*out, column) == PG_TEXT) TRY(decode_column(*out, column));
+    return GZ_OK;
+}

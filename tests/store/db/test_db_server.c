@@ -1,0 +1,227 @@
+/* What only a database on a server can meet: refusals at the door, and connections that break. */
+#include <pthread.h>
+#include <sys/socket.h>
+
+#include "store/db/pg_statement.h"
+#include "store/evidence/audit.h"
+#include "store/store_fixture.h"
+
+static void assert_refused(struct db_server server, enum db_kind kind, enum gz_err error,
+                           const char *remedy)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    struct db                 *other = NULL;
+    assert_err(db_server_open(&server, kind, DB_LOOK, &other, &why), error);
+    assert_true(contains(buf_bytes(&why), bytes_str(remedy)));
+    assert_false(contains(buf_bytes(&why), BYTES_LIT("s3cret")));
+}
+
+static void what_cannot_be_used_is_refused_with_its_remedy(void **state)
+{
+    const struct test_database ascii = server_name(NULL), absent = server_name("absent");
+    char                       url[1024];
+    (void)state;
+    (void)snprintf(url, sizeof url, "%s&password=s3cret", on_server.url);
+    assert_refused((struct db_server){url, ""}, DB_OF_BANK, GZ_MALFORMED, "database_password_file");
+    assert_refused((struct db_server){"s3cret", ""}, DB_OF_BANK, GZ_MALFORMED, "postgresql://");
+    assert_refused((struct db_server){on_server.url, "s3cret"}, DB_OF_BANK, GZ_DENIED, "路径");
+    assert_ok(file_create(in_folder("open"), BYTES_LIT("s3cret\n"), 0600));
+    assert_int_equal(chmod(in_folder("open"), 0644), 0);
+    assert_refused((struct db_server){on_server.url, in_folder("open")}, DB_OF_BANK, GZ_DENIED,
+                   "chmod 600");
+    assert_refused((struct db_server){absent.url, ""}, DB_OF_BANK, GZ_DENIED, "absent");
+    assert_refused((struct db_server){on_server.url, ""}, DB_OF_COURT, GZ_CORRUPT, "各用各的库");
+    assert_true(server_order("CREATE DATABASE %s TEMPLATE template0 ENCODING 0", ascii.name));
+    assert_refused((struct db_server){ascii.url, ""}, DB_OF_BANK, GZ_MALFORMED, "CREATE DATABASE");
+}
+
+static void a_password_may_be_saved_on_windows(void **state)
+{
+    DEFER(pg_login_fini) struct pg_login login = {0};
+    (void)state;
+    assert_ok(file_create(in_folder("password"), BYTES_LIT("\xef\xbb\xbfp 'w\r\n"), 0600));
+    assert_ok(pg_login_init(&(struct db_server){on_server.url, in_folder("password")}, &login,
+                            &(struct buf){0}));
+    assert_string_equal(login.password.p, "p 'w");
+}
+
+/* --- values ----------------------------------------------------------------------------------- */
+
+static struct bytes odd_text(size_t seed, uint8_t room[32])
+{
+    static const char *const pieces[] = {"a",    "周", "\xe5\x91",         "\xd6\xdc",        "\\'",
+                                         "\xf4", "",   "\xf4\x8f\xbc\x80", "\xf4\x8f\xbb\xbf"};
+    size_t                   n = 0;
+    for (; seed > 0; seed /= COUNT_OF(pieces)) {
+        const char  *piece = pieces[seed % COUNT_OF(pieces)];
+        const size_t length = piece[0] == 0 ? 1 : strlen(piece);
+        memcpy(room + n, piece, length);
+        n += length;
+    }
+    return (struct bytes){room, n};
+}
+
+static enum gz_err compare_audit(void *ctx, int64_t id, const struct audit *a)
+{
+    size_t *n = ctx;
+    uint8_t room[32];
+    assert_true(bytes_eq(a->detail, odd_text((*n)++, room)));
+    if (id == 1) take_in_many(0, 1); /* between the rows of the cursor */
+    return GZ_OK;
+}
+
+static void any_bytes_come_back_from_a_long_list(void **state)
+{
+    enum { ROWS = 4 * PG_FETCH_ROWS };
+    uint8_t room[32];
+    size_t  n = 0;
+    (void)state;
+    assert_ok(db_begin(db));
+    for (size_t i = 0; i < ROWS; i++)
+        assert_ok(audit_add(db, &(struct audit){.at_ms = 1, .detail = odd_text(i, room)}));
+    assert_ok(db_commit(db));
+    assert_ok(audit_list(db, compare_audit, &n));
+    assert_int_equal(n, ROWS);
+}
+
+static void a_row_without_its_parent_is_found(void **state)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    (void)state;
+    assert_ok(alter_rows(db, "ALTER TABLE loan_look DROP CONSTRAINT loan_look_loan_id_fkey;"
+                             "INSERT INTO loan_look VALUES (7, 1, 1); ALTER TABLE loan_look"
+                             " ADD FOREIGN KEY (loan_id) REFERENCES matter NOT VALID"));
+    assert_err(db_check(db, &why), GZ_CORRUPT);
+    assert_true(contains(buf_bytes(&why), BYTES_LIT("loan_look")));
+}
+
+/* --- lost connections ------------------------------------------------------------------------- */
+
+static void end_sessions(void)
+{
+    assert_true(server_order("SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity"
+                             " WHERE datname = '%s' AND usename = current_user",
+                             on_server.name));
+}
+
+static void an_idle_connection_that_broke_is_not_felt(void **state)
+{
+    (void)state;
+    take_in_many(0, 1);
+    end_sessions();
+    assert_int_equal(count_records(), 1);
+    end_sessions();
+    take_in_many(1, 1);
+    assert_int_equal(db_server_health(db).state, DB_SERVER_WELL);
+}
+
+static void a_transaction_does_not_go_on_over_a_new_connection(void **state)
+{
+    struct matter m;
+    (void)state;
+    assert_ok(db_begin(db));
+    add_matter(0, &m);
+    end_sessions();
+    m = matter_n(1);
+    for (int i = 0; i < 2; i++) assert_err(matter_add(db, hash_n(1).b, &m), GZ_BUSY);
+    assert_err(db_commit(db), GZ_BUSY);
+    assert_err(matter_next(db, 0, &m), GZ_MISSING);
+}
+
+/* Shutting the reading side lets the commit go out, and loses its answer. */
+static void a_commit_without_an_answer_is_asked_about(void **state)
+{
+    struct matter m;
+    (void)state;
+    assert_ok(db_begin(db));
+    add_matter(0, &m);
+    assert_int_equal(shutdown(PQsocket(db->link->c), SHUT_RD), 0);
+    assert_ok(db_commit(db));
+    assert_int_equal(db->link->connections, 2);
+    assert_ok(matter_get(db, hash_n(0).b, &m));
+
+    assert_ok(db_begin(db));
+    add_matter(1, &m);
+    end_sessions();
+    assert_err(db_commit(db), GZ_BUSY);
+    assert_err(matter_get(db, hash_n(1).b, &m), GZ_MISSING);
+}
+
+static void a_server_that_is_away_is_told_and_found_again(void **state)
+{
+    (void)state;
+    assert_true(server_order("ALTER DATABASE %s ALLOW_CONNECTIONS false", on_server.name));
+    end_sessions();
+    assert_err(db_begin(db), GZ_BUSY);
+    assert_int_equal(db_server_health(db).state, DB_SERVER_AWAY);
+    assert_non_null(strstr(db_server_health(db).cause, "not currently accepting"));
+    assert_true(server_order("ALTER DATABASE %s ALLOW_CONNECTIONS true", on_server.name));
+    for (int i = 0; i < 500 && db_begin(db) != GZ_OK; i++) usleep(20 * 1000);
+    assert_int_equal(db_server_health(db).state, DB_SERVER_WELL);
+}
+
+static void nothing_is_written_to_a_server_that_lacks_a_commit(void **state)
+{
+    (void)state;
+    take_in_many(0, 1);
+    assert_ok(alter_rows(db, "UPDATE last_commit SET n = n - 1"));
+    end_sessions();
+    assert_err(db_begin(db), GZ_IO);
+    assert_int_equal(db_server_health(db).state, DB_SERVER_SET_BACK);
+    reopen();
+    take_in_many(1, 1);
+}
+
+/* --- two processes ---------------------------------------------------------------------------- */
+
+static enum gz_err add_audits(struct db *own)
+{
+    for (int i = 0; i < 100; i++) {
+        DB_BEGIN(own);
+        TRY(audit_add(own, &(struct audit){.at_ms = 1}));
+        TRY(db_commit(own));
+    }
+    return GZ_OK;
+}
+
+static void *add_beside(void *own)
+{
+    return add_audits(own) == GZ_OK ? own : NULL;
+}
+
+static enum gz_err count_audit(void *ctx, int64_t id, const struct audit *a)
+{
+    (void)id, (void)a;
+    ++*(size_t *)ctx;
+    return GZ_OK;
+}
+
+/* Each row of the audit is chained to the one before. */
+static void writers_that_share_no_turn_go_one_at_a_time(void **state)
+{
+    DEFER(db_close) struct db *other = server_open(&on_server, DB_OF_BANK);
+    pthread_t                  thread;
+    size_t                     n = 0;
+    (void)state;
+    assert_int_equal(pthread_create(&thread, NULL, add_beside, other), 0);
+    assert_ok(add_audits(db));
+    assert_int_equal(pthread_join(thread, NULL), 0);
+    assert_ok(audit_list(db, count_audit, &n));
+    assert_int_equal(n, 200);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        STORE_TEST(what_cannot_be_used_is_refused_with_its_remedy),
+        STORE_TEST(a_password_may_be_saved_on_windows),
+        STORE_TEST(any_bytes_come_back_from_a_long_list),
+        STORE_TEST(a_row_without_its_parent_is_found),
+        STORE_TEST(an_idle_connection_that_broke_is_not_felt),
+        STORE_TEST(a_transaction_does_not_go_on_over_a_new_connection),
+        STORE_TEST(a_commit_without_an_answer_is_asked_about),
+        STORE_TEST(a_server_that_is_away_is_told_and_found_again),
+        STORE_TEST(nothing_is_written_to_a_server_that_lacks_a_commit),
+        STORE_TEST(writers_that_share_no_turn_go_one_at_a_time)};
+    RUN_TESTS(tests);
+}
