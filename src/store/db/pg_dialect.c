@@ -8,6 +8,7 @@ static const struct {
 } phrases[] = {
     {"IS NOT NULL", "IS NOT NULL"},
     {"IS NOT", "IS DISTINCT FROM"},
+    {"NOT IN", "NOT IN"},
     {"INSERT OR REPLACE", "INSERT"},
     {"INSERT OR IGNORE", "INSERT"},
     {"DO UPDATE", "DO UPDATE"}, /* no table follows */
@@ -50,10 +51,31 @@ static bool is_bare_condition(struct bytes s)
            (s.n == 0 || sql_begins(s, "GROUP"));
 }
 
+static bool is_in_union(struct bytes s)
+{
+    return sql_take(&s, "IN (") && sql_has(sql_until(&s, ")"), "UNION");
+}
+
+static enum gz_err add_rest(struct translation *t);
+
+/* Such a list is made first and its members are looked up, as on SQLite. The planner would make a
+ * join of it, and may begin with the table. */
+static enum gz_err add_in_union(struct translation *t)
+{
+    struct bytes behind = t->rest;
+    (void)sql_take(&behind, "IN (");
+    t->rest = sql_until(&behind, ")");
+    TRY(buf_add_str(t->out, "= ANY (ARRAY("));
+    TRY(add_rest(t));
+    t->rest = behind;
+    return buf_add_str(t->out, "))");
+}
+
 static enum gz_err add_token(struct translation *t)
 {
     for (size_t i = 0; i < COUNT_OF(phrases); i++)
         if (sql_take(&t->rest, phrases[i].sqlite)) return buf_add_str(t->out, phrases[i].postgres);
+    if (is_in_union(t->rest)) return add_in_union(t);
     if (is_bare_condition(t->rest) && sql_take(&t->rest, "WHERE"))
         return buf_add_str(t->out, "WHERE 0 <>");
     const bool         is_left_out = sql_take(&t->rest, "INDEXED BY") || is_cross_join_on(t->rest);
@@ -69,14 +91,18 @@ static enum gz_err add_token(struct translation *t)
     return buf_add(t->out, sql_next(&t->rest));
 }
 
-enum gz_err pg_dialect_words(struct bytes sql, const char *schema, struct buf *out)
+static enum gz_err add_rest(struct translation *t)
 {
-    struct translation t = {.rest = sql, .schema = schema, .out = out};
-    while (t.rest.n > 0) {
-        if (t.rest.p[0] <= ' ') TRY(buf_add_byte(out, ' '));
-        TRY(add_token(&t));
+    while (t->rest.n > 0) {
+        if (t->rest.p[0] <= ' ') TRY(buf_add_byte(t->out, ' '));
+        TRY(add_token(t));
     }
     return GZ_OK;
+}
+
+enum gz_err pg_dialect_words(struct bytes sql, const char *schema, struct buf *out)
+{
+    return add_rest(&(struct translation){.rest = sql, .schema = schema, .out = out});
 }
 
 /* rest: the table and its columns. */

@@ -15,7 +15,8 @@ static enum gz_err visit_all(struct statement *q, record_visitor visit, void *ct
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-#define PAGE " AND r.id > ? ORDER BY r.id LIMIT ?"
+/* A plus keeps the planner from going through all records in the order of their ids. */
+#define PAGE " AND +r.id > ? ORDER BY +r.id LIMIT ?"
 
 static void bind_page(struct statement *q, int64_t after)
 {
@@ -31,8 +32,8 @@ static const char select_by_fingerprint[] = SELECT_HEAD
     "  part + 1 FROM p WHERE part < (SELECT max(part) FROM fingerprint))"
     " SELECT record_id FROM p CROSS JOIN fingerprint f ON f.part = p.part AND f.front = ?2"
     " UNION ALL SELECT record_id + instr(fingerprints, ?1) / 32 FROM outbox"
-    "  WHERE instr(fingerprints, ?1) > 0) AND r.id > ?3"
-    " ORDER BY r.id LIMIT ?4";
+    "  WHERE instr(fingerprints, ?1) > 0) AND +r.id > ?3"
+    " ORDER BY +r.id LIMIT ?4";
 
 enum gz_err search_by_fingerprint(struct db *db, struct hash fingerprint, int64_t after,
                                   record_visitor visit, void *ctx)
@@ -94,7 +95,6 @@ enum gz_err search_by_matter(struct db *db, int64_t matter_id, int64_t after, re
     return visit_all(&q, visit, ctx);
 }
 
-/* The plus keeps SQLite from going through all records in the order of their ids. */
 enum gz_err search_by_loan(struct db *db, int64_t loan_id, int64_t after, record_visitor visit,
                            void *ctx)
 {
