@@ -1,5 +1,5 @@
-"""Two signed releases of this build: as it is, and a later one whose bank adds a table to its
-database. The later one is the same program, linked anew with one more step of the schema."""
+"""Two signed releases of this build: as it is, and a later one whose bank drops something from
+its database. The later one is the same program, linked anew with more steps of the schema."""
 import json
 import os
 import re
@@ -11,7 +11,8 @@ from pathlib import Path
 from consortium import ROOT
 
 KEY = "Guzheng Test Releases"
-STEP = ', "CREATE TABLE of_a_later_version (id INTEGER PRIMARY KEY)"'
+ADDING = "-- outdates robot_visit_at\nALTER TABLE record ADD COLUMN later INTEGER DEFAULT 7"
+DROPPING = "DROP INDEX robot_visit_at"
 
 
 def output_of(*words, **options):
@@ -19,9 +20,11 @@ def output_of(*words, **options):
                           **options).stdout.strip()
 
 
-def link_later_program(build, work, version, later):
+def link_later_program(build, work, steps):
     source = ROOT / "src/store/db/schema.c"
-    text, found = re.subn(r"(bank_steps\[\] = \{[^}]*?),?\s*\}", rf"\1{STEP}}}", source.read_text())
+    more = "".join(f", {json.dumps(step)}" for step in steps)
+    text, found = re.subn(r"(bank_steps\[\] = \{[^}]*?),?\s*\}", lambda m: m[1] + more + "}",
+                          source.read_text())
     assert found == 1
     (work / "schema.c").write_text(text)
     rule = next(r for r in json.loads((build / "compile_commands.json").read_text())
@@ -33,8 +36,7 @@ def link_later_program(build, work, version, later):
     at = words.index("-o")
     output_of(*words[:at], "-s", "-o", work / "guzheng", work / "schema.o", *words[at + 2:],
               cwd=build)
-    program = (work / "guzheng").read_bytes()
-    return program.replace(f"guzheng {version} ".encode(), f"guzheng {later} ".encode())
+    return work / "guzheng"
 
 
 class Releases:
@@ -53,7 +55,9 @@ class Releases:
         later = f"{series}.{'9' * len(count)}"  # as long, since it is written over the other
         tree = work / "later"
         output_of("dpkg-deb", "--raw-extract", self.package, tree)
-        (tree / "usr/bin/guzheng").write_bytes(link_later_program(build, work, version, later))
+        program = link_later_program(build, work, [ADDING, DROPPING]).read_bytes()
+        (tree / "usr/bin/guzheng").write_bytes(
+            program.replace(f"guzheng {version} ".encode(), f"guzheng {later} ".encode()))
         control = tree / "DEBIAN/control"
         control.write_text(control.read_text().replace(f"Version: {version}", f"Version: {later}"))
         output_of("dpkg-deb", "--root-owner-group", "-Znone", "--build", tree, self.second)

@@ -3,6 +3,7 @@
  * - tables, with any indexes, triggers and rows;
  * - to older tables: columns that may be NULL or have a default, values for these, indexes that are
  *   not unique, triggers that refuse nothing.
+ * The older program goes on adding rows that know nothing of this, which the newer one has to bear.
  * What it makes needless stays, and is named in a line `-- outdates NAME`: a table, TABLE.COLUMN,
  * an index or a trigger. From then on the program must not use it. A step of a later release may
  * drop it, and so shuts out the programs from before that line. No I/O. */
