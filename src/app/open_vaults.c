@@ -83,6 +83,9 @@ enum gz_err vaults_open(const struct vault_options options[SIDES], struct db *db
     TRY(db_commit(db));
     for (size_t i = 0; i < SIDES; i++) {
         vault_set_follower(opened[i], db_follower(db));
+        TRY(vault_start_objects(opened[i], why));
+    }
+    for (size_t i = 0; i < SIDES; i++) {
         out[i] = opened[i];
         opened[i] = NULL;
     }

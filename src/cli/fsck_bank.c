@@ -118,6 +118,19 @@ static void check(const struct opened *o, const struct genesis *g, struct fsck_b
            (unsigned long long)counts.damaged, (unsigned long long)counts.erased);
 }
 
+/* Without their store, originals are neither lost nor damaged: nothing can be said of them. */
+static bool reaches_objects(const struct vault_options options[SIDES], struct fsck_bank *out)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    for (size_t i = 0; i < SIDES; i++) {
+        if (object_store_check(&options[i].objects, options[i].folder, &why) == GZ_OK) continue;
+        say_lines(&why);
+        out->is_unchecked = true;
+        return false;
+    }
+    return true;
+}
+
 void fsck_bank(const struct config *c, const struct genesis *g, struct fsck_bank *out)
 {
     DEFER(opened_fini) struct opened o = {0};
@@ -125,6 +138,7 @@ void fsck_bank(const struct config *c, const struct genesis *g, struct fsck_bank
     open_database(c, &o, out);
     if (o.db == NULL) return;
     process_vault_options(c, options);
+    if (!reaches_objects(options, out)) return;
     for (size_t i = 0; i < SIDES; i++) options[i].only_looks = true;
     for (size_t i = 0; i < SIDES; i++)
         if (i == SIDE_BUSINESS || db_has_identity(o.db))

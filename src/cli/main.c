@@ -42,6 +42,7 @@ static const struct command {
     {"destroy-matter", "依法销毁一笔贷款的密钥 (destroy a matter's keys)", command_destroy_matter},
     {"keepers", "主密钥的封存与取回 (the master keys and their keepers)", command_keepers},
     {"journal", "另一台机器上的备份流水 (the journal on another machine)", command_journal},
+    {"originals", "原件搬入、搬出对象存储 (originals and the object store)", command_originals},
     {"keygen", "生成签名密钥 (make a signing key)", command_keygen},
     {"chain", "联盟链各节点的状态、查看条目 (the chain's nodes and entries)", command_chain},
     {"gov", "联盟事务：提案、表决、记录 (proposals and votes of the chain)", command_gov},

@@ -68,6 +68,7 @@ const struct config_row court_config[] = {
     TEXT_ROW("identity_token", 32, "", "保护身份库主密钥的密码设备标签"),
     PATH_ROW("identity_pin_file", "", "该设备口令 (PIN) 的文件，权限 0600"),
     DATABASE_SERVER_ROWS,
+    OBJECT_STORE_ROWS,
     BACKUP_ROWS,
     PATH_ROW("submitted", NULL, "已发出交易的摘要文件，与本院共签进程的 submitted 为同一个"),
     JOURNAL_ROWS,

@@ -130,6 +130,7 @@ const struct config_row bank_config[] = {
     TOKEN_ROW("identity_token", "保护身份库主密钥的密码设备标签；留空则就在文件中"),
     TOKEN_PIN_ROW("identity_pin_file"),
     DATABASE_SERVER_ROWS,
+    OBJECT_STORE_ROWS,
     BACKUP_ROWS,
     JOURNAL_ROWS,
     {.name = "operators",

@@ -37,6 +37,34 @@ enum {
         .preset = "", .sentence = "PostgreSQL 账号口令的文件，权限 0600；不需口令的留空"           \
     }
 
+/* Likewise: an S3 store for the originals of both vaults. */
+#define OBJECT_STORE_ROWS                                                                          \
+    {.name = "object_store_url",                                                                   \
+     .type = CONFIG_STRING,                                                                        \
+     .max = PROCESS_URL_MAX,                                                                       \
+     .preset = "",                                                                                 \
+     .sentence = "原件改存 S3 对象存储：https://主机/桶名 或 https://桶名.主机；留空为文件"},      \
+    {.name = "object_store_prefix",                                                                \
+     .type = CONFIG_STRING,                                                                        \
+     .max = 128,                                                                                   \
+     .preset = "guzheng",                                                                          \
+     .sentence = "原件在存储桶内的目录"},                                                          \
+    {.name = "object_store_region",                                                                \
+     .type = CONFIG_STRING,                                                                        \
+     .max = 128,                                                                                   \
+     .preset = "us-east-1",                                                                        \
+     .sentence = "对象存储的区域代号，用于签名"},                                                  \
+    {.name = "object_store_key_file",                                                              \
+     .type = CONFIG_PATH,                                                                          \
+     .max = PROCESS_PATH_MAX,                                                                      \
+     .preset = "",                                                                                 \
+     .sentence = "访问密钥的文件，权限 0600；两行：Access Key ID、Secret Access Key"},             \
+    {.name = "object_store_roots",                                                                 \
+     .type = CONFIG_PATH,                                                                          \
+     .max = PROCESS_PATH_MAX,                                                                      \
+     .preset = "",                                                                                 \
+     .sentence = "对象存储的根证书 (PEM)；留空用系统的"}
+
 extern const struct config_row bank_config[];
 extern const size_t            bank_config_n;
 extern const struct config_row robot_config[];

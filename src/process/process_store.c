@@ -108,6 +108,14 @@ void process_vault_options(const struct config *c, struct vault_options out[SIDE
         [SIDE_BUSINESS] = {"master_token", "master_pin_file"},
         [SIDE_IDENTITY] = {"identity_token", "identity_pin_file"}};
     for (size_t i = 0; i < SIDES; i++) {
+        out[i].objects.s3 = (struct s3_settings){
+            .url = config_text(c, "object_store_url"),
+            .prefix = config_text(c, "object_store_prefix"),
+            .region = config_text(c, "object_store_region"),
+            .key_file = config_text(c, "object_store_key_file"),
+            .roots = config_text(c, "object_store_roots"),
+        };
+        out[i].objects.subject = i == SIDE_IDENTITY ? "identity" : "business";
         const char *label = config_text(c, names[i][0]);
         if (label[0] == 0) continue;
         out[i].master.token = (struct token){.module = config_text(c, "token_module"),

@@ -8,10 +8,11 @@
 #include <unistd.h>
 
 #include "base/text.h"
+#include "base/wiped_buf.h"
 #include "host/alarm.h"
 #include "host/file.h"
 #include "host/host.h"
-#include "vault/blob_stream.h"
+#include "vault/blob_object.h"
 
 enum { BLOB_MODE = 0400, BLOB_RANDOM = BLOB_NAME_SIZE / 2, PART_NAME_SIZE = 2 };
 
@@ -23,16 +24,22 @@ static bool is_hex(const char *name, size_t n)
     return true;
 }
 
+static enum gz_err seal_blob(const struct vault_key *k, struct bytes plain,
+                             char name[BLOB_NAME_SIZE + 1], struct buf *sealed)
+{
+    uint8_t random[BLOB_RANDOM];
+    random_bytes(random, sizeof random);
+    text_to_hex(BYTES_OF(random), name);
+    return vault_seal(k, bytes_str(name), plain, sealed);
+}
+
 /* unsynced: the file, open, for who syncs it later; NULL: it is synced now. */
 static enum gz_err put(struct vault *v, const struct vault_key *k, struct bytes plain,
                        int *unsynced, char name[BLOB_NAME_SIZE + 1])
 {
     DEFER(buf_fini) struct buf sealed = {0};
-    uint8_t                    random[BLOB_RANDOM];
     char new[BLOB_NAME_SIZE + 1], folder[VAULT_PATH_MAX], path[VAULT_PATH_MAX];
-    random_bytes(random, sizeof random);
-    text_to_hex(BYTES_OF(random), new);
-    TRY(vault_seal(k, bytes_str(new), plain, &sealed));
+    TRY(seal_blob(k, plain, new, &sealed));
     TRY(vault_make_part(v, new, folder));
     TRY(path_join(folder, new, path, sizeof path));
     TRY(unsynced == NULL ? file_create(path, buf_bytes(&sealed), BLOB_MODE)
@@ -46,7 +53,10 @@ static enum gz_err put(struct vault *v, const struct vault_key *k, struct bytes 
 enum gz_err blob_put(struct vault *v, const struct vault_key *k, struct bytes plain,
                      char name[BLOB_NAME_SIZE + 1])
 {
-    return put(v, k, plain, NULL, name);
+    if (vault_objects(v) == NULL) return put(v, k, plain, NULL, name);
+    DEFER(blob_group_drop) struct blob_group alone = {0};
+    TRY(blob_group_put(&alone, v, k, plain, name));
+    return blob_group_sync(&alone);
 }
 
 static enum gz_err path_of(const struct vault *v, const char *name, char path[VAULT_PATH_MAX])
@@ -64,11 +74,31 @@ enum gz_err blob_path(const struct vault *v, const char *name, char path[VAULT_P
 
 /* --- groups ----------------------------------------------------------------------------------- */
 
+/* A store that is known to fail refuses this one record now, and not all of its transaction later.
+ */
+static enum gz_err hold_object(struct blob_group *g, struct vault *v, const struct vault_key *k,
+                               struct bytes plain, char name[BLOB_NAME_SIZE + 1])
+{
+    DEFER(buf_fini) struct buf       sealed = {0};
+    DEFER(wiped_buf_fini) struct buf opened = {0};
+    TRY(object_store_admit(vault_objects(v)));
+    TRY(seal_blob(k, plain, name, &sealed));
+    const enum gz_err e = vault_unseal(k, bytes_str(name), buf_bytes(&sealed), &opened);
+    if (e == GZ_MEMORY) return e;
+    if (e != GZ_OK || !bytes_eq(buf_bytes(&opened), plain)) return GZ_CORRUPT;
+    g->bytes += sealed.n;
+    g->list[g->n].fd = -1;
+    g->list[g->n].sealed = sealed;
+    sealed = (struct buf){0};
+    return GZ_OK;
+}
+
 enum gz_err blob_group_put(struct blob_group *g, struct vault *v, const struct vault_key *k,
                            struct bytes plain, char name[BLOB_NAME_SIZE + 1])
 {
-    if (g->n == BLOB_GROUP_MAX) TRY(blob_group_sync(g));
-    TRY(put(v, k, plain, &g->list[g->n].fd, name));
+    if (g->n == BLOB_GROUP_MAX || g->bytes >= BLOB_GROUP_BYTES) TRY(blob_group_sync(g));
+    TRY(vault_objects(v) == NULL ? put(v, k, plain, &g->list[g->n].fd, name)
+                                 : hold_object(g, v, k, plain, name));
     g->list[g->n].vault = v;
     memcpy(g->list[g->n].name, name, BLOB_NAME_SIZE + 1);
     g->n++;
@@ -87,90 +117,74 @@ static bool has_its_folder(const struct blob_group *g, size_t before, size_t i)
 static enum gz_err sync_group(const struct blob_group *g)
 {
     char folder[VAULT_PATH_MAX];
-    for (size_t i = 0; i < g->n; i++) TRY(file_sync(g->list[i].fd));
+    for (size_t i = 0; i < g->n; i++)
+        if (g->list[i].fd >= 0) TRY(file_sync(g->list[i].fd));
     for (size_t i = 0; i < g->n; i++) {
-        if (has_its_folder(g, i, i)) continue;
+        if (g->list[i].fd < 0 || has_its_folder(g, i, i)) continue;
         TRY(vault_make_part(g->list[i].vault, g->list[i].name, folder));
         TRY(folder_sync(folder));
     }
     return GZ_OK;
 }
 
+static enum gz_err send_objects(struct blob_group *g, const struct vault *v)
+{
+    struct stored_object list[BLOB_GROUP_MAX];
+    size_t               n = 0;
+    for (size_t i = 0; i < g->n; i++) {
+        const struct s3_span sealed = {.p = g->list[i].sealed.p, .n = g->list[i].sealed.n};
+        if (g->list[i].vault == v) list[n++] = (struct stored_object){g->list[i].name, sealed};
+    }
+    TRY(object_store_put(vault_objects(v), list, n));
+    for (size_t i = 0; i < g->n; i++)
+        if (g->list[i].vault == v) buf_fini(&g->list[i].sealed);
+    return GZ_OK;
+}
+
 enum gz_err blob_group_sync(struct blob_group *g)
 {
-    g->is_lost = g->is_lost || sync_group(g) != GZ_OK; /* a second sync would succeed */
-    if (g->is_lost) return GZ_IO;
+    TRY(g->error); /* a second sync would succeed */
+    if (sync_group(g) != GZ_OK) g->error = GZ_IO;
+    for (size_t i = 0; i < g->n && g->error == GZ_OK; i++)
+        if (g->list[i].sealed.n > 0) g->error = send_objects(g, g->list[i].vault);
+    TRY(g->error);
     blob_group_drop(g);
     return GZ_OK;
 }
 
 void blob_group_drop(struct blob_group *g)
 {
-    for (size_t i = 0; i < g->n; i++) file_close(&g->list[i].fd);
-    g->n = 0;
-    g->is_lost = false;
+    for (size_t i = 0; i < g->n; i++) {
+        file_close(&g->list[i].fd);
+        buf_fini(&g->list[i].sealed);
+    }
+    g->n = g->bytes = 0;
+    g->error = GZ_OK;
 }
 
 /* --- reading ---------------------------------------------------------------------------------- */
 
-/* One that was written in pieces, gathered. */
-static enum gz_err read_stream(struct vault *v, const struct vault_key *k, const char *name,
-                               struct buf *plain)
-{
-    DEFER(blob_reader_close) struct blob_reader *r = NULL;
-    DEFER(buf_fini) struct buf                   all = {0};
-    struct bytes                                 piece;
-    enum gz_err                                  e;
-    TRY(blob_reader_open(v, k, name, &r));
-    while ((e = blob_reader_next(r, &piece)) == GZ_OK) {
-        if (piece.n > VAULT_PLAIN_MAX - all.n) return GZ_LIMIT;
-        TRY(buf_add(&all, piece));
-    }
-    if (e != GZ_MISSING) return e;
-    return buf_add(plain, buf_bytes(&all));
-}
-
-static enum gz_err is_stream(const char *path, bool *out)
-{
-    DEFER(file_close) int fd = -1;
-    uint8_t               version = 0;
-    TRY(file_open(path, O_RDONLY, 0, &fd));
-    const enum gz_err e = file_read_all(fd, &version, 1, 0);
-    *out = e == GZ_OK && version == BLOB_STREAM_VERSION;
-    return e == GZ_MISSING ? GZ_OK : e; /* empty */
-}
-
-static enum gz_err read_blob(struct vault *v, const struct vault_key *k, const char *name,
-                             struct buf *plain)
-{
-    DEFER(buf_fini) struct buf sealed = {0};
-    char                       path[VAULT_PATH_MAX];
-    bool                       in_pieces = false;
-    TRY(path_of(v, name, path));
-    TRY(is_stream(path, &in_pieces));
-    if (in_pieces) return read_stream(v, k, name, plain);
-    const enum gz_err e = file_read(path, (size_t)VAULT_PLAIN_MAX + VAULT_OVERHEAD, &sealed);
-    if (e == GZ_LIMIT || e == GZ_MALFORMED) return GZ_MISMATCH; /* nothing that we wrote */
-    TRY(e);
-    return vault_unseal(k, bytes_str(name), buf_bytes(&sealed), plain);
-}
-
 enum gz_err blob_get(struct vault *v, const struct vault_key *k, const char *name,
                      struct buf *plain)
 {
-    if (!is_hex(name, BLOB_NAME_SIZE)) return GZ_MISSING;
-    const enum gz_err e = read_blob(v, k, name, plain);
-    if (e == GZ_MISMATCH)
-        alarm_raise(ALARM_STORE_DAMAGED, "vault", "vault", "altered, or of another key blob=%s",
-                    name);
+    DEFER(blob_reader_close) struct blob_reader *r = NULL;
+    const size_t                                 before = plain->n;
+    struct bytes                                 piece;
+    enum gz_err                                  e = GZ_OK;
+    TRY(blob_reader_open(v, k, name, &r));
+    while (e == GZ_OK && (e = blob_reader_next(r, &piece)) == GZ_OK)
+        e = piece.n > VAULT_PLAIN_MAX - (plain->n - before) ? GZ_LIMIT : buf_add(plain, piece);
+    if (e == GZ_MISSING) return GZ_OK;
+    plain->n = before;
     return e;
 }
 
-enum gz_err blob_remove(struct vault *v, const char *name)
+/* --- removing --------------------------------------------------------------------------------- */
+
+static enum gz_err remove_file(struct vault *v, const char *name)
 {
     char       path[VAULT_PATH_MAX], folder[VAULT_PATH_MAX];
     const char part[PART_NAME_SIZE + 1] = {name[0], name[1], 0};
-    if (!is_hex(name, BLOB_NAME_SIZE)) return GZ_OK;
     TRY(path_of(v, name, path));
     TRY(path_join(vault_folder(v), part, folder, sizeof folder));
     const bool was_there = unlink(path) == 0;
@@ -179,13 +193,28 @@ enum gz_err blob_remove(struct vault *v, const char *name)
     return vault_note_blob(v, path);
 }
 
+enum gz_err blob_check_removal(struct vault *v)
+{
+    if (vault_objects(v) == NULL) return GZ_OK;
+    const enum gz_err e = object_store_check_owner(vault_objects(v));
+    return e == GZ_DENIED ? GZ_BUSY : e;
+}
+
+enum gz_err blob_remove(struct vault *v, const char *name)
+{
+    if (!is_hex(name, BLOB_NAME_SIZE)) return GZ_OK;
+    TRY(blob_check_removal(v));
+    TRY(remove_file(v, name));
+    return vault_objects(v) == NULL ? GZ_OK : blob_object_remove(v, name);
+}
+
 /* --- the sweep -------------------------------------------------------------------------------- */
 
 enum gz_err blob_remove_old(struct vault *v, const char *name, struct time now)
 {
     char path[VAULT_PATH_MAX];
     TRY(blob_path(v, name, path));
-    return file_is_older(AT_FDCWD, path, BLOB_ORPHAN_DAYS, now) ? blob_remove(v, name) : GZ_OK;
+    return file_is_older(AT_FDCWD, path, BLOB_ORPHAN_DAYS, now) ? remove_file(v, name) : GZ_OK;
 }
 
 static void close_folder(DIR **d)
@@ -207,6 +236,9 @@ struct sweep {
     struct time now;
     bool        removes; /* the second walk; the first only counts */
     uint64_t    held, orphans, removed;
+
+    struct object_store *objects;
+    uint64_t             old_objects;
 };
 
 static enum gz_err sweep_blob(struct sweep *s, int folder, const char *name)
@@ -253,11 +285,64 @@ static enum gz_err visit_parts(struct vault *v, part_visitor visit, void *ctx)
     return GZ_OK;
 }
 
+struct file_listing {
+    blob_visitor visit;
+    void        *ctx;
+};
+
+static enum gz_err list_part(void *ctx, const char *path, const char *part)
+{
+    const struct file_listing *l = ctx;
+    DEFER(close_folder) DIR   *d = NULL;
+    TRY(open_folder(path, &d));
+    for (const struct dirent *e; (e = readdir(d)) != NULL;)
+        if (is_hex(e->d_name, BLOB_NAME_SIZE) && memcmp(e->d_name, part, PART_NAME_SIZE) == 0)
+            TRY(l->visit(l->ctx, e->d_name));
+    return GZ_OK;
+}
+
+enum gz_err blob_list_files(struct vault *v, blob_visitor visit, void *ctx)
+{
+    return visit_parts(v, list_part, &(struct file_listing){visit, ctx});
+}
+
+/* An object must be old by the store's clock and by ours. */
+static enum gz_err sweep_object(void *ctx, const char *object, struct time written, int64_t age_s)
+{
+    enum { OLD_S = BLOB_ORPHAN_DAYS * 24 * 3600 };
+    struct sweep *s = ctx;
+    char          name[BLOB_NAME_SIZE + 1];
+    bool          holds = true;
+    if (!blob_object_name(object, name)) return GZ_OK;
+    TRY(s->holds(s->ctx, name, &holds));
+    if (holds) s->held++;
+    else s->orphans++;
+    if (holds || age_s <= OLD_S || s->now.s - written.s <= OLD_S) return GZ_OK;
+    s->old_objects++;
+    if (!s->removes) return GZ_OK;
+    TRY(object_store_remove(s->objects, object));
+    s->removed++;
+    return GZ_OK;
+}
+
+/* A store that fails has its alarm, and must not keep a process from starting. */
+static enum gz_err sweep_objects(struct vault *v, struct sweep *s)
+{
+    s->objects = vault_objects(v);
+    if (s->objects == NULL) return GZ_OK;
+    enum gz_err e = blob_check_removal(v);
+    if (e == GZ_OK) e = object_store_list(s->objects, sweep_object, s);
+    if (e != GZ_BUSY) return e;
+    s->old_objects = 0;
+    return GZ_OK;
+}
+
 static enum gz_err sweep_orphans(struct vault *v, struct sweep counting, uint64_t *removed)
 {
     struct sweep removing = counting;
     removing.removes = true;
     TRY(visit_parts(v, sweep_part, &counting));
+    TRY(sweep_objects(v, &counting));
     if (counting.held == 0 && counting.orphans > BLOB_SWEEP_UNHELD) {
         alarm_raise(ALARM_STORE_OLD, "vault", "vault",
                     "no blob is known to the database: none removed blobs=%llu",
@@ -266,6 +351,7 @@ static enum gz_err sweep_orphans(struct vault *v, struct sweep counting, uint64_
         return GZ_OK; /* a start after a crash in the first batch must not fail by it */
     }
     if (counting.orphans > 0) TRY(visit_parts(v, sweep_part, &removing));
+    if (counting.old_objects > 0) TRY(sweep_objects(v, &removing));
     *removed = removing.removed;
     return GZ_OK;
 }

@@ -1,4 +1,7 @@
-/* Sealed originals as files, <folder>/<first two characters>/<name>, never changed once written. */
+/* Sealed originals as files, <folder>/<first two characters>/<name>, never changed once written.
+ * Where the vault has an object store, new ones go there (blob_object.h), and what is no file is
+ * looked for there. "Synced" then means that the store has answered, and any call may give GZ_BUSY:
+ * the store fails now, which says nothing of the blob. */
 #pragma once
 #include "base/time.h"
 #include "vault/vault.h"
@@ -14,15 +17,17 @@ enum {
 enum gz_err blob_put(struct vault *v, const struct vault_key *k, struct bytes plain,
                      char name[BLOB_NAME_SIZE + 1]);
 /* Blobs of one transaction, synced together before it is committed: the journal that the first sync
- * waits for holds the others too. Each is open until then. */
-enum { BLOB_GROUP_MAX = 64 };
+ * waits for holds the others too. Each is open until then. For an object store they wait in memory,
+ * where blob_get does not find them, and are sent side by side. */
+enum { BLOB_GROUP_MAX = 64, BLOB_GROUP_BYTES = 8 * 1024 * 1024 };
 struct blob_group {
-    size_t n;
-    bool   is_lost; /* a sync failed */
+    size_t      n, bytes;
+    enum gz_err error; /* of a sync that failed */
     struct {
         struct vault *vault;
         char          name[BLOB_NAME_SIZE + 1];
         int           fd;
+        struct buf    sealed; /* in place of fd */
     } list[BLOB_GROUP_MAX];
 };
 /* blob_put, but for the sync; a group that is full is synced first. */
@@ -37,16 +42,22 @@ void        blob_group_drop(struct blob_group *g);
  * GZ_MISSING, also where name has not the form of one; GZ_MISMATCH: altered or another key. */
 enum gz_err blob_get(struct vault *v, const struct vault_key *k, const char *name,
                      struct buf *plain);
-/* Where it is. GZ_MISSING: name has not the form of one. */
+/* The names of those that are files, up to the visitor's first error. */
+typedef enum gz_err (*blob_visitor)(void *ctx, const char *name);
+enum gz_err blob_list_files(struct vault *v, blob_visitor visit, void *ctx);
+/* Where its file is. GZ_MISSING: name has not the form of one. */
 enum gz_err blob_path(const struct vault *v, const char *name, char path[VAULT_PATH_MAX]);
-/* Remove one for good; one that is not there is fine. The folder is synced. */
+/* GZ_BUSY: the object store fails, or another copy of the vault owns it. */
+enum gz_err blob_check_removal(struct vault *v);
+/* Remove one for good; one that is not there is fine. The folder is synced. Errors as above. */
 enum gz_err blob_remove(struct vault *v, const char *name);
 /* Remove blobs that nobody holds (a crash between file and transaction) and that were written over
  * BLOB_ORPHAN_DAYS before now, by the times of their files; and files half written. An older
  * database that stands here by mistake thus takes nothing with it. Only while no thread writes;
  * GZ_BUSY: another process has the vault open, and what it has not yet committed must not go. Where
  * over BLOB_SWEEP_UNHELD blobs are there and not one is held, the database is empty or foreign, or
- * the crash was in the first batch: nothing is removed, and the log has an alarm. */
+ * the crash was in the first batch: nothing is removed, and the log has an alarm. Objects are
+ * left for the next sweep where blob_check_removal says no. */
 typedef enum gz_err (*blob_holder)(void *ctx, const char *name, bool *holds);
 enum gz_err blob_sweep(struct vault *v, struct time now, blob_holder holds, void *ctx,
                        uint64_t *removed);
@@ -58,5 +69,5 @@ enum gz_err blob_sweep_halves(struct vault *v);
 enum gz_err blob_sweep_orphans(struct vault *v, struct time now, blob_holder holds, void *ctx,
                                uint64_t *removed);
 /* As blob_remove, for one of which this database alone says that it is over: where it was written
- * later than that, it stays for the sweep. */
+ * later than that, or is an object, it stays for the sweep. */
 enum gz_err blob_remove_old(struct vault *v, const char *name, struct time now);

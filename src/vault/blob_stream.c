@@ -11,6 +11,7 @@
 #include "host/alarm.h"
 #include "host/file.h"
 #include "host/host.h"
+#include "vault/blob_object.h"
 #include "vault/cipher.h"
 
 enum {
@@ -55,8 +56,9 @@ struct blob_draft {
     struct stream    stream;
     char             path[VAULT_PATH_MAX]; /* where it is now */
     bool             is_placed;
-    int              fd; /* while it is written */
-    uint64_t         at; /* in the file */
+    bool             has_objects; /* The store may have some of it. */
+    int              fd;          /* while it is written */
+    uint64_t         at;          /* in the file */
     struct blob_sums sums;
     struct hasher    sm3, sha256;
     size_t           n; /* plain bytes that wait */
@@ -80,6 +82,7 @@ enum gz_err blob_draft_open(struct vault *v, struct blob_draft **out)
     if (d == NULL) return GZ_MEMORY;
     d->vault = v;
     d->fd = -1;
+    if (vault_objects(v) != NULL) TRY(object_store_admit(vault_objects(v)));
     d->room = malloc(sizeof *d->room);
     if (d->room == NULL) return GZ_MEMORY;
     random_bytes(random, sizeof random);
@@ -139,15 +142,25 @@ static enum gz_err read_back(const struct blob_draft *d)
     return hash_eq(hasher_end(&sm3), d->sums.sm3) ? GZ_OK : GZ_CORRUPT;
 }
 
+static enum gz_err send_segments(struct blob_draft *d)
+{
+    DEFER(file_close) int fd = -1;
+    TRY(file_open(d->path, O_RDONLY, 0, &fd));
+    d->has_objects = d->at > BLOB_OBJECT_WHOLE_MAX;
+    return blob_object_put_segments(d->vault, d->stream.name, fd, d->at);
+}
+
 enum gz_err blob_draft_end(struct blob_draft *d)
 {
+    const bool is_file = vault_objects(d->vault) == NULL;
     TRY(seal_segment(d, true));
-    TRY(file_sync(d->fd));
+    if (is_file) TRY(file_sync(d->fd));
     file_close(&d->fd); /* many may wait for their place */
     segment_free(&d->room);
     d->sums.sm3 = hasher_end(&d->sm3);
     d->sums.sha256 = hasher_end(&d->sha256);
-    return read_back(d);
+    TRY(read_back(d));
+    return is_file ? GZ_OK : send_segments(d);
 }
 
 const struct blob_sums *blob_draft_sums(const struct blob_draft *d)
@@ -159,7 +172,9 @@ void blob_draft_close(struct blob_draft **d)
 {
     if (*d == NULL) return;
     file_close(&(*d)->fd);
-    if ((*d)->path[0] != 0 && !(*d)->is_placed) (void)unlink((*d)->path);
+    const bool is_blob = (*d)->is_placed && vault_objects((*d)->vault) == NULL;
+    if ((*d)->path[0] != 0 && !is_blob) (void)unlink((*d)->path);
+    if ((*d)->has_objects && !(*d)->is_placed) blob_object_discard((*d)->vault, (*d)->stream.name);
     segment_free(&(*d)->room);
     explicit_bzero(*d, sizeof **d);
     free(*d);
@@ -175,8 +190,10 @@ static enum gz_err write_head(const struct blob_draft *d, const struct vault_key
     TRY(buf_add_byte(&head, BLOB_STREAM_VERSION));
     TRY(vault_seal(k, bytes_str(d->stream.name), BYTES_OF(d->stream.key), &head));
     assert(head.n == BLOB_HEAD_SIZE);
-    TRY(file_open(d->path, O_WRONLY, 0, &fd));
+    TRY(file_open(d->path, O_RDWR, 0, &fd));
     TRY(file_write_all(fd, head.p, head.n, 0));
+    if (vault_objects(d->vault) != NULL)
+        return blob_object_put_head(d->vault, d->stream.name, fd, d->at);
     if (fchmod(fd, BLOB_MODE) != 0) return GZ_IO;
     return file_sync(fd);
 }
@@ -187,6 +204,8 @@ static enum gz_err move(struct blob_draft *d, const struct vault_key *k)
     TRY(vault_make_part(d->vault, d->stream.name, folder));
     TRY(path_join(folder, d->stream.name, path, sizeof path));
     TRY(write_head(d, k));
+    d->is_placed = vault_objects(d->vault) != NULL;
+    if (d->is_placed) return GZ_OK;
     TRY(file_rename(d->path, path));
     memcpy(d->path, path, sizeof path);
     d->is_placed = true;
@@ -219,20 +238,19 @@ enum gz_err blob_draft_place(struct blob_draft *d, struct vault *v, const struct
 /* --- reading ---------------------------------------------------------------------------------- */
 
 struct blob_reader {
-    struct stream  stream;
-    int            fd;
-    uint64_t       at, size; /* in the file */
-    bool           is_old, has_ended;
-    struct buf     whole; /* of version 1 */
-    struct segment room;
+    struct stream   stream;
+    int             fd;
+    uint64_t        at, size; /* in the file */
+    bool            is_old, has_ended;
+    struct buf      whole; /* of version 1 */
+    struct segment *room;  /* of version 2 */
 };
 
 /* A file that only begins with our version's byte may be anything: the tags decide. */
-static enum gz_err look(const char *path, struct blob_reader *r)
+static enum gz_err look(struct blob_reader *r)
 {
     struct stat st;
     uint8_t     version = 0;
-    TRY(file_open(path, O_RDONLY, 0, &r->fd));
     if (fstat(r->fd, &st)) return GZ_IO;
     r->size = (uint64_t)st.st_size;
     r->at = BLOB_HEAD_SIZE;
@@ -253,14 +271,27 @@ static enum gz_err read_key(const struct vault_key *k, struct blob_reader *r)
     return e;
 }
 
+static enum gz_err read_whole(const struct vault_key *k, struct blob_reader *r)
+{
+    DEFER(buf_fini) struct buf sealed = {0};
+    if (r->size > (uint64_t)VAULT_PLAIN_MAX + VAULT_OVERHEAD) return GZ_MISMATCH;
+    TRY(buf_reserve(&sealed, r->size));
+    if (file_read_all(r->fd, sealed.p, r->size, 0) != GZ_OK) return GZ_IO;
+    file_close(&r->fd);
+    return vault_unseal(k, bytes_str(r->stream.name), (struct bytes){sealed.p, r->size}, &r->whole);
+}
+
+/* The file comes first: one that is being moved is in the store before it goes. */
 static enum gz_err open_reader(struct vault *v, const struct vault_key *k, const char *name,
                                struct blob_reader *r)
 {
     char path[VAULT_PATH_MAX];
     TRY(blob_path(v, name, path));
     memcpy(r->stream.name, name, sizeof r->stream.name);
-    TRY(look(path, r));
-    return r->is_old ? blob_get(v, k, name, &r->whole) : read_key(k, r);
+    const enum gz_err e = file_open(path, O_RDONLY, 0, &r->fd);
+    TRY(e == GZ_MISSING && vault_objects(v) != NULL ? blob_object_fetch(v, name, &r->fd) : e);
+    TRY(look(r));
+    return r->is_old ? read_whole(k, r) : read_key(k, r);
 }
 
 static struct blob_reader *reader_new(void)
@@ -272,7 +303,7 @@ static struct blob_reader *reader_new(void)
 
 static enum gz_err say_altered(const struct blob_reader *r, enum gz_err e)
 {
-    if (e == GZ_MISMATCH && !r->is_old) /* of an old one blob_get says it */
+    if (e == GZ_MISMATCH)
         alarm_raise(ALARM_STORE_DAMAGED, "vault", "vault", "altered, or of another key blob=%s",
                     r->stream.name);
     return e;
@@ -287,6 +318,21 @@ enum gz_err blob_reader_open(struct vault *v, const struct vault_key *k, const c
     *out = r;
     r = NULL;
     return GZ_OK;
+}
+
+enum gz_err blob_check_placed(struct vault *v, const struct vault_key *k, const char *name)
+{
+    DEFER(blob_reader_close) struct blob_reader *r = NULL;
+    struct bytes                                 piece;
+    if (vault_objects(v) == NULL) {
+        TRY(blob_reader_open(v, k, name, &r));
+        return blob_reader_next(r, &piece);
+    }
+    r = reader_new();
+    if (r == NULL) return GZ_MEMORY;
+    memcpy(r->stream.name, name, sizeof r->stream.name);
+    TRY(blob_object_fetch_head(v, name, &r->fd));
+    return read_key(k, r);
 }
 
 enum gz_err blob_reader_open_draft(const struct blob_draft *d, struct blob_reader **out)
@@ -311,17 +357,19 @@ static enum gz_err read_segment(struct blob_reader *r, struct bytes *piece)
     const bool                                      is_last = left <= SEALED_SIZE;
     const size_t                                    n = is_last ? (size_t)left : SEALED_SIZE;
     if (n < SM4_GCM_TAG_SIZE || r->stream.segment > UINT32_MAX) return GZ_MISMATCH;
-    if (file_read_all(r->fd, r->room.sealed, n, r->at) != GZ_OK) return GZ_IO;
+    if (r->room == NULL) r->room = malloc(sizeof *r->room);
+    if (r->room == NULL) return GZ_MEMORY;
+    if (file_read_all(r->fd, r->room->sealed, n, r->at) != GZ_OK) return GZ_IO;
     nonce_of(&r->stream, is_last, nonce);
-    const struct bytes sealed = {r->room.sealed, n - SM4_GCM_TAG_SIZE};
+    const struct bytes sealed = {r->room->sealed, n - SM4_GCM_TAG_SIZE};
     TRY(sm4_gcm_open(r->stream.key, &key));
-    TRY(sm4_gcm_decrypt(key, nonce, bytes_str(r->stream.name), sealed, r->room.sealed + sealed.n,
-                        r->room.plain));
+    TRY(sm4_gcm_decrypt(key, nonce, bytes_str(r->stream.name), sealed, r->room->sealed + sealed.n,
+                        r->room->plain));
     r->at += n;
     r->stream.segment++;
     progress_note();
     r->has_ended = is_last;
-    *piece = (struct bytes){r->room.plain, sealed.n};
+    *piece = (struct bytes){r->room->plain, sealed.n};
     return GZ_OK;
 }
 
@@ -359,6 +407,7 @@ void blob_reader_close(struct blob_reader **r)
     if (*r == NULL) return;
     file_close(&(*r)->fd);
     wiped_buf_fini(&(*r)->whole);
+    segment_free(&(*r)->room);
     explicit_bzero(*r, sizeof **r);
     free(*r);
     *r = NULL;

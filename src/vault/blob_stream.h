@@ -27,7 +27,8 @@ struct blob_draft;
 enum gz_err             blob_draft_open(struct vault *v, struct blob_draft **out);
 /* GZ_LIMIT: over BLOB_STREAM_MAX. After any error only close. */
 enum gz_err             blob_draft_add(struct blob_draft *d, struct bytes piece);
-/* Nothing more comes. Synced, then read back: GZ_CORRUPT where that is something else. */
+/* Nothing more comes. Synced, then read back: GZ_CORRUPT where that is something else. A large
+ * one goes to the object store here, so that a transaction has only its head to send. */
 enum gz_err             blob_draft_end(struct blob_draft *d);
 /* After the end, as all below. */
 const struct blob_sums *blob_draft_sums(const struct blob_draft *d);
@@ -38,6 +39,9 @@ enum gz_err             blob_draft_read(const struct blob_draft *d, uint64_t at,
 enum gz_err blob_draft_place(struct blob_draft *d, struct vault *v, const struct vault_key *k,
                              char name[BLOB_NAME_SIZE + 1]);
 void        blob_draft_close(struct blob_draft **d); /* for DEFER; removes what has no place */
+
+/* Of a draft that has got its place: do k and name open it? Reads only its beginning. */
+enum gz_err blob_check_placed(struct vault *v, const struct vault_key *k, const char *name);
 
 /* Of either version; a blob of version 1 is one piece, held whole. */
 struct blob_reader;

@@ -3,14 +3,19 @@ vault_deps = [store, dependency('libgcrypt'), meson.get_compiler('c').find_libra
 vault_lib = static_library('vault',
   files(
     'blob.c',
+    'blob_move.c',
+    'blob_object.c',
     'blob_stream.c',
     'cipher.c',
     'envelope.c',
     'hmac.c',
     'keeper_file.c',
     'master.c',
+    'object_store.c',
+    's3.c',
+    's3_xml.c',
     'token.c',
     'vault.c',
   ),
-  include_directories: inc, dependencies: vault_deps)
+  include_directories: inc, dependencies: vault_deps + [dependency('libxml-2.0')])
 vault = declare_dependency(link_with: vault_lib, dependencies: vault_deps)

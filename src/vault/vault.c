@@ -19,13 +19,12 @@ static_assert((int)VAULT_NONCE_SIZE == (int)SM4_GCM_NONCE_SIZE, "the sealed form
 static_assert((int)VAULT_TAG_SIZE == (int)SM4_GCM_TAG_SIZE, "the sealed form is the cipher's");
 
 enum { CHECK_MODE = 0600, FOLDER_MODE = 0700, SEAL_VERSION = 1, PARTS = 256 };
-#define CHECK_FILE  "master-check"
 #define LOCK_FILE   "lock"
 #define STATE_ABOUT "guzheng/vault/state"
 
 /* What stays the same through all generations of the master key, derived from the first one. */
 struct constants {
-    uint8_t check[HASH_SIZE]; /* in CHECK_FILE */
+    uint8_t check[HASH_SIZE]; /* in VAULT_CHECK_FILE */
     uint8_t root[HASH_SIZE];  /* of the keyed hashes */
 };
 static_assert(sizeof(struct constants) + VAULT_OVERHEAD <= VAULT_STATE_SEALED_MAX, "has room");
@@ -46,6 +45,7 @@ struct vault {
     _Atomic bool         has_part[PARTS]; /* made, and synced in its parent, by this process */
     int                  lock;            /* LOCK_FILE: shared by all who have the vault open */
     struct db_follower  *follower;
+    struct object_store *objects;
 };
 
 static enum gz_err say(struct buf *why, enum gz_err e, const char *path, const char *what)
@@ -157,7 +157,7 @@ static enum gz_err check_folder(struct vault *v, enum folder_use use, struct buf
     char                       path[VAULT_PATH_MAX], text[2 * HASH_SIZE + 2];
     text_to_hex(BYTES_OF(v->constants.check), text);
     memcpy(text + 2 * HASH_SIZE, "\n", 2);
-    TRY(path_join(v->folder, CHECK_FILE, path, sizeof path));
+    TRY(path_join(v->folder, VAULT_CHECK_FILE, path, sizeof path));
     if (use == FOLDER_LOOKED_AT && access(path, F_OK) != 0) return GZ_OK;
     enum gz_err e =
         use == FOLDER_TAKEN ? file_create(path, bytes_str(text), CHECK_MODE) : GZ_CONFLICT;
@@ -251,7 +251,8 @@ static enum gz_err open_at(struct vault *v, const struct vault_options *o,
     if (make_folder(v) != GZ_OK)
         return say(why, GZ_IO, o->folder, "the vault's folder cannot be made");
     if (!is_there) TRY(take_lock(v, why));
-    return check_folder(v, FOLDER_TAKEN, why);
+    TRY(check_folder(v, FOLDER_TAKEN, why));
+    return object_store_open(&o->objects, v->folder, &v->objects, why);
 }
 
 enum gz_err vault_open(const struct vault_options *o, struct vault_state *state, struct vault **out,
@@ -286,6 +287,7 @@ enum gz_err vault_check(const struct vault_options *o, const struct vault_state 
 void vault_close(struct vault **v)
 {
     if (*v == NULL) return;
+    object_store_close(&(*v)->objects);
     file_close(&(*v)->lock);
     explicit_bzero(*v, sizeof **v);
     free(*v);
@@ -508,6 +510,23 @@ void vault_set_follower(struct vault *v, struct db_follower *f)
 enum gz_err vault_note_blob(const struct vault *v, const char *path)
 {
     return db_follower_note(v->follower, path);
+}
+
+/* A process that has opened the vault without the store would miss what is put there. */
+enum gz_err vault_start_objects(struct vault *v, struct buf *why)
+{
+    if (v->objects == NULL) return GZ_OK;
+    if (object_store_is_marked(v->folder)) return object_store_start(v->objects, v->follower, why);
+    if (vault_lock(v) != GZ_OK)
+        return say(why, GZ_BUSY, v->folder,
+                   "正在运行的进程还没有用上 object_store_url：请先重启它");
+    DEFER(vault_share) struct vault *locked = v;
+    return object_store_start(locked->objects, locked->follower, why);
+}
+
+struct object_store *vault_objects(const struct vault *v)
+{
+    return v->objects;
 }
 
 enum gz_err vault_lock(struct vault *v)

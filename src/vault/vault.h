@@ -6,6 +6,7 @@
 #include "store/evidence/vault_state.h"
 #include "vault/hmac.h"
 #include "vault/master.h"
+#include "vault/object_store.h"
 
 enum {
     VAULT_KEY_SIZE = 16,
@@ -15,6 +16,7 @@ enum {
     VAULT_WRAPPED_SIZE = VAULT_KEY_SIZE + VAULT_OVERHEAD,
     VAULT_PLAIN_MAX = 64 * 1024 * 1024,
 };
+#define VAULT_CHECK_FILE "master-check"
 
 struct vault;
 struct vault_options {
@@ -22,6 +24,8 @@ struct vault_options {
     struct master_source master;     /* the token's texts live as long as the vault */
     bool                 only_looks; /* an interrupted change of the master key stays as it is */
     const struct vault  *hashes_as;  /* where the state begins: with its keyed hashes; or NULL */
+
+    struct object_store_options objects; /* read only, until vault_start_objects */
 };
 
 /* state: as the database has it, generation 0 where it has none; then it is filled, and the caller
@@ -29,7 +33,7 @@ struct vault_options {
  * or undone as state says. The folder holds in "master-check" a keyed hash that only its own master
  * gives. GZ_MISSING, GZ_DENIED, GZ_MALFORMED: of the master key, as master.h says; GZ_MISMATCH:
  * folder or state were made with another one; GZ_BUSY: another process sweeps it; GZ_IO. Each with
- * a line in *why for humans. */
+ * a line in *why for humans. Also as object_store_open. */
 enum gz_err vault_open(const struct vault_options *o, struct vault_state *state, struct vault **out,
                        struct buf *why);
 /* Would it open, as far as the master key goes? Makes, locks and changes nothing. */
@@ -97,12 +101,15 @@ void vault_key_purpose(const struct vault_key *k, const char *purpose, struct hm
 /* For blob.c. The part is the sub-folder of the blobs whose names begin with these two hexadecimal
  * digits: made where missing, and synced in its parent once by each process. */
 enum { VAULT_PATH_MAX = 4096 };
-const char *vault_folder(const struct vault *v);
-enum gz_err vault_make_part(struct vault *v, const char *name, char path[VAULT_PATH_MAX]);
+const char          *vault_folder(const struct vault *v);
+enum gz_err          vault_make_part(struct vault *v, const char *name, char path[VAULT_PATH_MAX]);
 /* Before other threads use it: f, which may be NULL, hears of each blob that comes or is removed.
  */
-void        vault_set_follower(struct vault *v, struct db_follower *f);
-enum gz_err vault_note_blob(const struct vault *v, const char *path);
+void                 vault_set_follower(struct vault *v, struct db_follower *f);
+enum gz_err          vault_note_blob(const struct vault *v, const char *path);
+/* As object_store_start, where it has a store. The first time also GZ_BUSY as of vault_lock. */
+enum gz_err          vault_start_objects(struct vault *v, struct buf *why);
+struct object_store *vault_objects(const struct vault *v); /* NULL: all its blobs are files */
 /* No other process has it open, nor can open it until vault_share. GZ_BUSY: one has. */
-enum gz_err vault_lock(struct vault *v);
-void        vault_share(struct vault **v); /* for DEFER; as vault_open leaves it */
+enum gz_err          vault_lock(struct vault *v);
+void                 vault_share(struct vault **v); /* for DEFER; as vault_open leaves it */

@@ -204,6 +204,10 @@ def from_bank():
         put("yaml", path.read_bytes())
     for text in ("", "\n", "# 注\n", "\ufeff", "\ufeffa: 1\nb: 2\n", "---\n"):
         put("yaml", text)
+    put("s3_xml", "<?xml version='1.0'?><Error><Code>NoSuchKey</Code></Error>")
+    put("s3_xml", "<ListBucketResult><IsTruncated>true</IsTruncated><Contents><Key>a&amp;b</Key>"
+        "<LastModified>2026-03-05T01:30:00.000Z</LastModified></Contents>"
+        "<NextContinuationToken>1/x=</NextContinuationToken></ListBucketResult>")
     put("yaml", "a: [1, {b: 'c'}]\nd: |\n  x\n  y\n? e\n: f\na: \"\\u4e00\"\n")
 
 

@@ -275,6 +275,8 @@ static const char *why_busy(const struct bank *bank)
 {
     if (!disk_has_room())
         return "磁盘快满了，暂不受理；此前已受理的都在。请扩容或移走旧备份，再交一次，不会重复";
+    const char *trouble = object_store_trouble();
+    if (trouble != NULL) return trouble;
     switch (witness_clock_state(bank->clock)) {
     case WITNESS_CLOCK_FAR:
         return "本机时钟与多数法院相差超过一分钟，没有受理：请校准本机时钟，再交一次";
@@ -602,6 +604,14 @@ static const struct {
     {"POST /control/certificates", post_certificates},
 };
 
+static enum gz_err explain_refusal(enum gz_err e, struct http_reply *reply)
+{
+    const char *trouble = e == GZ_BUSY ? object_store_trouble() : NULL;
+    if (trouble == NULL) return e;
+    reply->body.n = 0;
+    return reply_problem(e, trouble, reply);
+}
+
 enum gz_err control_handle(void *ctx, const struct http_request *r, struct http_reply *reply)
 {
     DEFER(json_unref) json_t *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
@@ -610,6 +620,7 @@ enum gz_err control_handle(void *ctx, const struct http_request *r, struct http_
     if (!route_admits(found.route, ROLE_NOBODY)) return GZ_DENIED;
     for (size_t i = 0; i < COUNT_OF(handlers); i++)
         if (route_is(found.route, handlers[i].route))
-            return handlers[i].run(ctx, &(struct control_call){r, found.names}, reply);
+            return explain_refusal(
+                handlers[i].run(ctx, &(struct control_call){r, found.names}, reply), reply);
     return GZ_MISSING;
 }

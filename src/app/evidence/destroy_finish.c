@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "host/alarm.h"
 #include "host/host.h"
 #include "store/court/filer.h"
 #include "store/evidence/audit.h"
@@ -271,12 +272,22 @@ static enum gz_err catch_up_keepers(const struct change *c)
     return keeper_file_seal(c->keepers, c->vaults, c->db, c->why);
 }
 
+static enum gz_err tell_removal(enum gz_err e, struct buf *why)
+{
+    if (e == GZ_OK) alarm_clear(ALARM_DESTROY_UNFINISHED, "originals");
+    if (e != GZ_BUSY) return e;
+    alarm_raise(ALARM_DESTROY_UNFINISHED, "originals", "vault",
+                "an order to destroy waits: the object store fails, or is not claimed");
+    TRY(buf_add_str(why, "销毁还没有办完，原件现在删除不了：请在对象存储恢复后重启银行进程\n"));
+    return e;
+}
+
 static enum gz_err finish_one(const struct change *c, struct time now)
 {
     struct matter m;
     TRY(matter_get_id(c->db, c->erased, &m));
     if (!matter_is_erased(&m)) TRY(change_masters(*c));
-    TRY(remove_originals(c->vaults, c->db, c->erased));
+    TRY(tell_removal(remove_originals(c->vaults, c->db, c->erased), c->why));
     if (matter_is_erased(&m)) TRY(catch_up_keepers(c));
     TRY(note_done(c->db, &m, now));
     log_line(LOG_INFO, "vault", "keys destroyed by order matter=%s", m.handle);

@@ -16,6 +16,7 @@
 #include "store/evidence/matter.h"
 #include "store/evidence/record.h"
 #include "store/evidence/search.h"
+#include "vault/blob.h"
 
 enum { ORDER_MEMORY = 4 * DESTROY_ORDER_MAX, BEIJING_MINUTES = 8 * 60, LENT_WAIT_MS = 60 * 1000 };
 
@@ -265,6 +266,9 @@ enum gz_err destroy_matter(const struct bank *bank, struct db *db, const struct 
     TRY(read_order(&j, operators, operators_n));
     if (db_await_follower(db) != GZ_OK)
         return refuse(&j, GZ_BUSY, "备份流水写不进去 (guzheng journal try)：排除后再试");
+    if (blob_check_removal(bank->vault) != GZ_OK || blob_check_removal(bank->identity) != GZ_OK)
+        return refuse(&j, GZ_BUSY,
+                      "对象存储不可用，或登记的是另一份安装 (guzheng originals claim)：排除后再试");
     TRY(join_matters_all(bank, db));
     if (key_gate_be_alone(bank->gate, LENT_WAIT_MS) != GZ_OK)
         return refuse(&j, GZ_BUSY, "有原件正在传出：请稍后再试");

@@ -85,7 +85,7 @@ enum gz_err evidence_verify(const struct bank *bank, struct db *db, struct bytes
     const struct date day = date_in_beijing((struct time){r.received_ms / 1000, 0});
     *out = (struct verified_evidence){.pages = 1, .on = day};
     enum gz_err e = evidence_original(bank, db, id, &original);
-    if (e == GZ_MISSING || e == GZ_MEMORY || e == GZ_IO) return e;
+    if (e == GZ_MISSING || e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
     if (e == GZ_OK) e = evidence_certificate(bank, db, id, buf_bytes(&original), &certificate);
     out->pages = pages_of(buf_bytes(&original));
     out->check = check_of(e);

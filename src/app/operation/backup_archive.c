@@ -58,6 +58,7 @@ static enum gz_err list_file(struct sum_list *l, const char *place, struct hash 
     TRY(buf_add_byte(&l->line, '\n'));
     hasher_add(&l->hasher, buf_bytes(&l->line));
     l->sums.files++;
+    l->sums.needs_store |= bytes_ends(bytes_str(place), BYTES_LIT("/" OBJECT_STORE_MARK));
     l->sums.bytes += size;
     return GZ_OK;
 }

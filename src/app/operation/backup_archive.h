@@ -19,6 +19,7 @@ struct backup_sums {
     uint64_t    files, bytes; /* as they are restored */
     struct hash list;         /* SM3 of the list of all files' sums */
     struct key  signer;       /* of that */
+    bool        needs_store;  /* a vault in it has originals in an object store */
 };
 
 struct backup_writer;

@@ -92,8 +92,11 @@ static enum gz_err open_vault(struct restored *r, enum vault_side side, struct v
     struct vault_state                     state;
     TRY(find_restored(r, side == SIDE_IDENTITY ? "identity_folder" : "vault_folder", folder));
     TRY(vault_state_get(r->db, side, &state));
-    const struct vault_options o = {
+    struct vault_options o = {
         .folder = folder, .master = r->trial->masters[side], .only_looks = true};
+    /* A backup from before the store must hold every original itself. */
+    if (object_store_is_marked(folder)) o.objects = r->trial->objects;
+    TRY(object_store_check(&o.objects, folder, &r->detail));
     return vault_open(&o, &state, out, &r->detail);
 }
 

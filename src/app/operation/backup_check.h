@@ -9,6 +9,7 @@ enum { BACKUP_CERTIFICATES = 100 }; /* spread evenly over the records */
 struct backup_trial {
     const struct backup_source *source; /* the running process, whose master keys open it */
     struct master_source        masters[SIDES];
+    struct object_store_options objects;          /* where the originals are that it lacks */
     struct bytes                genesis, earlier; /* as struct log_options has them */
 };
 struct backup_checked {

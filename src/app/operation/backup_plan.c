@@ -25,7 +25,8 @@ static const struct {
     enum backup_way way;
     const char     *rows;
 } ways[] = {
-    {BACKUP_SECRET, " master_key identity_master_key master_pin_file identity_pin_file "},
+    {BACKUP_SECRET, " master_key identity_master_key master_pin_file identity_pin_file"
+                    " object_store_key_file "},
     {BACKUP_DATABASE, " database identity_database "},
     {BACKUP_DATA, " folder "},
     {BACKUP_NEEDED, " vault_folder identity_folder genesis log_key witness_key submission_key"
@@ -33,7 +34,7 @@ static const struct {
     {BACKUP_OPTIONAL,
      " court_key kinds mappings flows suits policies recognition_rules signature_roots seal_roots"
      " tsa_roots message_roots case_system case_system_key seal_token_file mail_password_file"
-     " chat_url_file chat_secret_file "},
+     " chat_url_file chat_secret_file object_store_roots "},
     /* `submitted` is made anew from the database: an old one would lack what the journal brings. */
     {BACKUP_STAYS, " submitted socket robot_socket engine_socket inbox inbox_done token_module"
                    " recognition backup_folder journal_folder "},

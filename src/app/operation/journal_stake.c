@@ -20,5 +20,7 @@ enum gz_err journal_stake_encode(const struct bank *bank, json_t **out)
                   (int)h.is_backed, "trouble", h.trouble, "loses", h.is_backed ? "nothing" : loses,
                   "since", has_backup && !h.is_backed ? json_integer(backups.made_s) : json_null(),
                   "has_keepers", (int)keepers_are_named(bank->keepers));
+    if (vault_objects(bank->vault) != NULL)
+        json_object_set_new(*out, "needs_object_store", json_true());
     return *out == NULL ? GZ_MEMORY : GZ_OK;
 }

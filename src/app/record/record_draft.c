@@ -364,12 +364,17 @@ static enum gz_err add_rows(struct record_draft *d, struct db *db, struct record
 static enum gz_err check_sealed(const struct record_draft *d, const struct record_file *file,
                                 uint64_t size)
 {
-    DEFER(blob_reader_close) struct blob_reader *r = NULL;
-    struct bytes                                 piece;
-    struct vault                                *vault = bank_vault(d->bank, file->side);
-    TRY(blob_reader_open(vault, &d->matter->keys.key[file->side], file->blob, &r));
-    TRY(blob_reader_next(r, &piece));
+    struct vault *vault = bank_vault(d->bank, file->side);
+    TRY(blob_check_placed(vault, &d->matter->keys.key[file->side], file->blob));
     return file->size == size ? GZ_OK : GZ_CORRUPT;
+}
+
+/* An object was opened again when it was sealed, and its store compares the sums of what it gets.
+ * Fetching it would cost the transaction a round trip for each. */
+static enum gz_err check_object_row(const struct record_file *row, const struct record_file *put)
+{
+    const bool is_same = row->side == put->side && row->size == put->size;
+    return is_same && strcmp(row->blob, put->blob) == 0 ? GZ_OK : GZ_CORRUPT;
 }
 
 static enum gz_err check_original(const struct record_draft *d, struct db *db,
@@ -379,8 +384,9 @@ static enum gz_err check_original(const struct record_draft *d, struct db *db,
     struct record_file         file;
     TRY(record_get_file(db, d->record.id, files->list[i].n, &file));
     if (files->is_sealed[i]) return check_sealed(d, &file, files->list[i].size);
-    TRY(blob_get(bank_vault(d->bank, file.side), &d->matter->keys.key[file.side], file.blob,
-                 &plain));
+    struct vault *vault = bank_vault(d->bank, file.side);
+    if (vault_objects(vault) != NULL) return check_object_row(&file, &files->list[i]);
+    TRY(blob_get(vault, &d->matter->keys.key[file.side], file.blob, &plain));
     const struct hash h = hash_of(SUITE_GM, buf_bytes(&plain));
     return plain.n == file.size && hash_eq(h, d->made->sm3[i]) ? GZ_OK : GZ_CORRUPT;
 }

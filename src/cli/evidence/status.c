@@ -165,6 +165,8 @@ static void print_journal(const json_t *j)
     }
     if (strcmp(loses, "all") != 0 && json_is_false(json_object_get(j, "has_keepers")))
         printf("；前提是主密钥另有副本（没有保管人，keeper_keys）");
+    if (json_is_true(json_object_get(j, "needs_object_store")))
+        printf("；对象存储中的原件不在备份里");
     putchar('\n');
     if (trouble[0] != 0) printf("        暂停受理。%s\n", trouble);
 }

@@ -182,6 +182,30 @@ static void check_master(const struct check *c, enum db_kind kind, enum vault_si
                   "它所在的目录写不了，而依法销毁要换主密钥：请在销毁以前让进程能写这个目录");
 }
 
+static enum gz_err try_object_store(const struct check *c, const struct vault_options *o,
+                                    struct buf *why)
+{
+    DEFER(object_store_close) struct object_store *s = NULL;
+    return c->is_offline ? object_store_open(&o->objects, o->folder, &s, why)
+                         : object_store_check(&o->objects, o->folder, why);
+}
+
+static void check_object_store(const struct check *c)
+{
+    static const char          row[] = "object_store_url", remedy[] = "请核对对象存储的各项";
+    DEFER(buf_fini) struct buf why = {0};
+    struct vault_options       options[SIDES];
+    enum gz_err                e = GZ_OK;
+    if (config_is_refused(c->config, row)) return;
+    process_vault_options(c->config, options);
+    for (size_t i = 0; i < SIDES && e == GZ_OK; i++) e = try_object_store(c, &options[i], &why);
+    if (e == GZ_BUSY) check_take_lines(c, CHECK_DOWN, row, &why, remedy);
+    else check_take_error(c, row, e, &why, remedy);
+    if (check_text(c, row)[0] == 0) return;
+    if (c->is_offline || e == GZ_MALFORMED) check_note_skipped(c, "对象存储能否读取");
+    else check_note_done(c, "对象存储能否读取");
+}
+
 void check_stores(const struct check *c, enum db_kind kind)
 {
     static const char *const apart[] = {
@@ -195,6 +219,7 @@ void check_stores(const struct check *c, enum db_kind kind)
     bool               is_there = check_database_engine(c);
     if (is_on_server)
         is_there = check_database_server(c) && is_there && check_database_states(c, states);
+    check_object_store(c);
     for (size_t i = 0; i < SIDES; i++) {
         const enum db_kind of = i == SIDE_IDENTITY ? DB_OF_IDENTITY : kind;
         check_folder(c, side_rows[i].folder);

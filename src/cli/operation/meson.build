@@ -18,6 +18,7 @@ cli_sources += files(
   'init_mapping.c',
   'backup.c',
   'backup_text.c',
+  'originals.c',
   'restore.c',
   'restore_file.c',
   'running_copies.c',

@@ -75,6 +75,9 @@ static void print_next_steps(const struct restore_order *o, const struct restore
             "- 关停旧机器之后确认；此前只受理、不上链：guzheng restore --old-is-off %s --by 姓名\n",
             o->folder);
     else puts("- 先关停旧机器：同一把密钥不可同时在两处使用");
+    if (r->backup.sums.needs_store)
+        printf("- 接管对象存储（演练时不要）：guzheng originals claim --config %s/%s%s\n",
+               o->folder, member_text(manifest, "config"), role == BACKUP_COURT ? " --court" : "");
     if (role >= BACKUP_WITNESS)
         puts("- 本机有银行进程或受理平台的，先启动它：submitted 不在备份中，由它重写");
     printf("- 启动：guzheng %s --config %s/%s\n", backup_role_word(role), o->folder,

@@ -44,7 +44,7 @@ enum gz_err contract_signature_check(const struct bank *bank, struct db *db,
     if (contract == NULL || is_said(f, PDF_SIGNATURE_CHANGED) || is_said(f, PDF_SIGNATURE_INVALID))
         return GZ_OK;
     const enum gz_err e = evidence_original(bank, db, contract->id, &original);
-    if (e == GZ_MEMORY || e == GZ_IO) return e;
+    if (e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY) return e;
     if (e != GZ_OK) return GZ_OK; /* the rules of evidence tell */
     TRY(pdf_signatures_check(buf_bytes(&original), bank->signature_roots, now, &found));
     const bool is_unknown = found.state == PDF_SIGNATURE_UNSUPPORTED && found.behind > 0;

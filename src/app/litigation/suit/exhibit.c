@@ -130,6 +130,8 @@ static enum gz_err is_published(const struct bank *bank, struct db *db, const ch
 
 const char *exhibits_late(const struct litigation *l)
 {
+    const char *trouble = object_store_trouble();
+    if (trouble != NULL) return trouble;
     return publish_stop_why(l->bank, l->db) != NULL
                ? "本行数据由旧备份恢复，已停止固证：运维人员处理以后再起草"
                : "证据材料尚未取得法院共签：稍后再起草一次";

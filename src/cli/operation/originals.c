@@ -1,0 +1,143 @@
+/* guzheng originals: the sealed originals of a bank or a courts' platform, and its object store. */
+#include <getopt.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <unistd.h>
+
+#include "cli/commands.h"
+#include "host/error_text.h"
+#include "process/court_config.h"
+#include "process/process_store.h"
+#include "vault/blob_move.h"
+
+enum { STATUS_REFUSED = 1 };
+
+static const char usage[] =
+    "usage: guzheng originals to-store --config F [--court]\n"
+    "       guzheng originals to-files --config F [--court]\n"
+    "       guzheng originals claim    --config F [--court]\n"
+    "  原件与对象存储 (object_store_url)。搬迁时每个原件都读回比对；中断的，再执行一次即可。\n"
+    "  to-store  把保险库目录中的原件搬入对象存储；进程可以照常运行\n"
+    "  to-files  把原件全部取回保险库目录，此后可以去掉 object_store_url；须先停止进程\n"
+    "  claim     恢复或迁移之后：从此由这一份清理、销毁对象存储中的原件。演练用的副本不要执行\n"
+    "  --court   F 是法院受理平台的配置\n"
+    "退出码：0 已办完，1 被拒绝或没有办完，2 用法不对\n";
+
+struct originals {
+    const char    *config_path;
+    bool           is_court;
+    struct config *config;
+    struct db     *db;
+    struct vault  *vaults[SIDES];
+    struct buf     why;
+};
+static void originals_fini(struct originals *o)
+{
+    for (size_t i = 0; i < SIDES; i++) vault_close(&o->vaults[i]);
+    db_close(&o->db);
+    config_free(&o->config);
+    buf_fini(&o->why);
+}
+
+static enum gz_err refuse_originals(struct originals *o, const char *what)
+{
+    TRY(buf_add_all(&o->why, what, "\n"));
+    return GZ_DENIED;
+}
+
+static enum gz_err open_originals(struct originals *o)
+{
+    TRY(config_read(o->config_path, o->is_court ? court_config : bank_config,
+                    o->is_court ? court_config_n : bank_config_n, &o->config, &o->why));
+    if (config_text(o->config, "object_store_url")[0] == 0)
+        return refuse_originals(o, "配置里没有 object_store_url：请先写上；取回原件时也要用它");
+    if (access(config_text(o->config, "vault_folder"), F_OK) != 0)
+        return refuse_originals(o, "还没有保险库 (vault_folder)：新装的不必搬迁，直接启动即可");
+    TRY((o->is_court ? process_open_court_database : process_open_database)(o->config, &o->db,
+                                                                            &o->why));
+    return process_open_vaults(o->config, o->db, o->vaults, &o->why);
+}
+
+static enum gz_err move_originals(struct originals *o,
+                                  enum gz_err (*move)(struct vault *v, struct blob_moved *out))
+{
+    struct blob_moved moved = {0};
+    enum gz_err       e = GZ_OK;
+    for (size_t i = 0; i < SIDES && e == GZ_OK; i++) e = move(o->vaults[i], &moved);
+    printf("%" PRIu64 " 个原件（%" PRIu64 " 字节）已搬迁，读回一致；%" PRIu64
+           " 个不一致 (moved, bytes, differing)\n",
+           moved.blobs, moved.bytes, moved.differing);
+    if (e == GZ_BUSY)
+        return refuse_originals(o, "对象存储不可用，没有搬完；原件都在。请排除后再执行一次");
+    if (e != GZ_OK || moved.differing == 0) return e;
+    return refuse_originals(o, "上面列出的原件两边不一致或不完整，都没有改动：请用 guzheng fsck "
+                               "核查（有文件的，它读文件），移走损坏的一份，再执行一次");
+}
+
+static void print_places(const struct originals *o, const char *sentence)
+{
+    puts(sentence);
+    for (size_t i = 0; i < SIDES; i++)
+        printf("  %s\n", object_store_address(vault_objects(o->vaults[i])));
+}
+
+static enum gz_err move_to_store(struct originals *o)
+{
+    TRY(move_originals(o, blob_move_to_store));
+    print_places(o, "原件都在对象存储里。此后的备份不含原件，请为这两处另做保护：");
+    return GZ_OK;
+}
+
+static enum gz_err move_to_files(struct originals *o)
+{
+    for (size_t i = 0; i < SIDES; i++)
+        if (vault_lock(o->vaults[i]) != GZ_OK)
+            return refuse_originals(o, "保险库正在使用：请先停止进程");
+    TRY(move_originals(o, blob_move_to_files));
+    for (size_t i = 0; i < SIDES; i++) TRY(object_store_leave(vault_objects(o->vaults[i])));
+    print_places(o, "原件已取回保险库目录：请从配置中去掉 object_store_url，启动后立即备份。\n"
+                    "对象存储里的没有删除；此前的备份都不再需要时，可以删去这两处：");
+    return GZ_OK;
+}
+
+static enum gz_err claim_store(struct originals *o)
+{
+    for (size_t i = 0; i < SIDES; i++) TRY(object_store_claim(vault_objects(o->vaults[i])));
+    print_places(o, "从现在起，只有这一份会清理、销毁这两处的原件：");
+    return GZ_OK;
+}
+
+static bool read_options(int argc, char **argv, struct originals *o)
+{
+    static const struct option longs[] = {{"config", required_argument, NULL, 'c'},
+                                          {"court", no_argument, NULL, 'C'},
+                                          {NULL, 0, NULL, 0}};
+    for (int letter; (letter = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
+        if (letter == 'c') o->config_path = optarg;
+        else if (letter == 'C') o->is_court = true;
+        else return false;
+    }
+    return optind == argc && o->config_path != NULL;
+}
+
+int command_originals(int argc, char **argv)
+{
+    static const struct {
+        const char *word;
+        enum gz_err (*run)(struct originals *o);
+    } verbs[] = {{"to-store", move_to_store}, {"to-files", move_to_files}, {"claim", claim_store}};
+    DEFER(originals_fini) struct originals o = {0};
+    size_t                                 verb = 0;
+    if (strcmp(argv[argc - 1], "--help") == 0) return fputs(usage, stdout) < 0;
+    while (verb < COUNT_OF(verbs) && (argc < 2 || strcmp(argv[1], verbs[verb].word) != 0)) verb++;
+    if (verb == COUNT_OF(verbs) || !read_options(argc - 1, argv + 1, &o)) {
+        fputs(usage, stderr);
+        return STATUS_USAGE;
+    }
+    enum gz_err e = open_originals(&o);
+    if (e == GZ_OK) e = verbs[verb].run(&o);
+    if (e == GZ_OK) return STATUS_OK;
+    if (o.why.n == 0) fprintf(stderr, "guzheng originals: %s\n", error_text(e));
+    else fprintf(stderr, "guzheng originals: %.*s", (int)o.why.n, (const char *)o.why.p);
+    return STATUS_REFUSED;
+}

@@ -1,0 +1,408 @@
+#include "vault/object_store.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <pthread.h>
+#include <stdatomic.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/text.h"
+#include "host/alarm.h"
+#include "host/file.h"
+#include "host/host.h"
+#include "host/worker.h"
+#include "vault/vault.h"
+
+enum {
+    ID_BYTES = 16,
+    PLACE_SIZE = 192,
+    ADDRESS_SIZE = 1024,
+    MARK_MODE = 0600,
+    WATCH_MS = 10 * 1000,
+    WATCH_FAILING_MS = 1000,
+};
+enum { FAILS_WRITING = 1, FAILS_READING = 2, FAILS_ALL = FAILS_WRITING | FAILS_READING };
+#define OWNER_OBJECT "owner"
+#define TRIAL_OBJECT "trial"
+
+struct object_store {
+    struct s3       *s3;
+    const char      *subject;
+    char             folder[PATH_MAX], mark[PATH_MAX];
+    char             place[PLACE_SIZE]; /* what all its keys begin with */
+    char             address[ADDRESS_SIZE];
+    struct buf       own_name; /* what OWNER_OBJECT holds where this folder is the owner */
+    struct worker   *watch;    /* NULL: it is only read */
+    _Atomic unsigned failing;  /* FAILS_…, until the watch finds that it works */
+    _Atomic int64_t  failed_ms;
+    _Atomic bool     is_ending;
+    pthread_mutex_t  lock;      /* over discarded */
+    struct buf       discarded; /* names, each with its NUL */
+};
+
+/* --- calls ------------------------------------------------------------------------------------ */
+
+static void aim_call(const struct object_store *s, enum s3_method method, const char *name,
+                     struct s3_call *c)
+{
+    s3_call_fini(c);
+    *c = (struct s3_call){.method = method};
+    (void)snprintf(c->key, sizeof c->key, "%s%s", s->place, name);
+}
+
+static bool call_store(const struct object_store *s, enum s3_method method, const char *name,
+                       struct s3_call *c)
+{
+    aim_call(s, method, name, c);
+    return s3_run(s->s3, c, 1) == NULL;
+}
+
+static bool put_own_name(const struct object_store *s, const char *name, struct s3_call *c)
+{
+    aim_call(s, S3_PUT, name, c);
+    c->span = (struct s3_span){.p = s->own_name.p, .n = s->own_name.n};
+    return s3_run(s->s3, c, 1) == NULL;
+}
+
+static bool refuse_call(struct s3_call *c, const char *cause)
+{
+    c->outcome = S3_REFUSED;
+    (void)snprintf(c->cause, sizeof c->cause, "%s", cause);
+    return false;
+}
+
+/* Before the folder has its mark there may be no owner yet: c->outcome is then S3_NO_KEY. */
+static bool read_owner(const struct object_store *s, struct s3_call *c)
+{
+    if (call_store(s, S3_GET, OWNER_OBJECT, c)) {
+        if (bytes_starts(buf_bytes(&c->text), BYTES_LIT("guzheng "))) return true;
+        return refuse_call(c, "应答的不是对象存储：请核对 object_store_url 和途中的网关");
+    }
+    if (c->outcome != S3_NO_KEY) return false;
+    if (!object_store_is_marked(s->folder)) return true;
+    return refuse_call(
+        c, "对象存储的这个位置没有本保险库的原件：请照保险库目录中的文件 " OBJECT_STORE_MARK
+           " 改回 object_store_url 和 object_store_prefix，或恢复存储桶");
+}
+
+static bool try_writing(const struct object_store *s, struct s3_call *c)
+{
+    return put_own_name(s, TRIAL_OBJECT, c) && call_store(s, S3_DELETE, TRIAL_OBJECT, c);
+}
+
+/* --- the watch -------------------------------------------------------------------------------- */
+
+/* The log has a line when something more fails, and not for each request. */
+static void note_failure(struct object_store *s, const struct s3_call *c, unsigned what)
+{
+    if (c->outcome == S3_SILENT) what = FAILS_ALL;
+    if (s->is_ending || (atomic_fetch_or(&s->failing, what) & what) == what) return;
+    alarm_raise(ALARM_OBJECT_STORE_AWAY, s->subject, "vault", "%s", c->cause);
+}
+
+/* what: FAILS_…, or 0 where the failure may be of this one object. */
+static enum gz_err fail_call(struct object_store *s, const struct s3_call *c, unsigned what)
+{
+    if (c->outcome == S3_OUR_FAULT) return GZ_IO;
+    if (s->watch == NULL || (what == 0 && c->outcome != S3_SILENT)) {
+        alarm_pulse(ALARM_OBJECT_STORE_AWAY, "reading", "vault", "%s", c->cause);
+        return GZ_BUSY;
+    }
+    s->failed_ms = clock_monotonic_ms();
+    note_failure(s, c, what);
+    worker_wake(s->watch);
+    return GZ_BUSY;
+}
+
+const char *object_store_trouble(void)
+{
+    if (alarm_cause_of(ALARM_OBJECT_STORE_AWAY) == ALARM_NONE) return NULL;
+    return "对象存储现在不可用，原件暂不能存取（原因见进程的日志）：请在它恢复后再试一次，不会重复";
+}
+
+static bool is_owner(const struct object_store *s, const struct s3_call *owner)
+{
+    return bytes_eq(buf_bytes(&owner->text), buf_bytes(&s->own_name));
+}
+
+static void remove_discarded(struct object_store *s)
+{
+    DEFER(s3_call_fini) struct s3_call c = {0};
+    pthread_mutex_lock(&s->lock);
+    DEFER(buf_fini) struct buf names = s->discarded;
+    s->discarded = (struct buf){0};
+    pthread_mutex_unlock(&s->lock);
+    for (size_t at = 0; at < names.n; at += strlen((const char *)names.p + at) + 1)
+        if (!call_store(s, S3_DELETE, (const char *)names.p + at, &c)) return;
+}
+
+/* A store that has just failed gets a pause, in which the refused caller can read the alarm. */
+static int64_t watch_store(void *ctx)
+{
+    struct object_store               *s = ctx;
+    DEFER(s3_call_fini) struct s3_call c = {0};
+    if (clock_monotonic_ms() - s->failed_ms < WATCH_FAILING_MS) return WATCH_FAILING_MS;
+    if (!read_owner(s, &c)) {
+        note_failure(s, &c, FAILS_ALL);
+        return WATCH_FAILING_MS;
+    }
+    alarm_set_if(ALARM_OBJECT_STORE_UNCLAIMED, s->subject, !is_owner(s, &c));
+    if (atomic_fetch_and(&s->failing, FAILS_WRITING) != 0) {
+        if (!try_writing(s, &c)) return WATCH_FAILING_MS;
+        s->failing = 0;
+        log_line(LOG_INFO, "vault", "the object store serves again vault=%s", s->subject);
+    }
+    alarm_set_if(ALARM_OBJECT_STORE_AWAY, s->subject, s->failing != 0);
+    remove_discarded(s);
+    return WATCH_MS;
+}
+
+/* --- opening ---------------------------------------------------------------------------------- */
+
+bool object_store_is_marked(const char *folder)
+{
+    char path[PATH_MAX];
+    return path_join(folder, OBJECT_STORE_MARK, path, sizeof path) == GZ_OK &&
+           access(path, F_OK) == 0;
+}
+
+/* A vault that is not yet made has no VAULT_CHECK_FILE, and gets a place that nobody uses. */
+static enum gz_err find_place(struct object_store *s, const struct s3_settings *o)
+{
+    DEFER(buf_fini) struct buf check = {0};
+    char                       path[PATH_MAX], id[2 * ID_BYTES + 1];
+    TRY(path_join(s->folder, VAULT_CHECK_FILE, path, sizeof path));
+    if (access(path, F_OK) == 0) TRY(file_read(path, ADDRESS_SIZE, &check));
+    const struct hash h = hash_of(SUITE_GM, buf_bytes(&check));
+    text_to_hex((struct bytes){h.b, ID_BYTES}, id);
+    (void)snprintf(s->place, sizeof s->place, "%s/%s/", o->prefix, id);
+    (void)snprintf(s->address, sizeof s->address, "%s%s%s", o->url,
+                   bytes_ends(bytes_str(o->url), BYTES_LIT("/")) ? "" : "/", s->place);
+    return GZ_OK;
+}
+
+enum gz_err object_store_open(const struct object_store_options *o, const char *folder,
+                              struct object_store **out, struct buf *why)
+{
+    if (o->s3.url == NULL || o->s3.url[0] == 0) {
+        if (!object_store_is_marked(folder)) return GZ_OK;
+        TRY(buf_add_all(why, "object_store_url 没有填写，而原件在对象存储里：请照 ", folder,
+                        "/" OBJECT_STORE_MARK " 写回；要改用文件的，写回后执行 ",
+                        "guzheng originals to-files\n"));
+        return GZ_CONFLICT;
+    }
+    DEFER(object_store_close) struct object_store *s = calloc(1, sizeof *s);
+    if (s == NULL) return GZ_MEMORY;
+    (void)pthread_mutex_init(&s->lock, NULL);
+    s->subject = o->subject;
+    TRY(path_join(folder, OBJECT_STORE_MARK, s->mark, sizeof s->mark));
+    (void)snprintf(s->folder, sizeof s->folder, "%s", folder);
+    TRY(s3_open(&o->s3, &s->s3, why));
+    TRY(find_place(s, &o->s3));
+    *out = s;
+    s = NULL;
+    return GZ_OK;
+}
+
+void object_store_close(struct object_store **s)
+{
+    if (*s == NULL) return;
+    (*s)->is_ending = true;
+    if ((*s)->s3 != NULL) s3_break_off((*s)->s3);
+    worker_stop(&(*s)->watch);
+    s3_close(&(*s)->s3);
+    buf_fini(&(*s)->own_name);
+    buf_fini(&(*s)->discarded);
+    (void)pthread_mutex_destroy(&(*s)->lock);
+    free(*s);
+    *s = NULL;
+}
+
+static enum gz_err pass_key(void *ctx, const char *key, struct time written)
+{
+    (void)ctx, (void)key, (void)written;
+    return GZ_OK;
+}
+
+/* The page is looked through once here, so that no visitor acts on half of a bad one. */
+static bool read_page(const struct object_store *s, const char *front, struct bytes token,
+                      struct s3_call *c)
+{
+    DEFER(buf_fini) struct buf next = {0};
+    aim_call(s, S3_LIST, front, c);
+    c->token = token;
+    if (s3_run(s->s3, c, 1) != NULL) return false;
+    if (buf_add(&next, token) == GZ_OK &&
+        s3_xml_page(buf_bytes(&c->text), pass_key, NULL, &next) == GZ_OK)
+        return true;
+    return refuse_call(
+        c, "对象存储没有列出桶中的对象 (ListObjectsV2)：请核对 object_store_url 是否带着桶名");
+}
+
+/* The list comes first: at an address without a bucket, the prefix would be taken for one. */
+static bool try_reading(const struct object_store *s, struct s3_call *c)
+{
+    return read_page(s, OWNER_OBJECT, (struct bytes){0}, c) && read_owner(s, c);
+}
+
+static enum gz_err say_failure(const struct s3_call *c, struct buf *why)
+{
+    if (c->outcome == S3_OUR_FAULT) return GZ_MEMORY;
+    TRY(buf_add_all(why, c->cause, "\n"));
+    return c->outcome == S3_REFUSED ? GZ_DENIED : GZ_BUSY;
+}
+
+enum gz_err object_store_check(const struct object_store_options *o, const char *folder,
+                               struct buf *why)
+{
+    DEFER(object_store_close) struct object_store *s = NULL;
+    DEFER(s3_call_fini) struct s3_call             c = {0};
+    TRY(object_store_open(o, folder, &s, why));
+    return s == NULL || try_reading(s, &c) ? GZ_OK : say_failure(&c, why);
+}
+
+/* A copy has all that the folder holds, so the name is made of what no copy takes along. */
+static enum gz_err find_own_name(struct object_store *s)
+{
+    char        host[HOST_NAME_MAX + 1] = "", path[PATH_MAX];
+    struct stat st;
+    if (gethostname(host, sizeof host) != 0 || realpath(s->folder, path) == NULL ||
+        stat(path, &st) != 0)
+        return GZ_IO;
+    return buf_addf(&s->own_name, "guzheng %s:%s inode %llu\n", host, path,
+                    (unsigned long long)st.st_ino);
+}
+
+enum gz_err object_store_start(struct object_store *s, struct db_follower *f, struct buf *why)
+{
+    DEFER(s3_call_fini) struct s3_call c = {0};
+    DEFER(buf_fini) struct buf         marked = {0}, mark = {0};
+    TRY(find_own_name(s));
+    TRY(buf_add_all(&mark, s->address, "\n"));
+    if (object_store_is_marked(s->folder)) TRY(file_read(s->mark, ADDRESS_SIZE, &marked));
+    const bool is_known = bytes_eq(buf_bytes(&marked), buf_bytes(&mark));
+    const bool works = try_reading(s, &c) &&
+                       (c.outcome == S3_DONE || put_own_name(s, OWNER_OBJECT, &c)) &&
+                       try_writing(s, &c);
+    if (!works && (!is_known || c.outcome == S3_REFUSED)) return say_failure(&c, why);
+    if (!works) note_failure(s, &c, FAILS_ALL);
+    if (!is_known) TRY(file_replace(s->mark, buf_bytes(&mark), MARK_MODE));
+    TRY(db_follower_note(f, s->mark));
+    return worker_start(watch_store, s, &s->watch);
+}
+
+enum gz_err object_store_leave(struct object_store *s)
+{
+    return unlink(s->mark) == 0 || errno == ENOENT ? folder_sync(s->folder) : GZ_IO;
+}
+
+const char *object_store_address(const struct object_store *s)
+{
+    return s->address;
+}
+
+/* --- the owner -------------------------------------------------------------------------------- */
+
+enum gz_err object_store_check_owner(struct object_store *s)
+{
+    DEFER(s3_call_fini) struct s3_call c = {0};
+    TRY(object_store_admit(s));
+    if (!read_owner(s, &c)) return fail_call(s, &c, FAILS_ALL);
+    return is_owner(s, &c) ? GZ_OK : GZ_DENIED;
+}
+
+enum gz_err object_store_claim(struct object_store *s)
+{
+    const struct stored_object owner = {OWNER_OBJECT, {.p = s->own_name.p, .n = s->own_name.n}};
+    return object_store_put(s, &owner, 1);
+}
+
+/* --- objects ---------------------------------------------------------------------------------- */
+
+enum gz_err object_store_admit(const struct object_store *s)
+{
+    assert(s->watch != NULL);
+    return s->failing == 0 ? GZ_OK : GZ_BUSY;
+}
+
+enum gz_err object_store_put(struct object_store *s, const struct stored_object *list, size_t n)
+{
+    TRY(object_store_admit(s));
+    struct s3_call *calls = calloc(n, sizeof *calls);
+    if (calls == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < n; i++) {
+        aim_call(s, S3_PUT, list[i].name, &calls[i]);
+        calls[i].span = list[i].content;
+    }
+    const struct s3_call *failed = s3_run(s->s3, calls, n);
+    const enum gz_err     e = failed == NULL ? GZ_OK : fail_call(s, failed, FAILS_WRITING);
+    for (size_t i = 0; i < n; i++) s3_call_fini(&calls[i]);
+    free(calls);
+    return e;
+}
+
+enum gz_err object_store_confirm(struct object_store *s)
+{
+    DEFER(s3_call_fini) struct s3_call c = {0};
+    return read_owner(s, &c) ? GZ_OK : fail_call(s, &c, FAILS_ALL);
+}
+
+enum gz_err object_store_get(struct object_store *s, const char *name, struct s3_span *into)
+{
+    DEFER(s3_call_fini) struct s3_call c = {0};
+    if ((s->failing & FAILS_READING) != 0) return GZ_BUSY;
+    aim_call(s, S3_GET, name, &c);
+    c.span = *into;
+    if (s3_run(s->s3, &c, 1) == NULL) {
+        into->n = c.moved;
+        return GZ_OK;
+    }
+    if (c.outcome != S3_NO_KEY && c.outcome != S3_TOO_LARGE) return fail_call(s, &c, 0);
+    TRY(object_store_confirm(s));
+    return c.outcome == S3_NO_KEY ? GZ_MISSING : GZ_LIMIT;
+}
+
+enum gz_err object_store_remove(struct object_store *s, const char *name)
+{
+    DEFER(s3_call_fini) struct s3_call c = {0};
+    TRY(object_store_admit(s));
+    return call_store(s, S3_DELETE, name, &c) ? GZ_OK : fail_call(s, &c, FAILS_WRITING);
+}
+
+void object_store_discard(struct object_store *s, const char *name)
+{
+    pthread_mutex_lock(&s->lock);
+    (void)!buf_add(&s->discarded, (struct bytes){(const uint8_t *)name, strlen(name) + 1});
+    pthread_mutex_unlock(&s->lock);
+    worker_wake(s->watch);
+}
+
+struct listing {
+    const char    *place;
+    int64_t        date_s;
+    object_visitor visit;
+    void          *ctx;
+};
+
+static enum gz_err visit_key(void *ctx, const char *key, struct time written)
+{
+    const struct listing *l = ctx;
+    if (!bytes_starts(bytes_str(key), bytes_str(l->place))) return GZ_OK;
+    return l->visit(l->ctx, key + strlen(l->place), written,
+                    l->date_s > 0 ? l->date_s - written.s : 0);
+}
+
+enum gz_err object_store_list(struct object_store *s, object_visitor visit, void *ctx)
+{
+    DEFER(s3_call_fini) struct s3_call c = {0};
+    DEFER(buf_fini) struct buf         token = {0};
+    do {
+        if (!read_page(s, "", buf_bytes(&token), &c)) return fail_call(s, &c, 0);
+        struct listing l = {s->place, c.date_s, visit, ctx};
+        TRY(s3_xml_page(buf_bytes(&c.text), visit_key, &l, &token));
+    } while (token.n > 0);
+    return object_store_confirm(s); /* A store that came back empty lists nothing, too. */
+}

@@ -1,0 +1,454 @@
+#include "vault/s3.h"
+
+#include <limits.h>
+#include <openssl/evp.h>
+#include <pthread.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "host/file.h"
+#include "host/host.h"
+#include "host/message_link.h"
+
+enum {
+    URL_SIZE = 512,
+    WORD_MAX = 128, /* of a prefix or region */
+    KEY_FILE_MAX = 512,
+    OTHERS_MODE = 077,
+    IDLE_MAX = 16,
+    PIECE_SIZE = 64 * 1024,
+    MD5_SIZE = 16,
+    SHA256_SIZE = 32,
+    RETRY_PAUSE_MS = 100,
+    POLL_MS = 500,
+    SETTLED_A_SECOND = 16 * 1024 * 1024, /* A store may sync a large object before it answers. */
+};
+#define WORD_LETTERS "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
+
+struct s3 {
+    char                url[URL_SIZE], roots[PATH_MAX], scope[WORD_MAX + sizeof "aws:amz::s3"];
+    char                key_id[KEY_FILE_MAX + 1], secret[KEY_FILE_MAX + 1];
+    _Atomic bool        is_ending;
+    struct message_link link;
+    pthread_mutex_t     lock; /* over the two below */
+    size_t              idle_n;
+    CURLM              *idle[IDLE_MAX]; /* Each keeps the connections that it has made. */
+};
+
+/* --- the settings ----------------------------------------------------------------------------- */
+
+static enum gz_err refuse_setting(struct buf *why, const char *row, const char *sentence)
+{
+    TRY(buf_add_all(why, row, " ", sentence, "\n"));
+    return GZ_MALFORMED;
+}
+
+static bool is_word_of(const char *text, const char *letters)
+{
+    const size_t n = strspn(text, letters);
+    return n > 0 && n <= WORD_MAX && text[n] == 0;
+}
+
+static enum gz_err take_url(struct s3 *s, const char *url, struct buf *why)
+{
+    static const char       row[] = "object_store_url";
+    const enum message_host plain = message_link_host(url, "http");
+    if (plain == MESSAGE_HOST_OTHER)
+        return refuse_setting(why, row, "没有加密：请改用 https；http 只用于本机");
+    const size_t n = strlen(url) - bytes_ends(bytes_str(url), BYTES_LIT("/"));
+    (void)snprintf(s->url, sizeof s->url, "%.*s", (int)n, url);
+    const char *host = strstr(s->url, "://");
+    const char *path = host == NULL ? NULL : strchr(host + strlen("://"), '/');
+    if (n < sizeof s->url && host != NULL && strpbrk(url, "?#") == NULL &&
+        (path == NULL || is_word_of(path + 1, WORD_LETTERS ".")) &&
+        (plain == MESSAGE_HOST_LOCAL || message_link_host(url, "https") != MESSAGE_HOST_NONE))
+        return GZ_OK;
+    return refuse_setting(why, row,
+                          "不是存储桶的地址：请写成 https://主机/桶名 或 https://桶名.主机，"
+                          "不带账号；桶内的目录写在 object_store_prefix");
+}
+
+/* The path is not repeated: it may be the secret itself, written in the place of its file. */
+static enum gz_err read_key_file(struct s3 *s, const char *path, struct buf *why)
+{
+    static const char                row[] = "object_store_key_file";
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    struct stat                      st;
+    char                             more;
+    if (stat(path, &st) != 0 || !S_ISREG(st.st_mode) || access(path, R_OK) != 0)
+        return refuse_setting(why, row,
+                              "读不了：请写上访问密钥文件的路径，文件须属于运行进程的用户");
+    if ((st.st_mode & OTHERS_MODE) != 0)
+        return refuse_setting(why, row, "别人也能读写：请对它执行 chmod 600");
+    static_assert(KEY_FILE_MAX == 512, "the widths below");
+    if (file_read(path, KEY_FILE_MAX, &text) == GZ_OK && buf_add_byte(&text, 0) == GZ_OK &&
+        sscanf((const char *)text.p, "%512s %512s %c", s->key_id, s->secret, &more) == 2 &&
+        text_is_plain(bytes_str(s->key_id)) && text_is_plain(bytes_str(s->secret)))
+        return GZ_OK;
+    return refuse_setting(why, row, "内容不对：请只写两行，先 Access Key ID，后 Secret Access Key");
+}
+
+enum gz_err s3_open(const struct s3_settings *settings, struct s3 **out, struct buf *why)
+{
+    DEFER(s3_close) struct s3 *s = calloc(1, sizeof *s);
+    const char                *prefix = settings->prefix;
+    if (s == NULL) return GZ_MEMORY;
+    (void)pthread_mutex_init(&s->lock, NULL);
+    TRY(take_url(s, settings->url, why));
+    if (!is_word_of(prefix, WORD_LETTERS "/") || prefix[0] == '/' ||
+        prefix[strlen(prefix) - 1] == '/' || strstr(prefix, "//") != NULL)
+        return refuse_setting(why, "object_store_prefix",
+                              "写法不对：请只用字母、数字、- 和 _，各级之间一个 /，首尾不带 /");
+    if (!is_word_of(settings->region, WORD_LETTERS))
+        return refuse_setting(why, "object_store_region",
+                              "写法不对：请写区域的代号，如 cn-north-1");
+    if (settings->roots[0] != 0 && access(settings->roots, R_OK) != 0)
+        return refuse_setting(why, "object_store_roots", "读不了：请写上根证书 (PEM) 文件的路径");
+    TRY(read_key_file(s, settings->key_file, why));
+    (void)snprintf(s->roots, sizeof s->roots, "%s", settings->roots);
+    (void)snprintf(s->scope, sizeof s->scope, "aws:amz:%s:s3", settings->region);
+    s->link = (struct message_link){s->url, s->roots, &s->is_ending};
+    *out = s;
+    s = NULL;
+    return GZ_OK;
+}
+
+void s3_break_off(struct s3 *s)
+{
+    s->is_ending = true;
+}
+
+void s3_close(struct s3 **s)
+{
+    if (*s == NULL) return;
+    for (size_t i = 0; i < (*s)->idle_n; i++) curl_multi_cleanup((*s)->idle[i]);
+    (void)pthread_mutex_destroy(&(*s)->lock);
+    explicit_bzero(*s, sizeof **s);
+    free(*s);
+    *s = NULL;
+}
+
+/* --- one request ------------------------------------------------------------------------------ */
+
+/* A call under way; {0}: none. */
+struct transfer {
+    struct s3_call    *call;
+    CURL              *curl;
+    struct curl_slist *headers;
+    unsigned           tries;
+};
+
+void s3_call_fini(struct s3_call *c)
+{
+    buf_fini(&c->text);
+}
+
+static enum gz_err read_span(const struct s3_span *span, uint64_t from, void *to, size_t n)
+{
+    progress_note();
+    if (span->p == NULL) return file_read_all(span->fd, to, n, span->at + from);
+    memcpy(to, span->p + from, n);
+    return GZ_OK;
+}
+
+static size_t give_body(char *to, size_t size, size_t count, void *ctx)
+{
+    struct s3_call *c = ctx;
+    const uint64_t  left = c->span.n - c->moved;
+    const size_t    n = left < size * count ? (size_t)left : size * count;
+    if (read_span(&c->span, c->moved, to, n) != GZ_OK) c->outcome = S3_OUR_FAULT;
+    c->moved += n;
+    return c->outcome == S3_DONE ? n : CURL_READFUNC_ABORT;
+}
+
+/* libcurl sends a body again where a kept connection turns out to be closed. */
+static int rewind_body(void *ctx, curl_off_t at, int origin)
+{
+    ((struct s3_call *)ctx)->moved = 0;
+    return at == 0 && origin == SEEK_SET ? CURL_SEEKFUNC_OK : CURL_SEEKFUNC_FAIL;
+}
+
+static long transfer_status(const struct transfer *t)
+{
+    long status = 0;
+    curl_easy_getinfo(t->curl, CURLINFO_RESPONSE_CODE, &status);
+    return status;
+}
+
+static size_t take_body(const char *data, size_t size, size_t count, void *ctx)
+{
+    const struct transfer *t = ctx;
+    struct s3_call        *c = t->call;
+    const size_t           n = size * count;
+    const bool is_object = c->method == S3_GET && c->span.n > 0 && transfer_status(t) == 200;
+    if (n > (is_object ? c->span.n - c->moved : S3_XML_MAX - c->text.n)) {
+        if (is_object) c->outcome = S3_TOO_LARGE;
+        return 0;
+    }
+    const enum gz_err e = is_object ? file_write_all(c->span.fd, data, n, c->span.at + c->moved)
+                                    : buf_add(&c->text, (struct bytes){(const uint8_t *)data, n});
+    if (e != GZ_OK) c->outcome = S3_OUR_FAULT;
+    if (is_object) {
+        c->moved += n;
+        progress_note();
+    }
+    return e == GZ_OK ? n : 0;
+}
+
+static void free_digest(EVP_MD_CTX **d)
+{
+    EVP_MD_CTX_free(*d);
+}
+
+static enum gz_err sum_span(const struct s3_span *span, const EVP_MD *kind, uint8_t *out)
+{
+    DEFER(free_digest) EVP_MD_CTX *d = EVP_MD_CTX_new();
+    uint8_t                        piece[PIECE_SIZE];
+    if (d == NULL || EVP_DigestInit(d, kind) != 1) return GZ_MEMORY;
+    for (uint64_t at = 0; at < span->n; at += PIECE_SIZE) {
+        const size_t n = span->n - at < PIECE_SIZE ? (size_t)(span->n - at) : PIECE_SIZE;
+        TRY(read_span(span, at, piece, n));
+        if (EVP_DigestUpdate(d, piece, n) != 1) return GZ_MEMORY;
+    }
+    return EVP_DigestFinal(d, out, NULL) == 1 ? GZ_OK : GZ_MEMORY;
+}
+
+static enum gz_err add_header(struct transfer *t, const char *name, const char *value)
+{
+    char line[128];
+    (void)snprintf(line, sizeof line, "%s: %s", name, value);
+    struct curl_slist *longer = curl_slist_append(t->headers, line);
+    if (longer == NULL) return GZ_MEMORY;
+    t->headers = longer;
+    return GZ_OK;
+}
+
+/* Some stores only sign with the SHA-256, and compare the content with its MD5 alone. */
+static enum gz_err set_body(struct transfer *t)
+{
+    struct s3_call *c = t->call;
+    uint8_t         sum[SHA256_SIZE];
+    char            text[2 * SHA256_SIZE + 1];
+    TRY(sum_span(c->method == S3_PUT ? &c->span : &(struct s3_span){0}, EVP_sha256(), sum));
+    text_to_hex(BYTES_OF(sum), text);
+    TRY(add_header(t, "x-amz-content-sha256", text));
+    if (c->method != S3_PUT) return GZ_OK;
+    TRY(sum_span(&c->span, EVP_md5(), sum));
+    (void)EVP_EncodeBlock((uint8_t *)text, sum, MD5_SIZE);
+    TRY(add_header(t, "Content-MD5", text));
+    /* As an upload, libcurl 7.88 would wait a round trip for "100 Continue" before a small body. */
+    curl_easy_setopt(t->curl, CURLOPT_POST, 1L);
+    curl_easy_setopt(t->curl, CURLOPT_POSTFIELDSIZE_LARGE, (curl_off_t)c->span.n);
+    curl_easy_setopt(t->curl, CURLOPT_READFUNCTION, give_body);
+    curl_easy_setopt(t->curl, CURLOPT_READDATA, c);
+    curl_easy_setopt(t->curl, CURLOPT_SEEKFUNCTION, rewind_body);
+    curl_easy_setopt(t->curl, CURLOPT_SEEKDATA, c);
+    return add_header(t, "Content-Type", "application/octet-stream");
+}
+
+static enum gz_err add_escaped(struct buf *url, const char *before, struct bytes value)
+{
+    char             *escaped = curl_easy_escape(NULL, (const char *)value.p, (int)value.n);
+    const enum gz_err e = escaped == NULL ? GZ_MEMORY : buf_add_all(url, before, escaped);
+    curl_free(escaped);
+    return e;
+}
+
+/* libcurl 7.88 signs a query as it stands, so its parameters are in the order of their names. */
+static enum gz_err write_url(const struct s3 *s, const struct s3_call *c, struct buf *url)
+{
+    TRY(buf_add_all(url, s->url, "/", c->method == S3_LIST ? "?" : c->key));
+    if (c->token.n > 0) {
+        TRY(add_escaped(url, "continuation-token=", c->token));
+        TRY(buf_add_byte(url, '&'));
+    }
+    if (c->method == S3_LIST) TRY(add_escaped(url, "list-type=2&prefix=", bytes_str(c->key)));
+    return buf_add_byte(url, 0);
+}
+
+static enum gz_err prepare_transfer(const struct s3 *s, struct transfer *t)
+{
+    static const char *const methods[] = {
+        [S3_GET] = "GET", [S3_PUT] = "PUT", [S3_DELETE] = "DELETE", [S3_LIST] = "GET"};
+    DEFER(buf_fini) struct buf url = {0};
+    const uint64_t             sent = t->call->method == S3_PUT ? t->call->span.n : 0;
+    TRY(message_link_open(&s->link, "http,https", &t->curl));
+    TRY(write_url(s, t->call, &url));
+    TRY(set_body(t));
+    CURL *curl = t->curl;
+    if (s->roots[0] != 0) curl_easy_setopt(curl, CURLOPT_CAPATH, NULL);
+    curl_easy_setopt(curl, CURLOPT_URL, (const char *)url.p);
+    curl_easy_setopt(curl, CURLOPT_CUSTOMREQUEST, methods[t->call->method]);
+    curl_easy_setopt(curl, CURLOPT_HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1);
+    curl_easy_setopt(curl, CURLOPT_HTTPHEADER, t->headers);
+    curl_easy_setopt(curl, CURLOPT_TCP_KEEPALIVE, 1L);
+    curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS, 0L);
+    curl_easy_setopt(curl, CURLOPT_CONNECTTIMEOUT_MS, (long)S3_CONNECT_MS);
+    curl_easy_setopt(curl, CURLOPT_LOW_SPEED_LIMIT, (long)S3_STALL_BYTES);
+    curl_easy_setopt(curl, CURLOPT_LOW_SPEED_TIME, (long)(S3_STALL_S + sent / SETTLED_A_SECOND));
+    curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, take_body);
+    curl_easy_setopt(curl, CURLOPT_WRITEDATA, t);
+    curl_easy_setopt(curl, CURLOPT_USERNAME, s->key_id);
+    curl_easy_setopt(curl, CURLOPT_PASSWORD, s->secret);
+    /* Without this option libcurl would send the secret itself. */
+    return curl_easy_setopt(curl, CURLOPT_AWS_SIGV4, s->scope) == CURLE_OK ? GZ_OK : GZ_MEMORY;
+}
+
+/* --- what an answer means --------------------------------------------------------------------- */
+
+static const char *refusal_advice(const struct s3_call *c, long status, const char *code)
+{
+    static const char *const advice[][2] = {
+        {"NoSuchBucket", "没有这个存储桶：请核对 object_store_url，或先建立存储桶"},
+        {"InvalidAccessKeyId", "不认识这个访问密钥：请核对 object_store_key_file 的第一行"},
+        {"SignatureDoesNotMatch",
+         "认为签名不符：请核对 object_store_key_file 的第二行和 object_store_region"},
+        {"AuthorizationHeaderMalformed", "不在这个区域：请核对 object_store_region"},
+    };
+    const bool is_apart = c->date_s > 0 && llabs(c->date_s - clock_now().s) > S3_CLOCK_APART_S;
+    if (strcmp(code, "RequestTimeTooSkewed") == 0 || (status == 403 && is_apart))
+        return "与本机的时钟相差太多：请校准两边的时钟";
+    for (size_t i = 0; i < COUNT_OF(advice); i++)
+        if (strcmp(code, advice[i][0]) == 0) return advice[i][1];
+    return status == 403 ? "拒绝访问：请核对访问密钥，给它列出、读、写、删除的权限，并查配额"
+                         : "不接受请求：请核对 object_store_url 和 object_store_region";
+}
+
+static void judge_answer(const struct transfer *t)
+{
+    struct s3_call     *c = t->call;
+    struct curl_header *date = NULL;
+    char                code[S3_CODE_SIZE];
+    const long          status = transfer_status(t);
+    if (curl_easy_header(t->curl, "Date", 0, CURLH_HEADER, -1, &date) == CURLHE_OK)
+        c->date_s = curl_getdate(date->value, NULL);
+    /* A gateway may answer anything with 200 and a page; a store answers a PUT without a body. */
+    if (status == 200 && (c->method != S3_PUT || c->text.n == 0)) return;
+    s3_xml_error_code(buf_bytes(&c->text), code);
+    const bool is_absent = status == 404 && strcmp(code, "NoSuchKey") == 0;
+    if (c->method == S3_DELETE && (status == 204 || is_absent)) return;
+    const bool may_pass = status >= 500 || status == 429 || status == 408 ||
+                          strcmp(code, "RequestTimeout") == 0 || strcmp(code, "BadDigest") == 0;
+    c->outcome = may_pass ? S3_FAILING : S3_REFUSED;
+    if (is_absent && c->method == S3_GET) c->outcome = S3_NO_KEY;
+    (void)snprintf(c->cause, sizeof c->cause, "对象存储%s (HTTP %ld %s)",
+                   may_pass ? "现在不能办理：请查它的状态和容量" : refusal_advice(c, status, code),
+                   status, code);
+}
+
+static void judge_transfer(const struct transfer *t, CURLcode code)
+{
+    struct s3_call *c = t->call;
+    if (c->outcome != S3_DONE) return; /* A callback has said why it broke off. */
+    if (code == CURLE_OK) return judge_answer(t);
+    const bool is_untrusted =
+        code == CURLE_PEER_FAILED_VERIFICATION || code == CURLE_SSL_CACERT_BADFILE;
+    c->outcome = is_untrusted ? S3_REFUSED : S3_SILENT;
+    (void)snprintf(c->cause, sizeof c->cause, "对象存储%s (%s)",
+                   is_untrusted ? "的证书不可信：请核对地址，把它的根证书写在 object_store_roots"
+                                : "没有应答或太慢：请查它是否在运行，以及地址、端口和网络",
+                   curl_easy_strerror(code));
+}
+
+/* --- side by side ----------------------------------------------------------------------------- */
+
+struct run {
+    struct s3            *s3;
+    CURLM                *multi;
+    size_t                done;
+    const struct s3_call *failed;
+    struct transfer       transfers[S3_SIDE_BY_SIDE];
+};
+
+static CURLM *borrow_connections(struct s3 *s)
+{
+    pthread_mutex_lock(&s->lock);
+    CURLM *multi = s->idle_n > 0 ? s->idle[--s->idle_n] : NULL;
+    pthread_mutex_unlock(&s->lock);
+    if (multi == NULL) multi = curl_multi_init();
+    if (multi != NULL) curl_multi_setopt(multi, CURLMOPT_MAXCONNECTS, (long)S3_SIDE_BY_SIDE);
+    return multi;
+}
+
+static void clear_transfer(struct run *r, struct transfer *t)
+{
+    if (t->curl != NULL && r->multi != NULL) curl_multi_remove_handle(r->multi, t->curl);
+    message_link_close(&t->curl);
+    message_list_free(&t->headers);
+    *t = (struct transfer){0};
+}
+
+/* After a silence the other connections may be dead too, and each would cost the same wait. */
+static void run_fini(struct run *r)
+{
+    struct s3 *s = r->s3;
+    const bool was_silent = r->failed != NULL && r->failed->outcome == S3_SILENT;
+    for (size_t i = 0; i < S3_SIDE_BY_SIDE; i++) clear_transfer(r, &r->transfers[i]);
+    if (r->multi == NULL) return;
+    pthread_mutex_lock(&s->lock);
+    while (was_silent && s->idle_n > 0) curl_multi_cleanup(s->idle[--s->idle_n]);
+    if (was_silent || s->idle_n == IDLE_MAX) curl_multi_cleanup(r->multi);
+    else s->idle[s->idle_n++] = r->multi;
+    pthread_mutex_unlock(&s->lock);
+}
+
+static void fail_here(struct run *r, struct s3_call *c)
+{
+    c->outcome = S3_OUR_FAULT;
+    r->failed = c;
+}
+
+static void try_transfer(struct run *r, struct transfer *t)
+{
+    if (t->tries++ == 0 && prepare_transfer(r->s3, t) != GZ_OK) return fail_here(r, t->call);
+    if (r->multi == NULL) r->multi = borrow_connections(r->s3);
+    t->call->outcome = S3_DONE;
+    t->call->moved = t->call->text.n = 0;
+    if (curl_multi_add_handle(r->multi, t->curl) != CURLM_OK) fail_here(r, t->call);
+}
+
+/* Every request may be repeated. One that has used up its time is not, since a writer may wait. */
+static void end_transfer(struct run *r, const CURL *curl, CURLcode code)
+{
+    struct transfer *t = r->transfers;
+    while (t->curl != curl) t++;
+    judge_transfer(t, code);
+    const enum s3_outcome outcome = t->call->outcome;
+    if ((outcome == S3_FAILING || outcome == S3_SILENT) && code != CURLE_OPERATION_TIMEDOUT &&
+        t->tries < S3_TRIES && !r->s3->is_ending) {
+        curl_multi_remove_handle(r->multi, t->curl);
+        (void)usleep((t->tries - 1) * RETRY_PAUSE_MS * 1000);
+        return try_transfer(r, t);
+    }
+    if (outcome != S3_DONE) r->failed = t->call;
+    r->done++;
+    clear_transfer(r, t);
+}
+
+/* Waits for the network, or ends one transfer. False: libcurl has failed. */
+static bool advance_run(struct run *r)
+{
+    int unused;
+    if (curl_multi_perform(r->multi, &unused) != CURLM_OK) return false;
+    const CURLMsg *ended = curl_multi_info_read(r->multi, &unused);
+    if (ended == NULL) return curl_multi_poll(r->multi, NULL, 0, POLL_MS, NULL) == CURLM_OK;
+    end_transfer(r, ended->easy_handle, ended->data.result);
+    return true;
+}
+
+const struct s3_call *s3_run(struct s3 *s, struct s3_call *calls, size_t n)
+{
+    DEFER(run_fini) struct run r = {.s3 = s};
+    for (size_t begun = 0; r.done < n && r.failed == NULL;) {
+        for (size_t i = 0; i < S3_SIDE_BY_SIDE && begun < n; i++) {
+            if (r.transfers[i].call != NULL) continue;
+            r.transfers[i].call = &calls[begun++];
+            try_transfer(&r, &r.transfers[i]);
+        }
+        if (r.failed == NULL && !advance_run(&r)) fail_here(&r, calls);
+    }
+    return r.failed;
+}

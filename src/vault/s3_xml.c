@@ -1,0 +1,67 @@
+#include "vault/s3_xml.h"
+
+#include <libxml/parser.h>
+#include <pthread.h>
+
+static void free_document(xmlDoc **d)
+{
+    xmlFreeDoc(*d);
+}
+
+/* NULL: it is none. No store sends a DTD, by which a short text could become a huge one. */
+static xmlDoc *read_document(struct bytes text)
+{
+    static pthread_once_t begun = PTHREAD_ONCE_INIT;
+    if (text.n == 0 || text.n > S3_XML_MAX) return NULL;
+    if (memmem(text.p, text.n, "<!DOCTYPE", strlen("<!DOCTYPE")) != NULL) return NULL;
+    (void)pthread_once(&begun, xmlInitParser);
+    return xmlReadMemory((const char *)text.p, (int)text.n, NULL, "UTF-8",
+                         XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING |
+                             XML_PARSE_NOCDATA | XML_PARSE_IGNORE_ENC);
+}
+
+static bool is_element(const xmlNode *n, const char *name)
+{
+    return n != NULL && n->type == XML_ELEMENT_NODE && strcmp((const char *)n->name, name) == 0;
+}
+
+/* "": there is no such child, or it holds more than a text. */
+static const char *child_text(const xmlNode *parent, const char *name)
+{
+    const xmlNode *n = parent->children;
+    while (n != NULL && !is_element(n, name)) n = n->next;
+    const xmlNode *text = n == NULL ? NULL : n->children;
+    if (text == NULL || text->type != XML_TEXT_NODE || text->next != NULL) return "";
+    return text->content == NULL ? "" : (const char *)text->content;
+}
+
+void s3_xml_error_code(struct bytes text, char out[S3_CODE_SIZE])
+{
+    static const char allowed[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789.";
+    DEFER(free_document) xmlDoc *d = read_document(text);
+    const xmlNode               *root = xmlDocGetRootElement(d);
+    const char                  *code = is_element(root, "Error") ? child_text(root, "Code") : "";
+    const size_t                 n = strspn(code, allowed);
+    out[0] = 0;
+    if (code[n] == 0 && n < S3_CODE_SIZE) memcpy(out, code, n + 1);
+}
+
+enum gz_err s3_xml_page(struct bytes text, s3_key_visitor visit, void *ctx, struct buf *next)
+{
+    DEFER(free_document) xmlDoc *d = read_document(text);
+    const xmlNode               *root = xmlDocGetRootElement(d);
+    if (!is_element(root, "ListBucketResult")) return GZ_MALFORMED;
+    const bool         is_last = strcmp(child_text(root, "IsTruncated"), "false") == 0;
+    const struct bytes token = bytes_str(is_last ? "" : child_text(root, "NextContinuationToken"));
+    if (!is_last && (token.n == 0 || bytes_eq(token, buf_bytes(next)))) return GZ_MALFORMED;
+    for (const xmlNode *n = root->children; n != NULL; n = n->next) {
+        struct time written;
+        if (!is_element(n, "Contents")) continue;
+        const char *key = child_text(n, "Key");
+        if (key[0] == 0) return GZ_MALFORMED;
+        TRY(time_decode(bytes_str(child_text(n, "LastModified")), &written));
+        TRY(visit(ctx, key, written));
+    }
+    next->n = 0;
+    return buf_add(next, token);
+}

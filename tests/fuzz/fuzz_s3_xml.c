@@ -1,0 +1,25 @@
+/* What an object store answers: a code that may be logged, and pages that lead on or end.
+ * fuzz-with: src/vault/s3_xml.c -I/usr/include/libxml2 -lxml2 */
+#include "base/text.h"
+#include "fuzz.h"
+#include "vault/s3_xml.h"
+
+static enum gz_err check_key(void *ctx, const char *key, struct time written)
+{
+    (void)ctx;
+    require(key[0] != 0 && written.ns >= 0);
+    return GZ_OK;
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+    DEFER(buf_fini) struct buf next = {0};
+    const struct bytes         text = {data, size};
+    char                       code[S3_CODE_SIZE];
+    s3_xml_error_code(text, code);
+    require(text_is_plain(bytes_str(code)));
+    if (s3_xml_page(text, check_key, NULL, &next) != GZ_OK) return 0;
+    require(code[0] == 0);
+    require(next.n == 0 || s3_xml_page(text, check_key, NULL, &next) == GZ_MALFORMED);
+    return 0;
+}
