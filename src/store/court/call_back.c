@@ -22,7 +22,7 @@ enum gz_err call_back_set(struct db *db, const struct call_back *c)
 enum gz_err call_back_first(struct db *db, int64_t filer_id, struct call_back *out)
 {
     static const char sql[] = "SELECT filed_id, version, tries, next_ms FROM call_back"
-                              " WHERE filer_id = ? ORDER BY next_ms LIMIT 1";
+                              " WHERE filer_id = ? ORDER BY next_ms, filed_id LIMIT 1";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_i64(&q, filer_id);

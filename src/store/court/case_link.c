@@ -47,7 +47,7 @@ enum gz_err case_link_get(struct db *db, int64_t filed_id, struct case_link *out
 enum gz_err case_link_first(struct db *db, bool is_taken, struct case_link *out)
 {
     static const char sql[] = "SELECT filed_id, tries, next_ms, told_event FROM case_link"
-                              " WHERE state = ? ORDER BY next_ms LIMIT 1";
+                              " WHERE state = ? ORDER BY next_ms, filed_id LIMIT 1";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_i64(&q, is_taken ? TAKEN : TO_SEND);

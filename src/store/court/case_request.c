@@ -29,7 +29,8 @@ enum gz_err case_request_due(struct db *db, int64_t now_ms, struct case_request 
     static const char sql[] =
         "SELECT r.filed_id, r.looks, r.next_ms FROM case_request r"
         " CROSS JOIN filed f ON f.id = r.filed_id CROSS JOIN filed suit ON suit.id = f.about_id"
-        " WHERE r.next_ms <= ? AND suit.state NOT IN (?, ?) ORDER BY r.next_ms LIMIT 1";
+        " WHERE r.next_ms <= ? AND suit.state NOT IN (?, ?)"
+        " ORDER BY r.next_ms, r.filed_id LIMIT 1";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_i64(&q, now_ms);

@@ -3,6 +3,7 @@
 #include "store/db/migration.h"
 #include "store/db/pg_link.h"
 #include "store/db/pg_schema.h"
+#include "store/db/pg_transaction.h"
 
 static enum gz_err refuse_server(struct buf *why, enum gz_err e, const char *sentence)
 {
@@ -56,6 +57,7 @@ static enum gz_err open_tables(struct db *db, enum db_access access)
     TRY(migration_check(db));
     TRY(migration_check(db->identity));
     if (access == DB_LOOK) return GZ_OK;
+    TRY(pg_transaction_confirm_earlier(db->link));
     db->link->is_patient = true;
     TRY(migration_run(db->identity));
     TRY(migration_run(db));
@@ -68,7 +70,7 @@ static const char *sentence_of(enum gz_err e)
     switch (e) {
     case GZ_CORRUPT: return "库里是另一种进程的表，或已损坏：银行和法院平台须各用各的库";
     case GZ_CONFLICT: return "库已由更新的 guzheng 升级，这个版本不能再用：请启动新版本";
-    case GZ_BUSY: return "主库中途没有了回应，或另一进程久占着它：请稍后再试";
+    case GZ_BUSY: return "主库的提交得不到确认：请查看同步备库（或 pg_receivewal）是否在运行，有没有别的进程久占着库";
     default: return "PostgreSQL 拒绝了建表或读表：原因见日志的上一行";
     }
 }

@@ -190,9 +190,15 @@ static enum gz_err tell_cause(const PGconn *c, char cause[DB_SERVER_TEXT_SIZE])
     return GZ_BUSY;
 }
 
-static void ignore_notice(void *ctx, const PGresult *notice)
+static void note_warning(void *was_warned, const PGresult *notice)
 {
-    (void)ctx, (void)notice;
+    (void)notice;
+    if (was_warned != NULL) *(bool *)was_warned = true;
+}
+
+void pg_connection_note_warnings(PGconn *c, bool *was_warned)
+{
+    (void)PQsetNoticeReceiver(c, note_warning, was_warned);
 }
 
 enum gz_err pg_connection_open(const struct pg_login *login, const struct pg_host *host,
@@ -201,7 +207,7 @@ enum gz_err pg_connection_open(const struct pg_login *login, const struct pg_hos
     DEFER(pg_connection_close) PGconn *c = connect_host(login, host);
     DEFER(pg_result_free) PGresult    *r = NULL;
     if (c == NULL) return GZ_MEMORY;
-    (void)PQsetNoticeReceiver(c, ignore_notice, NULL);
+    pg_connection_note_warnings(c, NULL);
     if (PQstatus(c) != CONNECTION_OK) return tell_cause(c, cause);
     if (PQserverVersion(c) < 150000) {
         (void)snprintf(cause, DB_SERVER_TEXT_SIZE, "PostgreSQL 须是 15 或更新的版本");

@@ -26,6 +26,8 @@ enum gz_err pg_connection_open(const struct pg_login *login, const struct pg_hos
                                PGconn **out, char cause[DB_SERVER_TEXT_SIZE]);
 void        pg_connection_close(PGconn **c); /* for DEFER */
 void        pg_result_free(PGresult **r);    /* for DEFER */
+/* Where somebody cancels its wait for the standby, a commit succeeds with a warning. */
+void        pg_connection_note_warnings(PGconn *c, bool *was_warned);
 
 enum pg_wait { PG_ANSWERED, PG_LATE, PG_LOST };
 /* Reads the answers to what was sent into *kept, which is then the error, else the last rows, else

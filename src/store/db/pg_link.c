@@ -10,17 +10,10 @@ enum { LOOK_UP_MS = 100 }; /* from waiting, at is_over */
 
 /* --- the connection --------------------------------------------------------------------------- */
 
-static void note_warning(void *ctx, const PGresult *notice)
-{
-    struct pg_link *link = ctx;
-    (void)notice;
-    link->was_warned = true;
-}
-
 static void adopt_connection(struct pg_link *link)
 {
     link->connections++;
-    (void)PQsetNoticeReceiver(link->c, note_warning, link);
+    pg_connection_note_warnings(link->c, &link->was_warned);
 }
 
 static enum gz_err connect_link(struct pg_link *link)

@@ -26,6 +26,7 @@ struct pg_primary {
     /* It stays open from look to look: a server keeps each session that waits for its standby. */
     PGconn         *trial;
     PGresult       *trial_answer;
+    bool            trial_was_warned;
     int64_t         trial_told; /* commits.told before it was asked */
 };
 
@@ -111,14 +112,17 @@ static enum db_server_state try_hosts(struct pg_primary *p, char cause[DB_SERVER
         if (pg_connection_open(&p->login, &(struct pg_host){0}, &p->trial, cause) != GZ_OK ||
             !PQsendQuery(p->trial, sql))
             return DB_SERVER_AWAY;
+        p->trial_was_warned = false;
+        pg_connection_note_warnings(p->trial, &p->trial_was_warned);
         until_ms = clock_monotonic_ms() + TRIAL_WAIT_MS;
     }
     const enum pg_wait w = pg_connection_await(p->trial, until_ms, &p->trial_answer);
     if (w == PG_LATE) return DB_SERVER_WAITS;
-    if (w == PG_ANSWERED && PQresultStatus(p->trial_answer) == PGRES_TUPLES_OK)
+    if (w == PG_ANSWERED && PQresultStatus(p->trial_answer) == PGRES_TUPLES_OK &&
+        !p->trial_was_warned)
         return DB_SERVER_WELL;
     const char *words = PQresultErrorField(p->trial_answer, PG_DIAG_MESSAGE_PRIMARY);
-    (void)snprintf(cause, DB_SERVER_TEXT_SIZE, "%s", words != NULL ? words : "connection lost");
+    (void)snprintf(cause, DB_SERVER_TEXT_SIZE, "%s", words != NULL ? words : "not confirmed");
     return DB_SERVER_AWAY;
 }
 

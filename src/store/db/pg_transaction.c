@@ -11,6 +11,19 @@ enum { SQL_SIZE = 320, ASK_AGAIN_US = 100 * 1000 };
 /* Advisory locks are of one database, so the number is the same everywhere: "GZDB". */
 #define LOCK_WRITER "SELECT pg_advisory_xact_lock(1197098050);"
 
+/* Behind the lock, starts that are tried again and again leave only one session waiting. */
+enum gz_err pg_transaction_confirm_earlier(struct pg_link *link)
+{
+    DEFER(pg_result_free) PGresult *r = NULL;
+    char                            sql[SQL_SIZE];
+    (void)snprintf(sql, sizeof sql, LOCK_WRITER PG_CONFIRM_COMMITS, 0LL);
+    TRY(pg_link_ready(link));
+    if (!PQsendQuery(link->c, sql) ||
+        pg_connection_await(link->c, clock_monotonic_ms() + DB_BUSY_MS, &r) != PG_ANSWERED)
+        return GZ_BUSY;
+    return PQresultStatus(r) == PGRES_TUPLES_OK && !link->was_warned ? GZ_OK : GZ_BUSY;
+}
+
 enum gz_err pg_transaction_admit(const struct pg_link *link)
 {
     TRY(pg_primary_find(link->primary));
@@ -54,7 +67,6 @@ static enum gz_err settle_commit(struct pg_link *link, const struct pg_commits *
     return GZ_IO;
 }
 
-/* Where somebody cancels its wait for the standby, COMMIT succeeds with a warning. */
 static enum gz_err commit_written(struct pg_link *link)
 {
     struct pg_commits *commits = pg_primary_commits(link->primary);

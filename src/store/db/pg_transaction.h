@@ -5,6 +5,9 @@
 
 struct pg_link;
 
+/* At a start: waits until the standby has all that the server shows. A commit of the process before
+ * may still lack it, and a start acts on what it reads: it ends an old master key. GZ_BUSY. */
+enum gz_err pg_transaction_confirm_earlier(struct pg_link *link);
 /* Before the turn is waited for, from any thread. GZ_BUSY: it would be waited for in vain. */
 enum gz_err pg_transaction_admit(const struct pg_link *link);
 /* The others with the turn. */

@@ -52,6 +52,7 @@ enum gz_err search_by_index(struct db *db, uint64_t index, record_visitor visit,
         "WHERE r.id = (SELECT record_id + ?1 - log_index FROM place WHERE log_index <= ?1"
         " ORDER BY log_index DESC LIMIT 1) AND " RECORD_INDEX " = ?1";
     DEFER(statement_end) struct statement q = {0};
+    if (index > INT64_MAX / 2) return GZ_OK; /* a server would refuse to add to it */
     TRY(statement_read(db, sql, &q));
     bind_u64(&q, index);
     return visit_all(&q, visit, ctx);

@@ -94,7 +94,8 @@ enum gz_err loan_index_find(struct db *db, int64_t key, int64_t *ids, size_t max
 enum gz_err loan_index_labels(struct db *db, loan_label_visitor visit, void *ctx)
 {
     static const char sql[] = "SELECT lender, sub_branch, template_id, template_version, count(*)"
-                              " FROM loan_label WHERE has_contract GROUP BY 1, 2, 3, 4";
+                              " FROM loan_label WHERE has_contract GROUP BY 1, 2, 3, 4"
+                              " ORDER BY 1, 2, 3, 4";
     DEFER(statement_end) struct statement q = {0};
     enum gz_err                           e;
     TRY(statement_read(db, sql, &q));
