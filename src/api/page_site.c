@@ -5,6 +5,7 @@
 
 #include "api/page_files.h"
 #include "api/page_traffic.h"
+#include "app/outage.h"
 #include "base/beijing.h"
 #include "base/date.h"
 #include "host/error_text.h"
@@ -40,8 +41,24 @@ static enum gz_err refuse_call(struct http_reply *reply, int status, const char 
     return write_problem(reply, status, code, bytes_str(why));
 }
 
+/* Only for a call that has changed nothing: pages repeat it by the code "database_outage". A
+ * database that was set back does not mend by itself, so nothing waits for that. */
+static enum gz_err refuse_in_outage(struct http_reply *reply)
+{
+    const char *sentence = outage_sentence();
+    const bool  passes = outage_health().state != DB_SERVER_SET_BACK;
+    reply->retry_after_s = OUTAGE_RETRY_S;
+    return refuse_call(reply, 503, passes ? "database_outage" : err_name(GZ_BUSY),
+                       sentence != NULL ? sentence : error_text(GZ_BUSY));
+}
+
 enum gz_err page_write_error(struct http_reply *reply, enum gz_err e, const struct buf *why)
 {
+    if (outage_explains(e)) {
+        reply->retry_after_s = OUTAGE_RETRY_S;
+        return refuse_call(reply, 503, err_name(GZ_BUSY),
+                           "数据库在办理中途断开了。恢复后请先看是否已经办成，没有的再办一次。");
+    }
     const struct bytes detail = why->n > 0 ? buf_bytes(why) : bytes_str(error_text(e));
     return write_problem(reply, err_status(e), err_name(e), detail);
 }
@@ -117,7 +134,9 @@ static enum gz_err sign_in(const struct page_site *s, const struct http_request 
     struct page_session        session;
     struct account             who;
     char                       cookie[PAGE_COOKIE_SIZE];
-    const enum gz_err          e = s->people.sign_in(s->people.ctx, request, now, &who, &why);
+    if (outage_is_on()) return refuse_in_outage(reply); /* a wrong password could not be counted */
+    const enum gz_err e = s->people.sign_in(s->people.ctx, request, now, &who, &why);
+    if (outage_explains(e)) return refuse_in_outage(reply);
     if (e == GZ_DENIED || e == GZ_BUSY) page_traffic_count_refused_sign_in(s->door);
     if (e != GZ_OK) return page_write_error(reply, e, &why);
     page_session_end(s->sessions, cookie_of(r, s->cookie));
@@ -143,15 +162,19 @@ static enum gz_err admit_caller(const struct page_site *s, const struct http_req
                                 struct time now, struct account *who, struct page_session *session,
                                 struct http_reply *reply)
 {
-    const char       *token = http_header(r, "X-Csrf-Token");
-    const bool        is_attended = http_header(r, "X-Unattended") == NULL;
-    const enum gz_err e = (is_attended ? page_session_find : page_session_look)(
+    const char *token = http_header(r, "X-Csrf-Token");
+    const bool  is_attended = http_header(r, "X-Unattended") == NULL;
+    const bool  reads = strcmp(r->method, "GET") == 0;
+    const bool  is_stopped = reads ? outage_stops_reading() : outage_is_on();
+    enum gz_err e = (is_attended ? page_session_find : page_session_look)(
         s->sessions, cookie_of(r, s->cookie), now, session);
-    if (e != GZ_OK || s->people.get(s->people.ctx, session->who, who) != GZ_OK) {
-        TRY(refuse_call(reply, 401, "signed_out", "请登录"));
+    if (e == GZ_OK) e = is_stopped ? GZ_BUSY : s->people.get(s->people.ctx, session->who, who);
+    if (e != GZ_OK) {
+        TRY(e == GZ_BUSY ? refuse_in_outage(reply)
+                         : refuse_call(reply, 401, "signed_out", "请登录"));
         return GZ_DENIED;
     }
-    if (strcmp(r->method, "GET") == 0) return GZ_OK;
+    if (reads) return GZ_OK;
     if (token != NULL && strcmp(token, session->csrf) == 0) return GZ_OK;
     TRY(refuse_call(reply, 403, "csrf", "这一步不是从本页面发出的：请刷新页面再试"));
     return GZ_DENIED;
@@ -213,6 +236,8 @@ static enum gz_err run_handler(const struct page_site *s, const struct route *ro
     if (call->request->body.n > 0 && !json_is_object(call->body))
         return refuse_call(call->reply, 400, "json", "请求体须是一个 JSON 对象");
     const enum gz_err e = bound->handler(ctx, call, &answer);
+    if (strcmp(call->request->method, "GET") == 0 && outage_explains(e))
+        return refuse_in_outage(call->reply);
     if (e != GZ_OK) return page_write_error(call->reply, e, &call->why);
     return call->reply->status != 0 ? GZ_OK : page_write_json(call->reply, 200, answer);
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "app/advice.h"
+#include "app/outage.h"
 #include "app/people/log_in.h"
 #include "host/error_text.h"
 #include "host/host.h"
@@ -68,7 +69,8 @@ enum gz_err request_answer(enum gz_err e, const json_t *answer, const struct buf
 {
     if (e != GZ_OK) {
         DEFER(buf_fini) struct buf reworded = {0};
-        TRY(advice_for_command(buf_bytes(why), &reworded));
+        const char                *outage = e == GZ_BUSY ? outage_sentence() : NULL;
+        TRY(advice_for_command(outage != NULL ? bytes_str(outage) : buf_bytes(why), &reworded));
         return write_problem(e, &reworded, reply);
     }
     reply->status = 200;

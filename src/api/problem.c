@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "app/outage.h"
 #include "core/json.h"
 
 static const struct {
@@ -87,7 +88,9 @@ static enum gz_err write(const struct problem *p, struct buf *out)
                  table[p->kind].status));
     TRY(add_member(out, "title", bytes_str(table[p->kind].title)));
     TRY(add_member(out, "code", bytes_str(code)));
-    if (p->detail != NULL) TRY(add_member(out, "detail", bytes_str(p->detail)));
+    const char *detail = p->detail;
+    if (detail == NULL && p->kind == PROBLEM_BUSY) detail = outage_sentence();
+    if (detail != NULL) TRY(add_member(out, "detail", bytes_str(detail)));
     if (p->request_id != NULL) TRY(add_member(out, "request_id", bytes_str(p->request_id)));
     if (p->record != NULL) TRY(problem_add_record(p->record, out));
     if (p->defects_n > 0) {

@@ -7,8 +7,11 @@
 #include "host/cond.h"
 #include "host/host.h"
 
+enum { HELD_MS = 200 };
+
 struct worker {
     int64_t (*round)(void *ctx);
+    bool (*is_held)(void); /* NULL: never */
     void           *ctx;
     pthread_mutex_t lock;
     pthread_cond_t  news;
@@ -29,18 +32,33 @@ static bool sleep_ms(struct worker *w, int64_t ms)
     return is_ending;
 }
 
+static int64_t run_round_unless_held(const struct worker *w)
+{
+    if (w->is_held == NULL) return w->round(w->ctx);
+    if (w->is_held()) return HELD_MS;
+    const int64_t ms = w->round(w->ctx);
+    return w->is_held() ? HELD_MS : ms;
+}
+
 static void *run(void *ctx)
 {
     struct worker *w = ctx;
-    while (!sleep_ms(w, w->round(w->ctx))) continue;
+    while (!sleep_ms(w, run_round_unless_held(w))) continue;
     return NULL;
 }
 
 enum gz_err worker_start(int64_t (*round)(void *ctx), void *ctx, struct worker **out)
 {
+    return worker_start_held(round, ctx, NULL, out);
+}
+
+enum gz_err worker_start_held(int64_t (*round)(void *ctx), void *ctx, bool (*is_held)(void),
+                              struct worker **out)
+{
     struct worker *w = calloc(1, sizeof *w);
     if (w == NULL) return GZ_MEMORY;
     w->round = round;
+    w->is_held = is_held;
     w->ctx = ctx;
     pthread_mutex_init(&w->lock, NULL);
     cond_init(&w->news);

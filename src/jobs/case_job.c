@@ -5,7 +5,7 @@
 #include "app/court/case_requests.h"
 #include "app/court/court_desk.h"
 #include "host/host.h"
-#include "host/worker.h"
+#include "jobs/job.h"
 
 enum { ROUND_MS = 2000, AGAIN_MS = 10 * 1000 };
 
@@ -40,6 +40,7 @@ static int64_t run_round(void *ctx)
     bool              did = false;
     const enum gz_err e = follow_cases(j, &did);
     if (e == GZ_OK) return did ? 0 : ROUND_MS;
+    if (outage_explains(e)) return ROUND_MS;
     log_line(LOG_ERROR, "court", "the case system: %s; tried again", err_name(e));
     return AGAIN_MS;
 }
@@ -53,7 +54,7 @@ enum gz_err case_job_open(const struct court *court, const struct case_system *s
     j->system = system;
     TRY(http_client_new(&j->http));
     TRY(db_session_open(court->records->pool, &j->db));
-    TRY(worker_start(run_round, j, &j->worker));
+    TRY(job_start(run_round, j, &j->worker));
     *out = j;
     j = NULL;
     return GZ_OK;

@@ -5,7 +5,7 @@
 #include "app/litigation/board/suit_overview.h"
 #include "host/host.h"
 #include "host/json_ref.h"
-#include "host/worker.h"
+#include "jobs/job.h"
 
 enum { LOANS_MAX = 200, PAUSE_MS = 100, LOOK_MS = 10 * 60 * 1000, AGAIN_MS = 60 * 1000 };
 
@@ -68,7 +68,7 @@ enum gz_err collect_job_open(const struct robot_office *office, struct bytes fro
     /* Of no loan at all: it refuses what is no time. */
     TRY(robot_collect(&j->office, &the_bank, &(struct robot_wish){none, from}, clock_now(),
                       &answer));
-    TRY(worker_start(run_round, j, &j->worker));
+    TRY(job_start(run_round, j, &j->worker));
     *out = j;
     j = NULL;
     return GZ_OK;

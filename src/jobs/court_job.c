@@ -9,7 +9,7 @@
 #include "app/court/suit_comparison.h"
 #include "base/beijing.h"
 #include "host/host.h"
-#include "host/worker.h"
+#include "jobs/job.h"
 
 enum { IDLE_MS = 10 * 1000, AGAIN_MS = 1000, WATCH_EVERY_MS = 5 * 60 * 1000 };
 
@@ -28,6 +28,7 @@ struct court_job {
 static int64_t sleep_after(enum gz_err e, int64_t wait_ms, const char *what)
 {
     if (e == GZ_OK) return wait_ms < 0 || wait_ms > IDLE_MS ? IDLE_MS : wait_ms;
+    if (outage_explains(e)) return AGAIN_MS;
     log_line(LOG_ERROR, "court", "%s failed: %s; tried again", what, err_name(e));
     return AGAIN_MS;
 }
@@ -90,8 +91,8 @@ enum gz_err court_job_open(const struct teller *teller, struct court_job **out)
     TRY(db_session_open(teller->court->records->pool, &j->telling));
     TRY(db_session_open(teller->court->records->pool, &j->keeping));
     TRY(http_many_new(&j->teller.http));
-    TRY(worker_start(tell_filers, j, &j->telling_thread));
-    TRY(worker_start(run_keeper, j, &j->keeping_thread));
+    TRY(job_start(tell_filers, j, &j->telling_thread));
+    TRY(job_start(run_keeper, j, &j->keeping_thread));
     *out = j;
     j = NULL;
     return GZ_OK;

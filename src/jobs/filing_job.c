@@ -9,7 +9,7 @@
 #include "app/litigation/motion/motion_work.h"
 #include "host/alarm.h"
 #include "host/host.h"
-#include "host/worker.h"
+#include "jobs/job.h"
 #include "store/litigation/filing.h"
 
 enum { LOOK_MS = 1000, TROUBLE_MS = 10 * 1000 };
@@ -41,7 +41,7 @@ static int64_t run_round(void *ctx)
     struct filing_job *j = ctx;
     int64_t            due_s = 0;
     const enum gz_err  e = work_once(j);
-    if (e == GZ_BUSY) return LOOK_MS;
+    if (e == GZ_BUSY || outage_explains(e)) return LOOK_MS;
     if (e != GZ_OK) {
         alarm_raise(ALARM_FILING_STUCK, "sender", "filing", "filings wait: %s", err_name(e));
         return TROUBLE_MS;
@@ -65,7 +65,7 @@ enum gz_err filing_job_open(const struct filing_job_options *o, struct filing_jo
     TRY(db_session_open(o->bank->pool, &j->sender.db));
     TRY(court_client_open(o->court, &j->sender.client));
     TRY(filings_recover(j->sender.db));
-    TRY(worker_start(run_round, j, &j->worker));
+    TRY(job_start(run_round, j, &j->worker));
     *out = j;
     j = NULL;
     return GZ_OK;

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "host/host.h"
-#include "host/worker.h"
+#include "jobs/job.h"
 
 /* Whoever ends a task wakes the thread; the look in between is for those that ended unseen. */
 enum { LOOK_MS = 30 * 1000, AGAIN_MS = 5 * 1000 };
@@ -34,7 +34,7 @@ enum gz_err gather_job_open(const struct gathering *g, struct gather_job **out)
     j->g.reader = &j->reader;
     j->g.office.db = NULL;
     TRY(db_session_open(g->office.bank->pool, &j->g.office.db));
-    TRY(worker_start(gather_next, j, &j->worker));
+    TRY(job_start(gather_next, j, &j->worker));
     *out = j;
     j = NULL;
     return GZ_OK;

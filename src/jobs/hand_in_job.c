@@ -2,17 +2,18 @@
 
 #include <stdlib.h>
 
+#include "app/evidence/cut_deliveries.h"
 #include "host/alarm.h"
 #include "host/file.h"
 #include "host/host.h"
-#include "host/worker.h"
+#include "jobs/job.h"
 
-enum { LOOK_MS = 10 * 60 * 1000, AGAIN_MS = 10000, FOLDER_MODE = 0700 };
+enum { LOOK_MS = 10 * 60 * 1000, AGAIN_MS = 10000, SETTLE_MS = 1000, FOLDER_MODE = 0700 };
 
 struct hand_in_job {
     struct hand_in_job_options o;
-    struct db                 *db;
-    struct worker             *worker;
+    struct db                 *db, *settling_db;
+    struct worker             *worker, *settling;
 };
 
 /* Reports whose days are over, and what was sent and never handed in. */
@@ -34,8 +35,15 @@ static int64_t run_round(void *ctx)
     if (e == GZ_MISSING) e = forget_old(j);
     if (e == GZ_OK) alarm_clear(ALARM_INTAKE_FAILS, "hand-in");
     if (e == GZ_OK) return LOOK_MS;
+    if (outage_explains(e)) return AGAIN_MS;
     alarm_raise(ALARM_INTAKE_FAILS, "hand-in", "hand-in", "failed: %s; tried again", err_name(e));
     return AGAIN_MS;
+}
+
+/* Of all doors: a command whose file was cut off may never come again. */
+static int64_t settle_cut_deliveries(void *db)
+{
+    return cut_deliveries_settle(db) == GZ_OK ? SETTLE_MS : AGAIN_MS;
 }
 
 /* What the process before this one was reading waits again. */
@@ -54,7 +62,9 @@ enum gz_err hand_in_job_open(const struct hand_in_job_options *o, struct hand_in
     j->o = *o;
     TRY(db_session_open(o->bank->pool, &j->db));
     TRY(recover_deliveries(j->db));
-    TRY(worker_start(run_round, j, &j->worker));
+    TRY(job_start(run_round, j, &j->worker));
+    TRY(db_session_open(o->bank->pool, &j->settling_db));
+    TRY(job_start(settle_cut_deliveries, j->settling_db, &j->settling));
     *out = j;
     j = NULL;
     return GZ_OK;
@@ -68,6 +78,8 @@ void hand_in_job_wake(struct hand_in_job *j)
 void hand_in_job_close(struct hand_in_job **j)
 {
     if (*j == NULL) return;
+    worker_stop(&(*j)->settling);
+    db_close(&(*j)->settling_db);
     worker_stop(&(*j)->worker);
     db_close(&(*j)->db);
     free(*j);

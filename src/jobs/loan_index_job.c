@@ -4,7 +4,7 @@
 
 #include "app/loan/find_loans.h"
 #include "host/host.h"
-#include "host/worker.h"
+#include "jobs/job.h"
 #include "store/litigation/loan_change.h"
 
 enum {
@@ -41,7 +41,7 @@ enum gz_err loan_index_job_open(const struct bank *bank, struct loan_index_job *
     if (j == NULL) return GZ_MEMORY;
     j->bank = bank;
     TRY(db_session_open(bank->pool, &j->db));
-    TRY(worker_start(index_round, j, &j->worker));
+    TRY(job_start(index_round, j, &j->worker));
     *out = j;
     j = NULL;
     return GZ_OK;

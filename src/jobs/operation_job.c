@@ -9,7 +9,7 @@
 #include "app/operation/report_daily.h"
 #include "host/alarm.h"
 #include "host/metric.h"
-#include "host/worker.h"
+#include "jobs/job.h"
 
 enum {
     SLOW_MS = 60 * 1000,       /* for what changes by the hour, and takes longer to read */
@@ -95,6 +95,7 @@ static int64_t run_reporting_round(void *ctx)
     if (!witness_clock_is_trusted(j->o.bank->clock) || !is_time_for(&j->report_at_ms, SLOW_MS))
         return ALARM_PROBE_MS;
     const enum gz_err e = make_due_reports(j);
+    if (outage_explains(e)) return ALARM_PROBE_MS;
     if (e != GZ_OK) log_line(LOG_ERROR, "report", "not recorded, tried again: %s", err_name(e));
     alarm_set(ALARM_COMPARE_FAILED, "daily_report", e == GZ_OK ? ALARM_NONE : ALARM_RED);
     return ALARM_PROBE_MS;
@@ -113,7 +114,7 @@ static enum gz_err start_reporting(struct operation_job *j)
 {
     j->report.bank = j->o.bank;
     TRY(daily_report_open(&j->report));
-    return worker_start(run_reporting_round, j, &j->reporting);
+    return job_start(run_reporting_round, j, &j->reporting);
 }
 
 enum gz_err operation_job_open(const struct operation_job_options *o, struct operation_job **out)

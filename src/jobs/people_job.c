@@ -6,7 +6,7 @@
 #include "app/loan/loan_people.h"
 #include "app/loan/loan_reach.h"
 #include "host/host.h"
-#include "host/worker.h"
+#include "jobs/job.h"
 
 /* Records count once the courts have cosigned them, which nobody tells; a look costs one row of an
  * index. A loan takes some milliseconds of processor time, which intake needs more when a large
@@ -37,7 +37,7 @@ enum gz_err people_job_open(const struct bank *bank, struct people_job **out)
     if (j == NULL) return GZ_MEMORY;
     j->bank = bank;
     TRY(db_session_open(bank->pool, &j->db));
-    TRY(worker_start(run_round, j, &j->worker));
+    TRY(job_start(run_round, j, &j->worker));
     *out = j;
     j = NULL;
     return GZ_OK;

@@ -7,7 +7,7 @@
 #include "app/record/publish_outbox.h"
 #include "host/alarm.h"
 #include "host/host.h"
-#include "host/worker.h"
+#include "jobs/job.h"
 #include "log/comeback.h"
 #include "store/evidence/record.h"
 
@@ -217,6 +217,7 @@ static int64_t run_round(void *ctx)
     if (e == GZ_OK) e = j->state == PUBLISH_STARTING ? start(j, &ms) : step(j, &ms);
     tell_alarms(j, e);
     if (e == GZ_OK) return ms;
+    if (outage_explains(e)) return AGAIN_MS;
     alarm_raise(ALARM_PUBLISH_FAILS, "outbox", "publish", "failed: %s; tried again", err_name(e));
     return AGAIN_MS;
 }
@@ -228,7 +229,7 @@ enum gz_err publish_job_open(const struct bank *bank, struct publish_job **out)
     j->bank = bank;
     pthread_mutex_init(&j->lock, NULL);
     TRY(db_session_open(bank->pool, &j->db));
-    TRY(worker_start(run_round, j, &j->worker));
+    TRY(job_start(run_round, j, &j->worker));
     *out = j;
     j = NULL;
     return GZ_OK;

@@ -8,7 +8,7 @@
 #include "app/litigation/brought/read_scan.h"
 #include "host/file.h"
 #include "host/host.h"
-#include "host/worker.h"
+#include "jobs/job.h"
 
 enum {
     LOOK_MS = 3000,
@@ -89,6 +89,7 @@ static int64_t read_next(void *ctx)
     enum gz_err e = scan_is_waiting(j->l.db, &waits);
     if (e == GZ_OK && waits) e = open_engine(j, &why);
     if (e == GZ_OK && waits) e = scan_read_next(&j->l, j->engine, clock_now(), &waits, &why);
+    if (outage_explains(e)) return LOOK_MS;
     say_halt(j, e, &why);
     if (e != GZ_OK) return AGAIN_MS;
     if (waits) {
@@ -110,7 +111,7 @@ enum gz_err recognition_job_open(const struct litigation *l, const struct recogn
     j->o = *o;
     j->halt = halt;
     TRY(db_session_open(l->bank->pool, &j->l.db));
-    TRY(worker_start(read_next, j, &j->worker));
+    TRY(job_start(read_next, j, &j->worker));
     seal_piles_set_reader(o->piles, wake_reader, j);
     *out = j;
     j = NULL;

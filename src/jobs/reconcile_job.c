@@ -6,7 +6,7 @@
 #include "app/evidence/record_reconciliation.h"
 #include "host/alarm.h"
 #include "host/host.h"
-#include "host/worker.h"
+#include "jobs/job.h"
 
 enum { DAY_S = 24 * 3600, BEIJING_S = 8 * 3600, STEP_MS = 1000 };
 
@@ -18,6 +18,7 @@ struct reconcile_job {
     struct reconcile_memory      memory;
     _Atomic bool                 is_ending;
     int64_t                      full_day, sample_at_ms; /* the thread's own */
+    bool                         is_full_cut;            /* by an outage, and so still due */
 };
 
 static void alarm_difference(void *ctx, const struct found_difference *d)
@@ -47,6 +48,11 @@ static void run_one(struct reconcile_job *j, enum reconcile_extent extent)
         e = record_reconciliation(j->o.bank, j->db, &r);
         j->o.recorded(j->o.ctx);
     }
+    if (outage_explains(e)) {
+        j->is_full_cut = extent == RECONCILE_FULL;
+        return;
+    }
+    j->is_full_cut = false;
     if (e != GZ_OK) {
         if (!j->is_ending)
             alarm_raise(ALARM_COMPARE_FAILED, subject_of_extent(extent), "reconcile",
@@ -79,7 +85,7 @@ static bool sample_is_due(struct reconcile_job *j)
 static int64_t run_round(void *ctx)
 {
     struct reconcile_job *j = ctx;
-    if (full_is_due(j)) run_one(j, RECONCILE_FULL);
+    if (full_is_due(j) || j->is_full_cut) run_one(j, RECONCILE_FULL);
     else if (sample_is_due(j)) run_one(j, RECONCILE_SAMPLE);
     return STEP_MS;
 }
@@ -94,7 +100,7 @@ enum gz_err reconcile_job_open(const struct reconcile_job_options *o, struct rec
     (void)full_is_due(j);
     j->sample_at_ms = clock_monotonic_ms() + o->sample_every_ms;
     TRY(db_session_open(o->bank->pool, &j->db));
-    TRY(worker_start(run_round, j, &j->worker));
+    TRY(job_start(run_round, j, &j->worker));
     *out = j;
     j = NULL;
     return GZ_OK;

@@ -4,7 +4,7 @@
 
 #include "host/alarm.h"
 #include "host/host.h"
-#include "host/worker.h"
+#include "jobs/job.h"
 
 struct reminder_job {
     struct reminding     reminding;
@@ -21,7 +21,7 @@ static int64_t run_reminder_round(void *ctx)
     const enum gz_err    e = j->has_waited ? reminders_send(&j->reminding, clock_now()) : GZ_OK;
     j->has_waited = true;
     if (e == GZ_OK) alarm_clear(ALARM_MESSAGE_FAILS, "reminders");
-    if (e != GZ_OK && e != GZ_BUSY)
+    if (e != GZ_OK && e != GZ_BUSY && !outage_explains(e))
         alarm_raise(ALARM_MESSAGE_FAILS, "reminders", "reminders",
                     "nobody is told of last days: %s", err_name(e));
     return j->ways.every_ms;
@@ -35,7 +35,7 @@ enum gz_err reminder_job_open(const struct reminding *r, struct reminder_job **o
     j->ways.mail.link.is_ending = j->ways.chat.link.is_ending = &j->is_ending;
     j->reminding = *r;
     j->reminding.ways = &j->ways;
-    TRY(worker_start(run_reminder_round, j, &j->worker));
+    TRY(job_start(run_reminder_round, j, &j->worker));
     *out = j;
     j = NULL;
     return GZ_OK;

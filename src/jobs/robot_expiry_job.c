@@ -3,7 +3,7 @@
 #include <stdlib.h>
 
 #include "host/host.h"
-#include "host/worker.h"
+#include "jobs/job.h"
 #include "store/robot/robot_trace.h"
 
 /* A file may have 60 MB, so a turn takes few of them: intake waits for its own behind it. */
@@ -51,7 +51,7 @@ enum gz_err robot_expiry_job_open(struct db_pool *pool, int files_days,
     if (j == NULL) return GZ_MEMORY;
     j->files_days = files_days;
     TRY(db_session_open(pool, &j->db));
-    TRY(worker_start(run_round, j, &j->worker));
+    TRY(job_start(run_round, j, &j->worker));
     *out = j;
     j = NULL;
     return GZ_OK;

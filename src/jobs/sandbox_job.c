@@ -5,7 +5,7 @@
 #include "app/court/sandbox_life.h"
 #include "base/beijing.h"
 #include "host/host.h"
-#include "host/worker.h"
+#include "jobs/job.h"
 
 enum { ROUND_MS = 100 };
 
@@ -20,6 +20,7 @@ static int64_t play_round(void *ctx)
 {
     struct sandbox_job *j = ctx;
     const enum gz_err   e = sandbox_life_round(j->court, j->db, &j->place);
+    if (outage_explains(e)) return ROUND_MS;
     if (e != GZ_OK) log_line(LOG_ERROR, "court", "a sandbox's step was not taken: %s", err_name(e));
     return ROUND_MS;
 }
@@ -34,7 +35,7 @@ enum gz_err sandbox_job_open(const struct court *court, struct sandbox_job **out
     if (j == NULL) return GZ_MEMORY;
     j->court = court;
     TRY(db_session_open(court->records->pool, &j->db));
-    TRY(worker_start(play_round, j, &j->worker));
+    TRY(job_start(play_round, j, &j->worker));
     *out = j;
     j = NULL;
     return GZ_OK;

@@ -8,7 +8,7 @@
 #include "base/beijing.h"
 #include "host/alarm.h"
 #include "host/host.h"
-#include "host/worker.h"
+#include "jobs/job.h"
 
 enum {
     LOOK_MS = 200,        /* for news, which costs next to nothing where there are none */
@@ -63,7 +63,7 @@ static int64_t run_round(void *ctx)
     const enum gz_err e = screen_once(ctx, &wait_ms);
     if (e == GZ_OK) alarm_clear(ALARM_SCREENING_FAILED, "");
     if (e == GZ_OK) return wait_ms;
-    if (e == GZ_BUSY) return BUSY_MS;
+    if (e == GZ_BUSY || outage_explains(e)) return BUSY_MS;
     alarm_raise(ALARM_SCREENING_FAILED, "", "screening", "loans are not screened: %s", err_name(e));
     return TROUBLE_MS;
 }
@@ -78,7 +78,7 @@ enum gz_err screening_job_open(const struct litigation *l, struct suit_board *bo
     j->board = board;
     j->days = days;
     TRY(db_session_open(l->bank->pool, &j->l.db));
-    TRY(worker_start(run_round, j, &j->worker));
+    TRY(job_start(run_round, j, &j->worker));
     *out = j;
     j = NULL;
     return GZ_OK;

@@ -6,7 +6,7 @@
 #include "app/litigation/filing/site_news.h"
 #include "host/host.h"
 #include "host/json_ref.h"
-#include "host/worker.h"
+#include "jobs/job.h"
 
 enum { ROUND_MS = 2000, AGAIN_MS = 10 * 1000 };
 
@@ -96,6 +96,7 @@ static int64_t run_round(void *ctx)
         while ((e = look_next(j)) == GZ_OK) {
         }
     if (e == GZ_MISSING) return ROUND_MS;
+    if (outage_explains(e)) return ROUND_MS;
     log_line(LOG_ERROR, "site", "news of courts' sites wait: %s", err_name(e));
     return AGAIN_MS;
 }
@@ -109,7 +110,7 @@ enum gz_err site_job_open(const struct robot_office *office, int64_t look_every_
     j->look_every_ms = look_every_ms;
     j->office.db = NULL;
     TRY(db_session_open(office->bank->pool, &j->office.db));
-    TRY(worker_start(run_round, j, &j->worker));
+    TRY(job_start(run_round, j, &j->worker));
     *out = j;
     j = NULL;
     return GZ_OK;

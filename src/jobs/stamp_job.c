@@ -5,7 +5,7 @@
 
 #include "host/alarm.h"
 #include "host/host.h"
-#include "host/worker.h"
+#include "jobs/job.h"
 
 enum { LOOK_MS = 1000 };
 
@@ -49,7 +49,7 @@ static int64_t run_round(void *ctx)
     const struct stamping s = {.url = j->o.url, .roots = j->o.roots, .http = j->http};
     const char           *why = NULL;
     const enum gz_err     e = stamp_checkpoint(j->o.bank, j->db, &s, &why);
-    if (e == GZ_MISSING) return LOOK_MS;
+    if (e == GZ_MISSING || outage_explains(e)) return LOOK_MS;
     tell_result(j, e, e == GZ_OK ? NULL : why != NULL ? why : err_name(e));
     return j->o.every_ms;
 }
@@ -61,7 +61,7 @@ enum gz_err stamp_job_open(const struct stamp_job_options *o, struct stamp_job *
     j->o = *o;
     TRY(http_client_new(&j->http));
     TRY(db_session_open(o->bank->pool, &j->db));
-    TRY(worker_start(run_round, j, &j->worker));
+    TRY(job_start(run_round, j, &j->worker));
     *out = j;
     j = NULL;
     return GZ_OK;

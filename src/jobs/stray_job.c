@@ -5,7 +5,7 @@
 #include "app/evidence/stray_file.h"
 #include "app/loan/find_strays.h"
 #include "host/host.h"
-#include "host/worker.h"
+#include "jobs/job.h"
 
 /* Nobody is told before the morning, so the job takes a small part of a core, and none while
  * records stream in, unless they never stop. */
@@ -56,7 +56,7 @@ enum gz_err stray_job_open(const struct stray_job_options *o, struct stray_job *
     if (j == NULL) return GZ_MEMORY;
     j->o = *o;
     TRY(db_session_open(o->bank->pool, &j->db));
-    TRY(worker_start(run_round, j, &j->worker));
+    TRY(job_start(run_round, j, &j->worker));
     *out = j;
     j = NULL;
     return GZ_OK;

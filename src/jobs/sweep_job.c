@@ -2,10 +2,13 @@
 
 #include <pthread.h>
 #include <stdlib.h>
+#include <time.h>
 
 #include "host/alarm.h"
 #include "host/host.h"
 #include "store/evidence/record.h"
+
+enum { OUTAGE_PAUSE_NS = 200 * 1000 * 1000 };
 
 struct sweep_job {
     const struct bank *bank;
@@ -16,10 +19,16 @@ struct sweep_job {
     pthread_t          thread;
 };
 
+/* A database that is away is no damage of the vault: the sweep waits for it. */
 static enum gz_err ask_records(void *ctx, const char *name, bool *holds)
 {
     struct sweep_job *j = ctx;
-    return j->is_ending ? GZ_BUSY : record_holds_blob(j->db, j->side, name, holds);
+    while (!j->is_ending) {
+        const enum gz_err e = record_holds_blob(j->db, j->side, name, holds);
+        if (e != GZ_BUSY) return e;
+        (void)nanosleep(&(struct timespec){.tv_nsec = OUTAGE_PAUSE_NS}, NULL);
+    }
+    return GZ_BUSY;
 }
 
 static void *sweep_vaults(void *ctx)

@@ -6,7 +6,7 @@
 
 #include "host/alarm.h"
 #include "host/host.h"
-#include "host/worker.h"
+#include "jobs/job.h"
 
 enum { LOOK_MS = 1000, AGAIN_MS = 10000 };
 
@@ -49,6 +49,7 @@ static int64_t run_round(void *ctx)
     if (taken > 0 || e != GZ_OK) j->o.recorded(j->o.ctx);
     if (e == GZ_OK) alarm_set_if(ALARM_INTAKE_FAILS, "inbox", counts.waiting > 0);
     if (e == GZ_OK) return LOOK_MS;
+    if (outage_explains(e)) return LOOK_MS;
     alarm_raise(ALARM_INTAKE_FAILS, "inbox", "inbox", "failed: %s; tried again", err_name(e));
     return AGAIN_MS;
 }
@@ -62,7 +63,7 @@ enum gz_err watch_job_open(const struct watch_job_options *o, struct watch_job *
     if (!inbox_can_move(o->inbox, o->done))
         log_line(LOG_WARNING, "inbox", "no file will be taken: %s", INBOX_MOVE_HINT);
     TRY(db_session_open(o->bank->pool, &j->db));
-    TRY(worker_start(run_round, j, &j->worker));
+    TRY(job_start(run_round, j, &j->worker));
     *out = j;
     j = NULL;
     return GZ_OK;

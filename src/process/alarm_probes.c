@@ -1,5 +1,6 @@
 #include "process/alarm_probes.h"
 
+#include "app/outage.h"
 #include "consortium/block_governance.h"
 #include "host/alarm_file.h"
 #include "host/host.h"
@@ -106,7 +107,7 @@ static void probe_bank(void *ctx)
     struct bank_alarms *a = ctx;
     (void)witness_clock_state(a->bank->clock);
     probe_courts(a);
-    if (clock_monotonic_ms() < a->store_due_ms) return;
+    if (clock_monotonic_ms() < a->store_due_ms || outage_is_on()) return;
     a->has_read_store |= probe_store(a) == GZ_OK;
     a->store_due_ms = clock_monotonic_ms() + ALARM_PROBE_MS;
 }

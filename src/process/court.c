@@ -29,6 +29,7 @@
 #include "process/commands.h"
 #include "process/court_config.h"
 #include "process/expiry_watch.h"
+#include "process/outage_watch.h"
 #include "process/pages.h"
 #include "process/platform_alarms.h"
 #include "process/process.h"
@@ -55,6 +56,7 @@ struct platform {
     struct court_rules         *rules;
     struct vault               *vaults[SIDES];
     struct db_pool             *pool;
+    struct outage_watch         outage;
     struct journal_watch        journal;
     int                         sender; /* lock of the file `submitted`; 0: not held */
     struct log_service         *log;
@@ -100,6 +102,7 @@ static void platform_fini(struct platform *p)
     member_watch_close(&p->members);
     log_service_close(&p->log);
     journal_watch_close(&p->journal);
+    outage_watch_close(&p->outage);
     db_pool_close(&p->pool);
     for (size_t i = 0; i < SIDES; i++) vault_close(&p->vaults[i]);
     court_rules_close(&p->rules);
@@ -147,8 +150,11 @@ static enum gz_err open_store(struct platform *p)
     DEFER(buf_fini) struct buf why = {0};
     struct db                 *writer = NULL;
     enum gz_err                e = process_open_court_database(p->config, &writer, &why);
+    while (outage_watch_awaits(&p->outage, p->config, e, &why))
+        e = process_open_court_database(p->config, &writer, &why);
     if (e == GZ_OK) e = db_pool_open(&writer, &p->pool);
     TRY(process_say("court", "数据库打不开 (database)", e, &why));
+    TRY(outage_watch_open(&p->outage, p->pool));
     TRY(journal_watch_open(&p->journal, "court", p->config, p->pool));
     DB_SESSION(db, p->pool);
     TRY(process_say("court", "主密钥 (master_key)", make_master(p, db, &why), &why));

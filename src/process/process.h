@@ -72,3 +72,5 @@ void process_begin(void);
 /* Until SIGTERM or SIGINT; which one. One that came since process_begin counts. Meanwhile
  * free memory is given back every minute. */
 int  process_wait(void);
+/* Waits so long for the same signals. True: one has come. */
+bool process_is_ended_within(int seconds);

@@ -4,6 +4,7 @@
 
 #include "api/court/court_problem.h"
 #include "api/route.h"
+#include "app/outage.h"
 #include "host/host.h"
 #include "store/court/nonce.h"
 
@@ -85,6 +86,7 @@ enum gz_err court_call_open(struct court_site *s, const struct http_request *r,
                             struct http_reply *reply, struct court_call *out)
 {
     out->site = s;
+    if (outage_is_on()) return court_refuse_error(r, GZ_BUSY, reply); /* each call writes a nonce */
     enum gz_err e = db_session_open(s->o.court->records->pool, &out->db);
     if (e == GZ_OK) e = admit_caller(out, r, reply);
     return e == GZ_OK ? GZ_OK : court_refuse_error(r, e, reply);

@@ -4,6 +4,7 @@
 #include "api/court/court_operations.h"
 #include "api/media_type.h"
 #include "app/court/take_filing.h"
+#include "app/outage.h"
 #include "app/record/issue_certificate.h"
 #include "base/beijing.h"
 #include "base/text.h"
@@ -200,7 +201,8 @@ enum gz_err court_get_certificate(void *ctx, const struct http_request *r, struc
     if (reply->status == 0) TRY(find_filing(&c, r, bytes_str(certificate), reply, &f));
     if (reply->status != 0) return GZ_OK;
     const enum gz_err e = add_certificate(&c, &f, &reply->body);
-    if (e == GZ_BUSY) return court_refuse(r, COURT_NOT_PUBLISHED, NULL, reply);
+    if (e == GZ_BUSY && !outage_explains(e))
+        return court_refuse(r, COURT_NOT_PUBLISHED, NULL, reply);
     if (e != GZ_OK) return court_refuse_error(r, e, reply);
     reply->status = 200;
     reply->content_type = "application/json";

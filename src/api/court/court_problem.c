@@ -1,5 +1,6 @@
 #include "api/court/court_problem.h"
 
+#include "app/outage.h"
 #include "core/json.h"
 #include "host/host.h"
 
@@ -69,7 +70,7 @@ enum gz_err court_refuse_error(const struct http_request *r, enum gz_err e,
     if (p == COURT_FAILED)
         log_line(LOG_ERROR, "court", "failed code=%s request_id=%s", err_name(e), r->id);
     reply->body.n = 0;
-    return court_refuse(r, p, NULL, reply);
+    return court_refuse(r, p, p == COURT_UNAVAILABLE ? outage_sentence() : NULL, reply);
 }
 
 enum gz_err court_write_refusal(const struct http_refusal *r, struct buf *out)

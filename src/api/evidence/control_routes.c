@@ -12,6 +12,7 @@
 #include "api/evidence/reconcile_route.h"
 #include "api/evidence/voucher_route.h"
 #include "api/route.h"
+#include "app/outage.h"
 #include "app/verify/policy_history.h"
 #include "app/evidence/issue_receipt.h"
 #include "app/evidence/look_batch.h"
@@ -155,7 +156,8 @@ static const char *clock_name(enum witness_clock_state s)
 static const char *publishing_name(const struct control_site *s, const struct log_seen *seen)
 {
     const char *name = s->o.publish_state(s->o.ctx);
-    return strcmp(name, "running") == 0 && members_are_stuck(&seen->courts) ? "waiting" : name;
+    const bool  is_stuck = members_are_stuck(&seen->courts) || outage_is_on();
+    return strcmp(name, "running") == 0 && is_stuck ? "waiting" : name;
 }
 
 /* What waits for a person to say that no other copy of this bank runs. */
@@ -169,23 +171,34 @@ static enum gz_err comeback_json(const struct bank *bank, json_t **out)
     return GZ_OK;
 }
 
+/* What only the database knows. */
+static enum gz_err add_stored_status(struct control_site *s, const struct log_status *log,
+                                     json_t *status)
+{
+    DEFER(json_unref) json_t *records = NULL, *lost = NULL, *filings = NULL, *stake = NULL;
+    TRY(lost_json(s, &lost, &filings));
+    TRY(records_json(s, log, &records));
+    TRY(journal_stake_encode(s->o.bank, &stake));
+    json_t *stored = json_pack("{s:O, s:O, s:O, s:O}", "lost", lost, "filings", filings, "records",
+                               records, "journal", stake);
+    return json_object_update_new(status, stored) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
 static enum gz_err get_status(struct control_site *s, const struct control_call *call,
                               struct http_reply *reply)
 {
     (void)call;
     struct log_seen         seen;
     struct reconcile_memory compared;
-    json_t                 *records = NULL, *lost = NULL, *filings = NULL, *comeback = NULL;
+    json_t                 *comeback = NULL;
     log_seen_take(s->o.bank, &seen);
-    TRY(lost_json(s, &lost, &filings));
     TRY(comeback_json(s->o.bank, &comeback));
-    TRY(records_json(s, &seen.log, &records));
     s->o.reconciliations(s->o.ctx, &compared);
     const enum witness_clock_state clock = witness_clock_state(s->o.bank->clock);
     DEFER(json_unref)
     json_t *answer = json_pack(
-        "{s:o, s:o, s:o, s:o, s:o, s:s, s:b, s:s?, s:b, s:s, s:o, s:o, s:o}", "lost", lost,
-        "filings", filings, "comeback", comeback, "records", records, "log",
+        "{s:n, s:n, s:o, s:n, s:o, s:s, s:b, s:s?, s:b, s:s, s:o, s:o, s:o}", "lost", "filings",
+        "comeback", comeback, "records", "log",
         log_seen_json(s->o.bank, &seen), "publishing", publishing_name(s, &seen), "wants_import",
         (int)s->o.wants_import(s->o.ctx), "timestamps", s->o.stamp_state(s->o.ctx),
         "clock_is_trusted", (int)(clock == WITNESS_CLOCK_TRUSTED), "clock", clock_name(clock),
@@ -195,9 +208,10 @@ static enum gz_err get_status(struct control_site *s, const struct control_call 
     if (json_object_set_new(answer, "alarms", alarm_encode_standing()) != 0 ||
         json_object_set_new(answer, "version", json_string(version_own()->number)) != 0)
         return GZ_MEMORY;
-    json_t *stake = NULL;
-    TRY(journal_stake_encode(s->o.bank, &stake));
-    if (json_object_set_new(answer, "journal", stake) != 0) return GZ_MEMORY;
+    const enum gz_err e = outage_stops_reading() ? GZ_OK : add_stored_status(s, &seen.log, answer);
+    if (e != GZ_OK && !outage_explains(e)) return e;
+    if (outage_is_followed() && json_object_set_new(answer, "database", outage_encode()) != 0)
+        return GZ_MEMORY;
     return reply_json(answer, reply);
 }
 
@@ -290,6 +304,8 @@ static const char *why_busy(const struct bank *bank)
 
 static const char *why_not_read(const struct bank *bank, enum gz_err e)
 {
+    if (outage_explains(e))
+        return "数据库现在不能写入 (guzheng status)：恢复后请把同一批文件再交一次，不会重复";
     switch (e) {
     case GZ_MISSING: return "没有这个文件或目录，或银行进程无权读取";
     case GZ_LIMIT: return "目录里的文件超过 10000 个：请分成几个目录提交";
@@ -327,6 +343,7 @@ static enum gz_err post_batches(struct control_site *s, const struct control_cal
     const char *results = json_string_value(json_object_get(request, "results"));
     if (path == NULL) return reply_problem(GZ_MALFORMED, "wanted: {\"path\": …}", reply);
     if (json_is_true(json_object_get(request, "look"))) return look_at_path(s, path, reply);
+    if (outage_is_on()) return reply_problem(GZ_BUSY, why_not_read(s->o.bank, GZ_BUSY), reply);
     struct batch_answer a = {json_array(), json_array(), json_array(), json_array(), NULL, 0};
     const struct submit_listener answer_listener = {&a,          take_defect,      take_file,
                                                     take_notice, take_passed_over, take_reading};
@@ -427,6 +444,7 @@ static enum gz_err post_certificates(struct control_site *s, const struct contro
     DB_SESSION(db, s->o.bank->pool);
     const enum gz_err e = issue_certificate(s->o.bank, db, bytes_str(id), &choice, &c, &why);
     const char       *stop = e == GZ_BUSY ? publish_stop_why(s->o.bank, db) : NULL;
+    if (outage_explains(e)) return e;
     if (e == GZ_MISSING) return reply_problem(e, why, reply);
     if (stop != NULL) return reply_problem(e, stop, reply);
     if (e == GZ_BUSY) return reply_problem(e, "这条记录还没有达到法院共签门限，请稍后再取", reply);
@@ -607,6 +625,7 @@ static const struct {
 static enum gz_err explain_refusal(enum gz_err e, struct http_reply *reply)
 {
     const char *trouble = e == GZ_BUSY ? object_store_trouble() : NULL;
+    if (outage_explains(e)) trouble = outage_sentence();
     if (trouble == NULL) return e;
     reply->body.n = 0;
     return reply_problem(e, trouble, reply);

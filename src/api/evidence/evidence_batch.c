@@ -10,6 +10,7 @@
 #include "api/evidence/evidence_body.h"
 #include "api/evidence/evidence_site.h"
 #include "api/problem.h"
+#include "app/outage.h"
 #include "base/wiped_buf.h"
 #include "host/disk_room.h"
 #include "host/file.h"
@@ -214,7 +215,7 @@ static enum gz_err check(struct evidence_site *s, const struct http_request *r,
     if (receipts != NULL && !u->with_receipts && strcmp(receipts, "false") != 0)
         return refuse(r, PROBLEM_PARAMETER, "receipts 须为 true 或 false", reply);
     if (!witness_clock_is_trusted(s->o.bank->clock)) return refuse(r, PROBLEM_CLOCK, NULL, reply);
-    if (!disk_has_room()) return refuse(r, PROBLEM_BUSY, NULL, reply);
+    if (!disk_has_room() || outage_is_on()) return refuse(r, PROBLEM_BUSY, NULL, reply);
     return u->is_multipart ? evidence_body_begin(r, &form, s, &u->received, reply) : GZ_OK;
 }
 

@@ -4,6 +4,7 @@
 #include "api/evidence/evidence_answer.h"
 #include "api/evidence/evidence_site.h"
 #include "app/evidence/issue_receipt.h"
+#include "app/outage.h"
 #include "app/record/find_records.h"
 #include "app/record/issue_certificate.h"
 #include "app/record/publish_stop.h"
@@ -174,7 +175,7 @@ enum gz_err evidence_get_certificate(void *ctx, const struct http_request *r,
         const struct problem missing = {PROBLEM_DISCLOSE, .detail = why, .request_id = r->id};
         return problem_reply(&missing, reply);
     }
-    if (e == GZ_BUSY) {
+    if (e == GZ_BUSY && !outage_explains(e)) {
         const struct problem late = {PROBLEM_NOT_PUBLISHED, .detail = why, .request_id = r->id};
         return problem_reply(&late, reply);
     }

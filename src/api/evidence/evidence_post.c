@@ -7,6 +7,7 @@
 #include "api/evidence/evidence_body.h"
 #include "api/evidence/evidence_site.h"
 #include "api/problem.h"
+#include "app/outage.h"
 #include "base/text.h"
 #include "host/host.h"
 
@@ -144,6 +145,7 @@ enum gz_err evidence_post_open(void *ctx, const struct http_request *r, struct h
     if (reply->status != 0) return GZ_OK;
     if (!is_multipart && r->declared > JSON_ITEM_MAX)
         return refuse(p, PROBLEM_TOO_LARGE, EVIDENCE_ITEM_TOO_LARGE);
+    if (outage_is_on()) return refuse(p, PROBLEM_BUSY, NULL);
     return evidence_body_begin(r, &form, ctx, &p->received, reply);
 }
 

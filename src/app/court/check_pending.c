@@ -3,6 +3,7 @@
 #include "app/court/check_filing.h"
 #include "app/court/filing_status.h"
 #include "app/court/put_report.h"
+#include "app/outage.h"
 #include "base/wiped_buf.h"
 #include "host/host.h"
 #include "host/json_ref.h"
@@ -139,6 +140,7 @@ enum gz_err pending_evidence_check(const struct court *c, struct db *db)
         TRY(e);
         after = w.filed.id;
         e = check_one(&w);
+        if (outage_explains(e)) return e;
         if (e != GZ_OK)
             log_line(LOG_ERROR, "court", "waiting evidence was not checked filing=%lld: %s",
                      (long long)after, err_name(e));

@@ -3,6 +3,7 @@
 #include "app/court/filing_status.h"
 #include "app/court/open_case.h"
 #include "app/court/suit_request.h"
+#include "app/outage.h"
 #include "base/beijing.h"
 #include "host/host.h"
 #include "host/json_member.h"
@@ -195,7 +196,8 @@ enum gz_err sandbox_life_round(const struct court *c, struct db *db, uint64_t *p
         const enum gz_err e = compared_suit_next(db, &next, &id);
         if (e == GZ_MISSING || (e == GZ_OK && next > last)) return GZ_OK;
         TRY(e);
-        *place = next;
-        TRY(play_suit(c, db, id));
+        const enum gz_err played = play_suit(c, db, id);
+        if (!outage_explains(played)) *place = next;
+        TRY(played);
     }
 }

@@ -9,6 +9,7 @@
 #include "app/court/filing_status.h"
 #include "app/court/review_points.h"
 #include "app/court/supplemented.h"
+#include "app/outage.h"
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "store/court/compared_suit.h"
@@ -199,9 +200,12 @@ enum gz_err suit_comparison_next(const struct court *c, struct db *db, uint64_t 
     DEFER(filing_row_fini) struct filing_row f = {0};
     const struct court_desk                  d = {.court = c, .db = db, .now = clock_now()};
     int64_t                                  id = 0;
-    TRY(compared_suit_next(db, place, &id));
+    uint64_t                                 next = *place;
+    TRY(compared_suit_next(db, &next, &id));
     enum gz_err e = filing_row_get_id(db, id, &f);
     if (e == GZ_OK) e = compare_changed(&d, &f);
+    if (outage_explains(e)) return e;
+    *place = next;
     if (e != GZ_OK)
         log_line(LOG_ERROR, "court", "a suit was not compared with its evidence filing=%lld: %s",
                  (long long)id, err_name(e));

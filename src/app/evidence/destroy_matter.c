@@ -6,6 +6,7 @@
 
 #include "app/evidence/destroy_finish.h"
 #include "app/loan/join_matters.h"
+#include "app/outage.h"
 #include "host/alarm.h"
 #include "host/file.h"
 #include "host/host.h"
@@ -234,9 +235,14 @@ static enum gz_err destroy_locked(struct job *j)
     TRY(try_keepers(j, vaults));
     TRY(destroy_finish_locked(vaults, j->bank->keepers, j->db, j->now, j->why));
     alarm_clear(ALARM_DESTROY_UNFINISHED, "keys-to");
+    alarm_clear(ALARM_DESTROY_UNFINISHED, "database");
     TRY(find_matter(j));
     TRY(decide(j));
-    return destroy_finish_locked(vaults, j->bank->keepers, j->db, j->now, j->why);
+    const enum gz_err e = destroy_finish_locked(vaults, j->bank->keepers, j->db, j->now, j->why);
+    if (!outage_explains(e)) return e;
+    alarm_raise(ALARM_DESTROY_UNFINISHED, "database", "vault",
+                "an order to destroy waits: run destroy-matter again once the database is back");
+    return refuse(j, e, "指令已登记，但数据库中途断开，销毁没有做完：恢复后请再执行一次");
 }
 
 /* A bank that goes on with keys of which the database may know nothing would lose what it takes in.

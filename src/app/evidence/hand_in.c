@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "app/evidence/cut_deliveries.h"
 #include "app/evidence/look_batch.h"
 #include "base/text.h"
 #include "host/file.h"
@@ -213,7 +214,7 @@ static enum gz_err read_delivery(const struct reader *r, struct delivery *d,
         (void)snprintf(d->reason, sizeof d->reason, "文件不在了，没有读：请重新上传");
         TRY(set_state(r->db, d, DELIVERY_UNREADABLE));
     } else if (e != GZ_OK) {
-        (void)set_state(r->db, d, DELIVERY_WAITING);
+        if (set_state(r->db, d, DELIVERY_WAITING) != GZ_OK) cut_deliveries_add(d);
         return e;
     }
     return remove_unless_needed(r->db, r->root, d->folder);
@@ -245,6 +246,7 @@ enum gz_err hand_in_take(const struct bank *bank, struct db *db, const char *roo
     struct reader            r = {.bank = bank, .db = db, .root = root};
     const struct submit_door door = {.kind = DOOR_PAGE, .between = let_one_pass, .ctx = &r};
     struct delivery          d;
+    TRY(cut_deliveries_settle(db)); /* so that files keep their order */
     TRY(delivery_next(db, &d));
     return read_delivery(&r, &d, &door);
 }

@@ -7,6 +7,7 @@
 
 #include "app/evidence/batch_pipeline.h"
 #include "app/evidence/intake_lots.h"
+#include "app/outage.h"
 #include "app/record/make_record.h"
 #include "host/alarm.h"
 #include "host/disk_room.h"
@@ -196,7 +197,7 @@ static void tell_not_recorded(enum gz_err e, size_t n)
     static const char format[] = "not recorded code=%s together=%zu";
     if (e == GZ_CORRUPT)
         alarm_raise(ALARM_STORE_DAMAGED, "database", "intake", format, err_name(e), n);
-    else log_line(LOG_WARNING, "intake", format, err_name(e), n);
+    else if (!outage_explains(e)) log_line(LOG_WARNING, "intake", format, err_name(e), n);
 }
 
 /* What one of them does wrong must not be the others' fault: they are recorded without it, and,
@@ -206,7 +207,7 @@ static void record_group(struct intake_queue *q, struct intake_request **group, 
     for (int i = 0; i < TRIES_TOGETHER && n > 0; i++) {
         size_t      at = n;
         enum gz_err e = GZ_BUSY;
-        if (disk_has_room() && witness_clock_is_trusted(q->o.bank->clock))
+        if (!outage_is_on() && disk_has_room() && witness_clock_is_trusted(q->o.bank->clock))
             e = record_at_once(q, group, n, &at);
         if (e != GZ_OK) tell_not_recorded(e, n);
         if (e == GZ_CORRUPT && at == n) break; /* one of them: it is not said which */

@@ -11,6 +11,7 @@
 #include <time.h>
 
 #include "app/evidence/batch_report.h"
+#include "app/evidence/cut_deliveries.h"
 #include "app/record/record_pipeline.h"
 #include "base/text.h"
 #include "host/disk_room.h"
@@ -206,6 +207,18 @@ static enum gz_err put_delivery(struct job *j)
     return d->id == 0 ? delivery_add(j->db, d) : delivery_set(j->db, d);
 }
 
+/* The number of a row that was rolled back goes to the next file, so the job forgets it. */
+static enum gz_err commit_delivery(struct job *j)
+{
+    const int64_t id = j->delivery.id;
+    TRY(put_delivery(j));
+    const enum gz_err e = db_commit(j->db);
+    if (e == GZ_OK) return GZ_OK;
+    cut_deliveries_add(&j->delivery); /* it may have counted all the same */
+    j->delivery.id = id;
+    return e;
+}
+
 /* No row was read, or no further one. */
 static enum gz_err end_early(struct job *j, enum delivery_state state)
 {
@@ -214,9 +227,7 @@ static enum gz_err end_early(struct job *j, enum delivery_state state)
     j->delivery.ended_ms = time_to_ms(clock_now());
     TRY(db_begin(j->db));
     open = j->db;
-    TRY(put_delivery(j));
-    open = NULL;
-    return db_commit(j->db);
+    return commit_delivery(j);
 }
 
 /* --- files ------------------------------------------------------------------------------------ */
@@ -241,9 +252,9 @@ static enum gz_err begin_batch(struct job *j, struct bytes content, struct bytes
     j->delivery.state = DELIVERY_RUNNING;
     j->delivery.lines = count_lines(rows);
     j->delivery.batch = j->counts;
-    TRY(put_delivery(j));
-    open = NULL;
-    return db_commit(j->db);
+    const enum gz_err committed = commit_delivery(j);
+    if (committed != GZ_OK) j->delivery.batch = (struct batch){0};
+    return committed;
 }
 
 static enum gz_err finish_batch(struct job *j, struct bytes rows, bool was_read)
@@ -426,7 +437,8 @@ static enum gz_err submit_file(struct job *j, const char *folder, const char *na
     forget_file(j);
     j->report = (struct batch_report){0};
     j->reading = (struct batch_reading){0};
-    if (e != GZ_OK && j->delivery.id != 0) (void)end_early(j, DELIVERY_BROKEN_OFF);
+    if (e != GZ_OK && j->delivery.id != 0 && end_early(j, DELIVERY_BROKEN_OFF) != GZ_OK)
+        cut_deliveries_add(&j->delivery);
     return e;
 }
 

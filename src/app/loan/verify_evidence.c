@@ -1,6 +1,7 @@
 #include "app/loan/verify_evidence.h"
 
 #include "app/loan/court_disclosure.h"
+#include "app/outage.h"
 #include "app/record/issue_certificate.h"
 #include "base/beijing.h"
 #include "document/pdf_pages.h"
@@ -54,7 +55,9 @@ static enum gz_err add_certificate(const struct bank *bank, struct db *db, struc
 {
     DEFER(issued_certificate_fini) struct issued_certificate c = {0};
     const char                                              *why;
-    TRY(issue_certificate(bank, db, id, choice, &c, &why));
+    const enum gz_err e = issue_certificate(bank, db, id, choice, &c, &why);
+    /* Callers take GZ_BUSY for a record that is not published, and go on without its proof. */
+    if (e != GZ_OK) return outage_explains(e) ? GZ_IO : e;
     return buf_add(out, buf_bytes(&c.gzcert));
 }
 

@@ -226,7 +226,7 @@ static enum gz_err take_with_loan(const struct round_papers *r, const struct pap
     const char                              *said = NULL;
     const enum gz_err                        e =
         loan_facts_read(r->office->bank, r->office->db, true, r->contract_no, &f, &said);
-    return e == GZ_MEMORY || e == GZ_IO ? e : take_papers(s, &f, read);
+    return e == GZ_MEMORY || e == GZ_IO || e == GZ_BUSY ? e : take_papers(s, &f, read);
 }
 
 enum gz_err collected_paper_read(const struct round_papers *r, const json_t *file,

@@ -30,6 +30,10 @@ static const struct word log_words[] = {{"asking", "正在向各法院核对，�
                                         {"running", "正常"},
                                         {"contradicted", "已停止写入"},
                                         {"failed", "已停止写入"}};
+static const struct word database_words[] = {{"well", "正常"},
+                                             {"away", "连不上"},
+                                             {"waits", "提交得不到确认"},
+                                             {"set_back", "缺少已经确认的内容"}};
 static const struct word standing_words[] = {
     {"active", ""}, {"frozen", "，已冻结"}, {"suspended", "，已暂停"}, {"removed", "，已退出"}};
 
@@ -46,8 +50,24 @@ static void print_time(long long s)
     printf("%s（北京时间）", status_time(s, time));
 }
 
+/* Only a bank on a database server says it. */
+static void print_database(const json_t *d)
+{
+    if (!json_is_object(d)) return;
+    const char *state = member_text(d, "state"), *cause = member_text(d, "cause");
+    printf("数据库  PostgreSQL，%s %s：%s", strcmp(state, "away") == 0 ? "此前的主库" : "主库",
+           member_text(d, "primary"), word_of(database_words, COUNT_OF(database_words), state));
+    if (strcmp(state, "well") != 0) printf("，已有 %lld 秒", member_number(d, "for_ms") / 1000);
+    putchar('\n');
+    if (cause[0] != 0) printf("        %s\n", cause);
+}
+
 static void print_records(const json_t *r)
 {
+    if (!json_is_object(r)) {
+        puts("记录    数据库恢复后才能统计");
+        return;
+    }
     printf("记录    共 %lld 条：已固证 %lld，已入账待共签 %lld，待入账 %lld\n",
            member_number(r, "total"), member_number(r, "published"), member_number(r, "integrated"),
            member_number(r, "received"));
@@ -106,6 +126,9 @@ static const char *publishing_word(const json_t *status)
         return has_silent(log) ? "照常进行：有法院没有应答，其余的足够共签" : "正常";
     if (strcmp(name, "starting") == 0) return "启动中";
     if (strcmp(name, "stopped") == 0) return "已停止";
+    const json_t *database = json_object_get(status, "database");
+    if (database != NULL && strcmp(member_text(database, "state"), "well") != 0)
+        return "等待数据库";
     const bool lacks_courts = json_is_false(json_object_get(log, "has_quorum")) ||
                               json_is_integer(json_object_get(log, "waiting_since"));
     return lacks_courts ? "等待法院共签，恢复后自动继续" : "等待账本接收，自动重试";
@@ -174,6 +197,7 @@ static void print_journal(const json_t *j)
 /* How many lines say that something must be looked at. */
 static unsigned print_status(const json_t *status)
 {
+    print_database(json_object_get(status, "database"));
     print_records(json_object_get(status, "records"));
     print_lost(json_object_get(status, "lost"));
     print_log(json_object_get(status, "log"), json_is_object(json_object_get(status, "comeback")));

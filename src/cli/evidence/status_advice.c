@@ -221,6 +221,14 @@ static void advise_on_timestamps(struct advice *a, const json_t *status)
                    "时间戳机构没有应答，新证书暂无时间戳：请核对其地址 (tsa_url) 与网络");
 }
 
+/* Its alarm begins only after some seconds. */
+static void advise_on_database(struct advice *a, const json_t *database)
+{
+    const struct alarm_row *row = alarm_row_of(ALARM_DATABASE_AWAY);
+    if (member_is(database, "state", "away"))
+        say_advice(a, ALARM_DATABASE_AWAY, "%s：%s", row->sentence, row->remedy);
+}
+
 static void advise_on_differences(struct advice *a, const json_t *status)
 {
     char          time[STATUS_TIME_SIZE];
@@ -265,6 +273,7 @@ unsigned status_print_advice(const json_t *status)
     struct advice a = {0};
     size_t        i;
     json_t       *w;
+    advise_on_database(&a, json_object_get(status, "database"));
     advise_on_log(&a, log);
     advise_on_conflict(&a, status);
     advise_on_copy(&a, status);

@@ -161,13 +161,18 @@ static enum gz_err wait_published(struct bank_client *bank)
     for (;;) {
         DEFER(json_unref) json_t *status = NULL;
         TRY(bank_client_ask(bank, "/control/status", &status));
-        json_t   *records = json_object_get(status, "records");
+        json_t *records = json_object_get(status, "records");
+        if (json_is_null(records)) { /* the database is away */
+            usleep(WAIT_STEP_US);
+            continue;
+        }
         long long total = member_number(records, "total"),
                   published = member_number(records, "published");
         if (terminal) fprintf(stderr, "\r已固证 %lld / %lld", published, total);
         if (published == total) break;
         const char *state = json_string_value(json_object_get(status, "publishing"));
-        if (!is_told && state != NULL && strcmp(state, "waiting") == 0) {
+        const bool  is_outage = member_number(json_object_get(status, "database"), "for_ms") > 0;
+        if (!is_told && !is_outage && state != NULL && strcmp(state, "waiting") == 0) {
             fputs("\n应答的法院不够共签，记录已受理，不会丢；法院恢复后自动固证。仍在等候，"
                   "按 Ctrl-C 可不再等\n",
                   stderr);

@@ -336,6 +336,8 @@ enum gz_err filings_send(struct filing_sender *s)
     size_t                          n;
     enum gz_err                     e = GZ_OK;
     if (b == NULL) return GZ_MEMORY;
+    if (s->has_lost_answers) TRY(filings_recover(s->db));
+    s->has_lost_answers = false;
     const int64_t begun_ms = clock_monotonic_ms();
     TRY(filing_due(s->db, clock_now().s, ids, s->limits.lines, &n));
     for (size_t i = 0; e == GZ_OK && i < n && !filing_sender_is_paused(s); i++) {
@@ -344,9 +346,11 @@ enum gz_err filings_send(struct filing_sender *s)
         const bool is_late = b->n > 0 && clock_monotonic_ms() - begun_ms > GATHER_MS;
         if (is_late || b->text.n + f.sealed.n > s->limits.batch) break; /* the rest: next round */
         e = f.context.state == FILING_READY ? add_to_batch(s, &f, b) : ask_court(s, &f);
+        s->has_lost_answers |= e != GZ_OK && f.context.state != FILING_READY;
         if (e == GZ_BUSY) e = GZ_OK; /* the others may have more luck */
         if (e != GZ_OK && e != GZ_MEMORY && e != GZ_IO) e = put_off(s->db, &f, e);
     }
     const enum gz_err sent = filing_sender_is_paused(s) ? GZ_OK : send_batch(s, b);
+    s->has_lost_answers |= sent != GZ_OK;
     return e == GZ_OK ? sent : e;
 }

@@ -1,0 +1,51 @@
+#include "app/evidence/cut_deliveries.h"
+
+#include <stdlib.h>
+
+#include "host/host.h"
+#include "host/turn.h"
+
+struct cut_delivery {
+    int64_t              id, given_ms;
+    struct cut_delivery *next;
+};
+
+/* Held while one is settled, so that a file which is being read anew is not settled twice. */
+static pthread_mutex_t      cut_turn = PTHREAD_MUTEX_INITIALIZER;
+static struct cut_delivery *first_cut;
+
+/* Without memory it is left to the next start (delivery_recover). */
+void cut_deliveries_add(const struct delivery *d)
+{
+    struct cut_delivery *cut = malloc(sizeof *cut);
+    if (cut == NULL) return;
+    TURN_TAKE(cut_turn);
+    *cut = (struct cut_delivery){d->id, d->given_ms, first_cut};
+    first_cut = cut;
+}
+
+/* The number of a row that was never committed may be another file's by now. */
+static enum gz_err settle_delivery(struct db *db, const struct cut_delivery *cut)
+{
+    struct delivery d;
+    DB_BEGIN(db);
+    const enum gz_err e = delivery_get(db, cut->id, &d);
+    if (e != GZ_OK) return e == GZ_MISSING || e == GZ_CORRUPT ? GZ_OK : e;
+    if (d.given_ms != cut->given_ms || d.state != DELIVERY_RUNNING) return GZ_OK;
+    d.state = d.door == DOOR_PAGE ? DELIVERY_WAITING : DELIVERY_BROKEN_OFF;
+    if (d.state == DELIVERY_BROKEN_OFF) d.ended_ms = time_to_ms(clock_now());
+    TRY(delivery_set(db, &d));
+    return db_commit(db);
+}
+
+enum gz_err cut_deliveries_settle(struct db *db)
+{
+    TURN_TAKE(cut_turn);
+    while (first_cut != NULL) {
+        struct cut_delivery *cut = first_cut;
+        TRY(settle_delivery(db, cut));
+        first_cut = cut->next;
+        free(cut);
+    }
+    return GZ_OK;
+}

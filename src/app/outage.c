@@ -1,0 +1,94 @@
+#include "app/outage.h"
+
+#include "host/host.h"
+#include "store/evidence/record.h"
+
+/* Whoever has queued behind a waiting commit may give up just after the outage has ended. */
+enum { AFTERMATH_MS = 3000 };
+
+static _Atomic int64_t aftermath_until_ms;
+static struct db_pool *followed_pool;
+static struct db      *followed; /* runs no statement, so that all threads may ask for its health */
+
+static const struct {
+    const char *name, *sentence;
+} states[] = {
+    [DB_SERVER_WELL] = {"well", NULL},
+    [DB_SERVER_AWAY] = {"away", "数据库暂时连不上，正在自动重连。已经办完的不受影响，请稍后再试。"},
+    [DB_SERVER_WAITS] = {"waits", "数据库在等备库确认，暂时不能保存新内容。请稍后再试。"},
+    [DB_SERVER_SET_BACK] = {"set_back",
+                            "数据库缺少已经确认的内容，已停止保存新内容。请运维人员处理。"},
+};
+
+enum gz_err outage_follow(struct db_pool *pool)
+{
+    assert(followed == NULL);
+    TRY(db_session_open(pool, &followed));
+    followed_pool = pool;
+    if (!db_is_on_server(followed)) outage_forget();
+    return GZ_OK;
+}
+
+void outage_forget(void)
+{
+    db_close(&followed);
+    followed_pool = NULL;
+}
+
+bool outage_is_followed(void)
+{
+    return followed != NULL;
+}
+
+struct db_server_health outage_health(void)
+{
+    if (followed == NULL) return (struct db_server_health){0};
+    const struct db_server_health h = db_server_health(followed);
+    if (h.state != DB_SERVER_WELL) aftermath_until_ms = clock_monotonic_ms() + AFTERMATH_MS;
+    return h;
+}
+
+bool outage_is_on(void)
+{
+    return outage_health().state != DB_SERVER_WELL;
+}
+
+bool outage_stops_reading(void)
+{
+    return outage_health().state == DB_SERVER_AWAY;
+}
+
+const char *outage_sentence(void)
+{
+    return states[outage_health().state].sentence;
+}
+
+const char *outage_state_name(enum db_server_state state)
+{
+    return states[state].name;
+}
+
+/* A cause that is no UTF-8 becomes null. */
+json_t *outage_encode(void)
+{
+    const struct db_server_health h = outage_health();
+    return json_pack("{s:s, s:I, s:s, s:o?}", "state", states[h.state].name, "for_ms",
+                     (json_int_t)h.for_ms, "primary", h.primary, "cause",
+                     h.state == DB_SERVER_AWAY ? json_string(h.cause) : NULL);
+}
+
+void outage_probe(void)
+{
+    DEFER(db_close) struct db *db = NULL;
+    int64_t                    id = 0;
+    if (followed != NULL && db_session_open(followed_pool, &db) == GZ_OK)
+        (void)!record_last_id(db, &id);
+}
+
+/* Whoever lost a connection may be the first to have met the outage. */
+bool outage_explains(enum gz_err e)
+{
+    if (e != GZ_BUSY && e != GZ_IO) return false;
+    if (!outage_is_on()) outage_probe();
+    return outage_is_on() || clock_monotonic_ms() < aftermath_until_ms;
+}

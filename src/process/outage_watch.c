@@ -1,0 +1,89 @@
+#include "process/outage_watch.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "host/alarm.h"
+#include "host/host.h"
+#include "host/metric.h"
+#include "host/worker.h"
+#include "process/alarm_watch.h"
+#include "process/process.h"
+
+enum {
+    LOOK_MS = 500,
+    START_AGAIN_S = 1,
+    WAITS_GRACE_MS = 10 * 1000, /* a silent primary, and a new one, look like that for a while */
+};
+
+static int64_t probe_server(void *ctx)
+{
+    (void)ctx;
+    outage_probe();
+    return LOOK_MS;
+}
+
+static void log_server_change(const struct db_server_health *before,
+                              const struct db_server_health *now)
+{
+    if (now->state == before->state && strcmp(now->primary, before->primary) == 0) return;
+    if (now->state == DB_SERVER_WELL)
+        log_line(LOG_INFO, "database", "takes writes primary=%s", now->primary);
+    else
+        log_line(LOG_WARNING, "database", "takes no writes state=%s primary=%s cause=%s",
+                 outage_state_name(now->state), now->primary,
+                 now->state == DB_SERVER_AWAY ? now->cause : "");
+}
+
+/* On a thread of its own, since a silent host keeps the probe waiting. A server that is back within
+ * the grace wakes nobody. */
+static int64_t tell_server_health(void *ctx)
+{
+    struct outage_watch          *w = ctx;
+    const struct db_server_health h = outage_health();
+    log_server_change(&w->told, &h);
+    w->told = h;
+    metric_set(METRIC_DATABASE_OUTAGE, "", h.for_ms / 1000);
+    alarm_set_if(ALARM_DATABASE_AWAY, "", h.state == DB_SERVER_AWAY && h.for_ms >= ALARM_GRACE_MS);
+    alarm_set_if(ALARM_DATABASE_WAITS, "",
+                 alarm_has_lasted(h.state == DB_SERVER_WAITS, WAITS_GRACE_MS, &w->waits_ms));
+    alarm_set_if(ALARM_DATABASE_SET_BACK, "", h.state == DB_SERVER_SET_BACK);
+    return LOOK_MS;
+}
+
+enum gz_err outage_watch_open(struct outage_watch *w, struct db_pool *pool)
+{
+    TRY(outage_follow(pool));
+    if (!outage_is_followed()) return GZ_OK;
+    TRY(worker_start(probe_server, NULL, &w->probing));
+    return worker_start(tell_server_health, w, &w->telling);
+}
+
+void outage_watch_close(struct outage_watch *w)
+{
+    worker_stop(&w->telling);
+    worker_stop(&w->probing);
+    outage_forget();
+}
+
+/* The children of a service inherit the variable, so the number is compared. */
+static bool is_systemd_service(void)
+{
+    const char *pid = getenv("SYSTEMD_EXEC_PID");
+    return pid != NULL && strtol(pid, NULL, 10) == getpid();
+}
+
+bool outage_watch_awaits(struct outage_watch *w, const struct config *config, enum gz_err e,
+                         struct buf *why)
+{
+    if (e != GZ_BUSY || config_text(config, "database_url")[0] == 0 || !is_systemd_service())
+        return false;
+    if (w->told.state != DB_SERVER_AWAY)
+        log_line(LOG_WARNING, "database", "the start waits for a primary: %.*s", (int)why->n,
+                 (const char *)why->p);
+    w->told.state = DB_SERVER_AWAY;
+    if (process_is_ended_within(START_AGAIN_S)) return false;
+    why->n = 0;
+    return true;
+}
