@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
+import Outage from './Outage.vue'
 import Seal from './Seal.vue'
 import SignIn from './SignIn.vue'
 import { sendAll } from './acts'
@@ -120,7 +121,13 @@ const signOut = async () => {
       </dl>
       <form method="dialog"><button>关闭</button></form>
     </dialog>
-    <main id="main" ref="main" tabindex="-1"><slot v-if="session" /></main>
+    <main id="main" ref="main" tabindex="-1">
+      <Outage
+        title="数据库暂时不可用，正在等它恢复"
+        says="不用刷新，也不用重新登录。填写的内容还在，刚才的操作会在恢复后自动继续。"
+      />
+      <slot v-if="session" />
+    </main>
   </div>
   <SignIn :house="session?.house ?? house" />
 </template>

@@ -1,4 +1,5 @@
 import createClient, { type Client } from 'openapi-fetch'
+import { waitOutOutage } from './outage'
 import { askToSignIn, session } from './session'
 
 /** What the server refused, in its words for people. */
@@ -22,12 +23,17 @@ export const refusalOf = (status: number, error: unknown, otherwise: string): Re
   return new Refusal(status, said?.code ?? '', detail)
 }
 
-/** A call whose session is over waits for the sign-in and is made again. */
+/** A call whose session is over waits for the sign-in and is made again; so is one that the
+ * server has put off because its database is away. */
 const fetchSignedIn = async (request: Request): Promise<Response> => {
   for (;;) {
     const attempt = request.clone()
     if (session.value) attempt.headers.set('X-Csrf-Token', session.value.csrf)
     const answer = await fetch(attempt)
+    if (answer.status === 503) {
+      const copy = answer.clone()
+      if (await waitOutOutage(await copy.json().catch(() => undefined))) continue
+    }
     if (answer.status !== 401) return answer
     await askToSignIn()
   }

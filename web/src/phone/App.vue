@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import { useRoute } from 'vue-router'
 import { isAsked, session } from '../common/session'
 import { longDate } from '../common/format'
+import Outage from '../common/Outage.vue'
 import { isLarge, setSize } from './size'
 import SignIn from './SignIn.vue'
 
@@ -25,6 +26,7 @@ const up = computed(() => {
     </button>
   </header>
   <main>
+    <Outage title="银行的系统暂时不能用" says="请稍等，不用重新登录。恢复后这一页会自己继续。" />
     <SignIn v-if="isAsked" />
     <!-- What was shown to the last person is not there while another signs in. -->
     <RouterView v-if="!isAsked || session" v-show="!isAsked" :key="route.path" />

@@ -1,5 +1,6 @@
 import { computed, onUnmounted, ref, shallowRef, watch, type Ref } from 'vue'
 import type { components } from '../../api/bank'
+import { tellsOutage } from '../../common/outage'
 import { session } from '../../common/session'
 import { menu } from '../menu'
 
@@ -12,16 +13,22 @@ export const alarms = shallowRef<Alarms>()
 export const silence = ref('')
 let latest = 0
 
+const causeOf = async (answer?: Response): Promise<string> => {
+  if (answer?.status === 401) return '登录已过期，请刷新页面重新登录'
+  const refusal: unknown = await answer?.json().catch(() => undefined)
+  return tellsOutage(refusal) ? '连不上数据库，银行进程正在自动重连' : '银行进程没有应答'
+}
+
 /** It does not count as somebody's being there. */
 export const askForAlarms = async (): Promise<void> => {
   const own = ++latest
   const asking = { headers: { 'X-Unattended': '1' } }
   const answer = await fetch('/api/alarms', asking).catch(() => undefined)
   const told = answer?.ok ? ((await answer.json()) as Alarms) : undefined
+  const cause = told ? '' : await causeOf(answer)
   if (own !== latest) return
   if (told) alarms.value = told
-  const cause = answer?.status === 401 ? '登录已过期，请刷新页面重新登录' : '银行进程没有应答'
-  silence.value = told ? '' : cause
+  silence.value = cause
 }
 
 /** Asks now and again while the caller is mounted, and `isWanted` says so. */

@@ -1,6 +1,7 @@
 import { reactive } from 'vue'
 import type { components } from '../../api/bank'
 import { Refusal, refusalOf, taken } from '../../common/client'
+import { waitOutOutage } from '../../common/outage'
 import { askToSignIn, session } from '../../common/session'
 import { bank } from '../client'
 import { findFault, leftOut, nameOf, sortOut, type Chosen } from './files'
@@ -53,12 +54,13 @@ const sendFile = async (file: File, query: Record<string, string>): Promise<void
   for (;;) {
     if (isStopped) throw new Refusal(0, 'stopped', '已经停下，什么都没有收下。')
     const answer = await post(`/api/intake/files?${new URLSearchParams(query)}`, file)
-    sending.sent = before + (answer.status === 401 ? 0 : file.size)
+    sending.sent = before + (answer.status === 200 ? file.size : 0)
     if (answer.status === 200) return
     if (answer.status === 401) {
       await askToSignIn()
       continue
     }
+    if (await waitOutOutage(answer.response)) continue
     throw refusalOf(answer.status, answer.response, '没有传成，请稍后再传。')
   }
 }
