@@ -1,6 +1,6 @@
 #!/bin/bash
-# Install what is missing on Debian 12, and say so. `install-deps.sh [run|test|soak|fuzz]`:
-# what `make run` needs (default), what `make test`, `make soak` and `make fuzz` need besides.
+# Install what is missing on Debian 12. `install-deps.sh [run|test|campaigns|soak|fuzz]`:
+# what `make run` needs (default), what the targets of the other names need besides.
 # `install-deps.sh libraries` only names those that are compiled against.
 # Where nothing is missing it asks dpkg only, and is done in a fraction of a second.
 set -euo pipefail
@@ -22,17 +22,19 @@ test="g++ curl qpdf zbar-tools softhsm2 openssh-client gnupg nodejs valgrind
 # Go, for the tests with software of others, is not here: Debian 12 has 1.19, they need 1.24. Where
 # a newer one is on the PATH they run, else they are counted as skipped.
 [ "${DATABASE:-}" != postgres ] || run="$run postgresql"
-soak="firefox-esr"
+campaigns="python3-etcd patroni etcd-server"
+soak="$campaigns firefox-esr"
 fuzz="libclang-rt-14-dev"
 [ "$(uname -m)" != x86_64 ] || test="$test gcc-aarch64-linux-gnu libc6-dev-arm64-cross qemu-user"
 
 case "${1:-run}" in
     run) wanted=$run ;;
     test | wide) wanted="$run $test" ;;
+    campaigns) wanted="$run $test $campaigns" ;;
     soak) wanted="$run $test $soak" ;;
     fuzz) wanted="$run $test $fuzz" ;;
     libraries) printf '%s\n' $run | grep 'lib.*-dev$'; exit ;;
-    *) echo "usage: $0 [run|test|soak|fuzz|libraries]" >&2; exit 2 ;;
+    *) echo "usage: $0 [run|test|campaigns|soak|fuzz|libraries]" >&2; exit 2 ;;
 esac
 
 if ! command -v dpkg-query >/dev/null; then

@@ -1,0 +1,233 @@
+#!/usr/bin/python3
+"""One PostgreSQL server is killed under pushes and filings, and started again: bank and platform
+say so meanwhile, and go on by themselves. With `cuts` it is killed in the middle of single jobs,
+lacks its standby, is set back, and is away at a start."""
+import shutil
+import subprocess
+import sys
+from concurrent.futures import ThreadPoolExecutor
+
+from consortium import PROGRAM, Checks, Consortium, run
+from message_sinks import ChatSink, write_secret
+from outage_load import Callers, Served, ask, check_filed, check_pushed, repayment
+from postgres import throw_away
+from served_people import until
+from test_destroy import Office
+from test_destroy_running import order, records_by_matter, start_later
+from test_filing import Filer
+from test_inbox import configure as configure_inbox
+from test_inbox import counts
+
+check = Checks()
+REPAYMENTS = "SELECT count(*) FROM business.record WHERE kind = 'loan.repayment'"
+
+
+def check_refusals(chain, words):
+    for door, (status, headers, body) in {
+            "push API": ask(chain.api_port, "/v1/evidence", repayment("REFUSED")),
+            "court API": chain.filer().get("/v1/filings"),
+            "sign-in": ask(chain.ports["bank"], "/api/session", {"user": "ren"})}.items():
+        check(f"the {door} says 503, why, and when to come again",
+              status == 503 and headers["Retry-After"] and words in body["detail"], body)
+
+
+def check_kill(chain, server, chat):
+    said = run("status", "--socket", chain.socket).stdout
+    check("status names the primary", "PostgreSQL，主库 @guzheng" in said, said)
+    pushers, filers = Callers(chain.push, 4, 0.01), Callers(chain.file, 1, 0.05)
+    assert pushers.go_on(30) and filers.go_on(3)
+    server.kill()
+    check("both raise the alarm", until(lambda: chain.count_alarmed("database_away") == 2),
+          chain.metrics())
+    check("and measure it", all("\nguzheng_database_outage_seconds " in text and
+                                "outage_seconds 0\n" not in text for text in chain.metrics()))
+    check("a message goes out", until(lambda: any("database_away" in t for t in chat.texts)))
+    status = run("status", "--socket", chain.socket)
+    check("status says it", status.returncode == 1 and "连不上，已有" in status.stdout, status)
+    check_refusals(chain, "数据库暂时连不上")
+    answers = [person.send("session") for person in chain.people]
+    check("pages are told to wait", {a[1].get("code") for a in answers} == {"database_outage"},
+          answers)
+    server.start()
+    check("intake and filing go on", pushers.go_on() and filers.go_on(3))
+    check("people are still signed in", chain.pages_answer())
+    check_pushed(check, chain, pushers)
+    check("none twice", int(server.sql(REPAYMENTS, "bank")) == len(pushers.acknowledged))
+    check_filed(check, chain, filers)
+    check("the alarm ends by itself", until(lambda: chain.count_alarmed("database_away") == 0))
+    lines = [line for name in chain.configs
+             for line in (chain.folder / f"{name}.log").read_text().splitlines()
+             if " warning " in line]
+    check("the logs tell it, and are not flooded",
+          len(lines) < 30 and sum("state=away" in line for line in lines) >= 2, lines)
+
+
+def cut(server, event, begin, when="true"):
+    """Kills the server in the first such statement after begin(), and starts it again."""
+    server.sql(f"""CREATE FUNCTION public.hang() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+        IF pg_postmaster_start_time() < '{server.sql("SELECT now()")}' THEN PERFORM pg_sleep(300);
+        END IF; RETURN NEW; END $$;
+        CREATE TRIGGER hang BEFORE {event} FOR EACH ROW WHEN ({when})
+        EXECUTE FUNCTION public.hang()""", "bank")
+    begun = begin()
+    assert until(lambda: server.sql("SELECT 1 FROM pg_stat_activity WHERE wait_event = 'PgSleep'"))
+    server.kill()
+    server.start()
+    server.sql("DROP FUNCTION public.hang CASCADE", "bank")
+    return begun
+
+
+def check_cut_files(chain, server, inbox, done):
+    def rows_of(number):
+        return ("事件编号|合同编号|借据编号|还款时间|还本金额|还息金额|罚息金额|余额|复利金额|"
+                f"还款渠道|付款账号|核心交易流水号\n{number}|HT-1|JJ-1|2026-03-05T09:30:00+08:00|"
+                "1.00|1.00|0.00|9.00||||\n").encode("gb18030")
+
+    def states():
+        return server.sql("SELECT state FROM business.delivery ORDER BY id", "bank").split()
+
+    name, reading, ren = "repayment_20260305_1.txt", "UPDATE ON business.batch", chain.people[0]
+    (inbox / name).write_bytes(rows_of("INBOX"))
+    cut(server, reading, (inbox / f"{name}.ok").touch)
+    check("a file of the watched folder is read again", until((done / name).exists)
+          and counts(done / f"{name}.result.csv")["accepted"] == 1)
+    check("and its first reading is broken off", until(lambda: states() == ["6", "3"]), states())
+
+    upload = ren.exchange("intake/uploads", b"{}", "application/json")[1]["upload"]
+    ren.exchange(f"intake/files?upload={upload}&part=rows&number=1", rows_of("PAGE"),
+                 "application/octet-stream")
+    cut(server, reading, lambda: ren.ask(
+        "intake/batches", {"upload": upload, "batches": [{"number": 1, "name": name}]}))
+    check("a file of a page is read again", until(lambda: states()[2:] == ["3"]), states())
+
+    (chain.folder / name).write_bytes(rows_of("COMMAND"))
+    said = cut(server, reading, lambda: subprocess.Popen(
+        [PROGRAM, "submit", "--socket", chain.socket, chain.folder / name],
+        stderr=subprocess.PIPE, text=True)).communicate()[1]
+    check("a command is told to come again", "再交一次" in said, said)
+    check("and its file is broken off", until(lambda: states()[3:] == ["6"]), states())
+
+
+def check_no_standby(chain, server):
+    def wait_for(name):
+        server.sql(f"ALTER SYSTEM SET synchronous_standby_names = '{name}';"
+                   "SELECT pg_reload_conf()")
+
+    pushers, filers = Callers(chain.push, 2, 0.05), Callers(chain.file, 1, 0.1)
+    wait_for("nobody")
+    check("commits that wait raise the alarm",
+          until(lambda: chain.count_alarmed("database_waits") == 2))
+    check_refusals(chain, "等备库")
+    check("pages and status still read", chain.pages_answer() and chain.status()["records"])
+    listed = run("account", "list", "--config", chain.configs["bank"])
+    check("a command does not open it", listed.returncode and "备库" in listed.stderr, listed)
+    wait_for("")
+    check("it ends by itself", until(lambda: chain.count_alarmed("database_waits") == 0))
+    check_pushed(check, chain, pushers)
+    check_filed(check, chain, filers)
+
+
+def check_start(chain, server):
+    def start_as_service():
+        with open(chain.folder / "bank.log", "wb") as log:
+            chain.children["bank"] = subprocess.Popen(
+                ["sh", "-c", 'SYSTEMD_EXEC_PID=$$ exec "$@"', "sh", PROGRAM, "bank", "--config",
+                 chain.configs["bank"]], stderr=log)
+        return until(lambda: "the start waits" in chain.log("bank"))
+
+    server.stop()
+    check("a bank stops during an outage", chain.stop("bank") == 0)
+    refused = run("bank", "--config", chain.configs["bank"])
+    check("a start by hand is refused", refused.returncode and "数据库" in refused.stderr, refused)
+    check("a service waits, and can be stopped", start_as_service() and chain.stop("bank") >= 0)
+    assert start_as_service()
+    server.start()
+    chain.wait_ready()
+    check("or runs once the server does", chain.log("bank").count("the start waits") == 1)
+
+
+def check_set_back(chain, server):
+    server.stop()
+    older = shutil.copytree(server.data, server.folder / "older")
+    server.start()
+    assert until(lambda: chain.push("LOST")[1]) and until(lambda: chain.file("LOST")[1])
+    server.stop()
+    shutil.rmtree(server.data)
+    older.rename(server.data)
+    server.start()
+    check("a server that lacks a commit takes no other", until(
+        lambda: chain.push("NEXT")[1] or chain.file("NEXT")[1]
+        or chain.count_alarmed("database_set_back") == 2) is True)
+    check_refusals(chain, "缺少已经确认的内容")
+
+
+def check_cut_filing():
+    """The court drops the request, so that only the bank's own question can bring it on."""
+    with throw_away() as server, Consortium() as chain:
+        desk = Filer(chain)
+        with open(desk.config, "a", encoding="utf-8") as config:
+            config.write(f"database_url: {server.create_database('bank')}\n")
+        desk.set_up()
+        reference = desk.approved()[0]
+        desk.court.manners = ["drop_request"]
+        cut(server, "UPDATE ON business.filing", lambda: desk.ask("yu", "file", reference),
+            "OLD.due_s = 0 AND NEW.due_s > 0")
+        assert desk.court.requests
+        filing = desk.wait_state(reference, "filed")
+        check("a filing whose answer could not be stored is filed, once",
+              filing["state"] == "filed" and len(desk.court.lines[reference]) == 1, filing)
+        desk.court.close()
+
+
+def check_cut_destruction():
+    with throw_away() as server, Consortium() as chain, ThreadPoolExecutor() as threads:
+        office = Office(chain, check)
+        office.operators()
+        with open(office.config, "a", encoding="utf-8") as config:
+            config.write(f"database_url: {server.create_database('bank')}\n")
+        chain.start_all()
+        chain.submit(chain.batch(loans=2)[0])
+        record = next(iter(records_by_matter(chain).values()))
+        chain.stop_all()
+        start_later(chain)
+        first = cut(server, "UPDATE ON business.matter",
+                    lambda: threads.submit(order, office, record)).result()
+        check("a destruction that was cut off says so",
+              "再执行一次" in first.stderr and chain.has_alarm("destroy_unfinished"), first)
+        assert until(lambda: chain.status()["records"])
+        office.destroy(later=False)
+        check("the same command ends its alarm", not chain.has_alarm("destroy_unfinished", False))
+        chain.stop_all()
+        state = office.fsck()
+        check("and has destroyed that loan, and damaged no other",
+              state.returncode == 0 and f"{record}: 已依法销毁" in state.stdout, state)
+
+
+def main():
+    has_cuts = sys.argv[1:] == ["cuts"]
+    with throw_away({"fsync": "off"}) as server, Served() as chain:
+        chat, folders = ChatSink(), configure_inbox(chain)
+        write_secret(chain.folder / "chat", chat.url("wecom"))
+        chain.configure("bank", f"chat_url_file: {chain.folder}/chat\nremind_every: 200ms\n"
+                                "pages_url: https://suits.example/\n")
+        for name in chain.configs:
+            chain.configure(name, f"database_url: {server.create_database(name)}\n")
+        chain.open_doors()
+        if has_cuts:
+            check_cut_files(chain, server, *folders)
+            check_no_standby(chain, server)
+        else:
+            check_kill(chain, server, chat)
+        check("nothing else has complained", not chain.other_complaints(), chain.other_complaints())
+        if has_cuts:
+            check_start(chain, server)
+            check_set_back(chain, server)
+        check("all stop when asked", set(chain.stop_all()) == {0})
+    if has_cuts:
+        check_cut_filing()
+        check_cut_destruction()
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,137 @@
+#!/usr/bin/python3
+"""A bank and a platform under load, on the three hosts of deploy/postgres: the primary's host is
+killed, the next one goes silent, a standby is lost, then both, and the primary is changed by plan.
+Nothing acknowledged is lost or doubled, and no process of ours is started again."""
+import shutil
+import sys
+import time
+
+import hosts
+from consortium import SKIPPED, Checks, run
+from database_hosts import DatabaseHosts
+from outage_load import Callers, Served, check_filed, check_pushed
+from served_people import until
+
+PROMISED_S = 60
+STALE_S = 15
+check = Checks()
+
+
+class Campaign:
+    def __init__(self, servers, chain):
+        self.servers, self.chain = servers, chain
+        self.pushers, self.filers = Callers(chain.push, 16, 0.1), Callers(chain.file, 2, 0.5)
+        self.readers = Callers(lambda _: (200, chain.pages_answer()), 1, 0.2)
+
+    def wait_whole(self):
+        roles = self.servers.wait_whole()
+        assert self.pushers.go_on(200) and self.filers.go_on(3)
+        return roles
+
+    def check_back(self, what, since, primary):
+        def is_there():
+            now = self.chain.status()["database"]
+            return (now["state"], now["primary"]) == ("well", f"{address}:5432")
+
+        def published():
+            return (self.chain.status()["records"] or {}).get("published", 0)
+
+        address = self.servers.addresses[primary]
+        check(f"{what}: status names {address}", until(is_there), self.chain.status())
+        doors = {"intake": self.pushers, "filing": self.filers, "pages": self.readers}
+        assert all(callers.go_on(3) for callers in doors.values())
+        gaps = {name: round(callers.longest_gap_s(since), 1) for name, callers in doors.items()}
+        check(f"{what}: seconds without an answer {gaps}", max(gaps.values()) < PROMISED_S)
+        acknowledged = len(self.pushers.acknowledged)
+        check(f"{what}: publishing goes on", until(lambda: published() >= acknowledged))
+
+    def lose_primary(self, what, lose, bring_back):
+        primary, standby, _ = self.wait_whole()
+        since = time.monotonic()
+        lose(primary)
+        is_told = until(lambda: self.chain.count_alarmed("database_away") == 2)
+        check(f"{what}: both have the alarm after {time.monotonic() - since:.1f} s", is_told)
+        self.check_back(what, since, standby)
+        since = time.monotonic()
+        bring_back(primary)
+        roles = self.servers.wait_whole()
+        check(f"{what}: it follows again after {time.monotonic() - since:.1f} s",
+              primary in roles[1:], roles)
+
+    def bring_back_stale(self, n):
+        """Its Patroni reaches the others, while its own etcd still calls it the leader."""
+        self.servers.hosts.part([n], (2380, 2380))
+        self.servers.set_link(n, "up")
+        time.sleep(STALE_S)
+        self.servers.hosts.heal()
+
+    def lose_standby(self):
+        primary, standby, _ = self.wait_whole()
+        since = time.monotonic()
+        self.servers.set_link(standby, "down")
+        self.check_back("standby silent", since, primary)
+        self.servers.set_link(standby, "up")
+
+    def lose_both_standbys(self):
+        """Only replication is cut, so that etcd lets the primary stay what it is."""
+        primary, *standbys = self.wait_whole()
+        self.servers.hosts.part(standbys, (5432, 5432))
+        check("without a standby both have the alarm",
+              until(lambda: self.chain.count_alarmed("database_waits") == 2))
+        before = len(self.pushers.acknowledged)
+        check("and nothing is acknowledged, also once Patroni has given them up", until(
+            lambda: self.servers.sql(primary, "SHOW synchronous_standby_names") == "*")
+            and len(self.pushers.acknowledged) == before)
+        self.servers.hosts.heal()
+
+    def switch_over(self):
+        primary, standby, _ = self.wait_whole()
+        since = time.monotonic()
+        self.servers.run(primary, "patronictl", "-c", "/etc/patroni/config.yml", "switchover",
+                         "--force", "--candidate", f"db{standby + 1}")
+        self.check_back("switchover", since, standby)
+
+    def check_end(self):
+        chain, servers = self.chain, self.servers
+        self.wait_whole()
+        self.readers.stop()
+        check_filed(check, chain, self.filers)
+        check_pushed(check, chain, self.pushers)
+        counting = "SELECT count(*) FROM business.record WHERE kind = 'loan.repayment'"
+        check("each host has each record once", until(lambda: {
+            int(servers.sql(n, counting, "guzheng")) for n in range(3)
+        } == {len(self.pushers.acknowledged)}))
+        compared = run("reconcile", "--socket", chain.socket)
+        check("database, vault, log and courts agree", compared.returncode == 0, compared)
+        check("no alarm is left", until(lambda: not chain.count_alarmed("database_.*")))
+        check("nothing else has complained", not chain.other_complaints(), chain.other_complaints())
+        check("the processes of the beginning stop when asked", set(chain.stop_all()) == {0})
+
+
+def main():
+    if not (shutil.which("patroni") and shutil.which("etcd")):
+        print("skipped: needs Patroni and etcd (tools/install-deps.sh campaigns)")
+        sys.exit(SKIPPED)
+    hosts.enter()
+    with hosts.Hosts() as network, DatabaseHosts(network) as servers, Served() as chain:
+        making = (servers.made / "database.sql").read_text()
+        # A court has hosts of its own. Here it shares the bank's, so that each fault meets both.
+        servers.sql(servers.wait_whole()[0], making + making.replace("guzheng", "court"))
+        chain.configure("bank", servers.settings)
+        chain.configure("court", servers.settings.replace("guzheng@", "court@")
+                        .replace("/guzheng?", "/court?"))
+        chain.open_doors()
+        campaign = Campaign(servers, chain)
+        campaign.lose_primary("primary killed", servers.kill, servers.boot)
+        for bring_back in (lambda n: servers.set_link(n, "up"), campaign.bring_back_stale):
+            campaign.lose_primary("primary silent", lambda n: servers.set_link(n, "down"),
+                                  bring_back)
+        campaign.lose_standby()
+        campaign.lose_both_standbys()
+        campaign.switch_over()
+        campaign.check_end()
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
