@@ -4,8 +4,10 @@
 
 #include "host/alarm.h"
 #include "host/file.h"
+#include "host/host.h"
 #include "host/worker.h"
 #include "process/process.h"
+#include "store/db/db_server.h"
 
 /* --- the configuration ------------------------------------------------------------------------ */
 
@@ -59,6 +61,22 @@ static int64_t probe_journal(void *ctx)
     return JOURNAL_TICK_MS;
 }
 
+/* A server or a disk that is away, and a journal without its first backup, have other alarms. */
+static int64_t probe_rows(void *ctx)
+{
+    struct journal_watch     *w = ctx;
+    const bool                is_backed = journal_health(w->db).is_backed;
+    const struct journal_rows rows = journal_look_at_rows(w->db);
+    const char               *trouble = journal_rows_trouble(rows);
+    if (rows.state == JOURNAL_ROWS_UNKNOWN || (rows.state == JOURNAL_ROWS_UNBACKED && !is_backed))
+        return JOURNAL_TICK_MS;
+    if (trouble != NULL && trouble != w->rows_trouble)
+        log_line(LOG_WARNING, "journal", "%s", trouble);
+    w->rows_trouble = trouble;
+    alarm_set_if(ALARM_JOURNAL_LACKS_ROWS, "", trouble != NULL);
+    return JOURNAL_TICK_MS;
+}
+
 static enum gz_err check_generation(const struct journal_watch *w, struct buf *why)
 {
     struct vault_state state;
@@ -77,6 +95,7 @@ enum gz_err journal_watch_open(struct journal_watch *w, const char *house, const
     if (!journal_health(w->db).is_kept) return GZ_OK;
     TRY(process_say(house, "数据库不能用 (database)", check_generation(w, &why), &why));
     TRY(process_say(house, "备份流水 (journal_folder)", journal_try(w->db, &why), &why));
+    if (db_is_on_server(w->db)) TRY(worker_start(probe_rows, w, &w->rows_probe));
     return worker_start(probe_journal, w, &w->probe);
 }
 
@@ -92,5 +111,6 @@ enum gz_err journal_watch_seal_keys(const struct journal_watch *w, const char *h
 void journal_watch_close(struct journal_watch *w)
 {
     worker_stop(&w->probe);
+    worker_stop(&w->rows_probe);
     db_close(&w->db);
 }

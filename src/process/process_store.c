@@ -81,7 +81,7 @@ static enum gz_err open_with_journal(const struct config *c, const char *house, 
 {
     DEFER(db_close) struct db *db = NULL;
     TRY(process_open_store(c, DB_MAKE, &db, why));
-    if (!db_is_on_server(db)) TRY(process_attach_journal(c, house, db, why));
+    TRY(process_attach_journal(c, house, db, why));
     *out = db;
     db = NULL;
     return GZ_OK;

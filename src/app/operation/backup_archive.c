@@ -209,6 +209,21 @@ enum gz_err backup_add_file(struct backup_writer *w, const char *place, int fd)
     return end_file(w, place, hasher_end(&sum), (uint64_t)at);
 }
 
+enum gz_err backup_add_stream(struct backup_writer *w, const char *place, uint64_t size,
+                              enum gz_err (*take)(void *ctx, uint8_t *out, size_t n), void *ctx)
+{
+    struct hasher sum;
+    TRY(put_entry(w, ENTRY_FILE, bytes_str(place)));
+    hasher_init(&sum, SUITE_GM);
+    for (uint64_t at = 0; at < size; at += PIECE_SIZE) {
+        const size_t n = size - at < PIECE_SIZE ? (size_t)(size - at) : PIECE_SIZE;
+        TRY(take(ctx, w->chunk, n));
+        hasher_add(&sum, (struct bytes){w->chunk, n});
+        TRY(put_chunk(w, (struct bytes){w->chunk, n}));
+    }
+    return end_file(w, place, hasher_end(&sum), size);
+}
+
 enum gz_err backup_writer_end(struct backup_writer *w, struct signer *signer,
                               struct backup_sums *out)
 {

@@ -35,6 +35,9 @@ enum gz_err backup_add_folder(struct backup_writer *w, const char *place);
 enum gz_err backup_add_bytes(struct backup_writer *w, const char *place, struct bytes content);
 /* As long as it is now: what is appended meanwhile is left out. GZ_CORRUPT: it cannot be read. */
 enum gz_err backup_add_file(struct backup_writer *w, const char *place, int fd);
+/* So many bytes, of which each call of `take` gives exactly the next n, or its own error. */
+enum gz_err backup_add_stream(struct backup_writer *w, const char *place, uint64_t size,
+                              enum gz_err (*take)(void *ctx, uint8_t *out, size_t n), void *ctx);
 /* Signs the list and syncs the file. */
 enum gz_err backup_writer_end(struct backup_writer *w, struct signer *signer,
                               struct backup_sums *out);

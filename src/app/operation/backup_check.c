@@ -5,6 +5,7 @@
 #include "app/evidence/check_store.h"
 #include "app/operation/backup_opening.h"
 #include "app/operation/backup_plan.h"
+#include "app/operation/private_server.h"
 #include "app/record/issue_certificate.h"
 #include "host/disk_room.h"
 #include "host/error_text.h"
@@ -19,6 +20,7 @@ struct restored {
     const struct backup_trial *trial;
     const char                *folder;
     struct backup_opening      backup;
+    struct private_server      server; /* of a backup of PostgreSQL */
     struct db                 *db;
     struct catalog            *catalog;
     struct bank                bank;
@@ -32,6 +34,7 @@ static void restored_fini(struct restored *r)
     vault_close(&r->bank.identity);
     vault_close(&r->bank.vault);
     db_close(&r->db);
+    private_server_close(&r->server);
     buf_fini(&r->detail);
     backup_opening_fini(&r->backup);
     (void)!folder_remove(r->folder);
@@ -73,13 +76,25 @@ static enum gz_err spare_intake(const struct restored *r, struct buf *why)
     return GZ_LIMIT;
 }
 
-static enum gz_err open_databases(struct restored *r)
+static enum gz_err open_database_files(struct restored *r)
 {
     char path[BACKUP_PATH_SIZE];
     TRY(find_restored(r, "database", path));
     TRY((r->backup.label.role == BACKUP_COURT ? db_open_court : db_open)(path, &r->db, &r->detail));
     TRY(find_restored(r, "identity_database", path));
-    TRY(db_join_identity(r->db, path, &r->detail));
+    return db_join_identity(r->db, path, &r->detail);
+}
+
+static enum gz_err open_cluster(struct restored *r)
+{
+    TRY(private_server_open(&r->server, &r->backup, r->folder, r->trial->source->is_over,
+                            &r->detail));
+    return private_server_connect(&r->server, DB_MIGRATE, &r->db, &r->detail);
+}
+
+static enum gz_err open_databases(struct restored *r)
+{
+    TRY(backup_cluster_of(r->backup.manifest) != NULL ? open_cluster(r) : open_database_files(r));
     db_read_until(r->db, r->trial->source->is_over);
     return db_check(r->db, &r->detail);
 }
@@ -204,7 +219,10 @@ enum gz_err backup_check(const struct backup_trial *t, const char *path, const c
                          struct backup_checked *out, struct buf *why)
 {
     DEFER(restored_fini)
-    struct restored r = {.trial = t, .folder = scratch, .backup = BACKUP_OPENING_NONE};
+    struct restored r = {.trial = t,
+                         .folder = scratch,
+                         .backup = BACKUP_OPENING_NONE,
+                         .server = PRIVATE_SERVER_NONE};
     TRY(backup_opening_look(&r.backup, path, why));
     TRY(unlock_backup(&r, why));
     if (folder_remove(scratch) != GZ_OK || folder_make(scratch, FOLDER_MODE) != GZ_OK) {

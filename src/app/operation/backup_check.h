@@ -1,5 +1,5 @@
 /* Try a backup: restore it into a scratch folder, read everything as `guzheng fsck` does, and issue
- * and verify certificates from it. No process is started from it and nothing is sent. */
+ * and verify certificates from it. No bank is started from it and nothing is sent. */
 #pragma once
 #include "app/operation/backup_make.h"
 

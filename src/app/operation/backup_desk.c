@@ -210,6 +210,7 @@ static enum gz_err find_duty(const struct backup_desk *d, enum backup_duty *out)
     TRY(backup_generation(d->o.source.bank, &generation));
     *out = backup_duty_at(&d->state, generation, d->o.daily_minute, clock_now().s);
     if (journal.is_kept && !journal.is_backed && journal.trouble == NULL) *out = BACKUP_MAKE_DUE;
+    if (journal.rows.state == JOURNAL_ROWS_UNBACKED) *out = BACKUP_MAKE_DUE;
     return GZ_OK;
 }
 

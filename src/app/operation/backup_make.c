@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "app/operation/backup_cluster.h"
 #include "app/operation/backup_plan.h"
 #include "host/error_text.h"
 #include "host/file.h"
@@ -255,6 +256,18 @@ static enum gz_err take_moment(const struct making *m, struct db *db, struct cop
     return db_moment_copy(moment, DB_IDENTITY, work, m->s->is_over, &out->identity);
 }
 
+static enum gz_err copy_cluster(const struct making *m, struct journal_mark *mark)
+{
+    const struct backup_cluster b = {
+        .server = {config_text(m->s->config, "database_url"),
+                   config_text(m->s->config, "database_password_file")},
+        .role = m->s->own.role,
+        .writer = m->writer,
+        .manifest = m->plan.manifest,
+        .is_over = m->s->is_over};
+    return backup_cluster_add(&b, mark->segment, m->why);
+}
+
 static enum gz_err copy_databases(const struct making *m, struct journal_mark *mark)
 {
     DB_SESSION(db, m->s->bank->pool);
@@ -262,11 +275,12 @@ static enum gz_err copy_databases(const struct making *m, struct journal_mark *m
     char                             place[BACKUP_PATH_SIZE];
     char                             mark_text[JOURNAL_MARK_TEXT_SIZE];
     TRY(journal_begin(db, mark, m->why));
-    TRY(take_moment(m, db, &c));
+    TRY(db_is_on_server(db) ? copy_cluster(m, mark) : take_moment(m, db, &c));
     TRY(journal_reach(db, mark, m->why));
     journal_mark_encode(mark, mark_text);
     if (mark->first.number != 0)
         TRY(backup_add_bytes(m->writer, BACKUP_MARK_FILE, bytes_str(mark_text)));
+    if (db_is_on_server(db)) return GZ_OK;
     TRY(backup_manifest_path(m->plan.manifest, "", "database", place));
     TRY(backup_add_file(m->writer, place, c.own));
     TRY(backup_manifest_path(m->plan.manifest, "", "identity_database", place));
@@ -313,8 +327,8 @@ static enum gz_err make_once(const struct backup_source *s, const char *folder,
     TRY(backup_plan_init(&m.plan, s->own.role, s->config));
     TRY(claim_partial(&m));
     TRY(begin_backup(&m, &out->label));
-    TRY(copy_settings(&m));
     if (s->bank != NULL) TRY(copy_databases(&m, &out->mark));
+    TRY(copy_settings(&m));
     TRY(copy_parts(&m));
     return end_backup(&m, out);
 }

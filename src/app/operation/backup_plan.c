@@ -34,7 +34,7 @@ static const struct {
     {BACKUP_OPTIONAL,
      " court_key kinds mappings flows suits policies recognition_rules signature_roots seal_roots"
      " tsa_roots message_roots case_system case_system_key seal_token_file mail_password_file"
-     " chat_url_file chat_secret_file object_store_roots "},
+     " chat_url_file chat_secret_file object_store_roots database_password_file "},
     /* `submitted` is made anew from the database: an old one would lack what the journal brings. */
     {BACKUP_STAYS, " submitted socket robot_socket engine_socket inbox inbox_done token_module"
                    " recognition backup_folder journal_folder "},

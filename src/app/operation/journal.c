@@ -9,8 +9,10 @@
 #include "host/cond.h"
 #include "host/file.h"
 #include "host/host.h"
+#include "host/turn.h"
 #include "host/worker.h"
 #include "store/db/db_follower.h"
+#include "store/db/db_server.h"
 
 static const char hanging[] = "journal_folder 的磁盘没有应答：查那台机器与到它的网络";
 
@@ -21,6 +23,8 @@ struct journal {
     struct worker        *worker;
     int64_t               tick_ms, patience_ms;
     _Atomic bool          has_unsynced_notes;
+    _Atomic uint64_t noted, sent; /* how many files were noted, and how many of them are sent */
+    pthread_mutex_t  rows_turn;   /* so that an older look never replaces a newer one */
 
     pthread_mutex_t      lock; /* over all below */
     pthread_cond_t       news;
@@ -29,6 +33,8 @@ struct journal {
     unsigned             wishes;                  /* until one has succeeded with them */
     const char          *trouble;
     struct journal_state state;
+    struct journal_rows  rows;
+    int64_t              rows_ms; /* monotonic */
 };
 
 static struct journal *journal_of(const struct db *db)
@@ -58,9 +64,11 @@ static int64_t deliver_once(void *ctx)
     pthread_mutex_unlock(&j->lock);
     if (!is_used) return j->tick_ms;
 
-    const bool is_unproved = before != NULL || j->succeeded == 0;
-    const bool is_sent =
+    const uint64_t noted = j->noted;
+    const bool     is_unproved = before != NULL || j->succeeded == 0;
+    const bool     is_sent =
         journal_send(&j->sender, wishes | (is_unproved ? JOURNAL_WISH_WRITE : 0)) == GZ_OK;
+    if (is_sent) j->sent = noted;
     say_change(before, j->sender.trouble);
 
     pthread_mutex_lock(&j->lock);
@@ -104,6 +112,16 @@ static enum gz_err await_copy(struct db_follower *f)
     return await_delivery((struct journal *)f, 0, NULL) == NULL ? GZ_OK : GZ_IO;
 }
 
+/* A server's rows outlive this machine from the moment of their commit, so the files that they name
+ * go first. Else an item that is sent again would be acknowledged as known, without its original.
+ */
+static enum gz_err await_files(struct db_follower *f)
+{
+    const struct journal *j = (struct journal *)f;
+    const uint64_t        noted = j->noted;
+    return j->sent >= noted ? GZ_OK : await_copy(f);
+}
+
 /* The first one tries the disk, so that a command is refused before it has changed anything. */
 static enum gz_err admit_transaction(struct db_follower *f)
 {
@@ -133,6 +151,7 @@ static enum gz_err note_file(struct db_follower *f, const char *path)
         if (!bytes_starts(bytes_str(path), bytes_str(front))) continue;
         TRY(journal_note_add(&j->sender.home, (enum journal_root)i, path + strlen(front)));
         j->has_unsynced_notes = true;
+        j->noted++;
         return GZ_OK;
     }
     log_line(LOG_ERROR, "journal", "a file in no folder that is copied: %s", path);
@@ -163,6 +182,7 @@ static void close_journal(struct db_follower *f)
     journal_sender_close(&j->sender);
     (void)pthread_cond_destroy(&j->news);
     (void)pthread_mutex_destroy(&j->lock);
+    (void)pthread_mutex_destroy(&j->rows_turn);
     free(j);
 }
 
@@ -173,9 +193,11 @@ enum gz_err journal_attach(struct db *db, const struct journal_options *o, struc
     if (j == NULL) return GZ_MEMORY;
     j->follower = (struct db_follower){admit_transaction, sync_notes,      await_copy,
                                        note_file,         is_journal_used, close_journal};
+    if (db_is_on_server(db)) j->follower.prepare = j->follower.await = await_files;
     j->tick_ms = o->tick_ms;
     j->patience_ms = o->patience_ms;
     (void)pthread_mutex_init(&j->lock, NULL);
+    (void)pthread_mutex_init(&j->rows_turn, NULL);
     cond_init(&j->news);
     enum gz_err e = journal_sender_open(db, o, &j->sender);
     j->state = j->sender.state;
@@ -207,10 +229,26 @@ struct journal_health journal_health(const struct db *db)
     if (j == NULL) return (struct journal_health){0};
     const int64_t hang_ms = j->patience_ms < JOURNAL_HANG_MS ? j->patience_ms : JOURNAL_HANG_MS;
     pthread_mutex_lock(&j->lock);
-    const struct journal_health h = {true, j->state.is_backed != 0,
-                                     hangs_for(j, hang_ms) ? hanging : j->trouble};
+    struct journal_health h = {.is_kept = true,
+                               .is_backed = j->state.is_backed != 0,
+                               .trouble = hangs_for(j, hang_ms) ? hanging : j->trouble};
+    if (clock_monotonic_ms() - j->rows_ms < JOURNAL_PATIENCE_MS) h.rows = j->rows;
     pthread_mutex_unlock(&j->lock);
     return h;
+}
+
+struct journal_rows journal_look_at_rows(struct db *db)
+{
+    struct journal     *j = journal_of(db);
+    struct journal_rows rows = {0};
+    if (j == NULL || !db_is_on_server(db)) return rows;
+    TURN_TAKE(j->rows_turn);
+    if (journal_health(db).trouble == NULL) rows = journal_rows_look(db, j->sender.folder);
+    pthread_mutex_lock(&j->lock);
+    j->rows = rows;
+    j->rows_ms = clock_monotonic_ms();
+    pthread_mutex_unlock(&j->lock);
+    return rows;
 }
 
 static enum gz_err ask_journal(struct db *db, unsigned wishes, struct journal_link *last,
@@ -275,7 +313,11 @@ enum gz_err journal_drop_before(struct db *db, const struct journal_mark *mark, 
     if (j == NULL) return GZ_OK;
     TRY(check_mark(db, mark, why));
     TRY(ask_journal(db, JOURNAL_WISH_BACKED, NULL, why));
-    if (remove_before(j->sender.folder, mark->first.number) == GZ_OK) return GZ_OK;
+    enum gz_err e = remove_before(j->sender.folder, mark->first.number);
+    if (e == GZ_OK && db_is_on_server(db))
+        e = journal_rows_drop_before(j->sender.folder, mark->segment);
+    (void)journal_look_at_rows(db);
+    if (e == GZ_OK) return GZ_OK;
     TRY(buf_addf(why, "%s: 旧的流水删不掉：查权限\n", j->sender.folder));
     return GZ_IO;
 }

@@ -1,8 +1,10 @@
 /* The journal (docs/journal.md): all that is committed to both databases, and each file that their
  * rows name, is sealed and synced on another machine's disk before db_commit or db_sync return. It
  * follows the -wal files, so it has the commits of every process. While that disk fails or hangs
- * no transaction begins (GZ_BUSY), and those under way end with GZ_IO; it goes on by itself. */
+ * no transaction begins (GZ_BUSY), and those under way end with GZ_IO; it goes on by itself.
+ * On PostgreSQL it carries the files alone, and journal_rows.h tells of the rows. */
 #pragma once
+#include "app/operation/journal_rows.h"
 #include "app/operation/journal_state.h"
 #include "vault/envelope.h"
 
@@ -31,9 +33,13 @@ struct journal_health {
     bool        is_kept;   /* there is a journal */
     bool        is_backed; /* a backup was made since it began, over which it can be laid */
     const char *trouble;   /* NULL: none; else cause and remedy, a Chinese literal */
+    /* On PostgreSQL: what journal_look_at_rows has found within the last JOURNAL_PATIENCE_MS. */
+    struct journal_rows rows;
 };
 /* Never waits for a disk. */
 struct journal_health journal_health(const struct db *db);
+/* On PostgreSQL, as journal_rows_look. */
+struct journal_rows   journal_look_at_rows(struct db *db);
 /* Writes to the journal now. GZ_IO with *why. */
 enum gz_err           journal_try(struct db *db, struct buf *why);
 /* Gives up the journal so far, whose disk is lost: what follows needs a new backup. As above. */

@@ -191,6 +191,11 @@ static enum gz_err judge_gaps(struct layer *l)
 
 /* --- laying ----------------------------------------------------------------------------------- */
 
+static size_t count_databases(const struct layer *l)
+{
+    return l->asked->is_of_server ? 0 : WAL_TAIL_FILES;
+}
+
 static enum gz_err open_database(struct layer *l, size_t i)
 {
     const char *path = l->asked->paths->databases[i];
@@ -256,7 +261,7 @@ static enum gz_err lay_file(struct layer *l, const struct found *found)
 
 static enum gz_err sync_laid(const struct layer *l)
 {
-    for (size_t i = 0; i < WAL_TAIL_FILES; i++) TRY(file_sync(l->databases[i]));
+    for (size_t i = 0; i < count_databases(l); i++) TRY(file_sync(l->databases[i]));
     for (size_t i = 0; i < JOURNAL_ROOTS; i++) {
         DEFER(file_close) int root = -1;
         const enum gz_err     e = file_open(l->asked->paths->roots[i], O_RDONLY, 0, &root);
@@ -271,7 +276,7 @@ static enum gz_err leave_state(const struct layer *l)
     DEFER(journal_home_close) struct journal_home home = {.fd = -1};
     const struct journal_paths                   *paths = l->asked->paths;
     struct journal_state s = {.last = l->last->head.own, .length = l->last->whole, .is_backed = 1};
-    for (size_t i = 0; i < WAL_TAIL_FILES; i++)
+    for (size_t i = 0; i < count_databases(l); i++)
         TRY(wal_stamp_take(paths->databases[i], &s.places[i].stamp));
     TRY(journal_home_open(paths->databases[0], &home));
     TRY(journal_state_put(&home, &s));
@@ -298,7 +303,7 @@ enum gz_err journal_lay(const struct journal_laying *asked, struct journal_laid 
     if (asked->mark.first.number == 0)
         return refuse_laying(&l, GZ_MISSING,
                              "做这份备份时还没有配置 journal_folder，没有与它相接的流水");
-    for (size_t i = 0; i < WAL_TAIL_FILES; i++) TRY(open_database(&l, i));
+    for (size_t i = 0; i < count_databases(&l); i++) TRY(open_database(&l, i));
     TRY(examine_all(&l));
     choose_way(&l);
     TRY(judge_gaps(&l));

@@ -13,6 +13,7 @@ struct journal_laying {
     struct journal_mark         mark;  /* of the backup */
     const struct journal_paths *paths; /* of what was unpacked */
     enum journal_gap_rule       rule;
+    bool                        is_of_server; /* the journal has files alone */
 };
 struct journal_laid {
     uint64_t deliveries, files;

@@ -8,6 +8,7 @@
 
 #include "host/file.h"
 #include "host/host.h"
+#include "store/db/db_server.h"
 
 /* A file may be written so long before its row: what is handed in waits for hours. */
 enum { FILE_EARLIER_S = 24 * 3600 };
@@ -31,7 +32,7 @@ enum gz_err journal_sender_open(const struct db *db, const struct journal_option
         return GZ_LIMIT;
     TRY(journal_home_open(o->paths.databases[0], &s->home));
     TRY(journal_state_get(&s->home, &s->state, &written_s));
-    return wal_tail_open(db, &s->tail);
+    return db_is_on_server(db) ? GZ_OK : wal_tail_open(db, &s->tail);
 }
 
 void journal_sender_close(struct journal_sender *s)
@@ -53,6 +54,7 @@ struct delivery {
 };
 static void delivery_fini(struct delivery *d)
 {
+    if (d->sender->tail != NULL) wal_tail_end(&d->sender->tail);
     folder_list_fini(&d->notes);
 }
 
@@ -235,6 +237,7 @@ static enum gz_err find_news(struct delivery *d, unsigned wishes)
     if (wishes & JOURNAL_WISH_RENEW) d->from = (struct journal_state){0};
     d->to = d->from;
     if (wishes & JOURNAL_WISH_BACKED) d->to.is_backed = d->from.last.number > 0;
+    if (s->tail == NULL) return journal_note_list(&s->home, &d->notes);
     TRY(wal_tail_look(s->tail, d->to.places));
     for (size_t i = 0; i < WAL_TAIL_FILES && d->from.last.number > 0; i++) {
         TRY(wal_tail_compare(s->tail, i, &d->from.places[i], &d->news[i]));
@@ -293,8 +296,6 @@ static bool goes_on_in_own_file(const struct delivery *d, unsigned wishes)
 static enum gz_err send_locked(struct journal_sender *s, unsigned wishes)
 {
     DEFER(delivery_fini) struct delivery d = {.sender = s};
-    DEFER(wal_tail_end) struct wal_tail *looking = s->tail;
-    assert(looking != NULL);
     TRY(find_news(&d, wishes));
     if (!goes_on_in_own_file(&d, wishes)) journal_file_close(&s->file);
     const bool has_news = wishes != 0 || d.from.last.number == 0 || d.notes.n > 0 ||

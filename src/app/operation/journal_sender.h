@@ -17,7 +17,7 @@ struct journal_sender {
     struct journal_paths    paths;
     struct envelope_readers readers;
     struct journal_home     home;
-    struct wal_tail        *tail;
+    struct wal_tail        *tail; /* NULL on PostgreSQL, where only files are sent */
     struct journal_file     file;
     struct journal_state    state;       /* behind the last delivery */
     const char             *trouble;     /* of the last delivery, if it failed */

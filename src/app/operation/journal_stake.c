@@ -3,23 +3,53 @@
 #include "app/operation/backup_make.h"
 #include "app/operation/backup_state.h"
 #include "app/operation/journal.h"
+#include "store/db/db_server.h"
 
 /* A backup from before a destruction is of use only with its journal. */
-enum gz_err journal_stake_encode(const struct bank *bank, json_t **out)
+static enum gz_err find_usable_backup(const struct bank *bank, int64_t *made_s)
 {
     struct backup_state backups = {0};
     uint64_t            generation = 0;
-    DB_SESSION(db, bank->pool);
-    const struct journal_health h = journal_health(db);
     if (bank->folder != NULL) backup_state_read(bank->folder, &backups);
     if (backups.made_s != 0) TRY(backup_generation(bank, &generation));
-    const bool  has_backup = backups.made_s != 0 && backups.generation == generation;
-    const char *loses = has_backup ? "since" : "all";
-    *out =
-        json_pack("{s:b, s:b, s:s?, s:s, s:o, s:b}", "is_kept", (int)h.is_kept, "is_backed",
-                  (int)h.is_backed, "trouble", h.trouble, "loses", h.is_backed ? "nothing" : loses,
-                  "since", has_backup && !h.is_backed ? json_integer(backups.made_s) : json_null(),
-                  "has_keepers", (int)keepers_are_named(bank->keepers));
+    *made_s = backups.generation == generation ? backups.made_s : 0;
+    return GZ_OK;
+}
+
+static enum gz_err judge_loss(const struct bank *bank, const struct db *db,
+                              const struct journal_health *h, const char **loses, int64_t *since_s)
+{
+    const bool is_on_server = db_is_on_server(db);
+    *loses = "unknown";
+    if (db_server_health(db).state == DB_SERVER_AWAY) return GZ_OK;
+    if (is_on_server && h->is_backed && h->rows.state == JOURNAL_ROWS_UNKNOWN) return GZ_OK;
+    if (h->is_backed && (!is_on_server || journal_rows_are_safe(h->rows))) {
+        *loses = "nothing";
+        return GZ_OK;
+    }
+    const enum gz_err e = find_usable_backup(bank, since_s);
+    if (e == GZ_OK) *loses = *since_s != 0 ? "since" : "all";
+    return is_on_server && e == GZ_BUSY ? GZ_OK : e;
+}
+
+static json_t *encode_rows(struct journal_rows rows)
+{
+    return json_pack("{s:s, s:b, s:s?}", "receiver", journal_rows_word(rows), "has_standby",
+                     (int)rows.has_standby, "trouble", journal_rows_trouble(rows));
+}
+
+enum gz_err journal_stake_encode(const struct bank *bank, json_t **out)
+{
+    const char *loses = NULL;
+    int64_t     since_s = 0;
+    DB_SESSION(db, bank->pool);
+    const struct journal_health h = journal_health(db);
+    TRY(judge_loss(bank, db, &h, &loses, &since_s));
+    *out = json_pack("{s:b, s:b, s:s?, s:s, s:o, s:b, s:o*}", "is_kept", (int)h.is_kept,
+                     "is_backed", (int)h.is_backed, "trouble", h.trouble, "loses", loses, "since",
+                     since_s != 0 ? json_integer(since_s) : json_null(), "has_keepers",
+                     (int)keepers_are_named(bank->keepers), "rows",
+                     h.is_kept && db_is_on_server(db) ? encode_rows(h.rows) : NULL);
     if (vault_objects(bank->vault) != NULL)
         json_object_set_new(*out, "needs_object_store", json_true());
     return *out == NULL ? GZ_MEMORY : GZ_OK;

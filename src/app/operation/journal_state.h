@@ -3,6 +3,7 @@
 #pragma once
 #include <limits.h>
 
+#include "app/operation/wal_folder.h"
 #include "host/folder_list.h"
 #include "store/db/wal_tail.h"
 
@@ -25,6 +26,7 @@ struct journal_link {
 /* The first began before a backup's copy of the databases, the last after it. */
 struct journal_mark {
     struct journal_link first, last;
+    char segment[WAL_NAME_SIZE]; /* on PostgreSQL the last of that copy's WAL; not encoded */
 };
 enum { JOURNAL_MARK_TEXT_SIZE = 2 * 2 * (8 + JOURNAL_ID_SIZE) + 1 };
 void        journal_mark_encode(const struct journal_mark *m, char out[JOURNAL_MARK_TEXT_SIZE]);

@@ -7,7 +7,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "app/operation/backup_cluster.h"
 #include "app/operation/backup_plan.h"
+#include "app/operation/restore_cluster.h"
 #include "base/text.h"
 #include "host/file.h"
 #include "host/folder_list.h"
@@ -171,6 +173,7 @@ static enum gz_err lay_journal(const struct restore_order *o, const struct unwra
     struct journal_laid   laid;
     struct journal_laying l = {
         .folder = o->journal, .key = key, .paths = &paths, .rule = o->gap_rule};
+    l.is_of_server = backup_cluster_of(r->backup.manifest) != NULL;
     TRY(take_mark(o->folder, &l.mark));
     r->has_journal = l.mark.first.number != 0;
     r->generation = r->backup.label.generation;
@@ -184,7 +187,20 @@ static enum gz_err lay_journal(const struct restore_order *o, const struct unwra
     TRY(buf_add(&r->journal_report, buf_bytes(why)));
     why->n = 0;
     TRY(journal_laid_describe(&laid, &r->journal_report));
-    return read_generation(paths.databases[SIDE_BUSINESS], r, why);
+    if (!l.is_of_server) return read_generation(paths.databases[SIDE_BUSINESS], r, why);
+    if (!laid.has_gap) return GZ_OK;
+    return buf_add_str(&r->journal_report,
+                       "数据库里缺口之后的记录可能缺少原件：guzheng fsck --config 逐条列出\n");
+}
+
+static enum gz_err drop_cluster(const struct restore_order *o, const json_t *manifest,
+                                struct buf *why)
+{
+    char path[BACKUP_PATH_SIZE];
+    TRY(path_join(o->folder, BACKUP_CLUSTER_FOLDER, path, sizeof path));
+    if (backup_cluster_of(manifest) != NULL) return folder_remove(path);
+    TRY(buf_addf(why, "%s：不是 PostgreSQL 上的备份，请去掉 --files-only", o->file));
+    return GZ_MALFORMED;
 }
 
 /* Wherever the keepers' file may be: also in the journal's folder that nobody has named. */
@@ -246,8 +262,12 @@ enum gz_err restore_backup(const struct restore_order *o, struct restored_backup
     TRY(claim_target(&t, why));
     TRY(backup_opening_unpack(&out->backup, o->folder, &never, why));
     TRY(check_sum(o, &out->backup.sums, why));
+    if (o->is_files_only) TRY(drop_cluster(o, out->backup.manifest, why));
     TRY(lay_journal(o, key, out, why));
-    TRY(check_void(o, out, why));
+    if (!o->is_files_only) { /* Files hold no keys, so they alone bring no destroyed loan back. */
+        if (backup_cluster_of(out->backup.manifest) != NULL) TRY(restore_cluster(o, out, why));
+        TRY(check_void(o, out, why));
+    }
     const enum gz_err e = settle_restored(&t, &out->backup);
     if (e != GZ_OK) TRY(buf_addf(why, "写入 %s 时出错：请查磁盘", o->folder));
     t.is_ours = e != GZ_OK;

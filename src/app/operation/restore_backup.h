@@ -1,5 +1,5 @@
-/* Restore a backup into an empty folder. Without a journal no database is opened, so none is
- * migrated, and an older package goes on from what it has backed up. */
+/* Restore a backup into an empty folder. Without a journal no database is migrated, so
+ * an older package goes on from what it has backed up. */
 #pragma once
 #include "app/operation/backup_opening.h"
 #include "app/operation/journal_lay.h"
@@ -10,11 +10,13 @@ struct restore_order {
     const char           *journal; /* its folder; or NULL */
     enum journal_gap_rule gap_rule;
     const char           *keys_from; /* another folder with the keepers' file; or NULL */
+    bool                  is_files_only; /* its PostgreSQL lives on */
 };
 struct restored_backup {
     struct backup_opening backup;
     uint64_t              generation;     /* of the master keys that it needs, with its journal */
     bool                  has_journal;    /* it was made beside one */
+    bool                  wal_goes_on;    /* the receiver of its PostgreSQL can keep its folder */
     struct buf            journal_report; /* lines for a person, where one was laid */
 };
 #define RESTORED_BACKUP_NONE ((struct restored_backup){.backup = BACKUP_OPENING_NONE})

@@ -170,12 +170,25 @@ static void print_lost(const json_t *lost)
     puts("起：内容随旧备份丢失，链上指纹仍在");
 }
 
+/* Only a journal on PostgreSQL has this. */
+static void print_journal_rows(const json_t *rows)
+{
+    const char *trouble = member_text(rows, "trouble");
+    if (trouble[0] != 0) printf("        %s\n", trouble);
+    if (json_is_true(json_object_get(rows, "has_standby")) &&
+        strcmp(member_text(rows, "receiver"), "synchronous") != 0)
+        puts("        最新的提交在同步备库上；主库与备库一起丢失，只能恢复到流水收到之处");
+}
+
 /* A bank of an earlier version says nothing of it. */
 static void print_journal(const json_t *j)
 {
     const char *loses = member_text(j, "loses"), *trouble = member_text(j, "trouble");
     if (!json_is_object(j)) return;
     if (strcmp(loses, "nothing") == 0) printf("备份    有备份流水：此刻丢失磁盘，不丢记录");
+    else if (strcmp(loses, "unknown") == 0) printf("备份    此刻查不清丢失磁盘的后果");
+    else if (json_is_true(json_object_get(j, "is_backed")))
+        printf("备份    备份流水只保住文件：此刻丢失数据库的磁盘，可能失去");
     else
         printf("备份    %s：此刻丢失磁盘，将失去", json_is_true(json_object_get(j, "is_kept"))
                                                        ? "备份流水还没有与它相接的备份"
@@ -186,12 +199,14 @@ static void print_journal(const json_t *j)
         print_time(member_number(j, "since"));
         printf("那次备份以来的记录");
     }
-    if (strcmp(loses, "all") != 0 && json_is_false(json_object_get(j, "has_keepers")))
+    if (strcmp(loses, "all") != 0 && strcmp(loses, "unknown") != 0 &&
+        json_is_false(json_object_get(j, "has_keepers")))
         printf("；前提是主密钥另有副本（没有保管人，keeper_keys）");
     if (json_is_true(json_object_get(j, "needs_object_store")))
         printf("；对象存储中的原件不在备份里");
     putchar('\n');
     if (trouble[0] != 0) printf("        暂停受理。%s\n", trouble);
+    print_journal_rows(json_object_get(j, "rows"));
 }
 
 /* How many lines say that something must be looked at. */

@@ -9,6 +9,7 @@
 #include "process/court_config.h"
 #include "process/process_journal.h"
 #include "process/process_store.h"
+#include "store/db/db_server.h"
 
 enum { STATUS_REFUSED = 1 };
 
@@ -129,7 +130,11 @@ static enum gz_err try_journal(struct custody *c)
 {
     TRY(open_journal(c));
     TRY(journal_try(c->db, &c->why));
-    puts(journal_health(c->db).is_backed
+    const struct journal_rows rows = journal_look_at_rows(c->db);
+    const bool                is_unbacked = rows.state == JOURNAL_ROWS_UNBACKED;
+    if (db_is_on_server(c->db) && !is_unbacked && journal_rows_trouble(rows) != NULL)
+        return refuse_custody(c, journal_rows_trouble(rows));
+    puts(journal_health(c->db).is_backed && !is_unbacked
              ? "备份流水写得进去，与最近一次备份相接"
              : "备份流水写得进去，但还没有与它相接的备份：请运行 guzheng backup");
     return GZ_OK;

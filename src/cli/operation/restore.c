@@ -20,12 +20,13 @@ enum { STATUS_REFUSED = 1, PATH_SIZE = 1024 };
 
 static const char usage[] =
     "usage: guzheng restore FILE --folder NEW --key F [--journal FOLDER [--up-to-gap]]\n"
-    "                       [--sum HEX] [--keys-from FOLDER]\n"
+    "                       [--sum HEX] [--keys-from FOLDER] [--files-only]\n"
     "       guzheng restore --old-is-off FOLDER [--by NAME]\n"
     "  把 guzheng backup 写出的 FILE 恢复到空目录 NEW，并说明接下来做什么。请以进程的用户运行。\n"
     "  --key F              backup_keys 中任一公钥的私钥\n"
     "  --journal FOLDER     备份流水的目录：补上备份之后受理的一切\n"
     "  --up-to-gap          流水有缺口时，只恢复到缺口之前\n"
+    "  --files-only         PostgreSQL 完好，只丢了进程所在的机器：恢复数据库之外的一切\n"
     "  --keys-from FOLDER   封存主密钥的目录：销毁贷款之前的备份，据此拒绝\n"
     "  --sum HEX            备份的清单摘要，见日报或 guzheng backup 的输出；不同就不恢复\n"
     "  银行由旧副本恢复后，原来那一份若还在运行，两份都写入账本，法院就永久停止共签。\n"
@@ -51,6 +52,7 @@ static bool parse_restore(int argc, char **argv, struct options *o)
                                           {"journal", required_argument, NULL, 'j'},
                                           {"up-to-gap", no_argument, NULL, 'g'},
                                           {"keys-from", required_argument, NULL, 'K'},
+                                          {"files-only", no_argument, NULL, 'F'},
                                           {"help", no_argument, NULL, 'h'},
                                           {NULL, 0, NULL, 0}};
     for (int c; (c = getopt_long(argc, argv, "", longs, NULL)) != -1;) {
@@ -62,6 +64,7 @@ static bool parse_restore(int argc, char **argv, struct options *o)
         else if (c == 'j') o->order.journal = optarg;
         else if (c == 'g') o->order.gap_rule = JOURNAL_UP_TO_GAP;
         else if (c == 'K') o->order.keys_from = optarg;
+        else if (c == 'F') o->order.is_files_only = true;
         else if (c == 'h') o->help = true;
         else return false;
     }
@@ -72,7 +75,7 @@ static bool parse_restore(int argc, char **argv, struct options *o)
                o->order.folder != NULL && o->order.folder[0] != 0;
     }
     return o->order.folder == NULL && o->order.key == NULL && o->order.journal == NULL &&
-           o->folder != NULL && o->folder[0] != 0 &&
+           !o->order.is_files_only && o->folder != NULL && o->folder[0] != 0 &&
            (o->by == NULL || (o->by[0] != 0 && strlen(o->by) <= AUDIT_TEXT_MAX));
 }
 

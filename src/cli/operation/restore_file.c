@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "api/operation/backup_route.h"
+#include "app/operation/backup_cluster.h"
 #include "base/text.h"
 #include "cli/json_member.h"
 #include "cli/operation/backup_text.h"
@@ -38,8 +39,10 @@ static void print_masters(const struct restore_order *o, const struct restored_b
     const char   *row;
     const json_t *place;
     char          path[BACKUP_PATH_SIZE];
-    printf("- 放入第 %llu 代的主密钥（不在备份中），权限 0600：\n",
-           (unsigned long long)r->generation);
+    if (o->is_files_only) puts("- 放入数据库现用的那一代主密钥（不在备份中），权限 0600：");
+    else
+        printf("- 放入第 %llu 代的主密钥（不在备份中），权限 0600：\n",
+               (unsigned long long)r->generation);
     json_object_foreach(json_object_get(r->backup.manifest, "bring"), row, place)
         printf("    %s: %s\n", row, find_place(o->folder, place, path));
     printf(
@@ -63,11 +66,27 @@ static void print_outside(const char *folder, const json_t *manifest)
     }
 }
 
+static void print_cluster(const struct restore_order *o, const struct restored_backup *r)
+{
+    const json_t *cluster = backup_cluster_of(r->backup.manifest);
+    if (cluster == NULL) return;
+    if (!o->is_files_only)
+        printf("- 关停旧的主库与备库；把 %s/" BACKUP_CLUSTER_FOLDER
+               " 移到数据库的机器上，作为 PostgreSQL %lld 的数据目录启动\n",
+               o->folder, member_number(cluster, "version"));
+    if (!o->is_files_only && r->has_journal)
+        puts(r->wal_goes_on
+                 ? "- 重启 guzheng-wal：它接着原来的 WAL 接收"
+                 : "- 不能续接旧的 WAL：把流水中的 wal 目录移走，重启 guzheng-wal，再备份");
+    puts("- 核对 database_url：它仍指向原来的服务器（只是演练的，须先改掉，否则下面各步会写入它）");
+}
+
 static void print_next_steps(const struct restore_order *o, const struct restored_backup *r)
 {
     const enum backup_role role = r->backup.label.role;
     const json_t          *manifest = r->backup.manifest;
     puts("接下来：");
+    print_cluster(o, r);
     if (r->generation > 0) print_masters(o, r);
     print_outside(o->folder, manifest);
     if (role == BACKUP_BANK)
@@ -96,7 +115,10 @@ enum gz_err restore_file(const struct restore_order *o, struct buf *why)
     printf("已恢复到 %s\n", o->folder);
     print_origin(&r.backup);
     if (r.journal_report.n > 0) (void)fwrite(r.journal_report.p, 1, r.journal_report.n, stdout);
-    if (r.has_journal && o->journal == NULL)
+    if (o->is_files_only && o->journal == NULL)
+        puts("注意：没有加 --journal，备份之后存在本机的原件都已丢失，guzheng fsck --config 逐条"
+             "列出。备份流水还在的，请清空这个目录，加上 --journal 重新恢复");
+    else if (r.has_journal && o->journal == NULL)
         puts(
             "注意：没有加 --journal，备份之后受理的记录都不在其中。备份流水还在的，请清空这个目录，"
             "加上 --journal 重新恢复");

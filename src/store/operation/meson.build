@@ -1,3 +1,4 @@
 store_sources += files(
+  'cluster.c',
   'work_count.c',
 )

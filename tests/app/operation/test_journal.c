@@ -186,7 +186,7 @@ static enum gz_err restore_from(const char *journal, enum journal_gap_rule rule)
 {
     DEFER(buf_fini) struct buf why = {0};
     run_shell("rm -rf restored && cp -a backup restored");
-    const struct journal_laying l = {in_folder(journal), reader_key, mark, &restored, rule};
+    const struct journal_laying l = {in_folder(journal), reader_key, mark, &restored, rule, false};
     const enum gz_err           e = journal_lay(&l, &laid, &why);
     assert_true((e != GZ_OK || laid.has_gap) == (why.n > 0));
     snprintf(said, sizeof said, "%.*s", (int)why.n, why.n > 0 ? (const char *)why.p : "");

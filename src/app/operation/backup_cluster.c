@@ -1,0 +1,189 @@
+#include "app/operation/backup_cluster.h"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <tar.h>
+#include <unistd.h>
+
+#include "app/operation/postgres_program.h"
+#include "base/wiped_buf.h"
+#include "host/file.h"
+#include "host/host.h"
+#include "store/db/pg_connection.h"
+#include "store/operation/cluster.h"
+
+enum { POLL_MS = 200 };
+/* The header of POSIX's ustar format. PostgreSQL uses none of its ways to longer names. */
+enum { TAR_BLOCK = 512, TAR_NAME_MAX = 100, TAR_SIZE_AT = 124, TAR_TYPE_AT = 156 };
+
+struct base_stream {
+    const struct backup_cluster *asked;
+    struct postgres_program      program;
+    int                          fd;
+    char                         last[WAL_NAME_SIZE];
+};
+static void base_stream_fini(struct base_stream *s)
+{
+    postgres_program_close(&s->program);
+    file_close(&s->fd);
+}
+
+/* --- the archive that pg_basebackup writes ---------------------------------------------------- */
+
+/* GZ_CORRUPT: it has ended or fallen silent. */
+static enum gz_err read_stream(void *ctx, uint8_t *out, size_t n)
+{
+    const struct base_stream *s = ctx;
+    const int64_t             until_ms = clock_monotonic_ms() + BACKUP_CLUSTER_SILENCE_MS;
+    for (size_t at = 0; at < n;) {
+        if (*s->asked->is_over) return GZ_BUSY;
+        if (clock_monotonic_ms() > until_ms) return GZ_CORRUPT;
+        progress_note();
+        if (poll(&(struct pollfd){.fd = s->fd, .events = POLLIN}, 1, POLL_MS) <= 0) continue;
+        const ssize_t got = read(s->fd, out + at, n - at);
+        if (got <= 0) return GZ_CORRUPT;
+        at += (size_t)got;
+    }
+    return GZ_OK;
+}
+
+static void note_segment(struct base_stream *s, const char *name)
+{
+    if (!bytes_starts(bytes_str(name), BYTES_LIT("pg_wal/"))) return;
+    name += strlen("pg_wal/");
+    if (wal_name_is_segment(name) && strcmp(name, s->last) > 0)
+        memcpy(s->last, name, WAL_NAME_SIZE - 1);
+}
+
+static enum gz_err copy_member(struct base_stream *s, const char header[TAR_BLOCK + 1])
+{
+    char           name[TAR_NAME_MAX + 1], place[BACKUP_NAME_SIZE], *end = NULL;
+    uint8_t        padding[TAR_BLOCK];
+    const uint64_t size = strtoull(header + TAR_SIZE_AT, &end, 8);
+    const int      skipped = strncmp(header, "./", 2) == 0 ? 2 : 0;
+    const int n = snprintf(name, sizeof name, "%.*s", TAR_NAME_MAX - skipped, header + skipped);
+    if (n <= 0 || end == header + TAR_SIZE_AT) return GZ_CORRUPT;
+    if (name[n - 1] == '/') name[n - 1] = 0;
+    TRY(path_join(BACKUP_CLUSTER_FOLDER, name, place, sizeof place));
+    if (header[TAR_TYPE_AT] == DIRTYPE) return backup_add_folder(s->asked->writer, place);
+    if (header[TAR_TYPE_AT] != REGTYPE) return GZ_CORRUPT;
+    note_segment(s, name);
+    TRY(backup_add_stream(s->asked->writer, place, size, read_stream, s));
+    return read_stream(s, padding, (TAR_BLOCK - size % TAR_BLOCK) % TAR_BLOCK);
+}
+
+/* Only the exit status tells of a page whose checksum was wrong. */
+static enum gz_err copy_members(struct base_stream *s)
+{
+    char        header[TAR_BLOCK + 1] = "";
+    enum gz_err e;
+    while ((e = read_stream(s, (uint8_t *)header, TAR_BLOCK)) == GZ_OK)
+        if (header[0] != 0) TRY(copy_member(s, header));
+    if (e != GZ_CORRUPT) return e;
+    const bool has_ended = poll(&(struct pollfd){.fd = s->fd}, 1, 0) > 0;
+    return has_ended && postgres_program_end(&s->program, 0) && s->last[0] != 0 ? GZ_OK : e;
+}
+
+/* --- the program ------------------------------------------------------------------------------ */
+
+/* Other users can read a command line, but not an environment. */
+static enum gz_err read_password(const struct db_server *server, struct buf *variable,
+                                 struct buf *why)
+{
+    DEFER(pg_login_fini) struct pg_login login = {0};
+    TRY(pg_login_init(server, &login, why));
+    TRY(buf_add_str(variable, "PGPASSWORD="));
+    return buf_add(variable, buf_bytes(&login.password));
+}
+
+static enum gz_err add_variable(struct buf *list, const char *variable)
+{
+    return buf_add(list, (struct bytes){(const uint8_t *)&variable, sizeof variable});
+}
+
+/* The rest is inherited, so that it finds certificates as the process's own connections do. Of two
+ * variables with one name the first counts. */
+static enum gz_err list_environment(const struct buf *password, struct buf *out)
+{
+    if (password->n > 0) TRY(add_variable(out, (const char *)password->p));
+    TRY(add_variable(out, "PGTARGETSESSIONATTRS=primary"));
+    TRY(add_variable(out, "PGCONNECT_TIMEOUT=10"));
+    TRY(add_variable(out, "LC_ALL=C"));
+    for (char **one = environ; *one != NULL; one++) TRY(add_variable(out, *one));
+    return add_variable(out, NULL);
+}
+
+static enum gz_err start_stream(struct base_stream *s, int version, struct buf *why)
+{
+    DEFER(wiped_buf_fini) struct buf password = {0};
+    DEFER(buf_fini) struct buf       environment = {0};
+    const struct db_server          *server = &s->asked->server;
+    int                              ends[2];
+    if (server->password_file[0] != 0) TRY(read_password(server, &password, why));
+    TRY(list_environment(&password, &environment));
+    if (pipe2(ends, O_CLOEXEC) != 0) return GZ_IO;
+    s->fd = ends[0];
+    DEFER(file_close) int output = ends[1];
+
+    const char *arguments[] = {
+        "pg_basebackup", "--pgdata=-",    "--format=tar", "--wal-method=fetch", "--checkpoint=fast",
+        "--no-manifest", "--no-password", "--dbname",     server->url,          NULL};
+    const struct postgres_call call = {.version = version,
+                                       .arguments = arguments,
+                                       .environment = (const void *)environment.p,
+                                       .output = output,
+                                       .folder = -1};
+    return postgres_program_open(&call, &s->program, why);
+}
+
+/* --- all of it -------------------------------------------------------------------------------- */
+
+static enum gz_err check_cluster(const struct cluster *c, struct buf *why)
+{
+    if (c->neighbour[0] != 0) {
+        TRY(buf_addf(why,
+                     "这个 PostgreSQL 实例里还有数据库 %s，而备份含整个实例，会把它一并带走："
+                     "请给本进程单独的实例",
+                     c->neighbour));
+        return GZ_DENIED;
+    }
+    if (c->may_replicate) return GZ_OK;
+    TRY(buf_addf(why, "数据库账号无权备份：请管理员执行 ALTER ROLE %s REPLICATION", c->role));
+    return GZ_DENIED;
+}
+
+/* One stream brings the WAL only at its end, and by then a busy server would have recycled it. */
+static enum gz_err hold_wal(struct db *db, struct buf *why)
+{
+    if (cluster_hold_wal(db) == GZ_OK) return GZ_OK;
+    TRY(buf_add_str(why, "建不了备份所需的临时复制槽：查 max_replication_slots 与 wal_level"));
+    return GZ_IO;
+}
+
+enum gz_err backup_cluster_add(const struct backup_cluster *b, char last[WAL_NAME_SIZE],
+                               struct buf *why)
+{
+    DEFER(db_close) struct db *db = NULL;
+    DEFER(base_stream_fini)
+    struct base_stream s = {.asked = b, .program = POSTGRES_PROGRAM_NONE, .fd = -1};
+    struct cluster     c;
+    TRY(db_server_open(&b->server, backup_cluster_kind(b->role), DB_LOOK, &db, why));
+    TRY(cluster_get(db, &c));
+    TRY(check_cluster(&c, why));
+    TRY(hold_wal(db, why));
+    TRY(start_stream(&s, c.version, why));
+    const enum gz_err e = copy_members(&s);
+    if (e == GZ_CORRUPT) {
+        TRY(buf_add_str(why, "pg_basebackup 没有做完：查数据库的日志，以及 pg_hba.conf 是否允许本机"
+                             "作 replication 连接。"));
+        TRY(postgres_program_quote(&s.program, why));
+        return GZ_IO;
+    }
+    TRY(e);
+    memcpy(last, s.last, WAL_NAME_SIZE);
+    json_t *facts =
+        json_pack("{s:i, s:s, s:s}", "version", c.version, "role", c.role, "database", c.database);
+    return json_object_set_new(b->manifest, "cluster", facts) == 0 ? GZ_OK : GZ_MEMORY;
+}

@@ -1,0 +1,87 @@
+#include "app/operation/journal_rows.h"
+
+#include "app/operation/wal_folder.h"
+#include "host/file.h"
+#include "store/operation/cluster.h"
+
+#define BACKED_FILE "wal-backed" /* It names the last segment that the newest backup has. */
+
+enum { FILE_MODE = 0600 };
+
+static const struct {
+    const char *word, *trouble;
+} states[] = {
+    [JOURNAL_ROWS_UNKNOWN] = {"unknown", "数据库或 journal_folder 没有应答，WAL 的接收情况不明"},
+    [JOURNAL_ROWS_HIDDEN] = {"hidden", "数据库账号看不到谁在接收 WAL：请授予它 pg_read_all_stats"},
+    [JOURNAL_ROWS_NO_RECEIVER] = {"no_receiver", "数据库的 WAL 没有进入备份流水："
+                                                 "查流水所在机器上的 guzheng-wal 服务"},
+    [JOURNAL_ROWS_ELSEWHERE] = {"elsewhere", "收到的 WAL 不在 journal_folder 的 wal 目录里，"
+                                             "或读不到：查 guzheng-wal 的目录与用户，不要压缩"},
+    [JOURNAL_ROWS_UNBACKED] = {"unbacked", "收到的 WAL 接不上备份：请运行 guzheng backup"},
+    [JOURNAL_ROWS_TRAILING] = {"trailing", "数据库不等另一台机器落盘就确认："
+                                           "查 synchronous_standby_names 与同步备库"},
+    [JOURNAL_ROWS_SYNCHRONOUS] = {"synchronous", NULL},
+};
+
+const char *journal_rows_word(struct journal_rows r)
+{
+    return states[r.state].word;
+}
+
+const char *journal_rows_trouble(struct journal_rows r)
+{
+    return r.state == JOURNAL_ROWS_TRAILING && r.has_standby ? NULL : states[r.state].trouble;
+}
+
+static enum gz_err read_backed_end(const char *journal_folder, uint64_t segment_size, uint64_t *out)
+{
+    DEFER(buf_fini) struct buf name = {0};
+    char                       path[PATH_MAX];
+    TRY(path_join(journal_folder, BACKED_FILE, path, sizeof path));
+    TRY(file_read(path, WAL_NAME_SIZE, &name));
+    TRY(buf_add_byte(&name, 0));
+    if (!wal_name_is_segment((const char *)name.p)) return GZ_MALFORMED;
+    *out = wal_name_start((const char *)name.p, segment_size) + segment_size;
+    return GZ_OK;
+}
+
+static enum journal_rows_state judge_copies(const struct cluster_copies *c, const char *folder)
+{
+    DEFER(wal_folder_fini) struct wal_folder wal = {0};
+    uint64_t                                 backed = 0;
+    if (!c->is_visible) return JOURNAL_ROWS_HIDDEN;
+    if (c->received == 0) return JOURNAL_ROWS_NO_RECEIVER;
+    if (wal_folder_init(&wal, folder, JOURNAL_WAL_FOLDER) != GZ_OK ||
+        wal_folder_find(&wal, c->received - 1, c->segment_size) == NULL)
+        return JOURNAL_ROWS_ELSEWHERE;
+    if (read_backed_end(folder, c->segment_size, &backed) != GZ_OK ||
+        !wal_folder_covers(&wal, backed, c->received, c->segment_size))
+        return JOURNAL_ROWS_UNBACKED;
+    return c->waits_for_receiver ? JOURNAL_ROWS_SYNCHRONOUS : JOURNAL_ROWS_TRAILING;
+}
+
+static struct journal_rows look_at_rows(struct db *db, const char *journal_folder)
+{
+    struct cluster_copies c;
+    if (cluster_get_copies(db, &c) != GZ_OK) return (struct journal_rows){0};
+    return (struct journal_rows){judge_copies(&c, journal_folder), c.waits_for_standby};
+}
+
+/* A listing can miss a segment that is renamed or dropped meanwhile, so a lack is looked at twice.
+ */
+struct journal_rows journal_rows_look(struct db *db, const char *journal_folder)
+{
+    const struct journal_rows r = look_at_rows(db, journal_folder);
+    const bool lacks = r.state == JOURNAL_ROWS_ELSEWHERE || r.state == JOURNAL_ROWS_UNBACKED;
+    return lacks ? look_at_rows(db, journal_folder) : r;
+}
+
+enum gz_err journal_rows_drop_before(const char *journal_folder, const char *segment)
+{
+    DEFER(wal_folder_fini) struct wal_folder wal = {0};
+    char                                     path[PATH_MAX];
+    TRY(path_join(journal_folder, BACKED_FILE, path, sizeof path));
+    TRY(file_replace(path, bytes_str(segment), FILE_MODE));
+    TRY(wal_folder_init(&wal, journal_folder, JOURNAL_WAL_FOLDER));
+    return wal_folder_drop_before(&wal, segment);
+}

@@ -1,0 +1,126 @@
+#include "app/operation/postgres_program.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <grp.h>
+#include <limits.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "host/file.h"
+
+enum { FOLDER_FD = 3, NOT_STARTED = 127, QUOTE_MAX = 600 };
+
+static bool find_program(const char *name, int version, char out[PATH_MAX])
+{
+    (void)snprintf(out, PATH_MAX, "/usr/lib/postgresql/%d/bin/%s", version, name);
+    if (access(out, X_OK) == 0) return true;
+    (void)snprintf(out, PATH_MAX, "/usr/pgsql-%d/bin/%s", version, name);
+    if (access(out, X_OK) == 0) return true;
+    for (const char *at = getenv("PATH"); at != NULL && *at != 0; at += *at == ':') {
+        const size_t n = strcspn(at, ":");
+        (void)snprintf(out, PATH_MAX, "%.*s/%s", (int)n, at, name);
+        if (*at == '/' && access(out, X_OK) == 0) return true;
+        at += n;
+    }
+    return false;
+}
+
+/* Runs in the child. */
+static bool take_folder(int folder)
+{
+    struct stat st;
+    if (dup2(folder, FOLDER_FD) < 0 || fcntl(FOLDER_FD, F_SETFD, 0) != 0 ||
+        fstat(FOLDER_FD, &st) != 0 || chdir("/") != 0)
+        return false;
+    return geteuid() != 0 ||
+           (setgroups(0, NULL) == 0 && setgid(st.st_gid) == 0 && setuid(st.st_uid) == 0);
+}
+
+/* Runs in the child. SIGQUIT ends a server with all its processes; a core would hold data. */
+static void become_program(const char *path, const struct postgres_call *call, int complaints,
+                           pid_t parent)
+{
+    sigset_t none;
+    (void)sigemptyset(&none);
+    (void)sigprocmask(SIG_SETMASK, &none, NULL);
+    (void)signal(SIGQUIT, SIG_DFL);
+    (void)setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
+    (void)dup2(call->output >= 0 ? call->output : complaints, STDOUT_FILENO);
+    (void)dup2(complaints, STDERR_FILENO);
+    if (call->folder >= 0 && !take_folder(call->folder)) _exit(NOT_STARTED);
+    (void)prctl(PR_SET_PDEATHSIG, SIGQUIT); /* A change of user would have cleared it. */
+    call->arguments[0] = path;              /* The server finds its libraries by this. */
+    if (getppid() == parent)
+        execve(path, (char *const *)(uintptr_t)call->arguments,
+               (char *const *)(uintptr_t)call->environment);
+    _exit(NOT_STARTED);
+}
+
+enum gz_err postgres_program_open(const struct postgres_call *call, struct postgres_program *out,
+                                  struct buf *why)
+{
+    char        path[PATH_MAX];
+    const pid_t parent = getpid();
+    if (!find_program(call->arguments[0], call->version, path)) {
+        TRY(buf_addf(why, "本机没有 %s：请安装 postgresql-%d，或把它的程序目录加入 PATH",
+                     call->arguments[0], call->version));
+        return GZ_IO;
+    }
+    out->complaints = memfd_create("complaints", MFD_CLOEXEC);
+    if (out->complaints < 0 || fcntl(out->complaints, F_SETFL, O_APPEND) != 0) return GZ_IO;
+    const pid_t pid = fork();
+    if (pid == 0) become_program(path, call, out->complaints, parent);
+    if (pid < 0) return GZ_IO;
+    out->pid = pid;
+    return GZ_OK;
+}
+
+static void reap_program(struct postgres_program *p, int options)
+{
+    int         status = 0;
+    const pid_t ended = waitpid(p->pid, &status, options);
+    if (ended == 0 || (ended < 0 && errno == EINTR)) return;
+    p->pid = 0;
+    p->has_succeeded = ended > 0 && WIFEXITED(status) && WEXITSTATUS(status) == 0;
+}
+
+bool postgres_program_runs(struct postgres_program *p)
+{
+    if (p->pid != 0) reap_program(p, WNOHANG);
+    return p->pid != 0;
+}
+
+bool postgres_program_end(struct postgres_program *p, int signal_number)
+{
+    if (p->pid != 0) (void)kill(p->pid, signal_number);
+    while (p->pid != 0) reap_program(p, 0);
+    return p->has_succeeded;
+}
+
+void postgres_program_close(struct postgres_program *p)
+{
+    (void)postgres_program_end(p, SIGQUIT);
+    file_close(&p->complaints);
+}
+
+/* The quote goes into JSON and onto terminals, so it keeps printable ASCII only. */
+enum gz_err postgres_program_quote(const struct postgres_program *p, struct buf *out)
+{
+    uint8_t     text[QUOTE_MAX];
+    struct stat st;
+    if (fstat(p->complaints, &st) != 0) return GZ_IO;
+    size_t n = st.st_size < QUOTE_MAX ? (size_t)st.st_size : QUOTE_MAX;
+    TRY(file_read_all(p->complaints, text, n, (uint64_t)st.st_size - n));
+    for (size_t i = 0; i < n; i++)
+        if (text[i] < ' ' || text[i] > '~') text[i] = ' ';
+    while (n > 0 && text[n - 1] == ' ') n--;
+    return buf_add(out, (struct bytes){text, n});
+}

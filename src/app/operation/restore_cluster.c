@@ -1,0 +1,62 @@
+#include "app/operation/restore_cluster.h"
+
+#include "app/operation/private_server.h"
+#include "app/operation/wal_lay.h"
+#include "base/beijing.h"
+#include "host/file.h"
+
+static enum gz_err lay_received(const struct restore_order *o, struct wal_laid *out,
+                                struct buf *why)
+{
+    char data[BACKUP_PATH_SIZE];
+    TRY(path_join(o->folder, BACKUP_CLUSTER_FOLDER, data, sizeof data));
+    if (wal_lay(o->journal, data, out) == GZ_OK) return GZ_OK;
+    TRY(buf_addf(why, "%s 中的 WAL 复制不到 %s：查读取的权限、两边的磁盘与剩余空间", o->journal,
+                 o->folder));
+    return GZ_IO;
+}
+
+static enum gz_err read_recovered(const struct private_server *server, struct restored_backup *r,
+                                  struct cluster_recovery *out, struct buf *why)
+{
+    DEFER(db_close) struct db *db = NULL;
+    struct vault_state         state;
+    TRY(private_server_connect(server, DB_LOOK, &db, why));
+    TRY(vault_state_get(db, SIDE_BUSINESS, &state));
+    r->generation = state.generation;
+    return cluster_get_recovery(db, out);
+}
+
+static enum gz_err report_replayed(const struct restore_order *o, const struct wal_laid *laid,
+                                   const struct cluster_recovery *replayed,
+                                   struct restored_backup *r, struct buf *why)
+{
+    char          until[TIME_TEXT_SIZE];
+    const int64_t until_s =
+        replayed->until_s != 0 ? replayed->until_s : backup_made_at(&r->backup.label).s;
+    (void)time_encode((struct time){.s = until_s}, BEIJING_MINUTES, until);
+    r->wal_goes_on = wal_laid_can_go_on(laid, replayed);
+    if (!wal_laid_has_gap(laid, replayed))
+        return buf_addf(&r->journal_report, "收到的 WAL 已全部重放：数据库截至 %s\n", until);
+    const bool is_refused = o->gap_rule == JOURNAL_REFUSE_GAP;
+    TRY(buf_addf(is_refused ? why : &r->journal_report,
+                 "%s: 数据库的 WAL 有缺口 (journal_gap)：只到 %s (LSN %X/%X) 是完整的；%s\n",
+                 laid->received.path, until, (unsigned)(replayed->end >> 32),
+                 (unsigned)replayed->end,
+                 laid->end == 0 ? "其中没有与这份备份相接的 WAL" : "其后的一段不在或已损坏"));
+    return is_refused ? GZ_CORRUPT : GZ_OK;
+}
+
+enum gz_err restore_cluster(const struct restore_order *o, struct restored_backup *r,
+                            struct buf *why)
+{
+    DEFER(wal_laid_fini) struct wal_laid              laid = {0};
+    DEFER(private_server_close) struct private_server server = PRIVATE_SERVER_NONE;
+    struct cluster_recovery                           replayed;
+    const _Atomic bool                                never = false;
+    if (o->journal != NULL) TRY(lay_received(o, &laid, why));
+    TRY(private_server_open(&server, &r->backup, o->folder, &never, why));
+    TRY(read_recovered(&server, r, &replayed, why));
+    if (o->journal != NULL) TRY(report_replayed(o, &laid, &replayed, r, why));
+    return private_server_finish(&server, why);
+}

@@ -1,0 +1,60 @@
+#!/usr/bin/python3
+"""A bank on PostgreSQL is backed up, loses its disk and the server's under load, and comes back
+with all that it has acknowledged. Until the journal is whole, its status does not say so."""
+from consortium import Consortium, run
+from postgres_house import PostgresHouse, expect_bank_api
+from test_destroy import said
+from test_lost_disk import check, open_api
+
+
+def check_no_backup(bank, what, words):
+    done = run("backup", "--config", bank.config, "--to", bank.shelf)
+    check(f"{what}: no backup", done.returncode == 1 and words in said(done)
+          and not list(bank.shelf.iterdir()), said(done))
+
+
+def set_up(chain, bank):
+    check_no_backup(bank, "without the right", "ALTER ROLE guzheng REPLICATION")
+    check("a role that cannot see the receiver says so", bank.comes_to("hidden", "all"))
+    bank.grant_rights()
+    bank.server.create_database("others")
+    check_no_backup(bank, "beside another's database", "others")
+    bank.server.sql("DROP DATABASE others")
+    check("no receiver: an alarm", bank.comes_to("no_receiver", "all")
+          and chain.has_alarm("journal_lacks_rows"), chain.status())
+    bank.start_receiver()
+    older = bank.next_segment()
+    bank.file = bank.back_up("backup", "--config", bank.config)
+    check("it is sealed, and older WAL is gone",
+          b"pg_control" not in bank.file.read_bytes() and not older.exists())
+    check("never says 「不丢记录」: while commits do not wait for the receiver",
+          bank.comes_to("trailing", "since")
+          and "不丢记录" not in run("status", "--socket", chain.socket).stdout, chain.status())
+    bank.play("The receiver")
+    check("once they do, nothing would be lost", bank.comes_to("synchronous", "nothing")
+          and not chain.has_alarm("journal_lacks_rows", wanted=False), chain.status())
+
+
+def main():
+    expect_bank_api()
+    with Consortium() as chain, \
+            PostgresHouse(chain, "bank", chain.chain / "bank/config.yaml") as bank:
+        open_api(chain)
+        set_up(chain, bank)
+        middle = bank.next_segment()
+        checked = run("backup", "check", bank.file, "--config", bank.config)
+        check("the check reads the backup's one original, not the server's two",
+              "、1 个原件" in checked.stdout, said(checked))
+        bank.lose_under_load(30, bank.lose_server, bank.lose_bank)
+        aside = middle.rename(chain.folder / "aside")
+        bank.check_refused("a segment is missing", "WAL 有缺口", "--journal", bank.far)
+        aside.rename(middle)
+        bank.play("Both machines are lost")
+        bank.start_restored_server(bank.home)
+        bank.play("Before the start")
+        bank.check_all_is_back()
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,264 @@
+#!/usr/bin/python3
+"""A bank on PostgreSQL loses its machine, its server, and both, by kill -9 under load, and comes
+back each time from one and the same backup: past a destruction and past a promoted standby. Damaged
+WAL is told. The courts' platform comes back too."""
+import contextlib
+import http.client
+import itertools
+import json
+import os
+import shutil
+import subprocess
+import threading
+import time
+
+from consortium import run
+from postgres_house import PostgresHouse, expect_bank_api, postgres
+from test_destroy import Office, said
+from test_lost_disk import LARGE, Caller, Platform, check, make_pdf, open_api, sm3, suit, wait_for
+
+PUSHES = 2000 if os.environ.get("GUZHENG_SOAK") else 200
+PAGE_SIZE = 8192
+
+
+def set_up(house):
+    house.grant_rights()
+    house.start_receiver()
+    house.play("The receiver")
+
+
+def come_back(bank):
+    began = time.monotonic()
+    bank.play("Both machines are lost")
+    print(f"     restored in {time.monotonic() - began:.1f} s")
+    bank.start_restored_server(bank.home)
+    bank.play("Before the start")
+    return bank.check_all_is_back()
+
+
+def back_up_under_load(chain, bank):
+    caller = Caller(chain, "meanwhile", bank.acknowledged)
+    caller.start()
+    bank.file = bank.back_up("backup", "--config", bank.config)
+    chain.kill("bank")
+    caller.join()
+
+
+def destroy_loan(chain, office, record):
+    chain.stop_all()
+    os.environ["GUZHENG_TEST_CLOCK_OFFSET_S"] = str(2 * 24 * 3600)  # The retention is over.
+    open_api(chain)
+    office.write(record)
+    office.sign("op.a")
+    office.sign("op.b")
+    destroyed = office.destroy(later=False)
+    check("a loan is destroyed", destroyed.returncode == 0, said(destroyed))
+
+
+def flip(content, at):
+    return content[:at] + bytes(byte ^ 1 for byte in content[at:at + 8]) + content[at + 8:]
+
+
+def damaged_wal(bank, middle, foreign):
+    last = max(bank.wal.glob("*.partial"))
+    used = len(last.read_bytes().rstrip(b"\0"))
+    for what, path, damage in [
+            ("a segment is altered", middle, lambda content: flip(content, 100)),
+            ("the last is altered", last, lambda content: flip(content, used - 3 * PAGE_SIZE)),
+            ("the last is cut", last, lambda content: content[:used // 2])]:
+        whole = path.read_bytes()
+        path.write_bytes(damage(whole))
+        bank.check_refused(what, "WAL 有缺口", "--journal", bank.far)
+        path.write_bytes(whole)
+    own = bank.wal.rename(bank.far / "own")
+    bank.check_refused("no WAL", "没有与这份备份相接的 WAL", "--journal", bank.far)
+    bank.wal.mkdir()
+    shutil.copy(foreign, last)
+    bank.check_refused("another cluster's", "没有与这份备份相接的 WAL", "--journal", bank.far)
+    shutil.rmtree(bank.wal)
+    own.rename(bank.wal)
+    whole, trial = last.read_bytes(), bank.chain.folder / "trial"
+    torn = whole[:used // PAGE_SIZE // 2 * PAGE_SIZE].ljust(len(whole), b"\0")
+    for what, content, options, words in [
+            ("a torn last record is no gap", torn, [], "已全部重放"),
+            ("up to a gap, if that is asked", flip(whole, used // 2), ["--up-to-gap"], "目录移走")]:
+        last.write_bytes(content)
+        done = bank.restore(bank.file, trial, "--journal", bank.far, *options)
+        check(what, done.returncode == 0 and words in done.stdout, said(done))
+        shutil.rmtree(trial, ignore_errors=True)
+    last.write_bytes(whole)
+
+
+def bank_alone_is_lost(chain, bank):
+    open_api(chain)
+    bank.lose_under_load(PUSHES, bank.lose_bank)
+    bank.play("Only the bank's machine is lost")
+    check("no data folder is left", not (bank.home / "postgres-data").exists())
+    bank.play("Before the start")
+    bank.check_all_is_back()
+
+
+def no_row_without_original(chain, bank):
+    """The journal's disk goes just before a push, which is therefore still let in."""
+    open_api(chain)
+    bank.next_segment()
+    count = "SELECT count(*) FROM business.record"
+    before, caller = bank.server.sql(count, "bank"), Caller(chain, "away", bank.acknowledged)
+    newest = max(bank.far.glob("*.journal"))
+    aside = newest.rename(chain.folder / "aside")
+    check("no row is committed whose original the journal lacks",
+          caller.push("away", make_pdf("away")) >= 500 and bank.server.sql(count, "bank") == before)
+    aside.rename(newest)
+
+
+def server_alone_is_lost(chain, bank):
+    """Just behind the end of a segment, where the receiver cannot go on in its folder."""
+    open_api(chain)
+    bank.next_segment()
+    bank.lose_server()
+    check("without its server the status promises nothing",
+          wait_for(lambda: "不丢记录" not in run("status", "--socket", chain.socket).stdout))
+    done = bank.restore(bank.file, chain.folder / "scratch", "--journal", bank.far)
+    check("the server alone is restored", done.returncode == 0, said(done))
+    if "目录移走" in done.stdout:
+        bank.wal.rename(chain.folder / "old-wal")
+    bank.start_restored_server(chain.folder / "scratch")
+    bank.next_segment()
+    bank.back_up("backup", "--config", bank.config)
+    check("the running bank goes on", bank.comes_to("synchronous", "nothing"), chain.status())
+    bank.check_all_is_back()
+
+
+def standby_takes_over(chain, bank):
+    subprocess.run([postgres.program("pg_basebackup"), "-D", bank.spare.data, "-R", "-N", "-c",
+                    "fast", "-d", bank.server.url(role="postgres")], check=True)
+    bank.spare.start()
+    bank.server.sql("ALTER SYSTEM SET synchronous_standby_names = 'walreceiver';"
+                    "SELECT pg_reload_conf()")
+    check("a synchronous standby counts", bank.comes_to("trailing", "nothing"), chain.status())
+    bank.next_segment()
+    Caller(chain, "last", bank.acknowledged).push("last", None)
+    bank.lose_server()
+    bank.server, bank.spare = bank.spare, bank.server
+    bank.server.sql("SELECT pg_promote()")
+    bank.start_receiver()
+    check("the receiver follows it", bank.comes_to("synchronous", "nothing"), chain.status())
+    bank.lose_under_load(PUSHES, bank.lose_bank, bank.lose_server)
+    history = max(bank.wal.glob("*.history"))
+    aside = history.rename(chain.folder / "aside")
+    bank.check_refused("a timeline's history is missing", "WAL 有缺口", "--journal", bank.far)
+    aside.rename(history)
+    come_back(bank)
+
+
+def by_itself(chain, bank):
+    def state():
+        return json.loads((bank.home / "backup-state.json").read_text())
+
+    bank.add_settings(f"backup_folder: {bank.shelf}\n")
+    open_api(chain)
+    check("it backs up and checks by itself", wait_for(lambda: state()["tested"]),
+          chain.log("bank"))
+    bank.play("Back up")
+    name, hole = state()["name"], bank.next_segment()
+    bank.next_segment()
+    hole.unlink()
+    check("a hole in the WAL is mended by a backup", wait_for(lambda: state()["name"] != name)
+          and bank.comes_to("synchronous", "nothing"), chain.status())
+    bank.start_receiver(chain.folder)
+    bank.wal = chain.folder / "wal"
+    bank.next_segment()
+    bank.next_segment()
+    check("a receiver that writes elsewhere does not count", bank.comes_to("elsewhere", "since")
+          and run("journal", "try", "--config", bank.config).returncode == 1, chain.status())
+
+
+def damaged_page(bank):
+    path = bank.server.sql("CREATE TABLE rotten AS SELECT 1; CHECKPOINT;"
+                           "SELECT pg_relation_filepath('rotten')")
+    table, before = bank.server.data / path, set(bank.shelf.iterdir())
+    table.write_bytes(flip(table.read_bytes(), PAGE_SIZE // 2))
+    done = run("backup", "--config", bank.config)
+    check("a damaged page of the server makes no backup", done.returncode == 1
+          and "checksum" in said(done) and set(bank.shelf.iterdir()) == before, said(done))
+    check("and no backup leaves a slot behind", wait_for(lambda: bank.server.sql(
+        "SELECT slot_name FROM pg_replication_slots") == "guzheng_journal"))
+
+
+def bank_is_lost(chain, bank, foreign):
+    expect_bank_api()
+    office = Office(chain, check)
+    office.operators()
+    for kind in (bank.home / "kinds").glob("*.yaml"):
+        kind.write_text("".join("retention_days: 1\n" if line.startswith("retention_days:")
+                                else line for line in kind.read_text().splitlines(True)))
+    chain.stop("bank")
+    open_api(chain)
+    Caller(chain, "first", bank.acknowledged).push("gone", make_pdf("gone"))
+    gone = bank.acknowledged.popitem()[0]
+    back_up_under_load(chain, bank)
+    destroy_loan(chain, office, gone)
+    middle = bank.next_segment()
+    bank.lose_under_load(PUSHES, bank.lose_server, bank.lose_bank)
+    bank.check_refused("from before the destruction, without its journal", "backup_void")
+    damaged_wal(bank, middle, foreign)
+    check("the loan stays destroyed", f"{gone}: 已依法销毁" in come_back(bank))
+    bank_alone_is_lost(chain, bank)
+    no_row_without_original(chain, bank)
+    standby_takes_over(chain, bank)
+    server_alone_is_lost(chain, bank)
+    by_itself(chain, bank)
+    damaged_page(bank)
+
+
+def file_until_gone(filer, receipts):
+    with contextlib.suppress(OSError, http.client.HTTPException):
+        for n in itertools.count():
+            receipts[f"J{n}"] = filer.post(suit(f"J{n}"))[0]["status"]["receipt"]
+
+
+def court_is_lost(chain, court):
+    filer, receipts = chain.open_court(), {}
+    backup = court.back_up("court", "backup", "--config", court.config)
+    scan = make_pdf("scan", LARGE)
+    for at in (0, LARGE // 2):
+        filer.put(scan[at:at + LARGE // 2 if at == 0 else None], len(scan), at, sm3(scan))
+    filing = threading.Thread(target=file_until_gone, args=(filer, receipts))
+    filing.start()
+    check("court: suits are filed", wait_for(lambda: len(receipts) >= 20))
+    chain.kill("court")
+    court.lose_server()
+    filing.join()
+    shutil.rmtree(chain.place / "platform")
+    chain.place = chain.folder / "new-court"  # The witness has its folder beside the platform's.
+    court.config = chain.place / court.config.name
+    done = court.restore(backup, chain.place, "--journal", court.far)
+    check("court: restored", "已全部重放" in done.stdout, said(done))
+    court.start_restored_server(chain.place)
+    run("keepers", "recover", "--court", "--config", court.config, "--key", court.key("k1"))
+    filer = chain.open_court()
+    check(f"court: {len(receipts)} filings are there with their receipts",
+          {r: filer.get(f"/v1/filings/{r}")[2].get("receipt") for r in receipts} == receipts)
+    answer = filer.put(scan[:1], len(scan), 0, sm3(scan))
+    check("court: and the uploaded file", answer[2].get("received") == len(scan)
+          and any(p.stat().st_size > len(scan) for p in chain.place.rglob("?" * 32)), answer)
+    backup = court.back_up("court", "backup", "--config", court.config)
+    checked = run("court", "backup", "check", backup, "--config", court.config)
+    check("court: all that came back passes a check", checked.returncode == 0, said(checked))
+    chain.stop("court")
+
+
+def main():
+    with Platform() as chain, \
+            PostgresHouse(chain, "bank", chain.chain / "bank/config.yaml") as bank:
+        set_up(bank)
+        chain.start_all()
+        with PostgresHouse(chain, "court", chain.place / "platform.yaml") as court:
+            set_up(court)
+            court_is_lost(chain, court)
+        bank_is_lost(chain, bank, min(court.wal.glob("?" * 24)))
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
