@@ -8,7 +8,8 @@
 # with a scan that robots find and a person has to confirm. In the end a certificate is verified,
 # and altered copies of it are caught.
 #   SUITE=intl      SHA-256 and Ed25519 in place of SM3 and SM2, under var/demo-intl
-#   BASE_PORT=N     nine ports from N on (18080; 18090 with SUITE=intl)
+#   DATABASE=postgres  bank and platform on a PostgreSQL server of their own: var/demo-postgres
+#   BASE_PORT=N     nine ports from N on (18080; 18090 with SUITE=intl; 20 more on PostgreSQL)
 #   LOANS=N         so many loans besides those in default (20)
 #   FOLDER=F        in place of var/demo and var/demo-intl
 #   ONCE=1          ends with the status of the main job; else it stays until Ctrl-C
@@ -25,13 +26,22 @@ case "$suite" in
     intl) folder=var/demo-intl default_port=18090 ;;
     *) echo "SUITE 只能是 gm 或 intl" >&2; exit 2 ;;
 esac
+database=${DATABASE:-sqlite}
+case "$database" in
+    sqlite) ;;
+    postgres) folder+=-postgres default_port=$((default_port + 20)) ;;
+    *) echo "DATABASE 只能是 sqlite 或 postgres" >&2; exit 2 ;;
+esac
 folder=${FOLDER:-$folder}
 program=${GUZHENG:-$home/build/guzheng}
 # Shorter to read; a name without a slash would be looked for on the PATH.
 [[ ${program#"$PWD/"} != */* ]] || program=${program#"$PWD/"}
 again=${AGAIN:-make run}
+[ "$database" = sqlite ] || again="DATABASE=$database $again"
 children=()
+server=() # PostgreSQL, which outlasts the children
 clock=() # before a command: at another time than now
+declare -A database_urls=()
 declare -A drawing=() # folder of batch files: the process that draws it, while it does
 
 bold= plain=
@@ -56,6 +66,7 @@ stop() {
     trap - EXIT INT TERM
     [ ${#drawing[@]} -eq 0 ] || kill "${drawing[@]}" 2>/dev/null
     stop_children
+    [ ${#server[@]} -eq 0 ] || { kill "${server[@]}" && wait "${server[@]}"; } 2>/dev/null
 }
 trap stop EXIT
 trap 'echo; say "正在停止……"; stop; exit 0' INT TERM
@@ -138,6 +149,28 @@ prepare() {
     else
         say "一、演示联盟已在 $folder，继续使用"
     fi
+}
+
+# A folder stays with the engine that it began with: the other one would start without its records.
+start_database() {
+    local kept=$database name url
+    [ ! -f "$folder/policy" ] || kept=sqlite
+    [ ! -d "$folder/postgres" ] || kept=postgres
+    [ "$kept" = "$database" ] ||
+        fail "$folder 建立时用的数据库是 $kept；请用 DATABASE=$kept，或换一个目录"
+    [ "$database" = postgres ] || return
+    exec 8< <(exec setsid setpriv --pdeathsig TERM "$home/tools/demo/postgres.py" start \
+        "$folder/postgres" bank court 9>&-)
+    server=($!)
+    while read -r name url <&8 && [ "$name" != ready ]; do database_urls[$name]=$url; done
+    exec 8<&-
+    [ "$name" = ready ] || fail "不能启动 PostgreSQL，见上"
+    say "数据库：PostgreSQL，在 $folder/postgres，随演示启动和停止"
+}
+
+add_database() { # configuration, name of the database
+    [ "$database" = sqlite ] || grep -q '^database_url:' "$1" ||
+        echo "database_url: ${database_urls[$2]}  # PostgreSQL" >>"$1"
 }
 
 start() { # name command…
@@ -487,6 +520,7 @@ next_online() {
   curl -s http://127.0.0.1:$base_port/checkpoint               # 法院共签的检查点
   curl -s http://127.0.0.1:$((base_port + 4))/v1/kinds         # 推送接口：类别与字段；说明见 /docs
 EOF
+    [ "$database" = sqlite ] || echo "  psql '${database_urls[bank]}' -c '\\dt business.*'"
 }
 
 courts="court-high court-intermediate court-basic"
@@ -496,7 +530,10 @@ socket=$folder/bank/bank.sock
 command -v "$program" >/dev/null || fail "没有 $program：请先执行 make build"
 lock
 choose_port
+start_database
 prepare
+add_database "$folder/bank/config.yaml" bank
+add_database "$folder/court-high/platform.yaml" court
 # Versions that did not note what was taken made certificates of it.
 [ ! -d "$folder/certificates" ] || touch "$folder/batch.taken"
 draw overdue "$home/tools/demo/make_overdue.py" --archive "$folder/archive"

@@ -13,6 +13,7 @@ from decimal import Decimal
 from pathlib import Path
 
 from consortium import PROGRAM, ROOT, Checks, Consortium, count, free_ports, rows, run
+from databases import ENGINE
 from test_tamper import Tamper, flip
 
 PAPERS = {"complaint.pdf", "elements.pdf", "evidence-list.pdf", "interest.pdf", "filing.json"}
@@ -118,7 +119,7 @@ def check_make_run(check, suite):
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name) / "demo"
         environment = {**os.environ, "GUZHENG": PROGRAM, "SUITE": suite, "ONCE": "1", "LOANS": "2",
-                       "BASE_PORT": str(free_ports(9)), "FOLDER": str(folder),
+                       "BASE_PORT": str(free_ports(9)), "FOLDER": str(folder), "DATABASE": ENGINE,
                        "ASAN_OPTIONS": "verify_asan_link_order=0"}  # libfaketime comes before it
 
         def start():
@@ -132,6 +133,13 @@ def check_make_run(check, suite):
             check("again: nothing is handed in twice", again.returncode == 0
                   and "已有" not in again.stdout and statuses(folder) == cases,
                   again.stdout[-2000:] + again.stderr[-2000:])
+            check(f"it ran on {ENGINE}, and has left no server running",
+                  any(folder.rglob("*.sqlite")) == (ENGINE == "sqlite")
+                  and not any(folder.rglob("postmaster.pid")))
+            environment["DATABASE"] = "postgres" if ENGINE == "sqlite" else "sqlite"
+            other = start()
+            check("the other engine is refused in this folder",
+                  other.returncode == 1 and f"DATABASE={ENGINE}" in other.stderr, other.stderr)
 
 
 def main():

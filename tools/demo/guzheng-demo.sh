@@ -5,6 +5,7 @@ set -euo pipefail
 usage() {
     cat <<'END'
 usage: guzheng-demo [--once] [--port N] [--folder F] [--loans N] [--suite gm|intl]
+                    [--database sqlite|postgres]
   银行、三家法院、法院受理平台与办案系统，全部在本机回环地址上运行，并给出网页地址与账号。
   数据都是虚构的，放在当前目录的 ./var 下；再次启动接着用，删去该目录即从头开始。
   --once      做完主要步骤即结束；否则一直运行，到 Ctrl-C 为止
@@ -12,6 +13,8 @@ usage: guzheng-demo [--once] [--port N] [--folder F] [--loans N] [--suite gm|int
   --folder    放在这个目录，不放在 ./var/demo
   --loans     违约贷款以外的贷款笔数 (20)
   --suite     gm：SM2、SM3；intl：Ed25519、SHA-256
+  --database  postgres：银行与受理平台用 PostgreSQL（需 Debian 软件包 postgresql），随演示启停，
+              放在 ./var/demo-postgres，端口从 18100 起
 The demonstration: a bank, three courts, their platform and a case system, on loopback only. It says
 where its pages are and who signs in there. Its state lies under ./var of this folder.
 exit status: 0 done, 1 failed, 2 usage
@@ -26,6 +29,7 @@ while [ $# -gt 0 ]; do
         --folder) name=FOLDER ;;
         --loans) name=LOANS ;;
         --suite) name=SUITE ;;
+        --database) name=DATABASE ;;
         *) usage >&2 && exit 2 ;;
     esac
     [ $# -ge 2 ] || { usage >&2 && exit 2; }
