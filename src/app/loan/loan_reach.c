@@ -77,14 +77,23 @@ static enum gz_err store_branches(struct db *db, const struct branch_lot *lot)
     return db_commit(db);
 }
 
+/* A loan is read with all its records, so once is enough however many of them the lot has. */
+static bool is_last_of_loan(const struct branch_lot *lot, size_t at)
+{
+    for (size_t i = at + 1; i < lot->n; i++)
+        if (lot->records[i].matter_id == lot->records[at].matter_id) return false;
+    return true;
+}
+
 enum gz_err loan_branches_catch_up(const struct bank *bank, struct db *db, bool *did)
 {
-    struct branch_lot lot;
+    struct branch_lot lot = {0};
     int64_t           after = 0;
     TRY(branch_feed_get(db, &after));
     TRY(branch_records_after(db, after, lot.records, &lot.n));
     *did = lot.n > 0;
     for (size_t i = 0; i < lot.n; i++) {
+        if (!is_last_of_loan(&lot, i)) continue;
         const enum gz_err e = read_branch(bank, db, lot.records[i].matter_id, &lot.branches[i]);
         if (e != GZ_OK && e != GZ_MISSING) return e;
         lot.is_read[i] = e == GZ_OK;
