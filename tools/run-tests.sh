@@ -1,11 +1,11 @@
 #!/bin/bash
-# The tests of a build folder: `run-tests.sh BUILD [soak|quick|campaign]`. At the end stand the
-# checks that failed and "N passed, N failed, N skipped". Without a word all but the suite
+# The tests of a build folder: `run-tests.sh BUILD [soak|quick|campaign|postgres]`. At the end stand
+# the checks that failed and "N passed, N failed, N skipped". Without a word all but the suite
 # `campaign` run. `soak` runs that too, and lengthens all (GUZHENG_SOAK=1: 200 rounds of kill -9 in
-# place of 10); `quick` and `campaign` run the suite of this name.
+# place of 10); the other words run the suite of this name.
 set -uo pipefail
 cd "$(dirname "$0")/.."
-build=${1:?usage: $0 BUILD [soak|quick|campaign]}
+build=${1:?usage: $0 BUILD [soak|quick|campaign|postgres]}
 multiplier=2 # a limit ends what hangs, not what is slow
 without=(--no-suite campaign)
 if [ "${2:-}" = soak ]; then
@@ -24,7 +24,7 @@ lane() { # name, tests at a time, which
 
 ninja -C "$build" all meson-test-prereq || exit
 status=0
-if [ "${2:-}" = quick ] || [ "${2:-}" = campaign ]; then
+if [[ "${2:-}" =~ ^(quick|campaign|postgres)$ ]]; then
     lane "$2" $(($(nproc) + 1)) --suite "$2" || status=1
 else
     lane waits 2 --suite waits "${without[@]}" &

@@ -1,7 +1,8 @@
 #!/usr/bin/python3
 """kill -9 of the bank while callers push single items and batches: what was acknowledged is there
 under the same number, what was not is sent again with the same Idempotency-Key, and every item is
-recorded once. 6 rounds, or 60 with GUZHENG_SOAK."""
+recorded once. 6 rounds, or 60 with GUZHENG_SOAK. On PostgreSQL, in every third round its server is
+killed first and comes back under the running bank."""
 import http.client
 import os
 import random
@@ -70,6 +71,10 @@ def one_round(chain, rng, number):
     for thread in callers + batches:
         thread.start()
     time.sleep(rng.uniform(0.05, 0.8))
+    if chain.postgres and number % 3 == 1:
+        chain.postgres.kill()
+        chain.postgres.start()
+        assert post_again(Api(chain), f"ready-{number}-1")[0] == 201
     chain.kill("bank")
     for thread in callers + batches:
         thread.join()

@@ -20,7 +20,7 @@ def table(folder, kind):
 
 def old_name(check, chain, number):
     """Version 0.1.0 recorded the names of batch files in any bytes."""
-    if chain.postgres:  # It takes no such text, and that version never ran on it.
+    if chain.postgres:  # SQL cannot write such a text there.
         return
     chain.databases["bank"].sql("UPDATE batch SET name = CAST(? AS TEXT)",
                                 "contract_还款.txt".encode("gbk"))

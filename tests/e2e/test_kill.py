@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """kill -9 of the bank and of witnesses at random instants under load: no acknowledged record is
 lost or doubled, and the files of all four pass fsck afterwards. 10 rounds, or 200 with
-GUZHENG_SOAK."""
+GUZHENG_SOAK. On PostgreSQL its server dies too, in every third round."""
 import os
 import random
 import sys
@@ -21,7 +21,7 @@ def load(chain, folder, acknowledged):
         acknowledged.append((folder, answer))
 
 
-def one_round(chain, rng, folder, acknowledged):
+def one_round(chain, rng, folder, acknowledged, server):
     """Submit while one or two processes die; start them again."""
     victims = {rng.choice(["bank", "bank", *COURTS]) for _ in range(rng.choice([1, 1, 2]))}
     sender = threading.Thread(target=load, args=(chain, folder, acknowledged))
@@ -29,11 +29,14 @@ def one_round(chain, rng, folder, acknowledged):
     time.sleep(rng.uniform(0, 0.4))
     for name in victims:
         chain.kill(name)
+    if server:
+        server.kill()
+        server.start()
     sender.join()
     for name in sorted(victims, reverse=True):
         chain.start(name)
     chain.wait_ready()
-    return victims
+    return victims | ({"postgres"} if server else set())
 
 
 def settle(chain):
@@ -58,7 +61,8 @@ def main():
         folders = []
         for number in range(1, ROUNDS + 1):
             folders.append(chain.batch(part=number, loans=LOANS)[0])
-            victims = one_round(chain, rng, folders[-1], acknowledged)
+            server = chain.postgres if number % 3 == 0 else None
+            victims = one_round(chain, rng, folders[-1], acknowledged, server)
             print(f"round {number}: killed {', '.join(sorted(victims))}", flush=True)
         for folder, first in acknowledged:
             again = chain.submit(folder, wait=False)
