@@ -95,6 +95,9 @@ static bool try_writing(const struct object_store *s, struct s3_call *c)
 
 /* --- the watch -------------------------------------------------------------------------------- */
 
+/* One refused reading leaves no cause standing, yet its caller is to be told until this time. */
+static _Atomic int64_t refusal_told_until_ms;
+
 /* The log has a line when something more fails, and not for each request. */
 static void note_failure(struct object_store *s, const struct s3_call *c, unsigned what)
 {
@@ -108,6 +111,7 @@ static enum gz_err fail_call(struct object_store *s, const struct s3_call *c, un
 {
     if (c->outcome == S3_OUR_FAULT) return GZ_IO;
     if (s->watch == NULL || (what == 0 && c->outcome != S3_SILENT)) {
+        refusal_told_until_ms = clock_monotonic_ms() + WATCH_MS;
         alarm_pulse(ALARM_OBJECT_STORE_AWAY, "reading", "vault", "%s", c->cause);
         return GZ_BUSY;
     }
@@ -119,7 +123,9 @@ static enum gz_err fail_call(struct object_store *s, const struct s3_call *c, un
 
 const char *object_store_trouble(void)
 {
-    if (alarm_cause_of(ALARM_OBJECT_STORE_AWAY) == ALARM_NONE) return NULL;
+    if (alarm_cause_of(ALARM_OBJECT_STORE_AWAY) == ALARM_NONE &&
+        clock_monotonic_ms() >= refusal_told_until_ms)
+        return NULL;
     return "对象存储现在不可用，原件暂不能存取（原因见进程的日志）：请在它恢复后再试一次，不会重复";
 }
 

@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """Callers push originals while the bank is killed, and its object store is killed or frozen; then
-the commands that move them are killed. Whatever was acknowledged comes back byte for byte."""
+the commands that move them are killed. Whatever was acknowledged comes back byte for byte.
+A store that fails under a draft leaves no finding against the evidence."""
 import hashlib
 import http.client
 import itertools
@@ -13,8 +14,9 @@ import time
 
 from consortium import PROGRAM, Checks, Consortium, run
 from large import contract, post_item
-from object_stores import Seaweed, set_rows
+from object_stores import Gateway, Seaweed, error, set_rows
 from test_backup import until
+from test_suits import Desk, check_drafts
 
 CALLERS, KILLS = 6, 40 if os.environ.get("GUZHENG_SOAK") else 6
 check = Checks()
@@ -97,6 +99,21 @@ def move_with_kills(config, verb):
     check("repeated, it ends", done.returncode == 0, done)
 
 
+def draft_through_a_fault(store):
+    gateway = Gateway(store)
+    with Consortium() as chain:
+        desk = Desk(chain)
+        set_rows(desk.config, **gateway.rows)
+        desk.set_up()
+        gateway.meddle = lambda p: (p.command == "GET" and not p.path.endswith("/owner")
+                                    and error(503, "SlowDown"))
+        status, answer = desk.ask("yu", "draft", "--all")
+        check("without its originals no suit is drafted, and the officer is told why", status != 0
+              and "对象存储" in str(answer) and not desk.ask("feng", "list")[1]["suits"], answer)
+        gateway.mend()
+        check_drafts(desk, check)
+
+
 def main():
     with Seaweed() as store, Consortium() as chain:
         config = chain.chain / "bank/config.yaml"
@@ -114,6 +131,8 @@ def main():
             for p in chain.certificates().rglob("1-c.pdf"))))
         check("none was ever told as damaged",
               "store_damaged" not in (chain.folder / "bank.log").read_text())
+        chain.stop_all()
+        draft_through_a_fault(store)
     check.finish()
 
 

@@ -31,6 +31,8 @@ static bool goes_on(struct draft_group *x, struct group_loan *g)
 
 static void note_outcome(struct draft_group *x, struct group_loan *g, enum gz_err e)
 {
+    const char *trouble = e == GZ_BUSY && g->why.n == 0 ? object_store_trouble() : NULL;
+    if (trouble != NULL) (void)buf_add_str(&g->why, trouble);
     g->error = e;
     if (e == GZ_MEMORY || e == GZ_IO) x->end_of_all = e;
 }
