@@ -110,6 +110,7 @@ def draft_through_a_fault(store):
         status, answer = desk.ask("yu", "draft", "--all")
         check("without its originals no suit is drafted, and the officer is told why", status != 0
               and "对象存储" in str(answer) and not desk.ask("feng", "list")[1]["suits"], answer)
+        check("and not that it waits for the courts", "waits" not in str(answer), answer)
         gateway.mend()
         check_drafts(desk, check)
 

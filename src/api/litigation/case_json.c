@@ -199,7 +199,8 @@ static enum gz_err tell_draft(struct drafting *x, const struct group_loan *g, st
     if (!is_told) return GZ_OK;
     json_t *row = draft_row(&g->draft, outcome, &g->why);
     /* Nobody has anything to mend: whoever asks again later gets on. */
-    if (g->error == GZ_BUSY || (!g->is_begun && loan->facts.rows.unpublished > 0))
+    const bool is_for_courts = g->error == GZ_BUSY && object_store_trouble() == NULL;
+    if (g->is_begun ? is_for_courts : loan->facts.rows.unpublished > 0)
         json_object_set_new(row, "waits", json_true());
     json_array_append_new(x->rows, row);
     return GZ_OK;
