@@ -32,7 +32,7 @@ class PostgresHouse(House):
         super().__init__(chain, name, config)
         self.home, self.wal = config.parent, self.far / "wal"
         port = free_ports(2)
-        self.ports = [port, port + 1]
+        self.addresses, self.ports = ["127.0.0.1"] * 2, [port, port + 1]
         self.spare, self.server = (
             postgres.Postgres(chain.folder / f"{name}-{port}", port=port) for port in self.ports)
         self.receiver, self.file, self.acknowledged = None, None, {}
@@ -79,7 +79,7 @@ class PostgresHouse(House):
         fixed, = re.findall(r"^Environment=(.*)", UNIT, re.MULTILINE)
         environment = {**dict(pair.split("=") for pair in fixed.split()),
                        "PATH": f"{postgres.program('pg_receivewal').parent}:{os.defpath}",
-                       "PGHOST": "127.0.0.1,127.0.0.1", "PGPORT": ",".join(map(str, self.ports)),
+                       "PGHOST": ",".join(self.addresses), "PGPORT": ",".join(map(str, self.ports)),
                        "PGUSER": "guzheng_wal", "PGPASSWORD": PASSWORD}
         unit = UNIT.replace("${JOURNAL}", str(journal or self.far))
         *before, main = re.findall(r"^ExecStart\w*=(.*)", unit, re.MULTILINE)

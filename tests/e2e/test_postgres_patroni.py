@@ -1,0 +1,89 @@
+#!/usr/bin/python3
+"""Backup and journal beside Patroni: the receiver follows a failover, then the bank and all three
+database hosts are lost, and new ones go on from the restored data folder."""
+import shutil
+import sys
+
+import hosts
+from consortium import SKIPPED, Consortium
+from database_hosts import DatabaseHosts
+from postgres_house import PostgresHouse, expect_bank_api
+from test_lost_disk import Caller, check, make_pdf, open_api, wait_for
+
+
+class Primary:
+    """Stands in for the one server of a PostgresHouse."""
+
+    def __init__(self, servers):
+        self.servers, self.n = servers, servers.wait_whole()[0]
+
+    def sql(self, text):
+        return self.servers.sql(self.n, text)
+
+
+def push_some(chain, bank, name):
+    caller = Caller(chain, name, bank.acknowledged)
+    for number in (f"{name}-{n}" for n in range(20)):
+        assert wait_for(lambda number=number: caller.push(number, make_pdf(number)) in (200, 201))
+
+
+def replace_hosts(servers, data):
+    for n in range(3):
+        shutil.rmtree(servers.root(n))
+        servers.install(n)
+    data.rename(servers.root(0) / "var/lib/postgresql/guzheng")
+    for n in range(3):
+        if n > 0:  # An empty host must not be the first to make a cluster.
+            config = servers.root(n) / "etc/patroni/config.yml"
+            config.write_text(config.read_text() + "tags: {nofailover: true}\n")
+        servers.boot(n)
+
+
+def play(servers, chain, bank):
+    bank.server = Primary(servers)
+    bank.server.sql((servers.made / "database.sql").read_text())
+    bank.add_settings(servers.settings)
+    bank.configure()
+    bank.grant_rights()
+    servers.run(0, "patronictl", "-c", "/etc/patroni/config.yml", "edit-config", "--force", "-q",
+                "--set", "slots.guzheng_journal.type=physical")
+    assert wait_for(lambda: "guzheng_journal" in bank.server.sql("TABLE pg_replication_slots"))
+    bank.start_receiver()
+    open_api(chain)
+    bank.file = bank.back_up("backup", "--config", bank.config)
+    push_some(chain, bank, "before")
+    servers.kill(bank.server.n)
+    push_some(chain, bank, "meanwhile")
+    servers.boot(bank.server.n)
+    bank.server = Primary(servers)
+    bank.start_receiver()
+    check("the receiver follows the new primary", bank.comes_to("trailing", "nothing"))
+    bank.next_segment()
+    bank.lose_bank()
+    for n in range(3):
+        servers.kill(n)
+    bank.play("Both machines are lost")
+    replace_hosts(servers, bank.home / "postgres-data")
+    check("the restored host leads", servers.wait_whole()[0] == 0)
+    bank.play("Before the start")
+    bank.check_all_is_back()
+
+
+def main():
+    if not (shutil.which("patroni") and shutil.which("etcd")):
+        print("skipped: needs Patroni and etcd (tools/install-deps.sh campaigns)")
+        sys.exit(SKIPPED)
+    hosts.enter()
+    expect_bank_api()
+    with hosts.Hosts() as network, DatabaseHosts(network) as servers, Consortium() as chain:
+        bank = PostgresHouse(chain, "bank", chain.chain / "bank/config.yaml")
+        bank.addresses, bank.ports = servers.addresses, [5432]
+        try:
+            play(servers, chain, bank)
+        finally:
+            bank.kill_receiver()
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
