@@ -215,7 +215,7 @@ start_all() {
 }
 
 # How many the bank has, in a line.
-records() { "$program" status --socket "$socket" | head -1; }
+records() { "$program" status --socket "$socket" | grep -m1 '^记录'; }
 
 # Once: a loan whose keys were destroyed since would be refused.
 take() { # a folder of batch files

@@ -127,6 +127,7 @@ def check_make_run(check, suite):
                                   capture_output=True, check=False, stdin=subprocess.DEVNULL)
         first = start()
         if check("make run", first.returncode == 0, first.stdout[-2000:] + first.stderr[-2000:]):
+            check("the days that are played back count their records", "  记录  " in first.stdout)
             check_defaults(check, folder)
             cases = check_cases(check, folder)
             again = start()
