@@ -167,6 +167,7 @@ static enum gz_err read_origin(const struct exam *x)
     event.source = bytes_str(o.source), event.number = bytes_str(o.number);
     TRY(event_find(x->db, &event, &known, &id));
     if (id != x->id) return GZ_CORRUPT;
+    if (!o.has_relatives) return GZ_OK;
     enum gz_err e = correction_get(x->db, x->id, &corrects);
     if (e == GZ_OK || e == GZ_MISSING) e = annotation_get(x->db, x->id, &about);
     return e == GZ_MISSING ? GZ_OK : e;

@@ -103,7 +103,7 @@ static enum gz_err check_places(struct reconciliation *r)
     struct page p = {.r = r};
     do {
         p.n = 0;
-        TRY(search_by_time(r->db, 0, INT64_MAX, BYTES_LIT(""), p.last, take_head, &p));
+        TRY(search_all(r->db, p.last, take_head, &p));
     } while (p.n == SEARCH_PAGE);
     return GZ_OK;
 }

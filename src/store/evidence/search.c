@@ -143,13 +143,21 @@ enum gz_err search_by_file(struct db *db, const uint8_t digest[HASH_SIZE], int64
     return visit_all(&q, visit, ctx);
 }
 
+enum gz_err search_all(struct db *db, int64_t after, record_visitor visit, void *ctx)
+{
+    DEFER(statement_end) struct statement q = {0};
+    TRY(statement_read(db, SELECT_HEAD "WHERE r.id > ? ORDER BY r.id LIMIT ?", &q));
+    bind_page(&q, after);
+    return visit_all(&q, visit, ctx);
+}
+
 enum gz_err search_by_time(struct db *db, int64_t from_ms, int64_t to_ms, struct bytes kind,
                            int64_t after, record_visitor visit, void *ctx)
 {
     /* Ids follow the times as far as clocks do; the index narrows, the order is that of ids. */
-    static const char sql[] = SELECT_HEAD "WHERE r.received_ms >= ? AND r.received_ms < ?"
-                                          " AND (length(?3) = 0 OR r.kind = ?3)"
-                                          " AND r.id > ?4 ORDER BY r.id LIMIT ?5";
+    static const char sql[] = SELECT_HEAD
+        "WHERE r.id IN (SELECT id FROM record WHERE received_ms >= ? AND received_ms < ?"
+        " AND (length(?3) = 0 OR kind = ?3) AND id > ?4 ORDER BY id LIMIT ?5) ORDER BY r.id";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_i64(&q, from_ms);

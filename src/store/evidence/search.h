@@ -26,6 +26,7 @@ enum gz_err search_by_loan(struct db *db, int64_t loan_id, int64_t after, record
 /* digest: keyed hash of the original's SM3, as file_digest_add was given. */
 enum gz_err search_by_file(struct db *db, const uint8_t digest[HASH_SIZE], int64_t after,
                            record_visitor visit, void *ctx);
+enum gz_err search_all(struct db *db, int64_t after, record_visitor visit, void *ctx);
 /* received_ms in [from, to); kind may be empty. */
 enum gz_err search_by_time(struct db *db, int64_t from_ms, int64_t to_ms, struct bytes kind,
                            int64_t after, record_visitor visit, void *ctx);
