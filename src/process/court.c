@@ -16,6 +16,7 @@
 #include "app/evidence/restore_submitted.h"
 #include "app/loan/disclosed_claim.h"
 #include "app/open_vaults.h"
+#include "app/record/restored_backup.h"
 #include "app/verify/known_kinds.h"
 #include "base/beijing.h"
 #include "host/file.h"
@@ -263,12 +264,15 @@ static enum gz_err open_court(struct platform *p)
     return GZ_OK;
 }
 
-/* What a crash left in the vaults. */
+/* What a crash left in the vaults. A database that is older than the log does not know all. */
 static enum gz_err sweep_vaults(struct platform *p)
 {
     uint64_t removed = 0;
+    bool     is_behind = false;
     DB_SESSION(db, p->pool);
-    TRY(court_files_sweep(&p->court, db, &removed));
+    TRY(store_is_behind(log_service_chain(p->records.log), p->records.organisation, db,
+                        &is_behind));
+    if (!is_behind) TRY(court_files_sweep(&p->court, db, &removed));
     if (removed > 0)
         log_line(LOG_INFO, "court", "orphans swept count=%llu", (unsigned long long)removed);
     return GZ_OK;

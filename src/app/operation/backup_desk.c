@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
+#include "app/outage.h"
 #include "base/beijing.h"
 #include "base/text.h"
 #include "host/alarm.h"
@@ -87,6 +88,7 @@ static bool is_shelf(const struct backup_desk *d, const char *folder)
 static bool is_unconfirmed(const struct bank *bank)
 {
     struct comeback c = {0};
+    if (outage_health().state == DB_SERVER_SET_BACK) return true;
     return bank->folder != NULL && (comeback_read(bank->folder, &c) != GZ_OK || c.noticed_s != 0);
 }
 

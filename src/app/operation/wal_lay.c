@@ -94,7 +94,8 @@ static enum gz_err copy_wal_file(const struct wal_laid *l, const char *name)
     TRY(path_join(l->own.path, plain, path, sizeof path));
     const enum gz_err e = file_open(path, O_WRONLY | O_CREAT | O_EXCL, FILE_MODE, &to);
     if (e != GZ_OK) return e == GZ_CONFLICT ? GZ_OK : e;
-    TRY(open_wal_file(&l->received, name, &from, &size));
+    if (open_wal_file(&l->received, name, &from, &size) != GZ_OK) /* It may be whole by now. */
+        TRY(open_wal_file(&l->received, plain, &from, &size));
     TRY(backup_room_check(to, size));
     for (uint64_t at = 0; at < size; at += PIECE_SIZE) {
         const size_t n = size - at < PIECE_SIZE ? (size_t)(size - at) : PIECE_SIZE;
