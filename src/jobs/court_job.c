@@ -10,6 +10,7 @@
 #include "base/beijing.h"
 #include "host/host.h"
 #include "jobs/job.h"
+#include "vault/object_store.h"
 
 enum { IDLE_MS = 10 * 1000, AGAIN_MS = 1000, WATCH_EVERY_MS = 5 * 60 * 1000 };
 
@@ -28,7 +29,7 @@ struct court_job {
 static int64_t sleep_after(enum gz_err e, int64_t wait_ms, const char *what)
 {
     if (e == GZ_OK) return wait_ms < 0 || wait_ms > IDLE_MS ? IDLE_MS : wait_ms;
-    if (outage_explains(e)) return AGAIN_MS;
+    if (outage_explains(e) || (e == GZ_BUSY && object_store_trouble() != NULL)) return AGAIN_MS;
     log_line(LOG_ERROR, "court", "%s failed: %s; tried again", what, err_name(e));
     return AGAIN_MS;
 }

@@ -8,6 +8,7 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "store/court/call_back.h"
+#include "vault/object_store.h"
 
 /* A filing with evidence that waits. */
 struct waiting {
@@ -140,7 +141,7 @@ enum gz_err pending_evidence_check(const struct court *c, struct db *db)
         TRY(e);
         after = w.filed.id;
         e = check_one(&w);
-        if (outage_explains(e)) return e;
+        if (outage_explains(e) || outage_is_on() || object_store_trouble() != NULL) return GZ_BUSY;
         if (e != GZ_OK)
             log_line(LOG_ERROR, "court", "waiting evidence was not checked filing=%lld: %s",
                      (long long)after, err_name(e));

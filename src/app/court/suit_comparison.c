@@ -13,6 +13,7 @@
 #include "host/host.h"
 #include "host/json_ref.h"
 #include "store/court/compared_suit.h"
+#include "vault/object_store.h"
 
 enum { SAYS_SIZE = 256, NUMBER_MAX = 255 };
 
@@ -204,7 +205,7 @@ enum gz_err suit_comparison_next(const struct court *c, struct db *db, uint64_t 
     TRY(compared_suit_next(db, &next, &id));
     enum gz_err e = filing_row_get_id(db, id, &f);
     if (e == GZ_OK) e = compare_changed(&d, &f);
-    if (outage_explains(e)) return e;
+    if (outage_explains(e) || outage_is_on() || object_store_trouble() != NULL) return GZ_BUSY;
     *place = next;
     if (e != GZ_OK)
         log_line(LOG_ERROR, "court", "a suit was not compared with its evidence filing=%lld: %s",

@@ -15,6 +15,7 @@
 #include "store/litigation/filing_todo.h"
 #include "store/litigation/loan_news.h"
 #include "store/litigation/site_filing.h"
+#include "vault/object_store.h"
 
 enum {
     FAILURES_BORNE = 4, /* in a row; then the court is left alone for a while */
@@ -335,6 +336,7 @@ enum gz_err filings_send(struct filing_sender *s)
     int64_t                         ids[SEND_TOGETHER_MAX];
     size_t                          n;
     enum gz_err                     e = GZ_OK;
+    bool                            lacks_originals = false;
     if (b == NULL) return GZ_MEMORY;
     if (s->has_lost_answers) TRY(filings_recover(s->db));
     s->has_lost_answers = false;
@@ -347,10 +349,12 @@ enum gz_err filings_send(struct filing_sender *s)
         if (is_late || b->text.n + f.sealed.n > s->limits.batch) break; /* the rest: next round */
         e = f.context.state == FILING_READY ? add_to_batch(s, &f, b) : ask_court(s, &f);
         s->has_lost_answers |= e != GZ_OK && f.context.state != FILING_READY;
+        lacks_originals |= e == GZ_BUSY && object_store_trouble() != NULL;
         if (e == GZ_BUSY) e = GZ_OK; /* the others may have more luck */
         if (e != GZ_OK && e != GZ_MEMORY && e != GZ_IO) e = put_off(s->db, &f, e);
     }
     const enum gz_err sent = filing_sender_is_paused(s) ? GZ_OK : send_batch(s, b);
     s->has_lost_answers |= sent != GZ_OK;
+    if (lacks_originals) pause_sender(s, PAUSE_FIRST_MS); /* such a filing stays due */
     return e == GZ_OK ? sent : e;
 }
