@@ -1,5 +1,8 @@
 #include "process/process_store.h"
 
+#include <stdio.h>
+#include <sys/stat.h>
+#include <sys/utsname.h>
 #include <unistd.h>
 
 #include "app/open_vaults.h"
@@ -9,8 +12,20 @@
 
 struct db_server process_database_server(const struct config *c)
 {
-    return (struct db_server){config_text(c, "database_url"),
-                              config_text(c, "database_password_file")};
+    return (struct db_server){.url = config_text(c, "database_url"),
+                              .password_file = config_text(c, "database_password_file")};
+}
+
+/* Before its first start an installation has no folder. */
+static struct db_server server_from_home(const struct config *c)
+{
+    struct db_server server = process_database_server(c);
+    struct utsname   host;
+    struct stat      folder;
+    if (uname(&host) == 0 && stat(config_text(c, "folder"), &folder) == 0)
+        (void)snprintf(server.home, sizeof server.home, "%.24s:%llu", host.nodename,
+                       (unsigned long long)folder.st_ino);
+    return server;
 }
 
 enum gz_err process_open_engine(const struct config *c, enum store_engine engine,
@@ -18,7 +33,7 @@ enum gz_err process_open_engine(const struct config *c, enum store_engine engine
 {
     DEFER(db_close) struct db *db = NULL;
     const bool                 is_court = config_source(c).rows == court_config;
-    const struct db_server     server = process_database_server(c);
+    const struct db_server     server = server_from_home(c);
     const char *path = config_text(c, "database"), *identity = config_text(c, "identity_database");
     if (engine == STORE_POSTGRES)
         return db_server_open(&server, is_court ? DB_OF_COURT : DB_OF_BANK, how, out, why);

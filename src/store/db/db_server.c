@@ -28,6 +28,24 @@ static enum gz_err check_database(struct pg_link *link, struct buf *why)
     return refuse_server(why, GZ_DENIED, "账号须是库的属主：ALTER DATABASE 库名 OWNER TO 账号");
 }
 
+/* A trial restore has the true address and password, and the locks against a second process are
+ * files. A session that waits for the standby may have outlived its process. */
+static enum gz_err check_alone(struct pg_link *link, struct buf *why)
+{
+    static const char sql[] =
+        "SELECT application_name FROM pg_stat_activity WHERE datname = current_database()"
+        " AND application_name LIKE 'guzheng of %' AND wait_event IS DISTINCT FROM 'SyncRep'"
+        " AND application_name <> current_setting('application_name')";
+    DEFER(pg_result_free) PGresult *r = NULL;
+    TRY(pg_link_run(link, sql, &r));
+    if (PQntuples(r) == 0) return GZ_OK;
+    TRY(buf_addf(why,
+                 "database_url：另一台机器或另一个目录正在用这个库 (%s)。"
+                 "演练请改用别的库；接替它的，请先关停它，稍候再试\n",
+                 PQgetvalue(r, 0, 0)));
+    return GZ_CONFLICT;
+}
+
 static enum gz_err join_identity(struct db *db)
 {
     TRY(db_new(&schema_identity, &db->identity));
@@ -70,7 +88,8 @@ static const char *sentence_of(enum gz_err e)
     switch (e) {
     case GZ_CORRUPT: return "库里是另一种进程的表，或已损坏：银行和法院平台须各用各的库";
     case GZ_CONFLICT: return "库已由更新的 guzheng 升级，这个版本不能再用：请启动新版本";
-    case GZ_BUSY: return "主库的提交得不到确认：请查看同步备库（或 pg_receivewal）是否在运行，有没有别的进程久占着库";
+    case GZ_BUSY:
+        return "主库的提交得不到确认：请查看同步备库（或 pg_receivewal）是否在运行，有没有别的进程久占着库";
     default: return "PostgreSQL 拒绝了建表或读表：原因见日志的上一行";
     }
 }
@@ -80,13 +99,16 @@ enum gz_err db_server_open(const struct db_server *server, enum db_kind kind, en
 {
     DEFER(db_close) struct db *db = NULL;
     const size_t               before = why->n;
+    struct db_server           own = *server;
     assert(kind != DB_OF_IDENTITY);
+    if (access == DB_LOOK) own.home[0] = 0;
     TRY(db_new(kind == DB_OF_BANK ? &schema_bank : &schema_court, &db));
-    TRY(pg_link_open(server, &db->link, why));
+    TRY(pg_link_open(&own, &db->link, why));
     db->has_opened_server = true;
     TRY(write_turn_new(&db->turn));
     TRY(join_identity(db));
     enum gz_err e = check_database(db->link, why);
+    if (e == GZ_OK && own.home[0] != 0) e = check_alone(db->link, why);
     if (e == GZ_OK) e = open_tables(db, access);
     if (e != GZ_OK)
         return e == GZ_MISSING || why->n > before ? e : refuse_server(why, e, sentence_of(e));

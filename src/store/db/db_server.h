@@ -18,6 +18,8 @@ enum {
 struct db_server {
     const char *url;           /* of libpq, with every host that may become the primary */
     const char *password_file; /* one line, mode 0600; "": none is needed */
+    /* Tells an installation from its copies, of which one at a time may be connected; "": any. */
+    char        home[48];
 };
 
 enum db_access {
@@ -28,8 +30,8 @@ enum db_access {
 /* Of a bank or a court, with its identity store joined. GZ_MALFORMED: the address, a password in
  * it, or a setting of the server that cannot be used; GZ_DENIED: the password's file, or the role's
  * rights; GZ_BUSY: no primary takes the connection, or its standby is away; GZ_CONFLICT: needs a
- * newer program; GZ_CORRUPT: tables of another kind. All but GZ_MISSING with a line in *why for the
- * operator. */
+ * newer program, or another home has it; GZ_CORRUPT: tables of another kind. All but GZ_MISSING
+ * with a line in *why for the operator. */
 enum gz_err db_server_open(const struct db_server *server, enum db_kind kind, enum db_access access,
                            struct db **out, struct buf *why);
 bool        db_is_on_server(const struct db *db);

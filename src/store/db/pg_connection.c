@@ -66,6 +66,8 @@ enum gz_err pg_login_init(const struct db_server *server, struct pg_login *out, 
     DEFER(pg_login_fini) struct pg_login login = {0};
     TRY(check_url(server->url, why));
     TRY(buf_addf(&login.url, "%s%c", server->url, 0));
+    TRY(buf_addf(&login.application, "guzheng%s%s%c", server->home[0] == 0 ? "" : " of ",
+                 server->home, 0));
     if (server->password_file[0] != 0)
         TRY(read_password(server->password_file, &login.password, why));
     TRY(buf_add_byte(&login.password, 0));
@@ -77,6 +79,7 @@ enum gz_err pg_login_init(const struct db_server *server, struct pg_login *out, 
 void pg_login_fini(struct pg_login *login)
 {
     buf_fini(&login->url);
+    buf_fini(&login->application);
     wiped_buf_fini(&login->password);
 }
 
@@ -150,14 +153,14 @@ static_assert(DB_BUSY_MS == 10000, "lock_timeout");
 /* The address may overrule what stands before it. A silent host is given up in about 8 seconds. */
 static PGconn *connect_host(const struct pg_login *login, const struct pg_host *host)
 {
-    const char *const pairs[][2] = {{"application_name", "guzheng"},
-                                    {"connect_timeout", "3"},
+    const char *const pairs[][2] = {{"connect_timeout", "3"},
                                     {"keepalives_idle", "4"},
                                     {"keepalives_interval", "1"},
                                     {"keepalives_count", "4"},
                                     {"tcp_user_timeout", "8000"},
                                     {"dbname", (const char *)login->url.p},
                                     {"password", (const char *)login->password.p},
+                                    {"application_name", (const char *)login->application.p},
                                     {"client_encoding", "UTF8"},
                                     {"target_session_attrs", "read-write"},
                                     {"host", host->name},

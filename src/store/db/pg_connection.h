@@ -8,7 +8,7 @@
 #define PG_SEARCH_PATH "guzheng, pg_catalog, business"
 
 struct pg_login {
-    struct buf url, password; /* each with its NUL */
+    struct buf url, password, application; /* each with its NUL */
 };
 /* Refuses as db_server_open, without asking any server. */
 enum gz_err pg_login_init(const struct db_server *server, struct pg_login *out, struct buf *why);
