@@ -11,6 +11,7 @@ struct definition {
     const char *schema;
     char        table[NAME_SIZE];
     struct buf *out;
+    struct buf *before; /* precedes this statement */
     struct buf *behind; /* follows this statement */
     struct buf *keys;   /* follows the script */
 };
@@ -34,13 +35,34 @@ static enum gz_err add_numbering(const struct definition *d, const char *column)
                        d->table, "();");
 }
 
+/* PostgreSQL parses a table's checks anew for each statement, and keeps those of a domain. So a
+ * column that ends with a check of its length gets a type of its own. rest: behind its name. */
+static enum gz_err add_measured_column(const struct definition *d, const char *column,
+                                       struct bytes rest)
+{
+    TRY(buf_add_all(d->before, "CREATE DOMAIN ", d->table, "__", column, " AS "));
+    TRY(pg_dialect_words(sql_next(&rest), NULL, d->before));
+    TRY(buf_add_all(d->out, " ", column, " ", d->table, "__", column));
+    TRY(pg_dialect_words(sql_until(&rest, "CHECK"), NULL, d->out));
+    DEFER(buf_fini) struct buf check = {0};
+    TRY(buf_add_str(&check, " CHECK"));
+    while (rest.n > 0) {
+        if (rest.p[0] <= ' ') TRY(buf_add_byte(&check, ' '));
+        TRY(buf_add(&check, sql_take(&rest, column) ? BYTES_LIT("VALUE") : sql_next(&rest)));
+    }
+    TRY(pg_dialect_words(buf_bytes(&check), NULL, d->before));
+    return buf_add_byte(d->before, ';');
+}
+
 /* A reference is the last thing that a column says. Sealed bytes would be compressed in vain. */
 static enum gz_err add_column(const struct definition *d, struct bytes rest)
 {
-    struct bytes own = sql_until(&rest, "REFERENCES");
-    char         column[NAME_SIZE];
-    TRY(pg_dialect_words(own, NULL, d->out));
+    struct bytes       own = sql_until(&rest, "REFERENCES");
+    char               column[NAME_SIZE];
+    const struct bytes whole = own;
     take_name(&own, column);
+    if (sql_has(own, "CHECK ( length")) TRY(add_measured_column(d, column, own));
+    else TRY(pg_dialect_words(whole, NULL, d->out));
     if (sql_begins(own, "BLOB"))
         TRY(buf_add_all(d->behind, "ALTER TABLE ", d->table, " ALTER ", column,
                         " SET STORAGE EXTERNAL;"));
@@ -117,10 +139,12 @@ static enum gz_err add_definition(struct definition *d, struct bytes sql)
 
 enum gz_err pg_definition_script(struct bytes script, const char *schema, struct buf *out)
 {
-    DEFER(buf_fini) struct buf behind = {0}, keys = {0};
-    struct definition          d = {.schema = schema, .out = out, .behind = &behind, .keys = &keys};
-    for (struct bytes sql; sql_take_statement(&script, &sql); behind.n = 0) {
+    DEFER(buf_fini) struct buf own = {0}, behind = {0}, keys = {0};
+    struct definition          d = {
+                 .schema = schema, .out = &own, .before = out, .behind = &behind, .keys = &keys};
+    for (struct bytes sql; sql_take_statement(&script, &sql); own.n = behind.n = 0) {
         TRY(add_definition(&d, sql));
+        TRY(buf_add(out, buf_bytes(&own)));
         TRY(buf_add_byte(out, ';'));
         TRY(buf_add(out, buf_bytes(&behind)));
     }
