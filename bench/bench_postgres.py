@@ -3,7 +3,7 @@
 server shares cores and disk with the bank and its three courts, and syncs every commit. Then the
 bank on PostgreSQL grows, and its look-ups are timed at a hundred thousand records and at RECORDS.
 
-    GUZHENG=build/guzheng bench/bench_postgres.py [RECORDS]     2,000,000: about 8 GB; 0: none
+    GUZHENG=build/guzheng bench/bench_postgres.py [RECORDS]     2,000,000: about 12 GB; 0: none
 """
 import json
 import random
