@@ -259,8 +259,8 @@ static enum gz_err take_moment(const struct making *m, struct db *db, struct cop
 static enum gz_err copy_cluster(const struct making *m, struct journal_mark *mark)
 {
     const struct backup_cluster b = {
-        .server = {config_text(m->s->config, "database_url"),
-                   config_text(m->s->config, "database_password_file")},
+        .server = {.url = config_text(m->s->config, "database_url"),
+                   .password_file = config_text(m->s->config, "database_password_file")},
         .role = m->s->own.role,
         .writer = m->writer,
         .manifest = m->plan.manifest,
