@@ -227,6 +227,13 @@ static const struct field thing_fields[] = {
 static const struct fields things = {thing_fields, COUNT_OF(thing_fields),
                                      sizeof(struct filing_thing), F(filing_thing, at)};
 
+static const struct field reply_fields[] = {
+    TEXT_ROW("code", true, F(filing_reply, code), FILING_CODE_MAX, CODE_HINT, is_code),
+    TEXT_ROW("text", true, F(filing_reply, text), 2000, LENGTH_HINT, NULL),
+};
+static const struct fields replies = {reply_fields, COUNT_OF(reply_fields),
+                                      sizeof(struct filing_reply), F(filing_reply, at)};
+
 static const struct field filing_fields[] = {
     TEXT_ROW("reference", true, F(filing, reference), FILING_REFERENCE_MAX, REFERENCE_HINT,
              filing_is_reference),
@@ -246,6 +253,7 @@ static const struct field filing_fields[] = {
     LIST_ROW("documents", documents, documents, FILING_DOCUMENTS_MAX, true, "至多 100 件材料"),
     LIST_ROW("evidence", evidence, evidence, FILING_EVIDENCE_MAX, true, "至多 1000 件证据"),
     LIST_ROW("things", things, things, FILING_THINGS_MAX, false, "请列 1 至 100 项财产"),
+    LIST_ROW("replies", replies, replies, FILING_REPLIES_MAX, false, "请列 1 至 100 项答复"),
 };
 static const struct fields whole = {filing_fields, COUNT_OF(filing_fields), sizeof(struct filing),
                                     0};

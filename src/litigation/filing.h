@@ -15,6 +15,7 @@ enum {
     FILING_DOCUMENTS_MAX = 100,
     FILING_EVIDENCE_MAX = 1000,
     FILING_THINGS_MAX = 100,
+    FILING_REPLIES_MAX = 100,
     FILING_RECORDS_MAX = 1000, /* beneath one item of evidence */
 };
 
@@ -60,14 +61,19 @@ struct filing_thing {
     bool         is_renewal;
     size_t       at;
 };
+struct filing_reply {
+    struct bytes code, text; /* code: of the reason for a supplement */
+    size_t       at;
+};
 struct filing {
-    struct bytes                  reference, kind, court, about, batch, cause, earlier_suit, amount;
-    size_t                        subjects_n, parties_n, documents_n, evidence_n, things_n;
-    const struct filing_text     *subjects;
-    const struct filing_party    *parties;
+    struct bytes               reference, kind, court, about, batch, cause, earlier_suit, amount;
+    size_t                     subjects_n, parties_n, documents_n, evidence_n, things_n, replies_n;
+    const struct filing_text  *subjects;
+    const struct filing_party *parties;
     const struct filing_document *documents;
     const struct filing_evidence *evidence;
     const struct filing_thing    *things;
+    const struct filing_reply    *replies;
     const struct json_node       *elements, *root;
 };
 

@@ -21,6 +21,7 @@ const TONES = { came: 'ok', missing: 'bad', unchecked: 'warn' } as const
             <a :href="fileAt(file.sm3)" target="_blank" rel="noopener">{{ file.name }}</a>
           </p>
           <p v-if="item.note">{{ item.note }}</p>
+          <p v-if="item.reply">原告答复：{{ item.reply }}</p>
         </div>
       </li>
     </ul>

@@ -111,7 +111,8 @@ static enum gz_err act_supplement(struct doing *d, enum court_state to)
     for (size_t i = 0; i < o->reasons_n; i++) TRY(add_reason(d, o->reasons[i], reasons));
     TRY(move_filing(d, to));
     const struct date due = working_day_after(date_in_beijing(d->desk->now), days).date;
-    json_t *asked = json_pack("{s:s, s:O}", "due_by", date_encode(due, day), "reasons", reasons);
+    json_t *asked = json_pack("{s:s, s:O, s:b}", "due_by", date_encode(due, day), "reasons",
+                              reasons, "takes_replies", true);
     d->entry.more = d->more = json_pack("{s:s}", "until", day);
     return json_object_set_new(d->status, "supplement", asked) == 0 ? GZ_OK : GZ_MEMORY;
 }

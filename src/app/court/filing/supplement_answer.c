@@ -9,7 +9,7 @@
 #include "host/json_ref.h"
 #include "litigation/same_text.h"
 
-enum { NOTE_SIZE = 512 };
+enum { NOTE_SIZE = 2048 };
 enum supplement_result { SUPPLEMENT_MISSING, SUPPLEMENT_UNCHECKED, SUPPLEMENT_CAME };
 
 /* What was found of one reason so far. */
@@ -145,6 +145,59 @@ static void find_defendants(const struct supplement_input *in, struct supplement
     }
 }
 
+/* Returns the part of *rest before the separator, and moves *rest behind it. */
+static struct bytes take_until(struct bytes *rest, const char *separator)
+{
+    const uint8_t *at =
+        rest->n == 0 ? NULL : memmem(rest->p, rest->n, separator, strlen(separator));
+    const struct bytes part = bytes_slice(*rest, 0, at == NULL ? rest->n : (size_t)(at - rest->p));
+    *rest = bytes_slice(*rest, at == NULL ? rest->n : part.n + strlen(separator), rest->n);
+    return part;
+}
+
+/* A complaint has no member for a defendant's address for service. Its remarks have lines of the
+ * form "…诉讼文书送达地址：name，address，phone；name，…" (REMARKS in data/forms/texts.txt). */
+struct service_addresses {
+    struct bytes lines, line;
+};
+
+static struct service_addresses service_addresses_of(const json_t *filing)
+{
+    return (struct service_addresses){
+        .lines = bytes_str(filed_text(json_object_get(filing, "elements"), "other_facts"))};
+}
+
+/* Returns one defendant's entry, which is empty after the last one. */
+static struct bytes next_service_address(struct service_addresses *a)
+{
+    while (a->line.n == 0 && a->lines.n > 0) {
+        a->line = take_until(&a->lines, "\n");
+        (void)take_until(&a->line, "诉讼文书送达地址：");
+    }
+    return take_until(&a->line, "；");
+}
+
+static bool has_service_address(const json_t *filing, struct bytes entry)
+{
+    struct service_addresses all = service_addresses_of(filing);
+    for (struct bytes one; (one = next_service_address(&all)).n > 0;)
+        if (texts_compare(one, entry) == TEXTS_SAME) return true;
+    return false;
+}
+
+static void find_service_address(const struct supplement_input *in, struct supplement_finding *f)
+{
+    struct service_addresses all = service_addresses_of(in->answer);
+    char                     note[NOTE_SIZE];
+    for (struct bytes one;
+         f->result != SUPPLEMENT_CAME && (one = next_service_address(&all)).n > 0;) {
+        if (has_service_address(in->before, one)) continue;
+        const int n = snprintf(note, sizeof note, "被告的送达地址已修改：%.*s", (int)one.n,
+                               (const char *)one.p);
+        set_finding(f, SUPPLEMENT_CAME, n < NOTE_SIZE ? note : "被告的送达地址已修改，见起诉状");
+    }
+}
+
 static void find_element(const struct supplement_input *in, const char *name,
                          struct supplement_finding *f)
 {
@@ -190,6 +243,7 @@ static void find_answer(const struct supplement_input *in, const char *code,
         find_element(in, pointer + strlen(elements), f);
     else set_finding(f, SUPPLEMENT_UNCHECKED, "系统无法判断该项应提交的内容，需人工审查");
     if (strcmp(code, "claims_unclear") == 0) find_claims(in, f);
+    if (strcmp(code, "defendant_unclear") == 0) find_service_address(in, f);
     if (is_for_verifying) check_verified(in, f);
 }
 
@@ -206,6 +260,9 @@ static enum gz_err add_reason(const struct supplement_input *in, const char *cod
     json_t *item = json_pack("{s:s, s:s, s:s, s:s, s:s, s:O}", "code", code, "what",
                              review_label(in->policy, code), "result", results[f.result][0], "says",
                              results[f.result][1], "note", f.note, "files", files);
+
+    const json_t *reply = filed_row(json_object_get(in->answer, "replies"), "code", code);
+    if (reply != NULL) (void)json_object_set(item, "reply", json_object_get(reply, "text"));
     return json_array_append_new(items, item) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

@@ -14,6 +14,6 @@ struct supplement_input {
     const json_t *results; /* of the suit's evidence, as they are now */
     const json_t *policy;  /* rules of receiving */
 };
-/* {"says","items":[{"code","what","result","says","note","files"}],"new":[digest]}; result: came,
- * missing or unchecked. */
+/* {"says","items":[{"code","what","result","says","note","files","reply"?}],"new":[digest]};
+ * result: came, missing or unchecked. The plaintiff's reply never changes the result. */
 enum gz_err supplement_compare(const struct supplement_input *in, json_t **out);

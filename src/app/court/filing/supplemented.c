@@ -37,7 +37,7 @@ int supplemented_put_item(json_t *list, json_t *item)
 
 static int join_member(json_t *line, const char *member, json_t *value)
 {
-    static const char *const own[] = {"reference", "kind", "court", "about", "batch"};
+    static const char *const own[] = {"reference", "kind", "court", "about", "batch", "replies"};
     size_t                   i;
     json_t                  *item;
     int                      failed = 0;

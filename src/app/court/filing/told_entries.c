@@ -123,7 +123,8 @@ static bool is_whole(const json_t *status, const json_t *entry)
     const char   *open = court_state_name(COURT_SUPPLEMENT_DUE);
     if (strcmp(json_member_str(entry, "code"), open) != 0) return true;
     if (strcmp(json_member_str(status, "state"), open) != 0) return true;
-    return is_day(json_object_get(asked, "due_by")) && json_object_size(asked) == 2 &&
+    const size_t members = json_is_true(json_object_get(asked, "takes_replies")) ? 3 : 2;
+    return is_day(json_object_get(asked, "due_by")) && json_object_size(asked) == members &&
            is_list(json_object_get(asked, "reasons"), is_reason);
 }
 

@@ -14,6 +14,7 @@
 #include "app/litigation/filing/review_suit.h"
 #include "app/litigation/filing/seal_service.h"
 #include "app/litigation/filing/site_news.h"
+#include "app/litigation/filing/suit_demands.h"
 #include "app/litigation/filing/upload_files.h"
 #include "app/litigation/deadline/right_findings.h"
 #include "app/litigation/history/suit_progress.h"
@@ -172,6 +173,21 @@ static enum gz_err read_request(const struct suit_filings *has, const json_t *wh
     return GZ_OK;
 }
 
+/* An older platform refuses a member that it does not know, so its request must say that it takes
+ * replies. Every court gets them in the paper 补正说明 too. */
+static enum gz_err add_replies(const struct litigation *l, const struct suit *s,
+                               const json_t *status, json_t *supplement)
+{
+    DEFER(suit_demands_fini) struct suit_demands d = {0};
+    if (!json_is_true(json_object_get(json_object_get(status, "supplement"), "takes_replies")))
+        return GZ_OK;
+    TRY(suit_demands_read(l, s->matter_id, s, &d));
+    if (json_array_size(d.replies) == 0 || d.has_other_replies) return GZ_OK;
+    return json_object_set_new(supplement, "replies", suit_demands_replies_by_code(&d)) == 0
+               ? GZ_OK
+               : GZ_MEMORY;
+}
+
 /* What the court does not have or has asked for, about the suit that it has. */
 static enum gz_err make_supplement(const struct suit_filings *has, const struct suit *s,
                                    const struct filing *f, struct filing_parcel *p, struct buf *why)
@@ -180,6 +196,7 @@ static enum gz_err make_supplement(const struct suit_filings *has, const struct 
     TRY(read_request(has, p->filing, &request));
     DEFER(json_unref) json_t *added = asked_supplement_members(&request.asked);
     if (json_object_size(added) == 0) return refuse_filing(why, GZ_CONFLICT, nothing_new);
+    TRY(add_replies(has->l, s, request.status, added));
     json_t *line =
         json_pack("{s:s, s:s, s:O, s:s}", "reference", f->reference, "kind", "supplement", "court",
                   json_object_get(p->filing, "court"), "about", s->reference);

@@ -197,6 +197,20 @@ static enum gz_err list_replies(struct suit_demands *d)
     return GZ_OK;
 }
 
+json_t *suit_demands_replies_by_code(const struct suit_demands *d)
+{
+    json_t       *list = json_array();
+    const json_t *demand;
+    size_t        i;
+    json_array_foreach(d->asked, i, demand) {
+        const json_t *answer = json_object_get(demand, "answer");
+        if (!is_courts(demand) || answer == NULL) continue;
+        json_array_append_new(list, json_pack("{s:s, s:o}", "code", json_member_str(demand, "code"),
+                                              "text", demand_answer_for_court(answer)));
+    }
+    return list;
+}
+
 static bool is_answered_behind(const json_t *demand, const struct suit *s)
 {
     return json_integer_value(json_path_get(demand, "answer/at_ms")) > s->drafted_ms;

@@ -51,5 +51,8 @@ enum gz_err suit_demands_take_in(const struct litigation *l, struct screened_loa
 /* An answer as that paper has it. A new reference. */
 json_t     *demand_answer_for_court(const json_t *answer);
 
+/* The answers to a court as a supplement's member "replies": [{"code","text"}]. A new reference. */
+json_t *suit_demands_replies_by_code(const struct suit_demands *d);
+
 /* A text as one line that papers can print. A new reference. */
 json_t *demand_line(struct bytes text);

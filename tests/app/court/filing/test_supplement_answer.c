@@ -14,7 +14,8 @@ static const char policy[] =
 static const char suit[] =
     "{'participants':[{'role':'plaintiff','name':'甲','phone':'1'},"
     "{'role':'defendant','name':'乙','address':'某街'},{'role':'defendant','name':'丙'}],"
-    "'elements':{'jurisdiction_clause':'第十条'},"
+    "'elements':{'jurisdiction_clause':'第十条',"
+    "'other_facts':'约定的诉讼文书送达地址：乙，某街，1；丙，某路，2'},"
     "'evidence':[{'number':4,'sm3':'old','certificate':'c'}]}";
 
 /* "says note" of the one reason. result: of evidence 4 now. */
@@ -70,6 +71,37 @@ static void a_member_has_really_changed(void **state)
                   "未提交 “jurisdiction_clause”未变更");
 }
 
+#define REMARKS(text) "{'elements':{'other_facts':'" text "'}}"
+
+static void a_new_address_for_service_answers_the_request(void **state)
+{
+    (void)state;
+    assert_answer(
+        "defendant_unclear",
+        REMARKS("其他\\n约定的诉讼文书送达地址：乙，某街，1；丙，新村8号，2（经更正，见合同）"),
+        "matches", "已提交 被告的送达地址已修改：丙，新村8号，2（经更正，见合同）");
+    /* One defendant fewer, a clause's number, and a sentence that gives no address. */
+    NEVER_SAYS("已提交",
+               assert_answer("defendant_unclear",
+                             REMARKS("第九条约定的诉讼文书送达地址：丙，某 路，2\\n别无送达地址"),
+                             "matches", "未提交 被告的名称、证件号码、住址和电话均未变更"));
+}
+
+static void a_reply_stands_beside_its_reason_and_supplies_nothing(void **state)
+{
+    DEFER(json_unref)
+    json_t *rules = read_quoted(policy), *before = read_quoted(suit), *out = NULL,
+           *reasons = read_quoted("['identity_unclear','defendant_unclear']"),
+           *answer = read_quoted("{'replies':[{'code':'defendant_unclear','text':'地址无误。'}]}");
+    (void)state;
+    assert_ok(supplement_compare(
+        &(struct supplement_input){before, answer, .reasons = reasons, .policy = rules}, &out));
+    const json_t *items = json_object_get(out, "items");
+    assert_string_equal(filed_text(json_array_get(items, 0), "reply"), "");
+    assert_string_equal(filed_text(json_array_get(items, 1), "reply"), "地址无误。");
+    assert_string_equal(filed_text(out, "says"), "要求 2 项，已提交 0 项");
+}
+
 static void evidence_has_to_verify(void **state)
 {
     static const char other[] = "{'evidence':[{'number':4,'sm3':'new','certificate':'c'}]}";
@@ -87,6 +119,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_paper_is_new_and_of_its_kind),
         cmocka_unit_test(a_member_has_really_changed),
+        cmocka_unit_test(a_new_address_for_service_answers_the_request),
+        cmocka_unit_test(a_reply_stands_beside_its_reason_and_supplies_nothing),
         cmocka_unit_test(evidence_has_to_verify),
     };
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;
