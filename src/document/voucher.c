@@ -155,13 +155,15 @@ static enum gz_err write_note(struct voucher_writer *x, const struct voucher_rec
                               const struct voucher_record *drawdown)
 {
     TRY(write_title(x));
-    if (!x->v->is_for_suit) TRY(write_sources(x, contract, drawdown));
     TRY(write_unpublished(x));
     TRY(write_lines(x, contract, drawdown));
     if (x->v->form == VOUCHER_NOTE) TRY(voucher_write_rates(x, drawdown->note));
     if (x->v->form == VOUCHER_NOTE) TRY(voucher_write_plan(x, drawdown->note));
     else TRY(voucher_write_repayments(x, drawdown));
-    return x->v->is_for_suit ? write_annex(x, contract, drawdown) : write_how(x);
+    if (x->v->is_for_suit) return write_annex(x, contract, drawdown);
+    TRY(write_heading(&x->w, "存证信息"));
+    TRY(write_sources(x, contract, drawdown));
+    return write_how(x);
 }
 
 static void free_rows(const struct voucher_record ***rows)

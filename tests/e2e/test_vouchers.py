@@ -66,6 +66,8 @@ def in_full(check, chain, loan, folder):
         for r in loan.repayments), text)
     total = sum(round(float(r["还本金额"]) * 100) for r in loan.repayments)
     check("with their sum", f"还本合计{grouped(f'{total // 100}.{total % 100:02d}')}元" in text, text)
+    check("the borrower and the figures come before the log's names",
+          text.index("借款人") < text.index("还本合计") < text.index("数据来源"), text)
     check("and a balance that agrees", "按本明细的本金余额" in text and "余额不同" not in text)
 
 
