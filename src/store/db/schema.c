@@ -778,7 +778,8 @@ static const char *const bank_steps[] = {
     schema_hearing_goers,
     schema_motions,
     schema_look_order,
-    schema_change_counts};
+    schema_change_counts,
+    schema_former_approvals};
 
 /* The courts' platform has records as a bank does, and filings beside them. */
 static const char *const court_steps[] = {

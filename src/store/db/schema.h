@@ -27,6 +27,7 @@ extern const char schema_case_requests[]; /* in schema_case.c */
 /* Of both, in schema_loan.c: one loan for one number, whatever the source. */
 extern const char schema_one_loan[];
 extern const char schema_strays[], schema_former_suits[]; /* of a bank, likewise */
+extern const char schema_former_approvals[];
 extern const char schema_mendings[], schema_look_order[];
 extern const char schema_seals[]; /* of a bank, in schema_seal.c */
 extern const char schema_reminders[];

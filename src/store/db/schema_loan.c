@@ -51,6 +51,9 @@ const char schema_former_suits[] = "CREATE TABLE suit_former ("
                                    " sealed BLOB NOT NULL"
                                    ") STRICT;";
 
+/* suit.h. A new draft clears approved_ms, but the day's count of approvals must keep the suit. */
+const char schema_former_approvals[] = "ALTER TABLE suit ADD COLUMN former_approved_ms INTEGER;";
+
 /* loan_mending.h. The trigger is one more of those that note a change (loan_change.h). */
 const char schema_mendings[] =
     "CREATE TABLE loan_mending ("

@@ -93,7 +93,9 @@ enum gz_err suit_set(struct db *db, const struct suit *s)
 {
     static const char sql[] = "UPDATE suit SET state = ?, version = ?, drafted_by = ?,"
                               " drafted_ms = ?, approved_by = ?, approved_ms = ?, content = ?,"
-                              " note = ?, sealed = ?, row_sum = ? WHERE id = ?";
+                              " note = ?, sealed = ?, row_sum = ?,"
+                              " former_approved_ms = coalesce(approved_ms, former_approved_ms)"
+                              " WHERE id = ?";
     DEFER(statement_end) struct statement q = {0};
     struct row_sum                        sum = suit_sum(s);
     const struct hash                     end = row_sum_end(&sum);
@@ -209,7 +211,8 @@ enum gz_err suit_list_matter(struct db *db, int64_t matter_id, suit_visitor visi
 
 #define HEADS                                                                                      \
     "SELECT s.id, s.matter_id, s.reference, s.state, s.drafted_by, s.drafted_ms,"                  \
-    " coalesce(s.approved_ms, 0), a.person FROM suit s JOIN account a ON a.id = s.drafted_by"
+    " coalesce(s.approved_ms, s.former_approved_ms, 0), a.person"                                  \
+    " FROM suit s JOIN account a ON a.id = s.drafted_by"
 
 static enum gz_err visit_heads(struct statement *q, suit_head_visitor visit, void *ctx)
 {

@@ -53,8 +53,9 @@ struct suit_head {
     int64_t         id, matter_id;
     char            reference[SUIT_REFERENCE_MAX + 1];
     enum suit_state state;
-    int64_t         drafted_by, drafted_ms, approved_ms; /* as of struct suit */
-    struct bytes    drafter; /* the person's name; lives until the next one */
+    int64_t         drafted_by, drafted_ms;
+    int64_t         approved_ms; /* of the last approval, also of an earlier version; 0: none */
+    struct bytes    drafter;     /* the person's name; lives until the next one */
 };
 /* Newest first. */
 typedef enum gz_err (*suit_head_visitor)(void *ctx, const struct suit_head *s);

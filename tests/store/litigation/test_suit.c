@@ -12,6 +12,28 @@ static int64_t add_account(const char *name)
     return a.id;
 }
 
+static enum gz_err note_approval(void *approved_ms, const struct suit_head *head)
+{
+    *(int64_t *)approved_ms = head->approved_ms;
+    return GZ_OK;
+}
+
+/* The count of approvals since yesterday must not fall when a suit is drafted again. */
+static void assert_approval_outlasts_drafts(struct suit *s)
+{
+    const int64_t approved_ms = s->approved_ms;
+    s->state = SUIT_DRAFTED;
+    s->approved_by = s->approved_ms = 0;
+    for (int drafts = 0; drafts < 2; drafts++) {
+        int64_t listed_ms = 0;
+        assert_ok(db_begin(db));
+        assert_ok(suit_set(db, s));
+        assert_ok(db_commit(db));
+        assert_ok(suit_list_heads(db, note_approval, &listed_ms));
+        assert_int_equal(listed_ms, approved_ms);
+    }
+}
+
 static void a_suit_comes_back_whole(void **state)
 {
     DEFER(suit_fini)
@@ -46,6 +68,7 @@ static void a_suit_comes_back_whole(void **state)
     assert_ok(db_commit(db));
     assert_ok(suit_of_matter(db, m.id, &found));
     assert_int_equal(found.approved_by, other);
+    assert_approval_outlasts_drafts(&found);
     assert_ok(suit_count(db, BYTES_LIT("S20261221-"), &count));
     assert_int_equal(count, 1);
     assert_err(suit_get(db, BYTES_LIT("S2"), &found), GZ_MISSING);

@@ -30,8 +30,8 @@ static enum gz_err add_case(void *ctx, const struct kept_suit *s)
 {
     struct today           *t = ctx;
     const struct kept_case *c = &s->now;
-    if (!c->is_counted) return GZ_OK;
     t->approved += s->head.approved_ms / 1000 >= t->since_s;
+    if (!c->is_counted) return GZ_OK;
     if (!c->day.is_filed) return GZ_OK;
     t->stages[c->stage]++;
     t->handed_in += c->handed_in_s >= t->since_s;
