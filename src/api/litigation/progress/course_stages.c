@@ -276,8 +276,7 @@ static void compose_hearing(struct stage *g)
         compose_coming_hearing(g, g->s->hearing);
     } else if (set != NULL) {
         const bool is_past = date_to_days(set->until) <= today;
-        set_state(g, is_past ? "ok" : "wait", is_past ? "开庭日已过" : "无需出庭",
-                  day_text(set->until).text);
+        set_state(g, "wait", is_past ? "开庭日已过" : "无需出庭", day_text(set->until).text);
         json_member_set(g->shown, "hour", set->time);
         if (is_past) add_fact(g, "指定的出庭人员", json_string(g->s->goer->person), NULL);
     } else if (proof != NULL) {

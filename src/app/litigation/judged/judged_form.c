@@ -6,10 +6,12 @@
 #include "app/litigation/judged/judged_debt.h"
 #include "app/litigation/judged/judged_orders.h"
 #include "app/litigation/history/judgment_money.h"
+#include "app/litigation/history/suit_progress.h"
 #include "app/loan/loan_claim.h"
 #include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "litigation/court_fee.h"
 
 static const char *const part_words[][2] = {{"debtor", "还款"},
                                             {"joint", "连带责任"},
@@ -69,7 +71,8 @@ static const struct form_field sum_fields[] = {
     {"damages", "违约金", SUM, OPTIONAL},
     {"costs", "律师费等费用", SUM},
     {"fee", "被告负担的诉讼费", SUM,
-     .hint = "受理费、保全费中由被告直接向本行支付的部分，不含法院退还本行的部分。"},
+     .hint = "受理费、保全费中由被告直接向本行支付的部分，不含法院退还本行的部分。"
+             "简易程序和调解结案的，受理费减半。"},
     {"counted_until", "计息截止日", TYPED_ANY_DAY, .hint = "该日之后的还款，从上述金额中扣除。"},
     {"deducted_until", "还款扣减截止日", TYPED_ANY_DAY, OPTIONAL,
      .hint = "文书已扣除此后还款的，请填写最后一笔的日期。"},
@@ -200,12 +203,29 @@ static void ask_plan(struct form *form, const json_t *known)
     ask_known(form, late_fields, known);
 }
 
+/* LAW 诉讼费用交纳办法#15, #16: a settlement or the simple procedure halves the fee, but only once.
+ * A notice that is nearer to half the scale's fee than to all of it is halved already. */
+static int64_t usual_fee(const struct judged_suit *s, const char *paper)
+{
+    const json_t            *asked = json_object_get(s->debt, "asked");
+    const struct loan_event *accepted = suit_progress_last(s->history, s->reference, ON(ACCEPTED));
+    const int64_t            charged = judgment_fen(asked, "fee");
+    const bool               is_halved = strcmp(paper, SETTLEMENT_PAPER) == 0 ||
+                           loan_event_has(accepted, WAY_SIMPLE) ||
+                           loan_event_has(accepted, WAY_SMALL);
+    const int64_t full = (int64_t)court_fee_of(judgment_fen(asked, "total")).full;
+    return is_halved && 4 * charged > 3 * full ? (charged + 1) / 2 : charged;
+}
+
 static void ask_part(struct form *form, const struct judged_suit *s, const char *paper)
 {
-    const json_t *asked = json_object_get(s->debt, "asked");
-    const json_t *last = judgment_last_part(s->history, s->reference);
-    const json_t *known = last != NULL ? last : asked;
-    ask_known(form, sum_fields, known);
+    const json_t             *asked = json_object_get(s->debt, "asked");
+    const json_t             *last = judgment_last_part(s->history, s->reference);
+    const json_t             *known = last != NULL ? last : asked;
+    DEFER(json_unref) json_t *sums = json_deep_copy(known);
+    if (last == NULL)
+        json_object_set_new(sums, "fee", json_money(money_of_fen(usual_fee(s, paper))));
+    ask_known(form, sum_fields, sums);
     ask_interest(form, asked, known);
     if (strcmp(paper, SETTLEMENT_PAPER) == 0) ask_plan(form, known);
     else ask_known(form, days_fields, known);

@@ -135,11 +135,22 @@ static void steps_have_their_own_day_and_the_court_s_papers(void **state)
                            "2026-03-16|new_code|\n"));
 }
 
+static void a_hearing_is_not_green_because_its_day_has_passed(void **state)
+{
+    struct desk d = desk_open(state, "2026-03-20");
+    desk_enter(&d, "filed", "2026-03-02", "");
+    desk_enter(&d, "accepted", "2026-03-04", "");
+    desk_enter(&d, "hearing", "2026-03-05", ",'until':'2026-03-18'");
+    DEFER(json_unref) json_t *stages = stages_of(&d, &d.officer, NULL);
+    assert_non_null(strstr(lines_of(stages, "key", "state", "tone"), "hearing|开庭日已过|wait\n"));
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         INSTALLED_TEST(what_was_entered_makes_the_stages_newest_first),
         INSTALLED_TEST(a_failed_service_leads_to_the_address_until_he_is_served),
+        INSTALLED_TEST(a_hearing_is_not_green_because_its_day_has_passed),
         INSTALLED_TEST(steps_have_their_own_day_and_the_court_s_papers),
     };
     assert(argc > 1);

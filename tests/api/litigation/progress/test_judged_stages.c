@@ -108,10 +108,43 @@ static void a_refunded_fee_is_not_also_asked_of_the_defendants_unremarked(void *
     assert_int_equal(count_remarks(&d), 0);
 }
 
+static void assert_offered_fee(struct judged_desk *d, judged_ask *ask, const char *expected)
+{
+    const json_t *field;
+    size_t        i;
+    read_debt(d);
+    const struct judged_suit  s = {"S", d->history, d->debt, day_of_text(d->today)};
+    DEFER(json_unref) json_t *form = judged_form_json(ask, &s);
+    json_array_foreach(form, i, field)
+        if (json_member_is(field, "key", "fee")) break;
+    assert_string_equal(json_member_str(field, "known"), expected);
+}
+
+#define SIMPLY_JUDGED                                                                              \
+    ENTRY("accepted", "03-05", ",'result':'simple'")                                               \
+    "," ENTRY("decision", "05-06", ",'result':'judgment'")
+
+/* The full fee on 107,980.00 is 2,459.60; this court has asked for 2,460.00. */
+static void half_the_fee_is_offered_where_the_law_halves_it(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2025-05-10", DOCKET(JUDGED));
+    assert_offered_fee(&d, judged_ask_judgment, "2460.00");
+    assert_offered_fee(&d, judged_ask_settlement, "1230.00");
+    set_status(&d.sued, COURT_KNOWS_ALL, DOCKET(SIMPLY_JUDGED));
+    assert_offered_fee(&d, judged_ask_judgment, "1230.00");
+    assert_offered_fee(&d, judged_ask_settlement, "1230.00");
+    /* A court that has asked for half already does not halve it again. */
+    set_status(&d.sued, COURT_KNOWS_ALL,
+               "{'state':'accepted','fee':{'amount':'1229.80'},'received_at':" AT(
+                   "03-03") ",'docket':[" SIMPLY_JUDGED "]}");
+    assert_offered_fee(&d, judged_ask_settlement, "1229.80");
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         INSTALLED_TEST(a_judgment_goes_through_an_appeal_to_its_enforcement),
+        INSTALLED_TEST(half_the_fee_is_offered_where_the_law_halves_it),
         INSTALLED_TEST(a_refunded_fee_is_not_also_asked_of_the_defendants_unremarked),
         INSTALLED_TEST(a_settlement_has_no_appeal_and_is_enforced_once_an_instalment_lacks)};
     assert(argc > 1);
