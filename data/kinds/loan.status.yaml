@@ -14,4 +14,5 @@ fields:
   - {name: party.name, label: 当事人, type: text, max: 96, class: C2, mask: name, required: false}
   - {name: occurred_at, label: 发生时间, type: time, class: C2, mask: none, store: business, required: true}
   - {name: occurred_on, label: 发生日期, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}   # 来源只有日期时，代替 occurred_at
+  - {name: notified_on, label: 转让通知送达日, type: date, not_before: 1990-01-01, class: C2, mask: none, store: business, required: false}   # 债权转让通知债务人之日
   - {name: file/1, label: 证明文件, type: file, class: C2, mask: hidden, required: false}

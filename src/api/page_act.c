@@ -25,3 +25,10 @@ json_t *page_act_json(const struct page_act *a)
                      a->done, "to", a->to, "not", a->not_yet, "main", true_or_none(a->is_main),
                      "fields", fields);
 }
+
+void act_field_ask_when(json_t *field, const char *key, const char *const *values)
+{
+    json_t *list = json_array();
+    for (; *values != NULL; values++) json_array_append_new(list, json_string(*values));
+    json_object_set_new(field, "when", json_pack("{s:s, s:o}", "key", key, "is", list));
+}

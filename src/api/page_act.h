@@ -28,4 +28,7 @@ struct page_act {
 
 /* NULL: out of memory. */
 json_t *act_field_json(const struct act_field *f);
+/* Makes a page ask for the field only while the field `key` has one of the values, which end with
+ * NULL. */
+void    act_field_ask_when(json_t *field, const char *key, const char *const *values);
 json_t *page_act_json(const struct page_act *a);

@@ -99,18 +99,16 @@ static enum gz_err restore_caption(json_t *value, const struct member_path *path
     return GZ_OK;
 }
 
-/* A released program may find a form's fields by their position, so it does not get the optional
- * fields that the forms of a judgment have gained. A key may end in a dot and a party's number. */
-static void drop_later_fields(json_t *fields, bool *is_changed)
+/* A released program may find a form's fields by their position, so it does not get the
+ * fields that forms have gained and that it need not send. A key may end in a dot and a party's
+ * number. */
+static void drop_later_fields(json_t *fields, const char *const *later, bool *is_changed)
 {
-    static const char *const later[] = {"damages", "runs_until", "runs_until_day",
-                                        "bases",   "seized_on",  "max_principal"};
     for (size_t i = json_array_size(fields); i-- > 0;) {
         const struct bytes key = json_member_bytes(json_array_get(fields, i), "key");
         const struct bytes name = bytes_slice(key, 0, bytes_find(key, '.'));
         bool               is_later = false;
-        for (size_t k = 0; k < COUNT_OF(later); k++)
-            is_later |= bytes_eq(name, bytes_str(later[k]));
+        for (size_t k = 0; later[k] != NULL; k++) is_later |= bytes_eq(name, bytes_str(later[k]));
         if (is_later) *is_changed |= json_array_remove(fields, i) == 0;
     }
 }
@@ -118,12 +116,17 @@ static void drop_later_fields(json_t *fields, bool *is_changed)
 /* NOLINTNEXTLINE(misc-no-recursion): as deep as our own answers are. */
 static enum gz_err restore_members(json_t *j, const struct member_path *path, bool *is_changed)
 {
-    const char *name;
-    json_t     *inner;
-    size_t      i;
+    static const char *const of_judgments[] = {
+        "damages", "runs_until", "runs_until_day", "bases", "seized_on", "max_principal", NULL};
+    static const char *const of_additions[] = {"total", "split", "buyer", "notified_on", NULL};
+    const char              *name;
+    json_t                  *inner;
+    size_t                   i;
     if (json_is_string(j)) return restore_caption(j, path, is_changed);
     if (json_is_array(j) && is_listed_member("/stages.acts.fields", path))
-        drop_later_fields(j, is_changed);
+        drop_later_fields(j, of_judgments, is_changed);
+    if (json_is_array(j) && is_listed_member("/additions.fields", path))
+        drop_later_fields(j, of_additions, is_changed);
     json_array_foreach(j, i, inner) TRY(restore_members(inner, path, is_changed));
     json_object_foreach(j, name, inner)
         TRY(restore_members(inner, &(struct member_path){name, path}, is_changed));

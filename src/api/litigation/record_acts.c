@@ -2,13 +2,19 @@
 
 #include <string.h>
 
+#include "api/litigation/repayment_acts.h"
 #include "api/page_act.h"
 #include "api/page_form.h"
+#include "app/form/form.h"
+#include "app/litigation/deadline/enter_event.h"
+#include "app/litigation/history/entered_form.h"
 #include "app/litigation/suit/cited_records.h"
 #include "app/record/corrected_field.h"
 #include "base/beijing.h"
+#include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "intake/kind_field.h"
 #include "intake/masked_text.h"
 
 /* One thing that staff can add. Its fields are names of the kind's, apart by blanks. Behind a name:
@@ -18,7 +24,8 @@ static const struct addition {
     const char *key, *kind, *name, *says, *fields;
     const char *channel; /* what the record says besides; NULL: nothing */
 } additions[] = {
-    {"loan.repayment", "loan.repayment", "还款", "核心系统未报送的一笔还款。",
+    {"loan.repayment", "loan.repayment", "还款",
+     "核心系统未报送的一笔还款。已有裁判的，欠款按判项抵充。",
      "note_no occurred_at=还款日"
      " principal0 interest0 penalty0 compound0 balance=还款后本金余额"
      " transaction_no party.name=还款人（非借款人时填写）",
@@ -45,7 +52,7 @@ static const struct addition {
      " guarantee.mode guarantee.months guarantee.signed_on file/1",
      NULL},
     {"loan.status", "loan.status", "贷款状态",
-     "破产受理、死亡、注销的主体不是借款人的，请写明其名称；债权转让的，请写明受让人。",
+     "破产受理、死亡、注销的主体不是借款人的，请写明其名称。债权转让和核销须经复核人同意。",
      "status occurred_at=发生日 party.name file/1", NULL},
     {"loan.contract", "loan.contract", "借款合同", "该合同号下尚无合同记录。",
      "borrower.kind borrower.name borrower.id_type borrower.id_number borrower.credit_code"
@@ -139,6 +146,15 @@ enum gz_err record_act_file(struct page_call *call, const char *key, struct byte
     return refuse_act(call, GZ_MALFORMED, "所选文件为空：请重新扫描或导出");
 }
 
+/* Only a status that is spelt as one of the choices passes, so that no other spelling of a sale or
+ * write-off is recorded without a reviewer. */
+static bool is_unreviewed_status(const struct kind *kind, struct bytes typed)
+{
+    const struct bytes status = form_trim(typed);
+    return entered_form_of_status(status) == NULL &&
+           kind_field_has_choice(kind_field_named(kind, BYTES_LIT("status")), status);
+}
+
 static enum gz_err run_correction(const struct record_entering *x, const struct loan_facts *f,
                                   struct page_call *call, char id[ENTRY_ID_SIZE + 1])
 {
@@ -155,6 +171,10 @@ static enum gz_err run_correction(const struct record_entering *x, const struct 
     json_t *now = record_text_json(field, loan_fact(f, r, json_member_str(call->body, "field")));
     if (json_equal(now, json_object_get(call->body, "value")))
         return refuse_act(call, GZ_CONFLICT, "与当前内容相同，无需更正");
+    if (bytes_eq(r->kind, BYTES_LIT("loan.status")) && bytes_eq(field->name, BYTES_LIT("status")) &&
+        !is_unreviewed_status(kind, c.value))
+        return refuse_act(call, GZ_CONFLICT,
+                          "不能更正为该状态：债权转让和核销须经复核，请通过“补录贷款状态”提交");
     TRY(record_act_file(call, "proof", &c.proof));
     return enter_correction(x, &c, id, &call->why);
 }
@@ -221,12 +241,36 @@ static bool is_offered(const struct addition *a, const struct loan_facts *f)
     return (strcmp(a->kind, "loan.contract") == 0) == (loan_first_contract(f) == NULL);
 }
 
-json_t *addition_acts_json(const struct catalog *catalog, const struct loan_facts *f)
+/* A sale asks for its buyer and its notice in place of a party. LAW 民法典#546 */
+static void complete_status_act(json_t *act)
+{
+    static const struct act_field of_sale[] = {
+        {.key = "buyer", .label = "受让人"},
+        {.key = "notified_on",
+         .label = "转让通知送达日",
+         .kind = "date",
+         .hint = "未通知债务人的，转让对其不发生效力。尚未送达的，可日后在该记录中补填。",
+         .is_optional = true}};
+    json_t *fields = json_object_get(act, "fields"), *field;
+    size_t  i;
+    json_array_foreach(fields, i, field)
+        if (json_member_is(field, "key", "party.name"))
+            act_field_ask_when(field, "status",
+                               (const char *const[]){"破产受理", "死亡", "注销", NULL});
+    for (i = 0; i < COUNT_OF(of_sale); i++) {
+        field = act_field_json(&of_sale[i]);
+        act_field_ask_when(field, "status", (const char *const[]){"债权转让", NULL});
+        json_array_insert_new(fields, json_array_size(fields) - 1, field);
+    }
+}
+
+json_t *addition_acts_json(const struct litigation *l, const struct loan_facts *f,
+                           struct date today)
 {
     json_t *acts = json_array();
     for (const struct addition *a = additions; a < additions + COUNT_OF(additions); a++) {
         if (!is_offered(a, f)) continue;
-        const struct kind        *kind = catalog_kind(catalog, bytes_str(a->kind));
+        const struct kind        *kind = catalog_kind(l->bank->catalog, bytes_str(a->kind));
         DEFER(json_unref) json_t *name = json_sprintf("补录%s", a->name);
         DEFER(json_unref) json_t *says = json_sprintf("%s登记后即上链，不可删除。", a->says);
         json_t                   *fields = json_array();
@@ -239,20 +283,23 @@ json_t *addition_acts_json(const struct catalog *catalog, const struct loan_fact
                                                        .name = json_string_value(name),
                                                        .says = json_string_value(says)});
         json_object_set_new(act, "fields", fields);
+        if (strcmp(a->key, "loan.repayment") == 0) repayment_act_complete(act);
+        if (strcmp(a->key, "loan.status") == 0) complete_status_act(act);
         json_array_append_new(acts, act);
     }
+    json_array_append_new(acts, resplit_act_json(l, f, today));
     return acts;
 }
 
 /* Nobody means a repayment of nothing. */
 static enum gz_err take_values(const struct kind *kind, const struct addition *a,
-                               struct page_call *call, json_t *fields)
+                               const json_t *body, struct page_call *call, json_t *fields)
 {
     size_t             amounts = 0, filled = 0;
     struct added_field x;
     for (struct bytes rest = bytes_str(a->fields); next_added_field(kind, &rest, &x);) {
         DEFER(json_unref) json_t *name = json_of_bytes(x.field->name);
-        const char               *text = json_member_str(call->body, json_string_value(name));
+        const char               *text = json_member_str(body, json_string_value(name));
         if (x.field->type == FIELD_FILE) continue;
         if (x.is_needed && text[0] == 0) {
             TRY(buf_add(&call->why, x.label));
@@ -268,35 +315,97 @@ static enum gz_err take_values(const struct kind *kind, const struct addition *a
                                       : refuse_act(call, GZ_MALFORMED, "请至少填写一项金额");
 }
 
-static enum gz_err run_addition(const struct record_entering *x, const struct loan_facts *f,
-                                struct page_call *call, char id[ENTRY_ID_SIZE + 1])
+/* What an act has done. */
+struct record_outcome {
+    char       id[ENTRY_ID_SIZE + 1];
+    struct buf says;
+};
+
+static void record_outcome_fini(struct record_outcome *o)
 {
-    const struct addition    *a = additions;
-    DEFER(json_unref) json_t *fields = json_object();
-    while (a < additions + COUNT_OF(additions) &&
-           strcmp(a->key, json_member_str(call->body, "what")) != 0)
-        a++;
-    if (a == additions + COUNT_OF(additions) || !is_offered(a, f))
-        return refuse_act(call, GZ_MALFORMED, "不支持补录该类记录：请刷新页面后重试");
-    struct entered_addition added = {.loan_id = f->matter_id, .kind = a->kind, .fields = fields};
-    TRY(take_values(catalog_kind(x->bank->catalog, bytes_str(a->kind)), a, call, fields));
-    TRY(record_act_file(call, "file/1", &added.files[0]));
-    TRY(record_act_file(call, "file/2", &added.files[1]));
-    return enter_addition(x, &added, id, &call->why);
+    wiped_buf_fini(&o->says);
 }
 
-enum gz_err record_act_run(const struct record_entering *x, const struct loan_facts *f,
+static struct record_entering entering_of(const struct litigation *l, struct page_call *call)
+{
+    return (struct record_entering){l->bank, l->db, &call->who, &call->permit, call->now};
+}
+
+/* Released programs name the buyer as the party. */
+static enum gz_err ask_reviewer(const struct litigation *l, const struct loan_facts *f,
+                                struct page_call *call, struct record_outcome *out)
+{
+    DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
+    const json_t                                    *body = call->body;
+    const struct entered_form                       *form =
+        entered_form_of_status(form_trim(json_member_bytes(body, "status")));
+    if (form == NULL) return refuse_act(call, GZ_MALFORMED, "状态：请从列表中选择");
+    const char *buyer = json_object_get(body, "buyer") != NULL ? "buyer" : "party.name";
+    DEFER(json_unref)
+    json_t *said = json_pack(
+        "{s:s, s:s, s:s, s:s}", "event", form->event, "on", json_member_str(body, "occurred_at"),
+        "buyer", json_member_str(body, buyer), "until", json_member_str(body, "notified_on"));
+    if (said == NULL) return GZ_MEMORY;
+    TRY(loan_deadlines_read(l, &call->permit, f->matter_id, date_in_beijing(call->now), &loan));
+    DEFER(event_entering_fini)
+    struct event_entering x = {
+        .by = entering_of(l, call), .loan = &loan, .said = said, .why = &call->why};
+    TRY(record_act_file(call, "file/1", &x.scan));
+    TRY(ask_for_status(&x));
+    memcpy(out->id, x.record, sizeof out->id);
+    return buf_add_str(&out->says, "已提交复核，复核人同意后生效。");
+}
+
+static enum gz_err run_addition(const struct litigation *l, const struct loan_facts *f,
+                                struct page_call *call, struct record_outcome *out)
+{
+    const struct addition    *a = additions;
+    DEFER(json_unref) json_t *fields = json_object(), *body = json_deep_copy(call->body);
+    while (a < additions + COUNT_OF(additions) && !json_member_is(body, "what", a->key)) a++;
+    if (a == additions + COUNT_OF(additions) || !is_offered(a, f))
+        return refuse_act(call, GZ_MALFORMED, "不支持补录该类记录：请刷新页面后重试");
+    const struct kind *kind = catalog_kind(l->bank->catalog, bytes_str(a->kind));
+    if (strcmp(a->key, "loan.status") == 0 &&
+        !is_unreviewed_status(kind, json_member_bytes(body, "status")))
+        return ask_reviewer(l, f, call, out);
+    TRY(buf_add_str(&out->says, "已补录。"));
+    if (strcmp(a->key, "loan.repayment") == 0)
+        TRY(repayment_act_split(l, f, call, body, &out->says));
+    const struct record_entering x = entering_of(l, call);
+    struct entered_addition added = {.loan_id = f->matter_id, .kind = a->kind, .fields = fields};
+    TRY(take_values(kind, a, body, call, fields));
+    TRY(record_act_file(call, "file/1", &added.files[0]));
+    TRY(record_act_file(call, "file/2", &added.files[1]));
+    return enter_addition(&x, &added, out->id, &call->why);
+}
+
+static enum gz_err run_record_act(const struct litigation *l, const struct loan_facts *f,
+                                  struct page_call *call, struct record_outcome *out)
+{
+    const struct record_entering x = entering_of(l, call);
+    const bool                   is_addition = json_member_is(call->body, "act", "add");
+    if (json_member_is(call->body, "act", "preview")) {
+        DEFER(json_unref) json_t *body = json_deep_copy(call->body);
+        return repayment_act_split(l, f, call, body, &out->says);
+    }
+    if (is_addition && !json_member_is(call->body, "what", RESPLIT_KEY))
+        return run_addition(l, f, call, out);
+    if (!is_addition && !json_member_is(call->body, "act", "correct"))
+        return refuse_act(call, GZ_MALFORMED, "请写明 act：correct 或 add");
+    TRY(buf_add_str(&out->says, "已更正。"));
+    return is_addition ? resplit_act_run(l, f, call, out->id)
+                       : run_correction(&x, f, call, out->id);
+}
+
+enum gz_err record_act_run(const struct litigation *l, const struct loan_facts *f,
                            struct page_call *call, json_t **answer)
 {
-    const bool is_correction = strcmp(json_member_str(call->body, "act"), "correct") == 0;
-    char       id[ENTRY_ID_SIZE + 1];
-    if (!is_correction && strcmp(json_member_str(call->body, "act"), "add") != 0)
-        return refuse_act(call, GZ_MALFORMED, "请写明 act：correct 或 add");
-    TRY((is_correction ? run_correction : run_addition)(x, f, call, id));
+    DEFER(record_outcome_fini) struct record_outcome done = {0};
+    TRY(run_record_act(l, f, call, &done));
     const struct bytes notices = buf_bytes(&call->why);
-    *answer =
-        json_pack("{s:s++%, s:s, s:b}", "says", is_correction ? "已更正。" : "已补录。",
-                  notices.n > 0 ? "请核对：" : "", notices.n > 0 ? (const char *)notices.p : "",
-                  notices.n, "record", id, "needs_review", notices.n > 0);
+    if (notices.n > 0) TRY(buf_add_str(&done.says, "请核对："));
+    TRY(buf_add(&done.says, notices));
+    *answer = json_pack("{s:o, s:s, s:b}", "says", json_of_bytes(buf_bytes(&done.says)), "record",
+                        done.id, "needs_review", notices.n > 0);
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }

@@ -2,6 +2,7 @@
 
 #include <assert.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "app/loan/loan_reach.h"
@@ -278,27 +279,41 @@ static enum gz_err record_item(const struct record_entering *x, const struct ent
                                                       : "该记录刚才已登记，无需再次提交");
 }
 
-/* note: about the item; NULL: none. Afterwards *why has the item's notices. */
-static enum gz_err enter_item(const struct record_entering *x, struct entered_item *it,
-                              struct entered_item *note, char id[ENTRY_ID_SIZE + 1],
-                              struct buf *why)
+/* Records all items or none. id is that of the first, and afterwards *why has its notices. */
+static enum gz_err enter_items(const struct record_entering *x, struct entered_item *it, size_t n,
+                               char id[ENTRY_ID_SIZE + 1], struct buf *why)
 {
-    struct intake_answer answer, noted;
+    struct intake_answer answer, other;
     if (!witness_clock_is_trusted(x->bank->clock))
         return refuse_entry(why, GZ_BUSY, "本机时钟尚未核对，暂无法登记：请稍后重试");
     if (!disk_has_room())
         return refuse_entry(why, GZ_BUSY, "磁盘空间不足，暂无法登记：请运维人员释放空间后重试");
-    TRY(read_item(x, it, why));
-    if (note != NULL) TRY(read_item(x, note, why));
+    for (size_t i = 0; i < n; i++) TRY(read_item(x, &it[i], why));
     DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(x->bank->gate);
     DB_BEGIN(x->db);
     TRY(record_item(x, it, &answer, why));
-    if (note != NULL) TRY(record_item(x, note, &noted, why));
+    for (size_t i = 1; i < n; i++) TRY(record_item(x, &it[i], &other, why));
     if (it->addition != NULL && it->addition->along != NULL)
         TRY(it->addition->along(it->addition->ctx, answer.record.uuid));
     TRY(db_commit(x->db));
     memcpy(id, answer.record.uuid, ENTRY_ID_SIZE + 1);
     return add_defects(it->kind, it->item.notices, it->item.notices_n, why);
+}
+
+struct entered_items {
+    struct entered_item *all;
+    size_t               n;
+};
+
+static void entered_items_fini(struct entered_items *items)
+{
+    for (size_t i = 0; items->all != NULL && i < items->n; i++) entered_item_fini(&items->all[i]);
+    free(items->all);
+}
+
+static struct entered_items entered_items_new(size_t n)
+{
+    return (struct entered_items){calloc(n, sizeof(struct entered_item)), n};
 }
 
 static enum gz_err write_proof(const struct record_entering *x, const struct entered_correction *c,
@@ -313,29 +328,60 @@ static enum gz_err write_proof(const struct record_entering *x, const struct ent
     return attach_file(out, 0, c->proof, why);
 }
 
+static enum gz_err write_correction(const struct record_entering    *x,
+                                    const struct entered_correction *c, struct entered_item *out,
+                                    struct buf *why)
+{
+    TRY(begin_item(x, NULL, CORRECTION_KIND, NULL, out));
+    TRY(set_field(out, "field", c->field));
+    TRY(set_field(out, "value", c->value));
+    TRY(set_field(out, "reason", c->reason));
+    TRY(read_all_typed(out));
+    return explain_place(place_at_record(x, c->record, "corrects", out), why);
+}
+
 enum gz_err enter_correction(const struct record_entering *x, const struct entered_correction *c,
                              char id[ENTRY_ID_SIZE + 1], struct buf *why)
 {
-    DEFER(entered_item_fini) struct entered_item it = {0}, proof = {0};
-    TRY(begin_item(x, NULL, CORRECTION_KIND, NULL, &it));
-    TRY(set_field(&it, "field", c->field));
-    TRY(set_field(&it, "value", c->value));
-    TRY(set_field(&it, "reason", c->reason));
-    TRY(read_all_typed(&it));
-    TRY(explain_place(place_at_record(x, c->record, "corrects", &it), why));
-    if (c->proof.n > 0) TRY(write_proof(x, c, it.json, &proof, why));
-    return enter_item(x, &it, c->proof.n > 0 ? &proof : NULL, id, why);
+    DEFER(entered_items_fini)
+    struct entered_items items = entered_items_new(c->proof.n > 0 ? 2 : 1);
+    if (items.all == NULL) return GZ_MEMORY;
+    TRY(write_correction(x, c, items.all, why));
+    if (c->proof.n > 0) TRY(write_proof(x, c, items.all[0].json, &items.all[1], why));
+    return enter_items(x, items.all, items.n, id, why);
+}
+
+enum gz_err enter_corrections(const struct record_entering    *x,
+                              const struct entered_correction *list, size_t n,
+                              char id[ENTRY_ID_SIZE + 1], struct buf *why)
+{
+    assert(n > 0);
+    DEFER(entered_items_fini) struct entered_items items = entered_items_new(n);
+    if (items.all == NULL) return GZ_MEMORY;
+    for (size_t i = 0; i < n; i++) TRY(write_correction(x, &list[i], &items.all[i], why));
+    return enter_items(x, items.all, n, id, why);
+}
+
+static enum gz_err write_addition(const struct record_entering *x, const struct entered_addition *a,
+                                  struct entered_item *out, struct buf *why)
+{
+    out->addition = a;
+    TRY(begin_item(x, NULL, a->kind, a->fields, out));
+    TRY(read_all_typed(out));
+    TRY(explain_place(place_in_loan(x, a->loan_id, out), why));
+    for (size_t i = 0; i < ENTERED_FILES_MAX; i++) TRY(attach_file(out, i, a->files[i], why));
+    return GZ_OK;
 }
 
 enum gz_err enter_addition(const struct record_entering *x, const struct entered_addition *a,
                            char id[ENTRY_ID_SIZE + 1], struct buf *why)
 {
-    DEFER(entered_item_fini) struct entered_item it = {.addition = a};
-    TRY(begin_item(x, NULL, a->kind, a->fields, &it));
-    TRY(read_all_typed(&it));
-    TRY(explain_place(place_in_loan(x, a->loan_id, &it), why));
-    for (size_t i = 0; i < ENTERED_FILES_MAX; i++) TRY(attach_file(&it, i, a->files[i], why));
-    return enter_item(x, &it, NULL, id, why);
+    DEFER(entered_items_fini)
+    struct entered_items items = entered_items_new(a->also != NULL ? 2 : 1);
+    if (items.all == NULL) return GZ_MEMORY;
+    TRY(write_addition(x, a, items.all, why));
+    if (a->also != NULL) TRY(write_addition(x, a->also, &items.all[1], why));
+    return enter_items(x, items.all, items.n, id, why);
 }
 
 enum gz_err enter_record(const struct record_entering *x, const json_t *entry, json_t **out,
@@ -353,7 +399,7 @@ enum gz_err enter_record(const struct record_entering *x, const json_t *entry, j
     const enum gz_err e = place_at_record(x, json_member_bytes(entry, "about"),
                                           is_note ? ANNOTATION_FIELD : "corrects", &it);
     TRY(explain_place(e, why));
-    TRY(enter_item(x, &it, NULL, id, why));
+    TRY(enter_items(x, &it, 1, id, why));
     *out = json_pack("{s:s}", "id", id);
     TRY(*out == NULL ? GZ_MEMORY : set_text(*out, "notices", buf_bytes(why)));
     why->n = 0;

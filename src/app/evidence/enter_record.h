@@ -35,6 +35,10 @@ struct entered_correction {
  * as an evidence.note about the correction. id: the correction's evidence number. */
 enum gz_err enter_correction(const struct record_entering *x, const struct entered_correction *c,
                              char id[ENTRY_ID_SIZE + 1], struct buf *why);
+/* Records all of these corrections, which have no proof, or none. id: that of the first. */
+enum gz_err enter_corrections(const struct record_entering    *x,
+                              const struct entered_correction *list, size_t n,
+                              char id[ENTRY_ID_SIZE + 1], struct buf *why);
 
 struct entered_addition {
     int64_t       loan_id;
@@ -43,7 +47,8 @@ struct entered_addition {
     struct bytes  files[ENTERED_FILES_MAX]; /* file/1, file/2; as the proof above */
     /* What is stored in the record's transaction, with its evidence number; may be NULL. */
     enum gz_err (*along)(void *ctx, const char *id);
-    void *ctx;
+    void                          *ctx;
+    const struct entered_addition *also; /* a second record of the same transaction, or NULL */
 };
 /* A record of the source "page". A day in place of a time is recorded as occurred_on or
  * delivered_on; in a kind without that field it is the day's first second. *why: after GZ_OK what

@@ -14,6 +14,7 @@ app_sources += files(
   'loan_records.c',
   'my_loan.c',
   'party_kind.c',
+  'repayment_split.c',
   'scan.c',
   'scan_settle.c',
   'scan_sheet.c',

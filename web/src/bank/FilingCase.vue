@@ -72,9 +72,10 @@ const toSuit = computed(() => [
 const toMotions = computed(() => {
   const to = (kind: string) => `/suits/${props.reference}?motion=${kind}`
   if (!changed.value || !may('suit.draft') || isOver(one.value?.stage)) return []
+  const main = !changed.value.since?.includes('sold')
   return changed.value.since?.includes('settled')
     ? [{ key: 'withdrawal', name: '起草撤诉申请书', main: true, to: to('withdrawal') }]
-    : [{ key: 'amendment', name: '起草变更诉讼请求申请书', main: true, to: to('amendment') }]
+    : [{ key: 'amendment', name: '起草变更诉讼请求申请书', main, to: to('amendment') }]
 })
 const RULING = {
   key: 'withdrawn',

@@ -1,12 +1,18 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import { left, monthDay } from '../common/format'
 import type { Schemas } from './today'
 
 /** Records have overtaken what the court has: what to do and by when, or why nothing is done. */
-defineProps<{ task: Schemas['CaseDetail']['tasks'][number]; today: string; isBusy: boolean }>()
+const props = defineProps<{
+  task: Schemas['CaseDetail']['tasks'][number]
+  today: string
+  isBusy: boolean
+}>()
 const emit = defineEmits<{ reason: [text: string] }>()
 
+/** The buyer applies to take the bank's place, so the bank only records how the court was told. */
+const isSold = computed(() => props.task.since?.[0] === 'sold')
 const text = ref('')
 const isAsking = ref(false)
 const send = () => {
@@ -35,7 +41,10 @@ const send = () => {
       >确认按原内容继续</el-button
     >
     <form v-else-if="isAsking" @submit.prevent="send">
-      <label for="goes-on"
+      <label v-if="isSold" for="goes-on"
+        >变更当事人由受让人向法院申请，法院准许前本行仍是原告（民诉解释第249条）。请填写告知法院的日期、方式和申请情况，勿填写姓名和号码。</label
+      >
+      <label v-else for="goes-on"
         >请说明无需告知法院的原因，或已采用的告知方式。请勿填写姓名和号码。</label
       >
       <el-input id="goes-on" v-model="text" type="textarea" :rows="2" maxlength="130" />
@@ -43,6 +52,13 @@ const send = () => {
         >提交复核人确认</el-button
       >
     </form>
+    <el-button
+      v-else-if="isSold && !task.reason"
+      type="primary"
+      size="small"
+      @click="isAsking = true"
+      >变更当事人</el-button
+    >
     <el-button v-else size="small" @click="isAsking = true">{{
       task.reason ? '修改理由' : '按原内容继续，说明理由'
     }}</el-button>

@@ -58,6 +58,10 @@ const stop = watch(data, async (now) => {
   if (act) await adding.value?.start(act)
 })
 const mended = () => (back.value ? router.push(back.value) : reload())
+const preview = async (act: Act, values: Values) => {
+  const url = `/api/loans/${id.value}/events`
+  return (await sendAct<{ says: string }>(url, { ...act, event: 'preview' }, values)).says
+}
 const add = async (act: Act, values: Values, files: Files) => {
   const { says, needs_review } = await sendAct<{ says: string; needs_review: boolean }>(
     `/api/loans/${id.value}/events`,
@@ -82,7 +86,10 @@ const add = async (act: Act, values: Values, files: Files) => {
         </p></template
       >
       <template #mark
-        ><Mark :tone="loanState(data.loan).tone">{{ loanState(data.loan).word }}</Mark></template
+        ><Mark :tone="loanState(data.loan).tone">{{ loanState(data.loan).word }}</Mark
+        ><Mark v-for="status in data.awaits_review" :key="status" tone="warn"
+          >{{ status }}待复核</Mark
+        ></template
       >
       <template v-if="booked">尚欠本金 {{ yuan(booked) }} 元&emsp;</template
       >{{ data.loan.sub_branch }}&emsp;{{ data.ends_on && `${longDate(data.ends_on)}到期` }}
@@ -106,7 +113,7 @@ const add = async (act: Act, values: Values, files: Files) => {
             : '补录由经办人办理。'
         }}
       </p>
-      <Acts ref="adding" :key="data.loan.id" :acts="data.additions" :run="add" />
+      <Acts ref="adding" :key="data.loan.id" :acts="data.additions" :run="add" :preview="preview" />
     </section>
     <OwedToday v-if="owed" :owed="owed" :booked="booked" />
     <Days :key="data.loan.id" :loan="data.loan.id" :seen="data.records.length" @changed="reload" />

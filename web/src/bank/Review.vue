@@ -81,9 +81,10 @@ const groups = computed(
       items: motions.value,
     },
     close.value,
+    { name: '转让、核销', items: waivers.value.filter(({ waiver }) => waiver.is_status) },
     {
       name: asked.data.value?.has_more ? '放弃办理（仅列出最早的部分）' : '放弃办理',
-      items: waivers.value,
+      items: waivers.value.filter(({ waiver }) => !waiver.is_status),
     },
     usual.value,
   ],

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, reactive, ref, watch } from 'vue'
+import DayField from '../common/DayField.vue'
 import { useKeys } from '../common/keys'
 import { session } from '../common/session'
 import type { Case, Step } from './cases'
-import DayField from './DayField.vue'
 import PickPdf from './PickPdf.vue'
 import Sheet from './Sheet.vue'
 

@@ -139,7 +139,7 @@ const ROWS = [
     key: 'ledger',
     spoil: (loan) => loan.set('loan.repayment', { principal: '5000.00', balance: undefined }),
     says: '账面尚欠',
-    mend: corrects('查看并更正记录', REPAYMENT, '还本金额', '0.00'),
+    mend: mendsThere('按合同顺序重新拆分', () => ({})),
   },
   {
     // A note that was overpaid is not sued upon, so the papers' 还款多于欠款 is never reached.
@@ -308,7 +308,7 @@ const ROWS = [
       ],
     })),
     says: '尚未存证',
-    mend: mendsThere('补录还款', () => ({ 还款日: day(10), 还息金额: '700' })),
+    mend: mendsThere('补录还款', () => ({ 还款日: day(10), 还款金额: '700' })),
     paper: '1,200.00',
   },
   {

@@ -3,7 +3,9 @@
 // ends with a draft that nothing stops and that has the value, or in a way of its own.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { checkPage, sendNow } from '../world.js'
+import { fillField } from '../forms.js'
+import { COURT, checkPage, openPage, sendNow, signIn } from '../world.js'
+import { narrow } from './calls.js'
 import {
   SCAN,
   act,
@@ -307,7 +309,12 @@ const ROWS = [
       { 地址: [{ 详细地址: '山东省云汀市青棠区新民路8号', 更新日期: day(20), 状态: '有效' }] },
     ),
     says: '登记了新地址',
-    mend: (here) => act(here, '的送达地址', { 送达地址: '山东省云汀市青棠区新民路8号', ...KNOWN }),
+    mend: async (here) => {
+      await here.getByText(/存证记录：.*：山东省云汀市青棠区新民路8号。/).waitFor()
+      await press(here, '的送达地址')
+      assert.match(await here.getByLabel('送达地址').inputValue(), /新民路8号$/)
+      await fill(here, KNOWN)
+    },
   },
   {
     key: 'closed',
@@ -355,7 +362,7 @@ const ROWS = [
   },
 ].filter((row) => !row.isSoak || process.env.GUZHENG_SOAK)
 
-const loans = playRows(ROWS, ['returned', 'asked', 'undone', 'paid', 'terms'])
+const loans = playRows(ROWS, ['returned', 'asked', 'undone', 'paid', 'terms', 'booked', 'sold'])
 
 test('a reason that was rewritten is the one that is printed', async () => {
   const loan = loans.balance
@@ -426,7 +433,10 @@ test('a court’s request is answered item by item, and the court has the answer
   await now(yu).getByText('法院意见：被告电话打不通').waitFor()
   assert.equal((await ask('yu', `suits/${loan.id}/draft`, { act: 'draft' })).http, 409)
 
-  await act(demand(yu, '被告身份或住址不明确'), '的电话', { 电话: '15430006666', ...KNOWN })
+  await act(demand(yu, '被告身份或住址不明确'), '的送达地址', {
+    送达地址: '青棠区新民路66号',
+    ...KNOWN,
+  })
   await act(demand(yu, '管辖的依据'), '添加补充内容', {
     补充的内容: '合同在青棠区履行。',
     理由: '法院要求',
@@ -468,9 +478,18 @@ test('a court’s request is answered item by item, and the court has the answer
   assert.match(note.text, /4\.关于“诉讼请求不明确.*金额见利息计算表第1页与请求一致。.*10\./)
   const { text } = await paperAtCourt(loan.reference, '起诉状')
   assert.deepEqual(
-    ['15430006666', '合同在青棠区履行', '15430000000'].map((value) => text.includes(value)),
-    [true, true, false],
+    ['新民路66号', '合同在青棠区履行'].map((value) => text.includes(value)),
+    [true, true],
   )
+  const court = await openPage(yu.context().browser(), `${COURT}/filings/ccb.sd/${loan.reference}`)
+  await signIn(court, 'clerk-9902')
+  const item = (words) => court.locator('.asked li', { hasText: words })
+  await item('新民路66号').getByText('已提交', { exact: true }).waitFor()
+  await item('诉讼请求')
+    .getByText(/^原告答复：金额见利息计算表/)
+    .waitFor()
+  await checkPage(court, 'court-replies')
+  await narrow(court, 'court-replies')
 })
 
 test('one change may answer two requests; a repayment or one taken back answers none', async () => {
@@ -530,6 +549,9 @@ test('after a repayment the figures stand side by side, and a new draft has toda
     .getByText(/^变更后/)
     .first()
     .waitFor()
+  await now(yu)
+    .getByText(/日还款 700\.00 元$/)
+    .waitFor()
   await demand(yu, '新增还款').getByRole('link', { name: '更正该记录' }).waitFor()
   assert.equal(await now(yu).getByRole('button', { name: '提交法院' }).count(), 0)
   await checkPage(yu, 'now-changed')
@@ -540,4 +562,80 @@ test('after a repayment the figures stand side by side, and a new draft has toda
   await title(yu, '本案已放弃起诉')
   await press(now(yu), '查看该笔贷款现状')
   await title(yu, '可以起草')
+})
+
+const checkBothWidths = async (page, name) => {
+  await checkPage(page, name)
+  await narrow(page, name)
+}
+const openAddition = async (loan, what, values) => {
+  await goTo(yu, `/loans/${loan.id}?add=${what}`)
+  const form = yu.getByRole('form', { name: /^补录/ })
+  for (const [label, value] of Object.entries(values)) await fillField(form, label, value)
+  return form
+}
+
+test('a repayment shows its split, and one booked on principal is explained', async () => {
+  const loan = loans.booked
+  const form = await openAddition(loan, 'loan.repayment', { 还款日: day(2), 还款金额: '50000' })
+  await form.getByText(/^按合同顺序抵充：利息 .*，本金 4\d,\d{3}\.\d\d 元。$/).waitFor()
+  await checkBothWidths(yu, 'repayment-split')
+  await fillField(form, '本息拆分', '按账面')
+  await fillField(form, '还本金额', '50000')
+  await form.getByText(/账面多还本金/).waitFor()
+  await checkBothWidths(yu, 'repayment-booked')
+  await press(form, '补录还款')
+  await yu.getByText('尚欠本金 50,000.00 元').waitFor()
+
+  await open(yu, loan)
+  const here = demand(yu, '账面尚欠')
+  await here.getByText(/先息后本.*本息拆分不同/).waitFor()
+  const names = await here.getByRole('link').allInnerTexts()
+  assert.deepEqual(names.slice(0, 2), ['按合同顺序重新拆分', '按账面更正还款顺序'])
+  await checkBothWidths(yu, 'repayment-stop')
+  await press(here, '按合同顺序重新拆分')
+  await yu.getByText(/本金 50,000\.00 元，更正为利息/).waitFor()
+  await checkBothWidths(yu, 'repayment-resplit')
+  await fill(yu.locator('main'), {})
+  await title(yu, '可以起草')
+  await draft(loan)
+})
+
+test('a sale waits for a reviewer, and its suit then leads to a change of party', async () => {
+  const loan = loans.sold
+  await file(loan)
+  const sale = { 状态: '债权转让', 发生日: day(3), 受让人: '青山资产公司', 证明文件: SCAN }
+  const form = await openAddition(loan, 'loan.status', { ...sale, 转让通知送达日: day(1) })
+  await checkBothWidths(yu, 'sale-form')
+  await press(form, '补录贷款状态')
+  await yu.getByText('债权转让待复核').waitFor()
+  await checkBothWidths(yu, 'sale-waits')
+
+  await goTo(feng, '/review')
+  await feng.getByText('债权转让', { exact: true }).first().click()
+  const decision = feng.getByRole('region', { name: '复核决定' })
+  await decision.getByText(/受让人 青山资产公司/).waitFor()
+  await decision.getByRole('link', { name: '证明文件' }).waitFor()
+  await checkBothWidths(feng, 'sale-review')
+  await act(decision, '同意', {})
+  await feng.getByText('转让、核销').waitFor({ state: 'detached' })
+
+  await yu.reload()
+  await yu.getByText('已转让', { exact: true }).waitFor()
+  await yu.getByText(/受让人：青山资产公司。转让通知已于.*送达债务人/).waitFor()
+  await until(async () => (await must('yu', `suits/${loan.id}`)).change_task, 'the task')
+  const { acts } = (await must('yu', `suits/${loan.id}`)).now
+  assert.deepEqual(
+    acts.filter(({ main }) => main).map(({ name }) => name),
+    ['变更当事人'],
+  )
+  await open(yu, loan)
+  await checkBothWidths(yu, 'sale-suit')
+  await press(now(yu), '变更当事人')
+  const panel = yu.getByRole('complementary', { name: '案件详情' })
+  await press(panel, '变更当事人')
+  await panel.getByLabel(/由受让人向法院申请/).fill('已书面告知法院，受让人今日提交申请')
+  await checkBothWidths(yu, 'sale-party')
+  await press(panel, '提交复核人确认')
+  await panel.getByText('待复核人确认').waitFor()
 })

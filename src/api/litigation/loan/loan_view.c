@@ -5,12 +5,15 @@
 #include "api/litigation/record_acts.h"
 #include "app/litigation/draft/evidence_fixing.h"
 #include "app/litigation/history/debt_json.h"
+#include "app/litigation/history/entered_events.h"
+#include "app/litigation/history/entered_form.h"
 #include "app/litigation/settings/suit_settings.h"
 #include "app/loan/loan_claim.h"
 #include "app/loan/loan_stranger.h"
 #include "app/loan/my_loan.h"
 #include "base/beijing.h"
 #include "base/wiped_buf.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "intake/masked_text.h"
 #include "store/litigation/suit.h"
@@ -37,16 +40,19 @@ static json_t *standing_json(const struct my_loan *m, struct date today)
     return json_pack("{s:s, s:s}", "state", words, "tone", tone);
 }
 
-/* The `party.name` of the newest sale. Some systems put the borrower there, who is no buyer. */
-static json_t *buyer_json(const struct loan_facts *f, const struct loan_history *h)
+/* Sets the buyer and the notice of the newest sale. Some systems put the borrower into its
+ * `party.name`, who is no buyer. */
+static void set_sale(const struct loan_facts *f, const struct loan_history *h, json_t *owed)
 {
-    struct bytes name = {0};
+    const struct voucher_record *sale = NULL;
     for (const struct voucher_record *r = f->rows.records; r < f->rows.records + f->rows.records_n;
          r++)
         if (record_holds(f, r, "loan.status") &&
             bytes_eq(loan_fact(f, r, "status"), BYTES_LIT("债权转让")))
-            name = loan_fact(f, r, "party.name");
-    return name.n == 0 || loan_history_party(h, name) != NULL ? NULL : json_of_text(name);
+            sale = r;
+    const struct bytes name = loan_fact(f, sale, "party.name");
+    if (loan_history_party(h, name) == NULL) json_member_set(owed, "buyer", name);
+    json_member_set(owed, "notified_on", loan_fact(f, sale, "notified_on"));
 }
 
 /* NULL if the loan's history cannot be made; the row then has no debt. */
@@ -55,8 +61,7 @@ static json_t *owed_json(const struct litigation *l, const struct loan_facts *f,
     DEFER(loan_history_free) struct loan_history *history = NULL;
     if (loan_history_count(l, f, today, &history) != GZ_OK) return NULL;
     json_t *owed = debt_full_json(history, NULL, today);
-    if (json_is_true(json_object_get(owed, "is_sold")))
-        json_object_set_new(owed, "buyer", buyer_json(f, history));
+    if (json_is_true(json_object_get(owed, "is_sold"))) set_sale(f, history, owed);
     return owed;
 }
 
@@ -206,6 +211,19 @@ static json_t *people_json(const struct loan_facts *f)
     return list;
 }
 
+static json_t *awaited_statuses_json(struct db *db, const struct loan_facts *f)
+{
+    DEFER(json_unref) json_t *entries = NULL;
+    const json_t             *entry;
+    size_t                    i;
+    if (entered_events_read(db, f, &entries) != GZ_OK) return NULL;
+    json_t *list = json_array();
+    json_array_foreach(entries, i, entry)
+        if (entered_status(entry) != NULL && json_member_is(entry, "state", "waits"))
+            json_array_append_new(list, json_string(entered_status(entry)));
+    return list;
+}
+
 json_t *loan_page_json(const struct litigation *l, const struct loan_facts *f,
                        const struct account *who, struct date today)
 {
@@ -216,11 +234,11 @@ json_t *loan_page_json(const struct litigation *l, const struct loan_facts *f,
     for (size_t i = 0; i < f->rows.records_n; i++)
         json_array_append_new(records, record_line_json(l, f, &f->rows.records[i]));
     return json_pack(
-        "{s:o, s:o, s:s*, s:o, s:o*, s:o, s:o}", "loan", loan_row_json(l, f, true, today),
+        "{s:o, s:o, s:s*, s:o, s:o*, s:o, s:o*, s:o}", "loan", loan_row_json(l, f, true, today),
         "ends_on", json_of_text(loan_fact(f, loan_fact_record(f, "loan.contract", 0), "term.end")),
         "suit", has_suit ? s.reference : NULL, "records", records, "repaid", repaid_json(f),
-        "people", people_json(f), "additions",
-        account_may(who, ACT_SUIT_MEND) ? addition_acts_json(l->bank->catalog, f) : json_array());
+        "people", people_json(f), "awaits_review", awaited_statuses_json(l->db, f), "additions",
+        account_may(who, ACT_SUIT_MEND) ? addition_acts_json(l, f, today) : json_array());
 }
 
 /* --- a record that is opened ------------------------------------------------------------------ */

@@ -153,8 +153,7 @@ static enum gz_err post_loan_event(void *ctx, struct page_call *call, json_t **a
 {
     DEFER(loan_call_fini) struct loan_call c = {0};
     TRY(open_loan(ctx, call, ALL_RECORDS, &c));
-    const struct record_entering x = {c.l->bank, c.l->db, &call->who, &call->permit, call->now};
-    TRY(record_act_run(&x, &c.facts, call, answer));
+    TRY(record_act_run(c.l, &c.facts, call, answer));
     c.l->recorded(c.l->ctx);
     return GZ_OK;
 }

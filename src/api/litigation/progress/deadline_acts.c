@@ -354,16 +354,19 @@ json_t *deadline_acts_of_entry(const struct deadline_offer *o, const json_t *ent
         .key = "take_back", .name = "撤销", .says = "原记录保留，不再计入期限。"};
     const bool waits = strcmp(json_member_str(entry, "state"), "waits") == 0;
     json_t    *acts = json_array();
-    if (!waits && strcmp(json_member_str(entry, "state"), "counts") != 0) return acts;
+    const bool is_status = entered_status(entry) != NULL;
+    if (!waits && (is_status || !json_member_is(entry, "state", "counts"))) return acts;
     if (waits && account_may(o->who, ACT_SUIT_CONFIRM) &&
         strcmp(json_member_str(entry, "by"), o->who->name) != 0) {
-        add_answer(confirm, entry, acts);
+        struct page_act consent = confirm;
+        if (is_status) consent.says = "同意后即登记该贷款状态并上链，不可删除。";
+        add_answer(consent, entry, acts);
         add_answer(back, entry, acts);
         return acts;
     }
     if (!account_may(o->who, ACT_SUIT_ENTER)) return acts;
     DEFER(json_unref) json_t *known = json_pack("{s:O*}", "suit", json_object_get(entry, "suit"));
-    if (!event_is_among(entry, "waived asked"))
+    if (!is_status && !event_is_among(entry, "waived asked"))
         json_array_append_new(
             acts, entering_act(o, entered_form_of(json_member_str(entry, "event")), known, entry));
     add_answer(undo, entry, acts);

@@ -6,6 +6,7 @@
 #include "api/litigation/record_acts.h"
 #include "api/litigation/suits_page.h"
 #include "app/litigation/deadline/enter_event.h"
+#include "app/litigation/history/entered_form.h"
 #include "base/beijing.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
@@ -59,15 +60,15 @@ static enum gz_err get_days_withdrawn(void *ctx, struct page_call *call, json_t 
 }
 
 static const struct days_step {
-    const char *act, *done;
+    const char *act, *done, *status_done; /* the last: of a step about a sale or write-off */
     enum gz_err (*run)(struct event_entering *x);
 } days_steps[] = {
-    {"enter", "已登记，期限已重新计算。", enter_event},
-    {"take_back", "已撤销，期限已重新计算。", take_back_event},
-    {"asked", "已记录。", note_court_asked},
-    {"waive", "已提交复核。同意前本项照常提醒。", waive_right},
-    {"confirm", "已同意，本项不再提醒。", confirm_waiver},
-    {"send_back", "已退回，本项照常提醒。", send_back_waiver},
+    {"enter", "已登记，期限已重新计算。", NULL, enter_event},
+    {"take_back", "已撤销，期限已重新计算。", "已撤销。", take_back_event},
+    {"asked", "已记录。", NULL, note_court_asked},
+    {"waive", "已提交复核。同意前本项照常提醒。", NULL, waive_right},
+    {"confirm", "已同意，本项不再提醒。", "已同意，贷款状态已登记。", confirm_waiver},
+    {"send_back", "已退回，本项照常提醒。", "已退回，贷款状态不变。", send_back_waiver},
 };
 
 static enum gz_err post_days(void *ctx, struct page_call *call, json_t **answer)
@@ -91,8 +92,10 @@ static enum gz_err post_days(void *ctx, struct page_call *call, json_t **answer)
     TRY(record_act_file(call, "proof", &x.scan));
     TRY(step->run(&x));
     c.l->recorded(c.l->ctx);
-    *answer = json_pack("{s:s, s:s, s:O*}", "says", step->done, "record", x.record, "suit",
-                        json_object_get(x.entry, "suit"));
+    const bool is_status =
+        entered_status(loan_deadlines_entry(&c.loan, json_member_str(x.entry, "about"))) != NULL;
+    *answer = json_pack("{s:s, s:s, s:O*}", "says", is_status ? step->status_done : step->done,
+                        "record", x.record, "suit", json_object_get(x.entry, "suit"));
     return *answer == NULL ? GZ_MEMORY : GZ_OK;
 }
 

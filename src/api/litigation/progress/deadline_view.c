@@ -157,12 +157,13 @@ static json_t *entry_json(struct db *db, const struct deadline_offer *o, const j
 json_t *deadline_waiver_json(struct db *db, const struct deadline_offer *o, const json_t *entry)
 {
     const struct loan_history *history = o->loan->history;
-    const json_t              *row = find_row_of(o->loan->rows, entry);
+    const bool                 is_status = entered_status(entry) != NULL;
+    const json_t              *row = is_status ? NULL : find_row_of(o->loan->rows, entry);
     const struct known_sum     owed = debt_total(history, NULL, history->day);
-    return json_pack("{s:s, s:s, s:o*, s:o, s:o*}", "loan", o->loan->facts.matter, "borrower",
+    return json_pack("{s:s, s:s, s:o*, s:o, s:o*, s:b}", "loan", o->loan->facts.matter, "borrower",
                      history->borrower, "total", owed.is_known ? json_money(owed.sum) : NULL,
                      "entry", entry_json(db, o, entry), "row",
-                     row == NULL ? NULL : row_json(history, row));
+                     row == NULL ? NULL : row_json(history, row), "is_status", is_status);
 }
 
 /* --- what a suit leaves open ------------------------------------------------------------------ */

@@ -306,6 +306,22 @@ static void offer_for_named(const struct next_draft *m, const json_t *finding,
 #define OFFER_FOR_NAMED(m, finding, acts, ...)                                                     \
     offer_for_named((m), (finding), (const char *const[]){__VA_ARGS__, NULL}, (acts))
 
+/* The finding's values are the recorded address and the newer one. Only the defendant who has the
+ * first gets the second filled in. */
+static void offer_newer_address(const struct next_draft *m, const json_t *finding, json_t *acts)
+{
+    const json_t *d;
+    size_t        i;
+    json_array_foreach(json_object_get(m->suit, "defendants"), i, d) {
+        const size_t at = json_array_size(acts);
+        offer_named_fact(m, d, party_fact_find(json_member_str(d, "kind"), "service_address"),
+                         acts);
+        if (json_equal(json_object_get(d, "address"), json_path_get(finding, "values/0/value")))
+            json_object_set(json_path_get(json_array_get(acts, at), "fields/0"), "known",
+                            json_path_get(finding, "values/1/value"));
+    }
+}
+
 static void offer_dropping_costs(const struct next_draft *m, json_t *acts)
 {
     json_t *cost;
@@ -366,7 +382,7 @@ static void offer_for_parties(const struct next_draft *m, const json_t *finding,
         break;
     case FINDING_CONFLICT_PHONE: OFFER_MEMBERS(m, acts, "phone"); break;
     case FINDING_CONFLICT_ADDRESS: OFFER_MEMBERS(m, acts, "address"); break;
-    case FINDING_CONFLICT_NEWER_ADDRESS: OFFER_MEMBERS(m, acts, "service_address"); break;
+    case FINDING_CONFLICT_NEWER_ADDRESS: offer_newer_address(m, finding, acts); break;
     default: break;
     }
 }

@@ -73,23 +73,21 @@ static bool offer_contract(const struct demand_place *p, const char *field, json
         (void)snprintf(query, sizeof query, "record=%.*s&%s%s%s", (int)contract->id.n,
                        (const char *)contract->id.p, field[0] == 0 ? "" : "field=", field,
                        field[0] == 0 ? "" : "&");
-    link_loan(p, field[0] == 0 ? "查看合同记录" : "对照合同更正", query, acts);
+    const char *name = strcmp(field, "allocation") == 0 ? "按账面更正还款顺序" : "对照合同更正";
+    link_loan(p, field[0] == 0 ? "查看合同记录" : name, query, acts);
     return true;
 }
 
 static bool offer_addition(const struct demand_place *p, const char *kind, json_t *acts)
 {
-    static const struct way_name names[] = {{"loan.contract", "补录借款合同"},
-                                            {"loan.drawdown", "补录放款"},
-                                            {"loan.repayment", "补录还款"},
-                                            {"loan.repayment_plan", "补录还款计划"},
-                                            {"loan.rate", "补录利率调整"},
-                                            {"loan.notice", "登记通知送达"},
-                                            {"loan.status", "补录贷款状态"},
-                                            {"waiver", "补录减免"},
-                                            {0}};
-    const char                  *name = name_among(names, kind);
-    char                         query[WAY_MAX + 8];
+    static const struct way_name names[] = {
+        {"loan.contract", "补录借款合同"}, {"loan.drawdown", "补录放款"},
+        {"loan.repayment", "补录还款"},    {"loan.repayment_plan", "补录还款计划"},
+        {"loan.rate", "补录利率调整"},     {"loan.notice", "登记通知送达"},
+        {"loan.status", "补录贷款状态"},   {"waiver", "补录减免"},
+        {"resplit", "按合同顺序重新拆分"}, {0}};
+    const char *name = name_among(names, kind);
+    char        query[WAY_MAX + 8];
     (void)snprintf(query, sizeof query, "add=%s&", kind);
     if (name != NULL) link_loan(p, name, query, acts);
     return name != NULL;
@@ -329,15 +327,42 @@ static const struct {
     {"reseal", {"盖章", "签章"}},
 };
 
+static bool speaks_of(const char *text, size_t subject)
+{
+    const char *const *words = ways_of_words[subject].words;
+    for (size_t k = 0; k < COUNT_OF(ways_of_words[subject].words) && words[k] != NULL; k++)
+        if (strstr(text, words[k]) != NULL) return true;
+    return false;
+}
+
+static json_t *changes_about(const char *words, const json_t *changes)
+{
+    json_t *list = json_array(), *change;
+    size_t  i;
+    json_array_foreach(changes, i, change) {
+        bool is_meant = false;
+        for (size_t k = 0; k < COUNT_OF(ways_of_words); k++)
+            is_meant |= speaks_of(words, k) && speaks_of(json_member_str(change, "what"), k);
+        if (is_meant) json_array_append(list, change);
+    }
+    return list;
+}
+
+json_t *demand_changes_meant(const char *words, json_t *unnamed, json_t *all)
+{
+    DEFER(json_unref)
+    json_t *fresh = changes_about(words, unnamed), *any = changes_about(words, all);
+    if (json_array_size(fresh) > 0) return json_incref(fresh);
+    if (json_array_size(unnamed) > 0) return json_incref(unnamed);
+    return json_incref(json_array_size(any) > 0 ? any : all);
+}
+
 static void offer_by_words(const struct demand_place *p, const json_t *asked, json_t *acts)
 {
     const bool is_courts = strcmp(json_member_str(asked, "from"), "court") == 0;
     for (size_t i = 0; i < COUNT_OF(ways_of_words); i++) {
-        const char *const *words = ways_of_words[i].words;
-        bool               is_said = false;
-        for (size_t k = 0; k < COUNT_OF(ways_of_words[i].words) && words[k] != NULL; k++)
-            is_said |= strstr(json_member_str(asked, "words"), words[k]) != NULL ||
-                       strstr(json_member_str(asked, "says"), words[k]) != NULL;
+        const bool is_said = speaks_of(json_member_str(asked, "words"), i) ||
+                             speaks_of(json_member_str(asked, "says"), i);
         if (is_said && (is_courts || done_way_named(bytes_str(ways_of_words[i].ways)) == NULL))
             (void)demand_acts_add(p, ways_of_words[i].ways, acts);
     }

@@ -38,3 +38,8 @@ void demand_acts_drop(bool is_main, json_t *acts);
 
 /* What the act again, reseal or end:WAY says was done. NULL: there is no such one. */
 const char *demand_way_done(struct bytes way);
+
+/* Chooses the changes that answer a demand with these words: those on its subject, or else all.
+ * Changes that no other answer names (`unnamed`) go first, but one change may meet two demands.
+ * Returns a new reference. */
+json_t *demand_changes_meant(const char *words, json_t *unnamed, json_t *all);

@@ -219,13 +219,34 @@ static json_t *words_of_finding(const json_t *suit, const json_t *finding)
     return name[0] == 0 ? json_string(reason) : json_sprintf("%s（%s）", reason, name);
 }
 
+/* A finding's words mask addresses, but staff must read both to choose one. */
+static json_t *addresses_of_finding(const json_t *finding)
+{
+    json_t       *words = json_string("");
+    const json_t *row;
+    size_t        i;
+    if (!finding_is(finding, FINDING_CONFLICT_ADDRESS) &&
+        !finding_is(finding, FINDING_CONFLICT_NEWER_ADDRESS))
+        return words;
+    json_array_foreach(json_object_get(finding, "values"), i, row) {
+        DEFER(json_unref) json_t *front = words;
+        if (front == NULL) return NULL;
+        words = json_sprintf("%s%s：%s。", json_string_value(front),
+                             json_member_str(json_object_get(row, "source"), "system"),
+                             json_member_str(row, "value"));
+    }
+    return words;
+}
+
 static json_t *says_of_finding(const json_t *finding)
 {
+    DEFER(json_unref) json_t *addresses = addresses_of_finding(finding);
+    if (addresses == NULL) return NULL;
     const char *effect = json_member_str(finding, "effect");
     const char *remedy =
         json_object_get(finding, "decision") != NULL ? "" : json_member_str(finding, "remedy");
-    return json_sprintf("%s%s%s%s", effect, effect[0] == 0 ? "" : "。", remedy,
-                        remedy[0] == 0 ? "" : "。");
+    return json_sprintf("%s%s%s%s%s", json_string_value(addresses), effect,
+                        effect[0] == 0 ? "" : "。", remedy, remedy[0] == 0 ? "" : "。");
 }
 
 static bool is_first_of_its_code(const json_t *findings, size_t at)
@@ -517,6 +538,25 @@ static void add_motion_act(const struct now *n, enum motion_kind kind, json_t *a
     json_array_append_new(acts, page_act_json(&a));
 }
 
+static bool has_change_reason(const json_t *task, const char *name)
+{
+    const json_t *reason;
+    size_t        i;
+    json_array_foreach(json_object_get(task, "since"), i, reason)
+        if (strcmp(json_string_value(reason), name) == 0) return true;
+    return false;
+}
+
+/* The buyer applies to take the bank's place, so the bank drafts no motion. It records how the
+ * court was told on the board of filings. */
+static void add_substitution_act(const struct now *n, json_t *acts)
+{
+    DEFER(json_unref) json_t *to = json_sprintf("/filings?case=%s", n->v->s.reference);
+    const struct page_act     a = {
+            .key = "substitute", .name = "变更当事人", .to = json_string_value(to), .is_main = true};
+    json_array_append_new(acts, page_act_json(&a));
+}
+
 /* The court is told by a motion; why it need not be told is said on the board of filings. What
  * people have mended makes no task, and is offered until the court has a motion of its kind. */
 static void add_motion_acts(const struct now *n, const json_t *page, json_t *acts)
@@ -531,6 +571,8 @@ static void add_motion_acts(const struct now *n, const json_t *page, json_t *act
     }
     if (json_object_get(page, "change_task") != NULL)
         is_wanted[n->is_settled ? MOTION_WITHDRAWAL : MOTION_AMENDMENT] = true;
+    if (!n->is_settled && has_change_reason(json_object_get(page, "change_task"), "sold"))
+        add_substitution_act(n, acts);
     for (enum motion_kind kind = 0; kind < MOTION_KINDS; kind++)
         if (is_wanted[kind]) add_motion_act(n, kind, acts);
 }
@@ -657,7 +699,6 @@ static enum gz_err set_done(struct page_call *call, json_t *answer)
     return json_object_set_new(answer, "did", json_string(did)) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
-/* One change may meet two demands: where all are named already, this answer names them too. */
 static enum gz_err set_amended(const struct now *n, struct page_call *call, json_t *answer)
 {
     DEFER(suit_changes_fini) struct suit_changes c = {0};
@@ -667,8 +708,8 @@ static enum gz_err set_amended(const struct now *n, struct page_call *call, json
             call, GZ_CONFLICT,
             "本版本之后尚无新的修改（还款等新增记录不计）：请先修改，或点击“不修改，说明理由”");
     DEFER(json_unref) json_t *left = suit_demands_unnamed(&n->demands, &n->v->s, c.amended);
-    json_t                   *named = json_array_size(left) > 0 ? left : c.amended;
-    return json_object_set(answer, "changes", named) == 0 ? GZ_OK : GZ_MEMORY;
+    json_t *named = demand_changes_meant(json_member_str(answer, "words"), left, c.amended);
+    return json_object_set_new(answer, "changes", named) == 0 ? GZ_OK : GZ_MEMORY;
 }
 
 static enum gz_err answer_asked(const struct now *n, struct page_call *call, const json_t *asked,

@@ -81,7 +81,7 @@ static const struct duty_way task_ways[DAY_TASK_KINDS] = {
     [DAY_APPROVE] = {"approve", "起诉材料待复核。", "复核", PLACE_REVIEW, "/review", "复核"},
     [DAY_HAND_IN] = {"hand_in", "起诉材料已复核，尚未提交法院。", "提交", PLACE_CASE,
                      "/filings?stage=ready", "提交"},
-    [DAY_REDRAFT] = {"redraft", "起草后记录有变更。", "重新起草", PLACE_SUIT, NULL, "记录有变更"},
+    [DAY_REDRAFT] = {"redraft", "起草后记录有变更。", "处理变更", PLACE_SUIT, NULL, "记录有变更"},
     [DAY_REVISE] = {"revise", "复核人已退回起诉材料。", "修改", PLACE_SUIT, NULL, "复核退回"},
     [DAY_COMPLETE] = {"complete", "起诉材料内容不全。", "补填", PLACE_SUIT, NULL, "内容不全"},
     [DAY_SUE] = {"sue", "", "办理起诉", PLACE_PAGE, "/suits?view=ready", "起诉"},

@@ -114,6 +114,7 @@ static enum gz_err add_stop(const struct loan_finding *f, struct suit_changes *o
 {
     DEFER(wiped_buf_fini) struct buf says = {0};
     out->reasons |= CHANGE_STOPPED;
+    if (f->code == FINDING_LOAN_ASSIGNED) out->reasons |= CHANGE_SOLD;
     if (f->code == FINDING_LOAN_PARTY_GONE) out->reasons |= CHANGE_GONE;
     if (f->code == FINDING_LOAN_BANKRUPTCY || f->code == FINDING_LOAN_PARTY_BANKRUPT)
         out->reasons |= CHANGE_BANKRUPT;
@@ -246,9 +247,12 @@ static enum gz_err name_records(const struct loan_state *then, const struct loan
             (out->first_paid_on.year == 0 || e->day < date_to_days(out->first_paid_on)))
             out->first_paid_on = day;
         if (json_array_size(out->records) == RECORDS_NAMED_MAX) json_array_remove(out->records, 0);
-        json_t *row = json_pack("{s:o, s:o, s:o, s:o, s:o}", "id", json_of_name(r->id), "event",
-                                json_of_name(r->event), "kind", json_of_name(r->kind), "record",
-                                json_of_name(r->kind_label), "on", json_day(day));
+        json_t *amount =
+            is_repaid_by(e) ? json_money(money_of_fen(loan_sums_total(loan_sums_of(e)))) : NULL;
+        json_t *row =
+            json_pack("{s:o, s:o, s:o, s:o, s:o, s:o*}", "id", json_of_name(r->id), "event",
+                      json_of_name(r->event), "kind", json_of_name(r->kind), "record",
+                      json_of_name(r->kind_label), "on", json_day(day), "amount", amount);
         if (json_array_append_new(out->records, row) != 0) return GZ_MEMORY;
     }
     return GZ_OK;

@@ -32,10 +32,11 @@ static enum gz_err refuse_event(const struct event_entering *x, enum gz_err e, c
 /* --- recording -------------------------------------------------------------------------------- */
 
 struct recorded_step {
-    const struct event_entering *x;
-    const char                  *action, *title;
-    struct waiver                waiver; /* state 0: it is new */
-    enum waiver_state            to;     /* 0: the step concerns no waiver */
+    const struct event_entering   *x;
+    const char                    *action, *title;
+    struct waiver                  waiver; /* state 0: it is new */
+    enum waiver_state              to;     /* 0: the step concerns no waiver */
+    const struct entered_addition *also;   /* a record that the step brings about, or NULL */
 };
 
 static enum gz_err store_step(void *ctx, const char *record)
@@ -81,7 +82,8 @@ static enum gz_err record_step(struct event_entering *x, struct recorded_step st
                                        .fields = fields,
                                        .files = {x->scan},
                                        .along = store_step,
-                                       .ctx = &step};
+                                       .ctx = &step,
+                                       .also = step.also};
     return enter_addition(&x->by, &a, x->record, x->why);
 }
 
@@ -193,7 +195,8 @@ enum gz_err enter_event(struct event_entering *x)
 {
     DEFER(json_unref) json_t *typed = json_deep_copy(x->said);
     const json_t             *old = NULL;
-    if (event_is_among(typed, "waived asked")) json_object_del(typed, "event");
+    if (event_is_among(typed, "waived asked") || entered_status(typed) != NULL)
+        json_object_del(typed, "event");
     if (json_object_get(typed, "replaces") != NULL) TRY(find_standing(x, "replaces", &old));
     if (old != NULL && !event_is_among(old, json_member_str(typed, "event")))
         return refuse_event(x, GZ_MALFORMED, "更正不能改变事项类型：请撤销该条后另行登记");
@@ -245,9 +248,31 @@ enum gz_err take_back_event(struct event_entering *x)
     if (event_is_among(old, "filed") && has_sequel(x->loan, old))
         return refuse_event(x, GZ_CONFLICT,
                             "本案仍登记有后续事项：请先撤销后续事项；仅填写有误的，请更正");
-    if (!event_is_among(old, "waived")) return record_step(x, step);
+    if (entered_status(old) != NULL && !json_member_is(old, "state", "waits"))
+        return refuse_event(x, GZ_CONFLICT,
+                            "该状态已复核生效：请更正“贷款状态”记录，或补录债权转回");
+    if (!event_is_among(old, "waived") && entered_status(old) == NULL) return record_step(x, step);
     TRY(waiver_get(x->by.db, json_member_bytes(old, "record"), &step.waiver));
     step.to = WAIVER_TAKEN_BACK;
+    return record_step(x, step);
+}
+
+/* The status record is made only now, so nothing that reads a loan needs to know of reviews. */
+static enum gz_err review_status(struct event_entering *x, const json_t *asked,
+                                 struct recorded_step step)
+{
+    const bool is_confirmed = step.to == WAIVER_CONFIRMED;
+    DEFER(json_unref)
+    json_t *fields =
+        json_pack("{s:s, s:O, s:O*, s:O*}", "status", entered_status(asked), "occurred_at",
+                  json_object_get(asked, "on"), "party.name", json_object_get(asked, "buyer"),
+                  "notified_on", json_object_get(asked, "until"));
+    const struct entered_addition status = {
+        .loan_id = x->loan->facts.matter_id, .kind = "loan.status", .fields = fields};
+    if (fields == NULL) return GZ_MEMORY;
+    step.action = is_confirmed ? "loan_status_confirmed" : "loan_status_sent_back";
+    step.title = is_confirmed ? "复核同意变更贷款状态" : "复核不同意变更贷款状态";
+    step.also = is_confirmed ? &status : NULL;
     return record_step(x, step);
 }
 
@@ -260,10 +285,10 @@ static enum gz_err review_waiver(struct event_entering *x, const char *event,
         return refuse_event(x, GZ_CONFLICT, "该条记录不是待复核状态：请刷新页面");
     TRY(waiver_get(x->by.db, json_member_bytes(asked, "record"), &step.waiver));
     if (permit_is_same_person(x->by.permit, &(struct thing){.did = step.waiver.asked_by}))
-        return refuse_event(x, GZ_DENIED, "本人提出的放弃申请须由另一人复核");
+        return refuse_event(x, GZ_DENIED, "本人提出的申请须由另一人复核");
     if (step.to == WAIVER_SENT_BACK) TRY(need_reason(x));
     step.waiver.state = WAIVER_WAITS;
-    return record_step(x, step);
+    return entered_status(asked) != NULL ? review_status(x, asked, step) : record_step(x, step);
 }
 
 enum gz_err confirm_waiver(struct event_entering *x)
@@ -280,6 +305,26 @@ enum gz_err send_back_waiver(struct event_entering *x)
                          (struct recorded_step){.action = "suit_waiver_sent_back",
                                                 .title = "复核不同意放弃办理",
                                                 .to = WAIVER_SENT_BACK});
+}
+
+enum gz_err ask_for_status(struct event_entering *x)
+{
+    const json_t *other;
+    size_t        i;
+    char          today[DATE_TEXT_SIZE];
+    TRY(entered_read(x->loan->history, x->said, &x->entry, x->why));
+    const char *status = entered_status(x->entry);
+    assert(status != NULL);
+    (void)date_encode(x->loan->today, today);
+    if (strcmp(json_member_str(x->entry, "on"), today) > 0)
+        return refuse_event(x, GZ_MALFORMED, "“发生日”晚于今日：请在实际发生后登记");
+    if (strcmp(json_member_str(x->entry, "until"), today) > 0)
+        return refuse_event(x, GZ_MALFORMED, "“转让通知送达日”晚于今日：请在送达后补填");
+    json_array_foreach(x->loan->entries, i, other)
+        if (entered_status(other) == status && json_member_is(other, "state", "waits"))
+            return refuse_event(x, GZ_CONFLICT, "该状态已提交复核：请等待复核，或先撤销");
+    return record_step(x, (struct recorded_step){
+                              .action = "loan_status_asked", .title = status, .to = WAIVER_WAITS});
 }
 
 /* --- about a row ------------------------------------------------------------------------------ */

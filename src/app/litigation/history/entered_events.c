@@ -94,7 +94,8 @@ enum gz_err entered_events_read(struct db *db, const struct loan_facts *f, json_
         TRY(take_entry(entries, entry));
     }
     for (size_t i = 0; i < json_array_size(entries); i++)
-        if (json_member_is(json_array_get(entries, i), "event", "waived"))
+        if (json_member_is(json_array_get(entries, i), "event", "waived") ||
+            entered_status(json_array_get(entries, i)) != NULL)
             TRY(set_waiver_state(db, json_array_get(entries, i)));
     *out = json_incref(entries);
     return entries == NULL ? GZ_MEMORY : GZ_OK;
@@ -165,7 +166,8 @@ enum gz_err entered_events_add(struct db *db, const struct loan_facts *f,
     size_t                    i;
     TRY(entered_events_read(db, f, &entries));
     json_array_foreach(entries, i, entry)
-        if (json_member_is(entry, "state", "counts") || json_member_is(entry, "state", "waits"))
+        if (entered_status(entry) == NULL &&
+            (json_member_is(entry, "state", "counts") || json_member_is(entry, "state", "waits")))
             TRY(join_entry(entry, history));
     return GZ_OK;
 }

@@ -63,6 +63,11 @@ static const struct entered_form row_forms[] = {
     {"waived", "放弃办理", "on code note? party?* suit? thing?", NULL, false},
     {"asked", "已询问法院", "on code suit? until=下次询问日", NULL, false},
 };
+/* The title is the value of `status` in the loan.status record that a reviewer's consent makes. */
+static const struct entered_form status_forms[] = {
+    {"sold", "债权转让", "on=发生日 buyer until?=转让通知送达日", NULL, false},
+    {"written_off", "核销", "on=发生日", NULL, false},
+};
 
 const struct entered_member entered_members[] = {
     {"on", "occurred_at", "日期", .type = ENTERED_DATE},
@@ -71,6 +76,7 @@ const struct entered_member entered_members[] = {
     {"court", "court", "法院", .type = ENTERED_TEXT, .is_told_only = true},
     {"case_no", "case_no", "案号", .type = ENTERED_TEXT, .is_told_only = true},
     {"party", "party", "当事人", .type = ENTERED_PARTY},
+    {"buyer", "buyer", "受让人", .type = ENTERED_TEXT, .is_told_only = true},
     {"parties", "parties", "被告", .type = ENTERED_PARTY, .is_list = true},
     {"note", "note_no", "借据", .type = ENTERED_NOTE},
     {"notes", "notes", "起诉的借据", .type = ENTERED_NOTE, .is_list = true},
@@ -96,6 +102,22 @@ const struct entered_form *entered_form_of(const char *event)
         if (strcmp(entered_forms[i].event, event) == 0) return &entered_forms[i];
     for (size_t i = 0; i < COUNT_OF(row_forms); i++)
         if (strcmp(row_forms[i].event, event) == 0) return &row_forms[i];
+    for (size_t i = 0; i < COUNT_OF(status_forms); i++)
+        if (strcmp(status_forms[i].event, event) == 0) return &status_forms[i];
+    return NULL;
+}
+
+const struct entered_form *entered_form_of_status(struct bytes status)
+{
+    for (size_t i = 0; i < COUNT_OF(status_forms); i++)
+        if (bytes_eq(bytes_str(status_forms[i].title), status)) return &status_forms[i];
+    return NULL;
+}
+
+const char *entered_status(const json_t *entry)
+{
+    for (size_t i = 0; i < COUNT_OF(status_forms); i++)
+        if (json_member_is(entry, "event", status_forms[i].event)) return status_forms[i].title;
     return NULL;
 }
 

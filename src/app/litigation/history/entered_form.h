@@ -26,6 +26,11 @@ extern const struct entered_form entered_forms[];
 extern const size_t              entered_forms_n;
 /* NULL: no such event is entered. `waived` and `asked` have forms that are not in the list. */
 const struct entered_form       *entered_form_of(const char *event);
+/* A sale and a write-off are entries too until a reviewer agrees. NULL: this value of a
+ * loan.status record needs no reviewer. */
+const struct entered_form       *entered_form_of_status(struct bytes status);
+/* The status that the entry asks for; NULL: it is another kind of entry. */
+const char                      *entered_status(const json_t *entry);
 
 enum entered_type {
     ENTERED_TEXT,

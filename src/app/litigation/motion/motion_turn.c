@@ -56,7 +56,7 @@ enum gz_err motion_basis_check(const struct motion_work *w, struct motion_basis 
 }
 
 /* It always brings the sums, and a stop that has let it be written was a notice to its reviewer. Of
- * people it tells only where it lists them anew, and of a bankruptcy never. */
+ * people it tells only where it lists them anew, and of a bankruptcy or sale never. */
 struct amended_changes motion_covers(const struct motion *m)
 {
     const unsigned of_people = CHANGE_PARTY | CHANGE_PAPERS | CHANGE_GONE;

@@ -244,7 +244,7 @@ static void what_only_waits_has_no_day(void **state)
     give_suit(6, SUIT_APPROVED)->day.is_changed = true;
     CHECK_PAGE(&w.yu, SHOW_MINE,
                "due limitation 2026-12-22 起诉 /suits/L1\n"
-               "change redraft - 重新起草 /suits/S6\n"
+               "change redraft - 处理变更 /suits/S6\n"
                "open sue - 办理起诉 /suits?view=ready\n",
                ROW);
     CHECK_PAGE(&w.yu, SHOW_MINE, "店1\n\n1 笔逾期贷款可起诉\n", "who"); /* not the first again */

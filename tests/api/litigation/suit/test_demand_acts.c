@@ -46,6 +46,25 @@ static void a_link_leads_to_the_record_and_back(void **state)
     assert_false(demand_acts_add(&p, "guess", acts));
 }
 
+static void assert_meant(const char *words, json_t *unnamed, json_t *all, json_t *expected)
+{
+    DEFER(json_unref) json_t *meant = demand_changes_meant(words, unnamed, all);
+    assert_true(json_equal(meant, expected));
+}
+
+static void each_point_gets_the_changes_on_its_subject(void **state)
+{
+    DEFER(json_unref)
+    json_t *phone = json_pack("[{s:s}]", "what", "林晓岚的电话"), *none = json_array(),
+           *address = json_pack("[{s:s}]", "what", "林晓岚的住址"), *both = json_copy(phone);
+    (void)state;
+    assert_int_equal(json_array_extend(both, address), 0);
+    assert_meant("被告手机是空号", both, both, phone);
+    assert_meant("门牌号不全", address, both, address);
+    assert_meant("门牌号不全", none, both, address);
+    assert_meant("请再核一遍", both, both, both);
+}
+
 static void commands_alone_are_told_of_commands(void **state)
 {
     DEFER(buf_fini) struct buf refusal = {0}, said = {0};
@@ -62,6 +81,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_finding_that_asks_something_has_an_act),
         cmocka_unit_test(a_link_leads_to_the_record_and_back),
+        cmocka_unit_test(each_point_gets_the_changes_on_its_subject),
         cmocka_unit_test(commands_alone_are_told_of_commands)};
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;
 }

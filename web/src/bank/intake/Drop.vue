@@ -7,7 +7,10 @@ import { answerLooks, isSending, send, sending, stopSending } from './sending'
 import { count } from './words'
 
 /** Where batch files are dropped or chosen, and how far they are on their way. */
-defineProps<{ kinds: { begins: string; kind: string }[] }>()
+const props = defineProps<{ kinds: { begins: string; kind: string }[] }>()
+/** The beginning of a file's name is shown only to tell two formats of one kind apart. */
+const nameOf = ({ kind, begins }: (typeof props.kinds)[number]) =>
+  props.kinds.filter((one) => one.kind === kind).length > 1 ? `${kind}（${begins}）` : kind
 const emit = defineEmits<{ handed: [] }>()
 const input = ref<HTMLInputElement>()
 const isOver = ref(false)
@@ -64,7 +67,7 @@ onUnmounted(() => {
         <select v-model="file.begins" required>
           <option value="" disabled>请选择</option>
           <option v-for="one in kinds" :key="one.begins" :value="one.begins">
-            {{ one.kind }}（{{ one.begins }}）
+            {{ nameOf(one) }}
           </option>
         </select>
       </label>

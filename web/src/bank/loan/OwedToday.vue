@@ -21,6 +21,10 @@ defineProps<{ owed: Owed; booked?: string }>()
     </dl>
     <p class="note says">
       {{ owed.says }}<template v-if="owed.buyer">受让人：{{ owed.buyer }}。</template
+      ><template v-if="owed.notified_on"
+        >转让通知已于{{ longDate(owed.notified_on) }}送达债务人。</template
+      ><template v-else-if="owed.is_sold"
+        >转让通知的送达尚未登记：请在“贷款状态”记录中补填。</template
       ><template v-if="booked && owed.principal && booked !== owed.principal"
         >此处本金与账面不同：还款按合同约定的顺序抵充，未逾期的借据不计入。</template
       >

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, nextTick, reactive, ref, useId } from 'vue'
+import { computed, nextTick, reactive, ref, useId, watch } from 'vue'
 import Mark from '../../common/Mark.vue'
 import FieldRow from './Field.vue'
 import type { Act, Files, Values } from './types'
@@ -15,6 +15,8 @@ const props = defineProps<{
   /** Does it, and may say what happened. A refusal is shown in the form, where all that was typed
    * stays. */
   run?: (act: Act, values: Values, files: Files) => Promise<string | void>
+  /** For an act with `has_preview`: says what would be saved, or throws why nothing would. */
+  preview?: (act: Act, values: Values) => Promise<string>
 }>()
 const emit = defineEmits<{ done: [act: Act, values: Values] }>()
 
@@ -29,8 +31,41 @@ const said = ref('')
 const refusal = ref('')
 const isBusy = ref(false)
 const form = ref<HTMLFormElement>()
-const fields = computed(() => open.value?.fields ?? [])
+const fields = computed(() =>
+  (open.value?.fields ?? []).filter(({ when }) => !when || when.is.includes(values[when.key]!)),
+)
+/** What was typed into a field that is no longer asked is not sent. */
+const answers = (): Values => Object.fromEntries(fields.value.map(({ key }) => [key, values[key]!]))
 const isFull = computed(() => fields.value.every((f) => f.optional || values[f.key]?.trim()))
+
+const TYPING_MS = 250
+const previewed = ref<{ says: string; isRefusal?: boolean }>()
+const isPreviewed = computed(() => !!open.value?.has_preview && !!props.preview)
+/** Only these fields can change an amount; a change of the others needs no new preview. */
+const figures = computed(() =>
+  isPreviewed.value && isFull.value
+    ? fields.value.map(({ kind, key }) => (kind && kind !== 'text' ? values[key] : '')).join('|')
+    : '',
+)
+watch(figures, (now, _, onCleanup) => {
+  let isCurrent = true
+  previewed.value = undefined
+  if (!now) return
+  const ask = async () => {
+    const answer = await props.preview!(open.value!, answers()).then(
+      (says) => ({ says }),
+      (refused: Error) => ({ says: refused.message, isRefusal: true }),
+    )
+    if (isCurrent) previewed.value = answer
+  }
+  const timer = setTimeout(ask, TYPING_MS)
+  onCleanup(() => {
+    isCurrent = false
+    clearTimeout(timer)
+  })
+})
+/** Nothing is saved before its preview was shown. */
+const isReady = computed(() => isFull.value && (!isPreviewed.value || !!previewed.value))
 
 /** Quiet ones are many, one a row, and look like links. */
 const looks = (act: Act) => ({
@@ -44,7 +79,7 @@ const finish = async (act: Act) => {
   refusal.value = ''
   isBusy.value = true
   try {
-    const word = await props.run?.(act, { ...values }, { ...files })
+    const word = await props.run?.(act, answers(), { ...files })
     close()
     said.value = word ?? act.done ?? ''
     emit('done', act, { ...values })
@@ -59,11 +94,9 @@ const start = async (act: Act) => {
   files = {}
   if (!act.fields && !act.says) return finish(act)
   chosen.value = chosen.value === act.key ? '' : act.key
-  for (const field of fields.value) values[field.key] = field.known ?? ''
+  for (const field of open.value?.fields ?? []) values[field.key] = field.known ?? ''
   await nextTick()
-  // A date that gets the focus opens its calendar, which nobody asked for yet.
-  const inputs = [...(form.value?.querySelectorAll<HTMLElement>('input, textarea, button') ?? [])]
-  inputs.find((input) => !input.closest('.el-date-editor'))?.focus()
+  form.value?.querySelector<HTMLElement>('input, textarea, button')?.focus()
 }
 defineExpose({ start })
 </script>
@@ -81,9 +114,17 @@ defineExpose({ start })
         :is-refused="refusal.includes(`“${field.label}”`)"
         @files="(list) => (files[field.key] = list)"
       />
+      <p
+        v-if="previewed && previewed.says !== refusal"
+        class="foot"
+        :class="{ refusal: previewed.isRefusal }"
+        role="status"
+      >
+        {{ previewed.says }}
+      </p>
       <p v-if="refusal" class="refusal" role="alert">{{ refusal }}</p>
       <div class="row" :class="{ foot: fields.length }">
-        <el-button native-type="submit" type="primary" :disabled="!isFull" :loading="isBusy">{{
+        <el-button native-type="submit" type="primary" :disabled="!isReady" :loading="isBusy">{{
           open.name
         }}</el-button>
         <el-button text @click="close">取消</el-button>

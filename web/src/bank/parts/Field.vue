@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import DayField from '../../common/DayField.vue'
 import { choiceLabel } from './choices'
 import type { Field } from './types'
 
@@ -13,13 +14,6 @@ const FEW = 4
 const isFew = computed(
   () => props.field.kind === 'choice' && (props.field.choices?.length ?? 0) <= FEW,
 )
-/** Element's calendar is a dialogue without a name. It opens with the focus, but says so only once
- * it has faded in. */
-const nameCalendar = () =>
-  requestAnimationFrame(() => {
-    for (const box of document.querySelectorAll('.el-picker__popper'))
-      box.setAttribute('aria-label', '日历')
-  })
 const isOver = ref(false)
 const take = (files?: FileList | null) => {
   isOver.value = false
@@ -79,14 +73,12 @@ const take = (files?: FileList | null) => {
         />
         <span>{{ value || '拖入文件，或点击选择' }}</span>
       </label>
-      <el-date-picker
+      <DayField
         v-else-if="field.kind === 'date'"
         :id="id"
         v-model="value"
-        value-format="YYYY-MM-DD"
-        :aria-label="field.label"
-        @focus="nameCalendar"
-        @visible-change="nameCalendar"
+        class="date"
+        :label="field.label"
       />
       <input
         v-else-if="field.kind === 'money'"
@@ -142,6 +134,9 @@ const take = (files?: FileList | null) => {
   margin: 0 6px 0 0;
   accent-color: var(--brand);
   vertical-align: -2px;
+}
+.date {
+  max-width: 180px;
 }
 .plain {
   height: 32px;

@@ -6,7 +6,7 @@ import Acts from '../parts/Acts.vue'
 import { day } from '../parts/day'
 import { sendAct } from '../parts/send'
 
-/** A right that somebody wants to give up, before its reviewer: why, and what would be lost. */
+/** A waiver, sale or write-off before its reviewer: why, and what would be lost. */
 const props = defineProps<{ waiver: Waiver }>()
 const emit = defineEmits<{ decided: [] }>()
 const run: Run = async (act, values) => {
@@ -23,14 +23,26 @@ const run: Run = async (act, values) => {
         <p class="soft facts">
           <span>{{ waiver.entry.title }}</span>
           <span v-if="waiver.total">欠款 {{ yuan(waiver.total) }} 元</span>
-          <span>{{ waiver.entry.by }} {{ day(waiver.entry.on) }}提出</span>
+          <span>{{ waiver.entry.by }} {{ waiver.is_status ? '' : day(waiver.entry.on) }}提出</span>
           <RouterLink :to="{ path: `/loans/${waiver.loan}`, query: { right: waiver.row?.code } }"
             >查看该笔贷款</RouterLink
           >
         </p>
       </div>
-      <p class="reason">{{ waiver.entry.reason }}</p>
-      <p v-if="!waiver.row" class="soft">
+      <p v-if="waiver.is_status" class="reason facts">
+        <span>发生日 {{ waiver.entry.on }}</span>
+        <span v-if="waiver.entry.says">{{ waiver.entry.says }}</span>
+        <a
+          v-if="waiver.entry.scan"
+          :href="`/api/suits/${waiver.loan}/evidence/${waiver.entry.scan}`"
+          target="_blank"
+          rel="noopener"
+          >证明文件</a
+        >
+        <span v-else>未附证明文件</span>
+      </p>
+      <p v-else class="reason">{{ waiver.entry.reason }}</p>
+      <p v-if="!waiver.row && !waiver.is_status" class="soft">
         该期限已结束，或在申请后重新起算：即使同意，新的提醒也不会停止。
       </p>
       <Acts :acts="waiver.entry.acts" :run="run" />

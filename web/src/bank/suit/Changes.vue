@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { components } from '../../api/bank'
-import { monthDay } from '../../common/format'
+import { monthDay, yuan } from '../../common/format'
 
 /** What the loan's records say otherwise than the papers: each value as it was, and as it is. */
 defineProps<{
@@ -22,7 +22,7 @@ defineProps<{
       <dt>新增记录</dt>
       <dd class="soft">
         <span v-for="r in records" :key="r.id"
-          >{{ monthDay(r.on) }}{{ r.record }} {{ r.event }}</span
+          >{{ monthDay(r.on) }}{{ r.record }}{{ r.amount && ` ${yuan(r.amount)} 元` }}</span
         >
       </dd>
     </div>

@@ -260,7 +260,7 @@ enum gz_err suit_recount_signed(struct motion_writing *d, struct recounted_suit 
 static const char other_order[] =
     "。原因通常是账务先冲本金，而计算先冲利息（合同没有约定时，"
     "民法典第561条）。合同约定先本后息的，请更正合同记录的“还款顺序”；"
-    "未约定的，请更正该笔还款的本金和利息";
+    "未约定的，请在贷款详情页的“补录记录”中按合同顺序重新拆分";
 
 static bool is_of_other_note(const struct motion_writing *d, const json_t *finding)
 {

@@ -1,0 +1,193 @@
+#include "api/litigation/repayment_acts.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "api/page_act.h"
+#include "app/form/form.h"
+#include "app/litigation/settings/suit_settings.h"
+#include "app/loan/repayment_split.h"
+#include "base/beijing.h"
+#include "base/wiped_buf.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+#define BY_CONTRACT "按合同顺序"
+#define BY_BOOKS    "按账面"
+#define PART        .type = TYPED_MONEY, .is_optional = true, .may_be_zero = true
+
+enum { PARTS = 4 };
+static const struct form_field part_fields[PARTS + 1] = {{"interest", "利息", PART},
+                                                         {"penalty", "罚息", PART},
+                                                         {"compound", "复利", PART},
+                                                         {"principal", "本金", PART}};
+static const struct form_field total_field = {"total", "还款金额", .type = TYPED_MONEY};
+static const struct form_field split_field = {
+    "split", "本息拆分", TYPED_CHOICE, .is_optional = true,
+    .choices = FORM_CHOICES({BY_CONTRACT, NULL}, {BY_BOOKS, NULL})};
+
+/* The parts are in the order of part_fields. */
+static int64_t part_of(struct loan_sums s, size_t i)
+{
+    return (const int64_t[PARTS]){s.interest, s.penalty, s.compound, s.principal}[i];
+}
+
+static enum gz_err say_yuan(const char *front, int64_t amount_fen, struct buf *out)
+{
+    TRY(buf_add_all(out, front, " "));
+    TRY(money_add_grouped(money_of_fen(amount_fen), out));
+    return buf_add_str(out, " 元");
+}
+
+static enum gz_err say_split(struct loan_sums s, struct buf *out)
+{
+    const size_t start = out->n;
+    for (size_t i = 0; i < PARTS; i++) {
+        if (part_of(s, i) == 0) continue;
+        if (out->n > start) TRY(buf_add_str(out, "，"));
+        TRY(say_yuan(part_fields[i].label, part_of(s, i), out));
+    }
+    return GZ_OK;
+}
+
+/* --- a new repayment -------------------------------------------------------------------------- */
+
+void repayment_act_complete(json_t *act)
+{
+    json_t *fields = json_object_get(act, "fields"), *field;
+    size_t  i, first = json_array_size(fields);
+    json_array_foreach(fields, i, field)
+        for (size_t k = 0; k < PARTS; k++) {
+            if (!json_member_is(field, "key", part_fields[k].key)) continue;
+            act_field_ask_when(field, split_field.key, (const char *const[]){BY_BOOKS, NULL});
+            if (i < first) first = i;
+        }
+    json_t *split = form_field_json(&split_field, BY_CONTRACT);
+    json_object_del(split, "optional");
+    json_array_insert_new(fields, first, split);
+    json_array_insert_new(fields, first, form_field_json(&total_field, NULL));
+    json_object_set_new(act, "has_preview", json_true());
+}
+
+static int64_t fen_in(const struct form *form, const char *key)
+{
+    struct money sum = {0};
+    (void)(money_decode(json_member_bytes(form->values, key), &sum) == GZ_OK);
+    return money_fen(sum);
+}
+
+/* by_contract is NULL if the contract gives no split. */
+static enum gz_err check_books_split(struct form *form, const struct loan_sums *by_contract,
+                                     struct buf *says, struct buf *why)
+{
+    TRY(form_read(form, part_fields, why));
+    const struct loan_sums books = {fen_in(form, "principal"), fen_in(form, "interest"),
+                                    fen_in(form, "penalty"), fen_in(form, "compound")};
+    if (loan_sums_total(books) != fen_in(form, total_field.key)) {
+        TRY(say_yuan("各项合计", loan_sums_total(books), why));
+        TRY(buf_add_str(why, "，与“还款金额”不符：请按账面填写各项金额"));
+        return GZ_MALFORMED;
+    }
+    TRY(buf_add_str(says, "按账面登记："));
+    TRY(say_split(books, says));
+    const int64_t more = by_contract == NULL ? 0 : books.principal - by_contract->principal;
+    if (llabs(more) <= LOAN_LITTLE_FEN) return buf_add_str(says, "。");
+    TRY(buf_add_str(says, "。欠款仍按合同顺序计算："));
+    TRY(say_split(*by_contract, says));
+    TRY(say_yuan(more > 0 ? "。账面多还本金" : "。账面少还本金", llabs(more), says));
+    return buf_add_str(says, "，起诉前须统一。");
+}
+
+enum gz_err repayment_act_split(const struct litigation *l, const struct loan_facts *f,
+                                struct page_call *call, json_t *body, struct buf *says)
+{
+    const struct form_field      fields[] = {{"note_no", "借据编号", .type = TYPED_TEXT},
+                                             {"occurred_at", "还款日", .type = TYPED_DAY},
+                                             total_field,
+                                             split_field,
+                                             {0}};
+    DEFER(form_fini) struct form form = {.body = call->body, .today = date_in_beijing(call->now)};
+    DEFER(buf_fini) struct buf   obstacle = {0};
+    struct loan_sums             split = {0};
+    if (json_object_get(body, total_field.key) == NULL) return GZ_OK;
+    TRY(form_read(&form, fields, &call->why));
+    struct new_repayment paid = {.note = json_member_bytes(form.values, "note_no"),
+                                 .amount_fen = fen_in(&form, total_field.key)};
+    TRY(date_decode(json_member_bytes(form.values, "occurred_at"), &paid.day));
+    const enum gz_err e =
+        repayment_split_new(f, suit_settings_terms(l->settings, f), paid, &split, &obstacle);
+    if (json_member_is(form.values, split_field.key, BY_BOOKS))
+        return check_books_split(&form, e == GZ_OK ? &split : NULL, says, &call->why);
+    if (e == GZ_CONFLICT) {
+        TRY(buf_add(&call->why, buf_bytes(&obstacle)));
+        TRY(buf_add_str(&call->why, "：请核对；无误的，请选择“" BY_BOOKS "”并填写各项金额"));
+    }
+    TRY(e);
+    for (size_t i = 0; i < PARTS; i++)
+        if (json_object_set_new(body, part_fields[i].key,
+                                json_money(money_of_fen(part_of(split, i)))) != 0)
+            return GZ_MEMORY;
+    TRY(buf_add_str(says, BY_CONTRACT "抵充："));
+    TRY(say_split(split, says));
+    return buf_add_str(says, "。");
+}
+
+/* --- recorded repayments ---------------------------------------------------------------------- */
+
+static enum gz_err say_resplit(const struct missplit_repayment *list, size_t n, struct buf *out)
+{
+    TRY(buf_add_str(out, "以下还款的本息拆分与合同顺序不同，因此账面本金与欠款计算不一致。"));
+    for (const struct missplit_repayment *r = list; r < list + n; r++) {
+        TRY(buf_addf(out, "%d年%d月%d日：", r->day.year, r->day.month, r->day.day));
+        TRY(say_split(r->recorded, out));
+        TRY(buf_add_str(out, "，更正为"));
+        TRY(say_split(r->by_contract, out));
+        TRY(buf_add_str(out, "。"));
+    }
+    TRY(buf_add_str(out, "还款总额不变，原记录保留，更正不可删除。请同时通知核心系统调整。"));
+    return buf_add_byte(out, 0);
+}
+
+json_t *resplit_act_json(const struct litigation *l, const struct loan_facts *f, struct date today)
+{
+    DEFER(wiped_buf_fini) struct buf list = {0}, says = {0};
+    if (repayment_list_missplit(f, suit_settings_terms(l->settings, f), today, &list) != GZ_OK ||
+        list.n == 0 ||
+        say_resplit((const void *)list.p, list.n / sizeof(struct missplit_repayment), &says) !=
+            GZ_OK)
+        return NULL;
+    return page_act_json(&(struct page_act){.key = RESPLIT_KEY,
+                                            .event = "add",
+                                            .with = json_pack("{s:s}", "what", RESPLIT_KEY),
+                                            .name = BY_CONTRACT "重新拆分",
+                                            .says = (const char *)says.p});
+}
+
+enum gz_err resplit_act_run(const struct litigation *l, const struct loan_facts *f,
+                            struct page_call *call, char id[ENTRY_ID_SIZE + 1])
+{
+    DEFER(wiped_buf_fini) struct buf list = {0}, corrections = {0};
+    DEFER(json_unref) json_t        *values = json_array(); /* owns the corrections' texts */
+    TRY(repayment_list_missplit(f, suit_settings_terms(l->settings, f), date_in_beijing(call->now),
+                                &list));
+    if (list.n == 0) {
+        TRY(buf_add_str(&call->why, "还款的本息拆分已与合同顺序一致：请刷新页面"));
+        return GZ_CONFLICT;
+    }
+    const struct missplit_repayment *all = (const void *)list.p;
+    for (const struct missplit_repayment *r = all; r < all + list.n / sizeof *r; r++)
+        for (size_t i = 0; i < PARTS; i++) {
+            if (part_of(r->recorded, i) == part_of(r->by_contract, i)) continue;
+            json_t *value = json_money(money_of_fen(part_of(r->by_contract, i)));
+            if (json_array_append_new(values, value) != 0) return GZ_MEMORY;
+            const struct entered_correction c = {
+                .record = r->record->id,
+                .field = bytes_str(part_fields[i].key),
+                .value = bytes_str(json_string_value(value)),
+                .reason = BYTES_LIT("按合同约定的抵充顺序重新拆分，还款总额不变")};
+            TRY(buf_add(&corrections, (struct bytes){(const uint8_t *)&c, sizeof c}));
+        }
+    const struct record_entering x = {l->bank, l->db, &call->who, &call->permit, call->now};
+    return enter_corrections(&x, (const void *)corrections.p, json_array_size(values), id,
+                             &call->why);
+}

@@ -1,0 +1,24 @@
+/* How the contract's order (docs/dev/claims.md) splits a repayment on an overdue note into interest
+ * and principal. The bank's books may split it otherwise. */
+#pragma once
+#include "app/loan/loan_claim.h"
+
+struct new_repayment {
+    struct bytes note;
+    struct date  day;
+    int64_t      amount_fen;
+};
+/* Splits a repayment that is not recorded yet. terms: as for loan_claim_count. GZ_CONFLICT: the
+ * note is not overdue on that day, or owes less; *why says which. */
+enum gz_err repayment_split_new(const struct loan_facts *f, const json_t *terms,
+                                struct new_repayment paid, struct loan_sums *out, struct buf *why);
+
+struct missplit_repayment {
+    const struct voucher_record *record; /* points into the facts */
+    struct date                  day;
+    struct loan_sums             recorded, by_contract;
+};
+/* Appends a struct missplit_repayment for each repayment up to today that makes the recorded
+ * principal of an overdue note differ from the claim's. */
+enum gz_err repayment_list_missplit(const struct loan_facts *f, const json_t *terms,
+                                    struct date today, struct buf *out);

@@ -1,0 +1,205 @@
+/* What a clerk enters on a loan's page: a repayment as one sum, and a sale or a write-off, which
+ * needs a second person. The loan is that of cosigned_suit.h. */
+#include "api/litigation/record_acts.h"
+
+#include "api/litigation/loan/loan_view.h"
+#include "app/litigation/deadline/enter_event.h"
+#include "app/litigation/motion/cosigned_suit.h"
+
+#define REPAYMENT "'what':'loan.repayment','note_no':'JJ-1','occurred_at':'2024-07-03',"
+#define STATUS    "'act':'add','what':'loan.status','occurred_at':'2025-03-10',"
+#define SALE      "{" STATUS "'status':'债权转让','buyer':'青山资产公司'}"
+
+static char last_record[ENTRY_ID_SIZE + 1];
+
+static void keep_words(struct sued *x, struct bytes words)
+{
+    (void)snprintf(x->why, sizeof x->why, "%.*s", (int)words.n,
+                   words.n == 0 ? "" : (const char *)words.p);
+}
+
+static struct loan_facts read_facts(struct sued *x)
+{
+    struct loan_facts f = {0};
+    const char       *why;
+    assert_ok(loan_facts_read_all(x->l.bank, x->l.db, true, BYTES_LIT("HT-1"), &f, &why));
+    return f;
+}
+
+/* x->why gets the refusal, or what the answer says. */
+static enum gz_err post_act(struct sued *x, const char *quoted)
+{
+    DEFER(loan_facts_fini) struct loan_facts f = read_facts(x);
+    DEFER(json_unref) json_t                *body = json_of_quoted(quoted), *answer = NULL;
+    struct page_call                         call = {.who = x->officer, .now = clock_now()};
+    call.permit = account_permit(&x->officer, ACT_SUIT_MEND);
+    call.body = body;
+    const enum gz_err e = record_act_run(&x->l, &f, &call, &answer);
+    keep_words(x, e == GZ_OK ? json_member_bytes(answer, "says") : buf_bytes(&call.why));
+    (void)snprintf(last_record, sizeof last_record, "%s", json_member_str(answer, "record"));
+    buf_fini(&call.why);
+    return e;
+}
+
+/* Returns a text of the loan's page, or "" if the page lacks it. */
+static const char *page_says(struct sued *x, const char *path)
+{
+    DEFER(loan_facts_fini) struct loan_facts f = read_facts(x);
+    DEFER(json_unref) json_t *page = loan_page_json(&x->l, &f, &x->officer, day_of_text(x->today));
+    const json_t             *value = json_path_get(page, path);
+    keep_words(x, bytes_str(json_is_true(value)     ? "true"
+                            : json_is_string(value) ? json_string_value(value)
+                                                    : ""));
+    return x->why;
+}
+
+static bool is_resplit_offered(struct sued *x)
+{
+    return strcmp(page_says(x, "additions/9/key"), "resplit") == 0;
+}
+
+/* On 2024-07-03 the note owes 940.00 of interest and 30 days' penalty interest of 15.00. */
+static void one_sum_is_split_as_the_contract_says(void **state)
+{
+    struct sued *x = *state;
+    assert_ok(post_act(x, "{'act':'preview'," REPAYMENT "'total':'50,000'}"));
+    assert_string_equal(x->why,
+                        "按合同顺序抵充：利息 940.00 元，罚息 450.00 元，本金 48,610.00 元。");
+    assert_string_equal(page_says(x, "loan/left"), "100000.00");
+    assert_int_equal(post_act(x, "{'act':'add'," REPAYMENT "'total':'101390.01'}"), GZ_CONFLICT);
+    assert_non_null(strstr(x->why, "多 0.01 元"));
+    assert_int_equal(post_act(x, "{'act':'add'," REPAYMENT "'total':'0'}"), GZ_MALFORMED);
+    assert_int_equal(
+        post_act(x, "{'act':'add'," REPAYMENT "'occurred_at':'2024-04-01','total':'9'}"),
+        GZ_CONFLICT);
+    assert_non_null(strstr(x->why, "未逾期"));
+    assert_ok(post_act(x, "{'act':'add'," REPAYMENT "'total':'50,000','principal':'7'}"));
+    assert_string_equal(page_says(x, "loan/left"), "51390.00");
+    assert_string_equal(page_says(x, "loan/owed/principal"), "51390.00");
+    assert_false(is_resplit_offered(x));
+}
+
+static void another_split_of_the_books_is_explained_and_can_be_undone(void **state)
+{
+    struct sued *x = *state;
+#define BOOKED REPAYMENT "'total':'50000','split':'按账面',"
+    assert_int_equal(post_act(x, "{'act':'add'," BOOKED "'principal':'49000'}"), GZ_MALFORMED);
+    assert_ok(post_act(x, "{'act':'preview'," BOOKED "'principal':'50000'}"));
+    assert_non_null(strstr(x->why, "账面多还本金 1,390.00 元"));
+    assert_ok(post_act(x, "{'act':'add'," BOOKED "'principal':'50000'}"));
+    /* Released programs send the parts alone. */
+    assert_ok(post_act(x, "{'act':'add'," REPAYMENT "'principal':'1000','transaction_no':'T2'}"));
+    assert_string_equal(page_says(x, "loan/left"), "49000.00");
+    assert_true(is_resplit_offered(x));
+    assert_ok(post_act(x, "{'act':'add','what':'resplit'}"));
+    assert_string_equal(page_says(x, "loan/left"), "50390.00");
+    assert_string_equal(page_says(x, "loan/owed/principal"), "50390.00");
+    assert_string_equal(page_says(x, "repaid/interest"), "1390.00");
+    assert_false(is_resplit_offered(x));
+    assert_int_equal(post_act(x, "{'act':'add','what':'resplit'}"), GZ_CONFLICT);
+}
+
+static void the_books_hold_where_the_contract_takes_principal_first(void **state)
+{
+    struct sued *x = *state;
+    char         correction[256];
+    assert_ok(post_act(x, "{'act':'add'," REPAYMENT "'principal':'50000'}"));
+    (void)snprintf(correction, sizeof correction,
+                   "{'act':'correct','record':'%s','field':'allocation','value':'先本后息',"
+                   "'reason':'合同第八条'}",
+                   page_says(x, "records/0/id"));
+    assert_ok(post_act(x, correction));
+    assert_string_equal(page_says(x, "loan/owed/principal"), "50000.00");
+    assert_false(is_resplit_offered(x));
+}
+
+static struct account add_reviewer(struct sued *x)
+{
+    struct account a = {
+        .name = "feng", .role = ROLE_REVIEWER, .person = "冯", .branch = "x", .password = "x"};
+    assert_ok(db_begin(x->l.db));
+    assert_ok(account_add(x->l.db, &a));
+    assert_ok(db_commit(x->l.db));
+    return a;
+}
+
+/* The step is about the record that was posted last. */
+static enum gz_err answer_request(struct sued *x, const struct account *who,
+                                  enum gz_err (*step)(struct event_entering *))
+{
+    DEFER(loan_deadlines_fini) struct loan_deadlines loan = {0};
+    DEFER(buf_fini) struct buf                       why = {0};
+    struct account                                   reviewing = *who;
+    reviewing.role = ROLE_REVIEWER;
+    const struct permit       permit = account_permit(&reviewing, ACT_SUIT_CONFIRM);
+    DEFER(json_unref) json_t *said = json_pack("{s:s, s:s}", "record", last_record, "reason", "由");
+    assert_ok(
+        loan_deadlines_read(&x->l, &permit, id_of_loan(x->loan), day_of_text(x->today), &loan));
+    DEFER(event_entering_fini)
+    struct event_entering e = {.by = {x->l.bank, x->l.db, who, &permit, clock_now()},
+                               .loan = &loan,
+                               .said = said,
+                               .why = &why};
+    return step(&e);
+}
+
+static void a_sale_counts_once_a_second_person_agrees(void **state)
+{
+    struct sued         *x = *state;
+    const struct account reviewer = add_reviewer(x);
+    assert_int_equal(post_act(x, "{" STATUS "'status':'债权转让'}"), GZ_MALFORMED);
+    assert_non_null(strstr(x->why, "受让人"));
+    assert_ok(post_act(x, SALE));
+    assert_string_equal(page_says(x, "loan/owed/is_sold"), "");
+    assert_string_equal(page_says(x, "awaits_review/0"), "债权转让");
+    assert_int_equal(answer_request(x, &x->officer, confirm_waiver), GZ_DENIED);
+    assert_ok(answer_request(x, &reviewer, send_back_waiver));
+    assert_string_equal(page_says(x, "loan/owed/is_sold"), "");
+    assert_string_equal(page_says(x, "awaits_review/0"), "");
+
+    assert_ok(post_act(
+        x, "{" STATUS "'status':'债权转让','buyer':'青山资产公司','notified_on':'2025-03-12'}"));
+    assert_ok(answer_request(x, &reviewer, confirm_waiver));
+    assert_string_equal(page_says(x, "loan/owed/is_sold"), "true");
+    assert_string_equal(page_says(x, "loan/owed/buyer"), "青山资产公司");
+    assert_string_equal(page_says(x, "loan/owed/notified_on"), "2025-03-12");
+    assert_int_equal(answer_request(x, &reviewer, confirm_waiver), GZ_CONFLICT);
+    assert_int_equal(answer_request(x, &x->officer, take_back_event), GZ_CONFLICT);
+}
+
+static void no_clerk_writes_a_loan_off_alone(void **state)
+{
+    struct sued         *x = *state;
+    const struct account reviewer = add_reviewer(x);
+    char                 correction[256];
+    assert_ok(post_act(x, "{" STATUS "'status':'债权转回'}"));
+    (void)snprintf(correction, sizeof correction,
+                   "{'act':'correct','record':'%s','field':'status','value':' 核销','reason':'误'}",
+                   last_record);
+    assert_int_equal(post_act(x, correction), GZ_CONFLICT);
+    assert_int_equal(post_act(x, "{" STATUS "'status':'核销','occurred_at':'2099-01-01'}"),
+                     GZ_MALFORMED);
+    assert_ok(post_act(x, "{" STATUS "'status':'核销 '}"));
+    assert_string_equal(page_says(x, "loan/owed/is_written_off"), "");
+    assert_ok(answer_request(x, &x->officer, take_back_event));
+    assert_ok(post_act(x, "{" STATUS "'status':'核销'}"));
+    assert_ok(answer_request(x, &reviewer, confirm_waiver));
+    assert_string_equal(page_says(x, "loan/owed/is_written_off"), "true");
+    assert_ok(post_act(x, SALE));
+    assert_int_equal(post_act(x, SALE), GZ_CONFLICT);
+}
+
+int main(int argc, char **argv)
+{
+    const struct CMUnitTest tests[] = {
+        SUED_TEST(one_sum_is_split_as_the_contract_says),
+        SUED_TEST(another_split_of_the_books_is_explained_and_can_be_undone),
+        SUED_TEST(the_books_hold_where_the_contract_takes_principal_first),
+        SUED_TEST(a_sale_counts_once_a_second_person_agrees),
+        SUED_TEST(no_clerk_writes_a_loan_off_alone)};
+    assert(argc > 1);
+    if (!sued_prepare(argv)) return 1;
+    const int failed = cmocka_run_group_tests(tests, NULL, NULL);
+    fonts_close(&sued_fonts);
+    return failed != 0;
+}

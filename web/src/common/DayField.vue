@@ -1,0 +1,50 @@
+<script setup lang="ts">
+// Element takes the first day of the week from Day.js, whose default is Sunday.
+import 'dayjs/locale/zh-cn'
+import zhCn from 'element-plus/es/locale/lang/zh-cn'
+
+/** A date field whose calendar is in Chinese, whatever the language of the browser. The calendar
+ * opens on a click or a key, but not with the focus, so that Tab passes the field. */
+const props = defineProps<{ id?: string; label?: string; latest?: string }>()
+const day = defineModel<string | number>()
+const isTooLate = (date: Date) => !!props.latest && date > new Date(`${props.latest}T23:59:59`)
+/** Element takes typed text only when the field loses the focus. A complete date counts at once,
+ * so that the form's button is enabled before the user reaches for it. */
+const takeTyped = (event: Event) => {
+  const text = (event.target as HTMLInputElement).value
+  const date = new Date(`${text}T12:00:00`)
+  const exists = /^\d{4}-\d\d-\d\d$/.test(text) && date.getDate() === Number(text.slice(8))
+  if (exists && !isTooLate(date)) day.value = text
+}
+/** Element's calendar is a dialogue without an accessible name. */
+const nameCalendar = () =>
+  requestAnimationFrame(() => {
+    for (const box of document.querySelectorAll('.el-picker__popper'))
+      box.setAttribute('aria-label', '日历')
+  })
+</script>
+
+<template>
+  <div class="day-field" @input="takeTyped">
+    <el-config-provider :locale="zhCn">
+      <el-date-picker
+        :id="id"
+        v-model="day"
+        value-format="YYYY-MM-DD"
+        placeholder="年-月-日"
+        placement="top-start"
+        :aria-label="label"
+        :automatic-dropdown="false"
+        :disabled-date="isTooLate"
+        @focus="nameCalendar"
+        @visible-change="nameCalendar"
+      />
+    </el-config-provider>
+  </div>
+</template>
+
+<style scoped>
+.day-field :deep(.el-date-editor) {
+  width: 100%;
+}
+</style>
