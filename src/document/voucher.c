@@ -161,7 +161,6 @@ static enum gz_err write_note(struct voucher_writer *x, const struct voucher_rec
     if (x->v->form == VOUCHER_NOTE) TRY(voucher_write_plan(x, drawdown->note));
     else TRY(voucher_write_repayments(x, drawdown));
     if (x->v->is_for_suit) return write_annex(x, contract, drawdown);
-    TRY(write_heading(&x->w, "存证信息"));
     TRY(write_sources(x, contract, drawdown));
     return write_how(x);
 }
