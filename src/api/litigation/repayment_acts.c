@@ -91,7 +91,7 @@ static enum gz_err check_books_split(struct form *form, const struct loan_sums *
     TRY(buf_add_str(says, "按账面登记："));
     TRY(say_split(books, says));
     const int64_t more = by_contract == NULL ? 0 : books.principal - by_contract->principal;
-    if (llabs(more) <= LOAN_LITTLE_FEN) return buf_add_str(says, "。");
+    if (by_contract == NULL || llabs(more) <= LOAN_LITTLE_FEN) return buf_add_str(says, "。");
     TRY(buf_add_str(says, "。欠款仍按合同顺序计算："));
     TRY(say_split(*by_contract, says));
     TRY(say_yuan(more > 0 ? "。账面多还本金" : "。账面少还本金", llabs(more), says));
