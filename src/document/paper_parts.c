@@ -147,12 +147,11 @@ static enum gz_err write_line(struct grid *g, struct bytes line, enum line_style
     const bool             has_fields = paper_find(line, "　") < line.n;
     const bool             is_number = paper_line_is_number(line);
     const int              indent = *is_address || style == LINE_SMALL ? 0 : 2 * PAPER_EM;
-    const enum line_align  align = style == LINE_LETTER && !has_fields ? LINE_JUSTIFIED : LINE_LEFT;
     const struct paragraph p = {.text = line,
                                 .style = style,
                                 .indent = has_fields ? indent : 0,
                                 .first = has_fields ? 0 : indent,
-                                .align = is_number ? LINE_RIGHT : align};
+                                .align = is_number ? LINE_RIGHT : LINE_LEFT};
     *is_address = is_number || bytes_eq(line, BYTES_LIT("此致"));
     return grid_add_text(g, &p);
 }

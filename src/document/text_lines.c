@@ -113,7 +113,6 @@ struct work {
     const struct slot *slots;
     const bool        *tied; /* of slot i: tied[i - text] */
     size_t             text, n;
-    bool               is_justified;
 };
 
 static bool is_blank(uint32_t rune)
@@ -132,22 +131,19 @@ static int overlap_before(const struct work *w, size_t from, size_t i)
 }
 
 /* Where the line that begins with slot from ends: at the last of two fields, else where it may,
- * else where it must. A justified line gives up a loose tie rather than stretch by an eighth. The
- * empty half of a mark may stand outside. */
+ * else where it must. The empty half of a mark may stand outside. */
 static size_t line_end(const struct work *w, size_t from, int room)
 {
-    size_t field = 0, best = 0, loose = 0;
-    int    x = 0, best_x = 0;
+    size_t field = 0, best = 0;
+    int    x = 0;
     for (size_t i = from; i < w->n; i++) {
         const struct slot *s = &w->slots[i];
         if (i > from && w->runes[i - 1] == WIDE_BLANK && w->runes[i] != WIDE_BLANK) field = i;
-        if (i > from && !w->tied[i - w->text]) best = i, best_x = x;
-        if (i > from && w->is_justified && !text_is_tied_firmly(w->runes, i)) loose = i;
+        if (i > from && !w->tied[i - w->text]) best = i;
         x += s->advance - overlap_before(w, from, i);
         const int least = s->mark == MARK_CLOSING ? x - s->advance / 2 : x;
         if (is_blank(w->runes[i]) || least <= room) continue;
         if (field > 0) return field;
-        if (loose > 0 && room - best_x > room / 8) return loose;
         if (best > 0) return best;
         if (i > from) return i;
     }
@@ -168,18 +164,11 @@ static enum gz_err place_glyphs(struct text_lines *t, const struct work *w, size
     return GZ_OK;
 }
 
-/* Spreads the slots from..to, which were placed last. Numbers are not spread, so that they can
- * still be searched for and copied. */
-static void justify_line(struct text_lines *t, const struct work *w, size_t from, size_t to,
-                         int missing)
+static void justify_line(struct text_lines *t, const struct text_line *line, int missing)
 {
-    struct text_glyph *end = (struct text_glyph *)(void *)(t->placed.p + t->placed.n);
-    int64_t            gaps = 0, passed = 0;
-    for (size_t i = from + 1; i < to; i++) gaps += !text_is_tied_firmly(w->runes, i);
-    for (size_t i = from + 1; gaps > 0 && i < to; i++) {
-        passed += !text_is_tied_firmly(w->runes, i);
-        (end - (to - i))->x += (int)(missing * passed / gaps);
-    }
+    struct text_glyph *g = (struct text_glyph *)(void *)t->placed.p + line->glyphs;
+    for (size_t i = 1; i < line->glyphs_n; i++)
+        g[i].x += (int)((int64_t)missing * (int64_t)i / (int64_t)(line->glyphs_n - 1));
 }
 
 static int aligned_start(enum line_align align, int missing)
@@ -211,7 +200,7 @@ static enum gz_err add_line(struct text_lines *t, const struct paragraph *p, con
     line.width = x - PERCENT(styles[p->style].spacing, size);
     if (to > from && w->slots[to - 1].mark == MARK_CLOSING) line.width -= size / 2;
     const int missing = width - line.x - line.width;
-    if (w->is_justified && !is_last && missing > 0) justify_line(t, w, from, to, missing);
+    if (p->align == LINE_JUSTIFIED && !is_last && missing > 0) justify_line(t, &line, missing);
     line.x += aligned_start(p->align, missing);
     return buf_add(&t->lines, (struct bytes){(uint8_t *)&line, sizeof line});
 }
@@ -220,8 +209,7 @@ enum gz_err text_lines_add(struct text_lines *t, const struct paragraph *p, int 
 {
     t->runes.n = t->slots.n = t->tied.n = 0;
     TRY(add_characters(t, p->style, p->label));
-    struct work w = {.text = t->runes.n / sizeof(uint32_t),
-                     .is_justified = p->align == LINE_JUSTIFIED};
+    struct work w = {.text = t->runes.n / sizeof(uint32_t)};
     TRY(add_characters(t, p->style, p->text));
     w.n = t->runes.n / sizeof(uint32_t);
     TRY(buf_reserve(&t->tied, w.n + 1));

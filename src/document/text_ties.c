@@ -136,16 +136,13 @@ static size_t option_start(const uint32_t *runes, size_t box)
     return i == 0 ? 0 : box - 1;
 }
 
-bool text_is_tied_firmly(const uint32_t *runes, size_t i)
-{
-    return may_not_begin(runes[i]) || may_not_end(runes[i - 1]) || is_within_number(runes, i);
-}
-
 void text_ties(const uint32_t *runes, size_t n, bool *tied)
 {
     if (n == 0) return;
     tied[0] = false;
-    for (size_t i = 1; i < n; i++) tied[i] = text_is_tied_firmly(runes, i);
+    for (size_t i = 1; i < n; i++)
+        tied[i] =
+            may_not_begin(runes[i]) || may_not_end(runes[i - 1]) || is_within_number(runes, i);
     tie_capitals(runes, n, tied);
     tie_articles(runes, n, tied);
     tie_titles(runes, n, tied);

@@ -12,6 +12,3 @@ enum text_mark text_wide_mark(uint32_t rune);
 bool           text_is_box(uint32_t rune);
 /* tied[i]: no line ends before runes[i]. tied[0] is false. */
 void           text_ties(const uint32_t *runes, size_t n, bool *tied);
-/* Whether a mark or a number forbids a line end before runes[i], where i > 0. The other ties, such
- * as those of an amount in capitals, may give way to avoid a short line. */
-bool           text_is_tied_firmly(const uint32_t *runes, size_t i);

@@ -196,21 +196,6 @@ def letters(folder: Path) -> None:
           sum(f is not None and f[0].startswith("第1页") for f in defence.feet) == 2)
 
 
-def full_lines(folder: Path) -> None:
-    """The code and the capitals come to stand at every place of a line."""
-    short, broken = [], []
-    for n in range(0, 36, 3):
-        text = ("申" * (n + 20) + "，统一社会信用代码91379999MA0YTFH131，价值1,245,970.76元"
-                "（大写：人民币壹佰贰拾肆万伍仟玖佰柒拾元柒角陆分）的财产" + "申" * 40)
-        paper = Paper(folder, "papers", [["财产保全申请书", text]])
-        said = run("pdftotext", "-bbox-layout", paper.pdf, "-").stdout.decode()
-        ends = [float(x) for x in re.findall(r'<line [^>]*xMax="([\d.]+)"', said)][1:-2]
-        short += [n] * (len(ends) < 2 or max(ends) - min(ends) > 12)
-        broken += [n] * ("91379999MA0YTFH131" not in said or "1,245,970.76" not in said)
-    check("no line of a letter's paragraph ends early", not short, short)
-    check("and its numbers stay whole", not broken, broken)
-
-
 def any_text(folder: Path) -> None:
     rows = read("trader-matured.complaint.txt")
     address = "山东省云汀市青棠区" + "望海街" * 120 + "18号"
@@ -241,7 +226,7 @@ def refusals(folder: Path) -> None:
 def main() -> int:
     with tempfile.TemporaryDirectory() as name:
         for test in (complaints, rows_and_frames, titles_of_sections, end_of_complaint, boxes,
-                     annexed_list, lists, letters, full_lines, any_text, refusals):
+                     annexed_list, lists, letters, any_text, refusals):
             test(Path(name))
     return 1 if failed else 0
 
