@@ -32,6 +32,8 @@ enum day_person { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
       "未提供新地址的，法院须公告送达，案件将延误数月。", "核对地址")                              \
     X(PART_DUE, "part_due", DAY_OFFICER, "件案件已裁判，判项待登记",                               \
       "未登记的，无法计算对方当前欠款，也不能申请执行。", "登记判项")                              \
+    X(EFFECT_DUE, "effect_due", DAY_OFFICER, "件案件的调解书生效日待确认",                         \
+      "未登记的，无法判断对方是否逾期，也不能申请执行。", "登记生效日")                            \
     X(ENFORCEABLE, "enforceable", DAY_OFFICER, "件案件履行期已届满，对方未付清",                   \
       "申请越晚，查找财产越困难。", "申请执行")                                                    \
     X(SET_BACK, "set_back", DAY_OFFICER | DAY_REVIEWER, "次恢复尚未完成",                          \

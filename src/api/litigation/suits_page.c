@@ -24,6 +24,7 @@ static enum gz_err list_suits(void *ctx, struct page_call *call, json_t **answer
     (void)answer;
     TRY(suits_page_check(p, call));
     TRY(days_board_debts(p->days, date_in_beijing(call->now), &debts));
+    TRY(suit_board_take_stages(p->board, p->days, date_in_beijing(call->now)));
     TRY(suit_board_list(p->board, &call->permit, debts, &call->reply->body));
     call->reply->content_type = "application/json";
     call->reply->status = 200;

@@ -21,7 +21,8 @@ static enum gz_err list_case(void *ctx, const struct kept_suit *s)
     struct board_listing *x = ctx;
     if (s->now.day.is_filed) TRY(board_batches_add(&x->batches, s));
     if (s->stamp <= x->look->since) return GZ_OK;
-    if (s->row != NULL) return buf_add_all(x->out, x->written++ == 0 ? "{" : ",{", s->row, "}");
+    if (s->row != NULL)
+        return buf_add_all(x->out, x->written++ == 0 ? "{" : ",{", s->row, s->progress, "}");
     return json_array_append_new(x->gone, json_string(s->head.reference)) == 0 ? GZ_OK : GZ_MEMORY;
 }
 

@@ -83,6 +83,7 @@ static enum gz_err get_board(void *ctx, struct page_call *call, json_t **answer)
     TRY(suits_page_check(p, call));
     if (strncmp(asked, mark, front) == 0)
         (void)(text_to_u64(bytes_str(asked + front), UINT64_MAX, &look.since) == GZ_OK);
+    TRY(suit_board_take_stages(p->board, p->days, today));
     TRY(suit_board_version(p->board, &now));
     look.stamp = now.stamp;
     if (look.since != now.stamp)

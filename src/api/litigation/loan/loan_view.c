@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "api/litigation/record_acts.h"
+#include "app/litigation/board/suit_stage.h"
 #include "app/litigation/draft/evidence_fixing.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/entered_events.h"
@@ -55,14 +56,19 @@ static void set_sale(const struct loan_facts *f, const struct loan_history *h, j
     json_member_set(owed, "notified_on", loan_fact(f, sale, "notified_on"));
 }
 
-/* NULL if the loan's history cannot be made; the row then has no debt. */
-static json_t *owed_json(const struct litigation *l, const struct loan_facts *f, struct date today)
+/* Sets what is owed, and the stage of the loan's newest suit. A loan whose history cannot be made
+ * keeps its row without them. */
+static void set_debt_and_stage(const struct litigation *l, const struct loan_facts *f,
+                               struct date today, json_t *row)
 {
     DEFER(loan_history_free) struct loan_history *history = NULL;
-    if (loan_history_count(l, f, today, &history) != GZ_OK) return NULL;
+    DEFER(suit_fini) struct suit                  s = {0};
+    if (loan_history_count(l, f, today, &history) != GZ_OK) return;
     json_t *owed = debt_full_json(history, NULL, today);
     if (json_is_true(json_object_get(owed, "is_sold"))) set_sale(f, history, owed);
-    return owed;
+    json_object_set_new(row, "owed", owed);
+    if (suit_of_matter(l->db, f->matter_id, &s) == GZ_OK && s.state != SUIT_DRAFTING)
+        (void)(suit_stage_set(l->db, &s, history, today, row) == GZ_OK);
 }
 
 json_t *loan_row_json(const struct litigation *l, const struct loan_facts *f, bool is_whole,
@@ -84,7 +90,7 @@ json_t *loan_row_json(const struct litigation *l, const struct loan_facts *f, bo
                                           json_of_text(loan_fact(f, numbered, "contract_no")),
                                           "sub_branch", json_of_text(loan_lent_by(f, "sub_branch")),
                                           "left", is_counted ? json_money(m.left) : NULL));
-    if (is_whole) json_object_set_new(row, "owed", owed_json(l, f, today));
+    if (is_whole) set_debt_and_stage(l, f, today, row);
     return row;
 }
 

@@ -7,6 +7,7 @@
 #include "app/docket.h"
 #include "app/docket_words.h"
 #include "app/litigation/board/suit_overview.h"
+#include "app/litigation/board/suit_stage.h"
 #include "app/litigation/board/suit_standing.h"
 #include "app/litigation/brought/collected_facts.h"
 #include "app/litigation/brought/loan_collected.h"
@@ -318,11 +319,12 @@ static enum gz_err set_entered_number(struct db *db, const struct suit_view *v, 
 }
 
 /* The suit's own sums are those of its draft. A loan that cannot be counted keeps its page. */
-static enum gz_err set_owed(const struct litigation *l, const struct suit_view *v, json_t *page)
+static enum gz_err set_standing(const struct litigation *l, const struct suit_view *v, json_t *page)
 {
     DEFER(loan_history_free) struct loan_history *history = NULL;
     const enum gz_err e = loan_history_read(l, v->facts.matter_id, v->today, &history);
     if (e != GZ_OK) return e == GZ_MEMORY || e == GZ_IO ? e : GZ_OK;
+    if (v->s.id != 0) TRY(suit_stage_set(l->db, &v->s, history, v->today, page));
     json_t *owed = debt_full_json(history, v->s.id == 0 ? NULL : v->s.reference, v->today);
     return json_object_set_new(page, "owed", owed) == 0 ? GZ_OK : GZ_MEMORY;
 }
@@ -344,7 +346,7 @@ enum gz_err suit_view_json(const struct litigation *l, const struct account *who
     if (v->s.id != 0) TRY(suit_set_filed(l->db, v->s.id, page));
     TRY(set_entered_number(l->db, v, json_object_get(page, "filed")));
     TRY(set_sums(v, page));
-    TRY(set_owed(l, v, page));
+    TRY(set_standing(l, v, page));
     if (suit != NULL && claim_daily(suit, &daily) == GZ_OK)
         json_object_set_new(page, "daily", json_money(daily));
     if (suit != NULL && claim_daily_all(suit, &daily) == GZ_OK)

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/litigation/board/suit_stage.h"
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/history_json.h"
@@ -33,6 +34,7 @@ struct counted_day {
 
     struct known_sum owed;
     json_t          *debts; /* this loan's member of days_board_debts */
+    struct buf       suits; /* struct counted_suit */
 };
 struct held_loan {
     int64_t              id;
@@ -69,6 +71,7 @@ static void counted_day_fini(struct counted_day *d)
     json_decref(d->rows);
     json_decref(d->ahead);
     json_decref(d->debts);
+    buf_fini(&d->suits);
 }
 
 static void held_loan_free(struct held_loan **loan)
@@ -247,6 +250,18 @@ static enum gz_err count_debts(const struct loan_history *history, struct counte
     return keep_debt(history, NULL, to);
 }
 
+static enum gz_err count_suits(int64_t loan_id, const struct loan_history *history,
+                               struct counted_day *to)
+{
+    POOL_EACH(suit, history->suits) {
+        struct counted_suit one = {.loan_id = loan_id};
+        (void)snprintf(one.reference, sizeof one.reference, "%s", suit->reference);
+        TRY(suit_stage_facts(history, suit->reference, date_of_days(to->day), &one.facts));
+        TRY(buf_add(&to->suits, (struct bytes){(const uint8_t *)&one, sizeof one}));
+    }
+    return GZ_OK;
+}
+
 static enum gz_err count_day(struct held_loan *h, const struct loan_history *history, int64_t day)
 {
     DEFER(counted_day_fini) struct counted_day made = {day, json_array(), .ahead = json_array()};
@@ -255,10 +270,15 @@ static enum gz_err count_day(struct held_loan *h, const struct loan_history *his
     if (made.rows == NULL || made.ahead == NULL) return GZ_MEMORY;
     TRY(list_rows(h, history, &made));
     if (history != NULL) TRY(count_debts(history, &made));
+    if (history != NULL) TRY(count_suits(h->id, history, &made));
     counted_day_fini(own);
-    *own = (struct counted_day){day, share_rows(made.rows, other->rows),
-                                share_rows(made.ahead, other->ahead), made.owed,
-                                json_incref(made.debts)};
+    *own = (struct counted_day){day,
+                                share_rows(made.rows, other->rows),
+                                share_rows(made.ahead, other->ahead),
+                                made.owed,
+                                json_incref(made.debts),
+                                made.suits};
+    made.suits = (struct buf){0};
     return GZ_OK;
 }
 
@@ -286,7 +306,7 @@ static bool has_docket_task(const struct loan_history *history)
 {
     POOL_EACH(suit, history->suits)
         if (suit->is_end_unknown || suit->part_due_on.year != 0 || suit->enforce_from.year != 0 ||
-            suit->course.unserved_on.year != 0)
+            suit->effect_due_on.year != 0 || suit->course.unserved_on.year != 0)
             return true;
     return false;
 }
@@ -468,4 +488,21 @@ enum gz_err days_board_debts(struct days_board *b, struct date today, json_t **o
     }
     *out = json_incref(all);
     return all == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+enum gz_err days_board_suits(struct days_board *b, struct date today, uint64_t version,
+                             struct counted_suits *out)
+{
+    DEFER(unlock_days) pthread_mutex_t *held = &b->lock;
+    const int64_t                       day = date_to_days(today);
+    bool                                has_more;
+    pthread_mutex_lock(held);
+    TRY(catch_up_until(b, day, 1, clock_monotonic_ms() + DEBTS_WAIT_MS, &has_more));
+    if (!has_more && version == b->changes + 1) return GZ_OK;
+    for (size_t i = 0; i < b->n; i++)
+        if (is_counted(b->loans[i], day))
+            TRY(buf_add(&out->all, buf_bytes(&b->loans[i]->days[day % DAYS_HELD].suits)));
+    out->version = has_more ? 0 : b->changes + 1;
+    out->day = today;
+    return GZ_OK;
 }

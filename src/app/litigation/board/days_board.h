@@ -7,6 +7,8 @@
 #include "app/litigation/history/loan_history.h"
 #include "base/date.h"
 #include "compliance/permission.h"
+#include "litigation/case/case_standing.h"
+#include "store/litigation/suit.h"
 #include "store/people/loan_branch.h"
 
 /* Of the one red row, due today, that a loan has whose days cannot be counted. */
@@ -46,3 +48,19 @@ enum gz_err days_board_each(struct days_board *b, const struct permit *who, stru
  * the JSON of debt_brief_json, and "" stands for the whole loan. Just after a start some loans may
  * be missing, so that no list waits for them. From any thread; *out is a new reference. */
 enum gz_err days_board_debts(struct days_board *b, struct date today, json_t **out);
+
+/* A copy of what the loans' histories say of the stage of each suit that a court has. */
+struct counted_suit {
+    int64_t                loan_id;
+    char                   reference[SUIT_REFERENCE_MAX + 1];
+    struct case_bank_facts facts; /* suit_stage_facts */
+};
+struct counted_suits {
+    uint64_t    version; /* of the board; 0: the copy lacks loans, and is never current */
+    struct date day;
+    struct buf  all; /* struct counted_suit, by loan */
+};
+/* version: that of the caller's copy for today, or 0. If it is current, *out stays empty. The
+ * caller frees out->all. Loans may be missing as in days_board_debts. From any thread. */
+enum gz_err days_board_suits(struct days_board *b, struct date today, uint64_t version,
+                             struct counted_suits *out);

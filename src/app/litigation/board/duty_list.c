@@ -320,20 +320,28 @@ static bool has_listed_row(const struct listed_days *loan, const char *code, con
     return false;
 }
 
+/* A suit that went to the counter is not among the works, and has its page all the same. */
+static enum gz_err add_judged_task(struct duty_list *l, const struct listed_days *loan,
+                                   const char *reference, struct day_task t)
+{
+    if (t.since.year == 0) return GZ_OK;
+    TRY(add_docket_task(l, loan, reference, t));
+    return keep_text(l, reference, &duty_list_at(l, duty_list_size(l) - 1)->text.suit);
+}
+
 /* In the last weeks for enforcing, the row of that last day tells it. */
 static enum gz_err add_judgment_tasks(struct duty_list *l, const struct listed_days *loan,
                                       const struct history_suit *suit)
 {
     const char           *reference = suit->reference;
     const struct day_task part = {DAY_PART_DUE, .since = suit->part_due_on};
+    const struct day_task effect = {DAY_EFFECT_DUE, .since = suit->effect_due_on};
     const struct day_task unpaid = {DAY_ENFORCEABLE, .since = suit->enforce_from};
     const bool            is_unpaid = unpaid.since.year != 0 &&
                            date_to_days(unpaid.since) <= date_to_days(l->today) &&
                            !has_listed_row(loan, "enforce", reference);
-    if (part.since.year == 0 && !is_unpaid) return GZ_OK;
-    TRY(add_docket_task(l, loan, reference, is_unpaid ? unpaid : part));
-    /* A suit that went to the counter is not among the works, and has its page all the same. */
-    return keep_text(l, reference, &duty_list_at(l, duty_list_size(l) - 1)->text.suit);
+    TRY(add_judged_task(l, loan, reference, effect));
+    return add_judged_task(l, loan, reference, is_unpaid ? unpaid : part);
 }
 
 static enum gz_err add_instalment(struct duty_list *l, const struct listed_days *loan,
@@ -366,9 +374,10 @@ static enum gz_err add_instalment(struct duty_list *l, const struct listed_days 
 static enum gz_err add_instalments(struct duty_list *l, const struct listed_days *loan,
                                    const struct history_suit *suit)
 {
-    if (suit->part == NULL || suit->enforce_from.year == 0 ||
-        (suit->part->terms.is_accelerated &&
-         date_to_days(suit->enforce_from) <= date_to_days(l->today)))
+    const bool is_in_force = suit->enforce_from.year != 0;
+    if (suit->part == NULL || (!is_in_force && suit->effect_due_on.year == 0)) return GZ_OK;
+    if (is_in_force && suit->part->terms.is_accelerated &&
+        date_to_days(suit->enforce_from) <= date_to_days(l->today))
         return GZ_OK;
     for (size_t i = 0; i < suit->part->terms.instalments_n; i++)
         TRY(add_instalment(l, loan, suit, i));

@@ -107,6 +107,7 @@ static struct kept_case case_of(const struct kept_suit *s, const struct case_row
     struct kept_case            c = {.is_counted = s->head.state != SUIT_DROPPED || at->is_filed,
                                      .reason_by = at->reason_by,
                                      .stage = at->stage,
+                                     .is_at_court = at->status != NULL,
                                      .motions = at->motions,
                                      .handed_in_s = at->handed_in_s};
     c.day = (struct day_case){.reference = bytes_str(s->reference),
@@ -157,11 +158,13 @@ static enum gz_err read_case(const struct kept_suit *s, struct db *db, const jso
     if (brief == NULL) return GZ_MEMORY;
     /* Nothing of it is to be sent from here, and its last days are those of the list. */
     if (json_is_true(json_object_get(brief, "is_at_counter"))) return GZ_OK;
+    const struct stage_filing filing = suit_stage_filing(&at);
     suit_standing_take_ruling(&at, brief);
     const bool is_in_hand = suit_has_papers_in_hand(&(struct suit){.state = s->head.state}, &at);
     struct case_row row = {s->head.reference, &at, brief, {0}, s->is_changed && is_in_hand};
     (void)(money_decode(json_member_bytes(brief, "total"), &row.total) == GZ_OK);
     *out = case_of(s, &row);
+    out->filing = filing;
     if (!at.is_filed && s->head.state != SUIT_APPROVED) return GZ_OK;
     DEFER(json_unref) json_t *made = case_row_json(rules, &row);
     if (made == NULL) return GZ_MEMORY;
@@ -181,4 +184,19 @@ enum gz_err kept_suit_renew(struct kept_suit *s, struct db *db, const json_t *ru
     s->row = row;
     s->now = now;
     return GZ_OK;
+}
+
+/* For a moment after a court has received the suit, the history does not know it yet. The suit then
+ * has no stage, because that of its draft would be wrong. */
+bool kept_suit_set_progress(struct kept_suit *s, const struct case_bank_facts *facts,
+                            struct date day)
+{
+#define PROGRESS_MEMBER(constant, code, words, tone)                                               \
+    ",\"progress\":{\"code\":\"" code "\",\"label\":\"" words "\",\"tone\":\"" tone "\"}",
+    static const char *const members[] = {SUIT_STAGES(PROGRESS_MEMBER)};
+    const char *const        before = s->progress;
+    const enum suit_stage    stage = suit_stage_of(
+           facts == NULL ? (struct case_bank_facts){0} : *facts, s->head.state, s->now.filing, day);
+    s->progress = facts == NULL && s->now.is_at_court ? "" : members[stage];
+    return before == NULL || strcmp(before, s->progress) != 0;
 }

@@ -4,6 +4,7 @@
 #include <jansson.h>
 
 #include "app/litigation/board/row_motion.h"
+#include "app/litigation/board/suit_stage.h"
 #include "litigation/case_stage.h"
 #include "litigation/day_task.h"
 #include "store/litigation/filing.h"
@@ -37,6 +38,8 @@ struct kept_case {
     enum case_stage stage;
     int64_t         handed_in_s;
     int64_t         news_s[CASE_NEWS_N]; /* when each happened last; 0: never */
+    bool            is_at_court;         /* a court has reported on it */
+    struct stage_filing    filing;
     struct motion_progress motions;
     char                   batch[FILING_BATCH_MAX + 1];
 };
@@ -60,8 +63,9 @@ struct kept_suit {
     const struct loan_branch *lent_by;
     struct kept_review        review;
     struct kept_case          now;
-    char    *row;   /* members as of case_row.h; NULL: it is neither filed nor approved */
-    uint64_t stamp; /* of the board, when row or batch changed last */
+    char       *row;      /* members as of case_row.h; NULL: it is neither filed nor approved */
+    const char *progress; /* the member after a comma, static; "": its stage is not known yet */
+    uint64_t    stamp;    /* of the board, when row, progress or batch changed last */
 };
 void        kept_suit_fini(struct kept_suit *s);
 enum gz_err kept_suit_set_head(struct kept_suit *s, const struct suit_head *head);
@@ -70,6 +74,10 @@ enum gz_err kept_suit_set_brief(struct kept_suit *s, json_t *overview);
 /* After either, and when its filings or the rules (case_row.h) have changed: makes now and row.
  * *differs: the page of batches would show it otherwise than before. */
 enum gz_err kept_suit_renew(struct kept_suit *s, struct db *db, const json_t *rules, bool *differs);
+/* After that, and when the facts of its loan's history have changed; NULL: the history does not
+ * know the suit. Returns whether its stage has changed. */
+bool        kept_suit_set_progress(struct kept_suit *s, const struct case_bank_facts *facts,
+                                   struct date day);
 /* Its overview again; a new reference. NULL: there is none, or no memory. */
 json_t     *kept_suit_brief(const struct kept_suit *s);
 

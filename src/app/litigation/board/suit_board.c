@@ -53,6 +53,8 @@ struct suit_board {
     struct buf policy; /* the courts' rules as they came */
     json_t    *rules;
 
+    struct counted_suits counted;
+
     bool                 has_stale, is_unsorted;
     size_t               loans_n, loans_cap;
     struct listed_loan  *loans;  /* by matter */
@@ -91,6 +93,7 @@ void suit_board_free(struct suit_board **board)
     (void)pthread_mutex_destroy(&b->lock);
     db_close(&b->db);
     buf_fini(&b->policy);
+    buf_fini(&b->counted.all);
     json_decref(b->rules);
     free(b->loans);
     free((void *)b->by_end);
@@ -310,6 +313,23 @@ static bool is_same_owner(const struct row_owner *a, const struct row_owner *b)
            strcmp(a->lent_by.sub_branch, b->lent_by.sub_branch) == 0;
 }
 
+/* Returns whether the suit's stage has changed. */
+static bool renew_progress(const struct suit_board *b, struct kept_suit *s)
+{
+    const struct counted_suit *all = (const void *)b->counted.all.p;
+    const size_t               n = b->counted.all.n / sizeof *all;
+    size_t                     at = 0;
+    for (size_t end = n; at < end;) {
+        const size_t middle = at + (end - at) / 2;
+        if (all[middle].loan_id < s->loan_id) at = middle + 1;
+        else end = middle;
+    }
+    for (; at < n && all[at].loan_id == s->loan_id; at++)
+        if (strcmp(all[at].reference, s->reference) == 0)
+            return kept_suit_set_progress(s, &all[at].facts, b->counted.day);
+    return kept_suit_set_progress(s, NULL, b->counted.day);
+}
+
 /* Who no longer reaches a suit cannot be told by its reference that it has gone, since the others
  * who never reached it would be told too. */
 static enum gz_err renew_suit(struct suit_board *b, struct listed_suit *s)
@@ -319,6 +339,7 @@ static enum gz_err renew_suit(struct suit_board *b, struct listed_suit *s)
     bool             differs = false;
     TRY(find_owner(b, s->kept.head.matter_id, &owner));
     TRY(kept_suit_renew(&s->kept, b->db, b->rules, &differs));
+    differs |= renew_progress(b, &s->kept) && s->kept.row != NULL;
     if (differs) s->kept.stamp = ++b->stamp;
     if (was_listed && !is_same_owner(&owner, &s->owner)) b->whole = ++b->stamp;
     s->owner = owner;
@@ -368,6 +389,33 @@ enum gz_err suit_board_refresh(struct suit_board *b)
     DEFER(unlock_board) pthread_mutex_t *held = &b->lock;
     pthread_mutex_lock(held);
     return bring_up_to_date(b);
+}
+
+static uint64_t counted_version(struct suit_board *b, struct date today)
+{
+    DEFER(unlock_board) pthread_mutex_t *held = &b->lock;
+    pthread_mutex_lock(held);
+    return memcmp(&b->counted.day, &today, sizeof today) == 0 ? b->counted.version : 0;
+}
+
+/* The lock is not held while the board of days counts. If two threads overtake each other, the
+ * older copy stays until the next call finds it outdated. */
+enum gz_err suit_board_take_stages(struct suit_board *b, struct days_board *days, struct date today)
+{
+    struct counted_suits made = {0};
+    const enum gz_err    e = days_board_suits(days, today, counted_version(b, today), &made);
+    if (e != GZ_OK) buf_fini(&made.all);
+    if (e != GZ_OK || made.day.year == 0) return e;
+    DEFER(unlock_board) pthread_mutex_t *held = &b->lock;
+    pthread_mutex_lock(held);
+    buf_fini(&b->counted.all);
+    b->counted = made;
+    for (size_t i = 0; i < b->suits_n; i++) {
+        struct listed_suit *s = b->suits[i];
+        if (s != NULL && !s->is_stale && renew_progress(b, &s->kept) && s->kept.row != NULL)
+            s->kept.stamp = ++b->stamp;
+    }
+    return GZ_OK;
 }
 
 enum gz_err suit_board_version(struct suit_board *b, struct board_version *out)
@@ -432,7 +480,7 @@ static enum gz_err write_suit(void *ctx, const struct kept_suit *s)
 {
     const struct list_writing *x = ctx;
     if (s->brief == NULL || s->head.state == SUIT_DRAFTING) return GZ_OK;
-    TRY(buf_add_all(x->out, row_begin(x->out), s->state, ",", s->brief));
+    TRY(buf_add_all(x->out, row_begin(x->out), s->state, ",", s->brief, s->progress));
     return end_row(x, s->loan_id, s->reference);
 }
 

@@ -4,6 +4,7 @@
  * means is there once its overview has been made (suit_overview.h). */
 #pragma once
 #include "app/bank.h"
+#include "app/litigation/board/days_board.h"
 #include "app/litigation/board/kept_suit.h"
 #include "base/time.h"
 #include "compliance/permission.h"
@@ -18,6 +19,11 @@ size_t      suit_board_left(const struct suit_board *b);
 /* Takes over what has changed, so that whoever looks next need not. From any thread. */
 enum gz_err suit_board_refresh(struct suit_board *b);
 
+/* Takes over the facts for each suit's "progress". They come from the board of days, because a
+ * stage also changes with the day. Call it before a list is written. From any thread. */
+enum gz_err suit_board_take_stages(struct suit_board *b, struct days_board *days,
+                                   struct date today);
+
 /* Takes over what has changed, and tells how far the board has come. From any thread. */
 struct board_version {
     uint64_t changes; /* grows whenever the board takes over anything about a loan or a suit */
@@ -29,8 +35,8 @@ enum gz_err suit_board_version(struct suit_board *b, struct board_version *out);
  *
  * Appends JSON: {"loans":[…], those first whose right ends first,"suits":[…], the newest first,
  * "total","counts":{"ready","attention","stop"} of the loans,"left"}. A row has the members of
- * overview_open; a suit's also "reference","state","label","drafted_by". Each row gets "owed"
- * from `debts` (days_board_debts), which may be NULL. */
+ * overview_open; a suit's also "reference","state","label","drafted_by","progress". Each row
+ * gets "owed" from `debts` (days_board_debts), which may be NULL. */
 enum gz_err suit_board_list(struct suit_board *b, const struct permit *who, const json_t *debts,
                             struct buf *out);
 /* Appends its loans as this struct, by their ids. */

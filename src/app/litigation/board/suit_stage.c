@@ -1,6 +1,5 @@
 #include "app/litigation/board/suit_stage.h"
 
-#include "app/litigation/board/suit_standing.h"
 #include "app/litigation/history/loan_debt.h"
 #include "app/litigation/history/suit_progress.h"
 #include "host/json_member.h"
@@ -32,6 +31,11 @@ static bool is_served_on_all(const struct loan_history *h, const char *suit)
     json_object_foreach(services, party, on)
         if (json_string_length(on) == 0) return false;
     return true;
+}
+
+bool suit_stage_awaits_service(const struct loan_history *h, const char *reference)
+{
+    return !is_served_on_all(h, reference) && !judgment_is_known(h, reference);
 }
 
 static enum case_enforcement enforcement_of(const struct loan_history *h, const char *suit)
@@ -92,23 +96,52 @@ static enum gz_err add_debt(const struct loan_history *h, const char *suit, stru
     return GZ_OK;
 }
 
-/* The bank knows before the docket does that it has given a filing up or sent a supplement. */
-static enum gz_err add_filing(struct db *db, int64_t suit_id, struct case_bank_facts *bank)
+enum gz_err suit_stage_facts(const struct loan_history *h, const char *reference, struct date day,
+                             struct case_bank_facts *out)
 {
-    DEFER(suit_standing_fini) struct suit_standing at = {0};
-    TRY(suit_standing_get(db, suit_id, &at));
-    if (at.is_filed && at.stage == CASE_WITHDRAWN) bank->draft = SUIT_DROPPED;
-    if (at.stage == CASE_REVIEW && json_member_is(at.status, "state", "supplement_due"))
-        bank->steps.is_supplement_due = false;
+    struct case_bank_facts bank = {.steps = steps_of(h, reference)};
+    if (bank.steps.is_decided) TRY(add_debt(h, reference, day, &bank));
+    *out = bank;
     return GZ_OK;
+}
+
+struct stage_filing suit_stage_filing(const struct suit_standing *at)
+{
+    return (struct stage_filing){.is_given_up = at->is_filed && at->stage == CASE_WITHDRAWN,
+                                 .is_supplement_sent =
+                                     at->stage == CASE_REVIEW &&
+                                     json_member_is(at->status, "state", "supplement_due")};
+}
+
+enum suit_stage suit_stage_of(struct case_bank_facts facts, enum suit_state draft,
+                              struct stage_filing filing, struct date day)
+{
+    struct case_standing standing;
+    facts.draft = filing.is_given_up ? SUIT_DROPPED : draft;
+    facts.steps.is_supplement_due &= !filing.is_supplement_sent;
+    const enum gz_err e = case_standing_on(&(struct case_facts){.bank = &facts}, day, &standing);
+    assert(e == GZ_OK); /* only a defendant's view can fail */
+    return standing.stage;
 }
 
 enum gz_err suit_stage_read(struct db *db, const struct suit *s, const char *reference,
                             const struct loan_history *h, struct date day,
                             struct case_standing *out)
 {
-    struct case_bank_facts bank = {.draft = s->state, .steps = steps_of(h, reference)};
-    if (bank.steps.is_decided) TRY(add_debt(h, reference, day, &bank));
-    if (s->id != 0 && !bank.steps.is_accepted) TRY(add_filing(db, s->id, &bank));
-    return case_standing_on(&(struct case_facts){.bank = &bank}, day, out);
+    DEFER(suit_standing_fini) struct suit_standing at = {0};
+    struct case_bank_facts                         facts;
+    TRY(suit_stage_facts(h, reference, day, &facts));
+    if (s->id != 0 && !facts.steps.is_accepted) TRY(suit_standing_get(db, s->id, &at));
+    *out = (struct case_standing){.stage =
+                                      suit_stage_of(facts, s->state, suit_stage_filing(&at), day)};
+    return GZ_OK;
+}
+
+enum gz_err suit_stage_set(struct db *db, const struct suit *s, const struct loan_history *h,
+                           struct date day, json_t *page)
+{
+    struct case_standing standing;
+    TRY(suit_stage_read(db, s, s->reference, h, day, &standing));
+    return json_object_set_new(page, "progress", suit_stage_json(standing.stage)) == 0 ? GZ_OK
+                                                                                       : GZ_MEMORY;
 }

@@ -60,7 +60,8 @@ static const struct kept_member suit_members[] = {
     COURSE(unserved_on, DATE), OWN(history_suit, is_at_counter, FLAG),
     OWN(history_suit, is_entered, FLAG), OWN(history_suit, is_end_unknown, FLAG),
     OWN(history_suit, paid_on, DATE), OWN(history_suit, part_due_on, DATE),
-    OWN(history_suit, enforce_from, DATE), OWN(history_suit, costs, NUMBER), {0}};
+    OWN(history_suit, enforce_from, DATE), OWN(history_suit, effect_due_on, DATE),
+    OWN(history_suit, costs, NUMBER), {0}};
 // clang-format on
 
 static const char *name_of_number(enum event_kind kind)

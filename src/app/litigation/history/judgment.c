@@ -269,6 +269,23 @@ static enum gz_err note_payment_state(struct loan_history *history, struct histo
     return GZ_OK;
 }
 
+/* A settlement takes effect when the last party signs for it, which many courts do not report.
+ * Until that day is known, no instalment is overdue and no time for enforcement runs. */
+static enum gz_err note_missing_effect(const struct loan_history *history,
+                                       struct history_suit       *suit)
+{
+    const struct judgment j = judgment_of(history, suit->reference);
+    const bool            is_settlement = suit->part != NULL
+                                              ? suit->part->is_settlement
+                                              : j.paper != NULL && strcmp(j.paper, SETTLEMENT_PAPER) == 0;
+    struct loan_debt      debt;
+    if (!is_settlement || suit->paid_on.year != 0) return GZ_OK;
+    const enum gz_err e =
+        loan_debt_on(history, (struct debt_scope){.suit = suit->reference}, history->day, &debt);
+    if (e == GZ_OK && debt.effective_on.year == 0 && !debt.is_all_sold) suit->effect_due_on = j.on;
+    return e == GZ_CORRUPT ? GZ_OK : e;
+}
+
 /* Money counts from the filing on, or from the day after that of the judged sums if it is earlier.
  */
 static int32_t first_day_of_money(const struct loan_history *history, const char *suit)
@@ -315,6 +332,7 @@ enum gz_err judgments_add(const struct loan_facts *f, const struct loan_answer *
         if (loan_event_has(end, HOW_PAID)) suit->paid_on = end->on;
         if (suit->part != NULL) TRY(note_payment_state(history, suit));
         else if (suit->paid_on.year == 0) suit->part_due_on = judgment_of(history, reference).on;
+        TRY(note_missing_effect(history, suit));
     }
     return GZ_OK;
 }

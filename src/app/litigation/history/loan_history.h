@@ -31,9 +31,10 @@ struct history_suit {
 
     /* The rest is set for a decided suit that has a page (judgment.h). */
     json_t *judged; /* {"entries": judgment_entries.h, "came_in", "remitted": judgment_money.h} */
-    struct operative_part *part;        /* the one that holds, decoded; NULL: none is entered */
-    struct date            paid_on;     /* money has paid all, or the court has enforced all */
-    struct date            part_due_on; /* since then the operative part has not been entered */
+    struct operative_part *part;          /* the one that holds, decoded; NULL: none is entered */
+    struct date            paid_on;       /* money has paid all, or the court has enforced all */
+    struct date            part_due_on;   /* since then the operative part has not been entered */
+    struct date            effect_due_on; /* of a settlement whose day of effect nobody has told */
     /* From this day, which may lie ahead, the debt is unpaid, also in the bank's books, and nobody
      * has applied for enforcement or decided against it. */
     struct date            enforce_from;

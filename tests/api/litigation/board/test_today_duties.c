@@ -234,6 +234,20 @@ static void each_unpaid_instalment_of_a_settlement_has_its_row(void **state)
                "code", "on", "to");
 }
 
+static void a_settlement_without_a_day_of_effect_asks_for_it_and_keeps_its_instalments(void **state)
+{
+    (void)state;
+    const struct dated_sum plan = {day_number(w.today) + 2, 500};
+    struct operative_part  part = {
+         .terms = {.instalments_n = 1, .instalments = &plan, .is_accelerated = true}};
+    give_loan(1, "2026-06-01", "");
+    give_suit(1, SUIT_DROPPED);
+    w.lives[1]->suits.all->part = &part;
+    w.lives[1]->suits.all->effect_due_on = w.today;
+    CHECK_PAGE(&w.yu, SHOW_ALL, "instalment /suits/S1?view=course\neffect_due /suits/S1\n", "code",
+               "to");
+}
+
 static void what_only_waits_has_no_day(void **state)
 {
     (void)state;
@@ -627,6 +641,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         WITH_BANK(our_work_changes_the_act_and_never_the_row),
         WITH_BANK(each_unpaid_instalment_of_a_settlement_has_its_row),
+        WITH_BANK(a_settlement_without_a_day_of_effect_asks_for_it_and_keeps_its_instalments),
         WITH_BANK(what_only_waits_has_no_day),
         WITH_BANK(a_suit_s_duties_say_what_hangs_on_it),
         WITH_BANK(a_letter_is_offered_against_joint_guarantors_alone),

@@ -171,9 +171,11 @@ static void check_lists(struct life *l)
     keep_history(l);
     assert_ok(days_board_each(l->days, NULL, l->day, check_duties, l));
     assert_ok(days_board_debts(l->days, l->day, &debts));
+    assert_ok(suit_board_take_stages(l->suits, l->days, l->day));
     assert_ok(suit_board_list(l->suits, &all, debts, &text));
     DEFER(json_unref) json_t *list = json_loadb((const char *)text.p, text.n, 0, NULL);
     expect_same(l, BY_LIST, text_in(list, "suits/0/owed/total"));
+    EXPECT(l, strcmp(text_in(list, "suits/0/progress/code"), suit_stage_words(l->stage).code) == 0);
 }
 
 static void check_suit_page(struct life *l)
@@ -186,6 +188,9 @@ static void check_suit_page(struct life *l)
     assert_ok(suit_view_open(&x->l, &all, BYTES_LIT("S"), beijing_midnight(l->day), &v, &why));
     assert_ok(suit_view_json(&x->l, &x->officer, &v, &page));
     expect_same(l, BY_SUIT, text_in(page, "owed/total"));
+    EXPECT(l, strcmp(text_in(page, "progress/code"), suit_stage_words(l->stage).code) == 0);
+    EXPECT(l,
+           json_equal(json_object_get(page, "progress"), json_path_get(l->page, "loan/progress")));
     if (!l->is_decided || l->is_sold) return;
     assert_ok(judged_debt_read(&x->l, &x->suit, l->history, l->day, &course));
     expect_same(l, BY_COURSE, text_in(course, "owed/total"));
