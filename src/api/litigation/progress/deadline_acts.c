@@ -5,6 +5,7 @@
 
 #include "api/page_act.h"
 #include "app/litigation/board/row_motion.h"
+#include "app/litigation/board/suit_stage.h"
 #include "app/litigation/deadline/enter_event.h"
 #include "app/litigation/history/entered_events.h"
 #include "app/litigation/history/entered_form.h"
@@ -298,8 +299,11 @@ static bool is_general_guarantee(const struct loan_history *history, const json_
 static const char *events_of_row(const struct deadline_offer *o, const struct row_way *way,
                                  const json_t *row)
 {
-    if (strcmp(json_member_str(row, "state"), "held") == 0)
-        return way->letter == NULL ? "enforcement_ended" : "served";
+    const bool is_held = json_member_is(row, "state", "held");
+    if (is_held && way->letter == NULL) return "enforcement_ended";
+    if (is_held)
+        return suit_stage_awaits_service(o->loan->history, json_member_str(row, "suit")) ? "served"
+                                                                                         : "";
     return way->letter != NULL && o->unfiled != NULL ? "filed" : way->events;
 }
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "api/litigation/progress/deadline_view.h"
+#include "api/litigation/progress/next_decision.h"
 #include "api/litigation/record_acts.h"
 #include "api/litigation/suits_page.h"
 #include "app/litigation/deadline/enter_event.h"
@@ -45,9 +46,14 @@ static enum gz_err get_days(void *ctx, struct page_call *call, json_t **answer)
 {
     DEFER(days_call_fini) struct days_call c = {0};
     TRY(open_days(ctx, call, &c));
-    DEFER(json_unref) json_t *unfiled = entered_unfiled_suit(c.l->db, &c.loan);
-    *answer = deadline_view_json(c.l->db, &(struct deadline_offer){&c.loan, &call->who, unfiled});
-    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+    DEFER(json_unref) json_t   *unfiled = entered_unfiled_suit(c.l->db, &c.loan);
+    const struct deadline_offer offer = {&c.loan, &call->who, unfiled};
+    DEFER(json_unref) json_t   *page = deadline_view_json(c.l->db, &offer);
+    if (page == NULL) return GZ_MEMORY;
+    TRY(possible_events_set(&offer, page));
+    if (c.suit.id != 0) TRY(next_decision_set(c.l, &c.suit, &offer, page));
+    *answer = json_incref(page);
+    return GZ_OK;
 }
 
 static enum gz_err get_days_withdrawn(void *ctx, struct page_call *call, json_t **answer)

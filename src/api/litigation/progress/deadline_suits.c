@@ -70,7 +70,7 @@ void deadline_suits_ask_unserved(const struct deadline_offer *o, const char *ref
         }
         json_t *says =
             json_sprintf("法院文书未能送达%s。%s", name_of_defendant(history, key), remedy);
-        json_array_append_new(
-            asks, json_pack("{s:s, s:o, s:o}", "suit", reference, "says", says, "acts", acts));
+        json_array_append_new(asks, json_pack("{s:s, s:s, s:o, s:o}", "suit", reference, "title",
+                                              "请核对被告的地址", "says", says, "acts", acts));
     }
 }

@@ -168,10 +168,11 @@ json_t *deadline_waiver_json(struct db *db, const struct deadline_offer *o, cons
 
 /* --- what a suit leaves open ------------------------------------------------------------------ */
 
-static void add_question(json_t *list, const char *suit, const char *says, json_t *acts)
+static void add_question(json_t *list, const char *suit, const char *title, const char *says,
+                         json_t *acts)
 {
-    json_array_append_new(list,
-                          json_pack("{s:s, s:s, s:o}", "suit", suit, "says", says, "acts", acts));
+    json_array_append_new(list, json_pack("{s:s, s:s, s:s, s:o}", "suit", suit, "title", title,
+                                          "says", says, "acts", acts));
 }
 
 static bool is_any_suit_going(const struct loan_history *history)
@@ -207,10 +208,11 @@ static void add_docket_doubts(const struct deadline_offer *o, const char *refere
     const struct loan_event   *asked = suit_progress_last(history, reference, ON(SUPPLEMENT_DUE));
     if (has_row(o->loan->rows, "supplement", reference) && asked != NULL &&
         day_number(asked->until) == day_number(suit->course.assumed_until))
-        add_question(list, reference, "法院未写明补正期限，暂按七日计算。请向法院确认后登记。",
+        add_question(list, reference, "请确认补正期限",
+                     "法院未写明补正期限，暂按七日计算。请向法院确认后登记。",
                      deadline_acts_named(o, "supplement_due", known));
     if (suit->course.unread > 0 && suit_progress_end(history, reference) == NULL)
-        add_question(list, reference,
+        add_question(list, reference, "请核对流程记录",
                      "法院推送的流程记录中有无法识别的节点，可能遗漏期限。请对照法院文书补录。",
                      deadline_acts_named(o, "served proof_due hearing decision_served", known));
 }
@@ -227,16 +229,20 @@ static json_t *questions_json(const struct deadline_offer *o)
         add_docket_doubts(o, reference, known, list);
         deadline_suits_ask_unserved(o, reference, list);
         if (suit->is_end_unknown)
-            add_question(list, reference,
+            add_question(list, reference, "请登记结案方式",
                          "法院告知本案已结案，但未说明结案方式。登记后方可计算上诉和执行的期限。",
                          deadline_acts_named(o, "decided effective withdrawn dismissed", known));
+        else if (suit->effect_due_on.year != 0)
+            add_question(list, reference, "请确认调解书生效日",
+                         "调解书自最后一方签收起生效。登记前无法判断对方是否逾期，也不能申请执行。",
+                         deadline_acts_named(o, "effective", known));
         else if (lacks_day_in_force(o->loan, reference))
             add_question(
-                list, reference,
+                list, reference, "请确认判决生效日",
                 "判决生效日尚不明确。登记生效日或各方收到判决书的日期后，方可计算申请执行的期限。",
                 deadline_acts_named(o, "effective decision_served appeal_accepted", known));
         if (!is_frozen || suit_progress_end(history, reference) == NULL) continue;
-        add_question(list, reference, "诉讼已结束，" LIFT_FREEZE,
+        add_question(list, reference, "请申请解除保全", "诉讼已结束，" LIFT_FREEZE,
                      deadline_acts_named(o, "released", known));
         is_frozen = false;
     }

@@ -14,4 +14,5 @@ api_sources += files(
   'judged_page.c',
   'judged_part_stage.c',
   'judged_stages.c',
+  'next_decision.c',
 )

@@ -121,6 +121,10 @@ static void each_is_offered_what_he_may_do(void **state)
     assert_acts(&d, &d.officer, "accept", "accepted supplement_due ");
     d.today = "2026-01-20";
     assert_acts(&d, &d.officer, "accept", "accepted supplement_due asked ");
+    desk_enter(&d, "served", "2026-01-19", ",'party':'周建'");
+    assert_acts(&d, &d.officer, "limitation", "letter served ");
+    desk_enter(&d, "served", "2026-01-19", ",'party':'林晓岚'");
+    assert_acts(&d, &d.officer, "limitation", "letter ");
 }
 
 static bool is_asked(const struct desk *d, const char *words)

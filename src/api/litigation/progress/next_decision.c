@@ -1,0 +1,179 @@
+#include "api/litigation/progress/next_decision.h"
+
+#include "api/litigation/progress/judged_stages.h"
+#include "api/page_act.h"
+#include "app/litigation/board/suit_stage.h"
+#include "app/litigation/deadline/deadline_rows.h"
+#include "app/litigation/history/judgment.h"
+#include "app/litigation/judged/judged_debt.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+#define PENDING_EVENTS                                                                             \
+    "joined dropped answered jurisdiction_objection jurisdiction_ruled proof_due hearing "         \
+    "withdrawn deemed_withdrawn dismissed decided decision_served effective"
+#define IN_FORCE_EVENTS "refunded retrial_asked"
+
+/* For each stage, the events that can happen next, and what the page says if nothing is to be
+ * decided. A stage without a title has no card. */
+static const struct stage_outlook {
+    const char *events, *title, *says;
+} outlooks[SUIT_STAGES_N] = {
+    [STAGE_RECEIVED] = {"supplement_due accepted returned refused withdrawn", "待法院审查立案",
+                        "法院已收件，尚未立案。"},
+    [STAGE_SUPPLEMENT] = {"supplemented accepted returned refused withdrawn"},
+    [STAGE_FEE] = {"fee_paid served " PENDING_EVENTS, "待缴纳诉讼费", "逾期未缴纳的，按撤诉处理。"},
+    [STAGE_SERVICE] = {"fee_due served " PENDING_EVENTS, "待法院送达起诉状",
+                       "各被告的送达情况见“案件进展”。"},
+    [STAGE_HEARING] = {PENDING_EVENTS, "待开庭", "开庭安排和出庭人员见“案件进展”。"},
+    [STAGE_HEARD] = {PENDING_EVENTS, "待法院判决", "收到纸质裁判文书的，请在“期限”中登记。"},
+    [STAGE_JUDGED] = {"decision_served appealed appeal_served appeal_accepted effective",
+                      "待判决生效", "各方上诉期届满且无人上诉的，判决生效。"},
+    [STAGE_APPEAL] =
+        {"appealed appeal_served appeal_accepted answered hearing final_served effective",
+         "待二审法院裁判", "二审期间，一审判决不生效。"},
+    [STAGE_PAYING] = {IN_FORCE_EVENTS, "待对方履行判决", "履行期届满仍未付清的，可申请执行。"},
+    [STAGE_SETTLEMENT] = {"effective " IN_FORCE_EVENTS, "待对方履行调解书",
+                          "任何一期逾期未付的，可申请执行。"},
+    [STAGE_ENFORCEABLE] = {"enforcement " IN_FORCE_EVENTS, "履行期已届满，对方未付清",
+                           "申请执行的情况见“案件进展”。"},
+    [STAGE_ENFORCING] = {"enforcement_ended " IN_FORCE_EVENTS, "待法院执行",
+                         "收到执行款或发现财产线索的，请在“案件进展”中登记。"},
+    [STAGE_SUSPENDED] = {"enforcement enforcement_ended", "法院已终结本次执行",
+                         "发现财产后可随时申请恢复执行。"},
+    [STAGE_PAID] = {"enforcement_ended refunded", "本案已结清", "回款明细见“案件进展”。"},
+    [STAGE_WITHDRAWN] = {"refunded"},
+    [STAGE_REJECTED] = {"appealed appeal_accepted accepted refunded"},
+    [STAGE_LOST] = {"decision_served appealed effective retrial_asked", "判决未支持本行的请求",
+                    "上诉和申请再审的期限见“期限”。"},
+    [STAGE_UNRECORDED] = {"decided decision_served effective withdrawn dismissed enforcement",
+                          "结果待登记", "请对照裁判文书登记。"},
+};
+
+/* --- the next decision ------------------------------------------------------------------------ */
+
+struct next_search {
+    const struct litigation     *l;
+    const struct suit           *s;
+    const struct deadline_offer *o;
+    const json_t                *page;
+};
+
+/* The place of the first running row of the suit that is the bank's to decide and has one of these
+ * values, separated by blanks, in this member. -1: there is none. */
+static int find_open_row(const struct next_search *x, const char *member, const char *values)
+{
+    const json_t *row;
+    size_t        i;
+    json_array_foreach(x->o->loan->rows, i, row)
+        if (strcmp(deadline_row_suit(row), x->s->reference) == 0 &&
+            json_member_is(row, "who", "bank") && json_member_is(row, "state", "running") &&
+            !json_is_true(json_object_get(row, "waits_for_review")) &&
+            json_member_bytes(row, member).n > 0 &&
+            fact_has_word(bytes_str(values), json_member_bytes(row, member)))
+            return (int)i;
+    return -1;
+}
+
+static json_t *title_of_appeal(const struct next_search *x)
+{
+    const struct loan_deadlines *loan = x->o->loan;
+    DEFER(json_unref) json_t    *debt = NULL;
+    if (judged_debt_read(x->l, x->s, loan->history, loan->today, &debt) != GZ_OK ||
+        !json_is_true(json_object_get(debt, "is_less")))
+        return json_string("是否上诉");
+    const int64_t less = judgment_fen(json_object_get(debt, "asked"), "total") -
+                         judgment_fen(json_object_get(debt, "given"), "total");
+    return less > 0 ? judged_yuan_words("判决金额比请求少 ", less, "，是否上诉")
+                    : json_string("判决未支持全部请求，是否上诉");
+}
+
+/* The page shows the row's day and acts on the card, and leaves the row out of the list. */
+static json_t *card_of_row(const struct next_search *x, int place)
+{
+    const json_t *row = json_array_get(x->o->loan->rows, (size_t)place);
+    if (json_member_is(row, "code", "appeal"))
+        return json_pack("{s:o, s:s, s:i}", "title", title_of_appeal(x), "says",
+                         "决定不上诉的也请登记，以停止每日提醒。", "row", place);
+    return json_pack("{s:s, s:s, s:i}", "title", json_member_str(row, "kind"), "says",
+                     json_member_str(row, "todo"), "row", place);
+}
+
+static json_t *card_of_part(const struct next_search *x)
+{
+    DEFER(json_unref)
+    json_t *to = json_sprintf("/suits/%s?view=course&enter=judgment", x->s->reference);
+    const struct page_act link = {.key = "part", .name = "前往登记", .to = json_string_value(to)};
+    json_t               *acts = json_array();
+    if (account_may(x->o->who, ACT_SUIT_ENTER)) json_array_append_new(acts, page_act_json(&link));
+    return json_pack("{s:s, s:s, s:o}", "title", "法院已裁判，请登记判项", "says",
+                     "登记前无法计算对方当前欠款，也不能申请执行。", "acts", acts);
+}
+
+/* A last day within a week comes first, then what keeps the debt from being counted or enforced,
+ * then a last day within a month, then an open question. */
+static json_t *card_of(const struct next_search *x, enum suit_stage stage)
+{
+    const struct history_suit *suit = loan_history_suit(x->o->loan->history, x->s->reference);
+    const int                  urgent = find_open_row(x, "level", "red orange");
+    const int                  near = find_open_row(x, "level", "yellow");
+    const int                  enforce = find_open_row(x, "code", "enforce");
+    const json_t              *ask;
+    size_t                     i;
+    if (urgent >= 0) return card_of_row(x, urgent);
+    if (suit->part_due_on.year != 0) return card_of_part(x);
+    if (stage == STAGE_ENFORCEABLE && suit->enforce_from.year != 0 && enforce >= 0)
+        return json_pack("{s:s, s:s, s:i}", "title", "履行期已届满，是否申请执行", "says",
+                         "对方未付清。申请越晚，查找财产越困难。", "row", enforce);
+    if (near >= 0) return card_of_row(x, near);
+    json_array_foreach(json_object_get(x->page, "asks"), i, ask)
+        if (json_member_is(ask, "suit", x->s->reference))
+            return json_pack("{s:s, s:s, s:i}", "title", json_member_str(ask, "title"), "says",
+                             json_member_str(ask, "says"), "ask", (int)i);
+    return json_pack("{s:s, s:s, s:b}", "title", outlooks[stage].title, "says",
+                     outlooks[stage].says, "is_waiting", true);
+}
+
+enum gz_err next_decision_set(const struct litigation *l, const struct suit *s,
+                              const struct deadline_offer *o, json_t *page)
+{
+    struct case_standing standing;
+    TRY(suit_stage_read(l->db, s, s->reference, o->loan->history, o->loan->today, &standing));
+    if (outlooks[standing.stage].title == NULL) return GZ_OK;
+    json_t *card = card_of(&(struct next_search){l, s, o, page}, standing.stage);
+    return json_object_set_new(page, "next", card) == 0 ? GZ_OK : GZ_MEMORY;
+}
+
+/* --- possible events -------------------------------------------------------------------------- */
+
+/* Appends the names of events, each after a blank. Some concern the loan, whatever its suits do. */
+static enum gz_err add_events_of_stages(const struct loan_deadlines *loan, struct buf *names)
+{
+    bool is_sued = false;
+    TRY(buf_add_str(names, "promised applied obstacle bankruptcy preserved"));
+    POOL_EACH(suit, loan->history->suits) {
+        struct case_bank_facts facts;
+        TRY(suit_stage_facts(loan->history, suit->reference, loan->today, &facts));
+        const enum suit_stage stage =
+            suit_stage_of(facts, SUIT_APPROVED, (struct stage_filing){0}, loan->today);
+        if (outlooks[stage].events != NULL) TRY(buf_add_all(names, " ", outlooks[stage].events));
+        is_sued |= facts.steps.is_received && stage != STAGE_WITHDRAWN && stage != STAGE_REJECTED;
+    }
+    return is_sued ? GZ_OK : buf_add_str(names, " filed");
+}
+
+enum gz_err possible_events_set(const struct deadline_offer *o, json_t *page)
+{
+    DEFER(buf_fini) struct buf names = {0};
+    DEFER(json_unref) json_t  *keys = json_array();
+    const json_t              *row, *act;
+    size_t                     i, k;
+    TRY(add_events_of_stages(o->loan, &names));
+    json_array_foreach(json_object_get(page, "rows"), i, row)
+        json_array_foreach(json_object_get(row, "acts"), k, act)
+            TRY(buf_add_all(&names, " ", json_member_str(act, "key")));
+    json_array_foreach(json_object_get(page, "acts"), i, act)
+        if (fact_has_word(buf_bytes(&names), json_member_bytes(act, "key")))
+            json_array_append(keys, json_object_get(act, "key"));
+    return json_object_set(page, "possible", keys) == 0 ? GZ_OK : GZ_MEMORY;
+}
