@@ -58,7 +58,7 @@ test('a suit is handed in, supplemented, registered and withdrawn', async () => 
 
   clerkOf(COURT_OF_WAITING, 'accept', reference)
   // The sandbox's case system soon has the fee paid.
-  await stage(/^(待缴费|已立案)$/)
+  await stage(/^(待缴费|待送达)$/)
   await one.getByText('诉讼费', { exact: true }).waitFor()
   await checkPage(page, 'filings-fee')
   const change = ['--set', '/participants/0/phone=15400000000', '--text', '电话录错了']

@@ -2,7 +2,7 @@
 import { computed, ref, toRef } from 'vue'
 import Mark from '../common/Mark.vue'
 import { dayOf, left, monthDay, yuan } from '../common/format'
-import { CASE_STATES, CHANGED } from '../common/states'
+import { CHANGED, boardStateOf } from '../common/states'
 import { useWindow } from '../common/window'
 import type { Schemas } from './today'
 
@@ -27,7 +27,7 @@ const shown = computed(() => (isLong.value ? part.shown.value : props.rows))
 const canChoose = computed(
   () => props.omitted !== undefined && props.rows.some((c) => c.stage === 'ready'),
 )
-const stateOf = (one: Case) => (one.is_changed ? CHANGED : CASE_STATES[one.stage]!)
+const stateOf = (one: Case) => (one.is_changed ? CHANGED : boardStateOf(one))
 const tone = (one: Case) =>
   one.due_on && one.due_on <= props.today ? 'urgent' : one.due_on ? 'soon' : ''
 const due = (one: Case) =>

@@ -7,7 +7,7 @@ import { sentTimes } from '../common/acts'
 import { daysBetween, yuan } from '../common/format'
 import { useKeys } from '../common/keys'
 import { may, session } from '../common/session'
-import { CASE_STATES } from '../common/states'
+import { CASE_STATES, STAGES_AT_COURT, boardStateOf } from '../common/states'
 import FilingCase from './FilingCase.vue'
 import FilingRows from './FilingRows.vue'
 import HandIn from './HandIn.vue'
@@ -38,7 +38,10 @@ const show = (query: Record<string, string | undefined>) =>
 const batch = computed(() => text('batch'))
 const stage = computed(() => text('stage') ?? null)
 
-const STAGES = Object.keys(CASE_STATES)
+const STAGES = Object.keys(CASE_STATES).flatMap((s) =>
+  s === 'filed' ? [s, ...STAGES_AT_COURT] : s,
+)
+const keyOf = (c: Case) => boardStateOf(c).key
 const cases = computed(() => board.data.value?.cases ?? [])
 const inBatch = computed(() =>
   batch.value === undefined ? cases.value : cases.value.filter((c) => c.batch === batch.value),
@@ -51,25 +54,31 @@ const asked = computed(() => {
   const fits = (c: Case) => !!c.news?.[news] && daysBetween(c.news[news], today.value) <= 1
   return { says: `昨日以来${what ?? '有新进展'}`, fits }
 })
-const units = computed(() =>
-  STAGES.map((s) => [s, inBatch.value.filter((c) => c.stage === s).length] as [string, number]),
-)
+const states = computed(() => ({
+  ...CASE_STATES,
+  ...Object.fromEntries(cases.value.map(boardStateOf).map((state) => [state.key, state])),
+}))
+const units = computed(() => {
+  const counts = new Map(STAGES.map((s) => [s, 0]))
+  for (const key of inBatch.value.map(keyOf)) counts.set(key, counts.get(key)! + 1)
+  return [...counts]
+})
 /** What waits for the bank, then the court, then what is over; within each by the nearest date. */
 const rows = computed(() =>
   inBatch.value
     .filter(
-      (c) => (!stage.value || c.stage === stage.value) && (!asked.value || asked.value.fits(c)),
+      (c) => (!stage.value || keyOf(c) === stage.value) && (!asked.value || asked.value.fits(c)),
     )
     .sort(
       (a, b) =>
-        STAGES.indexOf(a.stage) - STAGES.indexOf(b.stage) ||
+        STAGES.indexOf(keyOf(a)) - STAGES.indexOf(keyOf(b)) ||
         (a.due_on ?? a.review_by ?? '9').localeCompare(b.due_on ?? b.review_by ?? '9') ||
         a.reference.localeCompare(b.reference),
     ),
 )
 // Once the last case of the chosen state has moved on, he sees where they are now.
 watch(cases, (now, before) => {
-  const has = (list: Case[]) => list.some((c) => c.stage === stage.value)
+  const has = (list: Case[]) => list.some((c) => keyOf(c) === stage.value)
   if (has(before) && !has(now)) void show({ stage: undefined })
 })
 const ready = computed(() => rows.value.filter((c) => c.stage === 'ready' && !c.is_changed))
@@ -165,6 +174,7 @@ const print = () => window.print()
     <section v-if="inBatch.length" class="panel whole">
       <Units
         :counts="units"
+        :states="states"
         filter
         :model-value="stage"
         @update:model-value="(s) => show({ stage: s ?? undefined, case: undefined })"
@@ -191,7 +201,7 @@ const print = () => window.print()
         v-if="cases.length"
         kind="empty"
         title="暂无符合条件的案件"
-        :says="`${batch === undefined ? '全部批次' : batch || '单件提交'}，${stage ? CASE_STATES[stage]?.word : '全部状态'}`"
+        :says="`${batch === undefined ? '全部批次' : batch || '单件提交'}，${stage ? (states[stage]?.word ?? '所选状态') : '全部状态'}`"
       >
         <el-button @click="router.replace({ query: {} })">清除条件</el-button>
       </Blank>

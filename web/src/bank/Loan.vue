@@ -89,6 +89,8 @@ const add = async (act: Act, values: Values, files: Files) => {
         ><Mark :tone="loanState(data.loan).tone">{{ loanState(data.loan).word }}</Mark
         ><Mark v-for="status in data.awaits_review" :key="status" tone="warn"
           >{{ status }}待复核</Mark
+        ><Mark v-if="data.loan.progress" :tone="data.loan.progress.tone"
+          >案件{{ data.loan.progress.label }}</Mark
         ></template
       >
       <template v-if="booked">尚欠本金 {{ yuan(booked) }} 元&emsp;</template

@@ -129,14 +129,9 @@ watch(
   { flush: 'post' },
 )
 
-/** A ruling that came on paper has ended the suit, whatever the court's platform still says. */
 const state = computed(() => {
   const suit = page.value
   if (!suit) return undefined
-  if (days.value?.isPaid) return { word: '已清偿', tone: 'ok' as const }
-  const end = days.value?.end
-  if (end && suit.state !== 'dropped' && !isOver(suit.filed?.stage))
-    return { word: end.title, tone: 'bad' as const }
   const own = { word: suit.label, tone: STATES[suit.state] }
   return stateOf({ ...suit, is_changed: !!suit.changes }) ?? own
 })
@@ -176,9 +171,9 @@ const by = computed(
     <Days
       :key="`days ${page.id}`"
       ref="days"
-      class="no-print"
       :loan="page.id"
       :suit="page.reference"
+      :has-card="!!page.now"
       :seen="page"
       @changed="reloadAll"
     >

@@ -40,7 +40,7 @@ const all = computed(() => [
   ...(data.value?.suits.map(rowOfSuit) ?? []),
 ])
 const found = computed(() => all.value.filter((row) => matches(row, filter.value, today.value)))
-const clear = () => (filter.value = { view: 'all', text: '', branch: '', within: 0 })
+const clear = () => (filter.value = { view: 'all', stage: '', text: '', branch: '', within: 0 })
 
 const has = useColumns()
 const body = ref<HTMLElement>()
@@ -174,7 +174,7 @@ const title = computed(() =>
           <th v-if="has.no">合同号</th>
           <th class="right">欠款（元）</th>
           <th v-if="has.no" class="right">逾期</th>
-          <th>筛查结果</th>
+          <th>{{ filter.stage || filter.view === 'suit' ? '案件阶段' : '筛查结果' }}</th>
           <th v-if="has.end">最早届满</th>
           <th v-if="has.branch">支行</th>
         </tr>

@@ -60,6 +60,13 @@ test('the course comes first, with who was served and who was not', async () => 
   assert.match(await stage('开庭').innerText(), /未指定出庭人员[^]*09:00[^]*第三法庭[^]*傅嘉懿/)
   await checkPage(yu, 'course')
   await narrow(yu, 'course')
+  await yu.locator('.top .line').getByText('待开庭').waitFor()
+  await yu.setViewportSize({ width: 1024, height: 768 })
+  const tabs = await yu
+    .getByRole('tablist')
+    .evaluate((it) => it.getBoundingClientRect().bottom + scrollY)
+  assert.ok(tabs <= 768, `the tabs end ${tabs} px below the top`)
+  await yu.setViewportSize({ width: 1440, height: 900 })
   await press(stage('送达'), '更正地址')
   await yu.getByRole('link', { name: '起草申请书告知法院' }).waitFor()
 })
@@ -154,7 +161,10 @@ test('a last day leads to its motion, says how far that is, and goes when the co
   await yu.getByRole('link', { name: '起草上诉状' }).click()
   const motions = yu.getByRole('region', { name: '向法院申请' })
   await fill(motions, { 上诉请求: '改判支持律师费', 事实与理由: '合同第六条有约定' })
-  await yu.getByRole('region', { name: '期限' }).getByText('民事上诉状：草稿').waitFor()
+  await yu
+    .getByRole('region', { name: /^(期限|下一步)$/ })
+    .getByText('民事上诉状：草稿')
+    .waitFor()
   await yu.getByRole('region', { name: '判决', exact: true }).getByText('裁判文书送达').waitFor()
   assert.equal(
     await yu
@@ -172,6 +182,27 @@ test('a last day leads to its motion, says how far that is, and goes when the co
   assert.equal((await duties('appeal'))[0].act, '查看申请')
   await must('feng', motion, { act: 'approve', version })
   await until(async () => !(await duties('appeal')).length, 'the court’s receipt')
+})
+
+test('a settlement asks for its day of effect, and the board sorts cases by stage', async () => {
+  const { one } = loans
+  const { payment } = await must('yu', `filings/${one.reference}`)
+  await tell(one, '缴费', { fee: payment.amount })
+  await tell(one, '裁判', { kind: '民事调解书' })
+  const [task] = await until(
+    async () => (await duties('effect_due')).length && duties('effect_due'),
+    'its task',
+  )
+  await goTo(yu, '/filings')
+  await press(yu, '1 调解履行中')
+  await yu.locator('tr.on').getByText(one.number).waitFor()
+  await checkPage(yu, 'course-board')
+  await goTo(yu, task.to)
+  await act(yu.locator('.ask', { hasText: '调解书自最后一方' }), '判决或调解书生效', {
+    生效日: day(0),
+    证明材料: SCAN,
+  })
+  await until(async () => !(await duties('effect_due')).length, 'the end of its task')
 })
 
 playCourtSide(loans.three, register)

@@ -15,6 +15,7 @@ const loans = playRows([], ['waive', 'counter', 'again'], ({ waive, counter }) =
 const days = (page) => page.getByRole('region', { name: '期限' })
 const row = (page, name) => days(page).locator('.day', { has: page.getByRole('heading', { name }) })
 const entry = (page, hasText) => days(page).locator('.entered', { hasText }).first()
+const unfold = (page) => days(page).getByText('较远的期限').click()
 const enter = async (name, values) => {
   await press(days(yu), '登记')
   await days(yu).locator('.el-select').first().click()
@@ -74,7 +75,7 @@ test('a right is given up once a second person has agreed', async () => {
 
 test('a suit that was handed in at the counter is followed on paper', async () => {
   await goTo(yu, `/loans/${loans.counter.id}`)
-  await yu.getByText(loans.counter.note).first().waitFor()
+  await days(yu).getByText('较远的期限').waitFor()
   await enter('已在窗口起诉', { 法院收件日: day(-2), 证明材料: SCAN })
   await days(yu).getByRole('alert').getByText('晚于今日').waitFor()
   yu.said.length = 0
@@ -89,6 +90,9 @@ test('a suit that was handed in at the counter is followed on paper', async () =
   await calendar.waitFor()
   assert.match(await calendar.innerText(), /\d{4} 年\s*\d+ ?月\s*一\s*二\s*三\s*四\s*五\s*六\s*日/)
   await fill(days(yu), { 法院收件日: day(40) })
+  await days(yu).getByText('已登记，期限').waitFor()
+  await row(yu, '诉讼时效').waitFor({ state: 'hidden' })
+  await unfold(yu)
   await row(yu, '诉讼时效').getByText('诉讼中').waitFor()
   const { drafts } = await must('yu', 'drafts', { loans: [loans.counter.id] })
   assert.ok(drafts[0].findings.some(({ code }) => code === 'earlier_suit'))
@@ -98,6 +102,15 @@ test('a suit that was handed in at the counter is followed on paper', async () =
   await late.getByText('再次询问').waitFor()
   await act(late, '法院立案', { 立案日: day(30), 案号: '（2026）鲁9902民初77号', 证明材料: SCAN })
   await late.waitFor({ state: 'detached' })
+
+  await press(days(yu), '登记')
+  await days(yu).locator('.el-select').first().click()
+  await yu.getByRole('option', { name: '收到开庭传票' }).waitFor()
+  assert.equal(await yu.getByRole('option', { name: /已申请执行|法院立案/ }).count(), 0)
+  await days(yu).getByLabel('其他').check()
+  await days(yu).locator('.el-select').first().click()
+  await yu.getByRole('option', { name: '已申请执行' }).waitFor()
+  await press(days(yu), '登记')
 
   await enter('收到判决书', { 收到日: day(3), 受送达人: '本行', 证明材料: SCAN })
   const appeal = days(yu).locator('.day', { hasText: '决定是否上诉' })
@@ -154,6 +167,7 @@ test('a suit that came back is brought again, at the counter', async () => {
   await title(yu, '可以提交法院')
   const isListed = async () => JSON.stringify(await must('yu', 'filings')).includes(second)
   await until(isListed, 'its place among the suits to hand in')
+  await unfold(yu)
   await act(row(yu, '诉讼时效'), '已在窗口起诉', { 法院收件日: day(0), 证明材料: SCAN })
   await now(yu).waitFor({ state: 'detached' })
   assert.match((await ask('yu', `suits/${second}/file`, {})).detail, /已在窗口提交法院/)

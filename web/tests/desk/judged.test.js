@@ -10,6 +10,7 @@ import { GUARANTEE, draftProved, goTo, guaranteed, open, playRows, yu } from './
 const { won: loan } = playRows([], ['won'], ({ won }) => guaranteed(won, GUARANTEE))
 
 const stage = (name) => yu.getByRole('region', { name, exact: true })
+const head = () => yu.locator('.top .line')
 const judged = () => must('yu', `suits/${loan.reference}/judged`)
 const enter = (event, ago, more) => {
   const said = { act: 'enter', event, on: day(ago), suit: loan.reference, reason: '邮寄', ...more }
@@ -29,6 +30,18 @@ const repay = (ago, principal) => {
   return push([loan])
 }
 
+const isUnderTab = async (name) => {
+  await goTo(yu, '/suits')
+  await press(yu.getByRole('group', { name: '按案件阶段' }), name)
+  await yu.getByRole('columnheader', { name: '案件阶段' }).or(yu.getByText('暂无符合')).waitFor()
+  return (await yu.locator(`tbody a[href$="${loan.reference}"]`).count()) === 1
+}
+const listedAs = (code) =>
+  until(async () => {
+    const { suits } = await must('yu', 'suits')
+    return suits.some((row) => row.reference === loan.reference && row.progress?.code === code)
+  }, `the stage ${code} in the list`)
+
 /** The list, the loan's page and the suit's calculation state the judged rest. */
 const checkOneDebt = async (total) => {
   const sum = Number(total).toLocaleString('en', { minimumFractionDigits: 2 })
@@ -37,6 +50,7 @@ const checkOneDebt = async (total) => {
   await goTo(yu, `/loans/${(await must('yu', `suits/${loan.reference}`)).id}`)
   await stage('当前欠款').getByText(`${sum} 元`).waitFor()
   assert.equal(await yu.getByText('尚欠本金').count(), 0)
+  await yu.getByRole('heading', { level: 1 }).getByText('待申请执行').waitFor()
   await checkPage(yu, 'judged-loan')
   await goTo(yu, `/suits/${loan.reference}?view=claim`)
   await yu.getByText('起诉时欠款合计').waitFor()
@@ -62,7 +76,10 @@ test('a judgment waits for its operative part, which stands beside what was aske
   await enter('decided', 10, { days: '3' })
   await enter('decision_served', 9, { party: '本行' })
   await goTo(yu, (await duty('part_due')).to)
-  await press(stage('判决'), '登记判项')
+  await head().getByText('已判决').waitFor()
+  await stage('下一步').getByText('是否上诉').or(stage('下一步').getByText('登记判项')).waitFor()
+  await goTo(yu, `/suits/${loan.reference}?view=course&enter=judgment`)
+  await stage('判决').getByRole('form', { name: '登记判项' }).waitFor()
   await fill(stage('判决'), { 本金: '90,000', 冯远山: '一般保证', 扫描件: SCAN })
   await stage('判决').getByRole('alert').getByText('晚于判决日').waitFor()
   yu.said.length = 0
@@ -81,17 +98,24 @@ test('a judgment waits for its operative part, which stands beside what was aske
   assert.doesNotMatch(JSON.stringify(await judged()), /37999919/)
   assert.equal((await ask('cao', `suits/${loan.reference}/judged`)).http, 404)
   await stage('上诉').getByText('少 10,000.00 元').waitFor()
+  await stage('下一步').getByText('少 10,000.00 元，是否上诉').waitFor()
   const appeal = await stage('上诉').getByRole('link', { name: '上诉' }).getAttribute('href')
   assert.equal(appeal, `/suits/${loan.reference}?motion=appeal`)
   await checkPage(yu, 'judged')
-  await act(stage('上诉'), '不上诉', { 理由: '差额是另案的' })
+  await act(stage('下一步'), '不上诉', { 理由: '差额是另案的' })
   await stage('上诉').getByText('待复核').waitFor()
 })
 
 test('what the court transfers counts once, and the last yuan ends all reminders', async () => {
   await enter('effective', 8, { until: day(5) })
   await duty('enforceable')
+  await listedAs('enforceable')
+  assert.ok(await isUnderTab('胜诉未结清'))
+  await checkPage(yu, 'judged-list')
+  await narrow(yu, 'judged-list')
   await show()
+  await head().getByText('待申请执行').waitFor()
+  await stage('下一步').getByText('是否申请执行').waitFor()
   const [enforcing, money] = [stage('申请执行'), stage('回款')]
   await enforcing.getByRole('link', { name: '申请执行' }).waitFor()
   for (const 财产线索 of ['望海街2号的房屋', '鲁B00000 货车'])
@@ -120,9 +144,17 @@ test('what the court transfers counts once, and the last yuan ends all reminders
     0,
     'never says 「已清偿」: while the doubled interest is left',
   )
+  assert.equal(
+    await yu.getByText('已结清').count(),
+    0,
+    'never says 「已结清」: while the doubled interest is left',
+  )
   await act(money, '登记执行款', { 到账日: day(0), 金额: owed.total })
   await money.getByText('已清偿').waitFor()
-  await until(async () => (await yu.getByText('已清偿').count()) === 2, 'the head of the page')
+  await head().getByText('已结清').waitFor()
   await until(async () => (await duties()).length === 0, 'the end of all duties')
   await checkPage(yu, 'judged-paid')
+  await listedAs('paid')
+  assert.ok(await isUnderTab('已结清'))
+  assert.ok(!(await isUnderTab('胜诉未结清')))
 })

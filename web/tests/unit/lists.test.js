@@ -1,7 +1,7 @@
 // Filtering and sorting of the bank's list of suits and of the court's inbox.
 import { expect, test } from 'vitest'
 import { matches, rowOfLoan, rowOfSuit } from '../../src/bank/suits/rows'
-import { CASE_STATES, CHANGED, stateOf } from '../../src/common/states'
+import { CASE_STATES, CHANGED, boardStateOf, stateOf } from '../../src/common/states'
 import { inOrder, placeOf } from '../../src/court/queue'
 
 const TODAY = '2026-03-01'
@@ -18,6 +18,7 @@ const suit = rowOfSuit({
   reference: 'S1',
   state: 'approved',
   sub_branch: '西区',
+  progress: { code: 'enforcing', label: '执行中', tone: 'info' },
   filed: { stage: 'filed', case_number: '（2026）鲁9922民初7号' },
 })
 const found = (filter) =>
@@ -27,6 +28,9 @@ test.each([
   [{}, ['a', 'S1']],
   [{ view: 'ready' }, ['a']],
   [{ view: 'suit' }, ['S1']],
+  [{ stage: 'enforcing' }, ['S1']],
+  [{ stage: 'unpaid' }, ['S1']],
+  [{ stage: 'paid' }, []],
   [{ branch: '西区' }, ['S1']],
   [{ view: 'ready', branch: '西区' }, []],
   [{ within: 30 }, ['a']],
@@ -46,6 +50,15 @@ test('changed records replace the state only until the suit is filed', () => {
   expect(stateOf(approved)).toBe(CASE_STATES.ready)
   expect(stateOf({ ...approved, is_changed: true })).toBe(CHANGED)
   expect(stateOf({ ...approved, is_changed: true, filed: { stage: 'fee' } })).toBe(CASE_STATES.fee)
+})
+
+test('a concluded case shows its stage, and is not green without one', () => {
+  const progress = { code: 'enforceable', label: '待申请执行', tone: 'warn' }
+  const shown = { word: '待申请执行', tone: 'warn' }
+  expect(stateOf({ state: 'approved', filed: { stage: 'concluded' }, progress })).toEqual(shown)
+  expect(boardStateOf({ stage: 'concluded', progress })).toEqual({ key: 'enforceable', ...shown })
+  expect(boardStateOf({ stage: 'fee', progress }).key).toBe('fee')
+  expect(boardStateOf({ stage: 'concluded' }).tone).not.toBe('ok')
 })
 
 test('the inbox is sorted by deadline, then by warnings, then by arrival', () => {

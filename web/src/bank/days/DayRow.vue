@@ -6,12 +6,11 @@ import { session } from '../../common/session'
 import Acts from '../parts/Acts.vue'
 import Due from '../parts/Due.vue'
 import { day } from '../parts/day'
-import type { DayRow, Run } from './types'
+import { NEAR_DAYS, type DayRow, type Run } from './types'
 
 /** One last day: which right, by when, what is lost otherwise, and what ends or renews it. */
 const props = defineProps<{ row: DayRow; run?: Run; isMarked?: boolean }>()
 
-const NEAR_DAYS = 30
 const about = computed(() => {
   const { note, party, thing, suit_name } = props.row
   return [party, thing, note && `借据 ${note}`].filter(Boolean).join('，') || suit_name

@@ -3,33 +3,55 @@ import { computed, nextTick, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import Blank from '../../common/Blank.vue'
 import { taken } from '../../common/client'
-import { longDate } from '../../common/format'
+import { daysBetween, longDate } from '../../common/format'
 import { useLoad } from '../../common/load'
+import { session } from '../../common/session'
 import { bank } from '../client'
 import Acts from '../parts/Acts.vue'
 import { sendAct } from '../parts/send'
 import type { Act } from '../parts/types'
 import DayRowLine from './DayRow.vue'
 import EnteredLine from './Entered.vue'
+import NextCard from './Next.vue'
 import OtherSuits from './OtherSuits.vue'
-import { keyOfRow, type DayRow, type Run } from './types'
+import { NEAR_DAYS, keyOfRow, type DayRow, type Run } from './types'
 
 /** A loan's last days, and all that is entered for them. `?right=` marks the rows of a code.
- * `suit`: the one whose page this is. A new `seen` says that the loan may have changed. */
-const props = defineProps<{ loan: string; suit?: string; seen?: unknown }>()
+ * `suit`: the one whose page this is; its next decision stands first, unless the page `hasCard`
+ * already. A new `seen` says that the loan may have changed. */
+const props = defineProps<{ loan: string; suit?: string; hasCard?: boolean; seen?: unknown }>()
 const emit = defineEmits<{ changed: [] }>()
 const route = useRoute()
 const { data, error, reload } = useLoad(() =>
-  taken(bank.GET('/api/suits/{id}/days', { params: { path: { id: props.loan } } })),
+  taken(bank.GET('/api/suits/{id}/days', { params: { path: { id: props.suit || props.loan } } })),
 )
 watch(() => props.seen, reload)
 
 const isAsked = (row: DayRow) => row.code === route.query.right
+const WEEK_DAYS = 7
+const next = computed(() => (props.hasCard ? undefined : data.value?.next))
+const nextRow = computed(() => data.value?.rows[next.value?.row ?? -1])
+const nextAsk = computed(() => data.value?.asks[next.value?.ask ?? -1])
+const asks = computed(() => data.value?.asks.filter((ask) => ask !== nextAsk.value) ?? [])
+
 /** What the court or the other side has time for is nobody's work yet. */
 const isOurs = (row: DayRow) =>
-  row.who === 'bank' || (row.who === 'court' && row.state !== 'running') || isAsked(row)
-const ours = computed(() => data.value?.rows.filter(isOurs) ?? [])
-const theirs = computed(() => data.value?.rows.filter((row) => !isOurs(row)) ?? [])
+  row.who === 'bank' || (row.who === 'court' && row.state !== 'running')
+/** Under the card only this week's days stay open, so that the tabs are on the first screen. */
+const horizon = computed(() => (next.value ? WEEK_DAYS : NEAR_DAYS))
+const isFar = ({ state, last, level, motion, waits_for_review }: DayRow) => {
+  if (motion || waits_for_review) return false
+  if (!last || (state === 'held' && !level)) return true
+  return daysBetween(session.value!.today, last) > horizon.value
+}
+const rows = computed(() => data.value?.rows.filter((row) => row !== nextRow.value) ?? [])
+const near = computed(() =>
+  rows.value.filter((row) => isAsked(row) || (isOurs(row) && !isFar(row))),
+)
+const folded = computed(() => rows.value.filter((row) => !near.value.includes(row)))
+const far = computed(() => folded.value.filter(isOurs))
+const theirs = computed(() => folded.value.filter((row) => !isOurs(row)))
+const firstFar = computed(() => far.value.find((row) => row.state === 'running' && row.last))
 const entered = computed(() =>
   [...(data.value?.entered ?? [])].reverse().sort((a, b) => b.on.localeCompare(a.on)),
 )
@@ -40,17 +62,14 @@ const maySueAgain = computed(
     data.value?.rows.some((row) => row.code === 'limitation') &&
     data.value.suits.at(-1)?.reference === props.suit,
 )
-const isPaid = computed(() =>
-  data.value?.suits.some((one) => one.reference === props.suit && one.paid_on),
-)
-defineExpose({ isPaid, end, isLoaded: computed(() => !!data.value) })
+defineExpose({ isLoaded: computed(() => !!data.value) })
 
 const section = ref<HTMLElement>()
 watch(
   () => data.value && route.query.right,
   (right) => {
     const marked = section.value?.querySelector('.marked') ?? section.value
-    if (right) marked?.scrollIntoView({ block: 'nearest' })
+    if (right && right !== nextRow.value?.code) marked?.scrollIntoView({ block: 'nearest' })
   },
   { flush: 'post' },
 )
@@ -58,6 +77,12 @@ watch(
 const isEntering = ref(false)
 const chosen = ref('')
 const act = computed(() => data.value?.acts.find(({ key }) => key === chosen.value))
+/** The events that fit the suit's stage are offered first; all others stay behind 其他. */
+const hasOthers = ref(false)
+const offered = computed(() =>
+  data.value?.acts.filter(({ key }) => hasOthers.value || data.value!.possible?.includes(key)),
+)
+watch(isEntering, () => (hasOthers.value = false))
 const form = ref<InstanceType<typeof Acts>>()
 watch(chosen, async () => {
   await nextTick()
@@ -80,10 +105,26 @@ const run: Run = async (act: Act, values, files) => {
 </script>
 
 <template>
-  <section ref="section" class="panel days" aria-label="期限">
+  <NextCard
+    v-if="next"
+    class="no-print"
+    :next="next"
+    :row="nextRow"
+    :acts="next.acts ?? nextRow?.acts ?? nextAsk?.acts ?? []"
+    :run="run"
+  />
+  <section
+    ref="section"
+    class="panel days"
+    :class="{ 'no-print': suit !== undefined }"
+    aria-label="期限"
+  >
     <div class="top">
       <h2>期限</h2>
       <p v-if="data && !data.rows.length" class="soft">暂无需跟踪的期限。</p>
+      <p v-else-if="data && !near.length" class="soft">
+        本行 {{ horizon }} 天内无{{ nextRow ? '其他' : '' }}待办期限。
+      </p>
       <p v-if="said" class="soft" role="status">{{ said }}</p>
       <el-button
         v-if="data?.acts.length"
@@ -99,9 +140,14 @@ const run: Run = async (act: Act, values, files) => {
     </Blank>
     <template v-if="data">
       <div v-if="isEntering" class="part no-print">
-        <el-select v-model="chosen" filterable placeholder="登记事项" aria-label="登记事项">
-          <el-option v-for="one in data.acts" :key="one.key" :value="one.key" :label="one.name" />
-        </el-select>
+        <div class="choose">
+          <el-select v-model="chosen" filterable placeholder="登记事项" aria-label="登记事项">
+            <el-option v-for="one in offered" :key="one.key" :value="one.key" :label="one.name" />
+          </el-select>
+          <label
+            ><input v-model="hasOthers" type="checkbox" /> 其他（含不属于当前阶段的事项）</label
+          >
+        </div>
         <p v-if="!act" class="note">
           用于登记窗口提交、邮寄送达和债务人承诺等事项。法院平台已告知的无需登记。
         </p>
@@ -112,40 +158,52 @@ const run: Run = async (act: Act, values, files) => {
         <slot v-if="maySueAgain" name="ended" />
       </div>
       <OtherSuits class="part" :suits="data.suits" :own="suit" />
-      <div v-for="ask in data.asks" :key="ask.suit + ask.says" class="part ask">
+      <div v-for="ask in asks" :key="ask.suit + ask.says" class="part ask">
         <p>{{ ask.says }}</p>
         <Acts :acts="ask.acts" small :run="run" />
       </div>
       <ul>
         <DayRowLine
-          v-for="row in ours"
+          v-for="row in near"
           :key="keyOfRow(row)"
           :row="row"
           :run="run"
           :is-marked="isAsked(row)"
         />
       </ul>
-      <details v-if="theirs.length">
-        <summary>法院和对方的期限 {{ theirs.length }} 项</summary>
-        <ul>
-          <DayRowLine v-for="row in theirs" :key="keyOfRow(row)" :row="row" :run="run" />
-        </ul>
-      </details>
-      <details
-        v-if="entered.length"
-        :open="hasEntered || entered.some((one) => one.state === 'waits' || one.misfit)"
-      >
-        <summary>已登记事项 {{ entered.length }} 条</summary>
-        <ul>
-          <EnteredLine
-            v-for="one in entered"
-            :key="one.record"
-            :entry="one"
-            :loan="data.loan"
-            :run="run"
-          />
-        </ul>
-      </details>
+      <div class="folds">
+        <details v-if="far.length">
+          <summary>
+            较远的期限 {{ far.length }} 项<template v-if="firstFar"
+              >，最早为{{ firstFar.kind }} {{ longDate(firstFar.last!) }}</template
+            >
+          </summary>
+          <ul>
+            <DayRowLine v-for="row in far" :key="keyOfRow(row)" :row="row" :run="run" />
+          </ul>
+        </details>
+        <details v-if="theirs.length">
+          <summary>法院和对方的期限 {{ theirs.length }} 项</summary>
+          <ul>
+            <DayRowLine v-for="row in theirs" :key="keyOfRow(row)" :row="row" :run="run" />
+          </ul>
+        </details>
+        <details
+          v-if="entered.length"
+          :open="hasEntered || entered.some((one) => one.state === 'waits' || one.misfit)"
+        >
+          <summary>已登记事项 {{ entered.length }} 条</summary>
+          <ul>
+            <EnteredLine
+              v-for="one in entered"
+              :key="one.record"
+              :entry="one"
+              :loan="data.loan"
+              :run="run"
+            />
+          </ul>
+        </details>
+      </div>
     </template>
   </section>
 </template>
@@ -172,15 +230,30 @@ h2 {
   padding: 12px 20px;
   border-top: 1px solid #e8ecef;
 }
-.part > .el-select {
+.choose {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 8px 16px;
+  font-size: var(--t-table);
+}
+.choose > .el-select {
   max-width: 320px;
+}
+.folds:has(details) {
+  display: flex;
+  flex-wrap: wrap;
+  border-top: 1px solid #e8ecef;
+}
+.folds > [open] {
+  flex: 1 0 100%;
+  min-width: 0;
 }
 .ask {
   box-shadow: inset 3px 0 var(--warn);
 }
 summary {
   padding: 7px 20px;
-  border-top: 1px solid #e8ecef;
   color: var(--ink-2);
   font-size: var(--t-table);
   cursor: pointer;

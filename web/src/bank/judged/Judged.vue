@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
+import { useRoute } from 'vue-router'
 import Blank from '../../common/Blank.vue'
 import Mark from '../../common/Mark.vue'
 import { taken } from '../../common/client'
@@ -27,6 +28,20 @@ const scans = computed(() => `/api/suits/${props.reference}/evidence`)
 /** The keys of the stages that are shown; undefined until that is known. */
 const told = computed(() => (error.value ? [] : data.value?.stages.map(({ key }) => key)))
 defineExpose({ told })
+
+/** `?enter=` opens the first form of that stage. It waits for a frame, because a new address first
+ * scrolls the page to its top. */
+const route = useRoute()
+const forms = new Map<string, unknown>()
+watch(
+  () => data.value && route.query.enter,
+  (key) => {
+    const act = data.value?.stages.find((stage) => stage.key === key)?.acts[0]
+    const form = forms.get(String(key)) as InstanceType<typeof Acts> | undefined
+    if (act && !data.value?.debt?.is_entered) requestAnimationFrame(() => void form?.start(act))
+  },
+  { flush: 'post' },
+)
 
 /** An act may take its own button away, so what happened is told by its stage. */
 const said = ref<{ stage: string; words?: string }>()
@@ -67,7 +82,13 @@ const runIn =
           </template>
         </dl>
         <Items :items="stage.items" :scans="scans" :run="runIn(stage)" />
-        <Acts v-if="stage.acts.length" :acts="stage.acts" small :run="runIn(stage)" />
+        <Acts
+          v-if="stage.acts.length"
+          :ref="(form) => forms.set(stage.key, form)"
+          :acts="stage.acts"
+          small
+          :run="runIn(stage)"
+        />
         <p v-if="said?.stage === stage.key" class="soft" role="status">{{ said.words }}</p>
         <details v-if="stage.story?.length">
           <summary>登记记录</summary>

@@ -67,9 +67,11 @@ watch(figures, (now, _, onCleanup) => {
 /** Nothing is saved before its preview was shown. */
 const isReady = computed(() => isFull.value && (!isPreviewed.value || !!previewed.value))
 
-/** Quiet ones are many, one a row, and look like links. */
+/** Quiet ones are many, one a row, and look like links. One that only records what has happened
+ * elsewhere is grey and tagged, so that nobody takes it for doing the thing. */
+const isRecord = (act: Act) => act.event === 'enter' && !act.with?.replaces
 const looks = (act: Act) => ({
-  type: props.quiet || act.main ? ('primary' as const) : undefined,
+  type: (props.quiet ? !isRecord(act) : act.main) ? ('primary' as const) : undefined,
   size: props.small ? ('small' as const) : undefined,
   link: props.quiet,
 })
@@ -137,9 +139,9 @@ defineExpose({ start })
             act.name
           }}</el-button>
         </RouterLink>
-        <el-button v-else v-bind="looks(act)" :disabled="!!act.not" @click="start(act)">{{
-          act.name
-        }}</el-button>
+        <el-button v-else v-bind="looks(act)" :disabled="!!act.not" @click="start(act)"
+          ><span v-if="isRecord(act)" class="record" aria-hidden="true" />{{ act.name }}</el-button
+        >
       </template>
       <slot />
       <span v-for="act in acts.filter((one) => one.not)" :key="act.key" class="note">{{
@@ -190,6 +192,14 @@ form {
 .quiet :deep(.el-button.is-link) {
   padding: 0;
   font-size: var(--t-table);
+}
+.record::before {
+  content: '登记';
+  margin-right: 5px;
+  padding: 0 3px;
+  border: 1px solid;
+  border-radius: 3px;
+  font-size: 11px;
 }
 .said {
   white-space: normal;

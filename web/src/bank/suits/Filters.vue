@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { VIEWS, type Filter, type Row } from './rows'
+import { STAGES } from '../../common/states'
+import { UNPAID, VIEWS, isInStage, type Filter, type Row } from './rows'
 
-/** Counts by result, which are views; and what narrows the list. */
+/** Counts by result and by stage, which are tabs; and what narrows the list. */
 const props = defineProps<{ rows: Row[] }>()
 const filter = defineModel<Filter>({ required: true })
 
@@ -11,6 +12,15 @@ const counts = computed(() => {
   const n: Record<string, number> = { all: props.rows.length }
   for (const row of props.rows) n[row.view] = (n[row.view] ?? 0) + 1
   return n
+})
+/** Only the stages that some suit is in have a tab. */
+const stages = computed(() => {
+  const tabs = new Map<string, { key: string; name: string; n: number }>()
+  for (const { code, label } of props.rows.flatMap((row) => row.suit?.progress ?? []))
+    tabs.set(code, { key: code, name: label, n: (tabs.get(code)?.n ?? 0) + 1 })
+  const unpaid = props.rows.filter((row) => isInStage(row, UNPAID)).length
+  const own = STAGES.flatMap((code) => tabs.get(code) ?? [])
+  return own.length ? [{ key: UNPAID, name: '胜诉未结清', n: unpaid }, ...own] : []
 })
 const branches = computed(() => [...new Set(props.rows.map((row) => row.branch))].filter(Boolean))
 const set = (part: Partial<Filter>) => (filter.value = { ...filter.value, ...part })
@@ -23,9 +33,9 @@ const set = (part: Partial<Filter>) => (filter.value = { ...filter.value, ...par
         v-for="view in VIEWS"
         :key="view.key"
         type="button"
-        :class="{ on: filter.view === view.key }"
-        :aria-pressed="filter.view === view.key"
-        @click="set({ view: view.key })"
+        :class="{ on: !filter.stage && filter.view === view.key }"
+        :aria-pressed="!filter.stage && filter.view === view.key"
+        @click="set({ view: view.key, stage: '' })"
       >
         {{ view.name }} <b class="num">{{ counts[view.key] ?? 0 }}</b>
       </button>
@@ -62,6 +72,18 @@ const set = (part: Partial<Filter>) => (filter.value = { ...filter.value, ...par
       </el-select>
     </div>
   </div>
+  <div v-if="stages.length" class="tabs stages" role="group" aria-label="按案件阶段">
+    <button
+      v-for="stage in stages"
+      :key="stage.key"
+      type="button"
+      :class="{ on: filter.stage === stage.key }"
+      :aria-pressed="filter.stage === stage.key"
+      @click="set({ view: 'all', stage: stage.key })"
+    >
+      {{ stage.name }} <b class="num">{{ stage.n }}</b>
+    </button>
+  </div>
 </template>
 
 <style scoped>
@@ -95,6 +117,15 @@ const set = (part: Partial<Filter>) => (filter.value = { ...filter.value, ...par
   border-color: var(--brand);
   color: var(--brand-dark);
   font-weight: 600;
+}
+.stages {
+  flex-wrap: wrap;
+  padding: 0 8px;
+  border-bottom: 1px solid var(--line);
+  font-size: var(--t-table);
+}
+.stages button {
+  height: 38px;
 }
 .filters {
   margin-left: auto;

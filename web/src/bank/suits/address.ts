@@ -12,6 +12,7 @@ export const useFilter = (): Ref<Filter> => {
   const said = (name: string) => String(route.query[name] ?? '')
   const read = (): Filter => ({
     view: VIEWS.find((view) => view.key === said('view'))?.key ?? 'all',
+    stage: said('stage'),
     text: said('q'),
     branch: said('branch'),
     within: Number(said('within')) || 0,
@@ -24,8 +25,8 @@ export const useFilter = (): Ref<Filter> => {
     if (differs()) filter.value = read()
   }
   watch(() => route.fullPath, follow, { immediate: true })
-  watch(filter, ({ view, text, branch, within }) => {
-    const all = Object.entries({ view: view === 'all' ? '' : view, q: text, branch, within })
+  watch(filter, ({ view, stage, text, branch, within }) => {
+    const all = Object.entries({ view: view === 'all' ? '' : view, stage, q: text, branch, within })
     const query = Object.fromEntries(all.filter(([, value]) => value))
     if (differs()) void router.replace({ query })
   })

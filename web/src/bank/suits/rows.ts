@@ -1,7 +1,7 @@
 import type { components } from '../../api/bank'
 import type { Tone } from '../../common/Mark.vue'
 import { daysBetween } from '../../common/format'
-import { isOver, stateOf } from '../../common/states'
+import { isOver, isWonAndUnpaid, stateOf } from '../../common/states'
 
 type Schemas = components['schemas']
 export type Loan = Schemas['ListedLoan']
@@ -90,8 +90,17 @@ export const rowOfSuit = (suit: Suit): Row => {
   }
 }
 
+/** The tab beside those of the stages. A claim that was sold is not the bank's to collect. */
+export const UNPAID = 'unpaid'
+export const isInStage = ({ suit }: Row, stage: string): boolean =>
+  stage === UNPAID
+    ? isWonAndUnpaid(suit?.progress) && !(suit?.owed?.is_sold && !suit.owed.total)
+    : suit?.progress?.code === stage
+
 export interface Filter {
   view: View | 'all'
+  /** The code of a stage, UNPAID, or '' for any. */
+  stage: string
   text: string
   branch: string
   /** Days in which a right ends; 0: whenever. */
@@ -107,6 +116,7 @@ const has = (row: Row, text: string) =>
 
 export const matches = (row: Row, filter: Filter, today: string): boolean =>
   (filter.view === 'all' || row.view === filter.view) &&
+  (!filter.stage || isInStage(row, filter.stage)) &&
   (!filter.branch || row.branch === filter.branch) &&
   (!filter.within || (!!row.expiry && daysBetween(today, row.expiry.on) <= filter.within)) &&
   (!filter.text || has(row, plain(filter.text)))
