@@ -275,10 +275,9 @@ static enum gz_err note_missing_effect(const struct loan_history *history,
                                        struct history_suit       *suit)
 {
     const struct judgment j = judgment_of(history, suit->reference);
-    const bool            is_settlement = suit->part != NULL
-                                              ? suit->part->is_settlement
-                                              : j.paper != NULL && strcmp(j.paper, SETTLEMENT_PAPER) == 0;
-    struct loan_debt      debt;
+    const bool            is_mediated = j.paper != NULL && strcmp(j.paper, SETTLEMENT_PAPER) == 0;
+    const bool       is_settlement = suit->part != NULL ? suit->part->is_settlement : is_mediated;
+    struct loan_debt debt;
     if (!is_settlement || suit->paid_on.year != 0) return GZ_OK;
     const enum gz_err e =
         loan_debt_on(history, (struct debt_scope){.suit = suit->reference}, history->day, &debt);
