@@ -106,6 +106,10 @@ test('the list stands on every screen, and a row opens in place', async () => {
 })
 
 test('rows are chosen by keys; the bar tells their sum, and which a filter hides', async () => {
+  // If this script runs alone, the demonstration's robots are still collecting.
+  const desk = await openList()
+  const hasReady = async () => (await ask(desk, '/api/suits')).said.counts.ready >= 3
+  await until(hasReady, 'the robots’ collection', 240000)
   const page = await openList()
   assert.ok((await countOf(page, '可起诉')) >= 2, await page.locator('main').innerText())
   await view(page, '可起诉').click()
