@@ -299,11 +299,8 @@ static bool is_general_guarantee(const struct loan_history *history, const json_
 static const char *events_of_row(const struct deadline_offer *o, const struct row_way *way,
                                  const json_t *row)
 {
-    const bool is_held = json_member_is(row, "state", "held");
-    if (is_held && way->letter == NULL) return "enforcement_ended";
-    if (is_held)
-        return suit_stage_awaits_service(o->loan->history, json_member_str(row, "suit")) ? "served"
-                                                                                         : "";
+    if (strcmp(json_member_str(row, "state"), "held") == 0)
+        return way->letter == NULL ? "enforcement_ended" : "served";
     return way->letter != NULL && o->unfiled != NULL ? "filed" : way->events;
 }
 
@@ -319,6 +316,10 @@ json_t *deadline_acts_of_row(const struct deadline_offer *o, const json_t *row)
     const bool                is_late = strcmp(json_member_str(row, "state"), "running") != 0;
     DEFER(json_unref) json_t *known = entered_row_members(row);
     json_t                   *acts = deadline_acts_named(o, events_of_row(o, way, row), known);
+    /* Released callers expect this act also after the last service, so it is only marked. */
+    if (is_held && way->letter != NULL &&
+        !suit_stage_awaits_service(o->loan->history, json_member_str(row, "suit")))
+        json_object_set_new(json_array_get(acts, 0), "is_past", json_true());
     if (way->letter != NULL && account_may(o->who, ACT_SUIT_DRAFT) &&
         !is_general_guarantee(o->loan->history, row))
         add_letter(o, way, acts);

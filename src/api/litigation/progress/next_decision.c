@@ -171,7 +171,8 @@ enum gz_err possible_events_set(const struct deadline_offer *o, json_t *page)
     TRY(add_events_of_stages(o->loan, &names));
     json_array_foreach(json_object_get(page, "rows"), i, row)
         json_array_foreach(json_object_get(row, "acts"), k, act)
-            TRY(buf_add_all(&names, " ", json_member_str(act, "key")));
+            if (json_object_get(act, "is_past") == NULL)
+                TRY(buf_add_all(&names, " ", json_member_str(act, "key")));
     json_array_foreach(json_object_get(page, "acts"), i, act)
         if (fact_has_word(buf_bytes(&names), json_member_bytes(act, "key")))
             json_array_append(keys, json_object_get(act, "key"));

@@ -11,6 +11,7 @@ import { NEAR_DAYS, type DayRow, type Run } from './types'
 /** One last day: which right, by when, what is lost otherwise, and what ends or renews it. */
 const props = defineProps<{ row: DayRow; run?: Run; isMarked?: boolean }>()
 
+const acts = computed(() => props.row.acts?.filter((act) => !act.is_past) ?? [])
 const about = computed(() => {
   const { note, party, thing, suit_name } = props.row
   return [party, thing, note && `借据 ${note}`].filter(Boolean).join('，') || suit_name
@@ -61,7 +62,7 @@ const other = computed(() => {
       <p v-if="row.waits_for_review" class="soon">已申请放弃办理，待复核；同意前照常提醒。</p>
       <p v-if="row.rests_until" class="soft">已询问，{{ day(row.rests_until) }}再次询问。</p>
     </div>
-    <Acts v-if="run && row.acts?.length" :acts="row.acts" quiet :run="run" />
+    <Acts v-if="run && acts.length" :acts="acts" quiet :run="run" />
   </li>
 </template>
 
