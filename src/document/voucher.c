@@ -151,8 +151,21 @@ static enum gz_err write_annex(struct voucher_writer *x, const struct voucher_re
     return write_paragraph(&x->w, PAGE_BODY, "每条内容以其证据编号的存证证书为准。");
 }
 
+/* Without a closing, the reader is at least warned that the books are not the debt. */
+static enum gz_err write_closing(struct voucher_writer *x)
+{
+    const struct voucher *v = x->v;
+    if (v->closing.write != NULL) return v->closing.write(v->closing.ctx, &x->w);
+    if (v->is_for_suit || voucher_find(v, "case.judgment", 0) == NULL) return GZ_OK;
+    return write_paragraph(
+        &x->w, PAGE_STRONG,
+        "本笔贷款已经裁判。以上是账面记录，不含账面未记的法院执行款，余额不是当前欠款。"
+        "在工作台的贷款页打印的还款明细另列回款和欠款。");
+}
+
 static enum gz_err write_note(struct voucher_writer *x, const struct voucher_record *contract,
-                              const struct voucher_record *drawdown)
+                              const struct voucher_record *drawdown,
+                              const struct voucher_record *last)
 {
     TRY(write_title(x));
     TRY(write_unpublished(x));
@@ -160,6 +173,7 @@ static enum gz_err write_note(struct voucher_writer *x, const struct voucher_rec
     if (x->v->form == VOUCHER_NOTE) TRY(voucher_write_rates(x, drawdown->note));
     if (x->v->form == VOUCHER_NOTE) TRY(voucher_write_plan(x, drawdown->note));
     else TRY(voucher_write_repayments(x, drawdown));
+    if (x->v->form == VOUCHER_REPAYMENTS && drawdown == last) TRY(write_closing(x));
     if (x->v->is_for_suit) return write_annex(x, contract, drawdown);
     TRY(write_sources(x, contract, drawdown));
     return write_how(x);
@@ -178,7 +192,7 @@ static enum gz_err write_all(struct voucher_writer *x)
     if (drawdowns == NULL) return GZ_MEMORY;
     const size_t n = voucher_list(x->v, "loan.drawdown", 0, "occurred_at", drawdowns);
     if (contract == NULL || n == 0) return GZ_MISSING;
-    for (size_t i = 0; i < n; i++) TRY(write_note(x, contract, drawdowns[i]));
+    for (size_t i = 0; i < n; i++) TRY(write_note(x, contract, drawdowns[i], drawdowns[n - 1]));
     return GZ_OK;
 }
 

@@ -4,6 +4,8 @@
 #pragma once
 #include "document/font.h"
 
+struct writing; /* page_text.h */
+
 enum voucher_form { VOUCHER_NOTE, VOUCHER_REPAYMENTS };
 struct voucher_field {
     struct bytes name, label, text; /* UTF-8; masked already where the voucher is */
@@ -22,6 +24,11 @@ struct voucher_record {
     size_t                fields_n;
     struct voucher_field *fields;
 };
+/* Writes what the records alone do not tell, behind the last note's repayments. */
+struct voucher_closing {
+    enum gz_err (*write)(const void *ctx, struct writing *w);
+    const void *ctx;
+};
 struct voucher {
     enum voucher_form            form;
     bool                         masked;
@@ -31,6 +38,7 @@ struct voucher {
     uint64_t                     unpublished; /* records of the loan that are not in it */
     size_t                       records_n;
     const struct voucher_record *records; /* published ones, in the order of intake */
+    struct voucher_closing       closing; /* optional */
 };
 /* Append the PDF: the same voucher gives the same bytes. One section for each note, beginning a
  * page. GZ_MISSING: there is no contract, or no drawdown. */

@@ -55,6 +55,7 @@ static const struct fact notice_fact_list[] = {
     NOTICE_FACT(TRUTH, is_in_force), NOTICE_FACT(TRUTH, is_enforcing),
     NOTICE_FACT(TEXT, paper),        NOTICE_FACT(TEXT, parts),
     NOTICE_FACT(MONEY, due),         NOTICE_FACT(TRUTH, has_undecided),
+    NOTICE_FACT(TRUTH, is_estimate),
 };
 static const struct fact_group notice_group = {.size = sizeof(struct notice_facts),
                                                .facts = notice_fact_list,

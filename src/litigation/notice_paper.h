@@ -39,9 +39,10 @@ struct notice_facts {
 
     struct bytes court, case_no; /* of the suit, as far as they are known */
     bool         is_sued, is_in_force, is_enforcing;
-    struct bytes paper;         /* that has decided the suit; the next three are set only with it */
+    struct bytes paper;         /* that has decided the suit; the rest is set only with it */
     struct bytes parts;         /* of the total, in words; they replace principal and interest */
     struct money due;           /* of the total, if instalments leave some of it for later */
+    bool         is_estimate;   /* of the total */
     bool         has_undecided; /* the total includes notes that the paper is not about */
 };
 

@@ -156,6 +156,7 @@ static enum gz_err print_voucher(struct gathered_parts *g, enum voucher_form for
     DEFER(wiped_buf_fini) struct buf pdf = {0};
     struct voucher                   v = g->of->facts->rows;
     v.form = form;
+    v.closing = g->of->closing;
     v.matter = bytes_str(g->of->facts->matter);
     const enum gz_err e = voucher_pdf(g->of->fonts, &v, &pdf);
     if (e == GZ_MISSING)

@@ -3,7 +3,7 @@
  * that a court sees (app/loan/court_disclosure.h). Not inside the key gate. */
 #pragma once
 #include "app/loan/loan_facts.h"
-#include "document/font.h"
+#include "document/voucher.h"
 
 enum { PRINT_RECORDS_MAX = 100, PRINT_SIZE_MAX = 256 * 1024 * 1024 /* bytes of all originals */ };
 #define PRINT_REPAYMENTS "repayments"
@@ -12,8 +12,9 @@ struct record_printing {
     const struct bank       *bank;
     struct db               *db;
     struct fonts            *fonts;
-    const struct loan_facts *facts;  /* with what the courts have signed, and no more */
-    struct bytes             chosen; /* evidence numbers and PRINT_REPAYMENTS, apart by commas */
+    const struct loan_facts *facts;   /* with what the courts have signed, and no more */
+    struct bytes             chosen;  /* evidence numbers and PRINT_REPAYMENTS, apart by commas */
+    struct voucher_closing   closing; /* of the 还款明细 */
 };
 
 /* Both append, and have a sentence in *why with GZ_MALFORMED, GZ_LIMIT, GZ_CORRUPT, and GZ_MISSING:

@@ -2,18 +2,15 @@
 
 #include <string.h>
 
-#include "base/date.h"
 #include "litigation/input_value.h"
 #include "litigation/legal_figures.h"
 
 enum { MONTHS_OF_A_YEAR = 12, PER_CENT = 100, PER_MILLE = 1000, PER_MYRIAD = 10000 };
+enum { LPR_EVE = 19 }; /* of the day of the month on which the LPR is announced */
 
 #define LPR(year, month, day, one, five) {{year, month, day}, one, five},
 #define LPR_KNOWN_UNTIL(...)
-static const struct lpr_change {
-    struct date from;
-    int32_t     one_year, five_years;
-} lpr_changes[] = {
+static const struct lpr_quote lpr_changes[] = {
 #include "../../../data/legal/lpr.tbl"
 };
 #undef LPR
@@ -26,7 +23,7 @@ static const struct date lpr_known_until = {
 
 /* --- counting --------------------------------------------------------------------------------- */
 
-static int64_t yearly_rate_at(const struct judged_rate *r, const struct lpr_change *c)
+static int64_t yearly_rate_at(const struct judged_rate *r, const struct lpr_quote *c)
 {
     return r->fixed + r->times_ppm * (r->term == LPR_FIVE_YEARS ? c->five_years : c->one_year);
 }
@@ -34,13 +31,15 @@ static int64_t yearly_rate_at(const struct judged_rate *r, const struct lpr_chan
 /* Days before the first LPR are counted at the first. */
 exact judged_rate_sum(const struct judged_rate *r, int32_t first, int32_t end)
 {
-    exact sum = 0;
+    const size_t built_in = COUNT_OF(lpr_changes);
+    exact        sum = 0;
     if (r->term == LPR_NONE) return end > first ? (exact)r->fixed * (end - first) : 0;
-    for (size_t i = COUNT_OF(lpr_changes); i-- > 0 && end > first;) {
-        const int32_t changed = (int32_t)date_to_days(lpr_changes[i].from);
-        const int32_t from = i == 0 || changed < first ? first : changed;
-        if (from >= end) continue;
-        sum += (exact)yearly_rate_at(r, &lpr_changes[i]) * (end - from);
+    for (size_t i = built_in + r->later.n; i-- > 0 && end > first;) {
+        const struct lpr_quote *q = i < built_in ? &lpr_changes[i] : &r->later.all[i - built_in];
+        const int32_t           changed = (int32_t)date_to_days(q->from);
+        const int32_t           from = i == 0 || changed < first ? first : changed;
+        if (from >= end || (i >= built_in && changed <= date_to_days(lpr_known_until))) continue;
+        sum += (exact)yearly_rate_at(r, q) * (end - from);
         end = from;
     }
     return sum;
@@ -48,7 +47,12 @@ exact judged_rate_sum(const struct judged_rate *r, int32_t first, int32_t end)
 
 bool judged_rate_is_estimate(const struct judged_rate *r, int32_t day)
 {
-    return r->term != LPR_NONE && day > date_to_days(lpr_known_until);
+    if (r->term == LPR_NONE || day <= date_to_days(lpr_known_until)) return false;
+    if (r->later.n == 0) return true;
+    const struct date last = r->later.all[r->later.n - 1].from;
+    const struct date known = {last.year + last.month / MONTHS_OF_A_YEAR,
+                               last.month % MONTHS_OF_A_YEAR + 1, LPR_EVE};
+    return day > date_to_days(known);
 }
 
 /* --- reading ---------------------------------------------------------------------------------- */
@@ -118,7 +122,8 @@ static bool decode_floating_rate(struct bytes rest, struct judged_rate *r)
     int64_t      n;
     const bool   has_times = take_number(&after, &n) && TAKE(&after, "倍的", "倍");
     if (has_times) rest = after;
-    *r = (struct judged_rate){0, take_lpr_name(&rest), has_times ? n : PPM, ""};
+    *r = (struct judged_rate){
+        .term = take_lpr_name(&rest), .times_ppm = has_times ? n : PPM, .unsaid = ""};
     if (r->term == LPR_NONE || rest.n == 0 || has_times) return r->term != LPR_NONE && rest.n == 0;
     if (TAKE(&rest, "上浮", "加计")) {
         if (!take_number(&rest, &n) || !TAKE(&rest, "%", "％")) return false;

@@ -7,22 +7,36 @@
  */
 #pragma once
 #include "base/bytes.h"
+#include "base/date.h"
 #include "litigation/fen.h"
 
 enum { JUDGED_RATE_TEXT_MAX = 40 /* characters */ };
 enum lpr_term { LPR_NONE, LPR_ONE_YEAR, LPR_FIVE_YEARS };
 
+/* An LPR as it was announced, in ppm a year. */
+struct lpr_quote {
+    struct date from;
+    int32_t     one_year, five_years;
+};
+/* By day. They continue data/legal/lpr.tbl, and are passed over where that table is complete. */
+struct lpr_quotes {
+    struct lpr_quote *all;
+    size_t            n;
+};
+
 /* The yearly rate is `fixed` plus `times_ppm` of the day's LPR. */
 struct judged_rate {
-    int64_t       fixed; /* a year, in 10⁻¹² */
-    enum lpr_term term;
-    int64_t       times_ppm;
-    const char   *unsaid; /* the period that the text leaves out, such as "月利率"; or "" */
+    int64_t           fixed; /* a year, in 10⁻¹² */
+    enum lpr_term     term;
+    int64_t           times_ppm;
+    const char       *unsaid; /* the period that the text leaves out, such as "月利率"; or "" */
+    struct lpr_quotes later;
 };
 /* A daily rate is multiplied by day_base. False: the text is none of the forms above, or the rate
  * is 0 or above the 24 % a year that courts support. */
 bool  judged_rate_decode(struct bytes text, int day_base, struct judged_rate *out);
 /* The sum of the yearly rates of the days from `first` up to the eve of `end`, in 10⁻¹². */
 exact judged_rate_sum(const struct judged_rate *r, int32_t first, int32_t end);
-/* Whether the rate of this day is a guess, because data/legal/lpr.tbl ends before it. */
+/* Whether the rate of this day is a guess, because data/legal/lpr.tbl ends before it. A later
+ * quote is known to hold up to the 19th of the next month, as the LPR is announced on the 20th. */
 bool  judged_rate_is_estimate(const struct judged_rate *r, int32_t day);

@@ -1,10 +1,12 @@
 #include "litigation/judged/same_money.h"
 
+#include "litigation/same_text.h"
+
 enum same_round { SAME_BY_NUMBER, SAME_BY_AMOUNT, SAME_BY_DAYS, SAME_ROUNDS };
 
 static bool are_known_to_differ(struct bytes a, struct bytes b)
 {
-    return a.n > 0 && b.n > 0 && !bytes_eq(a, b);
+    return a.n > 0 && b.n > 0 && !numbers_are_same(a, b);
 }
 
 static bool is_same_money(enum same_round round, const struct told_money *transfer,
@@ -12,7 +14,7 @@ static bool is_same_money(enum same_round round, const struct told_money *transf
 {
     const int32_t later = repayment->day - transfer->day;
     if (round == SAME_BY_NUMBER)
-        return transfer->number.n > 0 && bytes_eq(transfer->number, repayment->number);
+        return transfer->number.n > 0 && numbers_are_same(transfer->number, repayment->number);
     if (are_known_to_differ(transfer->number, repayment->number) ||
         are_known_to_differ(transfer->payer, repayment->payer))
         return false;

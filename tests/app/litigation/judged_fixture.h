@@ -57,6 +57,12 @@ static inline void read_debt(struct judged_desk *d)
     assert_true(e == GZ_OK || e == GZ_MISSING);
 }
 
+static inline void await_trusted_clock(const struct judged_desk *d)
+{
+    for (int i = 0; i < 6000 && !witness_clock_is_trusted(d->sued.loan.b->f.clock); i++)
+        (void)usleep(10000);
+}
+
 static inline struct judged_desk open_desk(void **state, const char *today, const char *docket)
 {
     struct judged_desk d = {.sued = draft_suit_saying(state, SUIT),
@@ -64,8 +70,7 @@ static inline struct judged_desk open_desk(void **state, const char *today, cons
                             .today = today,
                             .settings = json_object()};
     add_filing(&d.sued, "S", "{'subject':['JJ-1']," BOTH "}", docket);
-    for (int i = 0; i < 6000 && !witness_clock_is_trusted(d.sued.loan.b->f.clock); i++)
-        (void)usleep(10000);
+    await_trusted_clock(&d);
     return d;
 }
 

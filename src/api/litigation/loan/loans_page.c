@@ -5,6 +5,7 @@
 #include "api/litigation/loan/loan_view.h"
 #include "api/litigation/record_acts.h"
 #include "app/evidence/print_records.h"
+#include "app/litigation/judged/recoveries.h"
 #include "app/litigation/suit/cited_records.h"
 #include "app/loan/find_loans.h"
 #include "app/loan/loan_reach.h"
@@ -165,8 +166,13 @@ static enum gz_err hand_out(void *ctx, struct page_call *call, records_maker mak
 {
     DEFER(loan_call_fini) struct loan_call c = {0};
     TRY(open_loan(ctx, call, SIGNED_RECORDS, &c));
-    const struct record_printing p = {c.l->bank, c.l->db, c.l->fonts, &c.facts,
-                                      json_member_bytes(call->body, "records")};
+    const struct recovered_loan  loan = {c.l, c.facts.matter_id, date_in_beijing(call->now)};
+    const struct record_printing p = {c.l->bank,
+                                      c.l->db,
+                                      c.l->fonts,
+                                      &c.facts,
+                                      json_member_bytes(call->body, "records"),
+                                      recoveries_closing(&loan)};
     TRY(make(&p, &call->reply->body, &call->why));
     call->reply->content_type = type;
     call->reply->status = 200;

@@ -114,7 +114,10 @@ static void add_doubt_notes(const json_t *debt, json_t *stage)
             json_string("对方曾逾期付款，调解书约定的违约责任尚未计入欠款。"
                         "请更正登记，填写逾期违约金或逾期利率；不再主张的，逾期违约金填 0。"));
     } else if (json_object_get(debt, "is_estimate") != NULL) {
-        judged_stage_say(stage, json_string("利息按系统所载最近一期 LPR 估算。"));
+        judged_stage_say(
+            stage,
+            json_string(
+                "利息按系统所载最近一期 LPR 估算：请运维人员在诉讼设置中补充此后公布的 LPR。"));
     }
 }
 

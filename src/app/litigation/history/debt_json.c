@@ -48,15 +48,13 @@ struct debt_parts {
  * the interest, so the three are one part. */
 static struct debt_parts parts_of_debt(const struct owed_debt *s)
 {
-    struct debt_parts p = {
+    return (struct debt_parts){
         {{"本金", s->left[OWED_PRINCIPAL]},
          {"利息（含罚息、复利）", s->left[OWED_INTEREST] + s->left[OWED_PENALTY]},
-         {"违约金", s->total},
+         {"违约金", s->left[OWED_DAMAGES] + s->left[OWED_LATE]},
          {"迟延履行期间的加倍利息", s->left[OWED_DELAY]},
          {"实现债权的费用", s->left[OWED_COSTS]},
          {"诉讼费", s->left[OWED_FEE]}}};
-    for (size_t i = 0; i < DEBT_PARTS; i++) p.all[2].fen -= i == 2 ? 0 : p.all[i].fen;
-    return p;
 }
 
 enum gz_err debt_add_parts(const struct loan_debt *d, struct buf *out)

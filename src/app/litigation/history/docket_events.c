@@ -7,6 +7,8 @@
 #include "app/litigation/suit/court_name.h"
 #include "app/litigation/suit/held_suit.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/suit/suit_text.h"
+#include "base/wiped_buf.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "litigation/same_text.h"
@@ -190,6 +192,23 @@ enum gz_err docket_events_add(const struct litigation *l, int64_t matter_id,
         char        name[COURT_NAME_MAX + 1];
         court_name_of(&feed, bytes_str(court), name);
         TRY(add_held_suit(held, name, history));
+    }
+    return GZ_OK;
+}
+
+enum gz_err docket_add_counter_costs(const struct litigation *l, struct loan_history *history)
+{
+    POOL_EACH(suit, history->suits) {
+        if (!suit->is_at_counter || suit->is_entered || suit->state[0] != 0) continue;
+        DEFER(key_gate_leave) struct key_gate *gate = key_gate_enter(l->bank->gate);
+        DEFER(suit_fini) struct suit           s = {0};
+        DEFER(wiped_buf_fini) struct buf       text = {0};
+        const enum gz_err                      e = suit_get(l->db, bytes_str(suit->reference), &s);
+        if (e == GZ_MISSING) continue;
+        TRY(e);
+        TRY(suit_text_open(l->bank, l->db, &s, &text));
+        DEFER(json_unref) json_t *said = json_loadb((const char *)text.p, text.n, 0, NULL);
+        suit->costs = money_fen(decode_sum(json_object_get(said, "result"), "costs").sum);
     }
     return GZ_OK;
 }

@@ -14,3 +14,6 @@ enum gz_err docket_events_add_held(const json_t *held, enum course_reader reader
 /* Sets is_end_unknown, and removes from `unserved` those who were served after all. Call it once
  * the history also has the events that staff have entered. */
 void        docket_mark_unknown_ends(struct loan_history *history);
+/* Sets the costs of each suit that was drafted here and filed on paper, as its complaint claims
+ * them. The history must have its entered events. */
+enum gz_err docket_add_counter_costs(const struct litigation *l, struct loan_history *history);

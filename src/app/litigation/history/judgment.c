@@ -7,6 +7,7 @@
 #include "app/litigation/history/judgment_money.h"
 #include "app/litigation/history/loan_debt.h"
 #include "app/litigation/history/suit_progress.h"
+#include "app/litigation/settings/suit_settings.h"
 #include "host/json_member.h"
 #include "litigation/daily_interest.h"
 #include "litigation/working_day.h"
@@ -197,6 +198,12 @@ void judgment_decode_part(struct loan_history *history, struct history_suit *sui
     part->days = days[0] == 0 ? -1 : (int)strtol(days, NULL, 10);
     part->is_settlement = json_member_is(entry, "paper", SETTLEMENT_PAPER);
     part->is_unreadable = !decode_rates(entry, &part->terms);
+    json_array_foreach(json_object_get(suit->judged, "lpr"), i, row) {
+        struct lpr_quote quote;
+        if (suit_settings_decode_lpr(row, &quote))
+            POOL_APPEND(pool, part->terms.floating.later, &quote);
+    }
+    part->terms.late.rate.later = part->terms.floating.later;
     if (json_member_is(entry, "runs_until", UNTIL_EFFECT))
         part->interest_end = INTEREST_ENDS_IN_FORCE;
     if (json_member_is(entry, "runs_until", UNTIL_PAY_BY))
@@ -310,14 +317,15 @@ static void mark_gone_parties(const struct loan_facts *f, const struct loan_answ
     }
 }
 
-enum gz_err judgments_add(const struct loan_facts *f, const struct loan_answer *a,
-                          struct loan_history *history)
+enum gz_err judgments_add(const json_t *settings, const struct loan_facts *f,
+                          const struct loan_answer *a, struct loan_history *history)
 {
     POOL_EACH(suit, history->suits) {
         const char *reference = suit->reference;
         /* A suit that was never drafted here has no page on which a part could be entered. */
         if (!judgment_is_known(history, reference) || suit->is_entered) continue;
-        suit->judged = json_pack("{s:o}", "entries", judgment_entries_of(f, reference));
+        suit->judged = json_pack("{s:o, s:O*}", "entries", judgment_entries_of(f, reference), "lpr",
+                                 json_object_get(settings, "lpr"));
         if (suit->judged == NULL) return GZ_MEMORY;
         const struct loan_event *filed = suit_progress_last(history, reference, ON(FILED));
         const struct judged_loan loan = {f, a, filed == NULL ? (struct name_list){0} : filed->notes,

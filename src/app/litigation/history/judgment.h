@@ -79,5 +79,5 @@ int32_t       judgment_day(const json_t *object, const char *member);
 
 /* Completes each decided suit of a history that has all other events. a is the loan's claim. Once a
  * judgment in force is paid, its notes get EVENT_SETTLED, whatever the bank's books still show. */
-enum gz_err judgments_add(const struct loan_facts *f, const struct loan_answer *a,
-                          struct loan_history *history);
+enum gz_err judgments_add(const json_t *settings, const struct loan_facts *f,
+                          const struct loan_answer *a, struct loan_history *history);

@@ -87,22 +87,25 @@ static enum gz_err count_decision(const struct loan_history *h, struct debt_scop
     return GZ_OK;
 }
 
-/* A limit on principal alone: the party owes that much principal, the same share of interest and
- * penalties, and all costs. Papers seldom fix that share, so the result is an estimate. */
+/* A limit on principal alone: the party owes what is left of that much principal, the share of
+ * interest and penalties that it has in the unpaid principal, and all costs. Papers seldom fix that
+ * share, so the result is an estimate. */
 static void limit_to_principal(const struct operative_part *part, struct loan_debt *d)
 {
     const int64_t     given = part->terms.given[OWED_PRINCIPAL];
     struct owed_debt *s = &d->sums;
     if (d->limit < given) {
+        const int64_t whole = s->left[OWED_PRINCIPAL] > 0 ? s->left[OWED_PRINCIPAL] : given;
+        const int64_t own = lesser_of(whole, d->limit_left);
         s->total = 0;
         for (size_t pot = 0; pot < OWED_POTS; pot++) {
             if (pot == OWED_PRINCIPAL) s->left[pot] = lesser_of(s->left[pot], d->limit_left);
             else if (pot > OWED_COSTS)
-                s->left[pot] = (int64_t)exact_round((exact)s->left[pot] * d->limit, given);
+                s->left[pot] = (int64_t)exact_round((exact)s->left[pot] * own, whole);
             s->total += s->left[pot];
         }
         s->due = lesser_of(s->due, s->total);
-        s->daily = (int64_t)exact_round((exact)s->daily * d->limit, given);
+        s->daily = (int64_t)exact_round((exact)s->daily * own, whole);
         d->is_estimate = true;
     }
     d->limit = d->limit_left = 0;
@@ -215,6 +218,7 @@ static void add_debt_part(struct loan_debt *sum, enum debt_basis basis, struct o
     to->due += sums.due;
     to->daily += sums.daily;
     to->overpaid += sums.overpaid;
+    to->is_penalty_open |= sums.is_penalty_open;
     if (sums.total > 0 && sums.pay_by < to->pay_by) to->pay_by = sums.pay_by;
     if (sums.paid_on > to->paid_on) to->paid_on = sums.paid_on;
 }
@@ -316,6 +320,7 @@ enum gz_err loan_debt_on(const struct loan_history *h, struct debt_scope scope, 
         TRY(count_decided_suit(h, (struct debt_scope){suit->reference, scope.party}, day, &debt));
         if (parts == 0) parts++;
         else add_debt_part(&debt, before.basis, before.sums, &parts);
+        debt.is_estimate |= before.is_estimate;
     }
     if (scope.suit == NULL || !is_suit_decided(h, loan_history_suit(h, scope.suit)))
         add_undecided_notes(h, scope, day, &debt, &parts);

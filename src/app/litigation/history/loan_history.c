@@ -265,9 +265,10 @@ static enum gz_err make_history(const struct litigation *l, const struct loan_fa
     TRY(add_recorded_events(l, f, q, h));
     TRY(docket_events_add(l, f->matter_id, h));
     TRY(entered_events_add(l->db, f, h));
+    TRY(docket_add_counter_costs(l, h));
     docket_mark_unknown_ends(h);
     loan_history_mark_unproved(h);
-    TRY(judgments_add(f, a, h));
+    TRY(judgments_add(l->settings, f, a, h));
     TRY(loan_history_check(h));
     *out = h;
     h = NULL;

@@ -30,7 +30,9 @@ struct history_suit {
     bool               is_end_unknown; /* it is concluded, and nobody has said how */
 
     /* The rest is set for a decided suit that has a page (judgment.h). */
-    json_t *judged; /* {"entries": judgment_entries.h, "came_in", "remitted": judgment_money.h} */
+    /* {"entries": judgment_entries.h, "came_in", "remitted": judgment_money.h, "lpr"?: as in the
+     * settings} */
+    json_t                *judged;
     struct operative_part *part;          /* the one that holds, decoded; NULL: none is entered */
     struct date            paid_on;       /* money has paid all, or the court has enforced all */
     struct date            part_due_on;   /* since then the operative part has not been entered */

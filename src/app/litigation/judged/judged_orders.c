@@ -154,7 +154,8 @@ static enum gz_err order_guarantors(const struct ordering *x, struct buf *out)
     json_array_foreach(json_object_get(x->debt, "liable"), i, one) {
         const bool is_general = json_member_is(one, "part", "general");
         if (!is_general && !json_member_is(one, "part", "joint")) continue;
-        if (json_member_is(one, "max_left", "0.00")) continue;
+        if (json_member_is(one, "max_left", "0.00") || json_object_get(one, "gone_on") != NULL)
+            continue;
         TRY(buf_add_all(out, out->n == 0 ? "" : "；", json_member_str(one, "name"), "对上述债务"));
         if (is_general) TRY(buf_add_str(out, "就债务人的财产依法强制执行仍不能履行的部分"));
         if (judgment_fen(one, "max") > 0) {

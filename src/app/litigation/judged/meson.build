@@ -5,4 +5,5 @@ app_sources += files(
   'judged_form.c',
   'judged_orders.c',
   'read_part.c',
+  'recoveries.c',
 )

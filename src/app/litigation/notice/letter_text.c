@@ -177,6 +177,8 @@ const char *letter_loan_obstacle(const struct letter_loan *loan, enum notice_kin
     const bool             is_decided = decided_suit(loan->history) != NULL;
     if (suit != NULL && loan_history_suit(loan->history, suit)->is_end_unknown)
         return "案件已结案，结果尚未登记：请先在案件中登记裁判结果";
+    if (d.sums.is_penalty_open && is_discharged(&d))
+        return "调解书的违约责任尚未登记：请先在案件中更正登记，填写逾期违约金或逾期利率";
     if (is_decided && is_discharged(&d)) return "按裁判文书已无欠款，无需起草通知";
     if (is_decided && kind == NOTICE_CALL && loan_sums_total(d.contract) == 0)
         return "借款已经裁判，无需宣布提前到期：如需催收，请起草催收函";
@@ -223,6 +225,7 @@ static enum gz_err set_judged_figures(const struct loan_debt *d, struct buf *par
     TRY(debt_add_parts(d, parts));
     out->parts = buf_bytes(parts);
     out->total = money_of_fen(d->sums.total);
+    out->is_estimate = d->is_estimate;
     if (d->sums.due < d->sums.total) out->due = money_of_fen(d->sums.due);
     return GZ_OK;
 }

@@ -20,7 +20,7 @@ struct members {
     const struct fact_group *group;
     const char              *taken; /* the group's members allowed here; NULL: all */
 };
-static const struct members of_file = {.own = {"branches", "texts", "matters"}};
+static const struct members of_file = {.own = {"branches", "texts", "matters", "lpr"}};
 static const struct members of_rows[] = {
     {{"lender", "sub_branch", "terms"}, &suit_group, "form court mediation plaintiff"},
     {{"template_id", "template_version"}, &suit_group, "contract"},

@@ -6,12 +6,17 @@
 #include "app/litigation/settings_shelf.h"
 #include "app/loan/loan_stranger.h"
 #include "app/record/loan_number.h"
+#include "base/beijing.h"
 #include "base/folded_number.h"
 #include "host/host.h"
+#include "host/json_member.h"
 #include "host/json_ref.h"
 #include "host/typed_json.h"
+#include "litigation/input_value.h"
 #include "litigation/loan/loan.h"
 #include "litigation/same_text.h"
+
+enum { LPR_PPM_MAX = 100000 }; /* a rate above 10 % is taken for a typing error */
 
 /* --- reading ---------------------------------------------------------------------------------- */
 
@@ -71,9 +76,44 @@ static enum gz_err check_terms(const char *path, const json_t *settings, struct 
     return e;
 }
 
+static bool decode_lpr_rate(const json_t *row, const char *member, int32_t *ppm)
+{
+    return input_rate_decode(json_member_bytes(row, member), ppm) && *ppm > 0 &&
+           *ppm <= LPR_PPM_MAX;
+}
+
+bool suit_settings_decode_lpr(const json_t *row, struct lpr_quote *out)
+{
+    return date_decode(json_member_bytes(row, "on"), &out->from) == GZ_OK &&
+           decode_lpr_rate(row, "one_year", &out->one_year) &&
+           decode_lpr_rate(row, "five_years", &out->five_years);
+}
+
+/* A mistyped future day would let estimated interest pass as exact until then. */
+static enum gz_err check_lpr(const char *path, const json_t *settings, struct buf *why)
+{
+    const int64_t    today = date_to_days(date_in_beijing(clock_now()));
+    int64_t          before = 0;
+    struct lpr_quote quote;
+    const json_t    *row;
+    size_t           i;
+    json_array_foreach(json_object_get(settings, "lpr"), i, row) {
+        const int64_t day = suit_settings_decode_lpr(row, &quote) ? date_to_days(quote.from) : 0;
+        if (day <= before || day > today) {
+            (void)buf_addf(why,
+                           "%s: lpr 第 %zu 项不能使用：on 是公布日，须按先后排列且不晚于今日；"
+                           "one_year 和 five_years 是加引号的百分数，不超过 10\n",
+                           path, i + 1);
+            return GZ_MALFORMED;
+        }
+        before = day;
+    }
+    return GZ_OK;
+}
+
 enum gz_err suit_settings_read(const char *path, json_t **out, struct buf *why)
 {
-    static const char *const  lists[] = {"branches", "texts", "matters"};
+    static const char *const  lists[] = {"branches", "texts", "matters", "lpr"};
     DEFER(json_unref) json_t *settings = NULL;
     TRY(typed_json_file(path, SUIT_SETTINGS_MAX, &settings, why));
     for (size_t i = 0; i < COUNT_OF(lists); i++) {
@@ -87,6 +127,7 @@ enum gz_err suit_settings_read(const char *path, json_t **out, struct buf *why)
         trim_all(json_object_get(settings, "matters")) != 0)
         return GZ_MEMORY;
     TRY(check_terms(path, settings, why));
+    TRY(check_lpr(path, settings, why));
     *out = json_incref(settings);
     return GZ_OK;
 }

@@ -6,11 +6,14 @@
 #include <jansson.h>
 
 #include "app/loan/loan_facts.h"
+#include "litigation/judged/judged_rate.h"
 
 enum { SUIT_SETTINGS_MAX = 16 * 1024 * 1024 };
 
 /* GZ_MISSING: there is no such file; GZ_MALFORMED: *why says what is wrong, and where. */
 enum gz_err suit_settings_read(const char *path, json_t **out, struct buf *why);
+/* Decodes a row of the list "lpr". False: it lacks a day or a plausible rate. */
+bool        suit_settings_decode_lpr(const json_t *row, struct lpr_quote *out);
 /* The row for the loan's lender and sub-branch: form, court, mediation, plaintiff. NULL: none. */
 json_t     *suit_settings_branch(const json_t *settings, const struct loan_facts *f);
 /* The terms of that row, which apply where the contract's record is silent. NULL if it has none. */

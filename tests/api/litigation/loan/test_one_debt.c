@@ -3,6 +3,8 @@
  * compared with sums that the test keeps. */
 #include "api/litigation/loan/loan_view.h"
 #include "api/litigation/suit/suit_view.h"
+#include "api/people/phone_operations.h"
+#include "app/evidence/print_records.h"
 #include "app/litigation/board/days_board.h"
 #include "app/litigation/board/suit_board.h"
 #include "app/litigation/board/suit_overview.h"
@@ -11,17 +13,31 @@
 #include "app/litigation/history/history_json.h"
 #include "app/litigation/judged/enter_judged.h"
 #include "app/litigation/judged/judged_debt.h"
+#include "app/litigation/judged/recoveries.h"
 #include "app/litigation/motion/cosigned_suit.h"
 #include "app/litigation/notice/letter_course.h"
 #include "app/litigation/notice/letter_text.h"
 #include "app/record/loan_text.h"
+#include "app/record/lookup_hash.h"
 #include "base/beijing.h"
+#include "base/text.h"
 #include "host/json_text.h"
 #include "store/litigation/kept_life.h"
 
-enum { LIVES = 12, STEPS_AFTER_DECISION = 5 };
+enum { LIVES = 12, STEPS_AFTER_DECISION = 5, STATEMENT_SIZE = 16384 };
 enum outcome { JUDGED_IN_FULL, JUDGED_IN_PART, SETTLED, WITHDRAWN_UNPAID, PAID_IN_SUIT, OUTCOMES };
-enum reader { BY_LIST, BY_TODAY, BY_SUIT, BY_COURSE, BY_LETTER, BY_PHONE, BY_MOTION, READERS };
+enum reader {
+    BY_LIST,
+    BY_TODAY,
+    BY_SUIT,
+    BY_COURSE,
+    BY_LETTER,
+    BY_PHONE,
+    BY_PHONE_HOME,
+    BY_MOTION,
+    BY_STATEMENT,
+    READERS
+};
 
 static unsigned lives_begun, compared[READERS];
 static uint64_t stages_seen;
@@ -36,7 +52,7 @@ struct life {
     char               today[DATE_TEXT_SIZE];
     /* What the test itself knows. Sums are fen; `given` is 0 until the operative part is entered.
      */
-    int64_t            costs, paid, given, paid_since;
+    int64_t            costs, paid, given, paid_since, recovered;
     bool               is_pending, is_decided, is_cleared, is_sold;
     json_t            *letter; /* the last one, as if it were still unsent */
 
@@ -245,6 +261,67 @@ static void check_phone(struct life *l)
     if (told[0] != 0 || l->given > 0) expect_same(l, BY_PHONE, told);
 }
 
+/* Once the borrower has a decision, the row of his loan has its sum in place of the books'. */
+static void check_phone_home(struct life *l)
+{
+    const struct litigation  *in = &l->x->l;
+    DEFER(json_unref) json_t *home = NULL;
+    struct page_call          call = {.now = beijing_midnight(l->day)};
+    uint8_t                   person[PERSON_HASH_SIZE];
+    for (bool did = true; did;) assert_ok(loan_people_index(in->bank, in->db, &did));
+    lookup_hash_person(in->bank, BYTES_LIT(LIN), person);
+    text_to_hex((struct bytes){person, sizeof person}, call.who.name);
+    assert_ok(phone_get_home(&(struct phone_view){in->bank, in->db, in->settings}, &call, &home));
+    EXPECT(l, json_array_size(json_object_get(home, "loans")) == 1);
+    EXPECT(l, (json_path_get(home, "loans/0/judged") != NULL) == l->is_decided);
+    if (l->is_decided) expect_same(l, BY_PHONE_HOME, text_in(home, "loans/0/judged/owed"));
+}
+
+/* The text of the printed 还款明细 without blanks and commas. */
+static void read_statement(struct life *l, char text[STATEMENT_SIZE])
+{
+    const struct litigation     *in = &l->x->l;
+    const struct recovered_loan  loan = {in, l->facts.matter_id, l->day};
+    const struct record_printing p = {in->bank,
+                                      in->db,
+                                      in->fonts,
+                                      &l->facts,
+                                      BYTES_LIT(PRINT_REPAYMENTS),
+                                      recoveries_closing(&loan)};
+    DEFER(buf_fini) struct buf   pdf = {0}, why = {0};
+    char                         path[] = "/tmp/statement-XXXXXX", command[128];
+    const int                    fd = mkstemp(path);
+    assert_ok(records_print(&p, &pdf, &why));
+    assert_int_equal(write(fd, pdf.p, pdf.n), (ssize_t)pdf.n);
+    (void)close(fd);
+    (void)snprintf(command, sizeof command, "pdftotext -layout %s - | tr -d ' ,\\n'", path);
+    FILE *lines = popen(command, "r");
+    assert_non_null(lines);
+    text[fread(text, 1, STATEMENT_SIZE - 1, lines)] = 0;
+    assert_int_equal(pclose(lines), 0);
+    (void)unlink(path);
+}
+
+/* The sum that follows the label, or "". */
+static const char *printed_sum(const char *text, const char *label, char sum[MONEY_TEXT_SIZE])
+{
+    const char *at = strstr(text, label);
+    at = at == NULL ? "" : at + strlen(label);
+    (void)snprintf(sum, MONEY_TEXT_SIZE, "%.*s", (int)strspn(at, "0123456789."), at);
+    return sum;
+}
+
+static void check_statement(struct life *l)
+{
+    char text[STATEMENT_SIZE], sum[MONEY_TEXT_SIZE];
+    read_statement(l, text);
+    assert_says(text, "还款明细");
+    EXPECT(l, (strstr(text, "回款合计") != NULL) == l->is_decided);
+    if (!l->is_decided) return;
+    EXPECT(l, fen_of_text(printed_sum(text, "回款合计", sum)) == l->paid + l->recovered);
+    expect_same(l, BY_STATEMENT, printed_sum(text, "欠款合计", sum));
+}
+
 /* Both instalments of a settlement are due by the end of May. */
 static void check_application(struct life *l)
 {
@@ -264,6 +341,8 @@ static void check_all_readers(struct life *l)
     check_lists(l);
     check_suit_page(l);
     check_phone(l);
+    check_phone_home(l);
+    check_statement(l);
     check_application(l);
 }
 
@@ -316,6 +395,7 @@ static void recover_money(struct life *l, int64_t fen)
                    money_encode(money_of_fen(fen), sum));
     enter_step(l, judged_ask_transfer, enter_transfer, typed);
     l->paid_since += fen;
+    l->recovered += fen;
 }
 
 static void bring_suit(struct life *l)

@@ -96,10 +96,55 @@ static void sales_write_offs_and_estimates_are_marked(void **state)
     assert_false(debt_of(JUDGED, DECIDED, (struct debt_scope){.suit = "S"}, later).is_estimate);
 }
 
+/* G is liable for 300.00 of the principal of 900.00, and for the interest on that. */
+static void a_limit_on_principal_bears_its_own_interest(void **state)
+{
+    static const struct {
+        const char *came_in;
+        int64_t     principal, total;
+    } rows[] = {
+        {"", 30000, 35300}, /* with 10 days at 0.1 %, and all costs */
+        {"{'on':'2025-06-01','amount':'350.00','by':'甲'}", 30000, 30300},
+        {"{'on':'2025-06-01','amount':'750.00','by':'甲'}", 20000, 20200},
+        {"{'on':'2025-06-01','amount':'350.00','by':'乙'}", 0, 0},
+    };
+    char suit[512];
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(rows); i++) {
+        (void)snprintf(suit, sizeof suit,
+                       "'judged':{'entries':[{'event':'part','state':'counts','day':'2025-06-01',"
+                       "'counted_until':'2025-05-31','principal':'900.00','costs':'50.00',"
+                       "'rate':'36','liable':[{'key':'G','part':'joint','max_principal':'300.00'}]"
+                       "}],'came_in':[%s]}",
+                       rows[i].came_in);
+        const struct loan_debt d = debt_of(suit, DECIDED, (struct debt_scope){"S", "G"}, today);
+        if (d.sums.left[OWED_PRINCIPAL] != rows[i].principal || d.sums.total != rows[i].total)
+            fail_msg("row %zu: total %lld", i, (long long)d.sums.total);
+        assert_true(d.is_estimate);
+    }
+}
+
+/* The text of the first suit closes itself and opens a second one, T, about the note N. */
+static void one_estimated_judgment_makes_the_whole_debt_an_estimate(void **state)
+{
+    const struct loan_debt d =
+        debt_of("'judged':{'entries':[{'event':'part','state':'counts','day':'2025-06-01',"
+                "'counted_until':'2025-05-31','principal':'900.00','rate_text':'LPR'}]}},"
+                "'T':{" JUDGED,
+                DECIDED EVENT("filed", "03-04", "'suit':'T','parties':['B'],'notes':['N']")
+                    EVENT("decided", "06-01", "'suit':'T'"),
+                (struct debt_scope){0}, (struct date){2080, 1, 1});
+    (void)state;
+    assert_int_equal(d.sums.left[OWED_PRINCIPAL], 170000);
+    assert_true(d.is_estimate);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_note_is_owed_by_its_contract_or_its_judgment),
+        cmocka_unit_test(a_limit_on_principal_bears_its_own_interest),
+        cmocka_unit_test(one_estimated_judgment_makes_the_whole_debt_an_estimate),
         cmocka_unit_test(sales_write_offs_and_estimates_are_marked)};
     return cmocka_run_group_tests(tests, NULL, NULL) != 0;
 }

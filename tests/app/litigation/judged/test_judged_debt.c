@@ -3,7 +3,9 @@
 
 #include "app/litigation/history_fixture.h"
 #include "app/litigation/judged_fixture.h"
+#include "app/litigation/history/debt_json.h"
 #include "app/litigation/history/judgment_money.h"
+#include "app/litigation/notice/letter_text.h"
 #include "app/litigation/deadline/deadline_rows.h"
 #include "app/litigation/correction/suit_changes.h"
 #include "app/record/loan_text.h"
@@ -46,6 +48,37 @@ static void assert_refused(struct judged_desk *d, judged_step step, const char *
 {
     if (try_step(d, step, typed) == GZ_OK || strstr(d->why, words) == NULL)
         fail_msg("%s: %s", typed, d->why);
+}
+
+/* The text of today's demand on the borrower, or why none is written. */
+static void assert_letter_says(struct judged_desk *d, const char *words)
+{
+    DEFER(letter_loan_fini) struct letter_loan loan = {0};
+    DEFER(json_unref) json_t                  *letter = NULL;
+    const struct litigation                    l = litigation_of(d);
+    read_debt(d);
+    assert_ok(letter_loan_open(&l, d->history->id, day_of_text(d->today), &loan));
+    const struct letter_order order = {NOTICE_DEMAND, json_array_get(loan.parties, 0), "TZ-1", ""};
+    const char               *text = letter_loan_obstacle(&loan, NOTICE_DEMAND);
+    if (text == NULL) {
+        assert_ok(letter_compose(&loan, &order, &letter));
+        text = json_string_value(json_path_get(letter, "rows/0/1"));
+    }
+    if (strstr(text, words) == NULL) fail_msg("%s is not in: %s", words, text);
+}
+
+/* Stores a record as the pages do, past the checks of today's forms. */
+static void store_entry(struct judged_desk *d, const char *kind, const char *quoted)
+{
+    DEFER(buf_fini) struct buf    why = {0};
+    DEFER(json_unref) json_t     *fields = json_of_quoted(quoted);
+    const struct litigation       l = litigation_of(d);
+    const struct permit           permit = account_permit(&d->officer, ACT_SUIT_ENTER);
+    const struct record_entering  by = {l.bank, l.db, &d->officer, &permit, clock_now()};
+    const struct entered_addition a = {
+        .loan_id = d->sued.suit.matter_id, .kind = kind, .fields = fields};
+    if (enter_addition(&by, &a, d->record, &why) != GZ_OK)
+        fail_msg("%s: %.*s", quoted, (int)why.n, (const char *)why.p);
 }
 
 static void no_sum_is_judged_before_somebody_enters_it(void **state)
@@ -443,10 +476,95 @@ static void a_rate_is_taken_as_the_paper_writes_it(void **state)
     }
     assert_debt(&d, "owed/interest", "6025.83"); /* 80 days at 4.65 %, and one at 4.5 % */
     assert_debt(&d, "is_estimate", "");
-    d.today = "2035-01-01";
+    d.today = "2080-01-01";
     assert_debt(&d, "is_estimate", "true");
     assert_refused(&d, enter_judgment, "{'rate':'万分之七'" AGAIN "}", "不超过 24");
     assert_refused(&d, enter_judgment, "{'rate':'LPR的若干倍'" AGAIN "}", "“另定利率”");
+}
+
+/* The rates in the settings are invented. With 100,000 yuan, 3.6 % a year is 10.00 a day. */
+static void the_settings_extend_the_table_of_the_lpr(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2080-03-20", DOCKET(JUDGED));
+    take_step(&d, enter_judgment, "{'runs':'按另定的年利率','rate':'LPR'}");
+    assert_debt(&d, "is_estimate", "true");
+    assert_letter_says(&d, "元（估算，以人民法院核定为准）。");
+    json_object_set_new(d.settings, "lpr",
+                        json_of_quoted("[{'on':'2025-01-20','one_year':'9','five_years':'9'},"
+                                       "{'on':'2080-01-22','one_year':'3.6','five_years':'9'},"
+                                       "{'on':'2080-02-20','one_year':'7.2','five_years':'9'}]"));
+    assert_debt(&d, "is_estimate", "");
+    assert_debt(&d, "owed/daily", "20.00");
+    assert_letter_says(&d, "元。");
+    const int64_t later = judgment_fen(json_object_get(d.debt, "owed"), "interest");
+    d.today = "2080-02-10";
+    assert_debt(&d, "owed/daily", "10.00");
+    assert_int_equal(later - judgment_fen(json_object_get(d.debt, "owed"), "interest"),
+                     10 * 1000 + 29 * 2000);
+    d.today = "2080-03-21"; /* the rate of 20 March is not known */
+    assert_debt(&d, "is_estimate", "true");
+    d.today = "2025-06-02"; /* the program's own table goes first */
+    assert_debt(&d, "owed/daily", "8.33");
+}
+
+/* The fields are those that the release of 27 December 2026 stored, and the sums those it gave. */
+static void a_part_of_the_released_version_keeps_its_sums(void **state)
+{
+    static const char *const cases[][3] = {
+        {"'principal':'100000.00','runs':'按合同约定','rate':'5.4','compound_rate':'5.4'",
+         "owed/total", "110126.93"},
+        {"'principal':'80000.00','runs':'不再计息'", "owed/total", "84097.98"},
+        {"'principal':'100000.00','runs':'按另定的年利率','rate':'5.4'", "owed/interest",
+         "5770.98"},
+        {"'principal':'60000.00','deducted_until':'2026-03-02','rate':'5.4'" SIMPLE,
+         "owed/interest", "3712.98"}};
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2026-12-21", JUDGED_2026);
+    char                                       fields[1024];
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
+        (void)snprintf(fields, sizeof fields,
+                       "{'event':'part','title':'登记判项','suit':'S','paper':'民事判决书',"
+                       "'instance':'一审','day':'2026-03-16','interest':'310.00',"
+                       "'penalty':'315.00','compound':'0.98','costs':'0.00','fee':'0.00',"
+                       "'counted_until':'2026-01-11','day_base':'360','days':'10',%s}",
+                       cases[i][0]);
+        if (i == 3) record_repayment(d.sued.loan, "2026-03-02", "40000.00", "0.00", "");
+        store_entry(&d, JUDGMENT_KIND, fields);
+        assert_debt(&d, cases[i][1], cases[i][2]);
+        assert_debt(&d, "is_estimate", "");
+        if (i == 2)
+            assert_non_null(strstr(json_string_value(json_path_get(d.debt, "orders/1")),
+                                   "按年利率5.4%计算至实际清偿之日"));
+    }
+}
+
+static void nothing_is_requested_against_a_dead_guarantor(void **state)
+{
+    DEFER(judged_desk_fini) struct judged_desk d = open_desk(state, "2026-04-10", JUDGED_2026);
+    take_step(&d, enter_judgment, PART(""));
+    assert_debt(&d, "orders/2", "周建对上述债务承担连带清偿责任。");
+    record_on(d.sued.loan, "2026-04-08", "loan.status", "'status':'死亡','party.name':'周建'");
+    assert_debt(&d, "orders/2", "");
+}
+
+static void a_suit_from_the_counter_adds_its_costs(void **state)
+{
+    DEFER(judged_desk_fini)
+    struct judged_desk d = {.sued = draft_suit_saying(state, SUIT),
+                            .officer = {.name = "yu", .branch = "一支行", .role = ROLE_OFFICER},
+                            .today = "2025-03-10",
+                            .settings = json_object()};
+    await_trusted_clock(&d);
+    record_on(d.sued.loan, "2024-03-01", "loan.repayment_plan",
+              "'note_no':'JJ-1','instalment':'1','due_date':'2024-06-03','principal':'100000.00',"
+              "'interest':'940.00'");
+    read_debt(&d);
+    const int64_t before = money_fen(debt_total(d.history, NULL, d.history->day).sum);
+    store_entry(&d, ENTERED_KIND,
+                "{'event':'filed','title':'已在窗口起诉','suit':'S','occurred_at':'2025-03-03',"
+                "'parties':'林晓岚'}");
+    read_debt(&d);
+    assert_true(before > 0 && loan_history_suit(d.history, "S")->is_at_counter);
+    assert_int_equal(money_fen(debt_total(d.history, NULL, d.history->day).sum), before + 300000);
 }
 
 static void damages_and_a_limit_on_principal_are_named_so(void **state)
@@ -475,6 +593,7 @@ static void a_late_settlement_is_not_paid_off(void **state)
     assert_debt(&d, "is_paid", "false");
     assert_debt(&d, "is_penalty_open", "true");
     assert_true(has_row(&d, "enforce"));
+    assert_letter_says(&d, "违约责任尚未登记");
     (void)snprintf(d.record, sizeof d.record, "%s",
                    json_member_str(judgment_part(d.history, "S"), "record"));
     take_step(&d, enter_settlement, LATE(AGAIN ",'late_rate':'12%','late_from':'2025-12-23'"));
@@ -534,6 +653,10 @@ int main(int argc, char **argv)
         INSTALLED_TEST(interest_ends_where_the_paper_says),
         INSTALLED_TEST(interest_runs_on_the_principal_of_its_time),
         INSTALLED_TEST(a_rate_is_taken_as_the_paper_writes_it),
+        INSTALLED_TEST(the_settings_extend_the_table_of_the_lpr),
+        INSTALLED_TEST(a_part_of_the_released_version_keeps_its_sums),
+        INSTALLED_TEST(nothing_is_requested_against_a_dead_guarantor),
+        INSTALLED_TEST(a_suit_from_the_counter_adds_its_costs),
         INSTALLED_TEST(damages_and_a_limit_on_principal_are_named_so),
         INSTALLED_TEST(a_late_settlement_is_not_paid_off),
         INSTALLED_TEST(money_from_an_auction_counts_from_the_ruling),

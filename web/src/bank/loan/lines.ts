@@ -43,6 +43,9 @@ export const linesOf = (
   repaid?: { principal: string; interest: string },
 ): Line[] => {
   const all = [...records].reverse().sort((a, b) => b.at.localeCompare(a.at))
+  // The statement also lists money from the court, which may be all that has come in.
+  const hasRepayment = all.some(({ kind }) => kind === 'loan.repayment')
+  const statementKind = hasRepayment ? 'loan.repayment' : 'case.judgment'
   return all.flatMap((record): Line[] => {
     const { kind } = record
     const name = MANY[kind]
@@ -51,7 +54,8 @@ export const linesOf = (
     const members = all.filter((one) => one.kind === kind).map(lineOf)
     const isRepaid = kind === 'loan.repayment'
     const sums = repaid && `本金 ${yuan(repaid.principal)} 元，利息 ${yuan(repaid.interest)} 元`
-    const [says = '', tick] = isRepaid ? [sums, 'repayments'] : ['', '']
+    const says = (isRepaid && sums) || ''
+    const tick = kind === statementKind ? 'repayments' : ''
     const what = name(members.length)
     return [{ key: kind, at: record.at, what, says, fixing: slowest(members), tick, members }]
   })
