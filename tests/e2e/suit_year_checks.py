@@ -1,6 +1,8 @@
 """What test_suit_year.py holds against its account beside the last days: both sides' pages of each
 suit, the papers of a suit that is brought again, and the phones. Each gives what differs."""
 import json
+import re
+import subprocess
 
 from support.bank_desk import typed
 from support.served_people import PASSWORD, Pages
@@ -64,6 +66,15 @@ def compare_money(officer, loan, today):
     return unequal(asked=(yuan(loan.suit.claim.total), debt["asked"]["total"]),
                    owed=(yuan(loan.debt.total(today)), debt.get("owed", {}).get("total")),
                    recovered=(yuan(loan.came_in), debt.get("recovered")))
+
+
+def compare_statement(officer, loan, today):
+    """The printed 还款明细 of a loan that has been decided."""
+    pdf = officer.ask(f"loans/{loan.handle}/print", {"records": "repayments"})
+    text = subprocess.run(["pdftotext", "-layout", "-", "-"], input=pdf, capture_output=True,
+                          check=True).stdout.decode().replace(",", "")
+    return unequal(**{label: ([yuan(fen)], re.findall(rf"{label} +([\d.]+)", text)) for label, fen
+                      in [("回款合计", loan.came_in), ("欠款合计", loan.debt.total(today))]})
 
 
 def compare_second_suit(officer, courts, loan):

@@ -10,13 +10,14 @@ from support.year_court import ENDS, SAYS, WORDS
 
 from oldsystems.courts import COURTS as NAMES
 from suit_facts import COURTS
-from suit_year_loan import AGAIN, fen_of
+from suit_year_loan import AGAIN, SETTLEMENTS, fen_of
 
 CODES = {name: code for code, name in NAMES.items()}
 # Where the docket calls an event otherwise.
 ENTRIES = {"decided": "decision", "appealed": "appeal"}
 OF_JUDGES = {"decided", "effective"}
 FEE_DAYS, PAYING_DAYS, FROZEN_DAYS, RENEWED_DAYS = 7, 10, 70, 364
+INSTALMENT_DAYS = (17, 45, 73)  # after a settlement; each is three days after a day that is played
 UNKNOWN_THERE = "退回：原址查无此人"
 
 
@@ -255,6 +256,8 @@ class Trial:
             yield from self.pay(1)
             return (yield from self.withdraw())
         yield from self.hear()
+        if self.detours & {*SETTLEMENTS}:
+            return (yield from self.settle())
         self.happen("decided", days=PAYING_DAYS, entry={"result": "judgment", "days": PAYING_DAYS})
         self.suit.is_judged = True
         self.loan.tasks.add("part_due")
@@ -290,10 +293,49 @@ class Trial:
                     entry={"on": self.today, "until": self.suit.pay_by, "text": "核对了送达回证"})
         self.suit.state = "concluded"
         self.set_stage("in_force")
-        if not self.loan.is_enforced:
+        if "late payer" in self.detours:
+            self.loan.pays_judged += [(self.suit.pay_by + days(1), self.suit.claim.total // 2),
+                                      (self.suit.pay_by + days(3), None)]
+        elif self.loan.is_enforced:
+            yield 1
+            yield from self.enforce()
+        else:
             self.loan.errands.append("all")
-            return
-        yield 1
+
+    def agree(self):
+        """A settlement gives no time to appeal, so the account has only its coming into force."""
+        if self.is_by_clerk:
+            self.enter("decision", by=self.judge, result="mediation")
+        else:
+            self.tell("裁判", kind="民事调解书", result="双方达成调解协议")
+        for party in [BANK, *self.loan.parties]:
+            if self.is_by_clerk:
+                self.enter("decision_served", party)
+            else:
+                self.tell("裁判送达", who=self.loan.parties.get(party, self.loan.lender),
+                          result="已签收")
+        self.happen("effective", entry={"on": self.today, "text": "各方已签收调解书"})
+        self.suit.state, self.suit.pay_by = "concluded", self.today
+        self.suit.agreed_days = [self.today + days(n) for n in INSTALMENT_DAYS]
+        self.set_stage("mediated")
+        self.loan.tasks.add("part_due")
+
+    def settle(self):
+        self.agree()
+        yield lambda: self.loan.debt
+        first, (due, fen), (last, _) = self.loan.debt.plan
+        self.loan.pays_judged.append(first)
+        if "broken settlement" in self.detours:
+            self.loan.debt.all_due_after = due
+            yield lambda: self.today > due
+            self.loan.set_time_to_pay(due)
+            return (yield from self.enforce())
+        if "late instalment" in self.detours:  # but before the bank would apply for enforcement
+            due = self.suit.agreed_days[1] + days(10)
+        self.loan.pays_judged += [(due, fen), (last, None)]
+        yield lambda: self.loan.is_paid
+
+    def enforce(self):
         self.loan.tasks.add("enforceable")
         yield from self.grant("enforcement")
         self.note("enforcement")

@@ -1,11 +1,13 @@
 """A loan of test_suit_year.py, and the script's own account of it: its events in the words of
 `guzheng calc deadlines`, what waits for staff, and every sum. Nothing in it is read from the bank
 but references and numbers."""
+import re
 from collections import deque
 from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 
+from support.consortium import ROOT
 from support.played_loan import PlayedLoan
 from support.year_borrower import BORROWER, GUARANTOR, days
 
@@ -15,12 +17,26 @@ from loans import add_months
 
 # The first suit of these ends without a judgment, and the loan is sued again.
 AGAIN = ["withdrawal", "refusal", "return", "deemed withdrawal", "dismissal"]
+# These end in a 调解书 of three instalments. The second is paid in time; or is missed, which makes
+# all due and leads to enforcement; or is paid late, which costs the settlement's own penalty.
+SETTLEMENTS = ["settlement", "broken settlement", "late instalment"]
 DETOURS = ["none", "supplement", "wrong address", "payment", "evidence", "preservation", *AGAIN,
-           "appeal", "appeal of the debtor", "paid off", "entries by a clerk"]
+           "appeal", "appeal of the debtor", "paid off", "entries by a clerk", *SETTLEMENTS,
+           "late payer"]
 # Each loan has the next of all detours, and may have one of these as well.
 COMBINED = ["supplement", "wrong address", "payment", "evidence", "preservation",
             "entries by a clerk"]
 DELAY_PER_MILLION = 175  # a day, on what a judgment gives beside its interest (民诉法264)
+LATE_PER_CENT = 12  # a year, on the overdue principal of a late instalment
+CALENDAR = (ROOT / "data/legal/rest-days.tbl").read_text("utf-8")
+
+
+def working_day_from(day):
+    rests = re.findall(r'REST_DAYS\("(.+?)", "(.+?)"', CALENDAR)
+    while f'WORKED_DAY("{day}")' not in CALENDAR and (
+            day.isoweekday() > 5 or any(first <= str(day) <= last for first, last in rests)):
+        day += days(1)
+    return day
 
 
 def yuan(fen):
@@ -63,6 +79,7 @@ class Suit:
     is_judged: bool = False
     is_final: bool = False  # the second instance has decided
     pay_by: date | None = None
+    agreed_days: list = field(default_factory=list)  # of a settlement's instalments, as written
 
 
 class JudgedDebt:
@@ -94,6 +111,49 @@ class JudgedDebt:
             self.pots[pot] -= min(owed, fen)
             fen -= min(owed, fen)
 
+    def coming_instalments(self, _today):
+        return set()
+
+
+class SettledDebt(JudgedDebt):
+    """The bank gives up penalty and compound interest, and all further interest. The rest is paid
+    in equal instalments, each moved off rest days. Overdue principal bears the doubled interest, or
+    the settlement's own penalty in its place."""
+
+    def __init__(self, note, suit, detours):
+        super().__init__(note, suit)
+        self.has_penalty = "late instalment" in detours
+        self.pots["penalty"], self.paid, self.all_due_after = 0, 0, date.max
+        share, rest = divmod(sum(self.pots.values()), len(suit.agreed_days))
+        self.amounts = [share + rest, *[share] * (len(suit.agreed_days) - 1)]
+        self.plan = list(zip(map(working_day_from, suit.agreed_days), self.amounts, strict=True))
+
+    def overdue_principal(self, day):
+        if day > self.all_due_after:
+            return self.pots["principal"]
+        overdue = sum(fen for due, fen in self.plan if due < day) - self.paid
+        return max(0, overdue - self.pots["fee"] - self.pots["interest"])
+
+    def pots_on(self, day):
+        fen_days = sum(self.overdue_principal(self.day + days(n + 1))
+                       for n in range((day - self.day).days))
+        added = (round_half_up(fen_days * LATE_PER_CENT, 100 * self.note.base) if self.has_penalty
+                 else round_half_up(fen_days * DELAY_PER_MILLION, 1_000_000))
+        return {**self.pots, "delay": self.pots["delay"] + added}
+
+    def pay(self, day, fen):
+        super().pay(day, fen)
+        self.paid += fen
+
+    def coming_instalments(self, today):
+        """What the page of today has to list: (day, unpaid yuan) within 30 days."""
+        found, paid = set(), self.paid
+        for due, fen in self.plan:
+            if paid < fen and today <= due <= today + days(30) and today <= self.all_due_after:
+                found.add((str(due), yuan(fen - paid)))
+            paid = max(0, paid - fen)
+        return found
+
 
 class SuedLoan(PlayedLoan):
     """He pays each instalment but the last."""
@@ -115,6 +175,7 @@ class SuedLoan(PlayedLoan):
         self.courses = []  # what courts and debtor are about to do
         self.dues = deque(due for due, _ in self.note.schedule if due < self.note.maturity)
         self.pays_next = None  # a share of the debt, paid on the eve of the next day that is played
+        self.pays_judged = deque()  # (day, fen) under the decision; fen None: all that is owed
         self.came_in, self.debt = 0, None  # since the first suit; once a judgment gives all
         self.added = []  # words that staff have added to its papers
         self.secret_words = []  # that no defendant may read
@@ -146,6 +207,10 @@ class SuedLoan(PlayedLoan):
     def note_of_suit(self, event, on, **members):
         self.note_down(event, on, suit=self.suit.reference, **members)
 
+    def set_time_to_pay(self, until):
+        """The two years for enforcing a settlement run from this day."""
+        next(e for e in self.account if e["event"] == "effective")["until"] = until
+
     def events(self, today):
         if self.loan.start >= today:
             return []
@@ -163,6 +228,18 @@ class SuedLoan(PlayedLoan):
             eve = today - days(1)
             self.repay(eve, int(self.claim_of(eve).total * self.pays_next))
             self.pays_next = None
+        while self.pays_judged and self.pays_judged[0][0] < today:
+            day, fen = self.pays_judged.popleft()
+            self.repay_judged(day, fen or self.debt.total(day))
+
+    def repay_judged(self, day, fen):
+        """The core system books no more than the contract's debt. Staff enter the rest."""
+        booked = min(fen, self.claim_of(day).total)
+        self.debt.pay(day, booked)
+        self.repay(day, booked)
+        if booked < fen:
+            self.note_down("settled", day, note="note")
+            self.errands.append((day, fen - booked))
 
     def repay(self, day, fen):
         """Into the core system."""
@@ -173,7 +250,7 @@ class SuedLoan(PlayedLoan):
             self.note_down("settled", day, note="note")
 
     def transfer(self, day, fen):
-        """From the court's account."""
+        """Past the core system."""
         self.debt.pay(day, fen)
         self.came_in += fen
         if self.is_paid:

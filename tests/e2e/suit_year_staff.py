@@ -6,7 +6,7 @@ from collections import Counter
 from support.year_borrower import BANK, BORROWER
 
 from suit_year_hands import offered
-from suit_year_loan import JudgedDebt, Suit, yuan
+from suit_year_loan import LATE_PER_CENT, JudgedDebt, SettledDebt, Suit, yuan
 
 REASON = "已核对，照此办理"
 NEW_ADDRESS = "山东省云汀市青棠区新居路{}号"
@@ -173,7 +173,27 @@ class Office:
         self.act(f"suits/{reference}/judged", offered(self.judged(loan), key), values,
                  [f"/suits/{reference}?view=course"])
 
+    def enter_settlement(self, loan):
+        debt = SettledDebt(loan.note, loan.suit, loan.detours)
+        lines = zip(loan.suit.agreed_days, debt.amounts, strict=True)
+        lateness = ({"delay": "不计，另有违约责任", "late_rate": f"年利率{LATE_PER_CENT}%"}
+                    if debt.has_penalty else {"delay": "照计"})
+        self.press_judged(loan, "settlement", penalty="0", compound="0", runs="不再计息",
+                          instalments="\n".join(f"{day} {yuan(fen)}" for day, fen in lines),
+                          on_default="其余各期一并到期" if "broken settlement" in loan.detours
+                          else "只能执行到期的各期", **lateness)
+        loan.debt = debt
+        loan.set_time_to_pay(debt.plan[-1][0])
+        self.done["settlement"] += 1
+
     def part_due(self, loan):
+        if loan.suit.agreed_days:
+            self.enter_settlement(loan)
+        else:
+            self.enter_judgment(loan)
+        loan.tasks.discard("part_due")
+
+    def enter_judgment(self, loan):
         """The first instance gives a bank that is to appeal no penalty interest."""
         suit = loan.suit
         if "appeal" in loan.detours:
@@ -182,7 +202,6 @@ class Office:
             self.press_judged(loan, "upheld" if suit.is_final else "in_full")
         if suit.is_final or "appeal" not in loan.detours:
             loan.debt = JudgedDebt(loan.note, suit)
-        loan.tasks.discard("part_due")
 
     def take_money(self, loan, share):
         fen = int(loan.debt.total(self.today) * share)
@@ -190,8 +209,15 @@ class Office:
         loan.transfer(self.today, fen)
         self.done["money from the court"] += 1
 
+    def take_unbooked(self, loan, day, fen):
+        self.press_judged(loan, "transfer", on=str(day), amount=yuan(fen), way="对方直接付的费用")
+        loan.transfer(day, fen)
+        self.done["money beyond the books"] += 1
+
     def run_errand(self, loan, errand):
-        if errand == "preservation":
+        if isinstance(errand, tuple):
+            self.take_unbooked(loan, *errand)
+        elif errand == "preservation":
             self.move(loan, "preservation", deposit=f"{loan.parties[BORROWER]}在本行的存款")
         elif errand == "withdrawal":
             self.move(loan, "withdrawal", reason="双方已经达成和解")

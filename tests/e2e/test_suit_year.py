@@ -25,7 +25,8 @@ from support.year_borrower import days
 from support.year_world import SETTLED_S, YEAR, World, add_lines, set_clock
 
 from oldsystems.seal import TOKEN, Authority
-from suit_year_checks import Phones, compare_money, compare_second_suit, compare_suit
+from suit_year_checks import (Phones, compare_money, compare_second_suit, compare_statement,
+                              compare_suit)
 from suit_year_clicks import ClickHands
 from suit_year_court import Courts, Today, Trial
 from suit_year_hands import RouteHands
@@ -149,13 +150,18 @@ class Year:
         self.duties, self.tasks = duties, tasks = self.read_today()
         found = defaultdict(list)
         rows = {loan: rows[loan] for loan in self.loans if loan.handle}
-        dated = [duty for loan in self.loans for duty in duties[loan]]
+        dated = [duty for loan in self.loans for duty in duties[loan]
+                 if duty["code"] != "instalment"]
         for what, handle, *row in self.watch.differences(rows, dated):
             found[self.watch.by_handle[handle]].append((what, *row))
         for loan in self.loans:
             is_told = "refusal" in {duty["code"] for duty in duties[loan]}
             if tasks[loan] != loan.tasks - ({"stopped"} if is_told else set()):
                 found[loan].append(("tasks", loan.tasks, tasks[loan]))
+            listed = {(d["on"], d["amount"]) for d in duties[loan] if d["code"] == "instalment"}
+            coming = loan.debt.coming_instalments(self.today) if loan.debt else set()
+            if listed != coming:
+                found[loan].append(("instalments", coming, listed))
         return found
 
     def compare_stirred(self):
@@ -173,6 +179,8 @@ class Year:
             found = compare_second_suit(self.officer, self.courts, loan)
         if not found and loan in self.phoned and loan.suit.number:
             found = self.phones.compare(loan, self.today)
+        if not found and loan in self.phoned and loan.debt and loan.came_in:
+            found = compare_statement(self.officer, loan, self.today)
         return found
 
     def await_agreement(self, what, compare):
@@ -203,7 +211,10 @@ class Year:
         self.courts.begin_day(today, STEP)
         self.phones.signed_in.clear()
         for loan in self.loans:
+            came_in = loan.came_in
             loan.live_until(today)
+            if loan.debt and loan.came_in != came_in:
+                self.stirred.add(loan)
             if not loan.suits and loan.note.maturity < today:
                 loan.tasks = {"sue"}
         self.officer.sign_in()
