@@ -5,13 +5,17 @@ compliance_lib = static_library('compliance',
     'alarm_turn.c',
     'consent.c',
     'district.c',
+    'entry_step.c',
     'masking.c',
     'metric_rule.c',
+    'party_step.c',
     'permission.c',
     'role.c',
+    'settlement_step.c',
+    'step.c',
     'tripwire.c',
     'tripwire_name.c',
     'tripwire_words.c',
   ),
-  include_directories: inc, dependencies: core)
-compliance = declare_dependency(link_with: compliance_lib, dependencies: core)
+  include_directories: inc, dependencies: litigation)
+compliance = declare_dependency(link_with: compliance_lib, dependencies: litigation)

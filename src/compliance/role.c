@@ -11,7 +11,8 @@ static const struct {
     [ROLE_JUDGE] = {"judge", "法官", false},       [ROLE_BORROWER] = {"borrower", "借款人", false},
     [ROLE_CALLER] = {"caller", "接入系统", true},  [ROLE_FILER] = {"filer", "申请人", true},
     [ROLE_ROBOT] = {"robot", "机器人", true},      [ROLE_OPERATOR] = {"operator", "运维岗", false},
-    [ROLE_CHIEF] = {"chief", "负责人", false},
+    [ROLE_CHIEF] = {"chief", "负责人", false},     [ROLE_PARTY] = {"party", "当事人", false},
+    [ROLE_TIMER] = {"timer", "系统", true},
 };
 
 /* An account that a later version has made may have a role that this one does not know. */
@@ -38,7 +39,7 @@ bool role_is_released(enum role r)
 enum gz_err role_of_account(const char *name, enum role *out)
 {
     for (enum role r = ROLE_OFFICER; r < ROLES; r++) {
-        if (roles[r].is_program || strcmp(roles[r].name, name) != 0) continue;
+        if (roles[r].is_program || r == ROLE_PARTY || strcmp(roles[r].name, name) != 0) continue;
         *out = r;
         return GZ_OK;
     }

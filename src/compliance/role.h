@@ -18,6 +18,8 @@ enum role {
     ROLE_ROBOT = 8,
     ROLE_OPERATOR = 9, /* 运维岗: runs the machines, and sees customers masked at most */
     ROLE_CHIEF = 10, /* 负责人: reads all suits and drafts none; hears what nobody else has noted */
+    ROLE_PARTY = 11, /* 当事人: a defendant or his agent at the court; he has no account */
+    ROLE_TIMER = 12, /* the program itself, for which no route speaks */
     ROLES
 };
 

@@ -54,18 +54,23 @@ enum gz_err key_wrap(const struct key *to, struct bytes secret, struct buf *out)
     return buf_add(out, (struct bytes){wrapped, n});
 }
 
-static enum gz_err decode_private_key(struct bytes pem, struct unwrap_key *k)
+static enum gz_err take_public_half(struct unwrap_key *k)
 {
-    char   no_passphrase[] = ""; /* in place of a prompt */
     size_t n = 0;
-    BIO   *bio = BIO_new_mem_buf(pem.p, (int)pem.n);
-    if (bio == NULL) return GZ_MEMORY;
-    k->secret = PEM_read_bio_PrivateKey(bio, NULL, NULL, no_passphrase);
-    BIO_free(bio);
     if (k->secret == NULL || !EVP_PKEY_is_a(k->secret, "SM2")) return GZ_MALFORMED;
     const int got = EVP_PKEY_get_octet_string_param(k->secret, OSSL_PKEY_PARAM_PUB_KEY, k->point,
                                                     sizeof k->point, &n);
     return got == 1 && n == sizeof k->point ? GZ_OK : GZ_MALFORMED;
+}
+
+static enum gz_err decode_private_key(struct bytes pem, struct unwrap_key *k)
+{
+    char no_passphrase[] = ""; /* in place of a prompt */
+    BIO *bio = BIO_new_mem_buf(pem.p, (int)pem.n);
+    if (bio == NULL) return GZ_MEMORY;
+    k->secret = PEM_read_bio_PrivateKey(bio, NULL, NULL, no_passphrase);
+    BIO_free(bio);
+    return take_public_half(k);
 }
 
 enum gz_err unwrap_key_open(const char *path, struct unwrap_key **out)
@@ -77,6 +82,26 @@ enum gz_err unwrap_key_open(const char *path, struct unwrap_key **out)
     const enum gz_err e = file_read(path, PEM_MAX, &pem);
     TRY(e == GZ_LIMIT ? GZ_MALFORMED : e);
     TRY(decode_private_key(buf_bytes(&pem), k));
+    *out = k;
+    k = NULL;
+    return GZ_OK;
+}
+
+enum gz_err unwrap_key_of_scalar(const uint8_t scalar[UNWRAP_SCALAR_SIZE], struct unwrap_key **out)
+{
+    /* An ECPrivateKey (RFC 5915) on the curve SM2, from which OpenSSL derives the public half. */
+    const struct bytes head = BYTES_LIT("\x30\x31\x02\x01\x01\x04\x20");
+    const struct bytes curve = BYTES_LIT("\xa0\x0a\x06\x08\x2a\x81\x1c\xcf\x55\x01\x82\x2d");
+    DEFER(wiped_buf_fini) struct buf           der = {0};
+    DEFER(unwrap_key_close) struct unwrap_key *k = calloc(1, sizeof *k);
+    if (k == NULL) return GZ_MEMORY;
+    TRY(buf_reserve(&der, head.n + UNWRAP_SCALAR_SIZE + curve.n));
+    TRY(buf_add(&der, head));
+    TRY(buf_add(&der, (struct bytes){scalar, UNWRAP_SCALAR_SIZE}));
+    TRY(buf_add(&der, curve));
+    const uint8_t *next = der.p;
+    k->secret = d2i_AutoPrivateKey(NULL, &next, (long)der.n);
+    TRY(take_public_half(k));
     *out = k;
     k = NULL;
     return GZ_OK;

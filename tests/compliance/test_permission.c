@@ -103,6 +103,7 @@ static void no_account_has_the_role_of_a_program(void **state)
     assert_ok(role_of_account("judge", &role));
     assert_int_equal(role, ROLE_JUDGE);
     assert_err(role_of_account("robot", &role), GZ_MALFORMED);
+    assert_err(role_of_account("party", &role), GZ_MALFORMED);
     assert_err(role_of_account("nobody", &role), GZ_MALFORMED);
     assert_false(permission_names(ACT_OPEN, (enum role)40));
 }

@@ -5,8 +5,8 @@ fuzz_targets = ['abci', 'backup', 'batch', 'certificate', 'checkpoint', 'claim',
   'filing_receipt', 'flow', 'genesis', 'governance_wire', 'http_message', 'http_signature',
   'image_header', 'journal', 'json', 'json_item', 'keeper_file', 'key', 'ledger', 'loan', 'mapping',
   'multipart', 'note', 'order', 'package', 'paper_form', 'pdf', 'pdf_changes', 'pdf_signature',
-  'policy', 'proof', 'receipt', 'reference', 'rows', 's3_xml', 'snapshot', 'stream', 'submission',
-  'suit', 'tile', 'tripwire', 'yaml']
+  'policy', 'proof', 'receipt', 'reference', 'rows', 's3_xml', 'sealed', 'snapshot', 'stream',
+  'submission', 'suit', 'tile', 'tripwire', 'yaml']
 # No decoder needs the web pages, so the fuzzers build without them.
 fuzz_libraries = declare_dependency(dependencies: api_deps,
   link_with: static_library('api_without_pages', objects: api_lib.extract_objects(api_sources),

@@ -412,6 +412,12 @@ def from_keepers():
         put("keeper_file", content)
 
 
+def from_sealed_files():
+    for line in map(json.loads, (VECTORS / "people.jsonl").read_bytes().splitlines()):
+        if line.get("machine") == "sealed":
+            put("sealed", base64.b64decode(line["file"]))
+
+
 def docket_entry(code, day, **members):
     return {"at": f"2026-{day}T10:00:00.000+08:00", "by": "case_system", "code": code, **members}
 
@@ -474,6 +480,7 @@ def main():
     from_backups()
     from_journals()
     from_keepers()
+    from_sealed_files()
     from_dockets()
     from_images()
     from_suits()

@@ -2,6 +2,7 @@
 #include <getopt.h>
 #include <stdio.h>
 
+#include "app/people/calc_people.h"
 #include "cli/commands.h"
 #include "host/error_text.h"
 #include "litigation/claim_json.h"
@@ -17,6 +18,7 @@ static const char usage[] =
     "       guzheng calc fee --json < INPUT\n"
     "       guzheng calc loan --json < LINES\n"
     "       guzheng calc deadlines --json < LINES\n"
+    "       guzheng calc people --json < LINES\n"
     "  从标准输入读一个 JSON 对象，在标准输出写一个 JSON 对象；不联网，不读写文件。\n"
     "  claim  逾期贷款债权：本金、利息、罚息、复利、费用，精确到分，附逐步算式\n"
     "         {\"principal\":\"500000.00\",\"annual_rate\":\"4.35\",\n"
@@ -28,7 +30,9 @@ static const char usage[] =
     "         给出逾期起始日、起诉金额和不能起诉的原因\n"
     "  deadlines  各项权利和诉讼事务的届满日：每行一笔贷款 {\"day\",\"events\"}，"
     "每行一个结果\n"
-    "  全部成员见 docs/dev/claims.md 和 docs/dev/deadlines.md。\n"
+    "  people  当事人登录、应诉、和解的规则：每行一组事件 {\"machine\",\"events\"}，"
+    "每行一个结果\n"
+    "  全部成员见 docs/dev/claims.md、docs/dev/deadlines.md 和 docs/dev/court.md。\n"
     "退出码：0 已算出，1 拒绝（{\"errors\":[…]} 列出需修改的内容），2 参数错误，"
     "4 读写失败\n";
 
@@ -87,6 +91,12 @@ static enum gz_err calculate_deadlines(struct bytes line, struct loan_memory *me
     return deadline_answer_text(line, &memory->question, out);
 }
 
+static enum gz_err calculate_people(struct bytes line, struct loan_memory *memory, struct buf *out)
+{
+    (void)memory;
+    return people_line_answer(line, out);
+}
+
 struct calculation {
     const char *name;
     enum gz_err (*answer)(const struct calculation *c, bool *is_refused);
@@ -129,6 +139,7 @@ static enum gz_err answer_loans(const struct calculation *c, bool *is_refused)
         const enum gz_err e = c->run_line(buf_bytes(&line), &memory, &out);
         if (e != GZ_MALFORMED) TRY(e);
         *is_refused |= e == GZ_MALFORMED;
+        if (out.n == 0) continue;
         TRY(buf_add_byte(&out, '\n'));
         TRY(write_out(&out));
         if (fflush(stdout) != 0) return GZ_IO;
@@ -141,6 +152,7 @@ static const struct calculation calculations[] = {
     {"fee", answer_question, .run = calculate_fee},
     {"loan", answer_loans, .run_line = loan_answer_text},
     {"deadlines", answer_loans, .run_line = calculate_deadlines},
+    {"people", answer_loans, .run_line = calculate_people},
 };
 
 /* NULL: it is no such command line. */

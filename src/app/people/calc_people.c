@@ -1,0 +1,108 @@
+#include "app/people/calc_people.h"
+
+#include <stdlib.h>
+
+#include "app/people/sealed_file.h"
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "app/people/step_line.h"
+#include "core/base64.h"
+#include "host/json_ref.h"
+
+enum { LISTS_SIZE = 16 * 1024 * 1024 };
+
+static enum gz_err open_sealed(const json_t *line, struct buf *plain, enum gz_err *result)
+{
+    DEFER(unwrap_key_close) struct unwrap_key *key = NULL;
+    DEFER(buf_fini) struct buf                 file = {0};
+    struct step_reader                         r = {.object = line};
+    const json_t                              *text = json_object_get(line, "file");
+    uint8_t                                    scalar[UNWRAP_SCALAR_SIZE], id[KEY_ID_SIZE];
+    if (!json_is_string(text)) return GZ_MALFORMED;
+    TRY(text_from_hex(step_take_text(&r, "key"), scalar, sizeof scalar));
+    TRY(text_from_hex(step_take_text(&r, "id"), id, sizeof id));
+    TRY(unwrap_key_of_scalar(scalar, &key));
+    TRY(buf_reserve(&file, json_string_length(text)));
+    TRY(base64_decode(BASE64_STD_PADDED, bytes_str(json_string_value(text)), file.p, file.cap,
+                      &file.n));
+    *result = sealed_file_open(buf_bytes(&file), key, id, plain);
+    return GZ_OK;
+}
+
+static enum gz_err answer_sealed(const json_t *line, json_t **out)
+{
+    DEFER(wiped_buf_fini) struct buf plain = {0};
+    enum gz_err                      result = GZ_OK;
+    char                             hex[2 * HASH_SIZE + 1];
+    TRY(open_sealed(line, &plain, &result));
+    const struct hash sm3 = hash_of(SUITE_GM, buf_bytes(&plain));
+    text_to_hex(BYTES_OF(sm3.b), hex);
+    switch (result) {
+    case GZ_OK: *out = json_pack("{s{ss}}", "answer", "sm3", hex); break;
+    case GZ_MALFORMED: *out = json_pack("{s{ss}}", "answer", "refused", "form"); break;
+    case GZ_DENIED: *out = json_pack("{s{ss}}", "answer", "refused", "key"); break;
+    case GZ_MISMATCH: *out = json_pack("{s{ss}}", "answer", "refused", "altered"); break;
+    default: return result;
+    }
+    return GZ_OK;
+}
+
+static const struct machine {
+    const char *name;
+    enum gz_err (*run)(const json_t *line, struct arena *arena, json_t *steps);
+} machines[] = {
+    {"entry", entry_line_answer},
+    {"party", party_line_answer},
+    {"settlement", settlement_line_answer},
+};
+
+static enum gz_err answer_events(const struct machine *m, const json_t *line, json_t **out)
+{
+    DEFER(buf_fini) struct buf memory = {0};
+    if (!json_is_array(json_object_get(line, "events"))) return GZ_MALFORMED;
+    TRY(buf_reserve(&memory, LISTS_SIZE));
+    struct arena arena = {.p = memory.p, .cap = LISTS_SIZE};
+    *out = json_pack("{s[]}", "steps");
+    return m->run(line, &arena, json_object_get(*out, "steps"));
+}
+
+static enum gz_err add_json(const json_t *json, struct buf *out)
+{
+    char             *text = json_dumps(json, JSON_COMPACT);
+    const enum gz_err e = text == NULL ? GZ_MEMORY : buf_add_str(out, text);
+    free(text);
+    return e;
+}
+
+static enum gz_err refuse_line(const char *code, const char *message, struct buf *out)
+{
+    DEFER(json_unref)
+    json_t *errors =
+        json_pack("{s[{ss ss ss}]}", "errors", "pointer", "", "code", code, "message", message);
+    TRY(add_json(errors, out));
+    return GZ_MALFORMED;
+}
+
+enum gz_err people_line_answer(struct bytes text, struct buf *out)
+{
+    if (text.n > PEOPLE_LINE_MAX) return refuse_line("length", "一行至多 1 MiB。", out);
+    DEFER(json_unref) json_t *answer = NULL;
+    DEFER(json_unref)
+    json_t *line = json_loadb((const char *)text.p, text.n, JSON_REJECT_DUPLICATES, NULL);
+    if (!json_is_object(line)) return refuse_line("json", "每行须为一个 JSON 对象。", out);
+    const char *name = json_string_value(json_object_get(line, "machine"));
+    if (name == NULL && json_object_get(line, "calendar") != NULL) return GZ_OK;
+    enum gz_err e = GZ_MISSING;
+    if (name != NULL && strcmp(name, "sealed") == 0) e = answer_sealed(line, &answer);
+    for (size_t i = 0; name != NULL && i < COUNT_OF(machines); i++)
+        if (strcmp(name, machines[i].name) == 0) e = answer_events(&machines[i], line, &answer);
+    if (e == GZ_MISSING)
+        return refuse_line("enum", "machine 须为 entry、party、settlement 或 sealed。", out);
+    if (e == GZ_MALFORMED)
+        return refuse_line("type",
+                           "请核对成员：sealed 须有 key、id 和 file；其余须有 events，"
+                           "entry 还须有 parties。",
+                           out);
+    TRY(e);
+    return add_json(answer, out);
+}

@@ -1,0 +1,153 @@
+#include "compliance/entry_step.h"
+
+enum {
+    NONE = STEP_BIT(ENTRY_STATE_NONE),
+    ISSUED = STEP_BIT(TICKET_ISSUED),
+    HANDED = STEP_BIT(TICKET_HANDED),
+    ASKED = STEP_BIT(AGENT_ASKED),
+    LIVE = STEP_BIT(AGENT_LIVE),
+    ENDED = STEP_BIT(ENTRY_STATE_ENDED),
+    CLERK = STEP_BIT(ROLE_CLERK),
+    TIMER = STEP_BIT(ROLE_TIMER),
+    APPOINTERS = STEP_BIT(ROLE_OFFICER) | CLERK | STEP_BIT(ROLE_BORROWER) | STEP_BIT(ROLE_PARTY),
+};
+
+const struct step_row entry_rows[] = {
+    [ENTRY_ISSUE] = {"issue", NONE, STEP_BIT(ROLE_CALLER)},
+    [ENTRY_HAND_OUT] = {"hand_out", NONE | HANDED | ENDED, CLERK},
+    [ENTRY_WRONG] = {"wrong", HANDED, TIMER},
+    [ENTRY_OPEN] = {"open", ISSUED | HANDED, TIMER},
+    [ENTRY_APPOINT] = {"appoint", NONE | ENDED, APPOINTERS},
+    [ENTRY_ALLOW] = {"allow", ASKED, STEP_BIT(ROLE_REVIEWER) | CLERK},
+    [ENTRY_REVOKE] = {"revoke", ASKED | LIVE, APPOINTERS},
+    {0},
+};
+
+static bool is_holder(const struct entry_ticket *t, struct bytes number)
+{
+    for (size_t i = 0; i < t->firms_n; i++)
+        if (bytes_eq(t->firms[i], number)) return true;
+    return bytes_eq(t->number, number);
+}
+
+/* Both the code's case and the case that he asks for narrow what he sees. */
+static bool is_wanted(const struct entry_ticket *t, const struct entry_event *e, struct bytes about)
+{
+    return (t->about.n == 0 || bytes_eq(t->about, about)) &&
+           (e->about.n == 0 || bytes_eq(e->about, about));
+}
+
+static bool is_too_late(const struct entry_house *h, const struct entry_ticket *t, struct time now)
+{
+    if (t->state == TICKET_ISSUED)
+        return time_cmp(now, time_add_s(t->issued_at, TICKET_AGE_S_MAX)) > 0;
+    for (const struct entry_party *p = h->parties; p < h->parties + h->parties_n; p++)
+        if (p->is_closed && bytes_eq(p->about, t->about)) return true;
+    return false;
+}
+
+static enum step_refusal open_session(const struct entry_house *h, struct entry_ticket *t,
+                                      const struct entry_event *e, struct entry_answer *out)
+{
+    if (is_too_late(h, t, e->by.at)) return STEP_LATE;
+    for (const struct entry_party *p = h->parties; p < h->parties + h->parties_n; p++)
+        if (is_holder(t, p->number) && is_wanted(t, e, p->about))
+            out->sees[out->sees_n++] = (struct entry_sight){.party = p};
+    for (const struct entry_agent *a = h->agents; a < h->agents + h->agents_n; a++)
+        if (a->state == AGENT_LIVE && bytes_eq(a->number, t->number) &&
+            date_to_days(a->until) >= step_today(&e->by) && is_wanted(t, e, a->about))
+            out->sees[out->sees_n++] = (struct entry_sight){.agent = a};
+    if (out->sees_n == 0) return STEP_NOTHING;
+    if (t->state == TICKET_ISSUED) t->state = TICKET_USED;
+    t->wrong_codes = 0;
+    return STEP_ACCEPTED;
+}
+
+static enum step_refusal change_ticket(const struct entry_house *h, struct entry_ticket *t,
+                                       const struct entry_event *e, struct entry_answer *out)
+{
+    const struct time at = e->by.at;
+    switch (e->kind) {
+    case ENTRY_ISSUE:
+        if (time_cmp(e->checked_at, at) > 0 ||
+            time_cmp(time_add_s(e->checked_at, TICKET_CHECK_AGE_S_MAX), at) < 0)
+            return STEP_STALE;
+        *t = (struct entry_ticket){e->ticket, e->number,  TICKET_ISSUED,
+                                   e->firms,  e->firms_n, .issued_at = at};
+        return STEP_ACCEPTED;
+    case ENTRY_HAND_OUT:
+        *t = (struct entry_ticket){e->ticket, e->number, TICKET_HANDED, .about = e->about};
+        step_acts_add(&out->acts, DO_HAND_CODE);
+        return STEP_ACCEPTED;
+    case ENTRY_WRONG:
+        if (++t->wrong_codes == TICKET_WRONG_CODES_MAX) t->state = ENTRY_STATE_ENDED;
+        return STEP_ACCEPTED;
+    default: return open_session(h, t, e, out);
+    }
+}
+
+static enum step_refusal step_ticket(struct entry_house *h, const struct entry_event *e,
+                                     struct entry_answer *out)
+{
+    size_t index = 0;
+    while (index < h->tickets_n && !bytes_eq(h->tickets[index].name, e->ticket)) index++;
+    struct entry_ticket t = index < h->tickets_n ? h->tickets[index] : (struct entry_ticket){0};
+    enum step_refusal   refusal = step_admit(&entry_rows[e->kind], t.state, h->last, &e->by);
+    if (refusal == STEP_ACCEPTED) refusal = change_ticket(h, &t, e, out);
+    if (refusal != STEP_ACCEPTED) return refusal;
+    if (index == h->tickets_n) h->tickets_n++;
+    h->tickets[index] = t;
+    out->state = t.state;
+    return STEP_ACCEPTED;
+}
+
+/* index is the place of his earlier appointment in this matter, or agents_n. */
+static enum step_refusal appoint_agent(struct entry_house *h, size_t index,
+                                       const struct entry_event *e)
+{
+    bool is_party = false;
+    for (const struct entry_party *p = h->parties; p < h->parties + h->parties_n; p++)
+        is_party |= bytes_eq(p->about, e->about) && bytes_eq(p->number, e->principal);
+    if (!is_party) return STEP_NOT_PARTY;
+    if (date_to_days(e->until) < step_today(&e->by)) return STEP_PAST;
+    if (index == h->agents_n) h->agents_n++;
+    memmove(h->agents + index, h->agents + index + 1,
+            (h->agents_n - 1 - index) * sizeof *h->agents);
+    h->agents[h->agents_n - 1] = (struct entry_agent){
+        e->about, e->number, e->principal, AGENT_ASKED, e->until, e->powers, e->by.account};
+    return STEP_ACCEPTED;
+}
+
+static enum step_refusal step_agent(struct entry_house *h, const struct entry_event *e,
+                                    struct entry_answer *out)
+{
+    size_t index = 0;
+    while (index < h->agents_n && !(bytes_eq(h->agents[index].about, e->about) &&
+                                    bytes_eq(h->agents[index].number, e->number)))
+        index++;
+    struct entry_agent     *a = &h->agents[index];
+    const enum entry_state  state = index < h->agents_n ? a->state : ENTRY_STATE_NONE;
+    const enum step_refusal refusal = step_admit(&entry_rows[e->kind], state, h->last, &e->by);
+    if (refusal != STEP_ACCEPTED) return refusal;
+    switch (e->kind) {
+    case ENTRY_APPOINT: out->state = AGENT_ASKED; return appoint_agent(h, index, e);
+    case ENTRY_ALLOW:
+        if (bytes_eq(a->appointed_by, e->by.account)) return STEP_SAME_PERSON;
+        out->state = a->state = AGENT_LIVE;
+        return STEP_ACCEPTED;
+    default:
+        out->state = a->state = ENTRY_STATE_ENDED;
+        step_acts_add(&out->acts, DO_END_SESSIONS);
+        return STEP_ACCEPTED;
+    }
+}
+
+enum step_refusal entry_step(struct entry_house *h, const struct entry_event *e,
+                             struct entry_answer *out)
+{
+    *out = (struct entry_answer){.sees = out->sees};
+    const enum step_refusal refusal =
+        e->kind < ENTRY_APPOINT ? step_ticket(h, e, out) : step_agent(h, e, out);
+    if (refusal == STEP_ACCEPTED) h->last = e->by.at;
+    return refusal;
+}

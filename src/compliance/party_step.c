@@ -1,0 +1,252 @@
+#include "compliance/party_step.h"
+
+#include "litigation/deadline/deadline_code.h"
+
+enum {
+    UNSERVED = STEP_BIT(DEFENDANT_UNSERVED),
+    IN_SUIT = STEP_BIT(DEFENDANT_SERVED) | STEP_BIT(DEFENDANT_ANSWERED),
+    PARTY = STEP_BIT(ROLE_PARTY),
+    CLERK = STEP_BIT(ROLE_CLERK),
+    JUDGE = STEP_BIT(ROLE_JUDGE),
+    TIMER = STEP_BIT(ROLE_TIMER),
+};
+
+const struct step_row party_rows[] = {
+    [PARTY_SERVE] = {"serve", UNSERVED, CLERK | TIMER},
+    [PARTY_EXTEND] = {"extend", IN_SUIT, JUDGE},
+    [PARTY_AGREE] = {"agree", UNSERVED | IN_SUIT, PARTY},
+    [PARTY_DECLINE] = {"decline", IN_SUIT, PARTY},
+    [PARTY_WAY] = {"way", IN_SUIT, JUDGE},
+    [PARTY_BEGIN] = {"begin", IN_SUIT, CLERK},
+    [PARTY_ANSWER] = {"answer", IN_SUIT, PARTY | CLERK},
+    [PARTY_CHALLENGE] = {"challenge", IN_SUIT, PARTY | CLERK},
+    [PARTY_DISPUTE] = {"dispute", IN_SUIT, PARTY | CLERK},
+    [PARTY_HAND_IN] = {"hand_in", IN_SUIT, PARTY | CLERK},
+    [PARTY_PROPOSE] = {"propose", IN_SUIT, PARTY | CLERK},
+    [PARTY_REQUEST] = {"request", IN_SUIT, PARTY | CLERK},
+    [PARTY_DECIDE] = {"decide", IN_SUIT, JUDGE},
+    [PARTY_TAKE_BACK] = {"take_back", IN_SUIT, PARTY},
+    [PARTY_FORWARD] = {"forward", IN_SUIT, CLERK},
+    [PARTY_CLOSE] = {"close", IN_SUIT, TIMER},
+    {0},
+};
+
+static bool is_set(struct date day)
+{
+    return day.year != 0;
+}
+
+static bool is_after(struct date day, struct date deadline)
+{
+    return is_set(deadline) && date_to_days(day) > date_to_days(deadline);
+}
+
+/* Service by public notice takes effect on a day that still lies ahead. */
+static enum step_refusal serve_defendant(struct defendant *d, const struct party_event *e,
+                                         struct step_acts *acts)
+{
+    if (date_to_days(e->day) > step_today(&e->by) + PARTY_NOTICE_DAYS) return STEP_DATE;
+    d->state = DEFENDANT_SERVED;
+    d->answer_by = deadline_day_after(LAST_DAY_ANSWER, e->day).date;
+    step_acts_add(acts, DO_TELL_PARTY_SERVED);
+    return STEP_ACCEPTED;
+}
+
+static enum step_refusal extend_deadline(struct defendant *d, const struct party_event *e,
+                                         struct step_acts *acts)
+{
+    struct date *deadline = e->is_of_proof ? &d->proof_by : &d->answer_by;
+    if (date_to_days(e->day) < step_today(&e->by)) return STEP_EARLY;
+    if (is_set(*deadline) && is_after(*deadline, e->day)) return STEP_EARLY;
+    *deadline = e->day;
+    step_acts_add(acts, DO_TELL_PARTY_DAY);
+    return STEP_ACCEPTED;
+}
+
+/* Silence is no consent, and a consent that he withdraws goes to the judge. */
+static enum step_refusal choose_way(struct defendant *d, const struct party_event *e,
+                                    struct step_acts *acts)
+{
+    enum online_way *way = &d->ways[e->step];
+    const bool       has_consented = *way == ONLINE_ON || *way == ONLINE_ASKED;
+    const bool       is_served = d->state != DEFENDANT_UNSERVED;
+    if (!is_served && e->step != ONLINE_SERVICE) return STEP_EARLY;
+    if (d->has_begun[e->step]) return STEP_BEGUN;
+    switch (e->kind) {
+    case PARTY_AGREE:
+        *way = ONLINE_ON;
+        if (!is_served) step_acts_add(acts, DO_TELL_CLERK_SERVICE);
+        return STEP_ACCEPTED;
+    case PARTY_DECLINE:
+        *way = has_consented ? ONLINE_ASKED : ONLINE_OFF;
+        if (has_consented) step_acts_add(acts, DO_TELL_JUDGE_WAY);
+        return STEP_ACCEPTED;
+    case PARTY_WAY:
+        if (e->way == ONLINE_ON && !has_consented) return STEP_NO_CONSENT;
+        *way = e->way;
+        return STEP_ACCEPTED;
+    default:
+        if (*way == ONLINE_ASKED) return STEP_UNDECIDED;
+        d->has_begun[e->step] = true;
+        step_acts_add(acts, *way == ONLINE_ON ? DO_INVITE_PARTY : DO_SUMMON_PARTY);
+        return STEP_ACCEPTED;
+    }
+}
+
+/* Returns the paper of this kind that came first, or NULL. A given sm3 must match too. */
+static const struct party_paper *first_paper(const struct defendant *d, enum party_paper_kind kind,
+                                             const struct hash *sm3)
+{
+    const struct party_paper *first = NULL;
+    for (const struct party_paper *p = d->papers; p < d->papers + d->papers_n; p++) {
+        if (p->kind != kind || (sm3 != NULL && !hash_eq(p->sm3, *sm3))) continue;
+        if (first == NULL || is_after(first->came_on, p->came_on)) first = p;
+    }
+    return first;
+}
+
+static void remove_paper(struct defendant *d, size_t index)
+{
+    d->papers_n--;
+    memmove(&d->papers[index], &d->papers[index + 1], (d->papers_n - index) * sizeof d->papers[0]);
+}
+
+static enum step_refusal check_dispute(const struct party_event *e)
+{
+    uint32_t seen = 0;
+    if (e->item < 1 || e->item > e->items) return STEP_UNKNOWN;
+    for (size_t i = 0; i < e->points_n; i++) {
+        if ((seen & STEP_BIT(e->points[i])) != 0) return STEP_POINTS;
+        seen |= STEP_BIT(e->points[i]);
+    }
+    return seen == 0 ? STEP_POINTS : STEP_ACCEPTED;
+}
+
+static enum step_refusal check_paper(const struct defendant *d, const struct party_event *e)
+{
+    if (is_set(e->day) != (e->by.role == ROLE_CLERK)) return STEP_DATE;
+    if (is_set(e->day) && date_to_days(e->day) > step_today(&e->by)) return STEP_DATE;
+    if (e->kind == PARTY_CHALLENGE && first_paper(d, PARTY_PAPER_CHALLENGE, NULL) != NULL)
+        return STEP_TWICE;
+    if (e->kind == PARTY_HAND_IN && first_paper(d, PARTY_PAPER_EVIDENCE, &e->sm3) != NULL)
+        return STEP_TWICE;
+    if (e->kind == PARTY_DISPUTE && check_dispute(e) != STEP_ACCEPTED) return check_dispute(e);
+    return d->papers_n == PARTY_PAPERS_MAX ? STEP_LIMIT : STEP_ACCEPTED;
+}
+
+/* What a defendant writes himself replaces what the other side has not seen yet. */
+static void replace_unsent(struct defendant *d, const struct party_event *e,
+                           enum party_paper_kind kind)
+{
+    if (is_set(e->day)) return;
+    for (size_t i = d->papers_n; i-- > 0;)
+        if (d->papers[i].kind == kind && !d->papers[i].is_sent) remove_paper(d, i);
+}
+
+static enum step_refusal add_paper(struct defendant *d, const struct party_event *e,
+                                   enum party_paper_kind kind, struct step_acts *acts)
+{
+    const enum step_refusal refusal = check_paper(d, e);
+    if (refusal != STEP_ACCEPTED) return refusal;
+    const struct party_paper *answer = first_paper(d, PARTY_PAPER_ANSWER, NULL);
+    const struct date         day = is_set(e->day) ? e->day : date_in_beijing(e->by.at);
+    struct party_paper        paper = {++d->last_number, kind, e->sm3, .came_on = day};
+    step_acts_add(acts, DO_RECEIPT_PARTY);
+    switch (kind) {
+    case PARTY_PAPER_ANSWER:
+        paper.is_late = is_after(day, d->answer_by);
+        replace_unsent(d, e, kind);
+        d->state = DEFENDANT_ANSWERED;
+        break;
+    case PARTY_PAPER_CHALLENGE: /* LAW 民事诉讼法#130 */
+        paper.is_late = is_after(day, d->answer_by);
+        paper.is_after_answer = answer != NULL && !is_after(answer->came_on, day);
+        step_acts_add(acts, DO_TELL_JUDGE_JURISDICTION);
+        break;
+    case PARTY_PAPER_DISPUTE: paper.is_late = is_after(day, d->proof_by); break;
+    case PARTY_PAPER_EVIDENCE:
+        paper.is_late = is_after(day, d->proof_by);
+        step_acts_add(acts, DO_FIX_PARTY_EXHIBIT);
+        break;
+    case PARTY_PAPER_OFFER:
+        replace_unsent(d, e, kind);
+        step_acts_add(acts, DO_TELL_JUDGE_MEDIATION);
+        break;
+    case PARTY_PAPER_REQUEST: step_acts_add(acts, DO_TELL_JUDGE_REQUEST); break;
+    }
+    d->papers[d->papers_n++] = paper;
+    return STEP_ACCEPTED;
+}
+
+static enum step_refusal handle_paper(struct defendant *d, const struct party_event *e,
+                                      struct step_acts *acts)
+{
+    static const enum step_act sendings[] = {
+        [PARTY_PAPER_ANSWER] = DO_SEND_PLAINTIFF_ANSWER,
+        [PARTY_PAPER_CHALLENGE] = DO_SEND_PLAINTIFF_CHALLENGE,
+        [PARTY_PAPER_DISPUTE] = DO_SEND_PLAINTIFF_DISPUTE,
+        [PARTY_PAPER_EVIDENCE] = DO_SEND_PLAINTIFF_EVIDENCE,
+        [PARTY_PAPER_OFFER] = DO_SEND_PLAINTIFF_OFFER,
+        [PARTY_PAPER_REQUEST] = DO_SEND_PLAINTIFF_REQUEST,
+    };
+    size_t index = 0;
+    while (index < d->papers_n && d->papers[index].number != e->paper) index++;
+    if (index == d->papers_n) return STEP_UNKNOWN;
+    struct party_paper *paper = &d->papers[index];
+    if (e->kind == PARTY_DECIDE) {
+        if (paper->kind != PARTY_PAPER_REQUEST) return STEP_UNKNOWN;
+        paper->ruling = e->is_granted ? PARTY_GRANTED : PARTY_REFUSED;
+        step_acts_add(acts, DO_TELL_PARTY_DECIDED);
+        return STEP_ACCEPTED;
+    }
+    if (paper->is_sent) return STEP_SENT;
+    if (e->kind == PARTY_FORWARD) {
+        paper->is_sent = true;
+        step_acts_add(acts, sendings[paper->kind]);
+        return STEP_ACCEPTED;
+    }
+    remove_paper(d, index);
+    if (first_paper(d, PARTY_PAPER_ANSWER, NULL) == NULL) d->state = DEFENDANT_SERVED;
+    return STEP_ACCEPTED;
+}
+
+static enum step_refusal apply_party_event(struct defendant *d, const struct party_event *e,
+                                           struct step_acts *acts)
+{
+    switch (e->kind) {
+    case PARTY_SERVE: return serve_defendant(d, e, acts);
+    case PARTY_EXTEND: return extend_deadline(d, e, acts);
+    case PARTY_AGREE:
+    case PARTY_DECLINE:
+    case PARTY_WAY:
+    case PARTY_BEGIN: return choose_way(d, e, acts);
+    case PARTY_ANSWER: return add_paper(d, e, PARTY_PAPER_ANSWER, acts);
+    case PARTY_CHALLENGE: return add_paper(d, e, PARTY_PAPER_CHALLENGE, acts);
+    case PARTY_DISPUTE: return add_paper(d, e, PARTY_PAPER_DISPUTE, acts);
+    case PARTY_HAND_IN: return add_paper(d, e, PARTY_PAPER_EVIDENCE, acts);
+    case PARTY_PROPOSE: return add_paper(d, e, PARTY_PAPER_OFFER, acts);
+    case PARTY_REQUEST: return add_paper(d, e, PARTY_PAPER_REQUEST, acts);
+    case PARTY_DECIDE:
+    case PARTY_TAKE_BACK:
+    case PARTY_FORWARD: return handle_paper(d, e, acts);
+    case PARTY_CLOSE: d->state = DEFENDANT_CLOSED; break;
+    }
+    return STEP_ACCEPTED;
+}
+
+enum step_refusal party_step(struct defendant *d, const struct party_event *e,
+                             struct step_acts *acts)
+{
+    enum step_refusal refusal = step_admit(&party_rows[e->kind], d->state, d->last, &e->by);
+    if (refusal == STEP_ACCEPTED) refusal = apply_party_event(d, e, acts);
+    if (refusal == STEP_ACCEPTED) d->last = e->by.at;
+    return refusal;
+}
+
+struct date party_forward_by(const struct defendant *d)
+{
+    struct date oldest = {0};
+    for (const struct party_paper *p = d->papers; p < d->papers + d->papers_n; p++)
+        if (!p->is_sent && (!is_set(oldest) || is_after(oldest, p->came_on))) oldest = p->came_on;
+    return is_set(oldest) ? working_day_after(oldest, PARTY_FORWARD_DAYS).date : oldest;
+}

@@ -1,0 +1,133 @@
+#include "compliance/settlement_step.h"
+
+#include "litigation/working_day.h"
+
+enum {
+    WAITING = STEP_BIT(SETTLEMENT_OFFERED) | STEP_BIT(SETTLEMENT_CHANGING),
+    HOLDING = STEP_BIT(SETTLEMENT_AGREED) | STEP_BIT(SETTLEMENT_CHANGING),
+    UNPAID = STEP_BIT(SETTLEMENT_NONE) | STEP_BIT(SETTLEMENT_REFUSED) |
+             STEP_BIT(SETTLEMENT_BROKEN) | WAITING | HOLDING,
+    CUSTOMER = STEP_BIT(ROLE_BORROWER),
+    OFFICER = STEP_BIT(ROLE_OFFICER),
+    APPROVER = STEP_BIT(ROLE_REVIEWER) | STEP_BIT(ROLE_CHIEF),
+    TIMER = STEP_BIT(ROLE_TIMER),
+};
+
+const struct step_row settlement_rows[] = {
+    [SETTLEMENT_PROPOSE] = {"propose", UNPAID, CUSTOMER | OFFICER},
+    [SETTLEMENT_AGREE] = {"agree", WAITING, CUSTOMER | APPROVER},
+    [SETTLEMENT_REFUSE] = {"refuse", WAITING, CUSTOMER | APPROVER},
+    [SETTLEMENT_LAPSE] = {"lapse", WAITING, TIMER},
+    [SETTLEMENT_KEEP] = {"keep", HOLDING, TIMER},
+    [SETTLEMENT_FAIL] = {"fail", HOLDING, TIMER},
+    {0},
+};
+
+static bool is_by_customer(const struct settlement_event *e)
+{
+    return e->by.role == ROLE_BORROWER;
+}
+
+static enum step_refusal propose_plan(struct settlement *s, const struct settlement_event *e,
+                                      struct step_acts *acts)
+{
+    struct money sum = money_of_fen(0);
+    int64_t      earliest = step_today(&e->by);
+    if (e->plan_n == 0) return STEP_PLAN;
+    for (const struct settlement_instalment *i = e->plan; i < e->plan + e->plan_n; i++) {
+        if (money_fen(i->amount) <= 0 || date_to_days(i->on) < earliest) return STEP_PLAN;
+        if (money_add(sum, i->amount, &sum) != GZ_OK) return STEP_PLAN;
+        earliest = date_to_days(i->on) + 1;
+    }
+    s->newest = (struct settlement_offer){.number = s->newest.number + 1,
+                                          .plan = e->plan,
+                                          .plan_n = e->plan_n,
+                                          .sum = sum,
+                                          .owed = e->owed,
+                                          .made_on = date_in_beijing(e->by.at),
+                                          .has_customer_agreed = is_by_customer(e)};
+    s->state = s->holding.number != 0 ? SETTLEMENT_CHANGING : SETTLEMENT_OFFERED;
+    step_acts_add(acts, is_by_customer(e) ? DO_TELL_REVIEWER_OFFER : DO_TELL_CUSTOMER_OFFER);
+    return STEP_ACCEPTED;
+}
+
+static enum step_refusal agree_to_offer(struct settlement *s, const struct settlement_event *e,
+                                        struct step_acts *acts)
+{
+    struct settlement_offer *offer = &s->newest;
+    bool      *own_side = is_by_customer(e) ? &offer->has_customer_agreed : &offer->has_bank_agreed;
+    const bool is_second = offer->has_customer_agreed || offer->has_bank_agreed;
+    if (e->number != offer->number) return STEP_CHANGED;
+    if (*own_side) return STEP_TWICE;
+    if (e->by.role == ROLE_REVIEWER && money_cmp(offer->sum, offer->owed) < 0) return STEP_CHIEF;
+    if (is_second && e->suit == SETTLED_ON_ITS_WAY) return STEP_IN_FLIGHT;
+    *own_side = true;
+    if (!is_second) return STEP_ACCEPTED;
+    s->state = SETTLEMENT_AGREED;
+    s->holding = *offer;
+    step_acts_add(acts, DO_RECORD_SETTLEMENT);
+    step_acts_add(acts, DO_CLOSE_LOAN);
+    if (e->suit == SETTLED_DRAFT) step_acts_add(acts, DO_DROP_SUIT);
+    if (e->suit == SETTLED_FILED) step_acts_add(acts, DO_ASK_COURT);
+    return STEP_ACCEPTED;
+}
+
+static enum step_refusal end_offer(struct settlement *s, const struct settlement_event *e,
+                                   struct step_acts *acts)
+{
+    if (e->kind == SETTLEMENT_REFUSE) {
+        if (e->number != s->newest.number) return STEP_CHANGED;
+        step_acts_add(acts, is_by_customer(e) ? DO_TELL_OFFICER_REFUSED : DO_TELL_CUSTOMER_REFUSED);
+    } else {
+        if (step_today(&e->by) <= date_to_days(s->newest.made_on) + SETTLEMENT_OFFER_DAYS)
+            return STEP_EARLY;
+        step_acts_add(acts, DO_TELL_CUSTOMER_LAPSED);
+        step_acts_add(acts, DO_TELL_OFFICER_LAPSED);
+    }
+    s->state = s->holding.number != 0 ? SETTLEMENT_AGREED : SETTLEMENT_REFUSED;
+    return STEP_ACCEPTED;
+}
+
+/* An instalment that falls on a rest day may be paid on the next working day. */
+static bool is_in_arrears(const struct settlement_offer *offer, struct money paid, int64_t today)
+{
+    int64_t due_fen = 0;
+    for (const struct settlement_instalment *i = offer->plan; i < offer->plan + offer->plan_n; i++)
+        if (date_to_days(i->on) < today && date_to_days(working_day_from(i->on).date) < today)
+            due_fen += money_fen(i->amount);
+    return money_fen(paid) < due_fen;
+}
+
+static enum step_refusal end_plan(struct settlement *s, const struct settlement_event *e,
+                                  struct step_acts *acts)
+{
+    if (e->kind == SETTLEMENT_KEEP) {
+        if (money_cmp(e->paid, s->holding.sum) < 0) return STEP_EARLY;
+        s->state = SETTLEMENT_KEPT;
+        step_acts_add(acts, DO_TELL_CUSTOMER_KEPT);
+    } else {
+        if (!is_in_arrears(&s->holding, e->paid, step_today(&e->by))) return STEP_EARLY;
+        s->state = s->state == SETTLEMENT_CHANGING ? SETTLEMENT_OFFERED : SETTLEMENT_BROKEN;
+        step_acts_add(acts, DO_TELL_OFFICER_BROKEN);
+        step_acts_add(acts, DO_OPEN_LOAN);
+    }
+    s->holding = (struct settlement_offer){0};
+    return STEP_ACCEPTED;
+}
+
+enum step_refusal settlement_step(struct settlement *s, const struct settlement_event *e,
+                                  struct step_acts *acts)
+{
+    enum step_refusal refusal = step_admit(&settlement_rows[e->kind], s->state, s->last, &e->by);
+    if (refusal != STEP_ACCEPTED) return refusal;
+    switch (e->kind) {
+    case SETTLEMENT_PROPOSE: refusal = propose_plan(s, e, acts); break;
+    case SETTLEMENT_AGREE: refusal = agree_to_offer(s, e, acts); break;
+    case SETTLEMENT_REFUSE:
+    case SETTLEMENT_LAPSE: refusal = end_offer(s, e, acts); break;
+    case SETTLEMENT_KEEP:
+    case SETTLEMENT_FAIL: refusal = end_plan(s, e, acts); break;
+    }
+    if (refusal == STEP_ACCEPTED) s->last = e->by.at;
+    return refusal;
+}

@@ -1,0 +1,75 @@
+/* What the state machines of people's processes share: who acts, why an event is refused, and what
+ * the caller must do after an accepted one. A refused event changes nothing. Pure. */
+#pragma once
+#include "base/beijing.h"
+#include "compliance/role.h"
+
+/* A machine answers with the first refusal that fits: the four general ones in this order, then
+ * those of the event, which its header lists. */
+#define STEP_REFUSALS(X)                                                                           \
+    X(FORM, "form")   /* The decoder found a member that is missing, unknown or malformed. */      \
+    X(TIME, "time")   /* The event is older than the last accepted one. */                         \
+    X(STATE, "state") /* The event is not possible in this state. */                               \
+    X(ROLE, "role")   /* This role may not cause the event. */                                     \
+    X(BEGUN, "begun")                                                                              \
+    X(CHANGED, "changed")                                                                          \
+    X(CHIEF, "chief")                                                                              \
+    X(DATE, "date")                                                                                \
+    X(EARLY, "early")                                                                              \
+    X(IN_FLIGHT, "in_flight")                                                                      \
+    X(LATE, "late")                                                                                \
+    X(LIMIT, "limit")                                                                              \
+    X(NO_CONSENT, "no_consent")                                                                    \
+    X(NOT_PARTY, "not_party")                                                                      \
+    X(NOTHING, "nothing")                                                                          \
+    X(PAST, "past")                                                                                \
+    X(PLAN, "plan")                                                                                \
+    X(POINTS, "points")                                                                            \
+    X(SAME_PERSON, "same_person")                                                                  \
+    X(SENT, "sent")                                                                                \
+    X(STALE, "stale")                                                                              \
+    X(TWICE, "twice")                                                                              \
+    X(UNDECIDED, "undecided")                                                                      \
+    X(UNKNOWN, "unknown")
+
+enum step_refusal {
+    STEP_ACCEPTED,
+#define AS_REFUSAL(name, code) STEP_##name,
+    STEP_REFUSALS(AS_REFUSAL)
+#undef AS_REFUSAL
+};
+const char *step_refusal_code(enum step_refusal refusal);
+
+/* Who causes an event, and when. The account is borrowed. */
+struct step_actor {
+    struct time  at;
+    struct bytes account;
+    enum role    role;
+};
+/* The Beijing day of the event, as date_to_days gives it. */
+int64_t step_today(const struct step_actor *by);
+
+/* One event of a machine's table. A table ends with {0}. */
+#define STEP_BIT(number) (1U << (number))
+struct step_row {
+    const char *name;
+    uint32_t    from, roles; /* STEP_BIT of each state, and of each role */
+};
+/* Checks the time against the last accepted event, then the state, then the role. */
+enum step_refusal step_admit(const struct step_row *row, unsigned state, struct time last,
+                             const struct step_actor *by);
+
+enum step_act {
+#define STEP_ACT(name, code) DO_##name,
+#include "compliance/step_acts.tbl"
+#undef STEP_ACT
+};
+const char *step_act_code(enum step_act act);
+
+/* The caller carries these out in order, in the transaction that stores the new state. */
+enum { STEP_ACTS_MAX = 3 };
+struct step_acts {
+    size_t        n;
+    enum step_act of[STEP_ACTS_MAX];
+};
+void step_acts_add(struct step_acts *acts, enum step_act act);
