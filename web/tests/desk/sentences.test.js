@@ -611,7 +611,9 @@ test('a sale waits for a reviewer, and its suit then leads to a change of party'
   await yu.getByText('债权转让待复核').waitFor()
   await checkBothWidths(yu, 'sale-waits')
 
+  // An earlier test may have left the reviewer on this page, which asks again only once a minute.
   await goTo(feng, '/review')
+  await feng.reload()
   await feng.getByText('债权转让', { exact: true }).first().click()
   const decision = feng.getByRole('region', { name: '复核决定' })
   await decision.getByText(/受让人 青山资产公司/).waitFor()
