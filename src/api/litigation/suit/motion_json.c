@@ -5,6 +5,7 @@
 #include "api/litigation/seal_json.h"
 #include "api/page_act.h"
 #include "app/litigation/filing/filing_news.h"
+#include "app/litigation/motion/kinds/court_file.h"
 #include "app/loan/loan_claim.h"
 #include "base/beijing.h"
 #include "host/json_member.h"
@@ -43,12 +44,13 @@ static enum gz_err pass_refusal(enum gz_err e, const struct buf *why)
 
 /* --- forms ------------------------------------------------------------------------------------ */
 
-static enum gz_err add_offer(const struct motion_suit *suit, enum motion_kind kind, json_t *list)
+static enum gz_err add_offer(const struct motion_suit *suit, enum motion_kind kind,
+                             struct court_file *file, json_t *list)
 {
     DEFER(buf_fini) struct buf why = {0};
     json_t                    *act = NULL;
     const char                *code = motion_kind_code(kind);
-    TRY(pass_refusal(motion_form(suit, kind, &act, &why), &why));
+    TRY(pass_refusal(motion_form_sharing(suit, kind, file, &act, &why), &why));
     json_object_update_new(
         act, json_pack("{s:s, s:s, s:{s:s}}", "key", code, "event", "draft", "with", "kind", code));
     json_t *offer =
@@ -70,13 +72,14 @@ static bool has_kind_in_hand(const struct buf *list, enum motion_kind kind)
 enum gz_err motion_offers_json(const struct motion_work *w, struct motion_basis *basis,
                                json_t **out)
 {
-    DEFER(json_unref) json_t  *list = json_array();
-    DEFER(buf_fini) struct buf heads = {0};
+    DEFER(json_unref) json_t                *list = json_array();
+    DEFER(buf_fini) struct buf               heads = {0};
+    DEFER(court_file_fini) struct court_file file = {0};
     TRY(motion_heads_of_suit(w->l->db, w->suit->id, &heads));
     for (enum motion_kind k = 0; k < MOTION_KINDS && account_may(w->by, ACT_SUIT_DRAFT); k++) {
         if (has_kind_in_hand(&heads, k)) continue;
         TRY(need_basis(w, basis));
-        TRY(add_offer(&basis->suit, k, list));
+        TRY(add_offer(&basis->suit, k, &file, list));
     }
     *out = json_incref(list);
     return GZ_OK;

@@ -322,7 +322,10 @@ static enum gz_err set_entered_number(struct db *db, const struct suit_view *v, 
 static enum gz_err set_standing(const struct litigation *l, const struct suit_view *v, json_t *page)
 {
     DEFER(loan_history_free) struct loan_history *history = NULL;
-    const enum gz_err e = loan_history_read(l, v->facts.matter_id, v->today, &history);
+    const bool        has_all_records = v->s.id != 0 && v->facts.rows.unpublished == 0;
+    const enum gz_err e = has_all_records
+                              ? loan_history_count(l, &v->facts, v->today, &history)
+                              : loan_history_read(l, v->facts.matter_id, v->today, &history);
     if (e != GZ_OK) return e == GZ_MEMORY || e == GZ_IO ? e : GZ_OK;
     if (v->s.id != 0) TRY(suit_stage_set(l->db, &v->s, history, v->today, page));
     json_t *owed = debt_full_json(history, v->s.id == 0 ? NULL : v->s.reference, v->today);

@@ -288,13 +288,19 @@ enum gz_err loan_history_count(const struct litigation *l, const struct loan_fac
     return make_history(l, f, &q, &claim, out);
 }
 
+enum gz_err loan_history_read_facts(const struct litigation *l, int64_t loan_id,
+                                    struct loan_facts *out)
+{
+    struct matter m;
+    TRY(matter_get_id(l->db, loan_id, &m));
+    return loan_facts_read_unlimited(l->bank, l->db, bytes_str(m.handle), out);
+}
+
 enum gz_err loan_history_read(const struct litigation *l, int64_t loan_id, struct date today,
                               struct loan_history **out)
 {
     DEFER(loan_facts_fini) struct loan_facts f = {0};
-    struct matter                            m;
-    TRY(matter_get_id(l->db, loan_id, &m));
-    TRY(loan_facts_read_unlimited(l->bank, l->db, bytes_str(m.handle), &f));
+    TRY(loan_history_read_facts(l, loan_id, &f));
     return loan_history_count(l, &f, today, out);
 }
 

@@ -75,7 +75,9 @@ enum gz_err          loan_history_check(const struct loan_history *h);
  * whether or not the courts have cosigned them. GZ_ERASED: the loan was destroyed by order. */
 enum gz_err loan_history_read(const struct litigation *l, int64_t loan_id, struct date today,
                               struct loan_history **out);
-/* For a caller that has the records from loan_facts_read_unlimited. */
+/* The two steps of loan_history_read, for a caller that needs the records too. */
+enum gz_err loan_history_read_facts(const struct litigation *l, int64_t loan_id,
+                                    struct loan_facts *out);
 enum gz_err loan_history_count(const struct litigation *l, const struct loan_facts *f,
                                struct date today, struct loan_history **out);
 /* For a caller that has counted the claim too; the history is as of the claim's day. Records that

@@ -43,7 +43,7 @@ static enum gz_err ask_kind(struct motion_writing *d, enum motion_kind kind)
 {
     if (motion_last_event(d, ON(FILED)) == NULL)
         return motion_refuse(d, GZ_CONFLICT, "法院尚未收到本案：如需修改，请重新起草");
-    TRY(court_file_of_suit(d->m, &d->file));
+    if (d->file.parties == NULL) TRY(court_file_of_suit(d->m, &d->file));
     if (json_object_get(d->file.parties, "plaintiff") == NULL)
         return motion_refuse(d, GZ_CONFLICT,
                              "本行缺少本案的起诉材料，无法生成申请书：请自行起草并提交法院");
@@ -59,13 +59,23 @@ static enum gz_err ask_kind(struct motion_writing *d, enum motion_kind kind)
     return d->is_misanswered ? GZ_MALFORMED : GZ_OK;
 }
 
+enum gz_err motion_form_sharing(const struct motion_suit *m, enum motion_kind kind,
+                                struct court_file *file, json_t **out, struct buf *why)
+{
+    DEFER(motion_writing_fini)
+    struct motion_writing d = {.m = m, .day = m->today, .file = *file, .why = why};
+    const enum gz_err     e = ask_kind(&d, kind);
+    *file = d.file;
+    d.file = (struct court_file){0};
+    if (e == GZ_OK) *out = json_incref(d.form);
+    return e;
+}
+
 enum gz_err motion_form(const struct motion_suit *m, enum motion_kind kind, json_t **out,
                         struct buf *why)
 {
-    DEFER(motion_writing_fini) struct motion_writing d = {.m = m, .day = m->today, .why = why};
-    TRY(ask_kind(&d, kind));
-    *out = json_incref(d.form);
-    return GZ_OK;
+    DEFER(court_file_fini) struct court_file file = {0};
+    return motion_form_sharing(m, kind, &file, out, why);
 }
 
 enum gz_err motion_compose(const struct motion_suit *m, enum motion_kind kind,

@@ -26,6 +26,7 @@ bool        motion_kind_read(struct bytes code, enum motion_kind *out);
 struct motion_suit {
     const struct litigation   *l;
     const struct suit         *suit;
+    const struct loan_facts   *facts; /* the records from which the history was counted */
     const struct loan_history *history;
     struct date                today;
 };
@@ -34,6 +35,11 @@ struct motion_suit {
  * of an act (api/page_act.h). GZ_CONFLICT: the suit's course allows none now; *why says why. */
 enum gz_err motion_form(const struct motion_suit *m, enum motion_kind kind, json_t **out,
                         struct buf *why);
+/* The same for one of several forms that are made together. They share the court's file, which the
+ * first of them reads into *file. The caller passes it zeroed, and frees it. */
+struct court_file;
+enum gz_err motion_form_sharing(const struct motion_suit *m, enum motion_kind kind,
+                                struct court_file *file, json_t **out, struct buf *why);
 /* All that its papers and its filing will say, from the answers to that form. A new reference:
  *
  *   says      one sentence for lists

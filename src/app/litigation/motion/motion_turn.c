@@ -36,6 +36,7 @@ enum gz_err motion_check_act(const struct motion_work *w, enum motion_act act)
 void motion_basis_fini(struct motion_basis *b)
 {
     loan_history_free(&b->history);
+    loan_facts_fini(&b->facts);
 }
 
 enum gz_err motion_basis_read(const struct motion_work *w, struct motion_basis *out)
@@ -43,8 +44,10 @@ enum gz_err motion_basis_read(const struct motion_work *w, struct motion_basis *
     const struct date today = date_in_beijing(clock_now());
     struct loan_news  newest;
     TRY(loan_news_until(w->l->db, w->suit->matter_id, INT64_MAX, &newest));
-    TRY(loan_history_read(w->l, w->suit->matter_id, today, &out->history));
-    out->suit = (struct motion_suit){w->l, w->suit, out->history, today};
+    motion_basis_fini(out);
+    TRY(loan_history_read_facts(w->l, w->suit->matter_id, &out->facts));
+    TRY(loan_history_count(w->l, &out->facts, today, &out->history));
+    out->suit = (struct motion_suit){w->l, w->suit, &out->facts, out->history, today};
     out->seq = newest.seq;
     return GZ_OK;
 }

@@ -290,9 +290,11 @@ static inline bool sued_prepare(char **argv)
 
 static inline struct motion_suit suit_today(struct sued *x)
 {
-    struct loan_history *history = NULL;
-    assert_ok(loan_history_read(&x->l, x->suit.matter_id, day_of_text(x->today), &history));
-    return (struct motion_suit){&x->l, &x->suit, history, day_of_text(x->today)};
+    static struct loan_facts facts;
+    struct loan_history     *history = NULL;
+    assert_ok(loan_history_read_facts(&x->l, x->suit.matter_id, &facts));
+    assert_ok(loan_history_count(&x->l, &facts, day_of_text(x->today), &history));
+    return (struct motion_suit){&x->l, &x->suit, &facts, history, day_of_text(x->today)};
 }
 
 static inline enum gz_err keep_why(struct sued *x, struct motion_suit *m, enum gz_err e,
@@ -302,6 +304,7 @@ static inline enum gz_err keep_why(struct sued *x, struct motion_suit *m, enum g
                    why->n == 0 ? "" : (const char *)why->p);
     buf_fini(why);
     loan_history_free((struct loan_history **)&m->history);
+    loan_facts_fini((struct loan_facts *)m->facts);
     return e;
 }
 

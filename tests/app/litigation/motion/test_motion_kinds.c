@@ -467,6 +467,7 @@ static void enter_judged(struct sued *x, enum gz_err (*step)(struct judged_enter
     const struct motion_suit  m = suit_today(x);
     const struct permit       permit = account_permit(&x->officer, ACT_SUIT_ENTER);
     DEFER(json_unref) json_t *said = json_of_quoted(answers);
+    loan_facts_fini((struct loan_facts *)m.facts);
     DEFER(loan_history_free) struct loan_history *history = (struct loan_history *)m.history;
     DEFER(json_unref) json_t                     *debt = NULL;
     DEFER(buf_fini) struct buf                    why = {0};

@@ -90,13 +90,10 @@ void motion_rest_on(struct motion_writing *d, const char *what, json_t *value)
 
 enum gz_err motion_read_payments(struct motion_writing *d)
 {
-    const struct litigation                 *l = d->m->l;
-    DEFER(loan_facts_fini) struct loan_facts f = {0};
     DEFER(loan_claim_fini) struct loan_claim c = {0};
     DEFER(json_unref) json_t                *list = json_array();
     if (d->payments != NULL) return GZ_OK;
-    TRY(loan_facts_read_unlimited(l->bank, l->db, bytes_str(d->m->history->id), &f));
-    const enum gz_err counted = loan_claim_sort(&f, &c);
+    const enum gz_err counted = loan_claim_sort(d->m->facts, &c);
     if (counted != GZ_LIMIT) TRY(counted);
     for (const struct loan_entry *e = c.counted.entries;
          e < c.counted.entries + c.counted.entries_n; e++)
