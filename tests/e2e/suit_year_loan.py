@@ -89,7 +89,8 @@ class JudgedDebt:
     def __init__(self, note, suit):
         self.note, self.suit, claim = note, suit, suit.claim
         self.day = claim.day
-        self.pots = {"fee": suit.fee, "interest": claim.interest,
+        fee = round_half_up(suit.fee, 2)  # the court asks in full, and uses the simple procedure
+        self.pots = {"fee": fee, "interest": claim.interest,
                      "penalty": claim.penalty + claim.compound, "principal": claim.principal,
                      "delay": 0}
 
