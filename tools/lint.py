@@ -5,6 +5,7 @@ workspace web/ by its own scripts `lint` and `types`.
 `lint.py [ROOT [BUILD]]` passes on what the tools say. Status 1: a defect; 2: a tool is not to be
 had. Files from before this check stand in tools/lint-exempt.txt and are left alone.
 GUZHENG_SOAK=1: the analyzer follows the paths of each function as far as it does by default.
+SINCE=COMMIT: only the files that differ from this commit are checked.
 """
 import os
 import re
@@ -65,6 +66,13 @@ def new_files(root: Path) -> tuple[list[Path], list[str]]:
             new.append(path)
     return new, [f"{EXEMPT}:{old[folder, name]}: no {name} below {folder}: the name goes where its "
                  "file went" for folder, name in sorted(old.keys() - seen)]
+
+
+def changed_since(root: Path, commit: str) -> set[Path]:
+    """The files that differ from the commit, and those that git does not know yet."""
+    return {Path(name) for words in (["diff", "--name-only", commit, "--"],
+                                     ["ls-files", "--others", "--exclude-standard"])
+            for name in subprocess.check_output(["git", *words], cwd=root, text=True).splitlines()}
 
 
 def passes(root: Path, command: Iterable[str | Path]) -> bool:
@@ -142,12 +150,17 @@ def main() -> int:
     new, stale = new_files(root)
     for line in stale:
         print(line)
+    with_web = True
+    if since := os.environ.get("SINCE"):
+        changed = changed_since(root, since)
+        new = [path for path in new if path in changed]
+        with_web = any(path.is_relative_to(top) for path in changed for top in ("web", "data/api"))
     try:
         good = [not stale,
                 check_c(root, build, [path for path in new if path.suffix in (".c", ".h")]),
                 check_python(root, build, [path for path in new if path.suffix == ".py"]),
                 check_shell(root, [path for path in new if path.suffix == ".sh"]),
-                check_web(root)]
+                not with_web or check_web(root)]
     except MissingToolError as missing:
         print(f"lint: {missing}", file=sys.stderr)
         return 2
