@@ -46,6 +46,8 @@ enum day_person { DAY_OFFICER = 1, DAY_REVIEWER = 2 };
       "批准后方可提交法院，期限照常计算。", "复核")                                                \
     X(MOTION, "motion", DAY_OFFICER, "件案件的申请尚未提交法院", "以法院收件为准，期限照常计算。", \
       "继续办理")                                                                                  \
+    X(STATUS_REVIEW, "status_review", DAY_REVIEWER, "笔贷款的转让或核销待复核",                    \
+      "复核同意前，该笔贷款照常催收和起诉。", "复核")                                              \
     X(APPROVE, "approve", DAY_REVIEWER, "件起诉材料待复核", "复核通过后方可提交法院。", "复核")    \
     X(HAND_IN, "hand_in", DAY_OFFICER, "件已复核的起诉材料待提交",                                 \
       "诉讼时效自法院收件时方才中断。", "提交")                                                    \

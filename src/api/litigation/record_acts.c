@@ -16,6 +16,7 @@
 #include "host/json_ref.h"
 #include "intake/kind_field.h"
 #include "intake/masked_text.h"
+#include "litigation/suit_fact.h"
 
 /* One thing that staff can add. Its fields are names of the kind's, apart by blanks. Behind a name:
  * `!` it is needed here, though the kind does without; `0` an amount that is left out is zero;
@@ -155,6 +156,15 @@ static bool is_unreviewed_status(const struct kind *kind, struct bytes typed)
            kind_field_has_choice(kind_field_named(kind, BYTES_LIT("status")), status);
 }
 
+/* A buy-back with another status, day or note may leave the earlier sale in force. */
+static bool undoes_buy_back(const struct loan_facts *f, const struct voucher_record *r,
+                            const struct kind_field *field)
+{
+    return bytes_eq(r->kind, BYTES_LIT("loan.status")) &&
+           bytes_eq(loan_fact(f, r, "status"), BYTES_LIT("债权转回")) &&
+           fact_has_word(BYTES_LIT("status occurred_at occurred_on note_no"), field->name);
+}
+
 static enum gz_err run_correction(const struct record_entering *x, const struct loan_facts *f,
                                   struct page_call *call, char id[ENTRY_ID_SIZE + 1])
 {
@@ -175,6 +185,9 @@ static enum gz_err run_correction(const struct record_entering *x, const struct 
         !is_unreviewed_status(kind, c.value))
         return refuse_act(call, GZ_CONFLICT,
                           "不能更正为该状态：债权转让和核销须经复核，请通过“补录贷款状态”提交");
+    if (undoes_buy_back(f, r, field))
+        return refuse_act(call, GZ_CONFLICT,
+                          "该更正可能使债权转让未经复核即恢复：请通过“补录贷款状态”重新登记");
     TRY(record_act_file(call, "proof", &c.proof));
     return enter_correction(x, &c, id, &call->why);
 }

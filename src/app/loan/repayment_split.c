@@ -91,6 +91,8 @@ static enum gz_err list_missplit_of_day(const struct loan_claim *c, const struct
         const int64_t                   total = loan_sums_total(loan_sums_of(e));
         const struct missplit_repayment one = {loan_claim_record(c, e), paid->date, loan_sums_of(e),
                                                take_last_share(&day, total)};
+        /* A waiver names what the bank gave up; the contract's order is for money alone. */
+        if (loan_entry_says(e, LOAN_CHANNEL, "减免")) continue;
         if (one.recorded.principal != one.by_contract.principal &&
             loan_sums_total(one.by_contract) == total)
             TRY(buf_add(out, (struct bytes){(const uint8_t *)&one, sizeof one}));

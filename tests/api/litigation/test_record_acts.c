@@ -3,8 +3,11 @@
 #include "api/litigation/record_acts.h"
 
 #include "api/litigation/loan/loan_view.h"
+#include "app/litigation/board/duty_list.h"
+#include "app/litigation/board/look_at_loans.h"
 #include "app/litigation/deadline/enter_event.h"
 #include "app/litigation/motion/cosigned_suit.h"
+#include "base/beijing.h"
 
 #define REPAYMENT "'what':'loan.repayment','note_no':'JJ-1','occurred_at':'2024-07-03',"
 #define STATUS    "'act':'add','what':'loan.status','occurred_at':'2025-03-10',"
@@ -99,6 +102,14 @@ static void another_split_of_the_books_is_explained_and_can_be_undone(void **sta
     assert_int_equal(post_act(x, "{'act':'add','what':'resplit'}"), GZ_CONFLICT);
 }
 
+static void a_waiver_of_principal_is_not_split_again(void **state)
+{
+    struct sued *x = *state;
+    assert_ok(post_act(x, "{'act':'add'," REPAYMENT "'what':'waiver','principal':'50000'}"));
+    assert_false(is_resplit_offered(x));
+    assert_int_equal(post_act(x, "{'act':'add','what':'resplit'}"), GZ_CONFLICT);
+}
+
 static void the_books_hold_where_the_contract_takes_principal_first(void **state)
 {
     struct sued *x = *state;
@@ -189,6 +200,59 @@ static void no_clerk_writes_a_loan_off_alone(void **state)
     assert_int_equal(post_act(x, SALE), GZ_CONFLICT);
 }
 
+static void no_correction_of_a_buy_back_revives_the_sale(void **state)
+{
+    static const char *const changes[][2] = {
+        {"status", "结清"}, {"occurred_at", "2025-01-01 09:00:00"}, {"note_no", "JJ-2"}};
+    struct sued *x = *state;
+    char         buy_back[sizeof last_record], correction[256];
+    record_on(x->loan, "2025-03-01", "loan.status", "'status':'%s'", "债权转让");
+    assert_ok(post_act(x, "{" STATUS "'status':'债权转回'}"));
+    memcpy(buy_back, last_record, sizeof buy_back);
+    for (size_t i = 0; i < COUNT_OF(changes); i++) {
+        (void)snprintf(correction, sizeof correction,
+                       "{'act':'correct','record':'%s','field':'%s','value':'%s','reason':'误'}",
+                       buy_back, changes[i][0], changes[i][1]);
+        assert_int_equal(post_act(x, correction), GZ_CONFLICT);
+        assert_string_equal(page_says(x, "loan/owed/is_sold"), "");
+    }
+}
+
+/* Counts the waiting requests for a status that this person has to answer on the page of today. */
+static size_t count_reviews_of(struct sued *x, const struct account *who)
+{
+    DEFER(days_board_free) struct days_board *days = NULL;
+    DEFER(suit_board_free) struct suit_board *suits = NULL;
+    const struct permit                       permit = account_permit(who, ACT_SUIT_LIST);
+    DEFER(duty_list_fini)
+    struct duty_list  list = {.who = who,
+                              .today = date_in_beijing(clock_now()),
+                              .roster.at = {x->l.bank, x->l.db, permit.house}};
+    struct look_round round;
+    size_t            n = 0;
+    assert_ok(loans_look_next(&x->l, look_marks_of(x->l.settings), &round));
+    assert_ok(days_board_new(x->l.bank, &days));
+    assert_ok(suit_board_new(x->l.bank, &suits));
+    assert_ok(duty_list_read(&list, suits, days, &(struct permit){.act = ACT_SUIT_LIST}));
+    for (size_t i = 0; i < duty_list_size(&list); i++) {
+        const struct duty *d = duty_list_at(&list, i);
+        n += d->is_mine && strcmp(d->code, "status_review") == 0;
+    }
+    return n;
+}
+
+static void a_sale_waits_on_the_reviewer_s_page_of_today(void **state)
+{
+    struct sued         *x = *state;
+    const struct account reviewer = add_reviewer(x);
+    fixture_open_pool(&x->loan.b->f);
+    assert_ok(post_act(x, SALE));
+    assert_int_equal(count_reviews_of(x, &reviewer), 1);
+    assert_int_equal(count_reviews_of(x, &x->officer), 0);
+    assert_ok(answer_request(x, &reviewer, send_back_waiver));
+    assert_int_equal(count_reviews_of(x, &reviewer), 0);
+}
+
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
@@ -196,6 +260,9 @@ int main(int argc, char **argv)
         SUED_TEST(another_split_of_the_books_is_explained_and_can_be_undone),
         SUED_TEST(the_books_hold_where_the_contract_takes_principal_first),
         SUED_TEST(a_sale_counts_once_a_second_person_agrees),
+        SUED_TEST(a_waiver_of_principal_is_not_split_again),
+        SUED_TEST(no_correction_of_a_buy_back_revives_the_sale),
+        SUED_TEST(a_sale_waits_on_the_reviewer_s_page_of_today),
         SUED_TEST(no_clerk_writes_a_loan_off_alone)};
     assert(argc > 1);
     if (!sued_prepare(argv)) return 1;

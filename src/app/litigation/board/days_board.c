@@ -40,7 +40,7 @@ struct held_loan {
     int64_t              id;
     struct buf           text; /* its history as JSON, which is smaller than the decoded events */
     struct loan_history *history; /* without events */
-    bool                 has_failed, has_docket_task;
+    bool                 has_failed, has_undated_task;
     bool                 is_stale; /* it may have been destroyed, or have moved to another branch */
     struct loan_branch   lent_by;
     struct counted_day   days[DAYS_HELD]; /* each at the rest of its day */
@@ -302,13 +302,13 @@ struct life_taking {
     size_t             n;
 };
 
-static bool has_docket_task(const struct loan_history *history)
+static bool has_undated_task(const struct loan_history *history)
 {
     POOL_EACH(suit, history->suits)
         if (suit->is_end_unknown || suit->part_due_on.year != 0 || suit->enforce_from.year != 0 ||
             suit->effect_due_on.year != 0 || suit->course.unserved_on.year != 0)
             return true;
-    return false;
+    return history->unreviewed_on.year != 0;
 }
 
 /* A damaged row leaves *m empty: one loan must not take all others off the page. */
@@ -344,7 +344,7 @@ static enum gz_err open_life(const struct life_taking *x, const struct kept_life
     for (int i = 0; i < DAYS_HELD; i++) TRY(count_day(h, h->history, x->today + i));
     if (h->history == NULL) TRY(name_unread_loan(x->b->db, h));
     event_list_fini(&h->history->events);
-    h->has_docket_task = has_docket_task(h->history);
+    h->has_undated_task = has_undated_task(h->history);
     return hold_loan(x->b, &h);
 }
 
@@ -462,7 +462,7 @@ enum gz_err days_board_each(struct days_board *b, const struct permit *who, stru
     for (size_t i = 0; i < b->n; i++) {
         const struct held_loan   *h = b->loans[i];
         const struct counted_day *d = &h->days[day % DAYS_HELD];
-        if (json_array_size(d->rows) + json_array_size(d->ahead) == 0 && !h->has_docket_task)
+        if (json_array_size(d->rows) + json_array_size(d->ahead) == 0 && !h->has_undated_task)
             continue;
         if (who == NULL || loan_is_reached(who, &h->lent_by))
             TRY(visit(ctx, &(struct listed_days){h->id, h->history, d->rows, &h->lent_by, d->ahead,

@@ -310,6 +310,18 @@ static enum gz_err add_docket_task(struct duty_list *l, const struct listed_days
     return keep_day_row(l, &r);
 }
 
+/* Any reviewer who reaches the loan may answer a request to record its sale or write-off. */
+static enum gz_err add_status_review(struct duty_list *l, const struct listed_days *loan)
+{
+    const struct day_task t = {DAY_STATUS_REVIEW, .since = loan->history->unreviewed_on};
+    if (t.since.year == 0 || !account_may(l->who, ACT_SUIT_CONFIRM)) return GZ_OK;
+    struct day_row r = {.loan = loan, .duty = waiting_duty(&t)};
+    r.duty.loan_id = loan->loan_id;
+    r.duty.is_shared = r.duty.is_mine = true;
+    TRY(keep_words(l, &r));
+    return keep_duty(l, &r.duty);
+}
+
 static bool has_listed_row(const struct listed_days *loan, const char *code, const char *reference)
 {
     const json_t *row;
@@ -406,7 +418,7 @@ enum gz_err duty_list_add_days(void *list, const struct listed_days *loan)
         TRY(add_judgment_tasks(l, loan, suit));
         TRY(add_instalments(l, loan, suit));
     }
-    return GZ_OK;
+    return add_status_review(l, loan);
 }
 
 /* --- order ------------------------------------------------------------------------------------ */

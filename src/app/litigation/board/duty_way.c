@@ -80,6 +80,8 @@ static const struct duty_way task_ways[DAY_TASK_KINDS] = {
     [DAY_MOTION_REVIEW] = {"motion_review", "一份申请待复核。", "复核", PLACE_PAGE, "/review",
                            "复核申请"},
     [DAY_MOTION] = {"motion", "一份申请尚未提交法院。", "继续办理", PLACE_COURSE, NULL, "申请"},
+    [DAY_STATUS_REVIEW] = {"status_review", "债权转让或核销待复核。", "复核", PLACE_PAGE, "/review",
+                           "贷款状态"},
     [DAY_APPROVE] = {"approve", "起诉材料待复核。", "复核", PLACE_REVIEW, "/review", "复核"},
     [DAY_HAND_IN] = {"hand_in", "起诉材料已复核，尚未提交法院。", "提交", PLACE_CASE,
                      "/filings?stage=ready", "提交"},

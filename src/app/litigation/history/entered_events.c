@@ -165,10 +165,12 @@ enum gz_err entered_events_add(struct db *db, const struct loan_facts *f,
     const json_t             *entry;
     size_t                    i;
     TRY(entered_events_read(db, f, &entries));
-    json_array_foreach(entries, i, entry)
-        if (entered_status(entry) == NULL &&
-            (json_member_is(entry, "state", "counts") || json_member_is(entry, "state", "waits")))
-            TRY(join_entry(entry, history));
+    json_array_foreach(entries, i, entry) {
+        const bool waits = json_member_is(entry, "state", "waits");
+        if (!waits && !json_member_is(entry, "state", "counts")) continue;
+        if (entered_status(entry) == NULL) TRY(join_entry(entry, history));
+        else if (waits) TRY(date_decode(json_member_bytes(entry, "on"), &history->unreviewed_on));
+    }
     return GZ_OK;
 }
 

@@ -39,7 +39,7 @@ static const struct kept_member loan_members[] = {
     OWN(loan_history, id, TEXT), OWN(loan_history, contract_no, TEXT),
     OWN(loan_history, borrower, TEXT), OWN(loan_history, day, DATE),
     OWN(loan_history, is_counted, FLAG), OWN(loan_history, doubt, TEXT),
-    OWN(loan_history, look_again, DATE), {0}};
+    OWN(loan_history, look_again, DATE), OWN(loan_history, unreviewed_on, DATE), {0}};
 static const struct kept_member party_members[] = {
     OWN(history_party, key, TEXT), OWN(history_party, name, TEXT),
     OWN(history_party, is_guarantor, FLAG), OWN(history_party, mode, CHOICE),

@@ -46,8 +46,9 @@ struct loan_history {
     const char       *id, *contract_no, *borrower; /* id is the loan's handle */
     struct date       day;                         /* on which the contract's sums were counted */
     bool              is_counted;                  /* false: the records do not tell these sums */
-    const char       *doubt;      /* the title of a finding that makes these sums unreliable */
-    struct date       look_again; /* the next day on which the same records give other events */
+    const char       *doubt;         /* the title of a finding that makes these sums unreliable */
+    struct date       look_again;    /* the next day on which the same records give other events */
+    struct date       unreviewed_on; /* the day of a sale or write-off that awaits a reviewer */
     struct event_list events;
     struct event_list remarks; /* questions to a court, and waivers that await review */
     struct thing_list things;
