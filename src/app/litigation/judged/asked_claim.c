@@ -62,6 +62,7 @@ static void ask_sums(const json_t *suit, json_t *asked)
     for (size_t i = 0; i < COUNT_OF(asked_sums); i++)
         set_asked_sum(asked, asked_sums[i][0], result, asked_sums[i][0]);
     set_asked_sum(asked, "total", result, "total");
+    set_asked_sum(asked, "first_total", result, "total");
     if (cutoff != 0)
         json_object_set_new(asked, "counted_until", json_day(date_of_days(cutoff - 1)));
     json_object_set_new(asked, "rate", weighted_rate(notes, "principal", "penalty_rate"));

@@ -1,6 +1,7 @@
 #include "app/litigation/judged/judged_form.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "app/litigation/judged/judged_debt.h"
@@ -203,8 +204,22 @@ static void ask_plan(struct form *form, const json_t *known)
     ask_known(form, late_fields, known);
 }
 
-/* LAW 诉讼费用交纳办法#15, #16: a settlement or the simple procedure halves the fee, but only once.
- * A notice that is nearer to half the scale's fee than to all of it is halved already. */
+/* The court charged for the first claim or for the amended one, in full or by half. The nearest of
+ * these four fees tells which. */
+static bool is_charged_in_full(const json_t *asked, int64_t charged)
+{
+    const int64_t totals[] = {judgment_fen(asked, "first_total"), judgment_fen(asked, "total")};
+    int64_t       off_full = INT64_MAX, off_half = INT64_MAX;
+    for (size_t i = 0; i < COUNT_OF(totals); i++) {
+        if (totals[i] <= 0) continue;
+        const int64_t full = (int64_t)court_fee_of(totals[i]).full;
+        if (llabs(charged - full) < off_full) off_full = llabs(charged - full);
+        if (llabs(charged - full / 2) < off_half) off_half = llabs(charged - full / 2);
+    }
+    return off_full < off_half;
+}
+
+/* LAW 诉讼费用交纳办法#15, #16: a settlement or the simple procedure halves the fee, once. */
 static int64_t usual_fee(const struct judged_suit *s, const char *paper)
 {
     const json_t            *asked = json_object_get(s->debt, "asked");
@@ -213,8 +228,7 @@ static int64_t usual_fee(const struct judged_suit *s, const char *paper)
     const bool               is_halved = strcmp(paper, SETTLEMENT_PAPER) == 0 ||
                            loan_event_has(accepted, WAY_SIMPLE) ||
                            loan_event_has(accepted, WAY_SMALL);
-    const int64_t full = (int64_t)court_fee_of(judgment_fen(asked, "total")).full;
-    return is_halved && 4 * charged > 3 * full ? (charged + 1) / 2 : charged;
+    return is_halved && is_charged_in_full(asked, charged) ? (charged + 1) / 2 : charged;
 }
 
 static void ask_part(struct form *form, const struct judged_suit *s, const char *paper)

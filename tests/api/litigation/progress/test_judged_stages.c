@@ -108,16 +108,21 @@ static void a_refunded_fee_is_not_also_asked_of_the_defendants_unremarked(void *
     assert_int_equal(count_remarks(&d), 0);
 }
 
-static void assert_offered_fee(struct judged_desk *d, judged_ask *ask, const char *expected)
+static void assert_fee_in_form(struct judged_desk *d, judged_ask *ask, const char *expected)
 {
-    const json_t *field;
-    size_t        i;
-    read_debt(d);
+    const json_t             *field;
+    size_t                    i;
     const struct judged_suit  s = {"S", d->history, d->debt, day_of_text(d->today)};
     DEFER(json_unref) json_t *form = judged_form_json(ask, &s);
     json_array_foreach(form, i, field)
         if (json_member_is(field, "key", "fee")) break;
     assert_string_equal(json_member_str(field, "known"), expected);
+}
+
+static void assert_offered_fee(struct judged_desk *d, judged_ask *ask, const char *expected)
+{
+    read_debt(d);
+    assert_fee_in_form(d, ask, expected);
 }
 
 #define SIMPLY_JUDGED                                                                              \
@@ -138,6 +143,11 @@ static void half_the_fee_is_offered_where_the_law_halves_it(void **state)
                "{'state':'accepted','fee':{'amount':'1229.80'},'received_at':" AT(
                    "03-03") ",'docket':[" SIMPLY_JUDGED "]}");
     assert_offered_fee(&d, judged_ask_settlement, "1229.80");
+    /* That also holds once the claim has been amended to less, or to nothing. */
+    json_member_set(json_object_get(d.debt, "asked"), "total", BYTES_LIT("40000.00"));
+    assert_fee_in_form(&d, judged_ask_settlement, "1229.80");
+    json_member_set(json_object_get(d.debt, "asked"), "total", BYTES_LIT("0.00"));
+    assert_fee_in_form(&d, judged_ask_settlement, "1229.80");
 }
 
 int main(int argc, char **argv)
