@@ -93,6 +93,7 @@ static enum suit_stage stage_of_steps(const struct case_steps      *s,
     if (s->is_rejected) return STAGE_REJECTED;
     if (s->enforcement == ENFORCEMENT_PAID) return STAGE_PAID;
     if (bank != NULL && bank->debt == CASE_DEBT_PAID && !s->is_on_appeal) return STAGE_PAID;
+    if (bank != NULL && bank->is_sold && !s->is_on_appeal) return STAGE_SOLD;
     if (s->enforcement == ENFORCEMENT_RUNNING) return STAGE_ENFORCING;
     if (s->enforcement == ENFORCEMENT_SUSPENDED) return STAGE_SUSPENDED;
     return s->is_decided ? stage_after_decision(s, bank, day) : stage_before_decision(s, day);

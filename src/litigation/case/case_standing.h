@@ -28,6 +28,7 @@
     X(WITHDRAWN, "withdrawn", "已撤诉", "wait")                                                    \
     X(REJECTED, "rejected", "已退回或驳回", "bad")                                                 \
     X(LOST, "lost", "已败诉", "bad")                                                               \
+    X(SOLD, "sold", "已转让", "wait")                                                              \
     X(UNRECORDED, "unrecorded", "结果待登记", "warn")
 
 enum suit_stage {
@@ -70,7 +71,8 @@ struct case_bank_facts {
     enum suit_state   draft; /* decides the stage until a court has received the suit */
     struct case_steps steps;
     enum case_debt    debt;
-    struct date       pay_by; /* of the first unpaid instalment; year 0: not known */
+    bool              is_sold; /* the whole decided claim belongs to a buyer */
+    struct date       pay_by;  /* of the first unpaid instalment; year 0: not known */
 };
 
 struct case_facts {

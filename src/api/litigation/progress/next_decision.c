@@ -46,6 +46,8 @@ static const struct stage_outlook {
     [STAGE_REJECTED] = {.events = "appealed appeal_accepted accepted refunded"},
     [STAGE_LOST] = {"decision_served appealed effective retrial_asked", "判决未支持本行的请求",
                     "上诉和申请再审的期限见“期限”。"},
+    [STAGE_SOLD] = {"decision_served appealed effective enforcement_ended refunded", "债权已转让",
+                    "催收和申请执行由受让人办理。"},
     [STAGE_UNRECORDED] = {"decided decision_served effective withdrawn dismissed enforcement",
                           "结果待登记", "请对照裁判文书登记。"},
 };

@@ -85,6 +85,7 @@ static enum gz_err add_debt(const struct loan_history *h, const char *suit, stru
     bank->steps.is_in_force = debt.is_in_force;
     bank->steps.is_on_appeal &= !debt.is_in_force;
     bank->pay_by = debt.pay_by;
+    bank->is_sold = debt.is_all_sold;
     if (part == NULL) return GZ_OK;
     bool awards_money = false;
     for (size_t pot = 0; pot < COUNT_OF(part->terms.given); pot++)

@@ -142,6 +142,7 @@ static void check_loan_page(struct life *l)
     const int64_t days = date_to_days(l->day) - date_to_days(day_of_text("2025-03-03"));
     const bool    is_unknown = l->is_sold || (l->is_decided && l->given == 0);
     EXPECT(l, (l->total[0] == 0) == is_unknown);
+    EXPECT(l, (strcmp(text_in(l->page, "loan/progress/code"), "sold") == 0) == l->is_sold);
     if (is_unknown) return;
     const int64_t total = fen_of_text(l->total), least = l->given - l->paid_since;
     const json_t *part;

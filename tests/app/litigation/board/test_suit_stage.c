@@ -60,7 +60,7 @@ static void the_draft_and_the_debt_decide_what_no_court_knows(void **state)
     assert_bank_stage((struct case_bank_facts){.draft = SUIT_DRAFTED}, STAGE_REVIEW);
     assert_bank_stage((struct case_bank_facts){.draft = SUIT_APPROVED}, STAGE_READY);
     assert_bank_stage((struct case_bank_facts){.draft = SUIT_DROPPED}, STAGE_DROPPED);
-    struct case_bank_facts bank = {SUIT_APPROVED, settled, CASE_DEBT_OPEN, {2026, 4, 1}};
+    struct case_bank_facts bank = {SUIT_APPROVED, settled, CASE_DEBT_OPEN, .pay_by = {2026, 4, 1}};
     assert_bank_stage(bank, STAGE_SETTLEMENT);
     bank.pay_by = (struct date){2026, 3, 31};
     assert_bank_stage(bank, STAGE_ENFORCEABLE);
