@@ -149,6 +149,10 @@ soak('a case number that was entered by hand puts the course first too', async (
   await must('yu', `suits/${reference}/days`, { ...entry, case_no: '（2026）鲁9902民初77号' })
   await yu.reload()
   await stage('立案').getByText('民初77号').first().waitFor()
+  await until(async () => {
+    const { suits } = await must('yu', 'loans/find', { text: '民初77号' })
+    return suits[0]?.reference === reference
+  })
   assert.match(await yu.getByRole('tab').first().innerText(), /案件进展/)
 })
 

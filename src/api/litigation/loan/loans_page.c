@@ -55,7 +55,7 @@ static bool has_sought(const struct finding_loans *x, const char *text)
 /* Others wait meanwhile, so of thousands only those are parsed that may have it. */
 static enum gz_err add_found_suit(void *ctx, const struct kept_suit *s)
 {
-    static const char           member[] = "\"case_number\":\"";
+    static const char           member[] = "case_number\":\"";
     const struct finding_loans *x = ctx;
     if (s->brief == NULL || s->head.state == SUIT_DRAFTING ||
         json_array_size(x->suits) == FIND_LOANS_MAX)
@@ -64,6 +64,7 @@ static enum gz_err add_found_suit(void *ctx, const struct kept_suit *s)
     if (!has_sought(x, s->reference) && !has_sought(x, numbered)) return GZ_OK;
     DEFER(json_unref) json_t *brief = kept_suit_brief(s);
     const char               *number = json_string_value(json_path_get(brief, "filed/case_number"));
+    if (number == NULL) number = json_string_value(json_object_get(brief, "entered_case_number"));
     if (!has_sought(x, s->reference) && !has_sought(x, number)) return GZ_OK;
     json_t *row = json_pack("{s:s, s:s, s:s*}", "reference", s->reference, "borrower",
                             json_member_str(brief, "borrower"), "case_number", number);

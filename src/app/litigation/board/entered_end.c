@@ -23,6 +23,16 @@ static bool has_entered(const json_t *entries, const char *suit, const char *eve
     return false;
 }
 
+static void set_entered_number(const json_t *entries, const char *suit, json_t *to)
+{
+    const json_t *entry;
+    size_t        i;
+    json_array_foreach(entries, i, entry)
+        if (json_member_is(entry, "suit", suit) && json_member_is(entry, "state", "counts") &&
+            json_member_bytes(entry, "case_no").n > 0)
+            json_member_set(to, "entered_case_number", json_member_bytes(entry, "case_no"));
+}
+
 static enum gz_err find_entered_end(const struct litigation *l, const struct suit *s,
                                     const struct matter *m, json_t *to)
 {
@@ -31,6 +41,7 @@ static enum gz_err find_entered_end(const struct litigation *l, const struct sui
     DEFER(loan_history_free) struct loan_history *history = NULL;
     TRY(loan_facts_read_unlimited(l->bank, l->db, bytes_str(m->handle), &f));
     TRY(entered_events_read(l->db, &f, &entries));
+    set_entered_number(entries, s->reference, to);
     if (!has_entered(entries, s->reference, JUDGED_EVENTS " " SUIT_ENDS)) return GZ_OK;
     TRY(loan_history_count(l, &f, date_in_beijing(clock_now()), &history));
     const struct loan_event *end = suit_progress_end(history, s->reference);

@@ -7,6 +7,7 @@
 #include "store/litigation/suit.h"
 
 /* Sets "entered_end" to that event, if staff have entered it and no court has taken the suit up
- * again. m: the suit's loan. Outside of a transaction and of the key gate. */
+ * again, and "entered_case_number" if they have typed one. m: the suit's loan. Outside of a
+ * transaction and of the key gate. */
 enum gz_err entered_end_set(const struct litigation *l, const struct suit *s,
                             const struct matter *m, json_t *to);
