@@ -259,8 +259,8 @@ static bool can_begin(struct recorder_browser *b, const char *url, const json_t 
 {
     DEFER(json_unref) json_t *page = json_pack("{s:s}", "url", url);
     DEFER(json_unref) json_t *given = json_pack("[O]", first);
-    const int64_t             until = clock_monotonic_ms() + HOME_MS_MAX;
     if (webdriver_call(b->web, "/url", page, NULL) != GZ_OK) return false;
+    const int64_t until = clock_monotonic_ms() + HOME_MS_MAX;
     while (clock_monotonic_ms() < until) {
         DEFER(json_unref) json_t *can = NULL;
         const struct timespec     pause = {0, HOME_LOOK_MS * 1000000};

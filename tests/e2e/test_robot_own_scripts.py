@@ -9,6 +9,7 @@ import subprocess
 import sys
 import tempfile
 import threading
+import time
 from pathlib import Path
 
 from support.consortium import PROGRAM, ROOT, Checks, free_ports
@@ -28,6 +29,8 @@ PAGES = {
         }</script>""",
 }
 LOANS = {"HT20250001": "周晓梅", "HT20250002": "袁志强"}
+# The recorder opens the portal again at the end. That load takes longer than it looks for a step.
+LOAD_SECONDS = iter([0, 4.2])
 
 
 class OldSystem(http.server.BaseHTTPRequestHandler):
@@ -40,6 +43,8 @@ class OldSystem(http.server.BaseHTTPRequestHandler):
         body = body.replace("PORT", str(self.server.server_port))
         if self.path == "/library.js":
             body, kind = LIBRARY.read_text("utf-8"), "text/javascript"
+        if self.path == "/system":
+            time.sleep(next(LOAD_SECONDS, 0))
         if number in LOANS:
             rows = {"合同编号": number, "借款人": LOANS[number], "贷款余额": "120,000.00"}
             rows["到期日"] = "2027-03-05"
