@@ -17,6 +17,7 @@
 #include "core/base64.h"
 #include "host/error_text.h"
 #include "host/file.h"
+#include "host/stream.h"
 #include "log/governance_file.h"
 #include "log/log_fsck.h"
 #include "process/process.h"
@@ -306,7 +307,7 @@ static enum gz_err take_config(struct fsck *f, const char *path, char folder[PAT
     if (e == GZ_OK) return take_witness(f, config, folder);
     const struct buf *told = as_bank.n < as_witness.n ? &as_bank : &as_witness;
     fputs("guzheng fsck: 配置文件不可用 (the configuration cannot be used):\n", stderr);
-    fwrite(told->p, 1, told->n, stderr);
+    stream_write(stderr, told);
     return e;
 }
 

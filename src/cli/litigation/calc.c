@@ -58,7 +58,7 @@ static enum gz_err write_out(struct buf *out)
 {
     const size_t n = out->n;
     out->n = 0;
-    return fwrite(out->p, 1, n, stdout) == n ? GZ_OK : GZ_IO;
+    return n == 0 || fwrite(out->p, 1, n, stdout) == n ? GZ_OK : GZ_IO;
 }
 
 /* --- one function for each calculation: GZ_MALFORMED where it is refused -----------------------

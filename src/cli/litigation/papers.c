@@ -10,6 +10,7 @@
 #include "document/paper_page.h"
 #include "host/error_text.h"
 #include "host/file.h"
+#include "host/stream.h"
 #include "litigation/paper_make.h"
 #include "litigation/suit_check.h"
 #include "litigation/suit_read.h"
@@ -126,7 +127,7 @@ static int open_suit(struct opened_suit *s)
 
 static int print_out(const struct buf *out)
 {
-    const bool is_done = fwrite(out->p, 1, out->n, stdout) == out->n && fflush(stdout) == 0;
+    const bool is_done = stream_write(stdout, out) && fflush(stdout) == 0;
     return is_done ? STATUS_OK : say_failed(GZ_IO);
 }
 

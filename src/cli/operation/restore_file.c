@@ -10,6 +10,7 @@
 #include "cli/operation/backup_text.h"
 #include "host/file.h"
 #include "host/json_ref.h"
+#include "host/stream.h"
 #include "host/version.h"
 
 static void print_origin(const struct backup_opening *b)
@@ -116,7 +117,7 @@ enum gz_err restore_file(const struct restore_order *o, struct buf *why)
     printf("已恢复到 %s\n", o->folder);
     if (strcmp(r.file, o->file) != 0) printf("  选用 %s\n", r.file);
     print_origin(&r.backup);
-    if (r.journal_report.n > 0) (void)fwrite(r.journal_report.p, 1, r.journal_report.n, stdout);
+    stream_write(stdout, &r.journal_report);
     if (o->is_files_only && o->journal == NULL)
         puts("注意：未加 --journal，备份之后存在本机的原件都已丢失，"
              "guzheng fsck --config 逐条列出。备份流水仍在的，请清空该目录，"

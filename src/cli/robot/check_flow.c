@@ -6,6 +6,7 @@
 #include "cli/commands.h"
 #include "cli/robot/flow_files.h"
 #include "cli/robot/robot_commands.h"
+#include "host/stream.h"
 #include "robot/flow_advice.h"
 
 static const char usage[] = "usage: guzheng robot check FLOW…\n"
@@ -28,7 +29,7 @@ static enum gz_err tell_flow(const char *path, const struct flow *f)
 {
     DEFER(buf_fini) struct buf advice = {0};
     TRY(flow_advise(f, &advice));
-    if (advice.n > 0) (void)fwrite(advice.p, 1, advice.n, stderr);
+    stream_write(stderr, &advice);
     printf("%s：%.*s（%s，%.*s），%zu 步，无缺陷\n", path, (int)f->name.n, (const char *)f->name.p,
            flow_purpose_name(f->purpose), (int)f->system.n, (const char *)f->system.p,
            f->steps->count);

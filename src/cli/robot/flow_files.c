@@ -9,6 +9,7 @@
 #include "host/error_text.h"
 #include "host/file.h"
 #include "host/json_ref.h"
+#include "host/stream.h"
 #include "host/typed_json.h"
 #include "robot/account_file.h"
 #include "robot/built_in_flows.h"
@@ -22,7 +23,7 @@ static enum gz_err say_failure(const char *path, enum gz_err e, const struct buf
                        : e == GZ_DENIED ? "无法读取：请检查文件的权限"
                        : e == GZ_LIMIT  ? "文件过大"
                                         : error_text(e);
-    if (why->n > 0) (void)fwrite(why->p, 1, why->n, stderr);
+    if (why->n > 0) stream_write(stderr, why);
     else fprintf(stderr, "guzheng robot: %s: %s\n", path, said);
     return e;
 }
@@ -72,8 +73,8 @@ enum gz_err flow_file_typing(const char *path)
     DEFER(buf_fini) struct buf text = {0}, defects = {0}, notices = {0};
     TRY(file_read(path, YAML_SIZE_MAX, &text));
     TRY(flow_typing(path, buf_bytes(&text), &defects, &notices));
-    (void)fwrite(defects.p, 1, defects.n, stderr);
-    (void)fwrite(notices.p, 1, notices.n, stderr);
+    stream_write(stderr, &defects);
+    stream_write(stderr, &notices);
     return defects.n > 0 ? GZ_MALFORMED : GZ_OK;
 }
 

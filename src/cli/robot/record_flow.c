@@ -17,6 +17,7 @@
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
+#include "host/stream.h"
 #include "robot/flow_model.h"
 #include "robot/recorder.h"
 #include "robot/recorder_browser.h"
@@ -272,7 +273,7 @@ static int write_flow(const struct record_options *o, const struct recorder *r,
     printf("已生成 %s：%zu 步，%s\n", o->out, recorder_count(r),
            e == GZ_OK ? "无缺陷" : "仍需修改：");
     if (e == GZ_OK && recorder_report(r, flow, &why) != GZ_OK) return STATUS_FAILED;
-    (void)fwrite(why.p, 1, why.n, stdout);
+    stream_write(stdout, &why);
     tell_next(o, r);
     return STATUS_OK;
 }

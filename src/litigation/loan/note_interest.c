@@ -37,9 +37,11 @@ static enum gz_err find_rates(struct loan_count *c, struct loan_note *n)
     for (size_t i = 0; i < c->changes_n; i++) room += loan_entry_is_about(c->changes[i].entry, n);
     if (!history_init(&n->rates, room, c->arena)) return GZ_MEMORY;
     history_set(&n->rates, INT32_MIN, loan_entry_number(n->drawdown, LOAN_RATE));
-    for (const struct loan_rate_change *x = c->changes; x < c->changes + c->changes_n; x++)
+    for (size_t i = 0; i < c->changes_n; i++) {
+        const struct loan_rate_change *x = &c->changes[i];
         if (x->from > n->drawn_on && loan_entry_is_about(x->entry, n))
             history_set(&n->rates, x->from, loan_entry_number(x->entry, LOAN_RATE));
+    }
     return GZ_OK;
 }
 
