@@ -6,7 +6,6 @@ enum {
     TITLE_MAX = 16,  /* characters of a title that is kept whole, with its marks */
     OPTION_MAX = 16, /* of an option before its box */
     CAPITALS_MIN = 3,
-    BRACKETED_MAX = 19, /* capitals that fit into a form's line with the bracket around them */
     WIDE_BLANK = 0x3000,
     MIDDLE_DOT = 0xb7,
 };
@@ -93,7 +92,7 @@ static void tie_capitals(const uint32_t *runes, size_t n, bool *tied)
         if (!is_one_of(U"零壹贰叁肆伍陆柒捌玖", runes[i])) continue;
         const size_t end = run_of(U"零壹贰叁肆伍陆柒捌玖拾佰仟万亿元角分整", runes, i, n);
         size_t start = i - length_before(U"人民币", runes, i);
-        if (end - i <= BRACKETED_MAX) start -= length_before(U"（大写：", runes, start);
+        tie_characters(tied, start - length_before(U"（大写：", runes, start), start);
         if (end - i >= CAPITALS_MIN) tie_characters(tied, start, end);
         i = end - 1;
     }
