@@ -75,6 +75,8 @@ class CaseRequests:
             if request["state"] != WAITING:
                 self.go_on(request)
                 continue
+            if request["kind"] in self.system.faults.setting("manual_requests", []):
+                continue
             refusal = self.system.faults.strike("cases", f"request {request['kind']}", "refuse")
             self.decide(request, REFUSED if refusal else GRANTED, self.state.now())
 

@@ -266,6 +266,7 @@ def read_options():
     parser.add_argument("--seed", type=int, default=int(os.environ.get("GUZHENG_SEED", "1")))
     parser.add_argument("--layout", type=int, choices=[1, 2], help="else by the seed")
     parser.add_argument("--only", choices=DETOURS, action="append", help="loans with this detour")
+    parser.add_argument("--loan", type=int, help="only this one, counted from 1")
     parser.add_argument("--clicks", action="store_true")
     return parser.parse_args()
 
@@ -273,7 +274,7 @@ def read_options():
 def main():
     options, check, began = read_options(), Checks(), time.monotonic()
     loans = [SuedLoan(n, FIRST + days(n * options.spread // options.suits - 3), options.seed)
-             for n in range(1, options.suits + 1)]
+             for n in range(1, options.suits + 1) if options.loan in (None, n)]
     loans = [loan for loan in loans if not options.only or loan.detours & set(options.only)]
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     set_clock(FIRST - days(1))

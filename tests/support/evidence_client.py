@@ -2,6 +2,7 @@
 import base64
 import http.client
 import json
+import select
 
 from support import schemas
 from support.waiting import until
@@ -19,6 +20,8 @@ class Api:
     def ask(self, method, path, body=None, **headers):
         """(status, headers, body: decoded where it is JSON)"""
         names = {name.replace("_", "-"): value for name, value in headers.items()}
+        if self.connection.sock and select.select([self.connection.sock], [], [], 0)[0]:
+            self.connection.close()  # the server has ended an idle connection
         self.connection.request(method, path, body, names)
         answer = self.connection.getresponse()
         content = answer.read()

@@ -48,18 +48,18 @@ def has_blobs(chain, wanted, size=SIZE):
 
 
 class Memory:
-    """What the bank takes from now on, at its peak."""
+    """What the bank takes from now on, at its peak. Code and fonts that it pages in do not count."""
 
     def __init__(self, chain):
         self.folder = Path(f"/proc/{chain.children['bank'].pid}")
         (self.folder / "clear_refs").write_text("5")  # the peak begins at what it has now
-        self.before = self.read("VmRSS")
+        self.before = self.read("VmRSS") - self.read("RssFile")
 
     def read(self, name):
         return int(re.search(name + r":\s+(\d+)", (self.folder / "status").read_text())[1]) * 1024
 
     def more(self):
-        return self.read("VmHWM") - self.before
+        return self.read("VmHWM") - self.read("RssFile") - self.before
 
 
 def contract(number, part="p", **changes):

@@ -30,9 +30,11 @@ class PlayedLoan:
         unique = (PART - 1) * LOANS_MAX + number
         party, signed = make_party(rng, unique), datetime.combine(signed_on, time(10))
         self.guarantee = guarantee
+        guarantor = None if guarantee is None else make_guarantor(rng, unique)
+        while guarantor and guarantor.name == party.name:  # a case system knows parties by name
+            guarantor = make_guarantor(rng, unique)
         self.loan = Loan(
-            f"LS{signed:%Y%m%d}{PART}{number:06d}", party,
-            None if guarantee is None else make_guarantor(rng, unique), *PRODUCTS[party.kind],
+            f"LS{signed:%Y%m%d}{PART}{number:06d}", party, guarantor, *PRODUCTS[party.kind],
             amount_fen=rng.randint(5, 60) * 1_000_000, rate=43_500, surcharge=50, base=360,
             compounds=True, method=rng.choice([BULLET, EQUAL_INSTALMENT, EQUAL_PRINCIPAL]),
             months=months, signed=signed)

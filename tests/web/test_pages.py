@@ -25,11 +25,12 @@ START_S, SCRIPT_S = 300, 900
 def start(folder, names):
     env = {**os.environ, "GUZHENG": PROGRAM, "LOANS": "6", "BASE_PORT": str(free_ports(9)),
            "FOLDER": str(folder / "demo")}
+    behaviour = json.loads((ROOT / "sandbox/demonstration.json").read_bytes())
+    behaviour["settings"]["manual_requests"] = ["withdrawal"]  # a script's judge rules on them
     if names == ["roles"]:  # the other scripts look at cases between two steps of the court
-        behaviour = json.loads((ROOT / "sandbox/demonstration.json").read_bytes())
         behaviour["settings"]["court_step_s"] = 1
-        env["BEHAVIOUR"] = str(folder / "behaviour.json")
-        Path(env["BEHAVIOUR"]).write_text(json.dumps(behaviour), "utf-8")
+    env["BEHAVIOUR"] = str(folder / "behaviour.json")
+    Path(env["BEHAVIOUR"]).write_text(json.dumps(behaviour), "utf-8")
     with open(folder / "run.log", "w", encoding="utf-8") as log:
         return subprocess.Popen([ROOT / "tools/run-demo.sh"], stdin=subprocess.DEVNULL, stdout=log,
                                 stderr=log, env=env)

@@ -135,7 +135,8 @@ test('the one thing to look at is highlighted in the paper, and comes ticked', a
   await checkPage(page, 'court-supplement')
   await page.getByRole('button', { name: /发出 1 项/ }).click()
   await page.getByText('离开页面则立即发出').waitFor()
-  await page.close({ runBeforeUnload: true })
+  // A busy Chromium may end a closed tab before its last script runs; a navigation always waits.
+  await page.goto(`${COURT}/closed`)
   const status = await until(async () => {
     const now = atDesk(`clerk-${run}`, staff.clerk, 'show', `${run}-poor`).status
     return now.state === 'supplement_due' && now
