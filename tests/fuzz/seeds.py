@@ -297,6 +297,7 @@ def from_suits():
         suit = json.loads(path.read_text(encoding="utf-8"))
         put("suit", json.dumps(suit, ensure_ascii=False))
         suit["defendants"][0]["name"] = "\u202e|"
+        put("suit", json.dumps(suit, ensure_ascii=False))
         del suit["plaintiff"]["head"]
         put("suit", json.dumps(suit, ensure_ascii=False))
     for path in sorted((DATA / "forms").glob("*.txt")):

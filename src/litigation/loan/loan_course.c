@@ -227,8 +227,10 @@ static void add_uncounted_note(struct course_making *x, const struct loan_entry 
 static bool is_lent_already(const struct course_making *x, struct bytes no)
 {
     const struct bytes folded = loan_fold(x->c, no);
-    for (const struct loan_turn *t = x->course.turns; t < x->course.turns + x->course.n; t++)
+    for (size_t i = 0; i < x->course.n; i++) {
+        const struct loan_turn *t = &x->course.turns[i];
         if (t->kind == EVENT_LENT && bytes_eq(loan_fold(x->c, t->note), folded)) return true;
+    }
     return false;
 }
 
