@@ -130,6 +130,10 @@ def check_days(staff: Any, suits: list[Suit]) -> None:
             sys.exit(f"{reference} lacks its hearing: {rows}")
 
 
+def is_list_current(staff: Any) -> bool:
+    return bool(staff.ask("suits")["left"] == 0)
+
+
 def main() -> None:
     entries, each = [*map(int, sys.argv[1:]), *SIZES[len(sys.argv) - 1:]]
     head(f"docket: {entries} entries, {each} a suit", "")
@@ -151,6 +155,7 @@ def main() -> None:
         take_over(chain, [("N010", receipt, {"number": f"（2026）鲁9902民初{n}号", "fee": "50.00"})
                           for n, (_, receipt, _) in enumerate(suits, 1)])
         staff = staff_pages(desk, bank)
+        wait_until(partial(is_list_current, staff), 2)
         before = {name: processor_s(chain, name) for name in ("court", "bank")}
         times = take_over(chain, morning(suits, each))
         begin = time.monotonic()
@@ -161,6 +166,8 @@ def main() -> None:
             "at most 60")
         row("  of processor, s: platform", f"{processor_s(chain, 'court') - before['court']:.1f}")
         row("  of processor, s: bank", f"{processor_s(chain, 'bank') - before['bank']:.1f}")
+        wait_until(partial(is_list_current, staff), 2)
+        row("s until the list of suits has them", f"{times[2] + time.monotonic() - begin:.1f}")
         check_days(staff, suits)
 
 

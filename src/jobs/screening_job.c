@@ -13,7 +13,7 @@
 enum {
     LOOK_MS = 200,        /* for news, which costs next to nothing where there are none */
     SWEEP_MS = 30 * 1000, /* through all suits, for what no news has told */
-    SWEEP_SUITS = 10,
+    SWEEP_SUITS = 50,
     COUNT_MS = 20,        /* of last days at a time, while pages wait for them */
     STREAM_RECORDS = 200, /* in a round: a file is coming in, which needs the processors more */
     BUSY_MS = 2000,
@@ -25,16 +25,23 @@ struct screening_job {
     struct suit_board *board;
     struct days_board *days;
     struct look_marks  marks;
-    int64_t            sweep_ms; /* when the next is due, by the monotonic clock */
+    int64_t            sweep_ms;   /* when the next is due, by the monotonic clock */
+    bool               owes_sweep; /* stale suits are left that no look at a loan will make */
     struct worker     *worker;
 };
 
-static enum gz_err sweep_if_due(struct screening_job *j, size_t *left)
+/* Each sweep reads all suits, and most of the stale ones are made with their loans. So while loans
+ * are due, a sweep goes on only if it owes the overviews that their looks have deferred. */
+static enum gz_err sweep_if_due(struct screening_job *j, const struct look_round *looks,
+                                size_t *left)
 {
     struct overview_round r = {0};
-    if (clock_monotonic_ms() < j->sweep_ms) return GZ_OK;
+    const bool            is_timely = clock_monotonic_ms() >= j->sweep_ms;
+    j->owes_sweep |= looks->defers_suits;
+    if (!is_timely && (looks->defers_suits || !j->owes_sweep)) return GZ_OK;
     TRY(overviews_make_suits(&j->l, SWEEP_SUITS, &r));
-    if (r.left == 0) j->sweep_ms = clock_monotonic_ms() + SWEEP_MS;
+    j->sweep_ms = clock_monotonic_ms() + SWEEP_MS;
+    j->owes_sweep = r.left > 0 && (j->owes_sweep || looks->left == 0);
     *left = r.left;
     return GZ_OK;
 }
@@ -48,7 +55,7 @@ static enum gz_err screen_once(struct screening_job *j, int64_t *wait_ms)
     if (settings != j->l.settings) j->marks = look_marks_of(settings);
     j->l.settings = settings;
     TRY(loans_look_next(&j->l, j->marks, &r));
-    TRY(sweep_if_due(j, &suits));
+    TRY(sweep_if_due(j, &r, &suits));
     TRY(days_board_refresh(j->days, date_in_beijing(clock_now()), COUNT_MS, &has_days));
     const bool has_work = r.left + suits > 0 || has_days;
     *wait_ms = r.has_more || (has_work && r.records < STREAM_RECORDS) ? 0 : LOOK_MS;

@@ -69,13 +69,14 @@ enum gz_err compared_suit_next(struct db *db, uint64_t *place, int64_t *filed_id
 #define SHARES(role)                                                                               \
     " AND EXISTS (SELECT 1 FROM suit_mark a CROSS JOIN suit_mark b WHERE a.filed_id = ?1"          \
     " AND a.role = " role " AND b.hash = a.hash AND b.role = a.role AND b.filed_id = f.id)"
-/* From the defendants on: a list asks for each row, and many suits may name one contract. */
+/* A list asks this for each row. Many suits may name one contract, and many one guarantor, so the
+ * query matches both marks by their indexes before it reads the large row of another suit. */
 #define TWIN(side)                                                                                 \
-    "SELECT f.reference, f.court FROM suit_mark own CROSS JOIN suit_mark m CROSS JOIN filed f"     \
-    " WHERE own.filed_id = ?1 AND own.role = 2 AND m.hash = own.hash AND m.role = 2"               \
-    " AND m.filed_id " side " ?1 AND f.id = m.filed_id AND" IS_PENDING SHARES(                     \
-        "1") " AND EXISTS (SELECT 1 FROM loan_mark a CROSS JOIN loan_mark b WHERE a.filed_id = ?1" \
-             " AND b.hash = a.hash AND b.filed_id = f.id) LIMIT 1"
+    "SELECT f.reference, f.court FROM loan_mark loan CROSS JOIN suit_mark own"                     \
+    " CROSS JOIN suit_mark m CROSS JOIN loan_mark same CROSS JOIN filed f"                         \
+    " WHERE loan.filed_id = ?1 AND own.filed_id = ?1 AND own.role = 2 AND m.hash = own.hash"       \
+    " AND m.role = 2 AND m.filed_id " side " ?1 AND same.hash = loan.hash"                         \
+    " AND same.filed_id = m.filed_id AND f.id = m.filed_id AND" IS_PENDING SHARES("1") " LIMIT 1"
 
 enum gz_err compared_suit_twin(struct db *db, int64_t filed_id, enum twin_side side,
                                struct suit_twin *out)

@@ -95,18 +95,20 @@ enum gz_err look_feed_move(struct db *db, const struct look_feed *from, const st
 
 /* --- those that are due ----------------------------------------------------------------------- */
 
+#define SELECT_LOOKS "SELECT loan_id, turn, due_ms = -" WATCHED " FROM loan_look"
+
 /* Adds to the *n that the list has. The last parameter is the LIMIT. */
 static enum gz_err read_looks(struct statement *q, struct loan_look *list, size_t max, size_t *n)
 {
     enum gz_err e;
     bind_u64(q, max - *n);
     while ((e = statement_row(q)) == GZ_OK)
-        list[(*n)++] = (struct loan_look){column_i64(q, 0), column_u64(q, 1)};
+        list[(*n)++] =
+            (struct loan_look){column_i64(q, 0), column_u64(q, 1), column_i64(q, 2) != 0};
     return e == GZ_MISSING ? GZ_OK : e;
 }
 
-#define DUE_BETWEEN                                                                                \
-    "SELECT loan_id, turn FROM loan_look WHERE due_ms BETWEEN ? AND ? ORDER BY due_ms"
+#define DUE_BETWEEN SELECT_LOOKS " WHERE due_ms BETWEEN ? AND ? ORDER BY due_ms"
 
 enum gz_err loan_looks_due(struct db *db, int64_t until_ms, struct loan_look *list, size_t max,
                            size_t *n)
@@ -132,8 +134,8 @@ enum gz_err loan_looks_due(struct db *db, int64_t until_ms, struct loan_look *li
 enum gz_err loan_looks_behind(struct db *db, int64_t until_ms, struct loan_look *list, size_t max,
                               size_t *n)
 {
-    static const char sql[] = "SELECT loan_id, turn FROM loan_look WHERE +due_ms <= ?"
-                              " AND loan_id > ? ORDER BY loan_id LIMIT ?";
+    static const char                     sql[] = SELECT_LOOKS " WHERE +due_ms <= ?"
+                                                               " AND loan_id > ? ORDER BY loan_id LIMIT ?";
     DEFER(statement_end) struct statement q = {0};
     TRY(statement_read(db, sql, &q));
     bind_i64(&q, until_ms);

@@ -12,7 +12,8 @@ enum { LOOK_JUST_DUE_MS = 10 * 1000 };
 
 struct loan_look {
     int64_t  loan_id;
-    uint64_t turn; /* grows whenever something makes it due */
+    uint64_t turn;          /* grows whenever something makes it due */
+    bool     is_for_change; /* its last cause was no record but a change, such as a docket entry */
 };
 
 /* How far records and changes were taken into account, and what held for the looks since. */

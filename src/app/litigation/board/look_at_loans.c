@@ -266,11 +266,12 @@ static enum gz_err look_for_days(const struct litigation *l, const struct loan_s
     return GZ_OK;
 }
 
-static enum gz_err look_at_loan(const struct litigation *l, int64_t loan_id, struct looked_loan *x)
+static enum gz_err look_at_loan(const struct litigation *l, int64_t loan_id, bool with_suits,
+                                struct looked_loan *x)
 {
     struct loan_signs signs;
     TRY(loan_signs_get(l->db, loan_id, &signs));
-    if (signs.has_suits) TRY(overviews_make_of(l, loan_id));
+    if (signs.has_suits && with_suits) TRY(overviews_make_of(l, loan_id));
     *x = (struct looked_loan){.overview = {.matter_id = loan_id, .basis = 1},
                               .is_put = signs.is_listed && !(signs.is_drawn && signs.is_sued),
                               .next_ms = signs.has_suits ? LOOK_NEVER : LOOK_GONE,
@@ -285,6 +286,7 @@ static enum gz_err look_at_loan(const struct litigation *l, int64_t loan_id, str
 
 struct look_lot {
     size_t             n, done;
+    bool               defers_suits; /* see look_round */
     struct loan_look   looks[LOT_LOANS];
     struct looked_loan results[LOT_LOANS];
 };
@@ -319,8 +321,11 @@ static enum gz_err store_lot(struct db *db, struct look_lot *lot)
 static enum gz_err look_at_lot(const struct litigation *l, struct look_lot *lot)
 {
     const int64_t until_ms = clock_monotonic_ms() + LOT_MS;
-    for (; lot->done < lot->n && (lot->done == 0 || clock_monotonic_ms() < until_ms); lot->done++)
-        TRY(look_at_loan(l, lot->looks[lot->done].loan_id, &lot->results[lot->done]));
+    for (; lot->done < lot->n && (lot->done == 0 || clock_monotonic_ms() < until_ms); lot->done++) {
+        const struct loan_look *look = &lot->looks[lot->done];
+        const bool              with_suits = !lot->defers_suits || !look->is_for_change;
+        TRY(look_at_loan(l, look->loan_id, with_suits, &lot->results[lot->done]));
+    }
     return store_lot(l->db, lot);
 }
 
@@ -332,6 +337,7 @@ enum gz_err loans_look_next(const struct litigation *l, struct look_marks marks,
     TRY(follow_news(l->db, marks, out));
     const int64_t now_ms = time_to_ms(clock_now());
     TRY(loan_looks_due(l->db, now_ms, lot.looks, LOT_LOANS, &lot.n));
+    out->defers_suits = lot.defers_suits = lot.n == LOT_LOANS && lot.looks[lot.n - 1].is_for_change;
     TRY(look_at_lot(l, &lot));
     if (lot.done == lot.n && lot.n < LOT_LOANS) return GZ_OK;
     return loan_looks_count(l->db, now_ms, &out->left);

@@ -17,6 +17,9 @@ struct look_round {
     size_t records;  /* new ones that it has taken into account */
     bool   has_more; /* of these */
     size_t left;     /* loans that are still due */
+    /* News of many suits is waiting, so deadlines and stages go first. The caller makes the suits'
+     * overviews afterwards, with overviews_make_suits. */
+    bool   defers_suits;
 };
 /* The most urgent ones, for about a tenth of a second. */
 enum gz_err loans_look_next(const struct litigation *l, struct look_marks marks,

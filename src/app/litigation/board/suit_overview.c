@@ -286,7 +286,7 @@ static enum gz_err set_changed(const struct litigation *l, const struct suit *s,
     TRY(suit_changes_find(l, s, &c));
     if (c.rows != NULL) json_object_set_new(row, "is_changed", json_true());
     if (c.borrower != NULL) json_object_set(row, "borrower", c.borrower);
-    return changed_filing_tell(l, s);
+    return changed_filing_tell_found(l, s, &c);
 }
 
 /* Only a new draft waits for approval, so no other is judged. */

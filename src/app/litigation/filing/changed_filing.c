@@ -243,30 +243,40 @@ static bool is_for_the_court(const struct changed_filing *c, const struct suit_c
             date_to_days(changes->first_paid_on) <= date_to_days(hearing));
 }
 
-enum gz_err changed_filing_tell(const struct litigation *l, const struct suit *s)
+enum gz_err changed_filing_tell_found(const struct litigation *l, const struct suit *s,
+                                      const struct suit_changes *found)
 {
     DEFER(changed_filing_fini) struct changed_filing c = {0};
-    DEFER(suit_changes_fini) struct suit_changes     changes = {0};
+    DEFER(suit_changes_fini) struct suit_changes     own = {0};
     DEFER(suit_fini) struct suit                     now = {0};
-    uint64_t                                         from = 0;
+    uint64_t                                         from = 0, seen = 0;
+    const struct suit_changes                       *changes = &own;
     TRY(read_filing(l->db, s, &c));
     const struct change_task before = c.task;
     if (s->state != SUIT_DROPPED && is_out_of_hand(&c)) {
         TRY(find_untold(l, s, &c, &from));
-        TRY(suit_changes_since(l, s, from, &changes));
+        TRY(suit_seen_seq(l, s, &seen));
+        if (found != NULL && !found->is_corrected && from == seen && found->seq >= before.until)
+            changes = found;
+        else TRY(suit_changes_since(l, s, from, &own));
     }
-    if (changes.rows == NULL && before.from == 0) return GZ_OK;
+    if (changes->rows == NULL && before.from == 0) return GZ_OK;
     DB_BEGIN(l->db);
     TRY(suit_get_id(l->db, s->id, &now));
     if (!hash_eq(now.content, s->content)) return GZ_OK; /* the new draft is looked at by itself */
-    if (changes.rows != NULL) TRY(hold_unsent_papers(l->db, s));
+    if (changes->rows != NULL) TRY(hold_unsent_papers(l->db, s));
     TRY(read_filing(l->db, s, &c));
     /* Somebody has ended the task, or told later news, while the loan was read. */
     const bool is_late = (before.from != 0 && c.task.from == 0) ||
-                         (c.task.until != before.until && c.task.until > changes.seq);
-    if (!is_late && is_for_the_court(&c, &changes)) TRY(put_task(l->db, &c, from, &changes));
-    else if (!is_late) TRY(end_task(l->db, &c.filing, &changes));
+                         (c.task.until != before.until && c.task.until > changes->seq);
+    if (!is_late && is_for_the_court(&c, changes)) TRY(put_task(l->db, &c, from, changes));
+    else if (!is_late) TRY(end_task(l->db, &c.filing, changes));
     return db_commit(l->db);
+}
+
+enum gz_err changed_filing_tell(const struct litigation *l, const struct suit *s)
+{
+    return changed_filing_tell_found(l, s, NULL);
 }
 
 enum gz_err changed_filing_task(struct db *db, const struct suit *s, struct change_task *out)

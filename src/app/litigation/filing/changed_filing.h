@@ -9,6 +9,10 @@
 
 /* Holds, tells what nobody was told yet, and ends a task that is over. Outside of a transaction. */
 enum gz_err changed_filing_tell(const struct litigation *l, const struct suit *s);
+/* The same for a caller that has just called suit_changes_find. Its result is mostly the one that
+ * is needed, and the loan is then not compared again. */
+enum gz_err changed_filing_tell_found(const struct litigation *l, const struct suit *s,
+                                      const struct suit_changes *found);
 /* The suit's task, and what it is about; nothing where it has none. */
 enum gz_err changed_filing_task(struct db *db, const struct suit *s, struct change_task *out);
 enum gz_err changed_filing_changes(const struct litigation *l, const struct suit *s,
