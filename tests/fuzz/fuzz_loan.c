@@ -41,6 +41,7 @@ static void check_course(const struct loan_question *q)
     DEFER(buf_fini) struct buf memory = {0};
     struct loan_course         course;
     require(loan_course_find(q, BYTES_LIT("HT"), &memory, &course) == GZ_OK);
+    if (course.n == 0) return;
     for (const struct loan_turn *t = course.turns; t < course.turns + course.n; t++)
         require(t->until == 0 || input_date_fits(date_of_days(t->until)));
 }

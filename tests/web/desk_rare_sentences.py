@@ -1,4 +1,4 @@
-"""For rare_sentences.test.js, which needs GUZHENG_SOAK=1: settings that are wrong in one way each,
+"""For rare_sentences.test.js: settings that are wrong in one way each,
 a contract that was changed after its signing, and a court that errs as the script tells it to."""
 import json
 import re

@@ -13,13 +13,12 @@ import sys
 from pathlib import Path
 
 from support.bank_desk import typed
-from support.consortium import PROGRAM, SKIPPED, Consortium, count, free_ports
+from support.consortium import PROGRAM, Consortium, count, free_ports
 from support.fixtures import write_overdue
 
 ROOT = Path(__file__).resolve().parents[2]
 
 SCRIPT_S = 1500
-SOAK_ONLY = ["rare_sentences"]
 PASSWORD = "a long password of staff"
 STAFF = [("yu", "officer", "于雅静", "云汀分行"), ("feng", "reviewer", "冯志强", "云汀分行"),
          ("cao", "officer", "曹文博", "澜屿支行")]
@@ -77,9 +76,6 @@ def play(world, name, options):
 
 def main():
     name, *options = sys.argv[1:]
-    if name in SOAK_ONLY and not os.environ.get("GUZHENG_SOAK"):
-        print("needs GUZHENG_SOAK=1")
-        sys.exit(SKIPPED)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     with Consortium() as chain:
         world = World(chain)

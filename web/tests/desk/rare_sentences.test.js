@@ -1,5 +1,5 @@
 // The rarer sentences, each to its end as in sentences.test.js, and what a court or its site does
-// wrong. Only with GUZHENG_SOAK=1.
+// wrong. `make campaigns` runs this script.
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { chmodSync, existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs'
