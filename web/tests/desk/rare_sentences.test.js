@@ -251,8 +251,12 @@ const ROWS = [
   },
   {
     key: 'image',
-    first: inArchive('借款合同.pdf', CHANGED),
-    says: '是另一笔贷款的',
+    first: async (loan) => {
+      await inArchive('借款合同.pdf', CHANGED)(loan)
+      const isRead = ({ findings }) => !findings.some(({ code }) => code === 'unread')
+      await until(() => must('yu', `suits/${loan.id}`).then(isRead), 'its recognition')
+    },
+    says: '属于另一笔贷款',
     mend: (here) => explain(here, '归档错了，本案没有用它'),
   },
   {
@@ -521,7 +525,7 @@ test('agent: he gets a phone of his own in the settings; a robot that stopped go
 
   const task = await leaseTask()
   await stopUnsure(task.id, '网站没有答复')
-  await toldOf(loan, 'robot', '让它继续')
+  await toldOf(loan, 'robot', '点击“重新开始”')
   await goTo(yu, `/robots/tasks/${task.id}`)
   await press(yu, '重新开始')
   await siteTakes(loan)
