@@ -5,7 +5,7 @@
 #include "app/court/desk/desk_act.h"
 #include "app/court/court_files.h"
 #include "api/court/desk_inbox.h"
-#include "api/court/filed_complaint.h"
+#include "app/court/answer/filed_complaint.h"
 #include "app/court/evidence/filed_evidence.h"
 #include "app/court/filing_status.h"
 #include "api/court/review_heading.h"

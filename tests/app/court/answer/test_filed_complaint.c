@@ -1,5 +1,5 @@
 /* The complaint that a court lays out from a filing's elements. */
-#include "api/court/filed_complaint.h"
+#include "app/court/answer/filed_complaint.h"
 
 #include "check.h"
 #include "host/json_ref.h"

@@ -1,4 +1,4 @@
-#include "api/court/filed_complaint.h"
+#include "app/court/answer/filed_complaint.h"
 
 #include <stdio.h>
 #include <stdlib.h>

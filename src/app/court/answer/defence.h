@@ -1,0 +1,65 @@
+/* A defendant's answer (答辩), row by row of the complaint. In JSON, every member is optional:
+ *
+ *     {"rows": {"D1": {"agrees": true},
+ *               "D8": {"agrees": false, "text": "…",
+ *                      "paid": [{"on": "2026-10-28", "amount": "5000.00"}]}},
+ *      "other": {"agrees": false, "text": "…"}, "grounds": "…", "remarks": "…",
+ *      "mediation": "yes"}
+ */
+#pragma once
+#include <jansson.h>
+
+#include "base/date.h"
+#include "base/money.h"
+#include "litigation/pool.h"
+
+enum { DEFENCE_ROWS = 23, DEFENCE_TEXT_MAX = 2000, DEFENCE_PAID_MAX = 20 };
+/* The row in which a defendant claims repayments. */
+#define DEFENCE_PAID_ROW "D8"
+
+/* The rows of the complaint that can be answered, in the form's order. */
+struct defence_row {
+    const char *key;      /* "D8" */
+    const char *what;     /* "还款情况" */
+    int         question; /* which of the nine questions asks about it, from 1 */
+};
+extern const struct defence_row defence_rows[DEFENCE_ROWS];
+/* The index in defence_rows. -1: there is no such row. */
+int                             defence_row_find(const char *key);
+
+/* Silence is not consent: "agrees" is null or absent. */
+enum defence_stance { DEFENCE_SILENT, DEFENCE_AGREES, DEFENCE_OBJECTS };
+struct defence_reply {
+    enum defence_stance stance;
+    const char         *text; /* the reason for an objection, else "" */
+};
+/* A repayment that, the defendant says, the complaint has not counted. */
+struct defence_payment {
+    struct date  on;
+    struct money amount;
+};
+enum defence_mediation {
+    DEFENCE_MEDIATION_UNSAID,
+    DEFENCE_MEDIATION_YES,
+    DEFENCE_MEDIATION_NO,
+    DEFENCE_MEDIATION_UNSURE,
+};
+struct defence {
+    struct defence_reply   rows[DEFENCE_ROWS]; /* parallel to defence_rows */
+    struct defence_reply   other;              /* 其他免责/减责事由; OBJECTS: he has one */
+    struct defence_payment paid[DEFENCE_PAID_MAX];
+    size_t                 paid_n;
+    const char            *grounds, *remarks; /* "": none */
+    enum defence_mediation mediation;
+    struct pool            pool;
+};
+void defence_fini(struct defence *d); /* for DEFER */
+
+/* Reads and validates what a defendant or clerk has typed into *out, which starts as {0}.
+ * GZ_MALFORMED: Chinese sentences that name the wrong fields are appended to why. */
+enum gz_err defence_read(const json_t *typed, struct date today, struct defence *out,
+                         struct buf *why);
+/* The normal form for storing and forwarding, without silent rows. NULL: out of memory. */
+json_t     *defence_encode(const struct defence *d);
+/* Reads what defence_encode wrote, without validating it again. */
+enum gz_err defence_decode(const json_t *stored, struct defence *out);

@@ -1,0 +1,17 @@
+/* A filed suit as one of its defendants sees it. */
+#pragma once
+#include <jansson.h>
+
+/* Everything is borrowed. */
+struct filed_suit {
+    const json_t *line;        /* the filing, with its supplements and amendments */
+    const char   *court;       /* the court's name */
+    const char   *case_number; /* NULL or "": none has been assigned */
+    int           place;       /* the defendant among the participants, from 1; 0: nobody */
+};
+
+/* The defendant's entry in the line. NULL: there is no such place. */
+const json_t *filed_suit_defendant(const struct filed_suit *s);
+/* Why the defendant is sued, according to the complaint: "borrower", "guarantor", "owner" (of
+ * collateral) or "other", such as an heir. */
+const char   *filed_suit_role(const struct filed_suit *s);
