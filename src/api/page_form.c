@@ -8,11 +8,10 @@
 #include "base/wiped_buf.h"
 #include "host/host.h"
 
-#define TOO_LARGE "单次上传的文件合计不能超过 200 MB：请分批上传，或降低扫描分辨率"
-
 struct form {
-    struct buf       body;
-    struct multipart parts;
+    const struct page_site *site;
+    struct buf              body;
+    struct multipart        parts;
 };
 
 static enum gz_err refuse_form(struct http_reply *reply, enum gz_err e, const char *words)
@@ -28,15 +27,19 @@ enum gz_err page_form_open(struct page_site *s, const struct http_request *r,
     struct page_call  call = {.request = r, .now = clock_now(), .reply = reply};
     const enum gz_err e = page_site_know_caller(s, &call);
     if (e != GZ_OK) return e == GZ_DENIED && reply->status != 0 ? GZ_OK : e;
-    if (r->declared > PAGE_FORM_MAX) return refuse_form(reply, GZ_LIMIT, TOO_LARGE);
-    *state = calloc(1, sizeof(struct form));
-    return *state == NULL ? GZ_MEMORY : GZ_OK;
+    if (r->declared > s->form_max) return refuse_form(reply, GZ_LIMIT, s->form_too_large);
+    struct form *f = calloc(1, sizeof *f);
+    if (f == NULL) return GZ_MEMORY;
+    f->site = s;
+    *state = f;
+    return GZ_OK;
 }
 
 enum gz_err page_form_take(void *state, struct bytes piece, struct http_reply *reply)
 {
     struct form *f = state;
-    if (piece.n > PAGE_FORM_MAX - f->body.n) return refuse_form(reply, GZ_LIMIT, TOO_LARGE);
+    if (piece.n > f->site->form_max - f->body.n)
+        return refuse_form(reply, GZ_LIMIT, f->site->form_too_large);
     return buf_add(&f->body, piece);
 }
 
@@ -69,7 +72,7 @@ enum gz_err page_form_end(struct page_site *s, const struct http_request *r,
     if (e == GZ_LIMIT) return refuse_form(reply, e, "单次至多上传 255 个文件：请分批上传");
     if (e != GZ_OK) return refuse_form(reply, e, "上传的内容不完整：请刷新页面后重新上传");
     TRY(buf_add_str(&path, s->prefix));
-    TRY(buf_add(&path, bytes_slice(r->path, strlen(PAGE_FORM_PREFIX), r->path.n)));
+    TRY(buf_add(&path, bytes_slice(r->path, path.n + strlen("with-files/"), r->path.n)));
     operation.path = buf_bytes(&path);
     return page_site_run(s, &operation, &f->parts, reply);
 }

@@ -6,6 +6,7 @@
 
 #define PAGE_FORM_PREFIX "/api/with-files/"
 enum { PAGE_FORM_MAX = 200 * 1024 * 1024 };
+#define PAGE_FORM_TOO_LARGE "单次上传的文件合计不能超过 200 MB：请分批上传，或降低扫描分辨率"
 
 /* Its http_upload, and the handler of its route. Nothing is taken from who has not signed in. */
 enum gz_err page_form_open(struct page_site *s, const struct http_request *r,

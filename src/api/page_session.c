@@ -18,6 +18,7 @@ struct slot {
 };
 struct page_sessions {
     pthread_mutex_t lock;
+    int64_t         idle_s, whole_s;
     struct slot     slots[PAGE_SESSIONS_MAX];
 };
 
@@ -26,8 +27,15 @@ enum gz_err page_sessions_new(struct page_sessions **out)
     struct page_sessions *s = calloc(1, sizeof *s);
     if (s == NULL) return GZ_MEMORY;
     (void)pthread_mutex_init(&s->lock, NULL);
+    page_sessions_limit(s, PAGE_IDLE_S_MAX, PAGE_WHOLE_S_MAX);
     *out = s;
     return GZ_OK;
+}
+
+void page_sessions_limit(struct page_sessions *s, int64_t idle_s, int64_t whole_s)
+{
+    s->idle_s = idle_s;
+    s->whole_s = whole_s;
 }
 
 void page_sessions_free(struct page_sessions **s)
@@ -84,7 +92,7 @@ static enum gz_err find_open(struct page_sessions *s, struct bytes cookie, struc
     pthread_mutex_lock(&s->lock);
     struct slot *x = find_slot(s, cookie);
     const bool   is_open =
-        x != NULL && now.s - x->seen_s < PAGE_IDLE_S_MAX && now.s - x->begun_s < PAGE_WHOLE_S_MAX;
+        x != NULL && now.s - x->seen_s < s->idle_s && now.s - x->begun_s < s->whole_s;
     if (is_open) {
         if (seen_s > x->seen_s) x->seen_s = seen_s;
         *out = x->session;

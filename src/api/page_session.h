@@ -19,6 +19,8 @@ struct page_session {
 };
 struct page_sessions;
 enum gz_err page_sessions_new(struct page_sessions **out);
+/* Replaces the limits above, before the first session begins. */
+void        page_sessions_limit(struct page_sessions *s, int64_t idle_s, int64_t whole_s);
 void        page_sessions_free(struct page_sessions **s);
 /* cookie: the value that names it. */
 void        page_session_begin(struct page_sessions *s, int64_t who, struct time now,

@@ -66,6 +66,8 @@ struct page_site {
     struct page_people    people;
     struct page_house     house;
     struct page_sessions *sessions;
+    size_t                form_max;       /* bytes of a form with files (page_form.h) */
+    const char           *form_too_large; /* the refusal of a larger one */
     size_t                parts_n;
     struct page_routes    parts[PAGE_PARTS_MAX];
 };

@@ -17,6 +17,8 @@ enum route_door {
     AT_BANK_SOCKET = 1 << 7,
     AT_COURT_SOCKET = 1 << 8,
     AT_ROBOT_SOCKET = 1 << 9,
+    AT_PARTY_PAGES = 1 << 10,
+    AT_TICKET_API = 1 << 11, /* on the filing listener, for the court's identity service */
 };
 
 /* What the router asks. Released commands refuse nobody whom they once admitted. */

@@ -2,66 +2,8 @@
  * checks the role before a handler runs; code that opens an object checks the reach. Pure. */
 #pragma once
 #include "base/bytes.h"
+#include "compliance/act.h"
 #include "compliance/role.h"
-
-/* Never stored by number. */
-enum act {
-    ACT_NONE,
-    ACT_SESSION,
-    ACT_OPEN,
-    ACT_STATUS,
-    ACT_EVIDENCE_ADD,
-    ACT_EVIDENCE_BATCHES,
-    ACT_EVIDENCE_ROWS,
-    ACT_EVIDENCE_FIND,
-    ACT_EVIDENCE_PROVE,
-    ACT_EVIDENCE_DISCLOSE,
-    ACT_EVIDENCE_COMPARE,
-    ACT_EVIDENCE_IMPORT,
-    ACT_LOAN_DESTROY,
-    ACT_BACKUP,
-    ACT_DRILL_RECORD,
-    ACT_RESTORE_IMPORT,
-    ACT_RESTORE_SETTLE,
-    ACT_SETTING_READ,
-    ACT_SETTING_CHANGE,
-    ACT_LOAN_FIND,
-    ACT_SUIT_LIST,
-    ACT_SUIT_READ,
-    ACT_SUIT_ASSIGN,
-    ACT_SUIT_DRAFT,
-    ACT_SUIT_MEND,
-    ACT_SUIT_SEAL,
-    ACT_SUIT_ENTER,
-    ACT_SUIT_WAIVE,
-    ACT_SUIT_CONFIRM,
-    ACT_SUIT_CHECK,
-    ACT_SUIT_REVIEW,
-    ACT_SUIT_DROP,
-    ACT_SUIT_FILE,
-    ACT_SUIT_WITHDRAW,
-    ACT_TASK_DONE,
-    ACT_NOTICE_WRITE,
-    ACT_SCAN_READ,
-    ACT_SCAN_SETTLE,
-    ACT_ROBOT_READ,
-    ACT_ROBOT_COLLECT,
-    ACT_ROBOT_STEER,
-    ACT_ROBOT_KEYS,
-    ACT_ROBOT_WORK,
-    ACT_ALARM_READ,
-    ACT_ALARM_NOTE,
-    ACT_PHONE_READ,
-    ACT_FILING_MAKE,
-    ACT_COURT_CALL,
-    ACT_DESK_READ,
-    ACT_DESK_DECIDE,
-    ACT_DESK_CORRECT,
-    ACT_DESK_ENTER,
-    ACT_DESK_RULE,
-    ACT_DESK_IMPORT,
-    ACTS
-};
 
 /* Which things of an act somebody reaches. Whoever is of the house reaches all; a program only its
  * own, unless it is ANY. */

@@ -147,6 +147,8 @@ enum gz_err pages_open(struct pages *p, const struct pages_owner *owner,
         assert(has_upload_row(owner->door, p->uploads.list[i].upload));
     if (p->phone != NULL) assert_routed(p, p->phone);
     p->staff.prefix = "/api/";
+    p->staff.form_max = PAGE_FORM_MAX;
+    p->staff.form_too_large = PAGE_FORM_TOO_LARGE;
     p->staff.cookie = owner->cookie;
     p->staff.is_https = strncmp(config_text(config, "pages_url"), "https://", 8) == 0;
     p->staff.people = page_staff_people(&p->people);

@@ -24,9 +24,9 @@ static void print_act(enum act act)
 static void print_route(const struct route *route)
 {
     /* By the bits of enum route_door. */
-    static const char *const doors[] = {"bank",         "phone",       "court",  "open",
-                                        "push",         "calls",       "filing", "bank socket",
-                                        "court socket", "robot socket"};
+    static const char *const doors[] = {"bank",         "phone",        "court",  "open",
+                                        "push",         "calls",        "filing", "bank socket",
+                                        "court socket", "robot socket", "party",  "tickets"};
     static const char *const asks[] = {[ASKS_ROLE] = "role",
                                        [ASKS_ROLE_WORDS] = "role, words",
                                        [ASKS_NAME] = "name",

@@ -787,7 +787,8 @@ static const char *const court_steps[] = {
     version_6,        version_7,        version_8,        version_9,        version_10,
     version_11,       version_12,       version_13,       schema_filings_1, version_19,
     schema_filings_2, schema_filings_3, schema_filings_4, version_22,       schema_compared_suits,
-    schema_desk_steps, schema_desk_indexes, schema_one_loan, schema_case_requests};
+    schema_desk_steps, schema_desk_indexes, schema_one_loan, schema_case_requests,
+    schema_parties};
 /* clang-format on */
 
 static_assert(DB_APPLICATION_ID == 1197098050, "the same number twice");

@@ -1,0 +1,35 @@
+/* Applies one event of compliance/party_step.h for a defendant, a clerk or a judge, in one
+ * transaction with all its effects: the receipt, the records for the chain, the docket entry.
+ *
+ *   act        who           members of the body
+ *   answer     party, clerk  answer (optional for the clerk)
+ *   challenge  party, clerk  text
+ *   dispute    party, clerk  item, points, text
+ *   hand_in    party, clerk  name, text, rows?, item?; and a file
+ *   propose    party, clerk  months?, monthly?, text?
+ *   request    party, clerk  what, text
+ *   agree, decline    party  step
+ *   take_back  party         paper
+ *   forward    clerk         paper
+ *   begin      clerk         step
+ *   extend     judge         what (answer or proof), until
+ *   way        judge         step, way (on or off)
+ *   decide     judge         paper, granted, text (required for a refusal)
+ *
+ * A clerk who enters a paper also gives `on`, the day on which it came, and its scan as the file.
+ * Service and closing are docket entries, not acts. */
+#pragma once
+#include "app/court/party/party_case.h"
+
+struct party_order {
+    int64_t       suit_id; /* which the caller may reach */
+    int           place;
+    const json_t *body; /* `act` and its members */
+    struct bytes  file;
+    int64_t       agent_id;      /* of the agent who acts for the defendant, or 0 */
+    bool          has_used_code; /* the party has entered with the clerk's code */
+};
+/* d->who acts. *paper, if not NULL, gets the number of a new paper, or 0. Every refusal has a
+ * Chinese sentence in *why. The caller needs no lock and wakes no job. */
+enum gz_err party_act(const struct court_desk *d, const struct party_order *o, int64_t *paper,
+                      struct buf *why);

@@ -1,0 +1,18 @@
+/* A lawyer or relative as a defendant's agent (委托诉讼代理人).
+ *
+ *   act      who           members of the body
+ *   appoint  party, clerk  name, number, relation, until, powers (general or special)
+ *   allow    clerk         agent: the id. The clerk who appointed him may not allow him.
+ *   revoke   party, clerk  agent */
+#pragma once
+#include "app/court/party/party_act.h"
+
+/* Works like party_act. An agent can neither appoint nor revoke. */
+enum gz_err               party_agent_act(const struct court_desk *d, const struct party_order *o,
+                                          struct buf *why);
+/* NULL: he has no such agent. */
+const struct party_agent *party_agent_find(const struct case_defendant *d, int64_t id);
+/* Whether the clerk has allowed him and the appointment has not expired. */
+bool                      party_agent_may_act(const struct party_agent *a, struct date today);
+/* A new Agent of data/api/pages/party/suit.json. */
+json_t                   *party_agent_json(const struct party_agent *a, struct date today);

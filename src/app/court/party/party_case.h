@@ -1,0 +1,60 @@
+/* The defendants of a suit, with their papers and agents. The docket alone says when a defendant
+ * was served and whether his case is closed; the party tables hold everything else. */
+#pragma once
+#include "app/court/filer_key.h"
+#include "app/court/filing/open_case.h"
+#include "app/court/party/party_paper.h"
+#include "compliance/entry_step.h"
+
+enum { PARTY_AGENTS_MAX = 2 }; /* LAW 民事诉讼法#61 */
+
+/* An appointment that is not revoked. It may have expired. */
+struct party_agent {
+    int64_t           id;
+    enum entry_state  state; /* AGENT_ASKED or AGENT_LIVE */
+    enum agent_powers powers;
+    struct date       until;
+    const char       *name, *number, *relation;
+    const char       *appointed_by; /* the clerk's account; "" if the defendant appointed him */
+    json_t           *stored;       /* owns the texts */
+};
+
+struct case_defendant {
+    int                     place; /* among the participants, from 1 */
+    const json_t           *participant;
+    const char             *name, *number;
+    bool                    is_served;
+    struct party_standing   standing; /* only with is_served */
+    struct defendant        step;     /* state, last days and ways */
+    struct submitted_paper *papers;   /* oldest first, without replaced and withdrawn ones */
+    size_t                  papers_n;
+    uint64_t                files_size; /* of every file that he has ever submitted */
+    struct party_agent      agents[PARTY_AGENTS_MAX];
+    size_t                  agents_n;
+};
+
+/* It points into itself, so it must not be copied. */
+struct party_case {
+    struct court_desk      desk; /* the caller's, with the filer's key open */
+    struct court_filer     filer;
+    struct filing_row      suit;
+    struct open_case       open;
+    struct case_defendant *defendants; /* by place; a dropped one is DEFENDANT_CLOSED */
+    size_t                 defendants_n;
+};
+/* The caller has checked that d may reach this suit, for example with desk_find. */
+enum gz_err party_case_open(struct party_case *c, const struct court_desk *d, int64_t suit_id);
+void        party_case_fini(struct party_case *c); /* for DEFER */
+
+/* Each returns NULL if there is none. */
+struct case_defendant        *party_case_defendant(const struct party_case *c, int64_t place);
+const struct submitted_paper *case_defendant_paper(const struct case_defendant *d, int64_t number);
+/* His newest answer. */
+const struct submitted_paper *case_defendant_answer(const struct case_defendant *d);
+
+/* Encrypt and decrypt a JSON value under the suit's key, bound to the suit, to a word for its use
+ * and to a place. */
+enum gz_err party_case_seal(const struct party_case *c, const char *use, int place,
+                            const json_t *value, struct buf *out);
+enum gz_err party_case_unseal(const struct party_case *c, const char *use, int place,
+                              struct bytes sealed, json_t **out);

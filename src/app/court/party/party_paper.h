@@ -1,0 +1,67 @@
+/* A paper that a defendant has submitted: what it says, and how it is read from a form. Each paper
+ * has one file: a PDF that the court makes of his words, his own evidence, or the clerk's scan. */
+#pragma once
+#include <jansson.h>
+
+#include "base/buf.h"
+#include "base/money.h"
+#include "compliance/party_step.h"
+#include "core/entry.h"
+#include "store/court/upload.h"
+
+enum party_request {
+    REQUEST_APPRAISAL,
+    REQUEST_POSTPONEMENT,
+    REQUEST_WITNESS,
+    REQUEST_ORDER, /* that the court collects evidence */
+};
+
+/* The texts and lists are borrowed from `json`. An absent text is "". */
+struct paper_content {
+    const json_t      *json;   /* PaperContent of data/api/pages/party/papers.json */
+    const char        *text;   /* his reasons; of evidence, what it proves */
+    const char        *name;   /* of evidence */
+    const json_t      *rows;   /* of evidence: the complaint's rows that it concerns, or NULL */
+    const json_t      *answer; /* of an answer; NULL if the clerk has entered only its scan */
+    int64_t            item;   /* the number of the plaintiff's evidence that it concerns, or 0 */
+    unsigned           points; /* of a dispute: STEP_BIT of each enum dispute_point */
+    enum party_request what;   /* of a request */
+    int                months; /* of an offer with a plan, else 0 */
+    struct money       monthly;
+};
+
+struct submitted_paper {
+    struct party_paper   step; /* number, kind, SM3, day and marks */
+    struct paper_content content;
+    struct upload        file;
+    struct time          received_at, sent_at; /* sent_at only with step.is_sent */
+    bool                 is_on_paper;          /* the clerk has entered it */
+    const char          *by;                   /* the name of the defendant, agent or clerk */
+    const char          *receipt;              /* the court's signed note */
+    const char          *reason;               /* the judge's, for a decided request */
+    char                 receipt_id[ENTRY_ID_SIZE + 1]; /* of the record court.receipt */
+    char                 exhibit_id[ENTRY_ID_SIZE + 1]; /* of the record party.exhibit, or "" */
+    json_t              *stored;                        /* owns all texts */
+};
+
+const char *party_paper_kind_name(enum party_paper_kind kind);  /* "answer" */
+const char *party_paper_kind_label(enum party_paper_kind kind); /* 答辩状 */
+const char *party_request_label(enum party_request what);       /* 申请鉴定 */
+const char *dispute_point_label(enum dispute_point point);      /* 真实性 */
+const char *online_step_name(enum online_step step);            /* "hearing" */
+const char *online_step_label(enum online_step step);           /* 庭审 */
+const char *online_way_name(enum online_way way);               /* "unsaid", "on", "off", "asked" */
+
+/* Reads the members of a paper other than an answer's rows from a request body into a new
+ * PaperContent. The clerk's scan speaks for itself, so with is_on_paper no reasons are required.
+ * GZ_MALFORMED: *why names every wrong field. */
+enum gz_err paper_content_read(enum party_paper_kind kind, const json_t *body, bool is_on_paper,
+                               json_t **out, struct buf *why);
+struct paper_content paper_content_decode(const json_t *json);
+
+/* The last day on which the clerk may forward it. */
+struct date submitted_paper_forward_by(const struct submitted_paper *p);
+/* A new string such as 对证据3的质证意见 or 证据：转账截图. */
+json_t     *submitted_paper_title(const struct submitted_paper *p);
+/* A new Paper of data/api/pages/party/papers.json, without `check`. */
+json_t     *submitted_paper_json(const struct submitted_paper *p);

@@ -1,0 +1,31 @@
+/* What the defendants of a court's open cases leave for its staff to do. */
+#pragma once
+#include "app/court/party/party_case.h"
+
+enum party_work_kind {
+    WORK_SERVE,       /* clerk: the complaint has not reached him */
+    WORK_FORWARD,     /* clerk: `paper` must go to the plaintiff */
+    WORK_ALLOW_AGENT, /* clerk: `agent` waits */
+    WORK_DECIDE,      /* judge: `paper` is an undecided request */
+    WORK_WAY,         /* judge: he has withdrawn his consent to `step` */
+    WORK_CHALLENGE,   /* judge: `paper` challenges jurisdiction, and no ruling was served on him */
+    WORK_MEDIATE,     /* judge: `paper` asks for mediation, and none has been held since */
+};
+/* Everything is borrowed for the visitor's call. */
+struct party_work {
+    enum party_work_kind          kind;
+    const struct party_case      *of;
+    const struct case_defendant  *defendant;
+    const struct submitted_paper *paper;
+    const struct party_agent     *agent;
+    enum online_step              step;
+};
+typedef enum gz_err (*party_work_visitor)(void *ctx, const struct party_work *w);
+
+/* `kinds` has the STEP_BIT of each kind that is wanted. */
+enum gz_err party_work_of_case(const struct party_case *c, unsigned kinds, party_work_visitor visit,
+                               void *ctx);
+/* The same for all accepted suits of d's court, oldest first. WORK_SERVE reads every docket; the
+ * other kinds open only the suits in which a defendant has acted. */
+enum gz_err party_work_of_court(const struct court_desk *d, unsigned kinds,
+                                party_work_visitor visit, void *ctx);

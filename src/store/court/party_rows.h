@@ -1,0 +1,49 @@
+/* The rows of a suit's defendants: state, papers, draft and agents (store/db/schema_parties.c).
+ * Every function that writes runs in a transaction. `sealed` is borrowed. */
+#pragma once
+#include "base/buf.h"
+#include "compliance/party_step.h"
+#include "store/db/db.h"
+
+struct party_key {
+    int64_t filed_id;
+    int     place;
+};
+
+/* Sets the days that a judge has set, the ways and the begun steps, if he has a row. */
+enum gz_err party_state_get(struct db *db, struct party_key key, struct defendant *out);
+/* Stores the ways and begun steps, and counts a change. */
+enum gz_err party_state_set(struct db *db, struct party_key key, const struct defendant *d);
+/* After party_state_set: stores a last day that a judge has set. */
+enum gz_err party_state_extend(struct db *db, struct party_key key, bool is_of_proof,
+                               struct date until);
+/* A number that grows with every event of the suit's defendants and agents. 0: there was none. */
+enum gz_err party_state_changes(struct db *db, int64_t filed_id, int64_t *out);
+/* Appends, as int64_t, the ids of a court's accepted suits that have had such an event. */
+enum gz_err party_state_suits(struct db *db, struct bytes court, struct buf *ids);
+
+struct party_paper_row {
+    struct party_paper paper; /* its SM3 is the upload's, and is_sent follows from sent_ms */
+    int64_t            upload_id, received_ms, sent_ms, removed_ms;
+    struct bytes       sealed;
+};
+/* Adds the row, or updates its sent_ms, removed_ms, ruling and sealed. */
+enum gz_err party_paper_put(struct db *db, struct party_key key, const struct party_paper_row *row);
+typedef enum gz_err (*party_paper_visitor)(void *ctx, const struct party_paper_row *row);
+/* By number, including the removed ones. */
+enum gz_err party_paper_list(struct db *db, struct party_key key, party_paper_visitor visit,
+                             void *ctx);
+
+/* GZ_MISSING: he has none. */
+enum gz_err party_draft_get(struct db *db, struct party_key key, struct buf *sealed);
+enum gz_err party_draft_set(struct db *db, struct party_key key, struct bytes sealed);
+
+enum gz_err party_agent_add(struct db *db, struct party_key key, const struct hash *person,
+                            struct bytes sealed);
+enum gz_err party_agent_allow(struct db *db, int64_t id, int64_t at_ms);
+enum gz_err party_agent_revoke(struct db *db, int64_t id, int64_t at_ms);
+typedef enum gz_err (*party_agent_visitor)(void *ctx, int64_t id, bool is_allowed,
+                                           struct bytes sealed);
+/* Those who are not revoked, in the order of their appointment. */
+enum gz_err party_agent_list(struct db *db, struct party_key key, party_agent_visitor visit,
+                             void *ctx);
