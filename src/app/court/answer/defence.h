@@ -44,6 +44,9 @@ enum defence_mediation {
     DEFENCE_MEDIATION_NO,
     DEFENCE_MEDIATION_UNSURE,
 };
+/* "yes", "no" or "unsure". NULL: he has not said. */
+const char *defence_mediation_code(enum defence_mediation m);
+
 struct defence {
     struct defence_reply   rows[DEFENCE_ROWS]; /* parallel to defence_rows */
     struct defence_reply   other;              /* 其他免责/减责事由; OBJECTS: he has one */

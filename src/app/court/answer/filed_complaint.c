@@ -19,7 +19,7 @@ struct members {
 /* What the form's words are about. */
 struct filed {
     struct bytes     at, court, amount, capitals;
-    struct suit_list every, plaintiffs, agents, persons, firms, thirds;
+    struct suit_list every, plaintiffs, agents, persons, firms, thirds, own;
     struct suit_list evidence; /* suit_exhibit */
 };
 struct laying {
@@ -27,7 +27,8 @@ struct laying {
     struct arena                  arena;
     struct paper_fault            fault;
     struct paper_form             form;
-    struct members                elements, party;
+    struct members                elements, party, words;
+    struct bytes                 *word_values; /* NULL in the complaint itself */
     struct filed                  facts;
 };
 static void laying_fini(struct laying *l)
@@ -354,25 +355,74 @@ static enum gz_err fill_form(struct laying *l, struct paper *out)
                                         FILED(LIST, persons, .group = party),
                                         FILED(LIST, firms, .group = party),
                                         FILED(LIST, thirds, .group = party),
+                                        FILED(LIST, own, .group = party),
                                         FILED(LIST, evidence, .group = &evidence)};
     const struct fact_group  group = {
          .size = sizeof l->facts, .facts = facts, .facts_n = COUNT_OF(facts)};
     const struct scope whole = {NULL, &group, (const uint8_t *)&l->facts, 0};
     const struct scope first = {&whole, elements, l->facts.every.first, 0};
-    return paper_fill(&l->form, &first, l->facts.evidence, &l->arena, out, &l->fault);
+    const struct scope words = {&first, &l->words.group, (const uint8_t *)l->word_values, 0};
+    return paper_fill(&l->form, l->word_values == NULL ? &first : &words, l->facts.evidence,
+                      &l->arena, out, &l->fault);
+}
+
+static enum gz_err log_fault(const struct laying *l, enum gz_err e)
+{
+    if (e == GZ_MALFORMED)
+        log_line(LOG_ERROR, "court", "data/forms: line %zu: %s", l->fault.line,
+                 l->fault.words == NULL ? "" : l->fault.words);
+    return e;
+}
+
+static enum gz_err fill_complaint(struct laying *l, struct paper *out)
+{
+    if (l->arena.p == NULL) return GZ_MEMORY;
+    TRY(take_facts(l));
+    TRY(join_forms(l));
+    return fill_form(l, out);
 }
 
 enum gz_err filed_complaint_write(const struct filed_complaint *c, struct buf *out)
 {
     DEFER(laying_fini) struct laying l = {.c = c, .arena = {.p = malloc(MEMORY), .cap = MEMORY}};
     struct paper                     paper = {.kind = PAPER_FILED};
-    if (l.arena.p == NULL) return GZ_MEMORY;
-    enum gz_err e = take_facts(&l);
-    if (e == GZ_OK) e = join_forms(&l);
-    if (e == GZ_OK) e = fill_form(&l, &paper);
-    if (e == GZ_MALFORMED)
-        log_line(LOG_ERROR, "court", "data/forms: line %zu: %s", l.fault.line,
-                 l.fault.words == NULL ? "" : l.fault.words);
-    TRY(e);
+    TRY(log_fault(&l, fill_complaint(&l, &paper)));
     return paper_add_json(&paper, out);
+}
+
+/* --- other forms ------------------------------------------------------------------------------ */
+
+static enum gz_err take_words(struct laying *l, json_t *words)
+{
+    const size_t    room = json_object_size(words) + 1;
+    struct members *m = &l->words;
+    const char     *name;
+    json_t         *value;
+    m->group.facts = m->facts = arena_array(&l->arena, room, sizeof *m->facts);
+    m->types = arena_array(&l->arena, room, sizeof *m->types);
+    l->word_values = arena_array(&l->arena, room, sizeof *l->word_values);
+    if (m->facts == NULL || m->types == NULL || l->word_values == NULL) return GZ_MEMORY;
+    json_object_foreach(words, name, value) TRY(add_name(l, m, bytes_str(name), BYTES_LIT("text")));
+    return fill_entry(l, m, words, 1, l->word_values);
+}
+
+static enum gz_err fill_other_form(struct laying *l, const struct filed_form *f, struct paper *out)
+{
+    l->facts.own.first = arena_alloc(&l->arena, l->party.group.size);
+    if (l->facts.own.first == NULL) return GZ_MEMORY;
+    if (f->defendant != NULL) TRY(take_party(l, f->defendant, 0, &l->facts.own));
+    TRY(take_words(l, f->words));
+    l->form = (struct paper_form){.texts = l->form.texts};
+    TRY(paper_form_read(paper_form_file("forms/defence-texts"), &l->arena, &l->form, &l->fault));
+    TRY(paper_form_read(paper_form_file(f->name), &l->arena, &l->form, &l->fault));
+    return fill_form(l, out);
+}
+
+enum gz_err filed_form_fill(const struct filed_complaint *c, const struct filed_form *f)
+{
+    DEFER(laying_fini) struct laying l = {.c = c, .arena = {.p = malloc(MEMORY), .cap = MEMORY}};
+    struct paper complaint = {.kind = PAPER_FILED}, form = {.kind = PAPER_COMPLAINT};
+    TRY(log_fault(&l, fill_complaint(&l, &complaint)));
+    TRY(log_fault(&l, fill_other_form(&l, f, &form)));
+    return f->use(f->ctx, &form, &complaint);
 }

@@ -3,7 +3,7 @@
 #pragma once
 #include <jansson.h>
 
-#include "base/buf.h"
+#include "litigation/paper.h"
 
 struct filed_complaint {
     const json_t *line;  /* the filing, with what was supplemented */
@@ -12,3 +12,15 @@ struct filed_complaint {
 /* Appends the paper as paper_add_json does; the sources of a row are places in the line.
  * GZ_MALFORMED: the form is wrong, and the log says where. */
 enum gz_err filed_complaint_write(const struct filed_complaint *c, struct buf *out);
+
+/* Another form that is filled from the same elements. It may use the texts of filed.txt and
+ * defence-texts.txt. */
+struct filed_form {
+    const char   *name;      /* "forms/defence" */
+    const json_t *defendant; /* the participant that the form calls `own`; may be NULL */
+    json_t       *words;     /* further values by name: strings, or null for those not given */
+    /* Receives the filled form and the complaint, which both last only for this call. */
+    enum gz_err (*use)(void *ctx, const struct paper *form, const struct paper *complaint);
+    void *ctx;
+};
+enum gz_err filed_form_fill(const struct filed_complaint *c, const struct filed_form *f);

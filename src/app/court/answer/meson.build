@@ -1,3 +1,7 @@
 app_sources += files(
+  'defence.c',
+  'defence_pdf.c',
+  'defence_questions.c',
   'filed_complaint.c',
+  'filed_suit.c',
 )

@@ -1,0 +1,123 @@
+/* A defendant's answer and its questions. The people are invented. */
+#include "app/court/answer/defence.h"
+
+#include "app/court/answer/defence_questions.h"
+#include "check.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+static const struct date today = {2026, 12, 26};
+
+/* JSON with ' for ". */
+static json_t *parse(const char *text)
+{
+    char copy[2048] = {0};
+    for (size_t i = 0; text[i] != 0; i++) copy[i] = (char)(text[i] == '\'' ? '"' : text[i]);
+    json_t *json = json_loads(copy, 0, NULL);
+    assert_non_null(json);
+    return json;
+}
+
+static const char line[] =
+    "{'amount':'190238.15','participants':[{'role':'plaintiff','name':'甲银行'},"
+    "{'role':'defendant','type':'organisation','name':'王丙商店'},"
+    "{'role':'defendant','type':'person','name':'王丙'},"
+    "{'role':'defendant','type':'person','name':'李丁'}],"
+    "'elements':{'borrower':'赵戊、王丙商店','guarantor':'孙己','guarantor.2':'王丙',"
+    "'principal_paid':'60000.00','interest_paid':'12.00','other_claims':'无'}}";
+
+static void typed_answer_is_stored_in_normal_form(void **state)
+{
+    DEFER(defence_fini) struct defence d = {0}, again = {0};
+    DEFER(buf_fini) struct buf         why = {0};
+    DEFER(json_unref)
+    json_t *typed = parse("{'rows':{'D1':{'agrees':true,'text':''},'D2':{'agrees':null},"
+                          "'D8':{'agrees':false,'text':' 转账 ',"
+                          "'paid':[{'on':'2026-10-28','amount':'５,０００'}]}},"
+                          "'other':{'agrees':false},'mediation':'unsure'}");
+    DEFER(json_unref)
+    json_t *normal = parse("{'rows':{'D1':{'agrees':true},'D8':{'agrees':false,'text':'转账',"
+                           "'paid':[{'on':'2026-10-28','amount':'5000.00'}]}},"
+                           "'other':{'agrees':false},'mediation':'unsure'}");
+    (void)state;
+    assert_ok(defence_read(typed, today, &d, &why));
+    DEFER(json_unref) json_t *stored = defence_encode(&d);
+    assert_true(json_equal(stored, normal));
+    assert_ok(defence_decode(stored, &again));
+    assert_int_equal(again.rows[defence_row_find("D2")].stance, DEFENCE_SILENT);
+    assert_int_equal(money_fen(again.paid[0].amount), 500000);
+}
+
+static void wrong_answers_name_their_cause(void **state)
+{
+    static const char *const cases[][2] = {
+        {"[]", "无法识别"},
+        {"{'rows':{'B6':{'agrees':true}}}", "起诉状中没有"},
+        {"{'rows':{'B1':{'agrees':'no'}}}", "“本金”的意见无法识别"},
+        {"{'rows':{'B1':{'agrees':true,'text':'不对'}}}", "请选择有异议"},
+        {"{'rows':{'B1':{'agrees':false,'paid':[{'on':'2026-10-28','amount':'1'}]}}}", "还款情况"},
+        {"{'rows':{'D8':{'agrees':false,'paid':[{'on':'2026-12-27','amount':'1'}]}}}", "晚于今日"},
+        {"{'rows':{'D8':{'agrees':false,'paid':[{'on':'2026-10-28','amount':'0'}]}}}", "还款金额"},
+        {"{'mediation':'maybe'}", "调解意愿"}};
+    (void)state;
+    for (size_t i = 0; i < COUNT_OF(cases); i++) {
+        DEFER(defence_fini) struct defence d = {0};
+        DEFER(buf_fini) struct buf         why = {0};
+        DEFER(json_unref) json_t          *typed = parse(cases[i][0]);
+        assert_int_equal(defence_read(typed, today, &d, &why), GZ_MALFORMED);
+        assert_ok(buf_add_byte(&why, 0));
+        assert_non_null(strstr((const char *)why.p, cases[i][1]));
+    }
+}
+
+static void role_needs_the_whole_name(void **state)
+{
+    static const char *const  roles[] = {"borrower", "guarantor", "other"};
+    DEFER(json_unref) json_t *filing = parse(line);
+    (void)state;
+    for (int i = 0; i < 3; i++) {
+        const struct filed_suit suit = {.line = filing, .place = i + 2};
+        assert_string_equal(filed_suit_role(&suit), roles[i]);
+    }
+}
+
+static void assert_asked(const json_t *filing, const char *expected)
+{
+    DEFER(json_unref) json_t  *asked = NULL;
+    DEFER(buf_fini) struct buf rows = {0};
+    const json_t              *question, *row;
+    size_t                     i, k;
+    assert_ok(defence_questions(&(struct filed_suit){filing, "某法院", NULL, 3}, &asked));
+    json_array_foreach(json_object_get(asked, "questions"), i, question) {
+        json_array_foreach(json_object_get(question, "rows"), k, row)
+            assert_ok(buf_add_str(&rows, json_member_str(row, "row")));
+        assert_ok(buf_add_byte(&rows, '|'));
+    }
+    assert_ok(buf_add_byte(&rows, 0));
+    assert_string_equal((const char *)rows.p, expected);
+}
+
+static void only_rows_that_occur_are_asked(void **state)
+{
+    DEFER(json_unref) json_t *filing = parse(line);
+    (void)state;
+    assert_asked(filing, "D1D2|D3|D4|D8|B1B2B8|D14|||");
+    json_object_update_new(
+        json_object_get(filing, "elements"),
+        parse("{'drawdown_date':'2025-09-10','repayment_method':'等额本息','early_maturity':'是',"
+              "'annual_rate':'4.35','overdue_from':'2026-07-21','guarantee_mode':'一般保证',"
+              "'collateral':'房屋','collateral.2':'货车','collateral_limit.2':'1.00',"
+              "'other_security':'保证金','security_claim':'清偿','costs':'1.00','other_claims':'有'}"));
+    assert_asked(filing, "D1D2|D3D6|D4D7B3|D5|D8D9|B1B2B8|D14D15D10D11D12D13D16B4|B5B7||");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(typed_answer_is_stored_in_normal_form),
+        cmocka_unit_test(wrong_answers_name_their_cause),
+        cmocka_unit_test(role_needs_the_whole_name),
+        cmocka_unit_test(only_rows_that_occur_are_asked),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL) != 0;
+}
