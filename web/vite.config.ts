@@ -43,7 +43,7 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     rollupOptions: {
       input: Object.fromEntries(
-        ['bank', 'court', 'phone', 'open'].map((name) => [name, here(`./${name}.html`)]),
+        ['bank', 'court', 'phone', 'party', 'open'].map((name) => [name, here(`./${name}.html`)]),
       ),
     },
   },

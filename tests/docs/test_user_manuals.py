@@ -12,7 +12,8 @@ READMES = [ROOT / "README.md", ROOT / "README.zh.md"]
 BANK = ["web/src/bank", "web/src/common", "src/api", "src/app", "src/litigation"]
 COURT = ["web/src/court", "web/src/common", "src/app", "src/litigation"]
 SCREENS = {"officer": BANK, "reviewer": BANK, "robots": BANK, "court": COURT,
-           "borrower": ["web/src/phone"], "verify": ["web/src/open"],
+           "borrower": ["web/src/phone"], "defendant": ["web/src/party"],
+           "verify": ["web/src/open"],
            "README": BANK + COURT, "README.zh": BANK + COURT}
 HAN = "[一-鿿]"
 HELP_LINK = re.compile(r"'(\w+)\.html(?:#([^']+))?'")

@@ -3,13 +3,14 @@
 //
 //   BANK=http://127.0.0.1:18087 FOLDER=../var/demo node bench/phone.js
 //
+// With PARTY=URL CASE=案号 NUMBER=身份证号码 it measures the court's page for that served defendant.
 // CPU=2 slows it less; RUNS=9 is the number of first visits, of which the median counts.
-import { openBrowser, passwordOf } from '../tests/world.js'
+import { identify } from '../tests/party.js'
+import { openBrowser, openPage, passwordOf } from '../tests/world.js'
 import { readFileSync } from 'node:fs'
 
-const { BANK, FOLDER, CPU = '4', RUNS = '9' } = process.env
+const { BANK, FOLDER, PARTY, CASE, NUMBER, CPU = '4', RUNS = '9' } = process.env
 const SLOW = { offline: false, latency: 150, downloadThroughput: 200000, uploadThroughput: 94000 }
-const [number] = readFileSync(`${FOLDER}/accounts`, 'utf8').match(/^\d{17}[\dX]/m)
 
 /** Until an element is painted: when it is there, the next frame. */
 const painted = (page, selector) =>
@@ -33,13 +34,14 @@ const visit = async (browser, cookies, selector) => {
   await devtools.send('Network.enable')
   await devtools.send('Network.emulateNetworkConditions', SLOW)
   await devtools.send('Emulation.setCPUThrottlingRate', { rate: Number(CPU) })
-  await page.goto(`${BANK}/phone`, { waitUntil: 'commit' })
+  await page.goto(PARTY ?? `${BANK}/phone`, { waitUntil: 'commit' })
   const ms = await painted(page, selector)
   await context.close()
   return ms
 }
 
 const signIn = async (browser) => {
+  const [number] = readFileSync(`${FOLDER}/accounts`, 'utf8').match(/^\d{17}[\dX]/m)
   const context = await browser.newContext()
   const answer = await context.request.post(`${BANK}/phone/api/session`, {
     data: { id_number: number, password: passwordOf(number) },
@@ -47,6 +49,15 @@ const signIn = async (browser) => {
   if (!answer.ok()) throw new Error(await answer.text())
   const cookies = await context.cookies(`${BANK}/phone/api/`)
   await context.close()
+  return cookies
+}
+
+const enterCourt = async (browser) => {
+  const page = await openPage(browser, `${PARTY}?case=${encodeURIComponent(CASE)}`, 390)
+  await identify(page, NUMBER)
+  await page.waitForSelector('.facts')
+  const cookies = await page.context().cookies(`${PARTY}/api/`)
+  await page.context().close()
   return cookies
 }
 
@@ -59,6 +70,11 @@ const measure = async (browser, name, cookies, selector) => {
 }
 
 const browser = await openBrowser()
-await measure(browser, 'sign-in', [], 'input[name=id_number]')
-await measure(browser, 'answer to "am I sued?"', await signIn(browser), '.answer')
+if (PARTY) {
+  await measure(browser, 'entry', [], 'input[name=case_number]')
+  await measure(browser, 'my case', await enterCourt(browser), '.facts')
+} else {
+  await measure(browser, 'sign-in', [], 'input[name=id_number]')
+  await measure(browser, 'answer to "am I sued?"', await signIn(browser), '.answer')
+}
 await browser.close()

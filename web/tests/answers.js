@@ -4,7 +4,7 @@
 import { appendFileSync } from 'node:fs'
 import { faultsOf } from './schemas.js'
 
-const PAGE_API = /^\/(?:(open|phone)\/)?api\//
+const PAGE_API = /^\/(?:(open|phone|party)\/)?api\//
 const SHOWN_FAULTS = 10
 
 const unknownPaths = new Set()

@@ -92,7 +92,8 @@ const seriousFaults = async () => {
 
 /** axe-core takes seconds, and has seen the same page in its full width. */
 const isNarrowedDesk = (page) =>
-  page.viewportSize().width < 1200 && !/^\/(phone|verify|chain)/.test(new URL(page.url()).pathname)
+  page.viewportSize().width < 1200 &&
+  !/^\/(phone|party|verify|chain)/.test(new URL(page.url()).pathname)
 
 /** No complaint in the console, nothing wider than the window, nothing serious for axe-core. The
  * picture is for people. */

@@ -12,11 +12,12 @@ const MANUALS = {
   robots: 'RPA 机器人',
   court: '法院',
   borrower: '借款人',
+  defendant: '被告',
   verify: '核验证书',
 }
 type Manual = keyof typeof MANUALS
 /** Their readers are not staff, so their menu leaves out the other manuals. */
-const PUBLIC: Manual[] = ['borrower', 'verify']
+const PUBLIC: Manual[] = ['borrower', 'defendant', 'verify']
 
 /** Adds a file to the build and returns its address. */
 type AddAsset = (name: string, content: Buffer | string) => string

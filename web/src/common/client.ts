@@ -64,17 +64,23 @@ export const postJson = (url: string, body: object): Promise<unknown> => {
 export const postForm = (url: string, body: FormData): Promise<unknown> =>
   taken(post(url, { body }))
 
-/** Has the browser save what a call answers, under this name. Throws a Refusal. */
-export const saveAnswer = async (url: string, body: object, name: string): Promise<void> => {
+/** Has the browser save what a call answers, under this name or under one made from its media
+ * type. Without a body, the call is a GET. Throws a Refusal. */
+export const saveAnswer = async (
+  url: string,
+  body: object | undefined,
+  name: string | ((type: string) => string),
+): Promise<void> => {
   const ask = async () => {
-    const init = { method: 'POST', body: JSON.stringify(body) }
+    const init = body && { method: 'POST', body: JSON.stringify(body) }
     const response = await fetchSignedIn(new Request(url, init))
     if (response.ok) return { response, data: await response.blob() }
     return { response, error: (await response.json().catch(() => undefined)) as unknown }
   }
   const link = document.createElement('a')
-  link.href = URL.createObjectURL(await taken(ask()))
-  link.download = name
+  const file = await taken(ask())
+  link.href = URL.createObjectURL(file)
+  link.download = typeof name === 'string' ? name : name(file.type)
   link.click()
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000)
 }

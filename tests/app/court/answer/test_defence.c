@@ -104,10 +104,11 @@ static void only_rows_that_occur_are_asked(void **state)
     assert_asked(filing, "D1D2|D3|D4|D8|B1B2B8|D14|||");
     json_object_update_new(
         json_object_get(filing, "elements"),
-        parse("{'drawdown_date':'2025-09-10','repayment_method':'等额本息','early_maturity':'是',"
-              "'annual_rate':'4.35','overdue_from':'2026-07-21','guarantee_mode':'一般保证',"
-              "'collateral':'房屋','collateral.2':'货车','collateral_limit.2':'1.00',"
-              "'other_security':'保证金','security_claim':'清偿','costs':'1.00','other_claims':'有'}"));
+        parse(
+            "{'drawdown_date':'2025-09-10','repayment_method':'等额本息','early_maturity':'是',"
+            "'annual_rate':'4.35','overdue_from':'2026-07-21','guarantee_mode':'一般保证',"
+            "'collateral':'房屋','collateral.2':'货车','collateral_limit.2':'1.00',"
+            "'other_security':'保证金','security_claim':'清偿','costs':'1.00','other_claims':'有'}"));
     assert_asked(filing, "D1D2|D3D6|D4D7B3|D5|D8D9|B1B2B8|D14D15D10D11D12D13D16B4|B5B7||");
 }
 

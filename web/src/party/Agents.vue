@@ -1,0 +1,71 @@
+<script setup lang="ts">
+import { postJson } from '../common/client'
+import { longDate } from '../common/format'
+import Action from './Action.vue'
+import Choose from './Choose.vue'
+import type { Schemas } from './client'
+import Download from './Download.vue'
+import { useTyped } from './draft'
+import { loadedSuit, seatUrl, served, suit } from './suit'
+
+const POWERS = [
+  { key: 'general', says: '一般授权', note: '替您答复、交证据、开庭' },
+  { key: 'special', says: '特别授权', note: '还可以替您承认银行的请求、和解、撤回材料、上诉' },
+]
+const STATES = {
+  asked: '正在等法院审核',
+  live: '法院已同意，代理人可以用自己的身份进入本案',
+  expired: '委托已经到期',
+}
+const { typed, clear } = useTyped('agent', () => ({
+  name: '',
+  number: '',
+  relation: '',
+  until: '',
+  powers: '',
+}))
+const send = async (body: object) => {
+  loadedSuit.value = (await postJson(seatUrl('agents'), body)) as Schemas['Suit']
+}
+const appoint = async () => {
+  await send({ act: 'appoint', ...typed.value })
+  clear()
+  scrollTo(0, 0)
+}
+</script>
+
+<template>
+  <section v-for="agent in served.agents" :key="agent.id" class="card">
+    <h2>{{ agent.name }}（{{ agent.relation }}）</h2>
+    <div class="body">
+      <p role="status">{{ STATES[agent.state] }}。</p>
+      <p class="small">
+        {{ POWERS.find(({ key }) => key === agent.powers)?.says }}，到
+        {{ longDate(agent.until) }}为止。
+      </p>
+      <Action :does="() => send({ act: 'revoke', agent: agent.id })" quiet>解除委托</Action>
+    </div>
+  </section>
+  <section class="card">
+    <h2 class="title">请律师或家人替您办</h2>
+    <div class="body">
+      <p>法院同意以后，这个人（诉讼代理人）能看到本案的材料，交的材料算您交的。</p>
+      <label class="field"
+        ><span>代理人的姓名</span><input v-model="typed.name" autocomplete="off"
+      /></label>
+      <label class="field"
+        ><span>代理人的身份证号码</span><input v-model="typed.number" autocomplete="off"
+      /></label>
+      <label class="field"
+        ><span>和您的关系</span><input v-model="typed.relation" placeholder="例如 律师、配偶"
+      /></label>
+      <label class="field"
+        ><span>委托到哪天</span><input v-model="typed.until" type="date" :min="suit.today"
+      /></label>
+      <Choose v-model="typed.powers" label="代理权限" :choices="POWERS" />
+      <Action :does="appoint">请法院审核</Action>
+      <p class="small">请代理人把您签名的授权委托书，连同律师证或亲属关系证明交给法院。</p>
+      <Download :url="seatUrl('forms/authority')" name="授权委托书">下载授权委托书</Download>
+    </div>
+  </section>
+</template>

@@ -1,0 +1,67 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { longDate, yuan } from '../common/format'
+import { Kept } from '../common/Kept'
+import Download from './Download.vue'
+import { seatUrl, served } from './suit'
+
+const claim = computed(() => served.value.claim)
+const parts = computed(() => {
+  const { principal, interest, term_interest, penalty, compound, costs } = claim.value
+  const kinds = {
+    借款期内的利息: term_interest,
+    '到期后的利息（罚息）': penalty,
+    '利息的利息（复利）': compound,
+  }
+  const all = {
+    没有还的本金: principal,
+    ...(term_interest ? kinds : { 利息: interest }),
+    银行追款的费用: costs,
+  }
+  return Object.entries(all).flatMap(([name, sum]) =>
+    sum && sum !== '0.00' ? [{ name, sum }] : [],
+  )
+})
+</script>
+
+<template>
+  <section class="card">
+    <h2 class="title">这笔钱是怎么算的</h2>
+    <ul class="parts">
+      <li v-for="part in parts" :key="part.name">
+        <span>{{ part.name }}</span
+        ><b class="num">{{ yuan(part.sum) }} 元</b>
+      </li>
+      <li class="all">
+        <span>一共</span><b class="num">{{ yuan(claim.total) }} 元</b>
+      </li>
+    </ul>
+    <div class="body">
+      <p class="small">
+        这是银行算的{{
+          claim.until && `，算到 ${longDate(claim.until)}`
+        }}。您觉得不对，请在答复里告诉法院。
+      </p>
+      <p v-if="claim.principal_paid && claim.interest_paid" class="quote">
+        <small>银行说已经还过</small
+        ><Kept
+          >本金 {{ yuan(claim.principal_paid) }} 元，利息 {{ yuan(claim.interest_paid) }} 元</Kept
+        >
+      </p>
+      <p v-if="claim.method" class="quote"><small>银行这样算利息</small>{{ claim.method }}</p>
+    </div>
+  </section>
+  <section class="card">
+    <h2>起诉状和其他文件</h2>
+    <div class="body">
+      <Download
+        v-for="one in served.documents"
+        :key="one.slot + one.sm3"
+        :url="seatUrl(`suit/papers/${one.sm3}`)"
+        :name="one.label"
+        >打开{{ one.label }}</Download
+      >
+      <p v-if="claim.text" class="quote"><small>银行请求法院（诉讼请求）</small>{{ claim.text }}</p>
+    </div>
+  </section>
+</template>

@@ -1,0 +1,14 @@
+<script setup lang="ts">
+import { dayOf, left } from '../common/format'
+import { suit } from './suit'
+
+defineProps<{ label: string; on: string }>()
+</script>
+
+<template>
+  <p class="by">
+    <small>{{ label }}</small
+    ><b class="num">{{ dayOf(suit.today, on) }}</b
+    ><i>{{ left(suit.today, on) }}</i>
+  </p>
+</template>

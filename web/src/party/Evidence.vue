@@ -1,0 +1,22 @@
+<script setup lang="ts">
+import EvidenceMark from './EvidenceMark.vue'
+import Row from './Row.vue'
+import { served } from './suit'
+import { evidenceSummary } from './words'
+</script>
+
+<template>
+  <section class="card">
+    <h2 class="title">{{ evidenceSummary(served.evidence) }}</h2>
+    <p class="body">文件留下了记录，以后改动能查出来（存证）。存证以前有没有改过，记录说明不了。</p>
+    <Row
+      v-for="item in served.evidence"
+      :key="item.number"
+      class="line"
+      :title="`${item.number}. ${item.name}`"
+      :to="`/evidence/${item.number}`"
+    >
+      <EvidenceMark :item="item" /> {{ item.is_disputed ? '您提过意见' : '' }}
+    </Row>
+  </section>
+</template>

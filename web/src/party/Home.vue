@@ -1,0 +1,97 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { longDate, yuan } from '../common/format'
+import Action from './Action.vue'
+import Deadline from './Deadline.vue'
+import Outcome from './Outcome.vue'
+import Row from './Row.vue'
+import Seats from './Seats.vue'
+import { isOpen, served, suit } from './suit'
+import { leave } from './visit'
+import { evidenceSummary, minuteOf, OUTCOMES } from './words'
+
+const demand = computed(() => {
+  const { role, borrower = '借款人' } = served.value
+  const who = suit.value.agent || suit.value.seats.length > 1 ? suit.value.name : '您'
+  return role === 'borrower' ? `银行要${who}还` : `银行起诉了${who}，说${borrower}欠`
+})
+const onlineSteps = computed(() => suit.value.ways.filter((step) => step.way === 'on').length)
+</script>
+
+<template>
+  <Outcome v-if="OUTCOMES[served.stage]" />
+  <section v-else class="card">
+    <h2 class="title">
+      {{ demand }} <span class="num">{{ yuan(served.claim.total) }} 元</span>
+    </h2>
+    <div class="body">
+      <p v-if="served.role === 'guarantor'">
+        银行说您是担保人。您一个人就可能要还担保范围内全部的钱。您还了，可以再向借款人要回来。
+      </p>
+      <p v-else-if="served.role === 'owner'">
+        银行说您用财产做了担保。借款没有还清，这些财产可能被拍卖。
+      </p>
+      <p v-else>{{ served.plaintiff }}说借款没有还清。法院还没有作出判断。</p>
+      <Deadline
+        v-if="served.stage === 'hearing' && served.hearing?.at"
+        label="开庭的日子"
+        :on="served.hearing.at.slice(0, 10)"
+      />
+      <template v-if="suit.state === 'answered'">
+        <p class="limits">您已经书面答复法院（答辩）。请留意法院的通知和传票。</p>
+        <RouterLink class="button quiet" to="/answer">修改或补充答复</RouterLink>
+      </template>
+      <template v-else-if="isOpen">
+        <Deadline label="最晚在这天书面答复法院（答辩）" :on="served.answer_by" />
+        <RouterLink class="button" to="/jurisdiction">答复法院</RouterLink>
+        <p v-if="served.answer_by < suit.today" class="small">
+          日子过了也可以交，法院会注明是逾期交的。
+        </p>
+        <p v-else class="small">最多 9 个问题，可以停下来以后再答。不答复，法院也会继续审理。</p>
+      </template>
+    </div>
+  </section>
+  <Seats />
+
+  <section class="card">
+    <Row title="起诉状和金额" to="/claim">银行要什么，这笔钱是怎么算的</Row>
+    <Row title="银行的证据" to="/evidence">{{ evidenceSummary(served.evidence) }}</Row>
+    <template v-if="isOpen">
+      <Row title="交我的证据" to="/mine">转账截图、收据、聊天记录</Row>
+      <Row title="想分期还" to="/offer">提出还款方案，请法院调解</Row>
+      <Row title="向法院申请" to="/request">鉴定、延期、请证人、请法院调查</Row>
+      <Row title="网上办，还是到法院" to="/online"
+        >现在：{{ onlineSteps ? `${onlineSteps} 步在网上办` : '都到法院办' }}</Row
+      >
+    </template>
+    <Row title="法院收到的" to="/sent">{{
+      served.papers ? `${served.papers} 件，有回执` : '您还没有交过材料'
+    }}</Row>
+    <Row v-if="!suit.agent" title="请人代理" to="/agents">请律师或家人替您办</Row>
+    <Row title="用纸办" to="/paper">下载表格，交到法院窗口</Row>
+  </section>
+
+  <section class="card">
+    <h2>这件案子</h2>
+    <dl class="facts">
+      <dt>案号</dt>
+      <dd>{{ suit.case_number }}</dd>
+      <dt>被告</dt>
+      <dd>{{ suit.name }}</dd>
+      <dt>送达</dt>
+      <dd>{{ longDate(served.served_on) }}</dd>
+      <template v-if="served.proof_by"
+        ><dt>交证据</dt>
+        <dd>最晚 {{ longDate(served.proof_by) }}</dd></template
+      >
+      <template v-if="served.hearing?.at">
+        <dt>开庭</dt>
+        <dd>{{ minuteOf(served.hearing.at) }} {{ served.hearing.room }}</dd>
+      </template>
+    </dl>
+    <Row class="line" :title="suit.court.name" :phone="suit.court.phone ?? '12368'"
+      >{{ suit.court.address }} 电话 {{ suit.court.phone ?? '12368' }}</Row
+    >
+  </section>
+  <Action :does="leave" quiet>退出</Action>
+</template>

@@ -1,0 +1,17 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+
+/** A `maxlength` would cut a pasted text without a word, so the field only warns. */
+const MOST = 2000
+defineProps<{ label: string }>()
+const text = defineModel<string>({ required: true })
+const excess = computed(() => [...text.value].length - MOST)
+</script>
+
+<template>
+  <label class="field"
+    ><span>{{ label }}</span
+    ><textarea v-model="text" />
+  </label>
+  <p v-if="excess > 0" class="refusal">最多写 {{ MOST }} 个字，请删掉 {{ excess }} 个字。</p>
+</template>

@@ -1,0 +1,86 @@
+<script setup lang="ts">
+import { onUnmounted, ref, shallowRef } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
+import Action from './Action.vue'
+import Deadline from './Deadline.vue'
+import { useTyped } from './draft'
+import LongText from './LongText.vue'
+import PaperList from './PaperList.vue'
+import { papersOf, served, submit } from './suit'
+
+const router = useRouter()
+/** A question or an objection that leads here says what the evidence concerns. */
+const { rows, item, next } = useRoute().query
+const about = { rows: rows ? String(rows).split(',') : undefined, item: Number(item) || undefined }
+const { typed, clear } = useTyped('exhibit', () => ({ name: '', text: '' }))
+const file = shallowRef<File>()
+const preview = ref('')
+const megabytes = (bytes: number) => `${Math.ceil((bytes * 10) / 2 ** 20) / 10} MB`
+const limit = megabytes(served.value.file_bytes)
+
+const pick = (event: Event) => {
+  const chosen = (event.target as HTMLInputElement).files?.[0]
+  if (!chosen) return
+  file.value = chosen
+  URL.revokeObjectURL(preview.value)
+  preview.value = /^image\/(jpeg|png)$/.test(chosen.type) ? URL.createObjectURL(chosen) : ''
+}
+onUnmounted(() => URL.revokeObjectURL(preview.value))
+
+const send = async () => {
+  if (!file.value) throw new Error('请先拍照，或者选一个文件。')
+  if (file.value.size > served.value.file_bytes)
+    throw new Error(
+      `这个文件有 ${megabytes(file.value.size)}，最大只能交 ${limit}。请分成几份，或者交到法院窗口。`,
+    )
+  const path = await submit({ act: 'hand_in', ...about, ...typed.value }, file.value)
+  clear()
+  await router.replace({ path, query: { next } })
+}
+</script>
+
+<template>
+  <section class="card">
+    <h2 class="title">有什么能证明您说的？</h2>
+    <div class="body">
+      <Deadline v-if="served.proof_by" label="最晚在这天交证据（举证期限）" :on="served.proof_by" />
+      <label class="button quiet pick">
+        <input
+          class="sr"
+          type="file"
+          accept="image/jpeg,image/png,application/pdf"
+          @change="pick"
+        />
+        {{ file ? '换一个文件' : '拍照，或选照片和文件' }}
+      </label>
+      <img v-if="preview" :src="preview" alt="您选的照片" @error="preview = ''" />
+      <p class="small" role="status">
+        {{ file ? `已选：${file.name}` : `一次交一份：JPG、PNG 照片或 PDF，最大 ${limit}。` }}
+      </p>
+      <label class="field"
+        ><span>这是什么</span><input v-model="typed.name" placeholder="例如 转账截图"
+      /></label>
+      <LongText v-model="typed.text" label="它证明什么" />
+      <Action :does="send">送到法院</Action>
+      <RouterLink v-if="next" class="button quiet" :to="String(next)"
+        >先不交，回去接着写</RouterLink
+      >
+      <p class="small">法院转给银行以后，银行才看得到。请把原件和原来的手机留好，开庭带来。</p>
+    </div>
+  </section>
+  <PaperList title="已经交的" :papers="papersOf('evidence')" />
+</template>
+
+<style scoped>
+.pick {
+  position: relative;
+}
+.pick:focus-within {
+  outline: 3px solid #e0a100;
+}
+img {
+  display: block;
+  max-width: 100%;
+  max-height: 12rem;
+}
+</style>

@@ -1,0 +1,22 @@
+<script setup lang="ts">
+import { monthDay } from '../common/format'
+import type { Schemas } from './client'
+import Row from './Row.vue'
+import { paperState } from './words'
+
+defineProps<{ title: string; papers: Schemas['Paper'][] }>()
+</script>
+
+<template>
+  <section v-if="papers.length" class="card">
+    <h2>{{ title }}</h2>
+    <Row
+      v-for="one in [...papers].reverse()"
+      :key="one.number"
+      :title="one.title"
+      :to="`/sent/${one.number}`"
+    >
+      {{ monthDay(one.came_on) }}收到，{{ paperState(one) }}
+    </Row>
+  </section>
+</template>

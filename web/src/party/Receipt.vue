@@ -1,0 +1,117 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { useRoute, useRouter } from 'vue-router'
+import { postJson } from '../common/client'
+import { longDate } from '../common/format'
+import Mark from '../common/Mark.vue'
+import Action from './Action.vue'
+import Download from './Download.vue'
+import { isOpen, papers, refresh, seatUrl, suit } from './suit'
+import { isVerified, minuteOf, paperState } from './words'
+
+const { params, query } = useRoute()
+const router = useRouter()
+const number = Number(params.number)
+const paper = computed(() => papers.value.find((one) => one.number === number))
+const url = (part: string) => seatUrl(`papers/${number}/${part}`)
+const print = () => window.print()
+
+const mayTakeBack = computed(
+  () => isOpen.value && !paper.value?.sent_at && suit.value.agent?.powers !== 'general',
+)
+const isTakingBack = ref(false)
+const takeBack = async () => {
+  await postJson(url('take-back'), {})
+  papers.value = papers.value.filter((one) => one.number !== number)
+  await router.replace('/sent')
+}
+</script>
+
+<template>
+  <p v-if="!paper" class="partial">没有这份材料。它可能已经撤回，或者被您后来交的替换了。</p>
+  <template v-else>
+    <section class="card">
+      <h2 class="title"><Mark tone="ok" plain>法院收到了</Mark></h2>
+      <dl class="facts">
+        <dt>材料</dt>
+        <dd>{{ paper.title }}</dd>
+        <dt>时间</dt>
+        <dd>
+          {{ paper.is_on_paper ? `${longDate(paper.came_on)}，纸质` : minuteOf(paper.received_at) }}
+        </dd>
+        <dt>被告</dt>
+        <dd>{{ suit.name }}</dd>
+        <dt>案号</dt>
+        <dd>{{ suit.case_number }}</dd>
+        <dt>现在</dt>
+        <dd>{{ paperState(paper) }}{{ paper.reason && `：${paper.reason}` }}</dd>
+      </dl>
+      <div class="body">
+        <p v-if="paper.is_late" class="partial">这份材料是过了期限交的，是否采纳由法官决定。</p>
+        <p v-if="paper.is_after_answer" class="partial">
+          这份异议是答复以后提出的，法院可能不再审查。
+        </p>
+        <p v-if="paper.content.text" class="quote"><small>您写的</small>{{ paper.content.text }}</p>
+        <RouterLink class="button" :to="String(query.next ?? '/')">{{
+          query.next ? '接着办' : '回到我的案件'
+        }}</RouterLink>
+        <Download :url="url('file')" :name="paper.title">打开交的文件</Download>
+      </div>
+    </section>
+
+    <section v-if="paper.check" class="card">
+      <h2>存证</h2>
+      <div v-if="isVerified(paper.check) && paper.check.fixed" class="body">
+        <p>
+          法院在
+          {{
+            longDate(paper.check.fixed)
+          }}为它留下了记录，以后改动能查出来。在这以前有没有改过，记录说明不了。
+        </p>
+        <Download :url="url('certificate')" :name="`被告证据${number}.gzcert`"
+          >保存存证证书</Download
+        >
+      </div>
+      <div v-else class="body">
+        <p v-if="paper.check.result === 'pending'">
+          存证还没有完成。您不用再交：回执已经证明您是哪天交的。
+        </p>
+        <p v-else>法院核验的结果：{{ paper.check.result_label }}。请联系法院。</p>
+        <Action :does="refresh" quiet>再查一次</Action>
+      </div>
+    </section>
+
+    <section class="card">
+      <h2>回执</h2>
+      <div class="body">
+        <p>回执有法院的电子签名。它证明您哪天交的，不证明内容属实。</p>
+        <p class="small">编号 {{ paper.receipt_id }}</p>
+        <pre class="paper">{{ paper.receipt }}</pre>
+        <Download :url="url('receipt')" :name="`回执${number}.txt`">保存回执</Download>
+        <button type="button" class="button quiet" @click="print">打印本页</button>
+      </div>
+    </section>
+
+    <section v-if="mayTakeBack" class="card no-print">
+      <h2>交错了？</h2>
+      <div class="body">
+        <p>法院 5 天以内转给银行。转出以前，您可以撤回。</p>
+        <button type="button" class="button quiet" @click="isTakingBack = !isTakingBack">
+          {{ isTakingBack ? '不撤回了' : '撤回这份材料' }}
+        </button>
+        <template v-if="isTakingBack">
+          <p class="partial">撤回以后就算没有交过。再交，按再交的日子算。</p>
+          <Action :does="takeBack">确认撤回</Action>
+        </template>
+      </div>
+    </section>
+  </template>
+</template>
+
+<style scoped>
+pre.paper {
+  font: 7pt var(--mono);
+  text-align: left;
+  white-space: pre-wrap;
+}
+</style>

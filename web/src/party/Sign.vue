@@ -1,0 +1,84 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { useRouter } from 'vue-router'
+import { longDate } from '../common/format'
+import Mark from '../common/Mark.vue'
+import Action from './Action.vue'
+import type { Schemas } from './client'
+import Download from './Download.vue'
+import { draft, saveDraft, useTyped } from './draft'
+import LongText from './LongText.vue'
+import { CHOICES, claimedPayments, composeAnswer, replyTo } from './replies'
+import { papersOf, seatUrl, submit, suit } from './suit'
+
+const { questions } = defineProps<{ questions: Schemas['Question'][] }>()
+const router = useRouter()
+const { typed } = useTyped('closing', () => ({ grounds: '', remarks: '' }))
+const { typed: jurisdiction } = useTyped('jurisdiction', () => ({ choice: '' }))
+const hasClosingWords = !!(typed.value.grounds || typed.value.remarks)
+
+const lines = questions.map((question) => {
+  const reply = replyTo(question, draft.value)
+  const choice = question.kind === 'mediation' && reply.choice ? 'yes' : reply.choice
+  const paid = claimedPayments(question, reply).map(
+    ({ on, amount }) =>
+      `${on ? longDate(on) : '（没有填日期）'}还过 ${amount || '（没有填金额）'} 元，没有算。`,
+  )
+  const says = CHOICES[question.kind].find(({ key }) => key === reply.choice)?.says ?? '没有答'
+  return { asks: question.asks, choice, says, reason: paid.join('') + reply.text }
+})
+const counted = (choice: string, words: string) => {
+  const count = lines.filter((line) => line.choice === choice).length
+  return count ? [`${count} ${words}`] : []
+}
+const summary = [
+  ...counted('no', '处不对'),
+  ...counted('unsure', '处不清楚'),
+  ...counted('', '个没有答'),
+]
+
+const answer = computed(() => ({ ...composeAnswer(questions, draft.value), ...typed.value }))
+const preparePreview = () => {
+  draft.value.answer = answer.value
+  return saveDraft()
+}
+/** The replies stay in the draft, because he may want to correct them. */
+const send = async () => {
+  if (lines.every((line) => !line.choice) && !typed.value.grounds && !typed.value.remarks)
+    throw new Error('您还没有回答任何问题。请点上面的问题，答完再送出。')
+  await router.push(await submit({ act: 'answer', answer: answer.value }))
+}
+</script>
+
+<template>
+  <section class="card">
+    <h2 class="title">{{ summary.join('，') || '您没有提出不同意见' }}</h2>
+    <RouterLink v-for="(line, i) in lines" :key="i" class="link" :to="`/answer/${i + 1}`">
+      <span
+        >{{ line.asks
+        }}<i v-if="line.choice === 'no'" class="small lines">{{ line.reason }}</i></span
+      >
+      <Mark v-if="line.choice === 'no'" tone="warn" plain>{{ line.says }}</Mark>
+      <span v-else class="end">{{ line.says }}</span>
+    </RouterLink>
+    <details class="body divided" :open="hasClosingWords">
+      <summary>还有要说的（可以不写）</summary>
+      <LongText v-model="typed.remarks" label="其他要告诉法官的事" />
+      <LongText v-model="typed.grounds" label="依据的合同条款和法律" />
+    </details>
+  </section>
+  <p v-if="jurisdiction.choice === 'other' && !papersOf('challenge').length" class="partial">
+    您选了该由别的法院审理，但异议还没有送出。请<RouterLink to="/jurisdiction"
+      >先送出异议</RouterLink
+    >，否则等于同意由这家法院审理。
+  </p>
+  <Download :url="seatUrl('draft/answer')" name="民事答辩状（草稿）" :first="preparePreview"
+    >先看看答辩状</Download
+  >
+  <Action :does="send">签名，送到法院</Action>
+  <p class="safe">
+    送出的是法院格式的《民事答辩状》，上面写着{{
+      suit.agent?.name ?? suit.name
+    }}的名字和送出的时间。“不清楚”和没有答的，在答辩状上留空。
+  </p>
+</template>

@@ -1,0 +1,36 @@
+import type { Component } from 'vue'
+import Home from './Home.vue'
+
+const HELP = {
+  suit: 'defendant.html#查看案件',
+  answer: 'defendant.html#书面答复法院',
+  dispute: 'defendant.html#对银行的证据提意见',
+  exhibit: 'defendant.html#交自己的证据',
+  other: 'defendant.html#调解和其他事项',
+  receipt: 'defendant.html#查看回执',
+  agent: 'defendant.html#请人代理',
+  paper: 'defendant.html#用纸办',
+}
+const page = (path: string, component: Component, title: string, help: string, up = '/') => ({
+  path,
+  component,
+  meta: { title, help, up },
+})
+
+export const routes = [
+  page('/', Home, '我的案件', HELP.suit, ''),
+  page('/claim', () => import('./Claim.vue'), '起诉内容', HELP.suit),
+  page('/jurisdiction', () => import('./Jurisdiction.vue'), '答复法院', HELP.answer),
+  page('/answer/:number?', () => import('./Answer.vue'), '答复法院', HELP.answer),
+  page('/evidence', () => import('./Evidence.vue'), '银行的证据', HELP.dispute),
+  page('/evidence/:number', () => import('./Dispute.vue'), '银行的证据', HELP.dispute, '/evidence'),
+  page('/mine', () => import('./OwnEvidence.vue'), '交我的证据', HELP.exhibit),
+  page('/offer', () => import('./Offer.vue'), '提出还款方案', HELP.other),
+  page('/request', () => import('./Request.vue'), '向法院申请', HELP.other),
+  page('/online', () => import('./Online.vue'), '办理方式', HELP.other),
+  page('/sent', () => import('./Sent.vue'), '法院收到的', HELP.receipt),
+  page('/sent/:number', () => import('./Receipt.vue'), '收件回执', HELP.receipt, '/sent'),
+  page('/agents', () => import('./Agents.vue'), '请人代理', HELP.agent),
+  page('/paper', () => import('./OnPaper.vue'), '用纸办', HELP.paper),
+  { path: '/:rest(.*)', redirect: '/' },
+]

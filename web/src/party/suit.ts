@@ -1,0 +1,49 @@
+/** The case that the pages show, and the papers that the defendant has submitted in it. */
+import { computed, shallowRef } from 'vue'
+import { postForm, taken } from '../common/client'
+import { party, type Schemas, type Submission } from './client'
+
+export const loadedSuit = shallowRef<Schemas['Suit']>()
+export const papers = shallowRef<Schemas['Paper'][]>([])
+/** App.vue shows a page only when these exist. */
+export const suit = computed(() => loadedSuit.value!)
+export const served = computed(() => suit.value.served!)
+export const isOpen = computed(() => suit.value.state !== 'closed')
+
+/** One person may act for several defendants, so every call names the one in view. */
+export const forSeat = () => ({ params: { query: { place: suit.value.place } } })
+export const seatUrl = (path: string) => `/party/api/${path}?place=${suit.value.place}`
+
+export const loadSuit = async (place?: number) => {
+  loadedSuit.value = await taken(party.GET('/party/api/suit', { params: { query: { place } } }))
+}
+export const loadPapers = async () => {
+  papers.value = (await taken(party.GET('/party/api/papers', forSeat()))).papers
+}
+/** What is on the screen stays there if the court cannot be reached. */
+export const refresh = () =>
+  Promise.all([loadSuit(suit.value.place), loadPapers()]).catch(() => undefined)
+export const papersOf = (kind: Schemas['Paper']['kind']) =>
+  papers.value.filter((paper) => paper.kind === kind)
+
+const upload = (body: Submission, file: File) => {
+  const form = new FormData()
+  form.append('event', JSON.stringify(body))
+  form.append('file/1', file)
+  return postForm(seatUrl('with-files/papers'), form) as Promise<Schemas['Paper']>
+}
+
+/** Returns the path of the paper's receipt. */
+export const submit = async (body: Submission, file?: File): Promise<string> => {
+  const paper = await (file
+    ? upload(body, file)
+    : taken(party.POST('/party/api/papers', { ...forSeat(), body })))
+  papers.value = [...papers.value.filter((one) => one.number !== paper.number), paper]
+  await refresh()
+  return `/sent/${paper.number}`
+}
+
+export const chooseWay = async (step: Schemas['Way']['step'], isOnline: boolean) => {
+  const body = { step, act: isOnline ? 'agree' : 'decline' } as const
+  loadedSuit.value = await taken(party.POST('/party/api/ways', { ...forSeat(), body }))
+}

@@ -1,0 +1,103 @@
+/** Entering and leaving the court's page. */
+import { ref, shallowRef } from 'vue'
+import type { Router } from 'vue-router'
+import type { paths } from '../api/party'
+import { postJson, taken } from '../common/client'
+import { askToSignIn, session, signedIn } from '../common/session'
+import { party } from './client'
+import { draft, forgetDraft, isUnsaved, loadDraft, saveDraft, type Draft } from './draft'
+import { loadedSuit, loadPapers, loadSuit, papers, suit } from './suit'
+
+export const entry =
+  shallowRef<paths['/party/api/entry']['get']['responses'][200]['content']['application/json']>()
+export const ticketError = ref('')
+export const loadError = ref('')
+/** The draft and the papers have arrived too. The first screen does not wait for them. */
+export const isComplete = ref(false)
+
+export const loadEntry = async () => (entry.value ??= await taken(party.GET('/party/api/entry')))
+
+/** The shared client would wait for a sign-in on a 401, so this call uses the browser's fetch. */
+export const enter = async (body: Record<string, string>) =>
+  signedIn(await taken(party.POST('/party/api/session', { body, fetch: (call) => fetch(call) })))
+
+/** The identity service is another site. While the visitor is there, this tab keeps his place and
+ * whatever the expired session could not save. */
+interface Interrupted {
+  caseNumber: string
+  user?: string
+  place?: number
+  path: string
+  draft?: Draft
+}
+const INTERRUPTED = 'party-interrupted'
+export const interrupted = (): Interrupted | undefined => {
+  try {
+    return JSON.parse(sessionStorage.getItem(INTERRUPTED) ?? '') as Interrupted
+  } catch {
+    return undefined
+  }
+}
+
+export const goToIdentityService = async (caseNumber: string, path: string) => {
+  const { identity_url } = await loadEntry()
+  if (!identity_url) throw new Error('这家法院还不能在网上核对身份。请到法院窗口领取访问码。')
+  const { user } = session.value ?? {}
+  const now = {
+    user,
+    path,
+    place: loadedSuit.value?.place,
+    draft: isUnsaved() ? draft.value : undefined,
+  }
+  try {
+    // A second attempt, after a failed one, must not drop what the first has kept.
+    sessionStorage.setItem(INTERRUPTED, JSON.stringify({ ...(interrupted() ?? now), caseNumber }))
+  } catch {
+    // Without storage, the draft that the court has saved remains.
+  }
+  const url = new URL(identity_url)
+  url.searchParams.set('about', caseNumber)
+  location.assign(url.href)
+}
+
+const openSeat = async (place?: number) => {
+  isComplete.value = false
+  papers.value = []
+  forgetDraft()
+  await loadSuit(place)
+  if (suit.value.served) await Promise.all([loadDraft(), loadPapers()])
+}
+
+/** Loads the case of whoever has entered, for the defendant at this place. */
+export const openCase = async (router: Router, place?: number) => {
+  loadError.value = ''
+  try {
+    if (!session.value) signedIn(await taken(party.GET('/party/api/session')))
+    const left = interrupted()
+    const own = left?.user === session.value?.user ? left : undefined
+    await openSeat(place ?? own?.place)
+    if (own?.draft) draft.value = own.draft
+    if (left) sessionStorage.removeItem(INTERRUPTED)
+    // After a reload, a person with several seats chooses again whom he writes for.
+    if (own || suit.value.seats.length > 1) await router.replace(own?.path ?? '/')
+    isComplete.value = true
+  } catch (refused) {
+    loadError.value = (refused as Error).message
+  }
+}
+
+export const beginVisit = async (router: Router, ticket?: string) => {
+  void loadEntry().catch(() => undefined) // the entry form asks again
+  if (ticket)
+    await enter({ ticket }).catch((refused: Error) => {
+      ticketError.value = refused.message
+      return askToSignIn()
+    })
+  await openCase(router)
+}
+
+export const leave = async () => {
+  await saveDraft()
+  await postJson('/party/api/session/end', {})
+  location.replace('/party')
+}
