@@ -244,18 +244,25 @@ static enum gz_err run_handler(const struct page_site *s, const struct route *ro
     return call->reply->status != 0 ? GZ_OK : page_write_json(call->reply, 200, answer);
 }
 
+static bool is_open_to_all(const struct page_site *s, const struct http_request *r)
+{
+    struct routed found;
+    return route_find(s->door, r, NULL, &found) == GZ_OK && found.route->act == ACT_OPEN;
+}
+
 static enum gz_err run_call(const struct page_site *s, const struct http_request *r,
                             struct multipart *files, struct routed *found, struct http_reply *reply)
 {
     struct page_call call = {
         .request = r, .now = clock_now(), .names = found->names, .files = files, .reply = reply};
     struct page_session session;
-    TRY(admit_caller(s, r, call.now, &call.who, &session, reply));
+    const bool          is_open = is_open_to_all(s, r);
+    if (!is_open) TRY(admit_caller(s, r, call.now, &call.who, &session, reply));
     DEFER(json_unref) json_t *body = json_loadb((const char *)r->body.p, r->body.n, 0, NULL);
     if (route_find(s->door, r, body, found) != GZ_OK)
         return refuse_call(reply, 404, "missing", "该地址不存在");
     TRY(admit_role(s, found->route, &call));
-    if (found->route->act == ACT_SESSION) {
+    if (!is_open && found->route->act == ACT_SESSION) {
         DEFER(json_unref) json_t *answer = session_json(s, &call.who, &session, call.now);
         return page_write_json(reply, 200, answer);
     }

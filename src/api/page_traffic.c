@@ -5,6 +5,7 @@
 
 static const char *side_of_door(enum route_door door)
 {
+    if (door == AT_PARTY_PAGES) return "party";
     return door == AT_PHONE ? "phone" : door == AT_COURT_PAGES ? "court" : "bank";
 }
 

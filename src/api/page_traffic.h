@@ -1,5 +1,5 @@
 /* What the pages' doors give the indicators (docs/reference/alarms.md). The label `side` is bank,
- * phone or court, and `route` a template of the route table, so neither names anybody. */
+ * phone, court or party, and `route` a template of the route table, so neither names anybody. */
 #pragma once
 #include "api/route.h"
 

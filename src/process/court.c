@@ -32,6 +32,7 @@
 #include "process/expiry_watch.h"
 #include "process/outage_watch.h"
 #include "process/pages.h"
+#include "process/party_listener.h"
 #include "process/platform_alarms.h"
 #include "process/process.h"
 #include "process/process_backup.h"
@@ -53,6 +54,7 @@ struct platform {
     struct signer              *submission_signer, *receipt_signer, *http_signer;
     struct admission           *admissions;
     size_t                      admissions_n;
+    struct identity_keys        identity_keys;
     struct expiry_watch        *expiries;
     struct catalog             *catalog;
     struct court_rules         *rules;
@@ -81,6 +83,7 @@ struct platform {
     struct process_backup       backup;
     struct http_server         *server, *socket;
     struct pages                pages;
+    struct party_listener       parties;
     struct sweep_job           *sweeping;
     char                        parts[PROCESS_PATH_MAX + 8], mirror[URL_SIZE];
 };
@@ -90,6 +93,7 @@ static void platform_fini(struct platform *p)
     sweep_job_close(&p->sweeping);
     expiry_watch_close(&p->expiries);
     process_backup_stop(&p->backup);
+    party_listener_close(&p->parties);
     pages_close(&p->pages);
     http_server_close(&p->socket);
     http_server_close(&p->server);
@@ -362,6 +366,8 @@ static enum gz_err open_server(struct platform *p)
 {
     const struct court_options site = {.court = &p->court,
                                        .admissions = {p->admissions_n, p->admissions},
+                                       .identity_keys = {p->identity_keys.n, p->identity_keys.list},
+                                       .party_url = config_text(p->config, "party_url"),
                                        .base = config_text(p->config, "base_url"),
                                        .gateway_header = config_text(p->config, "gateway_header")};
     TRY(court_site_new(&site, &p->site));
@@ -412,6 +418,15 @@ static enum gz_err open_pages(struct platform *p)
     return pages_open(&p->pages, &owner, p->config);
 }
 
+static enum gz_err read_party_entry(struct platform *p)
+{
+    DEFER(buf_fini) struct buf why = {0};
+    const struct config_defect defect = court_read_party_entry(p->config, &p->identity_keys);
+    if (defect.row == NULL) return GZ_OK;
+    TRY(buf_add_all(&why, defect.row, ": ", defect.sentence, "\n"));
+    return process_say("court", "当事人网页的配置有误", GZ_MALFORMED, &why);
+}
+
 static enum gz_err open_all(struct platform *p)
 {
     DEFER(buf_fini) struct buf why = {0};
@@ -420,6 +435,7 @@ static enum gz_err open_all(struct platform *p)
     TRY(process_say("court", "准入名单 (filers)",
                     court_read_admissions(p->config, &p->admissions, &p->admissions_n, &why),
                     &why));
+    TRY(read_party_entry(p));
     TRY(expiry_watch_open_filers((struct admissions){p->admissions_n, p->admissions},
                                  &p->expiries));
     TRY(process_say("court", "受理规则不可用 (policies)",
@@ -441,6 +457,7 @@ static enum gz_err open_all(struct platform *p)
     TRY(open_desk(p));
     TRY(open_server(p));
     TRY(open_pages(p));
+    TRY(party_listener_open(&p->parties, &p->court, p->pages.staff.house, p->config));
     return p->is_behind ? GZ_OK : sweep_job_open(&p->records, upload_holds_blob, &p->sweeping);
 }
 

@@ -31,6 +31,12 @@ static const struct config_row filer_fields[] = {
              "发出通知所经的 http:// 地址（网关）；留空则使用上述地址"),
 };
 
+static const struct config_row identity_fields[] = {
+    TEXT_ROW("key", 400, NULL, "身份核验服务请求签名的公钥 (keygen --purpose http 的输出)"),
+    TEXT_ROW("first_day", DAY_TEXT, "2000-01-01", "公钥生效的第一日"),
+    TEXT_ROW("last_day", DAY_TEXT, "9000-12-31", "公钥生效的最后一日"),
+};
+
 const struct config_row court_config[] = {
     TEXT_ROW("organisation", KEY_NAME_MAX, NULL, "平台所属法院（高级法院）在创世文件中的名称"),
     PATH_ROW("genesis", NULL, "创世文件 genesis.json，联盟各方逐字节相同"),
@@ -50,6 +56,22 @@ const struct config_row court_config[] = {
     TEXT_ROW("gateway_header", HEADER_MAX, "",
              "网关写明客户端证书所属机构的首部名称；留空则不核对"),
     PAGES_ROWS,
+    {.name = "party_port",
+     .type = CONFIG_INTEGER,
+     .max = PORT_MAX,
+     .preset = "0",
+     .sentence = "当事人网页 (/party) 的监听端口，只在本机回环地址，不含法院工作台；0 为不开放"},
+    TEXT_ROW("party_url", PROCESS_URL_MAX, "",
+             "当事人网页的公开地址，如 https://ssfw.court.example/party；随受理规则告知申请人"),
+    TEXT_ROW("identity_url", PROCESS_URL_MAX, "",
+             "法院身份核验服务的网页地址；留空则当事人只能凭访问码登录"),
+    {.name = "identity_keys",
+     .type = CONFIG_MAPS,
+     .max = IDENTITY_KEYS_MAX,
+     .preset = "",
+     .sentence = "身份核验服务的公钥，每把一项；机构名称不能与申请人相同",
+     .fields = identity_fields,
+     .fields_n = COUNT_OF(identity_fields)},
     ALARM_ROWS,
     PATH_ROW("submission_key", NULL, "链上交易私钥，PKCS#8 PEM，权限 0600"),
     PATH_ROW("receipt_key", NULL, "回执私钥，PKCS#8 PEM，权限 0600"),
@@ -99,7 +121,7 @@ const struct config_row court_config[] = {
 };
 const size_t court_config_n = COUNT_OF(court_config);
 
-enum gz_err court_read_admission(const struct config *m, struct admission *out)
+static enum gz_err read_admitted_key(const struct config *m, struct admission *out)
 {
     struct http_key *k = &out->key;
     char             id[2 * KEY_ID_SIZE + 1];
@@ -109,6 +131,12 @@ enum gz_err court_read_admission(const struct config *m, struct admission *out)
     TRY(date_decode(bytes_str(config_text(m, "last_day")), &k->last));
     text_to_hex(BYTES_OF(k->key.id), id);
     (void)snprintf(out->keyid, sizeof out->keyid, "%s+%s", k->key.name, id);
+    return GZ_OK;
+}
+
+enum gz_err court_read_admission(const struct config *m, struct admission *out)
+{
+    TRY(read_admitted_key(m, out));
     out->call_back = config_text(m, "call_back");
     out->call_back_by = config_text(m, "call_back_by");
     if (out->call_back_by[0] == 0) out->call_back_by = out->call_back;
@@ -130,4 +158,50 @@ enum gz_err court_read_admissions(const struct config *c, struct admission **lis
         return GZ_MALFORMED;
     }
     return GZ_OK;
+}
+
+static bool is_page_address(const char *text)
+{
+    const struct bytes url = bytes_str(text);
+    return url.n == 0 ||
+           ((bytes_starts(url, BYTES_LIT("https://")) || bytes_starts(url, BYTES_LIT("http://"))) &&
+            text_is_plain(url) && strpbrk(text, " \"\\#") == NULL);
+}
+
+/* A plaintiff who could issue tickets could act in the name of his defendants. */
+static bool is_filer(const struct config *c, const char *organisation)
+{
+    struct admission filer;
+    for (size_t i = 0; i < config_count(c, "filers"); i++)
+        if (read_admitted_key(config_map_at(c, "filers", i), &filer) == GZ_OK &&
+            strcmp(filer.key.key.name, organisation) == 0)
+            return true;
+    return false;
+}
+
+struct config_defect court_read_party_entry(const struct config *c, struct identity_keys *out)
+{
+    static const char *const addresses[] = {"party_url", "identity_url"};
+    const bool               has_port = config_integer(c, "party_port") != 0;
+    out->n = config_count(c, "identity_keys");
+    for (size_t i = 0; i < COUNT_OF(addresses); i++)
+        if (!is_page_address(config_text(c, addresses[i])))
+            return (struct config_defect){
+                addresses[i], "须是以 https:// 或 http:// 开头的网址，不含空格、中文和 #：请改正"};
+    if (has_port != (config_text(c, "party_url")[0] != 0))
+        return (struct config_defect){has_port ? "party_port" : "party_url",
+                                      "party_port 与 party_url 须同时填写：请补上另一项"};
+    if (config_text(c, "identity_url")[0] != 0 && out->n == 0)
+        return (struct config_defect){"identity_url",
+                                      "缺少 identity_keys：请填写身份核验服务的公钥"};
+    for (size_t i = 0; i < out->n; i++) {
+        if (read_admitted_key(config_map_at(c, "identity_keys", i), &out->list[i]) != GZ_OK)
+            return (struct config_defect){
+                "identity_keys",
+                "公钥须是 keygen --purpose http 的输出，日期须如 2026-12-31：请改正"};
+        if (is_filer(c, out->list[i].key.key.name))
+            return (struct config_defect){"identity_keys",
+                                          "申请人不能兼任身份核验服务：请使用该服务自己的公钥"};
+    }
+    return (struct config_defect){0};
 }

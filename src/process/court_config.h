@@ -12,3 +12,15 @@ enum gz_err court_read_admissions(const struct config *c, struct admission **lis
                                   struct buf *why);
 /* One item of that list. GZ_MALFORMED: its key or one of its days. */
 enum gz_err court_read_admission(const struct config *m, struct admission *out);
+
+enum { IDENTITY_KEYS_MAX = 8 };
+struct identity_keys {
+    size_t           n;
+    struct admission list[IDENTITY_KEYS_MAX];
+};
+struct config_defect {
+    const char *row, *sentence; /* NULL: there is none */
+};
+/* Reads `identity_keys`, and returns the first defect in the settings of the page for defendants.
+ */
+struct config_defect court_read_party_entry(const struct config *c, struct identity_keys *out);

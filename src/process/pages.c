@@ -100,11 +100,12 @@ static bool is_upload_of(const struct route *route, const struct page_upload *u)
            strcmp(route->name + sizeof post - 1, u->path) == 0;
 }
 
-static bool is_served(const struct pages *p, const struct page_site *s, const struct route *route)
+static bool is_served(const struct page_uploads *u, const struct page_site *s,
+                      const struct route *route)
 {
     void *ctx = NULL;
-    for (size_t i = 0; i < p->uploads.n; i++)
-        if (is_upload_of(route, p->uploads.list[i].upload)) return true;
+    for (size_t i = 0; i < u->n; i++)
+        if (is_upload_of(route, u->list[i].upload)) return true;
     return route->act == ACT_SESSION || page_site_handler(s, route, &ctx) != NULL;
 }
 
@@ -123,10 +124,10 @@ static bool has_upload_row(enum route_door door, const struct page_upload *u)
     return false;
 }
 
-static void assert_routed(const struct pages *p, const struct page_site *s)
+void pages_assert_routed(const struct page_uploads *u, const struct page_site *s)
 {
     for (size_t i = 0; i < route_table_n; i++)
-        assert((route_table[i].doors & s->door) == 0 || is_served(p, s, &route_table[i]));
+        assert((route_table[i].doors & s->door) == 0 || is_served(u, s, &route_table[i]));
     for (size_t i = 0; i < s->parts_n; i++)
         for (size_t k = 0; k < s->parts[i].n; k++)
             assert(has_row(s->door, s->parts[i].list[k].route));
@@ -142,10 +143,10 @@ enum gz_err pages_open(struct pages *p, const struct pages_owner *owner,
     list_routes(p);
     page_staff_init(&p->people, owner->bank->pool);
     p->staff.door = owner->door;
-    assert_routed(p, &p->staff);
+    pages_assert_routed(&p->uploads, &p->staff);
     for (size_t i = 0; i < p->uploads.n; i++)
         assert(has_upload_row(owner->door, p->uploads.list[i].upload));
-    if (p->phone != NULL) assert_routed(p, p->phone);
+    if (p->phone != NULL) pages_assert_routed(&p->uploads, p->phone);
     p->staff.prefix = "/api/";
     p->staff.form_max = PAGE_FORM_MAX;
     p->staff.form_too_large = PAGE_FORM_TOO_LARGE;

@@ -23,6 +23,8 @@ struct pages {
 /* What staff can do here, before pages_open. ctx: of the handlers. */
 void pages_add(struct pages *p, void *ctx, const struct page_route *routes, size_t n);
 void pages_add_upload(struct pages *p, void *ctx, const struct page_upload *upload);
+/* Asserts that each row of the route table for this site has a handler, and each handler a row. */
+void pages_assert_routed(const struct page_uploads *u, const struct page_site *s);
 struct pages_owner {
     const char        *process, *cookie;
     enum route_door    door; /* of its staff */

@@ -6,7 +6,8 @@ from typing import Any, NamedTuple
 from support import schemas
 from support.waiting import is_listening, until
 
-PREFIXES = {"bank": "/api/", "court": "/api/", "open": "/open/api/", "phone": "/phone/api/"}
+PREFIXES = {"bank": "/api/", "court": "/api/", "open": "/open/api/", "phone": "/phone/api/",
+            "party": "/party/api/"}
 ANSWER_S = 240
 BOUNDARY = "part"
 CURRENT_CAPTIONS = {"X-Captions": "current"}  # as our pages send it

@@ -180,7 +180,7 @@ class PageApi(Api):
         return {"additionalProperties": False, **schema} if is_object else schema
 
     def operation(self, method: str, path: str) -> Any:
-        return super().operation(method, re.sub("^/api/with-files/", "/api/", path))
+        return super().operation(method, path.replace("/api/with-files/", "/api/", 1))
 
     def refusals(self) -> Any:
         return {"default": PROBLEM}
@@ -206,6 +206,6 @@ def media_type_of(headers: Any) -> str:
 
 @functools.cache
 def api(name: str) -> Api:
-    """`push`, `filing`, or a side of the pages: `bank`, `court`, `open`, `phone`."""
+    """`push`, `filing`, or a side of the pages: `bank`, `court`, `open`, `party`, `phone`."""
     file = {"push": "openapi.json", "filing": "court.openapi.json"}.get(name)
     return Api(name, json.loads((DOCUMENTS / file).read_bytes())) if file else PageApi(name)

@@ -13,7 +13,8 @@
 static enum gz_err find_key(void *ctx, struct bytes keyid, struct http_key *out)
 {
     const struct court_call *c = ctx;
-    const struct admissions *a = &c->site->o.admissions;
+    const struct admissions *a =
+        c->wants_ticket ? &c->site->o.identity_keys : &c->site->o.admissions;
     for (size_t i = 0; i < a->n; i++)
         if (bytes_eq(keyid, bytes_str(a->list[i].keyid))) {
             *out = a->list[i].key;
@@ -52,13 +53,15 @@ static enum gz_err check_signature(struct court_call *c, const struct http_reque
 static enum gz_err admit_caller(struct court_call *c, const struct http_request *r,
                                 struct http_reply *reply)
 {
-    const char *header = c->site->o.gateway_header, *by_gateway = NULL;
+    const char   *header = c->site->o.gateway_header, *by_gateway = NULL;
+    struct routed found;
+    c->wants_ticket = route_enter(AT_TICKET_API, r, ROLE_CALLER, &found) == GZ_OK;
     TRY(check_signature(c, r, reply));
     if (reply->status != 0) return GZ_OK;
     if (header[0] != 0) by_gateway = http_header(r, header);
     if (header[0] != 0 && (by_gateway == NULL || strcmp(by_gateway, court_caller(c)) != 0))
         return court_refuse(r, COURT_DENIED, NULL, reply);
-    struct routed found;
+    if (c->wants_ticket) return GZ_OK;
     TRY(route_enter(AT_FILING_API, r, ROLE_FILER, &found));
     c->has_begun = court_begin_request(c->site, court_caller(c), clock_now());
     if (!c->has_begun) return court_refuse(r, COURT_TOO_MANY, NULL, reply);

@@ -8,10 +8,11 @@ struct court_call {
     struct db            *db; /* while it is worked on; else NULL */
     struct http_signature signature;
     struct court_filer    filer;
-    bool                  has_begun; /* it counts for the filer's limits */
-    struct buf            body;
-    size_t                kept; /* what the body may take, of all that are received */
-    struct hasher         hasher;
+    bool          wants_ticket; /* the caller must be the identity service, and has no `filer` */
+    bool          has_begun;    /* it counts for the filer's limits */
+    struct buf    body;
+    size_t        kept; /* what the body may take, of all that are received */
+    struct hasher hasher;
 };
 static inline const char *court_caller(const struct court_call *c)
 {

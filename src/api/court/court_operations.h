@@ -8,6 +8,8 @@ enum gz_err court_get_health(void *ctx, const struct http_request *r, struct htt
 enum gz_err court_get_openapi(void *ctx, const struct http_request *r, struct http_reply *reply);
 enum gz_err court_get_docs(void *ctx, const struct http_request *r, struct http_reply *reply);
 
+enum gz_err court_post_ticket(void *ctx, const struct http_request *r, struct http_reply *reply);
+
 enum gz_err court_put_file(void *ctx, const struct http_request *r, struct http_reply *reply);
 enum gz_err court_get_file(void *ctx, const struct http_request *r, struct http_reply *reply);
 

@@ -35,6 +35,7 @@ const struct http_route court_http_routes[] = {
     {"POST", "/v1/filings", handle_operation, COURT_BATCH_MAX},
     {"GET", "/v1/filings", handle_operation, 0},
     {"GET", "/v1/filings/", handle_operation, 0},
+    {"POST", "/v1/tickets", court_post_ticket, COURT_TICKET_MAX},
     {"GET", "/healthz", handle_operation, 0},
     {"GET", "/openapi.json", handle_operation, 0},
     {"GET", "/docs", handle_operation, 0},
@@ -43,6 +44,7 @@ const size_t court_http_routes_n = COUNT_OF(court_http_routes);
 
 const struct http_upload court_http_uploads[] = {
     {"/v1/files/", court_body_open, court_body_take, court_body_close, false},
+    {"/v1/tickets", court_body_open, court_body_take, court_body_close, false},
     {"/v1/check", court_body_open, court_body_take, court_body_close, false},
     {"/v1/filings", court_body_open, court_body_take, court_body_close, false},
 };

@@ -9,6 +9,7 @@ enum {
     COURT_THREADS = 8,
     COURT_CHUNK_MAX = 8 * 1024 * 1024,  /* bytes; the rules of receiving may say less */
     COURT_BATCH_MAX = 16 * 1024 * 1024, /* likewise */
+    COURT_TICKET_MAX = 8 * 1024,        /* bytes of a request for a ticket */
     COURT_ANSWER_MS = 50 * 1000,        /* lines of a batch that are not begun by then are busy */
 };
 
@@ -19,6 +20,8 @@ extern const size_t               court_documents_n;
 struct court_options {
     const struct court *court;
     struct admissions   admissions;
+    struct admissions   identity_keys;  /* may ask for tickets, and for nothing else */
+    const char         *party_url;      /* published with the rules; "": none */
     const char         *base;           /* of the signatures' addresses: "https://court.example" */
     const char         *gateway_header; /* in which the gateway names the client's organisation;
                                            "": it does not */

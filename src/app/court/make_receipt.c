@@ -4,12 +4,12 @@
 
 #include "app/record/make_record.h"
 #include "base/beijing.h"
+#include "base/content_type.h"
 #include "host/alarm.h"
 #include "host/host.h"
 #include "host/json_member.h"
 #include "host/json_ref.h"
 #include "intake/kind_file.h"
-#include "litigation/filing_receipt.h"
 #include "store/evidence/record.h"
 
 enum { MATTER_SIZE = 96, VALUES_MAX = 6, CONTRACT_MAX = 40, MS = 1000, NS_PER_MS = 1000000 };
@@ -18,7 +18,7 @@ enum { DECISION_VALUE_SIZE = 512 };
 
 static const char media_type[] = "text/plain";
 
-static struct time time_of_ms(int64_t ms)
+struct time court_time_of_ms(int64_t ms)
 {
     return (struct time){ms / MS, (int32_t)(ms % MS) * NS_PER_MS};
 }
@@ -26,19 +26,23 @@ static struct time time_of_ms(int64_t ms)
 enum gz_err court_receipt_make(const struct court *c, const struct filing_row *f,
                                struct bytes filer, struct buf *out)
 {
-    DEFER(buf_fini) struct buf  text = {0};
-    const struct bank          *r = c->records;
-    const struct time           received = time_of_ms(f->received_ms);
-    const struct filing_receipt receipt = {
-        .chain = r->origin,
-        .court = r->organisation,
-        .court_code = bytes_str(f->court),
-        .filer = filer,
-        .reference = bytes_str(f->reference),
-        .sm3 = f->sm3,
-        .received_at = received,
-        .publish_by = time_add_s(received, FILING_RECEIPT_PUBLISH_WITHIN_S),
-        .evidence_number = bytes_str(f->receipt_id)};
+    const struct filing_receipt receipt = {.court_code = bytes_str(f->court),
+                                           .filer = filer,
+                                           .reference = bytes_str(f->reference),
+                                           .sm3 = f->sm3,
+                                           .received_at = court_time_of_ms(f->received_ms),
+                                           .evidence_number = bytes_str(f->receipt_id)};
+    return court_receipt_sign(c, receipt, out);
+}
+
+enum gz_err court_receipt_sign(const struct court *c, struct filing_receipt receipt,
+                               struct buf *out)
+{
+    DEFER(buf_fini) struct buf text = {0};
+    const struct bank         *r = c->records;
+    receipt.chain = r->origin;
+    receipt.court = r->organisation;
+    receipt.publish_by = time_add_s(receipt.received_at, FILING_RECEIPT_PUBLISH_WITHIN_S);
     TRY(filing_receipt_encode(&receipt, &text));
     TRY(buf_add(out, buf_bytes(&text)));
     TRY(buf_add_byte(out, '\n'));
@@ -87,14 +91,29 @@ static enum gz_err record_item(const struct court *c, struct db *db, const struc
 }
 
 enum gz_err court_receipt_record(const struct court *c, struct db *db, const struct filing_row *f,
-                                 struct bytes receipt)
+                                 const char *id, struct bytes receipt)
 {
     const struct kind *kind = catalog_kind(c->records->catalog, BYTES_LIT("court.receipt"));
-    struct court_item  item = {.id = bytes_str(f->receipt_id), .number = bytes_str(f->receipt_id)};
+    struct court_item  item = {.id = bytes_str(id), .number = bytes_str(id)};
     add_value(&item, kind, "file/1",
               (struct intake_value){.file_name = BYTES_LIT("receipt.txt"),
                                     .media_type = media_type,
                                     .original = receipt});
+    return record_item(c, db, f, kind, &item);
+}
+
+enum gz_err party_exhibit_record(const struct court *c, struct db *db, const struct filing_row *f,
+                                 const struct party_exhibit *e)
+{
+    const struct kind *kind = catalog_kind(c->records->catalog, BYTES_LIT("party.exhibit"));
+    struct court_item  item = {.id = bytes_str(e->id), .number = bytes_str(e->id)};
+    char               at[TIME_TEXT_SIZE], when[TIME_TEXT_SIZE + 2];
+    (void)snprintf(when, sizeof when, "\"%s\"", time_encode(e->received_at, BEIJING_MINUTES, at));
+    add_value(&item, kind, "occurred_at", (struct intake_value){.json = bytes_str(when)});
+    add_value(&item, kind, "file/1",
+              (struct intake_value){.file_name = bytes_str(e->file_name),
+                                    .media_type = content_type_of(e->file),
+                                    .original = e->file});
     return record_item(c, db, f, kind, &item);
 }
 

@@ -1,16 +1,30 @@
 /* The receipt of a filing (回执), signed by the court in the transaction that takes the filing, and
- * the records that the platform puts on the chain: court.receipt, verification.report and
- * court.decision. */
+ * the records that the platform puts on the chain: court.receipt, verification.report,
+ * court.decision and party.exhibit. */
 #pragma once
 #include "app/court/court.h"
+#include "litigation/filing_receipt.h"
 #include "store/court/filing_row.h"
 
+/* Receipts and rows have times in whole milliseconds. */
+struct time court_time_of_ms(int64_t ms);
+/* Fills in chain, court and publish_by, and appends the signed note. */
+enum gz_err court_receipt_sign(const struct court *c, struct filing_receipt receipt,
+                               struct buf *out);
 /* Appends the signed note. f has all that it says but its status. */
 enum gz_err court_receipt_make(const struct court *c, const struct filing_row *f,
                                struct bytes filer, struct buf *out);
-/* In a transaction: the receipt's bytes become the record that its last line names. */
+/* In a transaction: the receipt's bytes become the record `id`, which its last line names. */
 enum gz_err court_receipt_record(const struct court *c, struct db *db, const struct filing_row *f,
-                                 struct bytes receipt);
+                                 const char *id, struct bytes receipt);
+struct party_exhibit {
+    const char  *id, *file_name;
+    struct bytes file;
+    struct time  received_at;
+};
+/* In a transaction: a defendant's evidence becomes a record in the matter of the suit f. */
+enum gz_err party_exhibit_record(const struct court *c, struct db *db, const struct filing_row *f,
+                                 const struct party_exhibit *e);
 /* In a transaction: result is 有效, 无效 or 不完整. */
 enum gz_err gate_report_record(const struct court *c, struct db *db, const struct filing_row *f,
                                const char *result, struct bytes report, struct time now);

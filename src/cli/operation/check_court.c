@@ -47,6 +47,13 @@ static void check_filers(const struct check *c)
     check_note_done(c, "准入名单");
 }
 
+static void check_party_entry(const struct check *c)
+{
+    struct identity_keys       keys;
+    const struct config_defect defect = court_read_party_entry(c->config, &keys);
+    if (defect.row != NULL) check_say(c, CHECK_DEFECT, defect.row, "%s", defect.sentence);
+}
+
 static void check_court_rules(const struct check *c)
 {
     DEFER(court_rules_close) struct court_rules *rules = NULL;
@@ -103,6 +110,7 @@ void check_court(const struct check *c)
     check_key(c, g, (struct checked_key){"receipt_key", KEY_RECEIPT, KEY_IS_AGREED}, NULL);
     check_key(c, g, (struct checked_key){"http_key", KEY_HTTP, KEY_IS_AGREED}, NULL);
     check_stores(c, DB_OF_COURT);
+    check_party_entry(c);
     check_filers(c);
     check_court_rules(c);
     check_socket(c, "socket");

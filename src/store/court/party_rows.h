@@ -10,7 +10,8 @@ struct party_key {
     int     place;
 };
 
-/* Sets the days that a judge has set, the ways and the begun steps, if he has a row. */
+/* Sets the days that a judge has set, the ways and the begun steps. GZ_MISSING: he has had no
+ * event, and so has no papers or agents. */
 enum gz_err party_state_get(struct db *db, struct party_key key, struct defendant *out);
 /* Stores the ways and begun steps, and counts a change. */
 enum gz_err party_state_set(struct db *db, struct party_key key, const struct defendant *d);
@@ -19,8 +20,9 @@ enum gz_err party_state_extend(struct db *db, struct party_key key, bool is_of_p
                                struct date until);
 /* A number that grows with every event of the suit's defendants and agents. 0: there was none. */
 enum gz_err party_state_changes(struct db *db, int64_t filed_id, int64_t *out);
-/* Appends, as int64_t, the ids of a court's accepted suits that have had such an event. */
-enum gz_err party_state_suits(struct db *db, struct bytes court, struct buf *ids);
+typedef enum gz_err (*party_suit_visitor)(void *ctx, int64_t filed_id, bool has_events);
+/* A court's accepted suits, oldest first. */
+enum gz_err party_suit_list(struct db *db, struct bytes court, party_suit_visitor visit, void *ctx);
 
 struct party_paper_row {
     struct party_paper paper; /* its SM3 is the upload's, and is_sent follows from sent_ms */

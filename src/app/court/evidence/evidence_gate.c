@@ -185,6 +185,12 @@ enum gz_err evidence_gate_check(struct evidence_gate *g, const struct court_file
         court_file_read(g->court, filer, certificate, CERTIFICATE_SIZE_MAX, &out->wire);
     if (e == GZ_LIMIT) return GZ_OK;
     TRY(e);
+    return evidence_gate_judge(g, file, out);
+}
+
+enum gz_err evidence_gate_judge(struct evidence_gate *g, const struct upload *file,
+                                struct gate_certificate *out)
+{
     TRY(verify_certificate_of(g, file, out));
     out->has_report = true;
     out->result = judge_report(&out->report, file);

@@ -60,3 +60,6 @@ void        gate_certificate_fini(struct gate_certificate *c); /* for DEFER */
 enum gz_err evidence_gate_check(struct evidence_gate *g, const struct court_filer *filer,
                                 const struct upload *file, const struct upload *certificate,
                                 struct gate_certificate *out);
+/* The same for a certificate that the caller has put into out->wire. */
+enum gz_err evidence_gate_judge(struct evidence_gate *g, const struct upload *file,
+                                struct gate_certificate *out);

@@ -33,3 +33,7 @@ struct party_order {
  * Chinese sentence in *why. The caller needs no lock and wakes no job. */
 enum gz_err party_act(const struct court_desk *d, const struct party_order *o, int64_t *paper,
                       struct buf *why);
+/* Opens the order's case and finds its defendant. A suit without a case number is refused. */
+enum gz_err party_order_open(const struct court_desk *d, const struct party_order *o,
+                             struct party_case *c, struct case_defendant **defendant,
+                             struct buf *why);

@@ -16,3 +16,5 @@ const struct party_agent *party_agent_find(const struct case_defendant *d, int64
 bool                      party_agent_may_act(const struct party_agent *a, struct date today);
 /* A new Agent of data/api/pages/party/suit.json. */
 json_t                   *party_agent_json(const struct party_agent *a, struct date today);
+/* The appointment as entry_step takes it, in a matter without a name. */
+struct entry_agent        party_agent_entry(const struct party_agent *a);

@@ -1,12 +1,14 @@
 /* The defendants of a suit, with their papers and agents. The docket alone says when a defendant
  * was served and whether his case is closed; the party tables hold everything else. */
 #pragma once
+#include "app/court/answer/filed_suit.h"
 #include "app/court/filer_key.h"
 #include "app/court/filing/open_case.h"
 #include "app/court/party/party_paper.h"
 #include "compliance/entry_step.h"
 
 enum { PARTY_AGENTS_MAX = 2 }; /* LAW 民事诉讼法#61 */
+enum { PARTY_COURT_NAME_SIZE = 256 };
 
 /* An appointment that is not revoked. It may have expired. */
 struct party_agent {
@@ -39,6 +41,7 @@ struct party_case {
     struct court_filer     filer;
     struct filing_row      suit;
     struct open_case       open;
+    char                   court_name[PARTY_COURT_NAME_SIZE];
     struct case_defendant *defendants; /* by place; a dropped one is DEFENDANT_CLOSED */
     size_t                 defendants_n;
 };
@@ -51,6 +54,14 @@ struct case_defendant        *party_case_defendant(const struct party_case *c, i
 const struct submitted_paper *case_defendant_paper(const struct case_defendant *d, int64_t number);
 /* His newest answer. */
 const struct submitted_paper *case_defendant_answer(const struct case_defendant *d);
+/* An item of the plaintiff's evidence, as it was filed. */
+const json_t                 *party_case_evidence(const struct party_case *c, int64_t number);
+
+/* The suit for the questions and papers of the defendant in this place. */
+struct filed_suit party_case_filed(const struct party_case *c, int place);
+/* In a transaction: stores his ways, counts a change, and adds the act to the audit trail. */
+enum gz_err       party_case_note(const struct party_case *c, const struct case_defendant *d,
+                                  const char *act);
 
 /* Encrypt and decrypt a JSON value under the suit's key, bound to the suit, to a word for its use
  * and to a place. */

@@ -5,6 +5,9 @@
 
 enum { PARTY_TICKET_SIZE = 44, PARTY_CODE_SIZE = sizeof "0000-0000-0000" }; /* with the NUL */
 
+/* The keyed hash under which a defendant or agent is found. */
+struct hash party_person_hash(const struct court *c, struct bytes number);
+
 /* body: {"number", "firms", "checked_at", "about"?}. GZ_MALFORMED, with *why. */
 enum gz_err party_ticket_issue(const struct court_desk *d, const json_t *body,
                                char ticket[PARTY_TICKET_SIZE], struct buf *why);

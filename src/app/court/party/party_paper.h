@@ -3,7 +3,7 @@
 #pragma once
 #include <jansson.h>
 
-#include "base/buf.h"
+#include "app/form/form.h"
 #include "base/money.h"
 #include "compliance/party_step.h"
 #include "core/entry.h"
@@ -43,6 +43,8 @@ struct submitted_paper {
     char                 exhibit_id[ENTRY_ID_SIZE + 1]; /* of the record party.exhibit, or "" */
     json_t              *stored;                        /* owns all texts */
 };
+
+extern const struct form_choice online_step_choices[]; /* by enum online_step */
 
 const char *party_paper_kind_name(enum party_paper_kind kind);  /* "answer" */
 const char *party_paper_kind_label(enum party_paper_kind kind); /* 答辩状 */

@@ -1,0 +1,391 @@
+#include "api/court/party_pages.h"
+
+#include <stdio.h>
+
+#include "api/court/party_suit.h"
+#include "api/page_form.h"
+#include "app/court/answer/defence_questions.h"
+#include "app/court/party/party_agent.h"
+#include "app/court/party/party_draft.h"
+#include "app/court/party/party_file.h"
+#include "app/court/party/served_papers.h"
+#include "base/content_type.h"
+#include "base/text.h"
+#include "host/host.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+enum { FORM_NAME_SIZE = 32 };
+
+/* --- who visits ------------------------------------------------------------------------------- */
+
+static enum gz_err get_visitor(void *ctx, int64_t visit_id, struct account *who)
+{
+    const struct party_site *s = ctx;
+    DB_SESSION(db, s->court->records->pool);
+    DEFER(party_visit_fini) struct party_visit v = {0};
+    TRY(party_visit_open(&v, &(struct court_desk){s->court, db, .now = clock_now()}, visit_id));
+    const struct party_seat *seat = &v.seats[0];
+    *who = (struct account){.id = visit_id, .role = ROLE_PARTY};
+    if (seat->agent != NULL)
+        (void)snprintf(who->name, sizeof who->name, "agent:%lld", (long long)seat->agent->id);
+    else
+        (void)snprintf(who->name, sizeof who->name, "party:%lld:%d", (long long)v.of.suit.id,
+                       seat->defendant->place);
+    (void)snprintf(who->branch, sizeof who->branch, "%s", v.of.suit.court);
+    (void)snprintf(who->person, sizeof who->person, "%s",
+                   seat->agent != NULL ? seat->agent->name : seat->defendant->name);
+    who->person[text_utf8_front(bytes_str(who->person))] = 0;
+    return GZ_OK;
+}
+
+static enum gz_err let_visitor_in(void *ctx, const json_t *request, struct time now,
+                                  struct account *who, struct buf *why)
+{
+    const struct party_site *s = ctx;
+    int64_t                  visit_id = 0;
+    DB_SESSION(db, s->court->records->pool);
+    TRY(party_enter(&(struct court_desk){s->court, db, .now = now}, request, &visit_id, why));
+    return get_visitor(ctx, visit_id, who);
+}
+
+struct page_people party_site_people(struct party_site *s)
+{
+    return (struct page_people){s, let_visitor_in, get_visitor};
+}
+
+/* One request of a visitor, for one defendant. */
+struct party_call {
+    struct page_call            *call;
+    struct court_desk            desk;
+    struct party_visit           visit;
+    const struct party_seat     *seat;
+    const struct case_defendant *defendant;
+};
+
+static void party_call_fini(struct party_call *p)
+{
+    party_visit_fini(&p->visit);
+    db_close(&p->desk.db);
+}
+
+/* Reads the case afresh, and takes the seat that the query names or else the first served one. */
+static enum gz_err choose_seat(struct party_call *p)
+{
+    const char *place = http_query(p->call->request, "place");
+    char        digits[TEXT_U64_SIZE];
+    party_visit_fini(&p->visit);
+    TRY(party_visit_open(&p->visit, &p->desk, p->call->who.id));
+    p->seat = place == NULL ? &p->visit.seats[0] : NULL;
+    for (size_t i = p->visit.seats_n; i-- > 0;) {
+        const struct case_defendant *d = p->visit.seats[i].defendant;
+        if (place == NULL ? d->is_served
+                          : strcmp(place, text_of_u64((uint64_t)d->place, digits)) == 0)
+            p->seat = &p->visit.seats[i];
+    }
+    if (p->seat == NULL) {
+        TRY(buf_add_str(&p->call->why, "您不能查看该当事人的材料"));
+        return GZ_MISSING;
+    }
+    p->defendant = p->seat->defendant;
+    return GZ_OK;
+}
+
+enum service_need { EVEN_UNSERVED, ONLY_SERVED };
+
+static enum gz_err party_call_open(struct party_call *p, const struct party_site *s,
+                                   struct page_call *call, enum service_need need)
+{
+    p->call = call;
+    p->desk = (struct court_desk){s->court, .who = call->who, .now = call->now};
+    TRY(db_session_open(s->court->records->pool, &p->desk.db));
+    TRY(choose_seat(p));
+    if (need == EVEN_UNSERVED || p->defendant->is_served) return GZ_OK;
+    return desk_refuse(&call->why, GZ_CONFLICT, "起诉状尚未向您送达：请联系法院，或拨打 12368");
+}
+
+/* Declares and opens `p` in a handler with the arguments ctx and call. */
+#define PARTY_CALL(need)                                                                           \
+    DEFER(party_call_fini) struct party_call p = {0};                                              \
+    TRY(party_call_open(&p, ctx, call, need))
+
+static struct party_order order_of_call(const struct party_call *p, const json_t *body)
+{
+    return (struct party_order){.suit_id = p->visit.of.suit.id,
+                                .place = p->defendant->place,
+                                .body = body,
+                                .agent_id = p->seat->agent == NULL ? 0 : p->seat->agent->id,
+                                .has_used_code = p->visit.has_used_code};
+}
+
+/* 0: the path has no number. */
+static int64_t number_in_path(const struct page_call *call)
+{
+    uint64_t number;
+    return text_to_u64(call->names[0], INT32_MAX, &number) == GZ_OK ? (int64_t)number : 0;
+}
+
+/* Sends the reply's body. Whatever is no picture or PDF is a download, so that it never runs. */
+static enum gz_err send_body(struct page_call *call, json_t **answer)
+{
+    const char *type = content_type_of(buf_bytes(&call->reply->body));
+    *answer = NULL;
+    call->reply->status = 200;
+    call->reply->content_type = type[0] != 0 ? type : "application/octet-stream";
+    return GZ_OK;
+}
+
+/* --- before entering, and forms --------------------------------------------------------------- */
+
+static enum gz_err get_entry(void *ctx, struct page_call *call, json_t **answer)
+{
+    const struct party_site *s = ctx;
+    *answer =
+        json_pack("{s:s*, s:o}", "identity_url", s->identity_url[0] == 0 ? NULL : s->identity_url,
+                  "courts", party_courts_json(s->court, date_in_beijing(call->now)));
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+static enum gz_err send_form(struct page_call *call, const struct filed_suit *suit, json_t **answer)
+{
+    char name[FORM_NAME_SIZE];
+    (void)snprintf(name, sizeof name, "%.*s", (int)call->names[0].n,
+                   (const char *)call->names[0].p);
+    const enum gz_err e = defence_blank_pdf(name, suit, &call->reply->body);
+    if (e == GZ_MALFORMED) return desk_refuse(&call->why, GZ_MISSING, "没有该表格");
+    TRY(e);
+    return send_body(call, answer);
+}
+
+static enum gz_err get_blank_form(void *ctx, struct page_call *call, json_t **answer)
+{
+    (void)ctx;
+    return send_form(call, NULL, answer);
+}
+
+static enum gz_err get_own_form(void *ctx, struct page_call *call, json_t **answer)
+{
+    PARTY_CALL(EVEN_UNSERVED);
+    const struct filed_suit suit = party_case_filed(&p.visit.of, p.defendant->place);
+    return send_form(call, p.defendant->is_served ? &suit : NULL, answer);
+}
+
+/* --- his case --------------------------------------------------------------------------------- */
+
+static enum gz_err get_suit(void *ctx, struct page_call *call, json_t **answer)
+{
+    PARTY_CALL(EVEN_UNSERVED);
+    return party_suit_json(&p.visit, p.seat, answer);
+}
+
+static enum gz_err get_questions(void *ctx, struct page_call *call, json_t **answer)
+{
+    PARTY_CALL(ONLY_SERVED);
+    const struct filed_suit suit = party_case_filed(&p.visit.of, p.defendant->place);
+    return defence_questions(&suit, answer);
+}
+
+static enum gz_err get_document(void *ctx, struct page_call *call, json_t **answer)
+{
+    PARTY_CALL(ONLY_SERVED);
+    DEFER(json_unref) json_t *documents = served_documents(&p.visit.of, p.defendant);
+    for (size_t i = 0; i < json_array_size(documents); i++) {
+        if (!bytes_eq(json_member_bytes(json_array_get(documents, i), "sm3"), call->names[0]))
+            continue;
+        TRY(served_file_read(&p.visit.of, call->names[0], &call->reply->body));
+        return send_body(call, answer);
+    }
+    return desk_refuse(&call->why, GZ_MISSING, "向您送达的材料中没有该文件");
+}
+
+static enum gz_err send_evidence(void *ctx, struct page_call *call, const char *member,
+                                 json_t **answer)
+{
+    PARTY_CALL(ONLY_SERVED);
+    const json_t      *item = party_case_evidence(&p.visit.of, number_in_path(call));
+    const struct bytes sm3 = json_member_bytes(item, member);
+    if (sm3.n == 0) return desk_refuse(&call->why, GZ_MISSING, "原告未提交该文件");
+    if (served_evidence_is_private(&p.visit.of, p.defendant, item))
+        return desk_refuse(&call->why, GZ_DENIED, "该证据含有他人的身份信息：请到法院查阅");
+    TRY(served_file_read(&p.visit.of, sm3, &call->reply->body));
+    return send_body(call, answer);
+}
+
+static enum gz_err get_evidence(void *ctx, struct page_call *call, json_t **answer)
+{
+    return send_evidence(ctx, call, "sm3", answer);
+}
+
+static enum gz_err get_evidence_certificate(void *ctx, struct page_call *call, json_t **answer)
+{
+    return send_evidence(ctx, call, "certificate", answer);
+}
+
+static bool chooses_way(const json_t *body)
+{
+    return json_member_is(body, "act", "agree") || json_member_is(body, "act", "decline");
+}
+
+static enum gz_err post_way(void *ctx, struct page_call *call, json_t **answer)
+{
+    PARTY_CALL(EVEN_UNSERVED);
+    const struct party_order order = order_of_call(&p, call->body);
+    if (!chooses_way(call->body)) return desk_refuse(&call->why, GZ_MALFORMED, "不支持该操作");
+    TRY(party_act(&p.desk, &order, NULL, &call->why));
+    TRY(choose_seat(&p));
+    return party_suit_json(&p.visit, p.seat, answer);
+}
+
+static enum gz_err post_agent(void *ctx, struct page_call *call, json_t **answer)
+{
+    PARTY_CALL(ONLY_SERVED);
+    const struct party_order order = order_of_call(&p, call->body);
+    TRY(party_agent_act(&p.desk, &order, &call->why));
+    TRY(choose_seat(&p));
+    return party_suit_json(&p.visit, p.seat, answer);
+}
+
+/* --- his draft -------------------------------------------------------------------------------- */
+
+static enum gz_err get_draft(void *ctx, struct page_call *call, json_t **answer)
+{
+    PARTY_CALL(ONLY_SERVED);
+    json_t *draft = NULL;
+    TRY(party_draft_read(&p.visit.of, p.defendant->place, &draft));
+    *answer = json_pack("{s:o}", "draft", draft);
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+static enum gz_err post_draft(void *ctx, struct page_call *call, json_t **answer)
+{
+    PARTY_CALL(ONLY_SERVED);
+    (void)answer;
+    return party_draft_save(&p.visit.of, p.defendant->place, json_object_get(call->body, "draft"),
+                            &call->why);
+}
+
+static enum gz_err get_preview(void *ctx, struct page_call *call, json_t **answer)
+{
+    PARTY_CALL(ONLY_SERVED);
+    DEFER(json_unref) json_t *draft = NULL, *typed = NULL;
+    const struct party_case  *c = &p.visit.of;
+    TRY(party_draft_read(c, p.defendant->place, &draft));
+    TRY(party_answer_read(json_object_get(draft, "answer"), c->open.today, &typed, &call->why));
+    const struct submitted_paper paper = {.step.kind = PARTY_PAPER_ANSWER, .content.answer = typed};
+    TRY(party_paper_print(c, p.defendant, &paper, NULL, &call->reply->body));
+    return send_body(call, answer);
+}
+
+/* --- his papers ------------------------------------------------------------------------------- */
+
+static enum gz_err find_own_paper(const struct party_call *p, int64_t number,
+                                  const struct submitted_paper **out)
+{
+    *out = case_defendant_paper(p->defendant, number);
+    if (*out != NULL) return GZ_OK;
+    TRY(buf_add_str(&p->call->why, "该材料不存在，或已被撤回、替换：请刷新页面"));
+    return GZ_MISSING;
+}
+
+static enum gz_err get_papers(void *ctx, struct page_call *call, json_t **answer)
+{
+    PARTY_CALL(ONLY_SERVED);
+    DEFER(json_unref) json_t *list = json_array();
+    for (size_t i = 0; i < p.defendant->papers_n; i++) {
+        json_t *paper = NULL;
+        TRY(party_checked_paper_json(&p.desk, &p.defendant->papers[i], &paper));
+        if (json_array_append_new(list, paper) != 0) return GZ_MEMORY;
+    }
+    *answer = json_pack("{s:O}", "papers", list);
+    return *answer == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+static enum gz_err post_paper(void *ctx, struct page_call *call, json_t **answer)
+{
+    PARTY_CALL(ONLY_SERVED);
+    struct party_order            order = order_of_call(&p, call->body);
+    const struct submitted_paper *paper;
+    int64_t                       number;
+    if (chooses_way(call->body) || json_member_is(call->body, "act", "take_back"))
+        return desk_refuse(&call->why, GZ_MALFORMED, "不支持该操作");
+    (void)page_call_file(call, "file", 1, &order.file);
+    if (call->files != NULL && !multipart_is_all_used(call->files))
+        return desk_refuse(&call->why, GZ_MALFORMED, "每份证据只能有一个文件：请逐个提交");
+    TRY(party_act(&p.desk, &order, &number, &call->why));
+    TRY(choose_seat(&p));
+    TRY(find_own_paper(&p, number, &paper));
+    return party_checked_paper_json(&p.desk, paper, answer);
+}
+
+static enum gz_err post_take_back(void *ctx, struct page_call *call, json_t **answer)
+{
+    PARTY_CALL(ONLY_SERVED);
+    DEFER(json_unref)
+    json_t *body =
+        json_pack("{s:s, s:I}", "act", "take_back", "paper", (json_int_t)number_in_path(call));
+    const struct party_order order = order_of_call(&p, body);
+    (void)answer;
+    return party_act(&p.desk, &order, NULL, &call->why);
+}
+
+enum paper_part { PART_FILE, PART_RECEIPT, PART_RECEIPT_CERTIFICATE, PART_CERTIFICATE };
+
+static enum gz_err send_paper_part(void *ctx, struct page_call *call, enum paper_part part,
+                                   json_t **answer)
+{
+    PARTY_CALL(ONLY_SERVED);
+    struct buf                   *body = &call->reply->body;
+    const struct submitted_paper *paper;
+    TRY(find_own_paper(&p, number_in_path(call), &paper));
+    const char *record = part == PART_CERTIFICATE ? paper->exhibit_id : paper->receipt_id;
+    if (part == PART_FILE) TRY(party_file_read(&p.desk, paper, body));
+    else if (part == PART_RECEIPT) TRY(buf_add_str(body, paper->receipt));
+    else TRY(party_certificate_read(&p.desk, record, body, &call->why));
+    TRY(send_body(call, answer));
+    if (part == PART_RECEIPT) call->reply->content_type = "text/plain; charset=utf-8";
+    return GZ_OK;
+}
+
+static enum gz_err get_paper_file(void *ctx, struct page_call *call, json_t **answer)
+{
+    return send_paper_part(ctx, call, PART_FILE, answer);
+}
+
+static enum gz_err get_receipt(void *ctx, struct page_call *call, json_t **answer)
+{
+    return send_paper_part(ctx, call, PART_RECEIPT, answer);
+}
+
+static enum gz_err get_receipt_certificate(void *ctx, struct page_call *call, json_t **answer)
+{
+    return send_paper_part(ctx, call, PART_RECEIPT_CERTIFICATE, answer);
+}
+
+static enum gz_err get_paper_certificate(void *ctx, struct page_call *call, json_t **answer)
+{
+    return send_paper_part(ctx, call, PART_CERTIFICATE, answer);
+}
+
+const struct page_route party_page_routes[] = {
+    {"GET /party/api/entry", get_entry},
+    {"GET /party/api/entry/forms/{name}", get_blank_form},
+    {"GET /party/api/forms/{name}", get_own_form},
+    {"GET /party/api/suit", get_suit},
+    {"GET /party/api/suit/questions", get_questions},
+    {"GET /party/api/suit/papers/{sm3}", get_document},
+    {"GET /party/api/suit/evidence/{number}", get_evidence},
+    {"GET /party/api/suit/evidence/{number}/certificate", get_evidence_certificate},
+    {"POST /party/api/ways", post_way},
+    {"POST /party/api/agents", post_agent},
+    {"GET /party/api/draft", get_draft},
+    {"POST /party/api/draft", post_draft},
+    {"GET /party/api/draft/answer", get_preview},
+    {"GET /party/api/papers", get_papers},
+    {"POST /party/api/papers", post_paper},
+    {"POST /party/api/papers/{number}/take-back", post_take_back},
+    {"GET /party/api/papers/{number}/file", get_paper_file},
+    {"GET /party/api/papers/{number}/receipt", get_receipt},
+    {"GET /party/api/papers/{number}/receipt/certificate", get_receipt_certificate},
+    {"GET /party/api/papers/{number}/certificate", get_paper_certificate},
+};
+const size_t party_page_routes_n = COUNT_OF(party_page_routes);

@@ -1,0 +1,15 @@
+/* The API of the court's page for defendants (data/api/pages/party). No path names a case: the
+ * session says which case it is and for whom the visitor may act. */
+#pragma once
+#include "api/page_site.h"
+#include "app/court/court.h"
+
+/* The ctx of the handlers. */
+struct party_site {
+    const struct court *court;
+    const char         *identity_url; /* "": there is no identity service */
+};
+extern const struct page_route party_page_routes[];
+extern const size_t            party_page_routes_n;
+/* A visitor appears as an account with the role `party`, whose id is that of his visit. */
+struct page_people             party_site_people(struct party_site *s);

@@ -1,0 +1,206 @@
+#include "api/court/party_suit.h"
+
+#include "app/court/filed_value.h"
+#include "app/court/party/party_agent.h"
+#include "app/court/party/party_draft.h"
+#include "app/court/party/party_file.h"
+#include "app/court/party/served_papers.h"
+#include "app/loan/loan_claim.h"
+#include "host/json_ref.h"
+#include "litigation/input_value.h"
+
+static json_t *day_if_set(struct date day)
+{
+    return day.year == 0 ? NULL : json_day(day);
+}
+
+static json_t *load_rules(const struct court *c, struct date today)
+{
+    const struct bytes text = court_rules_on(c->rules, today)->text;
+    return json_loadb((const char *)text.p, text.n, 0, NULL);
+}
+
+/* row: of the rules, or NULL. */
+static json_t *court_contact_json(const char *code, const char *name, const json_t *row)
+{
+    return json_pack("{s:s, s:s, s:O*, s:O*}", "code", code, "name", name, "address",
+                     json_object_get(row, "address"), "phone", json_object_get(row, "phone"));
+}
+
+json_t *party_courts_json(const struct court *c, struct date today)
+{
+    DEFER(json_unref) json_t *rules = load_rules(c, today);
+    json_t                   *list = json_array(), *row;
+    size_t                    i;
+    json_array_foreach(json_object_get(rules, "courts"), i, row)
+        (void)json_array_append_new(
+            list, court_contact_json(filed_text(row, "code"), filed_text(row, "name"), row));
+    return list;
+}
+
+/* Adds up "principal", "principal.2" and so on. NULL: there is none, or one is no amount. */
+static json_t *element_sum_json(json_t *elements, const char *element)
+{
+    struct money sum = {0}, one;
+    bool         is_there = false;
+    const char  *name;
+    json_t      *value;
+    json_object_foreach(elements, name, value) {
+        if (!filed_is_element(name, element)) continue;
+        if (!input_money_decode(bytes_str(filed_text(elements, name)), &one) ||
+            money_add(sum, one, &sum) != GZ_OK)
+            return NULL;
+        is_there = true;
+    }
+    return is_there ? json_money(sum) : NULL;
+}
+
+static json_t *filed_claim_json(const json_t *line)
+{
+    static const char *const parts[][2] = {{"principal", "principal"},
+                                           {"interest", "interest"},
+                                           {"term_interest", "term_interest"},
+                                           {"penalty", "penalty_interest"},
+                                           {"compound", "compound_interest"},
+                                           {"costs", "costs"},
+                                           {"lent", "lent_amount"},
+                                           {"principal_paid", "principal_paid"},
+                                           {"interest_paid", "interest_paid"}};
+    json_t                  *elements = json_object_get(line, "elements");
+    struct date              until;
+    const bool               has_day =
+        input_date_decode(bytes_str(filed_text(elements, "interest_until")), &until);
+    json_t *claim = json_pack("{s:O, s:o*, s:O*, s:O*}", "total", json_object_get(line, "amount"),
+                              "until", has_day ? json_day(until) : NULL, "method",
+                              json_object_get(elements, "interest_method"), "text",
+                              json_object_get(elements, "claims_text"));
+    for (size_t i = 0; i < COUNT_OF(parts); i++)
+        (void)json_object_set_new(claim, parts[i][0], element_sum_json(elements, parts[i][1]));
+    return claim;
+}
+
+static bool has_disputed(const struct case_defendant *d, int64_t item)
+{
+    for (size_t i = 0; i < d->papers_n; i++)
+        if (d->papers[i].step.kind == PARTY_PAPER_DISPUTE && d->papers[i].content.item == item)
+            return true;
+    return false;
+}
+
+static json_t *plaintiff_evidence_json(const struct party_case *c, const struct case_defendant *d)
+{
+    json_t *list = json_array(), *item;
+    size_t  i;
+    json_array_foreach(json_object_get(c->open.line, "evidence"), i, item) {
+        const json_t *checked = filed_numbered(json_object_get(c->open.status, "evidence"), item);
+        const json_int_t number = json_integer_value(json_object_get(item, "number"));
+        enum gate_result result = GATE_PENDING;
+        (void)!gate_result_of(filed_text(checked, "result"), &result);
+        json_t *row = json_pack(
+            "{s:I, s:s, s:s, s:s, s:s, s:s, s:O*, s:b, s:b, s:b}", "number", number, "name",
+            filed_text(item, "name"), "source", filed_text(item, "source"), "proves",
+            filed_text(item, "proves"), "result", gate_result_name(result), "result_label",
+            gate_result_word(result), "fixing", json_object_get(checked, "fixing"),
+            "has_certificate", json_object_get(item, "certificate") != NULL, "is_private",
+            served_evidence_is_private(c, d, item), "is_disputed", has_disputed(d, number));
+        (void)json_array_append_new(list, row);
+    }
+    return list;
+}
+
+static json_t *documents_json(const struct party_case *c, const struct case_defendant *d,
+                              const json_t *labels)
+{
+    DEFER(json_unref) json_t *documents = served_documents(c, d);
+    json_t                   *list = json_array(), *one;
+    size_t                    i;
+    json_array_foreach(documents, i, one) {
+        const char *slot = filed_text(one, "slot"), *name = filed_text(one, "name");
+        const char *label = filed_text(labels, slot);
+        (void)json_array_append_new(list, json_pack("{s:s, s:s, s:s, s:s}", "slot", slot, "label",
+                                                    label[0] != 0 ? label : name, "name", name,
+                                                    "sm3", filed_text(one, "sm3")));
+    }
+    return list;
+}
+
+static json_t *his_hearing_json(const struct party_standing *at)
+{
+    const struct docket_entry *e = at->entry;
+    char                       text[TIME_TEXT_SIZE];
+    if (at->stage != PARTY_HEARING && at->stage != PARTY_HEARD) return NULL;
+    return json_pack("{s:s*, s:s, s:s}", "at",
+                     e->has_when ? time_encode(e->when, BEIJING_MINUTES, text) : NULL, "room",
+                     e->room, "judge", e->judge);
+}
+
+static json_t *his_judgment_json(const struct party_case *c, const struct case_defendant *d)
+{
+    const struct docket_entry *e = served_decision(c, d);
+    const struct case_force   *force = &c->open.standing.force;
+    const bool                 is_in_force = force->stage == FORCE_CONFIRMED;
+    if (e == NULL) return NULL;
+    const json_t *files = json_object_get(docket_stored(c->open.status, e), "files");
+    return json_pack("{s:s, s:o, s:s, s:O*, s:o*, s:o*, s:o*}", "word",
+                     open_case_decision_word(&c->open), "on", json_day(case_entry_day(e)), "text",
+                     e->text, "sm3", json_object_get(json_array_get(files, 0), "sm3"), "appeal_by",
+                     day_if_set(d->standing.appeal_by), "force_on",
+                     is_in_force ? day_if_set(force->on) : NULL, "pay_by",
+                     is_in_force && docket_decides(e) ? day_if_set(force->until) : NULL);
+}
+
+static json_t *place_json(const struct case_defendant *d)
+{
+    return json_pack("{s:i, s:s}", "place", d->place, "name", d->name);
+}
+
+static enum gz_err served_suit_json(const struct party_case *c, const struct case_defendant *d,
+                                    const json_t *rules, json_t **out)
+{
+    DEFER(json_unref) json_t *draft = NULL, *defendants = json_array(), *agents = json_array();
+    const struct filed_suit   filed = party_case_filed(c, d->place);
+    TRY(party_draft_read(c, d->place, &draft));
+    for (size_t i = 0; i < c->defendants_n; i++)
+        (void)json_array_append_new(defendants, place_json(&c->defendants[i]));
+    for (size_t i = 0; i < d->agents_n; i++)
+        (void)json_array_append_new(agents, party_agent_json(&d->agents[i], c->open.today));
+    *out = json_pack(
+        "{s:s, s:O*, s:s, s:O, s:o, s:o, s:o, s:o*, s:s, s:o*, s:o*, s:o, s:o, s:I, s:b, s:O, s:i}",
+        "plaintiff", filed_text(filed_row(c->open.roll, "role", "plaintiff"), "name"), "borrower",
+        json_object_get(json_object_get(c->open.line, "elements"), "borrower"), "role",
+        filed_suit_role(&filed), "defendants", defendants, "claim", filed_claim_json(c->open.line),
+        "served_on", json_day(d->standing.served_on), "answer_by", json_day(d->step.answer_by),
+        "proof_by", day_if_set(d->step.proof_by), "stage", party_stage_name(d->standing.stage),
+        "hearing", his_hearing_json(&d->standing), "judgment", his_judgment_json(c, d), "documents",
+        documents_json(c, d, json_object_get(rules, "labels")), "evidence",
+        plaintiff_evidence_json(c, d), "papers", (json_int_t)d->papers_n, "has_draft",
+        json_object_size(draft) > 0, "agents", agents, "file_bytes", PARTY_FILE_MAX);
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+enum gz_err party_suit_json(const struct party_visit *v, const struct party_seat *seat,
+                            json_t **out)
+{
+    static const char *const     states[] = {"unserved", "served", "answered", "closed"};
+    const struct party_case     *c = &v->of;
+    const struct case_defendant *d = seat->defendant;
+    DEFER(json_unref) json_t    *rules = load_rules(c->desk.court, c->open.today);
+    DEFER(json_unref) json_t    *seats = json_array(), *ways = json_array(), *served = NULL;
+    const json_t *court = filed_row(json_object_get(rules, "courts"), "code", c->suit.court);
+    if (d->is_served) TRY(served_suit_json(c, d, rules, &served));
+    for (size_t i = 0; i < v->seats_n; i++)
+        (void)json_array_append_new(seats, place_json(v->seats[i].defendant));
+    for (enum online_step s = ONLINE_SERVICE; s < ONLINE_STEPS; s++)
+        (void)json_array_append_new(
+            ways, json_pack("{s:s, s:s, s:s, s:b}", "step", online_step_name(s), "label",
+                            online_step_label(s), "way", online_way_name(d->step.ways[s]),
+                            "has_begun", d->step.has_begun[s]));
+    *out =
+        json_pack("{s:i, s:s, s:O, s:o*, s:o, s:s, s:o, s:s, s:O, s:O*}", "place", d->place, "name",
+                  d->name, "seats", seats, "agent",
+                  seat->agent == NULL ? NULL : party_agent_json(seat->agent, c->open.today),
+                  "court", court_contact_json(c->suit.court, c->court_name, court), "case_number",
+                  filed_text(c->open.status, "case_number"), "today", json_day(c->open.today),
+                  "state", states[d->step.state], "ways", ways, "served", served);
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}

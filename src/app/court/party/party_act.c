@@ -1,0 +1,255 @@
+#include "app/court/party/party_act.h"
+
+#include <stdio.h>
+
+#include "app/court/make_receipt.h"
+#include "app/court/party/party_agent.h"
+#include "app/court/party/party_draft.h"
+#include "app/court/party/party_event.h"
+#include "app/court/party/party_file.h"
+#include "app/court/party/party_forward.h"
+#include "base/wiped_buf.h"
+#include "host/host.h"
+#include "host/json_ref.h"
+#include "store/court/party_rows.h"
+
+struct party_action {
+    const struct court_desk  *desk;
+    const struct party_order *order;
+    struct buf               *why;
+    struct typed_party_event  typed;
+    struct party_case         of;
+    struct case_defendant    *defendant; /* its `step` has the event; its `papers` do not */
+    const struct party_agent *agent;
+    struct court_filer        parties;
+    struct buf                printed;
+    struct bytes              file;   /* of a new paper: the order's, or `printed` */
+    int64_t                   number; /* of the new paper */
+    bool                      is_repeat;
+};
+
+static void party_action_fini(struct party_action *a)
+{
+    typed_party_event_fini(&a->typed);
+    party_case_fini(&a->of);
+    court_filer_fini(&a->parties);
+    wiped_buf_fini(&a->printed);
+}
+
+static bool brings_own_file(const struct party_action *a)
+{
+    return a->typed.paper.is_on_paper || a->typed.event.kind == PARTY_HAND_IN;
+}
+
+/* A phone that has lost the response sends the same paper again. */
+static bool repeats_last_paper(const struct party_action *a)
+{
+    const struct submitted_paper *last =
+        case_defendant_paper(a->defendant, a->defendant->step.last_number);
+    return last != NULL && !last->step.is_sent && last->is_on_paper == a->typed.paper.is_on_paper &&
+           json_equal(last->content.json, a->typed.content) &&
+           (!last->is_on_paper ||
+            date_to_days(last->step.came_on) == date_to_days(a->typed.event.day)) &&
+           (!brings_own_file(a) || hash_eq(last->step.sm3, a->typed.event.sm3));
+}
+
+static enum gz_err check_agent(struct party_action *a)
+{
+    const enum party_event_kind kind = a->typed.event.kind;
+    a->agent = party_agent_find(a->defendant, a->order->agent_id);
+    if (a->order->agent_id == 0) return GZ_OK;
+    if (a->agent == NULL || !party_agent_may_act(a->agent, a->of.open.today))
+        return desk_refuse(a->why, GZ_DENIED, "委托已解除或已到期，不能再代为办理");
+    if (a->agent->powers == AGENT_SPECIAL || (kind != PARTY_PROPOSE && kind != PARTY_TAKE_BACK))
+        return GZ_OK;
+    return desk_refuse(a->why, GZ_DENIED, "提出调解方案、撤回材料须有特别授权：请由被告本人办理");
+}
+
+/* Withdrawn papers count towards his limits, because the court keeps them. */
+static enum gz_err check_new_paper(struct party_action *a)
+{
+    const struct case_defendant *d = a->defendant;
+    struct party_event          *e = &a->typed.event;
+    if (e->item != 0 && party_case_evidence(&a->of, e->item) == NULL)
+        return desk_refuse(a->why, GZ_MISSING, "原告没有该序号的证据：请核对证据清单");
+    e->items = e->item; /* The plaintiff's numbers may have gaps. */
+    if (!a->typed.paper.is_on_paper)
+        return d->step.last_number < PARTY_PAPERS_MAX &&
+                       d->files_size + a->file.n <= PARTY_FILES_MAX
+                   ? GZ_OK
+                   : desk_refuse(
+                         a->why, GZ_LIMIT,
+                         "网上提交的材料合计不能超过 500 份、200 MB：其余材料请交到法院窗口");
+    const struct date filed_on = date_in_beijing(court_time_of_ms(a->of.suit.received_ms));
+    const int64_t     day = date_to_days(e->day);
+    if (!d->is_served || day >= date_to_days(filed_on) ||
+        day >= date_to_days(d->standing.served_on))
+        return GZ_OK;
+    return desk_refuse(a->why, GZ_MALFORMED, "“收到日期”早于起诉日期：请核对");
+}
+
+/* Reads the case afresh and applies the event in memory. */
+static enum gz_err try_event(struct party_action *a)
+{
+    party_case_fini(&a->of);
+    TRY(party_order_open(a->desk, a->order, &a->of, &a->defendant, a->why));
+    TRY(check_agent(a));
+    a->is_repeat = a->typed.content != NULL && repeats_last_paper(a);
+    if (!a->is_repeat && a->typed.content != NULL) TRY(check_new_paper(a));
+    if (!a->is_repeat) TRY(party_event_apply(&a->defendant->step, &a->typed.event, a->why));
+    if (a->typed.content != NULL) a->number = a->defendant->step.last_number;
+    return GZ_OK;
+}
+
+static enum gz_err print_new_paper(struct party_action *a)
+{
+    TRY(try_event(a));
+    const struct defence_signer by = {.agent = a->agent == NULL ? NULL : a->agent->name,
+                                      .has_special_powers =
+                                          a->agent != NULL && a->agent->powers == AGENT_SPECIAL,
+                                      .has_used_code = a->order->has_used_code,
+                                      .at = a->desk->now};
+    const enum gz_err           e =
+        party_paper_print(&a->of, a->defendant, &a->typed.paper, &by, &a->printed);
+    return e != GZ_MISSING
+               ? e
+               : desk_refuse(a->why, GZ_IO,
+                             "法院的系统缺少字体，无法生成文书，材料未提交：请联系法院");
+}
+
+/* The slow work comes before the transaction. */
+static enum gz_err prepare_file(struct party_action *a)
+{
+    if (!witness_clock_is_trusted(a->desk->court->records->clock))
+        return desk_refuse(a->why, GZ_BUSY,
+                           "法院的系统正在校对时间，暂时无法出具回执：请稍后重新提交");
+    if (!brings_own_file(a) && a->order->file.n > 0)
+        return desk_refuse(a->why, GZ_MALFORMED, "该材料不能附带文件：请将文件作为证据另行提交");
+    TRY(brings_own_file(a) ? party_file_admit(a->order->file, a->why) : print_new_paper(a));
+    a->file = brings_own_file(a) ? a->order->file : buf_bytes(&a->printed);
+    a->typed.event.sm3 = hash_of(SUITE_GM, a->file);
+    return party_filer_open(a->desk->court, a->desk->db, &a->parties);
+}
+
+static enum gz_err store_paper(const struct party_action *a, const struct submitted_paper *p,
+                               int64_t removed_ms)
+{
+    DEFER(buf_fini) struct buf sealed = {0};
+    TRY(party_case_seal(&a->of, "paper", a->order->place, p->stored, &sealed));
+    const struct party_paper_row row = {.paper = p->step,
+                                        .upload_id = p->file.id,
+                                        .received_ms = time_to_ms(p->received_at),
+                                        .sent_ms = time_to_ms(p->sent_at),
+                                        .removed_ms = removed_ms,
+                                        .sealed = buf_bytes(&sealed)};
+    return party_paper_put(a->desk->db, (struct party_key){a->of.suit.id, a->order->place}, &row);
+}
+
+/* Signs the receipt, and queues its record and that of an exhibit for the chain. */
+static enum gz_err record_new_paper(const struct party_action *a, struct submitted_paper *p,
+                                    struct buf *receipt)
+{
+    const struct court_desk *d = a->desk;
+    const struct filing_row *suit = &a->of.suit;
+    char                     text[FILING_RECEIPT_WORD_MAX];
+    uuid_v7(d->now, p->receipt_id);
+    (void)snprintf(text, sizeof text, "%s/%d", suit->reference, a->order->place);
+    const struct filing_receipt says = {.court_code = bytes_str(suit->court),
+                                        .filer = BYTES_LIT("party"),
+                                        .reference = bytes_str(text),
+                                        .sm3 = p->step.sm3,
+                                        .received_at = p->received_at,
+                                        .evidence_number = bytes_str(p->receipt_id)};
+    TRY(court_receipt_sign(d->court, says, receipt));
+    TRY(court_receipt_record(d->court, d->db, suit, p->receipt_id, buf_bytes(receipt)));
+    if (p->step.kind != PARTY_PAPER_EVIDENCE) return GZ_OK;
+    uuid_v7(d->now, p->exhibit_id);
+    (void)snprintf(text, sizeof text, "exhibit.%s", party_file_extension(&p->file));
+    return party_exhibit_record(
+        d->court, d->db, suit,
+        &(struct party_exhibit){p->exhibit_id, text, a->file, p->received_at});
+}
+
+static enum gz_err add_new_paper(const struct party_action *a)
+{
+    const struct court_desk   *d = a->desk;
+    const struct defendant    *step = &a->defendant->step;
+    struct submitted_paper     p = a->typed.paper;
+    DEFER(buf_fini) struct buf receipt = {0};
+    p.step = step->papers[step->papers_n - 1];
+    p.received_at = court_time_of_ms(time_to_ms(d->now));
+    p.by = p.is_on_paper ? d->who.person : a->agent != NULL ? a->agent->name : a->defendant->name;
+    TRY(court_file_give(d->court, d->db, &a->parties, a->file, &p.file));
+    TRY(upload_keep(d->db, p.file.id, a->of.suit.id));
+    TRY(record_new_paper(a, &p, &receipt));
+    DEFER(json_unref)
+    json_t *stored =
+        json_pack("{s:O, s:b, s:s, s:s%, s:s, s:s}", "content", a->typed.content, "is_on_paper",
+                  p.is_on_paper, "by", p.by, "receipt", (const char *)receipt.p, receipt.n,
+                  "receipt_id", p.receipt_id, "exhibit_id", p.exhibit_id);
+    p.stored = stored;
+    return store_paper(a, &p, 0);
+}
+
+/* Stores what the event has done to an earlier paper: removed, forwarded or decided it. */
+static enum gz_err update_paper(struct party_action *a, struct submitted_paper *p)
+{
+    const struct defendant *step = &a->defendant->step;
+    size_t                  i = 0;
+    while (i < step->papers_n && step->papers[i].number != p->step.number) i++;
+    if (i == step->papers_n) return store_paper(a, p, time_to_ms(a->desk->now));
+    if (p->step.number != a->typed.event.paper) return GZ_OK;
+    p->step = step->papers[i];
+    if (a->typed.event.kind == PARTY_FORWARD) {
+        p->sent_at = a->desk->now;
+        TRY(party_forward(&a->of, a->order->place, p));
+    } else if (json_object_set(p->stored, "reason",
+                               a->typed.reason != NULL ? a->typed.reason : json_null()) != 0)
+        return GZ_MEMORY;
+    return store_paper(a, p, 0);
+}
+
+static enum gz_err commit_event(struct party_action *a)
+{
+    const struct party_event *e = &a->typed.event;
+    struct db                *db = a->desk->db;
+    char                      act[FILING_CODE_MAX];
+    DB_BEGIN(db);
+    TRY(try_event(a));
+    if (a->is_repeat) return GZ_OK;
+    const bool has_step = e->kind >= PARTY_AGREE && e->kind <= PARTY_BEGIN;
+    (void)snprintf(act, sizeof act, "%s%s%s", party_rows[e->kind].name, has_step ? " " : "",
+                   has_step ? online_step_name(e->step) : "");
+    TRY(party_case_note(&a->of, a->defendant, act));
+    if (e->kind == PARTY_EXTEND)
+        TRY(party_state_extend(db, (struct party_key){a->of.suit.id, a->order->place},
+                               e->is_of_proof, e->day));
+    for (size_t i = 0; i < a->defendant->papers_n; i++)
+        TRY(update_paper(a, &a->defendant->papers[i]));
+    if (a->typed.content != NULL) TRY(add_new_paper(a));
+    return db_commit(db);
+}
+
+enum gz_err party_act(const struct court_desk *d, const struct party_order *o, int64_t *paper,
+                      struct buf *why)
+{
+    DEFER(party_action_fini) struct party_action a = {.desk = d, .order = o, .why = why};
+    TRY(party_event_read(d, o->body, &a.typed, why));
+    if (a.typed.content != NULL) TRY(prepare_file(&a));
+    TRY(commit_event(&a));
+    if (paper != NULL) *paper = a.number;
+    if (a.typed.content != NULL) d->court->recorded(d->court->ctx);
+    if (a.typed.event.kind == PARTY_FORWARD) d->court->changed(d->court->ctx);
+    return GZ_OK;
+}
+
+enum gz_err party_order_open(const struct court_desk *d, const struct party_order *o,
+                             struct party_case *c, struct case_defendant **defendant,
+                             struct buf *why)
+{
+    TRY(party_case_open(c, d, o->suit_id));
+    *defendant = party_case_defendant(c, o->place);
+    if (json_object_get(c->open.status, "case_number") == NULL)
+        return desk_refuse(why, GZ_CONFLICT, "尚未立案：取得案号后方可办理");
+    return *defendant != NULL ? GZ_OK : desk_refuse(why, GZ_MISSING, "本案没有该被告");
+}

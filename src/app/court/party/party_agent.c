@@ -1,0 +1,137 @@
+#include "app/court/party/party_agent.h"
+
+#include <strings.h>
+
+#include "app/court/party/party_entry.h"
+#include "base/identity_document.h"
+#include "host/json_member.h"
+#include "store/court/party_rows.h"
+
+enum { AGENT_TEXT_MAX = 30 };
+
+const struct party_agent *party_agent_find(const struct case_defendant *d, int64_t id)
+{
+    for (size_t i = 0; i < d->agents_n; i++)
+        if (d->agents[i].id == id) return &d->agents[i];
+    return NULL;
+}
+
+bool party_agent_may_act(const struct party_agent *a, struct date today)
+{
+    return a->state == AGENT_LIVE && date_to_days(a->until) >= date_to_days(today);
+}
+
+json_t *party_agent_json(const struct party_agent *a, struct date today)
+{
+    const bool  has_expired = date_to_days(a->until) < date_to_days(today);
+    const char *state = a->state == AGENT_LIVE ? "live" : "asked";
+    return json_pack("{s:I, s:s, s:s, s:s, s:o, s:s}", "id", (json_int_t)a->id, "name", a->name,
+                     "relation", a->relation, "powers",
+                     a->powers == AGENT_SPECIAL ? "special" : "general", "until",
+                     open_case_day(a->until), "state", has_expired ? "expired" : state);
+}
+
+struct entry_agent party_agent_entry(const struct party_agent *a)
+{
+    return (struct entry_agent){.number = bytes_str(a->number),
+                                .state = a->state,
+                                .until = a->until,
+                                .powers = a->powers,
+                                .appointed_by = bytes_str(a->appointed_by)};
+}
+
+/* Each defendant is a matter of his own here, so that one lawyer can act for several. */
+static enum gz_err check_agent_event(const struct party_case *c, const struct case_defendant *d,
+                                     struct entry_event e, struct buf *why)
+{
+    const struct entry_party principal = {.number = bytes_str(d->number)};
+    struct entry_agent       agents[PARTY_AGENTS_MAX + 1];
+    struct entry_house       house = {
+              .parties = &principal, .parties_n = 1, .agents = agents, .agents_n = d->agents_n};
+    struct entry_answer answer = {0};
+    for (size_t i = 0; i < d->agents_n; i++) agents[i] = party_agent_entry(&d->agents[i]);
+    e.by = (struct step_actor){c->desk.now, bytes_str(c->desk.who.name), c->desk.who.role};
+    e.principal = principal.number;
+    switch (entry_step(&house, &e, &answer)) {
+    case STEP_ACCEPTED: return GZ_OK;
+    case STEP_PAST: return desk_refuse(why, GZ_MALFORMED, "“委托期限”早于今日：请核对");
+    case STEP_SAME_PERSON:
+        return desk_refuse(why, GZ_DENIED, "该委托由您登记，须由另一名立案人员审核");
+    case STEP_STATE:
+        return desk_refuse(why, GZ_CONFLICT,
+                           e.kind == ENTRY_APPOINT ? "已委托过该代理人：如需变更，请先解除委托"
+                                                   : "该代理人已通过审核");
+    default: return desk_refuse(why, GZ_DENIED, PERMISSION_REFUSAL);
+    }
+}
+
+static enum gz_err check_identity_number(struct form_value *v)
+{
+    const struct bytes number = bytes_str(json_string_value(v->json));
+    if (check_digit_passes(identity_document_check(DOCUMENTS, number, v->form->today)))
+        return GZ_OK;
+    return form_refuse(v, "有误：请对照代理人的身份证件核对");
+}
+
+static enum gz_err appoint_party_agent(const struct party_case *c, const struct case_defendant *d,
+                                       const json_t *body, struct buf *why)
+{
+    static const struct form_choice powers[] = {
+        {"一般授权", "general"}, {"特别授权", "special"}, {0}};
+    static const struct form_field fields[] = {
+        {"name", "代理人姓名", .max = AGENT_TEXT_MAX},
+        {"number", "代理人证件号码", .type = TYPED_NUMBER, .check = check_identity_number},
+        {"relation", "与被告的关系", .max = AGENT_TEXT_MAX},
+        {"until", "委托期限", .type = TYPED_ANY_DAY},
+        {"powers", "代理权限", .type = TYPED_CHOICE, .choices = powers},
+        {0}};
+    DEFER(form_fini) struct form form = {.body = body, .today = c->open.today};
+    DEFER(buf_fini) struct buf   sealed = {0};
+    TRY(form_read(&form, fields, why));
+    struct entry_event e = {ENTRY_APPOINT, .number = json_member_bytes(form.values, "number")};
+    TRY(date_decode(json_member_bytes(form.values, "until"), &e.until));
+    TRY(check_agent_event(c, d, e, why));
+    if (c->suit.state != COURT_ACCEPTED)
+        return desk_refuse(why, GZ_CONFLICT, "本案已终结，不能再委托代理人");
+    if (strcasecmp(json_member_str(form.values, "number"), d->number) == 0)
+        return desk_refuse(why, GZ_MALFORMED, "这是被告本人的证件号码：请填写代理人的号码");
+    if (d->agents_n == PARTY_AGENTS_MAX)
+        return desk_refuse(why, GZ_CONFLICT, "最多可以委托两名代理人：请先解除其中一人的委托");
+    if (!account_may(&c->desk.who, ACT_PARTY_ACT))
+        json_member_set(form.values, "appointed_by", bytes_str(c->desk.who.name));
+    TRY(party_case_seal(c, "agent", d->place, form.values, &sealed));
+    const struct hash person = party_person_hash(c->desk.court, e.number);
+    return party_agent_add(c->desk.db, (struct party_key){c->suit.id, d->place}, &person,
+                           buf_bytes(&sealed));
+}
+
+/* A revoked agent loses his seat with his next request (party_visit_open). */
+static enum gz_err allow_or_revoke(const struct party_case *c, const struct case_defendant *d,
+                                   const json_t *body, struct buf *why)
+{
+    const bool                allows = json_member_is(body, "act", "allow");
+    const struct party_agent *a =
+        party_agent_find(d, json_integer_value(json_object_get(body, "agent")));
+    if (!allows && !json_member_is(body, "act", "revoke"))
+        return desk_refuse(why, GZ_MALFORMED, "不支持该操作");
+    if (a == NULL) return desk_refuse(why, GZ_MISSING, "该代理人不存在，或委托已解除：请刷新页面");
+    const struct entry_event e = {allows ? ENTRY_ALLOW : ENTRY_REVOKE,
+                                  .number = bytes_str(a->number)};
+    TRY(check_agent_event(c, d, e, why));
+    return (allows ? party_agent_allow : party_agent_revoke)(c->desk.db, a->id,
+                                                             time_to_ms(c->desk.now));
+}
+
+enum gz_err party_agent_act(const struct court_desk *d, const struct party_order *o,
+                            struct buf *why)
+{
+    DEFER(party_case_fini) struct party_case c = {0};
+    struct case_defendant                   *defendant;
+    if (o->agent_id != 0) return desk_refuse(why, GZ_DENIED, "委托和解除委托须由被告本人办理");
+    DB_BEGIN(d->db);
+    TRY(party_order_open(d, o, &c, &defendant, why));
+    TRY(json_member_is(o->body, "act", "appoint") ? appoint_party_agent(&c, defendant, o->body, why)
+                                                  : allow_or_revoke(&c, defendant, o->body, why));
+    TRY(party_case_note(&c, defendant, json_member_str(o->body, "act")));
+    return db_commit(d->db);
+}

@@ -1,0 +1,227 @@
+#include "app/court/party/party_case.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "app/court/make_receipt.h"
+#include "base/wiped_buf.h"
+#include "host/json_member.h"
+#include "host/json_text.h"
+#include "store/court/party_rows.h"
+#include "store/evidence/audit.h"
+
+enum { BINDING_SIZE = 160 };
+
+static struct bytes write_binding(const struct party_case *c, const char *use, int place,
+                                  char out[BINDING_SIZE])
+{
+    (void)snprintf(out, BINDING_SIZE, "%s/%d/%s", c->suit.receipt_id, place, use);
+    return bytes_str(out);
+}
+
+enum gz_err party_case_seal(const struct party_case *c, const char *use, int place,
+                            const json_t *value, struct buf *out)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    char                             binding[BINDING_SIZE];
+    if (value == NULL) return GZ_MEMORY;
+    TRY(json_add_text(value, &text));
+    return vault_seal(&c->filer.key, write_binding(c, use, place, binding), buf_bytes(&text), out);
+}
+
+enum gz_err party_case_unseal(const struct party_case *c, const char *use, int place,
+                              struct bytes sealed, json_t **out)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    char                             binding[BINDING_SIZE];
+    TRY(vault_unseal(&c->filer.key, write_binding(c, use, place, binding), sealed, &text));
+    *out = json_loadb((const char *)text.p, text.n, 0, NULL);
+    return *out == NULL ? GZ_CORRUPT : GZ_OK;
+}
+
+struct defendant_loading {
+    const struct party_case *of;
+    struct case_defendant   *defendant;
+};
+
+static enum gz_err load_paper(void *ctx, const struct party_paper_row *row)
+{
+    const struct defendant_loading *l = ctx;
+    struct case_defendant          *d = l->defendant;
+    struct submitted_paper          p = {.step = row->paper,
+                                         .received_at = court_time_of_ms(row->received_ms),
+                                         .sent_at = court_time_of_ms(row->sent_ms)};
+    TRY(upload_get_id(l->of->desk.db, row->upload_id, &p.file));
+    d->files_size += p.file.size;
+    d->step.last_number = p.step.number;
+    if (row->removed_ms != 0) return GZ_OK;
+    if (d->papers_n == PARTY_PAPERS_MAX) return GZ_CORRUPT;
+    struct submitted_paper *grown = realloc(d->papers, (d->papers_n + 1) * sizeof *grown);
+    if (grown == NULL) return GZ_MEMORY;
+    d->papers = grown;
+    TRY(party_case_unseal(l->of, "paper", d->place, row->sealed, &p.stored));
+    p.step.sm3 = p.file.sm3;
+    p.content = paper_content_decode(json_object_get(p.stored, "content"));
+    p.is_on_paper = json_is_true(json_object_get(p.stored, "is_on_paper"));
+    p.by = json_member_str(p.stored, "by");
+    p.receipt = json_member_str(p.stored, "receipt");
+    p.reason = json_member_str(p.stored, "reason");
+    (void)snprintf(p.receipt_id, sizeof p.receipt_id, "%s",
+                   json_member_str(p.stored, "receipt_id"));
+    (void)snprintf(p.exhibit_id, sizeof p.exhibit_id, "%s",
+                   json_member_str(p.stored, "exhibit_id"));
+    d->papers[d->papers_n++] = p;
+    d->step.papers[d->step.papers_n++] = p.step;
+    return GZ_OK;
+}
+
+static enum gz_err load_agent(void *ctx, int64_t id, bool is_allowed, struct bytes sealed)
+{
+    const struct defendant_loading *l = ctx;
+    struct case_defendant          *d = l->defendant;
+    if (d->agents_n == PARTY_AGENTS_MAX) return GZ_CORRUPT;
+    struct party_agent *a = &d->agents[d->agents_n++];
+    TRY(party_case_unseal(l->of, "agent", d->place, sealed, &a->stored));
+    a->id = id;
+    a->state = is_allowed ? AGENT_LIVE : AGENT_ASKED;
+    a->powers = json_member_is(a->stored, "powers", "special") ? AGENT_SPECIAL : AGENT_GENERAL;
+    a->name = json_member_str(a->stored, "name");
+    a->number = json_member_str(a->stored, "number");
+    a->relation = json_member_str(a->stored, "relation");
+    a->appointed_by = json_member_str(a->stored, "appointed_by");
+    return date_decode(json_member_bytes(a->stored, "until"), &a->until);
+}
+
+static struct date later_day(struct date a, struct date b)
+{
+    return a.year == 0 || (b.year != 0 && date_to_days(b) > date_to_days(a)) ? b : a;
+}
+
+/* A day that the judge has set for this defendant counts if it is later than the docket's. */
+static void apply_docket(const struct party_case *c, struct case_defendant *d)
+{
+    const struct case_course *course = &c->open.course;
+    const struct party_places places = {UINT64_C(1) << d->place, c->defendants_n};
+    struct date               proof_by = {0};
+    d->is_served = party_standing_on(course, places, c->open.today, &d->standing) == GZ_OK;
+    DOCKET_EACH(e, &course->docket)
+        if (e->code == DOCKET_PROOF_DUE && (e->party == 0 || e->party == d->place))
+            proof_by = e->until;
+    d->step.proof_by = later_day(d->step.proof_by, proof_by);
+    if (d->is_served) {
+        d->step.answer_by = later_day(d->step.answer_by, d->standing.answer_by.date);
+        d->step.state = case_defendant_answer(d) != NULL ? DEFENDANT_ANSWERED : DEFENDANT_SERVED;
+    }
+    if (course->state > COURT_ACCEPTED || course->decision != NULL ||
+        !case_course_has_party(course, d->place))
+        d->step.state = DEFENDANT_CLOSED;
+}
+
+static enum gz_err load_defendant(const struct party_case *c, struct case_defendant *d)
+{
+    const struct party_key   key = {c->suit.id, d->place};
+    struct defendant_loading l = {c, d};
+    d->participant = json_array_get(c->open.roll, (size_t)d->place - 1);
+    d->name = json_member_str(d->participant, "name");
+    d->number = json_member_str(d->participant, "id_number");
+    const enum gz_err e = party_state_get(c->desk.db, key, &d->step);
+    if (e != GZ_MISSING) {
+        TRY(e);
+        TRY(party_paper_list(c->desk.db, key, load_paper, &l));
+        TRY(party_agent_list(c->desk.db, key, load_agent, &l));
+    }
+    apply_docket(c, d);
+    return GZ_OK;
+}
+
+enum gz_err party_case_open(struct party_case *c, const struct court_desk *d, int64_t suit_id)
+{
+    const struct case_course *course = &c->open.course;
+    *c = (struct party_case){.desk = *d};
+    TRY(filing_row_get_id(d->db, suit_id, &c->suit));
+    TRY(court_filer_of(d->court, d->db, c->suit.filer_id, &c->filer));
+    c->desk.filer = &c->filer;
+    TRY(open_case_init(&c->open, &c->desk, &c->suit));
+    struct court_row court = {.name = bytes_str(c->suit.court)};
+    (void)court_policy_court(court_rules_on(d->court->rules, c->open.today), court.name, &court);
+    (void)snprintf(c->court_name, sizeof c->court_name, "%.*s", (int)court.name.n,
+                   (const char *)court.name.p);
+    c->defendants = calloc((size_t)course->places_n + 1, sizeof *c->defendants);
+    if (c->defendants == NULL) return GZ_MEMORY;
+    for (int place = 1; place <= course->places_n && place <= PARTY_PLACE_MAX; place++)
+        if (course->roles[place - 1] == CASE_DEFENDANT)
+            c->defendants[c->defendants_n++].place = place;
+    for (size_t i = 0; i < c->defendants_n; i++) TRY(load_defendant(c, &c->defendants[i]));
+    return GZ_OK;
+}
+
+void party_case_fini(struct party_case *c)
+{
+    for (size_t i = 0; i < c->defendants_n; i++) {
+        struct case_defendant *d = &c->defendants[i];
+        for (size_t k = 0; k < d->papers_n; k++) json_decref(d->papers[k].stored);
+        for (size_t k = 0; k < d->agents_n; k++) json_decref(d->agents[k].stored);
+        free(d->papers);
+    }
+    free(c->defendants);
+    open_case_fini(&c->open);
+    filing_row_fini(&c->suit);
+    court_filer_fini(&c->filer);
+    *c = (struct party_case){0};
+}
+
+struct case_defendant *party_case_defendant(const struct party_case *c, int64_t place)
+{
+    for (size_t i = 0; i < c->defendants_n; i++)
+        if (c->defendants[i].place == place) return &c->defendants[i];
+    return NULL;
+}
+
+const struct submitted_paper *case_defendant_paper(const struct case_defendant *d, int64_t number)
+{
+    for (size_t i = 0; i < d->papers_n; i++)
+        if (d->papers[i].step.number == number) return &d->papers[i];
+    return NULL;
+}
+
+const struct submitted_paper *case_defendant_answer(const struct case_defendant *d)
+{
+    const struct submitted_paper *newest = NULL;
+    for (size_t i = 0; i < d->papers_n; i++) {
+        const struct submitted_paper *p = &d->papers[i];
+        if (p->step.kind != PARTY_PAPER_ANSWER) continue;
+        if (newest == NULL || date_to_days(p->step.came_on) >= date_to_days(newest->step.came_on))
+            newest = p;
+    }
+    return newest;
+}
+
+const json_t *party_case_evidence(const struct party_case *c, int64_t number)
+{
+    const json_t *item;
+    size_t        i;
+    json_array_foreach(json_object_get(c->open.line, "evidence"), i, item)
+        if (json_integer_value(json_object_get(item, "number")) == number) return item;
+    return NULL;
+}
+
+struct filed_suit party_case_filed(const struct party_case *c, int place)
+{
+    return (struct filed_suit){c->open.line, c->court_name,
+                               json_member_str(c->open.status, "case_number"), place};
+}
+
+enum gz_err party_case_note(const struct party_case *c, const struct case_defendant *d,
+                            const char *act)
+{
+    const struct account *who = &c->desk.who;
+    const bool            is_party = account_may(who, ACT_PARTY_ACT);
+    char                  detail[BINDING_SIZE];
+    (void)snprintf(detail, sizeof detail, "%s %s party=%d", c->suit.reference, act, d->place);
+    TRY(party_state_set(c->desk.db, (struct party_key){c->suit.id, d->place}, &d->step));
+    return audit_add(c->desk.db,
+                     &(struct audit){.at_ms = time_to_ms(c->desk.now),
+                                     .action = bytes_str(is_party ? "party_act" : "court_act"),
+                                     .who = bytes_str(who->name),
+                                     .detail = bytes_str(detail)});
+}

@@ -1,0 +1,78 @@
+#include "app/court/party/party_draft.h"
+
+#include "base/wiped_buf.h"
+#include "host/json_member.h"
+#include "store/court/party_rows.h"
+
+enum gz_err party_draft_read(const struct party_case *c, int place, json_t **out)
+{
+    DEFER(buf_fini) struct buf sealed = {0};
+    const enum gz_err          e =
+        party_draft_get(c->desk.db, (struct party_key){c->suit.id, place}, &sealed);
+    if (e == GZ_OK) return party_case_unseal(c, "draft", place, buf_bytes(&sealed), out);
+    if (e != GZ_MISSING) return e;
+    *out = json_object();
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+enum gz_err party_draft_save(const struct party_case *c, int place, const json_t *draft,
+                             struct buf *why)
+{
+    DEFER(buf_fini) struct buf sealed = {0};
+    if (!json_is_object(draft)) return desk_refuse(why, GZ_MALFORMED, "draft 须是一个 JSON 对象");
+    TRY(party_case_seal(c, "draft", place, draft, &sealed));
+    if (sealed.n > PARTY_DRAFT_MAX + VAULT_OVERHEAD)
+        return desk_refuse(why, GZ_LIMIT,
+                           "草稿过长，未能保存：请删减文字，较长的材料可作为 PDF 提交");
+    DB_BEGIN(c->desk.db);
+    TRY(party_draft_set(c->desk.db, (struct party_key){c->suit.id, place}, buf_bytes(&sealed)));
+    return db_commit(c->desk.db);
+}
+
+enum gz_err party_answer_read(const json_t *typed, struct date today, json_t **out, struct buf *why)
+{
+    DEFER(defence_fini) struct defence answer = {0};
+    if (!json_is_object(typed))
+        return desk_refuse(why, GZ_MALFORMED, "尚未填写答辩内容：请先回答问题");
+    TRY(defence_read(typed, today, &answer, why));
+    *out = defence_encode(&answer);
+    return *out == NULL ? GZ_MEMORY : GZ_OK;
+}
+
+static enum gz_err print_answer(const struct filed_suit *suit, const struct case_defendant *d,
+                                const json_t *stored, const struct defence_signer *by,
+                                struct buf *out)
+{
+    DEFER(defence_fini) struct defence answer = {0};
+    DEFER(wiped_buf_fini) struct buf   exhibits = {0};
+    TRY(defence_decode(stored, &answer));
+    for (size_t i = 0; i < d->papers_n; i++)
+        if (d->papers[i].step.kind == PARTY_PAPER_EVIDENCE)
+            TRY(buf_add_all(&exhibits, exhibits.n > 0 ? "\n" : "", d->papers[i].content.name));
+    if (exhibits.n > 0) TRY(buf_add_byte(&exhibits, 0));
+    return defence_pdf(suit, &answer, (const char *)exhibits.p, by, out);
+}
+
+enum gz_err party_paper_print(const struct party_case *c, const struct case_defendant *d,
+                              const struct submitted_paper *p, const struct defence_signer *by,
+                              struct buf *out)
+{
+    static const enum defence_letter_kind kinds[] = {[PARTY_PAPER_CHALLENGE] = DEFENCE_CHALLENGE,
+                                                     [PARTY_PAPER_DISPUTE] = DEFENCE_DISPUTE,
+                                                     [PARTY_PAPER_OFFER] = DEFENCE_OFFER,
+                                                     [PARTY_PAPER_REQUEST] = DEFENCE_REQUEST};
+    const struct filed_suit               suit = party_case_filed(c, d->place);
+    const struct paper_content           *says = &p->content;
+    if (p->step.kind == PARTY_PAPER_ANSWER) return print_answer(&suit, d, says->answer, by, out);
+    const struct defence_letter letter = {
+        .kind = kinds[p->step.kind],
+        .text = says->text,
+        .item = says->item,
+        .denies_true = (says->points & STEP_BIT(DISPUTE_TRUE)) != 0,
+        .denies_lawful = (says->points & STEP_BIT(DISPUTE_LAWFUL)) != 0,
+        .denies_relevant = (says->points & STEP_BIT(DISPUTE_RELEVANT)) != 0,
+        .what = json_member_str(says->json, "what"),
+        .months = says->months,
+        .monthly = says->monthly};
+    return defence_letter_pdf(&suit, &letter, by, out);
+}

@@ -1,0 +1,345 @@
+#include "app/court/party/party_entry.h"
+
+#include <ctype.h>
+#include <stdio.h>
+
+#include "app/court/evidence/check_filing.h"
+#include "app/court/filing_status.h"
+#include "app/court/make_receipt.h"
+#include "app/court/party/party_agent.h"
+#include "app/court/party/party_file.h"
+#include "base/folded_number.h"
+#include "base/text.h"
+#include "base/wiped_buf.h"
+#include "core/base64.h"
+#include "host/host.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+#include "host/json_text.h"
+#include "store/court/party_access.h"
+
+enum { NUMBER_MAX = 32, NUMBER_SIZE = 72, FIRMS_MAX = 100, ABOUT_MAX = 300, TICKET_BYTES = 32 };
+
+#define NO_CASE   "未找到您的案件：请核对案号，或拨打 12368 查询"
+#define NO_TICKET "身份核验已过期：请重新输入案号并核验身份"
+#define NO_CODE                                                                                    \
+    "案号、证件号码或访问码有误：请核对。"                                       \
+    "连续输错 5 次或案件终结后，访问码失效，请联系法院或拨打 12368"
+
+struct hash party_person_hash(const struct court *c, struct bytes number)
+{
+    const struct suit_mark mark = filing_mark(c, MARK_DEFENDANT, number);
+    struct hash            person;
+    memcpy(person.b, mark.hash, sizeof person.b);
+    return person;
+}
+
+/* --- finding the case ------------------------------------------------------------------------- */
+
+/* Keeps the digits without leading zeros, the letters and the Chinese characters that matter:
+ * （2026）鲁9902民初5137号 and "2026 鲁9902 民初 第05137" give the same. */
+static enum gz_err fold_case_number(struct bytes typed, struct buf *out)
+{
+    DEFER(buf_fini) struct buf narrow = {0};
+    TRY(folded_number_add(typed, &narrow));
+    const struct bytes text = buf_bytes(&narrow);
+    for (size_t at = 0, from = 0; at < text.n; from = at) {
+        const uint32_t r = text_next_rune(text, &at);
+        const bool is_word = r >= U'一' && r <= U'龥' && r != U'号' && r != U'第' && r != U'字' &&
+                             r != U'年' && r != U'案';
+        if (r == '0' && (out->n == 0 || !isdigit(out->p[out->n - 1]))) continue;
+        if (is_word || (r <= 'Z' && r != '-')) TRY(buf_add(out, bytes_slice(text, from, at)));
+    }
+    return GZ_OK;
+}
+
+struct case_search {
+    struct db   *db;
+    struct bytes wanted;
+    int64_t      found;
+};
+
+static enum gz_err compare_case_number(void *ctx, int64_t filed_id)
+{
+    struct case_search                      *s = ctx;
+    DEFER(filing_row_fini) struct filing_row suit = {0};
+    DEFER(buf_fini) struct buf               number = {0};
+    TRY(filing_row_get_id(s->db, filed_id, &suit));
+    DEFER(json_unref) json_t *status = filing_status_load(&suit);
+    TRY(fold_case_number(json_member_bytes(status, "case_number"), &number));
+    if (number.n > 0 && bytes_eq(buf_bytes(&number), s->wanted)) s->found = filed_id;
+    return GZ_OK;
+}
+
+/* Only the holder's own suits are searched, so a stranger learns nothing about a case number.
+ * GZ_MISSING: he has no such case. */
+static enum gz_err find_own_case(const struct court_desk *d, const struct entry_ticket *t,
+                                 struct bytes case_number, struct case_person *out)
+{
+    DEFER(buf_fini) struct buf wanted = {0};
+    TRY(fold_case_number(case_number, &wanted));
+    struct case_search s = {d->db, buf_bytes(&wanted), 0};
+    for (size_t i = 0; i <= t->firms_n; i++) {
+        const struct hash person =
+            party_person_hash(d->court, i == 0 ? t->number : t->firms[i - 1]);
+        TRY(party_person_suits(d->db, &person, compare_case_number, &s));
+    }
+    *out = (struct case_person){s.found, party_person_hash(d->court, t->number)};
+    return s.found == 0 ? GZ_MISSING : GZ_OK;
+}
+
+/* --- seats ------------------------------------------------------------------------------------ */
+
+/* holder: {"number", "firms"?}, from which the ticket borrows. */
+static struct entry_ticket ticket_of_holder(const json_t *holder, struct time issued_at,
+                                            struct bytes firms[FIRMS_MAX])
+{
+    const json_t       *list = json_object_get(holder, "firms");
+    struct entry_ticket t = {.number = json_member_bytes(holder, "number"),
+                             .state = TICKET_ISSUED,
+                             .firms = firms,
+                             .issued_at = issued_at};
+    for (; t.firms_n < json_array_size(list) && t.firms_n < FIRMS_MAX; t.firms_n++)
+        firms[t.firms_n] = bytes_str(json_string_value(json_array_get(list, t.firms_n)));
+    return t;
+}
+
+/* Asks entry_step whether the ticket opens this defendant's matter, and adds the seat. */
+static enum step_refusal take_seat(struct party_visit *v, const struct case_defendant *d,
+                                   struct entry_ticket ticket)
+{
+    char number[NUMBER_SIZE] = "";
+    for (size_t i = 0; i + 1 < sizeof number && d->number[i] != 0; i++)
+        number[i] = (char)toupper((unsigned char)d->number[i]);
+    const struct entry_party party = {.number = bytes_str(number),
+                                      .is_closed = v->of.suit.state != COURT_ACCEPTED};
+    const struct entry_event e = {ENTRY_OPEN, .by = {.at = v->of.desk.now, .role = ROLE_TIMER}};
+    struct entry_agent       agents[PARTY_AGENTS_MAX];
+    struct entry_sight       sees[1 + PARTY_AGENTS_MAX];
+    struct entry_answer      answer = {.sees = sees};
+    struct entry_house       house = {.parties = &party,
+                                      .parties_n = 1,
+                                      .tickets = &ticket,
+                                      .tickets_n = 1,
+                                      .agents = agents,
+                                      .agents_n = d->agents_n};
+    for (size_t i = 0; i < d->agents_n; i++) agents[i] = party_agent_entry(&d->agents[i]);
+    const enum step_refusal refusal = entry_step(&house, &e, &answer);
+    if (refusal == STEP_ACCEPTED)
+        v->seats[v->seats_n++] = (struct party_seat){
+            d, sees[0].agent == NULL ? NULL : &d->agents[sees[0].agent - agents]};
+    return refusal;
+}
+
+/* GZ_MISSING: the ticket opens nothing. GZ_CONFLICT: it is too late for it. */
+static enum gz_err take_seats(struct party_visit *v, const struct entry_ticket *t)
+{
+    for (size_t i = 0; i < v->of.defendants_n; i++)
+        if (take_seat(v, &v->of.defendants[i], *t) == STEP_LATE) return GZ_CONFLICT;
+    return v->seats_n == 0 ? GZ_MISSING : GZ_OK;
+}
+
+enum gz_err party_visit_open(struct party_visit *v, const struct court_desk *d, int64_t visit_id)
+{
+    DEFER(buf_fini) struct buf sealed = {0};
+    DEFER(json_unref) json_t  *holder = NULL;
+    struct bytes               firms[FIRMS_MAX];
+    int64_t                    suit_id;
+    *v = (struct party_visit){0};
+    TRY(party_visit_get(d->db, visit_id, &suit_id, &sealed));
+    TRY(party_case_open(&v->of, d, suit_id));
+    TRY(party_case_unseal(&v->of, "visit", 0, buf_bytes(&sealed), &holder));
+    v->has_used_code = json_is_true(json_object_get(holder, "has_used_code"));
+    const struct entry_ticket ticket = ticket_of_holder(holder, d->now, firms);
+    return take_seats(v, &ticket);
+}
+
+void party_visit_fini(struct party_visit *v)
+{
+    party_case_fini(&v->of);
+}
+
+/* In a transaction. Fails as take_seats does. */
+static enum gz_err begin_visit(const struct court_desk *d, const struct case_person *of,
+                               const struct entry_ticket *t, const json_t *holder,
+                               int64_t *visit_id)
+{
+    DEFER(party_visit_fini) struct party_visit v = {0};
+    DEFER(buf_fini) struct buf                 sealed = {0};
+    uint64_t                                   random;
+    TRY(party_case_open(&v.of, d, of->filed_id));
+    TRY(take_seats(&v, t));
+    TRY(party_case_seal(&v.of, "visit", 0, holder, &sealed));
+    random_bytes((uint8_t *)&random, sizeof random);
+    *visit_id = (int64_t)(random >> 1);
+    return party_visit_set(d->db, of, *visit_id, buf_bytes(&sealed));
+}
+
+/* --- tickets ---------------------------------------------------------------------------------- */
+
+static bool is_party_number(const json_t *value)
+{
+    const size_t n = json_string_length(value);
+    return n > 0 && n <= NUMBER_MAX &&
+           strspn(json_string_value(value), "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ") == n;
+}
+
+static enum gz_err check_ticket_request(const json_t *body, struct time now, struct buf *why)
+{
+    const json_t *firms = json_object_get(body, "firms"), *about = json_object_get(body, "about");
+    struct entry_event  e = {ENTRY_ISSUE, .by = {.at = now, .role = ROLE_CALLER}};
+    struct entry_ticket ticket;
+    struct entry_answer answer = {0};
+    bool fits = is_party_number(json_object_get(body, "number")) && json_is_array(firms) &&
+                json_array_size(firms) <= FIRMS_MAX;
+    for (size_t i = 0; i < json_array_size(firms); i++)
+        fits &= is_party_number(json_array_get(firms, i));
+    if (!fits)
+        return desk_refuse(
+            why, GZ_MALFORMED,
+            "number 须为 1 至 32 位数字或大写字母，firms 须为至多 100 个此类号码的列表");
+    if (about != NULL && (!json_is_string(about) || json_string_length(about) > ABOUT_MAX))
+        return desk_refuse(why, GZ_MALFORMED, "about 须为案号，至多 300 字节");
+    if (time_decode(bytes_str(json_member_str(body, "checked_at")), &e.checked_at) != GZ_OK ||
+        entry_step(&(struct entry_house){.tickets = &ticket}, &e, &answer) != STEP_ACCEPTED)
+        return desk_refuse(
+            why, GZ_MALFORMED,
+            "checked_at 须为过去 300 秒以内的时间 (RFC 3339)：请重新核验身份，并核对时钟");
+    return GZ_OK;
+}
+
+enum gz_err party_ticket_issue(const struct court_desk *d, const json_t *body,
+                               char ticket[PARTY_TICKET_SIZE], struct buf *why)
+{
+    DEFER(court_filer_fini) struct court_filer parties = {0};
+    DEFER(wiped_buf_fini) struct buf           text = {0}, sealed = {0};
+    uint8_t                                    secret[TICKET_BYTES];
+    TRY(check_ticket_request(body, d->now, why));
+    DEFER(json_unref)
+    json_t *holder =
+        json_pack("{s:O, s:O, s:O*}", "number", json_object_get(body, "number"), "firms",
+                  json_object_get(body, "firms"), "about", json_object_get(body, "about"));
+    if (holder == NULL) return GZ_MEMORY;
+    random_bytes(secret, sizeof secret);
+    base64_encode(BASE64_URL_BARE, BYTES_OF(secret), ticket);
+    ticket[PARTY_TICKET_SIZE - 1] = 0;
+    const struct hash name = hash_of(SUITE_GM, bytes_str(ticket));
+    TRY(party_filer_open(d->court, d->db, &parties));
+    TRY(json_add_text(holder, &text));
+    TRY(vault_seal(&parties.key, BYTES_OF(name.b), buf_bytes(&text), &sealed));
+    DB_BEGIN(d->db);
+    TRY(party_tickets_expire(d->db, time_to_ms(time_add_s(d->now, -TICKET_AGE_S_MAX))));
+    TRY(party_ticket_add(d->db, &name, time_to_ms(d->now), buf_bytes(&sealed)));
+    return db_commit(d->db);
+}
+
+/* Fails as take_seats does. */
+static enum gz_err enter_with_ticket(const struct court_desk *d, const json_t *body,
+                                     int64_t *visit_id)
+{
+    DEFER(court_filer_fini) struct court_filer parties = {0};
+    DEFER(wiped_buf_fini) struct buf           text = {0}, sealed = {0};
+    const struct hash  name = hash_of(SUITE_GM, bytes_str(json_member_str(body, "ticket")));
+    struct bytes       firms[FIRMS_MAX];
+    struct case_person of;
+    int64_t            issued_ms;
+    const enum gz_err  e = party_ticket_get(d->db, &name, &issued_ms, &sealed);
+    if (e != GZ_OK) return e == GZ_MISSING ? GZ_CONFLICT : e;
+    TRY(party_filer_open(d->court, d->db, &parties));
+    TRY(vault_unseal(&parties.key, BYTES_OF(name.b), buf_bytes(&sealed), &text));
+    DEFER(json_unref) json_t *holder = json_loadb((const char *)text.p, text.n, 0, NULL);
+    const struct entry_ticket ticket = ticket_of_holder(holder, court_time_of_ms(issued_ms), firms);
+    const struct bytes        about = json_member_bytes(holder, "about");
+    TRY(find_own_case(d, &ticket, about.n > 0 ? about : json_member_bytes(body, "case_number"),
+                      &of));
+    DB_BEGIN(d->db);
+    TRY(party_ticket_use(d->db, &name));
+    TRY(begin_visit(d, &of, &ticket, holder, visit_id));
+    return db_commit(d->db);
+}
+
+/* --- codes ------------------------------------------------------------------------------------ */
+
+/* The hash is keyed, because twelve digits could be guessed from a copy of the database. */
+static enum gz_err hash_code(const struct court *c, const struct case_person *of, const char *code,
+                             struct hash *out)
+{
+    DEFER(wiped_buf_fini) struct buf text = {0};
+    TRY(buf_addf(&text, "code %lld ", (long long)of->filed_id));
+    TRY(buf_add(&text, BYTES_OF(of->person.b)));
+    for (; *code != 0; code++)
+        if (*code != '-') TRY(buf_add_byte(&text, (uint8_t)*code));
+    vault_keyed_hash(c->records->identity, "person", buf_bytes(&text), out->b);
+    return GZ_OK;
+}
+
+enum gz_err party_code_hand_out(const struct court_desk *d, const struct party_order *o,
+                                char code[PARTY_CODE_SIZE], struct buf *why)
+{
+    enum { GROUP = 10000 };
+    DEFER(party_case_fini) struct party_case c = {0};
+    struct case_defendant                   *defendant;
+    struct party_code                        row = {0};
+    uint32_t                                 random[3];
+    if (!account_may(&d->who, ACT_DESK_PASS))
+        return desk_refuse(why, GZ_DENIED, PERMISSION_REFUSAL);
+    DB_BEGIN(d->db);
+    TRY(party_order_open(d, o, &c, &defendant, why));
+    const struct party_agent *agent = party_agent_find(defendant, o->agent_id);
+    if (c.suit.state != COURT_ACCEPTED)
+        return desk_refuse(why, GZ_CONFLICT, "本案已终结，不能再发放访问码");
+    if (o->agent_id != 0 && (agent == NULL || !party_agent_may_act(agent, c.open.today)))
+        return desk_refuse(why, GZ_CONFLICT, "该代理人尚未通过审核，或委托已经终止");
+    const char              *number = agent != NULL ? agent->number : defendant->number;
+    const struct case_person of = {c.suit.id, party_person_hash(d->court, bytes_str(number))};
+    random_bytes((uint8_t *)random, sizeof random);
+    (void)snprintf(code, PARTY_CODE_SIZE, "%04u-%04u-%04u", random[0] % GROUP, random[1] % GROUP,
+                   random[2] % GROUP);
+    TRY(hash_code(d->court, &of, code, &row.hash));
+    TRY(party_code_set(d->db, &of, &row));
+    TRY(party_visit_end(d->db, &of));
+    TRY(party_case_note(&c, defendant, "hand_out"));
+    return db_commit(d->db);
+}
+
+/* Fails as take_seats does, and with GZ_MALFORMED for an empty field. */
+static enum gz_err enter_with_code(const struct court_desk *d, const json_t *body,
+                                   int64_t *visit_id, struct buf *why)
+{
+    static const struct form_field fields[] = {{"case_number", "案号", .type = TYPED_TEXT},
+                                               {"number", "证件号码", .type = TYPED_NUMBER},
+                                               {"code", "访问码", .type = TYPED_NUMBER},
+                                               {0}};
+    DEFER(form_fini) struct form   form = {.body = body};
+    struct case_person             of;
+    struct party_code              row;
+    struct hash                    typed;
+    TRY(form_read(&form, fields, why));
+    const struct entry_ticket ticket = {.number = json_member_bytes(form.values, "number"),
+                                        .state = TICKET_HANDED};
+    DEFER(json_unref)
+    json_t *holder = json_pack("{s:O, s:b}", "number", json_object_get(form.values, "number"),
+                               "has_used_code", true);
+    TRY(find_own_case(d, &ticket, json_member_bytes(form.values, "case_number"), &of));
+    TRY(hash_code(d->court, &of, json_member_str(form.values, "code"), &typed));
+    DB_BEGIN(d->db);
+    TRY(party_code_get(d->db, &of, &row));
+    if (row.wrong_codes >= TICKET_WRONG_CODES_MAX) return GZ_MISSING;
+    const bool is_right = hash_eq(typed, row.hash);
+    row.wrong_codes = is_right ? 0 : row.wrong_codes + 1;
+    TRY(party_code_set(d->db, &of, &row));
+    if (is_right) TRY(begin_visit(d, &of, &ticket, holder, visit_id));
+    TRY(db_commit(d->db));
+    return is_right ? GZ_OK : GZ_MISSING;
+}
+
+enum gz_err party_enter(const struct court_desk *d, const json_t *body, int64_t *visit_id,
+                        struct buf *why)
+{
+    const bool        has_ticket = json_object_get(body, "ticket") != NULL;
+    const enum gz_err e =
+        has_ticket ? enter_with_ticket(d, body, visit_id) : enter_with_code(d, body, visit_id, why);
+    if (e != GZ_MISSING && e != GZ_CONFLICT) return e;
+    if (!has_ticket) return desk_refuse(why, GZ_DENIED, NO_CODE);
+    return desk_refuse(why, GZ_DENIED, e == GZ_MISSING ? NO_CASE : NO_TICKET);
+}

@@ -1,0 +1,102 @@
+#include "app/court/party/party_file.h"
+
+#include "app/outage.h"
+#include "app/record/issue_certificate.h"
+#include "app/verify/report_fixing.h"
+#include "base/content_type.h"
+#include "host/json_ref.h"
+
+enum gz_err party_filer_open(const struct court *c, struct db *db, struct court_filer *out)
+{
+    /* No organisation can sign under this name, because the name of a key has no blank. */
+    return court_filer_open(c, db, BYTES_LIT("the parties"), out);
+}
+
+/* HEIC photographs and videos are ISO base media files. */
+static bool is_iso_media(struct bytes file)
+{
+    enum { TYPE_AT = 4 };
+    return file.n > TYPE_AT && bytes_starts(bytes_slice(file, TYPE_AT, file.n), BYTES_LIT("ftyp"));
+}
+
+enum gz_err party_file_admit(struct bytes file, struct buf *why)
+{
+    if (file.n == 0)
+        return desk_refuse(why, GZ_MALFORMED, "未附文件，或文件为空：请选择照片或 PDF");
+    if (file.n > PARTY_FILE_MAX) return desk_refuse(why, GZ_LIMIT, PARTY_FILE_TOO_LARGE);
+    if (content_type_of(file)[0] != 0) return GZ_OK;
+    TRY(buf_add_str(why, "只接收 JPG、PNG 照片和 PDF 文件："));
+    return desk_refuse(why, GZ_MALFORMED,
+                       is_iso_media(file)
+                           ? "HEIC 照片请转为 JPG 或截图后提交，录音、录像请交到法院窗口"
+                           : "请拍照、截图或另存为 PDF 后提交");
+}
+
+enum gz_err party_file_read(const struct court_desk *d, const struct submitted_paper *p,
+                            struct buf *out)
+{
+    DEFER(court_filer_fini) struct court_filer parties = {0};
+    TRY(party_filer_open(d->court, d->db, &parties));
+    return court_file_read(d->court, &parties, &p->file, p->file.size, out);
+}
+
+const char *party_file_extension(const struct upload *file)
+{
+    if (strcmp(file->media_type, "application/pdf") == 0) return "pdf";
+    if (strcmp(file->media_type, "image/jpeg") == 0) return "jpg";
+    return strcmp(file->media_type, "image/png") == 0 ? "png" : "bin";
+}
+
+/* The time of receipt is not disclosed: a verifier would take it for the time at which the evidence
+ * came about, and report that it was recorded on the same day. */
+enum gz_err party_certificate_read(const struct court_desk *d, const char *record_id,
+                                   struct buf *out, struct buf *why)
+{
+    DEFER(issued_certificate_fini) struct issued_certificate issued = {0};
+    const struct certificate_choice choice = {.names = BYTES_LIT("file/1")};
+    const char                     *detail;
+    if (record_id[0] == 0)
+        return desk_refuse(why, GZ_MISSING, "该材料不是证据，只有回执，没有存证证书");
+    const enum gz_err e = issue_certificate(d->court->records, d->db, bytes_str(record_id), &choice,
+                                            &issued, &detail);
+    if (e == GZ_BUSY && !outage_explains(e))
+        return desk_refuse(why, GZ_CONFLICT,
+                           "存证尚未完成，请稍后再下载证书。法院已收到该材料，提交时间以回执为准");
+    TRY(e);
+    return buf_add(out, buf_bytes(&issued.gzcert));
+}
+
+enum gz_err party_exhibit_check(const struct court_desk *d, const struct submitted_paper *p,
+                                struct exhibit_check *out)
+{
+    DEFER(evidence_gate_fini) struct evidence_gate       gate = {0};
+    DEFER(gate_certificate_fini) struct gate_certificate certificate = {0};
+    DEFER(buf_fini) struct buf                           why = {0};
+    enum gz_err e = party_certificate_read(d, p->exhibit_id, &certificate.wire, &why);
+    if (e == GZ_OK) e = evidence_gate_open(d->court, &gate);
+    *out = (struct exhibit_check){.result = e == GZ_CORRUPT ? GATE_INVALID : GATE_PENDING};
+    if (e == GZ_CONFLICT || e == GZ_BUSY || e == GZ_CORRUPT) return GZ_OK;
+    TRY(e);
+    gate.patience_ms = 0;
+    TRY(evidence_gate_judge(&gate, &p->file, &certificate));
+    out->result = certificate.result;
+    if (gate_result_proves(out->result)) out->fixed_on = report_fixing(&certificate.report).fixed;
+    return GZ_OK;
+}
+
+enum gz_err party_checked_paper_json(const struct court_desk *d, const struct submitted_paper *p,
+                                     json_t **out)
+{
+    DEFER(json_unref) json_t *paper = submitted_paper_json(p);
+    if (paper == NULL) return GZ_MEMORY;
+    if (p->step.kind == PARTY_PAPER_EVIDENCE) {
+        struct exhibit_check c;
+        TRY(party_exhibit_check(d, p, &c));
+        json_t *check = json_pack("{s:s, s:s, s:s, s:o*}", "result", gate_result_name(c.result),
+                                  "result_label", gate_result_word(c.result), "id", p->exhibit_id,
+                                  "fixed", c.fixed_on.year == 0 ? NULL : open_case_day(c.fixed_on));
+        if (json_object_set_new(paper, "check", check) != 0) return GZ_MEMORY;
+    }
+    *out = json_incref(paper);
+    return GZ_OK;
+}

@@ -1,0 +1,194 @@
+#include "app/court/party/party_paper.h"
+
+#include "app/court/answer/defence.h"
+#include "app/court/filing/open_case.h"
+#include "base/text.h"
+#include "host/json_member.h"
+#include "host/json_ref.h"
+
+enum { NAME_MAX_CHARACTERS = 60, ITEM_MAX = 9999, MONTHS_MAX = 360 };
+
+/* Each table is in the order of its enum. */
+static const struct form_choice paper_kinds[] = {
+    {"答辩状", "answer"},    {"管辖权异议申请书", "challenge"},
+    {"质证意见", "dispute"}, {"证据", "evidence"},
+    {"调解方案", "offer"},   {"申请书", "request"}};
+static const struct form_choice requests[] = {{"申请鉴定", "appraisal"},
+                                              {"申请延期", "postponement"},
+                                              {"申请证人出庭", "witness"},
+                                              {"申请调查取证", "order"},
+                                              {0}};
+static const struct form_choice points[] = {
+    {"真实性", "true"}, {"合法性", "lawful"}, {"关联性", "relevant"}, {0}};
+const struct form_choice online_step_choices[] = {{"送达", "service"},      {"调解", "mediation"},
+                                                  {"证据交换", "exchange"}, {"询问", "inquiry"},
+                                                  {"庭审", "hearing"},      {0}};
+
+const char *party_paper_kind_name(enum party_paper_kind kind)
+{
+    return paper_kinds[kind].code;
+}
+
+const char *party_paper_kind_label(enum party_paper_kind kind)
+{
+    return paper_kinds[kind].word;
+}
+
+const char *party_request_label(enum party_request what)
+{
+    return requests[what].word;
+}
+
+const char *dispute_point_label(enum dispute_point point)
+{
+    return points[point].word;
+}
+
+const char *online_step_name(enum online_step step)
+{
+    return online_step_choices[step].code;
+}
+
+const char *online_step_label(enum online_step step)
+{
+    return online_step_choices[step].word;
+}
+
+const char *online_way_name(enum online_way way)
+{
+    static const char *const names[] = {"unsaid", "on", "off", "asked"};
+    return names[way];
+}
+
+/* -1: no choice has this code. */
+static int find_choice(const struct form_choice *choices, const char *code)
+{
+    for (int i = 0; choices[i].word != NULL; i++)
+        if (strcmp(choices[i].code, code) == 0) return i;
+    return -1;
+}
+
+static int find_point(const char *code)
+{
+    return find_choice(points, code);
+}
+
+/* The STEP_BIT of each code's index. 0: the list is empty, or has an unknown or repeated code. */
+static unsigned decode_codes(const json_t *list, int (*find)(const char *code))
+{
+    unsigned bits = 0;
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        const char *code = json_string_value(json_array_get(list, i));
+        const int   index = code == NULL ? -1 : find(code);
+        if (index < 0 || (bits & STEP_BIT(index)) != 0) return 0;
+        bits |= STEP_BIT(index);
+    }
+    return bits;
+}
+
+static enum gz_err keep_positive(struct form_value *v)
+{
+    return v->number == 0 ? form_refuse(v, "须大于 0") : form_set(v, json_integer(v->number));
+}
+
+#define READ_FIELD(form, ...) form_read_field(form, &(struct form_field){__VA_ARGS__})
+
+static void read_paper_fields(enum party_paper_kind kind, bool is_on_paper, struct form *form)
+{
+    const bool is_evidence = kind == PARTY_PAPER_EVIDENCE, is_offer = kind == PARTY_PAPER_OFFER;
+    if (is_evidence) READ_FIELD(form, "name", "证据名称", .max = NAME_MAX_CHARACTERS);
+    if (is_evidence || kind == PARTY_PAPER_DISPUTE)
+        READ_FIELD(form, "item", "原告证据的序号", .type = TYPED_WHOLE, .max = ITEM_MAX,
+                   .is_optional = is_evidence, .check = keep_positive);
+    if (kind == PARTY_PAPER_REQUEST)
+        READ_FIELD(form, "what", "申请事项", .type = TYPED_CHOICE, .choices = requests);
+    if (is_offer) {
+        READ_FIELD(form, "months", "分期月数", .type = TYPED_WHOLE, .max = MONTHS_MAX,
+                   .is_optional = form_trim(json_member_bytes(form->body, "monthly")).n == 0,
+                   .check = keep_positive);
+        READ_FIELD(form, "monthly", "每月还款金额", .type = TYPED_MONEY,
+                   .is_optional = json_object_get(form->values, "months") == NULL);
+    }
+    READ_FIELD(form, "text",
+               is_evidence ? "证明内容"
+               : is_offer  ? "调解方案"
+                           : "理由",
+               .type = TYPED_LONG, .max = DEFENCE_TEXT_MAX,
+               .is_optional = is_on_paper || kind == PARTY_PAPER_ANSWER ||
+                              json_object_get(form->values, "months") != NULL);
+}
+
+enum gz_err paper_content_read(enum party_paper_kind kind, const json_t *body, bool is_on_paper,
+                               json_t **out, struct buf *why)
+{
+    DEFER(form_fini) struct form form = {.body = body};
+    json_t *denied = kind == PARTY_PAPER_DISPUTE ? json_object_get(body, "points") : NULL;
+    json_t *rows = kind == PARTY_PAPER_EVIDENCE ? json_object_get(body, "rows") : NULL;
+    if (json_is_null(rows) || (json_is_array(rows) && json_array_size(rows) == 0)) rows = NULL;
+    read_paper_fields(kind, is_on_paper, &form);
+    TRY(form_finish(&form, why));
+    if (kind == PARTY_PAPER_DISPUTE && decode_codes(denied, find_point) == 0)
+        return desk_refuse(why, GZ_MALFORMED,
+                           "请在真实性、合法性、关联性中至少选择一项，且不要重复");
+    if (rows != NULL && decode_codes(rows, defence_row_find) == 0)
+        return desk_refuse(why, GZ_MALFORMED, "证据所针对的起诉状栏目有误：请重新选择");
+    DEFER(json_unref)
+    json_t *content = json_pack("{s:s, s:O*, s:O*}", "kind", party_paper_kind_name(kind), "points",
+                                denied, "rows", rows);
+    if (json_object_update(content, form.values) != 0) return GZ_MEMORY;
+    *out = json_incref(content);
+    return GZ_OK;
+}
+
+struct paper_content paper_content_decode(const json_t *json)
+{
+    const int            what = find_choice(requests, json_member_str(json, "what"));
+    struct paper_content c = {.json = json,
+                              .text = json_member_str(json, "text"),
+                              .name = json_member_str(json, "name"),
+                              .rows = json_object_get(json, "rows"),
+                              .answer = json_object_get(json, "answer"),
+                              .item = json_integer_value(json_object_get(json, "item")),
+                              .points = decode_codes(json_object_get(json, "points"), find_point),
+                              .what = what < 0 ? REQUEST_APPRAISAL : (enum party_request)what,
+                              .months = (int)json_integer_value(json_object_get(json, "months"))};
+    (void)!money_decode(bytes_str(json_member_str(json, "monthly")), &c.monthly);
+    return c;
+}
+
+struct date submitted_paper_forward_by(const struct submitted_paper *p)
+{
+    return working_day_after(p->step.came_on, PARTY_FORWARD_DAYS).date;
+}
+
+json_t *submitted_paper_title(const struct submitted_paper *p)
+{
+    switch (p->step.kind) {
+    case PARTY_PAPER_DISPUTE:
+        return json_sprintf("对原告证据%lld的质证意见", (long long)p->content.item);
+    case PARTY_PAPER_EVIDENCE: return json_sprintf("证据：%s", p->content.name);
+    case PARTY_PAPER_REQUEST: return json_string(party_request_label(p->content.what));
+    default: return json_string(party_paper_kind_label(p->step.kind));
+    }
+}
+
+json_t *submitted_paper_json(const struct submitted_paper *p)
+{
+    static const char *const rulings[] = {[PARTY_GRANTED] = "granted", [PARTY_REFUSED] = "refused"};
+    const struct party_paper *s = &p->step;
+    char received[TIME_TEXT_SIZE], sent[TIME_TEXT_SIZE], sm3[2 * HASH_SIZE + 1];
+    text_to_hex(BYTES_OF(s->sm3.b), sm3);
+    return json_pack(
+        "{s:I, s:s, s:o, s:O, s:s, s:b, s:o, s:s, s:b, s:b, s:s*, s:o*, s:s*, s:s*, s:s, s:s, s:I,"
+        " s:s, s:s}",
+        "number", (json_int_t)s->number, "kind", party_paper_kind_name(s->kind), "title",
+        submitted_paper_title(p), "content", p->content.json, "by", p->by, "is_on_paper",
+        p->is_on_paper, "came_on", open_case_day(s->came_on), "received_at",
+        time_encode(p->received_at, BEIJING_MINUTES, received), "is_late", s->is_late,
+        "is_after_answer", s->is_after_answer, "sent_at",
+        s->is_sent ? time_encode(p->sent_at, BEIJING_MINUTES, sent) : NULL, "forward_by",
+        s->is_sent ? NULL : open_case_day(submitted_paper_forward_by(p)), "ruling",
+        rulings[s->ruling], "reason", p->reason[0] == 0 ? NULL : p->reason, "sm3", sm3,
+        "media_type", p->file.media_type, "size", (json_int_t)p->file.size, "receipt", p->receipt,
+        "receipt_id", p->receipt_id);
+}

@@ -1,0 +1,15 @@
+/* Which of the plaintiff's and the court's files a served defendant may open. */
+#pragma once
+#include "app/court/party/party_case.h"
+
+/* A new list of documents {"slot", "name", "sm3"}: the complaint with its annexes and amendments,
+ * and the court's papers that have reached him. NULL: out of memory. */
+json_t *served_documents(const struct party_case *c, const struct case_defendant *d);
+/* The newest decision, once he may read it. Otherwise NULL. */
+const struct docket_entry *served_decision(const struct party_case     *c,
+                                           const struct case_defendant *d);
+/* Whether an item of the plaintiff's evidence is an identity paper that is not clearly his own. */
+bool        served_evidence_is_private(const struct party_case *c, const struct case_defendant *d,
+                                       const json_t *item);
+/* Appends the suit's file with this SM3 in hex. The caller has checked that he may open it. */
+enum gz_err served_file_read(const struct party_case *c, struct bytes sm3, struct buf *out);

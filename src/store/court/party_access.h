@@ -1,0 +1,38 @@
+/* The tickets, codes and visits by which people enter the court's page for defendants. A person is
+ * the keyed hash of his number, as in suit_mark.h. Every function that writes runs in a
+ * transaction, and every getter returns GZ_MISSING if there is no row. */
+#pragma once
+#include "base/buf.h"
+#include "core/crypto/hash.h"
+#include "store/db/db.h"
+
+typedef enum gz_err (*person_suit_visitor)(void *ctx, int64_t filed_id);
+/* The suits in which the person is a defendant, or was ever appointed as an agent. */
+enum gz_err party_person_suits(struct db *db, const struct hash *person, person_suit_visitor visit,
+                               void *ctx);
+
+enum gz_err party_ticket_add(struct db *db, const struct hash *ticket, int64_t issued_ms,
+                             struct bytes sealed);
+enum gz_err party_ticket_get(struct db *db, const struct hash *ticket, int64_t *issued_ms,
+                             struct buf *sealed);
+/* GZ_MISSING: another request has used it. */
+enum gz_err party_ticket_use(struct db *db, const struct hash *ticket);
+enum gz_err party_tickets_expire(struct db *db, int64_t before_ms);
+
+struct case_person {
+    int64_t     filed_id;
+    struct hash person;
+};
+struct party_code {
+    struct hash hash;
+    int         wrong_codes;
+};
+enum gz_err party_code_get(struct db *db, const struct case_person *of, struct party_code *out);
+enum gz_err party_code_set(struct db *db, const struct case_person *of,
+                           const struct party_code *code);
+
+/* Replaces the person's earlier visit to the case. */
+enum gz_err party_visit_set(struct db *db, const struct case_person *of, int64_t visit,
+                            struct bytes sealed);
+enum gz_err party_visit_get(struct db *db, int64_t visit, int64_t *filed_id, struct buf *sealed);
+enum gz_err party_visit_end(struct db *db, const struct case_person *of);

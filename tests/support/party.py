@@ -1,0 +1,61 @@
+"""The court's page for defendants, and the identity service that lets them in."""
+import json
+from datetime import datetime, timedelta
+
+from support.consortium import free_ports
+from support.court_client import Filer, Key, signed
+from support.page_client import PageClient
+from support.waiting import is_listening, until
+
+PHOTO = b"\xff\xd8\xff\xe0 stands for a photograph of a transfer \xff\xd9"
+
+
+class Visitor(PageClient):
+    """A defendant or agent at /party/api. Each call returns (status, body)."""
+
+    def __init__(self, port):
+        super().__init__(port, "party")
+
+    def enter(self, **credentials):
+        return self.call("POST", "session", credentials)
+
+    def get(self, path):
+        return self.call("GET", path)
+
+    def submit(self, act, file=None, **members):
+        files = None if file is None else {"file/1": ("IMG_0001", file)}
+        return self.call("POST", "papers", {"act": act, **members}, files)
+
+
+class PartyPage:
+    """Opens the page in the platform's configuration. Create it before the court starts."""
+
+    def __init__(self, chain):
+        self.port, self.filing_port = free_ports(1), chain.base_port + 5
+        self.url = f"http://127.0.0.1:{self.port}/party"
+        self.key = Key(chain.folder / "identity.pem", "identity.sd")
+        config = chain.chain / "court-high/platform.yaml"
+        # At the head, because tests continue the list of filers at the end.
+        config.write_text(f"party_port: {self.port}\nparty_url: {self.url}\nidentity_keys:\n"
+                          f"  - key: {self.key.vkey}\n{config.read_text('utf-8')}", "utf-8")
+
+    def ask_ticket(self, case_number, number, firms=(), *, key=None, checked_s_ago=0):
+        """(status, body) of POST /v1/tickets."""
+        checked_at = datetime.now().astimezone() - timedelta(seconds=checked_s_ago)
+        body = json.dumps({"number": number, "firms": list(firms), "about": case_number,
+                           "checked_at": checked_at.isoformat(timespec="seconds")}).encode()
+        until(lambda: is_listening(self.port))
+        connection = Filer(self.filing_port, None).connection
+        connection.request("POST", "/v1/tickets", body,
+                           signed(key or self.key, "POST", "/v1/tickets", body, "application/json"))
+        answer = connection.getresponse()
+        return answer.status, json.load(answer)
+
+    def ticket(self, case_number, number, firms=()):
+        return self.ask_ticket(case_number, number, firms)[1]["ticket"]
+
+    def visitor(self, case_number, number, firms=()):
+        """Somebody who has entered through the identity service."""
+        visitor = Visitor(self.port)
+        visitor.start_session(ticket=self.ticket(case_number, number, firms))
+        return visitor
