@@ -1,0 +1,398 @@
+#!/usr/bin/python3
+"""Defendants at the court's page, from entering to the judgment. All people are invented."""
+import http.client
+import json
+import re
+import subprocess
+from datetime import datetime, timedelta, timezone
+
+from support.consortium import Checks, free_ports, run
+from support.court_client import (
+    COURT,
+    PDF,
+    ROOT,
+    SLOTS,
+    Filer,
+    Platform,
+    document,
+    item,
+    party,
+    record,
+    sm3,
+    suit,
+)
+from support.court_desk import RULING, Desk, status
+from support.court_restore import Pages
+from support.party import PHOTO, PartyPage, Visitor
+from support.route_table import ROUTES
+from support.waiting import until
+
+check = Checks()
+SHOP, KEEPER = "92379999MA00000026", "379999198501010012"
+GUARANTOR, LAWYER = "37999919800101001X", "379999198704120115"
+PARTICIPANTS = [party("plaintiff", "91379999MA00000016", name="示例银行"),
+                party("defendant", SHOP, name="恒润五金店", elements={"representative": "宋海涛"}),
+                party("defendant", GUARANTOR.lower(), name="罗春燕", type="person")]
+ELEMENTS = {"borrower": "恒润五金店", "guarantor": "罗春燕", "principal": "500000.00",
+            "principal.2": "1.00", "penalty_interest": "30977.61", "interest_until": "2026-06-30"}
+COMPLAINT, CARD, PRESERVATION = (PDF + word for word in (b"%complaint", b"%card", b"%freeze"))
+WORDS = "已转到放款的账户"
+ANSWER = {"rows": {"D1": {"agrees": True}, "D8": {
+    "agrees": False, "text": WORDS, "paid": [{"on": "2026-05-28", "amount": "5,000"}]}}}
+MIB = 1024 * 1024
+
+
+def day(ahead):
+    return str(datetime.now(timezone(timedelta(hours=8))).date() + timedelta(ahead))
+
+
+def text_of(pdf):
+    return "".join(subprocess.run(["pdftotext", "-raw", "-", "-"], input=pdf, capture_output=True,
+                                  check=True).stdout.decode().split())
+
+
+def refused(what, answer, code, words=""):
+    check(what, answer[0] == code and words in answer[1]["detail"], answer)
+
+
+class Case:
+    """A registered suit against a shop (place 2) and its guarantor (place 3)."""
+
+    def __init__(self, chain):
+        self.chain, self.page, self.desk_port = chain, PartyPage(chain), free_ports(1)
+        rules = json.loads((ROOT / "data/court/policy-1.json").read_bytes())
+        (chain.place / "rules").mkdir()
+        (chain.place / "rules/1.json").write_text(json.dumps({**rules, "sandbox": True}), "utf-8")
+        with open(chain.place / "platform.yaml", "a", encoding="utf-8") as config:
+            config.write(f"policies: rules\npages_port: {self.desk_port}\n")
+        chain.start_all()
+        self.filer = chain.open_court()
+        Desk(chain).add("second", COURT, "clerk")
+        self.certificate, self.contract = record(chain)
+        for content in (self.certificate, self.contract, COMPLAINT, CARD, PRESERVATION):
+            self.filer.put(content)
+        self.filer.post(suit(
+            "S", batch="sandbox:accept", participants=PARTICIPANTS, elements=ELEMENTS,
+            documents=[document("complaint", COMPLAINT), *(document(s, PDF) for s in SLOTS[1:]),
+                       document("preservation_request", PRESERVATION)],
+            evidence=[item(1, self.contract, self.certificate),
+                      {**item(3, CARD), "name": "居民身份证", "proves": "罗春燕的主体身份"}]))
+        self.number = until(lambda: status(self.filer, "S").get("case_number"))
+        self.staff = {}
+
+    def desk(self, user, path, body, scan):
+        if user not in self.staff:
+            self.staff[user] = Pages(self.desk_port, user)
+        return self.staff[user].call("POST", f"cases/ccb.sd/S/{path}", body,
+                                     scan and {"paper/1": ("scan.pdf", scan)})
+
+    def act(self, user, place, act, scan=None, **members):
+        return self.desk(user, f"defendants/{place}", {"act": act, **members}, scan)
+
+    def enter_step(self, user, code, scan=None, **members):
+        answer = self.desk(user, "docket", {"code": code, "on": day(0), **members}, scan)
+        assert answer[0] == 200, answer
+
+    def keeper(self):
+        return self.page.visitor(self.number, KEEPER, [SHOP])
+
+    def try_entry(self, **credentials):
+        return Visitor(self.page.port).enter(**credentials)
+
+
+def check_tickets(case):
+    page = case.page
+    answer = page.ask_ticket(case.number, GUARANTOR, key=case.filer.key)
+    check("the plaintiff's key gets no ticket", answer[1].get("code") == "key_unknown", answer)
+    check("the identity service cannot read filings",
+          Filer(case.chain.court_port, page.key).get("/v1/filings")[0] == 401)
+    refused("an old identity check gets no ticket",
+            page.ask_ticket(case.number, GUARANTOR, checked_s_ago=400), 400, "checked_at")
+    stranger = case.try_entry(ticket=page.ticket(case.number, LAWYER))
+    unknown = case.try_entry(ticket=page.ticket(case.number.replace("号", "0号"), GUARANTOR))
+    check("a stranger and an unknown case get the same words",
+          stranger == unknown and stranger[0] == 403, (stranger, unknown))
+    year, court, serial = re.findall(r"\d+", case.number)
+    wide = case.number.translate({digit: digit + 0xfee0 for digit in b"0123456789"})
+    for typed in (f"{year} 鲁{court} 民初 {serial}", f"〔{year}〕鲁{court}民初字第00{serial}号", wide):
+        ticket = page.ticket(typed, GUARANTOR)
+        check(f"{typed} finds the case", case.try_entry(ticket=ticket)[1].get("person") == "罗春燕")
+    refused("a ticket works once", case.try_entry(ticket=ticket), 403, "已过期")
+    ticket = page.ticket(case.number, GUARANTOR)
+    case.chain.databases["court"].sql("UPDATE party_ticket SET issued_ms = issued_ms - 61000")
+    refused("a ticket works for a minute", case.try_entry(ticket=ticket), 403, "已过期")
+    first, second = case.keeper(), case.keeper()
+    check("a second entry ends the first", (first.get("suit")[0], second.get("suit")[0]) == (401, 200))
+
+
+def check_listener(case):
+    def fetch(port, path):
+        connection = http.client.HTTPConnection("127.0.0.1", port)
+        connection.request("GET", path)
+        return connection.getresponse().status
+
+    paths = ("/", "/court.html", "/api/session", "/v1/policy")
+    check("the public listener has no desk", {fetch(case.page.port, p) for p in paths} == {404})
+    check("the rules name the page", case.filer.get("/v1/policy")[2]["party_page"] == case.page.url)
+    nobody = Visitor(case.page.port)
+    check("anybody gets the courts and a blank form", nobody.get("entry")[1]["courts"]
+          and "答辩状" in text_of(nobody.get("entry/forms/answer")[1]))
+
+
+def walk_routes(visitor, query=""):
+    """The status of each route that needs a session."""
+    return {f"{r.method} {path}": visitor.call(r.method, re.sub(r"\{\w+\}", "1", path) + query)[0]
+            for r in ROUTES if r.door == "party" and r.act.act not in ("open", "session")
+            for path in [r.path.removeprefix("/party/api/")]}
+
+
+def check_before_service(case, keeper):
+    check("every route needs a session", set(walk_routes(Visitor(case.page.port)).values()) == {401})
+    check("before service he sees nothing of the case", "served" not in keeper.get("suit")[1]
+          and "示例银行" not in text_of(keeper.get("forms/answer")[1]))
+    passed = {route for route, code in walk_routes(keeper).items() if code != 409}
+    check("and the other routes refuse", passed == {"GET suit", "GET forms/{name}", "POST ways"}, passed)
+    codes = [keeper.call("POST", "ways", {"act": "agree", "step": step})[0]
+             for step in ("service", "hearing")]
+    check("he may consent to online service alone", codes == [200, 409], codes)
+
+
+def check_reading(case, keeper):
+    case.enter_step("clerk", "served", party=2)
+    served = keeper.get("suit")[1]["served"]
+    check("he has his own deadline and the parts of the sum", served["answer_by"] >= day(14)
+          and served["claim"] == {"total": "530978.61", "principal": "500001.00",
+                                  "penalty": "30977.61", "until": "2026-06-30"}, served)
+    check("the guarantor is not served by that",
+          case.page.visitor(case.number, GUARANTOR).get("suit")[1]["state"] == "unserved")
+    files = [keeper.get(f"suit/{path}")[1] for path in
+             (f"papers/{sm3(COMPLAINT)}", "evidence/1", "evidence/1/certificate")]
+    check("he opens the complaint, the evidence and its certificate",
+          files == [COMPLAINT, case.contract, case.certificate])
+    first = until(lambda: keeper.get("suit")[1]["served"]["evidence"][0], lambda e: "fixing" in e)
+    check("with the court's result", first["result"] == "matches", first)
+    check("he gets questions", keeper.get("suit/questions")[1]["questions"])
+    refused("another's identity card stays closed", keeper.get("suit/evidence/3"), 403, "到法院查阅")
+    for name, content in (("that card", CARD), ("a request to freeze assets", PRESERVATION)):
+        refused(f"no digest opens {name}", keeper.get(f"suit/papers/{sm3(content)}"), 404)
+
+
+def check_codes(case):
+    """Returns the guarantor, who has entered with a code."""
+    def attempt(code, number=GUARANTOR):
+        return case.try_entry(case_number=case.number, number=number, code=code)
+
+    case.enter_step("clerk", "served", party=3)
+    code = case.act("clerk", 3, "hand_out")[1]["code"]
+    wrong = [attempt("1") for _ in range(4)]
+    check("a code is no other person's, and all refusals read alike",
+          wrong[0][0] == 403 and attempt(code, SHOP) == attempt(code, LAWYER) == wrong[0])
+    check("it outlasts four mistakes", attempt(code.replace("-", " "), GUARANTOR.lower())[0] == 200)
+    check("the fifth in a row ends it", [attempt(c) for c in [*"11111", code]][-1] == wrong[0])
+    guarantor = Visitor(case.page.port)
+    guarantor.start_session(case_number=case.number, number=GUARANTOR,
+                            code=case.act("clerk", 3, "hand_out")[1]["code"])
+    check("a new code lets her in, to her own card", guarantor.get("suit/evidence/3")[1] == CARD)
+    return guarantor
+
+
+def check_bad_input(keeper):
+    for name, file, code, words in [
+            ("an empty file", b"", 400, "为空"), ("a web page", b"<html>", 400, "JPG、PNG"),
+            ("a HEIC photograph", b"\0\0\0\x18ftypheic", 400, "HEIC"),
+            ("one byte too many", PHOTO.ljust(20 * MIB + 1), 413, "20 MB"),
+            ("a far larger file", PHOTO.ljust(22 * MIB), 413, "20 MB")]:
+        refused(f"{name} is refused", keeper.submit("hand_in", file, name="截图", text="还款"),
+                code, words)
+    for act, members, code, words in [
+            ("answer", {}, 400, "答辩"), ("challenge", {"text": " "}, 400, "理由"),
+            ("challenge", {"text": "字" * 2001}, 400, "2000"),
+            ("dispute", {"item": 2, "points": ["true"], "text": "假"}, 404, "序号"),
+            ("dispute", {"item": 1, "points": ["true", 7], "text": "假"}, 400, "真实性"),
+            ("propose", {"months": 12}, 400, "每月"), ("request", {"text": "请"}, 400, "申请事项"),
+            ("forward", {"paper": 1}, 403, ""), ("serve", {}, 400, ""), ("close", {}, 400, "")]:
+        refused(f"a wrong {act} is refused", keeper.submit(act, **members), code, words)
+    refused("so is a huge draft", keeper.call("POST", "draft", {"draft": {"a": "x" * 300000}}), 413)
+    check("refusals leave nothing behind", keeper.get("papers")[1] == {"papers": []})
+
+
+def check_writing(case, keeper, guarantor):
+    """Leaves the papers 1 (evidence) and 3 (answer)."""
+    before = status(case.filer, "S")["docket"]
+    keeper.call("POST", "draft", {"draft": {"answer": ANSWER}})
+    check("he previews his draft", WORDS in text_of(keeper.get("draft/answer")[1]))
+    exhibit = {"name": "转账截图", "text": WORDS, "rows": ["D8"]}
+    paper = keeper.submit("hand_in", PHOTO, **exhibit)[1]
+    check("while the bank is down, evidence gets a receipt and waits for the chain",
+          paper["receipt"].split("\n")[3:7] == [COURT, "party", "S/2", sm3(PHOTO)]
+          and paper["check"]["result"] == "pending", paper)
+    refused("its certificate comes later", keeper.get("papers/1/certificate"), 409, "回执")
+    check("a repeat returns the same paper", keeper.submit("hand_in", PHOTO, **exhibit)[1] == paper)
+    keeper.submit("answer", answer={"rows": {"D1": {"agrees": True}}})
+    answer = keeper.submit("answer", answer=ANSWER, on=day(-3))[1]
+    pdf = keeper.get("papers/3/file")[1]
+    check("the answer is a PDF with his words and evidence, under today's receipt",
+          all(word in text_of(pdf) for word in (WORDS, "转账截图")) and sm3(pdf) in answer["receipt"]
+          and answer["came_on"] == answer["received_at"][:10], answer)
+    challenge = keeper.submit("challenge", text="约定了仲裁")[1]
+    check("a challenge after the answer is marked", challenge["is_after_answer"], challenge)
+    keeper.call("POST", "papers/4/take-back")
+    check("replaced and withdrawn papers are gone",
+          [p["number"] for p in keeper.get("papers")[1]["papers"]] == [1, 3])
+    check("the plaintiff has learnt nothing", status(case.filer, "S")["docket"] == before
+          and case.filer.get(f"/v1/files/{sm3(PHOTO)}")[0] == 404)
+    check("nor has the other defendant", guarantor.get("draft")[1] == {"draft": {}}
+          and guarantor.get("papers/1/file")[0] == 404
+          and set(walk_routes(guarantor, "?place=2").values()) == {404})
+    both = case.page.visitor(case.number, GUARANTOR, [SHOP])
+    check("a person who is two defendants chooses between them",
+          [len(both.get(f"papers?place={place}")[1]["papers"]) for place in (2, 3)] == [2, 0])
+
+
+def check_chain(case, keeper):
+    check("his draft has survived the court's crash", keeper.get("draft")[1]["draft"] == {"answer": ANSWER})
+    paper = until(lambda: keeper.get("papers")[1]["papers"][0],
+                  lambda p: p["check"]["result"] != "pending")
+    check("once the bank is back, the court verifies his evidence",
+          paper["check"]["result"] == "matches", paper)
+
+    def is_valid(path, content):
+        folder = case.chain.folder
+        (folder / "his.gzcert").write_bytes(keeper.get(path)[1])
+        (folder / "his").write_bytes(content)
+        return case.chain.verify(folder / "his.gzcert", folder / "his")[0] == 0
+
+    check("anybody verifies his photograph and his receipt", is_valid("papers/1/certificate", PHOTO)
+          and is_valid("papers/1/receipt/certificate", keeper.get("papers/1/receipt")[1]))
+    check("but not an altered photograph", not is_valid("papers/1/certificate", PHOTO + b" "))
+
+
+def check_forwarding(case, keeper):
+    keeper.submit("dispute", item=3, points=["relevant", "true"], text=WORDS)
+    keeper.submit("propose", months=12, monthly="20,000")
+    keeper.submit("request", what="order", text=WORDS)
+    keeper.submit("challenge", text=WORDS)
+    for number in (1, 3, 5, 6, 7, 8):
+        case.act("clerk", 2, "forward", paper=number)
+    entries = status(case.filer, "S")["docket"][-6:]
+    check("forwarding adds a docket entry of each kind",
+          [(e["code"], e.get("rows") or e.get("items"), e.get("text")) for e in entries] == [
+              ("party_evidence", ["D8"], None), ("defence", ["D8"], None),
+              ("objection", [3], "对真实性、关联性有异议"), ("settlement_offer", None, None),
+              ("party_request", None, "申请调查取证"), ("jurisdiction_objection", None, None)], entries)
+    photo, content, certificate = (case.filer.get(f"/v1/files/{file['sm3']}")[2]
+                                   for file in entries[0]["files"])
+    check("the plaintiff fetches file, words and certificate", photo == PHOTO
+          and json.loads(content)["text"] == WORDS and "entry" in json.loads(certificate))
+    refused("a paper is forwarded once", case.act("clerk", 2, "forward", paper=1), 409, "已转送")
+    refused("and then stays", keeper.call("POST", "papers/1/take-back"), 409, "已转送")
+
+
+def check_judge(case, keeper):
+    refused("a refusal needs a reason", case.act("judge", 2, "decide", paper=7, granted=False), 400)
+    case.act("judge", 2, "decide", paper=7, granted=False, text="可自行取得")
+    request = keeper.get("papers")[1]["papers"][-2]
+    check("he reads the decision", (request["ruling"], request["reason"]) == ("refused", "可自行取得"))
+    answer_by, proof_by = day(40), day(30)
+    case.act("judge", 2, "extend", what="answer", until=answer_by)
+    case.enter_step("judge", "proof_due", until=proof_by)
+    served = keeper.get("suit")[1]["served"]
+    check("and the new deadlines", (served["answer_by"], served["proof_by"]) == (answer_by, proof_by))
+    for act in ("agree", "decline"):
+        keeper.call("POST", "ways", {"act": act, "step": "hearing"})
+    refused("a withdrawn consent waits", case.act("clerk", 2, "begin", step="hearing"), 409, "法官")
+    case.act("judge", 2, "way", step="hearing", way="off")
+    case.act("clerk", 2, "begin", step="hearing")
+    ways = [(way["way"], way["has_begun"]) for way in keeper.get("suit")[1]["ways"]]
+    check("each step has its own way", ways == [("on", False), *[("unsaid", False)] * 3, ("off", True)], ways)
+
+
+def check_paper_answer(case):
+    refused("a paper needs its day", case.act("clerk", 3, "answer", PDF), 400, "收到日期")
+    refused("which is not before the suit", case.act("clerk", 3, "answer", PDF, on=day(-9)), 400)
+    case.act("clerk", 3, "answer", PDF, on=day(0))
+    papers = case.page.visitor(case.number, GUARANTOR).get("papers")[1]["papers"]
+    check("the clerk enters an answer on paper",
+          [(p["is_on_paper"], p["sm3"]) for p in papers] == [(True, sm3(PDF))], papers)
+
+
+def check_agents(case, keeper):
+    terms = {"name": "顾明", "number": LAWYER, "relation": "律师", "until": day(90), "powers": "general"}
+    for wrong in ({"until": day(-1)}, {"number": LAWYER[:-1] + "0"}):
+        refused(f"an appointment with {wrong} is refused",
+                keeper.call("POST", "agents", {"act": "appoint", **terms, **wrong}), 400)
+    agent = keeper.call("POST", "agents", {"act": "appoint", **terms})[1]["served"]["agents"][0]["id"]
+    refused("a defendant cannot allow his agent", keeper.call("POST", "agents", {"act": "allow", "agent": agent}), 403)
+    refused("an agent waits for the clerk", case.try_entry(ticket=case.page.ticket(case.number, LAWYER)), 403)
+    case.act("clerk", 2, "allow", agent=agent)
+    lawyer = case.page.visitor(case.number, LAWYER)
+    check("then he writes under his own name", lawyer.submit("request", what="witness", text="店员")[1]["by"] == "顾明")
+    refused("settling needs special powers", lawyer.submit("propose", text="分期"), 403, "特别授权")
+    refused("he appoints nobody", lawyer.call("POST", "agents", {"act": "appoint", **terms}), 403)
+    keeper.call("POST", "agents", {"act": "revoke", "agent": agent})
+    refused("revoking ends his session", lawyer.get("suit"), 401)
+    case.act("clerk", 3, "appoint", **{**terms, "powers": "special"})
+    refused("at the counter, allowing needs a second clerk", case.act("clerk", 3, "allow", agent=agent + 1), 403, "另一名")
+    case.act("second", 3, "allow", agent=agent + 1)
+    refused("nobody revokes another's agent", keeper.call("POST", "agents", {"act": "revoke", "agent": agent + 1}), 404)
+    lawyer.start_session(case_number=case.number, number=LAWYER,
+                         code=case.act("clerk", 3, "hand_out", agent=agent + 1)[1]["code"])
+    check("with special powers he settles", "S/3" in lawyer.submit("propose", text="分期")[1]["receipt"])
+
+
+def check_judgment(case, keeper):
+    case.enter_step("judge", "decision", RULING, result="judgment", days=10)
+    refused("the judgment closes his case", keeper.submit("propose", text="分期"), 409, "已经结束")
+    case.enter_step("clerk", "decision_served", party=3)
+    check("he cannot read it before his own service", "judgment" not in keeper.get("suit")[1]["served"]
+          and keeper.get(f"suit/papers/{sm3(RULING)}")[0] == 404)
+    case.enter_step("clerk", "decision_served", party=2)
+    judgment = keeper.get("suit")[1]["served"]["judgment"]
+    check("then he has it, with his last day to appeal", judgment["appeal_by"] >= day(14)
+          and keeper.get(f"suit/papers/{judgment['sm3']}")[1] == RULING, judgment)
+
+
+def check_at_rest(case):
+    chain = case.chain
+    secrets = [PHOTO, *(text.encode() for text in (WORDS, KEEPER, GUARANTOR, LAWYER, "可自行取得"))]
+    files = {*chain.place.rglob("*"), *chain.databases["court"].files(), chain.folder / "court.log"}
+    found = [file for file in files if file.is_file() for content in [file.read_bytes()]
+             if any(secret in content for secret in secrets)]
+    check("nothing personal is stored or logged in clear", not found, found)
+    config = chain.place / "platform.yaml"
+    config.write_text(config.read_text("utf-8").replace(case.page.key.vkey, case.filer.key.vkey), "utf-8")
+    for command in (["court", "--config"], ["check-config"]):
+        done = run(*command, config)
+        check(f"{command[0]} refuses a filer as the identity service",
+              done.returncode != 0 and "不能兼任" in done.stdout + done.stderr, done)
+
+
+def main():
+    with Platform() as chain:
+        case = Case(chain)
+        check_tickets(case)
+        check_listener(case)
+        keeper = case.keeper()
+        check_before_service(case, keeper)
+        check_reading(case, keeper)
+        chain.kill("bank")
+        guarantor = check_codes(case)
+        check_bad_input(keeper)
+        check_writing(case, keeper, guarantor)
+        chain.kill("court")
+        chain.start_all()
+        case.filer, case.staff = chain.open_court(), {}
+        keeper = case.keeper()
+        check_chain(case, keeper)
+        check_forwarding(case, keeper)
+        check_judge(case, keeper)
+        check_paper_answer(case)
+        check_agents(case, keeper)
+        check_judgment(case, keeper)
+        check("it stops when asked", set(chain.stop_all()) == {0})
+        check_at_rest(case)
+    check.finish()
+
+
+if __name__ == "__main__":
+    main()
