@@ -35,7 +35,8 @@ enum gz_err disclosed_claim_make(const struct voucher *records, struct date cuto
     if (loan_answer_find(&claim.counted, FINDING_LOAN_RECORD) != NULL) return GZ_MALFORMED;
     for (size_t i = 0; i < claim.counted.notes_n; i++)
         if (claim.counted.notes[i].is_sued) drawn += claim.counted.notes[i].drawn;
-    if (json_object_set_new(claim.answer, "drawn", json_money(money_of_fen(drawn))) != 0)
+    if (json_object_set_new(claim.answer, "drawn", json_money(money_of_fen(drawn))) != 0 ||
+        json_object_set(claim.answer, "question", claim.question) != 0)
         return GZ_MEMORY;
     *out = json_incref(claim.answer);
     return GZ_OK;

@@ -72,18 +72,35 @@ static const struct voucher_record *find_contract(const struct proved_records *p
     return voucher_find(&p->rows, "loan.contract", 0);
 }
 
+static struct comparing begin_comparing(const json_t *line, const struct proved_records *proved,
+                                        claim_recalculator recalculate, json_t *checks)
+{
+    const json_t      *elements = json_object_get(line, "elements");
+    const struct bytes number = bytes_str(filed_text(elements, "contract_number"));
+    return (struct comparing){.line = line,
+                              .elements = elements,
+                              .proved = proved,
+                              .contract = find_contract(proved, number),
+                              .recalculate = recalculate,
+                              .checks = checks};
+}
+
+enum gz_err comparison_recalculate(const json_t *line, const struct proved_records *proved,
+                                   claim_recalculator recalculate, json_t **out)
+{
+    DEFER(json_unref) json_t *checks = json_array();
+    struct comparing          c = begin_comparing(line, proved, recalculate, checks);
+    const enum gz_err         e = comparison_of_claim(&c);
+    if (e == GZ_OK) *out = json_incref(c.claim);
+    json_decref(c.claim);
+    return e;
+}
+
 enum gz_err comparison_make(const json_t *line, const struct proved_records *proved,
                             claim_recalculator recalculate, json_t **out)
 {
     DEFER(json_unref) json_t *checks = json_array();
-    const json_t             *elements = json_object_get(line, "elements");
-    const struct bytes        number = bytes_str(filed_text(elements, "contract_number"));
-    struct comparing          c = {.line = line,
-                                   .elements = elements,
-                                   .proved = proved,
-                                   .contract = find_contract(proved, number),
-                                   .recalculate = recalculate,
-                                   .checks = checks};
+    struct comparing          c = begin_comparing(line, proved, recalculate, checks);
     enum gz_err               e = comparison_of_parties(&c);
     if (e == GZ_OK) e = comparison_of_signers(&c);
     if (e == GZ_OK) e = comparison_of_delivery(&c);
